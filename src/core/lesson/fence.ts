@@ -5,9 +5,9 @@ import type { ScriptFences } from './script/script-fences.ts';
 import type { Fail } from './yaml-block.ts';
 import type { YamlFences } from './yaml-fences.ts';
 
-/** A fence in a step, with everything needed to read it. */
+/** A fenced code block in a lesson, with the context needed to parse it. */
 export interface Fence {
-	/** As it is above the fence. */
+	/** The lesson as parsed so far. */
 	lesson: Lesson;
 	step: Step;
 	/** The words after the fence's name. */

@@ -11,17 +11,17 @@ const sample = ({ step, text }: Fence): void => {
 	step.blocks.push({ type: 'output', text });
 };
 
-/** As in a shell, quotes keep blanks in a word. */
+/** Matches a shell-style word, which may contain quoted spaces. */
 const WORD = /(?:"[^"]*"|'[^']*'|\S)+/g;
 
-/** The fences that are blocks of their own. */
+/** Parsers for the fences that map directly to a block type. */
 const blocks = Object.entries(BLOCKS).flatMap(([type, { read }]) => {
 	if (!read) return [];
 	const add = (fence: Fence): void => void fence.step.blocks.push({ type, ...read(fence) } as Block);
 	return [[type, add] as const];
 });
 
-/** The names that can follow three backticks, and how each kind of fence is read. */
+/** The parser for each kind of code fence, keyed by the name after the backticks. */
 export const FENCES: Readonly<Record<string, (fence: Fence) => void>> = {
 	console({ step, content, words, line, shell, fail }) {
 		const read = shell.console(content, line + 1);

@@ -176,7 +176,10 @@ export function unknownField(expression: string): string | undefined {
 	return wrong && unknownWord(`\`${wrong[0]}\` has no field \`${wrong[2]}\``, wrong[2], Object.keys(wrong[1]));
 }
 
-/** Whether one name is used for items of two lists. Then only a full parser could tell which one is meant. */
+/**
+ * Returns true if the loop variable `item` is used with more than one list. Its fields can't be checked then without a
+ * full parser.
+ */
 function clashes(source: string, item: string): boolean {
 	const lists = [...source.matchAll(new RegExp(`\\b(\\w+)\\.\\w+\\(${item},`, 'g'))].map(([, list]) => list);
 	return new Set(lists).size > 1;

@@ -3,7 +3,7 @@ import { languageOf, shortPath } from '../files/file-names.ts';
 import type { CommandEntry, FaultEntry, SessionLog } from './session-log.ts';
 import type { Titles } from './titles.ts';
 
-/** The commands with everything they printed, as a page. */
+/** Converts a session to a Markdown transcript of its commands and their output. */
 export function markdownOf({ entries }: SessionLog, { title, summary, steps }: Titles): string {
 	const blocks = [`# ${textOf(title)}`, ...(summary === '' ? [] : [textOf(summary)])];
 	let lines: string[] = [];
@@ -21,7 +21,7 @@ export function markdownOf({ entries }: SessionLog, { title, summary, steps }: T
 			blocks.push(...savedFile(entry.edit));
 			return;
 		}
-		// Somebody has only passed through steps in which nothing was done.
+		// Skip steps in which the learner did nothing.
 		if ((entries[i + 1]?.type ?? 'step') === 'step') return;
 		const step = steps[entry.step];
 		blocks.push(`## ${textOf(step?.title ?? entry.step)}`);
@@ -31,7 +31,7 @@ export function markdownOf({ entries }: SessionLog, { title, summary, steps }: T
 	return `${blocks.join('\n\n')}\n`;
 }
 
-/** The first time, the whole file, and later what has changed. */
+/** Renders a saved file: the full text if the file is new, or else a diff. */
 function savedFile(edit: Edit): string[] {
 	const change = edit.before ? changeOf(edit) : undefined;
 	const name = textOf(`\`${shortPath(edit.path)}\` on ${edit.machine}:`);
@@ -45,14 +45,14 @@ function shown(entry: CommandEntry | FaultEntry): string {
 	return [`${machine}$ ${line.replaceAll('\n', '\n> ')}`, ...(output === '' ? [] : [output]), ...end].join('\n');
 }
 
-/** The fence is longer than any in the text. */
+/** Wraps text in a code fence that is longer than any run of backticks in the text. */
 function fenced(text: string, language = 'console'): string {
 	const longest = Math.max(2, ...[...text.matchAll(/`+/g)].map(([ticks]) => ticks.length));
 	const fence = '`'.repeat(longest + 1);
 	return `${fence}${language}\n${text}\n${fence}`;
 }
 
-/** Text that stays text in Markdown. Titles of lessons have code between backticks, which Markdown knows, too. */
+/** Escapes Markdown syntax in a text, but leaves code spans intact. */
 function textOf(text: string): string {
 	return text
 		.replace(/\s+/g, ' ')

@@ -1,23 +1,25 @@
 import type { ClusterView } from '../../view/cluster.ts';
 import type { ClusterShape } from '../../world/cluster-shape.ts';
 
-/** Part of a command: text, or something that has another value on real machines. */
+/** A piece of a command: either literal text, or a value that differs on real machines. */
 export type RealPart =
 	| string
 	| { type: 'address'; machine: string }
 	/** A join token or an unlock key. */
 	| { type: 'secret'; value: string }
-	/** A node's ID. Two nodes can have the same name, if one is down. */
+	/** A node ID. The state is included because a node that is down can share its name with another node. */
 	| { type: 'node'; name: string; state: string }
-	/** A task's ID: `web.1`, or '' for a global service's. */
+	/** A task ID. `task` is a name such as `web.1`, or empty for a global service. */
 	| { type: 'task'; task: string; service: string }
-	/** The ID of a container on the machine that runs the command: of a task, or of an image if Docker has invented its name. */
+	/** A container ID. `filter` is a `docker ps` filter that finds the container by its task name or image. */
 	| { type: 'container'; machine: string; filter: string };
 
-/** Words that could be addresses, tokens, keys, IDs or names of containers. */
+/** Matches words that may be addresses, tokens, keys, IDs or container names. */
 const WORD = /SWMTKN-[\w-]+|SWMKEY-[\w+/-]+|\b\d{1,3}(?:\.\d{1,3}){3}\b|\b[a-z]+_[a-z]+\d?\b|\b[a-z0-9]{4,64}\b/g;
 
-/** Finds what has another value on real machines. What also has a name is called by it. */
+/**
+ * Splits a command into literal text and values that differ on real machines. IDs are replaced by names where possible.
+ */
 export function withRealValues(line: string, machine: string, view: ClusterView, cluster: ClusterShape): RealPart[] {
 	const parts: RealPart[] = [];
 	let text = '';
@@ -42,7 +44,7 @@ function realValue(word: string, where: string, view: ClusterView, { machines, n
 		const owner = machines.find(({ host }) => `${network}${host}` === word);
 		return owner ? { type: 'address', machine: owner.name } : word;
 	}
-	// A port, a year or a size.
+	// Short numbers are ports, years or sizes, not IDs.
 	if (/^\d{1,9}$/.test(word)) return word;
 	const containers = [...(view.machines.get(where)?.containers.values() ?? [])];
 	const container = containers.find(({ id, name }) => id.startsWith(word) || (word.includes('_') && name === word));
@@ -53,7 +55,7 @@ function realValue(word: string, where: string, view: ClusterView, { machines, n
 		return /^[a-z]+_[a-z]+\d?$/.test(name) ? { type: 'container', machine: where, filter: `ancestor=${image}` } : name;
 	}
 	const store = view.bestStore();
-	// IDs of a swarm have 25 characters. Hardly any of them begins with a word, and none with a year.
+	// Only treat the word as a swarm ID if it has both letters and digits. This avoids matching ordinary words.
 	if (!store || !/[a-z]/.test(word) || !/\d/.test(word)) return word;
 	const among = <T>(objects: ReadonlyMap<string, T>): T | undefined =>
 		[...objects].find(([id]) => id.startsWith(word))?.[1];

@@ -1,7 +1,10 @@
-/** A control sequence (CSI), a title (OSC), or another escape with one letter. */
+/** Matches a terminal escape sequence: CSI, OSC or a single-character escape. */
 const ESCAPE = /\x1b(?:\[([?>=]?)([\d;]*)[ -/]*([@-~])|\][^\x07\x1b]*(?:\x07|\x1b\\)|[ -/]*[0-~])/y;
 
-/** What stands on an endless screen after a program has written `raw` to it: progress bars as they ended, and no colours. */
+/**
+ * Renders raw terminal output as plain text on an unbounded screen. Colours are dropped, and progress bars show their
+ * final state.
+ */
 export function screenText(raw: string): string {
 	let lines: string[][] = [[]];
 	let row = 0;

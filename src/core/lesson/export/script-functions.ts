@@ -1,4 +1,4 @@
-/** What scripts are made of. Each function comes after those that it uses. */
+/** The bash functions available to exported scripts. Each function must be listed after the functions that it calls. */
 const FUNCTIONS: readonly (readonly [name: string, text: string])[] = [
 	[
 		'stop',
@@ -225,8 +225,8 @@ yourself() {
 ];
 
 /**
- * The functions that a script uses, and those that they use.
- * @param own the names of those that it defines itself
+ * Returns the source of the bash functions that a script calls, directly or indirectly.
+ * @param own names of functions to omit because the script defines them itself
  */
 export function functionsFor(script: string, own: readonly string[] = []): string {
 	const used: string[] = [];

@@ -11,23 +11,23 @@ import { withRealValues, type RealPart } from './real-values.ts';
 import { situationOf, type Situation } from './situation.ts';
 import { screenText } from './screen-text.ts';
 
-/** Something that the user did, and what came of it. */
+/** A user action in the session log, with its result. */
 export type Entry = CommandEntry | FaultEntry | FileEntry | StepEntry;
 
 export interface CommandEntry {
 	type: 'command';
 	machine: string;
 	line: string;
-	/** The line with what's different on real machines: addresses, tokens and IDs. */
+	/** The command line, split into literal text and values that differ on real machines. */
 	parts: RealPart[];
 	at: number;
-	/** Plain text, without colours. */
+	/** The command's output as plain text, without colours. */
 	output: string;
-	/** undefined: it was still running at the end. */
+	/** The exit code, or undefined if the command was still running when the session ended. */
 	code: number | undefined;
-	/** Virtual milliseconds that it took. */
+	/** The command's duration in virtual ms. */
 	ms: number;
-	/** Keys for the program that it started. */
+	/** Keystrokes typed while the command was running. */
 	typed: string;
 	before: Situation;
 }
@@ -35,17 +35,17 @@ export interface CommandEntry {
 export interface FaultEntry {
 	type: 'fault';
 	text: string;
-	/** The machine that the word `leader` meant. */
+	/** The machine that `leader` in the fault's text referred to. */
 	leader: string;
 	at: number;
 	before: Situation;
 }
 
-/** A file was saved, or a machine had it from the start. */
+/** A file that the user saved, or that existed at the start of the session. */
 export interface FileEntry {
 	type: 'file';
 	edit: Edit;
-	/** Its text with what's different on real machines. */
+	/** The file's content, split into literal text and values that differ on real machines. */
 	parts: RealPart[];
 	executable?: true;
 	at: number;
@@ -59,34 +59,35 @@ export interface StepEntry {
 	at: number;
 }
 
-/** What terminals printed, and what changed their size. */
+/** A terminal event: output, a background command, a resize or a keystroke. */
 export type ScreenEvent =
 	| { type: 'output'; at: number; machine: string; text: string }
-	/** A command that ran beside the terminal, with what it printed. */
+	/** A command that ran in the background, outside the terminal, with its output. */
 	| { type: 'beside'; at: number; machine: string; line: string; text: string }
 	| { type: 'size'; at: number; machine: string; columns: number; rows: number }
-	/** Somebody typed into it. */
+	/** The user typed into the terminal. */
 	| { type: 'key'; at: number; machine: string };
 
 export interface SessionLog {
 	recording: Recording;
 	entries: Entry[];
 	screens: ScreenEvent[];
-	/** When each token and unlock key of the swarm was first known: the number of entries before. */
+	/** The swarm's join tokens and unlock keys. `from` is the index of the first log entry at which the value existed. */
 	secrets: { kind: 'worker' | 'manager' | 'unlock'; value: string; from: number }[];
-	/** At the beginning and at the end. */
+	/** The cluster's state at the start and at the end of the session. */
 	before: Situation;
 	after: Situation;
-	/** Virtual milliseconds at which the inputs begin. */
+	/** The virtual time, in ms, at which the session starts. */
 	start: number;
 }
 
 /**
- * Lives through a recording again and writes down what happened.
- * @param create makes its world
+ * Replays a recording and logs its commands, faults, file edits and output.
+ * @param create creates the world to replay in
  */
 export function sessionLog(recording: Recording, create: (beginning: Recording) => World): SessionLog {
-	// Inputs are given one by one, because only those who run a command learn what it printed.
+	// Start without inputs and apply them manually below, because only the caller of `world.run` receives a command's
+	// output.
 	const world = create({ ...recording, inputs: [], end: 0 });
 	const { sim, view } = world;
 	const log: SessionLog = {
@@ -99,9 +100,11 @@ export function sessionLog(recording: Recording, create: (beginning: Recording) 
 		start: sim.now
 	};
 	const raw = new Map<CommandEntry, string>();
-	/** The commands that are running in terminals, by their number. */
+	/** Commands that are running in terminals, by command ID. */
 	const running = new Map<number, CommandEntry>();
-	/** Lines that run beside the terminals: their commands are written down as a whole. */
+	/**
+	 * Command lines that are running in the background. Each line gets one log entry, even if it has several commands.
+	 */
 	const beside: CommandEntry[] = [];
 
 	const begin = (machine: string, line: string): CommandEntry => {
@@ -126,7 +129,7 @@ export function sessionLog(recording: Recording, create: (beginning: Recording) 
 	};
 	for (const { executable, ...file } of recording.cluster.files ?? [])
 		log.entries.push({ ...saved({ ...file, before: undefined }), ...(executable && { executable }) });
-	/** What has to be done when a command such as `nano` ends, by its number. */
+	/** Callbacks that collect the file edit when an editor such as `nano` exits, by command ID. */
 	const editors = new Map<number, ReturnType<typeof followEditor>>();
 	/** Files that were saved in the page's editor. */
 	const inEditor = new Set<Entry>();
@@ -219,7 +222,7 @@ export function sessionLog(recording: Recording, create: (beginning: Recording) 
 				const before = world.readFile(machine, path);
 				world.writeFile(machine, path, text, (refusal) => {
 					if (refusal) return;
-					// The editor saves every second or so. Only the last time before something else counts.
+					// Merge consecutive saves of the same file, because the editor autosaves about once a second.
 					const last = log.entries.at(-1);
 					const earlier =
 						last?.type === 'file' && inEditor.has(last) && isSamePlace(last.edit, input) ? last : undefined;
@@ -247,7 +250,7 @@ export function sessionLog(recording: Recording, create: (beginning: Recording) 
 	return log;
 }
 
-/** The editor isn't part of a terminal's recording, so the terminal says what has changed. */
+/** Inserts a file's diff into the terminal output, because an asciicast can't show the page's editor. */
 function showSaved(screens: ScreenEvent[], { edit, at }: FileEntry): void {
 	const text = (changeOf(edit)?.lines.join('\n') ?? edit.text).replace(/[^\P{Cc}\n\t]/gu, '');
 	const line = `# saved ${commentText(shortPath(edit.path))}`;
@@ -255,12 +258,15 @@ function showSaved(screens: ScreenEvent[], { edit, at }: FileEntry): void {
 	screens.splice(later < 0 ? screens.length : later, 0, { type: 'beside', at, machine: edit.machine, line, text });
 }
 
-/** A fault that was typed as a command is written down when it happens. */
+/**
+ * Returns true for `fault` and `undo` commands. They aren't logged as commands, because faults are logged from their
+ * trace events.
+ */
 function isFault(line: string): boolean {
 	return /^\s*(fault|undo)(\s|$)/.test(line);
 }
 
-/** Without a terminal, docker prints its progress again and again. Only the last time counts. */
+/** Keeps only the last progress report. Without a terminal, docker prints each update instead of redrawing. */
 function lastProgress(output: string): string {
 	return output.replace(/^overall progress:[^]*(?=^overall progress:)/gm, '').replace(/^verify: Waiting .*\n/gm, '');
 }

@@ -7,9 +7,12 @@ import { functionsFor } from './script-functions.ts';
 import { conditionsBetween, type Condition, type Situation } from './situation.ts';
 import type { Titles } from './titles.ts';
 
-/** The state that a shell keeps for the next command. On a real machine, each command has a shell of its own. */
+/**
+ * Matches commands that change the shell's state, such as `cd` and `export`. They're repeated before later commands,
+ * because the script runs each command in a new shell.
+ */
 const KEPT_BY_SHELL = /^\s*(?:cd|export|alias|set|source|\.)\s|^\s*\w+=(?:[^\s;|&]*|\$\([^)]*\)|"[^"]*"|'[^']*')\s*$/;
-/** It would happen again with each of the next commands. */
+/** Matches command substitutions with side effects, which must not be repeated. */
 const CHANGES_SOMETHING = /\$\([^)]*\b(?:create|run|init|commit|build|rotate)\b/;
 const NOTHING: Situation = {
 	nodes: {},
@@ -23,8 +26,8 @@ const NOTHING: Situation = {
 };
 
 /**
- * A bash script that does the same on real machines. Before each command, it waits for what had happened by then in the
- * session.
+ * Converts a session to a bash script for real machines. Before each command, the script waits until the swarm reaches
+ * the state that it had in the session.
  */
 export function shellScriptOf(log: SessionLog, titles: Titles): string {
 	return new Script(log, titles).text();
@@ -33,9 +36,9 @@ export function shellScriptOf(log: SessionLog, titles: Titles): string {
 class Script {
 	private readonly lines: string[] = [];
 	private readonly machines: readonly string[];
-	/** Variables for tokens and keys, by their value in the simulation. */
+	/** Maps each simulated token or key to the shell variable that holds the real value. */
 	private readonly secrets = new Map<string, string>();
-	/** What a machine's shell would still know. */
+	/** Commands that restore each machine's shell state, such as its directory and variables. */
 	private readonly kept = new Map<string, RealPart[]>();
 
 	constructor(
@@ -62,7 +65,7 @@ class Script {
 		let { before } = log;
 		log.entries.forEach((entry, i) => {
 			if (entry.type === 'step') {
-				// What the step before has led to belongs to that one.
+				// Wait for the previous step's effects before starting the next step.
 				const next = this.nextSituation(i);
 				this.waitFor(before, next);
 				before = next;
@@ -78,19 +81,19 @@ class Script {
 		});
 		this.lines.push('');
 		this.waitFor(before, log.after);
-		// As between two steps.
+		// Give the swarm time to apply the last command.
 		this.lines.push('sleep 2');
 		return this.head() + this.lines.join('\n').replace(/\n{3,}/g, '\n\n') + '\n';
 	}
 
-	/** The situation in which the next command or fault began. */
+	/** Returns the cluster's state at the start of the next action after `index`. */
 	private nextSituation(index: number): Situation {
 		const next = this.log.entries.slice(index + 1).find((entry) => entry.type !== 'step');
 		return next?.before ?? this.log.after;
 	}
 
 	private step(id: string, index: number): void {
-		// Somebody has only passed through steps in which nothing was done.
+		// Skip steps in which the learner did nothing.
 		if ((this.log.entries[index + 1]?.type ?? 'step') === 'step') return;
 		const step = this.titles.steps[id];
 		this.lines.push(
@@ -112,7 +115,10 @@ class Script {
 		this.waitFor(NOTHING, { ...this.log.before, docker: [] });
 	}
 
-	/** Tokens are asked for as soon as they exist, because others can take their place. */
+	/**
+	 * Emits lines that save new tokens and keys in variables. They're saved right away, because they may be rotated
+	 * later.
+	 */
 	private takeSecrets(index: number): void {
 		for (const { kind, value, from } of this.log.secrets) {
 			const name = this.secrets.get(value);
@@ -125,7 +131,7 @@ class Script {
 		const { machine, code, typed } = entry;
 		const kept = this.kept.get(machine) ?? [];
 		const command = this.quoted([...kept, ...entry.parts]);
-		// Somebody has pressed Ctrl-C after a while.
+		// The user interrupted the command with Ctrl-C, so run it with an equivalent timeout.
 		if (code === 130 && /^\x03+$/.test(typed) && !/[;&|<>()\n]/.test(entry.line) && kept.length === 0) {
 			const seconds = Math.min(60, Math.max(1, Math.round(entry.ms / 1000)));
 			this.lines.push(`run ${machine} ${this.quoted([`timeout -s INT ${seconds} `, ...entry.parts])}`);
@@ -147,7 +153,9 @@ class Script {
 		if (isKept && code === 0) this.kept.set(machine, [...kept, ...entry.parts, '\n']);
 	}
 
-	/** Commands start in the home folder, whoever's it is. */
+	/**
+	 * Emits lines that save a file. Paths under the home folder are made relative, because the real user may not be root.
+	 */
 	private save({ edit: { machine, path }, parts, executable }: FileEntry): void {
 		const name = shellQuote(shortPath(path));
 		this.lines.push(`save_file ${machine} ${name} ${this.quoted(parts)}`);
@@ -162,16 +170,16 @@ class Script {
 	private waitFor(before: Situation, after: Situation): void {
 		let hasSlept = false;
 		for (const condition of conditionsBetween(before, after)) {
-			// Until the swarm has noticed what has happened.
+			// The condition was already true earlier, so sleep first to avoid reading stale state.
 			if (condition.isAgain && !hasSlept) this.lines.push('sleep 2');
 			hasSlept ||= condition.isAgain === true;
-			// Managers may elect a new leader before anybody has noticed that there was none.
+			// Don't insist on seeing the swarm without a leader, because the election may finish between two polls.
 			const isShort = condition.type === 'leader' && !condition.is;
 			this.lines.push(`${isShort ? 'wait_a_minute_until' : 'wait_until'} ${conditionCall(condition)}`);
 		}
 	}
 
-	/** The command as one word, with the values of the real swarm. */
+	/** Quotes a command as a single shell word, with expansions for the real swarm's values. */
 	private quoted(parts: readonly RealPart[]): string {
 		const resolved = parts.map((part) => (typeof part === 'string' ? { text: part } : this.value(part)));
 		if (resolved.every((part) => 'text' in part)) return shellQuote(resolved.map(({ text }) => text).join(''));
@@ -235,7 +243,7 @@ trap clean_up EXIT
 `;
 	}
 
-	/** Containers that were started beside the swarm. */
+	/** Returns the lines that remove the named containers started with `docker run`. */
 	private removals(): string {
 		return this.log.entries
 			.flatMap((entry) => {
@@ -251,7 +259,7 @@ function isSecret(part: RealPart): part is Extract<RealPart, { type: 'secret' }>
 	return typeof part !== 'string' && part.type === 'secret';
 }
 
-/** The variable that holds a machine's address. */
+/** Returns the name of the shell variable that holds a machine's address. */
 function addressOf(machine: string): string {
 	return `address_${variable(machine)}`;
 }

@@ -2,17 +2,17 @@ import type { ClusterView } from '../../view/cluster.ts';
 import { isWanted } from '../../view/task-states.ts';
 import { outcomeOf, type Outcome } from '../../world/outcome.ts';
 
-/** What a script can wait for on a real swarm. */
+/** The parts of a swarm's state that an exported script can wait for. */
 export interface Situation extends Outcome {
-	/** Host name → virtual milliseconds at which the node got its state. */
+	/** The virtual time, in ms, of each node's last state change, by hostname. */
 	since: Record<string, number>;
-	/** Name of the service → IDs of its tasks. */
+	/** The space-separated task IDs of each service, by service name. */
 	tasks: Record<string, string>;
-	/** Name of the service → the image that all its tasks have; left out while they have different ones. */
+	/** The image of each service, by service name. A service is omitted while its tasks have different images. */
 	images: Record<string, string>;
-	/** Name of the service → state of its last update, '' for none. */
+	/** The state of each service's last update, or an empty string if it was never updated. */
 	updates: Record<string, string>;
-	/** The swarm can elect a leader; undefined if there's no swarm. */
+	/** True if the swarm has a leader. Undefined if there is no swarm. */
 	hasLeader: boolean | undefined;
 	/** Machines on which Docker is running. */
 	docker: string[];
@@ -50,7 +50,7 @@ export function situationOf(view: ClusterView): Situation {
 	};
 }
 
-/** Something that has to be true before the next command can do what it did in the simulation. */
+/** A condition that the exported script waits for before it runs the next command. */
 export type Condition = (
 	| { type: 'docker'; machine: string }
 	| { type: 'leader'; is: boolean }
@@ -58,21 +58,24 @@ export type Condition = (
 	| { type: 'service'; service: string; tasks: string; image: string }
 	| { type: 'update'; service: string; state: string }
 ) & {
-	/** It was also true before. For a moment, a swarm doesn't notice that it no longer is. */
+	/** True if the condition also held before the change, so a check made too early could pass on stale state. */
 	isAgain?: boolean;
 };
 
-/** States in which an update stays. */
+/** Update states that don't change without user action. */
 const SETTLED = new Set(['completed', 'paused', 'rollback_completed', 'rollback_paused']);
 
-/** What has changed and has settled. What was still changing isn't worth waiting for: nobody waited for it. */
+/**
+ * Returns the conditions for the changes between two states. Changes that were still in progress are omitted, because
+ * the user didn't wait for them either.
+ */
 export function conditionsBetween(before: Situation, after: Situation): Condition[] {
 	const conditions: Condition[] = after.docker
 		.filter((machine) => !before.docker.includes(machine))
 		.map((machine) => ({ type: 'docker', machine }));
 	if (after.hasLeader !== undefined && after.hasLeader !== (before.hasLeader ?? false))
 		conditions.push({ type: 'leader', is: after.hasLeader });
-	// Without a leader, no manager can say more.
+	// Nodes and services can't be queried without a leader.
 	if (!after.hasLeader) return conditions;
 	for (const [node, text] of Object.entries(after.nodes)) {
 		const [role = '', state, availability = ''] = text.split(' ');

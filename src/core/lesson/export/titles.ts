@@ -1,6 +1,6 @@
 import { checksOf, type Lesson } from '../lesson-types.ts';
 
-/** What a session is about, in plain text. */
+/** Plain-text headings for an exported session. */
 export interface Titles {
 	title: string;
 	summary: string;
@@ -8,7 +8,10 @@ export interface Titles {
 	steps: Readonly<Record<string, { title: string; goals: readonly string[] }>>;
 }
 
-/** @param plain makes plain text of the HTML of goals */
+/**
+ * Extracts a lesson's headings and goals for an export.
+ * @param plain converts a goal's HTML to plain text
+ */
 export function titlesOf({ title, summary, steps }: Lesson, plain: (html: string) => string): Titles {
 	const rows = steps.map((step) => {
 		const goals = checksOf(step).map(({ goal }) => plain(goal));

@@ -10,7 +10,10 @@ import { isTrue, type FigureFacts } from './outcome.ts';
 import { dialsOf, scriptOf } from './settings.ts';
 import { TypingMachines } from './typing-machines.ts';
 
-/** What a figure's world is started from. It's a sandbox, so anybody can go on with it. */
+/**
+ * Returns the empty recording that a figure's simulation starts from. It has no lesson ID, so readers can continue it
+ * in the sandbox.
+ */
 export function figureRecording(figure: Figure, setting: Setting): Recording {
 	const { seed, era, supplies: { images, files: all } = {}, missingImages = [] } = figure;
 	const shape = scriptOf(figure, setting).cluster;
@@ -34,7 +37,7 @@ export interface PlayedLine {
 	isSetup: boolean;
 }
 
-/** One setting of a figure, in a new world. Call `setUp`, then `play`, then `press` any number of times. */
+/** Runs a figure with one setting of its controls. Call `setUp`, then `play`, then `press` any number of times. */
 export class FigureRun {
 	readonly played: PlayedLine[] = [];
 	/** The virtual time at which `play` began. */
@@ -118,7 +121,10 @@ export class FigureRun {
 		return result;
 	}
 
-	/** `fewest` and `mostDown` only know of the moments at which the services were looked at. */
+	/**
+	 * Samples the services after every relevant event, because `fewest` and `mostDown` are only updated when the services
+	 * are read.
+	 */
 	private watchReplicas(): void {
 		const { sim } = this.world;
 		let isDue = false;

@@ -1,44 +1,44 @@
-// A parsed figure is plain data, and has all that it needs to be played. Its words are text, never HTML.
+// Types for parsed figures. A figure is plain, self-contained data, and its strings are plain text, never HTML.
 import type { EraId } from '../../era/era.ts';
 import type { ClusterShape } from '../../world/cluster-shape.ts';
 import type { Action, DiagramName, Lesson, Showable } from '../lesson-types.ts';
 
 export interface Position {
-	/** What expressions compare the control with. */
+	/** The control's value in expressions. */
 	name: string | number;
 	label: string;
-	/** What takes the place of `{{control}}`. */
+	/** The text that replaces `{{control}}` in commands. */
 	text: string;
 }
 
-/** A control that changes a value in the commands. */
+/** A switch or slider that changes a value in the figure's commands. */
 export interface Dial {
 	kind: 'switch' | 'slider';
 	name: string;
 	label: string;
 	positions: Position[];
-	/** Index of the position that it begins with. */
+	/** Index of the initial position. */
 	start: number;
 }
 
-/** A control that goes on where the figure has ended. */
+/** A button that runs more commands after the figure has played. */
 export interface Button {
 	kind: 'button';
 	name: string;
 	label: string;
-	/** Its lines as they're written. */
+	/** The source text of the button's commands. */
 	text: string;
 }
 
 export type Control = Dial | Button;
 
-/** The index of each dial's position, by its name. */
+/** The selected position index of each switch and slider, by control name. */
 export type Setting = Readonly<Record<string, number>>;
 
-/** `line` is the one in the Markdown file. */
+/** An action with its line number in the Markdown file. */
 export type FigureAction = Action & { line: number };
 
-/** What happens with one setting. */
+/** The cluster and the actions for one setting of a figure's controls. */
 export interface Script {
 	cluster: ClusterShape;
 	setup: FigureAction[];
@@ -54,17 +54,20 @@ export interface Figure {
 	era: EraId;
 	seed: number;
 	missingImages?: string[];
-	/** From the lesson's folder. */
+	/** Custom images and files that the figure uses. */
 	supplies?: Pick<ClusterShape, 'images' | 'files'>;
 	controls: Control[];
-	/** The lines as they're written. */
+	/** The source text of the `setup` and `play` commands. */
 	setup: string;
 	play: string;
-	/** In the order of `settingsOf`. */
+	/** One script for each combination of control positions, in the order of `allSettings`. */
 	scripts: Script[];
-	/** Virtual seconds for each real one. */
+	/** Playback speed, in virtual seconds per real second. */
 	speed?: number;
-	/** The first whose `when` is true applies. In `say`, texts and expressions take turns, beginning with a text. */
+	/**
+	 * Result messages. The first message whose `when` is true is shown. In `say`, even items are text and odd items are
+	 * expressions.
+	 */
 	results: { when?: string; say: string[]; line: number }[];
 	goal?: { say: string; that: string };
 	claims: { when?: string; that: string; line: number }[];
@@ -74,17 +77,17 @@ export interface Figure {
 export interface RunMistake {
 	line: number;
 	problem: string;
-	/** The expression that's false. */
+	/** The expression that should have been true. */
 	that?: string;
 }
 
-/** How a run has ended, for the reader. */
+/** The result of playing a figure, as shown to the reader. */
 export interface Outcome {
-	/** '' if the figure has none. */
+	/** The result message, or an empty string if there is none. */
 	result: string;
-	/** undefined without a goal. */
+	/** True if the figure's goal was reached. Undefined if it has no goal. */
 	isReached: boolean | undefined;
-	/** From the worker, for authors who have no `lesson test`. */
+	/** Errors found while playing. The worker reports them for authors who don't run `swarmlab lesson test`. */
 	mistakes?: RunMistake[];
 }
 

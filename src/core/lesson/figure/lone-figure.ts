@@ -6,15 +6,15 @@ import type { Figure } from './figure.ts';
 import { readFigure } from './read-figure.ts';
 
 /**
- * Reads a figure outside of a lesson. It can be indented, as in HTML, and have its fence around it.
- * @param found as for `parseLesson`
- * @throws LessonError, whose line counts from the text's first one
+ * Parses a figure that isn't part of a lesson. The text may be indented, and may include the surrounding code fence.
+ * @param found if given, recoverable errors are added to this list instead of being thrown
+ * @throws LessonError with a line number relative to `text`
  */
 export function parseFigure(text: string, file: string, found?: LessonError[]): Figure {
 	const mistakes = new Mistakes(file, found);
 	const lines = text.split(/\r\n?|\n/).map((line) => (/^\s*```+(figure|yaml)?\s*$/.test(line) ? '' : line.trimEnd()));
 	const indent = lines.reduce((least, line) => (line ? Math.min(least, line.search(/\S/)) : least), Infinity);
-	// Editors of web pages indent with tabs and no-break spaces, which YAML doesn't take.
+	// Normalize the indentation, because web editors insert tabs and no-break spaces, which YAML rejects.
 	const plain = lines.map((line) =>
 		line.slice(indent).replace(/^\s+/, (blanks) => blanks.replaceAll('\t', '  ').replace(/\s/g, ' '))
 	);

@@ -1,21 +1,24 @@
-// What a figure's expressions read, and what they make of it.
+// Evaluates a figure's expressions and builds its result message.
 import { compileCheck, type Program } from '../check-language.ts';
 import type { Snapshot } from '../snapshot.ts';
 import type { Figure, Outcome } from './figure.ts';
 
-/** The snapshot of a step that began with `play`, each control by its name, and more. It's the same in all languages. */
+/**
+ * The variables available in a figure's expressions: a cluster snapshot, each control's value, and the commands'
+ * results. They don't depend on the language.
+ */
 export interface FigureFacts extends Snapshot {
 	[control: string]: unknown;
 	before: Snapshot;
 	visitors: Snapshot['visitors'] & { sent: number };
-	/** What the last command has shown on its terminal, and its exit code. */
+	/** The last command's terminal output and exit code. */
 	output: string;
 	code: number;
-	/** The same for each command since `play` began. */
+	/** The output of every command since `play` began. */
 	outputs: string[];
-	/** Since `play` began, or since a button was last pressed. */
+	/** Virtual seconds since `play` began or a button was last pressed. */
 	seconds: number;
-	/** What `seconds` was at the end of each `# until` since then. */
+	/** The value of `seconds` at which each `# until` line finished. Reset when a button is pressed. */
 	reached: number[];
 }
 
@@ -28,18 +31,21 @@ export const namesOf = ({ controls }: Pick<Figure, 'controls'>): string[] => [
 
 const programs = new Map<string, Program>();
 
-/** undefined if it has none, for example because a key doesn't exist. @throws ExpressionLimitError */
+/**
+ * Evaluates a figure's expression. Returns undefined if evaluation fails, for example because a key doesn't exist.
+ * @throws ExpressionLimitError if evaluation exceeds a limit
+ */
 export function valueOf(expression: string, figure: Figure, facts: FigureFacts): unknown {
 	const program = programs.get(expression) ?? compileCheck(expression, namesOf(figure));
 	programs.set(expression, program);
 	return program(facts);
 }
 
-/** A `when` that's left out is true. */
+/** Evaluates a condition. A missing condition counts as true. */
 export const isTrue = (expression: string | undefined, figure: Figure, facts: FigureFacts): boolean =>
 	expression === undefined || valueOf(expression, figure, facts) === true;
 
-/** undefined for what can't stand in a sentence. */
+/** Formats a value for a result message. Returns undefined for values that can't be shown, such as maps. */
 export function worded(value: unknown): string | undefined {
 	if (Array.isArray(value)) return value.map(worded).includes(undefined) ? undefined : value.map(worded).join(', ');
 	if (typeof value === 'number')

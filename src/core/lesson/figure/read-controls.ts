@@ -15,7 +15,7 @@ const KEYS = {
 const KINDS = ['switch', 'slider', 'button'] as const;
 const EXAMPLE = 'such as `replicas: { label: Replicas, slider: [1, 6] }`';
 const TOO_MANY = `this figure has too many settings. ${limitIs('figureSettings', 'combinations')}`;
-/** Go templates have `{{end}}` and `{{else}}`. */
+/** Names that controls can't have. `end` and `else` would clash with Go templates' `{{end}}` and `{{else}}`. */
 const TAKEN: readonly string[] = [...CHECK_NAMES, ...FIGURE_NAMES, 'end', 'else'];
 
 type Yaml = Record<string, unknown>;
@@ -65,7 +65,7 @@ function readControl(name: string, control: unknown, fail: FailHere): Control {
 	return { kind, name, label, positions, start: names.indexOf(first) };
 }
 
-/** A list stands for positions whose names are their texts. */
+/** Returns a switch's positions as [name, text] pairs. In a list, each item is both the name and the text. */
 function entriesOf(written: unknown): [unknown, unknown][] {
 	if (Array.isArray(written)) return written.map((one) => [one, one]);
 	return isMap(written) ? Object.entries(written) : [];

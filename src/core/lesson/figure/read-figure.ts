@@ -34,10 +34,10 @@ const KEYS = [
 	'claims'
 ];
 
-/** What a figure takes from its lesson, unless it has its own. */
+/** Default settings that a figure inherits from its lesson. */
 type Surroundings = Pick<Lesson, 'cluster' | 'era' | 'seed' | 'missingImages'>;
 
-/** A figure's world follows no files and has no tests, so expressions about them would always be false. */
+/** A figure's YAML. Rejects expressions that use `files` or `test`, because figures provide neither. */
 class FigureYaml extends YamlBlock {
 	override expression(source: unknown, key: string, line = this.lineOf(key)): string {
 		const expression = super.expression(source, key, line);
@@ -47,13 +47,13 @@ class FigureYaml extends YamlBlock {
 	}
 }
 
-/** To YAML, a value that begins with `{{` is a map in a map. Nobody means that. */
+/** Quotes values that start with a `{{` placeholder, which YAML would otherwise parse as nested maps. */
 export const withQuotes = (text: string): string =>
 	text
 		.replace(/^cluster:.*(\n .*)*/m, (cluster) => cluster.replace(/: (\{\{ *\w+ *\}\})/g, ': "$1"'))
 		.replace(/^result: +(\{\{.*)/m, (_, say: string) => `result: ${JSON.stringify(say)}`);
 
-/** The type of block that a `figure` fence becomes. */
+/** Determines the block type of a `figure` fence from its keys. */
 export function figureKind(text: string, line: number, { fail }: Mistakes): 'figure' | 'experiment' | 'simulation' {
 	const yaml = readYaml(withQuotes(text), (at, problem) => fail(line + at, problem));
 	const unknown = Object.keys(isMap(yaml) ? yaml : {}).filter((key) => !KEYS.includes(key));
@@ -62,9 +62,9 @@ export function figureKind(text: string, line: number, { fail }: Mistakes): 'fig
 }
 
 /**
- * Reads a figure with a simulation.
- * @param line of the fence
- * @param taken the IDs of the figures above it
+ * Parses a figure that runs a simulation.
+ * @param line the line number of the opening fence
+ * @param taken the IDs of the lesson's earlier figures
  */
 export function readFigure(
 	text: string,
@@ -80,7 +80,7 @@ export function readFigure(
 		figureIn(new FigureYaml(withQuotes(text), line, KEYS, own, definitions), lesson, own, taken)
 	);
 	for (const warning of own.warnings) mistakes.warn(...warning);
-	// The lines are read once for each setting, but each is reported once.
+	// Report only one error per line, because the commands are parsed again for every setting of the controls.
 	const told = found.filter((one, i) => found.findIndex((other) => other.line === one.line) === i);
 	const last = figure ? undefined : told.pop();
 	for (const one of told) mistakes.tell(one.line, one.problem);
@@ -161,7 +161,7 @@ function imagesIn(yaml: YamlBlock): ReturnType<typeof parseImages> {
 }
 
 function outcomesIn(yaml: YamlBlock, { tell }: Mistakes): Pick<Figure, 'results' | 'goal' | 'claims'> {
-	/** Each item is its `main` key alone, or has a `when`, too. */
+	/** Parses a list whose items are either a plain value, or a map with the key `main` and an optional `when`. */
 	const items = (key: string, main: string): { when?: string; value: unknown; line: number }[] =>
 		[yaml.get(key) ?? []].flat().map((item: unknown, i) => {
 			const line = yaml.list(key) ? yaml.lineOfItem(key, i) : yaml.lineOf(key);

@@ -1,4 +1,4 @@
-// Fills in one setting of the controls, and reads the cluster and the lines that this gives.
+// Substitutes one setting of a figure's controls into its cluster and commands, and parses the result.
 import type { ClusterShape } from '../../world/cluster-shape.ts';
 import { FaultError, parseFault } from '../../world/fault.ts';
 import { CLUSTER_KEYS, clusterShape } from '../cluster-yaml.ts';
@@ -11,7 +11,7 @@ import type { YamlBlock } from '../yaml-block.ts';
 import type { Figure, FigureAction, Script, Setting } from './figure.ts';
 import { dialsOf, filled, piecesOf } from './settings.ts';
 
-/** Go templates have a few words that stand alone. */
+/** Matches a leftover `{{name}}` placeholder, but not Go template keywords such as `{{end}}`. */
 const UNFILLED = /\{\{ *(?!(?:end|else|println|break|continue)\b)([a-zA-Z]\w*) *\}\}/;
 
 export class SettingReader {
@@ -70,7 +70,7 @@ export class SettingReader {
 		const written = text.trim().split('\n');
 		const first = yaml.lineWith(key, written[0]!);
 		const isOneLine = yaml.lineWith(key, `${written[0]!}\\n`) === first && key === 'controls';
-		// A control can stand for several lines.
+		// Split again after substitution, because a control's text can contain several lines.
 		const lines = written.flatMap((one, i) => {
 			const line = isOneLine ? first : first + i;
 			return this.fill(one, line)
@@ -91,7 +91,7 @@ export class SettingReader {
 		return actions;
 	}
 
-	/** A blogger's figure may never see `lesson test`. */
+	/** Validates a fault at parse time, because bloggers may never run `swarmlab lesson test` on their figures. */
 	private checkFault(text: string, machines: string[], line: number): void {
 		try {
 			if (!/\{\{|\bleader\b/.test(text)) parseFault(text, machines, '');

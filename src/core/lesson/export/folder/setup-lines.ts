@@ -12,14 +12,14 @@ import { variableOf } from './settings.ts';
 export interface LineContext {
 	cluster: ClusterShape;
 	credentials: readonly Credential[];
-	/** Replaces practice values with placeholders. */
+	/** Replaces simulated addresses, tokens and passwords with placeholders. */
 	generalize: (text: string, machine: string) => string;
 }
 
 const SYSTEM_TOOLS = /^(apt(-get|-mark)?|ufw|ip6?tables|systemctl|hostnamectl|ip)$/;
 const ASSIGNED = /^(?:export )?(\w+)=/;
 
-/** The lines that form the swarm that a lesson began with. */
+/** Returns the setup.sh lines that create the lesson's initial swarm. */
 export function formingLines({ formed, machines }: ClusterShape): string[] {
 	const [first, ...others] = formed ? machines.filter(joinsAtStart) : [];
 	if (!first) return [];
@@ -33,7 +33,7 @@ export function formingLines({ formed, machines }: ClusterShape): string[] {
 	];
 }
 
-/** A command's lines in setup.sh. */
+/** Converts a command to lines of setup.sh. */
 export function commandLines(command: Command, context: LineContext): string[] {
 	const { typed, changes } = command;
 	const text = commandText(command, context);
@@ -60,7 +60,7 @@ export function commandLines(command: Command, context: LineContext): string[] {
 				]
 			: []),
 		...(has(/^docker (stack|network) rm$/) ? ['sleep 15'] : []),
-		// A manager needs time to rejoin before the next one restarts.
+		// Sleep after restarting Docker, so that the manager can rejoin before the next manager restarts.
 		...(changes.some((one) => /^(systemctl restart docker|service docker restart)/.test(lineOf(one)))
 			? ['sleep 30']
 			: []),
@@ -81,15 +81,16 @@ function commandText({ typed, definitions }: Command, { cluster, credentials, ge
 	});
 	if (typed.cwd !== HOME) before.unshift(`cd ${shellQuote(shortPath(typed.cwd))} || exit; `);
 	let text = textOf(typed)
-		// The folders of the learner's files are there already, and files that they threw away aren't.
+		// Make mkdir and rm idempotent. The script has already created the folders, and doesn't create files that the
+		// learner discarded.
 		.replace(/^mkdir (?!-p)/, 'mkdir -p ')
 		.replace(/^rm (?!-\w*f)/, 'rm -f ')
-		// `settle` waits instead, because Docker would wait for ever for an image that's pushed later.
+		// Don't let the deploy block, because its image may only be pushed later. `settle` does the waiting instead.
 		.replace(/(stack deploy.*) --detach=false/, '$1');
 	if (typed.code === INTERRUPTED) text = text.replace(/service (create|update|scale)/, '$& --detach');
 	if (!text.includes('|') && typed.programs.some(({ output }) => /\[y[/|]n\]|\(y\|n\)/i.test(output)))
 		text = `echo y | ${text}`;
-	// A real apt also asks about packages that the simulated one doesn't have.
+	// Always pass -y, because the real apt may prompt for dependencies that aren't simulated.
 	return before.join('') + text.replace(/\bapt(-get)? install(?!.* -\w*y)/, '$& -y');
 }
 
@@ -131,7 +132,10 @@ function verbFor({ typed: { text, code, programs }, changes }: Command): string 
 		: 'run';
 }
 
-/** A task can land on another machine than in the session. A command that also uses files has to stay with them. */
+/**
+ * Returns the machine to run a command on. Commands in a task's container look the machine up, because the real swarm
+ * may schedule the task elsewhere. Commands with pipes or redirections stay on their original machine.
+ */
 function machineFor({ machine, text, programs }: Typed): string {
 	const task = programs.find((one) => one.machine === machine && /\.\d+$/.test(one.container))?.container;
 	return task !== undefined && !/[<>|]/.test(text)

@@ -6,7 +6,7 @@ const IN_SWARM = /^docker (swarm|node|stack|service|secret|config|network|exec|l
 
 const changesIn = (action: Action): Program[] => (action.type === 'command' ? action.changes : []);
 const operands = ({ args }: Program): string[] => args.filter((word) => !word.startsWith('-'));
-/** Whether all that an action changes is of one kind. */
+/** Returns true if the action makes changes, and all of them satisfy `test`. */
 const only = (action: Action, test: (program: Program) => boolean): boolean =>
 	changesIn(action).length > 0 && changesIn(action).every(test);
 const isDeploy = ({ name }: Program): boolean => /^docker stack (deploy|up)$/.test(name);
@@ -15,7 +15,7 @@ const stackOf = ({ args }: Program): string =>
 		(word, i) => !word.startsWith('-') && !/^(-c|--compose-file|--resolve-image)$/.test(args[i - 1] ?? '')
 	) ?? '';
 
-/** Leaves out the detours of a session, and puts the rest in an order that works with the final files. */
+/** Removes undone and repeated actions, and reorders the rest to work with the final versions of the files. */
 export function shorten(actions: readonly Action[]): Action[] {
 	const ordered = preparationFirst(withLastDeploys(withoutUndone(actions)));
 	return ordered.filter((action, i) => i + 1 === ordered.length || identityOf(action) !== identityOf(ordered[i + 1]!));
@@ -24,12 +24,12 @@ export function shorten(actions: readonly Action[]): Action[] {
 function identityOf(action: Action): string {
 	if (action.type === 'copy') return keyOf(action.file);
 	const { typed, definitions, changes } = action;
-	// Two runs of `openssl rand` make two passwords.
+	// Include the output, so that two runs of `openssl rand` aren't treated as duplicates.
 	const printed = changes.length === 0 && typed.written.length === 0 ? typed.programs.map(({ output }) => output) : [];
 	return [typed.machine, typed.cwd, typed.text, ...definitions.map(({ text }) => text), ...printed].join('\n');
 }
 
-/** Drops what was removed again, together with the command that removed it. */
+/** Removes actions that were later undone, along with the commands that undid them. */
 function withoutUndone(actions: readonly Action[]): Action[] {
 	let kept: Action[] = [];
 	for (const action of actions) {
@@ -39,7 +39,7 @@ function withoutUndone(actions: readonly Action[]): Action[] {
 		const tests = changesIn(action).map((program) => undoneBy(program, kept.flatMap(changesIn)));
 		const isUndone = (program: Program): boolean => tests.some((test) => test?.(program));
 		const undone = kept.filter((one) => changesIn(one).some(isUndone));
-		// A script that also did something else has to stay, and so does what cleans up after it.
+		// Only drop actions that were undone completely. Otherwise, keep both the action and its cleanup.
 		if (tests.length > 0 && tests.every(Boolean) && undone.every((one) => only(one, isUndone)))
 			kept = kept.filter((one) => !undone.includes(one));
 		else kept.push(action);
@@ -47,7 +47,9 @@ function withoutUndone(actions: readonly Action[]): Action[] {
 	return kept;
 }
 
-/** Recognizes the programs that this one takes back. undefined if it's needed in any case. */
+/**
+ * Returns a predicate that matches the earlier programs that `program` undoes, or undefined if `program` must be kept.
+ */
 function undoneBy(program: Program, earlier: readonly Program[]): ((other: Program) => boolean) | undefined {
 	const names = operands(program);
 	const isNamed = ({ args }: Program): boolean =>
@@ -55,7 +57,7 @@ function undoneBy(program: Program, earlier: readonly Program[]): ((other: Progr
 	const isHere = ({ machine }: Program): boolean => machine === program.machine;
 	const availability = (one: Program): string | undefined =>
 		/^--availability[= ](\w+) \S+$/.exec(one.args.join(' '))?.[1];
-	/** The key and the node, if a program only adds or removes one label. */
+	/** Returns "key node" if the program adds or removes exactly one node label. */
 	const label = (one: Program, verb: string): string | undefined =>
 		new RegExp(`^--label-${verb}[= ]([^\\s=]+)\\S* (\\S+)$`).exec(one.args.join(' '))?.slice(1).join(' ');
 	const kind = /^docker (secret|config|network|volume|context) rm$/.exec(program.name)?.[1];
@@ -104,8 +106,8 @@ const isUpdateIn = (stack: string, { name, args }: Program): boolean =>
 	/^docker service (update|scale|rollback)$/.test(name) && args.some((word) => word.startsWith(`${stack}_`));
 
 /**
- * Deploys each stack as it was last deployed. If other commands may have needed it before that, as a push needs the registry,
- * it's also deployed before the first of them.
+ * Keeps only the last deploy of each stack. That deploy is also run early if other commands may depend on the stack,
+ * for example to push to a registry.
  */
 function withLastDeploys(actions: readonly Action[]): Action[] {
 	let result = [...actions];
@@ -127,7 +129,10 @@ function withLastDeploys(actions: readonly Action[]): Action[] {
 	return result;
 }
 
-/** The final stack files can need secrets, networks and labels that were made late. This also closes the firewall before anything is deployed. */
+/**
+ * Moves configuration commands ahead of deploys, because the final stack files may need secrets, networks and labels
+ * that were created late. This also sets up the firewall before any service runs.
+ */
 function preparationFirst(actions: readonly Action[]): Action[] {
 	const first: Action[] = [];
 	const later: Command[] = [];
@@ -141,7 +146,7 @@ function preparationFirst(actions: readonly Action[]): Action[] {
 			!action.changes.some(({ name }) => name === 'docker swarm leave')
 		)
 			first.push(action);
-		// Nothing can move ahead of a script that also forms the swarm, or of the removal of a stack.
+		// Never reorder actions across a `docker swarm` or `docker stack rm` command.
 		else if (action.changes.some(({ name }) => /^docker (swarm|stack rm)/.test(name)))
 			first.push(...later.splice(0), action);
 		else later.push(action);

@@ -5,8 +5,9 @@ const withTag = (image: string): string =>
 	image.replace(/^docker\.io\/(library\/)?|@.*/g, '').replace(/(^|\/)[^/:]+$/, '$&:latest');
 
 /**
- * Leaves out the builds and pushes of earlier releases. With the final files, they'd fail or give new code an old tag.
- * @param used the images of the final services, and those that commands or Dockerfiles name
+ * Removes builds and pushes of image versions that are no longer used. With the final files, they would fail or give
+ * new code an old tag.
+ * @param used the images that the final services, commands and Dockerfiles refer to
  */
 export function withoutUnusedImages(actions: readonly Action[], used: readonly string[]): Action[] {
 	const missing = { build: new Set(used.map(withTag)), push: new Set(used.map(withTag)) };
@@ -17,7 +18,7 @@ export function withoutUnusedImages(actions: readonly Action[], used: readonly s
 		const [, image = '', job] = /\/images\/(.*)\/(tag|push)$/.exec(path) ?? [];
 		const [tag] = values('tag');
 		if (job === 'push') {
-			// Every push of the last build stays, because a deploy may come between two of them.
+			// Keep every push of the final build, because a deploy may depend on an earlier push.
 			const name = withTag(`${image}:${tag ?? ''}`);
 			return !tag || missing.push.delete(name) || missing.build.has(name);
 		}

@@ -1,4 +1,4 @@
-/** What a project's folder says in the learner's language. */
+/** Translated texts for an exported project folder. */
 export interface FolderWords {
 	readme(facts: ReadmeFacts): string;
 	/** The comments in settings.sh. */
@@ -27,10 +27,10 @@ export interface ReadmeFacts {
 	/** The machine whose commands run on the learner's own computer. */
 	laptop: string | undefined;
 	needsDocker: boolean;
-	/** Each public name, and the servers that it points to. */
+	/** Each public domain name, with the servers that it resolves to. */
 	names: [name: string, servers: string[]][];
-	/** Files that have private keys. */
+	/** Files and commands that weren't exported because they contain private keys. */
 	leftOut: string[];
-	/** Files and commands with practice addresses that no setting stands for. */
+	/** Files and commands that still contain simulated addresses, which the learner has to edit by hand. */
 	toEdit: string[];
 }
