@@ -6,28 +6,30 @@ import type { Change } from './store/store.ts';
 import { isAtMost } from './task-state.ts';
 
 /**
- * Why the swarm does something. Its components work in batches and wake one another, so what came before an action often
- * has nothing to do with it. They act because of an object, though: a service that wants more tasks, a task that failed, a
- * node that was drained. So the trace remembers which event last changed each object, and whoever acts on it names that
- * event as the cause.
+ * Tracks the causes of swarm actions for the trace. Components work in batches, so the event that wakes a component is
+ * often unrelated to what it does next. Instead, we record the event that last changed each object, and use it as the
+ * cause of actions on that object.
  *
- * The numbers are the same on all managers, so a new leader continues the story of the old one.
+ * All managers share these event numbers, so causes survive a change of leader.
  */
 
-/** One side of an object, where another change of it would be the wrong answer. */
+/**
+ * An aspect of an object whose last change is tracked separately, so that unrelated updates don't replace it as a
+ * cause.
+ */
 type Side =
-	/** How many tasks a service has. */
+	/** A service's replica count. */
 	| 'size'
-	/** What the tasks of a service are like. */
+	/** A service's task template and endpoint spec. */
 	| 'template'
-	/** What the managers want of a task, as opposed to what its node reports. */
+	/** A task's assignment and desired state, which the managers set. */
 	| 'order'
-	/** That a node can't keep its tasks. */
+	/** A node went down, was drained or was removed. */
 	| 'loss'
-	/** Whether a node is a manager. */
+	/** A node's desired role. */
 	| 'role';
 
-/** Notes that event `seq` told of this change. */
+/** Records trace event `seq` as the latest change of the object and of each affected aspect. */
 export function noteChange({ latest }: Trace, change: Change, seq: number): void {
 	const { id } = change;
 	latest.set(id, seq);
@@ -42,7 +44,7 @@ export function noteChange({ latest }: Trace, change: Change, seq: number): void
 	if (isRemade) latest.set(`${id} template`, seq);
 }
 
-/** The event that last changed the object, or one side of it; 0 if there was none. */
+/** Returns the trace event that last changed an object (or the given aspect of it), or 0 if there is none. */
 export function changeOf({ latest }: Trace, id: string | undefined, side?: Side): number {
 	return latest.get(side ? `${id} ${side}` : (id ?? '')) ?? 0;
 }

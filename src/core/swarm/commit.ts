@@ -3,8 +3,8 @@ import { StoreError, type MemoryStore, type WriteTx } from './store/store.ts';
 import { SwarmError } from './swarm.ts';
 
 /**
- * One transaction, awaited. What `change` throws as SwarmError comes out of it with nothing changed; errors of the store
- * come out as gRPC gives them to the caller.
+ * Runs a transaction and waits for it to commit. If `change` throws a SwarmError, the transaction is aborted and the
+ * error is rethrown. Store errors are converted to SwarmError.
  */
 export function* commit<T>(store: MemoryStore, label: string, change: (tx: WriteTx) => T): Process<T> {
 	const done = new Deferred<void>();
@@ -24,7 +24,7 @@ export function* commit<T>(store: MemoryStore, label: string, change: (tx: Write
 	return result!.value;
 }
 
-/** An error of the store that nobody has put into better words has no gRPC code of its own. */
+/** Converts a store error to a gRPC error. Only missing objects get a specific code. */
 function asSwarmError(error: StoreError): SwarmError {
 	return new SwarmError(error.kind === 'not exist' ? 'NotFound' : 'Unknown', error.message);
 }

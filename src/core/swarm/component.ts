@@ -5,17 +5,17 @@ import type { Sim } from '../sim/sim.ts';
 import type { MemoryStore } from './store/store.ts';
 
 /**
- * What every loop that only a leader runs is given (manager.go, becomeLeader). All of it is made anew by each leader;
- * `scope` ends with the leadership, and with it every timer of the component.
+ * The context passed to each leader-only component (see becomeLeader in SwarmKit's manager.go). `scope` ends when
+ * leadership is lost, which cancels the component's timers.
  */
 export interface LeaderContext {
 	readonly sim: Sim;
 	readonly scope: Scope;
 	readonly store: MemoryStore;
-	/** Dice of this component: `context.rng` is already forked for it. */
+	/** A random number generator that is already forked for this component. */
 	readonly rng: Rng;
 	readonly era: Era;
-	/** Machine of this manager, for the trace. */
+	/** Name of this manager's machine, used in trace events. */
 	readonly where: string;
 	/** Writes to the daemon's log. */
 	logError?(text: string, error: string): void;

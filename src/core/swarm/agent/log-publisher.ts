@@ -8,7 +8,7 @@ import type { TaskRunner } from './task-runner.ts';
 import type { Worker } from './worker.ts';
 
 /**
- * Publishes the output of this node's tasks to the subscriptions that want it, while the session lasts.
+ * Publishes the logs of this node's tasks to matching subscriptions, for the duration of a session.
  *
  * Source: swarmkit agent/worker.go, Subscribe; agent/agent.go, Publisher.
  */
@@ -17,7 +17,7 @@ export class LogPublisher {
 
 	constructor(
 		private readonly nodeId: string,
-		/** Ends with the session. */
+		/** The session's scope. */
 		private readonly scope: Scope,
 		private readonly worker: Worker,
 		private readonly call: (request: LogRequest) => Process<unknown>
@@ -51,7 +51,10 @@ export class LogPublisher {
 		open?.scope.end();
 	}
 
-	/** Without --follow a node is done when the tasks it has now have told everything. */
+	/**
+	 * Waits until the current tasks' logs are published. Then, unless --follow is set, reports that this node has
+	 * finished.
+	 */
 	private *publishAll({ id, options }: SubscriptionMessage, procs: readonly Proc[]): Process {
 		for (const proc of procs) yield* waitFor(proc);
 		if (options.follow) return 0;
@@ -76,7 +79,7 @@ export class LogPublisher {
 		}
 	}
 
-	/** @returns false when nobody wants to hear any more */
+	/** Sends a request to the log broker. Returns false if the request fails. */
 	private *tell(request: LogRequest): Process<boolean> {
 		try {
 			yield* this.call(request);

@@ -1,18 +1,18 @@
 import type { Rng } from '../../sim/rng.ts';
 
-/** swarmkit remotes/remotes.go: what an observation counts, and how much of the old weight it leaves. */
+/** Parameters of the moving average that gives each manager its weight. Source: swarmkit remotes/remotes.go. */
 const OBSERVATION = 10;
 const SMOOTHING = 0.7;
-/** Who has a bad name is chosen only when all have. */
+/** Added to every weight, so that a manager can be selected even if no weight is positive. */
 const BIAS = 0.001;
 
-/** Managers that an agent can turn to, weighted by how well the last attempts went. */
+/** The managers that an agent can connect to, weighted by the success of recent attempts. */
 export class Remotes {
 	private readonly weights = new Map<string, number>();
 
 	constructor(private readonly rng: Rng) {}
 
-	/** The list as a manager tells it: those on it gain, others are forgotten. */
+	/** Replaces the list of managers, and records a positive observation for each of them. */
 	set(machines: readonly string[]): void {
 		for (const known of [...this.weights.keys()]) if (!machines.includes(known)) this.weights.delete(known);
 		for (const machine of machines) this.observe(machine, true);
@@ -24,7 +24,7 @@ export class Remotes {
 		this.weights.set(machine, Math.ceil(SMOOTHING * observed + (1 - SMOOTHING) * weight));
 	}
 
-	/** One at random by weight; '' when none is known. */
+	/** Picks a manager by weighted random choice. Returns '' if there are no managers. */
 	select(): string {
 		const entries = [...this.weights].map(([machine, weight]) => [machine, Math.max(0, weight) + BIAS] as const);
 		let total = 0;

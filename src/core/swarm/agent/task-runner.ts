@@ -6,26 +6,25 @@ import type { LogSubscribeOptions } from '../swarm.ts';
 import { TaskError, type Controller, type Executor, type LogReader } from './controller.ts';
 import { resolve, step } from './task.ts';
 
-/** Pause before a step is tried again that has failed for the time being. */
+/** Delay before retrying a step that failed with a temporary error. */
 const RETRY_MS = 1000;
 
 /**
- * Drives one task on this node, one step at a time, and reports each new status. A task that must end interrupts the
- * step it is in.
+ * Runs one task on this node, step by step, and reports each new status.
  *
- * Source: swarmkit agent/task.go. There every change of the task interrupts the step; here only one that ends the task:
- * an operation that would only be begun again is left to finish.
+ * Source: swarmkit agent/task.go. SwarmKit interrupts the current step whenever the task changes. We only interrupt it
+ * when the task must stop, since the step would otherwise just be repeated.
  */
 export class TaskRunner {
 	private controller: Controller | undefined;
 	private proc: Proc | undefined;
 	private readonly changed = new WaitQueue();
 	private isClosing = false;
-	/** In an operation that may be interrupted. */
+	/** True while a step that can be interrupted is running. */
 	private isInterruptible = false;
 
 	constructor(
-		/** As assigned, but with the status as known here. */
+		/** The assigned task, with its locally observed status. */
 		public task: Task,
 		private readonly scope: Scope,
 		private readonly executor: Executor,
@@ -36,25 +35,25 @@ export class TaskRunner {
 		this.proc = this.scope.spawn(this.run(), { name: `task ${this.task.id}` });
 	}
 
-	/** The manager has changed the task. */
+	/** Applies a task update from the manager. */
 	update(task: Task): void {
-		// The desired state never goes back.
+		// Ignore stale updates: the desired state only moves forward.
 		if (isBefore(task.desiredState, this.task.desiredState)) return;
-		// The status known here is the true one.
+		// Keep the local status, which is at least as recent as the manager's.
 		this.task = { ...task, status: this.task.status };
 		this.controller?.update(this.task);
 		this.wake();
 	}
 
-	/** Not assigned any more: stops it and removes what was made for it. */
+	/** Stops the task and removes its container. Called when the task is no longer assigned to this node. */
 	close(): void {
 		this.isClosing = true;
 		this.wake();
 	}
 
-	/** The task's output; undefined when it has none to read. */
+	/** Returns a reader for the task's logs, or undefined if they aren't available. */
 	*logs(options: LogSubscribeOptions): Process<LogReader | undefined> {
-		// A task that was begun in this very turn has no controller yet.
+		// If the task was only just started, yield so that `run` can create its controller.
 		if (!this.controller) yield* sleep(0);
 		return yield* this.controller?.logs(options) ?? noReader();
 	}
@@ -93,7 +92,7 @@ export class TaskRunner {
 		try {
 			if (isBefore(this.task.status.state, 'COMPLETE')) yield* controller.shutdown();
 		} catch (error) {
-			// Best effort, as in SwarmKit: what cannot be stopped is removed by force.
+			// Like SwarmKit, ignore shutdown errors. The container is forcibly removed below.
 			if (!(error instanceof TaskError)) throw error;
 		}
 		try {

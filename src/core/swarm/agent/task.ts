@@ -5,19 +5,18 @@ import { TaskError, type Controller } from './controller.ts';
 
 export interface StepResult {
 	/**
-	 * next: go on with the next step. noop: nothing to do until the task changes. retry: the same step again, later or
-	 * when the task has changed.
+	 * What the caller should do: run the next step ('next'), wait for the task to change ('noop'), or repeat this step
+	 * later ('retry').
 	 */
 	outcome: 'next' | 'noop' | 'retry';
 	status: TaskStatus;
 }
 
 /**
- * One step of a task towards its desired state: at most one operation of its controller.
+ * Advances a task one step towards its desired state, calling at most one controller operation.
  *
- * Active states (PREPARING, STARTING, RUNNING) run their operation even if the next state passes the desired one; the
- * others only advance while they are before it. An error is fatal unless temporary: REJECTED before STARTING, FAILED
- * from then on. A signal has interrupted the operation: the task has changed meanwhile, so look again.
+ * In PREPARING, STARTING and RUNNING, the operation runs even if it takes the task past its desired state. A temporary
+ * error or an interrupt results in a retry. Other errors make the task REJECTED before STARTING, and FAILED afterwards.
  *
  * Source: swarmkit agent/exec/controller.go, Do.
  */
@@ -82,9 +81,9 @@ function* perform(
 }
 
 /**
- * A running task whose wait was interrupted: the interrupted step could not read its ports any more, so it reports itself
- * again without them, as of now. `service ps` then says "Shutdown  Running less than a second ago" and shows no port.
- * Source: swarmkit agent/exec/controller.go, Do (PortStatus on a cancelled context).
+ * Returns the status to report after an interrupted step. Like in SwarmKit, a running task loses its ports and gets a
+ * new timestamp, so `service ps` shows "Running less than a second ago". Source: swarmkit agent/exec/controller.go, Do
+ * (PortStatus on a cancelled context).
  */
 function interrupted(status: TaskStatus, timestamp: () => string): TaskStatus {
 	if (status.state !== 'RUNNING') return status;
@@ -92,7 +91,7 @@ function interrupted(status: TaskStatus, timestamp: () => string): TaskStatus {
 	return { ...rest, timestamp: timestamp() };
 }
 
-/** Container and ports as the controller knows them now. */
+/** Returns `status` with the controller's current container and port details. */
 function observe(status: TaskStatus, controller: Controller): TaskStatus {
 	const { containerId, pid, exitCode, ports } = controller.status();
 	const observed = { ...status };
@@ -113,8 +112,8 @@ function withoutError({ err: _, ...status }: TaskStatus): TaskStatus {
 }
 
 /**
- * Asks the executor for a controller. A task without one is REJECTED, or FAILED if it had been started; one with is at
- * least ACCEPTED.
+ * Creates a task's controller and advances the task to at least ACCEPTED. On error, the task becomes REJECTED, or
+ * FAILED if it had already started.
  *
  * Source: swarmkit agent/exec/executor.go, Resolve.
  */

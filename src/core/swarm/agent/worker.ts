@@ -5,8 +5,8 @@ import type { Executor } from './controller.ts';
 import { TaskRunner } from './task-runner.ts';
 
 /**
- * The tasks of this node, in memory and on its disk. What was assigned goes on running without a dispatcher, and is
- * taken up again after a restart of the daemon.
+ * Manages this node's tasks and saves them to disk. Tasks keep running without a dispatcher, and are restored after a
+ * daemon restart.
  *
  * Source: swarmkit agent/worker.go, storage.go.
  */
@@ -21,12 +21,15 @@ export class Worker {
 		private readonly report: (task: Task) => void
 	) {}
 
-	/** Takes up what the disk holds. */
+	/** Restores the tasks saved on disk. */
 	start(): void {
 		for (const task of Object.values(this.disk.tasks)) this.startTask(task);
 	}
 
-	/** @param causes for the trace: why each of the tasks has come */
+	/**
+	 * Applies an assignment from the dispatcher.
+	 * @param causes for each task, the trace event that caused its assignment
+	 */
 	assign(tasks: readonly Task[], removed: readonly string[], complete: boolean, causes: readonly number[] = []): void {
 		const { trace } = this.scope.sim;
 		const wanted = new Set(tasks.map((task) => task.id));
@@ -45,7 +48,7 @@ export class Worker {
 			this.save(runner.task);
 			return;
 		}
-		// A status that we have seen ourselves is newer than what a manager tells of it.
+		// Prefer the status saved on disk, because the manager's copy may be stale.
 		const known = this.disk.tasks[task.id];
 		const taken = known ? { ...task, status: known.status } : task;
 		this.save(taken);
@@ -56,13 +59,13 @@ export class Worker {
 		return [...this.runners.values()];
 	}
 
-	/** Told of every task that is begun from now on. */
+	/** Registers a listener for newly started tasks. Returns a function that unregisters it. */
 	onTask(listener: (runner: TaskRunner) => void): () => void {
 		this.listeners.add(listener);
 		return () => this.listeners.delete(listener);
 	}
 
-	/** Statuses that a new session has to tell, because the dispatcher may have missed them. */
+	/** Returns all tasks with their current local status. */
 	tasks(): Task[] {
 		return [...this.runners.values()].map((runner) => runner.task);
 	}
@@ -75,7 +78,7 @@ export class Worker {
 
 	private startTask(task: Task): void {
 		const runner = new TaskRunner(task, this.scope, this.executor, (changed) => {
-			// The last words of a task that is not assigned any more are of no use to anybody.
+			// Ignore status changes of tasks that are no longer assigned.
 			if (this.runners.get(task.id) !== runner) return;
 			this.save(changed);
 			this.report(changed);

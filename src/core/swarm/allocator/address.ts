@@ -18,7 +18,7 @@ export interface Prefix {
 
 const bitsOf = (family: 4 | 6): number => (family === 4 ? 32 : 128);
 
-/** @returns undefined for what is no address */
+/** Parses an IPv4 or IPv6 address. Returns undefined if it's invalid. */
 export function parseAddress(text: string): Address | undefined {
 	return text.includes(':') ? parseV6(text) : parseV4(text);
 }
@@ -32,7 +32,7 @@ export function formatAddress({ family, value }: Address): string {
 	return `${hex(groups.slice(0, run.start))}::${hex(groups.slice(run.start + run.length))}`;
 }
 
-/** Parses CIDR form; bits beyond the mask are dropped. @returns undefined for what is none */
+/** Parses a subnet in CIDR notation and clears its host bits. Returns undefined if it's invalid. */
 export function parsePrefix(text: string): Prefix | undefined {
 	const slash = text.indexOf('/');
 	if (slash < 0) return undefined;
@@ -42,7 +42,7 @@ export function parsePrefix(text: string): Prefix | undefined {
 	return prefixAt(address, Number(mask));
 }
 
-/** The subnet of this mask length that holds the address. */
+/** Returns the subnet with the given prefix length that contains the address. */
 export function prefixAt({ family, value }: Address, length: number): Prefix {
 	const size = 1n << BigInt(bitsOf(family) - length);
 	const first = (value / size) * size;

@@ -13,12 +13,11 @@ const RETRY_MS = 5 * 60_000;
 const DEFAULT_POOL: PoolSource = { base: '10.0.0.0/8', size: 24 };
 
 /**
- * Gives networks their subnets, nodes and services and tasks their addresses, services their published ports; a task
- * whose service has all it needs goes from NEW to PENDING.
+ * Starts the allocator, which assigns subnets, IP addresses and published ports, and then moves tasks from NEW to
+ * PENDING. Its state is in memory, so a new leader first rebuilds it from the store.
  *
- * Source: swarmkit manager/allocator/network.go. Its books are in memory: a new leader reads them
- * from the store first, and then gives out what is missing.
- * @param retryMs how often at most what failed is tried again although nothing was freed
+ * Source: swarmkit manager/allocator/network.go.
+ * @param retryMs minimum interval between retries of failed allocations, unless resources are freed
  */
 export function startAllocator(context: LeaderContext, retryMs = RETRY_MS): void {
 	new Allocator(context, retryMs).start();
@@ -28,21 +27,26 @@ class Allocator {
 	private networks!: NetworkAllocator;
 	private readonly ports = new PortAllocator();
 	private ingressId: string | undefined;
-	/** Changes not looked at yet. */
+	/** Store changes that haven't been processed yet. */
 	private queue: Change[] = [];
 	private awake = false;
 	private readonly pendingTasks = new Set<string>();
-	/** What could not be allocated, to be tried again. Of services also the endpoint as far as it went. */
+	/**
+	 * Objects whose allocation failed and will be retried. Services are stored with their partially allocated endpoint.
+	 */
 	private readonly waitingNetworks = new Set<string>();
 	private readonly waitingServices = new Map<string, Service>();
 	private readonly waitingTasks = new Set<string>();
 	private readonly logged = new Set<string>();
 	private somethingWasFreed = false;
-	/** For the trace: the change that freed something. */
+	/** The trace event that freed resources, used as the cause of retried allocations. */
 	private freedBy = 0;
-	/** Nodes whose addresses were looked at since the last address was freed: a batch has many tasks for each of them. */
+	/**
+	 * Nodes whose addresses were already checked in this batch, to avoid checking once per task. Cleared when a task's
+	 * addresses are freed.
+	 */
 	private readonly settledNodes = new Set<string>();
-	/** Overlay networks that the tasks on a node use, as long as those stay the same: a node can have a thousand tasks. */
+	/** Caches the overlay networks used by each node's tasks, because a node can have a thousand tasks. */
 	private readonly networksOfTasks = new Map<string, string[]>();
 	private lastRetryMs: number;
 
@@ -71,7 +75,7 @@ class Allocator {
 		this.queue.push(...changes);
 		if (this.awake) return;
 		this.awake = true;
-		// Not within the commit that told us.
+		// Defer processing until the current commit has finished.
 		this.context.scope.after(0, () => {
 			this.awake = false;
 			const seen = this.queue;
@@ -80,9 +84,12 @@ class Allocator {
 		});
 	}
 
-	// ── a new leader ───────────────────────────────────────────────────────────────────────────────────────────────
+	// ── Initialisation ──
 
-	/** What has addresses already comes first, so that nobody else is given them. */
+	/**
+	 * Rebuilds the allocator's state from the store. Existing addresses are reserved first, so that they aren't allocated
+	 * twice.
+	 */
 	private init(tx: WriteTx): void {
 		const ingress = tx.all('network').find(isIngress);
 		if (ingress && this.allocateNetwork(tx, ingress)) this.ingressId = ingress.id;
@@ -107,7 +114,7 @@ class Allocator {
 		}
 	}
 
-	// ── changes ────────────────────────────────────────────────────────────────────────────────────────────────────
+	// ── Store changes ──
 
 	private process(tx: WriteTx, changes: readonly Change[]): string | undefined {
 		let label: string | undefined;
@@ -131,7 +138,7 @@ class Allocator {
 		return done.length > 0 ? `address ${shortNames(done)}` : label;
 	}
 
-	/** @returns a label for the log when something was written */
+	/** Processes one store change. Returns a label for the Raft entry if anything was written. */
 	private processOne(tx: WriteTx, change: Change): string | undefined {
 		switch (change.kind) {
 			case 'network':
@@ -161,7 +168,7 @@ class Allocator {
 	private onNetworkCreated(tx: WriteTx, id: string): string | undefined {
 		const network = tx.get('network', id);
 		if (!network || this.networks.isAllocated(id)) return undefined;
-		// There is only one routing mesh.
+		// Only one ingress network can be allocated.
 		if (isIngress(network) && this.ingressId !== undefined) return undefined;
 		if (!this.allocateNetwork(tx, network)) return undefined;
 		if (isIngress(network)) this.ingressId = id;
@@ -231,7 +238,7 @@ class Allocator {
 			const service = tx.get('service', id);
 			this.waitingServices.delete(id);
 			if (!service) continue;
-			// The store still shows the endpoint from before the attempt; ours is what the books say.
+			// Use the endpoint from the failed attempt. It matches the allocator's state, while the store's copy is outdated.
 			const { endpoint: _, ...rest } = service;
 			const asFarAsItWent = kept.endpoint ? { ...rest, endpoint: kept.endpoint } : rest;
 			if (!this.isServiceAllocated(asFarAsItWent, false)) this.allocateService(tx, asFarAsItWent, false);
@@ -239,9 +246,9 @@ class Allocator {
 		this.allocateTasks(tx, this.waitingTasks);
 	}
 
-	// ── one object ─────────────────────────────────────────────────────────────────────────────────────────────────
+	// ── Allocation ──
 
-	/** @returns whether it has its subnet now */
+	/** Allocates a network's subnets. On failure, queues the network for a retry and returns false. */
 	private allocateNetwork(tx: WriteTx, network: Network): boolean {
 		const allocated = attempt(() => this.networks.allocate(network));
 		if (!allocated) {
@@ -261,7 +268,9 @@ class Allocator {
 		return ports === 0 || arePortsAllocated(service, onInit);
 	}
 
-	/** Ports first, then virtual IPs. A conflict leaves the service, and so its tasks, waiting. */
+	/**
+	 * Allocates a service's ports and then its virtual IPs. On failure, queues the service for a retry and returns false.
+	 */
 	private allocateService(tx: WriteTx, stored: Service, existingOnly: boolean): boolean {
 		let service = stored;
 		if (service.spec.endpoint && needsIngress(service)) {
@@ -295,13 +304,13 @@ class Allocator {
 		return true;
 	}
 
-	/** Retries are only logged in debug mode. */
+	/** Logs only the first failure for each object. SwarmKit logs retries at debug level. */
 	private logOnce(id: string, text: string, error: string): void {
 		if (!this.logged.has(id)) this.context.logError?.(text, error);
 		this.logged.add(id);
 	}
 
-	/** A failed allocation has freed the ports in the books already. */
+	/** Returns the service without its ports, which a failed port allocation has already released. */
 	private withoutPorts(service: Service): Service {
 		if (!service.endpoint) return service;
 		const { ports: _, ...endpoint } = service.endpoint;
@@ -313,7 +322,7 @@ class Allocator {
 		return this.ports.deallocate(this.networks.deallocateService(service));
 	}
 
-	/** @returns the tasks that are PENDING now */
+	/** Allocates the given tasks. Returns those that succeeded, and removes them from `ids`. */
 	private allocateTasks(tx: WriteTx, ids: Set<string>): Task[] {
 		const done: Task[] = [];
 		for (const id of [...ids]) {
@@ -337,7 +346,7 @@ class Allocator {
 				(error) => this.logOnce(stored.id, 'task allocation failure', error)
 			);
 			if (!allocated) return 'failed';
-			// The task carries its service's endpoint as it is now: ports and virtual IPs.
+			// Copy the service's current ports and virtual IPs to the task.
 			task = service?.endpoint ? { ...allocated, endpoint: service.endpoint } : allocated;
 		}
 		if (isBefore(task.status.state, 'PENDING')) {
@@ -346,14 +355,17 @@ class Allocator {
 		}
 		if (sameSpec(task, stored)) return 'done';
 		const { trace } = this.context.sim;
-		// A task that had to wait gets its addresses because of what was freed; any other because it's there.
+		// For a retried task, the trace cause is the event that freed resources. Otherwise, it's the task's last change.
 		const freedBy = this.waitingTasks.has(task.id) ? trace.cause : 0;
 		trace.because(freedBy || changeOf(trace, task.id), () => tx.update('task', task));
 		this.networksOfTasks.delete(task.nodeId ?? '');
 		return 'done';
 	}
 
-	/** The ingress network for services that publish ports on it, then those of the spec. */
+	/**
+	 * Adds a task's network attachments: the ingress network if its service needs it, followed by the networks in the
+	 * spec.
+	 */
 	private withAttachments(tx: WriteTx, task: Task, service: Service | undefined): Task {
 		if ((task.networks ?? []).length > 0) return task;
 		const networks: NetworkAttachment[] = [];
@@ -368,8 +380,8 @@ class Allocator {
 	}
 
 	/**
-	 * A node has an address of its own on the ingress network, and on every overlay network that a task on it is
-	 * attached to. @returns whether something changed
+	 * Gives a node an address on the ingress network and on each overlay network that its tasks use. Returns true if the
+	 * node changed.
 	 */
 	private allocateNode(tx: WriteTx, nodeId: string, existingOnly: boolean): boolean {
 		const node = tx.get('node', nodeId);
@@ -401,7 +413,7 @@ class Allocator {
 		let ofTasks = this.networksOfTasks.get(nodeId);
 		if (!ofTasks) {
 			const ids = new Set<string>();
-			// Docker 1.12 gives nodes no addresses: there, the second service on 10.0.10.0/24 has 10.0.10.4.
+			// In Docker 1.12, nodes don't get addresses on their tasks' networks.
 			const tasks = this.context.era.capabilities.nodeAddresses ? tx.tasksOfNode(nodeId) : [];
 			for (const task of tasks) {
 				if (!isAtMost(task.status.state, 'RUNNING')) continue;
@@ -440,7 +452,9 @@ function isOverlay(network: Network | undefined): boolean {
 	return network?.driverState?.name === 'overlay' || network?.spec.driverConfig?.name === 'overlay';
 }
 
-/** What cannot be allocated now is tried again later. The API doesn't tell anybody. */
+/**
+ * Runs an allocation, and returns undefined if it fails. Like in SwarmKit, the error isn't reported through the API.
+ */
 function attempt<T>(allocate: () => T, onFailure?: (error: string) => void): T | undefined {
 	try {
 		return allocate();

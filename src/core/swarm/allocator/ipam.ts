@@ -9,7 +9,7 @@ import {
 	type Prefix
 } from './address.ts';
 
-/** Something could not be allocated: why, in libnetwork's and SwarmKit's words. */
+/** Thrown when an allocation fails. The messages match libnetwork's and SwarmKit's. */
 export class AllocationError extends Error {
 	override name = 'AllocationError';
 }
@@ -18,7 +18,9 @@ export const NO_ADDRESSES = 'no available addresses on this pool';
 export const OUT_OF_RANGE = 'requested address is out of range';
 const OVERLAP = 'invalid pool request: Pool overlaps with other one on this address space';
 
-/** Where pools come from that nobody asked for by name: slices of `size` bits out of `base`, in order of address. */
+/**
+ * A default address pool. `base` is split into subnets with prefix length `size`, which are allocated in address order.
+ */
 export interface PoolSource {
 	base: string;
 	size: number;
@@ -26,7 +28,7 @@ export interface PoolSource {
 
 interface Pool {
 	prefix: Prefix;
-	/** Only addresses in here are handed out by themselves. */
+	/** The part of the subnet that dynamic addresses are allocated from. */
 	range: Prefix;
 	taken: Set<bigint>;
 	/** Where the search for the next address begins. */
@@ -34,34 +36,34 @@ interface Pool {
 }
 
 interface SliceStart {
-	/** Index of the space's source. */
+	/** Index into the address space's list of default pools. */
 	source: number;
 	value: bigint;
 }
 
 /**
- * Pools and the addresses in them. Addresses are serial: the next free one after the last handed out, and only then
- * around to the beginning; one that was released is not used again before that.
+ * Allocates subnets and the IP addresses in them. Addresses are allocated sequentially, so a released address isn't
+ * reused until the search wraps around.
  *
  * Source: moby daemon/libnetwork/ipams/defaultipam.
  */
 export class Ipam {
-	/** Key of a pool: space/pool[/range]. */
+	/** Allocated pools, keyed by `space/subnet[/range]`. */
 	private readonly pools = new Map<string, Pool>();
 
-	/** Where the search for a free slice begins, by space. */
+	/** Where the search for the next free subnet starts, for each address space. */
 	private readonly starts = new Map<string, SliceStart>();
 
-	/** @param isSerial a slice that was released is only used again after all others */
+	/** @param isSerial true to allocate subnets sequentially instead of reusing released subnets first */
 	constructor(
 		private readonly sources: Readonly<Record<string, readonly PoolSource[]>>,
 		private readonly isSerial = false
 	) {}
 
 	/**
-	 * @param pool CIDR form; '' for the next free slice of the space; `0.0.0.0/25` for one of that size
-	 * @param range part of it to hand out addresses from, '' for all
-	 * @returns the pool's key and its CIDR form
+	 * Allocates a subnet, and returns its pool ID and CIDR.
+	 * @param pool a CIDR, '' for any free subnet, or for example `0.0.0.0/25` for any free /25
+	 * @param range the range for dynamic addresses, or '' for the whole subnet
 	 * @throws AllocationError
 	 */
 	requestPool(space: string, pool: string, range = ''): { id: string; pool: string } {
@@ -81,21 +83,21 @@ export class Ipam {
 		const id = `${space}/${text}${rangePrefix ? `/${formatPrefix(rangePrefix)}` : ''}`;
 		if (this.pools.has(id)) throw new AllocationError(OVERLAP);
 		for (const other of this.poolsOf(space)) {
-			// The same pool may be asked for again with another range in it.
+			// Allow the same subnet to be requested again with a different range.
 			if (formatPrefix(other) !== text && overlaps(other, prefix)) throw new AllocationError(OVERLAP);
 		}
 		this.pools.set(id, { prefix, range: rangePrefix ?? prefix, taken: reserved(prefix), cursor: prefix.first });
 		return { id, pool: text };
 	}
 
-	/** @throws AllocationError */
+	/** @throws AllocationError if the pool doesn't exist */
 	releasePool(id: string): void {
 		if (!this.pools.delete(id)) throw new AllocationError('address space does not contain specified address pool');
 	}
 
 	/**
-	 * @param address a certain one; undefined for the next
-	 * @returns in CIDR form, with the mask of the pool
+	 * Allocates an address from a pool, and returns it in CIDR notation.
+	 * @param address a specific address, or undefined for the next free address
 	 * @throws AllocationError
 	 */
 	requestAddress(id: string, address?: string): string {
@@ -115,7 +117,7 @@ export class Ipam {
 		return `${formatAddress({ family, value })}/${length}`;
 	}
 
-	/** @throws AllocationError */
+	/** @throws AllocationError if the pool or the address is invalid */
 	releaseAddress(id: string, address: string | undefined): void {
 		const pool = this.poolAt(id);
 		const value = address === undefined ? undefined : parseAddress(address)?.value;
@@ -160,7 +162,7 @@ export class Ipam {
 	}
 }
 
-/** The address of the subnet itself and the one for broadcasts, where the subnet is large enough to have them. */
+/** Returns a subnet's reserved network and broadcast addresses. Subnets with one or two addresses have none. */
 function reserved({ family, first, last }: Prefix): Set<bigint> {
 	if (last - first < 2n) return new Set();
 	return new Set(family === 4 ? [first, last] : [first]);

@@ -4,31 +4,31 @@ import { AllocationError, Ipam, NO_ADDRESSES, OUT_OF_RANGE, type PoolSource } fr
 const SPACE = 'GlobalDefault';
 const VXLAN_FIRST = 4_096;
 const VXLAN_OPTION = 'com.docker.network.driver.overlay.vxlanid_list';
-/** Drivers that give out addresses on each node by themselves. */
+/** Network drivers that allocate addresses locally on each node. */
 const NODE_LOCAL: ReadonlySet<string> = new Set(['bridge', 'host', 'ipvlan', 'macvlan', 'null']);
 
 interface Known {
 	nodeLocal: boolean;
 	ingress: boolean;
-	/** Keys of the pools in `Ipam`, in the order of the network's subnets. */
+	/** The IPAM pool ID of each of the network's subnets. */
 	pools: string[];
-	/** Address in CIDR form → pool. */
+	/** Maps each allocated address, in CIDR notation, to its pool ID. */
 	addresses: Map<string, string>;
 	vxlan: number;
 }
 
 export interface NetworkDefaults {
-	/** In order; e.g. 10.0.0.0/8 in slices of /24. */
+	/** The default address pools, in order of use. For example, 10.0.0.0/8 split into /24 subnets. */
 	pools: readonly PoolSource[];
-	/** Subnet of the ingress network where it comes first; '' to take the next slice. */
+	/** Preferred subnet for the ingress network, or '' to use the next free subnet. */
 	ingressSubnet: string;
-	/** See `Ipam`. */
+	/** True to allocate subnets sequentially instead of reusing released subnets first. */
 	serialSubnets?: boolean;
 }
 
 /**
- * Subnets, VXLAN numbers, virtual IPs and addresses of attachments. It lives in the memory of one leader; a new leader
- * feeds it with what is in the store. Methods return changed copies.
+ * Allocates subnets, VXLAN IDs, virtual IPs, and task and node addresses. Each new leader rebuilds this state from the
+ * store. Methods return modified copies of their arguments.
  *
  * Source: moby daemon/libnetwork/cnmallocator/networkallocator.go.
  */
@@ -55,7 +55,10 @@ export class NetworkAllocator {
 		return this.networks.get(networkId)?.nodeLocal ?? false;
 	}
 
-	/** @throws AllocationError */
+	/**
+	 * Allocates a network's subnets, gateways and VXLAN ID.
+	 * @throws AllocationError
+	 */
 	allocate(network: Network): Network {
 		const { id, spec } = network;
 		if (this.networks.has(id)) throw new AllocationError(`network ${id} already allocated`);
@@ -73,12 +76,13 @@ export class NetworkAllocator {
 		this.networks.set(id, known);
 		const options = { ...spec.driverConfig?.options, [VXLAN_OPTION]: String(known.vxlan) };
 		const allocated = { ...network, driverState: { name: driver, options }, ipam };
-		// Upstream fills the gateway in where it read the subnet, so it shows in the spec as well.
+		// Moby fills in the gateway in place. If the subnet came from the spec, the gateway therefore appears in the spec
+		// too.
 		const inSpec = (network.ipam?.configs ?? []).length === 0 && (spec.ipam?.configs ?? []).length > 0;
 		return inSpec ? { ...allocated, spec: { ...spec, ipam: { ...spec.ipam, configs: ipam.configs } } } : allocated;
 	}
 
-	/** @throws AllocationError */
+	/** @throws AllocationError if the network isn't allocated */
 	deallocate(networkId: string): void {
 		const known = this.networks.get(networkId);
 		if (!known) throw new AllocationError(`could not get networker state for network ${networkId}`);
@@ -97,7 +101,7 @@ export class NetworkAllocator {
 			for (const config of this.poolConfigs(network)) {
 				const { id, pool } = this.ipam.requestPool(SPACE, config.subnet, config.range);
 				known.pools.push(id);
-				// The gateway takes the first address; so the first task gets the second.
+				// By default, the gateway gets the subnet's first host address.
 				const gateway = this.ipam.requestAddress(id, config.gateway || undefined);
 				configs.push({ ...config, subnet: pool, gateway: gateway.slice(0, gateway.indexOf('/')) });
 			}
@@ -109,7 +113,7 @@ export class NetworkAllocator {
 		return { driver: { name: 'default' }, configs };
 	}
 
-	/** What the store has, else what the user asked for, else one subnet of our choice. */
+	/** Returns the subnets to request: those allocated earlier, or those in the spec, or one default subnet. */
 	private poolConfigs(network: Network): IpamConfig[] {
 		const stored = network.ipam?.configs ?? [];
 		if (stored.length > 0) return stored;
@@ -151,14 +155,14 @@ export class NetworkAllocator {
 			if (!targets.every((target) => vips.some((vip) => vip.networkId === target))) return false;
 		}
 		if (!vips.every((vip) => this.isVipWanted(service, vip.networkId, targets))) return false;
-		// A new leader doesn't know yet that the address on the ingress network is taken.
+		// A new leader must still reserve the service's existing address on the ingress network.
 		const usesIngress = vips.some(({ networkId }) => this.networks.get(networkId)?.ingress);
 		if (usesIngress && !this.services.has(service.id)) return false;
 		return mode !== 'DNSRR' || !this.services.has(service.id);
 	}
 
 	/**
-	 * One virtual IP for every network, none with DNS round robin.
+	 * Allocates a virtual IP on each of the service's networks, unless it uses DNS round robin.
 	 * @throws AllocationError
 	 */
 	allocateService(service: Service): Service {
@@ -200,7 +204,7 @@ export class NetworkAllocator {
 		return targets.includes(networkId);
 	}
 
-	/** Networks of the service that get addresses from here. */
+	/** Returns the IDs of the service's networks, excluding node-local networks. */
 	private targets(service: Service): string[] {
 		return networkTargets(service)
 			.map(({ target }) => target)
@@ -223,13 +227,16 @@ export class NetworkAllocator {
 
 	// ── tasks and nodes ────────────────────────────────────────────────────────────────────────────────────────────
 
-	/** Whether all addresses of the task are known here; a task without networks has none. */
+	/** Returns true if the task has network attachments and all their addresses are allocated. */
 	isTaskAllocated(task: Task): boolean {
 		const attachments = task.networks ?? [];
 		return attachments.length > 0 && attachments.every((attachment) => this.isKnown(attachment));
 	}
 
-	/** @throws AllocationError 'could not find an available IP' */
+	/**
+	 * Allocates an address on each of the task's networks.
+	 * @throws AllocationError
+	 */
 	allocateTask(task: Task): Task {
 		const networks: NetworkAttachment[] = [];
 		try {
@@ -256,7 +263,10 @@ export class NetworkAllocator {
 		return this.attachments.has(`${nodeId} ${attachment.networkId}`) && this.isKnown(attachment);
 	}
 
-	/** A node's own address on a network, for its load balancer. @throws AllocationError */
+	/**
+	 * Allocates the address of a node's load balancer on a network.
+	 * @throws AllocationError
+	 */
 	allocateAttachment(nodeId: string, attachment: NetworkAttachment): NetworkAttachment {
 		const attached = this.attach(attachment);
 		this.attachments.add(`${nodeId} ${attachment.networkId}`);
@@ -291,7 +301,10 @@ export class NetworkAllocator {
 		if (known) for (const address of addresses) this.releaseAddress(known, address);
 	}
 
-	/** @param wanted CIDR form, '' for the next; @returns undefined when there is none */
+	/**
+	 * Allocates an address from any of the network's pools. Returns undefined if no pool can provide it.
+	 * @param wanted an address in CIDR notation, or '' for the next free address
+	 */
 	private takeAddress(known: Known, wanted: string): string | undefined {
 		const address = wanted === '' ? undefined : wanted.split('/')[0];
 		for (const pool of known.pools) {
@@ -317,18 +330,18 @@ export class NetworkAllocator {
 	}
 }
 
-/** Engines before 17.05 marked the network by label and name. */
+/** Returns true for the ingress network. Before Docker 17.05, it was identified by its name and a label. */
 export function isIngress({ spec }: Network): boolean {
 	const { labels, name } = spec.annotations;
 	return spec.ingress === true || (name === 'ingress' && labels?.['com.docker.swarm.internal'] !== undefined);
 }
 
-/** The routing mesh is there for services that publish a port on it. */
+/** Returns true if the service publishes a port through the routing mesh. */
 export function needsIngress(service: Service | undefined): boolean {
 	return (service?.spec.endpoint?.ports ?? []).some((port) => port.publishMode === 'INGRESS');
 }
 
-/** The task's networks; services of old clients have them in the service itself. */
+/** Returns the networks in the task template, falling back to the service-level field that old clients use. */
 function networkTargets({ spec }: Service): { target: string; aliases?: string[] }[] {
 	const own = spec.task.networks ?? [];
 	return own.length > 0 ? own : (spec.networks ?? []);

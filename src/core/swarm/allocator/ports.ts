@@ -6,8 +6,8 @@ const DYNAMIC_LAST = 32_767;
 const PORT_TAKEN = 'requested bit is already allocated';
 
 /**
- * Published ports of the whole cluster: one space for each protocol. Ports that were asked for must be free; others
- * come serially from 30000–32767. Host-mode ports are not allocated here.
+ * Allocates the cluster's ingress ports, separately for each protocol. Dynamic ports are assigned sequentially from
+ * 30000–32767. Host-mode ports aren't allocated here.
  *
  * Source: swarmkit manager/allocator/portallocator.go.
  */
@@ -19,8 +19,8 @@ export class PortAllocator {
 	}
 
 	/**
-	 * Gives the service the ports of its spec, in place of those it has.
-	 * @throws AllocationError; the service then has no ports any more
+	 * Releases the service's current ports and allocates the ports in its spec.
+	 * @throws AllocationError, in which case all of the service's ports are released
 	 */
 	allocate(service: Service): Service {
 		if (!service.spec.endpoint) return service;
@@ -55,7 +55,10 @@ class PortSpace {
 	private readonly taken = new Set<number>();
 	private cursor = DYNAMIC_FIRST;
 
-	/** @throws AllocationError */
+	/**
+	 * Reserves the requested port, or picks a dynamic port if none is specified.
+	 * @throws AllocationError
+	 */
 	allocate(port: PortConfig): PortConfig {
 		const wanted = port.publishedPort ?? 0;
 		if (wanted !== 0) {
@@ -79,7 +82,7 @@ class PortSpace {
 	}
 }
 
-/** Ports that the service has, found by what does not change on the way from spec to allocation. */
+/** A service's allocated ports, indexed by name, protocol and target port so that they can be matched with the spec. */
 class Published {
 	private readonly byKey = new Map<string, Map<number, PortConfig>>();
 
@@ -92,7 +95,9 @@ class Published {
 		}
 	}
 
-	/** Takes out the one the spec asks for; with no number in the spec any that has one. */
+	/**
+	 * Removes and returns the allocated port that matches `port`. If `port` has no published number, any number matches.
+	 */
 	take(port: PortConfig): PortConfig | undefined {
 		const known = this.byKey.get(keyOf(port));
 		if (!known) return undefined;
@@ -104,7 +109,7 @@ class Published {
 	}
 }
 
-/** The ports to allocate: where the user left the choice, an update keeps the port that was chosen before. */
+/** Returns the ports to allocate for a service. Dynamic ports keep their previous numbers across an update. */
 export function reconcilePorts(service: Service): PortConfig[] {
 	const wanted = service.spec.endpoint?.ports ?? [];
 	const has = service.endpoint?.ports ?? [];
@@ -117,8 +122,8 @@ export function reconcilePorts(service: Service): PortConfig[] {
 }
 
 /**
- * Whether the service has what its spec asks for.
- * @param onInit a new leader does not trust ports that were chosen: it allocates them again, to know them
+ * Returns true if the service's endpoint has all the ports in its spec.
+ * @param onInit true to treat dynamic ports as unallocated, so that a new leader reserves them again
  */
 export function arePortsAllocated(service: Service, onInit: boolean): boolean {
 	const { endpoint, spec } = service;
@@ -137,7 +142,7 @@ export function arePortsAllocated(service: Service, onInit: boolean): boolean {
 	return wanted.every((port) => port.publishMode !== 'HOST' || hostTargets.has(port.targetPort));
 }
 
-/** Whether a host-mode port of the spec is not in the endpoint yet. */
+/** Returns true if a host-mode port in the spec is missing from the endpoint. */
 export function hostPortsNeedUpdate(service: Service): boolean {
 	const published = new Published((service.endpoint?.ports ?? []).filter((port) => port.publishMode === 'HOST'));
 	return (service.spec.endpoint?.ports ?? []).some(
@@ -145,7 +150,7 @@ export function hostPortsNeedUpdate(service: Service): boolean {
 	);
 }
 
-/** The service with the host-mode ports of its spec. */
+/** Returns a copy of the service with the spec's host-mode ports in its endpoint. */
 export function withHostPorts(service: Service): Service {
 	const ingress = (service.endpoint?.ports ?? []).filter((port) => port.publishMode !== 'HOST');
 	const host = (service.spec.endpoint?.ports ?? []).filter((port) => port.publishMode === 'HOST');

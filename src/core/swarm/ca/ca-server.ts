@@ -13,10 +13,10 @@ export type CaRequest =
 	| {
 			op: 'issue';
 			token: string;
-			/** Only where there are no tokens. */
+			/** True to join as a manager. Only used by Docker versions without join tokens. */
 			wishesManager: boolean;
 			availability: SwarmNode['spec']['availability'];
-			/** For the label of the entry. */
+			/** Name of the joining machine, used to label the Raft entry. */
 			machine: string;
 	  }
 	| { op: 'renew'; nodeId: string; machine: string };
@@ -24,14 +24,13 @@ export type CaRequest =
 export interface Certificate {
 	nodeId: string;
 	role: NodeRole;
-	/** Milliseconds. */
 	validForMs: number;
-	/** By the clock of the manager that has issued it. */
+	/** Time of issue, according to the issuing manager's clock. */
 	issuedMs: number;
 	/** When the root certificate became valid. */
 	rootFromMs: number;
 	clusterId: string;
-	/** The root certificate that has signed it, in PEM. */
+	/** The signing root certificate, in PEM format. */
 	root: string;
 }
 
@@ -43,10 +42,10 @@ export interface CaOptions {
 }
 
 /**
- * The leader's certificate authority: who has a valid token gets a certificate and with it a node object.
+ * Handles a request to the leader's certificate authority. A machine with a valid join token gets a certificate and a
+ * node object. Keys and signatures aren't simulated.
  *
- * Source: swarmkit ca/server.go. Not modelled: keys and signatures; the certificate is a role and an end of life, the
- * root certificate a random text with a digest.
+ * Source: swarmkit ca/server.go.
  */
 export function* serveCa(request: CaRequest, options: CaOptions): Process<unknown> {
 	const cluster = options.store.all('cluster')[0];
@@ -77,7 +76,7 @@ export function* serveCa(request: CaRequest, options: CaOptions): Process<unknow
 				tx.update('node', {
 					...node,
 					certificate: issued,
-					// Its agent would tell so itself a moment later.
+					// Update the TLS info right away. In SwarmKit, the node's agent reports it shortly afterwards.
 					...(description ? { description: { ...description, tlsInfo } } : {})
 				});
 				return node.role;
@@ -107,12 +106,14 @@ function certificate(nodeId: string, role: NodeRole, cluster: Cluster, { timesta
 	};
 }
 
-/** A root that has taken the place of another one is valid from later on; that's left out. */
+/**
+ * Returns when the root certificate became valid. As a simplification, a rotated root keeps the original start time.
+ */
 function rootFromOf(cluster: Cluster): number {
 	return rootValidFrom(Date.parse(cluster.meta.createdAt));
 }
 
-/** A node as the CA writes it before anything else is known of it. */
+/** Creates the initial object for a node that has just received its certificate. */
 export function newNode(
 	id: string,
 	role: NodeRole,

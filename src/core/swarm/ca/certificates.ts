@@ -4,13 +4,13 @@ import { createRng, type Rng } from '../../sim/rng.ts';
 import type { NodeRole } from '../objects.ts';
 import { rootValidFrom, type Validity } from './validity.ts';
 
-/** swarmkit ca/certificates.go: certificates are made valid an hour before they are issued. */
+/** Default lifetime of node certificates: 90 days. Source: swarmkit ca/certificates.go. */
 export const DEFAULT_EXPIRY_MS = 2160 * 3600_000;
 export const MINIMUM_EXPIRY_MS = 3600_000;
 
 /**
- * Whole minutes after which a certificate is renewed: at random between 50 % and 80 % of its validity, so that not all
- * nodes ask at once. Source: swarmkit ca/config.go, calculateRandomExpiry.
+ * Returns the minutes until a certificate is renewed. The delay is a random 50–80% of its lifetime, so that nodes don't
+ * all renew at once. Source: swarmkit ca/config.go, calculateRandomExpiry.
  */
 export function renewalMinutes(validityMinutes: number, rng: Rng): number {
 	const earliest = Math.floor(validityMinutes * 0.5);
@@ -18,7 +18,10 @@ export function renewalMinutes(validityMinutes: number, rng: Rng): number {
 	return latest > earliest ? earliest + rng.int(latest - earliest) : earliest;
 }
 
-/** DER of a real root certificate of SwarmKit, in hexadecimal, with letters where each swarm has its own bytes. */
+/**
+ * Hex-encoded DER template of a real SwarmKit root certificate. Uppercase letters are placeholders for dates and random
+ * bytes.
+ */
 const ROOT_CERTIFICATE = [
 	// version 3, serial number, ecdsa-with-SHA256, issuer CN=swarm-ca
 	`3082016930820110a003020102021451${'S'.repeat(38)}300a06082a8648ce3d04030230133111300f06035504031308737761726d2d6361`,
@@ -31,14 +34,17 @@ const ROOT_CERTIFICATE = [
 	`300a06082a8648ce3d0403020347003044022013${'S'.repeat(62)}022075${'S'.repeat(62)}`
 ].join('');
 
-/** Key usage, extended key usage (server and client), and that it's no authority. */
+/** Hex-encoded X.509 extensions: key usage, extended key usage (server and client), and CA:FALSE. */
 const NODE_EXTENSIONS =
 	'300e0603551d0f0101ff0404030205a0301d0603551d250416301406082b0601050507030106082b06010505070302300c0603551d130101ff04023000';
 
-/** swarmkit ca/certificates.go, RootCAExpiration */
+/** Lifetime of a root certificate: 20 years. Source: swarmkit ca/certificates.go, RootCAExpiration. */
 const ROOT_EXPIRY_MS = 630_720_000_000;
 
-/** A root certificate as a real one reads, except that nobody has signed it. @param now RFC 3339 */
+/**
+ * Generates a well-formed PEM root certificate with a fake key and signature.
+ * @param now the current time, in RFC 3339 format
+ */
 export function newRootCertificate(rng: Rng, now: string): string {
 	const minute = rootValidFrom(Date.parse(now));
 	const der = ROOT_CERTIFICATE.replace(/B+/, utcTime(minute))
@@ -48,7 +54,10 @@ export function newRootCertificate(rng: Rng, now: string): string {
 	return `-----BEGIN CERTIFICATE-----\n${lines.join('\n')}\n-----END CERTIFICATE-----\n`;
 }
 
-/** A node's certificate as openssl reads it: its swarm, its role, its ID and its dates. Nobody has signed it, either. */
+/**
+ * Generates a PEM node certificate that openssl can parse. It contains the cluster ID, role, node ID and validity
+ * period, with a fake signature.
+ */
 export function nodeCertificate(nodeId: string, role: NodeRole, { fromMs, untilMs }: Validity, clusterId = ''): string {
 	const rng = createRng(`certificate ${nodeId} ${fromMs} ${untilMs}`);
 	const random = (count: number): Bytes => Array.from({ length: count }, () => rng.int(256));
@@ -75,7 +84,7 @@ export function nodeCertificate(nodeId: string, role: NodeRole, { fromMs, untilM
 	return pemOf('CERTIFICATE', sequence(fields, ecdsa, encode(TAG.bits, [0], sequence(integer(32), integer(32)))));
 }
 
-/** ASN.1 UTCTime, '261120214400Z', in hexadecimal. */
+/** Formats a time as hex-encoded ASN.1 UTCTime (YYMMDDhhmmssZ). */
 function utcTime(ms: number): string {
 	const text = `${new Date(ms).toISOString().replace(/\D/g, '').slice(2, 14)}Z`;
 	return [...text].map((character) => character.charCodeAt(0).toString(16)).join('');

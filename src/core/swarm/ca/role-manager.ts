@@ -4,12 +4,13 @@ import type { RaftHost } from '../manager/raft-host.ts';
 import type { SwarmNode } from '../objects.ts';
 import { machineOf } from '../machine-name.ts';
 
-/** swarmkit manager/role_manager.go, roleReconcileInterval */
+/** Delay before retrying a role change. Source: swarmkit manager/role_manager.go, roleReconcileInterval. */
 const RETRY_MS = 5000;
 
 /**
- * Brings the role of nodes to what their spec wants: a promotion at once; a demotion only after the Raft member is gone,
- * because a worker that still counts for the quorum would block it. A leader hands leadership over before it is removed.
+ * Starts the role manager, which reconciles each node's role with its spec. Promotions are immediate. A demoted node is
+ * first removed from Raft, so that it no longer counts towards the quorum. A demoted leader first transfers its
+ * leadership.
  *
  * Source: swarmkit manager/role_manager.go.
  */
@@ -18,7 +19,7 @@ export function startRoleManager(context: LeaderContext, raft: RaftHost): void {
 	const { trace } = context.sim;
 	const waiting = new Map<string, 'busy' | 'retry'>();
 
-	/** Another change of the node, such as a new session, may only be the occasion. The cause is that its role was changed. */
+	/** Use the role change as the trace cause, even if an unrelated node update triggered the reconciliation. */
 	const becauseOfRole = (nodeId: string, act: () => void): void =>
 		trace.because(changeOf(trace, nodeId, 'role') || trace.cause, act);
 
@@ -40,7 +41,7 @@ export function startRoleManager(context: LeaderContext, raft: RaftHost): void {
 		if (!raft.peers.canRemove(member.raftId)) return retry(node.id);
 		waiting.set(node.id, 'busy');
 		if (member.raftId === raft.raft.id) {
-			// The new leader's role manager then removes this one.
+			// Transfer leadership first. The new leader will then remove this manager.
 			raft.transferLeadership(() => retry(node.id));
 			return;
 		}

@@ -5,14 +5,16 @@ import { newRootCertificate } from './certificates.ts';
 import { issuerKeyOf, tlsInfoOf } from './tls-info.ts';
 import { newToken } from './tokens.ts';
 
-/** swarmkit ca/reconciler.go: so many nodes are told to renew in one round, and a round every so often. */
+/**
+ * Maximum number of nodes that are asked to renew their certificates in each round. Source: swarmkit ca/reconciler.go.
+ */
 const BATCH = 30;
 const ROUND_MS = 3000;
 
 /**
- * The root CA as a change of the swarm's spec leaves it: a higher ForceRotate begins a rotation, also in the midst of
- * another. The old root stays the one that is trusted until every node has a certificate of the new one.
- * Source: swarmkit controlapi/ca_rotation.go.
+ * Returns the root CA state after a spec update. Changing ForceRotate starts a new rotation, replacing any rotation in
+ * progress. The old root stays trusted until all nodes have renewed their certificates. Source: swarmkit
+ * controlapi/ca_rotation.go.
  */
 export function rotatedRoot(
 	cluster: Cluster,
@@ -28,10 +30,10 @@ export function rotatedRoot(
 }
 
 /**
- * Sees a rotation of the root CA through: tells nodes to renew their certificates, and when all have one of the new root
- * makes it the only one. Nodes that are away hold it up.
+ * Starts the loop that completes root CA rotations. It asks all nodes to renew their certificates, and then switches to
+ * the new root. An offline node blocks the rotation.
  *
- * Source: swarmkit ca/reconciler.go; times and order as measured with `swarm ca --rotate`.
+ * Source: swarmkit ca/reconciler.go; timing and order measured with `swarm ca --rotate`.
  */
 export function startRootRotation(context: LeaderContext): void {
 	const { store, scope } = context;

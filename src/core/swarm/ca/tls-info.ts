@@ -2,18 +2,18 @@ import { bytesFromBase64, bytesToBase64 } from '../../formats/base64.ts';
 import type { Cluster, NodeDescription } from '../objects.ts';
 
 /**
- * What Docker reads out of a PEM certificate for TLSInfo: the issuer's name and public key, as base64 of their DER.
- * SwarmKit's roots are self-signed with CN=swarm-ca and a P-256 key, so issuer and subject are the same.
+ * The name CN=swarm-ca as base64-encoded DER. SwarmKit's root certificates are self-signed, so this is both their
+ * subject and their issuer.
  */
 export const SWARM_CA_SUBJECT = 'MBMxETAPBgNVBAMTCHN3YXJtLWNh';
 
-/** DER of a P-256 public key begins with this; 65 bytes of the point follow. */
+/** The DER prefix of a P-256 public key, which is followed by the 65-byte curve point. */
 const P256_PREFIX = [
 	0x30, 0x59, 0x30, 0x13, 0x06, 0x07, 0x2a, 0x86, 0x48, 0xce, 0x3d, 0x02, 0x01, 0x06, 0x08, 0x2a, 0x86, 0x48, 0xce,
 	0x3d, 0x03, 0x01, 0x07, 0x03, 0x42, 0x00
 ];
 
-/** The certificate's public key, or undefined when it holds no P-256 key. */
+/** Returns a certificate's public key in base64, or undefined if it has no P-256 key. */
 export function publicKeyOf(pem: string): string | undefined {
 	const body = /-----BEGIN CERTIFICATE-----([\s\S]*?)-----END CERTIFICATE-----/.exec(pem)?.[1];
 	if (body === undefined) return undefined;
@@ -26,14 +26,14 @@ export function publicKeyOf(pem: string): string | undefined {
 	return undefined;
 }
 
-/** The key that certificates are signed with: in a rotation already the new root's. */
+/** Returns the public key of the root that signs new certificates. During a rotation, this is the new root. */
 export function issuerKeyOf({ caCert, rootRotation }: Cluster['rootCa']): string {
 	return publicKeyOf(rootRotation?.caCert ?? caCert) ?? '';
 }
 
 /**
- * What a node says of the certificate it has. Source: swarmkit agent/agent.go, nodeDescriptionWithHostname.
- * @param issuerKey of the root that has issued it; default: the one that issues at present
+ * Builds the TLS info for a node's description. Source: swarmkit agent/agent.go, nodeDescriptionWithHostname.
+ * @param issuerKey public key of the root that issued the node's certificate
  */
 export function tlsInfoOf(
 	rootCa: Cluster['rootCa'],

@@ -1,7 +1,7 @@
 import { newSecret } from '../identity.ts';
 import type { Rng } from '../../sim/rng.ts';
 
-/** Characters of a SHA-256 in base 36, and of 16 random bytes. */
+/** Lengths of a join token's base-36 parts: a SHA-256 digest and a 16-byte secret. */
 const DIGEST_LENGTH = 50;
 const SECRET_LENGTH = 25;
 
@@ -9,11 +9,11 @@ export interface JoinToken {
 	/** Hexadecimal SHA-256 of the root certificate. */
 	rootDigest: string;
 	secret: string;
-	/** 2 for FIPS. */
+	/** Token format version. Version 2 is used by FIPS clusters. */
 	version: 1 | 2;
 }
 
-/** Reads only the form; which role a token stands for is known to the cluster alone. undefined: `invalid join token`. */
+/** Parses a join token, or returns undefined if it's malformed. The token doesn't encode its role. */
 export function parseToken(token: string): JoinToken | undefined {
 	const parts = token.split('-');
 	if (parts.shift() !== 'SWMTKN') return undefined;
@@ -27,7 +27,10 @@ export function parseToken(token: string): JoinToken | undefined {
 	return { rootDigest: number.toString(16).padStart(64, '0'), secret, version: version === '2' ? 2 : 1 };
 }
 
-/** A new token for a root certificate, given by the hexadecimal SHA-256 of it. */
+/**
+ * Generates a join token.
+ * @param rootDigest hex-encoded SHA-256 of the root certificate
+ */
 export function newToken(rootDigest: string, rng: Rng): string {
 	return formatToken(rootDigest, newSecret(rng));
 }

@@ -2,18 +2,21 @@ import type { Host } from '../../sim/net.ts';
 import type { Sim } from '../../sim/sim.ts';
 
 const MINUTE_MS = 60_000;
-/** swarmkit ca/certificates.go: valid this long before they are issued, for clocks that differ a little. cfssl counts in minutes. */
+/**
+ * Certificates are backdated by these amounts to tolerate clock skew. Like cfssl, we also round to whole minutes.
+ * Source: swarmkit ca/certificates.go.
+ */
 const ROOT_BACKDATE_MS = 5 * MINUTE_MS;
 const NODE_BACKDATE_MS = 60 * MINUTE_MS;
 
 const toMinute = (ms: number): number => Math.round(ms / MINUTE_MS) * MINUTE_MS;
 
-/** From when on a root certificate is valid. All times are milliseconds since 1970. */
+/** Returns the start of a root certificate's validity period, in Unix milliseconds. */
 export function rootValidFrom(issuedMs: number): number {
 	return toMinute(issuedMs) - ROOT_BACKDATE_MS;
 }
 
-/** When a node's own certificate and its root are valid. */
+/** The validity period of a node's certificate, and the start time of its root certificate, in Unix milliseconds. */
 export interface Validity {
 	rootFromMs: number;
 	fromMs: number;
@@ -27,13 +30,16 @@ export function validityOf(issuedMs: number, validForMs: number, rootFromMs: num
 
 const INVALID = 'x509: certificate has expired or is not yet valid: ';
 
-/** What a daemon says whose clock is before the time of the root certificate; undefined if it isn't. */
+/** Returns the daemon's error message if the root certificate isn't valid yet, and undefined otherwise. */
 export function rootError(nowMs: number, rootFromMs: number): string | undefined {
 	if (nowMs >= rootFromMs) return undefined;
 	return `error while validating Root CA Certificate: ${INVALID}current time ${seconds(nowMs)} is before ${seconds(rootFromMs)}`;
 }
 
-/** Why a node can't start with the certificates on its disk. Measured with Docker 20.10.24; undefined if it can. */
+/**
+ * Returns the startup error for a node whose certificates aren't valid at `nowMs`, or undefined if they are. The
+ * messages match Docker 20.10.24.
+ */
 export function validityError(nowMs: number, nodeId: string, validity: Validity): string | undefined {
 	const { rootFromMs, fromMs, untilMs } = validity;
 	const root = rootError(nowMs, rootFromMs);
@@ -43,17 +49,17 @@ export function validityError(nowMs: number, nodeId: string, validity: Validity)
 	return `error while loading TLS certificate in /var/lib/docker/swarm/certificates/swarm-node.crt: ${certificate}: ${INVALID}`;
 }
 
-/** '2026-12-24T13:05:59Z' */
+/** Formats a time like '2026-12-24T13:05:59Z'. */
 function seconds(ms: number): string {
 	return `${new Date(ms).toISOString().slice(0, 19)}Z`;
 }
 
-/** 'Wed, 24 Mar 2027 15:03:00 UTC' */
+/** Formats a time like 'Wed, 24 Mar 2027 15:03:00 UTC'. */
 function dayAndTime(ms: number): string {
 	return new Date(ms).toUTCString().replace('GMT', 'UTC');
 }
 
-/** What a node shows to others, and the clock by which it judges what they show. */
+/** Each host's certificate validity period, and the clock that it uses to check its peers' certificates. */
 const papers = new WeakMap<Host, { sim: Sim; validity: Validity }>();
 
 export function showPapers(host: Host, sim: Sim, validity: Validity | undefined): void {
@@ -61,7 +67,10 @@ export function showPapers(host: Host, sim: Sim, validity: Validity | undefined)
 	else papers.delete(host);
 }
 
-/** Whether a new TLS connection between two nodes can stand: each looks whether the other's certificate is valid by its own clock. */
+/**
+ * Returns true if a TLS handshake between two nodes would succeed. Each node checks the other's certificate against its
+ * own clock.
+ */
 export function canShakeHands(a: Host, b: Host): boolean {
 	const one = papers.get(a);
 	const other = papers.get(b);
@@ -69,7 +78,10 @@ export function canShakeHands(a: Host, b: Host): boolean {
 	return isValid(one.sim.wallMs, other.validity) && isValid(other.sim.wallMs, one.validity);
 }
 
-/** Why a machine that has no certificate yet can't connect to a node; undefined if it can. */
+/**
+ * Returns the TLS handshake error if `host`'s certificate isn't valid at the client's time `nowMs`, and undefined
+ * otherwise.
+ */
 export function handshakeError(nowMs: number, host: Host | undefined): string | undefined {
 	const validity = host && papers.get(host)?.validity;
 	if (!validity || isValid(nowMs, validity)) return undefined;
