@@ -1,10 +1,10 @@
-// How the page is laid out by the size of its window, and how its panes are shared out in each layout.
+// The page layouts. `layoutFor` chooses one based on the window's size.
 import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
 import type { ClusterShape } from '../../../core/world/cluster-shape.ts';
 
 export type Layout = 'wide' | 'desk' | 'narrow' | 'sheet' | 'phone' | 'landscape';
 
-/** Pixels; 0 where the layout has no such separator. */
+/** The widths of the resizable panes in pixels. A width is 0 if the layout has no such pane. */
 export interface Sizes {
 	lesson: number;
 	peeks: number;
@@ -19,10 +19,10 @@ const SIZES: Readonly<Record<Layout, Sizes>> = {
 	landscape: { lesson: 0, peeks: 0 }
 };
 
-/** At 125 % the lesson is 520 wide. */
+/** The lesson pane's width in presentation mode, before scaling. It becomes 520 pixels at 125%. */
 const DECK_LESSON = 416;
 
-/** @param scale how much larger than usual everything is */
+/** Returns the default pane widths for a layout and a UI scale factor. */
 export function defaultSizes(layout: Layout, scale: number): Sizes {
 	const { lesson, peeks } = SIZES[layout];
 	return {
@@ -36,24 +36,24 @@ export const isSizes = (value: unknown): value is Sizes =>
 	value !== null &&
 	['lesson', 'peeks'].every((key) => Number.isFinite((value as Record<string, unknown>)[key]));
 
-/** Pixels of a terminal's row, and of what's around its rows. */
+/** The heights, in pixels, of one terminal row and of everything else in the terminal pane. */
 const ROW = 18;
 const AROUND_ROWS = 70;
 
 /**
- * How high the terminal's pane is at least, unless the learner has chosen its height: 14 rows in a window that's 768 px high,
- * and 18 in one of 900 px.
- * @param shared the height that it shares with the diagram
+ * Returns the terminal pane's default minimum height in pixels. That's 14 rows in a 768 px window, and 18 rows in a 900
+ * px window.
+ * @param shared the height available to the terminal and the diagram together
  */
 export function leastTerminal(shared: number, scale: number): number {
 	const rows = Math.max(8, 14 + Math.floor((shared / scale - 720) / 33));
 	return (AROUND_ROWS + rows * ROW) * scale;
 }
 
-/** Pixels of an empty diagram. */
+/** The height of an empty diagram, in pixels. */
 export const LEAST_DIAGRAM = 108;
 
-/** How high a diagram will be when its world starts, so that the terminal is in its place before the diagram has loaded. */
+/** Estimates a diagram's initial height in pixels, so that the terminal doesn't move when the diagram loads. */
 export function diagramAtStart(name: DiagramName | undefined, cluster: ClusterShape | undefined): number {
 	if (name === 'classic') return 252;
 	if (!cluster?.formed) return LEAST_DIAGRAM;
@@ -61,13 +61,15 @@ export function diagramAtStart(name: DiagramName | undefined, cluster: ClusterSh
 	return name === 'networks' ? 144 : LEAST_DIAGRAM;
 }
 
-/** The lesson, the diagram and the terminal are all in view, side by side. */
+/** Returns true for desktop layouts, which show the lesson, the diagram and the terminal at the same time. */
 export const isDesk = (layout: Layout): boolean => layout === 'wide' || layout === 'desk' || layout === 'narrow';
 
-/** Lower than this, a diagram and a terminal don't fit above each other: one sees one of them at a time, next to the lesson. */
+/**
+ * The minimum window height for a desktop layout, in pixels. A shorter window can't fit the diagram above the terminal.
+ */
 const LOWEST_DESK = 620;
 
-/** @param height of the window: a phone that lies on its side is wide, and lower than anything else */
+/** Chooses the layout for a window of the given size in pixels. */
 export function layoutFor(width: number, height: number): Layout {
 	if (width < 640) return 'phone';
 	if (height < 480 && width < 1024) return 'landscape';

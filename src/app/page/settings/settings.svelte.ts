@@ -13,32 +13,32 @@ const isTheme = (value: unknown): value is ThemeChoice => value === 'system' || 
 const isBoolean = (value: unknown): value is boolean => typeof value === 'boolean';
 const isNumber = (value: unknown): value is number => Number.isFinite(value);
 
-/** The language that the reader has chosen, or else their browser's. */
+/** Returns the saved language, falling back to the browser's preference. */
 export const wantedLanguage = (): Language => kept('language', isLanguage) ?? preferredLanguage(navigator.languages);
 
-/** How the page looks and speaks: language, theme, sizes, and what else somebody can choose for all of it. */
+/** User preferences for the whole page, such as language, theme and pane sizes. */
 export class Settings {
-	/** English until the language that the reader wants is loaded. */
+	/** The UI language. Stays English until the reader's preferred language has loaded. */
 	language = $state<Language>(SOURCE_LANGUAGE);
 	theme = $state<ThemeChoice>(kept('theme', isTheme) ?? 'system');
 	private systemDark = $state(matchMedia('(prefers-color-scheme: dark)').matches);
 	singleKeys = $state(kept('keys', isBoolean) ?? true);
 	screenReader = $state(kept('reader', isBoolean) ?? false);
 	asText = $state(kept('text', isBoolean) ?? false);
-	/** Others look at this screen, too: on a wall, or through a beamer. */
+	/** True in presentation mode, which enlarges everything for a projector. */
 	isPresenting = $state(isDeck(location.search));
-	/** What the learner's class has chosen, in per cent. */
+	/** The text size that is set for the learner's class, in percent. */
 	readonly textSize = classOf(currentLearner())?.size ?? 100;
-	/** How much larger than usual everything is. */
+	/** The UI's scale factor. 1 is the normal size. */
 	scale = $state(deckScale(location.search, innerWidth, this.textSize / 100));
 	layout = $state<Layout>(layoutFor(innerWidth / this.scale, innerHeight / this.scale));
 	sizes = $state.raw<Sizes>(defaultSizes('desk', 1));
 	/** The terminal's height, if the learner has chosen one. */
 	terminalHeight = $state<number | undefined>();
-	/** Something has changed that terminals have to follow, or that was stored. */
+	/** Called after a setting that affects the terminals has changed. */
 	onChange: () => void = () => {};
 
-	/** Worked with a thumb: an input row of our own, menus from the foot. */
+	/** True in the phone layouts, which use a custom input row and open menus from the bottom. */
 	touch = $derived(this.layout === 'phone' || this.layout === 'landscape');
 	t = $derived(textsOf(this.language));
 	ground = $derived<'light' | 'dark'>(this.theme === 'system' ? (this.systemDark ? 'dark' : 'light') : this.theme);
@@ -53,7 +53,7 @@ export class Settings {
 		this.applyTheme();
 	}
 
-	/** Large type is in the address, so that a reload keeps it. */
+	/** Turns presentation mode on or off. The mode is stored in the URL, so that it survives a reload. */
 	setPresenting(on: boolean): void {
 		const { pathname, search, hash } = location;
 		history.replaceState(null, '', pathname + withDeck(search, on) + hash);
@@ -72,12 +72,12 @@ export class Settings {
 		return { ground: this.ground, reader: this.screenReader, scale: this.scale, language: this.language };
 	}
 
-	/** To be awaited before `setLanguage`. */
+	/** Loads a language's texts. Await this before calling `setLanguage`. */
 	loadLanguage(language: Language): Promise<void> {
 		return loadTexts(language);
 	}
 
-	/** @param isChosen by the reader, who wants it next time, too */
+	/** @param isChosen true if the reader chose the language, in which case it's saved for later visits */
 	setLanguage(language: Language, isChosen: boolean): void {
 		this.language = document.documentElement.lang = language;
 		if (!isChosen) return;
@@ -116,7 +116,7 @@ export class Settings {
 		this.resize({ [which]: defaultSizes(this.layout, this.scale)[which] });
 	}
 
-	/** @param height undefined: what the diagram leaves */
+	/** @param height the height in pixels, or undefined to size the terminal automatically */
 	setTerminalHeight(height: number | undefined): void {
 		this.terminalHeight = height;
 		keep(`${this.sizesKey}.terminal`, height ?? 0);
@@ -125,7 +125,8 @@ export class Settings {
 	protected setLayout(layout: Layout): void {
 		this.layout = layout;
 		this.sizes = kept(this.sizesKey, isSizes) ?? defaultSizes(layout, this.scale);
-		// Older pages stored a height with the other sizes, whether somebody had chosen it or not. That one is ignored.
+		// The terminal's height has its own key. Older versions saved it with the other sizes even if the user had never
+		// set it, so that value is ignored.
 		this.terminalHeight = kept(`${this.sizesKey}.terminal`, isNumber) || undefined;
 	}
 

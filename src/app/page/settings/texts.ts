@@ -6,12 +6,12 @@ import { Late } from '../../ui/loading/late.svelte.ts';
 
 const TRANSLATIONS = import.meta.glob<typeof source>(['../../../languages/*/page.ts', '!**/en/page.ts']);
 
-/** What the page says. The source language comes with the page, so that it can always say something. */
+/** The UI texts of each language. English is bundled with the page, so that there's always a fallback. */
 const PAGE_TEXTS = byLanguage(
 	(language) => new Late(TRANSLATIONS[`../../../languages/${language}/page.ts`] ?? (() => Promise.resolve(source)))
 );
 
-/** What diagrams and explanations say about a cluster. It's loaded with them. */
+/** The texts for diagrams and explanations in each language. They're loaded together with the diagrams. */
 export const CLUSTER_WORDS = byLanguage(
 	(language) =>
 		new Late(async () => {
@@ -20,17 +20,19 @@ export const CLUSTER_WORDS = byLanguage(
 		})
 );
 
-/** Those of a language that has been loaded. */
+/** Returns a language's UI texts, or the English ones if it hasn't loaded yet. */
 export const textsOf = (language: Language): source.PageTexts => (PAGE_TEXTS[language].loaded ?? source).page;
 
 export async function loadTexts(language: Language): Promise<void> {
-	// If there are diagrams, they would be gone until their words are there.
+	// If diagrams are in use, load their texts too. Otherwise, the diagrams would disappear briefly when the language
+	// changes.
 	const hasDiagrams = Object.values(CLUSTER_WORDS).some(({ loaded }) => loaded);
 	const requests = [
 		...(language === SOURCE_LANGUAGE ? [] : [PAGE_TEXTS[language].request()]),
 		...(hasDiagrams ? [CLUSTER_WORDS[language].request()] : [])
 	];
-	// Each failed request shows a general note. Wait for all of them, so that the caller's note about the language stays.
+	// Let all requests settle before throwing. Each failure shows a generic notice, which would replace the caller's more
+	// specific one.
 	await Promise.allSettled(requests);
 	await Promise.all(requests);
 }

@@ -25,16 +25,16 @@ import { Workspace, type ShownStep } from './workspace.svelte.ts';
 const LINKS = new Late(() => import('./open-link.ts'));
 const FOLLOWING = new Late(() => import('./follow-step.ts'));
 
-/** Milliseconds in which a slow machine draws a new page. */
+/** The time that a slow computer needs to render a new page. */
 const DRAWN_MS = 300;
 
-/** What embedded labs and the page of a real swarm do differently. */
+/** Overrides for embedded labs and for the page that shows a real swarm. */
 interface Variant {
 	settings?: Settings;
 	createWalk?(...usual: ConstructorParameters<typeof Walk>): Walk;
 }
 
-/** Puts the parts of the page's state together, and decides what an address opens. */
+/** The root of the page's state. Connects the other state objects, and opens the page for each route. */
 export class AppState implements Common {
 	readonly settings: Settings;
 	readonly notices: Notices;
@@ -47,7 +47,7 @@ export class AppState implements Common {
 	readonly sandboxes = new Sandboxes(this);
 	private readonly sessions = new Set<Session>();
 
-	/** The world in view; undefined on pages without one. */
+	/** The displayed session, or undefined on pages without a cluster. */
 	readonly session = $derived.by<Session | undefined>(() => {
 		const { page } = this.router.route;
 		return page === 'lesson' ? this.walk.session : page === 'sandbox' ? this.sandboxes.session : undefined;
@@ -61,7 +61,7 @@ export class AppState implements Common {
 		const show = lesson.incident ? ['timeline', ...(cause?.show ?? [])] : (step.show ?? []);
 		return { key: `${lesson.id}/${step.id}`, show, isVeiled };
 	});
-	/** Diagrams in the order the lesson wants them. */
+	/** The available diagrams, with those listed by the lesson first. */
 	readonly diagrams = $derived.by<DiagramName[]>(() => {
 		const wanted = this.router.route.page === 'lesson' ? (this.walk.lesson?.view ?? []) : [];
 		return [...new Set([...wanted, ...diagramsOf(this.session?.shape)])];
@@ -79,7 +79,7 @@ export class AppState implements Common {
 		};
 		this.course = new Course((id, problem) => {
 			if (problem) this.notices.note = { tone: 'bad', ...problem };
-			// There's nothing else to show, unless this was about another language.
+			// Fall back to the home page, unless the lesson is already open and only a translation failed to load.
 			if (this.walk.lesson?.id !== id) this.go({ page: 'home' });
 		});
 		this.walk = createWalk(this.router, this.workspace, {
@@ -102,26 +102,26 @@ export class AppState implements Common {
 	}
 
 	/**
-	 * Opens what the address says.
-	 * @param mount draws the page, once its texts are there
+	 * Starts the app and opens the route in the URL.
+	 * @param mount renders the page. It's called once the texts have loaded.
 	 */
 	async begin(mount: () => void): Promise<void> {
 		const { router, settings } = this;
 		const language = wantedLanguage();
 		if (language !== settings.language) {
-			// The lesson is needed next, so it's loaded at the same time.
+			// Load the lesson in parallel with the texts, because it's needed next.
 			if (router.route.page === 'lesson') this.course.load(router.route.lesson, language).catch(() => {});
 			await this.speak(language);
 		}
 		const opened = router.follow(router.route);
-		// Keys that were pressed while the scripts began come first.
+		// Yield before mounting, so that keystrokes from during startup are handled first.
 		await new Promise((resolve) => setTimeout(resolve));
 		mount();
 		await opened;
 		await this.requestViews(router.route);
 	}
 
-	/** The reader has chosen a language. */
+	/** Switches the UI and the open lesson to `language`, and saves the choice. */
 	async setLanguage(language: Language): Promise<void> {
 		if (!(await this.hasTexts(language))) return;
 		const { walk } = this;
@@ -134,7 +134,7 @@ export class AppState implements Common {
 		this.router.go(route);
 	}
 
-	/** Opens a session in its lesson, or else as a new sandbox. */
+	/** Opens a recording in its lesson, or as a new sandbox if it has no lesson. */
 	openSession(recording: Recording, opening: Opening): Promise<void> {
 		const { lesson } = opening;
 		return lesson
@@ -167,12 +167,12 @@ export class AppState implements Common {
 		this.sandboxes.session?.leave();
 	}
 
-	/** Begins in a language without storing it as a choice. */
+	/** Sets the initial language without saving it as a preference. */
 	protected async speak(language: Language): Promise<void> {
 		this.settings.setLanguage((await this.hasTexts(language)) ? language : this.settings.language, false);
 	}
 
-	/** Loads a language, or says that it can't be loaded. */
+	/** Loads a language's texts. On failure, shows a notice and returns false. */
 	private async hasTexts(language: Language): Promise<boolean> {
 		try {
 			await this.settings.loadLanguage(language);
@@ -195,14 +195,14 @@ export class AppState implements Common {
 			void this.requestViews(router.route);
 			return;
 		}
-		// The start page lists them.
+		// Save the sessions now, because the home page lists them.
 		if (router.route.page === 'lesson') this.saving.lessonKeeper?.now();
 		this.saving.sandboxKeeper?.now();
 		this.leaveSandbox();
-		// The page before stays until there's something to show.
+		// Keep showing the previous page until the new page's modules have loaded.
 		if (this.views.ofPage(route.page).some(({ loaded }) => !loaded)) await this.requestViews(route);
 		if (isWanted()) router.route = route;
-		// Compiling it now would hold up this page.
+		// Delay the preloading, because compiling the simulation would slow down the rendering of this page.
 		if (route.page !== 'class') setTimeout(prepareWorld, DRAWN_MS);
 	}
 
@@ -213,19 +213,22 @@ export class AppState implements Common {
 		const part = await LINKS.request().catch(() => undefined);
 		const open = await part?.sessionFrom(link, this);
 		if (!isWanted()) return;
-		// "Back" mustn't open it again.
+		// Replace the link's history entry, so that Back doesn't open the link again.
 		router.write(before, 'replace');
 		if (open) await open();
 		else if (isFirst) await router.follow(before);
 	}
 
-	/** Without them, the page says that they're missing, and the rest of it works. */
+	/**
+	 * Loads a page's lazy modules. Never rejects: a failed load shows its own notice, and the rest of the page still
+	 * works.
+	 */
 	private async requestViews({ page }: Route): Promise<void> {
 		await Promise.allSettled(this.views.ofPage(page).map((part) => part.request()));
 	}
 }
 
-/** Loads what comes after choosing a lesson or machines. */
+/** Preloads the worker and the terminal, which every lesson and sandbox needs. */
 function prepareWorld(): void {
 	beginSpare();
 	TERMINAL.request().catch(() => {});
@@ -234,7 +237,7 @@ function prepareWorld(): void {
 const [useApp, provideState] = createContext<AppState>();
 export { useApp };
 
-/** For the outermost component. Those that only need texts and sizes call `useSettings`. */
+/** Puts the app state and the settings into the Svelte context. Call this from the root component. */
 export function provideApp(app: AppState): void {
 	provideState(app);
 	provideSettings(app.settings);

@@ -12,15 +12,15 @@ import type { Saving } from './saving.svelte.ts';
 import type { Walk } from './walk.svelte.ts';
 import type { Workspace } from './workspace.svelte.ts';
 
-/** The late parts that draw something. The state waits for them, but doesn't know them (page/frame/parts.ts). */
+/** Lets the state wait for lazy UI modules without importing them. Implemented in page/frame/lazy.ts. */
 export interface Views {
-	/** What a page can't do without. */
+	/** Returns the modules that must be loaded before a page can be shown. */
 	ofPage(page: Route['page']): readonly Late<object>[];
 	ofLesson(lesson: Lesson, step: number): readonly Late<object>[];
 	readonly classwork: Late<Classwork>;
 }
 
-/** What only learners with a name or an assignment need (class/classwork.ts). */
+/** The features that only named learners and assignments need. Implemented in class/classwork.ts. */
 interface Classwork {
 	HandIn: Component<{ isBrief?: boolean }>;
 	Reminder: Component;
@@ -30,7 +30,7 @@ interface Classwork {
 	goOnAsOwner(app: AppState, file: string): Promise<boolean>;
 }
 
-/** What lessons and sandboxes are opened with. */
+/** The subset of `AppState` that is needed to open lessons and sandboxes. */
 export interface Common {
 	readonly settings: Pick<Settings, 't' | 'language'>;
 	readonly views: Views;
@@ -42,6 +42,6 @@ export interface Common {
 	readonly saving: Saving;
 	newSession(): Session;
 	closeSession(session: Session): void;
-	/** Its time stands still until the learner comes back. */
+	/** Pauses the sandbox until the learner returns to it. */
 	leaveSandbox(): void;
 }

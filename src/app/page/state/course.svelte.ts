@@ -10,41 +10,49 @@ import { isFromElsewhere } from '../routing/elsewhere.ts';
 const INCIDENTS = new Late(() => import('../../course/catalog/incidents.ts'));
 const FROM_ELSEWHERE = new Late(() => import('../../course/remote-lessons/load-lesson.ts'));
 
-/** The lessons that can be opened, and who is learning. */
+/** The available lessons and the current learner. */
 export class Course {
-	/** Whoever has typed a name here. */
+	/** The current learner, if a name has been entered in this browser. */
 	learner = $state.raw(currentLearner());
-	/** What they have to hand in. */
+	/** The current learner's assignment, if any. */
 	readonly assignment = $derived(assignmentOf(classOf(this.learner)));
 	/** Every lesson of the site. */
 	readonly lessons = lessons;
-	/** Lessons as their author has saved them since the page was opened. */
+	/** Lessons that their author has edited since the page was opened, keyed by "ID/language". */
 	private readonly edited = new Map<string, Lesson>();
 
-	/** Changes each lesson that's loaded. */
+	/** A hook that can transform a lesson after it has loaded. */
 	adapt: (lesson: Lesson, language: Language) => Lesson = (lesson) => lesson;
 
-	/** @param onRefused a lesson from another site isn't opened; without a problem, because the learner didn't want it */
+	/**
+	 * @param onRefused called if a remote lesson isn't opened. `problem` is undefined if the learner declined to open it.
+	 */
 	constructor(private readonly onRefused: (id: string, problem: { title: string; text: string } | undefined) => void) {}
 
-	/** Every lesson with its steps, or those of the learner's class, as soon as they've been loaded. */
+	/**
+	 * The lessons of the learner's class, or all lessons if there's no class. Empty until the course index has loaded.
+	 */
 	get entries(): readonly CourseEntry[] {
 		return courseOf(COURSE_TITLES.now?.course ?? [], classOf(this.learner));
 	}
 
-	/** The steps of a lesson, if they've been loaded. All languages have the same. */
+	/** Returns a lesson's steps, which are the same in every language. Empty until the course index has loaded. */
 	stepsOf(id: string): readonly { id: string; was?: readonly string[] }[] {
 		const entry = COURSE_TITLES.loaded?.course.find((one) => one.id === id);
 		return entry ? headOf(entry).steps : [];
 	}
 
-	/** The seed that the learner's assignment gives them for a lesson; undefined if it's no part of one. */
+	/** Returns the learner's assigned seed for a lesson, or undefined if the lesson isn't in their assignment. */
 	seedOf(id: string): number | undefined {
 		const { assignment, learner } = this;
 		return learner && assignment?.lessons.includes(id) ? assignedSeed(assignment, learner.name, id) : undefined;
 	}
 
-	/** @param wanted a seed, which also chooses the variant of an incident or a project; null for the one that it has outside any assignment */
+	/**
+	 * Loads a lesson, by default with the learner's assigned seed.
+	 * @param wanted overrides the seed, which also selects the variant of an incident or project. Pass null to ignore the
+	 * assignment.
+	 */
 	async load(id: string, language: Language, wanted?: number | null): Promise<Lesson | undefined> {
 		const lesson = this.edited.get(`${id}/${language}`) ?? (await this.loadAsWritten(id, language));
 		if (!lesson) return undefined;
@@ -54,7 +62,7 @@ export class Course {
 		return this.adapt(seed === undefined ? lesson : { ...lesson, seed }, language);
 	}
 
-	/** Whether the learner can choose among an incident's variants. */
+	/** Returns true if the learner may choose the lesson's variant. Assigned lessons have a fixed variant. */
 	canVary(id: string): boolean {
 		return this.seedOf(id) === undefined;
 	}

@@ -18,7 +18,7 @@ import type { StepPreview } from '../../simulation/session/preview.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import { actsDone, entryOf, hasBranched, isGivenAway, verdictOf } from './happened.ts';
 
-/** What's still to do in a step, besides its goals. */
+/** Something that the learner must still do or wait for in a step, apart from reaching its goals. */
 export type Todo =
 	| { kind: 'question' | 'experiment' | 'result' }
 	| { kind: 'run'; action: Action }
@@ -32,36 +32,36 @@ interface Place {
 }
 
 /**
- * How far the learner has got in the step in view: what's shown of it, what's left to do, and whether they can go on. It's
- * about the present, also while they look at the past. Read it only while a lesson is open.
+ * Tracks the learner's progress through the current step: which blocks are visible, what's left to do, and whether they
+ * can continue. It always reflects the present, even while history is displayed. Only valid while a lesson is open.
  */
 export class Guide {
-	/** The learner wants to see the rest of the step without waiting. */
+	/** True if the learner chose to reveal the rest of the step early. */
 	isUnfolded = $state(false);
 
 	constructor(private readonly place: Place) {}
 
 	readonly step = $derived.by(() => this.lesson.steps[this.place.step] ?? this.lesson.steps[0]!);
 	readonly state = $derived.by(() => this.session.facts.presentLesson?.steps[this.place.step]);
-	/** How the step looked before a reload, while the cluster is catching up. */
+	/** The step's saved appearance, which is shown after a reload until the replay has finished. */
 	readonly preview = $derived.by(() => {
 		const stored = this.session.preview?.step;
 		return stored?.id === this.step.id ? stored : undefined;
 	});
-	/** All goals have been reached. */
+	/** True if all of the step's goals have been reached. */
 	readonly isDone = $derived(this.state?.done ?? false);
-	/** Some goals are tested on a copy of the cluster, as soon as the others are reached. */
+	/** True if the step has goals that are tested on a copy of the cluster once its other goals are reached. */
 	readonly hasTests = $derived.by(() => !this.lesson.incident && checksOf(this.step).some(({ test }) => test));
 
-	/** When the step was first entered in this world. Commands count from then on. */
+	/** The virtual time at which the step was first entered. Earlier commands don't count for this step. */
 	readonly since = $derived.by(() => entryOf(this.present.timeline.moments, this.place.step)?.t ?? Infinity);
 	readonly faults = $derived.by(() =>
 		this.present.timeline.moments.filter(({ kind, t }) => kind === 'fault' && t >= this.since)
 	);
 	private readonly commands = $derived.by(() => this.present.cluster.commands.filter(({ at }) => at >= this.since));
-	/** The learner has tried something, so it's worth saying what's missing. */
+	/** True once the learner has attempted the step. From then on, it's useful to explain unmet goals. */
 	readonly isTried = $derived((this.state?.tried ?? false) || this.commands.length > 0);
-	/** The latest run of each command, by index of its block. */
+	/** The latest run of each command in the step, keyed by block index. */
 	readonly runs = $derived.by(() =>
 		runsOf(this.step, this.present.cluster.commands, this.since, this.session.notes.clicks)
 	);
@@ -74,12 +74,12 @@ export class Guide {
 		const isRunning = this.commands.some(({ code }) => code === undefined);
 		return this.state ? answerDueAt(this.step, this.state, this.session.notes.answers, isRunning) : 0;
 	});
-	/** The goals have been reached, and the page has said how the step's questions turned out. */
+	/** True once the goals are reached and the results of the step's questions have been shown. */
 	private readonly isSettled = $derived.by(
 		() => this.isDone && (this.answerDueAt === 0 || this.session.playback.status.now >= this.answerDueAt)
 	);
 
-	/** What has been given away counts as answered. */
+	/** The learner's answers. A prediction whose result is already revealed counts as answered. */
 	private readonly answers = $derived.by<Readonly<Record<string, unknown>>>(() => {
 		const { answers } = this.session.notes;
 		const told = predictionsOf(this.step).filter((one) => isGivenAway(this.session, this.step, one));
@@ -88,7 +88,7 @@ export class Guide {
 	private readonly hold = $derived.by(() =>
 		holdOf(this.step, this.answers, this.isDone, (awaited) => this.hasHappened(awaited))
 	);
-	/** A prediction holds back the rest of the step. */
+	/** True if the rest of the step is hidden until the learner answers a prediction. */
 	readonly isAsked = $derived(this.hold !== undefined && !('awaited' in this.hold));
 	/** The blocks to show. */
 	readonly open = $derived.by<readonly Block[]>(() => {
@@ -112,9 +112,9 @@ export class Guide {
 			(block) => (block.type === 'quiz' || block.type === 'predict') && !(answerKey(this.step, block) in this.answers)
 		)
 	);
-	/** The index of the last command or fault that has run; -1 for none. */
+	/** The block index of the last command or fault that has run, or -1 if none has. */
 	readonly lastAct = $derived(this.acted.at(-1) ?? -1);
-	/** The first command or fault that's shown and comes after those that have run. */
+	/** The next visible command or fault block after the last one that has run. */
 	readonly nextAct = $derived.by(() => {
 		const last = this.lastAct;
 		const index = this.step.blocks.findIndex(
@@ -123,16 +123,18 @@ export class Guide {
 		return index < 0 ? undefined : { block: this.step.blocks[index]!, index };
 	});
 
-	/** undefined while the code that finds it is being loaded. */
+	/**
+	 * Unfinished work in this step that would break later steps. Undefined while the module that computes it is loading.
+	 */
 	private readonly leftOver = $derived.by(() => {
 		const { place } = this;
 		if (!this.isDone || !place.isSimulated || this.lesson.incident)
 			return { undone: [], actions: [], running: undefined };
 		return LEFT_OVER.now?.leftOver(this.lesson, place.step, this.facts);
 	});
-	/** The indexes of the goals that the learner has undone again. */
+	/** The indexes of goals that were reached but no longer hold. */
 	readonly undone = $derived<readonly number[]>(this.leftOver?.undone ?? []);
-	/** Repairs that the learner needs, but that aren't among the open blocks. */
+	/** Faults that the learner must run to repair the cluster, excluding those that a visible block already offers. */
 	readonly repairs = $derived.by(() => {
 		const faults = this.faults.map(({ text }) => text);
 		const beforeQuestion = this.isAsked ? (LEFT_OVER.now?.missingRepairs(this.step, faults) ?? []) : [];
@@ -150,11 +152,11 @@ export class Guide {
 		if (leftOver?.running) return { kind: 'running', command: leftOver.running };
 		if (hold && 'awaited' in hold && hold.awaited.type !== 'branch') return this.todoBeforeMore(hold.awaited);
 		if (!this.isSettled && checksOf(this.step).length > 0) return { kind: 'result' };
-		// What the step doesn't show is typed for the learner when they go on.
+		// Skip commands that the step doesn't show. They're typed automatically when the learner continues.
 		const action = leftOver?.actions.find((one) => one.type === 'fault' || this.shows(one));
 		return action && { kind: 'run', action };
 	});
-	/** The card of the command that the step still asks for. If it ran too early, it has no check mark. */
+	/** The block of the command that the learner still has to run. It gets no check mark, even if it was run earlier. */
 	readonly askedFor = $derived.by(() => {
 		const action = this.todo?.kind === 'run' ? this.todo.action : undefined;
 		return this.open.findLast(
@@ -165,9 +167,9 @@ export class Guide {
 				one.command.node === action.node
 		);
 	});
-	/** The step is done, and the following ones will work. */
+	/** True if the step is done and nothing is left that would break later steps. */
 	readonly isOver = $derived(this.isDone && this.leftOver !== undefined && !this.todo && this.undone.length === 0);
-	/** More text is waiting for something that no goal asks for. */
+	/** True if all goals are reached but some text is still hidden. The learner can then choose to reveal it. */
 	readonly canUnfold = $derived(
 		this.isDone && this.hold !== undefined && 'awaited' in this.hold && this.hold.awaited.type !== 'branch'
 	);
@@ -176,7 +178,7 @@ export class Guide {
 		this.isTried ? (LEFT_OVER.now?.waitsUntil(this.step, this.place.step, this.facts) ?? 0) : 0
 	);
 
-	/** The learner has turned to a step. */
+	/** Resets the per-step state. Call this whenever the learner enters a step. */
 	enter(): void {
 		const { session } = this.place;
 		this.isUnfolded = false;
@@ -191,7 +193,7 @@ export class Guide {
 		return { id: step.id, blocks: open.map((block) => step.blocks.indexOf(block)), goals, reached };
 	}
 
-	/** Nothing but time is missing. */
+	/** True if the step only needs time to pass, with no action from the learner. */
 	private get isWaiting(): boolean {
 		if (!this.place.lesson || this.place.lesson.incident || this.isAsked) return false;
 		if (this.state?.testRound !== undefined) return false;
@@ -223,7 +225,7 @@ export class Guide {
 		}
 	}
 
-	/** What brings the text that's held back. */
+	/** Returns what the learner must do to reveal the step's hidden text. */
 	private todoBeforeMore(awaited: Awaited): Todo {
 		const block = awaited.type === 'result' ? this.step.blocks[awaited.block] : this.nextAct?.block;
 		const running = this.commands.find(({ code }) => code === undefined);

@@ -9,11 +9,14 @@ import { programName } from '../../simulation/session/program-name.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import type { Moment } from '../../simulation/session/timeline.ts';
 
-/** When the step with this index began. */
+/** Returns the timeline entry for the start of the step with the given index. */
 export const entryOf = (moments: readonly Moment[], index: number): Moment | undefined =>
 	moments.find(({ kind, text }) => kind === 'step' && text === String(index + 1));
 
-/** Whether the result can be seen without an answer: the step was played for the learner, or they've finished it first. */
+/**
+ * Returns true if a prediction's result is already visible, because the step was autoplayed or the learner finished it
+ * before answering.
+ */
 export function isGivenAway(
 	{ facts, notes }: Pick<Session, 'facts' | 'notes'>,
 	step: Step,
@@ -24,7 +27,7 @@ export function isGivenAway(
 	return Boolean(state?.done && state.tried) && checksOf(step).length > 0 && !isAfterGoals(step, question);
 }
 
-/** How a question has turned out; undefined until the learner has answered it, and it has happened. */
+/** Returns the outcome of a prediction, or undefined until it's answered and its result is known. */
 export function verdictOf(
 	{ facts, notes }: Pick<Session, 'facts' | 'notes'>,
 	step: Step,
@@ -41,9 +44,9 @@ export function verdictOf(
 }
 
 /**
- * The indexes of the step's commands and faults that have run. The same program with other arguments counts, too, and so does
- * another fault of the same kind.
- * @param runs by index of the block
+ * Returns the block indexes of the step's commands and faults that have run. The same program with different arguments
+ * also counts, as does another fault of the same kind.
+ * @param runs the latest run of each command, keyed by block index
  */
 export function actsDone(
 	step: Step,
@@ -71,10 +74,10 @@ export function actsDone(
 
 const kindOfFault = (text: string): string => `fault ${/^\s*(?:power \S+|\S*)/.exec(text)![0].trim()}`;
 
-/** Whether the learner has gone back to before the step, and left another branch behind in which it began. */
+/** Returns true if the learner has rewound to before the step and started a new branch there. */
 export function hasBranched({ facts, time }: Pick<Session, 'facts' | 'time'>, index: number): boolean {
 	const entry = entryOf(facts.present.timeline.moments, index);
-	// Restarting the step makes a branch from the very beginning.
+	// A branch at time 0 doesn't count, because it comes from restarting the step.
 	if (time.branches.current.from?.t === 0) return false;
 	return time.branches.others.some(({ moments }) => (entryOf(moments, index)?.t ?? 0) > (entry?.t ?? Infinity));
 }

@@ -19,22 +19,22 @@ const PRACTICE = new Late(() => import('./practice.ts'));
 
 const isText = (value: unknown): value is string => typeof value === 'string';
 
-/** Opens lessons: anew, where they were left, or as somebody else has played them. */
+/** Opens lessons: from the start, from a saved session, or from a recording. */
 export class Lessons {
-	/** Index of the step that was left another day, while it is offered to go on there. */
+	/** The index of the step that the "resume" notice offers, or undefined if that notice isn't shown. */
 	resumeAt = $state<number | undefined>();
 
-	/** ID of the stored simulation whose twin has been offered. */
+	/** The ID of the saved session for which another tab's copy was already offered, so that it's only offered once. */
 	private twinOffered: string | undefined;
 
 	constructor(private readonly app: Common) {}
 
-	/** ID of the lesson that was left last. */
+	/** Returns the ID of the most recently opened lesson. */
 	last(): string | undefined {
 		return kept('lesson', isText);
 	}
 
-	/** Shows the lesson and the step that an address names, or the nearest ones. */
+	/** Opens the lesson and step named in a URL, or the closest matches if they don't exist. */
 	async follow(name: string, stepName: string, isWanted: () => boolean): Promise<void> {
 		const { course, notices, router, saving, settings, views, walk } = this.app;
 		const ids = course.lessons.map(({ id }) => id);
@@ -44,24 +44,24 @@ export class Lessons {
 		if (id === undefined) return router.follow({ page: 'start' });
 		if (stepName === PRACTICE_STEP) return (await PRACTICE.request()).openPractice(this.app, this, id, isWanted);
 		keep('lesson', id);
-		// In place of its step, the address of an incident or a project can name a variant.
+		// For an incident or project, a number in place of the step ID is the seed of a variant.
 		const seed = /^\d{1,10}$/.test(stepName) && course.canVary(id) ? Number(stepName) : undefined;
 		const isOther = walk.lesson && hasVariants(walk.lesson) && seed !== undefined && seed !== walk.lesson.seed;
 		const known = walk.lesson?.id === id && !isOther && !walk.isPractice ? walk.lesson : undefined;
-		// It may be continued, which takes a recording.
+		// If the lesson has saved sessions, load the recording parser in parallel, in case one is resumed.
 		const recordings = !known && saving.worlds.of(id).length > 0 && RECORDINGS.request().catch(() => {});
 		const lesson = known ?? (await course.load(id, settings.language, seed));
 		if (recordings) await recordings;
 		if (!lesson) return;
 		const { index, isNamed } = stepNamed(lesson, stepName);
-		// A question that arrives later would push the text below it away.
+		// Load the step's components first, because a block that appears late would shift the text below it.
 		const parts = known ? [] : views.ofLesson(lesson, index);
 		if (parts.length > 0) await Promise.allSettled(parts.map((part) => part.request()));
 		const isJump = !known && index > 0 && isWanted() && !worldOfLesson(lesson, index, saving.worlds);
 		const asking = isJump && this.askToPlay(lesson, lesson.steps.slice(0, index));
 		if (asking && !(await asking) && isWanted()) return this.follow(id, '', isWanted);
 		if (!isWanted()) return;
-		// It was about the lesson before.
+		// Dismiss any informational notice about the previous lesson.
 		if (walk.lesson && !known && notices.note?.tone === 'plain') notices.note = undefined;
 		router.route = { page: 'lesson', lesson: id, step: stepName };
 		this.app.leaveSandbox();
@@ -72,7 +72,10 @@ export class Lessons {
 		await (known && walk.session ? this.comeBack(walk.session, wanted) : this.begin(lesson, wanted, isWanted, seed));
 	}
 
-	/** Steps that are played for the learner give no points. @returns whether they agree; undefined outside an assignment */
+	/**
+	 * Asks the learner to confirm autoplaying `steps`, because autoplayed steps earn no points in an assignment.
+	 * @returns their decision, or undefined if no confirmation is needed
+	 */
 	askToPlay(lesson: Lesson, steps: readonly Step[]): Promise<boolean> | undefined {
 		const { app } = this;
 		if (isEmbedded || steps.length === 0 || app.course.seedOf(lesson.id) === undefined) return undefined;
@@ -82,7 +85,10 @@ export class Lessons {
 			.catch(() => false);
 	}
 
-	/** Whether the learner wants to see a step's solution, once they know what it costs in their assignment. */
+	/**
+	 * Resolves to true if a step's solution may be shown. In an assignment, the learner must first accept the loss of
+	 * points.
+	 */
 	async maySee(lesson: string, step: string): Promise<boolean> {
 		const { app } = this;
 		if (app.course.seedOf(lesson) === undefined || app.walk.isPractice) return true;
@@ -92,17 +98,20 @@ export class Lessons {
 			.catch(() => false);
 	}
 
-	/** Opens a lesson at the step that was left, with the machines as they are then. */
+	/** Opens a lesson at the step where the learner left off. */
 	resume(id: string): void {
 		const { router, saving, walk } = this.app;
 		if (walk.lesson?.id === id && saving.lessonKeeper?.isShared) return this.leaveShared();
 		const step = saving.allProgress.of(id)?.step ?? '';
-		// While its machines are still there, they are as they were left.
+		// If the lesson is still open, prefer its current step to the saved one.
 		const here = walk.lesson?.id === id ? walk.lesson.steps[walk.step]?.id : undefined;
 		router.go({ page: 'lesson', lesson: id, step: here ?? step });
 	}
 
-	/** Goes on where one left another day: with the machines as they were, or else after playing the steps before. */
+	/**
+	 * Resumes the lesson at `resumeAt`. Restores the saved session if there is one, and otherwise autoplays the earlier
+	 * steps.
+	 */
 	async takeOffer(): Promise<void> {
 		const { router, saving, walk } = this.app;
 		const at = this.resumeAt;
@@ -118,7 +127,7 @@ export class Lessons {
 		saving.keepProgress();
 	}
 
-	/** Opens a lesson from its beginning. What was reached stays reached. */
+	/** Restarts a lesson from its first step. Completed steps stay marked as done. */
 	async anew(id: string): Promise<void> {
 		const { course, router, saving, walk } = this.app;
 		const isOpen = walk.lesson?.id === id && walk.session !== undefined && !walk.isPractice;
@@ -145,16 +154,16 @@ export class Lessons {
 		await replay(session, recording, opening, this.app);
 	}
 
-	/** Goes from somebody else's session of a lesson to the learner's own. */
+	/** Switches from a shared session back to the learner's own session of the lesson. */
 	leaveShared(): void {
 		this.switchTo('');
 	}
 
-	/** If another tab has had other machines for this lesson, says that both are kept. */
+	/** If another tab has saved a different session of this lesson, shows a notice that offers to switch to it. */
 	offerTwin(): void {
 		const { notices, saving, settings } = this.app;
 		const id = saving.lessonKeeper?.id;
-		// The one that was used longest ago, so that each one gets its turn.
+		// Pick the least recently used session, so that repeated switching cycles through all of them.
 		const twin = id === undefined || id === this.twinOffered ? undefined : saving.worlds.twinsOf(id).at(-1);
 		if (!twin || notices.note || this.app.walk.lesson?.incident) return;
 		this.twinOffered = id;
@@ -162,7 +171,10 @@ export class Lessons {
 		notices.note = { tone: 'plain', ...words, action: { text: open, run: () => this.switchTo(twin.id) } };
 	}
 
-	/** Goes on with another stored simulation of the lesson. @param world its ID; '' for the learner's last one */
+	/**
+	 * Switches to another saved session of the open lesson.
+	 * @param world the session's ID, or '' for the learner's most recent one
+	 */
 	switchTo(world: string): void {
 		const { notices, router, saving, walk } = this.app;
 		const { lesson } = walk;
@@ -173,18 +185,21 @@ export class Lessons {
 		router.go({ page: 'lesson', lesson: lesson.id, step: '' });
 	}
 
-	/** The lesson's machines are still there. */
+	/** Returns to a lesson whose session is still running, optionally at another step. */
 	private async comeBack(session: Session, index: number | undefined): Promise<void> {
 		const { walk } = this.app;
 		session.playback.comeBack();
 		if (index === undefined || index === walk.step) return;
-		// Back, Forward and links lead to steps that were seen already as the machines are now.
+		// An unvisited step may need earlier steps to be autoplayed. A visited step is shown with the cluster as it is.
 		if (!session.facts.lessonState?.steps[index]?.visited) return walk.walkTo(index);
 		walk.wanted = index;
 		walk.place(index);
 	}
 
-	/** Continues the lesson's stored machines, or starts new ones. @param seed the variant that's wanted */
+	/**
+	 * Resumes the lesson's saved session, or starts a new one.
+	 * @param seed selects a variant of the lesson
+	 */
 	private async begin(
 		lesson: Lesson,
 		index: number | undefined,
@@ -205,7 +220,7 @@ export class Lessons {
 		await walk.startAt(lesson, session, index ?? 0);
 	}
 
-	/** Makes a lesson the one that's open. Its machines aren't there yet. */
+	/** Makes `lesson` the open lesson, without starting its simulation. */
 	open(lesson: Lesson, isShared?: boolean): Session {
 		const { saving, walk, workspace } = this.app;
 		saving.leave(saving.lessonKeeper);
@@ -214,14 +229,17 @@ export class Lessons {
 		workspace.focus = lesson.view[0] ?? diagramsOf(lesson.cluster)[0]!;
 		saving.readProgress();
 		const session = (walk.session ??= this.app.newSession());
-		// The learner had left the lesson before.
+		// The session is reused, and may still be paused from when the learner left the previous lesson.
 		session.playback.comeBack();
 		session.notes.clear();
 		saving.keepLesson(lesson, session, undefined, isShared);
 		return session;
 	}
 
-	/** @returns false if it can't be continued, because the lesson has other machines by now */
+	/**
+	 * Resumes a saved session.
+	 * @returns false if the recording is unreadable or no longer matches the lesson's machines
+	 */
 	async continue(lesson: Lesson, world: string, isWanted: () => boolean, index?: number): Promise<boolean> {
 		const { saving, walk, workspace } = this.app;
 		const recordings = RECORDINGS.loaded;

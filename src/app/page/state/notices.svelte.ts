@@ -5,13 +5,13 @@ export interface Note {
 	tone: 'plain' | 'bad';
 	title: string;
 	text: string;
-	/** It disappears when the learner leaves the step. */
+	/** True if the notice is dismissed when the learner leaves the step. */
 	isAboutStep?: boolean;
-	/** What the reader can do about it. */
+	/** An optional button to show in the notice. */
 	action?: { text: string; run: () => void };
 }
 
-/** The sentence above the page, until it's dismissed. */
+/** Holds the notice that is shown at the top of the page. */
 export class Notices {
 	note = $state.raw<Note | undefined>();
 	private isRefusalTold = false;
@@ -26,7 +26,7 @@ export class Notices {
 		if (this.note?.isAboutStep) this.note = undefined;
 	}
 
-	/** Says once that the browser refuses to store something. */
+	/** Shows a notice if the browser's storage is full or blocked, at most once per page load. */
 	noticeRefusal(): void {
 		const { refusal } = storage;
 		const { t } = this.settings;

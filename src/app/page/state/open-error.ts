@@ -3,8 +3,8 @@ import { useTool } from '../../simulation/worker-client/client.ts';
 import type { AppState } from './app-state.svelte.ts';
 
 /**
- * Plays an error's example, for "See it happen".
- * @returns what opens it as a sandbox; undefined if that's impossible, and then the page says why
+ * Prepares the example of an error, for the "See it happen" link.
+ * @returns a function that opens the example as a sandbox, or undefined after showing an error notice
  */
 export async function exampleSession(id: string, app: AppState): Promise<(() => Promise<void>) | undefined> {
 	const { notices, sandboxes, saving, settings, workspace } = app;
@@ -27,7 +27,7 @@ export async function exampleSession(id: string, app: AppState): Promise<(() => 
 		const world = sandboxes.id!;
 		await opened;
 		if (sandboxes.id !== world) return;
-		// A small screen shows the explanation, with the terminal below it.
+		// On a small screen, show the explanation with the terminal below it.
 		workspace.showLesson();
 		workspace.companion = 'terminal';
 		saving.sandboxKeeper?.now();

@@ -3,7 +3,7 @@ import { RECORDINGS } from '../../work/saving/parts.ts';
 import type { AppState } from './app-state.svelte.ts';
 import { SHARE_WORDS } from '../../work/links/words.ts';
 
-/** Opens a recording or a progress file; anything else changes nothing. */
+/** Opens a recording or a progress file. Any other file only causes an error notice. */
 export async function openFile(app: AppState, file: File): Promise<void> {
 	const { course, notices, saving, settings } = app;
 	const t = settings.t.recording;
@@ -34,7 +34,7 @@ export async function openFile(app: AppState, file: File): Promise<void> {
 	const { recording, branches } = opened;
 	const entry = course.lessons.find(({ id }) => id === recording.lesson);
 	const lesson = entry && (await course.load(entry.id, settings.language, recording.seed));
-	// Nothing in a recording says who has made it.
+	// An imported recording can't count towards an assignment, because it doesn't identify its author.
 	const isAssigned = lesson !== undefined && course.seedOf(lesson.id) !== undefined;
 	if (isAssigned) {
 		const action = { text: SHARE_WORDS[settings.language].back, run: () => app.lessons.leaveShared() };

@@ -21,16 +21,17 @@ import { SHARE_WORDS } from '../../work/links/words.ts';
 const EXAMPLES = new Late(() => import('./open-error.ts'));
 
 /**
- * Reads a link. @returns what opens its session; undefined if that's impossible, and then the page says why
+ * Decodes a shared link.
+ * @returns a function that opens the link's session, or undefined after showing an error notice
  */
 export async function sessionFrom(link: string, app: AppState): Promise<(() => Promise<void>) | undefined> {
 	if (link.startsWith(EXAMPLE_LINK))
-		// If a part can't be loaded, the page has said so.
+		// Ignore load failures here, because the lazy loader shows its own notice.
 		return EXAMPLES.request()
 			.then((part) => part.exampleSession(link.slice(EXAMPLE_LINK.length), app))
 			.catch(() => undefined);
 	let lesson: Lesson | undefined;
-	/** The lesson can't be loaded, or the reader doesn't want it. The page has said so. */
+	/** True if loading the lesson failed or was declined, in which case no further notice is needed. */
 	let isTold = false;
 	try {
 		const shared = await unpackSession(await readLink(link), async (id, seed) => {
@@ -78,7 +79,7 @@ async function open(
 		desk: { columns: { machines: isWide ? terminals : [active], active }, ...(branches && { branches }) },
 		onReplayed: (moment) => (end = moment)
 	});
-	// What the learner has done in this lesson is stored by now.
+	// `openSession` has just saved the learner's own session, so the list of saved sessions is up to date.
 	const isAssigned = lesson !== undefined && app.course.seedOf(lesson.id) !== undefined;
 	const hasOwn =
 		isAssigned || (lesson !== undefined && app.saving.worlds.of(lesson.id).some(({ isShared }) => !isShared));
@@ -89,7 +90,7 @@ async function open(
 	const { session } = app;
 	if (!end || session?.begun?.recording !== beginning || session.stopped) return;
 	if (diagram) app.workspace.focus = diagram;
-	// Whoever reaches the goals of the step that the link leads to has done it by themselves.
+	// If the link's last step is unfinished, the learner can still earn credit for it.
 	const last = steps.at(-1);
 	const index = lesson?.steps.findIndex(({ id }) => id === last) ?? -1;
 	if (last !== undefined && !session.facts.lessonState?.steps[index]?.done) delete session.notes.played[last];

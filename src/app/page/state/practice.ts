@@ -1,5 +1,5 @@
-// A practice session repeats a challenge or an incident on new machines. It's stored like a session from somebody's link, so it
-// never replaces the learner's own, and is never handed in.
+// A practice session repeats a challenge or an incident on a new cluster. It's saved as a shared session, so it never
+// replaces the learner's own session and is never submitted for grading.
 import { seedOfOtherCause } from '../../../core/lesson/incident/variant.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
 import { keptRecording } from '../../../classroom/progress/unpack.ts';
@@ -17,7 +17,7 @@ interface Opener {
 	continue(lesson: Lesson, world: string, isWanted: () => boolean): Promise<boolean>;
 }
 
-/** Opens a practice session. Today's session is continued, and so is the one in view when the page is reloaded. */
+/** Opens a practice session. Resumes the existing one if it began today or if the page was reloaded. */
 export async function openPractice(app: Common, opener: Opener, id: string, isWanted: () => boolean): Promise<void> {
 	const { course, notices, router, saving, settings, views, walk } = app;
 	const { worlds } = saving;
@@ -37,7 +37,8 @@ export async function openPractice(app: Common, opener: Opener, id: string, isWa
 	if (!written) return;
 	const index = written.steps.findLastIndex(({ challenge }) => challenge);
 	const { done = [], assisted = [] } = saving.allProgress.of(id) ?? {};
-	// Solutions cost nothing here, so it's only for what the learner has done or been shown.
+	// Solutions cost no points in practice, so only allow challenges that the learner has finished or has seen the
+	// solution of.
 	if (written.project || ![...done, ...assisted].includes(written.steps[index]?.id ?? '')) {
 		if (!isWanted()) return;
 		router.write({ ...route, step: '' }, 'replace');
@@ -63,7 +64,7 @@ export async function openPractice(app: Common, opener: Opener, id: string, isWa
 	await walk.startAt(lesson, session, index);
 }
 
-/** Notes the round once the learner has passed, or has given up on an incident. */
+/** Logs the practice round once the learner has passed it, or has given up on an incident. */
 function noteRound({ course, saving, walk: { lesson, session, guide } }: Common): void {
 	if (!lesson || session?.phase !== 'live' || !guide.step.challenge) return;
 	const { notes } = session;
@@ -72,7 +73,7 @@ function noteRound({ course, saving, walk: { lesson, session, guide } }: Common)
 	const log = readPractice(lesson.id);
 	const wasHelped = notes.isAssisted(id) || (notes.hints[id] ?? 0) > 0;
 	if ((log.at ?? 0) < notes.practice.since!) writePractice(lesson.id, afterRound(log, wasHelped, Date.now()));
-	// An incident that the learner once gave up on gets its tick now. An assignment only counts its own variant.
+	// Solving an incident in practice marks it as done, except in an assignment, where only the assigned variant counts.
 	if (lesson.incident && guide.isDone && course.canVary(lesson.id))
 		saving.allProgress.keep(lesson.id, { step: id, done: [id], assisted: [], answers: {} });
 }

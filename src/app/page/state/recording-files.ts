@@ -12,7 +12,7 @@ export async function saveRecording({ session, settings }: AppState): Promise<vo
 	download(fileOf({ recording, ...(branches && { branches }) }), settings.t.recording.fileName);
 }
 
-/** What was played, as the beginning of a lesson. */
+/** Downloads the session as a Markdown draft of a lesson. */
 export async function saveAsLesson(session: Session | undefined, language: Language): Promise<void> {
 	const recording = await session?.recording();
 	if (recording) download(await useTool('recordedLesson', recording, language), `${language}.md`);

@@ -3,15 +3,15 @@ import { RECORDINGS } from '../../work/saving/parts.ts';
 import type { Session, StartOptions } from '../../simulation/session/session.svelte.ts';
 import type { Common } from './common.ts';
 
-/** How a session is opened that isn't new. */
+/** Options for opening an existing recording. */
 export interface Opening extends Pick<StartOptions, 'lesson' | 'desk' | 'onReplayed'> {
-	/** Steps whose goals the learner hasn't reached by themselves. */
+	/** The IDs of steps that the learner gets no credit for. */
 	played?: readonly string[];
-	/** It's somebody else's. The learner's own sessions and progress stay as they are. */
+	/** True if the recording is someone else's, and must not replace the learner's own sessions or progress. */
 	isShared?: boolean;
 }
 
-/** Replays what a recording contains, and says so if it ends differently than it did when it was saved. */
+/** Replays a recording, and shows a notice if the outcome differs from the recorded one. */
 export async function replay(
 	session: Session,
 	recording: Recording,
@@ -19,7 +19,7 @@ export async function replay(
 	{ notices, settings }: Pick<Common, 'notices' | 'settings'>
 ): Promise<void> {
 	await session.start(recording, { ...opening, playing: !recording.outcome });
-	// It may have stopped, or another world may have been started in the meantime.
+	// Skip the comparison if the simulation has stopped, or if another one was started in the meantime.
 	if (!recording.outcome || session.stopped || session.begun?.recording !== recording) return;
 	const replayed = await session.call('recording');
 	session.playback.goOn();
@@ -28,12 +28,14 @@ export async function replay(
 	if (note) notices.note = { tone: 'plain', ...note };
 }
 
-/** After the simulation has stopped: goes on from just before the input that has stopped it, or tries all inputs once more. */
+/**
+ * Recovers from a stopped simulation. 'before' resumes just before the suspected input, and 'again' replays all inputs.
+ */
 export async function goOn(session: Session, how: 'before' | 'again', { walk }: Pick<Common, 'walk'>): Promise<void> {
 	const { stopped } = session;
 	if (!stopped) return;
 	if (how === 'before' && stopped.suspect) await session.time.goOnBefore(stopped.recording, stopped.suspect);
 	else await session.recover();
-	// The learner goes on with the step that they're reading.
+	// Keep the learner on the step that they're reading.
 	if (session === walk.session && !session.stopped) session.enterStep(walk.step);
 }

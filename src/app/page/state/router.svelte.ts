@@ -1,14 +1,14 @@
 import type { Address } from '../routing/address.ts';
 import type { Route } from '../routing/route.ts';
 
-/** Opens a place. It gives up once `isWanted` is false, because the learner has gone somewhere else. */
+/** Opens a route. Must give up once `isCurrent` returns false, which means that a newer navigation has started. */
 type Show = (route: Route, isWanted: () => boolean) => Promise<void>;
 
-/** Where the learner is, and where they're going. The last click wins. */
+/** Tracks the current route. A new navigation cancels any that is still in progress. */
 export class Router {
-	/** What's in view. */
+	/** The route that is currently displayed. */
 	route: Route;
-	/** Settles when the place that was asked for last is in view, with its machines. */
+	/** Settles when the latest navigation has finished, including starting its simulation. */
 	private following: Promise<void> = Promise.resolve();
 	private turn = 0;
 
@@ -20,28 +20,31 @@ export class Router {
 		address.listen((route) => void this.follow(route));
 	}
 
-	/** Goes there as a link does. */
+	/** Navigates to `route` and updates the URL. */
 	go(route: Route): void {
 		if (!this.address.go(route)) void this.follow(route);
 	}
 
-	/** Opens a place without changing the address. */
+	/** Opens `route` without changing the URL. */
 	follow(route: Route): Promise<void> {
 		return (this.following = this.show(route, this.overtake()));
 	}
 
-	/** Names what is in view already. */
+	/** Updates the URL without navigating. */
 	write(route: Route, as: 'push' | 'replace'): void {
 		this.address.write(route, as);
 	}
 
-	/** Whatever is being opened gives up. @returns whether nothing else has overtaken the caller since */
+	/**
+	 * Cancels any navigation in progress.
+	 * @returns a function that returns true until the next navigation starts
+	 */
 	overtake(): () => boolean {
 		const turn = ++this.turn;
 		return () => turn === this.turn;
 	}
 
-	/** Settles when the learner is where the last click leads. */
+	/** Resolves when no navigation is in progress. */
 	async arrived(): Promise<void> {
 		await this.address.arrived();
 		for (let last; last !== this.following;) {

@@ -6,20 +6,20 @@ import type { Session } from '../../simulation/session/session.svelte.ts';
 import type { Common } from './common.ts';
 import { replay, type Opening } from './replay.ts';
 
-/** Opens sandboxes: new ones, and those that were stored. One of them runs at a time. */
+/** Opens new and saved sandboxes. Only one sandbox runs at a time. */
 export class Sandboxes {
 	session = $state.raw<Session | undefined>();
 
 	constructor(private readonly app: Common) {}
 
-	/** ID of the one that's running. */
+	/** The ID of the running sandbox, if any. */
 	get id(): string | undefined {
 		return this.app.saving.sandboxKeeper?.id;
 	}
 
 	/**
-	 * Shows a stored sandbox, or else the one that was used last.
-	 * @returns false if there's none, and the learner still wants one
+	 * Opens a saved sandbox, by default the most recent one.
+	 * @returns false if the sandbox doesn't exist or can't be read
 	 */
 	async follow(wanted: string | undefined, isWanted: () => boolean): Promise<boolean> {
 		const { router, saving } = this.app;
@@ -38,7 +38,10 @@ export class Sandboxes {
 		return recording !== undefined;
 	}
 
-	/** @param kept ID of a sandbox that's continued */
+	/**
+	 * Starts a sandbox from a recording.
+	 * @param savedId the ID of the saved sandbox to resume, if any
+	 */
 	async start(recording: Recording, kept?: string, opening: Opening = {}): Promise<void> {
 		const { app } = this;
 		const { router, saving, workspace } = app;
@@ -50,7 +53,7 @@ export class Sandboxes {
 			const isCopy = storedAs !== undefined && storedAs !== id;
 			storedAs = id;
 			if (!isCopy) return;
-			// Another tab has gone on with the same sandbox, so this one has an address of its own from now on.
+			// Another tab has changed the same sandbox, so this tab's copy was saved under a new ID. Update the URL to match.
 			app.notices.note = { tone: 'plain', ...app.settings.t.otherTab.sandbox };
 			if (router.route.page !== 'sandbox') return;
 			router.route = { page: 'sandbox', world: id };

@@ -14,21 +14,20 @@ import type { Notices } from './notices.svelte.ts';
 import type { Walk } from './walk.svelte.ts';
 import type { Workspace } from './workspace.svelte.ts';
 
-/** Stores what the learner does, so that closing the page costs nothing: their progress, and the machines. */
+/** Saves the learner's progress and sessions automatically, so that closing the page loses nothing. */
 export class Saving {
-	/** The simulations that can be continued another day. */
+	/** The saved simulations, which can be resumed on a later visit. */
 	readonly worlds = new KeptWorlds(storage);
-	/** Of every lesson of the course. */
+	/** The learner's progress in every lesson. */
 	readonly allProgress: KeptProgress;
-	/** Of the lesson that's open. */
+	/** The learner's progress in the open lesson. */
 	progress = $state.raw<Progress | undefined>();
 	lessonKeeper: Keeper | undefined;
 	sandboxKeeper: Keeper | undefined;
-	/** The lesson's machines have been stored. */
+	/** Called after the lesson's session has been saved. */
 	onLessonKept: () => void = () => {};
 	/** Called instead of storing progress while the learner is practising. */
 	onPractice: (() => void) | undefined;
-	/** The session that each keeper stores. */
 	private readonly sessions = new WeakMap<Keeper, Session>();
 
 	constructor(
@@ -43,7 +42,7 @@ export class Saving {
 		);
 	}
 
-	/** Stores everything before the page is left, and follows what other tabs store. */
+	/** Installs listeners that save when the page is hidden or closed, and that pick up changes from other tabs. */
 	watchPage(): void {
 		const keepAll = (): void => {
 			this.lessonKeeper?.now();
@@ -56,7 +55,7 @@ export class Saving {
 		document.addEventListener('visibilitychange', keepAll);
 		window.addEventListener('storage', ({ key }) => {
 			const own = storage.keyOf(key ?? '');
-			// Another tab has begun as another learner.
+			// Reload if another tab has switched to a different learner.
 			if (own === 'current') location.reload();
 			if (!own?.startsWith('progress.')) return;
 			this.allProgress.refresh();
@@ -64,7 +63,10 @@ export class Saving {
 		});
 	}
 
-	/** Stores a simulation that's left on purpose. If it was only busy, that's no reason to doubt it next time. */
+	/**
+	 * Saves a session that the user is leaving. Clears its crash marker unless the simulation was stuck, so that the next
+	 * visit resumes it normally.
+	 */
 	leave(keeper: Keeper | undefined): void {
 		keeper?.now();
 		if (keeper && !this.sessions.get(keeper)?.risk?.isStuck) keeper.noteRisk(undefined);
@@ -74,7 +76,7 @@ export class Saving {
 		if (this.walk.lesson) this.progress = this.allProgress.of(this.walk.lesson.id);
 	}
 
-	/** Keeps where one is in the lesson, and what was reached and answered. Of a real swarm, nothing is kept. */
+	/** Saves the current step, the completed steps and the answers. Does nothing for a real swarm. */
 	keepProgress(): void {
 		const { session } = this.walk;
 		if (!session || !this.lessonKeeper) return;
@@ -83,19 +85,25 @@ export class Saving {
 		this.notices.noticeRefusal();
 	}
 
-	/** @param kept ID of the stored simulation that's continued */
+	/**
+	 * Starts autosaving a lesson's session.
+	 * @param savedId the ID of the saved session that is being resumed, if any
+	 */
 	keepLesson(lesson: Lesson, session: Session, kept?: string, isShared?: boolean): void {
 		if (this.course.seedOf(lesson.id) !== undefined) ATTEMPTS.request().catch(() => {});
 		this.lessonKeeper = this.keeperOf(session, kept, isShared, (id) => {
 			if (this.walk.isPractice) return this.noteProgress();
 			rememberTab(lesson.id, id);
-			// Teachers want to know how often a learner has tried a step that isn't finished.
+			// Update the progress on every save, so that teachers also see the attempts at an unfinished step.
 			if (this.walk.lesson?.id === lesson.id && !isShared) this.noteProgress();
 			this.onLessonKept();
 		});
 	}
 
-	/** @param onKeep told the ID that it's stored under */
+	/**
+	 * Creates the autosaver for a session.
+	 * @param onSave called after each save, with the ID that the session was saved under
+	 */
 	keeperOf(
 		session: Session,
 		kept: string | undefined,
@@ -106,7 +114,8 @@ export class Saving {
 		const state = () => {
 			const own = session.kept();
 			const step = session === walk.session ? (walk.lesson?.steps[walk.step]?.id ?? '') : '';
-			// All lessons use one session, so a keeper that has been replaced would store other machines over its own.
+			// All lessons share one Session object, so a previous lesson's autosaver must not save the current lesson's
+			// state.
 			if (!own || (step && keeper !== this.lessonKeeper)) return undefined;
 			const preview = {
 				...own.desk.preview,
@@ -127,7 +136,7 @@ export class Saving {
 
 	private noteProgress(): void {
 		const { lesson, session, step } = this.walk;
-		// What happens on a test's copy is neither a try nor a merit.
+		// Activity on a test copy of the cluster doesn't count as progress or as an attempt.
 		if (!lesson || !session || session.facts.isCopy) return;
 		if (this.walk.isPractice) return this.onPractice?.();
 		const { notes, facts } = session;

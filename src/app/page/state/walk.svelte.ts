@@ -8,34 +8,37 @@ import { Guide } from './guide.svelte.ts';
 import type { Router } from './router.svelte.ts';
 import type { Workspace } from './workspace.svelte.ts';
 
-/** What else changes when the learner walks. */
+/** Callbacks for navigation between a lesson's steps. */
 export interface WalkListener {
-	/** They've asked for another step. */
+	/** Called when the learner requests a different step. */
 	leaves(): void;
-	/** These steps are about to be played for them. @returns whether they agree, if they have to be asked */
+	/**
+	 * Called before `steps` are autoplayed.
+	 * @returns whether the learner agrees, or undefined if no confirmation is needed
+	 */
 	skips?(lesson: Lesson, steps: readonly Step[]): Promise<boolean> | undefined;
-	/** They've arrived at the step that they wanted. */
+	/** Called when navigation to the requested step has finished. */
 	arrived(): void;
-	/** These steps can be done again. */
+	/** Called when `steps` are reset so that they can be done again. */
 	reopened(lesson: Lesson, steps: readonly string[]): void;
-	/** A step couldn't be finished, so the machines have started anew. */
+	/** Called when the cluster had to be restarted because a skipped step couldn't be finished. */
 	restarted(): void;
 }
 
-/** The lesson that's open, and the way from one of its steps to another. */
+/** Holds the open lesson and navigates between its steps. */
 export class Walk {
 	lesson = $state.raw<Lesson | undefined>();
-	/** Its machines. The next lesson gets the same session. */
+	/** The lesson's session. The same object is reused for the next lesson. */
 	session = $state.raw<Session | undefined>();
-	/** Step shown, from 0. */
+	/** The index of the displayed step. */
 	step = $state(0);
-	/** The commands of a step are being played, because the learner skips it. */
+	/** True while a skipped step's commands are being autoplayed. */
 	isSkipping = $state(false);
-	/** Index of the step that the learner wants to see. */
+	/** The index of the step that the learner has requested. */
 	wanted = 0;
-	/** How far the learner has got in the step. */
+	/** The learner's progress through the current step. */
 	readonly guide = new Guide(this);
-	/** Real machines can't go back, and nothing is played on them. */
+	/** False for a real swarm, which supports neither rewinding nor autoplay. */
 	readonly isSimulated: boolean = true;
 	private isWalking = false;
 
@@ -45,12 +48,12 @@ export class Walk {
 		private readonly listener: WalkListener
 	) {}
 
-	/** The learner is repeating a challenge or an incident, apart from their progress and their own machines. */
+	/** True in a practice session, which is separate from the learner's progress and saved sessions. */
 	get isPractice(): boolean {
 		return !!this.session?.notes.practice.since;
 	}
 
-	/** The machines' version of Docker, if the lesson has moved to another one since they were started. */
+	/** The running cluster's Docker version if it differs from the lesson's, otherwise undefined. */
 	get otherEra(): EraId | undefined {
 		const { lesson } = this;
 		const begun = this.session?.begun?.recording;
@@ -58,8 +61,8 @@ export class Walk {
 	}
 
 	/**
-	 * Goes to a step as a learner does. The steps on the way there are finished for them, so that the next one works; those
-	 * count as skipped, not as done. The last click wins.
+	 * Navigates to a step. Unfinished steps before it are autoplayed, and count as skipped. A call during navigation
+	 * changes the target.
 	 */
 	async walkTo(index: number): Promise<void> {
 		const { lesson, session } = this;
@@ -70,7 +73,7 @@ export class Walk {
 		if (index !== this.step) this.listener.leaves();
 		const isOpen = (): boolean => this.lesson?.id === lesson.id && this.session === session;
 		try {
-			// The step is finished in the present, and as it is after an Undo that's still under way.
+			// Before finishing a step, wait for any pending Undo and return to the present.
 			if (session.time.isChanging) await session.time.here();
 			if (session.facts.lookedAt) await session.time.toNow();
 			let agreed = this.step;
@@ -101,14 +104,14 @@ export class Walk {
 		if (isOpen()) this.listener.arrived();
 	}
 
-	/** The steps before the wanted one that aren't done. */
+	/** Returns the unfinished steps from the current step up to, but excluding, the requested one. */
 	private stepsToPlay({ steps }: Lesson, { facts }: Session): Step[] {
 		return steps.filter((_, i) => i >= this.step && i < this.wanted && !facts.presentLesson?.steps[i]?.done);
 	}
 
 	/**
-	 * Starts the lesson anew and plays the steps before `index`. The steps from there on can be done again.
-	 * @param era the version of Docker, unless it's the lesson's
+	 * Restarts the lesson and autoplays the steps before `index`. The remaining steps are reset.
+	 * @param era the Docker version, by default the lesson's
 	 */
 	async playTo(index: number, era?: EraId): Promise<void> {
 		const { lesson, session } = this;
@@ -120,22 +123,22 @@ export class Walk {
 	}
 
 	/**
-	 * The same, but the machines keep their version of Docker, and what the learner has done so far is kept as a branch.
-	 * @returns what takes them back there
+	 * Like `playTo`, but keeps the cluster's Docker version and preserves the learner's work as a branch.
+	 * @returns a function that switches back to that branch, if one was made
 	 */
 	async restart(index: number): Promise<(() => Promise<void>) | undefined> {
 		const { lesson, session, step } = this;
 		if (!lesson || !session) return undefined;
 		const { time, notes } = session;
 		const { branches } = time;
-		// All branches have the same beginning, and somebody else's session may have had another one.
+		// Branches must share a seed, so a shared session with a different seed can't be preserved.
 		const isKept = this.isSimulated && session.isTouched && session.begun?.recording.seed === lesson.seed;
 		const present = isKept ? await time.present() : undefined;
 		const { current, others } = branches;
 		const keptNotes = notes.kept();
 		const playing = this.playTo(index, this.otherEra);
 		if (present) {
-			// The new machines have begun without branches.
+			// Restore the branches, which the restart has cleared.
 			Object.assign(branches, { current, others });
 			branches.begin({ t: 0, seq: 0 }, branches.leave(present));
 		}
@@ -151,7 +154,7 @@ export class Walk {
 		};
 	}
 
-	/** Like `playTo`, for a lesson that has just been opened: its answers stay. */
+	/** Like `playTo`, but keeps the learner's answers. Used when a lesson is opened. */
 	async startAt(lesson: Lesson, session: Session, index: number, era = lesson.era): Promise<void> {
 		this.step = this.wanted = index;
 		for (const step of lesson.steps.slice(0, index)) session.notes.played[step.id] = true;
@@ -162,23 +165,27 @@ export class Walk {
 		if (this.wanted !== this.step) await this.walkTo(this.wanted);
 	}
 
-	/** Shows a step as the machines are now. @param entry how it gets into the browser's history, unless it's there already */
+	/**
+	 * Shows a step without autoplaying anything.
+	 * @param entry how to update the browser's history. Omit it if the URL is already correct.
+	 */
 	place(index: number, entry?: 'push' | 'replace'): void {
 		const { lesson, workspace, router } = this;
 		const step = lesson?.steps[index];
 		if (!lesson || !step) return;
-		// Where the step before had brought a diagram into focus, the lesson's own comes back; another is the learner's choice.
+		// If the previous step selected a diagram, go back to the lesson's default, unless the learner has since chosen
+		// another.
 		if (step.view) workspace.focus = step.view;
 		else if (workspace.focus === lesson.steps[this.step]?.view) workspace.focus = lesson.view[0] ?? workspace.focus;
 		this.step = index;
 		this.guide.enter();
 		this.session?.enterStep(index);
-		// Whoever looks at another page by now stays there.
+		// Leave the URL alone if the learner has navigated to another page in the meantime.
 		if (entry && router.route.page === 'lesson')
 			router.write({ page: 'lesson', lesson: lesson.id, step: this.isPractice ? PRACTICE_STEP : step.id }, entry);
 	}
 
-	/** Its author has saved the lesson while it's open: it begins anew at the step in view. */
+	/** Replaces the open lesson with its author's edited version, and restarts it at the current step. */
 	async takeEdited(lesson: Lesson): Promise<void> {
 		const open = this.lesson;
 		if (open?.id !== lesson.id || open.language !== lesson.language) return;

@@ -3,43 +3,43 @@ import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
 import type { Area } from '../../work/saving/desk.ts';
 import { keep, kept } from '../../work/storage/storage.ts';
 
-/** What's closed until a step asks for it or the learner opens it. */
+/** The optional panels, which stay closed until a step or the learner opens them. */
 export type Extra = 'peeks' | 'log' | 'beliefs' | 'images' | 'timeline';
 
-/** The step in view, as far as it decides what's open. */
+/** The properties of the current step that determine which panels are open. */
 export interface ShownStep {
-	/** The same in every language, and different for each step of each lesson. */
+	/** Uniquely identifies the lesson and step, independent of the language. */
 	key: string;
 	show: readonly string[];
-	/** The timeline and the images would give an incident's cause away. */
+	/** True if the timeline and image panels must stay closed, because they would reveal an incident's cause. */
 	isVeiled?: boolean;
 }
 
 const isList = (value: unknown): value is readonly unknown[] => Array.isArray(value);
 
-/** What's in view around the lesson, and what's open above it. */
+/** Tracks which panes, panels and dialogs are visible. */
 export class Workspace {
-	/** The large diagram. */
+	/** The diagram that is shown at full size. */
 	focus = $state<DiagramName>('replicas');
-	/** What a small screen shows. */
+	/** The selected pane on a small screen. */
 	area = $state<Area>('lesson');
-	/** What a small screen shows with the lesson's text: below it, or beside it. */
+	/** The pane that a small screen shows below or beside the lesson text. */
 	companion = $state<'terminal' | 'diagram' | undefined>();
 	enlarged = $state<'terminal' | 'diagram' | undefined>();
 	keysOpen = $state(false);
-	/** The search, while it's open, with what was typed before it had loaded. */
+	/** The open search dialog, and any text that was typed while it was loading. */
 	search = $state.raw<{ Dialog: Component<{ typed: string }>; typed: string } | undefined>();
-	/** What H does: the step in view says so. */
+	/** The handler for the hint shortcut (Alt+H), set by the current step. */
 	onHint: (() => void) | undefined;
-	/** A real swarm doesn't tell what they show. */
+	/** False for a real swarm, which doesn't provide the data for the optional panels. */
 	hasExtras = true;
 
-	/** What the learner has opened. */
+	/** The optional panels that the learner has opened. */
 	private chosen = $state.raw(kept('extras', isList) ?? []);
-	/** What they've closed although a step asks for it: the step's key for each. */
+	/** For each panel, the key of the step in which the learner last closed it. */
 	private closedIn = $state<Partial<Record<Extra, string>>>({});
 
-	/** @param step undefined outside lessons */
+	/** @param step returns the current step, or undefined outside lessons */
 	constructor(readonly step: () => ShownStep | undefined = () => undefined) {}
 
 	isOpen(extra: Extra): boolean {
@@ -49,7 +49,7 @@ export class Workspace {
 		return isAsked || this.chosen.includes(extra);
 	}
 
-	/** The learner's choice, which is stored. What they've closed opens again when another step asks for it. */
+	/** Opens or closes a panel, and saves the choice. A closed panel reopens when another step requests it. */
 	setOpen(extra: Extra, on: boolean): void {
 		const others = this.chosen.filter((one) => one !== extra);
 		this.chosen = on ? [...others, extra] : others;
@@ -57,7 +57,7 @@ export class Workspace {
 		keep('extras', this.chosen);
 	}
 
-	/** Brings a diagram onto the screen. If the lesson's text is in view, it stays there. */
+	/** Shows a diagram without hiding the lesson text. */
 	showDiagram(name: DiagramName = this.focus): void {
 		this.focus = name;
 		this.companion = 'diagram';
@@ -65,13 +65,12 @@ export class Workspace {
 		if (this.enlarged === 'terminal') this.enlarged = undefined;
 	}
 
-	/** Brings the terminal's pane onto the screen. On a phone, it takes the lesson's place. */
+	/** Shows the terminal pane. On a phone, it replaces the lesson. */
 	showTerminal(): void {
 		this.area = 'terminal';
 		if (this.enlarged === 'diagram') this.enlarged = undefined;
 	}
 
-	/** Brings the lesson's text onto the screen. */
 	showLesson(): void {
 		this.area = 'lesson';
 		this.enlarged = undefined;

@@ -8,19 +8,25 @@ import {
 import type { Branch, KeptBranch, KeptBranches } from './branches.svelte.ts';
 import type { Moment } from './timeline.ts';
 
-/** Of a file or a link. Each undo makes one. */
+/** The maximum number of branches in a file or link. Each undo creates a branch. */
 export const MOST_BRANCHES = 2000;
-/** In all of them together. Each branch has its own list, also of the inputs that they have in common. */
+/**
+ * The maximum number of inputs across all branches. Shared inputs count once per branch, because each branch has its
+ * own array.
+ */
 export const MOST_INPUTS = 20_000_000;
 
 /** A session with all of its branches. */
 export interface Branched {
-	/** Of the branch in view. */
+	/** The current branch's recording. */
 	recording: Recording;
 	branches?: KeptBranches | undefined;
 }
 
-/** @throws RecordingError */
+/**
+ * Parses a recording file, including its branches.
+ * @throws RecordingError if the file is invalid
+ */
 export function readRecordingFile(text: string): Branched {
 	const recording = readRecording(text);
 	const { version, branches } = JSON.parse(text) as { version: number; branches: unknown };
@@ -28,7 +34,11 @@ export function readRecordingFile(text: string): Branched {
 	return hasBranches ? { recording, branches: readBranches(branches, recording) } : { recording };
 }
 
-/** Checks every field. @param recording of the branch in view @throws RecordingError */
+/**
+ * Validates the branches from a file or link.
+ * @param recording the current branch's recording
+ * @throws RecordingError if any field is invalid
+ */
 export function readBranches(value: unknown, recording: Recording): KeptBranches {
 	const { current, others } = fields(value);
 	check(Array.isArray(others));
@@ -44,7 +54,7 @@ function readHead(value: unknown): Pick<Branch, 'id' | 'name' | 'from'> {
 	check(isCount(id) && typeof name === 'string');
 	if (from === undefined) return { id, name, from };
 	const { id: parent, t, seq } = fields(from);
-	// A branch is younger than the one that it has parted from, so the tree has no circles.
+	// A parent must have a lower ID than its child, which rules out cycles.
 	check(isCount(parent) && parent < id && isCount(t) && isCount(seq));
 	return { id, name, from: { t, seq, id: parent } };
 }
