@@ -61,7 +61,7 @@ const edited = (attempt: Attempt, change: Partial<Recording>): Attempt => ({
 	recording: { ...attempt.recording, ...change }
 });
 /** The same attempt with the simulation name of release 9d972808. */
-const earlier = (attempt: Attempt): Attempt => ({ ...attempt, simulation: '91f6ad5ae2' });
+const onOldSimulation = (attempt: Attempt): Attempt => ({ ...attempt, simulation: '91f6ad5ae2' });
 const having = (...lessons: Lesson[]): Partial<Replayer> => ({
 	editions: lessons.map((lesson) => ({ version: 1, name: editionName(lesson), edition: editionOf(lesson) }))
 });
@@ -317,10 +317,10 @@ describe('after an update', () => {
 
 	it("another simulation explains goals that aren't reached, but not other machines or steps that were never opened", () => {
 		const idle = claiming(ana().solve(0, 1).note('scale'), ['create', 'scale']);
-		expect(replayed([earlier(idle)])).toMatchObject({ done: ['create'], doubts: [{ kind: 'simulation' }] });
+		expect(replayed([onOldSimulation(idle)])).toMatchObject({ done: ['create'], doubts: [{ kind: 'simulation' }] });
 		expect(replayed([idle]).doubts).toEqual([{ kind: 'missed', steps: 1 }]);
-		expect(replayed([earlier(claiming(ana().solve(0, 1)))]).doubts).toEqual([{ kind: 'missed', steps: 2 }]);
-		expect(replayed([earlier(edited(honest, { era: '20.10' }))]).doubts).toEqual([{ kind: 'machines' }]);
+		expect(replayed([onOldSimulation(claiming(ana().solve(0, 1)))]).doubts).toEqual([{ kind: 'missed', steps: 2 }]);
+		expect(replayed([onOldSimulation(edited(honest, { era: '20.10' }))]).doubts).toEqual([{ kind: 'machines' }]);
 	});
 
 	it("a new version excuses nothing if the simulation's name is the same", () => {
@@ -337,7 +337,7 @@ describe('after an update', () => {
 			return world;
 		};
 		const hasty = edited(honest, { end: honest.recording.inputs.at(-1)!.t });
-		expect(replayed([earlier(hasty)], LESSON, { createWorld })).toMatchObject({ done: ALL, doubts: [] });
+		expect(replayed([onOldSimulation(hasty)], LESSON, { createWorld })).toMatchObject({ done: ALL, doubts: [] });
 	});
 });
 
