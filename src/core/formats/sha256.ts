@@ -1,6 +1,6 @@
 import { bytesOf } from '../sim/utf8.ts';
 
-/** SHA-256 of a text's bytes (stream.ts), in hexadecimal. Source: FIPS 180-4. */
+/** Returns the SHA-256 hash of a string's UTF-8 bytes, in hexadecimal. Source: FIPS 180-4. */
 export function sha256Hex(text: string): string {
 	const bytes = bytesOf(text);
 	const { length } = bytes;

@@ -1,19 +1,19 @@
-/** One word for a shell, always in quotes. */
+/** Wraps text in single quotes, so that a shell treats it as one literal word. */
 export function singleQuoted(text: string): string {
 	return `'${text.replaceAll("'", "'\\''")}'`;
 }
 
-/** One word for a shell, in quotes only if it needs them. */
+/** Quotes text as a single shell word, unless it is safe without quotes. */
 export function shellQuote(text: string): string {
 	return /^[\w@%+=:,./-]+$/.test(text) ? text : singleQuoted(text);
 }
 
-/** A command line that gives exactly these arguments. */
+/** Joins arguments into a shell command line, quoting them where needed. */
 export function quoteArguments(args: readonly string[]): string {
 	return args.map(shellQuote).join(' ');
 }
 
-/** For a comment: a line break would end it, and other control characters could do anything in a terminal. */
+/** Makes text safe for a shell comment, by replacing line breaks and other control characters with spaces. */
 export function commentText(text: string): string {
 	return text.replace(/[\x00-\x1f\x7f-\x9f\u2028\u2029]+/g, ' ').trim();
 }

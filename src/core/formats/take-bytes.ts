@@ -1,6 +1,6 @@
 import { byteLength } from '../sim/files.ts';
 
-/** The first so many bytes (UTF-8) of a text; a character that does not fit whole is left out. */
+/** Truncates text to at most `count` UTF-8 bytes, without splitting a character. */
 export function takeBytes(text: string, count: number): string {
 	const start = text.slice(0, count);
 	if (!/[^\0-\x7f]/.test(start)) return start;

@@ -2,33 +2,32 @@ import { byteLength, FileError, type Files } from '../sim/files.ts';
 import type { Owner } from '../sim/filesystem.ts';
 import { bytesOf, textOf } from '../sim/utf8.ts';
 
-/** One file of an archive. */
 export interface TarEntry {
-	/** Without a leading slash; a directory's ends in one. */
+	/** The path, without a leading slash. Directory paths end with a slash. */
 	name: string;
 	kind: 'file' | 'directory' | 'symlink';
 	mode: number;
 	mtimeMs: number;
 	content: string;
-	/** Of a symbolic link. */
+	/** The target path, if the entry is a symbolic link. */
 	target: string;
-	/** Root unless given. */
+	/** The owner's user ID. Defaults to 0 (root). */
 	uid?: number;
 	gid?: number;
 }
 
-/** An owner as entries have it. */
+/** Returns the owner fields of a tar entry. They are omitted for root, which is the default. */
 export function ownerOf({ uid, gid }: Owner): Partial<Owner> {
 	return uid === 0 && gid === 0 ? {} : { uid, gid };
 }
 
 const BLOCK = 512;
-/** Seven octal digits. */
+/** User and group IDs in a tar header must fit into seven octal digits. */
 const ID_LIMIT = 8 ** 7;
 const KINDS: Record<string, TarEntry['kind']> = { '0': 'file', '\0': 'file', '5': 'directory', '2': 'symlink' };
 const FLAGS = { file: '0', directory: '5', symlink: '2' } as const;
 
-/** A POSIX archive as a text stream (stream.ts). Source: POSIX.1 ustar; names of more than 100 bytes in an entry before theirs, as GNU tar. */
+/** Encodes entries as a POSIX ustar archive. Names longer than 100 bytes use GNU tar's LongLink extension. */
 export function writeTar(entries: readonly TarEntry[]): string {
 	return entries.map(writeNamed).join('') + '\0'.repeat(2 * BLOCK);
 }
@@ -36,7 +35,7 @@ export function writeTar(entries: readonly TarEntry[]): string {
 function writeNamed(entry: TarEntry): string {
 	if (byteLength(entry.name) <= 100) return writeEntry(entry);
 	const long = { ...entry, name: '././@LongLink', kind: 'file', mode: 0, mtimeMs: 0, target: '' } as const;
-	// A shortened name of whole characters; the whole one stands before it.
+	// Truncate the name at a character boundary. The preceding LongLink entry holds the full name.
 	const short = textOf(bytesOf(entry.name).slice(0, 100)).replace(/[\udc80-\udcff]+$/, '');
 	return writeEntry({ ...long, content: `${entry.name}\0` }, 'L') + writeEntry({ ...entry, name: short });
 }
@@ -66,7 +65,7 @@ function writeEntry(entry: TarEntry, flag: string = FLAGS[entry.kind]): string {
 	return `${before}${sum.toString(8).padStart(6, '0')}\0 ${after}${entry.content}${'\0'.repeat(padding)}`;
 }
 
-/** @returns undefined for what is no archive */
+/** Parses a tar archive. Returns undefined if a header is invalid. */
 export function readTar(text: string): TarEntry[] | undefined {
 	const bytes = bytesOf(text);
 	const entries: TarEntry[] = [];
@@ -101,7 +100,7 @@ export function readTar(text: string): TarEntry[] | undefined {
 	return entries;
 }
 
-/** A file, or a directory with all that is in it, under another name. @throws FileError */
+/** Returns the tar entries for the file or directory tree at `path`, stored under `name`. @throws FileError */
 export function packTree(files: Files, path: string, name: string): TarEntry[] {
 	const stat = files.stat(path, { follow: false });
 	const head = { mode: stat.mode, mtimeMs: stat.mtimeMs, ...ownerOf(stat) };
@@ -118,8 +117,8 @@ export function packTree(files: Files, path: string, name: string): TarEntry[] {
 }
 
 /**
- * Puts the files of an archive into a directory.
- * @param keepsOwners as tar does for root; otherwise they belong to whoever unpacks them
+ * Extracts tar entries into a directory.
+ * @param keepsOwners true to restore the archived owners, as tar does for root
  * @throws FileError
  */
 export function unpackTree(files: Files, directory: string, entries: readonly TarEntry[], keepsOwners = false): void {

@@ -2,50 +2,50 @@ import { isIpAddress } from '../sim/ip-address.ts';
 import type { Connection } from '../sim/net.ts';
 import type { Process } from '../sim/process.ts';
 
-/**
- * The start of a TLS connection as text, with what both sides tell each other. What follows isn't encrypted: nobody
- * listens in on simulated wires.
- */
+/** The simulated TLS handshake is one line of text in each direction. The data that follows isn't encrypted. */
 const CLIENT_HELLO = /^\x16ClientHello (\S+) (\S+)$/;
 const SERVER_HELLO = /^\x16ServerHello (.+)$/;
 
-/** Signs the certificates of the simulated internet. Every client trusts it. */
+/** The certificate authority of the simulated internet. All clients trust it. */
 export const PUBLIC_ISSUER = 'O=Swarmlab; CN=Simulated Internet';
-/** Of the key with which it signs what Traefik orders. */
+/** The ID of the key that the public certificate authority uses to sign Traefik's certificates. */
 const PUBLIC_KEY_ID = 'fbfcd61cf1807f6a';
 
-/** What a server shows of itself. certificate.ts reads it from a file; a program that makes up its own only needs the first five. */
+/**
+ * A certificate as presented in a simulated TLS handshake. Certificates parsed from a file also have the optional
+ * fields.
+ */
 export interface Certificate {
-	/** 'O=Example; CN=shop.example' */
+	/** The distinguished name, such as 'O=Example; CN=shop.example'. */
 	subject: string;
 	issuer: string;
-	/** Its alternative names: 'docker.com', '*.docker.com' */
+	/** The DNS subject alternative names, such as '*.docker.com'. */
 	names: readonly string[];
-	/** Milliseconds since 1970 */
+	/** The start of the validity period, in Unix milliseconds. */
 	from: number;
 	until: number;
-	/** The IP addresses among its alternative names. */
+	/** The IP subject alternative names. */
 	addresses?: readonly string[];
 	isAuthority?: boolean;
 	keyAlgorithm?: string;
 	keyId?: string;
-	/** Missing if a real program has signed it. Then only the issuer's name counts. */
+	/** The ID of the signing key. Undefined for real certificates, which are matched to their issuer by name only. */
 	signerKeyId?: string;
 	pem?: string;
-	/** The certificates of its issuers that the server sends along. */
+	/** The issuer certificates that the server sends with this certificate. */
 	chain?: readonly Certificate[];
 }
 
-/** Why a client doesn't trust a certificate, whatever name it's for. */
+/** A reason why certificate verification fails, other than a hostname mismatch. */
 export type Distrust = 'self-signed' | 'self-signed in chain' | 'unknown issuer' | 'expired' | 'not yet valid';
 
 export interface TlsSession {
-	/** Which of the protocols that the client offered. */
+	/** The negotiated application protocol, such as 'http/1.1'. */
 	protocol: string;
 	certificate: Certificate;
 }
 
-/** The client's side. @returns undefined if the server doesn't speak TLS */
+/** Performs the client side of the handshake. Returns undefined if the server doesn't speak TLS. */
 export function* startTls(
 	connection: Connection,
 	host: string,
@@ -57,7 +57,10 @@ export function* startTls(
 	return match ? (JSON.parse(match[1]!) as TlsSession) : undefined;
 }
 
-/** The server's side. @returns the protocol they agreed on, or undefined if the client doesn't speak TLS */
+/**
+ * Performs the server side of the handshake. Returns the negotiated protocol, or undefined if the client doesn't speak
+ * TLS.
+ */
 export function* answerTls(
 	connection: Connection,
 	known: readonly string[],
@@ -73,8 +76,8 @@ export function* answerTls(
 }
 
 /**
- * What a client thinks of a server's certificate.
- * @param authorities that the client trusts besides the public one
+ * Verifies a server certificate's chain, validity period and hostname.
+ * @param authorities trusted CA certificates, in addition to the public CA
  */
 export function judgeCertificate(
 	certificate: Certificate,
@@ -85,7 +88,10 @@ export function judgeCertificate(
 	return distrustOf(certificate, nowMs, authorities) ?? (matchingName(certificate, host) ? 'trusted' : 'wrong name');
 }
 
-/** Follows the issuers up to one that's trusted. */
+/**
+ * Checks that the certificate chains to a trusted CA and is currently valid. Returns the reason for failure, or
+ * undefined on success.
+ */
 export function distrustOf(
 	certificate: Certificate,
 	nowMs: number,
@@ -104,7 +110,10 @@ export function distrustOf(
 	return path.some(({ until }) => nowMs > until) ? 'expired' : undefined;
 }
 
-/** The name in a certificate that covers a host. The common name only counts if there are no others, and never for Go. */
+/**
+ * Returns the name in the certificate that matches `host`, if any. The common name is only checked if there are no
+ * alternative names.
+ */
 export function matchingName(certificate: Certificate, host: string): string | undefined {
 	const { names, addresses = [] } = certificate;
 	if (names.length + addresses.length === 0) return [commonNameOf(certificate)].find((name) => covers(name, host));
@@ -115,7 +124,10 @@ export function commonNameOf({ subject }: Pick<Certificate, 'subject'>): string 
 	return /(?:^|; )CN=([^;]*)/.exec(subject)?.[1] ?? '';
 }
 
-/** What a program in Go says about a certificate, after "tls: failed to verify certificate: ". Source: crypto/x509/verify.go */
+/**
+ * Returns the verification error that Go would report for the certificate, or undefined if it is valid. Source:
+ * crypto/x509/verify.go.
+ */
 export function goCertificateError(
 	certificate: Certificate,
 	host: string,
@@ -145,7 +157,7 @@ function hasSigned(issuer: Certificate, signed: Certificate): boolean {
 	return issuer.subject === signed.issuer && (signed.signerKeyId === undefined || signed.signerKeyId === issuer.keyId);
 }
 
-/** A star stands for one label. */
+/** Returns true if a certificate name matches `host`. A leading `*` matches exactly one DNS label. */
 function covers(name: string, host: string): boolean {
 	return [host, host.replace(/^[^.]+\./, '*.')].some((form) => form.toLowerCase() === name.toLowerCase());
 }

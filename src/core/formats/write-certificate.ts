@@ -22,7 +22,7 @@ export const SIGNATURES = [
 	{ key: OID.ec, digest: 'sha512', oid: '1.2.840.10045.4.3.4', name: 'ecdsa-with-SHA512' }
 ];
 
-/** Writes a certificate (RFC 5280). */
+/** Encodes an X.509 certificate (RFC 5280) as DER, with a simulated signature. */
 export function encodeCertificate(
 	rng: Rng,
 	{

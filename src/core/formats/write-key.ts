@@ -2,7 +2,7 @@ import type { Rng } from '../sim/rng.ts';
 import { OID, type PrivateKey, type PublicKey } from './certificate.ts';
 import { elementsOf, encode, encodeOid, membersOf, pemOf, TAG, unlessDamaged, type Bytes } from './der.ts';
 
-/** Keys have the form of real ones, with random numbers in it. They can't encrypt or sign anything. */
+/** Generated keys have the structure of real keys, but contain random numbers. They can't encrypt or sign anything. */
 export const CURVES = [
 	{ name: 'prime256v1', nist: 'P-256', oid: '1.2.840.10045.3.1.7', bytes: 32 },
 	{ name: 'secp384r1', nist: 'P-384', oid: '1.3.132.0.34', bytes: 48 }
@@ -37,7 +37,7 @@ export function newEcKey(rng: Rng, curve: (typeof CURVES)[number]): PrivateKey {
 	};
 }
 
-/** PKCS #8 */
+/** Encodes a private key as PEM, in the PKCS #8 format. */
 export function privateKeyPem({ publicKey, bytes }: PrivateKey): string {
 	return pemOf(
 		'PRIVATE KEY',
@@ -53,7 +53,7 @@ function encodeAlgorithm({ algorithm, curve }: PublicKey): Bytes {
 	return encode(TAG.sequence, encodeOid(algorithm), curve === undefined ? encode(TAG.null) : encodeOid(curve));
 }
 
-/** Of an RSA key: its modulus, which begins with a zero, and its exponent. */
+/** Returns an RSA key's modulus (with its leading zero byte) and exponent, or undefined if it isn't a valid RSA key. */
 export function rsaNumbers({ algorithm, bits }: PublicKey): Bytes[] | undefined {
 	const numbers =
 		algorithm === OID.rsa

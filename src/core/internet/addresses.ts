@@ -1,7 +1,7 @@
 import { createRng } from '../sim/rng.ts';
 import { TOP_LEVEL_DOMAINS } from './top-level-domains.ts';
 
-/** Addresses that people know by heart. Sources: the operators' own pages. */
+/** The real addresses of well-known public DNS servers. Sources: the operators' websites. */
 const KNOWN: Readonly<Record<string, readonly string[]>> = {
 	'dns.google': ['8.8.8.8', '8.8.4.4'],
 	'one.one.one.one': ['1.1.1.1', '1.0.0.1'],
@@ -12,10 +12,12 @@ const KNOWN: Readonly<Record<string, readonly string[]>> = {
 	'public1.alidns.com': ['223.5.5.5', '223.6.6.6']
 };
 
-/** First halves of addresses where large providers have their servers. */
+/** The /16 prefixes of large hosting providers, used to generate realistic addresses. */
 const PROVIDERS = ['3.160', '13.225', '18.164', '23.215', '34.117', '52.85', '104.18', '151.101', '172.67', '199.232'];
 
-/** All names under a real top-level domain exist. Each has the same address in every world. */
+/**
+ * Resolves a public name. Every name under a real top-level domain exists, and its address depends only on the name.
+ */
 export function addressesOf(name: string): readonly string[] {
 	const labels = name.split('.');
 	if (labels.length < 2 || !TOP_LEVEL_DOMAINS.has(labels.at(-1)!)) return [];
@@ -25,12 +27,12 @@ export function addressesOf(name: string): readonly string[] {
 	return [`${PROVIDERS[rng.int(PROVIDERS.length)]!}.${rng.int(256)}.${1 + rng.int(254)}`];
 }
 
-/** Most servers have no name of their own in the reverse direction. */
+/** Performs a reverse lookup. Only the well-known DNS servers have a reverse record. */
 export function nameOf(address: string): string | undefined {
 	return Object.keys(KNOWN).find((name) => KNOWN[name]!.includes(address));
 }
 
-/** How far away an address is: the well-known name servers have computers in every large city. */
+/** Returns the latency and hop count to an address. The well-known DNS servers are closer, because they use anycast. */
 export function distanceOf(address: string): { distanceMs: number; hops: number } {
 	const rng = createRng(`distance of ${address}`);
 	const isNear = nameOf(address) !== undefined;

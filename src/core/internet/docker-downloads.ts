@@ -1,4 +1,4 @@
-/** Stands for the key that signs Docker's packages. */
+/** A placeholder for the GPG key that signs Docker's packages. */
 export const DOCKER_KEY = `-----BEGIN PGP PUBLIC KEY BLOCK-----
 
 Swarmlab's stand-in for the key of Docker's packages
@@ -36,7 +36,10 @@ run "apt-get -y -qq install docker-ce$pin docker-ce-cli$pin containerd.io docker
 run 'docker version'
 `;
 
-/** The files that it takes to install Docker. @param address without the scheme */
+/**
+ * Returns Docker's installation script or signing key, or undefined for any other URL.
+ * @param address the URL without its scheme
+ */
 export function dockerDownload(address: string): string | undefined {
 	if (address === 'get.docker.com/') return INSTALL_SCRIPT;
 	return /^(download\.docker\.com|.+\/docker-ce)\/linux\/\w+\/gpg$/.test(address) ? DOCKER_KEY : undefined;

@@ -1,14 +1,17 @@
 import type { Notes } from '../sim/notes.ts';
 
-/** Sites whose start page is a script, for `curl … | sh`. */
+/** Matches hosts that usually serve an installation script at `/`, for `curl … | sh`. */
 const INSTALLERS = /^(get|install|sh|cli|dl|downloads?)\./;
 const COMPOSE = /^github\.com\/docker\/compose\/releases\/.*download\/(.*\/)?docker-compose-[\w-]+$/;
-/** A note is cut off after 400 characters, and its end says what to do. */
+/**
+ * Maximum length of a file name in the message to the learner. Messages are truncated at 400 characters, so a long name
+ * could cut off the instructions.
+ */
 const NAME_MAX = 80;
 
 /**
- * Tells the learner if a request asks for a real file, which we don't have.
- * @returns a file that works in its place, if there is one
+ * Notifies the learner if a request tries to download a real file, which the simulation can't do.
+ * @returns the content of a working substitute, if there is one
  */
 export function download(host: string, target: string, notes: Notes): string | undefined {
 	if (target === '/' && !INSTALLERS.test(host)) return undefined;

@@ -9,7 +9,7 @@ import { respond } from './web-sites.ts';
 
 const DAY_MS = 86_400_000;
 
-/** Everything beyond the cluster's router: names, distances and websites. Nothing here leaves the simulation. */
+/** Creates the simulated internet, with DNS names, latencies and websites. It never makes real requests. */
 export const createInternet = (notes: Notes): Internet => ({
 	addressesOf,
 	nameOf,
@@ -42,7 +42,7 @@ function* serveSecurely(connection: Connection, address: string, nowMs: () => nu
 	return yield* serveWebsite(connection, 'https', address, nowMs, notes);
 }
 
-/** From an authority of its own: no real one would sign what the simulation says. */
+/** Creates a currently valid certificate for `host`, issued by the simulated public CA. */
 function certificateFor(host: string, nowMs: number): Certificate {
 	const midnight = nowMs - (nowMs % DAY_MS);
 	return {
@@ -55,7 +55,7 @@ function certificateFor(host: string, nowMs: number): Certificate {
 	};
 }
 
-/** Takes a connection and says nothing: name servers are only asked through `Net.lookup`. */
+/** Accepts a connection and discards its data. DNS queries go through `Net.lookup`, so port 53 only has to be open. */
 function* ignore(connection: Connection): Process {
 	while ((yield* connection.read()) !== undefined);
 	return 0;

@@ -5,22 +5,22 @@ import { nameOf } from './addresses.ts';
 import { dockerDownload } from './docker-downloads.ts';
 import { download } from './downloads.ts';
 
-/** Sites that send visitors of their plain name elsewhere. */
+/** Sites that redirect their bare domain to the www subdomain. */
 const MOVED: Readonly<Record<string, string>> = {
 	'docker.com': 'www.docker.com',
 	'google.com': 'www.google.com',
 	'baidu.com': 'www.baidu.com',
 	'wikipedia.org': 'www.wikipedia.org'
 };
-/** Sites that also answer without TLS; nearly all others redirect to https. */
+/** Sites that serve plain HTTP. Nearly all other sites redirect to HTTPS. */
 const PLAIN = /^(www\.)?example\.(com|net|org)$|^(neverssl|info\.cern|captive\.apple)\.(com|ch)$/;
-/** Services that only say what address a request came from. Outside, it's the router's. */
+/** Services that respond with the client's public IP address. */
 const WHAT_IS_MY_ADDRESS =
 	/^(ifconfig\.(me|io|co)|icanhazip\.com|(api\.)?ipify\.org|ipinfo\.io|checkip\.amazonaws\.com)$/;
-/** The cluster's address on the internet, from a range that belongs to nobody (RFC 5737). */
+/** The cluster's public IP address, from a range reserved for documentation (RFC 5737). */
 const ROUTER_ADDRESS = '203.0.113.42';
 
-/** What a website answers: a small page that says what it is, at any path. */
+/** Handles a request to a simulated public website. Most requests get a redirect or a placeholder page. */
 export function respond(
 	request: HttpRequest,
 	scheme: 'http' | 'https',

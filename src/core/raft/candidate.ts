@@ -1,4 +1,4 @@
-/** What a candidate does with a message (§5.2). */
+/** Handles a message in the candidate role (Raft paper, §5.2). */
 import { ProposalDropped } from './errors.ts';
 import { stepFollower } from './follower.ts';
 import { NONE } from './message.ts';
@@ -13,7 +13,7 @@ export function stepCandidate(raft: Raft, message: Message): void {
 		case 'MsgApp':
 		case 'MsgHeartbeat':
 		case 'MsgSnap':
-			// Of the same term, or we would not be here: somebody else has won.
+			// This message comes from a leader in the current term, so another candidate has won the election.
 			raft.becomeFollower(message.term, message.from, 'lost to another candidate');
 			return stepFollower(raft, message);
 		case 'MsgVoteResp':

@@ -1,9 +1,8 @@
 /**
- * Membership changes as a pure function: from the members before to the members after.
+ * Computes the new configuration after a membership change, without side effects.
  *
- * One voter at a time, so that every majority before a change overlaps with every majority after it (thesis §4.1).
- * Not modelled: joint consensus and learners.
- * Source: etcd/raft confchange/confchange.go.
+ * Only one voter may change at a time, so that old and new majorities always overlap (Raft thesis, §4.1). Joint
+ * consensus and learners aren't modelled. Source: etcd/raft confchange/confchange.go.
  */
 import { ConfChangeRefused } from './errors.ts';
 import { compareIds, NONE } from './message.ts';
@@ -11,16 +10,15 @@ import type { ConfChange, PeerId } from './message.ts';
 import { Progress } from './progress.ts';
 
 export interface Configuration {
-	/** In numeric order, and so is `progress`. */
+	/** The voters' IDs in ascending numeric order. `progress` has the same order. */
 	readonly voters: readonly PeerId[];
 	readonly progress: ReadonlyMap<PeerId, Progress>;
 }
 
 /**
- * Applies the changes together; those that stay keep their progress. Throws ConfChangeRefused when nobody would be left
- * or when the members before and after differ in more than one.
- *
- * @param newProgress for a member that joins
+ * Returns the configuration with all changes applied. Existing members keep their progress.
+ * @param newProgress creates the progress of an added member
+ * @throws ConfChangeRefused if no voters would remain, or more than one voter would change
  */
 export function changeMembers(
 	before: Configuration,
@@ -29,10 +27,10 @@ export function changeMembers(
 ): Configuration {
 	const progress = new Map(before.progress);
 	for (const { type, nodeId } of changes) {
-		if (nodeId === NONE) continue; // refused by the host after it was committed
+		if (nodeId === NONE) continue; // the application canceled this change
 		if (type === 'removeNode') progress.delete(nodeId);
 		else if (type === 'addNode' && !progress.has(nodeId)) progress.set(nodeId, newProgress());
-		// 'updateNode' is about the host's data only.
+		// 'updateNode' needs no handling, because it only changes application data.
 	}
 	if (progress.size === 0) throw new ConfChangeRefused('removed all voters');
 
@@ -42,12 +40,15 @@ export function changeMembers(
 	return sorted(progress);
 }
 
-/** The members as of a snapshot, all of them new to us. */
+/** Builds the configuration from a snapshot's voters, with new progress for each voter. */
 export function restoreMembers(voters: readonly PeerId[], newProgress: () => Progress): Configuration {
 	return sorted(new Map(voters.map((id) => [id, newProgress()])));
 }
 
-/** A new member counts as active, lest CheckQuorum depose the leader before the newcomer could say a word. */
+/**
+ * Creates the progress of a new member. It starts as recently active, so that CheckQuorum doesn't make the leader step
+ * down before the member can respond.
+ */
 export function progressOfNewcomer(lastIndex: number, maxInflight: number): Progress {
 	const progress = new Progress(0, Math.max(lastIndex, 1), maxInflight);
 	progress.recentActive = true;

@@ -1,11 +1,11 @@
-/** etcd's text forms, for tests and for reading along. */
+/** Formats Raft state in etcd's text format, for tests and debugging. */
 import type { ConfChange, ConfState, Entry, HardState, Message, PeerId, Snapshot } from './message.ts';
 import { NONE } from './message.ts';
 import type { Progress } from './progress.ts';
 import type { Ready, SoftState } from './ready.ts';
 import type { Role } from './trace.ts';
 
-/** etcd prints ids in hexadecimal where they are addresses: "1->a MsgApp". */
+/** Formats a peer ID in hexadecimal, as etcd does in "1->a MsgApp". */
 export function describeId(id: PeerId): string {
 	return BigInt(id).toString(16);
 }
@@ -22,7 +22,7 @@ export function describeHardState({ term, vote, commit }: HardState): string {
 	return `Term:${term}${vote === NONE ? '' : ` Vote:${vote}`} Commit:${commit}`;
 }
 
-/** v2 adds member 2, r2 removes it, u2 updates it. */
+/** Formats a membership change: 'v2' adds member 2, 'r2' removes it, and 'u2' updates it. */
 export function describeConfChange({ type, nodeId }: ConfChange): string {
 	return { addNode: 'v', removeNode: 'r', updateNode: 'u' }[type] + nodeId;
 }
@@ -37,7 +37,9 @@ export function describeEntries(entries: readonly Entry[]): string {
 	return entries.map((entry) => describeEntry(entry) + '\n').join('');
 }
 
-/** The parts that are never there belong to joint consensus and learners. */
+/**
+ * Formats a configuration. The fields for joint consensus and learners are always empty, because they aren't modelled.
+ */
 export function describeConfState({ voters }: ConfState): string {
 	return `Voters:[${voters.join(' ')}] VotersOutgoing:[] Learners:[] LearnersNext:[] AutoLeave:false`;
 }

@@ -1,9 +1,9 @@
-/** How a member stands for election, and how it answers one that does (§5.2, §5.4.1). */
+/** Starts elections and handles vote requests (Raft paper, §5.2 and §5.4.1). */
 import { NONE } from './message.ts';
 import type { Message } from './message.ts';
 import type { Raft } from './raft.ts';
 
-/** Stands for election, if it may. */
+/** Starts an election, if this member is eligible to campaign. */
 export function hup(raft: Raft, why: string): void {
 	const obstacle = whyNotStand(raft);
 	if (obstacle !== undefined) {
@@ -15,7 +15,7 @@ export function hup(raft: Raft, why: string): void {
 	const { term: logTerm, index } = raft.log.lastEntryId();
 	for (const to of raft.members.voters) {
 		if (to === from) {
-			// The own vote counts like any other: once it is on the disk.
+			// Send our own vote as a message, so that it only counts once it has been persisted.
 			raft.send({ type: 'MsgVoteResp', from, to, term });
 			continue;
 		}
@@ -28,7 +28,7 @@ function whyNotStand(raft: Raft): string | undefined {
 	if (raft.role === 'leader') return 'already leader';
 	if (!raft.members.progress.has(raft.id)) return 'not a member';
 	if (raft.log.unstable.snapshot) return 'snapshot not written yet';
-	// The majority might be another one than we think.
+	// Don't campaign with an unapplied membership change, because our list of voters may be outdated.
 	if (hasUnappliedConfChange(raft)) return 'membership change not applied yet';
 	return undefined;
 }
@@ -41,13 +41,15 @@ function hasUnappliedConfChange({ log }: Raft): boolean {
 }
 
 /**
- * §5.2, §5.4.1: one vote per term, first come first served, and only for a log at least as new as ours.
+ * Handles a vote request. A member votes once per term, for the first candidate whose log is at least as up to date as
+ * its own (Raft paper, §5.2 and §5.4.1).
  */
 export function handleVoteRequest(raft: Raft, message: Message): void {
 	const { from, term } = message;
 	const why = whyNotGrant(raft, message);
 	if (why === undefined) {
-		// Only a vote given sets the timer back: an unelectable candidate must not keep others from standing.
+		// Reset the timer only when granting the vote. Otherwise, a candidate that can't win could keep others from
+		// campaigning.
 		raft.resetElectionTimer();
 		raft.vote = from;
 	}

@@ -1,8 +1,8 @@
-/** What a caller, or who takes a disk back, can cause. What cannot happen at all is an `invariant`; what the network does is an ordinary message. */
+/** Errors caused by the caller or by lost storage. Internal bugs are reported through `invariant` instead. */
 
 export class ProposalDropped extends Error {
 	override name = 'ProposalDropped';
-	/** A short key: 'no leader', 'leadership transfer in progress', 'removed from the cluster'. */
+	/** The reason: 'no leader', 'leadership transfer in progress' or 'removed from the cluster'. */
 	readonly why: string;
 	constructor(why: string) {
 		super('raft proposal dropped');
@@ -10,7 +10,7 @@ export class ProposalDropped extends Error {
 	}
 }
 
-/** The entries asked for were compacted into a snapshot. */
+/** Thrown when the requested entries have been compacted into a snapshot. */
 export class Compacted extends Error {
 	override name = 'Compacted';
 	constructor() {
@@ -18,7 +18,7 @@ export class Compacted extends Error {
 	}
 }
 
-/** The entries asked for are not in the log (yet). */
+/** Thrown when the requested entries are beyond the end of the log. */
 export class Unavailable extends Error {
 	override name = 'Unavailable';
 	constructor() {
@@ -33,7 +33,7 @@ export class SnapshotOutOfDate extends Error {
 	}
 }
 
-/** A local message came in as if from the network. */
+/** Thrown when a local-only message, such as MsgHup, is passed in as a network message. */
 export class StepLocalMessage extends Error {
 	override name = 'StepLocalMessage';
 	constructor() {
@@ -41,7 +41,7 @@ export class StepLocalMessage extends Error {
 	}
 }
 
-/** A response of somebody who is no member (any more). */
+/** Thrown when a response comes from a peer that isn't a current member. */
 export class StepPeerNotFound extends Error {
 	override name = 'StepPeerNotFound';
 	constructor() {
@@ -49,16 +49,16 @@ export class StepPeerNotFound extends Error {
 	}
 }
 
-/** A membership change that no configuration can make. */
+/** Thrown when a membership change would produce an invalid configuration. */
 export class ConfChangeRefused extends Error {
 	override name = 'ConfChangeRefused';
 }
 
 /**
- * The leader knows of a commit that this disk does not have any more: somebody took the disk back. Where Raft cannot go
- * on, etcd/raft panics, and with it the whole daemon.
+ * Thrown when the leader's commit index is beyond the end of this member's log, for example after its disk was restored
+ * from an old backup. etcd/raft panics in this case, which crashes the daemon.
  *
- * Source: etcd/raft log.go, commitTo; seen with Docker 20.10.24, whose manager was given an older /var/lib/docker/swarm.
+ * Source: etcd/raft log.go, commitTo. Reproduced on Docker 20.10.24 by restoring an older /var/lib/docker/swarm.
  */
 export class LogLost extends Error {
 	override readonly name = 'LogLost';

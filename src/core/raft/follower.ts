@@ -1,4 +1,4 @@
-/** What a follower does with a message. */
+/** Handles a message in the follower role. */
 import { progressOfNewcomer, restoreMembers } from './confchange.ts';
 import { ProposalDropped } from './errors.ts';
 import { switchToConfig } from './membership.ts';
@@ -24,7 +24,8 @@ export function stepFollower(raft: Raft, message: Message): void {
 			if (raft.lead === NONE) return raft.ignore(message, 'no leader');
 			return raft.send({ ...message, to: raft.lead, term: raft.term });
 		case 'MsgTimeoutNow':
-			// Thesis §3.10: the leader itself has asked for this, so the followers' lease must not stand in the way.
+			// The leader requested this election, so mark it as a transfer. Followers will then vote despite the leader's
+			// lease (Raft thesis, §3.10).
 			return raft.hup('transfer');
 		default:
 			return raft.ignore(message, message.type === 'MsgVoteResp' ? 'not a candidate' : 'not the leader');
@@ -36,13 +37,13 @@ function hearLeader(raft: Raft, message: Message): void {
 	if (raft.lead !== message.from) raft.follow(message.from, 'heard from the leader');
 }
 
-/** §5.3 */
+/** Appends the leader's entries if the logs match, and sends the response (Raft paper, §5.3). */
 export function handleAppend(raft: Raft, message: Message): void {
 	const { from, logTerm = 0, index = 0, entries = [], commit = 0 } = message;
 	const { log } = raft;
 	const answer: Message = { type: 'MsgAppResp', from: raft.id, to: from, term: raft.term };
 	if (index < log.committed) {
-		// An old append, overtaken by others. What is committed matches for certain, so say so.
+		// This append is stale. Respond with our commit index, because committed entries always match the leader's log.
 		raft.send({ ...answer, index: log.committed });
 		return;
 	}
@@ -52,8 +53,8 @@ export function handleAppend(raft: Raft, message: Message): void {
 		raft.send({ ...answer, index: index + entries.length });
 		return;
 	}
-	// The hint lets the leader skip all entries that cannot match: ours that are missing, and ours of terms later than
-	// the leader's entry at that place.
+	// Reject the append with a hint, so that the leader can skip indexes that can't match: those beyond our log, and
+	// those where our term is greater than `logTerm`.
 	const hint = log.findConflictByTerm(Math.min(index, log.lastIndex()), logTerm);
 	raft.send({ ...answer, index, logTerm: hint.term, reject: true, rejectHint: hint.index });
 	raft.ignore(message, `no entry ${logTerm}/${index} in own log`);
@@ -64,7 +65,7 @@ export function handleHeartbeat(raft: Raft, message: Message): void {
 	raft.send({ type: 'MsgHeartbeatResp', from: raft.id, to: message.from, term: raft.term });
 }
 
-/** §7 */
+/** Installs a snapshot from the leader if it is needed, and sends the response (Raft paper, §7). */
 export function handleSnapshot(raft: Raft, message: Message): void {
 	const why = message.snapshot ? restore(raft, message.snapshot, message) : 'no snapshot in it';
 	if (why !== undefined) raft.ignore(message, why);
@@ -72,14 +73,17 @@ export function handleSnapshot(raft: Raft, message: Message): void {
 	raft.send({ type: 'MsgAppResp', from: raft.id, to: message.from, term: raft.term, index });
 }
 
-/** Replaces log and members; returns why not. */
+/**
+ * Restores the log and membership from a snapshot. Returns undefined on success, or the reason why the snapshot was
+ * ignored.
+ */
 function restore(raft: Raft, snapshot: Snapshot, { from }: Message): string | undefined {
 	const { log } = raft;
 	const { term, index, confState } = snapshot;
 	if (index <= log.committed) return `snapshot ${index} is not newer than commit ${log.committed}`;
 	if (!confState.voters.includes(raft.id)) return 'not a member according to the snapshot';
 	if (log.matchTerm(snapshot)) {
-		// We have all of these entries; to learn that they are committed is enough.
+		// Our log already contains the snapshot's entries, so just advance the commit index.
 		log.commitTo(index);
 		return 'log has everything in the snapshot';
 	}

@@ -1,9 +1,9 @@
-/** Thrown when Raft itself is wrong; its message carries the numbers. */
+/** Thrown when an internal invariant is violated, which indicates a bug in this Raft implementation. */
 export class InvariantError extends Error {
 	override name = 'InvariantError';
 }
 
-/** States what cannot be otherwise. `%d` and `%s` stand for the values, in order. */
+/** Throws an InvariantError unless `holds` is true. Each `%d` or `%s` in the message is replaced by the next value. */
 export function invariant(holds: boolean, message: string, ...values: readonly (string | number)[]): asserts holds {
 	if (holds) return;
 	let next = 0;

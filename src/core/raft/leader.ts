@@ -1,4 +1,4 @@
-/** What a leader does with a message. */
+/** Handles a message in the leader role. */
 import { ProposalDropped } from './errors.ts';
 import { invariant } from './invariant.ts';
 import { NONE } from './message.ts';
@@ -29,7 +29,7 @@ export function stepLeader(raft: Raft, message: Message): void {
 		case 'MsgSnapStatus':
 			return handleSnapshotStatus(raft, message, progress);
 		case 'MsgUnreachable':
-			// Of what was sent ahead, something is probably lost; find out what has arrived.
+			// Some in-flight appends were probably lost, so go back to probing the follower's log.
 			if (progress.state === 'replicate') progress.becomeProbe();
 			return;
 		case 'MsgTransferLeader':
@@ -41,7 +41,7 @@ export function stepLeader(raft: Raft, message: Message): void {
 	}
 }
 
-/** Thesis §6.2: who cannot reach a majority must not go on pretending to lead. */
+/** Steps down if a majority of the members hasn't been active since the last check (Raft thesis, §6.2). */
 function checkQuorum(raft: Raft): void {
 	if (raft.members.isQuorumActive(raft.id)) raft.members.expectActivity(raft.id);
 	else raft.becomeFollower(raft.term, NONE, 'quorum not active');
@@ -54,7 +54,8 @@ function handleProposal(raft: Raft, { entries = [] }: Message): void {
 	const last = raft.log.lastIndex();
 	const accepted = entries.map((entry, i): Entry => {
 		if (entry.type === 'normal') return entry;
-		// One membership change at a time: two at once could leave two majorities that do not overlap.
+		// If another membership change is pending, replace this change with an empty entry. Concurrent changes could create
+		// two disjoint majorities.
 		if (raft.pendingConfIndex > raft.log.applied) return { type: 'normal', term: 0, index: 0, data: null };
 		raft.pendingConfIndex = last + 1 + i;
 		return entry;
@@ -65,7 +66,8 @@ function handleProposal(raft: Raft, { entries = [] }: Message): void {
 
 function handleAppendRefused(raft: Raft, message: Message, progress: Progress): void {
 	const { from, index = 0, logTerm = 0, rejectHint = 0 } = message;
-	// The follower has skipped its entries that are too new for ours; we skip ours that are too new for its.
+	// Starting at the follower's hint, skip back over our entries whose term is greater than `logTerm`, because they
+	// can't match.
 	const hint = logTerm > 0 ? raft.log.findConflictByTerm(rejectHint, logTerm).index : rejectHint;
 	if (!progress.maybeDecrease(index, hint)) return raft.ignore(message, 'stale');
 	if (progress.state === 'replicate') progress.becomeProbe();
@@ -74,7 +76,7 @@ function handleAppendRefused(raft: Raft, message: Message, progress: Progress): 
 
 function handleAppendAcknowledged(raft: Raft, message: Message, progress: Progress): void {
 	const { from, index = 0 } = message;
-	// An acknowledgement of nothing new still tells that a probe has matched.
+	// A probe has succeeded even if the acknowledgement doesn't advance `match`.
 	const isProbeAnswered = progress.state === 'probe' && progress.match === index;
 	if (!progress.maybeUpdate(index) && !isProbeAnswered) return;
 
@@ -83,7 +85,7 @@ function handleAppendAcknowledged(raft: Raft, message: Message, progress: Progre
 			progress.becomeReplicate();
 			break;
 		case 'snapshot':
-			// Whichever snapshot the follower has got, by whatever way: if our log goes on from there, so do we.
+			// Resume replication as soon as the follower's next entry is in our log, regardless of which snapshot it applied.
 			if (progress.match + 1 >= raft.log.firstIndex()) {
 				progress.becomeProbe();
 				progress.becomeReplicate();
@@ -96,11 +98,11 @@ function handleAppendAcknowledged(raft: Raft, message: Message, progress: Progre
 	if (raft.maybeCommit()) {
 		bcastAppend(raft);
 	} else if (from !== raft.id && progress.canBumpCommit(raft.log.committed)) {
-		// It may lack the newest commit index. The next heartbeat would tell as well, only later.
+		// Send the latest commit index now, so that the follower doesn't have to wait for the next heartbeat.
 		sendAppend(raft, from);
 	}
 	if (from === raft.id) return;
-	// The window may have become wide enough for several messages.
+	// Send as many appends as the in-flight window now allows.
 	while (maybeSendAppend(raft, from, false));
 	if (from === raft.leadTransferee && progress.match === raft.log.lastIndex()) sendTimeoutNow(raft, from);
 }
@@ -108,8 +110,8 @@ function handleAppendAcknowledged(raft: Raft, message: Message, progress: Progre
 function handleHeartbeatResponse(raft: Raft, message: Message, progress: Progress): void {
 	progress.recentActive = true;
 	progress.appendPaused = false;
-	// Who lacks entries gets the next append, an empty one if its window is full; and who is being probed although it
-	// lacks nothing (after reportUnreachable) gets an empty one, whose acknowledgement ends the probing.
+	// Send an append if the follower is behind (it is empty if the in-flight window is full). Also send one if the
+	// follower is being probed, so that its acknowledgement can end the probe state.
 	if (progress.match < raft.log.lastIndex() || progress.state === 'probe') sendAppend(raft, message.from);
 }
 
@@ -117,17 +119,18 @@ function handleSnapshotStatus(raft: Raft, message: Message, progress: Progress):
 	if (progress.state !== 'snapshot') return raft.ignore(message, 'no snapshot on its way');
 	if (message.reject) progress.pendingSnapshot = 0;
 	progress.becomeProbe();
-	// Delivered: wait for its acknowledgement. Failed: wait for a heartbeat before trying again.
+	// Pause appends. After a successful snapshot, we wait for its acknowledgement. After a failure, we wait for a
+	// heartbeat response before retrying.
 	progress.appendPaused = true;
 }
 
-/** Thesis §3.10 */
+/** Starts transferring leadership to `message.from` (Raft thesis, §3.10). */
 function handleTransfer(raft: Raft, message: Message, progress: Progress): void {
 	const { from: successor } = message;
 	if (successor === raft.leadTransferee) return raft.ignore(message, 'transfer to it is in progress');
 	raft.leadTransferee = NONE;
 	if (successor === raft.id) return raft.ignore(message, 'already leader');
-	// It has one election timeout, from now.
+	// Reset the timer, because the transfer must finish within one election timeout.
 	raft.resetElectionTimer();
 	raft.leadTransferee = successor;
 	if (progress.match === raft.log.lastIndex()) sendTimeoutNow(raft, successor);

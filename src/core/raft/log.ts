@@ -8,20 +8,20 @@ import { Unstable } from './unstable.ts';
 export type SizeOf = (entry: Entry) => number;
 
 /**
- * The log as Raft sees it: what is on the disk, and after it the tail that the host has still to write.
- *
- *   compacted | firstIndex ........ applied <= applying <= committed ........ lastIndex
- *             |  on disk ........................ | unstable .....................
+ * The complete Raft log: the entries in stable storage, followed by the unstable entries that haven't been persisted
+ * yet.
  *
  * Source: etcd/raft log.go.
  */
 export class RaftLog {
 	readonly unstable: Unstable;
-	/** Highest index known to be on a majority's disks. Invariant: applied <= applying <= committed <= lastIndex. */
+	/**
+	 * The highest index known to be persisted on a majority. Invariant: applied <= applying <= committed <= lastIndex.
+	 */
 	committed: number;
-	/** Highest index handed out to be applied. */
+	/** The highest index that has been passed to the application to apply. */
 	applying: number;
-	/** Highest index of which the host has said that it is applied. */
+	/** The highest index that the application has finished applying. */
 	applied: number;
 	private readonly storage: Storage;
 	private readonly sizeOf: SizeOf;
@@ -51,7 +51,7 @@ export class RaftLog {
 		return { term, index };
 	}
 
-	/** undefined: compacted away, or beyond the last entry. */
+	/** Returns the term of the entry at `index`, or undefined if it was compacted or is beyond the end of the log. */
 	term(index: number): number | undefined {
 		const term = this.unstable.term(index);
 		if (term !== undefined) return term;
@@ -63,13 +63,19 @@ export class RaftLog {
 		return this.term(id.index) === id.term;
 	}
 
-	/** §5.4.1: the log whose last entry has the later term wins; of the same term, the longer one. */
+	/**
+	 * Returns true if the candidate's log is at least as up to date as ours. The last entries are compared by term, then
+	 * by index (Raft paper, §5.4.1).
+	 */
 	isUpToDate(candidate: EntryId): boolean {
 		const ours = this.lastEntryId();
 		return candidate.term > ours.term || (candidate.term === ours.term && candidate.index >= ours.index);
 	}
 
-	/** The entries from `from` on, as many as fit (one always does). undefined: compacted away. */
+	/**
+	 * Returns the entries starting at `from`, or undefined if they were compacted. Their total size is limited to
+	 * `maxSize`, but the first entry is always included.
+	 */
 	entries(from: number, maxSize: number): readonly Entry[] | undefined {
 		if (from > this.lastIndex()) return [];
 		return this.slice(from, this.lastIndex() + 1, maxSize);
@@ -94,7 +100,7 @@ export class RaftLog {
 		return entries;
 	}
 
-	/** For a leader: entries that by construction follow the last one. */
+	/** Appends entries. Any existing entries at or after the first new index are replaced. */
 	append(entries: readonly Entry[]): void {
 		const first = entries[0];
 		if (!first) return;
@@ -104,10 +110,9 @@ export class RaftLog {
 	}
 
 	/**
-	 * For a follower (§5.3): takes over what it has not yet, if `prev` matches. Entries that are there already stay, even
-	 * behind the last of the given ones: an append that was overtaken must not cut off what came after it.
-	 *
-	 * Returns what was new, undefined if the logs do not match at `prev`.
+	 * Appends the leader's entries if our log contains `prev` (Raft paper, §5.3). The log is only truncated on a
+	 * conflict, so a delayed append can't remove newer entries.
+	 * @returns the entries that were added, or undefined if the log doesn't contain `prev`
 	 */
 	maybeAppend(prev: EntryId, entries: readonly Entry[], commit: number): readonly Entry[] | undefined {
 		if (!this.matchTerm(prev)) return undefined;
@@ -119,8 +124,8 @@ export class RaftLog {
 	}
 
 	/**
-	 * Going back from `index`, the first entry whose term is at most `term`: before it, a log whose entry at `index` has
-	 * that term may agree with ours. It skips whole terms instead of single entries. Term 0 if ours is not known there.
+	 * Finds the last entry at or before `index` whose term is at most `term`. This is the best guess for where two
+	 * diverged logs match. The returned term is 0 if the entry's term is unknown.
 	 */
 	findConflictByTerm(index: number, term: number): EntryId {
 		for (; index > 0; index--) {
@@ -138,7 +143,10 @@ export class RaftLog {
 		this.trace?.({ type: 'commit', index });
 	}
 
-	/** §5.4.2: only an entry of the leader's own term is committed by counting; it commits all before it. */
+	/**
+	 * Advances the commit index to `id.index` if that entry has the term `id.term`. A leader may only commit entries from
+	 * its own term by counting replicas (Raft paper, §5.4.2).
+	 */
 	maybeCommit(id: EntryId): boolean {
 		if (id.term === 0 || id.index <= this.committed || !this.matchTerm(id)) return false;
 		this.commitTo(id.index);
@@ -149,7 +157,10 @@ export class RaftLog {
 		return !this.unstable.snapshot && this.applying < this.committed;
 	}
 
-	/** None while a snapshot waits to be written: it comes first. */
+	/**
+	 * Returns the committed entries to apply next. The result is empty while a snapshot is pending, because the snapshot
+	 * must be applied first.
+	 */
 	nextCommittedEntries(maxSize: number): readonly Entry[] {
 		if (!this.hasNextCommittedEntries()) return [];
 		const entries = this.slice(this.applying + 1, this.committed + 1, maxSize);
@@ -174,7 +185,7 @@ export class RaftLog {
 		this.applying = Math.max(this.applying, index);
 	}
 
-	/** The newest snapshot, on the disk or about to be written. */
+	/** Returns the latest snapshot, even if it hasn't been persisted yet. */
 	snapshot(): Snapshot {
 		return this.unstable.snapshot ?? this.storage.snapshot();
 	}

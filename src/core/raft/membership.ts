@@ -1,4 +1,4 @@
-/** Changing the members of a running cluster (§6; one at a time, as in thesis §4). */
+/** Applies membership changes to a running cluster, one at a time (Raft thesis, §4). */
 import { changeMembers, progressOfNewcomer } from './confchange.ts';
 import type { Configuration } from './confchange.ts';
 import { NONE } from './message.ts';
@@ -7,8 +7,8 @@ import type { Raft } from './raft.ts';
 import { bcastAppend, maybeSendAppend } from './replicate.ts';
 
 /**
- * Takes effect when the entry is applied, not when it is appended as in the paper: then it is committed for certain,
- * and an overwritten one need not be undone.
+ * Applies a committed membership change. Unlike in the Raft paper, changes take effect when applied rather than when
+ * appended, so they never need to be undone.
  */
 export function applyConfChange(raft: Raft, change: ConfChange): ConfState {
 	const { voters, progress } = raft.members;
@@ -21,14 +21,15 @@ export function switchToConfig(raft: Raft, { voters, progress }: Configuration):
 	raft.members.progress = progress;
 	raft.config.trace?.({ type: 'config', voters });
 	const confState: ConfState = { voters };
-	// A removed leader goes on leading without counting itself, until the others elect a new one or its host stops it.
+	// Only a leader that is still a member has more to do. A removed leader keeps its role until it is replaced or
+	// stopped.
 	if (raft.role !== 'leader' || !progress.has(raft.id)) return confState;
 
 	if (raft.maybeCommit()) {
-		// Without the removed member's silence, more entries are on a majority.
+		// The new quorum has committed more entries, so notify the followers.
 		bcastAppend(raft);
 	} else {
-		// The newcomer need not wait for the next heartbeat.
+		// Probe any new member now, instead of waiting for the next heartbeat.
 		for (const id of voters) if (id !== raft.id) maybeSendAppend(raft, id, false);
 	}
 	if (!progress.has(raft.leadTransferee)) raft.leadTransferee = NONE;

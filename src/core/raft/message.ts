@@ -1,14 +1,13 @@
 /**
- * The vocabulary that Raft members exchange and keep: entries, snapshots, hard state, messages.
+ * The data types that Raft members exchange and store.
  *
- * All of it is plain JSON data, and none of it is changed once it has been created: an entry is shared by reference
- * between the logs of all simulated machines.
+ * All values are plain JSON and must not be mutated, because the simulated machines share them by reference.
  */
 
-/** A Raft id: the decimal digits of a positive integer (SwarmKit draws 63 random bits, too many for a number). */
+/** A Raft member ID, as a decimal string. SwarmKit's IDs have 63 bits, which don't fit into a JavaScript number. */
 export type PeerId = string;
 
-/** No peer: nobody voted for, no leader known. */
+/** The placeholder ID used when there is no vote or no known leader. */
 export const NONE: PeerId = '0';
 
 /** Orders ids by their numeric value, without parsing them. */
@@ -19,13 +18,13 @@ export function compareIds(a: PeerId, b: PeerId): number {
 
 export interface ConfChange {
 	readonly type: 'addNode' | 'removeNode' | 'updateNode';
-	/** NONE makes the change a no-op: that is how a host refuses a change that is already committed. */
+	/** The member to change. The application can set this to NONE to cancel a change that is already committed. */
 	readonly nodeId: PeerId;
-	/** The host's own data about the member (SwarmKit: its node id and address). Raft does not look at it. */
+	/** Application data that is opaque to Raft. SwarmKit stores the node's ID and address here. */
 	readonly context?: unknown;
 }
 
-/** The members, in numeric order. */
+/** The cluster's membership, with the voters sorted by numeric ID. */
 export interface ConfState {
 	readonly voters: readonly PeerId[];
 }
@@ -37,7 +36,7 @@ export interface EntryId {
 
 export interface NormalEntry extends EntryId {
 	readonly type: 'normal';
-	/** Opaque JSON data. `null` is the empty entry with which a leader opens its term. */
+	/** Opaque JSON data, or `null` for an empty entry, such as the one that a new leader appends. */
 	readonly data: unknown;
 }
 
@@ -50,11 +49,11 @@ export type Entry = NormalEntry | ConfChangeEntry;
 
 export interface Snapshot extends EntryId {
 	readonly confState: ConfState;
-	/** The host's state machine after applying all entries up to `index`. */
+	/** The application's state after applying all entries up to `index`. */
 	readonly data: unknown;
 }
 
-/** What must be on disk before any message of the same Ready leaves. */
+/** The state that must be persisted before any messages are sent. */
 export interface HardState {
 	readonly term: number;
 	readonly vote: PeerId;
@@ -64,15 +63,15 @@ export interface HardState {
 export const EMPTY_HARD_STATE: HardState = { term: 0, vote: NONE, commit: 0 };
 
 export type MessageType =
-	/** Local: start an election. */
+	/** A local message that starts an election. */
 	| 'MsgHup'
-	/** Local: the leader's heartbeat is due. */
+	/** A local message that makes the leader send heartbeats. */
 	| 'MsgBeat'
-	/** Local: the leader asks itself whether it still hears from a majority. */
+	/** A local message that makes the leader check whether a majority is still active. */
 	| 'MsgCheckQuorum'
-	/** Local: the transport could not reach `from`. */
+	/** A local message reporting that the transport couldn't reach the peer `from`. */
 	| 'MsgUnreachable'
-	/** Local: the snapshot sent to `from` arrived, or (`reject`) did not. */
+	/** A local message reporting the result of sending a snapshot to the peer `from`. `reject` is set on failure. */
 	| 'MsgSnapStatus'
 	| 'MsgProp'
 	| 'MsgApp'
@@ -82,34 +81,38 @@ export type MessageType =
 	| 'MsgSnap'
 	| 'MsgHeartbeat'
 	| 'MsgHeartbeatResp'
-	/** Asks the leader to hand over to `from`. */
+	/** Requests that leadership be transferred to the peer `from`. */
 	| 'MsgTransferLeader'
-	/** The leader tells its successor to campaign at once. */
+	/** Sent by the leader to make its successor start an election immediately. */
 	| 'MsgTimeoutNow';
 
 export interface Message {
 	readonly type: MessageType;
 	readonly from: PeerId;
 	readonly to: PeerId;
-	/** 0 in local messages and in proposals, which belong to no term yet. */
+	/** The sender's term, or 0 for local messages and proposals. */
 	readonly term: number;
 	/**
-	 * MsgApp: the entry just before `entries`. MsgVote: the candidate's last entry. MsgAppResp: in `index` the last entry
-	 * that matches, or with `reject` the index refused; then `logTerm` is the term at `rejectHint`.
+	 * The meaning of `logTerm` and `index` depends on the message type:
+	 * - MsgApp: they identify the entry before `entries`.
+	 * - MsgVote: they identify the candidate's last entry.
+	 * - MsgAppResp: `index` is the acknowledged or rejected index. On rejection, `logTerm` is the term at `rejectHint`.
 	 */
 	readonly logTerm?: number;
 	readonly index?: number;
 	readonly commit?: number;
 	readonly reject?: boolean;
-	/** Where the follower thinks that the logs may still agree. */
+	/** In a rejected append, the highest index at which the follower's log might match the leader's. */
 	readonly rejectHint?: number;
 	readonly entries?: readonly Entry[];
 	readonly snapshot?: Snapshot;
-	/** MsgVote of a leadership transfer: to be answered even by followers whose leader is alive. */
+	/**
+	 * Marks a vote request as part of a leadership transfer, so that followers respond even if their leader is active.
+	 */
 	readonly context?: 'transfer';
 }
 
-/** Messages that a member sends to itself and that must never come over the network. */
+/** Returns true for message types that are internal to a member and must never arrive over the network. */
 export function isLocalMessage(type: MessageType): boolean {
 	switch (type) {
 		case 'MsgHup':

@@ -4,33 +4,35 @@ import { committedIndex, countVotes, majority, voteResult } from './quorum.ts';
 import type { VoteResult } from './quorum.ts';
 
 /**
- * probe: the follower's last matching index is unknown; at most one append with entries per heartbeat.
- * replicate: it is known; entries are sent ahead of their acknowledgement.
- * snapshot: the follower needs entries that are compacted; nothing is sent until it has the snapshot.
+ * How the leader replicates to a follower:
+ * - probe: the last matching index is unknown, so the leader sends at most one append per heartbeat.
+ * - replicate: the leader sends entries without waiting for acknowledgements.
+ * - snapshot: the follower needs compacted entries, so appends are paused until it has a snapshot.
  */
 export type ProgressState = 'probe' | 'replicate' | 'snapshot';
 
 /**
- * What a leader believes about one member.
+ * A member's replication progress, as tracked by the leader.
  *
- * Source: etcd/raft tracker/progress.go and design.md. Not modelled: a limit of inflight bytes (SwarmKit sets none).
+ * Source: etcd/raft tracker/progress.go and design.md. The limit on in-flight bytes isn't modelled, because SwarmKit
+ * doesn't set it.
  */
 export class Progress {
-	/** Highest index known to be on the follower. Invariant: 0 <= match < next. */
+	/** The highest index known to be replicated on the follower. Invariant: 0 <= match < next. */
 	match: number;
 	/**
-	 * Next index to send. In 'probe' it is a guess; in 'replicate' everything before it is sent, though perhaps lost; in
-	 * 'snapshot' it is pendingSnapshot + 1.
+	 * The index of the next entry to send. In the 'probe' state, it is a guess. In the 'snapshot' state, it equals
+	 * pendingSnapshot + 1.
 	 */
 	next: number;
 	state: ProgressState = 'probe';
-	/** Index of the snapshot on its way; 0 outside 'snapshot'. */
+	/** The index of the snapshot being sent, or 0 if the state isn't 'snapshot'. */
 	pendingSnapshot = 0;
-	/** It sent any message since the leader last checked its quorum. */
+	/** True if the follower has responded since the leader's last quorum check. */
 	recentActive = false;
-	/** No further append before an answer or a heartbeat's answer comes in. */
+	/** True if appends are paused until the follower responds to an append or a heartbeat. */
 	appendPaused = false;
-	/** Highest commit index told to the follower in its present state. */
+	/** The highest commit index that has been sent to the follower. */
 	sentCommit = 0;
 	/** Last index of each append that was sent and not yet acknowledged, oldest first. */
 	private inflight: number[] = [];
@@ -55,7 +57,7 @@ export class Progress {
 	}
 
 	becomeProbe(): void {
-		// After a snapshot that arrived, the first guess is the entry after it: match may still be far behind.
+		// After sending a snapshot, probe from the entry that follows it, because `match` may still be far behind.
 		const next = this.state === 'snapshot' ? Math.max(this.match, this.pendingSnapshot) + 1 : this.match + 1;
 		this.enter('probe', next);
 	}
@@ -79,7 +81,7 @@ export class Progress {
 		if (state === 'probe') this.forgetCommitsBeyondNext();
 	}
 
-	/** Notes an append that has been sent with that many entries from `next` on. */
+	/** Records that an append with `count` entries, starting at `next`, has been sent. */
 	sentEntries(count: number): void {
 		invariant(
 			this.state !== 'snapshot',
@@ -95,16 +97,16 @@ export class Progress {
 			this.next += count;
 			this.inflight.push(this.next - 1);
 		}
-		// A full window makes this append the last one; an empty one sent into a full window is a probe and pauses again.
+		// Pause while the in-flight window is full, even if this append was empty.
 		this.appendPaused = this.isInflightFull;
 	}
 
-	/** Whether telling `commit` right now, ahead of the next heartbeat, lets the follower commit more. */
+	/** Returns true if sending `commit` now could advance the follower's commit index. */
 	canBumpCommit(commit: number): boolean {
 		return commit > this.sentCommit && this.sentCommit < this.next - 1;
 	}
 
-	/** An acknowledgement of `index`; returns false if it is stale. */
+	/** Records that the follower acknowledged `index`. Returns false if the acknowledgement is stale. */
 	maybeUpdate(index: number): boolean {
 		if (index <= this.match) return false;
 		this.match = index;
@@ -114,16 +116,17 @@ export class Progress {
 	}
 
 	/**
-	 * A refusal of the append that followed `rejected`; returns false if it is stale. `hint` is where the logs may still
-	 * agree.
+	 * Lowers `next` after the follower rejected an append. Returns false if the rejection is stale.
+	 * @param rejected the index that didn't match
+	 * @param hint the highest index that might still match
 	 */
 	maybeDecrease(rejected: number, hint: number): boolean {
 		if (this.state === 'replicate') {
 			if (rejected <= this.match) return false;
-			// The hint is not needed: the follower has acknowledged match.
+			// Ignore the hint, because the logs are known to agree up to `match`.
 			this.next = this.match + 1;
 		} else {
-			// A probe is sent from next - 1; a refusal of anything else answers an older one.
+			// The current probe tests index `next - 1`, so a rejection of any other index is stale.
 			if (rejected !== this.next - 1) return false;
 			this.next = Math.max(Math.min(rejected, hint + 1), this.match + 1);
 			this.appendPaused = false;
@@ -132,27 +135,29 @@ export class Progress {
 		return true;
 	}
 
-	/** The follower has everything up to `index`: appends that end there are no longer on the way. */
+	/** Removes the appends that end at or before `index` from the in-flight window. */
 	freeInflight(index: number): void {
 		let done = 0;
 		while (done < this.inflight.length && this.inflight[done]! <= index) done++;
 		if (done > 0) this.inflight.splice(0, done);
 	}
 
-	/** What lies beyond next may be lost, and with it the commit index that came along. */
+	/**
+	 * Lowers `sentCommit` after `next` was rewound, because the messages with a higher commit index may have been lost.
+	 */
 	private forgetCommitsBeyondNext(): void {
 		this.sentCommit = Math.min(this.sentCommit, this.next - 1);
 	}
 }
 
-/** The present members, in numeric order, with the leader's view of each, and the votes of the present election. */
+/** Tracks the current voters, their replication progress, and the votes in the current election. */
 export class Members {
 	voters: readonly PeerId[] = [];
-	/** In the order of `voters`. */
+	/** Each voter's progress, in the same order as `voters`. */
 	progress: ReadonlyMap<PeerId, Progress> = new Map();
 	private readonly votes = new Map<PeerId, boolean>();
 
-	/** Forgets what was known about the followers; `lastIndex` is where this member's log ends. */
+	/** Resets all progress and votes. `lastIndex` is the last index of the local log. */
 	reset(self: PeerId, lastIndex: number, maxInflight: number): void {
 		const progress = new Map<PeerId, Progress>();
 		for (const id of this.voters) {
@@ -162,12 +167,12 @@ export class Members {
 		this.votes.clear();
 	}
 
-	/** The highest index that is on a majority. */
+	/** Returns the highest index that is replicated on a majority. */
 	committedIndex(): number {
 		return committedIndex(this.voters, (id) => this.progress.get(id)?.match);
 	}
 
-	/** Whether a majority, `self` included, was heard from since the last call of `expectActivity`. */
+	/** Returns true if a majority, counting `self`, has been active since the last call to `resetActivity`. */
 	isQuorumActive(self: PeerId): boolean {
 		let active = 0;
 		for (const [id, progress] of this.progress) if (id === self || progress.recentActive) active++;
@@ -178,7 +183,7 @@ export class Members {
 		for (const [id, progress] of this.progress) if (id !== self) progress.recentActive = false;
 	}
 
-	/** The first answer counts: a repeated message changes nothing. */
+	/** Records a peer's vote. Duplicate responses are ignored. */
 	recordVote(from: PeerId, granted: boolean): void {
 		if (!this.votes.has(from)) this.votes.set(from, granted);
 	}

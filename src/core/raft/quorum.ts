@@ -1,29 +1,31 @@
-/** The arithmetic of majorities. Knows members only by their ids. */
+/** Quorum calculations for elections and commits. */
 import type { PeerId } from './message.ts';
 
 export function majority(members: number): number {
 	return Math.floor(members / 2) + 1;
 }
 
-/** What an empty configuration has committed: everything, so that it never holds anything back. */
+/** The commit index of an empty configuration. It is effectively infinite, so that it never blocks a commit. */
 export const EVERYTHING = Number.MAX_SAFE_INTEGER;
 
 /**
- * The highest index that a majority has acknowledged. Who has said nothing counts as 0, so that a later answer can
- * only raise the result.
+ * Returns the highest index that a majority has acknowledged. Voters that haven't responded count as index 0.
  *
  * Source: etcd/raft quorum/majority.go, CommittedIndex.
  */
 export function committedIndex(voters: readonly PeerId[], acked: (voter: PeerId) => number | undefined): number {
 	if (voters.length === 0) return EVERYTHING;
 	const indexes = voters.map((voter) => acked(voter) ?? 0).sort((a, b) => b - a);
-	// In descending order, the majority's last member is the one that all others of it have reached.
+	// The indexes are in descending order, so the nth index has been reached by at least n voters.
 	return indexes[majority(voters.length) - 1]!;
 }
 
 export type VoteResult = 'won' | 'lost' | 'pending';
 
-/** Lost as soon as so many have refused that the rest is no majority. An empty configuration wins every vote. */
+/**
+ * Returns the outcome of an election. It is lost once a majority is no longer possible. An empty configuration always
+ * wins.
+ */
 export function voteResult(voters: readonly PeerId[], votes: ReadonlyMap<PeerId, boolean>): VoteResult {
 	if (voters.length === 0) return 'won';
 	const { granted, rejected } = countVotes(voters, votes);
@@ -32,7 +34,7 @@ export function voteResult(voters: readonly PeerId[], votes: ReadonlyMap<PeerId,
 	return voters.length - rejected >= needed ? 'pending' : 'lost';
 }
 
-/** Votes of those who are no members do not count. */
+/** Counts granted and rejected votes, ignoring votes from non-members. */
 export function countVotes(
 	voters: readonly PeerId[],
 	votes: ReadonlyMap<PeerId, boolean>

@@ -1,19 +1,25 @@
 import { compile, groupsOf, type Compiled } from './compile.ts';
 import { after, Search } from './search.ts';
 
-/** The matched text, then that of each group. */
+/** A match result: the whole match at index 0, followed by the capture groups. */
 export type Match = readonly [string, ...(string | undefined)[]] & { readonly index: number };
 
-/** A short pattern that leaves no choices. The host's engine is quick with it, whatever the text. */
+/**
+ * Matches short patterns without quantifiers, alternation or backreferences. They can't backtrack, so the native RegExp
+ * runs them safely.
+ */
 const PLAIN = /^(?:[^*+?{|\\]|\\[^\dkK]){0,64}$/;
 
-/** For every pattern that people can type. RegExp could take years for some of them, and nothing could interrupt it. */
+/**
+ * A regular expression with a bounded running time. Use it for all user-supplied patterns, because a native RegExp can
+ * backtrack exponentially and can't be interrupted.
+ */
 export class Regex {
 	readonly groups: number;
 	private readonly compiled: Compiled;
 	private readonly plain: RegExp | undefined;
 
-	/** Use `regexOf`. */
+	/** Prefer `regexOf`, which caches compiled patterns. */
 	constructor(
 		source: string,
 		private readonly flags: string
@@ -25,18 +31,18 @@ export class Regex {
 		this.plain = PLAIN.test(source) ? native : undefined;
 	}
 
-	/** @throws LimitError */
+	/** Returns true if the pattern matches anywhere in the text. @throws LimitError */
 	test(text: string): boolean {
 		if (this.plain) return text.search(this.plain) >= 0;
 		return new Search(this.compiled, this.flags, text).next(0) !== undefined;
 	}
 
-	/** @throws LimitError */
+	/** Returns the first match, if any. @throws LimitError */
 	exec(text: string): Match | undefined {
 		return this.matchAll(text).next().value;
 	}
 
-	/** @throws LimitError */
+	/** Yields all non-overlapping matches. @throws LimitError */
 	*matchAll(text: string): Generator<Match, undefined> {
 		if (this.plain) {
 			for (const match of text.matchAll(this.plain)) yield match as unknown as Match;
@@ -58,8 +64,9 @@ const MOST_KEPT = 64;
 const kept = new Map<string, Regex>();
 
 /**
- * @param source in JavaScript's syntax
- * @param flags of `i`, `m`, `s` and `u`
+ * Compiles a pattern, or returns it from the cache.
+ * @param source the pattern, in JavaScript syntax
+ * @param flags any of `i`, `m`, `s` and `u`
  * @throws SyntaxError, LimitError
  */
 export function regexOf(source: string, flags = ''): Regex {
@@ -73,7 +80,7 @@ export function regexOf(source: string, flags = ''): Regex {
 	return regex;
 }
 
-/** @returns undefined if the syntax is wrong. @throws LimitError */
+/** Like `regexOf`, but returns undefined on a syntax error. @throws LimitError */
 export function regexIfValid(source: string, flags = ''): Regex | undefined {
 	try {
 		return regexOf(source, flags);

@@ -2,21 +2,22 @@ import { LimitError, LIMITS } from '../../sim/limits.ts';
 import { spend } from '../../sim/process.ts';
 import type { Code, Compiled, Instruction } from './compile.ts';
 
-/** Most searches are over before it's worth remembering anything. */
+/** Memoization starts after this many steps, so that short searches don't pay for allocating the table. */
 const STEPS_BEFORE_REMEMBERING = 500;
-/** 32 MB. Without them, only the limit on steps is left. */
+/** Maximum size of the memoization table (32 MB). Larger searches run without it, bounded only by the step limit. */
 const MOST_BITS = 1 << 28;
-/** So many steps of a search count as one of a budget. */
+/** The number of search steps that are charged as one step of the command's budget. */
 const STEPS_PER_BUDGET_STEP = 50;
 
 /**
- * Searches one text by backtracking, but never tries the same choice at the same position twice. So the time grows linearly with
- * the text, as with Go's and GNU's engines. Back-references and look-arounds can't be remembered like that; LIMITS stops them.
+ * A backtracking search over one text. Memoization ensures that each branch is tried only once per position, so the
+ * time is linear in the text's length. Backreferences and lookarounds can't be memoized, and are bounded by
+ * `LIMITS.patternSteps` instead.
  */
 export class Search {
 	private readonly slots: Int32Array;
 	private steps = 0;
-	/** A bit for each position and instruction. */
+	/** The memoization table: a bitset of the (position, instruction) pairs that have been tried. */
 	private tried: Uint8Array | undefined;
 	private readonly rowBytes: number;
 	private readonly canRemember: boolean;
@@ -31,7 +32,10 @@ export class Search {
 		this.canRemember = !compiled.hasReferences && 8 * this.rowBytes * (text.length + 1) <= MOST_BITS;
 	}
 
-	/** @returns where the next match and its groups begin and end; -1 for a group that has no part in it */
+	/**
+	 * Finds the next match at or after `from`. Returns the start and end offsets of the match and of each group, with -1
+	 * for unmatched groups.
+	 */
 	next(from: number): Int32Array | undefined {
 		const { slots, text, rowBytes } = this;
 		const before = this.steps;
@@ -42,7 +46,8 @@ export class Search {
 				const end = this.run(this.compiled.code, start);
 				if (end < 0) continue;
 				slots[1] = end;
-				// Whatever was tried behind the match has failed, and would fail in the next search, too.
+				// Clear the memoization table only at the end position. Attempts at later positions failed, and would fail
+				// again in the next search.
 				this.tried?.fill(0, end * rowBytes, (end + 1) * rowBytes);
 				return slots;
 			}
@@ -52,10 +57,16 @@ export class Search {
 		}
 	}
 
-	/** @param mustEndAt for looking behind. @returns where the match ends, or -1 */
+	/**
+	 * Runs the instructions from position `start`. Returns the end of the match, or -1 on failure.
+	 * @param mustEndAt the required end position, for lookbehinds
+	 */
 	private run(code: Code, start: number, mustEndAt?: number): number {
 		const { slots } = this;
-		/** Pairs: an instruction and a position to try next, or the complement of a slot and the value to put back. */
+		/**
+		 * The backtracking stack holds two kinds of pairs: (instruction, position) is an alternative to try, and (~slot,
+		 * value) restores a slot.
+		 */
 		const stack: number[] = [];
 		let pc = 0;
 		let at = start;
@@ -113,7 +124,7 @@ export class Search {
 		return byte === tried[index];
 	}
 
-	/** @returns the position behind it, or -1 */
+	/** Matches one character or anchor at `at`. Returns the position after it, or -1 on failure. */
 	private test({ regex, ascii }: Extract<Instruction, { op: 'test' }>, at: number): number {
 		const character = this.text.charCodeAt(at);
 		const known = character < 128 ? ascii?.[character] : undefined;
@@ -136,7 +147,7 @@ export class Search {
 
 	private look({ code, isBehind }: Extract<Instruction, { op: 'look' }>, at: number): boolean {
 		if (!isBehind) return this.run(code, at) >= 0;
-		// Without a loop, each instruction takes two code units at most.
+		// Limit how far back to search. Without loops, each instruction consumes at most two code units.
 		const hasLoop = code.some((one) => one.op === 'reference' || (one.op === 'jump' && one.by < 0));
 		const first = hasLoop ? 0 : Math.max(0, at - 2 * code.length);
 		for (let start = at; start >= first; start--) if (this.run(code, start, at) >= 0) return true;
@@ -144,7 +155,7 @@ export class Search {
 	}
 }
 
-/** The position behind a character. */
+/** Returns the position of the next character. With the `u` flag, a surrogate pair counts as one character. */
 export function after(text: string, at: number, flags: string): number {
 	return at + ((text.codePointAt(at) ?? 0) > 0xffff && flags.includes('u') ? 2 : 1);
 }
