@@ -9,7 +9,7 @@ import { Tty } from '../tty.ts';
 import { readAll } from '../../sim/stream.ts';
 import { openInput } from './input.ts';
 
-/** `bash` and `sh` as programs: -c text, a file, standard input, or an interactive shell. */
+/** Creates the `bash` or `sh` program, which runs `-c` text, a file, standard input, or an interactive session. */
 function shellProgram(name: string): Program {
 	return {
 		name,
@@ -61,7 +61,7 @@ function shellProgram(name: string): Program {
 export const bash = shellProgram('bash');
 export const sh = shellProgram('sh');
 
-/** Prompts in containers: Debian's /etc/bash.bashrc, and busybox's sh. */
+/** The default prompts in containers, from Debian's /etc/bash.bashrc and BusyBox's sh. */
 const CONTAINER_BASH = '\\u@\\h:\\w\\$ ';
 const CONTAINER_SH = '\\w \\$ ';
 
@@ -82,7 +82,7 @@ interface Start {
 	args: string[];
 }
 
-/** A shell that no other shell has started: the first process of a container. */
+/** Creates the interpreter for a shell that has no parent shell, such as a container's first process. */
 function* firstShell(sys: Sys, name: string): Process<Interpreter> {
 	const proc = yield* self();
 	const open = (fd: 0 | 1 | 2, end: ConstructorParameters<typeof OpenFile>[0]): [number, OpenFile] => {
@@ -135,7 +135,8 @@ function* start(
 	if (command !== undefined) {
 		const shell = make(args[0] ?? sys.argv[0] ?? name, args.slice(1));
 		shell.syntaxPrefix = '-c: ';
-		// Debian's sh stays, so the command of a container in shell form gets no signals there.
+		// Debian's dash doesn't exec its last command. That is why a container's shell-form command receives no signals on
+		// Debian.
 		shell.becomesLast = shell.pid === 1 && shell.dialect !== 'dash';
 		return yield* shell.asProcess(() => shell.runText(command));
 	}

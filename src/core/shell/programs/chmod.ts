@@ -5,7 +5,7 @@ import type { Options } from '../../formats/getopt.ts';
 import { absolute } from './input.ts';
 import { Failure, gnuProgram, shown } from './options.ts';
 
-/** Applies '755', 'u+x', 'go-w,a+r', '+x' to permission bits; undefined when it is no mode. */
+/** Applies a mode such as '755' or 'go-w,a+r' to permission bits. Returns undefined if the mode is invalid. */
 export function changeMode(mode: number, change: string, umask: number): number | undefined {
 	if (/^[0-7]{1,4}$/.test(change)) return parseInt(change, 8);
 	let result = mode;
@@ -55,7 +55,7 @@ export const chmod = gnuProgram(
 	}
 );
 
-/** What chmod and chown share: -R, -f and the words for a failure. */
+/** Calls `change` for each file, handling -R, -f and error messages. Shared by chmod, chown and chgrp. */
 export function* changeEach(
 	sys: Sys,
 	options: Options,

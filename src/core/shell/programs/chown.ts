@@ -7,7 +7,7 @@ import { Failure, gnuProgram } from './options.ts';
 export const chown = ownerProgram('chown', 'ownership', '[OWNER][:[GROUP]]', (sys, text) => {
 	const [user = '', group] = text.split(':');
 	const uid = user === '' ? undefined : idOf(sys, 'passwd', user, text);
-	// "name:" means that user's own group.
+	// An empty group, as in "name:", selects the user's primary group.
 	const ownGroup = accountRows(sys.machine.files, 'passwd').find(([name]) => name === user)?.[3];
 	const wanted = group === '' ? ownGroup : group;
 	const gid = wanted === undefined ? undefined : idOf(sys, 'group', wanted, text);
@@ -44,7 +44,10 @@ function ownerProgram(
 	);
 }
 
-/** @throws Failure */
+/**
+ * Returns the numeric ID of a user or group.
+ * @throws Failure if the name is unknown.
+ */
 function idOf({ machine }: Sys, kind: AccountKind, name: string, whole: string): number {
 	const number =
 		accountRows(machine.files, kind).find(([known]) => known === name)?.[2] ?? (name === 'root' ? '0' : name);

@@ -5,7 +5,7 @@ import type { Options } from '../../formats/getopt.ts';
 import { absolute, LineReader } from './input.ts';
 import { Failure, gnuProgram, shown } from './options.ts';
 
-/** Where one source goes, as `cp` and `mv` find it. */
+/** Works out the destination of each `cp` or `mv` source, and calls `action` with both paths. Returns the exit code. */
 function* eachTarget(
 	sys: Sys,
 	options: Options,
@@ -33,7 +33,7 @@ function* eachTarget(
 	}
 	const answers = new LineReader(sys.stdin);
 	let code = 0;
-	/** The sources of the files that this command has written. */
+	/** Maps each destination written so far to its source. */
 	const written = new Map<string, string>();
 	for (const source of operands) {
 		const shownTo =
@@ -133,8 +133,8 @@ export const cp = gnuProgram(
 );
 
 /**
- * @param how `keeps` times, modes and owners; `follows` symbolic links instead of copying them; `spares` files that exist
- * @returns what went wrong first
+ * Copies a file or directory tree. Returns the first error message, or undefined on success.
+ * @param how `keeps` preserves attributes, `follows` dereferences symlinks, and `spares` skips existing files.
  */
 function copyTree(
 	sys: Sys,
@@ -175,7 +175,7 @@ function copyTree(
 	}
 }
 
-/** As far as the user may. */
+/** Copies the modification time, mode and owner, ignoring permission errors. */
 function keepAttributes(files: Files, path: string, stat: Stat): void {
 	try {
 		files.touch(path, stat.mtimeMs);
@@ -229,7 +229,7 @@ export const mv = gnuProgram(
 	}
 );
 
-/** From one mount to another, it copies and removes. */
+/** Moves a file between mounts by copying it and removing the original. */
 function moveAcross(sys: Sys, from: string, to: string): string | undefined {
 	const { files, hasBusybox } = sys.machine;
 	if (!hasBusybox && files.mountOf(parentPath(absolute(sys, to))).isReadOnly)

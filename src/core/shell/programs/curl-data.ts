@@ -5,10 +5,10 @@ import type { Sys } from '../../sim/sys.ts';
 import { bytesOf } from '../../sim/utf8.ts';
 import { openInput } from './input.ts';
 
-/** What curl sends: the values of -d and its relatives, and forms. */
+/** The curl options that supply request data, such as `--data`. */
 export type DataKind = 'data' | 'data-ascii' | 'data-raw' | 'data-binary' | 'data-urlencode' | 'json';
 
-/** @returns undefined if it can't be read */
+/** Returns the contents of a file, or undefined if it can't be read. */
 export function* fileText(sys: Sys, path: string): Process<string | undefined> {
 	try {
 		return yield* readAll(openInput(sys, path));
@@ -34,7 +34,7 @@ export function* dataOf(sys: Sys, kind: DataKind, value: string, warnings: strin
 	return kind === 'data-binary' || kind === 'json' ? text : text.replace(/[\r\n]/g, '');
 }
 
-/** One part of a form (-F), without its boundary. @returns undefined if its file can't be read */
+/** Builds one part of a multipart form (-F), without the boundary. Returns undefined if its file can't be read. */
 export function* formPart(sys: Sys, field: string, isLiteral: boolean): Process<string | undefined> {
 	const name = field.slice(0, field.indexOf('='));
 	const value = field.slice(name.length + 1);

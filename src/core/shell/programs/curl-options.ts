@@ -6,9 +6,9 @@ import { dataOf, fileText, formPart, type DataKind } from './curl-data.ts';
 /** Ends a transfer or the program with curl's exit code. */
 export class CurlError extends Error {
 	override name = 'CurlError';
-	/** Without the code in parentheses. */
+	/** True to omit the `(code)` prefix from the message. */
 	readonly isPlain: boolean;
-	/** Whether the progress meter's line is ended before the message. */
+	/** True to finish the progress meter's line before printing the message. */
 	readonly endsLine: boolean;
 	constructor(
 		readonly code: number,
@@ -23,24 +23,23 @@ export class CurlError extends Error {
 
 export interface CurlOptions {
 	urls: string[];
-	/** For each URL: undefined = standard output, '' = named after the URL (-O). */
+	/** The output file for each URL. `undefined` means stdout, and '' means the file name from the URL (-O). */
 	outputs: (string | undefined)[];
 	method: string;
 	body: string | undefined;
-	/** Of the body. */
 	contentType: string | undefined;
-	/** Value undefined: the header is left out (-H 'Accept:'). */
+	/** Custom request headers. An undefined value suppresses the header, as in `-H 'Accept:'`. */
 	headers: [string, string | undefined][];
 	maxTimeMs: number | undefined;
 	connectTimeoutMs: number | undefined;
 	warnings: string[];
 	has(name: OptionName): boolean;
-	/** The one that was given last. */
+	/** Returns the value of the option's last occurrence. */
 	value(name: OptionName): string | undefined;
 	values(name: OptionName): string[];
 }
 
-/** Each option with its letter, if it has one. A colon means that it takes a value, and # that this is a number. */
+/** Maps each long option to its short letter, if any. The suffix `:` marks a string value, and `#` a numeric value. */
 const OPTIONS = {
 	basic: '',
 	cacert: ':',
@@ -113,11 +112,14 @@ const DATA: readonly string[] = [
 	'json'
 ] satisfies DataKind[];
 
-/** Known to curl, unknown here. */
+/** Matches real curl options that we don't simulate. */
 const UNSIMULATED =
 	/^(--(anyauth|capath|cert(-\w+)?|ciphers|config|continue-at|digest|dns-\w+|fail-early|http(0\.9|1\.0|2|2-prior-knowledge|3)|interface|ipv6|keepalive-time|key|limit-rate|local-port|location-trusted|max-filesize|netrc(-\w+)?|next|ntlm|oauth2-bearer|output-dir|parallel(-\w+)?|post30[123]|progress-bar|proto(-\w+)?|proxy(-[\w-]+)?|range|raw|remote-(header-name|name-all|time)|socks\w+|speed-\w+|stderr|tls-max|tlsv1(\.[01])?|trace(-\w+)?|url-query)|-[xErKCnRtyYzZJU016#:])$/;
 
-/** @throws CurlError */
+/**
+ * Parses curl's command line.
+ * @throws CurlError if an option is invalid.
+ */
 export function* parseCurlOptions(sys: Sys): Process<CurlOptions> {
 	const given = givenOptions(sys.argv.slice(1));
 	const values = (name: OptionName): string[] => given.flatMap(([other, value]) => (other === name ? [value] : []));
@@ -221,7 +223,7 @@ function* readBody(sys: Sys, given: readonly Given[], options: CurlOptions): Pro
 	options.contentType = `multipart/form-data; boundary=${boundary}`;
 }
 
-/** curl's own globbing: http://x/[1-3], http://x/{a,b}. */
+/** Expands curl's URL globs, such as `http://x/[1-3]` and `http://x/{a,b}`. */
 function expandGlob(url: string): string[] {
 	const range = /^(.*?)\[(\d+)-(\d+)\](.*)$/.exec(url);
 	const list = range ? undefined : /^(.*?)\{([^}]*)\}(.*)$/.exec(url);

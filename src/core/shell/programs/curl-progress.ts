@@ -5,7 +5,7 @@ const HEAD =
 	'  % Total    % Received % Xferd  Average Speed   Time    Time     Time  Current\n' +
 	'                                 Dload  Upload   Total   Spent    Left  Speed\n';
 
-/** The table that curl draws on standard error when its output does not go to a terminal (lib/progress.c). */
+/** The progress table that curl prints on stderr when its output isn't a terminal. Source: curl lib/progress.c. */
 export class ProgressMeter {
 	private isStarted = false;
 	private isOpen = false;
@@ -20,7 +20,7 @@ export class ProgressMeter {
 		private readonly isShown: boolean
 	) {}
 
-	/** Once for each request: the head only the first time. */
+	/** Starts the meter for a request. The table header is only printed for the first request. */
 	*start(): Process<void> {
 		if (!this.isShown) return;
 		if (!this.isStarted) {
@@ -44,7 +44,7 @@ export class ProgressMeter {
 		this.up = bytes;
 	}
 
-	/** Waits for something else; the rows for the seconds that passed are drawn when it is over. */
+	/** Runs `work`, and then redraws the meter once for each second that has passed. */
 	*during<T>(work: Process<T>): Process<T> {
 		const value = yield* work;
 		const passed = Math.floor((this.sys.machine.sim.now - this.startedAt) / 1000);
@@ -55,7 +55,7 @@ export class ProgressMeter {
 		return value;
 	}
 
-	/** The last row, and the end of its line. */
+	/** Stops the meter. If `endsLine` is true, it draws the final row and a newline. */
 	*end(endsLine: boolean): Process<void> {
 		if (!this.isOpen) return;
 		this.isOpen = false;
@@ -81,7 +81,6 @@ export class ProgressMeter {
 			percent(this.up, this.up),
 			amount(this.up)
 		];
-		// '%3 %5  %3 %5  %3 %5  %5  %5 %8 %8 %8  %5'
 		const [a, b, c, d, e, f] = row;
 		const speeds = `${speed(this.down)}  ${speed(this.up)}`;
 		yield* this.sys.stderr.write(
@@ -90,7 +89,7 @@ export class ProgressMeter {
 	}
 }
 
-/** Five places, as lib/progress.c max5data. */
+/** Formats a byte count in five characters. Source: curl lib/progress.c, max5data. */
 function amount(bytes: number): string {
 	if (bytes < 100_000) return String(bytes).padStart(5);
 	if (bytes < 10_240_000) return `${String(Math.floor(bytes / 1024)).padStart(4)}k`;

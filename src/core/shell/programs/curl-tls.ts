@@ -7,7 +7,7 @@ import { CurlError, type CurlOptions } from './curl-options.ts';
 import { authoritiesIn, opensslDate, SYSTEM_BUNDLE, VERIFY_ERRORS } from './trust.ts';
 import type { Url } from './url.ts';
 
-/** A line of -v; `{` and `}` stand before what nobody can read. */
+/** Prints a line of `curl -v` output. The marks `{` and `}` denote binary data received and sent. */
 type Tell = (mark: '*' | '{' | '}', text: string) => Process<void>;
 
 const WRONG_VERSION = 'OpenSSL/3.0.16: error:0A00010B:SSL routines::wrong version number';
@@ -19,7 +19,7 @@ curl failed to verify the legitimacy of the server and therefore could not
 establish a secure connection to it. To learn more about this situation and
 how to fix it, please visit the web page mentioned above.`;
 
-/** The messages of TLS 1.3 with their sizes on the wire. Source: curl 7.88.1 with -v. */
+/** The TLS 1.3 handshake messages, with their sizes in bytes. Source: curl 7.88.1 with -v. */
 const HANDSHAKE: readonly (readonly ['IN' | 'OUT', string, number])[] = [
 	['IN', 'TLS handshake, Server hello (2)', 122],
 	['IN', 'TLS handshake, Encrypted Extensions (8)', 15],
@@ -30,7 +30,7 @@ const HANDSHAKE: readonly (readonly ['IN' | 'OUT', string, number])[] = [
 	['OUT', 'TLS handshake, Finished (20)', 52]
 ];
 
-/** Says hello to an https server, and tells what curl tells of it. @returns whether they speak HTTP/2 */
+/** Performs the TLS handshake and logs it like `curl -v`. Returns true if HTTP/2 was negotiated. */
 export function* greet(
 	sys: Sys,
 	options: CurlOptions,

@@ -18,18 +18,18 @@ import { openOutput } from './input.ts';
 import { resolve, type Destination } from './resolve.ts';
 import { followed, parseUrl, type Url } from './url.ts';
 
-/** Without -m a connection attempt gives up when the kernel does. */
+/** The kernel's TCP connect timeout, which applies unless an option sets a shorter one. */
 const KERNEL_CONNECT_MS = 130_000;
 const REDIRECTS_MAX = 50;
-/** Size of a block of standard output. */
+/** Size of the stdout buffer. */
 const BLOCK = 4096;
 const VERSION =
 	'curl 7.88.1 (x86_64-pc-linux-gnu) libcurl/7.88.1 OpenSSL/3.0.16\nRelease-Date: 2023-02-20\nProtocols: http https\n';
-/** The statuses that --retry tries again. */
+/** The HTTP status codes that `--retry` treats as transient. */
 const PASSING = [408, 429, 500, 502, 503, 504];
 const BAD_URL = 'URL using bad/illegal format or missing URL';
 
-/** HTTP over the simulated wires. Texts and exit codes of curl 7.88.1. */
+/** Imitates curl 7.88.1, including its messages and exit codes, on the simulated network. */
 export const curl: Program = {
 	name: 'curl',
 	*run(sys) {
@@ -60,13 +60,13 @@ export const curl: Program = {
 	}
 };
 
-/** Its lines are broken at 79 characters. */
+/** Prints a warning, wrapped at 79 columns like curl's. */
 function* warn(sys: Sys, options: CurlOptions, text: string): Process<void> {
 	if (options.has('silent')) return;
 	for (const line of text.match(/.{1,70}$|.{1,69} |.{70}/g) ?? []) yield* sys.stderr.write(`Warning: ${line}\n`);
 }
 
-/** @returns whether it could be written */
+/** Writes text to a file, or to stdout for '-'. Returns false if the write fails. */
 function* save(sys: Sys, path: string, text: string, mode: 'write' | 'append'): Process<boolean> {
 	try {
 		yield* (path === '-' ? sys.stdout : openOutput(sys, path, mode)).write(text);
@@ -98,12 +98,12 @@ function* withRetries(sys: Sys, options: CurlOptions, begin: () => Transfer): Pr
 	}
 }
 
-/** One URL, redirects included. */
+/** The transfer of one URL, including any redirects. */
 class Transfer {
 	private readonly meter: ProgressMeter;
 	private readonly startedAt: number;
 	private readonly deadline: number | undefined;
-	/** A file of -o or -O. */
+	/** The output file from -o or -O, or undefined for stdout. */
 	private file: string | undefined;
 	private effectiveUrl: string;
 	private response: HttpResponse | undefined;
@@ -111,13 +111,13 @@ class Transfer {
 	private redirects = 0;
 	private remoteAddress = '';
 	private readonly times = { lookup: 0, connect: 0, secure: 0, firstByte: 0 };
-	/** On the wire it's the text of HTTP/1.1 all the same. */
+	/** True if HTTP/2 was negotiated. This only affects curl's output, because the simulation always sends HTTP/1.1. */
 	private isHttp2 = false;
 	private isFileStarted = false;
-	/** Output that still waits for its block to be full. */
+	/** Output that hasn't been flushed to stdout yet. */
 	private held = '';
 	private isRefused = false;
-	/** Its credentials and its Host header aren't for other hosts. */
+	/** The URL before any redirects. Credentials and a custom Host header are only sent to its host. */
 	private first: Url | undefined;
 
 	constructor(
@@ -155,7 +155,7 @@ class Transfer {
 		return code;
 	}
 
-	/** Why it's worth another try, in curl's words. */
+	/** Returns curl's reason for retrying the transfer, or undefined if it shouldn't be retried. */
 	passingProblem(code: number): string | undefined {
 		if (code === 28 || code === 6) return ': timeout';
 		if (this.isRefused && this.options.has('retry-connrefused')) return ': connection refused';
@@ -209,7 +209,7 @@ class Transfer {
 				response.status === 303 ||
 				((response.status === 301 || response.status === 302) && !this.options.has('upload-file'))
 			) {
-				// The word of -X stays, even though the body goes.
+				// Like curl, keep a method that was set with -X, but drop the body.
 				method = this.options.value('request') ?? (method === 'HEAD' ? 'HEAD' : 'GET');
 				body = undefined;
 			}
@@ -222,7 +222,7 @@ class Transfer {
 		return yield* this.exchange(connection, url, method, body);
 	}
 
-	/** A line of -v. */
+	/** Prints a line on stderr if -v is set. */
 	private *tell(mark: '*' | '>' | '<' | '{' | '}', text: string): Process<void> {
 		if (this.options.has('verbose')) yield* this.sys.stderr.write(`${mark} ${text}\n`);
 	}
@@ -245,7 +245,7 @@ class Transfer {
 		throw new CurlError(isLate ? 28 : 6, text, { endsLine: isLate });
 	}
 
-	/** What --resolve says. */
+	/** Returns the address that `--resolve` specifies for this host and port, if any. */
 	private *givenAddress({ host, port }: Url): Process<string | undefined> {
 		let found: string | undefined;
 		for (const entry of this.options.values('resolve')) {
@@ -258,7 +258,7 @@ class Transfer {
 		return found;
 	}
 
-	/** Where --connect-to sends it. */
+	/** Returns the URL with its host and port replaced according to `--connect-to`. */
 	private diverted(url: Url): Url {
 		for (const entry of this.options.values('connect-to')) {
 			const [host, port, toHost, toPort] = entry.split(':');
@@ -268,7 +268,7 @@ class Transfer {
 		return url;
 	}
 
-	/** How much longer it may take to connect, as far as options say so. */
+	/** Returns the time limits for connecting, in ms: `--connect-timeout` and the remainder of `--max-time`, if set. */
 	private limits(): number[] {
 		const left = this.deadline === undefined ? undefined : this.deadline - this.sys.machine.sim.now;
 		return [this.options.connectTimeoutMs, left].filter((limit) => limit !== undefined);
@@ -325,7 +325,7 @@ class Transfer {
 				net.connect(
 					hostname,
 					destination.machine ?? hostname,
-					// Containers on the machine's own bridges can be reached from it.
+					// A machine can connect directly to containers on its own bridge networks.
 					isBridged ? bridged : `tcp/${url.port}`,
 					limit
 				)
@@ -370,7 +370,7 @@ class Transfer {
 		}
 	}
 
-	/** Lets the meter count the seconds while something else is waited for. */
+	/** Runs `work` and updates the progress meter for the time that it took. */
 	private *ticking<T>(work: Process<T>): Process<T> {
 		return yield* this.meter.during(work);
 	}
@@ -456,13 +456,13 @@ class Transfer {
 		return all.filter((header): header is [string, string] => header[1] !== undefined);
 	}
 
-	/** Cookies belong to the name in the Host header. */
+	/** Returns the URL for cookie matching. Like curl, it uses the name in a custom Host header. */
 	private cookieUrl(url: Url): Url {
 		const named = this.options.headers.find(([name]) => name.toLowerCase() === 'host')?.[1];
 		return named && url.host === this.first?.host ? { ...url, host: named.replace(/:\d+$/, '').toLowerCase() } : url;
 	}
 
-	/** What -v shows of a request over HTTP/2. */
+	/** Logs the HTTP/2 stream setup, and returns the request lines that -v displays. */
 	private *http2Head(method: string, url: Url, headers: readonly Header[]): Process<string[]> {
 		const [, ...rest] = headers.map(([name, value]) => [name.toLowerCase(), value] as const);
 		const pseudo = [
@@ -477,7 +477,10 @@ class Transfer {
 		return [`${method} ${url.path} HTTP/2`, `Host: ${url.hostHeader}`, ...lines];
 	}
 
-	/** The next piece, within -m. @throws NetError, CurlError */
+	/**
+	 * Reads the next chunk of the response.
+	 * @throws CurlError if `--max-time` expires, or NetError if the connection fails.
+	 */
 	private *receive(connection: Connection): Process<string | undefined> {
 		if (this.deadline === undefined) return yield* this.ticking(connection.read());
 		const { sim } = this.sys.machine;
@@ -529,7 +532,7 @@ class Transfer {
 	private *put(text: string): Process<void> {
 		if (this.file !== undefined) return yield* this.writeFile(text);
 		this.held += text;
-		// The C library writes to a pipe in blocks, so what is short comes after the meter.
+		// Buffer piped output like C's stdio, so that a short response appears after the progress meter.
 		if (this.sys.terminal(1) || this.options.has('no-buffer') || this.held.length >= BLOCK) yield* this.flush();
 	}
 
@@ -598,18 +601,18 @@ function makeParents({ machine }: Sys, path: string): void {
 	try {
 		machine.files.mkdir(path.replace(/[^/]*$/, ''), { parents: true });
 	} catch (error) {
-		// Writing the file fails, too.
+		// Ignore file errors here, because the following write will fail and report the problem.
 		if (!(error instanceof FileError)) throw error;
 	}
 }
 
-/** Headers of HTTP/2 are in lower case, and a status has no words. */
+/** Formats a response head as HTTP/2, with lower-case header names and no reason phrase. */
 function http2Lines({ status, lines }: HttpResponse): string[] {
 	const headers = lines.slice(1).map((line) => line.replace(/^[^:]+/, (name) => name.toLowerCase()));
 	return [`HTTP/2 ${status} `, ...headers];
 }
 
-/** A connection cannot be waited for with a limit, so it is looked at every few milliseconds. */
+/** Sleeps for up to 5 ms between polls. We poll because reads from a connection have no timeout. */
 function* waitBriefly(leftMs: number): Process<void> {
 	yield* park(new WaitQueue(), Math.max(1, Math.min(5, leftMs)));
 }

@@ -16,9 +16,9 @@ const UNIT_MS: Readonly<Record<string, number>> = {
 const MONTHS = SHORT_MONTHS.map((name) => name.toLowerCase());
 
 const MONTH = `(${MONTHS.join('|')})[a-z]*`;
-/** '5 nov 2026' or 'nov 5 2026', the year perhaps left out. */
+/** Matches '5 nov 2026' or 'nov 5 2026'. The year is optional. */
 const NAMED_DAY = new RegExp(`\\b(?:(\\d{1,2}) ${MONTH}|${MONTH} (\\d{1,2})(?!:|\\d))(?: (\\d{4})\\b(?!:))?`);
-/** As far as `Date` goes: the year 275,760. */
+/** The largest timestamp that `Date` supports, in the year 275,760. */
 const LAST_MS = 8.64e15;
 
 export const date = gnuProgram(
@@ -49,7 +49,7 @@ export const date = gnuProgram(
 	}
 );
 
-/** @returns why the kernel refuses */
+/** Sets the machine's clock. Returns the kernel's error message, or undefined on success. */
 function setTime(machine: MachineFace, ms: number): string | undefined {
 	if (!machine.setTime) return 'Operation not permitted';
 	if (!canBeSet(ms)) return 'Invalid argument';
@@ -57,20 +57,20 @@ function setTime(machine: MachineFace, ms: number): string | undefined {
 	return undefined;
 }
 
-/** Linux takes the times from 1970 to 2232. */
+/** Returns true if Linux's clock can be set to this time, which must be between 1970 and 2232. */
 export function canBeSet(ms: number): boolean {
 	return ms >= 0 && ms < Date.UTC(2232, 0);
 }
 
 /**
- * The commonest of what `date -d` understands: @seconds, now, today, tomorrow, yesterday, ISO dates and times,
- * '5 Nov 2026 10:00', '3 days ago', '+2 hours', and what `date` prints. Undefined for everything else.
+ * Parses the common formats of `date -d`, such as ISO dates, '@seconds', 'tomorrow' and '3 days ago'. Returns Unix
+ * milliseconds, or undefined if the format isn't supported.
  */
 export function parseDate(text: string, nowMs: number): number | undefined {
 	const seconds = /^@(-?\d+(?:\.\d+)?)$/.exec(text.trim());
 	if (seconds) return Number(seconds[1]) * 1000;
 	let rest = text.trim().toLowerCase().replace(/,/g, ' ');
-	// 'Mon Jun 16 09:00:51 UTC 2025': the weekday adds nothing, and the year belongs to the day.
+	// Normalise date's own format ('Mon Jun 16 09:00:51 UTC 2025'): drop the weekday, and move the year next to the day.
 	rest = rest
 		.replace(/^(?:mon|tue|wed|thu|fri|sat|sun) +(?=.*\d{4})/, '')
 		.replace(/ +(\d+) (\S+) utc (\d{4})$/, ' $1 $3 $2');

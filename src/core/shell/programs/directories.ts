@@ -30,7 +30,7 @@ export const mkdir = gnuProgram(
 				if (options.has('v')) yield* sys.stdout.write(`mkdir: created directory ${shown(name)}\n`);
 			} catch (error) {
 				if (!(error instanceof FileError)) throw error;
-				// With -p, it names the first directory that it can't make.
+				// With -p, the error names the first parent directory that couldn't be created.
 				const isParent = options.has('p') && name.startsWith(`${error.path}/`) && error.path !== '';
 				const failed = isParent ? error.path : name;
 				const subject = sys.machine.hasBusybox
@@ -76,7 +76,7 @@ export const rmdir = gnuProgram(
 	}
 );
 
-/** In a UTF-8 locale coreutils quote some names ‘so’. */
+/** Wraps a name in the curly quotes that coreutils uses in UTF-8 locales. */
 function quoted(name: string): string {
 	return `‘${name}’`;
 }

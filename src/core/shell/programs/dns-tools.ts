@@ -9,16 +9,16 @@ import { nameAsked, nameOf, noteOtherServer, reverseName } from './nslookup.ts';
 
 const TIMEOUT_MS = 5000;
 const VERSION = '9.18.33-1~deb12u2-Debian';
-/** Docker's name server says 600 (libnetwork/resolver.go, respTTL). */
+/** TTL of records from Docker's DNS server, in seconds. Source: libnetwork/resolver.go, respTTL. */
 const DOCKER_TTL = 600;
 const TTL = 60;
 
 interface Question {
-	/** As it's asked: '8.8.8.8.in-addr.arpa' for an address. */
+	/** The queried name. For a reverse lookup, it has the form '8.8.8.8.in-addr.arpa'. */
 	name: string;
 	type: string;
 	answer: Lookup;
-	/** Virtual milliseconds that it took. */
+	/** Duration of the query, in virtual milliseconds. */
 	ms: number;
 }
 
@@ -28,7 +28,7 @@ function* ask(sys: Sys, name: string, type: string): Process<Question> {
 	const plain = name.replace(/(?<=.)\.$/, '');
 	const isReverse = type === 'PTR';
 	const found: Lookup = isReverse ? yield* nameOf(sys, plain) : yield* net.lookup(plain, hostname);
-	// Nobody here has another kind of record.
+	// Only A and PTR records are simulated. For other types, `['']` means that the name exists but has no records.
 	const answer = typeof found === 'string' || type === 'A' || isReverse ? found : found.length > 0 ? [''] : found;
 	return { name: isReverse ? reverseName(plain) : plain, type, answer, ms: sim.now - begun };
 }
@@ -37,7 +37,7 @@ function serverOf(sys: Sys): string {
 	return nameServerOf(sys.machine.files) ?? '127.0.0.1';
 }
 
-/** Says that nobody answers, after each try. */
+/** Waits for each attempt to time out, and prints BIND's error message for it. */
 function* noServer(sys: Sys, tries: number): Process<void> {
 	for (let i = 0; i < tries; i++) {
 		yield* sleep(TIMEOUT_MS);
@@ -45,7 +45,7 @@ function* noServer(sys: Sys, tries: number): Process<void> {
 	}
 }
 
-/** dig of BIND 9.18. Source: that program itself, with a name server on the same machine. */
+/** Imitates `dig` of BIND 9.18. The output was captured from the real program with a local name server. */
 export const dig: Program = {
 	name: 'dig',
 	*run(sys) {
@@ -127,12 +127,12 @@ function message(sys: Sys, question: Question): string {
 	].join('\n');
 }
 
-/** Fills up with tabs, at least one. */
+/** Pads text to `width` with at least one tab. */
 function column(text: string, width: number): string {
 	return text + '\t'.repeat(Math.max(1, Math.ceil((width - text.length) / 8)));
 }
 
-/** host of BIND 9.18. */
+/** Imitates `host` of BIND 9.18. */
 export const host: Program = {
 	name: 'host',
 	*run(sys) {
@@ -160,12 +160,12 @@ export const host: Program = {
 	}
 };
 
-/** nslookup of BIND 9.18, which machines have; busybox has its own. */
+/** Imitates `nslookup` of BIND 9.18, which is installed on machines. BusyBox's version is in nslookup.ts. */
 export const bindNslookup: Program = {
 	name: 'nslookup',
 	*run(sys) {
 		const name = nameAsked(sys);
-		// Without a name it would start a shell of its own.
+		// Without a name, the real nslookup enters interactive mode, which isn't simulated.
 		if (name === undefined) return 0;
 		const isReverse = isIpAddress(name);
 		const question = yield* ask(sys, name, isReverse ? 'PTR' : 'A');

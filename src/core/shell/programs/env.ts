@@ -54,10 +54,10 @@ export const printenv: Program = {
 	}
 };
 
-/** What sudo passes on of the caller's environment. Source: sudoers(5), env_reset, with Debian's defaults. */
+/** The environment variables that sudo preserves. Source: sudoers(5), env_reset, with Debian's defaults. */
 const KEPT = /^(TERM|LANG|LANGUAGE|LC_\w+|TZ|COLORS|COLORTERM|DISPLAY|HOSTNAME|LS_COLORS|PS1|PS2)$/;
 
-/** The user is root already, so what it changes is the environment. */
+/** Imitates `sudo`. The user is already root, so it only changes the environment. */
 export const sudo = gnuProgram(
 	{
 		name: 'sudo',
@@ -97,7 +97,7 @@ export const sudo = gnuProgram(
 	}
 );
 
-/** Moves the NAME=VALUE at the beginning into the environment. */
+/** Adds leading NAME=VALUE arguments to `environment`, and returns the remaining arguments. */
 function withoutAssignments(words: readonly string[], environment: Map<string, string>): string[] {
 	const end = words.findIndex((word) => !word.includes('='));
 	for (const word of end < 0 ? words : words.slice(0, end))

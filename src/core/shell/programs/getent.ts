@@ -7,7 +7,7 @@ const HINT = "Try `getent --help' or `getent --usage' for more information.\n";
 const NOT_FOUND = 2;
 const FILES: Readonly<Record<string, string>> = { passwd: '/etc/passwd', group: '/etc/group' };
 
-/** What the C library knows of a name. Texts of glibc 2.36, from that program itself. */
+/** Imitates `getent` of glibc 2.36 for hosts, users and groups. */
 export const getent: Program = {
 	name: 'getent',
 	*run(sys) {
@@ -32,11 +32,11 @@ function* hosts(sys: Sys, name: string, isDetailed: boolean): Process<boolean> {
 	const { net, hostname } = sys.machine;
 	const found = yield* resolve(sys, name);
 	if (typeof found === 'string') {
-		// It asks for addresses of both families, one after the other.
+		// `getent hosts` queries IPv6 and IPv4 in turn, so it waits for a second timeout.
 		if (found === 'temporary failure' && !isDetailed && net.uplink?.isUp === false) yield* sleep(10_000);
 		return false;
 	}
-	// A name can have several addresses in this network, too.
+	// List all addresses if the name has several inside the cluster.
 	const inside = net.resolve(name, hostname);
 	const addresses = inside.length > 1 ? inside : found.addresses;
 	const rows = addresses.map((address, i) => {

@@ -43,7 +43,7 @@ export const head = gnuProgram(
 	}
 );
 
-/** Negative: all but the last so many. */
+/** Parses the count of -n or -c. A negative result, including -0, means "all but the last N". */
 function countOf(text: string, unit: string): number {
 	const match = /^([-+]?)(\d+)(b|kB?|K(?:iB)?|m|MB?|MiB|GB?|GiB)?$/.exec(text);
 	if (!match)

@@ -12,7 +12,7 @@ import { openInput } from './input.ts';
 import type { Destination } from './resolve.ts';
 import type { Url } from './url.ts';
 
-/** What the kernel says when a connection fails (strerror(3)). */
+/** The strerror(3) message for each kind of connection failure. */
 export const CONNECT_ERRORS: Readonly<Record<NetError['kind'], string>> = {
 	refused: 'Connection refused',
 	reset: 'Connection reset by peer',
@@ -22,7 +22,10 @@ export const CONNECT_ERRORS: Readonly<Record<NetError['kind'], string>> = {
 	'unknown host': 'No route to host'
 };
 
-/** @throws NetError */
+/**
+ * Opens a TCP connection to a resolved destination.
+ * @throws NetError if connecting fails.
+ */
 export function* openConnection(
 	sys: Pick<Sys, 'machine'>,
 	url: Pick<Url, 'port'>,
@@ -30,7 +33,7 @@ export function* openConnection(
 	timeoutMs: number
 ): Process<Connection> {
 	const { net, hostname } = sys.machine;
-	// Containers on the machine's own bridges can be reached from it.
+	// A machine can connect directly to containers on its own bridge networks.
 	const bridged = `bridge/${to.address}:${url.port}`;
 	const isBridged = net.find(hostname)?.isListening(bridged) ?? false;
 	if (to.machine === undefined && !isBridged) {
@@ -43,12 +46,15 @@ export function* openConnection(
 	});
 }
 
-/** The server answers, but doesn't speak TLS. */
+/** Thrown when the server accepts the connection but the TLS handshake fails. */
 export class NoTlsError extends Error {
 	override name = 'NoTlsError';
 }
 
-/** What https does before the first request. @returns the server's certificate @throws NoTlsError */
+/**
+ * Performs the TLS handshake for an https URL, and returns the server's certificate.
+ * @throws NoTlsError if the server doesn't support TLS.
+ */
 export function* secure(connection: Connection, url: Url): Process<Certificate | undefined> {
 	if (url.scheme !== 'https') return undefined;
 	const session = yield* startTls(connection, url.host, ['http/1.1']);
@@ -57,15 +63,18 @@ export function* secure(connection: Connection, url: Url): Process<Certificate |
 	throw new NoTlsError();
 }
 
-/** What both wgets send. */
+/** An HTTP request of GNU or BusyBox wget. */
 export interface WgetRequest {
 	method: string;
-	/** Whole lines. A later one replaces an earlier one of the same name. */
+	/** Complete header lines. If a name occurs twice, the last line wins. */
 	headers: readonly string[];
 	body: string | undefined;
 }
 
-/** The request that --spider, --header, --post-data and --post-file make. @throws FileError */
+/**
+ * Builds the request from wget's options.
+ * @throws FileError if `--post-file` can't be read.
+ */
 export function* wgetRequest(sys: Sys, options: Options, usual: readonly string[]): Process<WgetRequest> {
 	const file = options.value('<');
 	const body = file === undefined ? options.value('>') : yield* readAll(openInput(sys, file));
@@ -74,7 +83,7 @@ export function* wgetRequest(sys: Sys, options: Options, usual: readonly string[
 	return { method, headers: [...usual, ...agent, ...options.values('=')], body };
 }
 
-/** The long options for wgetRequest, and those about certificates. */
+/** The long options that GNU and BusyBox wget share. */
 export const WGET_OPTIONS = {
 	spider: '#',
 	header: '=',
@@ -90,12 +99,15 @@ export const WGET_OPTIONS = {
 	'server-response': 'S'
 };
 
-/** What a redirect leaves of a request. */
+/** Returns the request to send after a redirect. A POST becomes a GET, except for status 307 and 308. */
 export function redirected(request: WgetRequest, status: number): WgetRequest {
 	return request.method === 'HEAD' || status >= 307 ? request : { ...request, method: 'GET', body: undefined };
 }
 
-/** One request over an open connection. @throws NetError */
+/**
+ * Sends one request, reads the response and closes the connection.
+ * @throws NetError if the connection fails.
+ */
 export function* httpGet(
 	connection: Connection,
 	url: Url,
@@ -131,7 +143,7 @@ export function* httpGet(
 	}
 }
 
-/** Name of the file for a URL: what is after the last slash. */
+/** Returns the default download file name: the URL's last path segment, or 'index.html'. */
 export function fileNameOf(url: Url): string {
 	return url.path.replace(/\?.*$/, '').replace(/^.*\//, '') || 'index.html';
 }

@@ -8,13 +8,16 @@ import { joinBytes } from '../../sim/utf8.ts';
 import { openPath } from '../descriptors.ts';
 import { Failure, shownIfOdd } from './options.ts';
 
-/** Opens a file for reading; '-' and /dev/stdin are the standard input. @throws FileError */
+/**
+ * Opens a file for reading. '-' and /dev/stdin mean standard input.
+ * @throws FileError if the file can't be opened.
+ */
 export function openInput(sys: Sys, path: string): ReadEnd {
 	if (path === '-') return sys.stdin;
 	return readerAt(sys, path) ?? openPath(sys.machine, sys.cwd, path, 'read', 0, new Map()).reader!;
 }
 
-/** As `openInput`, for a program that can't go on without it. @throws Failure */
+/** Like `openInput`, but throws a Failure, which ends the program with exit code `code`. */
 export function openOperand(sys: Sys, path: string, code = 1): ReadEnd {
 	try {
 		return openInput(sys, path);
@@ -24,7 +27,10 @@ export function openOperand(sys: Sys, path: string, code = 1): ReadEnd {
 	}
 }
 
-/** Opens a file for writing, or a descriptor such as /dev/stderr. @throws FileError */
+/**
+ * Opens a file, or a descriptor such as /dev/stderr, for writing.
+ * @throws FileError if the file can't be opened.
+ */
 export function openOutput(sys: Sys, path: string, mode: 'write' | 'append' = 'write', fileMode = 0o644): WriteEnd {
 	const fd = descriptorAt(path);
 	const open =
@@ -32,7 +38,7 @@ export function openOutput(sys: Sys, path: string, mode: 'write' | 'append' = 'w
 	return open ?? openPath(sys.machine, sys.cwd, path, mode, fileMode, new Map()).writer!;
 }
 
-/** `cat: x: No such file or directory` */
+/** Prints a FileError in the form `cat: x: No such file or directory`. Rethrows other errors. */
 export function* complainOf(sys: Sys, path: string, error: unknown, before = ''): Process<void> {
 	if (!(error instanceof FileError)) throw error;
 	yield* sys.stderr.write(`${sys.argv[0]!.replace(/^.*\//, '')}: ${before}${shownIfOdd(path)}: ${error.text}\n`);
@@ -43,7 +49,7 @@ export function absolute(sys: Sys, path: string): string {
 	return joinPath(sys.cwd, path);
 }
 
-/** Line by line, as the text arrives. */
+/** Reads a stream one line at a time. */
 export class LineReader {
 	private buffer = '';
 	private isOver = false;
@@ -53,7 +59,7 @@ export class LineReader {
 		this.source = inLines(source);
 	}
 
-	/** With its newline, which the last line may lack; undefined at the end. */
+	/** Returns the next line, including its newline if it has one, or undefined at the end of the input. */
 	*next(): Process<string | undefined> {
 		yield* work(0.5);
 		for (;;) {
@@ -72,7 +78,10 @@ export class LineReader {
 	}
 }
 
-/** Everything of several files ('-' for standard input; none: standard input). Tells of those that cannot be read. */
+/**
+ * Reads and concatenates files, or reads stdin if `paths` is empty. Unreadable files are reported on stderr and set
+ * `code` to 1.
+ */
 export function* readFiles(sys: Sys, paths: readonly string[]): Process<{ text: string; code: number }> {
 	let text = '';
 	let code = 0;
@@ -87,7 +96,7 @@ export function* readFiles(sys: Sys, paths: readonly string[]): Process<{ text: 
 	return { text: joinBytes(text), code };
 }
 
-/** Calls `handle` for each line of several files, as they arrive; false from it ends the reading. */
+/** Calls `handle` for each line of the files, and stops early if it returns false. Returns the exit code. */
 export function* eachLine(
 	sys: Sys,
 	paths: readonly string[],
@@ -108,7 +117,10 @@ export function* eachLine(
 	return code;
 }
 
-/** Lines of a text, without their newlines. @throws LimitError */
+/**
+ * Splits text into lines, without their newlines.
+ * @throws LimitError if the lines exceed the memory limit.
+ */
 export function linesOf(text: string): string[] {
 	const most = Math.ceil((LIMITS.memory - text.length) / ITEM_SIZE);
 	const lines = text.split('\n', Math.max(1, most) + 1);
@@ -118,7 +130,7 @@ export function linesOf(text: string): string[] {
 	return lines;
 }
 
-/** The same with their newlines, which the last one may lack. */
+/** Splits text into lines, keeping their newlines. */
 export function wholeLinesOf(text: string): string[] {
 	const hasEnd = text.endsWith('\n');
 	return linesOf(text).map((line, i, { length }) => (hasEnd || i < length - 1 ? `${line}\n` : line));

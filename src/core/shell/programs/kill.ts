@@ -1,7 +1,7 @@
 import type { Program } from '../../sim/sys.ts';
 import { parseSignal, processesOf, sendSignal, signalOther } from '../processes.ts';
 
-/** kill(1) of util-linux; in the shell the builtin comes first. */
+/** Imitates kill(1) of util-linux. In a shell, the `kill` builtin takes precedence. */
 export const kill: Program = {
 	name: 'kill',
 	*run(sys) {

@@ -14,14 +14,17 @@ import { unescapeString } from './tokens.ts';
 import type { AwkProgram, Expression, Name, Place, Rule, Statement } from './tree.ts';
 import { compare, fromOutside, isTrue, numberOf, awkRegex, textOfValue, type Value } from './values.ts';
 
-/** A variable: nothing yet, a value, or an array. A parameter that is nothing yet may become its caller's array. */
+/**
+ * An awk variable: unset, a scalar or an array. A parameter links to the caller's variable, so that both share the
+ * array if the function creates one.
+ */
 export interface Cell {
 	value?: Value;
 	array?: AwkArray;
 	caller?: Cell;
 }
 
-/** How statements end early. */
+/** Thrown to implement statements such as `break`, `next` and `return`. */
 class Leap extends Error {
 	constructor(
 		readonly kind: 'next' | 'nextfile' | 'exit' | 'return' | 'break' | 'continue',
@@ -31,14 +34,14 @@ class Leap extends Error {
 	}
 }
 
-/** Deeper, the host's own stack would end. */
+/** Maximum depth of awk function calls, to avoid overflowing the JavaScript stack. */
 const DEPTH_MAX = 200;
 const STEPS_OF_CALL = 8;
 
 export class AwkRun {
 	readonly streams: Streams;
 	readonly record: AwkRecord;
-	/** rand() and srand(). */
+	/** The last seed passed to `srand()`, which the next call returns. It doesn't affect `rand()`. */
 	seed = 1;
 	readonly sys: Sys;
 	private readonly globals = new Map<string, Cell>();
@@ -79,7 +82,7 @@ export class AwkRun {
 		for (const [name, value] of sys.env) environ.set(toBytes(name), fromOutside(toBytes(value)));
 	}
 
-	/** `-v x=1`, and operands of that form. */
+	/** Applies a `name=value` assignment from the command line. */
 	assignText(text: string): void {
 		const equals = text.indexOf('=');
 		const value = unescapeString(toBytes(text.slice(equals + 1)));
@@ -146,7 +149,7 @@ export class AwkRun {
 		return true;
 	}
 
-	/** The next record of the files of the command line becomes $0. */
+	/** Reads the next input record into $0. Returns false at the end of the input. */
 	private *nextRecord(): Process<boolean> {
 		const record = yield* this.mainRecord();
 		if (record === undefined) return false;
@@ -202,7 +205,7 @@ export class AwkRun {
 		this.global('FNR').value = 0;
 	}
 
-	// Variables
+	// Returns the global variable with this name, creating it if necessary.
 
 	global(name: string): Cell {
 		let cell = this.globals.get(name);
@@ -232,7 +235,7 @@ export class AwkRun {
 			case 'element': {
 				const array = this.arrayOf(this.cellOf(place.array));
 				const key = yield* this.key(place.index);
-				// To ask for an element makes it.
+				// In awk, reading an array element creates it.
 				if (!array.elements.has(key)) array.set(key, undefined);
 				return array.elements.get(key);
 			}
@@ -251,7 +254,7 @@ export class AwkRun {
 		else this.global(name.name).value = value;
 	}
 
-	/** Finds the place once, so that `a[i++] += 1` counts once. */
+	/** Updates a variable, field or element. The target is evaluated only once, so `a[i++] += 1` increments `i` once. */
 	*assign(place: Place, change: (before: Value) => Value): Process<Value> {
 		if (place.kind === 'name') {
 			const value = change(yield* this.get(place));
@@ -276,8 +279,6 @@ export class AwkRun {
 		for (const part of index) parts.push(this.text(yield* this.evaluate(part)));
 		return parts.join(this.text(this.global('SUBSEP').value));
 	}
-
-	// Statements
 
 	private *execute(statement: Statement): Process<void> {
 		switch (statement.kind) {
@@ -327,7 +328,7 @@ export class AwkRun {
 		}
 	}
 
-	/** @returns whether the loop goes on */
+	/** Runs one iteration of a loop's body. Returns false if the body called `break`. */
 	private *body(statement: Statement): Process<boolean> {
 		try {
 			yield* this.execute(statement);
@@ -359,8 +360,6 @@ export class AwkRun {
 		if (mode) yield* this.streams.printTo(mode, this.text(yield* this.evaluate(target!)), text);
 		else yield* this.streams.print(text);
 	}
-
-	// Expressions
 
 	*evaluate(expression: Expression): Process<Value> {
 		switch (expression.kind) {
@@ -407,7 +406,7 @@ export class AwkRun {
 		}
 	}
 
-	/** What stands behind ~, or in split and sub: an expression, or text that is one. */
+	/** Compiles a regex operand, which is either a regex literal or an expression that yields a string. */
 	*regex(expression: Expression): Process<Regex> {
 		const source =
 			expression.kind === 'regex' ? toBytes(expression.source) : this.text(yield* this.evaluate(expression));
@@ -415,7 +414,7 @@ export class AwkRun {
 	}
 
 	private *binary({ operator, left, right }: Extract<Expression, { kind: 'binary' }>): Process<Value> {
-		// `a + b + c …` is as deep as it's long.
+		// Use `nested` to avoid a stack overflow, because a long chain such as `a + b + c` is a deep tree.
 		const a = yield* left.kind === 'binary' ? nested(this.binary(left)) : this.evaluate(left);
 		switch (operator) {
 			case '&&':
@@ -480,7 +479,7 @@ export class AwkRun {
 	}
 }
 
-/** awk or mawk, as it was called. */
+/** Returns the name that the program was invoked with: 'awk' or 'mawk'. */
 export const nameOf = (sys: Sys): string => sys.argv[0]!.replace(/^.*\//, '');
 
 const COMPARING: Readonly<Record<string, (order: number) => boolean>> = {

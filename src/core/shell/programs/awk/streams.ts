@@ -9,7 +9,7 @@ import { openInput } from '../input.ts';
 import { Failure } from '../options.ts';
 import { awkRegex } from './values.ts';
 
-/** mawk counts bytes: inside awk a text is a string of bytes. */
+/** Converts text to a string with one character per UTF-8 byte, because mawk works on bytes. */
 export function toBytes(text: string): string {
 	return /^[\0-\x7f]*$/.test(text) ? text : bytesOf(text).reduce((all, byte) => all + String.fromCharCode(byte), '');
 }
@@ -18,7 +18,7 @@ export function fromBytes(bytes: string): string {
 	return /^[\0-\x7f]*$/.test(bytes) ? bytes : textOf([...bytes].map((c) => c.charCodeAt(0)));
 }
 
-/** One source of records. */
+/** Reads awk records from a file or command. */
 export class RecordReader {
 	private buffer = '';
 	private isOver = false;
@@ -27,7 +27,7 @@ export class RecordReader {
 		readonly proc?: Proc
 	) {}
 
-	/** A record as RS says, without its end; undefined when none is left. */
+	/** Returns the next record without its separator (RS), or undefined at the end of the input. */
 	*next(separator: string): Process<string | undefined> {
 		const paragraphs = separator === '';
 		if (paragraphs) {
@@ -36,7 +36,7 @@ export class RecordReader {
 		}
 		for (;;) {
 			const [end, length] = this.endOfRecord(separator);
-			// What stands at the very end may go on: \n\n+ in the next piece.
+			// In paragraph mode, blank lines at the end of the buffer may continue in the next chunk, so read more first.
 			if (end >= 0 && (!paragraphs || end + length < this.buffer.length || this.isOver)) {
 				const record = this.buffer.slice(0, end);
 				this.buffer = this.buffer.slice(end + length);
@@ -54,7 +54,9 @@ export class RecordReader {
 		this.source.close();
 	}
 
-	/** @param until reads on until this character has come */
+	/**
+	 * Reads at least one more chunk, and continues until a chunk contains `until`. Returns false at the end of the input.
+	 */
 	private *more(until = ''): Process<boolean> {
 		while (!this.isOver) {
 			const chunk = yield* this.source.read();
@@ -80,10 +82,10 @@ interface Output {
 	readonly proc?: Proc;
 }
 
-/** As many bytes wait before they are written, if no terminal reads them. */
+/** Size of the stdout buffer in bytes. Output to a terminal isn't buffered. */
 const BUFFER = 4096;
 
-/** Files, commands and the standard output of one awk. */
+/** Manages an awk process's standard output and its open files and pipes. */
 export class Streams {
 	private readonly outputs = new Map<string, Output>();
 	private readonly inputs = new Map<string, RecordReader>();
@@ -102,7 +104,10 @@ export class Streams {
 		if (text !== '') yield* this.sys.stdout.write(text);
 	}
 
-	/** @throws Failure */
+	/**
+	 * Writes to a redirection target, opening it on first use.
+	 * @throws Failure if the file can't be opened.
+	 */
 	*printTo(mode: '>' | '>>' | '|', name: string, text: string): Process<void> {
 		if (mode !== '|' && (name === '/dev/stdout' || name === '-')) return yield* this.print(text);
 		let output = this.outputs.get(name);
@@ -134,7 +139,7 @@ export class Streams {
 		}
 	}
 
-	/** undefined when it cannot be read. */
+	/** Returns the reader for a `getline` source, or undefined if the file can't be opened. */
 	*input(kind: 'file' | 'command', name: string): Process<RecordReader | undefined> {
 		const known = this.inputs.get(name);
 		if (known) return known;
@@ -157,7 +162,7 @@ export class Streams {
 		return reader;
 	}
 
-	/** @returns the code of a command, -1 when nothing of that name is open */
+	/** Closes a file or pipe. Returns the command's exit code, 0 for a file, or -1 if `name` isn't open. */
 	*close(name: string): Process<number> {
 		const output = this.outputs.get(name);
 		const input = this.inputs.get(name);
@@ -175,7 +180,7 @@ export class Streams {
 		return yield* waitFor(this.sys.spawn(fromBytes(command), {}));
 	}
 
-	/** Commands end before what waits for the standard output is written, as in mawk. */
+	/** Closes all outputs. Like mawk, it waits for piped commands to exit before flushing stdout. */
 	*end(): Process<void> {
 		for (const name of [...this.outputs.keys()]) yield* this.close(name);
 		yield* this.flush();

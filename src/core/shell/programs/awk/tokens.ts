@@ -13,7 +13,7 @@ const KEYWORDS = new Set(
 	)
 );
 
-/** Fewest and most arguments of what awk has built in. */
+/** The minimum and maximum number of arguments of each built-in function. */
 export const BUILTINS: ReadonlyMap<string, readonly [number, number]> = new Map<string, readonly [number, number]>([
 	...'sin cos exp log sqrt int tolower toupper system close mktime'.split(' ').map((name) => [name, [1, 1]] as const),
 	...'index match atan2'.split(' ').map((name) => [name, [2, 2]] as const),
@@ -26,12 +26,15 @@ export const BUILTINS: ReadonlyMap<string, readonly [number, number]> = new Map<
 
 const SIGN = /^(?:\*\*=|\*\*|\|\||&&|[-+*/%^=!<>]=|!~|\+\+|--|>>|[-+*/%^=!<>~?:,;(){}[\]$|])/;
 
-/** After these a slash divides. */
+/** Returns true if a `/` after this token is a division rather than the start of a regex. */
 const isValueEnd = ({ kind, text }: Token): boolean =>
 	['number', 'string', 'regex', 'name', 'builtin'].includes(kind) ||
 	(kind === 'sign' && /^(?:\)|\]|\$|\+\+|--)$/.test(text));
 
-/** @throws Failure in mawk's words */
+/**
+ * Splits an awk program into tokens.
+ * @throws Failure with mawk's error message.
+ */
 export function tokensOf(source: string): Token[] {
 	const tokens: Token[] = [];
 	let line = 1;
@@ -91,9 +94,9 @@ export function tokensOf(source: string): Token[] {
 	return tokens;
 }
 
-/** Up to a slash that no backslash and no bracket holds. */
+/** Returns the regex literal at the start of `text`, or undefined if it is unterminated. */
 function regexAt(text: string): string | undefined {
-	// With RegExp, a row of brackets without the closing slash would take exponential time.
+	// Use our own regex engine, because RegExp takes exponential time on an unterminated literal with many brackets.
 	return regexOf(/^\/(?:[^/\\[\n]|\\[^\n]|\[\^?\]?(?:\[:\w+:\]|\\[^\n]|[^\]\\\n])*\])*\//.source).exec(text)?.[0];
 }
 
@@ -110,7 +113,7 @@ const ESCAPES: Readonly<Record<string, string>> = {
 	'\n': ''
 };
 
-/** What a string constant stands for; a backslash before anything else stays. */
+/** Decodes the escapes in an awk string literal. Unknown escapes keep their backslash. */
 export function unescapeString(text: string): string {
 	return text.replace(/\\([0-7]{1,3}|[\s\S])/g, (whole, c: string) =>
 		/^[0-7]/.test(c) ? String.fromCharCode(parseInt(c, 8) & 255) : (ESCAPES[c] ?? whole)

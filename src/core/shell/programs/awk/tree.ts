@@ -1,9 +1,9 @@
-/** The syntax tree of an awk program (parse.ts makes it, run.ts runs it). */
+/** An expression in the syntax tree of an awk program. */
 
 export type Expression =
 	| { readonly kind: 'number'; readonly value: number }
 	| { readonly kind: 'string'; readonly text: string }
-	/** Alone it is matched against the record. */
+	/** A regex literal. When used as a value, it is matched against $0. */
 	| { readonly kind: 'regex'; readonly source: string }
 	| Place
 	| { readonly kind: 'assign'; readonly operator: string; readonly to: Place; readonly value: Expression }
@@ -13,24 +13,23 @@ export type Expression =
 	| { readonly kind: 'choice'; readonly test: Expression; readonly yes: Expression; readonly no: Expression }
 	| { readonly kind: 'in'; readonly index: readonly Expression[]; readonly array: Name }
 	| { readonly kind: 'call'; readonly name: string; readonly args: readonly Expression[]; readonly isBuiltin: boolean }
-	/** `getline`, with where it reads from. */
 	| {
 			readonly kind: 'getline';
 			readonly to: Place | undefined;
 			readonly from: 'main' | 'file' | 'command';
 			readonly source: Expression | undefined;
 	  }
-	/** `(a, b)`: for `in` and `print` only. */
+	/** A parenthesised list such as `(a, b)`. Only valid with `in` and `print`. */
 	| { readonly kind: 'list'; readonly items: readonly Expression[] };
 
 export interface Name {
 	readonly kind: 'name';
 	readonly name: string;
-	/** Which parameter of the function it stands in. */
+	/** Index into the enclosing function's parameters, or undefined for a global variable. */
 	readonly local: number | undefined;
 }
 
-/** What can be assigned to. */
+/** An expression that can be assigned to. */
 export type Place =
 	| Name
 	| { readonly kind: 'field'; readonly index: Expression }
@@ -60,9 +59,9 @@ export type Statement =
 
 export interface Rule {
 	readonly pattern: 'BEGIN' | 'END' | Expression | undefined;
-	/** The end of a range. */
+	/** The end pattern, if the rule has a range such as `/a/,/b/`. */
 	readonly until: Expression | undefined;
-	/** Without one the record is printed. */
+	/** The rule's action. If undefined, the rule prints the record. */
 	readonly body: Statement | undefined;
 }
 

@@ -1,4 +1,4 @@
-/** What mawk 1.3.4 says when it is given nothing. */
+/** The usage text that mawk 1.3.4 prints when run without arguments. */
 export const AWK_USAGE = `Usage: mawk [Options] [Program] [file ...]
 
 Program:

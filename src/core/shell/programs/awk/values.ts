@@ -3,19 +3,19 @@ import { posixRegex } from '../../posix-regex.ts';
 import { formatPrintf } from '../../printf-format.ts';
 import { Failure } from '../options.ts';
 
-/** What came from outside and looks like a number: compared as one. */
+/** Input text that looks like a number, and therefore compares numerically (a POSIX "numeric string"). */
 export interface NumericText {
 	readonly text: string;
 	readonly number: number;
 }
 
-/** Nothing yet is '' and 0. */
+/** An awk value. `undefined` is an unset variable, which acts as both '' and 0. */
 export type Value = number | string | NumericText | undefined;
 
 const LOOKS_NUMERIC = /^\s*[-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?\s*$/;
 const LEADING_NUMBER = /^\s*([-+]?)(0[xX][0-9a-fA-F]+|(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?)/;
 
-/** A field, a line, an argument. */
+/** Converts input text, such as a field or argument, to an awk value. */
 export function fromOutside(text: string): Value {
 	return LOOKS_NUMERIC.test(text) ? { text, number: Number(text) } : text;
 }
@@ -27,10 +27,13 @@ export function numberOf(value: Value): number {
 	return match ? Number(match[2]) * (match[1] === '-' ? -1 : 1) : 0;
 }
 
-/** mawk's Max_Int: beyond it a whole number is written as CONVFMT says. */
+/** mawk's Max_Int. Larger integers are formatted like floating-point numbers. */
 const INT_MAX = 2 ** 31 - 1;
 
-/** @param format CONVFMT, or OFMT when it is printed */
+/**
+ * Converts a value to a string.
+ * @param format The format for non-integers: OFMT when printing, otherwise CONVFMT.
+ */
 export function textOfValue(value: Value, format: string): string {
 	if (typeof value === 'string') return value;
 	if (typeof value === 'object') return value.text;
@@ -45,7 +48,7 @@ export function isTrue(value: Value): boolean {
 	return typeof value === 'string' ? value !== '' : Boolean(value);
 }
 
-/** Numbers as numbers, otherwise texts, byte by byte. */
+/** Compares two values numerically if both are numeric, and otherwise as byte strings. */
 export function compare(left: Value, right: Value, format: string): number {
 	if (typeof left !== 'string' && typeof right !== 'string') return numberOf(left) - numberOf(right);
 	const [a, b] = [textOfValue(left, format), textOfValue(right, format)];
@@ -55,8 +58,8 @@ export function compare(left: Value, right: Value, format: string): number {
 const compiled = new Map<string, Regex>();
 
 /**
- * An extended expression of mawk 1.3.4, which knows no {n}; escapes count within brackets too.
- * @throws Failure
+ * Compiles a regex like mawk 1.3.4, which has no `{n}` repetition and allows escapes inside brackets.
+ * @throws Failure if the regex is invalid.
  */
 export function awkRegex(source: string): Regex {
 	let regex = compiled.get(source);

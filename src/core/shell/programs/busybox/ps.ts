@@ -1,7 +1,7 @@
 import type { Program } from '../../../sim/sys.ts';
 import { processesOf } from '../../processes.ts';
 
-/** ps of busybox 1.35: every process of the container; of a script its interpreter, with its own name in braces. */
+/** Imitates `ps` of BusyBox 1.35, which lists all of the container's processes. */
 export const ps: Program = {
 	name: 'ps',
 	*run(sys) {

@@ -25,12 +25,12 @@ import type { Options } from '../../../formats/getopt.ts';
 
 const KERNEL_CONNECT_MS = 130_000;
 const REDIRECTS_MAX = 5;
-/** From Alpine's helper for TLS. Source: public bug reports. */
+/** The error that Alpine's ssl_client prints for an untrusted certificate. Source: public bug reports. */
 const NOT_VERIFIED =
 	'28EDF092FF7F0000:error:0A000086:SSL routines:tls_post_process_server_certificate:certificate verify failed:' +
 	'ssl/statem/statem_clnt.c:2124:\nssl_client: SSL_connect\n';
 
-/** wget of busybox 1.35 (its -T does not crash here). Texts from that program itself. */
+/** Imitates `wget` of BusyBox 1.35, except for its crash on `-T`. The messages were captured from the real program. */
 export const wget = gnuProgram(
 	{
 		name: 'wget',

@@ -2,16 +2,19 @@ import { parse } from '@gabrielbryk/jq-ts';
 import { nest } from '../../../sim/limits.ts';
 
 /**
- * The library runs the filters. It sorts the keys of objects, is stricter or more lenient about null, and words its errors
- * differently, so some parts of a filter are replaced by functions that do what jq 1.6 does.
+ * The syntax tree of a jq filter. The jq-ts library differs from jq 1.6 in key order, null handling and error messages,
+ * so this module rewrites filters to compensate.
  */
 export type Filter = ReturnType<typeof parse>;
 
-/** A string or an array that's longer than this ends the program. */
+/** Maximum length of a string or array. Exceeding it aborts jq. */
 const LENGTH_MAX = 4_000_000;
 export const TOO_LARGE = 'swarmlab: too large';
 
-/** By name and number of arguments. `_name` takes the place of `name`, which it can still call. */
+/**
+ * Replacements for builtins and operators, written in jq and keyed by signature. Each is defined as `_name`, so it can
+ * still call the original `name`.
+ */
 const REPLACED: Readonly<Record<string, string>> = {
 	each: `if type == "array" then .[] elif type == "object" then .[keys_unsorted[]] else error("Cannot iterate over \\(_shown)") end`,
 	'at(t; k)': `k as $k | t | . as $t | try .[$k] catch error("Cannot index \\($t | type) with \\($k | if type == "string" then "string \\(tojson)" else type end)")`,
@@ -57,7 +60,7 @@ const HELPERS = `
 	def _shown: "\\(type) (\\(_json | if length > 14 then .[:11] + "..." else . end))";
 	def _cannot(a; b; what): error("\\(a | _shown) and \\(b | _shown) cannot be \\(what)");
 	def _limited: if (type == "string" or type == "array") and length > ${LENGTH_MAX} then error("${TOO_LARGE}") else . end;`;
-/** These stand for operators, and aren't functions of jq. */
+/** Matches the replacements that implement operators rather than jq builtins. */
 const INTERNAL = /^(each|at|small|plus|minus|times|divided)\b/;
 const SIGNATURES = new Set(
 	Object.keys(REPLACED)
@@ -70,21 +73,24 @@ const OPERATORS = new Map([
 	['*', 'times'],
 	['/', 'divided']
 ]);
-/** They want places, not values, which only the library's own forms can give. */
+/**
+ * Builtins that take path expressions. We leave their arguments unchanged, because our replacements don't produce
+ * paths.
+ */
 const TAKES_PATHS = new Set(['del', 'path', 'pick']);
 
 let frame: Filter | undefined;
 
 /**
- * @returns a filter that puts out `[value]` for each value, and in the end `{error}` if it fails. The library would
- * drop the values that came before an error.
+ * Rewrites a filter to behave like jq 1.6. The new filter emits `[value]` for each result and `{error}` on failure,
+ * because the library would discard earlier results if it threw.
  */
 export function corrected(filter: Filter): Filter {
 	const definitions = Object.entries(REPLACED).map(([head, body]) => `def _${head}: ${body};`);
 	frame ??= regrouped(parse(`${HELPERS}${definitions.join('\n')} try (_filter | [.]) catch {error: .}`));
 	const own = new Set<string>();
 	const body = correct(regrouped(filter), own);
-	// Each definition slows down every step, so only those that are called stay.
+	// Keep only the definitions that are called, because each definition slows down evaluation.
 	const called = new Set<string>();
 	const noteCalls = (node: Filter): Filter => {
 		if (node.kind === 'Call') called.add(node.name);
@@ -99,9 +105,12 @@ export function corrected(filter: Filter): Filter {
 	return insert(frame);
 }
 
-/** The library reads `a | b as $x` as `(a | b) as $x`, and `a = b // c` as `a = (b // c)`. */
+/**
+ * Fixes two precedence errors of the library, which parses `a | b as $x` as `(a | b) as $x`, and `a = b // c` as `a =
+ * (b // c)`.
+ */
 function regrouped(node: Filter): Filter {
-	// The span of what's in parentheses includes them.
+	// A node's span includes its parentheses, so a node without any starts where its left operand does.
 	const isBare = ({ span, left }: { span: Filter['span']; left: Filter }): boolean => span.start === left.span.start;
 	if (node.kind === 'As' && 'left' in node.bind && isBare(node.bind)) {
 		const { bind } = node;
@@ -114,7 +123,10 @@ function regrouped(node: Filter): Filter {
 	return withChildren(node, (child) => nest(() => regrouped(child)));
 }
 
-/** @param own the functions that the filter defines itself */
+/**
+ * Replaces builtins and operators in `node` with our versions.
+ * @param own Signatures of user-defined functions, which must not be replaced.
+ */
 function correct(node: Filter, own: Set<string>): Filter {
 	const { span } = node;
 	const inner = (child: Filter): Filter => nest(() => correct(child, own));
@@ -130,7 +142,8 @@ function correct(node: Filter, own: Set<string>): Filter {
 		case 'IndexAccess':
 			return call('at', inner(node.target), inner(node.index));
 		case 'Slice': {
-			// A slice of null is null. Its bounds are about the input, not about what's sliced.
+			// Slicing null must give null. Bind the target to a variable, so that the bounds are still evaluated against the
+			// original input.
 			const value: Filter = { kind: 'Var', name: '__sliced', span };
 			const cond: Filter = {
 				kind: 'Binary',
@@ -177,7 +190,7 @@ function correct(node: Filter, own: Set<string>): Filter {
 	}
 }
 
-/** The left side stays a path. Neither side may make something too large. */
+/** Adds size checks to an assignment, while keeping its left side a valid path expression. */
 function correctAssignment(node: Extract<Filter, { kind: 'Assignment' }>, right: Filter): Filter {
 	const { span } = node;
 	const guarded = (part: Filter): Filter => {
@@ -195,7 +208,7 @@ function correctAssignment(node: Extract<Filter, { kind: 'Assignment' }>, right:
 	return { kind: 'As', bind: right, pattern, body: { ...node, op: '|=', left, right: update }, span };
 }
 
-/** A copy in which each filter right below this one is changed. */
+/** Returns a copy of `node` with `change` applied to each direct child filter. */
 function withChildren(node: Filter, change: (child: Filter) => Filter): Filter {
 	const copy = (value: unknown, isTop = false): unknown => {
 		if (Array.isArray(value)) return value.map((item) => copy(item));

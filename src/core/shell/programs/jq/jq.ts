@@ -41,13 +41,13 @@ const CLI: Cli = {
 /** Functions of jq 1.6 that the library doesn't have. */
 const UNSIMULATED =
 	/^(input(_\w+)?|stderr|debug|halt(_error)?|format|builtins|JOIN|recurse_down|scalars_or_empty|modulemeta|get_\w+|[lt]?gamma(_r)?|erfc?|[jy][01n]|pow10|(ld|fr)exp|modf|significand|scalb(ln)?|rint|next\w+|nearbyint|logb|fma|drem|remainder)$/;
-/** The library's own complaints, which jq would word differently or not have at all. */
+/** Matches errors specific to the jq-ts library, which real jq words differently or doesn't raise. */
 const FOREIGN =
 	/^\w+(\(\w*\)|\/\d)? (expects|(key|input|update|init|prefix|suffix|separator) .*must)|path expression|^Cannot (convert|take|slice)|^Max depth/;
-/** What one step of the library costs (sim/budget.ts). */
+/** CPU steps charged for each evaluation step of the library (see sim/budget.ts). */
 const STEP = 1;
 
-/** jq 1.6. */
+/** Imitates jq 1.6. */
 export const jq: Program = plainProgram('jq', function* (sys) {
 	const variables: Record<string, Value> = {};
 	const options = parseOptions(CLI, yield* takeVariables(sys, variables));
@@ -66,7 +66,7 @@ export const jq: Program = plainProgram('jq', function* (sys) {
 	return yield* run.all(paths, !options.has('n') || /\binputs\b/.test(source));
 });
 
-/** The options with two values. @returns the other words */
+/** Parses the options that take two values, such as `--arg`, into `variables`. Returns the remaining arguments. */
 function* takeVariables(sys: Sys, variables: Record<string, Value>): Process<string[]> {
 	const rest: string[] = [];
 	const words = sys.argv.slice(1);
@@ -103,7 +103,10 @@ function valuesIn(text: string): Value[] | undefined {
 	}
 }
 
-/** @throws Failure */
+/**
+ * Parses, rewrites and validates a filter.
+ * @throws Failure if it doesn't compile.
+ */
 function compile(source: string, variables: Record<string, Value>, hasInputs: boolean): Filter {
 	const undefinedName = (name: string): Failure =>
 		new Failure(`error: ${name} is not defined at <top-level>, line 1:\n${source}\njq: 1 compile error`, 3);
@@ -136,7 +139,7 @@ function compile(source: string, variables: Record<string, Value>, hasInputs: bo
 class Run {
 	private code = 0;
 	private last: Value | undefined;
-	/** For messages: '<stdin>:3' */
+	/** The current input position for error messages, such as '<stdin>:3'. */
 	private place = '<unknown>';
 
 	constructor(
@@ -171,7 +174,10 @@ class Run {
 		return this.last === undefined ? 4 : this.last === null || this.last === false ? 1 : 0;
 	}
 
-	/** @param kept takes the values, instead of the filter */
+	/**
+	 * Reads a file's values and applies the filter to each. If `collected` is given, the values are appended to it
+	 * instead.
+	 */
 	private *read(path: string, kept: Value[] | undefined): Process<void> {
 		const { options } = this;
 		const lines = new LineReader(openInput(this.sys, path));
@@ -214,10 +220,13 @@ class Run {
 		}
 	}
 
-	/** @throws LimitError */
+	/**
+	 * Runs the filter on one input value.
+	 * @throws LimitError if it takes too many steps.
+	 */
 	private *evaluate(input: Value): Process<Value[]> {
-		// The library compares its counters with these limits at each step. That's the only way to count its work, and to
-		// stop it with an error that `try` in a filter can't catch.
+		// The library reads its limits at every step, so we pass an object whose `valueOf` counts the steps. This is the
+		// only way to measure its work, and to abort with an error that jq's `try` can't catch.
 		let steps = 0;
 		const meter = {
 			valueOf(): number {

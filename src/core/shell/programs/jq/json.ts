@@ -6,16 +6,19 @@ export class JsonError extends Error {
 	override name = 'JsonError';
 }
 
-/** Finds the values in a text that comes line by line, as that of `docker events` does. */
+/** Parses a stream of JSON values line by line, such as the output of `docker events`. */
 export class JsonReader {
-	/** How many whole lines it has read. */
+	/** Number of complete lines read so far. */
 	lines = 0;
 	private text = '';
 	private depth = 0;
 	private isInString = false;
 	private column = 0;
 
-	/** @throws JsonError, after the values before the mistake */
+	/**
+	 * Consumes a line and yields each value that it completes.
+	 * @throws JsonError on reaching invalid JSON.
+	 */
 	*take(line: string): Iterable<Value> {
 		const number = this.lines + 1;
 		if (line.endsWith('\n')) this.lines++;
@@ -61,7 +64,10 @@ export class JsonReader {
 		}
 	}
 
-	/** @throws JsonError if a value isn't complete */
+	/**
+	 * Marks the end of the input.
+	 * @throws JsonError if a value is incomplete.
+	 */
 	end(): void {
 		if (this.text !== '')
 			throw new JsonError(
@@ -80,7 +86,7 @@ function parsed(text: string): Value | undefined {
 }
 
 export interface Layout {
-	/** '' for one line. */
+	/** The indentation per level, or '' for compact output on one line. */
 	indent: string;
 	sortsKeys: boolean;
 	hasColours: boolean;
@@ -88,7 +94,10 @@ export interface Layout {
 
 const COLOURS = { null: '1;30', scalar: '0;39', string: '0;32', key: '34;1', bracket: '1;39' };
 
-/** @throws LimitError */
+/**
+ * Formats a value like jq.
+ * @throws LimitError if the value is too large or too deeply nested.
+ */
 export function printed(value: Value, layout: Layout): string {
 	const { indent, sortsKeys, hasColours } = layout;
 	let text = '';
@@ -124,7 +133,7 @@ function quoted(text: string): string {
 	return JSON.stringify(text.replace(/[\udc80-\udcff]/gu, '\ufffd')).replaceAll('\x7f', '\\u007f');
 }
 
-/** jq chooses the form with an exponent earlier than JavaScript does. */
+/** Formats a number like jq, which switches to exponent notation sooner than JavaScript. */
 function numberText(given: number): string {
 	if (Number.isNaN(given)) return 'null';
 	const number = Math.max(-Number.MAX_VALUE, Math.min(Number.MAX_VALUE, given));
