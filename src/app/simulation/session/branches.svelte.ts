@@ -2,34 +2,37 @@ import { isFileInput } from '../../../core/world/file-inputs.ts';
 import type { Input, Recording } from '../../../core/world/recording.ts';
 import type { Moment } from './timeline.ts';
 
-/** Where two branches part. While time is paused, both go on in the same millisecond, so only the events tell them apart. */
+/**
+ * The point at which two branches diverge. The time alone is ambiguous, because several inputs can share a millisecond
+ * while the simulation is paused.
+ */
 interface Parting {
 	t: number;
-	/** Number of the last event that both have. */
+	/** The sequence number of the last event that both branches share. */
 	seq: number;
 }
 
-/** One course that a session has taken. */
+/** One alternative history of a session. */
 export interface Branch {
 	id: number;
-	/** What the learner calls it; '' for the first thing that was done in it. */
+	/** The name given by the learner. If it's empty, the branch is labelled with its first action. */
 	name: string;
-	/** Its commands, faults and steps (timeline.ts). */
+	/** The branch's commands, faults and lesson steps (see timeline.ts). */
 	moments: readonly Moment[];
-	/** The branch that it parted from, and when. */
+	/** The parent branch and the fork point, or undefined for the root branch. */
 	from: (Parting & { id: number }) | undefined;
 	recording: Recording;
-	/** Which commands of the lesson were clicked (course/catalog/step-run.ts). */
+	/** The lesson commands that were clicked in this branch (see course/catalog/step-run.ts). */
 	clicks: Record<string, string>;
-	/** The steps that were played for the learner in it, by ID. Links and older versions don't have them. */
+	/** The IDs of the steps that were autoplayed in this branch. Missing in links and in data from older versions. */
 	played?: Record<string, true>;
-	/** Index of an input that has stopped the simulation. Comparisons end before it. */
+	/** The index of an input that crashed or hung the simulation. Branch comparisons stop before that input. */
 	stopsAt?: number;
 }
 
-/** A branch that isn't in view, as it's stored: without what it has in common with the one in view. */
+/** The saved form of an inactive branch. It omits the inputs that it shares with the current branch. */
 export interface KeptBranch extends Omit<Branch, 'recording'> {
-	/** So many of its first inputs are also those of the branch in view. */
+	/** The number of leading inputs that are shared with the current branch. */
 	same: number;
 	inputs: Input[];
 	end: number;
@@ -40,34 +43,37 @@ export interface KeptBranches {
 	others: KeptBranch[];
 }
 
-/** The courses that one session has taken. */
+/** The branches of a session. */
 export class Branches {
-	/** All but the one in view. */
+	/** All branches except the current one. */
 	others = $state.raw<readonly Branch[]>([]);
 	current = $state.raw<Pick<Branch, 'id' | 'name' | 'from'>>({ id: 1, name: '', from: undefined });
 
 	/**
-	 * How many of its first inputs each of the others shares with the branch in view, by ID. That doesn't change while one goes
-	 * on, and the session is stored every few seconds.
+	 * Caches how many leading inputs each branch shares with the current one, by branch ID. Every autosave needs these
+	 * counts, and they only change when the current branch does.
 	 */
 	private readonly shared = new Map<number, number>();
 
-	/** Keeps the branch in view, unless nothing has been done in it. */
+	/** Adds the current branch to `others`, unless it's empty, and returns it. */
 	leave(present: Omit<Branch, 'id' | 'name' | 'from'>): Branch {
 		const left = { ...this.current, ...present };
 		if (isWorthKeeping(left)) this.others = [...this.others, left];
 		return left;
 	}
 
-	/** A new branch begins, after another one was left there. */
+	/** Starts a new branch that forks from `left` at the given point. */
 	begin(at: Parting, left: Branch): void {
 		const id = Math.max(left.id, ...this.others.map((branch) => branch.id)) + 1;
-		// Only whole numbers are stored, and a push's lies between two (`isAside`).
+		// Round down, because only integers can be saved, and image pushes have fractional sequence numbers.
 		this.current = { id, name: '', from: this.parentAt(left, { ...at, seq: Math.floor(at.seq) }) };
 		this.shared.clear();
 	}
 
-	/** Where a new branch has parted: from `branch`, or from an earlier one if nothing of `branch` is in it. */
+	/**
+	 * Finds the parent for a new branch. That's `branch`, or one of its ancestors if `branch` is empty or began after the
+	 * fork point.
+	 */
 	private parentAt(branch: Branch, at: Parting): Branch['from'] {
 		const { from } = branch;
 		if (!from || (at.seq >= from.seq && isWorthKeeping(branch))) return { ...at, id: branch.id };
@@ -75,7 +81,7 @@ export class Branches {
 		return parent ? this.parentAt(parent, at.seq < from.seq ? at : from) : { ...at, id: branch.id };
 	}
 
-	/** Shows one of the others. */
+	/** Makes one of the other branches the current one. */
 	enter({ id, name, from }: Branch): void {
 		this.current = { id, name, from };
 		this.shared.clear();
@@ -97,7 +103,7 @@ export class Branches {
 		this.shared.clear();
 	}
 
-	/** What's stored with the recording of the branch in view. */
+	/** Returns the branches in their saved form, or undefined if there's only one branch. */
 	kept({ inputs }: Recording): KeptBranches | undefined {
 		if (this.others.length === 0) return undefined;
 		const others = this.others.map(({ recording, ...branch }): KeptBranch => {
@@ -108,7 +114,10 @@ export class Branches {
 		return { current: this.current, others };
 	}
 
-	/** @param recording of the branch in view */
+	/**
+	 * Restores saved branches.
+	 * @param recording the current branch's recording
+	 */
 	takeUp({ current, others }: KeptBranches, recording: Recording): void {
 		this.current = current;
 		this.shared.clear();
@@ -119,24 +128,24 @@ export class Branches {
 	}
 }
 
-/** What's left without anything done in it is a part of the branch that it parted from. */
+/** Returns false if a branch adds no command, fault or file edit to its parent. */
 const isWorthKeeping = (branch: Branch): boolean =>
 	!branch.from || actsOf(branch).length > 0 || editedIn(branch) !== '';
 
-/** The first file that was saved after a branch parted from another one; '' if there's none. */
+/** Returns the path of the first file that was saved after the branch's fork point, or '' if none was. */
 export function editedIn({ recording, from }: Pick<Branch, 'recording' | 'from'>): string {
 	return recording.inputs.filter(isFileInput).find(({ t }) => t >= (from?.t ?? 0))?.path ?? '';
 }
 
-/** `undo` only leads to another branch. */
+/** Returns true for faults and commands, except for `undo`, which only switches branches. */
 export const isAct = ({ kind, text }: Moment): boolean => kind !== 'step' && !/^\S+\$ undo$/.test(text);
 
-/** The commands and faults after a branch parted from another one. */
+/** Returns the commands and faults after the branch's fork point. */
 export function actsOf({ moments, from }: Pick<Branch, 'moments' | 'from'>): Moment[] {
 	return moments.filter((moment) => isAct(moment) && moment.seq > (from?.seq ?? 0));
 }
 
-/** How many inputs two branches begin with alike. */
+/** Returns the length of the common prefix of two input lists. */
 export function sameInputs(one: readonly Input[], other: readonly Input[]): number {
 	const differs = one.findIndex((input, i) => JSON.stringify(input) !== JSON.stringify(other[i]));
 	return differs < 0 ? one.length : differs;

@@ -7,10 +7,10 @@ import type { Preview } from './preview.ts';
 import type { Session } from './session.svelte.ts';
 import type { KeptPage } from './web-page.svelte.ts';
 
-/** Each pane beside the terminals is stored under its name. */
+/** The saved state of the extra tabs beside the terminals, by pane name. */
 type KeptPanes = Partial<Record<PaneName, { shown?: boolean }>>;
 
-/** What the page knew about a simulation that a replay doesn't bring back. */
+/** The UI state of a session. It's saved with the recording, because a replay can't restore it. */
 export interface SessionDesk extends KeptPanes {
 	columns: Columns;
 	web: KeptPage & { shown?: boolean };
@@ -18,11 +18,10 @@ export interface SessionDesk extends KeptPanes {
 	speed: number;
 	notes: KeptNotes;
 	files: KeptFiles;
-	/** Other courses that the session has taken. */
 	branches?: KeptBranches;
-	/** Only for a world that's continued from the storage. */
+	/** What to display during the replay. Only set for sessions that are resumed from storage. */
 	preview?: Preview;
-	/** ID of the error whose example this is. */
+	/** If the session demonstrates an error, the ID of that error's entry. */
 	errorEntry?: string | undefined;
 }
 
@@ -40,5 +39,5 @@ export function deskOf({ terminals, web, notes, playback, files, errorEntry }: S
 	return pane ? { ...desk, [pane]: { ...desk[pane], shown: true } } : desk;
 }
 
-/** The pane that was in view in the place of the terminals. */
+/** Returns the pane that was shown instead of the terminals, if any. */
 export const paneOf = (desk: KeptPanes): PaneName | undefined => PANE_NAMES.find((name) => desk[name]?.shown);

@@ -7,17 +7,17 @@ import type { Past } from '../worker/protocol.ts';
 import { StoryEvents } from './story-events.ts';
 import { Timeline, timelineAt } from './timeline.ts';
 
-/** How a world is at some moment. Both are changed in place. */
+/** The state that is reduced from the trace up to some time. Both fields are mutated in place. */
 interface Folded {
 	cluster: ClusterView;
 	timeline: Timeline;
 }
 
-/** A moment that the page shows instead of the present. */
+/** A past state that the page displays instead of the present. */
 export interface LookedAt extends Folded {
-	/** The end of this virtual millisecond. */
+	/** The virtual time in ms. The state includes all events of this millisecond. */
 	t: number;
-	/** The event that the explanation line speaks of. */
+	/** The sequence number of the event to show in the explanation line. */
 	seq: number;
 	lesson: LessonState | undefined;
 }
@@ -26,24 +26,30 @@ type Watcher = (events: readonly SeenEvent[]) => void;
 
 const empty = (): Folded => ({ cluster: new ClusterView(), timeline: new Timeline() });
 
-/** What the page knows of a world. All of it is computed from the trace. */
+/** The page's model of the simulated cluster, computed entirely from trace events. */
 export class Facts {
-	/** Grows whenever `cluster`, `timeline` or `past` have changed, or another moment is in view; they are changed in place. */
+	/**
+	 * Incremented when `cluster`, `timeline` or `past` changes, or when another time is displayed. Svelte can't track
+	 * those objects, because they're mutated in place.
+	 */
 	version = $state(0);
-	/** Grows instead when nothing but heartbeats has come: only timers and messages of Raft have changed. */
+	/** Incremented instead of `version` when only routine events, such as Raft heartbeats, have arrived. */
 	beats = $state(0);
-	/** Grows with either when requests have ended. Those that succeed are mostly noise. */
+	/** Incremented when simulated requests have finished. Most successful requests don't increment `version`. */
 	traffic = $state(0);
-	/** The moment of the past that's in view; undefined: the present is. */
+	/** The past state that is displayed, or undefined if the present is displayed. */
 	lookedAt = $state.raw<LookedAt | undefined>();
-	/** How everything is now, whatever is in view. */
+	/** The latest state, even while the past is displayed. */
 	present = empty();
 	presentLesson = $state.raw<LessonState | undefined>();
-	/** Everything that has happened, also if an earlier moment is in view. */
+	/** All events so far except routine noise, regardless of which time is displayed. */
 	past = new StoryEvents();
-	/** What `past` can't tell without the noise, at the end of each step. By the number of the event that began the next. */
+	/**
+	 * Snapshots, taken at the end of each step, of the state that can't be rebuilt from `past`. Keyed by the sequence
+	 * number of the event that began the next step.
+	 */
 	readonly atStepEnds = new Map<number, Pick<ClusterView, 'rollouts' | 'journeys' | 'visitors'>>();
-	/** More than heartbeats has come since `version` last grew. */
+	/** True if a non-routine event has arrived since `version` was last incremented. */
 	private hasNews = false;
 	private hasTraffic = false;
 	private readonly redraws = new Redraws(() => {
@@ -54,12 +60,12 @@ export class Facts {
 	});
 	private readonly watchers = new Set<Watcher>();
 
-	/** This is the copy on which a step was tested, not the learner's own cluster. */
+	/** True if the cluster is a copy made for testing a step, rather than the learner's own. */
 	get isCopy(): boolean {
 		return this.presentLesson?.copiedAt !== undefined;
 	}
 
-	/** The cluster at the moment in view. */
+	/** The cluster at the displayed time. */
 	get cluster(): ClusterView {
 		return (this.lookedAt ?? this.present).cluster;
 	}
@@ -90,18 +96,21 @@ export class Facts {
 		this.redraws.request(this.hasNews);
 	}
 
-	/** Tells every batch of events, for what moves in the diagrams. @returns how to stop */
+	/**
+	 * Subscribes to every batch of events, for diagram animations.
+	 * @returns a function that unsubscribes
+	 */
 	watch(watcher: Watcher): () => void {
 		this.watchers.add(watcher);
 		return () => this.watchers.delete(watcher);
 	}
 
-	/** Passes a batch on to those who watch: of the present, or of the past while it's being played. */
+	/** Sends a batch of live or replayed events to the subscribers. */
 	tell(events: readonly SeenEvent[]): void {
 		for (const watcher of this.watchers) watcher(events);
 	}
 
-	/** Shows now what was to be shown a little later. */
+	/** Runs any throttled redraw immediately. */
 	catchUp(): void {
 		this.redraws.catchUp();
 	}
@@ -111,7 +120,7 @@ export class Facts {
 		this.version++;
 	}
 
-	/** Makes a moment the present: what came after it hasn't happened. */
+	/** Makes a past state the present, and discards all later events. */
 	adopt({ t, seq = Infinity, view, lesson }: Past): void {
 		this.past = new StoryEvents(this.past.events.filter((event) => event.t <= t && event.seq <= seq));
 		this.present = { cluster: revived(view!), timeline: timelineAt(this.past.events, t) };

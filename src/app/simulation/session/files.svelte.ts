@@ -4,42 +4,48 @@ import type { Refusal } from '../../../core/world/machine-files.ts';
 import { OpenFile } from './open-file.svelte.ts';
 import type { Session } from './session.svelte.ts';
 
-/** Real milliseconds after the last key until a file is saved. */
+/** The delay between the last keystroke and the autosave, in real ms. */
 const SAVE_MS = 800;
-/** `version` grows at most this often. */
+/** The throttle interval for notifications that files may have changed. */
 const NEWS_MS = 150;
 
-/** What's stored of the editor. The files themselves come back with the replay, except for what couldn't be saved. */
+/** The editor's saved state. It only includes unsaved drafts, because the replay restores the files themselves. */
 export interface KeptFiles {
-	/** `vi` keeps a draft unsaved after a reload. The terminal's output can come too late for that. */
+	/**
+	 * The open tabs. `vi` is stored so that a draft in vi isn't autosaved after a reload, before the terminal's output
+	 * has arrived.
+	 */
 	tabs: (FilePlace & { draft?: string; vi?: ViRequest | undefined })[];
 	shown: number;
 	isOpen: boolean;
 }
 
-/** The machines' files as the page reads and writes them, and those that are open in the editor. Paths may begin at home. */
+/**
+ * Reads and writes files on the simulated machines, and tracks the editor's tabs. Paths may be relative to the home
+ * directory.
+ */
 export class OpenFiles {
-	/** The editor is in view. */
+	/** True if the editor is visible. */
 	isOpen = $state(false);
-	/** Grows whenever somebody asks to see the editor. */
+	/** Incremented on every request to show the editor. */
 	requests = $state(0);
-	/** The editor takes the keyboard as soon as it's there. */
+	/** True if the editor should take the focus once it has rendered. */
 	wantsKeys = $state(false);
-	/** Grows whenever a file may have changed. */
+	/** Incremented whenever a file may have changed. */
 	version = $state(0);
-	/** A file has been saved in this branch. That can be undone, although it's no moment of the timeline. */
+	/** True if a file has been saved in this branch. Saves can be undone, although the timeline doesn't list them. */
 	hasSaved = $state(false);
 	/** How many times the page has saved a file. */
 	saveCount = $state(0);
 	tabs = $state.raw<readonly OpenFile[]>([]);
-	/** undefined while the learner is choosing one. */
+	/** The active tab, or undefined while the learner is choosing a file. */
 	shown = $state.raw<OpenFile | undefined>();
 	private saving: Promise<void> | undefined;
 	private saveTimer: ReturnType<typeof setTimeout> | undefined;
 	private newsTimer: ReturnType<typeof setTimeout> | undefined;
-	/** Grows with everything that's written, which makes answers to earlier reads stale. */
+	/** Incremented before and after every write, so that the results of earlier reads can be discarded as stale. */
 	private writes = 0;
-	/** The file that `vi` waits for in each machine's terminal. */
+	/** The file that `vi` is editing in each machine's terminal, if any. */
 	private readonly viRequests = new Map<string, ViRequest | undefined>();
 
 	constructor(
@@ -47,7 +53,9 @@ export class OpenFiles {
 		private readonly writeFile: (place: FilePlace, text: string) => Promise<Refusal | undefined>
 	) {}
 
-	/** The text at the moment in view, with what's typed and not saved yet; undefined if there's no such text file. */
+	/**
+	 * Returns a file's text at the displayed time, including unsaved edits, or undefined if there's no such text file.
+	 */
 	async read(machine: string, path: string): Promise<string | undefined> {
 		const { call, facts } = this.session;
 		const place = { machine, path: fullPath(path) };
@@ -58,19 +66,25 @@ export class OpenFiles {
 		return file.kind === 'text' ? file.text : undefined;
 	}
 
-	/** @returns why it couldn't be saved */
+	/**
+	 * Writes a file.
+	 * @returns the reason for a failure, or undefined on success
+	 */
 	async write(machine: string, path: string, text: string): Promise<Refusal | undefined> {
 		const place = { machine, path: fullPath(path) };
 		const replaced = this.tabOf(place)?.draft;
 		await this.save();
 		const refusal = await this.put(place, text);
 		const tab = this.tabOf(place);
-		// After `:w`, typing can go on before the answer is here.
+		// Keep the draft if the user typed more in vi while `:w` was in progress.
 		if (tab && !refusal && (!tab.vi || tab.draft === replaced)) tab.draft = undefined;
 		return refusal;
 	}
 
-	/** Shows a file in the editor. @param lines numbers of those to mark, from 1 */
+	/**
+	 * Opens a file in the editor.
+	 * @param lines the 1-based numbers of the lines to highlight
+	 */
 	open(machine: string, path: string, lines: readonly number[] = []): void {
 		const place = { machine, path: fullPath(path) };
 		const tab = this.tabOf(place) ?? new OpenFile(place);
@@ -80,13 +94,13 @@ export class OpenFiles {
 		this.reveal();
 	}
 
-	/** Shows the editor as it was left, and gives it the keyboard. */
+	/** Shows and focuses the editor, without changing its tabs. */
 	show(): void {
 		this.wantsKeys = true;
 		this.reveal();
 	}
 
-	/** Looks for the beginning and end of `vi` in a terminal's output. */
+	/** Scans a terminal's output for `vi` starting or exiting, and updates the editor to match. */
 	followVi(terminal: string, output: string): void {
 		const before = this.viRequests.get(terminal);
 		const request = viRequestAfter(output, before);
@@ -95,15 +109,18 @@ export class OpenFiles {
 		if (this.session.phase !== 'live') return;
 		for (const tab of this.tabs) if (tab.vi === before) tab.vi = undefined;
 		this.openForVi(request);
-		// If `vi` has ended in its terminal, what was typed in the editor isn't lost.
+		// Save now, so that edits aren't lost if `vi` was ended from its terminal.
 		this.saveNow();
 	}
 
-	/** Ends the `vi` that waits for a file. A draft that's left is saved like any other. @returns the machine of its terminal */
+	/**
+	 * Quits the `vi` process that is editing `tab`. Any remaining draft is then autosaved as usual.
+	 * @returns the machine whose terminal was running `vi`
+	 */
 	quitVi(tab: OpenFile): string | undefined {
 		const [terminal] = [...this.viRequests].find(([, request]) => request && request === tab.vi) ?? [];
 		tab.vi = undefined;
-		// Ctrl+U clears any keys that were typed before the editor was there.
+		// Send Ctrl+U first, to clear any keys that reached the terminal before the editor opened.
 		if (terminal) this.session.input(terminal, `\x15${VI_QUIT}\r`);
 		return terminal;
 	}
@@ -114,7 +131,10 @@ export class OpenFiles {
 		this.session.changed(false);
 	}
 
-	/** @returns false if it has changes that can't be saved: then it stays open */
+	/**
+	 * Saves and closes a tab.
+	 * @returns false if the tab stays open because its changes can't be saved
+	 */
 	async close(tab: OpenFile): Promise<boolean> {
 		this.quitVi(tab);
 		if (!this.session.facts.lookedAt) await this.save();
@@ -126,12 +146,12 @@ export class OpenFiles {
 		return true;
 	}
 
-	/** What's typed and not saved belongs to the present, unless it was typed in the past. */
+	/** Returns a tab's unsaved text. While history is displayed, a draft that was typed in the present is hidden. */
 	draftOf(tab: OpenFile): string | undefined {
 		return tab.isBranching || !this.session.facts.lookedAt ? tab.draft : undefined;
 	}
 
-	/** The learner has changed a file's text in the editor. */
+	/** Handles an edit by updating the draft and scheduling an autosave. Editing in the past starts a new branch. */
 	type(tab: OpenFile, text: string): void {
 		const { session } = this;
 		tab.draft = text;
@@ -148,18 +168,21 @@ export class OpenFiles {
 		void branching?.then(() => (tab.isBranching = false));
 	}
 
-	/** Gives up what couldn't be saved. */
+	/** Discards a tab's unsaved changes. */
 	discard(tab: OpenFile): void {
 		tab.draft = undefined;
 		this.session.changed(false);
 	}
 
-	/** Saves what's typed, unless that would begin a branch that nobody has asked for. */
+	/** Saves all drafts, except while history is displayed, where saving would start an unintended branch. */
 	saveNow(): void {
 		if (!this.session.time.isInPast) void this.save();
 	}
 
-	/** To be called before anything else is done. @returns undefined if there's nothing to wait for */
+	/**
+	 * Saves all drafts. Call this before sending any other input to the simulation.
+	 * @returns undefined if there's nothing to wait for
+	 */
 	save(): Promise<void> | undefined {
 		if (!this.saving && this.tabs.every(({ draft, vi }) => draft === undefined || vi)) return undefined;
 		const saving = (this.saving?.then(() => this.saveDrafts()) ?? this.saveDrafts()).finally(() => {
@@ -176,11 +199,11 @@ export class OpenFiles {
 		if (writes !== this.writes || session.phase !== 'live') return;
 		if (JSON.stringify(file) !== JSON.stringify(tab.seen)) tab.seen = file;
 		if (refusal?.code !== tab.refusal?.code) tab.refusal = refusal;
-		// The power is back, there's room again, or the present is.
+		// Retry an unsaved draft, since the file is writable again (for example, after the machine has restarted).
 		if (tab.draft !== undefined && !refusal && !this.saveTimer && !this.saving) this.saveNow();
 	}
 
-	/** Something has happened on the machines. */
+	/** Schedules a throttled increment of `version`, so that open files are read again. */
 	mayHaveChanged(): void {
 		this.newsTimer ??= setTimeout(() => {
 			this.newsTimer = undefined;
@@ -197,7 +220,7 @@ export class OpenFiles {
 		};
 	}
 
-	/** The machines are there. */
+	/** Restores the editor's saved state. Call this after the machines have started. */
 	takeUp(kept: KeptFiles | undefined): void {
 		const isThere = ({ machine }: FilePlace): boolean => this.session.machines.some(({ name }) => name === machine);
 		this.tabs = (kept?.tabs ?? []).filter(isThere).map((tab) => new OpenFile(tab, tab.draft, tab.vi));
@@ -242,7 +265,7 @@ export class OpenFiles {
 				tab.refusal = await this.put(tab, draft);
 				if (!tab.refusal && tab.draft === draft) tab.draft = undefined;
 			} catch {
-				// The simulation has stopped, and the page says so. The draft is kept for when it goes on.
+				// The simulation has stopped, which is reported separately. Keep the draft until it resumes.
 			}
 		}
 	}

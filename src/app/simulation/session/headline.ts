@@ -3,14 +3,14 @@ import { taskOfContainer } from '../../../core/view/explain/names.ts';
 import { isTelling, StoryEvents } from './story-events.ts';
 
 /**
- * The event that the explanation line shows by itself. That's the last one, unless something before it matters more: after a
- * rollback, a dozen tasks start and stop, and none of them is the news. Feed it every kept event in order.
+ * Chooses the event that the explanation line shows by default. This is the latest significant event, unless an earlier
+ * one matters more: a rollback, for example, outranks the task changes that follow it. Events must be added in order.
  */
 export class Headline {
 	event: SeenEvent | undefined;
-	/** That of the event, as long as it holds. */
+	/** The priority of `event`. Reset to 0 once that event is no longer relevant. */
 	private weight = 0;
-	/** The learner has run a command since, and wants to see what it does. */
+	/** True if the learner has run a command since `event`. */
 	private hasActed = false;
 
 	take(event: SeenEvent, past: StoryEvents): void {
@@ -26,15 +26,16 @@ export class Headline {
 
 	private isNews(event: SeenEvent, past: StoryEvents): boolean {
 		const shown = this.event;
-		// Otherwise, "mgr2 is starting" would stay after that has failed.
+		// Report a failed swarm command, so that "mgr2 is starting" doesn't stay on screen.
 		if (event.type === 'command.end')
 			return (
 				event.code !== 0 && shown?.type === 'engine.swarm' && shown.state === 'pending' && shown.where === event.where
 			);
-		// Docker was stopped by a command. After a fault, the fault itself is the news.
+		// Report that Docker has stopped, unless a fault caused it, in which case the fault stays on screen.
 		if (event.type === 'machine')
 			return event.daemon === 'down' && event.power !== 'off' && past.find(event.cause)?.type !== 'fault';
-		// Visitors who are failing already can begin to fail for a reason that matters.
+		// Also accept any event of higher priority. For example, simulated visitors that were already failing may now fail
+		// for a more important reason.
 		return isTelling(event) || weightOf(event) > this.weight;
 	}
 
@@ -45,7 +46,7 @@ export class Headline {
 		return hasFailed && (this.event?.type === 'volume.empty' || (this.hasActed && this.event?.type !== 'health'));
 	}
 
-	/** Whether the problem in the line has gone. */
+	/** Returns true if `event` resolves the problem that is currently shown. */
 	private isSettledBy(event: SeenEvent): boolean {
 		const shown = this.event;
 		if (shown?.type === 'visit') return event.type === 'visit' && event.site === shown.site && weightOf(event) === 0;
@@ -54,14 +55,14 @@ export class Headline {
 	}
 }
 
-/** 0 for what's only news until the next event. */
+/** Returns an event's priority. An event with priority 0 is replaced by the next significant event. */
 function weightOf(event: SeenEvent): number {
 	switch (event.type) {
 		case 'service.change':
 			return event.what === 'rolled back' ? 2 : 0;
 		case 'service.pause':
 			return 2;
-		// Data that was left behind is easy to miss, because everything else is going well.
+		// Prioritise an empty volume, because the missing data is easy to overlook when the task starts normally.
 		case 'volume.empty':
 			return 1;
 		case 'health':
@@ -73,13 +74,13 @@ function weightOf(event: SeenEvent): number {
 	}
 }
 
-/** Whether a new story begins, whatever came before. */
+/** Returns true if `event` starts a new topic, which resets the priority of the current headline. */
 function isTurn(event: SeenEvent): boolean {
 	if (event.type === 'node.state') return event.node.state === 'down';
 	return ['fault', 'lesson.step', 'service.change', 'node.spec', 'raft.role'].includes(event.type);
 }
 
-/** The headline at the end of a virtual millisecond. */
+/** Computes the headline from all events up to and including virtual time `t`. */
 export function headlineAt(events: SeenEvent[], t = Infinity): Headline {
 	const [headline, past] = [new Headline(), new StoryEvents(events)];
 	const turn = events.findLastIndex((event) => event.t <= t && isTurn(event) && isTelling(event));

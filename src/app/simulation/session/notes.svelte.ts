@@ -7,7 +7,7 @@ export interface Measured {
 	readings: readonly Reading[];
 }
 
-/** Everything that a reload brings back. */
+/** The fields that are saved, and restored after a reload. */
 const KEPT = [
 	'answers',
 	'verdictsBelow',
@@ -24,44 +24,50 @@ const KEPT = [
 ] as const;
 export type KeptNotes = Pick<LessonNotes, (typeof KEPT)[number] | 'scroll'>;
 
-/** What a learner did with one lesson that the machines know nothing of: answers, hints opened, what is typed but not run. */
+/** The learner's activity in a lesson that isn't part of the simulation, such as answers and opened hints. */
 export class LessonNotes {
-	/** By `answerKey`. */
+	/** The learner's answers, keyed by `answerKey`. */
 	answers = $state<Record<string, Answer>>({});
-	/** For each prediction ('step/index of its block'), the index of the command or fault that its verdict is shown below. */
+	/** The index of the block below which each prediction's result is shown, keyed by "step ID/block index". */
 	verdictsBelow = $state<Record<string, number>>({});
-	/** Steps whose experiment was done to its end: it shows what was predicted. */
+	/** The IDs of the steps whose experiment has been completed. */
 	measured = $state<Record<string, true>>({});
-	/** By step ID and what it measures: 'quorum/agreement'. */
+	/** Experiment results, keyed by step ID and measurement, such as 'quorum/agreement'. */
 	experiments = $state.raw<Readonly<Record<string, Measured>>>({});
-	/** Hints opened, by step ID. */
+	/** The number of hints opened, by step ID. */
 	hints = $state<Record<string, number>>({});
-	/** Lines of the solution shown, by step ID; more than 0 marks the step as assisted. */
+	/** The number of solution lines revealed, by step ID. Revealing any line marks the step as assisted. */
 	lines = $state<Record<string, number>>({});
-	/** Commands of the lesson that were clicked (step-run.ts). */
+	/** The lesson commands that the learner has clicked (see step-run.ts). */
 	clicks = $state<Record<string, string>>({});
-	/** Whether a turn's cards are shown, by 'step/index of its block'. This doesn't count as help, and isn't saved. */
+	/**
+	 * Whether the commands of a "Your turn" block are revealed, keyed by "step ID/block index". This doesn't count as
+	 * help, and isn't saved.
+	 */
 	revealed = $state<Record<string, boolean>>({});
-	/** Command that was typed into a terminal and waits for Enter, after so many commands on all machines. */
+	/**
+	 * The lesson command that has been typed into a terminal but not run yet. `after` is the number of commands that had
+	 * run before it.
+	 */
 	typed = $state<{ key: string; machine: string; after: number } | undefined>();
-	/** By machine: the command that was clicked first while its terminal was busy, and is typed when it's free. */
+	/** For each busy terminal, the first command that was clicked meanwhile. It's typed once the terminal is free. */
 	queued = $state<Record<string, string>>({});
-	/** Virtual time at which each step was entered first, by step ID. */
+	/** The virtual time at which each step was first entered, by step ID. */
 	entered = $state<Record<string, number>>({});
-	/** Steps whose commands were played for the learner, so that reaching their goals is no merit. By step ID. */
+	/** The IDs of the steps that were autoplayed. The learner gets no credit for their goals. */
 	played = $state<Record<string, true>>({});
-	/** Those of them that the learner skipped. */
+	/** The subset of `played` that the learner chose to skip. */
 	skipped = $state<Record<string, true>>({});
-	/** The index of the cause that the learner has named before a debrief, by step ID; -1 if they skipped the question. */
+	/** The index of the cause that the learner chose for an incident, by step ID, or -1 if they skipped the question. */
 	diagnosis = $state<Record<string, number | 'asked'>>({});
 	/** When this practice session began, in milliseconds since 1970. Empty in other sessions. */
 	practice = $state<{ since?: number }>({});
-	/** Something was noted that the machines don't know. */
+	/** Called after a change that needs to be saved. */
 	onKeep: () => void = () => {};
 	/** How far the step was scrolled, in pixels. */
 	scroll = 0;
 
-	/** Answers of another day. What they were about is found again in the story of this one. */
+	/** Restores answers from saved progress, as if they were given at the start of this session. */
 	restore(answers: Readonly<Record<string, Pick<Answer, 'choice' | 'sure'>>>): void {
 		this.answers = Object.fromEntries(Object.entries(answers).map(([key, answer]) => [key, { ...answer, at: 0 }]));
 	}
@@ -71,7 +77,7 @@ export class LessonNotes {
 		this.onKeep();
 	}
 
-	/** As plain data, to be taken up again after a reload. */
+	/** Returns the notes as plain data for saving. */
 	kept(): KeptNotes {
 		const notes = Object.fromEntries(KEPT.map((key) => [key, $state.snapshot(this[key])]));
 		return { ...notes, scroll: this.scroll } as KeptNotes;
@@ -83,7 +89,7 @@ export class LessonNotes {
 		this.scroll = kept.scroll ?? 0;
 	}
 
-	/** Another lesson: its steps may have the same names. */
+	/** Clears everything. Call this when the lesson changes, because step IDs are only unique within a lesson. */
 	clear(): void {
 		for (const key of KEPT) Object.assign(this, { [key]: {} });
 		this.typed = undefined;
@@ -92,7 +98,7 @@ export class LessonNotes {
 		this.scroll = 0;
 	}
 
-	/** @param from clicks after so many commands haven't happened */
+	/** Discards the clicks that were made once `from` commands had run. */
 	dropClicks(from: number): void {
 		const before = Object.entries(this.clicks).filter(([key]) => Number(key.split(' ')[1]) < from);
 		this.clicks = Object.fromEntries(before);
@@ -103,7 +109,7 @@ export class LessonNotes {
 		return (this.lines[step] ?? 0) > 0;
 	}
 
-	/** Forgets one step, to start it again. */
+	/** Resets one step, so that it can be done again. */
 	forget(step: string): void {
 		for (const notes of [this.hints, this.entered, this.measured, this.diagnosis, this.played, this.skipped])
 			delete notes[step];
@@ -111,7 +117,7 @@ export class LessonNotes {
 			for (const key of Object.keys(notes)) if (key.startsWith(`${step}/`)) delete notes[key];
 		const others = Object.entries(this.experiments).filter(([key]) => !key.startsWith(`${step}/`));
 		this.experiments = Object.fromEntries(others);
-		// The machines begin anew, and commands are counted again.
+		// Clicks are keyed by command count, which starts from 0 again when the cluster restarts.
 		this.clicks = {};
 		this.typed = undefined;
 	}

@@ -6,17 +6,17 @@ import type { Refusal, SeenFile } from '../../../core/world/machine-files.ts';
 export class OpenFile implements FilePlace {
 	readonly machine: string;
 	readonly path: string;
-	/** What's on the disk at the moment in view; undefined until it has been read. */
+	/** The file's contents on disk at the displayed time, or undefined until it has been read. */
 	seen = $state.raw<SeenFile | undefined>();
-	/** What was typed and isn't saved yet. */
+	/** The edited text, if there are unsaved changes. */
 	draft = $state<string | undefined>();
-	/** The draft was typed in the past, and waits for its branch. */
+	/** True if the draft was typed while history was displayed, and its new branch isn't ready yet. */
 	isBranching = $state(false);
-	/** Why it can't be saved. */
+	/** The reason why the file can't be saved, if any. */
 	refusal = $state.raw<Refusal | undefined>();
-	/** Numbers of the lines that are marked, from 1. */
+	/** The 1-based numbers of the highlighted lines. */
 	marked = $state.raw<readonly number[]>([]);
-	/** Set while `vi` waits for this file. Then the editor has Vim's keys, and only `:w` saves the draft. */
+	/** Set while the file is open in `vi`. The editor then uses Vim's key bindings, and only `:w` saves the draft. */
 	vi = $state.raw<ViRequest | undefined>();
 
 	constructor({ machine, path }: FilePlace, draft?: string, vi?: ViRequest) {

@@ -1,6 +1,6 @@
 /**
- * What has a tab beside the terminals, in this order. Each name is also that of an icon and of a text in `panes`. What draws
- * it is a row in panes/terminal/panes.ts.
+ * The extra tabs beside the terminals, in display order. Each name needs an icon, a label in each language's `panes`,
+ * and a row in panes/terminal/panes.ts.
  */
 export const PANE_NAMES = ['web'] as const;
 export type PaneName = (typeof PANE_NAMES)[number];

@@ -1,10 +1,10 @@
 import type { Call, Status } from '../worker/protocol.ts';
 
 const IDLE: Status = { now: 0, playing: false, speed: 1, waiting: false, read: [] };
-/** Virtual seconds for each real one while commands are played for the learner; the page then hears no heartbeats. */
+/** The speed for autoplay, in virtual seconds per real second. At this speed, heartbeats aren't sent to the page. */
 const FAST = 100;
 
-/** What plays the past while it's in view. */
+/** The playback controls that apply while history is displayed. */
 export interface PastPlayer {
 	readonly isPlaying: boolean;
 	play(): void;
@@ -12,46 +12,46 @@ export interface PastPlayer {
 	step(way: 1): Promise<void>;
 }
 
-/** Whether and how fast a world's time goes on. */
+/** Controls whether the simulation is running, and at what speed. */
 export class Playback {
 	status = $state.raw<Status>(IDLE);
-	/** How fast time really passes. While something is played for the learner, that isn't the speed they've chosen. */
+	/** The effective speed. It differs from `speed` during autoplay, replays and skipped waits. */
 	pace = $state(1);
-	/** Whether a lesson's step needs nothing but time. */
+	/** Returns true if the current lesson step only needs time to pass. */
 	isStepWaiting = $state.raw<() => boolean>(() => false);
-	/** What the learner has chosen. */
+	/** The speed that the learner has chosen. */
 	speed = 1;
-	/** What was asked for last. The simulation says so a little later. */
+	/** The most recently requested play state. `status` catches up once the worker confirms it. */
 	isPlaying = true;
-	/** Whether time goes on when the learner comes back from another page. */
+	/** True if playback should resume when the learner returns from another page. */
 	private resumes = true;
 	private isAway = false;
-	/** Another page has been in view since this world began to start, which has stopped its time. */
+	/** True if navigating away has paused the simulation since its start was requested. */
 	private wasAway = false;
 	private isLive = false;
-	/** Somebody has stopped time since this world began to start. */
+	/** True if the user has explicitly paused this simulation, possibly while it was still starting. */
 	private isHeld = false;
 	private isFast = false;
-	/** Told about every frame, even if nothing but time has passed. */
+	/** Callbacks that run on every frame, even if the frame has no events. */
 	private readonly clocks = new Set<() => void>();
 
-	/** @param past undefined while the present is in view */
+	/** @param past returns the history's playback controls, or undefined while the present is displayed */
 	constructor(
 		private readonly call: Call,
 		private readonly past: () => PastPlayer | undefined
 	) {}
 
-	/** Whether time goes on: the present's, or that of the past in view. */
+	/** True if the displayed time is advancing, either live or in history. */
 	get isRunning(): boolean {
 		return this.past()?.isPlaying ?? this.status.playing;
 	}
 
-	/** Whether it should go on when the world is continued another day. */
+	/** True if the simulation should be playing when it's restored on a later visit. */
 	get isWanted(): boolean {
 		return this.isAway ? this.resumes : this.isPlaying;
 	}
 
-	/** Whether there's a wait to skip: a command or the swarm is busy, or a goal only needs time. */
+	/** True if there's a wait to skip: a command or the swarm is busy, or a goal only needs time to pass. */
 	get isAwaiting(): boolean {
 		const { waits } = this.status;
 		return waits !== undefined && !this.past() && !this.isFast && (waits.isUnderWay || this.isStepWaiting());
@@ -89,17 +89,17 @@ export class Playback {
 		void this.call('setSpeed', speed);
 	};
 
-	/** Lets time go on after something that needed it to stand still, unless somebody has stopped it in the meantime. */
+	/** Resumes after an internal pause, unless the user has paused in the meantime. */
 	goOn(): void {
 		if (!this.isHeld) this.setPlaying(true);
 	}
 
-	/** Looking back has stopped the world's time. */
+	/** Resumes the simulation if it was only paused for viewing history. */
 	backInPresent(): void {
 		if (this.isPlaying && !this.isAway) void this.call('play');
 	}
 
-	/** Another page is looked at: time stands still until one comes back. */
+	/** Pauses the simulation while the learner is on another page. */
 	leave(): void {
 		if (this.isLive && !this.isAway) this.resumes = this.isPlaying;
 		this.isAway = this.wasAway = true;
@@ -111,7 +111,10 @@ export class Playback {
 		if (this.resumes && this.isLive) this.setPlaying(true);
 	}
 
-	/** Another world begins to start. @returns how its time goes until it's live */
+	/**
+	 * Resets the playback state for a new simulation.
+	 * @returns the play state and speed to use while the simulation starts
+	 */
 	begin(isPlaying: boolean, speed: number, isReplay: boolean): { playing: boolean; speed: number } {
 		this.isHeld = this.isLive = false;
 		this.wasAway = this.isAway;
@@ -122,7 +125,7 @@ export class Playback {
 		return { playing: isPlaying && !isReplay && !this.isAway, speed: isReplay ? FAST : speed };
 	}
 
-	/** The world is where it begins. */
+	/** Switches to normal playback once the simulation has started and any replay has finished. */
 	goLive(isPlaying: boolean, isReplay: boolean): void {
 		this.isLive = true;
 		this.isFast = false;
@@ -134,18 +137,18 @@ export class Playback {
 
 	take(status: Status): void {
 		this.pace = status.replaying || status.skipping ? FAST : status.speed;
-		// How fast a replay goes isn't what the learner has chosen.
+		// While fast-forwarding, keep showing the speed that the learner chose.
 		this.status = this.isFast ? { ...status, speed: this.speed } : status;
 	}
 
-	/** The simulation has stopped, and may not be able to say so. */
+	/** Marks playback as stopped after a crash or hang, when the worker may be unable to report that itself. */
 	halt(): void {
 		const { replaying: _, waits: __, ...status } = this.status;
 		this.status = { ...status, playing: false };
 		this.tick();
 	}
 
-	/** Lets time run as fast as it goes during something; then it goes on as before. */
+	/** Runs the simulation at maximum speed until `during` settles, then restores the previous speed and play state. */
 	async hurry<T>(during: () => Promise<T>, isOver: () => boolean): Promise<T> {
 		const { speed, isPlaying } = this;
 		this.isFast = true;
@@ -162,7 +165,10 @@ export class Playback {
 		}
 	}
 
-	/** Waits until it's true, but for no more than `ms` of virtual time. @returns whether it's true */
+	/**
+	 * Waits for `isTrue` to return true, for at most `ms` of virtual time.
+	 * @returns true if the condition was met
+	 */
 	until(isTrue: () => boolean, ms: number, isOver: () => boolean): Promise<boolean> {
 		const end = this.status.now + ms;
 		return new Promise((resolve) => {
@@ -177,7 +183,7 @@ export class Playback {
 		});
 	}
 
-	/** Something has changed that `until` may be waiting for. */
+	/** Rechecks the conditions of all pending `until` calls. */
 	tick(): void {
 		for (const clock of [...this.clocks]) clock();
 	}

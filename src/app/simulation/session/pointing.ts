@@ -2,10 +2,13 @@ import type { ClusterView } from '../../../core/view/cluster.ts';
 import { diagramsOf, type DiagramName } from '../../../core/lesson/lesson-types.ts';
 import type { Mention, Thing } from '../../panes/xterm/mention.ts';
 
-/** Things by every name a command prints for them. Made anew when the cluster has changed. */
+/**
+ * An index of machines, services and tasks by every name or ID that commands print for them. Must be rebuilt when the
+ * cluster changes.
+ */
 export class ThingNames {
 	private readonly exact = new Map<string, Thing>();
-	/** Full IDs, which are printed whole or cut to twelve characters. */
+	/** Keyed by full ID. Commands may print only the first twelve characters. */
 	private readonly ids = new Map<string, Thing>();
 	private readonly taskNames = new Map<string, string>();
 
@@ -30,7 +33,7 @@ export class ThingNames {
 			this.addId(service.id, thing);
 			this.exact.set(service.name, thing);
 		}
-		// Of several tasks of one slot the newest has the name; the others are told by their IDs.
+		// Tasks in the same slot share a name. Sort by creation time, so that the name resolves to the newest task.
 		for (const task of [...store.tasks.values()].sort((a, b) => a.createdAt - b.createdAt)) {
 			const thing: Thing = { kind: 'task', task: task.id };
 			this.addId(task.id, thing);
@@ -48,7 +51,7 @@ export class ThingNames {
 		return undefined;
 	}
 
-	/** What a lesson's text means by a name. It often leaves out the stack: `web` for `shop_web`. */
+	/** Looks up a name from a lesson's text, which may omit the stack prefix (`web` for `shop_web`). */
 	inText(name: string): Thing[] {
 		const exact = this.find(name);
 		return exact
@@ -67,7 +70,7 @@ export class ThingNames {
 	}
 }
 
-/** IDs and names in a line of a terminal, in order. */
+/** Finds the known IDs and names in a line of terminal output, from left to right. */
 export function mentionsIn(text: string, names: ThingNames): Mention[] {
 	const mentions: Mention[] = [];
 	for (const match of text.matchAll(/[A-Za-z0-9][\w.-]*/g)) {
@@ -75,7 +78,8 @@ export function mentionsIn(text: string, names: ThingNames): Mention[] {
 		const thing = names.find(word);
 		if (thing) mentions.push({ from: match.index, to: match.index + word.length, thing });
 	}
-	// `docker service ps` prints one name for all tasks of a slot; the ID before it says which one the row is about.
+	// `docker service ps` prints the same name for all tasks in a slot, so use the ID earlier in the row to pick the
+	// right task.
 	for (const mention of mentions) {
 		if (mention.thing.kind !== 'task') continue;
 		const name = text.slice(mention.from, mention.to);
@@ -90,7 +94,7 @@ export function mentionsIn(text: string, names: ThingNames): Mention[] {
 	return mentions;
 }
 
-/** Number of the last event that changed a thing: what the explanation line says of it. */
+/** Returns the sequence number of the last event that changed a machine, service or task. */
 export function seqOfThing(thing: Thing, cluster: ClusterView): number | undefined {
 	if (thing.kind === 'task') return cluster.seqOf(`task ${thing.task}`);
 	if (thing.kind === 'service') return cluster.seqOf(`service ${thing.service}`);
@@ -100,7 +104,7 @@ export function seqOfThing(thing: Thing, cluster: ClusterView): number | undefin
 	return known.length > 0 ? Math.max(...known) : undefined;
 }
 
-/** The marks that stand for things: by machine, service and task. A service includes its tasks. */
+/** The machines, services and tasks to highlight in the diagrams. Highlighting a service includes its tasks. */
 export interface Pointed {
 	machines: ReadonlySet<string>;
 	services: ReadonlySet<string>;
@@ -125,8 +129,8 @@ export function pointedAt(things: readonly Thing[], cluster: ClusterView): Point
 }
 
 /**
- * What a lesson's `mark:` link means: `[diagram/]name`, the name being what a terminal prints (machine, service, task, ID),
- * or `leader`, or `machines`. A diagram's name alone means all of it.
+ * Resolves a lesson's `mark:[diagram/]name` link. The name is a machine, service, task or ID, or the keyword `leader`
+ * or `machines`. A diagram's name alone selects all machines in that diagram.
  */
 export function thingsOfMark(
 	mark: string,

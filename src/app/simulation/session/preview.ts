@@ -1,15 +1,18 @@
-/** What a reloaded page shows until its cluster has caught up. Earlier versions stored none of it. */
+/**
+ * A snapshot of the UI that is shown after a reload until the replay has finished. Sessions saved by older versions
+ * have none.
+ */
 export interface Preview {
 	/** The last rows of the terminals, by machine. */
 	texts?: Record<string, string>;
-	/** Whether the keyboard was in a terminal. */
+	/** True if a terminal had the focus. */
 	hasFocus?: boolean;
-	/** What has been typed since, and is waiting for the cluster. */
+	/** Keys typed during the replay. They're sent once it has finished. */
 	keys?: { machine: string; text: string }[];
 	step?: StepPreview;
 }
 
-/** What was shown of a lesson's step. The lists have indexes of its blocks and goals. */
+/** The visible parts of a lesson step, as indexes of its blocks and goals. */
 export interface StepPreview {
 	id: string;
 	blocks: number[];

@@ -1,7 +1,7 @@
 const GROUPS =
 	/^(?:builder|buildx|config|container|context|image|manifest|network|node|plugin|secret|service|stack|swarm|system|trust|volume)$/;
 
-/** What people call a command that is running: `docker exec` for `docker exec -it web sh`. */
+/** Returns a command's short name, such as `docker exec` for `docker exec -it web sh`. */
 export function programName(line: string): string {
 	const words = line
 		.trim()

@@ -2,23 +2,28 @@ import { SWARMLAB_VERSION, versionOf } from '../../../core/world/recording-versi
 import type { Input, Recording } from '../../../core/world/recording.ts';
 
 /**
- * The page's copy of a running simulation's recording. When the page is being closed or the worker has stopped answering, it's
- * too late to ask for one. So the simulation reports every input before it takes effect.
+ * The page's copy of the worker's recording. The recording can't be requested while the page is closing or the worker
+ * is hung, so the worker reports every input before applying it.
  */
 export class RecordingCopy {
 	private readonly inputs: Input[] = [];
-	/** Keys that are on their way to the simulation. */
+	/** Keys that were sent to the worker, but that it hasn't reported back yet. */
 	private readonly typed: { machine: string; data: string }[] = [];
 
-	/** @param whole what the simulation begins with */
+	/** @param whole the recording that the simulation starts from */
 	constructor(private whole: Recording) {}
 
-	/** How many inputs the simulation has got to. During a replay, there are more to come. */
+	/**
+	 * The number of inputs that the simulation has reached. During a replay, this is less than the recording's length.
+	 */
 	get reached(): number {
 		return this.inputs.length;
 	}
 
-	/** Takes the whole recording, as the simulation has it now. If a replay has stopped on its way, the rest stays. */
+	/**
+	 * Updates the copy from the worker's full recording. If a replay was interrupted, the inputs that it didn't reach are
+	 * preserved.
+	 */
 	take(recording: Recording): void {
 		const { inputs, end } = recording.inputs.length < this.whole.inputs.length ? this.whole : recording;
 		this.whole = { ...recording, inputs, end };
@@ -26,8 +31,9 @@ export class RecordingCopy {
 	}
 
 	/**
-	 * Answers and the stream can overtake each other, so an input may arrive twice.
-	 * @param first the place of `inputs` in the recording
+	 * Appends inputs and ignores duplicates. An input can arrive twice, because call responses and streamed messages
+	 * aren't ordered.
+	 * @param first the index of `inputs[0]` in the recording
 	 */
 	add(first: number, inputs: readonly Input[]): void {
 		if (first > this.inputs.length) return;
@@ -42,16 +48,16 @@ export class RecordingCopy {
 		this.typed.push({ machine, data });
 	}
 
-	/** Everything that the simulation has taken. The outcome is left out, because it may be out of date. */
+	/** Returns a recording of all inputs that the worker has confirmed. It omits the outcome, which may be stale. */
 	taken(now: number): Recording {
 		const { outcome: _, ...whole } = this.whole;
 		const inputs = this.inputs.length > whole.inputs.length ? [...this.inputs] : whole.inputs;
-		// Without a version, it would be taken for a recording of 0.1.0.
+		// Set `madeBy` below, because a recording without it is assumed to come from version 0.1.0.
 		const end = Math.max(whole.end, now, inputs.at(-1)?.t ?? 0);
 		return { madeBy: SWARMLAB_VERSION, ...whole, version: versionOf({ ...whole, inputs }), inputs, end };
 	}
 
-	/** The same with the keys that are still on their way. */
+	/** Returns the recording, including keys that the worker hasn't confirmed yet. */
 	withTyped(now: number): Recording {
 		const taken = this.taken(now);
 		const late = this.typed.map((key): Input => ({ t: taken.end, type: 'key', ...key }));

@@ -2,12 +2,12 @@ import type { ClusterView } from '../../../core/view/cluster.ts';
 
 /** Whose view of the cluster the diagrams show. */
 export type SeenBy =
-	/** What is so, whether anybody in the cluster knows it or not. */
+	/** The actual state of the cluster, even if no manager has observed it yet. */
 	| { kind: 'swarm' }
-	/** What one manager believes. */
+	/** The state of the cluster according to one manager. */
 	| { kind: 'manager'; machine: string };
 
-/** The manager whose view was chosen, as long as it is one. */
+/** Returns the machine whose viewpoint is selected, provided that it's still a manager. */
 export function viewerOf(chosen: SeenBy | undefined, cluster: ClusterView): string | undefined {
 	return chosen?.kind === 'manager' && cluster.managers().includes(chosen.machine) ? chosen.machine : undefined;
 }

@@ -7,25 +7,28 @@ import { mentionsIn, pointedAt, seqOfThing, ThingNames, type Pointed } from './p
 import type { SeenBy } from './seen-by.ts';
 import { isUrgent } from './story-events.ts';
 
-/** How long what a hint shows has its ring. */
+/** How long a temporary highlight stays in the diagram. */
 const POINTED_MS = 4000;
-/** How long the explanation line speaks of what the pointer rests on in a terminal. */
+/** How long the explanation line describes a name that is hovered in a terminal. */
 const RESTS_MS = 6000;
 
-/** What the page draws attention to: the event in the explanation line, the marks with a ring, and whose view is shown. */
+/** Tracks the event in the explanation line, the highlights in the diagrams, and the selected viewpoint. */
 export class Selection {
-	/** The event in the explanation line: the headline, unless one is held or the line is in use. */
+	/** The event that the explanation line shows unless another one is pinned. */
 	latest = $state.raw<SeenEvent | undefined>();
 	held = $state.raw<SeenEvent | undefined>();
-	/** Whose view of the cluster was chosen; undefined: nothing was. */
+	/** The selected viewpoint for the diagrams, if any. */
 	seenBy = $state.raw<SeenBy | undefined>();
-	/** Marks that have a ring in the diagrams: what a terminal's pointer or a hint speaks of. */
+	/** The items that are highlighted in the diagrams, by a hint or by hovering over their name. */
 	pointed = $state.raw<Pointed | undefined>();
 	private headline = new Headline();
 	private isLineInUse = false;
-	/** Held only because the pointer is over its mark. */
+	/** True if the event is only pinned because the pointer is hovering over its item. */
 	isGlance = $state(false);
-	/** For what an effect does when it ends: there, `facts.lookedAt` would be the one before. */
+	/**
+	 * True while history is displayed. Not derived from `facts`, because an effect's cleanup function would see the old
+	 * value there.
+	 */
 	private isLookingBack = false;
 	private lit: Pointed | undefined;
 	private pointing: ReturnType<typeof setTimeout> | undefined;
@@ -33,13 +36,13 @@ export class Selection {
 
 	constructor(private readonly facts: Pick<Facts, 'cluster' | 'past' | 'version'>) {}
 
-	/** Holds the explanation line at an event; undefined lets it follow what happens. */
+	/** Pins an event in the explanation line. Pass undefined to unpin it. */
 	hold(seq: number | undefined): void {
 		this.held = seq === undefined ? undefined : this.facts.past.find(seq);
 		this.isGlance = false;
 	}
 
-	/** The same while the pointer rests on a mark, or until something urgent happens. */
+	/** Pins an event while the pointer hovers over its item. An urgent event unpins it. */
 	glance(seq: number | undefined): void {
 		this.hold(seq);
 		this.isGlance = seq !== undefined;
@@ -52,37 +55,42 @@ export class Selection {
 		this.latest = this.headline.event;
 	}
 
-	/** A moment of the past is in view, with this event. */
+	/** Shows `event` in the explanation line while history is displayed. */
 	lookBackAt(event: SeenEvent | undefined): void {
 		this.isLookingBack = true;
 		this.held = undefined;
 		this.latest = event;
 	}
 
-	/** While somebody uses the explanation line, it doesn't change: they may be about to press one of its links. */
+	/**
+	 * Freezes the explanation line while the user interacts with it, so that its links don't change under the pointer.
+	 */
 	useLine(isInUse: boolean): void {
 		this.isLineInUse = isInUse;
 		if (!isInUse && !this.isLookingBack) this.latest = this.headline.event;
 	}
 
-	/** Rings marks for four seconds. */
+	/** Highlights items in the diagrams for four seconds. */
 	pointFor(things: readonly Thing[]): void {
 		this.pointed = pointedAt(things, this.facts.cluster);
 		clearTimeout(this.pointing);
 		this.pointing = setTimeout(() => (this.pointed = undefined), POINTED_MS);
 	}
 
-	/** The pointer is over a name in a terminal, or has left it. */
+	/** Highlights the item whose name is hovered in a terminal. Pass undefined when the pointer leaves. */
 	pointOver(thing: Thing | undefined): void {
 		const { cluster } = this.facts;
 		clearTimeout(this.pointing);
 		this.pointed = thing && pointedAt([thing], cluster);
 		this.glance(thing && seqOfThing(thing, cluster));
-		// A pointer that rests doesn't ask any more.
+		// Unpin the event after a while, in case the pointer was just left there.
 		if (thing) this.pointing = setTimeout(() => this.glance(undefined), RESTS_MS);
 	}
 
-	/** Rings marks while the pointer is over their name in the lesson. Those that were asked for with a click keep their time. */
+	/**
+	 * Highlights items while their name is hovered in the lesson. Passing undefined clears that highlight, but not one
+	 * started by a click.
+	 */
 	light(things: readonly Thing[] | undefined): void {
 		if (things) {
 			clearTimeout(this.pointing);
@@ -96,12 +104,12 @@ export class Selection {
 		return this.known.names;
 	}
 
-	/** The names in a line that have a mark in some diagram. */
+	/** Finds the names in `text` that refer to items in the diagrams. */
 	mentionsIn(text: string): Mention[] {
 		return mentionsIn(text, this.names);
 	}
 
-	/** @param events they're among the facts already */
+	/** Updates the explanation line for new events, which must already have been applied to `facts`. */
 	take(events: readonly SeenEvent[]): void {
 		for (const event of events) {
 			if (isNoise(event)) continue;
@@ -111,7 +119,7 @@ export class Selection {
 		if (!this.isLookingBack && (!this.isLineInUse || !this.latest)) this.latest = this.headline.event;
 	}
 
-	/** The facts are those of a new branch. */
+	/** Recomputes the headline after a switch to a new branch. */
 	adopt(): void {
 		this.headline = headlineAt(this.facts.past.events);
 	}

@@ -27,100 +27,114 @@ import { WebPage } from './web-page.svelte.ts';
 
 export interface StartOptions {
 	lesson?: Lesson;
-	/** The steps before this one are played first. */
+	/** The index of the lesson step to start at. Earlier steps are autoplayed. */
 	step?: number;
 	playing?: boolean;
-	/** What the page showed of the world, if it's continued. */
+	/** The saved UI state to restore when resuming a session. */
 	desk?: Partial<SessionDesk> | undefined;
-	/** Told how the recording has ended. */
+	/** Called with the final state once the recording has been replayed. */
 	onReplayed?: (end: Moment) => void;
-	/** The page has ended after so many of its inputs (`Risk`). It isn't replayed unless the learner wants that. */
+	/**
+	 * Set if the page crashed after this many inputs on the last visit. The recording is then only replayed if the
+	 * learner asks for it.
+	 */
 	crashedAfter?: number | undefined;
 }
 
-/** A stopped simulation, with what it takes to go on. */
+/** Describes a stopped simulation, with the data needed to recover it. */
 export interface Halt extends Stopped {
-	/** Everything, also what a replay hadn't got to. */
+	/** The full recording, including inputs that an interrupted replay didn't reach. */
 	recording: Recording;
-	/** How many inputs the simulation had got to. */
+	/** The number of inputs that the simulation had reached. */
 	reached: number;
-	/** undefined if no input is to blame. */
+	/** The input that probably caused the stop, if any. */
 	suspect: Suspect | undefined;
 }
 
-/** The world is doing something that it may not come back from. If the page ends now, the next one mustn't just repeat it. */
+/**
+ * Indicates that the simulation is busy and might hang or crash. If the page dies in this state, the next visit must
+ * not replay the session automatically.
+ */
 export interface Risk {
-	/** How many inputs it has got to. */
+	/** The number of inputs that the simulation has reached. */
 	reached: number;
-	/** It also counts if the learner closes or reloads the page. */
+	/** True if the simulation is stuck. The risk then remains even if the learner closes or reloads the page normally. */
 	isStuck: boolean;
 }
 
-/** The running simulation, for whoever plays a step in it. */
+/** The interface through which autoplay controls the running simulation. */
 export interface Stage {
-	/** Changed in place. */
+	/** The live cluster state, which is mutated in place. */
 	readonly cluster: ClusterView;
 	/** Types into a machine's terminal. */
 	input(machine: string, keys: string): void;
 	fault(text: string): Promise<{ error?: string }>;
 	readonly files: Pick<OpenFiles, 'read' | 'write'>;
-	/** Lets virtual time pass until it's true, or for `ms`. @returns whether it's true */
+	/**
+	 * Waits for `isTrue` to return true, for at most `ms` of virtual time.
+	 * @returns true if the condition was met
+	 */
 	until(isTrue: () => boolean, ms: number): Promise<boolean>;
-	/** Another simulation has taken its place, or it has stopped. */
+	/** Returns true if the simulation has stopped or has been replaced. */
 	isOver(): boolean;
 }
 
 const namesOf = (machines: readonly { name: string }[]): string[] => machines.map(({ name }) => name);
 
-/** One simulated world in the page: starts it, gives it the learner's inputs, and passes what it tells on to its parts. */
+/**
+ * The page's side of one simulation. Starts it in the worker, forwards the learner's input, and distributes the
+ * resulting events and output.
+ */
 export class Session {
 	readonly facts = new Facts();
 	readonly selection = new Selection(this.facts);
 	readonly playback: Playback;
 	readonly terminals: Terminals;
 	readonly time: TimeMachine;
-	/** The browser beside the terminals. */
+	/** The state of the simulated Browser tab. */
 	readonly web = new WebPage((request) => this.act(() => this.call('browse', request)));
-	/** The machines' files, and those that are open in the editor. */
+	/** Access to the machines' files, and the editor's tabs. */
 	readonly files = new OpenFiles(this, (place, text) => this.writeFile(place, text));
-	/** What the learner answered, opened and typed. */
 	readonly notes = new LessonNotes();
-	/** For calls that only read. What changes the world goes through this class, so that it's stored. */
+	/** Calls the worker. Use this only for reads: changes must go through this class's methods, so that they're saved. */
 	readonly call: Call;
 	machines = $state.raw<MachineInfo[]>([]);
 	phase = $state<'starting' | 'live'>('starting');
 	stopped = $state.raw<Halt | undefined>();
-	/** What the page shows while a stored world is catching up. */
+	/** The UI snapshot to show while a saved session is being replayed. */
 	preview = $state.raw<Preview | undefined>();
-	/** What the world was started from. */
+	/** The recording and lesson that the simulation was started with. */
 	begun = $state.raw<{ recording: Recording; lesson?: Lesson } | undefined>();
-	/** ID of the error whose example this is. */
+	/** If this session demonstrates an error, the ID of that error's entry. */
 	errorEntry = $state<string>();
-	/** What it's made of. */
+	/** The cluster's initial configuration. */
 	readonly shape = $derived<ClusterShape | undefined>(this.begun?.recording.cluster);
-	/** The learner has neither fixed the incident nor given up. */
+	/** True during an incident that the learner has neither fixed nor given up on. */
 	readonly isUnsolved = $derived.by(() => {
 		const { fixed, debrief } = this.facts.presentLesson?.moments ?? {};
 		return this.begun?.lesson?.incident !== undefined && (fixed ?? debrief) === undefined;
 	});
-	/** An incident's cause has to stay hidden. */
+	/** True while the UI must not reveal an incident's cause. */
 	readonly isVeiled = $derived.by(() => this.isUnsolved || Object.values(this.notes.diagnosis).includes('asked'));
-	/** Virtual time at which an incident's history ends; otherwise 0. */
+	/** The virtual time at which the learner takes over in an incident, or 0 in other lessons. */
 	readonly arrival = $derived(this.begun?.lesson?.incident ? (this.facts.presentLesson?.steps[0]?.enteredAt ?? 0) : 0);
-	/** The learner has done something here. */
+	/** True once the learner has done anything in this session. */
 	isTouched = false;
-	/** The learner did something that a reload must bring back. */
+	/** Called after a change that needs to be saved. */
 	onChange: () => void = () => {};
-	/** `risk` may have changed. */
+	/** Called when `risk` may have changed. */
 	onRisk: () => void = () => {};
 	private pulse: Pulse = 'answering';
-	/** What the world was started with. */
+	/** The options of the last `start` call. */
 	private options: StartOptions = {};
-	/** The step that the learner is reading. The simulation says so a little later, and not in a branch that begins before it. */
+	/**
+	 * The index of the step that the learner is reading. The simulation's current step can lag behind, or be rewound by a
+	 * new branch.
+	 */
 	private step: number | undefined;
-	/** The terminals aren't as large any more as the machines know: they're told when the present is in view again. */
+	/** True if a terminal was resized while history was displayed. The new sizes are sent on returning to the present. */
 	private hasOtherSizes = false;
-	/** Grows with every world. */
+	/** Incremented whenever the simulation is replaced, so that async code can detect stale results. */
 	private life = 0;
 	private recorded: RecordingCopy | undefined;
 	private readonly stopListening: () => void;
@@ -138,7 +152,7 @@ export class Session {
 			facts,
 			{
 				input: (machine, text) => {
-					// Whoever types has taken over, and a queued command would land in the middle of their line.
+					// Cancel any queued command when the user types, because it would be inserted into the middle of their line.
 					if (text !== '\r') delete this.notes.queued[machine];
 					this.input(machine, text);
 				},
@@ -173,7 +187,7 @@ export class Session {
 		});
 	}
 
-	/** Virtual time of the moment in view. */
+	/** The displayed virtual time, in ms. */
 	get now(): number {
 		return this.facts.lookedAt?.t ?? this.playback.status.now;
 	}
@@ -186,7 +200,7 @@ export class Session {
 		return isBusy ? { reached: this.recorded?.reached ?? 0, isStuck: pulse === 'stuck' } : undefined;
 	}
 
-	/** Starts a world, in the place of the one before. */
+	/** Starts a simulation from `recording`, replacing the current one. */
 	async start(recording: Recording, options: StartOptions = {}): Promise<void> {
 		const { lesson, step, desk, onReplayed, crashedAfter } = (this.options = options);
 		const { playback, terminals } = this;
@@ -195,7 +209,7 @@ export class Session {
 		this.errorEntry ??= desk?.errorEntry;
 		const isPlaying = desk?.playing ?? options.playing ?? true;
 		const isReplay = (this.isTouched = recording.inputs.length > 0);
-		// How long things take is part of what a lesson tells, so a new one begins at the usual speed, and at its first machine.
+		// A different lesson starts at its first machine and at normal speed, because timing is part of what lessons teach.
 		const isSameLesson = this.begun?.lesson?.id === lesson?.id;
 		const pace = playback.begin(isPlaying, desk?.speed ?? (isSameLesson ? playback.speed : 1), isReplay);
 		this.begun = { recording, ...(lesson && { lesson }) };
@@ -205,7 +219,7 @@ export class Session {
 		if (desk?.branches) this.time.branches.takeUp(desk.branches, recording);
 		if (crashedAfter !== undefined) {
 			this.stop({ at: 0, message: 'The page ended while the simulation was busy.', cause: 'crash' }, crashedAfter);
-			// The worker may still have the world before.
+			// Start an empty simulation, because the worker may still be running the previous one.
 			await this.call('start', { recording: { ...recording, inputs: [], end: 0 }, playing: false, speed: 1 });
 			return;
 		}
@@ -214,7 +228,7 @@ export class Session {
 		if (life !== this.life) return;
 		if (this.stopped?.cause === 'neighbour') return this.start(recording, options);
 		if (machines.length === 0) return;
-		// The terminals that are drawn next may have other sizes, and programs can hear of that.
+		// Capture the final state before the terminals open, because resizing them can affect running programs.
 		if (onReplayed) {
 			onReplayed(await this.call('moment'));
 			if (life !== this.life) return;
@@ -239,7 +253,7 @@ export class Session {
 		this.onRisk();
 	}
 
-	/** Starts another recording of the same session, and goes on at its end. */
+	/** Replays another recording of this session, keeping the UI state and the current step. */
 	async restart(recording: Recording, clicks: Record<string, string>): Promise<void> {
 		const lesson = this.begun?.lesson;
 		const step = this.step ?? this.facts.presentLesson?.current ?? -1;
@@ -248,11 +262,14 @@ export class Session {
 		if (step >= 0) this.enterStep(step);
 	}
 
-	/** Starts the world again after it has stopped. @param recording by default, all of it */
+	/**
+	 * Restarts the simulation after a crash or hang.
+	 * @param recording the recording to replay, by default the full one
+	 */
 	async recover(recording?: Recording): Promise<void> {
 		const { begun, options, stopped } = this;
 		if (!begun || !stopped) return;
-		// A start that hasn't got to its end is made again, with the steps that it was to play.
+		// If the simulation stopped while starting, repeat the original start, including its autoplayed steps.
 		const isRepeated = !recording && this.phase === 'starting';
 		const from = recording ?? (isRepeated ? begun.recording : stopped.recording);
 		await this.start(from, {
@@ -263,16 +280,16 @@ export class Session {
 		this.changed(false);
 	}
 
-	/** Everything that has come in so far, also after the simulation has stopped. */
+	/** Returns the recording so far. This also works after the simulation has stopped. */
 	async recording(): Promise<Recording> {
 		if (!this.time.isInPast) await this.files.save();
 		return this.stopped?.recording ?? this.call('recording');
 	}
 
-	/** Everything that it takes to continue another day, up to this moment; undefined while there's nothing new to keep. */
+	/** Returns the data needed to resume this session later, or undefined if there's nothing worth saving. */
 	kept(): { recording: Recording; desk: SessionDesk } | undefined {
 		const { begun, recorded, stopped } = this;
-		// Opening a lesson alone keeps nothing.
+		// Don't save a lesson that was only opened.
 		if (!recorded || (!this.isTouched && (begun?.lesson || this.phase === 'starting'))) return undefined;
 		const outcome = this.phase === 'live' && outcomeOf(this.facts.present.cluster);
 		const recording = stopped?.recording ?? {
@@ -283,7 +300,7 @@ export class Session {
 		return { recording, desk: { ...this.desk(recording), preview } };
 	}
 
-	/** Something has changed that's stored. */
+	/** Reports a change that needs to be saved. */
 	changed(isTouched = true): void {
 		this.isTouched ||= isTouched;
 		this.onChange();
@@ -299,7 +316,7 @@ export class Session {
 		this.playback.backInPresent();
 	}
 
-	/** Takes over a new branch: everything is as it was at its beginning. */
+	/** Switches to a new branch, resetting the page's state to the fork point `past`. */
 	adopt(past: Past, recording: Recording): void {
 		const { facts, playback } = this;
 		const step = (this.step ??= facts.presentLesson?.current) ?? -1;
@@ -316,12 +333,12 @@ export class Session {
 		this.hasOtherSizes = true;
 		this.showPresent();
 		for (const [machine, text] of Object.entries(past.output)) this.files.followVi(machine, text);
-		// The learner goes on with the step that they're reading.
+		// Keep the learner on the step that they're reading, even if the branch begins before it.
 		if (past.lesson && step >= 0 && past.lesson.current !== step) void this.call('enterStep', step);
 		this.changed();
 	}
 
-	/** How a machine is drawn while it is in no swarm. */
+	/** Returns the role to draw a machine with while it isn't in a swarm. */
 	shapeOf(machine: string): 'manager' | 'worker' {
 		const { shape } = this;
 		if (shape?.classic) {
@@ -332,7 +349,7 @@ export class Session {
 	}
 
 	input(machine: string, text: string): void {
-		// A command must find the files as the editor shows them.
+		// Save the editor's drafts first, so that commands see the files as the editor shows them.
 		const saving = this.files.save();
 		if (saving) void saving.then(() => this.type(machine, text));
 		else this.type(machine, text);
@@ -345,18 +362,20 @@ export class Session {
 		}
 		if (this.phase === 'starting' || this.stopped) return;
 		if (this.time.isInPast) {
-			// If it can't begin a branch, the simulation has stopped, and the page says so.
+			// Typing in the past starts a new branch. That only fails if the simulation has stopped, which is reported
+			// separately.
 			this.time.here().then(
 				() => this.type(machine, text),
 				() => {}
 			);
 			return;
 		}
-		// "Display all 230 possibilities?" would swallow the beginning of the new line. Ctrl+G dismisses it.
+		// Dismiss bash's "Display all 230 possibilities?" prompt with Ctrl+G, because it would swallow the start of the new
+		// line.
 		if (text.startsWith(CLEAR_LINE) && this.terminals.screens.line(machine).endsWith('(y or n)'))
 			this.type(machine, '\x07');
 		this.time.forgetUndone();
-		// Ctrl+C and Ctrl+U clear the line, with the command that a lesson has typed into it.
+		// Ctrl+C and Ctrl+U clear the line, including any command that the lesson has typed there.
 		if (/[\x03\x15]/.test(text) && this.notes.typed?.machine === machine) this.notes.typed = undefined;
 		this.source.send({ type: 'input', machine, text });
 		this.recorded?.type(machine, text);
@@ -371,7 +390,7 @@ export class Session {
 		return this.actNow(async () => {
 			const { recorded } = this;
 			const refusal = await this.call('writeFile', machine, path, text);
-			// The editor forgets its draft next, so the recording must have it.
+			// Sync the recording before returning, because the editor then discards its draft.
 			await this.copyRecording(recorded);
 			return refusal;
 		});
@@ -381,21 +400,22 @@ export class Session {
 		return this.act(async () => {
 			const { recorded } = this;
 			const result = await this.call('fault', text);
-			// The answer can overtake the stream, and a reload right after it must bring the fault back.
+			// Sync the recording before returning, so that an immediate reload restores the fault. The streamed input may
+			// arrive later than this response.
 			await this.copyRecording(recorded);
 			return result;
 		});
 	}
 
 	enterStep(index: number): void {
-		// Going on in the lesson is nothing that's done in the past.
+		// Steps can only be changed in the present.
 		if (this.facts.lookedAt) void this.time.toNow();
 		this.step = index;
 		void this.call('enterStep', index);
 		this.changed(false);
 	}
 
-	/** Plays something for the learner, as fast as it goes; then time goes on as before. */
+	/** Runs `play` with the simulation at maximum speed, then restores the previous speed. */
 	hurry<T>(play: (stage: Stage) => Promise<T>): Promise<T> {
 		const { life, playback } = this;
 		const isOver = (): boolean => life !== this.life || this.stopped !== undefined;
@@ -411,7 +431,7 @@ export class Session {
 		return playback.hurry(() => play(stage), isOver);
 	}
 
-	/** Another page is looked at. */
+	/** Pauses the session when the learner navigates to another page. */
 	leave(): void {
 		void this.time.toNow();
 		this.playback.leave();
@@ -424,7 +444,7 @@ export class Session {
 		this.terminals.screens.dispose();
 	}
 
-	/** What the learner or a program in the page did. Once it's done, the page shows what came of it. */
+	/** Runs an action that changes the simulation. Saves the editor's drafts first, and redraws afterwards. */
 	private act<T>(what: () => Promise<T>): Promise<T> {
 		return this.files.save()?.then(() => this.actNow(what)) ?? this.actNow(what);
 	}
@@ -439,7 +459,7 @@ export class Session {
 	}
 
 	private desk(recording: Recording): SessionDesk {
-		// The terminals and panes only become what they were when the world is live.
+		// During startup, the terminals and panes haven't been restored yet, so use the state that was passed to `start`.
 		const { branches: _, notes: __, ...wanted } = this.phase === 'starting' ? (this.options.desk ?? {}) : {};
 		const branches = this.time.branches.kept(recording);
 		return { ...deskOf(this), ...wanted, ...(branches && { branches }) };
@@ -448,7 +468,7 @@ export class Session {
 	private copyRecording(copy: RecordingCopy | undefined): Promise<void> {
 		return this.call('recording').then(
 			(recording) => copy?.take(recording),
-			// The simulation has stopped, and the page says so.
+			// Ignore the error: the simulation has stopped, which is reported separately.
 			() => {}
 		);
 	}
@@ -464,12 +484,13 @@ export class Session {
 		this.pulse = 'answering';
 		this.playback.halt();
 		this.onRisk();
-		// A start does this by itself.
+		// Recover automatically if another simulation brought down the shared worker. During startup, `start` retries
+		// instead.
 		if (cause === 'neighbour' && this.phase === 'live') void this.recover();
 	}
 
 	private resize(machine: string, columns: number, rows: number): void {
-		// Terminals of the world before are still on the page while the next one starts.
+		// Ignore resizes from the previous simulation's terminals, which stay on the page while the next one starts.
 		if (this.phase === 'starting' || !this.shape?.machines.some(({ name }) => name === machine)) return;
 		if (this.facts.lookedAt) {
 			this.hasOtherSizes = true;
@@ -484,18 +505,18 @@ export class Session {
 		this.selection.take(events);
 		this.playback.take(status);
 		this.terminals.takeReaders(status.read);
-		// A replay has come back from it already.
+		// Ignore `undo` commands during a replay, because they already took effect when they were recorded.
 		const isNew = this.phase === 'live' && !status.replaying;
 		for (const { type } of events) if (isNew && type === 'undo') void this.time.undo();
 		if (events.length > 0) this.facts.tell(events);
 		if (!events.every(isNoise)) this.files.mayHaveChanged();
 		this.playback.tick();
 		for (const one of printed) this.terminals.lastPrinted[one.machine] = one;
-		// Only a lesson is printed.
+		// Collect command output for the print view, which only lessons have.
 		if (this.begun?.lesson) for (const one of printed) void this.terminals.keepPrinted(one);
 	}
 
-	/** @returns the number of the next world */
+	/** Resets all per-simulation state, and returns the new generation number. */
 	private forget(): number {
 		this.phase = 'starting';
 		if (this.pulse === 'stuck') this.pulse = 'answering';

@@ -1,14 +1,14 @@
 import type { Session } from './session.svelte.ts';
 
-/** Programs that take Ctrl-C for themselves, and what ends them. */
+/** The keys that quit programs which don't exit on Ctrl+C. */
 const QUITS = new Map([
 	['telnet', '\x1d\r'],
 	['nano', '\x18']
 ]);
-/** Milliseconds that a program gets to end after Ctrl-C. A shell stays, and needs Ctrl-D. */
+/** How long to wait after Ctrl+C before sending Ctrl+D, which a nested shell needs in order to exit. */
 const REACTS_MS = 400;
 
-/** Presses the keys that end what's running in a machine's terminal. */
+/** Sends the keys that stop the command running in a machine's terminal. */
 export function stopCommand(session: Session, machine: string): void {
 	const { terminals } = session;
 	const command = terminals.running(machine);

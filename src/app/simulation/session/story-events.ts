@@ -1,6 +1,9 @@
 import type { SeenEvent } from '../../../core/view/cluster.ts';
 
-/** What the explanation line speaks of by itself; the rest is reached through causes and marks. */
+/**
+ * The event types that can appear in the explanation line automatically. Other events only appear when the user selects
+ * them.
+ */
 const TELLING: ReadonlySet<SeenEvent['type']> = new Set([
 	'fault',
 	'net.partition',
@@ -33,28 +36,28 @@ const TELLING: ReadonlySet<SeenEvent['type']> = new Set([
 
 export function isTelling(event: SeenEvent): boolean {
 	if (!TELLING.has(event.type)) return false;
-	// A machine that has never been in a swarm is no news.
+	// Ignore a machine's initial 'inactive' state.
 	if (event.type === 'engine.swarm')
 		return event.state === 'pending' ? !event.manager : event.state !== 'inactive' || event.t > 0;
 	if (event.type === 'visit') return event.isNews === true;
 	if (event.type === 'health') return event.status === 'unhealthy';
-	// What happens to a task says it all; other containers have nobody else to speak for them.
+	// Only report standalone containers. A task's container is already covered by the task's events.
 	if (event.type === 'container') return event.taskId === '' && event.state !== 'created' && event.state !== 'removed';
-	// A registration that is written again changes nothing; what a manager has only heard of neither.
+	// Ignore refreshed registrations and newly discovered engines, which don't change anything.
 	if (event.type === 'discovery.key') return event.op !== 'refreshed';
 	if (event.type === 'classic.engine') return event.event !== 'found';
 	if (event.type === 'task.state') return event.was !== event.task.state && event.task.state !== 'new';
 	return true;
 }
 
-/** What nobody should miss because their pointer happens to rest on something else. */
+/** Returns true if an event is important enough to replace a hovered event in the explanation line. */
 export function isUrgent(event: SeenEvent): boolean {
 	if (event.type === 'node.state') return event.node.state === 'down';
 	if (event.type === 'raft.role') return event.role === 'leader';
 	return event.type === 'fault' || event.type === 'volume.empty' || (event.type === 'machine' && event.power === 'off');
 }
 
-/** The kept events of a trace, found by number. They come in order, with gaps where noise was. */
+/** A trace's events without the routine noise, sorted by sequence number for binary search. */
 export class StoryEvents {
 	constructor(readonly events: SeenEvent[] = []) {}
 

@@ -1,28 +1,29 @@
 import { isFileInput } from '../../../core/world/file-inputs.ts';
 import type { Input, Recording } from '../../../core/world/recording.ts';
 
-/** The input that has most likely stopped a simulation. */
+/** The input that most likely crashed or hung a simulation. */
 export interface Suspect {
-	/** Its place in the recording. */
+	/** The input's index in the recording. */
 	index: number;
 	t: number;
-	/** '' if it wasn't given to a machine. */
+	/** The machine that received the input, or '' if there was none. */
 	machine: string;
-	/** The command, the fault, the address or the file; '' if the keys alone don't tell. */
+	/** The command, fault, URL or file path, or '' if it can't be reconstructed from the keystrokes. */
 	text: string;
 }
 
 /** Ctrl+E and Ctrl+U clear a line. */
 const CLEAR_LINE = '\x05\x15';
-/** Enter, Tab and Ctrl+D start something. */
+/** Matches the keys that make the shell do work: Enter, Tab and Ctrl+D. */
 const STARTING_KEY = /[\r\n\t\x04]/;
 
 const isStarting = (input: Input): boolean =>
 	input.type === 'key' ? STARTING_KEY.test(input.data) : input.type !== 'size' && input.type !== 'step';
 
 /**
- * The last input that has started something. If it was an earlier one, the simulation stops again, and then it's that one's turn.
- * @param reached how many inputs the simulation had got to, as far as the page knows
+ * Blames the last input that started any work. If the real cause is earlier, the simulation stops again after recovery,
+ * and the previous input is blamed.
+ * @param reached the number of inputs that the simulation is known to have reached
  */
 export function suspectIn({ inputs }: Recording, reached: number): Suspect | undefined {
 	const last = inputs.slice(0, reached).findLastIndex(isStarting);
@@ -31,7 +32,7 @@ export function suspectIn({ inputs }: Recording, reached: number): Suspect | und
 	return input && { index, t: input.t, machine: 'machine' in input ? input.machine : '', text: textAt(inputs, index) };
 }
 
-/** The session just before one of its inputs. A line that was waiting for Enter is cleared. */
+/** Truncates a recording just before the input at `index`, and clears any half-typed command line. */
 export function recordingBefore({ outcome: _, ...recording }: Recording, index: number): Recording {
 	const input = recording.inputs[index];
 	if (!input) return recording;
@@ -51,7 +52,7 @@ function textAt(inputs: readonly Input[], index: number): string {
 	const from = inputs.slice(0, index).findLastIndex((one) => /[\r\n]/.test(keysOf(one))) + 1;
 	const keys = inputs.slice(from, index + 1).map(keysOf);
 	let line: string[] = [];
-	// Pasted text comes between two marks.
+	// Strip the bracketed-paste markers.
 	for (const key of keys
 		.join('')
 		.replace(/\x1b\[20[01]~/g, '')
@@ -60,6 +61,6 @@ function textAt(inputs: readonly Input[], index: number): string {
 		else if (key === '\x15' || key === '\x03') line = [];
 		else line.push(key === '\r' || key === '\n' ? ' ' : key);
 	}
-	// Arrows and Tab change the line in ways that only the shell knows.
+	// Give up if the line has control keys such as arrows or Tab, whose effect depends on the shell.
 	return line.some((key) => key < ' ') ? '' : line.join('');
 }

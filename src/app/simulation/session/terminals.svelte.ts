@@ -11,47 +11,53 @@ import type { PaneName } from './pane-names.ts';
 import type { Preview } from './preview.ts';
 import { programName } from './program-name.ts';
 
-/** Ctrl+E and Ctrl+U. */
+/** Ctrl+E followed by Ctrl+U, which clears the whole command line. */
 export const CLEAR_LINE = '\x05\x15';
 
-/** What happens in the terminals that concerns others. */
+/** Callbacks for terminal events. */
 export interface TerminalsListener extends Pick<
 	ScreenListener,
 	'input' | 'resized' | 'drawn' | 'mentions' | 'over' | 'picked'
 > {
-	/** Other terminals are in view. */
+	/** Called when a terminal is selected. */
 	shown(): void;
 }
 
-/** The terminals of a world: which are in view, and what has happened in them. */
+/** The state of a session's terminals: which are visible, and their input and output. */
 export class Terminals {
 	readonly screens: Screens;
-	/** Terminals side by side; the active one is where commands go. */
+	/** The terminals that are shown side by side. Commands go to the active one. */
 	columns = $state.raw<Columns>({ machines: [], active: '' });
-	/** The pane that's in view in their place. */
+	/** The pane that is shown instead of the terminals, if any. */
 	pane = $state<PaneName | undefined>();
-	/** The editor was asked for last. Where there's no room for both, it's in view in their place. */
+	/**
+	 * True if the editor was selected more recently than a terminal. It then covers the terminals if there's no space for
+	 * both.
+	 */
 	isBehindEditor = $state(false);
-	/** Machines that have printed something while they were not shown. */
+	/** The machines whose terminals have received output while hidden. */
 	unread = $state.raw<ReadonlySet<string>>(new Set());
-	/** A command with punctuation that a shell doesn't understand. It stays after it has run, until the next one is begun. */
+	/**
+	 * The current command, if it contains punctuation that the shell doesn't understand. Cleared when the next command is
+	 * typed.
+	 */
 	trapped = $state.raw<{ machine: string; text: string } | undefined>();
-	/** What a screen reader reads out: the output of terminals that are shown. */
+	/** The latest output of a visible terminal, for screen readers to announce. */
 	spoken = $state.raw<{ machine: string; text: string; more: number }>({ machine: '', text: '', more: 0 });
-	/** What was copied from a terminal last: so many lines, or nothing because the browser refused. */
+	/** The result of the last copy from a terminal. `lines` is undefined if the browser denied clipboard access. */
 	copied = $state.raw<{ lines: number | undefined } | undefined>();
-	/** Tokens that terminals have shown, to carry them to another machine. */
+	/** The last token that each terminal has printed, for pasting on another machine. */
 	tokens = $state.raw<Tokens>({});
-	/** What each machine's last command printed, with its control sequences. */
+	/** The output of each machine's last command, including control sequences. */
 	lastPrinted = $state<Record<string, PrintedBy>>({});
-	/** Told before the line at the prompt is replaced. */
+	/** Called before the line at the prompt is replaced. */
 	onReplace: (() => void) | undefined;
-	/** What stands at each machine's prompt. */
+	/** The line being edited at each machine's prompt. */
 	private lines = $state.raw<Readonly<Record<string, EditedLine | undefined>>>({});
 	private machines = $state.raw<readonly string[]>([]);
 	/** Machines where a program waits for input. */
 	private read = $state.raw<readonly string[]>([]);
-	/** What commands of the lesson printed, by machine and number of the command. */
+	/** The plain-text output of the lesson's commands, keyed by machine name and command ID. */
 	private printed = $state.raw<Readonly<Record<string, string>>>({});
 	private readonly greeted = new Set<string>();
 
@@ -80,8 +86,8 @@ export class Terminals {
 	}
 
 	/**
-	 * The machines are there.
-	 * @param wanted what should be in view, as far as those machines exist; undefined for the first machine
+	 * Sets up the terminals for `machines`.
+	 * @param wanted the columns to restore, ignoring unknown machines. By default, the first machine is shown.
 	 */
 	open(machines: readonly string[], wanted: Columns | undefined): void {
 		this.machines = machines;
@@ -107,13 +113,13 @@ export class Terminals {
 		this.isBehindEditor = false;
 	}
 
-	/** One terminal more beside the active one. */
+	/** Opens another terminal beside the active one. */
 	split(): void {
 		this.columns = split(this.columns, this.machines);
 		this.show(this.shown);
 	}
 
-	/** Whether there is room for one more, and a machine for it. */
+	/** True if another terminal column can be opened. */
 	get canSplit(): boolean {
 		return nextColumn(this.columns, this.machines) !== undefined;
 	}
@@ -122,29 +128,32 @@ export class Terminals {
 		this.columns = closeColumn(this.columns, machine);
 	}
 
-	/** @param isNews false for what's replayed */
+	/** @param isLive false for replayed output, which doesn't mark the terminal as unread */
 	write(machine: string, text: string, isNews: boolean): void {
 		this.screens.write(machine, text);
-		// A prompt alone is no news, neither the first one nor when a new width draws it again.
+		// Don't mark the terminal as unread for its first prompt, or for a prompt that is redrawn after a resize.
 		const isFirst = !this.greeted.has(machine);
 		this.greeted.add(machine);
 		const isKnown = this.columns.machines.includes(machine) || this.unread.has(machine);
 		if (isNews && !isFirst && !isKnown && text.includes('\n')) this.unread = new Set([...this.unread, machine]);
 	}
 
-	/** Types the token that another terminal has printed last. @returns false if there's none that this machine needs */
+	/**
+	 * Types the token that another terminal printed most recently.
+	 * @returns false if there's no suitable token
+	 */
 	insertToken(machine: string): boolean {
 		const token = tokenFor(machine, this.tokens, this.reader(machine) !== undefined);
 		if (token) this.screens.type(machine, textToInsert(token, this.screens.line(machine)));
 		return token !== undefined;
 	}
 
-	/** What has been typed at a machine's prompt and hasn't been run yet; undefined while there's no prompt. */
+	/** Returns the line being edited at a machine's prompt, or undefined if no prompt is showing. */
 	lineOf(machine: string): EditedLine | undefined {
 		return this.lines[machine];
 	}
 
-	/** Puts another command at a machine's prompt. */
+	/** Replaces the line at a machine's prompt with `text`. */
 	replaceLine(machine: string, text: string): void {
 		this.trapped = undefined;
 		this.onReplace?.();
@@ -152,29 +161,32 @@ export class Terminals {
 		this.screens.type(machine, text);
 	}
 
-	/** Somebody is entering this command. */
+	/** Checks a command for punctuation that the shell doesn't understand, and updates the warning. */
 	checkPunctuation(machine: string, text: string): void {
 		if (findTraps(text).length > 0) this.trapped = { machine, text };
 		else if (text !== '' && this.trapped?.machine === machine) this.trapped = undefined;
 	}
 
-	/** The command that holds a machine's terminal, if one runs. */
+	/** Returns the command that is running in a machine's terminal, if any. */
 	running(machine: string): CommandView | undefined {
 		return this.facts.cluster.commands.findLast((command) => command.machine === machine && command.code === undefined);
 	}
 
-	/** The program that takes what is typed on a machine, in place of its shell: 'docker login'. */
+	/** Returns the name of the program that is reading from a machine's terminal, such as 'docker login', if any. */
 	reader(machine: string): string | undefined {
 		const line = this.read.includes(machine) ? this.running(machine)?.line : undefined;
 		return line === undefined ? undefined : programName(line);
 	}
 
-	/** Comes with every frame, but only changes when a program begins or ends reading. */
+	/**
+	 * Updates the list of machines that are waiting for input. This runs on every frame, so it only assigns if the list
+	 * has changed.
+	 */
 	takeReaders(machines: readonly string[]): void {
 		if (machines.join() !== this.read.join()) this.read = machines;
 	}
 
-	/** What a command has printed, as its terminal showed it; undefined for what nobody typed. */
+	/** Returns a command's output as plain text, or undefined if the command wasn't run in a terminal. */
 	printedBy({ machine, id }: Pick<CommandView, 'machine' | 'id'>): string | undefined {
 		return this.printed[`${machine} ${id}`];
 	}
