@@ -12,10 +12,10 @@ import type { Source } from './order.ts';
 
 /** One of the files that make up a stack. */
 export interface Part extends Source {
-	/** As it's written, and with its variables filled in. */
+	/** The parsed file before variable interpolation. `filled` is the result after interpolation. */
 	content: YamlMap;
 	filled: YamlMap;
-	/** The number of lines in the files before it. */
+	/** Total number of lines in the preceding stack files. */
 	offset: number;
 }
 
@@ -25,9 +25,9 @@ export const valueAt = (value: Yaml | undefined, place: Place): Yaml | undefined
 		value
 	);
 
-/** What the files say at a place of the merged stack, before their variables are filled in. */
+/** Returns the values that the stack files contribute to a path in the merged stack, before variable interpolation. */
 export function writtenAt(parts: readonly Part[], merged: YamlMap, place: Place): Yaml[] {
-	// Merging sorts the mounts, so they're recognised by their targets.
+	// Match mounts by target instead of index, because merging reorders them.
 	const isMount = parts.length > 1 && place.length === 4 && place[2] === 'volumes';
 	const targetOf = (mount: Yaml | undefined): Yaml | undefined =>
 		typeof mount === 'string' ? mount.split(':', 2).at(-1) : valueAt(mount, ['target']);
@@ -42,11 +42,14 @@ export function writtenAt(parts: readonly Part[], merged: YamlMap, place: Place)
 		const value = valueAt(content, isMount ? [...outer, String(index)] : place);
 		return value === undefined ? [] : [value];
 	});
-	// Lists and mappings add up, and anything else is replaced.
+	// Lists and mappings are merged across files. For any other value, the last file wins.
 	return isMount || typeof values.at(-1) !== 'object' ? values.slice(-1) : values;
 }
 
-/** Finds the line of a key in the last file that sets it. If none does, it's that of the nearest key above it. */
+/**
+ * Returns a function that finds a key's line in the last file that sets it. If no file does, it falls back to the
+ * nearest parent key.
+ */
 export function lineFinder(parts: readonly Part[]): (place: Place, word?: string) => number {
 	const all = parts.map((part) => ({ ...part, lines: new YamlLines(part.text) }));
 	return (place, word) => {
@@ -57,19 +60,23 @@ export function lineFinder(parts: readonly Part[]): (place: Place, word?: string
 		});
 		const deepest = Math.max(...candidates.map(({ depth }) => depth));
 		const best = candidates.filter(({ depth }) => depth === deepest);
-		// A service as a whole is where it's first defined.
+		// For a whole service, use the first file that defines it instead of the last.
 		return best.at(deepest > 2 ? -1 : 0)!.line;
 	};
 }
 
-/** One file that means the same as several. @param loaded what Docker's loader has made of them */
+/**
+ * Builds a single stack file that's equivalent to all `parts` together.
+ * @param loaded the result of merging the files with Docker's loader
+ */
 export function mergedPart(
 	parts: readonly Part[],
 	loaded: ComposeFile,
 	dialect: ComposeSources['dialect']
 ): Pick<Part, 'text' | 'content' | 'filled'> {
 	const isMount = (place: Place): boolean => place[0] === 'services' && place[2] === 'volumes';
-	// The loader makes paths absolute, but the drill has to know which ones are on the user's own computer.
+	// Docker's loader makes bind paths absolute. Remember the relative originals, because they show which paths are on
+	// the user's own computer.
 	const asWritten = new Map<string, string>();
 	for (const { filled } of parts)
 		mapTexts(filled, (text, _, place) => {
@@ -77,7 +84,8 @@ export function mergedPart(
 			if (isMount(place) && /^[.~]/.test(path)) asWritten.set(absolutePath(HOME, path.replace(/^~/, HOME)), path);
 			return text;
 		});
-	// Older versions lack some of the long forms that are printed.
+	// Use the newest Compose version, because older versions don't support all the long syntax that `printCompose`
+	// writes.
 	const printed = parseCompose(printCompose({ ...loaded, version: `3.${dialect.newest}` }), dialect);
 	const filled = mapTexts(printed, (text, _, place) =>
 		isMount(place) && place[4] === 'source' ? (asWritten.get(text) ?? text) : text

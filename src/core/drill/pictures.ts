@@ -11,10 +11,13 @@ import type { Run } from './report.ts';
 
 type Shown = (text: string) => string;
 
-/** What Swarm and the drill add to names. */
+/** Words that Swarm and the drill add to names, and that never need redacting. */
 const OUR_WORDS = 'stack default latest host udp stand in port';
 
-/** A run with the user's own values can have them anywhere. So its pictures only keep the words that the stack file has. */
+/**
+ * Returns a function that redacts diagram labels. If the test run used the user's own values, it masks every word that
+ * isn't in the stack file.
+ */
 function shownOf({ recording }: Run, stackText: string): Shown {
 	if (ownValuesIn(recording) === '') return (text) => text;
 	const open = new Set(wordsOf(`${stackText} ${OUR_WORDS}`));
@@ -30,7 +33,10 @@ function endOf({ recording }: Run): ClusterView {
 	return view;
 }
 
-/** The stack once it has been deployed. It has no failures, because the findings tell those. */
+/**
+ * Builds the redacted App diagram of the deployed stack. Failures are omitted, because the findings already report
+ * them.
+ */
 export function appPicture(deployment: Run, stackText: string): AppViewModel {
 	const view = appView(endOf(deployment));
 	const shown = shownOf(deployment, stackText);
@@ -78,14 +84,14 @@ export function appPicture(deployment: Run, stackText: string): AppViewModel {
 	};
 }
 
-/** What a test did to a service. */
+/** Builds the redacted Rollout diagram that shows what a test did to a service. */
 export function rolloutPicture(run: Run, service: string, stackText: string): RolloutViewModel {
 	const cluster = endOf(run);
 	const name = [...(cluster.bestStore()?.services.values() ?? [])].find((one) => withoutStack(one) === service)?.name;
 	const at = (t: number): Rollout | undefined =>
 		rolloutView(cluster, run.recording.end, { service: name, at: t }).rollout;
 	let rollout = at(run.recording.end);
-	// Later episodes are the drill's own repairs.
+	// Go back to the test's first rollout. Any later rollouts come from the drill's own follow-up actions.
 	while (rollout?.earlier !== undefined && rollout.earlier >= run.from) rollout = at(rollout.earlier);
 	const isOwn = rollout?.service.name === name;
 	return {
@@ -104,11 +110,11 @@ function cleaned(rollout: Rollout, name: string, shown: Shown, hasOwnValues: boo
 	const bar = <Bar extends { version: string; error: string }>(one: Bar): Bar => ({
 		...one,
 		version: label(one.version),
-		// A program can print a password that's also a word of the file.
+		// Mask the whole error, because it could contain a password that also appears as a word in the stack file.
 		error: one.error && hasOwnValues ? '*' : one.error
 	});
 	const reason = (failure: VisitFailure): VisitFailure => {
-		// A number can't be masked, so the reason is a more general one.
+		// A numeric port can't be replaced by `*`, so use a failure reason that doesn't include the port.
 		if ('port' in failure && shown(String(failure.port)) === '*') return { why: 'no page', who: name };
 		const texts = Object.entries(failure).filter(([key]) => ['who', 'to', 'service', 'text'].includes(key));
 		return { ...failure, ...Object.fromEntries(texts.map(([key, text]) => [key, shown(String(text))])) };

@@ -6,9 +6,9 @@ import { assumption, type Assumption } from './report.ts';
 import type { Service } from './services.ts';
 
 export interface Placement {
-	/** Of the services whose constraints had to change. */
+	/** Replacement constraints by service name, for the services whose constraints had to change. */
 	constraints: Map<string, string[]>;
-	/** The labels that nodes need, with the first service that asks for each. */
+	/** The labels to add to nodes, each with the first service that requires it. */
 	labels: { label: string; nodes: string[]; service: string }[];
 	assumptions: Assumption[];
 	/** For each service, the nodes that its own constraints allow. */
@@ -17,13 +17,16 @@ export interface Placement {
 
 const MACHINE_KEYS = ['node.hostname', 'node.id', 'node.ip'];
 
-/** Makes the nodes fit the constraints, as far as they name things that only the user's own swarm has. */
+/**
+ * Plans the node labels and constraint changes needed to deploy a stack whose constraints refer to the user's own hosts
+ * and labels.
+ */
 export function placementOf(
 	services: readonly Service[],
 	all: readonly NodeSummary[],
 	{ isOwnSwarm, homes }: Order
 ): Placement {
-	// Workers come first, since that's where people put their data.
+	// Prefer workers, because users usually keep their data on workers.
 	const nodes = all
 		.filter(({ state, availability }) => state === 'ready' && availability === 'active')
 		.sort((a, b) => b.role.localeCompare(a.role) || a.hostname.localeCompare(b.hostname));
@@ -32,7 +35,7 @@ export function placementOf(
 	const wishes = new Map<Service, Constraint[]>();
 
 	const givenTo = ({ config }: Service): Constraint[] => constraintsOf(config.deploy?.placement?.constraints);
-	/** The nodes that could be meant by a name or a label which these services ask for. */
+	/** Returns the candidate nodes for a hostname or label that all of `users` require. */
 	const suiting = (users: readonly Service[]): NodeSummary[] => {
 		const fitting = nodes.filter((node) =>
 			users.every((user) => fits(node, wishes.get(user) ?? givenTo(user).filter(({ key }) => key === 'node.role')))
@@ -51,7 +54,7 @@ export function placementOf(
 			return [];
 		}
 		if (!MACHINE_KEYS.includes(key) || all.some(({ hostname }) => hostname === value)) return [constraint];
-		// An imported machine has lost its domain and its ID.
+		// Also match by short hostname, because importing a swarm drops its machines' domains and IDs.
 		const short = all.find(({ hostname }) => hostname === value.toLowerCase().split('.')[0]);
 		if (short) return [{ key: 'node.hostname', op, value: short.hostname }];
 		if (op === '!=' || (isOwnSwarm && key !== 'node.id')) return [constraint];
@@ -80,7 +83,7 @@ export function placementOf(
 		label,
 		users: services.filter((user) => wishes.get(user)!.some((one) => textOf(one) === textOf(label)))
 	}));
-	// Each label gets one node before any gets another, and those with the least choice go first.
+	// Assign labels in rounds, one node per label per round. Labels with the fewest candidate nodes go first.
 	const byChoice = [...invented].sort((a, b) => suiting(a.users).length - suiting(b.users).length);
 	for (let round = 0; round < nodes.length; round++)
 		for (const { label, users } of byChoice.filter(({ users }) => round < nodesFor(users))) {
@@ -106,7 +109,7 @@ export function placementOf(
 		const isPossible = ours.every(({ key, value }) =>
 			own.every((one) => one.key !== key || constraintMatches(one, [value]))
 		);
-		// The labels need more nodes than this swarm has, so one node stands for several.
+		// The labels need more nodes than this swarm has, so pin the service to one existing node instead.
 		if (!isOwnSwarm && ours.length > 0 && isPossible && meeting(own).length === 0 && spare.length > 0) {
 			const node = spare[i % spare.length]!.hostname;
 			own = [{ key: 'node.hostname', op: '==', value: node }];
@@ -116,7 +119,8 @@ export function placementOf(
 		}
 		const allowed = meeting(own);
 		placement.allowed.set(service.name, allowed);
-		// Otherwise, everything behind a proxy would fail for this one reason.
+		// Force a service that needs a manager onto one. If a proxy ran on a worker, the tests of all services behind it
+		// would fail too.
 		if (service.needsManager && allowed.some(({ role }) => role === 'worker')) {
 			own = [
 				...(allowed.some(({ role }) => role === 'manager') ? own : []),
@@ -133,7 +137,7 @@ export function placementOf(
 const isLabel = ({ key }: Constraint): boolean => key.startsWith(NODE_LABEL_PREFIX);
 const nameOf = ({ key }: Constraint): string => key.slice(NODE_LABEL_PREFIX.length);
 
-/** A label that pins data is on one node. Any other is on enough nodes to lose one. */
+/** Returns how many nodes should get a label: enough to run its services, plus one spare unless the label pins data. */
 function nodesFor(users: readonly Service[]): number {
 	const pinned = users.filter(({ data }) => data.length > 0);
 	const apart = (pinned.length > 0 ? pinned : users).map(({ mayReplicate, config: { deploy, ports = [] } }) => {
@@ -144,7 +148,7 @@ function nodesFor(users: readonly Service[]): number {
 	return Math.max(1, ...apart) + (pinned.length > 0 ? 0 : 1);
 }
 
-/** Only by what labels can't change. */
+/** Returns true if the node meets the role and hostname constraints. Other constraints are ignored. */
 function fits({ role, hostname }: NodeSummary, constraints: readonly Constraint[]): boolean {
 	return constraints.every((constraint) => {
 		if (constraint.key === 'node.role') return constraintMatches(constraint, [role]);

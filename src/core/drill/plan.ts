@@ -5,19 +5,19 @@ import type { Run, Test } from './report.ts';
 import type { Service } from './services.ts';
 import type { Stage } from './stage.ts';
 
-/** Is told how the tests of a batch are going. */
+/** Receives notifications when the tests of a batch start and end. */
 export interface Observer {
 	begins(test: Test): void;
 	ended(runs: readonly Run[]): void;
 }
 
-/** Tests that don't depend on any others. So batches can run in any order, and in any thread. */
+/** A group of tests that's independent of all other groups, so batches can run in any order and on any thread. */
 export type Batch = (observer: Observer) => Steps<void>;
 
-/** It mustn't depend on the number of processors, or the report would. */
+/** The batch size is fixed, so that the report doesn't depend on the number of CPUs. */
 const SERVICES_PER_BATCH = 5;
 
-/** All tests that follow a deployment. */
+/** Plans all tests to run after the deployment, grouped into batches. */
 export function batchesOf(deployed: Stage): Batch[] {
 	const { copy, services, setup } = deployed;
 	if (services.length === 0) return [];
@@ -41,7 +41,10 @@ export function batchesOf(deployed: Stage): Batch[] {
 	return batches;
 }
 
-/** Deploying takes longer than most tests. So a copy is used again for as long as the tests leave it unharmed. */
+/**
+ * Runs the update and broken-release tests for each service. Reuses the swarm while it stays healthy, because deploying
+ * takes longer than most tests.
+ */
 function* releases(services: readonly Service[], newStage: () => Steps<Stage>, observer: Observer): Steps<void> {
 	let spare: Stage | undefined;
 	const stuck = new Set<Service>();
@@ -59,6 +62,6 @@ function* releases(services: readonly Service[], newStage: () => Steps<Stage>, o
 		}
 }
 
-/** Then the service gets no broken release. */
+/** Returns true for an update test that didn't complete. The service's broken-release test is then skipped. */
 export const isStuck = ({ type, findings }: Run): boolean =>
 	type === 'update' && findings.some(({ kind }) => kind === 'update-stuck' || kind === 'never-starts');

@@ -8,10 +8,10 @@ import { lineFinder, valueAt, type Part } from './parts.ts';
 import { finding, KINDS, type Finding } from './report.ts';
 
 export const HINTS_KEY = 'x-swarmlab';
-/** The drill gives up on a service that takes much longer. */
+/** Maximum value of the `starts` hint. The drill would time out on a service that takes much longer to start. */
 const LONGEST_START_MS = 600_000;
 
-/** Each returns undefined for a value that doesn't fit. */
+/** The parser for each hint. A parser returns undefined if the value is invalid. */
 const READERS: Readonly<Record<string, (value: Yaml | undefined) => Hints | undefined>> = {
 	job: (value) => ifBoolean(value, (job) => ({ job })),
 	alone: (value) => ifBoolean(value, (alone) => ({ alone })),
@@ -34,16 +34,19 @@ const READERS: Readonly<Record<string, (value: Yaml | undefined) => Hints | unde
 	}
 };
 
-/** A variable's value is always a text. */
+/**
+ * Parses a boolean hint. Also accepts the strings 'true' and 'false', because interpolated variables are always
+ * strings.
+ */
 function ifBoolean(value: Yaml | undefined, make: (isOn: boolean) => Hints): Hints | undefined {
 	if (value === true || value === 'true') return make(true);
 	return value === false || value === 'false' ? make(false) : undefined;
 }
 
 /**
- * Adds what a stack file says under `x-swarmlab` to the hints. A service's own block wins over the one at the top.
- * @param services the names of those in all stack files
- * @returns a warning for each hint that it can't use
+ * Adds a stack file's `x-swarmlab` settings to `hints`. A service's own block overrides the top-level block.
+ * @param services the names of the services in all stack files
+ * @returns a warning for each invalid hint
  */
 export function readHints(part: Part, services: readonly string[], hints: Map<string, Hints>): Finding[] {
 	const reader = new HintReader(part, hints);
@@ -61,7 +64,7 @@ export function readHints(part: Part, services: readonly string[], hints: Map<st
 }
 
 class HintReader {
-	/** A mistake in an anchor only counts once. */
+	/** Warnings keyed by line and name, so that a mistake in a shared YAML anchor is reported only once. */
 	readonly findings = new Map<string, Finding>();
 	private readonly lineOf: (place: Place) => number;
 
@@ -78,7 +81,7 @@ class HintReader {
 				this.warn('unknownHint', service, [...place, key], [HINTS_KEY]);
 	}
 
-	/** Those keys of a mapping that are allowed. */
+	/** Returns the allowed keys of the mapping at `place`, and warns about any other keys. */
 	keysAt(service: string, place: Place, allowed: readonly string[]): string[] {
 		const value = valueAt(this.part.content, place) ?? null;
 		if (value !== null && !isMap(value)) this.warn('hintValue', service, place, allowed);
@@ -97,9 +100,12 @@ class HintReader {
 		}
 	}
 
-	/** Reasons are printed, so their variables aren't filled in. */
+	/**
+	 * Reads the `accept` hint. Variables in its reasons aren't interpolated, because the reasons are printed in the
+	 * report.
+	 */
 	readAccept(service: string, place: Place): void {
-		// There's nothing to test in a file that Docker refuses.
+		// `invalid-file` can't be accepted, because no tests can run on a file that Docker rejects.
 		const allowed = KINDS.filter((kind) => kind !== 'invalid-file');
 		const accept = new Map(this.hints.get(service)?.accept);
 		const value = valueAt(this.part.content, place);
@@ -119,7 +125,7 @@ class HintReader {
 
 	private add(service: string, hint: Hints): void {
 		const before = this.hints.get(service);
-		// `healthcheck: true` says less than the Dockerfile does.
+		// Don't let `healthcheck: true` overwrite the more detailed health check from the Dockerfile.
 		if (!hint.healthcheck || !before?.healthcheck) this.hints.set(service, { ...before, ...hint });
 	}
 

@@ -15,17 +15,23 @@ import { hasFailed, isWaiting, settle } from './settle.ts';
 import { balancerLabel, hasOwnSite, sitesNeeding } from './sites.ts';
 import { Gaps, type Stage } from './stage.ts';
 
-/** @param isFine the stack is as good as before, so the next test can go on with this copy */
+/**
+ * The result of an update test. `isFine` is true if the stack is still healthy, so that the next test can reuse the
+ * swarm.
+ */
 export type Result = { run: Run; isFine: boolean };
 
 const LIMIT_MS = 1_800_000;
-/** A task that no node has taken by then is waiting for the one that it should replace. */
+/**
+ * An update counts as stuck if a new task has been pending for this long. The task is then waiting for the one that it
+ * should replace.
+ */
 const WAITING_MS = 15_000;
-/** Traefik asks for the services every 15 seconds. */
+/** How long to wait for sites to recover. Must be longer than the 15 seconds between Traefik's polls for services. */
 const RECOVER_MS = 18_000;
 const USUAL_INTERVAL_NS = 30e9;
 
-/** Replaces all tasks of a service with ones that are just as good. */
+/** Tests a rolling update of the service to a release that works. */
 export function* update(stage: Stage, service: Service): Steps<Result> {
 	const { copy, file } = stage;
 	const { name } = service;
@@ -43,7 +49,7 @@ export function* update(stage: Stage, service: Service): Steps<Result> {
 		isFine = yield* recover(stage, audience);
 		findings.push(...overlap, ...marks.lost(file));
 		if (audience.summary().failed > 0) findings.push(whyDropped(stage, service, audience, gaps.seconds(service)));
-		// It may have left something broken that only some visitors run into.
+		// Don't reuse the swarm after unexplained request failures, because some requests may still be failing.
 		isFine &&= !findings.some(({ cause }) => cause === 'dropsOthers');
 	} else {
 		yield* audience.lookAgain(RECOVER_MS);
@@ -67,8 +73,8 @@ export function* update(stage: Stage, service: Service): Steps<Result> {
 }
 
 /**
- * Rolls out a release that doesn't work. Where visitors or a health check could tell, it starts and never answers. Any other
- * service can only be expected to notice one that exits.
+ * Tests a rolling update to a broken release. If the service has a health check or serves a site, the release starts
+ * but never responds. Otherwise it exits, since nothing could detect a hang.
  */
 export function* brokenRelease(stage: Stage, service: Service): Steps<Result> {
 	const { copy, file, sites } = stage;
@@ -88,7 +94,7 @@ export function* brokenRelease(stage: Stage, service: Service): Steps<Result> {
 		yield* audience.lookAgain(RECOVER_MS);
 		const hasNoticed = copy.tasks(name).some((task) => task.createdAt >= from && hasFailed(task));
 		const rollsBack = copy.service(name)?.settings?.value.onFailure === 'rollback';
-		// Then a failed rollback is rolled back in turn, and ends as if the update had succeeded.
+		// With this setting, a failed rollback is itself rolled back, and the final state looks like a successful update.
 		const rollsForward = service.config.deploy?.rollback_config?.failure_action === 'rollback';
 		const [cause, keys]: [Cause, string] =
 			state.startsWith('rollback') || (hasNoticed && rollsBack && rollsForward)
@@ -98,7 +104,8 @@ export function* brokenRelease(stage: Stage, service: Service): Steps<Result> {
 					: hasCheck
 						? ['passesCheck', 'healthcheck']
 						: ['unnoticed', ''];
-		// A new version may have converted the data, so rolling it back unattended can do harm.
+		// By default, don't expect databases to roll back automatically, because the new version may have migrated the
+		// data.
 		const mayRollBack = service.hints.rollback ?? service.image.database === undefined;
 		const isManual = !mayRollBack && cause !== 'rollbackFails' && !rollsBack;
 		const level = !service.runsAlone && !isManual && isHarmed(service, audience) ? 'error' : 'warning';
@@ -107,7 +114,8 @@ export function* brokenRelease(stage: Stage, service: Service): Steps<Result> {
 			service: name,
 			count: good
 		});
-		// If the image has a check of its own, Swarm stops after the first tasks. That's no help if those were all that it had.
+		// An unknown image may have its own health check, which would stop the update after the first batch. That doesn't
+		// help if the first batch replaces all tasks.
 		const { order, parallelism = 1 } = service.config.deploy?.update_config ?? {};
 		const losesAll = !rollsBack && order !== 'start-first' && (parallelism === 0 || parallelism >= replicas);
 		const mayHaveCheck =
@@ -132,10 +140,13 @@ export function* brokenRelease(stage: Stage, service: Service): Steps<Result> {
 	return { run, isFine };
 }
 
-/** Visitors are still getting errors. */
+/** Returns true if requests are still failing. Failures of admin tools don't count. */
 const isHarmed = ({ isTool }: Service, audience: Audience): boolean => !isTool && audience.isFailing();
 
-/** Visitors come less often if the update will take minutes. */
+/**
+ * Starts simulated traffic to the sites that depend on a service. Lowers the request rate if the update will take
+ * minutes.
+ */
 function* invite({ copy, sites, services }: Stage, service: Service, everyMs: number): Steps<Audience> {
 	const { healthcheck, deploy } = service.config;
 	const { delay = 0, monitor = 0 } = deploy?.update_config ?? {};
@@ -147,7 +158,7 @@ function* invite({ copy, sites, services }: Stage, service: Service, everyMs: nu
 	return audience;
 }
 
-/** @returns the state in which the update has ended, or got stuck */
+/** Updates a service and waits until the update ends or gets stuck. Returns the final update state. */
 function* rollOut({ copy }: Stage, { name }: Service, flags: string): Steps<string> {
 	yield* copy.run(`docker service update --detach ${flags} ${shellQuote(copy.nameOf(name))}`);
 	yield* copy.wait(500);
@@ -194,12 +205,13 @@ function whyDropped(
 	const failures = audience.visits.flatMap(({ failure }) => failure ?? []);
 	const tasks = copy.running(name);
 	const hasCheck = tasks.some((task) => copy.containerOf(task)?.health !== undefined);
-	// Otherwise, the errors would have ended once the new tasks were listening.
+	// If connections were refused and the failures have since stopped, the new tasks got requests before they were
+	// listening.
 	const wasEarly = !audience.isFailing() && failures.some((failure) => failure.why === 'not listening');
 	const isProxied = audience.sites.some(({ service: behind, proxy }) => behind === name && proxy !== '');
 	const choose = (): [Cause, Level, keys: string] => {
 		if (service.runsAlone) return ['needsDowntime', 'warning', ''];
-		// Two tasks can't have the same port of a node.
+		// Host-mode ports make downtime unavoidable, because the old and the new task can't bind the same port.
 		if (config.ports?.some(({ mode }) => mode === 'host')) return ['needsDowntime', 'warning', 'ports'];
 		if (gap > 0 && tasks.length === 1) return ['stopsFirst', 'error', 'deploy.update_config.order'];
 		if (gap > 0) return ['allAtOnce', 'error', 'deploy.update_config.parallelism'];

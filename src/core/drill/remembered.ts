@@ -5,7 +5,7 @@ import type { Report } from './report.ts';
 import { progressText } from './terminal-report.ts';
 
 type Request = Omit<Order, keyof Blueprint>;
-/** It yields what it's doing. */
+/** A running drill, which yields progress messages. */
 export type Drilling = Generator<string, Report | CannotDrill, void>;
 
 interface Memory {
@@ -18,7 +18,10 @@ interface Memory {
 const MOST_REMEMBERED = 24;
 const memories: Memory[] = [];
 
-/** Undo and the time machine live through the same command again. So each drill is kept with all that it has asked its machine. */
+/**
+ * Runs a drill, or replays a cached result if the request and all files and variables that it read are unchanged. Undo
+ * and seeking rerun the same command, so this saves them from repeating the drill.
+ */
 export function* rememberedDrill(request: Request, blueprint: Blueprint): Drilling {
 	const key = JSON.stringify([request, blueprint]);
 	const known = memories.find(
@@ -29,7 +32,7 @@ export function* rememberedDrill(request: Request, blueprint: Blueprint): Drilli
 		return known.result;
 	}
 	const asked: Memory['asked'] = [];
-	// Each trial of patches asks again, and must get the same answer.
+	// Read each file and variable only once, so that all patch trials see the same values.
 	const noting = (ask: 'read' | 'variable') => (name: string) => {
 		const earlier = asked.find((one) => one[0] === ask && one[1] === name);
 		if (!earlier) asked.push([ask, name, request[ask](name)]);

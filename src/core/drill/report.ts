@@ -20,7 +20,7 @@ export type Kind =
 
 export type Level = 'error' | 'warning';
 
-/** Everything that the drill can find, with its kind and the step of the course that teaches it. */
+/** Every problem that the drill can find, with its kind and the lesson step that explains it. */
 export const CAUSES = {
 	unknownHint: ['invalid-hint', 'ship-drill/'],
 	hintValue: ['invalid-hint', 'ship-drill/'],
@@ -83,14 +83,14 @@ export type Cause = keyof typeof CAUSES;
 
 export const KINDS: readonly Kind[] = [...new Set(Object.values(CAUSES).map(([kind]) => kind))].sort();
 
-/** What a sentence of the report can mention. Each one only uses some of it. */
+/** Values for the report's message templates. Each message uses only some of them. */
 export interface Facts {
-	/** As the file calls it; '' if it isn't about one. */
+	/** The service's name in the stack file, or '' if the message isn't about a service. */
 	service: string;
 	node: string;
-	/** Of a key, a volume, an image, a site or the like. */
+	/** Name of the key, volume, image or site that the message is about. */
 	name: string;
-	/** Docker's or a program's own words, or a value. */
+	/** A message from Docker or a program, or a value to quote. */
 	detail: string;
 	count: number;
 	total: number;
@@ -108,22 +108,22 @@ export const factsOf = (given: Partial<Facts>): Facts => ({
 	...given
 });
 
-/** Why a remedy is only suggested: something that the author has to confirm, provide or do. */
+/** Something that the user has to confirm, provide or do before a suggested fix can be applied. */
 export type Condition = 'overlap' | 'rollback' | 'server' | 'check' | 'data' | 'room' | 'version' | 'byHand';
 
 export interface Finding extends Facts {
 	cause: Cause;
 	kind: Kind;
 	level: Level;
-	/** From 1. With several stack files, it counts on through all of them. */
+	/** One-based line number. With several stack files, the numbering continues from one file to the next. */
 	line: number;
-	/** IDs; the step is '' for the whole lesson. */
+	/** The lesson and step that explain the finding. `step` is '' to refer to the whole lesson. */
 	lesson: { id: string; step: string };
-	/** The assumptions of the report without which it might not be there. */
+	/** The assumptions that this finding depends on. If one is wrong, the finding may not apply. */
 	restsOn?: Assumption[];
-	/** What keeps its advice from becoming a patch. It's never empty. */
+	/** The unmet conditions that prevent an automatic fix. Never empty if present. */
 	conditions?: Condition[];
-	/** The stack file accepts it, for this reason, which can be ''. */
+	/** The user's reason for accepting this finding, possibly ''. Undefined if it isn't accepted. */
 	accepted?: string;
 }
 
@@ -157,32 +157,32 @@ export type Guess =
 	| 'noPage'
 	| 'noVisitors';
 
-/** Something that the drill couldn't know. */
+/** Something that the drill had to assume, such as the value of an unset variable. */
 export interface Assumption extends Facts {
 	guess: Guess;
 }
 
 export const assumption = (guess: Guess, facts: Partial<Facts>): Assumption => ({ ...factsOf(facts), guess });
 
-/** Something that the drill does to the stack. */
+/** Identifies one of the drill's tests. */
 export interface Test {
 	type: 'deploy' | 'update' | 'release' | 'power' | 'leader';
-	/** '' for the whole stack. */
+	/** The service under test, or '' if the test covers the whole stack. */
 	service: string;
 }
 
-/** What happened, apart from the findings. */
+/** A summary of what happened in a test, such as how long a service took to recover. */
 export interface Outcome extends Facts {
 	how: 'started' | 'updated' | 'gap' | 'rolledBack' | 'keptRunning' | 'cameBack' | 'tookOver';
 }
 
 export const outcome = (how: Outcome['how'], facts: Partial<Facts>): Outcome => ({ ...factsOf(facts), how });
 
-/** How the visitors fared during a test. */
+/** Counts of the simulated requests during a test. */
 export interface Visits {
 	served: number;
 	failed: number;
-	/** Equal stretches of the test: whether somebody failed in each. */
+	/** The test's duration divided into equal intervals. An entry is true if a request failed in that interval. */
 	strip: boolean[];
 }
 
@@ -191,37 +191,37 @@ export interface Run extends Test {
 	findings: Finding[];
 	visits: Visits;
 	recording: Recording;
-	/** When the test began in the recording. */
+	/** Virtual time in the recording at which the test started. */
 	from: number;
-	/** The machine that it has taken away. */
+	/** The machine that the test stopped or powered off. */
 	stopped?: string;
 }
 
 export interface Report {
-	/** The swarm that it ran on. Processors and GiB are those of its largest node. */
+	/** The swarm that the drill ran on. `cpus` and `memory` (in GiB) are the maximums over its nodes. */
 	swarm: { managers: number; workers: number; cpus: number; memory: number; era: string };
 	runs: Run[];
-	/** Those about the file itself, which no run has. */
+	/** Findings about the stack file itself, which don't belong to a test run. */
 	fileFindings: Finding[];
 	assumptions: Assumption[];
-	/** At most one for each service. */
+	/** The tested patches, at most one per service. */
 	patches: Patch[];
-	/** If there are any: the stack files with all of them, and what the drill still finds there. */
+	/** The stack files with all patches applied, and the findings that remain. Undefined if there are no patches. */
 	patched?: { sources: Source[]; findings: Finding[] };
 }
 
-/** A drill that's under way. */
+/** The state of a running drill. */
 export interface Progress {
-	/** So far. */
+	/** The results so far. */
 	report: Report;
 	test: Test;
-	/** The number of tests. It can shrink: a service that doesn't start isn't tested further. */
+	/** The expected number of tests. It can shrink, because a service that doesn't start isn't tested further. */
 	total: number;
-	/** Once all tests have run: which trial of patches is under way, from 1, and how many of its tests have ended. */
+	/** Progress of the current patch trial, whose `number` starts at 1. Undefined until all initial tests have run. */
 	trial?: { number: number; ended: number; total: number };
 }
 
-/** What else goes wrong with a service for the same reason. */
+/** For each cause, the follow-on findings that it explains. The report omits them for the same service. */
 const CONSEQUENCES: Partial<Record<Cause, readonly Cause[]>> = {
 	separateCopies: ['volumeStays', 'folderStays'],
 	sameFiles: ['exits', 'unhealthy', 'updateFails'],
@@ -235,14 +235,20 @@ const follows = (found: Finding, other: Finding): boolean =>
 		(other.level === 'error' || found.level === 'warning') &&
 		(CONSEQUENCES[other.cause]?.includes(found.cause) ?? false));
 
-/** A mistake in an anchor is in every service that uses it, and a file that only extends another one lacks all its images. */
+/**
+ * Returns true if two services have the same validation error. This happens with a shared YAML anchor, or an override
+ * file without images.
+ */
 const repeats = (found: Finding, other: Finding): boolean =>
 	found.cause === 'invalid' &&
 	other.cause === 'invalid' &&
 	found.service !== other.service &&
 	(found.line === other.line || [found, other].every(({ detail }) => detail.endsWith('no image specified')));
 
-/** Errors first, then by line. Of what several runs have found, the first and worst counts. */
+/**
+ * Returns all findings, errors first and then by line. Of duplicates from several test runs, keeps the first with the
+ * highest severity.
+ */
 function allFindingsOf({ fileFindings, runs }: Report): Finding[] {
 	const ofRuns = new Map<string, Finding>();
 	for (const found of runs.flatMap(({ findings }) => findings)) {

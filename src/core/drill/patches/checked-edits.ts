@@ -4,7 +4,7 @@ import type { StackFile } from '../stack-file.ts';
 import { differences } from './differences.ts';
 import { edited, type Edit } from './edits.ts';
 
-/** The keys that an edit may change. A new label only names its own key. */
+/** Returns the YAML paths that an edit is allowed to change. Adding a label may only change that label's key. */
 function placesOf(service: string, edit: Edit): Place[] {
 	const place = ['services', service, ...edit.keys.split('.')];
 	const isLabel = 'add' in edit && place.at(-1) === 'labels';
@@ -12,7 +12,10 @@ function placesOf(service: string, edit: Edit): Place[] {
 	return edit.since === undefined ? own : [...own, ['version']];
 }
 
-/** Whether Docker's loader accepts both versions of a stack, and finds no difference outside the keys that the edits name. */
+/**
+ * Returns true if Docker's loader accepts both versions of a stack, and they differ only in the keys that `edits`
+ * target.
+ */
 export function changesOnly(
 	file: StackFile,
 	versions: readonly [before: readonly Source[], after: readonly Source[]],
@@ -25,7 +28,7 @@ export function changesOnly(
 	return differences(before, after).every((place) => named.some((keys) => keys.every((key, i) => place[i] === key)));
 }
 
-/** Makes the edits of a patch. @returns undefined if Docker would see any other change */
+/** Applies edits to the stack files. Returns undefined if that fails or would change any other value. */
 export function checkedEdits(
 	file: StackFile,
 	sources: readonly Source[],

@@ -1,5 +1,6 @@
-// A trial can't show that a program migrates its database or must run alone. So overlap, replicas and automatic rollbacks need a
-// known image or the author's hint. Without one, they're suggestions.
+// Decides whether a fix is safe to apply automatically. Tests can't reveal that a program migrates its database or must
+// run alone. So overlapping tasks, extra replicas and automatic rollbacks are only suggested, unless the image is known
+// to be safe or the user provides a hint.
 import type { Cause, Condition } from '../report.ts';
 import { checkOf, type Service } from '../services.ts';
 import { hasOwnSite } from '../sites.ts';
@@ -10,7 +11,7 @@ import { hasLocalData, isKnownSafe, writableMounts } from './known-safe.ts';
 import { fitsOneNode, hasRoom, MOST_EXTRA_TASKS } from './room.ts';
 import { CONDITION_HINTS } from './suggestion.ts';
 
-/** Whether each condition of a change is met. */
+/** Returns the preconditions of a fix, and whether each is met. */
 type Needs = (service: Service, stage: Stage) => Partial<Record<Condition, boolean>>;
 
 const mayOverlap = (service: Service, { setup }: Stage): boolean =>
@@ -19,7 +20,10 @@ const mayOverlap = (service: Service, { setup }: Stage): boolean =>
 const getsCheck = (service: Service, stage: Stage): boolean =>
 	checkOf(service) !== '' || builtInCheck(service) !== undefined || healthCheckFor(service, stage).length > 0;
 
-/** Without a health check, more tasks only trade a certain gap for one that depends on the stand-in's guessed start. */
+/**
+ * Returns false for a stand-in image that serves requests without a health check. Whether extra tasks avoid downtime
+ * would then depend on a guessed startup time.
+ */
 const showsReadiness = (service: Service, stage: Stage): boolean =>
 	!stage.setup.standIns.has(service.name) || !hasOwnSite(service, stage.sites) || getsCheck(service, stage);
 
@@ -37,7 +41,8 @@ const rollBack: Needs = (service, stage) => {
 	const isServer = isSafe || hints.job === false || config.ports !== undefined || hasOwnSite(service, stage.sites);
 	return {
 		rollback: hints.rollback ?? isSafe,
-		// Swarm takes a task that ends for a failure, so it would roll back a one-off task that we haven't recognised.
+		// Require evidence that the service is a server. Swarm treats an exiting task as a failed update, so it would roll
+		// back a one-off job.
 		server: isServer || !mayEnd,
 		room: config.deploy?.rollback_config?.order !== 'start-first' || hasRoom(service, stage.setup, 1)
 	};
@@ -47,13 +52,15 @@ const NEEDS: Partial<Record<Cause, Needs>> = {
 	stopsFirst: startFirst,
 	dropsOthers: (service, stage) =>
 		service.config.deploy?.update_config?.order === 'start-first' ? {} : startFirst(service, stage),
-	// Updating one task at a time also runs two releases side by side, but needs no room.
+	// Lowering `parallelism` to 1 adds no extra task, so it needs no spare capacity or shared data. The other conditions
+	// still apply.
 	allAtOnce: (service, stage) => ({
 		...startFirst(service, stage),
 		...((service.config.deploy?.update_config?.parallelism ?? 1) !== 1 && { data: true, room: true })
 	}),
 	oneReplica(service, stage) {
-		// A second node might lack files that the drill has made up.
+		// Without a hint, only add a replica to a plain web server. Other services may need files that a second node
+		// doesn't have.
 		const onlyServes = servingImage(service, stage) !== '' && writableMounts(service).length === 0;
 		return {
 			overlap: service.hints.alone === false || (onlyServes && mayOverlap(service, stage)),
@@ -71,7 +78,7 @@ const NEEDS: Partial<Record<Cause, Needs>> = {
 	onWorker: (service, { setup }) => ({ room: fitsOneNode(service, setup) })
 };
 
-/** What the author has to confirm or provide before the advice for a finding is safe to follow. */
+/** Returns the conditions that the user still has to confirm or meet before a finding's advice is safe to follow. */
 export function openConditions(cause: Cause, service: Service, stage: Stage): Condition[] {
 	const needs = Object.entries(NEEDS[cause]?.(service, stage) ?? {}) as [Condition, boolean][];
 	const open = needs.flatMap(([condition, isMet]) => (isMet ? [] : [condition]));

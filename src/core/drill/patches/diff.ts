@@ -2,13 +2,13 @@ import { structuredPatch, type StructuredPatchHunk } from 'diff';
 import { linesOf } from '../lines.ts';
 import type { Source } from '../order.ts';
 
-/** A last line hasn't changed just because it has got a line end. */
+/** Normalises line endings and adds a final newline, so that neither shows up as a change in the diff. */
 const withLineEnds = (text: string): string =>
 	linesOf(text)
 		.join('\n')
 		.replace(/(?<!\n)$/, '\n');
 
-/** What differs in each file that has changed. A hunk's lines begin with ' ', '+' or '-'. */
+/** Returns the diff hunks of each changed file. A hunk's lines begin with ' ', '+' or '-'. */
 export function changesOf(
 	before: readonly Source[],
 	after: readonly Source[],

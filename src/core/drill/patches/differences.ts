@@ -6,7 +6,7 @@ function entriesIn(value: unknown): Map<string, unknown> | undefined {
 	return new Map(Object.entries(value));
 }
 
-/** The keys whose values differ between two versions of a stack. A list counts as one value. */
+/** Returns the paths of the keys whose values differ between two versions of a stack. Lists are compared as a whole. */
 export function differences(before: unknown, after: unknown, place: Place = []): Place[] {
 	if (Array.isArray(before) && Array.isArray(after)) {
 		const isSame = before.length === after.length && before.every((item, i) => !differences(item, after[i])[0]);

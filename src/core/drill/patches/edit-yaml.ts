@@ -1,5 +1,5 @@
-// Changes one value in a YAML text. `yaml` says where everything is. Printing its document would reformat other lines, so
-// only the new text is put in.
+// Changes a single value in YAML text and preserves all other formatting. The `yaml` package is used to find source
+// positions, and the new text is spliced in, because printing the whole document would reformat it.
 import { isAlias, isMap, isScalar, isSeq, parseDocument, stringify, visit } from 'yaml';
 import type { Document, ParsedNode, Scalar, YAMLMap, YAMLSeq } from 'yaml';
 
@@ -7,12 +7,15 @@ export type Value = string | number | boolean | null | Value[] | { [key: string]
 
 type Collection = YAMLMap.Parsed | YAMLSeq.Parsed;
 
-/** Scalars are read as text, so that `03:30`, `0440` and long numbers are compared as the author wrote them. */
+/** Parses YAML with scalars as strings, so that `03:30`, `0440` and long numbers are compared exactly as written. */
 const parse = (text: string): Document.Parsed =>
 	parseDocument(text, { schema: 'failsafe', customTags: ['null'], merge: true, logLevel: 'silent' });
-/** New values are quoted wherever YAML 1.1 needs it, which older Docker clients read. */
+/** Options for printing new values. Quoting follows YAML 1.1, because older Docker clients use that version. */
 const PRINTING = { version: '1.1', lineWidth: 0, aliasDuplicateObjects: false } as const;
-/** Docker's loader has already refused files whose aliases explode. */
+/**
+ * Disables the limit on alias expansion. This is safe because Docker's loader has already rejected files with excessive
+ * aliasing.
+ */
 const ANY_ALIASES = { maxAliasCount: -1 };
 
 const isObject = (value: Value | undefined): value is Record<string, Value> =>
@@ -21,7 +24,10 @@ const isObject = (value: Value | undefined): value is Record<string, Value> =>
 export const valueAt = (value: Value | undefined, path: readonly string[]): Value | undefined =>
 	path.reduce((within, key) => (isObject(within) && Object.hasOwn(within, key) ? within[key] : undefined), value);
 
-/** A text block that ends the file without a line end. Docker's value then has none either, but `yaml` adds one. */
+/**
+ * Finds a block scalar that ends the file without a final newline. The `yaml` package adds a newline to such a value,
+ * but Docker doesn't.
+ */
 function unfinishedBlock(text: string, document = parse(text)): Scalar | undefined {
 	let found: Scalar | undefined;
 	visit(document, {
@@ -32,7 +38,7 @@ function unfinishedBlock(text: string, document = parse(text)): Scalar | undefin
 	return found;
 }
 
-/** A file's values, with numbers and booleans as text; undefined if `yaml` can't read it. */
+/** Parses a YAML file, keeping numbers and booleans as strings. Returns undefined if the file is invalid. */
 export function contentOf(text: string): Value | undefined {
 	const document = parse(text);
 	const block = unfinishedBlock(text, document);
@@ -40,7 +46,7 @@ export function contentOf(text: string): Value | undefined {
 	try {
 		return document.errors.length > 0 ? undefined : (document.toJS(ANY_ALIASES) as Value);
 	} catch {
-		// An alias leads nowhere, or `<<` names something that isn't a mapping.
+		// `toJS` throws if an alias is undefined, or if `<<` refers to something other than a mapping.
 		return undefined;
 	}
 }
@@ -50,7 +56,7 @@ const withValue = (within: Value | undefined, [key, ...rest]: readonly string[],
 		? value
 		: { ...(isObject(within) && within), [key]: withValue(valueAt(within, [key]), rest, value) };
 
-/** The order of keys doesn't count. */
+/** Serialises a value for comparison, ignoring the order of keys. */
 const canonical = (value: Value | undefined): string =>
 	JSON.stringify(value, (_, one: Value) =>
 		isObject(one)
@@ -60,13 +66,13 @@ const canonical = (value: Value | undefined): string =>
 				: String(one)
 	);
 
-/** @returns undefined if that can't be done without changing any other value */
+/** Sets the value at `path` and returns the new text, or undefined if that would also change another value. */
 export function setValue(text: string, path: readonly string[], value: Value): string | undefined {
 	const before = contentOf(text);
 	if (before === undefined) return undefined;
 	const wanted = withValue(before, path, value);
 	let edited: string | undefined = text;
-	// An anchor or an alias on the way takes a step of its own.
+	// Edit in several steps, because each anchor or alias along the path has to be unshared first.
 	for (let step = 0; step <= 3 * path.length && edited !== undefined; step++) {
 		const content = contentOf(edited);
 		if (content === undefined) break;
@@ -76,13 +82,13 @@ export function setValue(text: string, path: readonly string[], value: Value): s
 	return undefined;
 }
 
-/** The value that a mapping itself has for a key. */
+/** Returns a mapping's own value for `key`, ignoring values merged in with `<<`. */
 const ownNode = (map: YAMLMap.Parsed, key: string): ParsedNode | undefined =>
 	map.items.find((pair) => isScalar(pair.key) && pair.key.source === key)?.value ?? undefined;
 
 const isBlock = (node: ParsedNode): node is Collection & { flow: false } => (isMap(node) || isSeq(node)) && !node.flow;
 
-/** Moves all lines but the first to the right, or to the left if `by` is negative. */
+/** Indents all lines except the first by `by` spaces. A negative number removes indentation. */
 const shifted = (text: string, by: number): string =>
 	text.replace(/\n( *)(?=.)/g, (_, spaces: string) => `\n${' '.repeat(Math.max(0, spaces.length + by))}`);
 
@@ -90,7 +96,7 @@ class Editor {
 	private readonly document: Document.Parsed;
 	private readonly newline: string;
 	private readonly isJson: boolean;
-	/** Spaces per level. */
+	/** Number of spaces per indentation level. */
 	private indent = 2;
 
 	constructor(private readonly text: string) {
@@ -106,7 +112,8 @@ class Editor {
 			const wanted = withValue(undefined, path.slice(depth + 1), value);
 			const node = ownNode(map, key);
 			if (!node) {
-				// `<<` only merges one level, so a new key would hide all that it has inherited.
+				// Copy an inherited collection before changing it. `<<` is a shallow merge, so a new key would replace the
+				// whole inherited value.
 				const inherited = this.resolved(this.inheritedNode(map, key));
 				return isMap(inherited) || isSeq(inherited)
 					? this.insert(map, `${key}:${this.copyOf(inherited, map)}`)
@@ -126,7 +133,7 @@ class Editor {
 		return isAlias(node) ? (node.resolve(this.document) as ParsedNode | undefined) : node;
 	}
 
-	/** The value that a mapping gets through `<<`. The first source that has the key wins. */
+	/** Returns the value that a mapping inherits for `key` through `<<`. The first source that has the key wins. */
 	private inheritedNode(map: YAMLMap.Parsed, key: string): ParsedNode | undefined {
 		const merged = this.resolved(ownNode(map, '<<'));
 		for (const item of isSeq(merged) ? merged.items : [merged]) {
@@ -137,13 +144,13 @@ class Editor {
 		return undefined;
 	}
 
-	/** The author's text for a collection, in a form that can follow a key's colon in `parent`. */
+	/** Returns a copy of a collection's source text, formatted to follow a key's colon in `parent`. */
 	private copyOf(node: Collection, parent: YAMLMap.Parsed): string {
 		if (isMap(node) && node.anchor) return ` *${node.anchor}`;
 		if (parent.flow) return ` ${this.copyInFlow(node)}`;
 		const [from] = node.range;
 		let copy = this.text.slice(from, node.flow ? this.endOf(node) : this.lineEnd(this.endOf(node)));
-		// Later aliases must still lead to the original, so the copy has no anchors.
+		// Remove anchors from the copy, so that later aliases still refer to the original.
 		const anchors: number[] = [];
 		visit(node, {
 			Value: (_, { anchor, range }) => {
@@ -175,7 +182,7 @@ class Editor {
 		if (isSeq(node) && Array.isArray(value) && value.length > node.items.length)
 			return this.append(node, value.slice(node.items.length));
 		if (isSeq(node) && Array.isArray(value) && node.items.length === 1) return this.replace(node.items[0]!, value[0]!);
-		// Replacing several lines would drop the comments between them.
+		// Refuse to replace a block collection, because comments inside it would be lost.
 		if (isBlock(node)) return undefined;
 		const [from, to] = node.range;
 		if (from === to) return this.splice(this.blankBefore(from), this.blankBefore(from), ` ${this.inFlow(value)}`);
@@ -191,7 +198,7 @@ class Editor {
 			.slice(1, -1);
 	}
 
-	/** @param more a mapping or a list, like the collection */
+	/** Appends the entries of `more` to a mapping or list. `more` must be the same kind of collection. */
 	private append(collection: Collection, more: Value): string {
 		if (!collection.flow) {
 			const lines = stringify(more, { ...PRINTING, indent: this.indent }).trimEnd();
@@ -204,12 +211,12 @@ class Editor {
 		return this.insert(collection, entries.replaceAll(`\n${step}`, lineStart), ',');
 	}
 
-	/** Adds entries to a collection. Their lines are already indented, except for the first. */
+	/** Inserts the text `entries` into a collection. All its lines except the first must already be indented. */
 	private insert(collection: Collection, entries: string, comma = ', '): string {
 		const last = this.lastIn(collection);
 		if (collection.flow) {
 			const at = last ? this.endOf(last) : collection.range[0] + 1;
-			// Docker would take a comma right after a colon for a part of the key.
+			// Add a space after a trailing colon. Otherwise, Docker would parse the comma as part of the key.
 			return this.splice(at, at, (this.text[at - 1] === ':' ? ' ' : '') + (last ? comma : '') + entries);
 		}
 		const lineStart = this.lineAt(this.columnOf(collection));
@@ -222,14 +229,17 @@ class Editor {
 		return at === this.text.length && unfinishedBlock(result) ? result + this.newline : result;
 	}
 
-	/** Whether a new line after the node would change a text block: one that keeps its empty lines, or has no last line end. */
+	/**
+	 * Returns true if the node ends in a block scalar whose value would change if a line were added after it. This
+	 * applies to `|+` and `>+` blocks, and to blocks without a final newline.
+	 */
 	private endsInOpenText(node: ParsedNode): boolean {
 		if (isBlock(node)) return this.endsInOpenText(this.lastIn(node)!);
 		const written = this.text.slice(node.range[0], node.range[1]);
 		return /^[|>]/.test(written) && (/^.\d?\+/.test(written) || !written.endsWith('\n'));
 	}
 
-	/** Puts a mapping that others use under `<<`, so that keys beside it only count here. */
+	/** Moves a shared mapping under a `<<` merge key, so that keys can be added without affecting its other users. */
 	private unshare(node: ParsedNode, parent: YAMLMap.Parsed): string {
 		const from = isAlias(node) ? node.range[0] : this.text.lastIndexOf(`&${node.anchor!}`, node.range[0]);
 		const to = this.endOf(node);
@@ -251,7 +261,9 @@ class Editor {
 		return pair?.value ?? pair?.key;
 	}
 
-	/** Without the comments and empty lines after it, which usually belong to what follows. */
+	/**
+	 * Returns a node's end offset, excluding trailing comments and blank lines, which usually belong to the next node.
+	 */
 	private endOf(node: ParsedNode): number {
 		const last = isBlock(node) && this.lastIn(node);
 		return last ? this.endOf(last) : this.blankBefore(node.range[1]);

@@ -3,25 +3,25 @@ import { contentOf, setValue, valueAt, type Value } from './edit-yaml.ts';
 
 /** A change to a service: it sets a value, or adds entries to a list. Labels are given as `key=value`. */
 export type Edit = {
-	/** Such as `deploy.replicas`. */
+	/** Dotted path within the service, such as `deploy.replicas`. */
 	keys: string;
-	/** It needs at least `version: "3.x"`. */
+	/** Minimum minor version of the Compose format that the edit needs, such as 4 for "3.4". */
 	since?: number;
 } & ({ set: Value } | { add: readonly string[] });
 
-/** @returns undefined if one of the edits can't be made safely */
+/** Applies edits to a service and returns the new stack files, or undefined if an edit can't be made safely. */
 export function edited(sources: readonly Source[], service: string, edits: readonly Edit[]): Source[] | undefined {
 	let texts = sources.map(({ text }) => text);
 	for (const edit of edits) {
 		const path = ['services', service, ...edit.keys.split('.')];
-		// The last of the files that say most about it.
+		// Edit the file that defines the longest prefix of the path. On a tie, use the last such file.
 		const depths = texts
 			.map(contentOf)
 			.map((content) => path.findLastIndex((_, i) => valueAt(content, path.slice(0, i + 1)) !== undefined));
 		const index = depths.lastIndexOf(Math.max(...depths));
 		const text = editText(texts[index]!, path, edit);
 		if (text === undefined) return undefined;
-		// Docker only merges files with the same version.
+		// Raise the version in all files, because Docker only merges files with the same version.
 		texts = texts.with(index, text).map((one) => withVersion(one, edit.since));
 	}
 	return sources.map(({ name }, i) => ({ name, text: texts[i]! }));
@@ -29,7 +29,7 @@ export function edited(sources: readonly Source[], service: string, edits: reado
 
 function editText(text: string, path: readonly string[], edit: Edit): string | undefined {
 	const old = valueAt(contentOf(text), path) ?? [];
-	// A variable is the owner's way to choose.
+	// Don't overwrite a value that uses a variable, because the user wants it to be configurable.
 	if ('set' in edit) return JSON.stringify(old).includes('$') ? undefined : setValue(text, path, edit.set);
 	if (Array.isArray(old)) return setValue(text, path, [...old, ...edit.add.filter((entry) => !old.includes(entry))]);
 	return edit.add.reduce<string | undefined>((soFar, entry) => {
@@ -38,7 +38,10 @@ function editText(text: string, path: readonly string[], edit: Edit): string | u
 	}, text);
 }
 
-/** Without a version, or with "3", Docker takes its newest. */
+/**
+ * Raises the file's Compose version to at least 3.`since`. A missing version or plain "3" is left alone, because Docker
+ * treats it as the newest.
+ */
 function withVersion(text: string, since: number | undefined): string {
 	if (since === undefined) return text;
 	const version = valueAt(contentOf(text), ['version']);

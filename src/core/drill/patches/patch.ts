@@ -1,7 +1,7 @@
 import type { Source } from '../order.ts';
 import type { Finding, Run } from '../report.ts';
 
-/** A finding that a patch has removed, with the same test before and after it. */
+/** Evidence that a patch fixes a finding: the results of the same test before and after the patch. */
 export interface Proof {
 	finding: Finding;
 	before: Run;
@@ -11,12 +11,12 @@ export interface Proof {
 /** A tested change to one service. */
 export interface Patch {
 	service: string;
-	/** All stack files, with only this change. */
+	/** All stack files with only this patch applied. */
 	sources: Source[];
 	proofs: Proof[];
 }
 
-/** The patch that removes a finding. */
+/** Returns the patch that fixes a finding, and its proof, or undefined if there's no such patch. */
 export function patchFor(patches: readonly Patch[], found: Finding): { patch: Patch; proof: Proof } | undefined {
 	for (const patch of patches)
 		for (const proof of patch.proofs)

@@ -7,7 +7,7 @@ import { healthCheckFor } from './health-check.ts';
 import { hasLocalData } from './known-safe.ts';
 import { usesHostPorts } from './room.ts';
 
-/** Edits that may remove a finding. They haven't been tested yet. */
+/** Proposed edits for a finding, which haven't been tested yet. */
 export interface Remedy {
 	finding: Finding;
 	edits: Edit[];
@@ -17,14 +17,17 @@ interface Case {
 	service: Service;
 	stage: Stage;
 	finding: Finding;
-	/** Adds a health check, if the service lacks one and we know one that works. */
+	/** Edits that add a health check. Empty if the service already has a check, or no reliable check is known. */
 	check: Edit[];
 }
 
 const UPDATE = 'deploy.update_config';
 const ROLL_BACK: Edit = { keys: `${UPDATE}.failure_action`, set: 'rollback' };
 
-/** A trial only shows harm that's simulated. Whatever else could go wrong has to be ruled out here, or in conditions.ts. */
+/**
+ * The edits to try for each cause. Testing a patch only catches problems that are simulated, so all other risks must be
+ * ruled out here or in conditions.ts.
+ */
 const REMEDIES: Partial<Record<Cause, (it: Case) => Edit[]>> = {
 	stopsFirst: (it) => withGentleUpdate(startFirst(it), it),
 	allAtOnce: (it) => withGentleUpdate(oneByOne(it), it),
@@ -43,7 +46,7 @@ const REMEDIES: Partial<Record<Cause, (it: Case) => Edit[]>> = {
 		!service.runsAlone && !hasLocalData(service) ? [{ keys: 'deploy.restart_policy.condition', set: 'any' }] : []
 };
 
-/** For the findings that have a safe one. */
+/** Returns a proposed fix for each finding that can be fixed safely. */
 export const remediesFor = (report: Report, stage: Stage): Remedy[] =>
 	findingsOf(report).flatMap((finding) => {
 		if (finding.conditions) return [];
@@ -56,7 +59,7 @@ export const remediesFor = (report: Report, stage: Stage): Remedy[] =>
 const withGentleUpdate = (edits: Edit[], it: Case): Edit[] =>
 	edits.length > 0 ? [...edits, ...it.check, ...throughSwarm(it)] : [];
 
-/** Whoever has written `stop-first` may have a reason. */
+/** Sets the update order to `start-first`, unless the user has chosen an order explicitly. */
 function startFirst({ service }: Case): Edit[] {
 	if (service.config.deploy?.update_config?.order) return [];
 	return [{ keys: `${UPDATE}.order`, set: 'start-first', since: 4 }];
@@ -73,7 +76,10 @@ function oneByOne(it: Case): Edit[] {
 	return parallelism === 1 ? startFirst(it) : [{ keys: `${UPDATE}.parallelism`, set: 1 }];
 }
 
-/** Its data, or the address that visitors use, may be on a worker today. */
+/**
+ * Constrains the service to managers. Skips services with local data or host ports, which may have to stay on their
+ * current worker.
+ */
 function onManagers({ service, stage }: Case): Edit[] {
 	const { constraints = [] } = service.config.deploy?.placement ?? {};
 	const isTied = usesHostPorts(service, stage.setup) || service.data.some(({ type }) => type !== 'anonymous');
@@ -81,7 +87,10 @@ function onManagers({ service, stage }: Case): Edit[] {
 	return [{ keys: 'deploy.placement.constraints', set: ['node.role == manager'] }];
 }
 
-/** Lets Traefik send to the service's virtual IP. That would end sticky sessions. */
+/**
+ * Adds a label that makes Traefik send requests to the service's virtual IP. Skips services with sticky sessions, which
+ * this would break.
+ */
 function throughSwarm({ service, stage: { sites, services } }: Case): Edit[] {
 	const { labels, endpoint_mode: mode } = service.config.deploy ?? {};
 	const label = balancerLabel(service, sites, services);

@@ -1,7 +1,7 @@
 import type { Condition, Finding } from '../report.ts';
 import { patchFor, type Patch } from './patch.ts';
 
-/** The hint under `x-swarmlab` with which an author confirms a condition. */
+/** For each condition, the `x-swarmlab` key and value with which the user confirms that it's met. */
 export const CONDITION_HINTS: Partial<Record<Condition, readonly [key: string, value: boolean]>> = {
 	overlap: ['alone', false],
 	rollback: ['rollback', true],
@@ -9,6 +9,6 @@ export const CONDITION_HINTS: Partial<Record<Condition, readonly [key: string, v
 	check: ['healthcheck', true]
 };
 
-/** Whether the drill knows a remedy for a finding, but leaves the decision to the author. */
+/** Returns true if a finding has a known fix that's only suggested, not applied. */
 export const isSuggestion = (found: Finding, patches: readonly Patch[]): boolean =>
 	found.conditions !== undefined && !patchFor(patches, found);

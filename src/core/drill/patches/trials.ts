@@ -6,7 +6,7 @@ import { checkedEdits } from './checked-edits.ts';
 import type { Patch, Proof } from './patch.ts';
 import { remediesFor, type Remedy } from './remedies.ts';
 
-/** Stack files, with what all tests have found in them. */
+/** One version of the stack files, with the results of running all tests on it. */
 export interface Trial {
 	sources: Source[];
 	report: Report;
@@ -15,15 +15,19 @@ export interface Trial {
 
 type TryOut = (sources: Source[]) => Steps<Trial>;
 
-/** Each trial is a whole drill. */
+/** Maximum number of trials per search. Each trial is expensive, because it reruns all tests. */
 const MOST_TRIALS = 6;
 const MOST_SEARCHES = 3;
 
-/** Finds the remedies that help and break nothing. They're tried together, so most stacks take a single trial. */
+/**
+ * Finds the fixes that resolve findings without causing new ones. All fixes are tested together, so most stacks need
+ * only one trial.
+ */
 export function* findPatches(original: Trial, tryOut: TryOut): Steps<Pick<Report, 'patches' | 'patched'>> {
 	const remedies: Remedy[] = [];
 	let best = original;
-	// A remedy may have been dropped for another one's fault. The next drill mustn't find what this one could have.
+	// Search again if a fix was dropped, because another fix may have caused the problem. Otherwise, a second drill would
+	// find patches that this one missed.
 	for (let i = 0; i < MOST_SEARCHES; i++) {
 		const found = yield* search(best, tryOut);
 		if (!found) break;
@@ -34,7 +38,8 @@ export function* findPatches(original: Trial, tryOut: TryOut): Steps<Pick<Report
 	if (best === original) return { patches: [] };
 	const patches = [...new Set(remedies.map(({ finding }) => finding.service))].map((service): Patch => {
 		const own = remedies.filter(({ finding }) => finding.service === service);
-		// These can go as a side effect. Others could go by chance, because a task has landed elsewhere.
+		// Credit the patch for the kinds of finding that it targets, and for two kinds that it can fix as a side effect.
+		// Other findings may disappear by chance, when tasks move.
 		const kinds = ['update-drops-requests', 'bad-release-stays', ...own.map(({ finding }) => finding.kind)];
 		const proofs = findingsOf(original.report)
 			.filter((found) => found.service === service && kinds.includes(found.kind))
@@ -48,7 +53,7 @@ function* search(
 	base: Trial,
 	tryOut: TryOut
 ): Steps<{ trial: Trial; remedies: Remedy[]; hasDropped: boolean } | undefined> {
-	/** Each remedy that has been thought of, with the report that has its finding. */
+	/** Maps each fix proposed so far to the report that contains its finding. */
 	const origins = new Map<Remedy, Report>();
 	function newRemedies({ sources, report, stage }: Trial): Remedy[] {
 		if (!stage) return [];
@@ -68,11 +73,12 @@ function* search(
 		try {
 			trial = yield* tryOut(applied(base, remedies));
 		} catch (error) {
-			// The patches have taken the stack beyond a limit.
+			// Give up if the patched stack exceeds one of the drill's limits.
 			if (error instanceof CannotDrill) return undefined;
 			throw error;
 		}
-		// One fault can hide another, such as in a service that has never started before.
+		// Look for more fixes, because solving one problem can reveal another, for example when a service starts for the
+		// first time.
 		const more = newRemedies(trial);
 		const isOpen = ({ finding }: Remedy): boolean => more.some((other) => other.finding.service === finding.service);
 		const useless = remedies.filter((one) => !isOpen(one) && !proofOf(one.finding, origins.get(one)!, trial.report));
@@ -93,16 +99,18 @@ const applied = ({ sources, stage }: Trial, remedies: readonly Remedy[]): Source
 
 const isAlike = (a: Finding, b: Finding): boolean => a.service === b.service && a.kind === b.kind;
 
-/** @returns undefined unless the same test has run again, and has gone better */
+/**
+ * Returns evidence that a finding was fixed or improved, or undefined if its test didn't run again or did no better.
+ */
 function proofOf(finding: Finding, was: Report, now: Report): Proof | undefined {
 	const has = ({ findings }: Run): boolean => findings.some((one) => isAlike(one, finding));
 	const before = was.runs.find(has) ?? was.runs[0]!;
 	const after = now.runs.find(({ type, service }) => type === before.type && service === before.service);
 	if (!after) return undefined;
 	const isGone = !now.runs.some(has) && !now.fileFindings.some((one) => isAlike(one, finding));
-	// A few requests more or less can be chance.
+	// Require at least a third fewer failed requests, because small differences can be chance.
 	const isBetter = finding.kind === 'update-drops-requests' && 1.5 * after.visits.failed <= before.visits.failed;
-	// A broken release may still stay, but now the old tasks serve every visitor.
+	// A broken release that isn't rolled back counts as harmless if the old tasks now serve all requests.
 	const isHarmless =
 		finding.kind === 'bad-release-stays' &&
 		after.visits.served > 0 &&
@@ -111,13 +119,16 @@ function proofOf(finding: Finding, was: Report, now: Report): Proof | undefined 
 	return isGone || (isLowered(finding, now) ? isHarmless : isBetter) ? { finding, before, after } : undefined;
 }
 
-/** Whether an error is still in a report, but only as a warning. */
+/** Returns true if an error has been downgraded to a warning in the report `now`. */
 function isLowered(finding: Finding, now: Report): boolean {
 	const left = findingsOf(now).filter((one) => isAlike(one, finding));
 	return finding.level === 'error' && left.length > 0 && !hasErrors(left);
 }
 
-/** Those that are likeliest to have caused what's new in a report. Remedies for errors come first, so they're dropped last. */
+/**
+ * Returns the fixes that most likely caused new findings. Fixes at the end of the list are blamed first, so that fixes
+ * for errors are kept longest.
+ */
 function harmful(remedies: readonly Remedy[], was: Report, now: Report): Remedy[] {
 	const old = findingsOf(was);
 	const lastFor = ({ service }: Finding): Remedy[] =>
@@ -125,14 +136,15 @@ function harmful(remedies: readonly Remedy[], was: Report, now: Report): Remedy[
 	const news = findingsOf(now).filter((found) => {
 		if (old.some((one) => isAlike(one, found) && (one.level === 'error' || found.level === 'warning'))) return false;
 		if (found.level === 'error') return true;
-		// With more tasks, others land on other nodes.
+		// Ignore this warning for unpatched services: adding tasks changes where the scheduler places the others.
 		if (found.kind === 'single-point-of-failure' && lastFor(found).length === 0) return false;
-		// A short gap is the price of safe data.
+		// Accept brief downtime if the fix prevents two tasks from opening the same data.
 		if (found.cause === 'needsDowntime' && lastFor(found)[0]?.finding.cause === 'overlaps') return false;
-		// These had kept the service from its later tests.
+		// If the service couldn't start or update before, its later tests were skipped, so a new warning isn't a
+		// regression.
 		return !old.some(({ service, kind }) => service === found.service && /never-starts|update-stuck/.test(kind));
 	});
-	// A pipeline would turn green, although visitors or data are still harmed.
+	// Reject fixes that merely downgrade an error to a warning, because CI would pass while the problem remains.
 	news.push(...old.filter((found) => isLowered(found, now) && !proofOf(found, was, now)));
 	if (news.length === 0) return [];
 	const suspects = news.flatMap(lastFor);
