@@ -1,4 +1,4 @@
-<!-- @component The images of a node, or those of a registry on a sheet of its own, with their tags and digests. Takes their places. -->
+<!-- @component Lists the images of a node or a registry, with their tags and digests. -->
 <script lang="ts">
 	import { translate, type Point } from '../motion.ts';
 	import type { ImageLabel, ImageRows } from './image-rows.ts';

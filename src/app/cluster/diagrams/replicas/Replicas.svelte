@@ -1,4 +1,6 @@
-<!-- @component Replicas, as the page shows them: large, small or as text, from the facts of the cluster. -->
+<!--
+	@component Builds the Replicas diagram's view model from the cluster state, and renders it as a drawing or as text.
+-->
 <script lang="ts">
 	import { replicasView } from '../../../../core/view/replicas.ts';
 	import { replicasTwin } from '../../../../core/view/twin.ts';
@@ -30,7 +32,8 @@
 	let view = $derived.by(() => {
 		void [version, second];
 		const model = replicasView(cluster, shapesOf(machines));
-		// Managers don't know what's on the disks.
+		// Hide the images when showing a manager's view of the cluster, because managers don't track which images each node
+		// has.
 		const details = images && cluster.seenBy === '' && (form === 'full' || form === 'text') ? IMAGES.now : undefined;
 		return details ? { ...model, images: details.imagesView(cluster) } : model;
 	});

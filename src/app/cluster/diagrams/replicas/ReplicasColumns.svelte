@@ -1,7 +1,6 @@
-<!-- @component
-Nodes as columns (rows on a narrow screen), and tasks as boxes in them with their name and state. Volumes are at their feet. Above them
-are the visitors and the services, with what's desired and what's running. A task that replaces another is a new box on its node; ended ones stay, folded.
-Takes a `ReplicasViewModel`.
+<!--
+	@component Draws each node as a column (or a row on narrow screens) that contains its tasks and volumes. Ended tasks
+	are in a collapsible list. The simulated visitors and the services are shown above the nodes.
 -->
 <script lang="ts">
 	import { SvelteSet } from 'svelte/reactivity';
@@ -24,13 +23,16 @@ Takes a `ReplicasViewModel`.
 	import { Stage } from '../frame/stage.svelte.ts';
 
 	interface Props extends DrawnProps<ReplicasViewModel> {
-		/** The place is wide, but low: there's no history, and less text. */
+		/** True if the panel is a wide, short strip. Ended tasks and some labels are then omitted. */
 		isLow: boolean;
 	}
 
-	/** Narrower places have rows. */
+	/** Minimum panel width, in px, for drawing nodes as columns instead of rows. */
 	const COLUMNS_FROM = 520;
-	/** Every new task waits for a node, but mostly for less than this. Showing those would only make the diagram jump. */
+	/**
+	 * An unassigned task is only shown after it has waited for this many ms. Most tasks are assigned sooner, and showing
+	 * them would make the layout jump.
+	 */
 	const NOTICEABLE_MS = 500;
 
 	let { view, now, speed, playing, size, isLow, language, onfocus, onmenu }: Props = $props();
@@ -58,7 +60,10 @@ Takes a `ReplicasViewModel`.
 	);
 	let folded = $derived(view.columns.filter(({ key, history }) => history.length > 0 && !open.has(key)));
 
-	/** Beside the images, a running task says which of them it's pinned to. */
+	/**
+	 * Returns the possible texts for a task's state. While images are shown, a running task's text includes its image
+	 * digest.
+	 */
 	function statesOf(task: TaskMark, isNew: boolean): string[] {
 		const states = t.states(task, textNow, isNew);
 		if (!view.images || !task.digest || task.state !== 'running') return states;
@@ -228,7 +233,7 @@ Takes a `ReplicasViewModel`.
 		display: inline;
 	}
 
-	/* In a figure, it couldn't be used. */
+	/* Hide the button in figures that aren't interactive. */
 	:global(figure [inert]) button {
 		display: none;
 	}

@@ -1,4 +1,7 @@
-<!-- @component The replicas of all services on their nodes: in columns, or in a grid if there are too many. Takes a `ReplicasViewModel`. -->
+<!--
+	@component Draws the tasks of all services on their nodes. Chooses between columns, a grid for large clusters, and a
+	thumbnail.
+-->
 <script lang="ts">
 	import type { ReplicasViewModel } from '../../../../core/view/replicas.ts';
 	import { WORDS } from '../../../../core/view/words/words.ts';
@@ -10,14 +13,14 @@
 	import ReplicasSmall from './ReplicasSmall.svelte';
 
 	interface Props extends DrawnProps<ReplicasViewModel> {
-		/** The place is wide, but lower than this diagram usually is. */
+		/** True if the panel is a wide, short strip. */
 		isLow?: boolean;
 	}
 
 	let { view, now, speed, playing, size, isLow = false, language, onfocus, onmenu }: Props = $props();
 	let isLarge = $derived(needsGrid(view));
 	let Grid = $derived(GRID.loaded?.default);
-	/** Without a connection, columns are better than nothing. */
+	/** True if the grid's code failed to load. The diagram then falls back to columns. */
 	let isMissing = $state(false);
 	$effect(() => {
 		if (isLarge) GRID.request().catch(() => (isMissing = true));

@@ -1,6 +1,6 @@
-<!-- @component
-The replicas of a large cluster: nodes in a grid, tasks as cells in them, and a legend that counts their states.
-Names that have no room are in a tooltip. Takes a `ReplicasViewModel`.
+<!--
+	@component Draws a large cluster as a grid of nodes, with one cell per task and a legend that counts the tasks in
+	each state.
 -->
 <script lang="ts">
 	import { groupBy } from '../../../../core/view/group-by.ts';
@@ -45,7 +45,7 @@ Names that have no room are in a tooltip. Takes a `ReplicasViewModel`.
 	);
 	let textNow = $derived(wholeSeconds(now, speed));
 	let grid = $derived(nodeGrid(shown, size, { width, height: Math.max(60, height - bands.height) }));
-	/** The same object as before if nothing in it has changed: all tasks depend on it. */
+	/** Reuse the previous cell layout if it's unchanged, because a new object would re-render every task. */
 	let lastPlaces: TaskPlaces | undefined;
 	let places = $derived((lastPlaces = same(lastPlaces, grid.task)));
 	const placeOf = (key: string) => grid.nodes.get(key)!;
@@ -53,9 +53,9 @@ Names that have no room are in a tooltip. Takes a `ReplicasViewModel`.
 	const drawn = inPortions(() => gridCells(shown, places, grid.waiting?.perRow ?? 1), CELLS_A_FRAME);
 	let cells = $derived(groupBy(drawn.current.values(), ({ column }) => column));
 
-	/** More new tasks than this are no longer something to point out. */
+	/** If there are more replacement tasks than this, none of them are highlighted. */
 	const MOST_FRESH = 40;
-	/** Tasks that have just taken the place of others. */
+	/** Positions of the tasks to highlight because they've just replaced another task. */
 	let fresh = $derived.by(() => {
 		if (peek) return [];
 		const found = shown.columns.flatMap(({ key, tasks }) =>
@@ -68,7 +68,7 @@ Names that have no room are in a tooltip. Takes a `ReplicasViewModel`.
 		return found.length > MOST_FRESH ? [] : found;
 	});
 
-	/** Puts the focus on the next task with this state, after the one that has it. */
+	/** Focuses the next task that matches the legend entry `key`, wrapping around at the end. */
 	function findNext(key: string): void {
 		const tasks = [...shown.columns.flatMap((column) => column.tasks), ...shown.waiting];
 		const at = tasks.findIndex(({ id }) => id === lastFound);

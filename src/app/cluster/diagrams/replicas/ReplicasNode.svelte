@@ -1,4 +1,6 @@
-<!-- @component A node of the Replicas diagram without its tasks: its sheet, its mark, its name and its status. Takes a `MachineMark`. -->
+<!--
+	@component Draws a node's background, icon, name and status in the Replicas diagram. Its tasks are drawn separately.
+-->
 <script lang="ts">
 	import type { MachineMark } from '../../../../core/view/machine-mark.ts';
 	import type { Words } from '../../../../languages/en/cluster.ts';
@@ -9,7 +11,7 @@
 	import { outlineChange, translate } from '../motion.ts';
 
 	interface Props {
-		/** undefined: it's the sheet of the tasks that wait for a node. */
+		/** The node to draw, or undefined for the box that holds unassigned tasks. */
 		node: { key: string; mark: MachineMark } | undefined;
 		place: PlacedColumn;
 		words: Words;

@@ -1,4 +1,6 @@
-<!-- @component The services above the nodes, grouped by stack. The more there are, the less is said about each. Takes a `ReplicasViewModel`. -->
+<!--
+	@component Lists the services above the nodes, grouped by stack. Shows fewer details when there are many services.
+-->
 <script lang="ts">
 	import type { ReplicasViewModel } from '../../../../core/view/replicas.ts';
 	import { byStack, withoutStack } from '../../../../core/view/stacks.ts';
@@ -10,13 +12,16 @@
 	interface Props {
 		view: ReplicasViewModel;
 		words: Words;
-		/** How much room there is: for everything, for less, or only for the first services' names and numbers. */
+		/** The level of detail. 'least' only shows the names and replica counts of the first few services. */
 		detail: 'most' | 'less' | 'least';
-		/** Of the picture's patterns. */
+		/** ID prefix of the diagram's SVG patterns (see Patterns.svelte). */
 		patterns?: string;
 	}
 
-	/** So many services have room for their images. */
+	/**
+	 * Maximum number of services that fit at each level of detail. With more services, each shows only its name and
+	 * replica count.
+	 */
 	const FEW = { most: 3, less: 1, least: 2 };
 
 	let { view, words, detail, patterns = '' }: Props = $props();
@@ -52,7 +57,7 @@
 			</p>
 		{/if}
 	{/each}
-	<!-- In rows of their own, so that the services above stay where they are. -->
+	<!-- Updates get their own rows, so that the services above don't move when an update starts. -->
 	{#each updated as band (band.id)}
 		<ServiceUpdate
 			{band}

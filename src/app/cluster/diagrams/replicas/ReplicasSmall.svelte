@@ -1,4 +1,4 @@
-<!-- @component The Replicas diagram at the side: each node with a bar for each of its tasks. Takes a `ReplicasViewModel`. -->
+<!-- @component The thumbnail of the Replicas diagram, which shows each node with one bar per task. -->
 <script lang="ts">
 	import type { ReplicasViewModel } from '../../../../core/view/replicas.ts';
 	import { replicasTwin } from '../../../../core/view/twin.ts';

@@ -1,4 +1,4 @@
-<!-- @component A strip for each site that has visitors. Takes a `ReplicasViewModel`. -->
+<!-- @component Shows one request timeline for each site that has simulated visitors. -->
 <script lang="ts">
 	import type { ReplicasViewModel } from '../../../../core/view/replicas.ts';
 	import type { Words } from '../../../../languages/en/cluster.ts';

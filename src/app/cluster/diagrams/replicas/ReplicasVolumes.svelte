@@ -1,4 +1,4 @@
-<!-- @component The volumes at the foot of a node, each with its name and what's in it. Takes their places. -->
+<!-- @component Draws the volumes at the bottom of a node, each with its name and a summary of its contents. -->
 <script lang="ts">
 	import type { Words } from '../../../../languages/en/cluster.ts';
 	import Cylinder from '../glyphs/Cylinder.svelte';

@@ -1,5 +1,6 @@
-<!-- @component
-A service above the columns: its swatch, a cell for each slot it wants, filled when it runs. Takes a `ServiceBand`.
+<!--
+	@component Summarises a service on one line, with its colour, its name and one cell per desired replica. A cell is
+	filled while its task is running.
 -->
 <script lang="ts">
 	import type { ServiceBand } from '../../../../core/view/replicas.ts';
@@ -9,17 +10,17 @@ A service above the columns: its swatch, a cell for each slot it wants, filled w
 
 	interface Props {
 		band: ServiceBand;
-		/** Under its stack's name, it doesn't repeat that. */
+		/** The name to display, without the stack prefix if the service is listed under its stack. */
 		name: string;
 		words: Words;
-		/** Of the picture's patterns. */
+		/** ID prefix of the diagram's SVG patterns (see Patterns.svelte). */
 		patterns: string;
-		/** One of many: its name and how many of its tasks are running. */
+		/** True to show only the service's name and its number of running tasks. */
 		brief: boolean;
 		peek: boolean;
 	}
 
-	/** More slots than this are a bar instead of cells. */
+	/** A service with more replicas than this gets a progress bar instead of individual cells. */
 	const MOST_CELLS = 60;
 
 	let { band, name, words, patterns, brief, peek }: Props = $props();
@@ -28,7 +29,7 @@ A service above the columns: its swatch, a cell for each slot it wants, filled w
 	let cell = $derived(band.slots.length > 24 ? 8 : 11);
 	let pitch = $derived(cell + 2.5);
 	let cellsWidth = $derived(Math.max(1, band.slots.length * pitch));
-	/** How many of a hundred slots are as they should be. */
+	/** Percentage of replicas that are running or, during an update, that have been updated. */
 	let done = $derived(((band.update ? band.update.updated : band.running) / Math.max(1, band.wanted)) * 100);
 	let facts = $derived(peek || brief ? [t.count(band)] : [t.run(band), band.image, t.ports(band)]);
 </script>
@@ -41,7 +42,7 @@ A service above the columns: its swatch, a cell for each slot it wants, filled w
 	data-service={band.name}
 >
 	<div class="line">
-		<!-- The bar that its tasks have. A square would look like one more replica. -->
+		<!-- The colour swatch is a narrow bar, because a square could be mistaken for another replica. -->
 		<svg class="swatch" width="5" height="18" aria-hidden="true">
 			<rect class="fill" width="5" height="18" />
 			{#if look.pattern && patterns}<rect fill="url(#{patterns}-{look.pattern})" width="5" height="18" />{/if}

@@ -1,4 +1,7 @@
-<!-- @component How a service's update is going: the wanted version, the actual ones, and brackets under those in flight. Takes a `ServiceBand`. -->
+<!--
+	@component Shows the progress of a service update: the desired version, and each replica's current version. Brackets
+	mark the replicas that are being updated.
+-->
 <script lang="ts">
 	import type { ServiceBand, UpdateProgress } from '../../../../core/view/replicas.ts';
 	import type { Words } from '../../../../languages/en/cluster.ts';
@@ -8,13 +11,13 @@
 		band: ServiceBand;
 		update: UpdateProgress;
 		words: Words;
-		/** There's no room for its pace and its versions. */
+		/** True to omit the update's settings and the replicas' versions, to save space. */
 		brief: boolean;
-		/** There are other services. */
+		/** True to show the service's name, which is only needed if there are several services. */
 		isNamed: boolean;
 	}
 
-	/** More versions than this are only counted. */
+	/** Maximum number of replicas for which individual version tags are shown. */
 	const MOST_VERSIONS = 24;
 
 	let { band, update, words, brief, isNamed }: Props = $props();
@@ -104,7 +107,7 @@
 		font-weight: 600;
 	}
 
-	/* A row of versions stays with its word. */
+	/* Keep each row of version tags together with its heading. */
 	.group {
 		display: flex;
 		flex-wrap: wrap;

@@ -1,4 +1,7 @@
-<!-- @component What the marks of the grid mean: each state with the number of its tasks. A click goes to the next of them. -->
+<!--
+	@component The grid's legend, which lists each task state with a count. Clicking a state focuses the next task in
+	that state.
+-->
 <script lang="ts">
 	import type { ReplicasViewModel } from '../../../../core/view/replicas.ts';
 	import type { Words } from '../../../../languages/en/cluster.ts';
@@ -8,9 +11,9 @@
 	interface Props {
 		shown: ReplicasViewModel;
 		words: Words;
-		/** Of the picture's patterns. */
+		/** ID prefix of the diagram's SVG patterns (see Patterns.svelte). */
 		patterns: string;
-		/** Given the key of the tally. */
+		/** Called with the key of the legend entry that the user clicked. */
 		onfind: (key: string) => void;
 	}
 

@@ -1,6 +1,6 @@
-<!-- @component
-The requests of a site's visitors over time: above the line if they were served, below it if not. Failed ones lead to their cause.
-Those of earlier steps are grey. Takes a `VisitorsStrip`.
+<!--
+	@component A timeline of the simulated requests to a site, with successes above the axis and failures below it.
+	Clicking a failure shows its cause. Requests from earlier lesson steps are grey.
 -->
 <script lang="ts">
 	import { pathRound, scaleLinear } from 'd3';
@@ -12,30 +12,36 @@ Those of earlier steps are grey. Takes a `VisitorsStrip`.
 
 	interface Props extends Pick<DrawnProps<unknown>, 'onfocus' | 'onmenu'> {
 		strip: VisitorsStrip;
-		/** Of the diagram. */
+		/** The diagram's width, in px. */
 		room: number;
-		/** There are other sites with visitors. */
+		/** True to show the site's name, which is only needed if several sites have visitors. */
 		isNamed: boolean;
-		/** Characters in the longest of their names, so that all strips begin at the same place. */
+		/** Length of the longest site name, in characters. Used to align the timelines of all sites. */
 		nameLength?: number;
 		words: Words;
 	}
 
 	const HEIGHT = 26;
 	const TICK = 10;
-	/** A single tick would be hard to hit. */
+	/** Extra click area on each side of a failure, in px, because a single bar is too narrow to hit. */
 	const REACH = 4;
 
 	let { strip, room, isNamed, nameLength = 0, words, onfocus, onmenu }: Props = $props();
 	let t = $derived(words.visitors);
-	/** From one tick to the next. On a narrow screen, the sentence is below the strip. */
+	/**
+	 * Width per bar, in px. On narrow screens, the status text moves below the timeline, so the bars can use more of the
+	 * width.
+	 */
 	let step = $derived(Math.max(2, Math.min(5, Math.floor((room < 640 ? room - 100 : room / 2) / MOST_TICKS))));
 	let width = $derived(MOST_TICKS * step);
 	let x = $derived(scaleLinear([0, MOST_TICKS], [0, width]));
 	let failures = $derived(strip.stretches.filter(({ failure }) => failure !== undefined));
 	let [stressed, status] = $derived(t.status(strip));
 
-	/** A tick in which some were served and some weren't is shared between both sides. */
+	/**
+	 * Returns the SVG path of the bars on one side of the axis. An interval with both served and failed requests is split
+	 * proportionally between the sides.
+	 */
 	function bars(side: 'served' | 'failed', isBeforeStep: boolean): string {
 		const path = pathRound(1);
 		const way = side === 'served' ? -1 : 1;
@@ -175,7 +181,7 @@ Those of earlier steps are grey. Takes a `VisitorsStrip`.
 		stroke-width: 2;
 	}
 
-	/* A finger needs more than the word. */
+	/* Enlarge the button's hit area on touch screens. */
 	@media (pointer: coarse) {
 		button {
 			min-width: 2.75rem;
@@ -184,7 +190,7 @@ Those of earlier steps are grey. Takes a `VisitorsStrip`.
 		}
 	}
 
-	/* In a figure, it couldn't be used. */
+	/* Hide the button in figures that aren't interactive. */
 	:global(figure [inert]) button {
 		display: none;
 	}

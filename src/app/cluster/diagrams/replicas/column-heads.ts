@@ -9,7 +9,7 @@ export interface Head {
 	labels: HeadLabel[];
 }
 
-/** One line. Its place is counted from the node's top left corner. */
+/** A line of text in a node's header, positioned relative to the node's top left corner. */
 export interface HeadLabel {
 	kind: 'name' | 'title' | 'address' | 'status' | 'unnoticed';
 	text: string;
@@ -21,10 +21,10 @@ export const HEAD = { height: 30, line: 15, baseline: 19.5, inset: 9, name: 30 }
 const NAME_PX = 13;
 const STATUS_PX = 12;
 const ADDRESS_PX = 11;
-/** Between two texts on a line. */
+/** Gap between two texts on the same line, in px. */
 const SPACE = 10;
 
-/** How wide a node has to be for the longest name. */
+/** Returns the node width needed to fit the longest machine name. */
 export function headWidth(columns: readonly NodeColumn[]): number {
 	return Math.max(0, ...columns.map(({ mark }) => nameEnd(mark))) + HEAD.inset;
 }
@@ -32,9 +32,9 @@ export function headWidth(columns: readonly NodeColumn[]): number {
 const nameEnd = ({ machine }: MachineMark): number => HEAD.name + textWidth(machine, NAME_PX, 'mono');
 
 /**
- * All nodes are labelled alike, as far as there's room: the address goes first, then "Ready" in front of "Leader". A status
- * that doesn't fit beside the name and the address goes below it.
- * @returns by key of the column
+ * Lays out the headers of all nodes in a consistent format. If space is tight, it drops the address, then shortens the
+ * managers' status, and finally moves the status to a second line.
+ * @returns the headers, indexed by column key
  */
 export function headsOf(
 	columns: readonly NodeColumn[],
@@ -70,14 +70,14 @@ export function headsOf(
 	return new Map(columns.map(({ key, mark }) => [key, headOf(mark)]));
 }
 
-/** Nothing is wrong with it, so its shape says almost as much as its status. */
+/** Returns true if the node is ready, active and has no faults. */
 function isUsual(mark: MachineMark): boolean {
 	const { state, condition, away, availability, manager, troubles } = mark;
 	const isWell = condition === 'up' && away === '' && availability === 'active' && troubles === undefined;
 	return isWell && state === 'ready' && manager !== 'Unreachable';
 }
 
-/** Above the tasks that have no node. */
+/** Lays out the header of the box that holds unassigned tasks. */
 export function waitingHead(title: string, reason: string, width: number): Head {
 	const first: Line = { kind: 'title', text: title, x: HEAD.inset };
 	const x = HEAD.inset + textWidth(title, STATUS_PX, 'sans', 600) + SPACE;
@@ -99,9 +99,12 @@ function wrapped(kind: 'status' | 'unnoticed', sentence: string, width: number):
 	return lines.map((text) => ({ kind, text, x: HEAD.inset }));
 }
 
-/** @param beside on the first line */
+/**
+ * Builds a header by stacking `lines` vertically.
+ * @param beside additional texts for the first line
+ */
 function stacked(lines: Line[], beside: Line[]): Head {
-	// The first line has the node's mark, which is higher than its letters.
+	// Add 2 px after the first line, because the node's icon is taller than the text.
 	const baseline = (i: number): number => HEAD.baseline + i * HEAD.line + (i > 0 ? 2 : 0);
 	return {
 		height: HEAD.height + baseline(lines.length - 1) - HEAD.baseline - (lines.length > 1 ? 2 : 0),

@@ -16,7 +16,10 @@ import { arrangements, BOX, leastTaskWidth, placeTasks, type Arrangement, type P
 import { textWidth } from '../layout/text.ts';
 import { volumeRows, type PlacedVolume } from './volume-rows.ts';
 
-/** Nodes side by side, as rows on a narrow screen, or side by side where there's hardly any height. */
+/**
+ * How nodes are arranged: side by side ('columns'), stacked for narrow screens ('rows'), or side by side in a short
+ * strip ('low').
+ */
 export type ColumnForm = 'columns' | 'rows' | 'low';
 
 export interface Box {
@@ -26,24 +29,23 @@ export interface Box {
 	height: number;
 }
 
-/** A node with what's on it, or the tasks that wait for a node. */
+/** The layout of one node and its contents, or of a box of unassigned tasks. */
 export interface PlacedColumn extends Box {
 	head: Head;
-	/** The tasks that are shown. */
 	tasks: PlacedTask[];
-	/** Where "2 older tasks" is; undefined without history. */
+	/** The toggle for ended tasks, labelled "2 older tasks" for example. Undefined if there are none to show. */
 	fold: (Box & { text: string }) | undefined;
 	foot: Box & { rows: PlacedVolume[] };
-	/** Below its volumes, if they're wanted. */
+	/** The node's images, listed below its volumes. Undefined unless images are shown. */
 	images?: (ImageRows & Box) | undefined;
 }
 
 export interface ColumnPlaces {
 	width: number;
 	height: number;
-	/** By key of the column. */
+	/** The layout of each node, indexed by column key. */
 	columns: ReadonlyMap<string, PlacedColumn>;
-	/** By their reason. */
+	/** The boxes of unassigned tasks, indexed by the reason why the tasks are waiting. */
 	waiting: ReadonlyMap<string, PlacedColumn>;
 	registries: (ImageRows & Box)[];
 }
@@ -51,9 +53,9 @@ export interface ColumnPlaces {
 interface Given {
 	form: ColumnForm;
 	width: number;
-	/** The most that it should take. */
+	/** The available height, in px. */
 	height: number;
-	/** Keys of the columns whose history is unfolded. */
+	/** Keys of the columns whose list of ended tasks is expanded. */
 	open: ReadonlySet<string>;
 	words: Words;
 	images?: ImagePlacer | undefined;
@@ -66,7 +68,7 @@ const FOLD = 22;
 const COLUMN = { least: 104, wrapsFrom: 250 };
 const ROW_HEAD = { least: 108, share: 0.42 };
 
-/** Places everything in the most telling way that fits into the height. If none does, it takes the lowest. */
+/** Returns the most detailed column layout that fits the available height, or the shortest layout if none fits. */
 export function columnPlaces(view: ReplicasViewModel, given: Given): ColumnPlaces {
 	const shown = view.columns.flatMap((column) => [...boxesOf(column), ...unfolded(column, given)]);
 	const frame = given.form === 'rows' ? rowFrame(view, given) : columnFrame(view, shown, given);
@@ -76,17 +78,17 @@ export function columnPlaces(view: ReplicasViewModel, given: Given): ColumnPlace
 	return options.find(({ height }) => height <= given.height) ?? lowest;
 }
 
-/** What all nodes have in common. */
+/** The dimensions that are shared by all nodes' columns. */
 interface Frame {
 	perLine: number;
 	width: number;
-	/** By key of the column. */
+	/** The header of each node, indexed by column key. */
 	heads: ReadonlyMap<string, Head>;
-	/** Where its tasks are, from the node's left edge. */
+	/** Horizontal position and width of the task area, relative to the node's left edge. */
 	body: { x: number; width: number };
 }
 
-/** As many side by side as leaves room for every name. */
+/** Chooses the column width, putting as many nodes side by side as their names and task names allow. */
 function columnFrame({ columns }: ReplicasViewModel, shown: TaskMark[], { form, width, words }: Given): Frame {
 	const room = width - 2 * MARGIN + GAP;
 	const names = Math.max(headWidth(columns), leastTaskWidth(shown) + 2 * PAD);
@@ -104,7 +106,10 @@ function rowFrame({ columns }: ReplicasViewModel, { width, words }: Given): Fram
 	return { perLine: 1, width: each, heads, body: { x: head, width: each - head - PAD } };
 }
 
-/** How many tasks each node has if they're spread evenly. There's room for them before they arrive. */
+/**
+ * Returns the number of tasks per node if all desired tasks were spread evenly. Used to reserve space before the tasks
+ * start.
+ */
 function evenShare({ columns, services, waiting }: ReplicasViewModel): number {
 	const stuck = waiting.filter(({ err }) => err !== '').length;
 	const nodes = columns.filter(({ mark }) => mark.state !== 'none').length;
@@ -159,7 +164,10 @@ function place(view: ReplicasViewModel, frame: Frame, way: Arrangement, given: G
 	return { width: given.width, height: y + (given.form === 'low' ? -2 : 2), columns, waiting, registries };
 }
 
-/** @param top where its tasks begin, from its upper edge */
+/**
+ * Lays out the tasks, volumes and images of one node.
+ * @param top the distance from the node's top edge to its first task
+ */
 function placeColumn(
 	column: NodeColumn,
 	corner: { x: number; y: number },

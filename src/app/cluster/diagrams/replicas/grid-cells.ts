@@ -1,9 +1,9 @@
 import type { ReplicasViewModel, TaskMark } from '../../../../core/view/replicas.ts';
 import { placeInGrid, type TaskPlaces } from './node-grid.ts';
 
-/** A task of the grid, with its place among the others of its node. */
+/** A task in the grid, with its position inside its node. */
 export interface Cell {
-	/** Key of its node's column; undefined while it waits for one. */
+	/** Column key of the task's node, or undefined if the task isn't assigned yet. */
 	column: string | undefined;
 	task: TaskMark;
 	places: TaskPlaces;
@@ -11,8 +11,8 @@ export interface Cell {
 }
 
 /**
- * The cells of all tasks, by the task's ID.
- * @param waitingPerRow how many of those without a node fit in a row
+ * Returns the cells of all tasks, indexed by task ID.
+ * @param waitingPerRow the number of unassigned tasks per row
  */
 export function gridCells(view: ReplicasViewModel, places: TaskPlaces, waitingPerRow: number): Map<string, Cell> {
 	const cells = new Map<string, Cell>();

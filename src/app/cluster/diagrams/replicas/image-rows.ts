@@ -5,7 +5,7 @@ import type { Words } from '../../../../languages/en/cluster.ts';
 import type { Box, Extent } from '../layout/boxes.ts';
 import { firstThatFits, textWidth, wrap, wrapName } from '../layout/text.ts';
 
-/** The images of a node or a registry. Places are counted from its top left corner. */
+/** The layout of a node's or registry's list of images. Positions are relative to the list's top left corner. */
 export interface ImageRows extends Extent {
 	key: string;
 	labels: ImageLabel[];
@@ -26,7 +26,7 @@ export interface ImagePlacer {
 
 const ROW = { height: 16, baseline: 12, inset: 3, space: 8, px: 11.5 };
 const SHEET = { x: 9, y: 6, between: 22 };
-/** The text version has all of them. */
+/** Maximum number of images drawn per node and per registry. The diagram's text alternative lists all images. */
 const MOST = { node: 5, registry: 12 };
 
 export function imagePlacer({ machines, registries }: ImagesView, { images: t }: Words): ImagePlacer {
@@ -40,7 +40,7 @@ const note = (text: string, x: number, top: number): ImageLabel => ({ kind: 'not
 const firstOf = (all: ImageName[], most: number): ImageName[] => (all.length > most ? all.slice(0, most - 1) : all);
 const monoWidth = (text: string): number => textWidth(text, ROW.px, 'mono');
 
-/** One below the other, under a heading. */
+/** Lays out a node's images as a vertical list under a heading. */
 function nodeRows(machine: string, all: ImageName[], width: number, t: Words['images']): ImageRows {
 	const room = width - 2 * ROW.inset;
 	const labels = [note(all.length === 0 ? t.none : t.title, ROW.inset, ROW.inset)];
@@ -59,7 +59,7 @@ function nodeRows(machine: string, all: ImageName[], width: number, t: Words['im
 	return { key: machine, width, height: y, labels, images };
 }
 
-/** Side by side behind the registry's name, in as many lines as it takes. */
+/** Lays out a registry's name and images from left to right, wrapping onto new lines as needed. */
 function registryRows(registry: RegistryMark, width: number, t: Words['images']): ImageRows {
 	const room = width - 2 * SHEET.x;
 	const next = { x: SHEET.x, y: SHEET.y };
@@ -92,7 +92,7 @@ function registryRows(registry: RegistryMark, width: number, t: Words['images'])
 	return { key: registry.key, width, height: bottom + SHEET.y, labels, images };
 }
 
-/** Its digest is at the end of its name's last line, or below that. */
+/** Lays out one image. The digest is right-aligned after the name, or goes on a new line if it doesn't fit. */
 function imageRow(
 	image: ImageName,
 	where: string,

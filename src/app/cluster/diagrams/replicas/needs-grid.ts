@@ -2,13 +2,13 @@ import type { ReplicasViewModel } from '../../../../core/view/replicas.ts';
 
 type Sized = Pick<ReplicasViewModel, 'columns' | 'services'>;
 
-/** Columns are good for so many nodes, and for so many tasks on each of them. Above that the diagram is a grid. */
+/** Limits of the column layout. With more nodes, or more tasks per node, the diagram switches to a grid. */
 const MOST_COLUMNS = 12;
 const MOST_IN_COLUMN = 16;
 
 /**
- * Whether there's too much for columns. It depends on how many tasks there should be, not on how many there are: the
- * diagram mustn't change its form while tasks come and go.
+ * Returns true if the cluster is too large for the column layout. Uses the desired number of tasks instead of the
+ * actual number, so that the layout doesn't switch while tasks start and stop.
  */
 export function needsGrid(view: Sized): boolean {
 	const nodes = view.columns.length;

@@ -3,33 +3,30 @@ import type { DiagramSize } from '../diagram-props.ts';
 import { tasksWanted } from './needs-grid.ts';
 import { textWidth } from '../layout/text.ts';
 
-/**
- * Where nodes and tasks are when there are too many for columns. Nodes are boxes in a grid. Depending on the room there is,
- * a task in them is a cell with its name, with its slot, or without any text.
- */
+/** The grid layout for large clusters. Each node is a box, and each task is a cell in its node's box. */
 export interface NodeGrid {
 	width: number;
 	height: number;
-	/** How tasks are drawn in this grid. */
+	/** The size and style of the task cells. */
 	task: TaskPlaces;
-	/** Height of a node's head, where its name is; 0 without names. */
+	/** Height of a node's header in px, or 0 if node names are hidden. */
 	head: number;
 	pad: number;
 	nodeWidth: number;
-	/** By key of the column. */
+	/** The position of each node, indexed by column key. */
 	nodes: ReadonlyMap<string, { x: number; y: number; height: number }>;
-	/** Tasks without a node; undefined when there are none. */
+	/** Position of the unassigned tasks, or undefined if none are shown. */
 	waiting: { x: number; y: number; perRow: number } | undefined;
 }
 
 export interface TaskPlaces {
-	/** With its name, with its slot, or only a cell. */
+	/** The cell's label: the task's name ('name'), its slot number ('number'), or no label ('cell'). */
 	kind: 'name' | 'number' | 'cell';
-	/** Pixels, without the gap beside it. */
+	/** Width of a cell in px, excluding the gap. */
 	width: number;
 	height: number;
 	gap: number;
-	/** How many there are side by side in a node. */
+	/** Number of cells per row within a node. */
 	perRow: number;
 }
 
@@ -37,10 +34,13 @@ type TaskKind = Omit<TaskPlaces, 'perRow'>;
 
 const NAME = { kind: 'name', width: 70, height: 22, gap: 5 } as const;
 const WIDEST_NAME = 132;
-/** What a task's name needs beside it: the bar or sign, and a margin. */
+/** Width added to a task's name, in px, for the colour bar or state symbol and a margin. */
 const BESIDE_TASK = 16;
 const NUMBER = { kind: 'number', height: 18, gap: 4 } as const;
-/** Side lengths of a cell, from the best to the least that a pointer can hit. */
+/**
+ * Candidate side lengths for unlabelled cells, in px, largest first. Except in thumbnails, the smallest is still large
+ * enough to click.
+ */
 const CELLS: Readonly<Record<DiagramSize, readonly number[]>> = {
 	focus: [18, 16, 14, 12, 11, 10],
 	phone: [18, 16, 14],
@@ -51,10 +51,10 @@ const MARGINS: Readonly<Record<DiagramSize, { side: number; gap: number; pad: nu
 	phone: { side: 12, gap: 6, pad: 6, head: 22 },
 	peek: { side: 8, gap: 2, pad: 1.5, head: 0 }
 };
-/** What a node's name needs beside it: its glyph and a sign, and if there aren't too many nodes, the number of tasks. */
+/** Width added to a node's name, in px, for its icons. `withCount` also leaves space for the number of tasks. */
 const BESIDE_NAME = { least: 32, withCount: 46 };
 const MOST_WITH_COUNT = 60;
-/** A line of tasks that wait for a node, with its title. */
+/** Heights in the section for unassigned tasks, in px: the title alone, and the title plus one row of tasks. */
 const WAITING = { title: 22, line: 40 };
 
 type Sized = Pick<ReplicasViewModel, 'columns' | 'services' | 'waiting'>;
@@ -66,7 +66,7 @@ export function nodeGrid(view: Sized, size: DiagramSize, given: { width: number;
 	let y = 2;
 	for (let from = 0; from < view.columns.length; from += perLine) {
 		const line = view.columns.slice(from, from + perLine);
-		// Nodes with fewer tasks stay as high as the others: a drained node mustn't move its neighbours.
+		// Give all nodes in a row the same height, so that draining one node doesn't move the others.
 		const most = Math.max(even, ...line.map(({ tasks }) => tasks.length));
 		const height = nodeHeight(most, task, size);
 		line.forEach(({ key }, i) => nodes.set(key, { x: side + i * (nodeWidth + gap), y, height }));
@@ -82,21 +82,24 @@ export function nodeGrid(view: Sized, size: DiagramSize, given: { width: number;
 }
 
 interface Shape {
-	/** Nodes side by side. */
+	/** Number of nodes per row. */
 	perLine: number;
 	nodeWidth: number;
 	task: TaskPlaces;
-	/** How many tasks a node has if they are spread evenly. */
+	/** Number of tasks per node if the tasks are spread evenly. */
 	even: number;
 	height: number;
 }
 
-/** The most telling kind of tasks that fits into the pane; the smallest if none does, because then it scrolls. */
+/**
+ * Returns the grid with the most detailed task cells that fits the panel. If none fits, uses the smallest cells, and
+ * the panel scrolls.
+ */
 function chooseShape(view: Sized, size: DiagramSize, given: { width: number; height: number }): Shape {
 	const widest = given.width - 2 * (MARGINS[size].side + MARGINS[size].pad);
 	const kinds = kindsOf(view, size).filter(({ kind, width }) => kind === 'cell' || width <= widest);
 	const shapes = kinds.map((kind) => lowestShape(view, size, given.width, kind));
-	// There's always room for a line of waiting tasks: the nodes mustn't change when the first of them appears.
+	// Always reserve one row for unassigned tasks, so that the layout doesn't change when the first such task appears.
 	const room = given.height - (size === 'peek' ? 0 : WAITING.line);
 	return shapes.find(({ height }) => height <= room) ?? shapes.at(-1)!;
 }
@@ -118,7 +121,7 @@ function kindsOf({ services }: Sized, size: DiagramSize): TaskKind[] {
 	];
 }
 
-/** As many nodes side by side as makes the grid lowest. */
+/** Tries each possible number of nodes per row, and returns the grid with the smallest height. */
 function lowestShape(view: Sized, size: DiagramSize, width: number, kind: TaskKind): Shape {
 	const { side, gap, pad } = MARGINS[size];
 	const room = width - 2 * side;
@@ -153,7 +156,7 @@ function nodeHeight(tasks: number, { perRow, height, gap }: TaskPlaces, size: Di
 	return head + Math.max(1, Math.ceil(tasks / perRow)) * (height + gap) - gap + 2 * pad;
 }
 
-/** With the tasks of each node in the order in which they're drawn: a new one comes after the others of its service. */
+/** Returns a copy of the view with each node's tasks sorted by service, and then by creation time. */
 export function oldestFirst(view: ReplicasViewModel): ReplicasViewModel {
 	const columns = view.columns.map((column) => ({
 		...column,
@@ -162,7 +165,7 @@ export function oldestFirst(view: ReplicasViewModel): ReplicasViewModel {
 	return { ...view, columns };
 }
 
-/** Top left corner of the `i`-th task, from the first one's. */
+/** Returns the offset of the `i`-th task cell from the first cell. */
 export function placeInGrid(i: number, { width, height, gap, perRow }: TaskPlaces): { x: number; y: number } {
 	return { x: (i % perRow) * (width + gap), y: Math.floor(i / perRow) * (height + gap) };
 }

@@ -2,7 +2,7 @@ import { boxesOf, type ReplicasViewModel, type TaskMark } from '../../../../core
 import type { Box } from './columns.ts';
 import { textWidth } from '../layout/text.ts';
 
-/** A node in the small diagram: its mark, its name if there's room for all names, and a bar for each task. */
+/** The layout of a node in the Replicas thumbnail, with one bar per task. */
 export interface SmallColumn extends Box {
 	hasName: boolean;
 	bars: (Box & { task: TaskMark })[];
@@ -15,7 +15,7 @@ const WIDEST = 72;
 const HEAD = { named: 36, bare: 23 };
 const STEP = { least: 6, most: 14 };
 
-/** @returns the columns by their key */
+/** Lays out the Replicas thumbnail. Node names are only shown if all of them fit. */
 export function smallPlaces(
 	view: ReplicasViewModel,
 	given: { width: number; height: number }
@@ -26,7 +26,10 @@ export function smallPlaces(
 	return fits ? named : place(view, given, 0);
 }
 
-/** @param nameWidth 0 for no names */
+/**
+ * Positions the thumbnail's nodes and task bars.
+ * @param nameWidth the width to reserve for node names, or 0 to hide them
+ */
 function place({ columns }: ReplicasViewModel, given: { width: number; height: number }, nameWidth: number) {
 	const room = given.width - 2 * MARGIN + GAP;
 	const lines = Math.ceil(columns.length / Math.max(1, Math.floor(room / (Math.max(20, nameWidth) + GAP))));

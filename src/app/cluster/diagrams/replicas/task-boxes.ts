@@ -1,15 +1,18 @@
 import type { TaskMark } from '../../../../core/view/replicas.ts';
 import { textWidth, wrapName } from '../layout/text.ts';
 
-/** How the tasks of a node are drawn. It's the same on all nodes. */
+/** The size and format of task boxes, shared by all nodes. */
 export interface Arrangement {
 	perRow: number;
 	width: number;
-	/** Of a box whose name fits on one line. */
+	/** Height of a box whose task name fits on one line, in px. */
 	height: number;
-	/** Where there's room for its state in words, and for its version. With 'none', the words are only there if they happen to fit. */
+	/**
+	 * Where the state text and version go, relative to the task's name. With 'none', no space is reserved for the state
+	 * text.
+	 */
 	state: 'beside' | 'below' | 'none';
-	/** Names begin with that of their stack. */
+	/** True if task names include the stack prefix. */
 	hasStacks: boolean;
 }
 
@@ -19,12 +22,15 @@ export interface PlacedTask {
 	y: number;
 	width: number;
 	height: number;
-	/** Its name, line by line. */
+	/** The task's name, wrapped into lines. */
 	name: string[];
 	state: Arrangement['state'];
 }
 
-/** `name` is where the name begins, and `inset` where the line below it does; `end` is the room behind the last text, and `space` that between two. */
+/**
+ * Dimensions of a task box, in px. `name` and `inset` are the x offsets of the first and second line. `end` is the
+ * right padding, and `space` is the gap between texts.
+ */
 export const BOX = {
 	height: 26,
 	line: 14,
@@ -36,10 +42,10 @@ export const BOX = {
 	namePx: 12,
 	statePx: 11.5
 } as const;
-/** There's room for a state such as "preparing". */
+/** Width reserved for the state text, in px. It's enough for "preparing". */
 const STATE_WIDTH = 58;
 const WIDEST = 340;
-/** With more rows than this, tasks go side by side if that takes nothing away from them. */
+/** If a node needs more rows than this, its tasks are put side by side, provided that their text still fits. */
 const FEW_ROWS = 4;
 
 export function tagWidth({ version }: Pick<TaskMark, 'version'>): number {
@@ -48,15 +54,18 @@ export function tagWidth({ version }: Pick<TaskMark, 'version'>): number {
 
 const roomForTag = (task: TaskMark): number => (task.version === '' ? 0 : BOX.space + tagWidth(task));
 
-/** What boxes need for their names. Versions come and go, so they don't count. */
+/**
+ * Returns the minimum box width that fits all task names. Version tags are ignored, because they're only shown
+ * temporarily.
+ */
 export function leastTaskWidth(tasks: readonly TaskMark[], hasStacks = false): number {
 	const names = tasks.map((task) => textWidth(hasStacks ? task.name : task.shortName, BOX.namePx, 'mono'));
 	return Math.ceil(BOX.name + Math.max(STATE_WIDTH / 2, ...names) + BOX.end);
 }
 
 /**
- * The ways to draw tasks in so much `room`, from the most telling to the lowest.
- * @param most how many a node has at most
+ * Returns the possible formats for task boxes in the available width, from most detailed to most compact.
+ * @param maxTasks the largest number of tasks on any node
  */
 export function arrangements(tasks: readonly TaskMark[], room: number, most: number): Arrangement[] {
 	const fitting = (width: number): number => Math.floor((room + BOX.gap) / (width + BOX.gap));
@@ -81,7 +90,7 @@ export function arrangements(tasks: readonly TaskMark[], room: number, most: num
 	];
 }
 
-/** @returns also where the next row would begin */
+/** Positions task boxes in rows, starting at `corner`. The returned `bottom` is the y coordinate for the next row. */
 export function placeTasks(
 	tasks: readonly TaskMark[],
 	{ perRow, width, height, state, hasStacks }: Arrangement,

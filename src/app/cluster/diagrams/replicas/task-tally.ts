@@ -1,15 +1,18 @@
 import type { NodeColumn, ReplicasViewModel, TaskMark } from '../../../../core/view/replicas.ts';
 import type { Words } from '../../../../languages/en/cluster.ts';
 
-/** How many tasks are in a state: a part of the grid's legend. */
+/** An entry in the grid's legend, which counts the tasks in one state. */
 export interface Tally {
 	key: string;
-	/** One of them, to be drawn. */
+	/** A sample task in this state, used to draw the legend's icon. */
 	task: TaskMark;
 	count: number;
 }
 
-/** From what's as it should be to what isn't. It doesn't depend on the numbers, so nothing in the legend jumps about. */
+/**
+ * Order of the states in the legend, from healthy to failed. The order is fixed so that entries don't move when the
+ * counts change.
+ */
 const ORDER: readonly string[] = [
 	'running',
 	'starting',
@@ -40,12 +43,14 @@ export function tallyTasks({ columns, waiting }: Pick<ReplicasViewModel, 'column
 	return [...tallies.values()].sort((a, b) => rank(a) - rank(b) || (a.key < b.key ? -1 : 1));
 }
 
-/** Tasks with the same key look the same, apart from their service. */
+/** Returns the key of a task's legend entry. Tasks with the same key look alike, except for their service's colour. */
 export function tallyKey({ state, stopping, version, health }: TaskMark): string {
 	return `${stopping ? 'stopping' : state}${version && ` ${version}`}${health && ` ${health}`}`;
 }
 
-/** A node of the grid in words, with the number of its tasks and its first volumes. */
+/**
+ * Describes a node for tooltips and screen readers, including its task count, first three volumes and plain containers.
+ */
 export function nodeLabel({ mark, tasks, containers, volumes }: NodeColumn, words: Words): string {
 	const node = `${words.machine.label(mark)}${words.comma}${words.replicas.tasks(tasks.length)}`;
 	const more = volumes.slice(0, 3).map(words.volumes.label);

@@ -2,9 +2,9 @@ import type { VolumeMark } from '../../../../core/view/volumes.ts';
 import type { Words } from '../../../../languages/en/cluster.ts';
 import { textWidth, wrap, wrapName } from '../layout/text.ts';
 
-/** A volume at the foot of a node. Places of its labels are counted from its top left corner. */
+/** The layout of one row in a node's list of volumes. Labels are positioned relative to the row's top left corner. */
 export interface PlacedVolume {
-	/** undefined: it only says how many more there are. */
+	/** The volume, or undefined for a final row that counts the omitted volumes. */
 	volume: VolumeMark | undefined;
 	y: number;
 	height: number;
@@ -12,12 +12,12 @@ export interface PlacedVolume {
 }
 
 const ROW = { height: 22, line: 14, baseline: 15.2, name: 23, end: 3, space: 10, px: 11.5 };
-/** The text version has all of them. */
+/** Maximum number of volume rows per node. The diagram's text alternative lists all volumes. */
 const MOST = 4;
 
 /**
- * What's in a volume is beside its name, or below it where there's no room for that.
- * @param isLow then it's left out instead
+ * Lays out a node's volumes. A summary of each volume's contents goes beside its name, or below it if it doesn't fit.
+ * @param isLow true to omit the summary instead of moving it below the name
  */
 export function volumeRows(
 	volumes: readonly VolumeMark[],

@@ -1,4 +1,7 @@
-<!-- @component The result of a health check. A failure that doesn't count is a dash. -->
+<!--
+	@component The icon for a health check's result: a check mark if it passed, a cross if it failed, or a dash if the
+	failure was ignored.
+-->
 <script lang="ts">
 	import type { BarPlace } from './lanes.ts';
 

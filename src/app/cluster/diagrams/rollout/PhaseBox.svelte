@@ -1,4 +1,4 @@
-<!-- @component One phase of a task's life. Each has its own pattern or outline, not just a colour. -->
+<!-- @component Draws one phase of a task's lifecycle. Phases differ in pattern or outline as well as in colour. -->
 <script lang="ts">
 	import type { Phase } from '../../../../core/view/rollout.ts';
 	import type { Span } from './lanes.ts';
@@ -9,7 +9,7 @@
 		span: Span;
 		y: number;
 		height: number;
-		/** What the IDs of the picture's patterns begin with. */
+		/** ID prefix of the diagram's SVG patterns. */
 		patterns: string;
 	}
 

@@ -1,4 +1,7 @@
-<!-- @component Rollout, as the page shows it: large, small or as text, with the choice of a service and of one of its episodes. -->
+<!--
+	@component Renders the Rollout diagram as a drawing or as text, with controls for choosing a service and one of its
+	rollouts.
+-->
 <script lang="ts">
 	import { untrack } from 'svelte';
 	import { rolloutTwin } from '../../../../core/view/rollout-twin.ts';
@@ -19,9 +22,11 @@
 		void version;
 		return presentStep?.() ?? cluster.step.number;
 	});
-	/** In the next step, it chooses by itself again. */
+	/** The user's selection lasts until the next lesson step. After that, the service is selected automatically again. */
 	let choice = $derived<RolloutChoice>(picked && step <= picked.step ? picked : {});
-	/** Each redraw moves the end of every bar. So while time runs, they come at this pace, and not with every event. */
+	/**
+	 * Real ms between redraws while the simulation is playing. Redraws are throttled because each one changes every bar.
+	 */
 	const REDRAW_MS = 250;
 	let tick = $derived(playing ? Math.floor(now / (REDRAW_MS * speed)) : `${now} ${version}`);
 	let before: RolloutViewModel | undefined;
@@ -40,11 +45,11 @@
 	let hasEpisodes = $derived((rollout?.earlier ?? rollout?.later) !== undefined);
 	let hasControls = $derived((form === 'full' || form === 'text') && (services.length > 1 || hasEpisodes));
 	let isBeside = $derived(form === 'full' && !narrow);
-	/** A phone's few lines go to the picture first. */
+	/** On phones, put the controls below the chart, because vertical space is scarce. */
 	let isBelow = $derived(form === 'full' && narrow);
 	const controls = sizeOfPart(190, 30);
 
-	/** Back at the latest episode, it follows new ones again. */
+	/** Shows the rollout at the time `at`. If that is the latest rollout, the diagram follows new rollouts again. */
 	function turnTo(at: number | undefined): void {
 		if (at === undefined) return;
 		const service = rollout?.service.name;
@@ -146,7 +151,7 @@
 		background: var(--hover);
 	}
 
-	/* In a figure, it couldn't be used. */
+	/* Hide the controls in figures that aren't interactive. */
 	:global(figure [inert]) .episodes {
 		display: none;
 	}

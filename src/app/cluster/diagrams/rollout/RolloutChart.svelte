@@ -1,4 +1,7 @@
-<!-- @component One episode of a service: its update, its tasks and its visitors on one time axis. -->
+<!--
+	@component Draws one rollout of a service, with its update status, tasks and simulated requests on a shared time
+	axis.
+-->
 <script lang="ts">
 	import { pointer } from 'd3';
 	import { lifeStory, rolloutSentence, whyFailed } from '../../../../core/view/rollout-twin.ts';
@@ -23,7 +26,7 @@
 
 	let { rollout, room, language, onfocus, onlook }: Props = $props();
 	const patterns = $props.id();
-	/** From a line's middle to its baseline. */
+	/** Distance from the vertical centre of a text line to its baseline, in px. */
 	const DROP = 4;
 	let words = $derived(WORDS[language].rollout);
 	let places = $derived(new RolloutPlaces(rollout, room, language));
@@ -31,13 +34,16 @@
 	let left = $derived(places.x(rollout.from));
 	let right = $derived(places.x(rollout.to));
 	let role = $derived<'button' | 'img'>(onlook ? 'button' : 'img');
-	/** The moment under the pointer. */
+	/** The virtual time at the pointer's position, or undefined if the pointer is outside the chart. */
 	let aimed = $state<number>();
 
 	const cells = (spans: readonly Span[], y: number, height: number): string =>
 		spans.map(([from, to]) => `M${from} ${y - height / 2}H${to}v${height}H${from}z`).join('');
 
-	/** A flag stands for its own moment, and so does any mark that isn't chosen with a pointer. */
+	/**
+	 * Returns the virtual time that a UI event refers to. Status flags and elements activated by keyboard use their
+	 * `data-moment`. Otherwise, the time comes from the pointer's position.
+	 */
 	function momentOf(event: UIEvent): number {
 		const mark = (event.target as Element).closest<SVGElement>('[data-moment]');
 		const isPointed = event.type === 'pointermove' || event.detail > 0;

@@ -1,4 +1,4 @@
-<!-- @component The Rollout diagram in the room that it has, or why there's nothing to draw. -->
+<!-- @component Draws the Rollout chart in the available space, or a placeholder if there's no rollout to show. -->
 <script lang="ts">
 	import type { RolloutViewModel } from '../../../../core/view/rollout.ts';
 	import { WORDS } from '../../../../core/view/words/words.ts';
@@ -10,7 +10,7 @@
 
 	interface Props
 		extends Pick<DrawnProps<RolloutViewModel>, 'view' | 'size' | 'language' | 'onfocus'>, Pick<DiagramProps, 'onlook'> {
-		/** How much of the first line's width controls take. */
+		/** Width, in px, to keep free for the controls beside the title. */
 		beside?: number;
 	}
 

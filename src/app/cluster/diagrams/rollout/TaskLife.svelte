@@ -1,4 +1,7 @@
-<!-- @component One task over time. The fill says what its program is doing, and the line below that it's sent requests. -->
+<!--
+	@component Draws a task's lifecycle as a horizontal bar. The fill shows each phase, and an underline shows when
+	requests are routed to the task.
+-->
 <script lang="ts">
 	import type { LifeBar } from '../../../../core/view/rollout.ts';
 	import CheckMark from './CheckMark.svelte';

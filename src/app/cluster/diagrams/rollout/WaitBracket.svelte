@@ -1,4 +1,4 @@
-<!-- @component A timer: solid as far as it has run, and dotted from there to its end. -->
+<!-- @component Draws a timer as a bracket. The elapsed time is solid, and the remaining time is dotted. -->
 <script lang="ts">
 	import type { Bracket } from './lanes.ts';
 

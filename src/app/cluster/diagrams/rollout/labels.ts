@@ -3,29 +3,38 @@ import { textWidth } from '../layout/text.ts';
 export const PX = 11.5;
 export const LINE = 15;
 
-/** A line of text: `x` is its left end, `y` its middle. */
+/** A line of text. `x` is its left edge, and `y` its vertical centre. */
 export interface Label {
 	text: string;
 	x: number;
 	y: number;
 	tone: 'plain' | 'quiet' | 'strong' | 'bad' | 'ok' | 'inverse';
-	/** It has a plate behind it, because it's on a line or a pattern. */
+	/**
+	 * Width of the background rectangle that keeps the text readable on a line or pattern. Undefined if there's no
+	 * background.
+	 */
 	plate?: number;
 }
 
 export const widthOf = (text: string): number => textWidth(text, PX, 'sans', 600);
 
-/** Gives labels their places, first come, first served. A label is whole and clear of the others, or absent. */
+/**
+ * Places labels without overlaps, giving priority to those added first. Labels that don't fit are omitted instead of
+ * truncated.
+ */
 export class Labels {
 	readonly placed: Label[] = [];
 	private readonly taken: { from: number; to: number; y: number }[] = [];
 
-	/** Keeps labels off a mark. */
+	/** Reserves a horizontal range at height `y`, so that no label is placed there. */
 	block(from: number, to: number, y: number): void {
 		this.taken.push({ from, to, y });
 	}
 
-	/** Puts the first wording that fits between `from` and `to`: as far left as possible, or on a plate in the middle. */
+	/**
+	 * Places the first of `wordings` that fits between `from` and `to`, and returns false if none fits. The label is
+	 * left-aligned, or centred on a background if `hasBackground` is true.
+	 */
 	put(
 		wordings: readonly string[],
 		[from, to]: readonly [number, number],
@@ -46,7 +55,7 @@ export class Labels {
 		return false;
 	}
 
-	/** The path of a vertical line, with gaps where it would cross a label. */
+	/** Returns the SVG path of a vertical line, with gaps where it would cross a label. */
 	lineAt(x: number, top: number, bottom: number): string {
 		const crossed = this.placed.filter((label) => label.x - 2 < x && x < label.x + widthOf(label.text) + 2);
 		let path = '';
@@ -59,7 +68,7 @@ export class Labels {
 		return path;
 	}
 
-	/** Exactly there, or not at all. */
+	/** Places a label at exactly this position. Returns false if the position is occupied. */
 	putAt(text: string, x: number, y: number, tone: Label['tone']): boolean {
 		return this.put([text], [x, x + widthOf(text)], y, tone);
 	}

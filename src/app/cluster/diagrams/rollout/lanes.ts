@@ -1,10 +1,13 @@
 import type { Wait } from '../../../../core/view/fold/task-life.ts';
 import { nextWait, type LifeBar, type Phase, type Rollout } from '../../../../core/view/rollout.ts';
 
-/** From and to, in pixels. */
+/** The start and end of a horizontal range, in px. */
 export type Span = readonly [number, number];
 
-/** A timer: solid as far as it has run, and dotted from there to its end. */
+/**
+ * The geometry of a timer. `from`, `reached` and `to` are the x coordinates of its start, its current progress and its
+ * end.
+ */
 export interface Bracket {
 	from: number;
 	reached: number;
@@ -12,9 +15,9 @@ export interface Bracket {
 	y: number;
 }
 
-/** A task's marks, in pixels. */
+/** The geometry of a task's bar, in px. */
 export interface BarPlace {
-	/** Its middle. */
+	/** The y coordinate of the bar's centre. */
 	y: number;
 	height: number;
 	span: Span;
@@ -24,10 +27,13 @@ export interface BarPlace {
 	brackets: Bracket[];
 }
 
-/** Distances between lanes. Below `labelled`, there's no room for text in a bar. */
+/** Vertical distances between lanes, in px. `labelled` is the smallest distance at which text fits inside a bar. */
 export const PITCH = { most: 28, labelled: 17, single: 15, least: 3 } as const;
 
-/** The lane of each task of a slot. A task is never in its predecessor's lane, where the reason for its end goes. */
+/**
+ * Assigns a lane to each task of a slot. Consecutive tasks never share a lane, which leaves space after each bar to say
+ * why the task ended.
+ */
 export function lanesOf(bars: readonly LifeBar[]): number[] {
 	const ends: number[] = [];
 	let before = -1;
@@ -44,12 +50,18 @@ export function bracketOf({ from, to }: Wait, rollout: Rollout, x: (t: number) =
 	return { from: x(from), reached, to: rollout.isLive ? x(to) : reached, y };
 }
 
-/** These two pass while nothing is running, so they have the lane to themselves. */
+/**
+ * Returns true for waits during which the task isn't running: a restart delay, or the time until a failure is detected.
+ */
 export const isIdle = ({ kind }: Wait): boolean => kind === 'restart' || kind === 'unnoticed';
 
 const isBeforeStart = (phase: Phase): boolean => phase === 'waiting' || phase === 'pulling';
 
-/** @param coveredUntil in a shared lane, its predecessor hides how it got ready until then */
+/**
+ * Computes the geometry of a task's bar.
+ * @param coveredUntil the time until which the previous task occupies the same lane. Waiting and pulling before that
+ * time aren't drawn.
+ */
 export function placeBar(
 	bar: LifeBar,
 	rollout: Rollout,
@@ -68,12 +80,13 @@ export function placeBar(
 			({ phase, span }) =>
 				span[1] - span[0] >= (phase === 'waiting' ? 6 : phase === 'listening' || phase === 'running' ? 0.5 : 2)
 		);
-	// A pull that's too short to be seen doesn't cut the wait in two.
+	// Merge adjacent phases of the same kind. They occur when a phase between them, such as a quick pull, was too short
+	// to draw.
 	for (let i = phases.length - 1; i > 0; i--) {
 		const [one, next] = [phases[i - 1]!, phases[i]!];
 		if (one.phase === next.phase) phases.splice(i - 1, 2, { phase: one.phase, span: [one.span[0], next.span[1]] });
 	}
-	// Where checks are too close, the later ones matter more.
+	// If health check icons would overlap, keep the most recent.
 	const checks: BarPlace['checks'] = [];
 	for (const { t, result } of [...bar.checks].reverse())
 		if ((checks.at(-1)?.x ?? Infinity) - x(t) >= Math.min(height, 14)) checks.push({ x: x(t), result });
