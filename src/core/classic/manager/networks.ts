@@ -9,7 +9,7 @@ import type { ManagedEngine } from './engine.ts';
 import { forward, traceForward } from './proxy.ts';
 import { filtersOf, type Query } from './query.ts';
 
-/** Networks of all engines in front of which a manager stands (1.2). Source: cluster/network.go, api/handlers.go. */
+/** A network and the engine that reported it. Source: cluster/network.go, api/handlers.go (1.2). */
 interface KnownNetwork {
 	network: Network;
 	engine: ManagedEngine;
@@ -19,7 +19,7 @@ function allNetworks(cluster: Cluster): KnownNetwork[] {
 	return cluster.members().flatMap((engine) => engine.networks.map((network) => ({ network, engine })));
 }
 
-/** One that several engines know is one. */
+/** Merges networks that have the same ID on several engines. */
 function uniq(all: readonly KnownNetwork[]): KnownNetwork[] {
 	const byId = new Map<string, KnownNetwork>();
 	for (const one of all) {
@@ -30,7 +30,7 @@ function uniq(all: readonly KnownNetwork[]): KnownNetwork[] {
 	return [...byId.values()];
 }
 
-/** By ID, name, or `node/name`; by the beginning of an ID. What fits several is not found. */
+/** Finds a network by ID, ID prefix, name or `node/name`. Returns undefined if the term is ambiguous. */
 function find(all: readonly KnownNetwork[], term: string): KnownNetwork | undefined {
 	if (term === '') return undefined;
 	const exact = all.find(({ network: { Id } }) => Id === term || Id.slice(0, 12) === term);
@@ -73,7 +73,7 @@ export function inspectNetwork(cluster: Cluster, term: string): Network {
 	return need(cluster, term, ':').network;
 }
 
-/** `network create foo`: an overlay unless told otherwise, on any engine; `node-1/foo` on that one. */
+/** Creates a network, using the overlay driver by default. A name such as `node-1/foo` selects the engine. */
 export function* createNetwork(call: Call): Process<ApiResponse> {
 	const { cluster, request } = call;
 	const body = JSON.parse(bodyText(request) || '{}') as { Name?: string; Driver?: string };
@@ -109,7 +109,10 @@ export function* removeNetwork(call: Call): Process<ApiResponse> {
 	return { status: 204, headers: {} };
 }
 
-/** Of a container: to its engine. @throws SwarmError */
+/**
+ * Forwards a network connect or disconnect request to the container's engine.
+ * @throws SwarmError
+ */
 export function* connectNetwork(call: Call): Process<ApiResponse> {
 	const { cluster, request, params } = call;
 	const { network } = need(cluster, params[0]!, ':');

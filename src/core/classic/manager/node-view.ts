@@ -2,7 +2,7 @@ import type { NodeContainer } from '../scheduler/node.ts';
 import { hostPortOf } from './container-config.ts';
 import type { KnownContainer } from './engine-reading.ts';
 
-/** A container as the scheduler's filters look at it: stopped ones keep their ports. */
+/** Converts a container to the scheduler's representation. Stopped containers still reserve their ports. */
 export function nodeContainer({ id, names, info }: KnownContainer): NodeContainer {
 	const asked = Object.values(info.HostConfig.PortBindings ?? {}).flatMap((bindings) =>
 		(bindings ?? []).map(hostPortOf)

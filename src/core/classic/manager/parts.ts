@@ -5,31 +5,31 @@ import type { Sim } from '../../sim/sim.ts';
 import type { Dialect } from '../dialect.ts';
 import type { Scheduler } from '../scheduler/scheduler.ts';
 
-/** What all parts of one running manager share. */
+/** Configuration and services shared by the components of a running manager. */
 export interface ManagerParts {
 	dialect: Dialect;
 	sim: Sim;
 	net: Net;
-	/** Ends with the program. */
+	/** Owns the manager's processes and timers. Ends when `swarm manage` exits. */
 	scope: Scope;
 	rng: Rng;
-	/** Machine it runs on. */
+	/** Name of the machine that runs the manager. */
 	machine: string;
-	/** Of that machine, as uname says it. */
+	/** The machine's kernel version, as printed by `uname -r`. */
 	kernel: string;
-	/** Of that machine, by Go's name. */
+	/** The machine's architecture as a GOARCH value, such as 'amd64'. */
 	architecture: string;
-	/** Where it listens, as others may call it: names it in the trace. */
+	/** The manager's advertised or listen address, which identifies it in the trace. */
 	listens: string;
 	scheduler: Scheduler;
 	strategyName: string;
 	overcommit: number;
 	createRetry: number;
 	failureRetry: number;
-	/** URL of the discovery, and how often it is read where nothing tells of changes. */
+	/** The discovery URL. Backends that can't be watched are polled every `heartbeatMs`. */
 	discovery: string;
 	heartbeatMs: number;
-	/** Least and most time between two refreshes of an engine. */
+	/** Minimum and maximum interval between refreshes of an engine. */
 	refreshMs: readonly [number, number];
 	log: (
 		level: 'debug' | 'info' | 'warning' | 'error',
@@ -38,7 +38,7 @@ export interface ManagerParts {
 	) => void;
 }
 
-/** Tells the trace how a manager stands. */
+/** Emits a trace event with the manager's state and role. */
 export function tellManager(
 	parts: ManagerParts,
 	is: { state: 'running' | 'stopped'; role: 'primary' | 'replica'; primary: string }

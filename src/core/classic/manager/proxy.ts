@@ -5,7 +5,7 @@ import type { Call } from './api.ts';
 import type { KnownContainer } from './engine-reading.ts';
 import type { ManagedEngine } from './engine.ts';
 
-/** Tells the trace that a request goes on to an engine. */
+/** Emits a trace event for a request that is forwarded to an engine. */
 export function traceForward(call: Call, engine: ManagedEngine, { method, path }: ApiRequest): void {
 	const { sim, machine, listens } = call.cluster.parts;
 	sim.trace.emit({
@@ -20,13 +20,13 @@ export function traceForward(call: Call, engine: ManagedEngine, { method, path }
 	});
 }
 
-/** Sends a request on to an engine as it came. */
+/** Proxies a request to an engine unchanged. */
 export function* forward(call: Call, engine: ManagedEngine, request: ApiRequest = call.request): Process<ApiResponse> {
 	traceForward(call, engine, request);
 	return yield* engine.forward(request);
 }
 
-/** The same thing as a request of the manager's own: errors come in the words of its client library. */
+/** Sends a request through the manager's own client, which throws a SwarmError on an error response. */
 export function* demand(call: Call, engine: ManagedEngine, request: ApiRequest): Process<ApiResponse> {
 	traceForward(call, engine, request);
 	return yield* engine.demand(request);
@@ -42,24 +42,27 @@ export function need({ cluster }: Call, name: string, missing: Missing): KnownCo
 	return container;
 }
 
-/** 1.2 asks nothing of an engine that it has given up. @throws SwarmError */
+/** Throws a SwarmError if the container's engine is unhealthy. Swarm 1.2 doesn't forward requests to such engines. */
 export function needHealthy({ engine }: KnownContainer, name: string): void {
 	if (!engine.isHealthy) throw new SwarmError(`Container ${name} running on unhealthy node ${engine.name}`);
 }
 
-/** To the engine of a container. Source: proxyContainer (rc1), proxyContainerAndForceRefresh (1.2.5). */
+/** Proxies a request to the container's engine. Source: proxyContainer (rc1), proxyContainerAndForceRefresh (1.2.5). */
 export function* toContainer(call: Call): Process<ApiResponse> {
 	const name = call.params[0]!;
 	const container = need(call, name, 'No such container: NAME');
 	const isRc1 = call.cluster.parts.dialect === 'rc1';
 	if (!isRc1) needHealthy(container, name);
 	const response = yield* forward(call, container.engine, renamed(call, container));
-	// rc1 learns about the change from the engine's event.
+	// rc1 skips this refresh and relies on the engine's event stream instead.
 	if (!isRc1 && call.request.method === 'POST' && response.status < 300) yield* refreshQuietly(container);
 	return response;
 }
 
-/** With the ID in place of the name; rc1 left the name as it was typed, so that an engine heard of `node-1/db`. */
+/**
+ * Replaces the container's name in the request path with its ID. rc1 doesn't do this, so its engines receive names such
+ * as `node-1/db`.
+ */
 export function renamed({ request, params, cluster }: Call, { id }: KnownContainer): ApiRequest {
 	if (cluster.parts.dialect === 'rc1') return request;
 	const name = params[0]!;

@@ -5,7 +5,10 @@ import { SwarmError } from '../error.ts';
 import { messageOf } from './engine-errors.ts';
 import type { ManagedEngine } from './engine.ts';
 
-/** 'redis:3' → ['redis', '3']; a digest stands behind an @. Source: ParseRepositoryTag in cluster/image.go. */
+/**
+ * Splits an image reference into its repository and its tag or digest, e.g. 'redis:3' → ['redis', '3']. Source:
+ * ParseRepositoryTag in cluster/image.go.
+ */
 export function parseImage(image: string): [repository: string, tag: string] {
 	const digest = image.indexOf('@');
 	if (digest >= 0) return [image.slice(0, digest), image.slice(digest + 1)];
@@ -13,7 +16,10 @@ export function parseImage(image: string): [repository: string, tag: string] {
 	return [repository, tag];
 }
 
-/** Has an engine pull an image, to its end. @returns what went wrong, undefined if nothing did */
+/**
+ * Pulls an image on an engine and waits for the pull to finish.
+ * @returns the error message, or undefined on success
+ */
 export function* pullOn(engine: ManagedEngine, image: string, auth?: string): Process<string | undefined> {
 	const [repository, tag] = parseImage(image);
 	const path = `/images/create?fromImage=${encodeURIComponent(repository)}&tag=${encodeURIComponent(tag || 'latest')}`;

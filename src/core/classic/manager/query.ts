@@ -1,6 +1,6 @@
 export type Query = ReadonlyMap<string, string>;
 
-/** {"name":{"db":true}} or {"name":["db"]} */
+/** Parses the `filters` parameter, which has the form `{"name":{"db":true}}` or `{"name":["db"]}`. */
 export function filtersOf(query: Query): Record<string, string[]> {
 	const wanted: Record<string, string[]> = {};
 	try {

@@ -7,15 +7,18 @@ import { SwarmError } from '../error.ts';
 import type { Leadership } from './info.ts';
 import { tellManager, type ManagerParts } from './parts.ts';
 
-/** After an error of the store a candidate waits so long. */
+/** Delay before a candidate retries after an error from the key-value store. */
 const ERROR_MS = 10_000;
-/** How often a follower looks who leads. Real ones are told by a watch at once. */
+/** Interval at which a replica polls for the current leader. The real Swarm uses a watch instead. */
 const LOOK_MS = 500;
 
-/** Whether this manager leads: who holds the lock in the key-value store does. Source: cli/manage.go (1.2). */
+/**
+ * Leader election for replicated managers. The manager that holds the lock in the key-value store is the primary.
+ * Source: cli/manage.go (1.2).
+ */
 export class Replication {
 	private isPrimary = false;
-	/** For the trace: what this manager was started by. */
+	/** The trace event that started this manager. */
 	private readonly startedBy: number;
 	private primary = '';
 
@@ -35,7 +38,7 @@ export class Replication {
 		return { isPrimary: this.isPrimary, primary: this.primary };
 	}
 
-	/** The primary's API; undefined while there is none. */
+	/** Returns a connection to the primary's API, or undefined if no primary is known. */
 	dial(): ApiHandler | undefined {
 		const address = this.primary === '' ? undefined : parseAddress(this.primary);
 		if (!address) return undefined;
@@ -53,10 +56,10 @@ export class Replication {
 				if (!(error instanceof SwarmError)) throw error;
 				this.become(false);
 				log('error', error.message);
-				// The watch of the leader's key ends with its connection.
+				// The real Swarm also logs this line, because losing the connection closes its watch on the leader key.
 				log('error', 'Leader Election: watch leader channel closed, the store may be unavailable...');
 				yield* sleep(ERROR_MS);
-				// A campaign begins with this, whatever one was before.
+				// Swarm logs this at the start of every campaign, even if the manager wasn't the leader.
 				log('info', 'Leader Election: Cluster leadership lost');
 			}
 		}
@@ -66,15 +69,15 @@ export class Replication {
 		const { store, key } = this.lock;
 		if (this.isPrimary) {
 			this.become(yield* store.acquire(key, this.advertise, this.ttlMs));
-			// Renewed long before it ends.
+			// Renew the lock well before it expires.
 			if (this.isPrimary) yield* sleep(Math.floor(this.ttlMs / 3));
 			return;
 		}
 		const holder = yield* store.get(key);
-		// Who leads follows from the lock, or from this manager being there.
+		// Attribute a change of leader to the lock's last change or to this manager's start, whichever is later.
 		const { trace } = this.parts.sim;
 		trace.cause = Math.max(trace.latest.get(`key ${key.replace(/^\/+/, '')}`) ?? 0, this.startedBy);
-		// A lock of our own address is left from an earlier life of this manager.
+		// A lock with our own address is left over from a previous run of this manager.
 		if (holder === undefined || holder === this.advertise) {
 			this.become(yield* store.acquire(key, this.advertise, this.ttlMs));
 			if (this.isPrimary) return;
@@ -86,7 +89,7 @@ export class Replication {
 		if (isPrimary === this.isPrimary) return;
 		this.isPrimary = isPrimary;
 		this.parts.log('info', `Leader Election: Cluster leadership ${isPrimary ? 'acquired' : 'lost'}`);
-		// Who leads does not tell itself so (cli/manage.go, follow); it hands nothing on any more.
+		// Clear the forwarding address, because the primary handles requests itself. Source: follow in cli/manage.go.
 		if (isPrimary) this.primary = '';
 		this.tell();
 		this.onChange(isPrimary);

@@ -6,21 +6,21 @@ import type { ManagerParts } from './parts.ts';
 
 export type EngineEvent = 'connect' | 'disconnect' | 'reconnect';
 
-/** Pending engines of 1.2 are tried again this often. */
+/** Interval at which Swarm 1.2 checks whether pending engines are due for a retry. */
 const PENDING_MS = 10_000;
 const PENDING_WAIT_MS = 30_000;
 
 export interface RosterTold {
-	/** Something happened on an engine. */
+	/** Called for each Docker event from an engine. */
 	event: (engine: ManagedEngine, message: EventMessage) => void;
 	state: (engine: ManagedEngine, event: EngineEvent) => void;
 }
 
-/** Which engines a manager has: those that discovery told of, looked at (members) or still pending. */
+/** Tracks the engines found through discovery. Each engine is pending until it has been validated. */
 export class Roster {
-	/** By address. */
+	/** All engines, keyed by address. */
 	readonly engines = new Map<string, ManagedEngine>();
-	/** Addresses that are being tried for the first time. */
+	/** Addresses whose first connection attempt is in progress. */
 	private readonly trying = new Set<string>();
 
 	constructor(
@@ -34,7 +34,7 @@ export class Roster {
 		return [...this.engines.values()].filter((engine) => engine.isMember);
 	}
 
-	/** What discovery says now. rc1 only ever adds; later ones take away first, then add. */
+	/** Removes engines that are no longer in `addresses`, then adds new ones. rc1 never removes engines. */
 	update(addresses: readonly string[]): void {
 		const { dialect, scope } = this.parts;
 		if (dialect !== 'rc1') {
@@ -56,7 +56,7 @@ export class Roster {
 
 	private *add(engine: ManagedEngine): Process {
 		const { dialect, log } = this.parts;
-		// rc1 shows nothing of an engine that it has not reached, and tries again when discovery next tells of it.
+		// rc1 doesn't list pending engines. It retries an unreachable engine on the next discovery update.
 		if (dialect !== 'rc1' && !this.engines.has(engine.address)) {
 			this.engines.set(engine.address, engine);
 			this.trace(engine, 'found');
@@ -89,7 +89,10 @@ export class Roster {
 		this.told.state(engine, 'connect');
 	}
 
-	/** Two engines of one ID, as copied machines have them. Source: AddNode (rc1), validatePendingEngine (1.2.5). */
+	/**
+	 * Rejects an engine whose ID is already in use, which happens with cloned machines. Source: AddNode (rc1),
+	 * validatePendingEngine (1.2.5).
+	 */
 	private refuse(engine: ManagedEngine, twin: ManagedEngine): void {
 		const { dialect, log } = this.parts;
 		const shared = `ID duplicated. ${engine.id} shared by`;
@@ -99,7 +102,7 @@ export class Roster {
 			return;
 		}
 		log('error', `${shared} ${twin.address} and ${engine.address}`);
-		// It stays pending and is tried again: its machine may be a copy that somebody mends.
+		// The engine stays pending, so it's retried in case the conflict gets fixed.
 		engine.complain(`${shared} this node ${engine.address} and another node ${twin.address}`);
 	}
 

@@ -19,7 +19,7 @@ function* notSupported(): Process<ApiResponse> {
 	throw new SwarmError('Not supported in clustering mode.', 501);
 }
 
-/** In the order they are tried. Source: api/api.go (rc1), api/primary.go (1.2.5). */
+/** All API routes. The first match wins. Source: api/api.go (rc1), api/primary.go (1.2.5). */
 export const ROUTES: readonly Route[] = [
 	{
 		methods: 'GET',
@@ -117,7 +117,7 @@ function later(rows: readonly (readonly [string, RegExp, Route['run']])[]): Rout
 	return rows.map(([methods, path, run]) => ({ methods, path, dialects: LATER, run }));
 }
 
-/** For what is known without asking anybody. */
+/** Wraps a synchronous handler that responds from cached state, without contacting an engine. */
 function answer(of: (call: Call) => ApiResponse): Route['run'] {
 	return function* (call) {
 		return of(call);
@@ -137,7 +137,7 @@ function* importOrPull(call: Call): Process<ApiResponse> {
 	return pullEverywhere(call);
 }
 
-/** An engine that has the image, by its name alone where no tag matters. */
+/** Proxies a request to an engine that has the image. If `anyTag` is true, only the repository has to match. */
 function* toImage(call: Call, anyTag: boolean, name = call.params[0]!): Process<ApiResponse> {
 	const [engine] = call.cluster.enginesWithImage(name, !anyTag);
 	if (!engine) throw new SwarmError(`No such image: ${name}`, 404);
@@ -149,7 +149,7 @@ function pushImage(call: Call): Process<ApiResponse> {
 	return toImage(call, tag === '', tag === '' ? call.params[0]! : `${call.params[0]!}:${tag}`);
 }
 
-/** Only an engine that has all of them can. */
+/** Proxies `docker save` to an engine that has all of the requested images. */
 function* saveImages(call: Call): Process<ApiResponse> {
 	const { cluster, request } = call;
 	const names = [...request.path.matchAll(/[?&]names=([^&]*)/g)].map((match) => decodeURIComponent(match[1]!));

@@ -8,7 +8,7 @@ import type { Cluster } from './cluster.ts';
 import type { ManagedEngine } from './engine.ts';
 import { onEach } from './images.ts';
 
-/** Source of this file: cluster/volume.go, cluster/swarm/cluster.go (1.2.5). */
+/** A volume and the engine that reported it. Source: cluster/volume.go, cluster/swarm/cluster.go (1.2.5). */
 interface KnownVolume {
 	volume: Volume;
 	engine: ManagedEngine;
@@ -18,7 +18,9 @@ function on(engine: ManagedEngine): KnownVolume[] {
 	return engine.volumes.map((volume) => ({ volume, engine }));
 }
 
-/** By name or `node/name`; of several with a name only one of a driver that spans hosts. */
+/**
+ * Finds a volume by name or `node/name`. If several volumes have the name, only one with a non-local driver can match.
+ */
 function find(all: readonly KnownVolume[], term: string): KnownVolume | undefined {
 	if (term === '') return undefined;
 	const named = all.filter(
@@ -45,7 +47,10 @@ export function inspectVolume(cluster: Cluster, term: string): ApiResponse {
 	return jsonAnswer(200, found.volume);
 }
 
-/** `volume create foo` on all engines, `node-1/foo` on that one; an error only where none has made it. */
+/**
+ * Creates a volume on all engines, or on a single engine if the name is like `node-1/foo`. Fails only if no engine
+ * succeeds.
+ */
 export function* createVolume({ cluster, request }: Call): Process<ApiResponse> {
 	const body = JSON.parse(bodyText(request) || '{}') as { Name?: string };
 	const given = body.Name || cluster.parts.rng.hex(64);
@@ -72,7 +77,7 @@ export function* createVolume({ cluster, request }: Call): Process<ApiResponse> 
 	return jsonAnswer(201, made ?? null);
 }
 
-/** From every engine that has it. */
+/** Removes a volume from every engine that has it. */
 export function* removeVolumes({ cluster, params }: Call): Process<ApiResponse> {
 	const term = params[0]!;
 	let isFound = false;

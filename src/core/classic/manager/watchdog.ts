@@ -6,7 +6,10 @@ import { reschedulePolicy } from './container-config.ts';
 import type { KnownContainer } from './engine-reading.ts';
 import type { ManagedEngine } from './engine.ts';
 
-/** Moves containers that asked for it from an engine that is lost. Source: cluster/watchdog.go (1.2). */
+/**
+ * Starts the watchdog, which moves containers with a reschedule policy off failed engines. Returns a function that
+ * stops it. Source: cluster/watchdog.go (1.2).
+ */
 export function startWatchdog(cluster: Cluster): () => void {
 	const { scope, log } = cluster.parts;
 	log('debug', 'Watchdog enabled');
@@ -25,7 +28,7 @@ function* reschedule(cluster: Cluster, engine: ManagedEngine): Process {
 			log('debug', `Skipping rescheduling of ${container.id} based on rescheduling policies`);
 			continue;
 		}
-		// Out of the way, so that its name is free again.
+		// Remove the old container from the cache so that its name can be reused.
 		engine.containers.delete(container.id);
 		const name = container.names[0] ?? '';
 		let made: KnownContainer;
@@ -60,7 +63,7 @@ function isEligible({ info }: KnownContainer): boolean {
 	}
 }
 
-/** The same container again: name, image, command, labels (its Swarm ID among them), ports and limits. */
+/** Builds a request that recreates the container with the same configuration and Swarm ID. */
 function configOf({ info, engine }: KnownContainer): ContainerCreateRequest {
 	const shares = Number(info.HostConfig['CpuShares'] ?? 0);
 	return {
@@ -72,7 +75,7 @@ function configOf({ info, engine }: KnownContainer): ContainerCreateRequest {
 	};
 }
 
-/** An engine is back whose containers meanwhile live elsewhere. */
+/** Removes containers from a reconnected engine if they were rescheduled while it was down. */
 function* removeDuplicates(cluster: Cluster, engine: ManagedEngine): Process {
 	const { log } = cluster.parts;
 	log('debug', `removing duplicate containers from Node ${engine.id}`);

@@ -1,6 +1,6 @@
 import type { FlagRow } from './flags.ts';
 
-/** What Go's flag package says of a word that it cannot take. */
+/** An invalid command-line flag. Messages match Go's flag package. */
 export class FlagFault extends Error {
 	override name = 'FlagFault';
 }
@@ -10,9 +10,9 @@ export class Arguments {
 	readonly words: readonly string[];
 
 	/**
-	 * As Go's flag package: one dash or two, `--x=v` or `--x v`, up to the first word that is no flag. As codegangsta/cli
-	 * did, words before the first flag are put behind the flags.
-	 * @throws FlagFault
+	 * Parses arguments like Go's flag package, which accepts one or two dashes and stops at the first positional
+	 * argument. Like codegangsta/cli, it first moves leading positional arguments to the end.
+	 * @throws FlagError
 	 */
 	constructor(
 		private readonly rows: readonly FlagRow[],

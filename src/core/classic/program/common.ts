@@ -3,13 +3,19 @@ import { SwarmError } from '../error.ts';
 import type { Run } from './swarm.ts';
 import { clusterOption, parseDuration } from './values.ts';
 
-/** rc1: a flag; later the one argument, or the environment. '' for none. */
+/**
+ * Returns the discovery URL, or '' if none is set. rc1 reads `--discovery`, and Swarm 1.2 reads the positional argument
+ * or $SWARM_DISCOVERY.
+ */
 export function discoveryOf({ args, dialect, sys }: Run): string {
 	if (dialect === 'rc1') return args.text('discovery');
 	return args.words.length === 1 ? args.words[0]! : (sys.env.get('SWARM_DISCOVERY') ?? '');
 }
 
-/** @throws SwarmError as `invalid --ttl: …` */
+/**
+ * Parses a duration flag into milliseconds.
+ * @throws SwarmError if the value is invalid
+ */
 export function durationFlag({ args }: Run, name: string): number {
 	try {
 		return parseDuration(args.text(name));

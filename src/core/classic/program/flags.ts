@@ -1,7 +1,7 @@
 import type { Dialect } from '../dialect.ts';
 
 export interface FlagRow {
-	/** All its names, as the help screen has them; values are kept under the first. */
+	/** The flag's name, followed by its aliases. */
 	names: readonly string[];
 	type: 'bool' | 'string' | 'int' | 'list';
 	def?: string;
@@ -13,7 +13,7 @@ export interface CommandRow {
 	name: 'create' | 'list' | 'manage' | 'join' | 'help';
 	short: string;
 	text: Readonly<Record<Dialect, string>>;
-	/** Whether a discovery is an argument (1.2). */
+	/** True if the command takes a discovery URL as a positional argument in Swarm 1.2. */
 	takesDiscovery: boolean;
 	flags: Readonly<Record<Dialect, readonly FlagRow[]>>;
 }
@@ -63,7 +63,7 @@ const advertise = (text: string): FlagRow => ({
 	env: 'SWARM_ADVERTISE',
 	text
 });
-/** Between the two columns of the options of a cluster driver. */
+/** Indentation of the cluster driver options in the help text. */
 const WIDE = ' '.repeat(36);
 const CLUSTER_OPT: FlagRow = {
 	names: ['cluster-opt'],

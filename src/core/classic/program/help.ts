@@ -4,7 +4,7 @@ import { alignTabs } from './tabwriter.ts';
 
 const HELP_TEXT = 'Shows a list of commands or help for one command';
 
-/** `swarm help`. Layouts: codegangsta/cli's templates (rc1), cli/help.go (1.2.5). */
+/** Returns the output of `swarm help`. Source: codegangsta/cli's templates (rc1), cli/help.go (1.2.5). */
 export function appHelp(dialect: Dialect): string {
 	const flags = GLOBAL_FLAGS[dialect].map(flagLine);
 	if (dialect === 'rc1') {
@@ -55,7 +55,7 @@ export function commandHelp(command: CommandRow, dialect: Dialect): string {
 		: '';
 	return alignTabs(
 		`Usage: swarm ${name} ${options}${command.takesDiscovery ? '<discovery>' : ''}\n\n${text[dialect]}\n${discovery}` +
-			// The options of a cluster driver stand where other commands have a last empty line.
+			// The help for `manage` ends with the cluster driver options instead of a blank line.
 			(flags === '' ? '' : `\nOptions:\n${flags}${name === 'manage' ? '' : '\n   '}\n`)
 	);
 }

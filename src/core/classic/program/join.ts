@@ -5,7 +5,7 @@ import { discoveryOf, durationFlag, open } from './common.ts';
 import type { Run } from './swarm.ts';
 import { isAddress } from './values.ts';
 
-/** Writes an engine's address into the discovery, again and again, until it is stopped. */
+/** Implements `swarm join`, which registers an engine's address with the discovery service on every heartbeat. */
 export function* join(run: Run): Process<number> {
 	const { sys, dialect } = run;
 	const { sim, hostname } = sys.machine;
@@ -67,7 +67,7 @@ export function* join(run: Run): Process<number> {
 	}
 }
 
-/** What goes wrong once the agent runs is told, and tried again at the next heartbeat. */
+/** Runs a registration and logs any error, so that the agent can retry on the next heartbeat. */
 function* logged(run: Run, register: Process<void>): Process<void> {
 	try {
 		yield* register;

@@ -3,7 +3,7 @@ import { SwarmError } from '../error.ts';
 import { discoveryOf, durationFlag, open } from './common.ts';
 import type { Run } from './swarm.ts';
 
-/** Addresses, one to a line: what discovery knows, nothing of the engines. */
+/** Implements `swarm list`, which prints the registered addresses without contacting the engines. */
 export function* list(run: Run): Process<number> {
 	const { sys, dialect } = run;
 	const url = discoveryOf(run);
@@ -21,7 +21,10 @@ export function* list(run: Run): Process<number> {
 	return 0;
 }
 
-/** The first that a watch tells. @throws SwarmError */
+/**
+ * Watches the discovery service and returns the first list of addresses.
+ * @throws SwarmError
+ */
 function* firstAnswer(run: Run, url: string, timeoutMs: number): Process<string[]> {
 	const discovery = open(run, url, { heartbeatMs: timeoutMs });
 	const scope = (yield* self()).scope.child('swarm list');

@@ -10,14 +10,17 @@ const SHORT: Readonly<Record<Level, string>> = {
 	fatal: 'FATA'
 };
 const ORDER: readonly Level[] = ['debug', 'info', 'warning', 'error', 'fatal'];
-/** Colours of logrus of that time: 31 red, 33 yellow, 34 blue, 37 grey. */
+/** ANSI colours used by logrus in 2015: 31 red, 33 yellow, 34 blue, 37 grey. */
 const COLOUR: Readonly<Record<Level, number>> = { debug: 37, info: 34, warning: 33, error: 31, fatal: 31 };
 
-/** logrus as of 2015: `INFO[0000] …` in colour on a terminal, `time="…" level=info msg="…"` elsewhere. */
+/**
+ * A logger that imitates logrus from 2015. It writes coloured `INFO[0000] …` lines to a terminal, and `time="…"
+ * level=info msg="…"` otherwise.
+ */
 export class Log {
 	private readonly startedAt: number;
 
-	/** What is less important than this is not written. */
+	/** Messages below this level are dropped. */
 	least: Level = 'info';
 
 	constructor(private readonly sys: Sys) {
@@ -51,24 +54,27 @@ export class Log {
 	}
 }
 
-/** Plain words stand bare. Source: logrus of that time, text_formatter.go, needsQuoting. */
+/**
+ * Quotes a value unless it only contains letters, digits, dots and hyphens. Source: needsQuoting in logrus's
+ * text_formatter.go.
+ */
 function quoted(text: string): string {
 	return /^[\w.-]*$/.test(text) && !text.includes('_') ? text : JSON.stringify(text);
 }
 
-/** As `--log-level` calls them. @returns undefined for another word */
+/** Parses a `--log-level` value. Returns undefined if it's invalid. */
 export function levelNamed(name: string): Level | undefined {
 	const known: Readonly<Record<string, Level>> = { warn: 'warning', panic: 'fatal' };
 	const word = name.toLowerCase();
 	return known[word] ?? ORDER.find((level) => level === word);
 }
 
-/** '2014-12-04T09:00:00Z' */
+/** Formats a time like '2014-12-04T09:00:00Z'. */
 export function rfc3339(ms: number): string {
 	return new Date(ms).toISOString().replace(/\.\d+Z$/, 'Z');
 }
 
-/** Go's own log package, as `list` and `create` of 1.2 use it: '2016/08/18 10:00:00 '. */
+/** Formats a time like Go's standard log package, e.g. '2016/08/18 10:00:00'. */
 export function stdlogDate(ms: number): string {
 	return new Date(ms).toISOString().slice(0, 19).replace(/-/g, '/').replace('T', ' ');
 }

@@ -15,14 +15,17 @@ export interface ManageOptions {
 	refreshMs: readonly [number, number];
 	replication: boolean;
 	replicationTtlMs: number;
-	/** Of a replicated manager. */
+	/** The address that a replicated manager advertises to other managers. */
 	advertise: string;
 	cors: boolean;
 }
 
 const DEFAULT_HOST = 'tcp://127.0.0.1:2375';
 
-/** Reads and checks the flags of `manage`, in the order that decides which mistake is told. @throws SwarmError */
+/**
+ * Parses and validates the flags of `swarm manage`. The order of the checks determines which error is reported.
+ * @throws SwarmError
+ */
 export function readManageOptions(run: Run): ManageOptions {
 	const { args, dialect } = run;
 	const isRc1 = dialect === 'rc1';
@@ -40,7 +43,7 @@ export function readManageOptions(run: Run): ManageOptions {
 	if (!isRc1) open(run, url, { heartbeatMs: heartbeat(run) });
 	strategyNamed(strategy, dialect);
 	const given = args.list('filter');
-	// rc1 cut three of its four defaults off where any was given: `port` stayed.
+	// When filters are given, rc1 only drops three of its four defaults, so `port` always remains.
 	const filters = given.length === 0 ? FACTS[dialect].filters : isRc1 ? ['port', ...given] : given;
 	filtersNamed(filters);
 	const options = isRc1 ? [] : args.list('cluster-opt');

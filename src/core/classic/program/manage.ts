@@ -14,7 +14,7 @@ import { discoveryOf, open } from './common.ts';
 import { heartbeat, readManageOptions, type ManageOptions } from './manage-options.ts';
 import type { Run } from './swarm.ts';
 
-/** Discovery, then the scheduler, then the API; runs until it is stopped. */
+/** Implements `swarm manage`, which serves the cluster's API until it's stopped. */
 export function* manage(run: Run): Process<number> {
 	const options = readManageOptions(run);
 	const discovery = open(run, discoveryOf(run), { heartbeatMs: heartbeat(run) });
@@ -129,7 +129,7 @@ class Manager {
 				cluster.update(yield* discovery.fetch());
 			} catch (error) {
 				if (!(error instanceof SwarmError)) throw error;
-				// rc1 ended when its first look failed.
+				// rc1 exits if the first discovery request fails.
 				this.fatal = error;
 				this.written.notifyAll();
 				return 1;
@@ -142,7 +142,7 @@ class Manager {
 		return 0;
 	}
 
-	/** rc1 told every event of every engine on its log. */
+	/** Logs all container and node events, as rc1 does. */
 	private logEvents(): void {
 		const { log } = this.parts;
 		this.cluster.listen((engine, message) => {

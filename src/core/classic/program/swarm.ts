@@ -11,7 +11,7 @@ import { list } from './list.ts';
 import { levelNamed, Log, stdlogDate } from './log.ts';
 import { manage } from './manage.ts';
 
-/** Ends the program with a line of its log. */
+/** Context passed to each `swarm` subcommand. */
 export interface Run {
 	sys: Sys;
 	dialect: Dialect;
@@ -19,7 +19,7 @@ export interface Run {
 	log: Log;
 }
 
-/** The standalone `swarm` of one of two versions. */
+/** Creates the standalone `swarm` program. */
 export function swarmProgram(dialectOf: () => Dialect): Program {
 	return {
 		name: 'swarm',
@@ -41,7 +41,7 @@ function* run(sys: Sys, dialect: Dialect): Process<number> {
 	const words = sys.argv.slice(1);
 	let globals: Arguments;
 	try {
-		// Words behind the command are its own: only what stands before it is read here.
+		// Only parse the arguments before the subcommand as global flags.
 		const at = words.findIndex(
 			(word, i) => !word.startsWith('-') && !['-l', '--log-level'].includes(words[i - 1] ?? '')
 		);
@@ -63,7 +63,7 @@ function* run(sys: Sys, dialect: Dialect): Process<number> {
 		yield* log.write('fatal', `not a valid logrus Level: ${JSON.stringify(wanted)}`);
 		return 1;
 	}
-	// Source: cli/cli.go: --debug counts where no level is given.
+	// `--log-level` takes precedence over `--debug`. Source: cli/cli.go.
 	log.least = globals.bool('debug') && !globals.isSet('log-level') ? 'debug' : level;
 	const [name, ...rest] = words;
 	if (globals.bool('help') || name === undefined) {
@@ -113,7 +113,7 @@ function* runCommand(sys: Sys, dialect: Dialect, command: CommandRow, words: str
 		}
 		if (error instanceof FlagFault) yield* sys.stdout.write(`Incorrect Usage.\n\n${commandHelp(command, dialect)}\n`);
 		else if (!(error instanceof SwarmError)) throw error;
-		// `list` and `create` of 1.2 write their log as Go does, the others as logrus.
+		// In Swarm 1.2, `list` and `create` use Go's standard logger. All other commands use logrus.
 		const isPlain = dialect !== 'rc1' && (command.name === 'list' || command.name === 'create');
 		if (isPlain) yield* sys.stderr.write(`${stdlogDate(sys.machine.sim.wallMs)} ${error.message}\n`);
 		else yield* log.write('fatal', error.message);

@@ -1,4 +1,4 @@
-/** Go's text/tabwriter with tabs as padding (minwidth 0, tabwidth 8, padding 1): what aligned the help screens. */
+/** Aligns columns like Go's text/tabwriter, padding with tabs (minwidth 0, tabwidth 8, padding 1). */
 export function alignTabs(text: string): string {
 	const lines = text.split('\n').map((line) => line.split('\t'));
 	let out = '';

@@ -1,7 +1,10 @@
 import { SwarmError } from '../error.ts';
 import { DurationFault, parseGoDuration } from '../../formats/go-duration.ts';
 
-/** In milliseconds. @throws SwarmError in the words of Go before 1.15, which had no quotes */
+/**
+ * Parses a Go duration into milliseconds. Error messages omit the quotes, as in Go before 1.15.
+ * @throws SwarmError
+ */
 export function parseDuration(text: string): number {
 	try {
 		return parseGoDuration(text) / 1e6;
@@ -10,7 +13,10 @@ export function parseDuration(text: string): number {
 	}
 }
 
-/** 1.2 asks Go's SplitHostPort and for a port from 1 to 65535; rc1 had an expression. Source: join.go of both. */
+/**
+ * True if the text is a valid `host:port`. rc1 uses a regular expression, and Swarm 1.2 uses SplitHostPort and checks
+ * the port's range. Source: join.go.
+ */
 export function isAddress(text: string, dialect: 'rc1' | '1.2.5'): boolean {
 	if (dialect === 'rc1') return /^[0-9a-zA-Z._-]+:[0-9]{1,5}$/.test(text);
 	const match = /^(?:\[[^\]]*\]|[^:[\]]*):(\d+)$/.exec(text);
@@ -18,12 +24,12 @@ export function isAddress(text: string, dialect: 'rc1' | '1.2.5'): boolean {
 	return port >= 1 && port <= 65535;
 }
 
-/** `key=value` options of a cluster driver. @returns the value of one, as text */
+/** Returns the value for `key` from a list of `key=value` options. */
 export function clusterOption(options: readonly string[], key: string): string | undefined {
 	return options.find((option) => option.startsWith(`${key}=`))?.slice(key.length + 1);
 }
 
-/** What cannot be read as a number is 0, silently. Source: cluster/options.go. */
+/** Reads a numeric option. An invalid number silently becomes 0. Source: cluster/options.go. */
 export function numberOption(options: readonly string[], key: string, type: string): { value: number; ok: boolean } {
 	const text = clusterOption(options, key);
 	if (text === undefined) return { value: 0, ok: false };

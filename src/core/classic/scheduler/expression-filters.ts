@@ -6,7 +6,10 @@ import type { SchedulerNode } from './node.ts';
 
 type Test = (expression: Expression, node: SchedulerNode, dialect: Dialect) => boolean;
 
-/** Nodes that satisfy every expression that counts. @throws SwarmError */
+/**
+ * Returns the nodes that satisfy all expressions. Soft expressions are skipped unless `soft` is set.
+ * @throws SwarmError if no node is left
+ */
 function satisfying(
 	texts: readonly string[],
 	nodes: readonly SchedulerNode[],
@@ -22,21 +25,21 @@ function satisfying(
 	return left;
 }
 
-/** Labels of the engine; the key `node` is its name or ID. */
+/** Filters nodes by engine label. The special key `node` matches the node's name or ID. */
 export const constraint: Filter = {
 	name: 'constraint',
 	accept: (wish, nodes, context) =>
 		satisfying(wish.constraints, nodes, context, (expression, node, dialect) => {
 			if (expression.key === 'node') return matches(expression, [node.id, node.name]);
 			const label = node.labels[expression.key];
-			// In rc1 a node without the label satisfied nothing, not even `!=`.
+			// In rc1, a node without the label never matches, even for `!=`.
 			if (label === undefined && dialect === 'rc1') return false;
 			return matches(expression, [label ?? '']);
 		}),
 	conditions: (wish) => wish.constraints.map((text) => formatExpression(parseExpression(text, '1.2.5')))
 };
 
-/** Other containers on the node, images, labels of containers. */
+/** Filters nodes by the containers, images or container labels that they have. */
 export const affinity: Filter = {
 	name: 'affinity',
 	accept: (wish, nodes, context) =>
@@ -55,7 +58,10 @@ function candidates(key: string, node: SchedulerNode): string[] {
 	return node.containers.flatMap(({ labels }) => labels[key] ?? []);
 }
 
-/** rc1 asked one container after another: an empty node satisfied nothing, and `!=` was true where any one differed. */
+/**
+ * Evaluates an affinity like rc1, which tests each container separately. So an empty node never matches, and `!=`
+ * matches if any container differs.
+ */
 function isNearRc1(expression: Expression, node: SchedulerNode): boolean {
 	if (expression.key === 'container') {
 		return node.containers.some(({ id, names }) => matches(expression, [id, ...names]));
@@ -64,7 +70,7 @@ function isNearRc1(expression: Expression, node: SchedulerNode): boolean {
 	return false;
 }
 
-/** From 1.2.6: names of nodes between bars, whatever the key and the operator. */
+/** Filters nodes by a `|`-separated list of names, ignoring the expression's key and operator. Added in Swarm 1.2.6. */
 export const whitelist: Filter = {
 	name: 'whitelist',
 	accept: (wish, nodes, context) =>

@@ -2,12 +2,12 @@ import { regexIfValid, type Regex } from '../../formats/regex/regex.ts';
 import { SwarmError } from '../error.ts';
 import type { Dialect } from '../dialect.ts';
 
-/** `key==value` or `key!=value` of a constraint, an affinity or a white list. */
+/** A parsed `key==value` or `key!=value` expression, used in constraints, affinities and whitelists. */
 export interface Expression {
 	key: string;
 	operator: '==' | '!=';
 	value: string;
-	/** `~` before the value: a wish, not a condition. */
+	/** True if the value is prefixed with `~`, which makes the expression a preference rather than a requirement. */
 	soft: boolean;
 }
 
@@ -18,7 +18,10 @@ const VALUE: Readonly<Record<Dialect, RegExp>> = {
 	'1.2.5': /^[=!/]?(~)?[a-z0-9:\-_\s.*/()?+[\]\\^$|]+$/i
 };
 
-/** Source: scheduler/filter/expr.go of both tags. @throws SwarmError */
+/**
+ * Source: scheduler/filter/expr.go (rc1 and 1.2.5).
+ * @throws SwarmError
+ */
 export function parseExpression(text: string, dialect: Dialect): Expression {
 	const operator = OPERATORS.find((candidate) => text.includes(candidate));
 	if (!operator) throw new SwarmError('One of operator ==, != is expected');
@@ -31,7 +34,7 @@ export function parseExpression(text: string, dialect: Dialect): Expression {
 	return { key: dialect === 'rc1' ? key.toLowerCase() : key, operator, value: soft ? value.slice(1) : value, soft };
 }
 
-/** Whether any of the texts matches, turned around for `!=`. */
+/** True if any candidate matches the expression's value. The result is inverted for `!=`. */
 export function matches(
 	{ operator, value }: Pick<Expression, 'operator' | 'value'>,
 	whats: readonly string[]
@@ -41,7 +44,10 @@ export function matches(
 	return whats.some((what) => pattern.test(what)) === (operator === '==');
 }
 
-/** `/re/` is searched anywhere; of anything else only `*` is special, and the dots that nobody escaped. */
+/**
+ * Compiles `/re/` as an unanchored regular expression, and any other value as a glob. Like Swarm, it doesn't escape
+ * dots in globs.
+ */
 function patternOf(value: string): Regex | undefined {
 	const isRegExp = value.length > 1 && value.startsWith('/') && value.endsWith('/');
 	const source = isRegExp ? value.slice(1, -1) : `^${value.replaceAll('*', '.*')}$`;

@@ -3,15 +3,21 @@ import type { SchedulerNode, Wish } from './node.ts';
 
 export interface FilterContext {
 	dialect: Dialect;
-	/** First pass: soft expressions count, too. */
+	/** True in the first scheduling pass, which also enforces soft expressions. */
 	soft: boolean;
 }
 
-/** One sieve of the scheduler. */
+/** A scheduler filter, which removes nodes that can't run a container. */
 export interface Filter {
 	name: string;
-	/** The nodes that pass. @throws SwarmError when none does, or when the wish cannot be read */
+	/**
+	 * Returns the nodes that pass the filter.
+	 * @throws SwarmError if no node passes or an expression is invalid
+	 */
 	accept(wish: Wish, nodes: readonly SchedulerNode[], context: FilterContext): SchedulerNode[];
-	/** What it looked for, as 1.2 lists it; empty when nothing was asked. @throws SwarmError for a bad expression */
+	/**
+	 * Returns the conditions that this filter checks, for use in error messages.
+	 * @throws SwarmError if an expression is invalid
+	 */
 	conditions(wish: Wish): string[];
 }

@@ -1,46 +1,46 @@
-/** An engine as the scheduler sees it: what is known of it at this moment. */
+/** A snapshot of an engine's state, used for scheduling. */
 export interface SchedulerNode {
 	id: string;
 	name: string;
 	labels: Readonly<Record<string, string>>;
-	/** In every state, and those still being created. */
+	/** All containers, including stopped ones and those still being created. */
 	containers: readonly NodeContainer[];
 	images: readonly NodeImage[];
-	/** Bytes. */
+	/** Reserved memory, in bytes. */
 	usedMemory: number;
 	usedCpus: number;
-	/** With what the manager overcommits. */
+	/** Memory capacity in bytes, including overcommit. */
 	totalMemory: number;
 	totalCpus: number;
-	/** 0 (not healthy) to 100. */
+	/** Health score from 0 (unhealthy) to 100. */
 	health: number;
 }
 
 export interface NodeContainer {
 	id: string;
-	/** Without the slash. */
+	/** Container names without the leading slash. */
 	names: readonly string[];
 	labels: Readonly<Record<string, string>>;
-	/** Host ports asked for and those really open. */
+	/** Both the requested and the actually bound host ports. */
 	ports: readonly HostPort[];
 	isOnHostNetwork: boolean;
-	/** '80/tcp' */
+	/** Exposed ports, e.g. '80/tcp'. */
 	exposed: readonly string[];
 }
 
 export interface NodeImage {
 	id: string;
-	/** 'redis:latest' */
+	/** Repository tags, e.g. 'redis:latest'. */
 	tags: readonly string[];
 }
 
 export interface HostPort {
 	hostIp: string;
-	/** '' for any. */
+	/** The port number, or '' to let Docker choose one. */
 	hostPort: string;
 }
 
-/** What a new container asks of its node. */
+/** The scheduling requirements of a new container. */
 export interface Wish {
 	constraints: readonly string[];
 	affinities: readonly string[];
@@ -50,9 +50,9 @@ export interface Wish {
 	exposed: readonly string[];
 	volumesFrom: readonly string[];
 	links: readonly string[];
-	/** 'bridge', 'container:db' … */
+	/** For example, 'bridge' or 'container:db'. */
 	networkMode: string;
-	/** Bytes. */
+	/** Memory to reserve, in bytes. */
 	memory: number;
 	cpus: number;
 }

@@ -12,7 +12,7 @@ export const health: Filter = {
 	conditions: () => []
 };
 
-/** A host port can be taken once per address of a node; stopped containers still hold theirs. */
+/** Rejects nodes where a requested host port is already in use, even by a stopped container. */
 export const port: Filter = {
 	name: 'port',
 	accept(wish, nodes) {
@@ -53,7 +53,7 @@ function isEverywhere(ip: string): boolean {
 	return ip === '' || ip === '0.0.0.0' || ip === '::';
 }
 
-/** The engine's label `containerslots=N` limits its containers, in all states. */
+/** Rejects nodes that have reached the limit in their `containerslots=N` label. Stopped containers count too. */
 export const containerslots: Filter = {
 	name: 'containerslots',
 	accept(_wish, nodes) {
@@ -67,7 +67,7 @@ export const containerslots: Filter = {
 	conditions: () => ['available container slots']
 };
 
-/** Containers that another one leans on must be on its node. */
+/** Requires the node to have every container referenced by `--volumes-from`, `--link` or `--net=container:`. */
 export const dependency: Filter = {
 	name: 'dependency',
 	accept(wish, nodes) {

@@ -9,14 +9,14 @@ import { STRATEGIES, type Ranked, type Strategy } from './strategies.ts';
 
 const FILTERS: readonly Filter[] = [health, port, containerslots, dependency, affinity, constraint, whitelist];
 
-/** One pass through the sieves, told for the diagram. */
+/** The results of one scheduling pass, recorded for the diagram. */
 export interface Pass {
 	soft: boolean;
 	/** Names of the nodes left after each filter. */
 	filters: { name: string; left: string[] }[];
-	/** In order of preference. */
+	/** The remaining nodes, best first. */
 	ranking: { name: string; weight: number | undefined }[];
-	/** '' when a node was found. */
+	/** The error message, or '' if a node was found. */
 	error: string;
 }
 
@@ -42,13 +42,13 @@ export function strategyNamed(name: string, dialect: Dialect): Strategy {
 	return name === 'spread' ? STRATEGIES.spread : name === 'random' ? STRATEGIES.random : STRATEGIES.binpack;
 }
 
-/** Filters, then the strategy; where soft expressions leave nothing, once more without them. */
+/** Selects a node by filtering and then ranking. If no node qualifies, it retries without the soft expressions. */
 export class Scheduler {
 	constructor(
 		readonly dialect: Dialect,
 		readonly filters: readonly Filter[],
 		readonly strategy: Strategy,
-		/** From 1.2.7 errors say which expression could not be read. */
+		/** If true, errors mention invalid expressions, as in Swarm 1.2.7 and later. */
 		readonly namesBadExpressions = false
 	) {}
 
@@ -96,7 +96,7 @@ export class Scheduler {
 		return left;
 	}
 
-	/** A line for each filter that was asked something, up to the one that let none through. */
+	/** Lists the conditions of each filter up to and including `last`, one filter per line. */
 	private conditionsUpTo(last: Filter, wish: Wish): string {
 		let text = '';
 		for (const filter of this.filters) {

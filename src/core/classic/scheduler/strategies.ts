@@ -4,11 +4,14 @@ import type { SchedulerNode, Wish } from './node.ts';
 
 export interface Ranked {
 	node: SchedulerNode;
-	/** undefined for `random`, which does not weigh. */
+	/** The node's score, or undefined for the `random` strategy. */
 	weight: number | undefined;
 }
 
-/** Nodes in order of preference. @throws SwarmError when none has room */
+/**
+ * Ranks nodes, best first.
+ * @throws SwarmError if no node has enough resources
+ */
 export type Strategy = (wish: Wish, nodes: readonly SchedulerNode[], rng: Rng) => Ranked[];
 
 /** Source: scheduler/strategy/weighted_node.go. @throws SwarmError */
@@ -28,7 +31,7 @@ function weigh(
 	return weighted;
 }
 
-/** Go walked over a map: what is equal comes in any order. */
+/** Randomizes the order of tied nodes, because the real Swarm iterates over a Go map. */
 const shuffled = <T>(rng: Rng, items: readonly T[]): T[] => rng.shuffle(items);
 
 export const STRATEGIES: Readonly<Record<'spread' | 'binpack' | 'binpacking rc1' | 'random' | 'random rc1', Strategy>> =
@@ -41,7 +44,7 @@ export const STRATEGIES: Readonly<Record<'spread' | 'binpack' | 'binpacking rc1'
 			weigh(wish, shuffled(rng, nodes), 10).sort(
 				(a, b) => b.weight - a.weight || b.node.containers.length - a.node.containers.length
 			),
-		// No word of health, and nothing that decides between equals: without -m and -c any node may be taken.
+		// rc1 ignores health and has no tie-breaker, so it picks a random node unless -m or -c is given.
 		'binpacking rc1': (wish, nodes, rng) => weigh(wish, shuffled(rng, nodes), 0).sort((a, b) => b.weight - a.weight),
 		random: (_wish, nodes, rng) => shuffled(rng, nodes).map((node) => ({ node, weight: undefined })),
 		'random rc1': (_wish, nodes, rng) => {
