@@ -5,9 +5,9 @@ import type { ClusterView } from '../view/cluster.ts';
  * state of the cluster, so that learners don't have to copy the value by hand.
  */
 interface BlankRow {
-	/** What follows the name, for messages; '' for nothing. */
+	/** The name of the placeholder's argument, for error messages. Empty if it takes no argument. */
 	argument: '' | 'TASK' | 'SERVICE' | 'MACHINE';
-	/** The value, or '' if there isn't one yet. */
+	/** Returns the placeholder's value, or an empty string if it isn't available yet. */
 	value(view: ClusterView, machine: string, argument: string): string;
 }
 
@@ -17,7 +17,7 @@ const BLANKS: Readonly<Record<string, BlankRow>> = {
 	'unlock-key': { argument: '', value: (view) => view.bestStore()?.swarm?.unlockKey ?? '' },
 	/** The latest token issued by Docker Hub's discovery service, for standalone Swarm. */
 	'cluster-token': { argument: '', value: (view) => view.classic.tokens.at(-1) ?? '' },
-	/** `{{node-address mgr1}}`: its IPv4 address. A real engine only tells it once it's in a swarm. */
+	/** `{{node-address mgr1}}` is the machine's IPv4 address. A real engine only reports it after joining a swarm. */
 	'node-address': {
 		argument: 'MACHINE',
 		value: (view, _machine, name) => /^[\d.]+$/.exec(view.machines.get(name)?.address ?? '')?.[0] ?? ''
@@ -35,7 +35,7 @@ const BLANKS: Readonly<Record<string, BlankRow>> = {
 	}
 };
 
-/** Go templates look similar (`{{json .}}`, `{{end}}`), so only these names count. */
+/** Matches only known placeholder names, because Go templates such as `{{end}}` use the same braces. */
 const BLANK = new RegExp(`\\{\\{ *(${Object.keys(BLANKS).join('|')})(?: +([\\w.-]+))? *\\}\\}`, 'g');
 
 function runningTask(
@@ -49,7 +49,7 @@ function runningTask(
 	);
 }
 
-/** The command to type. A placeholder without a value stays as it is. */
+/** Substitutes a command's placeholders. Placeholders that have no value yet are left unchanged. */
 export function fillCommand(text: string, machine: string, view: ClusterView): string {
 	return text.replace(
 		BLANK,
@@ -57,20 +57,23 @@ export function fillCommand(text: string, machine: string, view: ClusterView): s
 	);
 }
 
-/** What a placeholder stands for: `worker-token`, or `container` with the name of a service. */
+/** A parsed placeholder. For example, `{{container web}}` has the name `container` and the argument `web`. */
 interface Blank {
 	name: string;
 	argument: string;
 }
 
-/** The first placeholder that has no value yet: something else has to happen first. */
+/** Returns the command's first placeholder that has no value yet, if any. */
 export function emptyBlank(text: string, machine: string, view: ClusterView): Blank | undefined {
 	for (const [, name = '', argument = ''] of text.matchAll(BLANK))
 		if (BLANKS[name]!.value(view, machine, argument) === '') return { name, argument };
 	return undefined;
 }
 
-/** The command to show, with long values shortened in the middle. `wordsFor` says what isn't there yet. */
+/**
+ * Formats a command for display, substituting placeholders and shortening long values.
+ * @param wordsFor returns a description of a placeholder that has no value yet
+ */
 export function showCommand(
 	text: string,
 	machine: string,
@@ -85,8 +88,8 @@ export function showCommand(
 }
 
 /**
- * The command to show once it has run as `line`. Its placeholders may have other values by now. They're kept if the line has no ID or
- * token, because then the learner has guessed a value.
+ * Formats a command that has already run, using the values in the executed `line`. If `line` contains no ID or token,
+ * the learner guessed the value, so the placeholders are shown instead.
  */
 export function showRun(text: string, line: string): string {
 	return text.search(BLANK) < 0 || !/[a-z\d]{12}|SWM/.test(line)
@@ -96,16 +99,19 @@ export function showRun(text: string, line: string): string {
 
 const shorten = (value: string): string => (value.length > 44 ? `${value.slice(0, 16)}…${value.slice(-8)}` : value);
 
-/** Whether a line that ran is this command, with any values for its placeholders. The amount of whitespace doesn't matter. */
+/**
+ * Returns true if an executed line matches a lesson's command. Placeholders match any value, and extra whitespace is
+ * ignored.
+ */
 export function isSameCommand(line: string, text: string): boolean {
 	const plain = (command: string): string => command.replace(/\\\n/g, ' ').replace(/\s+/g, ' ').trim();
-	// No line break is left, so one can stand for a placeholder.
+	// Mark placeholders with a newline, which can't occur after normalization.
 	const shown = plain(text).replace(BLANK, '\n').split(' ');
 	const words = plain(line).split(' ');
 	return words.length === shown.length && shown.every((word, i) => hasPieces(words[i]!, word.split('\n')));
 }
 
-/** Whether a word consists of these pieces, with at least one character between each two. */
+/** Returns true if the word matches the pieces in order, with at least one character between consecutive pieces. */
 function hasPieces(word: string, [first = '', ...rest]: readonly string[]): boolean {
 	const last = rest.pop();
 	if (last === undefined) return word === first;
@@ -118,7 +124,7 @@ function hasPieces(word: string, [first = '', ...rest]: readonly string[]): bool
 	return word.startsWith(first) && word.endsWith(last) && word.length - last.length > end;
 }
 
-/** What's wrong with a command's placeholders, or undefined. */
+/** Returns an error message if the command has an invalid placeholder. */
 export function blankProblem(text: string): string | undefined {
 	const known = Object.entries(BLANKS).map(([id, { argument }]) => `{{${argument ? `${id} ${argument}` : id}}}`);
 	for (const [blank, name = '', argument] of text.matchAll(

@@ -4,7 +4,7 @@ import { watchBelongings } from './incident/belongings.ts';
 import type { Lesson } from './lesson-types.ts';
 import { LessonRunner } from './runner.ts';
 
-/** Follows a lesson in a world whose inputs are still to come. */
+/** Attaches a lesson runner to a world. Call this before applying any inputs. */
 export function followWorld(world: World, lesson: Lesson): LessonRunner {
 	const files = watchFiles(lesson, world, (machine) => world.machine(machine).files);
 	const runner = new LessonRunner(

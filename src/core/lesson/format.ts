@@ -1,17 +1,17 @@
 /**
- * The lesson formats that this version reads, oldest first. A format fixes what settings, fences and expressions mean.
+ * The supported lesson format versions, oldest first.
  *
- * A format can get new keys and fields. To change what an existing one means, add a format here, and keep the old meaning for
- * lessons whose `format` is older. test/promises/lesson-format.test.ts has what each format means.
+ * A format may gain new keys and fields, but existing ones must keep their meaning. To change a meaning, add a new
+ * format and keep the old behaviour for older lessons. See test/promises/lesson-format.test.ts.
  */
 const FORMATS = [1] as const;
 
 export type LessonFormat = (typeof FORMATS)[number];
 
-/** New lessons get this one. */
+/** The format version for new lessons. */
 export const LATEST_FORMAT: LessonFormat = FORMATS.at(-1)!;
 
-/** Reads the `format` at the top of a lesson. */
+/** Validates the `format` setting in a lesson's front matter. */
 export function readFormat(value: unknown, fail: (problem: string) => never): LessonFormat {
 	const format = FORMATS.find((known) => known === value);
 	if (format !== undefined) return format;

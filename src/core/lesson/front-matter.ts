@@ -1,7 +1,10 @@
 import { LessonError } from './lesson-error.ts';
 import { readYaml } from './read-yaml.ts';
 
-/** Splits a lesson into its front matter and body. @throws LessonError */
+/**
+ * Splits a lesson into its front matter and body.
+ * @throws LessonError if the front matter is missing or invalid
+ */
 export function splitFrontMatter(
 	text: string,
 	file: string
@@ -24,7 +27,7 @@ export function splitFrontMatter(
 	};
 }
 
-/** First line that contains the key, from 1; 1 if there's no such line. */
+/** Returns the 1-based number of the first line that contains the key, or 1 if there is none. */
 export function lineOfKey(text: string, key: string): number {
 	const hasKey = (line: string): boolean =>
 		line

@@ -9,14 +9,17 @@ export type Awaited =
 	| { type: 'goals' }
 	/** The command or fault in the block with this index has run. */
 	| { type: 'command'; block: number }
-	/** This expression has been true. If it isn't when the goals are reached, the page asks for the command or fault in `block`. */
+	/**
+	 * The expression `that` has become true. If the goals are reached first, the page prompts the learner to run the
+	 * command or fault in `block`.
+	 */
 	| { type: 'result'; that: string; block: number }
-	/** The page has said how the prediction in this block turned out. */
+	/** The answer to the prediction in this block has been revealed. */
 	| { type: 'prediction'; block: number }
-	/** The learner has gone back in time, and started a branch there. */
+	/** The learner has rewound the simulation and continued from an earlier time. */
 	| { type: 'branch' };
 
-/** An `after` fence: the blocks from `from` on wait for something. */
+/** A parsed `after` fence. It hides the step's blocks from index `from` onward until a condition is met. */
 export interface Gate {
 	from: number;
 	awaited: Awaited;
@@ -51,7 +54,10 @@ function awaitedIn({ step, words, text, line, fail, yaml }: Fence): Awaited {
 	return { type: 'goal', index: Number(number) - 1 };
 }
 
-/** Goals can stand below the `after` that waits for them, so this is checked at the step's end. */
+/**
+ * Returns an error message if an `after` fence waits for a goal that doesn't exist. Call this once the whole step is
+ * parsed, because goals can follow the fence.
+ */
 export function gateProblem(step: Step, goals: number): string | undefined {
 	for (const { awaited } of step.gates ?? []) {
 		if (awaited.type === 'goals' && goals === 0) return 'waits for its goals with `after`, but has no `check`';

@@ -10,7 +10,10 @@ export type Glossary = ReadonlyMap<string, Entry>;
 
 const TERM_KEYS = ['name', 'text'] as const;
 
-/** Reads glossary.yaml: the name and one sentence for each term, in at least one language. @throws LessonError */
+/**
+ * Parses glossary.yaml, which gives each term a name and a definition in at least one language.
+ * @throws LessonError if the file is invalid
+ */
 export function parseGlossary(text: string, file: string): Glossary {
 	const yaml = readYaml(text, (line, problem) => {
 		throw new LessonError(file, line, problem);
@@ -51,7 +54,7 @@ export function parseGlossary(text: string, file: string): Glossary {
 	return glossary;
 }
 
-/** A term, as shown by a lesson in this language. */
+/** Looks up a glossary term in the given language. */
 export function termIn(glossary: Glossary, id: string, language: Language): Term | undefined {
 	const entry = glossary.get(id);
 	if (!entry) return undefined;

@@ -15,13 +15,13 @@ const FILE_KEYS = ['path', ...REPEATABLE_KEYS];
 const CALL_KEYS = ['to', ...REPEATABLE_KEYS, 'timeout', 'tries', 'every'];
 /** Placeholders that every image has. */
 const BUILT_IN = ['container', 'version', 'path', 'client', 'method', 'status', 'name', 'error'];
-/** A URL, a host with a port, or a setting that has one of them. */
+/** Matches an HTTP URL, `host:port`, or an address that starts with a `{setting}` placeholder. */
 const ADDRESS = /^(http:\/\/[^\s/]+(\/\S*)?|[^\s:/]+:(\d+|\{[\w.-]+\})|\{[\w.-]+\}\S*)$/;
 const TRIES_MAX = 1_000_000;
-/** So that a call that never gives up doesn't stop the clock. */
+/** Minimum retry interval, so that endless retries can't stall the virtual clock. */
 const EVERY_MS_MIN = 100;
 
-/** Either a text, or a map with `status`, `type`, `body` and `takes`. */
+/** Parses an HTTP response, given either as its body or as a map with `status`, `type`, `body` and `takes`. */
 export function readReply(given: Entry, status: number): Reply {
 	const reply = typeof given.value === 'string' ? given.orOnly('body') : given.map(REPLY_KEYS);
 	const body = reply.get('body', '').string();
@@ -34,7 +34,7 @@ export function readReply(given: Entry, status: number): Reply {
 	};
 }
 
-/** The settings and files that an image reads, and whom it calls. */
+/** Parses an image's dependencies: the settings and files that it reads, and the services that it calls. */
 export function readInputs(image: Entry): Inputs {
 	const taken = [...BUILT_IN];
 	const named = (key: keyof Inputs): [string, Entry][] =>
@@ -96,7 +96,7 @@ function readTries(tries: Entry): number {
 
 function readInput(name: string, input: Entry): Omit<Setting, 'hasFileForm'> {
 	const value = input.get('default');
-	// A port or a switch is as good without quotes.
+	// Accept numbers and booleans too, so that authors don't have to quote them.
 	const isPlain = ['number', 'boolean'].includes(typeof value.value);
 	return {
 		name,
@@ -127,7 +127,7 @@ function readRepeatable(
 	};
 }
 
-/** A path or an address, whose placeholders must have their values by then. */
+/** Returns a path or address after checking that it only uses known placeholders. */
 function withKnownNames(entry: Entry, known: readonly { name: string }[]): string {
 	const allowed = [...known.map(({ name }) => name), 'container', 'version', 'path'];
 	const text = entry.string();

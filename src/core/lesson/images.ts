@@ -31,9 +31,9 @@ const NANOSECONDS = 1_000_000;
 const MEMORY_MB_MAX = 1_000_000;
 
 /**
- * Reads images.yaml, from a single lesson or from the folder with all lessons: `name:tag` → what the image does. An image
- * with several tags is written `example/web:v1,latest`.
- * @throws LessonError
+ * Parses images.yaml, which maps `name:tag` to a simulated image's behaviour. Several tags are written as
+ * `example/web:v1,latest`.
+ * @throws LessonError if the file is invalid
  */
 export function parseImages(text: string, file: string): ScriptedImage[] {
 	const yaml = readYaml(text, (line, problem) => {
@@ -42,7 +42,7 @@ export function parseImages(text: string, file: string): ScriptedImage[] {
 	return new Entry({ file, lines: text.split('\n') }, yaml).entries().map(([key, entry]) => readImage(key, entry));
 }
 
-/** The order of the fields is part of the image's ID. */
+/** Parses one image. Don't reorder the returned fields, because the image ID depends on their order. */
 function readImage(key: string, image: Entry): ScriptedImage {
 	const match = /^([^\s:]+(?::\d+\/[^\s:]+)?):([\w.-]+(?:,[\w.-]+)*)$/.exec(key);
 	if (!match)

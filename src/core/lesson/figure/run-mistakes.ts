@@ -1,11 +1,11 @@
-// An author's mistakes that only show when a figure is played.
+// Detects authoring errors that only appear when a figure is played.
 import { lineOf } from '../lesson-types.ts';
 import { UNENDED } from '../player.ts';
 import type { FigureRun, PlayedLine } from './figure-run.ts';
 import type { Figure, RunMistake } from './figure.ts';
 import { isTrue, valueOf, worded, type FigureFacts } from './outcome.ts';
 
-/** Of what a failed command has printed. */
+/** Number of output lines to show for a failed command. */
 const LINES_SHOWN = 8;
 
 export function mistakesOf(run: FigureRun, facts: FigureFacts): RunMistake[] {
@@ -29,7 +29,10 @@ export function resultMistakes(figure: Figure, facts: FigureFacts): RunMistake[]
 		.map((part) => ({ line: result.line, problem: `\`{{${part}}}\` in the result gives no text or number.` }));
 }
 
-/** A figure that looks at a command's output or exit code may be about its failure. */
+/**
+ * Returns true if an action failed unexpectedly. A failure is expected if the figure's expressions read the command's
+ * output or exit code.
+ */
 function isUnexpected({ action, result, isSetup }: PlayedLine, { figure, script }: FigureRun): boolean {
 	if (result.code === 0) return false;
 	if (isSetup || action.type !== 'command' || result.code === UNENDED) return true;

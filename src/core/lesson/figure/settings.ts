@@ -7,7 +7,7 @@ export const dialsOf = ({ controls }: Controlled): Dial[] => controls.filter((on
 export const startSetting = (figure: Controlled): Setting =>
 	Object.fromEntries(dialsOf(figure).map(({ name, start }) => [name, start]));
 
-/** All combinations. The last dial changes fastest. */
+/** Returns every combination of switch and slider positions. The last control varies fastest. */
 export const settingsOf = (figure: Controlled): Setting[] =>
 	dialsOf(figure).reduce<Setting[]>(
 		(settings, { name, positions }) => settings.flatMap((one) => positions.map((_, at) => ({ ...one, [name]: at }))),
@@ -19,11 +19,14 @@ export const scriptOf = (figure: Figure, setting: Setting): Script =>
 
 export interface Piece {
 	text: string;
-	/** The name of the dial that has put it there. */
+	/** The name of the control that supplied this text, if any. */
 	control?: string;
 }
 
-/** Fills in `{{control}}`. Other braces stay, because they're placeholders or Go templates. */
+/**
+ * Splits a text into pieces and substitutes each `{{control}}`. Other double braces, such as Go templates, are left
+ * unchanged.
+ */
 export function piecesOf(text: string, figure: Controlled, setting: Setting): Piece[] {
 	const pieces: Piece[] = [];
 	const parts = text.split(/(\{\{ *\w+ *\}\})/);
@@ -32,7 +35,7 @@ export function piecesOf(text: string, figure: Controlled, setting: Setting): Pi
 		const value = dial?.positions[setting[dial.name]!]!.text ?? part;
 		const last = pieces.at(-1);
 		if (value) pieces.push({ text: value, ...(dial && { control: dial.name }) });
-		// An option that's left out takes its blank along.
+		// If the control's text is empty, also remove the space before it.
 		else if (dial && last && /^(\s|$)/.test(parts[i + 1]!)) last.text = last.text.replace(/ $/, '');
 	}
 	return pieces;
@@ -43,7 +46,9 @@ export const filled = (text: string, figure: Controlled, setting: Setting): stri
 		.map((piece) => piece.text)
 		.join('');
 
-/** The commands and faults in `setup`, `play` or a button's text, line by line, without waits and comments. */
+/**
+ * Returns the lines of a figure's script to display, with control values substituted. Waits and comments are omitted.
+ */
 export function shownLines(text: string, figure: Controlled, setting: Setting): Piece[][] {
 	const lines: Piece[][] = [[]];
 	for (const piece of piecesOf(text, figure, setting)) {

@@ -1,7 +1,10 @@
 import type { Block, Lesson } from '../lesson-types.ts';
 import type { Figure } from './figure.ts';
 
-/** Gives a figure the images that it names, so that it works without its lesson. It gets the files if it names one, or builds. */
+/**
+ * Copies the lesson's images that a figure mentions into the figure, so that it can run on its own. The lesson's files
+ * are copied too, if the figure mentions any of them or builds an image.
+ */
 export function supplied(figure: Figure, { images = [], files = [] }: NonNullable<Figure['supplies']>): Figure {
 	const lines = JSON.stringify(figure.scripts);
 	const hasFiles = / build /.test(lines) || files.some(({ path }) => lines.includes(path.split('/').at(-1)!));
@@ -15,7 +18,7 @@ export function supplied(figure: Figure, { images = [], files = [] }: NonNullabl
 	};
 }
 
-/** For a lesson that has got the images and files of its folder. */
+/** Gives each figure the images and files that it needs. Call this after the lesson's images and files are loaded. */
 export function withSuppliedFigures(lesson: Lesson): Lesson {
 	const supply = (block: Block): Block =>
 		block.type === 'simulation' ? { ...block, figure: supplied(block.figure, lesson.cluster) } : block;

@@ -7,17 +7,20 @@ import type { LessonCommand } from '../lesson-types.ts';
 import { COMMAND_LIMIT_MS, UNENDED, type Play } from '../player.ts';
 import { WorldMachines } from '../world-machines.ts';
 
-/** A terminal that has no prompt after this long is busy or frozen. */
+/** How long to wait for a prompt before treating the terminal as busy or frozen. */
 const PROMPT_MS = 10_000;
 const MOST_CHARACTERS = 1_000_000;
 
-/** A world whose commands are typed into its terminals, so that whoever opens the recording finds them there. */
+/** Runs commands by typing them into the world's terminals, so that they're visible when the recording is opened. */
 export class TypingMachines extends WorldMachines {
 	constructor(private readonly whole: World) {
 		super(whole);
 	}
 
-	/** A terminal doesn't tell errors from other output, so all of it is in `stdout`. */
+	/**
+	 * Types a command and waits for it to finish. All output is returned as `stdout`, because a terminal merges both
+	 * streams.
+	 */
 	override *run({ node, text, typed = [] }: LessonCommand): Play<RunResult> {
 		const machine = this.whole.machine(node);
 		const terminal = this.whole.terminal(node);
@@ -50,7 +53,7 @@ export class TypingMachines extends WorldMachines {
 		return { code: UNENDED, stdout: screenText(shown), stderr: "it didn't end by itself." };
 	}
 
-	/** Looks at the end of each millisecond in which something happens. */
+	/** Advances the simulation until `isDone` returns true or `ms` have passed. Returns false on timeout. */
 	private *stepUntil(isDone: () => boolean, ms: number): Play<boolean> {
 		const { sim } = this.whole;
 		const end = sim.now + ms;

@@ -4,17 +4,16 @@ import { byMeaning, byWords, findLines, keyOf, lineOf, type Line, type Wanted } 
 interface Row {
 	mark: string;
 	line: Line;
-	/** As the author wrote it. */
+	/** The line's original text, including its indentation. */
 	written: string;
 }
 
-/** A row that's in the file. */
+/** A diff row with its line index and indentation in the file. */
 type Placed = Row & { at: number; indent: number };
 
 /**
- * Makes a change in a text that the learner may have edited. It makes all of it or nothing, and leaves every other line
- * as it is.
- * @param text undefined if there's no such file
+ * Applies a diff to a file that the learner may have edited. Either all hunks are applied or none.
+ * @param text the file's content, or undefined if the file doesn't exist
  */
 export function applyChange(change: FileChange, text: string | undefined): Applied {
 	if (change.isNew) return created(change, text);
@@ -50,15 +49,21 @@ function created({ lines }: FileChange, text: string | undefined): Applied {
 	return isThere ? { is: 'there', lines: [] } : { is: 'exists' };
 }
 
-/** The rows that a file has before the change (without `+`) or after it (without `-`). */
+/**
+ * Filters out blank rows and rows with the given mark. Dropping `+` gives the old lines, and dropping `-` gives the new
+ * lines.
+ */
 const without = (rows: readonly Row[], mark: string): Row[] =>
 	rows.filter((row) => row.mark !== mark && row.line.text !== '');
 
-/** A comment that the learner has added to a line mustn't be removed with it. */
+/**
+ * Converts diff rows to search patterns. Removed lines must also match in their trailing comments, so that a learner's
+ * comment is never deleted.
+ */
 const wantedOf = (rows: readonly Row[]): Wanted[] =>
 	rows.map(({ mark, line }) => ({ line, by: mark === '-' ? byWords : byMeaning }));
 
-/** @returns the same array if the change is already there */
+/** Applies one hunk. Returns `lines` itself if the hunk is already applied, or the reason if it can't be applied. */
 function changed(lines: string[], rows: readonly Row[]): string[] | Misfit {
 	const file = lines.map(lineOf);
 	const old = without(rows, '+');
@@ -70,12 +75,15 @@ function changed(lines: string[], rows: readonly Row[]): string[] | Misfit {
 	if (adds && after.length > 0 && (!removes || before.length === 0)) return lines;
 	if (before[0] || old.length === 0) return rewritten(lines, rows, before[0] ?? []);
 	if (adds || (after.length === 0 && old.some(({ mark }) => mark === ' '))) return 'differs';
-	// What should go is either gone, or it has another value.
+	// The lines to remove weren't found. That's a conflict only if their keys still exist with other values.
 	const byKey = old.map(({ line }) => ({ line, by: (one: Line) => keyOf(one) ?? byMeaning(one) }));
 	return findLines(file, byKey).length > 0 ? 'differs' : lines;
 }
 
-/** @param found where the rows without `+` are. Without any, the new lines go to the end */
+/**
+ * Applies a hunk at a known position.
+ * @param found the file's line indexes of the hunk's context and removed rows. If empty, the new lines are appended.
+ */
 function rewritten(lines: readonly string[], rows: readonly Row[], found: readonly number[]): string[] | Misfit {
 	const file = lines.map(lineOf);
 	const known = without(rows, '+').map((row, i): Placed => ({
@@ -87,7 +95,7 @@ function rewritten(lines: readonly string[], rows: readonly Row[], found: readon
 	const result: string[] = [];
 	const added: number[] = [];
 	const seen: Placed[] = [];
-	/** The first line of the file that isn't in the result yet. */
+	/** Index of the next line to copy from the file. */
 	let next = 0;
 	let count = 0;
 	const copyUpTo = (end: number): void => {
@@ -99,7 +107,7 @@ function rewritten(lines: readonly string[], rows: readonly Row[], found: readon
 		if (row.mark === '+') {
 			const first = rows.slice(i).find(({ mark, line }) => mark === '+' && line.text !== '') ?? row;
 			const indent = indentOf(first, seen, known, file);
-			// It comes after everything that belongs to the line above.
+			// Insert the new line after the children of the preceding context line.
 			if (seen.at(-1)?.mark === ' ')
 				copyUpTo(endOfDeeper(file, next, indent + (first.line.level % 1), found[count] ?? file.length));
 			added.push(result.length);
@@ -119,7 +127,10 @@ function rewritten(lines: readonly string[], rows: readonly Row[], found: readon
 	return added.some((at) => hasTwin(all, at, added)) ? 'differs' : result;
 }
 
-/** How far a new line is indented: like its siblings in the file, or else as much deeper than its parent as in the diff. */
+/**
+ * Returns the indentation for an added line. The line is aligned with its siblings in the file. Without siblings, it
+ * keeps the diff's offset from its parent.
+ */
 function indentOf({ line }: Row, seen: readonly Placed[], known: readonly Placed[], file: readonly Line[]): number {
 	const above = seen.findLast((row) => !row.line.isLoose && row.line.level <= line.level);
 	if (!above) {
@@ -136,7 +147,7 @@ function indentOf({ line }: Row, seen: readonly Placed[], known: readonly Placed
 	return above.indent + line.indent - above.line.indent;
 }
 
-/** The index after the lines from `start` on that are deeper than `level`, but no more than `most`. */
+/** Skips the lines from `start` that are nested deeper than `level`, and returns the next index, up to `most`. */
 function endOfDeeper(file: readonly Line[], start: number, level: number, most: number): number {
 	let end = start;
 	for (let at = start; at < most && (file[at]!.isLoose || file[at]!.level > level); at++)
@@ -144,7 +155,7 @@ function endOfDeeper(file: readonly Line[], start: number, level: number, most: 
 	return end;
 }
 
-/** Whether a line that's removed without a replacement has lines in its block that the change doesn't know. */
+/** Returns true if removing a line would leave behind child lines that the diff doesn't mention. */
 function leavesOrphans(
 	file: readonly Line[],
 	removed: Placed,
@@ -157,7 +168,7 @@ function leavesOrphans(
 	return file.some(({ isLoose }, at) => at > removed.at && at < end && !isLoose && !found.includes(at));
 }
 
-/** Whether the block of a new line already has its key. */
+/** Returns true if an added line duplicates a key in the same block. */
 function hasTwin(file: readonly Line[], at: number, added: readonly number[]): boolean {
 	const line = file[at]!;
 	const key = keyOf(line);
@@ -169,7 +180,7 @@ function hasTwin(file: readonly Line[], at: number, added: readonly number[]): b
 	});
 }
 
-/** The numbers of the new lines, or of the lines around those that were removed. */
+/** Returns the line numbers of a hunk's added lines, or of its context lines if it only removes lines. */
 function changedLines(file: readonly Line[], rows: readonly Row[]): number[] {
 	const kept = without(rows, '-');
 	const found = findLines(file, wantedOf(kept)).at(-1) ?? [];

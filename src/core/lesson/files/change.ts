@@ -1,31 +1,33 @@
 import type { FilePlace } from '../../world/file-inputs.ts';
 
-/** Lines of a file that a step shows. */
+/** An excerpt of a file, shown in a step. */
 export interface FilePart extends FilePlace {
 	lines: string[];
 }
 
-/** A change to a file. Its lines are those of a diff: they begin with ` `, `+` or `-`, and `@@` stands between two places. */
+/** A change to a file, as a diff. Each line starts with a space, `+` or `-`, and `@@` separates the hunks. */
 export interface FileChange extends FilePart {
-	/** It creates the file, which mustn't exist with other content. All lines begin with `+`. */
+	/** True if the change creates the file. All lines then start with `+`. */
 	isNew?: true;
 }
 
 export const BETWEEN_PLACES = '@@';
 
-/** Why a change can't be made. */
+/** The reason why a file change can't be applied. */
 export type Misfit =
 	| 'no file'
-	/** A new file exists already, with other content. */
+	/** The file to create already exists with different content. */
 	| 'exists'
-	/** The lines around the change aren't there, or those that it changes are different. */
+	/** The file doesn't match the diff's context or changed lines. */
 	| 'differs'
 	| 'ambiguous';
 
-/** What a change does to a file. `lines` are the numbers of the changed lines afterwards, from 1. */
+/**
+ * The result of applying a file change. `lines` holds the 1-based numbers of the changed lines in the resulting file.
+ */
 export type Applied = { is: 'new'; text: string; lines: number[] } | { is: 'there'; lines: number[] } | { is: Misfit };
 
-/** The lines of each place in a change. */
+/** Splits a change into its hunks. */
 export function placesOf({ lines }: FileChange): string[][] {
 	const places: string[][] = [[]];
 	for (const line of lines) {
@@ -43,6 +45,6 @@ const MISFITS: Readonly<Record<Misfit, string>> = {
 		'its lines are in several places. Add a line above them that only one place has, such as the name of the service'
 };
 
-/** For authors. */
+/** Returns the error message that tells a lesson's author why a change can't be applied. */
 export const misfitText = ({ machine, path }: FilePlace, misfit: Misfit): string =>
 	`can't change ${machine}:${path}: ${MISFITS[misfit]}`;

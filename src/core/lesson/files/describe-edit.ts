@@ -6,19 +6,22 @@ import { applyChange } from './apply-change.ts';
 import { BETWEEN_PLACES, type FileChange } from './change.ts';
 import { lineOf } from './find-lines.ts';
 
-/** Somebody has saved a file. */
+/** A file's content before and after it was saved. */
 export interface Edit extends FilePlace {
-	/** undefined if it's new. */
+	/** The previous content, or undefined for a new file. */
 	before: string | undefined;
 	text: string;
 }
 
-/** Comparing takes the product of both lengths. */
+/** Longer files aren't diffed, because diffing takes quadratic time. */
 const MOST_LINES = 2000;
 
 const linesOf = (text: string): string[] => (text === '' ? [] : text.replace(/\n$/, '').split('\n'));
 
-/** An edit as a lesson would show it. @returns undefined if no change in a lesson would give the same text */
+/**
+ * Converts an edit to a lesson's diff format. Returns undefined if the diff is too large or wouldn't reproduce the
+ * edit.
+ */
 export function changeOf({ machine, path, before, text }: Edit): FileChange | undefined {
 	const [old, lines] = [linesOf(before ?? ''), linesOf(text)];
 	if (Math.max(old.length, lines.length) > MOST_LINES) return undefined;
@@ -43,7 +46,10 @@ function diffOf(old: readonly string[], lines: readonly string[]): string[] {
 	return places.flatMap((rows, i) => (i === 0 ? rows : [BETWEEN_PLACES, ...rows]));
 }
 
-/** The lines whose blocks contain a line at this level. @param withSibling also the one before it in its block */
+/**
+ * Returns the context lines for a hunk: the ancestors of a line at the given nesting level.
+ * @param withSibling true to include the preceding sibling too
+ */
 function wayTo(above: readonly string[], level: number, withSibling: boolean): string[] {
 	const way: string[] = [];
 	let inside = level;

@@ -6,9 +6,10 @@ import type { Edit } from './describe-edit.ts';
 const IN_EDITOR = /^\s*(?:sudo +)?(?:nano|vim?) +([\w./~-]+)\s*$/;
 
 /**
- * Tells what a command such as `nano compose.yaml` has done to its file. The keys that were typed are of no use to anybody else.
- * @returns undefined for other commands. Otherwise, call it when the command has ended. There's no edit if nothing
- * has changed, or if `vi` has used the page's editor, whose saves are inputs of their own
+ * Tracks the file that a command such as `nano compose.yaml` edits, so that the result can be exported instead of the
+ * keystrokes.
+ * @returns a function to call when the command exits, or undefined if the command isn't an editor. That function
+ * reports no edit if the file is unchanged or was saved by the page's editor, which records its own saves.
  */
 export function followEditor(
 	world: World,
@@ -18,7 +19,7 @@ export function followEditor(
 	const name = IN_EDITOR.exec(line)?.[1];
 	if (name === undefined) return undefined;
 	const place: FilePlace = { machine, path: fullPath(name, diskOf(world.machine(machine)).folder) };
-	// Reading at once would count as the shell's own work.
+	// Defer the read, so that it doesn't count against the running shell's limits.
 	const read = (then: (text: string | undefined) => void): void =>
 		void world.sim.after(0, () => then(world.readFile(machine, place.path)));
 	let before: string | undefined;

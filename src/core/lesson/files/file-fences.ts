@@ -7,16 +7,19 @@ import type { FilePlace } from '../../world/file-inputs.ts';
 
 const FILE = /(?:^|\s)file=(?:"([^"]*)"|'([^']*)'|(\S*))/;
 
-/** @param info what follows the three backticks */
+/** Returns true if a fence's info string (the text after the backticks) has a `file=` option. */
 export const isFileFence = (info: string): boolean => FILE.test(info);
 
-/** A fence such as ```` ```yaml file=compose.yaml ```` shows lines of a file, or with `new` a file to create. `diff` is a change. */
+/**
+ * Parses a code fence with a `file=` option. A `diff` fence changes the file, a fence with `new` creates it, and any
+ * other fence shows an excerpt.
+ */
 export function readFileFence(info: string, { step, content, line, shell, fail }: Fence): void {
 	const [, double, single, bare] = FILE.exec(info)!;
 	const place = shell.place(double ?? single ?? bare!, line);
 	const [language, ...words] = info.replace(FILE, '').split(/\s+/);
 	const allowed = language === 'diff' ? [] : ['new'];
-	// Other Markdown tools have options here, such as `title="…"` or `{2,3}`.
+	// Only validate plain words. Ignore other Markdown tools' options, such as `title="…"` or `{2,3}`.
 	for (const word of words.filter((one) => /^[a-z]+$/.test(one) && !allowed.includes(one)))
 		fail(line, unknownWord(`unknown word \`${word}\` after the backticks`, word, ['file=NAME', ...allowed]));
 	if (content.length > LESSON_LIMITS.changeLines)
@@ -32,7 +35,10 @@ export function readFileFence(info: string, { step, content, line, shell, fail }
 /** Whether a line can be part of a diff. */
 export const isDiffLine = (line: string): boolean => /^([ +-]|@@|$)/.test(line);
 
-/** @param line the line above the diff. What `git diff` prints can be pasted; its line numbers aren't needed */
+/**
+ * Parses a diff. Also accepts the output of `git diff`, ignoring its header and line numbers.
+ * @param line the number of the source line just above the diff
+ */
 export function readDiff(place: FilePlace, content: readonly string[], line: number, fail: Fail): FileChange {
 	const firstPlace = content.findIndex((text) => text.startsWith('@@'));
 	const hasHead = content[firstPlace - 1]?.startsWith('+++ ') === true;

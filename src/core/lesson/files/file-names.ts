@@ -1,12 +1,12 @@
 import { HOME, type FilePlace } from '../../world/file-inputs.ts';
 import { unknownWord } from '../lesson-error.ts';
 
-/** As learners would write it in their home folder. */
+/** Makes a path relative to the home folder, if it's inside that folder. */
 export const shortPath = (path: string): string => (path.startsWith(`${HOME}/`) ? path.slice(HOME.length + 1) : path);
 
 /**
- * Reads `compose.yaml`, `/srv/shop/compose.yaml` or `wrk1:/etc/hosts`. Without a machine, it's on the first one, and
- * without a slash at the start, it's in the home folder.
+ * Parses a file reference such as `compose.yaml` or `wrk1:/etc/hosts`. The machine defaults to the first machine, and
+ * relative paths start in the home folder.
  */
 export function placeOf(
 	name: string,
@@ -26,5 +26,5 @@ export function placeOf(
 	return { machine, path };
 }
 
-/** The name of a fence for this file. */
+/** Returns the code fence language for a file, based on its extension. */
 export const languageOf = (path: string): string => /\.(ya?ml|json|sh|toml|html)$/.exec(path)?.[1] ?? 'text';

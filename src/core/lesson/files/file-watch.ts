@@ -8,29 +8,32 @@ import { readYaml } from '../read-yaml.ts';
 import type { FileFacts } from '../snapshot.ts';
 import type { FilePlace } from '../../world/file-inputs.ts';
 
-/** The files of a world, or of real machines. */
+/** Read access to the files of simulated or real machines. */
 export interface Disks {
 	readFile(machine: string, path: string): string | undefined;
 	/** Calls the listener whenever a file on the machine may have changed. */
 	onFileChange(machine: string, listener: () => void): void;
-	/** Where a file really is, if the home folder isn't /root. */
+	/** Maps a lesson's path to the actual path, for machines whose home folder isn't /root. */
 	pathOn?(place: FilePlace): string;
 }
 
 type Content = Omit<FileFacts, 'deployed'>;
 
 interface Watched extends FilePlace {
-	/** undefined if the file doesn't exist. */
+	/** The current content, or undefined if the file doesn't exist. */
 	content: Content | undefined;
 	deployed: Content | undefined;
 }
 
-/** As in stack files, `<<` merges maps. */
+/** A YAML schema that supports `<<` merge keys, as stack files do. */
 const SCHEMA = CORE_SCHEMA.withTags(mergeTag);
-/** The exit code after Ctrl-C. By then, `docker stack deploy` is only waiting for tasks. */
+/**
+ * The exit code after Ctrl-C. An interrupted `docker stack deploy` still counts as deployed, because it was only
+ * waiting for tasks.
+ */
 const INTERRUPTED = 130;
 
-/** Follows the files that a lesson's goals read. Each version of a file is parsed once. */
+/** Watches the files that a lesson's goals read, and parses them when they change. */
 export class FileWatch {
 	private readonly files: ReadonlyMap<string, Watched>;
 	private isLooking = false;
@@ -46,7 +49,7 @@ export class FileWatch {
 		);
 	}
 
-	/** @param onChange is called in the millisecond in which one of the files has changed */
+	/** Starts watching. Calls `onChange` in the same virtual millisecond in which a watched file changes. */
 	follow(onChange: () => void): void {
 		const lookSoon = (): void => {
 			if (this.isLooking) return;
@@ -69,19 +72,23 @@ export class FileWatch {
 		));
 	}
 
-	/** A program has started. @returns what wants to know its exit code */
+	/**
+	 * Handles the start of a program. For `docker stack deploy`, returns an exit callback that marks the files as
+	 * deployed.
+	 */
 	started({ machine, container, argv, cwd }: StartedProgram): ((code: number) => void) | undefined {
 		if (container !== '' || !/(^|\/)docker$/.test(argv[0] ?? '')) return undefined;
 		const { name, args } = dockerCommand(argv.slice(1));
 		if (name !== 'docker stack deploy' && name !== 'docker stack up') return undefined;
 		const given = stackFilesIn(args).map((path) => (path === '-' ? path : absolutePath(cwd, path)));
-		// A stack file has to be named, or piped in. Other files may be read because a stack file names them.
+		// A stack file only counts as deployed if it's named or piped in. Other files always count, because the stack file
+		// may refer to them.
 		const isRead = ({ content, ...place }: Watched): boolean =>
 			[this.disks.pathOn?.(place) ?? place.path, '-'].some((path) => given.includes(path)) ||
 			!isMap(content?.data) ||
 			!('services' in content.data);
 		let read: [Watched, Content | undefined][] = [];
-		// Reading files now would count as the program's own work.
+		// Defer reading the files, so that it doesn't count against the program's limits.
 		this.sim.after(0, () => {
 			this.look();
 			read = [...this.files.values()].flatMap((file) =>
@@ -94,7 +101,7 @@ export class FileWatch {
 		};
 	}
 
-	/** @returns whether anything has changed */
+	/** Rereads the watched files. Returns true if any of them changed. */
 	private look(): boolean {
 		let hasChanged = false;
 		for (const file of this.files.values()) {
@@ -108,7 +115,7 @@ export class FileWatch {
 	}
 }
 
-/** For a simulated world. @returns undefined if no goal reads a file */
+/** Creates a file watcher for a simulated world. Returns undefined if no goal reads a file. */
 export function watchFiles(
 	lesson: Lesson,
 	world: Pick<Disks, 'readFile'> & { sim: Sim },
@@ -139,12 +146,12 @@ function isMap(value: unknown): value is object {
 	return typeof value === 'object' && value !== null;
 }
 
-/** Comments and layout don't make a stack file another one. */
+/** Compares two versions of a file, ignoring YAML comments and formatting. */
 function meansTheSame(a: Content, b: Content): boolean {
 	return a.text === b.text || (isMap(a.data) && JSON.stringify(a.data) === JSON.stringify(b.data));
 }
 
-/** The values of `-c` and `--compose-file`. */
+/** Returns the paths passed with `-c` and `--compose-file`. */
 function stackFilesIn(args: readonly string[]): string[] {
 	return args.flatMap((word, i) => {
 		const [, value] = /^(?:-[dq]*c=?|--compose-file(?:=|$))(.*)$/.exec(word) ?? [];

@@ -1,13 +1,16 @@
-// Finds the lines of a lesson in a file that a learner may have changed. Patch programs need the same indentation and the
-// same neighbours. Here, lines only have to be in the same order and in the same blocks.
+// Locates a diff's lines in a file that the learner may have edited. Unlike patch(1), it tolerates different
+// indentation and extra lines, as long as order and nesting match.
 
-/** A line of a file or of a diff, as it's compared. */
+/** A line of a file or diff, prepared for comparison. */
 export interface Line {
 	text: string;
 	indent: number;
-	/** How deep it is. YAML allows a list to be as far left as its key, so an item counts as a little deeper. */
+	/**
+	 * The nesting depth. List items count as 0.5 deeper than their indentation, because YAML lets them align with their
+	 * parent key.
+	 */
 	level: number;
-	/** Blank lines and comments can be anywhere. */
+	/** True for blank lines and comments, which don't affect nesting. */
 	isLoose: boolean;
 }
 
@@ -17,24 +20,24 @@ export function lineOf(text: string): Line {
 	return { text: words, indent, level: indent + (/^-(\s|$)/.test(words) ? 0.5 : 0), isLoose: /^(#|$)/.test(words) };
 }
 
-/** A line to look for, and what has to be equal in the file's line. */
+/** A line to search for. `by` normalizes both lines before they're compared. */
 export interface Wanted {
 	line: Line;
 	by: (line: Line) => string;
 }
 
-/** Quotes and the number of blanks don't matter. */
+/** Normalizes a line by removing quotes and collapsing whitespace. */
 export const byWords = ({ text }: Line): string => text.replace(/["']/g, '').replace(/\s+/g, ' ');
 
-/** Nor does a comment at the end. */
+/** Normalizes a line's quotes and whitespace, and removes any trailing comment. */
 export const byMeaning = (line: Line): string => byWords(line).replace(/ #.*/, '');
 
-/** `replicas` in `replicas: 2`, or `TAG` in `TAG=v1`. */
+/** Returns a line's key, such as `replicas` in `replicas: 2` or `TAG` in `TAG=v1`. */
 export const keyOf = (line: Line): string | undefined => /^([\w.-]+)(?::(?: |$)|=)/.exec(byWords(line))?.[1];
 
 /**
- * Each place where the lines are, as their indexes in the file. If they're in exactly one place without anything between
- * them, only that one counts.
+ * Returns all matches of the wanted lines, each as a list of line indexes. If exactly one match is contiguous, only
+ * that match is returned.
  */
 export function findLines(file: readonly Line[], wanted: readonly Wanted[]): number[][] {
 	const places = file.flatMap((_, start) => {
@@ -53,7 +56,7 @@ function foundFrom(file: readonly Line[], wanted: readonly Wanted[], start: numb
 	if (!wanted[0] || !isIt(start, wanted[0])) return undefined;
 	const found = [start];
 	for (const next of wanted.slice(1)) {
-		// The lines found so far say how deep the next one is.
+		// The next line must have the same nesting, relative to the lines matched so far, as in the diff.
 		const fits = (level: number): boolean =>
 			found.every(
 				(at, i) =>
@@ -65,7 +68,7 @@ function foundFrom(file: readonly Line[], wanted: readonly Wanted[], start: numb
 		let at = found.at(-1)! + 1;
 		for (; at < file.length; at++) {
 			const { level, isLoose } = file[at]!;
-			// A line that's further left has ended the block.
+			// Reject a match that follows a less indented line, because it belongs to another block.
 			if (isIt(at, next) && (isLoose || (level <= shallowest && fits(level)))) break;
 			if (!isLoose) shallowest = Math.min(shallowest, level);
 		}
@@ -75,13 +78,13 @@ function foundFrom(file: readonly Line[], wanted: readonly Wanted[], start: numb
 	return found;
 }
 
-/** Whether the block of a line hasn't ended before the line `end`. */
+/** Returns true if the block that starts at line `index` is still open at line `end`. */
 function isOpen(wanted: readonly Wanted[], index: number, end: number): boolean {
 	const { level } = wanted[index]!.line;
 	return wanted.slice(index + 1, end).every(({ line }) => line.isLoose || line.level > level);
 }
 
-/** The numbers of these lines in a text, from 1; none unless they're in exactly one place. */
+/** Returns the 1-based line numbers of `lines` in a text, or an empty list unless they match exactly once. */
 export function numbersOf(lines: readonly string[], text: string): number[] {
 	const wanted = lines.filter((one) => one.trim() !== '').map((one) => ({ line: lineOf(one), by: byMeaning }));
 	const [found = [], other] = findLines(text.split('\n').map(lineOf), wanted);

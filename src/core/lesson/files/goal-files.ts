@@ -1,4 +1,4 @@
-// Goals name the files that they read, so only those have to be watched.
+// Finds the files that goal expressions refer to, so that only those files are watched.
 import type { FilePlace } from '../../world/file-inputs.ts';
 import { awaitedResultsOf, checksOf, predictionsOf, type Lesson } from '../lesson-types.ts';
 import type { Fail } from '../yaml-block.ts';
@@ -6,13 +6,15 @@ import { placeOf } from './file-names.ts';
 
 const TEXT = String.raw`'([^'\\]*)'|"([^"\\]*)"`;
 const FILES = String.raw`(?<![\w.])(?:before\.)?files\b`;
-/** `files['name']`, `'name' in files`, any other text, or any other use of `files`. */
+/**
+ * Matches `files['name']`, `'name' in files`, unrelated string literals (to skip them), and any other use of `files`.
+ */
 const USE = new RegExp(
 	String.raw`${FILES}\[\s*(?:${TEXT})\s*\]|(?:${TEXT})\s+in\s+${FILES}(?!\[)|'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|(${FILES})`,
 	'g'
 );
 
-/** The files that the lesson's expressions read, by the names that they use. */
+/** Returns the files that the lesson's expressions read, keyed by the name used in the expression. */
 export function filesOfGoals({ steps, cluster, incident }: Lesson, fail: Fail): Map<string, FilePlace> {
 	const machines = cluster.machines.map(({ name }) => name);
 	const places = new Map<string, FilePlace>();

@@ -6,47 +6,56 @@ import { LESSON_LIMITS, limitIs } from '../lesson-limits.ts';
 import type { Block, Lesson } from '../lesson-types.ts';
 import { placeOf, shortPath } from './file-names.ts';
 
-/** The folder of a lesson that has its files. */
+/** The subfolder of a lesson that holds the machines' initial files. */
 export const FILES_FOLDER = 'files';
-/** In place of a machine's name. */
+/** The folder name for files that are copied to every machine. */
 const ALL = 'all';
 
-/** A file in that folder. */
+/** A file in a lesson's `files` folder. */
 export interface SavedFile {
-	/** Such as `mgr1/compose.yaml`, or `mgr1/@srv/shop/compose.yaml` for /srv/shop/compose.yaml. */
+	/**
+	 * The path within the folder, such as `mgr1/compose.yaml`. An `@` marks an absolute path, so `mgr1/@srv/a.yaml` is
+	 * /srv/a.yaml.
+	 */
 	name: string;
-	/** For messages. */
+	/** The path to show in error messages. */
 	shown: string;
 	bytes: Uint8Array;
 }
 
-/** Where in that folder the file for this place is. */
+/** Returns the path in the lesson's `files` folder that corresponds to a file on a machine. */
 export function savedName({ machine, path }: FilePlace): string {
 	return `${machine}/${shortPath(path).replace(/^\//, '@')}`;
 }
 
-/** Whether a lesson brings, shows, changes or reads files. */
+/** Returns true if the lesson provides, shows, changes or reads files. */
 export function usesFiles({ cluster, goalFiles, steps }: Lesson): boolean {
 	const parts = steps.flatMap(({ blocks, solutions }) => [...blocks, ...solutions.flatMap(({ actions }) => actions)]);
 	return Boolean(cluster.files ?? goalFiles) || parts.some(({ type }) => type === 'file' || type === 'change');
 }
 
-/** Other Markdown tools also write `yaml file=NAME`. In a lesson that has no files, such a fence is sample text. */
+/**
+ * Turns file excerpts into plain sample text. Used for lessons without files, whose `file=` options may be meant for
+ * other Markdown tools.
+ */
 function withSamples(lesson: Lesson): Lesson {
 	const sampleOf = (block: Block): Block =>
 		block.type === 'file' ? { type: 'output', text: block.file.lines.join('\n') } : block;
 	return { ...lesson, steps: lesson.steps.map((step) => ({ ...step, blocks: step.blocks.map(sampleOf) })) };
 }
 
-/** The lesson with these files on its machines. @throws LessonError */
+/**
+ * Returns a copy of the lesson whose machines start with the given files.
+ * @throws LessonError if a file is invalid or exceeds a limit
+ */
 export function withStartFiles(lesson: Lesson, saved: readonly SavedFile[]): Lesson {
 	const machines = lesson.cluster.machines.map(({ name }) => name);
 	const isForAll = ({ name }: SavedFile): boolean => name.startsWith(`${ALL}/`) && !machines.includes(ALL);
 	const isOnMachine = ({ name }: SavedFile): boolean => [...machines, ALL].some((one) => name.startsWith(`${one}/`));
-	// A lesson can also have a folder of this name for its pictures.
+	// Ignore a `files` folder that only holds other things, such as pictures.
 	if (!saved.some(isOnMachine) && !usesFiles(withSamples(lesson))) return withSamples(lesson);
 	const files: StartFile[] = [];
-	// A machine's own file wins over the one for all.
+	// Add machine-specific files first, because they override the files in `all`.
 	for (const file of [...saved.filter((one) => !isForAll(one)), ...saved.filter(isForAll)]) {
 		const fail = (problem: string, line = 1): never => {
 			throw new LessonError(file.shown, line, problem);
@@ -79,7 +88,7 @@ function textOf(bytes: Uint8Array, fail: (problem: string, line?: number) => nev
 	}
 }
 
-/** The `files` at the top of a lesson. */
+/** Parses the `files` list in a lesson's front matter. */
 export function readListed(value: unknown, fail: (problem: string) => never): string[] {
 	const isName = (name: unknown): name is string =>
 		typeof name === 'string' && name.split('/').every((part) => /^(?!\.\.?$)[^\\]+$/.test(part));

@@ -5,20 +5,26 @@ import type { LessonRunner } from '../runner.ts';
 import { takeSnapshot, type Snapshot } from '../snapshot.ts';
 import type { Kept, Loss } from './keep.ts';
 
-/** Compares an object with what it was. @returns undefined if it has survived */
+/** Compares an object with its baseline. Returns how the object was lost, or undefined if it's intact. */
 type Comparison = (now: Snapshot) => Loss['how'] | undefined;
 
 interface Arrival {
 	world: World;
 	before: Snapshot;
-	/** What a secret or a config contains at the moment, by its name. */
+	/** Returns the current content of the named secret or config. */
 	dataOf: (kind: 'secrets' | 'configs', name: string) => string | undefined;
 }
 
-/** Notes what an object contains. @returns undefined if there's no such object, or nothing in it */
+/**
+ * Records an object's baseline, and returns a function that compares against it. Returns undefined if the object is
+ * missing or empty.
+ */
 type Noter = (kept: Kept, arrival: Arrival) => Comparison | undefined;
 
-/** Prepares a new world for the tests of `keep`. The runner has to follow the world's steps already. */
+/**
+ * Sets up tracking of the objects that an incident's `keep` fence lists. The runner must already be subscribed to the
+ * world's step changes.
+ */
 export function watchBelongings(world: World, runner: LessonRunner): void {
 	const kept = runner.lesson.steps.flatMap(checksOf).flatMap(({ keep = [] }) => keep);
 	if (kept.length === 0) return;
@@ -26,9 +32,12 @@ export function watchBelongings(world: World, runner: LessonRunner): void {
 	world.onStep(() => runner.isInHistory || belongings.note());
 }
 
-/** Remembers what the objects of `keep` contain when the learner arrives, and finds out later whether they've survived. */
+/**
+ * Records the objects listed in a `keep` fence when the learner starts an incident, and later checks that the fix
+ * preserved them.
+ */
 export class Belongings {
-	/** Of secrets and configs, by ID. */
+	/** The contents of secrets and configs, by ID. */
 	private readonly data = new Map<string, string>();
 	private comparisons: Map<Kept, Comparison | undefined> | undefined;
 
@@ -42,7 +51,7 @@ export class Belongings {
 		});
 	}
 
-	/** Only the first call counts. */
+	/** Records the baseline of all objects. Later calls do nothing. */
 	note(): void {
 		if (this.comparisons) return;
 		const { world } = this;
@@ -52,7 +61,7 @@ export class Belongings {
 		this.comparisons = new Map(this.objects.map((kept) => [kept, NOTERS[kept.kind](kept, arrival)]));
 	}
 
-	/** What wasn't there when the learner arrived, so they can't lose it. That's the author's mistake. */
+	/** The listed objects that didn't exist when the baseline was recorded, which is an error in the lesson. */
 	get unknown(): Kept[] {
 		return this.objects.filter((kept) => !this.comparisons?.get(kept));
 	}
@@ -66,7 +75,10 @@ export class Belongings {
 	}
 }
 
-/** The program counts, not the image's name or version: it can be retagged, built upon, or started by a script. */
+/**
+ * Checks that a service or container still runs the same program. Image names aren't compared, because a valid fix may
+ * retag or extend the image.
+ */
 const program: Noter = ({ kind, name, replicas = 1, runs, visited }, { world, before }) => {
 	const isService = kind === 'service';
 	const image = isService ? before.services[name]?.image : containersOf(world, name)[0]?.image;
@@ -78,7 +90,7 @@ const program: Noter = ({ kind, name, replicas = 1, runs, visited }, { world, be
 		const programs = runs === 'anything' ? undefined : world.registry.programsOf(runs ?? image);
 		const isAtWork = (life: Life): boolean => {
 			if (!programs) return true;
-			// An image such as busybox has no program of its own.
+			// Images such as busybox have no main program, so compare the command line instead.
 			if (programs.length === 0) return commands.length === 0 || commands.includes(commandOf(life));
 			return programs.some((one) => life.isRunning(one));
 		};
@@ -89,7 +101,7 @@ const program: Noter = ({ kind, name, replicas = 1, runs, visited }, { world, be
 	};
 };
 
-/** It can have another name, as long as the services that had its content still get it. */
+/** Checks that the same services still receive a secret's or config's content. Renaming it is allowed. */
 const secretOrConfig =
 	(kind: 'secrets' | 'configs'): Noter =>
 	({ name }, { before, dataOf }) => {
@@ -114,7 +126,7 @@ const NOTERS: Readonly<Record<Kept['kind'], Noter>> = {
 	secret: secretOrConfig('secrets'),
 	config: secretOrConfig('configs'),
 
-	// That includes what its earlier tasks have left behind, on any machine.
+	// Checks that a service still has its data, including data that earlier tasks left in volumes on any machine.
 	data({ name }, { world, before }) {
 		const volumes = (before.services[name]?.mounts ?? []).filter(({ type, source }) => type === 'volume' && source);
 		const records = [
@@ -160,7 +172,7 @@ const NOTERS: Readonly<Record<Kept['kind'], Noter>> = {
 		};
 	},
 
-	// Any network will do that connects the same services, and protects them as well.
+	// Accepts any network that connects the same services and keeps the `internal` and `encrypted` options.
 	network({ name }, { before }) {
 		const old = before.networks[name];
 		if (!old) return undefined;

@@ -1,4 +1,4 @@
-// A cause only names the settings that decide it. Their values are read from the cluster here.
+// Reads the current values of an incident's clues from the cluster. The lesson itself only names the settings.
 import type { ServiceSummary } from '../../trace-events.ts';
 import type { StoreView } from '../../view/fold/stores.ts';
 import { decidingSettings, SETTINGS, type Setting, type SettingKey } from '../../view/settings.ts';
@@ -6,13 +6,13 @@ import type { Machines, Play } from '../player.ts';
 import type { Clue } from './incident.ts';
 import { playOffstage } from './offstage.ts';
 
-/** A setting, a file or a command's output, with the object that it belongs to. */
+/** The value of a clue (a setting, a file or a command's output), with the object that it belongs to. */
 export interface Reading extends Setting, Pick<Clue, 'kind' | 'name'> {}
 
 /**
- * Reads a variant's clues, and adds the settings that its tasks' errors are about.
- * Clues can run commands, so give it a copy of the world at the learner's arrival.
- * @param onEmpty called for a clue whose object, file or output is missing
+ * Reads the values of an incident's clues, plus any settings that task errors point to. Clues can run commands, so pass
+ * a copy of the world from the start of the incident.
+ * @param onEmpty called for each clue whose object, file or output is missing
  */
 export function* takeReadings(
 	clues: readonly Clue[],
@@ -21,7 +21,7 @@ export function* takeReadings(
 ): Play<Reading[]> {
 	const store = machines.cluster.bestStore();
 	const tasks = [...(store?.tasks.values() ?? [])];
-	// If the cause is on a machine, a service's trouble only follows from it.
+	// If all clues are about nodes, don't add service settings, because the services' errors are only symptoms.
 	const isAboutMachines = clues.length > 0 && clues.every(({ kind }) => kind === 'node');
 	const inferred = (store && !isAboutMachines ? [...store.services.values()] : []).flatMap((service) =>
 		decidingSettings(
@@ -83,7 +83,7 @@ function serviceSettings({ settings, image, networks = [] }: ServiceSummary, key
 	return [{ key, value: SETTINGS[key as SettingKey](settings.value) }];
 }
 
-/** `labels.a.b` stands for the label `a.b` and all below it. */
+/** Returns the labels or variables under a path. For example, `labels.a.b` matches the labels `a.b` and `a.b.c`. */
 function entriesOf(path: string, all: Readonly<Record<string, string>>): Setting[] {
 	const name = path.slice(path.indexOf('.') + 1);
 	const keys = Object.keys(all).filter((key) => key === name || key.startsWith(`${name}.`));

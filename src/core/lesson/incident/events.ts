@@ -1,7 +1,7 @@
 import type { Action, Lesson } from '../lesson-types.ts';
 import { historyOf } from './offstage.ts';
 
-/** The commands and faults of a variant's history that contain one of the quotes, in the order in which they happened. */
+/** Returns the commands and faults in an incident's history that contain any of `quotes`, in chronological order. */
 export function eventsOf(
 	lesson: Lesson,
 	quotes: readonly string[] = lesson.incident!.causes[0]!.events ?? []

@@ -1,79 +1,91 @@
 import type { Input } from '../../world/recording.ts';
 import type { Action, Lesson, Step } from '../lesson-types.ts';
 
-/** What makes a lesson an incident. Its only step has the report and the goals. */
+/**
+ * The extra data of an incident, which is a lesson that starts with a broken cluster. Its only step holds the problem
+ * report and the goals.
+ */
 export interface Incident {
 	difficulty: 1 | 2 | 3;
-	/** Lists of words that take each other's place. */
+	/** Groups of interchangeable words, used to vary the incident between learners. */
 	variants: string[][];
-	/** What has happened before and after the cause's own history. */
+	/** Setup actions shared by all causes. They run before and after the selected cause's own actions. */
 	history: { before: Action[]; after: Action[] };
-	/** A CEL expression that becomes true soon after the learner has arrived. */
+	/** A CEL expression that describes the symptom. It must become true soon after the learner starts. */
 	symptom: string;
 	remarks?: Remark[];
-	/** The choices for the question before the debrief. All variants have the same ones. */
+	/** The choices for the question "What was the cause?". They're the same in all variants. */
 	diagnoses?: Diagnosis[];
-	/** A variant has only one. */
+	/** The possible root causes. Once a variant is selected, this has exactly one item. */
 	causes: Cause[];
-	/** In a variant: the incident as its author wrote it. */
+	/** The original lesson that this variant was derived from. Only set in variants. */
 	written?: Lesson;
 }
 
 /** A possible answer to "What was the cause?" */
 export interface Diagnosis {
-	/** The ID of the cause that it describes; '' if it's never right. */
+	/** The ID of the cause that this answer describes. Empty if the answer is always wrong. */
 	id: string;
 	html: string;
 }
 
-/** What the debrief says if a fix has passed, and `when` is true after the `test`. */
+/** Feedback on a successful fix. The debrief shows it if `when` is true after running `test`. */
 export interface Remark {
 	id: string;
 	test?: Action[];
 	when: string;
-	/** HTML */
+	/** The feedback, as HTML. */
 	say: string;
 	line: number;
 }
 
-/** One of the things that can be wrong. */
+/** A possible root cause of an incident. */
 export interface Cause {
-	/** Its title and text are the debrief. It also has the hints, the fixes and the tempting ones. */
+	/** The cause's debrief text, hints, solutions and wrong fixes, stored as a step. */
 	step: Step;
 	history: Action[];
-	/** The index in `history` of the action with which things went wrong. */
+	/** The index in `history` of the action that triggered the incident. */
 	turn: number;
-	/** Words that would give it away. */
+	/** Words that would reveal the cause to the learner. */
 	spoilers: string[];
-	/** What teaches it: `lesson` or `lesson/step`; '' if nothing does. */
+	/** The lesson that teaches this topic, as `lesson` or `lesson/step`. Empty if there is none. */
 	lesson: string;
 	clues?: Clue[];
-	/** Part of an earlier command, edit or file that was the real mistake. The action at `turn` only revealed it. */
+	/**
+	 * A substring of the earlier command, edit or file that introduced the problem, if the triggering action only exposed
+	 * it.
+	 */
 	mistake?: string;
-	/** Parts of the history's commands and faults that the diagram lists, because the cluster no longer shows them. */
+	/**
+	 * Substrings that select past commands and faults to list in the debrief's diagram. Used for events that leave no
+	 * visible state.
+	 */
 	events?: string[];
 }
 
-/** Something that the debrief shows at an object of its diagram: settings, a file, or the output of a command. */
+/** A detail that the debrief's diagram shows next to an object: settings, a file or a command's output. */
 export interface Clue {
 	kind: 'service' | 'node' | 'network';
 	name: string;
 	settings: string[];
 	file?: string;
 	run?: string;
-	/** The machine for `file` and `run`. The default is the node itself, or else the leader. */
+	/**
+	 * The machine on which to read `file` or execute `run`. Defaults to the node itself for node clues, and otherwise to
+	 * the leader.
+	 */
 	on?: string;
-	/** If there are any, only lines with one of these texts are shown. */
+	/** If not empty, only lines that contain one of these strings are shown. */
 	match: string[];
-	/** Shown in place of the path or the command. */
+	/** A label to show instead of the path or command. */
 	as?: string;
 }
 
-/** An incident's recording notes these moments as `step` inputs. No step can have such an ID. */
+/** Milestones of an incident, recorded as `step` inputs. Their IDs can't collide with real step IDs. */
 export const MOMENTS = {
-	/** In the history, just before things went wrong. */
+	/** Recorded just before the action that triggers the incident. */
 	cause: 'incident:cause',
-	/** A copy of the cluster has passed the tests. That can happen again; grading runs `testFix` at the first time. */
+	/** The learner's fix passed the tests. If this is recorded more than once, grading uses the first occurrence. */
 	fixed: 'incident:fixed',
 	/** The learner has opened the debrief. */
 	debrief: 'incident:debrief'
@@ -81,11 +93,14 @@ export const MOMENTS = {
 
 export type MomentName = keyof typeof MOMENTS;
 
-/** Which moment the ID in a `step` input stands for; undefined if it's a step's. */
+/** Returns the incident milestone that a `step` input's ID refers to, or undefined for an ordinary step. */
 export const momentOf = (id: string): MomentName | undefined =>
 	(Object.keys(MOMENTS) as MomentName[]).find((name) => MOMENTS[name] === id);
 
-/** The index of the input with which the learner takes over from an incident's history; -1 in other recordings. */
+/**
+ * Returns the index of the input at which an incident's setup ends and the learner starts, or -1 if the recording isn't
+ * an incident.
+ */
 export function arrivalIn(inputs: readonly Input[]): number {
 	const cause = inputs.findIndex((input) => input.type === 'step' && input.step === MOMENTS.cause);
 	return cause < 0 ? -1 : inputs.findIndex((input, i) => i > cause && input.type === 'step');

@@ -1,4 +1,5 @@
-// What an incident's report says must survive, as its `keep` fence declares it. belongings.ts checks it.
+// Parses an incident's `keep` fence, which lists the objects that a fix must preserve. They're checked in
+// keep-tracker.ts.
 import type { Fence } from '../fence.ts';
 import { unknownKey } from '../lesson-error.ts';
 import type { Check } from '../lesson-types.ts';
@@ -20,18 +21,20 @@ const KINDS = {
 
 export interface Kept {
 	kind: keyof typeof KINDS;
-	/** For a file, `machine:/path`. For `data`, the name of a service or a container. */
+	/** The object's name. Files use `machine:/path`, and `data` uses the name of a service or container. */
 	name: string;
 	replicas?: number;
-	/** The repository that its program comes from, if that isn't its image's. `anything` leaves the program to other goals. */
+	/**
+	 * The image repository whose program must be running. Defaults to the original image. `anything` disables the check.
+	 */
 	runs?: string;
-	/** Requests have to reach it. */
+	/** True if the service or container must receive requests. */
 	visited?: boolean;
-	/** Nothing can be added to the file either. */
+	/** True if the file must stay unchanged. Otherwise, adding lines is allowed. */
 	exact?: boolean;
 }
 
-/** How something hasn't survived. */
+/** An object that a fix failed to preserve, and how it was lost. */
 export interface Loss extends Kept {
 	how: 'gone' | 'stopped' | 'program' | 'bypassed' | 'content' | 'unused' | 'changed' | 'data' | 'idle';
 }

@@ -1,7 +1,7 @@
 import type { Action, Lesson } from '../lesson-types.ts';
 import { historyOf } from './offstage.ts';
 
-/** A line that a file had from the start. */
+/** A line in one of the lesson's initial files. */
 interface FileLine {
 	type: 'line';
 	machine: string;
@@ -9,7 +9,10 @@ interface FileLine {
 	text: string;
 }
 
-/** Finds a variant's `mistake`: in the history before things went wrong, or else in the files that it started with. */
+/**
+ * Finds the action or file line that contains the cause's `mistake` text. Searches the actions before the incident's
+ * trigger first, then the initial files.
+ */
 export function mistakeOf(lesson: Lesson): Action | FileLine | undefined {
 	const { mistake } = lesson.incident!.causes[0]!;
 	if (mistake === undefined) return undefined;

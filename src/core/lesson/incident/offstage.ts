@@ -1,4 +1,4 @@
-// What an incident does without the learner: its history, and the tests of a fix.
+// Plays the actions that an incident runs automatically: its setup history and the tests of a fix.
 import type { ClusterView } from '../../view/cluster.ts';
 import { runningContainers } from '../../view/running.ts';
 import type { Action, Lesson } from '../lesson-types.ts';
@@ -6,14 +6,14 @@ import { playActions, type Machines, type Play, type Played } from '../player.ts
 import type { WorldMachines } from '../world-machines.ts';
 import { MOMENTS } from './incident.ts';
 
-/** Like `playActions`, with `leader$` and `{{node SERVICE}}` for machines that the author can't know. */
+/** Like `playActions`, but first resolves `leader$` and `{{node SERVICE}}` to machine names. */
 export function* playOffstage(actions: readonly Action[], machines: Machines): Play<Played[]> {
 	const played: Played[] = [];
 	for (const action of actions) played.push(...(yield* playActions([placed(action, machines.cluster)], machines)));
 	return played;
 }
 
-/** The action with the names of machines in place of `leader` and `{{node SERVICE}}`. */
+/** Replaces `leader` and `{{node SERVICE}}` in an action with machine names. */
 export function placed(action: Action, view: ClusterView): Action {
 	if (action.type !== 'command' && action.type !== 'fault') return action;
 	const text = action.text.replace(/\{\{node ([\w.-]+)\}\}/g, (blank, name: string) => nodeOf(name, view) ?? blank);
@@ -21,14 +21,17 @@ export function placed(action: Action, view: ClusterView): Action {
 	return { ...action, text, node: view.leader()?.machine ?? view.managers()[0] ?? [...view.machines.keys()][0]! };
 }
 
-/** The last machine that runs a task of the service, because managers come first. */
+/**
+ * Returns a machine that runs a task of the service. Picks the last match to prefer workers, which are listed after
+ * managers.
+ */
 function nodeOf(service: string, view: ClusterView): string | undefined {
 	return [...view.machines.values()].findLast((machine) =>
 		runningContainers(machine).some(({ name, taskId }) => taskId && name.startsWith(`${service}.`))
 	)?.name;
 }
 
-/** The history of a variant, before and after the moment at which things went wrong. */
+/** Returns an incident's setup actions, split at the action that triggers the incident. */
 export function historyOf({ incident }: Lesson): [before: Action[], after: Action[]] {
 	if (!incident) return [[], []];
 	const { history, turn } = incident.causes[0]!;
@@ -39,8 +42,8 @@ export function historyOf({ incident }: Lesson): [before: Action[], after: Actio
 }
 
 /**
- * Plays what has happened before the learner arrives, in a variant's new world. Then its step can be entered.
- * @param onAction called before each line
+ * Plays an incident's setup actions in a new world. Call this before entering the incident's step.
+ * @param onAction called before each action
  */
 export function* playHistory(lesson: Lesson, machines: WorldMachines, onAction: () => void = () => {}): Play<Played[]> {
 	const played: Played[] = [];
