@@ -1,14 +1,14 @@
 import { contains, parseAddress, parsePrefix } from './allocator/address.ts';
 import type { SwarmNode } from './objects.ts';
 
-/** One placement constraint: `node.labels.disk == ssd`. */
+/** A placement constraint, such as `node.labels.disk == ssd`. */
 export interface Constraint {
 	key: string;
 	op: '==' | '!=';
 	value: string;
 }
 
-/** What is wrong with an expression, in SwarmKit's words. */
+/** Thrown for an invalid constraint expression. The messages match SwarmKit's. */
 export class ConstraintError extends Error {
 	override name = 'ConstraintError';
 }
@@ -21,7 +21,7 @@ const KEY = /^[a-z_][a-z0-9\-_.]+$/i;
 const VALUE = /^[a-z0-9:\-_\s.*()?+[\]\\^$|/]+$/i;
 
 /**
- * `==` is looked for first and splits at its first occurrence; both sides are trimmed.
+ * Parses constraint expressions. Each is split at its first `==`, or failing that, its first `!=`.
  *
  * Source: swarmkit manager/constraint/constraint.go.
  * @throws ConstraintError
@@ -39,7 +39,7 @@ export function parseConstraints(expressions: readonly string[]): Constraint[] {
 	});
 }
 
-/** The constraints of a spec that was accepted; unparsable ones count as none, as everywhere in SwarmKit. */
+/** Parses the constraints of a stored spec. Like SwarmKit, ignores all constraints if any is invalid. */
 export function constraintsOf(expressions: readonly string[] | undefined): Constraint[] {
 	try {
 		return parseConstraints(expressions ?? []);
@@ -49,18 +49,24 @@ export function constraintsOf(expressions: readonly string[] | undefined): Const
 	}
 }
 
-/** `==` wants one of the values to be equal, `!=` none; case does not count. Wildcards are not known. */
+/**
+ * Tests a constraint against a list of values: `==` requires at least one match, and `!=` requires none. Matching is
+ * case-insensitive, without wildcards.
+ */
 export function constraintMatches({ op, value }: Constraint, values: readonly string[]): boolean {
 	const equal = values.some((other) => sameWord(other, value));
 	return op === '==' ? equal : !equal;
 }
 
-/** Whether the node satisfies all of them. A label or description that is not there counts as an empty value. */
+/** Returns true if the node satisfies all constraints. Missing labels and attributes count as empty strings. */
 export function nodeMatches(constraints: readonly Constraint[], node: SwarmNode): boolean {
 	return constraints.every((constraint) => nodeMatchesOne(constraint, node));
 }
 
-/** Value of a label key (`node.labels.x`, `engine.labels.x`); undefined for other keys. Label names keep their case. */
+/**
+ * Returns the label value for a key like `node.labels.x` or `engine.labels.x`, or undefined for other keys. Label names
+ * are case-sensitive.
+ */
 export function labelOf(node: SwarmNode, key: string): string | undefined {
 	if (hasPrefix(key, NODE_LABEL_PREFIX))
 		return node.spec.annotations.labels?.[key.slice(NODE_LABEL_PREFIX.length)] ?? '';
@@ -80,11 +86,11 @@ function nodeMatchesOne(constraint: Constraint, node: SwarmNode): boolean {
 	if (sameWord(key, 'node.platform.os')) return matches(node.description?.platform?.os);
 	if (sameWord(key, 'node.platform.arch')) return matches(node.description?.platform?.architecture);
 	const label = labelOf(node, key);
-	// A key that nobody knows never matches, not even with !=.
+	// An unknown key never matches, even with `!=`.
 	return label !== undefined && matches(label);
 }
 
-/** One address or a subnet in CIDR form; anything else matches with neither operator. */
+/** Tests a `node.ip` constraint, whose value is an address or a CIDR subnet. An invalid value never matches. */
 function addressMatches({ op, value }: Constraint, nodeAddress: string): boolean {
 	const address = parseAddress(nodeAddress);
 	const single = parseAddress(value);

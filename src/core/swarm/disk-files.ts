@@ -11,18 +11,22 @@ const hasCertificate = ({ node }: SwarmDisk): boolean => Boolean(node?.nodeId);
 interface Part {
 	path: string;
 	mode: number;
-	/** Without it, there is no such file now. */
+	/** Returns true if the file should exist in the current state. */
 	isThere(disk: SwarmDisk): boolean;
-	/** What of the disk is in it. */
+	/** Generates the file's content from the current state. */
 	text(disk: SwarmDisk): string;
-	/** The daemon starts and finds this text; '' for a file that is not there. @throws Error when it makes no sense */
+	/**
+	 * Restores state from the file's content when the daemon starts. `text` is '' if the file is missing.
+	 * @throws Error if the content is corrupt
+	 */
 	take?(disk: SwarmDisk, text: string): void;
 }
 
 /**
- * The files in which a real daemon keeps its swarm (swarmkit ca/config.go, raft/storage; moby daemon/cluster). The
- * addresses are in clear; key, log and task database are one long word each, as good as encrypted, and hold all that this
- * simulation knows.
+ * The files in which a real daemon stores its swarm state. The key, Raft log and task database contain our own state as
+ * base64-encoded JSON, which looks encrypted.
+ *
+ * Sources: swarmkit ca/config.go, raft/storage; moby daemon/cluster.
  */
 const PARTS: readonly Part[] = [
 	{
@@ -106,27 +110,27 @@ const DIRECTORIES: readonly (readonly [string, number])[] = [
 ];
 
 /**
- * A swarm's disk as files under /var/lib/docker/swarm, to be backed up, lost and restored. While the daemon runs the
- * files tell what it would have written; when it starts it believes what it finds there.
+ * Exposes a SwarmDisk as files under /var/lib/docker/swarm, so that users can back it up, delete it and restore it. The
+ * files mirror the current state, and are read back when the daemon starts.
  */
 export class DiskFiles {
-	/** Files that tell the present state, by path. */
+	/** The files whose content is generated from the current state, by path. */
 	private readonly live = new Map<string, FileInode>();
 
 	constructor(
 		private readonly files: Files,
 		private readonly disk: SwarmDisk,
-		/** The log of Raft has been deleted. */
+		/** Called when the Raft log file is deleted. */
 		private readonly onLogRemoved = () => {}
 	) {}
 
-	/** The daemon starts: creates the folder, takes what was restored, and forgets what is lost. */
+	/** Updates the state from any files that were replaced or deleted. Called when the daemon starts. */
 	load(): void {
 		delete this.disk.isLogDamaged;
 		try {
 			this.files.mkdir(ROOT, { parents: true, mode: 0o700 });
 		} catch (error) {
-			// Outside a swarm, we can do without the folder.
+			// Ignore file errors, because the directory is only needed in a swarm.
 			if (!(error instanceof FileError)) throw error;
 		}
 		for (const part of PARTS) {
@@ -134,13 +138,13 @@ export class DiskFiles {
 			const inode = this.live.get(path);
 			const found = this.files.exists(path) ? this.files.open(path) : undefined;
 			if (found === inode && (!found || tellsPresent(found))) continue;
-			// Wherever the old file is now (renamed, say), it keeps what it told last.
+			// Freeze the old file's content, since the file may still exist under another name.
 			if (inode) this.files.setContent(inode, inode.content);
 			this.live.delete(path);
 			try {
 				part.take?.(this.disk, found?.content ?? '');
 			} catch {
-				// A broken backup is as good as none, but a manager doesn't start with a broken log.
+				// Treat a corrupt file as missing. A corrupt Raft log also prevents the manager from starting.
 				part.take?.(this.disk, '');
 				if (path.endsWith('.wal')) this.disk.isLogDamaged = true;
 			}
@@ -150,7 +154,7 @@ export class DiskFiles {
 		this.sync();
 	}
 
-	/** After changes: files appear and go as there comes to be something to tell. A file that somebody removed stays away. */
+	/** Creates and removes files to match the current state. Files that the user deleted aren't recreated. */
 	sync(): void {
 		const { files, disk, live } = this;
 		for (const part of PARTS) {
@@ -169,7 +173,7 @@ export class DiskFiles {
 		}
 	}
 
-	/** The swarm was left. */
+	/** Removes all files. Called when the node leaves the swarm. */
 	clear(): void {
 		this.live.clear();
 		removeAll(this.files, ROOT);
@@ -185,7 +189,10 @@ export class DiskFiles {
 	}
 }
 
-/** Nobody has written to it, as `tar -x` and `cp` do with files that are already there. */
+/**
+ * Returns true if the file's content is still generated, and hasn't been overwritten by a command like `cp` or `tar
+ * -x`.
+ */
 function tellsPresent(file: FileInode): boolean {
 	return Object.getOwnPropertyDescriptor(file, 'content')?.get !== undefined;
 }
@@ -200,7 +207,7 @@ function removeAll(files: Files, path: string): void {
 	files.rmdir(path);
 }
 
-/** JSON as one word of base64. */
+/** Serialises a value as base64-encoded JSON. */
 function pack(value: unknown): string {
 	return base64(JSON.stringify(value));
 }

@@ -3,54 +3,57 @@ import type { Validity } from './ca/validity.ts';
 import type { NodeRole, SwarmNode, Task } from './objects.ts';
 
 /**
- * What a machine keeps on its disk about its swarm (/var/lib/docker/swarm). It outlives the daemon and a power cut, so
- * it belongs to the machine; whoever runs the daemon hands it in. Plain data.
+ * A machine's persistent swarm state (/var/lib/docker/swarm), as plain data. The machine owns it, so it survives daemon
+ * restarts and power cuts.
  */
 export interface SwarmDisk {
-	/** docker-state.json and the node's certificate. Absent: not part of a swarm. */
+	/** The node's settings and identity, or undefined if it isn't in a swarm. */
 	node?: NodeRecord;
-	/** Of the node's certificates. Not in the files: what's restored there is as old as what was on the disk. */
+	/**
+	 * Validity period of the node's certificates. It isn't loaded from the files, so restoring a backup doesn't change
+	 * it.
+	 */
 	validity?: Validity;
-	/** swarm-node.crt, for people to read. */
+	/** The content of swarm-node.crt. It exists only for users to inspect. */
 	certificate?: string;
-	/** The WAL that the daemon found at its start can't be read. */
+	/** True if the Raft write-ahead log was corrupt when the daemon started. */
 	isLogDamaged?: boolean;
-	/** WAL, snapshots and Raft ID of a manager. */
+	/** A manager's Raft ID, log and snapshot. */
 	raft?: RaftRecord;
-	/** The agent's task database by task ID: what was assigned, with the status as this node knows it. */
+	/** The agent's task database: the assigned tasks with their local status, by task ID. */
 	tasks: Record<string, Task>;
 }
 
 export interface NodeRecord {
-	/** '' until a certificate has been issued. */
+	/** The node's ID, or '' until a certificate has been issued. */
 	nodeId: string;
-	/** Role in the certificate; undefined until there is one. */
+	/** The role in the node's certificate, or undefined until a certificate has been issued. */
 	role?: NodeRole;
-	/** End of the certificate's life, in milliseconds since 1970. */
+	/** When the certificate expires, in Unix milliseconds. */
 	certificateEndsMs: number;
-	/** SHA-256 of the root certificate in hexadecimal, '' while unknown. */
+	/** Hex-encoded SHA-256 of the root certificate, or '' if it isn't known yet. */
 	rootDigest: string;
-	/** In PEM, once a manager has told it. */
+	/** The root certificate in PEM format, once it has been received from a manager. */
 	rootCertificate?: string;
 	listenAddr: string;
-	/** host:port that other managers call. */
+	/** The host:port at which other managers reach this node. */
 	advertiseAddr: string;
-	/** Where its overlay networks' tunnels end, if not at that address. */
+	/** The address for overlay network traffic. Defaults to the advertise address. */
 	dataPathAddr?: string | undefined;
 	/** Addresses given to `swarm join`; empty on the node that has initialised the swarm. */
 	joinAddrs: string[];
 	token: string;
-	/** Wished role where there are no tokens. */
+	/** True to join as a manager. Only used by Docker versions without join tokens. */
 	wishesManager: boolean;
 	availability: SwarmNode['spec']['availability'];
 	/** Managers known so far. */
 	remotes: { nodeId: string; addr: string }[];
-	/** A manager with autolock on: the key that start needs. */
+	/** The unlock key required at startup. Only set on managers with autolock enabled. */
 	lockKey?: string;
 }
 
 export interface RaftRecord {
-	/** Drawn for each membership, never used again. */
+	/** A random ID, generated each time the node joins the Raft cluster. */
 	raftId: string;
 	storage: RaftDisk;
 }

@@ -7,15 +7,18 @@ export class ResourceTextError extends Error {
 	}
 }
 
-/** 'gpu=one,gpu=two,apple=3'. @throws ResourceTextError */
+/**
+ * Parses a comma-separated resource list, such as 'gpu=one,gpu=two,apple=3'.
+ * @throws ResourceTextError
+ */
 export function parseResourceText(text: string): GenericResource[] {
 	if (text.includes('\n')) throw new ResourceTextError("unexpected '\\n' character");
 	return parseResources(text.split(','));
 }
 
 /**
- * User-defined resources as `node-generic-resources` of the engine's configuration lists them: a number counts, any other
- * value is a name. First the counted ones, in the order of their kinds.
+ * Parses the `kind=value` entries of the engine's `node-generic-resources` setting. Numeric values are discrete
+ * resources, which are returned first. Other values are named resources.
  *
  * Source: swarmkit api/genericresource/parse.go.
  * @throws ResourceTextError

@@ -4,18 +4,21 @@ import type { ReadTx } from '../store/store.ts';
 import { isAfter, isAtLeast, isBefore } from '../task-state.ts';
 import { machineOf } from '../machine-name.ts';
 
-/** What one agent has been sent, so that only differences are sent again. */
+/** The assignments last sent to an agent, used to compute incremental updates. */
 export interface SentAssignments {
 	tasks: Map<string, Task>;
 	/** Fingerprint of the NodeAssignment. */
 	node: string;
-	/** A secret or config that was removed stays on the node as long as a task there uses it. */
+	/**
+	 * The secrets and configs last sent. A deleted secret or config stays assigned while a task on the node still uses
+	 * it.
+	 */
 	secrets?: readonly Secret[];
 	configs?: readonly Config[];
 }
 
 /**
- * The difference between what a node should have and what it was sent; undefined when there is none. Notes it as sent.
+ * Returns the changes to a node's assignments and records them in `sent`. Returns undefined if nothing changed.
  *
  * Source: swarmkit manager/dispatcher/assignments.go.
  */
@@ -30,7 +33,7 @@ export function nextAssignments(
 		if (isBefore(task.status.state, 'ASSIGNED')) continue;
 		current.add(task.id);
 		const old = sent.tasks.get(task.id);
-		// The agent knows the status better than we do, except for the state that the scheduler has written.
+		// Skip status-only changes after ASSIGNED, because the agent reported them itself.
 		if (old === task || (old && isAfter(task.status.state, 'ASSIGNED') && isSameButStatus(old, task))) {
 			if (old !== task) sent.tasks.set(task.id, task);
 			continue;
@@ -65,7 +68,7 @@ const STABLE_KEYS = [
 	'jobIteration'
 ] as const;
 
-/** Equal but for status and version: then there is nothing in it for the agent (swarmkit api/equality). */
+/** Returns true if two tasks are equal apart from their status and version. Source: swarmkit api/equality. */
 export function isSameButStatus(a: Task, b: Task): boolean {
 	return STABLE_KEYS.every((key) => a[key] === b[key] || JSON.stringify(a[key]) === JSON.stringify(b[key]));
 }

@@ -17,9 +17,9 @@ import type { AgentPush, Beat, ManagerAddress, SessionRequest, StateReport, Stat
 import { machineOf } from '../machine-name.ts';
 
 const BATCH_MS = 100;
-/** An assignment is sent this long after the last change of it … */
+/** Debounce delay before changed assignments are sent to an agent. */
 const ASSIGNMENT_WAIT_MS = 100;
-/** … or after so many changes. */
+/** Number of pending changes at which assignments are sent without further delay. */
 const ASSIGNMENT_CHANGES_MAX = 100;
 const HEARTBEAT_EPSILON_MS = 500;
 const GRACE = 3;
@@ -27,7 +27,7 @@ const GRACE_UNKNOWN = 6;
 const ORPHAN_AFTER_MS = 24 * 3600_000;
 const REGISTRATIONS_MAX = 3;
 const REGISTRATIONS_WITHIN_MS = 8000;
-/** Changes of one transaction (swarmkit store/memory.go, MaxChangesPerTransaction). */
+/** Maximum number of changes per transaction. Source: swarmkit store/memory.go, MaxChangesPerTransaction. */
 const CHANGES_MAX = 200;
 
 const MOVED_TO_UNKNOWN = 'Node moved to "unknown" state due to leadership change in cluster';
@@ -35,17 +35,23 @@ const FAILURE = 'heartbeat failure';
 const FAILURE_UNKNOWN = 'heartbeat failure for node in "unknown" state';
 
 export interface DispatcherOptions {
-	/** Node ID of the leader: signs the task states it writes. */
+	/** The leader's node ID, recorded as `appliedBy` in task statuses. */
 	nodeId: string;
 	managers(): ManagerAddress[];
-	/** A node has a session, or has it no longer. */
+	/** Called when a node's session opens or closes. */
 	onSession(nodeId: string, isOpen: boolean): void;
-	/** Whether an agent's connection stands. One that broke without a word is noticed within a second or so (20.10.24). */
+	/**
+	 * Returns true if an agent's connection is intact. Docker 20.10.24 detects a silently broken connection within about
+	 * a second.
+	 */
 	isConnected(via: string, machine: string): boolean;
-	/** For the trace: the event because of which a machine isn't heard, or is heard again. */
+	/** These two methods return the trace event that made a machine unreachable, or reachable again. */
 	whySilent(machine: string): number;
 	whyHeard(machine: string): number;
-	/** Writes into an agent's stream. Throws NetError. */
+	/**
+	 * Sends a message on an agent's session stream.
+	 * @throws NetError
+	 */
 	push(via: string, to: string, push: AgentPush, note: MessageNote): Process<void>;
 }
 
@@ -56,29 +62,29 @@ interface Session {
 	over: Deferred<void>;
 	sent: SentAssignments;
 	isComplete: boolean;
-	/** Each with the event that it's sent because of. */
+	/** Messages waiting to be sent, each with the trace event that caused it. */
 	outbox: { push: AgentPush; cause: number }[];
 	isPushing: boolean;
-	/** Waits for more changes before it looks for new assignments. */
+	/** Debounce timer for assignment updates. */
 	timer: Timer | undefined;
 	changes: number;
 }
 
 /**
- * The leader's side of all agents: sessions, heartbeats, assignments, reported states.
+ * Runs on the leader and manages the agents' sessions, heartbeats, assignments and status reports.
  *
  * Source: swarmkit manager/dispatcher/{dispatcher,nodes,heartbeat}.
  */
 export class Dispatcher {
 	private readonly sessions = new Map<string, Session>();
-	/** Heartbeat (or, for DOWN nodes, orphaning) timers by node. */
+	/** The heartbeat timeout of each node. For a DOWN node, this is the timer that orphans its tasks. */
 	private readonly expiries = new Map<string, Timer>();
 	private readonly registrations = new Map<string, number[]>();
 	private nodeUpdates = new Map<string, { request: SessionRequest; flushed: Deferred<boolean> }>();
 	private taskUpdates = new Map<string, { nodeId: string; report: StateReport }>();
 	private isFlushPlanned = false;
 	private readonly phase: number;
-	/** For the trace: the event in which this manager became leader. */
+	/** The trace event in which this manager became leader. */
 	private readonly ledBy: number;
 
 	constructor(
@@ -93,7 +99,7 @@ export class Dispatcher {
 		this.takeOver();
 	}
 
-	/** Nobody has a session with a new leader: all nodes are unknown until they register. */
+	/** Marks all nodes that aren't DOWN as UNKNOWN until they register with the new leader. */
 	private takeOver(): void {
 		const { store } = this.context;
 		for (const node of store.all('node')) {
@@ -118,7 +124,7 @@ export class Dispatcher {
 
 	// ── Sessions ─────────────────────────────────────────────────────────────────────────────────────────────────────
 
-	/** Serves one agent until its session ends; ends by throwing. */
+	/** Registers an agent and blocks for the duration of its session. Throws a SwarmError when the session ends. */
 	*session(told: SessionRequest): Process<never> {
 		const { sim, rng, store, where } = this.context;
 		const { nodeId } = told;
@@ -156,12 +162,12 @@ export class Dispatcher {
 		throw new SwarmError('Unavailable', 'session is over');
 	}
 
-	/** A node says in its description whose certificate it has. */
+	/** Adds the node's TLS info to the description in a session request. */
 	private withCertificate(request: SessionRequest): SessionRequest {
 		const cluster = this.context.store.all('cluster')[0];
 		if (!cluster) return request;
 		const issuer = this.context.store.get('node', request.nodeId)?.certificate?.issuerPublicKey;
-		// The first manager has made the root itself.
+		// The first manager has no recorded issuer, so fall back to the root certificate's key.
 		const tlsInfo = tlsInfoOf(cluster.rootCa, issuer ?? publicKeyOf(cluster.rootCa.caCert));
 		return { ...request, description: { ...request.description, tlsInfo } };
 	}
@@ -185,7 +191,7 @@ export class Dispatcher {
 		this.options.onSession(nodeId, false);
 	}
 
-	/** Tells a node's agent of a log subscription; false when it has no session. */
+	/** Sends a log subscription message to a node's agent. Returns false if the agent isn't connected. */
 	tellOfLogs(nodeId: string, message: SubscriptionMessage): boolean {
 		const session = this.sessions.get(nodeId);
 		if (!session || !this.options.isConnected(session.request.via, session.request.machine)) return false;
@@ -195,7 +201,7 @@ export class Dispatcher {
 
 	// ── Heartbeats ───────────────────────────────────────────────────────────────────────────────────────────────────
 
-	/** Milliseconds until the next heartbeat is due; 0 for a session that this leader does not know. */
+	/** Handles a heartbeat. Returns the milliseconds until the next heartbeat is due, or 0 if the session is unknown. */
 	beat({ nodeId, sessionId }: Beat): number {
 		const session = this.sessions.get(nodeId);
 		if (!session || session.sessionId !== sessionId) return 0;
@@ -217,7 +223,8 @@ export class Dispatcher {
 
 	private markDown(nodeId: string, message: string): void {
 		const { store, sim } = this.context;
-		// If it can be heard, it has lost its session because of what was done to it, or because of a new leader.
+		// The trace cause is the event that made the node unreachable. If the node is reachable, use its last change
+		// instead.
 		sim.trace.cause = this.options.whySilent(hostname(store.get('node', nodeId))) || changeOf(sim.trace, nodeId);
 		this.expiries.delete(nodeId);
 		this.endSession(nodeId, message);
@@ -262,7 +269,7 @@ export class Dispatcher {
 		if (this.isFlushPlanned) return;
 		this.isFlushPlanned = true;
 		const { sim, scope } = this.context;
-		// The batch timer of a real dispatcher runs all the time; ours only has its beat.
+		// Wait for the next batch tick. SwarmKit's timer ticks continuously; we only schedule the ticks that have work.
 		const wait = BATCH_MS - ((sim.now - this.phase + BATCH_MS) % BATCH_MS);
 		scope.after(wait, () => this.flush());
 	}
@@ -301,14 +308,14 @@ export class Dispatcher {
 	}
 
 	/**
-	 * For the trace: a node registers because it has started or can be heard again, or because there's a new leader. Where
-	 * messages still get lost, it has just been lucky, and all there is to say is what state it was in.
+	 * Returns the trace event that caused a node to become READY: its startup, a network repair or a new leader. If the
+	 * node got through despite an ongoing fault, returns its last change instead.
 	 */
 	private whyReady(nodeId: string, machine: string): number {
 		const { store, sim } = this.context;
 		const reason = Math.max(this.options.whyHeard(machine), this.ledBy);
 		const last = changeOf(sim.trace, nodeId);
-		// Nothing has been repaired since it was marked Down.
+		// True if the node reconnected although nothing was repaired since it was marked DOWN.
 		const isLucky = store.get('node', nodeId)?.status.state === 'DOWN' && last > reason;
 		return isLucky || this.options.whySilent(machine) > reason ? last : reason;
 	}
@@ -351,7 +358,8 @@ export class Dispatcher {
 				case 'network':
 				case 'secret':
 				case 'config':
-					// What comes anew is of no use to a node before one of its tasks is; except the ingress network.
+					// A new secret or config isn't needed until a task uses it. A new network may be the ingress network, which
+					// all nodes need.
 					forAll ||= change.op !== 'create' || change.kind === 'network';
 					break;
 				case 'service':
@@ -371,7 +379,7 @@ export class Dispatcher {
 		const session = this.sessions.get(nodeId);
 		if (!session || isBefore(task.status.state, 'ASSIGNED')) return;
 		const sent = session.sent.tasks.get(task.id);
-		// Most changes are the agent's own reports coming back; only an end can release a network or secret.
+		// Ignore the agent's own status reports, unless the task has ended and may have released a network or secret.
 		const isOwnReport = old && sent && isAtLeast(task.status.state, 'ACCEPTED') && isSameButStatus(sent, task);
 		if (isOwnReport && !isAtLeast(task.status.state, 'COMPLETE')) return;
 		this.assignSoon(session);
@@ -390,7 +398,7 @@ export class Dispatcher {
 		if (node.role !== old.role || node.spec !== old.spec || mustRenew) this.pushSession(session);
 	}
 
-	/** The members of the Raft cluster have changed. */
+	/** Sends the new manager list to all agents. Called when the Raft membership changes. */
 	managersChanged(): void {
 		for (const session of this.sessions.values()) this.pushSession(session);
 	}
@@ -433,7 +441,9 @@ export class Dispatcher {
 		this.post(session, { type: 'session', sessionId, attempt: request.attempt, node, managers });
 	}
 
-	/** The stream keeps its order: one push at a time, again and again while the wire is cut, as TCP does. */
+	/**
+	 * Queues a message for an agent. Like on a TCP stream, messages are delivered in order and retried after timeouts.
+	 */
 	private post(session: Session, push: AgentPush): void {
 		session.outbox.push({ push, cause: this.context.sim.trace.cause });
 		if (session.isPushing) return;
@@ -461,7 +471,7 @@ export class Dispatcher {
 	}
 }
 
-/** Tasks that were given to a node and have not ended: nobody will ever hear of them again. */
+/** Marks a node's assigned, unfinished tasks as ORPHANED. */
 export function orphanTasks(tx: WriteTx, nodeId: string, timestamp: string, message: string): void {
 	for (const task of tx.tasksOfNode(nodeId)) {
 		const { state } = task.status;

@@ -4,24 +4,25 @@ import type { SubscriptionMessage } from '../logbroker/protocol.ts';
 import type { NodeDescription, SwarmNode, Task, TaskStatus } from '../objects.ts';
 
 /**
- * What agents and dispatchers say to each other. An agent talks to any manager; one that does not lead hands on to the
- * leader, in both directions.
+ * Opens an agent's session. Like a gRPC stream, the call lasts until the session ends. An agent can connect to any
+ * manager, and followers relay messages to and from the leader.
  *
- * Calls of protocol 'dispatcher' (agent → manager → leader): SessionRequest lasts as long as the session, as a gRPC
- * stream does; StatusRequest. Calls of protocol 'dispatcher.push' (leader → manager) and 'agent' (manager → agent) carry
- * what the leader writes into the stream. Heartbeats are messages of 'dispatcher.beat' and, back, 'dispatcher.beaten' and
- * 'agent.beaten': they are most of what an idle swarm does.
+ * The network protocols are:
+ * - 'dispatcher': session and status requests
+ * - 'dispatcher.push' (leader to manager) and 'agent' (manager to agent): session messages
+ * - 'dispatcher.beat': heartbeats
+ * - 'dispatcher.beaten' and 'agent.beaten': heartbeat responses
  */
 export interface SessionRequest {
 	op: 'session';
 	nodeId: string;
-	/** Machine of the agent, and its address as seen by the manager. */
+	/** The agent's machine name, and its address as seen by the manager. */
 	machine: string;
 	addr: string;
 	description: NodeDescription;
-	/** Machine of the manager that the agent has connected to. */
+	/** Machine name of the manager that the agent connected to. */
 	via: string;
-	/** The agent's own count of sessions: it may have given this one up before it is answered. */
+	/** Sequence number of this session attempt, so that the agent can ignore responses to earlier attempts. */
 	attempt: number;
 }
 
@@ -35,7 +36,7 @@ export interface StatusRequest {
 export interface StateReport {
 	taskId: string;
 	status: TaskStatus;
-	/** For the trace: the event that led to this state. */
+	/** The trace event that caused this status. */
 	cause: number;
 }
 
@@ -52,18 +53,18 @@ export type AgentPush =
 	| {
 			type: 'assignments';
 			sessionId: string;
-			/** true: this is all; what is not in it is not assigned any more. */
+			/** True for a full snapshot, in which case tasks that aren't listed are no longer assigned. */
 			complete: boolean;
 			tasks: Task[];
-			/** For the trace: for each task the event that it's sent because of. */
+			/** For each task, the trace event that caused it to be sent. */
 			causes: number[];
 			removed: string[];
-			/** Present when something in it changed. */
+			/** The node's networks, secrets, configs and peers. Omitted if unchanged. */
 			node?: NodeAssignment;
 	  };
 
 export interface Pushed {
-	/** Machine of the agent. */
+	/** The agent's machine name. */
 	to: string;
 	push: AgentPush;
 }
@@ -71,19 +72,19 @@ export interface Pushed {
 export interface Beat {
 	nodeId: string;
 	sessionId: string;
-	/** Machine of the agent. */
+	/** The agent's machine name. */
 	agent: string;
 }
 
 export interface Beaten {
 	sessionId: string;
 	agent: string;
-	/** Next heartbeat after so many milliseconds; 0: this session is not known (any more). */
+	/** Milliseconds until the next heartbeat, or 0 if the dispatcher doesn't recognise the session. */
 	periodMs: number;
 }
 
 export const BEAT_NOTE: MessageNote = { kind: 'D', what: 'heartbeat of an agent', noise: true };
 export const BEATEN_NOTE: MessageNote = { kind: 'D', reply: '+', what: 'heartbeat of an agent', noise: true };
 
-/** A call that lasts as long as the connection does. */
+/** An effectively infinite timeout, for calls that last as long as their connection. */
 export const FOREVER_MS = 2 ** 40;

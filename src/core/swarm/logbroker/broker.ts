@@ -4,7 +4,7 @@ import { SwarmError } from '../swarm.ts';
 import { selects, type Delivery, type LogRequest, type SubscriptionMessage } from './protocol.ts';
 
 export interface BrokerOptions {
-	/** Tells an agent; false when it has no session, or cannot be reached. */
+	/** Sends a subscription message to an agent. Returns false if the agent isn't connected. */
 	tellAgent(nodeId: string, message: SubscriptionMessage): boolean;
 	deliver(subscriber: string, delivery: Delivery): void;
 }
@@ -12,9 +12,9 @@ export interface BrokerOptions {
 interface Subscription {
 	message: SubscriptionMessage;
 	subscriber: string;
-	/** Nodes that have been told. */
+	/** Nodes that the subscription has been sent to. */
 	nodes: Set<string>;
-	/** Those of them that have not said yet that they are done. */
+	/** Nodes that haven't finished publishing yet. */
 	waiting: Set<string>;
 	errors: string[];
 	over: Deferred<void>;
@@ -23,11 +23,12 @@ interface Subscription {
 const INCOMPLETE = 'warning: incomplete log stream. some logs could not be retrieved for the following reasons: ';
 
 /**
- * The leader's log broker: tells the nodes of the wanted tasks to publish, and hands on what they publish.
+ * The leader's log broker. It asks nodes to publish the logs of the selected tasks, and forwards the lines to the
+ * subscriber.
  *
- * A subscription that does not follow ends when every node has said that it is done; nodes that cannot be asked are named
- * at the end. One that follows also asks nodes that get a wanted task later, ends only with its subscriber, and names
- * nobody. Tasks without a node are passed over in silence (seen on 20.10.24).
+ * Without `follow`, a subscription ends when all nodes have finished, and then reports any unreachable nodes. With
+ * `follow`, it also covers future tasks and lasts until it's cancelled. As in Docker 20.10.24, unassigned tasks are
+ * silently skipped.
  *
  * Source: swarmkit manager/logbroker/{broker,subscription}.go.
  */
@@ -71,7 +72,7 @@ export class LogBroker {
 		}
 	}
 
-	/** A node's session has ended. */
+	/** Called when a node's session ends. */
 	nodeLeft(nodeId: string): void {
 		for (const subscription of this.subscriptions.values()) {
 			if (subscription.waiting.has(nodeId)) this.done(subscription, nodeId, `node ${nodeId} disconnected unexpectedly`);
@@ -79,7 +80,7 @@ export class LogBroker {
 		}
 	}
 
-	/** Who follows a task of a node that comes (back) wants to hear it too. */
+	/** Sends a newly connected node the `follow` subscriptions that match its tasks. */
 	nodeCame(nodeId: string): void {
 		for (const subscription of this.subscriptions.values()) {
 			const { selector, options } = subscription.message;
@@ -89,7 +90,7 @@ export class LogBroker {
 		}
 	}
 
-	/** @returns what is missing in the stream, '' when nothing is */
+	/** Runs a subscription until it ends. Returns a warning if some logs couldn't be retrieved, and '' otherwise. */
 	private *subscribe({ id, subscriber, selector, options }: LogRequest & { op: 'subscribe' }): Process<string> {
 		const subscription: Subscription = {
 			message: { id, selector, options, close: false },

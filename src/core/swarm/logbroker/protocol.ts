@@ -2,7 +2,7 @@ import type { LogLine } from '../agent/controller.ts';
 import type { Task } from '../objects.ts';
 import type { LogSubscribeOptions } from '../swarm.ts';
 
-/** Whose output is wanted. */
+/** Selects the services and tasks whose logs are requested. */
 export interface LogSelector {
 	serviceIds: string[];
 	taskIds: string[];
@@ -12,18 +12,18 @@ export function selects({ taskIds, serviceIds }: LogSelector, task: Task): boole
 	return taskIds.includes(task.id) || serviceIds.includes(task.serviceId ?? '');
 }
 
-/** What agents are told: begin to publish, or stop. Travels in their sessions (AgentPush). */
+/** Asks an agent to start or stop publishing logs. Sent over the agent's session. */
 export interface SubscriptionMessage {
 	id: string;
 	selector: LogSelector;
 	options: LogSubscribeOptions;
-	/** The subscriber has gone. */
+	/** True if the subscription was cancelled. */
 	close: boolean;
 }
 
 /**
- * Calls that only the leader serves. `subscribe` lasts as long as the subscription does; what comes of it is sent to the
- * subscriber's manager with protocol 'logs.deliver' in the meantime.
+ * A request to the leader's log broker. A `subscribe` call blocks until the subscription ends, and the lines are sent
+ * separately over the 'logs.deliver' protocol.
  */
 export type LogRequest =
 	| { op: 'subscribe'; id: string; subscriber: string; selector: LogSelector; options: LogSubscribeOptions }
@@ -36,10 +36,10 @@ export type LogRequest =
 			taskId: string;
 			lines: LogLine[];
 	  }
-	/** A node has told everything it has. */
+	/** Sent when a node has published all of its logs. */
 	| { op: 'published'; id: string; nodeId: string };
 
-/** Lines on their way from the leader to the subscriber's manager. */
+/** A batch of log lines, sent from the leader to the subscriber's manager. */
 export interface Delivery {
 	id: string;
 	nodeId: string;

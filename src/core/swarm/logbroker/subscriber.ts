@@ -3,10 +3,10 @@ import type { Scope } from '../../sim/scope.ts';
 import { SwarmError, type LogMessage, type LogSubscribeOptions, type LogSubscription } from '../swarm.ts';
 import type { Delivery, LogRequest, LogSelector } from './protocol.ts';
 
-/** Lines that are kept for a reader who does not come; more are thrown away, as nobody would read them all. */
+/** Maximum number of unread lines buffered per subscription. Further lines are dropped. */
 const BACKLOG_MAX = 100_000;
 
-/** Subscriptions of one manager's clients: asks the leader's broker, collects what it delivers. */
+/** Subscribes to the leader's log broker on behalf of this manager's clients, and buffers the lines it delivers. */
 export class LogSubscriber {
 	private readonly open = new Map<string, OpenSubscription>();
 	private count = 0;
@@ -14,7 +14,7 @@ export class LogSubscriber {
 	constructor(
 		private readonly where: string,
 		private readonly scope: Scope,
-		/** Carries a call to the leader; `subscribe` for as long as it takes. */
+		/** Sends a request to the leader. `subscribe` requests have no timeout. */
 		private readonly ask: (request: LogRequest) => Process<string>
 	) {}
 
@@ -92,7 +92,7 @@ function* quietly(call: Process<string>): Process {
 	try {
 		yield* call;
 	} catch (error) {
-		// Without a leader the subscription has ended with the last one.
+		// Ignore the failure. If the leader is gone, so is the subscription.
 		if (!(error instanceof SwarmError)) throw error;
 	}
 	return 0;

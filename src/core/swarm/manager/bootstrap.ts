@@ -7,7 +7,7 @@ import { newId } from '../identity.ts';
 import { SECOND, type Cluster, type ClusterSpec, type Network, type SwarmNode } from '../objects.ts';
 import type { WriteTx } from '../store/store.ts';
 
-/** What `swarm init` was given, for the objects that the first leader writes. */
+/** The `swarm init` settings from which the first leader creates the cluster's initial objects. */
 export interface NewSwarm {
 	rootDigest: string;
 	availability: SwarmNode['spec']['availability'];
@@ -20,7 +20,10 @@ export interface NewSwarm {
 
 const NO_META = { version: { index: 0 }, createdAt: '', updatedAt: '' };
 
-/** swarmkit manager/manager.go, defaultClusterObject; moby daemon/cluster/convert */
+/**
+ * Returns the default cluster spec for a Docker version. Sources: swarmkit manager/manager.go, defaultClusterObject;
+ * moby daemon/cluster/convert.
+ */
 export function defaultClusterSpec(era: Era): ClusterSpec {
 	const { heartbeatTick, electionTick, snapshotInterval, logEntriesForSlowFollowers } = era.raft;
 	return {
@@ -45,8 +48,8 @@ export function defaultClusterSpec(era: Era): ClusterSpec {
 }
 
 /**
- * The objects of a new swarm, in one transaction: cluster, own node, ingress network, predefined networks.
- * Source: swarmkit manager/manager.go, becomeLeader.
+ * Creates a new swarm's cluster object, first node, ingress network and predefined networks. Source: swarmkit
+ * manager/manager.go, becomeLeader.
  */
 export function createSwarmObjects(
 	tx: WriteTx,
@@ -84,26 +87,28 @@ export function createSwarmObjects(
 	for (const name of ['bridge', 'host']) tx.create('network', predefinedNetwork(newId(rng), name));
 }
 
-/** What a swarm's networks are cut from when nobody chose. */
+/** The address pools used if `--default-addr-pool` isn't specified. */
 export const DEFAULT_POOLS: readonly string[] = ['10.0.0.0/8'];
 
 const isWithoutPool = ({ defaultAddressPool = [] }: Cluster): boolean => defaultAddressPool.length === 0;
 
-/** Whether the new leader of an old swarm has to name a pool; before 18.09 there was none to be named. */
+/**
+ * Returns true if a new leader must set the default address pool. Docker versions before 18.09 have no such setting.
+ */
 export function lacksPool(clusters: readonly Cluster[], era: Era): boolean {
 	return era.capabilities.addressPools && clusters.some(isWithoutPool);
 }
 
 /**
- * A leader that finds a swarm without a pool gives it the default one; `docker info` shows it from then on.
- * Source: Docker 20.10.24, after a daemon was started again and after a second election.
+ * Sets the default address pool if the cluster has none, so that `docker info` shows it. Docker 20.10.24 does this
+ * after a daemon restart or a second election.
  */
 export function nameDefaultPool(tx: WriteTx): void {
 	for (const cluster of tx.all('cluster').filter(isWithoutPool))
 		tx.update('cluster', { ...cluster, defaultAddressPool: [...DEFAULT_POOLS] });
 }
 
-/** Without a subnet: the allocator takes the first of the pool, or the era's own. */
+/** Creates the ingress network object. The allocator chooses its subnet later. */
 function ingressNetwork(id: string): Network {
 	return {
 		id,
@@ -129,16 +134,16 @@ function predefinedNetwork(id: string, name: string): Network {
 	};
 }
 
-/** SWMKEY-1- and 32 random bytes in unpadded base64. */
+/** Generates an unlock key: `SWMKEY-1-` followed by 32 random bytes in unpadded base64. */
 export function newUnlockKey(rng: Rng): string {
 	const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 	let text = '';
 	for (let i = 0; i < 42; i++) text += alphabet[rng.int(64)]!;
-	// 32 bytes are 42 digits and four bits.
+	// The last base64 digit holds only the remaining four bits.
 	return `SWMKEY-1-${text}${alphabet[rng.int(16) * 4]!}`;
 }
 
-/** Whether a text has the form of an unlock key. */
+/** Returns true if `key` is a well-formed unlock key. */
 export function isUnlockKey(key: string): boolean {
 	return /^SWMKEY-1-[A-Za-z0-9+/]{43}$/.test(key);
 }
@@ -156,7 +161,10 @@ export function rotatedTokens(
 	};
 }
 
-/** Hexadecimal SHA-256 of a new root certificate; random, since nothing is signed here. */
+/**
+ * Generates a fake SHA-256 digest for a new root certificate. A random value is enough, because signatures aren't
+ * simulated.
+ */
 export function newRootDigest(rng: Rng): string {
 	return rng.hex(64);
 }

@@ -1,7 +1,7 @@
 import type { Process } from '../../sim/process.ts';
 import type { ControlApi, LeaderApi } from '../swarm.ts';
 
-/** One call of the control API on its way. */
+/** A control API call in a form that can be forwarded to the leader. */
 export interface ControlRequest {
 	method: keyof LeaderApi;
 	args: readonly unknown[];
@@ -13,19 +13,19 @@ export function isRead({ method }: ControlRequest): boolean {
 	return READS.has(method);
 }
 
-/** What the diagrams say of a request: 'update service', 'list tasks'. */
+/** Returns a request's label for the diagrams, such as 'update service'. */
 export function describeRequest({ method, args }: ControlRequest): string {
 	if (method === 'managerStatuses') return 'list managers';
 	if (READS.has(method)) return `${method === 'get' ? 'get' : 'list'} ${String(args[0])}`;
 	return method.replace(/[A-Z]/, (letter) => ` ${letter.toLowerCase()}`);
 }
 
-/** Serves a request with the leader's own API. */
+/** Dispatches a request to the matching method of the leader's API. */
 export function serveControl(api: LeaderApi, { method, args }: ControlRequest): Process<unknown> {
 	return (api[method] as (...args: readonly unknown[]) => Process<unknown>)(...args);
 }
 
-/** The control API as the daemon sees it on any manager: each call goes through `send`. */
+/** Creates a control API client that forwards each call through `send`. */
 export function createControlClient(
 	send: (request: ControlRequest) => Process<unknown>,
 	subscribeLogs: ControlApi['subscribeLogs']

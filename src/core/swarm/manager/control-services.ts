@@ -40,7 +40,7 @@ export function* createService(
 
 export interface ServiceUpdate {
 	id: string;
-	/** Version of the object that the client has seen. */
+	/** The version of the service that the client's update is based on. */
 	version: number;
 	spec: ServiceSpec;
 	rollback: 'none' | 'previous';
@@ -82,7 +82,7 @@ export function* updateService(store: MemoryStore, timestamp: () => string, upda
 			next.spec = spec;
 			next.previousSpec = old;
 			if (service.specVersion) next.previousSpecVersion = service.specVersion;
-			// Not the version that the object gets now: the two are not meant to be compared.
+			// The spec version is the service's version before this update. Don't compare it with the object version.
 			next.specVersion = { index: version };
 			delete next.updateStatus;
 		}
@@ -102,7 +102,7 @@ function exchangeVersions(next: Service, service: Service): void {
 	else delete next.previousSpecVersion;
 }
 
-/** Only the service object goes; its orchestrator sees to the tasks. */
+/** Deletes the service object. The orchestrator then removes its tasks. */
 export function* removeService(store: MemoryStore, id: string): Process<void> {
 	required(id);
 	const name = store.get('service', id)?.spec.annotations.name ?? '';
@@ -116,7 +116,7 @@ function isJob(spec: ServiceSpec): boolean {
 	return spec.replicatedJob !== undefined || spec.globalJob !== undefined;
 }
 
-/** What can be checked only against the other objects. */
+/** Validates a service spec against the other objects in the store. */
 function checkUse(tx: ReadTx, spec: ServiceSpec, ownId: string): void {
 	checkTasks(tx, spec, ownId);
 	checkNetworks(tx, spec);
@@ -125,7 +125,7 @@ function checkUse(tx: ReadTx, spec: ServiceSpec, ownId: string): void {
 	checkFiles(tx, 'config', spec.task.container?.configs ?? []);
 }
 
-/** A real swarm has no such limit. */
+/** Enforces the simulator's limit on the total number of tasks. A real swarm has no such limit. */
 function checkTasks(tx: ReadTx, spec: ServiceSpec, ownId: string): void {
 	const tasksOf = ({ replicated, replicatedJob }: ServiceSpec): number =>
 		replicated?.replicas ?? replicatedJob?.totalCompletions ?? tx.all('node').length;
@@ -143,7 +143,10 @@ function checkNetworks(tx: ReadTx, spec: ServiceSpec): void {
 	}
 }
 
-/** Ingress ports belong to one service alone; host ports may be shared, the scheduler keeps them on different nodes. */
+/**
+ * Rejects published ports that conflict with another service. Services may share a host-mode port, because the
+ * scheduler places them on different nodes.
+ */
 function checkPorts(tx: ReadTx, spec: ServiceSpec, ownId: string): void {
 	const wanted = (spec.endpoint?.ports ?? []).filter((port) => port.publishedPort);
 	if (wanted.length === 0) return;

@@ -7,7 +7,7 @@ import type { MemoryStore } from '../store/store.ts';
 import { SwarmError } from '../swarm.ts';
 import { invalid } from './validate-name.ts';
 
-/** Cluster (CSI) volumes. Source: swarmkit controlapi/volume.go. */
+/** Creates a cluster (CSI) volume. Source: swarmkit controlapi/volume.go. */
 export function* createVolume(store: MemoryStore, rng: Rng, spec: VolumeSpec): Process<Volume> {
 	if (!spec) throw invalid('spec must not be nil');
 	if (!spec.driver) throw invalid('driver must be specified');
@@ -27,7 +27,7 @@ export function* createVolume(store: MemoryStore, rng: Rng, spec: VolumeSpec): P
 	});
 }
 
-/** What must stay as it is, in the order in which it is looked at. */
+/** The volume fields that can't be updated, in the order in which they're checked. */
 const FIXED: readonly (readonly [string, (spec: VolumeSpec) => unknown])[] = [
 	['Name', (spec) => spec.annotations.name],
 	['Group', (spec) => spec.group],
@@ -57,7 +57,8 @@ export function* updateVolume(store: MemoryStore, id: string, version: number, s
 }
 
 /**
- * Its plugin has to delete it before it goes; a volume that never had a plugin waits for ever. `force` asks nobody.
+ * Marks a volume for deletion by its plugin. Without a plugin, the deletion stays pending forever. With `force`,
+ * deletes the volume immediately.
  */
 export function* removeVolume(store: MemoryStore, id: string, force: boolean): Process<void> {
 	yield* commit(store, 'rm volume', (tx) => {

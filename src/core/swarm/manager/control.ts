@@ -33,20 +33,20 @@ import { validateNetworkSpec } from './validate-network.ts';
 import { machineOf } from '../machine-name.ts';
 
 /**
- * SwarmKit's control API on the leader: checks what is asked, then one transaction. Reading is from the leader's store.
+ * Implements SwarmKit's control API on the leader. Each write is validated and then committed as one transaction.
  *
  * Source: swarmkit manager/controlapi/*.go.
  */
 export class ControlServer implements LeaderApi {
 	constructor(
 		private readonly store: MemoryStore,
-		/** Absent in tests of the API alone. */
+		/** Undefined in unit tests that run without Raft. */
 		private readonly raft: RaftHost | undefined,
 		private readonly rng: Rng,
 		private readonly timestamp: () => string
 	) {}
 
-	// Reading takes no time on the leader; the wires in between do.
+	// Reads an object directly from the leader's store, which takes no simulated time.
 
 	*get<K extends Kind>(kind: K, id: string): Process<Tables[K]> {
 		const object = this.store.get(kind, id);
@@ -129,7 +129,10 @@ export class ControlServer implements LeaderApi {
 		});
 	}
 
-	/** All three are looked at now only; the role manager comes later. */
+	/**
+	 * Throws if the node is the last manager, isn't a Raft member, or is needed for the quorum. The role manager performs
+	 * the demotion later.
+	 */
 	private checkDemotion(tx: WriteTx, node: SwarmNode): void {
 		const managers = tx.all('node').filter((other) => other.role === 'MANAGER');
 		if (managers.length === 1 && managers[0]!.id === node.id) {
@@ -314,14 +317,14 @@ export function validateClusterSpec(spec: ClusterSpec): void {
 	if (spec.annotations.name !== 'default') throw invalid('modification of cluster name is not allowed');
 }
 
-/** What a user sets of it. */
+/** Validates the certificate expiry and heartbeat period of a cluster spec. */
 export function validateClusterFields({ caConfig, dispatcher }: Partial<ClusterSpec>): void {
 	const expiry = caConfig?.nodeCertExpiry;
 	if (expiry && expiry / 1e6 < MINIMUM_EXPIRY_MS) throw invalid('minimum certificate expiry time is: 1h0m0s');
 	if ((dispatcher?.heartbeatPeriod ?? 0) < 0) throw invalid('heartbeat time period cannot be a negative duration');
 }
 
-/** The data of a secret never leaves the managers. */
+/** Strips the data from a secret, because the control API never returns it. */
 function withoutData<K extends Kind>(kind: K, object: Tables[K]): Tables[K] {
 	if (kind !== 'secret') return object;
 	const secret = object as Secret;

@@ -4,8 +4,8 @@ import type { NodeRecord, RaftRecord } from '../disk.ts';
 import type { MemberEntry, RaftMember, SnapshotData } from './raft-entry.ts';
 
 /**
- * Makes a manager the only member of its Raft cluster, on the disk, before it starts: what was not committed is thrown
- * away, and the removal of every other member is written to the log as committed.
+ * Rewrites a stopped manager's Raft log so that it's the cluster's only member. Discards uncommitted entries, and
+ * appends committed entries that remove all other members.
  *
  * Source: swarmkit manager/state/raft/storage.go, loadAndStart with forceNewCluster; createConfigChangeEnts.
  */
@@ -29,7 +29,7 @@ function change(type: ConfChange['type'], member: RaftMember): ConfChange {
 	return { type, nodeId: member.raftId, context };
 }
 
-/** Members by Raft ID, as snapshot and log have them. */
+/** Reconstructs the Raft members from the snapshot and log, keyed by Raft ID. */
 export function membersOf({ snapshot, entries }: RaftRecord['storage']): Map<string, RaftMember> {
 	const data = snapshot.data as SnapshotData | null;
 	const members = new Map((data?.members ?? []).map((member) => [member.raftId, member]));

@@ -1,9 +1,9 @@
 /**
- * Whether a text names an image: [registry/]path[:tag][@digest], path in lower case.
- * Source: distribution/reference, ParseNormalizedNamed.
+ * Returns true if `text` has the form [registry/]path[:tag][@digest], with a lowercase path. Source:
+ * distribution/reference, ParseNormalizedNamed.
  */
 export function isImageReference(text: string): boolean {
-	// 64 hexadecimal digits alone would be an ID.
+	// Reject a string of 64 hex digits, which would be mistaken for an image ID.
 	if (/^[a-f0-9]{64}$/.test(text)) return false;
 	const slash = text.indexOf('/');
 	const first = slash < 0 ? '' : text.slice(0, slash);

@@ -5,38 +5,41 @@ import { SwarmError } from '../swarm.ts';
 import type { RaftHost } from './raft-host.ts';
 
 const POLL_MS = 1000;
-/** After a broken connection the leader is looked for at this pace, and asked whether it serves. */
+/** Interval for polling for a healthy leader after the connection to the leader has failed. */
 const POLL_BROKEN_MS = 500;
 const HEALTH_TIMEOUT_MS = 2000;
-/** Asked twice a second by every call that waits. */
+/** Trace label for health checks. Marked as noise, because each waiting call sends two per second. */
 const HEALTH_NOTE: MessageNote = { kind: 'C', what: 'are you serving?', noise: true };
 
 export const NO_LEADER =
 	"The swarm does not have a leader. It's possible that too few managers are online. Make sure more than half of the managers are online.";
 const DEADLINE = 'context deadline exceeded';
 
-/** A manager was asked as the leader and is not (any more). */
+/** Thrown when a request for the leader reaches a manager that isn't the leader. */
 export class NotLeader extends Error {
 	override name = 'NotLeader';
 }
 
-/** How long a call may take. */
+/** Timeout and retry settings for a call to the leader. */
 export interface CallLimits {
-	/** For the answer. */
+	/** Maximum time to wait for the response. */
 	timeoutMs: number;
-	/** Without a leader nobody waits longer for one. Default: timeoutMs */
+	/** Maximum time to wait for a leader to become available. Defaults to `timeoutMs`. */
 	patienceMs?: number;
-	/** It tells while it lasts: asked again, the next leader would tell everything once more. */
+	/**
+	 * True for streaming calls. They aren't retried after a connection failure, because that would duplicate their
+	 * output.
+	 */
 	isStream?: boolean;
 }
 
 /**
- * Every manager serves every call; one that does not lead hands it on to the leader.
+ * Forwards calls from any manager to the leader.
  *
- * Without a leader a call waits and looks again each second; when the manager has been without one for more than ten
- * ticks it fails at once. A call that was under way when the leader's connection broke is sent to the next leader.
+ * If there is no leader, a call polls once a second. It fails immediately if there has been no leader for more than ten
+ * ticks. If the connection breaks, the call is retried with the next leader.
  *
- * Source: swarmkit manager/state/raft/raft.go LeaderConn, the generated raft proxies.
+ * Source: swarmkit manager/state/raft/raft.go LeaderConn, and the generated raft proxies.
  */
 export class LeaderProxy {
 	constructor(
@@ -47,9 +50,9 @@ export class LeaderProxy {
 	) {}
 
 	/**
-	 * @param protocol the leader takes it as a call of this protocol
-	 * @param local serves it here if this manager leads
-	 * @throws SwarmError Unknown (no leader), DeadlineExceeded, and whatever the call itself answers
+	 * Sends a request to the leader and returns its response.
+	 * @param local handles the request if this manager is the leader
+	 * @throws SwarmError if there is no leader, the call times out, or the leader rejects it
 	 */
 	*call<T>(
 		protocol: string,
@@ -82,8 +85,8 @@ export class LeaderProxy {
 	}
 
 	/**
-	 * Machine of the leader, once there is one. Whether the quorum is lost is asked once, when a call begins to wait: who
-	 * waits already goes on waiting.
+	 * Waits for a leader and returns its machine name. Loss of quorum only fails the call if it's detected before the
+	 * wait begins.
 	 */
 	private *findLeader(deadline: number, isBroken: boolean): Process<string> {
 		let isWaiting = false;

@@ -8,15 +8,15 @@ import { startTaskReaper } from '../orchestrator/task-reaper.ts';
 import { startVolumeEnforcer } from '../orchestrator/volume-enforcer.ts';
 import { startScheduler } from '../scheduler/scheduler.ts';
 
-/** A component of the leader. It meets the others in the store only. */
+/** A component that runs only on the leader. Components communicate only through the store. */
 export interface LeaderLoop {
 	name: string;
 	start(context: LeaderContext): void;
 }
 
 /**
- * What every new leader starts, in this order, and loses with its leadership. Dispatcher, certificate authority and role
- * manager need more than a LeaderContext; manager.ts starts them itself.
+ * The components that each new leader starts, in order. manager.ts starts the dispatcher, CA and role manager
+ * separately, because they need more than a LeaderContext.
  *
  * Source: swarmkit manager/manager.go, becomeLeader.
  */
