@@ -5,8 +5,6 @@ import { graphemes } from '../graphemes.ts';
 import { eachLine, LineReader, linesOf, openInput, readFiles, wholeLinesOf } from './input.ts';
 import { Failure, gnuProgram, shown } from './options.ts';
 
-/** Programs that turn lines round or number them. */
-
 export const tac = gnuProgram(
 	{ name: 'tac', unsimulated: 'b r s before regex separator', help: 'Usage: tac [OPTION]... [FILE]...' },
 	function* (sys, options) {

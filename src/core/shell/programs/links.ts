@@ -34,7 +34,7 @@ export const ln = gnuProgram(
 	}
 );
 
-/** With more than two operands, the last one has to be a directory. */
+/** Returns the target and name of each link to create. With more than two operands, the last must be a directory. */
 function plannedLinks(sys: Sys, options: Options): [target: string, name: string][] {
 	const { files } = sys.machine;
 	const targets = [...options.operands];
@@ -61,7 +61,7 @@ function plannedLinks(sys: Sys, options: Options): [target: string, name: string
 	);
 }
 
-/** @returns what went wrong */
+/** Creates a symbolic link. Returns an error message, or undefined on success. */
 function makeLink(sys: Sys, target: string, name: string, replaces: boolean): string | undefined {
 	const { files, hasBusybox } = sys.machine;
 	try {

@@ -48,7 +48,7 @@ export const ls = gnuProgram(
 				code = yield* complain(sys, sys.machine.hasBusybox ? name : `cannot access ${shown(name)}`, error);
 			}
 		}
-		// A mount whose server is gone holds it up here.
+		// Block here, before printing anything, if a path is on a mount whose server is unreachable.
 		yield* work(0);
 		if (files.length > 0) yield* sys.stdout.write(listing(sys, ordered(files, options), options));
 		const hasHeads = directories.length + files.length > 1 || options.has('R') || code !== 0;
@@ -61,7 +61,7 @@ export const ls = gnuProgram(
 	}
 );
 
-/** @returns the exit code */
+/** Prints a file error and returns the exit code for it. */
 function* complain(sys: Sys, subject: string, error: FileError): Process<number> {
 	yield* sys.stderr.write(`ls: ${subject}: ${error.text}\n`);
 	return sys.machine.hasBusybox ? 1 : 2;
@@ -98,7 +98,7 @@ function* listDirectory(sys: Sys, name: string, options: Options, hasHead: boole
 	return code;
 }
 
-/** Disk blocks of 4096 bytes, counted in units of 1024. */
+/** Returns the "total" of `ls -l` in KiB, rounding each file up to 4096-byte blocks. */
 function totalOf(entries: readonly Entry[], options: Options): string {
 	const blocks = entries.reduce(
 		(sum, { stat }) => sum + Math.ceil((stat.kind === 'symlink' ? 0 : stat.size) / 4096) * 4,
@@ -145,7 +145,7 @@ function listing(sys: Sys, entries: readonly Entry[], options: Options): string 
 
 function longListing(sys: Sys, entries: readonly Entry[], options: Options, label: (entry: Entry) => string): string {
 	const { files, hasBusybox, sim } = sys.machine;
-	/** Busybox has fixed widths. GNU makes a column as wide as it needs, with names on the left and numbers on the right. */
+	/** BusyBox uses fixed column widths. GNU fits each column to its contents, and right-aligns numbers. */
 	const column = (texts: readonly string[], busybox: (text: string) => string): string[] => {
 		const width = texts.reduce((most, text) => Math.max(most, text.length), 0);
 		return texts.map((text) =>
@@ -176,7 +176,7 @@ function longListing(sys: Sys, entries: readonly Entry[], options: Options, labe
 		.join('');
 }
 
-/** '-rw-r--r--' */
+/** Formats a file's type and permissions, such as '-rw-r--r--'. */
 export function modeText(stat: { kind: Stat['kind']; mode: number }): string {
 	const kind = { file: '-', directory: 'd', symlink: 'l', device: 'c', socket: 's' }[stat.kind];
 	const bits = Array.from('rwxrwxrwx', (letter, i) => ((stat.mode >> (8 - i)) & 1 ? letter : '-'));
@@ -186,13 +186,16 @@ export function modeText(stat: { kind: Stat['kind']; mode: number }): string {
 	return kind + bits.join('');
 }
 
-/** Recent files show the time, those older than half a year (or from the future) the year. */
+/**
+ * Formats a modification time like ls: with the time of day if it is within the last six months, otherwise with the
+ * year.
+ */
 function fileDate(ms: number, now: number): string {
 	const isRecent = ms <= now && now - ms < (365.2425 / 2) * 86_400_000;
 	return formatDate(ms, isRecent ? '%b %e %H:%M' : '%b %e  %Y');
 }
 
-/** 1.5K, 12M: at most three characters and a unit, rounded up. */
+/** Formats a size like `ls -h`, rounding up: '1.5K', '12M'. */
 export function humanSize(bytes: number): string {
 	const units = ['', 'K', 'M', 'G', 'T'];
 	let value = bytes;
@@ -205,7 +208,7 @@ export function humanSize(bytes: number): string {
 	return (value < 10 ? (Math.ceil(value * 10) / 10).toFixed(1) : String(Math.ceil(value))) + units[unit]!;
 }
 
-/** Fills columns downwards with the fewest rows that fit. */
+/** Lays out labels in columns, top to bottom, using the fewest rows that fit into `width`. */
 export function columns(labels: readonly string[], width: number): string {
 	const widths = labels.map(cellWidth);
 	for (let rows = 1; rows <= labels.length; rows++) {

@@ -2,7 +2,10 @@ import type { Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
 import { Bottomless } from '../descriptors.ts';
 
-/** Takes the place of a command that the real machine or image has and we don't, so that it doesn't look uninstalled. */
+/**
+ * A placeholder for a command that the real system has but we don't simulate. It says so, because "command not found"
+ * would be misleading.
+ */
 export class MissingProgram implements Program {
 	constructor(readonly name: string) {}
 
@@ -14,7 +17,7 @@ export class MissingProgram implements Program {
 	}
 }
 
-/** Whether the learner gets to see its standard error. A container's may only go to a log. */
+/** Returns true if the learner will see the program's stderr. In a container, stderr may only go to a log. */
 function isWatched(sys: Sys): boolean {
 	if (sys.machine.processes) return false;
 	const writer = sys.descriptor?.(2)?.writer;

@@ -2,7 +2,9 @@ import type { Files } from '../../sim/files.ts';
 import { optionsOf } from '../../sim/mounts.ts';
 import { Failure, gnuProgram } from './options.ts';
 
-/** In a container, where it only lists. Machines have their own (world/nfs). */
+/**
+ * The `mount` command of containers, which can only list mounts. Machines have a separate version that supports NFS.
+ */
 export const mount = gnuProgram(
 	{ name: 'mount', short: 't:o:l', help: 'Usage: mount [-t TYPE]' },
 	function* (sys, options) {
@@ -12,7 +14,10 @@ export const mount = gnuProgram(
 	}
 );
 
-/** @param types 'nfs,nfs4'; all unless given */
+/**
+ * Formats the mount table.
+ * @param types Comma-separated filesystem types to include. Defaults to all types.
+ */
 export function mountList(files: Files, types?: string): string {
 	return files
 		.mountTable()

@@ -13,19 +13,19 @@ import { resolve, RESOLVER_ERRORS } from './resolve.ts';
 import { openUdp, udpSocket } from './udp.ts';
 
 const KERNEL_CONNECT_MS = 130_000;
-/** How often it looks at both ends, in virtual milliseconds. */
+/** Interval for polling stdin and the connection, in virtual milliseconds. */
 const LOOK_MS = 5;
 
-/** How the two common ones word things. */
+/** The messages and features that differ between OpenBSD's and BusyBox's nc. */
 interface Dialect {
 	unknown(host: string, port: string, why: string): string;
-	/** @param service 'tcp/ssh' */
+	/** Returns the message for a successful connection. `service` has the form 'tcp/ssh'. */
 	open(host: string, address: string, port: string, service: string): string;
 	failed(host: string, address: string, port: string, why: string, hasGivenUp: boolean): string;
-	/** Whether failures are told without -v. */
+	/** True if connection errors are printed even without -v. */
 	alwaysTells: boolean;
 	listening(port: string): string;
-	/** -e, and what else only the original nc has. */
+	/** True if the dialect supports -e and otherwise behaves like traditional netcat. */
 	hasExec: boolean;
 }
 
@@ -49,7 +49,7 @@ const BUSYBOX: Dialect = {
 	hasExec: true
 };
 
-/** Whether a port is open (-z), or a connection between it and the standard streams. With -l, it waits for one. */
+/** Imitates OpenBSD netcat, which connects stdin and stdout to a port, scans ports (-z), or listens (-l). */
 export const nc: Program = ncOf(OPENBSD);
 export const busyboxNc: Program = ncOf(BUSYBOX);
 
@@ -81,7 +81,7 @@ function ncOf(dialect: Dialect): Program {
 	return {
 		name: 'nc',
 		run(sys) {
-			// All that follows -e is the command.
+			// Join all arguments after -e into one command, so that they aren't parsed as nc's options.
 			const at = dialect.hasExec ? sys.argv.indexOf('-e') + 1 : 0;
 			if (at === 0 || at === sys.argv.length) return program.run(sys);
 			const argv = [...sys.argv.slice(0, at), quoteArguments(sys.argv.slice(at))];
@@ -104,7 +104,7 @@ function ownPort(options: Options): string {
 	return given;
 }
 
-/** -lu: it talks to whoever sends the first packet. With -k, it hears everybody. */
+/** Implements `nc -lu`. It only exchanges packets with the first sender, but with -k it receives from all senders. */
 function* listenForPackets(sys: Sys, options: Options, dialect: Dialect): Process<number> {
 	const port = ownPort(options);
 	const incoming = new Pipe();
@@ -124,7 +124,10 @@ function* listenForPackets(sys: Sys, options: Options, dialect: Dialect): Proces
 	}
 }
 
-/** UDP has no handshake. So a port counts as open unless a few packets are refused, even if a firewall drops them all. */
+/**
+ * Sends a few UDP probes, and returns true if the port refuses them. UDP has no handshake, so a port looks open if a
+ * firewall drops the probes.
+ */
 function* isRefused(socket: Connection, seconds: number): Process<boolean> {
 	for (let i = -2; i < seconds; i++) {
 		if (i >= 0) yield* sleep(1000);
@@ -134,7 +137,7 @@ function* isRefused(socket: Connection, seconds: number): Process<boolean> {
 	return false;
 }
 
-/** One connection, or one after the other with -k or -ll. */
+/** Implements `nc -l`. Serves one TCP connection, or keeps accepting connections with -k or -ll. */
 function* listen(sys: Sys, options: Options, dialect: Dialect): Process<number> {
 	const given = ownPort(options);
 	const staysOpen = options.has('k') || options.values('l').length > 1;
@@ -169,7 +172,7 @@ function* listen(sys: Sys, options: Options, dialect: Dialect): Process<number> 
 	}
 }
 
-/** -e: the connection is a command's standard input and output. */
+/** Implements -e: runs a command with the connection as its stdin and stdout. */
 function* runWith(sys: Sys, connection: Connection, command: string): Process<number> {
 	try {
 		return yield* waitFor(sys.spawn(command, { stdin: connection, stdout: connection }));
@@ -210,7 +213,9 @@ function* connect(
 	}
 }
 
-/** Both ways, until the far end has finished. With -w it also ends after so many silent seconds. */
+/**
+ * Copies data between the connection and the standard streams, until the peer closes or the -w idle timeout expires.
+ */
 function* carry(sys: Sys, connection: Connection, options: Options, passesEndOn: boolean): Process<number> {
 	const { sim } = sys.machine;
 	const patienceMs =
@@ -218,10 +223,11 @@ function* carry(sys: Sys, connection: Connection, options: Options, passesEndOn:
 	let isOpen = true;
 	let lastAt = sim.now;
 	for (;;) {
-		// A loop around `nc -l` has to open the port again before the next client comes.
+		// After stdin ends, block instead of polling. `nc -l` must exit promptly, so that a shell loop can reopen the port
+		// before the next client connects.
 		const heard = !isOpen && options.has('l') && patienceMs === Infinity ? yield* connection.read() : connection.poll();
 		if (heard === undefined) {
-			// What was piped in is still sent.
+			// Send any remaining input before exiting.
 			const rest = isOpen ? sys.stdin.poll() : '';
 			if (rest) yield* connection.write(rest);
 			return 0;

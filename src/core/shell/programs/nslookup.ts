@@ -8,8 +8,8 @@ const TIMEOUT_MS = 5000;
 const ONLY_A = /^-(type|q|query|querytype)=a$/i;
 
 /**
- * What the name server answers: busybox's form. It asks for addresses of both families, and there are no IPv6 ones, so
- * the second answer is empty.
+ * Imitates BusyBox's `nslookup`, which queries both A and AAAA records. IPv6 isn't simulated, so the second answer is
+ * always empty.
  */
 export const nslookup: Program = {
 	name: 'nslookup',
@@ -45,7 +45,10 @@ export const nslookup: Program = {
 	}
 };
 
-/** The name that nslookup or host is to look up. They only ask for addresses, and only the usual name server. */
+/**
+ * Returns the name to look up from the arguments of nslookup or host. Notifies the learner of any options or server
+ * that we ignore.
+ */
 export function nameAsked(sys: Sys): string | undefined {
 	const [program, ...words] = sys.argv.join('\0').replace('\0-t\0', '\0-type=').split('\0');
 	const [name, server] = words.filter((word) => !word.startsWith('-'));
@@ -63,12 +66,12 @@ export function noteOtherServer({ machine }: Sys, server: string | undefined): v
 		);
 }
 
-/** '8.8.8.8.in-addr.arpa' */
+/** Returns the reverse DNS name of an address, such as '4.3.2.1.in-addr.arpa' for 1.2.3.4. */
 export function reverseName(address: string): string {
 	return `${address.split('.').reverse().join('.')}.in-addr.arpa`;
 }
 
-/** The other direction: names of an address. */
+/** Looks up the name of an IP address. */
 export function* nameOf({ machine: { net } }: Sys, address: string): Process<Lookup> {
 	const name = yield* net.nameOf(address);
 	return name === 'no answer' ? name : name === undefined ? [] : [name];

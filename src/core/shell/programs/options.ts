@@ -4,22 +4,22 @@ import type { Program, Sys } from '../../sim/sys.ts';
 import { getopt, type Options, type OptionTable } from '../../formats/getopt.ts';
 import { singleQuoted } from '../../formats/shell-quote.ts';
 
-/** A program's options, and its words for wrong ones. */
+/** Describes a program's command-line options and usage messages. */
 export interface Cli extends OptionTable {
 	name: string;
-	/** Letters and long names that GNU has and we leave out: told as such. */
+	/** Space-separated options that the real program has but we don't. Using one prints "swarmlab does not simulate". */
 	unsimulated?: string;
-	/** Exit code of a wrong option: 1, but 2 for ls, grep and sort. */
+	/** Exit code for an invalid option. Defaults to 1. */
 	usageCode?: number;
-	/** A line before the hint at --help (`grep`). */
+	/** A usage line to print before the "Try --help" hint, as grep does. */
 	usage?: string;
-	/** In place of that hint (`sed`). */
+	/** A full usage text to print instead of the "Try --help" hint, as sed does. */
 	wholeUsage?: string;
-	/** For --help: mostly one line. */
+	/** The output of `--help`. */
 	help: string;
 }
 
-/** Ends a program with a message on its standard error. */
+/** Thrown to end a program with an error message and exit code. */
 export class Failure extends Error {
 	override name = 'Failure';
 	constructor(
@@ -30,7 +30,7 @@ export class Failure extends Error {
 	}
 }
 
-/** Makes a program with GNU's handling of options. */
+/** Creates a program that parses its options like a GNU tool before calling `main`. */
 export function gnuProgram(cli: Cli, main: (sys: Sys, options: Options) => Process<number>): Program {
 	return plainProgram(cli.name, function* (sys) {
 		const args = sys.argv.slice(1);
@@ -42,7 +42,7 @@ export function gnuProgram(cli: Cli, main: (sys: Sys, options: Options) => Proce
 	});
 }
 
-/** A Failure or FileError that reaches this program is told, and becomes its exit code. */
+/** Creates a program that prints any Failure or FileError thrown by `main`, and exits with an error code. */
 export function plainProgram(name: string, main: (sys: Sys) => Process<number>): Program {
 	return {
 		name,
@@ -58,7 +58,10 @@ export function plainProgram(name: string, main: (sys: Sys) => Process<number>):
 	};
 }
 
-/** @throws Failure with GNU's words */
+/**
+ * Parses a command line.
+ * @throws Failure with GNU's message if an option is invalid.
+ */
 export function parseOptions(cli: Cli, args: readonly string[]): Options {
 	const unsimulated = cli.unsimulated?.split(' ') ?? [];
 	const options = getopt(args, { ...cli, abbreviates: (typed) => !unsimulated.includes(typed) });
@@ -80,12 +83,12 @@ export function parseOptions(cli: Cli, args: readonly string[]): Options {
 	throw new Failure(problem + hint, code);
 }
 
-/** GNU puts names that need it in quotes: 'a b'. */
+/** Wraps a file name in single quotes for an error message, like GNU coreutils. */
 export function shown(name: string): string {
 	return singleQuoted(name);
 }
 
-/** As most messages do: quotes only where they are needed. */
+/** Quotes a file name for an error message, but only if it contains special characters. */
 export function shownIfOdd(name: string): string {
 	return name === '' || /[\s'"$`*?\\;&|<>()[\]{}#~!]/.test(name) || name.includes(':') ? shown(name) : name;
 }

@@ -1,4 +1,4 @@
-/** What one run has come to. Times in milliseconds. */
+/** The statistics of one ping run. Times are in milliseconds. */
 export interface PingStatistics {
 	sent: number;
 	received: number;
@@ -8,19 +8,19 @@ export interface PingStatistics {
 	lastSentAt: number;
 }
 
-/** How one of the three programs named ping words it. */
+/** The output format of one ping implementation: iputils, BusyBox or inetutils. */
 export interface PingDialect {
-	/** Number of the first packet. */
+	/** Sequence number of the first packet. */
 	first: 0 | 1;
-	/** Only iputils has -M. */
+	/** True if the -M option is supported, which only iputils has. */
 	canForbidFragments?: true;
-	/** Of a name that nobody knows, after `ping: `, and the exit code. */
+	/** Returns the error message and exit code for a name that can't be resolved. */
 	unknown(name: string, why: string): { message: string; code: number };
-	/** Where no network leads to the address: message and exit code. */
+	/** The error message and exit code when there is no route to the address. */
 	noNetwork: [message: string, code: number];
 	hello(name: string, address: string, size: number): string;
 	reply(packet: {
-		/** Of the sender, '' where only its address was given. */
+		/** The responding host's name, or '' if the user pinged an IP address. */
 		name: string;
 		address: string;
 		size: number;
@@ -28,7 +28,7 @@ export interface PingDialect {
 		ms: number;
 		ttl: number;
 	}): string;
-	/** What the own kernel says when nobody answers for the address; '' where the program keeps it to itself. */
+	/** Returns the "Destination Host Unreachable" line, or '' if this implementation doesn't print it. */
 	unreachable(own: { name: string; address: string }, sequence: number, size: number): string;
 	summary(name: string, statistics: PingStatistics): string;
 }
@@ -50,7 +50,7 @@ function fixed(...values: number[]): string {
 	return values.map((ms) => ms.toFixed(3)).join('/');
 }
 
-/** iputils 20221126: what a Debian machine has. */
+/** The format of iputils 20221126, which Debian machines use. */
 const iputils: PingDialect = {
 	first: 1,
 	canForbidFragments: true,
@@ -59,7 +59,7 @@ const iputils: PingDialect = {
 	hello: (name, address, size) => `PING ${name} (${address}) ${size}(${size + 28}) bytes of data.\n`,
 	reply({ name, address, size, sequence, ms, ttl }) {
 		const from = name === '' ? address : `${name} (${address})`;
-		// Three significant places below 100.
+		// Times from 1 to 100 ms are shown with three significant digits.
 		const time = ms >= 100 ? ms.toFixed(0) : ms >= 10 ? ms.toFixed(1) : ms >= 1 ? ms.toFixed(2) : ms.toFixed(3);
 		return `${size + 8} bytes from ${from}: icmp_seq=${sequence} ttl=${ttl} time=${time} ms\n`;
 	},
@@ -75,7 +75,7 @@ const iputils: PingDialect = {
 	}
 };
 
-/** busybox 1.36: alpine, busybox. */
+/** The format of BusyBox 1.36, which the alpine and busybox images use. */
 const busybox: PingDialect = {
 	first: 0,
 	unknown: (name) => ({ message: `bad address '${name}'`, code: 1 }),
@@ -94,8 +94,8 @@ const busybox: PingDialect = {
 };
 
 /**
- * GNU inetutils 1.9: images of 2016 on Debian jessie. Source: moby issue 25497.
- * An error from the own kernel comes with the IP header that it answers: 20 bytes more than the packet, and its own 8.
+ * The format of GNU inetutils 1.9, used by Debian jessie images. Its ICMP errors are 28 bytes larger than replies,
+ * because they include the original IP and ICMP headers. Source: moby issue 25497.
  */
 const inetutils: PingDialect = {
 	first: 0,

@@ -7,20 +7,23 @@ import { Failure, parseOptions } from './options.ts';
 import { PING_DIALECTS, type PingDialect, type PingStatistics } from './ping-dialect.ts';
 import { resolve, RESOLVER_ERRORS, type Destination } from './resolve.ts';
 
-/** How long it waits for a late answer to the last packet. */
+/** How long to wait for the reply to the last packet. */
 const LINGER_MS = 10_000;
-/** After so long without an answer to its ARP requests the own kernel gives up the packets that wait. Linux: mcast_solicit 3, 1 s each. */
+/**
+ * Time after which the kernel gives up on ARP and drops the queued packets. Linux sends 3 requests (mcast_solicit), one
+ * second apart.
+ */
 const ARP_MS = 3000;
 
-/** Echo requests, one a second; the words are those of iputils. */
+/** The `ping` of iputils, which machines use. */
 export const ping: Program = pingOf(PING_DIALECTS.iputils);
-/** What busybox and alpine have. */
+/** The `ping` of the busybox and alpine images. */
 export const busyboxPing: Program = pingOf(PING_DIALECTS.busybox);
-/** What Debian's images of 2016 have. */
+/** The `ping` of Debian images from 2016. */
 export const inetutilsPing: Program = pingOf(PING_DIALECTS.inetutils);
 
 const START_TTL = 64;
-/** Of IP and ICMP, in bytes. */
+/** Combined size of the IP and ICMP headers. */
 const HEADERS = 28;
 
 function pingOf(dialect: PingDialect): Program {
@@ -115,7 +118,7 @@ interface Run {
 	size: number;
 	isQuiet: boolean;
 	statistics: PingStatistics;
-	/** Packets that wait for an answer to the ARP request: number, and when they were sent. */
+	/** Packets that are queued while waiting for an ARP reply. */
 	unanswered: { sequence: number; sentAt: number }[];
 }
 
@@ -126,18 +129,18 @@ function* probe(run: Run, limitMs: number): Process<void> {
 	const time = yield* echo(run, limitMs);
 	if (time === 'nobody') return yield* unreachable(run, sequence, limitMs);
 	if (time === undefined) return;
-	// Within one machine the packet only passes the kernel.
+	// A ping within one machine never leaves the kernel, so it takes well under a millisecond.
 	const ms = to.machine === hostname || time === 0 ? sys.machine.rng.between(0.02, 0.06) : time;
 	statistics.received++;
 	statistics.times.push(ms);
 	const ttl = START_TTL - (net.find(to.machine ?? '', hostname)?.distant?.hops ?? 0);
 	const { address } = to;
-	// Few servers out there have a name of their own for their address.
+	// Show the address for internet hosts, because few of them have a matching reverse DNS name.
 	const from = name === address ? '' : ttl === START_TTL ? name : address;
 	if (!isQuiet) yield* sys.stdout.write(dialect.reply({ name: from, address, size, sequence, ms, ttl }));
 }
 
-/** Sends one echo request. Besides other hosts, a machine reaches its router and the containers on its own bridges. */
+/** Sends one echo request to a host, the machine's router, or a container on a local bridge. */
 function* echo({ sys, to, size }: Run, limitMs: number): ReturnType<Net['ping']> {
 	const { net, hostname, rng } = sys.machine;
 	const own = net.find(hostname);
@@ -147,7 +150,7 @@ function* echo({ sys, to, size }: Run, limitMs: number): ReturnType<Net['ping']>
 	return to.machine === undefined ? 'nobody' : yield* net.ping(hostname, to.machine, limitMs, 'icmp', { bytes: size });
 }
 
-/** Nobody answers the ARP request: after three seconds the own kernel says so, of all packets that wait by then. */
+/** Handles a packet whose ARP request gets no reply. After ARP_MS, all queued packets are reported as unreachable. */
 function* unreachable(run: Run, sequence: number, limitMs: number): Process<void> {
 	const { sys, dialect, size, isQuiet, statistics, unanswered } = run;
 	const { sim } = sys.machine;

@@ -4,32 +4,34 @@ import type { Sys } from '../../sim/sys.ts';
 import { noteUnknownAddress } from '../../sim/unknown-address.ts';
 import { addressInHosts } from '../../formats/name-server.ts';
 
-/** Where a name or an address leads. */
+/** The result of resolving a host name or IP address. */
 export interface Destination {
-	/** The machine, as sim/net knows it; undefined for an address that nobody has. */
+	/** The host's name in the simulated network, or undefined if no host has this address. */
 	machine: string | undefined;
 	address: string;
-	/** All addresses of the name. */
+	/** All addresses that the name resolves to. */
 	addresses: readonly string[];
 }
 
-/** Why a name leads nowhere. */
+/** The reason why a name couldn't be resolved. */
 export type Unresolved = 'unknown' | 'temporary failure' | 'timed out';
 
-/** What the C library says about it (gai_strerror(3)), and wget when its own time is over. */
+/** The message for each resolver error. The first two are from gai_strerror(3), and the timeout is from wget. */
 export const RESOLVER_ERRORS: Readonly<Record<Unresolved, string>> = {
 	unknown: 'Name or service not known',
 	'temporary failure': 'Temporary failure in name resolution',
 	'timed out': 'Connection timed out'
 };
 
-/** A resolver asks twice (resolv.conf(5)). glibc waits this long each time, and musl, in Alpine, half as long. */
+/**
+ * The resolver's defaults from resolv.conf(5). The timeout per attempt is glibc's; Alpine's musl waits half as long.
+ */
 const TRIES = 2;
 const TIMEOUT_MS = 5000;
 
 /**
- * Addresses as they are; names by the net, then by /etc/hosts, then by the internet.
- * @param limitMs a program's own patience
+ * Resolves a name by checking the cluster's hosts, then /etc/hosts, then DNS. Also accepts IP addresses.
+ * @param limitMs The calling program's own timeout.
  */
 export function* resolve(
 	sys: Pick<Sys, 'machine'>,

@@ -7,7 +7,7 @@ export const isLocal = (to: string, all: readonly NetworkInterface[]): boolean =
 export const isNeighbour = (to: string, { address, prefix }: NetworkInterface): boolean =>
 	isSameSubnet(address, to, prefix);
 
-/** Where a packet leaves. */
+/** Returns the interface through which packets to this address are routed. */
 export function interfaceTo(to: string, all: readonly NetworkInterface[]): NetworkInterface | undefined {
 	return all.find((one) => isNeighbour(to, one)) ?? all.find(({ gateway }) => gateway !== '');
 }

@@ -5,7 +5,7 @@ import { Failure, gnuProgram } from './options.ts';
 
 const HINT = "\nTry 'seq --help' for more information.";
 
-/** Numbers in one write. */
+/** How many numbers to print in each write. */
 const BLOCK = 256;
 
 export const seq = gnuProgram(

@@ -6,7 +6,7 @@ import { Failure, gnuProgram } from './options.ts';
 import { absolute } from './input.ts';
 import { hostnameIn, isHostname } from '../../formats/hostname.ts';
 
-/** Programs of a few lines each. */
+/** Creates a program that only exits with `code`. */
 
 function constant(name: string, code: number): Program {
 	return {
@@ -156,7 +156,10 @@ export const uname = gnuProgram(
 	}
 );
 
-/** A machine may say what it is in /proc/sys/kernel: `osrelease`, `version` and `arch`, as Linux does. */
+/**
+ * Returns uname's fields by option letter. Files in /proc/sys/kernel override the default release, version and
+ * architecture.
+ */
 function systemFacts(sys: Sys): Record<string, string> {
 	const path = '/proc/sys/kernel';
 	const read = (name: string, otherwise: string): string => {
@@ -236,7 +239,7 @@ export const yes: Program = {
 			return 1;
 		}
 		const line = `${words.filter((word) => word !== '--').join(' ') || 'y'}\n`;
-		// In blocks, as the real one: a write for each line would be slow where nobody looks.
+		// Write in blocks like the real `yes`, because one write per line would be slow.
 		const block = line.repeat(Math.max(1, Math.floor(1024 / line.length)));
 		for (;;) yield* sys.stdout.write(block);
 	}

@@ -7,14 +7,14 @@ import { linesOf, openInput } from './input.ts';
 import { Failure, gnuProgram } from './options.ts';
 
 interface Key {
-	/** From 1. */
+	/** The 1-based field at which the key starts. */
 	startField: number;
 	startCharacter: number;
-	/** 0: to the end of the line. */
+	/** The last field of the key, or 0 for the end of the line. */
 	endField: number;
-	/** 0: to the end of the field. */
+	/** The last character of the key in `endField`, or 0 for the end of that field. */
 	endCharacter: number;
-	/** Ordering letters of its own; '' takes those of the command. */
+	/** The key's ordering options, such as 'nr'. If empty, the global options apply. */
 	letters: string;
 }
 
@@ -99,7 +99,7 @@ function parseKey(text: string): Key {
 
 type Compare = (a: string, b: string) => number;
 
-/** `keyed` compares by the keys alone, `full` by the whole line in the end. */
+/** Creates two comparators: `keyed` only compares the sort keys, and `full` breaks ties by comparing whole lines. */
 function comparison(
 	options: Options,
 	keys: readonly Key[],

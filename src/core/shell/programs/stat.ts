@@ -14,7 +14,7 @@ const KINDS = {
 	socket: 'socket'
 } as const;
 
-/** A file has one time here, so it's shown for all three. */
+/** The default output format. We only store the modification time, so all three timestamps show that. */
 const WHOLE = `  File: %N
   Size: %-10s\tBlocks: %-10b IO Block: %-6o %F
 Device: 254,1\tInode: %-11i Links: %h

@@ -4,7 +4,7 @@ import { jqCode } from './jq/late.ts';
 import { moreTools } from './tools/late.ts';
 import { viewersCode } from './viewers/late.ts';
 
-/** A machine only needs the names until a program is run. Their code is in all-programs.ts. */
+/** The names of the common programs. Their code is in all-programs.ts, which loads lazily. */
 const NAMES = {
 	// prettier-ignore
 	usual: [
@@ -20,7 +20,7 @@ const NAMES = {
 	packageManagers: ['apk', 'apt', 'apt-get', 'dnf', 'microdnf', 'yum']
 } as const;
 
-/** Those that few lessons need. Their code is in tools/more-tools.ts. */
+/** The names of the rarely used programs. Their code is in tools/more-tools.ts, which loads separately. */
 const TOOL_NAMES = {
 	// prettier-ignore
 	usual: [
@@ -54,7 +54,10 @@ const viewers = (['crontab', 'less', 'pkill', 'ps', 'top', 'uptime', 'vi', 'vim'
 	}
 }));
 
-/** Only on machines. In containers, health checks would look for workers and process titles that we don't simulate. */
+/**
+ * killall, pgrep and pidof. Containers don't get them, because health checks would search for worker processes that we
+ * don't simulate.
+ */
 export const processFinders = (['killall', 'pgrep', 'pidof'] as const).map((name): Program => ({
 	name,
 	*run(sys) {
@@ -62,13 +65,13 @@ export const processFinders = (['killall', 'pgrep', 'pidof'] as const).map((name
 	}
 }));
 
-/** What every machine has. */
+/** The programs that are installed on every machine. */
 export const shellPrograms = [...programs('usual'), ...tools('usual'), ...viewers, jq];
-/** Commands of images with busybox (alpine, busybox) that differ from Debian's. */
+/** The BusyBox versions of commands, for images such as alpine and busybox. */
 export const busyboxPrograms = [...programs('busybox'), ...tools('busybox')];
-/** Commands of slim Debian images that differ from those of machines. */
+/** The commands of Debian images that differ from the versions on machines. */
 export const inetutils = [...programs('inetutils'), ...tools('debian')];
-/** Each of them only exists in some systems. */
+/** All package managers. Each system only gets those of its distribution. */
 export const packageManagers = programs('packageManagers');
 
 function programs(kind: Kind): readonly Program[] {

@@ -67,10 +67,13 @@ export const tail = gnuProgram(
 	}
 );
 
-/** How much it reads before it drops what can't be among the last lines or bytes. */
+/** Buffer length at which tail starts discarding text that it won't print. */
 const KEPT_MIN = 1 << 18;
 
-/** @returns at least what's to be shown, and how many characters it has read */
+/**
+ * Reads the whole input. Returns a suffix long enough for the requested output, and the total number of characters
+ * read.
+ */
 function* readEnd(input: ReadEnd, unit: string, given: string): Process<{ text: string; length: number }> {
 	let [text, length, dropsAt] = ['', 0, KEPT_MIN];
 	for (let chunk = yield* input.read(); chunk !== undefined; chunk = yield* input.read()) {
@@ -83,11 +86,14 @@ function* readEnd(input: ReadEnd, unit: string, given: string): Process<{ text: 
 	return { text: joinBytes(text), length };
 }
 
-/** About how fast the real one fills memory. */
+/** Approximate rate at which a real `tail /dev/zero` consumes memory. */
 const BYTES_PER_MS = 1 << 20;
 const GROWTH_MS = 10;
 
-/** /dev/zero is one line without an end. In a container, the zeros are only counted, until the kernel steps in. */
+/**
+ * Imitates `tail /dev/zero`, which buffers one endless line. In a container, it reports growing memory use until it is
+ * killed.
+ */
 function* collectForever(): Process<void> {
 	const proc = yield* self();
 	const { supervisor } = proc.scope;
@@ -118,12 +124,12 @@ function fileAt(sys: Sys, path: string): FileInode | undefined {
 	}
 }
 
-/** A pipe: the end is shown when it ends, since only then it is known which lines were the last. */
+/** Handles `tail -f` on stdin. It only prints once the input ends, because the last lines aren't known before then. */
 function* followInput(sys: Sys, unit: string, given: string): Process<void> {
 	yield* sys.stdout.write(lastOf(yield* readAll(sys.stdin), unit, given));
 }
 
-/** Waits for more, for ever. -F looks for a new file of the name once a second. */
+/** Prints text as it is appended to the files, and never returns. With -F, it also reopens files that were replaced. */
 function* follow(
 	sys: Sys,
 	options: Options,

@@ -45,13 +45,14 @@ const gnuTar = gnuProgram(
 	}
 );
 
-/** As GNU tar, also in its oldest manner: `tar czvf FILE`. */
+/** Imitates GNU tar, including old-style options without a dash, as in `tar czvf FILE`. */
 export const tar: Program = {
 	name: 'tar',
 	*run(sys) {
 		const [name = 'tar', first, ...rest] = sys.argv;
 		const isOldStyle = first !== undefined && !first.startsWith('-') && /^[a-zA-Z]+$/.test(first);
-		// In `tar cfz FILE`, the letters take their values from the words that follow, in order.
+		// In old-style options such as `tar cfz FILE`, `f` and `C` take their values from the following arguments, in
+		// order.
 		const letters = isOldStyle
 			? [...first].flatMap((letter) => [`-${letter}`, ...rest.splice(0, Number('fC'.includes(letter)))])
 			: [];
@@ -60,7 +61,10 @@ export const tar: Program = {
 	}
 };
 
-/** Each -C leads on from the one before it. @param count how many of the options apply; all by default */
+/**
+ * Returns the working directory after applying the -C options, each relative to the previous one.
+ * @param count How many leading options to consider. Defaults to all.
+ */
 function directoryOf(sys: Sys, options: Options, count?: number): string {
 	let directory = sys.cwd;
 	for (const { letter, value } of options.given.slice(0, count)) {
@@ -79,7 +83,7 @@ function* create(sys: Sys, options: Options): Process<number> {
 	const { files } = sys.machine;
 	if (options.operands.length === 0) throw new Failure(`Cowardly refusing to create an empty archive${HINT}`, 2);
 	const members: TarEntry[] = [];
-	/** Members with the slash that an operand began with: the archive doesn't have it. */
+	/** The names to print for -v. They keep their leading slash, which is stripped in the archive. */
 	const listed: string[] = [];
 	const toTerminal = options.value('f') === undefined || options.value('f') === '-';
 	if (toTerminal && sys.terminal(1)) throw refusal('write archive contents to');
@@ -141,7 +145,7 @@ function isWithin(name: string, prefix: string): boolean {
 	return name === prefix || name.startsWith(`${prefix}/`);
 }
 
-/** What -tv shows. */
+/** Formats an archive member for `tar -tv`. */
 function longLine(
 	{ machine }: Sys,
 	{ name, kind, mode, mtimeMs, content, target, uid = 0, gid = 0 }: TarEntry

@@ -5,12 +5,12 @@ import type { Program, Sys } from '../../sim/sys.ts';
 import { CONNECT_ERRORS } from './http-get.ts';
 import { resolve, RESOLVER_ERRORS } from './resolve.ts';
 
-/** How often it looks at both ends, in virtual milliseconds. */
+/** Interval for polling stdin and the connection, in virtual milliseconds. */
 const LOOK_MS = 5;
-/** After the end of its input it still shows what comes for so long (a script's last answer). */
+/** How long to keep printing after stdin ends, so that a script still gets its last response. */
 const LINGER_MS = 200;
 
-/** A line at a time to a port, and what comes back. Texts of inetutils telnet. */
+/** Imitates inetutils telnet in line mode. */
 export const telnet: Program = {
 	name: 'telnet',
 	*run(sys): Process<number> {

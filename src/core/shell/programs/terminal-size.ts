@@ -1,6 +1,6 @@
 import type { Program } from '../../sim/sys.ts';
 
-/** `stty size`, and what it says without options. Compared with coreutils 9.1 on a terminal. */
+/** Imitates `stty` of coreutils 9.1. Only plain `stty` and `stty size` are supported. */
 export const stty: Program = {
 	name: 'stty',
 	*run(sys) {
@@ -23,7 +23,7 @@ export const stty: Program = {
 	}
 };
 
-/** `tput cols` and `tput lines`, and the codes that scripts use most. Compared with ncurses 6.4 and TERM=xterm-256color. */
+/** Imitates `tput` of ncurses 6.4 with TERM=xterm-256color, for the most common capabilities. */
 export const tput: Program = {
 	name: 'tput',
 	*run(sys) {

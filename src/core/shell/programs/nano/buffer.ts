@@ -2,21 +2,21 @@ import { cellWidth, graphemes } from '../../graphemes.ts';
 
 /** The text being edited, and the cursor in it. */
 export class Buffer {
-	/** The last one is empty if the text ends with a newline, so that one can go on writing below it. */
+	/** The lines of the text. If the text ends with a newline, the last entry is empty. */
 	lines: string[];
 	row = 0;
-	/** Index in the line, always between two characters. */
+	/** Cursor offset in the current line, always on a grapheme boundary. */
 	column = 0;
 	isChanged = false;
 	private cut: string[] = [];
-	/** Cutting several lines in a row collects them. */
+	/** True if the last action was a cut. Consecutive cuts accumulate in the cut buffer. */
 	private isCutting = false;
 
 	constructor(text: string) {
 		this.lines = text.split('\n');
 	}
 
-	/** With a newline at the end, which nano adds. */
+	/** The text to save. Like nano, we add a final newline if it is missing. */
 	get text(): string {
 		const text = this.lines.join('\n');
 		return text === '' ? '' : text.endsWith('\n') ? text : `${text}\n`;
@@ -39,7 +39,7 @@ export class Buffer {
 		this.replaceLine(this.line + after);
 	}
 
-	/** Removes the character after the cursor, which may be the line's end. */
+	/** Deletes the character after the cursor. At the end of a line, joins it with the next line. */
 	deleteNext(): void {
 		const { line, column } = this;
 		if (column < line.length) {
@@ -74,7 +74,7 @@ export class Buffer {
 		}
 	}
 
-	/** Goes so many lines down, or up if it's negative, and stays below the same character if it can. */
+	/** Moves the cursor down by `count` lines (up if negative), keeping its screen column where possible. */
 	down(count: number): void {
 		const width = cellWidth(this.line.slice(0, this.column));
 		this.goTo(this.row + count, 0);
@@ -105,7 +105,7 @@ export class Buffer {
 		if (this.cut.length > 0) this.insert(`${this.cut.join('\n')}\n`);
 	}
 
-	/** Goes to the next place with this text, ignoring case, and begins again at the top. @returns whether there is one */
+	/** Moves to the next case-insensitive match, wrapping around at the end. Returns false if there is no match. */
 	find(text: string): boolean {
 		const wanted = text.toLowerCase();
 		const count = this.lines.length;

@@ -5,7 +5,7 @@ import { KeyDecoder, type Key } from '../../keys.ts';
 import { Buffer } from './buffer.ts';
 import { Screen, type Prompt } from './screen.ts';
 
-/** A small version of GNU nano 7.2 for one file. */
+/** A simplified GNU nano 7.2 that edits a single file. */
 export const nano: Program = {
 	name: 'nano',
 	*run(sys) {
@@ -156,7 +156,7 @@ class Editor {
 		}
 	}
 
-	/** Reads an answer in the status row. @returns undefined if it was cancelled */
+	/** Prompts for text in the status row. Returns undefined if the user cancels. */
 	private *ask(question: string, given: string): Process<string | undefined> {
 		let answer = given;
 		for (;;) {
@@ -172,7 +172,7 @@ class Editor {
 		}
 	}
 
-	/** @returns whether the file was written */
+	/** Saves the buffer, prompting for the file name unless `isQuiet` is set. Returns true if the file was written. */
 	private *save(isQuiet = false): Process<boolean> {
 		const name = isQuiet && this.name !== '' ? this.name : yield* this.ask('File Name to Write', this.name);
 		if (!name) return false;

@@ -4,13 +4,13 @@ import type { TerminalControl } from '../../../sim/sys.ts';
 import { cellWidth, graphemes } from '../../graphemes.ts';
 import type { Buffer } from './buffer.ts';
 
-/** Rows for the title, the status and the keys. */
+/** Number of rows taken by the title bar, the status row and the shortcut list. */
 const FRAME = 4;
 const TAB = 8;
 
 export interface Prompt {
 	text: string;
-	/** Keys and what they do, for the two rows at the bottom. */
+	/** The shortcuts and labels to show in the bottom two rows. */
 	keys: readonly (readonly [key: string, does: string])[];
 }
 
@@ -33,7 +33,7 @@ export class Screen {
 		private readonly out: WriteEnd
 	) {}
 
-	/** Rows for the text. */
+	/** Number of rows available for the file's text. */
 	get height(): number {
 		return Math.max(1, this.terminal.rows - FRAME);
 	}
@@ -46,11 +46,14 @@ export class Screen {
 		yield* this.out.write(`\x1b[${this.terminal.rows};1H\x1b[?1049l\r`);
 	}
 
-	/** @param status a message, or the prompt that's being answered */
+	/**
+	 * Redraws the screen.
+	 * @param status The message or prompt to show in the status row.
+	 */
 	*draw(name: string, buffer: Buffer, status: string | Prompt): Process<void> {
 		const { columns, rows } = this.terminal;
 		const { height } = this;
-		// When the cursor leaves the screen, its line comes to the middle.
+		// If the cursor is off screen, scroll to centre its line.
 		if (buffer.row < this.top || buffer.row >= this.top + height)
 			this.top = Math.max(0, buffer.row - Math.floor(height / 2));
 		const at = cellsOf(buffer.line.slice(0, buffer.column)).length;
@@ -77,7 +80,7 @@ export class Screen {
 	}
 }
 
-/** One entry per cell; a wide character has its second cell empty. */
+/** Splits a line into terminal cells. The second cell of a wide character is ''. */
 function cellsOf(line: string): string[] {
 	const cells: string[] = [];
 	for (const character of graphemes(line)) {
@@ -93,7 +96,7 @@ function cellsOf(line: string): string[] {
 	return cells;
 }
 
-/** What fits of a line; `<` and `>` show that there's more. */
+/** Returns the part of a line that fits on the screen, marking cut-off ends with `<` and `>`. */
 function part(line: string, from: number, columns: number): string {
 	const cells = cellsOf(line);
 	const shown = cells.slice(from, from + columns);
@@ -117,7 +120,7 @@ function centred(status: string, columns: number): string {
 		: `${' '.repeat(Math.max(0, Math.floor((columns - status.length - 4) / 2)))}${reverse(`[ ${status} ]`)}`;
 }
 
-/** In columns of two, from top to bottom. */
+/** Lays out the shortcuts in two rows, filling them column by column. */
 function keyRows(keys: Prompt['keys'], columns: number): string[] {
 	const width = Math.floor(columns / Math.max(1, Math.ceil(keys.length / 2)));
 	return [0, 1].map((row) =>

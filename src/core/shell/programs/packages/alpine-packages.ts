@@ -1,8 +1,8 @@
 import { packageTable, type Package } from './package-table.ts';
 
 /**
- * Packages with a program that's simulated here, and what they need, in the form of debian-packages.ts. Source: what
- * Alpine 3.22 printed in public build logs. Sizes are estimates, and so are the versions of less common packages.
+ * Alpine packages that provide simulated programs, and their dependencies. Source: public build logs of Alpine 3.22.
+ * Sizes, and the versions of less common packages, are estimates.
  */
 export const ALPINE_PACKAGES: ReadonlyMap<string, Package> = packageTable(`
 apache2-utils|2.4.63-r4|x86_64|70000|230|0|apr apr-util|
@@ -68,7 +68,7 @@ xz-libs|5.8.1-r0|x86_64|80000|190|0||
 zstd-libs|1.5.7-r0|x86_64|300000|650|0||
 `);
 
-/** Names that are short for others. */
+/** Maps alternative package names to the real names. */
 export const ALPINE_ALIASES: Readonly<Record<string, string>> = {
 	procps: 'procps-ng',
 	'openssh-client': 'openssh-client-default',

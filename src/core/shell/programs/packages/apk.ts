@@ -12,11 +12,11 @@ const INDEX = '/var/cache/apk/APKINDEX.tar.gz';
 const INDEX_BYTES = 2_400_000;
 const WORLD = '/etc/apk/world';
 const INSTALLED = '/lib/apk/db/installed';
-/** Of the image itself: packages, and kilobytes. */
+/** Number and total size of the packages in the base image. */
 const BASE = { count: 16, kb: 8_100 };
 const AVAILABLE = 26_322;
 
-/** Alpine's package manager. Texts of apk-tools 2.14, from public build logs. */
+/** Imitates Alpine's package manager, apk-tools 2.14. The messages come from public build logs. */
 export const apk: Program = { name: 'apk', run: (sys) => new Apk(sys).run() };
 
 class Apk {
@@ -24,7 +24,7 @@ class Apk {
 	private readonly names: readonly string[];
 	private readonly isQuiet: boolean;
 	private readonly keepsIndex: boolean;
-	/** A name for several packages together, so that they can be removed again. */
+	/** The name passed to `--virtual`, which groups packages so that they can be removed together. */
 	private readonly group: string | undefined;
 
 	constructor(private readonly sys: Sys) {
@@ -81,7 +81,7 @@ class Apk {
 		if (!this.isQuiet) yield* this.sys.stdout.write(text);
 	}
 
-	/** @returns how many repositories gave none */
+	/** Downloads the package indexes. Returns the number of repositories that were unreachable. */
 	private *fetchIndex(): Process<number> {
 		let missing = 0;
 		for (const repository of REPOSITORIES) {
@@ -149,7 +149,7 @@ class Apk {
 		return 0;
 	}
 
-	/** Removes packages, and what only they needed. */
+	/** Removes packages, along with dependencies that are no longer needed. */
 	private *remove(): Process<number> {
 		const { machine } = this.sys;
 		const gone = this.names.map((name) => entryOf(ALPINE_ALIASES, name) ?? name);
@@ -180,7 +180,7 @@ class Apk {
 		return names.flatMap(([, name]) => ALPINE_PACKAGES.get(name!) ?? []);
 	}
 
-	/** What `--virtual` has put together. */
+	/** Returns the members of each package group that was created with `--virtual`. */
 	private groups(): Map<string, readonly string[]> {
 		const { files } = this.sys.machine;
 		const found = files.exists(INSTALLED) ? files.read(INSTALLED).matchAll(/^P:(.*)\nV:0\nD:(.*)$/gm) : [];
@@ -195,7 +195,7 @@ class Apk {
 		files.write(INSTALLED, [...entries, ...virtual].join(''));
 	}
 
-	/** What somebody has asked for by name. */
+	/** Returns the explicitly installed packages, which apk lists in /etc/apk/world. */
 	private world(): string[] {
 		const { files } = this.sys.machine;
 		return files.exists(WORLD) ? files.read(WORLD).split('\n').filter(Boolean) : [];

@@ -22,17 +22,17 @@ const RELEASES = INDEXES.slice(0, 3).map(([what]) => what);
 const DOWNLOAD_TRIES = 3;
 const FAILED = 100;
 
-/** Names that several packages stand behind. */
+/** Maps virtual packages to the packages that provide them. */
 const VIRTUAL: Readonly<Record<string, readonly string[]>> = {
 	netcat: ['netcat-openbsd 1.219-1', 'netcat-traditional 1.10-47'],
 	ping: ['inetutils-ping 2:2.4-2+deb12u1', 'iputils-ping 3:20221126-1+deb12u1']
 };
 
-/** Debian's package managers, for packages with programs that are simulated. Texts of apt 2.6.1, from that program itself. */
+/** Imitates `apt-get` 2.6.1 for the packages that we simulate. The messages were captured from the real program. */
 export const aptGet: Program = { name: 'apt-get', run: (sys) => new Apt(sys).run() };
 export const apt: Program = { name: 'apt', run: (sys) => new Apt(sys).run() };
 
-/** As it is in containers. Machines extend it with Docker's packages (world/packages). */
+/** Implements apt for containers. Machines use a subclass that adds Docker's packages. */
 export class Apt {
 	protected readonly command: string;
 	protected readonly names: readonly string[];
@@ -42,7 +42,7 @@ export class Apt {
 
 	constructor(protected readonly sys: Sys) {
 		const words = sys.argv.slice(1);
-		// -o takes a setting; none of them matters here.
+		// Skip the value after -o, because apt's settings aren't simulated.
 		const plain = words.filter((word, i) => !word.startsWith('-') && words[i - 1] !== '-o');
 		[this.command = '', ...this.names] = plain;
 		this.saysYes = words.some((word) => /^(-[a-z]*y[a-z]*|--yes|--assume-yes)$/.test(word));
@@ -98,15 +98,15 @@ export class Apt {
 		return yield* this.carryOut([]);
 	}
 
-	/** Fetches the lists of other archives than Debian's. @returns its complaints */
+	/** Hook for fetching the indexes of third-party repositories. Returns warning and error lines. */
 	protected *updateOthers(_nextNumber: number): Process<string[]> {
 		return [];
 	}
 
-	/** What a package's own scripts do once it's unpacked, or when it's removed. */
+	/** Hook that imitates a package's maintainer scripts. Called after the package is installed or removed. */
 	protected *configure(_name: string): Process<void> {}
 
-	/** The packages that could be upgraded. */
+	/** Returns the packages that have an upgrade available. */
 	protected outdated(): Package[] {
 		return [];
 	}
@@ -115,7 +115,7 @@ export class Apt {
 		return DEBIAN_PACKAGES.get(name);
 	}
 
-	/** Of an installed package. */
+	/** Returns a package's installed version, or undefined if it isn't installed. */
 	protected versionOf(name: string): string | undefined {
 		return readStatus(this.sys.machine.files).get(name)?.version;
 	}
@@ -171,7 +171,10 @@ export class Apt {
 		return complaints.some((line) => line.startsWith('E:')) ? FAILED : 0;
 	}
 
-	/** Asks for some files, three times. @returns why there's no answer */
+	/**
+	 * Tries up to three times to reach the mirror, printing apt's Ign and Err lines. Returns the error, or undefined on
+	 * success.
+	 */
 	protected *unreachable(name: (i: number) => string, count: number): Process<string | undefined> {
 		const { sys } = this;
 		let failure = '';
@@ -202,7 +205,7 @@ export class Apt {
 		return typeof packages === 'number' ? packages : yield* this.carryOut(packages);
 	}
 
-	/** @returns what has to be installed for these names, or the exit code */
+	/** Returns the packages to install, including dependencies, or an exit code on failure. */
 	protected *choose(names: readonly string[]): Process<Package[] | number> {
 		const { sys } = this;
 		const hasLists = this.hasLists();
@@ -232,7 +235,10 @@ export class Apt {
 		return withDependencies(DEBIAN_PACKAGES, names, (name) => this.isInstalled(name), this.withRecommended);
 	}
 
-	/** @param removed what they conflict with */
+	/**
+	 * Prints the plan, asks for confirmation if needed, and installs the packages.
+	 * @param removed Conflicting packages to remove first.
+	 */
 	protected *carryOut(packages: readonly Package[], removed: readonly string[] = []): Process<number> {
 		const named = (list: readonly Package[]): string[] => list.map(({ name }) => name).sort();
 		const all = named(packages);
@@ -321,7 +327,7 @@ export class Apt {
 	protected *setUp(packages: readonly Package[]): Process<void> {
 		const { files } = this.sys.machine;
 		const full = ({ name, architecture }: Package): string => (architecture === 'same' ? `${name}:amd64` : name);
-		// From four archives on, apt numbers them.
+		// apt numbers the archives if there are four or more.
 		const digits = packages.length > 3 ? String(packages.length - 1).length : 0;
 		for (const [i, entry] of packages.entries()) {
 			const before = this.versionOf(entry.name);
@@ -372,7 +378,7 @@ export class Apt {
 	}
 }
 
-/** 6_132_000 → '6132 kB', 96_300 → '96.3 kB'. Source: apt-pkg/contrib/strutl.cc, SizeToStr. */
+/** Formats a size like apt, for example '6132 kB' or '96.3 kB'. Source: apt-pkg/contrib/strutl.cc, SizeToStr. */
 function sized(bytes: number): string {
 	let size = bytes;
 	for (const unit of ['B', 'kB', 'MB']) {
@@ -387,7 +393,7 @@ function fetched(bytes: number, ms: number): string {
 	return `Fetched ${sized(bytes)} in ${Math.round(ms / 1000)}s (${sized((1000 * bytes) / Math.max(1, ms))}/s)\n`;
 }
 
-/** Names in lines of at most 80 characters, as apt breaks them. */
+/** Wraps a list of package names at 80 columns, like apt. */
 function wrapped(names: readonly string[]): string {
 	const lines: string[] = [];
 	let line = '';

@@ -1,9 +1,8 @@
 import { packageTable, type Package } from './package-table.ts';
 
 /**
- * Packages with a program that's simulated here, and what they need: name, version, architecture (`same`: one of several can
- * be installed side by side), size of the archive in bytes and on the disk in kilobytes, 1 for the security archive,
- * dependencies, recommendations. Source: Debian 12's package lists of December 2026.
+ * Debian packages that provide simulated programs, and their dependencies. The architecture `same` stands for
+ * "Multi-Arch: same". Source: Debian 12's package lists of December 2026.
  */
 export const DEBIAN_PACKAGES: ReadonlyMap<string, Package> = packageTable(`
 apache2-utils|2.4.72-1~deb12u1|amd64|230512|458|0|libapr1 libaprutil1 libssl3|
@@ -91,7 +90,7 @@ wget|1.21.3-1+deb12u1|amd64|937340|3521|0|libpsl5|ca-certificates
 xxd|2:9.0.1378-2+deb12u2|amd64|84116|135|0||
 `);
 
-/** Part of every Debian. */
+/** The packages that every Debian system has installed, with their versions. */
 export const DEBIAN_BASE: ReadonlyMap<string, string> = new Map([
 	['bash', '5.2.15-2+b13'],
 	['coreutils', '9.1-1'],

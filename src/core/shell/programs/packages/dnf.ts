@@ -11,7 +11,7 @@ const DATABASE = '/var/lib/rpm/installed';
 const METADATA_BYTES = 20_000_000;
 const RULE = '='.repeat(80);
 
-/** In the form of debian-packages.ts. Versions are those of Rocky Linux 9, from memory. */
+/** The packages that dnf can install. The versions approximate Rocky Linux 9, and haven't been verified. */
 const PACKAGES = packageTable(`
 bind-libs|32:9.16.23-29.el9|x86_64|1300000|3600|0||
 bind-utils|32:9.16.23-29.el9|x86_64|205000|660|0|bind-libs|
@@ -33,7 +33,7 @@ wget|1.21.1-8.el9|x86_64|768000|3100|0|libpsl|
 `);
 const ALIASES: Readonly<Record<string, string>> = { procps: 'procps-ng', nc: 'nmap-ncat', ping: 'iputils' };
 
-/** Red Hat's package managers. Texts of dnf 4.14, from memory. */
+/** Imitates Red Hat's dnf 4.14. The messages haven't been verified against the real program. */
 export const dnf: Program = { name: 'dnf', run: (sys) => new Dnf(sys).run() };
 export const yum: Program = { name: 'yum', run: (sys) => new Dnf(sys).run() };
 export const microdnf: Program = { name: 'microdnf', run: (sys) => new Dnf(sys).run() };
@@ -165,7 +165,7 @@ class Dnf {
 	}
 }
 
-/** 'wget-1.21.1-8.el9.x86_64' */
+/** Returns the full RPM name, such as 'wget-1.21.1-8.el9.x86_64'. */
 function fullName({ name, version, architecture }: Package): string {
 	return `${name}-${version.replace(/^\d+:/, '')}.${architecture}`;
 }
@@ -195,7 +195,7 @@ function summary(packages: readonly Package[], names: readonly string[]): string
 	].join('\n');
 }
 
-/** '768 k', '3.1 M' */
+/** Formats a size like dnf, for example '768 k' or '3.1 M'. */
 function short(bytes: number): string {
 	return bytes < 1_000_000 ? `${Math.round(bytes / 1000)} k` : `${(bytes / 1_000_000).toFixed(1)} M`;
 }

@@ -4,11 +4,11 @@ import type { Sys } from '../../../sim/sys.ts';
 import { CONNECT_ERRORS, openConnection } from '../http-get.ts';
 import { resolve, type Unresolved } from '../resolve.ts';
 
-/** Bytes per virtual millisecond from a mirror to a machine. */
+/** Download speed from a package mirror, in bytes per virtual millisecond. */
 const SPEED = 9_000;
 const CONNECT_MS = 30_000;
 
-/** Asks a mirror for something. @returns why that isn't possible: the name, or the kernel's words */
+/** Tests the connection to a mirror. Returns the DNS or connection error, or undefined on success. */
 export function* contact(sys: Sys, host: string, port: number): Process<Unresolved | { error: string } | undefined> {
 	const to = yield* resolve(sys, host);
 	if (typeof to === 'string') return to;
@@ -21,7 +21,7 @@ export function* contact(sys: Sys, host: string, port: number): Process<Unresolv
 	}
 }
 
-/** @returns how long it took, in virtual milliseconds */
+/** Sleeps for as long as downloading `bytes` would take, and returns that time in virtual milliseconds. */
 export function* download(bytes: number): Process<number> {
 	const ms = Math.max(20, Math.round(bytes / SPEED));
 	yield* sleep(ms);

@@ -1,20 +1,22 @@
-/** What a package manager knows of a package. */
+/** A package's entry in a repository index. */
 export interface Package {
 	name: string;
 	version: string;
 	architecture: string;
-	/** Bytes of its archive. */
+	/** Download size in bytes. */
 	size: number;
-	/** Kilobytes on the disk. */
 	installedKb: number;
 	isSecurityFix: boolean;
-	/** The archive, suite and component, unless it's from the system's own. */
+	/** The repository URL, suite and component. Only set for third-party packages. */
 	origin?: string;
 	needs: readonly string[];
 	recommends: readonly string[];
 }
 
-/** One package a line, with a bar between the fields. */
+/**
+ * Parses a table with one package per line: `name|version|architecture|bytes|installed kB|security
+ * fix|dependencies|recommendations`.
+ */
 export function packageTable(text: string): ReadonlyMap<string, Package> {
 	const rows = text.trim().split('\n');
 	return new Map(
@@ -40,7 +42,7 @@ function words(text: string | undefined): string[] {
 	return (text ?? '').split(' ').filter(Boolean);
 }
 
-/** What has to be installed for some packages, each after what it needs. */
+/** Returns the named packages and their dependencies in installation order, skipping installed packages. */
 export function withDependencies(
 	table: ReadonlyMap<string, Package>,
 	names: readonly string[],

@@ -5,7 +5,10 @@ import type { MachineFace, Sys } from '../../../sim/sys.ts';
 import { entryOf } from '../../../sim/table.ts';
 import type { Package } from './package-table.ts';
 
-/** The programs of a package, in Debian, Alpine and Red Hat. A package without any can still be installed. */
+/**
+ * The simulated programs that each Debian, Alpine or Red Hat package provides. Packages without an entry install no
+ * programs.
+ */
 const PROGRAMS: Readonly<Record<string, readonly string[]>> = {
 	'apache2-utils': ['htpasswd'],
 	bash: ['bash'],
@@ -57,7 +60,7 @@ export function programsOf(name: string): readonly string[] {
 	return entryOf(PROGRAMS, name) ?? [];
 }
 
-/** Whether a machine has had a package's programs from the start. */
+/** Returns true if all of a package's programs are preinstalled on the machine. */
 export function isBuiltIn(machine: MachineFace, name: string): boolean {
 	const programs = programsOf(name);
 	return (
@@ -65,7 +68,10 @@ export function isBuiltIn(machine: MachineFace, name: string): boolean {
 	);
 }
 
-/** Puts the programs of packages on the disk; the first one stands for all their bytes. */
+/**
+ * Writes the packages' programs to /usr/bin. The first program's file accounts for the installed size of all the
+ * packages.
+ */
 export function unpack({ files }: MachineFace, packages: readonly Package[]): void {
 	let bytes = 1000 * packages.reduce((sum, { installedKb }) => sum + installedKb, 0);
 	for (const program of packages.flatMap(({ name }) => programsOf(name))) {
@@ -80,18 +86,24 @@ export function removePrograms({ files }: MachineFace, name: string): void {
 	for (const program of programsOf(name)) if (files.exists(`${HOME}/${program}`)) files.unlink(`${HOME}/${program}`);
 }
 
-/** We can't tell a package that we lack from one that doesn't exist. `docker build` looks for these lines. */
+/**
+ * Reports packages as not simulated, because we can't tell whether they really exist. `docker build` searches its
+ * output for this message.
+ */
 export function* refusePackages({ stderr }: Sys, names: readonly string[]): Process<void> {
 	yield* stderr.write(names.map((name) => `swarmlab does not simulate the package ${name}\n`).join(''));
 }
 
-/** Why nothing can be installed here, as strerror(3) says it. */
+/** Returns the strerror(3) text that explains why packages can't be installed, or undefined if they can. */
 export function whyLocked({ files, user }: MachineFace): string | undefined {
 	if (files.mountOf('/').isReadOnly) return 'Read-only file system';
 	return (user?.uid ?? 0) === 0 ? undefined : 'Permission denied';
 }
 
-/** They'd be passed over, and the packages installed after all. */
+/**
+ * Returns the dry-run option on the command line, if any. Callers reject it, because ignoring it would really install
+ * the packages.
+ */
 export function dryRunOption({ argv }: Sys): string | undefined {
 	return argv.find((word) => /^(-s|--(simulate|dry-run|just-print|download-only|downloadonly|print-uris))$/.test(word));
 }

@@ -4,20 +4,20 @@ import { Failure } from '../options.ts';
 import { posixRegex } from '../../posix-regex.ts';
 import type { Address, Command, RangeEnd, ReplacementPart, Substitution } from './script.ts';
 
-/** Escapes for one character, besides \n and \t. */
+/** Matches sed's single-character escapes, other than \n and \t. */
 const CHARACTERS = /\\(?:[rfva]|x[\da-fA-F]{1,2}|d\d{1,3}|o[0-7]{1,3})/g;
 const CHARACTER = new RegExp(`^${CHARACTERS.source}`);
 
-/** Which addresses a command may have (sed.info, Commands). */
+/** The commands that accept no address. Source: sed.info, Commands. */
 const WITHOUT_ADDRESS = ':#';
 const WITH_ONE = '=qQaiF';
 const KNOWN = '{}=:abcdDFgGhHiIlnNpPqQrRstTvwWxyz#';
-/** Known to GNU, and left out here. */
+/** GNU sed commands that we don't simulate. */
 const UNSIMULATED = 'eRW';
 
 /**
- * Reads a script as GNU sed 4.9 does.
- * @throws Failure with its words and the place where it stumbled
+ * Parses a script like GNU sed 4.9.
+ * @throws Failure with sed's message and the position of the error.
  */
 export function parseScript(script: string, options: { isExtended: boolean; isFile?: string }): Command[] {
 	return new Parser(script, options.isExtended, options.isFile).script();
@@ -151,7 +151,7 @@ class Parser {
 		}
 	}
 
-	/** After a command: `;`, `}`, a comment or the end of the line. */
+	/** Checks that the command is followed by `;`, `}`, a comment or the end of the line. */
 	private end(): void {
 		this.blanks();
 		const next = this.peek();
@@ -216,7 +216,7 @@ class Parser {
 		return { kind: 'regex', regex: this.regex(pattern, flags) };
 	}
 
-	/** Up to a delimiter, which a backslash makes plain; undefined when it does not come. */
+	/** Reads up to the next unescaped delimiter. Returns undefined if the delimiter is missing. */
 	private until(delimiter: string, { isRegex }: { isRegex: boolean }): string | undefined {
 		let text = '';
 		for (; this.at < this.source.length; this.at++) {
@@ -239,7 +239,7 @@ class Parser {
 				return text;
 			}
 			if (isRegex && c === '[') {
-				// A bracket expression may hold the delimiter.
+				// Read a bracket expression as a whole, because it may contain the delimiter.
 				const whole = /^\[\^?\]?(?:\[:\w+:\]|[^\]\n])*\]/.exec(this.source.slice(this.at))?.[0];
 				if (whole === undefined) {
 					this.at = this.source.length;
@@ -263,7 +263,7 @@ class Parser {
 			if (!(error instanceof Failure)) throw error;
 			this.fail(error.message);
 		}
-		// A dot matches a newline, and ^ and $ only the ends, unless M says otherwise.
+		// Without the M flag, `.` matches newlines, and `^` and `$` only match at the ends of the pattern space.
 		const own = `${flags.includes('m') ? 'm' : 's'}${flags.includes('i') ? 'i' : ''}`;
 		return (
 			regexIfValid(source, `${own}u`) ?? regexIfValid(source, own) ?? this.fail('Invalid preceding regular expression')
@@ -346,7 +346,7 @@ class Parser {
 		return new Map(left.map((c, i) => [c, right[i]!]));
 	}
 
-	/** What a, i and c print: one line, or several whose ends have a backslash. */
+	/** Parses the text of an `a`, `i` or `c` command. A trailing backslash continues it on the next line. */
 	private text(): string {
 		this.blanks();
 		if (this.peek() === '') this.fail("expected \\ after `a', `c' or `i'");

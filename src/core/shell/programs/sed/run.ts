@@ -10,7 +10,7 @@ import { complainOf, LineReader, openInput } from '../input.ts';
 import { Failure } from '../options.ts';
 import type { Address, Command, RangeEnd, Substitution } from './script.ts';
 
-/** The lines of files, one after the other, with a look at what comes next. */
+/** Reads the lines of several files in sequence, with one line of lookahead. */
 class Lines {
 	number = 0;
 	file = '-';
@@ -51,7 +51,7 @@ class Lines {
 				this.opened = path;
 				return true;
 			} catch (error) {
-				// A directory is found out when it is read, and ends everything.
+				// Treat a directory as a fatal read error. Other unreadable files are only skipped.
 				if (error instanceof FileError && error.code === 'EISDIR')
 					throw new Failure(`read error on ${path}: ${error.text}`, 4);
 				this.code = 2;
@@ -62,7 +62,7 @@ class Lines {
 	}
 }
 
-/** A line that lacked its newline gets one only if something follows. */
+/** Writes sed's output. If a line had no trailing newline, one is only added when more output follows. */
 class Output {
 	private owesNewline = false;
 	constructor(private readonly writer: WriteEnd) {}
@@ -86,12 +86,15 @@ class Output {
 
 type RangeState = { isOpen: false; isPast: boolean } | { isOpen: true; until: number | undefined };
 
-/** Files that `w` writes stay open for the whole run. */
+/** The output files of `w` commands, which stay open until sed exits. */
 export class WrittenFiles {
 	private readonly outputs = new Map<string, Output>();
 	constructor(private readonly sys: Sys) {}
 
-	/** @throws Failure */
+	/**
+	 * Opens and truncates a file, unless it is already open.
+	 * @throws Failure if the file can't be opened.
+	 */
 	open(path: string): void {
 		if (this.outputs.has(path)) return;
 		try {
@@ -114,7 +117,7 @@ export class Run {
 	private pattern = '';
 	private hasNewline = true;
 	private hold = '';
-	/** A text keeps with it whether its line had a newline. */
+	/** True if the line in the hold space ended with a newline. */
 	private holdHasNewline = true;
 	private hasSubstituted = false;
 	private quit: { code: number } | undefined;
@@ -134,7 +137,7 @@ export class Run {
 		this.lines = new Lines(sys, [...io.paths]);
 	}
 
-	/** @returns the code, and whether `q` ended it */
+	/** Runs the script on all input lines. Returns the exit code, and whether `q` or `Q` stopped the script. */
 	*run(): Process<{ code: number; hasQuit: boolean }> {
 		let keeps = false;
 		while (!this.quit && (keeps || (yield* this.read()))) {
@@ -147,7 +150,7 @@ export class Run {
 		return { code: this.quit?.code ?? this.lines.code, hasQuit: this.quit !== undefined };
 	}
 
-	/** The next line becomes the pattern space, or is added to it. */
+	/** Reads the next line into the pattern space, appending it if `isAdded`. Returns false at the end of the input. */
 	private *read(isAdded = false): Process<boolean> {
 		const line = yield* this.lines.next();
 		if (line === undefined) return false;
@@ -168,14 +171,17 @@ export class Run {
 					for (let chunk = yield* input.read(); chunk !== undefined; chunk = yield* input.read())
 						yield* this.output.text(chunk);
 				} catch (error) {
-					// What cannot be read is no error (POSIX).
+					// POSIX requires the `r` command to ignore unreadable files.
 					if (!(error instanceof FileError)) throw error;
 				}
 			}
 		}
 	}
 
-	/** Runs the script once. @returns how the cycle ends: with the printing of the pattern space, without, or without reading */
+	/**
+	 * Runs the script once. Returns 'print' to print the pattern space, 'silent' to skip printing, or 'again' to restart
+	 * without reading a line.
+	 */
 	private *cycle(): Process<'print' | 'silent' | 'again'> {
 		const { commands } = this;
 		for (let i = 0; i < commands.length; i++) {
@@ -255,7 +261,7 @@ export class Run {
 					break;
 				case 'n':
 				case 'N': {
-					// Without a next line GNU prints what there is, and the rest of the script is not run.
+					// If there is no next line, GNU sed prints the pattern space and skips the rest of the script.
 					if (!(yield* this.lines.hasMore())) return 'print';
 					if (command.name === 'n' && !this.options.isQuiet) yield* this.output.line(this.pattern, this.hasNewline);
 					yield* this.flush();
@@ -304,7 +310,7 @@ export class Run {
 			this.ranges.set(command, isLast ? { isOpen: false, isPast: true } : { isOpen: true, until: undefined });
 			return true;
 		}
-		// The line with a certain number comes once.
+		// A range that starts at a line number can't start a second time.
 		if ((from.kind === 'line' && state.isPast) || !(yield* this.matches(from))) return false;
 		const until = lastLineOf(to, line);
 		const isOver = until !== undefined && until <= line;
@@ -343,7 +349,7 @@ export class Run {
 		let count = 0;
 		let lastMatchEnd = -1;
 		for (const match of regex.matchAll(pattern)) {
-			// Nothing right behind a match is no match.
+			// Skip an empty match that directly follows the previous match.
 			if (match[0] === '' && match.index === lastMatchEnd) continue;
 			lastMatchEnd = match.index + match[0].length;
 			if (++count < from) continue;
@@ -401,7 +407,7 @@ const NAMED: Readonly<Record<string, string>> = {
 	'\v': '\\v'
 };
 
-/** `l`: nothing unseen, lines folded with a backslash. */
+/** Formats text for the `l` command: escapes unprintable characters, and wraps long lines with a backslash. */
 function visible(text: string, width: number): string {
 	let out = '';
 	let column = 0;

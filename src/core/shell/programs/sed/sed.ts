@@ -10,7 +10,7 @@ import { Run, WrittenFiles } from './run.ts';
 import type { Command } from './script.ts';
 import { SED_USAGE } from './usage.ts';
 
-/** GNU sed 4.9, as Debian 12 has it. */
+/** Imitates GNU sed 4.9, the version in Debian 12. */
 export const sed = gnuProgram(
 	{
 		name: 'sed',
@@ -57,7 +57,7 @@ function* runSed(sys: Sys, options: Options): Process<number> {
 	return last;
 }
 
-/** All of -e and -f together; without them the first operand. */
+/** Parses the script from all -e and -f options. If there are none, it consumes the first operand instead. */
 function* script(sys: Sys, options: Options, operands: string[]): Process<Command[] | undefined> {
 	const isExtended = options.has('E') || options.has('r');
 	const pieces: string[] = [];
@@ -110,7 +110,6 @@ function* inPlace(
 				close() {}
 			};
 			const { code, hasQuit } = yield* new Run(sys, commands, settings, { paths: [path], output }).run();
-			// `q` leaves the rest of the file as it is.
 			const temporary = writeBeside(sys, path, after);
 			if (suffix !== '') {
 				const name = path.replace(/^.*\//, '');
@@ -132,7 +131,10 @@ function* inPlace(
 	return last;
 }
 
-/** -i makes a new file, so it needs the right to write to the directory. @returns its path. @throws Failure */
+/**
+ * Writes the result of -i to a temporary file next to the original, and returns its path.
+ * @throws Failure if the directory isn't writable.
+ */
 function writeBeside(sys: Sys, path: string, content: string): string {
 	const { files, hasBusybox } = sys.machine;
 	const { mode, uid, gid, inode } = files.stat(absolute(sys, path));
@@ -151,7 +153,10 @@ function writeBeside(sys: Sys, path: string, content: string): string {
 	return temporary;
 }
 
-/** A file that's mounted can't be replaced. @throws Failure */
+/**
+ * Renames the temporary file over the original.
+ * @throws Failure if that fails, for example because the file is a mount point.
+ */
 function replace(sys: Sys, temporary: string, path: string): void {
 	const { files, hasBusybox } = sys.machine;
 	try {

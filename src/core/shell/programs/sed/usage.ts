@@ -1,4 +1,4 @@
-/** What GNU sed 4.9 says of itself. */
+/** The usage text of GNU sed 4.9. */
 export const SED_USAGE = `Usage: sed [OPTION]... {script-only-if-no-other-script} [input-file]...
 
   -n, --quiet, --silent
