@@ -6,30 +6,30 @@ import { systemNamed, type SystemName } from './systems.ts';
 
 export type { ScriptedImage };
 
-/** The largest cluster: more managers than seven only slow Raft down. */
+/** Maximum number of managers. More than seven would only slow Raft down. */
 export const MANAGERS_MAX = 7;
 export const WORKERS_MAX = 200;
-/** What a world can call a machine. Lessons and scripts allow fewer names. */
+/** Valid machine names. Lessons and scripts apply stricter rules. */
 export const MACHINE_NAME = /^[a-z\d][\w.-]{0,63}$/i;
 
-/** Which machines a world has, and whether they are a swarm from the start. */
+/** The initial configuration of a simulated cluster. */
 export interface ClusterShape {
 	machines: MachineShape[];
-	/** true: the machines form a swarm, with their roles, before the first input. */
+	/** If true, the machines form a swarm before the first input. */
 	formed: boolean;
-	/** First three parts of every address: '10.0.0.' */
+	/** The first three octets of the machines' addresses, e.g. '10.0.0.'. */
 	network: string;
-	/** What the registry has beyond its usual images: those of a lesson. */
+	/** Additional images that a lesson adds to the registry. */
 	images?: ScriptedImage[];
-	/** The standalone Swarm: which of its versions the program `swarm` is. Docker's hub is reachable then, too. */
+	/** The version of standalone Swarm to install, if any. This also enables Docker's hosted discovery service. */
 	classic?: 'rc1' | '1.2.5';
-	/** What's on the machines' disks from the start. */
+	/** Files to put on the machines before they boot. */
 	files?: StartFile[];
 }
 
 export interface StartFile {
 	machine: string;
-	/** Absolute. */
+	/** Absolute path of the file. */
 	path: string;
 	text: string;
 	executable?: true;
@@ -37,33 +37,36 @@ export interface StartFile {
 
 export interface MachineShape {
 	name: string;
-	/** Its role where the swarm is formed from the start; its place in diagrams otherwise. */
+	/** The machine's swarm role if the cluster starts as a swarm. Otherwise, it only affects the diagram layout. */
 	role: 'manager' | 'worker';
-	/** Last part of its address. */
+	/** Last octet of the machine's address. */
 	host: number;
-	/** First three parts of its address, if they aren't the cluster's. Routers connect all of these networks. */
+	/**
+	 * Overrides the first three octets of the machine's address. Machines in different networks can still reach each
+	 * other.
+	 */
 	network?: string;
-	/** false: no Docker engine runs on it, only the client is there. */
+	/** If false, the machine has the docker client but no engine. */
 	docker?: boolean;
-	/** Port on which the engine listens for everybody, as `dockerd -H tcp://0.0.0.0:2375`. */
+	/** TCP port on which the engine serves its API, as with `dockerd -H tcp://0.0.0.0:2375`. */
 	tcp?: number;
 	/** Labels of the engine. */
 	labels?: string[];
 	cpus?: number;
 	memoryBytes?: number;
-	/** Its operating system, where it is not the era's usual one. */
+	/** Overrides the default operating system. */
 	system?: SystemName;
-	/** Key-value stores that run on it. */
+	/** Key-value stores that run on the machine. */
 	services?: ('consul' | 'etcd' | 'zookeeper')[];
-	/** false: a fresh server, on which Docker has yet to be installed. A version: it starts with that Docker. */
+	/** The Docker version that is initially installed, or false for a server without Docker. */
 	installed?: false | EraId;
-	/** Its address on the internet. That's eth0 then, and the cluster's network is on eth1. */
+	/** Public IP address. If set, it's assigned to eth0, and the cluster's network moves to eth1. */
 	public?: string;
-	/** Public names that lead to that address. `*.example.com` stands for all that aren't listed. */
+	/** DNS names that resolve to the public address. Wildcards such as `*.example.com` are allowed. */
 	names?: string[];
-	/** Somewhere on the internet instead of the cluster's network. A formed swarm leaves it out. */
+	/** If true, the machine is on the internet rather than the cluster's network, and doesn't join the initial swarm. */
 	outside?: true;
-	/** The largest packet that its link to the cluster's network carries, in bytes. */
+	/** MTU of the machine's link to the cluster's network, in bytes. */
 	mtu?: number;
 }
 
@@ -85,7 +88,7 @@ export const MACHINE_KEYS = [
 ] as const;
 const SERVICES = ['consul', 'etcd', 'zookeeper'] as const;
 
-/** What a file says of a machine besides its name, role and address. `fail` is told which field is wrong. */
+/** Validates and returns a machine's optional settings. Calls `fail` with the name of the first invalid field. */
 export function readMachineExtras(
 	fields: Readonly<Record<string, unknown>>,
 	fail: (field: string) => never
@@ -124,11 +127,11 @@ export function readMachineExtras(
 	};
 }
 
-/** Whether a machine is part of a swarm that's formed from the start. */
+/** True if the machine should join when the cluster starts as a swarm. */
 export const joinsAtStart = ({ docker, installed, outside }: MachineShape): boolean =>
 	docker !== false && installed !== false && !outside;
 
-/** mgr1… and wrk1…, with addresses in this order from 1. */
+/** Creates machines named mgr1, mgr2, … and wrk1, wrk2, …, with consecutive addresses starting at 1. */
 export function numberedMachines(managers: number, workers: number): MachineShape[] {
 	return [
 		...Array.from({ length: managers }, (_, i) => ({ name: `mgr${i + 1}`, role: 'manager' as const, host: i + 1 })),
@@ -141,22 +144,25 @@ export function numberedMachines(managers: number, workers: number): MachineShap
 }
 
 export const DEFAULT_NETWORK = '10.0.0.';
-/** Where those are who use hosted machines from the internet (RFC 5737). */
+/** Address prefix for clients on the simulated internet (an RFC 5737 documentation range). */
 export const OUTSIDE_NETWORK = '198.51.100.';
 
 export const addressOf = (cluster: ClusterShape, { host, outside, network }: MachineShape): string =>
 	`${outside ? OUTSIDE_NETWORK : (network ?? cluster.network)}${host}`;
 
-/** Whether the machines have more than one plain network between them (see `hosting`). */
+/**
+ * True if any machine has a public address, is on the internet or has a custom MTU. Such clusters need the `hosting`
+ * module.
+ */
 export const isHosted = ({ machines }: ClusterShape): boolean =>
 	machines.some((one) => one.public ?? one.outside ?? one.mtu);
 
-/** The router between a network and the internet, which is also its name server. It isn't a machine of the world. */
+/** Returns the address of a network's gateway and DNS server: .1, or .254 if a machine already uses .1. */
 export function routerAddress(network: string, taken: readonly string[]): string {
 	return taken.includes(`${network}1`) ? `${network}254` : `${network}1`;
 }
 
-/** The machines of 2014 as the lessons have them: a laptop, a place for Swarm, three Docker nodes, key-value stores. */
+/** Returns the cluster for standalone Swarm lessons: a laptop, a manager, three Docker nodes and a key-value server. */
 export function classicShape(classic: 'rc1' | '1.2.5'): ClusterShape {
 	const node = (n: number, storage: string): MachineShape => ({
 		name: `node-${n}`,

@@ -1,12 +1,12 @@
 import type { Era } from '../era/era.ts';
 
 interface DeadEnd {
-	/** What the command begins with. */
+	/** Matches the start of the command line. */
 	begins: RegExp;
 	advice: string;
 }
 
-/** What Debian has, or what guides for servers install, and we don't simulate. shell/programs/missing.ts takes their place. */
+/** Common server commands that we don't simulate. Running one of them is handled by programs/missing.ts. */
 export const MISSING_ON_MACHINES: ReadonlySet<string> = new Set(
 	`ab adduser ansible ansible-playbook arp at b2sum base32 bc blkid brctl bridge btop bunzip2 bzip2 cal certbot chattr
 	chpasswd chronyc chroot cksum comm conntrack containerd csplit ctr dockerd ed emacs ethtool expand
@@ -21,7 +21,7 @@ export const MISSING_ON_MACHINES: ReadonlySet<string> = new Set(
 
 const COMPOSE = /^docker(-| )compose\b/;
 
-/** What people type although it isn't here, and what they can use instead. */
+/** Suggested alternatives for unsupported commands that learners often try. */
 const DEAD_ENDS: readonly DeadEnd[] = [
 	{
 		begins: /^(kubectl|helm|k9s|k3s|minikube|kubeadm|oc)( |$)/,
@@ -113,9 +113,10 @@ const HELP =
 	'Swarmlab has more: docker --help lists the docker commands, fault lists what you can break, and visitors sends requests to a port.';
 
 /**
- * What to use instead of a command that can't work here, as a note (sim/notes.ts).
- * @param code its exit code; nobody needs advice about a command that worked, except `help`
- * @param capabilities of the docker client
+ * Returns a suggested alternative if an unsupported command has failed. The `help` command also gets advice when it
+ * succeeds.
+ * @param code the command's exit code
+ * @param capabilities the docker client's capabilities
  */
 export function adviceAbout(
 	words: readonly string[],

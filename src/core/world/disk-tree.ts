@@ -4,10 +4,10 @@ import type { FileTree } from '../sim/files.ts';
 import { routerAddress, type MachineShape } from './cluster-shape.ts';
 import { unitTree } from './systemd/unit-files.ts';
 
-/** Its members may use the engine's socket. The number differs between real machines. */
+/** GID of the docker group, which may access the engine's socket. The value varies between real machines. */
 const DOCKER_GROUP = 996;
 
-/** What is on a machine's disk when it is new. */
+/** Returns the initial contents of a machine's disk. */
 export function diskTree(
 	shape: MachineShape,
 	era: Era,
@@ -29,7 +29,7 @@ export function diskTree(
 		'/tmp/': { mode: 0o1777 },
 		'/home/': {},
 		'/var/log/': {},
-		// Package lists that somebody has fetched: new containers have none.
+		// Unlike containers, machines start with apt's package lists already downloaded.
 		...(/^(Debian|Ubuntu)/.test(operatingSystem) && {
 			'/var/lib/apt/lists/deb.debian.org_debian_dists_bookworm_InRelease': 'Suite: oldstable\n'
 		}),
@@ -53,7 +53,7 @@ export function diskTree(
 		'/usr/bin/': {},
 		'/usr/local/bin/': {},
 		'/usr/local/sbin/': {},
-		// What stacks mount for monitoring and for the time. Nothing here reads them.
+		// These paths only exist because stack files often mount them for monitoring or time zone data.
 		'/sys/fs/cgroup/': {},
 		'/dev/disk/': {},
 		'/usr/lib/modules/': {},
@@ -61,7 +61,7 @@ export function diskTree(
 		'/etc/machine-id': `${stableHex(hostname).slice(0, 32)}\n`,
 		'/etc/timezone': 'Etc/UTC\n',
 		'/etc/localtime': 'TZif2\nUTC0\n',
-		// What uname(1) reads.
+		// uname(1) reads these files.
 		'/proc/sys/kernel/osrelease': `${era.hardware.kernel}\n`,
 		'/proc/sys/kernel/arch': `${era.hardware.architecture}\n`,
 		'/dev/null': { device: true },
@@ -84,7 +84,7 @@ export function diskTree(
 	};
 }
 
-/** 'Debian GNU/Linux 12 (bookworm)' → os-release(5). */
+/** Generates /etc/os-release from a name such as 'Debian GNU/Linux 12 (bookworm)'. */
 function osRelease(name: string): string {
 	const match = /^(.*?) (\d+) \((\w+)\)$/.exec(name);
 	const [, distribution = name, version = '', codename = ''] = match ?? [];

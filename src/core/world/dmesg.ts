@@ -3,7 +3,7 @@ import { SHORT_WEEKDAYS } from '../formats/calendar.ts';
 import type { Program } from '../sim/sys.ts';
 import { syslogTime, type Journal } from './journal.ts';
 
-/** `dmesg` and `dmesg -T` of util-linux. */
+/** Implements util-linux's `dmesg`. */
 export function dmesgProgram(journal: Journal): Program {
 	return gnuProgram(
 		{
@@ -23,7 +23,7 @@ export function dmesgProgram(journal: Journal): Program {
 	);
 }
 
-/** 'Mon Jun  1 09:00:46 2026' */
+/** Formats a time like ctime(3), e.g. 'Wed Jun 10 09:00:46 2026'. */
 function ctime(ms: number): string {
 	const at = new Date(ms);
 	return `${SHORT_WEEKDAYS[at.getUTCDay()]!} ${syslogTime(ms)} ${at.getUTCFullYear()}`;

@@ -6,7 +6,7 @@ import { base64, fromBase64 } from '../../formats/base64.ts';
 import { bodyText, jsonAnswer, target, textAnswer } from './http.ts';
 import type { KeyEntry, KeyTree } from './key-tree.ts';
 
-/** A blocking query without `wait` is answered after so long at the latest. */
+/** Default timeout of a blocking query. */
 const WAIT_MS = 300_000;
 
 interface Session {
@@ -14,7 +14,7 @@ interface Session {
 	isDeleting: boolean;
 }
 
-/** Consul's key/value store and sessions, as far as Swarm and curl ask for them. */
+/** The subset of Consul's key-value and session APIs that Swarm and curl examples use. */
 export class ConsulApi {
 	private readonly sessions = new Map<string, Session>();
 	readonly handler: ApiHandler;
@@ -91,7 +91,7 @@ export class ConsulApi {
 					{ parts: [], at: 0 }
 				)
 				.parts.join('-');
-			// Consul waits up to twice the time to live before it ends a session; Swarm halves what it asks for.
+			// Consul expires a session after up to twice its TTL. Swarm compensates by requesting half the TTL.
 			const ttlMs = 2 * (secondsOf(wish.TTL) ?? 86_400_000);
 			this.sessions.set(made, { ttlMs, isDeleting: wish.Behavior === 'delete' });
 			return jsonAnswer(200, { ID: made });
@@ -134,7 +134,7 @@ export function consulValue(pair: { Value: string | null }): string {
 	return fromBase64(pair.Value ?? '');
 }
 
-/** '90s', '5m' → ms */
+/** Parses a duration such as '90s' or '5m' into milliseconds. */
 function secondsOf(text: string | undefined): number | undefined {
 	const match = /^(\d+)(ms|s|m)?$/.exec(text ?? '');
 	if (!match) return undefined;

@@ -17,7 +17,7 @@ interface Node {
 	createdIndex: number;
 }
 
-/** etcd's API of those years (v2): keys are paths, what ends has a TTL. */
+/** Implements etcd's v2 keys API, in which keys are paths with an optional TTL. */
 export function etcdApi(sim: Sim, keys: KeyTree): ApiHandler {
 	return function* (request) {
 		const { path, query } = target(request);
@@ -64,7 +64,7 @@ function put(sim: Sim, keys: KeyTree, key: string, request: ApiRequest): ApiResp
 	});
 }
 
-/** A key, or the folder that keys make by standing in it. */
+/** Returns the etcd node for a key. Directories exist implicitly if they contain a key. */
 function nodeAt(sim: Sim, keys: KeyTree, key: string, recursive: boolean): Node | undefined {
 	const entry = keys.get(key);
 	if (entry) return leaf(sim, key, entry);

@@ -1,12 +1,12 @@
 import type { ApiRequest, ApiResponse } from '../../api/wire/http.ts';
 
-/** Path and query of a request, decoded. */
+/** Splits a request's target into its decoded path and query parameters. */
 export function target(request: ApiRequest): { path: string; query: ReadonlyMap<string, string> } {
 	const [path = '', text = ''] = request.path.split('?', 2) as [string, string?];
 	return { path: decode(path), query: formFields(text ?? '') };
 }
 
-/** `a=1&b` as in queries and forms. */
+/** Parses a query string or URL-encoded form, such as `a=1&b`. */
 export function formFields(text: string): Map<string, string> {
 	const fields = new Map<string, string>();
 	for (const pair of text.split('&')) {

@@ -3,12 +3,12 @@ import type { Rng } from '../../sim/rng.ts';
 import { bodyText, jsonAnswer, target, textAnswer } from './http.ts';
 import type { KeyTree } from './key-tree.ts';
 
-/** Where the service stood on the internet, by the times of rc1 and of 1.2. */
+/** Hostnames of Docker's hosted discovery service. rc1 uses the first, and Swarm 1.2 the second. */
 export const HUB_NAMES = ['discovery-stage.hub.docker.com', 'discovery.hub.docker.com'] as const;
 
 /**
- * Docker's discovery service: clusters by token, addresses in them. It asked for no password, and took any word for a
- * token. Source: discovery/token/README.md.
+ * Implements Docker's hosted discovery service, which maps cluster tokens to addresses. It has no authentication and
+ * accepts any token. Source: discovery/token/README.md.
  */
 export function hubApi(keys: KeyTree, rng: Rng): ApiHandler {
 	return function* (request) {

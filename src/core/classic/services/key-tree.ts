@@ -7,18 +7,17 @@ export interface KeyEntry {
 	value: string;
 	created: number;
 	modified: number;
-	/** Virtual time at which it goes, undefined for never. */
+	/** Virtual time at which the key expires, or undefined if it has no TTL. */
 	expiresAt: number | undefined;
-	/** Of the session or lease it belongs to; '' for none. */
+	/** ID of the session that owns the key, or '' if there is none. */
 	session: string;
 }
 
 /**
- * The keys of one store, on its disk: they outlive the machine's power. Every change has a number, and wakes whoever
- * waits for one.
+ * The storage behind a discovery service. Keys survive reboots. Every change increments `index` and wakes up watchers.
  */
 export class KeyTree {
-	/** Number of the last change; that of an empty store is 1, so that who waits for what comes after it is told of the first key. */
+	/** Index of the latest change. Starts at 1, because Consul queries with index 0 don't block. */
 	index = 1;
 	readonly changed = new WaitQueue();
 	private readonly entries = new Map<string, KeyEntry>();
@@ -33,7 +32,7 @@ export class KeyTree {
 		return this.entries.get(key);
 	}
 
-	/** Keys that begin with the text, sorted. */
+	/** Returns the entries whose keys start with `prefix`, sorted by key. */
 	below(prefix: string): [string, KeyEntry][] {
 		return [...this.entries].filter(([key]) => key.startsWith(prefix)).sort(([a], [b]) => (a < b ? -1 : 1));
 	}
@@ -55,7 +54,7 @@ export class KeyTree {
 		return entry;
 	}
 
-	/** Puts off the end of a key without a change that anybody is told of, as a heartbeat of its session does. */
+	/** Extends a key's TTL without notifying watchers, like a session heartbeat. */
 	keep(key: string, ttlMs: number): void {
 		const entry = this.entries.get(key);
 		if (!entry) return;
@@ -78,7 +77,7 @@ export class KeyTree {
 		this.sim.after(entry.expiresAt - this.sim.now, () => {
 			const current = this.entries.get(key);
 			if (current === entry && entry.expiresAt !== undefined && entry.expiresAt <= this.sim.now) {
-				// Whoever registered it has stopped renewing it.
+				// In the trace, attribute the expiry to the shutdown of the process that registered the key.
 				const { trace } = this.sim;
 				trace.cause = trace.latest.get(`${entry.value} stopped`) ?? 0;
 				this.delete(key, 'expired');

@@ -11,14 +11,14 @@ import { KeyTree, type ServiceName } from './key-tree.ts';
 import { zookeeperApi } from './zookeeper.ts';
 
 const PORTS: Readonly<Record<ServiceName, readonly number[]>> = {
-	// No TLS in this network: what is https outside is the same text on 443.
+	// TLS isn't simulated here, so port 443 serves plain HTTP.
 	hub: [80, 443],
 	consul: [8500],
 	etcd: [2379, 4001],
 	zookeeper: [2181]
 };
 
-/** A discovery service with its disk; it listens for as long as the given scope lives. */
+/** A discovery server and its stored keys. It serves requests until the scope passed to `listen` ends. */
 export class DiscoveryService {
 	private readonly handler: ApiHandler;
 

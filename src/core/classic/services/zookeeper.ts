@@ -7,8 +7,8 @@ import type { KeyTree } from './key-tree.ts';
 const WAIT_MS = 60_000;
 
 /**
- * ZooKeeper's znodes. Its own protocol is binary; here the same requests go as HTTP on the same port, so that curl can
- * look at them: GET /znode (children, or data), PUT (create; `session` and `timeout` make it ephemeral), DELETE.
+ * Implements ZooKeeper's znodes over HTTP instead of its binary protocol, so that curl can inspect them. Supports GET,
+ * PUT and DELETE. The `session` and `timeout` parameters make a znode ephemeral.
  */
 export function zookeeperApi(sim: Sim, keys: KeyTree): ApiHandler {
 	return function* (request) {
@@ -20,7 +20,7 @@ export function zookeeperApi(sim: Sim, keys: KeyTree): ApiHandler {
 			const old = keys.get(znode);
 			if (old && query.has('create') && old.session !== session) return jsonAnswer(409, { error: 'NodeExists' });
 			const isSame = old?.session === session && old.value === bodyText(request);
-			// Only what has an end can have it put off.
+			// Writing the same value to an ephemeral znode only renews its TTL.
 			if (isSame && ttlMs > 0) keys.keep(znode, ttlMs);
 			else keys.set(znode, bodyText(request), { session, ...(ttlMs > 0 ? { ttlMs } : {}) });
 			return jsonAnswer(200, { path: znode });

@@ -5,7 +5,7 @@ import type { End, Frame } from './capture.ts';
 
 type Test = (frame: Frame) => boolean;
 
-/** Of Debian's /etc/services. */
+/** Port names from Debian's /etc/services. */
 // prettier-ignore
 export const SERVICES: Readonly<Record<string, number>> = {
 	ssh: 22, domain: 53, http: 80, https: 443, nfs: 2049, mysql: 3306, postgresql: 5432, amqp: 5672, redis: 6379, 'http-alt': 8080
@@ -17,8 +17,8 @@ const MOST_WORDS = 500;
 const syntaxError = (): Failure => new Failure("can't parse filter expression: syntax error", 1);
 
 /**
- * The part of pcap-filter(7) that's about protocols, hosts, networks and ports. As there, `and` binds no tighter than `or`, and a
- * bare value repeats the words before the last one: `port 80 or 443`.
+ * Compiles the subset of pcap-filter(7) that covers protocols, hosts, networks and ports. As in libpcap, `and` and `or`
+ * have equal precedence, and a bare value reuses the previous qualifiers (`port 80 or 443`).
  * @throws Failure
  */
 export function captureFilter(text: string, resolve: (name: string) => string[]): Test {

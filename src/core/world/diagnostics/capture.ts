@@ -7,7 +7,7 @@ export interface End {
 	port: number;
 }
 
-/** A packet as one interface has it. */
+/** A packet as captured on one network interface. */
 export interface Frame {
 	card: string;
 	direction: 'in' | 'out';
@@ -15,19 +15,19 @@ export interface Frame {
 	source: End;
 	destination: End;
 	packet: Packet;
-	/** What a tunnel carries. */
+	/** The encapsulated frame, if this is a tunnel packet. */
 	inner?: Frame;
 }
 
-/** From where somebody looks at a machine's packets. */
+/** The network namespace in which packets are captured. */
 export interface Viewpoint {
 	cards: readonly NetworkInterface[];
-	/** The ID of the container whose network namespace it is; undefined for the machine's own. */
+	/** ID of the container that owns the namespace, or undefined for the host namespace. */
 	namespace: string | undefined;
 	addressOf(machine: string): string;
 }
 
-/** A packet that a machine's tap has seen, on each interface that it passes in one namespace. */
+/** Returns one frame for each interface in the namespace that the packet passes through. */
 export function framesOf(packet: Packet, direction: 'in' | 'out', view: Viewpoint): Frame[] {
 	const { flow, isReply = false } = packet;
 	const { client, server, origin } = flow;
@@ -36,7 +36,7 @@ export function framesOf(packet: Packet, direction: 'in' | 'out', view: Viewpoin
 	const target = wire ? { address, port: Number(/\d*$/.exec(port)) } : server;
 	const sender = view.addressOf(flow.seenAs ?? client.address);
 	const cardFor = (to: string): NetworkInterface | undefined => view.cards.find(({ subnet }) => isInSubnet(to, subnet));
-	/** @param isLeaving whether requests go out through that card */
+	/** @param isLeaving true if requests leave through this interface */
 	const frame = (card: string, from: string, to: End, isLeaving: boolean): Frame => {
 		const own = { address: from, port: client.port };
 		const [source, destination] = isReply ? [to, own] : [own, to];
@@ -51,7 +51,7 @@ export function framesOf(packet: Packet, direction: 'in' | 'out', view: Viewpoin
 	};
 
 	if (view.namespace !== undefined) {
-		// A container is behind its machine's firewall.
+		// A container never sees packets that its host's firewall drops.
 		if (direction === 'in' && filter(packet, false)) return [];
 		const dialled = { address: origin?.dialled ?? '', port: target.port };
 		if (wire === 'lo') return address === view.namespace ? [frame('lo', dialled.address, dialled, false)] : [];

@@ -10,16 +10,18 @@ import { logLine, type Fields, type Level, type LogTopic, type LogWriter } from 
 import { RaftLines } from './raft-lines.ts';
 import { SessionLines } from './session-lines.ts';
 
-/** What a machine's daemon has logged, worked out from the trace. It goes on from where the last reader has left it. */
+/**
+ * Generates a machine's dockerd log from the trace. Each read only processes the events added since the previous read.
+ */
 export class DaemonLog implements LogWriter {
 	readonly where: string;
 	now = 0;
 	isRecent = false;
 	private lines: JournalEntry[] = [];
-	/** How many of them have been read. */
+	/** Number of trace events processed so far. */
 	private events = 0;
 	private remarks = 0;
-	/** 0 while no daemon runs. */
+	/** PID of dockerd, or 0 if it isn't running. */
 	private pid = 0;
 	private aheadMs = 0;
 	private readonly addresses = new Map<string, string>();
@@ -57,7 +59,7 @@ export class DaemonLog implements LogWriter {
 		}
 	}
 
-	/** Its lines among the journal's own. */
+	/** Returns dockerd's log lines merged with the other journal entries, in chronological order. */
 	entries(since: number): JournalEntry[] {
 		this.readTrace();
 		this.passTime(this.sim.now);

@@ -9,14 +9,17 @@ const START = [
 	'Daemon has completed initialization'
 ];
 
-/** By a manager, and not for a mistake that the daemon has found itself. */
+/** True if the error comes from a manager that rejected a join request, rather than from local validation. */
 const isRefusedJoin = (event: TraceEvent | undefined, error: string): boolean =>
 	event?.type === 'api.response' && event.path.includes('/swarm/join') && error.startsWith('rpc error');
 
-/** The daemon's start and end, failed requests, pulls and tasks. Like the real one, it says nothing of what goes well. */
+/**
+ * Logs daemon startup and shutdown, and failed requests, pulls and tasks. Like dockerd, it doesn't log successful
+ * operations.
+ */
 export class EngineLines implements LogTopic {
 	private isUp = false;
-	/** An error's words follow the event that they belong to. */
+	/** The previous trace event. An `error` event always describes the event just before it. */
 	private previous: TraceEvent | undefined;
 
 	constructor(private readonly log: LogWriter) {}

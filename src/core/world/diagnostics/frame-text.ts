@@ -4,20 +4,23 @@ import { SERVICES } from './capture-filter.ts';
 import type { End, Frame } from './capture.ts';
 
 interface FrameStyle {
-	/** -q */
+	/** Print less protocol information (-q). */
 	isBrief: boolean;
-	/** -S */
+	/** Print absolute TCP sequence numbers (-S). */
 	isAbsolute: boolean;
-	/** Undefined with -n. */
+	/** Resolves an address to a hostname. Undefined if -n disables name resolution. */
 	nameOf: ((address: string) => string) | undefined;
-	/** The VXLAN ID of the overlay network that has an address. */
+	/** Returns the VXLAN ID of the overlay network that contains the address. */
 	vniOf(address: string): string;
 }
 
-/** The swarm's own messages have no size here. These are those of a real heartbeat and a real probe. */
+/**
+ * Payload sizes for simulated messages that have no size. The TCP and UDP values are from a real heartbeat and a real
+ * gossip probe.
+ */
 const USUAL_BYTES = { tcp: 87, udp: 110, icmp: 56, esp: 0 };
 const HEADER_BYTES = { tcp: 32, udp: 8, icmp: 8, esp: 0 };
-/** VXLAN, Ethernet and IP in front of a packet in a tunnel. */
+/** Combined size of the VXLAN, Ethernet and IP headers of an encapsulated packet. */
 const TUNNEL_BYTES = 42;
 const MOST_FLOWS = 10_000;
 
@@ -29,7 +32,7 @@ function payloadOf({ packet: { bytes, flags }, protocol }: Frame): number {
 	return bytes ?? (protocol === 'tcp' && flags !== 'P.' ? 0 : USUAL_BYTES[protocol]);
 }
 
-/** Puts frames into tcpdump's words, and counts their sequence numbers. */
+/** Formats frames like tcpdump, tracking the sequence numbers of each flow. */
 export class FrameText {
 	private readonly sequence = new Map<string, number>();
 
@@ -81,7 +84,7 @@ export class FrameText {
 		return `Flags [${flags}]${seq}${ack}, win ${isOpening ? 64240 : 502}, options [${options}], length ${length}`;
 	}
 
-	/** @returns the number before, from 1 */
+	/** Advances a flow's sequence number and returns its previous value. Sequence numbers start at 1. */
 	private advance(flow: string, by: number): number {
 		if (this.sequence.size > MOST_FLOWS) this.sequence.clear();
 		const before = this.sequence.get(flow) ?? 1;

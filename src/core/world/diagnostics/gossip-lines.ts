@@ -3,23 +3,26 @@ import type { Remark } from '../../sim/remark.ts';
 import type { TraceEvent } from '../../trace-events.ts';
 import type { LogTopic, LogWriter } from './log-writer.ts';
 
-/** memberlist probes one member a second. */
+/** memberlist probes one member per second. */
 export const PROBE_MS = 1000;
-/** After so many seconds of silence, as measured with four nodes. */
+/**
+ * Seconds without a response before a member is marked as suspect, and then as failed. Measured on a real four-node
+ * swarm.
+ */
 const SUSPECT = 2;
 const FAILED = 6;
 
-/** As `docker network inspect` lists it among the peers. */
+/** Returns a machine's gossip name, as shown under Peers in `docker network inspect`. */
 const nameOf = (machine: string): string => stableHex(`engine of ${machine}`).slice(0, 12);
 
-/** Who joins, leaves and fails, as memberlist and NetworkDB log it. */
+/** Generates memberlist's and NetworkDB's log lines for nodes that join, leave or fail. */
 export class GossipLines implements LogTopic {
-	/** Undefined while it's in no swarm. */
+	/** This machine's latest view of its gossip peers, or undefined if it isn't in a swarm. */
 	private view: Extract<Remark, { what: 'gossip' }> | undefined;
-	/** Machines whose daemons take part. */
+	/** Machines whose daemons are currently gossiping. */
 	private readonly running = new Set<string>();
 	private readonly paused = new Set<string>();
-	/** The members that it knows, and for how many seconds each has been silent. */
+	/** Maps each known member to the number of seconds since it last responded. */
 	private readonly members = new Map<string, number>();
 
 	constructor(private readonly log: LogWriter) {}
@@ -56,7 +59,10 @@ export class GossipLines implements LogTopic {
 		}
 	}
 
-	/** A second has passed. @returns whether the next one may have something to log, if nothing else happens */
+	/**
+	 * Simulates one probe interval.
+	 * @returns true if further probes may produce log lines
+	 */
 	probe(): boolean {
 		const { log, view, members } = this;
 		if (!view || this.paused.has(log.where)) return false;

@@ -2,7 +2,7 @@ import type { Options } from '../../formats/getopt.ts';
 import { regexIfValid } from '../../formats/regex/regex.ts';
 import { KERNEL_PID, type JournalEntry } from '../journal.ts';
 
-/** journalctl prints it without its own name. */
+/** An error that is printed without the `journalctl:` prefix. */
 export class JournalError extends Error {
 	override name = 'JournalError';
 }
@@ -20,7 +20,10 @@ const UNITS: readonly (readonly [RegExp, number])[] = [
 	[/^(y|years?)$/, 365.25 * DAY_MS]
 ];
 
-/** Which entries journalctl's options and matches ask for. @throws JournalError */
+/**
+ * Builds a predicate for journal entries from journalctl's arguments.
+ * @throws JournalError
+ */
 export function filterOf(options: Options, nowMs: number): (entry: JournalEntry) => boolean {
 	const units = options.values('u').map((name) => {
 		const pattern = (/[.*]/.test(name) ? name : `${name}.service`).replace(/[^\w*]/g, '.').replaceAll('*', '.*');
@@ -51,7 +54,7 @@ export function filterOf(options: Options, nowMs: number): (entry: JournalEntry)
 		entry.severity <= Math.max(first, last) &&
 		(units.length === 0 || units.some((unit) => unit?.test(entry.unit))) &&
 		(tags.length === 0 || tags.includes(entry.identifier)) &&
-		// Several values for one field are alternatives.
+		// Matches on the same field are combined with OR, and different fields with AND.
 		matches.every(([name]) => matches.some(([other, value]) => other === name && fieldsOf(entry)[name!] === value)) &&
 		(pattern?.test(entry.message) ?? true);
 }
@@ -73,7 +76,7 @@ function priorityOf(text: string): number {
 	return priority;
 }
 
-/** As in systemd.time(7); NaN for anything else. */
+/** Parses a timestamp as described in systemd.time(7). Returns NaN if it's invalid. */
 function timeOf(text: string, nowMs: number): number {
 	if (text.length > 100) return NaN;
 	if (text === 'now') return nowMs;
@@ -90,7 +93,7 @@ function timeOf(text: string, nowMs: number): number {
 	);
 }
 
-/** '1h 30min' */
+/** Parses a time span such as '1h 30min' into milliseconds. Returns NaN if it's invalid. */
 function spanOf(text: string): number {
 	let ms = 0;
 	const rest = text.replace(/(\d+(?:\.\d+)?) *([a-zA-Z]*) */g, (_, count: string, unit: string) => {

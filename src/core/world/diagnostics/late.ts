@@ -5,7 +5,7 @@ import type * as Code from './diagnostics.ts';
 
 export const diagnosticsCode = new Late<typeof Code>("a machine's journal, processes and packets");
 
-/** For the machine, and for those of its containers that have it. */
+/** Creates the lazily loaded `tcpdump` program for a machine and its containers. */
 export function tcpdumpOn(machine: Machine): Program {
 	return {
 		name: 'tcpdump',

@@ -5,19 +5,19 @@ import type { TraceEvent } from '../../trace-events.ts';
 export type Level = 'info' | 'warning' | 'error';
 export type Fields = Readonly<Record<string, string>>;
 
-/** The log of one machine's daemon, at the moment that's being put into words. */
+/** Writes lines to one machine's dockerd log while the trace is being processed. */
 export interface LogWriter {
 	readonly where: string;
-	/** Virtual milliseconds. */
+	/** Virtual time of the event being processed, in milliseconds. */
 	readonly now: number;
-	/** Its Docker is newer than 20.10, whose words we've recorded. */
+	/** True if the engine is newer than Docker 20.10, the version that our log messages were recorded from. */
 	readonly isRecent: boolean;
 	say(level: Level, message: string, fields?: Fields): void;
 	addressOf(machine: string): string;
 	nodeIdOf(machine: string): string;
 }
 
-/** Writes the lines about one subject. It's told what happens on all machines. */
+/** Generates the log lines for one subsystem. Receives the trace events of all machines. */
 export interface LogTopic {
 	event(event: TraceEvent): void;
 	remark(remark: Remark): void;
@@ -35,7 +35,7 @@ export function refusedBy(log: LogWriter, machine: string): string {
 
 export const inModule = (log: LogWriter, module: string): Fields => ({ module, 'node.id': log.nodeIdOf(log.where) });
 
-/** As logrus writes it. */
+/** Formats a line in logrus's `key=value` format. */
 export function logLine(time: string, level: Level, msg: string, fields: Fields): string {
 	const sorted = Object.entries(fields).sort(([a], [b]) => (a < b ? -1 : 1));
 	return [...Object.entries({ time, level, msg }), ...sorted]

@@ -4,12 +4,12 @@ import type { KernelProcess, Socket } from '../../sim/sys.ts';
 import type { KernelParts } from '../kernel.ts';
 
 const CONTAINERD_PID = 398;
-/** Sizes of idle real ones. */
+/** Process states and memory sizes, measured on an idle real machine. */
 const DOCKERD = { state: 'Ssl', rss: 87_968, vsz: 1_533_408 };
 const CONTAINERD = { state: 'Ssl', rss: 39_172, vsz: 1_352_340 };
 const SHIM = { state: 'Sl', rss: 12_884, vsz: 1_463_280 };
 
-/** What runs on a machine besides its shells: systemd's daemons, the containers, and whoever holds a socket. */
+/** Lists a machine's processes, except for shells: system daemons, containers, docker-proxy and sshd. */
 export function machineProcesses(
 	{ unit, engine, era, host, hasDaemon }: KernelParts,
 	sockets: readonly Socket[]

@@ -4,15 +4,15 @@ import { DEADLINE, inModule, refusedBy, type LogTopic, type LogWriter } from './
 
 type RoleChange = Extract<TraceEvent, { type: 'raft.role' }>;
 
-/** Elections, as etcd's Raft and the manager around it log them. */
+/** Generates the log lines that etcd/raft and the swarm manager write during elections. */
 export class RaftLines implements LogTopic {
-	/** By machine: its Raft ID in hexadecimal, and the end of its log. */
+	/** Maps each machine to its Raft ID in hexadecimal. */
 	private readonly ids = new Map<string, string>();
 	private readonly ends = new Map<string, { index: number; term: number }>();
 	private voters: readonly string[] = [];
 	private state: { role?: RaftRole; term: number; leader: string } = { term: 0, leader: '' };
 	private votedFor = '';
-	/** Managers that have answered its request for votes, and that it hasn't counted yet. */
+	/** Vote responses that were sent to this candidate but haven't been counted yet. */
 	private answers: { from: string; granted: boolean }[] = [];
 	private isStopping = false;
 
@@ -91,7 +91,7 @@ export class RaftLines implements LogTopic {
 			});
 			this.stopDispatcher();
 		}
-		// The real one never remembers who has led before, either.
+		// The real daemon also always logs the previous leader as "not yet part of a raft cluster".
 		const now = log.nodeIdOf(leader) || 'no cluster leader';
 		log.say('info', `leadership changed from not yet part of a raft cluster to ${now}`, inModule(log, 'node'));
 		if (role === 'leader') log.say('info', 'dispatcher starting', inModule(log, 'dispatcher'));

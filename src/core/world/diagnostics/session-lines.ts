@@ -3,7 +3,10 @@ import type { Remark } from '../../sim/remark.ts';
 import type { TraceEvent } from '../../trace-events.ts';
 import { connectionError, DEADLINE, inModule, refusedBy, type LogTopic, type LogWriter } from './log-writer.ts';
 
-/** Both ends of an agent's session. That a worker is Down isn't in the real leader's log, unless it's debugging. */
+/**
+ * Generates the agent's and the dispatcher's log lines about sessions. A ready worker going down isn't logged, because
+ * the real leader only logs that at debug level.
+ */
 export class SessionLines implements LogTopic {
 	private manager = '';
 

@@ -32,10 +32,9 @@ const TIMES: Readonly<Record<string, (ms: number) => string>> = {
 	'short-unix': (ms) => (ms / 1000).toFixed(6)
 };
 const OTHER_FORMATS = /^(verbose|export|with-unit|short-(monotonic|delta)|json-(sse|seq))$/;
-/** How often -f looks for new lines. */
+/** Interval at which `journalctl -f` polls for new entries. */
 const FOLLOW_MS = 500;
 
-/** `journalctl -u docker --since -5m`, `journalctl -f`, `journalctl CONTAINER_NAME=web`. */
 export function journalctl(journal: Journal, style: SystemdStyle): Program {
 	return plainProgram('journalctl', function* (sys) {
 		const options = parseOptions(CLI, withDefaults(sys.argv.slice(1)));
@@ -52,7 +51,7 @@ export function journalctl(journal: Journal, style: SystemdStyle): Program {
 	});
 }
 
-/** The values of -b and -n can be left out. */
+/** Inserts default values for -b and -n, whose arguments are optional. */
 function withDefaults(args: readonly string[]): string[] {
 	return args.flatMap((word, i) => {
 		if (/^([-+]?\d+|all|[\da-f]{32})$/.test(args[i + 1] ?? '')) return [word];

@@ -21,7 +21,9 @@ const CLI: Cli = {
 	wholeUsage: USAGE,
 	help: USAGE
 };
-/** How often it prints what it has captured, and how many packets the kernel keeps for it in between. */
+/**
+ * Interval at which captured packets are printed. Up to BUFFER packets are queued in between, and the rest are dropped.
+ */
 const PRINT_MS = 100;
 const BUFFER = 2000;
 
@@ -129,7 +131,10 @@ function* capture(machine: Machine, sys: Sys, { view, isWanted, print, count }: 
 	return 0;
 }
 
-/** Real engines probe each other all the time. Ours only do while somebody is watching, because it would slow every world down. */
+/**
+ * Triggers gossip probes between this machine and one peer. Real engines probe constantly, but for performance we only
+ * do so while tcpdump is running.
+ */
 function probe({ sim, net, hostname }: Machine, round: number): void {
 	const last = sim.trace.remarks.findLast(
 		({ remark }) => remark.what === 'gossip' && remark.where === hostname
@@ -169,7 +174,7 @@ function printer({ engine, net }: Machine, options: Options, isAny: boolean): Ca
 		}
 		const lines = frames.map(({ ms, ...frame }) => {
 			first ||= previous = ms;
-			// By the number of -t.
+			// Timestamp formats, indexed by the number of -t flags.
 			const times = [stamp(ms, 11), '', `${(ms / 1000).toFixed(6)} `, ` ${stamp(ms - previous, 11)}`, stamp(ms, 0)];
 			previous = ms;
 			const where = isAny ? `${frame.card.padEnd(5)} ${frame.direction === 'in' ? 'In ' : 'Out'} ` : '';
