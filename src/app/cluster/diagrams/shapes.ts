@@ -2,10 +2,10 @@ import type { ShapeOf } from '../../../core/view/machine-mark.ts';
 
 type Machines = readonly { name: string; role: 'manager' | 'worker' }[];
 
-/** One function for each list, so that diagrams can share what they make with it. */
+/** Caches one function per machine list. A stable function identity lets diagrams share their cached view models. */
 const known = new WeakMap<Machines, ShapeOf>();
 
-/** The shape each machine has while it is in no swarm. */
+/** Returns a function that gives the icon shape for a machine that isn't in a swarm. */
 export function shapesOf(machines: Machines): ShapeOf {
 	const shapeOf = known.get(machines) ?? shapesIn(machines);
 	known.set(machines, shapeOf);
@@ -13,7 +13,7 @@ export function shapesOf(machines: Machines): ShapeOf {
 }
 
 function shapesIn(machines: Machines): ShapeOf {
-	// A lone machine is just a server until it starts a swarm.
+	// Draw a single machine as a plain server until it creates a swarm.
 	if (machines.length === 1) return () => 'worker';
 	const roles = new Map(machines.map(({ name, role }) => [name, role]));
 	return (machine) => roles.get(machine) ?? 'worker';

@@ -1,19 +1,19 @@
 import { timer } from 'd3';
 
 interface Tween {
-	/** Real milliseconds until it begins, and how long it takes. */
+	/** Delay before the animation starts, in real ms. */
 	delay?: number;
 	ms: number;
 	ease: (t: number) => number;
-	/** Draws one moment, from 0 to 1. */
+	/** Called on each frame with the eased progress, from 0 to 1. */
 	step: (t: number) => void;
-	/** Before the first moment is drawn. */
+	/** Called before the first frame. */
 	onstart?: () => void;
-	/** After the last one; not if it was stopped. */
+	/** Called after the last frame, unless the animation was cancelled. */
 	onend?: () => void;
 }
 
-/** Moves something, frame by frame. In between nothing runs. @returns stops it where it is */
+/** Starts an animation that lasts `ms` milliseconds. Returns a function that cancels it. */
 export function tween({ delay = 0, ms, ease, step, onstart, onend }: Tween): () => void {
 	let hasBegun = false;
 	const running = timer((elapsed) => {

@@ -1,4 +1,7 @@
-<!-- @component One sentence about the learner's last action, about what's failing now, or about the mark under the pointer. -->
+<!--
+	@component The explanation line: one sentence about the learner's last action, a current failure, or the hovered
+	diagram element.
+-->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
 	import type { SeenEvent } from '../../../core/view/cluster.ts';
@@ -13,10 +16,10 @@
 
 	interface Props {
 		session: Session;
-		/** Whether it says when something happened. */
+		/** True to show the time of the event. */
 		hasTime?: boolean;
 		hasChain?: boolean;
-		/** Buttons at its end. */
+		/** Extra buttons to show at the end of the line. */
 		children?: Snippet;
 	}
 
@@ -25,7 +28,10 @@
 	let t = $derived(settings.t.explanation);
 	let open = $state(false);
 
-	/** The pointer is moving over the line: once it rests there, the line goes on. */
+	/**
+	 * True if the pointer has recently moved over the explanation line. The text is frozen until the pointer leaves or
+	 * stays still for `REST_MS`.
+	 */
 	let isHovered = $state(false);
 	let rest: ReturnType<typeof setTimeout> | undefined;
 	const REST_MS = 6000;
@@ -52,7 +58,8 @@
 		if (isInUse && shown && !facts.lookedAt) return shown;
 		void [facts.version, facts.beats];
 		const current = currentEvent(latest, facts.cluster, facts.past);
-		// The same object keeps the sentence from being measured again with every heartbeat.
+		// Reuse the previous object if the event is unchanged, so that the sentence isn't measured again on every
+		// heartbeat.
 		if (JSON.stringify(current) !== JSON.stringify(shown)) shown = current;
 		return shown;
 	});
@@ -121,7 +128,7 @@
 </section>
 
 <style>
-	/* It has room for two lines. If its height changed, the terminal would jump. */
+	/* Use a fixed height of two lines, so that the terminal doesn't move when the text changes. */
 	.explanation {
 		display: flex;
 		flex: none;

@@ -1,4 +1,6 @@
-<!-- @component The explanation line's sentence about requests, for embeds and figures, which have no such line. -->
+<!--
+	@component Describes the current request in one sentence. Used by embeds and figures, which have no explanation line.
+-->
 <script lang="ts">
 	import type { ClusterView } from '../../../core/view/cluster.ts';
 	import { requestSentence } from '../../../core/view/current-request.ts';

@@ -1,4 +1,4 @@
-<!-- @component What happened, and because of what. If it doesn't fit into its lines, the least important parts are left out. -->
+<!-- @component Renders a sentence about an event and its causes, and shortens it until it fits. -->
 <script lang="ts">
 	import { flushSync } from 'svelte';
 	import type { SeenEvent } from '../../../core/view/cluster.ts';
@@ -19,13 +19,16 @@
 	let room = $state.raw<DOMRectReadOnly>();
 	let text: HTMLElement;
 
-	/** Index into `FORMS`. Another sentence or width starts with the longest again. */
+	/**
+	 * Index of the current entry in `SENTENCE_FORMS`. It resets to the longest form when the sentence or the width
+	 * changes.
+	 */
 	let tried = $derived.by(() => {
 		void [told, room?.width];
 		return 0;
 	});
 	let form = $derived(FORMS[tried]!);
-	// Measuring at once would lay out the page in the task that has changed it. In a frame, it's done before anything is painted.
+	// Measure in an animation frame. That avoids forcing a layout now, and still happens before the next paint.
 	$effect(() => {
 		void [told, room];
 		const frame = requestAnimationFrame(() => {
@@ -34,11 +37,14 @@
 		return () => cancelAnimationFrame(frame);
 	});
 
-	/** Chinese is set solid; between it and Latin letters stands a space. */
+	/**
+	 * Returns the separator to put before a text: nothing if the text starts with a Chinese character, and otherwise a
+	 * space.
+	 */
 	const gap = (words: string): string => (/^\p{Script=Han}/u.test(words) ? '' : ' ');
 </script>
 
-<!-- A browser would break options and names at their hyphens. -->
+<!-- Wrap hyphenated flags and names in a span, so that the browser doesn't break lines inside them. -->
 {#snippet whole(words: string)}{#each words.split(/([\w.]{0,12}-[\w.-]{1,20})/) as piece, i (i)}{#if i % 2}<span
 				class="word">{piece}</span
 			>{:else}{piece}{/if}{/each}{/snippet}

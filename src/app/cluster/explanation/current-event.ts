@@ -4,12 +4,13 @@ import { reasonsOf } from '../../../core/view/reasons.ts';
 import { visitorsState } from '../../../core/view/visitors.ts';
 import { isTelling, isUrgent, type StoryEvents } from '../../simulation/session/story-events.ts';
 
-/** Virtual milliseconds for which news keeps the line against less important news. */
+/** How long a new event takes priority over less important events in the explanation line, in virtual ms. */
 const FRESH_MS = 10_000;
 
 /**
- * The event that the explanation line is about: the learner's last action, or what's failing now. It's undefined if there's neither.
- * @param headline the last event that was news (`Headline`)
+ * Chooses the event for the explanation line: the result of the learner's last action, or a current failure. Returns
+ * undefined if there's neither.
+ * @param headline the most recent significant event
  */
 export function currentEvent(
 	headline: SeenEvent | undefined,
@@ -22,11 +23,14 @@ export function currentEvent(
 	const isFresh = ({ t }: SeenEvent): boolean => view.now - t < FRESH_MS;
 	if (request && (!news || news.seq < request.seq || (isFresh(request) && !isUrgent(news)))) return request;
 	if (!news || !outage) return news ?? outage;
-	// A task's own error says more than that visitors find no task.
+	// Prefer a task's error over the failed requests that it causes, because the error is more specific.
 	return (isFresh(news) && news.type !== 'visit' && news.type !== 'visitors') || isTrouble(news) ? news : outage;
 }
 
-/** The headline, or the event before it if that says more. It's undefined once it's out of date. */
+/**
+ * Returns `headline`, or an earlier event if `headline` is only a minor detail. Returns undefined if the event is no
+ * longer relevant.
+ */
 function newsOf(headline: SeenEvent | undefined, view: ClusterView, past: StoryEvents): SeenEvent | undefined {
 	if (!headline) return undefined;
 	const action = lastAction(view);
@@ -40,10 +44,10 @@ function newsOf(headline: SeenEvent | undefined, view: ClusterView, past: StoryE
 		if (before && before.seq > since) news = before;
 		else if (isPlumbing(headline)) return undefined;
 	}
-	// A step that sends its visitors away would sound like an outage.
+	// Ignore the event when a lesson step stops its simulated visitors, because the sentence would read like an outage.
 	if (news.type === 'visitors' && news.everyMs === 0 && reasonsOf(news, (seq) => past.find(seq)).length === 0)
 		return undefined;
-	// A refused deploy has often created a network or a config first.
+	// A failed deploy has often created a network or config first. Report the command's failure instead of that change.
 	if (news.type === 'object.change' && news.seq > since && action?.code === 1)
 		return past.events.findLast(
 			(one) => one.type === 'command.end' && one.id === action.id && one.where === action.machine
@@ -55,19 +59,25 @@ function newsOf(headline: SeenEvent | undefined, view: ClusterView, past: StoryE
 	return news.seq > since || (isTrouble(news) && news.seq > view.step.seq) ? news : undefined;
 }
 
-/** One hop of a request, or a task that only attaches a plain container to a network. */
+/**
+ * Returns true for internal details: a single hop of a request, or a task that only attaches a plain container to a
+ * network.
+ */
 function isPlumbing(event: SeenEvent): boolean {
 	return event.type.startsWith('ingress.') || (event.type === 'task.state' && event.service === '');
 }
 
-/** A service that a deployment has left as it was, or a task that's only now stopping because of a command before event `since`. */
+/**
+ * Returns true if the event is a service update that changed nothing, or a delayed task shutdown that was caused before
+ * the event numbered `since`.
+ */
 function isAfterthought(event: SeenEvent, since: number, past: StoryEvents): boolean {
 	if (event.type === 'service.change') return event.what === 'updated' && event.detail === 'no changes';
 	if (event.type !== 'task.state' || event.task.state !== 'shutdown') return false;
 	return (reasonsOf(event, (seq) => past.find(seq)).at(-1)?.seq ?? since) < since;
 }
 
-/** Whether an event leaves something broken until another event replaces it. */
+/** Returns true if the event reports an ongoing problem, such as a failed task or a node that is down. */
 function isTrouble(event: SeenEvent): boolean {
 	if (event.type === 'task.state') return ['failed', 'rejected'].includes(event.task.state);
 	if (event.type === 'node.state') return event.node.state === 'down' && !event.gone;

@@ -6,22 +6,23 @@ import { StoryEvents } from '../../simulation/session/story-events.ts';
 
 export { isTelling, isUrgent } from '../../simulation/session/story-events.ts';
 
-/** One sentence about one event. */
+/** A one-sentence explanation of a trace event. */
 export interface Explained {
 	event: SeenEvent;
 	text: string;
-	/** Nearest causes, at most two, the nearest first. */
+	/** Up to two causes of the event, with the most direct cause first. */
 	causes: { event: SeenEvent; text: string }[];
-	/** Something that tells a learner more led to it, named as a cause or not. */
+	/** True if the event has a chain of causes that is worth showing, even if `causes` is empty. */
 	hasStory: boolean;
 }
 
-/** The story so far, in sentences. */
+/** Explains trace events and their causes in plain sentences. */
 export class Story extends StoryEvents {
 	explain(event: SeenEvent, language: Language): Explained {
 		let before = event;
 		const reasons = reasonsOf(event, (seq) => this.find(seq));
-		// The command behind a rejected task isn't what got its replacement running.
+		// If the task replaces a rejected task, list no causes. The command that created the rejected task isn't why the
+		// new task is running.
 		const isRetry = reasons.some(
 			(one) => one.type === 'task.state' && one.task.state === 'rejected' && isEarlierAttempt(one, event)
 		);
@@ -40,17 +41,21 @@ export class Story extends StoryEvents {
 		};
 	}
 
-	/** Marks a request as somebody else's if the command before it was a test's, or part of an incident's history. */
+	/**
+	 * Sets `isHistory` on a request that was sent by a test or by an incident's setup, so that it isn't attributed to the
+	 * learner.
+	 */
 	private attributed(event: SeenEvent): SeenEvent {
 		if (event.type !== 'journey' || event.by !== 'command') return event;
 		const command = this.events.findLast((one) => one.type === 'command' && one.seq < event.seq);
 		return command?.isHistory ? { ...event, isHistory: true } : event;
 	}
 
-	/** If `cause` is a line of several commands, narrows it to the one that led to `effect`. */
+	/** If `cause` is a command line with several commands, returns a copy with only the command that led to `effect`. */
 	private narrowed(cause: SeenEvent, effect: SeenEvent): SeenEvent {
 		if (cause.type !== 'command' || !/[;&|\n]/.test(cause.line)) return cause;
-		// The commands of a line share one chain of causes, so the last call to Docker on it tells them apart.
+		// All commands on a line share the same cause. Use the nearest Docker API request in the chain to find out which
+		// command was running.
 		let link = effect;
 		while (link.type !== 'api.request' && link.cause > cause.seq) link = this.find(link.cause) ?? cause;
 		const part = this.events.findLast(
@@ -65,7 +70,10 @@ export class Story extends StoryEvents {
 		return cause !== undefined;
 	}
 
-	/** From the first cause over `event` to its last consequence. */
+	/**
+	 * Returns the causal chain that contains `event`, from the root cause to the last consequence, with a sentence for
+	 * each event.
+	 */
 	chain(event: SeenEvent, language: Language): { event: SeenEvent; text: string }[] {
 		return chain(this.events, event.seq).flatMap((seq) => {
 			const link = this.find(seq);
@@ -74,7 +82,10 @@ export class Story extends StoryEvents {
 	}
 }
 
-/** A task isn't running because an earlier attempt to start it went wrong. */
+/**
+ * Returns true if `effect` reports a running task and `cause` is an earlier attempt to start it. Such attempts
+ * shouldn't be presented as causes.
+ */
 function isEarlierAttempt(cause: SeenEvent, effect: SeenEvent): boolean {
 	const isRunning = effect.type === 'task.state' && effect.task.state === 'running';
 	return (
@@ -84,5 +95,5 @@ function isEarlierAttempt(cause: SeenEvent, effect: SeenEvent): boolean {
 	);
 }
 
-/** Tells these events, also those that are added later. */
+/** Creates an explainer that shares the given event array, so it also sees events that are appended later. */
 export const storyOf = ({ events }: StoryEvents): Story => new Story(events);

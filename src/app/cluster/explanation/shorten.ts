@@ -1,4 +1,7 @@
-/** The forms of the explanation line, from the longest to the shortest. It takes the first one that fits. */
+/**
+ * Limits on the number of causes and words in the explanation line, from longest to shortest. The first form that fits
+ * is used.
+ */
 export const FORMS = [
 	{ causes: 2, words: Infinity },
 	{ causes: 2, words: 9 },
@@ -10,12 +13,15 @@ export const FORMS = [
 	{ causes: 0, words: 4 }
 ] as const;
 
-/** Words at the end that always stay. They say where it happened: "on mgr1". */
+/** Number of trailing words that are never removed. They usually name the machine, as in "on mgr1". */
 const LAST_WORDS = 2;
-/** A longer word is a token or a digest, and would fill the line. */
+/** Words longer than this are assumed to be tokens or digests, and are replaced with an ellipsis. */
 const LONGEST_WORD = 40;
 
-/** Leaves out whole words from the middle of a long sentence, so that no name is cut. */
+/**
+ * Shortens a sentence by replacing words in the middle with an ellipsis. Only whole words are removed, so names are
+ * never cut.
+ */
 export function shortened(text: string, most: number): string {
 	if (most === Infinity) return text;
 	const words = text.split(' ').map((word) => (word.length > LONGEST_WORD && /^[!-~]+$/.test(word) ? '…' : word));

@@ -1,4 +1,4 @@
-<!-- @component What's broken, and how many things, in the bar above the diagrams. Opens the list of them. -->
+<!-- @component A toolbar button that shows the number of active faults, and opens a list of them. -->
 <script lang="ts">
 	import { brokenNow } from '../../../core/view/broken.ts';
 	import { WORDS } from '../../../core/view/words/words.ts';
@@ -17,7 +17,7 @@
 		return brokenNow(session.facts.cluster);
 	});
 	let count = $derived(broken.length);
-	/** What a wide bar has room for, in letters. A Chinese character takes two. */
+	/** Maximum length of the fault summary in the toolbar, in characters. A Chinese character counts as two. */
 	const ROOM = 40;
 	let words = $derived(WORDS[settings.language]);
 	let what = $derived(broken.map(words.broken).join(words.comma));
@@ -55,7 +55,7 @@
 		font-size: 0.8125rem;
 	}
 
-	/* Raft's extras need the room. */
+	/* Only show the fault summary if the toolbar is wide enough to fit the Raft diagram's controls as well. */
 	@container (min-width: 56rem) {
 		:global(.tools:not(:has(.extra))) .what {
 			display: inline;

@@ -1,4 +1,4 @@
-<!-- @component What's broken now, with a button to repair each of it, and one for everything. -->
+<!-- @component Lists the active faults, with buttons to repair them individually or all at once. -->
 <script lang="ts">
 	import { brokenNow } from '../../../core/view/broken.ts';
 	import { WORDS } from '../../../core/view/words/words.ts';

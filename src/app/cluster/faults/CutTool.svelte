@@ -1,4 +1,6 @@
-<!-- @component Lies over a diagram while the network is being cut: a line across the drawing, with mouse or finger, has the machines on its two sides lose contact. -->
+<!--
+	@component An overlay that lets the user partition the network by dragging a line between the machines of a diagram.
+-->
 <script lang="ts">
 	import { WORDS } from '../../../core/view/words/words.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
@@ -8,9 +10,9 @@
 
 	interface Props {
 		session: Session;
-		/** What holds the drawing. */
+		/** The element that contains the diagram. */
 		drawing: HTMLElement;
-		/** The pointer is down there already. */
+		/** The start of a drag that is already in progress, or undefined if the user hasn't started dragging yet. */
 		start: Point | undefined;
 		onclose: () => void;
 	}
@@ -27,7 +29,7 @@
 	let side = $state.raw<readonly string[] | undefined>();
 	let hint = $state('');
 	let shown = $derived(line && throughBox(line, innerWidth, innerHeight));
-	/** Shorter than this, it's a click. */
+	/** Drags shorter than this many px count as clicks. */
 	const LEAST_PX = 24;
 
 	function press(event: PointerEvent): void {
@@ -39,7 +41,7 @@
 	}
 
 	function move(event: PointerEvent): void {
-		// Released before this was there to see it.
+		// Close if the mouse button is already up, which means that it was released before this component was mounted.
 		if (isDown && event.pointerType === 'mouse' && event.buttons === 0) onclose();
 		else if (isDown && line) line = { ...line, to: { x: event.clientX, y: event.clientY } };
 	}
@@ -53,12 +55,12 @@
 		const sides = sidesOfLine(line, machinePlaces(drawing, names));
 		if (Math.hypot(to.x - from.x, to.y - from.y) < LEAST_PX || sides.some((one) => one.length === 0)) {
 			line = undefined;
-			// Who has only touched the ground didn't mean to cut anything.
+			// A drag on the background that separates no machines was probably accidental, so close without showing a hint.
 			if (start) onclose();
 			else hint = t.cutNone;
 			return;
 		}
-		// The smaller side is the one that's cut off.
+		// Treat the side with fewer machines as the isolated side.
 		side = sides[0].length <= sides[1].length ? sides[0] : sides[1];
 	}
 </script>
@@ -69,7 +71,7 @@
 	onpointercancel={onclose}
 	onkeydown={(event) => event.key === 'Escape' && !side && onclose()}
 />
-<!-- The keyboard has a way of its own: the menu of a machine offers the sides to choose. -->
+<!-- The overlay is only for pointers. Keyboard users partition the network through a machine's menu. -->
 <div
 	class="over"
 	aria-hidden="true"

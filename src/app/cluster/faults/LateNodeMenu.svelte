@@ -1,4 +1,4 @@
-<!-- @component The menu of a mark in a diagram, which loads when somebody opens one. -->
+<!-- @component Lazily loads and shows the context menu of a diagram element. -->
 <script lang="ts">
 	import type { MenuProps } from './menu-props.ts';
 	import { MARK_MENU } from './parts.ts';

@@ -1,4 +1,7 @@
-<!-- @component The menu of a task or a volume: what it is, and rows that type a command to look at it. The foot shows that command. -->
+<!--
+	@component The menu of a task or volume. It shows details, and items that run a read-only command in a terminal. The
+	footer previews the command.
+-->
 <script lang="ts">
 	import { WORDS } from '../../../core/view/words/words.ts';
 	import type { Snippet } from 'svelte';
@@ -14,15 +17,15 @@
 		session: Session;
 		mark: Element;
 		name: string;
-		/** Beside the name. */
+		/** Status text to show beside the name. */
 		status: string;
 		facts: readonly (readonly [label: string, value: string])[];
-		/** A sentence below the facts; '' for none. */
+		/** A sentence to show below the details, or '' for none. */
 		note: string;
 		looks: readonly Look[];
 		onkey?: (event: KeyboardEvent) => boolean;
 		onclose: (isBack: boolean) => void;
-		/** More rows. */
+		/** Additional menu items. */
 		children?: Snippet;
 	}
 
@@ -55,14 +58,14 @@
 			? all.filter((look) => !('machine' in look) || isOffered(look.machine))
 			: []
 	);
-	/** Of the row under the focus or the pointer. */
+	/** The menu item that is focused or hovered. */
 	let pointed = $state<Look['what']>();
 	let shown = $derived(looks.find(({ what }) => what === pointed));
 
 	function choose(look: Look): void {
 		pointed = look.what;
 		if (!('command' in look)) return;
-		// Whatever is in the line gives way.
+		// Send Ctrl+E and Ctrl+U to clear any text that is already on the command line.
 		session.input(look.machine, '\x05\x15');
 		session.terminals.screens.type(look.machine, `${look.command}\r`);
 		app.openTerminal(look.machine);
@@ -121,7 +124,7 @@
 		overflow-wrap: anywhere;
 	}
 
-	/* Lines don't break after the dashes of a flag. */
+	/* Prevent line breaks after the dashes of a flag. */
 	.word {
 		display: inline-block;
 	}

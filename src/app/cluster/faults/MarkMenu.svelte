@@ -1,4 +1,6 @@
-<!-- @component The menu that a mark in a diagram has. -->
+<!--
+	@component Shows the appropriate context menu for a diagram element: a task, volume, failed request, machine or link.
+-->
 <script lang="ts">
 	import type { MenuProps } from './menu-props.ts';
 	import NodeMenu from './NodeMenu.svelte';

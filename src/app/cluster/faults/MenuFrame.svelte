@@ -1,6 +1,6 @@
-<!-- @component
-What the menus of a diagram's marks are in: a popover beside the mark, or a sheet at the foot of a phone. The arrow keys go from row
-to row. Esc, Tab and a click outside close it.
+<!--
+	@component The container of the diagrams' context menus: a popover beside the element, or a bottom sheet on touch
+	screens. Arrow keys move between items. Esc, Tab or a click outside closes the menu.
 -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
@@ -9,11 +9,11 @@ to row. Esc, Tab and a click outside close it.
 	interface Props {
 		mark: Element;
 		label: string;
-		/** When it changes, the focus goes to the first row again. */
+		/** Identifies the current submenu. When it changes, the first item is focused again. */
 		page?: unknown;
-		/** @returns true if it has used the key */
+		/** Handles a key press before the default handling, and returns true if it consumed the key. */
 		onkey?: (event: KeyboardEvent) => boolean;
-		/** @param isBack the focus goes back to the mark */
+		/** Called to close the menu. If `restoreFocus` is true, the focus returns to the element that opened it. */
 		onclose: (isBack: boolean) => void;
 		children: Snippet;
 		foot?: Snippet;
@@ -24,16 +24,19 @@ to row. Esc, Tab and a click outside close it.
 	let { mark, label, page, onkey, onclose, children, foot }: Props = $props();
 	const settings = useSettings();
 	let menu: HTMLElement;
-	/** From the foot of the window, where a thumb is. */
+	/** On touch screens, show the menu as a bottom sheet, within reach of the thumb. */
 	let isSheet = $derived(settings.touch);
-	// The mark may move or go while its menu is open.
+	// Read the anchor's position only once, because the element may move or disappear while the menu is open.
 	// svelte-ignore state_referenced_locally
 	const from = edgesOf(mark);
 	let width = $state(0);
 	let height = $state(0);
 	let left = $derived(from.right + width + 2 * EDGE < innerWidth ? from.right + EDGE : from.left - width - EDGE);
 
-	/** A link is as wide as its way, so its menu opens at its middle. The strip of visitors stays in view above its menu. */
+	/**
+	 * Returns the edges that the menu is positioned against. A link's menu opens at the link's midpoint. A failed
+	 * request's menu opens below the request timeline, so that it doesn't cover it.
+	 */
 	function edgesOf(element: Element): { left: number; right: number; top: number } {
 		const { left, right, top, bottom } = element.getBoundingClientRect();
 		if (element.matches('[data-menu=visit]')) return { left: right + EDGE, right: left - EDGE, top: bottom + 4 };
@@ -177,7 +180,7 @@ to row. Esc, Tab and a click outside close it.
 		font-size: 0.875rem;
 	}
 
-	/* No keyboard, no keys. */
+	/* Hide keyboard shortcuts on touch screens. */
 	@media (pointer: coarse) {
 		.sheet :global(.key) {
 			display: none;

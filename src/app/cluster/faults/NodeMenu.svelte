@@ -1,4 +1,7 @@
-<!-- @component The menu of a machine: open its terminal, repair what's broken, break something else. Or the menu of a link. The foot shows the very command. -->
+<!--
+	@component The menu of a machine or link, with items to open a terminal and to inject or repair faults. The footer
+	shows the equivalent `fault` command.
+-->
 <script lang="ts">
 	import { WORDS } from '../../../core/view/words/words.ts';
 	import { onMount } from 'svelte';
@@ -14,9 +17,9 @@
 	import type { ValueFault } from './values.ts';
 
 	interface Props extends Pick<MenuProps, 'session' | 'machine' | 'mark' | 'onclose'> {
-		/** A running task of the machine, whose container can be killed. */
+		/** Name of a running task on this machine. If set, the menu offers to kill the task's container. */
 		task?: string;
-		/** It has been pressed in the task's menu. */
+		/** A shortcut key that was pressed in the task's menu. It's handled as soon as this menu opens. */
 		letter?: string;
 		/** Returns to the task's menu. */
 		onback?: () => void;
@@ -34,7 +37,7 @@
 	// svelte-ignore state_referenced_locally
 	const [linkA, linkB] = anchor.getAttribute('data-link')?.split(' ') ?? [];
 	const first: Page = linkA !== undefined && linkB !== undefined ? { a: linkA, b: linkB } : 'machine';
-	/** The way to the page that's open. */
+	/** The stack of open submenus. The last entry is displayed. */
 	let pages = $state.raw<readonly Page[]>([first]);
 	let page = $derived(pages.at(-1)!);
 	let mark = $derived.by(() => {
@@ -58,7 +61,7 @@
 					? t.title
 					: own.link(page.a, page.b)
 	);
-	/** The row under focus or pointer. */
+	/** The menu item that is focused or hovered. */
 	let shown = $state.raw<MenuRow | undefined>();
 	let hasWayBack = $derived(pages.length > 1 || onback !== undefined);
 	const close = (): void => onclose(true);
@@ -92,12 +95,12 @@
 		else if (row.fault !== undefined) {
 			const answer = await session.fault(row.fault);
 			error = answer.error ?? '';
-			// By now, another menu may have taken this one's place.
+			// Check `isOpen`, because another menu may have replaced this one while the fault was being applied.
 			if (error === '' && isOpen) close();
 		}
 	}
 
-	/** @returns whether a row has this letter */
+	/** Activates the menu item with the given shortcut key. Returns false if there's no such item. */
 	function press(pressed: string): boolean {
 		const chosen = [...rows.mends, ...rows.breaks].find((row) => row.key === pressed);
 		if (pressed === 'T') terminal();

@@ -1,4 +1,4 @@
-<!-- @component The two sides of a network that's about to be cut: as drawn with a line, or to be chosen. Nothing happens before it's confirmed. -->
+<!-- @component A dialog for choosing and confirming the two sides of a network partition. -->
 <script lang="ts">
 	import { WORDS } from '../../../core/view/words/words.ts';
 	import { markOfMachine } from '../../../core/view/machine-mark.ts';
@@ -8,11 +8,11 @@
 
 	interface Props {
 		session: Session;
-		/** Machines on the first side. */
+		/** The machines that are initially on the first side of the partition. */
 		side: readonly string[];
-		/** They have only been suggested, not drawn. */
+		/** True if the user still has to choose the sides, and false if they were drawn with a line. */
 		isChosen?: boolean;
-		/** Where the line ends, in pixels of the window. */
+		/** The end of the drawn line, in viewport coordinates. The dialog opens next to this point. */
 		at?: { x: number; y: number } | undefined;
 		onclose: () => void;
 	}
@@ -36,7 +36,7 @@
 
 	$effect(() => {
 		dialog.showModal();
-		// What was drawn only has to be confirmed.
+		// If the user drew the partition, focus the confirm button, because the sides are already chosen.
 		if (!isChosen) splitButton.focus();
 		if (!at || settings.touch) return;
 		const { width, height } = dialog.getBoundingClientRect();
@@ -58,7 +58,7 @@
 
 	async function split(): Promise<void> {
 		error = (await session.fault(fault)).error ?? '';
-		// It may have been cancelled meanwhile.
+		// The dialog may have been closed while the fault was being applied.
 		if (error === '') dialog?.close();
 	}
 </script>

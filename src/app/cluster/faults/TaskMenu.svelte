@@ -1,4 +1,7 @@
-<!-- @component The menu of a task: its error, its logs and its details, and then the way to its machine's faults. -->
+<!--
+	@component The menu of a task, with commands to show its error, logs and details, and a submenu with its machine's
+	faults.
+-->
 <script lang="ts">
 	import { shortId } from '../../../core/view/explain/names.ts';
 	import { replicasView, type TaskMark } from '../../../core/view/replicas.ts';
@@ -20,7 +23,7 @@
 	let words = $derived(WORDS[settings.language].replicas);
 	// svelte-ignore state_referenced_locally
 	const id = mark.getAttribute('data-task');
-	/** The managers may forget the task while its menu is open. */
+	/** The task's last known state, in case the managers delete the task while its menu is open. */
 	let last: TaskMark | undefined;
 	let task = $derived.by(() => {
 		void session.facts.version;
@@ -34,9 +37,10 @@
 		return task ? looksAtTask(session.facts.cluster, task, preferred) : [];
 	});
 	let hasFaults = $derived(canBreak && task !== undefined && task.node !== '');
-	// A global service has no slots by which a fault could name its tasks.
+	// The task that the menu offers to kill, or '' for none. Tasks of global services are excluded, because faults
+	// identify tasks by slot.
 	let victim = $derived(task?.state === 'running' && task.slot > 0 ? task.name : '');
-	/** The machine's menu is open, with the letter that was pressed here, if any. */
+	/** Set while the machine's fault menu is open. `letter` is the shortcut key that opened it, or ''. */
 	let faults = $state.raw<{ letter: string } | undefined>();
 
 	function factsOf({ image, node, container, id, state }: TaskMark): [string, string][] {

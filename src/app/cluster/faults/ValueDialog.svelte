@@ -1,4 +1,7 @@
-<!-- @component How long, how much or how far: the value of a fault, typed or chosen with a slider. Shows the very command. -->
+<!--
+	@component A dialog for entering a fault's value, such as a delay or loss rate. It previews the resulting `fault`
+	command.
+-->
 <script lang="ts">
 	import { WORDS } from '../../../core/view/words/words.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
@@ -29,7 +32,7 @@
 		event.preventDefault();
 		if (command === undefined) return field.focus();
 		error = (await session.fault(command)).error ?? '';
-		// It may have been cancelled meanwhile.
+		// The dialog may have been closed while the fault was being applied.
 		if (error === '') dialog?.close();
 	}
 </script>
@@ -119,7 +122,7 @@
 		border: 1px solid var(--line-2);
 		border-radius: 6px;
 		background: var(--panel);
-		/* Smaller text makes phones zoom in. */
+		/* Use at least 1rem, because phones zoom in on inputs with smaller text. */
 		font: 500 1rem/1.3 var(--mono);
 	}
 

@@ -1,4 +1,4 @@
-<!-- @component Why a visitor's request failed: each event from the first cause on. A click on one shows its moment. -->
+<!-- @component Lists the chain of events that made a simulated request fail. Clicking an event seeks to its time. -->
 <script lang="ts">
 	import { chain, explain } from '../../../core/view/explain.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
@@ -6,7 +6,7 @@
 	import MenuFrame from './MenuFrame.svelte';
 	import type { MenuProps } from './menu-props.ts';
 
-	/** A task's steps on its way to running explain nothing here. */
+	/** Intermediate task states. They're left out of the list, because they don't help to explain a failure. */
 	const STEPS: readonly string[] = ['pending', 'assigned', 'accepted', 'preparing', 'ready', 'starting'];
 
 	let { session, mark, onclose }: Pick<MenuProps, 'session' | 'mark' | 'onclose'> = $props();

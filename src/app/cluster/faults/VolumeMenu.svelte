@@ -1,4 +1,4 @@
-<!-- @component The menu of a volume: what's in it, who's using it, and commands to look at it. -->
+<!-- @component The menu of a volume. It shows the volume's contents and users, and offers commands to inspect it. -->
 <script lang="ts">
 	import { shortId } from '../../../core/view/explain/names.ts';
 	import { volumesOn } from '../../../core/view/volumes.ts';

@@ -1,9 +1,9 @@
 import type { IconName } from '../../ui/icons/icons.ts';
 
-/** Verbs of faults that repair something. */
+/** The `fault` subcommands that undo a fault. */
 const REPAIRS = ['heal', 'unblock', 'empty', 'repair'];
 
-/** The icon of a fault, from its words. */
+/** Returns the icon for a fault, given the arguments of its `fault` command. */
 export function faultIcon(text: string): IconName {
 	const [verb = '', second, third] = text.trim().split(/\s+/);
 	if (verb === 'stop' || verb === 'start') return 'power';

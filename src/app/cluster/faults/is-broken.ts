@@ -1,6 +1,6 @@
 import type { ClusterView } from '../../../core/view/cluster.ts';
 
-/** Whether there's anything to repair. The list of it is loaded only then. */
+/** Returns true if any fault is active. This check lets the page load the fault list's code only when it's needed. */
 export function isBroken({ partition, isOnline, faults, machines }: ClusterView): boolean {
 	const { links, loss, ports, registry, fullDisks, clocks } = faults;
 	return (

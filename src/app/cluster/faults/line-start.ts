@@ -1,20 +1,23 @@
 import type { Action } from 'svelte/action';
 import { BREAKING } from './parts.ts';
 
-/** How far the mouse is drawn until it's a line and no click. */
+/** Distance, in px, that the mouse must move before a press counts as a drag. */
 const LEAST_PX = 10;
 
-/** Tells where the mouse was pressed on the ground of a drawing, once it's drawn from there. With a finger, that would scroll. */
+/**
+ * Svelte action that calls `onstart` with the start point when the user drags the mouse across a diagram's background.
+ * Touch drags are ignored, because they scroll.
+ */
 export const lineStart: Action<HTMLElement, (start: { x: number; y: number }) => void> = (node, onstart) => {
 	let start: { x: number; y: number } | undefined;
 
 	function press(event: PointerEvent): void {
 		const { target, pointerType, button, clientX, clientY } = event;
 		const isGround = !(target as Element).closest('[data-mark], [data-link], button, a, input, table');
-		// Beside the content, it's a scroll bar.
+		// Ignore presses to the right of the content, which are on the scroll bar.
 		const isInside = clientX < node.getBoundingClientRect().left + node.clientWidth;
 		start = pointerType === 'mouse' && button === 0 && isGround && isInside ? { x: clientX, y: clientY } : undefined;
-		// What draws the line should be there before it's long.
+		// Start loading the partition tool now, so that it's ready when the drag begins.
 		if (start) BREAKING.request().catch(() => {});
 	}
 
@@ -22,7 +25,7 @@ export const lineStart: Action<HTMLElement, (start: { x: number; y: number }) =>
 		if (!start || Math.hypot(event.clientX - start.x, event.clientY - start.y) < LEAST_PX) return;
 		const from = start;
 		start = undefined;
-		// Not a selection of the drawing's texts.
+		// Clear any text that the drag has selected.
 		getSelection()?.removeAllRanges();
 		onstart(from);
 	}

@@ -1,18 +1,21 @@
 import type { Action } from 'svelte/action';
 
-/** How long a finger stays on a mark until its menu opens. */
+/** How long a touch must be held to open a menu, in ms. */
 const LONG_PRESS_MS = 500;
-/** A finger that has gone further than this many pixels between two events is on its way elsewhere. */
+/** A long press is cancelled if the finger moves more than this many px between two events. */
 const STRAY_PX = 6;
 
 /**
- * With a finger: a tap on a mark (`data-machine`) lets it speak, a long press or a second tap opens its menu. A task's menu
- * says the same and more, so the first tap opens it. On the element
- * that holds the marks: what happens there it sees before they do. Takes what opens the menu.
+ * Svelte action that adds touch handling to a diagram's container. A tap focuses a `[data-machine]` element, which
+ * shows its explanation. A long press or a second tap opens its menu. Tasks open their menu on the first tap, because
+ * it includes the explanation.
  */
 export const longPress: Action<HTMLElement, (machine: string, mark: Element) => void> = (node, open) => {
 	let press: { mark: SVGElement; spoke: boolean; timer: ReturnType<typeof setTimeout> } | undefined;
-	/** The menu is open already: the click that ends the press must not close it. */
+	/**
+	 * True after a long press has opened the menu. The click that ends the press is then suppressed, so that it doesn't
+	 * close the menu.
+	 */
 	let swallow = false;
 
 	function release(): void {
@@ -45,7 +48,7 @@ export const longPress: Action<HTMLElement, (machine: string, mark: Element) => 
 		if (!swallow) press.mark.focus();
 	}
 
-	/** Where the browser knows the long press by itself it would open the menu a second time. */
+	/** Some browsers fire contextmenu on a long press. Suppress it, so that the menu doesn't open twice. */
 	function oncontextmenu(event: MouseEvent): void {
 		if (!press) return;
 		event.stopPropagation();
@@ -59,11 +62,14 @@ export const longPress: Action<HTMLElement, (machine: string, mark: Element) => 
 	node.addEventListener('pointermove', onpointermove);
 	node.addEventListener('click', onclick, first);
 	node.addEventListener('contextmenu', oncontextmenu, first);
-	// The element lives as long as the listeners do.
+	// The listeners don't need to be removed, because they're discarded with the element.
 	return { destroy: release };
 };
 
-/** The menu may open below the finger. Lifting it mustn't choose anything there. */
+/**
+ * Suppresses the click that ends a long press. Otherwise, it could activate a menu item that has appeared under the
+ * finger.
+ */
 function ignoreRelease(): void {
 	const ignore = (event: Event): void => {
 		event.stopPropagation();

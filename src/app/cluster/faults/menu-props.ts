@@ -1,14 +1,14 @@
 import type { Session } from '../../simulation/session/session.svelte.ts';
 
-/** What the menu of a mark in a diagram is given. */
+/** Props of the context menu of a diagram element. */
 export interface MenuProps {
 	session: Session;
-	/** '' for a mark that belongs to none. */
+	/** Name of the machine that the element belongs to, or '' if there's none. */
 	machine: string;
-	/** That of a machine, a link between two managers, a task, a volume, or failed requests. */
+	/** The diagram element that opened the menu: a machine, link, task, volume or failed request. */
 	mark: Element;
-	/** It offers faults. */
+	/** True if the menu offers to inject faults. */
 	canBreak: boolean;
-	/** @param isBack the focus goes back to the mark */
+	/** Called to close the menu. If `restoreFocus` is true, the focus returns to the element that opened it. */
 	onclose: (isBack: boolean) => void;
 }

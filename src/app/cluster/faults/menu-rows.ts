@@ -5,31 +5,38 @@ import { actsOf, type Act } from './node-acts.ts';
 import type { ValueFault } from './values.ts';
 import type { BreakingTexts } from '../../../languages/en/cluster/breaking.ts';
 
-/** What a menu shows: the machine's faults, its links to choose from, one link, or what there's no room for. */
+/**
+ * A page of a machine's menu: the main page, the list of links, the less common faults, or the link between machines
+ * `a` and `b`.
+ */
 export type Page = 'machine' | 'links' | 'more' | { a: string; b: string };
 
 export interface MenuRow {
-	/** Does the same as a click while the menu is open. */
+	/** The shortcut key that activates this item while the menu is open. */
 	key?: string;
 	icon: IconName;
 	text: string;
-	/** The words after `fault`. */
+	/** The arguments of the `fault` command that this item runs. */
 	fault?: string;
-	/** Opens another page of the menu. */
+	/** The submenu that this item opens. */
 	page?: Page;
-	/** Opens the choice of sides. */
+	/** True if this item opens the network partition dialog. */
 	isSplit?: true;
-	/** Opens the choice of a value. */
+	/** If set, this item opens a dialog that asks for the fault's value. */
 	value?: ValueFault;
 }
 
-/** Under a heading: what repairs comes first. */
+/** The items of a menu page, in two groups: items that repair faults, and items that inject them. */
 export interface MenuRows {
 	mends: MenuRow[];
 	breaks: MenuRow[];
 }
 
-/** @param task as for `actsOf` @param textOf names an act of the machine */
+/**
+ * Returns the items on the main page of a machine's menu.
+ * @param task the name of a running task that the menu offers to kill, or ''
+ * @param textOf returns the translated label of an action
+ */
 export function machineRows(
 	cluster: ClusterView,
 	machine: string,
@@ -63,13 +70,16 @@ export function machineRows(
 	return { mends, breaks };
 }
 
-/** undefined for what is among the machine's acts already */
+/** Returns the label for repairing a fault, or undefined if `machineActions` already has an item for that repair. */
 function undoText(broken: Broken, t: BreakingTexts): string | undefined {
 	if (broken.kind === 'port') return t.undo.port(broken.port);
 	return broken.kind === 'disk' || broken.kind === 'clock' ? t.undo[broken.kind] : undefined;
 }
 
-/** The other ends of a machine's connections, and what all machines send. */
+/**
+ * Returns the items of the links submenu: one per other machine, followed by faults that drop messages throughout the
+ * cluster.
+ */
 export function linksRows(cluster: ClusterView, machine: string, t: BreakingTexts): MenuRows {
 	const others = [...cluster.machines.keys()].filter((name) => name !== machine);
 	const { loss } = cluster.faults;
@@ -109,7 +119,7 @@ export function linkRows(cluster: ClusterView, { a, b }: { a: string; b: string 
 	return { mends: trouble ? [{ icon: 'check', text: t.healLink, fault: `heal ${pair}` }] : [], breaks };
 }
 
-/** What isn't in force yet of everything else. */
+/** Returns the menu items for port, disk, clock and registry faults, except for faults that are already active. */
 export function moreRows(cluster: ClusterView, machine: string, t: BreakingTexts): MenuRows {
 	const { ports, fullDisks, clocks, registry } = cluster.faults;
 	const breaks: MenuRow[] = (['7946', '4789', '2377', '443'] as const)

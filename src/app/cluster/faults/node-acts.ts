@@ -2,7 +2,7 @@ import type { ClusterView } from '../../../core/view/cluster.ts';
 import { conditionOf } from '../../../core/view/machine-mark.ts';
 import type { IconName } from '../../ui/icons/icons.ts';
 
-/** One row of a machine's menu that makes something happen. */
+/** An item in a machine's menu that injects or repairs a fault. */
 export interface Act {
 	key: 'K' | 'S' | 'P' | 'Z' | 'C' | 'R' | 'I';
 	word:
@@ -17,16 +17,17 @@ export interface Act {
 		| 'heal'
 		| 'offline'
 		| 'online';
-	/** The words after `fault`. */
+	/** The arguments of the `fault` command that this action runs. */
 	fault: string;
 	icon: IconName;
-	/** A fault of this kind is in force: the act takes it back. */
+	/** True if the action repairs an active fault. */
 	mends: boolean;
 }
 
 /**
- * What can befall `machine` now. Where a fault is in force its row turns into the cure.
- * @param task name of a running task that was clicked there, such as web.3
+ * Returns the fault actions currently available for a machine. If a fault is already active, the action that repairs it
+ * is returned instead.
+ * @param task the name of a running task that can be killed, such as web.3
  */
 export function actsOf(cluster: ClusterView, machine: string, task = ''): Act[] {
 	const condition = conditionOf(cluster, machine);
@@ -36,7 +37,7 @@ export function actsOf(cluster: ClusterView, machine: string, task = ''): Act[] 
 	const acts: Act[] = task
 		? [{ key: 'K', word: 'killTask', fault: `kill task ${task}`, icon: 'cross', mends: false }]
 		: [];
-	// Where no engine is installed there is none to stop.
+	// Only offer to stop or start Docker if the machine is on and has Docker installed.
 	if (condition !== 'off' && cluster.machines.get(machine)?.daemon !== 'none') {
 		acts.push(
 			condition === 'down'

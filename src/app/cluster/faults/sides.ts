@@ -3,13 +3,15 @@ export interface Point {
 	y: number;
 }
 
-/** The way of a line from one end to the other. */
 export interface Line {
 	from: Point;
 	to: Point;
 }
 
-/** Names on the left of a line that goes on at both ends, and on its right, as somebody sees them who walks along it. */
+/**
+ * Splits the named points into those to the left and those to the right of an infinite line, looking from `from`
+ * towards `to`.
+ */
 export function sidesOfLine({ from, to }: Line, places: ReadonlyMap<string, Point>): [string[], string[]] {
 	const sides: [string[], string[]] = [[], []];
 	for (const [name, { x, y }] of places) {
@@ -19,7 +21,7 @@ export function sidesOfLine({ from, to }: Line, places: ReadonlyMap<string, Poin
 	return sides;
 }
 
-/** Where the line would leave a box of this size if it went on. */
+/** Extends a line in both directions, far enough to cross the whole of a box with the given size. */
 export function throughBox({ from, to }: Line, width: number, height: number): Line {
 	const dx = to.x - from.x;
 	const dy = to.y - from.y;
@@ -30,7 +32,10 @@ export function throughBox({ from, to }: Line, width: number, height: number): L
 	};
 }
 
-/** The middle of each machine in a drawing: of its first mark, as its tasks have marks with its name, too. */
+/**
+ * Returns the centre of each machine in a diagram, in viewport coordinates. Uses the first matching element, because a
+ * machine's tasks have the same `data-machine` value.
+ */
 export function machinePlaces(drawing: Element, names: readonly string[]): Map<string, Point> {
 	const places = new Map<string, Point>();
 	for (const name of names) {

@@ -7,21 +7,24 @@ import type { VolumeMark } from '../../../core/view/volumes.ts';
 import type { Obstacle } from '../../../languages/en/cluster/breaking.ts';
 import { quoteArguments } from '../../../core/formats/shell-quote.ts';
 
-/** A command that looks at something and changes nothing, with a machine on which it works; or why there's none. */
+/** A read-only command that a menu offers, with the machine to run it on, or the reason why it can't run. */
 export type Look = { what: 'error' | 'state' | 'logs' | 'inspect' | 'files' } & (
 	{ machine: string; command: string } | { obstacle: Obstacle }
 );
 
-/** So many lines of a log fit into the terminal. */
+/** Number of log lines to request, chosen so that they fit into the terminal. */
 const TAIL = 15;
 
-/** @param preferred machines, beginning with the one whose terminal is in view */
+/**
+ * Returns the commands that show a task's state or error, its logs and its details.
+ * @param preferred the machines to run them on, in order of preference
+ */
 export function looksAtTask(cluster: ClusterView, task: TaskMark, preferred: readonly string[]): Look[] {
 	const reachable = reachableManagers(cluster);
 	const managers = [...preferred.filter((name) => reachable.includes(name)), ...reachable];
 	const manager = managers.find((name) => !isBusy(cluster, name)) ?? managers[0];
 	const era = cluster.machines.get(manager ?? '')?.era ?? '';
-	// 1.12 has no `service logs`, and no `--format` for `service ps`. By 17.05, both were there.
+	// Docker 1.12 has neither `service logs` nor `service ps --format`. Both are available in 17.05 and later.
 	const isOld = isOlder(era.replace(/-.*/, ''), '17.05');
 	const id = shortId(task.id);
 	const onManager = (what: Look['what'], command: string): Look =>
@@ -35,7 +38,8 @@ export function looksAtTask(cluster: ClusterView, task: TaskMark, preferred: rea
 		? `docker inspect --format '{{.Status.Err}}' ${id}`
 		: `${ps} --no-trunc --filter id=${id} --format '{{.Error}}'`;
 	const first = task.err === '' ? onManager('state', `${ps} --filter id=${id}`) : onManager('error', error);
-	// A node knows its own containers, also when it's cut off or no manager answers.
+	// Fall back to the task's own node, which can show its containers even if it's partitioned or no manager is
+	// reachable.
 	const hasContainer = task.container !== '';
 	const needsNode = manager === undefined || isOld || !isListening(cluster, task.node);
 	const logs: Look = !hasContainer
@@ -53,7 +57,7 @@ export function looksAtTask(cluster: ClusterView, task: TaskMark, preferred: rea
 export function looksAtVolume(cluster: ClusterView, { machine, name, kind }: VolumeMark): Look[] {
 	if (name.startsWith('/')) return [on(cluster, machine, 'files', quoteArguments(['ls', '-l', name]))];
 	const inspect = on(cluster, machine, 'inspect', `docker volume inspect ${name}`);
-	// The files of an NFS volume are only there while a container is using it.
+	// Don't offer to list the files of an NFS volume, because it's only mounted while a container uses it.
 	if (kind === 'shared') return [inspect];
 	return [on(cluster, machine, 'files', `ls -l /var/lib/docker/volumes/${name}/_data`), inspect];
 }
@@ -65,7 +69,7 @@ function on(cluster: ClusterView, machine: string, what: Look['what'], command: 
 	return isBusy(cluster, machine) ? { what, obstacle: { why: 'busy', machine } } : { what, machine, command };
 }
 
-/** Those that the leader hears from, as long as they're a majority. */
+/** Returns the leader and the managers that it can reach, or an empty list if they don't form a quorum. */
 function reachableManagers(cluster: ClusterView): string[] {
 	const all = cluster.managers();
 	const reachable = all.filter(
@@ -76,7 +80,7 @@ function reachableManagers(cluster: ClusterView): string[] {
 	return hasLeader && reachable.length > all.length / 2 ? reachable : [];
 }
 
-/** Whether the leader can reach the machine's engine. */
+/** Returns true if the leader can reach the machine's Docker engine. */
 function isListening(cluster: ClusterView, machine: string): boolean {
 	const { condition, away, state } = markOfMachine(cluster, machine, 'worker');
 	return condition === 'up' && away === '' && state !== 'down' && state !== 'none';

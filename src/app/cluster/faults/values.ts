@@ -1,9 +1,9 @@
 import { FAULT_LIMITS } from '../../../core/world/fault-limits.ts';
 
-/** A fault whose value people choose themselves. */
+/** A fault that needs a value from the user, such as a delay. */
 export interface ValueFault {
 	kind: 'delay' | 'loss' | 'clock' | 'registry';
-	/** The words before the value: 'delay mgr1-mgr2' */
+	/** The `fault` arguments that precede the value, such as 'delay mgr1-mgr2'. */
 	words: string;
 }
 
@@ -12,16 +12,16 @@ export type Unit = 'ms' | 's' | 'm' | 'h' | 'd' | '%' | 'x';
 interface Range {
 	unit: Unit;
 	least: number;
-	/** Without a number, there's no limit. */
+	/** The largest allowed value, or undefined if there's no limit. */
 	most?: number;
-	/** The slider ends here. Larger values can be typed. */
+	/** The slider's maximum. Larger values can still be typed into the text field. */
 	often: number;
 	hasFractions?: true;
 }
 
 const { clockDays, lossPercent, slowness } = FAULT_LIMITS;
 
-/** Values as the fault command takes them, for each unit that they can have. */
+/** The ranges of values that the `fault` command accepts, for each kind of fault and each unit. */
 export const RANGES: Readonly<Record<ValueFault['kind'], readonly [Range, ...Range[]]>> = {
 	delay: [
 		{ unit: 'ms', least: 0, often: 1000 },
@@ -37,7 +37,7 @@ export const RANGES: Readonly<Record<ValueFault['kind'], readonly [Range, ...Ran
 	registry: [{ unit: 'x', least: slowness.least, most: slowness.most, often: 100 }]
 };
 
-/** Where the choice begins. */
+/** The value and unit that the dialog starts with, for each kind of fault. */
 export const FIRST: Readonly<Record<ValueFault['kind'], { text: string; unit: Unit }>> = {
 	delay: { text: '500', unit: 'ms' },
 	loss: { text: '50', unit: '%' },
@@ -49,14 +49,14 @@ export function rangeOf(kind: ValueFault['kind'], unit: Unit): Range {
 	return RANGES[kind].find((range) => range.unit === unit) ?? RANGES[kind][0];
 }
 
-/** What somebody typed, with the digits and the point that the fault command takes: '１２,5' → '12.5' */
+/** Normalises a typed number to ASCII digits and a decimal point. For example, '１２,5' becomes '12.5'. */
 export function plainNumber(typed: string): string {
 	return typed.normalize('NFKC').trim().replace(',', '.');
 }
 
 /**
- * The words after `fault`; undefined if the command wouldn't take the value.
- * @param isBehind only for clocks
+ * Returns the complete arguments of the `fault` command, or undefined if the typed value is invalid.
+ * @param isBehind for clock faults, true to set the clock back instead of forward
  */
 export function wordsOf({ kind, words }: ValueFault, typed: string, unit: Unit, isBehind: boolean): string | undefined {
 	const { least, most = Infinity, hasFractions } = rangeOf(kind, unit);

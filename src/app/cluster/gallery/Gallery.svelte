@@ -1,6 +1,6 @@
-<!-- @component
-Every case of test/cases in every diagram it is for, at each size, theme and language; one at a time with `?case=…&diagram=…`.
-For those who work on the diagrams; no part of the site.
+<!--
+	@component A development page that shows the diagrams for every case in test/cases, at any size, theme and language.
+	Use `?case=…&diagram=…` to show a single diagram.
 -->
 <script lang="ts">
 	import { CASES, viewOf, type Case } from '../../../../test/cases/cases.ts';
@@ -19,7 +19,7 @@ For those who work on the diagrams; no part of the site.
 	let log = $state(query.has('log'));
 	let beliefs = $state(query.has('beliefs'));
 	let said = $state('');
-	/** How many events have happened in a replay; undefined: all. */
+	/** Number of events applied so far during a replay, or undefined to apply all events. */
 	let upTo = $state<number | undefined>();
 	const only = query.get('case');
 	const onlyDiagram = query.get('diagram');
@@ -32,7 +32,7 @@ For those who work on the diagrams; no part of the site.
 		document.body.style.overflow = 'auto';
 	});
 
-	/** Lets the end of a case happen again, ten events a second. */
+	/** Replays the last 40 events, at ten events per second. */
 	function replay(): void {
 		const most = Math.max(...shown.map(({ name }) => built.get(name)!.events.length));
 		playing = true;

@@ -1,4 +1,7 @@
-<!-- @component The way back from the past. A test's copy has its own way back, below the goals. -->
+<!--
+	@component The button that returns from history to the present. It's hidden while a test's copy of the cluster is
+	shown, because that view has its own button.
+-->
 <script lang="ts">
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';

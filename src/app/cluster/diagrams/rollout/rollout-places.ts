@@ -24,21 +24,24 @@ export interface RolloutRoom {
 	width: number;
 	height: number;
 	size: DiagramSize;
-	/** How much of the first line's right end is taken by controls. */
+	/** Width, in px, to keep free for the controls to the right of the title. */
 	reserved: number;
 }
 
 export const PAD = 12;
 export const TITLE_PX = 13;
-/** To the right of the time axis, for countdowns and reasons. */
+/** Width, in px, of the margin to the right of the chart, where countdowns and failure reasons are shown. */
 const NOTES = 190;
 const UPDATE_ROW = 24;
 const AXIS = 20;
 const SHORTEST_AXIS_MS = 15_000;
-/** A timer that runs for longer than this doesn't squeeze what has happened. */
+/**
+ * How far the time axis may extend into the future for a running timer. The limit stops long timers from compressing
+ * the rest of the chart.
+ */
 const LOOK_AHEAD_MS = 20_000;
 
-/** Where everything in the Rollout diagram is. It's laid out from top to bottom. */
+/** Computes the positions of all elements of the Rollout diagram, from top to bottom. */
 export class RolloutPlaces {
 	readonly scale: ScaleLinear<number, number>;
 	readonly labels = new Labels();
@@ -48,13 +51,13 @@ export class RolloutPlaces {
 	readonly bars: { bar: LifeBar; place: BarPlace }[] = [];
 	readonly strips: { row: VisitorsRow; y: number; served: Span[]; failed: Span[]; waited: Span[] }[] = [];
 	readonly legend: { key: LegendKey; x: number; y: number }[] = [];
-	/** Times of pauses and rollbacks. */
+	/** The horizontal ranges during which the update was paused or rolling back. */
 	readonly bands: Span[];
 	readonly grid: number[] = [];
-	/** Of the part that has the time axis. */
+	/** The y coordinate at which the plot area starts. */
 	readonly top: number;
 	readonly bottom: number;
-	/** Grows while it's laid out. */
+	/** Total height in px. During layout, it's also the y coordinate of the next line. */
 	height = 8;
 	private readonly words: Words['rollout'];
 	private readonly edge: number;
@@ -81,7 +84,8 @@ export class RolloutPlaces {
 						max(names, (name) => widthOf(name))!
 					) + 10);
 		this.scale = scaleLinear(domainOf(rollout), [left, this.edge - (this.hasNotes ? NOTES : 0)]).clamp(true);
-		// In a long restart loop, the pause may have begun before what's shown.
+		// If no status change is in the visible range, use the current status throughout. This happens in long restart
+		// loops, when the update paused earlier.
 		const states = rollout.flags.length > 0 ? rollout.flags : [{ t: rollout.from, state: rollout.status }];
 		this.bands = states.flatMap(({ t, state }, i): Span[] =>
 			isAlarm(state) ? [[this.x(t), this.x(states[i + 1]?.t ?? rollout.to)]] : []
@@ -110,7 +114,7 @@ export class RolloutPlaces {
 
 	readonly x = (t: number): number => Math.round(this.scale(t) * 2) / 2;
 
-	/** @returns its middle */
+	/** Appends a line of the given height, and returns the y coordinate of its centre. */
 	private nextLine(height: number): number {
 		this.height += height;
 		return this.height - height / 2;
@@ -150,7 +154,7 @@ export class RolloutPlaces {
 		const { rollout, words, labels, x } = this;
 		const y = this.nextLine(UPDATE_ROW) - 2;
 		this.rowName([words.updateRow], y);
-		// Pauses and rollbacks get their tags first. A tag is to the right of its moment, or else to the left.
+		// Place the labels of pauses and rollbacks first. Each label goes on whichever side of its marker is free.
 		for (const { t, state } of [...rollout.flags].sort((a, b) => Number(isAlarm(b.state)) - Number(isAlarm(a.state)))) {
 			const width = widthOf(words.flags[state]) + 14;
 			const isFree = (from: number): boolean =>
@@ -162,7 +166,7 @@ export class RolloutPlaces {
 			this.flags.push({ t, state, x: x(t), y, tag: from === undefined ? undefined : [from, from + width] });
 			if (from !== undefined) labels.block(from, from + width, y);
 		}
-		// Tasks that are updated together have a delay each. One stands for all that overlap.
+		// Tasks that are updated in parallel each have their own delay. If the delays overlap, draw only the first.
 		const shown: Wait[] = [];
 		for (const wait of rollout.waits) if (wait.from >= (shown.at(-1)?.to ?? 0)) shown.push(wait);
 		for (const wait of shown) {
@@ -174,13 +178,16 @@ export class RolloutPlaces {
 		if (this.hasNotes) labels.put([countdown(rollout.waits, rollout, this.language)], [after, this.edge], y, 'strong');
 	}
 
-	/** A slot has a lane for each of its tasks if there's room, and otherwise one for all. */
+	/**
+	 * Lays out one row per slot. A slot's tasks get separate lanes if there's enough height, and otherwise share one
+	 * lane.
+	 */
 	private placeRows(room: number): void {
 		const { rollout, labels, x } = this;
 		const { rows } = rollout;
 		const lanes = rows.map(({ bars }) => lanesOf(bars));
 		const counts = lanes.map((row) => max(row)! + 1);
-		// During an update, each slot is going to need a second lane.
+		// During an update, reserve a second lane per slot for the replacement task.
 		const needed = sum(counts, (count) => Math.max(count, rollout.status === 'updating' ? 2 : 1));
 		const roomy = (room - rows.length * 3) / needed;
 		const isSmall = this.room.size === 'peek';
@@ -217,7 +224,10 @@ export class RolloutPlaces {
 		}
 	}
 
-	/** @param limit where the next task in its lane begins */
+	/**
+	 * Places the labels inside and after a task's bar.
+	 * @param limit the x coordinate at which the next task in the same lane starts
+	 */
 	private labelBar(bar: LifeBar, { phases, span, y, brackets }: BarPlace, limit: number): void {
 		const { words, labels, x } = this;
 		const names = [words.bar(bar), bar.version || bar.machine];
@@ -248,7 +258,7 @@ export class RolloutPlaces {
 		const y = this.nextLine(LINE) + 1;
 		const [from = 0, to = 0] = this.scale.domain();
 		const step = Math.max(1000, tickStep(from, to, (x(to) - x(from)) / 8));
-		// How long those who failed had been waiting.
+		// The time ranges that slow requests spent waiting before they failed.
 		const waited = row.failures.filter(({ ms }) => ms > MOMENT_MS).map(({ t, ms }): Span => [x(t - ms), x(t)]);
 		const strip = { row, y, waited, served: [] as Span[], failed: [] as Span[] };
 		for (const t of range(Math.floor(from / step) * step, rollout.to + 1, step)) {
@@ -288,7 +298,7 @@ export class RolloutPlaces {
 		}
 	}
 
-	/** It only explains what's in the picture. */
+	/** Returns the legend's entries, wrapped into lines. Only symbols that appear in the chart are included. */
 	private legendLines(): { key: LegendKey; text: string; x: number }[][] {
 		const used = new Set<LegendKey>();
 		for (const bar of this.rollout.rows.flatMap(({ bars }) => bars)) {
@@ -315,11 +325,14 @@ export class RolloutPlaces {
 
 export const isAlarm = (state: string): boolean => state.endsWith('paused') || state === 'rollback_started';
 
-/** While things are happening, the axis grows in a few large steps, so that bars mostly stay where they are. */
+/**
+ * Returns the start and end of the time axis. During a rollout, the axis grows in a few large steps, so that the bars
+ * rarely move.
+ */
 function domainOf({ from, to, isLive, waits, rows }: Rollout): [number, number] {
 	if (!isLive) return [from, Math.max(to, from + 1)];
 	const timers = [...waits, ...rows.flatMap(({ bars }) => bars.flatMap((bar) => bar.waits))];
-	// A grace period that was cut short counts in full, or the axis would shrink again.
+	// Count a stop grace period at its full length even if it ended early, so that the axis doesn't shrink again.
 	const needed =
 		Math.max(
 			to,
