@@ -1,4 +1,4 @@
-// What a service is for, as far as its name, its image and its command show. Hints overrule these guesses.
+// Heuristics that guess a service's purpose from its name, image and command. The user's hints override them.
 import type { ServiceConfig } from '../docker/compose/types.ts';
 
 const word = (choices: string): RegExp => new RegExp(`(?<![a-z])(${choices})(?![a-z])`, 'i');
@@ -9,14 +9,14 @@ const MIGRATES = word(
 const SETS_UP = word(
 	'init(db|iali[sz]er?)?|setup|bootstrap|provision(er)?|configurator|create\\w*|install(er)?|fixtures|restore|one-?(off|shot)'
 );
-/** Clients that send something to a store and end. */
+/** Matches client commands that send something to a data store and then exit. */
 const ASKS_ONCE =
 	/^(\S*sh)?\s*(\S*\/)?(psql|pg_restore|mongo(sh|restore|import)|cqlsh|kafka-topics|(mc )?mb|mc (policy|anonymous))\b/;
 const KEEPS_RUNNING = word('serve|server|runserver|start|worker|[gu]+[nv]icorn|daemon|while|infinity|tail -f');
 const SCHEDULES = word(
 	'(celery)?beat|schedul(er|e)|cron(d|jobs?|tab)?|supercronic|ofelia|clock(work)?|watchtower|shepherd|autoscaler|certbot|acme|backups?|bot|singleton|vault|zabbix-(server|proxy)'
 );
-/** A variable that switches scheduled work on, such as `ENABLE_SCHEDULER=true`. */
+/** Matches a variable that enables scheduled work, such as `ENABLE_SCHEDULER=true`. */
 const ENABLES_SCHEDULE =
 	/^(?!\w*(DISABLE|SKIP)|(\w*_)?NO_)(\w*_)?(SCHEDULER|CRON(JOBS?)?|BEAT)(_\w*)?=(true|1|yes|on)$/im;
 const STORES = word(
@@ -26,7 +26,10 @@ const GETS_CERTIFICATES = /\bacme[.:\]]|_ACME_|--acme\b/i;
 const TOOLS = word(
 	'visualizer|portainer|swarmpit|cadvisor|exporter|prometheus|alertmanager|pushgateway|grafana|loki|promtail|tempo|jaeger(tracing)?|zipkin|otel|opentelemetry|kibana|logstash|fluentd?|telegraf|netdata|dozzle|zabbix|nagios|icinga|graylog|sonarqube|jenkins|cerebro|dejavu|chronograf|glances|akhq|dbgate|cloudbeaver|bull-?board|swagger-ui|registry-ui|alloy|seq|unsee|karma|adminer|phpmyadmin|pgadmin|pgweb|mongo-express|redis-?(commander|insight)|kafka-ui|kafdrop|flower|mail(hog|pit|catcher|dev)|certbot|(acme|http)-challenge|socket-proxy|swarm-(listener|dashboard)'
 );
-/** Of Logstash, Kibana, Alertmanager and Jaeger, which people often build into images of their own. */
+/**
+ * Default ports of Logstash, Kibana, Alertmanager and Jaeger. These tools often run from custom images, so the image
+ * name isn't enough.
+ */
 const TOOL_PORTS = [5044, 5601, 9093, 16_686];
 const FOR_STAFF = word('admin|agent|monitor(ing)?|metrics|dev|staging|debug|mock');
 const LISTS_SERVICES = word(
@@ -44,19 +47,19 @@ const SERVERS = /entrypoint\.sh|(^|exec |[;&] *)postgres\b|\b(mysqld|mariadbd|mo
 const commandOf = ({ entrypoint, command }: ServiceConfig): string =>
 	[...(entrypoint ?? []), ...(command ?? [])].join(' ');
 
-/** Without its registry and its tag. */
+/** Returns the image name without its registry, tag or digest. */
 const repositoryOf = ({ image = '' }: ServiceConfig): string =>
 	image.replace(/^[^/]*[.:][^/]*\//, '').replace(/[:@].*/, '');
 
 const namesOf = (name: string, config: ServiceConfig): string => `${name} ${repositoryOf(config).split('/').at(-1)!}`;
 
-/** Its command and its variables, each on a line. */
+/** Returns a service's command and environment variables as text, one per line. */
 export const settingsOf = (config: ServiceConfig): string =>
 	[commandOf(config), ...[...(config.environment ?? [])].map((pair) => pair.join('='))].join('\n');
 
-/** For a service that visitors don't reach. */
+/** Guesses whether a service is a one-off job, such as a migration. Only call this for services that serve no site. */
 export function looksLikeJob(name: string, config: ServiceConfig): boolean {
-	// In `migrate && serve`, only the last command counts.
+	// Only check the last command, so that `migrate && serve` counts as a server.
 	const commands = commandOf(config).split(/&&|;|\n/);
 	const last = (commands.findLast((one) => !/^\s*(echo\b|exit\b|$)/.test(one)) ?? '').replace(/ --?\w\S*/g, '');
 	if (config.deploy?.labels?.has('swarm.cronjob.schedule')) return true;
@@ -67,19 +70,22 @@ export function looksLikeJob(name: string, config: ServiceConfig): boolean {
 	return MIGRATES.test(last) || /migrat/i.test(name);
 }
 
-/** Whether a service starts its image's own server, at most with other options. */
+/** Returns true if a service runs its image's default server, possibly with different options. */
 export const runsUsualProgram = (config: ServiceConfig): boolean =>
 	/^($|-|(\S*\/)?(nginx|httpd|httpd-foreground|traefik|whoami)( |$))/.test(commandOf(config));
 
-/** Whether a service's command is a script or a tool, rather than a server. */
+/** Returns true if a service's command looks like a script or tool rather than a server. */
 export const runsScript = (config: ServiceConfig): boolean =>
 	!runsUsualProgram(config) && !SERVERS.test(commandOf(config)) && !KEEPS_RUNNING.test(commandOf(config));
 
-/** It has a database's image for the sake of its tools. */
+/** Returns true if a service only runs a client tool, such as psql, and no database server. */
 export const isClient = (config: ServiceConfig): boolean =>
 	CLIENTS.test(commandOf(config)) && !SERVERS.test(commandOf(config));
 
-/** A second task would do the same work again, or have another state. @param settings also those in its files */
+/**
+ * Guesses whether a service must run as a single task, because a second would repeat its work or have separate state.
+ * @param settings the text of the service's command, variables and configuration files
+ */
 export const worksAlone = (name: string, config: ServiceConfig, settings: string): boolean =>
 	SCHEDULES.test(`${namesOf(name, config)} ${commandOf(config)}`) ||
 	(STORES.test(namesOf(name, config)) &&
@@ -90,19 +96,22 @@ export const worksAlone = (name: string, config: ServiceConfig, settings: string
 	/celery.* -B\b/.test(commandOf(config)) ||
 	(repositoryOf(config).includes('traefik') && GETS_CERTIFICATES.test(settings));
 
-/** Its pages are for operators. */
+/** Guesses whether a service is an admin or monitoring tool, rather than something for end users. */
 export const isTool = (name: string, config: ServiceConfig): boolean =>
 	FOR_STAFF.test(name) ||
 	TOOLS.test(`${name} ${repositoryOf(config)}`) ||
 	(config.ports ?? []).some(({ target = 0 }) => TOOL_PORTS.includes(target));
 
-/** It asks its node's Docker for things that only a manager knows. */
+/** Returns true if a service seems to use the local Docker socket for API calls that only work on a manager. */
 export function needsManager(config: ServiceConfig, settings: string): boolean {
 	const hasSocket = config.volumes?.some(({ source = '' }) => /^(\/var)?\/run(\/docker\.sock|\/)?$/.test(source));
 	if (!hasSocket || /(endpoint|-H|DOCKER_HOST)\W+tcp:|CADDY_DOCKER_MODE=server/i.test(settings)) return false;
 	return LISTS_SERVICES.test(repositoryOf(config)) || ASKS_MANAGER.test(settings);
 }
 
-/** Its tasks may copy their data to each other, which isn't simulated. */
+/**
+ * Returns true if the settings suggest that the service replicates data between its tasks. Such replication isn't
+ * simulated.
+ */
 export const mayReplicate = (config: ServiceConfig, settings: string): boolean =>
 	JOINS_OTHERS.test(`${repositoryOf(config)} ${config.hostname ?? ''} ${settings}`);

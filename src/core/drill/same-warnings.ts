@@ -6,7 +6,10 @@ export type Group = [first: Finding, ...others: Finding[]];
 export const grouped = (findings: readonly Finding[], keyOf: (found: Finding) => unknown): Group[] =>
 	[...groupBy(findings, keyOf).values()] as Group[];
 
-/** Warnings with the same key only differ in their services, nodes and figures, so a report says them once. */
+/**
+ * Returns a key for grouping warnings that differ only in service, node and numbers. The report explains each group
+ * once.
+ */
 export function warningKey(found: Finding): unknown {
 	const { level, kind, cause, name, service } = found;
 	if (level === 'error' || service === '') return found;

@@ -16,52 +16,55 @@ import {
 } from './roles.ts';
 import { entriesOf, type StackFile } from './stack-file.ts';
 
-/** A place where a service keeps something that it would miss. */
+/** A mount or container path in which a service stores data. */
 export interface DataMount {
 	target: string;
-	/** As the file names it; '' for an anonymous volume. */
+	/** The volume name or host path, or '' for an anonymous volume. */
 	source: string;
 	type: 'volume' | 'bind' | 'anonymous';
-	/** False for caches, and for folders that it may only be reading. */
+	/** True if losing the data would be a problem. False for caches and for folders that may only be read. */
 	matters: boolean;
-	/** The image, its owner or the path says that data is written there. */
+	/** True if the image, a hint or the path shows that the service writes data here. */
 	isCertain: boolean;
-	/** Its name is a template that gives each task another one. */
+	/** True if the volume name is a template that gives each task its own volume. */
 	isPerTask?: boolean;
-	/** Set if it's a database file that no mount covers. */
+	/** The embedded database file, if this entry stands for a file outside all mounts. */
 	file?: DatabaseFile;
 }
 
-/** A service of the stack, as the drill sees it. */
+/** A service from the stack file, with the properties that the drill has inferred. */
 export interface Service {
 	name: string;
 	config: ServiceConfig;
-	/** As it's written in the file, with its variables filled in. */
+	/** The service's YAML after variable interpolation. */
 	written: YamlMap;
 	image: ImageTraits;
-	/** It's meant to end. */
+	/** True if the service is expected to exit. */
 	isJob: boolean;
 	isGlobal: boolean;
-	/** Only what's on the node's own disk. */
+	/** Data mounts on the node's local disk. */
 	data: DataMount[];
-	/** What's on storage that all nodes share. */
+	/** Data mounts on storage that all nodes share. */
 	shared: DataMount[];
-	/** A second task would split its data or do its work twice, so it can't avoid a gap when a task is replaced. */
+	/**
+	 * True if a second task would split the service's data or repeat its work. Such a service can't be updated without
+	 * downtime.
+	 */
 	runsAlone: boolean;
-	/** Its pages are for operators, so no visitor is harmed while it's down. */
+	/** True for admin and monitoring tools, whose downtime doesn't affect end users. */
 	isTool: boolean;
 	needsManager: boolean;
-	/** Its tasks seem to form a cluster of their own. */
+	/** True if the service's tasks seem to replicate data among themselves. */
 	mayReplicate: boolean;
 	hints: Hints;
 }
 
-/** Containers mount these to look at the machine. */
+/** Matches system paths, which containers mount to inspect the host rather than to store data. */
 const SYSTEM = /^\/(?:$|(?:bin|boot|dev|etc|lib|proc|run|sbin|sys|tmp|usr|var\/(?:lib\/docker|log|run))(?:\/|$))/;
 const DISPOSABLE = /(^|[/_.-])(cache|caches|tmp|temp|logs?|node_modules|static(files)?|sock(ets?)?)([/_.-]|$)/i;
 const PRECIOUS = /upload|media|attachment|sqlite|acme|letsencrypt/i;
 const DATABASE_PATH = /^\/(var\/(lib\/(mysql|postgresql)|opt\/mssql)|data\/db|usr\/share\/elasticsearch\/data)(\/|$)/;
-/** What they hold is usually on its way to somewhere else. */
+/** Matches caches, queues and similar images, whose data is usually transient. */
 const PASSING = /redis|valkey|rabbitmq|kafka|zookeeper|mosquitto|consul/;
 const SHARED_PATH = /(^|[/_.-])(nfs|gluster|ceph|efs|juicefs|moosefs|seaweed|shared?([/_.-]|$))/i;
 
@@ -69,13 +72,13 @@ export const isSystemPath = (path: string): boolean => SYSTEM.test(path);
 export const isSharedPath = (path: string): boolean => !isSystemPath(path) && SHARED_PATH.test(path);
 export const looksLikeFile = (path: string): boolean => /[^/]\.(?!d$)\w+$|\/(Caddyfile|\.env|\.ht\w+)$/.test(path);
 
-/** Whether every node would get the same data: from a server, or through a plugin. */
+/** Returns true if a volume has the same data on every node, through a file server or volume plugin. */
 export function isSharedVolume({ driver = 'local', driver_opts: options }: VolumeConfig = {}): boolean {
 	if (driver !== 'local') return true;
 	return /nfs|cifs|smb|ceph|gluster/.test(options?.get('type') ?? '') || isSharedPath(options?.get('device') ?? '');
 }
 
-/** In the order of the file. */
+/** Analyses each service in the stack file, and returns them in file order. */
 export function servicesOf(file: StackFile, read: (path: string) => string | undefined): Service[] {
 	return entriesOf(file.filled['services']).map(([name, written]) => {
 		const config = file.loaded.services.get(name)!;
@@ -91,7 +94,7 @@ export function servicesOf(file: StackFile, read: (path: string) => string | und
 			!/appendonly\W+yes/.test(settings) &&
 			(DISPOSABLE.test(name) || /allkeys-/.test(settings));
 		const mounts = withDatabaseFiles(mountsOf(config, image, hints, file, settings), config, hints)
-			// An agent on each node keeps notes about that node.
+			// Ignore a per-node agent's mounts unless they certainly hold data, because its state only concerns that node.
 			.filter(({ isCertain }) => isCertain || !isAgent)
 			.map((mount) => (isCache && !hints.data ? { ...mount, matters: false } : mount));
 		const isShared = ({ type, source }: DataMount): boolean =>
@@ -99,14 +102,14 @@ export function servicesOf(file: StackFile, read: (path: string) => string | und
 		const hasState = mounts.some((mount) => mount.matters || (mount.isCertain && mount.type === 'anonymous'));
 		const isProxied = [...(labels?.keys() ?? [])].some((key) => /rule$|port$|^caddy/.test(key));
 		const isVisited = config.ports !== undefined || isProxied;
-		// Visitors wouldn't know which ones Swarm has picked.
+		// A service that only publishes random ports can't be meant for end users.
 		const hasRandomPorts =
 			!isProxied && image.knows === 'nothing' && config.ports?.every(({ published }) => !published) === true;
 		const isOwnTask = image.knows === 'nothing' && !image.database && !(hasState && config.healthcheck);
 		const isOneOff = restart?.condition === 'none' && (isOwnTask || runsScript(config));
 		const isServer = image.database !== undefined && !config.command && !config.entrypoint;
 		const seemsJob = !isVisited && !isServer && (isOneOff || looksLikeJob(name, config));
-		// Whoever spells that out for their own program may know that it can't run twice.
+		// An explicit `stop-first` on the user's own image suggests that the program can't run twice.
 		const stopsFirst = image.knows === 'nothing' && config.deploy?.update_config?.order === 'stop-first';
 		const seemsAlone = (isGlobal || replicas === 1) && (hasState || stopsFirst || worksAlone(name, config, settings));
 		return {
@@ -127,11 +130,11 @@ export function servicesOf(file: StackFile, read: (path: string) => string | und
 	});
 }
 
-/** The source of each mount, before Docker has made it absolute. */
+/** Returns the source of each mount as written, before Docker makes it absolute. */
 export const sourcesIn = (written: YamlMap): string[] =>
 	[written['volumes'] ?? []].flat().map((entry) => String(isMap(entry) ? entry['source'] : entry).split(':')[0]!);
 
-/** The texts of its configs and mounted files, without comments. */
+/** Returns the contents of a service's configs and bind-mounted files, with comments removed. */
 function settingFiles(
 	config: ServiceConfig,
 	written: YamlMap,
@@ -170,7 +173,7 @@ function mountsOf(
 		hints.data ??
 		image.volumes.filter((path) => !DISPOSABLE.test(path) && !/.\/conf|^\/etc|gradle|lib\/docker$/.test(path));
 	const overlap = (one: string, other: string): boolean => isIn(one, other) || isIn(other, one);
-	// A database can be told to use another folder.
+	// Look for settings that change the data directory, such as PGDATA.
 	const moved = [
 		...settings.matchAll(
 			/(?:PGDATA|data[-_]?dir(?:ectory)?|dbpath|(?:--|^)dir|--store|path\.data|tsdb\.path|(?:^|minio )server)[=: ]+["']?(\/[\w./-]+)/gim
@@ -185,7 +188,8 @@ function mountsOf(
 		const isOwn = own.some((path) => overlap(path, target));
 		if (read_only || (hints.data && !isOwn)) return [];
 		const matters = hints.data !== undefined || (!DISPOSABLE.test(source) && !DISPOSABLE.test(target));
-		// Only a proxy that gets certificates writes to their folder. Others read it.
+		// A path such as `letsencrypt` only implies written data for Traefik and unknown images. Other known images just
+		// read certificates from it.
 		const isCertain = isOwn || (PRECIOUS.test(target) && (image.knows === 'nothing' || image.isTraefik));
 		const isPerTask = /\{\{.*\.Task\./.test(file.loaded.volumes.get(source)?.name ?? source);
 		const mount = { target, source, matters, isCertain, isPerTask };
@@ -196,7 +200,8 @@ function mountsOf(
 		return image.knows === 'nothing' ? [{ ...mount, type, matters: matters && /data/i.test(target) }] : [];
 	};
 	const mounted = volumes.flatMap(mountOf);
-	// Another vendor's image of a program may keep its data somewhere else.
+	// Trust the existing data mount over our guessed path, because another vendor's image may use a different data
+	// directory.
 	if (!hints.data && !hints.volumes && image.inContainer.length > 0 && mounted.some(({ matters }) => matters))
 		return mounted;
 	const anonymous = own
@@ -204,12 +209,12 @@ function mountsOf(
 			(path) => !volumes.some(({ target = '' }) => overlap(path, target) && (target === path || !looksLikeFile(target)))
 		)
 		.map((target): DataMount => ({ target, source: '', type: 'anonymous', matters: isLoss, isCertain: true }));
-	// If a database's files aren't in its volume, that's mounted in the wrong place and has nothing to lose.
+	// If a database's files are outside its volume, the volume is mounted at the wrong path and holds no data.
 	const isMisplaced = isLoss && anonymous.length > 0;
 	return [...mounted.filter(({ isCertain }) => isCertain || !isMisplaced), ...anonymous];
 }
 
-/** Adds the first database file that's outside all mounts, and so only lasts as long as its container. */
+/** Adds an entry for the first database file outside all mounts. Such a file is lost with its container. */
 function withDatabaseFiles(mounts: DataMount[], config: ServiceConfig, hints: Hints): DataMount[] {
 	if (hints.data) return mounts;
 	const folders = [...mounts, ...(config.volumes ?? [])].map(({ target = '' }) => target);
@@ -220,7 +225,8 @@ function withDatabaseFiles(mounts: DataMount[], config: ServiceConfig, hints: Hi
 	);
 	if (!file) return mounts;
 	const target = file.paths[0] ?? absolutePath('/', file.written);
-	// A volume of unknown use was probably meant for that file, and may be empty.
+	// Other volumes of unknown purpose were probably meant for the SQLite file and may be empty, so treat them as
+	// unimportant.
 	const others = mounts.map((mount) => (file.isSqlite && !mount.isCertain ? { ...mount, matters: false } : mount));
 	return [{ target, source: '', type: 'anonymous', matters: file.isSqlite, isCertain: true, file }, ...others];
 }
@@ -230,13 +236,13 @@ const isIn = (path: string, folder: string): boolean => `${path}/`.startsWith(`$
 export const networksOf = ({ config }: Service): string[] =>
 	config.networks?.size ? [...config.networks.keys()] : ['default'];
 
-/** The command of its health check in the file; '' for none. */
+/** Returns the service's health check command from the stack file, or '' if there's none. */
 export function checkOf({ config: { healthcheck } }: Service): string {
 	const [form = 'NONE', ...words] = healthcheck?.test ?? [];
 	return healthcheck?.disable || form === 'NONE' ? '' : words.join(' ');
 }
 
-/** The mapping under a key, which is added if it's missing. */
+/** Returns the mapping at `parent[key]`, creating it if necessary. */
 export function mapAt(parent: YamlMap, key: string): YamlMap {
 	const found = parent[key];
 	return isMap(found) ? found : (parent[key] = emptyMap());

@@ -3,22 +3,22 @@ import { isEnded, isWanted } from '../view/task-states.ts';
 import { TICK_MS, type Copy, type Steps } from './copy.ts';
 import type { Service } from './services.ts';
 
-/** 'done': it has ended as it should. 'stuck': it won't start. */
+/** A service's startup status. 'done' means that it exited as intended, and 'stuck' that it won't start. */
 export type Standing = 'up' | 'done' | 'starting' | 'stuck';
 
 const LIMIT_MS = 900_000;
 const JOB_MS = 120_000;
-/** After its program should be listening. */
+/** Extra time to wait after a program's expected startup time. */
 const MARGIN_MS = 2000;
-/** For a task that no node takes. */
+/** How long a task may be pending before its service counts as stuck. */
 const PENDING_MS = 5000;
-/** A service that exits and is started again this much later is somebody's timer. */
+/** A service with a restart delay of at least this long is treated as a periodic job. */
 const TIMER_NS = 30e9;
 
 /**
- * Waits until each service is running, has done its job, or clearly won't start. Programs often exit until their database is there,
- * so a failure only counts if the task began after all others were up.
- * @param steadyMs how long a task has to run at least
+ * Waits until each service is running, has finished, or clearly won't start. Programs often exit until their database
+ * is ready, so a failure only counts if the task started after the other services were up.
+ * @param steadyMs minimum time that a task must run to count as up
  */
 export function* settle(copy: Copy, services: readonly Service[], steadyMs = 0): Steps<Map<Service, Standing>> {
 	const end = copy.now + LIMIT_MS;
@@ -39,7 +39,7 @@ export function* settle(copy: Copy, services: readonly Service[], steadyMs = 0):
 
 export const hasFailed = ({ state }: TaskSummary): boolean => ['failed', 'rejected', 'complete'].includes(state);
 
-/** No node takes it. */
+/** Returns true if the task is pending because the scheduler found no suitable node. */
 export const isWaiting = (task: TaskSummary): boolean => isWanted(task) && task.state === 'pending' && task.err !== '';
 
 function standingOf(copy: Copy, service: Service, calmSince: number, steadyMs: number): Standing {
@@ -58,7 +58,7 @@ function standingOf(copy: Copy, service: Service, calmSince: number, steadyMs: n
 	const startsMs = Math.max(steadyMs, service.image.startsMs + MARGIN_MS);
 	const running = copy.running(service.name).filter(isWanted);
 	const steady = running.filter(({ stateAt }) => now - stateAt >= startsMs);
-	// It may be waiting for something that the drill doesn't have.
+	// Stop waiting for a long-running job, because it may depend on something that the drill doesn't provide.
 	if (service.isJob && running.some(({ stateAt }) => now - stateAt >= JOB_MS)) return 'done';
 	const wanted = service.isGlobal ? Math.max(1, live.length) : summary.replicas;
 	const isChanging = /^(updating|rollback_started)$/.test(summary.updateState);

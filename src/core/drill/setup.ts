@@ -27,52 +27,52 @@ import { labelsToChange, likelyPort, proxiedPort } from './sites.ts';
 import { entriesOf, MADE_UP, type StackFile } from './stack-file.ts';
 import { builtInCheck, standIn } from './stand-ins.ts';
 
-/** What earlier attempts have shown, by the names of services. */
+/** Setup changes learned from earlier deployment attempts. */
 export interface Amendments {
-	/** Swarmlab can't run them as they are. */
+	/** Names of the services that Swarmlab can't run, and that need a stand-in image. */
 	standIns: Set<string>;
-	/** Their proxy doesn't get visitors to them. */
+	/** Names of the services that couldn't be reached through their proxy. */
 	unrouted: Set<string>;
 }
 
 const STORAGE = 'storage';
 const EXPORTS = '/srv/nfs';
 const FIRST_OWN_PORT = 28_000;
-/** Beside the stack file, or in somebody's home. */
+/** Matches paths that are relative to the stack file or inside a home directory. */
 const OWN_PATH = /^([.~]|\$\{?(PWD|HOME)\b|\/(home|Users)\/)/;
 const OWN_SETTINGS = /^\/(tmp|usr|etc)\/(?!localtime|timezone|hostname)/;
 const SCRIPT = 'drill-deploy.sh';
 const ADAPTED = 'drill.yaml';
 
-/** Everything it takes to deploy the stack on a swarm that has never seen it. */
+/** Plans the files, commands and stand-in images needed to deploy the stack on a fresh swarm. */
 export class Setup {
-	/** By machine, where '' is the manager. */
+	/** Files to write before deploying. A `machine` of '' means the manager. */
 	readonly files: { machine: string; path: string; text: string }[] = [];
 	readonly commands: { machine: string; line: string }[] = [];
 	readonly assumptions: Assumption[] = [];
 	readonly findings: Finding[] = [];
-	/** The port that each stand-in listens on, by its service. */
+	/** Maps each service that uses a stand-in image to the port it listens on. */
 	readonly standIns = new Map<string, number>();
-	/** Services that have got a file or a folder with made-up content. */
+	/** Names of the services whose files or folders have made-up content. */
 	readonly guessed = new Set<string>();
-	/** For each service, the guesses that have chosen its nodes. */
+	/** For each service, the assumptions that affected its placement. */
 	readonly placed = new Map<string, Assumption[]>();
-	/** The guess about the number and the size of the nodes, unless they're the user's own. */
+	/** The assumption about the number and size of the nodes. Empty on the user's own swarm. */
 	readonly size: Assumption[];
-	/** The same, where only their number matters. */
+	/** The assumption about the number of nodes. Empty if the user chose that number. */
 	readonly count: Assumption[];
-	/** What would have kept tasks from working on some of their nodes, if the drill hadn't seen to it. */
+	/** Problems that would break tasks on some nodes, but that the drill worked around so that its tests could run. */
 	readonly averted: Finding[] = [];
 	readonly stack: string;
 	readonly swarm: Recording;
 	readonly deploy: string;
-	/** The file that's deployed. */
+	/** The stack file to deploy, including the drill's changes. */
 	private readonly adapted: YamlMap;
 	private readonly images: ScriptedImage[] = [];
 	private readonly nodes: string[];
 	private storage: MachineShape | undefined;
 
-	/** @param store of the swarm, before anything is done to it */
+	/** @param store the swarm's state before any setup */
 	constructor(
 		readonly order: Order,
 		readonly file: StackFile,
@@ -102,7 +102,7 @@ export class Setup {
 		if (sources !== '') this.files.unshift({ machine: '', path: OWN_VALUES, text: `${sources}\n` });
 		const variables = [...file.variables.values].map(([name, value]) => `${shellQuote(`${name}=${value}`)} `).join('');
 		this.deploy = `${variables && `env ${variables}`}docker stack deploy -d -c ${isChanged ? ADAPTED : own} ${shellQuote(this.stack)}`;
-		// The page quotes commands when it explains a run.
+		// Put the user's variable values in a script, because the page displays command lines when it explains a test run.
 		if (file.variables.values.size > file.variables.madeUp.size) {
 			this.files.push({ machine: '', path: `${HOME}/${SCRIPT}`, text: `${this.deploy}\n` });
 			this.deploy = `bash ${SCRIPT}`;
@@ -117,7 +117,10 @@ export class Setup {
 		};
 	}
 
-	/** That of a stack on the swarm with the same services, or the one before their names in the file: `shop_db`. */
+	/**
+	 * Guesses the stack's name from a deployed stack with the same services, or from a prefix used in the file, such as
+	 * `shop` in `shop_db`.
+	 */
 	private likelyName(texts: string): string {
 		const deployed = [...this.store.services.values()].flatMap(({ name, stack }) =>
 			stack !== undefined && this.services.some((service) => name === `${stack}_${service.name}`) ? [stack] : []
@@ -136,7 +139,9 @@ export class Setup {
 		this.assumptions.push(assumption(guess, facts));
 	}
 
-	/** The user's own swarm should have had it. */
+	/**
+	 * Queues commands that create a missing resource. On the user's own swarm, also warns that the resource is missing.
+	 */
 	private create(guess: Assumption['guess'], facts: Partial<Facts>, line: number, commands: readonly string[]): void {
 		this.assume(guess, facts);
 		if (this.order.isOwnSwarm) this.findings.push(finding('missing', 'warning', line, { ...facts, detail: guess }));
@@ -202,7 +207,8 @@ export class Setup {
 				finding('onWorker', isHarmful ? 'error' : 'warning', line, { service: name, node: workers[0].hostname })
 			);
 		}
-		// Whoever names a node has probably prepared it.
+		// Skip the checks for local images and paths if the service is pinned to specific nodes, since the user has
+		// probably prepared them.
 		if (nodes.length < 2 || this.placed.get(name)!.length > 0) return;
 		if (image.isLocal)
 			averted.push(
@@ -220,11 +226,14 @@ export class Setup {
 		averted.push(finding('localPath', 'warning', file.lineOf(name, `volumes.${first}`), facts));
 	}
 
-	/** Swarm doesn't create what a bind mount names. @param texts gets those of the files */
+	/**
+	 * Creates the sources of bind mounts on all nodes, because Swarm doesn't. Appends the contents of copied files to
+	 * `texts`.
+	 */
 	private addPaths(texts: string[]): void {
 		const lines = new Map<string, string>();
 		const add = (path: string, name: string, user?: string): void => {
-			// Only a relative path is on the user's own computer.
+			// Only read relative paths. Absolute paths refer to the servers, not to the user's computer.
 			const text = name.startsWith('.') ? this.order.read(name) : undefined;
 			if (user !== undefined && text === undefined && (!isSystemPath(path) || OWN_SETTINGS.test(path)))
 				this.guessed.add(user);
@@ -247,7 +256,7 @@ export class Setup {
 		};
 		for (const { name, config, written, data, image } of this.services)
 			for (const [i, { type, source = '', target }] of (config.volumes ?? []).entries()) {
-				// On the real swarm, it may have been filled with settings, certificates or code.
+				// The drill's volume is empty, but the real one may contain configuration, certificates or code.
 				if (type === 'volume' && source !== '' && !image.database && !image.isTraefik) this.guessed.add(name);
 				if (type !== 'bind' || !source.startsWith('/')) continue;
 				const asWritten = sourcesIn(written)[i]!;
@@ -274,7 +283,7 @@ export class Setup {
 		}
 	}
 
-	/** Exports a new folder from a machine beside the swarm, which no test touches. */
+	/** Exports a new NFS folder from a storage machine outside the swarm. No test disrupts that machine. */
 	private share(name: string): { address: string; folder: string } {
 		const { machines, network } = this.order.swarm.cluster;
 		if (!this.storage) {
@@ -300,7 +309,8 @@ export class Setup {
 		const facts = { service: name, name: config.image ?? '' };
 		// Swarmlab doesn't simulate proxies for Docker's socket, so Traefik may not learn its routes.
 		if (image.isTraefik && /endpoint\W+(tcp:|http:\S+:2375)/i.test(texts)) this.guessed.add(name);
-		// Only a stand-in can start or be checked in the way that a hint says.
+		// Hints for startup time or health checks also require a stand-in image, because simulated images can't be
+		// configured that way.
 		const isStandIn =
 			image.knows === 'nothing' || standIns.has(name) || hints.startsMs !== undefined || Boolean(hints.healthcheck);
 		if (isStandIn) {
@@ -316,7 +326,8 @@ export class Setup {
 				total: Number(checkOf(service) !== '' || builtInCheck(service) !== undefined)
 			});
 		}
-		// An anonymous volume lasts as long as the container's own files, and the drill can leave its mark there.
+		// Add an anonymous volume for data in the container's own file system. It has the same lifetime, and lets the drill
+		// write its marker file.
 		for (const { type, target } of service.data) {
 			const isDeclared = !isStandIn && image.volumes.includes(target) && !image.inContainer.includes(target);
 			if (type === 'anonymous' && !isDeclared && !config.volumes?.some((mount) => mount.target === target))

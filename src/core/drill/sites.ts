@@ -1,17 +1,17 @@
 import { checkOf, networksOf, type Service } from './services.ts';
 
-/** Where visitors reach a service. */
+/** An address at which simulated visitors can reach a service. */
 export interface Site {
-	/** For the command `visitors`. */
+	/** The address in the format of the `visitors` command. */
 	address: string;
 	service: string;
-	/** The proxy that it's behind; '' for none. */
+	/** Name of the proxy service in front of the site, or '' if there's none. */
 	proxy: string;
-	/** Its program is simulated, so it uses other services as the real one does. */
+	/** True if the service's program is simulated, so it calls other services like the real program does. */
 	callsOthers?: boolean;
 }
 
-/** Ports of databases, mail, SSH and so on, which no visitor opens. */
+/** Well-known ports that don't serve HTTP, such as those of databases, mail and SSH. */
 const NOT_WEB = new Set([21, 22, 25, 53, 465, 587, 993, 1433, 1883, 2181, 3306, 5432, 5672, 6379, 9092, 11211, 27017]);
 const TRAEFIK_DASHBOARD = 8080;
 
@@ -21,17 +21,22 @@ function webPorts({ config }: Service): { published: number; target: number }[] 
 	);
 }
 
-/** Also those of its containers, where people put them by mistake. */
+/**
+ * Returns a service's labels and its container labels, since users often put proxy labels on the container by mistake.
+ */
 const labelsOf = ({ config }: Service): [string, string][] => [
 	...(config.deploy?.labels ?? []),
 	...(config.labels ?? [])
 ];
 
-/** The port to which a proxy is told to send requests: Traefik, Caddy, Docker Flow Proxy or nginx-proxy. */
+/**
+ * Returns the port that a service's settings tell a proxy to forward to. Supports Traefik, Caddy, Docker Flow Proxy and
+ * nginx-proxy.
+ */
 export function proxiedPort(service: Service): number | undefined {
 	const labels = labelsOf(service);
 	if (labels.some(([key, value]) => key === 'traefik.enable' && value === 'false')) return undefined;
-	// Traefik's own dashboard has a port that leads nowhere.
+	// Ignore Traefik itself, because the port label for its dashboard is a dummy value.
 	if (service.image.isTraefik) return undefined;
 	const key = /^(traefik\.http\.services\..*\.server\.port|traefik\.(\w+\.)?port|com\.df\.port|caddy.*reverse_proxy)$/i;
 	const { environment } = service.config;
@@ -42,8 +47,8 @@ export function proxiedPort(service: Service): number | undefined {
 }
 
 /**
- * Where an unknown program most likely listens.
- * @param texts everything in which other services could name it
+ * Guesses the port that an unknown program listens on.
+ * @param texts the stack's configuration, which is searched for `service:port`
  */
 export function likelyPort(service: Service, texts: string): number {
 	const mentioned = [...texts.matchAll(/([\w.-]{1,64}):(\d{2,5})\b/g)].find(
@@ -60,10 +65,16 @@ export function likelyPort(service: Service, texts: string): number {
 	return found > 0 && found < 65_536 ? found : 80;
 }
 
-/** Visitors come from outside, where `localhost` and the owner's addresses don't lead to the swarm. */
+/**
+ * Replaces `localhost` and IP addresses in a Traefik rule with a test hostname, so that simulated visitors can reach
+ * the site from outside.
+ */
 const reachable = (rule: string): string => rule.replace(/(?<=[`"])(localhost|\d+(\.\d+){3})(?=[`"])/g, 'site.$1.test');
 
-/** Traefik's labels that need other values in the drill. A stand-in only speaks plain HTTP. */
+/**
+ * Returns the Traefik labels that the drill must override: unreachable hosts in rules, and the scheme for stand-in
+ * images, which only serve plain HTTP.
+ */
 export const labelsToChange = ({ config }: Service, isStandIn: boolean): [string, string][] =>
 	[...(config.deploy?.labels ?? [])].flatMap(([key, value]): [string, string][] => {
 		const isScheme = isStandIn && /^traefik\..*\.server\.scheme$/i.test(key);
@@ -71,7 +82,7 @@ export const labelsToChange = ({ config }: Service, isStandIn: boolean): [string
 		return wanted === value ? [] : [[key, wanted]];
 	});
 
-/** The addresses at which Traefik may have a route to a service, the likeliest first. */
+/** Returns the addresses at which Traefik may route requests to a service, most likely first. */
 export function routesTo(service: Service, proxy: Service): Site[] {
 	const labels = labelsOf(service);
 	const rule = labels.find(([key]) => /^traefik\.http\.routers\..*\.rule$/i.test(key))?.[1];
@@ -89,9 +100,9 @@ export function routesTo(service: Service, proxy: Service): Site[] {
 }
 
 /**
- * The addresses of a service's own ports.
- * @param ports as the swarm has published them
- * @param only the port in the container, if it only has one that's open
+ * Returns sites for a service's published web ports.
+ * @param ports the ports that the swarm has published
+ * @param only if set, the only container port that's listening
  */
 export function portSites(
 	service: Service,
@@ -118,7 +129,10 @@ function addressOf(host: string, published: number, target: number, path: string
 export const hasOwnSite = ({ name }: Service, sites: readonly Site[]): boolean =>
 	sites.some(({ service, proxy }) => service === name || proxy === name);
 
-/** The sites that could notice when a service fails: its own, or else those of the services that can reach it. */
+/**
+ * Returns the sites that a service's failure could affect: its own or, if it has none, those of services on the same
+ * networks.
+ */
 export function sitesNeeding(service: Service, sites: readonly Site[], all: readonly Service[]): Site[] {
 	if (hasOwnSite(service, sites)) return sites.filter((site) => [site.service, site.proxy].includes(service.name));
 	const own = networksOf(service);
@@ -126,7 +140,7 @@ export function sitesNeeding(service: Service, sites: readonly Site[], all: read
 	return sites.filter((site) => site.callsOthers && neighbours.some(({ name }) => name === site.service));
 }
 
-/** The label that makes Traefik send requests to a service's virtual IP; '' if the service isn't behind Traefik. */
+/** Returns the label that makes Traefik use a service's virtual IP, or '' if the service isn't behind Traefik. */
 export function balancerLabel({ name, config }: Service, sites: readonly Site[], all: readonly Service[]): string {
 	const proxy = all.find((one) => sites.some((site) => site.service === name && site.proxy === one.name));
 	if (!proxy?.image.isTraefik) return '';

@@ -21,39 +21,47 @@ import { readHints } from './read-hints.ts';
 import { assumption, finding, type Assumption, type Finding } from './report.ts';
 import { variablesOf, type Variables } from './variables.ts';
 
-/** All made-up secrets are the same, so that a program's password is also its database's. */
+/** The value of every made-up secret. Using one value ensures that an application's password matches its database's. */
 export const MADE_UP = 'made-up-for-the-drill';
 
-/** A stack file that Docker accepts, with what it needs beside it. */
+/** A valid stack file, with the variables and other files that it uses. */
 export interface StackFile {
-	/** Several files are merged into one, as `docker stack config` prints it. */
+	/** The YAML text. If there are several stack files, this is their merged form, as `docker stack config` prints it. */
 	text: string;
-	/** As it's written, and with its variables filled in. */
+	/** The parsed file before variable interpolation. `filled` is the result after interpolation. */
 	content: YamlMap;
 	filled: YamlMap;
-	/** What the files say at a place, with its variables. Merging takes those out of `content`. */
+	/**
+	 * Returns the original values at a YAML path, including variable references. `content` loses those references when
+	 * files are merged.
+	 */
 	writtenAt(place: readonly string[]): Yaml[];
 	loaded: ComposeFile;
-	/** Loads another version of the stack files with the same variables and files; undefined if Docker would refuse it. */
+	/**
+	 * Loads an edited version of the stack files with the same environment. Returns undefined if Docker would reject it.
+	 */
 	load(sources: readonly Source[]): ComposeFile | undefined;
 	variables: Variables;
-	/** By service, where '' is the whole stack. */
+	/** Hints by service name. The key '' holds the hints for the whole stack. */
 	hints: ReadonlyMap<string, Hints>;
-	/** It has to be told about everything that's read beside the stack file. */
+	/** Redacts the report. Every value read from outside the stack file must be registered here. */
 	hiding: Hiding;
-	/** The texts of the files that it names, by their paths on the manager. */
+	/** Contents of the files that the stack file refers to, keyed by their paths on the manager. */
 	files: Map<string, string>;
-	/** Paths of those that are made up. */
+	/** Paths of the entries in `files` whose content is made up. */
 	madeUp: Set<string>;
-	/** The line of a service's key, or of the nearest one above it. @param word picks an entry of that key */
+	/**
+	 * Returns the line of a service's key, or of its nearest existing parent.
+	 * @param word selects an entry within the key's value
+	 */
 	lineOf(service: string, keys?: string, word?: string): number;
 	assumptions: Assumption[];
 }
 
 /**
- * Reads a stack file as `docker stack deploy` would, and makes up the variables and files that it lacks.
- * @returns no file if Docker would refuse it
- * @throws CannotDrill
+ * Reads a stack file like `docker stack deploy`, and makes up any missing variables and files. `file` is omitted if
+ * Docker would reject it.
+ * @throws CannotDrill if the stack exceeds a limit
  */
 export function readStackFile(order: Order, era: Era, hiding: Hiding): { file?: StackFile; findings: Finding[] } {
 	const sources = sourcesOf(order);
@@ -115,7 +123,7 @@ export function readStackFile(order: Order, era: Era, hiding: Hiding): { file?: 
 	return { file, findings };
 }
 
-/** `loadParts` says what's wrong. */
+/** Returns an empty mapping if `read` fails. The error is reported later, when the files are validated. */
 function orEmpty(read: () => YamlMap): YamlMap {
 	try {
 		return read();
@@ -149,7 +157,7 @@ function filesOf(
 	const all = (section: string): [string, YamlMap][] => parts.flatMap(({ filled }) => entriesOf(filled[section]));
 	for (const [, service] of all('services')) for (const name of [service['env_file']].flat()) take(name, 'envFile', '');
 	for (const [key, { file }] of all('secrets')) take(file, 'secret', MADE_UP, key);
-	// Docker takes no empty config.
+	// Use a newline for a missing config, because Docker rejects empty configs.
 	for (const [, { file }] of all('configs')) take(file, 'settings', '\n');
 	return { files, madeUp, assumptions };
 }
@@ -161,7 +169,7 @@ function diskWith(texts: ReadonlyMap<string, string>): Files {
 			files.mkdir(parentPath(path), { parents: true });
 			files.write(path, text);
 		} catch (error) {
-			// Docker's loader then says that it can't read the file.
+			// Ignore file errors here. Docker's loader will report the file as unreadable.
 			if (!(error instanceof FileError)) throw error;
 		}
 	}

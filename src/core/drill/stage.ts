@@ -14,7 +14,7 @@ export interface Stage {
 	sites: readonly Site[];
 }
 
-/** Measures for how long services have no running task. */
+/** Measures each service's downtime: the time during which it has no running task. */
 export class Gaps {
 	private readonly since = new Map<string, number>();
 	private readonly ended = new Map<string, number>();
@@ -36,7 +36,7 @@ export class Gaps {
 		});
 	}
 
-	/** Rounded up. */
+	/** Returns the service's total downtime, rounded up to whole seconds. */
 	seconds({ name }: Service): number {
 		return Math.ceil(this.ms(name) / 1000);
 	}

@@ -3,12 +3,16 @@ import type { ScriptedImage } from '../world/cluster-shape.ts';
 import { checkOf, mapAt, type Service } from './services.ts';
 
 const JOB_MS = 2000;
-/** Checks that succeed whatever the program does. One that looks for a file doesn't, since the program may write that. */
+/**
+ * Matches health checks that always succeed. Checks for a file aren't included, because the program may be what creates
+ * it.
+ */
 const ALWAYS_PASSES = /^(true|exit 0|echo|\/bin\/true)\b[^|&;>]*(\|\| exit 1)?$|\|\| (true|exit 0)$/;
 
 /**
- * Puts an image of ours in the place of one that Swarmlab can't run. It takes its time to start, and then answers every request.
- * @param written the service in the file that will be deployed
+ * Creates a stand-in for an image that Swarmlab can't run. The stand-in waits for the startup time, and then responds
+ * to every request.
+ * @param written the service's YAML, which is modified to use the stand-in
  */
 export function standIn(service: Service, port: number, written: YamlMap): ScriptedImage {
 	const name = `stand-in/${

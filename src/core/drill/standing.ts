@@ -2,22 +2,25 @@ import type { Source } from './order.ts';
 import type { Patch } from './patches/patch.ts';
 import { findingsOf, type Finding, type Report } from './report.ts';
 
-/** How things stand when a command ends. */
+/** The state of the stack files and their findings when the drill command exits. */
 export interface Standing {
-	/** The files as they are now, with their findings that aren't accepted, and the patches for those. */
+	/** The stack files, including any patches that `--fix` has applied. */
 	sources: readonly Source[];
 	findings: Finding[];
 	patches: Patch[];
-	/** Their lines are those of the files before. */
+	/** The findings that patches have fixed. Their line numbers refer to the original files. */
 	fixed: Finding[];
 }
 
-/** @param isFixed the report's patches have been written to the files */
+/**
+ * Returns the files and findings that remain after a drill.
+ * @param isFixed true if the report's patches have been written to the files
+ */
 export function standingOf(report: Report, sources: readonly Source[], isFixed = false): Standing {
 	const { patches, patched } = report;
 	if (!isFixed || !patched) return { sources, findings: findingsOf(report), patches, fixed: [] };
 	const findings = patched.findings.filter(({ accepted }) => accepted === undefined);
-	// A patch can remove more than it was made for, or only lessen a finding.
+	// Compare with the remaining findings, because a patch may fix more than it targets, or only reduce a problem.
 	const isGone = ({ service, kind }: Finding): boolean =>
 		patches.some((patch) => patch.service === service) &&
 		!findings.some((left) => left.service === service && left.kind === kind);

@@ -10,25 +10,25 @@ import { grouped, warningKey, type Group } from './same-warnings.ts';
 import { standingOf } from './standing.ts';
 
 export interface Look {
-	/** Of the terminal. Without it, each finding's message is on one line, for editors and `grep`. */
+	/** Terminal width in columns. If undefined, each finding's message stays on one line, for editors and `grep`. */
 	width?: number | undefined;
 	isColored?: boolean;
-	/** It shows each finding in full, and lists the accepted findings, the tests and all assumptions. */
+	/** If true, shows each finding in full, and lists accepted findings, tests and assumptions. */
 	isVerbose?: boolean;
-	/** The patches have been written to the files. */
+	/** True if the patches have been written to the files. */
 	isFixed?: boolean;
 }
 
 const STYLES = { plain: '', bold: '1', dim: '2', error: '1;31', warning: '1;33', red: '31', green: '32' } as const;
 type Style = keyof typeof STYLES;
-/** Spans are joined by spaces. */
+/** A piece of text with an optional style. Spans are joined with spaces. */
 type Span = string | readonly [style: Style, text: string];
 const ROW_STYLES: Readonly<Record<Row['sign'], Style>> = { ' ': 'dim', '>': 'plain', '+': 'green', '-': 'red' };
-/** Longer lines are hard to read. */
+/** Maximum line width in columns, for readability. */
 const WIDEST = 120;
 
 const some = (count: number, one: string, many = `${one}s`): string => `${count} ${count === 1 ? one : many}`;
-/** Texts from the file and from logs can have anything in them. */
+/** Replaces control characters, which text from stack files and logs may contain. */
 const plain = (text: string): string => text.replace(/\p{Cc}+/gu, ' ');
 
 function countsOf(findings: readonly Finding[]): string {
@@ -36,19 +36,22 @@ function countsOf(findings: readonly Finding[]): string {
 	return `${some(errors, 'error')} and ${some(findings.length - errors, 'warning')}`;
 }
 
-/** Warnings that agree in this only need to be explained once. */
+/** Returns a key that's equal for findings with the same cause and advice. */
 const gistOf = (found: Finding): string => JSON.stringify([found.cause, sentencesOf(found, words)[2]]);
 
 const isSaidOnce = (found: Finding): boolean => warningKey(found) !== found;
 
-/** What the drill is doing, in one line. */
+/** Returns a one-line progress message. */
 export function progressText({ report, test, total, trial }: Progress): string {
 	if (trial) return `Testing patches, round ${trial.number}: ${trial.ended} of ${trial.total} tests done`;
 	if (test.type === 'deploy' && report.runs.length === 0) return 'Deploying the stack';
 	return `Testing the stack: ${report.runs.length} of ${total} tests done`;
 }
 
-/** The report for a terminal or a pipeline's log. @param sources the stack files, by the names to show */
+/**
+ * Formats the report for a terminal or CI log.
+ * @param sources the stack files, with the names to display
+ */
 export function reportText(report: Report, sources: readonly Source[], look: Look = {}): string {
 	const printer = new Printer(report, sources, report.patches, look);
 	const now = standingOf(report, sources, look.isFixed);
@@ -84,7 +87,7 @@ export function reportText(report: Report, sources: readonly Source[], look: Loo
 }
 
 class Printer {
-	/** A patch can remove several findings, and is only shown with the first. */
+	/** Patches that have already been printed. A patch that fixes several findings is only shown with the first. */
 	private readonly shown = new Set<Patch>();
 	private readonly width: number;
 
@@ -117,14 +120,14 @@ class Printer {
 		);
 	}
 
-	/** A warning whose advice has just been given. */
+	/** Formats a warning in short form, because the same advice was just printed for `first`. */
 	repeated(found: Finding, first: Finding): string {
 		const [headline, happened, advice] = sentencesOf(found, words);
 		const body = this.look.width ? happened : words.sentences([happened, advice]);
 		return this.head(found, headline, body) + this.assumed(found, first) + this.patch(found);
 	}
 
-	/** The other services that have the same warning, with whatever is different about their advice. */
+	/** Lists the other services that have the same warning as `first`, with their advice if it differs. */
 	likewise(others: readonly Finding[], first: Finding): string {
 		const groups = grouped([first, ...others], gistOf).map((group) => group.filter((found) => found !== first));
 		const blocks = groups.map((group, i) => {
@@ -137,7 +140,7 @@ class Printer {
 		return blocks.join('');
 	}
 
-	/** The same message for several lines, without an excerpt. */
+	/** Formats a group of findings as one message and a list of locations, without an excerpt. */
 	briefly(group: Group): string {
 		const [first, ...others] = group;
 		const [headline, ...rest] = words.findings[first.cause](first);
@@ -184,7 +187,7 @@ class Printer {
 		const suggestions = now.findings.filter((found) => isSuggestion(found, now.patches)).length;
 		if (suggestions > 0)
 			lines.push([`--fix leaves ${some(suggestions, 'suggestion')} to you. The findings say what to check first.`]);
-		// The swarm itself is an assumption, too.
+		// Add one to the count for the assumption about the swarm itself.
 		if (!look.isVerbose && runs.length > 0)
 			lines.push([['dim', `--verbose lists the tests and ${some(assumptions.length + 1, 'assumption')}.`]]);
 		return lines.map((spans) => this.paragraph(spans)).join('');
@@ -195,13 +198,13 @@ class Printer {
 		return `${source.name}:${line}:`;
 	}
 
-	/** In the form that editors and pipelines know from compilers. */
+	/** Formats a finding's first line like a compiler diagnostic, so that editors and CI systems can parse it. */
 	private head(found: Finding, headline: string, body = ''): string {
 		const { level, kind } = found;
 		return this.paragraph([this.place(found), [level, `${level}:`], ['bold', headline], body, ['dim', `[${kind}]`]]);
 	}
 
-	/** @param above a finding whose assumptions needn't be repeated */
+	/** Formats a finding's assumptions, except those already printed for the finding `above`. */
 	private assumed(found: Finding, above?: Finding): string {
 		const [own = [], said = []] = [found, above].map((one) =>
 			one?.restsOn?.map((facts) => words.assumptions[facts.guess](facts))
@@ -238,14 +241,14 @@ class Printer {
 	private rows(rows: readonly Row[]): string {
 		const lines = rows.map(({ sign, number = '', text }) => {
 			const line = plain(`  ${sign} ${String(number).padStart(4)} | ${text}`).trimEnd();
-			// People copy the lines of a patch, so those stay whole.
+			// Never truncate added lines, because users copy them.
 			const most = sign === '+' ? Infinity : Math.min(this.width, WIDEST);
 			return `${this.paint(ROW_STYLES[sign], line.length > most ? `${line.slice(0, most - 1)}…` : line)}\n`;
 		});
 		return lines.join('');
 	}
 
-	/** Wraps at spaces. @param lead begins the first line, and `indent` the others */
+	/** Word-wraps styled text. The first line starts with `lead`, and the others with `indent`. */
 	private paragraph(spans: readonly Span[], lead = '', indent = '  '): string {
 		let column = lead.length;
 		let isFirst = true;
@@ -262,7 +265,7 @@ class Printer {
 		return isFirst ? '' : `${lead}${pieces.join('')}\n`;
 	}
 
-	/** Line by line, because pagers and pipelines forget the colour at the end of each. */
+	/** Colours each line separately, because pagers and CI logs reset the colour at every line end. */
 	private paint(style: Style, text: string): string {
 		return this.look.isColored && style !== 'plain' ? text.replace(/\S.*/g, `\x1b[${STYLES[style]}m$&\x1b[0m`) : text;
 	}

@@ -1,7 +1,7 @@
 import { createTwoFilesPatch, FILE_HEADERS_ONLY } from 'diff';
 import type { Source } from './order.ts';
 
-/** The changes to stack files, for `git apply` or `patch -p1`. The names are those of `before`. */
+/** Returns a unified diff of the stack files, for `git apply` or `patch -p1`. Uses the file names in `before`. */
 export function unifiedDiff(before: readonly Source[], after: readonly Source[]): string {
 	const diffs = before.map(({ name, text }, i) => {
 		if (text === after[i]!.text) return '';
@@ -9,7 +9,7 @@ export function unifiedDiff(before: readonly Source[], after: readonly Source[])
 			context: 3,
 			headerOptions: FILE_HEADERS_ONLY
 		});
-		// Without a tab after it, `patch` ends a name at its first space.
+		// End file names that contain spaces with a tab. Otherwise, `patch` cuts them off at the first space.
 		return name.includes(' ') ? diff.replace(/^(.*)\n(.*)/, '$1\t\n$2\t') : diff;
 	});
 	return diffs.join('');

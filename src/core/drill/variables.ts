@@ -9,7 +9,7 @@ import { assumption, type Assumption } from './report.ts';
 const VARIABLE = /\$(?:\$|([a-z_]\w*)(:?[-?])?|\{([a-z_]\w*)(:?[-?])?[^}]*\})/gi;
 const FIRST_PORT = 8000;
 
-/** Values that fit where a variable is used, by the keys that lead there. The first row that matches counts. */
+/** Plausible values for an unset variable, by the YAML path where it's used. The first match wins. */
 const FITTING: readonly (readonly [keys: RegExp, value: string])[] = [
 	[/\.replicas$/, '2'],
 	[/\.(parallelism|retries|max_attempts|max_replicas_per_node|max-file)$/, '1'],
@@ -28,13 +28,16 @@ const FITTING: readonly (readonly [keys: RegExp, value: string])[] = [
 ];
 
 export interface Variables {
-	/** Of those that the file uses. */
+	/** The values of the variables that the stack file uses. */
 	values: Map<string, string>;
 	madeUp: Set<string>;
 	assumptions: Assumption[];
 }
 
-/** Gives each variable without a default a value: from the environment, from `.env`, or one that's made up. */
+/**
+ * Resolves the stack's variables from the environment or `.env`. Makes up a value for any that are unset and have no
+ * default.
+ */
 export function variablesOf(contents: readonly YamlMap[], order: Order): Variables {
 	const dotEnv = dotEnvOf(order);
 	const values = new Map<string, string>();
@@ -50,7 +53,8 @@ export function variablesOf(contents: readonly YamlMap[], order: Order): Variabl
 		values.set(name, value);
 		madeUp.add(name);
 	};
-	// What a variable means for Docker says more about its value than its use in a program's settings.
+	// Visit Docker's own keys before environment, command and labels, because they say more about which value a variable
+	// needs.
 	for (const isSetting of [false, true])
 		for (const content of contents)
 			mapTexts(content, (text, _, place) => {
@@ -74,7 +78,7 @@ export function variablesOf(contents: readonly YamlMap[], order: Order): Variabl
 	return { values, madeUp, assumptions };
 }
 
-/** Names under `environment` without a value, which take that of the shell. */
+/** Returns the names listed under `environment` without a value. Docker takes their values from the shell. */
 function passedOn(content: YamlMap): string[] {
 	const services = Object.values((content['services'] ?? {}) as Record<string, { environment?: unknown } | null>);
 	return services
@@ -113,7 +117,7 @@ function plainValue(name: string): string {
 
 const envFilesOf = ({ envFiles = [] }: Order): readonly string[] => (envFiles.length > 0 ? envFiles : ['.env']);
 
-/** As Compose reads it. The file may be meant for a shell, so lines that Compose would refuse are skipped. */
+/** Parses the env files like Compose, but skips invalid lines, because a file may be written for a shell. */
 function dotEnvOf(order: Order): Map<string, string> {
 	const found = new Map<string, string>();
 	try {
@@ -122,7 +126,8 @@ function dotEnvOf(order: Order): Map<string, string> {
 			readDotenv(path, text, found, { lookup: (name) => order.variable(name), warn() {} }, 'skip');
 		}
 	} catch (error) {
-		// Values can grow beyond all limits. The remaining ones are then made up, and the report says so.
+		// Stop reading if an expanded value exceeds a size limit. The remaining variables are then made up and reported as
+		// assumptions.
 		if (!limitIn(error)) throw error;
 	}
 	return found;

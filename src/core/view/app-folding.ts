@@ -1,7 +1,9 @@
 import { emptyBox, type AppBox, type AppLink, type AppViewModel } from './app.ts';
 import { groupBy } from './group-by.ts';
 
-/** The application with one box for each of these stacks. Links inside them are left out, and those to them are added up. */
+/**
+ * Collapses each of `stacks` into a single box. Links within a stack are dropped, and links to or from it are merged.
+ */
 export function withFolded(view: AppViewModel, stacks: readonly string[]): AppViewModel {
 	if (stacks.length === 0) return view;
 	const keys = new Map(view.boxes.map(({ key, stack }) => [key, stacks.includes(stack) ? `stack ${stack}` : key]));

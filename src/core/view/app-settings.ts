@@ -23,7 +23,8 @@ export function addLinkSettings(link: AppLink, boxes: ReadonlyMap<string, AppBox
 			// Only the address is shown, because a URL may contain a password.
 			addressesIn(settings!.value).flatMap(({ key, host, port }) => (host === name ? { key, value: host + port } : []))
 		);
-	// Real servers only show the symptom, so the subnets wait until the learner has looked them up.
+	// Only show the overlapping subnets after the learner has run `network inspect`, because a real swarm would only show
+	// the symptom.
 	if (why === 'overlap' && view.commands.some(({ at, line }) => at >= view.step.at && /network +inspect/.test(line)))
 		add(sender, ({ networks = [] }) =>
 			networks

@@ -10,34 +10,34 @@ import { isTraefik } from './wiring.ts';
 
 export interface AppFailure {
 	why: HopFailure;
-	/** What was asked for, and at which port and machine. */
+	/** The hostname or address that the request was sent to. */
 	name: string;
 	port: number;
 	machine: string;
-	/** If it was an address on a network that the sender isn't on: that network. */
+	/** The destination's network, if the sender isn't attached to it. Otherwise ''. */
 	network: string;
-	/** What the receiver answered, and what the first sender got in the end; 0 for no HTTP status. */
+	/** The HTTP status on this link, or 0 if there was none. `outcome` is the status that the original client got. */
 	status: number;
 	outcome: number;
-	/** Of the requests like this one since the step began, wherever they failed. For visitors, these are the strip's counts. */
+	/** Number of failed requests from the same source during this lesson step, on any link. */
 	count: number;
 	total: number;
-	/** How many of those `count` failures were on this link and had this reason. */
+	/** How many of the `count` failures happened on this link and for this reason. */
 	share: number;
-	/** That of the visitors, unless it's only a port. */
+	/** The address that the simulated visitors use, or '' if it's only a port. */
 	site: string;
-	/** The machine of a proxy without a route, if it isn't a manager. */
+	/** The proxy's machine, if the proxy has no route and runs on a worker. Otherwise ''. */
 	worker: string;
 	seq: number | undefined;
 }
 
-/** A request, as the links that it has taken. */
+/** A request's path through the App diagram, as a list of links. */
 export interface Trip {
 	seq: number;
 	legs: (Pick<AppLink, 'key' | 'from' | 'to'> & { isAnswered: boolean })[];
 }
 
-/** A hop between two boxes. The machines and the routing mesh in between are left to the Ingress diagram. */
+/** A request's hop between two boxes of the App diagram. Intermediate machines and the routing mesh are omitted. */
 interface Passage {
 	from: string;
 	to: string;
@@ -46,12 +46,15 @@ interface Passage {
 	failure: HopFailure | undefined;
 }
 
-/** A link has recovered when so many visitors have come without failing there. */
+/** A link counts as recovered after this many simulated requests without a failure on it. */
 const RECOVERED_AFTER = 6;
 const USES_NAMES = /\b(?:ping|nslookup|dig|getent|curl|wget|nc|telnet|redis-cli) /;
 const IP_ADDRESS = /^[\d.]+$/;
 
-/** Counts the step's requests on `links`. It adds the links and the plain containers that only requests tell of. */
+/**
+ * Adds the current lesson step's request counts to `links`. Also adds any links and standalone containers that are only
+ * known from requests.
+ */
 export function addTraffic(view: ClusterView, boxes: Map<string, AppBox>, links: Map<string, AppLink>): Trip[] {
 	const routes = [...links.values()].filter(({ basis }) => basis === 'label').map((link) => ({ ...link }));
 	const journeys = [...view.journeys.ways.values()]
@@ -62,7 +65,7 @@ export function addTraffic(view: ClusterView, boxes: Map<string, AppBox>, links:
 		const fresh = emptyLink(from, to, name);
 		const link = links.get(fresh.key) ?? fresh;
 		links.set(link.key, link);
-		// After a change, the name may lead elsewhere.
+		// Don't label a link with a name from before its service changed, because the name may now resolve differently.
 		const hasChanged = (key: string): boolean => t < (view.changedAt.get(boxes.get(key)?.id ?? '') ?? 0);
 		const haveVisitorsLeft = (latest.get(site)?.t ?? t) - t > RECOVERED_AFTER * (view.visitors.get(site)?.everyMs ?? 0);
 		const isOld =
@@ -73,7 +76,7 @@ export function addTraffic(view: ClusterView, boxes: Map<string, AppBox>, links:
 			link.names = [...link.names.filter((known) => !name.startsWith(`${known}:`)), name].sort(byName);
 		return link;
 	};
-	// A connection from an earlier step may still stand.
+	// Include connections from earlier lesson steps, because they may still be open.
 	for (const journey of view.journeys.links.values())
 		if (journey.failedAt === undefined && view.bestStore()?.tasks.get(journey.from.taskId)?.state === 'running')
 			passagesOf(journey, view, boxes, routes)
@@ -86,12 +89,12 @@ export function addTraffic(view: ClusterView, boxes: Map<string, AppBox>, links:
 		const taken = new Map<AppLink, Passage>();
 		for (const passage of passagesOf(journey, view, boxes, routes)) {
 			const link = linkOf(passage, journey);
-			// A request counts once on each link: with its last attempt, unless another one made it fail.
+			// Count a request once per link. Use its last attempt, unless an earlier attempt caused the request to fail.
 			if (journey.failedAt === undefined || !taken.get(link)?.failure) taken.set(link, passage);
 		}
 		for (const [link, passage] of taken) {
 			const { failure: why, hop } = passage;
-			// A site that asks the learner for a password is working as it should. The explanation line gives the status.
+			// A 401 response to the learner's own request isn't a failure: the site is just asking for a login.
 			const asksForLogin = why === 'status' && hop.status === 401 && journey.site === '';
 			link[why && !asksForLogin ? 'failed' : 'passed'] += journey.count;
 			if (!why || asksForLogin) continue;
@@ -99,7 +102,8 @@ export function addTraffic(view: ClusterView, boxes: Map<string, AppBox>, links:
 			const alike = (failuresByReason.get(reason) ?? 0) + journey.count;
 			failuresByReason.set(reason, alike);
 			const isFailing = isCurrent(passage, journey, latest.get(sourceOf(journey))!, view, boxes);
-			// A single request doesn't take the place of the visitors who are failing here.
+			// Don't replace a current failure with an outdated one, or a failure of the simulated visitors with a single
+			// request's.
 			if (link.isFailing && (!isFailing || (link.failure?.seq !== undefined && journey.site === ''))) continue;
 			const ways = sources.get(sourceOf(journey))!;
 			const { failed, total } = countsOf(ways, view);
@@ -114,7 +118,7 @@ export function addTraffic(view: ClusterView, boxes: Map<string, AppBox>, links:
 				outcome: journey.status,
 				count: failed,
 				total,
-				// If all failures are alike, their number is the strip's.
+				// If all failures have the same reason, use the overall count, so that it matches the visitors' chart.
 				share: alike < failuresOn(ways) ? alike : failed,
 				site: /^\d*$/.test(journey.site) ? '' : journey.site.replace(/^http:\/\//, ''),
 				worker:
@@ -132,7 +136,10 @@ export function addTraffic(view: ClusterView, boxes: Map<string, AppBox>, links:
 	});
 }
 
-/** Whether the learner typed a name that doesn't exist, and has tried something else since. */
+/**
+ * Returns true if the request was for a nonexistent name that the learner typed, and they've since run another network
+ * command.
+ */
 function isOldTypo({ site, host, hops, t }: JourneyView, { commands }: ClusterView): boolean {
 	if (site !== '' || hops[0]!.failure !== 'unknown name') return false;
 	const tries = commands.filter(({ line }) => USES_NAMES.test(line));
@@ -150,7 +157,7 @@ const requestsOn = (ways: readonly JourneyView[]): number => ways.reduce((total,
 const failuresOn = (ways: readonly JourneyView[]): number =>
 	requestsOn(ways.filter(({ failedAt }) => failedAt !== undefined));
 
-/** Requests with the same source are attempts at the same thing. */
+/** Returns a key that groups repeated requests to the same destination. */
 function sourceOf({ site, from, host, hops }: JourneyView): string {
 	return site || (from.kind === 'container' ? `${from.service || from.name} ${host}` : `${host} ${hops[0]!.port}`);
 }
@@ -167,12 +174,15 @@ function isCurrent(
 	const everyMs = view.visitors.get(journey.site)?.everyMs;
 	if (everyMs) return latest.t - journey.t < RECOVERED_AFTER * everyMs;
 	if (failure === 'no task' && receiver && receiver.running > 0) return false;
-	// Nobody may have tried since the cause was fixed.
+	// Treat the failure as outdated if one of the services has changed since, because the change may have fixed it.
 	const involved = receiver ? [sender, receiver] : [...boxes.values()];
 	return latest === journey && involved.every(({ id }) => (view.changedAt.get(id) ?? 0) <= journey.t);
 }
 
-/** @param routes those that labels ask for */
+/**
+ * Converts a request's hops to hops between diagram boxes.
+ * @param routes the links that proxy labels define
+ */
 function passagesOf(
 	{ hops, host }: JourneyView,
 	view: ClusterView,
@@ -190,14 +200,14 @@ function passagesOf(
 			hop.failure === 'status' && hop.status === 401 && from !== OUTSIDE
 				? 'refused login'
 				: (hop.failure ?? first.failure);
-		// Its service may have been removed since.
+		// Skip hops whose box doesn't exist, for example because the service has been removed.
 		if (!boxes.has(from) || (to === '' ? !failure : !boxes.has(to)) || from === to) return [];
 		if (to === '') return [{ from, to, name: isToMachine ? `:${hop.port}` : hop.name, hop, failure }];
 		const box = boxes.get(to)!;
 		if (box.kind === 'container' && hop.rule) box.ports = [...new Set([...box.ports, `${first.port}`])].sort(byName);
 		const name = from === OUTSIDE ? '' : nameOf(first, host, boxes.get(from)!);
 		if (failure !== 'no proxy route' && failure !== 'no server') return [{ from, to, name, hop, failure }];
-		// It has reached the proxy. What's missing is the next hop.
+		// The request reached the proxy, so show the failure on the hop after it.
 		const route = routes.find((one) => one.from === to && one.names.includes(host));
 		return [
 			{ from, to, name, hop, failure: undefined },
@@ -206,7 +216,10 @@ function passagesOf(
 	});
 }
 
-/** A proxy that connects to a task's address has chosen it by the request's host. */
+/**
+ * Returns the label for a hop. If Traefik connects to a task's IP address, the label is the request's host, which
+ * selected the route.
+ */
 function nameOf({ name, port, to }: Hop, host: string, sender: AppBox): string {
 	if (IP_ADDRESS.test(name) && to?.kind !== 'machine')
 		return !isTraefik(sender) || IP_ADDRESS.test(host) || !host.includes('.') ? '' : host;
