@@ -1,4 +1,4 @@
-/** A mistake in a lesson. The message gives the file, the line and what's allowed there. */
+/** An error in a lesson's source, with its file and line number. */
 export class LessonError extends Error {
 	override name = 'LessonError';
 	constructor(
@@ -10,19 +10,22 @@ export class LessonError extends Error {
 	}
 }
 
-/** The message for an unknown key. It suggests the closest known one. */
+/** Returns the error message for an unknown key, suggesting the closest allowed key. */
 export function unknownKey(key: string, allowed: readonly string[]): string {
 	return unknownWord(`unknown key \`${key}\``, key, allowed);
 }
 
-/** The same for any word. @param what what's wrong, without a full stop */
+/**
+ * Returns the error message for an unknown word, suggesting the closest allowed word.
+ * @param what the start of the message, without a full stop
+ */
 export function unknownWord(what: string, word: string, allowed: readonly string[]): string {
 	const near = word && nearestWord(word, allowed, Math.max(2, word.length / 3));
 	const hint = near ? `. Did you mean \`${near}\`?` : '.';
 	return `${what}${hint} Allowed: ${allowed.join(', ')}.`;
 }
 
-/** The known word that takes the fewest changes, unless it takes more than `most`. */
+/** Returns the known word with the smallest edit distance, or undefined if that distance exceeds `most`. */
 export function nearestWord(word: string, known: readonly string[], most: number): string | undefined {
 	const near = known.map((name) => ({ name, d: distance(word, name) })).sort((a, b) => a.d - b.d)[0];
 	return near && near.d <= most ? near.name : undefined;

@@ -1,32 +1,32 @@
-/** How large the parts of a lesson can be. docs/limits.md lists them for authors. */
+/** Size limits for lessons. They're documented for authors in docs/limits.md. */
 export const LESSON_LIMITS = {
-	/** Characters that the aliases of one YAML text stand for. */
+	/** Maximum number of characters that the aliases in a YAML document may expand to. */
 	aliases: 1_000_000,
-	/** Levels of lists and maps in YAML. */
+	/** Maximum nesting depth of YAML lists and maps. */
 	yamlNesting: 100,
-	/** Characters of an expression. */
+	/** Maximum length of an expression, in characters. */
 	expression: 10_000,
 	expressionNesting: 250,
-	/** Items and characters that an expression goes through each time it's checked. */
+	/** Maximum number of items and characters that one evaluation may process. */
 	expressionSteps: 5_000_000,
-	/** Characters of a text or an expression in advice.yaml, with its blanks filled in. */
+	/** Maximum length of a text or expression in advice.yaml, after substituting placeholders. */
 	advice: 2000,
 	commandLines: 1000,
 	commandCharacters: 100_000,
-	/** On all machines together. Each recording and link has them. */
+	/** Maximum number of initial files across all machines. They're embedded in every recording and share link. */
 	files: 100,
 	fileCharacters: 200_000,
-	/** Lines of a fence that shows or changes a file. */
+	/** Maximum number of lines in a file excerpt or diff. */
 	changeLines: 300,
 	figureControls: 3,
-	/** Combinations of a figure's switches and sliders. `lesson test` plays them all. */
+	/** Maximum number of combinations of a figure's switches and sliders. `lesson test` plays them all. */
 	figureSettings: 64,
-	/** Of a figure's `setup`, its `play` or a button, with the controls filled in. */
+	/** Maximum length of a figure's `setup`, `play` or button script, after substituting controls. */
 	figureCharacters: 20_000,
-	/** Virtual minutes that each of them can wait. */
+	/** Maximum total wait in each of a figure's scripts, in virtual minutes. */
 	figureMinutes: 60
 } as const;
 
-/** The end of a message for the author. */
+/** Returns a sentence that states a limit, for use in error messages. */
 export const limitIs = (limit: keyof typeof LESSON_LIMITS, unit: string): string =>
 	`Swarmlab's limit is ${String(LESSON_LIMITS[limit]).replace(/\B(?=(\d{3})+$)/g, ',')} ${unit}.`;

@@ -1,9 +1,9 @@
 import type { Recording } from '../world/recording.ts';
 import type { Lesson } from './lesson-types.ts';
 
-/** What a lesson's world is started from. */
+/** Returns the empty recording that a lesson's simulation starts from. */
 export function lessonRecording({ id, era, cluster, missingImages, seed: own }: Lesson, seed = own): Recording {
-	// As `versionOf` has it, which would make the page's first file larger.
+	// Compute the version inline, because importing `versionOf` would enlarge the page's entry chunk.
 	return {
 		version: cluster.files ? 3 : 1,
 		seed,

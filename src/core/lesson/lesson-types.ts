@@ -1,4 +1,4 @@
-// A parsed lesson is plain data, created at build time (parse.ts). Its HTML comes from our own Markdown renderer.
+// Types for parsed lessons, which are plain data. All HTML fields come from our own Markdown renderer.
 import type { Language } from '../../languages/table.ts';
 import type { Blocks } from './blocks.ts';
 import type { FileChange } from './files/change.ts';
@@ -13,8 +13,8 @@ import type { FilePlace } from '../world/file-inputs.ts';
 import type { Order } from '../world/outside/visitors-order.ts';
 
 /**
- * The diagrams in the order of their tabs, each with the key that shows it. 4 is kept for messages. Swarm mode and standalone Swarm have different
- * ones. The rest of a diagram is a row in app/cluster/diagrams/diagram-table.ts.
+ * The swarm mode diagrams in tab order, with their keyboard shortcuts. Key 4 is reserved for messages. Each diagram
+ * also needs an entry in app/cluster/diagrams/diagram-table.ts.
  */
 const SWARM_MODE = {
 	replicas: '1',
@@ -27,13 +27,13 @@ const SWARM_MODE = {
 } as const;
 const CLASSIC = { classic: '1', schedule: '2', discovery: '3' } as const;
 export type DiagramName = keyof typeof SWARM_MODE | keyof typeof CLASSIC;
-/** The kind of world: anything that says whether it's a standalone Swarm. */
+/** Any cluster description. `classic` is set for standalone Swarm. */
 type Kind = { classic?: unknown } | undefined;
 
 const keysOf = (cluster: Kind): Readonly<Partial<Record<DiagramName, string>>> =>
 	cluster?.classic === undefined ? SWARM_MODE : CLASSIC;
 
-/** The diagrams of a world. */
+/** Returns the diagrams available for a cluster, in tab order. */
 export function diagramsOf(cluster: Kind): readonly DiagramName[] {
 	return Object.keys(keysOf(cluster)) as DiagramName[];
 }
@@ -42,7 +42,7 @@ export function diagramOfKey(cluster: Kind, key: string): DiagramName | undefine
 	return diagramsOf(cluster).find((name) => keysOf(cluster)[name] === key);
 }
 
-/** For the list of keyboard shortcuts. */
+/** The diagrams' shortcut keys, as shown in the keyboard help. */
 export const DIAGRAM_KEYS = Object.values(SWARM_MODE).join(' ');
 
 /** A term from the glossary. */
@@ -51,28 +51,28 @@ export interface Term {
 	name: string;
 	/** The explanation, in one sentence. */
 	text: string;
-	/** The term in another language; '' if the glossary has none. */
+	/** The term's name in another language, or an empty string if the glossary has no translation. */
 	other: string;
 }
 
 export interface Check {
-	/** A single line of HTML. */
+	/** The goal's description, as a single line of HTML. */
 	goal: string;
-	/** In an incident: what has to survive, now and after each later goal's test. */
+	/** Objects that an incident's fix must preserve. They're checked at this goal and again after each later goal. */
 	keep?: Kept[];
-	/** A CEL expression over the snapshot (snapshot.ts). */
+	/** The CEL condition that defines the goal. It's evaluated against a `Snapshot`. */
 	that: string;
-	/** A CEL expression. `that` and `progress` only see the programs and requests from moments at which it was true. */
+	/** An optional CEL condition. Programs and requests only count towards the goal if they ran while it was true. */
 	while?: string;
-	/** Reasons why the goal isn't reached yet (HTML). The first one whose `when` is true applies; without `when` it always does. */
+	/** HTML explanations of why the goal isn't reached yet. The first item whose `when` is true or missing is shown. */
 	else: { when?: string; say: string }[];
-	/** For goals that count something: two CEL expressions, how many so far and how many in total. */
+	/** CEL expressions for the goal's progress counter: the current count and the target. */
 	progress?: { reached: string; wanted: string };
-	/** How long a test waits for the goal after the solution, in virtual milliseconds. */
+	/** How long tests wait for the goal to be reached, in virtual ms. */
 	withinMs: number;
-	/** It's about a state, so it's only reached for as long as it's true. */
+	/** If true, the goal becomes unreached again when its condition turns false. */
 	holds?: true;
-	/** What's done to a copy of the cluster before the goal is checked there. */
+	/** Actions to run on a copy of the cluster before checking the goal on that copy. */
 	test?: Action[];
 	line: number;
 }
@@ -80,9 +80,11 @@ export interface Check {
 export interface Choice {
 	html: string;
 	right: boolean;
-	/** Why it comes out this way; may be ''. */
+	/** The explanation for this choice. May be empty. */
 	because: string;
-	/** A CEL expression that's true if it did come out this way. Without it, the right answer always does. */
+	/**
+	 * A CEL expression that is true if this outcome happened. If omitted, the right choice is assumed to have happened.
+	 */
 	that?: string;
 }
 
@@ -90,11 +92,11 @@ export interface Choice {
 export interface LessonCommand {
 	node: string;
 	text: string;
-	/** Lines to type into the program that the command starts. `^C` stands for that key. */
+	/** Lines to type into the program that the command starts. `^C` means Ctrl-C. */
 	typed?: string[];
 }
 
-/** Everything that can be in a step: text and fences. The cards that a `turn` hides have `turn`. */
+/** A piece of a step's content. `turn` is set on blocks that are hidden behind a "Your turn" prompt. */
 export type Block = { [Type in keyof Blocks]: { type: Type; turn?: TurnCondition } & Blocks[Type] }[keyof Blocks];
 export type BlockOf<Type extends Block['type']> = Extract<Block, { type: Type }>;
 export type Prediction = BlockOf<'predict'>;
@@ -104,65 +106,68 @@ export interface FigureRow {
 	flow: (string | string[])[];
 }
 
-/** One line of a solution, as in scripts for `swarmlab exec`: a command, `# fault …` or `# wait 30s`; or a change to a file. */
+/** One action in a solution or script: a command, a fault, a wait or a file change. */
 export type Action =
 	| ({ type: 'command' } & LessonCommand)
 	| { type: 'fault'; text: string }
-	/** `until` is an expression that ends the wait early. It's a mistake if that stays false, except with `mayRunOut`. */
+	/**
+	 * Waits for `ms`, or until the expression `until` is true. If `until` stays false, the action fails unless
+	 * `mayRunOut` is set.
+	 */
 	| { type: 'wait'; ms: number; until?: string; mayRunOut?: true }
 	| ({ type: 'change' } & FileChange);
 
 export interface Attempt {
 	actions: Action[];
-	/** Of an incident's fix: the IDs of the remarks that it gets. */
+	/** For an incident's solution, the IDs of the remarks that it's expected to trigger. */
 	remarks?: string[];
 	line: number;
 }
 
-/** What a step can ask the page to show. `diagram` means that the learner should watch the diagram. */
+/** UI elements that a step can reveal. `diagram` draws the learner's attention to the diagram. */
 export const SHOWABLE = ['log', 'beliefs', 'images', 'timeline', 'peeks', 'diagram'] as const;
 export type Showable = (typeof SHOWABLE)[number];
 
 export interface Step {
 	id: string;
-	/** Earlier IDs of the step, so that ticks, answers and links survive a new one. */
+	/** Former IDs of this step, so that saved progress and links still work after a rename. */
 	was: string[];
 	title: string;
 	challenge: boolean;
-	/** Its commands only prepare the lesson, so the page doesn't make the learner wait for them. */
+	/** True if the step's commands only prepare the lesson, so the learner doesn't have to wait for them. */
 	isSetup?: true;
 	/** The diagram to show when this step begins. */
 	view: DiagramName | undefined;
-	/** What the step asks the page to show. */
+	/** The UI elements to reveal in this step. */
 	show?: Showable[];
-	/** The facts from the lesson's article that this step teaches, by their numbers, such as D17. */
+	/** IDs, such as D17, of the facts from the source article that this step teaches. */
 	covers: string[];
-	/** Visitors who start or stop coming when the step first begins. */
+	/** Simulated traffic to start or stop when the step is first entered. */
 	visitors?: Order[];
 	blocks: Block[];
-	/** What parts of the step wait for, in order. */
+	/** Conditions that hide later parts of the step until they're met, in source order. */
 	gates?: Gate[];
-	/** The solution comes first, followed by the alternatives. Without a `solution` fence, it's the commands shown in the step. */
+	/** The main solution, followed by alternatives. The main solution defaults to the commands shown in the step. */
 	solutions: Attempt[];
 	/** Whether the step has a `solution` fence. */
 	ownSolution: boolean;
-	/** Attempts that must fail, and what the learner must read then (plain text from the check's message or the output). */
+	/** Wrong solutions, used to test the lesson. Each must fail, and `says` must appear in the feedback or the output. */
 	wrongs: { attempt: Attempt; says: string }[];
-	/** Patterns (with * and ?) for the output of a command, by the command's index in the step. */
+	/** Glob patterns that commands' output must match. `command` is the command's index in the step. */
 	expects: { command: number; pattern: string; line: number }[];
 	line: number;
 }
 
-/** A place where a translation doesn't fit its original. */
+/** A mismatch between a translation and its original. */
 export interface Misfit {
 	line: number;
 	problem: string;
-	/** Only the original's words have changed, so the step still has the translated ones. */
+	/** True if only the original's wording changed. The translation is still used, but may be outdated. */
 	isWarning?: true;
 }
 
 export interface Lesson {
-	/** What its settings, fences and expressions mean. */
+	/** The version of the lesson format. */
 	format: LessonFormat;
 	id: string;
 	language: Language;
@@ -173,10 +178,10 @@ export interface Lesson {
 	minutes: number;
 	era: EraId;
 	cluster: ClusterShape;
-	/** The seed; tests also use other seeds unless `seedFixed` is set. */
+	/** The default random seed. Tests also try other seeds, unless `seedFixed` is set. */
 	seed: number;
 	seedFixed: boolean;
-	/** `missing`: repositories that no registry has. */
+	/** Image repositories that can't be pulled, from the `missing` setting. */
 	missingImages?: string[];
 	view: DiagramName[];
 	/** The HTML before the first step. */
@@ -184,50 +189,56 @@ export interface Lesson {
 	steps: Step[];
 	/** The glossary terms that the text links to, in order of appearance. */
 	terms: Term[];
-	/** The files that goals read, with the names that they use for them. */
+	/** The files that goals read, each with the name used for it in expressions. */
 	goalFiles?: [name: string, place: FilePlace][];
-	/** What the author says is in the folder `files`. A web server can't tell. */
+	/**
+	 * The contents of the lesson's `files` folder, as listed by the author. Needed because folders can't be listed over
+	 * HTTP.
+	 */
 	listedFiles?: string[];
-	/** Play a variant of it (incident/variant.ts), not the lesson as it's written. */
+	/** Set if the lesson is an incident. Select a variant with `variantOf` before playing it. */
 	incident?: Incident;
-	/** Learners get a variant of a project, too. In a variant, `written` is the project as its author wrote it. */
+	/** Set if the lesson is a project. In a variant, `written` is the original lesson. */
 	project?: Pick<Incident, 'variants' | 'written'>;
-	/** A text with figures, which has a page of its own and is no part of the course. */
+	/** True for an essay: a standalone page with figures that isn't part of the course. */
 	isEssay?: true;
-	/** The network of the lesson's machines before they moved. The site's build sets this for app/api/moved-addresses.ts. */
+	/**
+	 * The IP prefix that the lesson's machines used in earlier versions. Set by the site build, for
+	 * app/api/moved-addresses.ts.
+	 */
 	formerNetwork?: string;
 	misfits?: Misfit[];
-	/** Lines of its scripts that may not do what the author meant. */
+	/** Parser warnings about suspicious script lines. */
 	warnings?: { line: number; problem: string }[];
 	/** ID of the chapter in course.yaml. */
 	chapter: string;
 }
 
-/** The checks of a step, in order. */
+/** Returns a step's goals, in order. */
 export function checksOf(step: Step): Check[] {
 	return step.blocks.filter((block) => block.type === 'check').map(({ check }) => check);
 }
 
-/** The questions of a step, in order. */
+/** Returns a step's prediction questions, in order. */
 export function predictionsOf(step: Step): Prediction[] {
 	return step.blocks.filter((block) => block.type === 'predict');
 }
 
-/** The expressions that parts of a step wait for. */
+/** Returns the CEL conditions of a step's `after` and `turn` fences. */
 export const awaitedResultsOf = ({ blocks, gates = [] }: Step): string[] => [
 	...gates.flatMap(({ awaited }) => (awaited.type === 'result' ? awaited.that : [])),
 	...blocks.flatMap(({ turn }) => turn?.that ?? [])
 ];
 
-/** The commands that a step shows, in order. */
+/** Returns the commands shown in a step, in order. */
 export function commandsOf(step: Step): LessonCommand[] {
 	return step.blocks.flatMap((block) => (block.type === 'command' ? [block.command] : []));
 }
 
-/** What the step's solution does; nothing if it has none. */
+/** Returns the actions of the step's main solution, or an empty list if it has none. */
 export const solutionOf = (step: Step): readonly Action[] => step.solutions[0]?.actions ?? [];
 
-/** As an author writes it. */
+/** Formats an action as a line of a lesson script. */
 export function lineOf(action: Action): string {
 	if (action.type === 'command') return `${action.node}$ ${action.text}`;
 	if (action.type === 'change') return `# ${action.isNew ? 'create' : 'change'} ${action.machine}:${action.path}`;

@@ -3,7 +3,7 @@ import { termIn, type Glossary } from './glossary.ts';
 import { unknownWord } from './lesson-error.ts';
 import { diagramsOf, type Lesson } from './lesson-types.ts';
 
-/** The Markdown parser for lessons. Links can lead anywhere, but they can't run scripts. */
+/** Creates the Markdown renderer for lessons. Raw HTML and script URLs are disabled. */
 export function lessonMarkdown(): ReturnType<typeof MarkdownIt> {
 	const markdown = new MarkdownIt({ html: false, linkify: false, typographer: false });
 	markdown.validateLink = (url) => /^(https?:|#|term:|mark:|browser:)/.test(url) || isPicture(url);
@@ -12,7 +12,7 @@ export function lessonMarkdown(): ReturnType<typeof MarkdownIt> {
 	return markdown;
 }
 
-/** Checks links to glossary terms and to marks in the diagrams, and collects the terms. */
+/** Validates `term:` and `mark:` links, and adds the linked glossary terms to the lesson. */
 export function readLinks(
 	body: string,
 	firstLine: number,
@@ -42,12 +42,15 @@ export function readLinks(
 	});
 }
 
-/** A file in the lesson's folder. */
+/** Returns true if the URL is a relative path to an image in the lesson's folder. */
 export function isPicture(url: string): boolean {
 	return /^(?!.*\.\.)[\w%][\w%./-]*\.(png|jpe?g|gif|svg|webp|avif)$/i.test(url);
 }
 
-/** The page doesn't load anything from other sites, so pictures there are replaced by their description. */
+/**
+ * Adds the rendering rule for images. Remote images are replaced by their alt text, because the page loads nothing from
+ * other sites.
+ */
 function drawPictures({ renderer, utils }: ReturnType<typeof MarkdownIt>): void {
 	renderer.rules['image'] = (tokens, index, options, env) => {
 		const token = tokens[index]!;
@@ -58,9 +61,8 @@ function drawPictures({ renderer, utils }: ReturnType<typeof MarkdownIt>): void 
 }
 
 /**
- * Renders `term:…` links, which explain a term, `mark:…` links, which highlight something in the diagrams, and `browser:…`
- * links, which show the Browser tab, as buttons, because they don't lead to another page.
- * All other links open in a new tab, so that the learner's machines aren't lost.
+ * Adds the rendering rules for links. `term:`, `mark:` and `browser:` links act within the page, so they become
+ * buttons. Other links open in a new tab, to keep the simulation running.
  */
 function drawLinks(markdown: ReturnType<typeof MarkdownIt>): void {
 	const { rules, renderToken } = markdown.renderer;

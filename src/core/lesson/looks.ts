@@ -1,9 +1,9 @@
-/** Commands that only show something. A solution may contain them without needing them. */
+/** Matches read-only commands, which a solution may contain even though no goal requires them. */
 const LOOKS: readonly RegExp[] = [
 	/^docker$/,
 	/^docker(?: -\S+ \S+)*(?: \w+)? (?:ls|ps|inspect|info|version|images|logs|events|port|top|stats|df)\b/,
 	/^docker stack (?:config|services)\b/,
-	// Later steps use the variable.
+	// Allow `export` too, because later steps may need the variable.
 	/^export /,
 	/^tar -?t/,
 	/^for [^;]*; do curl [^;]*; done$/,

@@ -1,8 +1,11 @@
 import { LessonError } from './lesson-error.ts';
 
-/** What happens to the mistakes in a file. Usually, the first one is thrown. With a list, they're added to it, and reading goes on. */
+/**
+ * Reports the errors in a source file. By default, the first error is thrown. If a list is passed, errors are collected
+ * in it and parsing continues.
+ */
 export class Mistakes {
-	/** What may be a mistake, but doesn't keep the file from being used: one message for each line. */
+	/** Warnings by line number. They don't prevent the file from being used. */
 	readonly warnings = new Map<number, string>();
 
 	constructor(
@@ -14,12 +17,12 @@ export class Mistakes {
 		return this.list?.length ?? 0;
 	}
 
-	/** Gives up on the part that's being read, up to the nearest `recover`. */
+	/** Throws an error, which aborts parsing up to the nearest `recover` call. */
 	readonly fail = (line: number, problem: string): never => {
 		throw new LessonError(this.file, line, problem);
 	};
 
-	/** For a mistake that doesn't get in the way of reading on. */
+	/** Reports an error, and returns normally if errors are being collected. */
 	readonly tell = (line: number, problem: string): void => {
 		this.recover(() => this.fail(line, problem));
 	};
@@ -28,7 +31,7 @@ export class Mistakes {
 		this.warnings.set(line, problem);
 	}
 
-	/** @returns undefined if the part can't be read */
+	/** Runs `read`. If errors are being collected, catches any `LessonError` and returns undefined. */
 	recover<Part>(read: () => Part): Part | undefined {
 		try {
 			return read();

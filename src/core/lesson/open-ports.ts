@@ -3,8 +3,8 @@ import type { MachineView } from '../view/fold/machines.ts';
 import type { Evidence } from './evidence.ts';
 
 /**
- * Published ports on which you get an answer from this machine: it has opened the port, and forwards requests to at least one
- * container whose program listens. `hostPorts` are those that lead directly to a container on this machine.
+ * Returns the published ports on which a machine serves requests, meaning that at least one backend container is
+ * listening. `hostPorts` is the subset published in host mode.
  */
 export function openPorts(
 	view: ClusterView,
@@ -17,7 +17,7 @@ export function openPorts(
 	const answers = (serviceId: string, port: number, taskId: string): boolean => {
 		const task = store?.tasks.get(taskId);
 		const published = store?.services.get(serviceId)?.ports.find((one) => one.published === port);
-		// A removed service, or one that publishes another port now, answers for a moment longer.
+		// Ignore ports that stay open briefly after their service was removed or changed.
 		if (!task || !published || !running.has(taskId)) return false;
 		return !evidence || evidence.isListening(task.containerId, published.target);
 	};

@@ -19,13 +19,13 @@ import { Mistakes } from './mistakes.ts';
 import { splitParts, type Part } from './parts.ts';
 import type { Advised } from './yaml-fences.ts';
 
-/** Settings from course.yaml, for lessons that don't choose their own. */
+/** Default lesson settings from course.yaml. */
 export interface LessonDefaults {
 	era?: string;
 	cluster?: unknown;
 	minutes?: number;
 	chapter: string;
-	/** From advice.yaml. */
+	/** Reusable hints from advice.yaml. */
 	advice?: Advice;
 }
 
@@ -48,12 +48,12 @@ const FRONT_KEYS = [
 ] as const;
 
 /**
- * Parses the Markdown of a complete lesson. translation/read.ts parses those that only have words.
- * @param id name of the lesson's folder
- * @param file path to show in messages
+ * Parses a lesson's Markdown. For text-only translations, see translation/read.ts.
+ * @param id the name of the lesson's folder
+ * @param file the path to show in error messages
  * @param glossary the terms for `term:…` links
- * @param found gets the mistakes after which reading can go on. If there are any, the lesson lacks parts and can't be played
- * @throws LessonError
+ * @param found if given, collects recoverable errors. The returned lesson is incomplete if there are any.
+ * @throws LessonError for errors that aren't collected
  */
 export function parseLesson(
 	text: string,
@@ -73,14 +73,14 @@ const isRepository = (name: unknown): name is string =>
 
 type SplitLesson = ReturnType<typeof splitFrontMatter> & { text: string; parts: Part[] };
 
-/** The first half of `parseLesson`. */
+/** Splits a lesson's source into front matter, headings, fences and prose. */
 export function splitLesson(text: string, { file, tell }: Mistakes): SplitLesson {
-	// Two blanks at the end of a line are a line break in Markdown, and one means nothing.
+	// Strip single trailing spaces. Keep double spaces, which are a line break in Markdown.
 	const split = splitFrontMatter(text.replace(/(?<=\S)[ \t]$/gm, ''), file);
 	return { ...split, text, parts: splitParts(split.body, split.bodyLine, tell) };
 }
 
-/** The second half. */
+/** Builds a lesson from the result of `splitLesson`. */
 export function lessonOf(
 	{ text, front, body, bodyLine, parts }: SplitLesson,
 	id: string,
@@ -90,7 +90,7 @@ export function lessonOf(
 	glossary: Glossary
 ): Lesson {
 	const { fail, tell } = mistakes;
-	// It comes first, because a newer format may have keys that we don't know.
+	// Check the format first, because a newer format may have unknown keys.
 	const formatOf = (): Lesson['format'] =>
 		readFormat(front['format'], (problem) => fail(lineOfKey(text, 'format'), problem));
 	const format = Number(front['format']) > LATEST_FORMAT ? formatOf() : (mistakes.recover(formatOf) ?? LATEST_FORMAT);
@@ -152,7 +152,7 @@ export function lessonOf(
 			);
 	}
 	const isClusterKnown = shape && Object.keys(clusterYaml).every((key) => CLUSTER_KEYS.some((one) => one === key));
-	// Otherwise, every prompt would be a mistake, too.
+	// If the cluster is invalid, don't validate machine names, or every prompt would be reported too.
 	const machines = isClusterKnown ? new Set(cluster.machines.map((m) => m.name)) : undefined;
 	for (const part of parts) readLinks(part.text, part.line + (part.type === 'fence' ? 1 : 0), lesson, glossary, tell);
 	const advised: Advised = (item, failItem) => {
@@ -166,7 +166,7 @@ export function lessonOf(
 	new BodyParser(lesson, mistakes, machines, advised, definitions).parse(parts, front['difficulty'] !== undefined);
 	if (lesson.steps.length === 0)
 		fail(bodyLine, 'this lesson has no steps. Start one with a heading: `## Title {#my-step}`.');
-	// An incident would also miss each fence that couldn't be read.
+	// Skip the incident's validation after parse errors, which would be reported again as missing fences.
 	if (mistakes.count === before || front['difficulty'] === undefined)
 		mistakes.recover(() => readIncident(lesson, front, (key) => lineOfKey(text, key), fail));
 	const goalFiles = machines && mistakes.recover(() => [...filesOfGoals(lesson, fail)]);

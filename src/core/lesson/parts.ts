@@ -1,6 +1,6 @@
 /** A piece of a lesson's Markdown, with the line where it begins. */
 export type Part = { line: number; text: string } & (
-	{ type: 'heading' | 'prose' } | { type: 'fence'; /** What follows the backticks. */ info: string; content: string[] }
+	{ type: 'heading' | 'prose' } | { type: 'fence'; /** The text after the opening backticks. */ info: string; content: string[] }
 );
 
 export type FencePart = Extract<Part, { type: 'fence' }>;
@@ -27,7 +27,7 @@ export function splitParts(body: string, firstLine: number, tell: (line: number,
 	return parts;
 }
 
-/** `Title {#id}` */
+/** Splits a heading such as `Title {#id}` into its title, attributes and ID. */
 export function splitHeading(head: string): { title: string; attributes: string; id: string } {
 	const open = head.endsWith('}') ? head.indexOf('{', head.lastIndexOf('}', head.length - 2) + 1) : -1;
 	if (open < 0) return { title: head, attributes: '', id: '' };

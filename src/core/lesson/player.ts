@@ -6,35 +6,35 @@ import { fillCommand } from './fill.ts';
 import { checksOf, type Action, type LessonCommand, type Step } from './lesson-types.ts';
 
 /**
- * Something that takes a while. It yields wherever its machines have to wait, or could pause. Whoever has supplied the machines
- * knows what that means, and runs it: in one go (`playNow`), in slices, or in real time.
+ * A long-running operation that yields whenever it has to wait or can pause. The caller drives it: synchronously
+ * (`playNow`), in time slices, or in real time.
  */
 export type Play<Result = void> = Generator<unknown, Result, unknown>;
 
-/** What a lesson is played on: a world (world-machines.ts), the page's terminals, or real engines. */
+/** The machines that a lesson's actions run on: a simulated world, the page's terminals, or real Docker engines. */
 export interface Machines {
-	/** What the blanks in commands are filled from. */
+	/** The cluster's state, used to fill in placeholders in commands. */
 	readonly cluster: ClusterView;
-	/** Until a machine can take a command, and `cluster` is up to date. */
+	/** Waits until the machine can accept a command and `cluster` is up to date. */
 	prepare?(machine: string): Play;
-	/** Until it has ended, or `COMMAND_LIMIT_MS` have passed. */
+	/** Runs a command, and waits until it exits or `COMMAND_LIMIT_MS` have passed. */
 	run(command: LessonCommand): Play<RunResult>;
-	/** @returns what's wrong with it, if anything */
+	/** Injects a fault. Returns an error message on failure. */
 	fault(text: string): Play<string | undefined>;
-	/** @returns undefined if there's no such text file */
+	/** Returns a text file's content, or undefined if there is no such file. */
 	readFile(machine: string, path: string): Play<string | undefined>;
-	/** @returns why it can't be saved, if it can't */
+	/** Writes a file. Returns an error message on failure. */
 	writeFile(machine: string, path: string, text: string): Play<string | undefined>;
 	wait(ms: number): Play;
-	/** Lets time pass until the goals are reached, but for no more than `ms`. */
+	/** Waits until `isDone` returns true, for at most `ms`. */
 	until(isDone: () => boolean, ms: number): Play;
-	/** Prepares the test for an `# until`. The page has to load the expression language first. */
+	/** Compiles an `# until` expression to a predicate. May yield, because the page loads CEL lazily. */
 	condition(expression: string): Play<() => boolean>;
 }
 
-/** A command that is still running after this much time won't end by itself. */
+/** Timeout after which a command is assumed to run forever. */
 export const COMMAND_LIMIT_MS = 600_000;
-/** The exit code in the result of such a command. */
+/** The exit code reported for a command that timed out. */
 export const UNENDED = -1;
 
 export interface Played {
@@ -42,7 +42,7 @@ export interface Played {
 	result: RunResult;
 }
 
-/** Does one thing after the other, as a learner would. */
+/** Plays the actions in order, and returns their results. */
 export function* playActions(actions: readonly Action[], machines: Machines): Play<Played[]> {
 	const played: Played[] = [];
 	for (const action of actions) played.push({ action, result: yield* playAction(action, machines) });
@@ -75,7 +75,7 @@ export function* waitUntil(
 	return resultOf(mayRunOut || isDone() ? undefined : `it's still false after ${ms / 1000} s`);
 }
 
-/** Nothing happens if the change is already there. @returns why it can't be made, if it can't */
+/** Applies a file change unless it's already applied. Returns an error message on failure. */
 function* changeFile(change: FileChange, machines: Machines): Play<string | undefined> {
 	const { machine, path } = change;
 	const applied = applyChange(change, yield* machines.readFile(machine, path));
@@ -84,20 +84,20 @@ function* changeFile(change: FileChange, machines: Machines): Play<string | unde
 	return problem && `can't save ${machine}:${path}: ${problem}`;
 }
 
-/** For what prints nothing but an error. */
+/** Converts an optional error message to a command result. */
 export const resultOf = (error: string | undefined): RunResult => ({
 	code: error ? 1 : 0,
 	stdout: '',
 	stderr: error ?? ''
 });
 
-/** Waits for as long as the step's goals may take. @returns whether they're reached */
+/** Waits for a step's goals, up to their longest time limit. Returns true if they were reached. */
 export function* waitForGoals(step: Step, isDone: () => boolean, machines: Machines): Play<boolean> {
 	yield* machines.until(isDone, Math.max(0, ...checksOf(step).map(({ withinMs }) => withinMs)));
 	return isDone();
 }
 
-/** For machines that never have to wait for anything outside. */
+/** Runs a `Play` generator to completion synchronously. Only works with machines that never wait for real I/O. */
 export function playNow<Result>(play: Play<Result>): Result {
 	for (;;) {
 		const next = play.next();

@@ -1,4 +1,4 @@
-// A program's output is no field of `programs`, because it's unknown on real machines.
+// The output of each program. It's kept out of `ProgramFacts`, because it isn't available on real machines.
 import type { ProgramFacts } from './programs.ts';
 
 const outputs = new WeakMap<ProgramFacts, string>();
@@ -8,8 +8,8 @@ export function saveOutput(program: ProgramFacts, output: string): void {
 }
 
 /**
- * Whether a line of the program's output contains the text, in which `*` stands for anything and `|` separates alternatives.
- * If the output is unknown, the learner gets the benefit of the doubt.
+ * Returns true if a line of the program's output contains the text, or if the output is unknown. In the text, `*` is a
+ * wildcard and `|` separates alternatives.
  */
 export function hasPrinted(program: ProgramFacts, text: string): boolean {
 	const lines = outputs.get(program)?.split('\n');

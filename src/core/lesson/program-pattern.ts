@@ -3,8 +3,8 @@ import type { ProgramFacts } from './programs.ts';
 const SHELLS = ['sh', 'bash'];
 
 /**
- * Whether a program fits a pattern such as `mgr1$ docker service ps|inspect web*`. After an optional prompt comes the program's name, and
- * then arguments that it must have, in any order. One that begins with `!` must be missing.
+ * Matches a program against a pattern such as `mgr1$ docker service ps|inspect web*`. A pattern has an optional prompt,
+ * a program name, and required arguments in any order. An argument that starts with `!` must be absent.
  */
 export function fitsPattern(
 	{ machine, container, name, args }: Pick<ProgramFacts, 'machine' | 'container' | 'name' | 'args'>,
@@ -24,7 +24,7 @@ export function fitsPattern(
 	return fitsAs(name.split(' ')) || (!!script && fitsAs([script.replace(/.*\//, '')]));
 }
 
-/** `|` separates alternatives, and each can begin or end with `*`. */
+/** Matches a word against `|`-separated alternatives, each of which may start or end with a `*` wildcard. */
 function fitsWord(word: string, pattern: string): boolean {
 	return pattern.split('|').some((one) => {
 		const text = one.replace(/^\*|\*$/g, '');

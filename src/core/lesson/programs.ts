@@ -2,23 +2,25 @@ import type { StartedProgram } from '../sim/observer.ts';
 import type { ClusterView } from '../view/cluster.ts';
 import type { TaskSummary } from '../trace-events.ts';
 
-/** A program that has ended. It doesn't matter whether it was typed, or run by a script, a loop, a pipe or `docker exec`. */
+/** A finished program, whether it was typed directly or run by a script, a pipeline or `docker exec`. */
 export interface ProgramFacts {
-	/** The machine that it ran on. */
+	/** The machine that the program ran on. */
 	machine: string;
-	/** Where it ran: '' for the machine itself, `web.1` for a task's container, or the container's name. */
+	/**
+	 * The container that the program ran in: a task name such as `web.1`, a container name, or '' for the machine itself.
+	 */
 	container: string;
-	/** Docker's commands have one name for all their forms: `docker ps` also stands for `docker container ls`. */
+	/** The program's name. Docker commands are normalized, so `docker container ls` is reported as `docker ps`. */
 	name: string;
-	/** The words after the name. IDs and their beginnings are replaced by the names of what they stand for. */
+	/** The arguments. In Docker commands, IDs and ID prefixes are replaced by the objects' names. */
 	args: string[];
-	/** The same words as absolute paths, without options. */
+	/** The arguments that aren't options, as absolute paths. Empty for Docker commands. */
 	files: string[];
-	/** Its exit code. */
+	/** The exit code. */
 	code: number;
-	/** Virtual seconds at which it started. */
+	/** The start time, in virtual seconds. */
 	started: number;
-	/** Virtual seconds at which it ended. */
+	/** The end time, in virtual seconds. */
 	ended: number;
 	/** Whether the machine's Docker daemon was running when the program started. */
 	docker: boolean;
@@ -27,7 +29,7 @@ export interface ProgramFacts {
 const GROUPS = new Set(
 	'config container context image network node secret service stack swarm system volume'.split(' ')
 );
-/** Options before the command that have a value. */
+/** Global docker options that take a value. */
 const WITH_VALUE = new Set(['-H', '--host', '-c', '--context', '--config', '-l', '--log-level']);
 const SHORT: Readonly<Record<string, string>> = {
 	'container ls': 'ps',
@@ -36,7 +38,9 @@ const SHORT: Readonly<Record<string, string>> = {
 	'image rm': 'rmi'
 };
 
-/** The name and the arguments of a docker command. Every way to see a help screen is `docker help`. */
+/**
+ * Splits a docker command into its normalized name and its arguments. All ways of showing help become `docker help`.
+ */
 export function dockerCommand(words: readonly string[]): { name: string; args: string[] } {
 	const rest = [...words];
 	while (rest[0]?.startsWith('-') && rest[0] !== '--help') rest.splice(0, WITH_VALUE.has(rest[0]) ? 2 : 1);
@@ -53,7 +57,7 @@ function isNoOption(word: string): boolean {
 	return !word.startsWith('-');
 }
 
-/** What's known about a program when it starts. */
+/** Describes a program that is starting. The caller updates `code` and `ended` when it exits. */
 export function programFacts(view: ClusterView, { machine, container, argv, cwd }: StartedProgram): ProgramFacts {
 	const program = (argv[0] ?? '').replace(/.*\//, '');
 	const isCompose = program === 'docker-compose';
@@ -87,7 +91,9 @@ function taskName(view: ClusterView, { slot, name, serviceId }: TaskSummary): st
 	return slot > 0 ? name : (view.bestStore()?.services.get(serviceId)?.name ?? name);
 }
 
-/** The name of what an ID, its beginning or a container's full name stands for. Other words stay the same. */
+/**
+ * Resolves an ID, an ID prefix or a full container name to the object's short name. Other words are returned unchanged.
+ */
 function nameOf(view: ClusterView, machine: string, word: string): string {
 	for (const { id, name } of view.machines.get(machine)?.containers.values() ?? [])
 		if (name === word) return containerName(view, machine, id);

@@ -2,7 +2,7 @@ import type { Step } from './lesson-types.ts';
 import type { YamlBlock } from './yaml-block.ts';
 
 /**
- * The ID that learners' answers are stored under: its `id`, or the type of its block with a number, such as `predict`,
+ * Returns the ID under which a question's answers are stored. Defaults to the block type and a counter: `predict`,
  * `predict-2` and so on.
  */
 export function questionId(yaml: YamlBlock, type: string, { blocks }: Step): string {

@@ -8,12 +8,12 @@ import { YamlBlock } from './yaml-block.ts';
 
 const KEYS = ['ask', 'choices', 'id', 'order'] as const;
 
-/** A question about what learners have just read or seen. Unlike a prediction's, its answer doesn't depend on their run. */
+/** A multiple-choice question with a fixed answer. Unlike a prediction, it doesn't depend on the simulation. */
 export interface Quiz {
 	/** Learners' answers are stored under this name. */
 	id: string;
 	ask: string;
-	/** Each of them says why it's right or not. */
+	/** The possible answers, each with an explanation. */
 	choices: Choice[];
 	order?: ChoiceOrder;
 }

@@ -6,8 +6,8 @@ import { unknownField } from './fields.ts';
 type Fail = (problem: string) => never;
 
 /**
- * Checks an author's expression, and returns it with its definitions written out.
- * @param names what it can use besides the snapshot
+ * Validates a lesson's CEL expression, and returns it with all definitions expanded.
+ * @param names additional variables that the expression may use
  */
 export function checkedExpression(
 	source: string,
@@ -27,7 +27,10 @@ export function checkedExpression(
 	return problem ? fail(problem) : expression;
 }
 
-/** Checks the expression of an `# until` outside of a figure. Nothing follows files or programs for it. */
+/**
+ * Validates an `# until` expression outside a figure. It can't use files or programs, because they aren't tracked for
+ * waits.
+ */
 export function checkedCondition(source: string, fail: Fail, definitions: Definitions = new Map()): string {
 	const expression = checkedExpression(source, fail, definitions);
 	const code = expression.replace(new RegExp(TEXT.source, 'g'), '');

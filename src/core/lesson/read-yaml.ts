@@ -2,9 +2,9 @@ import { EVENT_ID, load, parseEvents, type LoadOptions, type YAMLException } fro
 import { LESSON_LIMITS, limitIs } from './lesson-limits.ts';
 
 /**
- * Reads any YAML of a lesson or a course.
- * @param fail gets the line in this text, from 1
- * @param invalid how the message about a syntax error begins
+ * Parses YAML, enforcing the limits on nesting and alias expansion.
+ * @param fail called with a 1-based line number in `text` and an error message
+ * @param invalid the prefix for syntax error messages
  */
 export function readYaml(
 	text: string,
@@ -31,7 +31,10 @@ export function readYaml(
 export const isMap = (value: unknown): value is Record<string, unknown> =>
 	typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** js-yaml doesn't copy what an alias stands for, but whoever prints or stores the value does. @returns the alias's position */
+/**
+ * Returns the offset of the first alias that exceeds the expansion limit, if any. js-yaml shares aliased values, but
+ * serializing the result would expand them.
+ */
 function aliasBeyondLimit(text: string): number | undefined {
 	const sizes = new Map<string, number>();
 	const open: { anchor: string; start: number }[] = [];
@@ -50,7 +53,7 @@ function aliasBeyondLimit(text: string): number | undefined {
 			const closed = open.pop()!;
 			sizes.set(closed.anchor, size - closed.start);
 		} else {
-			// An alias inside its own anchor never ends.
+			// An alias inside its own anchor would expand forever.
 			sizes.set(anchor, Infinity);
 			open.push({ anchor, start: size++ });
 		}

@@ -11,7 +11,7 @@ import { suggestGoals, type GoalTexts } from './suggest.ts';
 
 /** The most commands to put into one step. */
 const COMMANDS_PER_STEP = 3;
-/** Ignore shorter pauses, which are just typing, and cut longer ones, which are coffee breaks. */
+/** Pauses shorter than `least` are ignored as typing time. Longer pauses are capped at `most`. */
 const PAUSE_MS = { least: 2000, most: 60_000 } as const;
 
 /** A command, a fault or a saved file, with the state of the cluster just before it. */
@@ -23,28 +23,28 @@ interface Moment {
 	edit?: Edit;
 }
 
-/** What a recorded lesson says until its author has written the text. */
+/** Placeholder texts for a lesson draft that is generated from a recording. */
 export interface RecordedTexts {
 	title: string;
 	summary: string;
 	step: (n: number) => string;
 	prose: string;
 	notYet: string;
-	/** Between two goals. */
+	/** The separator between two goals. */
 	semicolon: string;
 	goals: GoalTexts;
 }
 
 /**
- * Replays a recording and turns it into the Markdown of a lesson. Commands and faults become steps, which end whenever
- * something has changed, and each change becomes a goal. The author writes the text.
- * @param world the recording's world, at the start
+ * Replays a recording and generates a lesson draft in Markdown. Each change in the cluster ends a step and becomes that
+ * step's goal.
+ * @param world the recording's world, not yet run
  */
 export function recordedLesson(recording: Recording, world: World, words: RecordedTexts): string {
 	const { view, sim } = world;
 	const moments: Moment[] = [];
 	const momentOf = (action: Action): Moment => ({ action, at: sim.now, endedAt: sim.now, before: takeSnapshot(view) });
-	// A draft is a single file, so its first step creates the files that the machines began with.
+	// Create the machines' initial files in the first step, because a draft has no `files` folder.
 	for (const { executable, ...file } of recording.cluster.files ?? []) {
 		moments.push(momentOf(actionOf({ ...file, before: undefined })));
 		if (executable)
@@ -74,7 +74,7 @@ export function recordedLesson(recording: Recording, world: World, words: Record
 		const { machine, path, text } = input;
 		if (input.t > sim.now) sim.runUntil(input.t - 1);
 		if (!world.machine(machine).isOn) continue;
-		// The editor saves every second or so. Only the last time before something else counts.
+		// Merge consecutive saves of the same file, because the editor autosaves about once a second.
 		const last = moments.at(-1)?.edit;
 		const earlier = last && isSamePlace(last, input) ? moments.pop() : undefined;
 		const edit = { machine, path, text, before: earlier ? last?.before : world.readFile(machine, path) };
@@ -108,7 +108,7 @@ export function recordedLesson(recording: Recording, world: World, words: Record
 	});
 }
 
-/** A change that a step can show, or else a command that writes the whole file. */
+/** Converts a file edit to a diff action. Falls back to a command that writes the whole file. */
 export function actionOf(edit: Edit): Action {
 	const change = changeOf(edit);
 	if (change) return { type: 'change', ...change };

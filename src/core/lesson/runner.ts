@@ -13,33 +13,39 @@ import { TEST_MARKS } from './test-marks.ts';
 import { isJudged, isKnown, judge, type Verdict } from './verdict.ts';
 
 export interface CheckState extends CheckResult {
-	/** Virtual time at which the goal was reached. It stays reached, unless it has `holds`. */
+	/** The virtual time at which the goal was reached, or undefined if it isn't reached. */
 	at: number | undefined;
-	/** `progress` has changed since the step began. Until then, it doesn't tell what the learner has achieved. */
+	/** True if `progress` has changed since the step began. The initial count isn't the learner's work. */
 	hasMoved?: true;
-	/** Since when a goal isn't true any more that was true when the step was done. `say` has the reason. */
+	/** The virtual time at which the goal became false again after the step was done. `say` explains why. */
 	lostAt?: number;
-	/** It has `holds`, and has lost its tick. Text that was waiting for it stays in view. */
+	/** True if a `holds` goal was reached and then lost. Text that the goal revealed stays visible. */
 	wasReached?: true;
-	/** Real machines can't be copied, so it counts without its test. */
+	/** True if the goal passed without its test, because real machines can't be copied for testing. */
 	isUntested?: true;
 }
 
 export interface StepState {
 	id: string;
-	/** Whether the learner has been at this step. */
+	/** True if the learner has opened this step. */
 	visited: boolean;
 	checks: CheckState[];
-	/** How the step's predictions turned out, in order; undefined as long as the run hasn't given the answer. */
+	/** The result of each prediction in the step, or undefined while the outcome is unknown. */
 	verdicts: (Verdict | undefined)[];
-	/** The expressions of the step's `after` and `turn` fences that have been true. */
+	/** The conditions of the step's `after` and `turn` fences that have been met. */
 	results?: string[];
-	/** All goals are reached; a step without goals is done once it has been visited. */
+	/** True if all goals are reached. A step without goals is done as soon as it's visited. */
 	done: boolean;
-	/** A command has finished, or a file has changed, since the step began. Before that, there's no point in saying what's missing. */
+	/**
+	 * True once the learner has run a command or changed a file in this step. Feedback on missed goals is hidden until
+	 * then.
+	 */
 	tried: boolean;
 	enteredAt: number;
-	/** Only the tests are left. The number changes whenever they could turn out differently. */
+	/**
+	 * Set when only goals with tests remain. Increases whenever the learner does something that could change the tests'
+	 * result.
+	 */
 	testRound?: number;
 }
 
@@ -48,9 +54,9 @@ export interface LessonState {
 	/** Index of the learner's current step. */
 	current: number;
 	steps: StepState[];
-	/** In an incident: the virtual time at which each of these first happened. */
+	/** The virtual time at which each incident milestone was first reached. */
 	moments?: Partial<Record<MomentName, number>>;
-	/** Since this virtual time, the world is a copy on which a step is tested. */
+	/** If this world is a copy for testing a step, the virtual time at which it was copied. */
 	copiedAt?: number;
 }
 
@@ -85,25 +91,28 @@ const WAKING: ReadonlySet<SeenEvent['type']> = new Set([
 ]);
 
 /**
- * Follows the learner through a lesson. After every event that could matter, it checks the goals of the current step. A goal
- * without `holds` stays reached, and the trace records when each was first reached. Goals with a `test` are left to `testStep`.
+ * Tracks the learner's progress through a lesson, checking the current step's goals after every relevant event. Reached
+ * goals stay reached, unless they have `holds`. Goals with a `test` are checked by `testStep` instead.
  */
 export class LessonRunner {
 	readonly state: LessonState;
-	/** False for real machines. */
+	/** True if the cluster can be copied to run tests. False for real machines. */
 	canBeCopied = true;
-	/** In a world where the fix of an incident with a `keep` can be tested. */
+	/** Tracks the objects that an incident's fix must preserve. Only set in worlds that test the fix. */
 	belongings: Belongings | undefined;
-	/** What each step has seen, and how everything was when it began for the first time. */
+	/** Records what the learner did in each step. */
 	private readonly evidence: Evidence;
 	private readonly befores = new Map<number, Snapshot>();
-	/** The indexes of the goals that were true when a step was done, by step. Others only had to be true for a while. */
+	/**
+	 * For each completed step, the indexes of the goals that were still true on completion. Only these goals can be
+	 * reported as lost later.
+	 */
 	private readonly lasting = new Map<StepState, number[]>();
-	/** The goals that the trace has, by step and number. */
+	/** Goals whose `check.pass` event was already emitted, as "step/index". */
 	private readonly traced = new Set<string>();
 	private testRounds = 0;
 	private woken = false;
-	/** When the answer to a prediction can be seen, by step and number. */
+	/** The virtual end time of each delay started by `hasWaited`. */
 	private readonly judgeAt: Record<string, number> = {};
 
 	constructor(
@@ -111,9 +120,9 @@ export class LessonRunner {
 		readonly lesson: Lesson,
 		readonly view: ClusterView,
 		private readonly onChange: () => void = () => {},
-		/** Without it, no visitors come. */
+		/** Starts or stops simulated visitors. Does nothing by default. */
 		private readonly sendVisitors: (order: Order) => void = () => {},
-		/** Only needed if goals read files. */
+		/** Watches the files that goals read. Can be omitted if there are none. */
 		files?: FileWatch
 	) {
 		this.evidence = new Evidence(sim, view, () => this.state.current >= 0 && this.wake(), files);
@@ -135,7 +144,7 @@ export class LessonRunner {
 				enteredAt: 0
 			}))
 		};
-		// `view` must see each event first, so the world subscribes it earlier.
+		// The world subscribed `view` before this listener, so `view` is already up to date here.
 		sim.trace.listen((event) => {
 			if (!WAKING.has(event.type) || this.state.current < 0) return;
 			if (event.type === 'command.end' || event.type === 'fault') this.noteTry();
@@ -147,12 +156,12 @@ export class LessonRunner {
 		return this.lesson.steps[this.state.current]!;
 	}
 
-	/** What happens isn't the learner's doing: they haven't arrived at an incident yet, or it's a test on a copy. */
+	/** True while actions run automatically, either during an incident's setup or in a test on a copy of the cluster. */
 	get isInHistory(): boolean {
 		return this.lesson.incident ? this.state.current < 0 : this.state.copiedAt !== undefined;
 	}
 
-	/** The current step can only be finished by a test on a copy. */
+	/** True if completing the current step requires a test on a copy of the cluster. */
 	get expectsTest(): boolean {
 		if (this.state.current < 0 || this.isInHistory || this.current.done) return false;
 		return this.lesson.incident !== undefined || checksOf(this.step).some(({ test }) => test);
@@ -162,7 +171,7 @@ export class LessonRunner {
 		return this.state.steps[this.state.current]!;
 	}
 
-	/** Takes a recording's `step` input: the ID of a step, the mark of a test, or a moment of an incident. */
+	/** Handles a recording's `step` input, whose ID is a step, a test marker or an incident milestone. */
 	follow(id: string): void {
 		if (id === TEST_MARKS.passed) return this.passTests();
 		if (id === TEST_MARKS.copy) {
@@ -181,7 +190,7 @@ export class LessonRunner {
 		this.onChange();
 	}
 
-	/** What the current step's expressions read. */
+	/** Returns snapshots of the cluster now and at the start of the current step. */
 	snapshots(): { now: Snapshot; before: Snapshot } {
 		return {
 			now: takeSnapshot(this.view, this.evidence),
@@ -210,7 +219,8 @@ export class LessonRunner {
 	/** Checks the goals of the current step now. */
 	evaluate(): void {
 		if (this.state.current < 0) return;
-		// An incident's goals are tested on a copy, where `fewest` has to know what has happened here.
+		// An incident's goals are only checked by tests. Still sample the services, to keep their minimum task count
+		// (`fewest`) up to date.
 		if (this.lesson.incident) {
 			this.evidence.fact('services');
 			return this.onChange();
@@ -220,7 +230,7 @@ export class LessonRunner {
 		const predictions = predictionsOf(this.step);
 		const awaited = awaitedResultsOf(this.step).filter((that) => !step.results?.includes(that));
 		const isAsked = awaited.length > 0 || predictions.some((one, i) => !step.verdicts[i] && isJudged(one));
-		// Later steps are free to change what this one has achieved.
+		// Stop rechecking a completed step once the learner has moved on, because later steps may undo its result.
 		const isLeft = this.state.steps[this.state.current + 1]?.visited ?? !checks.some(({ holds }) => holds);
 		if (step.done && (isLeft || checks.length === 0) && !isAsked) return this.onChange();
 		const { now, before } = this.snapshots();
@@ -261,7 +271,7 @@ export class LessonRunner {
 		this.traced.add(`${id}/${index}`);
 	}
 
-	/** Notes whether the step's tests are all that's left. */
+	/** Requests a test run if only goals with tests remain. On real machines, passes those goals untested. */
 	private awaitTests(): void {
 		const step = this.current;
 		const open = checksOf(this.step).filter((_, index) => !step.checks[index]!.passed);
@@ -273,7 +283,10 @@ export class LessonRunner {
 			);
 	}
 
-	/** The mark is believed, so the step stays done even if its goals have become stricter since. */
+	/**
+	 * Marks the current step as done because its tests passed. The tests aren't rerun, so a saved step stays done even if
+	 * the lesson has become stricter.
+	 */
 	private passTests(): void {
 		if (this.state.current < 0 || this.lesson.incident || !checksOf(this.step).some(({ test }) => test)) return;
 		const step = this.current;
@@ -297,7 +310,10 @@ export class LessonRunner {
 		}
 	}
 
-	/** Whether this much time has passed since the first call with this key. When it has, the goals are checked again. */
+	/**
+	 * Returns true once `ms` have passed since the first call with this key. The first call also schedules a goal check
+	 * for that time.
+	 */
 	private hasWaited(key: string, ms: number): boolean {
 		if (this.judgeAt[key] === undefined) {
 			this.judgeAt[key] = this.sim.now + ms;

@@ -1,4 +1,5 @@
-// An incident is written like any lesson: its first step is the report, and each further step is a cause.
+// Parses incidents. They use the lesson syntax: the first step is the problem report, and each later step is a possible
+// cause.
 import type { Fence } from '../fence.ts';
 import { checksOf, type Action, type Block, type Lesson, type Step } from '../lesson-types.ts';
 import { YamlBlock, type Fail } from '../yaml-block.ts';
@@ -6,9 +7,9 @@ import type { Cause, Diagnosis, Remark } from './incident.ts';
 import { readKeep } from './keep.ts';
 import { readClues } from './read-clues.ts';
 
-/** What the fences of an incident say about a step. */
+/** The parsed contents of a step's incident-specific fences. */
 interface Parts {
-	/** Of its first such fence. */
+	/** The line number of the step's first incident-specific fence. */
 	line: number;
 	histories: Action[][];
 	after: Action[];
@@ -38,7 +39,7 @@ export const INCIDENT_FENCES: Readonly<Record<string, (fence: Fence) => void>> =
 		partsOf(fence).symptom = yaml.expression(yaml.get('that'), 'that');
 	},
 	keep(fence) {
-		// That marks the step as part of an incident.
+		// Mark the step as using an incident-only fence.
 		partsOf(fence);
 		fence.step.blocks.push({ type: 'check', check: readKeep(fence) });
 	},
@@ -96,14 +97,14 @@ export const INCIDENT_FENCES: Readonly<Record<string, (fence: Fence) => void>> =
 	}
 };
 
-/** Safe in HTML, in expressions and on a command line. */
+/** Matches words that need no escaping in HTML, CEL strings or shell commands. */
 const WORD = /^[A-Za-z0-9]([\w .:=/-]*[A-Za-z0-9])?$/;
 const IN_REPORT: readonly Block['type'][] = ['html', 'output', 'check', 'hint', 'file'];
 const IN_CAUSE: readonly Block['type'][] = ['html', 'output', 'hint'];
 
 /**
- * Makes a parsed lesson an incident, if its settings have a `difficulty`. Also reads the `variants` of a project.
- * @param lineOf where a setting is
+ * Converts a parsed lesson to an incident if its front matter has a `difficulty`. Also parses a project's `variants`.
+ * @param lineOf returns the line number of a front matter key
  */
 export function readIncident(
 	lesson: Lesson,

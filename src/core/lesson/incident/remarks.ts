@@ -1,15 +1,18 @@
-// What the debrief says about a fix that works, but leaves a risk. It has no part in passing, or in grading.
+// Finds the risks that remain after a successful fix. They're shown in the debrief, and don't affect grading.
 import { checksOf } from '../lesson-types.ts';
 import type { Machines, Play } from '../player.ts';
 import type { LessonRunner } from '../runner.ts';
 import type { Snapshot } from '../snapshot.ts';
 import { settle, testGoal } from '../test-goal.ts';
 
-/** An author's remark, or with `names`, one that every incident with a `keep` can get. */
+/**
+ * A risk that a fix leaves: either a remark written by the author, or a built-in risk with the `names` of the affected
+ * objects.
+ */
 export type Risk = { id: string; names?: undefined } | { id: UsualRisk; names: string[] };
 export type UsualRisk = keyof typeof WEAKENED | 'node-unused' | 'node-down' | 'even-managers';
 
-/** How a service can be weaker than it was. */
+/** Predicates that detect when a fix made a service less robust. */
 const WEAKENED = {
 	'fewer-replicas': (name, now, before) =>
 		now.services[name]!.mode === 'replicated' && now.services[name]!.desired < before.services[name]!.desired,
@@ -25,7 +28,10 @@ function isChecked(name: string, { services, tasks }: Snapshot): boolean {
 	return tasks.some(({ service, health }) => service === name && health !== '');
 }
 
-/** Give it a copy of the world at the moment when the fix passed. */
+/**
+ * Returns the risks that a fix leaves. This runs destructive tests, so pass a copy of the world from when the fix
+ * passed.
+ */
 export function* findRisks(runner: LessonRunner, machines: Machines): Play<Risk[]> {
 	yield* settle(runner, machines);
 	const risks: Risk[] = [];
@@ -45,7 +51,7 @@ function usualRisks(runner: LessonRunner): Risk[] {
 	const nodes = Object.keys(now.nodes);
 	const managers = nodes.filter((name) => now.machines[name]?.manager);
 	const isActive = ({ nodes: all }: Snapshot, name: string): boolean => all[name]?.availability === 'active';
-	// A snapshot leaves out the old entry of a machine that has joined again.
+	// Read the nodes from the store, because snapshots omit the stale entry of a machine that rejoined.
 	const entries = [...(runner.view.bestStore()?.nodes.values() ?? [])];
 	const found: [UsualRisk, string[]][] = [
 		...Object.entries(WEAKENED).map(([id, isWeaker]): [UsualRisk, string[]] => [

@@ -5,27 +5,25 @@ import type { LessonRunner } from '../runner.ts';
 import { settle, testGoal, type TestFacts } from '../test-goal.ts';
 import type { Kept, Loss } from './keep.ts';
 
-/** Virtual time in which what has to survive can come back. */
+/** How long to wait, in virtual ms, for a protected object to recover before reporting it as lost. */
 const RETURN_MS = 60_000;
 const LOOK_MS = 1000;
 
 export interface FixReport {
-	/** How many goals have passed. The tests end at the first one that fails. */
+	/** The number of goals that passed. Testing stops at the first failure. */
 	passed: number;
 	isFixed: boolean;
-	/** HTML: why that goal has failed. */
+	/** HTML that explains the failure. */
 	say: string;
-	/** The index of that text in the goal's `else`, or -1. */
+	/** The index of the explanation in the failed goal's `else` list, or -1. */
 	reason: number;
-	/** What its test has seen. */
+	/** The test results of the failed goal. */
 	test?: TestFacts;
-	/** In place of `say`: what hasn't survived. */
+	/** Set instead of `say` if the fix lost an object that had to be preserved. */
 	loss?: Loss;
 }
 
-/**
- * Tests the goals of an incident, one after the other. That breaks things, so give it a copy of the learner's world.
- */
+/** Tests an incident's goals in order. The tests are destructive, so pass a copy of the learner's world. */
 export function* testFix(runner: LessonRunner, machines: Machines): Play<FixReport> {
 	const checks = checksOf(runner.step);
 	const kept: Kept[] = [];
@@ -54,7 +52,10 @@ function* findLoss(kept: readonly Kept[], runner: LessonRunner, machines: Machin
 	}
 }
 
-/** Learners can send the report's visitors away, make them expect less, or add others. None of that should decide a test. */
+/**
+ * Resets the simulated visitors to the incident's original settings, so that learners can't pass a test by changing
+ * them.
+ */
 function* restoreVisitors(runner: LessonRunner, machines: Machines): Play {
 	const { now } = runner.snapshots();
 	const node = Object.keys(now.machines).find((name) => now.machines[name]!.up);

@@ -1,8 +1,8 @@
 import type { Action } from '../lesson-types.ts';
 
 /**
- * A history or a solution as somebody would type it: placeholders become the commands that find their values.
- * @param manager the machine to ask, unless the command names one
+ * Rewrites actions so that a person can type them, replacing placeholders with command substitutions.
+ * @param manager the manager to query, unless the command contains a manager's address
  */
 export function typable(actions: readonly Action[], manager: string): Action[] {
 	return actions.map((action) => {

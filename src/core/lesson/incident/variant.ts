@@ -1,12 +1,12 @@
 import { createRng } from '../../sim/rng.ts';
 import type { Lesson } from '../lesson-types.ts';
 
-/** The lesson that a variant was made from. Any other lesson is returned as it is. */
+/** Returns the original lesson of a variant. Other lessons are returned unchanged. */
 export const asWritten = (lesson: Lesson): Lesson => (lesson.incident ?? lesson.project)?.written ?? lesson;
 
 /**
- * The lesson with this seed. For an incident or a project, the seed also chooses the names, nodes and numbers, and an incident's cause.
- * An incident's world starts without a history: `playHistory` makes it, so a recording begins with the history's inputs.
+ * Returns the variant of a lesson for a seed. In incidents and projects, the seed selects names, nodes and numbers. It
+ * also selects an incident's cause, which `playHistory` must then set up.
  */
 export function variantOf(lesson: Lesson, seed: number): Lesson {
 	const written = asWritten(lesson);
@@ -39,7 +39,7 @@ export function variantOf(lesson: Lesson, seed: number): Lesson {
 	};
 }
 
-/** With its default seed, a project swaps no words, so it can be played like any lesson. */
+/** Returns a project's variant for a seed. The default seed gives the project unchanged. */
 function projectVariant(written: Lesson, variants: string[][], seed: number): Lesson {
 	if (seed === written.seed) return written;
 	const vary = replacer(variants, seed);
@@ -65,8 +65,9 @@ function projectVariant(written: Lesson, variants: string[][], seed: number): Le
 }
 
 /**
- * The first seed from `seed` on whose cause hasn't been seen, or else was seen longest ago.
- * @param seen seeds of variants, the latest last
+ * Returns a seed, counting up from `seed`, that selects an unseen cause. If all causes were seen, it selects the least
+ * recent.
+ * @param seen the seeds already played, oldest first
  */
 export function seedOfOtherCause(lesson: Lesson, seed: number, seen: readonly number[]): number {
 	const { length } = asWritten(lesson).incident!.causes;
@@ -74,10 +75,12 @@ export function seedOfOtherCause(lesson: Lesson, seed: number, seen: readonly nu
 	return Array.from({ length }, (_, i) => seed + i).sort((a, b) => lastSeen(a) - lastSeen(b))[0]!;
 }
 
-/** These name parts of a lesson, not things in its cluster. */
+/** Keys whose values identify parts of the lesson, and so are never substituted. */
 const FIXED_KEYS = new Set(['id', 'type', 'kind', 'view', 'show', 'lesson']);
 
-/** Shuffles each list, and replaces whole words in all texts of some data accordingly. */
+/**
+ * Shuffles each word list, and returns a function that applies the resulting substitutions to all strings in an object.
+ */
 function replacer(variants: readonly string[][], seed: number): <T>(data: T) => T {
 	const rng = createRng(`variant ${seed}`);
 	const others = new Map(variants.flatMap((words) => rng.shuffle(words).map((other, i) => [words[i]!, other])));
@@ -85,7 +88,7 @@ function replacer(variants: readonly string[][], seed: number): <T>(data: T) => 
 	const words = [...others.keys()].sort((a, b) => b.length - a.length).map((word) => word.replaceAll('.', '\\.'));
 	const pattern = new RegExp(`(?<![A-Za-z0-9])(?:${words.join('|')})(?![A-Za-z0-9])`, 'g');
 	const replace = (key: string, value: unknown): unknown => {
-		// The ports of visitors and images have been read as numbers.
+		// Ports are stored as numbers, but must be substituted too.
 		if (key === 'port' && typeof value === 'number') return Number(others.get(String(value)) ?? value);
 		if (typeof value !== 'string' || FIXED_KEYS.has(key)) return value;
 		return value.replace(pattern, (word) => others.get(word)!);

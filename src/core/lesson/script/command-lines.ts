@@ -1,10 +1,10 @@
 import { parse as parseShell } from 'unbash';
 import type { LessonCommand } from '../lesson-types.ts';
 
-/** A prompt: `mgr1$ `, `root@pi6 $ `, or `root@pi1 ` without a dollar sign, as in the Raspberry Pi article. */
+/** Matches a line that starts with a prompt, such as `mgr1$ `, `root@pi6 $ ` or `root@pi1 `. */
 const PROMPT = /^(?:root@([a-z][a-z0-9-]*) ?\$? |([a-z][a-z0-9-]*)\$ )(.*)$/;
 
-/** `mgr1< set test aaa`: a line to type into the program that the previous command started. */
+/** Matches a line such as `mgr1< set test aaa`, which is input for the previous command. */
 const TYPED = /^([a-z][a-z0-9-]*)< (.*)$/;
 
 /** Replaces no-break spaces, which come with text copied from a web page or a word processor. */
@@ -13,7 +13,7 @@ export const withPlainBlanks = (line: string): string => line.replaceAll('\u00a0
 export const unindented = (line: string, indent: string): string =>
 	line.startsWith(indent) ? line.slice(indent.length) : line;
 
-/** Splits a line at its prompt. @returns undefined if it has none */
+/** Splits a line into the prompt's machine and the command. Returns undefined if the line has no prompt. */
 export function promptedCommand(line: string): LessonCommand | undefined {
 	const match = PROMPT.exec(line);
 	return match ? { node: match[1] ?? match[2]!, text: match[3]! } : undefined;
@@ -21,7 +21,10 @@ export function promptedCommand(line: string): LessonCommand | undefined {
 
 export const isTypedLine = (line: string): boolean => TYPED.test(line);
 
-/** Adds a typed line to the command before it. @returns the problem if it doesn't belong to that command */
+/**
+ * Adds an input line to the previous command. Returns an error message if that command is missing or runs on another
+ * machine.
+ */
 export function addTypedLine(line: string, command: LessonCommand | undefined): string | undefined {
 	const [, node = '', text = ''] = TYPED.exec(line)!;
 	if (command?.node !== node)
@@ -31,10 +34,10 @@ export function addTypedLine(line: string, command: LessonCommand | undefined): 
 }
 
 /**
- * Continues an incomplete command on the following lines, as bash does.
- * @param start what follows the prompt in `lines[first]`
- * @param checkSize is called before each further line, and can throw
- * @returns the whole command, and the index of its last line
+ * Reads a command that may continue over several lines, as in bash.
+ * @param start the text after the prompt in `lines[first]`
+ * @param checkSize called before each continuation line, and throws if the command is too long
+ * @returns the whole command and the index of its last line
  */
 export function wholeCommand(
 	start: string,

@@ -2,7 +2,10 @@ import type { ClusterView } from '../../view/cluster.ts';
 import { holds } from '../check.ts';
 import { takeSnapshot } from '../snapshot.ts';
 
-/** The test for `# until`. Its `before` is the cluster at the start of the wait. */
+/**
+ * Returns the predicate for an `# until` line. In the expression, `before` is the cluster's state at the start of the
+ * wait.
+ */
 export function conditionOn(view: ClusterView, expression: string): () => boolean {
 	const before = takeSnapshot(view);
 	return () => holds(expression, takeSnapshot(view), before);

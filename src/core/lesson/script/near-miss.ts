@@ -6,7 +6,10 @@ const areMachines = (words: string): boolean =>
 	words.split(/[\s,|]+/).every((word) => /^([a-z]+-?\d+|leader)$/.test(word));
 const isFileName = (words: string): boolean => !/\s/.test(words) && /[./:]\w|\wfile$/.test(words);
 
-/** What follows each directive, so that a comment such as "# Waits for the leader" isn't mistaken for one. */
+/**
+ * Recognizes each directive's arguments, so that a comment like "# Waits for the leader" isn't taken for a mistyped
+ * directive.
+ */
 const ARGUMENTS: Readonly<Record<string, (words: string) => boolean>> = {
 	wait: (words) => parseDuration(words) !== undefined,
 	fault: (words) => FAULT_VERBS.includes(words.split(' ')[0]!),
