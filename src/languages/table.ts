@@ -1,11 +1,9 @@
-import { about as en } from './en/about.ts';
 import { nearestTag } from './nearest.ts';
-import { about as zhCN } from './zh-CN/about.ts';
 
 /** One row for each language, in the order in which the page offers them. Its texts are in the folder with its tag as name. */
 const ROWS = {
-	en,
-	'zh-CN': zhCN
+	en: { name: 'English', short: 'EN', lessons: 'Lessons' },
+	'zh-CN': { name: '简体中文', short: '中文', lessons: '课程' }
 };
 
 /** What has to be known of a language before its texts have been loaded. */

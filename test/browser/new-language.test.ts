@@ -34,8 +34,9 @@ function addLanguage(languages: string): void {
 	}
 	write('example-post.md', read('en/example-post.md'));
 	write('start.json', read('en/start.json').replace(/: "(.*)"/g, ': "⟦$1⟧"'));
-	const row = read('table.ts').replace(/(const ROWS = \{[^}]*)\}/, `$1, '${TAG}': pseudo }`);
-	writeFileSync(join(languages, 'table.ts'), `import { about as pseudo } from './${TAG}/about.ts';\n${row}`);
+	const table = join(project, 'src/languages/table.ts');
+	const row = `'${TAG}': { name: '⟦English⟧', short: '⟦EN⟧', lessons: '⟦Lessons⟧' }`;
+	writeFileSync(table, readFileSync(table, 'utf8').replace(/(const \w+ = \{\n[^]*?)\n\};/, `$1, ${row} };`));
 }
 
 /** Much of a build goes into the lessons, and these tests only open the first one. */

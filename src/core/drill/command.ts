@@ -1,4 +1,4 @@
-import { drill as words } from '../../languages/en/drill.ts';
+import { ENGLISH as words } from './english/texts.ts';
 import { absolutePath, parentPath } from '../sim/files.ts';
 import { Deferred, sleep, type Process } from '../sim/process.ts';
 import type { Sim } from '../sim/sim.ts';

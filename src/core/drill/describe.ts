@@ -1,4 +1,4 @@
-import type { DrillWords } from '../../languages/en/drill.ts';
+import type { DrillWords } from './english/texts.ts';
 import { hasErrors, type Finding, type Run } from './report.ts';
 
 /**

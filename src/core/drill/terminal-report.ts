@@ -1,4 +1,4 @@
-import { drill as words } from '../../languages/en/drill.ts';
+import { ENGLISH as words } from './english/texts.ts';
 import { markOf, messageOf, outcomeOf, sentencesOf } from './describe.ts';
 import { changedRows, excerptOf, type Row } from './excerpts.ts';
 import { placeOfLine } from './lines.ts';

@@ -1,6 +1,4 @@
-import type { Language } from '../../languages/table.ts';
 import type { ClusterView, CommandView, SeenEvent } from './cluster.ts';
-import { explain } from './explain.ts';
 import type { VisitorsView } from './fold/visitors.ts';
 import type { JourneyView } from './fold/journeys.ts';
 import { asJourney, isPast } from './request-journey.ts';
@@ -59,11 +57,3 @@ export function currentRequest(view: ClusterView): Extract<SeenEvent, { type: 'j
 /** The site whose visitors are failing now. */
 export const failingSite = ({ visitors }: ClusterView): VisitorsView | undefined =>
 	[...visitors.values()].findLast((site) => ['failing', 'flaky'].includes(visitorsState(site)));
-
-/** The sentence about the current request, or else about the visitors who are failing; '' if there's neither. */
-export function requestSentence(view: ClusterView, language: Language): string {
-	const request = currentRequest(view);
-	if (request) return explain(request, language);
-	const failure = failingSite(view)?.typicalFailure;
-	return failure ? explain(failure.visit, language) : '';
-}

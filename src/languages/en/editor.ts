@@ -1,19 +1,4 @@
-/** What to do without a key that Swarm ignores. */
-const instead: Readonly<Record<string, string>> = {
-	build: 'Build and push the image first, and name it under image.',
-	depends_on: 'All services start at once, so each has to retry until the others are ready.',
-	restart: 'Use deploy.restart_policy. By default, Swarm replaces every task that exits.',
-	container_name: 'Services reach each other by their service names.',
-	links: 'Services on the same network reach each other by name.',
-	external_links: 'Put both services on an external network.',
-	expose: 'Services on the same network can already reach all ports.',
-	network_mode: 'Use networks, or publish a port with mode: host.',
-	privileged: 'Grant single capabilities with cap_add.',
-	tmpfs: 'Add an entry with type: tmpfs under volumes.',
-	shm_size: 'Mount a volume with type: tmpfs at /dev/shm.',
-	ipv4_address: "Tasks can't have fixed addresses, so use the service's name.",
-	ipv6_address: "Tasks can't have fixed addresses, so use the service's name."
-};
+import { IGNORED_KEY_ADVICE, RESTART_ADVICE } from '../../core/drill/english/ignored-keys.ts';
 
 /** CodeMirror's own texts, by their English wording. */
 const phrases: Record<string, string> = {};
@@ -81,7 +66,7 @@ export const editor = {
 	earlierLine: '(Docker names an earlier line, but this is where it stops reading.)',
 	ignored: (key: string, advice: string): string => `Swarm ignores ${key}. ${advice}`.trim(),
 	ignoredShort: 'Swarm ignores this',
-	instead,
+	instead: IGNORED_KEY_ADVICE,
 	misread: {
 		constraint: (key: string): string =>
 			`Swarm doesn't know ${key}, so no node can run this service. Use node.labels.NAME (with an s), node.role, node.hostname, node.id, node.platform.os, node.platform.arch or engine.labels.NAME.`,
@@ -90,8 +75,7 @@ export const editor = {
 		drive: (name: string): string =>
 			`Docker reads ${name}: as a Windows drive, not as a volume. Give the volume a name with at least two characters.`
 	},
-	restartUsed:
-		"Docker says that it ignores restart, but on-failure does become the restart policy. It's clearer to use deploy.restart_policy.",
+	restartUsed: RESTART_ADVICE,
 	unset: (variable: string, machine: string): string =>
 		`${variable} isn't exported in ${machine}'s terminal, so it becomes empty. docker stack deploy doesn't read .env files.`,
 	causes: {

@@ -1,4 +1,4 @@
-import type { hintFindings as english } from '../en/drill-hints.ts';
+import type { hintFindings as english } from '../../core/drill/english/hint-findings.ts';
 
 const listed = (names: string): string => `\`${names.replaceAll(' ', '`、`')}\``;
 const SKIPPED = '这条提示已被跳过。';

@@ -1,5 +1,5 @@
 import type { Facts } from '../../core/drill/report.ts';
-import type { DrillWords } from '../en/drill.ts';
+import type { DrillWords } from '../../core/drill/english/texts.ts';
 import { hintFindings } from './drill-hints.ts';
 import { proof } from './drill-proof.ts';
 import { editor } from './editor.ts';

@@ -3,7 +3,7 @@
 -->
 <script lang="ts">
 	import type { ClusterView } from '../../../core/view/cluster.ts';
-	import { requestSentence } from '../../../core/view/current-request.ts';
+	import { requestSentence } from '../../../core/view/request-sentence.ts';
 	import type { Language } from '../../../languages/table.ts';
 
 	let { cluster, version, language }: { cluster: ClusterView; version: number; language: Language } = $props();

@@ -1,4 +1,5 @@
-import { chain, explain, explainCause, isStory } from '../../../core/view/explain.ts';
+import { chain, isStory } from '../../../core/view/cause-chain.ts';
+import { explain, explainCause } from '../../../core/view/explain.ts';
 import type { SeenEvent } from '../../../core/view/cluster.ts';
 import { reasonsOf } from '../../../core/view/reasons.ts';
 import type { Language } from '../../../languages/table.ts';

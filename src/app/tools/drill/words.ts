@@ -1,5 +1,5 @@
 import type { DrillPageWords } from '../../../languages/en/drill-page.ts';
-import type { DrillWords } from '../../../languages/en/drill.ts';
+import type { DrillWords } from '../../../core/drill/english/texts.ts';
 import type { EditorWords } from '../../../languages/en/editor.ts';
 import { byLanguage } from '../../../languages/table.ts';
 import { Late } from '../../ui/loading/late.svelte.ts';

@@ -1,4 +1,4 @@
-import type { Facts } from '../../core/drill/report.ts';
+import type { Facts } from '../report.ts';
 
 const listed = (names: string): string => `\`${names.replaceAll(' ', '`, `')}\``;
 const SKIPPED = 'It went on without this hint.';

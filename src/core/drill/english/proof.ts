@@ -1,4 +1,4 @@
-import type { Proof } from '../../core/drill/patches/patch.ts';
+import type { Proof } from '../patches/patch.ts';
 
 /** What a test has shown when it was repeated with a patch. */
 export function proof({ finding: { kind, service }, before, after }: Proof): string {

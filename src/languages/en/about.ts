@@ -1,1 +1,0 @@
-export const about = { name: 'English', short: 'EN', lessons: 'Lessons' };
