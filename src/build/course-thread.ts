@@ -5,7 +5,7 @@ import { parentPort } from 'node:worker_threads';
 import { expose } from 'comlink';
 import nodeEndpoint from 'comlink/dist/umd/node-adapter.js';
 import type { ErrorEntry } from '../core/lesson/errors/entry.ts';
-import { byLanguage, type Language } from '../languages/table.ts';
+import { byLanguage, type Language } from '../core/locale/languages.ts';
 import { lessonPageStyles } from '../site/built-page.ts';
 import { readErrors } from '../site/errors/read-errors.ts';
 import { lessonFiles, type LessonFiles } from '../site/lesson-files.ts';

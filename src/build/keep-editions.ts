@@ -1,7 +1,7 @@
 // `npm run editions`: adds today's edition of each lesson to the folder `editions`, unless it's there already.
 import { appendFileSync } from 'node:fs';
 import { editionName, editionOf, type KeptEdition } from '../core/grading/edition.ts';
-import { SOURCE_LANGUAGE } from '../languages/table.ts';
+import { SOURCE_LANGUAGE } from '../core/locale/languages.ts';
 import { keptEditions } from '../site/editions.ts';
 import { findLessons, readLesson } from '../site/find-lessons.ts';
 

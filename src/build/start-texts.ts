@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Plugin } from 'vite';
-import { byLanguage, LANGUAGES } from '../languages/table.ts';
+import { byLanguage, LANGUAGES } from '../core/locale/languages.ts';
 
 /** Puts into index.html what it says in every language if the page's scripts don't run. */
 export function startTexts(folder: string): Plugin {

@@ -1,5 +1,5 @@
 import type { Assignment } from '../core/grading/assignment.ts';
-import { LANGUAGES, type Language } from '../languages/table.ts';
+import { LANGUAGES, type Language } from '../core/locale/languages.ts';
 
 /** What a class link holds. */
 export interface ClassPlan {

@@ -1,4 +1,4 @@
-import { LANGUAGES } from '../languages/table.ts';
+import { LANGUAGES } from '../core/locale/languages.ts';
 import { TEXT_SIZES } from './class-plan.ts';
 
 /**

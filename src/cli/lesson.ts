@@ -14,7 +14,7 @@ import { counted, renderReports, renderResults, renderSteps, renderSurvivors, re
 import { REAL_OPTIONS, testForReal } from './real/lesson-test.ts';
 import { lintLanguages, testLanguages } from './lessons/test.ts';
 import { startTranslations } from './lessons/translate.ts';
-import { isLanguage, LANGUAGES, type Language } from '../languages/table.ts';
+import { isLanguage, LANGUAGES, type Language } from '../core/locale/languages.ts';
 
 const SEEDS = 32;
 

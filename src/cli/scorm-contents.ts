@@ -1,7 +1,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import type { Course } from '../core/lesson/course.ts';
-import { SOURCE_LANGUAGE } from '../languages/table.ts';
+import { SOURCE_LANGUAGE } from '../core/locale/languages.ts';
 import { COURSE } from '../site/built-page.ts';
 import { findLessons, hasLesson, loadCourse } from '../site/find-lessons.ts';
 import { InputError } from '../site/input-error.ts';

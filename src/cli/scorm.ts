@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { zipSync } from 'fflate';
-import { SOURCE_LANGUAGE } from '../languages/table.ts';
+import { SOURCE_LANGUAGE } from '../core/locale/languages.ts';
 import { filesIn } from '../site/file-list.ts';
 import { InputError } from '../site/input-error.ts';
 import { lessonFiles, withIndex } from '../site/lesson-files.ts';

@@ -1,4 +1,4 @@
-import { SOURCE_LANGUAGE, type Language } from '../languages/table.ts';
+import { SOURCE_LANGUAGE, type Language } from '../core/locale/languages.ts';
 
 /**
  * The file of a site that has one figure and nothing else. Other sites link to it, so it never moves.

@@ -1,4 +1,4 @@
-import { WORDS } from '../core/view/words/words.ts';
+import { WORDS } from './narration/cluster-texts.ts';
 import type * as Authoring from './en/authoring.ts';
 import type * as Cluster from './en/cluster.ts';
 import type * as Editor from './en/editor.ts';
@@ -6,7 +6,7 @@ import type * as Incident from './en/incident.ts';
 import type * as Page from './en/page.ts';
 import type * as Preview from './en/preview.ts';
 import type * as Turn from './en/turn.ts';
-import { LANGUAGES, type Language } from './table.ts';
+import { LANGUAGES, type Language } from '../core/locale/languages.ts';
 
 type Texts = typeof Page & typeof Preview & typeof Authoring & typeof Editor & typeof Incident & typeof Turn;
 

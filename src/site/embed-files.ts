@@ -8,7 +8,7 @@ import type { Tree } from '../app/embed/loader/tree.ts';
 import type { Lesson } from '../core/lesson/lesson-types.ts';
 import { joinsAtStart } from '../core/world/cluster-shape.ts';
 import { textsIn } from '../languages/all.ts';
-import { byLanguage, SOURCE_LANGUAGE, LANGUAGES, type Language } from '../languages/table.ts';
+import { byLanguage, SOURCE_LANGUAGE, LANGUAGES, type Language } from '../core/locale/languages.ts';
 import { escapeText } from '../core/formats/html.ts';
 
 /** Of an embed, in pixels. */

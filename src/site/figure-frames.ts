@@ -5,7 +5,7 @@ import { escapeText } from '../core/formats/html.ts';
 import { figuresOf } from '../core/lesson/figure/figure.ts';
 import type { Lesson } from '../core/lesson/lesson-types.ts';
 import type * as Words from '../languages/en/figure-frame.ts';
-import { LANGUAGES, type Language } from '../languages/table.ts';
+import { LANGUAGES, type Language } from '../core/locale/languages.ts';
 import { figureHtml } from './stills/figure-html.ts';
 import { styleElement, type Rendered } from './stills/rendered.ts';
 

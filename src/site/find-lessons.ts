@@ -14,7 +14,7 @@ import { Mistakes } from '../core/lesson/mistakes.ts';
 import { parseLesson, type LessonDefaults } from '../core/lesson/parse.ts';
 import { missingOriginal, originalOf, parseTranslation, type LessonText } from '../core/lesson/translation/read.ts';
 import { EncodingError, fileText } from '../core/formats/file-text.ts';
-import { ABOUT, LANGUAGES, SOURCE_LANGUAGE, type Language } from '../languages/table.ts';
+import { ABOUT, LANGUAGES, SOURCE_LANGUAGE, type Language } from '../core/locale/languages.ts';
 import { InputError } from './input-error.ts';
 import { savedFiles } from './lesson-folder.ts';
 

@@ -7,7 +7,7 @@ import { termIn } from '../core/lesson/glossary.ts';
 import { LessonError } from '../core/lesson/lesson-error.ts';
 import { expectedAnswers } from '../app/course/catalog/expected-answers.ts';
 import type { Lesson } from '../core/lesson/lesson-types.ts';
-import { SOURCE_LANGUAGE, byLanguage, inLanguage, type Language } from '../languages/table.ts';
+import { SOURCE_LANGUAGE, byLanguage, inLanguage, type Language } from '../core/locale/languages.ts';
 import { cheatSheet } from './cheat-sheet/cheat-sheet.ts';
 import { otherEditions, withFormerNetwork } from './editions.ts';
 import { checkLinks } from './essay/check-links.ts';

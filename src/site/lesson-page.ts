@@ -12,7 +12,7 @@ import { checksOf, diagramsOf, type Block, type Lesson } from '../core/lesson/le
 import { ClusterView } from '../core/view/cluster.ts';
 import type { MachineMark } from '../core/view/machine-mark.ts';
 import { textsIn } from '../languages/all.ts';
-import { SOURCE_LANGUAGE, ABOUT, LANGUAGES, type Language } from '../languages/table.ts';
+import { SOURCE_LANGUAGE, ABOUT, LANGUAGES, type Language } from '../core/locale/languages.ts';
 import { escapeText } from '../core/formats/html.ts';
 import type { FirstScreen } from './first-screen.ts';
 

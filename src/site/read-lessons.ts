@@ -1,7 +1,7 @@
 import { relative, resolve } from 'node:path';
 import type { Course } from '../core/lesson/course.ts';
 import { LessonError } from '../core/lesson/lesson-error.ts';
-import { byLanguage, ABOUT } from '../languages/table.ts';
+import { byLanguage, ABOUT } from '../core/locale/languages.ts';
 import { fileIn, findLessons, hasLesson, loadCourse, readLesson, readText, LESSON_FILES } from './find-lessons.ts';
 import type { ReadLesson } from './lesson-files.ts';
 

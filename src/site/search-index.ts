@@ -4,7 +4,7 @@ import { linesOf, plainText } from '../app/course/catalog/search-text.ts';
 import type { Glossary } from '../core/lesson/glossary.ts';
 import { termIn } from '../core/lesson/glossary.ts';
 import type { Lesson, Step } from '../core/lesson/lesson-types.ts';
-import type { Language } from '../languages/table.ts';
+import type { Language } from '../core/locale/languages.ts';
 
 /** How many steps a term leads to. */
 const MOST_STEPS = 5;

@@ -1,5 +1,5 @@
 import { escapeText } from '../core/formats/html.ts';
-import type { Language } from '../languages/table.ts';
+import type { Language } from '../core/locale/languages.ts';
 
 const POLICY = /<meta\s+http-equiv="Content-Security-Policy"[^>]*>/g;
 const SHARED =

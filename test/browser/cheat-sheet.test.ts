@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { cheatSheet as words } from '../../src/languages/en/cheat-sheet.ts';
 import { page as en } from '../../src/languages/en/page.ts';
-import { LANGUAGES } from '../../src/languages/table.ts';
+import { LANGUAGES } from '../../src/core/locale/languages.ts';
 import { axe, isFocused, OUTPUT, useSite } from './site.ts';
 
 const site = useSite();

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
-import { WORDS } from '../../src/core/view/words/words.ts';
+import { WORDS } from '../../src/languages/narration/cluster-texts.ts';
 import { labelFaults } from './readable.ts';
 import { useSite } from './site.ts';
 import { pauseClock } from './waits.ts';

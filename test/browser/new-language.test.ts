@@ -34,7 +34,7 @@ function addLanguage(languages: string): void {
 	}
 	write('example-post.md', read('en/example-post.md'));
 	write('start.json', read('en/start.json').replace(/: "(.*)"/g, ': "⟦$1⟧"'));
-	const table = join(project, 'src/languages/table.ts');
+	const table = join(project, 'src/core/locale/languages.ts');
 	const row = `'${TAG}': { name: '⟦English⟧', short: '⟦EN⟧', lessons: '⟦Lessons⟧' }`;
 	writeFileSync(table, readFileSync(table, 'utf8').replace(/(const \w+ = \{\n[^]*?)\n\};/, `$1, ${row} };`));
 }

@@ -1,7 +1,7 @@
 import type { Locator, Page } from 'playwright';
 import type { Extra } from '../../src/app/page/state/workspace.svelte.ts';
 import type { DiagramName } from '../../src/core/lesson/lesson-types.ts';
-import { ABOUT, type Language } from '../../src/languages/table.ts';
+import { ABOUT, type Language } from '../../src/core/locale/languages.ts';
 
 // Ways to what the page keeps closed or in a menu, as a learner takes them. They work in every layout and language.
 

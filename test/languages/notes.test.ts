@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { NoteTranslator } from '../../src/languages/note-translator.ts';
-import { LANGUAGES, SOURCE_LANGUAGE } from '../../src/languages/table.ts';
+import { LANGUAGES, SOURCE_LANGUAGE } from '../../src/core/locale/languages.ts';
 import { notes as chinese } from '../../src/languages/zh-CN/notes.ts';
 import { notesInCore, VALUE } from './notes-in-core.ts';
 

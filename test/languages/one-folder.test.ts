@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { LANGUAGES, SOURCE_LANGUAGE } from '../../src/languages/table.ts';
+import { LANGUAGES, SOURCE_LANGUAGE } from '../../src/core/locale/languages.ts';
 
 const sources = readdirSync('src', { recursive: true, encoding: 'utf8' })
 	.map((path) => path.replaceAll('\\', '/'))

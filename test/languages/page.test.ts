@@ -43,7 +43,7 @@ import { preview as previewEn } from '../../src/languages/en/preview.ts';
 import { preview as previewZhCN } from '../../src/languages/zh-CN/preview.ts';
 import { postHints as postHintsEn } from '../../src/languages/en/post-hints.ts';
 import { postHints as postHintsZhCN } from '../../src/languages/zh-CN/post-hints.ts';
-import { preferredLanguage } from '../../src/languages/table.ts';
+import { preferredLanguage } from '../../src/core/locale/languages.ts';
 import { cheatSheet as sheetZhCN } from '../../src/languages/zh-CN/cheat-sheet.ts';
 import { classTexts as classesZhCN } from '../../src/languages/zh-CN/class.ts';
 import { connect as connectZhCN } from '../../src/languages/zh-CN/connect.ts';

@@ -7,7 +7,7 @@ import { RECORDING_VERSION, type Recording } from '../../src/core/world/recordin
 import { World } from '../../src/common/eager-world.ts';
 import { testLesson } from '../../src/cli/lessons/test.ts';
 import { textsIn } from '../../src/languages/all.ts';
-import { LANGUAGES, type Language } from '../../src/languages/table.ts';
+import { LANGUAGES, type Language } from '../../src/core/locale/languages.ts';
 
 /** What somebody did in a sandbox of one manager and one worker. */
 const PLAYED: Recording = {

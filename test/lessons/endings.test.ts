@@ -7,7 +7,7 @@ import { historyOf } from '../../src/core/lesson/incident/offstage.ts';
 import { variantOf } from '../../src/core/lesson/incident/variant.ts';
 import { predictionsOf, type Action, type Lesson, type Step } from '../../src/core/lesson/lesson-types.ts';
 import { shownOrder } from '../../src/core/lesson/shown-order.ts';
-import { LANGUAGES } from '../../src/languages/table.ts';
+import { LANGUAGES } from '../../src/core/locale/languages.ts';
 import { commandsIn, type UsedCommand } from '../../src/site/cheat-sheet/commands.ts';
 import { taughtBy } from '../../src/site/cheat-sheet/taught.ts';
 import { wholeCourse } from './course.ts';

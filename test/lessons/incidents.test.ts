@@ -5,7 +5,7 @@ import { eventsOf } from '../../src/core/lesson/incident/events.ts';
 import { mistakeOf } from '../../src/core/lesson/incident/mistake.ts';
 import { seedOfOtherCause, variantOf } from '../../src/core/lesson/incident/variant.ts';
 import { checksOf, lineOf, solutionOf } from '../../src/core/lesson/lesson-types.ts';
-import { LANGUAGES } from '../../src/languages/table.ts';
+import { LANGUAGES } from '../../src/core/locale/languages.ts';
 import { guidedLessons } from './guided.ts';
 import { incidents } from './incidents.ts';
 import { courseLesson } from './course.ts';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { CHECK_IDS, sumOf } from '../../src/cli/lessons/checks.ts';
 import { testLanguages } from '../../src/cli/lessons/test.ts';
-import { LANGUAGES } from '../../src/languages/table.ts';
+import { LANGUAGES } from '../../src/core/locale/languages.ts';
 import { COURSE, courseLesson } from './course.ts';
 import { isIncident } from './guided.ts';
 import { GUIDED_IDS, isQuickLesson, playLessons } from './play-lessons.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { predictionsOf, type Lesson, type Prediction } from '../../src/core/lesson/lesson-types.ts';
-import { LANGUAGES } from '../../src/languages/table.ts';
+import { LANGUAGES } from '../../src/core/locale/languages.ts';
 import { plain } from '../../src/cli/lessons/lint.ts';
 import { LessonPlay } from '../../src/cli/lessons/play.ts';
 import { warningsOf } from '../../src/cli/lessons/warnings.ts';

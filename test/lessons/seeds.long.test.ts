@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { newReport } from '../../src/cli/lessons/report.ts';
 import { playSeed } from '../../src/cli/lessons/test.ts';
-import { SOURCE_LANGUAGE } from '../../src/languages/table.ts';
+import { SOURCE_LANGUAGE } from '../../src/core/locale/languages.ts';
 import { chosen } from './chosen.ts';
 import { guidedLessons } from './guided.ts';
 import { courseLesson } from './course.ts';

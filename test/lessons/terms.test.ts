@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { LANGUAGES, type Language } from '../../src/languages/table.ts';
+import { LANGUAGES, type Language } from '../../src/core/locale/languages.ts';
 import { loadCourse } from '../../src/site/find-lessons.ts';
 import { guidedLessons } from './guided.ts';
 

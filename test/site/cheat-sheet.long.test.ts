@@ -6,7 +6,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import type { CheatSheet, SheetStep } from '../../src/app/course/catalog/cheat-sheet.ts';
 import { dockerCommand } from '../../src/core/lesson/programs.ts';
 import { commandsOf, solutionOf, type Lesson, type Step } from '../../src/core/lesson/lesson-types.ts';
-import { LANGUAGES } from '../../src/languages/table.ts';
+import { LANGUAGES } from '../../src/core/locale/languages.ts';
 import { commandsIn } from '../../src/site/cheat-sheet/commands.ts';
 import { keysIn } from '../../src/site/cheat-sheet/stack-keys.ts';
 import { lessonFiles } from '../../src/site/lesson-files.ts';

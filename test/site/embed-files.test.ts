@@ -5,7 +5,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import type { PreviewData } from '../../src/app/embed/loader/preview.ts';
 import { lessonRecording } from '../../src/core/lesson/lesson-recording.ts';
 import { replicasView } from '../../src/core/view/replicas.ts';
-import { WORDS } from '../../src/core/view/words/words.ts';
+import { WORDS } from '../../src/languages/narration/cluster-texts.ts';
 import { World } from '../../src/common/eager-world.ts';
 import { writeEmbedFiles } from '../../src/site/embed-files.ts';
 import { findLessons } from '../../src/site/find-lessons.ts';

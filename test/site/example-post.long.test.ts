@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { PostReport } from '../../src/cli/post/report.ts';
 import { examplePostPage } from '../../src/common/example-post.ts';
-import { LANGUAGES } from '../../src/languages/table.ts';
+import { LANGUAGES } from '../../src/core/locale/languages.ts';
 import { swarmlab } from '../cli/swarmlab.ts';
 
 it.each(LANGUAGES)('the built example post passes the check, and does what it says: %s', async (language) => {

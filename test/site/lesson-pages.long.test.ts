@@ -6,7 +6,7 @@ import { brotliDecompressSync, gunzipSync, gzipSync } from 'node:zlib';
 import { expect, it, onTestFinished } from 'vitest';
 import type { Lesson } from '../../src/core/lesson/lesson-types.ts';
 import { compressedCopies } from '../../src/build/compressed-copies.ts';
-import { byLanguage, preferredLanguage } from '../../src/languages/table.ts';
+import { byLanguage, preferredLanguage } from '../../src/core/locale/languages.ts';
 import { lessonPage } from '../../src/site/lesson-page.ts';
 import { findLessons } from '../../src/site/find-lessons.ts';
 import { courseLesson } from '../lessons/course.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { lessonsOfPlan, type ReadyPlan } from '../../src/app/course/catalog/ready-plan.ts';
 import type { Lesson } from '../../src/core/lesson/lesson-types.ts';
-import { LANGUAGES, type Language } from '../../src/languages/table.ts';
+import { LANGUAGES, type Language } from '../../src/core/locale/languages.ts';
 import type { LessonFile } from '../../src/site/find-lessons.ts';
 import { parsePlans } from '../../src/site/ready-plans/parse-plans.ts';
 import { readyPlans } from '../../src/site/ready-plans/ready-plans.ts';

@@ -1,7 +1,7 @@
 <!-- @component Makes a class link: name, lessons in their order, language, text size. -->
 <script lang="ts">
 	import { groups, sum } from 'd3';
-	import { ABOUT, LANGUAGES, type Language } from '../../languages/table.ts';
+	import { ABOUT, LANGUAGES, type Language } from '../../core/locale/languages.ts';
 	import { headOf, type CourseEntry } from '../course/catalog/site-index.ts';
 	import Icon from '../ui/icons/Icon.svelte';
 	import { useSettings } from '../page/settings/settings.svelte.ts';

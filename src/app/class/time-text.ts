@@ -1,5 +1,5 @@
 import type { ClassTexts } from '../../languages/en/class.ts';
-import type { Language } from '../../languages/table.ts';
+import type { Language } from '../../core/locale/languages.ts';
 
 const DAY_MS = 86_400_000;
 /** Making one takes longer than drawing a row of the table. */

@@ -1,6 +1,6 @@
 import { createContext } from 'svelte';
 import type { ClassTexts } from '../../languages/en/class.ts';
-import { byLanguage, type Language } from '../../languages/table.ts';
+import { byLanguage, type Language } from '../../core/locale/languages.ts';
 import { Late } from '../ui/loading/late.svelte.ts';
 
 const CLASS_WORDS = byLanguage(

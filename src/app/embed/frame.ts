@@ -2,7 +2,7 @@
  * Runs in an embedded lesson before anything else of its page does (site/embed-files.ts puts it there). It gives the page
  * what it expects from a browser, also where the frame is a sandbox without an origin of its own.
  */
-import { preferredLanguage } from '../../languages/table.ts';
+import { preferredLanguage } from '../../core/locale/languages.ts';
 import { hashFrom, isFromElsewhere } from '../page/routing/elsewhere.ts';
 import { asked } from './asked.ts';
 import { prepareStill } from './figure/first-paint.ts';

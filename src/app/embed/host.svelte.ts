@@ -1,7 +1,7 @@
 import { checksOf } from '../../core/lesson/lesson-types.ts';
 import { isTelling } from '../simulation/session/story-events.ts';
 import { triesOf } from '../simulation/session/tries.ts';
-import { preferredLanguage } from '../../languages/table.ts';
+import { preferredLanguage } from '../../core/locale/languages.ts';
 import { LINK_MAKER } from '../work/links/parts.ts';
 import { Late } from '../ui/loading/late.svelte.ts';
 import type { EmbedState } from './embed-state.svelte.ts';

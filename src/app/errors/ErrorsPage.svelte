@@ -1,7 +1,7 @@
 <!-- @component The body of errors.html, which the build renders. page-script.ts brings its search box to life. -->
 <script lang="ts">
 	import { ERROR_TOPICS } from '../../core/lesson/errors/entry.ts';
-	import type { Language } from '../../languages/table.ts';
+	import type { Language } from '../../core/locale/languages.ts';
 	import { errorsPage, EXAMPLE_LINK } from '../course/errors/addresses.ts';
 	import type { ErrorData } from '../course/errors/parts.ts';
 	import Coded from '../ui/widgets/Coded.svelte';

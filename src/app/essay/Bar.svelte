@@ -2,7 +2,7 @@
 <script lang="ts">
 	import type { Snippet } from 'svelte';
 	import type { EssayWords } from '../../languages/en/essay.ts';
-	import { ABOUT } from '../../languages/table.ts';
+	import { ABOUT } from '../../core/locale/languages.ts';
 	import Icon from '../ui/icons/Icon.svelte';
 	import Mark from '../ui/icons/Mark.svelte';
 	import type { ShownEssay } from './shown-essay.ts';

@@ -1,5 +1,5 @@
 import type { Term } from '../../core/lesson/lesson-types.ts';
-import type { Language } from '../../languages/table.ts';
+import type { Language } from '../../core/locale/languages.ts';
 
 /** An essay in one language, with its prose and figures as HTML (site/essay). */
 export interface ShownEssay {

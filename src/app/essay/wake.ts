@@ -1,6 +1,6 @@
 import { hydrate } from 'svelte';
 import type { Figure, Outcome } from '../../core/lesson/figure/figure.ts';
-import type { Language } from '../../languages/table.ts';
+import type { Language } from '../../core/locale/languages.ts';
 import Widget from '../course/figure/Figure.svelte';
 import { FIGURE_WORDS } from '../course/figure/parts.ts';
 import { stillIn } from '../course/figure/still.ts';

@@ -1,7 +1,7 @@
 import { usesFiles } from '../../core/lesson/files/start-files.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import { textsIn } from '../../languages/all.ts';
-import { SOURCE_LANGUAGE } from '../../languages/table.ts';
+import { SOURCE_LANGUAGE } from '../../core/locale/languages.ts';
 import { whyNotReal } from '../real/compare.ts';
 import type { RealSwarm } from '../real/connect.ts';
 import { realWords } from '../real/real-play.ts';

@@ -5,7 +5,7 @@ import { parseCourse } from '../../core/lesson/course.ts';
 import { skeleton, type SkeletonStep } from '../../core/lesson/skeleton.ts';
 import { writeTranslation } from '../../core/lesson/translation/write.ts';
 import { textsIn } from '../../languages/all.ts';
-import { LANGUAGES, SOURCE_LANGUAGE, type Language } from '../../languages/table.ts';
+import { LANGUAGES, SOURCE_LANGUAGE, type Language } from '../../core/locale/languages.ts';
 import { fileIn, readText } from '../../site/find-lessons.ts';
 import { InputError } from '../../site/input-error.ts';
 import { withLesson } from './course-edit.ts';

@@ -12,7 +12,7 @@ import {
 } from '../../core/world/recording.ts';
 import { World } from '../../common/eager-world.ts';
 import { textsIn } from '../../languages/all.ts';
-import { SOURCE_LANGUAGE } from '../../languages/table.ts';
+import { SOURCE_LANGUAGE } from '../../core/locale/languages.ts';
 import { InputError } from '../../site/input-error.ts';
 import { playStep } from '../play-script.ts';
 import { readInput } from '../read-input.ts';

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { writeTranslation } from '../../core/lesson/translation/write.ts';
-import { LANGUAGES, type Language } from '../../languages/table.ts';
+import { LANGUAGES, type Language } from '../../core/locale/languages.ts';
 import {
 	fileIn,
 	findLessons,

@@ -1,4 +1,4 @@
-import { inLanguage, LANGUAGES, type Language } from '../../languages/table.ts';
+import { inLanguage, LANGUAGES, type Language } from '../locale/languages.ts';
 import { unknownKey, unknownWord } from './lesson-error.ts';
 import { LESSON_LIMITS, limitIs } from './lesson-limits.ts';
 import { Mistakes } from './mistakes.ts';

@@ -1,4 +1,4 @@
-import type { Language } from '../../languages/table.ts';
+import type { Language } from '../locale/languages.ts';
 import type { Glossary } from './glossary.ts';
 import { lineOfKey } from './front-matter.ts';
 import { LessonError, unknownKey } from './lesson-error.ts';

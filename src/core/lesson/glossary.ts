@@ -1,4 +1,4 @@
-import { inLanguage, LANGUAGES, type Language } from '../../languages/table.ts';
+import { inLanguage, LANGUAGES, type Language } from '../locale/languages.ts';
 import { LessonError, unknownKey } from './lesson-error.ts';
 import type { Term } from './lesson-types.ts';
 import { readYaml } from './read-yaml.ts';

@@ -1,5 +1,5 @@
 // Types for parsed lessons, which are plain data. All HTML fields come from our own Markdown renderer.
-import type { Language } from '../../languages/table.ts';
+import type { Language } from '../locale/languages.ts';
 import type { Blocks } from './blocks.ts';
 import type { FileChange } from './files/change.ts';
 import type { LessonFormat } from './format.ts';

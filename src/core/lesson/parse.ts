@@ -1,4 +1,4 @@
-import type { Language } from '../../languages/table.ts';
+import type { Language } from '../locale/languages.ts';
 import { DEFAULT_ERA, type EraId } from '../era/era.ts';
 import { hasEra, unknownEra } from '../era/eras.ts';
 import { adviceFor, type Advice } from './advice.ts';

@@ -42,7 +42,7 @@ export const cluster = {
 	breaking,
 	broken: brokenText,
 	events,
-	/** How a cause refers to what its effect has just named (core/view/explain.ts). */
+	/** How a cause refers to what its effect has just named (languages/narration/explain.ts). */
 	refers: {
 		it: 'it',
 		previous: 'the previous task',

@@ -3,7 +3,7 @@ import type { ErrorData } from '../../app/course/errors/parts.ts';
 import ErrorsPage from '../../app/errors/ErrorsPage.svelte';
 import type { ErrorEntry } from '../../core/lesson/errors/entry.ts';
 import type * as Words from '../../languages/en/errors.ts';
-import { LANGUAGES, type Language } from '../../languages/table.ts';
+import { LANGUAGES, type Language } from '../../core/locale/languages.ts';
 import { atAddress } from '../essay/address.ts';
 import { staticHead } from '../static-head.ts';
 import { rendered, styleElement } from '../stills/rendered.ts';

@@ -3,7 +3,7 @@ import { join, relative } from 'node:path';
 import { ERROR_TOPICS, type ErrorEntry } from '../../core/lesson/errors/entry.ts';
 import { parseErrorEntries } from '../../core/lesson/errors/read-entries.ts';
 import { LessonError, unknownWord } from '../../core/lesson/lesson-error.ts';
-import type { Language } from '../../languages/table.ts';
+import type { Language } from '../../core/locale/languages.ts';
 import { readText } from '../find-lessons.ts';
 
 /** Reads the entries in the folder `errors` of a course. @throws LessonError */

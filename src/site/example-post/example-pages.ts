@@ -4,7 +4,7 @@ import MarkdownIt from 'markdown-it';
 import StaticHeader from '../../app/ui/widgets/StaticHeader.svelte';
 import { examplePostPage } from '../../common/example-post.ts';
 import type * as Words from '../../languages/en/errors.ts';
-import { LANGUAGES } from '../../languages/table.ts';
+import { LANGUAGES } from '../../core/locale/languages.ts';
 import { atAddress } from '../essay/address.ts';
 import { staticHead } from '../static-head.ts';
 import { rendered, styleElement } from '../stills/rendered.ts';

@@ -1,6 +1,6 @@
 import { LessonError, unknownKey, unknownWord } from '../../core/lesson/lesson-error.ts';
 import { isMap, readYaml } from '../../core/lesson/read-yaml.ts';
-import { LANGUAGES, SOURCE_LANGUAGE, type Language } from '../../languages/table.ts';
+import { LANGUAGES, SOURCE_LANGUAGE, type Language } from '../../core/locale/languages.ts';
 
 type Text = Partial<Record<Language, string>>;
 

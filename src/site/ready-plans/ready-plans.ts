@@ -3,7 +3,7 @@ import { lessonsOfPlan, type PlanSlot, type ReadyPlan } from '../../app/course/c
 import type { Course } from '../../core/lesson/course.ts';
 import { figuresOf } from '../../core/lesson/figure/figure.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
-import { inLanguage, type Language } from '../../languages/table.ts';
+import { inLanguage, type Language } from '../../core/locale/languages.ts';
 import { essayPageName } from '../essay/page-name.ts';
 import { fileIn, readText, type LessonFile } from '../find-lessons.ts';
 import { parsePlans, type WrittenPlan } from './parse-plans.ts';

@@ -3,7 +3,7 @@ import { FIGURE_WORDS } from '../../app/course/figure/parts.ts';
 import type { FigureData } from '../../app/essay/wake.ts';
 import { escapeText } from '../../core/formats/html.ts';
 import type { Figure } from '../../core/lesson/figure/figure.ts';
-import type { Language } from '../../languages/table.ts';
+import type { Language } from '../../core/locale/languages.ts';
 import { rendered, type Rendered } from './rendered.ts';
 import { stillOf } from './still.ts';
 

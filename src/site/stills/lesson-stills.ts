@@ -3,7 +3,7 @@ import { FIGURE_WORDS } from '../../app/course/figure/parts.ts';
 import type { FigureBlock } from '../../app/course/figure/still.ts';
 import type { Figure } from '../../core/lesson/figure/figure.ts';
 import type { Block, Lesson } from '../../core/lesson/lesson-types.ts';
-import { LANGUAGES } from '../../languages/table.ts';
+import { LANGUAGES } from '../../core/locale/languages.ts';
 import { withoutComments } from './only-picture.ts';
 import { rendered, styleElement } from './rendered.ts';
 import { stillOf } from './still.ts';

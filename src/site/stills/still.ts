@@ -12,7 +12,7 @@ import { playFigure } from '../../core/lesson/figure/play-now.ts';
 import { scriptOf, startSetting } from '../../core/lesson/figure/settings.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import type { ClusterView } from '../../core/view/cluster.ts';
-import type { Language } from '../../languages/table.ts';
+import type { Language } from '../../core/locale/languages.ts';
 import { onlyPicture, withoutComments } from './only-picture.ts';
 import { rendered } from './rendered.ts';
 import { widestText } from './widest-text.ts';

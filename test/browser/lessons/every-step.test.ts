@@ -1,7 +1,7 @@
 import type { Page } from 'playwright';
 import { afterAll, describe, it, type TestContext } from 'vitest';
 import { checksOf, type DiagramName, type Lesson, type Step } from '../../../src/core/lesson/lesson-types.ts';
-import type { Language } from '../../../src/languages/table.ts';
+import type { Language } from '../../../src/core/locale/languages.ts';
 import { labelsIn } from '../readable.ts';
 import { beside, serveSite } from '../site.ts';
 import { waitForPanes } from '../waits.ts';

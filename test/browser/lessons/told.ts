@@ -1,6 +1,6 @@
 import type { ExpectStatic } from 'vitest';
 import type { Snapshot } from '../../../src/core/lesson/snapshot.ts';
-import type { Language } from '../../../src/languages/table.ts';
+import type { Language } from '../../../src/core/locale/languages.ts';
 import type { DiagramKey, Learner, Twin } from './learner.ts';
 
 /** Patterns that a line (the sentence, or a row with its cells parted by " | ") must match. */

@@ -6,7 +6,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { ClusterView } from '../../../src/core/view/cluster.ts';
 import { replicasView } from '../../../src/core/view/replicas.ts';
 import { revived } from '../../../src/core/view/revive.ts';
-import { replicasTwin } from '../../../src/core/view/twin.ts';
+import { replicasTwin } from '../../../src/languages/narration/text-alternative.ts';
 import { showSwarm } from '../../../src/cli/connect/command.ts';
 import { connect } from '../../../src/cli/real/connect.ts';
 import { Lab } from '../../../src/cli/real/lab.ts';

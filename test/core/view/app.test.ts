@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { appTwin } from '../../../src/core/view/app-twin.ts';
+import { appTwin } from '../../../src/languages/narration/app-text.ts';
 import { appView, type AppLink } from '../../../src/core/view/app.ts';
 import { believedBy } from '../../../src/core/view/believed.ts';
 import { veiled } from '../../../src/core/view/veiled.ts';

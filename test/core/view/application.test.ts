@@ -3,13 +3,13 @@ import { headlineAt } from '../../../src/app/simulation/session/headline.ts';
 import { Collapse } from '../../../src/app/simulation/worker/collapse.ts';
 import { believedBy } from '../../../src/core/view/believed.ts';
 import { ClusterView, type SeenEvent } from '../../../src/core/view/cluster.ts';
-import { explain } from '../../../src/core/view/explain.ts';
+import { explain } from '../../../src/languages/narration/explain.ts';
 import { MOST_TICKS } from '../../../src/core/view/fold/visitors.ts';
 import { replicasView, type ReplicasViewModel } from '../../../src/core/view/replicas.ts';
 import { byStack } from '../../../src/core/view/stacks.ts';
-import { replicasTwin } from '../../../src/core/view/twin.ts';
+import { replicasTwin } from '../../../src/languages/narration/text-alternative.ts';
 import { visitorsStrips } from '../../../src/core/view/visitors.ts';
-import { WORDS } from '../../../src/core/view/words/words.ts';
+import { WORDS } from '../../../src/languages/narration/cluster-texts.ts';
 import { Story } from './story.ts';
 
 /** What the Replicas diagram shows of an application: its stacks, health, volumes and visitors. */

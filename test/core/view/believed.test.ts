@@ -3,7 +3,7 @@ import { believedBy } from '../../../src/core/view/believed.ts';
 import { ingressView } from '../../../src/core/view/ingress.ts';
 import { raftView } from '../../../src/core/view/raft.ts';
 import { replicasView } from '../../../src/core/view/replicas.ts';
-import { raftTwin } from '../../../src/core/view/twin.ts';
+import { raftTwin } from '../../../src/languages/narration/text-alternative.ts';
 import { CASES, viewOf } from '../../cases/cases.ts';
 
 // The learner chooses "Seen by mgr1": the diagrams show what this manager believes, and nothing it has no way to know.

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { createRng } from '../../../src/core/sim/rng.ts';
 import type { TracedEvent } from '../../../src/core/sim/trace.ts';
-import { explain } from '../../../src/core/view/explain.ts';
+import { explain } from '../../../src/languages/narration/explain.ts';
 import { Story } from './story.ts';
 
 /** A fault, what repairs it, and whether it's enough to make managers silent. */

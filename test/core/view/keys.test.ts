@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { ingressTwin } from '../../../src/core/view/ingress-twin.ts';
+import { ingressTwin } from '../../../src/languages/narration/ingress-text.ts';
 import { ingressView } from '../../../src/core/view/ingress.ts';
 import { raftView } from '../../../src/core/view/raft.ts';
 import { replicasView } from '../../../src/core/view/replicas.ts';
-import { raftTwin, replicasTwin, type TextTwin } from '../../../src/core/view/twin.ts';
+import { raftTwin, replicasTwin, type TextTwin } from '../../../src/languages/narration/text-alternative.ts';
 import { readLesson } from '../../../src/site/find-lessons.ts';
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
 import { guidedLessons } from '../../lessons/guided.ts';

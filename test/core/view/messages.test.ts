@@ -1,7 +1,7 @@
 // Messages between managers, as the Messages diagram and its text version have them. Each in a small world of its own.
 import { expect, test } from 'vitest';
 import { believedBy } from '../../../src/core/view/believed.ts';
-import { messagesTwin, tellMessage } from '../../../src/core/view/messages-twin.ts';
+import { messagesTwin, tellMessage } from '../../../src/languages/narration/messages-text.ts';
 import { ALL_MESSAGES, messagesView, type MessagesViewModel } from '../../../src/core/view/messages.ts';
 import { Story } from './story.ts';
 

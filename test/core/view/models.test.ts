@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { byName } from '../../../src/core/view/by-name.ts';
-import { ingressTwin, storyOf } from '../../../src/core/view/ingress-twin.ts';
+import { ingressTwin, storyOf } from '../../../src/languages/narration/ingress-text.ts';
 import { ingressView } from '../../../src/core/view/ingress.ts';
 import { raftView } from '../../../src/core/view/raft.ts';
 import { replicasView } from '../../../src/core/view/replicas.ts';
-import { raftTwin, replicasTwin } from '../../../src/core/view/twin.ts';
-import { WORDS } from '../../../src/core/view/words/words.ts';
+import { raftTwin, replicasTwin } from '../../../src/languages/narration/text-alternative.ts';
+import { WORDS } from '../../../src/languages/narration/cluster-texts.ts';
 import { CASES, viewOf } from '../../cases/cases.ts';
 import { Story } from '../../cases/story.ts';
 

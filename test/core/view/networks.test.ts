@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { believedBy } from '../../../src/core/view/believed.ts';
 import { networksView, type NetworkMark, type NetworksViewModel } from '../../../src/core/view/networks.ts';
-import { attachedTo, networksTwin } from '../../../src/core/view/networks-twin.ts';
+import { attachedTo, networksTwin } from '../../../src/languages/narration/networks-text.ts';
 import { Story } from './story.ts';
 
 /** What the Networks diagram shows of a real swarm is what Docker prints there. */

@@ -3,13 +3,13 @@ import { expect, test } from 'vitest';
 import { headlineAt } from '../../../src/app/simulation/session/headline.ts';
 import { Trace } from '../../../src/core/sim/trace.ts';
 import { believedBy } from '../../../src/core/view/believed.ts';
-import { explain } from '../../../src/core/view/explain.ts';
+import { explain } from '../../../src/languages/narration/explain.ts';
 import { imageName } from '../../../src/core/view/explain/names.ts';
 import { imagesView } from '../../../src/core/view/images.ts';
 import { raftView } from '../../../src/core/view/raft.ts';
 import { replicasView, type ReplicasViewModel } from '../../../src/core/view/replicas.ts';
 import { veiled } from '../../../src/core/view/veiled.ts';
-import { WORDS } from '../../../src/core/view/words/words.ts';
+import { WORDS } from '../../../src/languages/narration/cluster-texts.ts';
 import { Story } from './story.ts';
 
 const shapeOf = (): 'worker' => 'worker';

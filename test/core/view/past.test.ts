@@ -1,10 +1,10 @@
 // What has changed since: replaced tasks, machines that came back, earlier requests. Each in a small world of its own.
 import { expect, test } from 'vitest';
-import { storyOf } from '../../../src/core/view/ingress-twin.ts';
+import { storyOf } from '../../../src/languages/narration/ingress-text.ts';
 import { ingressView } from '../../../src/core/view/ingress.ts';
 import { raftView } from '../../../src/core/view/raft.ts';
 import { replicasView } from '../../../src/core/view/replicas.ts';
-import { replicasTwin } from '../../../src/core/view/twin.ts';
+import { replicasTwin } from '../../../src/languages/narration/text-alternative.ts';
 import { Story } from './story.ts';
 
 const shapeOf = (): 'worker' => 'worker';

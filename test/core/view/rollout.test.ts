@@ -4,7 +4,7 @@ import { Trace } from '../../../src/core/sim/trace.ts';
 import { believedBy } from '../../../src/core/view/believed.ts';
 import { ClusterView, type SeenEvent } from '../../../src/core/view/cluster.ts';
 import { revived } from '../../../src/core/view/revive.ts';
-import { rolloutTwin } from '../../../src/core/view/rollout-twin.ts';
+import { rolloutTwin } from '../../../src/languages/narration/rollout-text.ts';
 import { rolloutView, type RolloutChoice } from '../../../src/core/view/rollout.ts';
 import { veiled } from '../../../src/core/view/veiled.ts';
 import { Story } from './story.ts';

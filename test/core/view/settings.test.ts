@@ -9,7 +9,7 @@ import type { ClusterView } from '../../../src/core/view/cluster.ts';
 import { heartbeatLanes } from '../../../src/core/view/heartbeats.ts';
 import { awaitedBy, replicasView } from '../../../src/core/view/replicas.ts';
 import { settingText } from '../../../src/core/view/settings.ts';
-import { replicasTwin } from '../../../src/core/view/twin.ts';
+import { replicasTwin } from '../../../src/languages/narration/text-alternative.ts';
 import { veiled } from '../../../src/core/view/veiled.ts';
 import { Story } from './story.ts';
 

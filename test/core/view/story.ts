@@ -1,10 +1,10 @@
 import { page as en } from '../../../src/languages/en/page.ts';
-import type { Language } from '../../../src/languages/table.ts';
+import type { Language } from '../../../src/core/locale/languages.ts';
 import { page as zhCN } from '../../../src/languages/zh-CN/page.ts';
 import { fillCommand } from '../../../src/core/lesson/fill.ts';
 import type { SeenEvent } from '../../../src/core/view/cluster.ts';
 import { chain } from '../../../src/core/view/cause-chain.ts';
-import { explain, explainCause } from '../../../src/core/view/explain.ts';
+import { explain, explainCause } from '../../../src/languages/narration/explain.ts';
 import { reasonsOf } from '../../../src/core/view/reasons.ts';
 import { DEFAULT_NETWORK, numberedMachines, type ClusterShape } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';

@@ -1,12 +1,12 @@
 // What the diagrams show while the managers don't know it yet, or can't know it: each in a small world of its own.
 import { expect, test } from 'vitest';
 import { believedBy } from '../../../src/core/view/believed.ts';
-import { ingressTwin } from '../../../src/core/view/ingress-twin.ts';
+import { ingressTwin } from '../../../src/languages/narration/ingress-text.ts';
 import { ingressView } from '../../../src/core/view/ingress.ts';
 import { raftView } from '../../../src/core/view/raft.ts';
 import { replicasView } from '../../../src/core/view/replicas.ts';
-import { raftTwin, replicasTwin } from '../../../src/core/view/twin.ts';
-import { WORDS } from '../../../src/core/view/words/words.ts';
+import { raftTwin, replicasTwin } from '../../../src/languages/narration/text-alternative.ts';
+import { WORDS } from '../../../src/languages/narration/cluster-texts.ts';
 import { Story } from './story.ts';
 
 const shapeOf = (): 'worker' => 'worker';

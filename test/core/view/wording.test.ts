@@ -1,14 +1,14 @@
 // What the diagrams say, where newcomers drew the wrong conclusion from it.
 import { expect, test } from 'vitest';
 import type { SeenEvent } from '../../../src/core/view/cluster.ts';
-import { explain } from '../../../src/core/view/explain.ts';
-import { storyOf } from '../../../src/core/view/ingress-twin.ts';
+import { explain } from '../../../src/languages/narration/explain.ts';
+import { storyOf } from '../../../src/languages/narration/ingress-text.ts';
 import { ingressView } from '../../../src/core/view/ingress.ts';
 import { raftView } from '../../../src/core/view/raft.ts';
 import { reasonsOf } from '../../../src/core/view/reasons.ts';
 import { replicasView, type ServiceBand } from '../../../src/core/view/replicas.ts';
-import { replicasTwin } from '../../../src/core/view/twin.ts';
-import { WORDS } from '../../../src/core/view/words/words.ts';
+import { replicasTwin } from '../../../src/languages/narration/text-alternative.ts';
+import { WORDS } from '../../../src/languages/narration/cluster-texts.ts';
 import { Story } from './story.ts';
 
 const shapeOf = (): 'worker' => 'worker';

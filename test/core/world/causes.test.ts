@@ -2,7 +2,7 @@
 // the states of several tasks in one message.
 import { expect, test } from 'vitest';
 import type { TracedEvent } from '../../../src/core/sim/trace.ts';
-import { explain } from '../../../src/core/view/explain.ts';
+import { explain } from '../../../src/languages/narration/explain.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/common/eager-world.ts';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { fillCommand } from '../../../src/core/lesson/fill.ts';
 import { brokenNow } from '../../../src/core/view/broken.ts';
-import { WORDS } from '../../../src/core/view/words/words.ts';
+import { WORDS } from '../../../src/languages/narration/cluster-texts.ts';
 import { parseFault } from '../../../src/core/world/fault.ts';
 import { Story } from '../view/story.ts';
 

@@ -4,7 +4,7 @@ import { LessonPlay } from '../../../src/cli/lessons/play.ts';
 import { parseLesson } from '../../../src/core/lesson/parse.ts';
 import type { SeenEvent } from '../../../src/core/view/cluster.ts';
 import { chain } from '../../../src/core/view/cause-chain.ts';
-import { explain } from '../../../src/core/view/explain.ts';
+import { explain } from '../../../src/languages/narration/explain.ts';
 import { readRecording } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/common/eager-world.ts';
 

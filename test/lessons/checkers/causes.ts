@@ -2,7 +2,7 @@
 // learner did. What one command did isn't put down to another one that was typed just before or after it.
 import { afterAll, expect } from 'vitest';
 import type { TracedEvent } from '../../../src/core/sim/trace.ts';
-import { explain } from '../../../src/core/view/explain.ts';
+import { explain } from '../../../src/languages/narration/explain.ts';
 import { reasonsOf } from '../../../src/core/view/reasons.ts';
 import type { World } from '../../../src/core/world/world.ts';
 import type { Checker } from './checked-play.ts';

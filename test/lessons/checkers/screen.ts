@@ -6,7 +6,7 @@ import type { SeenEvent } from '../../../src/core/view/cluster.ts';
 import { visitCounts } from '../../../src/core/view/fold/visitors.ts';
 import { ingressView, type Flight } from '../../../src/core/view/ingress.ts';
 import { visitorsStrips } from '../../../src/core/view/visitors.ts';
-import { WORDS } from '../../../src/core/view/words/words.ts';
+import { WORDS } from '../../../src/languages/narration/cluster-texts.ts';
 import type { World } from '../../../src/core/world/world.ts';
 
 /** What the page says about requests, in English. */

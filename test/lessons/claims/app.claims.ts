@@ -6,7 +6,7 @@ import { Manager } from '../../../src/core/swarm/manager/manager.ts';
 import type { Service } from '../../../src/core/swarm/objects.ts';
 import type { VisitFailure } from '../../../src/core/trace-events.ts';
 import { appView, OUTSIDE, type Belonging } from '../../../src/core/view/app.ts';
-import { WORDS } from '../../../src/core/view/words/words.ts';
+import { WORDS } from '../../../src/languages/narration/cluster-texts.ts';
 import type { Claims } from './claims.ts';
 
 const sorted = <T>(all: readonly T[]): T[] => [...new Set(all)].sort();

@@ -1,7 +1,7 @@
 // What Replicas says about containers, new tasks, failures, versions and visitors.
 import { isNewTask } from '../../../src/app/cluster/diagrams/glyphs/task-look.ts';
 import { replicasView, type TaskMark } from '../../../src/core/view/replicas.ts';
-import { WORDS } from '../../../src/core/view/words/words.ts';
+import { WORDS } from '../../../src/languages/narration/cluster-texts.ts';
 import type { Claims } from './claims.ts';
 
 const SKIPPING_SPEED = 1000;

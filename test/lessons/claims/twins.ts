@@ -1,13 +1,13 @@
-import { appTwin } from '../../../src/core/view/app-twin.ts';
+import { appTwin } from '../../../src/languages/narration/app-text.ts';
 import { appView } from '../../../src/core/view/app.ts';
 import type { ClusterView } from '../../../src/core/view/cluster.ts';
-import { ingressTwin } from '../../../src/core/view/ingress-twin.ts';
+import { ingressTwin } from '../../../src/languages/narration/ingress-text.ts';
 import { ingressView } from '../../../src/core/view/ingress.ts';
 import { raftView } from '../../../src/core/view/raft.ts';
 import { replicasView } from '../../../src/core/view/replicas.ts';
-import { rolloutTwin } from '../../../src/core/view/rollout-twin.ts';
+import { rolloutTwin } from '../../../src/languages/narration/rollout-text.ts';
 import { rolloutView } from '../../../src/core/view/rollout.ts';
-import { raftTwin, replicasTwin } from '../../../src/core/view/twin.ts';
+import { raftTwin, replicasTwin } from '../../../src/languages/narration/text-alternative.ts';
 
 const shapeOf = (): 'worker' => 'worker';
 

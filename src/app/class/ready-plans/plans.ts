@@ -1,4 +1,4 @@
-import { byLanguage } from '../../../languages/table.ts';
+import { byLanguage } from '../../../core/locale/languages.ts';
 import { loadReadyPlans } from '../../course/catalog/site-index.ts';
 import { Late } from '../../ui/loading/late.svelte.ts';
 

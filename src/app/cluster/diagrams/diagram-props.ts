@@ -1,4 +1,4 @@
-import type { Language } from '../../../languages/table.ts';
+import type { Language } from '../../../core/locale/languages.ts';
 
 /**
  * The size at which a diagram is drawn: 'focus' is full size, 'peek' is a thumbnail, and 'phone' is for narrow screens.

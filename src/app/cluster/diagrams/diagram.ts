@@ -1,7 +1,7 @@
 import type { Component } from 'svelte';
 import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
 import type { ClusterView, SeenEvent } from '../../../core/view/cluster.ts';
-import type { Language } from '../../../languages/table.ts';
+import type { Language } from '../../../core/locale/languages.ts';
 import { partsOf } from './diagram-table.ts';
 
 /** Props of every diagram's top-level component. */

@@ -3,8 +3,8 @@
 -->
 <script lang="ts">
 	import type { ClusterView } from '../../../core/view/cluster.ts';
-	import { requestSentence } from '../../../core/view/request-sentence.ts';
-	import type { Language } from '../../../languages/table.ts';
+	import { requestSentence } from '../../../languages/narration/request-sentence.ts';
+	import type { Language } from '../../../core/locale/languages.ts';
 
 	let { cluster, version, language }: { cluster: ClusterView; version: number; language: Language } = $props();
 	let text = $derived.by(() => {

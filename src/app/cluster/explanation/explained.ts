@@ -1,8 +1,8 @@
 import { chain, isStory } from '../../../core/view/cause-chain.ts';
-import { explain, explainCause } from '../../../core/view/explain.ts';
+import { explain, explainCause } from '../../../languages/narration/explain.ts';
 import type { SeenEvent } from '../../../core/view/cluster.ts';
 import { reasonsOf } from '../../../core/view/reasons.ts';
-import type { Language } from '../../../languages/table.ts';
+import type { Language } from '../../../core/locale/languages.ts';
 import { StoryEvents } from '../../simulation/session/story-events.ts';
 
 export { isTelling, isUrgent } from '../../simulation/session/story-events.ts';

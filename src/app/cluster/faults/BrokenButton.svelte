@@ -1,7 +1,7 @@
 <!-- @component A toolbar button that shows the number of active faults, and opens a list of them. -->
 <script lang="ts">
 	import { brokenNow } from '../../../core/view/broken.ts';
-	import { WORDS } from '../../../core/view/words/words.ts';
+	import { WORDS } from '../../../languages/narration/cluster-texts.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import Popover from '../../ui/widgets/Popover.svelte';

@@ -1,7 +1,7 @@
 <!-- @component Lists the active faults, with buttons to repair them individually or all at once. -->
 <script lang="ts">
 	import { brokenNow } from '../../../core/view/broken.ts';
-	import { WORDS } from '../../../core/view/words/words.ts';
+	import { WORDS } from '../../../languages/narration/cluster-texts.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 

@@ -2,7 +2,7 @@
 	@component An overlay that lets the user partition the network by dragging a line between the machines of a diagram.
 -->
 <script lang="ts">
-	import { WORDS } from '../../../core/view/words/words.ts';
+	import { WORDS } from '../../../languages/narration/cluster-texts.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import { machinePlaces, sidesOfLine, throughBox, type Line, type Point } from './sides.ts';

@@ -3,7 +3,7 @@
 	footer previews the command.
 -->
 <script lang="ts">
-	import { WORDS } from '../../../core/view/words/words.ts';
+	import { WORDS } from '../../../languages/narration/cluster-texts.ts';
 	import type { Snippet } from 'svelte';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { IconName } from '../../ui/icons/icons.ts';

@@ -3,7 +3,7 @@
 	shows the equivalent `fault` command.
 -->
 <script lang="ts">
-	import { WORDS } from '../../../core/view/words/words.ts';
+	import { WORDS } from '../../../languages/narration/cluster-texts.ts';
 	import { onMount } from 'svelte';
 	import { markOfMachine } from '../../../core/view/machine-mark.ts';
 	import Icon from '../../ui/icons/Icon.svelte';

@@ -1,6 +1,6 @@
 <!-- @component A dialog for choosing and confirming the two sides of a network partition. -->
 <script lang="ts">
-	import { WORDS } from '../../../core/view/words/words.ts';
+	import { WORDS } from '../../../languages/narration/cluster-texts.ts';
 	import { markOfMachine } from '../../../core/view/machine-mark.ts';
 	import MachineGlyph from '../../ui/icons/MachineGlyph.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';

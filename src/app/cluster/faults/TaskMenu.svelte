@@ -5,7 +5,7 @@
 <script lang="ts">
 	import { shortId } from '../../../core/view/explain/names.ts';
 	import { replicasView, type TaskMark } from '../../../core/view/replicas.ts';
-	import { WORDS } from '../../../core/view/words/words.ts';
+	import { WORDS } from '../../../languages/narration/cluster-texts.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import LookMenu from './LookMenu.svelte';

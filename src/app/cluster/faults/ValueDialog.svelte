@@ -3,7 +3,7 @@
 	command.
 -->
 <script lang="ts">
-	import { WORDS } from '../../../core/view/words/words.ts';
+	import { WORDS } from '../../../languages/narration/cluster-texts.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import Segmented from '../../ui/widgets/Segmented.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';

@@ -2,7 +2,7 @@
 <script lang="ts">
 	import { shortId } from '../../../core/view/explain/names.ts';
 	import { volumesOn } from '../../../core/view/volumes.ts';
-	import { WORDS } from '../../../core/view/words/words.ts';
+	import { WORDS } from '../../../languages/narration/cluster-texts.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import LookMenu from './LookMenu.svelte';
 	import type { MenuProps } from './menu-props.ts';

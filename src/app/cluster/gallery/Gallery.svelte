@@ -5,7 +5,7 @@
 <script lang="ts">
 	import { CASES, viewOf, type Case } from '../../../../test/cases/cases.ts';
 	import { LARGE_CASES } from '../../../../test/cases/large.ts';
-	import { LANGUAGES, preferredLanguage } from '../../../languages/table.ts';
+	import { LANGUAGES, preferredLanguage } from '../../../core/locale/languages.ts';
 	import { diagramComponent } from '../diagrams/diagram.ts';
 
 	const query = new URLSearchParams(location.search);

@@ -1,5 +1,5 @@
 import type { SeenEvent } from '../../../core/view/cluster.ts';
-import type { Language } from '../../../languages/table.ts';
+import type { Language } from '../../../core/locale/languages.ts';
 import { isTelling, type Story } from '../explanation/explained.ts';
 
 export interface TimelineRow {

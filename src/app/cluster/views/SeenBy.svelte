@@ -2,7 +2,7 @@
 <script lang="ts">
 	import { markOfMachine } from '../../../core/view/machine-mark.ts';
 	import { raftView } from '../../../core/view/raft.ts';
-	import { WORDS } from '../../../core/view/words/words.ts';
+	import { WORDS } from '../../../languages/narration/cluster-texts.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import MachineGlyph from '../../ui/icons/MachineGlyph.svelte';
 	import { viewerOf } from '../../simulation/session/seen-by.ts';

@@ -1,6 +1,6 @@
 <!-- @component Says that the diagrams only show what one manager believes, and leads back. -->
 <script lang="ts">
-	import { WORDS } from '../../../core/view/words/words.ts';
+	import { WORDS } from '../../../languages/narration/cluster-texts.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';

@@ -1,4 +1,4 @@
-import type { Language } from '../../../languages/table.ts';
+import type { Language } from '../../../core/locale/languages.ts';
 import { Late } from '../../ui/loading/late.svelte.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import { CLUSTER_WORDS } from '../../page/settings/texts.ts';

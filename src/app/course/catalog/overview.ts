@@ -1,5 +1,5 @@
 import type { Chapter } from '../../../core/lesson/course.ts';
-import { inLanguage, type Language } from '../../../languages/table.ts';
+import { inLanguage, type Language } from '../../../core/locale/languages.ts';
 import type { Progress } from '../../../classroom/progress/progress.ts';
 
 interface Head {

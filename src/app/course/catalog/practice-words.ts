@@ -1,5 +1,5 @@
 import type { PracticeWords } from '../../../languages/en/practice.ts';
-import { byLanguage } from '../../../languages/table.ts';
+import { byLanguage } from '../../../core/locale/languages.ts';
 
 const FILES = import.meta.glob<PracticeWords>('../../../languages/*/practice.ts', { eager: true, import: 'practice' });
 

@@ -1,6 +1,6 @@
 import type { Chapter } from '../../../core/lesson/course.ts';
 import type { Lesson, Term } from '../../../core/lesson/lesson-types.ts';
-import { inLanguage, type Language } from '../../../languages/table.ts';
+import { inLanguage, type Language } from '../../../core/locale/languages.ts';
 import { Late } from '../../ui/loading/late.svelte.ts';
 import { retried } from '../../ui/loading/retried.ts';
 import type { CheatSheet } from './cheat-sheet.ts';

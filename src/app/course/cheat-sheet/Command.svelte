@@ -1,6 +1,6 @@
 <!-- @component A command on the cheat sheet: what it's for, its flags, and the steps that teach them. -->
 <script lang="ts">
-	import { SOURCE_LANGUAGE } from '../../../languages/table.ts';
+	import { SOURCE_LANGUAGE } from '../../../core/locale/languages.ts';
 	import type { SheetCommand } from '../catalog/cheat-sheet.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import { idOfCommand, idOfFlag, linkTo } from './entries.ts';

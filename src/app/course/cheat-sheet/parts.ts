@@ -1,5 +1,5 @@
 import type { SheetWords } from '../../../languages/en/cheat-sheet.ts';
-import { byLanguage } from '../../../languages/table.ts';
+import { byLanguage } from '../../../core/locale/languages.ts';
 import { loadCheatSheet } from '../catalog/site-index.ts';
 import { Late } from '../../ui/loading/late.svelte.ts';
 

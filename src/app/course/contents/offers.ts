@@ -1,6 +1,6 @@
 // What the start page offers a returning learner: their unfinished work, and one thing to practise.
 import type { Progress } from '../../../classroom/progress/progress.ts';
-import { inLanguage } from '../../../languages/table.ts';
+import { inLanguage } from '../../../core/locale/languages.ts';
 import { dayOf, type PracticeLog } from '../../work/progress/practice-log.ts';
 import type { CourseEntry } from '../catalog/site-index.ts';
 

@@ -1,4 +1,4 @@
-import type { Language } from '../../../languages/table.ts';
+import type { Language } from '../../../core/locale/languages.ts';
 import type { ChapterView, LessonRow } from '../catalog/overview.ts';
 
 /** A stage of the route through the course. */

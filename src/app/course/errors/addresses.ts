@@ -1,4 +1,4 @@
-import { SOURCE_LANGUAGE, type Language } from '../../../languages/table.ts';
+import { SOURCE_LANGUAGE, type Language } from '../../../core/locale/languages.ts';
 
 /** The page of errors, relative to the site. */
 export const errorsPage = (language: Language): string =>

@@ -1,7 +1,7 @@
 import type { ErrorEntry } from '../../../core/lesson/errors/entry.ts';
 import { ErrorMatcher } from '../../../core/lesson/errors/matcher.ts';
 import type { ErrorWords } from '../../../languages/en/errors.ts';
-import { byLanguage } from '../../../languages/table.ts';
+import { byLanguage } from '../../../core/locale/languages.ts';
 import { Late } from '../../ui/loading/late.svelte.ts';
 import { loadData } from '../catalog/site-index.ts';
 import { errorsFile } from './addresses.ts';

@@ -6,7 +6,7 @@ language, make a new one.
 	import { onMount } from 'svelte';
 	import type { Figure, Outcome } from '../../../core/lesson/figure/figure.ts';
 	import type { FigureWords } from '../../../languages/en/figure.ts';
-	import type { Language } from '../../../languages/table.ts';
+	import type { Language } from '../../../core/locale/languages.ts';
 	import Commands from './Commands.svelte';
 	import Controls from './Controls.svelte';
 	import Foot from './Foot.svelte';

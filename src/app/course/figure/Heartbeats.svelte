@@ -2,8 +2,8 @@
 <script lang="ts">
 	import type { ClusterView } from '../../../core/view/cluster.ts';
 	import { heartbeatLanes } from '../../../core/view/heartbeats.ts';
-	import { WORDS } from '../../../core/view/words/words.ts';
-	import type { Language } from '../../../languages/table.ts';
+	import { WORDS } from '../../../languages/narration/cluster-texts.ts';
+	import type { Language } from '../../../core/locale/languages.ts';
 
 	interface Props {
 		cluster: ClusterView;

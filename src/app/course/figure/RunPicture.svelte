@@ -1,6 +1,6 @@
 <!-- @component A figure's diagram, connected to a run. -->
 <script lang="ts">
-	import type { Language } from '../../../languages/table.ts';
+	import type { Language } from '../../../core/locale/languages.ts';
 	import { LIVE } from './parts.ts';
 	import type { Run } from './run.svelte.ts';
 

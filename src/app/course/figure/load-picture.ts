@@ -1,5 +1,5 @@
 import type { Figure } from '../../../core/lesson/figure/figure.ts';
-import type { Language } from '../../../languages/table.ts';
+import type { Language } from '../../../core/locale/languages.ts';
 import { DIAGRAMS } from '../../cluster/diagrams/diagram-table.ts';
 import { IMAGES, RAFT_DETAILS, TEXT_TWIN } from '../../cluster/diagrams/parts.ts';
 import { CLUSTER_WORDS } from '../../page/settings/texts.ts';

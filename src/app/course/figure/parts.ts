@@ -1,5 +1,5 @@
 import type { FigureWords } from '../../../languages/en/figure.ts';
-import { byLanguage } from '../../../languages/table.ts';
+import { byLanguage } from '../../../core/locale/languages.ts';
 import { Late } from '../../ui/loading/late.svelte.ts';
 
 export const FIGURE_WORDS = byLanguage(

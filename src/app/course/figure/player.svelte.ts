@@ -1,6 +1,6 @@
 import type { Figure, Outcome, Setting } from '../../../core/lesson/figure/figure.ts';
 import { startSetting } from '../../../core/lesson/figure/settings.ts';
-import type { Language } from '../../../languages/table.ts';
+import type { Language } from '../../../core/locale/languages.ts';
 import { isSame, type Choices, type Result } from './choices.ts';
 import { LIVE } from './parts.ts';
 import type { Run } from './run.svelte.ts';

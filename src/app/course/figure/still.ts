@@ -1,6 +1,6 @@
 import type { Outcome } from '../../../core/lesson/figure/figure.ts';
 import type { BlockOf } from '../../../core/lesson/lesson-types.ts';
-import type { Language } from '../../../languages/table.ts';
+import type { Language } from '../../../core/locale/languages.ts';
 import type { StillPicture } from '../../cluster/diagrams/frame/still.ts';
 
 /** How a figure ends with its first setting. The build works it out. */

@@ -1,5 +1,5 @@
 import type { ExperimentWords } from '../../../languages/en/experiment.ts';
-import { byLanguage } from '../../../languages/table.ts';
+import { byLanguage } from '../../../core/locale/languages.ts';
 
 const FILES = import.meta.glob<ExperimentWords>('../../../languages/*/experiment.ts', {
 	eager: true,

@@ -1,5 +1,5 @@
 import type { StepFileWords } from '../../../languages/en/step-files.ts';
-import { byLanguage } from '../../../languages/table.ts';
+import { byLanguage } from '../../../core/locale/languages.ts';
 
 const FILES = import.meta.glob<StepFileWords>('../../../languages/*/step-files.ts', {
 	eager: true,

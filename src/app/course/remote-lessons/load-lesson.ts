@@ -3,7 +3,7 @@ import { LessonError } from '../../../core/lesson/lesson-error.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
 import { EncodingError, fileText } from '../../../core/formats/file-text.ts';
 import type { ElsewhereTexts } from '../../../languages/en/elsewhere.ts';
-import { ABOUT, SOURCE_LANGUAGE, byLanguage, LANGUAGES, type Language } from '../../../languages/table.ts';
+import { ABOUT, SOURCE_LANGUAGE, byLanguage, LANGUAGES, type Language } from '../../../core/locale/languages.ts';
 import { translationAt } from '../../page/routing/elsewhere.ts';
 import { ask } from '../../ui/widgets/ask.ts';
 import { keep, kept } from '../../work/storage/storage.ts';

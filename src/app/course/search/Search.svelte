@@ -1,6 +1,6 @@
 <!-- @component A dialog that finds errors, steps, terms and the cheat sheet's entries while one types. Arrow keys walk the results, Enter opens one. -->
 <script module lang="ts">
-	import type { Language } from '../../../languages/table.ts';
+	import type { Language } from '../../../core/locale/languages.ts';
 	import type { Search as Finder } from './search.ts';
 
 	/** What has been loaded once is there at once. */

@@ -1,5 +1,5 @@
 import type { DrillPageWords } from '../../../languages/en/drill-page.ts';
-import { byLanguage, type Language } from '../../../languages/table.ts';
+import { byLanguage, type Language } from '../../../core/locale/languages.ts';
 import { Late } from '../../ui/loading/late.svelte.ts';
 import type { Route } from '../../page/routing/route.ts';
 import { stem, wordsOf, type Word } from './words.ts';

@@ -1,5 +1,5 @@
 import type { PanelMessages } from '../../../languages/en/panel.ts';
-import { byLanguage } from '../../../languages/table.ts';
+import { byLanguage } from '../../../core/locale/languages.ts';
 
 const FILES = import.meta.glob<PanelMessages>('../../../languages/*/panel.ts', { eager: true, import: 'panel' });
 

@@ -1,7 +1,7 @@
 import { mount } from 'svelte';
 import type { Outcome } from '../../../core/lesson/figure/figure.ts';
 import type { FigureFrameWords } from '../../../languages/en/figure-frame.ts';
-import type { Language } from '../../../languages/table.ts';
+import type { Language } from '../../../core/locale/languages.ts';
 import { FIGURE_WORDS } from '../../course/figure/parts.ts';
 import { Late } from '../../ui/loading/late.svelte.ts';
 import { asked } from '../asked.ts';

@@ -1,5 +1,5 @@
-import { nearestTag } from '../../../languages/nearest.ts';
-import type { Language } from '../../../languages/table.ts';
+import { nearestTag } from '../../../core/locale/nearest-tag.ts';
+import type { Language } from '../../../core/locale/languages.ts';
 import { readCluster } from '../cluster.ts';
 import { OPTIONS } from '../options.ts';
 import type { Answer, Call, Connect, Hello, News } from '../protocol.ts';

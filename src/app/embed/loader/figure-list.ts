@@ -1,6 +1,6 @@
 import { FIGURE_LIST, figureFrame, type FigureList, OTHER_FIGURE } from '../../../common/figure-frame.ts';
-import { nearestTag } from '../../../languages/nearest.ts';
-import type { Language } from '../../../languages/table.ts';
+import { nearestTag } from '../../../core/locale/nearest-tag.ts';
+import type { Language } from '../../../core/locale/languages.ts';
 import { load, site } from './load.ts';
 
 /**

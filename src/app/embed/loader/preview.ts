@@ -1,4 +1,4 @@
-import type { Language } from '../../../languages/table.ts';
+import type { Language } from '../../../core/locale/languages.ts';
 import { drawNodes, type PreviewNode } from './nodes.ts';
 import type { Tree } from './tree.ts';
 

@@ -1,4 +1,4 @@
-import { isLanguage, SOURCE_LANGUAGE } from '../../../languages/table.ts';
+import { isLanguage, SOURCE_LANGUAGE } from '../../../core/locale/languages.ts';
 import { keep, kept } from '../../work/storage/storage.ts';
 
 /**

@@ -6,7 +6,7 @@
 	import { errorsPage } from '../../course/errors/addresses.ts';
 	import { markOfMachine } from '../../../core/view/machine-mark.ts';
 	import { SWARMLAB_VERSION } from '../../../core/world/recording-version.ts';
-	import { ABOUT, LANGUAGES } from '../../../languages/table.ts';
+	import { ABOUT, LANGUAGES } from '../../../core/locale/languages.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useApp } from '../state/app-state.svelte.ts';
 	import OwnValues from '../../work/share/OwnValues.svelte';

@@ -1,6 +1,6 @@
 <!-- @component The top bar: logo, page title, search, share, language and the main menu. -->
 <script lang="ts">
-	import { ABOUT, LANGUAGES } from '../../../languages/table.ts';
+	import { ABOUT, LANGUAGES } from '../../../core/locale/languages.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import Mark from '../../ui/icons/Mark.svelte';
 	import { openSearch } from '../../course/search/open-search.ts';

@@ -1,5 +1,5 @@
 import type { KeysTexts } from '../../../languages/en/keys.ts';
-import { byLanguage } from '../../../languages/table.ts';
+import { byLanguage } from '../../../core/locale/languages.ts';
 import { CLUSTER_VIEWS } from '../../cluster/views/parts.ts';
 import { COURSE_TITLES } from '../../course/catalog/site-index.ts';
 import { partsFor } from '../../course/lesson/blocks.ts';

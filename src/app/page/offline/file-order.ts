@@ -1,4 +1,4 @@
-import { LANGUAGES, type Language } from '../../../languages/table.ts';
+import { LANGUAGES, type Language } from '../../../core/locale/languages.ts';
 
 /**
  * Returns the files to cache for offline use, in download order. The reader's language comes first, in case the

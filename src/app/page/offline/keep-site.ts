@@ -1,4 +1,4 @@
-import type { Language } from '../../../languages/table.ts';
+import type { Language } from '../../../core/locale/languages.ts';
 import { hasCopy, LIST, SITE } from '../../ui/loading/can-reload.ts';
 import type { AppState } from '../state/app-state.svelte.ts';
 import { storage } from '../../work/storage/storage.ts';

@@ -1,5 +1,5 @@
 import type { OfflineWords } from '../../../languages/en/offline.ts';
-import { byLanguage } from '../../../languages/table.ts';
+import { byLanguage } from '../../../core/locale/languages.ts';
 
 const FILES = import.meta.glob<OfflineWords>('../../../languages/*/offline.ts', { eager: true, import: 'offline' });
 

@@ -1,4 +1,4 @@
-import { SOURCE_LANGUAGE, LANGUAGES, type Language } from '../../../languages/table.ts';
+import { SOURCE_LANGUAGE, LANGUAGES, type Language } from '../../../core/locale/languages.ts';
 
 const START = '#/from/';
 

@@ -1,4 +1,4 @@
-import { isLanguage } from '../../../languages/table.ts';
+import { isLanguage } from '../../../core/locale/languages.ts';
 import { hashFrom, isFromElsewhere, lessonFrom } from './elsewhere.ts';
 
 /** A location in the app. Routes are stored in the URL fragment, so that the site works on any static host. */

@@ -1,5 +1,5 @@
 import type { EmbedMessages } from '../../../languages/en/embed.ts';
-import { byLanguage } from '../../../languages/table.ts';
+import { byLanguage } from '../../../core/locale/languages.ts';
 
 const FILES = import.meta.glob<EmbedMessages>('../../../languages/*/embed.ts', { eager: true, import: 'embed' });
 

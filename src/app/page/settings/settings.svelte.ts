@@ -1,5 +1,5 @@
 import { createContext } from 'svelte';
-import { isLanguage, preferredLanguage, SOURCE_LANGUAGE, type Language } from '../../../languages/table.ts';
+import { isLanguage, preferredLanguage, SOURCE_LANGUAGE, type Language } from '../../../core/locale/languages.ts';
 import { classOf, currentLearner } from '../../work/progress/learner.ts';
 import type { ScreenLook } from '../../panes/xterm/screens.ts';
 import { keep, kept } from '../../work/storage/storage.ts';

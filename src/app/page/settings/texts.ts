@@ -1,7 +1,7 @@
-import { WORDS } from '../../../core/view/words/words.ts';
+import { WORDS } from '../../../languages/narration/cluster-texts.ts';
 import type * as Cluster from '../../../languages/en/cluster.ts';
 import * as source from '../../../languages/en/page.ts';
-import { byLanguage, SOURCE_LANGUAGE, type Language } from '../../../languages/table.ts';
+import { byLanguage, SOURCE_LANGUAGE, type Language } from '../../../core/locale/languages.ts';
 import { Late } from '../../ui/loading/late.svelte.ts';
 
 const TRANSLATIONS = import.meta.glob<typeof source>(['../../../languages/*/page.ts', '!**/en/page.ts']);

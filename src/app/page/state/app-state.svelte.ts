@@ -1,7 +1,7 @@
 import { createContext, tick } from 'svelte';
 import { diagramsOf, type DiagramName } from '../../../core/lesson/lesson-types.ts';
 import type { Recording } from '../../../core/world/recording.ts';
-import type { Language } from '../../../languages/table.ts';
+import type { Language } from '../../../core/locale/languages.ts';
 import { Late } from '../../ui/loading/late.svelte.ts';
 import { Address } from '../routing/address.ts';
 import type { Route } from '../routing/route.ts';

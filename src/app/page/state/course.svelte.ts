@@ -1,6 +1,6 @@
 import { assignedSeed } from '../../../core/grading/assignment.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
-import type { Language } from '../../../languages/table.ts';
+import type { Language } from '../../../core/locale/languages.ts';
 import { COURSE_TITLES, headOf, lessons, type CourseEntry } from '../../course/catalog/site-index.ts';
 import { Late } from '../../ui/loading/late.svelte.ts';
 import { assignmentOf } from '../../../classroom/class-plan.ts';

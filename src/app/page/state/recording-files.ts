@@ -1,4 +1,4 @@
-import type { Language } from '../../../languages/table.ts';
+import type { Language } from '../../../core/locale/languages.ts';
 import { download } from '../../ui/dom/download.ts';
 import { fileOf } from '../../work/saving/file-of.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';

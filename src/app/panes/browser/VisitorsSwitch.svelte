@@ -2,7 +2,7 @@
 <script lang="ts">
 	import { quoteArguments } from '../../../core/formats/shell-quote.ts';
 	import { visitCounts } from '../../../core/view/fold/visitors.ts';
-	import { WORDS } from '../../../core/view/words/words.ts';
+	import { WORDS } from '../../../languages/narration/cluster-texts.ts';
 	import { visitorsSecond } from '../../../core/view/visitors-second.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { CLUSTER_WORDS } from '../../page/settings/texts.ts';

@@ -1,5 +1,5 @@
 import type { WebWords } from '../../../languages/en/web.ts';
-import { byLanguage } from '../../../languages/table.ts';
+import { byLanguage } from '../../../core/locale/languages.ts';
 
 const FILES = import.meta.glob<WebWords>('../../../languages/*/web.ts', { eager: true, import: 'web' });
 

@@ -1,6 +1,6 @@
 import { createContext } from 'svelte';
 import type { EditorWords } from '../../../languages/en/editor.ts';
-import { byLanguage } from '../../../languages/table.ts';
+import { byLanguage } from '../../../core/locale/languages.ts';
 import { Late } from '../../ui/loading/late.svelte.ts';
 
 export const EDITOR_WORDS = byLanguage(

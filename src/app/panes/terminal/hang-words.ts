@@ -1,5 +1,5 @@
 import type { HangWords } from '../../../languages/en/hang.ts';
-import { byLanguage } from '../../../languages/table.ts';
+import { byLanguage } from '../../../core/locale/languages.ts';
 
 const FILES = import.meta.glob<HangWords>('../../../languages/*/hang.ts', { eager: true, import: 'hang' });
 

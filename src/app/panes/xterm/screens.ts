@@ -1,5 +1,5 @@
 import '@xterm/xterm/css/xterm.css';
-import type { Language } from '../../../languages/table.ts';
+import type { Language } from '../../../core/locale/languages.ts';
 import { TERMINAL } from './parts.ts';
 import type { Token } from './carried.ts';
 import type { Typed } from './early/early-terminal.ts';

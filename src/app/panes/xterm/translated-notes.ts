@@ -1,6 +1,6 @@
 // The simulation writes its notes in English, so that a replay is the same for everybody. They're translated on their way to the screen.
 import type { NoteTranslator } from '../../../languages/note-translator.ts';
-import { byLanguage, type Language } from '../../../languages/table.ts';
+import { byLanguage, type Language } from '../../../core/locale/languages.ts';
 import { Late } from '../../ui/loading/late.svelte.ts';
 
 /** As core/shell/announcer.ts writes it, or core/world/machine.ts when the power is cut. */

@@ -16,7 +16,7 @@ import type { Recording } from '../../../core/world/recording.ts';
 import { drillCode } from '../../../core/world/swarmlab-program.ts';
 import { World } from '../../../core/world/world.ts';
 import type { Authoring } from '../../../languages/en/authoring.ts';
-import type { Language } from '../../../languages/table.ts';
+import type { Language } from '../../../core/locale/languages.ts';
 import { retried } from '../../ui/loading/retried.ts';
 import type { DrillNews, DrillWish } from './drilling.ts';
 import { continueReplay } from './grading.ts';

@@ -4,7 +4,7 @@ import type { FolderWords } from '../../../core/lesson/export/folder/words.ts';
 import { bytesOf } from '../../../core/sim/utf8.ts';
 import type { Recording } from '../../../core/world/recording.ts';
 import { World } from '../../../core/world/world.ts';
-import type { Language } from '../../../languages/table.ts';
+import type { Language } from '../../../core/locale/languages.ts';
 import { retried } from '../../ui/loading/retried.ts';
 
 const UNIX = 3;

@@ -1,6 +1,6 @@
 <!-- @component The page that shows a real swarm: diagrams, what happens, terminals, and a lesson beside them if somebody wants one. -->
 <script lang="ts">
-	import { LANGUAGES, ABOUT } from '../../../languages/table.ts';
+	import { LANGUAGES, ABOUT } from '../../../core/locale/languages.ts';
 	import { viewsFor } from '../../cluster/views/parts.ts';
 	import { stayAboveKeyboard } from '../../ui/dom/above-keyboard.ts';
 	import Icon from '../../ui/icons/Icon.svelte';

@@ -1,7 +1,7 @@
 import { DEFAULT_ERA } from '../../../core/era/era.ts';
 import type { DiagramName, Lesson } from '../../../core/lesson/lesson-types.ts';
 import type { Recording } from '../../../core/world/recording.ts';
-import { SOURCE_LANGUAGE, type Language } from '../../../languages/table.ts';
+import { SOURCE_LANGUAGE, type Language } from '../../../core/locale/languages.ts';
 import { CLUSTER_VIEWS } from '../../cluster/views/parts.ts';
 import { COURSE_TITLES } from '../../course/catalog/site-index.ts';
 import { LESSON_EXTRAS } from '../../course/lesson/parts.ts';

@@ -1,5 +1,5 @@
 import type { ConnectTexts } from '../../../languages/en/connect.ts';
-import type { Language } from '../../../languages/table.ts';
+import type { Language } from '../../../core/locale/languages.ts';
 
 const TEXTS = import.meta.glob<ConnectTexts>('../../../languages/*/connect.ts', { eager: true, import: 'connect' });
 

@@ -1,7 +1,7 @@
 import type { DrillPageWords } from '../../../languages/en/drill-page.ts';
 import type { DrillWords } from '../../../core/drill/english/texts.ts';
 import type { EditorWords } from '../../../languages/en/editor.ts';
-import { byLanguage } from '../../../languages/table.ts';
+import { byLanguage } from '../../../core/locale/languages.ts';
 import { Late } from '../../ui/loading/late.svelte.ts';
 
 export interface Words {

@@ -1,5 +1,5 @@
 import type { SandboxWords } from '../../../languages/en/sandbox.ts';
-import { byLanguage } from '../../../languages/table.ts';
+import { byLanguage } from '../../../core/locale/languages.ts';
 
 // All languages come with the sandbox's code: each has about 1 kB, which isn't worth a request of its own.
 const FILES = import.meta.glob<SandboxWords>('../../../languages/*/sandbox.ts', { eager: true, import: 'sandbox' });

@@ -1,6 +1,6 @@
 import { figureFrame } from '../../../common/figure-frame.ts';
 import { escapeText } from '../../../core/formats/html.ts';
-import type { Language } from '../../../languages/table.ts';
+import type { Language } from '../../../core/locale/languages.ts';
 
 interface Embedded {
 	/** The ID of one of the essay's figures, or LESSON/ID. */

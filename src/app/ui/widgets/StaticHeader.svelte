@@ -1,7 +1,7 @@
 <!-- @component The top of a page that's complete without the app. The page's script has to call `offerTheme`. -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
-	import { ABOUT, LANGUAGES, type Language } from '../../../languages/table.ts';
+	import { ABOUT, LANGUAGES, type Language } from '../../../core/locale/languages.ts';
 	import Icon from '../icons/Icon.svelte';
 	import Mark from '../icons/Mark.svelte';
 

@@ -1,4 +1,4 @@
-import { LANGUAGES, SOURCE_LANGUAGE, type Language } from '../../../languages/table.ts';
+import { LANGUAGES, SOURCE_LANGUAGE, type Language } from '../../locale/languages.ts';
 import type { ClusterShape } from '../../world/cluster-shape.ts';
 import { CLUSTER_KEYS, clusterShape } from '../cluster-yaml.ts';
 import { unknownKey } from '../lesson-error.ts';

@@ -1,4 +1,4 @@
-import { LANGUAGES, type Language } from '../../../languages/table.ts';
+import { LANGUAGES, type Language } from '../../locale/languages.ts';
 import { lineOfKey, splitFrontMatter } from '../front-matter.ts';
 import type { Glossary } from '../glossary.ts';
 import { unknownWord, type LessonError } from '../lesson-error.ts';

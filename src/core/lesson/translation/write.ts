@@ -1,4 +1,4 @@
-import type { Language } from '../../../languages/table.ts';
+import type { Language } from '../../locale/languages.ts';
 import { Mistakes } from '../mistakes.ts';
 import { splitLesson } from '../parse.ts';
 import type { Part } from '../parts.ts';

@@ -1,4 +1,4 @@
-import type { ClassicSentences } from '../../../core/view/explain.ts';
+import type { ClassicSentences } from '../../narration/explain.ts';
 
 const SERVICES = { hub: "Docker's discovery service", consul: 'Consul', etcd: 'etcd', zookeeper: 'ZooKeeper' };
 

@@ -1,4 +1,4 @@
-import type { Sentences } from '../../../core/view/explain.ts';
+import type { Sentences } from '../../narration/explain.ts';
 import { THIN } from '../../../core/view/words/common.ts';
 import { clockError, clockShift, machinesOf } from '../../../core/view/explain/fault-words.ts';
 

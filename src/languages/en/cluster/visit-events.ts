@@ -1,4 +1,4 @@
-import type { Sentences } from '../../../core/view/explain.ts';
+import type { Sentences } from '../../narration/explain.ts';
 import { siteName, visitReason } from '../../../core/view/explain/visit-reason.ts';
 import { shownReason } from '../../../core/view/fold/visitors.ts';
 import { accountOf } from '../../../core/view/request-account.ts';

@@ -1,5 +1,5 @@
 import type { VolumeContent, VolumeKind } from '../../../core/trace-events.ts';
-import type { Sentences } from '../../../core/view/explain.ts';
+import type { Sentences } from '../../narration/explain.ts';
 import type { VolumeMark } from '../../../core/view/volumes.ts';
 import { count, list } from './phrases.ts';
 

@@ -1,4 +1,4 @@
-import type { Sentences } from '../../../core/view/explain.ts';
+import type { Sentences } from '../../narration/explain.ts';
 import { messageText } from './message-events.ts';
 import { classicEvents } from './classic-events.ts';
 import { faultEvents, smallFault } from './fault-events.ts';

@@ -1,4 +1,4 @@
-import type { Sentences } from '../../../core/view/explain.ts';
+import type { Sentences } from '../../narration/explain.ts';
 import { clockError, clockShift, machinesOf } from '../../../core/view/explain/fault-words.ts';
 
 /** As in en/cluster/fault-events.ts. */

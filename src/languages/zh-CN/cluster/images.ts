@@ -1,6 +1,6 @@
 import { imageName, shortDigest } from '../../../core/view/explain/names.ts';
 import type { ImageName } from '../../../core/trace-events.ts';
-import type { Sentences } from '../../../core/view/explain.ts';
+import type { Sentences } from '../../narration/explain.ts';
 import type { RegistryMark } from '../../../core/view/images.ts';
 import type { Words } from '../../en/cluster.ts';
 

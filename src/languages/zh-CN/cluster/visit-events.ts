@@ -1,5 +1,5 @@
 import type { FirewallVerdict, VisitFailure } from '../../../core/trace-events.ts';
-import type { Sentences } from '../../../core/view/explain.ts';
+import type { Sentences } from '../../narration/explain.ts';
 import { shownReason } from '../../../core/view/fold/visitors.ts';
 import { accountOf } from '../../../core/view/request-account.ts';
 

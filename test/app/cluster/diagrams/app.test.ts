@@ -5,7 +5,7 @@ import AppDiagram from '../../../../src/app/cluster/diagrams/app/AppDiagram.svel
 import { arrange } from '../../../../src/app/cluster/diagrams/app/arrange.ts';
 import { overlap, type Box } from '../../../../src/app/cluster/diagrams/layout/boxes.ts';
 import { emptyBox, emptyLink, OUTSIDE, type AppViewModel } from '../../../../src/core/view/app.ts';
-import { WORDS } from '../../../../src/core/view/words/words.ts';
+import { WORDS } from '../../../../src/languages/narration/cluster-texts.ts';
 
 const service = fc.record({
 	stack: fc.constantFrom('', 'shop', 'poll', 'a-stack-with-a-very-long-name'),

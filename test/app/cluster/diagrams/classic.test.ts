@@ -6,7 +6,7 @@ import ScheduleDiagram from '../../../../src/app/cluster/diagrams/classic/Schedu
 import { classicViewModel } from '../../../../src/core/view/classic-diagram.ts';
 import { discoveryViewModel } from '../../../../src/core/view/classic-discovery.ts';
 import { scheduleViewModel } from '../../../../src/core/view/classic-schedule.ts';
-import { classicTwin, discoveryTwin, scheduleTwin } from '../../../../src/core/view/classic-twin.ts';
+import { classicTwin, discoveryTwin, scheduleTwin } from '../../../../src/languages/narration/classic-text.ts';
 import { ClassicWorld } from '../../../harness/vectors/classic/world.ts';
 
 /** Pictures of classic Swarm against their text twins, mark by mark, while a cluster grows from nothing. */

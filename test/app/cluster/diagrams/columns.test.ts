@@ -4,7 +4,7 @@ import { smallPlaces } from '../../../../src/app/cluster/diagrams/replicas/small
 import { BOX, tagWidth } from '../../../../src/app/cluster/diagrams/replicas/task-boxes.ts';
 import { textWidth } from '../../../../src/app/cluster/diagrams/layout/text.ts';
 import { replicasView, type ReplicasViewModel } from '../../../../src/core/view/replicas.ts';
-import { WORDS } from '../../../../src/core/view/words/words.ts';
+import { WORDS } from '../../../../src/languages/narration/cluster-texts.ts';
 import { CASES, viewOf } from '../../../cases/cases.ts';
 import { Story } from '../../../cases/story.ts';
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { inLanes } from '../../../../src/app/cluster/diagrams/ingress/lanes.ts';
 import { inBrief, onRail } from '../../../../src/app/cluster/diagrams/ingress/rail.ts';
 import { overlap } from '../../../../src/app/cluster/diagrams/layout/boxes.ts';
-import { ingressTwin } from '../../../../src/core/view/ingress-twin.ts';
+import { ingressTwin } from '../../../../src/languages/narration/ingress-text.ts';
 import { ingressView, type IngressViewModel } from '../../../../src/core/view/ingress.ts';
 import { ingress as words } from '../../../../src/languages/en/cluster/ingress.ts';
 import { viewOf } from '../../../cases/cases.ts';

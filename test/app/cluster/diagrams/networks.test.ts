@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import NetworksDiagram from '../../../../src/app/cluster/diagrams/networks/NetworksDiagram.svelte';
 import { diagramOfKey, diagramsOf } from '../../../../src/core/lesson/lesson-types.ts';
 import { networksView } from '../../../../src/core/view/networks.ts';
-import { attachedTo, networksTwin } from '../../../../src/core/view/networks-twin.ts';
+import { attachedTo, networksTwin } from '../../../../src/languages/narration/networks-text.ts';
 import { textsIn } from '../../../../src/languages/all.ts';
 import { Story } from '../../../core/view/story.ts';
 

@@ -4,7 +4,7 @@ import { needsGrid } from '../../../../src/app/cluster/diagrams/replicas/needs-g
 import { nodeGrid, oldestFirst, placeInGrid } from '../../../../src/app/cluster/diagrams/replicas/node-grid.ts';
 import { tallyTasks } from '../../../../src/app/cluster/diagrams/replicas/task-tally.ts';
 import { replicasView, type ReplicasViewModel } from '../../../../src/core/view/replicas.ts';
-import { replicasTwin } from '../../../../src/core/view/twin.ts';
+import { replicasTwin } from '../../../../src/languages/narration/text-alternative.ts';
 import { viewOf } from '../../../cases/cases.ts';
 import { LARGE_CASES } from '../../../cases/large.ts';
 import { Story } from '../../../cases/story.ts';

@@ -5,8 +5,8 @@ import { entryLines } from '../../../../src/app/cluster/diagrams/raft/raft-log.t
 import { raftPlaces, type RaftPlaces } from '../../../../src/app/cluster/diagrams/raft/raft-places.ts';
 import { textWidth } from '../../../../src/app/cluster/diagrams/layout/text.ts';
 import { raftView, type RaftViewModel } from '../../../../src/core/view/raft.ts';
-import { WORDS } from '../../../../src/core/view/words/words.ts';
-import { LANGUAGES } from '../../../../src/languages/table.ts';
+import { WORDS } from '../../../../src/languages/narration/cluster-texts.ts';
+import { LANGUAGES } from '../../../../src/core/locale/languages.ts';
 import { viewOf } from '../../../cases/cases.ts';
 import { Story } from '../../../cases/story.ts';
 

@@ -4,11 +4,11 @@ import IngressDiagram from '../../../../src/app/cluster/diagrams/ingress/Ingress
 import RaftDiagram from '../../../../src/app/cluster/diagrams/raft/RaftDiagram.svelte';
 import ReplicasDiagram from '../../../../src/app/cluster/diagrams/replicas/ReplicasDiagram.svelte';
 import { GRID, RAFT_DETAILS } from '../../../../src/app/cluster/diagrams/parts.ts';
-import { ingressTwin } from '../../../../src/core/view/ingress-twin.ts';
+import { ingressTwin } from '../../../../src/languages/narration/ingress-text.ts';
 import { ingressView } from '../../../../src/core/view/ingress.ts';
 import { raftView } from '../../../../src/core/view/raft.ts';
 import { replicasView } from '../../../../src/core/view/replicas.ts';
-import { raftTwin, replicasTwin } from '../../../../src/core/view/twin.ts';
+import { raftTwin, replicasTwin } from '../../../../src/languages/narration/text-alternative.ts';
 import { CASES, viewOf } from '../../../cases/cases.ts';
 import { LARGE_CASES } from '../../../cases/large.ts';
 

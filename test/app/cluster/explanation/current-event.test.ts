@@ -4,7 +4,7 @@ import { visitorsOf } from '../../../../src/app/course/lesson/incident/account.t
 import { appView } from '../../../../src/core/view/app.ts';
 import { veiled } from '../../../../src/core/view/veiled.ts';
 import { visitorsStrips } from '../../../../src/core/view/visitors.ts';
-import { WORDS } from '../../../../src/core/view/words/words.ts';
+import { WORDS } from '../../../../src/languages/narration/cluster-texts.ts';
 import { Story } from '../../../core/view/story.ts';
 import { watchScreen } from '../../../lessons/checkers/screen.ts';
 

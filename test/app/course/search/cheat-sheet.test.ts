@@ -5,7 +5,7 @@ import type { SearchIndex } from '../../../../src/app/course/catalog/search-inde
 import { parseRoute, writeRoute } from '../../../../src/app/page/routing/route.ts';
 import { Search } from '../../../../src/app/course/search/search.ts';
 import { cheatSheet as en } from '../../../../src/languages/en/cheat-sheet.ts';
-import { byLanguage, type Language } from '../../../../src/languages/table.ts';
+import { byLanguage, type Language } from '../../../../src/core/locale/languages.ts';
 import { cheatSheet as zhCN } from '../../../../src/languages/zh-CN/cheat-sheet.ts';
 import { lessonFiles } from '../../../../src/site/lesson-files.ts';
 import { wholeCourse } from '../../../lessons/course.ts';

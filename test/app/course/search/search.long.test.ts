@@ -2,7 +2,7 @@ import { describe, expect, it, test } from 'vitest';
 import { Search, type Marked } from '../../../../src/app/course/search/search.ts';
 import { stem } from '../../../../src/app/course/search/words.ts';
 import type { Lesson } from '../../../../src/core/lesson/lesson-types.ts';
-import { LANGUAGES, type Language } from '../../../../src/languages/table.ts';
+import { LANGUAGES, type Language } from '../../../../src/core/locale/languages.ts';
 import { findLessons } from '../../../../src/site/find-lessons.ts';
 import { searchIndex } from '../../../../src/site/search-index.ts';
 import { courseLesson } from '../../../lessons/course.ts';

@@ -1,5 +1,5 @@
 import type { TracedEvent } from '../../../../src/core/sim/trace.ts';
-import { explain } from '../../../../src/core/view/explain.ts';
+import { explain } from '../../../../src/languages/narration/explain.ts';
 import { reasonsOf } from '../../../../src/core/view/reasons.ts';
 import type { CreateRule } from './rule.ts';
 

@@ -4,10 +4,10 @@
 	that makes requests fail.
 -->
 <script lang="ts">
-	import { boxCells } from '../../../../core/view/app-twin.ts';
+	import { boxCells } from '../../../../languages/narration/app-text.ts';
 	import type { AppBox, AppViewModel } from '../../../../core/view/app.ts';
-	import { WORDS } from '../../../../core/view/words/words.ts';
-	import type { Language } from '../../../../languages/table.ts';
+	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
+	import type { Language } from '../../../../core/locale/languages.ts';
 	import Cylinder from '../glyphs/Cylinder.svelte';
 	import { serviceLook } from '../glyphs/service-look.ts';
 	import { translate } from '../motion.ts';

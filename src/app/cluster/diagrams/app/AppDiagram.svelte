@@ -4,9 +4,9 @@
 -->
 <script lang="ts">
 	import { sort } from 'd3';
-	import { appNotes, appSentence } from '../../../../core/view/app-twin.ts';
+	import { appNotes, appSentence } from '../../../../languages/narration/app-text.ts';
 	import type { AppBox, AppViewModel } from '../../../../core/view/app.ts';
-	import { WORDS } from '../../../../core/view/words/words.ts';
+	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { DrawnProps } from '../diagram-props.ts';
 	import Empty from '../frame/Empty.svelte';
 	import SmallList from '../frame/SmallList.svelte';

@@ -4,10 +4,10 @@
 -->
 <script lang="ts">
 	import { symbol, symbolTimes } from 'd3';
-	import { calledIn } from '../../../../core/view/app-twin.ts';
+	import { calledIn } from '../../../../languages/narration/app-text.ts';
 	import { isBlocked, type AppLink, type AppViewModel } from '../../../../core/view/app.ts';
-	import { WORDS } from '../../../../core/view/words/words.ts';
-	import type { Language } from '../../../../languages/table.ts';
+	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
+	import type { Language } from '../../../../core/locale/languages.ts';
 	import { translate } from '../motion.ts';
 	import type { LinkLabel } from './labels.ts';
 	import type { Way } from './places.ts';

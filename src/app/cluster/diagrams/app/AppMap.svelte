@@ -7,9 +7,9 @@
 	import { untrack } from 'svelte';
 	import { SvelteMap } from 'svelte/reactivity';
 	import { withFolded } from '../../../../core/view/app-folding.ts';
-	import type { AppNote } from '../../../../core/view/app-twin.ts';
+	import type { AppNote } from '../../../../languages/narration/app-text.ts';
 	import type { AppViewModel } from '../../../../core/view/app.ts';
-	import { WORDS } from '../../../../core/view/words/words.ts';
+	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { DrawnProps } from '../diagram-props.ts';
 	import Drawing from '../frame/Drawing.svelte';
 	import { sizeOfWhole } from '../frame/size.svelte.ts';

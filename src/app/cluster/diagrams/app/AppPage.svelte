@@ -1,6 +1,6 @@
 <!-- @component Builds the App diagram's view model from the cluster state, and renders it as a drawing or as text. -->
 <script lang="ts">
-	import { appTwin } from '../../../../core/view/app-twin.ts';
+	import { appTwin } from '../../../../languages/narration/app-text.ts';
 	import { appView } from '../../../../core/view/app.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import Shown from '../frame/Shown.svelte';

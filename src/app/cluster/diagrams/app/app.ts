@@ -1,4 +1,4 @@
-import { appTwin } from '../../../../core/view/app-twin.ts';
+import { appTwin } from '../../../../languages/narration/app-text.ts';
 import { appView, type AppViewModel } from '../../../../core/view/app.ts';
 import type { Paper } from '../diagram-table.ts';
 import AppDiagram from './AppDiagram.svelte';

@@ -1,5 +1,5 @@
 import { max, sort } from 'd3';
-import type { AppNote } from '../../../../core/view/app-twin.ts';
+import type { AppNote } from '../../../../languages/narration/app-text.ts';
 import { isBlocked, type AppLink, type AppViewModel } from '../../../../core/view/app.ts';
 import type { Words } from '../../../../languages/en/cluster.ts';
 import { boxAround, takeSpot, type Box } from '../layout/boxes.ts';

@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
 	import { classicViewModel } from '../../../../core/view/classic-diagram.ts';
-	import { classicTwin } from '../../../../core/view/classic-twin.ts';
+	import { classicTwin } from '../../../../languages/narration/classic-text.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import { wholeSeconds } from '../diagram-props.ts';
 	import ClassicDiagram from './ClassicDiagram.svelte';

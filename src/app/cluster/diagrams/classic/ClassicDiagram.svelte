@@ -4,8 +4,8 @@
 -->
 <script lang="ts">
 	import type { ClassicViewModel } from '../../../../core/view/classic-diagram.ts';
-	import { classicTwin } from '../../../../core/view/classic-twin.ts';
-	import { WORDS } from '../../../../core/view/words/words.ts';
+	import { classicTwin } from '../../../../languages/narration/classic-text.ts';
+	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { DrawnProps } from '../diagram-props.ts';
 	import Drawing from '../frame/Drawing.svelte';
 	import FlightLine from './FlightLine.svelte';

@@ -3,7 +3,7 @@
 -->
 <script lang="ts">
 	import { discoveryViewModel } from '../../../../core/view/classic-discovery.ts';
-	import { discoveryTwin } from '../../../../core/view/classic-twin.ts';
+	import { discoveryTwin } from '../../../../languages/narration/classic-text.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import { wholeSeconds } from '../diagram-props.ts';
 	import DiscoveryPane from './DiscoveryPane.svelte';

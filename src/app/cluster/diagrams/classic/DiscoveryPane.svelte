@@ -4,9 +4,9 @@
 -->
 <script lang="ts">
 	import type { DiscoveryEntry, DiscoveryViewModel } from '../../../../core/view/classic-discovery.ts';
-	import { discoveryTwin } from '../../../../core/view/classic-twin.ts';
-	import { WORDS } from '../../../../core/view/words/words.ts';
-	import type { Language } from '../../../../languages/table.ts';
+	import { discoveryTwin } from '../../../../languages/narration/classic-text.ts';
+	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
+	import type { Language } from '../../../../core/locale/languages.ts';
 	import type { DiagramSize } from '../diagram-props.ts';
 	import Empty from '../frame/Empty.svelte';
 	import { roving } from '../frame/roving.ts';

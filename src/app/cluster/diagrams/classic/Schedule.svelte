@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
 	import { scheduleViewModel } from '../../../../core/view/classic-schedule.ts';
-	import { scheduleTwin } from '../../../../core/view/classic-twin.ts';
+	import { scheduleTwin } from '../../../../languages/narration/classic-text.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import ScheduleDiagram from './ScheduleDiagram.svelte';
 	import Shown from '../frame/Shown.svelte';

@@ -4,8 +4,8 @@
 -->
 <script lang="ts">
 	import type { ScheduleViewModel } from '../../../../core/view/classic-schedule.ts';
-	import { scheduleTwin } from '../../../../core/view/classic-twin.ts';
-	import { WORDS } from '../../../../core/view/words/words.ts';
+	import { scheduleTwin } from '../../../../languages/narration/classic-text.ts';
+	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { DrawnProps } from '../diagram-props.ts';
 	import Drawing from '../frame/Drawing.svelte';
 	import Empty from '../frame/Empty.svelte';

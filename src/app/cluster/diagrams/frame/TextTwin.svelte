@@ -1,6 +1,6 @@
 <!-- @component Renders a diagram's text alternative as a summary sentence and HTML tables. -->
 <script lang="ts">
-	import type { TextTwin } from '../../../../core/view/twin.ts';
+	import type { TextTwin } from '../../../../languages/narration/text-alternative.ts';
 	import TwinRows from './TwinRows.svelte';
 
 	let { twin, onfocus }: { twin: TextTwin; onfocus: (seq: number | undefined) => void } = $props();

@@ -1,6 +1,6 @@
 <!-- @component Renders the rows of a table in a diagram's text alternative, a few rows per frame. -->
 <script lang="ts">
-	import type { TextTwin } from '../../../../core/view/twin.ts';
+	import type { TextTwin } from '../../../../languages/narration/text-alternative.ts';
 	import { inPortions } from './in-portions.svelte.ts';
 
 	interface Props {

@@ -2,7 +2,7 @@
 	@component Builds the Ingress diagram's view model from the cluster state, and renders it as a drawing or as text.
 -->
 <script lang="ts">
-	import { ingressTwin } from '../../../../core/view/ingress-twin.ts';
+	import { ingressTwin } from '../../../../languages/narration/ingress-text.ts';
 	import { ingressView } from '../../../../core/view/ingress.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import Shown from '../frame/Shown.svelte';

@@ -1,8 +1,8 @@
 <!-- @component Lets the learner choose which request or port the Ingress diagram shows. -->
 <script lang="ts">
 	import type { IngressViewModel, PublishedPort } from '../../../../core/view/ingress.ts';
-	import { WORDS } from '../../../../core/view/words/words.ts';
-	import type { Language } from '../../../../languages/table.ts';
+	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
+	import type { Language } from '../../../../core/locale/languages.ts';
 
 	interface Props {
 		view: IngressViewModel;

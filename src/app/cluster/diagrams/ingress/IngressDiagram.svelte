@@ -4,9 +4,9 @@
 -->
 <script lang="ts">
 	import { groupBy } from '../../../../core/view/group-by.ts';
-	import { ingressTwin } from '../../../../core/view/ingress-twin.ts';
+	import { ingressTwin } from '../../../../languages/narration/ingress-text.ts';
 	import type { IngressViewModel } from '../../../../core/view/ingress.ts';
-	import { WORDS } from '../../../../core/view/words/words.ts';
+	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { DrawnProps } from '../diagram-props.ts';
 	import Drawing from '../frame/Drawing.svelte';
 	import Empty from '../frame/Empty.svelte';

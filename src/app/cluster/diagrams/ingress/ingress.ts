@@ -1,4 +1,4 @@
-import { ingressTwin } from '../../../../core/view/ingress-twin.ts';
+import { ingressTwin } from '../../../../languages/narration/ingress-text.ts';
 import { ingressView, type IngressViewModel } from '../../../../core/view/ingress.ts';
 import type { Paper } from '../diagram-table.ts';
 import IngressDiagram from './IngressDiagram.svelte';

@@ -1,8 +1,8 @@
 <!-- @component Controls that filter Raft messages by topic and by machine, and show or hide responses. -->
 <script lang="ts">
 	import { MESSAGE_TOPICS, type MessageFilter, type MessageTopic } from '../../../../core/view/messages.ts';
-	import { WORDS } from '../../../../core/view/words/words.ts';
-	import type { Language } from '../../../../languages/table.ts';
+	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
+	import type { Language } from '../../../../core/locale/languages.ts';
 	import Message from '../glyphs/Message.svelte';
 
 	interface Props {

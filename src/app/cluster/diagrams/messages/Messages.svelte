@@ -2,7 +2,7 @@
 	@component Shows the Raft messages between managers as a sequence diagram or as text, below the filter controls.
 -->
 <script lang="ts">
-	import { messagesTwin } from '../../../../core/view/messages-twin.ts';
+	import { messagesTwin } from '../../../../languages/narration/messages-text.ts';
 	import { ALL_MESSAGES, messagesView, type MessageFilter } from '../../../../core/view/messages.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import { shapesOf } from '../shapes.ts';

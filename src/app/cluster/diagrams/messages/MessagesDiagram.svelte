@@ -5,9 +5,9 @@
 -->
 <script lang="ts">
 	import { onDestroy, onMount, tick, untrack } from 'svelte';
-	import { exactClock, lately, tellMessage } from '../../../../core/view/messages-twin.ts';
+	import { exactClock, lately, tellMessage } from '../../../../languages/narration/messages-text.ts';
 	import { hasMissed, type MessagesViewModel } from '../../../../core/view/messages.ts';
-	import { WORDS } from '../../../../core/view/words/words.ts';
+	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import MachineGlyph from '../../../ui/icons/MachineGlyph.svelte';
 	import { afterFrame } from '../frame/after-frame.ts';

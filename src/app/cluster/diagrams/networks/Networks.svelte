@@ -2,10 +2,10 @@
 	@component Builds the Networks diagram's view model from the cluster state, and renders it as a drawing or as text.
 -->
 <script lang="ts">
-	import { networksTwin } from '../../../../core/view/networks-twin.ts';
+	import { networksTwin } from '../../../../languages/narration/networks-text.ts';
 	import { networksView } from '../../../../core/view/networks.ts';
 	import { visitorsStrips } from '../../../../core/view/visitors.ts';
-	import { WORDS } from '../../../../core/view/words/words.ts';
+	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
 	import { sizeOfWhole } from '../frame/size.svelte.ts';
 	import ReplicasVisitors from '../replicas/ReplicasVisitors.svelte';
 	import { visitorsSecond } from '../../../../core/view/visitors-second.ts';

@@ -5,9 +5,9 @@
 <script lang="ts">
 	import type { Attached, NetworkMark, NetworksViewModel } from '../../../../core/view/networks.ts';
 	import { letterOf } from '../../../../core/view/words/networks.ts';
-	import { attachedTo, networksTwin, optionsOf, stateOf } from '../../../../core/view/networks-twin.ts';
+	import { attachedTo, networksTwin, optionsOf, stateOf } from '../../../../languages/narration/networks-text.ts';
 	import { isUnnoticed } from '../../../../core/view/machine-mark.ts';
-	import { WORDS } from '../../../../core/view/words/words.ts';
+	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
 	import MachineGlyph from '../../../ui/icons/MachineGlyph.svelte';
 	import type { DrawnProps } from '../diagram-props.ts';
 	import Empty from '../frame/Empty.svelte';

@@ -1,4 +1,4 @@
-import { networksTwin } from '../../../../core/view/networks-twin.ts';
+import { networksTwin } from '../../../../languages/narration/networks-text.ts';
 import { networksView, type NetworksViewModel } from '../../../../core/view/networks.ts';
 import type { Paper } from '../diagram-table.ts';
 import NetworksDiagram from './NetworksDiagram.svelte';

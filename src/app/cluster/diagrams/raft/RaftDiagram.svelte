@@ -4,8 +4,8 @@
 -->
 <script lang="ts">
 	import type { RaftViewModel } from '../../../../core/view/raft.ts';
-	import { raftTwin } from '../../../../core/view/twin.ts';
-	import { WORDS } from '../../../../core/view/words/words.ts';
+	import { raftTwin } from '../../../../languages/narration/text-alternative.ts';
+	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
 	import { RAFT_DETAILS } from '../parts.ts';
 	import { wholeSeconds, type DrawnProps } from '../diagram-props.ts';
 	import Drawing from '../frame/Drawing.svelte';

@@ -3,7 +3,7 @@
 -->
 <script lang="ts">
 	import { replicasView } from '../../../../core/view/replicas.ts';
-	import { replicasTwin } from '../../../../core/view/twin.ts';
+	import { replicasTwin } from '../../../../languages/narration/text-alternative.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import ReplicasDiagram from './ReplicasDiagram.svelte';
 	import { shapesOf } from '../shapes.ts';

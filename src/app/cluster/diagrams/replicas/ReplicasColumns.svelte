@@ -5,8 +5,8 @@
 <script lang="ts">
 	import { SvelteSet } from 'svelte/reactivity';
 	import type { ReplicasViewModel, TaskMark } from '../../../../core/view/replicas.ts';
-	import { replicasTwin } from '../../../../core/view/twin.ts';
-	import { WORDS } from '../../../../core/view/words/words.ts';
+	import { replicasTwin } from '../../../../languages/narration/text-alternative.ts';
+	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
 	import { wholeSeconds, type DrawnProps } from '../diagram-props.ts';
 	import Drawing from '../frame/Drawing.svelte';
 	import Patterns from '../glyphs/Patterns.svelte';

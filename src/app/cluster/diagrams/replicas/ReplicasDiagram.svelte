@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
 	import type { ReplicasViewModel } from '../../../../core/view/replicas.ts';
-	import { WORDS } from '../../../../core/view/words/words.ts';
+	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { DrawnProps } from '../diagram-props.ts';
 	import Empty from '../frame/Empty.svelte';
 	import { needsGrid } from './needs-grid.ts';

@@ -1,8 +1,8 @@
 <!-- @component The thumbnail of the Replicas diagram, which shows each node with one bar per task. -->
 <script lang="ts">
 	import type { ReplicasViewModel } from '../../../../core/view/replicas.ts';
-	import { replicasTwin } from '../../../../core/view/twin.ts';
-	import { WORDS } from '../../../../core/view/words/words.ts';
+	import { replicasTwin } from '../../../../languages/narration/text-alternative.ts';
+	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { DrawnProps } from '../diagram-props.ts';
 	import Drawing from '../frame/Drawing.svelte';
 	import Machine from '../glyphs/Machine.svelte';

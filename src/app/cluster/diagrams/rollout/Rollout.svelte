@@ -4,9 +4,9 @@
 -->
 <script lang="ts">
 	import { untrack } from 'svelte';
-	import { rolloutTwin } from '../../../../core/view/rollout-twin.ts';
+	import { rolloutTwin } from '../../../../languages/narration/rollout-text.ts';
 	import { rolloutView, type RolloutChoice, type RolloutViewModel } from '../../../../core/view/rollout.ts';
-	import { WORDS } from '../../../../core/view/words/words.ts';
+	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import type { DiagramProps } from '../diagram.ts';
 	import { same } from '../frame/keep-unchanged.ts';

@@ -4,10 +4,10 @@
 -->
 <script lang="ts">
 	import { pointer } from 'd3';
-	import { lifeStory, rolloutSentence, whyFailed } from '../../../../core/view/rollout-twin.ts';
+	import { lifeStory, rolloutSentence, whyFailed } from '../../../../languages/narration/rollout-text.ts';
 	import type { Rollout } from '../../../../core/view/rollout.ts';
 	import { clock } from '../../../../core/view/words/common.ts';
-	import { WORDS } from '../../../../core/view/words/words.ts';
+	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { DrawnProps } from '../diagram-props.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import Drawing from '../frame/Drawing.svelte';

@@ -1,7 +1,7 @@
 <!-- @component Draws the Rollout chart in the available space, or a placeholder if there's no rollout to show. -->
 <script lang="ts">
 	import type { RolloutViewModel } from '../../../../core/view/rollout.ts';
-	import { WORDS } from '../../../../core/view/words/words.ts';
+	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { DrawnProps } from '../diagram-props.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import Empty from '../frame/Empty.svelte';

@@ -1,6 +1,6 @@
 import { max, range, scaleLinear, sum, tickStep, ticks, type ScaleLinear } from 'd3';
 import type { Wait } from '../../../../core/view/fold/task-life.ts';
-import { countdown, countdowns, whyFailed } from '../../../../core/view/rollout-twin.ts';
+import { countdown, countdowns, whyFailed } from '../../../../languages/narration/rollout-text.ts';
 import {
 	isUnheard,
 	MOMENT_MS,
@@ -10,9 +10,9 @@ import {
 	type UpdateState,
 	type VisitorsRow
 } from '../../../../core/view/rollout.ts';
-import { WORDS } from '../../../../core/view/words/words.ts';
+import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
 import type { Words } from '../../../../languages/en/cluster.ts';
-import type { Language } from '../../../../languages/table.ts';
+import type { Language } from '../../../../core/locale/languages.ts';
 import type { DiagramSize } from '../diagram-props.ts';
 import { textWidth, wrap } from '../layout/text.ts';
 import { Labels, LINE, PX, widthOf, type Label } from './labels.ts';

@@ -1,4 +1,4 @@
-import { rolloutTwin } from '../../../../core/view/rollout-twin.ts';
+import { rolloutTwin } from '../../../../languages/narration/rollout-text.ts';
 import { rolloutView, type RolloutViewModel } from '../../../../core/view/rollout.ts';
 import type { Paper } from '../diagram-table.ts';
 import RolloutDiagram from './RolloutDiagram.svelte';

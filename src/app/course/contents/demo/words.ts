@@ -1,5 +1,5 @@
 import type { DemoWords } from '../../../../languages/en/demo.ts';
-import { byLanguage } from '../../../../languages/table.ts';
+import { byLanguage } from '../../../../core/locale/languages.ts';
 
 const FILES = import.meta.glob<DemoWords>('../../../../languages/*/demo.ts', { eager: true, import: 'demo' });
 

@@ -1,4 +1,4 @@
-import { isLanguage } from '../../../../languages/table.ts';
+import { isLanguage } from '../../../../core/locale/languages.ts';
 import { FIGURE_WORDS } from '../../figure/parts.ts';
 import Simulation from './Simulation.svelte';
 

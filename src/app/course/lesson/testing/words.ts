@@ -1,5 +1,5 @@
 import type { TestingWords } from '../../../../languages/en/testing.ts';
-import { byLanguage } from '../../../../languages/table.ts';
+import { byLanguage } from '../../../../core/locale/languages.ts';
 import { Late } from '../../../ui/loading/late.svelte.ts';
 
 export const TESTING_WORDS = byLanguage(

@@ -1,5 +1,5 @@
 import type { TurnWords } from '../../../../languages/en/turn.ts';
-import { byLanguage } from '../../../../languages/table.ts';
+import { byLanguage } from '../../../../core/locale/languages.ts';
 
 const FILES = import.meta.glob<TurnWords>('../../../../languages/*/turn.ts', { eager: true, import: 'turn' });
 

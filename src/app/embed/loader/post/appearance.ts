@@ -1,5 +1,5 @@
 import type { PostButtonMessages } from '../../../../languages/en/post-buttons.ts';
-import { preferredLanguage, type Language } from '../../../../languages/table.ts';
+import { preferredLanguage, type Language } from '../../../../core/locale/languages.ts';
 import { OVERRIDES } from '../look.ts';
 import { languageAt, themeAt } from '../surroundings.ts';
 

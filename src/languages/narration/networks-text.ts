@@ -1,8 +1,8 @@
-import type { Language } from '../../languages/table.ts';
-import type { Attached, NetworkMark, NetworksViewModel } from './networks.ts';
-import type { TextTwin, TwinTable } from './twin.ts';
-import { alike } from './words/common.ts';
-import { WORDS } from './words/words.ts';
+import type { Language } from '../../core/locale/languages.ts';
+import type { Attached, NetworkMark, NetworksViewModel } from '../../core/view/networks.ts';
+import type { TextTwin, TwinTable } from './text-alternative.ts';
+import { alike } from '../../core/view/words/common.ts';
+import { WORDS } from './cluster-texts.ts';
 
 /** The Networks diagram as text. */
 export function networksTwin(view: NetworksViewModel, language: Language): TextTwin {

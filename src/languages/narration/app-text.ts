@@ -1,9 +1,16 @@
-import type { Language } from '../../languages/table.ts';
-import { OUTSIDE, shareNetwork, type AppBox, type AppLink, type AppViewModel, type Belonging } from './app.ts';
-import { groupBy } from './group-by.ts';
-import { settingText } from './settings.ts';
-import type { TextTwin, TwinTable } from './twin.ts';
-import { WORDS } from './words/words.ts';
+import type { Language } from '../../core/locale/languages.ts';
+import {
+	OUTSIDE,
+	shareNetwork,
+	type AppBox,
+	type AppLink,
+	type AppViewModel,
+	type Belonging
+} from '../../core/view/app.ts';
+import { groupBy } from '../../core/view/group-by.ts';
+import { settingText } from '../../core/view/settings.ts';
+import type { TextTwin, TwinTable } from './text-alternative.ts';
+import { WORDS } from './cluster-texts.ts';
 
 /** A sentence of the text version. */
 export interface AppNote {

@@ -1,9 +1,9 @@
-import type { Words } from '../../languages/en/cluster.ts';
-import { imageName, shortDigest } from './explain/names.ts';
-import type { ReplicasViewModel } from './replicas.ts';
-import { byStack } from './stacks.ts';
-import type { TwinTable } from './twin.ts';
-import type { VolumeMark } from './volumes.ts';
+import type { Words } from '../en/cluster.ts';
+import { imageName, shortDigest } from '../../core/view/explain/names.ts';
+import type { ReplicasViewModel } from '../../core/view/replicas.ts';
+import { byStack } from '../../core/view/stacks.ts';
+import type { TwinTable } from './text-alternative.ts';
+import type { VolumeMark } from '../../core/view/volumes.ts';
 
 /** More volumes than this are only counted. */
 const MOST_VOLUMES = 4;

@@ -1,9 +1,15 @@
-import type { Language } from '../../languages/table.ts';
-import type { Wait } from './fold/task-life.ts';
-import { nextWait, type LifeBar, type Rollout, type RolloutViewModel, type VisitorsRow } from './rollout.ts';
-import type { TextTwin, TwinTable } from './twin.ts';
-import { clock } from './words/common.ts';
-import { WORDS } from './words/words.ts';
+import type { Language } from '../../core/locale/languages.ts';
+import type { Wait } from '../../core/view/fold/task-life.ts';
+import {
+	nextWait,
+	type LifeBar,
+	type Rollout,
+	type RolloutViewModel,
+	type VisitorsRow
+} from '../../core/view/rollout.ts';
+import type { TextTwin, TwinTable } from './text-alternative.ts';
+import { clock } from '../../core/view/words/common.ts';
+import { WORDS } from './cluster-texts.ts';
 
 const MOST_COUNTDOWNS = 3;
 

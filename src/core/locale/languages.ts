@@ -1,4 +1,4 @@
-import { nearestTag } from './nearest.ts';
+import { nearestTag } from './nearest-tag.ts';
 
 /** One row for each language, in the order in which the page offers them. Its texts are in the folder with its tag as name. */
 const ROWS = {

@@ -1,10 +1,10 @@
-import type { Language } from '../../languages/table.ts';
-import type { ClassicViewModel } from './classic-diagram.ts';
-import type { DiscoveryPlace, DiscoveryViewModel } from './classic-discovery.ts';
-import type { DecisionModel, ScheduleViewModel } from './classic-schedule.ts';
-import type { TextTwin, TwinTable } from './twin.ts';
-import { number } from './words/classic.ts';
-import { WORDS } from './words/words.ts';
+import type { Language } from '../../core/locale/languages.ts';
+import type { ClassicViewModel } from '../../core/view/classic-diagram.ts';
+import type { DiscoveryPlace, DiscoveryViewModel } from '../../core/view/classic-discovery.ts';
+import type { DecisionModel, ScheduleViewModel } from '../../core/view/classic-schedule.ts';
+import type { TextTwin, TwinTable } from './text-alternative.ts';
+import { number } from '../../core/view/words/classic.ts';
+import { WORDS } from './cluster-texts.ts';
 
 /** The architecture diagram as text. */
 export function classicTwin(model: ClassicViewModel, language: Language): TextTwin {

@@ -1,6 +1,6 @@
-import type { Language } from '../../languages/table.ts';
-import type { ClusterView } from './cluster.ts';
-import { currentRequest, failingSite } from './current-request.ts';
+import type { Language } from '../../core/locale/languages.ts';
+import type { ClusterView } from '../../core/view/cluster.ts';
+import { currentRequest, failingSite } from '../../core/view/current-request.ts';
 import { explain } from './explain.ts';
 
 /** The sentence about the current request, or else about the visitors who are failing; '' if there's neither. */

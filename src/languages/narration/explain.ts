@@ -1,8 +1,8 @@
-import type { Language } from '../../languages/table.ts';
-import type { TraceEvent } from '../trace-events.ts';
-import type { SeenEvent } from './cluster.ts';
-import { taskName } from './explain/names.ts';
-import { WORDS } from './words/words.ts';
+import type { Language } from '../../core/locale/languages.ts';
+import type { TraceEvent } from '../../core/trace-events.ts';
+import type { SeenEvent } from '../../core/view/cluster.ts';
+import { taskName } from '../../core/view/explain/names.ts';
+import { WORDS } from './cluster-texts.ts';
 
 /** A sentence for each type of event. */
 export type Sentences = { [T in TraceEvent['type']]: (event: Extract<TraceEvent, { type: T }>) => string };

@@ -1,9 +1,9 @@
-import type { Language } from '../../languages/table.ts';
+import type { Language } from '../../core/locale/languages.ts';
 import { explain } from './explain.ts';
-import type { MessageMark, MessagesViewModel } from './messages.ts';
-import type { TextTwin } from './twin.ts';
-import { clock } from './words/common.ts';
-import { WORDS } from './words/words.ts';
+import type { MessageMark, MessagesViewModel } from '../../core/view/messages.ts';
+import type { TextTwin } from './text-alternative.ts';
+import { clock } from '../../core/view/words/common.ts';
+import { WORDS } from './cluster-texts.ts';
 
 const ROWS = 60;
 

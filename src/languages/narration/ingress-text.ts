@@ -1,8 +1,8 @@
-import type { Language } from '../../languages/table.ts';
+import type { Language } from '../../core/locale/languages.ts';
 import { explain } from './explain.ts';
-import { isOpen, type Flight, type IngressViewModel } from './ingress.ts';
-import type { TextTwin, TwinTable } from './twin.ts';
-import { WORDS } from './words/words.ts';
+import { isOpen, type Flight, type IngressViewModel } from '../../core/view/ingress.ts';
+import type { TextTwin, TwinTable } from './text-alternative.ts';
+import { WORDS } from './cluster-texts.ts';
 
 /** What became of a request, and then each hop that takes some explaining. */
 export function storyOf(flight: Flight, language: Language): { headline: string; details: string[] } {

@@ -1,8 +1,8 @@
-import type { Language } from '../../languages/table.ts';
-import type { RaftViewModel } from './raft.ts';
-import type { ReplicasViewModel, ServiceBand } from './replicas.ts';
-import { settingText } from './settings.ts';
-import { isWanted } from './task-states.ts';
+import type { Language } from '../../core/locale/languages.ts';
+import type { RaftViewModel } from '../../core/view/raft.ts';
+import type { ReplicasViewModel, ServiceBand } from '../../core/view/replicas.ts';
+import { settingText } from '../../core/view/settings.ts';
+import { isWanted } from '../../core/view/task-states.ts';
 import {
 	applicationSentences,
 	containerTables,
@@ -10,8 +10,8 @@ import {
 	stackTables,
 	visitorTables,
 	volumeTables
-} from './application-twin.ts';
-import { WORDS } from './words/words.ts';
+} from './replicas-details.ts';
+import { WORDS } from './cluster-texts.ts';
 
 /** A diagram as text: one sentence and real tables, made from the very object the picture is drawn from. */
 export interface TextTwin {
