@@ -37,11 +37,14 @@ import { serveAttachment, type AttachmentRequest } from './resource-allocator.ts
 import { RaftHost } from './raft-host.ts';
 import { openPorts } from '../open-ports.ts';
 
-/** moby daemon/cluster/cluster.go, swarmRequestTimeout */
+/** Timeout for the daemon's requests. Source: moby daemon/cluster/cluster.go, swarmRequestTimeout. */
 const DAEMON_TIMEOUT_MS = 20_000;
-/** swarmkit agent/agent.go, dispatcherRPCTimeout */
+/** Timeout for an agent's requests. Source: swarmkit agent/agent.go, dispatcherRPCTimeout. */
 const AGENT_TIMEOUT_MS = 5000;
-/** swarmkit raft.go: health check back to a joining manager; and 5 s + two election timeouts for the whole request. */
+/**
+ * Timeout for the health check of a joining manager. The whole join request gets 5 s plus two election timeouts.
+ * Source: swarmkit raft.go.
+ */
 const JOIN_HEALTH_TIMEOUT_MS = 5000;
 export const UNREACHABLE_MEMBER =
 	'could not connect to prospective new cluster member using its advertised address: rpc error: code = DeadlineExceeded desc = context deadline exceeded';
@@ -51,7 +54,7 @@ const LOGS_NOTE: MessageNote = { kind: 'D', what: 'log lines', noise: true };
 
 export interface JoinRaftRequest {
 	nodeId: string;
-	/** host:port */
+	/** The joining manager's advertise address, as host:port. */
 	addr: string;
 	machine: string;
 }
@@ -79,23 +82,23 @@ export interface ManagerOptions {
 	rng: Rng;
 	era: Era;
 	nodeId: string;
-	/** host:port */
+	/** This manager's advertise address, as host:port. */
 	addr: string;
 	record: RaftRecord;
-	/** Present on the first manager of a new swarm. */
+	/** Only set for the first manager of a new swarm. */
 	newSwarm?: NewSwarm;
 	joined?: { members: RaftMember[]; removed: string[] };
 	onRemoved(): void;
 	onPanic(why: string): void;
 	logError?(text: string, fields: string): void;
-	/** Default: LEADER_LOOPS. */
+	/** The components to run while this manager is the leader. Defaults to LEADER_LOOPS. */
 	loops?: readonly LeaderLoop[];
 }
 
-/** What a leader has besides its loops. */
+/** State that exists only while this manager is the leader. */
 interface Leadership {
 	scope: Scope;
-	/** Dice for new node IDs, tokens and Raft IDs. */
+	/** Random number generator for node, attachment and Raft IDs. */
 	identities: Rng;
 	control: ControlServer;
 	dispatcher: Dispatcher;
@@ -103,20 +106,19 @@ interface Leadership {
 }
 
 /**
- * One manager: its store, its Raft, what it serves to agents, daemons and other managers, and, while it leads, the loops
- * of the leader.
+ * A swarm manager. It owns a store and a Raft node, serves requests from agents, daemons and other managers, and runs
+ * the leader's components while it's the leader.
  *
- * Source: swarmkit manager/manager.go.
- * Not modelled: key manager, CSI, metrics.
+ * Source: swarmkit manager/manager.go. Not modelled: key manager, CSI, metrics.
  */
 export class Manager {
 	readonly store: MemoryStore;
 	readonly raft: RaftHost;
-	/** Settled when this manager leads for the first time and its loops run. */
+	/** Resolves once this manager has first become leader and started its components. */
 	readonly leading = new Deferred<void>();
-	/** The control API, by way of the leader. */
+	/** A control API client that forwards calls to the leader. */
 	readonly api: ControlApi;
-	/** What is read here by who takes this manager for the leader, wrongly. */
+	/** Serves reads from the local store when another manager still believes that this manager is the leader. */
 	private readonly reader: ControlServer;
 	private readonly proxy: LeaderProxy;
 	private readonly subscriber: LogSubscriber;
@@ -175,7 +177,7 @@ export class Manager {
 
 	private becomeLeader(): void {
 		const { scope, rng, sim, era, nodeId, newSwarm } = this.options;
-		// A term is led once at most: no two leaderships roll the same dice.
+		// Fork by term, so that each period of leadership gets different random numbers.
 		const dice = rng.fork(`term ${this.raft.term}`);
 		const leading = scope.child('leader');
 		if (this.store.all('cluster').length > 0 || !newSwarm) {
@@ -213,7 +215,7 @@ export class Manager {
 			managers: () => this.managers(),
 			onSession: (agentId, isOpen) => (isOpen ? logs.nodeCame(agentId) : logs.nodeLeft(agentId)),
 			isConnected: (via, machine) => this.options.net.canCall(via, machine, 'agent'),
-			// A leader that was frozen has missed its own agent's heartbeats, too.
+			// A frozen leader also misses the heartbeats of its local agent.
 			whySilent: (machine) =>
 				machine === this.where ? this.options.host.silencedBy : this.options.net.whySilent(this.where, machine),
 			whyHeard: (machine) => this.options.net.whyHeard(machine),
@@ -239,7 +241,7 @@ export class Manager {
 		this.leadership = undefined;
 	}
 
-	// ── What a manager serves ────────────────────────────────────────────────────────────────────────────────────────
+	// ── Request handlers ──
 
 	private serve(): void {
 		const { host, scope } = this.options;
@@ -307,8 +309,8 @@ export class Manager {
 	private *serveAsLeader({ api, request }: LeaderRequest): Process<unknown> {
 		const { leadership } = this;
 		if (!leadership) {
-			// Who is asked as the leader and has lost that reads from its own store all the same: nobody asks it to make sure
-			// (swarmkit manager.go registers the control API without a proxy for its peers).
+			// A former leader still serves forwarded reads from its own store. SwarmKit doesn't check leadership here
+			// (manager.go registers the control API for peers without a proxy).
 			if (api === 'control' && isRead(request)) return yield* serveControl(this.reader, request);
 			throw new NotLeader();
 		}
@@ -337,7 +339,10 @@ export class Manager {
 		}
 	}
 
-	/** A new member of the Raft cluster. Source: swarmkit raft.go, Join, checkHealth, addMember. */
+	/**
+	 * Health-checks a joining manager and adds it to the Raft cluster. Source: swarmkit raft.go, Join, checkHealth,
+	 * addMember.
+	 */
 	private *serveJoin({ nodeId, addr, machine }: JoinRaftRequest, rng: Rng): Process<JoinRaftResponse> {
 		const { net } = this.options;
 		try {
@@ -372,7 +377,10 @@ export class Manager {
 		yield* this.options.net.call(this.where, to, 'agent', push, note, AGENT_TIMEOUT_MS);
 	}
 
-	/** Answers a heartbeat, or hands it on; without a leader it waits as any call does, but nobody waits for long. */
+	/**
+	 * Answers an agent's heartbeat, or forwards it to the leader. If there is no leader, retries until the agent's
+	 * timeout.
+	 */
 	private takeBeat(beat: Beat, from: string, waitedMs: number): void {
 		const { net, scope } = this.options;
 		if (this.leadership) {
@@ -385,7 +393,7 @@ export class Manager {
 			net.send(this.where, from, protocol, beaten, BEATEN_NOTE);
 			return;
 		}
-		// Handed on by a manager that is wrong about us.
+		// Drop heartbeats forwarded by a manager that mistakes us for the leader.
 		if (from !== beat.agent) return;
 		const leader = this.raft.leaderMachine;
 		const wait = (): void => {
@@ -401,7 +409,7 @@ export class Manager {
 	}
 }
 
-/** A random positive integer of 63 bits, in decimal digits. */
+/** Generates a Raft ID: a random positive 63-bit integer, as a decimal string. */
 export function newRaftId(rng: Rng): string {
 	return ((BigInt(rng.next() >>> 1) << 32n) + BigInt(rng.next()) + 1n).toString();
 }

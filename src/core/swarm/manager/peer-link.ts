@@ -1,51 +1,49 @@
 import type { RaftMember } from './raft-entry.ts';
 
 /**
- * A failed send is known after two seconds (swarmkit raft.go, SendTimeout). It is looked for with every tick, and what a
- * tick has sent left the machine a few milliseconds after it.
+ * A send fails after two seconds (swarmkit raft.go, SendTimeout). We subtract a margin because timeouts are only
+ * checked on ticks, and messages leave a few milliseconds after a tick.
  */
 const SEND_TIMEOUT_MS = 2000 - 50;
-/** gRPC waits this long after a refused connection, then longer each time. */
+/** gRPC's initial backoff after a refused connection. */
 const BACKOFF_MS = 1000;
 const BACKOFF_FACTOR = 1.6;
-/** What a cut wire has swallowed, TCP sends again after this long (a LAN's `rto` in `ss -i`), then after twice as long each time (Linux). */
+/** TCP's initial retransmission timeout on a LAN (`rto` in `ss -i`). Linux doubles it after each attempt. */
 const RETRANSMIT_MS = 204;
 const RETRANSMIT_MAX_MS = 120_000;
-/** The longest pause between two attempts to connect (swarmkit transport, maxBackoff). */
+/** Maximum delay between connection attempts. Source: swarmkit transport, maxBackoff. */
 const BACKOFF_MAX_MS = 8000;
 
 /**
- * One manager's connection to another: whether what was sent has arrived, and whether it is worth sending at all.
- * `isActive` is what `docker node ls` shows as Reachable.
+ * Tracks the connection from one manager to another. `docker node ls` shows `isActive` as Reachable.
  *
- * Active after a send that arrived or a health check, inactive after a refused connection at once, or after silence of
- * two seconds. A refused connection is not tried again before its back-off is over; that is why a manager that comes
- * back after its daemon was killed is Ready some seconds before it is Reachable.
+ * A link becomes active after a successful send or health check, and inactive after a refused connection or a send
+ * timeout. Refused connections are retried with backoff, so a restarted manager is Ready a few seconds before it's
+ * Reachable.
  *
- * A cut wire ends no connection: TCP goes on sending what was not acknowledged, ever more seldom, and nothing else gets
- * through before it. So two sides of a partition hear each other again only at the next such moment, 25.9, 52, 104 seconds
- * after the first loss. Measured in a real swarm: a partition of 12 s ended for Raft 13.9 s after it was mended, and one
- * of 42.7 s after 12 s.
+ * A partition doesn't close the connection. TCP retransmits with exponential backoff, so traffic only resumes at the
+ * next retransmission: 25.9, 52 or 104 s after the first loss, for example. On a real swarm, Raft recovered 13.9 s
+ * after a 12 s partition, and 12 s after a 42.7 s partition.
  *
  * Source: swarmkit manager/state/raft/transport/peer.go.
  */
 export class PeerLink {
 	isActive = false;
-	/** Virtual time since when it has been active. */
+	/** Virtual time at which the link became active. */
 	activeSince = 0;
-	/** No attempt before this time. */
+	/** Earliest virtual time for the next send. */
 	retryAt = 0;
 	private backoffMs = BACKOFF_MS;
-	/** Time of the oldest send without an answer, -1 for none. */
+	/** Time of the oldest unacknowledged send, or -1 if there is none. */
 	private unansweredSince = -1;
-	/** Time of the first send that a cut wire has swallowed, -1 for none. */
+	/** Time of the first send that was lost in a partition, or -1 if there is none. */
 	private lostSince = -1;
 
 	constructor(
 		readonly member: RaftMember,
 		readonly machine: string,
 		private readonly clock: { readonly now: number },
-		/** Whether the other machine is there, but behind a cut. */
+		/** Returns true if a network partition separates the two machines. */
 		private readonly isCut: () => boolean,
 		private readonly onChange: (link: PeerLink) => void
 	) {}
@@ -58,7 +56,7 @@ export class PeerLink {
 		if (this.unansweredSince < 0) this.unansweredSince = this.clock.now;
 	}
 
-	/** The other side has taken a message. */
+	/** Records a successful delivery, which resets the backoff and marks the link active. */
 	arrived(): void {
 		this.unansweredSince = -1;
 		this.lostSince = -1;
@@ -70,7 +68,7 @@ export class PeerLink {
 		this.onChange(this);
 	}
 
-	/** Nobody listens there. */
+	/** Records a refused connection, which increases the backoff and marks the link inactive. */
 	refused(): void {
 		this.unansweredSince = -1;
 		this.lostSince = -1;
@@ -79,7 +77,7 @@ export class PeerLink {
 		this.fail();
 	}
 
-	/** Called with every tick. Returns whether a send has just been given up. */
+	/** Returns true if a pending send has just timed out. Called on every tick. */
 	giveUpSilent(): boolean {
 		if (this.isCut()) this.waitForRetransmission();
 		if (this.unansweredSince < 0 || this.clock.now - this.unansweredSince < SEND_TIMEOUT_MS) return false;
@@ -88,12 +86,12 @@ export class PeerLink {
 		return true;
 	}
 
-	/** A call goes out on this connection, beside Raft's messages. */
+	/** Records a forwarded RPC. It shares Raft's TCP connection, so losing it also starts the retransmission timer. */
 	called(): void {
 		if (this.lostSince < 0 && this.isCut()) this.lostSince = this.clock.now;
 	}
 
-	/** What was sent again up to now went into the cut as well. */
+	/** Blocks sends until TCP's next retransmission, since the partition has dropped all earlier attempts. */
 	private waitForRetransmission(): void {
 		if (this.lostSince < 0) this.lostSince = this.unansweredSince;
 		if (this.lostSince < 0) return;

@@ -6,33 +6,33 @@ import type { RaftRole } from '../../trace-events.ts';
 export interface RoleChange {
 	role: RaftRole;
 	term: number;
-	/** Machine that it follows, '' for none. */
+	/** The leader's machine name, or '' if there is no leader. */
 	leader: string;
 	why: string;
 }
 
 /**
- * Why a manager changes its role in Raft. Mostly it's a timer that ran out because nothing was heard, and what silenced the
- * others is the reason. Only the simulation knows that; Raft itself doesn't.
+ * Determines which trace event caused a Raft role change. Raft only sees a timeout, so this class asks the simulated
+ * network which fault made the other managers unreachable.
  */
 export class RaftCauses {
 	private lastLeader = '';
-	/** Number of the event in which this manager's Raft started. */
+	/** The trace event in which this Raft node started. */
 	private started = 0;
-	/** Number of the event in which this manager last changed its role. */
+	/** The trace event of this manager's last role change. */
 	lastChange = 0;
-	/** Number of the event in which this manager became leader. */
+	/** The trace event in which this manager became leader. */
 	ledBy = 0;
-	/** Number of the event in which this manager first stood for election since it last knew a leader; 0 if it hasn't. */
+	/** The trace event of this manager's first campaign since it lost its leader, or 0 if it hasn't campaigned. */
 	private firstStood = 0;
-	/** Why it stood last. */
+	/** The trace event that caused this manager's latest campaign. */
 	private stoodBecause = 0;
-	/** The machine whose message Raft is taking. */
+	/** Machine name of the sender of the Raft message being processed. */
 	sender = '';
 
 	constructor(
 		private readonly options: { sim: Sim; net: Net; where: string },
-		/** Machines of all managers. */
+		/** Returns the machine names of all managers. */
 		private readonly managers: () => string[]
 	) {}
 
@@ -45,20 +45,20 @@ export class RaftCauses {
 			return this.stoodBecause;
 		}
 		if (change.leader !== '') {
-			// It follows as soon as there's a leader and the two can hear each other.
+			// Following requires an elected leader and a working connection, so the cause is whichever event came last.
 			const elected = latest.get(leadership(change.leader, change.term)) ?? cause;
 			return Math.max(elected, net.whyHeard(change.leader), net.whyHeard(where), this.started);
 		}
 		if (change.why === 'quorum not active') return this.silence() || cause;
-		// The message may be about something else. It only brings the term, and its sender had a reason to be in that.
+		// The message only carried the new term. Use the event in which its sender entered that term.
 		if (change.why === 'higher term') return latest.get(membership(this.sender, change.term)) ?? cause;
 		return cause || this.lastChange;
 	}
 
 	/**
-	 * Why nothing is heard from the leader. If it can be heard, it has lost its majority, so it's because of the others. What's
-	 * wrong now comes before what was repaired. If they were silent before this manager was started, it's because that one was
-	 * started.
+	 * Returns the trace event that explains the loss of the leader. Prefers an ongoing fault of the leader, then the
+	 * fault that broke the quorum, then the last repaired fault. If the fault predates this manager's startup, returns
+	 * the startup event.
 	 */
 	private silence(): number {
 		const { net, where } = this.options;
@@ -70,7 +70,7 @@ export class RaftCauses {
 		return reason === 0 ? 0 : Math.max(reason, this.started);
 	}
 
-	/** The managers that can't be heard now, or couldn't for a while. */
+	/** Returns the managers that are, or have been, unreachable from this machine. */
 	private silent(): (Silence & { machine: string })[] {
 		const { net, where } = this.options;
 		return this.managers()
@@ -78,28 +78,28 @@ export class RaftCauses {
 			.filter(({ by }) => by > 0);
 	}
 
-	/** The repair because of which this manager has won an election; 0 if it would have won anyway. */
+	/** Returns the repair event that allowed this manager to win an election, or 0 if it would have won anyway. */
 	private repair(): number {
 		const silent = this.silent();
-		// It has stood in vain, until enough of the others could be heard again.
+		// If earlier campaigns failed, find the repair that restored the quorum.
 		const lasting = silent.filter(({ endedBy }) => endedBy === 0).length;
 		const since = this.firstStood || Infinity;
 		const repairs = silent.flatMap(({ endedBy }) => (endedBy > since ? endedBy : [])).sort((a, b) => b - a);
 		const majority = repairs[Math.ceil(this.managers().length / 2) - lasting - 1];
 		if (majority !== undefined) return majority;
-		// The leader could be heard all the time. Those who were cut off have come back with a higher term.
+		// If the old leader stayed reachable, the election was caused by isolated managers returning with a higher term.
 		const back = silent.filter(({ by, endedBy }) => by === this.stoodBecause && endedBy > 0);
 		if (back.some(({ machine }) => machine === this.lastLeader)) return 0;
 		return Math.max(0, ...back.map(({ endedBy }) => endedBy));
 	}
 
-	/** The event after which too few managers were left; 0 if there are enough. */
+	/** Returns the trace event that broke the quorum, or 0 if a quorum is still reachable. */
 	private lossOfMajority(silent: readonly Silence[]): number {
 		const enough = Math.ceil(this.managers().length / 2);
 		return silent.map(({ by }) => by).sort((a, b) => a - b)[enough - 1] ?? 0;
 	}
 
-	/** Event `seq` has told of this change. */
+	/** Records a role change that was emitted as trace event `seq`. */
 	note({ role, term, leader }: RoleChange, seq: number): void {
 		const { sim, where } = this.options;
 		this.lastChange = seq;

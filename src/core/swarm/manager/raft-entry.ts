@@ -1,17 +1,17 @@
 import type { Entry } from '../../raft/message.ts';
 import type { Transaction } from '../store/store.ts';
 
-/** A manager as the Raft cluster knows it. Raft ID and node ID are different things. */
+/** A member of the Raft cluster. Its Raft ID is independent of its swarm node ID. */
 export interface RaftMember {
 	raftId: string;
 	nodeId: string;
-	/** host:port */
+	/** The member's advertise address, as host:port. */
 	addr: string;
 }
 
-/** Data of a normal log entry: one transaction, and by whom it was proposed. */
+/** The payload of a normal Raft log entry. */
 export interface TransactionEntry {
-	/** Unique within the proposer's life: how it finds the caller who waits for this entry. */
+	/** Identifies the proposal, so that the proposer can notify the waiting caller once the entry is applied. */
 	requestId: string;
 	transaction: Transaction;
 }
@@ -20,23 +20,23 @@ export interface TransactionEntry {
 export interface MemberEntry {
 	requestId: string;
 	member: RaftMember;
-	/** Machine of the member, for the label. */
+	/** The member's machine name, used to label the entry. */
 	machine: string;
-	/** For the trace: number of the event that led to the change. */
+	/** The trace event that caused the change. */
 	cause?: number;
 }
 
-/** What a snapshot holds besides Raft's own part. */
+/** The swarm state stored in a Raft snapshot. */
 export interface SnapshotData {
 	rows: Transaction['changes'];
 	members: RaftMember[];
-	/** Raft IDs that will never be let in again. */
+	/** Raft IDs of removed members, which may not rejoin. */
 	removed: string[];
-	/** Order of creation of the services, for the diagrams. */
+	/** Each service's ID and creation order, used by the diagrams. */
 	serviceOrders: [string, number][];
 }
 
-/** An entry in Swarm's words. */
+/** Returns a short, human-readable label for a Raft entry. */
 export function labelOf(entry: Entry): string {
 	if (entry.type === 'confChange') {
 		const { type, context } = entry.data;
@@ -47,17 +47,20 @@ export function labelOf(entry: Entry): string {
 	return (entry.data as TransactionEntry).transaction.label;
 }
 
-/** For the trace: the event that led to an entry; undefined where its log doesn't say. */
+/** Returns the trace event that caused a Raft entry, or undefined if none was recorded. */
 export function causeOf(entry: Entry | undefined): number | undefined {
 	if (!entry || entry.data === null) return undefined;
 	if (entry.type === 'confChange') return (entry.data.context as MemberEntry | undefined)?.cause;
 	return (entry.data as TransactionEntry).transaction.cause;
 }
 
-/** An object without its bulk, in bytes, as SwarmKit's encoding would have it: an estimate. */
+/** Estimated size of an encoded store object, excluding secret and config data. */
 const OBJECT_BYTES = 600;
 
-/** Bytes of a transaction on the wire, estimated: only secrets and configs are ever large. */
+/**
+ * Estimates a transaction's encoded size in bytes. Only secrets and configs can be large, so other objects count as a
+ * fixed size.
+ */
 export function bytesOf(transaction: Transaction): number {
 	let bytes = 0;
 	for (const { object } of transaction.changes) {

@@ -30,60 +30,65 @@ import { traceRaft } from './raft-trace.ts';
 import { Storyteller } from './storyteller.ts';
 
 const TICK_MS = 1000;
-/** One fsync of the write-ahead log: a fast disk. */
+/** Minimum and maximum duration of a write-ahead log fsync, assuming a fast disk. */
 const DISK_MS: readonly [number, number] = [1, 3];
-/** Calls fail at once after more ticks than this without a leader (swarmkit raft.go, lostQuorumTimeout). */
+/**
+ * After more than this many ticks without a leader, requests fail immediately. Source: swarmkit raft.go,
+ * lostQuorumTimeout.
+ */
 const LOST_QUORUM_TICKS = 10;
 const TRANSFER_POLL_MS = 100;
 const TRANSFER_TIMEOUT_MS = 25_000;
 
 export interface RaftHostOptions {
 	sim: Sim;
-	/** Ends with the manager. */
+	/** The manager's scope. */
 	scope: Scope;
 	net: Net;
 	host: Host;
 	rng: Rng;
 	config: { heartbeatTick: number; electionTick: number; snapshotInterval: number; logEntriesForSlowFollowers: number };
 	nodeId: string;
-	/** host:port that the other managers call. */
+	/** The host:port at which other managers reach this manager. */
 	addr: string;
 	record: RaftRecord;
 	store: MemoryStore;
-	/** First manager of a new swarm: starts as its only member. */
+	/** True to start a new Raft cluster with this manager as its only member. */
 	bootstrap: boolean;
-	/** What the leader told when this manager joined. */
+	/** The membership lists from the leader's join response. */
 	joined?: { members: RaftMember[]; removed: string[] };
-	/** Leadership with the whole log applied; and its end. */
+	/**
+	 * Called with true once this manager is the leader and has applied its whole log, and with false when it steps down.
+	 */
 	onLeading(isLeading: boolean): void;
-	/** A member has come or gone. */
+	/** Called when the Raft membership changes. */
 	onMembersChange(): void;
-	/** Removed from the cluster. */
+	/** Called when this manager is removed from the Raft cluster. */
 	onRemoved(): void;
-	/** Raft cannot go on with this disk; the whole daemon dies of it, saying `why`. */
+	/** Called when Raft detects that committed entries are missing from its log. This crashes the daemon. */
 	onPanic(why: string): void;
 }
 
-/** One Raft message on its way, with the link that wants to know of its arrival. */
+/** A Raft message in transit, with the sender's link so that the receiver can acknowledge delivery. */
 export interface Envelope {
 	message: Message | 'removed';
 	link: PeerLink | undefined;
 }
 
 /**
- * Runs one manager's Raft: ticks, disk, wires, and the store that committed entries are applied to.
+ * Connects a manager's Raft state machine to the clock, disk, network and store.
  *
- * The duties of a Ready are done in their order (raft/ready.ts): what has to be on the disk is written first and takes
- * time; a power cut before that loses it. Only a leader that has applied its whole log proposes.
+ * Each Ready is written to disk before its messages are sent (see raft/ready.ts). The write takes time, and is lost in
+ * a power cut. A leader only accepts proposals once it has applied its whole log.
  *
- * Source: swarmkit manager/state/raft/raft.go.
- * Not modelled: encryption of log and snapshots (deks.go), streaming of large snapshots in chunks, changed addresses.
+ * Source: swarmkit manager/state/raft/raft.go. Not modelled: encryption of log and snapshots (deks.go), chunked
+ * snapshots, address changes.
  */
 export class RaftHost implements Proposer {
 	readonly raft: Raft;
 	readonly peers: RaftPeers;
 	readonly storyteller: Storyteller;
-	/** For the trace. */
+	/** Determines the trace causes of role changes. */
 	readonly causes: RaftCauses;
 	private readonly where: string;
 	private readonly storage: MemoryStorage;
@@ -92,13 +97,16 @@ export class RaftHost implements Proposer {
 	private writing = false;
 	private flushing = false;
 	private isStopped = false;
-	/** Announced to the manager: everything in the log is applied, proposals are welcome. */
+	/** True once this leader has applied its whole log, notified the manager and started accepting proposals. */
 	private signalled = false;
 	private wasLeader = false;
 	private campaignWhenAble = true;
 	private ticksWithoutLeader = 0;
 	private nextTickAt = 0;
-	/** While what the disk holds is applied again after a start, it is told once, at the end. */
+	/**
+	 * The commit index to replay up to at startup, or 0 once the replay is done. Replayed entries aren't traced
+	 * individually.
+	 */
 	private replayUntil = 0;
 
 	constructor(private readonly options: RaftHostOptions) {
@@ -159,7 +167,7 @@ export class RaftHost implements Proposer {
 		}
 	}
 
-	/** First turn: applies what the disk holds; the only member of a cluster campaigns at once. */
+	/** Replays the log from disk, then campaigns if this manager is the only member. */
 	start(): void {
 		const { sim } = this.options;
 		this.flush();
@@ -172,14 +180,17 @@ export class RaftHost implements Proposer {
 		this.flush();
 	}
 
-	/** The only member of a cluster need not wait for its election timer, once it knows that it is the only one. */
+	/**
+	 * Campaigns immediately if this manager is the only member, instead of waiting for an election timeout. Runs once,
+	 * when the membership is known.
+	 */
 	private maybeCampaign(): void {
 		if (!this.campaignWhenAble || this.replayUntil > 0 || this.peers.size === 0) return;
 		this.campaignWhenAble = false;
 		if (this.peers.size === 1 && this.peers.has(this.raft.id)) this.raft.campaign();
 	}
 
-	/** The manager ends (demoted, left, daemon stopped). */
+	/** Stops Raft. Called when the node is demoted, leaves the swarm or shuts down. */
 	stop(why: string): void {
 		if (this.isStopped) return;
 		this.isStopped = true;
@@ -187,11 +198,11 @@ export class RaftHost implements Proposer {
 		this.options.sim.trace.emit({ type: 'raft.stop', where: this.where, why });
 	}
 
-	// ── What the manager asks ────────────────────────────────────────────────────────────────────────────────────────
+	// ── Status and membership ──
 
-	/** This manager leads as Raft sees it; it may have to catch up yet. */
+	/** True if Raft's role is leader, even if the log hasn't been fully applied yet. */
 	get isRaftLeader(): boolean {
-		// While Raft is being built it already tells the trace of itself.
+		// `this.raft` is still undefined when Raft's constructor emits its first trace events.
 		return !this.isStopped && (this.raft as Raft | undefined)?.role === 'leader';
 	}
 
@@ -199,7 +210,7 @@ export class RaftHost implements Proposer {
 		return this.raft.term;
 	}
 
-	/** Machine of the leader; '' while there is none. */
+	/** The leader's machine name, or '' if there is no leader. */
 	get leaderMachine(): string {
 		const { lead } = this.raft;
 		return lead === NONE ? '' : this.peers.machineOf(lead);
@@ -221,7 +232,10 @@ export class RaftHost implements Proposer {
 		this.changeMembers(this.peers.has(member.raftId) ? 'updateNode' : 'addNode', member, done);
 	}
 
-	/** @throws SwarmError when leadership is lost before it is committed */
+	/**
+	 * Adds a member and waits for the change to be applied.
+	 * @throws SwarmError if leadership is lost first
+	 */
 	*addPeerAndWait(member: RaftMember): Process<void> {
 		const done = new Deferred<void>();
 		this.addPeer(member, (error) => (error ? done.reject(new SwarmError('Unknown', error.message)) : done.resolve()));
@@ -232,7 +246,7 @@ export class RaftHost implements Proposer {
 		this.changeMembers('removeNode', member, done);
 	}
 
-	/** Hands leadership to the peer that has been reachable for the longest time. */
+	/** Transfers leadership to the peer that has been reachable the longest. */
 	transferLeadership(done: (isDone: boolean) => void): void {
 		const best = this.peers.steadiest();
 		if (!best || !this.isRaftLeader) return done(false);
@@ -272,12 +286,12 @@ export class RaftHost implements Proposer {
 		this.flush();
 	}
 
-	/** For the trace: milliseconds until so many ticks have passed. */
+	/** Returns the milliseconds until the given number of ticks will have elapsed. */
 	untilTick(ticks: number): number {
 		return this.nextTickAt - this.options.sim.now + (ticks - 1) * TICK_MS;
 	}
 
-	/** Takes one message from the wire. */
+	/** Handles a Raft message from another manager. */
 	receive({ message, link }: Envelope, from: string): void {
 		if (this.isStopped) return;
 		link?.arrived();
@@ -295,7 +309,8 @@ export class RaftHost implements Proposer {
 			this.raft.step(message);
 		} catch (error) {
 			if (error instanceof LogLost) return this.options.onPanic(error.message);
-			// A peer that is no member (any more) or a proposal without a leader: dropped, as gRPC would answer an error.
+			// Drop messages that Raft rejects, such as responses from unknown peers. Invariant violations are bugs, so
+			// rethrow them.
 			if (!(error instanceof Error) || error.name === 'InvariantError') throw error;
 			this.tellIgnored(message, error.message);
 			return;
@@ -303,7 +318,10 @@ export class RaftHost implements Proposer {
 		this.flush();
 	}
 
-	/** A vote request counts only from a known member that answers a health check; a connection in back-off cannot. */
+	/**
+	 * Returns true if a vote request comes from a known member that passes a health check. The check fails while the
+	 * connection is backing off.
+	 */
 	private isHealthy(message: Message): boolean {
 		const link = this.peers.link(message.from);
 		if (!link || !this.peers.has(message.from)) {
@@ -330,7 +348,7 @@ export class RaftHost implements Proposer {
 
 	// ── Ready ────────────────────────────────────────────────────────────────────────────────────────────────────────
 
-	/** Does what Raft wants, until it wants nothing more or the disk has to be waited for. */
+	/** Processes Raft's Ready batches until none are left or a disk write is pending. */
 	private flush(): void {
 		if (this.flushing || this.writing || this.isStopped) return;
 		this.flushing = true;
@@ -374,7 +392,7 @@ export class RaftHost implements Proposer {
 		this.maybeSnapshot();
 		if (this.raft.role === 'leader') {
 			this.wasLeader = true;
-			// Leadership counts once nothing of earlier terms is left to apply (raft.go, caughtUp).
+			// Signal leadership only after the whole log has been applied (swarmkit raft.go, caughtUp).
 			if (!this.signalled && this.appliedIndex >= storage.lastIndex()) {
 				this.signalled = true;
 				this.options.store.setProposer(this);
@@ -408,7 +426,7 @@ export class RaftHost implements Proposer {
 		link.sent();
 		const envelope: Envelope = { message, link };
 		const { trace } = this.options.sim;
-		// A manager that answers a heartbeat with a higher term has that from its own last election.
+		// If the message has no other cause, as with a reply to a stale heartbeat, use this manager's last role change.
 		trace.because((causeOf(message.entries?.[0]) ?? trace.cause) || this.causes.lastChange, () =>
 			net.send(this.where, link.machine, 'raft', envelope, messageNote(message), () => {
 				if (this.isStopped) return;
@@ -438,8 +456,8 @@ export class RaftHost implements Proposer {
 	private applyConfChange(change: ConfChange): void {
 		const context = change.context as MemberEntry;
 		const leaderBefore = this.raft.lead;
-		// Raft's configuration is a function of the log alone. A manager that joins knows from the leader who has been
-		// removed, and reads in the log how they once came: they voted then, but nobody talks to them any more.
+		// Always apply the change to Raft, whose configuration must follow the log. But when replaying old entries, don't
+		// add peers that have since been removed.
 		this.raft.applyConfChange(change);
 		if (change.type === 'removeNode') this.peers.remove(change.nodeId);
 		else if (!this.peers.isRemoved(change.nodeId)) this.peers.add(context.member);
@@ -448,14 +466,14 @@ export class RaftHost implements Proposer {
 		this.proposals.finish(context.requestId);
 		if (change.type !== 'removeNode') return;
 		if (change.nodeId === this.raft.id) {
-			// The others learn that this change is committed from this member's last messages; then it ends.
+			// Defer the shutdown, so that this member can first send the new commit index to its peers.
 			this.options.scope.after(0, () => this.options.onRemoved());
 		} else if (change.nodeId === leaderBefore && this.replayUntil === 0) {
 			this.raft.campaign();
 		}
 	}
 
-	/** For the trace. */
+	/** Returns the machine name for a Raft ID, for use in trace events. */
 	machineOf(raftId: string): string {
 		return this.peers.machineOf(raftId);
 	}
@@ -465,7 +483,7 @@ export class RaftHost implements Proposer {
 		return entry ? labelOf(entry) : '';
 	}
 
-	/** For the trace. */
+	/** The name of this manager's machine. */
 	get name(): string {
 		return this.where;
 	}

@@ -5,7 +5,7 @@ import { labelOf } from './raft-entry.ts';
 const HEARTBEAT: MessageNote = { kind: 'H', what: 'heartbeat', noise: true };
 const HEARTBEAT_REPLY: MessageNote = { kind: 'H', reply: '+', what: 'heartbeat', noise: true };
 
-/** What the diagrams say of a Raft message. */
+/** Returns the label that the diagrams show for a Raft message. */
 export function messageNote(message: Message): MessageNote {
 	switch (message.type) {
 		case 'MsgHeartbeat':

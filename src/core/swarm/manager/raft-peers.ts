@@ -8,14 +8,14 @@ import type { RaftMember } from './raft-entry.ts';
 export interface RaftPeersOptions {
 	sim: Sim;
 	net: Net;
-	/** The machine of this manager. */
+	/** The name of this manager's machine. */
 	where: string;
 	/** Raft ID of this manager. */
 	id: string;
 }
 
 /**
- * The members of the Raft cluster as one manager knows them, who has been removed, and its links to the others.
+ * Tracks a manager's view of the Raft membership: current members, removed members, and connections to its peers.
  *
  * Source: swarmkit manager/state/raft/membership/cluster.go and transport.
  */
@@ -55,7 +55,7 @@ export class RaftPeers {
 		return raftId === this.options.id || (this.links.get(raftId)?.isActive ?? false);
 	}
 
-	/** Whether the group without that member would still have its quorum among those reachable from here. */
+	/** Returns true if a quorum would still be reachable after removing the member. */
 	canRemove(raftId: string): boolean {
 		let reachable = 0;
 		for (const id of this.members.keys()) if (id !== raftId && this.isReachable(id)) reachable++;
@@ -66,7 +66,7 @@ export class RaftPeers {
 		return this.links.get(raftId);
 	}
 
-	/** The peer that has been reachable for the longest time: it is handed the leadership. */
+	/** Returns the peer that has been reachable the longest, as the target for a leadership transfer. */
 	steadiest(): PeerLink | undefined {
 		let best: PeerLink | undefined;
 		for (const link of this.links.values()) {
@@ -76,7 +76,7 @@ export class RaftPeers {
 		return best;
 	}
 
-	/** With every tick. @returns Raft IDs of those to whom a send has just been given up */
+	/** Returns the Raft IDs of peers whose pending sends have just timed out. Called on every tick. */
 	givenUp(): string[] {
 		const { sim, where } = this.options;
 		const silent = [...this.links.values()].filter((link) => link.giveUpSilent());
@@ -93,18 +93,18 @@ export class RaftPeers {
 		this.addLink(member, machine);
 	}
 
-	/** The link stays: an answer that was owed to a removed member can still go out. */
+	/** Removes a member. Its link is kept so that pending responses can still be sent. */
 	remove(raftId: string): void {
 		this.members.delete(raftId);
 		this.removed.add(raftId);
 	}
 
-	/** They will never be let in again. */
+	/** Records removed members, so that their messages are rejected. */
 	addRemoved(raftIds: readonly string[]): void {
 		for (const id of raftIds) this.removed.add(id);
 	}
 
-	/** In place of all that was known. */
+	/** Replaces the membership with that of a snapshot. */
 	restore(members: readonly RaftMember[], removed: readonly string[]): void {
 		this.members.clear();
 		this.removed.clear();
@@ -113,15 +113,16 @@ export class RaftPeers {
 	}
 
 	/**
-	 * Who has been away does not know members that came meanwhile, perhaps the leader itself: its answers need an address.
-	 * Source: swarmkit manager/state/raft/transport, resolvePeer, which asks another peer for it.
+	 * Creates a link to a message's sender if there is none. A manager that was offline may need to reply to a leader
+	 * that joined in the meantime. SwarmKit asks another peer for the address (manager/state/raft/transport,
+	 * resolvePeer).
 	 */
 	meet(raftId: string, machine: string): void {
 		if (this.links.has(raftId) || raftId === this.options.id) return;
 		this.addLink({ raftId, nodeId: '', addr: '' }, machine);
 	}
 
-	/** Raft's IDs in the words of the trace. */
+	/** Returns the machine name for a Raft ID, or '' if it's unknown. */
 	machineOf(raftId: string): string {
 		if (raftId === NONE) return '';
 		if (raftId === this.options.id) return this.options.where;
@@ -150,7 +151,10 @@ export class RaftPeers {
 	}
 }
 
-/** `reachableAfter` counts the members that would be left and are reachable. */
+/**
+ * Returns true if the cluster keeps its quorum after one member is removed.
+ * @param reachableAfter the number of remaining members that are reachable
+ */
 export function canRemoveMember(members: number, reachableAfter: number): boolean {
 	return reachableAfter >= Math.floor((members - 1) / 2) + 1;
 }

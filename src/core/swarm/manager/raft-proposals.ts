@@ -5,24 +5,24 @@ import type { Scope } from '../../sim/scope.ts';
 import { StoreError, type Transaction } from '../store/store.ts';
 import { bytesOf, type MemberEntry, type RaftMember, type TransactionEntry } from './raft-entry.ts';
 
-/** swarmkit manager/state/store/memory.go, MaxTransactionBytes */
+/** Maximum size of a transaction. Source: swarmkit manager/state/store/memory.go, MaxTransactionBytes. */
 const TRANSACTION_BYTES_MAX = 1.5 * 1024 * 1024;
 const CONF_CHANGE_POLL_MS = 100;
 
 export type Done = (error?: StoreError) => void;
 
 export interface RaftProposalsOptions {
-	/** Begins the names of requests, unique among the managers. */
+	/** This manager's machine name. It prefixes request IDs to make them unique across managers. */
 	where: string;
 	scope: Scope;
 	raft: Raft;
-	/** Leads, with the whole log applied: nobody else proposes. */
+	/** Returns true if this manager is the leader and has applied its whole log. */
 	canPropose(): boolean;
-	/** Raft has something to do. */
+	/** Called after each proposal, so that the host can process Raft's output. */
 	onProposed(): void;
 }
 
-/** What this manager has proposed as leader, with those who wait for it to be committed. */
+/** Tracks the leader's pending proposals and their completion callbacks. */
 export class RaftProposals {
 	private readonly waits = new Map<string, Done>();
 	private readonly confChanges: { change: ConfChange; requestId: string }[] = [];
@@ -38,7 +38,10 @@ export class RaftProposals {
 		this.tryPropose(requestId, () => this.options.raft.propose(data));
 	}
 
-	/** @param machine of the member */
+	/**
+	 * Queues a membership change.
+	 * @param machine the member's machine name
+	 */
 	changeMembers(type: ConfChange['type'], member: RaftMember, machine: string, done: Done): void {
 		if (!this.options.canPropose()) return done(new StoreError('lost leader'));
 		const requestId = this.newRequest((error) => {
@@ -52,7 +55,7 @@ export class RaftProposals {
 		if (this.confChanges.length === 1) this.proposeNextChange();
 	}
 
-	/** Whoever waits for this request is told how it ended; nobody waits for those of other managers. */
+	/** Calls a proposal's completion callback. Does nothing for proposals made by other managers. */
 	finish(requestId: string, error?: StoreError): void {
 		const done = this.waits.get(requestId);
 		this.waits.delete(requestId);
@@ -64,12 +67,12 @@ export class RaftProposals {
 		this.confChanges.length = 0;
 	}
 
-	/** One membership change at a time: Raft would swallow a second one. */
+	/** Proposes the next queued membership change. Raft ignores a new change while another is pending. */
 	private proposeNextChange(): void {
 		const { raft, scope } = this.options;
 		const next = this.confChanges[0];
 		if (!next) return;
-		// The end of one change may be told while Raft still counts it as unapplied.
+		// The previous change's callback can run before Raft marks it as applied. If so, retry later.
 		if (raft.pendingConfIndex > raft.appliedIndex) {
 			scope.after(CONF_CHANGE_POLL_MS, () => this.proposeNextChange());
 			return;

@@ -2,20 +2,20 @@ import type { RaftTrace } from '../../raft/trace.ts';
 import type { Sim } from '../../sim/sim.ts';
 import type { RaftCauses } from './raft-causes.ts';
 
-/** What the trace needs from a Raft host to speak of machines instead of Raft IDs. */
+/** The part of RaftHost that is needed to convert Raft events to trace events. */
 interface Teller {
 	readonly sim: Sim;
 	readonly name: string;
 	readonly isRaftLeader: boolean;
 	readonly causes: RaftCauses;
 	readonly term: number;
-	/** Milliseconds until so many ticks have passed. */
+	/** Returns the milliseconds until the given number of ticks will have elapsed. */
 	untilTick(ticks: number): number;
 	machineOf(raftId: string): string;
 	labelAt(index: number): string;
 }
 
-/** Puts what Raft tells into the words of the trace. */
+/** Emits the trace event for a Raft event, replacing Raft IDs with machine names. */
 export function traceRaft(event: RaftTrace, teller: Teller): void {
 	const { sim, name: where } = teller;
 	const { trace } = sim;
@@ -26,12 +26,12 @@ export function traceRaft(event: RaftTrace, teller: Teller): void {
 			const around = trace.cause;
 			trace.cause = teller.causes.of(change);
 			teller.causes.note(change, trace.emit({ type: 'raft.role', where, ...change }));
-			// A candidate asks for votes and a leader sends entries because of its new role; a follower just listens.
+			// Becoming a follower triggers no messages, so restore the previous trace cause.
 			if (event.role === 'follower') trace.cause = around;
 			return;
 		}
 		case 'timer':
-			// A leader has no election timer; its Raft uses the same counter to check the quorum.
+			// A leader has no election timer. Raft reuses the counter for quorum checks.
 			if (teller.isRaftLeader) return;
 			trace.emit({
 				type: 'raft.timer',
@@ -82,12 +82,12 @@ export function traceRaft(event: RaftTrace, teller: Teller): void {
 			return;
 		case 'restore':
 		case 'config':
-			// The host tells of members and snapshots itself: it knows the machines.
+			// RaftHost emits the membership and snapshot events itself.
 			return;
 	}
 }
 
-/** Raft IDs are 18 digits or so; nothing else in these texts is. */
+/** Replaces the Raft IDs in a message with machine names. They're the only long numbers in these messages. */
 function withMachines(why: string, teller: Teller): string {
 	return why.replace(/\d{8,}/g, (id) => teller.machineOf(id) || id);
 }

@@ -2,7 +2,7 @@ import type { Network, Service } from '../objects.ts';
 import type { ReadTx } from '../store/store.ts';
 import { isAtMost } from '../task-state.ts';
 
-/** Services whose spec mounts a secret or config. SwarmKit leaves their order open. */
+/** Returns the services that reference a secret or config. SwarmKit doesn't specify their order. */
 export function servicesUsing(tx: ReadTx, kind: 'secret' | 'config', id: string): Service[] {
 	return tx.all('service').filter(({ spec }) => {
 		const references = kind === 'secret' ? spec.task.container?.secrets : spec.task.container?.configs;
@@ -10,14 +10,17 @@ export function servicesUsing(tx: ReadTx, kind: 'secret' | 'config', id: string)
 	});
 }
 
-/** Whether a service publishes a port through the mesh. */
+/** Returns true if the service publishes a port through the routing mesh. */
 export function needsIngress(service: Pick<Service, 'spec'>): boolean {
 	const endpoint = service.spec.endpoint;
 	if (!endpoint || endpoint.mode === 'DNSRR') return false;
 	return (endpoint.ports ?? []).some((port) => port.publishMode === 'INGRESS');
 }
 
-/** Why a network may not be removed, undefined when nobody uses it. Source: swarmkit controlapi/network.go. */
+/**
+ * Returns the error message for removing a network that is in use, or undefined if it's unused. Source: swarmkit
+ * controlapi/network.go.
+ */
 export function networkUser(tx: ReadTx, network: Network): string | undefined {
 	const { id } = network;
 	if (network.spec.ingress) {

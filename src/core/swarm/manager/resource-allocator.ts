@@ -6,7 +6,7 @@ import { NO_META, type Task } from '../objects.ts';
 import type { MemoryStore } from '../store/store.ts';
 import { SwarmError } from '../swarm.ts';
 
-/** What an engine asks of the leader for a container of the user's own on an overlay network. */
+/** A request to attach a standalone container to an overlay network, or to detach it. */
 export type AttachmentRequest =
 	| {
 			op: 'attach';
@@ -14,16 +14,14 @@ export type AttachmentRequest =
 			/** ID or name of the network. */
 			target: string;
 			containerId: string;
-			/** Wished by the user; the allocator gives one otherwise. */
+			/** Addresses requested by the user. If empty, the allocator picks an address. */
 			addresses: string[];
 	  }
 	| { op: 'detach'; nodeId: string; attachmentId: string };
 
 /**
- * An attachment is a task without a service, bound to its node: allocator, scheduler and dispatcher treat it as any
- * other, and the agent there tells the waiting container its address.
- * Source: swarmkit manager/resourceapi/allocator.go.
- * @returns the task's ID
+ * Creates or deletes the task that represents a standalone container's network attachment, and returns its ID. The task
+ * has no service, but is allocated and dispatched like any other. Source: swarmkit manager/resourceapi/allocator.go.
  */
 export function* serveAttachment(
 	request: AttachmentRequest,

@@ -4,7 +4,7 @@ import { MILLISECOND, type HealthConfig, type Mount, type Resources, type Servic
 const SECOND = 1000 * MILLISECOND;
 const RESTARTS = { ANY: 'any', ON_FAILURE: 'on-failure', NONE: 'none' } as const;
 
-/** What a spec says, with Docker's defaults for what it leaves out. */
+/** Extracts a service's settings from its spec, filling in Docker's defaults. */
 export function serviceSettings({ annotations, task, update }: ServiceSpec): ServiceSettings {
 	const { container, placement, resources, restart, logDriver } = task;
 	return {

@@ -18,17 +18,17 @@ import {
 import { machineOf } from '../machine-name.ts';
 
 /**
- * Transactions that some leader has told already. All managers of a world share the entry by reference; a leader that
- * dies between committing an entry and telling its followers of the commit would else have its successor tell it again.
+ * Transactions whose per-object events have been emitted. This prevents duplicates when a new leader applies an entry
+ * that the old leader already applied. All managers share the same Transaction objects.
  */
 const told = new WeakSet<Transaction>();
 
-/** What the first manager said about a transaction. The others mostly say the same, and large clusters have a lot to say. */
+/** Caches each transaction's summary across managers, to avoid recomputing it in large clusters. */
 const summaries = new WeakMap<Transaction, readonly StoreChange[]>();
 
 /**
- * Tells the trace what each applied transaction has changed: every manager says `store.apply`, and the leader says once
- * what it means for nodes, services and tasks. Only observes.
+ * Emits trace events for applied transactions. Every manager emits `store.apply`, and the leader also emits events for
+ * the changed nodes, services and tasks. Never modifies the store.
  */
 export class Storyteller implements SummaryFacts {
 	readonly epochMs: number;
@@ -44,7 +44,7 @@ export class Storyteller implements SummaryFacts {
 		private readonly store: MemoryStore
 	) {
 		this.epochMs = sim.epochMs;
-		// First of all watchers, so that what the others then do comes after it in the trace.
+		// This must be the store's first watcher, so that changes are traced before other components react to them.
 		store.watch((changes) => this.tell(changes));
 	}
 
@@ -69,12 +69,12 @@ export class Storyteller implements SummaryFacts {
 		}
 	}
 
-	/** The store is about to apply this entry. */
+	/** Records the Raft entry that the store is about to apply. */
 	applying(index: number, term: number, transaction: Transaction): void {
 		this.current = { index, term, transaction };
 	}
 
-	/** The whole store at once: after a restart from the disk, or from a snapshot of the leader. */
+	/** Emits the store's entire contents, after a restart or after receiving a snapshot. */
 	tellAll(index: number, term: number, label: string): void {
 		const { trace } = this.sim;
 		trace.emit({ type: 'store.reset', where: this.where });
@@ -102,7 +102,7 @@ export class Storyteller implements SummaryFacts {
 		});
 		if (!this.isLeader || told.has(transaction)) return;
 		told.add(transaction);
-		// A new swarm comes with networks that nobody has asked for.
+		// Don't emit events for the built-in networks of a new swarm.
 		const isNewSwarm = changes.some(({ kind, op }) => kind === 'cluster' && op === 'create');
 		for (const [i, change] of changes.entries()) {
 			const before = trace.count;
@@ -110,7 +110,7 @@ export class Storyteller implements SummaryFacts {
 			if (!isNewSwarm || change.kind === 'node') this.tellChange(change, summary[i]!);
 			if (trace.count > before) noteChange(trace, change, trace.count);
 		}
-		// Whoever acts on one of these changes looks up what was told of it. The rest follows from the transaction.
+		// Restore the transaction's cause as the default for the other watchers.
 		trace.cause = cause;
 	}
 
@@ -123,7 +123,7 @@ export class Storyteller implements SummaryFacts {
 		return summary;
 	}
 
-	/** Facts that no object holds itself. */
+	/** Updates the derived data that isn't in the store: service creation order and task replacements. */
 	private learn(change: Change): void {
 		if (change.kind === 'service') {
 			if (change.op === 'create' && !this.orders.has(change.id)) this.orders.set(change.id, this.nextOrder++);
@@ -164,10 +164,10 @@ export class Storyteller implements SummaryFacts {
 		}
 	}
 
-	/** What the allocator or a plugin notes on an object is no news. */
+	/** Emits an `object.change` event, except for internal updates by the allocator or a plugin. */
 	private tellObject(change: Extract<Change, { kind: 'network' | 'secret' | 'config' | 'volume' }>): void {
 		const { kind } = change;
-		// Nobody else can update a network.
+		// Skip all network updates, because only the allocator makes them.
 		if (change.op === 'update' && (kind === 'network' || sameSpec(change.object.spec, change.old?.spec))) return;
 		const what = ({ create: 'created', update: 'updated', delete: 'removed' } as const)[change.op];
 		this.sim.trace.emit({ type: 'object.change', where: this.where, kind, name: nameOf(kind, change.object), what });
@@ -197,7 +197,7 @@ export class Storyteller implements SummaryFacts {
 		if (what) sim.trace.emit({ type: 'node.spec', where, node: summary, what });
 	}
 
-	/** Whether the node's machine has joined again since, as another node. */
+	/** Returns `{ isFormer: true }` if the node's machine has since rejoined as a new node. */
 	private former({ description, meta }: SwarmNode): { isFormer?: true } {
 		const isLater = (other: SwarmNode): boolean =>
 			machineOf(other) === (description?.machine ?? description?.hostname) &&

@@ -26,13 +26,13 @@ import { stateName } from '../task-state.ts';
 import { serviceSettings } from './service-settings.ts';
 import { machineOf } from '../machine-name.ts';
 
-/** What the summaries need to know beyond the object itself. */
+/** Data that summaries need but store objects don't contain. */
 export interface SummaryFacts {
-	/** Milliseconds since 1970 at virtual time 0. */
+	/** Unix time in milliseconds at virtual time 0. */
 	readonly epochMs: number;
-	/** Order of creation of a service, from 0. */
+	/** Returns a service's zero-based position in creation order. */
 	orderOf(serviceId: string): number;
-	/** ID of the task that this one replaces, '' for none. */
+	/** Returns the ID of the task that `taskId` replaces, or '' if there is none. */
 	replacedBy(taskId: string): string;
 }
 
@@ -91,7 +91,7 @@ export function summariseService(service: Service, facts: SummaryFacts): Service
 	};
 }
 
-/** Those in its spec, and the ingress network, where it only has a virtual IP. */
+/** Summarises the networks in a service's spec, plus the ingress network if the service has a virtual IP on it. */
 function summariseServiceNetworks({ spec, endpoint }: Service): Pick<ServiceSummary, 'networks'> {
 	const own = spec.task.networks ?? [];
 	const targets = own.length > 0 ? own : (spec.networks ?? []);
@@ -159,7 +159,8 @@ function summariseNetwork(network: Network): NetworkSummary {
 		...(attachable ? { attachable } : {}),
 		...(mtu > 0 && { mtu: new Unwritten(mtu) }),
 		...(internal ? { internal } : {}),
-		// Whatever its value is. Source: moby daemon/libnetwork/drivers/overlay/ov_network.go, CreateNetwork.
+		// The `encrypted` option enables encryption regardless of its value. Source: moby
+		// daemon/libnetwork/drivers/overlay/ov_network.go, CreateNetwork.
 		...('encrypted' in (driverConfig?.options ?? {}) ? { encrypted: true as const } : {})
 	};
 }
@@ -174,7 +175,10 @@ function summariseCluster(cluster: Cluster): ClusterSummary {
 	};
 }
 
-/** Whole milliseconds of a time stamp, counted from the start of the world. Reading it whole is left to no engine. */
+/**
+ * Converts a timestamp to virtual milliseconds. Sub-millisecond digits are cut off first, so that the result doesn't
+ * depend on the JavaScript engine.
+ */
 function virtualTime(timestamp: string | undefined, facts: SummaryFacts): number {
 	if (!timestamp) return 0;
 	return Date.parse(`${timestamp.slice(0, 23).replace('Z', '')}Z`) - facts.epochMs;
@@ -209,7 +213,7 @@ export function summariseChange(change: Change, facts: SummaryFacts): StoreChang
 	}
 }
 
-/** Whether another manager's summary of the same change says what this one would say. */
+/** Returns true if a summary cached by another manager can be reused for this change. */
 export function isSummaryOf(summary: StoreChange | undefined, change: Change, facts: SummaryFacts): boolean {
 	if (!summary || (summary.op === 'delete') !== (change.op === 'delete')) return false;
 	if (('id' in summary ? summary.id : summary.object.id) !== change.id) return false;

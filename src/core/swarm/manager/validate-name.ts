@@ -5,7 +5,7 @@ const NAME = /^[a-zA-Z0-9](?:[-\w]*[A-Za-z0-9])?$/;
 const NAME_LENGTH_MAX = 63;
 const FILE_NAME = /^[a-zA-Z0-9]+(?:[a-zA-Z0-9-_.]*[a-zA-Z0-9])?$/;
 const FILE_NAME_LENGTH_MAX = 64;
-/** swarmkit api/validation/secrets.go, controlapi/config.go */
+/** Size limits for secret and config data. Sources: swarmkit api/validation/secrets.go, controlapi/config.go. */
 const SECRET_BYTES = 500 * 1024;
 const CONFIG_BYTES = 1000 * 1024;
 
@@ -13,19 +13,19 @@ export function invalid(message: string): SwarmError {
 	return new SwarmError('InvalidArgument', message);
 }
 
-/** A part of a request that Go has as a pointer, and that was left out. Source: swarmkit controlapi, errInvalidArgument. */
+/** Throws InvalidArgument if a required request field is missing. Source: swarmkit controlapi, errInvalidArgument. */
 export function required(part: object | number | string | undefined | null): void {
 	if (part === undefined || part === null || part === '') throw invalid('invalid argument');
 }
 
-/** Names of services and networks. Source: swarmkit controlapi/common.go, validateAnnotations. */
+/** Validates the name of a service or network. Source: swarmkit controlapi/common.go, validateAnnotations. */
 export function validateAnnotations({ name }: Annotations): void {
 	if (!name) throw invalid('meta: name must be provided');
 	if (!NAME.test(name)) throw invalid('name must be valid as a DNS name component');
 	if (name.length > NAME_LENGTH_MAX) throw invalid('name must be 63 characters or fewer');
 }
 
-/** Names of secrets and configs. */
+/** Validates the name of a secret or config. */
 export function validateFileAnnotations({ name }: Annotations): void {
 	if (!name) throw invalid('name must be provided');
 	if (name.length > FILE_NAME_LENGTH_MAX || !FILE_NAME.test(name)) {
@@ -35,7 +35,7 @@ export function validateFileAnnotations({ name }: Annotations): void {
 	}
 }
 
-/** Bytes of base64 text. */
+/** Returns the decoded size of base64 data, in bytes. */
 function bytesOf(data: string | undefined): number {
 	const digits = (data ?? '').replace(/=+$/, '').length;
 	return Math.floor((digits * 3) / 4);

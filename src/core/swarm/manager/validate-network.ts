@@ -2,7 +2,10 @@ import { contains, parseAddress, parsePrefix } from '../allocator/address.ts';
 import type { IpamConfig, Network } from '../objects.ts';
 import { invalid, validateAnnotations } from './validate-name.ts';
 
-/** Without plugins these are all. The message below is SwarmKit's for any other (control-api/015), odd as it is. */
+/**
+ * The built-in network drivers. The misleading error message for other drivers matches SwarmKit's (test case
+ * control-api/015).
+ */
 const DRIVERS: ReadonlySet<string> = new Set(['overlay', 'bridge', 'host', 'macvlan', 'ipvlan', 'null']);
 
 /** Source: swarmkit controlapi/network.go, validateNetworkSpec. */

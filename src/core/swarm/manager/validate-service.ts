@@ -21,10 +21,10 @@ const MINIMUM_MEMORY_BYTES = 4 * 1024 * 1024;
 const MINIMUM_HEALTH_NS = 1_000_000;
 
 /**
- * A service's spec as SwarmKit checks it before any transaction.
+ * Validates the parts of a service spec that don't depend on the store.
  *
  * Source: swarmkit controlapi/service.go, validateServiceSpec.
- * @throws SwarmError InvalidArgument; Unknown for a constraint that does not parse
+ * @throws SwarmError with code InvalidArgument, or Unknown for an invalid constraint
  */
 export function validateServiceSpec(spec: ServiceSpec): void {
 	required(spec);
@@ -52,7 +52,7 @@ function validateConstraints(constraints: readonly string[]): void {
 	try {
 		parseConstraints(constraints);
 	} catch (error) {
-		// This one error has no gRPC code of its own.
+		// SwarmKit returns constraint errors without a gRPC code, so they appear as Unknown.
 		if (error instanceof ConstraintError) throw new SwarmError('Unknown', error.message);
 		throw error;
 	}
@@ -87,7 +87,7 @@ export function validateUpdate(update: UpdateConfig | undefined): void {
 }
 
 export function validateContainerSpec(container: ContainerSpec): void {
-	// Templates are tried out first, against a task that does not exist.
+	// Validate the templates first, by expanding them for a dummy task.
 	try {
 		if (hasPlaceholders(container)) checkPlaceholders(container);
 	} catch (error) {
