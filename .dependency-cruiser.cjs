@@ -1,4 +1,4 @@
-// Who may import whom: the table of src/README.md, as rules. `npm run layers` checks it.
+// The import rules that src/README.md summarises. `npm run layers` checks them.
 const CORE = {
 	sim: [],
 	formats: ['sim'],
@@ -29,27 +29,22 @@ const CORE = {
 		'view'
 	],
 	view: [],
-	lesson: ['sim', 'formats', 'shell', 'world', 'api', 'view', 'era'],
+	locale: [],
+	lesson: ['locale', 'sim', 'formats', 'shell', 'world', 'api', 'view', 'era'],
 	grading: ['sim', 'formats', 'world', 'lesson'],
 	drill: ['sim', 'formats', 'era', 'api', 'swarm', 'engine', 'images', 'docker', 'view', 'world', 'lesson']
 };
-// These know which languages there are. The views also know what a language has to say, but no text.
-const SPEAKING = {
-	drill: ['^src/languages/en/drill\\.ts$'],
-	lesson: ['^src/languages/table\\.ts$'],
-	view: ['^src/languages/table\\.ts$', '^src/languages/en/cluster\\.ts$']
-};
-const layerRules = Object.entries(CORE).map(([room, allowed]) => ({
-	name: `core/${room} imports only ${['trace-events', ...allowed].join(', ')}`,
+const coreRules = Object.entries(CORE).map(([folder, allowed]) => ({
+	name: `core/${folder} imports only ${['trace-events', ...allowed].join(', ')}`,
 	severity: 'error',
-	from: { path: `^src/core/${room}/` },
+	from: { path: `^src/core/${folder}/` },
 	to: {
 		path: '^src/',
-		pathNot: [`^src/core/(${[room, ...allowed].join('|')})/`, '^src/core/trace-events\\.ts$', ...(SPEAKING[room] ?? [])]
+		pathNot: [`^src/core/(${[folder, ...allowed].join('|')})/`, '^src/core/trace-events\\.ts$']
 	}
 }));
 
-// The floors of src/app, from the ground up (src/app/README.md). A folder only imports from floors below its own.
+// The layers of src/app, lowest first (src/app/README.md). A folder only imports from layers below its own.
 const APP = [
 	['ui/icons', 'ui/loading', 'ui/dom', 'page/routing', 'work/storage', 'ui/styles'],
 	['ui/widgets', 'ui/pictures', 'simulation/worker', 'work/progress', 'panes/xterm'],
@@ -74,30 +69,30 @@ const APP = [
 	['page/frame'],
 	['embed', 'tools/connect', 'cluster/gallery']
 ];
-const floorRules = APP.flatMap((rooms, floor) =>
-	rooms.map((room) => ({
-		name: `app/${room} imports only from the floors below it`,
+const appRules = APP.flatMap((folders, layer) =>
+	folders.map((folder) => ({
+		name: `app/${folder} imports only from the layers below it`,
 		severity: 'error',
-		from: { path: `^src/app/${room}/` },
-		to: { path: '^src/app/', pathNot: `^src/app/(${[room, ...APP.slice(0, floor).flat()].join('|')})/` }
+		from: { path: `^src/app/${folder}/` },
+		to: { path: '^src/app/', pathNot: `^src/app/(${[folder, ...APP.slice(0, layer).flat()].join('|')})/` }
 	}))
 );
 
 // What the other folders of src may import, besides themselves.
 const TOP = {
-	core: ['languages'],
+	core: [],
 	languages: ['core'],
 	common: ['core', 'languages'],
-	classroom: ['core', 'languages', 'common'],
+	classfolder: ['core', 'languages', 'common'],
 	post: ['core', 'languages'],
-	app: ['core', 'languages', 'common', 'classroom', 'post'],
+	app: ['core', 'languages', 'common', 'classfolder', 'post'],
 	clone: [],
 	site: ['core', 'languages', 'common', 'app', 'clone'],
 	build: ['core', 'languages', 'app', 'site', 'clone'],
-	cli: ['core', 'languages', 'common', 'classroom', 'post', 'site', 'clone']
+	cli: ['core', 'languages', 'common', 'classfolder', 'post', 'site', 'clone']
 };
 const topRules = Object.entries(TOP).map(([folder, allowed]) => ({
-	name: `${folder} imports only ${allowed.join(', ')}`,
+	name: `${folder} imports only ${['itself', ...allowed].join(', ')}`,
 	severity: 'error',
 	// In a clone, `lesson preview` is Vite with the build's plugins.
 	from: { path: `^src/${folder}/`, pathNot: 'preview-sources\\.ts$' },
@@ -107,22 +102,22 @@ const topRules = Object.entries(TOP).map(([folder, allowed]) => ({
 /** @type {import('dependency-cruiser').IConfiguration} */
 module.exports = {
 	forbidden: [
-		...layerRules,
-		...floorRules,
+		...coreRules,
+		...appRules,
 		...topRules,
 		{
-			name: 'everything in app but main.ts is on a floor',
+			name: 'everything in app but main.ts is in a layer',
 			severity: 'error',
 			from: {},
 			to: { path: '^src/app/', pathNot: ['^src/app/main\\.ts$', `^src/app/(${APP.flat().join('|')})/`] }
 		},
-		// Inside one room functions may call one another in a circle (an interpreter does); rooms may not.
+		// Import cycles are allowed within a folder (an interpreter needs them), but not between folders.
 		{
-			name: 'no circles between rooms',
+			name: 'no cycles between folders',
 			severity: 'error',
 			from: {
 				path: `^src/(core/[^/]+|${APP.flat()
-					.map((room) => `app/${room}`)
+					.map((folder) => `app/${folder}`)
 					.join('|')}|[^/]+)/`
 			},
 			to: { circular: true, via: { pathNot: '^src/$1/' }, viaOnly: { dependencyTypesNot: ['type-only'] } }
@@ -137,7 +132,10 @@ module.exports = {
 			name: 'diagrams draw view models',
 			severity: 'error',
 			from: { path: '^src/app/cluster/diagrams/' },
-			to: { path: '^src/core/', pathNot: ['^src/core/view/', '^src/core/(trace-events|lesson/lesson-types)\\.ts$'] }
+			to: {
+				path: '^src/core/',
+				pathNot: ['^src/core/(view|locale)/', '^src/core/(trace-events|lesson/lesson-types)\\.ts$']
+			}
 		},
 		{ name: 'core is plain', severity: 'error', from: { path: '^src/core/' }, to: { dependencyTypes: ['core'] } },
 		{

@@ -4,11 +4,11 @@ import { LANGUAGES, SOURCE_LANGUAGE } from '../../src/core/locale/languages.ts';
 
 const sources = readdirSync('src', { recursive: true, encoding: 'utf8' })
 	.map((path) => path.replaceAll('\\', '/'))
-	.filter((path) => /\.(ts|svelte)$/.test(path) && !path.startsWith('languages/'))
+	.filter((path) => /\.(ts|svelte)$/.test(path) && !/^(languages|core\/locale)\//.test(path))
 	.map((path) => ({ path, text: readFileSync(`src/${path}`, 'utf8') }));
 const where = (pattern: RegExp): string[] => sources.filter(({ text }) => pattern.test(text)).map(({ path }) => path);
 
-it(`none of the ${sources.length} files outside src/languages names a translation`, () => {
+it(`none of the ${sources.length} files outside src/languages and core/locale names a translation`, () => {
 	expect(sources.length).toBeGreaterThan(1000);
 	expect(where(new RegExp(`\\b(${LANGUAGES.filter((tag) => tag !== SOURCE_LANGUAGE).join('|')})\\b`))).toEqual([]);
 });
