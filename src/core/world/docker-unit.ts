@@ -14,60 +14,60 @@ const RESTART_MS = 2_000;
 const BURST = 3;
 const INTERVAL_MS = 60_000;
 
-/** One start of dockerd. */
+/** Parameters for one attempt to start dockerd. */
 export interface Launch {
 	line: string;
 	command?: DaemonCommand;
-	/** It ends with this line before it has read its settings. */
+	/** If set, dockerd exits with this error before it reads its configuration. */
 	fault?: string;
 	status?: string;
 }
 
-/** What the unit's files say (systemd/manager.ts). */
+/** Settings derived from the unit files by systemd/manager.ts. */
 interface UnitSettings {
-	/** Undefined if systemd refuses to start it. */
+	/** Returns the parameters for starting dockerd, or undefined if systemd refuses to start the unit. */
 	launch(): Launch | undefined;
-	/** Undefined if it isn't restarted. */
+	/** Delay before an automatic restart, or undefined if restarts are disabled. */
 	restartMs: number | undefined;
 }
 
-/** What the unit does with the daemon of its machine. */
+/** The interface through which docker.service controls the daemon. */
 export interface DaemonFace {
 	readonly isUp: boolean;
 	readonly isStopping: boolean;
-	/** It has told that it is ready: what `start` waits for. */
+	/** True once the daemon has signalled readiness. `systemctl start` waits for this. */
 	readonly isReady: boolean;
-	/** @returns with which line it has ended when it could not start */
+	/** Starts the daemon. Returns the error message if it fails to start. */
 	start(command?: DaemonCommand): string | undefined;
 	stop(): void;
-	/** It is gone at once. */
+	/** Terminates the daemon immediately. */
 	kill(): void;
-	/** Reads daemon.json again. @returns what's wrong with it */
+	/** Reloads daemon.json. Returns the error message if the file is invalid. */
 	reload(): string | undefined;
 	/** Writes /run/docker.pid, or removes that file if `pid` is 0. */
 	setPidFile(pid: number): void;
-	/** A start was tried, well or not. */
+	/** Called after every start attempt, whether or not it succeeded. */
 	tried(): void;
 }
 
 /**
- * docker.service as systemd sees it: starts that fail are tried again a few times, and everything stands in the journal.
- * Starts that went well are not counted against the limit: a learner restarts more often in a virtual minute.
+ * The state of docker.service. Retries failed starts up to the start limit, and logs to the journal. Unlike in systemd,
+ * successful starts don't count towards the limit, because learners restart Docker very often.
  */
 export class DockerUnit {
-	/** Of the daemon that runs or ran last. */
+	/** PID of the current or most recent dockerd process. */
 	pid = 0;
 	commandLine = '';
 	exitStatus = '';
 	settings!: UnitSettings;
-	/** The last start has failed, and nobody will try again by itself. */
+	/** True if the last start failed or the daemon crashed. */
 	isFailed = false;
-	/** It will be tried again. */
+	/** True while an automatic restart is scheduled. */
 	isWaiting = false;
 	sinceMs = 0;
 	private readonly failures: number[] = [];
 	private restarts = 0;
-	/** Counts what somebody wanted: a planned restart gives way to it. */
+	/** Incremented by each explicit start or stop, which cancels any scheduled restart. */
 	private wishes = 0;
 	private signalledAt = -1;
 	private pids = 600;
@@ -81,7 +81,7 @@ export class DockerUnit {
 		private readonly usualLine: string
 	) {}
 
-	/** systemd remembers nothing from before a boot. */
+	/** Resets the unit's state when the machine boots. */
 	boot(): void {
 		this.settings = { launch: () => ({ line: this.usualLine }), restartMs: RESTART_MS };
 		this.pid = this.sinceMs = 0;
@@ -94,7 +94,7 @@ export class DockerUnit {
 		return this.sim.wallMs;
 	}
 
-	/** Where the daemon writes. */
+	/** The log sink through which the engine writes to the journal. */
 	get hostLog(): HostLog {
 		return {
 			write: ({ severity, identifier, message, fields }) =>
@@ -103,12 +103,12 @@ export class DockerUnit {
 		};
 	}
 
-	/** An error after which the daemon goes on. */
+	/** Logs a non-fatal dockerd error. */
 	logError(text: string, fields: string): void {
 		this.dockerd(text, 'error', ` ${fields}`);
 	}
 
-	/** @returns whether it runs */
+	/** Starts the daemon if necessary, and returns true if it's running. */
 	start(): boolean {
 		if (this.daemon.isUp) return true;
 		this.wishes++;
@@ -148,7 +148,7 @@ export class DockerUnit {
 		return true;
 	}
 
-	/** The daemon has stopped in good order. */
+	/** Called when the daemon has shut down cleanly. */
 	stopped(): void {
 		this.daemon.setPidFile(0);
 		this.sinceMs = this.sim.wallMs;
@@ -157,7 +157,7 @@ export class DockerUnit {
 		else this.say(`Stopped ${this.name}.`);
 	}
 
-	/** `systemctl reset-failed` */
+	/** Clears the failed state and the start limit, like `systemctl reset-failed`. */
 	resetFailed(): void {
 		this.failures.length = 0;
 		this.isFailed = false;
@@ -204,8 +204,9 @@ export class DockerUnit {
 	}
 
 	/**
-	 * The daemon that ran has died of a panic; it is started again like one that could not start.
-	 * @param why the line it panicked with, and the fields after it
+	 * Logs a daemon panic and schedules a restart. The panic counts towards the start limit.
+	 * @param why the panic message
+	 * @param fields log fields to append to the message
 	 */
 	panicked(why: string, fields: string): void {
 		this.dockerd(why, 'panic', ` ${fields}`);
@@ -241,7 +242,7 @@ export class DockerUnit {
 		});
 	}
 
-	/** In logrus' form. */
+	/** Writes a dockerd message to the journal in logrus format. */
 	private dockerd(text: string, level = 'info', fields = ''): void {
 		const message = `time="${daemonTime(this.nowMs)}" level=${level} msg=${JSON.stringify(text)}${fields}`;
 		this.journal.write({ severity: 6, identifier: 'dockerd', pid: this.pid, unit: UNIT, message });

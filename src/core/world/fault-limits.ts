@@ -1,11 +1,11 @@
-/** How far values of faults can go, in terminals and in the menus of the page. */
+/** Limits for fault parameters, shared by the `fault` command and the UI. */
 export const FAULT_LIMITS = {
 	lossPercent: 100,
-	/** Certificates and calendars go no further. */
+	/** Maximum clock offset in days, which keeps dates within the range of certificates and calendars. */
 	clockDays: 3650,
-	/** How many times longer downloads take. */
+	/** Allowed range of the slowdown factor for image downloads. */
 	slowness: { least: 2, most: 1000 }
 } as const;
 
-/** Of `registry slow` without a number. */
+/** Slowdown factor used if `fault registry slow` doesn't specify one. */
 export const USUAL_SLOWNESS = 10;

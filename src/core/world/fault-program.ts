@@ -2,7 +2,10 @@ import type { Process } from '../sim/process.ts';
 import type { Program } from '../sim/sys.ts';
 import { FAULT_PORTS, FAULT_USAGE } from './fault.ts';
 
-/** `fault` as a command on every machine. @param befall injects the fault and returns the error message, or '' */
+/**
+ * Creates the `fault` command, which is available on every machine.
+ * @param inject injects a fault and returns an error message, or '' on success
+ */
 export function faultProgram(befall: (text: string) => string): Program {
 	return {
 		name: 'fault',
@@ -27,12 +30,15 @@ export function faultProgram(befall: (text: string) => string): Program {
 	};
 }
 
-/** The forms end here, and what they do begins. */
+/** Column in each FAULT_USAGE line where the syntax ends and the description starts. */
 const FORM_WIDTH = 28;
 
-/** What can follow `words`, from the forms in the usage. @param word what has been typed of it */
+/**
+ * Returns completions for the argument after `words`, based on the usage text.
+ * @param word the partially typed argument
+ */
 function nextWords(words: readonly string[], word: string, machines: readonly string[]): string[] {
-	// The sides of a partition have as many machines as one likes.
+	// A partition takes any number of machines.
 	if (words[0] === 'partition') return machines.filter((name) => !words.includes(name));
 	const next = new Set<string>();
 	for (const line of FAULT_USAGE) {
@@ -42,7 +48,7 @@ function nextWords(words: readonly string[], word: string, machines: readonly st
 			if (choice === 'NODE') for (const name of machines) next.add(name);
 			else if (choice === 'A-B') for (const pair of pairs(word, machines)) next.add(pair);
 			else if (choice === FAULT_PORTS[0]) for (const port of FAULT_PORTS) next.add(port);
-			// A task's name is only an example.
+			// Skip the example task name in the usage text (`web.2`).
 			else if (!choice.includes('.')) next.add(choice);
 		}
 	}
@@ -54,7 +60,7 @@ function fits(given: string, form: string | undefined): boolean {
 	return form === 'NODE' || form.includes('A-B') || form.split('|').includes(given);
 }
 
-/** The second machine is offered when the first one is there: there'd be too many pairs. */
+/** Completes an `A-B` pair one machine at a time, because there are too many pairs to list. */
 function pairs(word: string, machines: readonly string[]): string[] {
 	const first = machines.find((name) => word.startsWith(`${name}-`));
 	return machines

@@ -4,25 +4,25 @@ import { FAULT_LIMITS } from './fault-limits.ts';
 export type Fault =
 	| { type: 'stop' | 'start' | 'kill daemon' | 'power off' | 'power on' | 'pause' | 'resume'; machine: string }
 	| { type: 'partition'; sides: string[][] }
-	/** The whole network, or only the parts of a split one, or only the connection between two machines. */
+	/** Repairs the whole network by default. `what` limits the repair to partitions or to a single link. */
 	| { type: 'heal'; what?: 'partition' | { a: string; b: string } }
 	| { type: 'internet'; isUp: boolean }
-	/** Share of messages to lose (0..1): of one kind ('raft', 'call'), or between two machines. */
+	/** Drops a fraction (0 to 1) of the messages of one kind, or of those between two machines. */
 	| { type: 'drop'; what: 'raft' | 'call' | { a: string; b: string }; loss: number }
 	| { type: 'block'; machine: string; port: number }
 	| { type: 'unblock'; machine: string; port: number }
 	| { type: 'delay'; a: string; b: string; ms: number }
 	| { type: 'cut'; a: string; b: string }
 	| { type: 'fill disk' | 'empty disk'; machine: string }
-	/** So much ahead of the real time; negative: behind it; 0: right. */
+	/** Offsets a machine's clock by `aheadMs`. Negative values set it back, and 0 corrects it. */
 	| { type: 'clock'; machine: string; aheadMs: number }
-	/** `slowness`: how many times longer downloads take while it's slow. */
+	/** In the 'slow' state, downloads take `slowness` times as long. */
 	| { type: 'registry'; state: 'up' | 'slow' | 'down'; slowness?: number }
-	/** Everything that's broken, machines included. */
+	/** Undoes all network and machine faults. */
 	| { type: 'repair' }
 	| { type: 'kill task'; task: string };
 
-/** One line per form, for `fault` without arguments and for errors. */
+/** Usage text of the `fault` command, with one line per syntax. */
 export const FAULT_USAGE: readonly string[] = [
 	'fault stop NODE              stop the Docker daemon, like systemctl stop docker',
 	'fault start NODE             start the Docker daemon; also switches the machine on',
@@ -54,22 +54,23 @@ export const FAULT_USAGE: readonly string[] = [
 	'fault repair                 repair everything, including the machines'
 ];
 
-/** What can stand right after `fault`. */
+/** The subcommands of `fault`. */
 export const FAULT_VERBS: readonly string[] = [...new Set(FAULT_USAGE.map((line) => line.split(/\s+/)[1]!))];
 
-/** Ports that a firewall can close: the swarm's own, and that of registries. */
+/** Ports that `fault block` accepts: the three swarm ports, and 443 for registries. */
 export const FAULT_PORTS: readonly string[] = ['7946', '2377', '4789', '443'];
 
 const UNIT_MS = { s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 
-/** The words aren't a fault, or they name something that doesn't exist. The message is in the style of the shell. */
+/** Thrown if a fault has invalid syntax or names an unknown target. The message is shown in the terminal. */
 export class FaultError extends Error {
 	override name = 'FaultError';
 }
 
 /**
- * @param machines valid values for NODE
- * @param leader the machine that the word `leader` refers to, or ''
+ * Parses the arguments of the `fault` command.
+ * @param machines the valid machine names
+ * @param leader name of the current leader, or '' if there is none
  * @throws FaultError
  */
 export function parseFault(text: string, machines: readonly string[], leader: string): Fault {
@@ -211,7 +212,7 @@ function link(
 	machines: readonly string[]
 ): { a: string; b: string } {
 	let parts = (word ?? '').split('-');
-	// Names may have hyphens of their own: node-1-node-2.
+	// Machine names may contain hyphens (node-1-node-2), so try each split position.
 	for (let i = 1; parts.length > 2 && i < parts.length; i++) {
 		const halves = [parts.slice(0, i).join('-'), parts.slice(i).join('-')];
 		if (halves.every((name) => name === 'leader' || machines.includes(name))) parts = halves;

@@ -3,7 +3,7 @@ import type { ClusterShape } from './cluster-shape.ts';
 import type { Input, InputAction } from './recording.ts';
 
 export const HOME = '/root';
-/** Characters of the largest file that the page reads. */
+/** Maximum size of a file that the UI will read, in characters. */
 export const LARGEST_FILE = 1_000_000;
 
 /** A file on a machine. The path is absolute. */
@@ -21,10 +21,10 @@ export const isSamePlace = (a: FilePlace, b: FilePlace): boolean => a.machine ==
 
 export const placeKey = ({ machine, path }: FilePlace): string => `${machine}:${path}`;
 
-/** 'compose.yaml' and '~/compose.yaml' → '/root/compose.yaml' */
+/** Resolves a path against `folder` and expands a leading `~`. */
 export const fullPath = (path: string, folder = HOME): string => absolutePath(folder, path.replace(/^~(?=\/|$)/, HOME));
 
-/** What's between the beginning and the end that two texts have in common. */
+/** Returns a single replacement that turns `before` into `after`, by trimming their common prefix and suffix. */
 export function changeBetween(before: string, after: string): { at: number; remove: number; insert: string } {
 	const shorter = Math.min(before.length, after.length);
 	let at = 0;
@@ -35,8 +35,8 @@ export function changeBetween(before: string, after: string): { at: number; remo
 }
 
 /**
- * The text that each file was last given from outside. An `edit` refers to that, whatever the machine has done to the file since,
- * so the inputs alone tell what was saved.
+ * Tracks the last text saved to each file from outside the simulation. Edits are applied to this text rather than to
+ * the file on disk, so the saved contents depend only on the recorded inputs.
  */
 export class GivenTexts {
 	private readonly texts = new Map<string, string>();
@@ -45,7 +45,7 @@ export class GivenTexts {
 		for (const file of files) this.texts.set(placeKey(file), file.text);
 	}
 
-	/** @returns the whole text that the input saves */
+	/** Applies a file input and returns the resulting text. */
 	take(input: FileAction): string {
 		const before = this.texts.get(placeKey(input)) ?? '';
 		const text =
@@ -56,14 +56,14 @@ export class GivenTexts {
 		return text;
 	}
 
-	/** The shortest input that saves this text next. */
+	/** Returns an input that saves `text`, as an incremental edit if that's shorter. */
 	inputFor({ machine, path }: FilePlace, text: string): FileAction {
 		const change = changeBetween(this.texts.get(placeKey({ machine, path })) ?? '', text);
 		return change.insert === text ? { type: 'file', machine, path, text } : { type: 'edit', machine, path, ...change };
 	}
 }
 
-/** The same inputs, but each `edit` is a `file` with the whole text. */
+/** Replaces each `edit` input with a `file` input that contains the full text. */
 export function withWholeFiles(inputs: readonly Input[], cluster: ClusterShape): Exclude<Input, { type: 'edit' }>[] {
 	const texts = new GivenTexts(cluster);
 	return inputs.map((input) =>

@@ -5,7 +5,7 @@ import type { FirewallMachine } from './late.ts';
 import { closedPorts, closesTheRest, exposedPorts, trackConnections } from './swarm-ports.ts';
 import { Table } from './table.ts';
 
-/** By the scope that ends with the machine's power. */
+/** Filter tables, keyed by the machine's running scope so that each boot gets a new table. */
 const tables = new WeakMap<Scope, Table>();
 
 export function tableOf(machine: FirewallMachine): Table {
@@ -18,7 +18,7 @@ export function tableOf(machine: FirewallMachine): Table {
 	return table;
 }
 
-/** Lets a tool work on the table, and tells the trace if that has changed anything. */
+/** Runs `work`, and emits a `net.firewall` trace event if it changed the rules. */
 export function changeRules<T>(table: Table, work: () => T, isBoot = false): T {
 	const { machine } = table;
 	const { host, net, sim } = machine;
@@ -41,7 +41,8 @@ export function changeRules<T>(table: Table, work: () => T, isBoot = false): T {
 	const isWorse = closed.some((port) => !wasClosed.includes(port));
 	for (const { rules, policy } of table.chains.values()) {
 		for (const rule of rules) rule.by ||= seq;
-		// Without the rule that had opened a port, it's the policy that closes it.
+		// Deleting an ACCEPT rule leaves the port to the chain's policy, so record this change as the cause of the policy's
+		// drops.
 		if (policy && (isWorse || policy.by === 0)) policy.by = seq;
 	}
 	if (isWorse || closed.length + blocked.length < wasClosed.length + wasBlocked.length) net.noteRules(seq, isWorse);

@@ -8,18 +8,18 @@ import type { Table } from './table.ts';
 const ANSWERS = '-m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT';
 
 /**
- * Keeps Docker's own rules in step with its bridges and published ports. As in reality, it only writes a chain when it starts
- * or has something to change there, so what somebody has flushed stays empty until then.
+ * Returns a function that syncs Docker's iptables rules with its bridges and published ports. Like Docker, it only
+ * rewrites a chain on startup or when the chain's rules change, so a flushed chain stays empty until then.
  */
 export function dockerChains(table: Table): () => void {
 	const { machine } = table;
-	/** Each run of the daemon has its own. */
+	/** Used to detect daemon restarts, since each run creates a new `Networks` object. */
 	let known: Networks | undefined;
 	let written: Record<string, string[]> = {};
 	return () => {
 		const { networks } = machine.engine;
 		if (!networks) return;
-		// It does so when it has to turn forwarding on.
+		// Docker sets the FORWARD policy to DROP when it first enables IP forwarding.
 		if (!known) table.setPolicy('FORWARD', 'DROP');
 		const wanted = wantedChains(machine, networks);
 		for (const [name, lines] of Object.entries(wanted)) {
@@ -40,7 +40,10 @@ export function dockerChains(table: Table): () => void {
 	};
 }
 
-/** Sources: a real 20.10.24; moby's integration/network/bridge/iptablesdoc for 28. */
+/**
+ * Returns Docker's rules for each chain. Sources: a real Docker 20.10.24, and moby's
+ * integration/network/bridge/iptablesdoc for Docker 28.
+ */
 function wantedChains({ host, era }: FirewallMachine, networks: Networks): Record<string, string[]> {
 	const { userChain, forwardChain, namesFirewall } = era.capabilities;
 	const bridges = networks.everything().filter(({ driver, internal }) => driver === 'bridge' && !internal);

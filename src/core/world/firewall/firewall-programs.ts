@@ -14,7 +14,10 @@ import { isActive } from './ufw-chains.ts';
 import { Ufw } from './ufw.ts';
 import { controlUnit, startsAtBoot, UNITS, type UnitName } from './units.ts';
 
-/** Reads what it needs. @returns what it then does in one go, which returns the lines to print */
+/**
+ * A firewall command. It first reads any input, and then returns a synchronous function that changes the rules and
+ * returns the output lines.
+ */
 type Main = (table: Table, args: readonly string[], sys: Sys) => Process<() => string[]>;
 
 const removedUfw = new WeakSet<FirewallMachine>();
@@ -67,7 +70,7 @@ export function run(machine: FirewallMachine, name: FirewallProgram, sys: Sys): 
 	});
 }
 
-/** `systemctl VERB ufw` */
+/** Runs a `systemctl` command on one of the firewall's units. */
 export function control(machine: FirewallMachine, name: UnitName, sys: Sys, verb: string): Process<number> {
 	return printing(sys, function* () {
 		const table = tableOf(machine);
@@ -75,7 +78,10 @@ export function control(machine: FirewallMachine, name: UnitName, sys: Sys, verb
 	});
 }
 
-/** apt has installed or removed a package. iptables-persistent saves the current rules, as it does if you accept its question. */
+/**
+ * Called after apt installs or removes a firewall package. Installing iptables-persistent saves the current rules, as
+ * if the user had accepted its prompt.
+ */
 export function configure(machine: FirewallMachine, name: string): void {
 	const table = tableOf(machine);
 	const isInstalled = readStatus(machine.files).has(name);
@@ -89,7 +95,10 @@ export function configure(machine: FirewallMachine, name: string): void {
 	});
 }
 
-/** Machines have ufw from the start, and dpkg hears of it when it's first run. @throws Refusal */
+/**
+ * Throws a FirewallError if ufw has been uninstalled. ufw is preinstalled, but it's only added to dpkg's database on
+ * first use.
+ */
 function needUfw(machine: FirewallMachine): void {
 	if (readStatus(machine.files).has('ufw')) return;
 	if (removedUfw.has(machine) || isPersistent(machine)) throw new Refusal('bash: ufw: command not found', 127);
@@ -108,7 +117,10 @@ function* printing(sys: Sys, main: () => Process<[lines: string[], code: number]
 	}
 }
 
-/** A fault outlasts a reboot. Docker starts last. */
+/**
+ * Rebuilds the firewall at boot. Keeps the rules added by `fault block`, then starts the firewall units, and adds
+ * Docker's rules last.
+ */
 export function boot(machine: FirewallMachine): void {
 	const table = tableOf(machine);
 	const load = (): void => {
@@ -120,7 +132,7 @@ export function boot(machine: FirewallMachine): void {
 				UNITS[name].start(table);
 				table.stopped.delete(name);
 			} catch (error) {
-				// The unit fails, and the machine comes up without its rules.
+				// If the unit fails, continue booting without its rules.
 				if (!(error instanceof Refusal || error instanceof FileError)) throw error;
 			}
 		}

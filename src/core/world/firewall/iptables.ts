@@ -22,15 +22,18 @@ const HELP = `Usage: iptables -[ACD] chain rule-specification [options]
 const OWN_TARGETS = /^(ACCEPT|DROP|REJECT|RETURN|LOG|)$/;
 
 interface Command {
-	/** Its letter. */
+	/** The command's option letter, e.g. 'A' for --append. */
 	verb: string;
-	/** The chain, and a rule's number or a policy. */
+	/** The chain name, optionally followed by a rule number or a policy. */
 	operands: string[];
 	flags: Set<string>;
 	rule: string[];
 }
 
-/** iptables 1.8.9, for the filter table. @returns the lines that it prints @throws Refusal */
+/**
+ * Implements iptables 1.8.9 for the filter table, and returns the output lines.
+ * @throws FirewallError
+ */
 export function iptables(table: Table, args: readonly string[]): string[] {
 	const command = readCommand(args);
 	const { verb, operands } = command;
@@ -108,7 +111,7 @@ function readCommand(args: readonly string[]): Command {
 	return command;
 }
 
-/** @throws Refusal */
+/** Throws a FirewallError for any table other than `filter`. */
 export function needFilter(name: string): void {
 	if (name !== 'filter') throw unsimulated(`the table ${name}, only filter`);
 }

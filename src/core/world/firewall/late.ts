@@ -28,7 +28,7 @@ export function firewallPrograms(machine: FirewallMachine): Program[] {
 	}));
 }
 
-/** The kernel has forgotten its rules, and those in /etc are loaded. */
+/** Resets the firewall at boot and loads the rules saved in /etc. Does nothing if the firewall was never configured. */
 export function bootFirewall(machine: FirewallMachine): void {
 	const { host, files, runningScope } = machine;
 	const boot = function* (): Process {

@@ -4,28 +4,31 @@ import type { Header, Rule } from '../../sim/firewall.ts';
 import { entryOf } from '../../sim/table.ts';
 import { badUsage, unsimulated } from './refusal.ts';
 
-/** `-m NAME`, or a target, with its options. As in a Match, a '!' in front of a value means "not". */
+/** An iptables extension (`-m NAME` or a target) with its options. A leading '!' negates an option's value. */
 export interface Module {
 	name: string;
 	options: Record<string, string>;
 }
 
-/** A rule with what it takes to print it the way it was written. */
+/** A firewall rule plus the parsed options needed to print it again. */
 export interface WrittenRule extends Rule {
 	modules?: Module[];
 	targetOptions?: Record<string, string>;
 }
 
 export interface ModuleOption {
-	/** What it's compared with. */
+	/** The packet header field that this option matches. */
 	field?: keyof Header;
-	/** How many words follow it, unless it's one. */
+	/** Number of arguments that the option takes. Defaults to 1. */
 	words?: number;
-	/** @returns the value as `iptables -S` writes it @throws Refusal */
+	/**
+	 * Validates a value and normalizes it to the form that `iptables -S` prints.
+	 * @throws FirewallError
+	 */
 	read?: (text: string) => string;
-	/** For `iptables -L`, unless that's the name and the value. */
+	/** Formats the option for `iptables -L`. By default, its name and value are printed. */
 	list?: (value: string, not: string, isNumeric: boolean) => string;
-	/** Free text, which is quoted. */
+	/** True if the value is free text that may need quoting. */
 	isText?: true;
 }
 
@@ -53,7 +56,10 @@ const ICMP_TYPES: Readonly<Record<string, string>> = {
 	any: 'any'
 };
 
-/** '10.0.0.7/255.255.255.0' → '10.0.0.0/24' @throws Refusal */
+/**
+ * Normalizes a network to CIDR notation, e.g. '10.0.0.7/255.255.255.0' → '10.0.0.0/24'.
+ * @throws FirewallError
+ */
 export function readNetwork(text: string): string {
 	const [address = '', mask = '32'] = text === '0/0' ? ['0.0.0.0', '0'] : text.split(/\/(.*)/);
 	const prefix = isIpAddress(mask)
@@ -102,7 +108,10 @@ const ports = (field: 'sport' | 'dport'): ModuleOption => ({
 const labelled = (label: string): ModuleOption => ({ list: (value) => `${label} ${value}` });
 const flag = (label: string): ModuleOption => ({ words: 0, list: () => label });
 
-/** The extensions that we have, with their options in the order in which iptables prints them. Targets are in capitals. */
+/**
+ * The supported iptables extensions. Options are listed in the order that iptables prints them. Uppercase names are
+ * targets.
+ */
 export const MODULES: Readonly<Record<string, Readonly<Record<string, ModuleOption>>>> = {
 	tcp: {
 		sport: port('sport'),

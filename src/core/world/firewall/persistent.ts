@@ -9,13 +9,19 @@ const RULES = '/etc/iptables/rules.v4';
 /** Whether the package iptables-persistent is installed. */
 export const isPersistent = ({ files }: FirewallMachine): boolean => readStatus(files).has('iptables-persistent');
 
-/** @throws Refusal */
+/**
+ * Loads the rules saved by iptables-persistent, if any.
+ * @throws FirewallError
+ */
 export function loadSaved(table: Table): void {
 	const { files } = table.machine;
 	if (files.exists(RULES)) restore(table, files.read(RULES), false);
 }
 
-/** @returns the lines that it prints @throws Refusal */
+/**
+ * Implements `netfilter-persistent`, and returns the output lines.
+ * @throws FirewallError
+ */
 export function netfilterPersistent(table: Table, verb: string): string[] {
 	const { files } = table.machine;
 	const action = /^(restart|(force-)?reload)$/.test(verb) ? 'start' : verb;

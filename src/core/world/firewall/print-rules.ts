@@ -15,7 +15,7 @@ type Chains = ReadonlyMap<string, Chain>;
 const split = (value: string): [not: string, value: string] =>
 	value.startsWith('!') ? ['!', value.slice(1)] : ['', value];
 
-/** The kernel's own first, then by name. */
+/** Returns the built-in chains first, followed by the other chains in alphabetical order. */
 export function chainNames(chains: Chains): string[] {
 	const names = [...chains.keys()];
 	return [...names.slice(0, 3), ...names.slice(3).sort()];
@@ -25,7 +25,7 @@ export function references(chains: Chains, name: string): number {
 	return [...chains.values()].flatMap(({ rules }) => rules).filter(({ target }) => target === name).length;
 }
 
-/** Those of `fault block` were never written. */
+/** Returns a rule's match extensions. For rules created by `fault block`, they are inferred from the match fields. */
 function modulesOf({ modules, match }: WrittenRule): Module[] {
 	const implied = [match.protocol ?? '', 'conntrack'].map((name) => ({ name, options: match }));
 	return modules ?? implied.filter((module) => optionsOf(module).length > 0);
@@ -41,7 +41,7 @@ function optionsOf({ name, options }: Module): (ModuleOption & { key: string; no
 
 const targetOf = ({ target, targetOptions = {} }: WrittenRule): Module => ({ name: target, options: targetOptions });
 
-/** As `iptables -S` writes it after the chain. Two rules are the same if this is. */
+/** Formats a rule like `iptables -S`, without the `-A CHAIN` prefix. The result is also used to compare rules. */
 export function ruleText(rule: WrittenRule): string {
 	const written = (module: Module): string[] =>
 		optionsOf(module).flatMap(({ key, not, value, isText }) => [
@@ -65,7 +65,7 @@ export function appendLines(chains: Chains, names: readonly string[]): string[] 
 	return names.flatMap((name) => chains.get(name)!.rules.map((rule) => `-A ${name} ${ruleText(rule)}`.trim()));
 }
 
-/** `iptables -L`: a title, the columns' names, and a line for each rule. */
+/** Formats a chain like `iptables -L`. */
 export function listChain(chains: Chains, name: string, style: ListStyle): string[] {
 	const { isNumeric, isVerbose, isExact, hasNumbers } = style;
 	const { rules, policy } = chains.get(name)!;

@@ -3,10 +3,10 @@ import { entryOf } from '../../sim/table.ts';
 import { MODULES, PROTOCOLS, readNetwork, SYN, type Module, type WrittenRule } from './modules.ts';
 import { badUsage, Refusal, TRY_HELP, unsimulated } from './refusal.ts';
 
-/** What rules need of their machine. */
+/** Machine state that is needed to parse rules. */
 export interface RuleContext {
 	addressOf(name: string): string | undefined;
-	/** `-m recent` */
+	/** Creates the stateful packet predicate for a `-m recent` match. */
 	recent(options: Module['options']): NonNullable<WrittenRule['when']>;
 }
 
@@ -25,14 +25,17 @@ const SYNONYMS: Readonly<Record<string, string>> = {
 	'--destination-ports': '--dports',
 	'--source-ports': '--sports'
 };
-/** In the order in which iptables prints them. */
+/** Maps the basic match flags to header fields, in the order that iptables prints them. */
 export const FIELDS = { '-s': 'source', '-d': 'destination', '-i': 'in', '-o': 'out', '-p': 'protocol' } as const;
 const OTHER_OPTIONS = /^(-[gfc]|--(goto|fragment|ports|rcheck|ct(proto|origsrc|origsrcport|repl\w+|status|expire)))$/;
 const OTHER_TARGETS = /^([DS]NAT|MASQUERADE|REDIRECT|(CONN)?MARK|TCPMSS|NFLOG|NFQUEUE|CHECKSUM|TRACE)$/;
-/** In one -s or -d. */
+/** Maximum number of addresses in a single -s or -d option. */
 const ADDRESSES_MAX = 64;
 
-/** What follows `-A CHAIN`. Several addresses make several rules. @throws Refusal */
+/**
+ * Parses a rule specification. Returns one rule for each combination of source and destination address.
+ * @throws FirewallError
+ */
 export function readRule(args: readonly string[], context: RuleContext): WrittenRule[] {
 	const words = args.flatMap((word) => (word === '--syn' ? ['--tcp-flags', ...SYN.split(' ')] : [word]));
 	const match: Match = {};
@@ -105,7 +108,7 @@ function readProtocol(text: string): string {
 	return name ?? text;
 }
 
-/** '' stands for all addresses. */
+/** Parses a comma-separated list of networks. In the result, '' matches any address. */
 function networks(text: string | undefined, context: RuleContext): string[] {
 	if (text === undefined) return [''];
 	const not = text.startsWith('!') ? '!' : '';
@@ -115,7 +118,7 @@ function networks(text: string | undefined, context: RuleContext): string[] {
 	return all.map((one) => (not + readNetwork(context.addressOf(one) ?? one)).replace(/^0\.0\.0\.0\/0$/, ''));
 }
 
-/** For options that no field of a header answers. */
+/** Returns a predicate for match options that can't be checked by comparing a single header field. */
 function conditionOf({ name, options }: Module, context: RuleContext): WrittenRule['when'] {
 	if (name === 'recent') return context.recent(options);
 	const { 'tcp-flags': flags, 'icmp-type': type } = options;

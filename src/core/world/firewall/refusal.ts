@@ -1,7 +1,7 @@
 export const VERSION = 'v1.8.9 (nf_tables)';
 export const TRY_HELP = "Try `iptables -h' or 'iptables --help' for more information.";
 
-/** All that a program says before it gives up. */
+/** A fatal error of a firewall command, with its complete error output and exit code. */
 export class Refusal extends Error {
 	override name = 'Refusal';
 	constructor(

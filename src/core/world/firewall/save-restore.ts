@@ -3,7 +3,7 @@ import { appendLines, chainNames } from './print-rules.ts';
 import { Refusal, TRY_HELP, unsimulated, VERSION } from './refusal.ts';
 import { RULES_MAX, wordsOf, type Table } from './table.ts';
 
-/** What iptables-save prints. */
+/** Returns the output lines of iptables-save. */
 export function save({ chains, machine }: Table): string[] {
 	const [weekday, day, month, year, time] = new Date(machine.sim.wallMs).toUTCString().split(/,? /);
 	const date = `${weekday} ${month} ${day!.replace(/^0/, ' ')} ${time} ${year}`;
@@ -21,7 +21,11 @@ export function save({ chains, machine }: Table): string[] {
 	];
 }
 
-/** iptables-restore. @param keepsRest --noflush: only the chains that the text declares are emptied @throws Refusal */
+/**
+ * Implements iptables-restore.
+ * @param noFlush if true, only the user-defined chains declared in `text` are flushed
+ * @throws FirewallError
+ */
 export function restore(table: Table, text: string, keepsRest: boolean): void {
 	const lines = text.replace(/\n$/, '').split('\n');
 	if (lines.length > 2 * RULES_MAX) throw unsimulated(`more than ${RULES_MAX} rules`, 'iptables-restore');

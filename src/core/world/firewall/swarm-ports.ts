@@ -3,17 +3,17 @@ import type { Host, Net } from '../../sim/net.ts';
 import type { FirewallMachine } from './late.ts';
 import { cardsOf } from '../../sim/packet.ts';
 
-/** A worker that has sent a manager nothing for so long has no session with it. */
+/** A worker's session with a manager is considered closed after this long without a message. */
 const SESSION_MS = 20_000;
 const swarmPorts = (net: Net): string[] => ['2377/tcp', '7946/tcp', '7946/udp', `${net.tunnelPort}/udp`];
 
 const isManager = (host: Host): boolean => host.listenersBehind.has('tcp/2377');
-/** Stands for one run of a machine's daemon in a swarm. */
+/** Returns a token that changes whenever the daemon restarts or rejoins, or undefined if it isn't in a swarm. */
 const membership = (host: Host): object | undefined => host.listenersBehind.get('tcp/7946');
 
 /**
- * Notes the swarm's connections to a machine before its rules change. A firewall that accepts established connections leaves
- * them alone, so a closed port 2377 only shows when Docker restarts at either end.
+ * Records the swarm's established connections to a machine before its rules change. Rules that accept established
+ * connections keep them alive, so closing port 2377 has no effect until either daemon restarts.
  */
 export function trackConnections({ host, net, sim }: FirewallMachine): void {
 	const { firewall, name } = host;
@@ -34,7 +34,10 @@ export function trackConnections({ host, net, sim }: FirewallMachine): void {
 	firewall.isConnected = (peer, port) => standing.get(`${peer} ${port}`)?.() ?? false;
 }
 
-/** Which of the swarm's ports a machine's own rules close to at least one of its neighbours: '4789/udp'. */
+/**
+ * Returns the swarm ports, such as '4789/udp', that the firewall blocks for at least one machine on the same network.
+ * Ignores `fault block`.
+ */
 export function closedPorts({ host, net }: FirewallMachine): string[] {
 	const network = host.address.replace(/\d+$/, '');
 	const peers = net.all().filter((peer) => peer !== host && !peer.isOutside && peer.address.startsWith(network));
@@ -43,11 +46,14 @@ export function closedPorts({ host, net }: FirewallMachine): string[] {
 	);
 }
 
-/** Those that they leave open to any address, on its first card. */
+/** Returns the swarm ports that an unknown host can reach on the machine's first interface. */
 export const exposedPorts = ({ host, net }: FirewallMachine): string[] =>
 	swarmPorts(net).filter((port) => !stops(host, cardsOf(host)[0]!, STRANGER, port));
 
-/** Whether a stranger can't reach a port that nobody has thought of. */
+/**
+ * True if the firewall blocks incoming traffic by default. This is tested with an arbitrary port and an unknown source
+ * address.
+ */
 export const closesTheRest = ({ host }: FirewallMachine): boolean =>
 	stops(host, cardsOf(host)[0]!, STRANGER, '61999/tcp');
 

@@ -5,22 +5,22 @@ import { ruleText } from './print-rules.ts';
 import { readRule, type RuleContext } from './read-rule.ts';
 import { Refusal, unsimulated } from './refusal.ts';
 
-/** Rules and chains of one machine. Each packet may have to pass all of them. */
+/** Maximum number of rules and chains per machine, which limits the cost of filtering a packet. */
 export const RULES_MAX = 1000;
-/** How many packets `-m recent` remembers of an address. */
+/** Maximum number of timestamps that `-m recent` stores per address. */
 const RECENT_MAX = 100;
 
-/** The words of a line that `iptables -S` has written. */
+/** Splits a line of `iptables -S` output into arguments, respecting double quotes. */
 export function wordsOf(line: string): string[] {
 	return [...line.matchAll(/"((?:\\.|[^"\\])*)"|\S+/g)].map(
 		([word, quoted]) => quoted?.replace(/\\(.)/g, '$1') ?? word
 	);
 }
 
-/** A machine's firewall, as its tools edit it, from one boot to the next. */
+/** A machine's iptables filter table. A new instance is created for each boot. */
 export class Table implements RuleContext {
 	readonly chains: Map<string, Chain>;
-	/** Units that aren't active. */
+	/** Names of the firewall's systemd units that are inactive. */
 	readonly stopped = new Set<string>();
 	private readonly seen = new Map<string, number[]>();
 
@@ -28,14 +28,14 @@ export class Table implements RuleContext {
 		this.chains = machine.host.firewall.chains;
 	}
 
-	/** @throws Refusal */
+	/** @throws FirewallError if the chain doesn't exist */
 	chain(name: string): Chain {
 		const chain = this.chains.get(name);
 		if (!chain) throw new Refusal('iptables: No chain/target/match by that name.');
 		return chain;
 	}
 
-	/** Makes a chain, or replaces its rules. */
+	/** Creates a chain, or replaces its rules if it exists. */
 	fill(name: string, lines: readonly string[] = []): void {
 		this.chains.set(name, { ...this.chains.get(name), rules: this.read(lines) });
 	}
@@ -49,7 +49,7 @@ export class Table implements RuleContext {
 		if (chain.policy?.target !== target) chain.policy = { match: {}, target, by: 0 };
 	}
 
-	/** Removes all rules but those that `keeps` wants, and all chains but the kernel's. */
+	/** Deletes all user-defined chains, resets the policies, and removes all rules except those that `keeps` accepts. */
 	clear(keeps: (rule: WrittenRule) => boolean = () => false): void {
 		for (const [name, chain] of this.chains) {
 			chain.rules = chain.rules.filter(keeps);
@@ -58,7 +58,10 @@ export class Table implements RuleContext {
 		}
 	}
 
-	/** If `change` fails, the table stays as it was. @throws Refusal */
+	/**
+	 * Runs `change`, and rolls the table back if it throws.
+	 * @throws FirewallError
+	 */
 	atomically<T>(change: () => T): T {
 		const before = [...this.chains].map(([name, chain]): [string, Chain] => [
 			name,
@@ -76,7 +79,7 @@ export class Table implements RuleContext {
 		}
 	}
 
-	/** Changes whenever a rule or a policy does. */
+	/** A string that changes whenever a rule or policy changes. */
 	get fingerprint(): string {
 		return JSON.stringify(
 			[...this.chains].map(([name, { policy, rules }]) => [name, policy?.target, rules.map(ruleText)])

@@ -4,12 +4,15 @@ import { restore } from './save-restore.ts';
 import type { Table } from './table.ts';
 import { DIRECTIONS, UfwFiles } from './ufw-files.ts';
 
-/** The chains that the kernel's own jump to. They stay, empty, when ufw stops. */
+/** The ufw chains that the built-in chains jump to. Stopping ufw flushes them but doesn't delete them. */
 const STAGES = ['before-logging', 'before', 'after', 'after-logging', 'reject', 'track'];
 
 export const isActive = ({ chains }: Table): boolean => chains.has('ufw-user-input');
 
-/** Loads ufw's files. Its chains come after what's already there, and so after Docker's. @throws Refusal */
+/**
+ * Loads ufw's rule files. ufw's chains are appended, so Docker's existing rules take precedence.
+ * @throws FirewallError
+ */
 export function startUfw(table: Table): void {
 	const files = new UfwFiles(table.machine.files);
 	table.atomically(() => {
@@ -29,7 +32,7 @@ export function startUfw(table: Table): void {
 	});
 }
 
-/** @throws Refusal */
+/** @throws FirewallError if the rules file is invalid */
 export function loadRules(table: Table, stage: string): void {
 	const path = `/etc/ufw/${stage}.rules`;
 	try {

@@ -2,7 +2,7 @@ import type { Files } from '../../sim/files.ts';
 import { iptablesLines, readUfwRule, ufwCommand, type UfwRule } from './ufw-rule.ts';
 
 export const DIRECTIONS = ['input', 'output', 'forward'] as const;
-/** In the order in which `ufw reset` names them. */
+/** ufw's rule files, in the order that `ufw reset` lists them. */
 export const RULE_FILES = ['user', 'before', 'after', 'user6', 'before6', 'after6'].map(
 	(name) => `/etc/ufw/${name}.rules`
 );
@@ -17,7 +17,7 @@ const BEFORE = [
 	'-A ufw-before-forward -p icmp --icmp-type echo-request -j ACCEPT'
 ];
 
-/** @param prefix of its three chains */
+/** @param prefix the name prefix of the file's input, output and forward chains */
 function rulesFile(prefix: string, lines: readonly string[]): string {
 	return [
 		'*filter',
@@ -29,11 +29,11 @@ function rulesFile(prefix: string, lines: readonly string[]): string {
 	].join('\n');
 }
 
-/** All that ufw remembers is in /etc. */
+/** Reads and writes ufw's settings and rules, which are all stored in /etc. */
 export class UfwFiles {
 	constructor(private readonly files: Files) {}
 
-	/** Writes the files that are missing. */
+	/** Creates any missing configuration files with their default contents. */
 	install(): void {
 		const texts = new Map([
 			[CONFIG, 'ENABLED=no\nLOGLEVEL=low\n'],
@@ -66,7 +66,7 @@ export class UfwFiles {
 		);
 	}
 
-	/** ACCEPT, DROP or REJECT */
+	/** Returns the default policy for a direction: ACCEPT, DROP or REJECT. */
 	policy(direction: string): string {
 		return this.setting(`DEFAULT_${direction.toUpperCase()}_POLICY`).toUpperCase();
 	}

@@ -2,14 +2,14 @@ import { parsePort } from '../../formats/port-names.ts';
 import { readNetwork } from './modules.ts';
 import { Refusal, ufwError, unsimulated } from './refusal.ts';
 
-/** '' means any. */
+/** The source or destination of a ufw rule. An empty string matches any address or port. */
 export interface UfwEnd {
 	address: string;
 	port: string;
 }
 
 export interface UfwRule {
-	/** allow, deny, reject or limit */
+	/** One of 'allow', 'deny', 'reject' or 'limit'. */
 	action: string;
 	chain: 'input' | 'output' | 'forward';
 	in: string;
@@ -17,12 +17,12 @@ export interface UfwRule {
 	protocol: string;
 	from: UfwEnd;
 	to: UfwEnd;
-	/** The profile that the port comes from. */
+	/** Name of the application profile that defines the port, or '' if there is none. */
 	app: string;
 	comment: string;
 }
 
-/** Profiles, with their TCP ports. */
+/** Maps ufw's application profiles to their TCP ports. */
 export const APPS: ReadonlyMap<string, string> = new Map([
 	['OpenSSH', '22'],
 	['SSH', '22'],
@@ -30,7 +30,7 @@ export const APPS: ReadonlyMap<string, string> = new Map([
 	['WWW Full', '80,443'],
 	['WWW Secure', '443']
 ]);
-/** Names that /etc/services doesn't just have for TCP. */
+/** Protocols of the services in /etc/services that aren't TCP-only. '' means both TCP and UDP. */
 const PROTOCOL_OF: ReadonlyMap<string, string> = new Map([
 	...['domain', 'https', 'nfs', 'sunrpc'].map((name) => [name, ''] as const),
 	['ntp', 'udp']
@@ -42,7 +42,10 @@ Commands: enable, disable, reload, reset, default, logging, allow, deny, reject,
 
 export const invalidSyntax = (): Refusal => ufwError(`Invalid syntax\n\n${USAGE}`);
 
-/** `allow 80/tcp`, `route deny in on eth0 from 10.0.0.0/8 to any port 22 proto tcp` @throws Refusal */
+/**
+ * Parses a ufw rule, such as `allow 80/tcp` or `route deny in on eth0 from 10.0.0.0/8`.
+ * @throws FirewallError
+ */
 export function readUfwRule(args: readonly string[]): UfwRule {
 	const words = [...args];
 	const isRoute = words[0] === 'route' && Boolean(words.shift());
@@ -132,7 +135,7 @@ function readAddress(text: string, what: string): string {
 	}
 }
 
-/** The shortest command that makes it, without "ufw". */
+/** Formats a rule as the shortest ufw arguments that would create it. */
 export function ufwCommand(rule: UfwRule): string {
 	const { action, chain, protocol, from, to, comment } = rule;
 	const app = rule.app.includes(' ') ? `'${rule.app}'` : rule.app;
@@ -155,7 +158,7 @@ export function ufwCommand(rule: UfwRule): string {
 		.join(' ');
 }
 
-/** What it adds to ufw's chain. */
+/** Translates a ufw rule into iptables rule specifications. */
 export function iptablesLines(rule: UfwRule): string[] {
 	const { action, from, to, app } = rule;
 	const port = (option: string, ports: string): string =>

@@ -8,14 +8,17 @@ export const POLICIES: ReadonlyMap<string, string> = new Map([
 ]);
 export const DIRECTION_WORDS = { input: 'incoming', output: 'outgoing', forward: 'routed' } as const;
 
-/** In the order of their numbers. */
+/** Returns all rules in the order of `ufw status numbered`: IPv4 first, then IPv6. */
 export function numberedRules(files: UfwFiles): { rule: UfwRule; isV6: boolean }[] {
 	return [false, true].flatMap((isV6) => files.rules(isV6).map((rule) => ({ rule, isV6 })));
 }
 
 const columns = (to: string, action: string, from: string): string => `${to.padEnd(26)} ${action.padEnd(12)}${from}`;
 
-/** `ufw status` of an active firewall. @param style 'verbose', 'numbered' or '' */
+/**
+ * Returns the output of `ufw status` for an active firewall.
+ * @param style 'verbose', 'numbered' or ''
+ */
 export function ufwStatus(files: UfwFiles, style: string): string[] {
 	const lines = ['Status: active'];
 	if (style === 'verbose') {

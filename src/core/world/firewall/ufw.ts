@@ -6,10 +6,10 @@ import { APPS, invalidSyntax, readUfwRule, ufwCommand, USAGE, type UfwRule } fro
 import { DIRECTION_WORDS, numberedRules, POLICIES, ufwStatus } from './ufw-status.ts';
 
 const PROCEED = 'Proceed with operation (y|n)? ';
-/** Each makes up to six rules of iptables. */
+/** Maximum number of ufw rules. Each ufw rule expands to up to six iptables rules. */
 const UFW_RULES_MAX = 150;
 
-/** ufw 0.36.2. Its methods return the lines that it prints, or throw a Refusal. */
+/** Implements ufw 0.36.2. Commands return their output lines, or throw a FirewallError. */
 export class Ufw {
 	private readonly files: UfwFiles;
 
@@ -18,7 +18,7 @@ export class Ufw {
 		this.files.install();
 	}
 
-	/** What it asks first, without --force. */
+	/** Returns the confirmation prompt for a command, or undefined if it needs no confirmation. */
 	question([verb, what = '']: readonly string[], isOverSsh: boolean): string | undefined {
 		if (verb === 'enable' && isOverSsh) return `Command may disrupt existing ssh connections. ${PROCEED}`;
 		if (verb === 'reset')
@@ -135,7 +135,7 @@ export class Ufw {
 		];
 	}
 
-	/** @param later the rules that it's inserted before */
+	/** @param later for `insert`, the existing rules that must come after the new rule */
 	private editList(edit: string, rule: UfwRule, isV6: boolean, later: readonly UfwRule[] | undefined): string {
 		const rules = this.files.rules(isV6);
 		const subject = (one: UfwRule): string => ufwCommand({ ...one, action: '', comment: '' });
