@@ -25,7 +25,7 @@ export const touch = gnuProgram(
 					if (options.has('c')) continue;
 					sys.machine.files.open(path, { create: true });
 				}
-				// -a alone is about the time of the last access, which files don't have here.
+				// -a alone only changes the access time, which isn't simulated.
 				if (!options.has('a') || options.has('m')) sys.machine.files.touch(path, ms);
 			} catch (error) {
 				if (!(error instanceof FileError)) throw error;

@@ -93,7 +93,9 @@ const ESCAPES: Readonly<Record<string, string>> = {
 	v: '\v'
 };
 
-/** a-z, [:digit:], [x*] (as often as the other set is long), \n, \012. */
+/**
+ * Expands a `tr` set into its characters, handling ranges, classes and escapes. `[x*]` repeats x up to `otherLength`.
+ */
 function expandSet(text: string, otherLength = 0): string[] {
 	const out: string[] = [];
 	const plain: boolean[] = [];

@@ -7,10 +7,10 @@ import type { Sys } from '../../sim/sys.ts';
 import type { Certificate, Distrust } from '../../formats/tls.ts';
 import { openInput } from './input.ts';
 
-/** Only has what people have added: everybody trusts the simulated internet's authority (formats/tls.ts). */
+/** The system CA bundle. It only holds CAs added by the user, because the simulated internet's CA is always trusted. */
 export const SYSTEM_BUNDLE = '/etc/ssl/certs/ca-certificates.crt';
 
-/** The authorities in a file; none if it can't be read. */
+/** Returns the CA certificates in a file, or an empty list if it can't be read. */
 export function* authoritiesIn(sys: Sys, path: string): Process<Certificate[]> {
 	try {
 		return readCertificates(yield* readAll(openInput(sys, path)));
@@ -20,7 +20,7 @@ export function* authoritiesIn(sys: Sys, path: string): Process<Certificate[]> {
 	}
 }
 
-/** OpenSSL's numbers and words, and the alert that it sends to the server. */
+/** OpenSSL's error code, message and TLS alert for each kind of verification failure. */
 export const VERIFY_ERRORS: Readonly<Record<Distrust, { code: number; text: string; alert: string }>> = {
 	'not yet valid': { code: 9, text: 'certificate is not yet valid', alert: 'bad certificate (554)' },
 	expired: { code: 10, text: 'certificate has expired', alert: 'certificate expired (557)' },
@@ -29,7 +29,7 @@ export const VERIFY_ERRORS: Readonly<Record<Distrust, { code: number; text: stri
 	'unknown issuer': { code: 20, text: 'unable to get local issuer certificate', alert: 'unknown CA (560)' }
 };
 
-/** 'Dec  3 19:18:23 2026 GMT' */
+/** Formats a time like OpenSSL, for example 'Dec 13 19:18:23 2026 GMT'. */
 export function opensslDate(ms: number): string {
 	const at = new Date(ms);
 	const time = at.toISOString().slice(11, 19);

@@ -4,7 +4,7 @@ import { Pipe } from '../../sim/stream.ts';
 import type { Sys } from '../../sim/sys.ts';
 import type { Destination } from './resolve.ts';
 
-/** A connected UDP socket: each write is a packet, and the other end never hears that it's closed. */
+/** Creates a connected UDP socket. Each write sends one packet, and closing it doesn't notify the peer. */
 export function udpSocket(incoming: Pipe, remote: string, send: (text: string) => void): Connection {
 	return {
 		local: '',
@@ -13,14 +13,14 @@ export function udpSocket(incoming: Pipe, remote: string, send: (text: string) =
 		poll: () => incoming.reader.poll(),
 		*write(text): Process<void> {
 			send(text);
-			// A flood has to cost time.
+			// Advance virtual time, so that an endless sender can't stall the simulation.
 			yield* sleep(1);
 		},
 		close() {}
 	};
 }
 
-/** Its input ends when a packet is answered with "port unreachable". */
+/** Opens a UDP socket to a destination. Reads return end-of-file after a "port unreachable" reply. */
 export function openUdp(
 	{ machine: { net, hostname } }: Pick<Sys, 'machine'>,
 	to: Destination,

@@ -1,20 +1,20 @@
 export interface Url {
-	/** As written, with what was left out. */
+	/** The normalised URL, with the default scheme and path filled in. */
 	text: string;
 	scheme: string;
 	host: string;
 	port: number;
-	/** 'http://10.0.0.1:8080' */
+	/** The scheme, host and port, such as 'http://10.0.0.1:8080'. */
 	origin: string;
-	/** Path and query, at least '/'. */
+	/** The path and query. Always starts with '/'. */
 	path: string;
-	/** What goes into the Host header. */
+	/** The value for the Host header, which omits a default port. */
 	hostHeader: string;
-	/** 'name:password', if it has them. */
+	/** The URL's credentials as 'name:password', if present. */
 	user?: string;
 }
 
-/** 'pi6', 'http://10.0.0.1:8080/x?y' …; undefined when it is none. Fragments are cut off. */
+/** Parses a URL, defaulting to http and dropping any fragment. Returns undefined if it is invalid. */
 export function parseUrl(text: string): Url | undefined {
 	const match = /^(?:([A-Za-z][A-Za-z0-9+.-]*):\/\/)?(?:[^@/?#]*@)?([^:/?#\s]+)(?::(\d*))?([/?][^#\s]*)?(?:#.*)?$/.exec(
 		text
@@ -43,7 +43,7 @@ export function parseUrl(text: string): Url | undefined {
 	};
 }
 
-/** Where a Location header or a link on a page leads. */
+/** Resolves a link or Location header against the URL `from`. */
 export function followed(from: Url, to: string): Url | undefined {
 	if (/^[a-z][a-z0-9+.-]*:/i.test(to)) return parseUrl(to);
 	if (to.startsWith('//')) return parseUrl(`${from.scheme}:${to}`);

@@ -3,11 +3,11 @@ import type { Program, Sys } from '../../../sim/sys.ts';
 import { Failure, gnuProgram, type Cli } from '../options.ts';
 import type { Options } from '../../../formats/getopt.ts';
 
-/** What a Dockerfile asks of adduser or useradd. */
+/** The settings of a user created by adduser or useradd. */
 interface NewUser {
 	name: string;
 	uid: string | undefined;
-	/** Its name or number. Without it, the user gets a group of their own. */
+	/** Name or ID of the primary group. If undefined, a group named after the user is created. */
 	group: string | undefined;
 	moreGroups?: string | undefined;
 	home: string;
@@ -17,14 +17,14 @@ interface NewUser {
 	isSystem: boolean;
 }
 
-/** How one family of these programs words its errors, each with its exit code. */
+/** The errors and defaults of one implementation: BusyBox, Debian's adduser, or shadow's useradd. */
 interface Words {
 	userExists(name: string): Failure;
 	groupExists(name: string): Failure;
 	idExists(kind: 'uid' | 'gid', id: string): Failure;
 	noGroup(name: string): Failure;
 	notRoot: Failure;
-	/** The first number of a system account, and the step to the next. */
+	/** The first ID to try for a system account, and the direction in which to search for a free ID. */
 	system: readonly [first: number, step: 1 | -1];
 }
 
@@ -53,7 +53,7 @@ const SHADOW: Words = {
 	system: [999, -1]
 };
 
-/** /etc/passwd and /etc/group. Nobody logs in here, so there are no passwords. */
+/** Edits /etc/passwd and /etc/group. Passwords aren't simulated. */
 class Accounts {
 	private readonly files: Files;
 
@@ -77,7 +77,7 @@ class Accounts {
 		this.files.chown(home, { uid: Number(uid), gid: Number(gid) });
 	}
 
-	/** @returns its number */
+	/** Creates a group and returns its GID. */
 	addGroup(name: string, wanted: string | undefined, isSystem: boolean): string {
 		if (this.rows('group').some(([other]) => other === name)) throw this.words.groupExists(name);
 		const gid = this.newId('group', wanted, isSystem);
@@ -134,7 +134,7 @@ function accountProgram(
 	});
 }
 
-/** Both have the same long options, except for --group, which only Debian's has. */
+/** Creates BusyBox's or Debian's `adduser`. They share an option table, although only Debian's really has `--group`. */
 export function adduser(isBusybox: boolean): Program {
 	const long = {
 		home: 'h',

@@ -26,7 +26,7 @@ export const base64 = gnuProgram(
 		const text = textOf(yield* readBytes(input)).replace(isLenient ? /[^A-Za-z\d+/=]/g : /\n/g, '');
 		let end = 0;
 		while (/^[A-Za-z\d+/]{2}(==|[A-Za-z\d+/][A-Za-z\d+/=])$/.test(text.slice(end, end + 4))) end += 4;
-		// It writes what it can make of the rest.
+		// Like the real base64, decode as much as possible before reporting invalid input.
 		const valid = text.slice(0, end) + /^[A-Za-z\d+/]{0,3}/.exec(text.slice(end))![0];
 		yield* sys.stdout.write(textOf(valid.split(/=+/).flatMap(bytesFromBase64)));
 		if (end < text.length) throw new Failure(sys.machine.hasBusybox ? 'truncated input' : 'invalid input', 1);
@@ -34,7 +34,7 @@ export const base64 = gnuProgram(
 	}
 );
 
-/** Piece by piece, because `base64 /dev/urandom | head` has to end. */
+/** Encodes the input chunk by chunk, so that `base64 /dev/urandom | head` terminates. */
 function* encode(sys: Sys, input: ReadEnd, width: number): Process<number> {
 	let bytes: number[] = [];
 	let line = '';

@@ -3,10 +3,13 @@ import { work, type Process } from '../../../sim/process.ts';
 import { readAll, type ReadEnd } from '../../../sim/stream.ts';
 import { bytesOf, splitBytes } from '../../../sim/utf8.ts';
 
-/** What a byte takes as an element of an array, with what's made of it. */
+/** Memory charged for each byte that is held in a number array. */
 const BYTE_SIZE = 8;
 
-/** Everything that's left to read. @throws LimitError */
+/**
+ * Reads all remaining input as bytes.
+ * @throws LimitError if it exceeds the memory limit.
+ */
 export function* readBytes(from: ReadEnd): Process<number[]> {
 	const text = yield* readAll(from);
 	needMemory(text.length * BYTE_SIZE);
@@ -14,7 +17,10 @@ export function* readBytes(from: ReadEnd): Process<number[]> {
 	return bytesOf(text);
 }
 
-/** At most so many bytes, also of an input without end. @throws LimitError */
+/**
+ * Reads up to `count` bytes, so it also works on endless input.
+ * @throws LimitError if they exceed the memory limit.
+ */
 export function* readSomeBytes(from: ReadEnd, count: number): Process<number[]> {
 	let text = '';
 	while (text.length < count) {
@@ -27,14 +33,14 @@ export function* readSomeBytes(from: ReadEnd, count: number): Process<number[]> 
 	return bytesOf(text.slice(0, count));
 }
 
-/** In lines of that width, each with its newline. */
+/** Breaks text into newline-terminated lines of `width` characters. */
 export function wrapped(text: string, width: number): string {
 	let lines = '';
 	for (let at = 0; at < text.length; at += width) lines += `${text.slice(at, at + width)}\n`;
 	return lines;
 }
 
-/** '4k', '1M', '2MB' → bytes; undefined if it's no size. */
+/** Parses a size such as '4k' or '2MB' into bytes. Returns undefined if it is invalid. */
 export function parseSize(text: string): number | undefined {
 	const [, digits, unit = '', base] = /^(\d+)(?:([cwbkKMGT])(iB|B)?)?$/.exec(text) ?? [];
 	if (digits === undefined) return undefined;

@@ -22,7 +22,7 @@ export function* digestOf(name: HashName, input: ReadEnd): Process<number[]> {
 	return [...hash.digest()];
 }
 
-/** md5sum and its relatives. */
+/** Creates a checksum program such as md5sum or sha256sum. */
 export function checksumProgram(hash: HashName): Program {
 	return gnuProgram(
 		{

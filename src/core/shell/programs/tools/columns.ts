@@ -1,4 +1,7 @@
-/** Lines of cells, with one blank between the columns. @param isRight which columns are aligned to the right */
+/**
+ * Formats rows as a table, with one space between columns.
+ * @param isRight Returns true for right-aligned columns.
+ */
 export function columns(
 	rows: readonly (readonly string[])[],
 	isRight: (column: number) => boolean,

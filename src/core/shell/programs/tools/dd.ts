@@ -8,7 +8,7 @@ import { Failure, plainProgram } from '../options.ts';
 import { parseSize } from './bytes.ts';
 
 const TRY = "\nTry 'dd --help' for more information.";
-/** Settings that only say how carefully or how fast. */
+/** Operands that we can safely ignore, because they only affect buffering and syncing. */
 const HARMLESS = /^(conv=(fsync|fdatasync)|iflag=(fullblock|direct)|oflag=(direct|d?sync))$/;
 
 export const dd = plainProgram('dd', function* (sys) {

@@ -9,10 +9,10 @@ import { openUdp } from '../udp.ts';
 
 const KERNEL_CONNECT_MS = 130_000;
 
-/** What has failed, and why; then why the path can't be opened. */
+/** The parts of bash's two error lines for a socket path: `what: why`, followed by `path: error`. */
 export type SocketFailure = [what: string, why: string, error: string];
 
-/** bash's /dev/tcp/HOST/PORT and /dev/udp/HOST/PORT. */
+/** Opens bash's special paths /dev/tcp/HOST/PORT and /dev/udp/HOST/PORT. */
 export function* openSocketPath(shell: Pick<Sys, 'machine'>, path: string): Process<OpenFile | SocketFailure> {
 	const [, , protocol, host = '', ...rest] = path.split('/');
 	const port = parsePort(rest.join('/'));

@@ -9,7 +9,7 @@ import { Failure, gnuProgram } from '../options.ts';
 import type { Options } from '../../../formats/getopt.ts';
 import { readBytes } from './bytes.ts';
 
-/** GNU diff. Where there are several shortest ways from one file to the other, it may choose another one. */
+/** Imitates GNU diff. If there are several minimal diffs, ours may differ from GNU's. */
 export const diff = gnuProgram(
 	{
 		name: 'diff',

@@ -4,7 +4,7 @@ import { Failure, gnuProgram } from '../options.ts';
 
 const REFERENCE = /\$(?:([A-Za-z_]\w*)|\{([A-Za-z_]\w*)\})/g;
 
-/** GNU gettext's. It knows $NAME and ${NAME}, and leaves ${NAME:-default} as it is. */
+/** Imitates GNU envsubst. It replaces `$NAME` and `${NAME}`, but leaves `${NAME:-default}` unchanged. */
 export const envsubst = gnuProgram(
 	{ name: 'envsubst', short: 'v', long: { variables: 'v' }, help: 'Usage: envsubst [OPTION] [SHELL-FORMAT]' },
 	function* (sys, options) {

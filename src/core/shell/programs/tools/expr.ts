@@ -3,7 +3,7 @@ import { regexIfValid } from '../../../formats/regex/regex.ts';
 import { posixRegex } from '../../posix-regex.ts';
 import { Failure, plainProgram } from '../options.ts';
 
-/** From the weakest to the strongest. */
+/** The binary operators, from lowest to highest precedence. */
 const LEVELS = [['|'], ['&'], ['<', '<=', '=', '==', '!=', '>=', '>'], ['+', '-'], ['*', '/', '%'], [':']];
 
 export const expr = plainProgram('expr', function* (sys) {

@@ -24,7 +24,7 @@ const SIZE_UNITS: Readonly<Record<string, number>> = {
 const UNSIMULATED =
 	/^-([HLP]|[ac](min|time|newer)|execdir|f(ls|print\w*|ollow|stype)|i?(regex|lname)|inum|links|ls|newer\w\w|no(user|group|leaf)|ok(dir)?|regextype|samefile|used|xtype|daystart|mount|xdev|group)$/;
 
-/** GNU find. It lists a directory in the order of the names, where a real one has the order of the disk. */
+/** Imitates GNU find, except that it visits directory entries in name order rather than disk order. */
 export const find = plainProgram('find', function* (sys) {
 	const args = sys.argv.slice(1);
 	const first = args.findIndex((arg) => /^(-.|[(!]$)/.test(arg));
@@ -40,7 +40,7 @@ class Search {
 	private isPruned = false;
 	private isOver = false;
 	private readonly depth = { least: 0, most: Infinity };
-	/** The commands of `-exec … +`, which run in the end. */
+	/** The commands of `-exec … +` with their collected paths. They run after the search. */
 	private readonly batches: { command: string[]; paths: string[] }[] = [];
 
 	constructor(
@@ -127,7 +127,7 @@ class Search {
 		return value;
 	}
 
-	/** +3 is more than 3, and -3 less. */
+	/** Parses a numeric argument, where `+3` means more than 3 and `-3` means less than 3. */
 	private amount(word: string): { compare(number: number): boolean; sign: string; limit: number; unit: string } {
 		const value = this.argument(word);
 		const [, sign = '', digits, unit = ''] = /^([-+]?)(\d+)([bcwkMG]?)$/.exec(value) ?? [];
@@ -276,7 +276,7 @@ function is(condition: (entry: Entry) => boolean): Test {
 	};
 }
 
-/** Tries the tests until one has this result. */
+/** Combines tests, stopping at the first that returns `result`. Pass true for OR, and false for AND. */
 function until(result: boolean, tests: readonly Test[]): Test {
 	return function* (entry) {
 		for (const test of tests) if ((yield* test(entry)) === result) return result;

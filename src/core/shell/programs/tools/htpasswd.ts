@@ -13,7 +13,7 @@ const USAGE = `Usage:
 	htpasswd -n[imB25dps] [-C cost] [-r rounds] username
 	htpasswd -nb[mB25dps] [-C cost] [-r rounds] username password`;
 
-/** Apache 2.4's. */
+/** Imitates `htpasswd` of Apache 2.4. */
 export const htpasswd = gnuProgram(
 	{
 		name: 'htpasswd',

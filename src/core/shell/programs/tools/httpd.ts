@@ -39,7 +39,7 @@ interface Request {
 	body: string;
 }
 
-/** Busybox 1.35's web server: files, and scripts in cgi-bin. */
+/** Imitates the web server of BusyBox 1.35, which serves files and runs scripts in cgi-bin. */
 export const httpd = gnuProgram(
 	{
 		name: 'httpd',
@@ -62,7 +62,7 @@ export const httpd = gnuProgram(
 			new Exchange(sys, options, home, connection).run()
 		);
 		if (typeof close === 'string') throw new Failure(`bind: ${close}`, 1);
-		// Without -f it stays behind as a daemon, until the container ends.
+		// Without -f, httpd daemonises: the command returns, but the port stays open until the container stops.
 		if (!options.has('f')) return 0;
 		(yield* self()).onExit(close);
 		for (;;) yield* park(new WaitQueue());
@@ -136,7 +136,7 @@ class Exchange {
 		return 0;
 	}
 
-	/** CGI (RFC 3875). The script writes its own headers. */
+	/** Runs a CGI script (RFC 3875), whose output includes the response headers. */
 	private *runScript(request: Request, script: string, rest: string, query: string): Process<number> {
 		const { sys, home, connection } = this;
 		if (!sys.machine.files.may(home + script, 'execute')) return yield* this.answer(404);
@@ -172,13 +172,13 @@ class Exchange {
 	}
 }
 
-/** @returns undefined if the client goes away first */
+/** Reads an HTTP request. Returns undefined if the client disconnects before it is complete. */
 function* readRequest(connection: Connection): Process<Request | undefined> {
 	const reader = new MessageReader(connection);
 	const head = yield* reader.head();
 	if (!head) return undefined;
 	const [method = '', target = '', version = ''] = head.first.split(' ');
-	// Busybox doesn't decode chunks.
+	// Only use Content-Length, because BusyBox doesn't support chunked request bodies.
 	const length = head.headers.filter(([name]) => name.toLowerCase() === 'content-length');
 	const { text: body, isWhole } = yield* reader.body(length, 'request');
 	return isWhole ? { method, target, version, headers: head.headers, body } : undefined;

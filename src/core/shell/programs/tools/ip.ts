@@ -33,15 +33,18 @@ const OTHER_OBJECTS = [
 
 interface Style {
 	isBusybox: boolean;
-	/** -br */
+	/** True for the tabular output of `-brief`. */
 	isBrief: boolean;
-	/** -o */
+	/** True to print each record on one line (`-o`). */
 	isOneLine: boolean;
-	/** -4 */
+	/** True to show only IPv4 addresses (`-4`). */
 	isInetOnly: boolean;
 }
 
-/** iproute2 6.1, or busybox's in an image that has it. It only knows IPv4, and only changes a card's MTU. */
+/**
+ * Creates the `ip` command of iproute2 6.1 or BusyBox. It only supports IPv4, and the only setting it can change is the
+ * MTU.
+ */
 export function ipProgram(isBusybox: boolean): Program {
 	return plainProgram('ip', function* (sys) {
 		const words = sys.argv.slice(1);
@@ -106,7 +109,7 @@ export function ipProgram(isBusybox: boolean): Program {
 	});
 }
 
-/** The filter of `ip address show to 10.0.0.0/24`. */
+/** Returns a filter for interfaces within a CIDR range, as in `ip address show to 10.0.0.0/24`. */
 function addressFilter(range: string): (link: NetworkInterface) => boolean {
 	const [start = '', length = '32'] = range.split(/\/(.*)/);
 	const first = [...start.split('.'), '0', '0', '0'].slice(0, 4).join('.');
@@ -115,7 +118,7 @@ function addressFilter(range: string): (link: NetworkInterface) => boolean {
 	return ({ address }) => matches(`${first}/${length}`, address);
 }
 
-/** `dev eth1 mtu 1400`, in any order. */
+/** Implements `ip link set dev eth1 mtu 1400`. Returns an error message and exit code, or undefined on success. */
 function setMtu(
 	sys: Sys,
 	words: readonly string[],
@@ -176,7 +179,10 @@ function routes(all: readonly NetworkInterface[], isBusybox: boolean): string[] 
 	return [...(way ? [`default via ${way.gateway} dev ${way.name} \n`] : []), ...direct];
 }
 
-/** `ip route get 1` means 1.0.0.0, and is how scripts find a machine's address. */
+/**
+ * Implements `ip route get`. Short addresses are padded with zeros, because scripts use `ip route get 1` to find the
+ * machine's address.
+ */
 function routeTo(given: string, all: readonly NetworkInterface[], isBusybox: boolean): string | undefined {
 	const to = [...given.split('.'), '0', '0', '0'].slice(0, 4).join('.');
 	if (!isIpAddress(to)) throw new Failure(`any valid prefix is expected rather than "${given}".`, 1);

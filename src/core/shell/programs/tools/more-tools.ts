@@ -25,7 +25,7 @@ export { openSocketPath } from './dev-tcp.ts';
 export { reachDocker } from './ssh/client.ts';
 export { serveSsh } from './ssh/server.ts';
 
-/** The code for each name in table.ts. */
+/** The implementations of the programs in table.ts's TOOL_NAMES. */
 export const TOOLS: ToolTable = {
 	usual: {
 		base64,

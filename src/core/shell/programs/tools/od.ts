@@ -4,12 +4,12 @@ import { openOperand, readFiles } from '../input.ts';
 import { Failure, gnuProgram } from '../options.ts';
 import { parseSize, readSomeBytes } from './bytes.ts';
 
-/** Programs that show bytes: od, xxd and hexdump. */
+/** An output format of od, as selected with -t. */
 interface Format {
 	size: number;
 	width: number;
 	show(bytes: readonly number[]): string;
-	/** With the characters at the end of the line. */
+	/** True to append the printable characters to each line (the `z` suffix). */
 	hasText: boolean;
 }
 
@@ -59,7 +59,7 @@ export const od = gnuProgram(
 		const input = openOperand(sys, options.operands[0] ?? '-');
 		const bytes = yield* readSomeBytes(input, skip + sizeOption(options.value('N'), Infinity));
 		const perLine = sizeOption(options.value('w') === '' ? '32' : options.value('w'), 16) || 16;
-		// The formats are lined up with each other.
+		// Use the same width per byte for all formats, so that their columns line up.
 		const perByte = Math.max(...formats.map(({ size, width }) => (width + 1) / size));
 		for (const [at, row] of rowsOf(bytes, skip, perLine, !options.has('v'))) {
 			if (!row) yield* sys.stdout.write('*\n');
@@ -120,7 +120,9 @@ export const hexdump = gnuProgram(
 	}
 );
 
-/** Each row with its offset. Without a row, it stands for several that are like the one before. */
+/**
+ * Yields each row with its offset. If `squeezes` is set, a run of repeated rows is yielded as a single undefined row.
+ */
 function* rowsOf(
 	bytes: readonly number[],
 	from: number,

@@ -3,7 +3,7 @@ import type { Process } from '../../../sim/process.ts';
 import type { Sys } from '../../../sim/sys.ts';
 import { LineReader } from '../input.ts';
 
-/** One line of the standard input; undefined at the end. */
+/** Prints a prompt and reads a line from stdin. Returns undefined at the end of the input. */
 export function* askLine(sys: Sys, prompt: string): Process<string | undefined> {
 	yield* sys.stderr.write(prompt);
 	const lines = readers.get(sys) ?? new LineReader(sys.stdin);
@@ -11,7 +11,7 @@ export function* askLine(sys: Sys, prompt: string): Process<string | undefined> 
 	return (yield* lines.next())?.replace(/\r?\n$/, '');
 }
 
-/** A pipe brings the answers to several questions at once. */
+/** Each process reuses one reader, because a single chunk from a pipe can hold the answers to several prompts. */
 const readers = new WeakMap<Sys, LineReader>();
 
 export function* askPassword(sys: Sys, prompt: string): Process<string> {

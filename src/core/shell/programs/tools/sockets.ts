@@ -5,10 +5,10 @@ import { kernelOf } from '../kernel.ts';
 import type { Options } from '../../../formats/getopt.ts';
 import { nameOfPort } from '../../../formats/port-names.ts';
 
-/** Which ports are open: ss and netstat. */
+/** The long options that ss and netstat share. */
 const LONG = { tcp: 't', udp: 'u', listening: 'l', all: 'a', numeric: 'n' };
 
-/** iproute2 6.1 */
+/** Imitates `ss` of iproute2 6.1. */
 export const ss = gnuProgram(
 	{
 		name: 'ss',
@@ -47,7 +47,7 @@ export const ss = gnuProgram(
 	}
 );
 
-/** net-tools 2.10, and busybox's. */
+/** Imitates `netstat` of net-tools 2.10 and of BusyBox. */
 export const netstat = gnuProgram(
 	{
 		name: 'netstat',
@@ -85,7 +85,7 @@ export const netstat = gnuProgram(
 	}
 );
 
-/** Those of IPv4 first. */
+/** Returns the listening sockets that match the options, with IPv4 sockets first. */
 function* chosen(sys: Sys, options: Options): Process<Socket[]> {
 	if (!options.has('l'))
 		sys.machine.sim.notes.tell(

@@ -9,7 +9,7 @@ import { columns } from './columns.ts';
 import { kernelOf } from '../kernel.ts';
 import { walk } from './walk.ts';
 
-/** How much room there is: df, du and free. */
+/** The filesystem's block size in bytes. */
 const BLOCK = 4096;
 
 export const df = gnuProgram(
@@ -90,7 +90,7 @@ export const du = gnuProgram(
 		const show = (bytes: number, path: string): Process<void> =>
 			sys.stdout.write(`${sized(bytes, options)}\t${path}\n`);
 		let code = 0;
-		/** The grand total, and those of the directories that are open. */
+		/** A stack of sizes: the grand total, followed by a subtotal for each entry being visited. */
 		const sums = [0];
 		for (const start of options.operands.length > 0 ? options.operands : ['.']) {
 			yield* walk(sys, start, {
@@ -129,7 +129,7 @@ export const free = gnuProgram(
 		help: 'Usage: free [options]'
 	},
 	function* (sys, options) {
-		// A container sees the machine's memory, not its own limit.
+		// As on real Linux, `free` in a container shows the machine's memory rather than the container's limit.
 		const { size, used } = kernelOf(sys).memory();
 		const shown = (bytes: number): string => {
 			if (!options.has('h')) return String(Math.floor(bytes / 1024 ** 'bkmg'.indexOf(options.last('bkmg') ?? 'k')));
@@ -152,7 +152,7 @@ function blocks(bytes: number): number {
 	return BLOCK * Math.ceil(bytes / BLOCK);
 }
 
-/** As -h, -b, -k or -m says. GNU rounds up. */
+/** Formats a size in the unit selected by -h, -b, -k or -m, rounding up like GNU. */
 function sized(bytes: number, options: Options): string {
 	const unit = options.last('hbkm') ?? 'k';
 	if (unit !== 'h') return String(Math.ceil(bytes / 1024 ** 'bkm'.indexOf(unit)));

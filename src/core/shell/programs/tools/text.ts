@@ -4,7 +4,6 @@ import { readAll } from '../../../sim/stream.ts';
 import { absolute, eachLine, linesOf, openOperand, readFiles } from '../input.ts';
 import { Failure, gnuProgram } from '../options.ts';
 
-/** Small programs that rearrange text. */
 export const fold = gnuProgram(
 	{
 		name: 'fold',
@@ -18,7 +17,7 @@ export const fold = gnuProgram(
 		if (!Number.isInteger(width) || width < 1)
 			throw new Failure(`invalid number of columns: ‘${options.value('w')}’`, 1);
 		for (const path of options.operands.length > 0 ? options.operands : ['-']) {
-			// Not by lines: what comes from /dev/urandom through tr has none.
+			// Read chunks rather than lines, because input such as filtered /dev/urandom never contains a newline.
 			const input = openOperand(sys, path);
 			let rest = '';
 			for (let chunk = yield* input.read(); chunk !== undefined; chunk = yield* input.read()) {
@@ -60,7 +59,7 @@ export const paste = gnuProgram(
 		const paths = options.operands.length > 0 ? options.operands : ['-'];
 		const sources: string[][] = [];
 		for (const [i, path] of paths.entries()) {
-			// Several dashes take turns.
+			// All '-' operands share stdin, and take its lines in turn.
 			const same = path === '-' ? paths.indexOf('-') : i;
 			sources.push(same < i ? sources[same]! : linesOf(yield* readAll(openOperand(sys, path))).reverse());
 		}
@@ -110,7 +109,7 @@ export const dos2unix = gnuProgram(
 	},
 	function* (sys, options) {
 		const { files, hasBusybox } = sys.machine;
-		// Busybox's doesn't know about byte order marks.
+		// BusyBox's dos2unix doesn't remove byte order marks.
 		const converted = (text: string): string =>
 			(hasBusybox ? text : text.replace(/^\ufeff/, '')).replaceAll('\r\n', '\n');
 		if (options.operands.length === 0) return yield* eachLine(sys, [], (line) => sys.stdout.write(converted(line)));

@@ -2,7 +2,7 @@ import { sleep } from '../../../sim/process.ts';
 import { Failure, gnuProgram } from '../options.ts';
 import { kernelOf } from '../kernel.ts';
 
-/** Busybox's top. Docker's own examples use it as a program that keeps running. Nothing takes CPU time here. */
+/** Imitates BusyBox's `top`, which Docker's examples use to keep a container running. CPU usage is always zero. */
 export const top = gnuProgram(
 	{ name: 'top', short: 'bn:d:', unsimulated: 'm H', help: 'Usage: top [-b] [-n COUNT] [-d SECONDS]' },
 	function* (sys, options) {

@@ -5,7 +5,7 @@ import { walk } from './walk.ts';
 
 const OWN = '/usr/local/share/ca-certificates';
 
-/** Makes curl and wget trust the authorities that somebody has put into that folder. */
+/** Rebuilds the system CA bundle from /usr/local/share/ca-certificates, so that curl and wget trust those CAs. */
 export const updateCaCertificates = plainProgram('update-ca-certificates', function* (sys) {
 	const { files, hasBusybox } = sys.machine;
 	const before = (yield* authoritiesIn(sys, SYSTEM_BUNDLE)).map(({ pem }) => pem!);

@@ -4,20 +4,20 @@ import type { Sys } from '../../../sim/sys.ts';
 import { absolute } from '../input.ts';
 
 export interface Entry {
-	/** As it's shown: beginning with what was typed. */
+	/** The path for display, which starts with the path that the user typed. */
 	path: string;
 	stat: Stat;
 	depth: number;
 }
 
 interface Walker {
-	/** @returns whether to go into it, if it's a directory */
+	/** Called for each entry before its children. Return false to skip a directory's contents. */
 	enter(entry: Entry): Process<boolean>;
 	leave?(entry: Entry): Process<void>;
 	fail(path: string, error: FileError, isListing: boolean): Process<void>;
 }
 
-/** Visits a file or a whole directory, without following links. */
+/** Walks a directory tree depth-first, without following symlinks. */
 export function* walk(sys: Sys, path: string, walker: Walker, depth = 0): Process<void> {
 	const { files } = sys.machine;
 	const attempt = function* <T>(isListing: boolean, run: () => T): Process<T | undefined> {

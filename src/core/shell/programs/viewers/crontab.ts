@@ -1,6 +1,6 @@
 import { Failure, gnuProgram } from '../options.ts';
 
-/** Shows the jobs that a lesson has given a machine. */
+/** Implements `crontab -l`, which lists the jobs that a lesson has set up. The jobs never run. */
 export const crontab = gnuProgram(
 	{ name: 'crontab', short: 'lu:', unsimulated: 'e r i n', help: 'usage: crontab [-u user] -l' },
 	function* ({ machine, stdout, stderr }, options) {

@@ -5,16 +5,16 @@ import type { Sys } from '../../../../sim/sys.ts';
 import { openInput, openOutput } from '../../input.ts';
 import { Options } from '../../../../formats/getopt.ts';
 
-/** One of openssl's commands. Its options are whole words with one dash. */
+/** An openssl subcommand, such as `req` or `x509`. */
 export interface Command {
-	/** With blanks between them, and a colon after those that take a value. */
+	/** Space-separated option names. A trailing colon marks an option that takes a value. */
 	options: string;
-	/** What the real one has besides. */
+	/** Space-separated options that real openssl has but we don't. */
 	unsimulated?: string;
 	run(sys: Sys, options: Options): Process<number>;
 }
 
-/** Ends openssl with exactly these lines and exit code 1. */
+/** Thrown to make openssl print the message unchanged and exit with code 1. */
 export class OpensslError extends Error {
 	override name = 'OpensslError';
 }
@@ -31,7 +31,10 @@ export function usageError(command: string, problem?: string): OpensslError {
 	);
 }
 
-/** @throws OpensslError */
+/**
+ * Parses a subcommand's arguments.
+ * @throws OpensslError if an option is invalid.
+ */
 export function parseWords(name: string, command: Command, words: readonly string[]): Options {
 	const options = new Options();
 	const known = command.options.split(/\s+/);
@@ -54,7 +57,7 @@ export function parseWords(name: string, command: Command, words: readonly strin
 	return options;
 }
 
-/** @throws OpensslError */
+/** Opens a file for reading, or throws an OpensslError. */
 export function open(sys: Sys, path: string): ReadEnd {
 	try {
 		return openInput(sys, path);
@@ -63,7 +66,10 @@ export function open(sys: Sys, path: string): ReadEnd {
 	}
 }
 
-/** @param what it should have in it, for the message @throws OpensslError */
+/**
+ * Reads and parses a file, or throws an OpensslError.
+ * @param what Describes the expected content in error messages, such as 'private key'.
+ */
 export function* load<T>(
 	sys: Sys,
 	path: string | undefined,
@@ -80,14 +86,17 @@ export function* load<T>(
 		);
 	}
 	const found = parse(text);
-	// Only swarm-node.key has JSON in it (swarm/disk-files.ts).
+	// 'eyJ' is base64-encoded JSON, which identifies our simulated swarm-node.key.
 	if (found === undefined && text.includes('PRIVATE KEY-----\neyJ'))
 		sys.machine.sim.notes.tell("Swarmlab's nodes don't have real keys, so openssl can't read swarm-node.key.");
 	if (found === undefined) throw new OpensslError(`Could not read ${what} from ${path ?? '<stdin>'}`);
 	return found;
 }
 
-/** @param path the standard output if there's none @throws OpensslError */
+/**
+ * Writes text to a file, or to stdout if `path` is undefined.
+ * @throws OpensslError if the file can't be written.
+ */
 export function* save(sys: Sys, path: string | undefined, text: string, mode = 0o644): Process<void> {
 	if (path === undefined || path === '-') return yield* sys.stdout.write(text);
 	try {

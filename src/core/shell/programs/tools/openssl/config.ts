@@ -5,10 +5,10 @@ import { linesOf } from '../../input.ts';
 import { open, OpensslError } from './command.ts';
 
 export type Setting = readonly [name: string, value: string];
-/** By section. What comes before the first one is in 'default'. */
+/** An OpenSSL configuration, keyed by section name. Settings before the first section are under 'default'. */
 export type Config = ReadonlyMap<string, readonly Setting[]>;
 
-/** What matters of Debian's /etc/ssl/openssl.cnf. */
+/** The parts of Debian's /etc/ssl/openssl.cnf that we use. */
 export const SYSTEM_CONFIG: Config = new Map([
 	['req', [['x509_extensions', 'v3_ca']]],
 	[
@@ -28,7 +28,10 @@ export const SYSTEM_CONFIG: Config = new Map([
 	]
 ]);
 
-/** @throws OpensslError */
+/**
+ * Parses an OpenSSL configuration file.
+ * @throws OpensslError if it is unreadable or invalid.
+ */
 export function* readConfig(sys: Sys, path: string): Process<Config> {
 	let section: Setting[] = [];
 	const config = new Map([['default', section]]);

@@ -15,7 +15,6 @@ import type { Options } from '../../../../formats/getopt.ts';
 import { randomBytes } from '../../../../formats/write-key.ts';
 import { notSimulated, open, OpensslError, save, usageError, type Command } from './command.ts';
 
-/** The commands for random bytes, encodings and hashes. */
 export const rand: Command = {
 	options: 'hex base64 out:',
 	unsimulated: 'rand writerand engine',

@@ -19,23 +19,26 @@ import { bytesOf, textOf } from '../../../../sim/utf8.ts';
 import { notSimulated, OpensslError } from './command.ts';
 import type { Config, Setting } from './config.ts';
 
-/** The keys of a certificate that's being made. */
+/** The subject's and issuer's public keys for a new certificate. */
 export interface Keys {
 	subject: PublicKey;
 	issuer: PublicKey;
 }
 
-/** One kind of extension (RFC 5280, 4.2). */
+/** A type of X.509 extension (RFC 5280, 4.2). */
 interface Kind {
 	oid: string;
 	title: string;
-	/** @param items what's between the commas of its setting @returns undefined if they make no sense */
+	/** Encodes the comma-separated items of a setting as DER. Returns undefined if they are invalid. */
 	write(items: readonly string[], keys: Keys): Bytes | undefined;
-	/** @throws DerError */
+	/**
+	 * Formats the extension's value for display.
+	 * @throws DerError if the value is malformed.
+	 */
 	show(value: Element | undefined): string;
 }
 
-/** In the order of their bits. */
+/** The key usage flags and their display names, in bit order. */
 const KEY_USAGES = new Map([
 	['digitalSignature', 'Digital Signature'],
 	['nonRepudiation', 'Non Repudiation'],
@@ -131,7 +134,10 @@ export const EXTENSIONS: Readonly<Record<string, Kind>> = {
 const UNSIMULATED =
 	/^(ns[A-Z]\w+|authorityInfoAccess|certificatePolicies|crlDistributionPoints|issuerAltName|nameConstraints|[\d.]+)$/;
 
-/** @param complaint what it says if one is wrong @throws OpensslError */
+/**
+ * Converts configuration settings to X.509 extensions.
+ * @throws OpensslError with `errorMessage` if a setting is invalid.
+ */
 export function extensionsFrom(
 	settings: readonly Setting[],
 	config: Config,
@@ -154,7 +160,10 @@ export function extensionsFrom(
 	});
 }
 
-/** Later ones replace earlier ones of their kind. A certificate with any extension also names its keys. */
+/**
+ * Removes duplicate extensions, keeping the last of each type. If there are any extensions, it also adds the key
+ * identifiers.
+ */
 export function completed(extensions: readonly Extension[], keys: Keys, isSelfSigned: boolean): Extension[] {
 	const byOid = new Map(extensions.map((extension) => [extension.oid, extension]));
 	for (const name of byOid.size === 0
@@ -166,7 +175,7 @@ export function completed(extensions: readonly Extension[], keys: Keys, isSelfSi
 	return [...byOid.values()];
 }
 
-/** Two lines. */
+/** Formats an extension as a title line and a value line. */
 export function showExtension({ oid, isCritical, value }: Extension, indent: string): string {
 	const kind = Object.values(EXTENSIONS).find((each) => each.oid === oid);
 	const text = unlessDamaged(() => kind?.show(elementsOf(value)[0])) ?? '(swarmlab does not simulate this extension)';

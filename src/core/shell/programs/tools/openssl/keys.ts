@@ -60,7 +60,7 @@ export const ecparam: Command = {
 	}
 };
 
-/** Shows or converts a key. */
+/** Creates the `pkey`, `rsa` or `ec` subcommand, which prints or converts a key. */
 export function pkey(name: 'pkey' | 'rsa' | 'ec'): Command {
 	return {
 		options: `in: out: noout pubout${name === 'rsa' ? ' modulus' : ''}`,
@@ -78,7 +78,10 @@ export function pkey(name: 'pkey' | 'rsa' | 'ec'): Command {
 	};
 }
 
-/** @throws OpensslError */
+/**
+ * Reads a private key.
+ * @throws OpensslError if it is unreadable, encrypted or of an unsupported type.
+ */
 export function* loadKey(sys: Sys, path: string | undefined, what = 'private key'): Process<PrivateKey> {
 	const key = yield* load(sys, path, what, readPrivateKey);
 	if (key === 'encrypted') throw notSimulated('keys with a pass phrase');
@@ -90,7 +93,11 @@ export function saveKey(sys: Sys, path: string | undefined, pem: string): Proces
 	return save(sys, path, pem, KEY_MODE);
 }
 
-/** @param kind 'rsa', 'rsa:4096' or 'ec' @param settings of -pkeyopt */
+/**
+ * Generates a private key.
+ * @param kind The algorithm: 'rsa', 'rsa:4096' or 'ec'.
+ * @param settings The values of `-pkeyopt`.
+ */
 export function newKey(sys: Sys, kind: string, settings: readonly string[]): PrivateKey {
 	const [algorithm = '', bits] = kind.toLowerCase().split(':');
 	const setting = (name: string): string | undefined =>

@@ -41,7 +41,7 @@ const COMMANDS: Readonly<Record<string, Command>> = {
 const UNSIMULATED =
 	/^(asn1parse|ca|ciphers|cm[ps]|crl|crl2pkcs7|dhparam|dsa|dsaparam|engine|errstr|gendsa|help|info|kdf|list|mac|ocsp|pkcs(7|8|12)|pkeyparam|pkeyutl|prime|rehash|rsautl|s_server|s_time|smime|speed|storeutl|ts|sha[\d-]+|(aes|des|camellia|aria)[\w-]*)$/;
 
-/** OpenSSL 3.0. */
+/** Imitates OpenSSL 3.0. */
 export const openssl: Program = {
 	name: 'openssl',
 	*run(sys) {

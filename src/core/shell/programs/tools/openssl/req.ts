@@ -13,7 +13,7 @@ import { loadKey, modulusLine, newKey, saveKey } from './keys.ts';
 import { encodeRequest, issue, readRequest } from './signing.ts';
 import { nameText, requestText } from './text.ts';
 
-/** What it asks for without -subj, with Debian's defaults. */
+/** The subject fields that `req` prompts for without `-subj`, with Debian's defaults. */
 const QUESTIONS = [
 	['C', 'countryName', 'Country Name (2 letter code)', 'AU'],
 	['ST', 'stateOrProvinceName', 'State or Province Name (full name)', 'Some-State'],
@@ -33,7 +33,7 @@ If you enter '.', the field will be left blank.
 `;
 const FAILED = 'Error making certificate request';
 
-/** Makes a request for a certificate, or with -x509 a self-signed certificate. */
+/** `openssl req` creates a certificate signing request, or a self-signed certificate with `-x509`. */
 export const req: Command = {
 	options: `new x509 newkey: pkeyopt: key: keyout: out: in: nodes noenc subj: days: addext: config: extensions: reqexts: set_serial:
 		sha256 sha384 sha512 batch utf8 quiet noout text subject modulus`,
@@ -87,7 +87,7 @@ export const req: Command = {
 					issue(sys, options, { subject, publicKey, extensions: completed(extensions, keys, true) }, subject, publicKey)
 				)
 			: pemOf('CERTIFICATE REQUEST', encodeRequest(sys, options, { subject, publicKey, extensions }));
-		// With one file for both, the key comes first.
+		// If -out and -keyout are the same file, keep the key and append to it.
 		const path = options.value('out');
 		const before =
 			path !== undefined && path === options.value('keyout')
@@ -117,7 +117,7 @@ function* keyFor(sys: Sys, options: Options, config: Config): Process<PrivateKey
 	return key;
 }
 
-/** What the search for a prime number looks like. */
+/** Returns the dots and pluses that openssl prints while it searches for a prime. */
 function progressLine({ machine: { rng } }: Sys): string {
 	const tries = Array.from({ length: 4 + rng.int(12) }, () => `${'.'.repeat(1 + rng.int(9))}+`);
 	return `${tries.join('')}${'+'.repeat(64)}\n`;
@@ -157,7 +157,7 @@ function* subjectFor(sys: Sys, options: Options, config: Config): Process<Name> 
 	return checked(name);
 }
 
-/** '/C=US/CN=shop' */
+/** Parses a subject such as '/C=US/CN=shop'. */
 function* parseSubject(sys: Sys, text: string): Process<Name> {
 	if (!text.startsWith('/'))
 		throw new OpensslError(
@@ -181,7 +181,9 @@ function* parseSubject(sys: Sys, text: string): Process<Name> {
 	return name;
 }
 
-/** By its short or its long name. Empty if there's no such part. */
+/**
+ * Returns a name with one attribute, given as 'CN' or 'commonName'. The result is empty if the attribute is unknown.
+ */
 function named(given: string, value: string): Name {
 	const part = QUESTIONS.find(([, long]) => long === given)?.[0] ?? given;
 	return [...NAME_PARTS.values()].includes(part) ? [[part, value]] : [];

@@ -25,7 +25,7 @@ import { encodePublicKey, randomBytes } from '../../../../formats/write-key.ts';
 import { encodeCertificate, encodeExtensions, encodeName, signed } from '../../../../formats/write-certificate.ts';
 import { notSimulated, usageError } from './command.ts';
 
-/** Issues certificates, and reads and writes the requests for them (RFC 2986). */
+/** A certificate signing request (RFC 2986). */
 export interface Request {
 	subject: Name;
 	publicKey: PublicKey;
@@ -35,7 +35,10 @@ export interface Request {
 const EXTENSION_REQUEST = '1.2.840.113549.1.9.14';
 const DAY_MS = 86_400_000;
 
-/** Valid from now on, for as many -days as the options say. @throws OpensslError */
+/**
+ * Issues a certificate that is valid from now for `-days` days.
+ * @throws OpensslError if an option is invalid.
+ */
 export function issue(sys: Sys, options: Options, request: Request, issuer: Name, signer: PublicKey): Bytes {
 	const days = options.value('days') ?? '30';
 	if (!/^-?\d+$/.test(days)) throw usageError(sys.argv[1]!, `Can't parse "${days}" as a number`);

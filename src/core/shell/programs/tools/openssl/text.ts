@@ -10,7 +10,7 @@ import type { Request } from './signing.ts';
 
 type Signed = Pick<CertificateFields, 'signature' | 'signatureAlgorithm'>;
 
-/** What -text prints. */
+/** Formats a certificate like `openssl x509 -text`. */
 export function certificateText(fields: CertificateFields): string {
 	const { version, serial, issuer, from, until, extensions } = fields;
 	const number =
@@ -39,7 +39,7 @@ ${extensions === '' ? '            (none)\n' : ''}            Requested Extensio
 ${extensions}${signatureText(request)}`;
 }
 
-/** 'C = US, CN = shop' */
+/** Formats a distinguished name, such as 'C = US, CN = shop'. */
 export function nameText(name: Name): string {
 	const escaped = (value: string): string =>
 		value.replace(/[^\0-\x7f]/gu, (character) => `\\${hexOf(bytesOf(character), '\\').toUpperCase()}`);

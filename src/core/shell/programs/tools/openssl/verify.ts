@@ -16,7 +16,7 @@ import { newKey } from './keys.ts';
 import { nameText } from './text.ts';
 import { firstCertificate } from './x509.ts';
 
-/** The commands that judge a certificate: one in a file, or that of a server. */
+/** `openssl verify` checks certificate files against the trusted CAs. */
 export const verify: Command = {
 	options: 'CAfile: untrusted: verbose',
 	unsimulated: 'CApath purpose verify_hostname show_chain partial_chain trusted crl_check attime',
@@ -42,7 +42,7 @@ export const verify: Command = {
 	}
 };
 
-/** s_client, as far as the handshake. */
+/** `openssl s_client`. Only the TLS handshake is simulated. */
 export const client: Command = {
 	options: 'connect: servername: showcerts CAfile: tls1_3',
 	unsimulated:
@@ -97,7 +97,7 @@ function nameIn(joined: string): Name {
 	return joined.split('; ').flatMap((pair): Name => (pair.includes('=') ? [settingOf(pair)] : []));
 }
 
-/** The file of a certificate that a server has made up for itself. */
+/** Generates a PEM file for a simulated server certificate that has only metadata. */
 function madeUp(sys: Sys, { subject, issuer, names, from, until }: Certificate): string {
 	const { publicKey } = newKey(sys, 'rsa', []);
 	const settings =

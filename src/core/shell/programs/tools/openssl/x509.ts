@@ -14,7 +14,7 @@ import { loadKey, modulusLine } from './keys.ts';
 import { issue, readRequest } from './signing.ts';
 import { certificateText, nameText } from './text.ts';
 
-/** Shows a certificate, or with -req makes one from a request. */
+/** `openssl x509` prints a certificate, or signs a request with `-req`. */
 export const x509: Command = {
 	options: `in: out: noout text subject issuer dates startdate enddate serial fingerprint modulus pubkey ext: checkend: req days:
 		signkey: key: CA: CAkey: CAcreateserial CAserial: set_serial: extfile: extensions: copy_extensions: md5 sha1 sha256 sha384 sha512`,
@@ -110,7 +110,7 @@ function* sign(sys: Sys, options: Options): Process<Bytes> {
 	if (issuer && keyIdOf(issuer.publicKey) !== keyIdOf(signer))
 		throw new OpensslError('CA certificate and CA private key do not match');
 	const keys = { subject: issuer ? request.publicKey : signer, issuer: signer };
-	// What the request asks for is dropped, unless it's told to copy it.
+	// Like openssl, ignore the request's extensions unless `-copy_extensions` says to copy them.
 	const copied = options.value('copy_extensions')?.startsWith('copy') ? request.extensions : [];
 	const extensions = completed(
 		[...copied, ...extensionsFrom(config.get(section)!, config, keys, complaint)],

@@ -3,7 +3,10 @@ import type { Connection } from '../../../../sim/net.ts';
 import type { Process } from '../../../../sim/process.ts';
 import type { Item, Problem } from './transfer.ts';
 
-/** What both ends of an SSH connection say, as lines of JSON. Nothing is encrypted: nobody listens in on simulated wires. */
+/**
+ * The server's identification string. After it, both ends exchange unencrypted lines of JSON instead of the real SSH
+ * protocol.
+ */
 export const BANNER = 'SSH-2.0-OpenSSH_9.2p1 Debian-2+deb12u6\r\n';
 
 export interface Size {
@@ -14,9 +17,9 @@ export interface Size {
 export type Message =
 	| { type: 'login'; user: string; hasKey: boolean }
 	| { type: 'welcome' | 'denied' }
-	/** An empty command is a login shell. With a size, it gets a terminal. */
+	/** Runs a command, or a login shell if `command` is empty. If `size` is set, the session gets a terminal. */
 	| { type: 'run'; command: string; size?: Size }
-	/** From here on, the connection leads to Docker's socket. */
+	/** Turns the connection into a tunnel to the Docker socket. */
 	| { type: 'docker' }
 	| { type: 'get'; path: string; isRecursive: boolean }
 	| { type: 'put'; path: string; items: Item[]; keepsTimes: boolean }
@@ -35,7 +38,7 @@ export class Channel {
 		return this.connection.write(`${JSON.stringify(message)}\n`);
 	}
 
-	/** undefined at the end. */
+	/** Reads one line, or returns undefined if the connection has closed. */
 	*line(): Process<string | undefined> {
 		for (let isWhole = this.buffer.includes('\n'); !isWhole;) {
 			const piece = yield* this.connection.read();
@@ -48,7 +51,7 @@ export class Channel {
 		return line;
 	}
 
-	/** undefined at the end. */
+	/** Reads one message, or returns undefined if the connection has closed. */
 	*receive(): Process<Message | undefined> {
 		const line = yield* this.line();
 		return line === undefined ? undefined : (JSON.parse(line) as Message);
@@ -56,7 +59,7 @@ export class Channel {
 }
 
 /**
- * What a client says first. People can't type it, because no text of theirs has half of a surrogate pair outside
- * U+DC80…U+DCFF (sim/stream.ts). So whatever follows it is one of our messages.
+ * The client's identification string. It starts with a lone surrogate that user input can't contain, so the server can
+ * trust that valid messages follow.
  */
 export const GREETING = '\udc00SSH-2.0\r\n';

@@ -6,7 +6,7 @@ import { resolve, RESOLVER_ERRORS } from '../../resolve.ts';
 import type { Options } from '../../../../formats/getopt.ts';
 import { BANNER, Channel, GREETING } from './channel.ts';
 
-/** Ends ssh with exactly this line and exit code 255. */
+/** Thrown to make ssh print the message unchanged and exit with code 255. */
 export class SshError extends Error {
 	override name = 'SshError';
 }
@@ -19,11 +19,18 @@ export interface Target {
 }
 
 const KERNEL_CONNECT_MS = 130_000;
-/** Settings about keys, questions and speed. The keys are set up, and there's nothing to ask. */
+/**
+ * SSH settings that we silently ignore. They control authentication, prompts and performance, which don't matter in the
+ * simulation.
+ */
 const HARMLESS =
 	/^(stricthostkeychecking|userknownhostsfile|batchmode|loglevel|identit(yfile|iesonly)|(password|pubkey)authentication|preferredauthentications|compression|control(master|path|persist)|serveralive\w+|tcpkeepalive|forwardagent|checkhostip|addressfamily)$/;
 
-/** @param destination 'wrk1', 'root@wrk1' or 'ssh://root@wrk1:22' @param port of -p */
+/**
+ * Works out the user, host, port and timeout from the command line.
+ * @param destination For example 'wrk1', 'root@wrk1' or 'ssh://root@wrk1:22'.
+ * @param port The value of the port option, if given.
+ */
 export function targetOf(
 	{ machine }: Pick<Sys, 'machine'>,
 	destination: string,
@@ -45,7 +52,10 @@ export function targetOf(
 	return { user: user ?? settings.get('user'), host, port: Number(number), timeoutMs };
 }
 
-/** @throws SshError */
+/**
+ * Connects to an SSH server and authenticates.
+ * @throws SshError if either step fails.
+ */
 export function* logIn(
 	sys: Pick<Sys, 'machine'>,
 	{ user = sys.machine.user?.name ?? 'root', host, port, timeoutMs }: Target
@@ -63,7 +73,7 @@ export function* logIn(
 	yield* connection.write(GREETING);
 	let problem = `kex_exchange_identification: Connection closed by remote host\nConnection closed by ${to.address} port ${port}`;
 	if ((yield* channel.line()) === BANNER) {
-		// Only the machines have keys, not their containers.
+		// Machines have SSH keys, but containers don't. Only containers define `processes`.
 		const hasKey = sys.machine.processes === undefined;
 		yield* channel.send({ type: 'login', user, hasKey });
 		if ((yield* channel.receive())?.type === 'welcome') return channel;
@@ -76,7 +86,7 @@ export function* logIn(
 	throw new SshError(problem);
 }
 
-/** For `docker -H ssh://…`. @returns a connection to the engine there, or what the client says instead */
+/** Connects to a remote engine for `docker -H ssh://…`. Returns the connection, or Docker's error message. */
 export function* reachDocker(sys: Pick<Sys, 'machine'>, url: string, request: string): Process<Connection | string> {
 	let words = '';
 	try {

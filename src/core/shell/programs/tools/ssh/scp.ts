@@ -9,7 +9,7 @@ import { collect, store, type Item, type Problem } from './transfer.ts';
 
 const USAGE = 'usage: scp [-pqr] [-i identity_file] [-o ssh_option] [-P port] source ... target';
 
-/** OpenSSH 9.2. */
+/** Imitates `scp` of OpenSSH 9.2. */
 export const scp = gnuProgram(
 	{ name: 'scp', short: 'rpq34BCOTi:o:P:F:', unsimulated: '6 A c D J l R S s v X', wholeUsage: USAGE, help: USAGE },
 	function* (sys, options) {
@@ -30,7 +30,7 @@ export const scp = gnuProgram(
 );
 
 interface Place {
-	/** 'root@wrk1'; undefined on this machine. */
+	/** The remote host, such as 'root@wrk1', or undefined for a local path. */
 	host: string | undefined;
 	path: string;
 }
@@ -69,7 +69,7 @@ function* copy(sys: Sys, options: Options, sources: readonly Place[], target: Pl
 			? store(files, sys.cwd, path, items, keepsTimes)
 			: (yield* ask(sys, options, host, { type: 'put', path, items, keepsTimes })).problems;
 	const terminal = options.has('q') || problems.length > 0 ? undefined : sys.terminal(1);
-	// Only what goes between this machine and another one has a progress meter.
+	// Show progress only for uploads and downloads, not for local or remote-to-remote copies.
 	if (terminal && sources.some((source) => source.host !== undefined) !== (host !== undefined))
 		for (const item of items)
 			if (item.content !== undefined) yield* sys.stdout.write(progressLine(item, terminal.columns));
@@ -77,7 +77,10 @@ function* copy(sys: Sys, options: Options, sources: readonly Place[], target: Pl
 	return code;
 }
 
-/** @throws SshError */
+/**
+ * Logs in to a host, sends one request and returns the response.
+ * @throws SshError if the connection fails.
+ */
 function* ask(
 	sys: Sys,
 	options: Options,
@@ -105,7 +108,7 @@ function remoteWords({ kind, source, path, text }: Problem): string[] {
 	if (kind === 'missing') return [`${source}: ${text}`];
 	if (kind === 'directory') return [`download ${source}/: not a regular file`];
 	if (kind === 'no folder') return [`remote mkdir "${path}": Failure`];
-	// SFTP only has words for a few errors.
+	// SFTP has only a few error codes, and reports all other errors as "Failure".
 	return [
 		`dest open "${path}": ${/^(No such|Permission)/.test(text) ? text : 'Failure'}`,
 		`failed to upload file ${source} to ${path}`

@@ -16,11 +16,11 @@ import { BANNER, Channel, GREETING, type Size } from './channel.ts';
 import { collect, store } from './transfer.ts';
 
 const HOME = '/root';
-/** Something has to end a script that logs in to its own machine again and again. */
+/** Maximum number of concurrent SSH sessions per machine. It stops scripts that log in recursively. */
 const SESSIONS_MAX = 100;
 const sessions = new WeakMap<Scope, number>();
 
-/** A machine's sshd, for one connection. */
+/** Serves one connection to a machine's sshd. */
 export function* serveSsh(machine: MachineFace, connection: Connection): Process<number> {
 	const proc = yield* self();
 	const count = (change: number): void => void sessions.set(proc.scope, (sessions.get(proc.scope) ?? 0) + change);
@@ -57,12 +57,12 @@ function* converse(machine: MachineFace, channel: Channel): Process<number> {
 	return 0;
 }
 
-/** What a session's shell reads and writes. */
+/** The standard streams of an SSH session. */
 interface Streams {
 	descriptors(): Descriptors;
 	tty?: Tty;
 	input(text: string | undefined): void;
-	/** Waits until everything is sent. */
+	/** Waits until all output has been sent. */
 	flush(): Process<void>;
 }
 
@@ -109,7 +109,7 @@ function* run(machine: MachineFace, channel: Channel, command: string, size: Siz
 			else if (message.type === 'resize') tty?.resize(message.size.columns, message.size.rows);
 			else yield* channel.send({ type: 'alive' });
 		}
-		// The client has gone.
+		// The client has disconnected, so send SIGHUP to the session's processes.
 		tty?.foreground?.kill('SIGHUP');
 		group.kill('SIGHUP');
 		return 0;
@@ -169,7 +169,7 @@ function terminalStreams(scope: Scope, channel: Channel, size: Size): Streams {
 	};
 }
 
-/** What `docker system dial-stdio` does. */
+/** Relays the connection to the Docker socket, like `docker system dial-stdio`. */
 function* relayToDocker(machine: MachineFace, channel: Channel): Process<number> {
 	let engine: Connection;
 	try {

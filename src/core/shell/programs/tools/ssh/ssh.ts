@@ -17,11 +17,14 @@ const CLI: Cli = {
 	wholeUsage: USAGE,
 	help: USAGE
 };
-/** As with ServerAliveInterval=15. Without it, a session on a machine that has lost its power would hang for good. */
+/**
+ * Keepalive interval, as with ServerAliveInterval=15. Without keepalives, a session would hang forever if the server
+ * lost power.
+ */
 const ALIVE_MS = 15_000;
 const ALIVE_COUNT = 3;
 
-/** OpenSSH 9.2. */
+/** Imitates `ssh` of OpenSSH 9.2. */
 export const ssh: Program = plainProgram('ssh', function* (sys) {
 	const options = parseOptions(CLI, sys.argv.slice(1));
 	const [destination, ...rest] = options.operands;
@@ -46,7 +49,7 @@ export const ssh: Program = plainProgram('ssh', function* (sys) {
 });
 
 class Session {
-	/** The command's exit code, or why there's none. */
+	/** Resolves to the remote command's exit code, or to an error message if the session ends early. */
 	private readonly outcome = new Deferred<number | string>();
 	private unanswered = 0;
 
@@ -57,7 +60,10 @@ class Session {
 		private readonly host: string
 	) {}
 
-	/** @throws SshError */
+	/**
+	 * Runs the remote command and returns its exit code.
+	 * @throws SshError if the connection ends first.
+	 */
 	*run(command: string): Process<number> {
 		const { sys, options, channel } = this;
 		const terminal = options.has('n') ? undefined : sys.terminal(0);
@@ -85,7 +91,7 @@ class Session {
 		try {
 			start(this.sendInput(restore !== undefined));
 			start(this.keepAlive());
-			// It ends with SIGPIPE if nobody reads its output any more.
+			// End the session if the receiver exits, for example from SIGPIPE when stdout is closed.
 			start(this.receiveOutput(), (code) => this.outcome.resolve(code));
 			outcome = yield* this.outcome.wait();
 		} finally {
@@ -99,7 +105,7 @@ class Session {
 		return outcome;
 	}
 
-	/** @param hasEscape Enter ~ . ends the session */
+	/** Forwards stdin to the server. If `hasEscape` is true, typing `~.` at the start of a line disconnects. */
 	private *sendInput(hasEscape: boolean): Process<void> {
 		let recent = '\r';
 		for (let text; !this.options.has('n') && (text = yield* this.sys.stdin.read()) !== undefined;) {

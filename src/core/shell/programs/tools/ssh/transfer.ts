@@ -2,13 +2,13 @@ import { FileError, joinPath, type Files } from '../../../../sim/files.ts';
 import { needMemory, nest } from '../../../../sim/limits.ts';
 import { isPattern, matches } from '../../../pattern.ts';
 
-/** The two ends of scp, which are the same on both machines. */
+/** A file or directory that scp transfers. */
 export interface Item {
-	/** As it was given. */
+	/** The source path from the command line. */
 	source: string;
-	/** Below the source: '' or '/sub/file'. */
+	/** The path relative to `source`, such as '/sub/file', or '' for the source itself. */
 	path: string;
-	/** Missing for a directory. */
+	/** The file's content, or undefined for a directory. */
 	content?: string;
 	mode: number;
 	mtimeMs: number;
@@ -17,12 +17,15 @@ export interface Item {
 export interface Problem {
 	kind: 'missing' | 'directory' | 'no folder' | 'unwritable';
 	source: string;
-	/** Where it should have gone. */
+	/** The destination path that couldn't be written. */
 	path: string;
 	text: string;
 }
 
-/** @param hasPatterns no shell has looked at the path yet */
+/**
+ * Reads the files to transfer.
+ * @param hasPatterns True to expand wildcards, for remote paths that no shell has expanded.
+ */
 export function collect(
 	files: Files,
 	cwd: string,
