@@ -10,30 +10,30 @@ import type { Session } from './session.svelte.ts';
 import type { Source } from '../worker-client/source.ts';
 import { Branches, type Branch } from './branches.svelte.ts';
 
-/** Real milliseconds between two pictures while the past is played. */
+/** The interval between frames while history is playing back, in real ms. */
 const PICTURE_MS = 100;
-/** Ctrl+U clears the line in which the undone command is still waiting for Enter. */
+/** Ctrl+U. After an undo, this clears the undone command from the prompt. */
 const CLEAR_LINE = '\x15';
 
 /**
- * Looks back at any moment of a session, and changes the past. Looking back only reads what has been kept of the session; doing
- * something in the past begins a new branch, and the old one is kept.
+ * Implements viewing history, undo, redo and branching for a session. Viewing history only reads recorded data. Any
+ * input while the past is displayed starts a new branch, and the old branch is preserved.
  */
 export class TimeMachine {
 	readonly branches = new Branches();
-	/** The past is being played. */
+	/** True while history is playing back. */
 	isPlaying = $state(false);
 	private timer: ReturnType<typeof setTimeout> | undefined;
-	/** The moment that was asked for last. */
+	/** The target of the latest seek, until it has been displayed. */
 	private wanted: { t: number; seq?: number } | undefined;
 	private showing: Promise<void> | undefined;
-	/** Settles when the past has been changed as it was asked for last. */
+	/** Resolves when all queued undo, redo and branch operations have finished. Undefined if there are none. */
 	private changing = $state.raw<Promise<unknown> | undefined>();
-	/** What terminals show of the past, by machine. */
+	/** The historical output that each machine's terminal is currently showing. */
 	private readonly texts = new Map<string, string>();
-	/** Branches that were left by undoing something, the last one at the end. */
+	/** The redo stack: branches that were left by Undo, with the most recent last. */
 	private undone = $state.raw<readonly Branch[]>([]);
-	/** A stored branch is being opened. */
+	/** True while switching to another branch. */
 	private isSwitching = false;
 
 	constructor(
@@ -41,14 +41,14 @@ export class TimeMachine {
 		private readonly source: Source
 	) {}
 
-	/** Shows the end of a virtual millisecond. If several are asked for at once, the last one counts. */
+	/** Displays the state at the end of virtual millisecond `t`. If calls overlap, the last one wins. */
 	look(t: number, seq?: number): Promise<void> {
-		// A change of the past ends in the present, which would replace this moment.
+		// Wait for any pending undo or redo, because it returns to the present and would cancel this seek.
 		return this.changing?.then(() => this.look(t, seq)) ?? this.lookAtOnce(t, seq);
 	}
 
 	private lookAtOnce(t: number, seq?: number): Promise<void> {
-		// Then there may be no worker to ask.
+		// A session that stopped without history may no longer have a worker.
 		if (this.session.stopped && !this.session.stopped.hasPast) return Promise.resolve();
 		const { isVeiled, arrival } = this.session;
 		if (isVeiled && t < arrival) [t, seq] = [arrival, undefined];
@@ -57,12 +57,12 @@ export class TimeMachine {
 		return this.showing;
 	}
 
-	/** Shows what an event has led to at its moment. */
+	/** Seeks to the time of `event`, and shows that event in the explanation line. */
 	lookAt(event: Pick<SeenEvent, 't' | 'seq'>): Promise<void> {
 		return this.look(event.t, event.seq);
 	}
 
-	/** One telling event back or forward. */
+	/** Seeks to the previous or next significant event. */
 	step(way: -1 | 1): Promise<void> {
 		const { session } = this;
 		const { events } = session.facts.past;
@@ -73,12 +73,12 @@ export class TimeMachine {
 		return way < 0 ? Promise.resolve() : this.toNow();
 	}
 
-	/** From the moment in view, or the present. */
+	/** Seeks by `ms`, relative to the displayed time. */
 	move(ms: number): Promise<void> {
 		return this.look((this.wanted?.t ?? this.session.now) + ms);
 	}
 
-	/** Lets the past pass by, as fast as time goes, until it's the present. */
+	/** Plays back history at the current speed until it reaches the present. */
 	play(): void {
 		this.isPlaying = true;
 		let last = performance.now();
@@ -134,7 +134,7 @@ export class TimeMachine {
 		if (this.isPlaying) session.facts.tell(past.events ?? []);
 	}
 
-	/** Other terminals are in view. */
+	/** Loads the historical output for terminals that have just become visible. */
 	async showTerminals(): Promise<void> {
 		const { lookedAt: moment } = this.session.facts;
 		const machines = this.session.terminals.columns.machines.filter((machine) => !this.texts.has(machine));
@@ -152,7 +152,7 @@ export class TimeMachine {
 		}
 	}
 
-	/** Back to the present. */
+	/** Stops displaying history, and restores the terminals' current output. */
 	private async leave(): Promise<void> {
 		const { session } = this;
 		this.pause();
@@ -162,23 +162,26 @@ export class TimeMachine {
 		session.showPresent();
 	}
 
-	/** To be called before something is done: if it's done in the past, a new branch begins there. */
+	/**
+	 * Starts a new branch if the past is displayed, or waits for a pending undo or redo. Await this before sending any
+	 * input.
+	 */
 	async here(): Promise<void> {
 		if (!this.changing && this.session.facts.lookedAt) await this.inTurn(() => this.branch());
 		else await this.changing;
 	}
 
-	/** The past is in view, or is being changed: what's done now has to wait for `here`. */
+	/** True while the past is displayed or an undo or redo is pending. Input must then wait for `branchIfInPast`. */
 	get isInPast(): boolean {
 		return this.session.facts.lookedAt !== undefined || this.changing !== undefined;
 	}
 
-	/** Something is being undone or redone, so the present is about to become another one. */
+	/** True while an undo, redo or branch switch is in progress. */
 	get isChanging(): boolean {
 		return this.changing !== undefined;
 	}
 
-	/** Changes the past once it has been changed as it was asked for before: keys can be pressed faster. */
+	/** Queues `change` behind any pending changes, because the user can press Undo faster than it completes. */
 	private inTurn<T>(change: () => Promise<T>): Promise<T> {
 		const changed = (this.changing ?? Promise.resolve()).then(change);
 		const settled = changed
@@ -190,7 +193,7 @@ export class TimeMachine {
 		return changed;
 	}
 
-	/** Somebody has done something new, so there's nothing left to redo. */
+	/** Clears the redo stack. Called whenever there is new input. */
 	forgetUndone(): void {
 		if (this.undone.length > 0) this.undone = [];
 	}
@@ -199,9 +202,12 @@ export class TimeMachine {
 		return this.undone.length > 0;
 	}
 
-	/** Goes back to just before the last command or fault. @returns false if there was none */
+	/**
+	 * Rewinds to just before the last command, fault or file edit.
+	 * @returns false if there's nothing to undo
+	 */
 	async undo(): Promise<boolean> {
-		// What has just been typed in the editor is the last thing that was done.
+		// Save the editor's drafts first, because an unsaved edit is the most recent action.
 		const saving = this.isInPast ? undefined : this.session.files.save();
 		if (saving) await saving;
 		return this.inTurn(async () => {
@@ -211,7 +217,7 @@ export class TimeMachine {
 			await this.lookAtOnce(Infinity);
 			const act = await this.source.call('lastAct');
 			if (!act || session.begun !== begun) return false;
-			// It's in view at once; the simulation needs a moment to get there.
+			// Display the earlier state immediately, because replaying the simulation up to it takes a while.
 			await this.lookAtOnce(act.t - 1);
 			const left = await this.branchAt(act.t - 1, act.before);
 			this.undone = [...this.undone, left];
@@ -221,7 +227,10 @@ export class TimeMachine {
 		});
 	}
 
-	/** Goes forward again to where the last `undo` began. */
+	/**
+	 * Reverts the last `undo`.
+	 * @returns false if there's nothing to redo
+	 */
 	redo(): Promise<boolean> {
 		return this.inTurn(async () => {
 			const last = this.undone.at(-1);
@@ -232,17 +241,20 @@ export class TimeMachine {
 		});
 	}
 
-	/** Goes on in another branch, at its end. */
+	/** Switches to another branch, and continues from its end. */
 	switchTo(branch: Branch): Promise<void> {
 		return this.inTurn(() => this.enter(branch));
 	}
 
-	/** After the simulation has stopped, goes on from just before an input. Everything from there on is kept as a branch. */
+	/**
+	 * Restarts a stopped simulation from just before the suspected input. The rest of the recording is preserved as a
+	 * branch.
+	 */
 	async goOnBefore(recording: Recording, { index, t, machine, text }: Suspect): Promise<void> {
 		const { branches, session } = this;
 		const before = session.facts.present.timeline.moments.filter((moment) => moment.t < t);
 		const at = { t, seq: before.at(-1)?.seq ?? 0 };
-		// The simulation may not have got round to telling of it.
+		// Add a timeline entry for the suspected input, because the simulation may have stopped before reporting it.
 		const seq = Math.max(at.seq, branches.current.from?.seq ?? 0) + 1;
 		const last: Moment = { t, seq, kind: 'command', text: `${machine && `${machine}$ `}${text || '…'}` };
 		const clicks = { ...session.notes.clicks };
@@ -273,7 +285,7 @@ export class TimeMachine {
 		this.forgetUndone();
 	}
 
-	/** @returns the branch that was left */
+	/** Starts a new branch at virtual time `t`, and returns the previous branch. */
 	private async branchAt(t: number, staying: readonly Input[] = []): Promise<Branch> {
 		const { session } = this;
 		this.pause();
@@ -286,7 +298,7 @@ export class TimeMachine {
 		return left;
 	}
 
-	/** The branch in view, up to the present. */
+	/** Returns a snapshot of the current branch. */
 	async present(): Promise<Pick<Branch, 'recording' | 'clicks' | 'played' | 'moments'>> {
 		const { session } = this;
 		return {
@@ -297,12 +309,12 @@ export class TimeMachine {
 		};
 	}
 
-	/** All branches, as they are now: the one in view is the first. */
+	/** Returns all branches, with the current one first. */
 	async allBranches(): Promise<Branch[]> {
 		return [{ ...this.branches.current, ...(await this.present()) }, ...this.branches.others];
 	}
 
-	/** The cluster of a branch at a moment, or at its end if that came earlier. */
+	/** Returns a branch's cluster state at time `at`, or its final state if the branch ends earlier. */
 	async clusterOf(branch: Branch, at: number): Promise<{ t: number; cluster: ClusterView }> {
 		const isPresent = branch.id === this.branches.current.id;
 		const past = isPresent
@@ -311,12 +323,12 @@ export class TimeMachine {
 		return { t: past.t, cluster: revived(past.view!) };
 	}
 
-	/** Looking at the present's branch has stopped its time. */
+	/** Resumes the simulation, which was paused for comparing branches. */
 	stopComparing(): void {
 		if (!this.session.facts.lookedAt) this.session.showPresent();
 	}
 
-	/** Another world begins. */
+	/** Resets the state for a new simulation. The branches are preserved during a branch switch. */
 	forget(): void {
 		this.pause();
 		this.texts.clear();

@@ -1,6 +1,6 @@
 import type { SeenEvent } from '../../../core/view/cluster.ts';
 
-/** Who leads from when to when; `to` undefined while it lasts. */
+/** A period during which one manager is the leader. `to` is undefined for the current leader. */
 export interface Reign {
 	term: number;
 	leader: string;
@@ -12,14 +12,14 @@ export interface Moment {
 	t: number;
 	seq: number;
 	kind: 'command' | 'step' | 'fault';
-	/** The command, the step's number, the fault's words. */
+	/** The command line, step number or fault, depending on `kind`. */
 	text: string;
 }
 
-/** Virtual milliseconds that share one tick. */
+/** The virtual time that one tick mark covers. */
 const TICK_MS = 100;
 
-/** How high an event stands in the timeline, 3–14; 0: it has no tick. */
+/** Returns the height of an event's tick mark in the timeline, from 3 to 14, or 0 for no mark. */
 export function weightOf(event: SeenEvent): number {
 	switch (event.type) {
 		case 'fault':
@@ -53,17 +53,17 @@ export function weightOf(event: SeenEvent): number {
 	}
 }
 
-/** The story so far, as the time bar draws it. Feed it every event in order. */
+/** The data for the time bar: leaders, commands, faults, steps and tick marks. Events must be applied in order. */
 export class Timeline {
 	readonly reigns: Reign[] = [];
 	readonly moments: Moment[] = [];
-	/** Height of each tick, by its number (virtual time / TICK_MS). */
+	/** The height of each tick mark, keyed by virtual time divided by TICK_MS. */
 	readonly ticks = new Map<number, number>();
 	commands = 0;
 	faults = 0;
-	/** There has been a leader, so that "nobody leads" says something. */
+	/** True once there has been a leader. Before that, a missing leader isn't worth reporting. */
 	hadLeader = false;
-	/** Leaders of other swarms and their terms, such as a machine on which `swarm init` ran by mistake. */
+	/** The term of each machine that leads a different swarm, for example after an accidental `swarm init`. */
 	private readonly others = new Map<string, number>();
 
 	get reign(): Reign | undefined {
@@ -106,9 +106,9 @@ export class Timeline {
 
 	private crown(leader: string, term: number, t: number): void {
 		const present = this.reign;
-		// A leader cut off with the minority keeps an older term for a while: the newer one counts.
+		// Ignore a leader with an older term, which can persist for a while in a minority partition.
 		if (present && present.term > term) return;
-		// In one swarm, a term has one leader.
+		// Raft allows one leader per term, so a second leader in the same term belongs to a different swarm.
 		if (present?.term === term && present.leader !== leader) return void this.others.set(leader, term);
 		this.others.delete(leader);
 		this.end(t);
@@ -130,7 +130,7 @@ export class Timeline {
 	}
 }
 
-/** End of the drawn span: far enough ahead that it changes seldom, so marks stand still between changes. */
+/** Returns the time range that the timeline displays. The range grows in large steps, so that the marks rarely move. */
 export function spanOf(now: number): number {
 	for (let span = 60_000; ; span *= 2) {
 		if (now <= span * 0.9) return span;
@@ -143,7 +143,7 @@ export interface Tick {
 	height: number;
 }
 
-/** The mark nearest to a moment, if there's one within `reach` virtual milliseconds. */
+/** Returns the timeline entry closest to `t`, if there is one within `reach` virtual ms. */
 export function nearestMoment(moments: readonly Moment[], t: number, reach: number): Moment | undefined {
 	let best: Moment | undefined;
 	for (const moment of moments) {
@@ -153,7 +153,10 @@ export function nearestMoment(moments: readonly Moment[], t: number, reach: numb
 	return best;
 }
 
-/** Ticks for a width; those closer than 2 px become one that is a little taller. @param from virtual time at the left end */
+/**
+ * Lays out the tick marks for a given width. Marks closer than 2 px are merged into a slightly taller one.
+ * @param from the virtual time at the left edge
+ */
 export function ticksFor(timeline: Timeline, span: number, width: number, from = 0): Tick[] {
 	const columns = new Map<number, { height: number; count: number }>();
 	for (const [tick, height] of timeline.ticks) {
@@ -171,7 +174,7 @@ export function ticksFor(timeline: Timeline, span: number, width: number, from =
 	}));
 }
 
-/** The timeline as it was at the end of a virtual millisecond. */
+/** Builds the timeline from all events up to and including virtual time `t`. */
 export function timelineAt(events: readonly SeenEvent[], t: number): Timeline {
 	const timeline = new Timeline();
 	for (const event of events) {

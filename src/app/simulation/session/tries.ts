@@ -9,7 +9,7 @@ interface Played {
 	lessonState: LessonState | undefined;
 }
 
-/** How many commands the learner ran in each step until its goals were reached, by the step's ID. */
+/** Counts the commands that the learner ran in each step before reaching its goals, by step ID. */
 export function triesOf(
 	{ steps }: Pick<Lesson, 'steps'>,
 	{ cluster, timeline, lessonState }: Played,

@@ -1,45 +1,44 @@
 import type { PageRequest, PageResult } from '../../../core/world/world.ts';
 
-/** What stands in the address bar. */
+/** The parsed contents of the simulated browser's address bar. */
 export interface Address {
-	/** Name of a machine. */
 	machine: string;
-	/** A name such as blog.test, which is used instead of the machine. */
+	/** A host name, such as blog.test. If set, it overrides `machine`. */
 	host?: string;
 	isSecure?: boolean;
 	port: number;
-	/** Path and query, with its slash. */
+	/** The path and query string, including the leading slash. */
 	path: string;
 }
 
 export type KeptPage = Partial<Pick<WebPage, 'address' | 'chosen' | 'result'>>;
 
-/** A larger page is loaded again by the learner. */
+/** The longest response body that is saved with the session, in characters. The learner has to reload larger pages. */
 const MOST_PAGE = 100_000;
 
-/** The learner's web browser: what was asked for, and the page that came. */
+/** The state of the simulated web browser: its address and the last response. */
 export class WebPage {
 	address = $state.raw<Address>({ machine: '', port: 80, path: '/' });
-	/** What has been typed into the bar and not opened yet. */
+	/** Text that has been typed into the address bar but not submitted. */
 	draft = $state<string | undefined>();
-	/** A link in the lesson has led here, and the bar hasn't taken the focus yet. */
+	/** True if the address bar should take the focus, because a lesson link has opened the browser. */
 	wantsFocus = $state(false);
 	loading = $state(false);
 	result = $state.raw<PageResult | undefined>();
-	/** Whether the learner has opened an address. Until then, the bar has the first suggestion. */
+	/** True once the learner has opened an address. Until then, the address bar shows a suggestion. */
 	chosen = $state(false);
 	private asked = 0;
 
 	constructor(private readonly browse: (request: PageRequest) => Promise<PageResult>) {}
 
-	/** @param host a host name or the address of the machine: what a browser on the same network is told */
+	/** Loads the current address from `host`, which is a host name or a machine's IP address. */
 	async open(host: string, method: PageRequest['method'] = 'GET', body = ''): Promise<void> {
 		const { port, path, isSecure } = this.address;
 		const origin = `http${isSecure ? 's' : ''}://${host}${port === (isSecure ? 443 : 80) ? '' : `:${port}`}`;
 		await this.load({ url: origin + path, method, body });
 	}
 
-	/** A link or a form on the page. */
+	/** Sends a request and displays the response. */
 	async load(request: PageRequest): Promise<void> {
 		const n = ++this.asked;
 		this.loading = true;
@@ -47,11 +46,11 @@ export class WebPage {
 		try {
 			result = await this.browse(request);
 		} catch {
-			// The simulation has stopped, and the page says so.
+			// Ignore the error: the simulation has stopped, which is reported separately.
 			if (n === this.asked) this.loading = false;
 			return;
 		}
-		// Whoever asks again does not want the first answer any more.
+		// Discard the response if a newer request has been sent.
 		if (n !== this.asked) return;
 		this.loading = false;
 		this.result = result;

@@ -6,7 +6,7 @@ import type { MaybeShared } from './source.ts';
 import { takeWorker } from './spare.ts';
 import type { Tools } from '../worker/tools.ts';
 
-/** The page's end of one worker. */
+/** The page's connection to one worker. */
 export interface WorkerClient {
 	readonly call: Call;
 	readonly use: Caller<Tools>;
@@ -52,7 +52,7 @@ export function startWorker(
 	};
 }
 
-/** Uses a tool once, in a worker of its own. */
+/** Runs a function from worker/tools.ts in a temporary worker. */
 export const useTool: Caller<Tools> = (name, ...given) =>
 	new Promise((resolve, reject) => {
 		const worker = startWorker(

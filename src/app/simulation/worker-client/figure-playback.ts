@@ -6,22 +6,28 @@ import type { Ending, FigureCommand } from '../worker/figures.ts';
 import type { Moment } from '../worker/protocol.ts';
 import { askFigures } from './figure-worker.ts';
 
-/** Real milliseconds between two frames. */
+/** The interval between frames, in real ms. */
 const FRAME_MS = 33;
-/** A page that was busy or hidden for longer than this doesn't make up for it. */
+/** The maximum real time that one frame can cover, so that playback doesn't jump after the page was busy or hidden. */
 const ARREARS_MS = 250;
-/** An act is sped up until it lasts about `usual` real milliseconds, or slowed down until it lasts `least`. */
+/**
+ * Target durations in real ms. A long animation is sped up to last about `usual`, and a short one is slowed down to
+ * last `least`.
+ */
 const LASTS_MS = { usual: 9000, least: 3000 };
 
 interface Listener {
-	/** The first frame has all that has happened before `play`. */
+	/** Called for each frame. The first frame contains all events from the figure's setup. */
 	frame(events: SeenEvent[], now: number): void;
-	/** Comes again after a button has been pressed. */
+	/** Called when playback ends, and again after each button's script has ended. */
 	end(outcome: Outcome, commands: FigureCommand[]): void;
 	fail(message: string): void;
 }
 
-/** Loads the worker and the simulation before they're needed. If that fails, the first run says so. */
+/**
+ * Preloads the worker and the code that `figure` needs. Errors are ignored here, and reported when the figure is
+ * played.
+ */
 export const warmUp = (figure: Figure): void => void askFigures('warmUp', figure).catch(() => {});
 
 const speedFor = (ms: number): number =>
@@ -31,24 +37,30 @@ const speedFor = (ms: number): number =>
 
 let runs = 0;
 
-/** Shows one setting of a figure in real time. The worker is ahead of it, so pauses and slow computers can't change the result. */
+/**
+ * Plays an animated figure in real time. The worker simulates ahead of the playback, so pauses and slow computers can't
+ * change the result.
+ */
 export class FigurePlayback {
-	/** Virtual seconds for each real one. */
+	/** The speed in virtual seconds per real second. */
 	speed = 1;
-	/** The virtual time at which `play` began. */
+	/** The virtual time at which the figure's `play` script began. */
 	from = 0;
-	/** The command or the fault that has begun last. */
+	/** The text of the most recent command or fault. */
 	running = '';
 	private readonly id = ++runs;
 	private readonly presses: string[];
 	private readonly isInstant: boolean;
 	private readonly collapse = new Collapse();
-	/** What has come from the worker and hasn't been shown. */
+	/** Events that were received from the worker but haven't been shown yet. */
 	private ahead: SeenEvent[] = [];
-	/** `number` counts the presses up to it. It's known up to `known`, and lasts at least until `least`. */
+	/**
+	 * The script that is playing. `number` is the count of button presses so far, `known` is the virtual time simulated
+	 * so far, and `least` is its earliest possible end.
+	 */
 	private act: { number: number; from: number; known: number; least: number; ending?: Ending } | undefined;
 	private fetched: Promise<void>;
-	/** The last act to show at once. */
+	/** Scripts up to this number jump to their end instead of being animated. */
 	private skipped = -1;
 	private now = 0;
 	private state: 'playing' | 'paused' | 'closed' = 'playing';
@@ -67,7 +79,7 @@ export class FigurePlayback {
 		for (const button of presses) this.press(button);
 	}
 
-	/** How much of `play`, or of the last press, has been shown: from 0 to 1. */
+	/** The fraction of the current script that has been shown, from 0 to 1. */
 	get progress(): number {
 		const { act, now } = this;
 		if (!act || this.hasEnded) return Number(this.hasEnded);
@@ -90,7 +102,10 @@ export class FigurePlayback {
 		this.show();
 	}
 
-	/** A button acts at the end of what's playing, because that's what `lesson test` has checked. */
+	/**
+	 * Runs a button's script. The current script jumps to its end first, because `lesson test` only verifies that
+	 * sequence.
+	 */
 	press(button: string): void {
 		this.skipped = this.presses.length;
 		this.presses.push(button);
@@ -98,7 +113,7 @@ export class FigurePlayback {
 		this.fetched = this.fetched.then(() => this.fetch(presses));
 	}
 
-	/** The recording up to what's shown. */
+	/** Returns the recording and trace hash up to the displayed time. */
 	async moment(): Promise<Moment> {
 		const at = this.isInstant || this.skipped >= this.presses.length ? Infinity : this.now;
 		for (let awaited; awaited !== this.fetched;) await (awaited = this.fetched);
@@ -141,7 +156,7 @@ export class FigurePlayback {
 		}
 	}
 
-	/** Shows all that leads up to an act. */
+	/** Starts playing a new script, and immediately shows all events that precede it. */
 	private open(presses: readonly string[], from: number): void {
 		const { play, buttons } = scriptOf(this.figure, this.setting);
 		const actions = presses.length > 0 ? buttons[presses.at(-1)!]! : play;
@@ -158,7 +173,7 @@ export class FigurePlayback {
 		return this.isInstant || this.act!.number <= this.skipped;
 	}
 
-	/** Jumps to the end, or plans the next frame. */
+	/** Schedules the next frame, or jumps to the end if the script is being skipped. */
 	private show(): void {
 		const { act } = this;
 		if (act?.number !== this.presses.length || this.hasEnded || this.isClosed()) return;
@@ -171,7 +186,7 @@ export class FigurePlayback {
 		this.timer ??= setTimeout(() => {
 			this.timer = undefined;
 			const ms = Math.min(ARREARS_MS, performance.now() - begun) * this.speed;
-			// Planned first, so that the time that drawing takes counts, too.
+			// Schedule the next frame before rendering this one, so that rendering time counts as elapsed time.
 			this.show();
 			if (this.state === 'playing' && !this.hasEnded && !this.isSkipped()) this.goTo(this.now + ms);
 		}, FRAME_MS);

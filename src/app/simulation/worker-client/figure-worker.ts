@@ -1,4 +1,4 @@
-// The one worker that all figures of a page share. Between two runs, neither side has a timer.
+// The worker that all figures on a page share. No timers run while it's idle.
 import type { Figures } from '../worker/figures.ts';
 import type { Caller } from '../worker/protocol.ts';
 import { startWorker, type WorkerClient } from './client.ts';
@@ -7,10 +7,10 @@ import { PATIENCE_S, Watchdog } from './watchdog.ts';
 let client: WorkerClient | undefined;
 let hasSpoken = false;
 let watchdog: Watchdog | undefined;
-/** Rejects each call that has no answer yet. */
+/** The reject callbacks of all pending calls. */
 const waiting = new Set<(error: Error) => void>();
 
-/** The next call gets a new worker. */
+/** Terminates the worker and rejects all pending calls. The next call starts a new worker. */
 function giveUp(message: string): void {
 	client?.worker.giveUp?.();
 	client?.close();
@@ -19,7 +19,7 @@ function giveUp(message: string): void {
 	for (const reject of waiting) reject(new Error(message));
 }
 
-/** It also rejects if the browser refuses to make a worker. */
+/** Calls the figure worker. If the worker can't be created, this rejects instead of throwing. */
 export const askFigures: Caller<Figures> = (name, ...given) => new Promise((resolve) => resolve(ask(name, ...given)));
 
 const ask: Caller<Figures> = (name, ...given) => {
@@ -29,7 +29,7 @@ const ask: Caller<Figures> = (name, ...given) => {
 	}, giveUp));
 	watchdog ??= new Watchdog({
 		ping: () => client?.send({ type: 'ping' }),
-		// Its file may still be on its way, and browsers can hold up the workers of hidden pages.
+		// Don't time out while the worker is still loading or the page is hidden, when browsers may throttle it.
 		isExpected: () => hasSpoken && !document.hidden,
 		onPulse: () => {},
 		onHang: () => giveUp(`The simulation hasn't responded for ${PATIENCE_S} seconds.`)

@@ -3,7 +3,7 @@ import { startWorker } from './client.ts';
 import { callOf, passOn, type Source, type SourceListener } from './source.ts';
 import { PATIENCE_S, Watchdog } from './watchdog.ts';
 
-/** What calls return once the worker is gone. All others fail. */
+/** The results that calls resolve with after the worker has died. Calls that aren't listed here reject. */
 const WITHOUT_WORKER: Partial<Record<CallName, unknown>> = {
 	start: [],
 	play: undefined,
@@ -14,13 +14,16 @@ const WITHOUT_WORKER: Partial<Record<CallName, unknown>> = {
 	enterStep: undefined
 };
 
-/** A world that runs now, in a worker. A worker that hangs or crashes is ended, and the next start gets a new one. */
+/**
+ * Creates a source that runs the simulation in a worker. If the worker hangs or crashes, it's terminated, and the next
+ * `start` creates a new one.
+ */
 export function createLiveSource(): Source {
 	const listeners = new Set<SourceListener>();
 	let patienceS = PATIENCE_S;
 	const begin = (): WatchedWorker =>
 		watchWorker(listeners, patienceS, ({ cause }) => {
-			// The computer may only be very slow.
+			// Double the timeout after each hang, in case the computer is just very slow.
 			if (cause === 'hang') patienceS *= 2;
 		});
 	let worker = begin();
@@ -44,7 +47,7 @@ export function createLiveSource(): Source {
 interface WatchedWorker {
 	call(name: CallName, given: readonly unknown[]): Promise<unknown>;
 	send(message: ToWorker): void;
-	/** It has been ended, or it's unlikely to answer again. */
+	/** Returns true if the worker has been terminated or is stuck. */
 	isLost(): boolean;
 	close(): void;
 }
@@ -55,11 +58,11 @@ function watchWorker(
 	onEnd: (stopped: Stopped) => void
 ): WatchedWorker {
 	/**
-	 * Worlds and branches that were asked for and haven't begun: until then, all that comes is of the one before. A branch
-	 * needs that, because it goes on from there.
+	 * The `start` and `branch` calls that are waiting for their 'started' message. Earlier messages belong to the
+	 * previous simulation, and are dropped for a `start` but delivered for a `branch`.
 	 */
 	const awaited: ('world' | (() => void))[] = [];
-	/** Settles each call that has no answer yet. */
+	/** Callbacks that settle the pending calls if the worker dies. */
 	const unanswered = new Set<() => void>();
 	let hasSpoken = false;
 	let ended: Stopped | undefined;
@@ -68,7 +71,7 @@ function watchWorker(
 	const watchdog = new Watchdog(
 		{
 			ping: () => client.send({ type: 'ping' }),
-			// Its file may still be on its way, and browsers can hold up the workers of hidden pages.
+			// Don't time out while the worker is still loading or the page is hidden, when browsers may throttle it.
 			isExpected: () => (hasSpoken || client.worker.giveUp !== undefined) && !document.hidden,
 			onPulse: (pulse) => listeners.forEach((listener) => listener.pulse?.(pulse)),
 			onHang() {

@@ -4,12 +4,12 @@ import type { Input } from '../../../core/world/recording.ts';
 import type { Call, CallName, PrintedBy, Status, Stopped, ToWorker } from '../worker/protocol.ts';
 import type { Pulse } from './watchdog.ts';
 
-/** Where a trace comes from. The page does not know whether it's a world in a worker, one in another frame, or a real swarm. */
+/** The backend of a session: a simulation in a worker, a simulation in another frame, or a real swarm. */
 export interface Source {
 	listen(listener: SourceListener): () => void;
-	/** Calls a method of the driver (simulation/worker/driver.ts): `source.call('setSpeed', 10)`. */
+	/** Calls a method of the worker's `Driver` by name, such as `source.call('setSpeed', 10)`. */
 	readonly call: Call;
-	/** For what terminals send, which needs no answer. */
+	/** Sends a terminal message, which has no response. */
 	send(message: ToWorker): void;
 	close(): void;
 }
@@ -22,25 +22,27 @@ export interface SourceListener {
 		printed: readonly PrintedBy[]
 	): void;
 	output(machine: string, text: string): void;
-	/** @param first the place of `inputs` in the recording */
+	/** Reports new inputs. `first` is the index of `inputs[0]` in the recording. */
 	recorded(first: number, inputs: readonly Input[]): void;
 	stopped(stopped: Stopped): void;
-	/** Told when the worker is late with an answer, and when it has answered. */
+	/** Called when the worker becomes unresponsive, and when it responds again. */
 	pulse?(pulse: Pulse): void;
 }
 
-/** A worker that may be the one that the labs of a page share (embed/one-worker.ts). */
+/** A worker that may be shared by all embedded labs on a page (see embed/one-worker.ts). */
 export interface MaybeShared {
-	/** Only there if it's shared. After this call, the next worker is one of this page's own. */
+	/**
+	 * Stops using the shared worker, so that the next worker is a dedicated one. Undefined if the worker isn't shared.
+	 */
 	giveUp?: () => void;
 }
 
-/** For sources that pass calls on without knowing their types. */
+/** Wraps an untyped handler as a typed `Call`, for sources that only forward calls. */
 export const callOf =
 	(answer: (name: CallName, given: unknown[]) => Promise<unknown>): Call =>
 	(name, ...given) =>
 		answer(name, given) as never;
 
-/** The other half of it. */
+/** Invokes a typed `Call` with an untyped list of arguments. */
 export const passOn = ({ call }: Pick<Source, 'call'>, name: CallName, given: readonly unknown[]): Promise<unknown> =>
 	Reflect.apply(call, undefined, [name, ...given]) as Promise<unknown>;

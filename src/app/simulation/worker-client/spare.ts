@@ -1,6 +1,6 @@
 /**
- * The page's first worker, begun before anything else of the page runs: the simulation is read and compiled on
- * another processor while this one makes the page. A file of its own in the built page (build/early-worker.ts).
+ * Starts the page's first worker before any other code runs, so that the simulation compiles in parallel with
+ * rendering. This module is built as a separate file (see build/early-worker.ts).
  */
 import script from '../worker/worker.ts?worker&url';
 
@@ -9,10 +9,12 @@ interface Spare {
 	failure?: ErrorEvent;
 }
 
-/** On a lesson's page, the script in index.html has begun the first worker. */
+/** On a lesson's page, the script in index.html has already started a worker and stored it in `spare`. */
 const root: HTMLElement & { spare?: Spare } = document.documentElement;
 const { dataset } = root;
-/** Other pages need no simulation at first, so their own files come before it. */
+/**
+ * True if this page needs a simulation immediately. Other pages delay the worker, so that their own files load first.
+ */
 const opensWorld =
 	'embed' in dataset ||
 	(!('connect' in dataset) &&
@@ -23,18 +25,21 @@ let isPutOff = !opensWorld && !root.spare;
 let spare = isPutOff ? undefined : (root.spare ?? begin());
 delete root.spare;
 
-/** Begins the first worker, unless that has happened. */
+/** Starts the first worker, unless it has already been started. */
 export function beginSpare(): void {
 	if (isPutOff) spare = begin();
 	isPutOff = false;
 }
 
-/** Begins another worker if the first one has been taken, so that the next world needn't wait for it. */
+/** Starts a new spare worker if there is none, so that the next simulation starts quickly. */
 export function renewSpare(): void {
 	spare ??= begin();
 }
 
-/** A worker that nobody has spoken to yet. @param onFailure called when it cannot be loaded, or throws */
+/**
+ * Returns an unused worker, preferably the spare one.
+ * @param onFailure called if the worker fails to load or throws
+ */
 export function takeWorker(onFailure: (message: string) => void): Worker {
 	const { worker, failure } = spare ?? begin();
 	spare = undefined;

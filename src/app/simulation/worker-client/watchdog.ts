@@ -1,29 +1,35 @@
 import type { FromWorker } from '../worker/protocol.ts';
 
-/** Real milliseconds between two looks at the worker. */
+/** The interval between checks of the worker. */
 const TICK_MS = 1000;
-/** After so many seconds of silence, the worker counts as hung. */
+/** The worker is considered hung after this many seconds without a message. */
 export const PATIENCE_S = 12;
-/** Making a swarm of 200 machines takes several seconds, even on a fast computer. */
+/**
+ * Multiplies the timeouts while a cluster is being created. With 200 machines, that takes several seconds even on a
+ * fast computer.
+ */
 const MAKING_FACTOR = 10;
-/** An answer is late after so many milliseconds. A worker that runs out of memory can take the page with it soon after. */
+/**
+ * The time after which an unanswered ping counts as late. It's short because a worker that runs out of memory can soon
+ * crash the whole page.
+ */
 const LATE_MS = 300;
-/** After so many seconds of silence, it's no longer just a busy computer. */
+/** The worker is considered stuck, rather than just slow, after this many seconds without a message. */
 const STUCK_S = 3;
 
 export type Pulse = 'answering' | 'late' | 'stuck';
 
 export interface Watched {
 	ping(): void;
-	/** Whether silence says anything now. */
+	/** Returns true if the worker should be able to respond now. Otherwise, the timeout is suspended. */
 	isExpected(): boolean;
 	onPulse(pulse: Pulse): void;
 	onHang(): void;
 }
 
 /**
- * Notices a worker that has stopped answering. It counts its own ticks and never reads a clock, so a computer that has slept or
- * a page that was busy only counts as one second. Anything that the worker says shows that it's getting on.
+ * Detects a worker that has stopped responding. Any message from the worker resets the timeout. Time is measured in
+ * timer ticks, so that a sleeping computer or a busy page doesn't cause a false alarm.
  */
 export class Watchdog {
 	pulse: Pulse = 'answering';
@@ -48,11 +54,11 @@ export class Watchdog {
 			return;
 		}
 		if (this.pulse === 'stuck') this.tell('late');
-		// Trouble is most likely right after an input.
+		// Ping right after each input, because that's when a hang is most likely.
 		if (type === 'recorded') this.ask();
 	}
 
-	/** A resting worker can't hang, and asking it would wake it up. */
+	/** Suspends the checks while the worker is idle. An idle worker can't hang, and a ping would wake it up. */
 	setResting(isResting: boolean): void {
 		if (isResting) this.stop();
 		else this.ticker ??= setInterval(() => this.tick(), TICK_MS);

@@ -1,19 +1,22 @@
 import { hangOf } from '../../../core/view/hangs.ts';
 import type { WorldFace } from './world-face.ts';
 
-/** Virtual milliseconds after which a command is taken to be endless, on top of the time that it names. */
+/**
+ * A command is assumed to run forever once it has exceeded its explicit sleeps and timeouts by this much virtual time.
+ */
 const LONGEST_MS = 3_600_000;
 const UNIT_MS: Readonly<Record<string, number>> = { '': 1000, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 
-/** How long the `sleep`s and `timeout`s in a command line take together. */
+/** Returns the total duration of all `sleep` and `timeout` commands in a command line. */
 function namedMs(line: string): number {
 	const waits = [...line.matchAll(/\b(?:sleep|timeout) +(\d+(?:\.\d+)?)([smhd]?)\b/g)];
 	return waits.reduce((sum, [, count, unit]) => sum + Number(count) * UNIT_MS[unit!]!, 0);
 }
 
 /**
- * Whether a command is running that time alone will finish. Such a cluster doesn't rest, even if nobody's there.
- * @param isAwaited a program is waiting for a result. It can't press a key, so its commands get the benefit of the doubt
+ * Returns true if a running command will finish without further input. The simulation then keeps running even if the
+ * user is away.
+ * @param isAwaited true if a script is waiting for a result. Scripts can't press keys, so the check is more lenient.
  */
 export function hasAskedWait(world: WorldFace, isAwaited: boolean): boolean {
 	const { view, sim } = world;

@@ -1,22 +1,22 @@
 import { isNoise } from '../../../core/sim/trace.ts';
 import type { SeenEvent } from '../../../core/view/cluster.ts';
 
-/** From this speed on heartbeats are not told one by one. */
+/** At this speed and above, routine events such as heartbeats aren't sent to the page. */
 export const COLLAPSE_SPEED = 10;
 
 /**
- * Which events the page is told at high speed: no heartbeats, and of timers and journeys only the last of each manager
- * and way. Of served visitors, it's the first and the last in each second, from which a strip's counts follow.
- * A message whose sending was told is also told to have arrived, so that none flies for ever.
+ * Thins out routine events at high speed. Each batch keeps only the last Raft timer per manager, the last request per
+ * route, and the first and last simulated visit per second. If a message's send event was kept, so is its receive
+ * event, so that its animation ends.
  */
 export class Collapse {
-	/** Messages the page believes to be under way. */
+	/** The IDs of messages that the page has seen sent, but not yet received or dropped. */
 	private readonly flying = new Set<number>();
 
-	/** The last visitor who was told of, by site. */
+	/** The last visit event that was sent to the page, by site. */
 	private readonly visits = new Map<string, Extract<SeenEvent, { type: 'visit' }>>();
 
-	/** At low speed: everything is told. */
+	/** Passes all events through, while still tracking in-flight messages. Used at low speed. */
 	all(events: SeenEvent[]): SeenEvent[] {
 		for (const event of events) this.follow(event);
 		return events;
@@ -46,7 +46,7 @@ export class Collapse {
 		this.visits.clear();
 	}
 
-	/** The visitors just before and after a failure or a new beginning: they say when nobody was served. */
+	/** Returns the visit events on either side of a failure or recovery, which the page needs to time an outage. */
 	private besideFailures(events: readonly SeenEvent[]): SeenEvent[] {
 		const visits = new Map(this.visits);
 		const found: SeenEvent[] = [];

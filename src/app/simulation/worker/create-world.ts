@@ -7,13 +7,13 @@ import type { Input, Recording } from '../../../core/world/recording.ts';
 import { World } from '../../../core/world/world.ts';
 import type { WorldFace } from './world-face.ts';
 
-/** Announces each input before it takes effect, because the worker may never get another chance to say so. */
+/** A world that reports each input before applying it, in case the input hangs or crashes the worker. */
 class AnnouncingWorld extends World {
 	announce: (input: Input) => void = () => {};
 	private readonly announcements = new Set<Timer>();
 
 	constructor(recording: Recording) {
-		// The fields above don't exist yet while the world's constructor runs.
+		// Schedule the inputs after `super`, because `plan` uses fields that aren't initialised until then.
 		super({ ...recording, inputs: [] });
 		for (const input of recording.inputs) this.plan(input);
 	}
@@ -33,7 +33,7 @@ class AnnouncingWorld extends World {
 	}
 }
 
-/** A real world behind the face that the driver knows. */
+/** Creates a simulated world, and adapts it to the interface that the driver uses. */
 export function createWorld(recording: Recording): WorldFace {
 	const world = new AnnouncingWorld(recording);
 	world.sim.canWait = true;
@@ -66,7 +66,7 @@ export function createWorld(recording: Recording): WorldFace {
 	};
 }
 
-/** A terminal whose output says which size it was printed for. */
+/** Wraps a machine's terminal so that its output includes a marker whenever the terminal's size has changed. */
 export function withSizeMarks(world: World, machine: string): ReturnType<WorldFace['terminal']> {
 	const terminal = world.terminal(machine);
 	return {

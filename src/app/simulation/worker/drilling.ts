@@ -7,11 +7,14 @@ import { eraOf } from '../../../core/era/eras.ts';
 import { DEFAULT_ERA } from '../../../core/era/era.ts';
 import { numberedMachines } from '../../../core/world/cluster-shape.ts';
 
-/** What the page wants to have drilled. */
+/** The stack file and cluster size for a fire drill. */
 export interface DrillWish {
 	name: string;
 	text: string;
-	/** The texts of other files. Browsers only tell their names, so they only have a path if they were `wanted`. */
+	/**
+	 * The other uploaded files. Browsers don't reveal paths, so `name` is a base name unless the drill requested the file
+	 * by path.
+	 */
 	beside: [name: string, text: string][];
 	managers: number;
 	workers: number;
@@ -23,10 +26,10 @@ export type DrillNews = { wanted: string[] } & (
 	| { state: 'refused'; why: CannotDrill['why'] }
 );
 
-/** The drill of this worker. */
+/** The generator of the running drill. Each worker runs only one drill. */
 let steps: ReturnType<typeof drill> | undefined;
 let told = '';
-/** Paths of Dockerfiles that weren't opened, and of files that share their name with one in another folder. */
+/** The paths to request from the user: missing Dockerfiles, and files whose base name is ambiguous. */
 let wanted: string[] = [];
 
 const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
@@ -42,11 +45,11 @@ function begin({ name, text, beside, managers, workers }: DrillWish): ReturnType
 		variable: () => undefined,
 		swarm: emptySwarm(DEFAULT_ERA, { ...USUAL_CLUSTER, machines: numberedMachines(managers, workers) }),
 		isOwnSwarm: false,
-		// The size that the page starts with is only a guess.
+		// Only treat the machine count as the user's choice if it differs from the default.
 		isOwnCount: managers + workers !== USUAL_CLUSTER.machines.length
 	};
 	readStackFile(order, eraOf(DEFAULT_ERA), hidingFor(order));
-	// The drill always asks for this one.
+	// Ignore .env, which the drill tries to read for every stack file.
 	named.delete('.env');
 	const isShared = (path: string): boolean => [...named].filter((one) => nameOf(one) === nameOf(path)).length > 1;
 	const read = (path: string): string | undefined =>
@@ -55,7 +58,10 @@ function begin({ name, text, beside, managers, workers }: DrillWish): ReturnType
 	return drill({ ...order, read });
 }
 
-/** Begins a drill, or goes on with it, until a test begins or ends. The page stops it by ending the worker. */
+/**
+ * Starts or continues the drill, and returns whenever a test begins or ends. To cancel a drill, the page terminates the
+ * worker.
+ */
 export function drillOn(wish: DrillWish): DrillNews {
 	try {
 		steps ??= begin(wish);

@@ -21,7 +21,7 @@ import { TimeTravel } from './time-travel.ts';
 
 const loadTests = () => retried(() => import('./test-copy.ts'));
 
-/** What the page can ask of its simulation. It calls each public method by its name (`Source.call`). */
+/** The worker's API for one simulation. The page calls the public methods by name, through `Source.call`. */
 export class Driver {
 	private readonly pacer: Pacer;
 	private readonly past: TimeTravel;
@@ -35,7 +35,7 @@ export class Driver {
 		this.past = new TimeTravel(this.pacer, host);
 	}
 
-	/** Replaces the world. Frames that follow are of the new one, from its first event. */
+	/** Starts a new simulation, replacing the current one. All later frames belong to the new simulation. */
 	async start(start: Start): Promise<MachineInfo[]> {
 		const opening = this.open(start);
 		this.pacer.opening = opening;
@@ -96,7 +96,7 @@ export class Driver {
 		this.pacer.setSpeed(speed);
 	}
 
-	/** While nobody's there, the cluster rests. That's no input, so it doesn't change what happens afterwards. */
+	/** Suspends the simulation while the user is away. This isn't recorded, and doesn't affect the outcome. */
 	setAttended(isAttended: boolean): void {
 		this.pacer.setAttended(isAttended);
 	}
@@ -121,7 +121,7 @@ export class Driver {
 		return this.past.beside(recording, at);
 	}
 
-	/** When the last command, fault or edit came. */
+	/** Returns the last command, fault or file edit, for Undo. */
 	lastAct(): LastAct | undefined {
 		return lastAct(this.recording(), this.pacer.theWorld().view.commands);
 	}
@@ -150,22 +150,25 @@ export class Driver {
 		return this.request((world, resolve) => world.run(machine, command, resolve));
 	}
 
-	/** Resolves at the virtual time when the page is there, or is known not to come. */
+	/** Sends an HTTP request from the simulated browser. Resolves when it succeeds or fails in virtual time. */
 	browse(request: PageRequest): Promise<PageResult> {
 		return this.request((world, resolve) => world.browse(request, resolve));
 	}
 
-	/** @returns why the file couldn't be saved */
+	/**
+	 * Writes a file on a machine.
+	 * @returns the reason for a failure, or undefined on success
+	 */
 	writeFile(machine: string, path: string, text: string): Promise<Refusal | undefined> {
 		return this.request((world, resolve) => {
-			// The editor tries again and again, and the recording needn't have all that.
+			// Check first, so that the editor's retries of a failing write don't fill up the recording.
 			const refusal = world.disk(machine).refusal(path, text);
 			if (refusal) resolve(refusal);
 			else world.writeFile(machine, path, text, resolve);
 		});
 	}
 
-	/** Gives the world an input, and waits for its result. */
+	/** Sends an input to the simulation, and waits for its result. */
 	private async request<T>(give: (world: WorldFace, resolve: (result: T) => void) => void): Promise<T> {
 		while (this.pacer.opening) await this.pacer.opening;
 		return new Promise((resolve, reject) => {
@@ -182,8 +185,9 @@ export class Driver {
 	}
 
 	/**
-	 * @param at a moment of the past; by default, the present
-	 * @param draft the text that `refusal` is about
+	 * Reads a file, and checks whether it could be written.
+	 * @param at the virtual time to read at, by default the present
+	 * @param draft the text to use for the write check
 	 */
 	async readFile(
 		{ machine, path }: FilePlace,
@@ -194,24 +198,27 @@ export class Driver {
 		return { file: seeFile(disk.files, path), refusal: disk.refusal(path, draft) };
 	}
 
-	/** The folder that a machine's terminal is in, and the files there and at home. */
+	/** Returns the terminal's working directory, and the files in that directory and the home directory. */
 	async listFiles(machine: string, at?: number): Promise<{ folder: string; paths: string[] }> {
 		const { files, folder } = (await this.past.worldAt(at)).disk(machine);
 		return { folder, paths: [...new Set([...filesIn(files, folder), ...filesIn(files, HOME)])] };
 	}
 
-	/** Whether a machine's terminal is waiting for a command. Those that run beside it don't count. */
+	/** Returns true if a machine's terminal is waiting for a command. Commands started with `run` are ignored. */
 	isAtPrompt(machine: string): boolean {
 		return this.pacer.theWorld().disk(machine).isAtPrompt;
 	}
 
-	/** The last `swarmlab drill` that has ended. */
+	/** Returns the result of the last finished `swarmlab drill` command. */
 	async lastDrill(): Promise<Drilled | undefined> {
 		const { lastDrill } = await retried(() => import('../../../core/drill/command.ts'));
 		return lastDrill(this.pacer.theWorld().sim);
 	}
 
-	/** What `docker stack deploy` would make of a text in this place; undefined if the machine's client has no stacks. */
+	/**
+	 * Validates a stack file as `docker stack deploy` would. Returns undefined if the machine's Docker version doesn't
+	 * support stacks.
+	 */
 	async checkStack({ machine, path }: FilePlace, text: string, at?: number): Promise<Finding[] | undefined> {
 		const { checkStack } = await retried(() => import('../../../core/docker/compose/check.ts'));
 		const disk = (await this.past.worldAt(at)).disk(machine);
@@ -228,11 +235,14 @@ export class Driver {
 			const id = this.script?.steps[index]?.id;
 			if (id !== undefined && this.pacer.lesson && this.pacer.lesson.state.current !== index) world.enterStep(id);
 		});
-		// If this fails, the test requests it again.
+		// Preload the test code. Errors are ignored, because running the test retries the load.
 		if (this.pacer.lesson?.expectsTest) loadTests().catch(() => {});
 	}
 
-	/** Tests an incident's goals on a copy. @returns the report, and the recording that it's about */
+	/**
+	 * Tests an incident's goals on a copy of the cluster.
+	 * @returns the report, and the recording that was tested
+	 */
 	async testFix(): Promise<{ report: FixReport; tested: Recording }> {
 		const { testCopy, testFix } = await loadTests();
 		await this.pacer.finishMillisecond();
@@ -242,7 +252,10 @@ export class Driver {
 		return { report, tested };
 	}
 
-	/** Tests the current step on a copy. @returns a failure with the copy's recording; undefined if that round is over */
+	/**
+	 * Tests the current step on a copy of the cluster. A failure includes the copy's recording. Returns undefined if
+	 * `round` is out of date.
+	 */
 	async testStep(round: number): Promise<'passed' | (TestFailure & { copy: Recording }) | undefined> {
 		const { testCopy, testStep } = await loadTests();
 		if (this.pacer.replaying || !(await this.markTest('begun', round))) return undefined;
@@ -252,7 +265,10 @@ export class Driver {
 		return failure ? { ...failure, copy: copy.world.recording() } : 'passed';
 	}
 
-	/** Notes that this recording has passed an incident's tests. @returns false if the world has gone on since */
+	/**
+	 * Records that `tested` has passed the incident's tests.
+	 * @returns false if the simulation has advanced since the test
+	 */
 	markFixed(tested: Recording): boolean {
 		const { inputs, sim } = this.pacer.theWorld();
 		if (sim.now !== tested.end || inputs.slice(tested.inputs.length).some(({ type }) => type !== 'size')) return false;
@@ -261,7 +277,10 @@ export class Driver {
 		return true;
 	}
 
-	/** Notes that a step's tests begin or have passed. @returns false if that round is over */
+	/**
+	 * Records that a step's tests have begun or passed.
+	 * @returns false if `round` is out of date
+	 */
 	async markTest(mark: 'begun' | 'passed', round: number): Promise<boolean> {
 		const isMarked = this.pacer.act((world) => {
 			const state = this.pacer.lesson?.state;
@@ -287,12 +306,12 @@ export class Driver {
 		return this.pacer.theWorld().snapshot();
 	}
 
-	/** Hash over the whole trace: equal hashes, equal runs. */
+	/** Returns a hash of the whole trace. Identical runs have the same hash. */
 	hash(): string {
 		return this.pacer.theWorld().sim.trace.hash();
 	}
 
-	/** The recording up to now, with the hash of the trace that it gives. */
+	/** Returns the recording so far, together with the hash of its trace. */
 	async moment(): Promise<Moment> {
 		while (this.pacer.opening) await this.pacer.opening;
 		await this.pacer.finishMillisecond();

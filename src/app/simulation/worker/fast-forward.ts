@@ -1,4 +1,4 @@
-// Takes a new world to where the learner begins, as fast as it can.
+// Fast-forwards a new simulation to the point where the learner takes over.
 import { historyOf as pastOf, playHistory } from '../../../core/lesson/incident/offstage.ts';
 import { solutionOf, type Lesson } from '../../../core/lesson/lesson-types.ts';
 import { playSteps, WorldMachines } from '../../../core/lesson/world-machines.ts';
@@ -6,10 +6,10 @@ import type { Recording } from '../../../core/world/recording.ts';
 import type { Host } from './host.ts';
 import { REPLAY_SLICE_MS, type Pacer } from './pacer.ts';
 
-/** Real milliseconds between two frames on the way. Drawing more of them would take the processor from the simulation. */
+/** The interval between progress frames, in real ms. Rendering more often would take CPU time from the simulation. */
 const PROGRESS_MS = 500;
 
-/** @param slice says whether it has arrived */
+/** Calls `slice` repeatedly until it returns true, yielding to the event loop between calls. */
 async function inSlices(
 	pacer: Pacer,
 	host: Host,
@@ -19,7 +19,7 @@ async function inSlices(
 	let toldAt = -Infinity;
 	while (generation === pacer.generation) {
 		const begun = host.clock();
-		// A browser's timer takes at least 4 ms, which can pass during the slice.
+		// Start the timer before the slice, so that the browser's minimum delay of 4 ms overlaps with the work.
 		const rested = pacer.rest();
 		if (pacer.guard(() => slice(() => host.clock() - begun >= REPLAY_SLICE_MS)) !== false) return;
 		if (begun - toldAt >= PROGRESS_MS) {
@@ -30,7 +30,7 @@ async function inSlices(
 	}
 }
 
-/** Lives through a recording: the world gives itself its inputs when they are due. */
+/** Runs the simulation to the end of a recording, whose inputs are already scheduled. */
 export async function replay(pacer: Pacer, host: Host, { inputs, end }: Recording, generation: number): Promise<void> {
 	const sim = pacer.theWorld().sim;
 	let done = 0;
@@ -41,11 +41,11 @@ export async function replay(pacer: Pacer, host: Host, { inputs, end }: Recordin
 		pacer.replaying = { done, of: inputs.length };
 		return hasArrived;
 	});
-	// The page must be able to tell what was replayed from what happens afterwards.
+	// Flush now, so that replayed and live events never share a frame.
 	if (generation === pacer.generation) pacer.frames.flush(true);
 }
 
-/** Plays an incident's history, or the solutions of the steps before one. */
+/** Plays an incident's history, or the solutions of all steps before `step`. */
 export async function jump(pacer: Pacer, host: Host, script: Lesson, step: number, generation: number): Promise<void> {
 	const { world, lesson } = pacer;
 	if (!world || !lesson) return;
@@ -58,7 +58,7 @@ export async function jump(pacer: Pacer, host: Host, script: Lesson, step: numbe
 		yield* machines.enter(script.steps[step]!.id);
 	})(() => (pacer.replaying = { done: done++, of }));
 	await inSlices(pacer, host, generation, (isEnough) => {
-		// A missing part can only arrive between slices.
+		// End the slice if the simulation is waiting for a lazy module, which can only load between slices.
 		while (!isEnough() && !world.sim.awaited) if (play.next().done) return true;
 		return false;
 	});

@@ -1,4 +1,5 @@
-// Simulates a page's figures as fast as it can. The page fetches their events piece by piece, and shows them at its own pace.
+// Simulates a page's animated figures at full speed. The page fetches the events in batches, and plays them at its own
+// pace.
 import { figureRecording, FigureRun } from '../../../core/lesson/figure/figure-run.ts';
 import type { Figure, Outcome, Setting } from '../../../core/lesson/figure/figure.ts';
 import { outcomeOf } from '../../../core/lesson/figure/outcome.ts';
@@ -13,9 +14,9 @@ import { Collapse } from './collapse.ts';
 import { loadPart, loadParts, partsOf } from './parts.ts';
 import type { Moment } from './protocol.ts';
 
-/** Real milliseconds after which other figures and labs get their turn. */
+/** How long one figure may run before yielding to other figures and labs, in real ms. */
 const SLICE_MS = 25;
-/** Worlds that wait for a button. Older ones are played again when they're needed. */
+/** How many finished simulations are cached for later button presses. Evicted ones are replayed when needed. */
 const WORLDS_KEPT = 3;
 
 export interface FigureCommand {
@@ -27,14 +28,14 @@ export interface FigureCommand {
 
 export interface Ending {
 	outcome: Outcome;
-	/** Since `play` began. */
+	/** The commands that have run, excluding the figure's setup. */
 	commands: FigureCommand[];
 	moment: Moment;
 }
 
-/** A piece of an act, which is a figure's `play`, or one press of a button. */
+/** A batch of events from a figure's `play` script or from a button's script. */
 export interface Stretch {
-	/** Those of the first piece lead up to the act. */
+	/** In the first batch, these are the events from before the script started. */
 	events: SeenEvent[];
 	now: number;
 	ending?: Ending;
@@ -43,7 +44,7 @@ export interface Stretch {
 interface Stage {
 	run: FigureRun;
 	events: SeenEvent[];
-	/** What leads up to the act, until that has been played. */
+	/** The setup that must run before `act`. Removed once it has finished. */
 	lead?: Play;
 	act?: Play;
 }
@@ -57,7 +58,7 @@ async function worldOf(recording: Recording): Promise<World> {
 	return world;
 }
 
-/** @returns whether it has ended */
+/** Runs `play` for one time slice, and returns true if it has finished. */
 async function slice(play: Play, { sim }: World): Promise<boolean> {
 	const begun = performance.now();
 	while (performance.now() - begun < SLICE_MS) {
@@ -67,7 +68,7 @@ async function slice(play: Play, { sim }: World): Promise<boolean> {
 	return false;
 }
 
-/** The page calls each public method by its name. It numbers its runs. */
+/** The worker's API for figures. The page calls the public methods by name, and assigns an ID to each run. */
 export class Figures {
 	private readonly stages = new Map<number, Stage>();
 
@@ -75,7 +76,10 @@ export class Figures {
 		return loadFor(figureRecording(figure, startSetting(figure)));
 	}
 
-	/** Begins `play`, or the last of these presses. The page has all events before that press. */
+	/**
+	 * Starts the script of the last button in `presses`, or the `play` script if `presses` is empty. Events from before
+	 * that press aren't sent again.
+	 */
 	async begin(id: number, figure: Figure, setting: Setting, presses: readonly string[]): Promise<void> {
 		const kept = this.stages.get(id);
 		const run = kept?.run ?? new FigureRun(figure, setting, await worldOf(figureRecording(figure, setting)));
@@ -95,7 +99,7 @@ export class Figures {
 		this.stages.set(id, stage);
 	}
 
-	/** @returns undefined if the act hasn't been reached yet */
+	/** Simulates one time slice and returns its events, or undefined if the setup is still running. */
 	async goOn(id: number): Promise<Stretch | undefined> {
 		const stage = this.stages.get(id)!;
 		const { run, lead, act } = stage;
@@ -117,7 +121,7 @@ export class Figures {
 		this.stages.delete(id);
 	}
 
-	/** An earlier moment of a recording. */
+	/** Replays a recording up to virtual time `at`, and returns the truncated recording with its trace hash. */
 	async momentAt(whole: Recording, at: number): Promise<Moment> {
 		const world = await worldOf(whole);
 		const play = new WorldMachines(world).wait(at - world.sim.now);

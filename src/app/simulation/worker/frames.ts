@@ -7,37 +7,39 @@ import type { Host } from './host.ts';
 import { Printed } from './printed.ts';
 import type { Status } from './protocol.ts';
 
-/** Real milliseconds between two frames. */
+/** The minimum interval between frames, in real ms. */
 export const FRAME_MS = 16;
-/** Between frames that tell nothing but the time and heartbeats: the clock shows tenths of a second. */
+/** The interval between frames that contain only the time and heartbeats. The page's clock shows tenths of a second. */
 const CLOCK_MS = 100;
-/** The same when time goes faster than real time. */
+/** Replaces CLOCK_MS when the simulation runs faster than real time. */
 const FAST_CLOCK_MS = 33;
-/** When nothing but the time and heartbeats has been told for so long, the page is idle. */
+/** The page counts as idle after this long with nothing but clock updates and heartbeats. */
 const IDLE_MS = 20_000;
-/** Between such frames when nothing else has been told for a while. Most of what an idle page costs is drawing its clock. */
+/**
+ * Slower clock intervals to use after `afterMs` without activity. Redrawing the clock is an idle page's main CPU cost.
+ */
 const CALM = [
 	{ afterMs: IDLE_MS, clockMs: 5000 },
 	{ afterMs: 2000, clockMs: 1000 }
 ] as const;
-/** Characters a terminal may be behind before time waits for it. */
+/** The backpressure limit: the simulation pauses while a terminal has more than this many characters left to render. */
 const BEHIND = 128 * 1024;
 
 /**
- * What the page is told of a world: its inputs and what terminals print at once, all else in frames, of which there
- * are no more than the page can draw.
+ * Sends a simulation's activity to the page. Inputs and terminal output are sent immediately. Events and status are
+ * batched into rate-limited frames.
  */
 export class Frames {
 	private output = new Map<string, string>();
-	/** How many of the world's inputs the page has. */
+	/** The number of inputs that have been sent to the page. */
 	private inputsTold = 0;
 	private readonly printed = new Printed();
-	/** Characters posted for each terminal and not drawn yet. */
+	/** The number of characters sent to each terminal that it hasn't rendered yet. */
 	private readonly behind = new Map<string, number>();
 	private events: SeenEvent[] = [];
 	private readonly collapse = new Collapse();
 	private last = -Infinity;
-	/** When more than the time and heartbeats was told last. */
+	/** The real time at which anything other than clock updates and heartbeats was last sent. */
 	private lastNews = -Infinity;
 	private lastPosted = '';
 	private lastNow = -1;
@@ -50,7 +52,7 @@ export class Frames {
 		private readonly lesson: () => LessonState | undefined
 	) {}
 
-	/** Begins with nothing told, except for the inputs that a branch begins with. */
+	/** Resets the state for a new simulation. For a branch, pass the number of inputs that the page already has. */
 	clear(inputsTold = 0): void {
 		this.inputsTold = inputsTold;
 		this.output.clear();
@@ -78,7 +80,7 @@ export class Frames {
 		this.host.post({ type: 'recorded', first: this.inputsTold++, inputs: [input] });
 	}
 
-	/** The page has drawn `length` characters of a terminal. */
+	/** Acknowledges that a terminal has rendered `length` characters. */
 	drawn(machine: string, length: number): void {
 		this.behind.set(machine, Math.max(0, (this.behind.get(machine) ?? 0) - length));
 	}
@@ -92,33 +94,36 @@ export class Frames {
 		return this.host.clock() - this.lastNews > IDLE_MS;
 	}
 
-	/** Real milliseconds until the page's clock shows another time. */
+	/** Returns the real time, in ms, until the page's clock needs to be updated. */
 	untilClock(): number {
 		const { now, speed } = this.status();
 		const step = this.clockStep(speed);
 		return (step - (now % step)) / speed;
 	}
 
-	/** Virtual milliseconds between two times that the page's clock shows. */
+	/** Returns the virtual time, in ms, between updates of the page's clock. */
 	private clockStep(speed: number): number {
 		if (speed > 1) return FAST_CLOCK_MS * speed;
 		const silence = this.host.clock() - this.lastNews;
 		return (CALM.find(({ afterMs }) => silence > afterMs)?.clockMs ?? CLOCK_MS) * speed;
 	}
 
-	/** Whether what was printed since the last flush leaves a terminal behind. */
+	/** Returns true if flushing the buffered output would push a terminal over the backpressure limit. */
 	outputIsLong(): boolean {
 		for (const [machine, text] of this.output) if (text.length + (this.behind.get(machine) ?? 0) > BEHIND) return true;
 		return false;
 	}
 
-	/** @param always also when the last frame is younger than FRAME_MS */
+	/**
+	 * Sends buffered output, and a frame if one is due.
+	 * @param force true to bypass the rate limit for frames
+	 */
 	flush(always: boolean): void {
 		this.flushOutput();
 		const wall = this.host.clock();
 		const status = this.status();
 		if (!always && wall - this.last < FRAME_MS) {
-			// The next turn may be a long time away.
+			// Schedule another flush, because the simulation may not run again for a long time.
 			this.cancelFlush();
 			const standsStill = !status.playing || status.waiting;
 			this.cancelFlush = this.host.after(FRAME_MS, () => this.flush(standsStill));
@@ -157,7 +162,7 @@ export class Frames {
 		this.output.clear();
 	}
 
-	/** The lesson's state if it is another than the last one told. */
+	/** Returns the lesson's state if it has changed since it was last sent. */
 	private lessonNews(): LessonState | undefined {
 		const state = this.lesson();
 		if (!state) return undefined;

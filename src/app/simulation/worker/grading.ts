@@ -11,8 +11,9 @@ import { World } from '../../../core/world/world.ts';
 let unfinished: Play<Replayed> | undefined;
 
 /**
- * Works out what a learner has done in a lesson, for a few seconds at a time, so that the page can tell a long replay from a hung one.
- * @returns undefined if it has to be called again, with the same arguments
+ * Replays a learner's attempts for grading. Each call runs for only a few seconds, so that the page can distinguish a
+ * long replay from a hung one.
+ * @returns undefined if the replay is unfinished. Call again with the same arguments.
  */
 export function continueReplay(
 	lesson: Lesson,
@@ -31,7 +32,8 @@ export function continueReplay(
 		const { done, value } = play.next();
 		if (done) return value;
 	}
-	// A replay that has missed the drill's code begins again once `runTool` has loaded it.
+	// Discard a replay that needed the drill module before it was loaded. `runTool` loads the module and restarts the
+	// replay.
 	if (drillCode.isThere || !drillCode.wasMissed) unfinished = play;
 	return undefined;
 }

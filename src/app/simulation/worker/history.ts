@@ -6,22 +6,25 @@ import { ClusterView, type SeenEvent } from '../../../core/view/cluster.ts';
 import { revived } from '../../../core/view/revive.ts';
 
 /**
- * Events between two stored views of the cluster: at least so many, and so many for each task. Copying a large cluster takes
- * longer than going through a few thousand events again.
+ * The minimum number of events between snapshots, both in total and per task. Copying a large cluster costs more than
+ * reapplying a few thousand events.
  */
 const STRETCH = { least: 8192, perTask: 10 } as const;
-/** When there are more stretches, the older half is joined in pairs, so a page that's open for days needs little memory. */
+/**
+ * When there are more segments than this, the older half is merged in pairs. This limits memory use in a page that is
+ * open for days.
+ */
 const MOST_STRETCHES = 96;
-/** From here on, heartbeats are forgotten: nobody looks for them hours later. */
+/** Only this many recent segments keep routine events such as heartbeats. */
 const NOISY_STRETCHES = 48;
-/** Characters of a terminal that are shown of the past. */
+/** The maximum number of characters of past output to show per terminal. */
 const MOST_TEXT = 256 * 1024;
-/** Different routes of requests that are remembered in order to share them. */
+/** The maximum size of the cache that deduplicates request routes. */
 const MOST_ROUTES = 200;
 const OTHER_SCREEN = { enter: '\x1b[?1049h', leave: '\x1b[?1049l' } as const;
 
 interface Stretch {
-	/** The cluster when it began. */
+	/** A snapshot of the cluster before the first of `events`. */
 	view: ClusterView;
 	events: SeenEvent[];
 }
@@ -29,34 +32,39 @@ interface Stretch {
 interface Chunk {
 	t: number;
 	text: string;
-	/** Whether the terminal's other screen was open before it: the one that programs such as nano and watch use. */
+	/** True if the alternate screen, which nano and watch use, was active before this chunk. */
 	isOther: boolean;
 }
 
-/** Everything that has happened in a world, so that any moment can be shown without simulating anything. */
+/**
+ * Stores a simulation's events, output and periodic snapshots, so that any past state can be shown without simulating.
+ */
 export class History {
 	private stretches: Stretch[] = [{ view: new ClusterView(), events: [] }];
-	/** What terminals printed, by machine. */
+	/** Terminal output, by machine. */
 	private readonly output = new Map<string, Chunk[]>();
-	/** How the lesson stood, as JSON. */
+	/** Every change of the lesson's state, as JSON. */
 	private lessons: { t: number; text: string }[] = [];
 	private readonly routes = new Map<string, Pick<JourneyReport, 'way' | 'host' | 'hops'>>();
 
-	/** @param view what the world knows of itself; it has seen every event that's added here */
+	/** @param view the live cluster state. Each event must be applied to it before being passed to `add`. */
 	constructor(private readonly view: ClusterView) {}
 
 	add(event: SeenEvent): void {
 		if (event.type === 'journey') this.shareRoute(event);
 		const last = this.stretches.at(-1)!;
 		last.events.push(event);
-		// It doesn't move the view's clock, by which stretches are found.
+		// Don't start a segment at this event, because it doesn't advance `view.now`, which segments are looked up by.
 		if (isAside(event)) return;
 		if (last.events.length < STRETCH.least || last.events.length < STRETCH.perTask * this.tasks()) return;
 		this.stretches.push({ view: copyOf(this.view), events: [] });
 		this.thin();
 	}
 
-	/** The history of a world that has lived through the same up to `t`. @param view what that one knows of itself */
+	/**
+	 * Returns a copy of the history up to virtual time `t`, for a new branch.
+	 * @param view the live cluster state of that branch
+	 */
 	upTo(t: number, view: ClusterView): History {
 		const history = new History(view);
 		history.stretches = this.stretches
@@ -73,7 +81,10 @@ export class History {
 		return history;
 	}
 
-	/** Visitors take the same few routes for hours. A copy for each of them would be most of the history's memory. */
+	/**
+	 * Makes identical request routes share their data. Simulated visitors repeat a few routes for hours, and the copies
+	 * would dominate memory use.
+	 */
 	private shareRoute(journey: JourneyReport): void {
 		const { way, host, hops } = journey;
 		const key = way + JSON.stringify(hops);
@@ -82,7 +93,7 @@ export class History {
 		Object.assign(journey, this.routes.get(key));
 	}
 
-	/** So many tasks are in a copy of the cluster. */
+	/** Returns the number of tasks that a snapshot would have to copy. */
 	private tasks(): number {
 		let count = this.view.gone.size;
 		for (const store of this.view.stores.values()) count += store.tasks.size;
@@ -105,7 +116,7 @@ export class History {
 		else this.lessons.push({ t, text });
 	}
 
-	/** The cluster at the end of a virtual millisecond. */
+	/** Returns the cluster's state at the end of virtual millisecond `t`. */
 	at(t: number): ClusterView {
 		const from = Math.max(
 			0,
@@ -119,7 +130,7 @@ export class History {
 		return view;
 	}
 
-	/** What happened after `from` up to `to`; undefined if that's more than `most` events. */
+	/** Returns the events in the time range (from, to], or undefined if there are more than `limit`. */
 	between(from: number, to: number, most: number): SeenEvent[] | undefined {
 		const found: SeenEvent[] = [];
 		for (const [i, { events }] of this.stretches.entries()) {
@@ -140,7 +151,7 @@ export class History {
 		return text === undefined ? undefined : (JSON.parse(text) as LessonState);
 	}
 
-	/** What a machine's terminal had printed. Of long texts only the end, from the beginning of a line. */
+	/** Returns a terminal's output up to time `t`. Long output is truncated to its last lines. */
 	textAt(machine: string, t: number): string {
 		const printed = this.output.get(machine) ?? [];
 		const end = printed.findLastIndex((chunk) => chunk.t <= t) + 1;
@@ -167,13 +178,13 @@ export class History {
 	}
 }
 
-/** A detail of a task's life that doesn't come again every few seconds. */
+/** Returns true for task lifecycle events that aren't periodic. */
 const isOneOff = (event: SeenEvent): boolean =>
 	event.type === 'life' && !['heartbeat', 'check', 'next check'].includes(event.what);
 
 const copyOf = (view: ClusterView): ClusterView => revived(structuredClone(view));
 
-/** Whether a terminal shows its other screen after a chunk. */
+/** Returns true if the alternate screen is active after a chunk of output. */
 function leavesOther({ text, isOther }: Chunk): boolean {
 	const entered = text.lastIndexOf(OTHER_SCREEN.enter);
 	const left = text.lastIndexOf(OTHER_SCREEN.leave);

@@ -1,17 +1,17 @@
 import type { FromWorker } from './protocol.ts';
 
-/** What the driver needs of the place it runs in. */
+/** The clock, timers and messaging that the driver needs from its environment. */
 export interface Host {
-	/** Real milliseconds, monotonic. */
+	/** Returns monotonic real time, in ms. */
 	clock(): number;
-	/** Calls `run` after `ms` real milliseconds, unless the returned function is called before. */
+	/** Calls `run` after `ms` of real time, and returns a function that cancels the call. */
 	after(ms: number, run: () => void): () => void;
 	post(message: FromWorker): void;
-	/** A phone, or a computer with little memory. */
+	/** True on phones and on computers with little memory. */
 	isSmallDevice?: boolean;
 }
 
-/** A browser's timers. */
+/** Implements `Host.after` with setTimeout. */
 export const later: Host['after'] = (ms, run) => {
 	const timer = setTimeout(run, ms);
 	return () => clearTimeout(timer);

@@ -4,17 +4,23 @@ import { isMark } from '../../../core/lesson/test-marks.ts';
 import { isFileInput, isSamePlace } from '../../../core/world/file-inputs.ts';
 import type { Input, Recording } from '../../../core/world/recording.ts';
 
-/** Something that can be undone. */
+/** A user action that can be undone. */
 export interface LastAct {
-	/** Virtual millisecond in which it came. */
+	/** The virtual time of the action, in ms. */
 	t: number;
-	/** What came before it in the same millisecond, and stays. While time is paused, that's everything since the pause. */
+	/**
+	 * Earlier inputs in the same millisecond, which Undo must preserve. All inputs made during a pause have the same
+	 * time.
+	 */
 	before: Input[];
-	/** The machine on whose terminal it was typed. Its prompt still has the line when one goes back. */
+	/** The machine on which the command was typed, if any. After rewinding, the command is still at its prompt. */
 	typedOn?: string;
 }
 
-/** The last command or fault, or all changes to a file since then. @param commands those that have begun */
+/**
+ * Finds the last undoable action: a command, a fault, or a series of saves to one file.
+ * @param commands all commands that have started
+ */
 export function lastAct({ inputs }: Pick<Recording, 'inputs'>, commands: readonly CommandView[]): LastAct | undefined {
 	const command = commands.findLast(({ line }) => line !== 'undo');
 	const isAct = (input: Input): boolean => {
@@ -28,13 +34,16 @@ export function lastAct({ inputs }: Pick<Recording, 'inputs'>, commands: readonl
 	if (!act || place < arrivalIn(inputs)) return undefined;
 	const before = inputs.slice(0, place).filter(({ t }) => t === act.t);
 	if (act.type !== 'key') return { t: act.t, before };
-	// Lines that were typed in one go are undone together: the last of them may be `undo` itself.
+	// Undo all lines that were entered in the same millisecond together, since the last one may be `undo` itself.
 	const isTypedThere = (input: Input): boolean => input.type === 'key' && input.machine === act.machine;
 	const typedFrom = before.findLastIndex((input) => !isTypedThere(input) && input.type !== 'size') + 1;
 	return { t: act.t, before: before.slice(0, typedFrom), typedOn: act.machine };
 }
 
-/** The editor saves whenever somebody pauses, so the saves of a file count as one act until something else is done. */
+/**
+ * Returns the index of the first in a run of consecutive saves to one file. The editor autosaves often, so such a run
+ * counts as one action.
+ */
 function firstOfChanges(inputs: readonly Input[], place: number): number {
 	const last = inputs[place];
 	if (!last || !isFileInput(last)) return place;

@@ -4,24 +4,23 @@ import type { Input, Recording } from '../../../core/world/recording.ts';
 import { History } from './history.ts';
 import type { Makers, WorldFace } from './world-face.ts';
 
-/** Whoever is told what happens in a world. */
 export interface Hearer {
 	add(event: SeenEvent): void;
 	print(machine: string, text: string): void;
 	announce(input: Input): void;
 }
 
-/** One world with its lesson and its history. */
+/** A simulated world, together with its lesson runner and its history. */
 export class Life {
 	readonly world: WorldFace;
 	readonly lesson: LessonRunner | undefined;
-	/** Without one, it repeats what another one lives through, which has the history of both. */
+	/** Undefined in a background copy, which repeats the main world and needs no history of its own. */
 	history: History | undefined;
 	private hearer: Hearer | undefined;
 
 	/**
-	 * @param hearer hears of everything from the beginning. Without one, it's lived through in silence until `tell`
-	 * @param recording another one than the makers' own
+	 * @param listener receives all events from the start. It can also be set later, with `setListener`.
+	 * @param recording overrides the factory's recording
 	 */
 	constructor(
 		makers: Makers,
@@ -38,7 +37,7 @@ export class Life {
 			this.history?.add(event);
 			this.hearer?.add(event);
 		};
-		// What was traced while the world was built is part of the story.
+		// Include the events that were traced while the world was being constructed.
 		for (const event of sim.trace.kept) hear(event);
 		sim.trace.listen(hear);
 		for (const { name } of world.machines) {
@@ -53,7 +52,6 @@ export class Life {
 		});
 	}
 
-	/** From now on somebody hears of what happens; undefined: nobody does any more. */
 	tell(hearer: Hearer | undefined): void {
 		this.hearer = hearer;
 	}

@@ -5,16 +5,16 @@ import { loadPart, loadParts, partsOf } from './parts.ts';
 import type { Start } from './protocol.ts';
 import type { Makers, WorldFace } from './world-face.ts';
 
-/** Real milliseconds that the background parts wait for a first answer, once the first command's code has arrived. */
+/** How long to wait for the learner's first command before loading the remaining modules anyway, in real ms. */
 const UNUSED_MS = 3000;
 
-/** Loads what this start needs. @returns makes its worlds, and what follows its lesson where there is one */
+/** Loads the modules that a simulation needs to start, and returns a factory for its worlds and lesson runners. */
 export async function makersOf({ recording, lesson, step = 0 }: Start): Promise<Makers> {
 	const { start, first, next, rest } = partsOf(recording);
-	// A replay would come to wait for one part after the other.
+	// Load all common modules up front for a replay, which would otherwise block on each of them in turn.
 	const hasPast = step > 0 || recording.inputs.length > 0 || lesson?.incident !== undefined;
 	const needed = loadParts(hasPast ? [...start, ...first, ...next, ...rest] : start);
-	// If a part fails to load, the command that needs it requests it again.
+	// Ignore preloading errors, because a command that needs a module retries the load.
 	const coming = loadParts(first)
 		.then(() => loadParts(next))
 		.catch(() => {});

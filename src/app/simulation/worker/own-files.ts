@@ -5,14 +5,17 @@ import { HOME } from '../../../core/world/file-inputs.ts';
 import type { Recording } from '../../../core/world/recording.ts';
 import { World } from '../../../core/world/world.ts';
 
-/** Where people keep their stack files and Docker's settings. */
+/** The directories to export, where people usually keep stack files and Docker's settings. */
 const FOLDERS = [HOME, '/home', '/opt', '/srv', '/etc/docker', '/etc/systemd/system'];
-/** These have logins and keys of the simulated machines. */
+/** Names to exclude from the export, because they can contain the simulated machines' credentials. */
 const PRIVATE = /^\.(docker|ssh|\w+_history)$/;
 const UNIX = 3;
 const REGULAR_FILE = 0o100000;
 
-/** A zip file with the learner's files at the end of each recording, as `LESSON/MACHINE/PATH`. */
+/**
+ * Builds a zip archive of the learner's files at the end of each recording, with paths of the form
+ * `LESSON/MACHINE/PATH`.
+ */
 export function ownFiles(recordings: readonly Recording[]): Uint8Array<ArrayBuffer> {
 	const zip: Zippable = {};
 	for (const recording of recordings) {

@@ -9,58 +9,61 @@ import { Stall } from './stall.ts';
 import { Skip, waitsIn, type Waits } from './waiting.ts';
 import type { Makers, WorldFace } from './world-face.ts';
 
-/** Real milliseconds after which a slice of simulation lets messages in. */
+/** How long the simulation may run before yielding to incoming messages, in real ms. */
 const SLICE_MS = 8;
-/** The same while replaying, when nobody types. */
+/** The time slice for replays. It can be longer than SLICE_MS, because there's no typing to echo. */
 export const REPLAY_SLICE_MS = 50;
-/** Real milliseconds of arrears that are made up for; what is older is dropped (a laptop that slept). */
+/** The maximum lag to catch up on, in real ms. A longer lag, such as after a laptop has slept, is dropped. */
 const ARREARS_MS = 250;
-/** Real milliseconds by which something may be shown late on an idle page. Waking up for each heartbeat costs more than simulating it. */
+/**
+ * How long an idle page may delay events in order to batch them, in real ms. Waking up for a heartbeat costs more than
+ * simulating it.
+ */
 const IDLE_DELAY_MS = 500;
-/** Virtual milliseconds between two looks at whether a skipped wait is over. */
+/** How often to check whether a skipped wait is over, in virtual ms. */
 const SKIP_STEP_MS = 50;
-/** The same for looks at what the learner may be waiting for, while nothing happens. */
+/** How often to recompute `Waits` while there are no new events, in virtual ms. */
 const WAITS_MS = 500;
-/** The most virtual milliseconds that an echo may take while time is paused. */
+/** How far a paused simulation may advance to finish echoing input, in virtual ms. */
 const ECHO_MS = 50;
 export const SPEEDS = { least: 0.1, most: 100 } as const;
 
 /**
- * Runs one world's virtual time against the real clock, and carries what happens to the page.
+ * Advances a simulation's virtual time in step with the real clock, and sends the results to the page.
  *
- * The clock moves only in `turn`, in slices short enough for a keypress to get in. An input is handed over only when
- * everything due at the present virtual millisecond has been done, so that a replay sees the same order.
+ * The simulation runs in short slices, so that keystrokes are handled promptly. An input is only applied after all work
+ * that is due in the current virtual millisecond, so that a replay sees the same order.
  */
 export class Pacer {
-	/** The world in view. */
+	/** The main world, which the page displays. */
 	life: Life | undefined;
 	makers: Makers | undefined;
 	playing = false;
 	speed = 1;
 	readonly frames: Frames;
-	/** Set while a world is being replayed, or its first steps are being played. */
+	/** Set while a simulation is starting, including any replay or autoplayed steps. */
 	opening: Promise<unknown> | undefined;
 	replaying: { done: number; of: number } | undefined;
 	testing: TestActivity | undefined;
 	stopped: Stopped | undefined;
-	/** Whether anybody is using the page. */
+	/** False while the user is away from the page. */
 	isAttended = true;
-	/** How many results of the world in view the page is waiting for. */
+	/** The number of calls from the page that are waiting for a result from the simulation. */
 	awaitedResults = 0;
-	/** Counts the worlds, so that work on an old one can tell that it has been replaced. */
+	/** Incremented whenever the world is replaced, so that async work on the old world can stop. */
 	generation = 0;
-	/** Virtual time `anchorNow` was to be shown at real time `anchorWall`. */
+	/** The reference point for pacing: virtual time `anchorNow` corresponds to real time `anchorWall`. */
 	private anchorNow = 0;
 	private anchorWall = 0;
 	private readonly stall = new Stall();
-	/** The world that is standing still for a part, which has been requested. */
+	/** The world for which a lazy module is being loaded, to avoid requesting the module twice. */
 	private waiting: WorldFace | undefined;
 	private skip: Skip | undefined;
-	/** What was found last, and for which moment. */
+	/** The cached result of `waitsIn`. */
 	private waits: { key: string; found: Waits } | undefined;
 	private cancelTurn = (): void => {};
 
-	/** @param onProgress called when the world has gone on */
+	/** @param onProgress called after the simulation has advanced */
 	constructor(
 		private readonly host: Host,
 		private readonly onProgress: () => void
@@ -80,7 +83,7 @@ export class Pacer {
 		return this.life?.lesson;
 	}
 
-	/** Disconnects the world in view from the page. */
+	/** Disconnects the current world from the page. */
 	leave(): void {
 		this.life?.tell(undefined);
 		this.life = this.skip = this.waits = undefined;
@@ -109,7 +112,7 @@ export class Pacer {
 		if (isAttended) this.onProgress();
 	}
 
-	/** Time stands still, because nobody's there and nothing has been asked for. */
+	/** True if the simulation is suspended because the user is away and no work is pending. */
 	private get isResting(): boolean {
 		if (this.isAttended || !this.world || this.replaying || this.skip || this.testing) return false;
 		return !this.playing || !hasAskedWait(this.world, this.awaitedResults > 0);
@@ -122,7 +125,7 @@ export class Pacer {
 		this.turn();
 	}
 
-	/** Goes on until something was traced that is not noise; gives up after a virtual minute of silence. */
+	/** Advances to the next non-routine event, but by at most one virtual minute. */
 	stepEvent(): void {
 		this.catchUp();
 		this.playing = false;
@@ -139,14 +142,14 @@ export class Pacer {
 	}
 
 	/**
-	 * Lets time pass at once until something happens that a learner would notice; then it goes on, or stands still, as before.
-	 * That's no input: the world lives through the same as if they had waited.
+	 * Fast-forwards until something happens that a learner would notice, without changing the play state. This isn't
+	 * recorded, because the result is the same as waiting.
 	 */
 	async skipWait(): Promise<void> {
 		if (this.opening || this.skip || this.stopped) return;
 		const world = this.theWorld();
 		const skip = (this.skip = new Skip(world, this.lesson?.state));
-		/** @returns whether the wait is over */
+		/** Runs one time slice, and returns true if the wait is over. */
 		const slice = (): boolean => {
 			const begun = this.host.clock();
 			const enough = (): boolean => this.host.clock() - begun >= SLICE_MS || this.frames.outputIsLong();
@@ -165,7 +168,10 @@ export class Pacer {
 		this.turn();
 	}
 
-	/** A slice can end in the middle of a millisecond, but a replay always finishes the last one. */
+	/**
+	 * Runs all remaining work in the current virtual millisecond. A time slice can stop partway through, but a replay
+	 * never does.
+	 */
 	async finishMillisecond(): Promise<void> {
 		for (;;) {
 			const { sim } = this.theWorld();
@@ -174,7 +180,7 @@ export class Pacer {
 		}
 	}
 
-	/** One slice, and the next one when there's something to do or to show. */
+	/** Runs one time slice, and schedules the next. */
 	turn(): void {
 		const world = this.world;
 		if (!world || this.stopped) return;
@@ -185,7 +191,7 @@ export class Pacer {
 		this.turnIn(isThere ? Math.max(FRAME_MS / 2, this.untilNext(world)) : 0);
 	}
 
-	/** Real milliseconds until something happens in the world, or the page's clock shows another time. */
+	/** Returns the real time, in ms, until the next simulation event or clock update. */
 	private untilNext({ sim }: WorldFace): number {
 		const due = this.anchorNow + (this.host.clock() - this.anchorWall) * this.speed;
 		const untilEvent = ((sim.nextAt() ?? Infinity) - due) / this.speed;
@@ -193,8 +199,8 @@ export class Pacer {
 	}
 
 	/**
-	 * Lets as much virtual time pass as has become due, but for no more than SLICE_MS of real time.
-	 * @returns false when there's more to do at once
+	 * Advances virtual time to match the real clock, working for at most SLICE_MS.
+	 * @returns false if the simulation is still behind
 	 */
 	private catchUp(): boolean {
 		const world = this.world;
@@ -213,7 +219,7 @@ export class Pacer {
 		return isReached !== false;
 	}
 
-	/** Does something to the world between two virtual milliseconds, then what follows from it at once. */
+	/** Applies an input to the simulation, and runs its immediate effects. */
 	act<T>(what: (world: WorldFace) => T): T | undefined {
 		this.catchUp();
 		const world = this.world;
@@ -222,7 +228,7 @@ export class Pacer {
 			const begun = this.host.clock();
 			const enough = (): boolean => this.host.clock() - begun >= SLICE_MS;
 			world.sim.runUntil(world.sim.now, enough);
-			// What comes from outside has no cause.
+			// External input isn't caused by any trace event.
 			world.sim.trace.cause = 0;
 			const value = what(world);
 			world.sim.runUntil(world.sim.now, enough);
@@ -234,7 +240,10 @@ export class Pacer {
 		return result;
 	}
 
-	/** A terminal only sends so much in one millisecond. While time is paused, it gets a few more, or typing wouldn't show. */
+	/**
+	 * Advances a paused simulation just far enough to echo typed input, since terminal output is limited per virtual
+	 * millisecond.
+	 */
 	finishEcho(machine: string): void {
 		if (this.playing || this.opening || this.stopped) return;
 		for (let ms = 0; ms < ECHO_MS && this.world?.terminal(machine).owesEcho(); ms++)
@@ -278,7 +287,7 @@ export class Pacer {
 		return this.waits.found;
 	}
 
-	/** The lesson's state, unless what was started has failed. */
+	/** Returns the lesson's state, or undefined if the simulation has stopped. */
 	private lessonState(): LessonState | undefined {
 		return this.stopped ? undefined : this.lesson?.state;
 	}
@@ -297,7 +306,9 @@ export class Pacer {
 		return this.theLife().world;
 	}
 
-	/** Runs our own code; what it throws stops the simulation and is shown with the recording. */
+	/**
+	 * Runs simulation code. If it throws or stalls, stops the simulation, reports that to the page and returns undefined.
+	 */
 	guard<T>(run: () => T): T | undefined {
 		try {
 			const begun = this.host.clock();
@@ -311,7 +322,10 @@ export class Pacer {
 		}
 	}
 
-	/** If the world is standing still for a part, loads it and goes on. Virtual time doesn't make up for the wait. */
+	/**
+	 * Loads the lazy module that the simulation is blocked on, if any, and then resumes. No virtual time passes while it
+	 * loads.
+	 */
 	private loadAwaited(): void {
 		const { world } = this;
 		const part = world?.sim.awaited;

@@ -1,9 +1,9 @@
 import type { PrintedBy } from './protocol.ts';
 
-/** Characters kept of what one command prints. */
+/** The maximum number of characters to capture per command. */
 const KEPT = 16_384;
 
-/** What each command typed into a terminal prints there, from its start to its end; so that paper can show it. */
+/** Captures the terminal output of each command, for the lesson's print view. */
 export class Printed {
 	private readonly open = new Map<string, { id: number; text: string }>();
 	private ended: PrintedBy[] = [];
@@ -24,7 +24,7 @@ export class Printed {
 		this.ended.push({ machine, ...command });
 	}
 
-	/** What the commands printed that have ended since the last time this was asked. */
+	/** Returns the output of the commands that have finished since the last call. */
 	take(): PrintedBy[] {
 		const { ended } = this;
 		this.ended = [];

@@ -8,13 +8,16 @@ import type { Figures } from './figures.ts';
 import type { Tools } from './tools.ts';
 import type { Waits } from './waiting.ts';
 
-/** What travels between page and worker: calls through comlink (`WorkerApi`), streams through one MessagePort (see shortcut.ts). */
+/**
+ * The protocol between the page and the worker. Calls use comlink (`WorkerApi`), and streamed messages use a
+ * MessagePort (see channel.ts).
+ */
 
 /** Page → worker. */
 export type ToWorker =
 	| { type: 'input'; machine: string; text: string }
 	| { type: 'resize'; machine: string; columns: number; rows: number }
-	/** The terminal has drawn `length` characters of output. */
+	/** Acknowledges that the terminal has rendered `length` characters of output. */
 	| { type: 'ack'; machine: string; length: number };
 
 /** Page → worker: asks for a 'pong' (simulation/worker-client/watchdog.ts). */
@@ -25,65 +28,65 @@ export interface Ping {
 /** Worker → page. */
 export type FromWorker =
 	| { type: 'pong' }
-	/** A world is being made. That's a single step, and with many machines a long one. */
+	/** The worker is about to create a world, which can block it for a long time if there are many machines. */
 	| { type: 'making' }
-	/** The answer to `start`: what came before is of the world that was there. */
+	/** Marks the start of a new world or branch. All earlier messages belong to the previous one. */
 	| { type: 'started' }
 	| { type: 'output'; machine: string; text: string }
 	/** New inputs of the recording, sent just before they take effect. `first` is the index of the first one. */
 	| { type: 'recorded'; first: number; inputs: Input[] }
-	/** At most one for each animation frame. */
+	/** A batch of events with the current status. Sent at most once per animation frame. */
 	| { type: 'frame'; status: Status; events: SeenEvent[]; lesson?: LessonState; printed?: PrintedBy[] }
 	| { type: 'stopped'; stopped: Stopped };
 
-/** What a command that has ended printed on its machine's terminal. */
+/** The terminal output of a finished command. */
 export interface PrintedBy {
 	machine: string;
-	/** Of the command. */
+	/** The command's ID. */
 	id: number;
 	text: string;
 }
 
 export interface Status {
-	/** Virtual milliseconds. */
+	/** The virtual time, in ms. */
 	now: number;
 	playing: boolean;
-	/** Virtual seconds for each real one, 0.1–100. */
+	/** The speed in virtual seconds per real second, from 0.1 to 100. */
 	speed: number;
-	/** A terminal is behind with drawing, so time waits for it. */
+	/** True while the simulation waits for a terminal to render its backlog of output. */
 	waiting: boolean;
 	/** Machines where the shell or another program waits for input. */
 	read: readonly string[];
-	/** Only a simulation knows this. */
+	/** The operations that the learner may be waiting for. Not available for a real swarm. */
 	waits?: Waits;
-	/** A wait is being skipped. */
+	/** Set while a wait is being skipped. */
 	skipping?: true;
-	/** Nobody's there, so time stands still although `playing` may be true. */
+	/** Set while the simulation is suspended because the user is away. `playing` may still be true. */
 	resting?: true;
-	/** A copy of the cluster is being tested. */
+	/** Set while a copy of the cluster is being tested. */
 	testing?: TestActivity;
-	/** Replaying inputs to get somewhere: how many of how many. */
+	/** The progress of a replay, counted in inputs. */
 	replaying?: { done: number; of: number };
 }
 
-/** The simulation can't go on: our fault, never the learner's. */
+/** Describes a failure of the simulator itself, after which the simulation can't continue. */
 export interface Stopped {
 	at: number;
 	message: string;
 	cause:
-		/** Our code has thrown an error. */
+		/** The simulator threw an exception. */
 		| 'error'
-		/** A file of the simulation couldn't be loaded. */
+		/** A lazy module couldn't be loaded. */
 		| 'file'
 		/** The worker itself couldn't be loaded. */
 		| 'worker'
-		/** The worker has stopped answering, or virtual time doesn't get any further. */
+		/** The worker has stopped responding, or virtual time has stopped advancing. */
 		| 'hang'
-		/** The worker has stopped answering, perhaps because of another world. This one can go on in a new worker. */
+		/** The worker hung, possibly because of another simulation. This simulation can be retried in a new worker. */
 		| 'neighbour'
-		/** The page ended while this world was busy, so it hasn't been started again. */
+		/** The page died on the last visit while this simulation was busy, so it wasn't restarted. */
 		| 'crash';
-	/** The worker still knows what happened until then. */
+	/** True if the worker can still show the history up to the failure. */
 	hasPast?: boolean;
 }
 
@@ -98,45 +101,45 @@ export interface Moment {
 	hash: string;
 }
 
-/** Which moment of the past the page wants to see. */
+/** A request for the simulation's state at a past time. */
 export interface Look {
-	/** Virtual milliseconds. The moment is the end of this one. */
+	/** The virtual time in ms. Events in this millisecond are included. */
 	at: number;
-	/** The moment that the page shows already. */
+	/** The time that the page currently displays. If set, the worker may return only the events since then. */
 	since?: number;
-	/** Terminals that are in view. */
+	/** The machines whose terminal output is needed. */
 	machines: readonly string[];
 }
 
-/** Everything as it was at the end of a virtual millisecond. */
+/** The simulation's state at the end of a virtual millisecond. */
 export interface Past {
 	t: number;
-	/** Number of the last event, where a branch begins. More can happen in the same millisecond. */
+	/** For a new branch, the sequence number of the last event before the fork. */
 	seq?: number;
-	/** The facts of a ClusterView, without its methods (core/view/revive.ts); or else `events`. */
+	/** The cluster's state as plain data, without methods (see core/view/revive.ts). Either this or `events` is set. */
 	view?: ClusterView;
-	/** What has happened since the moment that the page shows already. */
+	/** The events since the time that the page currently displays. */
 	events?: SeenEvent[];
 	lesson: LessonState | undefined;
-	/** What terminals had printed, by machine; of long texts only the end. */
+	/** Terminal output, by machine. Long output is truncated to its last lines. */
 	output: Record<string, string>;
 }
 
-/** What a world is started from. */
+/** The parameters for starting a simulation. */
 export interface Start {
 	recording: Recording;
 	lesson?: Lesson;
-	/** Step of the lesson to begin at; the ones before it are played first. */
+	/** The index of the lesson step to start at. Earlier steps are autoplayed. */
 	step?: number;
 	playing: boolean;
 	speed: number;
 }
 
-/** What the page can ask of a running world: each public method of the driver is a call. */
+/** The driver's methods that the page can call. */
 type Calls = Omit<Driver, 'receive'>;
 export type CallName = keyof Calls;
 
-/** Calls one of these functions by its name, in another thread. */
+/** A typed function that calls a member of `Functions` by name, in another thread. */
 export type Caller<Functions extends Record<keyof Functions, (...given: never[]) => unknown>> = <
 	Name extends keyof Functions
 >(
@@ -147,7 +150,10 @@ export type Caller<Functions extends Record<keyof Functions, (...given: never[])
 export type Call = Caller<Calls>;
 
 export interface WorkerApi {
-	/** Gives the worker its end of the stream, and the name of the shortcut for output. Call first, once. */
+	/**
+	 * Passes the worker its message port and the name of the BroadcastChannel for fast output. Must be called once,
+	 * before any other method.
+	 */
 	connect(port: MessagePort, shortcut: string): void;
 	call(name: CallName, given: readonly unknown[]): unknown;
 	figures(name: keyof Figures, given: readonly unknown[]): Promise<unknown>;

@@ -1,27 +1,30 @@
 /**
- * The worker as the labs of one page share it (embed/one-worker.ts). Each lab has a simulation of its own, and they take turns:
- * a driver never simulates for more than a few milliseconds at once. Nothing in `core` is kept between two worlds.
+ * Runs the simulations of several embedded labs in one SharedWorker (see embed/one-worker.ts). They can share it
+ * because each driver yields every few milliseconds, and `core` shares no state between worlds.
  */
 import { later, type Host } from './host.ts';
 
-/** Begins a simulation for a lab. @returns closes its ways to the page */
+/** Starts a simulation for a lab, and returns a function that closes its message channels. */
 type Simulate = (endpoint: MessagePort, after: Host['after']) => () => void;
 
 /** Lab → worker. */
 export type ToShared =
-	/** Comes with the port through which the lab calls its simulation. The lab holds this web lock while it exists. */
+	/**
+	 * Registers a lab, and transfers the port for its calls. The lab holds the Web Lock named `lock` for as long as it
+	 * exists.
+	 */
 	{ type: 'lab'; lock: string } | { type: 'end' };
 
 /** Worker → lab. */
 export type FromShared =
 	| { type: 'ready' }
-	/** Our code has thrown. The other labs go on. */
+	/** This lab's simulation threw an exception. Other labs aren't affected. */
 	| { type: 'failed'; message: string };
 
-/** Labs that say goodbye are gone at once. Those that can't, because their page has crashed, are found after so many milliseconds. */
+/** How often to check for labs that disappeared without sending 'end', for example because their page crashed. */
 const SWEEP_MS = 30_000;
 
-/** Ends each simulation, by the lock of its lab. */
+/** The cleanup function of each lab's simulation, keyed by the lab's lock name. */
 const labs = new Map<string, () => void>();
 
 function end(lock: string): void {
@@ -30,10 +33,10 @@ function end(lock: string): void {
 }
 
 async function sweep(): Promise<void> {
-	// A lab that comes during the query may be missing from its answer.
+	// Copy the keys first, because a lab that connects during the query may be missing from its result.
 	const locks = [...labs.keys()];
 	if (locks.length === 0) return;
-	// Waiting for the locks would keep browsers from storing the page for the Back button.
+	// Poll the locks, because waiting on them would exclude the page from the back/forward cache.
 	const { held = [] } = await navigator.locks.query();
 	const alive = new Set(held.map(({ name }) => name));
 	for (const lock of locks) if (!alive.has(lock)) end(lock);
@@ -61,7 +64,7 @@ function greet(line: MessagePort, simulate: Simulate): void {
 	post({ type: 'ready' });
 }
 
-/** @returns ends it: nothing that it had planned happens */
+/** Starts a simulation, and returns a function that stops it and cancels all its timers. */
 function begin(simulate: Simulate, endpoint: MessagePort, fail: (error: unknown) => void): () => void {
 	const planned = new Set<() => void>();
 	let isOver = false;

@@ -1,22 +1,22 @@
 import type { FromWorker } from './protocol.ts';
 
 /**
- * Everything goes from the worker to the page through one MessagePort. After a key, Chromium holds its messages back until the
- * next frame has been drawn (its feature DeferRendererTasksAfterInput), so an echo would always come a frame late. A
- * BroadcastChannel isn't held back. That's why short output takes this way as well, and the page uses whichever copy comes first.
+ * The worker sends all messages to the page through one MessagePort. After a keystroke, Chromium delays those messages
+ * until the next frame (DeferRendererTasksAfterInput), which makes the echo a frame late. A BroadcastChannel isn't
+ * delayed, so short output is sent both ways, and the page uses the copy that arrives first.
  *
- * The shortcut may be missing: Firefox has none if cookies are blocked. It's closed while the page is left, because Chromium
- * doesn't keep pages with an open channel for the Back button.
+ * The BroadcastChannel is optional: Firefox has none if cookies are blocked. It's closed on `pagehide`, because an open
+ * channel excludes the page from Chromium's back/forward cache.
  */
-export type Numbered = FromWorker & { /** Counts the outputs, and the worlds that they are of. */ n?: number };
+export type Numbered = FromWorker & { /** Orders 'output' and 'started' messages. */ n?: number };
 
-/** Page → worker: whether to use the shortcut. */
+/** Page → worker: opens or closes the BroadcastChannel. */
 export interface UseShortcut {
 	type: 'shortcut';
 	isOpen: boolean;
 }
 
-/** Longer output isn't the echo of a key, and needn't be copied twice. */
+/** Output of this length or more can't be a keystroke's echo, so it's only sent through the port. */
 const SHORT = 4096;
 
 function openChannel(name: string): BroadcastChannel | undefined {
@@ -27,7 +27,7 @@ function openChannel(name: string): BroadcastChannel | undefined {
 	}
 }
 
-/** The worker's end. */
+/** Sends messages from the worker, duplicating short output on the BroadcastChannel. */
 export class Sender {
 	private channel: BroadcastChannel | undefined;
 	private sent = 0;
@@ -52,7 +52,7 @@ export class Sender {
 	}
 }
 
-/** The page's end. */
+/** Receives the worker's messages in the page, in order and without duplicates. */
 export class Receiver {
 	private channel: BroadcastChannel | undefined;
 	private received = 0;
@@ -73,7 +73,7 @@ export class Receiver {
 		this.channel = isOpen ? openChannel(this.name) : undefined;
 		if (!this.channel) return;
 		this.channel.onmessage = ({ data }: MessageEvent<Numbered>) => {
-			// If one before it is still on its way through the port, this one comes there, too.
+			// Ignore a message that is out of order. It will also arrive through the port.
 			if (data.n === this.received + 1) this.take(data);
 		};
 	}

@@ -10,16 +10,17 @@ import { shareSimulations } from './shared.ts';
 import { Sender, type UseShortcut } from './shortcut.ts';
 
 export function begin(isShared: boolean): void {
-	// Every world needs these soon. If one fails to load, the command that needs it requests it again.
+	// Preload the modules that every simulation needs. Errors are ignored, because a command that needs a module retries
+	// the load.
 	loadParts(FIRST_COMMAND).catch(() => {});
 	if (isShared) shareSimulations(simulate);
 	else simulate();
 }
 
 /**
- * All that the worker does for a page: a driver, real time, and the ways to the page.
- * @param endpoint where the page calls it; by default, the worker is the page's own
- * @returns closes the other ways to the page, in a worker that others still need
+ * Creates a driver and exposes the worker's API to a page.
+ * @param endpoint the port that calls arrive on, by default the worker's global scope
+ * @returns a function that closes the message channels, for use in a shared worker
  */
 function simulate(endpoint?: Endpoint, after = later): () => void {
 	let sender: Sender | undefined;

@@ -1,18 +1,21 @@
 import type { WorldFace } from './world-face.ts';
 
-/** Real milliseconds of work that one virtual millisecond can take. */
+/** The maximum real time that the simulation may spend on one virtual millisecond. */
 export const LONGEST_STALL_MS = 30_000;
-/** A slice never counts for more: the computer may have slept in the middle of it. */
+/** Caps the time counted for one slice, in case the computer slept during it. */
 const LONGEST_SLICE_MS = 1000;
 
-/** Notices a world that keeps working without getting any further. The worker still answers then, but no input gets in. */
+/**
+ * Detects a livelock, in which the simulation keeps working but virtual time doesn't advance. The watchdog can't detect
+ * this, because the worker still responds.
+ */
 export class Stall {
 	private world: WorldFace | undefined;
 	private place = '';
 	private steps = 0;
 	private spentMs = 0;
 
-	/** To be called after each slice. @param ms how long it took */
+	/** Returns true if the simulation has stalled. Call this after each slice, with the slice's real duration in `ms`. */
 	isEndless(world: WorldFace, ms: number): boolean {
 		const { now, steps } = world.sim;
 		const place = `${now} ${world.inputs.length}`;

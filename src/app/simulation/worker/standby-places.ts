@@ -1,19 +1,23 @@
 import { lastAct } from './last-act.ts';
 import type { WorldFace } from './world-face.ts';
 
-/** A replay of fewer steps is over before anybody notices it. */
+/** Below this many simulation steps, replaying from the start is so fast that no standby worlds are needed. */
 const FEW_STEPS = 2000;
-/** Virtual milliseconds by which followers stay behind the present, so that none has passed a command when it begins. */
+/**
+ * How far standby worlds stay behind the present, in virtual ms, so that they can still be used to undo a command that
+ * has just begun.
+ */
 const LAG_MS = 2000;
-/** Making a larger world would hold up the keys, and its followers would take too much memory. */
+/** Larger clusters get no standby worlds, which would delay keystrokes and use too much memory. */
 const LARGEST = { machines: 40, tasks: 1000 } as const;
 
 /**
- * The virtual times at which followers should wait (standby.ts), the most important first:
+ * Returns the virtual times at which standby worlds should wait (see standby.ts), in order of priority:
  *
- * 1. Before the last command, fault or edit, for Undo.
- * 2. Just behind the present. That's the first place as soon as the learner acts again, however long they've waited.
- * 3. The same once more if a test is coming, and otherwise where a second Undo leads. Small devices go without.
+ * - Just before the last command, fault or edit, for Undo.
+ * - Just behind the present, for undoing the learner's next action.
+ * - Also just behind the present if a test is expected, and otherwise at the target of a second Undo. Omitted on small
+ * devices.
  */
 export function standbyPlaces(
 	{ sim, view, inputs, machines }: WorldFace,

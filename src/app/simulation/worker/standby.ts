@@ -1,45 +1,50 @@
 import type { Host } from './host.ts';
 import type { Life } from './life.ts';
 
-/** Real milliseconds for which a moment has to be looked at before a follower sets out for it. */
+/** The debounce, in real ms, before a standby world starts replaying to the selected time. */
 const AIM_DELAY_MS = 150;
-/** Real milliseconds between an input and the followers' work, so that its answer comes first. */
+/** The delay between an input and background replaying, in real ms, so that the input's output appears first. */
 const FOLLOW_DELAY_MS = 500;
 const SLICE_MS = 8;
-/** Between two slices: the page asks for other moments in the meantime, and the world in view comes first. */
+/**
+ * The pause between slices, which lets the page's requests and the main world run. It's shorter while the user is
+ * viewing history.
+ */
 const PAUSE_MS = { wanted: 1, otherwise: 12 } as const;
-/** Without a new input, followers only wake up after this many steps of the simulation. */
+/** Without new input, standby worlds only catch up once the main world has run this many steps. */
 const BATCH_STEPS = 500;
-/** The most followers while somebody looks around in the past. */
+/** The maximum number of standby worlds. */
 const MOST = 4;
 
 interface Follower {
 	life: Life;
-	/** How many of the inputs of the world in view it has been given. */
+	/** The number of the main world's inputs that have been scheduled in this world. */
 	given: number;
 }
 
 const timeOf = ({ life }: Follower): number => life.world.sim.now;
 
 /**
- * A simulation can't be rewound or copied. So a few followers replay the inputs of the world in view in the background, and wait
- * where they're likely to be needed. Undo, a branch or a test takes the nearest one, which only has to simulate the rest.
+ * A pool of standby worlds that makes Undo, branching and tests fast. A simulation can't be rewound or copied, so these
+ * worlds replay the main world's inputs in the background, and pause at times that are likely to be needed. Callers
+ * take the nearest one and only simulate the remainder.
  */
 export class Standby {
 	private followers: Follower[] = [];
-	/** The moment that's looked at. */
+	/** The past virtual time that the user is viewing, if any. */
 	private goal: number | undefined;
-	/** How far the world in view had got when all followers were last in their places. */
+	/** The main world's progress when all standby worlds last reached their targets. */
 	private placedAt: { steps: number; inputs: number } | undefined;
 	private hasFailed = false;
-	/** The virtual time of a new world. Forming a swarm takes a few seconds. */
+	/** The virtual time at which a new world starts. It can be above 0, because forming a swarm takes a few seconds. */
 	private begunAt = 0;
 	private cancel: (() => void) | undefined;
 
 	/**
-	 * @param present the world in view
-	 * @param begin makes another world without any inputs
-	 * @param places the virtual times at which followers should wait, the most important first; undefined: leave them alone
+	 * @param mainWorld returns the world that the page displays
+	 * @param createWorld creates a new world without any inputs
+	 * @param targets returns the virtual times at which standby worlds should wait, by priority, or undefined to leave
+	 * them as they are
 	 */
 	constructor(
 		private readonly present: () => Life | undefined,
@@ -48,14 +53,14 @@ export class Standby {
 		private readonly host: Host
 	) {}
 
-	/** Somebody looks at a moment: a follower should soon be there. */
+	/** Schedules a standby world to replay up to `t`, the time that the user is viewing. */
 	aim(t: number): void {
 		this.goal = t;
 		this.placedAt = undefined;
 		this.after(AIM_DELAY_MS);
 	}
 
-	/** Nobody looks at the past, and the world in view has gone on. */
+	/** Schedules the standby worlds to catch up after the main world has advanced. */
 	follow(): void {
 		const { placedAt } = this;
 		const world = this.present()?.world;
@@ -65,30 +70,36 @@ export class Standby {
 			this.after(FOLLOW_DELAY_MS);
 	}
 
-	/** The virtual time of the nearest follower before `t`. */
+	/** Returns the virtual time of the latest standby world that hasn't passed `t`, or 0 if there is none. */
 	reached(t: number): number {
 		return this.before(t)?.life.world.sim.now ?? 0;
 	}
 
-	/** Simulates for `ms` real milliseconds. @returns whether a follower has reached `t` */
+	/**
+	 * Runs a standby world towards `t` for up to `ms` of real time.
+	 * @returns true if it has reached `t`
+	 */
 	advance(t: number, ms: number): boolean {
 		this.stop();
 		return this.run(this.before(t) ?? this.add(), t, ms);
 	}
 
 	/**
-	 * Simulates one slice, towards the moment that's looked at by now.
-	 * @param asked the moment to use if none is looked at
-	 * @returns the world at that moment, once there is one. It stays a follower
+	 * Runs a standby world for one slice towards the time that the user is viewing.
+	 * @param fallbackTime the target time if the user isn't viewing history
+	 * @returns the world once it has reached the target. It stays in the pool.
 	 */
 	visit(asked: number): Life | undefined {
 		const t = this.goal ?? asked;
-		// Somebody who drags the time backwards would need another world for each moment on the way.
+		// Wait for the debounce. Otherwise, dragging the timeline backwards would create a new world at every position.
 		if (this.goal !== undefined && this.cancel && !this.before(t)) return undefined;
 		return this.advance(t, SLICE_MS) ? this.before(t)?.life : undefined;
 	}
 
-	/** Hands over the follower at `t` as the new world in view. The earlier ones go on as its followers. */
+	/**
+	 * Removes and returns the standby world at `t`, to become the new main world. Standby worlds that have passed `t` are
+	 * discarded.
+	 */
 	take(t: number): Life | undefined {
 		this.stop();
 		const taken = this.before(t);
@@ -104,7 +115,10 @@ export class Standby {
 		return taken.life;
 	}
 
-	/** Hands over the latest follower, with all inputs so far. Once it has run up to the present, it's a copy of the world in view. */
+	/**
+	 * Removes and returns the most advanced standby world, with all inputs scheduled. Running it to the present yields a
+	 * copy of the main world.
+	 */
 	takeCopy(): Life {
 		const copy = this.before(Infinity) ?? this.add();
 		this.giveInputs(copy, Infinity);
@@ -113,7 +127,7 @@ export class Standby {
 		return copy.life;
 	}
 
-	/** Another session begins. */
+	/** Discards all standby worlds. */
 	drop(): void {
 		this.stop();
 		this.followers = [];
@@ -138,13 +152,17 @@ export class Standby {
 				if (!this.spread()) this.after(PAUSE_MS.otherwise);
 			} else if (!this.advance(this.goal, SLICE_MS)) this.after(PAUSE_MS.wanted);
 		} catch {
-			// Nobody has asked for a follower yet. If somebody does, it's tried again, and the page says what's wrong.
+			// Ignore errors in this speculative work. If a standby world is really needed, the replay is retried and any
+			// error is reported then.
 			this.drop();
 			this.hasFailed = true;
 		}
 	}
 
-	/** Simulates one slice for the most important place that has no follower yet. @returns whether there's nothing left to do */
+	/**
+	 * Runs one slice towards the highest-priority target that no standby world has reached.
+	 * @returns true if there's nothing left to do
+	 */
 	private spread(): boolean {
 		const world = this.present()?.world;
 		const places = world && this.places();
@@ -152,7 +170,8 @@ export class Standby {
 		let free = this.followers;
 		let vacant = 0;
 		for (const [rank, place] of places.entries()) {
-			// A new follower has to replay everything. Only the first place is worth that while others could still be used.
+			// A new standby world must replay from the start, so only create one for the top target or if the pool isn't
+			// full.
 			const mayAdd = rank === 0 || this.followers.length < places.length;
 			const follower = this.before(place, free) ?? (mayAdd ? this.add() : undefined);
 			if (!follower) vacant++;
@@ -165,7 +184,7 @@ export class Standby {
 		return true;
 	}
 
-	/** The nearest follower that hasn't passed `t`. */
+	/** Returns the latest standby world that hasn't passed `t`. */
 	private before(t: number, among = this.followers): Follower | undefined {
 		return among.filter((one) => timeOf(one) <= Math.max(t, this.begunAt)).sort((a, b) => timeOf(b) - timeOf(a))[0];
 	}
@@ -183,7 +202,7 @@ export class Standby {
 			follower.life.world.plan(inputs[follower.given++]!);
 	}
 
-	/** @returns whether the follower has reached `t` within `ms` real milliseconds */
+	/** Runs a standby world for up to `ms` of real time, and returns true if it has reached `t`. */
 	private run(follower: Follower, t: number, ms: number): boolean {
 		const { sim } = follower.life.world;
 		const begun = this.host.clock();

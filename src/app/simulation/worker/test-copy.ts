@@ -1,4 +1,4 @@
-// Runs the tests of a challenge or an incident on a copy of the learner's world. It's loaded with the first step that has some.
+// Runs the tests of a challenge or an incident on a copy of the learner's cluster. This module is loaded on demand.
 import type { Play } from '../../../core/lesson/player.ts';
 import type { LessonRunner } from '../../../core/lesson/runner.ts';
 import { WorldMachines } from '../../../core/lesson/world-machines.ts';
@@ -10,12 +10,12 @@ import type { Pacer } from './pacer.ts';
 export { testFix } from '../../../core/lesson/incident/test-fix.ts';
 export { testStep } from '../../../core/lesson/test-step.ts';
 
-/** Real milliseconds after which the learner's own world and keys get a turn. */
+/** How long a test may run before yielding to the learner's simulation and keystrokes, in real ms. */
 const SLICE_MS = 16;
 
 /**
- * Brings a follower up to the present, and tests it. An error only ends the test, not the learner's world.
- * @throws also if the learner's world is replaced in the meantime
+ * Runs a standby world up to the present, and then runs `test` on it. An error doesn't stop the learner's simulation.
+ * @throws if the test throws, or if the learner's simulation is replaced in the meantime
  */
 export async function testCopy<Result>(
 	{ world, lesson }: Life,
@@ -36,7 +36,7 @@ export async function testCopy<Result>(
 	try {
 		while (generation === pacer.generation) {
 			const begun = host.clock();
-			// A browser's timer takes at least 4 ms, which can pass during the slice.
+			// Start the timer before the slice, so that the browser's minimum delay of 4 ms overlaps with the work.
 			const rested = pacer.rest();
 			while (!sim.awaited && host.clock() - begun < SLICE_MS) {
 				const next = play.next();

@@ -8,12 +8,12 @@ import { standbyPlaces } from './standby-places.ts';
 import type { WorldFace } from './world-face.ts';
 import { REPLAY_SLICE_MS, type Pacer } from './pacer.ts';
 
-/** The page can go on from the moment that it shows, instead of getting all of the next one, if it's so many events away. */
+/** When seeking forward by at most this many events, the page receives those events instead of a full snapshot. */
 const MOST_STEPS = 2000;
 
-/** The past of the world in view: looking at it, branching from it, and comparing branches. */
+/** The worker's side of viewing history, branching and comparing branches. */
 export class TimeTravel {
-	/** The two branches that were compared last, besides the one in view. */
+	/** Caches the worlds of the two other branches that were compared most recently. */
 	private others: { life: Life; of: number }[] = [];
 	private readonly standby: Standby;
 
@@ -29,13 +29,13 @@ export class TimeTravel {
 		);
 	}
 
-	/** Drops all that belongs to the last session. */
+	/** Discards all cached and standby worlds. */
 	clear(): void {
 		this.others = [];
 		this.standby.drop();
 	}
 
-	/** Shows a moment of the past. Time stands still in the meantime. */
+	/** Pauses the simulation, and returns its state at a past time. */
 	look({ at, since, machines }: Look): Past {
 		const history = historyOf(this.pacer.theLife());
 		this.pacer.pause();
@@ -52,12 +52,14 @@ export class TimeTravel {
 	}
 
 	/**
-	 * Goes back to a moment: what came after it hasn't happened. Whoever calls this has kept the recording.
-	 * @param staying the first inputs of the next millisecond, which the branch has, too
-	 * @returns how everything is there; what happens next is told as usual
+	 * Rewinds the simulation to virtual time `at`, discarding everything later. The caller must save the old recording
+	 * first.
+	 * @param retainedInputs inputs from the following millisecond to keep in the new branch
+	 * @returns the state at the start of the new branch
 	 */
 	async branch(at: number, staying: readonly Input[] = []): Promise<Past> {
-		// From here on, all that's told is of the branch, also that it can't be made. Until it's there, only the time is told.
+		// Send 'started' before anything can fail, so that the page attributes all later messages, including errors, to the
+		// new branch.
 		this.pacer.pause();
 		this.host.post({ type: 'started' });
 		if (this.pacer.opening) throw new Error('another world is being started');
@@ -79,7 +81,8 @@ export class TimeTravel {
 		const life = isThere && standby.take(at);
 		if (!life) throw new Error(this.pacer.stopped?.message ?? 'the simulation has stopped');
 		const { world } = life;
-		// No world goes back to before its beginning. It's as it was then, without what came in that first millisecond.
+		// If `at` is before the world's start time, use a fresh world's history, which excludes any inputs from the first
+		// millisecond.
 		const history = historyOf(world.sim.now > at ? this.beginning(true) : this.pacer.theLife()).upTo(
 			world.sim.now,
 			world.view
@@ -109,7 +112,7 @@ export class TimeTravel {
 		};
 	}
 
-	/** How another branch of this session was at a moment. It's lived through once, and then kept for as long as it's looked at. */
+	/** Returns another branch's state at time `at`. The branch is replayed once and then cached. */
 	async beside(recording: Recording, at: number): Promise<Past> {
 		let other = this.others.find(
 			({ life, of }) => of === recording.end && isSameRun(life.world.recording(), recording)
@@ -134,7 +137,10 @@ export class TimeTravel {
 		return world.sim.runUntil(end, () => this.host.clock() - begun >= REPLAY_SLICE_MS);
 	}
 
-	/** The history has no disks. For those, one of the worlds that follow at a distance goes to the moment. */
+	/**
+	 * Returns a world at virtual time `at`, for reading files. The history doesn't include disks, so a standby world
+	 * replays to that time.
+	 */
 	async worldAt(at = Infinity): Promise<WorldFace> {
 		for (;;) {
 			while (this.pacer.opening) await this.pacer.opening;
@@ -146,12 +152,12 @@ export class TimeTravel {
 		}
 	}
 
-	/** The world in view has gone on: so should those that follow it. */
+	/** Lets the standby worlds catch up with the main world. */
 	follow(): void {
 		this.standby.follow();
 	}
 
-	/** A world that becomes a copy of the one in view when it has run up to the present. */
+	/** Returns a world that becomes a copy of the main world once it has been run up to the present. */
 	takeCopy(): Life {
 		return this.standby.takeCopy();
 	}
@@ -164,7 +170,7 @@ export class TimeTravel {
 		return standbyPlaces(world, { expectsTest: lesson?.expectsTest ?? false, isSmallDevice });
 	}
 
-	/** The world in view once more, before any input. */
+	/** Creates a new world with the main world's configuration, but without its inputs. */
 	private beginning(hasHistory: boolean): Life {
 		return this.pacer.makeLife({ recording: { ...this.pacer.theWorld().recording(), inputs: [] }, hasHistory });
 	}
@@ -178,6 +184,6 @@ function historyOf({ history }: Life): History {
 const textsOf = (history: History, machines: readonly string[], t: number): Record<string, string> =>
 	Object.fromEntries(machines.map((machine) => [machine, history.textAt(machine, t)]));
 
-/** Whether a world has lived through exactly this recording. */
+/** Returns true if two recordings have identical inputs. */
 const isSameRun = (lived: Recording, { inputs }: Recording): boolean =>
 	JSON.stringify(lived.inputs) === JSON.stringify(inputs);

@@ -25,16 +25,19 @@ import { loadAllButDrill, loadPart } from './parts.ts';
 
 const drillPictures = () => retried(() => import('../../../core/drill/pictures.ts'));
 
-/** What a worker can do without a running world. They make worlds of their own, so the page starts another worker for them. */
+/**
+ * Worker functions that don't use the running simulation. They create their own worlds, so the page runs them in a
+ * separate worker.
+ */
 const TOOLS = {
-	/** Measures one world of an experiment. */
+	/** Takes one measurement for an experiment. */
 	measure,
-	/** The Markdown of a lesson that a recording could become. */
+	/** Converts a recording to the Markdown draft of a lesson. */
 	async recordedLesson(recording: Recording, language: Language): Promise<string> {
 		const texts: unknown = await retried(() => import(`../../../languages/${language}/authoring.ts`));
 		return recordedLesson(recording, new World(recording), (texts as { authoring: Authoring }).authoring.recorded);
 	},
-	/** What an incident's latest fix has left open, whatever the learner has done since it passed. */
+	/** Returns the risks that remained when an incident's latest fix passed. Later inputs are ignored. */
 	findRisks(lesson: Lesson, recording: Recording): Risk[] {
 		const fixed = recording.inputs.findLastIndex((input) => input.type === 'step' && input.step === MOMENTS.fixed);
 		const inputs = recording.inputs.slice(0, fixed);
@@ -43,7 +46,7 @@ const TOOLS = {
 		world.sim.runUntil(recording.inputs[fixed]!.t);
 		return playNow(findRisks(runner, new WorldMachines(world)));
 	},
-	/** The settings behind an incident, as they were when the learner arrived. */
+	/** Reads the settings that caused an incident, as they were when the learner took over. */
 	takeReadings(lesson: Lesson, recording: Recording): Reading[] {
 		const arrival = arrivalIn(recording.inputs);
 		const world = new World({ ...recording, inputs: recording.inputs.slice(0, arrival) });
@@ -51,22 +54,28 @@ const TOOLS = {
 		world.sim.runUntil(recording.inputs[arrival]!.t);
 		return playNow(takeReadings(lesson.incident!.causes[0]!.clues ?? [], machines));
 	},
-	/** A session that ends with an error on the screen. It has no outcome, because there's nothing to compare it with. */
+	/**
+	 * Returns a recording that reproduces an error. The outcome is omitted, because there's no earlier run to compare
+	 * with.
+	 */
 	errorRecording(example: ErrorExample): Recording {
 		const world = new World(example.start);
 		causeError(example, world);
 		const { outcome: _, ...recording } = world.recording();
 		return recording;
 	},
-	/** Goes on with this worker's fire drill, up to the next thing to show. */
+	/** Continues this worker's fire drill until there is progress to report. */
 	drillOn: async (wish: DrillWish): Promise<DrillNews> => (await retried(() => import('./drilling.ts'))).drillOn(wish),
 	/** The diagrams of a drill's report. */
 	appPicture: async (run: Run, stackText: string) => (await drillPictures()).appPicture(run, stackText),
 	rolloutPicture: async (run: Run, service: string, stackText: string) =>
 		(await drillPictures()).rolloutPicture(run, service, stackText),
-	/** What a learner has done in a lesson, by the recordings that they've handed in. */
+	/** Replays a learner's submitted recordings for grading. */
 	continueReplay,
-	/** @param packed recordings of other lessons, as they're stored */
+	/**
+	 * Zips the learner's files.
+	 * @param packed the recordings of other lessons, in their storage format
+	 */
 	ownFiles: async (recording: Recording, packed: readonly string[]) =>
 		(await retried(() => import('./own-files.ts'))).ownFiles([
 			...packed.map((text) => unpackRecording(text)),
@@ -74,7 +83,7 @@ const TOOLS = {
 		]),
 	zippedFolder: async (recording: Recording, language: Language, title: string, notes: string) =>
 		(await retried(() => import('./zipped-folder.ts'))).zippedFolder(recording, language, title, notes),
-	/** What a recording becomes in another form: a script, a transcript or an asciicast. */
+	/** Exports a recording as a script, a transcript or an asciicast. */
 	exported: (recording: Recording, form: ExportForm, titles: Titles): string =>
 		exportSession(recording, (beginning) => new World(beginning), form, titles)
 };
@@ -82,8 +91,8 @@ const TOOLS = {
 export type Tools = typeof TOOLS;
 
 /**
- * Their worlds are lived through at once, so they can't wait for a part. The drill is large and few of them run it, so those begin
- * again once it's there.
+ * Runs a tool by name. Tools simulate synchronously, so all lazy modules are loaded first, except for the large and
+ * rarely used drill module. If a tool turns out to need that module, it's loaded and the tool runs again.
  */
 export async function runTool(name: keyof Tools, given: readonly unknown[]): Promise<unknown> {
 	await loadAllButDrill();

@@ -5,21 +5,21 @@ import { hangOf, troubleOf, type Hang } from '../../../core/view/hangs.ts';
 import { majorityIn, sidesOf } from '../../../core/view/sides.ts';
 import type { WorldFace } from './world-face.ts';
 
-/** What a learner may be waiting for in a world. */
+/** Describes the operations that a learner may be waiting for. */
 export interface Waits {
-	/** A command or the swarm is busy with something that time will finish. */
+	/** True if a command or the swarm is doing work that will finish on its own. */
 	isUnderWay: boolean;
-	/** By machine. */
+	/** The reason why a command is hanging, by machine. */
 	hangs: Record<string, Hang>;
 }
 
-/** Virtual milliseconds after which a running command is worth skipping. */
+/** How long a command must run before "Skip the wait" is offered, in virtual ms. */
 const NOTICED_MS = 1000;
-/** The most that one skip lets pass. */
+/** The maximum virtual time that one skip covers. */
 const MOST_MS = 120_000;
-/** Changes that follow each other this closely are seen as one. */
+/** After a visible change, a skip continues until there has been no further change for this long. */
 const TOGETHER_MS = 1000;
-/** But no longer than this after the first one. */
+/** The maximum time that a skip continues after the first visible change. */
 const BURST_MS = 3000;
 
 export function waitsIn(
@@ -32,21 +32,21 @@ export function waitsIn(
 		const isRead = world.terminal(command.machine).isRead();
 		const hang = hangOf(view, command, sim.now, isRead);
 		if (hang) waits.hangs[command.machine] = hang;
-		// Without a leader, Docker gives up after a while.
+		// A command that waits for a leader also finishes on its own, because Docker times out.
 		waits.isUnderWay ||= hang ? hang.kind === 'leader' || hang.kind === 'slow' : !isRead;
 	}
 	waits.isUnderWay ||= isElecting(view) || isSettling(world);
 	return waits;
 }
 
-/** The leader isn't where the majority is, or there's none although a majority could elect one. */
+/** Returns true if the leader has lost its majority, or if there's no leader although a majority could elect one. */
 function isElecting(view: ClusterView): boolean {
 	const majority = majorityIn(view);
 	const leader = view.leader()?.machine;
 	return leader === undefined ? majority !== undefined : !majority?.includes(leader);
 }
 
-/** The leader has yet to notice what has happened to a node, or tasks are starting or stopping. */
+/** Returns true if tasks are starting or stopping, or if the leader hasn't yet noticed that a node went up or down. */
 function isSettling({ view, sim }: Pick<WorldFace, 'view' | 'sim'>): boolean {
 	const leader = view.leader()?.machine;
 	const store = view.bestStore();
@@ -54,7 +54,7 @@ function isSettling({ view, sim }: Pick<WorldFace, 'view' | 'sim'>): boolean {
 	const reached = sidesOf(view).find((side) => side.includes(leader)) ?? [];
 	const isReached = (id: string): boolean => reached.some((name) => view.machine(name).nodeId === id);
 	const isMisjudged = [...store.nodes.values()].some(({ id, state }) => (state === 'ready') !== isReached(id));
-	// A node behind a closed port, or a locked one, stays down however long one waits.
+	// Only expect a node's state to change soon after a disruption. A firewalled or locked node stays down forever.
 	const last =
 		isMisjudged && sim.trace.kept.findLast(({ t, type }) => sim.now - t >= REACTION_MS || UPSETS.includes(type));
 	if (last && sim.now - last.t < REACTION_MS) return true;
@@ -73,20 +73,20 @@ function isSettling({ view, sim }: Pick<WorldFace, 'view' | 'sim'>): boolean {
 		const isUpdating = ['updating', 'rollback_started'].includes(service.updateState);
 		if (!isUpdating && !starting.has(service.id) && !hasNewImage) return false;
 		const trouble = troubleOf(view, service)?.kind;
-		// An update reacts to tasks that fail, but waits for ever for one that has no node.
+		// An update makes progress when tasks fail, but waits forever for a task that can't be scheduled.
 		if (isUpdating) return trouble !== 'placement';
 		return trouble ? trouble === 'image' && hasNewImage : starting.has(service.id);
 	});
 }
 
-/** Virtual milliseconds in which the swarm has reacted to a change, if it ever does. */
+/** The maximum time that the swarm takes to react to a change, in virtual ms. */
 const REACTION_MS = 60_000;
 const UPSETS: readonly SeenEvent['type'][] = ['fault', 'machine', 'engine.swarm', 'raft.role'];
-/** After these, the next try of a rejected task may work. */
+/** Matches commands that can make a missing image available, so that a rejected task's next attempt may succeed. */
 const PROVIDES_IMAGE = /\bdocker (?:\w+ )?(?:build|push|pull|load|tag)\b/;
 const STARTING = ['new', 'pending', 'assigned', 'accepted', 'preparing', 'ready', 'starting'];
 
-/** Whether an event changes a diagram in a way that people notice. */
+/** Returns true if an event visibly changes a diagram. */
 function isNoticed(event: SeenEvent): boolean {
 	switch (event.type) {
 		case 'task.state':
@@ -107,15 +107,18 @@ function isNoticed(event: SeenEvent): boolean {
 	}
 }
 
-/** Decides where a skipped wait ends: at a goal, a verdict or the end of a command, or shortly after the cluster has changed. */
+/**
+ * Decides when "Skip the wait" ends: when a goal, a prediction's result or the leader changes, when a command exits, or
+ * shortly after any other visible change.
+ */
 export class Skip {
-	/** Virtual time. It only comes closer. */
+	/** The virtual time at which the skip ends at the latest. It never increases. */
 	private latest: number;
 	private changedAt = Infinity;
 	private seen: number;
 	private readonly results: string;
 	private readonly leader: string | undefined;
-	/** IDs of the services whose tasks keep failing. Another failure is no news. */
+	/** The IDs of services that were already failing. Further failures of their tasks don't end the skip. */
 	private readonly failing: readonly string[];
 
 	constructor(

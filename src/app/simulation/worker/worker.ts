@@ -1,8 +1,8 @@
 /**
- * Entry of the worker. It has nothing that other files import: Safari runs an entry again for those that do, and then two
- * simulations would respond to every call.
+ * The worker's entry point. Other modules must not import it: Safari would run it again, and two simulations would then
+ * respond to every call.
  */
 import { begin } from './simulation.ts';
 
-// Labs that are embedded in the same page share a worker. They connect to it, and nobody sends it messages.
+// Only a SharedWorker has `onconnect`. Labs that are embedded in the same page use one.
 begin('onconnect' in globalThis);

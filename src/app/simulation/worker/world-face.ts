@@ -8,59 +8,62 @@ import type { PageRequest, PageResult, World } from '../../../core/world/world.t
 import type { Disk, Refusal } from '../../../core/world/machine-files.ts';
 import type { RunResult } from './protocol.ts';
 
-/** What the worker needs of a simulated world (core/world). */
+/** The interface through which the worker uses a simulated world (see core/world). */
 export interface WorldFace {
 	readonly sim: Sim;
-	/** For an incident's tests, which look inside containers and volumes. */
+	/** The underlying world, for incident tests that inspect containers and volumes. */
 	readonly inside?: World;
-	/** Everything traced so far, as facts. */
+	/** The cluster state, computed from the trace so far. */
 	readonly view: ClusterView;
 	readonly machines: readonly { name: string; address: string; role: 'manager' | 'worker' }[];
 	terminal(machine: string): {
 		input(text: string): void;
 		resize(columns: number, rows: number): void;
 		isRead(): boolean;
-		/** The shell is at its prompt, but some of the line hasn't been sent yet. */
+		/** Returns true if the shell is at its prompt, but part of the typed line hasn't been echoed yet. */
 		owesEcho(): boolean;
 		onOutput(listener: (text: string) => void): void;
 	};
-	/** Runs a command line beside the terminal; `done` is called at the virtual time it ends. */
+	/** Runs a command line outside the terminal, and calls `done` when it exits. */
 	run(machine: string, command: string, done: (result: RunResult) => void, typed?: readonly string[]): void;
-	/** Asks for a page from the learner's browser. */
+	/** Sends an HTTP request from the learner's simulated browser. */
 	browse(request: PageRequest, done: (result: PageResult) => void): void;
 	writeFile(machine: string, path: string, text: string, done?: (refusal: Refusal | undefined) => void): void;
 	readFile(machine: string, path: string): string | undefined;
-	/** Only for reading. */
+	/** Returns a machine's disk, which must only be read. */
 	disk(machine: string): Disk;
 	sendVisitors(order: Order): void;
 	fault(text: string): { error?: string };
-	/** The learner turns to a step: an input, which `onStep` hears of when it takes effect (also in a replay). */
+	/**
+	 * Records that the learner has entered a step. `onStep` listeners are called when this input takes effect, including
+	 * in replays.
+	 */
 	enterStep(step: string): void;
 	onStep(listener: (step: string) => void): void;
-	/** The listener hears of each input just before it takes effect. */
+	/** Sets a listener that is called just before each input takes effect. */
 	onInput(listener: (input: Input) => void): void;
 	recording(): Recording;
-	/** What has come in from outside. */
+	/** All external inputs so far. */
 	readonly inputs: readonly Input[];
-	/** Lets something that's recorded come in when it's due. */
+	/** Schedules a recorded input at its virtual time. */
 	plan(input: Input): void;
-	/** Recorded inputs that were to come after `t` never happen. */
+	/** Cancels the scheduled inputs after virtual time `t`. */
 	dropPlanned(t: number): void;
 	snapshot(): unknown;
 }
 
-/** How one start's world and lesson are made, when everything needed for it is there. */
+/** Creates the worlds and lesson runners for one session. The modules that they need to start are already loaded. */
 export interface Makers {
 	/**
-	 * The inputs of the recording are given to the world by itself, when they are due.
-	 * @param recording another one than the start's, with the same beginning
+	 * Creates a world with the recording's inputs scheduled.
+	 * @param recording overrides the session's recording. It must have the same seed and cluster.
 	 */
 	world(recording?: Recording): WorldFace;
 	/**
-	 * Follows the lesson's steps in a world; undefined in the sandbox.
-	 * @param onChange called when its goals have been checked
+	 * Creates the runner that checks the lesson's goals in `world`, or returns undefined in a sandbox.
+	 * @param onChange called after the goals have been checked
 	 */
 	lesson(world: WorldFace, onChange: () => void): LessonRunner | undefined;
-	/** Loads a part that a world is waiting for. */
+	/** Loads a lazy module that a world is waiting for. */
 	load(part: Late): Promise<void>;
 }

@@ -9,7 +9,7 @@ import { retried } from '../../ui/loading/retried.ts';
 
 const UNIX = 3;
 
-/** A project's download, as a zip file with one folder. */
+/** Builds a zip archive of a project's files, inside one top-level folder. */
 export async function zippedFolder(
 	recording: Recording,
 	language: Language,

@@ -1,17 +1,20 @@
-/** Lower than any on-screen keyboard, and higher than a browser's own bars. */
+/**
+ * The height loss, in pixels, that indicates an on-screen keyboard. It's less than any keyboard, but more than a
+ * browser's toolbars.
+ */
 const KEYBOARD_MIN = 150;
 
 /**
- * Makes the page as high as what can be seen above an on-screen keyboard. Phones don't resize a page for it: they push it up or
- * cover its foot, which is where a terminal has its prompt.
- * @returns how to stop
+ * Shrinks the page to the area above the on-screen keyboard. Phones would otherwise scroll the page or cover the
+ * terminal's prompt.
+ * @returns a function that removes the listener
  */
 export function stayAboveKeyboard(): (() => void) | undefined {
 	const view = window.visualViewport;
 	if (!view) return undefined;
 	const root = document.documentElement;
 	const fit = (): void => {
-		// Who zooms in with two fingers also sees less of the page.
+		// Check the scale too, because pinch-zooming also shrinks the visual viewport.
 		const isOpen = view.scale < 1.05 && root.clientHeight - view.height > KEYBOARD_MIN;
 		root.toggleAttribute('data-keyboard', isOpen);
 		root.style.setProperty('--seen-height', isOpen ? `${view.height}px` : '');

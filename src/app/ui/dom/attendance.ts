@@ -1,4 +1,6 @@
-/** Real milliseconds without any input after which nobody's there. A hidden tab's timers can be a second late. */
+/**
+ * How long without input until the user counts as away. The value for hidden tabs allows for their timers firing late.
+ */
 const ABSENT_MS = { hidden: 118_000, shown: 600_000 } as const;
 const INPUTS = ['keydown', 'pointerdown', 'pointermove', 'wheel', 'click', 'input', 'focusin'];
 
@@ -12,7 +14,7 @@ function setAttended(now: boolean): void {
 	for (const listener of listeners) listener(now);
 }
 
-/** A person or a program is using the page. */
+/** Restarts the inactivity timer. Call this whenever the user or a script uses the page. */
 export function noteActivity(): void {
 	clearTimeout(timer);
 	timer = setTimeout(() => setAttended(false), ABSENT_MS[document.hidden ? 'hidden' : 'shown']);
@@ -23,7 +25,10 @@ function noteVisibility(): void {
 	if (isAttended || !document.hidden) noteActivity();
 }
 
-/** Tells the listener when everybody has left the page, and when somebody is back. @returns how to stop */
+/**
+ * Calls `listener` when the user becomes inactive or active again.
+ * @returns a function that unsubscribes
+ */
 export function watchAttendance(listener: (isAttended: boolean) => void): () => void {
 	for (const type of INPUTS) addEventListener(type, noteActivity, { capture: true, passive: true });
 	document.addEventListener('visibilitychange', noteVisibility);

@@ -1,10 +1,11 @@
 /**
- * Copies text. Over plain http browsers have no `navigator.clipboard`, but they still copy what's selected in a field.
- * @returns false if the browser refuses both
+ * Copies text to the clipboard. Falls back to `execCommand`, because `navigator.clipboard` is unavailable over plain
+ * HTTP.
+ * @returns false if both methods fail
  */
 export async function copyText(text: string): Promise<boolean> {
 	try {
-		// Some browsers neither copy nor refuse while the page is in the background.
+		// Use a timeout, because some browsers never settle this promise while the page is in the background.
 		await Promise.race([navigator.clipboard.writeText(text), refusal()]);
 		return true;
 	} catch {
@@ -12,7 +13,7 @@ export async function copyText(text: string): Promise<boolean> {
 		const field = document.createElement('textarea');
 		field.value = text;
 		field.className = 'visually-hidden';
-		// In an open dialog, nothing outside can take the focus.
+		// Put the field inside any open dialog, because elements outside a modal dialog can't be focused.
 		(document.querySelector('dialog[open]') ?? document.body).append(field);
 		field.select();
 		const isCopied = document.execCommand('copy');

@@ -1,4 +1,4 @@
-/** Hands something to the learner as a file. */
+/** Downloads `content` as a file. */
 export function download(content: BlobPart, name: string, type = 'application/json'): void {
 	const url = URL.createObjectURL(new Blob([content], { type }));
 	const link = document.createElement('a');

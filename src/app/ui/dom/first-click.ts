@@ -1,6 +1,6 @@
 /**
- * For buttons that do something else, or the same again, as soon as they've been clicked: the second click of a double click
- * isn't meant for that. Keys and screen readers always count.
+ * Wraps a click handler so that it ignores the second click of a double click. Activation by keyboard or screen reader
+ * is never ignored.
  */
 export function firstClick(act: (event: MouseEvent) => void): (event: MouseEvent) => void {
 	return (event) => {

@@ -1,10 +1,12 @@
-/** A file as the browser hands it over, with the folders it was in. */
+/** A dropped or selected file, with its relative path. */
 export interface DroppedFile {
 	path: string;
 	file: File;
 }
 
-/** The files in something that was dropped or chosen. Folders that aren't wanted are never opened. */
+/**
+ * Yields the files in a dropped or selected file or folder, recursively. Folders that `isWanted` rejects aren't read.
+ */
 export async function* filesOf(
 	given: File | FileSystemEntry,
 	isWanted: (path: string) => boolean
@@ -16,7 +18,7 @@ export async function* filesOf(
 		yield { path, file: await new Promise((resolve, reject) => (given as FileSystemFileEntry).file(resolve, reject)) };
 	else {
 		const reader = (given as FileSystemDirectoryEntry).createReader();
-		// Browsers list a hundred at a time.
+		// `readEntries` returns at most 100 entries per call, so repeat until it returns none.
 		for (;;) {
 			const next = await new Promise<FileSystemEntry[]>((resolve, reject) => reader.readEntries(resolve, reject));
 			if (next.length === 0) return;

@@ -1,7 +1,6 @@
 /**
- * Keeps keyboard users in place when the element they're on disappears or is disabled, such as the mark of a task that has
- * ended or a button that works only once. Browsers drop the focus then. This moves it to the closest element around that can
- * take it, else to the lesson or the page's main part.
+ * Restores the focus when the focused element is removed or disabled, so that keyboard users don't lose their place.
+ * The focus moves to the nearest focusable ancestor, or else to the lesson or the main element.
  */
 export function keepFocus(): void {
 	/** The focused element, followed by its ancestors. */
@@ -11,7 +10,9 @@ export function keepFocus(): void {
 		// Firefox leaves the focus on a disabled button, which then swallows every key.
 		return path.length > 0 && (at === document.body || (at === path[0] && !canFocus(path[0])));
 	};
-	/** Somebody clicked beside everything, or a script took the focus away: that's no loss. */
+	/**
+	 * Don't restore the focus if the element is still focusable, since a click or a script then blurred it on purpose.
+	 */
 	const forget = (): void => {
 		if (isLost() && canFocus(path[0]!)) path = [];
 	};
@@ -19,7 +20,7 @@ export function keepFocus(): void {
 		path = [];
 		for (let at = target as HTMLElement | null; at; at = at.parentElement) path.push(at);
 	});
-	// Chromium also sends this when it removes the element, so wait until that's done to tell the difference.
+	// Chromium also fires `focusout` when it removes an element, so check in a microtask, after the removal.
 	document.addEventListener('focusout', () => queueMicrotask(forget));
 	document.addEventListener('pointerup', () => setTimeout(forget));
 

@@ -1,7 +1,7 @@
 /**
- * For what is drawn in a task of its own, so that a key that's pressed in between needn't wait for all of the page. Call it
- * while a component is being made.
- * @returns `isDue` follows `isReady` one task later, and then stays true
+ * Defers rendering to a later task, so that keystrokes can be handled in between. Must be called during component
+ * initialisation.
+ * @returns an object whose `isDue` becomes true one task after `isReady` does, and then stays true
  */
 export function taskAfter(isReady: () => boolean = () => true): { readonly isDue: boolean } {
 	let isDue = $state(false);
@@ -19,8 +19,8 @@ export function taskAfter(isReady: () => boolean = () => true): { readonly isDue
 }
 
 /**
- * For what is redrawn in a task of its own. Call it while a component is being made.
- * @returns `current` follows the value one task later, so it's undefined at first
+ * Delays a reactive value by one task. Must be called during component initialisation.
+ * @returns an object whose `current` is the delayed value, initially undefined
  */
 export function taskBehind<Value>(value: () => Value): { readonly current: Value | undefined } {
 	let current = $state.raw<Value>();

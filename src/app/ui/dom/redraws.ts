@@ -1,22 +1,22 @@
 import { tick } from 'svelte';
 
-/** A redraw that takes longer delays the next one. */
+/** A redraw that takes at least this long delays the next one. */
 const LONG_MS = 100;
 
 /**
- * Draws what has changed. After a long redraw, the page is left alone for as long as that took, so that it still reacts
- * while a large cluster changes.
+ * Throttles redraws. After a slow redraw, the next one waits for the same amount of time, so that the page stays
+ * responsive while a large cluster changes.
  */
 export class Redraws {
 	private nextAt = 0;
 	private timer: ReturnType<typeof setTimeout> | undefined;
 
-	/** @param draw changes what the page depends on */
+	/** @param draw triggers a redraw by updating reactive state */
 	constructor(private readonly draw: () => void) {}
 
 	/**
-	 * Draws as soon as the page has had its rest.
-	 * @param isMuch it gets a task of its own, even if the page needs no rest
+	 * Redraws as soon as the throttle allows.
+	 * @param isExpensive true to always redraw in a separate task
 	 */
 	request(isMuch: boolean): void {
 		if (this.timer !== undefined) return;
@@ -25,7 +25,7 @@ export class Redraws {
 		else this.timer = setTimeout(() => void this.measure(), rest);
 	}
 
-	/** Draws now what was to be drawn later. */
+	/** Runs any pending redraw immediately. */
 	catchUp(): void {
 		if (this.timer === undefined) return;
 		clearTimeout(this.timer);

@@ -1,4 +1,4 @@
-<!-- @component A progress cell: a step to do, here, done, done with assistance, or a challenge; or a goal not yet, under way, reached. -->
+<!-- @component A hexagonal icon that shows the progress of a step or a goal. -->
 <script lang="ts">
 	import { hexagon, hexagonSector } from './hexagon.ts';
 

@@ -1,10 +1,10 @@
-<!-- @component One icon. It says nothing alone: whoever shows it names the thing. -->
+<!-- @component A decorative icon. It's hidden from screen readers, so the caller must provide a label. -->
 <script lang="ts">
 	import { ICONS, SOLID_ICONS, type IconName } from './icons.ts';
 
 	interface Props {
 		name?: IconName;
-		/** Its drawing, if it has no name. */
+		/** SVG path data to use instead of a named icon. */
 		path?: string;
 		size?: number;
 	}
@@ -15,7 +15,7 @@
 	let drawing = $derived(path ?? (ICONS as Drawings)[name] ?? (SOLID_ICONS as Drawings)[name]);
 </script>
 
-<!-- Styles would be a file of their own, which every page would have to wait for. -->
+<!-- Styled with attributes, because a style block would become a separate CSS file that every page has to wait for. -->
 <svg
 	width="{size / 16}rem"
 	height="{size / 16}rem"

@@ -1,4 +1,7 @@
-<!-- @component The shape of a machine: hexagon for a manager, square for a worker; the leader is filled and ringed, what is down is crossed, what is locked has a key. -->
+<!--
+	@component A machine's icon: a hexagon for a manager, or a square for a worker. It also shows whether the machine is
+	the leader, down, paused or locked.
+-->
 <script lang="ts">
 	import { hexagon } from './hexagon.ts';
 	import type { MachineMark } from '../../../core/view/machine-mark.ts';

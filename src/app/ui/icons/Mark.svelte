@@ -1,4 +1,4 @@
-<!-- @component The mark: three cells that meet at a point, two of them filled, one of which leads. -->
+<!-- @component The Swarmlab logo. -->
 <script lang="ts">
 	let { size = 24 }: { size?: number } = $props();
 </script>

@@ -1,4 +1,4 @@
-/** Points of a pointy-top regular hexagon around 0,0, for an SVG `points`. */
+/** Returns the SVG `points` of a regular, pointy-top hexagon that is centred on the origin. */
 export function hexagon(radius: number): string {
 	return [0, 1, 2, 3, 4, 5]
 		.map((corner) => {
@@ -8,11 +8,13 @@ export function hexagon(radius: number): string {
 		.join(' ');
 }
 
-/** Part of the hexagon from the top clockwise, as a closed path to its centre; `share` 0..1. */
+/**
+ * Returns the SVG path of a pie slice of the hexagon. It starts at the top and covers the fraction `share` clockwise.
+ */
 export function hexagonSector(radius: number, share: number): string {
 	const inner = radius * Math.cos(Math.PI / 6);
 	const reach = (angle: number): [number, number] => {
-		// Distance of the side in that direction: corners lie at multiples of 60° from the top.
+		// Find the distance to the edge at this angle. The corners are at multiples of 60° from the top.
 		const within = ((angle % (Math.PI / 3)) + Math.PI / 3) % (Math.PI / 3);
 		const distance = inner / Math.cos(within - Math.PI / 6);
 		return [distance * Math.sin(angle), -distance * Math.cos(angle)];

@@ -1,4 +1,4 @@
-/** Own drawings on a grid of 16, strokes of 1.5 with round ends. `fill` marks the few that are solid. */
+/** SVG paths for the outline icons, drawn for this project on a 16×16 grid with 1.5-wide round strokes. */
 export const ICONS = {
 	'chevron-down': 'M4.5 6.5 8 10l3.5-3.5',
 	'chevron-left': 'M9.75 4 5.75 8l4 4',

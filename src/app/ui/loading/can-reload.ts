@@ -1,11 +1,14 @@
-/** The folder that the site is in. This file is in its `assets`. */
+/** The site's base URL. The built version of this module is one level below it, in `assets`. */
 export const SITE = import.meta.url.replace(/[^/]*\/[^/]*$/, '');
-/** Lists the site's files. It's stored last, so a copy that has it is complete (page/offline/keep-site.ts). */
+/**
+ * The URL of the site's file list. It's cached last, so its presence marks a complete offline copy (see
+ * page/offline/cache-site.ts).
+ */
 export const LIST = `${SITE}files.json`;
-/** Some networks neither answer nor refuse. */
+/** The timeout for the connectivity check. On some networks, requests hang instead of failing. */
 const PATIENCE_MS = 4000;
 
-/** Whether the browser has a complete copy of any version of the site. */
+/** Returns true if any version of the site is completely cached for offline use. */
 export async function hasCopy(): Promise<boolean> {
 	try {
 		return (await caches.match(LIST)) !== undefined;
@@ -14,7 +17,7 @@ export async function hasCopy(): Promise<boolean> {
 	}
 }
 
-/** Whether a reload would bring the page back. Otherwise, the browser's error page would take the place of one that still works. */
+/** Returns true if reloading would work, because the site is cached or the server is reachable. */
 export async function canReload(): Promise<boolean> {
 	if (await hasCopy()) return true;
 	try {

@@ -1,8 +1,8 @@
 import { retried } from './retried.ts';
 
-/** A part of the page that's loaded when it's needed, once for all who need it. */
+/** A module that is loaded on first use and then cached. */
 export class Late<Part extends object> {
-	/** undefined until it has been loaded. */
+	/** The module, or undefined until it has loaded. Reading this doesn't start loading. */
 	loaded = $state.raw<Part | undefined>();
 	private loading: Promise<Part> | undefined;
 	private isAwaited = false;
@@ -10,8 +10,8 @@ export class Late<Part extends object> {
 	constructor(private readonly load: () => Promise<Part>) {}
 
 	/**
-	 * The part, if it's there. Otherwise it's requested once the page has been drawn, and then whatever has read this is drawn
-	 * again.
+	 * Returns the module, or undefined if it hasn't loaded yet. In that case, loading starts in the next task, and Svelte
+	 * updates the caller when it's done.
 	 */
 	get now(): Part | undefined {
 		if (!this.loaded && !this.isAwaited) {
@@ -28,7 +28,7 @@ export class Late<Part extends object> {
 		this.loading ??= retried(this.load).then(
 			(part) => (this.loaded = part),
 			(error: unknown) => {
-				// Whoever needs it next asks again.
+				// Forget the failed attempt, so that the next request retries.
 				this.loading = undefined;
 				throw error;
 			}

@@ -1,16 +1,16 @@
 import { canReload } from './can-reload.ts';
 
-/** Pauses before something is asked for again, in milliseconds. */
+/** The delay before each retry. */
 const PAUSES_MS = [300, 2000];
 
 let tellMissing: (canReload: boolean) => void = () => {};
 
-/** @param listener told when something can't be loaded, although it was asked for again */
+/** Sets the listener that is called when a module fails to load after all retries. */
 export function whenMissing(listener: (canReload: boolean) => void): void {
 	tellMissing = listener;
 }
 
-/** Loads something with `import()`. A connection that breaks off for a moment is no reason to do without it. */
+/** Runs a dynamic import, and retries it on failure to survive brief network outages. */
 export async function retried<T>(load: () => Promise<T>): Promise<T> {
 	let missingStyle: string | undefined;
 	for (let attempt = 0; ; attempt++) {
@@ -30,7 +30,7 @@ export async function retried<T>(load: () => Promise<T>): Promise<T> {
 	}
 }
 
-/** Vite requests a style sheet only once, even if that fails. */
+/** Reloads a style sheet that failed to load, which Vite never retries by itself. */
 function renewStyle(href: string): Promise<void> {
 	const old = [...document.querySelectorAll<HTMLLinkElement>('link[rel=stylesheet]')].find(
 		(link) => link.href === href

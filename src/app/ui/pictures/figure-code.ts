@@ -3,7 +3,7 @@ import { escapeText } from '../../../core/formats/html.ts';
 import type { Language } from '../../../core/locale/languages.ts';
 
 interface Embedded {
-	/** The ID of one of the essay's figures, or LESSON/ID. */
+	/** The ID of an essay's figure, or "LESSON/ID" for a lesson's figure. */
 	name: string;
 	title: string;
 	language: Language;
@@ -11,7 +11,7 @@ interface Embedded {
 	height: number;
 }
 
-/** The two ways to put a figure into another page (docs/embedding.md). */
+/** Returns HTML that embeds a figure, both as a custom element and as an iframe (see docs/embedding.md). */
 export function figureCode({ name, title, language, height }: Embedded): { element: string; frame: string } {
 	const at = (file: string): string => escapeText(new URL(file, document.baseURI).href);
 	const size = `height="${Math.ceil(height)}"`;

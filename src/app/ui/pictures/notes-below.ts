@@ -3,10 +3,12 @@ import { fontOf, plainValue, svgElement } from './svg-copy.ts';
 const SIZE = 13;
 const LINE = 19;
 const GAP = 8;
-/** A Chinese character with its punctuation, or a word with the space after it. */
+/**
+ * Matches text that must stay on one line: a Chinese character with its punctuation, or a word with its trailing space.
+ */
 const UNBROKEN = /\p{Script=Han}\p{P}*\s*|[^\s\p{Script=Han}]{1,30}\s*/gu;
 
-/** Draws paragraphs below a box. SVG doesn't break lines by itself. */
+/** Renders paragraphs as SVG text below `box`. Lines are wrapped here, because SVG has no automatic wrapping. */
 export function notesBelow(
 	box: DOMRect,
 	notes: readonly string[],

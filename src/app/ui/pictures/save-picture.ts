@@ -3,15 +3,15 @@ import { standaloneSvg } from './standalone-svg.ts';
 
 export type PictureFormat = 'svg' | 'png';
 
-/** A PNG has twice the pixels in each direction, so that it's sharp on slides and phones. */
+/** PNGs are rendered at twice the size, so that they look sharp on slides and phones. */
 const SCALE = 2;
-/** Of a canvas in Safari on phones. */
+/** The maximum canvas area in mobile Safari. */
 const MOST_PIXELS = 16_000_000;
-/** The diagram may have just been drawn, and its marks take this long to appear (cluster/diagrams/motion.ts). */
+/** How long to wait for a diagram's entry animation before capturing it (see cluster/diagrams/motion.ts). */
 const APPEAR_MS = 600;
 
 interface Picture {
-	/** Of the file, without its extension. */
+	/** The file name, without an extension. */
 	name: string;
 	title: string;
 	/** Lines of plain text below the drawing. */
@@ -19,7 +19,7 @@ interface Picture {
 }
 
 /**
- * Hands a diagram to the reader as a file, as it looks now.
+ * Downloads a diagram as an SVG or PNG file.
  * @returns the file's name
  */
 export async function savePicture(
@@ -30,7 +30,7 @@ export async function savePicture(
 	await new Promise((resolve) =>
 		requestAnimationFrame(() => setTimeout(() => requestAnimationFrame(resolve), APPEAR_MS))
 	);
-	// A figure may have scaled it down to fit.
+	// Temporarily remove any scaling, so that the diagram is captured at full size.
 	const { transform } = element.style;
 	element.style.transform = '';
 	const svg = standaloneSvg(element, title, notes);
@@ -43,7 +43,7 @@ export async function savePicture(
 
 async function pngOf(svg: string): Promise<Blob> {
 	const image = new Image();
-	// The page's policy doesn't allow images from blobs.
+	// Use a data URL, because the Content Security Policy doesn't allow blob images.
 	image.src = `data:image/svg+xml,${encodeURIComponent(svg)}`;
 	await image.decode();
 	const scale = Math.min(SCALE, Math.sqrt(MOST_PIXELS / (image.width * image.height)));

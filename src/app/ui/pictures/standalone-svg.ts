@@ -5,9 +5,9 @@ import { tracedHtml } from './traced-html.ts';
 const MARGIN = 12;
 
 /**
- * A diagram as a file of its own, which looks the same without the page's styles.
- * @param picture has it on the page
- * @param notes paragraphs below it
+ * Serialises a diagram as an SVG document that doesn't depend on the page's styles.
+ * @param picture the element that contains the diagram
+ * @param notes paragraphs to add below the diagram
  */
 export function standaloneSvg(picture: HTMLElement, title: string, notes: readonly string[] = []): string {
 	const { svg, box } = drawingOf(picture);
@@ -26,16 +26,16 @@ export function standaloneSvg(picture: HTMLElement, title: string, notes: readon
 	return `<?xml version="1.0" encoding="UTF-8"?>\n${new XMLSerializer().serializeToString(svg)}\n`;
 }
 
-/** The colour behind an element. */
+/** Returns the background colour of an element, or of its nearest ancestor that has one. */
 function groundOf(element: Element | null): string {
 	if (!element) return 'none';
 	const { backgroundColor } = getComputedStyle(element);
 	return backgroundColor === 'rgba(0, 0, 0, 0)' ? groundOf(element.parentElement) : plainValue(backgroundColor);
 }
 
-/** @returns also where its content is */
+/** Returns an SVG copy of the diagram, and the bounding box of its content. */
 function drawingOf(picture: HTMLElement): { svg: SVGElement; box: DOMRect } {
-	// A still has a drawing for each width, and shows one of them.
+	// A prerendered figure has one SVG for each page width, so pick the visible one.
 	const drawing = [...picture.querySelectorAll<SVGSVGElement>('svg[role="graphics-document"]')].find(
 		(one) => one.getClientRects().length > 0
 	);
