@@ -19,32 +19,41 @@ import type { RaftTrace, Role } from './trace.ts';
 
 export interface RaftConfig {
 	readonly id: PeerId;
-	/** Ticks without a leader before a follower may campaign; the timeout is drawn from electionTicks..2*electionTicks-1. */
+	/**
+	 * The minimum election timeout, in ticks. The actual timeout is chosen at random from [electionTicks, 2 *
+	 * electionTicks).
+	 */
 	readonly electionTicks: number;
 	readonly heartbeatTicks: number;
-	/** Read at the start for hard state, members and log; afterwards only for entries and snapshots. */
+	/** Stable storage. Raft loads its initial state from it, and later reads entries and snapshots from it. */
 	readonly storage: Storage;
-	/** Index up to which the host has already applied (after a restart); default: the snapshot's index. */
+	/** The last index that the application applied before a restart. Defaults to the snapshot's index. */
 	readonly applied?: number;
-	/** Leaders step down when they do not hear from a majority, and followers of a living leader ignore vote requests. */
+	/**
+	 * If true, a leader steps down when it loses contact with a majority, and followers ignore vote requests while their
+	 * leader is active.
+	 */
 	readonly checkQuorum: boolean;
-	/** Upper limit of one MsgApp and of the committed entries of one Ready, in the unit of `sizeOf`; one entry always fits. */
+	/**
+	 * Maximum total size of the entries in one MsgApp, and of the committed entries in one Ready, as measured by
+	 * `sizeOf`. At least one entry is always allowed.
+	 */
 	readonly maxSizePerMsg: number;
-	/** Most MsgApp with entries on the way to one follower. */
+	/** Maximum number of unacknowledged, non-empty MsgApp messages per follower. */
 	readonly maxInflight: number;
-	/** An integer in 0..n-1. */
+	/** Returns a random integer in [0, n). */
 	readonly random: (n: number) => number;
-	/** Default: length of the entry's data as JSON. */
+	/** Measures an entry. Defaults to the length of its data as JSON. */
 	readonly sizeOf?: SizeOf;
 	readonly trace?: (event: RaftTrace) => void;
 }
 
 /**
- * One member's Raft, as a state machine: messages, proposals and ticks go in, Ready comes out (see ready.ts).
- * The same calls with the same dice always give the same results.
+ * The Raft state machine of one member. It takes messages, proposals and ticks, and produces Ready batches (see
+ * ready.ts). It is deterministic for a given `config.random`.
  *
- * What a role does with a message is in follower.ts, candidate.ts and leader.ts; here is what all roles share.
- * The fields are for reading from outside; only those files write them.
+ * Role-specific message handling is in follower.ts, candidate.ts and leader.ts. Code outside this folder must treat the
+ * fields as read-only.
  *
  * Source: etcd/raft v3.6 raft.go, rawnode.go.
  */
@@ -56,22 +65,25 @@ export class Raft {
 
 	role: Role = 'follower';
 	term = 0;
-	/** Whom this member has voted for in this term. */
+	/** The candidate that this member voted for in the current term, or NONE. */
 	vote: PeerId = NONE;
 	lead: PeerId = NONE;
 
-	/** Ticks since the leader was heard; for a leader, since it last checked its quorum. */
+	/** Ticks since the last message from the leader. On the leader, ticks since the last quorum check. */
 	electionElapsed = 0;
 	heartbeatElapsed = 0;
-	/** In ticks; drawn anew with each change of role or term. */
+	/** The current election timeout, in ticks. It is randomized again whenever the role or term changes. */
 	randomizedElectionTimeout = 0;
 
-	/** To whom this leader is handing over; meanwhile it takes no proposals. */
+	/** The target of an ongoing leadership transfer, or NONE. Proposals are dropped during a transfer. */
 	leadTransferee: PeerId = NONE;
-	/** A leader proposes no membership change before the host has applied its log up to here. */
+	/** The leader only accepts a new membership change once the log has been applied up to this index. */
 	pendingConfIndex = 0;
 
-	/** For the next Ready. The latter promise that something is on the disk, so they wait for it. */
+	/**
+	 * Outgoing messages for the next Ready. Votes and append responses go into `messagesAfterAppend`, because they
+	 * require the state to be persisted first.
+	 */
 	messages: Message[] = [];
 	messagesAfterAppend: Message[] = [];
 
@@ -79,7 +91,7 @@ export class Raft {
 	private readonly beat: Message;
 	private readonly checkQuorum: Message;
 
-	/** Starts, or starts again, from what is in `config.storage`. */
+	/** Starts or restarts a member from the state in `config.storage`. */
 	constructor(config: RaftConfig) {
 		invariant(config.id !== NONE, 'a member cannot have id %s', config.id);
 		invariant(config.heartbeatTicks > 0, 'heartbeatTicks %d must be positive', config.heartbeatTicks);
@@ -103,7 +115,7 @@ export class Raft {
 		this.members.progress = progress;
 		config.trace?.({ type: 'config', voters });
 		this.loadHardState(hardState);
-		// The log may reach back behind the snapshot; what the snapshot covers is applied all the same.
+		// Entries covered by the snapshot count as applied, even if they are still in the log.
 		this.appliedTo(config.applied ?? config.storage.snapshot().index);
 		this.becomeFollower(this.term, NONE, 'start');
 		this.readyCursor = new ReadyCursor(this);
@@ -124,9 +136,8 @@ export class Raft {
 	}
 
 	/**
-	 * First start of a new cluster on an empty disk: the members are written to the log as its first entries, of term 1
-	 * and committed. Later members start with an empty disk and learn everything from the leader.
-	 * The member can stand for election once its host has applied them, that is, after the first Ready.
+	 * Initializes a new cluster on empty storage, by writing a committed 'addNode' entry for each peer. The member can
+	 * campaign once the first Ready has been applied. Members that join later don't call this method.
 	 */
 	bootstrap(peers: readonly { readonly id: PeerId; readonly context?: unknown }[]): void {
 		invariant(peers.length > 0, 'bootstrap with %d peers', peers.length);
@@ -142,19 +153,19 @@ export class Raft {
 		this.log.append(entries);
 		this.traceAppend(this.id, entries);
 		this.log.commitTo(entries.length);
-		// The host will apply them once more when they come with a Ready; that changes nothing.
+		// Apply the changes now. The application applies them again with the first Ready, which is harmless.
 		for (const { id } of peers) this.applyConfChange({ type: 'addNode', nodeId: id });
 	}
 
-	// ── What the host calls ──────────────────────────────────────────────────────────────────────────────────────────
+	// Public API
 
-	/** One unit of time has passed. */
+	/** Advances the logical clock by one tick. */
 	tick(): void {
 		if (this.role === 'leader') this.tickLeader();
 		else this.tickElection();
 	}
 
-	/** A message from a peer. Throws StepLocalMessage, StepPeerNotFound, ProposalDropped. */
+	/** Handles a message from a peer. @throws StepLocalMessage, StepPeerNotFound, ProposalDropped */
 	step(message: Message): void {
 		if (isLocalMessage(message.type)) throw new StepLocalMessage();
 		if (isResponse(message.type) && !this.members.progress.has(message.from)) {
@@ -164,14 +175,14 @@ export class Raft {
 		this.handle(message);
 	}
 
-	/** A follower forwards the proposal to its leader. Throws ProposalDropped. */
+	/** Proposes appending data to the log. Followers forward the proposal to the leader. @throws ProposalDropped */
 	propose(data: unknown): void {
 		this.proposeEntry({ type: 'normal', term: 0, index: 0, data });
 	}
 
 	/**
-	 * A leader that has a change pending appends an empty entry instead, as etcd does.
-	 * Throws ProposalDropped.
+	 * Proposes a membership change. If another change is pending, the leader appends an empty entry instead. @throws
+	 * ProposalDropped
 	 */
 	proposeConfChange(change: ConfChange): void {
 		this.proposeEntry({ type: 'confChange', term: 0, index: 0, data: change });
@@ -181,7 +192,10 @@ export class Raft {
 		this.handle({ type: 'MsgProp', from: this.id, to: this.id, term: 0, entries: [entry] });
 	}
 
-	/** To be called for each committed entry of type 'confChange'; returns what belongs into the next snapshot. */
+	/**
+	 * Applies a membership change. The application must call this for each committed 'confChange' entry, and store the
+	 * result in its next snapshot.
+	 */
 	applyConfChange(change: ConfChange): ConfState {
 		return applyConfChange(this, change);
 	}
@@ -195,12 +209,12 @@ export class Raft {
 		this.handle({ type: 'MsgTransferLeader', from: to, to: this.id, term: 0 });
 	}
 
-	/** The transport could not deliver to that peer: what was sent ahead is probably lost. */
+	/** Reports that a message couldn't be delivered to the peer. */
 	reportUnreachable(id: PeerId): void {
 		this.handle({ type: 'MsgUnreachable', from: id, to: this.id, term: 0 });
 	}
 
-	/** The snapshot sent to that peer has been delivered, or not. */
+	/** Reports whether a snapshot was delivered to the peer. */
 	reportSnapshot(id: PeerId, ok: boolean): void {
 		this.handle({ type: 'MsgSnapStatus', from: id, to: this.id, term: 0, reject: !ok });
 	}
@@ -237,7 +251,7 @@ export class Raft {
 		return { term: this.term, vote: this.vote, commit: this.log.committed };
 	}
 
-	// ── Time ─────────────────────────────────────────────────────────────────────────────────────────────────────────
+	// Timers
 
 	private tickElection(): void {
 		this.electionElapsed++;
@@ -245,7 +259,7 @@ export class Raft {
 		const { term } = this;
 		this.electionElapsed = 0;
 		this.hup('election timeout');
-		// Whoever became candidate has told of its new timer already.
+		// If an election started, the term has changed and the timer reset has already been traced.
 		if (this.term === term) this.traceTimer();
 	}
 
@@ -255,7 +269,7 @@ export class Raft {
 		if (this.electionElapsed >= this.config.electionTicks) {
 			this.resetElectionTimer();
 			if (this.config.checkQuorum) this.handle(this.checkQuorum);
-			// A successor that has not taken over within an election timeout is not going to.
+			// Abort a leadership transfer that hasn't finished within the election timeout.
 			this.leadTransferee = NONE;
 		}
 		if (this.role !== 'leader' || this.heartbeatElapsed < this.config.heartbeatTicks) return;
@@ -277,7 +291,7 @@ export class Raft {
 		});
 	}
 
-	// ── Roles ────────────────────────────────────────────────────────────────────────────────────────────────────────
+	// Role transitions
 
 	becomeFollower(term: number, lead: PeerId, why: string): void {
 		this.reset(term);
@@ -285,7 +299,7 @@ export class Raft {
 		this.follow(lead, why);
 	}
 
-	/** Takes note of a leader of this term. */
+	/** Records the leader of the current term. */
 	follow(lead: PeerId, why: string): void {
 		this.lead = lead;
 		this.traceRole(why);
@@ -309,10 +323,11 @@ export class Raft {
 		invariant(own !== undefined, '%s leads a cluster that it is no member of', this.id);
 		own.becomeReplicate();
 		own.recentActive = true;
-		// The log may hold a membership change of an earlier leader that is not applied yet; rather than searching for it,
-		// propose none before all is applied.
+		// The log may contain an unapplied membership change from an earlier leader. To be safe, block new changes until
+		// the whole log has been applied.
 		this.pendingConfIndex = this.log.lastIndex();
-		// An entry of the new term, so that what earlier terms have left behind can be committed (§5.4.2, §8).
+		// Append an empty entry in the new term, so that entries from earlier terms can be committed (Raft paper, §5.4.2
+		// and §8).
 		this.appendEntries([{ type: 'normal', term: 0, index: 0, data: null }]);
 	}
 
@@ -331,19 +346,19 @@ export class Raft {
 		this.members.reset(this.id, this.log.lastIndex(), this.config.maxInflight);
 	}
 
-	/** Whether this member may become leader: it belongs to the cluster and is not just being overwritten. */
+	/** Returns true if this member can become leader: it is a voter and has no pending snapshot. */
 	isPromotable(): boolean {
 		return this.members.progress.has(this.id) && !this.log.unstable.snapshot;
 	}
 
-	/** Stands for election, if it may. `why`: 'election timeout', 'campaign', 'transfer'. */
+	/** Starts an election, if this member is eligible. `why` is 'election timeout', 'campaign' or 'transfer'. */
 	hup(why: string): void {
 		hup(this, why);
 	}
 
-	// ── Messages ─────────────────────────────────────────────────────────────────────────────────────────────────────
+	// Message handling
 
-	/** As `step`, also for the messages that a member sends to itself. */
+	/** Handles a message. Unlike `step`, this also accepts local messages. */
 	handle(message: Message): void {
 		if (message.term > this.term && !this.acceptsHigherTerm(message)) return;
 		if (message.term !== 0 && message.term < this.term) return this.handleLowerTerm(message);
@@ -364,10 +379,14 @@ export class Raft {
 		}
 	}
 
-	/** §5.1: who sees a higher term joins it as a follower. */
+	/**
+	 * Becomes a follower in the message's higher term (Raft paper, §5.1). Returns false if the message is ignored
+	 * instead.
+	 */
 	private acceptsHigherTerm(message: Message): boolean {
 		if (message.type === 'MsgVote' && message.context !== 'transfer' && this.config.checkQuorum) {
-			// Thesis §6.2: while the leader is alive for us, a removed or partitioned member cannot disturb the cluster.
+			// Ignore vote requests while our leader is active, so that a removed or partitioned member can't disrupt the
+			// cluster (Raft thesis, §6.2).
 			if (this.lead !== NONE && this.electionElapsed < this.config.electionTicks) {
 				const rest = this.config.electionTicks - this.electionElapsed;
 				this.ignore(message, `lease is not expired (remaining ticks: ${rest})`);
@@ -381,9 +400,9 @@ export class Raft {
 
 	private handleLowerTerm(message: Message): void {
 		if (this.config.checkQuorum && (message.type === 'MsgApp' || message.type === 'MsgHeartbeat')) {
-			// We may have raised our term alone, behind a partition. With checkQuorum our vote requests are ignored, so we
-			// can neither win nor rejoin; an answer with our term makes that leader step down, and the next election
-			// takes us back. (etcd/raft raft.go, Step, "m.Term < r.Term")
+			// Our term may have increased during a partition. With checkQuorum, the others ignore our vote requests, so we
+			// could never rejoin. Responding with our term makes the leader step down and forces a new election. Source:
+			// etcd/raft raft.go, Step.
 			this.send({ type: 'MsgAppResp', from: this.id, to: message.from, term: this.term });
 			this.ignore(message, 'lower term; answered with ours');
 			return;
@@ -391,7 +410,7 @@ export class Raft {
 		this.ignore(message, 'lower term');
 	}
 
-	/** Puts a message into the next Ready. */
+	/** Queues a message for the next Ready. */
 	send(message: Message): void {
 		if (message.type === 'MsgAppResp' || message.type === 'MsgVoteResp') this.messagesAfterAppend.push(message);
 		else this.messages.push(message);
@@ -401,29 +420,30 @@ export class Raft {
 		this.config.trace?.({ type: 'ignored', message, why });
 	}
 
-	// ── The leader's log ─────────────────────────────────────────────────────────────────────────────────────────────
+	// Appending and committing
 
-	/** Adds entries to the leader's own log, with this term and the next indexes. */
+	/** Appends entries to the leader's log, assigning them the current term and consecutive indexes. */
 	appendEntries(proposed: readonly Entry[]): void {
 		const last = this.log.lastIndex();
 		const entries = proposed.map((entry, i): Entry => ({ ...entry, term: this.term, index: last + 1 + i }));
 		this.log.append(entries);
 		this.traceAppend(this.id, entries);
-		// The leader's own log counts like any other: once it is on the disk.
+		// The leader sends itself an acknowledgement, so that its entries only count toward the quorum once they are
+		// persisted.
 		this.send({ type: 'MsgAppResp', from: this.id, to: this.id, term: this.term, index: last + entries.length });
 	}
 
-	/** Commits what a majority has; returns whether that was more than before. */
+	/** Commits the entries that are replicated on a majority. Returns true if the commit index advanced. */
 	maybeCommit(): boolean {
 		return this.log.maybeCommit({ term: this.term, index: this.members.committedIndex() });
 	}
 
-	/** Called when the host has applied up to `index`. */
+	/** Records that the application has applied the log up to `index`. */
 	appliedTo(index: number): void {
 		this.log.appliedTo(Math.max(index, this.log.applied));
 	}
 
-	// ── Trace ────────────────────────────────────────────────────────────────────────────────────────────────────────
+	// Tracing
 
 	traceAppend(from: PeerId, entries: readonly Entry[]): void {
 		if (!this.config.trace || entries.length === 0) return;

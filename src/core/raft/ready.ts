@@ -1,45 +1,46 @@
 /**
- * Ready is all that a Raft member wants from its host at one moment. The host owes it, in this order:
+ * A Ready is a batch of work for the application, which must handle it in this order:
  *
- *   1. Persist: `hardState`, then `snapshot` (replacing the log), then `entries` (overwriting from their first index).
- *      With `mustSync` nothing below may happen before this is safe on the disk.
- *   2. Send `messages`, in order. A vote or an acknowledgement promises what step 1 has written, so never earlier.
- *   3. Apply `snapshot`, then `committedEntries` in order, to the state machine. For each entry of type 'confChange'
- *      call `applyConfChange`, with the change itself or, to refuse it, with nodeId NONE.
- *   4. Call `advance()`. Only now the member counts its own vote and its own acknowledgement.
+ * 1. Persist `hardState`, `snapshot` and `entries`. If `mustSync` is set, sync them before continuing.
+ * 2. Send `messages` in order. Votes and acknowledgements rely on the writes from step 1.
+ * 3. Apply `snapshot`, then `committedEntries`. Call `applyConfChange` for each 'confChange' entry.
+ * 4. Call `advance()`. Only then does the member count its own vote or acknowledgement.
  *
- * Between `ready()` and `advance()` further messages and ticks may come in; a second `ready()` may not be taken.
- * If a snapshot could not be delivered, or has been, tell with `reportSnapshot`: until then its receiver gets no entries.
+ * Messages and ticks may arrive between `ready()` and `advance()`, but `ready()` must not be called again. Call
+ * `reportSnapshot` for every snapshot that is sent, because replication to its receiver is paused until then.
  */
 import { invariant } from './invariant.ts';
 import type { Entry, EntryId, HardState, Message, PeerId, Snapshot } from './message.ts';
 import type { Raft } from './raft.ts';
 import type { Role } from './trace.ts';
 
-/** Volatile: good to show, useless to store. */
+/** Volatile state that is useful for display, and doesn't need to be persisted. */
 export interface SoftState {
 	readonly lead: PeerId;
 	readonly role: Role;
 }
 
 export interface Ready {
-	/** Present only if it changed. */
+	/** The new soft state, or undefined if it is unchanged. */
 	readonly softState?: SoftState;
-	/** Present only if it changed. */
+	/** The new hard state, or undefined if it is unchanged. */
 	readonly hardState?: HardState;
 	readonly entries: readonly Entry[];
 	readonly snapshot?: Snapshot;
 	readonly committedEntries: readonly Entry[];
 	readonly messages: readonly Message[];
-	/** Whether step 1 matters for safety: there are entries, or the term or the vote changed. */
+	/**
+	 * True if the writes must be synced to disk before sending messages, because there are new entries or the term or
+	 * vote changed.
+	 */
 	readonly mustSync: boolean;
 }
 
-/** What the host was given with the last Ready, and what its `advance` will acknowledge. */
+/** The parts of the last Ready that `advance` will mark as done. */
 interface Outstanding {
-	/** The own vote and the own acknowledgement, which count as soon as they are on the disk. */
+	/** Votes and acknowledgements that the member sent to itself. They are delivered once the Ready is persisted. */
 	readonly toSelf: readonly Message[];
-	/** In which term; if it has changed since, the tail of the log may have, too. */
+	/** The term in which the Ready was created. If the term changes, its entries may have been overwritten. */
 	readonly term: number;
 	readonly lastEntry: EntryId | undefined;
 	readonly snapshotIndex: number | undefined;
@@ -47,9 +48,9 @@ interface Outstanding {
 }
 
 /**
- * Compares the member with what its host knows already.
+ * Builds each Ready from the state that has changed since the previous Ready.
  *
- * Source: etcd/raft rawnode.go, readyWithoutAccept, acceptReady, Advance. Not modelled: asynchronous storage writes.
+ * Source: etcd/raft rawnode.go, readyWithoutAccept, acceptReady, Advance. Asynchronous storage writes aren't modelled.
  */
 export class ReadyCursor {
 	private readonly raft: Raft;
@@ -65,7 +66,7 @@ export class ReadyCursor {
 		this.knownHardState = raft.hardState();
 	}
 
-	/** Says what hard state is on the disk, so that a differing one is part of the next Ready. */
+	/** Sets the last persisted hard state. The next Ready includes the current hard state if it differs. */
 	expectHardState(hardState: HardState): void {
 		this.knownHardState = hardState;
 	}
@@ -131,8 +132,8 @@ export class ReadyCursor {
 		this.outstanding = undefined;
 		const { raft } = this;
 		for (const message of toSelf) raft.handle(message);
-		// In a later term the tail may have been overwritten, and even overwritten back: then what is on the disk is not
-		// known before the next Ready is written.
+		// Only mark the entries as stable if the term is unchanged. A new leader may have overwritten them while they were
+		// being persisted.
 		if (lastEntry && term === raft.term) raft.log.unstable.stableTo(lastEntry);
 		if (snapshotIndex !== undefined) {
 			raft.log.unstable.stableSnapshotTo(snapshotIndex);

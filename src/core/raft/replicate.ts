@@ -1,4 +1,4 @@
-/** How a leader sends entries, heartbeats and snapshots. */
+/** Sends entries, heartbeats and snapshots from the leader to its followers. */
 import { invariant } from './invariant.ts';
 import type { Entry, Message, PeerId } from './message.ts';
 import type { Progress } from './progress.ts';
@@ -13,19 +13,19 @@ export function bcastAppend(raft: Raft): void {
 export function bcastHeartbeat(raft: Raft): void {
 	for (const [to, progress] of raft.members.progress) {
 		if (to === raft.id) continue;
-		// Not beyond what the follower is known to have: its log may still contradict ours after that.
+		// Cap the commit index at `match`, because the follower's later entries may conflict with ours.
 		const commit = Math.min(progress.match, raft.log.committed);
 		raft.send({ type: 'MsgHeartbeat', from: raft.id, to, term: raft.term, commit });
 		progress.sentCommit = commit;
 	}
 }
 
-/** Sends what the follower lacks, or at least the commit index. */
+/** Sends the follower its missing entries. If there are none, sends an empty append with the commit index. */
 export function sendAppend(raft: Raft, to: PeerId): void {
 	maybeSendAppend(raft, to, true);
 }
 
-/** Returns whether a message was sent; flow control may forbid it. */
+/** Sends an append or a snapshot, if flow control allows it. Returns true if a message was sent. */
 export function maybeSendAppend(raft: Raft, to: PeerId, evenIfEmpty: boolean): boolean {
 	const progress = raft.members.progress.get(to);
 	invariant(progress !== undefined, 'append to %s, who is no member', to);
@@ -34,11 +34,11 @@ export function maybeSendAppend(raft: Raft, to: PeerId, evenIfEmpty: boolean): b
 	const { log } = raft;
 	const index = progress.next - 1;
 	const logTerm = log.term(index);
-	// The entry before is gone, so the follower could not match anything: it needs a snapshot.
+	// The preceding entry has been compacted, so the follower needs a snapshot.
 	if (logTerm === undefined) return maybeSendSnapshot(raft, to, progress);
 
-	// Into a full window only empty appends go. If everything in the window was lost, nobody would ever acknowledge it;
-	// the empty append after a heartbeat's answer gets acknowledged or refused, and either clears the window.
+	// If the in-flight window is full, send an empty append. Its response frees the window, which would otherwise stay
+	// full forever if all in-flight messages were lost.
 	const isFull = progress.state === 'replicate' && progress.isInflightFull;
 	const entries = isFull ? NOTHING : log.entries(progress.next, raft.config.maxSizePerMsg);
 	if (entries === undefined) return maybeSendSnapshot(raft, to, progress);
@@ -53,7 +53,7 @@ export function maybeSendAppend(raft: Raft, to: PeerId, evenIfEmpty: boolean): b
 }
 
 function maybeSendSnapshot(raft: Raft, to: PeerId, progress: Progress): boolean {
-	// A snapshot is large; do not waste it on somebody who is away.
+	// Snapshots are large, so don't send one to an inactive follower.
 	if (!progress.recentActive) return false;
 	const snapshot = raft.log.snapshot();
 	invariant(snapshot.index > 0, '%s needs a snapshot, but there is none', to);

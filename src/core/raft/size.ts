@@ -1,9 +1,9 @@
 import type { Entry } from './message.ts';
 
-/** Entries never change, so each is measured once, however many members send it. */
+/** Caches the size of each entry. This is safe because entries are immutable. */
 const sizes = new WeakMap<Entry, number>();
 
-/** Characters of the data as JSON; a string counts without its quotes, an empty entry 0. */
+/** Returns the length of an entry's data as JSON. Strings are counted without quotes, and empty entries have size 0. */
 export function sizeOfEntry(entry: Entry): number {
 	const known = sizes.get(entry);
 	if (known !== undefined) return known;

@@ -3,16 +3,18 @@ import { invariant } from './invariant.ts';
 import { EMPTY_HARD_STATE } from './message.ts';
 import type { ConfState, Entry, EntryId, HardState, Snapshot } from './message.ts';
 
-/** What Raft reads from the disk. Writing is the host's duty (see ready.ts), so it is not in this interface. */
+/** Read access to stable storage. The application does the writing (see ready.ts). */
 export interface Storage {
 	initialState(): { readonly hardState: HardState; readonly confState: ConfState };
-	/** The entries lo..hi-1. Throws Compacted or Unavailable. */
+	/** Returns the entries in [lo, hi). @throws Compacted, Unavailable */
 	entries(lo: number, hi: number): readonly Entry[];
-	/** The term of an entry, or of the one just before the first. Throws Compacted or Unavailable. */
+	/**
+	 * Returns the term of the entry at `index`, which may be as low as `firstIndex() - 1`. @throws Compacted, Unavailable
+	 */
 	term(index: number): number;
 	firstIndex(): number;
 	lastIndex(): number;
-	/** The newest snapshot; index 0 if there is none. */
+	/** Returns the latest snapshot, or an empty snapshot with index 0 if there is none. */
 	snapshot(): Snapshot;
 }
 
@@ -20,9 +22,9 @@ export interface Storage {
 export interface Disk {
 	hardState: HardState;
 	snapshot: Snapshot;
-	/** The last entry that was compacted away; its term is still needed to match the first one that is left. */
+	/** The last compacted entry. Its term is needed to match the first remaining entry. */
 	compacted: EntryId;
-	/** entries[i].index === compacted.index + 1 + i */
+	/** The uncompacted entries. Invariant: entries[i].index === compacted.index + 1 + i. */
 	entries: Entry[];
 }
 
@@ -36,10 +38,9 @@ export function emptyDisk(): Disk {
 }
 
 /**
- * The disk of one machine. It survives a crash: give the same storage, or one made from a copy of its disk, to the
- * next Raft.
+ * An in-memory disk for one member. To simulate a restart, pass the same storage to a new Raft instance.
  *
- * Not modelled: torn writes and bit rot; a write has happened as soon as the method returns.
+ * Writes are durable immediately. Torn writes and corruption aren't modelled.
  */
 export class MemoryStorage implements Storage {
 	readonly disk: Disk;
@@ -84,7 +85,7 @@ export class MemoryStorage implements Storage {
 		this.disk.hardState = hardState;
 	}
 
-	/** Adds entries; from the first of them on, whatever was there before is overwritten. */
+	/** Appends entries. Any existing entries at or after the first new index are replaced. */
 	append(entries: readonly Entry[]): void {
 		const head = entries[0];
 		if (!head) return;
@@ -111,10 +112,7 @@ export class MemoryStorage implements Storage {
 		this.disk.entries = [];
 	}
 
-	/**
-	 * Records the host's state after applying `index`; the log stays as it is until `compact`.
-	 * Throws SnapshotOutOfDate.
-	 */
+	/** Stores a snapshot of the application's state at `index`, without compacting the log. @throws SnapshotOutOfDate */
 	createSnapshot(index: number, confState: ConfState, data: unknown): Snapshot {
 		if (index <= this.disk.snapshot.index) throw new SnapshotOutOfDate();
 		invariant(index <= this.lastIndex(), 'snapshot at %d beyond last index %d', index, this.lastIndex());
@@ -122,7 +120,7 @@ export class MemoryStorage implements Storage {
 		return this.disk.snapshot;
 	}
 
-	/** Drops the entries up to and including `index`. Throws Compacted if they are gone already. */
+	/** Discards the entries up to and including `index`. @throws Compacted if they were already discarded */
 	compact(index: number): void {
 		if (index <= this.disk.compacted.index) throw new Compacted();
 		invariant(index <= this.lastIndex(), 'compaction at %d beyond last index %d', index, this.lastIndex());

@@ -1,10 +1,10 @@
-/** What a Raft member tells an observer. Tracing never changes what the member does. */
+/** Events that a Raft member emits for observers. Tracing never affects the member's behaviour. */
 import type { EntryId, Message, PeerId } from './message.ts';
 
 export type Role = 'follower' | 'candidate' | 'leader';
 
 export type RaftTrace =
-	/** A new role, or the same role in a new term or under another leader. `why` is a short key such as 'election timeout'. */
+	/** The member's role, term or leader changed. `why` is a short reason, such as 'election timeout'. */
 	| {
 			readonly type: 'role';
 			readonly role: Role;
@@ -12,7 +12,7 @@ export type RaftTrace =
 			readonly leader?: PeerId;
 			readonly why: string;
 	  }
-	/** The election timer was set back or drawn anew; both in ticks. Not told on each tick. */
+	/** The election timer was reset. Both values are in ticks. Ordinary ticks don't emit this event. */
 	| { readonly type: 'timer'; readonly electionElapsed: number; readonly randomizedElectionTimeout: number }
 	/** This member answered a vote request. */
 	| {
@@ -22,11 +22,11 @@ export type RaftTrace =
 			readonly granted: boolean;
 			readonly why: string;
 	  }
-	/** The tally of this candidate, itself included. */
+	/** The candidate's current vote count, including its own vote. */
 	| { readonly type: 'votes'; readonly granted: number; readonly rejected: number; readonly needed: number }
-	/** Entries joined the log of `to` (this member); `from` is the leader they came from, itself when it leads. */
+	/** Entries from the leader `from` were appended to the log of this member, `to`. */
 	| { readonly type: 'append'; readonly from: PeerId; readonly to: PeerId; readonly entries: readonly EntryId[] }
-	/** Entries from this index on contradicted the leader's and were dropped. */
+	/** The entries starting at `fromIndex` conflicted with the leader's log, and were dropped. */
 	| { readonly type: 'truncate'; readonly fromIndex: number }
 	/** The whole log was replaced by a snapshot of the leader `from`. */
 	| { readonly type: 'restore'; readonly from: PeerId; readonly term: number; readonly index: number }

@@ -2,18 +2,18 @@ import { invariant } from './invariant.ts';
 import type { Entry, EntryId, Snapshot } from './message.ts';
 
 /**
- * The tail of the log that is not yet on the disk; a crash loses it.
+ * The tail of the log that hasn't been persisted yet, and is lost in a crash. It takes precedence over any stored
+ * entries at or after `offset`.
  *
- * It may overlap with what is on the disk: then the disk is out of date from `offset` on.
  * Source: etcd/raft log_unstable.go.
  */
 export class Unstable {
 	/** A snapshot received from the leader that replaces everything before `offset`. */
 	snapshot: Snapshot | undefined;
-	/** entries[i].index === offset + i */
+	/** The log index of `entries[0]`. */
 	offset: number;
 	private entries: Entry[] = [];
-	/** Entries before this one were handed out in a Ready and are being written. */
+	/** Entries below this index have been included in a Ready, and are being persisted. */
 	private offsetInProgress: number;
 	private snapshotInProgress = false;
 
@@ -40,7 +40,7 @@ export class Unstable {
 		return this.offsetInProgress < this.offset + this.entries.length;
 	}
 
-	/** What no Ready has handed out yet. */
+	/** Returns the entries that haven't been included in a Ready yet. */
 	nextEntries(): readonly Entry[] {
 		return this.hasNextEntries() ? this.entries.slice(this.offsetInProgress - this.offset) : [];
 	}
@@ -55,8 +55,8 @@ export class Unstable {
 	}
 
 	/**
-	 * The host has written everything up to this entry. If the tail was overwritten meanwhile, the entry on the disk is
-	 * not the one we have, and ours is still to be written.
+	 * Drops the entries up to `id`, now that they have been persisted. Does nothing if that entry has since been
+	 * overwritten.
 	 */
 	stableTo(id: EntryId): void {
 		if (id.index < this.offset || this.term(id.index) !== id.term) return;
@@ -92,7 +92,7 @@ export class Unstable {
 		this.offsetInProgress = Math.min(this.offsetInProgress, from);
 	}
 
-	/** The entries lo..hi-1, all of them in this tail. */
+	/** Returns the entries in [lo, hi), which must all be unstable. */
 	slice(lo: number, hi: number): readonly Entry[] {
 		return this.entries.slice(lo - this.offset, hi - this.offset);
 	}

@@ -2,12 +2,15 @@ import type { PortAccess, PortBlock } from '../trace-events.ts';
 import { Host, type Net } from './net.ts';
 import { cardsOf, filter, type Flow, type Inside } from './packet.ts';
 
-/** An address on the internet that no rule is meant for. */
+/**
+ * Represents an arbitrary host on the internet. The address is reserved for documentation (RFC 5737), so firewall rules
+ * are unlikely to single it out.
+ */
 export const STRANGER = '192.0.2.1';
 
 const lastReports = new WeakMap<Host, string>();
 
-/** Tells the diagrams which networks a machine is on and what its firewall lets in, if that has changed. */
+/** Emits a `net.access` event for the diagrams if the ports that a machine's firewall allows have changed. */
 export function reportAccess(net: Net, host: Host): void {
 	const { name: where, publicAddress, isOutside, firewall } = host;
 	if (!firewall.isUsed && !publicAddress && !isOutside) return;
@@ -18,7 +21,10 @@ export function reportAccess(net: Net, host: Host): void {
 	net.sim.trace.emit({ type: 'net.access', where, publicAddress, isOutside, ports });
 }
 
-/** Tries SSH, the swarm's ports and all published ones, with packets that aren't counted or captured. */
+/**
+ * Tests the SSH port, the swarm's ports and all published ports against the firewall. The probes don't affect packet
+ * counters or captures.
+ */
 function probePorts(net: Net, host: Host): PortAccess[] {
 	const cards = cardsOf(host);
 	const neighbours = net.all().filter((peer) => peer !== host && !peer.isOutside);

@@ -1,27 +1,30 @@
 import { LIMITS } from './limits.ts';
 import type { Proc } from './process.ts';
 
-/** Steps that come back in each virtual millisecond. A loop that sleeps between its rounds never runs out. */
+/**
+ * Steps added back to a budget per virtual millisecond, so that a loop that sleeps between iterations doesn't run out.
+ */
 const REFILL_PER_MS = 0.5;
-/** However much was taken at once, nobody waits for longer than a minute. */
+/** The largest possible overdraft, in steps. It limits a process's wait to one virtual minute. */
 const MOST_DEBT = 60_000 * REFILL_PER_MS;
 
 export interface BudgetOptions {
-	/** Default: that of a command line. */
+	/** The size of the budget. Defaults to `LIMITS.steps`. */
 	steps?: number;
-	/** Pays for the rest. */
+	/** A shared budget that is charged once this budget is empty. */
 	shared?: Budget;
-	/** Called once, when a process has to wait for the first time. */
+	/** Called once, the first time that a process is throttled. */
 	onSpent?: () => void;
 }
 
 /**
- * The processor time of a command line or a container, with all the processes that it starts. It's counted in steps, so it's the
- * same on every computer: a command of the shell is one step. Once it's spent, the processes only go on as fast as steps come
- * back. So an endless loop stays endless, but an hour of it can be replayed in seconds.
+ * A CPU budget for a command line or container, shared with its child processes. It counts steps instead of real time,
+ * so it is deterministic. One shell command costs one step.
+ *
+ * Once the budget is spent, the processes are throttled to its refill rate. This keeps infinite loops cheap to replay.
  */
 export class Budget {
-	/** The processes that were started on it. */
+	/** The running child processes that inherited this budget. */
 	readonly processes = new Set<Proc>();
 	private readonly size: number;
 	private readonly shared: Budget | undefined;
@@ -39,7 +42,7 @@ export class Budget {
 		this.countedUntil = clock.now;
 	}
 
-	/** Its processes have to wait. */
+	/** True if the budget is exhausted, so that its processes must wait. */
 	get isSpent(): boolean {
 		return this.shared ? this.left === 0 && this.shared.isSpent : this.left < 0;
 	}
@@ -54,7 +57,7 @@ export class Budget {
 		this.left = Math.max(this.shared ? 0 : -MOST_DEBT, this.left - steps);
 	}
 
-	/** How long a process has to wait before its next step. */
+	/** Returns how long a process must wait before its next step, in virtual ms. */
 	waitMs(): number {
 		if (!this.isSpent) return 0;
 		const { onSpent } = this;
@@ -62,7 +65,8 @@ export class Budget {
 		onSpent?.();
 		if (!this.shared) return Math.ceil(-this.left / REFILL_PER_MS);
 		const ms = this.shared.waitMs();
-		// Nothing comes back meanwhile. Otherwise, a hundred busy containers would get a hundred times as much.
+		// Don't refill this budget during the wait. Otherwise, the total CPU use would grow with the number of busy
+		// containers.
 		this.countedUntil = Math.max(this.countedUntil, this.clock.now + ms);
 		return ms;
 	}

@@ -3,8 +3,8 @@ import type { Process, Syscall } from './process.ts';
 type Resumption = 'next' | 'throw' | 'return';
 
 /**
- * A process, and what it has called with `nested`. That does the same as `yield*`, but only the innermost one is on the host's
- * stack, which is small in a browser's worker.
+ * An explicit stack of the generators that a process has called with `nested`. Only the innermost generator uses the
+ * JavaScript stack, which is small in a Web Worker.
  */
 export class CallStack {
 	private readonly calls: Process<unknown>[];
@@ -13,10 +13,12 @@ export class CallStack {
 		this.calls = [body];
 	}
 
-	/** Runs until a system call that's for the kernel, or to its end. */
+	/** Runs the process until it ends or yields a system call other than 'nest'. */
 	resume(how: Resumption, value: unknown): IteratorResult<Exclude<Syscall, { call: 'nest' }>, number> {
 		const { calls } = this;
-		/** So many of the calls are being closed. One that a `finally` block makes isn't among them. */
+		/**
+		 * The number of stack frames left to unwind. Frames that a `finally` block pushes during unwinding run normally.
+		 */
 		let closing = how === 'return' ? calls.length : 0;
 		for (;;) {
 			closing = Math.min(closing, calls.length);

@@ -1,20 +1,20 @@
 import type { Sim } from './sim.ts';
 
-/** How wrong a machine's clock is. */
+/** The offset of a machine's clock from the simulation's wall clock. */
 export interface Clock {
-	/** Negative: it's behind. */
+	/** How far the clock is ahead, in ms. Negative if it is behind. */
 	aheadMs: number;
 }
 
 /**
- * The simulation as a machine sees it that has a clock of its own. Everything is the same, except what `date` and time
- * stamps say: intervals are measured by a clock that nobody can set, as on a real machine.
+ * Returns a view of the simulation whose wall clock is offset by `clock`. Timers aren't affected, like a real machine's
+ * monotonic clock.
  */
 export function withClock(sim: Sim, clock: Clock): Sim {
 	const local = Object.create(sim, {
 		wallMs: { get: () => sim.wallMs + clock.aheadMs }
 	}) as Sim;
-	// Whatever changes the simulation has to change the only one there is.
+	// Bind the mutating methods to the original, so that they don't write their state to the view.
 	return Object.assign(local, {
 		at: sim.at.bind(sim),
 		atEnd: sim.atEnd.bind(sim),

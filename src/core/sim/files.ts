@@ -14,7 +14,7 @@ import { isAllowed, isInGroup, isReadOnly, MountTree, type Credentials, type Mou
 import { spend, type WaitQueue } from './process.ts';
 import { normalPath, parentPath, segments } from './paths.ts';
 
-/** What can go wrong with a path. The texts are those of strerror(3). */
+/** The strerror(3) message for each file error code. */
 const FILE_ERROR_TEXT = {
 	ENOENT: 'No such file or directory',
 	EEXIST: 'File exists',
@@ -47,20 +47,20 @@ export class FileError extends Error {
 		super(`${path}: ${FILE_ERROR_TEXT[code]}`);
 	}
 
-	/** As strerror(3) says it: 'No such file or directory'. */
+	/** The strerror(3) message, such as 'No such file or directory'. */
 	get text(): string {
 		return FILE_ERROR_TEXT[this.code];
 	}
 }
 
-/** Names to contents, nested: '/etc/hostname' → 'pi6\n'; a name that ends in '/' is a directory. */
+/** Maps absolute paths to file contents or specs. A path that ends in '/' is a directory. */
 export type FileTree = Readonly<Record<string, string | FileSpec>>;
 
 export interface FileSpec {
 	content?: string;
 	/** Permission bits. */
 	mode?: number;
-	/** Makes it a symbolic link. */
+	/** If set, the file is a symbolic link to this path. */
 	target?: string;
 	device?: boolean;
 	socket?: boolean;
@@ -69,30 +69,30 @@ export interface FileSpec {
 
 export interface Stat extends Owner {
 	kind: Inode['kind'];
-	/** Stays the same when the file is renamed. */
+	/** The inode number, which doesn't change when the file is renamed. */
 	inode: number;
 	mode: number;
 	mtimeMs: number;
-	/** Bytes; 4096 for a directory, as ext4 has it. */
+	/** The size in bytes. Directories report 4096, as on ext4. */
 	size: number;
-	/** Hard links: 1 for files, 2 + subdirectories for directories. */
+	/** The hard link count: 1 for a file, and 2 plus the number of subdirectories for a directory. */
 	links: number;
-	/** Of a symbolic link. */
+	/** The target path, if the file is a symbolic link. */
 	target?: string;
 }
 
-/** One step on the way to a file. */
+/** One resolved component of a path. */
 interface Step {
 	inode: Inode | undefined;
-	/** What it's in, or would be in. */
+	/** The mount that contains the file, or would contain it if it existed. */
 	mount: Mount;
-	/** What's mounted here and below. */
+	/** The mounts at or below this path. */
 	mounts: MountTree | undefined;
 }
 
-/** Where a path leads. */
+/** The result of resolving a path. `inode` is undefined if the file doesn't exist. */
 interface Place extends Step {
-	/** From the root, without links. */
+	/** The components of the absolute path, with symbolic links resolved. */
 	names: string[];
 	parent: Step & { inode: DirectoryInode };
 }
@@ -106,10 +106,10 @@ const SET_GROUP = 0o2000;
 const ROOT: Credentials = { uid: 0, gid: 0 };
 
 /**
- * The files of a machine or a container, as one user sees them: a POSIX tree in memory, with mounts. Paths are absolute
- * ('/etc/hosts'); `absolutePath` makes them so. All methods throw FileError.
+ * One user's view of the files of a machine or container: an in-memory POSIX tree with mounts, but no hard links. Paths
+ * must be absolute, and failures throw FileError.
  *
- * Not modelled: hard links, real sizes of disks. Whoever writes for a user calls `save`, or `needRoom` first.
+ * `write` doesn't check for free space. For user-supplied content, use `save` or call `requireSpace` first.
  */
 export class Files {
 	readonly filesystem: Filesystem;
@@ -131,7 +131,10 @@ export class Files {
 		}
 	}
 
-	/** @param madeAt what was changed at this time is as new as the copy */
+	/**
+	 * Creates a file tree from a snapshot.
+	 * @param madeAt files with exactly this modification time get the current time instead
+	 */
 	static fromSnapshot(snapshot: FilesSnapshot, clock: { readonly wallMs: number }, madeAt?: number): Files {
 		const files = new Files(clock);
 		files.filesystem.restore(snapshot, madeAt);
@@ -139,12 +142,12 @@ export class Files {
 		return files;
 	}
 
-	/** Without what's mounted. */
+	/** Returns a snapshot of the root filesystem, excluding mounts. */
 	snapshot(): FilesSnapshot {
 		return snapshotOf(this.filesystem.root);
 	}
 
-	/** Notified on every change that's made through this tree or to its own files. */
+	/** Notified when the root filesystem changes, or when a mounted file is changed through this tree. */
 	get changed(): WaitQueue {
 		return this.filesystem.changed;
 	}
@@ -157,12 +160,12 @@ export class Files {
 		this.filesystem.space = space;
 	}
 
-	/** The same files and mounts, with the rights of another user. */
+	/** Returns a view of the same files and mounts, with another user's permissions. */
 	as(user: Credentials): Files {
 		return this.with({ user });
 	}
 
-	/** The same files without anything mounted. What's mounted in the result is only seen there. */
+	/** Returns a view of the same root filesystem in a new, empty mount namespace. */
 	unshare(root: Partial<Omit<Mount, 'root'>> = {}): Files {
 		const mounts = new MountTree();
 		mounts.mount = { ...this.mounts.mount!, ...root };
@@ -170,8 +173,8 @@ export class Files {
 	}
 
 	/**
-	 * Makes a file or directory of another tree appear in the place of one here, with all that's mounted below it. Both see
-	 * every change.
+	 * Bind-mounts `sourcePath` of the tree `source` at `path`, including its submounts. Changes are visible in both
+	 * trees.
 	 */
 	mount(path: string, source: Files, sourcePath = '/', options: Partial<Omit<Mount, 'root'>> = {}): void {
 		const from = source.find(sourcePath, true);
@@ -183,28 +186,28 @@ export class Files {
 		for (const [inside, mount] of below) this.mounts.set([...names, ...segments(inside)], mount);
 	}
 
-	/** @param path as `mountTable` has it */
+	/** Removes a mount. `path` must be the mount point as listed by `mountTable`. */
 	unmount(path: string): void {
 		if (segments(path).length === 0) throw new FileError('EBUSY', path);
 		this.mounts.set(segments(path), undefined);
 	}
 
-	/** Nothing can be written to the root's own files from now on. What's mounted stays as it is. */
+	/** Makes the root filesystem read-only. Other mounts aren't affected. */
 	makeRootReadOnly(): void {
 		this.mounts.mount = { ...this.mounts.mount!, isReadOnly: true };
 	}
 
-	/** Parents first. */
+	/** Returns all mounts with their paths, parents before children. */
 	mountTable(): [path: string, mount: Mount][] {
 		return [...this.mounts.all()].map(([path, mount]) => [path || '/', mount]);
 	}
 
-	/** The mount that a file is in. */
+	/** Returns the mount that contains the file. */
 	mountOf(path: string): Mount {
 		return this.find(path, true).mount;
 	}
 
-	/** False also when the way there does not exist, or the user may not take it. */
+	/** Returns true if the path exists and the user may traverse its parent directories. */
 	exists(path: string): boolean {
 		return this.ask(path)?.inode !== undefined;
 	}
@@ -213,12 +216,12 @@ export class Files {
 		return this.ask(path)?.inode?.kind === 'directory';
 	}
 
-	/** Of a symbolic link itself; undefined instead of any error. */
+	/** Returns the file's type without following a final symbolic link, or undefined on any error. */
 	kindOf(path: string): Inode['kind'] | undefined {
 		return this.ask(path, path.endsWith('/'))?.inode?.kind;
 	}
 
-	/** As access(2). */
+	/** Returns true if the user has the given permission on the file, like access(2). */
 	may(path: string, access: 'read' | 'write' | 'execute'): boolean {
 		const place = this.ask(path);
 		if (!place?.inode) return false;
@@ -228,13 +231,13 @@ export class Files {
 		return isAllowed(this.userIn(mount), inode, access);
 	}
 
-	/** Whether two paths lead to one file. */
+	/** Returns true if both paths resolve to the same inode. */
 	isSame(path: string, other: string): boolean {
 		const inode = this.ask(path)?.inode;
 		return inode !== undefined && inode === this.ask(other)?.inode;
 	}
 
-	/** Of what the path leads to; with `follow: false` of the symbolic link itself. */
+	/** Returns a file's metadata. Follows symbolic links unless `follow` is false. */
 	stat(path: string, options: { follow?: boolean } = {}): Stat {
 		const { inode } = this.find(path, options.follow ?? true);
 		const { kind, mode, mtimeMs, uid, gid } = inode;
@@ -246,7 +249,7 @@ export class Files {
 		return { ...stat, size: 4096, links: 2 + subdirectories.length };
 	}
 
-	/** Names in a directory, sorted by code unit, without . and .. */
+	/** Returns the names in a directory, sorted by code unit, without '.' and '..'. */
 	list(path: string): string[] {
 		const place = this.find(path, true);
 		if (place.inode.kind !== 'directory') throw new FileError('ENOTDIR', path);
@@ -258,34 +261,34 @@ export class Files {
 		return this.open(path).content;
 	}
 
-	/** Creates or replaces. */
+	/** Creates or overwrites a file, without checking for free space. */
 	write(path: string, content: string, mode?: number): void {
 		const file = this.open(path, { create: true });
 		if (mode !== undefined && [0, file.uid].includes(this.user.uid)) file.mode = mode;
 		this.setContent(file, content);
 	}
 
-	/** As `write`, for what somebody wants to store: a disk that's full takes no more of it. */
+	/** Like `write`, but throws ENOSPC if the disk is full. */
 	save(path: string, content: string, mode?: number): void {
 		this.needRoom(path, content);
 		this.write(path, content, mode);
 	}
 
-	/** @throws FileError if the disk is full */
+	/** Throws ENOSPC if the filesystem at `path` has no space for `content`. */
 	needRoom(path: string, content: string): void {
 		const { filesystem } = this.ask(path)?.mount.root ?? this;
 		if (content !== '' && !filesystem.hasRoom(content.length)) throw new FileError('ENOSPC', path);
 	}
 
-	/** Whether LIMITS.disk allows one more file at this path. */
+	/** Returns true if another file can be created at this path without exceeding `LIMITS.disk`. */
 	fits(path: string): boolean {
 		return (this.ask(path)?.mount.root ?? this).filesystem.fits(INODE_SIZE);
 	}
 
 	/**
-	 * A file whose content is made when it is read, as those in /proc are; until somebody writes to it. Its size is that of
-	 * the moment, too. Copies of it are ordinary files.
-	 * @param onWrite takes what's written, and the file stays as it is
+	 * Creates a file whose content is generated on every read, like the files in /proc. Writing to it turns it into an
+	 * ordinary file, unless `onWrite` is given.
+	 * @param onWrite receives the written content instead of the file
 	 */
 	writeLive(path: string, content: () => string, mode: number, onWrite?: (content: string) => void): FileInode {
 		const file = this.open(path, { create: true, mode });
@@ -308,15 +311,15 @@ export class Files {
 	}
 
 	/**
-	 * The file itself, which goes on to exist for its holder after `unlink` or `rename`. A device is like /dev/null here.
-	 * @param options with `create`, it's opened for writing, and otherwise for reading
+	 * Opens a file and returns its inode, which stays valid after `unlink` or `rename`. Devices behave like /dev/null.
+	 * @param options set `create` to open the file for writing instead of reading
 	 */
 	open(path: string, options: { create?: boolean; mode?: number } = {}): FileInode {
 		const place = this.walk(path, true);
 		const { inode } = place;
 		if (!inode) {
 			if (!options.create) throw new FileError('ENOENT', path);
-			// A trailing slash promises a directory that is not there.
+			// A path with a trailing slash names a directory, so it can't be created as a file.
 			if (path.endsWith('/')) throw new FileError('EISDIR', path);
 			const head = this.newInode(place, options.mode ?? 0o644, path);
 			return this.put(place, { kind: 'file', content: '', ...head });
@@ -368,14 +371,14 @@ export class Files {
 		this.remove(place);
 	}
 
-	/** A file, or a directory with all that's in it. */
+	/** Removes a file, or a directory and all its contents. */
 	removeTree(path: string): void {
 		if (this.find(path, false).inode.kind !== 'directory') return this.unlink(path);
 		for (const name of this.list(path)) this.removeTree(`${path}/${name}`);
 		this.rmdir(path);
 	}
 
-	/** As rename(2): replaces a file, or an empty directory by a directory, within one mount. */
+	/** Renames a file within one mount, like rename(2). It can replace an existing file or empty directory. */
 	rename(from: string, to: string): void {
 		const source = this.find(from, false);
 		const target = this.walk(to, to.endsWith('/'));
@@ -407,7 +410,10 @@ export class Files {
 		this.put(place, { ...this.newInode(place, mode, path), kind });
 	}
 
-	/** What stands for the socket at this path, wherever it's mounted, if the user may connect to it. */
+	/**
+	 * Checks that the user may connect to the Unix socket at `path`, and returns an object that identifies the socket
+	 * across mounts.
+	 */
 	socketAt(path: string): object {
 		const place = this.find(path, true);
 		this.need(place, 'write', path);
@@ -421,7 +427,7 @@ export class Files {
 		place.inode.mode = mode & 0o7777;
 	}
 
-	/** What isn't given stays. Only root can give a file away. */
+	/** Changes a file's owner or group. Omitted IDs are left unchanged. Only root can change the owner. */
 	chown(path: string, owner: Partial<Owner>, options: { follow?: boolean } = {}): void {
 		const place = this.find(path, options.follow ?? true);
 		this.needOwnership(place, path);
@@ -441,7 +447,7 @@ export class Files {
 		this.touchInode(place.inode, mtimeMs);
 	}
 
-	/** The path without symbolic links, as `pwd -P` has it. */
+	/** Returns the path with all symbolic links resolved. */
 	realPath(path: string): string {
 		return `/${this.find(path, true).names.join('/')}`;
 	}
@@ -472,7 +478,7 @@ export class Files {
 		if (mounts) throw new FileError('EBUSY', path);
 	}
 
-	/** For a place where nothing is yet. */
+	/** Checks that the user may create a file in the parent directory, and allocates its inode. */
 	private newInode({ parent }: Place, mode: number, path: string): InodeHead {
 		needWritable(parent, path);
 		this.need(parent, 'write', path);
@@ -499,7 +505,7 @@ export class Files {
 		return place;
 	}
 
-	/** Undefined instead of any error. */
+	/** Like `walk`, but returns undefined instead of throwing a FileError. */
 	private ask(path: string, follow = true): Place | undefined {
 		try {
 			return this.walk(path, follow, true);
@@ -509,7 +515,10 @@ export class Files {
 		}
 	}
 
-	/** @param isAsking whether a missing directory on the way is an answer instead of an error, which takes much longer */
+	/**
+	 * Resolves a path, crossing mounts and checking permissions.
+	 * @param allowsMissingParent if true, a missing parent directory doesn't throw. This avoids the cost of an exception.
+	 */
 	private walk(path: string, follow: boolean, isAsking = false): Place {
 		if (path.length >= PATH_MAX) throw new FileError('ENAMETOOLONG', path);
 		spend(1 + path.length / 16);
@@ -518,7 +527,7 @@ export class Files {
 		const { user } = this;
 		let links = 0;
 		let ahead = segments(path);
-		/** The next one of `ahead`. */
+		/** The index of the next path component to resolve. */
 		let next = 0;
 		let names: string[] = [];
 		let directories: Place['parent'][] = [root];
@@ -589,7 +598,7 @@ function byCodeUnit(a: string, b: string): number {
 
 const BEYOND_ASCII = /[^\0-\x7f]/;
 
-/** Length in UTF-8; U+DC80…U+DCFF stand for one raw byte each (see stream.ts). */
+/** Returns a string's length in UTF-8 bytes. The surrogate escapes U+DC80 to U+DCFF count as one byte each. */
 export function byteLength(text: string): number {
 	if (!BEYOND_ASCII.test(text)) return text.length;
 	let bytes = 0;

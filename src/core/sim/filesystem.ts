@@ -12,13 +12,13 @@ export interface InodeHead extends Owner {
 	readonly number: number;
 	/** Permission bits. */
 	mode: number;
-	/** Milliseconds since 1970. */
+	/** The modification time, in Unix milliseconds. */
 	mtimeMs: number;
 }
 export interface FileInode extends InodeHead {
 	readonly kind: 'file';
 	content: string;
-	/** Told when the file is deleted or replaced. */
+	/** Called when the file is unlinked or renamed. */
 	onRemoved?: () => void;
 }
 export interface DirectoryInode extends InodeHead {
@@ -29,13 +29,13 @@ interface LinkInode extends InodeHead {
 	readonly kind: 'symlink';
 	readonly target: string;
 }
-/** The shell gives devices their meaning, and unix-socket.ts sockets. The disk only knows that they are there. */
+/** A device or socket, which has no content. The shell implements devices, and unix-socket.ts implements sockets. */
 interface SpecialInode extends InodeHead {
 	readonly kind: 'device' | 'socket';
 }
 export type Inode = FileInode | DirectoryInode | LinkInode | SpecialInode;
 
-/** JSON form of a tree. Without an owner, it belongs to root. */
+/** A file tree in JSON form. The owner defaults to root. */
 export type FilesSnapshot = [
 	kind: Inode['kind'],
 	mode: number,
@@ -44,27 +44,27 @@ export type FilesSnapshot = [
 	owner?: Owner
 ];
 
-/** Room on one disk. All filesystems on it share this object. */
+/** Tracks whether a disk is full. All filesystems on the disk share this object. */
 export interface Space {
-	/** For the trace: the event that filled the disk; undefined while there's room. */
+	/** The trace event that filled the disk, or undefined if the disk has free space. */
 	filledBy: number | undefined;
 }
 
-/** What a file or directory takes besides its content: a block of ext4. */
+/** The disk space charged for each inode in addition to its content: one ext4 block. */
 export const INODE_SIZE = 4096;
 
-/** One tree of inodes and the room it has: a machine's disk, a container's own layer, or a tmpfs. */
+/** A tree of inodes with space accounting, such as a machine's disk, a container's writable layer or a tmpfs. */
 export class Filesystem {
-	/** Notified on every change of any content or name. */
+	/** Notified whenever a file's content or a directory entry changes. */
 	readonly changed = new WaitQueue();
 	space: Space = { filledBy: undefined };
 	root: DirectoryInode;
-	/** Of a tmpfs: how many bytes its files can have. */
+	/** The size limit of a tmpfs in bytes, or undefined if there is none. */
 	size: number | undefined;
-	/** Of a tmpfs: told after a file has grown. */
+	/** Called after a file has grown. Only used for tmpfs. */
 	onGrown: (() => void) | undefined;
 	private inodes = 1;
-	/** What the files took when they were last counted, and what has been added since. */
+	/** The estimated disk usage: the last full count, plus the writes since then. */
 	private counted = { inodes: 0, characters: 0 };
 	private countedAt = NaN;
 
@@ -78,7 +78,10 @@ export class Filesystem {
 		return { filesystem: this, number: ++this.inodes, mode, mtimeMs: this.clock.wallMs, uid, gid };
 	}
 
-	/** @param madeAt what was changed at this time is as new as the copy */
+	/**
+	 * Replaces all files with the snapshot's files.
+	 * @param madeAt files with exactly this modification time get the current time instead
+	 */
 	restore(snapshot: FilesSnapshot, madeAt: number | undefined): void {
 		const root = copyOf(snapshot, this.inodes + 1, { filesystem: this, madeAt, copiedAt: this.clock.wallMs });
 		invariant(root.kind === 'directory', 'the root of a snapshot is no directory');
@@ -86,7 +89,7 @@ export class Filesystem {
 		this.inodes += inodesIn(snapshot);
 	}
 
-	/** Characters in all its files. */
+	/** The total length of all files, in characters. */
 	get used(): number {
 		if (this.counted.characters > 0 && Number.isNaN(this.countedAt)) this.count();
 		return this.counted.characters;
@@ -97,27 +100,30 @@ export class Filesystem {
 		return this.space.filledBy === undefined && this.fits(characters);
 	}
 
-	/** Whether LIMITS.disk allows it. It counts again before it says no. */
+	/**
+	 * Returns true if `characters` more characters fit within `LIMITS.disk`. If the estimated usage is too high, it is
+	 * recounted first.
+	 */
 	fits(characters: number): boolean {
 		const taken = (): number => this.counted.inodes * INODE_SIZE + this.counted.characters;
 		if (taken() + characters > LIMITS.disk && this.countedAt !== this.clock.wallMs) this.count();
 		return taken() + characters <= LIMITS.disk;
 	}
 
-	/** @param characters negative when a file has shrunk */
+	/** Records a change in a file's length. `characters` is negative if the file has shrunk. */
 	grow(characters: number): void {
 		this.counted.characters += characters;
 		if (characters > 0) this.onGrown?.();
 	}
 
-	/** Something was removed, so it has to count again. */
+	/** Marks the usage count as stale after a file was removed. */
 	forgetCount(): void {
 		this.countedAt = NaN;
 	}
 
 	private count(): void {
 		let characters = 0;
-		// A set also visits what's added to it meanwhile.
+		// Use a Set as the work list, because its iterator also visits items that are added during iteration.
 		const inodes = new Set<Inode>([this.root]);
 		for (const inode of inodes) {
 			if (inode.kind === 'file') characters += inode.content.length;
@@ -145,8 +151,8 @@ interface Copying {
 }
 
 /**
- * A directory of a copied tree. Its entries are made when somebody looks into it: there's a copy for each container, and
- * hardly any directory of it is ever opened.
+ * A directory restored from a snapshot. Its entries are created on first access, because every container gets a copy of
+ * its image's tree and opens very little of it.
  */
 class CopiedDirectory implements DirectoryInode {
 	readonly kind = 'directory';
@@ -184,7 +190,10 @@ class CopiedDirectory implements DirectoryInode {
 	}
 }
 
-/** @param number of the inode; those of its entries follow */
+/**
+ * Creates an inode from a snapshot.
+ * @param number the inode number. Descendants get the numbers that follow.
+ */
 function copyOf([kind, mode, changedAt, content, owner]: FilesSnapshot, number: number, copying: Copying): Inode {
 	const mtimeMs = changedAt === copying.madeAt ? copying.copiedAt : changedAt;
 	const head = { filesystem: copying.filesystem, number, mode, mtimeMs, uid: owner?.uid ?? 0, gid: owner?.gid ?? 0 };

@@ -1,26 +1,31 @@
 import { isSameSubnet } from './ip-address.ts';
 
-/** What rules can ask about a packet, by the names of iptables. `in` and `out` are interfaces. */
+/** The packet fields that firewall rules can match, named as in iptables. `in` and `out` are interface names. */
 export type Header = Record<
 	'protocol' | 'source' | 'destination' | 'in' | 'out' | 'ctstate' | 'ctdir' | 'ctorigdst',
 	string
 > &
 	Record<'sport' | 'dport' | 'ctorigdstport', number>;
 
-/** As iptables writes them: '80,8000:8010', '10.0.0.0/24', 'eth+'. A '!' in front means "not". */
+/**
+ * A rule's conditions in iptables syntax, such as '80,8000:8010', '10.0.0.0/24' or 'eth+'. A leading '!' negates a
+ * condition.
+ */
 export type Match = Partial<Record<keyof Header, string>>;
 
 export interface Rule {
 	match: Match;
-	/** ACCEPT, DROP, REJECT, RETURN or a chain. Anything else lets the packet go on. */
+	/**
+	 * ACCEPT, DROP, REJECT, RETURN or the name of a chain. With any other target, the packet continues to the next rule.
+	 */
 	target: string;
-	/** For the trace: the event in which it was made. */
+	/** The sequence number of the trace event that created this rule. */
 	by: number;
-	/** The port that `fault block` has made it for. */
+	/** The blocked port, if this rule was created by the `fault block` command. */
 	fault?: number;
-	/** Its REJECT says that the host can't be reached, rather than the port. */
+	/** True if REJECT reports the host as unreachable, instead of refusing the port. */
 	isProhibited?: boolean;
-	/** One more condition, which has a memory. */
+	/** An additional, stateful condition. `isSent` is false for probes, which must not change the state. */
 	when?: (header: Header, isSent: boolean) => boolean;
 	packets?: number;
 	bytes?: number;
@@ -28,28 +33,29 @@ export interface Rule {
 
 export interface Chain {
 	rules: Rule[];
-	/** Only the kernel's own chains have one. */
+	/** The default rule. Only the built-in chains (INPUT, FORWARD, OUTPUT) have a policy. */
 	policy?: Rule;
 }
 
-/** Of IP and TCP with timestamps. */
+/** The combined size of an IP header and a TCP header with timestamps. */
 const HEADER_BYTES = 52;
 
-/** A machine's filter table. `fault block`, ufw, iptables and Docker all write to it (world/firewall). */
+/** A machine's iptables filter table. It is shared by ufw, iptables, Docker and the `fault block` command. */
 export class Firewall {
 	readonly chains = new Map<string, Chain>(
 		['INPUT', 'FORWARD', 'OUTPUT'].map((name) => [name, { rules: [], policy: { match: {}, target: 'ACCEPT', by: 0 } }])
 	);
-	/** Until then, everything passes. */
+	/** True once the firewall has been configured. While this is false, all packets are accepted. */
 	isUsed = false;
 	/** Brings Docker's own rules up to date. */
 	refresh: (() => void) | undefined;
-	/** Whether a machine's connection to one of the swarm's ports is older than the rules, and still stands. */
+	/** Returns true if `machine` has an established connection to this swarm port that predates the rules. */
 	isConnected: ((machine: string, port: number) => boolean) | undefined;
 
 	/**
-	 * @param bytes of the payload, if the packet is to be counted
-	 * @returns the rule or the policy that stops it
+	 * Runs a packet through a chain.
+	 * @param bytes the payload size. If omitted, the rule counters aren't updated.
+	 * @returns the rule or policy that blocks the packet, or undefined if it is accepted
 	 */
 	judge(chain: string, header: Header, bytes?: number): Rule | undefined {
 		if (!this.isUsed) return undefined;
@@ -81,7 +87,10 @@ export class Firewall {
 		return last.target === 'ACCEPT' ? undefined : last;
 	}
 
-	/** The chain that has a rule, if this firewall has it. All of ufw's are 'ufw', and so is its default, the policy of INPUT. */
+	/**
+	 * Returns the name of the chain that contains `rule`, if any. ufw's chains and its default INPUT policy are all
+	 * reported as 'ufw'.
+	 */
 	chainOf(rule: Rule): string | undefined {
 		for (const [name, { rules, policy }] of this.chains) {
 			if (policy === rule) return name === 'INPUT' && this.chains.has('ufw-user-input') ? 'ufw' : name;
@@ -90,7 +99,7 @@ export class Firewall {
 		return undefined;
 	}
 
-	/** `fault block`. Port 443 is also closed on the way to the internet, and for containers. */
+	/** Adds the DROP rules for the `fault block` command. Port 443 is also blocked for outgoing and forwarded traffic. */
 	block(port: number, by: number): void {
 		this.unblock(port);
 		this.isUsed = true;
@@ -115,14 +124,14 @@ export class Firewall {
 		return [...new Set([...this.chains.values()].flatMap(({ rules }) => rules.flatMap(({ fault }) => fault ?? [])))];
 	}
 
-	/** @param port all, if it's missing */
+	/** Removes the rules that `block` added for `port`, or for all ports if it is omitted. */
 	unblock(port?: number): void {
 		for (const chain of this.chains.values())
 			chain.rules = chain.rules.filter(({ fault }) => !fault || fault !== (port ?? fault));
 	}
 }
 
-/** Whether a value fits one field of a Match. */
+/** Returns true if a packet's field satisfies a condition in iptables syntax (see `Match`). */
 export function matches(wanted: string, value: string | number): boolean {
 	if (wanted.startsWith('!')) return !matches(wanted.slice(1), value);
 	return wanted.split(',').some((one) => {

@@ -1,12 +1,12 @@
 /**
- * A program that somebody has installed is a file with one line, as in the archives of images (engine/images/layer.ts). It
- * counts as many bytes as the real one.
+ * Returns the content of the one-line stub file that represents an installed program. `bytes` is the size of the real
+ * binary.
  */
 export function installedProgram(name: string, bytes: number): string {
 	return `#!swarmlab command ${name} ${bytes}\n`;
 }
 
-/** The program that a file stands for. */
+/** Returns the program's name if `content` is a stub created by `installedProgram`. */
 export function programInFile(content: string): string | undefined {
 	return /^#!swarmlab command (\S+) \d+\n$/.exec(content)?.[1];
 }

@@ -1,9 +1,11 @@
-/** Something that can only be wrong because we wrote it wrong. The page shows it together with the recording. */
+/**
+ * An internal error, which always indicates a bug in Swarmlab. The page shows it along with a recording of the session.
+ */
 export class InvariantError extends Error {
 	override name = 'InvariantError';
 }
 
-/** Throws with the numbers when `condition` does not hold. */
+/** Throws an InvariantError if `condition` is falsy. Extra arguments are appended to the message as JSON. */
 export function invariant(condition: unknown, message: string, ...numbers: readonly unknown[]): asserts condition {
 	if (condition) return;
 	throw new InvariantError(

@@ -6,45 +6,48 @@ import type { Process } from './process.ts';
 import type { Sim } from './sim.ts';
 import type { Trace } from './trace.ts';
 
-/** A container that a connection leads to, or comes from. */
+/** The container at one end of a connection. */
 export interface Destination {
-	/** '' for a container of nobody's service. */
+	/** The ID of the container's task, or '' if it doesn't belong to a service. */
 	taskId: string;
-	/** 'web.1', or the container's name. */
+	/** The task's name, such as 'web.1', or the name of a standalone container. */
 	name: string;
 	machine: string;
 }
 
-/** Where a leg begins. */
+/** The sending side of one leg (one connection) of a request's journey. */
 export interface Departure extends Pick<Hop, 'rule' | 'order'> {
-	/** The machine, and the container on it if it's one that connects. */
+	/** The sending machine. If a container on it opens the connection, `sender` is set too. */
 	from: string;
 	sender?: Destination | undefined;
-	/** IDs of the sender's networks, without ingress. */
+	/** The IDs of the sender's networks, excluding the ingress network. */
 	networks?: string[];
-	/** The name or address that the sender asked for. */
+	/** The hostname or address that the sender dialled. */
 	asked?: string;
-	/** The key of Host.listen that it goes to. */
+	/** The destination's listener key, such as 'tcp/80' (see `Host.listen`). */
 	key: string;
 }
 
 interface Progress {
 	state: 'connecting' | 'refused' | 'connected' | 'answered';
-	/** 0 unless it has answered in HTTP. */
+	/** The HTTP status of the response, or 0 if there is no HTTP response. */
 	status: number;
-	/** The first things that each side has said. */
+	/** The first data that the client sent. `answer` is the first data that the server sent. */
 	question?: string;
 	answer?: string;
-	/** The far end has hung up without an answer. Whoever it was waiting for isn't to blame. */
+	/**
+	 * True if the server closed the connection without responding. The failure is then attributed to this server, not to
+	 * its upstreams.
+	 */
 	isCut?: true;
-	/** The server has sent its certificate to a client that wants a page. */
+	/** True if the server has sent its TLS certificate during an HTTPS request. */
 	hasCertificate?: true;
 	/** A packet was too large for the link between the two machines. */
 	isTooLarge?: true;
-	/** The connection's packets, and the firewall rule that stopped the first one. */
+	/** The connection's flow. If a firewall blocked its first packet, `stoppedBy` is the blocking rule. */
 	flow?: Flow;
 	stoppedBy?: Rule | undefined;
-	/** Why the program at the far end has turned it down. */
+	/** The reason why the server application rejected the request. */
 	refusal?: 'refused login' | 'no proxy route' | 'no server';
 }
 
@@ -59,25 +62,25 @@ export type Leg =
 			(
 				| { kind: 'no task'; service: string }
 				| { kind: 'unknown name'; name: string }
-				| { kind: 'no route'; address: string; /** A machine has it. */ isOverlap?: boolean }
+				| { kind: 'no route'; address: string; /** True if a machine has this address. */ isOverlap?: boolean }
 			));
 
-/** A request that takes longer is reported while it's still waiting. */
+/** After this many virtual ms, a pending request is reported to the trace without waiting for it to finish. */
 const WAITING_MS = 1000;
 
 /**
- * The way of one request through the mesh, proxies and applications. Like a cause, it's passed on to every timer,
- * message and process that the request starts (`Trace.journey`), so programs needn't know about it.
+ * The path of one request through the routing mesh, proxies and applications. The current journey (`Trace.journey`)
+ * propagates automatically to every timer, message and process that the request starts.
  */
 export class Journey {
 	readonly legs: Leg[] = [];
-	/** Names that no network knew, but the internet did. */
+	/** Names that were resolved by public DNS, because no Docker network had them. */
 	readonly publicNames: string[] = [];
 	readonly begunAt: number;
 	isOver = false;
-	/** What the trace was last told about it. */
+	/** The last report about this journey that was emitted to the trace. */
 	report: JourneyReport | undefined;
-	/** Visitors judge for themselves whether they've got their page. */
+	/** For a simulated visitor's request: the site, and whether the visitor received the page. */
 	visit: { site: string; isServed: boolean } | undefined;
 
 	constructor(
@@ -95,12 +98,12 @@ export class Journey {
 	}
 }
 
-/** The journey that the running code is part of. */
+/** Returns the unfinished journey that the running code belongs to, if any. */
 export function journeyOf({ journey }: Trace): Journey | undefined {
 	return journey?.isOver === false ? journey : undefined;
 }
 
-/** Makes a journey of one request, unless it's part of a visitor's. */
+/** Runs `request` and records its path as a new journey. A simulated visitor's request keeps its existing journey. */
 export function* asJourney<R>(
 	{ sim }: Pick<Net, 'sim'>,
 	by: 'browser' | 'command',
@@ -119,24 +122,27 @@ export function* asJourney<R>(
 	}
 }
 
-/** Makes a journey of a plain connection, which ends once it's open. A container's net reports its connections by itself. */
+/**
+ * Records a connection attempt as a journey, which ends once the connection is open. Skipped in containers, whose
+ * network records connections itself.
+ */
 export function asConnection(net: Net, connecting: Process<Connection>): Process<Connection> {
 	return 'outside' in net ? connecting : asJourney(net, 'command', '', connecting);
 }
 
-/** Notes in the current journey that a connection's first packet has met the firewalls. */
+/** Records the firewall verdict for a connection's first packet in the current journey. */
 export function noteFirstPacket({ trace }: Sim, flow: Flow, stoppedBy: Rule | undefined): void {
 	const leg = journeyOf(trace)?.legs.findLast(({ key }) => key === flow.key);
 	if (leg && 'state' in leg && !leg.flow) Object.assign(leg, { flow, stoppedBy });
 }
 
-/** The program that has just got a request turns it down. */
+/** Records in the current journey that the server application rejected the request. */
 export function noteRefusal({ trace }: Sim, refusal: NonNullable<Progress['refusal']>): void {
 	const leg = journeyOf(trace)?.legs.at(-1);
 	if (leg && 'state' in leg && leg.question !== undefined) leg.refusal = refusal;
 }
 
-/** A greeting of TLS is neither a question nor an answer. */
+/** Returns true for TLS handshake messages, which don't count as a request or response. */
 const isGreeting = (text: string): boolean => text[0] === '\x16';
 
 function* readThrough<R>(connection: Connection, hear: (text: string | undefined) => R): Process<R> {
@@ -144,8 +150,8 @@ function* readThrough<R>(connection: Connection, hear: (text: string | undefined
 }
 
 /**
- * Opens a connection, and notes in the journey how far it gets.
- * @param to becomes the leg, so it has to be a new object
+ * Opens a connection, and records its progress as a leg of the current journey.
+ * @param to the leg's endpoints. This object is mutated, so it must not be shared.
  * @throws NetError
  */
 export function* travel(trace: Trace, to: Departure & Target, connecting: Process<Connection>): Process<Connection> {
@@ -154,7 +160,8 @@ export function* travel(trace: Trace, to: Departure & Target, connecting: Proces
 	const leg = to as ConnectionLeg;
 	leg.state = 'connecting';
 	leg.status = 0;
-	// A program may keep its connection for ever, so its journey ends with the first answer.
+	// A journey that a program started ends with the first response, because the program may keep its connection open
+	// forever.
 	const own = journey.by === 'program' && journey.legs.length === 0 ? journey : undefined;
 	journey.legs.push(leg);
 	let connection: Connection;

@@ -2,15 +2,15 @@ import { invariant } from './invariant.ts';
 import type { Process } from './process.ts';
 
 /**
- * A part of the simulation's code that the page loads after the rest, because the first commands don't need it. It's the same
- * for all worlds. Node has every part from the start (common/eager-world.ts); the page loads them in app/simulation/worker/parts.ts.
+ * Simulation code that the page loads on demand, because the first commands don't need it. All worlds share the loaded
+ * module. In Node, every module is provided at startup.
  */
 export class Late<Part extends object = object> {
-	/** A world has asked for it before it was there. */
+	/** True if a process needed this module before it was loaded. */
 	wasMissed = false;
 	private part: Part | undefined;
 
-	/** @param name for messages */
+	/** @param name the module's name in error messages */
 	constructor(readonly name: string) {}
 
 	get isThere(): boolean {
@@ -21,14 +21,17 @@ export class Late<Part extends object = object> {
 		this.part = part;
 	}
 
-	/** If it isn't there yet, the whole world stands still until it is. So no run depends on when it arrives. */
+	/**
+	 * Returns the module, suspending the whole simulation until it is loaded. This keeps runs independent of the download
+	 * time.
+	 */
 	*load(): Process<Part> {
 		this.wasMissed ||= !this.isThere;
 		if (!this.isThere) yield { call: 'await', part: this };
 		return this.loaded;
 	}
 
-	/** For code that can't wait. Whoever makes the world has to load it before. */
+	/** The loaded module, for code that can't wait. Throws if it hasn't been loaded yet. */
 	get loaded(): Part {
 		invariant(this.part, 'a part that nobody has loaded; import World from common/eager-world.ts', this.name);
 		return this.part;

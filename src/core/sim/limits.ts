@@ -1,37 +1,37 @@
 import { runningProc, Signal } from './process.ts';
 
-/** How far the simulation goes. docs/limits.md explains each of these. */
+/** The simulation's resource limits. See docs/limits.md. */
 export const LIMITS = {
-	/** Characters that one process can hold. */
+	/** Maximum memory of one process, in characters. */
 	memory: 1 << 26,
-	/** Characters in one file. */
+	/** Maximum size of one file, in characters. */
 	file: 1 << 26,
-	/** Characters in all files of a machine or a container. */
+	/** Maximum total size of a machine's or container's files, in characters. */
 	disk: 1 << 28,
-	/** Characters in a line at the prompt. */
+	/** Maximum length of a line typed at the prompt. */
 	line: 500_000,
-	/** Steps of one command line (budget.ts). */
+	/** The CPU budget of one command line, in steps (see budget.ts). */
 	steps: 2_000_000,
-	/** Processes of one command line, at the same time. */
+	/** Maximum number of concurrent processes per command line. */
 	processes: 1000,
-	/** Levels of brackets and blocks, in any language. */
+	/** Maximum nesting depth of brackets and blocks, in all parsers. */
 	nesting: 256,
-	/** Steps of one search with a pattern. */
+	/** Maximum number of steps in one regular expression search. */
 	patternSteps: 20_000_000,
-	/** Parts of a pattern, with its repetitions written out. */
+	/** Maximum number of instructions in a compiled regular expression, with repetitions expanded. */
 	patternSize: 200_000,
-	/** Replicas of all services of a swarm. */
+	/** Maximum total number of replicas across a swarm's services. */
 	tasks: 10_000,
-	/** Published ports of one service or container. */
+	/** Maximum number of published ports per service or container. */
 	ports: 2000
 } as const;
 
-/** What a line or a field takes besides its characters. */
+/** The memory overhead charged for each line or field, in addition to its characters. */
 export const ITEM_SIZE = 32;
-/** The same for a word of the shell, or an element of an array. */
+/** The memory overhead charged for each shell word or array element, in addition to its characters. */
 export const WORD_SIZE = 128;
 
-/** 20000 → '20,000' */
+/** Formats a number with thousands separators, such as '20,000'. */
 const figure = (n: number): string => String(n).replace(/\B(?=(\d{3})+$)/g, ',');
 
 const LINES = {
@@ -46,16 +46,16 @@ const LINES = {
 	ports: `a service or container can publish ${figure(LIMITS.ports)} ports here`
 } as const;
 
-/** The line that tells people about a limit. */
+/** Returns the error message for an exceeded limit. */
 export const limitLine = (limit: keyof typeof LINES): string => `swarmlab: ${LINES[limit]}`;
 
-/** For a command on a terminal, which isn't stopped. */
+/** The warning for an interactive command that has spent its CPU budget. The command is throttled instead of killed. */
 export const SLOWED_LINE = `swarmlab: this command has taken ${figure(LIMITS.steps)} steps, so it runs more slowly from now on`;
 
-/** Ends the process that has reached a limit, and nothing else. */
+/** Thrown when a process exceeds a limit. It only ends that process. */
 export class LimitError extends Error {
 	override name = 'LimitError';
-	/** Otherwise, its input is refused. */
+	/** True if the process is killed, and false if its input is rejected as invalid. */
 	readonly kills: boolean;
 
 	constructor(limit: keyof typeof LINES) {
@@ -69,8 +69,8 @@ export class LimitError extends Error {
 }
 
 /**
- * The limit that an error stands for. The host's own limits count, too: they're far above ours and differ between browsers, so
- * they only catch what no check of ours has.
+ * Returns the error as a LimitError, or undefined if it isn't caused by a limit. JavaScript stack overflows and
+ * out-of-memory errors are converted too, as a fallback for cases that our own checks miss.
  */
 export function limitIn(error: unknown): LimitError | undefined {
 	if (error instanceof LimitError) return error;
@@ -80,10 +80,13 @@ export function limitIn(error: unknown): LimitError | undefined {
 	return isTooLarge.test(error.message) ? new LimitError('memory') : undefined;
 }
 
-/** Less than this is part of what any process takes. */
+/** Allocations below this number of characters aren't tracked. */
 const NOTICEABLE = 1 << 20;
 
-/** Call it before a process makes something of this size. In a container, it counts for --memory. @throws LimitError */
+/**
+ * Checks the memory limits before a process allocates this many characters. In a container, the allocation counts
+ * toward `--memory`. @throws LimitError
+ */
 export function needMemory(characters: number): void {
 	if (characters < NOTICEABLE) return;
 	const proc = runningProc();
@@ -92,7 +95,7 @@ export function needMemory(characters: number): void {
 	throw proc?.scope.supervisor?.outgrows(proc) ? new Signal('SIGKILL') : new LimitError('memory');
 }
 
-/** `text + more`, for text that can grow without end. @throws LimitError */
+/** Returns `text + more` after checking the memory limit. Use it for strings of unbounded length. @throws LimitError */
 export function grown(text: string, more: string): string {
 	needMemory(text.length + more.length);
 	return text + more;
@@ -100,7 +103,10 @@ export function grown(text: string, more: string): string {
 
 let depth = 0;
 
-/** One more level of a parser or evaluator that calls itself and never waits. @throws LimitError */
+/**
+ * Calls `run` one nesting level deeper. Use it to limit recursion in synchronous parsers and evaluators. @throws
+ * LimitError
+ */
 export function nest<T>(run: () => T): T {
 	if (depth >= LIMITS.nesting) throw new LimitError('nesting');
 	depth++;

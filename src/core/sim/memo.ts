@@ -1,10 +1,10 @@
 const KEPT = 500;
 const LONGEST = 1000;
 
-/** Remembers the last results of a pure function. All callers share them, so nobody may change one. */
+/** Wraps a pure function with a bounded cache. Callers share the results, and must not mutate them. */
 export function memoized<Key extends string | number, Value>(compute: (key: Key) => Value): (key: Key) => Value {
 	const known = new Map<Key, Value>();
-	// Comparing a new text with the last one is much cheaper than hashing it.
+	// Check the most recent key first, because comparing strings is much cheaper than hashing them.
 	let lastKey: Key | undefined;
 	let lastValue: Value;
 	return (key) => {

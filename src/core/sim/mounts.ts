@@ -1,29 +1,29 @@
 import type { Inode, Owner } from './filesystem.ts';
 
-/** Who asks for a file. */
+/** The user and group IDs used for file permission checks. */
 export interface Credentials extends Owner {
-	/** Besides `gid`. */
+	/** Supplementary group IDs. */
 	groups?: readonly number[];
 }
 
-/** The server behind a mount. */
+/** The server of a network mount, such as NFS. */
 export interface Remote {
-	/** Called whenever somebody looks into the mount. It may hold up the running process. @throws FileError */
+	/** Called whenever a path lookup enters the mount. It may block the running process. @throws FileError */
 	reach(path: string): void;
-	/** Who the server takes this user for. */
+	/** Maps a local user to the credentials that the server uses. */
 	userFor(user: Credentials): Credentials;
-	/** Whether the server refuses all changes. */
+	/** Returns true if the server rejects all writes. */
 	isReadOnly(): boolean;
 }
 
-/** A file or directory that appears in the place of another. */
+/** A mounted file or directory. */
 export interface Mount {
 	readonly root: Inode;
 	readonly isReadOnly: boolean;
-	/** The first and third column of /proc/mounts. */
+	/** The mount's source, as shown in the first column of /proc/mounts. */
 	readonly device: string;
 	readonly type: string;
-	/** Programs can't be run from it. */
+	/** True if programs on this mount can't be executed. */
 	readonly isNoExec?: boolean;
 	readonly remote?: Remote;
 }
@@ -37,7 +37,7 @@ export class MountTree {
 		return this.children?.get(name);
 	}
 
-	/** Hides whatever was mounted below. */
+	/** Sets or removes the mount at a path, and discards all mounts below it. */
 	set(names: readonly string[], mount: Mount | undefined): void {
 		const [name, ...rest] = names;
 		if (name === undefined) {
@@ -52,14 +52,17 @@ export class MountTree {
 		if (!child.mount && !child.children?.size) children.delete(name);
 	}
 
-	/** By their paths from here, parents first. '' is this place itself. */
+	/** Yields each mount with its path relative to this node, parents first. This node's own path is ''. */
 	*all(path = ''): Iterable<[path: string, mount: Mount]> {
 		if (this.mount) yield [path, this.mount];
 		for (const [name, child] of this.children ?? []) yield* child.all(`${path}/${name}`);
 	}
 }
 
-/** Source: path_resolution(7). Root can run a file if anybody can. */
+/**
+ * Checks an inode's permission bits. Root bypasses them, but can only execute files with at least one execute bit.
+ * Source: path_resolution(7).
+ */
 export function isAllowed(user: Credentials, inode: Inode, access: 'read' | 'write' | 'execute'): boolean {
 	if (user.uid === 0) return access !== 'execute' || inode.kind === 'directory' || (inode.mode & 0o111) !== 0;
 	const shift = user.uid === inode.uid ? 6 : isInGroup(user, inode.gid) ? 3 : 0;
@@ -70,7 +73,7 @@ export function isReadOnly({ isReadOnly, remote }: Mount): boolean {
 	return isReadOnly || remote?.isReadOnly() === true;
 }
 
-/** The fourth column of /proc/mounts. */
+/** Returns the mount options, as shown in /proc/mounts. */
 export function optionsOf({ isReadOnly, isNoExec }: Mount): string {
 	return `${isReadOnly ? 'ro' : 'rw'}${isNoExec ? ',nosuid,nodev,noexec' : ''},relatime`;
 }

@@ -24,8 +24,8 @@ import { Pipe, type ReadEnd, type WriteEnd } from './stream.ts';
 import { isPublicAddress, mayBePublic, type Lookup, type Uplink } from './uplink.ts';
 
 /**
- * How a wire or a far end can fail. `refused` and `reset` are answers; `timeout` is the lack of one. With `no network`, the
- * sender's own kernel knows no way to the address.
+ * A network failure. 'refused' and 'reset' come from the peer, 'timeout' means that there was no response, and 'no
+ * network' means that the sender has no route to the address.
  */
 export class NetError extends Error {
 	override name = 'NetError';
@@ -34,29 +34,35 @@ export class NetError extends Error {
 	}
 }
 
-/** What the diagrams say of a message; `kind` is its letter there, D = dispatcher and everything else. */
+/**
+ * Describes a message for the trace and the diagrams. `kind` is the letter that labels it, where 'D' covers the
+ * dispatcher and miscellaneous messages.
+ */
 export interface MessageNote {
 	kind: 'V' | 'A' | 'H' | 'S' | 'C' | 'T' | 'D';
-	/** For a reply: whether it agrees. */
+	/** Set on replies: '+' for success, and '-' for a rejection. */
 	reply?: '+' | '-';
 	what: string;
-	/** Comes with every tick of an idle cluster; kept out of the time line. */
+	/** True for routine messages such as heartbeats, which are hidden from the timeline. */
 	noise?: boolean;
 }
 
 type MessageHandler = (payload: unknown, from: string) => void;
 type CallHandler = (payload: unknown, from: string) => Process<unknown>;
 type ConnectionHandler = (connection: Connection) => Process<number>;
-/** Decides about a caller before its connection stands: takes it, refuses it, or never answers. */
+/**
+ * Decides how to handle an incoming connection. Returns a handler to accept it, 'refused' to reject it, or 'silent' to
+ * let it time out.
+ */
 export type Opening = (from: string, isCheck: boolean) => Process<ConnectionHandler | 'refused' | 'silent'>;
 
 /** One end of a TCP connection. */
 export interface Connection extends ReadEnd, WriteEnd {
 	/** Name of the machine at this end. */
 	readonly local: string;
-	/** Who is at the other end: the name of a machine, or the address that stands for it on the way. */
+	/** The peer's machine name, or its source address after translation. */
 	readonly remote: string;
-	/** No more from this side, the other may still send (half close). */
+	/** Closes the sending direction only. The peer can still send (TCP half-close). */
 	close(): void;
 }
 
@@ -65,53 +71,62 @@ export interface Datagram {
 	answer: (text: string) => void;
 }
 
-/** What a connection has besides its ends. */
+/** Optional details about how a connection or packet is routed. */
 export interface Passage {
-	/** The address that the other end sees, if it isn't the machine's. */
+	/** The source address that the server sees, if it differs from the sending machine's address. */
 	seenAs?: string | undefined;
-	/** A load balancer only looks whether somebody listens. */
+	/** True if a load balancer is only checking whether the port is open. */
 	isCheck?: boolean;
-	/** For the journey, if a container connects. */
+	/** Describes the sender for the request's journey, if the sender is a container. */
 	departure?: Departure;
-	/** Which of the other machine's addresses was dialled. Without it: the public one from outside, else the private one. */
+	/**
+	 * The destination address that was dialled. Defaults to the machine's public address for external clients, and
+	 * otherwise to its private address.
+	 */
 	address?: string | undefined;
 	origin?: Flow['origin'];
-	/** What a ping carries. */
+	/** The payload size of a ping. */
 	bytes?: number;
-	/** If a container sends through a bridge. */
+	/** The sending container, if it is behind a bridge. */
 	inside?: Inside | undefined;
 }
 
-/** How long a kernel asks for an address of its own network that nobody has (ARP), before it says "No route to host". */
+/** How long Linux waits for an ARP reply before it reports "No route to host". */
 export const NO_ROUTE_MS = 3070;
 
-/** The network card of one machine. */
+/** The network stack of one machine: its addresses, firewall and listeners. */
 export class Host {
-	/** Power and cable: false means silence, as after a power cut. */
+	/** False if the machine is powered off or unplugged, so that it neither sends nor receives packets. */
 	isUp = true;
-	/** If it has one, that's on eth0, and `address` is on eth1. */
+	/** The machine's public IP address, if any. It is assigned to eth0, and the private `address` moves to eth1. */
 	publicAddress: string | undefined;
-	/** Its name, also where it was found by its public address, and is named after that. */
+	/**
+	 * The machine's name. It equals `name`, except on a host that was looked up by its public address, where `name` is
+	 * that address.
+	 */
 	readonly machine: string;
-	/** The name in its kernel, which `hostname NAME` changes. `name` and `machine` never change. */
+	/** The kernel's hostname, which the `hostname` command can change. `name` and `machine` never change. */
 	hostname: string;
-	/** Called when its hostname or its engine's labels may have changed. */
+	/** Called when the hostname or the engine's labels may have changed. */
 	onDescriptionChange: (() => void) | undefined;
-	/** The address of its default gateway. */
+	/** The address of the default gateway. */
 	router: string | undefined;
-	/** What an address is to its Docker networks: its own on a bridge, someone else's there, or part of an overlay. */
+	/**
+	 * Classifies an address on this machine's Docker networks: a bridge's gateway, another address on a bridge, or an
+	 * overlay address.
+	 */
 	roleOf: ((address: string) => 'gateway' | 'bridged' | 'overlay' | undefined) | undefined;
-	/** Of the cards on which one has been set. */
+	/** The MTU of each interface that has one configured, by interface name. */
 	readonly mtus = new Map<string, number>();
 	readonly firewall = new Firewall();
 	readonly taps = new Set<Tap>();
 	/** The version of the Docker engine that last ran on this host. */
 	engineVersion: string | undefined;
-	/** Whether an address is on an encrypted overlay network. */
+	/** Returns true if an address is on an encrypted overlay network. */
 	isEncrypted: ((address: string) => boolean) | undefined;
-	/** @internal */ readonly messageHandlers = new Map<string, { scope: Scope; handler: MessageHandler }>();
-	/** @internal */ readonly callHandlers = new Map<string, { scope: Scope; handler: CallHandler }>();
-	/** @internal */ readonly listeners = new Map<
+	/** @internal The handlers registered with `onMessage`, by protocol. */ readonly messageHandlers = new Map<string, { scope: Scope; handler: MessageHandler }>();
+	/** @internal The handlers registered with `onCall`, by protocol. */ readonly callHandlers = new Map<string, { scope: Scope; handler: CallHandler }>();
+	/** @internal The listeners registered with `listen` or `listenVia`, by port. */ readonly listeners = new Map<
 		string,
 		{
 			scope: Scope;
@@ -119,50 +134,61 @@ export class Host {
 			handler: ConnectionHandler | { open: Opening; inside?: (() => Inside) | undefined };
 		}
 	>();
-	/** @internal */ readonly listenersBehind = new Map<string, { scope: Scope; handler: ConnectionHandler }>();
-	/** For the trace: the events because of which this machine last fell silent, and was last heard again. */
+	/** @internal The listeners registered with `listenBehind`, by port. */ readonly listenersBehind = new Map<string, { scope: Scope; handler: ConnectionHandler }>();
+	/** The trace event that last made this machine unresponsive. `restoredBy` is the event that last brought it back. */
 	silencedBy = 0;
 	heardBy = 0;
-	/** Told of every connection that is refused because nobody listens on the port. */
+	/** Called when a connection is refused because the port has no listener. */
 	onRefused: ((port: string, from: string) => void) | undefined;
 
 	constructor(
 		readonly name: string,
 		readonly address: string,
-		/** Beside the machines: no partition cuts it off. */
+		/** True if the host is outside the cluster, so partitions don't affect it. */
 		readonly isOutside = false,
-		/** Somewhere on the internet: how far away it is. */
+		/** The latency and hop count, if the host is on the internet. */
 		readonly distant?: { distanceMs: number; hops: number }
 	) {
 		this.machine = this.hostname = name;
 	}
 
-	/** Takes one-way messages of a protocol until the scope ends. */
+	/**
+	 * Registers a handler for a protocol's one-way messages until the scope ends. Returns a function that unregisters it.
+	 */
 	onMessage(protocol: string, scope: Scope, handler: MessageHandler): () => void {
 		return register(this.messageHandlers, protocol, scope, handler);
 	}
 
-	/** Answers calls of a protocol until the scope ends; each call is a process of that scope. */
+	/** Registers an RPC handler until the scope ends. Each call runs as a process in that scope. */
 	onCall(protocol: string, scope: Scope, handler: CallHandler): void {
 		register(this.callHandlers, protocol, scope, handler);
 	}
 
-	/** Takes connections on a port ('tcp/80'); overlay addresses have keys of their own ('vxlan/10.0.0.5:80'). */
+	/**
+	 * Accepts connections until the scope ends. `port` is a listener key: 'tcp/80' for a port of the machine, or
+	 * 'vxlan/10.0.0.5:80' for an overlay address.
+	 */
 	listen(port: string, scope: Scope, handler: ConnectionHandler): () => void {
 		return register(this.listeners, port, scope, handler);
 	}
 
-	/** As `listen`, for what forwards: a caller hears nothing, or a refusal, when the far end does not answer (NAT). */
+	/**
+	 * Like `listen`, but for a forwarded (NAT) port. `open` runs before the handshake completes, so it can pass a
+	 * backend's refusal or timeout on to the client.
+	 */
 	listenVia(port: string, scope: Scope, open: Opening, inside?: () => Inside): () => void {
 		return register(this.listeners, port, scope, { open, inside });
 	}
 
-	/** As `listen`, for a port that a published one can take over, because NAT rules come first. */
+	/**
+	 * Like `listen`, but with lower priority: a published port with the same number takes precedence, because NAT rules
+	 * apply first.
+	 */
 	listenBehind(port: string, scope: Scope, handler: ConnectionHandler): void {
 		register(this.listenersBehind, port, scope, handler);
 	}
 
-	/** Whether anything here looks at single packets. */
+	/** True if a firewall or packet capture on this host needs to see individual packets. */
 	get isWatching(): boolean {
 		return this.firewall.isUsed || this.taps.size > 0;
 	}
@@ -171,7 +197,7 @@ export class Host {
 		return this.listeners.has(port);
 	}
 
-	/** Whether any socket has this port ('tcp/2377', 'udp/4789'), so that binding it fails. */
+	/** Returns true if a port such as 'tcp/2377' or 'udp/4789' is already in use. */
 	isBound(port: string): boolean {
 		return [this.listeners, this.listenersBehind, this.messageHandlers].some((open) => open.has(port));
 	}
@@ -205,18 +231,18 @@ function* outcomeOf(
 	}
 }
 
-/** A packet has to be acknowledged, too. */
+/** Returns true if a firewall blocks the packet or its acknowledgement. */
 function isStopped(sent: Packet): boolean {
 	return (filter(sent, true) ?? filter({ flow: sent.flow, isReply: !sent.isReply }, false)) !== undefined;
 }
 
 function* writeWith(send: (text: string) => void, text: string): Process<void> {
 	send(text);
-	// Bandwidth of a LAN: about 100 characters per microsecond would cost nothing here; a flood must cost time.
+	// Large writes take 1 ms per 64 KiB, so that a process can't flood a connection without time passing.
 	if (text.length > 4096) yield* park(new WaitQueue(), Math.ceil(text.length / 65536));
 }
 
-/** One direction between two hosts. A connection keeps its two, so that its packets needn't look anything up. */
+/** One direction of the path between two hosts. Connections hold on to their links, to avoid a lookup per packet. */
 export interface Link {
 	readonly from: string;
 	readonly to: string;
@@ -227,58 +253,58 @@ export interface Link {
 
 interface LinkFault {
 	delayMs: number;
-	/** 0..1 */
+	/** The probability that a message is lost, from 0 to 1. */
 	loss: number;
-	/** Nothing gets through. */
+	/** True if the link drops all packets. */
 	isCut?: true;
 }
 
 /** LAN latency, one way, in virtual milliseconds: drawn uniformly from this range for every message. */
 const LATENCY_MS: readonly [number, number] = [0.3, 1.7];
-/** How long a name server takes that has to ask others first. */
+/** The range of delays for a public DNS lookup, in virtual ms. */
 const NAME_SERVER_MS: readonly [number, number] = [8, 30];
-/** A delay after which a machine counts as silent. */
+/** A link with this much delay counts as completely broken when the trace explains an outage. */
 const SILENT_MS = 10_000;
-/** How often TCP tries again where a wire is cut. */
+/** The base interval between TCP retransmissions. */
 const RETRANSMIT_MS = 400;
 
 /**
- * The wires between machines. Three ways to use them: messages (Raft), calls (one request, one reply, as gRPC) and
- * connections (streams, as TCP). All share latency, loss and partitions, and keep their order between two machines.
- * Every message and call is traced as send, then recv or drop.
+ * The network between machines. It carries one-way messages (for Raft), remote procedure calls, TCP, UDP and pings.
+ * Packets between two machines arrive in order. Messages and calls are traced as `net.send`, followed by `net.recv` or
+ * `net.drop`.
  */
 export class Net {
-	/** Whether it knows about cards and the size of packets (world/hosting). */
+	/** True if this is a hosting provider's network, which also models interfaces and MTUs. */
 	readonly isHosted: boolean = false;
 	private readonly hosts = new Map<string, Host>();
 	private readonly rng: Rng;
-	/** By sender and receiver. */
+	/** All links, keyed by sender and then by receiver. */
 	private readonly links = new Map<string, Map<string, Link>>();
 	private readonly linkFaults = new Map<string, LinkFault>();
-	/** Loss by message kind ('raft' = V A H S T), 0..1. */
+	/** The loss probability for each kind of traffic ('raft' or 'call'), from 0 to 1. */
 	private readonly kindLoss = new Map<string, number>();
 	private sides: readonly ReadonlySet<string>[] = [];
-	/** For the trace: the events that last made the wires worse, and mended them. */
+	/** The trace events that last degraded and last repaired the network. */
 	private lastDisturbedBy = 0;
 	private lastMendedBy = 0;
 	private readonly history = new NetworkHistory();
 	private connections = 0;
 	private messages = 0;
-	/** The way to the internet; without it, there's nothing but these machines. */
+	/** The connection to the internet, or undefined if the cluster has none. */
 	uplink: Uplink | undefined;
-	/** Of overlay networks: the `--data-path-port` of the latest swarm. */
+	/** The VXLAN port of overlay networks: the `--data-path-port` of the most recent swarm. */
 	tunnelPort = 4789;
-	/** Whether so many bytes at once get through. Where they don't, a connection hangs. */
+	/** Returns false if a packet exceeds the path's MTU, which makes its connection hang. */
 	fits: ((packet: Packet) => boolean) | undefined;
 
-	/** Told when it may have changed who can reach whom. */
+	/** Listeners that are called when reachability between hosts may have changed. */
 	readonly onChange = new Set<() => void>();
 
 	constructor(readonly sim: Sim) {
 		this.rng = sim.rng.fork('net');
 	}
 
-	/** @param options.isOutside beside the machines: neither partitions nor their sides know it */
+	/** Adds a host to the network. Set `isOutside` for a host outside the cluster, which partitions don't affect. */
 	attach(name: string, address: string, options: { isOutside?: boolean } = {}): Host {
 		invariant(!this.hosts.has(name), 'two hosts of one name', name);
 		const host = new Host(name, address, options.isOutside);
@@ -286,12 +312,12 @@ export class Net {
 		return host;
 	}
 
-	/** All hosts in the order they were attached. */
+	/** Returns all hosts in the order in which they were attached. */
 	all(): Host[] {
 		return [...this.hosts.values()];
 	}
 
-	/** By name or address; localhost, 127.0.0.0/8 and 0.0.0.0 are the asking host itself. */
+	/** Finds a host by name or address. Loopback names and addresses refer to the host `from`. */
 	find(nameOrAddress: string, from?: string): Host | undefined {
 		if (from !== undefined && isOwnAddress(nameOrAddress)) return this.hosts.get(from);
 		const named = this.hosts.get(nameOrAddress);
@@ -302,13 +328,13 @@ export class Net {
 		return undefined;
 	}
 
-	/** All addresses of a name, in the order of the answer; empty for NXDOMAIN. */
+	/** Resolves a name within the cluster. Returns its addresses, or an empty list if the name is unknown. */
 	resolve(name: string, from?: string): string[] {
 		const host = this.find(name, from);
 		return host ? [host.address] : [];
 	}
 
-	/** Asks the name server: for what the machines know themselves, and then the internet. */
+	/** Resolves a name within the cluster, and falls back to public DNS. */
 	*lookup(name: string, from: string): Process<Lookup> {
 		const known = this.resolve(name, from);
 		if (known.length > 0 || !this.uplink || !mayBePublic(name)) return known;
@@ -318,7 +344,7 @@ export class Net {
 		return found;
 	}
 
-	/** The name of an address, as name servers have it. */
+	/** Performs a reverse DNS lookup. Returns 'no answer' if it needs the internet and the uplink is down. */
 	*nameOf(address: string): Process<string | undefined | 'no answer'> {
 		const known = this.all().find((host) => host.address === address && !host.distant);
 		if (known) return known.name;
@@ -327,19 +353,19 @@ export class Net {
 		return this.uplink.internet.nameOf(address);
 	}
 
-	/** The address under which the swarm knows a machine. */
+	/** Returns the address that a machine advertises to the swarm. */
 	advertisedBy(machine: string): string | undefined {
 		return this.find(machine)?.address;
 	}
 
-	/** Whether a packet to this address would leave the cluster. */
+	/** Returns true if a packet to this address would leave the cluster. */
 	leadsOut(address: string): boolean {
 		if (!this.uplink || !isPublicAddress(address)) return false;
 		const host = this.find(address);
 		return !host || host.distant !== undefined;
 	}
 
-	/** Somebody sends something to the internet: then there has to be a host. */
+	/** Creates the host for an internet address when it is first used. */
 	private discover(address: string): void {
 		if (this.hosts.has(address) || !this.uplink || !this.leadsOut(address)) return;
 		const { sim } = this;
@@ -349,7 +375,10 @@ export class Net {
 		for (const [port, serve] of Object.entries(ports)) host.listen(`tcp/${port}`, sim.root, serve);
 	}
 
-	/** Cuts the network: machines of different sides cannot hear each other. Unnamed machines join the last side. */
+	/**
+	 * Partitions the network, so that machines on different sides can't communicate. Unlisted machines join the last
+	 * side, or form a second side if only one is given.
+	 */
 	partition(sides: readonly (readonly string[])[]): void {
 		const named = new Set(sides.flat());
 		const rest = this.all().flatMap((host) => (named.has(host.name) || host.isOutside ? [] : [host.name]));
@@ -358,7 +387,7 @@ export class Net {
 		this.disturbedBy = this.sim.trace.emit({ type: 'net.partition', sides: complete.map((side) => [...side]) });
 	}
 
-	/** Mends everything: partitions, delays, losses, closed ports and the connection to the internet. */
+	/** Removes all faults: partitions, delays, packet loss, blocked ports and internet outages. */
 	heal(): void {
 		const wasWhole = !this.isDisturbed;
 		this.sides = [];
@@ -370,14 +399,14 @@ export class Net {
 		this.setUplink(true);
 	}
 
-	/** Joins the parts of a split network again. Everything else that's wrong with it stays. */
+	/** Removes the partition, but leaves other faults in place. */
 	joinSides(): void {
 		if (this.sides.length === 0) return;
 		this.sides = [];
 		this.mendedBy = this.sim.trace.emit({ type: 'net.heal', only: 'partition' });
 	}
 
-	/** The connection between two machines works normally again. */
+	/** Removes all faults from the link between two machines. */
 	healLink(a: string, b: string): void {
 		const isWhole = ![`${a}>${b}`, `${b}>${a}`].map((key) => this.linkFaults.delete(key)).includes(true);
 		if (!isWhole) this.mendedBy = this.sim.trace.emit({ type: 'net.link', a, b, delayMs: 0, loss: 0 });
@@ -390,7 +419,10 @@ export class Net {
 		this.mendedBy = this.sim.trace.cause;
 	}
 
-	/** For the trace: in that event, a firewall's rules have changed. */
+	/**
+	 * Records that the trace event `seq` changed a firewall's rules, so that later outages or recoveries can name it as
+	 * their cause.
+	 */
 	noteRules(seq: number, isWorse: boolean): void {
 		if (isWorse) this.disturbedBy = seq;
 		else this.mendedBy = seq;
@@ -413,7 +445,7 @@ export class Net {
 		this.history.note(seq, this.trouble());
 	}
 
-	/** How bad the way between two machines is, as it is now. */
+	/** Takes a snapshot of the current faults. The returned function rates a link from 0 (healthy) to 1 (unusable). */
 	private trouble(): (from: string, to: string) => number {
 		const { sides } = this;
 		const links = new Map(this.linkFaults);
@@ -433,7 +465,7 @@ export class Net {
 		};
 	}
 
-	/** For the trace: why `listener` has heard nothing from `speaker` for a while. */
+	/** Returns the trace events that started and ended the latest period in which `speaker` couldn't reach `listener`. */
 	silence(listener: string, speaker: string): Silence {
 		const host = this.hosts.get(speaker);
 		if (!host || listener === speaker) return NO_SILENCE;
@@ -445,17 +477,20 @@ export class Net {
 			: { by: silencedBy, endedBy: heardBy };
 	}
 
-	/** For the trace: the event because of which `listener` has heard nothing from `speaker` for a while; 0 if there's none. */
+	/**
+	 * Returns the trace event that explains why `listener` stopped receiving messages from `speaker`, or 0 if there is
+	 * none.
+	 */
 	whySilent(listener: string, speaker: string): number {
 		return this.silence(listener, speaker).by || (listener === speaker ? 0 : this.lastDisturbedBy);
 	}
 
-	/** For the trace: the event because of which `speaker` can be heard; 0 if it always could. */
+	/** Returns the trace event that made `speaker` reachable again, or 0 if it has always been reachable. */
 	whyHeard(speaker: string): number {
 		return Math.max(this.hosts.get(speaker)?.heardBy ?? 0, this.lastMendedBy);
 	}
 
-	/** Cuts or mends the cluster's connection to the internet. */
+	/** Connects the cluster to the internet, or disconnects it. */
 	setUplink(isUp: boolean): void {
 		if (!this.uplink || this.uplink.isUp === isUp) return;
 		this.uplink.isUp = isUp;
@@ -475,25 +510,28 @@ export class Net {
 		this.disturbedBy = this.sim.trace.cause;
 	}
 
-	/** A firewall on `host` drops what comes in on one of the swarm's ports; answers to its own calls still pass. */
+	/** Blocks a port in the firewall of `host`. Replies to that host's own calls still get through. */
 	block(host: string, port: number): void {
 		this.hosts.get(host)!.firewall.block(port, this.sim.trace.cause);
 		this.disturbedBy = this.sim.trace.cause;
 	}
 
-	/** The rule that a new connection would fail at, on its way there or back. `to` may be an address on the internet. */
+	/**
+	 * Returns the firewall rule that would block a new connection in either direction, if any. `to` may be an internet
+	 * address.
+	 */
 	obstacle(from: string, to: string, key: string, passage?: Passage): Rule | undefined {
 		if (!this.isWatched(from, to)) return undefined;
 		const flow = this.flow(from, to, key, passage);
 		return filter({ flow, isNew: true }, false) ?? filter({ flow, isReply: true }, false);
 	}
 
-	/** The rule that keeps a machine from sites on the internet, such as registries. */
+	/** Returns the firewall rule that blocks a machine's outgoing HTTPS connections, if any. */
 	obstacleToWeb(from: string): Rule | undefined {
 		return this.obstacle(from, '192.0.2.1', 'tcp/443');
 	}
 
-	/** When one machine has last sent something to another. */
+	/** Returns the arrival time of the last packet from one machine to another, or -Infinity if none was sent. */
 	lastSent(from: string, to: string): number {
 		return this.links.get(from)?.get(to)?.lastArrival ?? -Infinity;
 	}
@@ -502,7 +540,10 @@ export class Net {
 		return Boolean(this.hosts.get(from)?.isWatching || this.hosts.get(to)?.isWatching);
 	}
 
-	/** The addresses, interfaces and ports of what one host sends to another. @param serial chooses the client's port */
+	/**
+	 * Works out the addresses, interfaces and ports for traffic from one host to another.
+	 * @param serial the connection's serial number, which determines the client's port
+	 */
 	protected flow(
 		from: string,
 		to: string,
@@ -523,7 +564,7 @@ export class Net {
 		const [protocol, port] = portOf(key);
 		const handler = b.listeners.get(key)?.handler;
 		const behind = typeof handler === 'object' ? handler.inside?.() : undefined;
-		// On its own machine, a container's port is docker-proxy's.
+		// Local connections to a container's published port go through docker-proxy instead of being forwarded.
 		const isForwarded =
 			a === b
 				? inside && !behind?.port
@@ -539,16 +580,17 @@ export class Net {
 		};
 	}
 
-	/** Takes one of the swarm's messages through the firewalls. @returns what stops it */
+	/** Passes a swarm message through both machines' firewalls. Returns the rule that blocks it, if any. */
 	private filterMessage(from: string, to: string, protocol: string, isAnswer = false): Rule | undefined {
 		if (from === to || !this.isWatched(from, to)) return undefined;
-		// Nobody connects to an agent: managers use the connection that it has opened.
+		// Requests to an agent count as reply traffic, because managers reuse the connection that the agent opened.
 		const isReply = protocol.startsWith('agent') !== isAnswer;
 		const flow = isReply ? this.flow(to, from, protocol) : this.flow(from, to, protocol);
 		const { host, port } = flow.server;
 		let isKnown = isReply || host.firewall.isConnected?.(from, port);
 		if (!isKnown && protocol === 'gossip') {
-			// They meet over TCP. Then both send from port 7946, so what one sends lets the other's packets in.
+			// Gossip peers first connect over TCP. Both then send UDP from port 7946, so connection tracking admits a peer's
+			// packets if the opposite direction is open.
 			const apart = this.obstacle(to, from, 'tcp/7946') && this.obstacle(from, to, 'tcp/7946');
 			if (apart) return apart;
 			isKnown = !this.obstacle(to, from, protocol);
@@ -557,12 +599,12 @@ export class Net {
 		return isAnswer && rule?.fault ? undefined : rule;
 	}
 
-	/** Whether a packet could get from one machine to the other now. */
+	/** Returns true if a packet can currently get from one machine to the other, ignoring firewalls. */
 	canReach(from: string, to: string): boolean {
 		return this.joins(this.hosts.get(from), this.hosts.get(to));
 	}
 
-	/** The same for a link. */
+	/** Like `canReach`, but for an existing link. */
 	protected carries({ sender, receiver }: Link): boolean {
 		return this.joins(sender, receiver);
 	}
@@ -575,17 +617,17 @@ export class Net {
 		return this.sides.some((side) => side.has(a.name) && side.has(b.name));
 	}
 
-	/** Whether both machines are up and only a partition is between them. */
+	/** Returns true if both machines are up, but a network fault separates them. */
 	isCut(a: string, b: string): boolean {
 		return Boolean(this.hosts.get(a)?.isUp && this.hosts.get(b)?.isUp) && !this.canReach(a, b);
 	}
 
-	/** Whether a connection between the two would stand now: the wire is whole and the far end takes such calls. */
+	/** Returns true if `to` is reachable and has an RPC handler for the protocol. */
 	canCall(from: string, to: string, protocol: string): boolean {
 		return this.canReach(from, to) && this.hosts.get(to)!.callHandlers.has(protocol);
 	}
 
-	/** Whether a new connection to a port would stand now. */
+	/** Returns true if a new connection to the port would currently succeed. */
 	canConnect(from: string, to: string, port: string): boolean {
 		const listener = this.hosts.get(to)?.listeners.get(port);
 		if (!listener || listener.scope.isFrozen) return false;
@@ -593,8 +635,8 @@ export class Net {
 	}
 
 	/**
-	 * Sends one message. Its fate comes back through `onFate` for those who need it: 'refused' when nobody listens
-	 * there (after a round trip); 'lost' is known to the simulation only and never reported to the sender.
+	 * Sends a one-way message. If the receiver has no handler for the protocol, `onRefused` is called after a round trip.
+	 * The sender isn't notified of lost messages.
 	 */
 	send(from: string, to: string, protocol: string, payload: unknown, note: MessageNote, onRefused?: () => void): void {
 		this.transmit(from, to, note, this.filterMessage(from, to, protocol), () => {
@@ -609,9 +651,9 @@ export class Net {
 	}
 
 	/**
-	 * Calls a remote procedure. The handler's exceptions come back as they are (payloads and errors are shared by
-	 * reference and must not be changed).
-	 * @throws NetError refused (nobody listens), reset (the server ended while it worked), timeout.
+	 * Calls a remote procedure, and rethrows any error from its handler. Payloads and errors are shared by reference, and
+	 * must not be mutated.
+	 * @throws NetError 'refused' if there is no handler, 'reset' if the server stops during the call, or 'timeout'
 	 */
 	*call(
 		from: string,
@@ -667,8 +709,8 @@ export class Net {
 	}
 
 	/**
-	 * Opens a connection from a machine to a port of a host.
-	 * @throws NetError refused; timeout when nothing comes back (host without power, cut wire).
+	 * Opens a TCP connection to a port such as 'tcp/80'.
+	 * @throws NetError if the host is unknown, refuses the connection or doesn't respond in time
 	 */
 	*connect(from: string, to: string, port: string, timeoutMs = 130_000, passage: Passage = {}): Process<Connection> {
 		this.discover(to);
@@ -699,7 +741,7 @@ export class Net {
 			};
 			const rule = filter({ flow, isNew: true, flags: 'S' }, true);
 			if (host.firewall.isUsed || flow.client.host.firewall.isUsed) noteFirstPacket(this.sim, flow, rule);
-			// Containers never hear that their tunnel was rejected.
+			// A rejected VXLAN packet causes a timeout, because the rejection doesn't reach the container.
 			if (rule) return rule.target === 'REJECT' && !isVxlan(port) ? refuse() : undefined;
 			const answer = { flow, isReply: true, flags: entry ? 'S.' : 'R.' };
 			if (filter(answer, false)) return void filter(answer, true);
@@ -739,7 +781,7 @@ export class Net {
 		try {
 			outcome = yield* done.wait(timeoutMs);
 		} finally {
-			// The client has waited long enough, or has been stopped.
+			// Without an outcome, the client has timed out or was killed, so cancel the pending accept.
 			isGivenUp = outcome === undefined;
 			if (isGivenUp) opening?.kill('SIGTERM');
 		}
@@ -749,8 +791,8 @@ export class Net {
 	}
 
 	/**
-	 * Sends one UDP packet to a port ('udp/53'), where `Host.onMessage` takes it as a Datagram.
-	 * @param onAnswer without a text: the port is unreachable
+	 * Sends a UDP packet to a port such as 'udp/53'. The receiver's `onMessage` handler gets it as a Datagram.
+	 * @param onAnswer called with each response, or with undefined if the port is unreachable
 	 */
 	datagram(
 		from: string,
@@ -776,9 +818,10 @@ export class Net {
 	}
 
 	/**
-	 * ICMP echo: round trip in milliseconds, undefined when no answer came within the limit, 'nobody' at once when no
-	 * card on the sender's own network has that address (its ARP requests will stay without an answer).
-	 * @param key as in Host.listen, if it goes to a container
+	 * Sends an ICMP echo request.
+	 * @param key a listener key (see `Host.listen`), if the target is a container
+	 * @returns the round-trip time in ms, undefined on timeout, or 'nobody' if the address is on the local subnet but
+	 * unused
 	 */
 	*ping(
 		from: string,
@@ -802,11 +845,11 @@ export class Net {
 		return isDistant ? exact : Math.max(this.sim.now - start > 50 ? this.sim.now - start : 0, exact);
 	}
 
-	/** One end of a connection. @param isReply it's the server's */
+	/** Creates one end of a connection. `isReply` is true for the server's end. */
 	private endOf(flow: Flow, isReply: boolean, link: Link, remote: string, incoming: Pipe, outgoing: Pipe): Connection {
 		let closed = false;
 		let isStuck = false;
-		/** Without a text, it closes. */
+		/** Sends data, or a FIN if `text` is undefined. */
 		const send = (text?: string): void => {
 			if (closed) throw new Signal('SIGPIPE');
 			closed = text === undefined;
@@ -827,7 +870,7 @@ export class Net {
 		};
 	}
 
-	/** Delivers in the end if the wire is mended, as TCP does. */
+	/** Delivers a TCP packet, retransmitting it with backoff while the link is down or a firewall blocks it. */
 	private persist(link: Link, deliver: () => void, packet?: Packet, attempt = 0): void {
 		if (this.carries(link) && !(packet && isStopped(packet))) {
 			this.sim.at(this.arrival(link), () => {
@@ -841,7 +884,7 @@ export class Net {
 		}
 	}
 
-	/** An untraced packet (resets, refusals, echoes): lost where the wire is cut. */
+	/** Sends a packet without tracing or retransmitting it. It is lost if the receiver is unreachable. */
 	private quietly(from: string, to: string, deliver: () => void): void {
 		if (!this.canReach(from, to)) return;
 		this.sim.at(this.arrival(this.link(from, to)), () => {
@@ -903,7 +946,7 @@ export class Net {
 		return this.rng.between(LATENCY_MS[0], LATENCY_MS[1]) + distance + (this.linkFault(from, to)?.delayMs ?? 0);
 	}
 
-	/** When a packet sent now arrives: after the latency, and not before an earlier one of the same direction. */
+	/** Picks the arrival time of a packet that is sent now. Packets never overtake earlier packets on the same link. */
 	private arrival(link: Link): number {
 		return (link.lastArrival = Math.max(this.sim.now + Math.round(this.latency(link)), link.lastArrival ?? 0));
 	}
@@ -913,7 +956,8 @@ export class Net {
 		if (!links) this.links.set(from, (links = new Map<string, Link>()));
 		let link = links.get(to);
 		if (!link) links.set(to, (link = { from, to, sender: undefined, receiver: undefined, lastArrival: undefined }));
-		// Hosts can be added later, but they never go.
+		// Hosts are never removed, so they can be cached. Look up missing hosts again, because they may have been added
+		// since.
 		link.sender ??= this.hosts.get(from);
 		link.receiver ??= this.hosts.get(to);
 		return link;

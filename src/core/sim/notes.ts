@@ -1,34 +1,39 @@
-/** After so many, a file of nonsense has made its point. */
+/** Maximum number of notes per world, so that a file full of unsupported settings can't flood the terminal. */
 const NOTES_MAX = 500;
 const LENGTH_MAX = 400;
 
-/** Colours a note for a terminal. The page finds the notes to translate by this colour. */
+/** Colours a note for the terminal. The page uses this colour to recognize the notes that it has to translate. */
 export const inNoteColour = (text: string): string => `\x1b[36m${text}\x1b[39m`;
 
 /**
- * What Swarmlab says in its own voice when a program goes on without something that it was given. A program on any machine
- * can have a note, and it's shown in the terminal where the learner is (`World.showNote`). The page translates it there, so a new
- * note needs a row in each language's notes.ts.
+ * Messages from Swarmlab itself to the learner, for example about a setting that isn't simulated. Notes from any
+ * machine appear in the learner's current terminal. Each new note needs a translation in every language's notes.ts.
  */
 export class Notes {
 	private readonly told = new Set<string>();
 	private readonly listeners = new Set<(text: string) => void>();
 
-	/** @param text whole sentences that begin with "Swarmlab". Each text is only told once in a world. */
+	/**
+	 * Shows a note, unless the same text has already been shown.
+	 * @param text complete sentences, starting with "Swarmlab"
+	 */
 	tell(text: string): void {
-		// It quotes what somebody wrote, and ends up in a terminal.
+		// Truncate the text and strip control characters, because it can quote user input and is printed to a terminal.
 		const plain = text.slice(0, LENGTH_MAX).replace(/\p{Cc}+/gu, ' ') + (text.length > LENGTH_MAX ? '…' : '');
 		if (this.told.has(plain) || this.told.size >= NOTES_MAX) return;
 		this.told.add(plain);
 		for (const listener of this.listeners) listener(plain);
 	}
 
-	/** @param what such as "nginx's directive limit_req" */
+	/**
+	 * Shows a note that a feature isn't simulated.
+	 * @param what the feature, such as "nginx's directive limit_req"
+	 */
 	ignored(what: string): void {
 		this.tell(`Swarmlab doesn't simulate ${what}, so it has no effect here.`);
 	}
 
-	/** In the order in which they were told. */
+	/** Returns all notes so far, oldest first. */
 	all(): string[] {
 		return [...this.told];
 	}

@@ -2,54 +2,59 @@ import type { Header, Rule } from './firewall.ts';
 import type { Host } from './net.ts';
 import { memoized } from './memo.ts';
 
-/** A container behind one of a machine's bridges. Its packets are forwarded, with their addresses translated. */
+/** A container behind one of a machine's bridges. The machine forwards its packets with NAT. */
 export interface Inside {
 	card: string;
 	address: string;
-	/** The routing mesh keeps the machine's. */
+	/** The container's port. Omitted for the routing mesh, which keeps the machine's port number. */
 	port?: number;
-	/** The machine's only address that leads to it. */
+	/** The machine address that the port is published on, or undefined for all addresses. */
 	boundTo?: string | undefined;
 }
 
 export interface FlowEnd {
 	host: Host;
-	/** The interface that the packets pass: 'eth0', 'lo'. */
+	/** The name of the network interface, such as 'eth0' or 'lo'. */
 	card: string;
 	address: string;
 	port: number;
 	inside?: Inside | undefined;
 }
 
-/** Packets that belong together, as the wire has them. */
+/** The protocol and endpoints that the packets of one connection have on the wire. */
 export interface Flow {
 	protocol: 'tcp' | 'udp' | 'icmp' | 'esp';
-	/** What travels: a key of Host.listen, or a protocol of Host.onMessage. */
+	/** Identifies the traffic: a listener key such as 'tcp/80', or a message protocol such as 'raft'. */
 	key: string;
 	client: FlowEnd;
 	server: FlowEnd;
-	/** In a tunnel: the address of the container that has connected. */
+	/** The client container's address, for tunnelled traffic. */
 	seenAs?: string | undefined;
-	/** If a container has begun it: whose network namespace that is, and the address before any translation. */
+	/** Set if the client is a container: its network namespace, and the address that it dialled before NAT. */
 	origin?: { namespace: string; dialled: string } | undefined;
 }
 
 export interface Packet {
 	flow: Flow;
-	/** From the server to the client. */
+	/** True if the packet goes from the server to the client. */
 	isReply?: boolean;
-	/** The first of its flow. */
+	/** True for the first packet of a flow. */
 	isNew?: boolean;
-	/** TCP's, as tcpdump writes them: 'S', 'S.', 'P.', 'F.', 'R.'. In a tunnel, those of the packet inside. */
+	/**
+	 * The TCP flags in tcpdump's notation, such as 'S.' or 'P.'. For tunnelled traffic, these are the inner packet's
+	 * flags.
+	 */
 	flags?: string;
-	/** Of the payload, where it's known. */
+	/** The payload size, if known. */
 	bytes?: number;
 }
 
-/** Sees what a machine sends after its firewall has, and what arrives before its firewall does. */
+/**
+ * A packet capture callback. Like tcpdump, it sees outgoing packets after the firewall, and incoming packets before it.
+ */
 export type Tap = (packet: Packet, direction: 'in' | 'out') => void;
 
-/** Of Ethernet, in bytes. */
+/** The default Ethernet MTU, in bytes. */
 export const USUAL_MTU = 1500;
 
 export const cardsOf = ({ publicAddress, address }: Host): [name: string, address: string][] =>
@@ -57,13 +62,16 @@ export const cardsOf = ({ publicAddress, address }: Host): [name: string, addres
 
 export const isVxlan = (key: string): boolean => key.startsWith('vxlan/');
 
-/** The container's address in such a key. */
+/** Extracts the container's address from a key such as 'vxlan/10.0.0.5:80'. */
 export const tunnelledAddress = memoized((key: string): string => key.split(/[/:]/)[1]!);
 
-/** The port of a key, or the end of an address; 0 if there's none. */
+/** Returns the number at the end of a string, such as a port or an address's last octet, or 0 if there is none. */
 export const lastNumberIn = memoized((text: string): number => Number(/\d+$/.exec(text)));
 
-/** The swarm's ports by what travels: 7946 gossip, 4789 overlay data, 2377 all between managers and to them. */
+/**
+ * Returns the protocol and port on the wire for a flow's key. Swarm uses 7946 for gossip, 4789 for overlay data, and
+ * 2377 for management traffic.
+ */
 export const portOf = memoized((key: string): readonly [Flow['protocol'], number] => {
 	if (/^(tcp|udp)\//.test(key)) return [key.slice(0, 3) as 'tcp' | 'udp', Number(key.slice(4))];
 	if (isVxlan(key)) return ['udp', 4789];
@@ -72,7 +80,10 @@ export const portOf = memoized((key: string): readonly [Flow['protocol'], number
 	return key === 'gossip' ? ['udp', 7946] : ['tcp', 2377];
 });
 
-/** Sender and receiver. A tunnel has no replies: both ends send to port 4789. */
+/**
+ * Returns a packet's sender and receiver. VXLAN replies don't swap the ports, because both ends send to the tunnel
+ * port.
+ */
 export function endsOf({ flow: { client, server, key }, isReply }: Packet): [FlowEnd, FlowEnd] {
 	if (!isReply) return [client, server];
 	if (!isVxlan(key)) return [server, client];
@@ -83,9 +94,9 @@ export function endsOf({ flow: { client, server, key }, isReply }: Packet): [Flo
 }
 
 /**
- * Takes a packet through the firewalls of both machines.
- * @param isSent false: only asks, so that nothing is counted or captured
- * @returns what stops it
+ * Passes a packet through the firewalls of both machines.
+ * @param isSent false for a dry run, which doesn't affect counters or captures
+ * @returns the rule that blocks the packet, if any
  */
 export function filter(packet: Packet, isSent: boolean): Rule | undefined {
 	const { protocol, key, client, server } = packet.flow;
@@ -107,11 +118,11 @@ export function filter(packet: Packet, isSent: boolean): Rule | undefined {
 		ctorigdstport: server.port
 	};
 	const judge = ({ host }: FlowEnd, chain: string, own: Partial<Header>): Rule | undefined => {
-		// What stays among a machine's containers isn't filtered.
+		// Traffic between containers on the same machine isn't filtered.
 		if (isLocal && key.includes(':')) return undefined;
 		const pass = (more?: Partial<Header>): Rule | undefined =>
 			host.firewall.judge(chain, { ...header, ...own, ...more }, isSent ? (packet.bytes ?? 0) : undefined);
-		// Decrypted, a packet passes the firewall once more.
+		// An ESP packet passes through the firewall a second time, as unencrypted UDP.
 		return pass() ?? (protocol === 'esp' ? pass({ protocol: 'udp' }) : undefined);
 	};
 	const [source, target] = [from.inside, to.inside];

@@ -1,12 +1,15 @@
-// Paths as text. The page uses these without the file system and its limits.
+// String operations on paths. They are separate from files.ts, so that the page can use them without loading the
+// filesystem.
 import { memoized } from './memo.ts';
 
-/** '/a/../b' from '/c' and '../b': absolute, without '.', '..' (taken lexically, as `cd` does) and doubled slashes. */
+/**
+ * Resolves `path` against `directory`, and normalizes '.', '..' and repeated slashes without following symbolic links.
+ */
 export function absolutePath(directory: string, path: string): string {
 	return normalPath(path.startsWith('/') ? path : `${directory}/${path}`);
 }
 
-/** Absolute but otherwise as given: '..' and a trailing slash keep their meaning for the disk. */
+/** Resolves `path` against `directory` without normalizing it, so '..' and a trailing slash are preserved. */
 export function joinPath(directory: string, path: string): string {
 	return path.startsWith('/') ? path : directory === '/' ? `/${path}` : `${directory}/${path}`;
 }

@@ -6,8 +6,8 @@ import type { Scope } from './scope.ts';
 import type { Timer } from './sim.ts';
 
 /**
- * A process is a generator that may only yield system calls. The kernel (Proc) runs it until the next call, and goes
- * on when the call is answered; so a process can be stopped between any two calls, and nothing ever waits in real time.
+ * A simulated process: a generator that yields system calls. `Proc` resumes it when each call completes, so it can be
+ * interrupted at any call and never waits in real time.
  */
 export type Process<R = number> = Generator<Syscall, R, unknown>;
 
@@ -19,7 +19,7 @@ export type Syscall =
 	| { call: 'await'; part: Late }
 	| { call: 'nest'; process: Process<unknown> };
 
-/** Source: signal(7), on x86 and ARM. */
+/** Linux signal numbers on x86 and ARM. Source: signal(7). */
 // prettier-ignore
 export const SIGNAL_NUMBER = {
 	SIGHUP: 1, SIGINT: 2, SIGQUIT: 3, SIGILL: 4, SIGTRAP: 5, SIGABRT: 6, SIGBUS: 7, SIGFPE: 8,
@@ -29,12 +29,12 @@ export const SIGNAL_NUMBER = {
 } as const;
 export type SignalName = keyof typeof SIGNAL_NUMBER;
 
-/** Whether it ends a process that has no handler for it. The others are ignored, or stop it. */
+/** Returns true if the signal's default action terminates the process. */
 export function isFatal(signal: SignalName): boolean {
 	return !/^SIG(CHLD|CONT|URG|WINCH|STOP|TSTP|TTIN|TTOU)$/.test(signal);
 }
 
-/** Thrown into a process by `kill`. Uncaught, the process ends with 128 + number. */
+/** Thrown into a process by `kill`. If it isn't caught, the process exits with 128 plus the signal number. */
 export class Signal extends Error {
 	override name = 'Signal';
 	constructor(readonly signal: SignalName) {
@@ -42,15 +42,15 @@ export class Signal extends Error {
 	}
 }
 
-/** How many `pause` calls a process may make within one virtual millisecond before it has to let time pass. */
+/** After this many `pause` calls in one virtual millisecond, a process must sleep. */
 const PAUSES_PER_MS = 100;
-/** The same for steps (budget.ts). */
+/** After this many budget steps in one virtual millisecond, a process must sleep. */
 const STEPS_PER_MS = 20_000;
 
-/** How often a process that hangs looks whether it can go on. */
+/** The interval at which a stalled process checks whether it can continue. */
 const STALLED_LOOK_MS = 1_000;
 
-/** The call stack takes care of the others. */
+/** The system calls that `Proc` handles. `CallStack` handles 'nest'. */
 type Call = Exclude<Syscall, { call: 'nest' }>;
 
 const PAUSE: Syscall = { call: 'pause' };
@@ -61,53 +61,59 @@ export function* sleep(ms: number): Process<void> {
 }
 
 /**
- * Waits until somebody notifies the queue. Returns false when `timeoutMs` passed first. In the trace, what the process does
- * then has the notification as its cause, unless it's the answer to something that the process itself has asked for.
+ * Waits until the queue is notified. Returns false on timeout.
+ * @param isAnswer true if the process is waiting for the response to its own request. It then keeps its own trace
+ * cause, instead of inheriting the notifier's.
  */
 export function* park(on: WaitQueue, timeoutMs?: number, isAnswer = false): Process<boolean> {
 	return (yield parking(on, timeoutMs, isAnswer)) as boolean;
 }
 
-/** The bare system call of `park`. It saves a generator where every request waits. */
+/** Returns the system call that `park` yields. Hot code yields it directly, to avoid allocating a generator. */
 export function parking(on: WaitQueue, timeoutMs?: number, isAnswer = false): Syscall {
 	return { call: 'park', on, timeoutMs, isAnswer };
 }
 
-/** A place where a busy process can be interrupted. Every 100th in a millisecond costs one virtual millisecond. */
+/** Lets a busy process be interrupted. After `PAUSES_PER_MS` calls, the process sleeps for one virtual millisecond. */
 export function* pause(): Process<void> {
 	yield PAUSE;
 }
 
 let running: Proc | undefined;
 
-/** The process whose turn it is. */
+/** Returns the process that is currently executing, if any. */
 export const runningProc = (): Proc | undefined => running;
 
-/** Takes steps from the budget of the running process, if it has one. It only waits for them at its next `pause` or `work`. */
+/**
+ * Charges steps to the running process's budget, if it has one. Throttling only happens at the next `pause` or `work`.
+ */
 export function spend(steps: number): void {
 	running?.spend(steps);
 }
 
-/** Like `spend`, in a place where the process can wait. Unlike `pause`, it only lets time pass after a lot of work. */
+/** Like `spend`, but also pauses the process if it has spent its budget or done a lot of work in this millisecond. */
 export function* work(steps: number): Process<void> {
 	if (running?.spend(steps)) yield PAUSE;
 }
 
-/** The process that asks. */
+/** Returns the calling process. */
 export function* self(): Process<Proc> {
 	return (yield SELF) as Proc;
 }
 
-/** For recursion whose depth learners decide: like `yield* process`, but it takes no room on the host's stack. */
+/**
+ * Like `yield* process`, but without growing the JavaScript stack. Use it where user input controls the recursion
+ * depth.
+ */
 export function* nested<R>(process: Process<R>): Process<R> {
 	return (yield { call: 'nest', process }) as R;
 }
 
 type Waiter = (notified: boolean) => void;
 
-/** Processes that wait for the same thing. */
+/** A set of processes that are waiting for a notification, like a condition variable. */
 export class WaitQueue {
-	/** Few things have more than one, so the set is only made for those. */
+	/** The first waiter is stored separately, so that most queues never allocate a Set. */
 	private first: Waiter | undefined;
 	private others: Set<Waiter> | undefined;
 
@@ -121,19 +127,19 @@ export class WaitQueue {
 		if (others) for (const resume of others) resume(true);
 	}
 
-	/** @returns takes it away again */
+	/** Adds a waiter, and returns a function that removes it. */
 	add(resume: Waiter): () => void {
 		this.enter(resume);
 		return () => this.leave(resume);
 	}
 
-	/** @internal used by the kernel */
+	/** @internal Like `add`, but without allocating a closure. */
 	enter(resume: Waiter): void {
 		if (this.size === 0) this.first = resume;
 		else if (resume !== this.first) (this.others ??= new Set()).add(resume);
 	}
 
-	/** @internal */
+	/** @internal Removes a waiter. */
 	leave(resume: Waiter): void {
 		if (resume === this.first) this.first = undefined;
 		else this.others?.delete(resume);
@@ -142,11 +148,11 @@ export class WaitQueue {
 
 export interface SpawnOptions {
 	name: string;
-	/** Signals go to all processes of a group (a shell job). */
+	/** The process group (shell job) to join. Signals sent to a group reach all its members. */
 	group?: ProcGroup;
-	/** By default, a process that's started by another one of the same scope shares its budget. */
+	/** The CPU budget. Defaults to the spawning process's budget, if both are in the same scope. */
 	budget?: Budget;
-	/** Called with the exit code when the process is over, also when it was destroyed by the end of its scope. */
+	/** Called with the exit code when the process ends, even if it is destroyed along with its scope. */
 	onExit?: (code: number) => void;
 }
 
@@ -157,33 +163,36 @@ export class ProcGroup {
 	}
 }
 
-/** The kernel's side of a process. */
+/** Runs a process: resumes its generator, handles its system calls and delivers signals. */
 export class Proc {
 	readonly name: string;
-	/** Exit code, undefined while it runs. 128 + n when a signal ended it. */
+	/** The exit code, or undefined while the process is running. It is 128 + n if signal n ended the process. */
 	code: number | undefined;
-	/** What ended it, when a signal did. */
+	/** The signal that ended the process, if any. */
 	signal: SignalName | undefined;
 	readonly exited = new WaitQueue();
 	readonly group: ProcGroup | undefined;
-	/** Only people's own programs have one. A shell takes a new one for each line. */
+	/** The CPU budget, which only user programs have. A shell replaces it for each command line. */
 	budget: Budget | undefined;
-	/** Asked before a signal is thrown into it. With true, it has taken care of the signal without being interrupted. */
+	/**
+	 * Called before a signal is thrown into the process. Return true to handle the signal without interrupting the
+	 * process.
+	 */
 	intercept: ((signal: SignalName) => boolean) | undefined;
 	private readonly stack: CallStack;
 	private exitListeners: ((code: number) => void)[] = [];
-	/** Its next turn, or the time limit while it's parked. */
+	/** The timer that resumes the process, or its timeout while it is parked. */
 	private timer: Timer | undefined;
 	private parkedOn: WaitQueue | undefined;
-	/** While it's parked for an answer: the cause that it goes on with. */
+	/** The trace cause to restore on wake-up, if the process is waiting for a response. */
 	private ownCause: number | undefined;
-	/** What its system call returns in its next turn. */
+	/** The result of the pending system call, which is passed to the generator when it resumes. */
 	private answer: unknown;
 	private running = false;
 	private pending: Signal[] = [];
-	/** It got SIGKILL in its own turn. */
+	/** True if the process received SIGKILL while it was executing. */
 	private isKilled = false;
-	/** While it hangs in the kernel: whether it can go on, and how far it has got. */
+	/** Set while the process is blocked by `stall`. `result` holds its deferred system call or exit code. */
 	private stalled: { isOver: () => boolean; result?: IteratorResult<Call, number> } | undefined;
 	private pauseMs = -1;
 	private pauses = 0;
@@ -211,12 +220,12 @@ export class Proc {
 		return this.code !== undefined;
 	}
 
-	/** @internal called once by Scope.spawn */
+	/** @internal Schedules the first step. Called once by `Scope.spawn`. */
 	start(): void {
 		this.sleepFor(0, undefined);
 	}
 
-	/** @internal @returns whether it's time for a pause */
+	/** @internal Charges steps to the budget. Returns true if the process should pause. */
 	spend(steps: number): boolean {
 		if (this.pauseMs !== this.scope.kernel.now) {
 			this.pauseMs = this.scope.kernel.now;
@@ -229,7 +238,7 @@ export class Proc {
 		return this.steps >= STEPS_PER_MS || this.budget.isSpent;
 	}
 
-	/** @returns takes the listener away again */
+	/** Adds an exit listener, and returns a function that removes it. */
 	onExit(listener: (code: number) => void): () => void {
 		if (this.code !== undefined) listener(this.code);
 		else this.exitListeners.push(listener);
@@ -239,7 +248,7 @@ export class Proc {
 		};
 	}
 
-	/** Interrupts whatever it waits for; SIGKILL cannot be caught. */
+	/** Sends a signal to the process, interrupting any wait. SIGKILL can't be caught. */
 	kill(signal: SignalName): void {
 		if (this.isOver) return;
 		if (signal === 'SIGKILL') {
@@ -255,7 +264,7 @@ export class Proc {
 		}
 	}
 
-	/** Ends it as a signal does that it has no handler for. */
+	/** Ends the process as if it had received the signal without having a handler. */
 	terminate(signal: SignalName): void {
 		if (this.running) return this.kill(signal);
 		if (this.isOver) return;
@@ -264,12 +273,15 @@ export class Proc {
 		this.finish(code);
 	}
 
-	/** For code that can't wait itself: the process hangs at its next call, or before its end, until `isOver` or a signal. */
+	/**
+	 * Blocks the process at its next system call or exit, until `isOver` returns true or a signal arrives. This lets
+	 * synchronous code simulate a hang.
+	 */
 	stall(isOver: () => boolean): void {
 		this.stalled ??= { isOver };
 	}
 
-	/** The scope has ended: no more turns, `finally` blocks run but may not wait. */
+	/** Kills the process because its scope has ended. Its `finally` blocks run, but can't wait. */
 	destroy(): void {
 		if (this.isOver) return;
 		if (this.running) {
@@ -283,7 +295,7 @@ export class Proc {
 		this.signal = 'SIGKILL';
 		try {
 			this.stack.resume('return', code);
-			// A `finally` block that tries to wait is cut short.
+			// Return a second time, to abort a `finally` block that tried to wait.
 			this.stack.resume('return', code);
 		} catch (error) {
 			if (!(error instanceof Signal)) throw error;
@@ -301,7 +313,11 @@ export class Proc {
 		this.run(this.answer);
 	};
 
-	/** @param hasStoodStill it goes on where the world stood still, so a signal has to wait for its next call, as it always would */
+	/**
+	 * Runs the process until it waits or exits.
+	 * @param wasSuspended true when resuming after a lazy module has loaded. Pending signals then wait for the next
+	 * system call, so that loading doesn't affect the outcome.
+	 */
 	private run(value: unknown, hasStoodStill = false): void {
 		if (this.isOver) return;
 		this.running = true;
@@ -419,19 +435,19 @@ function describe(error: unknown): string {
 	return error instanceof Error ? `${error.name}: ${error.message}\n${error.stack ?? ''}` : String(error);
 }
 
-/** A process that does some work and hands over its result. */
+/** Returns a process that runs `work`, passes the result to the callback, and exits with 0. */
 export function* andThen<R>(work: () => Process<R>, take: (result: R) => void): Process {
 	take(yield* work());
 	return 0;
 }
 
-/** Waits for the end of a process. */
+/** Waits for a process to exit, and returns its exit code. */
 export function* waitFor(proc: Proc): Process<number> {
 	while (proc.code === undefined) yield parking(proc.exited);
 	return proc.code;
 }
 
-/** A value that comes later: the bridge from callbacks (timers, messages, commits) to processes. */
+/** The simulation's equivalent of a promise: a callback settles it, and processes wait for it. */
 export class Deferred<T> {
 	private readonly queue = new WaitQueue();
 	private outcome: { value: T } | { error: unknown } | undefined;
@@ -444,7 +460,7 @@ export class Deferred<T> {
 		this.settle({ value });
 	}
 
-	/** `wait` will throw this. */
+	/** Settles with an error, which `wait` throws. */
 	reject(error: unknown): void {
 		this.settle({ error });
 	}
@@ -455,7 +471,7 @@ export class Deferred<T> {
 		this.queue.notifyAll();
 	}
 
-	/** The value, once it is there. With a time limit: undefined when it did not come in time. */
+	/** Waits for the value. Returns undefined if the optional timeout expires first. */
 	wait(): Process<T>;
 	wait(timeoutMs: number): Process<T | undefined>;
 	*wait(timeoutMs?: number): Process<T | undefined> {

@@ -2,12 +2,12 @@ import type { Journey } from './journey.ts';
 import type { Scope } from './scope.ts';
 
 export class Item {
-	/** The one behind it in `Queue`'s line. */
+	/** The next item in the queue's list of immediately due items. */
 	next: Item | undefined;
 
 	constructor(
 		readonly at: number,
-		/** Comes after everything else of its millisecond. */
+		/** True if the item runs after all ordinary items of the same millisecond. */
 		readonly late: boolean,
 		readonly seq: number,
 		private run: (() => void) | undefined,
@@ -25,7 +25,7 @@ export class Item {
 	}
 
 	fire(): void {
-		// It may be cancelled between the moment when it's due and the thaw.
+		// Call `fire` again after the thaw instead of passing `run`, because the item may be cancelled in the meantime.
 		if (this.scope?.isFrozen) return this.scope.whenThawed(() => this.fire());
 		const { run } = this;
 		this.run = undefined;
@@ -33,10 +33,13 @@ export class Item {
 	}
 }
 
-/** A shorter queue isn't worth sweeping. */
+/** The minimum heap size at which cancelled items are swept out. */
 const SWEEP_MIN = 64;
 
-/** What's still to do, in order. Half of all items are due at once: those wait in a line, and only the others need the heap. */
+/**
+ * A priority queue of scheduled callbacks, ordered by time and then by insertion. About half of all items are due
+ * immediately, so those use a linked list instead of the heap.
+ */
 export class Queue {
 	private heap: Item[] = [];
 	private sweepAt = SWEEP_MIN;
@@ -54,7 +57,7 @@ export class Queue {
 		this.push(item);
 	}
 
-	/** The earliest item that isn't cancelled. */
+	/** Returns the earliest item that hasn't been cancelled. */
 	first(): Item | undefined {
 		for (;;) {
 			const { head, heap } = this;
@@ -64,7 +67,7 @@ export class Queue {
 		}
 	}
 
-	/** @param item what `first` has just returned */
+	/** Removes the earliest item. `item` must be the latest result of `first`. */
 	remove(item: Item): void {
 		if (item !== this.head) return this.pop();
 		this.head = item.next;
@@ -72,7 +75,7 @@ export class Queue {
 		if (!this.head) this.tail = undefined;
 	}
 
-	/** Most time limits are cancelled long before they're due. */
+	/** Drops cancelled items from the heap. Most timeouts are cancelled long before they are due. */
 	private sweep(): void {
 		const items = this.heap;
 		this.heap = [];

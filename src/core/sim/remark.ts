@@ -1,6 +1,6 @@
 /**
- * What only a daemon's log needs to know, and no event of the trace says. Remarks never leave the simulation, and they're only
- * put into words when somebody reads a journal (world/diagnostics). `where` is a machine.
+ * An event that is only needed for a daemon's log, and isn't part of the trace. It is formatted when the journal is
+ * read. `where` is the machine's name.
  */
 export type Remark =
 	| { what: 'stopping' | 'stopped' | 'gossip left'; where: string }
@@ -8,8 +8,11 @@ export type Remark =
 	| { what: 'no image'; where: string; why: string }
 	| { what: 'unsent'; where: string; peer: string; isRefused: boolean }
 	| { what: 'session'; where: string; nodeId: string; manager: string }
-	/** `why` is the kind of a NetError, 'heartbeat', or an error's own words. */
+	/** An agent's session failed. `why` is a NetError kind, 'heartbeat' or an error message. */
 	| { what: 'session failed'; where: string; why: string; backoffMs: number }
 	| { what: 'pull failed' | 'task failed'; task: { id: string; nodeId?: string; serviceId?: string }; why: string }
-	/** The other machines of its swarm, and those that probes wouldn't reach, or only over TCP. */
+	/**
+	 * A machine's gossip peers. `silent` lists the unreachable peers, and `tcpOnly` those that are only reachable over
+	 * TCP.
+	 */
 	| { what: 'gossip'; where: string; peers: readonly string[]; silent: string[]; tcpOnly: string[] };

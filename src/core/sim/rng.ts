@@ -1,23 +1,28 @@
-/** Dice with a seed. Every consumer forks its own stream by name, so a new consumer never shifts the others' dice. */
+/**
+ * A seeded random number generator. Each consumer forks its own named stream, so adding a consumer doesn't change the
+ * numbers that others get.
+ */
 export interface Rng {
 	/** The next 32 random bits as an unsigned integer. */
 	next(): number;
-	/** An integer in 0..n-1. */
+	/** Returns a random integer in [0, n). */
 	int(n: number): number;
-	/** A real number in [0, 1). */
+	/** Returns a random number in [0, 1). */
 	float(): number;
-	/** A real number in [low, high). */
+	/** Returns a random number in [low, high). */
 	between(low: number, high: number): number;
 	chance(probability: number): boolean;
-	/** A copy of the list in random order. */
+	/** Returns a shuffled copy of the list. */
 	shuffle<T>(items: readonly T[]): T[];
-	/** Lower-case hexadecimal digits. */
+	/** Returns a string of random lowercase hexadecimal digits. */
 	hex(digits: number): string;
-	/** A stream that depends on this stream's name and the given one only, not on what was drawn before. */
+	/**
+	 * Returns an independent generator. Its seed depends only on this generator's seed and `name`, not on earlier draws.
+	 */
 	fork(name: string): Rng;
 }
 
-/** Four 32-bit words from a text (a MurmurHash3-like mix), the state of an sfc32 generator. */
+/** Hashes a string into the four 32-bit state words of an sfc32 generator, using a mix similar to MurmurHash3. */
 function seedWords(text: string): [number, number, number, number] {
 	let a = 1779033703;
 	let b = 3144134277;
@@ -52,7 +57,7 @@ function rngNamed(name: string): Rng {
 		c = (c + t) | 0;
 		return t >>> 0;
 	};
-	// The first outputs still carry the shape of the seed words.
+	// Discard the first outputs, because they are correlated with the seed.
 	for (let i = 0; i < 12; i++) next();
 	const float = (): number => next() / 4294967296;
 	const int = (n: number): number => Math.floor(float() * n);

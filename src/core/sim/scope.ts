@@ -1,26 +1,29 @@
 import type { Sim, Timer } from './sim.ts';
 import { Proc, type Process, type SpawnOptions } from './process.ts';
 
-/** Looks after the processes of a container. */
+/** Enforces a container's memory limit, and handles its processes' uncaught errors. */
 export interface Supervisor {
-	/** The running process needs at least so many bytes. */
+	/** Reports that the running process needs at least this much memory. */
 	needs(proc: Proc, bytes: number): void;
-	/** The running process needs more than Swarmlab can hold. @returns whether it's killed for its container's limit instead */
+	/**
+	 * Called when a process exceeds Swarmlab's own memory limit. Returns true if it is killed for exceeding its
+	 * container's limit instead.
+	 */
 	outgrows(proc: Proc): boolean;
-	/** @returns whether this uncaught error is the end of one process only, instead of a bug */
+	/** Returns true if an uncaught error should just end the process, instead of being reported as a bug. */
 	forgives(error: unknown): boolean;
 }
 
 /**
- * Owns the timers and processes of one machine, one daemon or one term of leadership. Ending a scope is what a crash
- * is: nothing of it runs again. What should survive (disk) must be held elsewhere.
+ * Owns the timers and processes of a machine, a daemon or a leader's term. Ending the scope stops them all, like a
+ * crash. State that must survive, such as a disk, belongs outside the scope.
  */
 export class Scope {
-	/** Scopes below this one have the same. */
+	/** The supervisor of this scope's processes. Child scopes inherit it. */
 	supervisor: Supervisor | undefined;
-	/** @internal `sim` without a machine's own clock, which makes every access slower. */
+	/** @internal The root simulation. It is faster to access than `sim`, which may be a view with a clock offset. */
 	readonly kernel: Sim;
-	/** Oldest first. Those that end are mostly the youngest. */
+	/** The running processes, oldest first. An array is efficient, because the newest process usually exits first. */
 	private readonly procs: Proc[] = [];
 	private readonly children = new Set<Scope>();
 	private readonly endings: (() => void)[] = [];
@@ -40,7 +43,10 @@ export class Scope {
 		return this.ended;
 	}
 
-	/** A scope that ends with this one, or before. @param sim for a machine that has a clock of its own */
+	/**
+	 * Creates a child scope, which ends when this scope ends.
+	 * @param sim a view from `withClock`, if the child has its own clock
+	 */
 	child(name: string, sim = this.sim): Scope {
 		const scope = new Scope(sim, `${this.name}/${name}`, this);
 		scope.supervisor = this.supervisor;
@@ -58,7 +64,7 @@ export class Scope {
 		let cancelled = false;
 		const turn = (): void => {
 			if (cancelled) return;
-			// A periodic timer has no cause: it would chain every heartbeat to the first one.
+			// Clear the trace cause, so that periodic events such as heartbeats don't form an endless causal chain.
 			this.sim.trace.cause = 0;
 			current = this.after(ms, turn);
 			run();
@@ -73,7 +79,7 @@ export class Scope {
 		};
 	}
 
-	/** Starts a process; its first step runs in a later turn of the queue at the same virtual time. */
+	/** Starts a process. Its first step is queued for the current virtual time, and doesn't run synchronously. */
 	spawn(body: Process<number>, options: SpawnOptions): Proc {
 		const proc = new Proc(this, body, options);
 		if (this.ended) {
@@ -85,20 +91,23 @@ export class Scope {
 		return proc;
 	}
 
-	/** @internal The process is over. */
+	/** @internal Removes a process that has exited. */
 	forget(proc: Proc): void {
 		const { procs } = this;
 		if (procs[procs.length - 1] === proc) procs.pop();
 		else if (!this.ended) procs.splice(procs.lastIndexOf(proc), 1);
 	}
 
-	/** Runs `ending` when the scope ends (also when it has ended already). */
+	/** Runs the callback when the scope ends, or immediately if it has already ended. */
 	onEnd(ending: () => void): void {
 		if (this.ended) ending();
 		else this.endings.push(ending);
 	}
 
-	/** Stops everything at once, without telling anybody: a crash. */
+	/**
+	 * Stops all timers, processes and child scopes immediately, like a crash. Then runs the `onEnd` callbacks in reverse
+	 * order.
+	 */
 	end(): void {
 		if (this.ended) return;
 		this.ended = true;
@@ -109,7 +118,7 @@ export class Scope {
 		for (const ending of this.endings.splice(0).reverse()) ending();
 	}
 
-	/** A paused machine: timers and processes that come due are held until `thaw`. */
+	/** Pauses the scope. Timers and processes that become due are deferred until `thaw`. */
 	freeze(): void {
 		this.frozen = true;
 	}
@@ -125,7 +134,10 @@ export class Scope {
 		return false;
 	}
 
-	/** Runs now, or when this scope and all around it are thawed; never after the end. */
+	/**
+	 * Runs the callback now, or defers it while this scope or an ancestor is frozen. The callback is dropped if the scope
+	 * ends.
+	 */
 	whenThawed(run: () => void): void {
 		if (this.ended) return;
 		for (let scope: Scope | undefined = this; scope; scope = scope.parent) {

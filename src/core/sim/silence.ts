@@ -1,34 +1,34 @@
-/** Why one machine heard nothing from another for a while. */
+/** A period in which one machine couldn't reach another. */
 export interface Silence {
-	/** The event that caused it; 0 if nothing ever kept them apart. */
+	/** The trace event that caused the outage, or 0 if there was no outage. */
 	by: number;
-	/** The event that ended it; 0 while it lasts. */
+	/** The trace event that ended the outage, or 0 if it is ongoing. */
 	endedBy: number;
 }
 
 export const NO_SILENCE: Silence = { by: 0, endedBy: 0 };
 
-/** What's wrong on the way from one machine to another: 0 nothing, 1 nothing gets through. */
+/** Rates the link from one machine to another, from 0 (healthy) to 1 (unusable). */
 type Trouble = (from: string, to: string) => number;
 
-/** With less trouble, machines still hear each other in time. */
+/** The minimum severity that counts as an outage. Below it, messages still arrive in time. */
 const SILENCING = 0.1;
 const STATES_KEPT = 100;
 
-/** How the network was after each change, for the trace: who could hear whom, and because of which event they couldn't. */
+/** Records the network's state after each change, so that the trace can name the event that caused an outage. */
 export class NetworkHistory {
 	private readonly states: { by: number; trouble: Trouble }[] = [];
 
-	/** Event `by` has changed the network. */
+	/** Records the network's state after the trace event `by`. */
 	note(by: number, trouble: Trouble): void {
 		this.states.push({ by, trouble });
 		if (this.states.length > STATES_KEPT) this.states.shift();
 	}
 
-	/** The trouble that lasts, else the one that ended last. */
+	/** Returns the ongoing or most recent outage between two machines. */
 	between(speaker: string, listener: string): Silence {
 		const { states } = this;
-		// Who can't be asked can't answer either.
+		// Use the worse of the two directions, because a lost request also means a missing response.
 		const at = (i: number): number => {
 			const trouble = states[i]?.trouble;
 			return trouble ? Math.max(trouble(speaker, listener), trouble(listener, speaker)) : 0;

@@ -8,41 +8,44 @@ import { createRng, type Rng } from './rng.ts';
 import { Scope } from './scope.ts';
 import { Trace } from './trace.ts';
 
-/** One thing to do at a virtual moment. */
+/** A handle for a callback that is scheduled at a virtual time. */
 export interface Timer {
 	readonly at: number;
 	cancel(): void;
 }
 
 /**
- * The one clock and the one queue. Time is virtual, in integer milliseconds from the start of the world, and stands
- * still unless somebody calls `step` or `runUntil`. Ties are broken by order of insertion, so a run is a function of
- * its seed and inputs alone.
+ * The simulation's clock and event queue. Time is virtual, counted in whole milliseconds from the start, and only
+ * advances in `step` and `runUntil`. Simultaneous events run in insertion order, so a run depends only on its seed and
+ * inputs.
  */
 export class Sim {
 	now = 0;
 	readonly rng: Rng;
 	readonly trace: Trace;
-	/** The outermost owner of timers and processes. */
+	/** The root scope, from which all other scopes descend. */
 	readonly root: Scope;
-	/** What all containers can take on top of their own budgets. */
+	/** The shared CPU budget that containers use once their own budgets are empty. */
 	readonly budget: Budget;
 	readonly notes = new Notes();
 	observer: Observer | undefined;
-	/** Whoever drives this world loads the parts that it comes to wait for. Otherwise, a missing part is our mistake. */
+	/** True if the caller can load lazy modules on demand. If false, a missing module is a bug. */
 	canWait = false;
-	/** Queue items run so far. */
+	/** The number of queue items that have run so far. */
 	steps = 0;
 	private readonly queue = new Queue();
 	private inserted = 0;
-	/** The last time stamp: thousands of tasks may ask for the same one. */
+	/** Caches the last formatted timestamp, because thousands of tasks may need it in the same millisecond. */
 	private stamp = { wallMs: NaN, text: '' };
-	/** The rest of a step that has stopped for a part. Nothing else happens before it. */
+	/**
+	 * Set while the simulation is waiting for a lazy module. `rest` resumes the interrupted step before anything else
+	 * runs.
+	 */
 	private standing: { part: Late; rest: Item } | undefined;
 
 	constructor(
 		readonly seed: number | string,
-		/** Milliseconds since 1970 (UTC) at virtual time 0; what `date` and time stamps are made from. */
+		/** The wall-clock time at virtual time 0, in Unix milliseconds. */
 		readonly epochMs: number
 	) {
 		this.rng = createRng(seed);
@@ -56,7 +59,7 @@ export class Sim {
 		return this.epochMs + this.now;
 	}
 
-	/** As Docker's API prints times. */
+	/** Returns the current wall-clock time in the RFC 3339 format of Docker's API. */
 	timestamp(): string {
 		if (this.stamp.wallMs !== this.wallMs) this.stamp = { wallMs: this.wallMs, text: rfc3339Nano(this.wallMs) };
 		return this.stamp.text;
@@ -67,8 +70,8 @@ export class Sim {
 	}
 
 	/**
-	 * Like `at`, but after everything else that happens in that millisecond: where inputs from outside come in. So a
-	 * replay, which knows them beforehand, and a live run, which does not, do the same in the same order.
+	 * Like `at`, but runs after all other events of that millisecond. External inputs use this, so that they are ordered
+	 * the same way in a live run and in a replay.
 	 */
 	atEnd(time: number, run: () => void): Timer {
 		return this.insert(time, true, run);
@@ -82,29 +85,34 @@ export class Sim {
 		return item;
 	}
 
-	/** @param scope the timer waits while this is frozen, and ends with it */
+	/**
+	 * Schedules a callback after `ms` virtual milliseconds.
+	 * @param scope the timer's owner. Freezing it defers the timer, and ending it cancels the timer.
+	 */
 	after(ms: number, run: () => void, scope?: Scope): Timer {
 		return this.insert(this.now + Math.max(0, ms), false, run, scope);
 	}
 
-	/** The part that the world is standing still for, until it's there. */
+	/** The lazy module that the simulation is waiting for, if any. */
 	get awaited(): Late | undefined {
 		return this.standing?.part.isThere ? undefined : this.standing?.part;
 	}
 
-	/** @internal Stops everything in the middle of a step; `goOn` is the rest of it. */
+	/**
+	 * @internal Suspends the simulation in the middle of a step. `resume` finishes the step once the module is loaded.
+	 */
 	standStill(part: Late, goOn: () => void): void {
 		invariant(this.canWait, 'a part that nobody has loaded; import World from common/eager-world.ts', part.name);
 		this.standing = { part, rest: new Item(this.now, false, 0, goOn, undefined, this.trace.cause, this.trace.journey) };
 	}
 
-	/** Time of the next thing to do, or undefined when the queue is empty or the world stands still. */
+	/** Returns the time of the next event, or undefined if the queue is empty or a lazy module is still loading. */
 	nextAt(): number | undefined {
 		if (this.standing) return this.awaited ? undefined : this.now;
 		return this.queue.first()?.at;
 	}
 
-	/** Does the next thing. Returns false when there is none. */
+	/** Runs the next event. Returns false if no event can run. */
 	step(): boolean {
 		return this.stepUpTo(Infinity);
 	}
@@ -136,9 +144,9 @@ export class Sim {
 	}
 
 	/**
-	 * Does everything up to and including `time`, then sets the clock to it.
-	 * @param enough asked after every 64 steps; true stops early (the clock then stands at the last step).
-	 * @returns true when `time` was reached.
+	 * Runs all events up to and including `time`, and then advances the clock to it.
+	 * @param shouldStop checked every 64 steps. Return true to stop early.
+	 * @returns true if `time` was reached
 	 */
 	runUntil(time: number, enough?: () => boolean): boolean {
 		let counter = 0;
@@ -149,7 +157,7 @@ export class Sim {
 	}
 }
 
-/** Go's time.RFC3339Nano in UTC: no zeros at the end of the fraction ('2026-11-20T22:14:39.12Z'). */
+/** Formats a time in UTC like Go's time.RFC3339Nano, which omits trailing zeros: '2026-11-20T22:14:39.12Z'. */
 export function rfc3339Nano(ms: number): string {
 	return new Date(ms).toISOString().replace(/\.?0*Z$/, 'Z');
 }

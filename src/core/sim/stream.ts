@@ -3,32 +3,32 @@ import { joinBytes } from './utf8.ts';
 import { parking, Signal, WaitQueue, work, type Process } from './process.ts';
 
 /**
- * Text streams. A chunk is a JavaScript string; a byte that is no valid UTF-8 travels as U+DC80…U+DCFF
- * ("surrogate escape"), so binary data survives and `wc -c` can count bytes (see text.ts).
+ * The read end of a stream. Chunks are strings, in which bytes that aren't valid UTF-8 are escaped as U+DC80 to U+DCFF.
+ * This preserves binary data (see utf8.ts).
  */
 export interface ReadEnd {
-	/** The next chunk, at least one character; undefined at the end. */
+	/** Waits for the next non-empty chunk. Returns undefined at the end of the stream. */
 	read(): Process<string | undefined>;
-	/** What is there now without waiting; '' for nothing yet, undefined at the end. */
+	/** Reads without waiting. Returns '' if no data is available yet, or undefined at the end of the stream. */
 	poll(): string | undefined;
-	/** The reader goes away: writers get SIGPIPE. */
+	/** Closes the read end. Further writes raise SIGPIPE. */
 	close(): void;
 }
 
 export interface WriteEnd {
-	/** Waits while the reader is behind; throws Signal('SIGPIPE') when there is no reader any more. */
+	/** Writes text, waiting while the buffer is full. Raises SIGPIPE if the read end is closed. */
 	write(text: string): Process<void>;
-	/** No more will come. */
+	/** Closes the write end, which signals the end of the stream to the reader. */
 	close(): void;
 }
 
-/** As many characters as a Linux pipe holds bytes. */
+/** The default buffer size in characters, matching the 64 KiB of a Linux pipe. */
 const CAPACITY = 65536;
 
-/** What it costs to pass text on (budget.ts). */
+/** The number of characters that a process can write for one step of its CPU budget. */
 export const CHARACTERS_PER_STEP = 128;
 
-/** One writer's end, one reader's end, a buffer with back-pressure. */
+/** A buffered pipe with back-pressure. */
 export class Pipe {
 	private buffer = '';
 	private hasWriter = true;
@@ -60,7 +60,7 @@ export class Pipe {
 		}
 	};
 
-	/** For code that is no process: puts text in whatever the fill, false when nobody reads any more. */
+	/** Writes without waiting, even if the buffer is full. Returns false if the read end is closed. */
 	push(text: string): boolean {
 		if (!this.hasReader) return false;
 		this.buffer += text;
@@ -97,7 +97,7 @@ export class Pipe {
 	}
 }
 
-/** Reads to the end. @throws LimitError */
+/** Reads the rest of a stream into a string. @throws LimitError */
 export function* readAll(from: ReadEnd): Process<string> {
 	let text = '';
 	for (;;) {
@@ -108,8 +108,8 @@ export function* readAll(from: ReadEnd): Process<string> {
 }
 
 /**
- * Reads on until there's a newline or the end. Whoever looks for lines in small pieces would search the beginning of a long one
- * again and again. `read` throws LimitError.
+ * Wraps a stream so that each read continues until it has a newline or the stream ends. This saves line-based programs
+ * from rescanning a long line for every chunk. `read` can throw LimitError.
  */
 export function inLines(from: Pick<ReadEnd, 'read'>): Pick<ReadEnd, 'read'> {
 	let isOver = false;

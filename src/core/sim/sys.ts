@@ -6,154 +6,158 @@ import type { Rng } from './rng.ts';
 import type { Sim } from './sim.ts';
 import type { ReadEnd, WriteEnd } from './stream.ts';
 
-/** The terminal a process is attached to, as far as programs may use it. */
+/** The interface through which a program controls its terminal. */
 export interface TerminalControl {
 	readonly columns: number;
 	readonly rows: number;
-	/** The keyboard, also for a program whose input is a pipe. */
+	/** Reads keyboard input, even if the program's stdin is a pipe. */
 	readonly reader?: ReadEnd;
-	/** Raw: no line editing, no echo, ^C is a character. Restores with the returned function. */
+	/**
+	 * Enables raw mode, which turns off line editing, echo and Ctrl-C handling. Returns a function that restores the
+	 * previous mode.
+	 */
 	setRaw(): () => void;
-	/** Stops echoing what is typed (a password). Restores with the returned function. */
+	/** Turns off echo, for password prompts. Returns a function that restores it. */
 	setNoEcho(): () => void;
 }
 
-/** A network interface with its address. */
 export interface NetworkInterface {
 	index: number;
 	name: string;
 	address: string;
 	prefix: number;
-	/** '10.0.1.0/24' */
+	/** The subnet in CIDR notation, such as '10.0.1.0/24'. */
 	subnet: string;
 	broadcast: string;
 	mac: string;
 	mtu: number;
-	/** '' where it is not the way out. */
+	/** The default gateway, or '' if the default route doesn't use this interface. */
 	gateway: string;
-	/** One end of a virtual cable, as containers have, unless it's given. */
+	/** The type of interface. Omitted for a container's veth interface. */
 	kind?: 'card' | 'bridge';
-	/** A bridge that nothing is connected to. */
+	/** True for a bridge that has no containers attached. */
 	isDown?: boolean;
 }
 
-/** An open port. */
+/** A listening socket. */
 export interface Socket {
 	protocol: 'tcp' | 'udp';
 	family: 4 | 6 | 'both';
-	/** Unless it's open on all of them. */
+	/** The bound address, or undefined for all addresses. */
 	address?: string | undefined;
 	port: number;
 	owner?: { name: string; pid: number; fd: number };
 }
 
-/** In bytes. */
+/** The total and used size of memory or a disk, in bytes. */
 export interface Usage {
 	size: number;
 	used: number;
 }
 
-/** A row of `ps`. What's left out is as for a small daemon that started with the machine. */
+/** A process as listed by `ps`. Omitted fields default to values for a small daemon that started at boot. */
 export interface KernelProcess {
 	pid: number;
 	command: string;
 	parent?: number;
 	uid?: number;
-	/** The kernel's name for it: 15 characters at most. */
+	/** The kernel's name for the process (comm), at most 15 characters. */
 	name?: string;
 	terminal?: string;
 	state?: string;
-	/** By the machine's clock. */
+	/** The start time, according to the machine's clock. */
 	startedMs?: number;
-	/** Kilobytes: resident, and virtual. */
+	/** The resident (`rss`) and virtual (`vsz`) memory size, in kilobytes. */
 	rss?: number;
 	vsz?: number;
-	/** @returns false if what the signal does isn't simulated */
+	/** Sends a signal to the process. Returns false if the signal's effect isn't simulated. */
 	signal?: (signal: SignalName) => unknown;
 }
 
-/** What a program can ask the kernel. A container has a network of its own, and the machine's memory and disk. */
+/** The kernel services available to programs. A container sees its own network, but the machine's memory and disk. */
 export interface Kernel {
 	readonly cpus: number;
-	/** Besides loopback. */
+	/** Returns the network interfaces, excluding loopback. */
 	interfaces(): Process<NetworkInterface[]>;
 	sockets(): Process<Socket[]>;
-	/** Until the next boot. Containers aren't allowed to. */
+	/** Sets an interface's MTU until the next boot. Not available in containers. */
 	setMtu?(card: string, mtu: number): void;
-	/** Without those that shells have started (shell/processes.ts). */
+	/** Returns the system's processes. Processes started by a shell are tracked separately. */
 	processes(): Process<KernelProcess[]>;
 	upMs(): number;
 	memory(): Usage;
 	disk(): Process<Usage>;
-	/** Opens a TCP port. @returns how to close it, or why it can't be opened */
+	/** Listens on a TCP port. Returns a function that closes the port, or an error message. */
 	listen(port: number, program: string, serve: (connection: Connection) => Process<number>): (() => void) | string;
 	listenUdp(port: number, program: string, hear: (packet: Datagram, from: string) => void): (() => void) | string;
 }
 
-/** Who a process runs as. */
+/** The user that a process runs as. */
 export interface User {
 	uid: number;
 	gid: number;
-	/** Besides `gid`. */
+	/** Supplementary group IDs. */
 	groups?: readonly number[];
-	/** Missing where the machine only knows the number. */
+	/** The user name, or undefined if the user ID has no name. */
 	name?: string;
 	group?: string;
 	home: string;
 }
 
-/** A process of a container, for `ps`. */
+/** A container's process, as listed by `ps`. */
 export interface ListedProcess {
 	pid: number;
 	user: User;
 	command: string;
 }
 
-/** What a machine offers to every program on it. */
+/** The interface through which programs access their machine or container. */
 export interface MachineFace {
-	/** Identifies it on the network and in the trace, and never changes. Programs print `hostnameOf` instead. */
+	/**
+	 * The machine's permanent name on the network and in the trace. To display the current hostname, use `hostnameOf`.
+	 */
 	readonly hostname: string;
-	/** The name in a machine's kernel. Only machines can be renamed. */
+	/** The kernel's current hostname. Undefined in containers, which can't change their hostname. */
 	readonly currentHostname?: string | undefined;
 	rename?(name: string): void;
 	readonly address: string;
 	readonly sim: Sim;
 	readonly net: Net;
 	readonly files: Files;
-	/** Dice of this machine's programs. */
+	/** The random number generator for this machine's programs. */
 	readonly rng: Rng;
-	/** Finds a program by name, as PATH does. */
+	/** Looks up a program by name on the PATH. */
 	program(name: string): Program | undefined;
 	/** All program names on PATH, sorted. */
 	programNames(): string[];
 	readonly kernel?: Kernel | undefined;
-	/** Sets the clock. Containers aren't allowed to. */
+	/** Sets the wall clock. Not available in containers. */
 	setTime?(wallMs: number): void;
-	/** Told of each command that has ended, in case there's something to say about it. */
+	/** Called after each command exits, so that Swarmlab can show the learner a hint about it. */
 	advise?(words: readonly string[], code: number): void;
-	/** Tells the observer (observer.ts) that a program starts here. */
+	/** Notifies the simulation's `Observer` that a program is starting. */
 	started?(argv: readonly string[], cwd: string): ProgramEnded | undefined;
-	/** In a container: who its programs run as, unless it's root. */
+	/** The user that a container's programs run as. Defaults to root. */
 	readonly user?: User;
-	/** In a container: its processes, and its interfaces besides loopback. */
+	/** Lists a container's processes. Not available on machines. */
 	processes?(): ListedProcess[];
 	interfaces?(): NetworkInterface[];
-	/** In a container: its shell and its tools are busybox's. */
+	/** True if this is a container whose shell and tools come from BusyBox. */
 	readonly hasBusybox?: boolean;
-	/** In a container: signals its first process, which the kernel spares what it has no handler for. */
+	/** Sends a signal to a container's PID 1. As in Linux, PID 1 ignores signals for which it has no handler. */
 	signalFirst?(signal: SignalName): void;
-	/** In a container: whether this is its first process. */
+	/** Returns true if `proc` is the container's PID 1. */
 	isFirst?(proc: Proc): boolean;
-	/** In a container: `proc` has become another program (exec(2)), which has no handlers yet. */
+	/** Called when a container's process runs exec(2), which resets its signal handlers. */
 	replaced?(proc: Proc, argv: readonly string[]): void;
-	/** In a container: `proc` has a handler for a signal now, or none any more. */
+	/** Called when a container's process installs or removes a signal handler. */
 	handles?(proc: Proc, signal: SignalName, isHandled: boolean): void;
 }
 
 /** The name that gethostname(2) returns. */
 export const hostnameOf = (machine: MachineFace): string => machine.currentHostname ?? machine.hostname;
 
-/** One running program's world: file descriptors, environment, directory. */
+/** The context of a running program: its arguments, environment, working directory and file descriptors. */
 export interface Sys {
 	readonly machine: MachineFace;
 	/** argv[0] is the program's name. */
@@ -163,18 +167,26 @@ export interface Sys {
 	readonly stdin: ReadEnd;
 	readonly stdout: WriteEnd;
 	readonly stderr: WriteEnd;
-	/** Set when the file descriptor is a terminal. */
+	/** Returns the terminal that the file descriptor refers to, or undefined if it isn't a terminal. */
 	terminal(fd: 0 | 1 | 2): TerminalControl | undefined;
-	/** One of its other descriptors, such as that of `<(…)`. */
+	/** Returns the streams of an additional file descriptor, such as one created by `<(…)`. */
 	descriptor?(fd: number): { reader: ReadEnd | undefined; writer: WriteEnd | undefined } | undefined;
-	/** Runs another program with these descriptors (`watch`, `xargs`); given text is a command line for the shell. */
+	/**
+	 * Runs a shell command line as a child process with the given streams. Used by programs such as `watch` and `xargs`.
+	 */
 	spawn(commandLine: string, io: { stdin?: ReadEnd; stdout?: WriteEnd; stderr?: WriteEnd }, group?: ProcGroup): Proc;
 }
 
 export interface Program {
 	readonly name: string;
-	/** Ends with the exit code. Throws only Signal; every other exception is our own fault. */
+	/**
+	 * Runs the program and returns its exit code. It may throw a Signal, but must report ordinary failures through the
+	 * exit code.
+	 */
 	run(sys: Sys): Process<number>;
-	/** Completions for the word under the cursor; `words` are those before it (words[0] is the program). */
+	/**
+	 * Returns completions for `word`, the word at the cursor. `words` are the preceding words, starting with the
+	 * program's name.
+	 */
 	complete?(machine: MachineFace, words: readonly string[], word: string): Process<string[]>;
 }

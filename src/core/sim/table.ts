@@ -1,4 +1,4 @@
-/** What a table has for a word that somebody typed or sent. What every object inherits ('toString') is in none. */
+/** Looks up an untrusted key in a table, ignoring inherited properties such as 'toString'. */
 export function entryOf<T>(table: Readonly<Record<string, T>>, word: string): T | undefined {
 	return Object.hasOwn(table, word) ? table[word] : undefined;
 }

@@ -1,6 +1,6 @@
 import { Files } from './files.ts';
 
-/** Options that mount(8) turns into flags, for any kind of filesystem, with the bits of mount(2). */
+/** Maps the filesystem-independent options of mount(8) to their mount(2) flag bits. */
 // prettier-ignore
 export const MOUNT_FLAGS: ReadonlyMap<string, number> = new Map(Object.entries({
 	defaults: 0, rw: 0, ro: 0x1, suid: 0, nosuid: 0x2, dev: 0, nodev: 0x4, exec: 0, noexec: 0x8, async: 0, sync: 0x10,
@@ -8,7 +8,10 @@ export const MOUNT_FLAGS: ReadonlyMap<string, number> = new Map(Object.entries({
 	norelatime: 0, relatime: 0x200000, strictatime: 0x1000000
 }));
 
-/** @param options as for mount(8): 'size=1m,uid=1000'. @returns undefined if one of them is wrong. Source: tmpfs(5). */
+/**
+ * Creates a tmpfs from mount options such as 'size=1m,uid=1000'. Returns undefined if an option is invalid. Source:
+ * tmpfs(5).
+ */
 export function createTmpfs(clock: { readonly wallMs: number }, options: string): Files | undefined {
 	const files = new Files(clock).unshare({ device: 'tmpfs', type: 'tmpfs' });
 	const { root } = files.filesystem;
