@@ -83,13 +83,13 @@ const TOP = {
 	core: [],
 	languages: ['core'],
 	common: ['core', 'languages'],
-	classfolder: ['core', 'languages', 'common'],
+	classroom: ['core', 'languages', 'common'],
 	post: ['core', 'languages'],
-	app: ['core', 'languages', 'common', 'classfolder', 'post'],
+	app: ['core', 'languages', 'common', 'classroom', 'post'],
 	clone: [],
 	site: ['core', 'languages', 'common', 'app', 'clone'],
 	build: ['core', 'languages', 'app', 'site', 'clone'],
-	cli: ['core', 'languages', 'common', 'classfolder', 'post', 'site', 'clone']
+	cli: ['core', 'languages', 'common', 'classroom', 'post', 'site', 'clone']
 };
 const topRules = Object.entries(TOP).map(([folder, allowed]) => ({
 	name: `${folder} imports only ${['itself', ...allowed].join(', ')}`,
