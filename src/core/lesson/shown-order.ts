@@ -1,11 +1,15 @@
 import { createRng } from '../sim/rng.ts';
 
-/** A list has the indexes of the choices from one end of a scale to the other. Without an order, they're shuffled. */
+/**
+ * How a question's choices are ordered: as written, or by a list of indexes that form a scale. By default, choices are
+ * shuffled.
+ */
 export type ChoiceOrder = 'fixed' | number[];
 
 /**
- * The indexes of a question's choices from top to bottom. A scale runs either way, so that neither end is a good guess.
- * @param key names the question in its lesson, in all languages
+ * Returns the indexes of a question's choices in display order. Scales are randomly reversed, so that position doesn't
+ * hint at the answer.
+ * @param key identifies the question within its lesson, independently of the language
  */
 export function shownOrder(
 	{ choices, order }: { choices: readonly unknown[]; order?: ChoiceOrder | undefined },

@@ -3,14 +3,14 @@ import { languageOf, shortPath } from './files/file-names.ts';
 import { LATEST_FORMAT } from './format.ts';
 import { lineOf, type Action } from './lesson-types.ts';
 
-/** What a step does, and the author's text or sample output in between. */
+/** An item in a generated step: an action, prose or sample output. */
 export type SkeletonPart = Action | { type: 'markdown'; text: string } | { type: 'output'; text: string };
 
 export interface SkeletonStep {
 	id: string;
 	title: string;
 	prose: string;
-	/** In the order they happened. */
+	/** The step's content, in chronological order. */
 	actions: readonly SkeletonPart[];
 	checks?: { goal: string; that: string; absent?: string; notThere?: string; notYet: string }[];
 }
@@ -21,13 +21,13 @@ export interface SkeletonHead {
 	source: string;
 	minutes: number;
 	era: string;
-	/** YAML in a single line. */
+	/** The `cluster` setting, as a single line of YAML. */
 	cluster: string;
 	/** The text above the first step. */
 	intro?: string;
 }
 
-/** The Markdown of a new lesson: front matter, steps with their commands, and checks. */
+/** Generates the Markdown of a new lesson: its front matter, steps, commands and goals. */
 export function skeleton({ steps, ...head }: SkeletonHead & { steps: readonly SkeletonStep[] }): string {
 	const lines = [
 		'---',
@@ -51,7 +51,7 @@ function stepParts({ id, title, prose, actions: all, checks = [] }: SkeletonStep
 	for (const action of actions) if (action.type === 'fault') parts.push(fence('fault', [action.text]));
 	let commands: string[] = [];
 	for (const action of [...shown, undefined]) {
-		// In a `console` fence, output that looks like a prompt would be a command.
+		// Keep output that looks like a prompt out of the `console` fence, where it would be parsed as a command.
 		const isOutput = action?.type === 'output' && commands.length > 0 && !/^(root@|\S+[$<] )/m.test(action.text);
 		if (action?.type === 'command') commands.push(...linesOf(action));
 		else if (isOutput) commands.push(...action.text.split('\n'));
@@ -75,7 +75,7 @@ function stepParts({ id, title, prose, actions: all, checks = [] }: SkeletonStep
 			])
 		);
 	}
-	// The commands shown are the solution, unless there are faults or waits between them.
+	// Add an explicit solution only if the step has faults or waits. Otherwise, the shown commands are the solution.
 	if (checks.length > 0 && shown.length !== all.length) parts.push(fence('solution', actions.flatMap(linesOf)));
 	return parts;
 }
@@ -90,7 +90,7 @@ function changeFence({ machine, path, lines, isNew }: FileChange): string {
 
 export function linesOf(action: Action): string[] {
 	const typed = action.type === 'command' ? action.typed?.map((line) => `${action.node}< ${line}`) : undefined;
-	// The parser takes the first `> ` of a line for bash's second prompt.
+	// Double a leading `> `, because the parser strips the first as bash's continuation prompt.
 	return [...lineOf(action).replaceAll('\n> ', '\n> > ').split('\n'), ...(typed ?? [])];
 }
 
@@ -99,12 +99,12 @@ export function fence(name: string, lines: readonly string[]): string {
 	return [ticks + name, ...lines, ticks].join('\n');
 }
 
-/** Without quotes, where YAML needs none. */
+/** Formats text as a YAML scalar, quoting it only if necessary. */
 export function scalar(text: string): string {
 	return /^(?!(?:true|false|null)$)\p{L}(?:[^:#\p{Cc}]|:\/)*$/iu.test(text) ? text : quoted(text);
 }
 
-/** Text as a YAML string that is always safe. */
+/** Formats text as a double-quoted YAML string. */
 function quoted(text: string): string {
 	return JSON.stringify(text);
 }

@@ -10,105 +10,106 @@ import type { ProgramFacts } from './programs.ts';
 import { visitorFacts, type VisitorFacts } from './visitor-facts.ts';
 
 /**
- * What checks can see. Everything here could also be read through Docker's API, apart from files and the learner's own commands and
- * requests, so the same checks could run on a real swarm. The keys of maps are names that learners know.
- * docs/lessons/fields.md is generated from the comments on the fields.
+ * The cluster state that goal expressions can read. Apart from files and the learner's own activity, it's all available
+ * from Docker's API, so goals also work on a real swarm.
+ *
+ * docs/lessons/fields.md is generated from the comments on these fields.
  */
 export interface Snapshot {
-	/** Virtual seconds from the start to the last thing that has happened. */
+	/** The time of the most recent event, in virtual seconds. */
 	time: number;
-	/** Virtual seconds since the start. It also moves while nothing happens. */
+	/** The current time, in virtual seconds. Unlike `time`, it advances between events. */
 	clock: number;
-	/** All machines by name, in the swarm or not. */
+	/** All machines by name, whether or not they're in the swarm. */
 	machines: Record<
 		string,
 		{
-			/** It's on, and its Docker is running. */
+			/** True if the machine is on and Docker is running. A machine without Docker only has to be on. */
 			up: boolean;
-			/** It has a Docker engine. Without one, `up` only says that it's on. */
+			/** True if Docker is installed. */
 			installed: boolean;
-			/** Virtual seconds when Docker last started or stopped on it. */
+			/** When Docker last started or stopped on the machine, in virtual seconds. */
 			since: number;
-			/** 'inactive', 'pending', 'active', 'error' or 'locked', as in `docker info`. */
+			/** The swarm state shown by `docker info`: 'inactive', 'pending', 'active', 'error' or 'locked'. */
 			swarm: string;
-			/** Its node's ID; '' outside a swarm. */
+			/** The machine's node ID, or '' if it isn't in a swarm. */
 			node: string;
-			/** It acts as a manager. */
+			/** True if the machine is acting as a manager. */
 			manager: boolean;
-			/** Number of its running containers. */
+			/** The number of running containers. */
 			containers: number;
-			/** Their names: `web.1` for a task's container. */
+			/** The names of the running containers. A task's container has the task's name, such as `web.1`. */
 			running: string[];
-			/** Published ports on which a container answers if you connect to this machine. */
+			/** The published ports on which this machine serves requests. */
 			ports: number[];
-			/** Those of them that lead directly to a container on this machine: they're published in host mode. */
+			/** The subset of `ports` that is published in host mode. */
 			hostPorts: number[];
-			/** The images of its containers. */
+			/** The images of the machine's containers. */
 			images: string[];
-			/** Its firewall closes the ports that no rule names. */
+			/** True if the firewall denies incoming connections by default. */
 			firewall: boolean;
-			/** The swarm's ports that rules of ufw or iptables close to other machines, such as '4789/udp'. */
+			/** The swarm ports, such as '4789/udp', that ufw or iptables rules close to other machines. */
 			closed: string[];
-			/** Those that they leave open to any address on eth0. */
+			/** The swarm ports that the firewall leaves open to any address on eth0. */
 			exposed: string[];
-			/** The ports that the fault `block` has closed on it. */
+			/** The ports closed by a `block` fault. */
 			blocked: number[];
-			/** The engine's default, for containers that don't choose their own. */
+			/** The engine's default log driver. */
 			logDriver: string;
-			/** The version of its Docker, as a lesson's `era` names it. Upgrading with apt changes it. */
+			/** The machine's Docker version, in the format of a lesson's `era` setting. It changes if Docker is upgraded. */
 			era: string;
-			/** Its volumes by name, and the directories that containers have mounted by path, with what the diagram shows in them. */
+			/** A summary of the contents of each volume (by name) and bind-mounted directory (by path). */
 			volumes: Record<string, { kind: string; count: number; unit: string }>;
 		}
 	>;
 	/** The swarm as a whole. */
 	swarm: {
-		/** A new swarm has a new ID. */
+		/** The swarm's ID. It changes if the swarm is created again. */
 		id: string;
-		/** At least one machine is in a swarm. */
+		/** True if at least one machine is in a swarm. */
 		active: boolean;
 		/** Number of nodes, including those that are down. */
 		nodes: number;
 		/** Number of managers. */
 		managers: number;
-		/** Number of managers that are running and in touch with the leader. */
+		/** Number of managers that are running and reachable from the leader. */
 		reachable: number;
-		/** The leader's machine; '' if there's none. */
+		/** The name of the leader's machine, or '' if there is no leader. */
 		leader: string;
-		/** There's a leader, and most managers are reachable. */
+		/** True if there is a leader and a majority of the managers is reachable. */
 		quorum: boolean;
-		/** The fault `partition` has split the network. It's always false on real machines. */
+		/** True if a `partition` fault has split the network. Always false on real machines. */
 		split: boolean;
-		/** Raft's term. */
+		/** The current Raft term. */
 		term: number;
-		/** Managers need a key after a restart. */
+		/** True if managers need the unlock key after a restart. */
 		autolock: boolean;
-		/** What `docker swarm join-token -q` prints; '' if no manager can say. */
+		/** The join token for workers, or '' if it's unavailable. */
 		workerToken: string;
-		/** The same for managers. */
+		/** The join token for managers, or '' if it's unavailable. */
 		managerToken: string;
-		/** '' if autolock is off. */
+		/** The unlock key, or '' if autolock is off. */
 		unlockKey: string;
 	};
-	/** By hostname. If two nodes have the same name, this is the one that isn't down. */
+	/** The swarm's nodes, by hostname. If two nodes share a hostname, the node that is down is omitted. */
 	nodes: Record<
 		string,
 		{
-			/** A machine that joins again gets a new ID. */
+			/** The node ID. A machine gets a new ID when it rejoins. */
 			id: string;
-			/** 'manager' or 'worker'. */
+			/** The node's role: 'manager' or 'worker'. */
 			role: string;
-			/** 'active', 'pause' or 'drain'. */
+			/** The node's availability: 'active', 'pause' or 'drain'. */
 			availability: string;
-			/** What the managers believe, such as 'ready' or 'down'. */
+			/** The node's state according to the managers, such as 'ready' or 'down'. */
 			state: string;
-			/** Virtual seconds at which it got into its state. */
+			/** When the node entered its current state, in virtual seconds. */
 			since: number;
-			/** It's the leader. */
+			/** True if the node is the Raft leader. */
 			leader: boolean;
-			/** Its IP address. */
+			/** The node's IP address. */
 			address: string;
-			/** Set with `docker node update --label-add`. */
+			/** The labels set with `docker node update --label-add`. */
 			labels: Record<string, string>;
 		}
 	>;
@@ -118,96 +119,102 @@ export interface Snapshot {
 	networks: Record<
 		string,
 		{
-			/** Such as `10.0.1.0/24`. */
+			/** The network's subnet, such as `10.0.1.0/24`. */
 			subnet: string;
-			/** Standalone containers can join it. */
+			/** True if standalone containers can join the network. */
 			attachable: boolean;
-			/** It was created with `--internal`. */
+			/** True if the network was created with `--internal`. */
 			internal: boolean;
-			/** It was created with `--opt encrypted`. */
+			/** True if the network was created with `--opt encrypted`. */
 			encrypted: boolean;
-			/** Its option `com.docker.network.driver.mtu`, or 1500. */
+			/** The value of the `com.docker.network.driver.mtu` option. Defaults to 1500. */
 			mtu: number;
-			/** It's the network of the routing mesh. */
+			/** True for the routing mesh's network. */
 			ingress: boolean;
 		}
 	>;
 	/** The names of the swarm's secrets. */
 	secrets: string[];
-	/** The names of its configs. */
+	/** The names of the swarm's configs. */
 	configs: string[];
-	/** The files that the lesson's expressions name, if they exist. */
+	/** The files that the lesson's expressions refer to. Missing files are omitted. */
 	files: Record<string, FileFacts>;
-	/** The tasks of all services, with ended ones that are still in the history. */
+	/** The tasks of all services, including finished tasks that are still in the task history. */
 	tasks: {
-		/** Its ID. */
+		/** The task ID. */
 		id: string;
-		/** Such as `web.1`. */
+		/** The task's name, such as `web.1`. */
 		name: string;
-		/** Its service's name. */
+		/** The name of the task's service. */
 		service: string;
-		/** Its replica's number. */
+		/** The task's replica number. */
 		slot: number;
-		/** Its node's name. */
+		/** The name of the task's node. */
 		node: string;
-		/** What the managers believe, such as 'pending', 'running' or 'failed'. */
+		/** The task's state according to the managers, such as 'pending', 'running' or 'failed'. */
 		state: string;
-		/** Its desired state, such as 'running' or 'shutdown'. */
+		/** The desired state, such as 'running' or 'shutdown'. */
 		desired: string;
-		/** As in `docker service ps`. */
+		/** The error message shown by `docker service ps`. */
 		error: string;
-		/** Its image. */
+		/** The task's image. */
 		image: string;
-		/** Virtual seconds at which it was created. */
+		/** When the task was created, in virtual seconds. */
 		created: number;
-		/** Virtual seconds at which it got into its state. */
+		/** When the task entered its current state, in virtual seconds. */
 		since: number;
-		/** The swarm wants it to run, and its container is running. */
+		/** True if the task's container is running and isn't being shut down. */
 		running: boolean;
-		/** 'starting', 'healthy' or 'unhealthy'; '' without a health check, or if its container isn't running. */
+		/**
+		 * The health status: 'starting', 'healthy' or 'unhealthy'. Empty if there is no health check or no running
+		 * container.
+		 */
 		health: string;
 	}[];
-	/** Requests to published ports in this step, oldest first, without those of visitors. */
+	/** Requests to published ports in this step, oldest first. Simulated visitors aren't included. */
 	requests: {
-		/** The machine that got it. */
+		/** The machine that received the request. */
 		via: string;
-		/** Who sent it. */
+		/** The client that sent the request. */
 		from: string;
 		/** The published port. */
 		port: number;
-		/** It was answered, with any status. */
+		/** True if the request got a response, with any status. */
 		ok: boolean;
-		/** The answer's HTTP status. */
+		/** The response's HTTP status. */
 		status: number;
 		/** The service behind the port. */
 		service: string;
-		/** The task that it went to. */
+		/** The task that the request was routed to. */
 		task: string;
-		/** That task's node. */
+		/** The node that the request was routed to. */
 		node: string;
-		/** The machine that got it runs a task of the service. */
+		/** True if the machine that received the request was running a task of the service. */
 		replica: boolean;
-		/** The beginning of the answer's first line. */
+		/** The start of the response's first line. */
 		text: string;
-		/** Virtual seconds. */
+		/** The time of the request, in virtual seconds. */
 		time: number;
 	}[];
-	/** All simulated visitors together. */
+	/** Statistics for all simulated visitors combined. */
 	visitors: VisitorFacts & {
-		/** The same for each site, by the name it was given, such as `8080`. */
+		/** Visitor statistics for each site, keyed by the site's name, such as `8080`. */
 		at: Record<string, VisitorFacts>;
 	};
-	/** Standalone Swarm. */
+	/** The state of standalone (classic) Swarm. */
 	classic: {
 		/** Number of cluster tokens issued by Docker Hub's discovery service. */
 		tokens: number;
 		/** Engine addresses registered with any discovery service. */
 		registered: string[];
-		/** The names of those services. */
+		/** The discovery services that have registered engines. */
 		services: string[];
 		/** Machines that are running `swarm join`. */
 		agents: string[];
-		/** Running managers by their address. `primary` is the leader that a replica follows; `nodes` has each engine's state by name. */
+		/**
+		 * Running managers, by address. `primary` is the manager that a replica follows, and `nodes` maps engine names to
+		 * their states.
+		 */
 		managers: Record<
 			string,
 			{ machine: string; role: string; primary: string; strategy: string; nodes: Record<string, string> }
@@ -223,54 +230,56 @@ export interface Snapshot {
 	programs: ProgramFacts[];
 	/** Command lines that were typed and have ended in this step, oldest first. */
 	commands: {
-		/** Where it was typed. */
+		/** The machine on which the command was typed. */
 		machine: string;
-		/** What was typed. */
+		/** The command line. */
 		line: string;
-		/** Its exit code. */
+		/** The exit code. */
 		code: number;
-		/** Whether the machine's Docker daemon was running when it started. */
+		/** True if the machine's Docker daemon was running when the command started. */
 		docker: boolean;
 	}[];
 }
 
 export interface FileFacts {
-	/** What's in the file. */
+	/** The file's content. */
 	text: string;
-	/** The text as YAML or JSON; null if it's neither. */
+	/** The content parsed as YAML or JSON, or null if it's invalid. */
 	data: unknown;
-	/** It's valid YAML or JSON. */
+	/** True if the content is valid YAML or JSON. */
 	valid: boolean;
-	/** Virtual seconds at which it got this text. */
+	/** When the file last changed, in virtual seconds. */
 	since: number;
-	/** It hasn't changed since `docker stack deploy` last used it. */
+	/** True if `docker stack deploy` has used the file, and it hasn't changed since. */
 	deployed: boolean;
 }
 
 export interface ServiceFacts extends Partial<ServiceSettings> {
-	/** A service that's removed and created again has a new ID. */
+	/** The service ID. It changes if the service is removed and created again. */
 	id: string;
-	/** Its image, without the digest. */
+	/** The service's image, without the digest. */
 	image: string;
-	/** What its image is pinned to: `sha256:…`, or ''. */
+	/** The digest that the image is pinned to (`sha256:…`), or ''. */
 	digest: string;
-	/** '' if it isn't part of one. */
+	/** The name of the service's stack, or '' if it has none. */
 	stack: string;
-	/** Such as 'replicated' or 'global'. */
+	/** The service's mode, such as 'replicated' or 'global'. */
 	mode: string;
 	/** Number of tasks that should be running. */
 	desired: number;
-	/** Number of tasks whose containers really run. */
+	/** Number of tasks whose containers are actually running. */
 	running: number;
-	/** Running tasks that an update has yet to replace. On a real swarm, only their image tells. */
+	/** Number of running tasks that an update still has to replace. On a real swarm, only images are compared. */
 	outdated: number;
-	/** The fewest tasks that were running at any moment of this step; 0 if the service didn't exist all the time. */
+	/** The lowest number of running tasks during this step. It's 0 if the service didn't exist for the whole step. */
 	fewest: number;
-	/** The most replicas that were missing at once in this step. Each update or rollback starts the count again. */
+	/**
+	 * The highest number of replicas that were down at once during this step. Resets when an update or rollback starts.
+	 */
 	mostDown: number;
 	/** Number of tasks that are waiting for a node. */
 	pending: number;
-	/** Failed and rejected tasks that are still in the history. */
+	/** Number of failed and rejected tasks that are still in the task history. */
 	failed: number;
 	/** Published port numbers. */
 	ports: number[];
@@ -278,33 +287,36 @@ export interface ServiceFacts extends Partial<ServiceSettings> {
 	targets: Record<string, number>;
 	/** Number of running tasks by machine, with a key for every node in the swarm. */
 	on: Record<string, number>;
-	/** The state of its last update, such as 'updating', 'paused', 'completed' or 'rollback_completed'. */
+	/** The state of the last update, such as 'updating', 'paused', 'completed' or 'rollback_completed'. */
 	update: string;
-	/** Tasks that an update replaces at a time; 0 for all at once. */
+	/** Number of tasks that an update replaces at a time. 0 means all at once. */
 	parallelism: number;
-	/** Seconds between those batches. */
+	/** The delay between an update's batches, in seconds. */
 	delay: number;
-	/** Tasks that a rollback replaces at a time. */
+	/** Number of tasks that a rollback replaces at a time. */
 	rollbackParallelism: number;
-	/** '' if the service uses each machine's default log driver. */
+	/** The service's log driver, or '' if it uses each machine's default. */
 	logDriver: string;
 	/** How the ports are published: 'ingress' or 'host'. */
 	publish: string[];
-	/** Names of the overlay networks that it's connected to, without `ingress`. */
+	/** The names of the service's overlay networks, excluding `ingress`. */
 	networks: string[];
 }
 
 const ENDED = new Set(['complete', 'shutdown', 'failed', 'rejected', 'orphaned', 'remove']);
 
-/** Docker is running on a machine. One without Docker is up when it's on. */
+/** Returns true if the machine is running, and its Docker daemon is too if Docker is installed. */
 export function isUp({ power, daemon, paused }: Pick<MachineView, 'power' | 'daemon' | 'paused'>): boolean {
 	return power === 'on' && daemon !== 'down' && !paused;
 }
 
-/** The part of a snapshot that neither time, visitors, files nor programs change. */
+/** The snapshot fields that can be cached until the cluster changes. */
 export type ClusterFacts = Omit<Snapshot, 'time' | 'clock' | 'files' | 'visitors' | 'programs'>;
 
-/** @param evidence what has happened in the learner's step; without it, everything counts that has happened so far */
+/**
+ * Builds the snapshot that goal expressions are evaluated against.
+ * @param evidence limits commands and requests to the current step. If omitted, all of them are included.
+ */
 export function takeSnapshot(view: ClusterView, evidence?: Evidence): Snapshot {
 	const fact = <Name extends keyof ClusterFacts>(name: Name): ClusterFacts[Name] =>
 		evidence?.fact(name) ?? CLUSTER[name](view);
@@ -330,7 +342,7 @@ export function takeSnapshot(view: ClusterView, evidence?: Evidence): Snapshot {
 
 const isOfStep = (evidence: Evidence | undefined, seq: number): boolean => evidence?.isOfStep(seq) ?? true;
 
-/** How each of the cluster's facts is worked out. */
+/** The function that computes each field of `ClusterFacts`. */
 export const CLUSTER: {
 	readonly [Name in keyof ClusterFacts]: (view: ClusterView, evidence?: Evidence) => ClusterFacts[Name];
 } = {

@@ -4,14 +4,14 @@ import { shortPath } from './files/file-names.ts';
 import type { ProgramFacts } from './programs.ts';
 import type { Snapshot } from './snapshot.ts';
 
-/** A goal for a step: something that has become true between two moments. */
+/** A suggested goal for a step in a generated lesson draft. */
 export interface Suggestion {
 	goal: string;
-	/** The expression for the check (CEL). */
+	/** The goal's CEL condition. */
 	that: string;
 }
 
-/** The text of each kind of goal, for the name of a service, machine or network, and a number or value. */
+/** Formatters for each kind of suggested goal. Each takes an object's name and a count or value. */
 export type GoalTexts = Readonly<
 	Record<
 		| 'runs'
@@ -47,7 +47,7 @@ export function suggestGoals(before: Snapshot, after: Snapshot, texts: GoalTexts
 	};
 	for (const [name, service] of Object.entries(after.services)) {
 		const was = before.services[name];
-		// Tasks that have just been lost come back by themselves, so they can't be a goal.
+		// Don't suggest a temporary drop in running tasks as a goal, because the swarm replaces lost tasks.
 		const isNew = was?.desired !== service.desired;
 		if (!was && service.running === 0) add('exists', `'${name}' in services`, name);
 		else if (isNew || (was.running !== service.running && service.running === service.desired))
@@ -98,8 +98,8 @@ export function suggestGoals(before: Snapshot, after: Snapshot, texts: GoalTexts
 }
 
 /**
- * Goals for a step that only looks at something.
- * @param commands the programs that each of its commands has run, in the order in which they ended
+ * Suggests goals for a step that only runs read-only commands.
+ * @param commands for each command, the programs that it ran, in the order in which they exited
  */
 export function suggestRuns(commands: readonly (readonly ProgramFacts[])[], texts: GoalTexts): Suggestion[] {
 	const goals = commands.flatMap((programs) => {
@@ -115,7 +115,7 @@ export function suggestRuns(commands: readonly (readonly ProgramFacts[])[], text
 	return [...new Map(goals.map((goal) => [goal.that, goal])).values()];
 }
 
-/** Goals for a step that only saves files, which later steps will need. */
+/** Suggests goals for a step that only creates or edits files. */
 export function suggestFiles(changes: readonly FileChange[], texts: GoalTexts): Suggestion[] {
 	return changes
 		.filter((change) => changes.find((one) => isSamePlace(one, change)) === change)
@@ -130,7 +130,9 @@ export function suggestFiles(changes: readonly FileChange[], texts: GoalTexts): 
 
 const literal = (text: string): string => `'${text.replace(/['\\]/g, '\\$&')}'`;
 
-/** `services.web`, or `services['my-web']`, because CEL would read the hyphen as a minus sign. */
+/**
+ * Returns a CEL map lookup such as `services.web`. Names that aren't identifiers use brackets: `services['my-web']`.
+ */
 function member(map: string, name: string): string {
 	return /^[a-z_]\w*$/i.test(name) ? `${map}.${name}` : `${map}['${name}']`;
 }

@@ -1,7 +1,9 @@
 import type { SeenEvent } from '../view/cluster.ts';
 import { checksOf, type Step } from './lesson-types.ts';
 
-/** What a test is doing to its copy of a cluster. It quotes no command, because that could give an incident's cause away. */
+/**
+ * Describes what a running test is doing. The command's text is omitted, because it could reveal an incident's cause.
+ */
 export interface TestActivity {
 	kind: 'copy' | 'settle' | 'reboot' | 'powerOff' | 'fault' | 'deploy' | 'update' | 'request' | 'command';
 	machines: string[];
@@ -13,7 +15,7 @@ const COMMAND_KINDS = [
 	['request', /\b(?:curl|wget|nc)\b/]
 ] as const;
 
-/** What the tests of a step are doing once an event has happened on their copy. */
+/** Returns a test's new activity after a trace event. */
 export function activityAfter(before: TestActivity, event: SeenEvent, step: Step): TestActivity {
 	if (event.type === 'command') {
 		const [kind = 'command'] = COMMAND_KINDS.find(([, pattern]) => pattern.test(event.line)) ?? [];

@@ -7,29 +7,29 @@ import { playActions, type Machines, type Play, type Played } from './player.ts'
 import type { LessonRunner } from './runner.ts';
 import type { Snapshot } from './snapshot.ts';
 
-/** Virtual time in which the last command can take effect before anything is tested. */
+/** Virtual time to wait before testing, so that the learner's last command can take effect. */
 const SETTLE_MS = 30_000;
-/** An update that's under way gets this much more. */
+/** Maximum extra time to wait for a running service update. */
 const UPDATE_MS = 90_000;
 const UPDATING = ['updating', 'rollback_started'];
-/** Virtual time between two looks at a goal. */
+/** Interval, in virtual ms, at which a goal is checked. */
 const LOOK_MS = 1000;
 
-/** `test` in a goal: what has happened since this goal's test began. */
+/** The results of a goal's test, available as `test` in its expressions. */
 export interface TestFacts {
-	/** Virtual seconds at which it began. */
+	/** When the test began, in virtual seconds. */
 	since: number;
-	/** Visitors who have got the page since then. */
+	/** Number of simulated visitors served during the test. */
 	served: number;
-	/** Visitors who haven't. */
+	/** Number of simulated visitors whose request failed during the test. */
 	failed: number;
-	/** What its commands have printed. */
+	/** The combined output of the test's commands. */
 	output: string;
-	/** The first of their exit codes that isn't 0. */
+	/** The first non-zero exit code of the test's commands, or 0. */
 	code: number;
 }
 
-/** Lets the learner's last command take effect, and an update that's under way come to its end. */
+/** Waits for the learner's last command to take effect, and for running updates to finish. */
 export function* settle(runner: LessonRunner, machines: Machines): Play<void> {
 	const isUpdating = (): boolean =>
 		[...(runner.view.bestStore()?.services.values() ?? [])].some(({ updateState }) => UPDATING.includes(updateState));
@@ -38,8 +38,8 @@ export function* settle(runner: LessonRunner, machines: Machines): Play<void> {
 }
 
 /**
- * Runs a goal's `test` and waits for the goal to hold. Returns why it doesn't, or nothing.
- * @param played an empty list, which gets the test's lines with their results
+ * Runs a goal's test and waits for the goal to be reached. Returns the failure, or undefined on success.
+ * @param played an empty list that receives the test's actions and their results
  */
 export function* testGoal(
 	check: Check,
@@ -51,7 +51,7 @@ export function* testGoal(
 	const commands: EndedCommand[] = [];
 	for (const written of check.test ?? []) {
 		const action = { ...placed(written, machines.cluster) };
-		// Learners read the lines of a failed test, so those have values in place of placeholders.
+		// Substitute placeholders here, so that a failure report shows the actual commands.
 		if (action.type === 'command') action.text = fillCommand(action.text, action.node, machines.cluster);
 		played.push(...(yield* playActions([action], machines)));
 		if (action.type === 'command') commands.push({ code: played.at(-1)!.result.code, at: runner.view.now });
@@ -85,7 +85,10 @@ interface EndedCommand {
 	at: number;
 }
 
-/** The time of the failed visit or command that a goal is about. By the end of the test, the cluster may have recovered. */
+/**
+ * Returns the time of the request or command that made a test fail. The test's end time would be misleading, because
+ * the cluster may have recovered by then.
+ */
 function failedAt(
 	{ that }: Check,
 	test: TestFacts,

@@ -6,22 +6,24 @@ import { TEST_MARKS } from './test-marks.ts';
 import type { WorldMachines } from './world-machines.ts';
 
 export interface TestFailure {
-	/** The index of the goal. One without a `test` has stopped being true while the copy was left alone. */
+	/**
+	 * The index of the failed goal. A goal without a `test` can fail too, if it becomes false while the cluster settles.
+	 */
 	goal: number;
-	/** HTML: why it has failed. */
+	/** HTML that explains the failure. */
 	say: string;
-	/** Virtual milliseconds from which it's worth watching. */
+	/** The virtual time, in ms, from which to play back the failure. */
 	from: number;
-	/** Virtual milliseconds at which the failure can be seen. */
+	/** The virtual time, in ms, at which the failure is visible. */
 	at: number;
-	/** What the goal's test has done and seen. */
+	/** The test's actions and their results. */
 	played: Played[];
 	test?: TestFacts;
 }
 
 /**
- * Runs the tests of the current step, until one fails. That breaks things, so give it a copy of the learner's world.
- * @returns undefined if they've all passed
+ * Runs the current step's tests. They're destructive, so pass a copy of the learner's world.
+ * @returns the first failure, or undefined if all tests passed
  */
 export function* testStep(runner: LessonRunner, machines: WorldMachines): Play<TestFailure | undefined> {
 	const checks = checksOf(runner.step);

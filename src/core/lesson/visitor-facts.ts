@@ -2,25 +2,28 @@ import type { ClusterView } from '../view/cluster.ts';
 import type { VisitorsView } from '../view/fold/visitors.ts';
 import type { Evidence } from './evidence.ts';
 
-/** How visitors are doing. */
+/** Statistics about simulated visitors. */
 export interface VisitorFacts {
-	/** They're coming now. */
+	/** True if visitors are currently sending requests. */
 	on: boolean;
-	/** How many got the page in this step. */
+	/** Number of visitors served in this step. */
 	served: number;
-	/** How many didn't. */
+	/** Number of visitors whose request failed in this step. */
 	failed: number;
-	/** There's an outage. It begins with a failure, and ends when ten visitors in a row have been served. */
+	/** True during an outage. An outage begins with a failure, and ends when ten visitors in a row have been served. */
 	failing: boolean;
-	/** Virtual seconds at which the outage began. Without one, the time since which nobody has failed. */
+	/** When the current outage or failure-free period began, in virtual seconds. */
 	since: number;
-	/** Seconds for which every visitor has been served; 0 if the last one wasn't. */
+	/** Seconds of uninterrupted successful requests, or 0 if the last request failed. */
 	streak: number;
-	/** The kind of the last failure, such as `no task` or `status`; '' if there was none. */
+	/** The reason for the last failure, such as `no task` or `status`. Empty if nothing has failed. */
 	why: string;
 }
 
-/** All visitors together, and those of each site. @param evidence without it, everybody counts since they began to come */
+/**
+ * Returns visitor statistics, in total and per site.
+ * @param evidence limits the counts to the current step. If omitted, all visitors are counted.
+ */
 export function visitorFacts(
 	view: ClusterView,
 	evidence: Evidence | undefined

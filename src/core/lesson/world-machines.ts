@@ -6,12 +6,15 @@ import { conditionOn } from './script/condition.ts';
 import { lostGoals, seemsDone } from './step-state.ts';
 import { TEST_MARKS } from './test-marks.ts';
 
-/** Virtual milliseconds between two looks at whether the goals are reached. */
+/** Interval, in virtual ms, at which `until` checks its condition. */
 const LOOK_MS = 250;
-/** After so many steps of the simulation, the player can pause. */
+/** Number of simulation steps between yields, which let the caller pause. */
 const STEPS_AT_ONCE = 64;
 
-/** A simulated world, whose commands run beside the terminals. Its time only moves while something is played. */
+/**
+ * Plays actions on a simulated world, without using its terminals. Virtual time only advances while an action is
+ * playing.
+ */
 export class WorldMachines implements Machines {
 	constructor(
 		private readonly world: Pick<World, 'sim' | 'view' | 'run' | 'fault' | 'enterStep' | 'readFile' | 'writeFile'>,
@@ -26,7 +29,7 @@ export class WorldMachines implements Machines {
 		return this.world.view;
 	}
 
-	/** It's an input like any other, so that a recording has it. */
+	/** Enters a lesson step. This is recorded as an input, so that replays enter the step too. */
 	*enter(step: string): Play {
 		this.world.enterStep(step);
 		yield* this.wait(0);
@@ -37,15 +40,15 @@ export class WorldMachines implements Machines {
 		return (yield* this.runToEnd(command)) ?? { code: UNENDED, stdout: '', stderr };
 	}
 
-	/** @returns undefined if it's still running */
+	/** Runs a command and returns its result, or undefined on timeout. */
 	*runToEnd({ node, text, typed }: LessonCommand): Play<RunResult | undefined> {
 		const { sim } = this.world;
 		let result: RunResult | undefined;
 		this.world.run(node, text, (ended) => (result = ended), typed);
 		const limit = sim.now + this.limitMs;
-		// Step by step, so that the clock stops when the command ends.
+		// Advance one event at a time, so that the clock stops exactly when the command exits.
 		while (!result && (sim.awaited || (sim.nextAt() ?? Infinity) <= limit)) {
-			// No step can be made while a part of the simulation is being loaded.
+			// Yield periodically, and whenever the simulation is blocked on loading a lazy module.
 			if (!sim.step() || sim.steps % STEPS_AT_ONCE === 0) yield;
 		}
 		yield* this.wait(0);
@@ -69,7 +72,10 @@ export class WorldMachines implements Machines {
 		return problem;
 	}
 
-	/** Also finishes the last millisecond, at whose end inputs take effect and goals are checked. */
+	/**
+	 * Advances virtual time by `ms`. The last millisecond is run to its end, so pending inputs and goal checks are
+	 * processed.
+	 */
 	*wait(ms: number): Play {
 		const { sim } = this.world;
 		const end = sim.now + ms;
@@ -91,8 +97,8 @@ export class WorldMachines implements Machines {
 }
 
 /**
- * Plays the solutions of the steps before one.
- * @param onAction called before each line of a solution
+ * Plays the solutions of all steps before index `before`.
+ * @param onAction called before each action
  */
 export function* playSteps(
 	lesson: Lesson,
@@ -110,7 +116,7 @@ export function* playSteps(
 		const state = runner.state.steps[index]!;
 		yield* waitForGoals(step, () => seemsDone(state) && lostGoals(step, state).length === 0, machines);
 		if (state.testRound === undefined) continue;
-		// `lesson test` has tested the solution.
+		// Mark the tests as passed without running them, because `lesson test` already verifies solutions.
 		yield* machines.enter(TEST_MARKS.begun);
 		yield* machines.enter(TEST_MARKS.passed);
 	}

@@ -21,7 +21,7 @@ const CHOICE_KEYS = ['say', 'that'] as const;
 
 type Markdown = ReturnType<typeof lessonMarkdown>;
 
-/** Looks up an item of `else` that names shared advice. */
+/** Resolves an `else` item that refers to an entry in advice.yaml. */
 export type Advised = (item: Record<string, unknown>, fail: (problem: string) => never) => Record<string, unknown>;
 
 /** Reads fences that contain YAML: checks, predictions, figures and experiments. */
@@ -91,7 +91,10 @@ export class YamlFences {
 		return check;
 	}
 
-	/** @param step as it is before this question */
+	/**
+	 * Parses a `predict` fence.
+	 * @param step the step as parsed so far
+	 */
 	predict(text: string, line: number, step: Step): Blocks['predict'] {
 		const yaml = new YamlBlock(text, line, PREDICT_KEYS, this.mistakes, this.definitions);
 		const ask = yaml.need('ask');

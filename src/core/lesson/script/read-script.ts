@@ -12,19 +12,22 @@ import {
 } from './command-lines.ts';
 import { nearMiss } from './near-miss.ts';
 
-/** Directives that do something to the cluster. */
+/** Directives that are allowed in all kinds of scripts. */
 export const DIRECTIVES = ['fault', 'wait', 'until', 'reboot', 'change', 'create'];
-/** Directives that only make sense in a script file. cli/script.ts reads their arguments. */
+/** Directives that are only allowed in script files. Their arguments are parsed in cli/script.ts. */
 const SETTINGS = ['cluster', 'machines', 'classic', 'tty', 'interrupt', 'keys', 'since'];
-/** Script files for Swarmlab 0.4.0 and earlier can have comments that begin with these words. Those must never fail. */
+/**
+ * Directives that script files treated as comments up to Swarmlab 0.4.0. For compatibility, comments that start with
+ * these words must not cause errors.
+ */
 export const WERE_COMMENTS = ['until', 'reboot', 'change', 'create'];
 
-/** How long `# until` waits, unless it says `within`. */
+/** Default timeout of `# until`, used when the line has no `within`. */
 const UNTIL_MS = 180_000;
-/** How long `# reboot` leaves the machines off, and waits afterwards. */
+/** How long `# reboot` waits after powering off, and again after powering on. */
 const REBOOT_MS = 5000;
 
-/** A line that does something. `reboot` and `change` only become actions once the machines are known. */
+/** An executable script line. `reboot` and `change` are converted to actions later, once the machines are known. */
 export type Statement =
 	| Exclude<Action, { type: 'change' }>
 	| { type: 'reboot'; machines: string[] }
@@ -33,21 +36,21 @@ export type Statement =
 type Content =
 	| Statement
 	| { type: 'setting'; name: string; words: string }
-	/** A comment that looks like the directive `meant`. */
+	/** A comment that looks like a mistyped directive. `meant` is the suggested correction. */
 	| { type: 'near miss'; meant: string }
 	| { type: 'warning'; text: string }
 	| { type: 'problem'; text: string };
 
-/** `source` is the line as it's written, without its indentation. */
+/** A parsed script line, with its line number and unindented source text. */
 export type ScriptLine = Content & { line: number; source: string };
 
 export const ignoredComment = (meant: string): string =>
 	`this line is ignored because it's a comment. Did you mean \`${meant}\`?`;
 
 /**
- * Reads the lines of a script file, a solution or a figure. Comments and empty lines are left out.
- * @param lineAt gives the number in the author's file for an index of `written`
- * @param checkSize can throw to stop reading a command that's too long
+ * Parses the lines of a script file, a solution or a figure, skipping comments and blank lines.
+ * @param lineAt maps a line's index to its line number in the source file
+ * @param checkSize throws if a command is too long
  */
 export function readScript(
 	written: readonly string[],
@@ -73,7 +76,7 @@ export function readScript(
 			const problem = addTypedLine(source, last?.type === 'command' ? last : undefined);
 			if (problem) add({ type: 'problem', text: problem });
 		} else if (source !== '') {
-			// Editors remove the blank after a prompt that has no command.
+			// Restore the space after an empty prompt, because editors strip trailing whitespace.
 			const start = promptedCommand(source.replace(/^[\w-]+\$$/, '$& '));
 			if (start) {
 				const { text, last } = wholeCommand(start.text, lines, i, (...size) => checkSize(...size, line));
@@ -114,7 +117,7 @@ function readDirective(name: string, words: string): Content {
 		case 'fault':
 			return { type: 'fault', text: words };
 		case 'wait': {
-			// A remark can follow: `# wait 30s for the election`.
+			// Ignore any words after the duration, as in `# wait 30s for the election`.
 			const duration = words.split(' ')[0]!;
 			const ms = parseDuration(duration);
 			return ms === undefined ? { type: 'problem', text: notADuration(duration) } : { type: 'wait', ms };
@@ -139,7 +142,10 @@ function readDirective(name: string, words: string): Content {
 	}
 }
 
-/** The diff below `# change`. It's empty if no line is added or removed: indented commands look like unchanged lines. */
+/**
+ * Returns the diff lines that follow a `# change` directive. Returns none unless a line is added or removed, because
+ * indented commands look like diff context.
+ */
 function diffBelow(lines: readonly string[], at: number): string[] {
 	const indent = /^\s*/.exec(lines[at]!)![0];
 	const diff: string[] = [];
@@ -153,7 +159,7 @@ function diffBelow(lines: readonly string[], at: number): string[] {
 	return changes ? diff : [];
 }
 
-/** What `# reboot` does: the machines lose power at the same time, and are switched on again. */
+/** Expands `# reboot` into actions that power all given machines off and then on again. */
 export function rebootActions(machines: readonly string[]): Action[] {
 	return ['off', 'on'].flatMap((power): Action[] => [
 		...machines.map((name): Action => ({ type: 'fault', text: `power ${power} ${name}` })),
@@ -161,7 +167,7 @@ export function rebootActions(machines: readonly string[]): Action[] {
 	]);
 }
 
-/** What `# change` or `# create` does with the diff below it. */
+/** Converts a `# change` or `# create` directive and its diff to an action. */
 export function changeAction(change: FileChange, isNew: boolean, fail: (problem: string) => never): Action {
 	if (isNew && change.lines.some((text) => !text.startsWith('+'))) fail('each line of a new file must begin with `+`.');
 	return { type: 'change', ...change, ...(isNew && { isNew }) };

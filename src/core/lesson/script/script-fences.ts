@@ -24,19 +24,19 @@ import { nearMiss } from './near-miss.ts';
 import { changeAction, DIRECTIVES, ignoredComment, readScript, rebootActions, type ScriptLine } from './read-script.ts';
 
 interface Options {
-	/** What the fences are part of, for messages. */
+	/** The kind of document being parsed, for error messages. */
 	owner?: 'lesson' | 'figure';
-	/** Whether `leader$` can be a prompt. */
+	/** True if `leader$` is allowed as a prompt. */
 	hasLeader?: boolean;
 	definitions?: Definitions;
-	/** Replaces the check of an `# until`'s expression. It returns the expression with its definitions written out. */
+	/** Overrides the validation of `# until` expressions. Returns the expression with its definitions expanded. */
 	condition?: (source: string, line: number) => string;
 }
 
-/** Reads the fences that contain commands, and checks them against the lesson. */
+/** Parses and validates the code fences that contain commands. */
 export class ScriptFences {
 	constructor(
-		/** The lesson's machines. If its `cluster` has a mistake, this is undefined, and any name is accepted. */
+		/** The valid machine names. Undefined if the lesson's `cluster` is invalid, in which case any name is accepted. */
 		private readonly machines: ReadonlySet<string> | undefined,
 		private readonly mistakes: Mistakes,
 		private readonly options: Options = {}
@@ -79,7 +79,10 @@ export class ScriptFences {
 		return blocks;
 	}
 
-	/** Reads a solution or a wrong attempt. @param step as it is above the fence */
+	/**
+	 * Parses a `solution` or `wrong` fence.
+	 * @param step the step as parsed so far
+	 */
 	attempt(written: string[], firstLine: number, step: Pick<Step, 'blocks'>): Attempt {
 		const before = this.mistakes.count;
 		const actions = this.actions(written, (i) => firstLine + i, step.blocks).map(({ action }) => action);
@@ -87,13 +90,16 @@ export class ScriptFences {
 		return { actions, line: firstLine - 1 };
 	}
 
-	/** Reads what happens without the learner, where `leader$` can be the prompt. */
+	/** Parses a script that runs automatically, such as a test. Such scripts may use `leader$` as a prompt. */
 	offstage(written: string[], firstLine: number, step: Pick<Step, 'blocks'>): Attempt {
 		const fences = new ScriptFences(this.machines, this.mistakes, { ...this.options, hasLeader: true });
 		return fences.attempt(written, firstLine, step);
 	}
 
-	/** @param above the step's blocks, whose changes `# change` can stand for */
+	/**
+	 * Parses script lines into actions.
+	 * @param above the step's earlier blocks. A `# change` without a diff refers to a change shown in them.
+	 */
 	actions(
 		written: string[],
 		lineAt: (index: number) => number,
@@ -123,7 +129,7 @@ export class ScriptFences {
 			}
 			case 'change': {
 				const { file, diff, isNew } = content;
-				// `# create the service` is a comment.
+				// Treat prose such as `# create the service` as a comment.
 				if (diff.length === 0 && /\s/.test(file) && !shown.some(({ path }) => file.includes(shortPath(path))))
 					return [];
 				const place = this.place(file, line);
@@ -161,7 +167,7 @@ export class ScriptFences {
 		return placeOf(name, machines, (problem) => this.fail(line, problem), this.options.owner);
 	}
 
-	/** Takes the next change to a file out of those that the step shows. */
+	/** Removes and returns the first change in `shown` that applies to the given file. */
 	private takeShown(place: FilePlace, line: number, shown: FileChange[]): FileChange {
 		const at = shown.findIndex((change) => isSamePlace(change, place));
 		if (at < 0)
@@ -193,7 +199,7 @@ export class ScriptFences {
 		if (error?.message.includes('nesting depth'))
 			this.fail(line, `this command is nested too deeply. Swarmlab's limit is ${LIMITS.nesting} levels.`);
 		if (error) this.fail(line, `this command has a syntax error: ${error.message}.`);
-		// In quotes, comments and heredocs, punctuation is only text.
+		// Reject typographic quotes anywhere, and other wide punctuation outside strings, comments and heredocs.
 		const wide = /[“”‘’]/u.exec(text) ?? /[—–：（）；，]/u.exec(text.replace(/"[^"]*"|'[^']*'|\s#.*|<<[^]*/g, ''));
 		if (wide)
 			this.fail(

@@ -1,4 +1,4 @@
-// Which parts of a fence are words. Everything else is the same in all languages.
+// Extracts and replaces the translatable text in code fences.
 import { dump } from 'js-yaml';
 import { naturalOrder } from '../choice-order.ts';
 import { splitChoice } from '../choice-text.ts';
@@ -11,7 +11,7 @@ import { isMap, readYaml } from '../read-yaml.ts';
 import { YamlBlock } from '../yaml-block.ts';
 import { figureWords, withFigureWords } from './figure-words.ts';
 
-/** The keys with words, in the fences that contain YAML. */
+/** The translatable keys of each kind of YAML fence. */
 const KEYS: Readonly<Record<string, readonly string[]>> = {
 	check: ['goal', 'else'],
 	predict: ['ask', 'choices'],
@@ -35,7 +35,10 @@ const WITH_WORDS = [
 	...Object.keys(KEYS)
 ];
 
-/** A fence's name. All kinds of sample text are `text`, and what shows or changes a file is `file`. */
+/**
+ * Returns a part's type or, for a fence, its name. Sample text is normalized to `text`, and file excerpts and diffs to
+ * `file`.
+ */
 export function kindOf(part: Part): string {
 	if (part.type !== 'fence') return part.type;
 	if (isFileFence(part.info)) return 'file';
@@ -46,20 +49,20 @@ export function kindOf(part: Part): string {
 export const hasWords = (part: Part): boolean => WITH_WORDS.includes(kindOf(part));
 
 const isMessage = (line: string): boolean => line.startsWith('# => ');
-/** Shared advice is translated in advice.yaml. */
+/** Returns false for references to shared advice, which is translated in advice.yaml. */
 const isOwn = (item: unknown): boolean => !isMap(item) || !('advice' in item);
 const sayOf = (item: unknown): unknown => (isMap(item) ? item['say'] : item);
 const isSayings = (key: string): boolean => key === 'else' || key === 'choices';
 
-/** Of a fence that has been parsed before. */
+/** Parses the YAML of a fence that is known to be valid. */
 const yamlOf = ({ text }: Part): Record<string, unknown> =>
 	readYaml(withQuotes(text), new Mistakes('').fail) as Record<string, unknown>;
 
-/** Like `kindOf`, but it tells the kinds of figure apart. */
+/** Like `kindOf`, but distinguishes the kinds of figures. */
 const exactKindOf = (part: Part): string =>
 	kindOf(part) === 'figure' ? figureKind(part.text, part.line, new Mistakes('')) : kindOf(part);
 
-/** The words in a part of a complete lesson: a text, or some keys of its YAML. */
+/** Returns a part's translatable text, either as a string or as a subset of its YAML keys. */
 export function wordsOf(part: Part): string | Record<string, unknown> {
 	const kind = exactKindOf(part);
 	if (kind === 'simulation') return figureWords(yamlOf(part));
@@ -75,7 +78,7 @@ export function wordsOf(part: Part): string | Record<string, unknown> {
 	);
 }
 
-/** The same, as a translation writes them. */
+/** Formats a part's translatable text as it appears in a translation file. */
 export function writtenWords(part: Part): string {
 	const words = wordsOf(part);
 	if (typeof words === 'string') return words;
@@ -84,9 +87,9 @@ export function writtenWords(part: Part): string {
 }
 
 /**
- * The text of the original's fence, with the translation's words.
- * @param there where the original's fence is, for messages
- * @throws LessonError if they don't fit
+ * Merges a translated fence into the original fence, and returns the resulting source text.
+ * @param there the original fence's file and line, for error messages
+ * @throws LessonError if the translation doesn't match the original
  */
 export function withWords(original: FencePart, own: FencePart, there: string, mistakes: Mistakes): string {
 	const kind = exactKindOf(original);
@@ -100,7 +103,7 @@ export function withWords(original: FencePart, own: FencePart, there: string, mi
 	if (!keys) return own.text;
 	const yaml = new YamlBlock(own.text, own.line, keys, mistakes);
 	const merged = yamlOf(original);
-	// The original's words decide, so that all languages show the same order.
+	// Derive the order from the original choices, so that it's the same in all languages.
 	if (Array.isArray(merged['choices'])) merged['order'] ??= naturalOrder(merged['choices']);
 	for (const key of keys) {
 		if (isSayings(key)) merged[key] = withSayings((merged[key] ?? []) as unknown[], yaml, key, there);

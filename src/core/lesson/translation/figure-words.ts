@@ -1,4 +1,4 @@
-// The words of a figure with a simulation.
+// Extracts and replaces the translatable text of simulated figures.
 import { switchLabels } from '../figure/read-controls.ts';
 import { withQuotes } from '../figure/read-figure.ts';
 import { unknownWord } from '../lesson-error.ts';
@@ -12,7 +12,7 @@ type Yaml = Record<string, unknown>;
 const controlsIn = (figure: Yaml): [string, Yaml][] =>
 	Object.entries((figure['controls'] ?? {}) as Record<string, Yaml>);
 
-/** Its label, followed by those of a switch's positions, or by a slider's unit. */
+/** Returns a control's label, followed by its position labels (for a switch) or its unit (for a slider). */
 const labelsOf = (control: Yaml): unknown[] =>
 	[control['label'], control['switch'] ? switchLabels(control) : (control['unit'] ?? [])].flat();
 
@@ -29,7 +29,10 @@ export function figureWords(figure: Yaml): Yaml {
 	};
 }
 
-/** @throws LessonError if the words don't fit */
+/**
+ * Merges translated text into a figure's YAML.
+ * @throws LessonError if the translation doesn't match the original
+ */
 export function withFigureWords(figure: Yaml, own: FencePart, there: string, mistakes: Mistakes): Yaml {
 	const words = figureWords(figure);
 	const yaml = new YamlBlock(withQuotes(own.text), own.line, Object.keys(words), mistakes);

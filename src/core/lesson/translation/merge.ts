@@ -1,4 +1,4 @@
-// Puts a translation's words into the parts of its original, step by step and in order.
+// Merges a text-only translation with the commands and goals of its original lesson.
 import { FENCES } from '../fences.ts';
 import { LessonError } from '../lesson-error.ts';
 import type { Misfit } from '../lesson-types.ts';
@@ -7,7 +7,7 @@ import type { Part } from '../parts.ts';
 import { hasWords, kindOf, withWords } from './fence-words.ts';
 import { checksumOf, sectionsOf, type Section } from './sections.ts';
 
-/** A line such as `[console]`, which stands for that fence of the original. */
+/** A line such as `[console]` in a translation, which marks the position of a fence from the original. */
 interface Placeholder {
 	type: 'placeholder';
 	kind: string;
@@ -17,9 +17,10 @@ interface Placeholder {
 const mistakes: Mistakes = new Mistakes('');
 
 /**
- * A step that doesn't fit keeps the original's words, so that an author can go on working on the original.
- * @param name of the original's file
- * @returns the parts of a complete lesson, with the lines of the translation
+ * Merges a translation into its original. A step that doesn't match keeps the original text, so that editing the
+ * original never breaks a translation.
+ * @param name the original's file name
+ * @returns the merged parts, with the translation's line numbers, and any mismatches
  */
 export function merge(original: Part[], translation: Part[], name: string): { parts: Part[]; misfits: Misfit[] } {
 	const misfits: Misfit[] = [];
@@ -61,7 +62,10 @@ export function merge(original: Part[], translation: Part[], name: string): { pa
 	return { parts, misfits };
 }
 
-/** @throws LessonError */
+/**
+ * Merges one translated step into the original step.
+ * @throws LessonError if their structure differs
+ */
 function mergeSection(original: Section, translated: Section, name: string): Part[] {
 	const given = translated.parts.flatMap(withPlaceholders);
 	let next = 0;

@@ -16,7 +16,10 @@ export interface LessonText {
 	file: string;
 }
 
-/** The language of the file that a translation names as its `original`; undefined for a complete lesson. @throws LessonError */
+/**
+ * Returns the language of a translation's original, or undefined if the file isn't a translation.
+ * @throws LessonError if the `original` setting is invalid
+ */
 export function originalOf({ text, language, file }: LessonText): Language | undefined {
 	const { original } = splitFrontMatter(text, file).front;
 	if (original === undefined) return undefined;
@@ -30,7 +33,7 @@ export function originalOf({ text, language, file }: LessonText): Language | und
 	);
 }
 
-/** @throws LessonError */
+/** Throws the error for a translation whose original file doesn't exist. */
 export function missingOriginal({ text, file }: LessonText, original: Language): never {
 	return new Mistakes(file).fail(
 		lineOfKey(text, 'original'),
@@ -38,7 +41,10 @@ export function missingOriginal({ text, file }: LessonText, original: Language):
 	);
 }
 
-/** As `parseLesson`, for a translation that only has words. @throws LessonError, also for a mistake in the original */
+/**
+ * Like `parseLesson`, but for a text-only translation.
+ * @throws LessonError for errors in the translation or the original
+ */
 export function parseTranslation(
 	translation: LessonText,
 	original: LessonText & { isChecked?: boolean },
@@ -53,7 +59,7 @@ export function parseTranslation(
 	const theirs = splitLesson(original.text, new Mistakes(original.file));
 	if (theirs.front['original'] !== undefined)
 		mistakes.fail(lineOfKey(text, 'original'), `${name} is a translation, too. Name the file that has the commands.`);
-	// Mistakes in commands and goals are reported with the original's lines.
+	// Parse the original first, so that its errors are reported with its own file and line numbers.
 	if (!original.isChecked) lessonOf(theirs, id, original.language, new Mistakes(original.file), defaults, glossary);
 	const own = splitLesson(text, mistakes);
 	for (const key of Object.keys(own.front).filter((one) => !KEYS.includes(one)))

@@ -2,7 +2,7 @@ import { sha256Hex } from '../../formats/sha256.ts';
 import { splitHeading, type Part } from '../parts.ts';
 import { hasWords, wordsOf } from './fence-words.ts';
 
-/** A step as it's written. The first section has no heading: it's the text above the steps. */
+/** The source of one step. The first section is the lesson's introduction, and has no heading. */
 export interface Section extends ReturnType<typeof splitHeading> {
 	line: number;
 	parts: Part[];
@@ -17,7 +17,10 @@ export function sectionsOf(parts: readonly Part[]): [Section, ...Section[]] {
 	return sections;
 }
 
-/** Changes with a step's words and their order, but not with its commands, expressions or line breaks. Translations store it. */
+/**
+ * Hashes a step's translatable text, ignoring line wrapping. Translations store the hash to detect when the original
+ * changes.
+ */
 export function checksumOf({ title, parts }: Section): string {
 	const words = parts.filter(hasWords).map(wordsOf);
 	const unwrapped = words.map((one) => (typeof one === 'string' ? one.replace(/\s+/g, ' ') : one));

@@ -6,13 +6,13 @@ import { fence, scalar } from '../skeleton.ts';
 import { hasWords, kindOf, writtenWords } from './fence-words.ts';
 import { checksumOf, sectionsOf } from './sections.ts';
 
-/** The text refers to these fences, so a translator should see where they are. */
+/** Fences whose position is marked in a translation, because the prose refers to them. */
 const SHOWN = ['console', 'fault', 'file', 'text'];
 
 /**
- * The Markdown of a translation that only has words.
- * @param original a lesson without mistakes, in `language`
- * @param complete the same lesson with the words to use
+ * Generates the Markdown of a text-only translation.
+ * @param original the source of a valid lesson in `language`
+ * @param complete the version of the lesson to take the text from
  */
 export function writeTranslation(original: string, language: Language, complete = original): string {
 	const { front, parts } = splitLesson(complete, new Mistakes(''));

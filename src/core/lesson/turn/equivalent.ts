@@ -1,4 +1,4 @@
-// Turns a card's command into an expression that's true when the learner has run the same programs with the same names and values.
+// Builds CEL expressions that recognize a lesson's command even if the learner spells it differently.
 import { forEachChild, parse, type SyntaxNode } from 'unbash';
 import type { BlockOf } from '../lesson-types.ts';
 import { fitsPattern } from '../program-pattern.ts';
@@ -6,13 +6,13 @@ import { dockerCommand, type ProgramFacts } from '../programs.ts';
 
 type Program = Pick<ProgramFacts, 'machine' | 'container' | 'name' | 'args'>;
 
-/** Programs that only wait for the main one, feed it or filter its output. */
+/** Matches helper programs that only feed, filter or wait for a command line's main program. */
 const HELPERS = /^(?:awk|cat|cd|cut|echo|export|grep|head|printf|sed|sleep|sort|tail|true|wc|yes)$/;
-/** Commands that do the same on every manager. */
+/** Matches commands that have the same effect on any manager. */
 const SWARM_WIDE = /^docker (?:config|network|node|secret|service|stack|swarm join-token)\b/;
-/** Options without a value that change what a command does, with their spellings. */
+/** Boolean flags that change a command's effect, each with its alternative spellings. */
 const SWITCHES = ['--force|--force=true|-f', '--prune', '--with-registry-auth', '--rollback', '--ingress', '--push'];
-/** By program: options whose value only shapes the output, or limits the wait. */
+/** Options that are ignored when comparing commands, because they only affect output or timeouts. */
 const INCIDENTAL: readonly [program: RegExp, option: RegExp][] = [
 	[/^docker /, /^--(?:format|filter|tail|detach)$/],
 	[/^docker .*\b(?:ps|ls|inspect)$/, /^-q?f$/],
@@ -25,18 +25,19 @@ const ALIASES: Readonly<Record<string, string>> = {
 	'docker stack rm': 'docker stack rm|down',
 	'apt-get': 'apt-get|apt'
 };
-/** A word that's the same in every run, and has no special meaning in a pattern. */
+/** Matches literal words, which have no shell expansions or pattern syntax. */
 const LITERAL = /^[\w@%+=:,./-]+$/;
 
 /**
- * @param earlier the step's cards above this one. If one of them runs the same, this one needs a run of its own
- * @returns '' if the command has no program to look for
+ * Returns a CEL expression that is true once the learner has run an equivalent command, or '' if the command runs no
+ * program.
+ * @param earlier the step's earlier commands. A command that appears twice must be run twice.
  */
 export function equivalentOf(card: BlockOf<'command'>, earlier: readonly BlockOf<'command'>[]): string {
 	const before = earlier.filter((one) => card.isMeantToFail ?? !one.isMeantToFail).flatMap(programsOf);
 	const conditions = programsOf(card).map((program) => {
 		const pattern = patternOf(program);
-		// Exit code 130 is Ctrl-C, which only ends the waiting.
+		// Accept exit code 130 too, because Ctrl-C only stops the client from waiting.
 		const filter = card.isMeantToFail ? '' : '.filter(p, p.code in [0, 130])';
 		return `runs('${pattern}')${filter}.size() > ${before.filter((one) => fitsPattern(one, pattern)).length}`;
 	});
@@ -65,7 +66,10 @@ function programOf(machine: string, [path = '', ...args]: readonly string[]): Pr
 	return { machine, container: '', ...(name === 'docker' ? dockerCommand(args) : { name, args }) };
 }
 
-/** Most options have several spellings, so the pattern only has their values. */
+/**
+ * Builds a pattern that matches a program's invocation. It uses option values rather than names, because most options
+ * have several spellings.
+ */
 function patternOf({ machine, name, args }: Program): string {
 	const words = args.flatMap((word) => /^(--[\w-]+)=(.*)/.exec(word)?.slice(1) ?? word);
 	const wanted = words.flatMap((word, i) => {

@@ -6,7 +6,7 @@ import { checkedExpression } from '../read-expression.ts';
 import { equivalentOf } from './equivalent.ts';
 import type { TurnCondition } from './turn.ts';
 
-/** Reads a `turn` fence. `coverCards` completes its block when the next fence has been read. */
+/** Parses a `turn` fence. `attachTurnAnswer` completes the block after the next fence is parsed. */
 export function readTurn(fence: Fence): Blocks['turn'] {
 	const { text, line, markdown, fail } = fence;
 	if (text.trim() === '') fail(line, 'this `turn` is empty. Say in words what the learner should do.');
@@ -21,7 +21,10 @@ function conditionIn({ words, line, yaml, fail }: Fence): TurnCondition {
 	return { that: checkedExpression(said.slice('that '.length), (problem) => fail(line, problem), yaml.definitions) };
 }
 
-/** If there's a `turn` above the fence that has just been read, hides the fence's cards behind it. @param from the fence's first block */
+/**
+ * If the fence that was just parsed follows a `turn`, marks its blocks as the turn's hidden answer.
+ * @param from the index of the fence's first block
+ */
 export function coverCards({ blocks, gates = [] }: Step, from: number): void {
 	const turn = blocks[from - 1];
 	if (turn?.type !== 'turn' || gates.at(-1)?.from === from) return;
@@ -40,7 +43,7 @@ function equivalentAt(blocks: readonly Block[], index: number): string {
 	return card.type === 'command' ? equivalentOf(card, earlier) : '';
 }
 
-/** Cards and goals stand below their `turn`, so this is checked at the step's end. */
+/** Checks that each `turn` has an answer and refers to an existing goal. Call this once the whole step is parsed. */
 export function checkTurns(step: Step, mistakes: Mistakes): void {
 	for (const { cards, done, line } of step.blocks.filter((block) => block.type === 'turn')) {
 		if (cards === 0)
