@@ -13,57 +13,60 @@ import { shortImage } from './versions.ts';
 import { volumesOn, type VolumeMark } from './volumes.ts';
 import { wiringOf } from './wiring.ts';
 
-/** The application: its services, what they have, and who talks to whom. */
+/** View model of the App diagram: the services, their resources, and the links between them. */
 export interface AppViewModel {
 	inSwarm: boolean;
-	/** Whether simulated visitors are among those outside. */
+	/** True if the outside traffic includes simulated visitors. */
 	hasVisitors: boolean;
 	boxes: AppBox[];
 	links: AppLink[];
-	/** Those that matter most come first: where requests have failed, and then what was changed last. */
+	/** Stack names. Stacks with failed requests come first, then the most recently changed. */
 	stacks: string[];
-	/** Secrets and configs that no service has. */
+	/** Secrets and configs that no service uses. */
 	unused: Belonging[];
-	/** The last request on each way, oldest first. */
+	/** The latest request on each distinct path, oldest first. */
 	trips: Trip[];
 }
 
 export interface AppBox {
-	/** Its kind and its name. */
+	/** Unique key, made from the box's kind and name. */
 	key: string;
-	/** 'outside': visitors, the browser and the machines' terminals. 'stack': a folded one. */
+	/**
+	 * 'outside' stands for all external clients: simulated visitors, the browser and terminals. 'stack' is a collapsed
+	 * stack.
+	 */
 	kind: 'outside' | 'service' | 'container' | 'stack';
-	/** Of a service. */
+	/** The service's ID, or '' for other kinds of box. */
 	id: string;
 	name: string;
-	/** Without the name of its stack. */
+	/** The name without the stack prefix. */
 	short: string;
 	stack: string;
-	/** Of a plain container. */
+	/** The machine of a standalone container, or '' for other kinds of box. */
 	machine: string;
 	image: string;
 	order: number;
 	tasks: { id: string; name: string; state: 'running' | 'done' | 'waiting' }[];
 	running: number;
 	wanted: number;
-	/** While tasks are missing: the last error of one. */
+	/** The latest task error if the service is missing tasks, and otherwise ''. */
 	error: string;
-	/** The settings that keep its tasks from running, or make its requests fail. */
+	/** The settings that prevent the service's tasks from running, or cause its requests to fail. */
 	settings: Setting[];
 	updateState: string;
-	/** The published ones: '80', '53/udp', '443 host'. */
+	/** Labels of the published ports, such as '80', '53/udp' or '443 host'. */
 	ports: string[];
-	/** The `ports` that a firewall closes to the outside on every machine. */
+	/** The published ports that a firewall blocks for outside clients on every machine. */
 	blockedPorts: string[];
-	/** The `ports` that only some machines close to the outside, with those machines. */
+	/** The published ports that are blocked on only some machines, with the names of those machines. */
 	partlyBlocked: { port: string; machines: string[] }[];
-	/** Their names, without ingress, on which services can't find each other. */
+	/** Names of the attached networks. Excludes ingress, which has no service discovery. */
 	networks: string[];
 	belongings: Belonging[];
-	/** Of a folded stack: the number of its services, and whether requests between them are failing. */
+	/** Number of services in a collapsed stack. `hidesFailure` is true if requests between them are failing. */
 	members: number;
 	hidesFailure: boolean;
-	/** What a fire drill has found, in the reader's language. */
+	/** The fire drill's findings for this service, already translated. */
 	findings?: readonly { text: string; isError: boolean }[];
 	seq: number | undefined;
 }
@@ -71,26 +74,28 @@ export interface AppBox {
 export interface Belonging {
 	kind: 'secret' | 'config' | 'volume';
 	name: string;
-	/** Of a volume, if that's known: where it is, and what's in it on each of these machines. */
+	/** The machines that have this volume. Empty for secrets and configs, or if unknown. */
 	machines: string[];
 	volume?: VolumeMark;
-	/** Of a secret: its service is at one end of a refused login. */
+	/** Set on a secret if its service is involved in a failed login. */
 	isSuspect?: true;
 }
 
 export interface AppLink {
 	key: string;
-	/** Keys of boxes. `to` is '' if it leads to nobody. */
+	/** Keys of the source and destination boxes. `to` is '' if the destination doesn't exist. */
 	from: string;
 	to: string;
-	/** How we know of it: from a published port, Traefik's labels, a variable, or only from requests. */
+	/**
+	 * What the link was inferred from: a published port, a Traefik label, an environment variable, or observed requests.
+	 */
 	basis: 'port' | 'label' | 'variable' | 'requests';
-	/** What the sender asks for: 'shop.test', 'db:3306'. */
+	/** The addresses that the sender uses, such as 'shop.test' or 'db:3306'. */
 	names: string[];
-	/** Requests since the step began: those that got over this hop, and those that failed here. */
+	/** Number of requests that crossed this link successfully during the current lesson step. */
 	passed: number;
 	failed: number;
-	/** The last one, and whether it's still the latest news. */
+	/** The most recent failure on this link. `isFailing` is true while it still applies. */
 	failure?: AppFailure;
 	isFailing: boolean;
 }
@@ -170,7 +175,10 @@ export function emptyBox(key: string, kind: AppBox['kind'], name: string): AppBo
 	};
 }
 
-/** @param name tells apart those that lead to nobody */
+/**
+ * Creates a link without traffic.
+ * @param name the requested name, which keeps the key unique if `to` is ''
+ */
 export function emptyLink(from: string, to: string, name: string): AppLink {
 	const key = `${from} > ${to || `? ${name}`}`;
 	return { key, from, to, basis: 'requests', names: [], passed: 0, failed: 0, isFailing: false };
@@ -191,13 +199,16 @@ function addBlockedPorts(box: AppBox, view: ClusterView): void {
 	}
 }
 
-/** Whether a link comes from outside, and firewalls block all ports that it could lead to. */
+/** Returns true if the link comes from outside and firewalls block all of the destination's ports. */
 export function isBlocked({ from, to }: AppLink, { boxes }: AppViewModel): boolean {
 	const box = from === OUTSIDE ? boxes.find(({ key }) => key === to) : undefined;
 	return !!box?.ports.length && box.blockedPorts.length === box.ports.length;
 }
 
-/** Requests have taken it, but its port has been closed since, or its ends have been put on different networks. */
+/**
+ * Returns true if a link that was only inferred from requests no longer works, because its port or shared network has
+ * been removed.
+ */
 function isGone({ from, to, basis, isFailing }: AppLink, boxes: ReadonlyMap<string, AppBox>): boolean {
 	const [sender, receiver] = [boxes.get(from)!, boxes.get(to)];
 	if (basis !== 'requests' || isFailing || receiver?.kind !== 'service') return false;
@@ -231,7 +242,11 @@ function boxOf(service: ServiceSummary, view: ClusterView): AppBox {
 	};
 }
 
-/** @param containers undefined if the manager's word counts */
+/**
+ * Summarises a service's tasks for its box.
+ * @param containers IDs of the tasks whose containers are running, or undefined to trust the states in the manager's
+ * store
+ */
 function tasksOf(
 	{ mode, replicas }: ServiceSummary,
 	all: readonly TaskSummary[],
@@ -263,7 +278,7 @@ function named(kind: Belonging['kind'], names: readonly string[]): Belonging[] {
 	return [...new Set(names)].sort(byName).map((name) => ({ kind, name, machines: [] }));
 }
 
-/** Those that it's using, those in which it has left data, and those that only its spec tells of. */
+/** Returns the volumes that a service is using, has left data in, or only declares in its spec. */
 function volumesOf({ name }: ServiceSummary, mounts: readonly string[], all: readonly VolumeMark[]): Belonging[] {
 	const isOwn = (task: string): boolean => task.replace(/\.[^.]*$/, '') === name;
 	const own = all

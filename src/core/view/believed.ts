@@ -6,10 +6,9 @@ import type { RaftState } from './fold/rafts.ts';
 import type { StoreView } from './fold/stores.ts';
 
 /**
- * The cluster as one manager believes it to be: its own copy of the store, its own Raft, and of the others only what it
- * has heard. A cut network, a stopped machine or a log it does not hold is not in it until the manager has noticed.
- * Requests stay as they are: they are the client's to see.
- * @param name of a manager; for any other machine the facts are given back unchanged
+ * Returns the cluster from one manager's point of view, based on its own store and Raft state. Faults only appear once
+ * that manager has detected them. Requests are unchanged, because clients observe those.
+ * @param name the manager's machine; for any other machine, `view` is returned as is
  */
 export function believedBy(view: ClusterView, name: string): ClusterView {
 	const own = view.rafts.get(name);
@@ -34,7 +33,10 @@ export function believedBy(view: ClusterView, name: string): ClusterView {
 	});
 }
 
-/** Another manager, as the one that holds `own` knows it: who leads it has heard, who follows it takes for granted. */
+/**
+ * Infers a peer's Raft state from the local state `own`. If there's a known leader, all other active peers are assumed
+ * to be followers.
+ */
 function peerOf(own: RaftState, peer: string): RaftState {
 	const leads = own.role === 'leader' ? own.machine : own.leader;
 	const heard = own.role !== 'stopped' && leads !== '' && !own.inactivePeers.has(peer);
@@ -63,7 +65,10 @@ function peerOf(own: RaftState, peer: string): RaftState {
 	};
 }
 
-/** A machine as a store has it: down when its node is, and with the ports that the services in it publish. */
+/**
+ * Derives a machine's state from a manager's store: it's down if its node is, and it has the ports that the stored
+ * services publish.
+ */
 function machineIn(store: StoreView | undefined, machine: MachineView): MachineView {
 	const nodes = [...(store?.nodes.values() ?? [])].filter(({ hostname }) => hostname === machine.name);
 	const node = nodes.find(({ state }) => state !== 'down') ?? nodes.at(-1);

@@ -2,9 +2,9 @@ import type { ClusterView } from './cluster.ts';
 import type { LinkTrouble } from './fold/faults.ts';
 import { conditionOf } from './machine-mark.ts';
 
-/** One thing that's broken now. `undo` is what to write after `fault` to repair just this. */
+/** An active fault. `undo` holds the arguments of the `fault` command that repairs it. */
 export type Broken = { undo: string } &
-	/** 'swarm': Docker is running, but has found its certificates invalid when it started. */
+	/** 'swarm' means that Docker is running, but found its swarm certificates invalid at startup. */
 	(
 		| { kind: 'power' | 'daemon' | 'paused' | 'disk' | 'swarm'; machine: string }
 		| { kind: 'clock'; machine: string; aheadMs: number }
@@ -16,7 +16,7 @@ export type Broken = { undo: string } &
 		| { kind: 'internet' }
 	);
 
-/** Everything that a fault can break and that's broken now: first the network, then the machines in their order. */
+/** Lists all active faults: network faults first, then those of each machine. */
 export function brokenNow(view: ClusterView): Broken[] {
 	const { faults } = view;
 	const broken: Broken[] = [];
@@ -33,7 +33,7 @@ export function brokenNow(view: ClusterView): Broken[] {
 	return broken;
 }
 
-/** What's broken on one machine itself. */
+/** Lists the active faults of one machine. */
 export function brokenOn(view: ClusterView, machine: string): Broken[] {
 	const { faults } = view;
 	const broken: Broken[] = [];

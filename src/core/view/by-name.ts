@@ -1,4 +1,4 @@
-/** Order of names as people count: mgr2 before mgr10. The same in every browser, whatever its language. */
+/** Compares names in natural order, so mgr2 sorts before mgr10. The result doesn't depend on the locale. */
 export function byName(a: string, b: string): number {
 	const left = a.match(PARTS) ?? [];
 	const right = b.match(PARTS) ?? [];

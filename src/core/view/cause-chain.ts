@@ -2,8 +2,8 @@ import type { TraceEvent } from '../trace-events.ts';
 import type { SeenEvent } from './cluster.ts';
 
 /**
- * Types that tell something to a learner who asks why. The others (messages, requests of the API, votes counted, stores
- * catching up) are the means by which one led to the other.
+ * Event types that are worth showing in an explanation. The others, such as messages, API calls and vote counts, are
+ * intermediate steps.
  */
 const STORY: ReadonlySet<TraceEvent['type']> = new Set([
 	'machine',
@@ -53,19 +53,19 @@ export function isStory(event: TraceEvent): boolean {
 	return STORY.has(event.type);
 }
 
-/** A chain is for reading: so many links at most. */
+/** Maximum number of events in a chain of causes, to keep it readable. */
 const LINKS = 40;
 
 /**
- * The line from the first cause of event `seq` over it to its last consequence, as event numbers; only what tells
- * something, and the event itself.
- * @param events the kept trace, ascending by `seq`
+ * Returns the chain from an event's root cause to its last consequence, as sequence numbers. Includes only significant
+ * events and the event `seq` itself.
+ * @param events the retained trace, sorted by `seq`
  */
 export function chain(events: readonly SeenEvent[], seq: number): number[] {
 	const event = find(events, seq);
 	if (!event) return [];
 	const line = ancestors(events, event);
-	// The last consequence: the latest event that has this one among its causes.
+	// Find the latest significant event that `seq` caused, directly or indirectly.
 	const reached = new Set([seq]);
 	let last: SeenEvent | undefined;
 	for (let i = place(events, seq) + 1; i < events.length; i++) {
@@ -76,7 +76,7 @@ export function chain(events: readonly SeenEvent[], seq: number): number[] {
 	}
 	const after = last ? ancestors(events, last).filter((number) => number > seq) : [];
 	const [first = seq, ...rest] = [...line, ...after];
-	// What began it all is never left out.
+	// Always keep the root cause when truncating the chain.
 	return [first, ...rest.slice(1 - LINKS)];
 }
 
@@ -93,7 +93,7 @@ function find(events: readonly SeenEvent[], seq: number): SeenEvent | undefined 
 	return event?.seq === seq ? event : undefined;
 }
 
-/** Index of the first event with a number of at least `seq`. */
+/** Returns the index of the first event whose sequence number is at least `seq`. */
 function place(events: readonly SeenEvent[], seq: number): number {
 	let low = 0;
 	let high = events.length;

@@ -1,6 +1,6 @@
 import type { ServiceSettings, ServiceSummary } from '../trace-events.ts';
 
-/** The settings of a task that we're told of, with their keys in a stack file. */
+/** Maps the task settings that appear in trace events to their keys in a stack file. */
 const KEYS = {
 	env: 'environment',
 	hostname: 'hostname',
@@ -19,7 +19,10 @@ const KEYS = {
 	logOptions: 'logging'
 } satisfies Partial<Record<keyof ServiceSettings, string>>;
 
-/** Which of them differ between two versions of a service. Their values may be passwords, so only the keys are named. */
+/**
+ * Returns the keys of the settings that differ between two versions of a service. Values are omitted, because they may
+ * be passwords.
+ */
 export function changedSettings(before: ServiceSummary, after: ServiceSummary): string[] {
 	const valueOf = ({ settings }: ServiceSummary, name: string): string =>
 		JSON.stringify(settings?.value[name as keyof typeof KEYS]);

@@ -2,13 +2,16 @@ import type { ClassicEngine, ClassicManager, ClassicRequest } from './classic.ts
 import type { ClusterView } from './cluster.ts';
 import { conditionOf, type MachineMark } from './machine-mark.ts';
 
-/** Client → Swarm → nodes, as the article draws it, and what flies between them now. */
+/**
+ * View model of classic Swarm's architecture diagram: clients, managers, nodes, and the requests in flight between
+ * them.
+ */
 export interface ClassicViewModel {
 	clients: string[];
 	managers: ClassicManagerMark[];
 	nodes: ClassicNode[];
 	flights: ClassicFlight[];
-	/** The last request of this step, whether it still flies or not. */
+	/** The last request of the current lesson step, even if it has completed. */
 	last: ClassicRequestLine | undefined;
 }
 
@@ -16,7 +19,7 @@ export interface ClassicManagerMark {
 	address: string;
 	machine: string;
 	role: 'primary' | 'replica';
-	/** Address of the one that leads, '' where nobody does or there is no replication. */
+	/** Address of the primary manager, or '' if there's none or replication is off. */
 	primary: string;
 	strategy: string;
 	dialect: 'rc1' | '1.2.5';
@@ -26,42 +29,42 @@ export interface ClassicManagerMark {
 }
 
 export interface ClassicNode {
-	/** Of its engine where a manager knows it, of its machine otherwise. */
+	/** The engine's address if the manager has discovered it, and otherwise the machine's. */
 	address: string;
-	/** '' where nobody knows whose address it is. */
+	/** The node's name, or '' if its address belongs to no known machine. */
 	name: string;
 	machine: string;
 	condition: MachineMark['condition'];
-	/** As the leading manager sees it; 'unknown' to Swarm. */
+	/** The engine's state according to the primary manager, or 'unknown' if it hasn't been discovered. */
 	state: ClassicEngine['state'] | 'unknown';
-	/** Whether a `swarm join` speaks for it now. */
+	/** True if a `swarm join` agent is advertising this node. */
 	hasAgent: boolean;
 	containers: { name: string; isRunning: boolean }[];
 	seq: number | undefined;
 }
 
-/** A request and how far it has come. */
+/** A request in flight, with the path that it has taken so far. */
 export interface ClassicFlight extends ClassicRequestLine {
-	/** Legs in order: to the manager, on to machines, back. */
+	/** The legs so far, in order: client to manager, manager to nodes, and the response. */
 	legs: { from: string; to: string; leg: 'request' | 'forward' | 'answer' }[];
-	/** Machine of the manager. */
+	/** The machine that the manager runs on. */
 	machine: string;
 }
 
 export interface ClassicRequestLine {
 	n: number;
 	number: number;
-	/** 'POST /containers/create' */
+	/** Method and path, such as 'POST /containers/create'. */
 	label: string;
 	from: string;
 	manager: string;
-	/** Nodes it was handed on to. */
+	/** The nodes that the request was forwarded to. */
 	nodes: string[];
-	/** 0 while there is no answer. */
+	/** The HTTP status, or 0 until the response is sent. */
 	status: number;
 }
 
-/** How long a request is shown after its answer. */
+/** How long a request stays visible after its response. */
 const SHOWN_MS = 1500;
 const SHOWN = 4;
 
@@ -95,13 +98,16 @@ export function classicViewModel(cluster: ClusterView, now: number): ClassicView
 	};
 }
 
-/** Whose view of the nodes is shown: the primary's. */
+/** Returns the primary manager, or any running manager if there's no primary. */
 function leadingManager(managers: readonly ClassicManager[]): ClassicManager | undefined {
 	const running = managers.filter((manager) => manager.running);
 	return running.find(({ role }) => role === 'primary') ?? running[0];
 }
 
-/** Who has asked; before anybody has, who could: the first machine that is neither a host nor a manager's. */
+/**
+ * Returns the machines that have sent requests. If there are none yet, returns the first machine that runs neither an
+ * engine nor a manager.
+ */
 function clientsOf({ classic, machines }: ClusterView): string[] {
 	const asked = [...new Set(classic.requests.map(({ from }) => from))].sort();
 	if (asked.length > 0) return asked;
@@ -117,7 +123,7 @@ function nodesOf(cluster: ClusterView, leading: ClassicManager | undefined, agen
 	return [
 		...engines.map(({ address, name, machine, state, seq }) => ({
 			address,
-			// A manager only learns the name when it first reaches the engine.
+			// Fall back to the machine's name, because a manager only gets the engine's name once it has connected.
 			name: name || machine,
 			machine,
 			state,
@@ -159,7 +165,7 @@ function flightOf(request: ClassicRequest): ClassicFlight {
 }
 
 function lineOf({ n, number, method, path, from, manager, hops, status }: ClassicRequest): ClassicRequestLine {
-	// IDs in the twelve digits that Docker shows.
+	// Drop the API version and query, and shorten IDs to 12 characters, as Docker does.
 	const short = path
 		.replace(/^\/v[\d.]+/, '')
 		.replace(/\?.*/, '')

@@ -2,33 +2,36 @@ import type { ClassicView } from './classic.ts';
 
 export type DiscoveryKind = 'token' | 'consul' | 'etcd' | 'zk' | 'file' | 'nodes';
 
-/** The places where addresses of engines are kept, who writes there and who reads. */
+/**
+ * View model of classic Swarm's discovery diagram: the backends that store engine addresses, with their readers and
+ * writers.
+ */
 export interface DiscoveryViewModel {
 	places: DiscoveryPlace[];
 }
 
 export interface DiscoveryPlace {
-	/** Kind and machine. */
+	/** Unique key, made from the backend's kind and machine. */
 	key: string;
 	kind: DiscoveryKind;
-	/** Machine of the service; 'hub' for Docker's; '' for what is no service. */
+	/** The machine that runs the backend, 'hub' for Docker Hub, or '' for a file or static list. */
 	where: string;
 	entries: DiscoveryEntry[];
-	/** Managers that learn from it. */
+	/** The managers that read from this backend. */
 	readers: { manager: string; machine: string; url: string; how: 'watch' | 'poll' | 'once'; everyMs: number }[];
-	/** Agents that write into it. */
+	/** The agents that register with this backend. */
 	writers: { machine: string; address: string; url: string }[];
 }
 
 export interface DiscoveryEntry {
-	/** '' where there are no keys: a line of a file, an address of a list. */
+	/** The entry's key, or '' if the backend is a file or static list. */
 	key: string;
 	value: string;
-	/** A manager's lock, not an engine's address. */
+	/** True if the entry is the managers' leader lock rather than an engine's address. */
 	isLock: boolean;
-	/** undefined: for ever. */
+	/** Time until the entry expires, or undefined if it never does. */
 	leftMs: number | undefined;
-	/** Of its life, 0..1. */
+	/** Remaining fraction of the entry's TTL, from 0 to 1. */
 	share: number | undefined;
 	seq: number | undefined;
 }
@@ -58,7 +61,7 @@ export function discoveryViewModel({ keys, agents, managers }: ClassicView, now:
 	};
 	for (const { service, where, key, value, endsAt, ttlMs, seq } of keys.values()) {
 		const at = place(SERVICE[service]!, where);
-		// The hub's folder of a token holds no address.
+		// Skip entries without an address, such as a token's directory on Docker Hub.
 		if (value === '') continue;
 		const leftMs = endsAt === undefined ? undefined : Math.max(0, endsAt - now);
 		at.entries.push({
@@ -81,7 +84,7 @@ export function discoveryViewModel({ keys, agents, managers }: ClassicView, now:
 		if (!running || url === '') continue;
 		const at = named(url);
 		at.readers.push({ manager, machine, url, how: HOW[at.kind], everyMs: heartbeatMs });
-		// Of a file or a list nothing else tells what is in it.
+		// Files and static lists emit no trace events, so infer their entries from the manager's engines.
 		if (at.kind === 'file' || at.kind === 'nodes') {
 			for (const { address, seq } of engines.values()) {
 				if (at.entries.some(({ value }) => value === address)) continue;
@@ -90,7 +93,7 @@ export function discoveryViewModel({ keys, agents, managers }: ClassicView, now:
 		}
 	}
 	for (const { entries } of places.values()) entries.sort((a, b) => (a.key + a.value < b.key + b.value ? -1 : 1));
-	// The newest come first, because there may not be room for all.
+	// Put the newest backends first, because the diagram may not have space for all.
 	return { places: [...places.values()].reverse() };
 }
 

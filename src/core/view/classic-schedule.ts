@@ -1,18 +1,18 @@
 import type { ClassicDecision, ClassicView } from './classic.ts';
 
-/** How nodes were found: one decision in full, the others as lines. */
+/** View model of classic Swarm's scheduler diagram: one decision in detail, and a list of recent decisions. */
 export interface ScheduleViewModel {
-	/** Strategy and filters of the manager that would decide now; undefined while none runs. */
+	/** Strategy and filters of the primary manager, or undefined if no manager is running. */
 	manager: { address: string; strategy: string; filters: string[] } | undefined;
 	decision: DecisionModel | undefined;
-	/** The last ones, newest first. */
+	/** Recent decisions, newest first. */
 	last: { seq: number; number: number; container: string; node: string }[];
 }
 
-/** Request → filters → strategy → node: a column for each filter, a row for each node. */
+/** One scheduling decision as a table, with a row per node and a column per filter. */
 export interface DecisionModel {
 	seq: number;
-	/** Decisions are counted as they come. */
+	/** Sequence number of the decision, starting at 1. */
 	number: number;
 	container: string;
 	image: string;
@@ -20,9 +20,9 @@ export interface DecisionModel {
 	strategy: string;
 	filters: string[];
 	rows: DecisionRow[];
-	/** Soft expressions had to be given up. */
+	/** True if the scheduler had to retry without soft constraints and affinities. */
 	isSecondPass: boolean;
-	/** A container that moves, not one that a client asked for. */
+	/** True if the container is being rescheduled, rather than created by a client. */
 	isMove: boolean;
 	chosen: string;
 	error: string;
@@ -30,18 +30,18 @@ export interface DecisionModel {
 
 export interface DecisionRow {
 	node: string;
-	/** How many filters it passed. */
+	/** Number of filters that the node passed. */
 	passed: number;
-	/** Place in the ranking, 0 for none. */
+	/** The node's position in the ranking, starting at 1, or 0 if it wasn't ranked. */
 	rank: number;
-	/** undefined where the strategy did not come to weigh it. */
+	/** The weight that the strategy gave the node, or undefined if it wasn't ranked. */
 	weight: number | undefined;
 	isChosen: boolean;
 }
 
 const LISTED = 12;
 
-/** @param shown seq of the decision to draw; undefined: the last */
+/** @param shown sequence number of the decision to show in detail; defaults to the latest */
 export function scheduleViewModel(
 	{ decisions, decisionCount, managers }: ClassicView,
 	shown?: number

@@ -2,20 +2,20 @@ import type { Stamp, TraceEvent } from '../trace-events.ts';
 
 type Event<T extends TraceEvent['type']> = Extract<TraceEvent, { type: T }>;
 
-/** A key of a discovery service. */
+/** A key stored in a discovery backend, such as Consul or etcd. */
 export interface DiscoveryKey {
 	service: Event<'discovery.key'>['service'];
 	where: string;
 	key: string;
 	value: string;
-	/** Virtual time at which it ends, undefined for never. */
+	/** Virtual time at which the key expires, or undefined if it never does. */
 	endsAt: number | undefined;
-	/** How long it lived when it was last written, 0 for ever. */
+	/** The TTL of the last write, or 0 for no expiry. */
 	ttlMs: number;
 	seq: number;
 }
 
-/** An engine as a manager knows it. */
+/** A manager's record of a Docker engine. */
 export interface ClassicEngine {
 	address: string;
 	name: string;
@@ -25,7 +25,7 @@ export interface ClassicEngine {
 }
 
 export interface ClassicManager {
-	/** Where it listens. */
+	/** The address that the manager listens on. */
 	address: string;
 	machine: string;
 	running: boolean;
@@ -40,16 +40,16 @@ export interface ClassicManager {
 	seq: number;
 }
 
-/** How a node was found for a container. */
+/** A scheduling decision: how a node was chosen for a container. */
 export type ClassicDecision = Pick<
 	Event<'classic.schedule'>,
 	'manager' | 'n' | 'container' | 'image' | 'asks' | 'strategy' | 'nodes' | 'passes' | 'node'
 > & { at: number; seq: number };
 
-/** A request on its way: client → Swarm → node, and back. */
+/** A client's request to a classic Swarm manager. */
 export interface ClassicRequest {
 	n: number;
-	/** Requests are counted as they come. */
+	/** Position of the request in order of arrival, starting at 1. */
 	number: number;
 	at: number;
 	from: string;
@@ -57,10 +57,10 @@ export interface ClassicRequest {
 	machine: string;
 	method: string;
 	path: string;
-	/** Nodes it was handed on to. */
+	/** The nodes that the request was forwarded to. */
 	hops: { node: string; machine: string; at: number }[];
 	decision: ClassicDecision | undefined;
-	/** 0 while there is no answer. */
+	/** The HTTP status, or 0 until the response is sent. */
 	status: number;
 	answeredAt: number;
 }
@@ -68,12 +68,12 @@ export interface ClassicRequest {
 const REQUESTS_KEPT = 50;
 const DECISIONS_KEPT = 100;
 
-/** The standalone Swarm, as far as the trace told. */
+/** The state of a classic (standalone) Swarm, derived from trace events. */
 export class ClassicView {
 	readonly keys = new Map<string, DiscoveryKey>();
-	/** Tokens that `swarm create` was given, oldest first. */
+	/** Tokens returned by `swarm create`, oldest first. */
 	readonly tokens: string[] = [];
-	/** Engines' addresses that some `swarm join` keeps alive, by machine, address and discovery. */
+	/** The running `swarm join` agents, keyed by machine, advertised address and discovery URL. */
 	readonly agents = new Map<string, { machine: string; address: string; discovery: string }>();
 	readonly managers = new Map<string, ClassicManager>();
 	/** Machines on which a Docker engine has been seen. */
@@ -92,7 +92,7 @@ export class ClassicView {
 				this.applyKey(event);
 				return;
 			case 'classic.agent': {
-				// One machine may have several: each writes into its own discovery.
+				// Include the discovery URL in the key, because a machine can run one agent per backend.
 				const id = `${event.where} ${event.address} ${event.discovery}`;
 				const { where: machine, address, discovery } = event;
 				if (event.state === 'registering') this.agents.set(id, { machine, address, discovery });
@@ -173,7 +173,7 @@ export class ClassicView {
 			heartbeatMs,
 			seq
 		});
-		// What a manager knew is gone with it.
+		// A manager loses its list of engines when it stops.
 		if (!manager.running) manager.engines.clear();
 	}
 

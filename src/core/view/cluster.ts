@@ -15,78 +15,90 @@ import { foldVersions, type KnownVersions } from './fold/versions.ts';
 import { foldVisit, type VisitorsView } from './fold/visitors.ts';
 import { foldVolume, noteUser } from './fold/volumes.ts';
 
-/** `isHistory`: a command, fault or request of a test, or from before the learner arrived at an incident. */
+/**
+ * A trace event. `isHistory` marks commands, faults and requests that came from a lesson's test or an incident's setup,
+ * not from the learner.
+ */
 export type SeenEvent = TraceEvent & Stamp & { isHistory?: true };
 
 export interface CommandView {
 	id: number;
-	/** The number of its event. */
+	/** Sequence number of the command's trace event. */
 	seq: number;
 	machine: string;
 	line: string;
 	at: number;
-	/** undefined while it runs */
+	/** The exit code, or undefined while the command is running. */
 	code: number | undefined;
 	endedAt: number;
-	/** Whether Docker ran on the machine when it began. */
+	/** True if Docker was running on the machine when the command started. */
 	hadDocker: boolean;
 }
 
 /**
- * Everything the trace has told so far, as plain facts; the diagrams, the text twins and the lesson's snapshot are made
- * from this one object. Feed it every event in order. It is changed in place: draw from it, do not keep it.
+ * The cluster's current state, derived from trace events. Diagrams and lesson goals read from it. Call `apply` with
+ * every event, in order. The object is updated in place, so don't use it as a snapshot.
  */
 export class ClusterView {
 	now = 0;
-	/** The manager that believes all this (believed.ts); '' for what is so. */
+	/** The manager whose point of view this is, or '' for the actual state. */
 	readonly seenBy: string = '';
-	/** The lesson's step, and when it began. What diagrams count begins anew there. Outside lessons, its number is 0. */
+	/**
+	 * The current lesson step and when it began. The diagrams' counters reset with each step. `number` is 0 outside
+	 * lessons.
+	 */
 	step = { number: 0, at: 0, seq: 0 };
-	/** In order of appearance, which is their place in every diagram. */
+	/** Machines by name, in order of first appearance. All diagrams use this order. */
 	readonly machines = new Map<string, MachineView>();
 	readonly stores = new Map<string, StoreView>();
 	readonly rafts = new Map<string, RaftState>();
 	requests: RequestView[] = [];
 	requestCount = 0;
 	journeys: JourneysView = noJourneys();
-	/** Since when a service exists, by its ID. */
+	/** Creation time of each service, by service ID. */
 	readonly createdAt = new Map<string, number>();
-	/** When a service was created or last changed, by its ID. */
+	/** Time of each service's creation or last change, by service ID. */
 	readonly changedAt = new Map<string, number>();
-	/** IDs of the tasks that its last change only moves to other nodes, by the service's ID. */
+	/** For each service ID, the IDs of the tasks that its last change only moves to other nodes. */
 	readonly toMove = new Map<string, readonly string[]>();
-	/** By site. */
+	/** Statistics of the simulated visitors, by site address. */
 	readonly visitors = new Map<string, VisitorsView>();
 	readonly images = noImages();
 	readonly commands: CommandView[] = [];
-	/** The standalone Swarm, where there is one. */
+	/** The state of classic (standalone) Swarm, if the cluster runs it. */
 	readonly classic = new ClassicView();
-	/** Sides of a cut network; empty when whole. */
+	/** The machines on each side of a network partition. Empty if there's no partition. */
 	partition: string[][] = [];
 	partitionAt = 0;
-	/** What else is broken on purpose. A new object with every change. */
+	/** Injected faults of links, ports, disks and clocks. The object is replaced on every change. */
 	faults: FaultsView = noFaults();
-	/** The number of the last event that broke or repaired something on purpose. */
+	/** Sequence number of the last event that injected or repaired a fault. */
 	lastFaultSeq = 0;
-	/** The connection to the internet. */
+	/** True if the cluster is connected to the internet. */
 	isOnline = true;
-	/** When a task that waits out its service's restart delay may start, by its ID. */
+	/** The time at which each task's restart delay ends, by task ID. */
 	readonly startsAt = new Map<string, number>();
-	/** Tasks that were removed from the store, kept for the explanation of a mark that is fading. */
+	/**
+	 * Tasks that were removed from the store. They're retained so that they can still be explained while they fade out of
+	 * a diagram.
+	 */
 	readonly gone = new Map<string, TaskSummary>();
-	/** The task that was first to take another one's place, by the ID of that one. */
+	/** Maps a task's ID to the ID of the first task that replaced it. */
 	readonly successors = new Map<string, string>();
-	/** Since when a node has its state, by node ID. */
+	/** Time of each node's last state change, by node ID. */
 	readonly nodeStateAt = new Map<string, number>();
 	/** Messages between managers, oldest first. */
 	messages: MessageView[] = [];
-	/** Who has led and who has been off, from when. */
+	/** For each machine, the periods in which it was the leader or was down. */
 	readonly lifelines: Lifelines = new Map();
 	private readonly versions: KnownVersions = new Map();
-	/** The lives of tasks over time. undefined in what a manager believes, because it only stores their latest states. */
+	/**
+	 * Task histories for the Rollout diagram. Undefined in a single manager's view, because a manager only stores the
+	 * latest task states.
+	 */
 	readonly rollouts: Rollouts | undefined = noRollouts();
 	private readonly lastSeq = new Map<MarkKey, number>();
-	/** Grows with every event that changed something drawn. */
+	/** Incremented for every event that may affect a diagram. */
 	version = 0;
 
 	apply(event: SeenEvent): void {
@@ -100,7 +112,7 @@ export class ClusterView {
 			Object.assign(this.machine(where), { publicAddress, isOutside });
 			this.faults = { ...this.faults, access: { ...this.faults.access, [where]: ports } };
 		}
-		// Goals read `now`, and they mustn't depend on what only diagrams are told.
+		// Stop here for diagram-only events. They must not advance `now`, because lesson goals read it.
 		if (isAside(event)) return;
 		this.now = event.t;
 		const mark = markOf(event);
@@ -138,7 +150,7 @@ export class ClusterView {
 				machine.nodeId = event.nodeId;
 				machine.manager = event.manager;
 				if (!event.manager) stopRaft(this.rafts, event.where, event.t);
-				// Who has left, or has lost its files, keeps nothing of the swarm.
+				// A node that has left the swarm or lost its files no longer has Raft state or a store.
 				if (event.state === 'inactive' && event.nodeId === '') {
 					this.rafts.delete(event.where);
 					this.stores.delete(event.where);
@@ -223,7 +235,7 @@ export class ClusterView {
 				this.stores.delete(event.where);
 				return;
 			case 'raft.load':
-				// An empty disk: the manager is new, or somebody has deleted its files.
+				// A commit index of 0 means an empty disk: the manager is new, or its files were deleted.
 				if (event.commit === 0) this.stores.delete(event.where);
 				foldRaft(this.rafts, event);
 				return;
@@ -263,7 +275,7 @@ export class ClusterView {
 		return machineIn(this.machines, name);
 	}
 
-	/** Machine of a swarm node: by the store's host name, or by the engine's own node ID. */
+	/** Returns the name of a node's machine, or '' if the node ID is unknown. */
 	machineOfNode(nodeId: string): string {
 		if (!nodeId) return '';
 		for (const store of this.stores.values()) {
@@ -274,14 +286,14 @@ export class ClusterView {
 		return '';
 	}
 
-	/** The manager that leads with the highest term, among those that run. */
+	/** Returns the running leader with the highest term, or undefined if there's no leader. */
 	leader(): RaftState | undefined {
 		let best: RaftState | undefined;
 		for (const raft of this.rafts.values()) if (raft.role === 'leader' && (!best || raft.term > best.term)) best = raft;
 		return best;
 	}
 
-	/** The store to draw: the leader's; without one the store of the manager that knows most, running ones first. */
+	/** Returns the leader's store. Without a leader, returns the most up-to-date store, preferring running managers. */
 	bestStore(): StoreView | undefined {
 		const leader = this.leader();
 		if (leader) {
@@ -300,10 +312,7 @@ export class ClusterView {
 		return best;
 	}
 
-	/**
-	 * Managers of the swarm as Raft has them, in order of appearance of their machines. There's no swarm any more once none of
-	 * them has its data.
-	 */
+	/** Returns the machines that are Raft voters. Returns [] if all managers have stopped and lost their data. */
 	managers(): string[] {
 		if (
 			[...this.rafts.values()].every(
@@ -316,7 +325,7 @@ export class ClusterView {
 		return [...this.machines.keys()].filter((name) => voters.includes(name));
 	}
 
-	/** Number of the last event that changed what `key` names, undefined for none. */
+	/** Returns the sequence number of the last event that changed the object `key`, or undefined if there's none. */
 	seqOf(key: MarkKey): number | undefined {
 		return this.lastSeq.get(key);
 	}

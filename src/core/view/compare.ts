@@ -3,24 +3,24 @@ import { conditionOf, type MachineMark, type ShapeOf } from './machine-mark.ts';
 import { raftView } from './raft.ts';
 import { replicasView } from './replicas.ts';
 
-/** What two clusters are compared by. */
+/** A summary of a cluster's state, for comparing two clusters. */
 export interface ClusterFacts {
-	/** '' if nobody leads. */
+	/** The leader's machine, or '' if there's no leader. */
 	leader: string;
 	term: number;
 	managers: { reachable: number; of: number };
-	/** Whether enough managers can hear each other. */
+	/** True if the swarm has a leader and a quorum, so it can accept changes. */
 	canChange: boolean;
-	/** Nodes that aren't ready, or whose machines aren't working although no manager may have noticed. */
+	/** Nodes that aren't ready or whose machines are down, even if no manager has detected it yet. */
 	troubled: { name: string; state: string; condition: MachineMark['condition'] }[];
-	/** The machines on each side of a split network; empty if it's whole. */
+	/** The machines on each side of a network partition. Empty if there's no partition. */
 	sides: string[][];
 	services: { name: string; running: number; wanted: number; image: string }[];
 	/** Published ports of all services, ascending. */
 	ports: number[];
 	/** Index of the last committed entry in the managers' log. */
 	committed: number;
-	/** In one line. `undo` doesn't count: it's how the branch was left. */
+	/** The last command other than `undo`, joined into one line. */
 	lastCommand: string;
 }
 
@@ -44,7 +44,10 @@ export function factsOf(view: ClusterView, shapeOf: ShapeOf): ClusterFacts {
 	};
 }
 
-/** How much two clusters differ in what their users would notice; 0 if only in details. */
+/**
+ * Scores how different two clusters would look to their users. Returns 0 if they only differ in details such as the
+ * Raft term.
+ */
 export function distance(one: ClusterFacts, other: ClusterFacts): number {
 	const differs = (part: (facts: ClusterFacts) => unknown): number =>
 		Number(JSON.stringify(part(one)) !== JSON.stringify(part(other)));

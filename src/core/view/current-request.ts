@@ -4,15 +4,15 @@ import type { JourneyView } from './fold/journeys.ts';
 import { asJourney, isPast } from './request-journey.ts';
 import { visitorsState } from './visitors.ts';
 
-/** A command that neither changes anything nor sends a request. */
+/** Matches commands that neither change anything nor send a request to a service. */
 const LOOKS =
 	/^\s*(sudo )?(docker( \w+)? (ls|ps|services|inspect|logs|info|images|version)|cat|ls|cd|pwd|clear|grep|head|tail|wc|sort|jq|sleep|journalctl|ufw status|iptables -[nv]*[SL]\w*|visitors\s*$)(\s[^>]*)?$/;
-/** A Docker command in which the learner runs a program of their own. */
+/** Matches Docker commands with which the learner runs a program inside a container. */
 const ENTERS_CONTAINER = /\bdocker\b.*\b(exec|run|attach)\b/;
-/** Virtual milliseconds for which the learner's own request stays in view although visitors keep coming. */
+/** How long, in virtual ms, the learner's own request takes priority over simulated traffic in the display. */
 const OWN_FIRST_MS = 30_000;
 
-/** The last command with which the learner did more than look around. */
+/** Returns the learner's last command that wasn't read-only. */
 export const lastAction = ({ commands }: ClusterView): CommandView | undefined =>
 	commands.findLast(
 		({ line }) =>
@@ -22,13 +22,13 @@ export const lastAction = ({ commands }: ClusterView): CommandView | undefined =
 				.every((part) => LOOKS.test(part))
 	);
 
-/** The learner's last request, until they do something else or its outcome no longer holds. */
+/** Returns the learner's last request, or undefined if a later action or change has made it outdated. */
 export function currentRequest(view: ClusterView): Extract<SeenEvent, { type: 'journey' }> | undefined {
 	const action = lastAction(view);
 	const line = action?.line ?? '';
 	const begunAt = ({ t, ms }: JourneyView): number => t - ms;
 	const isDuring = (t: number): boolean => action !== undefined && (action.code === undefined || t <= action.endedAt);
-	// Health checks, certificate authorities and Docker itself send requests, too.
+	// Filter out requests from health checks, certificate authorities and Docker itself.
 	const isOwn = (one: JourneyView): boolean =>
 		one.by === 'browser' ||
 		one.from.kind === 'machine' ||
@@ -54,6 +54,6 @@ export function currentRequest(view: ClusterView): Extract<SeenEvent, { type: 'j
 	return isOvertaken ? undefined : { cause: 0, ...request, type: 'journey' };
 }
 
-/** The site whose visitors are failing now. */
+/** Returns a site whose simulated requests are currently failing, if any. */
 export const failingSite = ({ visitors }: ClusterView): VisitorsView | undefined =>
 	[...visitors.values()].findLast((site) => ['failing', 'flaky'].includes(visitorsState(site)));

@@ -2,13 +2,14 @@ import type { ServiceSummary, TaskSummary } from '../trace-events.ts';
 import { groupBy } from './group-by.ts';
 import { templateKey } from './versions.ts';
 
-/** A failure stays in view for so long after the swarm has got over it. */
+/** How long a task failure stays visible if the service has recovered. */
 const STAYS_MS = 60_000;
 
 /**
- * The failed tasks of a service that still say something about it. Another version ends them at once, unless it's their
- * rollback. So does a later task that starts in their place on the same node. Otherwise they stay for a minute, and the last
- * one of a slot stays until something runs there.
+ * Returns the failed tasks that are still relevant to a service. A failure is dropped when:
+ * - a newer version is deployed, unless that's a rollback,
+ * - a replacement starts on the same node, or
+ * - it's over a minute old and a replacement has started on another node.
  */
 export function currentFailures(
 	service: ServiceSummary,

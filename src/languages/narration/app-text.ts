@@ -12,16 +12,16 @@ import { settingText } from '../../core/view/settings.ts';
 import type { TextTwin, TwinTable } from './text-alternative.ts';
 import { WORDS } from './cluster-texts.ts';
 
-/** A sentence of the text version. */
+/** A sentence in the App diagram's text alternative. */
 export interface AppNote {
 	text: string;
-	/** The picture can't show it, so it's written below. */
+	/** True if the sentence is also shown below the diagram, because the diagram can't show this information. */
 	isCaption: boolean;
 }
 
 const MOST_NOTES = 6;
 
-/** The App diagram as text. */
+/** Builds the text alternative of the App diagram. */
 export function appTwin(view: AppViewModel, language: Language): TextTwin {
 	const { app: words, comma } = WORDS[language];
 	const tables: TwinTable[] = [
@@ -60,7 +60,7 @@ export function appSentence(view: AppViewModel, notes: readonly AppNote[], langu
 	return [total, ...notes.slice(0, MOST_NOTES).map(({ text }) => text)].join(space);
 }
 
-/** In the order of the table's head. */
+/** Returns the cells of a box's row in the services table. */
 export function boxCells(box: AppBox, language: Language): string[] {
 	const { app, volumes, comma } = WORDS[language];
 	const told = ({ kind, name, machines, volume }: Belonging): string => {
@@ -85,7 +85,7 @@ export function calledIn({ boxes, hasVisitors }: AppViewModel, key: string, lang
 	return box?.kind === 'outside' ? app.outside(hasVisitors) : (box?.name ?? app.nobody);
 }
 
-/** '' if nothing has failed there. */
+/** Describes a link's failure, or returns '' if no request has failed on it. */
 function failureOf({ failure, failed, isFailing, from, to }: AppLink, view: AppViewModel, language: Language): string {
 	if (!failure) return '';
 	const { app, space } = WORDS[language];
@@ -95,12 +95,12 @@ function failureOf({ failure, failed, isFailing, from, to }: AppLink, view: AppV
 	return app.failure(app.link(calledIn(view, from, language), receiver), why, app.failed(failure));
 }
 
-/** What's worth saying about the application, the most important first. */
+/** Returns notes about the application, most important first. */
 export function appNotes(view: AppViewModel, language: Language): AppNote[] {
 	const words = WORDS[language].app;
 	const services = view.boxes.filter(({ kind }) => kind === 'service');
 	const serviceOf = (key: string): AppBox | undefined => services.find((box) => box.key === key);
-	// What visitors see is often only the symptom.
+	// List failures between services first, because a failure of outside requests is often only their symptom.
 	const failing = view.links
 		.filter(({ isFailing }) => isFailing)
 		.sort((a, b) => Number(a.from === OUTSIDE) - Number(b.from === OUTSIDE));
@@ -153,7 +153,7 @@ function secretsOf(boxes: readonly AppBox[], language: Language): string[] {
 	return sentences.length > 0 ? [sentences.join(space)] : [];
 }
 
-/** One name has led to several services. */
+/** Describes the names that have resolved to more than one service. */
 function ambiguous(view: AppViewModel, language: Language): string[] {
 	const asked = view.links.flatMap(({ from, to, names, passed, failed }) =>
 		to !== '' && passed + failed > 0 ? names.map((name) => ({ from, to, name })) : []
@@ -170,7 +170,7 @@ function ambiguous(view: AppViewModel, language: Language): string[] {
 		);
 }
 
-/** Who can find whom by name. */
+/** Describes which services share a network, and can therefore reach each other by name. */
 function neighbourhoods(services: readonly AppBox[], language: Language): string[] {
 	const words = WORDS[language].app;
 	const on = services.flatMap(({ name, networks }) => networks.map((network) => ({ name, network })));

@@ -6,7 +6,7 @@ import type { TextTwin, TwinTable } from './text-alternative.ts';
 import { number } from '../../core/view/words/classic.ts';
 import { WORDS } from './cluster-texts.ts';
 
-/** The architecture diagram as text. */
+/** Builds the text alternative of classic Swarm's architecture diagram. */
 export function classicTwin(model: ClassicViewModel, language: Language): TextTwin {
 	const words = WORDS[language].classic;
 	const running = model.managers.filter(({ isRunning }) => isRunning);
@@ -61,7 +61,7 @@ export function classicTwin(model: ClassicViewModel, language: Language): TextTw
 	return { sentence: words.sentence(running.length, model.nodes.length, known, model.flights.length), tables };
 }
 
-/** The scheduler's way as text. */
+/** Builds the text alternative of classic Swarm's scheduler diagram. */
 export function scheduleTwin(model: ScheduleViewModel, language: Language): TextTwin {
 	const words = WORDS[language].classic.schedule;
 	const { decision, manager, last } = model;
@@ -99,7 +99,7 @@ function decisionTable(decision: DecisionModel, language: Language): TwinTable {
 	};
 }
 
-/** What discovery holds as text: three tables for each place. */
+/** Builds the text alternative of the discovery diagram, with tables of each backend's entries, writers and readers. */
 export function discoveryTwin({ places }: DiscoveryViewModel, language: Language): TextTwin {
 	const { discovery: words, comma, colon } = WORDS[language].classic;
 	const count = (of: (place: DiscoveryPlace) => readonly unknown[]): number =>

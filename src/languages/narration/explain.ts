@@ -4,21 +4,23 @@ import type { SeenEvent } from '../../core/view/cluster.ts';
 import { taskName } from '../../core/view/explain/names.ts';
 import { WORDS } from './cluster-texts.ts';
 
-/** A sentence for each type of event. */
+/** For each type of trace event, a function that describes the event. */
 export type Sentences = { [T in TraceEvent['type']]: (event: Extract<TraceEvent, { type: T }>) => string };
 
 type ClassicType = Extract<TraceEvent['type'], `classic.${string}` | 'discovery.key'>;
 export type ClassicSentences = Pick<Sentences, ClassicType>;
 
 /**
- * What happened, as a sentence without its full stop. Made from the event alone: a sentence about the past must not depend
- * on what came later.
+ * Describes an event in a sentence without a full stop. It only uses the event itself, so that later events can't
+ * change the description.
  */
 export function explain(event: SeenEvent, language: Language): string {
 	return clause(event, language).replace(OPENER, (letter) => letter.toUpperCase());
 }
 
-/** Words of ours that a clause may begin with; names keep their small letter. */
+/**
+ * Matches the first letter of a clause that starts with an ordinary word. Names such as mgr1 must not be capitalised.
+ */
 const OPENER = /^(?=(?:your?|somebody|the|an?|container|request|visitors) )./;
 
 function clause(event: SeenEvent, language: Language): string {
@@ -26,12 +28,12 @@ function clause(event: SeenEvent, language: Language): string {
 	return event.isHistory ? WORDS[language].bySomebody(text) : text;
 }
 
-/** Names that a sentence begins with, and what stands for them in the next. */
+/** Matches the name at the start of a sentence. */
 const SUBJECT = /^[\w.-]+(?='s | )/;
 
 /**
- * The same after "because", behind `effect`: who has been named there is "it", and a term is not said twice.
- * "mgr2 became leader in term 4" because "it started an election after hearing nothing from a leader".
+ * Describes `cause` as a clause that follows "because". Avoids repeating the subject and Raft term of `effect`, as in
+ * "mgr2 became leader in term 4 because it started an election".
  */
 export function explainCause(cause: SeenEvent, effect: SeenEvent, language: Language): string {
 	const text = clause(cause, language);
@@ -53,7 +55,7 @@ export function explainCause(cause: SeenEvent, effect: SeenEvent, language: Lang
 	return refer(short, subject, words.it).replace(words.ofIt, words.its);
 }
 
-/** Puts a word in the place of a name. In a script without spaces, the ones around the name go with it. */
+/** Replaces `name` with `word`. For languages written without spaces, also removes the spaces around the name. */
 function refer(text: string, name: string, word: string): string {
 	const escaped = name.replaceAll('.', '\\.');
 	const space = /^[a-z]/.test(word) ? '' : ' ?';

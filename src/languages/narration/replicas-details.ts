@@ -5,10 +5,10 @@ import { byStack } from '../../core/view/stacks.ts';
 import type { TwinTable } from './text-alternative.ts';
 import type { VolumeMark } from '../../core/view/volumes.ts';
 
-/** More volumes than this are only counted. */
+/** Maximum number of volumes to describe individually. Above this, the text only gives a count. */
 const MOST_VOLUMES = 4;
 
-/** What the text version of Replicas says about stacks, health, volumes and visitors. */
+/** Returns the sentences about stacks, health, volumes and traffic for the Replicas diagram's text alternative. */
 export function applicationSentences(view: ReplicasViewModel, volumes: readonly VolumeMark[], words: Words): string[] {
 	const stacks = byStack(view.services).filter(({ stack }) => stack !== '');
 	const unhealthy = view.columns.flatMap(({ tasks }) => tasks.filter(({ health }) => health === 'unhealthy'));
@@ -85,7 +85,7 @@ export function volumeTables(volumes: readonly VolumeMark[], { volumes: t }: Wor
 	return rows.length > 0 ? [{ ...t.table, rows }] : [];
 }
 
-/** A row for each stretch of the strip, newest first. */
+/** Builds a table of request results for each site, with one row per time interval, newest first. */
 export function visitorTables({ visitors }: ReplicasViewModel, { visitors: t, clock }: Words): TwinTable[] {
 	return visitors.map(({ site, stretches }) => ({
 		caption: t.table.caption(site),

@@ -3,7 +3,10 @@ import type { ClusterView } from '../../core/view/cluster.ts';
 import { currentRequest, failingSite } from '../../core/view/current-request.ts';
 import { explain } from './explain.ts';
 
-/** The sentence about the current request, or else about the visitors who are failing; '' if there's neither. */
+/**
+ * Describes the learner's current request or, if there's none, the failing simulated traffic. Returns '' if there's
+ * neither.
+ */
 export function requestSentence(view: ClusterView, language: Language): string {
 	const request = currentRequest(view);
 	if (request) return explain(request, language);

@@ -1,11 +1,15 @@
-/** Two machines as a fault names them ('mgr1-mgr2'). Names may have hyphens of their own: then it's the one in the middle. */
+/**
+ * Splits a pair such as 'mgr1-mgr2' into two machine names. If the names contain hyphens, splits at the middle hyphen.
+ */
 export function machinesOf(pair: string): [string, string] {
 	const parts = pair.split('-');
 	const middle = Math.ceil(parts.length / 2);
 	return [parts.slice(0, middle).join('-'), parts.slice(middle).join('-')];
 }
 
-/** How wrong a clock is, in the unit that fits: '+100d' or 7200000 → 100 d, 2 h. */
+/**
+ * Expresses a clock offset in the largest unit that divides it evenly, such as 2 h for 7200000. The sign is dropped.
+ */
 export function clockError(ms: number): { n: number; unit: 's' | 'min' | 'h' | 'd' } {
 	const seconds = Math.abs(ms) / 1000;
 	for (const [unit, size] of [
@@ -20,13 +24,13 @@ export function clockError(ms: number): { n: number; unit: 's' | 'min' | 'h' | '
 
 const UNIT_MS: Readonly<Record<string, number>> = { s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 
-/** '-2h' → -7200000; 0 for 'sync' */
+/** Parses a clock offset such as '-2h' into milliseconds. Returns 0 for 'sync'. */
 export function clockShift(text: string): number {
 	const [, shift, unit] = /^([+-]\d+)([smhd])$/.exec(text) ?? [];
 	return shift === undefined ? 0 : Number(shift) * UNIT_MS[unit!]!;
 }
 
-/** Faults that repair something. */
+/** Matches the `fault` commands that repair something. */
 const REPAIRS =
 	/^(?:heal|start|power on|resume|internet on|registry on|unblock|empty|repair|clock \S+ sync|(?:drop|delay) \S+ 0)/;
 

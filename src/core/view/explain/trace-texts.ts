@@ -1,8 +1,8 @@
-/** The trace has short texts of its own. Here they are taken apart, so that each language can say them in a sentence. */
+/** Parses the English strings in trace events into data, so that each language can phrase them itself. */
 
 /**
- * The command as one would quote it: in one line, as bash keeps it in its history. Left out is what nobody reads out: most
- * of join tokens, unlock keys and IDs, and the text of a here-document.
+ * Formats a command for quoting on one line. Abbreviates join tokens, unlock keys and IDs, and omits the body of a
+ * here-document.
  */
 export function commandText(line: string): string {
 	const joined = line.trim().replace(/\s*\\\n\s*/g, ' ');
@@ -21,7 +21,7 @@ function inOneLine(command: string): string {
 		.trim();
 }
 
-/** What ended a task or kept it from starting. */
+/** The reason why a task ended or couldn't start. */
 export type Failure =
 	| { kind: 'exit'; code: string }
 	| { kind: 'port in use'; port: string }
@@ -29,7 +29,7 @@ export type Failure =
 	| { kind: 'no container' | 'unknown' }
 	| { kind: 'other'; text: string };
 
-/** From a task's error: 'task: non-zero exit (1)', 'No such image: nginx:nosuch'. */
+/** Parses a task's error, such as 'task: non-zero exit (1)' or 'No such image: nginx:nosuch'. */
 export function failure(err: string): Failure {
 	const code = /non-zero exit \((-?\d+)\)/.exec(err)?.[1];
 	if (code !== undefined) return { kind: 'exit', code };
@@ -41,7 +41,7 @@ export function failure(err: string): Failure {
 	return err === '' ? { kind: 'unknown' } : { kind: 'other', text: errorText(err) };
 }
 
-/** An error of Docker without the digests and IDs in it, which say nothing to a reader. */
+/** Removes digests and IDs from a Docker error, to make it easier to read. */
 export function errorText(err: string): string {
 	return err
 		.replace(/@sha256:[0-9a-f]+/g, '')
@@ -49,7 +49,7 @@ export function errorText(err: string): string {
 		.replace(/\.[0-9a-z]{25}\b/g, '');
 }
 
-/** What a service's change was about, from 'replicas 3 → 5, image nginx:1.27'. */
+/** Parses the description of a service change, such as 'replicas 3 → 5, image nginx:1.27'. */
 export function serviceDetail(detail: string): { replicas: { from: number; to: number } | undefined; image: string } {
 	const replicas = /replicas (\d+) → (\d+)/.exec(detail);
 	return {
@@ -58,7 +58,7 @@ export function serviceDetail(detail: string): { replicas: { from: number; to: n
 	};
 }
 
-/** Why a node may not take a task, in SwarmKit's words; each language has its own. */
+/** SwarmKit's reasons for not scheduling a task on a node. */
 export type Refusal =
 	| 'not available for new tasks'
 	| 'insufficient resources'
@@ -80,7 +80,9 @@ const REFUSALS: readonly Refusal[] = [
 	'cannot fulfill requested CSI volume mounts'
 ];
 
-/** How many nodes refused a task and why, from 'no suitable node (insufficient resources on 2 nodes; …)'. */
+/**
+ * Parses a scheduler error such as 'no suitable node (insufficient resources on 2 nodes)' into reasons and node counts.
+ */
 export function refusals(err: string): { why: Refusal; nodes: number }[] {
 	return err.split(';').flatMap((part) => {
 		const why = REFUSALS.find((text) => part.includes(text));
@@ -93,13 +95,13 @@ export interface Choice {
 	kind: 'only' | 'global' | 'turn' | 'fewest' | 'random' | 'other';
 	/** The service whose tasks were counted. */
 	service: string;
-	/** Between so many equal nodes it was drawn by lot. */
+	/** Number of equally good nodes among which the scheduler picked at random, or 0. */
 	equal: number;
-	/** So many nodes were passed over because the task kept failing there. */
+	/** Number of nodes that were avoided because the task kept failing on them. */
 	avoided: number;
 }
 
-/** From 'fewest tasks of web (0), fewest in all (1), drawn from 3 equal nodes'. */
+/** Parses the scheduler's reason, such as 'fewest tasks of web (0), fewest in all (1), drawn from 3 equal nodes'. */
 export function choice(why: string): Choice {
 	const avoided = /(one|\d+) nodes? avoided/.exec(why)?.[1] ?? '0';
 	const equal = Number(/drawn from (\d+)/.exec(why)?.[1] ?? 0);

@@ -1,6 +1,6 @@
 import type { FirewallVerdict, VisitFailure } from '../../trace-events.ts';
 
-/** A site can be just a port: '8080', '8080/shop'. In an open incident, it also stands in for `who`. */
+/** Returns a site's display name. Addresses that start with a bare port, such as '8080/shop', get the prefix "port". */
 export const siteName = (site: string): string => (/^\d+(\/|$)/.test(site) ? `port ${site}` : site);
 
 function firewallReason({ machine, action, chain, protocol, port }: FirewallVerdict): string {
@@ -9,7 +9,7 @@ function firewallReason({ machine, action, chain, protocol, port }: FirewallVerd
 	return `the firewall on ${machine} (${chain}) ${action}s ${what}`;
 }
 
-/** Why a request failed, in English, which terminals speak in every language. */
+/** Describes why a request failed. The text is English, because terminal output isn't translated. */
 export function visitReason(failure: VisitFailure): string {
 	switch (failure.why) {
 		case 'closed':

@@ -2,31 +2,34 @@ import type { PortAccess } from '../../trace-events.ts';
 import type { SeenEvent } from '../cluster.ts';
 import { machinesOf } from '../explain/fault-words.ts';
 
-/** The connection between two machines, while something is wrong with it. */
+/** The faults on the network link between two machines. */
 export interface LinkTrouble {
 	a: string;
 	b: string;
 	delayMs: number;
-	/** 0..1 */
+	/** Fraction of packets lost, from 0 to 1. */
 	loss: number;
 	isCut: boolean;
 }
 
-/** What faults have done to the network, to disks and to clocks. A split network and machines that are down are told elsewhere. */
+/**
+ * Injected faults of the network, disks and clocks. Partitions and stopped machines are tracked separately in
+ * `ClusterView`.
+ */
 export interface FaultsView {
 	links: LinkTrouble[];
-	/** Share of lost messages: of managers among themselves, and of all requests between nodes. */
+	/** Fraction of messages lost: `raft` for messages between managers, and `call` for all requests between nodes. */
 	loss: { raft: number; call: number };
 	ports: { machine: string; port: string }[];
-	/** By machine: what ufw and iptables have made of its firewall. */
+	/** The firewall state that ufw and iptables have configured, by machine. */
 	firewalls?: Record<string, { isOn: boolean; closed: string[]; exposed: string[] }>;
-	/** By machine: which ports its firewall lets in, for the diagrams. */
+	/** The firewall's verdict for each port, by machine. Used by the diagrams. */
 	access?: Record<string, PortAccess[]>;
 	registry: 'up' | 'slow' | 'down';
-	/** How many times longer downloads take, if somebody has chosen that. */
+	/** The factor by which image pulls are slowed, if the fault specifies one. */
 	slowness?: number | undefined;
 	fullDisks: string[];
-	/** By how much each wrong clock is ahead; negative: behind. */
+	/** The machines with a wrong clock. `aheadMs` is negative if the clock is behind. */
 	clocks: { machine: string; aheadMs: number }[];
 }
 
@@ -34,7 +37,7 @@ export function noFaults(): FaultsView {
 	return { links: [], loss: { raft: 0, call: 0 }, ports: [], registry: 'up', fullDisks: [], clocks: [] };
 }
 
-/** @returns the same object if nothing has changed */
+/** Applies an event to the fault state. Returns the same object if the event is irrelevant. */
 export function foldFault(faults: FaultsView, event: SeenEvent): FaultsView {
 	switch (event.type) {
 		case 'net.heal':
@@ -64,7 +67,7 @@ export function foldFault(faults: FaultsView, event: SeenEvent): FaultsView {
 	}
 }
 
-/** What has no event of its own, or one that only tells a part. */
+/** Applies the arguments of a `fault` command, for faults that no other trace event fully describes. */
 function foldWords(faults: FaultsView, [verb, what = '', value = '']: readonly string[]): FaultsView {
 	switch (verb) {
 		case 'drop': {
