@@ -1,22 +1,21 @@
 /**
- * What the replicated store holds, named as in SwarmKit's .proto files (api/objects.proto, specs.proto, types.proto) in
- * their JSON form: camelCase, enums as upper-case words. Zero values of strings, numbers, lists and messages are left
- * out; enums that decide something (states, roles, availability) are always spelled out.
+ * The objects in the replicated store. They follow the JSON form of SwarmKit's api/{objects,specs,types}.proto, with
+ * camelCase fields and uppercase enums. Zero values are omitted, except for enums such as states and roles.
  *
- * Objects in the store are never changed, only replaced: they are shared between all managers of the simulation.
+ * Treat store objects as immutable: all simulated managers share the same instances.
  */
 import type { TaskState } from './task-state.ts';
 
-/** Nanoseconds, as on Docker's wire. */
+/** A duration in nanoseconds, as in Docker's API. */
 export type Duration = number;
-/** RFC 3339 with nanoseconds. */
+/** An RFC 3339 timestamp with nanosecond precision. */
 export type Timestamp = string;
 
 export const SECOND: Duration = 1_000_000_000;
 export const MILLISECOND: Duration = 1_000_000;
 
 export interface Version {
-	/** Raft index at which the transaction that wrote the object began. */
+	/** The Raft commit index at the start of the transaction that last wrote the object. */
 	index: number;
 }
 
@@ -26,7 +25,7 @@ export interface Meta {
 	updatedAt: Timestamp;
 }
 
-/** Of an object that isn't in the store yet. */
+/** Placeholder metadata for an object that hasn't been stored yet. */
 export const NO_META: Meta = { version: { index: 0 }, createdAt: '', updatedAt: '' };
 
 export interface Annotations {
@@ -60,7 +59,7 @@ export interface Resources {
 
 export interface NodeDescription {
 	hostname: string;
-	/** Not in SwarmKit: the trace's name for the machine, if it has been renamed. */
+	/** The machine's name in the trace, if its hostname has been changed. This field doesn't exist in SwarmKit. */
 	machine?: string;
 	platform: { architecture: string; os: string };
 	resources: Resources;
@@ -75,9 +74,8 @@ export interface NodeDescription {
 }
 
 export interface NetworkAttachment {
-	/** The network's own ID; look the object up in the store. */
 	networkId: string;
-	/** CIDR form */
+	/** Addresses in CIDR notation. */
 	addresses: string[];
 	aliases?: string[];
 }
@@ -88,7 +86,7 @@ export interface SwarmNode {
 	spec: NodeSpec;
 	description?: NodeDescription;
 	status: { state: NodeState; message?: string; addr?: string };
-	/** Effective role; follows spec.desiredRole through the role manager. */
+	/** The node's current role. The role manager updates it to match `spec.desiredRole`. */
 	role: NodeRole;
 	/** Per-node load-balancer endpoints. */
 	attachments?: NetworkAttachment[];
@@ -96,7 +94,7 @@ export interface SwarmNode {
 		role: NodeRole;
 		status: 'PENDING' | 'ISSUED' | 'RENEW' | 'ROTATE';
 		issuedAt: Timestamp;
-		/** Of the root that has issued it, base64 of DER. */
+		/** Public key of the issuing root certificate, as base64-encoded DER. */
 		issuerPublicKey?: string;
 	};
 }
@@ -107,7 +105,7 @@ export interface PortConfig {
 	name?: string;
 	protocol: 'TCP' | 'UDP' | 'SCTP';
 	targetPort: number;
-	/** 0 or absent: choose one. */
+	/** If 0 or undefined, a port is assigned dynamically. */
 	publishedPort?: number;
 	publishMode: 'INGRESS' | 'HOST';
 }
@@ -131,7 +129,7 @@ export interface RestartPolicy {
 }
 
 export interface UpdateConfig {
-	/** 0: all at once */
+	/** Number of tasks to update at a time, or 0 for all at once. */
 	parallelism: number;
 	delay?: Duration;
 	failureAction: 'PAUSE' | 'CONTINUE' | 'ROLLBACK';
@@ -145,7 +143,7 @@ export interface Mount {
 	source?: string;
 	target: string;
 	readonly?: boolean;
-	/** Options that the manager only passes on, in the API's JSON form. */
+	/** Mount options in the API's JSON form, which the manager passes to the engine unchanged. */
 	options?: Record<string, unknown>;
 }
 
@@ -159,7 +157,7 @@ export interface HealthConfig {
 }
 
 export interface FileReference {
-	/** secretId or configId */
+	/** ID of the secret or config. */
 	id: string;
 	name: string;
 	file: { name: string; uid: string; gid: string; mode: number };
@@ -188,7 +186,10 @@ export interface ContainerSpec {
 	configs?: FileReference[];
 	init?: boolean;
 	pullOptions?: { registryAuth?: string };
-	/** Fields that the manager only passes on (capabilities, sysctls, ulimits, privileges, isolation), in the API's JSON form. */
+	/**
+	 * Fields in the API's JSON form that the manager passes to the engine unchanged: capabilities, sysctls, ulimits,
+	 * privileges and isolation.
+	 */
 	passed?: Record<string, unknown>;
 }
 
@@ -207,9 +208,9 @@ export interface NetworkTarget {
 
 export interface TaskSpec {
 	container?: ContainerSpec;
-	/** Task of `docker run --network` on an attachable network. */
+	/** Set if the task attaches a standalone container to a network, as with `docker run --network`. */
 	attachment?: { containerId: string };
-	/** A runtime of somebody else's: kept, and refused by every engine here. */
+	/** A custom runtime. The manager stores such tasks, but simulated engines reject them. */
 	generic?: { kind: string };
 	resources?: {
 		limits?: Resources & { pids?: number };
@@ -227,7 +228,7 @@ export interface TaskSpec {
 export interface ServiceSpec {
 	annotations: Annotations;
 	task: TaskSpec;
-	/** Exactly one of the four modes. */
+	/** Exactly one of the following four mode fields is set. */
 	replicated?: { replicas: number };
 	global?: Record<string, never>;
 	replicatedJob?: { maxConcurrent: number; totalCompletions: number };
@@ -235,7 +236,7 @@ export interface ServiceSpec {
 	update?: UpdateConfig;
 	rollback?: UpdateConfig;
 	endpoint?: EndpointSpec;
-	/** Old place of networks, before they moved into the task spec. */
+	/** Legacy field, superseded by `task.networks`. */
 	networks?: NetworkTarget[];
 }
 
@@ -277,7 +278,7 @@ export interface Task {
 	spec: TaskSpec;
 	specVersion?: Version;
 	serviceId?: string;
-	/** From 1; 0 for global services; from 0 for jobs. */
+	/** The replica number. Starts at 1 for replicated services and at 0 for jobs. Always 0 for global services. */
 	slot: number;
 	nodeId?: string;
 	annotations?: Annotations;
@@ -288,12 +289,12 @@ export interface Task {
 	endpoint?: Endpoint;
 	logDriver?: { name: string; options?: Record<string, string> };
 	assignedGenericResources?: GenericResource[];
-	/** Cluster volumes that the scheduler chose for its mounts. */
+	/** The cluster volumes that the scheduler chose for the task's mounts. */
 	volumes?: VolumeAttachment[];
 	jobIteration?: Version;
 }
 
-// ── the rest ─────────────────────────────────────────────────────────────────────────────────────────────────────────
+// ── other objects ──
 
 export interface IpamConfig {
 	family?: 'IPV4' | 'IPV6';
@@ -349,7 +350,7 @@ export interface VolumeSpec {
 	accessMode?: {
 		scope: 'SINGLE_NODE' | 'MULTI_NODE';
 		sharing: 'NONE' | 'READ_ONLY' | 'ONE_WRITER' | 'ALL';
-		/** Exactly one of the two. */
+		/** Exactly one of `block` and `mount` is set. */
 		block?: Record<string, never>;
 		mount?: { fsType?: string; mountFlags?: string[] };
 	};
@@ -364,9 +365,11 @@ export interface Volume {
 	id: string;
 	meta: Meta;
 	spec: VolumeSpec;
-	/** On which nodes tasks use it. */
+	/** The volume's publish state on each node that uses it. */
 	publishStatus?: VolumePublishStatus[];
-	/** What its plugin told when it had made it; without plugins it never comes. */
+	/**
+	 * Details reported by the CSI plugin after creating the volume. Stays unset here, because plugins aren't simulated.
+	 */
 	volumeInfo?: {
 		capacityBytes?: number;
 		volumeContext?: Record<string, string>;
@@ -402,7 +405,7 @@ export interface ClusterSpec {
 	caConfig: { nodeCertExpiry: Duration; externalCas?: unknown[]; forceRotate?: number; signingCaCert?: string };
 	taskDefaults: { logDriver?: { name: string; options?: Record<string, string> } };
 	encryptionConfig: { autoLockManagers?: boolean };
-	/** 1.12: who is accepted without being asked; gone with the tokens. */
+	/** Controls which joining nodes are accepted automatically. Only used before join tokens were introduced. */
 	acceptancePolicy?: { policies: { role: NodeRole; autoaccept: boolean; secret?: string }[] };
 }
 
@@ -415,7 +418,7 @@ export interface Cluster {
 		caCertHash: string;
 		joinTokens: { worker: string; manager: string };
 		lastForcedRotation?: number;
-		/** The root that is to come, until every node has a certificate of it. */
+		/** The new root certificate, while a rotation is in progress. */
 		rootRotation?: { caCert: string; caCertHash: string };
 	};
 	unlockKeys?: { subsystem: string; key: string }[];

@@ -1,7 +1,7 @@
 import type { Host } from '../sim/net.ts';
 import type { Scope } from '../sim/scope.ts';
 
-/** The swarm's ports as other programs find them: open, but without an answer for those who don't speak its protocols. */
+/** Makes the swarm's ports appear open to other programs. They accept traffic but never respond. */
 export function openPorts(host: Host, scope: Scope, keys: readonly string[]): void {
 	for (const key of keys) {
 		if (key.startsWith('udp/')) host.onMessage(key, scope, () => {});

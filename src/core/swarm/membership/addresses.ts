@@ -11,12 +11,12 @@ const BAD_ADVERTISE =
 const BAD_LISTEN = 'listen address must be an IP address or network interface (with optional port number)';
 const BAD_DATA_PATH = 'data path address must be a non-zero IP address or network interface (without a port number)';
 
-/** Wrong input to the daemon itself: no gRPC code in its text. */
+/** Creates an HTTP 400 error. It comes from the daemon, so its message has no gRPC prefix. */
 export function badRequest(message: string): SwarmError {
 	return new SwarmError('docker', message, 400);
 }
 
-/** The address of a card, or an address as it is. */
+/** Resolves an interface name to its address. IP addresses are returned unchanged. */
 function addressOf(given: string, own: Host): string | undefined {
 	return isIpAddress(given) ? given : new Map(cardsOf(own)).get(given);
 }
@@ -42,8 +42,8 @@ function ambiguity(own: Host): string {
 }
 
 /**
- * The default is the address of the machine's only network device, even if one of Docker's networks has the same range.
- * Source: moby daemon/cluster/listen_addr_linux.go, resolveSystemAddr.
+ * Resolves `--advertise-addr` to host:port. Defaults to the address of the machine's only physical interface, even if
+ * its subnet overlaps a Docker network. Source: moby daemon/cluster/listen_addr_linux.go, resolveSystemAddr.
  */
 export function resolveAdvertiseAddr(addr: string, own: Host): string {
 	if (addr === '' && own.publicAddress) throw badRequest(ambiguity(own));
@@ -54,7 +54,8 @@ export function resolveAdvertiseAddr(addr: string, own: Host): string {
 }
 
 /**
- * Without a valid address, a node has the one that the other side sees. Source: moby daemon/cluster/swarm.go, Join.
+ * Resolves a joining node's advertise address. If `addr` is invalid or ambiguous, falls back to the address that the
+ * manager would see. Source: moby daemon/cluster/swarm.go, Join.
  * @param remote the manager's address
  */
 export function joiningAddr(addr: string, own: Host, remote = ''): string {
@@ -73,7 +74,10 @@ export function resolveDataPathAddr(addr: string | undefined, own: Host): { data
 	return { dataPathAddr };
 }
 
-/** Explains an address or an interface in an option that was probably copied from other machines. */
+/**
+ * Shows the user a note if an address or interface doesn't exist in the simulation, as often happens with copied
+ * commands.
+ */
 export function noteForeignAddress(addr: string, own: Host, net: Net, purpose?: 'swarm'): void {
 	const { host } = split(addr);
 	noteUnknownAddress(net, host, purpose);
@@ -81,7 +85,7 @@ export function noteForeignAddress(addr: string, own: Host, net: Net, purpose?: 
 		net.sim.notes.tell(`Swarmlab's machine ${own.name} has no interface ${host}. To list its interfaces, use: ip addr`);
 }
 
-/** The port in --listen-addr isn't simulated. */
+/** Shows the user a note if `--listen-addr` has a custom port, which isn't simulated. */
 export function noteOtherPort(listenAddr: string, net: Net): void {
 	if (Number(split(listenAddr).port) !== SWARM_PORT)
 		net.sim.notes.tell("Swarmlab's managers always listen on port 2377, so use that port to join this swarm.");
@@ -93,14 +97,17 @@ function split(addr: string): { host: string; port: string } {
 	return { host: addr.slice(0, colon), port: addr.slice(colon + 1) };
 }
 
-/** The daemon finds its own address by looking which way the remote lies; so a name must be known. */
+/** Throws if the manager's hostname can't be resolved. Docker resolves it to choose the local address to advertise. */
 export function checkRemoteName(net: Net, remote: string, from: string): void {
 	const host = hostOf(remote);
 	if (isIpAddress(host) || net.find(host, from)) return;
 	throw new SwarmError('docker', `could not find local IP address: dial udp: lookup ${host}: no such host`, 500);
 }
 
-/** Source: moby daemon/cluster/listen_addr.go, validateDefaultAddrPool; their errors have no kind, so it's a 500. */
+/**
+ * Validates the default address pools. Moby doesn't classify these errors, so they have status 500. Source: moby
+ * daemon/cluster/listen_addr.go, validateDefaultAddrPool.
+ */
 export function checkPools(pools: readonly string[], subnetSize: number): void {
 	const size = subnetSize || 24;
 	if (size > 29) throw new SwarmError('docker', `subnet size is out of range: ${size}`, 500);

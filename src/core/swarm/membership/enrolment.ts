@@ -8,14 +8,14 @@ import { NetError, type Host, type MessageNote, type Net } from '../../sim/net.t
 import { park, sleep, WaitQueue, type Process } from '../../sim/process.ts';
 import { SwarmError } from '../swarm.ts';
 
-/** A node that joins tries five times, two seconds apart (swarmkit ca/certificates.go); then the error counts. */
+/** Number of certificate requests that a joining node makes before it gives up. Source: swarmkit ca/certificates.go. */
 const ATTEMPTS = 5;
 const ATTEMPT_PAUSE_MS = 2000;
-/** gRPC gives a connection attempt this long. */
+/** gRPC's timeout for a connection attempt. */
 const DIAL_TIMEOUT_MS = 20_000;
 const JOIN_TIMEOUT_MS = 25_000;
 
-/** How a machine that is not in the swarm yet (or has a new role) talks to its managers. */
+/** The client that a node uses to request certificates from a manager and to join the Raft cluster. */
 export class Enrolment {
 	constructor(
 		private readonly net: Net,
@@ -25,8 +25,8 @@ export class Enrolment {
 	) {}
 
 	/**
-	 * Root certificate, checked against the token's digest, then the own certificate.
-	 * @throws SwarmError of the last attempt
+	 * Checks the root certificate against the join token's digest, then requests a node certificate. Retries on failure.
+	 * @throws SwarmError from the last attempt
 	 */
 	*firstCertificate(record: NodeRecord): Process<Certificate> {
 		let last: SwarmError | undefined;
@@ -64,13 +64,19 @@ export class Enrolment {
 		return (yield* this.callCa(remote, request, 'certificate please')) as Certificate;
 	}
 
-	/** A certificate for the node's present role. @throws SwarmError */
+	/**
+	 * Requests a new certificate for the node's current role.
+	 * @throws SwarmError
+	 */
 	*renewedCertificate(remote: string, nodeId: string): Process<Certificate> {
 		const request: CaRequest = { op: 'renew', nodeId, machine: this.host.name };
 		return (yield* this.callCa(remote, request, 'renew certificate')) as Certificate;
 	}
 
-	/** Asks to become a member of the Raft cluster. @throws SwarmError */
+	/**
+	 * Asks a manager to add this node to the Raft cluster.
+	 * @throws SwarmError
+	 */
 	*joinRaft(remote: string, nodeId: string, addr: string): Process<JoinRaftResponse> {
 		const request: JoinRaftRequest = { nodeId, addr, machine: this.host.name };
 		return (yield* this.call(remote, 'join', request, {
@@ -95,7 +101,7 @@ export class Enrolment {
 		}
 	}
 
-	/** An address without a machine is silent; a machine's other ports refuse. */
+	/** Simulates a failed connection: a timeout if the address is unreachable, or a refusal if only the port is wrong. */
 	private *nobody(machine: string, timeoutMs: number): Process<never> {
 		if (machine === '' || !this.net.canReach(this.host.name, machine)) {
 			yield* park(new WaitQueue(), timeoutMs);

@@ -35,53 +35,59 @@ import type { SwarmOptions } from './options.ts';
 import * as texts from './texts.ts';
 import { noteUnknownAddress } from '../../sim/unknown-address.ts';
 
-/** moby daemon/cluster/cluster.go: how long init and join wait for the node to be ready. */
+/** How long init and join wait for the node to become ready. Source: moby daemon/cluster/cluster.go. */
 const READY_TIMEOUT_MS = 20_000;
-/** Until a daemon that starts has its node running: certificates, networks: nodes are ready after 0.6 to 2.7 s. */
+/**
+ * Range of the delay between starting the daemon and starting its swarm node. Real nodes are ready after 0.6–2.7 s in
+ * total.
+ */
 const START_MS: readonly [number, number] = [300, 900];
-/** Keys and certificates of a new swarm: `swarm init` answers after about 0.65 s. */
+/** Simulated time to generate a new swarm's keys and certificates. A real `swarm init` takes about 0.65 s. */
 const INIT_MS: readonly [number, number] = [400, 550];
-/** A manager without its quorum takes so long to stop (8.1 to 8.8 s in all). */
+/** Simulated time to stop a manager that has lost its quorum. A real `--force-new-cluster` takes 8.1–8.8 s in total. */
 const STOP_ALONE_MS = 7_600;
-/** Sessions and networks are taken down: `swarm leave` answers after 0.7–1.1 s. */
+/** Simulated time to tear down sessions and networks. A real `swarm leave` takes 0.7–1.1 s. */
 const LEAVE_MS: readonly [number, number] = [650, 1050];
 
-/** @param hasTold the trace knows that this machine is in no swarm */
+/** @param hasEmittedInactive true if the 'inactive' state has already been emitted to the trace */
 export function createSwarm(options: SwarmOptions, hasTold = false): Swarm {
 	return new Membership(options, hasTold ? 'inactive  false' : '');
 }
 
 /**
- * The daemon's side of swarm mode: takes init, join and leave, and keeps a node running for what the disk says.
+ * Implements swarm mode for the daemon. Handles init, join and leave, and runs a swarm node if the state on disk calls
+ * for it.
  *
- * Source: moby daemon/cluster/{cluster,swarm,noderunner}.go.
- * Not modelled: several addresses on one interface.
+ * Source: moby daemon/cluster/{cluster,swarm,noderunner}.go. Not modelled: several addresses on one interface.
  */
 class Membership implements Swarm {
 	private runner: NodeRunner | undefined;
-	/** Set while a locked manager waits for its key. */
+	/** True while a locked manager is waiting for its unlock key. */
 	private isLocked = false;
 	private error = '';
-	/** The node is about to run: keys are being made, or the daemon has just started. */
+	/** True during the delay before the node starts, after `swarm init` or a daemon start. */
 	private isStarting = false;
-	/** The start of the daemon's node that is still to come. */
+	/** Timer for starting the node after a daemon start. */
 	private starting: Timer | undefined;
-	/** The daemon was started as a member of a swarm, and isn't active yet. */
+	/** True while a restarted daemon is reconnecting to its swarm. */
 	private isReturning = false;
-	/** The daemon creates a swarm, and isn't active yet. */
+	/** True from `swarm init` until the node becomes active. */
 	private isCreating = false;
-	/** A manager was stopped for a new cluster whose request was then refused. Only a restart of the daemon starts it again. */
+	/**
+	 * True if `--force-new-cluster` stopped the manager and then failed validation. The manager stays stopped until the
+	 * daemon restarts.
+	 */
 	private isStranded = false;
-	/** Starts and stops of this daemon's node, so that no two of them roll the same dice. */
+	/** Number of times the node has been started. Used to give each run different random numbers. */
 	private runs = 0;
 
-	/** @param told what the trace was told last */
+	/** @param lastEmitted the state last emitted to the trace, used to skip duplicate events */
 	constructor(
 		private readonly options: SwarmOptions,
 		private told: string
 	) {}
 
-	// ── What the daemon tells ────────────────────────────────────────────────────────────────────────────────────────
+	// ── Lifecycle and status ──
 
 	start(): void {
 		const { disk, scope, rng, sim } = this.options;
@@ -244,7 +250,7 @@ class Membership implements Swarm {
 			rootDigest,
 			availability: request.availability,
 			autoLockManagers: request.autoLockManagers,
-			// Who says nothing gets the daemon's own; the client says that it has none.
+			// Use the daemon's default only if the field is missing. The Docker CLI sends an empty list instead.
 			defaultAddressPool: request.defaultAddressPool ?? (era.capabilities.addressPools ? [...DEFAULT_POOLS] : []),
 			subnetSize: request.subnetSize || 24,
 			dataPathPort: request.dataPathPort || 4789,
@@ -255,14 +261,14 @@ class Membership implements Swarm {
 	}
 
 	/**
-	 * A manager goes on alone: it stops, forgets the other members of its Raft cluster, and leads what is left.
+	 * Restarts this manager as the only member of its Raft cluster.
 	 *
-	 * Docker only checks the request after it has stopped the manager, so a refused request leaves the manager stopped.
+	 * Docker validates the request only after stopping the manager, so an invalid request leaves the manager stopped.
 	 * Source: moby daemon/cluster/swarm.go, Init.
 	 */
 	private *forceNewCluster(request: InitRequest, record: NodeRecord): Process<string> {
 		const { disk, rng, sim } = this.options;
-		// A node that couldn't start isn't a manager, whatever its certificate says.
+		// A node that failed to start doesn't count as a manager, even if it has a manager certificate.
 		if (record.role !== 'MANAGER' || this.isStranded || this.isLocked || this.error !== '')
 			throw texts.notAvailable(texts.NO_MANAGER);
 		const { runner } = this;
@@ -295,19 +301,20 @@ class Membership implements Swarm {
 		return record.nodeId;
 	}
 
-	/** Checks a request in the order of moby's Init. @returns the new manager's addresses */
+	/** Validates an init request in the same order as moby, and returns the resolved addresses. */
 	private checkInit(request: InitRequest): Pick<NodeRecord, 'listenAddr' | 'advertiseAddr' | 'dataPathAddr'> {
 		const { host, net } = this.options;
-		// Leaving would destroy the swarm that --force-new-cluster is meant to rescue, so the note doesn't suggest it then.
+		// With --force-new-cluster, the note must not suggest `swarm leave`, which would destroy the swarm being recovered.
 		for (const own of [request.advertiseAddr, request.listenAddr, request.dataPathAddr ?? ''])
 			noteForeignAddress(own, host, net, request.forceNewCluster ? undefined : 'swarm');
 		const listenAddr = resolveListenAddr(request.listenAddr, host);
 		const advertiseAddr = resolveAdvertiseAddr(request.advertiseAddr, host);
 		const dataPath = resolveDataPathAddr(request.dataPathAddr, host);
-		// With a foreign address to advertise, Docker needs a local one too, and can't choose between two interfaces.
+		// If the advertise address isn't local, Docker must pick a local address too. That fails on a machine with two
+		// interfaces.
 		if (host.publicAddress && hostOf(listenAddr) === '0.0.0.0' && !hasAddress(host, hostOf(advertiseAddr)))
 			throw badRequest(texts.NO_LISTEN_ADDRESS);
-		// Only a given pool makes the mask matter.
+		// The subnet size is only validated if a pool was specified.
 		if (request.defaultAddressPool) checkPools(request.defaultAddressPool, request.subnetSize);
 		checkDataPathPort(request.dataPathPort);
 		this.checkListening(listenAddr);
@@ -315,7 +322,7 @@ class Membership implements Swarm {
 		return { listenAddr, advertiseAddr, ...dataPath };
 	}
 
-	/** A manager that cannot listen stops at once. */
+	/** Throws Docker's startup error if the manager couldn't listen on `listenAddr`. */
 	private checkListening(listenAddr: string): void {
 		const host = hostOf(listenAddr);
 		const port = listenAddr.slice(host.length + 1);
@@ -373,13 +380,13 @@ class Membership implements Swarm {
 		const runner = this.run();
 		const outcome = yield* waitForEither(runner, READY_TIMEOUT_MS);
 		if (outcome === 'ready') return;
-		// It goes on trying, and an engine that is asked says "pending".
+		// After a timeout, the join continues in the background, and the node's state stays "pending".
 		if (outcome === 'timeout') throw texts.notAvailable(texts.JOIN_TIMEOUT);
 		this.forget(runner);
 		throw outcome;
 	}
 
-	/** The membership is over, or has never come about. */
+	/** Stops the node and erases its swarm state, after a leave or a failed join. */
 	private forget(runner: NodeRunner | undefined): void {
 		const { disk } = this.options;
 		runner?.stop('left');
@@ -405,7 +412,7 @@ class Membership implements Swarm {
 			const warning = yield* this.whyNotLeave();
 			if (warning !== undefined) throw texts.notAvailable(warning);
 		}
-		// Who leaves while the node is about to start has none to start.
+		// Cancel any pending start of the node.
 		this.starting?.cancel();
 		runner?.stop('left');
 		yield* sleep(rng.fork(`leave at ${sim.now}`).between(...LEAVE_MS));
@@ -446,11 +453,11 @@ class Membership implements Swarm {
 	}
 }
 
-/** Why a daemon can't start its node with what's on the disk; undefined if it can. */
+/** Returns the error that prevents the node from starting with its saved state, or undefined if it can start. */
 function startError({ validity, raft, isLogDamaged }: SwarmDisk, node: NodeRecord, nowMs: number): string | undefined {
 	const invalid = validity && validityError(nowMs, node.nodeId, validity);
 	if (invalid !== undefined) return invalid;
-	// Of a certificate from a backup, we only know when it ends.
+	// For a certificate restored from a backup, only the expiry time is known, so check it separately.
 	if (node.certificateEndsMs > 0 && node.certificateEndsMs <= nowMs) return texts.EXPIRED;
 	if (node.role !== 'MANAGER') return undefined;
 	if (isLogDamaged) return texts.DAMAGED_LOG;

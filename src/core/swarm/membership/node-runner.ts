@@ -23,11 +23,14 @@ import { Enrolment } from './enrolment.ts';
 import type { SwarmOptions } from './options.ts';
 import * as texts from './texts.ts';
 
-/** swarmkit ca/renewer.go, node/node.go: pause before a certificate is renewed for a new role, then longer and longer. */
+/** Initial delay and retry backoff for certificate renewal. Source: swarmkit ca/renewer.go, node/node.go. */
 const RENEW_PAUSE_MS = 500;
 const RENEW_BACKOFF_MS = 1000;
 const RENEW_BACKOFF_MAX_MS = 8000;
-/** Keys, listeners and a first connection of a manager that joins: `swarm join` takes about 0.4 s longer for it. */
+/**
+ * Simulated time for a joining manager to set up keys and listeners. A real `swarm join` takes about 0.4 s longer for a
+ * manager than for a worker.
+ */
 const MANAGER_START_MS: readonly [number, number] = [380, 480];
 const JOIN_RETRY_MS = 2000;
 const MINUTE_MS = 60_000;
@@ -39,15 +42,16 @@ export interface NodeRunnerOptions extends SwarmOptions {
 }
 
 /**
- * A node while its daemon runs: certificate, agent, and a manager as long as the certificate says so.
+ * Runs a swarm node: obtains and renews its certificate, runs its agent, and runs a manager while the certificate has
+ * the manager role.
  *
  * Source: swarmkit node/node.go.
  */
 export class NodeRunner {
-	/** The agent has a session, and a manager runs if there should be one. */
+	/** Resolves once the agent has a session and, on a manager node, the manager has started. */
 	readonly ready = new Deferred<void>();
 	manager: Manager | undefined;
-	/** A manager should run here and does not yet. */
+	/** True if the node has the manager role but its manager hasn't started yet. */
 	isManagerPreparing = false;
 	private readonly scope: Scope;
 	private readonly remotes: Remotes;
@@ -56,7 +60,7 @@ export class NodeRunner {
 	private isRenewing = false;
 	private renewal: Timer | undefined;
 	private managerRuns = 0;
-	/** Only the first manager of this run founds the swarm; demoted and promoted again it joins as any other. */
+	/** Settings for creating a new swarm. Cleared after use, so that a later promotion joins the existing cluster. */
 	private newSwarm: NewSwarm | undefined;
 	private outcome: ((error?: SwarmError) => void) | undefined;
 
@@ -70,8 +74,8 @@ export class NodeRunner {
 	}
 
 	/**
-	 * Calls once: without an error when the node is ready, with one when it could not join. While nobody wants to know, a
-	 * node that could not join tries again.
+	 * Sets a callback that is called once, when the node is ready or has failed to join. Without a callback, a failed
+	 * join is retried indefinitely.
 	 */
 	onOutcome(outcome: ((error?: SwarmError) => void) | undefined): void {
 		this.outcome = outcome;
@@ -134,13 +138,13 @@ export class NodeRunner {
 		this.renewInTime(validForMs);
 	}
 
-	/** A certificate is renewed long before it ends. */
+	/** Schedules the certificate's renewal, well before it expires. */
 	private renewInTime(validForMs: number): void {
 		const { rng, sim } = this.options;
 		const minutes = renewalMinutes(Math.floor(validForMs / MINUTE_MS), rng.fork(`renewal at ${sim.now}`));
 		this.renewal?.cancel();
 		this.renewal = this.scope.after(minutes * MINUTE_MS, () => {
-			// Time alone leads to it.
+			// A scheduled renewal has no cause in the trace.
 			sim.trace.cause = 0;
 			this.renew();
 		});
@@ -179,14 +183,14 @@ export class NodeRunner {
 	private takeSession(node: SwarmNode, managers: ManagerAddress[]): void {
 		if (managers.length > 0) this.learnRemotes(managers);
 		const { disk, record, sim } = this.options;
-		// The node that has created the swarm gets its certificates from nobody.
+		// The node that created the swarm never requested a certificate, so read the root certificate from its store.
 		const cluster = record.rootCertificate ? undefined : this.manager?.store.all('cluster')[0];
 		if (cluster && disk.validity) {
 			record.rootCertificate = cluster.rootCa.caCert;
 			disk.certificate = nodeCertificate(node.id, 'MANAGER', disk.validity, cluster.id);
 		}
 		if (node.role !== record.role) {
-			// It may have been cut off when somebody changed its role.
+			// Look up the role change as the trace cause, since it may have happened while the node was disconnected.
 			const cause = changeOf(sim.trace, node.id, 'role') || sim.trace.cause;
 			sim.trace.because(cause, () => this.renew());
 		} else if (node.certificate?.status === 'ROTATE') {
@@ -194,7 +198,7 @@ export class NodeRunner {
 		}
 	}
 
-	/** Asks by the connection of the agent. */
+	/** Returns an API for network attachments that sends its requests through the agent's session. */
 	attachments(): AttachmentApi {
 		const { nodeId } = this.options.record;
 		const ask = (request: AttachmentRequest): Process<string> => {
@@ -227,7 +231,7 @@ export class NodeRunner {
 				const roleBefore = record.role;
 				this.adopt(certificate);
 				if (certificate.role !== roleBefore) break;
-				// Somebody has changed his mind.
+				// The role is unchanged, so there's no manager to start or stop.
 				this.isRenewing = false;
 				return 0;
 			} catch (error) {
@@ -295,11 +299,15 @@ export class NodeRunner {
 		manager.start();
 		for (const { envelope, from } of early) manager.raft.receive(envelope, from);
 		this.options.onChange();
-		// Nobody else could lead; an agent that asked before there is a leader would look again only a second later.
+		// In a new swarm, wait for leadership before starting the agent. Otherwise, its first request would be delayed by a
+		// second.
 		if (newSwarm) yield* manager.leading.wait();
 	}
 
-	/** The listeners are open while the cluster decides: what comes early waits for the manager. */
+	/**
+	 * Joins the Raft cluster, retrying on failure. Raft messages that arrive before the manager starts are buffered in
+	 * `early`.
+	 */
 	private *joinRaft(scope: Scope, early: { envelope: Envelope; from: string }[]): Process<JoinRaftResponse> {
 		const { host, record } = this.options;
 		host.onMessage('raft', scope, (payload, from) => {
@@ -326,13 +334,15 @@ export class NodeRunner {
 		}
 	}
 
-	/** Nothing of the manager goes on from here. Without somebody to tell it is a defect. */
+	/** Reports a Raft panic, which crashes the daemon. It's a bug if there is no panic handler. */
 	private panicked(why: string): void {
 		invariant(this.options.onPanic, why);
 		this.options.onPanic(why, `module=raft node.id=${this.options.record.nodeId}`);
 	}
 
-	/** Another role is on its way; until the certificate says so this is a manager that does not run. */
+	/**
+	 * Stops the manager after its removal from Raft. The node keeps the manager role until its certificate is renewed.
+	 */
 	private removedFromRaft(manager: Manager): void {
 		if (this.manager !== manager) return;
 		this.stopManager('removed from the cluster');

@@ -9,10 +9,10 @@ import type { SwarmDisk } from '../disk.ts';
 import type { StoreListener } from '../store/store.ts';
 import type { LeaderLoop } from '../manager/loops.ts';
 
-/** What a machine's daemon gives to its swarm. */
+/** The dependencies that a daemon passes to its swarm implementation. */
 export interface SwarmOptions {
 	sim: Sim;
-	/** Ends with the daemon. */
+	/** The daemon's scope. */
 	scope: Scope;
 	net: Net;
 	host: Host;
@@ -23,18 +23,20 @@ export interface SwarmOptions {
 	addressInHosts?: (name: string) => string | undefined;
 	era: Era;
 	executor: Executor;
-	/** Told of every transaction that this machine's manager applies. */
+	/** Called for every transaction that this machine's manager applies. */
 	onStoreChange?: StoreListener;
-	/** The daemon cannot go on, and dies; `why` is what it says of it, `fields` what logrus adds: 'module=raft …'. */
+	/**
+	 * Called on a fatal error that must crash the daemon. Receives the log message and its logrus fields, such as
+	 * 'module=raft'.
+	 */
 	onPanic?: (why: string, fields: string) => void;
 	/** Writes an error to the daemon's log. */
 	logError?: (text: string, fields: string) => void;
-	/** Belongs to the machine and outlives the daemon. */
+	/** The machine's persistent swarm state, which survives daemon restarts. */
 	disk: SwarmDisk;
-	/** The machine's: shows the disk as files under /var/lib/docker/swarm. */
+	/** Exposes `disk` as files under /var/lib/docker/swarm. */
 	diskFiles?: DiskFiles;
-	/** Dice of this machine's swarm. */
 	rng: Rng;
-	/** Default: all loops of a real leader. */
+	/** The components to run on the leader. Defaults to LEADER_LOOPS. */
 	loops?: readonly LeaderLoop[];
 }

@@ -5,10 +5,10 @@ import type { createSwarm } from './membership.ts';
 import type { SwarmOptions } from './options.ts';
 import { NO_SWARM, notAvailable } from './texts.ts';
 
-/** Managers, agents and Raft: membership.ts. */
+/** The lazy module that implements swarm mode (membership.ts), including managers, agents and Raft. */
 export const swarmMode = new Late<{ createSwarm: typeof createSwarm }>('swarm mode');
 
-/** Swarm mode of a daemon whose machine may be in no swarm. It only creates a `Membership` when it needs one. */
+/** A Swarm that reports 'inactive' until swarm mode is needed, and then delegates to a lazily created `Membership`. */
 export class Outsider implements Swarm {
 	private membership: Swarm | undefined;
 	private hasTold = false;

@@ -1,6 +1,6 @@
 import { SwarmError } from '../swarm.ts';
 
-/** The daemon's own words (moby daemon/cluster/errors.go, swarm.go, noderunner.go). */
+/** The daemon's swarm error messages. Source: moby daemon/cluster/errors.go, swarm.go, noderunner.go. */
 export const ALREADY_MEMBER =
 	'This node is already part of a swarm. Use "docker swarm leave" to leave this swarm and join another one.';
 export const NOT_MEMBER = 'This node is not part of a swarm';
@@ -19,7 +19,10 @@ export const JOIN_TIMEOUT =
 export const NO_LISTEN_ADDRESS =
 	"must specify a listening address because the address to advertise is not recognized as a system address, and a system's IP address to use could not be uniquely identified";
 export const EXPIRED = 'Swarm certificates have expired. To replace them, leave the swarm and join again.';
-/** swarmkit manager/state/raft/storage/walwrap.go. Each manager encrypts its log with a key of its own. */
+/**
+ * Raft startup errors. Each manager encrypts its log with its own key, so it can't read another manager's log. Source:
+ * swarmkit manager/state/raft/storage/walwrap.go.
+ */
 export const NO_RAFT = "manager stopped: can't initialize raft node: ";
 export const DAMAGED_LOG = `${NO_RAFT}irreparable WAL error: walpb: crc mismatch`;
 export const FOREIGN_LOG = `${NO_RAFT}failed to decrypt WAL: no decryption key for record encrypted with NACLSecretboxSalsa20Poly1305`;
@@ -32,18 +35,18 @@ const LEAVING_MANAGER = 'You are attempting to leave the swarm on a node that is
 const ONLY_WAY =
 	'The only way to restore a swarm that has lost consensus is to reinitialize it with `--force-new-cluster`. Use `--force` to suppress this message.';
 
-/** "Not available": HTTP 503. */
+/** Creates a daemon error with HTTP status 503. */
 export function notAvailable(message: string): SwarmError {
 	return new SwarmError('docker', message, 503);
 }
 
-/** Counts of managers as the leader sees them, the leaving one included. */
+/** Manager counts as seen by the leader, including the manager that is leaving. */
 export interface ManagerCounts {
 	reachable: number;
 	unreachable: number;
 }
 
-/** The daemon's arithmetic (moby daemon/cluster/utils.go). */
+/** Returns true if the swarm would lose its quorum when this manager leaves. Source: moby daemon/cluster/utils.go. */
 export function removalLosesQuorum({ reachable, unreachable }: ManagerCounts): boolean {
 	return reachable - 2 <= unreachable;
 }
@@ -52,7 +55,10 @@ export function isLastManager({ reachable, unreachable }: ManagerCounts): boolea
 	return reachable === 1 && unreachable === 0;
 }
 
-/** Why a manager does not leave without --force. `counts`: undefined when nobody could be asked, 'inactive' when it does not run. */
+/**
+ * Returns the error message for a manager that tries to leave without --force.
+ * @param counts undefined if the leader couldn't be queried, or 'inactive' if the local manager isn't running
+ */
 export function leaveWarning(counts: ManagerCounts | 'inactive' | undefined): string {
 	if (counts === 'inactive') return `${LEAVING_MANAGER}Doing so may lose the consensus of your cluster. ${ONLY_WAY}`;
 	if (!counts || !removalLosesQuorum(counts)) return LEAVING_MANAGER + ONLY_WAY;

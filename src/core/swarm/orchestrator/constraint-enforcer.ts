@@ -7,8 +7,8 @@ import { isAfter, isAtLeast, isBefore } from '../task-state.ts';
 import { shortNames } from './task.ts';
 
 /**
- * Rejects tasks whose node no longer may have them: a label went, or resources shrank. Their orchestrator then
- * restarts them elsewhere.
+ * Starts the constraint enforcer, which rejects tasks whose node no longer meets their constraints or reservations. The
+ * orchestrator then replaces them.
  *
  * Source: swarmkit manager/orchestrator/constraintenforcer/constraint_enforcer.go.
  */
@@ -27,7 +27,7 @@ export function startConstraintEnforcer(context: LeaderContext): void {
 				trace.cause = Math.max(changeOf(trace, nodeId), changeOf(trace, task.serviceId, 'template'));
 				tx.update('task', {
 					...task,
-					// Only what is observed: what is desired is the orchestrator's to decide.
+					// Only change the observed state. The orchestrator owns the desired state.
 					status: {
 						...task.status,
 						state: 'REJECTED',
@@ -46,7 +46,7 @@ export function startConstraintEnforcer(context: LeaderContext): void {
 			for (const change of changes) if (change.kind === 'node' && change.op === 'update') nodes.add(change.id);
 			if (nodes.size === 0 || awake) return;
 			awake = true;
-			// Not within the commit that told us.
+			// Defer the work until the current commit has finished.
 			scope.after(0, () => {
 				awake = false;
 				for (const id of nodes) enforce(id);
@@ -58,15 +58,15 @@ export function startConstraintEnforcer(context: LeaderContext): void {
 }
 
 /**
- * The tasks of a node that it may not keep. Constraints are those of the service as it is now: a task that was left in
- * place because its node met the new ones still carries the old. Reservations are added up in the order of the tasks.
+ * Returns the tasks that violate their constraints or exceed the node's resources. Uses the service's current
+ * constraints, because a task that an update left running still has the old ones.
  */
 export function violators(
 	node: SwarmNode,
 	tasks: readonly Task[],
 	serviceById: (id: string) => Service | undefined
 ): Task[] {
-	// The orchestrators empty a drained node, and nobody touches a paused one.
+	// Skip drained nodes, which the orchestrators handle, and paused nodes, which keep their tasks.
 	if (node.spec.availability !== 'ACTIVE') return [];
 	let { nanoCpus = 0, memoryBytes = 0, generic = [] } = node.description?.resources ?? {};
 	const rejected: Task[] = [];
@@ -89,7 +89,7 @@ export function violators(
 		const assigned = task.assignedGenericResources ?? [];
 		if (!assigned.every((resource) => hasResource(resource, generic))) {
 			rejected.push(task);
-			// One at a time: the next look sees what this one gave back.
+			// Reject only one task for generic resources. The next pass accounts for the resources it frees.
 			break;
 		}
 		generic = consume(generic, assigned);

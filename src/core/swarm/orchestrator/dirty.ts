@@ -3,11 +3,11 @@ import type { Service, SwarmNode, Task, TaskSpec } from '../objects.ts';
 import { isAtLeast, isAtMost } from '../task-state.ts';
 
 /**
- * Whether a task no longer is what its service asks for, so that an update has to replace it. Replicas, labels of the
- * service and the update's own settings are no part of the question.
+ * Returns true if a task no longer matches its service's spec and must be replaced. The replica count, service labels
+ * and update settings are ignored.
  *
  * Source: swarmkit manager/orchestrator/task.go, IsTaskDirty.
- * @param node of the task; undefined when it has none or is gone
+ * @param node the task's node, if it has one
  */
 export function isTaskDirty(service: Service, task: Task, node: SwarmNode | undefined): boolean {
 	if (task.specVersion && service.specVersion && task.specVersion.index === service.specVersion.index) return false;
@@ -17,7 +17,7 @@ export function isTaskDirty(service: Service, task: Task, node: SwarmNode | unde
 		isAtMost(task.desiredState, 'RUNNING') &&
 		isAtLeast(task.status.state, 'READY') &&
 		isAtMost(task.status.state, 'RUNNING');
-	// Credentials for a pull that has been done do not matter any more (swarmkit issue 971).
+	// Ignore changed registry credentials once the image has been pulled (swarmkit issue 971).
 	const compared = pulled ? withPullOptionsOf(task.spec, wanted) : wanted;
 	if (!sameSpec(compared, task.spec)) return true;
 	return task.endpoint !== undefined && !sameSpec(service.spec.endpoint, task.endpoint.spec);
@@ -40,9 +40,12 @@ function withPullOptionsOf(has: TaskSpec, wanted: TaskSpec): TaskSpec {
 	return { ...wanted, container: kept ? { ...container, pullOptions: kept } : container };
 }
 
-/** Maps, whose emptiness means nothing; an empty message on the other hand is there. */
+/**
+ * Fields that are protobuf maps. An empty map equals a missing map, whereas an empty message differs from a missing
+ * message.
+ */
 export const MAPS: ReadonlySet<string> = new Set(['labels', 'options', 'driverOpts']);
-/** Durations that are messages on the wire: 0 is not the same as absent. */
+/** Duration fields that are protobuf messages, so that 0 differs from a missing value. */
 const DURATIONS: ReadonlySet<string> = new Set([
 	'delay',
 	'window',
@@ -54,7 +57,7 @@ const DURATIONS: ReadonlySet<string> = new Set([
 	'monitor'
 ]);
 
-/** Equality of two parts of a spec as they are on SwarmKit's wire, where zero values are absent. */
+/** Deeply compares two spec values with protobuf semantics, where a zero value equals a missing value. */
 export function sameSpec(a: unknown, b: unknown): boolean {
 	return same(a, b, '');
 }
@@ -71,18 +74,18 @@ function same(a: unknown, b: unknown, key: string): boolean {
 	const right = b as Record<string, unknown>;
 	const keys = new Set([...Object.keys(left), ...Object.keys(right)]);
 	for (const name of keys) {
-		// In a map every value counts, also an empty one.
+		// In a map, an entry with an empty value differs from a missing entry.
 		if (MAPS.has(key) ? !sameEntry(left[name], right[name]) : !same(left[name], right[name], name)) return false;
 	}
 	return true;
 }
 
-/** Options of a mount are kept as the API has them: their values are objects. */
+/** Compares two map values. They can be objects, because mount options are stored in the API's JSON form. */
 function sameEntry(a: unknown, b: unknown): boolean {
 	return a === b || (typeof a === 'object' && typeof b === 'object' && same(a, b, ''));
 }
 
-/** Whether SwarmKit's wire doesn't have it. */
+/** Returns true if protobuf would omit this value when encoding the field `key`. */
 export function isAbsent(value: unknown, key: string): boolean {
 	if (value === undefined || value === null) return true;
 	if (value === 0) return !DURATIONS.has(key);

@@ -13,7 +13,8 @@ import { checkTasks } from './task-init.ts';
 import { UpdateSupervisor } from './update.ts';
 
 /**
- * Keeps one task of every global service on every node that is neither drained nor down and meets its constraints.
+ * Starts the global orchestrator. For each global service, it keeps one task on every available node that meets the
+ * constraints.
  *
  * Source: swarmkit manager/orchestrator/global/global.go.
  */
@@ -24,7 +25,7 @@ export function startGlobalOrchestrator(context: LeaderContext): void {
 class GlobalOrchestrator {
 	private readonly restarts: RestartSupervisor;
 	private madeUpdates: UpdateSupervisor | undefined;
-	/** What to do at the next tick, in the order in which it came. */
+	/** IDs of the objects to reconcile on the next tick, in order of arrival. */
 	private readonly services = new Set<string>();
 	private readonly nodes = new Set<string>();
 	private readonly goneNodes = new Set<string>();
@@ -85,7 +86,7 @@ class GlobalOrchestrator {
 		}
 		if (this.services.size + this.nodes.size + this.goneNodes.size + this.tasks.size === 0 || this.awake) return;
 		this.awake = true;
-		// Not within the commit that woke us.
+		// Defer the tick until the current commit has finished.
 		this.context.scope.after(0, () => {
 			this.awake = false;
 			this.tick();
@@ -129,7 +130,7 @@ class GlobalOrchestrator {
 		}
 	}
 
-	/** Gives every node its task, and hands the old ones to the updater. */
+	/** Creates a task on each eligible node that lacks one, and passes the existing tasks to the updater. */
 	private reconcileService(serviceId: string): void {
 		let handOver: { service: Service; slots: Slot[] } | undefined;
 		this.context.store.batch(
@@ -149,7 +150,7 @@ class GlobalOrchestrator {
 					else if (tasks.length === 0) created.push(this.addTask(tx, service, node));
 					else slots.push(tasks);
 				}
-				// What is left is on nodes that are drained, down or gone.
+				// The remaining tasks are on nodes that are drained, down or removed.
 				for (const tasks of byNode.values()) this.shutDown(tx, tasks);
 				if (slots.length > 0) handOver = { service, slots };
 				return created.length > 0 ? shortNames(created) : undefined;
@@ -161,8 +162,8 @@ class GlobalOrchestrator {
 	}
 
 	/**
-	 * One node came, changed or went. Outdated tasks are replaced at once: this is no rolling update, it shows no status
-	 * and must not disturb one that is under way.
+	 * Reconciles all global services on one node. Outdated tasks are replaced directly, bypassing the updater, so that a
+	 * rolling update in progress isn't disturbed.
 	 */
 	private reconcileNode(tx: WriteTx, nodeId: string): string | undefined {
 		const node = tx.get('node', nodeId);
@@ -215,7 +216,7 @@ class GlobalOrchestrator {
 		}
 	}
 
-	/** What a service has on a node follows from both, so from whichever changed last. */
+	/** Returns the trace event that most recently changed either the service's template or the node. */
 	private lastChange(serviceId: string | undefined, nodeId: string | undefined): number {
 		const { trace } = this.context.sim;
 		return Math.max(changeOf(trace, serviceId, 'template'), changeOf(trace, nodeId));

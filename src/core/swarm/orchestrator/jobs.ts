@@ -10,24 +10,24 @@ import { removeTasksOfService } from './service-removal.ts';
 import { defaultCluster, isGlobalJob, isInvalidNode, isJob, isReplicatedJob, newTask, shortNames } from './task.ts';
 import { checkTasks } from './task-init.ts';
 
-/** What jobs need of the supervisor. */
+/** The RestartSupervisor methods that the jobs orchestrator uses. */
 type Restarts = Pick<RestartSupervisor, 'restart' | 'clearServiceHistory' | 'delayStart' | 'record'>;
 
 /**
- * Runs jobs: services whose tasks are to complete. Services and ended tasks are looked at, nodes are not: a node that
- * joins gets its task of a global job at the next occasion.
+ * Starts the orchestrator for jobs, whose tasks run to completion. It doesn't watch nodes, so a new node only gets a
+ * global job's task after the next service or task event.
  *
  * Source: swarmkit manager/orchestrator/jobs/**.
  */
 export function startJobsOrchestrator(
 	context: LeaderContext,
-	/** For tests: what restarts failed tasks. */
+	/** Tests can pass their own restart supervisor. */
 	restarts: Restarts = new RestartSupervisor(context)
 ): void {
 	const { store, scope } = context;
-	// One entry for each event: of two tasks that failed in one transaction, the second finds the first one shut down, and
-	// when that is not to be restarted creates another in its slot. So a job whose tasks fail goes on beyond all limits of
-	// its restart policy, unless it has one task only. (jobs/orchestrator.go, handleEvent; seen in a real swarm.)
+	// Service IDs to reconcile, deliberately not deduplicated. If two tasks fail in one transaction, the second pass
+	// refills the slots that the first pass shut down. As on a real swarm, a failing job can therefore exceed its restart
+	// limit. Source: swarmkit jobs/orchestrator.go, handleEvent.
 	const events: string[] = [];
 	let awake = false;
 
@@ -52,7 +52,7 @@ export function startJobsOrchestrator(
 		}
 		if (events.length === 0 || awake) return;
 		awake = true;
-		// Not within the commit that told us.
+		// Defer the tick until the current commit has finished.
 		scope.after(0, () => {
 			awake = false;
 			tick();
@@ -78,9 +78,9 @@ interface Plan {
 	/** Slot or node of each task to create. */
 	create: { slot: number; nodeId: string }[];
 	restart: Task[];
-	/** Of earlier iterations: not wanted any more. */
+	/** Tasks from earlier iterations of the job. */
 	remove: Task[];
-	/** On nodes that cannot run them. */
+	/** Tasks on nodes that are down or drained. */
 	shutDown: Task[];
 }
 
@@ -101,7 +101,7 @@ function reconcile(context: LeaderContext, tx: WriteTx, restarts: Restarts, id: 
 	const { trace } = context.sim;
 	const ofService = changeOf(trace, id);
 	for (const task of created) {
-		// The next tasks of a job follow when earlier ones have ended, or a node can take one.
+		// The trace cause is the latest of these events: a service change, another task ending, or a node change.
 		const before = isReplicatedJob(service) ? Math.max(0, ...tasks.map((other) => endOf(trace, other))) : 0;
 		trace.cause = Math.max(ofService, before, changeOf(trace, task.nodeId));
 		tx.create('task', task);
@@ -116,7 +116,7 @@ function reconcile(context: LeaderContext, tx: WriteTx, restarts: Restarts, id: 
 	return created.length > 0 ? shortNames(created) : undefined;
 }
 
-/** The event in which a task ended; 0 while it hasn't. */
+/** Returns the trace event in which a task ended, or 0 if it hasn't ended. */
 function endOf(trace: Trace, { id, status }: Task): number {
 	return isAfter(status.state, 'RUNNING') ? changeOf(trace, id) : 0;
 }
@@ -124,8 +124,8 @@ function endOf(trace: Trace, { id, status }: Task): number {
 const iterationOf = (service: Service): number => service.jobStatus?.jobIteration.index ?? 0;
 
 /**
- * Slots count from 0. At most `maxConcurrent` tasks run, and no more than are still to complete.
- * @returns undefined when more run than are wanted: SwarmKit's unsigned numbers overflow then, and it leaves all alone
+ * Plans a replicated job's tasks, limited by `maxConcurrent` and the remaining completions. Returns undefined if too
+ * many tasks are running, because SwarmKit's unsigned arithmetic then underflows and it changes nothing.
  */
 export function planReplicatedJob(service: Service, tasks: readonly Task[]): Plan | undefined {
 	const { maxConcurrent = 0, totalCompletions = 0 } = service.spec.replicatedJob ?? {};
@@ -157,7 +157,7 @@ export function planReplicatedJob(service: Service, tasks: readonly Task[]): Pla
 	};
 }
 
-/** One task on every node that is READY and ACTIVE and meets the constraints. */
+/** Plans one task for each READY, ACTIVE node that meets the job's constraints. */
 export function planGlobalJob(service: Service, tasks: readonly Task[], nodes: readonly SwarmNode[]): Plan {
 	const constraints = constraintsOf(service.spec.task.placement?.constraints);
 	const matching = nodes.filter((node) => nodeMatches(constraints, node));

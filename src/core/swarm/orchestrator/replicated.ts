@@ -11,7 +11,7 @@ import { checkTasks } from './task-init.ts';
 import { UpdateSupervisor } from './update.ts';
 
 /**
- * Keeps as many tasks of every replicated service as it asks for.
+ * Starts the replicated orchestrator, which maintains the desired number of tasks for each replicated service.
  *
  * Source: swarmkit manager/orchestrator/replicated/*.go.
  */
@@ -22,7 +22,7 @@ export function startReplicatedOrchestrator(context: LeaderContext): void {
 class ReplicatedOrchestrator {
 	private readonly restarts: RestartSupervisor;
 	private madeUpdates: UpdateSupervisor | undefined;
-	/** Services to look at, tasks to restart, at the next tick. */
+	/** The services to reconcile and the tasks to restart on the next tick. */
 	private readonly services = new Set<string>();
 	private readonly tasks = new Set<string>();
 	private awake = false;
@@ -67,7 +67,7 @@ class ReplicatedOrchestrator {
 		}
 		if (this.services.size + this.tasks.size === 0 || this.awake) return;
 		this.awake = true;
-		// Not within the commit that woke us.
+		// Defer the tick until the current commit has finished.
 		this.context.scope.after(0, () => {
 			this.awake = false;
 			this.tick();
@@ -85,7 +85,7 @@ class ReplicatedOrchestrator {
 		this.restarts.cancel(task.id);
 	}
 
-	/** A task that ended although it is wanted, or whose node cannot keep it, is to be restarted. */
+	/** Queues a task for restart if it should be running but has ended or lost its node. */
 	private look(task: Task): void {
 		if (isAfter(task.desiredState, 'RUNNING') || !this.isOurs(task)) return;
 		const ended = isAfter(task.status.state, 'RUNNING');
@@ -102,7 +102,10 @@ class ReplicatedOrchestrator {
 		return isReplicated(this.context.store.get('service', task.serviceId ?? ''));
 	}
 
-	/** Tasks first, so that what happened to them is answered before services are counted. */
+	/**
+	 * Processes the queued work. Tasks are restarted first, so that their replacements are counted when services are
+	 * reconciled.
+	 */
 	private tick(): void {
 		const { store } = this.context;
 		const ids = [...this.tasks];
@@ -125,7 +128,7 @@ class ReplicatedOrchestrator {
 		return `restart ${shortNames(restarted)}`;
 	}
 
-	/** Compares the slots that live with the number asked for. */
+	/** Scales a service to its desired replica count, and passes the remaining slots to the updater. */
 	private reconcile(serviceId: string): void {
 		const { store, rng, sim } = this.context;
 		let handOver: { service: Service; slots: Slot[] } | undefined;
@@ -151,15 +154,15 @@ class ReplicatedOrchestrator {
 				const created = numbers.map((slot) => newTask(maker, service, slot));
 				const remade = Math.max(trace.cause, changeOf(trace, serviceId, 'template'));
 				for (const task of created) {
-					// A slot that had given up gets another try with other settings.
+					// Refilling a dead slot may be caused by a template change as well as by scaling.
 					trace.because(dead.has(task.slot) ? remade : trace.cause, () => tx.create('task', task));
 				}
-				// The dead of a slot that is taken again stay, as its history.
+				// Keep the dead tasks of reused slots as task history.
 				for (const slot of numbers) dead.delete(slot);
 				deleteTasks(tx, [...dead.values()].flat());
 				return created.length === 1 ? `task ${shortNames(created)}` : shortNames(created);
 			},
-			// In random order: SwarmKit walks a Go map here.
+			// Start the update after the commit. The slots were shuffled above to imitate Go's map iteration order.
 			(error) => {
 				if (!error && handOver) this.updates.update(handOver.service, handOver.slots);
 			}
@@ -182,7 +185,7 @@ function deleteTasks(tx: WriteTx, tasks: readonly Task[]): void {
 	for (const task of tasks) tx.delete('task', task.id);
 }
 
-/** Scaled away: their nodes shut them down, then the reaper deletes them. */
+/** Marks tasks for removal. Their nodes shut them down, and then the task reaper deletes them. */
 function removeTasks(tx: WriteTx, tasks: readonly Task[]): string | undefined {
 	for (const task of tasks) {
 		if (isAtMost(task.desiredState, 'REMOVE')) tx.update('task', { ...task, desiredState: 'REMOVE' });

@@ -1,24 +1,24 @@
 import type { Service, Task } from '../objects.ts';
 import { isJob, milliseconds, restartCondition, statusTimeMs } from './task.ts';
 
-/** What a leader remembers of the restarts in one slot. */
+/** The restart history of one slot, kept in the leader's memory. */
 export interface SlotHistory {
 	totalRestarts: number;
 	specVersion: number;
-	/** Milliseconds since 1970 of each restart; only kept for policies with a window. */
+	/** The time of each restart, in Unix milliseconds. Only recorded if the restart policy has a window. */
 	restartsMs: number[];
 }
 
 /**
- * Whether the policy of a task that ended asks for another one.
+ * Returns true if an ended task should be replaced according to its restart policy.
  *
  * Source: swarmkit manager/orchestrator/restart/restart.go, shouldRestart.
- * @param history of the task's slot, undefined when nothing was restarted there
+ * @param history the restart history of the task's slot, if any
  */
 export function shouldRestart(task: Task, service: Service | undefined, history: SlotHistory | undefined): boolean {
 	const condition = restartCondition(task);
 	if (condition === 'NONE') return false;
-	// To restart a job that is complete would make no sense.
+	// A job's completed tasks are never restarted, regardless of the policy.
 	if ((condition === 'ON_FAILURE' || isJob(service)) && task.status.state === 'COMPLETE') return false;
 
 	const maxAttempts = task.spec.restart?.maxAttempts ?? 0;
@@ -33,8 +33,8 @@ export function shouldRestart(task: Task, service: Service | undefined, history:
 }
 
 /**
- * The history after `replacement` was started in the slot. Failures of an older spec do not count against a newer.
- * @returns undefined when the policy needs no history
+ * Returns a slot's history with one more restart, or undefined if the policy has no attempt limit. A new spec version
+ * resets the history.
  */
 export function recordRestart(
 	history: SlotHistory | undefined,
