@@ -55,7 +55,7 @@
 		font-size: 0.8125rem;
 	}
 
-	/* Only show the fault summary if the toolbar is wide enough to fit the Raft diagram's controls as well. */
+	/* Show the fault summary only if the toolbar is wide and doesn't contain the Raft diagram's extra buttons. */
 	@container (min-width: 56rem) {
 		:global(.tools:not(:has(.extra))) .what {
 			display: inline;

@@ -1,4 +1,4 @@
-<!-- @component The time bar: virtual clock, play, one event forward, speed, and the timeline. -->
+<!-- @component The time bar, with the virtual clock, playback buttons, speed control and timeline. -->
 <script lang="ts">
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
@@ -15,9 +15,12 @@
 	interface Props {
 		session: Session;
 		compact?: boolean;
-		/** A compact bar has "Skip the wait", unless the line above it has. */
+		/**
+		 * True if the compact bar should include "Skip the wait". Set to false if the explanation line already shows that
+		 * button.
+		 */
 		hasSkip?: boolean;
-		/** For a bar that has taken the place of the button that opens it. */
+		/** If set, the bar has its own close button. Used when the bar replaces the button that opened it. */
 		onclose?: () => void;
 	}
 
@@ -79,12 +82,17 @@
 		>
 		{#if !compact}{@render forward()}<SpeedControl {session} />{/if}
 		{#if !compact || !isPast}<UndoButtons {session} {idle} />{:else}{@render back()}{/if}
-		<!-- Phones have no room for Redo besides. This comes last, so that Undo stays where it is. -->
+		<!--
+			Phones can't fit both Redo and the step button. The step button comes last, so that hiding it doesn't move Undo.
+		-->
 		{#if compact && (isPast || !session.time.canRedo)}{@render forward()}{/if}
 	</div>
 	{#if compact}<time class="small" class:past={isPast}>{formatClock(session.now)}</time>{:else}<span class="line"
 		></span>{/if}
-	<!-- A narrow page has its text twin below that of the diagram. -->
+	<!--
+		The compact bar always draws the timeline. On narrow pages, its text alternative is shown below the diagram's text
+		instead.
+	-->
 	{#if settings.asText && !compact}
 		{@const text = TIMELINE_TEXT.now}
 		{#if text}<text.default {session} />{/if}
@@ -175,7 +183,7 @@
 		font-size: 0.9375rem;
 	}
 
-	/* Beside the buttons, there's no room for a timeline that fingers can use. */
+	/* In a narrow bar, give the timeline its own row, so that it's wide enough for touch input. */
 	@container (max-width: 40rem) {
 		.closable {
 			flex-wrap: wrap;

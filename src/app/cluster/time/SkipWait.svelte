@@ -1,4 +1,7 @@
-<!-- @component Runs time forward until something happens. It's only there while something is awaited. -->
+<!--
+	@component A button that fast-forwards to the next significant event. It's only shown while the learner is waiting
+	for the cluster.
+-->
 <script lang="ts">
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
@@ -8,7 +11,7 @@
 	const settings = useSettings();
 	let t = $derived(settings.t.time);
 	let isOffered = $derived(session.playback.isAwaiting && !session.facts.lookedAt);
-	// It stays under the pointer and under the focus, so that one more press can't land on something else.
+	// Keep the button visible while it's hovered or focused, so that a second press doesn't hit another control.
 	let isHovered = $state(false);
 	let hasFocus = $state(false);
 </script>

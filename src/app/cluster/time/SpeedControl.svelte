@@ -1,4 +1,4 @@
-<!-- @component How fast virtual time goes: a button that opens a slider with detents. -->
+<!-- @component A button that opens a slider for the simulation speed. -->
 <script lang="ts">
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
@@ -10,7 +10,10 @@
 	let t = $derived(settings.t.time);
 	const SPEEDS = [0.1, 0.25, 0.5, 1, 2, 5, 10, 25, 100] as const;
 	let open = $state(false);
-	/** What was chosen, until the worker has long said so: the slider must not jump back between two keys. */
+	/**
+	 * The speed that the user just selected. It overrides the worker's reported speed for a second, so that the slider
+	 * doesn't jump back between key presses.
+	 */
 	let wanted = $state<number | undefined>();
 	let speed = $derived(wanted ?? session.playback.status.speed);
 	let forgetting: ReturnType<typeof setTimeout> | undefined;

@@ -1,4 +1,7 @@
-<!-- @component What's left of the time bar while it's closed: the clock if time isn't passing as usual, Undo, and the button that opens it. -->
+<!--
+	@component The collapsed time bar. It shows Undo and a button that opens the timeline, plus the clock unless time is
+	running normally.
+-->
 <script lang="ts">
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
@@ -18,7 +21,7 @@
 	let isPast = $derived(session.facts.lookedAt !== undefined);
 	let idle = $derived(session.phase !== 'live' || session.stopped !== undefined);
 
-	/** Time also stands still for a moment when a world starts or something is undone. That's no news. */
+	/** Delay before "paused" is shown, in ms. It hides the brief pauses that occur during startup and undo. */
 	const MOMENT_MS = 400;
 	let isStill = $derived(!playing && !idle);
 	let isPaused = $state(false);
@@ -112,7 +115,7 @@
 		rotate: 180deg;
 	}
 
-	/* A button for fingers is as high as its bar, so its outline is drawn further in. */
+	/* On touch screens, buttons are as tall as the bar, so draw their outline inset. */
 	@media (pointer: coarse) {
 		.time-tools :global(.button.small:not(.ghost, .popover *, dialog *)) {
 			border: solid transparent;
@@ -130,7 +133,7 @@
 		}
 	}
 
-	/* A phone has no room for everything at once. */
+	/* Hide the less important parts on phones, where they don't all fit. */
 	@container (max-width: 28rem) {
 		.time-tools {
 			gap: 0.125rem;

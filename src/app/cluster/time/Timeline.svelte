@@ -1,4 +1,7 @@
-<!-- @component The story so far from left to right: who leads in which term, ticks of events, commands, steps and faults; the thick rule is the moment in view, and dragging it shows another one. -->
+<!--
+	@component The timeline slider. It shows each term's leader, and marks events, commands, lesson steps and faults.
+	Dragging the playhead seeks to another time.
+-->
 <script lang="ts">
 	import { untrack } from 'svelte';
 	import { Size } from '../diagrams/frame/size.svelte.ts';
@@ -15,7 +18,7 @@
 	let words = $derived(settings.t.timeMachine);
 	const size = new Size(600);
 	let width = $derived(size.width);
-	/** The picture changes ten times a second at most: nobody reads faster. */
+	/** Minimum interval between redraws of the timeline, in ms. */
 	const PAUSE_MS = 100;
 	let drawn = $state(0);
 	let drawnAt = -Infinity;
@@ -28,7 +31,8 @@
 	$effect(() => {
 		void session.facts.version;
 		void session.playback.status;
-		// Drawn at once, it's part of the frame that all else changes in.
+		// If the interval has passed, redraw immediately, so that the timeline updates in the same frame as the rest of the
+		// page.
 		if (timer === undefined && performance.now() - drawnAt >= PAUSE_MS) untrack(draw);
 		else timer ??= setTimeout(draw, PAUSE_MS);
 	});
@@ -81,7 +85,7 @@
 		};
 	});
 
-	/** The part of the story in view; undefined: all of it. */
+	/** The visible time range, or undefined to show the whole history. */
 	let zoom = $state.raw<{ from: number; to: number } | undefined>();
 	const LEAST_SPAN = 200;
 	function zoomBy(factor: number, at: number): void {
@@ -95,10 +99,12 @@
 
 	let bar: SVGSVGElement;
 	let isDragging = false;
-	/** Pixels around a mark that belong to it. Fingers are wider than the tip of a mouse pointer. */
+	/**
+	 * The pointer snaps to a marker within this many px. Touch input gets a larger distance, because it's less precise.
+	 */
 	const REACH = { mouse: 6, touch: 16 };
 
-	/** Virtual time below the pointer. */
+	/** Returns the virtual time at the pointer's position. */
 	function timeAt(event: PointerEvent | WheelEvent): number {
 		const box = bar.getBoundingClientRect();
 		const x = ((event.clientX - box.left) / box.width) * width;
@@ -126,7 +132,7 @@
 		event.preventDefault();
 		zoomBy(event.deltaY > 0 ? 1.25 : 0.8, timeAt(event));
 	}
-	// Svelte's own listener couldn't keep the browser from zooming the page.
+	// Register a non-passive wheel listener, so that it can stop the browser from zooming the page.
 	$effect(() => {
 		bar.addEventListener('wheel', wheel, { passive: false });
 		return () => bar.removeEventListener('wheel', wheel);
@@ -156,7 +162,7 @@
 		act();
 	}
 
-	/** What the explanation line says about the moment in view. */
+	/** The explanation of the displayed past event, for screen readers. It's '' while the present is shown. */
 	let told = $derived(
 		session.facts.lookedAt && session.selection.latest
 			? storyOf(session.facts.past).explain(session.selection.latest, settings.language).text
@@ -168,7 +174,10 @@
 		return session.facts.lookedAt ? words.then(clock, told) : words.now(clock);
 	});
 
-	/** Of marks that would cover one another the weightier stays, of equal ones the later. */
+	/**
+	 * Removes overlapping markers. Faults take priority over lesson steps, and steps over commands. Among markers of the
+	 * same kind, the latest is kept.
+	 */
 	function thin<T extends { x: number; seq: number; kind: Moment['kind'] }>(all: T[]): T[] {
 		const weight = { command: 0, step: 1, fault: 2 };
 		const stay: T[] = [];

@@ -1,4 +1,7 @@
-<!-- @component The story so far as a sentence and a table, newest first: when, what, and because of what. A row leads to its event. -->
+<!--
+	@component The timeline's text alternative: a summary and a table of events with their causes, newest first. Clicking
+	a row selects its event.
+-->
 <script lang="ts">
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
@@ -12,7 +15,7 @@
 	const PAGE = 100;
 	let shown = $state(PAGE);
 	let rows = $derived.by(() => {
-		// Another world has another story.
+		// Rebuild the rows when the session starts a new simulation.
 		void session.begun;
 		return new TimelineRows(storyOf(session.facts.past), settings.language);
 	});
@@ -20,7 +23,7 @@
 		void session.facts.version;
 		return rows.newest(shown);
 	});
-	/** As often as the story grows, not with every tick of the clock. */
+	/** Recompute the summary when new events arrive, but not on every clock tick. */
 	let sentence = $derived.by(() => {
 		void session.facts.version;
 		const { timeline, cluster } = session.facts;

@@ -1,4 +1,4 @@
-<!-- @component Undo, Redo as soon as there's something to redo, and the branches as soon as there are several. -->
+<!-- @component The Undo, Redo and Branches buttons. Redo and Branches only appear when they can be used. -->
 <script lang="ts">
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
@@ -9,7 +9,10 @@
 	interface Props {
 		session: Session;
 		idle: boolean;
-		/** In the explanation line, Undo has its name, and is only there once something has been done. */
+		/**
+		 * True if the buttons are inside the explanation line. Undo then has a text label, and is hidden until there's
+		 * something to undo.
+		 */
 		isInLine?: boolean;
 	}
 
@@ -19,7 +22,7 @@
 	let canUndo = $derived.by(() => {
 		void session.facts.version;
 		const { commands, faults, moments } = session.facts.present.timeline;
-		// An incident's history can't be undone.
+		// In an incident exercise, only the learner's own actions can be undone, not the commands that set up the incident.
 		if (session.arrival > 0) return moments.at(-1)?.kind !== 'step' || session.isTouched;
 		return commands + faults > 0 || session.files.hasSaved;
 	});
@@ -53,7 +56,10 @@
 {/snippet}
 
 {#if isInLine}
-	<!-- The line ends at the right, so what appears after Undo was pressed mustn't push it from under the pointer. -->
+	<!--
+		The buttons are right-aligned, so Undo comes last. That way, it doesn't move away from the pointer when Redo
+		appears.
+	-->
 	{@render branches()}
 	{@render redo()}
 	{#if canUndo || others > 0}

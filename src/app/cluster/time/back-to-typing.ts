@@ -4,8 +4,8 @@ import type { Settings } from '../../page/settings/settings.svelte.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 
 /**
- * For buttons that people click between two commands. The keyboard stays where they were writing, or goes to the terminal. On
- * the button, Enter would press it again, and ↑ wouldn't bring back a command.
+ * Svelte attachment that stops a button from taking the focus on click. The focus stays in the current terminal or
+ * editor, or moves to the terminal, so the user can keep typing.
  */
 export function backToTyping({ terminals }: Session, settings: Pick<Settings, 'touch'>): Attachment<HTMLElement> {
 	return (button) =>

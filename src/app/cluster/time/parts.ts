@@ -1,6 +1,6 @@
 import { Late } from '../../ui/loading/late.svelte.ts';
 
-/** The time bar in words. */
+/** The timeline's text alternative. */
 export const TIMELINE_TEXT = new Late(() => import('./TimelineText.svelte'));
-/** The tree of a session's branches, and two of them side by side. */
+/** The dialog that compares a session's history branches. */
 export const BRANCHES = new Late(() => import('./branches/Compare.svelte'));

@@ -5,17 +5,20 @@ import { isTelling, type Story } from '../explanation/explained.ts';
 export interface TimelineRow {
 	seq: number;
 	t: number;
-	/** As the time bar marks it. */
+	/** The kind of marker that the timeline draws for this event. */
 	kind: 'command' | 'step' | 'fault' | 'event';
 	text: string;
-	/** Its nearest cause; '' for what came from outside. */
+	/** A description of the event's direct cause, or '' if it has none. */
 	because: string;
 }
 
-/** The time bar's text twin: what has a mark or a telling tick in it, with causes. */
+/**
+ * Incrementally builds the timeline's text table, with a row for each command, lesson step, fault and significant
+ * event.
+ */
 export class TimelineRows {
 	private readonly made: TimelineRow[] = [];
-	/** How much of the story has been read. */
+	/** Number of trace events processed so far. */
 	private read = 0;
 
 	constructor(
@@ -23,7 +26,7 @@ export class TimelineRows {
 		private readonly language: Language
 	) {}
 
-	/** The last `count`, newest first, and whether there are more. */
+	/** Returns the latest `count` rows, newest first, and whether older rows exist. */
 	newest(count: number): { rows: TimelineRow[]; more: boolean } {
 		const { events } = this.story;
 		for (; this.read < events.length; this.read++) {

@@ -1,4 +1,4 @@
-<!-- @component The bar above the diagram: its tabs, "More", and the tools that belong to what's in view. -->
+<!-- @component The toolbar above the diagram, with the tabs, the "More" menu and the current diagram's buttons. -->
 <script lang="ts">
 	import { diagramsOf } from '../../../core/lesson/lesson-types.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
@@ -11,9 +11,9 @@
 
 	interface Props {
 		session: Session;
-		/** The learner wants to cut the network with a line. */
+		/** Called when the learner selects the tool for drawing a network partition. */
 		oncut: () => void;
-		/** Comes before the tools. */
+		/** Content to show to the left of the toolbar's buttons. */
 		children: Snippet;
 	}
 
@@ -21,7 +21,7 @@
 	const { settings, workspace, walk, router } = useApp();
 	let t = $derived(settings.t.diagram);
 
-	/** A diagram from "More" gets a tab while it's in view, or if the lesson is about it. */
+	/** A diagram from the "More" menu also gets a tab while it's displayed, or if the lesson features it. */
 	let tabs = $derived.by(() => {
 		const lesson = router.route.page === 'lesson' && !settings.touch ? walk.lesson : undefined;
 		const wanted = [workspace.focus, lesson?.steps[walk.step]?.view, lesson?.view[0]];
@@ -31,7 +31,7 @@
 		void session.facts.version;
 		return session.facts.cluster.managers().length;
 	});
-	/** Whoever looks at Raft finds its extras there, too. */
+	/** While the Raft diagram is displayed, show the toggles for its optional sections in the toolbar. */
 	let extras = $derived(
 		workspace.focus === 'raft' && !settings.asText ? (['log', 'beliefs'] as const).slice(0, managers) : []
 	);
@@ -107,7 +107,9 @@
 		display: none;
 	}
 
-	/* The tabs need the room. "More" has the extras, too. */
+	/*
+	 * In a narrow toolbar, hide the extra toggles to make space for the tabs. They're also available in the "More" menu.
+	 */
 	@container (max-width: 50rem) {
 		.tools:has(.extra + .extra) .text span {
 			display: none;

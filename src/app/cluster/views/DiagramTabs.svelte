@@ -1,4 +1,4 @@
-<!-- @component A tab for each diagram: which one is in focus. Arrow keys go round. -->
+<!-- @component The tabs for choosing a diagram. The arrow keys cycle through them. -->
 <script lang="ts">
 	import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
@@ -7,7 +7,7 @@
 	const { settings, workspace } = useApp();
 
 	let list: HTMLElement;
-	// On a small phone, the tabs scroll. Scrolling at once would lay out the page in the task that has changed it.
+	// Scroll the selected tab into view on small phones. Wait for an animation frame, to avoid forcing a layout.
 	$effect(() => {
 		const tab = list.querySelector<HTMLElement>(`[data-name=${workspace.focus}]`);
 		const frame = requestAnimationFrame(() => {

@@ -1,4 +1,4 @@
-<!-- @component The diagram in focus, below its tabs. It's as high as its content, or fills its parent. -->
+<!-- @component The diagram panel, which shows the selected diagram below its tabs. -->
 <script lang="ts">
 	import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
 	import { taskBehind } from '../../ui/dom/next-task.svelte.ts';
@@ -28,12 +28,12 @@
 
 	interface Props {
 		session: Session;
-		/** The most pixels that it may take, with its bar. Without it, it fills its parent. */
+		/** Maximum height of the panel in px, including the toolbar. If undefined, the panel fills its parent. */
 		room?: number | undefined;
-		/** How high the diagram is until it has been measured. */
+		/** Estimated height of the diagram in px, used until it has been measured. */
 		guess?: number;
 		hasBar?: boolean;
-		/** Takes the place of the machines' menus. The network can't be cut then. */
+		/** If set, clicking a machine calls this function instead of opening its menu, and faults can't be injected. */
 		onmachine?: ((machine: string) => void) | undefined;
 	}
 
@@ -53,7 +53,7 @@
 		if (onmachine && !mark.matches('[data-task], [data-menu]')) onmachine(machine);
 		else menu = { machine, mark };
 	}
-	/** The network is being cut by a line: with the pointer down already, where that was. */
+	/** Set while the partition tool is active. `start` is the drag's start point if a drag activated the tool. */
 	let cutting = $state.raw<{ start: { x: number; y: number } | undefined } | undefined>();
 	let drawing = $state<HTMLElement>();
 
@@ -61,7 +61,10 @@
 		void session.facts.version;
 		return viewerOf(session.selection.seenBy, session.facts.cluster);
 	});
-	/** The facts, changed in place, or what one manager believes of them, made anew with every change. */
+	/**
+	 * The cluster state to draw. The real state is mutated in place, while a single manager's view is rebuilt on every
+	 * change.
+	 */
 	let drawn = $derived.by<Drawn | undefined>(() => {
 		const { cluster, version, beats } = session.facts;
 		if (session.machines.length === 0) return undefined;
@@ -69,23 +72,26 @@
 		return { cluster: (viewer && VIEWPOINTS.loaded?.believedBy(cluster, viewer)) || cluster, version, beats };
 	});
 
-	// Drawing a new step together with its diagram would hold up the keys.
+	// Render the diagram one browser task after a new lesson step, because rendering both at once would delay keyboard
+	// input.
 	const stepDrawn = taskBehind(() => walk.step);
 	let before: DiagramName | undefined;
-	/** The diagram that's drawn large; undefined in the task that makes the bar above it. */
+	/** The name of the main diagram. It's undefined during the first render, which only creates the toolbar. */
 	let large = $derived((before = stepDrawn.current === walk.step ? workspace.focus : before));
 
 	const place = new Size();
 	providePlaces(() => place);
-	/** Below this width in pixels, there's only room for rows. */
+	/** Diagrams use their phone layout if the panel is narrower than this many px. */
 	const NARROW = 480;
 	let narrow = $derived(settings.touch || (place.width > 0 && place.width < NARROW));
 	const head = new Size(0, 40);
 	const foot = new Size();
 
-	/** What's drawn while steps are played for the learner doesn't count. */
+	/** Ignore the diagram's height during startup, and while lesson steps are being played automatically. */
 	let isSettled = $derived(session.phase === 'live' && !walk.isSkipping);
-	/** The place only shrinks when this changes: with a new step, or when the learner rearranges the page. */
+	/**
+	 * The panel may only shrink when this key changes, which happens on a new lesson step or a change of the page layout.
+	 */
 	let arrangement = $derived(
 		[
 			workspace.step()?.key ?? large,
@@ -112,33 +118,34 @@
 		void [arrangement, room];
 		content.measureSoon();
 	});
-	/** Pixels that two small diagrams need above each other. */
+	/** Height needed for two stacked thumbnails, in px. */
 	const PEEKS_HEIGHT = 340;
 	let most = $derived(room === undefined ? undefined : Math.max(0, room - head.height - foot.height));
 	let height = $derived(most && Math.min(most, Math.max(held, hasPeeks ? PEEKS_HEIGHT * settings.scale : 0)));
 	const pixels = (value: number | undefined): string | undefined => (value === undefined ? undefined : `${value}px`);
 
 	let area: HTMLElement;
-	// Drawn anew with every change: the marks may have changed, moved, or be new.
+	// Redraw the highlights after every change, because the highlighted elements may have moved or been replaced.
 	$effect(() => {
 		void session.facts.version;
 		void [large, settings.asText, settings.sizes, hasPeeks];
 		ring(area, session.selection.pointed);
 		if (!session.selection.pointed) return;
-		// A diagram that has just been opened learns its size with the first frame, and moves its marks in the second.
+		// Repeat after two frames, because a newly opened diagram measures itself in the first frame and moves its elements
+		// in the second.
 		let frame = requestAnimationFrame(() => {
 			frame = requestAnimationFrame(() => ring(area, session.selection.pointed));
 		});
 		return () => cancelAnimationFrame(frame);
 	});
 
-	/** The last fault, unless something else has been done since. */
+	/** The most recent fault, or undefined if a command or lesson step has followed it. */
 	let fault = $derived.by(() => {
 		void session.facts.version;
 		const last = session.facts.timeline.moments.at(-1);
 		return last?.kind === 'fault' && !session.isVeiled ? last : undefined;
 	});
-	/** Milliseconds after which a diagram that has just been opened has its marks in place. */
+	/** How long to wait for a newly opened diagram to finish its layout, in ms. */
 	const DRAWN_MS = 400;
 	$effect(() => {
 		if (!fault) return;
@@ -151,7 +158,7 @@
 	});
 </script>
 
-<!-- While the cluster catches up, the diagrams would show earlier moments as if they were the present. -->
+<!-- Hide the diagrams while the simulation is catching up, because they'd show an outdated state. -->
 <section
 	style:visibility={session.preview && 'hidden'}
 	class="diagrams"
@@ -176,9 +183,12 @@
 		use:longPress={onmenu}
 	>
 		<div class="place" bind:this={drawing}>
-			<!-- This is as high as the diagram may get, so that a diagram's layout doesn't depend on its own height. -->
+			<!--
+				This wrapper always has the maximum height, so that a diagram's layout doesn't depend on the diagram's own
+				height.
+			-->
 			<div class="most" style:height={pixels(most)}>
-				<!-- A text that scrolls has to be reached by keyboard. -->
+				<!-- The text view is focusable so that keyboard users can scroll it. -->
 				<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 				<div
 					class="focus"
@@ -272,7 +282,7 @@
 	.focus,
 	.area :global(.small-picture) {
 		background-color: var(--paper);
-		/* A triangular lattice of dots, 24 px apart, rows 20.8. */
+		/* A triangular grid of dots. The dots are 24 px apart, and the rows 20.8 px. */
 		background-image:
 			radial-gradient(circle, var(--lattice) 1px, transparent 1.4px),
 			radial-gradient(circle, var(--lattice) 1px, transparent 1.4px);
@@ -282,7 +292,7 @@
 		background-size: 24px 41.6px;
 	}
 
-	/* What is set in rem is large already where the page is: it must not be enlarged with the picture again. */
+	/* Undo the diagram's zoom for elements that are sized in rem, because the page's font size already scales them. */
 	.area :global(.page-sized) {
 		zoom: var(--unzoom);
 	}
@@ -298,7 +308,7 @@
 		outline-offset: -2px;
 	}
 
-	/* Says that the diagram goes on below the edge. */
+	/* A hint that the diagram continues below the visible area. */
 	.below {
 		position: absolute;
 		inset: auto 0 0;

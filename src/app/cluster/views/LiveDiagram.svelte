@@ -1,4 +1,4 @@
-<!-- @component One diagram, connected to a session. -->
+<!-- @component Renders one diagram with the live state of a session. -->
 <script lang="ts">
 	import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
 	import { diagramComponent, type DiagramProps } from '../diagrams/diagram.ts';
@@ -10,14 +10,17 @@
 		session: Session;
 		name: DiagramName;
 		drawn: Drawn;
-		/** The page has a way back from the past, so a click can lead there. */
+		/**
+		 * True if clicking the diagram may seek to an earlier time. Only enable this if the page has a way to return to the
+		 * present.
+		 */
 		canLook?: boolean;
 	}
 
 	let { session, name, form, narrow, drawn, canLook = false, onmenu }: Props = $props();
 	const { settings, workspace } = useApp();
 	let Diagram = $derived(diagramComponent(name));
-	// Each apart, so that a frame or a heartbeat only redraws what shows it.
+	// Derive each prop separately, so that a clock tick or heartbeat only updates the parts that depend on it.
 	let cluster = $derived(drawn.cluster);
 	let version = $derived.by(() => {
 		if (name === 'raft' || name === 'messages' || name === 'rollout') return drawn.version + drawn.beats;
@@ -34,14 +37,15 @@
 	let hold: ReturnType<typeof setTimeout> | undefined;
 	function onpick(seq: number | undefined): void {
 		clearTimeout(hold);
-		// Passing over marks must not make the line flicker.
+		// Clear the selection after a short delay, so that the explanation line doesn't flicker as the pointer moves
+		// between elements.
 		if (seq === undefined) hold = setTimeout(() => session.selection.glance(undefined), 120);
 		else session.selection.glance(seq);
 	}
 </script>
 
 {#if Diagram}
-	<!-- One by one, not spread: with a spread object every change of one would draw all of them anew. -->
+	<!-- Pass the props individually. With a spread object, changing one prop would invalidate all of them. -->
 	<Diagram
 		{cluster}
 		{version}

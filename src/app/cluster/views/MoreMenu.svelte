@@ -1,4 +1,4 @@
-<!-- @component "More", beside the diagrams' tabs. -->
+<!-- @component The "More" button beside the diagram tabs. Its menu items are loaded lazily. -->
 <script lang="ts">
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';

@@ -1,4 +1,4 @@
-<!-- @component The rows of "More": the other diagrams, the extras, the point of view and the tools. -->
+<!-- @component The items of the "More" menu: further diagrams, display options, tools and the choice of viewpoint. -->
 <script lang="ts">
 	import { diagramsOf } from '../../../core/lesson/lesson-types.ts';
 	import { DIAGRAMS } from '../diagrams/diagram-table.ts';

@@ -1,4 +1,6 @@
-<!-- @component Rows of a menu that choose whose view of the cluster the diagrams show: the whole truth, or one manager's. -->
+<!--
+	@component Menu items that switch the diagrams between the cluster's actual state and a single manager's view of it.
+-->
 <script lang="ts">
 	import { markOfMachine } from '../../../core/view/machine-mark.ts';
 	import { raftView } from '../../../core/view/raft.ts';

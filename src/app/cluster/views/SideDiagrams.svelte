@@ -1,4 +1,4 @@
-<!-- @component Two small live diagrams beside the large one. A click brings one of them into focus. -->
+<!-- @component Shows two live thumbnails beside the main diagram. Clicking a thumbnail makes it the main diagram. -->
 <script lang="ts">
 	import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
 	import { taskBehind } from '../../ui/dom/next-task.svelte.ts';
@@ -15,7 +15,8 @@
 	let t = $derived(settings.t.diagram);
 	let names = $derived(app.diagrams.filter((name) => name !== workspace.focus).slice(0, 2));
 
-	// When much has changed, drawing all three diagrams at once would hold up the keys.
+	// Render each thumbnail in its own browser task, because rendering all three diagrams at once would delay keyboard
+	// input.
 	let changes = $derived(drawn && { ...drawn, names });
 	const upper = taskBehind(() => changes);
 	const lower = taskBehind(() => upper.current);
@@ -23,7 +24,7 @@
 	const place = new Size();
 	providePlaces(() => place);
 
-	/** The corner of a peek: the term, or the number of the last request. */
+	/** Returns the text for a thumbnail's corner: the current Raft term, or the number of the last request. */
 	function aside(name: DiagramName): string {
 		void session.facts.version;
 		const reign = session.facts.timeline.reign;
@@ -49,7 +50,7 @@
 <div class="peeks" style:width="{settings.sizes.peeks}px">
 	{#each names as name, i (name)}
 		{@const own = (i === 0 ? upper : lower).current}
-		<!-- The button lies over the picture: a click anywhere brings the diagram into focus. -->
+		<!-- The button covers the whole thumbnail, so a click anywhere selects the diagram. -->
 		<div class="peek">
 			<button aria-label={t.focus(settings.t.diagramNames[name][0])} onclick={() => (workspace.focus = name)}></button>
 			<p><strong>{settings.t.diagramNames[name][0]}</strong><span>{aside(name)}</span></p>

@@ -1,4 +1,7 @@
-<!-- @component Says that the diagrams only show what one manager believes, and leads back. -->
+<!--
+	@component A banner that appears while the diagrams show a single manager's view, with a button that returns to the
+	actual state.
+-->
 <script lang="ts">
 	import { WORDS } from '../../../languages/narration/cluster-texts.ts';
 	import Icon from '../../ui/icons/Icon.svelte';

@@ -1,16 +1,16 @@
-/** Sizes that only last for a moment, such as that of a diagram's first guess, don't count. */
+/** Delay before measuring, in ms. It skips short-lived sizes, such as a diagram's initial estimate. */
 const SETTLES_MS = 60;
 
-/** How high the content of a scrolling element is, and whether some of it is below the edge. */
+/** Tracks the content height of a scrollable element, and whether any content is below the visible area. */
 export class ContentHeight {
 	hasMore = $state(false);
 	private scroller: HTMLElement | undefined;
 	private timer: ReturnType<typeof setTimeout> | undefined;
 
-	/** @param onheight gets pixels of the page, whatever the element's zoom is */
+	/** @param onheight called with the content's height in page pixels, after the element's CSS zoom has been applied */
 	constructor(private readonly onheight: (height: number) => void) {}
 
-	/** For `use:`, on the element. */
+	/** Svelte action that starts observing the scrollable element. */
 	observe = (scroller: HTMLElement) => {
 		this.scroller = scroller;
 		const sizes = new ResizeObserver(this.measureSoon);

@@ -1,9 +1,9 @@
 import type { ClusterView } from '../../../core/view/cluster.ts';
 
-/** The cluster at the moment that a diagram shows. */
+/** The cluster state that a diagram displays, with counters that signal changes. */
 export interface Drawn {
 	cluster: ClusterView;
 	version: number;
-	/** Counts heartbeats, which only some diagrams show. */
+	/** Increases with each heartbeat. It's separate from `version`, because only some diagrams show heartbeats. */
 	beats: number;
 }

@@ -1,22 +1,28 @@
 import { hasEarlyCommand } from '../../panes/xterm/early/take-over.ts';
 import type { Facts } from '../../simulation/session/facts.svelte.ts';
 
-/** The most milliseconds that the diagrams wait in each stage. The line may be incomplete, or its command may never end. */
+/**
+ * How long the diagrams wait for each stage of the first command, in ms. The timeouts are needed because the command
+ * may be incomplete or never finish.
+ */
 const LIMIT_MS = { loading: 3000, running: 1500 };
 
 type Stage = keyof typeof LIMIT_MS | 'over';
 
 /**
- * A command that was entered before the machines had started. It has the connection to itself while the worker loads its code,
- * and the processor while it runs.
+ * Tracks a command that the user entered before the machines had started. The diagrams wait for this command, so that
+ * they don't compete with it for bandwidth and CPU.
  */
 class FirstCommand {
-	/** Settles when the command has its code; undefined if there's no such command. */
+	/** Resolves when the command's code has loaded. Undefined if no command was entered early. */
 	loaded: Promise<void> | undefined;
 	private stage = $state<Stage>('loading');
 	private hasLooked = false;
 
-	/** Looks for the command when it's first called, which has to be when the machines have started. */
+	/**
+	 * Returns the early command's current stage. The first call starts tracking the command, and must be made once the
+	 * machines have started.
+	 */
 	stageIn(facts: Facts): Stage {
 		if (!this.hasLooked && hasEarlyCommand()) this.loaded = new Promise((resolve) => this.follow(facts, resolve));
 		this.hasLooked = true;

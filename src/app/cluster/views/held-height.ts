@@ -1,9 +1,13 @@
-/** Pixels by which a diagram's place grows: two rows of the terminal. Each change resizes the terminal, and is recorded. */
+/**
+ * The diagram panel grows in steps of this many px (two terminal rows). The steps are coarse because each change
+ * resizes the terminal, which is added to the recording.
+ */
 const GROWTH = 36;
 
 /**
- * How high a diagram's place is next. It grows with the diagram, and only shrinks if that's allowed and worth it.
- * @param content how high the diagram is
+ * Returns the diagram panel's new height. The panel always grows to fit, but only shrinks if `mayShrink` is true and it
+ * would save more than one step.
+ * @param content the diagram's height, in px
  */
 export function heldHeight(before: number, content: number, mayShrink: boolean): number {
 	const needed = Math.ceil(Math.floor(content) / GROWTH) * GROWTH;

@@ -4,17 +4,20 @@ import type { Session } from '../../simulation/session/session.svelte.ts';
 import { CLUSTER_WORDS } from '../../page/settings/texts.ts';
 import { firstCommand } from './first-command.svelte.ts';
 
-/** The diagrams, the explanation line, and the time bar: everything that explains the cluster. */
+/** The lazily loaded diagrams, explanation line and time bar. */
 export const CLUSTER_VIEWS = new Late(async () => {
 	await firstCommand.loaded;
 	return import('./cluster-views.ts');
 });
 export type ClusterViews = NonNullable<typeof CLUSTER_VIEWS.loaded>;
 
-/** The choice of whose view the diagrams show, once there are several managers. */
+/** The lazily loaded code that limits the diagrams to one manager's view, or hides the cause of an incident. */
 export const VIEWPOINTS = new Late(() => import('./viewpoints.ts'));
 
-/** The views, once they've been loaded with their words. They're requested after what the first prompt and a waiting command need. */
+/**
+ * Returns the cluster's view components, or undefined until they and their texts have loaded. Loading starts only after
+ * the first prompt and any early command have their code.
+ */
 export function viewsFor(session: Session | undefined, language: Language): ClusterViews | undefined {
 	if (!session || (!CLUSTER_VIEWS.loaded && session.phase !== 'live' && !session.stopped)) return undefined;
 	const stage = firstCommand.stageIn(session.facts);

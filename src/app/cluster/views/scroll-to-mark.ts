@@ -1,9 +1,12 @@
 import type { Pointed } from '../../simulation/session/pointing.ts';
 
-/** Pixels that stay free around the mark. */
+/** Margin to leave around the element that is scrolled into view, in px. */
 const MARGIN = 24;
 
-/** Scrolls a diagram that's higher than its place to a task, or else to a machine. Nothing around it moves. */
+/**
+ * Scrolls the diagram to the first of the given tasks or, if none is drawn, to the first of the given machines. The
+ * rest of the page doesn't scroll.
+ */
 export function scrollToMark(scroller: Element, { tasks, machines }: Pointed): void {
 	const marks = [...scroller.querySelectorAll<SVGElement>('[data-mark]')];
 	const mark =

@@ -1,2 +1,2 @@
-/** So many diagrams always have a tab. The others are under "More". */
+/** Number of diagrams that always have a tab. The others are in the "More" menu. */
 export const ALWAYS_TABS = 3;

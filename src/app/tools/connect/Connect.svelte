@@ -1,4 +1,7 @@
-<!-- @component The page that shows a real swarm: diagrams, what happens, terminals, and a lesson beside them if somebody wants one. -->
+<!--
+	@component The page for `swarmlab connect`. It shows a real swarm's diagrams, events and terminals, with an optional
+	lesson.
+-->
 <script lang="ts">
 	import { LANGUAGES, ABOUT } from '../../../core/locale/languages.ts';
 	import { viewsFor } from '../../cluster/views/parts.ts';
@@ -35,7 +38,7 @@
 	let panes = $derived<Area[]>(walk.lesson ? ['lesson', 'terminal', 'diagram'] : ['terminal', 'diagram']);
 	let pane = $derived<Area>(panes.includes(workspace.area) ? workspace.area : 'terminal');
 
-	/** Connected machines whose engine is silent. */
+	/** Names of the connected machines whose Docker engine isn't responding. */
 	let silent = $derived.by(() => {
 		void session?.facts.version;
 		return (session?.machines ?? []).flatMap(({ name }) =>
@@ -48,7 +51,7 @@
 	});
 	$effect(stayAboveKeyboard);
 
-	// A shell begins when its terminal is seen first.
+	// Send an empty input when a terminal is shown, so that the server starts its shell.
 	$effect(() => {
 		if (session) app.link.send({ type: 'input', machine: session.terminals.shown, text: '' });
 	});
@@ -155,7 +158,10 @@
 				{/if}
 				<Bench {session} {views} real={{ diagram, explanation, terminal }} />
 			{:else if pane === 'lesson'}
-				<!-- Only the terminal peeks in: the page's diagrams would show what a real swarm doesn't tell. -->
+				<!--
+					Preview only the terminal next to the lesson. The usual diagram preview needs data that a real swarm doesn't
+					expose.
+				-->
 				<LessonWithPeek {session} {lesson} views={undefined} />
 			{:else if pane === 'terminal'}
 				{@render terminal()}
@@ -177,7 +183,7 @@
 		display: flex;
 		flex-direction: column;
 		height: 100%;
-		/* In no other page. */
+		/* Only this page has a red border, as a reminder that the swarm is real. */
 		border: 3px solid var(--bad);
 	}
 
@@ -253,7 +259,7 @@
 		min-height: 0;
 	}
 
-	/* Its steps can be turned to in any order, and nothing is started anew: the foot does that. */
+	/* Hide the restart button, because a real swarm can't be reset. */
 	main :global(.progress .again) {
 		display: none;
 	}

@@ -1,4 +1,7 @@
-<!-- @component Chooses a lesson to have beside the real swarm, and asks before it may break something. -->
+<!--
+	@component Lets the user choose a lesson for the real swarm, and asks for confirmation before the lesson may inject
+	faults.
+-->
 <script lang="ts">
 	import { headOf } from '../../course/catalog/site-index.ts';
 	import Icon from '../../ui/icons/Icon.svelte';

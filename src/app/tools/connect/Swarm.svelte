@@ -1,4 +1,4 @@
-<!-- @component One diagram of the real swarm, or its text, below their tabs. A click on a machine opens its terminal. -->
+<!-- @component The diagram panel for a real swarm. Clicking a machine opens its terminal. -->
 <script lang="ts">
 	import DiagramTabs from '../../cluster/views/DiagramTabs.svelte';
 	import type { ClusterViews } from '../../cluster/views/parts.ts';
@@ -11,15 +11,15 @@
 		app: ConnectState;
 		session: Session;
 		views: ClusterViews;
-		/** The most pixels that it may take. Without it, it fills its parent. */
+		/** Maximum height of the panel, in px. If undefined, the panel fills its parent. */
 		room: number | undefined;
 	}
 
 	let { app, session, views, room }: Props = $props();
 	let { settings, workspace } = $derived(app);
-	// Nobody knows what's running in a real shell, so a task's menu types nothing.
+	// Don't let menus type commands into the terminals, because we can't tell which program is running in a real shell.
 	offerTerminals(() => []);
-	/** Pixels. */
+	/** Height of the tab bar, in px. */
 	const BAR = 40;
 
 	function openTerminal(machine: string): void {
@@ -62,7 +62,7 @@
 		display: contents;
 	}
 
-	/* Docker's API doesn't tell the managers' logs, terms and votes. */
+	/* Hide the managers' Raft logs, terms and votes, because Docker's API doesn't expose them. */
 	.managers :global(.log),
 	.managers
 		:global(.twin .table:nth-of-type(1) :is(th, td):is(:nth-child(3), :nth-child(4), :nth-child(5), :nth-child(7))) {

@@ -20,13 +20,15 @@ import type { FromServer, Whole } from '../../../common/connect-protocol.ts';
 import { RealSource, statusAt } from './real-source.ts';
 import { wordsIn } from './words.ts';
 
-/** What Docker's API tells enough about. */
+/** The diagrams that can be drawn from the data in Docker's API. */
 const DIAGRAMS: readonly DiagramName[] = ['replicas', 'raft', 'ingress', 'networks', 'app'];
 
-/** The swarm stays as it is: nobody plays a real one to where a step begins. */
+/**
+ * Lesson navigation for a real swarm. Jumping to a step doesn't replay the earlier steps, so the swarm isn't changed.
+ */
 class RealWalk extends Walk {
 	override readonly isSimulated = false;
-	/** Tells the server. */
+	/** Called when the lesson step changes, to notify the server. */
 	onTurn: (index: number) => void = () => {};
 
 	override walkTo(index: number): Promise<void> {
@@ -43,17 +45,17 @@ class RealWalk extends Walk {
 	}
 }
 
-/** The state of the page that shows a real swarm: one session that never ends, and a lesson beside it if somebody wants one. */
+/** The state of the `swarmlab connect` page: a single permanent session, and an optional lesson. */
 export class ConnectState extends AppState {
 	readonly link = new Link((message) => this.hear(message));
 	readonly names = DIAGRAMS;
-	/** Somebody has confirmed that lessons may break something here. */
+	/** True once the user has allowed lessons to inject faults into the real swarm. */
 	mayBreak = $state(false);
-	/** For each lesson that can't be played here, the machines that are missing. */
+	/** Maps the ID of each unavailable lesson to the machines that it needs and this swarm lacks. */
 	missing = $state.raw<Readonly<Record<string, readonly string[]>>>({});
-	/** Requests that engines refuse, so that facts are missing. */
+	/** The Docker API requests that the engines have refused. The diagrams may be incomplete without their data. */
 	gaps = $state.raw<readonly string[]>([]);
-	/** The lesson with everything that's in it. The server follows this one. */
+	/** The unmodified lesson in the source language, which is the version that the server checks. */
 	spoken = $state.raw<Lesson | undefined>();
 	/** The step whose goals the server checks. */
 	private current = 0;
@@ -68,7 +70,7 @@ export class ConnectState extends AppState {
 		this.course.adapt = (lesson, language) => this.adapted(lesson, language);
 	}
 
-	/** Settles when the swarm can be seen. */
+	/** Loads the page's lazy modules, and then starts connecting to the server. */
 	async open(): Promise<void> {
 		await this.speak(wantedLanguage());
 		this.router.route = { page: 'sandbox' };
@@ -81,7 +83,7 @@ export class ConnectState extends AppState {
 	private async hear(message: FromServer): Promise<void> {
 		const { session } = this.walk;
 		if (message.type === 'frame' && message.lesson && message.lesson.current !== this.current) {
-			// Another tab has turned to it.
+			// Another browser tab has changed the lesson step, so follow it.
 			this.walk.step = this.current = message.lesson.current;
 		}
 		if (message.type === 'whole' || message.type === 'gaps') this.gaps = message.gaps;
@@ -94,7 +96,7 @@ export class ConnectState extends AppState {
 			);
 	}
 
-	/** Takes over everything that the server knows. */
+	/** Replaces the page's state with a full snapshot from the server. */
 	private async take({ now, machines, view, events, lesson, mayBreak, missing, output = {} }: Whole): Promise<void> {
 		const recording: Recording = {
 			version: 1,
@@ -121,7 +123,7 @@ export class ConnectState extends AppState {
 		session.facts.past = new StoryEvents(events);
 		session.adopt({ t: now, view, lesson, output }, recording);
 		session.playback.status = statusAt(now);
-		// Both, whether there's a lesson or not: it's the same swarm.
+		// The lesson and the sandbox share one session, because there's only one real swarm.
 		this.walk.session = this.sandboxes.session = session;
 		this.walk.step = this.current = lesson?.current ?? 0;
 	}
@@ -131,7 +133,7 @@ export class ConnectState extends AppState {
 		const lesson = id === '' ? undefined : await this.course.load(id, this.settings.language);
 		if (lesson) {
 			await LESSON_EXTRAS.request();
-			// The server's reasons are those of this one.
+			// Also load the lesson in the source language, because the server's goal results refer to that version.
 			this.spoken = await this.course.loadAsWritten(id, SOURCE_LANGUAGE);
 			session.begun = { ...session.begun!, ...(this.spoken && { lesson: this.spoken }) };
 			if (this.walk.lesson?.id !== id) {
@@ -143,7 +145,7 @@ export class ConnectState extends AppState {
 		this.router.route = lesson ? { page: 'lesson', lesson: id, step: '' } : { page: 'sandbox' };
 	}
 
-	/** Opens a lesson beside the swarm in all tabs; '' closes it. */
+	/** Opens a lesson in all browser tabs. An empty `id` closes the current lesson. */
 	choose(id: string): void {
 		this.link.send({ type: 'lesson', id });
 	}
@@ -152,18 +154,18 @@ export class ConnectState extends AppState {
 		this.link.send({ type: 'allow faults' });
 	}
 
-	/** Links in lessons lead to other lessons. */
+	/** Follows links to other available lessons, and ignores all other routes. */
 	override go(route: Route): void {
 		if (route.page === 'lesson' && !this.missing[route.lesson]) this.choose(route.lesson);
 	}
 
-	/** Until somebody allows them, lessons have no faults. */
+	/** Removes a lesson's faults unless the user has allowed them. */
 	private adapted(lesson: Lesson, language: Language): Lesson {
 		return this.mayBreak ? lesson : withoutFaults(lesson, wordsIn(language).faultOff);
 	}
 }
 
-/** The lesson with a sentence in the place of each fault. */
+/** Returns a copy of the lesson in which each fault is replaced by an explanatory note. */
 function withoutFaults(lesson: Lesson, say: (fault: string) => string): Lesson {
 	const steps = lesson.steps.map((step) => ({
 		...step,

@@ -1,26 +1,29 @@
 import { fromText, type Act, type Done, type FromServer } from '../../../common/connect-protocol.ts';
 
-/** How long to wait before trying again. */
+/** Delay before reconnecting to the server, in ms. */
 const RETRY_MS = 2000;
 
 /** The page's connection to `swarmlab connect`. */
 export class Link {
-	/** undefined until the first answer. */
+	/** The connection state, or undefined until the first connection attempt finishes. */
 	state = $state<'live' | 'lost' | 'replaced' | undefined>();
 	private readonly tab = [...crypto.getRandomValues(new Uint32Array(2))].map((n) => n.toString(36)).join('');
 	private waiting: Act[] = [];
 	private isSending = false;
 	private isReading = false;
 
-	/** @param hear told about each message, and waited for before the next one */
+	/** @param onMessage called for each message from the server, and awaited before the next message is handled */
 	constructor(private readonly hear: (message: FromServer) => Promise<void> | void) {
-		// Another tab may have taken this one's place while nobody looked at it.
+		// Reconnect when the tab becomes visible, because another tab may have taken over its connection in the meantime.
 		document.addEventListener('visibilitychange', () => {
 			if (!document.hidden && this.state !== 'live') void this.open();
 		});
 	}
 
-	/** Reads until the connection ends, and then tries again. */
+	/**
+	 * Connects to the server and reads its messages. Reconnects when the connection is lost, unless another tab has taken
+	 * it over.
+	 */
 	async open(): Promise<void> {
 		if (this.isReading) return;
 		this.isReading = true;
@@ -30,7 +33,7 @@ export class Link {
 			this.state = 'live';
 			await this.read(response.body.pipeThrough(new TextDecoderStream()).getReader());
 		} catch {
-			// It's tried again below.
+			// Ignore the error, because a retry is scheduled below.
 		}
 		this.isReading = false;
 		if (this.state === 'replaced') return;
@@ -38,14 +41,16 @@ export class Link {
 		setTimeout(() => void this.open(), RETRY_MS);
 	}
 
-	/** Sends something after everything before it. What's typed without a connection is lost, as it should be. */
+	/**
+	 * Queues an action for the server, preserving the order of actions. Input is deliberately dropped while disconnected.
+	 */
 	send(act: Act): void {
 		if (this.state !== 'live') return;
 		this.waiting.push(act);
 		if (!this.isSending) void this.sendWaiting();
 	}
 
-	/** Does one thing, and says why it wasn't possible. */
+	/** Sends a single action immediately. The result contains an error message if the action failed. */
 	async do(act: Act): Promise<Done> {
 		try {
 			const response = await fetch(`./do?tab=${this.tab}`, { method: 'POST', body: JSON.stringify([act]) });

@@ -7,10 +7,12 @@ import type { FromServer } from '../../../common/connect-protocol.ts';
 
 export const statusAt = (now: number): Status => ({ now, playing: true, speed: 1, waiting: false, read: [] });
 
-/** Nobody can stop real time or undo anything, and the page turns to steps by itself. */
+/**
+ * Calls that do nothing on a real swarm. Real time can't be paused or undone, and the page handles step changes itself.
+ */
 const IGNORED: readonly CallName[] = ['play', 'pause', 'setSpeed', 'setAttended', 'stepEvent', 'enterStep', 'lastAct'];
 
-/** A real swarm, in the place of a simulated world. */
+/** A session source that is backed by a real swarm instead of the simulation. */
 export class RealSource implements Source {
 	private readonly listeners = new Set<SourceListener>();
 
@@ -35,7 +37,7 @@ export class RealSource implements Source {
 	readonly call = callOf(async (name, [text]) => {
 		if (name === 'start') return this.machines;
 		if (name === 'fault') return this.link.do({ type: 'fault', text: text as string });
-		// Nothing is stored of a real swarm, so this is only how it began.
+		// Real swarms aren't recorded, so return the initial recording, which has no inputs.
 		if (name === 'recording') return this.begun;
 		if (IGNORED.includes(name)) return undefined;
 		throw new Error(`only a simulation can answer the call "${name}"`);

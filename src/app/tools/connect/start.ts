@@ -4,7 +4,7 @@ import { noteWhatIsMissing } from '../../page/offline/missing.ts';
 import { ConnectState } from './connect-state.svelte.ts';
 import Connect from './Connect.svelte';
 
-// An address in this page names nothing: `ConnectState.go` follows links.
+// Disable hash routing, because this page has no routes. Links are handled by `ConnectState.go`.
 addEventListener('hashchange', (event) => event.stopImmediatePropagation(), true);
 const app = new ConnectState();
 mount(Connect, { target: document.getElementById('app')!, props: { app } });

@@ -1,9 +1,9 @@
-/** "in term 0", in both languages. */
+/** Matches "in term 0" in English and Chinese. */
 const TERM = /(?:,? (?:in )?|^)term 0\b|[，在]?任期 0(?: 的)? ?/g;
 
 /**
- * Docker's API doesn't say which term the managers are in. The diagrams and the explanation line know it of every simulated swarm, and
- * have 0 here. This takes it out of what they say.
+ * Svelte action that removes mentions of "term 0" from an element's text and labels. Docker's API doesn't expose the
+ * Raft term, so it's always 0 for a real swarm.
  */
 export function withoutTerms(around: HTMLElement): { destroy(): void } {
 	const clean = (node: Node): void => {

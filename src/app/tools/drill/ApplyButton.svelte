@@ -1,4 +1,4 @@
-<!-- @component Applies patches to the file, or takes them back. -->
+<!-- @component A button that applies patches to the stack file, or reverts them. -->
 <script lang="ts">
 	import type { Patch } from '../../../core/drill/patches/patch.ts';
 	import { firstClick } from '../../ui/dom/first-click.ts';

@@ -1,4 +1,4 @@
-<!-- @component The fire drill: a stack file, and beside it what happened when it was tested. -->
+<!-- @component The fire drill page, with a stack file editor beside the report of the failure tests. -->
 <script lang="ts">
 	import { tick } from 'svelte';
 	import { DRILL_LIMITS } from '../../../core/drill/limits.ts';
@@ -16,7 +16,10 @@
 	const { settings } = app;
 	let pane = $state<StackPane>();
 	let heading = $state<HTMLElement>();
-	/** The language before stays until the new one is there, so that the editor keeps its history. */
+	/**
+	 * Keep the previous language's texts until the new language has loaded. Otherwise, the editor would be recreated and
+	 * lose its undo history.
+	 */
 	let last: Words | undefined;
 	let words = $derived((last = WORDS[settings.language].now ?? last));
 	let { state: now, report, progress } = $derived(drilling);
@@ -148,7 +151,7 @@
 		list-style: disc;
 	}
 
-	/* Above the findings, it would move Apply away from under the pointer. */
+	/* Show the notice at the bottom. At the top, it would push the Apply button away from the pointer when it appears. */
 	.note {
 		position: sticky;
 		bottom: 0;
@@ -175,7 +178,7 @@
 		}
 	}
 
-	/* A frame in a post is low, so the report goes beside the file sooner. */
+	/* Embedded frames have little height, so they switch to the two-column layout at a smaller width. */
 	@media (min-width: 600px) and (max-width: 799.98px) {
 		:global([data-embed]) main {
 			display: grid;

@@ -1,4 +1,4 @@
-<!-- @component A diagram of a run with its title, once a worker has replayed the run. -->
+<!-- @component A titled diagram of a test run. It shows a placeholder until a worker has replayed the run. -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
@@ -11,7 +11,7 @@
 		title: string;
 		view: Promise<unknown>;
 		words: Words;
-		/** More buttons. */
+		/** Additional buttons for the figure's header. */
 		children?: Snippet;
 	}
 

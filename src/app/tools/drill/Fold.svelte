@@ -1,6 +1,9 @@
-<!-- @component A part of the report that's only drawn when it's opened. -->
+<!-- @component A collapsible section of the report. Its content is only rendered while it's open. -->
 <script lang="ts" module>
-	/** What's open in each report, so that it still is after a run has been watched. */
+	/**
+	 * Remembers which sections of each report are open, so that they're restored when the user returns from watching a
+	 * test run.
+	 */
 	const opened = new WeakMap<object, Record<string, boolean>>();
 </script>
 
@@ -8,7 +11,7 @@
 	import type { Snippet } from 'svelte';
 
 	interface Props {
-		/** The same for all parts of a report. */
+		/** An object that identifies the report. All sections of a report must pass the same object. */
 		within: object;
 		name: string;
 		title: string;

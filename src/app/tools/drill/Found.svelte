@@ -1,4 +1,7 @@
-<!-- @component A finding: what happened, its lines in the file, what it rests on, and what to do about it. -->
+<!--
+	@component Shows one finding of the fire drill, with the relevant lines of the stack file, its assumptions and a
+	suggested fix.
+-->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
 	import { sentencesOf } from '../../../core/drill/describe.ts';
@@ -25,7 +28,7 @@
 	let rows = $derived(excerptOf(source, found.line));
 	let run = $derived(report.runs.find(({ findings }) => findings.includes(found)));
 	let remedy = $derived(patchFor(report.patches, found));
-	// A site can have other lessons than ours.
+	// The related lesson may be missing, because a site can have its own set of lessons.
 	let lesson = $derived(course.lessons.find(({ id }) => id === found.lesson.id));
 </script>
 

@@ -1,4 +1,4 @@
-<!-- @component A diagram that stands still, or its text version. -->
+<!-- @component Renders a static diagram or its text alternative. -->
 <script lang="ts">
 	import { partsOf } from '../../cluster/diagrams/diagram-table.ts';
 	import Shown from '../../cluster/diagrams/frame/Shown.svelte';

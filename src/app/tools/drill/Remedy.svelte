@@ -1,4 +1,4 @@
-<!-- @component The patch for a finding, with the same test before and after it. -->
+<!-- @component Shows the patch for a finding, and the test results before and after applying it. -->
 <script lang="ts">
 	import { changedRows } from '../../../core/drill/excerpts.ts';
 	import type { Patch, Proof } from '../../../core/drill/patches/patch.ts';
@@ -14,7 +14,7 @@
 	let { patch, proof, shown }: { patch: Patch; proof: Proof; shown: ShownReport } = $props();
 	let { report, source, words } = $derived(shown);
 	let t = $derived(words.drillPage);
-	/** A patch can remove several findings, and is only shown with the first. */
+	/** One patch can fix several findings. Its diff is only shown with the first of them. */
 	let isFirst = $derived(patch.proofs[0] === proof);
 	let service = $derived(patch.service);
 </script>

@@ -1,4 +1,7 @@
-<!-- @component After `swarmlab drill` in a terminal: opens the same report in a dialog, where patches go to the machine's file. -->
+<!--
+	@component A button that appears after `swarmlab drill` has run in a simulated terminal. It opens the report in a
+	dialog, which applies patches to the file on that machine.
+-->
 <script lang="ts">
 	import type { Drilled } from '../../../core/drill/command.ts';
 	import type { Run } from '../../../core/drill/report.ts';
@@ -16,7 +19,7 @@
 	const titleId = $props.id();
 	let words = $derived(WORDS[app.settings.language].now);
 	let drilled = $state.raw<Drilled>();
-	/** The file as it is now, while the dialog is open. */
+	/** The stack file's current content, or undefined while the dialog is closed. */
 	let text = $state<string>();
 	let dialog = $state<HTMLDialogElement>();
 
@@ -24,7 +27,7 @@
 		const { at } = command;
 		session.call('lastDrill').then(
 			(last) => (drilled = last && last.at >= at ? last : undefined),
-			// The simulation has stopped, and the page says so.
+			// Ignore errors. They mean that the simulation has stopped, which the page already reports.
 			() => {}
 		);
 	});
@@ -62,7 +65,7 @@
 	>
 	{#if text !== undefined}
 		{@const [title, lead] = verdictOf(drilled.report, words)}
-		<!-- The page's own keys, such as Ctrl-Z, would act behind it. -->
+		<!-- Stop key events from propagating, so that shortcuts such as Ctrl+Z don't affect the page behind the dialog. -->
 		<dialog
 			bind:this={dialog}
 			aria-labelledby={titleId}
@@ -90,7 +93,7 @@
 {/if}
 
 <style>
-	/* It's in the free strip below the terminal's rows, beside the reminder of how to leave. */
+	/* Extend the container, so that the button sits in the free strip below the terminal's last row. */
 	:global(.place > div.notes):has(> .open) {
 		inset-block: 0.25rem 0;
 	}

@@ -1,4 +1,7 @@
-<!-- @component The findings and the stack that they're about. What's accepted, tested and assumed is folded away. -->
+<!--
+	@component Shows the fire drill's findings and a diagram of the stack. Accepted findings, tests and assumptions are
+	in collapsed sections.
+-->
 <script lang="ts">
 	import { patchFor } from '../../../core/drill/patches/patch.ts';
 	import { acceptedOf, findingsOf, type Finding } from '../../../core/drill/report.ts';
@@ -18,16 +21,19 @@
 	let { runs, patches, patched, assumptions } = $derived(report);
 	let findings = $derived(findingsOf(report));
 	let accepted = $derived(acceptedOf(report));
-	/** A file that was written for Compose can have dozens of ignored keys, which would bury the rest. */
+	/** Collapse the findings about ignored keys, because a file written for Docker Compose can have dozens of them. */
 	let ignored = $derived.by(() => {
 		const all = findings.filter((found) => found.cause === 'ignored' && !patchFor(patches, found));
 		return all.length > 2 ? all : [];
 	});
 
-	/** New findings come in between, and mustn't take the place of the one with the focus. */
+	/** Returns a stable list key for a finding, so that the focus stays in place when new findings are inserted. */
 	const keyOf = ({ cause, service, line, name, detail }: Finding): string =>
 		[cause, service, line, name, detail].join();
-	/** A warning is said once for all its services, but a patch is never folded away. */
+	/**
+	 * Groups identical warnings about different services. Findings that have a patch stay separate, so that the patch is
+	 * always visible.
+	 */
 	const groupsOf = (all: readonly Finding[], folds: boolean) =>
 		grouped([...new Map(all.map((found) => [keyOf(found), found])).values()], (found) =>
 			folds && !patchFor(patches, found) ? warningKey(found) : found

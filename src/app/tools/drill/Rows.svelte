@@ -1,4 +1,4 @@
-<!-- @component Numbered lines of the stack file, or what a patch changes in them. -->
+<!-- @component Shows numbered lines of the stack file, either as an excerpt or as a diff. -->
 <script lang="ts">
 	import type { Row } from '../../../core/drill/excerpts.ts';
 	import CodeWords from '../../ui/widgets/CodeWords.svelte';

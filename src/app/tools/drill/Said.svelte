@@ -1,4 +1,7 @@
-<!-- @component A sentence of the report. What's in backticks becomes code, and everything stays text. -->
+<!--
+	@component Renders plain text in which spans between backticks are formatted as code. The text is never interpreted
+	as HTML.
+-->
 <script lang="ts">
 	let { text }: { text: string } = $props();
 </script>

@@ -1,4 +1,4 @@
-<!-- @component The stack file in the editor, the files beside it, and the button that starts the drill. -->
+<!-- @component The stack file editor, with the list of additional files and the button that starts the fire drill. -->
 <script lang="ts">
 	import { onMount, untrack } from 'svelte';
 	import { DEFAULT_ERA } from '../../../core/era/era.ts';
@@ -28,7 +28,7 @@
 	let text = $derived(drilling.file.text);
 	let isRunning = $derived(drilling.state === 'running');
 	let isEmpty = $derived(text.trim() === '');
-	// What's copied from web pages often has them.
+	// Check for invisible and lookalike characters, which are common in YAML copied from web pages.
 	let odd = $derived(problemsOf(text, text.length <= 200_000 ? oddCharacters(text, 'yaml') : [], [], '', words.editor));
 
 	export function showLine(line: number): void {
@@ -64,7 +64,10 @@
 		untrack(() => editor)?.show(shown);
 	});
 
-	/** @param path that the stack file has for it, if it was asked for */
+	/**
+	 * Imports files that the user has picked or dropped.
+	 * @param path if the user is supplying a missing file, the path by which the stack file refers to it
+	 */
 	async function take(files: readonly File[], path?: string): Promise<void> {
 		const given = await readGiven(files, settings.t.givenFiles);
 		const problem =
@@ -79,7 +82,10 @@
 		if (before !== '' && text !== before) write(text);
 	}
 
-	/** Before the editor gets it, which would put the files' texts where the pointer is. */
+	/**
+	 * Handles dropped files in the capture phase. Otherwise, the editor would insert their content at the pointer's
+	 * position.
+	 */
 	function drop(event: DragEvent): void {
 		const files = [...(event.dataTransfer?.files ?? [])];
 		if (files.length === 0) return;
@@ -200,7 +206,7 @@
 		font: inherit;
 	}
 
-	/* Phones zoom into smaller text when it gets the focus. */
+	/* Use a larger font on touch screens, because phones zoom in on focused inputs with small text. */
 	@media (pointer: coarse) {
 		section {
 			--editor-size: 1rem;

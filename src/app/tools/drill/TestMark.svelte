@@ -1,4 +1,4 @@
-<!-- @component Whether a test has passed. Each result has a shape of its own. -->
+<!-- @component The icon for a test result: passed, warning or error. -->
 <script lang="ts">
 	import { hexagon } from '../../ui/icons/hexagon.ts';
 

@@ -1,4 +1,4 @@
-<!-- @component The tests that have ended. -->
+<!-- @component Lists the fire drill's completed tests and their outcomes. -->
 <script lang="ts">
 	import { markOf, outcomeOf } from '../../../core/drill/describe.ts';
 	import Said from './Said.svelte';

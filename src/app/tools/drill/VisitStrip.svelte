@@ -1,4 +1,4 @@
-<!-- @component The visitors of a test over time. Where somebody failed, the bar hangs below the others. -->
+<!-- @component A small timeline of a test's simulated requests. Intervals with failures are drawn in the lower row. -->
 <script lang="ts">
 	let { strip, label }: { strip: readonly boolean[]; label: string } = $props();
 </script>

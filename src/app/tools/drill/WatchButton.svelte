@@ -1,4 +1,4 @@
-<!-- @component Opens a test's run, where there's room for that. -->
+<!-- @component A button that replays a test run. It's hidden if the page can't show replays. -->
 <script lang="ts">
 	import type { Run } from '../../../core/drill/report.ts';
 	import { firstClick } from '../../ui/dom/first-click.ts';

@@ -12,11 +12,14 @@ const minorOf = (text: string): number => Number(/\d\.(\d+)/.exec(versionOf(text
 const withVersionOf = (other: string, text: string): string => text.replace(VERSION, () => versionOf(other));
 const depthOf = (line: string): number => (/^\s*(#|$)/.test(line) ? Infinity : line.search(/\S/));
 
-/** A file's lines before a service, its own, and those after it. */
+/**
+ * Splits a stack file's lines into those before, inside and after a service's definition. Returns undefined if the
+ * service isn't found.
+ */
 function around(text: string, service: string): [before: string[], own: string[], after: string[]] | undefined {
 	const lines = text.split('\n');
 	const isKey = (line: string, key: string): boolean => line.replace(/["'\s]/g, '').startsWith(`${key}:`);
-	// In JSON, even the top-level keys are indented.
+	// Detect the indentation of top-level keys, because they're indented in JSON files.
 	const margin = Math.min(...lines.filter((line) => isKey(line, 'services')).map(depthOf));
 	const top = lines.findIndex((line) => depthOf(line) === margin && isKey(line, 'services'));
 	const depth =
@@ -32,8 +35,9 @@ function around(text: string, service: string): [before: string[], own: string[]
 }
 
 /**
- * Whether going from `text` to `result` only changes the keys that differ between `from` and `to`, none of which has been edited.
- * Through an anchor, an edit elsewhere in the file can reach a patched service, and the other way round.
+ * Checks that a patch was applied safely: only the patch's keys changed, and the user hadn't edited any of them.
+ * Compares parsed YAML, because anchors can make a local edit affect other services.
+ * @param texts the current file before and after patching, followed by the original file before and after patching
  */
 function isSameChange(texts: readonly [text: string, result: string, from: string, to: string]): boolean {
 	try {
@@ -51,7 +55,9 @@ function isSameChange(texts: readonly [text: string, result: string, from: strin
 	}
 }
 
-/** Makes the change between two texts in a third. @returns undefined if the service has been edited there */
+/**
+ * Applies the change between `from` and `to` to `text`. Returns undefined if the change conflicts with edits in `text`.
+ */
 function carried(text: string, from: string, to: string, service: string): string | undefined {
 	if (text === from) return to;
 	const [now, old, wanted] = [text, from, to].map((one) => around(one, service));
@@ -62,18 +68,21 @@ function carried(text: string, from: string, to: string, service: string): strin
 	return isSameChange([text, result, from, to]) ? result : undefined;
 }
 
-/** What a click does: it applies those that are still open, or else takes all of them back. */
+/**
+ * The effect of clicking the Apply button. It applies the remaining patches, or reverts all of them if they're already
+ * applied.
+ */
 export interface Offer {
 	isApplied: boolean;
-	/** The file afterwards. */
+	/** The file's content after the click. */
 	text: string;
 }
 
 /**
- * Edits outside a patch's service stay.
- * @param text the file as it is now
- * @param drilled the file that the report is about
- * @returns undefined if it would overwrite an edit
+ * Computes the result of applying or reverting the chosen patches. Edits outside the patched services are preserved.
+ * @param text the file's current content
+ * @param drilled the file's content when it was tested
+ * @returns the result, or undefined if it would overwrite an edit
  */
 export function offerOf(
 	chosen: readonly Patch[],
@@ -91,7 +100,8 @@ export function offerOf(
 	const open = chosen.filter((patch) => !undo(text, patch));
 	const result = open.length > 0 ? open.reduce(apply, text) : chosen.reduce(undo, text);
 	if (!result) return undefined;
-	// A raised version stays while anything else may need it.
+	// If a patch raised the Compose file version, restore the old version only when no other changes remain, because they
+	// may need the new version.
 	const isRaised = patches.some(({ sources }) => versionOf(sources[0]!.text) === versionOf(result));
 	return {
 		isApplied: open.length === 0,

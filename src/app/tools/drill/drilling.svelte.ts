@@ -5,7 +5,7 @@ import { stackFiles } from '../../panes/file-import/stack-command.ts';
 import { startWorker, type WorkerClient } from '../../simulation/worker-client/client.ts';
 import { keep, kept } from '../../work/storage/storage.ts';
 
-/** Managers and workers. */
+/** The cluster sizes that the fire drill offers, as [managers, workers]. */
 export const SWARMS = [
 	[3, 2],
 	[3, 0],
@@ -18,21 +18,28 @@ const isFile = (value: unknown): value is GivenFile =>
 	value !== null &&
 	['name', 'text'].every((key) => typeof Reflect.get(value, key) === 'string');
 
-/** The stack file on the drill's page, and its last drill. That runs in a worker of its own, and goes on while a run is watched. */
+/**
+ * The state of the fire drill page: the stack file and the latest results. The drill runs in its own worker, so it
+ * continues while the user watches a replay.
+ */
 class Drilling {
 	file = $state.raw<GivenFile>(kept('drill', isFile) ?? { name: 'compose.yaml', text: '' });
-	/** Files that it names. They can be secrets, so they aren't stored. */
+	/**
+	 * Additional files that the stack file refers to. They aren't saved in the browser, because they may contain secrets.
+	 */
 	beside = $state.raw<readonly GivenFile[]>([]);
-	/** Index in `SWARMS`. */
+	/** Index of the selected cluster size in `SWARM_SIZES`. */
 	swarm = $state(0);
 	state = $state<'idle' | 'running' | 'stopped' | 'done' | 'refused' | 'failed'>('idle');
 	report = $state.raw<Report>();
 	progress = $state.raw<Progress>();
 	refusal = $state<CannotDrill['why']>('swarm');
 	failure = $state('');
-	/** The file that the report is about. */
+	/** The stack file as it was when the last drill started. */
 	drilled = $state.raw(this.file);
-	/** Paths in the stack file that a file's name alone doesn't settle. */
+	/**
+	 * Paths in the stack file that can't be matched to an uploaded file by name alone. The user can pick a file for each.
+	 */
 	wanted = $state.raw<readonly string[]>([]);
 	private client: WorkerClient | undefined;
 
@@ -45,7 +52,10 @@ class Drilling {
 		keep('drill', this.file);
 	}
 
-	/** A stack file takes the place of the one that's there, and all others are kept beside it. */
+	/**
+	 * Imports uploaded files. A stack file replaces the current stack file, and all other files are added to
+	 * `extraFiles`.
+	 */
 	take(files: readonly GivenFile[]): void {
 		const [name] = stackFiles(files);
 		const isOnlyFile =

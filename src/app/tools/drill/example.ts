@@ -1,4 +1,4 @@
-/** It works, and it has a few things for the drill to find. */
+/** An example stack that deploys successfully, but has a few weaknesses for the fire drill to find. */
 export const EXAMPLE = `services:
   blog:
     image: wordpress:6.8

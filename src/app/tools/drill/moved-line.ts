@@ -1,7 +1,10 @@
 import type { Source } from '../../../core/drill/order.ts';
 import { changesOf } from '../../../core/drill/patches/diff.ts';
 
-/** Where a line of the drilled file is after patches and edits. */
+/**
+ * Maps a line number in the tested file to the corresponding line in `text`, which may have been patched or edited
+ * since.
+ */
 export function movedLine(line: number, source: Source, text: string): number {
 	const hunk = changesOf([source], [{ ...source, text }], 0)[0]?.hunks.findLast(({ oldStart }) => oldStart <= line);
 	if (!hunk) return line;

@@ -6,7 +6,7 @@ import { Late } from '../../ui/loading/late.svelte.ts';
 
 export const PICTURE = new Late(() => import('./Picture.svelte'));
 
-/** One worker replays the runs for all pictures, and ends when none is waited for. */
+/** The worker that replays test runs for all of the report's diagrams. It's closed when no requests are pending. */
 let shared: { client: WorkerClient; failed: Promise<never>; users: number } | undefined;
 
 async function inWorker<View>(ask: (client: WorkerClient) => Promise<View>): Promise<View> {

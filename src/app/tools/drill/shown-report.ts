@@ -2,15 +2,15 @@ import type { Source } from '../../../core/drill/order.ts';
 import type { Report, Run } from '../../../core/drill/report.ts';
 import type { Words } from './words.ts';
 
-/** A report, and what its place lets readers do with it: the drill's page, or a dialog over a terminal. */
+/** A fire drill report, with the actions provided by the page or dialog that displays it. */
 export interface ShownReport {
 	report: Report;
-	/** The file that was drilled, and its text now. */
+	/** The stack file as it was tested. `text` is its current content. */
 	source: Source;
 	text: string;
 	isRunning: boolean;
 	words: Words;
-	/** @param line of `text` */
+	/** Shows a line in the editor. The line number refers to the current `text`. */
 	showLine(line: number): void;
 	write(text: string): void;
 	watch: ((run: Run) => void) | undefined;

@@ -6,7 +6,10 @@ export function countsOf(findings: readonly Finding[]): [errors: number, warning
 	return [errors, findings.length - errors];
 }
 
-/** The heading of a finished report, and the sentence below it. It counts findings, since one of them can fail several tests. */
+/**
+ * Returns the heading and summary of a finished report. The heading counts findings instead of failed tests, because
+ * one finding can fail several tests.
+ */
 export function verdictOf(report: Report, { drill, drillPage: t }: Words): [title: string, lead: string] {
 	const { runs, swarm } = report;
 	const findings = findingsOf(report);

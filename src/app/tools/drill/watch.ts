@@ -2,16 +2,16 @@ import type { Run } from '../../../core/drill/report.ts';
 import type { AppState } from '../../page/state/app-state.svelte.ts';
 import type { Words } from './words.ts';
 
-/** Opens a run as a sandbox, goes back to where its test began, and lets it play from there. */
+/** Opens a test run in a sandbox, seeks to the start of the test, and starts playback. */
 export async function watch(run: Run, app: AppState, { drill, drillPage }: Words): Promise<void> {
-	// Without its outcome, nothing is compared, and nothing is said about it.
+	// Drop the recorded outcome, so that the page doesn't verify the replay and show a notice about it.
 	const { outcome: _, ...recording } = run.recording;
 	const managers = recording.cluster.machines.filter(({ role }) => role === 'manager');
-	// The terminal of one that's still there at the end.
+	// Open the terminal of a manager that the test didn't stop.
 	const active = (managers.find(({ name }) => name !== run.stopped) ?? managers[0]!).name;
 	const { route } = app.router;
 	app.workspace.setOpen('timeline', true);
-	// As with a link, it doesn't take the place of one of the user's own sandboxes.
+	// Open the run like a shared link, so that it doesn't replace one of the user's saved sandboxes.
 	const opened = app.openSession(recording, { isShared: true, desk: { columns: { machines: [active], active } } });
 	app.workspace.showDiagram(run.type === 'leader' ? 'raft' : 'replicas');
 	app.notices.note = {

@@ -1,4 +1,4 @@
-<!-- @component The start of the sandbox: empty machines or an application, with the settings folded away. -->
+<!-- @component The sandbox's start page, which offers empty machines or an example application. -->
 <script lang="ts">
 	import type { Recording } from '../../../core/world/recording.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
@@ -19,7 +19,10 @@
 	let recording = $derived(recordingOf(choice));
 	let stackRecording = $derived(recordingOf(forStacks(choice)));
 
-	/** Enter clicks the button, too. After a real `submit`, Chromium's autofill would lay out the next page at once. */
+	/**
+	 * Starts the sandbox on click or Enter. Prevents the form's submission, because Chromium's autofill would then force
+	 * a layout of the next page.
+	 */
 	function start(event: Event): void {
 		event.preventDefault();
 		if (recording) void startMachines(recording);
@@ -36,7 +39,7 @@
 	}
 
 	function startMachines(machines: Recording): Promise<void> {
-		// Removing the form while it has the focus would lay out the next page at once.
+		// Move the focus out of the form first, because removing a focused element forces a layout of the next page.
 		const main = document.activeElement?.closest('main');
 		if (main) Object.assign(main, { tabIndex: -1 }).focus({ preventScroll: true });
 		return sandboxes.start(machines);
@@ -111,7 +114,7 @@
 		font-size: 0.9375rem;
 	}
 
-	/* It stays in view beside the settings, below the top bar. */
+	/* Keep the preview visible below the top bar while the settings scroll. */
 	.preview {
 		position: sticky;
 		top: 0;

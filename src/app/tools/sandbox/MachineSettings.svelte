@@ -1,4 +1,7 @@
-<!-- @component The settings of a new sandbox: how many machines, as one swarm or apart, which Docker, which seed. -->
+<!--
+	@component The settings form for a new sandbox: the number of machines, whether they start as a swarm, the Docker
+	version and the random seed.
+-->
 <script lang="ts">
 	import { classicShape } from '../../../core/world/cluster-shape.ts';
 	import Icon from '../../ui/icons/Icon.svelte';

@@ -16,7 +16,7 @@
 		})
 	);
 	let links = $derived(ring.flatMap((a, i) => ring.slice(i + 1).map((b) => ({ key: a.name + b.name, a, b }))));
-	/** So many workers have room for their names. */
+	/** Maximum number of workers that are drawn with their names. */
 	const MOST_NAMED = 5;
 	const PER_ROW = 13;
 	let boxes = $derived(

@@ -1,4 +1,4 @@
-<!-- @component How many managers a sandbox has, and how many failures each number tolerates. -->
+<!-- @component Radio buttons for the number of managers. Each shows how many failures that number tolerates. -->
 <script lang="ts">
 	import { hexagon } from '../../ui/icons/hexagon.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';

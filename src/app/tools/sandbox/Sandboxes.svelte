@@ -1,4 +1,4 @@
-<!-- @component The last sandboxes, to be continued, renamed or deleted. -->
+<!-- @component Lists the saved sandboxes, and lets the user resume, rename or delete them. -->
 <script lang="ts">
 	import { tick } from 'svelte';
 	import Icon from '../../ui/icons/Icon.svelte';
@@ -12,7 +12,7 @@
 	const { settings, saving } = app;
 	let t = $derived(SANDBOX_WORDS[settings.language].stored);
 	let worlds = $state.raw(saving.worlds.of(''));
-	/** ID of the one that's getting another name, and what is typed. */
+	/** ID of the sandbox that is being renamed, or '' if there's none. */
 	let renaming = $state('');
 	let name = $state('');
 	let removing = $state.raw<KeptWorld | undefined>();

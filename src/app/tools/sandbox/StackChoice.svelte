@@ -1,4 +1,4 @@
-<!-- @component The example stacks, and the learner's own compose file, to start a sandbox with. -->
+<!-- @component Buttons that start a sandbox with an example stack or the learner's own Compose file. -->
 <script lang="ts">
 	import { firstClick } from '../../ui/dom/first-click.ts';
 	import Icon from '../../ui/icons/Icon.svelte';

@@ -1,4 +1,6 @@
-<!-- @component What to try in a sandbox, until a command has run there or the editor is open. -->
+<!--
+	@component Suggests stacks to try in a new sandbox. Hidden once a command has run, and while the editor is open.
+-->
 <script lang="ts">
 	import { firstClick } from '../../ui/dom/first-click.ts';
 	import Icon from '../../ui/icons/Icon.svelte';

@@ -1,3 +1,3 @@
-/** The stacks that the sandbox suggests. Their files are in examples.ts, which is loaded when somebody chooses one. */
+/** Names of the sandbox's example stacks. Their files are in examples.ts, which is loaded on demand. */
 export const EXAMPLE_NAMES = ['website', 'wordpress', 'voting', 'traefik'] as const;
 export type ExampleName = (typeof EXAMPLE_NAMES)[number];

@@ -1,4 +1,5 @@
-// The stacks that the sandbox suggests. They also work on a real swarm. Like everything on the machines, they're in English.
+// The sandbox's example stacks, which also work on a real swarm. Like all files on the simulated machines, they aren't
+// translated.
 import type { ExampleName } from './example-names.ts';
 
 const WEBSITE = `# The command that deploys this stack is waiting in the terminal.
@@ -153,7 +154,7 @@ services:
         - traefik.http.services.blog.loadbalancer.server.port=80
 `;
 
-/** The files of each example, by their names. */
+/** The contents of each example's files, indexed by file name. */
 export const EXAMPLES: Readonly<Record<ExampleName, Readonly<Record<string, string>>>> = {
 	website: { 'website.yaml': WEBSITE, 'index.html': PAGE },
 	wordpress: { 'wordpress.yaml': WORDPRESS, 'db_password.txt': 'only-for-practice\n' },

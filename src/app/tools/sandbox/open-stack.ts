@@ -5,12 +5,13 @@ import type { AppState } from '../../page/state/app-state.svelte.ts';
 import type { ExampleName } from './example-names.ts';
 import { EXAMPLE_FILES } from './parts.ts';
 
-/** An example, or files that the learner chooses. */
+/** The name of an example stack, or 'own' to let the learner pick files. */
 export type Stack = ExampleName | 'own';
 
 /**
- * Puts a stack's files on a manager, opens them in the editor, and types the command that deploys them.
- * @param sandbox is only called once there are files, so that no machines are started for nothing
+ * Copies a stack's files to a manager, opens them in the editor, and types the deploy command.
+ * @param sandbox returns the session to use. It's called after the files have been read, so cancelling the file picker
+ * doesn't start any machines.
  */
 export async function openStack(
 	stack: Stack,
@@ -18,7 +19,7 @@ export async function openStack(
 	sandbox: () => Promise<Session | undefined>
 ): Promise<void> {
 	const t = settings.t.givenFiles;
-	// Browsers only show their dialog right after a click.
+	// Open the file picker before the first await, because browsers only allow it right after a click.
 	const own = stack === 'own' ? pickFiles() : undefined;
 	const [{ giveFiles, readGiven }, { EXAMPLES }] = await Promise.all([GIVEN_FILES.request(), EXAMPLE_FILES.request()]);
 	const files = (await own) ?? [];
@@ -31,7 +32,7 @@ export async function openStack(
 	const session = await sandbox();
 	if (!session || session.stopped) return;
 	const machine = session.facts.cluster.managers()[0] ?? session.terminals.shown;
-	// The learner may have chosen this example before, and edited it.
+	// Keep files that already exist on the machine, because the learner may have edited this example earlier.
 	for (const [name, text] of Object.entries(stack === 'own' ? {} : EXAMPLES[stack]))
 		files.push(new File([(await session.files.read(machine, name)) ?? text], name));
 	session.terminals.show(machine);

@@ -1,5 +1,5 @@
 import { Late } from '../../ui/loading/late.svelte.ts';
 
 export const EXAMPLE_FILES = new Late(() => import('./examples.ts'));
-/** For a sandbox in which nothing is running yet. */
+/** The bar that suggests example stacks in a new sandbox. */
 export const SUGGESTIONS = new Late(() => import('./Suggestions.svelte'));

@@ -2,16 +2,19 @@ import type { EraId } from '../../../core/era/era.ts';
 import { classicShape, DEFAULT_NETWORK, numberedMachines } from '../../../core/world/cluster-shape.ts';
 import type { Recording } from '../../../core/world/recording.ts';
 
-/** Versions of Docker that can be had, newest first. */
+/** The Docker versions that the sandbox offers, newest first. */
 export const SANDBOX_ERAS: readonly EraId[] = ['29', '28.2', '1.12.0-rc1'];
 
 export const MANAGER_COUNTS = [1, 3, 5, 7] as const;
-/** Numbers of workers with a button; any other one up to the largest can be typed. */
+/** The worker counts that have their own button. Other counts can be typed in. */
 export const WORKER_COUNTS = [0, 1, 2, 3, 4, 5] as const;
-/** Each machine has a terminal and a simulated engine, so a browser has less room than the command line. */
+/**
+ * Maximum number of workers in a sandbox. It's lower than the CLI's limit, because the browser runs a terminal and a
+ * simulated engine for each machine.
+ */
 export const MOST_WORKERS = 25;
 
-/** What makes a cluster of machines: Docker itself, or the program of before in one of its versions. */
+/** The kinds of cluster that the sandbox offers: Docker's swarm mode, or one of two versions of standalone Swarm. */
 export const SWARMS = ['mode', 'rc1', '1.2.5'] as const;
 type SwarmKind = (typeof SWARMS)[number];
 
@@ -23,7 +26,7 @@ export interface SandboxShape {
 	seed: number;
 }
 
-/** What the form says. The two texts are as they were typed. */
+/** The values of the sandbox's settings form. `workersText` and `seedText` are unvalidated input. */
 export interface Choice {
 	kind: SwarmKind;
 	managers: number;
@@ -42,7 +45,7 @@ export const USUAL_CHOICE: Readonly<Choice> = {
 	seedText: '7'
 };
 
-/** @returns undefined if something in the form is wrong */
+/** Returns an empty recording that starts the chosen cluster, or undefined if the form has an invalid value. */
 export function recordingOf({ kind, managers, workersText, formed, era, seedText }: Choice): Recording | undefined {
 	const seed = parseSeed(seedText);
 	const workers = parseWorkers(workersText);
@@ -53,17 +56,20 @@ export function recordingOf({ kind, managers, workersText, formed, era, seedText
 
 export const hasStacks = (era: EraId): boolean => !era.startsWith('1.12');
 
-/** The nearest choice on which a stack can be deployed at once. */
+/**
+ * Adjusts the settings so that a stack can be deployed right away: an initialised swarm, on a Docker version that
+ * supports stacks.
+ */
 export function forStacks(choice: Choice): Choice {
 	return { ...choice, kind: 'mode', formed: true, era: hasStacks(choice.era) ? choice.era : USUAL_CHOICE.era };
 }
 
-/** What is typed as a seed → the seed, or undefined when it is none. */
+/** Parses a random seed. Returns undefined unless the text is an unsigned 32-bit integer. */
 export function parseSeed(text: string): number | undefined {
 	return parseCount(text, 4_294_967_295);
 }
 
-/** What is typed as a number of workers → the number, or undefined when it's impossible. */
+/** Parses a number of workers. Returns undefined if it's invalid or too large. */
 export function parseWorkers(text: string): number | undefined {
 	return parseCount(text, MOST_WORKERS);
 }
@@ -76,7 +82,8 @@ function parseCount(text: string, most: number): number | undefined {
 
 export function sandboxRecording({ managers, workers, formed, era, seed }: SandboxShape): Recording {
 	return {
-		// Importing the constant would cost the form another file. The compiler checks that they're the same.
+		// Use a literal, because importing the version constant would make the form load another chunk. The compiler checks
+		// that the value is correct.
 		version: 1,
 		seed,
 		era,
@@ -88,7 +95,7 @@ export function sandboxRecording({ managers, workers, formed, era, seed }: Sandb
 	};
 }
 
-/** The machines of the lessons on classic Swarm, before anything was typed; engines are of its time. */
+/** Returns an empty recording with the machines of the standalone Swarm lessons, running Docker 1.12.0-rc1. */
 function classicRecording(version: Exclude<SwarmKind, 'mode'>, seed: number): Recording {
 	return {
 		version: 1,

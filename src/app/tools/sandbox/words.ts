@@ -1,7 +1,7 @@
 import type { SandboxWords } from '../../../languages/en/sandbox.ts';
 import { byLanguage } from '../../../core/locale/languages.ts';
 
-// All languages come with the sandbox's code: each has about 1 kB, which isn't worth a request of its own.
+// The sandbox's texts are bundled for all languages, because at about 1 kB each they aren't worth a separate request.
 const FILES = import.meta.glob<SandboxWords>('../../../languages/*/sandbox.ts', { eager: true, import: 'sandbox' });
 
 export const SANDBOX_WORDS = byLanguage((language) => FILES[`../../../languages/${language}/sandbox.ts`]!);

@@ -1,4 +1,6 @@
-<!-- @component The branches of a session: the tree, and two of them side by side. -->
+<!--
+	@component A dialog that shows the tree of a session's history branches, and compares two branches side by side.
+-->
 <script lang="ts">
 	import type { BranchWords } from '../../../../languages/en/branches.ts';
 	import { untrack } from 'svelte';
@@ -28,7 +30,7 @@
 
 	let branches = $state.raw<readonly Branch[]>([]);
 	let lines = $derived(treeOf(branches));
-	/** IDs, in the order of the tree. */
+	/** IDs of the two branches being compared, in ascending order. */
 	let chosen = $state.raw<readonly number[]>([]);
 	let atEnd = $state(false);
 	let pair = $derived(
@@ -38,14 +40,14 @@
 			return branch && line ? [{ branch, line }] : [];
 		})
 	);
-	/** The last moment that both have. */
+	/** The latest virtual time that both branches have reached. */
 	let common = $derived(Math.min(...pair.map(({ branch }) => branch.recording.end)));
 	let parted = $derived(pair.length === 2 ? partedAt(pair[0]!.branch, pair[1]!.branch, branches) : 0);
-	/** What's chosen with the slider; at first where the two differ most. */
+	/** The virtual time selected with the slider. It starts at the time when the branches differ most. */
 	let moment = $derived(common);
-	/** The pair for which that moment has been found. */
+	/** The pair of branches for which the search for the largest difference has finished. */
 	let searched = $state.raw<typeof pair>();
-	/** Virtual milliseconds from one position of the slider to the next. */
+	/** Step size of the slider, in virtual ms. */
 	const STEP_MS = 500;
 	let steps = $derived(Math.max(0, Math.ceil((common - parted) / STEP_MS)));
 	let shown = $state.raw<readonly { id: number; t: number; cluster: ClusterView }[]>([]);
@@ -54,7 +56,7 @@
 	async function read(): Promise<void> {
 		branches = await time.allBranches();
 		const known = chosen.filter((id) => branches.some((branch) => branch.id === id));
-		// The one in view, then the one that was left last.
+		// By default, compare the current branch with the branch that the user left most recently.
 		const [present, ...left] = branches.map(({ id }) => id);
 		const others = [present!, ...left.toReversed()].filter((id) => !known.includes(id));
 		chosen = [...known, ...others].slice(0, 2).sort((a, b) => a - b);
@@ -65,7 +67,9 @@
 		untrack(() => void read());
 	});
 
-	/** One after the other: they share a processor. Moments that the slider has left in the meantime are skipped. */
+	/**
+	 * Queues the replays so that they run one at a time. A queued replay is skipped if the slider has moved on by then.
+	 */
 	let showing = Promise.resolve();
 	$effect(() => {
 		const wanted = pair;
@@ -111,14 +115,14 @@
 
 	function choose(id: number): void {
 		if (chosen.includes(id)) return;
-		// The one that's in view stays, unless it's the one that would have to go.
+		// Keep the current branch in the comparison if it's already selected. Otherwise, keep the first selected branch.
 		const stays = chosen.at(-1) === time.branches.current.id ? chosen.at(-1)! : chosen[0]!;
 		chosen = [stays, id].sort((a, b) => a - b);
 	}
 
 	function close(): void {
 		time.stopComparing();
-		// What's still being replayed stops the clock again.
+		// A replay that is still running pauses the clock again, so call `stopComparing` once more when it finishes.
 		void showing.finally(() => time.stopComparing());
 		onclose();
 	}
@@ -291,7 +295,7 @@
 		line-height: 1.5;
 	}
 
-	/* The tree decides how much room is left for the diagrams. */
+	/* Stop the paragraph from widening the sidebar. Only the tree determines the sidebar's width. */
 	aside p {
 		width: 0;
 		min-width: 100%;

@@ -1,4 +1,7 @@
-<!-- @component The branches of a session: time runs down, and each branch is a line that ends in a cell with its letter. -->
+<!--
+	@component Draws a session's history branches as a tree, with time running downwards. Each branch ends in a hexagon
+	with its letter.
+-->
 <script lang="ts">
 	import { hexagon } from '../../../ui/icons/hexagon.ts';
 	import type { BranchWords } from '../../../../languages/en/branches.ts';
@@ -7,9 +10,9 @@
 
 	interface Props {
 		lines: readonly TreeLine[];
-		/** IDs of the two that are compared. */
+		/** IDs of the two branches being compared. */
 		chosen: readonly number[];
-		/** The one in which the session goes on. */
+		/** ID of the session's active branch. */
 		current: number;
 		words: BranchWords;
 		onchoose: (id: number) => void;
@@ -21,22 +24,25 @@
 	const HEIGHT = 420;
 	const LEFT = 62;
 	const GAP = 92;
-	/** Between marks that would cover one another. */
+	/** Minimum vertical distance between markers, in px. Closer markers are omitted. */
 	const ROOM = 11;
-	/** Height of the curve in which a branch leaves another one. */
+	/** Height of the curve where a branch forks from its parent, in px. */
 	const BEND = 24;
 	let end = $derived(Math.max(1, ...lines.map(({ to }) => to)));
 	const y = (t: number): number => TOP + (t / end) * HEIGHT;
 	const x = (column: number): number => LEFT + column * GAP;
 	let width = $derived(x(lines.length - 1) + GAP);
 
-	/** From the branch that it parted from, in a curve, and down to its end. */
+	/** Returns a branch's SVG path: a curve from its parent, followed by a vertical line to its end. */
 	function path({ column, parent, from, to }: TreeLine): string {
 		if (parent === undefined) return `M${x(column)} ${y(0)}V${y(to)}`;
 		const bend = Math.min(BEND, Math.max(8, y(to) - y(from)));
 		return `M${x(parent)} ${y(from)}C${x(parent)} ${y(from) + bend} ${x(column)} ${y(from)} ${x(column)} ${y(from) + bend}V${Math.max(y(to), y(from) + bend)}`;
 	}
-	/** What was done right after a parting stands below its curve. */
+	/**
+	 * Positions a branch's command and fault markers. Markers right after a fork are moved below the curve, and
+	 * overlapping markers are omitted.
+	 */
 	function placed(line: TreeLine): (TreeLine['marks'][number] & { y: number })[] {
 		const partings = lines.filter((one) => one.parent !== undefined && (one === line || one.parent === line.column));
 		let last = -Infinity;

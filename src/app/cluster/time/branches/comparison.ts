@@ -5,16 +5,16 @@ import type { BranchWords } from '../../../../languages/en/branches.ts';
 
 export interface ComparedRow {
 	label: string;
-	/** One for each branch. */
+	/** The row's value in each of the two branches. */
 	cells: [string, string];
 	isSame: boolean;
-	/** Says the difference, or is '' if it goes without saying. */
+	/** A sentence that describes the difference, or '' if there's none worth mentioning. */
 	sentence: string;
 }
 
 /**
- * What two branches have in common, and what not.
- * @param letters of the branches
+ * Compares the cluster state of two branches, and returns one table row per property.
+ * @param letters the letters that label the two branches
  */
 export function compare(
 	views: readonly [ClusterView, ClusterView],
@@ -64,7 +64,7 @@ export function compare(
 	return rows;
 }
 
-/** The most important differences, in one or two sentences. */
+/** Summarises the most important differences in one or two sentences. */
 export function inWords(rows: readonly ComparedRow[], words: BranchWords): string {
 	const told = rows.flatMap(({ sentence }) => sentence || []).slice(0, 2);
 	if (told.length > 0) return told.join(words.gap);

@@ -1,15 +1,19 @@
 import { distance, type ClusterFacts } from '../../../../core/view/compare.ts';
 import { isAct, type Branch } from '../../../simulation/session/branches.svelte.ts';
 
-/** Each moment has to be replayed in both branches, so only a branch's last few acts are tried. */
+/**
+ * How many of a branch's latest actions are sampled. The number is small because each sample needs a replay of both
+ * branches.
+ */
 const MOST_ACTS = 4;
-/** Virtual milliseconds after a branch's first act, when that has begun to show. */
+/** Delays after a branch's first action at which its effects are sampled, in virtual ms. */
 const SOON_MS = [2000, 5000, 15_000];
 
 /**
- * The moment at which two branches differ most: often, both have recovered by the time somebody compares them.
- * @param factsAt of a branch at a moment, or at its end if that came earlier
- * @returns virtual milliseconds; Infinity if they only differ at their ends
+ * Finds the time at which two branches differ most. Their final states are often alike, because both clusters have
+ * recovered by then.
+ * @param factsAt returns a branch's state at a given time, or its final state if it ended earlier
+ * @returns the virtual time in ms, or Infinity if only the final states differ
  */
 export async function tellingMoment(
 	pair: readonly [Branch, Branch],
@@ -27,7 +31,10 @@ export async function tellingMoment(
 	return best.distance === 0 && (await distanceAt(Infinity)) > 0 ? Infinity : best.t;
 }
 
-/** Ascending. What an act has led to is clearest just before the next one. */
+/**
+ * Returns the times to sample, in ascending order. They include the time just before each action, when the previous
+ * action's effects are clearest.
+ */
 function momentsToTry(pair: readonly Branch[], parted: number, common: number): number[] {
 	const moments = pair.flatMap((branch) => {
 		const acts = branch.moments.filter((moment) => isAct(moment) && moment.t >= parted && moment.t <= common);

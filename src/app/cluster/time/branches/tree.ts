@@ -2,27 +2,30 @@ import { wrapName } from '../../diagrams/layout/text.ts';
 import type { Moment } from '../../../simulation/session/timeline.ts';
 import { actsOf, editedIn, isAct, type Branch } from '../../../simulation/session/branches.svelte.ts';
 
-/** Of a branch's name in the tree. */
+/** Maximum number of lines for a branch's name in the tree. */
 const MOST_LINES = 4;
 
-/** A branch as a line from top to bottom. Times are virtual milliseconds. */
+/** The data needed to draw one branch of the tree. Times are in virtual ms. */
 export interface TreeLine {
 	id: number;
 	letter: string;
-	/** What the learner calls it, or the first thing that was done in it, or the file that was edited; '' for the first branch if nothing was. */
+	/**
+	 * The name that the learner gave the branch. Defaults to its first action, then to the file edited in it, and finally
+	 * to ''.
+	 */
 	name: string;
-	/** Its place from left to right, from 0. */
+	/** Zero-based column index, from left to right. */
 	column: number;
 	from: number;
 	to: number;
-	/** Column of the branch that it parted from. */
+	/** Column of the parent branch, or undefined for the root. */
 	parent: number | undefined;
 	/** Commands and faults that only this branch has. */
 	marks: Moment[];
 	commands: number;
 }
 
-/** The tree of a session's branches. A branch stands right of the one that it parted from. */
+/** Lays out a session's branches as a tree. Each branch is to the right of its parent. */
 export function treeOf(branches: readonly Branch[]): TreeLine[] {
 	const lines: TreeLine[] = [];
 	for (const branch of branches.toSorted((a, b) => a.id - b.id)) {
@@ -42,27 +45,33 @@ export function treeOf(branches: readonly Branch[]): TreeLine[] {
 	return lines;
 }
 
-/** A to Z, then AA, AB … */
+/** Converts a zero-based index to a label: A to Z, then AA, AB and so on. */
 const letterOf = (n: number): string =>
 	(n < 26 ? '' : letterOf(Math.floor(n / 26) - 1)) + String.fromCharCode(65 + (n % 26));
 
-/** The first thing that only this branch has: others may have parted from it later than it began. */
+/**
+ * Returns the text of the branch's first action after a child forked from it, since earlier actions are shared. Falls
+ * back to the branch's very first action.
+ */
 function ownAct(branch: Branch, all: readonly Branch[]): string {
 	const since = Math.min(...all.flatMap(({ from }) => (from?.id === branch.id ? from.seq : [])));
 	const acts = actsOf(branch);
 	return (acts.find(({ seq }) => seq > since) ?? acts[0])?.text ?? '';
 }
 
-/** 'service scale web=5' out of 'mgr1$ docker service scale web=5'. A command of several lines becomes one. */
+/**
+ * Removes the prompt and "docker" from a command, and joins continued lines. For example, 'mgr1$ docker service ls'
+ * becomes 'service ls'.
+ */
 const shortened = (act: string): string => act.replace(/^\S+\$ (?:docker )?/, '').replace(/\s*\\\s+/g, ' ');
 
-/** A branch's name in a few lines of the typewriter face. The end of a very long one is only in its heading. */
+/** Wraps a branch's name into lines of monospace text. Very long names end with an ellipsis. */
 export function nameLines(name: string, width: number, px: number): string[] {
 	const lines = wrapName(name, width, px);
 	return lines.length <= MOST_LINES ? lines : [...lines.slice(0, MOST_LINES - 1), '…'];
 }
 
-/** When two branches have parted. */
+/** Returns the virtual time at which two branches diverged. */
 export function partedAt(one: Branch, other: Branch, all: readonly Branch[]): number {
 	const way = (branch: Branch | undefined): { id: number; until: number }[] => {
 		const steps: { id: number; until: number }[] = [];
