@@ -4,15 +4,15 @@ import { sleep, type Process } from '../sim/process.ts';
 import type { Sim } from '../sim/sim.ts';
 import type { Machine } from './machine.ts';
 
-/** By then a swarm of the largest shape is formed, whatever the dice. */
+/** Timeout for forming the swarm, in virtual ms. It's enough for the largest cluster with any seed. */
 const LIMIT_MS = 120_000;
 
-/** Makes one swarm of the machines, by their roles, through the engines' own API, and waits until all are ready. */
+/** Forms a swarm through the engines' API, and runs the simulation until all nodes are ready. */
 export function formSwarm(sim: Sim, machines: readonly Machine[]): void {
 	const first = machines[0]!;
 	let formed = false;
 	const form = function* (): Process {
-		// Docker's own pool would overlap the private network.
+		// Use a different address pool if Docker's default would overlap the private network.
 		const pool = first.net.isHosted && first.address.startsWith('10.0.') && { DefaultAddrPool: ['10.20.0.0/16'] };
 		const body = {
 			ListenAddr: '0.0.0.0:2377',
@@ -55,13 +55,13 @@ export function formSwarm(sim: Sim, machines: readonly Machine[]): void {
 		formed = true;
 		return 0;
 	};
-	// Not because the last machine is there.
+	// Clear the trace's current cause, so that forming the swarm isn't attributed to the last machine's boot.
 	sim.trace.cause = 0;
 	sim.root.spawn(form(), { name: 'form the swarm' });
 	while (!formed) {
 		invariant(sim.step() && sim.now < LIMIT_MS, 'the swarm was not formed in time', sim.now);
 	}
-	// A round second to begin with, and time for the last assignments to settle.
+	// Let the last assignments settle, and stop on a whole second.
 	sim.runUntil(Math.ceil((sim.now + 1000) / 1000) * 1000);
 }
 

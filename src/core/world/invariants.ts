@@ -2,22 +2,25 @@ import type { TracedEvent } from '../sim/trace.ts';
 import type { World } from './world.ts';
 
 /**
- * Watches a world from its trace and notes what must never happen, whatever befalls it:
- * two leaders in one term; two managers that apply different changes at one index.
+ * Checks Raft's safety invariants against the trace: each term has at most one leader, and all managers apply the same
+ * change at each index.
  */
 export class InvariantWatch {
-	/** What was seen, with the moment. Empty is good. */
+	/** A timestamped message for each violation found. */
 	readonly violations: string[] = [];
 	commits = 0;
 	leaders = 0;
-	/** By swarm and term. */
+	/** The leader's name, keyed by swarm and term. */
 	private readonly leaderOf = new Map<string, string>();
-	/** By swarm and index. */
+	/** The applied changes, keyed by swarm and log index. */
 	private readonly changesAt = new Map<string, string>();
-	/** Which swarm a machine manages. One that has left may begin another, with terms and indexes of its own. */
+	/**
+	 * Maps each manager to its swarm. A manager can leave and create a new swarm, whose terms and indexes are
+	 * independent.
+	 */
 	private readonly swarmOf = new Map<string, number>();
 	private swarms = 0;
-	/** Managers whose store was emptied and comes back whole, from a snapshot or the disk. */
+	/** Managers whose store has been reset and is about to be restored from a snapshot or from disk. */
 	private readonly whole = new Set<string>();
 
 	constructor(private readonly world: World) {
@@ -41,7 +44,7 @@ export class InvariantWatch {
 			}
 		}
 		if (event.type === 'store.reset') this.whole.add(event.where);
-		// What follows a reset tells the whole store at once, as no single entry does.
+		// Skip the first apply after a reset, because it contains the whole store rather than one log entry.
 		if (event.type === 'store.apply' && !this.whole.delete(event.where)) {
 			const changes = `${event.term} ${JSON.stringify(event.changes)}`;
 			const index = `${this.swarmOf.get(event.where) ?? 0} ${event.index}`;

@@ -10,29 +10,32 @@ import type { SystemdStyle } from './systemd-style.ts';
 export interface JournalEntry {
 	/** Milliseconds since 1970. */
 	ms: number;
-	/** Its place in the trace: the virtual time, and how many events and remarks came before it. */
+	/** Virtual time of the entry. Ties are ordered by `after`, the number of earlier trace events and remarks. */
 	t: number;
 	after: number;
 	severity: number;
 	identifier: string;
 	pid: number;
-	/** The unit whose process wrote it. */
+	/** The systemd unit that logged the entry. */
 	unit: string;
 	message: string;
 	fields: Readonly<Record<string, string>>;
 }
 
-/** The kernel's lines come from no process. */
+/** Placeholder PID for kernel messages. */
 export const KERNEL_PID = -1;
 
-/** Older lines are forgotten, as journald does when its space is used up. */
+/** Number of journal lines to retain. Older lines are discarded. */
 export const LINES_KEPT = 5_000;
 
-/** What journald of one machine keeps; where rsyslog runs beside it, the lines are in its file, too. Outlives the power. */
+/**
+ * A machine's systemd journal, which persists across reboots. On systems with rsyslog, entries are also appended to the
+ * syslog file.
+ */
 export class Journal {
-	/** Without most of what dockerd says: `read` has that, too. */
+	/** Entries written directly to the journal. Use `read` to include the dockerd lines generated from the trace. */
 	entries: JournalEntry[] = [];
-	/** When the machine has started: by its own clock, and in virtual time. */
+	/** The time of each boot, on the machine's clock (`ms`) and in virtual time (`t`). */
 	readonly boots: { ms: number; t: number }[] = [];
 	private daemonLog: DaemonLog | undefined;
 
@@ -47,13 +50,13 @@ export class Journal {
 		return this.boots.at(-1)?.ms ?? 0;
 	}
 
-	/** @param since virtual time */
+	/** Returns all entries from the virtual time `since` onwards, including dockerd's. */
 	*read(since = -Infinity): Process<JournalEntry[]> {
 		const code = yield* diagnosticsCode.load();
 		return (this.daemonLog ??= new code.DaemonLog(this.sim, this)).entries(since);
 	}
 
-	/** Works out dockerd's lines from the trace so far, so that those events can be dropped. */
+	/** Generates dockerd's log lines for all trace events so far. Call this before discarding those events. */
 	catchUp(): void {
 		(this.daemonLog ??= new diagnosticsCode.loaded.DaemonLog(this.sim, this)).readTrace();
 	}
@@ -72,12 +75,12 @@ export class Journal {
 		if (this.style.syslogFile !== undefined) this.files.append(this.style.syslogFile, `${this.line(kept)}\n`);
 	}
 
-	/** 'Nov 20 09:00:00 mgr1 dockerd[712]: …' */
+	/** Formats an entry like syslog, e.g. 'Nov 20 09:00:00 mgr1 dockerd[712]: …'. */
 	line({ ms, identifier, pid, message }: JournalEntry): string {
 		return `${syslogTime(ms)} ${this.hostname} ${identifier}${pid === KERNEL_PID ? '' : `[${pid}]`}: ${message}`;
 	}
 
-	/** The kernel's lines since the machine started. A note tells the reader what's missing. */
+	/** Returns the kernel messages since the last boot, and warns the user that only OOM kills are logged. */
 	kernelLog(): JournalEntry[] {
 		this.sim.notes.tell("Swarmlab's kernel only logs the processes that it kills when memory runs out.");
 		return this.entries.filter(({ pid, ms }) => pid === KERNEL_PID && ms >= this.bootMs);
@@ -89,5 +92,5 @@ export function syslogTime(ms: number): string {
 	return `${SHORT_MONTHS[Number(iso.slice(5, 7)) - 1]!} ${iso.slice(8, 10).replace(/^0/, ' ')} ${iso.slice(11, 19)}`;
 }
 
-/** dockerd always writes nine decimals. */
+/** Formats a timestamp with nine decimal places, like dockerd. */
 export const daemonTime = (ms: number): string => new Date(ms).toISOString().replace('Z', '000000Z');

@@ -13,7 +13,7 @@ export function journalctlProgram(journal: Journal, style: SystemdStyle): Progra
 	};
 }
 
-/** 'Fri 2026-11-20 09:00:00 UTC' */
+/** Formats a time like systemd, e.g. 'Fri 2026-11-20 09:00:00 UTC'. */
 export function dayTime(ms: number): string {
 	const at = new Date(ms);
 	return `${SHORT_WEEKDAYS[at.getUTCDay()]!} ${at.toISOString().slice(0, 19).replace('T', ' ')} UTC`;

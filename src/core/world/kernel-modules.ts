@@ -1,7 +1,7 @@
 import type { Process } from '../sim/process.ts';
 import type { Program } from '../sim/sys.ts';
 
-/** What Docker needs of the kernel as modules: name, size and number of users as lsmod prints them. */
+/** The kernel modules that Docker uses, as listed by lsmod. */
 const MODULES: readonly (readonly [name: string, size: number, users: number])[] = [
 	['ip_vs_rr', 16384, 2],
 	['ip_vs', 147456, 4],
@@ -15,7 +15,9 @@ const MODULES: readonly (readonly [name: string, size: number, users: number])[]
 	['overlay', 49152, 0]
 ];
 
-/** `lsmod` and `modprobe` of kmod 24, for a kernel without the modules in `lacks`; those it has are loaded. */
+/**
+ * Creates `lsmod` and `modprobe` (kmod 24). All modules are already loaded, except those in `lacks`, which don't exist.
+ */
 export function modulePrograms(kernel: string, lacks: readonly string[]): Program[] {
 	const isThere = (name: string): boolean =>
 		!lacks.some(

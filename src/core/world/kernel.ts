@@ -13,7 +13,7 @@ import { processesOf } from '../shell/processes.ts';
 import { diagnosticsCode } from './diagnostics/late.ts';
 import type { DockerUnit } from './docker-unit.ts';
 
-/** What a machine has while it's on. */
+/** The machine state that the kernel and the diagnostic tools need. */
 export interface KernelParts extends MachineFace {
 	readonly unit: DockerUnit;
 	readonly hasDaemon: boolean;
@@ -26,14 +26,14 @@ export interface KernelParts extends MachineFace {
 	readonly swarmDisk: { readonly node?: { listenAddr: string } | undefined };
 }
 
-/** The disk of a small cloud machine, and what its operating system takes. */
+/** Disk size of a small cloud server, and the space used by its operating system. */
 const DISK: Usage = { size: 40 * 2 ** 30, used: 2.5 * 2 ** 30 };
-/** A docker-proxy's is that of its protocol plus its port. */
+/** Fixed PIDs. The PID of a docker-proxy is the `tcp` or `udp` value plus its port number. */
 const PIDS = { sshd: 412, tcp: 100_001, udp: 200_001 };
 
-/** What ip, ss, df and free show on a machine. */
+/** Provides the system information that programs such as ip, ss, df and free display. */
 export class MachineKernel implements Kernel {
-	/** Of the ports that programs in a shell have opened. */
+	/** The owning process of each port that was opened from a shell. */
 	private readonly owners = new Map<string, [name: string, pid: number]>();
 
 	constructor(private readonly machine: KernelParts) {}
@@ -62,7 +62,7 @@ export class MachineKernel implements Kernel {
 		return all;
 	}
 
-	/** What the network itself finds open here. */
+	/** Lists the machine's listening sockets and their owners. */
 	*sockets(): Process<Socket[]> {
 		const { engine, host, swarmDisk, unit } = this.machine;
 		const sockets: Socket[] = [];
@@ -92,9 +92,9 @@ export class MachineKernel implements Kernel {
 			else if (program) add(key, [4], ...program);
 			else if (life) add(key, [4], life.portOwners.get(port)!, life.pid);
 			else if (inside?.port) add(key, [4, 6], 'docker-proxy', PIDS.tcp + port, inside.boundTo);
-			// VXLAN and NFS belong to the kernel.
+			// VXLAN and NFS sockets belong to the kernel, so they have no owning process.
 			else if (!inside && (port === this.machine.net.tunnelPort || port === 2049)) add(key, [4], '', 0);
-			// dockerd also holds the routing mesh's ports, so that nobody else takes them.
+			// All remaining sockets belong to dockerd, including the ports it reserves for the routing mesh.
 			else
 				add(
 					key,
@@ -104,7 +104,7 @@ export class MachineKernel implements Kernel {
 					handler ? host.listeners.get(key)!.boundTo : swarmDisk.node?.listenAddr.replace(/:\d+$/, '')
 				);
 		}
-		// Published UDP ports carry nothing, as a note says.
+		// Published UDP ports have no simulated listener, so read them from the container list.
 		yield* containerCode.load();
 		const containers = engine.backend?.containers;
 		for (const { Ports } of containers ? yield* containers.list({ all: false, size: false, filters: {} }) : []) {

@@ -5,16 +5,16 @@ import { taskOfContainer } from '../view/explain/names.ts';
 import { hasData, usersOf, type VolumeView } from '../view/fold/volumes.ts';
 
 /**
- * Tells the trace when a task starts on an empty volume while its data is elsewhere. Docker doesn't notice that: no engine
- * knows the volumes of another.
- * @param view it has to hear of each event first
+ * Emits a `volume.empty` trace event when a task starts with an empty volume while its data is in another volume.
+ * Engines can't detect this, because they only see their own volumes.
+ * @param view must be subscribed to the trace before this function is called
  */
 export function watchForDataLeftBehind(sim: Sim, view: ClusterView): void {
 	sim.trace.listen((event) => {
 		if (event.type !== 'container' || !event.mounts) return;
 		const { where, taskId } = event;
 		const task = taskOfContainer(event);
-		// A global service has a task on each node, and each has data of its own.
+		// Skip tasks of global services, which are expected to have separate data on each node.
 		if (!/\.\d+$/.test(task)) return;
 		for (const mount of event.mounts) {
 			const own = view.machine(where).volumes.get(mount.name);
@@ -23,7 +23,7 @@ export function watchForDataLeftBehind(sim: Sim, view: ClusterView): void {
 			const found = dataOf(task, mount, kind === 'anonymous', view);
 			if (!found) continue;
 			const left = { where: found.where, content: found.volume.content };
-			// The other listeners haven't heard of the container yet.
+			// Defer the event until all other listeners have handled the container event.
 			sim.after(0, () => {
 				const seq = sim.trace.emit({ type: 'volume.empty', where, name: mount.name, kind, task, left });
 				sim.trace.latest.set(`${taskId} volume`, seq);
@@ -32,7 +32,7 @@ export function watchForDataLeftBehind(sim: Sim, view: ClusterView): void {
 	});
 }
 
-/** The volume with data that a task would have used if it had stayed where it was; of several, the last one to change. */
+/** Finds the volume that holds a task's previous data. If there are several, returns the most recently changed one. */
 function dataOf(
 	task: string,
 	{ name, target }: VolumeMount,
@@ -44,7 +44,7 @@ function dataOf(
 			.filter((volume) => {
 				if (!hasData(volume.content) || volume.kind === 'shared') return false;
 				const wasItsOwn = volume.user?.task === task && volume.user.target === target;
-				// What another replica is using isn't this one's data.
+				// A volume with the same name only counts if no other replica is using it.
 				return wasItsOwn || (!isAnonymous && volume.name === name && usersOf(machine, name).length === 0);
 			})
 			.map((volume) => ({ where: machine.name, volume }))

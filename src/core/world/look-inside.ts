@@ -1,4 +1,4 @@
-// Looks into a world's containers and volumes. That's no input, and takes no virtual time.
+// Read-only access to containers and volumes. These functions aren't recorded as inputs and take no virtual time.
 import type { Life } from '../engine/runtime/life.ts';
 import { inodeAt, recordsOf } from '../engine/volumes/content.ts';
 import { dataPath } from '../engine/volumes/volumes.ts';
@@ -8,10 +8,13 @@ import type { World } from './world.ts';
 
 export type { Life };
 
-/** A container that's younger may be about to crash again. */
+/** Minimum uptime for a container to count as stable rather than crash-looping. */
 const STEADY_MS = 2000;
 
-/** Those of a service, or the one with that name, running or not. */
+/**
+ * Returns the containers of the service `name`, or the standalone containers with that name. Includes stopped
+ * containers.
+ */
 export function containersOf(world: World, name: string): (ContainerView & { machine: Machine })[] {
 	return world.machines.flatMap((machine) =>
 		[...(world.view.machines.get(machine.hostname)?.containers.values() ?? [])]
@@ -20,21 +23,27 @@ export function containersOf(world: World, name: string): (ContainerView & { mac
 	);
 }
 
-/** Those of them that have been running for a while. @param isTask only tasks, or only plain containers */
+/**
+ * Returns the matching containers that have been running for at least STABLE_MS.
+ * @param isTask true to select only tasks, or false to select only standalone containers
+ */
 export function livesOf(world: World, name: string, isTask?: boolean): Life[] {
 	return containersOf(world, name).flatMap(({ id, state, taskId, machine }) => {
 		const life = machine.isOn && state === 'running' ? machine.engine.runtime.lives.get(id) : undefined;
 		if (!life || isTask === !taskId) return [];
-		// The machine's clock may have been set back.
+		// Use the absolute difference, because the machine's clock may have been set back.
 		return Math.abs(machine.sim.wallMs - life.startedMs) >= STEADY_MS ? life : [];
 	});
 }
 
-/** @param name of a volume, or the path of a directory */
+/**
+ * Returns the data records stored in a volume or directory.
+ * @param name a volume name or an absolute path
+ */
 export const recordsOn = ({ files }: Machine, name: string): string[] =>
 	recordsOf(inodeAt(files, name.startsWith('/') ? name : dataPath(name)));
 
-/** What's in the volumes and directories that a container has mounted, wherever they are. */
+/** Returns the data records in all of a container's volumes and bind mounts. */
 export const mountedRecords = ({ spec }: Life): string[] =>
 	spec.files
 		.mountTable()

@@ -5,23 +5,23 @@ import type { Clock } from '../sim/clock.ts';
 import type { Sim } from '../sim/sim.ts';
 import type { Program } from '../sim/sys.ts';
 
-/** systemd-timesyncd notices that somebody has set the clock, and asks its server again. */
+/** Delay before systemd-timesyncd corrects a clock that was set manually. */
 const RESYNC_MS = 500;
-/** Whoever copies the time from another machine gets no closer than this. It counts as correct. */
+/** A manually set time within this tolerance counts as exact, since a user can't copy the time more precisely. */
 const NEAR_MS = 2000;
 
-/** The clock of a machine, and the service that keeps it correct. Both outlive a power cut. */
+/** A machine's clock offset and NTP setting. Both persist across reboots. */
 export class MachineClock implements Clock {
 	aheadMs = 0;
 	usesNtp = true;
 
-	/** @param sim with the true time */
+	/** @param sim provides the true time, without this machine's offset */
 	constructor(
 		private readonly sim: Sim,
 		private readonly hostname: string
 	) {}
 
-	/** As a fault: a clock only stays wrong while NTP is off. */
+	/** Offsets the clock for a fault, and disables NTP so that it stays wrong. An offset of 0 enables NTP again. */
 	skew(aheadMs: number): void {
 		this.usesNtp = aheadMs === 0;
 		this.move(aheadMs);
@@ -73,7 +73,7 @@ export function timedatectlProgram(clock: MachineClock): Program {
 	);
 }
 
-/** @returns why it can't be done */
+/** Runs `set-ntp` or `set-time`. Returns an error message, or undefined on success. */
 function change(clock: MachineClock, verb: 'set-ntp' | 'set-time', value: string, nowMs: number): string | undefined {
 	if (verb === 'set-ntp') {
 		const isOn = /^(1|y|yes|t|true|on)$/i.test(value);

@@ -4,35 +4,35 @@ import { isReadOnly } from '../sim/mounts.ts';
 import { HOME, LARGEST_FILE } from './file-inputs.ts';
 import type { Machine } from './machine.ts';
 
-/** Why a file can't be saved: the machine has no power, or its disk says no. */
+/** The reason a file couldn't be saved: a file system error, or 'off' if the machine is powered off. */
 export interface Refusal {
 	code: FileErrorCode | 'off';
-	/** As programs print it: 'No space left on device'. */
+	/** The error message, e.g. 'No space left on device'. */
 	text: string;
 }
 
-/** A machine's files, and how its terminal's shell sees them. */
+/** A machine's file system, together with the state of its terminal's shell. */
 export interface Disk {
 	files: Files;
-	/** The folder that the shell is in. */
+	/** The shell's working directory. */
 	folder: string;
-	/** The variables that it exports. */
+	/** The shell's exported variables. */
 	environment: ReadonlyMap<string, string>;
-	/** It's waiting for a command. */
+	/** True if the shell is waiting for a command. */
 	isAtPrompt: boolean;
-	/** Of the docker client. */
+	/** The version of the docker client. */
 	era: Era;
-	/** What `saveFile` would say, without saving anything. */
+	/** Returns the error that `saveFile` would report, without writing anything. */
 	refusal(path: string, text: string): Refusal | undefined;
 }
 
-/** A file as somebody outside the machine sees it. */
+/** The result of reading a file from outside the simulation. */
 export type SeenFile =
 	| { kind: 'text'; text: string }
 	| { kind: 'missing' | 'folder' | 'binary' | 'large' }
 	| { kind: 'unreadable'; why: string };
 
-/** Of each folder that's listed. */
+/** Maximum number of paths that `filesIn` returns. */
 const MOST_LISTED = 200;
 const DEEPEST_LISTED = 3;
 
@@ -45,7 +45,7 @@ export const diskOf = (machine: Machine): Disk => ({
 	refusal: (path, text) => refusalOf(machine, () => needWritable(machine.files, path, text))
 });
 
-/** Saves a file as root would, and makes the folders on the way. */
+/** Writes a file as root, creating parent directories as needed. */
 export function saveFile(machine: Machine, path: string, text: string): Refusal | undefined {
 	const { files } = machine;
 	return refusalOf(machine, () => {
@@ -57,7 +57,7 @@ export function saveFile(machine: Machine, path: string, text: string): Refusal 
 
 /** @throws FileError */
 function needWritable(files: Files, path: string, text: string): void {
-	// A name that's too long, or a file on the way.
+	// `stat` also throws if the name is too long or a parent isn't a directory.
 	try {
 		if (files.stat(path).kind === 'directory') throw new FileError('EISDIR', path);
 	} catch (error) {
@@ -66,7 +66,7 @@ function needWritable(files: Files, path: string, text: string): void {
 	let nearest = path;
 	for (; !files.exists(nearest); nearest = parentPath(nearest)) {
 		const folder = parentPath(nearest);
-		// A link that leads nowhere.
+		// An entry that is listed but doesn't exist is a dangling symlink.
 		if (files.isDirectory(folder) && files.list(folder).includes(nearest.slice(folder.length).replace(/\/$/, '')))
 			throw new FileError('ENOENT', path);
 	}
@@ -85,14 +85,14 @@ function refusalOf(machine: Machine, write: () => void): Refusal | undefined {
 	}
 }
 
-/** Reads a file without changing anything, also if the machine has no power. */
+/** Reads a file without side effects. Works even if the machine is powered off. */
 export function seeFile(files: Files, path: string): SeenFile {
 	try {
 		const { kind } = files.stat(path);
 		if (kind !== 'file') return { kind: kind === 'directory' ? 'folder' : 'binary' };
 		const text = files.read(path);
 		if (text.length > LARGEST_FILE) return { kind: 'large' };
-		// U+DC80 to U+DCFF stand for bytes that aren't UTF-8.
+		// Treat NUL and invalid UTF-8 bytes (stored as U+DC80 to U+DCFF) as binary data.
 		return /[\0\udc80-\udcff]/u.test(text) ? { kind: 'binary' } : { kind: 'text', text };
 	} catch (error) {
 		if (!(error instanceof FileError)) throw error;
@@ -100,7 +100,7 @@ export function seeFile(files: Files, path: string): SeenFile {
 	}
 }
 
-/** Paths of the files in a folder and a few levels below it, the nearest first. Hidden folders and histories are left out. */
+/** Lists the files under `top` breadth-first, to a limited depth. Skips hidden directories and shell history files. */
 export function filesIn(files: Files, top: string): string[] {
 	const found: string[] = [];
 	const folders = [{ path: top, depth: top === '/' ? DEEPEST_LISTED : 1 }];

@@ -9,7 +9,7 @@ import { powerPrograms, type PowerFace } from './power-programs.ts';
 import type { MachineSystemd } from './systemd/machine-systemd.ts';
 import type { SystemdStyle } from './systemd-style.ts';
 
-/** What the programs of one machine work on. */
+/** The machine components that the system administration programs use. */
 export interface ToolParts {
 	readonly systemd: MachineSystemd;
 	readonly nfs: MachineNfs;
@@ -18,11 +18,11 @@ export interface ToolParts {
 	readonly style: SystemdStyle;
 	readonly power: PowerFace;
 	readonly kernel: string;
-	/** Modules that the kernel doesn't have. */
+	/** Kernel modules that aren't available. */
 	readonly lacks: readonly string[];
 }
 
-/** Programs that manage a machine. */
+/** Creates a machine's system administration programs, such as systemctl, mount and reboot. */
 export function machineTools(parts: ToolParts): Program[] {
 	const { systemd, nfs, clock, journal, style, power, kernel, lacks } = parts;
 	const units = [...systemd.programs, journalctlProgram(journal, style)];

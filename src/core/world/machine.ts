@@ -54,21 +54,21 @@ import { noteUnknownAddress } from '../sim/unknown-address.ts';
 export interface MachineOptions {
 	sim: Sim;
 	net: Net;
-	/** Of the engine, and of the client unless there is a `clientEra`. */
+	/** Docker version of the engine. The client uses it too, unless `clientEra` is set. */
 	era: Era;
 	clientEra?: Era | undefined;
 	shape: MachineShape;
-	/** Those of this machine. */
+	/** Files to create before the first boot. */
 	files: readonly StartFile[];
 	address: string;
-	/** Name → address of all machines, for /etc/hosts. */
+	/** Names and addresses of the machines to list in /etc/hosts. */
 	neighbours: readonly { name: string; address: string }[];
 	registry: Registry;
-	/** Programs that only this world has (`fault`). */
+	/** Additional programs that need access to the world, such as `fault`. */
 	programs: readonly Program[];
 	/** Which standalone Swarm is installed, if any. */
 	classic: Dialect | undefined;
-	/** As in the recording. */
+	/** Virtual time from which docker commands have a startup delay. See `Recording.commandsTakeTimeFrom`. */
 	commandsTakeTimeFrom: number;
 	nextRequest: () => number;
 	onOutput: (text: string) => void;
@@ -76,14 +76,17 @@ export interface MachineOptions {
 
 const SOCKET = '/var/run/docker.sock';
 const PID_FILE = '/run/docker.pid';
-/** Leaves the screen of nano or watch; elsewhere the cursor stays where it is. The cursor is shown, and pastes are plain. */
+/**
+ * Resets the terminal after a full-screen program: leaves the alternate screen, shows the cursor and disables bracketed
+ * paste. Saves the cursor first, so that it doesn't move on the normal screen.
+ */
 const LEAVE_SCREEN = '\x1b7\x1b[?1049l\x1b[?25h\x1b[?2004l';
 /** How long `reboot` leaves a machine off. */
 const REBOOT_MS = 30_000;
 
 /**
- * One computer: disk, network card, Docker engine, and a terminal with a login shell. What is on the disk outlives a
- * power cut; everything else belongs to a scope that ends with it.
+ * A simulated computer with a disk, a network interface, a Docker engine and a terminal. The disk survives a power cut.
+ * All processes belong to a scope that ends when the power goes off.
  */
 export class Machine implements MachineFace {
 	readonly hostname: string;
@@ -93,9 +96,9 @@ export class Machine implements MachineFace {
 	readonly net: Net;
 	readonly files: Files;
 	readonly rng: Rng;
-	/** Of the engine that's installed. A running daemon keeps the one that it started with. */
+	/** The installed engine version. A running daemon keeps its old version until it restarts. */
 	era: Era;
-	/** The world's: there are no newer packages. */
+	/** The newest Docker version available for installation. */
 	readonly newestEra: Era;
 	/** Whether dockerd is installed. */
 	hasDaemon: boolean;
@@ -105,7 +108,7 @@ export class Machine implements MachineFace {
 	readonly kernel: MachineKernel = new MachineKernel(this);
 	engine!: Engine;
 	tty!: Tty;
-	/** Of the shell in its terminal; undefined until that has started. */
+	/** State of the terminal's login shell, or undefined until the shell has started. */
 	shell: ShellState | undefined;
 	private docker!: DockerOptions;
 	private scope!: Scope;
@@ -115,17 +118,16 @@ export class Machine implements MachineFace {
 	private isStopping = false;
 	readonly unit: DockerUnit;
 	readonly nfs = new MachineNfs(this);
-	/** Docker was asked to start while it was still stopping: it does when it has stopped, as under systemd. */
+	/** True if a start was requested while Docker was stopping. Like systemd, we start it once the stop has finished. */
 	private startsAgain = false;
 	private size = UNOPENED_SIZE;
 	private starts = 0;
 	private readonly engineDisk = createEngineDisk();
-	/** What its daemon keeps of the swarm. */
+	/** The daemon's persistent swarm state. */
 	readonly swarmDisk = createSwarmDisk();
 	private readonly swarmFiles: DiskFiles;
 	private readonly programs = new Map<string, Program>();
 	private readonly services: readonly DiscoveryService[];
-	/** Modules that its kernel does not have. */
 	private readonly lacks: readonly string[];
 
 	constructor(private readonly options: MachineOptions) {
@@ -148,13 +150,14 @@ export class Machine implements MachineFace {
 		this.rng = sim.rng.fork(shape.name);
 		this.host = net.attach(shape.name, address);
 		this.files = new Files(sim, diskTree(shape, this.era, options.neighbours));
-		// Without a public address, the router is also the name server.
+		// The default gateway is in the public subnet if there is one. Otherwise, it has the same address as the name
+		// server.
 		this.host.router =
 			this.host.publicAddress?.replace(/\d+$/, (last) => (last === '1' ? '254' : '1')) ?? nameServerOf(this.files);
 		for (const { path, text, executable } of options.files)
 			if (!saveFile(this, path, text) && executable) this.files.chmod(path, 0o755);
 		this.swarmFiles = new DiskFiles(this.files, this.swarmDisk, () => {
-			// A manager that's running goes on with what it has in memory.
+			// Only report an empty Raft log if the daemon is down, because a running manager still has its log in memory.
 			if (!this.isOn || !this.engine.isUp)
 				sim.trace.emit({ type: 'raft.load', where: shape.name, snapshot: 0, commit: 0, entries: [] });
 		});
@@ -183,14 +186,14 @@ export class Machine implements MachineFace {
 		this.boot();
 	}
 
-	/** Which dockerd is installed, if any. */
+	/** Installs the given version of dockerd, or uninstalls it if `era` is undefined. */
 	useEngine(era: Era | undefined): void {
 		this.hasDaemon = era !== undefined;
 		if (era) this.era = { ...era, hardware: this.era.hardware };
 		else this.tell();
 	}
 
-	/** Which docker client is on the path, if any; it may be of another era than the engine. */
+	/** Installs the given version of the docker client, or uninstalls it if `era` is undefined. */
 	useClient(era: Era | undefined): void {
 		for (const name of ['docker', 'docker-compose']) this.programs.delete(name);
 		if (!era) return;
@@ -217,7 +220,7 @@ export class Machine implements MachineFace {
 
 	private readonly tcpdump: Program = tcpdumpOn(this);
 
-	/** The client in a container: it reaches this machine's engine when the socket is mounted there. */
+	/** The docker client used inside containers. It reaches the engine through the mounted Docker socket. */
 	private readonly dockerInside: Program = {
 		name: 'docker',
 		run: (sys) => dockerProgram({ ...this.docker, handler: dialSocket(sys.machine.files, SOCKET) }).run(sys)
@@ -228,7 +231,7 @@ export class Machine implements MachineFace {
 	}
 
 	started(argv: readonly string[], cwd: string): ProgramEnded | undefined {
-		// Told now, because `tail -f` never ends.
+		// Show the note when the program starts, because commands like `tail -f` never exit.
 		if (argv.some((word) => /^\/var\/log\/(syslog|messages|daemon\.log)/.test(word)))
 			this.sim.notes.tell(
 				"Swarmlab only keeps Docker's whole log in the journal. To read it, use: journalctl -u docker"
@@ -245,11 +248,12 @@ export class Machine implements MachineFace {
 		return this.host.hostname;
 	}
 
-	/** The name in /etc/hostname, which the machine takes when it boots; '' if there's none. */
+	/** The hostname in /etc/hostname, which is applied at boot, or '' if none is set. */
 	get staticHostname(): string {
 		const file = seeFile(this.files, '/etc/hostname');
 		const name = file.kind === 'text' ? hostnameIn(file.text) : '';
-		// A post's machine keeps the underscores in its name, as it would with an older systemd.
+		// Like older systemd versions, allow underscores in the original hostname, because machines from blog posts may
+		// have them.
 		return name === this.hostname && name.includes('_') ? name : cleanHostname(name);
 	}
 
@@ -275,12 +279,12 @@ export class Machine implements MachineFace {
 		return this.power === 'on';
 	}
 
-	/** Owner of everything that runs on this machine at present. */
+	/** The scope that owns the machine's processes. It ends when the machine is powered off. */
 	get runningScope(): Scope {
 		return this.scope;
 	}
 
-	/** What is typed; nothing happens without power. */
+	/** Sends keystrokes to the terminal. They are ignored while the machine is off. */
 	input(text: string): void {
 		if (this.isOn) this.tty.input(text);
 	}
@@ -290,7 +294,7 @@ export class Machine implements MachineFace {
 		if (this.isOn) this.tty.resize(columns, rows);
 	}
 
-	/** Docker is stopped as `systemctl stop docker` does; takes a virtual second or two. */
+	/** Stops Docker gracefully, like `systemctl stop docker`. This takes one or two virtual seconds. */
 	stopDocker(): void {
 		this.unit.stop();
 	}
@@ -327,10 +331,10 @@ export class Machine implements MachineFace {
 		this.tell();
 	}
 
-	/** The daemon dies of itself: its containers live on until the next one clears them away. */
+	/** Handles a daemon panic. Containers keep running until the restarted daemon cleans them up. */
 	private panicked(why: string, fields: string): void {
 		const { engine } = this;
-		// Not in the middle of what it is doing: that would end under its feet.
+		// Defer killing the daemon, because its code is still on the call stack.
 		this.scope.after(0, () => {
 			if (!this.isOn || !engine.isUp || engine !== this.engine) return;
 			this.unit.panicked(why, fields);
@@ -344,7 +348,6 @@ export class Machine implements MachineFace {
 		this.unit.start();
 	}
 
-	/** The daemon as systemd sees it. */
 	private daemonFace(): DaemonFace {
 		const machine = this;
 		return {
@@ -375,7 +378,7 @@ export class Machine implements MachineFace {
 	private powerFace(): PowerFace {
 		const machine = this;
 		const cut = (restarts: boolean): void => {
-			// The program that asks for it ends first.
+			// Defer the power cut so that the calling program can exit first.
 			machine.sim.after(0, () => {
 				machine.cutPower();
 				if (restarts) machine.sim.after(REBOOT_MS, () => machine.switchOn());
@@ -400,7 +403,7 @@ export class Machine implements MachineFace {
 		};
 	}
 
-	/** Everything ends at once, and nobody is told. */
+	/** Powers the machine off immediately, without stopping processes gracefully or closing connections. */
 	cutPower(): void {
 		if (!this.isOn) return;
 		this.power = 'off';
@@ -420,7 +423,7 @@ export class Machine implements MachineFace {
 		this.boot();
 	}
 
-	/** Freezes everything on the machine; packets to it wait. */
+	/** Freezes all processes on the machine. Incoming packets are queued until it resumes. */
 	pause(): void {
 		if (!this.isOn || this.paused) return;
 		this.paused = true;
@@ -437,7 +440,7 @@ export class Machine implements MachineFace {
 		this.tell();
 	}
 
-	/** @param isFull by a file that belongs to nobody here, such as a log that has grown too large */
+	/** Marks the disk as full or frees it again, without creating or deleting any files. */
 	setDisk(isFull: boolean): void {
 		const { space } = this.files;
 		if ((space.filledBy !== undefined) === isFull) return;
@@ -453,7 +456,7 @@ export class Machine implements MachineFace {
 		this.clock.set(wallMs);
 	}
 
-	/** Mends whatever a fault may have broken on this machine. */
+	/** Undoes all faults on this machine. */
 	repair(): void {
 		this.setDisk(false);
 		this.setClock(0);
@@ -462,7 +465,7 @@ export class Machine implements MachineFace {
 			this.switchOn();
 			return;
 		}
-		// Started with a wrong clock, Docker doesn't look at its certificates again.
+		// A daemon that started with a wrong clock doesn't recheck its certificates, so restart it.
 		if (this.engine.swarm?.local().localNodeState === 'error') this.stopDocker();
 		this.startDocker();
 	}
@@ -554,7 +557,7 @@ export class Machine implements MachineFace {
 	}
 }
 
-/** What installs packages in its operating system. */
+/** Returns the package management programs for the machine's operating system. */
 function installersOf(machine: Machine): Program[] {
 	const system = machine.era.hardware.operatingSystem;
 	if (/^(Debian|Ubuntu|Raspbian)/.test(system)) return packageTools(machine);

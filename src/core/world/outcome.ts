@@ -1,24 +1,27 @@
 import type { ClusterView } from '../view/cluster.ts';
 import { isWanted } from '../view/task-states.ts';
 
-/** How a session ended, so that a later version of Swarmlab can tell whether a replay still ends the same way. */
+/**
+ * A summary of the cluster at the end of a recording, used to detect replays that end differently in a later Swarmlab
+ * version.
+ */
 export interface Outcome {
-	/** Host name → role, state and availability, such as 'manager ready active'. */
+	/** Maps each hostname to its role, state and availability, e.g. 'manager ready active'. */
 	nodes: Record<string, string>;
-	/** Name of the service → running and desired tasks, such as '2/3'. */
+	/** Maps each service name to its running and desired task counts, e.g. '2/3'. */
 	services: Record<string, string>;
 }
 
 export interface OutcomeDifference {
 	what: string;
-	/** undefined: it didn't exist. */
+	/** The recorded value, or undefined if the node or service didn't exist. */
 	was: string | undefined;
 	is: string | undefined;
 }
 
 export function outcomeOf(view: ClusterView): Outcome {
 	const store = view.bestStore();
-	// A machine that has left and joined again is listed twice; the node that's up counts.
+	// A machine that left and rejoined has two nodes. Put down nodes first, so that the live node overwrites them.
 	const nodes = [...(store?.nodes.values() ?? [])];
 	const downFirst = [
 		...nodes.filter(({ state }) => state === 'down'),
@@ -42,7 +45,7 @@ export function outcomeOf(view: ClusterView): Outcome {
 	};
 }
 
-/** Nodes first, then services, each sorted by name. */
+/** Returns the differences between two outcomes: nodes first, then services, each sorted by name. */
 export function outcomeDifferences(was: Outcome, is: Outcome): OutcomeDifference[] {
 	return (['nodes', 'services'] as const).flatMap((kind) =>
 		[...new Set([...Object.keys(was[kind]), ...Object.keys(is[kind])])]

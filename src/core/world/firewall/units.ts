@@ -6,12 +6,12 @@ import { UfwFiles } from './ufw-files.ts';
 
 interface FirewallUnit {
 	description: string;
-	/** @throws Refusal, FileError */
+	/** @throws FirewallError or FileError if the rules can't be loaded */
 	start(table: Table): void;
 	stop?(table: Table): void;
 }
 
-/** In the order in which they start at boot. */
+/** The firewall's systemd units, in boot order. */
 export const UNITS = {
 	'netfilter-persistent': { description: 'netfilter persistent configuration', start: loadSaved },
 	ufw: {
@@ -25,14 +25,18 @@ export const UNITS = {
 } satisfies Record<string, FirewallUnit>;
 export type UnitName = keyof typeof UNITS;
 
-/** By machine. */
+/** The disabled firewall units of each machine. */
 const disabled = new WeakMap<object, Set<UnitName>>();
 
 export function startsAtBoot({ machine }: Table, name: UnitName): boolean {
 	return (name === 'ufw' || isPersistent(machine)) && !disabled.get(machine)?.has(name);
 }
 
-/** `systemctl VERB NAME` @returns the lines that it prints, and its exit code @throws Refusal */
+/**
+ * Runs a `systemctl` command on a firewall unit.
+ * @returns the output lines and the exit code
+ * @throws FirewallError
+ */
 export function controlUnit(table: Table, name: UnitName, verb: string, isNow: boolean): [string[], number] {
 	const { machine, stopped } = table;
 	if (name !== 'ufw' && !isPersistent(machine)) throw new Refusal(`Unit ${name}.service could not be found.`, 4);

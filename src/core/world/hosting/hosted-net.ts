@@ -14,10 +14,10 @@ import { fits, type Sizes } from './packet-size.ts';
 import { Zone } from './zone.ts';
 
 /**
- * The wires of rented servers: a private network, and public addresses and names.
+ * A network of rented servers, which have public addresses and DNS names in addition to a private network.
  *
- * For a public address, `find` returns the machine's host under the name of that address. Programs pass that name on as
- * they do with any other, and so the methods here know which card was meant.
+ * For a public address, `find` returns an alias of the host whose name is that address. Callers pass this name to the
+ * other methods, which use it to select the public interface.
  */
 export class HostedNet extends Net {
 	override readonly isHosted = true;
@@ -57,9 +57,9 @@ export class HostedNet extends Net {
 		if (card) return card;
 		const host = super.find(name, from);
 		if (from === undefined || !this.isOnInternet(from) || host?.isOutside) return host;
-		// What's sent to a private address gets lost on the way.
+		// Private addresses are unreachable from the internet, so return a detached host that never responds.
 		if (isIpAddress(name)) return isPublicAddress(name) ? undefined : new Host(name, name);
-		// The browser's links have the machines' names.
+		// The simulated browser's links use machine names, so resolve those to public addresses.
 		return this.shapes.has(from) ? undefined : this.publicCards.get(host?.publicAddress ?? '');
 	}
 
@@ -112,7 +112,7 @@ export class HostedNet extends Net {
 		timeoutMs: number
 	): Process<unknown> {
 		const [machine, passage] = this.dial(to);
-		// Managers use the connection that an agent has opened.
+		// Skip the address check for calls to an agent, because they reuse the connection that the agent opened.
 		if (from !== to && !key.startsWith('agent'))
 			yield* this.getThere(this.deadEnd(from, machine, key, passage), timeoutMs);
 		return yield* super.call(from, machine, key, payload, note, timeoutMs);
@@ -150,7 +150,7 @@ export class HostedNet extends Net {
 		);
 	}
 
-	/** The machine behind a name that `find` has given out, and the address that it stands for. */
+	/** If `to` is an IP address, resolves it to a machine name and records the address in the route. */
 	private dial(to: string, passage: Passage = {}): [string, Passage] {
 		const machine = isIpAddress(to) ? this.find(to)?.machine : undefined;
 		return machine ? [machine, { ...passage, address: to }] : [to, passage];
@@ -165,7 +165,10 @@ export class HostedNet extends Net {
 		return this.machines.get(machine)?.swarmDisk.node;
 	}
 
-	/** Where the swarm's own traffic goes: to what a node advertises, or to the address in `docker swarm join`. */
+	/**
+	 * Returns the destination address for swarm traffic: the node's advertised address, or the address passed to `docker
+	 * swarm join` while joining.
+	 */
 	private swarmAddress(from: string, to: string, key: string): string | undefined {
 		const [own, node] = [this.nodeOf(from), this.nodeOf(to)];
 		if (!node || from === to) return undefined;
@@ -175,14 +178,14 @@ export class HostedNet extends Net {
 		return given.find((host) => host?.machine === to)?.address ?? hostOf(node.advertiseAddr);
 	}
 
-	/** How a connection fails because of its addresses, if it does. */
+	/** Returns the error caused by an unreachable or unbound address, or undefined if the addresses are fine. */
 	private deadEnd(from: string, to: string, key: string, passage: Passage): 'timeout' | 'refused' | undefined {
 		if (from === to) return undefined;
 		const { client, server } = this.flow(from, to, key, passage);
 		if (this.isOnInternet(from) && !isPublicAddress(server.address)) return 'timeout';
 		const node = this.nodeOf(to);
 		if (!node) return undefined;
-		// Its tunnels end at an address that isn't its own.
+		// VXLAN traffic is lost if a node's data path address doesn't belong to that node.
 		const isAstray = (machine: string): boolean =>
 			this.find(this.nodeOf(machine)?.dataPathAddr ?? machine)?.machine !== machine;
 		if (isVxlan(key)) return isAstray(from) || isAstray(to) ? 'timeout' : undefined;
@@ -192,7 +195,10 @@ export class HostedNet extends Net {
 		return isBound || !this.canReach(from, to) || this.obstacle(from, to, key, passage) ? undefined : 'refused';
 	}
 
-	/** The routing mesh looks for a client with an address of the ingress network on that network, and its answers get lost. */
+	/**
+	 * True if a client connects to a routing mesh port from an address inside the ingress subnet. Replies are then routed
+	 * into the ingress network and lost.
+	 */
 	private isMistakenForTask(client: string, port: number): boolean {
 		const store = isPublicAddress(client) || isOwnAddress(client) ? undefined : this.view.bestStore();
 		return (
@@ -212,7 +218,7 @@ export class HostedNet extends Net {
 		throw new NetError(deadEnd);
 	}
 
-	/** Notes in the request's journey where it's stuck. */
+	/** Records in the request's path that a packet was dropped for exceeding the MTU. */
 	private lose({ flow }: Packet): false {
 		const leg = journeyOf(this.sim.trace)?.legs.findLast(({ key }) => key === flow.key);
 		if (leg?.kind === 'container') leg.isTooLarge = true;

@@ -2,19 +2,19 @@ import { endsOf, isVxlan, USUAL_MTU, type Packet } from '../../sim/packet.ts';
 import { isPublicAddress } from '../../sim/uplink.ts';
 import { OVERHEAD } from '../../engine/networks/network-options.ts';
 
-/** With that of IP. TCP's has time stamps. */
+/** Header sizes in bytes, including the IP header and TCP's timestamp option. */
 const HEADERS = { tcp: 52, icmp: 28 };
 
 export interface Sizes {
-	/** What a machine's link to the private network carries. */
+	/** Returns the MTU of a machine's link to the private network. */
 	ofLink(machine: string): number;
-	/** The MTU of the container that has an address on that machine. */
+	/** Returns the MTU of the container interface with the given address. */
 	ofContainer(machine: string, address: string): number | undefined;
 }
 
 /**
- * Whether the largest packet of something that's sent gets through. A narrow link drops larger ones, and tells nobody.
- * Like most tunnels, it lowers the segment size of TCP connections, but it can't see those inside VXLAN.
+ * True if the packet fits the link's MTU. Larger packets are dropped silently. Plain TCP always fits, because the link
+ * clamps its MSS, but TCP inside VXLAN isn't clamped.
  */
 export function fits(packet: Packet, sizes: Sizes): boolean {
 	const { key, protocol, server } = packet.flow;
@@ -27,6 +27,6 @@ export function fits(packet: Packet, sizes: Sizes): boolean {
 		if (size + overhead <= limit) return true;
 		size = Math.min(size, sizes.ofContainer(server.host.name, key.split(/[/:]/)[1]!) ?? 0) + overhead;
 	}
-	// The kernel sends nothing that's too large for its own card. It tells containers to send less at a time.
+	// Packets never exceed the sending interface's MTU, because the kernel makes containers reduce their packet size.
 	return Math.min(size, from.host.mtus.get(from.card) ?? USUAL_MTU) <= limit;
 }

@@ -2,7 +2,7 @@ import type { MachineShape } from '../cluster-shape.ts';
 
 const domainOf = (name: string): string => name.split('.').slice(-2).join('.');
 
-/** The public names of a cluster's machines. */
+/** Public DNS records for the cluster's machines. */
 export class Zone {
 	private readonly records = new Map<string, string[]>();
 
@@ -11,7 +11,7 @@ export class Zone {
 			for (const name of names) this.records.set(name, [...(this.records.get(name) ?? []), address!]);
 	}
 
-	/** @returns nothing if the name doesn't exist, and undefined if it's in somebody else's domain */
+	/** Resolves a name. Returns an empty array if it has no record, or undefined if its domain isn't in this zone. */
 	addressesOf(asked: string): string[] | undefined {
 		const name = asked.toLowerCase().replace(/\.$/, '');
 		if (![...this.records.keys()].some((known) => domainOf(known) === domainOf(name))) return undefined;

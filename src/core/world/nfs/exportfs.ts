@@ -10,7 +10,7 @@ import { NfsService } from './service.ts';
 
 const nameOf = ({ client, path }: Export): string => `${client}:${path}`;
 
-/** The words are those of nfs-utils 2.6.2. */
+/** Implements `exportfs`. The output matches nfs-utils 2.6.2. */
 export function exportfsProgram(service: NfsService): Program {
 	return gnuProgram(
 		{ name: 'exportfs', short: 'afio:ruvs', unsimulated: 'd', help: 'usage: exportfs [-adfhioruvs] [host:/path]' },
@@ -113,7 +113,7 @@ export function showmountProgram(machine: NfsMachine): Program {
 	);
 }
 
-/** @returns in the place of a list, why there is none */
+/** Returns the exports of the server at `address`, or an RPC error message. */
 function* exportsAt(machine: NfsMachine, address: string): Process<readonly Export[] | string> {
 	try {
 		const server = nfsServers.get(yield* reachPort(machine, address, NFS_PORT));

@@ -4,26 +4,26 @@ import { ipToNumber, isSameSubnet } from '../../sim/ip-address.ts';
 import { matches } from '../../shell/pattern.ts';
 import { EXPORTS_FILE } from './machine-nfs.ts';
 
-/** One directory for some clients. Source: exports(5). */
+/** A directory exported to a set of clients. Source: exports(5). */
 export interface Export {
 	path: string;
-	/** '*', '10.0.0.0/24', '10.0.0.2', 'wrk1', 'wrk*' */
+	/** The client pattern, e.g. '*', '10.0.0.0/24', '10.0.0.2', 'wrk1' or 'wrk*'. */
 	client: string;
 	options: readonly string[];
 }
 
 export interface ExportsFile {
 	exports: Export[];
-	/** What exportfs says about it. */
+	/** Warnings and errors for exportfs to print. */
 	messages: string[];
-	/** It has stopped at a mistake. */
+	/** True if parsing stopped because of an error. */
 	isWrong: boolean;
 }
 
 const KEYWORD =
 	/^(ro|rw|a?sync|(in)?secure(_locks)?|(no_)?(wdelay|root_squash|all_squash|subtree_check|auth_nlm|acl|pnfs)|(no)?(hide|crossmnt)|nordirplus|security_label|anon[ug]id=\d+|(fsid|sec|refer|replicas)=.+|(mp|mountpoint)(=.*)?)$/;
 
-/** The messages are those of nfs-utils 2.6.2. */
+/** Parses /etc/exports. Warnings and errors match nfs-utils 2.6.2. */
 export function parseExports(text: string): ExportsFile {
 	const file: ExportsFile = { exports: [], messages: [], isWrong: false };
 	for (const [index, line] of text.replaceAll('\\\n', ' ').split('\n').entries()) {
@@ -41,7 +41,7 @@ export function parseExports(text: string): ExportsFile {
 			}
 			if (list === undefined && defaults.length === 0)
 				file.messages.push(`No options for ${path} ${client}: suggest ${client}(sync) to avoid warning`);
-			// A space before the bracket gives the options to everybody.
+			// Warn about a space before the parenthesis, which applies the options to all hosts.
 			if (list !== undefined && client === '')
 				file.messages.push(`No host name given with ${path} ${word}, suggest *${word} to avoid warning`);
 			if (!options.some((option) => option.endsWith('subtree_check')))
@@ -63,7 +63,7 @@ function subtreeWarning(line: number, what: string): string {
   NOTE: this default has changed since nfs-utils version 1.0.x\n`;
 }
 
-/** Which of two opposite options counts. */
+/** Returns whichever of two opposite options was given last, defaulting to `usual`. */
 export function choice({ options }: Export, usual: string, other: string): string {
 	return options.findLast((option) => option === usual || option === other) ?? usual;
 }
@@ -72,7 +72,7 @@ export function valueOf({ options }: Export, name: string): string | undefined {
 	return options.findLast((option) => option.startsWith(`${name}=`))?.slice(name.length + 1);
 }
 
-/** Single hosts come first, then networks, wildcards and everybody. The first one that matches a client counts. */
+/** Sorts exports by precedence: single hosts, then networks, then wildcards, then '*'. */
 export function inOrder(exports: readonly Export[]): Export[] {
 	const rank = ({ client }: Export): number =>
 		client === '*' ? 3 : /[*?]/.test(client) ? 2 : client.includes('/') ? 1 : 0;

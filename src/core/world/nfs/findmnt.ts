@@ -8,7 +8,7 @@ import { readFstab, type Entry } from './mount.ts';
 
 const COLUMNS = ['TARGET', 'SOURCE', 'FSTYPE', 'OPTIONS'];
 
-/** Always a list, as with -l. */
+/** Implements `findmnt`. It always prints a list (as with -l) rather than a tree. */
 export function findmntProgram(machine: NfsMachine): Program {
 	return gnuProgram(
 		{

@@ -10,7 +10,7 @@ import type { NfsService } from './service.ts';
 export interface NfsMachine extends MachineFace {
 	readonly host: Host;
 	readonly unit: { readonly journal: Journal };
-	/** Ends with its power. */
+	/** The scope that ends when the machine is powered off. */
 	readonly runningScope: Scope;
 }
 
@@ -20,7 +20,7 @@ export type NfsProgramName = (typeof PROGRAMS)[number];
 export const EXPORTS_FILE = '/etc/exports';
 export const FSTAB = '/etc/fstab';
 
-/** What a machine has of NFS and of mounting, before any of that code is loaded. */
+/** A machine's NFS and mount support. The implementation is loaded on first use. */
 export class MachineNfs {
 	readonly programs: readonly Program[];
 	private service: NfsService | undefined;
@@ -32,17 +32,17 @@ export class MachineNfs {
 		}));
 	}
 
-	/** `systemctl VERB nfs-server` */
+	/** Runs a `systemctl` command on nfs-server.service. */
 	*control(sys: Sys, verb: string): Process<number> {
 		return yield* (yield* this.load()).control(sys, verb);
 	}
 
-	/** Mounts what /etc/fstab has on the way to a path. @returns whether all of it is mounted */
+	/** Mounts the /etc/fstab entries needed to access `path`. Returns true if all of them are mounted. */
 	*mountFor(path: string): Process<boolean> {
 		return yield* (yield* nfsCode.load()).mountFor(this.machine, path);
 	}
 
-	/** Exports and mounts what the files in /etc say. */
+	/** Applies /etc/exports and /etc/fstab at boot. */
 	boot(): void {
 		const { files, runningScope } = this.machine;
 		const table = (): string =>

@@ -1,11 +1,11 @@
-// systemd makes a unit of each line in /etc/fstab. Source: systemd.mount(5).
+// The mount units that systemd generates from /etc/fstab. Source: systemd.mount(5).
 import { FileError } from '../../sim/files.ts';
 import { Deferred, type Process } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
 import type { NfsMachine } from './machine-nfs.ts';
 import { mount, pendingEntries, readFstab, type Entry } from './mount.ts';
 
-/** Those that are being mounted, by the boot and the place. */
+/** Mount jobs in progress, keyed by the machine's running scope and then by mount point. */
 const jobs = new WeakMap<Scope, Map<string, Deferred<boolean>>>();
 
 export function* mountAtBoot(machine: NfsMachine): Process<void> {
@@ -18,14 +18,16 @@ export function* mountAtBoot(machine: NfsMachine): Process<void> {
 	}
 }
 
-/** `RequiresMountsFor=`, which also takes lines with noauto. */
+/** Implements `RequiresMountsFor=`. Mounts every fstab entry at or above `path`, even those marked noauto. */
 export function* mountFor(machine: NfsMachine, path: string): Process<boolean> {
 	for (const entry of readFstab(machine))
 		if (`${path}/`.startsWith(`${entry.place}/`) && !(yield* start(machine, entry))) return false;
 	return true;
 }
 
-/** The job is systemd's, so it goes on without whoever waits for it. */
+/**
+ * Starts or joins the mount job for an entry, and waits for its result. The job continues even if the caller is killed.
+ */
 function* start(machine: NfsMachine, entry: Entry): Process<boolean> {
 	const { files, runningScope } = machine;
 	if (files.mountTable().some(([path]) => path === entry.place)) return true;
@@ -54,7 +56,7 @@ function* mountAndLog(machine: NfsMachine, entry: Entry): Process<boolean> {
 	try {
 		files.mkdir(entry.place, { parents: true });
 	} catch (error) {
-		// mount says what's wrong with the place.
+		// Ignore the error, because `mount` reports an invalid mount point below.
 		if (!(error instanceof FileError)) throw error;
 	}
 	const problem = yield* mount(machine, entry);

@@ -7,7 +7,7 @@ import type { Program } from '../../sim/sys.ts';
 import { createTmpfs, MOUNT_FLAGS } from '../../sim/tmpfs.ts';
 import { FSTAB, type NfsMachine } from './machine-nfs.ts';
 
-/** As a line of /etc/fstab has it. */
+/** A parsed line of /etc/fstab. */
 export interface Entry {
 	device: string;
 	place: string;
@@ -15,17 +15,17 @@ export interface Entry {
 	options: readonly string[];
 }
 
-/** Where Docker and the system keep their own files. */
+/** Directories used by Docker or the system. Mounting over them isn't simulated. */
 const SYSTEM_PLACES = /^\/(var(\/lib)?|(etc|run|proc|dev|var\/log|var\/lib\/docker)(\/.*)?)?$/;
-/** What mount(8) ends with when a mount has failed. */
+/** Exit code of mount(8) for a failed mount. */
 const FAILED = 32;
-/** These mean something to mount(8) or systemd, and the kernel never sees them. */
+/** Options that mount(8) or systemd handle without passing them to the kernel. */
 const OWN_OPTIONS = /^(_netdev|nofail|(no)?auto|(no)?users?|owner|x-.*|comment=.*)$/;
-/** mount.nfs tries again for so many minutes, unless the server has said no. Source: nfs(5), retry. */
+/** How long mount.nfs retries an unreachable server by default. Source: `retry` in nfs(5). */
 const RETRY_MINUTES = 2;
 const RETRY_MS = 10_000;
 
-/** `mount` on a machine: NFS, tmpfs and bind mounts. The words are those of util-linux 2.38 and nfs-utils 2.6.2. */
+/** Implements `mount` for NFS, tmpfs and bind mounts. The output matches util-linux 2.38 and nfs-utils 2.6.2. */
 export function mountProgram(machine: NfsMachine): Program {
 	return gnuProgram(
 		{
@@ -91,7 +91,7 @@ export function umountProgram({ files }: NfsMachine): Program {
 	);
 }
 
-/** What `mount -a` mounts. */
+/** Returns the fstab entries that `mount -a` would mount. */
 export function pendingEntries(machine: NfsMachine): Entry[] {
 	const mounted = machine.files.mountTable().map(([path]) => path);
 	const isWanted = ({ place, type, options }: Entry): boolean =>
@@ -108,7 +108,10 @@ export function readFstab({ files }: NfsMachine): Entry[] {
 	});
 }
 
-/** It stays until the machine loses its power. @returns what went wrong */
+/**
+ * Mounts a file system until the machine is powered off.
+ * @returns an error message, or undefined on success
+ */
 export function* mount(machine: NfsMachine, entry: Entry): Process<string | undefined> {
 	const { files, runningScope } = machine;
 	const { device, place, type } = entry;
@@ -142,7 +145,7 @@ function mountLocal({ files, sim }: NfsMachine, { device, place, type, options }
 	}
 }
 
-/** As mount.nfs: without a version, it tries 4 and then 3. */
+/** Mounts an NFS share. Like mount.nfs, it tries NFSv4 and then NFSv3 unless a version is specified. */
 function* mountRemote(machine: NfsMachine, { device, place, type, options }: Entry): Process<string | undefined> {
 	const { net, hostname, sim } = machine;
 	if (!device.includes(':')) return "remote share not in 'host:dir' format";

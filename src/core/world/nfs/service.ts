@@ -11,7 +11,10 @@ const NOBODY = 65534;
 const UNIT = 'nfs-server.service';
 const LINK = `/etc/systemd/system/multi-user.target.wants/${UNIT}`;
 
-/** The NFS server of one machine, and its unit. It's active from the start, but only opens its port for its first export. */
+/**
+ * A machine's NFS server and its systemd unit. The unit is active by default, but the port only opens once something is
+ * exported.
+ */
 export class NfsService implements NfsServer {
 	private table: readonly Export[] = [];
 	private isActive = true;
@@ -36,7 +39,7 @@ export class NfsService implements NfsServer {
 		if (!this.isActive || exports.length === 0 || this.listening?.isEnded === false) return;
 		this.listening = runningScope.child('nfsd');
 		this.listening.onEnd(() => (this.table = []));
-		// Clients get their files through `share`, so nothing travels here.
+		// The listener only makes the port reachable. Clients access files by calling `share` directly.
 		host.listen(`tcp/${NFS_PORT}`, this.listening, function* () {
 			return 0;
 		});
@@ -50,7 +53,7 @@ export class NfsService implements NfsServer {
 
 	share(asked: string, client: Host, version: number): Share | undefined {
 		const allowed = this.table.filter((entry) => isFor(entry, client));
-		// In version 4, paths begin at the export with fsid=0, if there is one.
+		// In NFSv4, paths are relative to the export with fsid=0, if there is one.
 		const root = version === 4 ? allowed.find((entry) => /^(0|root)$/.test(valueOf(entry, 'fsid') ?? '')) : undefined;
 		const path = absolutePath('/', (root?.path ?? '') + absolutePath('/', asked));
 		const isInside = (inner: string, outer: string): boolean => outer === '/' || `${inner}/`.startsWith(`${outer}/`);
@@ -82,7 +85,7 @@ export class NfsService implements NfsServer {
 		if (this.isActive) this.setExports(this.readFile().exports);
 	}
 
-	/** What `systemctl` and `service` do with it. */
+	/** Runs a `systemctl` or `service` command on this unit. */
 	*control(sys: Sys, verb: string): Process<number> {
 		const isNow = sys.argv.includes('--now');
 		if (verb === 'enable' || verb === 'disable') {
