@@ -3,10 +3,10 @@ import { formatDate } from './date-format.ts';
 import { expandString } from './expand.ts';
 import type { Interpreter } from './interpreter.ts';
 
-/** `root@pi6 $ ` in green and bold. */
+/** The default prompt: `user@host $ ` in bold green. */
 export const DEFAULT_PS1 = '\\[\\e[1;32m\\]\\u@\\h $\\[\\e[0m\\] ';
 
-/** Backslash escapes of PS1 and PS2, then parameters and commands. Source: bash(1), PROMPTING. */
+/** Expands a prompt string: first its backslash escapes, then parameters and commands. Source: bash(1), PROMPTING. */
 export function* expandPrompt(shell: Interpreter, text: string, commandNumber: number): Process<string> {
 	const { machine } = shell;
 	const home = shell.variables.get('HOME');
@@ -64,13 +64,14 @@ export function* expandPrompt(shell: Interpreter, text: string, commandNumber: n
 				return '\\\\';
 			case '[':
 			case ']':
-				// What is between them takes no room; the display drops escape sequences by itself.
+				// Drop the markers around non-printing text, because LineDisplay already ignores escape sequences when
+				// measuring.
 				return '';
 			default:
 				return whole;
 		}
 	});
-	// In most prompts a $ only stands for itself: the first one needs no parser.
+	// Return early if there is nothing to expand, so that the first prompt can appear before the parser has loaded.
 	if (!/[\\`]|\$[^ \x1b]/.test(decoded)) return decoded;
 	return yield* expandString(shell, decoded);
 }

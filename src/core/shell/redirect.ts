@@ -18,8 +18,8 @@ const MODES: Readonly<Record<string, OpenMode>> = {
 };
 
 /**
- * Applies redirections from left to right to the shell's own descriptors.
- * @returns how to undo them; undefined when one failed (then all are undone and the error is told).
+ * Applies redirections from left to right, and returns a function that undoes them. If one fails, it prints the error,
+ * undoes the others and returns undefined.
  */
 export function* applyRedirects(
 	shell: Interpreter,
@@ -48,7 +48,7 @@ export function* applyRedirects(
 	return undo;
 }
 
-/** Lets go of what a redirection replaced, for good: `exec > file`. */
+/** Applies redirections permanently, as in `exec > file`. Returns false if one fails. */
 export function* applyRedirectsForGood(shell: Interpreter, redirects: readonly Redirection[]): Process<boolean> {
 	for (const redirect of redirects) {
 		const put = (fd: number, file: OpenFile | undefined): void => {
@@ -66,7 +66,7 @@ export function* applyRedirectsForGood(shell: Interpreter, redirects: readonly R
 
 type Put = (fd: number, file: OpenFile | undefined) => void;
 
-/** @returns the error message when it did not work. */
+/** Applies one redirection. Returns an error message, or undefined on success. */
 function* applyOne(shell: Interpreter, redirect: Redirection, put: Put): Process<string | undefined> {
 	if (redirect.descriptor?.type === 'FileDescriptorVariable')
 		throw new ShellError('swarmlab does not simulate {name}> redirections');

@@ -8,9 +8,9 @@ import { runPendingTraps } from './traps.ts';
 import { closeSubstituted } from './substitution.ts';
 
 export interface RunOptions {
-	/** The process has nothing else to do: a program may run in it instead of in one of its own. */
+	/** True if this is the process's last command, so a program can run without forking. */
 	isLast?: boolean;
-	/** A program takes the shell's place, as with `exec`. */
+	/** True if the program replaces the shell, as with `exec`. */
 	replaces?: boolean;
 }
 

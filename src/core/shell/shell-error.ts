@@ -1,4 +1,4 @@
-/** What the user did wrong in a way that ends the command line: `x: unbound variable`. Text without the shell's name. */
+/** A user error that aborts the command line, such as `x: unbound variable`. The message has no `bash: ` prefix. */
 export class ShellError extends Error {
 	override name = 'ShellError';
 	constructor(
@@ -9,13 +9,13 @@ export class ShellError extends Error {
 	}
 }
 
-/** How break, continue, return and exit find their way out. */
+/** Thrown to unwind the stack for `break`, `continue`, `return` and `exit`. */
 export class Jump extends Error {
 	override name = 'Jump';
 	constructor(
 		readonly kind: 'break' | 'continue' | 'return' | 'exit',
 		readonly status: number,
-		/** Loops still to leave. */
+		/** Number of enclosing loops to exit, as in `break 2`. */
 		readonly levels = 1
 	) {
 		super(kind);

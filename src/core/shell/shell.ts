@@ -22,28 +22,28 @@ export interface SessionOptions {
 	tty: Tty;
 	environment?: ReadonlyMap<string, string>;
 	cwd?: string;
-	/** '-bash' for a login shell. */
+	/** The value of `$0`, which is '-bash' for a login shell. */
 	name?: string;
 	pid?: number;
 	parentPid?: number;
 	group?: ProcGroup | undefined;
-	/** PS1; that of a machine unless given. */
+	/** The value of PS1. Defaults to DEFAULT_PS1. */
 	prompt?: string;
-	/** Emit 'command' and 'command.end' for what is typed. */
+	/** True to emit the 'command' and 'command.end' trace events for typed commands. */
 	isTraced?: boolean;
-	/** Told when the shell begins. */
+	/** Called when the shell starts. */
 	onShell?: (shell: ShellState) => void;
 }
 
-/** Where a shell is, and what it passes on to programs. */
+/** A shell's working directory and exported variables. */
 export interface ShellState {
 	readonly cwd: string;
 	readonly variables: { environment(): Map<string, string> };
 }
 
 /**
- * Puts a login shell on a terminal. It begins anew when it is left (`exit`, ^D), and ends with the scope.
- * @returns the process, which never ends by itself.
+ * Starts a login shell on a terminal, and restarts it whenever the user exits. The returned process runs until its
+ * scope ends.
  */
 export function startLoginShell(options: Omit<SessionOptions, 'group' | 'name'>): Proc {
 	const group = new ProcGroup();
@@ -53,7 +53,7 @@ export function startLoginShell(options: Omit<SessionOptions, 'group' | 'name'>)
 			try {
 				yield* runSession({ isTraced: true, ...options, name: '-bash', group, pid: entry.pid });
 			} catch (error) {
-				// It has reached a limit.
+				// SIGKILL means that the shell exceeded a resource limit, so start a new shell.
 				if (!(error instanceof Signal) || error.signal !== 'SIGKILL') throw error;
 				options.tty.show('Killed\n');
 			}
@@ -68,7 +68,7 @@ export function startLoginShell(options: Omit<SessionOptions, 'group' | 'name'>)
 	return entry.proc;
 }
 
-/** An interactive shell on a terminal, until it is left. */
+/** Runs an interactive shell on a terminal until the user exits. */
 export function* runSession(options: SessionOptions): Process<number> {
 	return yield* new Session(options).run();
 }
@@ -139,7 +139,7 @@ class Session {
 				if (error instanceof Jump) continue;
 				if (!(error instanceof Signal)) throw error;
 				if (error.signal === 'SIGHUP' || error.signal === 'SIGKILL') throw error;
-				// An interactive shell survives; the terminal shows ^C, the shell ends that line.
+				// An interactive shell ignores SIGTERM. Other signals only abort the current command line.
 				if (error.signal === 'SIGTERM') continue;
 				shell.lastStatus = error.signal === 'SIGINT' ? 130 : 131;
 				this.tty.show('\n');
@@ -147,7 +147,7 @@ class Session {
 		}
 	}
 
-	/** Reads until a command is complete. An empty text: nothing to do (^C, an error that has been told); undefined: ^D. */
+	/** Reads lines until a command is complete. Returns '' after Ctrl-C or an error, and undefined after Ctrl-D. */
 	private *readCommand(): Process<string | undefined> {
 		const { shell } = this;
 		let text = '';
@@ -172,7 +172,7 @@ class Session {
 			folded = until ? joinForHistory(folded, line, until) : line;
 			text = until?.what === 'line' ? text.replace(/\\\n?$/, '') + line : until ? `${text}\n${line}` : line;
 			yield* shellParser.load();
-			// In a here-document, no line can be a mistake.
+			// Skip parsing until the here-document ends, because its lines can't cause syntax errors.
 			if (until?.what === 'heredoc' && !mayEnd(until, line, '')) continue;
 			until = awaited(text);
 			if (until) continue;
@@ -195,7 +195,7 @@ class Session {
 		}
 	}
 
-	/** History expansion; the result is shown before it runs. */
+	/** Applies history expansion, and echoes the line if it changed. Returns undefined on an error. */
 	private *expanded(line: string): Process<string | undefined> {
 		const expansion = expandHistory(line, this.history.lines);
 		if ('error' in expansion) {
@@ -209,7 +209,7 @@ class Session {
 	private *execute(text: string): Process<void> {
 		if (text === '') return;
 		this.commandNumber++;
-		// Programs leave the terminal as they like; the next prompt finds it as it should be.
+		// Save the terminal mode, so that we can restore it if a program leaves it changed.
 		const restore = this.tty.setMode({});
 		const typedAhead = this.decoder.takePending();
 		if (typedAhead !== '') this.tty.typeAhead(typedAhead);
@@ -226,19 +226,22 @@ class Session {
 	}
 }
 
-/** What the shell waits for before it can run this text. */
+/** Returns the input that is still needed to complete `text`, or undefined if it is ready to run. */
 function awaited(text: string): Until | undefined {
 	try {
 		const found = parsed(`${text}\n`);
 		return found.status === 'incomplete' ? found.until : undefined;
 	} catch (error) {
-		// Running it says which limit it is.
+		// Treat the text as complete, so that running it reports the exceeded limit.
 		if (limitIn(error)) return undefined;
 		throw error;
 	}
 }
 
-/** bash keeps a command of several lines as one line of history (cmdhist), where that means the same. */
+/**
+ * Adds a line to a multi-line history entry. Like bash's `cmdhist` option, it joins the lines if that preserves their
+ * meaning.
+ */
 function joinForHistory(before: string, line: string, until: Until): string {
 	if (until.what === 'quote' || until.what === 'heredoc') return `${before}\n${line}`;
 	if (until.what === 'line') return before.replace(/\\$/, '') + line;
@@ -246,23 +249,26 @@ function joinForHistory(before: string, line: string, until: Until): string {
 	return `${before}${opens ? ' ' : '; '}${line.trim()}`;
 }
 
-/** Where the text of a headless command goes. */
+/** The standard streams of a command that runs in a HeadlessShell. */
 export interface HeadlessIo {
 	stdin?: ReadEnd;
 	stdout: WriteEnd;
 	stderr: WriteEnd;
-	/** Takes the place of all three; ^C on it goes to the command. */
+	/** If set, this terminal replaces all three streams, and Ctrl-C on it interrupts the command. */
 	terminal?: Tty;
 }
 
 export interface HeadlessLine {
-	/** What ^C would do. */
+	/** Sends SIGINT to the command, like Ctrl-C. */
 	interrupt(): void;
-	/** Ends it, with everything that it has started. */
+	/** Kills the command and all processes that it started. */
 	kill(): void;
 }
 
-/** A shell without a terminal that remembers directory and variables from line to line: `swarmlab exec`, the page API. */
+/**
+ * A shell without a terminal, used by `swarmlab exec` and the page API. The working directory and variables persist
+ * between commands.
+ */
 export class HeadlessShell {
 	private shell: Interpreter;
 	private readonly group = new ProcGroup();
@@ -288,7 +294,7 @@ export class HeadlessShell {
 		});
 	}
 
-	/** Starts one line (or several) and calls back with its code. */
+	/** Runs a command line in a new process, and calls `onExit` with its exit code. */
 	start(line: string, io: HeadlessIo, onExit: (code: number) => void, onSpent?: () => void): HeadlessLine {
 		const budget = new Budget(this.machine.sim, onSpent && { onSpent });
 		const proc = this.scope.spawn(this.run(line, io), { name: 'bash', group: this.group, budget, onExit });
@@ -297,13 +303,13 @@ export class HeadlessShell {
 				for (const member of [proc, ...budget.processes]) member.kill('SIGKILL');
 			},
 			interrupt: () => {
-				// All of them, as a terminal does: the shell that waits is interrupted if what it waits for dies of it.
+				// Signal the whole process group, including the shell, as a terminal does.
 				for (const proc of [...this.group.members]) proc.kill('SIGINT');
 			}
 		};
 	}
 
-	/** Runs one line (or several) in the calling process. */
+	/** Runs a command line in the calling process. */
 	*run(line: string, io: HeadlessIo): Process<number> {
 		const { shell } = this;
 		shell.descriptors = headlessDescriptors(io);
@@ -312,7 +318,7 @@ export class HeadlessShell {
 			return (shell.lastStatus = yield* shell.withinLimits(() => shell.runText(line)));
 		} catch (error) {
 			if (!(error instanceof Jump)) {
-				// It has reached a limit.
+				// SIGKILL means that the shell exceeded a resource limit, so replace it with a new shell.
 				if (error instanceof Signal && error.signal === 'SIGKILL') this.shell = this.newShell();
 				if (error instanceof Signal) this.group.kill(error.signal);
 				throw error;

@@ -1,6 +1,6 @@
 /**
- * Output only looks right on a terminal of the size that it was printed for: the shell moves the cursor by rows and columns.
- * So output that's drawn later or elsewhere has a mark wherever the size changes. Terminals that don't know it ignore it.
+ * The size of a terminal. Output only renders correctly at its original size, so recorded output contains a private
+ * escape sequence (a size mark) wherever the size changes.
  */
 export interface TerminalSize {
 	columns: number;
@@ -11,13 +11,13 @@ const MARK = /\x1b\]7770;([1-9]\d{0,2});([1-9]\d{0,2})\x07/g;
 
 export const sizeMark = ({ columns, rows }: TerminalSize): string => `\x1b]7770;${columns};${rows}\x07`;
 
-/** Text that a program has printed can't set the size. */
+/** Removes size marks, so that a program's output can't change the terminal's size. */
 export const withoutSizeMarks = (text: string): string => text.replace(MARK, '');
 
-/** The last mark in a text, or ''. */
+/** Returns the last size mark in `text`, or '' if there is none. */
 export const lastSizeMark = (text: string): string => text.match(MARK)?.at(-1) ?? '';
 
-/** Splits output at its marks. What comes before the first one has no size of its own. */
+/** Splits output at its size marks. The first piece has no size, because it precedes all marks. */
 export function splitAtSizeMarks(output: string): { size?: TerminalSize; text: string }[] {
 	const [first = '', ...rest] = output.split(MARK);
 	const pieces: { size?: TerminalSize; text: string }[] = [{ text: first }];

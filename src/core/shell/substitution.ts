@@ -9,7 +9,7 @@ import type { Interpreter } from './interpreter.ts';
 import { parsed } from './parse.ts';
 import { ShellError } from './shell-error.ts';
 
-/** $(…): what a subshell writes. */
+/** Runs a `$(…)` command substitution in a subshell and returns its output. */
 export function* commandOutput(shell: Interpreter, script: ParsedScript, source: string): Process<string> {
 	const only = script.commands.length === 1 ? script.commands[0]!.command : undefined;
 	if (only?.type === 'Command' && !only.name && only.redirects.length === 1 && only.prefix.length === 1) {
@@ -40,10 +40,13 @@ export function* commandOutput(shell: Interpreter, script: ParsedScript, source:
 	return output.replaceAll('\0', '');
 }
 
-/** Where bash begins to look for a free descriptor, downwards. */
+/** The first descriptor that bash tries for a process substitution. It searches downwards from here. */
 const SUBSTITUTED_FD = 63;
 
-/** <(…) and >(…): starts a subshell at one end of a pipe. @returns the path of the other end, which is open until the command is over */
+/**
+ * Starts a subshell for `<(…)` or `>(…)`, connected by a pipe. Returns the pipe's /dev/fd path, which is valid until
+ * the command finishes.
+ */
 export function substituteProcess(shell: Interpreter, script: ParsedScript, operator: '<' | '>'): string {
 	const child = shell.fork();
 	child.source = script.source ?? shell.source;
@@ -60,7 +63,10 @@ export function substituteProcess(shell: Interpreter, script: ParsedScript, oper
 	return `/dev/fd/${fd}`;
 }
 
-/** Closes the pipes of process substitutions, except for those of the commands around this one. */
+/**
+ * Closes the current command's process substitutions. The descriptors in `outer` belong to enclosing commands and stay
+ * open.
+ */
 export function closeSubstituted(shell: Interpreter, outer: readonly number[]): void {
 	for (const fd of shell.substitutedFds.slice(outer.length)) {
 		shell.descriptors.get(fd)?.release();
@@ -69,7 +75,7 @@ export function closeSubstituted(shell: Interpreter, outer: readonly number[]): 
 	shell.substitutedFds = outer;
 }
 
-/** $(< file) */
+/** Reads the file for `$(< file)`. Returns undefined if the command has another form or the file is unreadable. */
 function* fileOf(shell: Interpreter, command: Extract<CommandNode, { type: 'Command' }>): Process<string | undefined> {
 	const redirect = command.redirects[0]!;
 	if (redirect.type !== 'Redirect' || redirect.operator !== '<' || !redirect.target) return undefined;

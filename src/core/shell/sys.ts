@@ -8,7 +8,7 @@ import { CLOSED_WRITER, EMPTY_READER, OpenFile, type Descriptors } from './descr
 import { Interpreter } from './interpreter.ts';
 import { processesOf } from './processes.ts';
 
-/** Runs a program in the calling process, and tells the machine about it. */
+/** Runs a program in the calling process, and notifies the machine when it starts and exits. */
 export function* runProgram(program: Program, sys: ProgramSys): Process<number> {
 	const ended = sys.machine.started?.(sys.argv, sys.cwd);
 	if (ended) sys.output = '';
@@ -24,27 +24,30 @@ export function* runProgram(program: Program, sys: ProgramSys): Process<number> 
 	}
 }
 
-/** A disk that's full ends whoever writes to a file on it. @throws any other error */
+/** Prints a write error if `error` means that the disk is full. Rethrows any other error. */
 export function* tellFullDisk(error: unknown, name: string, stderr: Pick<WriteEnd, 'write'>): Process<void> {
 	if (!(error instanceof FileError) || error.code !== 'ENOSPC') throw error;
 	try {
 		yield* stderr.write(`${name}: write error: ${error.text}\n`);
 	} catch (again) {
-		// The messages go to such a file, too.
+		// Ignore this failure, because stderr may be redirected to the same full disk.
 		if (!(again instanceof FileError)) throw again;
 	}
 }
 
-/** What a program that a shell starts sees of the world. */
+/** The `Sys` implementation for programs that a shell starts. */
 export class ProgramSys implements Sys {
 	readonly machine: MachineFace;
 	readonly cwd: string;
 	readonly stdin: ReadEnd;
 	readonly stdout: WriteEnd;
 	readonly stderr: WriteEnd;
-	/** @internal for programs that are shells themselves */
+	/**
+	 * The interpreter that started the program.
+	 * @internal For programs such as bash and env, which start other commands.
+	 */
 	readonly shell: Interpreter;
-	/** What the program has written to stdout and stderr; undefined if no observer needs it. */
+	/** A copy of the program's stdout and stderr. Only collected if the machine has an observer. */
 	output: string | undefined;
 
 	constructor(
@@ -106,7 +109,7 @@ export class ProgramSys implements Sys {
 		).proc;
 	}
 
-	/** A program may close its output early; the descriptor itself is let go when the process ends. */
+	/** Returns the writer for stdout or stderr. Closing it only releases this process's reference to the file. */
 	private writer(fd: 1 | 2): WriteEnd {
 		const { descriptors } = this.shell;
 		const file = descriptors.get(fd);

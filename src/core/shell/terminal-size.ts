@@ -1,2 +1,2 @@
-/** What a terminal has until somebody opens it. The page's has to have the same, or long lines come out wrong. */
+/** The size of a terminal before the page opens it. The page must use the same size, or long lines wrap incorrectly. */
 export const UNOPENED_SIZE: Readonly<{ columns: number; rows: number }> = { columns: 100, rows: 24 };

@@ -3,15 +3,15 @@ import type { Interpreter } from './interpreter.ts';
 import { SIGNALS } from './processes.ts';
 
 /**
- * Tells the kernel which signals the shell has handlers for; call it when its traps have changed. A script only runs a
- * trap once the command in the foreground has ended, so `sleep 100` holds it up and `sleep 100 & wait` doesn't.
- * Source: POSIX, Shell Command Language, "Signals and Error Handling".
+ * Registers the shell's signal handlers. Call it whenever the traps change.
+ * A trap only runs after the foreground command ends, so `sleep 100` delays it but `sleep 100 & wait` doesn't. Source:
+ * POSIX, Shell Command Language, "Signals and Error Handling".
  */
 export function* installHandlers(shell: Interpreter): Process<void> {
 	const proc = yield* self();
 	if (shell.machine.isFirst?.(proc))
 		for (const signal of SIGNALS) shell.machine.handles?.(proc, signal, hasHandler(shell, signal));
-	// At a prompt, and for commands that come from outside, a signal has to get through.
+	// Only defer signals if the shell owns its process. A headless shell must receive them immediately.
 	if (!shell.isProcess) return;
 	proc.intercept = (signal) => {
 		const commands = shell.traps.get(signal);
@@ -26,18 +26,21 @@ function hasHandler(shell: Interpreter, signal: SignalName): boolean {
 	return shell.traps.has(signal) || endsOnInterrupt(shell, signal) || runsExitTrapOn(shell, signal);
 }
 
-/** As the first process of a container, it would be spared otherwise. */
+/**
+ * Returns true for SIGINT if dash or ash is a container's PID 1. They need a handler to exit, because PID 1 ignores
+ * unhandled signals.
+ */
 function endsOnInterrupt(shell: Interpreter, signal: SignalName): boolean {
 	return signal === 'SIGINT' && shell.pid === 1 && shell.ownPid === 1 && shell.dialect !== 'bash' && shell.isProcess;
 }
 
-/** Only bash runs its EXIT trap when a signal ends it. */
+/** Returns true if the shell runs its EXIT trap when this signal kills it. Bash does, but dash and ash don't. */
 export function runsExitTrapOn(shell: Interpreter, signal: SignalName): boolean {
 	const isCaught = isFatal(signal) && signal !== 'SIGKILL' && signal !== 'SIGQUIT';
 	return shell.dialect === 'bash' && shell.traps.has('EXIT') && isCaught;
 }
 
-/** Between two commands. */
+/** Runs the traps for signals that arrived during the last command. */
 export function* runPendingTraps(shell: Interpreter): Process<void> {
 	for (const signal of shell.pendingSignals) {
 		shell.pendingSignals.delete(signal);
@@ -45,7 +48,7 @@ export function* runPendingTraps(shell: Interpreter): Process<void> {
 	}
 }
 
-/** For `wait` and `read`, which a signal with a trap cuts short. */
+/** Runs the `wait` or `read` builtin, which a trapped signal interrupts with status 128 plus the signal number. */
 export function* untilSignal(shell: Interpreter, builtin: Process<number>): Process<number> {
 	shell.isWaiting = true;
 	try {
@@ -59,7 +62,7 @@ export function* untilSignal(shell: Interpreter, builtin: Process<number>): Proc
 	}
 }
 
-/** The shell becomes another program. Only the signals that it ignores stay as they are. */
+/** Resets the signal handlers when the shell execs a program. As with execve(2), ignored signals stay ignored. */
 export function dropHandlers(shell: Interpreter, proc: Proc, argv: readonly string[]): void {
 	for (const [name, commands] of shell.traps) if (commands !== '' || name === 'EXIT') shell.traps.delete(name);
 	proc.intercept = (signal) => shell.traps.has(signal);

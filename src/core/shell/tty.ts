@@ -6,67 +6,70 @@ import { joinBytes } from '../sim/utf8.ts';
 import { Announcer } from './announcer.ts';
 import { cellWidth, graphemes, visibleEcho } from './graphemes.ts';
 
-/** The switches of termios(3) that matter here. */
+/** The termios(3) flags that we simulate. */
 export interface TtyMode {
-	/** Input is edited in lines (ICANON). */
+	/** True if input is buffered and edited line by line (ICANON). */
 	canonical: boolean;
-	/** What is typed appears (ECHO). */
+	/** True if typed characters are echoed (ECHO). */
 	echo: boolean;
-	/** ^C and ^\ are signals (ISIG). */
+	/** True if Ctrl-C and Ctrl-\ send signals (ISIG). */
 	signals: boolean;
-	/** \n is sent as \r\n (OPOST, ONLCR). */
+	/** True if \n is output as \r\n (OPOST, ONLCR). */
 	outputNewline: boolean;
 }
 
 const COOKED: TtyMode = { canonical: true, echo: true, signals: true, outputNewline: true };
 
-/** How many characters leave in one virtual millisecond. A flood takes time, so it can be stopped and drawn. */
+/**
+ * Maximum output per virtual millisecond. The limit gives the page time to render a flood of output, and the user time
+ * to interrupt it.
+ */
 const CHARACTERS_PER_MS = 256;
-/** With so much undelivered text a writer has to wait. */
+/** Writers block while this many characters are waiting to be delivered. */
 const BACKLOG = 4096;
-/** What it costs to show text (sim/budget.ts). */
+/** Number of printed characters that cost one CPU step (see sim/budget.ts). */
 const PRINTED_PER_STEP = 8;
-/** A program that looks for input this often waits for it (telnet and nc look every 5 ms). */
+/** A program that has polled for input within this time counts as waiting for input. telnet and nc poll every 5 ms. */
 const POLLING_MS = 20;
 
 /**
- * A terminal device: keys come in by `input`, text goes out by `onOutput`, and between them stands the line discipline
- * that a program may switch off. Source of the rules: termios(3), tty_ioctl(4), Linux n_tty.
+ * A terminal device with a line discipline. It receives keys through `input`, and sends text to `onOutput`. Source:
+ * termios(3), tty_ioctl(4), Linux n_tty.
  *
- * Not modelled: job stop (^Z), flow control (^S ^Q), background processes are never stopped for reading or writing.
+ * Not simulated: Ctrl-Z, flow control, and stopping background jobs that use the terminal.
  */
 export class Tty implements TerminalControl {
 	columns: number;
 	rows: number;
-	/** The job that ^C goes to. */
+	/** The foreground process group, which receives SIGINT on Ctrl-C. */
 	foreground: ProcGroup | undefined;
 	readonly announcer: Announcer;
 	private mode: TtyMode = COOKED;
 	/** The line being typed in canonical mode. */
 	private line = '';
-	/** What may be read: text, or undefined for the end of file (^D). */
+	/** Input that is ready to be read. An undefined entry marks end-of-file (Ctrl-D). */
 	private readable: (string | undefined)[] = [];
 	private readonly arrived = new WaitQueue();
 	private readers = 0;
-	/** When a program last looked for input without waiting. */
+	/** Virtual time of the last non-blocking read. */
 	private polledAt = -Infinity;
-	/** The machine's own shell waits for a command. */
+	/** True while the machine's login shell is waiting at its prompt. */
 	isAtPrompt = false;
 	private outgoing = '';
-	/** Bytes of a character that isn't complete yet. */
+	/** The leading bytes of an incomplete UTF-8 character. */
 	private begun = '';
 	private readonly drained = new WaitQueue();
 	private budget = CHARACTERS_PER_MS;
 	private budgetMs = -1;
 	private isDelivering = false;
-	/** Called when there's nothing left to send. */
+	/** Callbacks to run once all pending output has been delivered. */
 	private shownListeners: (() => void)[] = [];
 	private readonly resizeListeners = new Set<() => void>();
 
 	constructor(
 		private readonly scope: Scope,
 		size: { columns: number; rows: number },
-		/** Takes what the terminal should show: text with ANSI sequences. */
+		/** Receives the text to display, including ANSI escape sequences. */
 		public onOutput: (text: string) => void
 	) {
 		this.announcer = new Announcer(scope, { show: (text) => this.show(text), isCanonical: () => this.mode.canonical });
@@ -89,7 +92,7 @@ export class Tty implements TerminalControl {
 		close: () => {}
 	};
 
-	/** What is typed or pasted, as xterm sends it. */
+	/** Handles typed or pasted input from xterm.js. */
 	input(text: string): void {
 		if (this.scope.isEnded) return;
 		if (!this.mode.canonical && !this.mode.signals) {
@@ -111,7 +114,7 @@ export class Tty implements TerminalControl {
 		return () => this.resizeListeners.delete(listener);
 	}
 
-	/** Calls back once everything that was printed has gone out, or can't go out any more. */
+	/** Calls `listener` once all pending output has been delivered, or immediately if the terminal has closed. */
 	whenShown(listener: () => void): void {
 		if (this.outgoing === '' || this.scope.isEnded) listener();
 		else this.shownListeners.push(listener);
@@ -125,7 +128,7 @@ export class Tty implements TerminalControl {
 		return this.setMode({ echo: false });
 	}
 
-	/** Changes some switches; the returned function puts back those that were. */
+	/** Changes mode flags, and returns a function that restores the previous mode. */
 	setMode(change: Partial<TtyMode>): () => void {
 		const before = this.mode;
 		this.mode = { ...before, ...change };
@@ -143,17 +146,17 @@ export class Tty implements TerminalControl {
 		};
 	}
 
-	/** Sends text without waiting: for the echo and for the line editor. */
+	/** Outputs text without blocking. Used for echo and by the line editor. */
 	show(text: string): void {
 		const whole = joinBytes(this.begun + text);
-		// The first bytes of a character wait for the others, as in any terminal.
+		// Hold back an incomplete UTF-8 character until its remaining bytes arrive.
 		this.begun = /[\udcc2-\udcf4][\udc80-\udcbf]{0,2}$/u.exec(whole.slice(-4))?.[0] ?? '';
 		const shown = this.announcer.pass(whole.slice(0, whole.length - this.begun.length));
 		this.outgoing += this.mode.outputNewline ? shown.replace(/\r?\n/g, '\r\n') : shown;
 		this.deliver();
 	}
 
-	/** Takes input that came while echo was off: it is edited and read as any other, but does not appear. */
+	/** Processes type-ahead like normal input, but without echoing it. */
 	typeAhead(text: string): void {
 		const { mode } = this;
 		this.mode = { ...mode, echo: false };
@@ -161,7 +164,7 @@ export class Tty implements TerminalControl {
 		this.mode = mode;
 	}
 
-	/** What was typed ahead without being read goes through the line discipline again, now in canonical mode. */
+	/** Passes unread input through the line discipline again, after a switch to canonical mode. */
 	private edit(): void {
 		const typed = this.readable.join('');
 		this.readable = [];
@@ -216,7 +219,7 @@ export class Tty implements TerminalControl {
 		this.line = characters.join('');
 	}
 
-	/** As n_tty does without NOFLSH: pending input and output of the job are thrown away, then it is signalled. */
+	/** Discards pending input and output, then signals the foreground job, like Linux's n_tty without NOFLSH. */
 	private interrupt(signal: SignalName, echo: string): void {
 		this.line = '';
 		this.readable = [];
@@ -231,7 +234,7 @@ export class Tty implements TerminalControl {
 		this.arrived.notifyAll();
 	}
 
-	/** A program waits for what is typed, so no command can be given. */
+	/** True if a program, rather than the shell prompt, is waiting for input. */
 	get isRead(): boolean {
 		const isPolled = this.scope.sim.now - this.polledAt <= POLLING_MS;
 		return (this.readers > 0 || isPolled) && !this.isAtPrompt;
@@ -240,7 +243,8 @@ export class Tty implements TerminalControl {
 	private *read(): Process<string | undefined> {
 		this.readers++;
 		try {
-			// A program that asked for a line goes on because of its own command, not out of the blue.
+			// Keep the trace cause while a program waits for input, so that its later events are still attributed to its
+			// command.
 			while (this.readable.length === 0) yield* park(this.arrived, undefined, !this.isAtPrompt);
 		} finally {
 			this.readers--;
@@ -298,7 +302,7 @@ export class Tty implements TerminalControl {
 	}
 }
 
-/** At most `limit` characters, or a few more so as not to cut an escape sequence or a character in two. */
+/** Returns where to split `text`: at `limit`, or slightly later to avoid splitting an escape sequence or character. */
 function cutAt(text: string, limit: number): number {
 	if (text.length <= limit) return text.length;
 	let cut = limit;
@@ -312,7 +316,7 @@ function cutAt(text: string, limit: number): number {
 	return cut;
 }
 
-/** ECHOCTL: control characters appear as ^X. */
+/** Returns the echo for a character. Control characters appear as ^X, as with ECHOCTL. */
 function echoOf(character: string): string {
 	return character === '\t' || character === '\n' ? character : visibleEcho(character);
 }

@@ -3,16 +3,16 @@ import { spend } from '../sim/process.ts';
 import { CHARACTERS_PER_STEP } from '../sim/stream.ts';
 import { Elements } from './elements.ts';
 
-/** A shell variable; with `elements` an indexed array, whose scalar value is element 0. */
+/** A shell variable. If `elements` is set, it is an indexed array, and its scalar value is element 0. */
 export interface Variable {
-	/** Undefined: declared but unset (`local x`, `export x`). */
+	/** The value, or undefined if the variable is declared but unset, as after `local x`. */
 	value: string | undefined;
 	elements?: Elements;
 	isExported: boolean;
 	isReadonly: boolean;
 }
 
-/** Assigning to what is readonly. */
+/** Thrown on an attempt to change a read-only variable. */
 export class ReadonlyError extends Error {
 	override name = 'ReadonlyError';
 	constructor(readonly variable: string) {
@@ -20,21 +20,21 @@ export class ReadonlyError extends Error {
 	}
 }
 
-/** Variables in dynamic scope: a function's locals hide those of its callers. */
+/** A shell's variables. They are dynamically scoped, so a function's locals shadow those of its callers. */
 export class Variables {
 	private readonly scopes: Map<string, Variable>[];
-	/** What the values take, or more: it's only counted again when it reaches the limit. */
+	/** An upper bound on the variables' memory use. It is only recalculated when it exceeds the limit. */
 	private memory = 0;
-	/** `set -a` */
+	/** True if every assigned variable is exported (`set -a`). */
 	exportsAll = false;
-	/** Computed at each reading: RANDOM, SECONDS … */
+	/** Variables that are computed on every read, such as RANDOM and SECONDS. */
 	readonly computed = new Map<string, () => string>();
 
 	constructor(scopes?: Map<string, Variable>[]) {
 		this.scopes = scopes ?? [new Map<string, Variable>()];
 	}
 
-	/** A copy for a subshell. */
+	/** Returns a deep copy for a subshell. */
 	clone(): Variables {
 		const copy = new Variables(
 			this.scopes.map(
@@ -66,7 +66,7 @@ export class Variables {
 		return variable?.elements ? variable.elements.get(0) : variable?.value;
 	}
 
-	/** @throws ReadonlyError */
+	/** @throws ReadonlyError if the variable is read-only. */
 	set(name: string, value: string): void {
 		const variable = this.writable(name);
 		if (variable.elements) variable.elements.set(0, value);
@@ -92,7 +92,10 @@ export class Variables {
 		}
 	}
 
-	/** @throws LimitError */
+	/**
+	 * Records additional memory use.
+	 * @throws LimitError if the variables exceed the memory limit.
+	 */
 	private grow(characters: number): void {
 		this.memory += characters;
 		if (this.memory > LIMITS.memory) needMemory((this.memory = this.count()));
@@ -105,7 +108,7 @@ export class Variables {
 		return memory;
 	}
 
-	/** @throws ReadonlyError */
+	/** @throws ReadonlyError if the variable is read-only. */
 	unset(name: string): void {
 		this.computed.delete(name);
 		for (let i = this.scopes.length - 1; i >= 0; i--) {
@@ -126,7 +129,7 @@ export class Variables {
 		Object.assign(variable, change);
 	}
 
-	/** Makes a local in the innermost function. */
+	/** Declares a local variable in the innermost scope. */
 	local(name: string, value?: string): void {
 		const scope = this.scopes.at(-1)!;
 		const there = scope.get(name);
@@ -139,7 +142,7 @@ export class Variables {
 		this.grow(value?.length ?? 0);
 	}
 
-	/** Opens a scope, for a function or for `NAME=value command`. */
+	/** Pushes a new scope, for a function call or `NAME=value command`. */
 	push(exported: readonly (readonly [string, string])[] = []): void {
 		this.scopes.push(new Map(exported.map(([name, value]) => [name, { value, isExported: true, isReadonly: false }])));
 	}
@@ -148,14 +151,14 @@ export class Variables {
 		this.scopes.pop();
 	}
 
-	/** All that are set, sorted by name. */
+	/** Returns the names of all declared variables, sorted. */
 	names(): string[] {
 		const names = new Set(this.scopes.flatMap((scope) => [...scope.keys()]));
 		for (const name of this.computed.keys()) names.add(name);
 		return [...names].sort();
 	}
 
-	/** What a program is given. */
+	/** Returns the exported variables, which form a child process's environment. */
 	environment(): Map<string, string> {
 		const environment = new Map<string, string>();
 		for (const scope of this.scopes) {

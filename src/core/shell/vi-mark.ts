@@ -1,27 +1,34 @@
-// `vi` asks the page for its editor with a mark in its output, which also gets through ssh. Terminals ignore the mark.
+// A request from `vi` to open the page's editor. It is sent as a private escape sequence in the output, so it also
+// works over ssh.
 
 export interface ViRequest {
 	machine: string;
 	path: string;
-	/** The working directory, for `:w NAME`. */
+	/** The working directory, used to resolve `:w NAME`. */
 	folder: string;
-	/** The line to begin at, from 1. */
+	/** The 1-based line to put the cursor on. */
 	line: number;
 }
 
 const START = '\x1b]7771;';
-/** Shells switch bracketed paste at each prompt. So this shows that `vi` is over, even if it was killed. */
+/**
+ * The bracketed paste sequence, which shells print at every prompt. Seeing it means that `vi` has exited, even if it
+ * was killed.
+ */
 const PASTE_MODE = '\x1b[?2004';
 
-/** Says that `vi` no longer waits for the editor. */
+/** The escape sequence that `vi` prints when it stops waiting for the editor. */
 export const VI_END = `${START}\x07`;
-/** The line that the page types to end `vi`. */
+/** The input that the page sends to make `vi` exit. */
 export const VI_QUIT = ':q';
 
 export const viMark = ({ machine, line, folder, path }: ViRequest): string =>
 	`${START}${machine};${line};${folder.length};${folder}${path}\x07`;
 
-/** What `vi` waits for in a terminal after it has shown this output, if anything. */
+/**
+ * Returns the editor request that is pending after `output`, if any. `before` is the request that was pending until
+ * now.
+ */
 export function viRequestAfter(output: string, before: ViRequest | undefined): ViRequest | undefined {
 	const at = output.lastIndexOf(START);
 	if (at < 0 && !before) return undefined;

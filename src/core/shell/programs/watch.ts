@@ -16,7 +16,7 @@ const CLI = {
 	help: 'Usage: watch [options] command'
 };
 
-/** Runs a command again and again over the whole screen (procps-ng 4.0). */
+/** Imitates `watch` of procps-ng 4.0, which runs a command repeatedly and shows its output full-screen. */
 export const watch: Program = {
 	name: 'watch',
 	*run(sys) {
@@ -46,12 +46,12 @@ export const watch: Program = {
 interface Manner {
 	hasTitle: boolean;
 	endsOnError: boolean;
-	/** Without a shell. */
+	/** True if the arguments are passed on literally, without shell interpretation (`--exec`). */
 	isExact: boolean;
 }
 
 function* watchOver(sys: Sys, command: readonly string[], seconds: number, manner: Manner): Process<number> {
-	// The alternate screen, so that what was there before comes back.
+	// Switch to the alternate screen, so that the previous contents are restored on exit.
 	yield* sys.stdout.write('\x1b[?1049h\x1b[22;0;0t\x1b[H\x1b[2J');
 	try {
 		for (;;) {
@@ -84,7 +84,7 @@ function* runOnce(sys: Sys, commandLine: string): Process<{ output: string; code
 	}
 }
 
-/** The title, a blank line, and as many rows of the output as there is room for. */
+/** Renders one frame: the title, a blank line, and as much of the output as fits. */
 function screen(sys: Sys, command: string, seconds: number, hasTitle: boolean, output: string): string {
 	const terminal = sys.terminal(1);
 	const width = terminal?.columns ?? 80;

@@ -26,7 +26,8 @@ export const wc = gnuProgram(
 		const total: Counts = { lines: 0, words: 0, characters: 0, bytes: 0, longest: 0 };
 		const rows: (Counts & { name: string })[] = [];
 		let code = 0;
-		// As wide as the sum of the sizes needs, but 7 where a size is not known beforehand (coreutils wc.c, compute_number_width).
+		// Make the columns wide enough for the total file size, and at least 7 if a size is unknown. Source: coreutils
+		// wc.c, compute_number_width.
 		let width = 1;
 		let size = 0;
 		for (const path of paths) {

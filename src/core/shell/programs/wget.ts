@@ -35,7 +35,7 @@ const KERNEL_CONNECT_MS = 130_000;
 const TRIES = 20;
 const REDIRECTS_MAX = 20;
 
-/** GNU wget 1.21. Texts from that program itself. */
+/** Imitates GNU wget 1.21. The messages were captured from the real program. */
 export const wget = gnuProgram(
 	{
 		name: 'wget',
@@ -105,10 +105,10 @@ function* retrieve(sys: Sys, options: Options, text: string): Process<number> {
 	return SERVER_ERROR;
 }
 
-/** An exit code, or where to go on. */
+/** The result of one attempt: an exit code, a redirect to follow, or a timeout to retry. */
 type Outcome = number | { url: Url; status: number } | 'timed out';
 
-/** -nv */
+/** Returns true if `--no-verbose` (-nv) is in effect. */
 function isBrief(options: Options): boolean {
 	return (options.has('n') || options.has('_')) && !options.has('q');
 }
@@ -204,7 +204,9 @@ function* attemptOnce({
 	}
 }
 
-/** In the words of wget with GnuTLS. */
+/**
+ * Returns wget's messages about an invalid certificate, or '' if it is valid. The wording is that of the GnuTLS build.
+ */
 function* complaintsAbout(sys: Sys, options: Options, certificate: Certificate, host: string): Process<string> {
 	const { wallMs } = sys.machine.sim;
 	const authorities = yield* authoritiesIn(sys, options.value('@') ?? SYSTEM_BUNDLE);

@@ -61,7 +61,7 @@ export const xargs = gnuProgram(
 	}
 );
 
-/** As many characters as GNU's xargs puts in one command line. */
+/** Maximum length of a command line, which is the default of GNU xargs. */
 const LINE_MAX = 128 << 10;
 
 function batches(items: readonly string[], most: number): string[][] {
@@ -78,7 +78,9 @@ function batches(items: readonly string[], most: number): string[][] {
 	return all;
 }
 
-/** By blanks and newlines, with quotes and backslashes; or by a delimiter. */
+/**
+ * Splits xargs input at `delimiter`. Without a delimiter, it splits at whitespace and honours quotes and backslashes.
+ */
 function split(text: string, delimiter: string | undefined): string[] {
 	if (delimiter === 'line')
 		return text

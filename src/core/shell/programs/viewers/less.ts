@@ -22,7 +22,7 @@ const CLI: Cli = {
 const HELP = 'q quit  Space/b page  j/k line  g/G start/end  / ? n N search';
 const COLOURS = /\x1b\[[\d;]*m/g;
 
-/** A pager that reads all of its input first. Without a terminal it's cat, like the real one. */
+/** Imitates `less`, but reads all input before displaying it. If stdout isn't a terminal, it behaves like cat. */
 export const less = gnuProgram(CLI, function* (sys, options) {
 	const paths = options.operands.filter((word) => !word.startsWith('+'));
 	if (paths.length === 0 && sys.terminal(0)) {
@@ -73,11 +73,11 @@ const visible = (text: string): string =>
 	text.replace(/(?!\t)\p{Cc}/gu, (one) => `^${String.fromCharCode((one.charCodeAt(0) & 127) ^ 64)}`);
 
 class Pager {
-	/** The first line on the screen, and how many of its rows are above it. */
+	/** Index of the top line on the screen. `row` counts its wrapped rows that have scrolled off. */
 	private line = 0;
 	private row = 0;
 	private left = 0;
-	/** A number or a search that's being typed. */
+	/** The count or search pattern that the user is typing. */
 	private typed = '';
 	private search: { pattern: Regex | undefined; step: number } | undefined;
 
@@ -99,7 +99,7 @@ class Pager {
 		return `\x1b[H\x1b[J${Array.from({ length: height }, (_, i) => `${rows[i] ?? '~'}\r\n`).join('')}${prompt}`;
 	}
 
-	/** @returns whether it goes on */
+	/** Handles a key press. Returns false if the key quits the pager. */
 	press(key: string): boolean {
 		const { typed } = this;
 		const is = (names: string): boolean => names.split(',').includes(key);
@@ -152,7 +152,10 @@ class Pager {
 		while (this.row >= this.rowsOf(this.line).length) this.row -= this.rowsOf(this.line++).length;
 	}
 
-	/** More than fill the screen, unless the text ends. */
+	/**
+	 * Returns the rows from the top of the screen onwards: at least a full screen plus `more`, unless the text ends
+	 * first.
+	 */
 	private rowsFromTop(more = 0): string[] {
 		const rows: string[] = [];
 		for (let at = this.line; at < this.lines.length && rows.length < this.row + this.size.rows + more; at++)

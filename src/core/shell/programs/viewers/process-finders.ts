@@ -1,4 +1,4 @@
-// The programs that find or signal processes by name: pgrep and pkill of procps, pidof, and killall of psmisc.
+// The options that pgrep and pkill share.
 import type { Options } from '../../../formats/getopt.ts';
 import { regexIfValid } from '../../../formats/regex/regex.ts';
 import type { Process, SignalName } from '../../../sim/process.ts';
@@ -87,7 +87,7 @@ export const killall = plainProgram('killall', function* (sys) {
 	return code;
 });
 
-/** Reads the options, among which the signal can be anywhere: `-HUP`, `-1` or `--signal HUP`. */
+/** Parses the options and the signal, which can be written as `-HUP`, `-1` or `--signal HUP`. */
 function withSignal(sys: Sys, cli: Cli): { signal: SignalName | 0; options: Options } {
 	const args = sys.argv.slice(1);
 	const at = args.findIndex((word) => word.startsWith('-') && parseSignal(word.slice(1)) !== undefined);
@@ -101,12 +101,12 @@ function withSignal(sys: Sys, cli: Cli): { signal: SignalName | 0; options: Opti
 	return { signal, options };
 }
 
-/** @param name of a program, or its path */
+/** Returns the processes whose program name or path is `name`. */
 function named(rows: readonly ProcessRow[], name: string): ProcessRow[] {
 	return rows.filter((row) => row.name === name.slice(0, 15) || row.command.split(' ')[0] === name);
 }
 
-/** The processes that pgrep or pkill selects, without that program itself. */
+/** Returns the processes that match the criteria of pgrep or pkill, excluding the command itself. */
 function* matching(sys: Sys, program: string, options: Options): Process<ProcessRow[]> {
 	const [text, extra] = options.operands;
 	const hint = `\nTry \`${program} --help' for more information.`;

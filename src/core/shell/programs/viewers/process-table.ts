@@ -5,7 +5,10 @@ import { processesOf, sendSignal } from '../../processes.ts';
 
 export type ProcessRow = Required<Omit<KernelProcess, 'signal'>> & Pick<KernelProcess, 'signal'> & { user: string };
 
-/** All processes that a program can see, by PID: those that shells have started, and the kernel's others. */
+/**
+ * Returns all visible processes, sorted by PID. It merges the shells' processes with the kernel's list of daemons and
+ * containers.
+ */
 export function* processTable(machine: MachineFace): Process<ProcessRow[]> {
 	const { sim, kernel } = machine;
 	const asking = yield* self();

@@ -1,15 +1,15 @@
 import { formatDate } from '../../date-format.ts';
 import type { ProcessRow } from './process-table.ts';
 
-/** A process, with what depends on the machine and on the listing. */
+/** A process with the extra values that ps shows: its age, its share of memory, and its prefix in a tree view. */
 export type Listed = ProcessRow & { seconds: number; memory: number; branch: string };
 
 export interface Column {
 	title: string;
-	/** Negative: the text is on the left. */
+	/** The column width. As in printf, a negative width means left-aligned. */
 	width: number;
 	text: (row: Listed) => string | number;
-	/** What it's sorted by, if that's not the text. */
+	/** Returns the sort key. Defaults to the column's text. */
 	order?: ((row: Listed) => number) | undefined;
 }
 
@@ -20,7 +20,7 @@ const elapsed = ({ seconds }: Listed): string =>
 	(seconds < DAY_S ? '' : `${Math.floor(seconds / DAY_S)}-`) +
 	formatDate(1000 * seconds, seconds < 3600 ? '%M:%S' : '%T');
 
-/** Nothing takes processor time here. */
+/** The columns that ps supports. The CPU columns are always zero, because CPU time isn't simulated. */
 const TABLE: [names: string, title: string, width: number, text: Column['text'], order?: Column['order']][] = [
 	['pid', 'PID', 7, (row) => row.pid],
 	['ppid', 'PPID', 7, (row) => row.parent],
@@ -56,7 +56,9 @@ export const COLUMNS: ReadonlyMap<string, Column> = new Map(
 	)
 );
 
-/** A number that's too wide pushes the next cells aside, until their padding has made up for it. */
+/**
+ * Formats one line of ps output. If a number overflows its column, the following columns give up padding to realign.
+ */
 export function lineOf(columns: readonly Column[], cell: (column: Column) => string | number): string {
 	let [line, at] = ['', 0];
 	for (const [i, column] of columns.entries()) {

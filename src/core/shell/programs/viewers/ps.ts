@@ -28,7 +28,7 @@ const FORMATS = {
 	unix: ['pid,tname,time,ucmd']
 };
 
-/** ps of procps, with options in both styles. */
+/** Imitates `ps` of procps, with both Unix-style and BSD-style options. */
 export const ps = plainProgram('ps', function* (sys) {
 	const unix = getopt(
 		sys.argv.slice(1).map((word) => word.replace(/^-(?=[auxfwe]*(u.*x|x.*u)[afw]*$)/, '')),
@@ -74,19 +74,19 @@ export const ps = plainProgram('ps', function* (sys) {
 	if (!unix.has('h') && !bsd.has('h') && columns.some(({ title }) => title))
 		lines.unshift(lineOf(columns, ({ title }) => title));
 	const width = unix.has('w') || bsd.has('w') ? undefined : sys.terminal(1)?.columns;
-	// In a narrow terminal, it takes a second row before it gives up the command.
+	// In terminals narrower than 80 columns, let lines wrap so that the command stays visible.
 	yield* sys.stdout.write(lines.map((line) => `${line.slice(0, width && width * Math.ceil(80 / width))}\n`).join(''));
 	return rows.length > 0 ? 0 : 1;
 });
 
-/** Without options, ps lists the processes on its own terminal. */
+/** Returns true if plain `ps` lists this process: it is on the same terminal, or ps is running in a container. */
 function isNear(sys: Sys, row: Listed): boolean {
 	return (
 		sys.machine.processes !== undefined || row.terminal === (sys instanceof ProgramSys ? sys.shell.terminalName() : '?')
 	);
 }
 
-/** 'pid', 'user:20', 'comm=NAME' */
+/** Parses a column specifier such as 'pid', 'user:20' or 'comm=NAME'. */
 function columnOf(text: string): Column {
 	const [, name = text, width, title] = /^([^:=]*)(?::(\d{1,3}))?(?:=(.*))?$/.exec(text) ?? [];
 	const column = COLUMNS.get(name);
@@ -98,7 +98,7 @@ function columnOf(text: string): Column {
 	};
 }
 
-/** Children below their parents. As in the real one, those of PID 1 aren't indented. */
+/** Arranges processes as a tree. Like the real ps, it doesn't indent the children of PID 1. */
 function forest(rows: readonly Listed[], isPlain: boolean): Listed[] {
 	const isChild = (row: Listed, { pid }: Listed): boolean => row.parent === pid && row.pid !== pid && pid !== 1;
 	const below = (parent: Listed, indent: string): Listed[] =>

@@ -46,7 +46,7 @@ interface TopView {
 	columns: number;
 }
 
-/** top of procps, with the keys q, M, P and c. */
+/** Imitates `top` of procps. Only the keys q, M, P and c are supported. */
 export const top = gnuProgram(
 	{ name: 'top', short: 'bcn:d:o:p:u:w:', unsimulated: '1 e E h H i O s S U V', help: 'Usage: top [options]' },
 	function* (sys, options) {

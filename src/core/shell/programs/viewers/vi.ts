@@ -9,8 +9,8 @@ import { allPrograms } from '../table.ts';
 const ERASE_LAST_LINE = '\x1b[A\x1b[2K';
 
 /**
- * Has the page open a file in its editor, with Vim's keys, and waits until that's closed. Meanwhile it offers nano: the editor
- * can't reach a container's files, and stored recordings have answers to this question.
+ * Opens a file in the page's editor with Vim key bindings, and waits until it is closed. It also prompts to run nano
+ * instead, because the editor can't access container files, and existing recordings answer this prompt.
  */
 export const vi: Program = {
 	name: 'vi',
@@ -23,7 +23,7 @@ export const vi: Program = {
 		const path = joinPath(cwd, file ?? '.');
 		const isContainer = machine.signalFirst !== undefined;
 		const usesEditor = !isContainer && !machine.files.isDirectory(path);
-		// Ordinary notes would wait until the question has been answered.
+		// Print notes directly, because `sim.notes` would delay them until the prompt is answered.
 		const note = (text: string): Process<void> => sys.stdout.write(`${inNoteColour(text)}\n`);
 		yield* note(
 			usesEditor
