@@ -7,10 +7,10 @@ import { containerCode, daemonApi } from '../core/engine/daemon/late.ts';
 import { publicImages, registrySession } from '../core/engine/registry/late.ts';
 import { APPLICATIONS } from '../core/images/table.ts';
 import { shellParser } from '../core/shell/parse.ts';
-import { jqCode } from '../core/shell/programs/jq/late.ts';
+import { jqModule } from '../core/shell/programs/jq/late.ts';
 import { allPrograms } from '../core/shell/programs/table.ts';
-import { moreTools } from '../core/shell/programs/tools/late.ts';
-import { viewersCode } from '../core/shell/programs/viewers/late.ts';
+import { toolsModule } from '../core/shell/programs/tools/late.ts';
+import { viewersModule } from '../core/shell/programs/viewers/late.ts';
 import type { Late } from '../core/sim/late.ts';
 import { serviceControl } from '../core/swarm/manager/late.ts';
 import { swarmMode } from '../core/swarm/membership/outsider.ts';
@@ -49,12 +49,12 @@ export const LAZY_MODULES: ReadonlyMap<Late, () => Promise<object>> = new Map([
 	entry(registrySession, () => import('../core/engine/registry/session.ts')),
 	entry(builder, () => import('../core/engine/build/builder.ts')),
 	entry(composePlugin, () => import('../core/docker/compose-plugin/compose.ts')),
-	entry(moreTools, () => import('../core/shell/programs/tools/more-tools.ts')),
-	entry(jqCode, () => import('../core/shell/programs/jq/jq.ts')),
+	entry(toolsModule, () => import('../core/shell/programs/tools/more-tools.ts')),
+	entry(jqModule, () => import('../core/shell/programs/jq/jq.ts')),
 	entry(diagnosticsCode, () => import('../core/world/diagnostics/diagnostics.ts')),
 	entry(packageCode, () => import('../core/world/packages/package-programs.ts')),
 	entry(systemdCode, () => import('../core/world/systemd/systemctl.ts')),
-	entry(viewersCode, () => import('../core/shell/programs/viewers/viewers.ts')),
+	entry(viewersModule, () => import('../core/shell/programs/viewers/viewers.ts')),
 	entry(nfsCode, () => import('../core/world/nfs/nfs-programs.ts')),
 	entry(firewallCode, () => import('../core/world/firewall/firewall-programs.ts')),
 	entry(buildPlugin, () => import('../core/docker/build-plugin/build-command.ts')),

@@ -15,7 +15,7 @@ export class ArithmeticError extends Error {
 /** Recursion limit for variables whose values refer to other variables. Bash's limit is 1024. */
 const DEPTH_MAX = 64;
 /** CPU steps charged for each nested variable reference, because each level of nesting can double the work. */
-const STEPS_OF_VARIABLE = 4;
+const STEPS_PER_VARIABLE = 4;
 
 /**
  * Evaluates an arithmetic expression in 64-bit integers.
@@ -23,17 +23,17 @@ const STEPS_OF_VARIABLE = 4;
  * Source: bash(1), ARITHMETIC EVALUATION; texts from bash 5.2.
  */
 export function evaluate(text: string, scope: ArithmeticScope, depth = 0, steps = new StepCounter()): bigint {
-	steps.take(depth > 1 ? STEPS_OF_VARIABLE : 0);
+	steps.take(depth > 1 ? STEPS_PER_VARIABLE : 0);
 	if (depth > DEPTH_MAX)
 		throw new ArithmeticError(`${text}: expression recursion level exceeded (error token is "${text}")`);
 	return new Evaluator(text, scope, depth, steps).run();
 }
 
-interface Place {
+interface LValue {
 	name: string;
 	index: number | undefined;
 }
-type Operand = { value: bigint; place?: Place };
+type Operand = { value: bigint; place?: LValue };
 
 const TOKEN =
 	/\s*(?:(<<=|>>=|\*\*|\+\+|--|<<|>>|<=|>=|==|!=|&&|\|\||[-+*/%&^|]=|[-+*/%&^|<>=!~?:,()])|(\d+#[0-9A-Za-z@_]+|0[xX][0-9a-fA-F]*|\d\w*)|([A-Za-z_]\w*))/y;
@@ -133,7 +133,7 @@ class Evaluator {
 		return this.store(left.place, operator === '=' ? right : this.apply(operator.slice(0, -1), left.value, right));
 	}
 
-	private store(place: Place, value: bigint): bigint {
+	private store(place: LValue, value: bigint): bigint {
 		const wrapped = BigInt.asIntN(64, value);
 		if (this.skipping === 0) this.scope.set(place.name, place.index, String(wrapped));
 		return wrapped;

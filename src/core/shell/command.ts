@@ -6,13 +6,13 @@ import { builtins } from './builtins/table.ts';
 import { shareDescriptors } from './descriptors.ts';
 import { expandText, expandWords, quoteForShell } from './expand.ts';
 import { Interpreter } from './interpreter.ts';
-import { findCommand, type Found } from './lookup.ts';
+import { findCommand, type LookupResult } from './lookup.ts';
 import { processesOf } from './processes.ts';
-import { applyRedirects, applyRedirectsForGood } from './redirect.ts';
+import { applyRedirects, applyRedirectsPermanently } from './redirect.ts';
 import type { RunOptions } from './run.ts';
 import { runNode } from './run.ts';
 import { Jump } from './shell-error.ts';
-import { ProgramSys, runProgram, tellFullDisk } from './sys.ts';
+import { ProgramSys, runProgram, reportFullDisk } from './sys.ts';
 import { dropHandlers, untilSignal } from './traps.ts';
 
 type Assigned = readonly [name: string, value: string];
@@ -56,7 +56,7 @@ export function* runCommand(shell: Interpreter, node: Command, options: RunOptio
 	if (!undo) return shell.dialect === 'dash' ? 2 : 1;
 	try {
 		const isFinal = node === shell.lastCommand && shell.traps.size === 0;
-		const replaces = isFinal && shell.becomesLast && (shell.dialect === 'ash' || redirects.length === 0);
+		const replaces = isFinal && shell.execsLastCommand && (shell.dialect === 'ash' || redirects.length === 0);
 		const status = yield* dispatch(shell, name, args, assigned, shell.textOf(node), { ...options, replaces });
 		for (const [variable, elements] of arrays) yield* assignElements(shell, variable, elements, false);
 		shell.machine.advise?.(words, status);
@@ -88,14 +88,14 @@ export function* dispatch(
 		if (defined) throw error;
 		// BusyBox's shell omits the builtin's name from write errors.
 		const writer = shell.machine.hasBusybox ? shell.name : `${shell.prefix()}${name}`;
-		yield* tellFullDisk(error, writer, { write: (text) => shell.write(2, text) });
+		yield* reportFullDisk(error, writer, { write: (text) => shell.write(2, text) });
 		return 1;
 	} finally {
 		if (assigned.length > 0) shell.variables.pop();
 	}
 }
 
-function find(shell: Interpreter, name: string, assigned: readonly Assigned[]): Found {
+function find(shell: Interpreter, name: string, assigned: readonly Assigned[]): LookupResult {
 	const path = assigned.find(([key]) => key === 'PATH')?.[1] ?? shell.variables.get('PATH');
 	const found = findCommand(shell.machine, name, shell.cwd, path);
 	// If PATH is empty, bash treats the name as a file path, which changes the error message.
@@ -104,10 +104,10 @@ function find(shell: Interpreter, name: string, assigned: readonly Assigned[]): 
 		: found;
 }
 
-const STEPS_OF_FUNCTION = 8;
+const STEPS_PER_CALL = 8;
 
 function* runFunction(shell: Interpreter, name: string, args: readonly string[]): Process<number> {
-	spend(STEPS_OF_FUNCTION);
+	spend(STEPS_PER_CALL);
 	const { node, source } = shell.functions.get(name)!;
 	const outer = {
 		positional: shell.positional,
@@ -122,7 +122,7 @@ function* runFunction(shell: Interpreter, name: string, args: readonly string[])
 	shell.functionDepth++;
 	shell.variables.push();
 	try {
-		return yield* shell.deeper(name, () =>
+		return yield* shell.runNested(name, () =>
 			node.body.type === 'CompoundList' ? shell.runList(node.body) : runNode(shell, node.body)
 		);
 	} catch (error) {
@@ -138,7 +138,7 @@ function* runFunction(shell: Interpreter, name: string, args: readonly string[])
 
 function* runFound(
 	shell: Interpreter,
-	found: Found,
+	found: LookupResult,
 	argv: readonly string[],
 	assigned: readonly Assigned[],
 	text: string,
@@ -147,24 +147,24 @@ function* runFound(
 	if (found.kind === 'failure') {
 		const isBash = shell.dialect === 'bash';
 		const name = isBash && /[\x00-\x1f]/.test(argv[0]!) ? quoteForShell(argv[0]!) : argv[0];
-		yield* shell.complain(`${name}: ${isBash ? found.text : found.code === 127 ? 'not found' : 'Permission denied'}`);
+		yield* shell.printError(`${name}: ${isBash ? found.text : found.code === 127 ? 'not found' : 'Permission denied'}`);
 		return found.code;
 	}
 	const environment = shell.variables.environment();
 	for (const [name, value] of assigned) environment.set(name, value);
 	environment.set('_', found.path);
 	if (isTooLong([...argv, ...[...environment].map((pair) => pair.join('='))])) {
-		yield* shell.complain(`${found.path}: Argument list too long`);
+		yield* shell.printError(`${found.path}: Argument list too long`);
 		return 126;
 	}
 	if (options.replaces && mayReplace(yield* self())) {
 		dropHandlers(shell, yield* self(), argv);
-		return yield* nested(runHere(shell, found, argv, environment));
+		return yield* nested(runInProcess(shell, found, argv, environment));
 	}
-	if (options.isLast) return yield* runHere(shell, found, argv, environment);
+	if (options.isLast) return yield* runInProcess(shell, found, argv, environment);
 	const group = shell.jobGroup();
 	const child = shell.fork();
-	const entry = shell.spawnSubshell(child, group, () => runHere(child, found, argv, environment), argv.join(' '));
+	const entry = shell.spawnSubshell(child, group, () => runInProcess(child, found, argv, environment), argv.join(' '));
 	return yield* shell.waitForeground([entry], group, text);
 }
 
@@ -196,16 +196,16 @@ function isTooLong(words: readonly string[]): boolean {
  * CPU steps charged per argument. This bounds the cost of long chains of wrappers such as `timeout`, which each copy
  * the arguments.
  */
-const STEPS_OF_ARGUMENT = 2;
+const STEPS_PER_ARGUMENT = 2;
 
 /** Runs a program or script in the shell's own process, without forking. */
-function* runHere(
+function* runInProcess(
 	shell: Interpreter,
-	found: Exclude<Found, { kind: 'failure' }>,
+	found: Exclude<LookupResult, { kind: 'failure' }>,
 	argv: readonly string[],
 	environment: Map<string, string>
 ): Process<number> {
-	spend(STEPS_OF_ARGUMENT * argv.length);
+	spend(STEPS_PER_ARGUMENT * argv.length);
 	const entry = processesOf(shell.machine).find(shell.ownPid);
 	if (entry) entry.command = argv.join(' ');
 	if (found.kind === 'program') {
@@ -235,14 +235,14 @@ function* runHere(
 
 /** Implements `exec`. With a command, replaces the shell. Without a command, makes the redirections permanent. */
 function* runExec(shell: Interpreter, args: readonly string[], redirects: readonly Redirection[]): Process<number> {
-	if (redirects.length > 0 && !(yield* applyRedirectsForGood(shell, redirects))) {
+	if (redirects.length > 0 && !(yield* applyRedirectsPermanently(shell, redirects))) {
 		if (shell.hasJobControl) return 1;
 		throw new Jump('exit', 1);
 	}
 	if (args.length === 0) return 0;
 	const found = find(shell, args[0]!, []);
 	if (found.kind === 'failure') {
-		yield* shell.complain(`exec: ${args[0]}: ${found.code === 127 ? 'not found' : `cannot execute: ${found.text}`}`);
+		yield* shell.printError(`exec: ${args[0]}: ${found.code === 127 ? 'not found' : `cannot execute: ${found.text}`}`);
 		if (shell.hasJobControl) return found.code;
 		throw new Jump('exit', found.code);
 	}
@@ -258,7 +258,7 @@ function* redirected(shell: Interpreter, redirects: readonly Redirection[]): Pro
 }
 
 /** Expands a word, with a fast path for plain literals. */
-function* expanded(shell: Interpreter, word: Word): Process<string[]> {
+function* expandArgument(shell: Interpreter, word: Word): Process<string[]> {
 	if (!word.parts && !/[\\~]/.test(word.text)) return [word.text];
 	return yield* expandWords(shell, [word]);
 }
@@ -274,9 +274,9 @@ function* expandArguments(
 		needMemory((size += word.length + WORD_SIZE));
 		words.push(word);
 	};
-	if (node.name) (yield* expanded(shell, node.name)).forEach(add);
+	if (node.name) (yield* expandArgument(shell, node.name)).forEach(add);
 	for (const arg of node.args) {
-		if (arg.type === 'Word') (yield* expanded(shell, arg)).forEach(add);
+		if (arg.type === 'Word') (yield* expandArgument(shell, arg)).forEach(add);
 		else if (arg.value.type === 'Word')
 			add(`${arg.name}=${yield* expandText(shell, arg.value, { isAssignment: true })}`);
 		else {

@@ -99,7 +99,7 @@ function unquote(word: string): string {
 	return word.replace(/^["']/, '').replace(/\\(.)/g, '$1');
 }
 
-interface CommandSoFar {
+interface PartialCommand {
 	/** The unquoted words before the word under the cursor. */
 	words: string[];
 	word: string;
@@ -108,7 +108,7 @@ interface CommandSoFar {
 }
 
 /** Splits the last simple command in `text` into words. */
-function splitCommand(text: string): CommandSoFar {
+function splitCommand(text: string): PartialCommand {
 	let words: string[] = [];
 	let word = '';
 	let start = 0;
@@ -119,7 +119,8 @@ function splitCommand(text: string): CommandSoFar {
 		if (!inWord) return;
 		const plainWord = word.replace(/\\(.)|["']/g, '$1');
 		if (isRedirect) isRedirect = false;
-		else if (!(words.length === 0 && (/^\w+=/.test(plainWord) || OPENING.has(plainWord)))) words.push(plainWord);
+		else if (!(words.length === 0 && (/^\w+=/.test(plainWord) || COMMAND_PREFIXES.has(plainWord))))
+			words.push(plainWord);
 		word = '';
 		inWord = false;
 	};
@@ -166,4 +167,4 @@ function splitCommand(text: string): CommandSoFar {
 }
 
 /** Words after which a command may begin. */
-const OPENING = new Set(['if', 'then', 'else', 'elif', 'do', 'while', 'until', '!', 'time', '{']);
+const COMMAND_PREFIXES = new Set(['if', 'then', 'else', 'elif', 'do', 'while', 'until', '!', 'time', '{']);

@@ -133,7 +133,7 @@ function* runBlock(shell: Interpreter, node: CompoundCommand): Process<number> {
 		case 'Case':
 			return yield* runCase(shell, node);
 		case 'BraceGroup':
-			return yield* shell.deeper('group', () => shell.runList(node.body));
+			return yield* shell.runNested('group', () => shell.runList(node.body));
 		case 'Subshell':
 			return yield* runSubshell(shell, node);
 		case 'TestCommand':
@@ -143,7 +143,7 @@ function* runBlock(shell: Interpreter, node: CompoundCommand): Process<number> {
 				return (yield* evaluateArithmetic(shell, node.body)) !== 0n ? 0 : 1;
 			} catch (error) {
 				if (!(error instanceof ShellError)) throw error;
-				yield* shell.complain(`((: ${error.message}`);
+				yield* shell.printError(`((: ${error.message}`);
 				return 1;
 			}
 		}
@@ -188,7 +188,7 @@ function* runBody(shell: Interpreter, body: While['body']): Process<boolean> {
 function* runFor(shell: Interpreter, node: For): Process<number> {
 	const name = node.name.value;
 	if (!isName(name)) {
-		yield* shell.complain(`\`${node.name.text}': not a valid identifier`);
+		yield* shell.printError(`\`${node.name.text}': not a valid identifier`);
 		return 1;
 	}
 	const values = node.wordlist ? yield* expandWords(shell, node.wordlist) : [...shell.positional];
@@ -213,7 +213,7 @@ function* runArithmeticFor(shell: Interpreter, node: ArithmeticFor): Process<num
 		}
 	} catch (error) {
 		if (!(error instanceof ShellError)) throw error;
-		yield* shell.complain(`((: ${error.message}`);
+		yield* shell.printError(`((: ${error.message}`);
 		return 1;
 	}
 	return shell.lastStatus;
@@ -236,9 +236,9 @@ function* runWhile(shell: Interpreter, node: While): Process<number> {
 			shell.loopDepth--;
 		}
 		if (!holds) return status;
-		const goesOn = yield* runBody(shell, node.body);
+		const shouldContinue = yield* runBody(shell, node.body);
 		status = shell.lastStatus;
-		if (!goesOn) return status;
+		if (!shouldContinue) return status;
 	}
 }
 

@@ -71,13 +71,18 @@ export function testUnary(shell: Interpreter, operator: string, operand: string)
 			return shell.descriptors.get(Number(operand))?.terminal !== undefined;
 		default: {
 			const stat = statOf(shell, operand, operator !== '-h' && operator !== '-L');
-			return stat !== undefined && (testRights(shell, operator, operand, stat) ?? testFile(operator, stat));
+			return stat !== undefined && (testPermission(shell, operator, operand, stat) ?? testFile(operator, stat));
 		}
 	}
 }
 
 /** Evaluates the permission and ownership tests (-r, -w, -x, -O, -G). Returns undefined for other operators. */
-function testRights({ machine, cwd }: Interpreter, operator: string, operand: string, stat: Stat): boolean | undefined {
+function testPermission(
+	{ machine, cwd }: Interpreter,
+	operator: string,
+	operand: string,
+	stat: Stat
+): boolean | undefined {
 	const { files, hasBusybox = false } = machine;
 	const path = joinPath(cwd, operand);
 	if (operator === '-r') return files.may(path, 'read');

@@ -11,8 +11,8 @@ import type { MachineFace, TerminalControl } from '../sim/sys.ts';
  * closes when the last reference is released.
  */
 export class OpenFile {
-	private holders = 1;
-	private putBack = '';
+	private refCount = 1;
+	private pushback = '';
 	readonly reader: ReadEnd | undefined;
 	readonly writer: WriteEnd | undefined;
 	readonly terminal: TerminalControl | undefined;
@@ -31,9 +31,9 @@ export class OpenFile {
 		this.reader = source && {
 			read: () => this.read(source),
 			poll: () => {
-				if (this.putBack === '') return source.poll();
-				const text = this.putBack;
-				this.putBack = '';
+				if (this.pushback === '') return source.poll();
+				const text = this.pushback;
+				this.pushback = '';
 				return text;
 			},
 			close: () => source.close()
@@ -41,23 +41,23 @@ export class OpenFile {
 	}
 
 	retain(): this {
-		this.holders++;
+		this.refCount++;
 		return this;
 	}
 
 	release(): void {
-		if (--this.holders === 0) this.onClose?.();
+		if (--this.refCount === 0) this.onClose?.();
 	}
 
 	/** Pushes text back, so that the next read returns it first. */
 	unread(text: string): void {
-		this.putBack = text + this.putBack;
+		this.pushback = text + this.pushback;
 	}
 
 	private *read(source: ReadEnd): Process<string | undefined> {
-		if (this.putBack === '') return yield* source.read();
-		const text = this.putBack;
-		this.putBack = '';
+		if (this.pushback === '') return yield* source.read();
+		const text = this.pushback;
+		this.pushback = '';
 		return text;
 	}
 }
@@ -131,7 +131,7 @@ export function openPath(
 }
 
 /** CPU steps charged for each read from /dev/zero or /dev/urandom. */
-const STEPS_OF_DEVICE = 32;
+const STEPS_PER_DEVICE_READ = 32;
 
 function openDevice(machine: MachineFace, path: string, device: string, own: Descriptors): OpenFile {
 	const numbered =
@@ -157,13 +157,13 @@ function openDevice(machine: MachineFace, path: string, device: string, own: Des
 	return new OpenFile({
 		reader: {
 			*read() {
-				yield* work(device === 'null' ? 0 : STEPS_OF_DEVICE);
+				yield* work(device === 'null' ? 0 : STEPS_PER_DEVICE_READ);
 				return make();
 			},
 			poll: make,
 			close() {}
 		},
-		writer: new Bottomless()
+		writer: new PacedWriter()
 	});
 }
 
@@ -193,7 +193,7 @@ class FileReader implements ReadEnd {
  * Yields to the scheduler after every 4096 characters written. Writes to files and /dev/null never block, so an endless
  * writer would otherwise starve other processes and ignore Ctrl-C.
  */
-class Turns {
+class WritePacer {
 	private characters = 0;
 
 	*after(text: string): Process<void> {
@@ -209,8 +209,8 @@ class Turns {
  * A writer that regularly yields to other processes. Forwards text to the given writer, or discards it if there is
  * none.
  */
-export class Bottomless implements WriteEnd {
-	private readonly turns = new Turns();
+export class PacedWriter implements WriteEnd {
+	private readonly turns = new WritePacer();
 
 	constructor(readonly behind?: WriteEnd) {}
 
@@ -226,7 +226,7 @@ export class Bottomless implements WriteEnd {
 
 class FileWriter implements WriteEnd {
 	private position = 0;
-	private readonly turns = new Turns();
+	private readonly pacer = new WritePacer();
 
 	constructor(
 		private readonly files: Files,
@@ -235,7 +235,7 @@ class FileWriter implements WriteEnd {
 	) {}
 
 	*write(text: string): Process<void> {
-		yield* this.turns.after(text);
+		yield* this.pacer.after(text);
 		const { content } = this.inode;
 		// Exceeding the file size limit raises SIGXFSZ, as with `ulimit -f`.
 		if (content.length + text.length > LIMITS.file) throw new Signal('SIGXFSZ');
@@ -257,11 +257,11 @@ class FileWriter implements WriteEnd {
  * Maximum file length for which appending repairs a split UTF-8 character. Inspecting the end of a string copies it,
  * which is too slow for long files.
  */
-const LONGEST_JOINED = 1 << 16;
+const JOIN_LENGTH_MAX = 1 << 16;
 
 /** Appends `text` to `content`, rejoining a UTF-8 character whose bytes were split across the two. */
 function joinAtEnd(content: string, text: string): string {
-	if (!/^[\udc80-\udcbf]/.test(text) || content.length > LONGEST_JOINED) return content + text;
+	if (!/^[\udc80-\udcbf]/.test(text) || content.length > JOIN_LENGTH_MAX) return content + text;
 	const begun = /[\udc80-\udcff]{1,3}$/u.exec(content.slice(-4))?.[0] ?? '';
 	return begun === '' ? content + text : content.slice(0, -begun.length) + joinBytes(begun + text);
 }

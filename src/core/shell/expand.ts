@@ -70,17 +70,17 @@ class Fields {
 }
 
 /** The quoting context in which part of a word is expanded. */
-interface Place {
+interface QuoteContext {
 	/** True inside double quotes or a here-document. */
 	inQuotes: boolean;
 	/** True if literal text is also split into fields, as in the default value of `${x:-a b}`. */
 	splitsText?: boolean;
 }
 
-const STEPS_OF_PARSING = 4;
+const STEPS_PER_PARSE = 4;
 
-const BARE: Place = { inQuotes: false };
-const QUOTED: Place = { inQuotes: true };
+const UNQUOTED: QuoteContext = { inQuotes: false };
+const QUOTED: QuoteContext = { inQuotes: true };
 
 /** Expands a command's words into its arguments, applying all of bash's expansions, word splitting and globbing. */
 export function* expandWords(shell: Interpreter, words: readonly Word[]): Process<string[]> {
@@ -97,7 +97,7 @@ export function* expandWords(shell: Interpreter, words: readonly Word[]): Proces
 				continue;
 			}
 			const fields = new Fields(shell.variables.get('IFS') ?? ' \t\n');
-			yield* expandWord(shell, single, fields, BARE);
+			yield* expandWord(shell, single, fields, UNQUOTED);
 			fields.end();
 			for (const field of fields.done) pathNames(shell, field).forEach(add);
 		}
@@ -108,17 +108,17 @@ export function* expandWords(shell: Interpreter, words: readonly Word[]): Proces
 /** Expands a word to a single string, without splitting or globbing. Used for assignments, `case` and here-strings. */
 export function* expandText(shell: Interpreter, word: Word, options: { isAssignment?: boolean } = {}): Process<string> {
 	if (!word.parts && !/[\\~]/.test(word.text)) return word.text;
-	return textOf(yield* expandPieces(shell, word, BARE, options.isAssignment));
+	return textOf(yield* expandPieces(shell, word, UNQUOTED, options.isAssignment));
 }
 
 /** Expands a word into a glob pattern. Quoted characters are escaped with backslashes. */
 export function* expandPattern(shell: Interpreter, word: Word): Process<string> {
-	return patternOf(yield* expandPieces(shell, word, BARE));
+	return patternOf(yield* expandPieces(shell, word, UNQUOTED));
 }
 
 /** Expands a word into a regular expression for `[[ =~ ]]`. Quoted characters match literally. */
 export function* expandRegex(shell: Interpreter, word: Word): Process<string> {
-	const pieces = yield* expandPieces(shell, word, BARE);
+	const pieces = yield* expandPieces(shell, word, UNQUOTED);
 	return pieces
 		.map((piece) => (piece.isQuoted ? piece.text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&') : piece.text))
 		.join('');
@@ -155,7 +155,7 @@ export function* expandHereDocument(shell: Interpreter, node: HereDoc): Process<
  */
 export function* expandString(shell: Interpreter, text: string): Process<string> {
 	if (!/[$`\\]/.test(text)) return text;
-	spend(STEPS_OF_PARSING);
+	spend(STEPS_PER_PARSE);
 	let mark = 'END';
 	while (text.includes(mark)) mark += '_';
 	const command = parseLoosely(`: <<${mark}\n${text}\n${mark}\n`).commands[0]?.command;
@@ -212,9 +212,9 @@ function plainWord(text: string): Word {
 	return { type: 'Word', text, value: text, pos: 0, end: text.length };
 }
 
-function* expandPieces(shell: Interpreter, word: Word, place: Place, isAssignment = false): Process<Piece[]> {
+function* expandPieces(shell: Interpreter, word: Word, context: QuoteContext, isAssignment = false): Process<Piece[]> {
 	const fields = new Fields(undefined);
-	yield* expandWord(shell, word, fields, place, isAssignment);
+	yield* expandWord(shell, word, fields, context, isAssignment);
 	fields.end();
 	return fields.done.flatMap((field, i) => (i === 0 ? field : [{ text: ' ', isQuoted: false }, ...field]));
 }
@@ -241,18 +241,19 @@ function* expandWord(
 	shell: Interpreter,
 	word: Word,
 	fields: Fields,
-	place: Place,
+	context: QuoteContext,
 	isAssignment = false
 ): Process<void> {
 	if (!word.parts) {
-		if (place.inQuotes) fields.add(word.text.replace(/\\([\\$`"])/g, '$1'), true);
-		else addLiteral(shell, word.text, fields, place, true, isAssignment);
+		if (context.inQuotes) fields.add(word.text.replace(/\\([\\$`"])/g, '$1'), true);
+		else addLiteral(shell, word.text, fields, context, true, isAssignment);
 		return;
 	}
 	let isFirst = true;
 	for (const part of word.parts) {
-		if (part.type === 'Literal' && !place.inQuotes) addLiteral(shell, part.text, fields, place, isFirst, isAssignment);
-		else yield* expandPart(shell, part, fields, place);
+		if (part.type === 'Literal' && !context.inQuotes)
+			addLiteral(shell, part.text, fields, context, isFirst, isAssignment);
+		else yield* expandPart(shell, part, fields, context);
 		isFirst = false;
 	}
 }
@@ -262,7 +263,7 @@ function addLiteral(
 	shell: Interpreter,
 	text: string,
 	fields: Fields,
-	place: Place,
+	context: QuoteContext,
 	isFirst: boolean,
 	isAssignment: boolean
 ): void {
@@ -275,7 +276,7 @@ function addLiteral(
 		});
 		rest = replaced;
 	}
-	const add = (plain: string): void => (place.splitsText ? fields.addSplit(plain) : fields.add(plain, false));
+	const add = (plain: string): void => (context.splitsText ? fields.addSplit(plain) : fields.add(plain, false));
 	let run = '';
 	for (let i = 0; i < rest.length; i++) {
 		const c = rest[i]!;
@@ -299,19 +300,20 @@ function homeOf(shell: Interpreter, user: string): string | undefined {
 	return user === 'root' ? '/root' : undefined;
 }
 
-function* expandPart(shell: Interpreter, part: WordPart, fields: Fields, place: Place): Process<void> {
+function* expandPart(shell: Interpreter, part: WordPart, fields: Fields, context: QuoteContext): Process<void> {
 	switch (part.type) {
 		case 'Literal':
-			fields.add(part.value, place.inQuotes);
+			fields.add(part.value, context.inQuotes);
 			return;
 		case 'Glob':
-			if (part.kind !== 'bracket') return fields.add(part.text, place.inQuotes);
-			fields.add('[', place.inQuotes);
+			if (part.kind !== 'bracket') return fields.add(part.text, context.inQuotes);
+			fields.add('[', context.inQuotes);
 			for (const inner of part.parts) {
-				if (inner.type === 'Literal' && !place.inQuotes) addLiteral(shell, inner.text, fields, BARE, false, false);
-				else yield* expandPart(shell, inner, fields, place);
+				if (inner.type === 'Literal' && !context.inQuotes)
+					addLiteral(shell, inner.text, fields, UNQUOTED, false, false);
+				else yield* expandPart(shell, inner, fields, context);
 			}
-			fields.add(']', place.inQuotes);
+			fields.add(']', context.inQuotes);
 			return;
 		case 'SingleQuoted':
 		case 'AnsiCQuoted':
@@ -322,25 +324,25 @@ function* expandPart(shell: Interpreter, part: WordPart, fields: Fields, place: 
 			for (const inner of part.parts) yield* expandPart(shell, inner, fields, QUOTED);
 			return;
 		case 'SimpleExpansion':
-			return addValues(shell, valuesOf(shell, part.text.slice(1), undefined), fields, place, part.text.slice(1));
+			return addValues(shell, valuesOf(shell, part.text.slice(1), undefined), fields, context, part.text.slice(1));
 		case 'ParameterExpansion':
-			return yield* expandParameter(shell, part, fields, place);
+			return yield* expandParameter(shell, part, fields, context);
 		case 'CommandExpansion': {
 			const script = part.script ?? EMPTY_SCRIPT;
 			const output = (yield* commandOutput(shell, script, script.source ?? shell.source)).replace(/\n+$/, '');
-			return place.inQuotes ? fields.add(output, true) : fields.addSplit(output);
+			return context.inQuotes ? fields.add(output, true) : fields.addSplit(output);
 		}
 		case 'ArithmeticExpansion': {
 			const inner = part.text.startsWith('$((') ? part.text.slice(3, -2) : part.text.slice(2, -1);
 			const value = String(yield* evaluateArithmetic(shell, inner));
-			return place.inQuotes ? fields.add(value, true) : fields.addSplit(value);
+			return context.inQuotes ? fields.add(value, true) : fields.addSplit(value);
 		}
 		case 'ExtendedGlob':
-			return fields.add(part.text, place.inQuotes);
+			return fields.add(part.text, context.inQuotes);
 		case 'BraceExpansion':
-			if (!part.parts) return fields.add(part.text, place.inQuotes);
+			if (!part.parts) return fields.add(part.text, context.inQuotes);
 			fields.add('{', false);
-			for (const inner of part.parts) yield* expandPart(shell, inner, fields, place);
+			for (const inner of part.parts) yield* expandPart(shell, inner, fields, context);
 			fields.add('}', false);
 			return;
 		case 'ProcessSubstitution':
@@ -391,23 +393,23 @@ function scalarOf(shell: Interpreter, name: string): string | undefined {
 	}
 }
 
-function addValues(shell: Interpreter, from: Values, fields: Fields, place: Place, name = ''): void {
+function addValues(shell: Interpreter, from: Values, fields: Fields, context: QuoteContext, name = ''): void {
 	if (from.list === undefined) {
 		const value = from.value ?? '';
 		if (from.value === undefined && shell.options.has('nounset') && name !== '')
 			throw new ShellError(`${name}: unbound variable`, 127);
-		if (place.inQuotes) fields.add(value, true);
+		if (context.inQuotes) fields.add(value, true);
 		else fields.addSplit(value);
 		return;
 	}
-	if (place.inQuotes && from.list === '*') {
+	if (context.inQuotes && from.list === '*') {
 		const ifs = shell.variables.get('IFS');
 		fields.add(from.values.join(ifs === undefined ? ' ' : ifs.slice(0, 1)), true);
 		return;
 	}
 	from.values.forEach((value, i) => {
-		if (i > 0) fields.end(place.inQuotes);
-		if (place.inQuotes) fields.add(value, true);
+		if (i > 0) fields.end(context.inQuotes);
+		if (context.inQuotes) fields.add(value, true);
 		else fields.addSplit(value);
 	});
 }
@@ -416,7 +418,7 @@ function* expandParameter(
 	shell: Interpreter,
 	part: ParameterExpansionPart,
 	fields: Fields,
-	place: Place
+	context: QuoteContext
 ): Process<void> {
 	let name = part.parameter;
 	const { operation } = part;
@@ -431,13 +433,13 @@ function* expandParameter(
 	if (part.prefix === '!') {
 		if (operation?.type === 'Names') {
 			const names = shell.variables.names().filter((known: string) => known.startsWith(name));
-			return addValues(shell, { list: operation.operator, values: names }, fields, place);
+			return addValues(shell, { list: operation.operator, values: names }, fields, context);
 		}
 		if (index === '@' || index === '*') {
 			const keys = [
 				...(shell.variables.find(name)?.elements?.keys() ?? (shell.variables.get(name) === undefined ? [] : [0]))
 			];
-			return addValues(shell, { list: index, values: keys.map(String) }, fields, place);
+			return addValues(shell, { list: index, values: keys.map(String) }, fields, context);
 		}
 		const target = (valuesOf(shell, name, index) as { value?: string }).value ?? '';
 		const element = /^(\w+)\[(.+)\]$/.exec(target);
@@ -457,12 +459,12 @@ function* expandParameter(
 			throw new ShellError(`${name}: unbound variable`, 127);
 		const length = values.list === undefined ? charactersOf(values.value ?? '').length : values.values.length;
 		const text = String(length);
-		return place.inQuotes ? fields.add(text, true) : fields.addSplit(text);
+		return context.inQuotes ? fields.add(text, true) : fields.addSplit(text);
 	}
-	if (operation === undefined) return addValues(shell, values, fields, place, name);
-	if (operation.type === 'Default') return yield* expandDefault(shell, name, index, values, operation, fields, place);
+	if (operation === undefined) return addValues(shell, values, fields, context, name);
+	if (operation.type === 'Default') return yield* expandDefault(shell, name, index, values, operation, fields, context);
 	const changed = yield* applyOperation(shell, name, values, operation, part.text);
-	return addValues(shell, changed, fields, place, name);
+	return addValues(shell, changed, fields, context, name);
 }
 
 type Operation = NonNullable<ParameterExpansionPart['operation']>;
@@ -474,24 +476,24 @@ function* expandDefault(
 	values: Values,
 	operation: Extract<Operation, { type: 'Default' }>,
 	fields: Fields,
-	place: Place
+	context: QuoteContext
 ): Process<void> {
 	const isUnset = values.list === undefined ? values.value === undefined : values.values.length === 0;
 	const isEmpty = values.list === undefined ? (values.value ?? '') === '' : values.values.join(' ') === '';
 	const isMissing = operation.operator.startsWith(':') ? isUnset || isEmpty : isUnset;
 	const kind = operation.operator.at(-1);
-	const operandPlace: Place = place.inQuotes ? place : { inQuotes: false, splitsText: true };
+	const operandContext: QuoteContext = context.inQuotes ? context : { inQuotes: false, splitsText: true };
 	if (kind === '+') {
-		if (!isMissing) yield* expandWord(shell, operation.operand, fields, operandPlace);
-		else if (place.inQuotes) fields.add('', true);
+		if (!isMissing) yield* expandWord(shell, operation.operand, fields, operandContext);
+		else if (context.inQuotes) fields.add('', true);
 		return;
 	}
-	if (!isMissing) return addValues(shell, values, fields, place);
+	if (!isMissing) return addValues(shell, values, fields, context);
 	if (kind === '-') {
-		if (place.inQuotes && operation.operand.text === '') fields.add('', true);
-		return yield* expandWord(shell, operation.operand, fields, operandPlace);
+		if (context.inQuotes && operation.operand.text === '') fields.add('', true);
+		return yield* expandWord(shell, operation.operand, fields, operandContext);
 	}
-	const text = textOf(yield* expandPieces(shell, operation.operand, place));
+	const text = textOf(yield* expandPieces(shell, operation.operand, context));
 	if (kind === '?') {
 		throw new ShellError(
 			`${name}: ${text || (operation.operator === ':?' ? 'parameter null or not set' : 'parameter not set')}`,
@@ -501,7 +503,7 @@ function* expandDefault(
 	if (!isName(name)) throw new ShellError(`$${name}: cannot assign in this way`);
 	if (typeof index === 'number') shell.variables.setElement(name, index, text);
 	else shell.variables.set(name, text);
-	return place.inQuotes ? fields.add(text, true) : fields.addSplit(text);
+	return context.inQuotes ? fields.add(text, true) : fields.addSplit(text);
 }
 
 function* applyOperation(
@@ -522,7 +524,7 @@ function* applyOperation(
 		}
 		case 'Replace': {
 			const pattern = patternSource(yield* expandPattern(shell, operation.pattern));
-			const replacement = yield* expandPieces(shell, operation.replacement, BARE);
+			const replacement = yield* expandPieces(shell, operation.replacement, UNQUOTED);
 			const fill = (match: string): string =>
 				replacement.reduce(
 					(all, { text, isQuoted }) => grown(all, isQuoted ? text : text.replaceAll('&', () => match)),

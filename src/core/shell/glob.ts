@@ -2,7 +2,7 @@ import { joinPath, type Files } from '../sim/files.ts';
 import { StepCounter } from '../sim/within-limits.ts';
 import { isPattern, matches, unquotePattern } from './pattern.ts';
 
-const STEPS_OF_DIRECTORY = 30;
+const STEPS_PER_DIRECTORY = 30;
 
 /** Returns the sorted paths that match a glob pattern. Backslashes in the pattern escape special characters. */
 export function glob(files: Files, cwd: string, pattern: string): string[] {
@@ -14,7 +14,7 @@ export function glob(files: Files, cwd: string, pattern: string): string[] {
 	names.forEach((name, i) => {
 		const isLast = i === names.length - 1;
 		found = found.flatMap((base) => {
-			steps.take(STEPS_OF_DIRECTORY);
+			steps.take(STEPS_PER_DIRECTORY);
 			if (name === '')
 				return isDirectory(files, cwd, base || '.') ? [isLast ? `${base}/`.replace('//', '/') : base] : [];
 			const join = (child: string): string => (base === '' || base.endsWith('/') ? base + child : `${base}/${child}`);

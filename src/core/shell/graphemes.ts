@@ -2,7 +2,7 @@
 let segmenter: Intl.Segmenter | undefined;
 
 /** Number of code units to segment at a time. Intl.Segmenter takes quadratic time on long strings. */
-const PIECE = 256;
+const CHUNK_LENGTH = 256;
 
 /** Splits text into grapheme clusters (user-perceived characters), such as a letter with its accent. */
 export function graphemes(text: string): string[] {
@@ -11,7 +11,7 @@ export function graphemes(text: string): string[] {
 	segmenter ??= new Intl.Segmenter('en', { granularity: 'grapheme' });
 	const all: string[] = [];
 	for (let at = 0; at < text.length;) {
-		const end = at + PIECE + (text.codePointAt(at + PIECE - 1)! > 0xffff ? 1 : 0);
+		const end = at + CHUNK_LENGTH + (text.codePointAt(at + CHUNK_LENGTH - 1)! > 0xffff ? 1 : 0);
 		const parts = Array.from(segmenter.segment(text.slice(at, end)), (part) => part.segment);
 		// The last grapheme may continue in the next chunk, so segment it again with that chunk.
 		at = end - (end < text.length && parts.length > 1 ? parts.pop()!.length : 0);

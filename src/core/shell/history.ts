@@ -18,7 +18,7 @@ export class History {
 					.read(FILE)
 					.split('\n')
 					.filter((line) => line !== '')
-					.map(unfold)
+					.map(unescapeNewlines)
 			: [];
 	}
 
@@ -44,16 +44,16 @@ export class History {
 
 	private save(): void {
 		this.files.mkdir('/root', { parents: true, mode: 0o700 });
-		this.files.write(FILE, this.lines.map((line) => `${fold(line)}\n`).join(''), 0o600);
+		this.files.write(FILE, this.lines.map((line) => `${escapeNewlines(line)}\n`).join(''), 0o600);
 	}
 }
 
 /** Replaces newlines, so that a multi-line entry takes one line in the history file. */
-function fold(line: string): string {
+function escapeNewlines(line: string): string {
 	return line.replace(/\n/g, '\u2028');
 }
 
-function unfold(line: string): string {
+function unescapeNewlines(line: string): string {
 	return line.replace(/\u2028/g, '\n');
 }
 

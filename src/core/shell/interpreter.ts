@@ -8,10 +8,10 @@ import { needProcess, withinLimits } from '../sim/within-limits.ts';
 import { openText, releaseDescriptors, shareDescriptors, type Descriptors } from './descriptors.ts';
 import type { History } from './history.ts';
 import { Jobs, type Job } from './jobs.ts';
-import { partsOfLine, type LineParts } from './line-parts.ts';
+import { commandsOfLine, type LineCommands } from './line-parts.ts';
 import { DEFAULT_PATH } from './lookup.ts';
-import { endOfFileMessage, mayEnd, parsed, shellParser, type Until } from './parse.ts';
-import { DUMPING, processesOf, SIGNAL_TEXT, type ProcessEntry } from './processes.ts';
+import { endOfFileMessage, mayEnd, parseScript, shellParser, type Continuation } from './parse.ts';
+import { CORE_DUMP_SIGNALS, processesOf, SIGNAL_TEXT, type ProcessEntry } from './processes.ts';
 import { runNode } from './run.ts';
 import { Jump, ShellError } from './shell-error.ts';
 import { installHandlers, runsExitTrapOn } from './traps.ts';
@@ -50,7 +50,7 @@ export interface InterpreterOptions {
 
 /** Maximum nesting depth of functions and `eval`. Real bash recurses until it runs out of memory. */
 const NESTING_MAX = 200;
-const STEPS_OF_STATEMENT = 4;
+const STEPS_PER_STATEMENT = 4;
 /** Exit code of a process that was killed by SIGKILL (128 + 9). */
 const KILLED = 137;
 
@@ -96,7 +96,7 @@ export class Interpreter {
 	/** True if the process exits when this interpreter finishes, as for a script or subshell. */
 	isProcess = false;
 	/** True if the shell replaces itself with its last command instead of forking, as `bash -c` does. */
-	becomesLast = false;
+	execsLastCommand = false;
 	/** The syntax node of the script's last command. Only set if `execsLastCommand` is true. */
 	lastCommand: object | undefined;
 	readonly dialect: Dialect;
@@ -124,7 +124,7 @@ export class Interpreter {
 	hasJobControl: boolean;
 	isTraced: boolean;
 	/** The trace ID and commands of the running line. Only set for lines with several commands. */
-	tracedLine: { id: number; parts: LineParts } | undefined;
+	tracedLine: { id: number; parts: LineCommands } | undefined;
 	history: History | undefined;
 	readonly startedAt: number;
 
@@ -248,7 +248,7 @@ export class Interpreter {
 	}
 
 	/** Prints an error on stderr with the shell's prefix, as in `bash: text`. */
-	*complain(text: string): Process<void> {
+	*printError(text: string): Process<void> {
 		yield* this.write(2, `${this.prefix()}${text}\n`);
 	}
 
@@ -262,7 +262,7 @@ export class Interpreter {
 	}
 
 	/** Returns the text that an interactive shell prints on exit. `sh` prints nothing, on both BusyBox and Debian. */
-	farewell(): string {
+	exitMessage(): string {
 		if (this.name.startsWith('-')) return 'logout\n';
 		return this.name === 'sh' ? '' : 'exit\n';
 	}
@@ -277,14 +277,14 @@ export class Interpreter {
 		let first = 0;
 		this.lastStatus = lines.length === 0 ? 0 : this.lastStatus;
 		let chunk = '';
-		let until: Until | undefined;
+		let until: Continuation | undefined;
 		for (let next = 1; next <= lines.length; next++) {
 			const last = lines[next - 1]!;
 			chunk = until ? `${chunk}\n${last}` : last;
 			if (until && next < lines.length && !mayEnd(until, last, lines[next - 2]!)) continue;
 			yield* shellParser.load();
 			yield* work(0);
-			let found = parsed(chunk + '\n');
+			let found = parseScript(chunk + '\n');
 			until = found.status === 'incomplete' ? found.until : undefined;
 			if (found.status === 'incomplete') {
 				if (next < lines.length) continue;
@@ -301,7 +301,7 @@ export class Interpreter {
 					yield* this.syntaxError(endOfFileMessage(found.until), line);
 					return this.lastStatus;
 				}
-				found = parsed(chunk + '\n');
+				found = parseScript(chunk + '\n');
 			}
 			this.firstLine = first + 1;
 			if (found.status === 'error') {
@@ -309,10 +309,10 @@ export class Interpreter {
 				yield* this.syntaxError(found.message, line, lines[line - 1]);
 				if (this.style === 'line') return this.lastStatus;
 			} else if (found.status === 'complete') {
-				if (this.becomesLast && this.nesting === 0 && next === lines.length)
+				if (this.execsLastCommand && this.nesting === 0 && next === lines.length)
 					this.lastCommand = lastCommandOf(found.script);
-				const goesOn = yield* this.runParsed(found.script, found.source);
-				if (!goesOn && this.style === 'line') return this.lastStatus;
+				const shouldContinue = yield* this.runParsed(found.script, found.source);
+				if (!shouldContinue && this.style === 'line') return this.lastStatus;
 			}
 			first = next;
 		}
@@ -340,7 +340,7 @@ export class Interpreter {
 			// A typed command is a root event in the trace, so clear any cause left over from waiting for input.
 			trace.cause = 0;
 			trace.emit({ type: 'command', where, id, line });
-			const parts = partsOfLine(script, source);
+			const parts = commandsOfLine(script, source);
 			this.tracedLine = parts && { id, parts };
 		}
 		// Stays true if the command neither returns nor throws, which happens when the machine loses power.
@@ -356,7 +356,7 @@ export class Interpreter {
 			this.lastStatus = limitIn(error)?.exitCode ?? this.lastStatus;
 			const text = error instanceof ShellError || error instanceof ReadonlyError ? error.message : undefined;
 			if (text === undefined) throw error;
-			yield* this.complain(text);
+			yield* this.printError(text);
 			this.lastStatus = error instanceof ShellError && this.style === 'line' ? error.status : 1;
 			return false;
 		} finally {
@@ -372,7 +372,7 @@ export class Interpreter {
 
 	*runStatements(statements: readonly Statement[]): Process<number> {
 		for (const statement of statements) {
-			spend(STEPS_OF_STATEMENT);
+			spend(STEPS_PER_STATEMENT);
 			try {
 				yield* pause();
 				if (statement.background) yield* this.runInBackground(statement);
@@ -406,14 +406,14 @@ export class Interpreter {
 		const outer = { source: this.source, firstLine: this.firstLine, position: this.position, isTraced: this.isTraced };
 		this.isTraced = false;
 		try {
-			return yield* this.deeper('eval', () => this.runText(text));
+			return yield* this.runNested('eval', () => this.runText(text));
 		} finally {
 			Object.assign(this, outer);
 		}
 	}
 
 	/** Calls `run` one nesting level deeper. Throws at NESTING_MAX to stop infinite recursion. */
-	*deeper<T>(what: string, run: () => Process<T>): Process<T> {
+	*runNested<T>(what: string, run: () => Process<T>): Process<T> {
 		if (this.nesting >= NESTING_MAX)
 			throw new ShellError(`${what}: maximum function nesting level exceeded (${NESTING_MAX})`);
 		this.nesting++;
@@ -438,7 +438,7 @@ export class Interpreter {
 			} catch (error) {
 				if (error instanceof Jump) this.lastStatus = error.status;
 				else if (error instanceof ShellError || error instanceof ReadonlyError) {
-					yield* this.complain(error.message);
+					yield* this.printError(error.message);
 					this.lastStatus = error instanceof ShellError ? error.status : 1;
 				} else if (error instanceof Signal && runsExitTrapOn(this, error.signal)) ending = error;
 				else throw error;
@@ -527,7 +527,7 @@ export class Interpreter {
 	}
 
 	private *reportSignal(process: ProcessEntry, signal: SignalName, command: string): Process<void> {
-		const text = SIGNAL_TEXT[signal] + (DUMPING.has(signal) ? ' (core dumped)' : '');
+		const text = SIGNAL_TEXT[signal] + (CORE_DUMP_SIGNALS.has(signal) ? ' (core dumped)' : '');
 		if (this.style === 'interactive' || this.dialect !== 'bash') yield* this.write(2, `${text}\n`);
 		else yield* this.write(2, `${this.prefix()}${String(process.pid).padStart(5)} ${text.padEnd(24)}${command}\n`);
 	}
@@ -562,7 +562,7 @@ export class Interpreter {
 	finishedJobs(): string[] {
 		return this.jobs
 			.all()
-			.filter((job) => this.isNews(job))
+			.filter((job) => this.needsReport(job))
 			.map((job) => {
 				const line = this.jobs.line(job);
 				job.isReported = true;
@@ -570,7 +570,7 @@ export class Interpreter {
 			});
 	}
 
-	private isNews(job: Job): boolean {
+	private needsReport(job: Job): boolean {
 		return !job.isReported && job.processes.every((process) => process.proc.isOver);
 	}
 }

@@ -31,7 +31,7 @@ export class Jobs {
 		return this.list;
 	}
 
-	forget(job: Job): void {
+	remove(job: Job): void {
 		this.list = this.list.filter((other) => other !== job);
 	}
 
@@ -54,7 +54,7 @@ export class Jobs {
 
 	/** Returns the running jobs, or all jobs if none is running. */
 	private ranked(): Job[] {
-		const running = this.list.filter((job) => !isOver(job));
+		const running = this.list.filter((job) => !isFinished(job));
 		return running.length > 0 ? running : [...this.list];
 	}
 
@@ -63,11 +63,11 @@ export class Jobs {
 		const mark = job === this.current() ? '+' : job === this.previous() ? '-' : ' ';
 		const state = stateOf(job);
 		const pid = options.withPid ? `${job.processes[0]?.pid} ` : '';
-		return `[${job.id}]${mark}  ${pid}${state.padEnd(24)}${job.command}${isOver(job) ? '' : ' &'}`;
+		return `[${job.id}]${mark}  ${pid}${state.padEnd(24)}${job.command}${isFinished(job) ? '' : ' &'}`;
 	}
 }
 
-export function isOver(job: Job): boolean {
+export function isFinished(job: Job): boolean {
 	return job.processes.every((process) => process.proc.isOver);
 }
 
@@ -76,7 +76,7 @@ export function statusOf(job: Job): number {
 }
 
 function stateOf(job: Job): string {
-	if (!isOver(job)) return 'Running';
+	if (!isFinished(job)) return 'Running';
 	const last = job.processes.at(-1)!;
 	if (last.proc.signal) return SIGNAL_TEXT[last.proc.signal];
 	return last.proc.code === 0 ? 'Done' : `Exit ${last.proc.code}`;

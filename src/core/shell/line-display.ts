@@ -1,6 +1,6 @@
 import { cellWidth, graphemes, visibleEcho, visibleText } from './graphemes.ts';
 
-interface Place {
+interface Position {
 	row: number;
 	column: number;
 }
@@ -8,10 +8,10 @@ interface Place {
 /** The screen position of each character, relative to the start of the prompt's last line. */
 interface Layout {
 	characters: string[];
-	places: Place[];
+	positions: Position[];
 	/** Indices of wide characters that didn't fit at the end of a row, and left a blank cell there. */
 	wrapped: Set<number>;
-	end: Place;
+	end: Position;
 }
 
 /**
@@ -20,8 +20,8 @@ interface Layout {
  */
 export class LineDisplay {
 	private prompt = '';
-	private shown: Layout = { characters: [], places: [], wrapped: new Set(), end: { row: 0, column: 0 } };
-	private cursor: Place = { row: 0, column: 0 };
+	private shown: Layout = { characters: [], positions: [], wrapped: new Set(), end: { row: 0, column: 0 } };
+	private cursor: Position = { row: 0, column: 0 };
 
 	constructor(
 		private readonly show: (text: string) => void,
@@ -44,7 +44,7 @@ export class LineDisplay {
 		let same = 0;
 		while (same < next.characters.length && next.characters[same] === this.shown.characters[same]) same++;
 		if (same < next.characters.length || same < this.shown.characters.length) {
-			const from = next.places[same] ?? next.end;
+			const from = next.positions[same] ?? next.end;
 			this.moveTo(next.wrapped.has(same) ? { row: from.row - 1, column: this.columns() - 1 } : from);
 			this.show(this.text(next, same));
 			this.cursor = next.end;
@@ -54,7 +54,7 @@ export class LineDisplay {
 			this.shown = next;
 		}
 		const at = graphemes(text.slice(0, index)).length;
-		this.moveTo(next.places[at] ?? next.end);
+		this.moveTo(next.positions[at] ?? next.end);
 	}
 
 	/** Replaces the displayed prompt, for example during a Ctrl-R search. */
@@ -83,7 +83,7 @@ export class LineDisplay {
 	/** Redraws the prompt and input after a resize, because the terminal has rewrapped the rows. */
 	resized(text: string, index: number): void {
 		const now = this.layout(text);
-		const at = now.places[graphemes(text.slice(0, index)).length] ?? now.end;
+		const at = now.positions[graphemes(text.slice(0, index)).length] ?? now.end;
 		this.cursor = at;
 		this.moveTo({ row: 0, column: 0 });
 		this.show('\x1b[J');
@@ -103,7 +103,7 @@ export class LineDisplay {
 		let out = '';
 		for (let i = from; i < layout.characters.length; i++) {
 			const character = layout.characters[i]!;
-			const followsFullRow = i > from && layout.places[i]!.column === 0 && layout.characters[i - 1] !== '\n';
+			const followsFullRow = i > from && layout.positions[i]!.column === 0 && layout.characters[i - 1] !== '\n';
 			if (character === '\n' && followsFullRow) out += ' \r';
 			if (layout.wrapped.has(i)) out += '\x1b[K';
 			out += character === '\n' ? '\x1b[K\r\n' : visibleEcho(character);
@@ -116,7 +116,7 @@ export class LineDisplay {
 	private layout(text: string): Layout {
 		const columns = Math.max(2, this.columns());
 		const characters = graphemes(text);
-		const places: Place[] = [];
+		const positions: Position[] = [];
 		const wrapped = new Set<number>();
 		let row = 0;
 		let column = 0;
@@ -135,29 +135,29 @@ export class LineDisplay {
 		for (const character of characters) {
 			const width = character === '\n' ? 0 : cellWidth(visibleEcho(character));
 			if (column + width > columns) {
-				wrapped.add(places.length);
+				wrapped.add(positions.length);
 				row++;
 				column = 0;
 			}
-			places.push({ row, column });
+			positions.push({ row, column });
 			if (character === '\n') {
 				row++;
 				column = 0;
 			} else advance(width);
 		}
-		return { characters, places, wrapped, end: { row, column } };
+		return { characters, positions, wrapped, end: { row, column } };
 	}
 
-	private moveTo(place: Place): void {
-		const down = place.row - this.cursor.row;
+	private moveTo(position: Position): void {
+		const down = position.row - this.cursor.row;
 		if (down < 0) this.show(down === -1 ? '\x1b[A' : `\x1b[${-down}A`);
 		if (down > 0) this.show(down === 1 ? '\x1b[B' : `\x1b[${down}B`);
-		const right = place.column - this.cursor.column;
+		const right = position.column - this.cursor.column;
 		if (right !== 0) {
-			if (place.column === 0) this.show('\r');
+			if (position.column === 0) this.show('\r');
 			else if (right < 0) this.show(right >= -4 ? '\b'.repeat(-right) : `\x1b[${-right}D`);
 			else this.show(right === 1 ? '\x1b[C' : `\x1b[${right}C`);
 		}
-		this.cursor = place;
+		this.cursor = position;
 	}
 }

@@ -24,7 +24,7 @@ export interface LineSource {
 }
 
 /** Like readline, ask for confirmation before listing more than this many completions. */
-const ASKS_FROM = 100;
+const COMPLETION_QUERY_ITEMS = 100;
 export const BRACKETED_PASTE_ON = '\x1b[?2004h';
 const BRACKETED_PASTE_OFF = '\x1b[?2004l\r';
 const BELL = '\x07';
@@ -48,7 +48,7 @@ export class LineEditor {
 	private search:
 		{ query: string; at: number; failed: boolean; before: { text: string; cursor: number; place: number } } | undefined;
 	private result: LineResult | undefined;
-	private asking: string[] | undefined;
+	private pendingLabels: string[] | undefined;
 	/** True if the last Tab changed the line. In that case, the next Tab doesn't list the candidates yet. */
 	private hasCompleted = false;
 
@@ -97,13 +97,13 @@ export class LineEditor {
 	}
 
 	private *handle(key: Key): Process<void> {
-		if (this.asking) return this.answer(key);
+		if (this.pendingLabels) return this.handleListConfirmation(key);
 		if (this.search && !this.searchKey(key)) return;
 		if (key.kind === 'text') {
 			this.insert(key.text);
 			this.lastEdit = 'insert';
 		} else if (key.kind === 'paste') {
-			this.remember('paste');
+			this.pushUndo('paste');
 			this.insertText(key.text);
 		} else {
 			if (key.name === 'tab') yield* this.completeWord();
@@ -175,7 +175,7 @@ export class LineEditor {
 			case 'kill-word':
 				return this.kill(this.cursor, this.wordRight(), 'forward');
 			case 'ctrl-y':
-				this.remember('yank');
+				this.pushUndo('yank');
 				return this.insertText(this.kills.top());
 			case 'ctrl-t':
 				return this.transpose();
@@ -228,7 +228,7 @@ export class LineEditor {
 	}
 
 	private insert(text: string): void {
-		if (this.lastEdit !== 'insert' || /\s/.test(text)) this.remember('insert');
+		if (this.lastEdit !== 'insert' || /\s/.test(text)) this.pushUndo('insert');
 		this.insertText(text);
 	}
 
@@ -242,7 +242,7 @@ export class LineEditor {
 		this.cursor += text.length;
 	}
 
-	private remember(edit: string): void {
+	private pushUndo(edit: string): void {
 		this.undo.push({ text: this.text, cursor: this.cursor });
 		if (this.undo.length > 200) this.undo.shift();
 		this.lastEdit = edit;
@@ -257,14 +257,14 @@ export class LineEditor {
 
 	private remove(from: number, to: number): void {
 		if (from >= to) return this.tty.show(BELL);
-		this.remember('remove');
+		this.pushUndo('remove');
 		this.text = this.text.slice(0, from) + this.text.slice(to);
 		this.cursor = from;
 	}
 
 	private kill(from: number, to: number, direction: 'forward' | 'backward'): void {
 		if (from < 0 || from >= to) return;
-		this.kills.add(this.text.slice(from, to), KILLS.has(this.lastKey) ? direction : undefined);
+		this.kills.add(this.text.slice(from, to), KILL_KEYS.has(this.lastKey) ? direction : undefined);
 		this.remove(from, to);
 	}
 
@@ -289,7 +289,7 @@ export class LineEditor {
 		let at = graphemes(this.text.slice(0, this.cursor)).length;
 		if (at === 0 || characters.length < 2) return this.tty.show(BELL);
 		if (at === characters.length) at--;
-		this.remember('transpose');
+		this.pushUndo('transpose');
 		[characters[at - 1], characters[at]] = [characters[at]!, characters[at - 1]!];
 		this.text = characters.join('');
 		this.cursor = characters.slice(0, at + 1).join('').length;
@@ -301,7 +301,7 @@ export class LineEditor {
 		);
 		if (!before || before[3] === '') return this.tty.show(BELL);
 		const end = before.index + before[0].length;
-		this.remember('transpose');
+		this.pushUndo('transpose');
 		this.text = this.text.slice(0, before.index) + before[3] + before[2] + before[1] + this.text.slice(end);
 		this.cursor = end;
 	}
@@ -309,7 +309,7 @@ export class LineEditor {
 	private changeWord(change: (word: string) => string): void {
 		const end = this.wordRight();
 		const gap = /^[^\p{L}\p{N}]*/u.exec(this.text.slice(this.cursor))![0].length;
-		this.remember('case');
+		this.pushUndo('case');
 		const start = this.cursor + gap;
 		this.text = this.text.slice(0, start) + change(this.text.slice(start, end)) + this.text.slice(end);
 		this.cursor = end;
@@ -331,7 +331,7 @@ export class LineEditor {
 	private insertLastWord(): void {
 		const word = this.source.history.at(-1)?.trim().split(/\s+/).at(-1);
 		if (word === undefined) return this.tty.show(BELL);
-		this.remember('yank');
+		this.pushUndo('yank');
 		this.insertText(word);
 	}
 
@@ -391,8 +391,8 @@ export class LineEditor {
 		const word = this.text.slice(start, this.cursor);
 		const prefix = commonPrefix(candidates);
 		if (candidates.length === 1) {
-			const goesOn = /[/=]$/.test(prefix) || this.text[this.cursor] === ' ';
-			return this.replaceWord(start, goesOn ? prefix : `${prefix} `);
+			const omitSpace = /[/=]$/.test(prefix) || this.text[this.cursor] === ' ';
+			return this.replaceWord(start, omitSpace ? prefix : `${prefix} `);
 		}
 		if (prefix.length > word.length) return this.replaceWord(start, prefix);
 		if (this.lastKey !== 'tab' || this.hasCompleted) {
@@ -400,43 +400,43 @@ export class LineEditor {
 			return this.tty.show(BELL);
 		}
 		this.display.refresh(this.text, this.text.length);
-		if (labels.length > ASKS_FROM) {
+		if (labels.length > COMPLETION_QUERY_ITEMS) {
 			this.display.finish();
 			this.tty.show(`Display all ${labels.length} possibilities? (y or n)`);
-			this.asking = labels;
+			this.pendingLabels = labels;
 			return;
 		}
 		this.display.finish();
 		this.list(labels);
 	}
 
-	private answer(key: Key): void {
-		const labels = this.asking!;
+	private handleListConfirmation(key: Key): void {
+		const labels = this.pendingLabels!;
 		const reply = key.kind === 'text' ? key.text.toLowerCase() : key.kind === 'key' ? key.name : '';
 		if (!['y', ' ', 'n', 'ctrl-c', 'ctrl-g', 'backspace'].includes(reply)) return this.tty.show(BELL);
-		this.asking = undefined;
+		this.pendingLabels = undefined;
 		this.tty.show('\r\n');
 		this.list(reply === 'y' || reply === ' ' ? labels : []);
 		this.lastKey = '';
 	}
 
 	private list(labels: readonly string[]): void {
-		if (labels.length > 0) this.tty.show(padded(labels, this.tty.columns));
+		if (labels.length > 0) this.tty.show(formatColumns(labels, this.tty.columns));
 		this.display.redraw(this.prompt, this.text, this.cursor);
 	}
 
 	private replaceWord(start: number, word: string): void {
 		this.hasCompleted = true;
-		this.remember('complete');
+		this.pushUndo('complete');
 		this.text = this.text.slice(0, start) + word + this.text.slice(this.cursor);
 		this.cursor = start + word.length;
 	}
 }
 
-const KILLS = new Set(['ctrl-k', 'ctrl-u', 'ctrl-w', 'alt-d', 'alt-backspace', 'kill-word']);
+const KILL_KEYS = new Set(['ctrl-k', 'ctrl-u', 'ctrl-w', 'alt-d', 'alt-backspace', 'kill-word']);
 
 /** Formats completions like readline: in equally wide columns, filled from top to bottom. */
-function padded(labels: readonly string[], width: number): string {
+function formatColumns(labels: readonly string[], width: number): string {
 	const cell = Math.max(...labels.map(cellWidth)) + 2;
 	const count = Math.max(1, Math.floor(width / cell));
 	const rows = Math.ceil(labels.length / count);

@@ -5,18 +5,18 @@ import type { MachineFace, Program } from '../sim/sys.ts';
 
 /** Directories that appear to contain the simulated programs, although no files exist for them. */
 const PROGRAM_DIRECTORIES = ['/usr/local/sbin', '/usr/local/bin', '/usr/sbin', '/usr/bin', '/sbin', '/bin'];
-const HOME_DIRECTORY = '/usr/bin';
+const DEFAULT_PROGRAM_DIRECTORY = '/usr/bin';
 export const DEFAULT_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
-export type Found =
+export type LookupResult =
 	| { kind: 'program'; program: Program; path: string }
 	| { kind: 'script'; path: string; content: string; interpreter?: { program: Program; words: string[] } }
 	| { kind: 'failure'; code: 126 | 127; text: string };
 
 /** Looks up a command in PATH, like execvp(3). */
-export function findCommand(machine: MachineFace, name: string, cwd: string, path: string | undefined): Found {
-	if (name.includes('/')) return atPath(machine, joinPath(cwd, name));
-	let refused: Found | undefined;
+export function findCommand(machine: MachineFace, name: string, cwd: string, path: string | undefined): LookupResult {
+	if (name.includes('/')) return findAtPath(machine, joinPath(cwd, name));
+	let refused: LookupResult | undefined;
 	let program: Program | undefined;
 	for (const directory of (path ?? '').split(':')) {
 		const hasPrograms = PROGRAM_DIRECTORIES.includes(directory.replace(/(?<=.)\/+$/, ''));
@@ -26,11 +26,11 @@ export function findCommand(machine: MachineFace, name: string, cwd: string, pat
 		if (hasPrograms) program ??= machine.program(name);
 		const file = joinPath(cwd, `${directory || '.'}/${name}`);
 		if (kindOf(machine, file) !== 'file') continue;
-		const found = atPath(machine, file);
+		const found = findAtPath(machine, file);
 		if (found.kind !== 'failure') return { ...found, path: `${directory || '.'}/${name}` };
 		refused = found;
 	}
-	if (program) return { kind: 'program', program, path: `${HOME_DIRECTORY}/${name}` };
+	if (program) return { kind: 'program', program, path: `${DEFAULT_PROGRAM_DIRECTORY}/${name}` };
 	return refused ?? { kind: 'failure', code: 127, text: 'command not found' };
 }
 
@@ -38,7 +38,7 @@ export function findCommand(machine: MachineFace, name: string, cwd: string, pat
  * Resolves an absolute path to a program or script.
  * @param isInterpreter True if the path came from a `#!` line. Nested `#!` lines aren't followed.
  */
-function atPath(machine: MachineFace, file: string, isInterpreter = false): Found {
+function findAtPath(machine: MachineFace, file: string, isInterpreter = false): LookupResult {
 	const slash = file.lastIndexOf('/');
 	const kind = kindOf(machine, file);
 	// Read as root, because the script's interpreter checks the read permission later.
@@ -60,7 +60,7 @@ function atPath(machine: MachineFace, file: string, isInterpreter = false): Foun
 	// For `#!/usr/bin/env NAME`, run NAME directly.
 	const named = interpreter.endsWith('/env') && argument !== undefined ? machine.program(argument) : undefined;
 	if (named) return { kind: 'script', path: file, content, interpreter: { program: named, words: [argument!] } };
-	const found = atPath(machine, joinPath('/', interpreter), true);
+	const found = findAtPath(machine, joinPath('/', interpreter), true);
 	if (found.kind !== 'program') return { kind: 'failure', code: 127, text: 'cannot execute: required file not found' };
 	const words = argument === undefined ? [interpreter] : [interpreter, argument];
 	return { kind: 'script', path: file, content, interpreter: { program: found.program, words } };

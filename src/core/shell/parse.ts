@@ -8,12 +8,12 @@ import { spend } from '../sim/process.ts';
  */
 export const shellParser = new Late<{ parse: typeof parse; forEachChild: typeof forEachChild }>("bash's parser");
 
-export type Parsed =
+export type ParseResult =
 	| { status: 'complete'; script: ParsedScript; source: string }
 	/** The command is incomplete and needs more lines. */
 	| {
 			status: 'incomplete';
-			/** The missing input: a closing quote, a here-document delimiter, or the rest of the command. */ until: Until;
+			/** The missing input: a closing quote, a here-document delimiter, or the rest of the command. */ until: Continuation;
 	  }
 	| {
 			status: 'error';
@@ -21,39 +21,39 @@ export type Parsed =
 			pos: number;
 	  };
 
-export type Until =
+export type Continuation =
 	{ what: 'quote'; mark: string } | { what: 'heredoc'; word: string } | { what: 'line' } | { what: 'command' };
 
 /**
  * Parses shell source, and reports whether it is complete, needs more lines, or has a syntax error.
  * @throws LimitError if it is nested too deeply.
  */
-export function parsed(source: string): Parsed {
-	spend(source.length / PARSED_PER_STEP);
+export function parseScript(source: string): ParseResult {
+	spend(source.length / CHARACTERS_PARSED_PER_STEP);
 	if (endsInBackslash(source) && !endsInSingleQuotesOrComment(source))
 		return { status: 'incomplete', until: { what: 'line' } };
 	const script = shellParser.loaded.parse(source);
 	const errors = [...(script.errors ?? [])].sort((a, b) => a.pos - b.pos);
 	if (errors.some(isTooDeep)) throw new LimitError('nesting');
 	const closing = errors.find((error) => error.message.startsWith('unterminated'));
-	const wrong = firstWrong(source, errors, closing?.pos ?? Infinity);
+	const wrong = firstFatalError(source, errors, closing?.pos ?? Infinity);
 	if (wrong) return { status: 'error', ...wrong };
 	if (closing) return { status: 'incomplete', until: { what: 'quote', mark: markOf(closing.message) } };
 	if (errors.some((error) => !isEmptyBody(error))) return { status: 'incomplete', until: { what: 'command' } };
 	const word = source.includes('<<') ? openHereDocument(script) : undefined;
 	if (word !== undefined) return { status: 'incomplete', until: { what: 'heredoc', word } };
-	const late = lateError(source, script);
-	if (late) return { status: 'error', ...late };
+	const unreported = findUnreportedError(source, script);
+	if (unreported) return { status: 'error', ...unreported };
 	return { status: 'complete', script, source };
 }
 
-const PARSED_PER_STEP = 16;
+const CHARACTERS_PARSED_PER_STEP = 16;
 
 /**
  * Returns true if `line` might complete the command. This quick check avoids reparsing after every line, which would
  * take quadratic time.
  */
-export function mayEnd(until: Until, line: string, lineBefore: string): boolean {
+export function mayEnd(until: Continuation, line: string, lineBefore: string): boolean {
 	if (until.what === 'heredoc') return line.replace(/^\t+/, '') === until.word;
 	// A line of plain words can't close a block. It can only complete the command if the previous line ended in an
 	// operator such as `|`.
@@ -76,23 +76,23 @@ export function parseLoosely(source: string): ParsedScript {
 	return shellParser.loaded.parse(source);
 }
 
-interface Mistake {
+interface SyntaxProblem {
 	message: string;
 	pos: number;
 }
 
-const isTooDeep = ({ message }: Mistake): boolean => message.endsWith('nesting depth exceeded');
+const isTooDeep = ({ message }: SyntaxProblem): boolean => message.endsWith('nesting depth exceeded');
 
 /**
  * Returns true for the parser's errors about an empty `{ }` or `( )`. The group may just be unfinished, so these are
  * checked separately.
  */
-function isEmptyBody(error: Mistake): boolean {
+function isEmptyBody(error: SyntaxProblem): boolean {
 	return error.message === 'expected command in brace group' || error.message === 'expected command in subshell';
 }
 
 /** Returns the first error that more input couldn't fix, with bash's message. */
-function firstWrong(source: string, errors: readonly Mistake[], before: number): Mistake | undefined {
+function firstFatalError(source: string, errors: readonly SyntaxProblem[], before: number): SyntaxProblem | undefined {
 	const end = source.trimEnd().length;
 	for (const [i, error] of errors.entries()) {
 		const { message, pos } = error;
@@ -145,7 +145,7 @@ function tokenAt(source: string, from: number): string {
 	return word.exec(source)?.[0] ?? source[at]!;
 }
 
-function messageFor(source: string, error: Mistake, following: Mistake | undefined): string {
+function messageFor(source: string, error: SyntaxProblem, following: SyntaxProblem | undefined): string {
 	let token = tokenAt(source, error.pos);
 	const operator = /^expected operand after (unary|binary) test operator$/.exec(error.message)?.[1];
 	if (operator) return `unexpected argument \`${token}' to conditional ${operator} operator`;
@@ -166,8 +166,8 @@ function messageFor(source: string, error: Mistake, following: Mistake | undefin
 }
 
 /** Finds errors that bash reports but the earlier checks miss: empty groups, and syntax errors inside `$(…)`. */
-function lateError(source: string, script: ParsedScript): Mistake | undefined {
-	let found: Mistake | undefined;
+function findUnreportedError(source: string, script: ParsedScript): SyntaxProblem | undefined {
+	let found: SyntaxProblem | undefined;
 	const visit = (node: SyntaxNode): void => {
 		if (found) return;
 		if ((node.type === 'BraceGroup' || node.type === 'Subshell') && node.body.commands.length === 0) {
@@ -220,7 +220,7 @@ function endsInSingleQuotesOrComment(source: string): boolean {
 }
 
 /** Returns bash's error message for input that ends in the middle of a command. */
-export function endOfFileMessage(until: Until): string {
+export function endOfFileMessage(until: Continuation): string {
 	return until.what === 'quote'
 		? `unexpected EOF while looking for matching \`${until.mark}'`
 		: 'syntax error: unexpected end of file';

@@ -36,7 +36,7 @@ export function matches(text: string, pattern: string, options: MatchOptions = {
  */
 export function patternSource(pattern: string, lazy = false): string {
 	let source = '';
-	const closing = closings(pattern);
+	const closing = matchParentheses(pattern);
 	const steps = new StepCounter();
 	steps.take(pattern.length / 16);
 	for (let i = 0; i < pattern.length; i++) {
@@ -99,7 +99,7 @@ function escape(c: string): string {
 }
 
 /** Maps the index of each `(` to the index of its matching `)`. */
-function closings(pattern: string): Map<number, number> {
+function matchParentheses(pattern: string): Map<number, number> {
 	const found = new Map<number, number>();
 	const open: number[] = [];
 	for (let i = 0; i < pattern.length; i++) {

@@ -102,7 +102,7 @@ export const SIGNAL_TEXT: Readonly<Record<SignalName, string>> = {
 
 /** Signals whose default action dumps core. Source: signal(7). */
 // prettier-ignore
-export const DUMPING: ReadonlySet<SignalName> = new Set<SignalName>([
+export const CORE_DUMP_SIGNALS: ReadonlySet<SignalName> = new Set<SignalName>([
 	'SIGQUIT', 'SIGILL', 'SIGTRAP', 'SIGABRT', 'SIGBUS', 'SIGFPE', 'SIGSEGV', 'SIGXCPU', 'SIGXFSZ', 'SIGSYS'
 ]);
 
@@ -134,7 +134,7 @@ export function signalProcess(machine: MachineFace, process: KernelProcess, sign
 }
 
 /** Signals a process that wasn't started by a shell, such as a daemon. Returns false if the PID doesn't exist. */
-export function* signalOther(machine: MachineFace, pid: number, signal: SignalName | 0): Process<boolean> {
+export function* signalKernelProcess(machine: MachineFace, pid: number, signal: SignalName | 0): Process<boolean> {
 	const found = machine.kernel && (yield* machine.kernel.processes()).find((one) => one.pid === pid);
 	if (found) signalProcess(machine, found, signal);
 	return found !== undefined;

@@ -5,7 +5,7 @@ import { openPath, openText, type OpenFile, type OpenMode } from './descriptors.
 import { expandHereDocument, expandText, expandWords } from './expand.ts';
 import type { Interpreter } from './interpreter.ts';
 import { ShellError } from './shell-error.ts';
-import { moreTools } from './programs/tools/late.ts';
+import { toolsModule } from './programs/tools/late.ts';
 
 const MODES: Readonly<Record<string, OpenMode>> = {
 	'<': 'read',
@@ -41,7 +41,7 @@ export function* applyRedirects(
 	for (const redirect of redirects) {
 		const problem = yield* applyOne(shell, redirect, put);
 		if (problem === undefined) continue;
-		yield* shell.complain(problem);
+		yield* shell.printError(problem);
 		undo();
 		return undefined;
 	}
@@ -49,7 +49,7 @@ export function* applyRedirects(
 }
 
 /** Applies redirections permanently, as in `exec > file`. Returns false if one fails. */
-export function* applyRedirectsForGood(shell: Interpreter, redirects: readonly Redirection[]): Process<boolean> {
+export function* applyRedirectsPermanently(shell: Interpreter, redirects: readonly Redirection[]): Process<boolean> {
 	for (const redirect of redirects) {
 		const put = (fd: number, file: OpenFile | undefined): void => {
 			shell.descriptors.get(fd)?.release();
@@ -58,7 +58,7 @@ export function* applyRedirectsForGood(shell: Interpreter, redirects: readonly R
 		};
 		const problem = yield* applyOne(shell, redirect, put);
 		if (problem === undefined) continue;
-		yield* shell.complain(problem);
+		yield* shell.printError(problem);
 		return false;
 	}
 	return true;
@@ -89,7 +89,7 @@ function* applyOne(shell: Interpreter, redirect: Redirection, put: Put): Process
 		return duplicate(shell, redirect.target, target, given ?? (operator === '>&' ? 1 : 0), put);
 	let file: OpenFile | undefined;
 	if (shell.dialect === 'bash' && /^\/dev\/(tcp|udp)\/.*\//.test(target)) {
-		const socket = yield* (yield* moreTools.load()).openSocketPath(shell, target);
+		const socket = yield* (yield* toolsModule.load()).openSocketPath(shell, target);
 		if (Array.isArray(socket)) {
 			const [what, why, error] = socket;
 			const prefix = what === 'connect' ? shell.prefix().replace(/line \d+: $/, '') : shell.prefix();

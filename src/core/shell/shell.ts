@@ -5,12 +5,12 @@ import type { Scope } from '../sim/scope.ts';
 import type { ReadEnd, WriteEnd } from '../sim/stream.ts';
 import type { MachineFace } from '../sim/sys.ts';
 import { complete } from './completion.ts';
-import { Bottomless, EMPTY_READER, OpenFile, type Descriptors } from './descriptors.ts';
+import { PacedWriter, EMPTY_READER, OpenFile, type Descriptors } from './descriptors.ts';
 import { expandHistory, History } from './history.ts';
 import { Interpreter, loginEnvironment } from './interpreter.ts';
 import { KeyDecoder } from './keys.ts';
 import { KillRing, LineEditor, type LineResult, type LineSource } from './line.ts';
-import { endOfFileMessage, mayEnd, parsed, shellParser, type Until } from './parse.ts';
+import { endOfFileMessage, mayEnd, parseScript, shellParser, type Continuation } from './parse.ts';
 import { processesOf } from './processes.ts';
 import { DEFAULT_PS1, expandPrompt } from './prompt.ts';
 import { Jump } from './shell-error.ts';
@@ -127,10 +127,10 @@ class Session {
 		for (;;) {
 			try {
 				for (const line of shell.finishedJobs()) yield* shell.write(2, `${line}\n`);
-				for (const job of shell.jobs.all()) if (job.isReported) shell.jobs.forget(job);
+				for (const job of shell.jobs.all()) if (job.isReported) shell.jobs.remove(job);
 				const command = yield* this.readCommand();
 				if (command === undefined) {
-					yield* shell.write(2, `\n${shell.farewell()}`);
+					yield* shell.write(2, `\n${shell.exitMessage()}`);
 					return shell.lastStatus;
 				}
 				yield* this.execute(command);
@@ -151,8 +151,8 @@ class Session {
 	private *readCommand(): Process<string | undefined> {
 		const { shell } = this;
 		let text = '';
-		let folded = '';
-		let until: Until | undefined;
+		let historyEntry = '';
+		let until: Continuation | undefined;
 		for (;;) {
 			const prompt = yield* expandPrompt(shell, shell.variables.get(until ? 'PS2' : 'PS1') ?? '', this.commandNumber);
 			const result = yield* this.readLine(prompt);
@@ -167,16 +167,16 @@ class Session {
 				yield* shell.write(2, `${shell.prefix()}${endOfFileMessage(until)}\n`);
 				return '';
 			}
-			const line = yield* this.expanded(result.text);
+			const line = yield* this.applyHistoryExpansion(result.text);
 			if (line === undefined) return '';
-			folded = until ? joinForHistory(folded, line, until) : line;
+			historyEntry = until ? joinForHistory(historyEntry, line, until) : line;
 			text = until?.what === 'line' ? text.replace(/\\\n?$/, '') + line : until ? `${text}\n${line}` : line;
 			yield* shellParser.load();
 			// Skip parsing until the here-document ends, because its lines can't cause syntax errors.
 			if (until?.what === 'heredoc' && !mayEnd(until, line, '')) continue;
-			until = awaited(text);
+			until = continuationOf(text);
 			if (until) continue;
-			this.history.add(folded);
+			this.history.add(historyEntry);
 			return text;
 		}
 	}
@@ -196,7 +196,7 @@ class Session {
 	}
 
 	/** Applies history expansion, and echoes the line if it changed. Returns undefined on an error. */
-	private *expanded(line: string): Process<string | undefined> {
+	private *applyHistoryExpansion(line: string): Process<string | undefined> {
 		const expansion = expandHistory(line, this.history.lines);
 		if ('error' in expansion) {
 			yield* this.shell.write(2, `${this.shell.prefix()}${expansion.error}\n`);
@@ -227,9 +227,9 @@ class Session {
 }
 
 /** Returns the input that is still needed to complete `text`, or undefined if it is ready to run. */
-function awaited(text: string): Until | undefined {
+function continuationOf(text: string): Continuation | undefined {
 	try {
-		const found = parsed(`${text}\n`);
+		const found = parseScript(`${text}\n`);
 		return found.status === 'incomplete' ? found.until : undefined;
 	} catch (error) {
 		// Treat the text as complete, so that running it reports the exceeded limit.
@@ -242,7 +242,7 @@ function awaited(text: string): Until | undefined {
  * Adds a line to a multi-line history entry. Like bash's `cmdhist` option, it joins the lines if that preserves their
  * meaning.
  */
-function joinForHistory(before: string, line: string, until: Until): string {
+function joinForHistory(before: string, line: string, until: Continuation): string {
 	if (until.what === 'quote' || until.what === 'heredoc') return `${before}\n${line}`;
 	if (until.what === 'line') return before.replace(/\\$/, '') + line;
 	const opens = /(?:^|[\s;])(?:do|then|else|elif|in|\{|\()\s*$|[|&;({]\s*$|\)\s*$/.test(before);
@@ -341,7 +341,7 @@ function headlessDescriptors(io: HeadlessIo): Descriptors {
 	}
 	return new Map([
 		[0, new OpenFile({ reader: io.stdin ?? EMPTY_READER })],
-		[1, new OpenFile({ writer: new Bottomless(io.stdout) })],
-		[2, new OpenFile({ writer: new Bottomless(io.stderr) })]
+		[1, new OpenFile({ writer: new PacedWriter(io.stdout) })],
+		[2, new OpenFile({ writer: new PacedWriter(io.stderr) })]
 	]);
 }

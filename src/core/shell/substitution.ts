@@ -6,7 +6,7 @@ import { readAll } from '../sim/stream.ts';
 import { openPath, openPipe } from './descriptors.ts';
 import { expandText } from './expand.ts';
 import type { Interpreter } from './interpreter.ts';
-import { parsed } from './parse.ts';
+import { parseScript } from './parse.ts';
 import { ShellError } from './shell-error.ts';
 
 /** Runs a `$(…)` command substitution in a subshell and returns its output. */
@@ -22,7 +22,7 @@ export function* commandOutput(shell: Interpreter, script: ParsedScript, source:
 	child.descriptors.get(1)?.release();
 	child.descriptors.set(1, pipe.writeEnd);
 	if (script.errors?.length) {
-		const result = parsed(`${source.slice(script.pos, script.end)}\n`);
+		const result = parseScript(`${source.slice(script.pos, script.end)}\n`);
 		if (result.status === 'error') throw new ShellError(`command substitution: ${result.message}`, 2);
 	}
 	const entry = shell.spawnSubshell(child, shell.group, () => child.runStatements(script.commands), `${shell.name}`);

@@ -17,7 +17,7 @@ export function* runProgram(program: Program, sys: ProgramSys): Process<number> 
 		code = yield* program.run(sys);
 		return code;
 	} catch (error) {
-		yield* tellFullDisk(error, sys.argv[0] ?? program.name, sys.stderr);
+		yield* reportFullDisk(error, sys.argv[0] ?? program.name, sys.stderr);
 		return (code = 1);
 	} finally {
 		ended?.(code, sys.output);
@@ -25,7 +25,7 @@ export function* runProgram(program: Program, sys: ProgramSys): Process<number> 
 }
 
 /** Prints a write error if `error` means that the disk is full. Rethrows any other error. */
-export function* tellFullDisk(error: unknown, name: string, stderr: Pick<WriteEnd, 'write'>): Process<void> {
+export function* reportFullDisk(error: unknown, name: string, stderr: Pick<WriteEnd, 'write'>): Process<void> {
 	if (!(error instanceof FileError) || error.code !== 'ENOSPC') throw error;
 	try {
 		yield* stderr.write(`${name}: write error: ${error.text}\n`);

@@ -57,7 +57,7 @@ export class Tty implements TerminalControl {
 	isAtPrompt = false;
 	private outgoing = '';
 	/** The leading bytes of an incomplete UTF-8 character. */
-	private begun = '';
+	private partialCharacter = '';
 	private readonly drained = new WaitQueue();
 	private budget = CHARACTERS_PER_MS;
 	private budgetMs = -1;
@@ -137,7 +137,7 @@ export class Tty implements TerminalControl {
 			this.line = '';
 			this.makeReadable(typed);
 		}
-		if (!before.canonical && this.mode.canonical) this.edit();
+		if (!before.canonical && this.mode.canonical) this.reprocessInput();
 		let restored = false;
 		return () => {
 			if (restored) return;
@@ -148,10 +148,10 @@ export class Tty implements TerminalControl {
 
 	/** Outputs text without blocking. Used for echo and by the line editor. */
 	show(text: string): void {
-		const whole = joinBytes(this.begun + text);
+		const whole = joinBytes(this.partialCharacter + text);
 		// Hold back an incomplete UTF-8 character until its remaining bytes arrive.
-		this.begun = /[\udcc2-\udcf4][\udc80-\udcbf]{0,2}$/u.exec(whole.slice(-4))?.[0] ?? '';
-		const shown = this.announcer.pass(whole.slice(0, whole.length - this.begun.length));
+		this.partialCharacter = /[\udcc2-\udcf4][\udc80-\udcbf]{0,2}$/u.exec(whole.slice(-4))?.[0] ?? '';
+		const shown = this.announcer.processOutput(whole.slice(0, whole.length - this.partialCharacter.length));
 		this.outgoing += this.mode.outputNewline ? shown.replace(/\r?\n/g, '\r\n') : shown;
 		this.deliver();
 	}
@@ -165,7 +165,7 @@ export class Tty implements TerminalControl {
 	}
 
 	/** Passes unread input through the line discipline again, after a switch to canonical mode. */
-	private edit(): void {
+	private reprocessInput(): void {
 		const typed = this.readable.join('');
 		this.readable = [];
 		this.typeAhead(typed);
@@ -194,13 +194,13 @@ export class Tty implements TerminalControl {
 				return;
 			case '\x7f':
 			case '\b':
-				return this.rubOut(1);
+				return this.erase(1);
 			case '\x17': {
 				const kept = this.line.replace(/(?<!\S)\S+\s*$/, '');
-				return this.rubOut(graphemes(this.line).length - graphemes(kept).length);
+				return this.erase(graphemes(this.line).length - graphemes(kept).length);
 			}
 			case '\x15':
-				return this.rubOut(graphemes(this.line).length);
+				return this.erase(graphemes(this.line).length);
 			case '\x1a':
 				return;
 			default:
@@ -209,7 +209,7 @@ export class Tty implements TerminalControl {
 		}
 	}
 
-	private rubOut(count: number): void {
+	private erase(count: number): void {
 		const characters = graphemes(this.line);
 		for (let i = 0; i < count; i++) {
 			const last = characters.pop();
@@ -265,8 +265,8 @@ export class Tty implements TerminalControl {
 		if (this.scope.isEnded) throw new Signal('SIGHUP');
 		for (let rest = text; rest !== '';) {
 			while (this.outgoing.length >= BACKLOG) yield* park(this.drained);
-			const room = Math.max(1, BACKLOG - this.outgoing.length);
-			const cut = cutAt(rest, room);
+			const space = Math.max(1, BACKLOG - this.outgoing.length);
+			const cut = cutAt(rest, space);
 			this.show(rest.slice(0, cut));
 			rest = rest.slice(cut);
 			yield* work(cut / PRINTED_PER_STEP);

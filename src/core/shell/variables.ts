@@ -132,8 +132,8 @@ export class Variables {
 	/** Declares a local variable in the innermost scope. */
 	local(name: string, value?: string): void {
 		const scope = this.scopes.at(-1)!;
-		const there = scope.get(name);
-		if (there) {
+		const existing = scope.get(name);
+		if (existing) {
 			if (value !== undefined) this.set(name, value);
 			return;
 		}

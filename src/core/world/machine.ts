@@ -14,7 +14,7 @@ import { composeProgram, dockerProgram } from '../docker/late.ts';
 import { MissingProgram } from '../shell/programs/missing.ts';
 import { busyboxPrograms, inetutils, packageManagers, processFinders, shellPrograms } from '../shell/programs/table.ts';
 import { startLoginShell, type ShellState } from '../shell/shell.ts';
-import { UNOPENED_SIZE } from '../shell/terminal-size.ts';
+import { DEFAULT_TERMINAL_SIZE } from '../shell/terminal-size.ts';
 import { Tty } from '../shell/tty.ts';
 import { withClock } from '../sim/clock.ts';
 import { Files } from '../sim/files.ts';
@@ -120,7 +120,7 @@ export class Machine implements MachineFace {
 	readonly nfs = new MachineNfs(this);
 	/** True if a start was requested while Docker was stopping. Like systemd, we start it once the stop has finished. */
 	private startsAgain = false;
-	private size = UNOPENED_SIZE;
+	private size = DEFAULT_TERMINAL_SIZE;
 	private starts = 0;
 	private readonly engineDisk = createEngineDisk();
 	/** The daemon's persistent swarm state. */

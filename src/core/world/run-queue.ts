@@ -1,6 +1,6 @@
 import { keysOf } from '../shell/keys.ts';
 import { HeadlessShell } from '../shell/shell.ts';
-import { UNOPENED_SIZE } from '../shell/terminal-size.ts';
+import { DEFAULT_TERMINAL_SIZE } from '../shell/terminal-size.ts';
 import { Tty } from '../shell/tty.ts';
 import { limitLine } from '../sim/limits.ts';
 import { Signal } from '../sim/process.ts';
@@ -68,7 +68,7 @@ export class RunQueue {
 		const stdout = collect('stdout');
 		let isRunning = true;
 		const terminal =
-			line.typed.length > 0 ? new Tty(scope, UNOPENED_SIZE, (text) => (texts.stdout += text)) : undefined;
+			line.typed.length > 0 ? new Tty(scope, DEFAULT_TERMINAL_SIZE, (text) => (texts.stdout += text)) : undefined;
 		if (terminal) {
 			line.typed.forEach((text, i) => {
 				scope.after((i + 1) * BEFORE_TYPING_MS, () => {

@@ -1,6 +1,6 @@
 import { dialThrough } from '../api/tcp/client.ts';
 import type { ApiHandler } from '../api/wire/http.ts';
-import { moreTools } from '../shell/programs/tools/late.ts';
+import { toolsModule } from '../shell/programs/tools/late.ts';
 import type { Host } from '../sim/net.ts';
 import type { Scope } from '../sim/scope.ts';
 import type { MachineFace } from '../sim/sys.ts';
@@ -8,7 +8,7 @@ import type { MachineFace } from '../sim/sys.ts';
 /** Every machine has an sshd. Its code is in shell/programs/tools/ssh. */
 export function listenForSsh(machine: MachineFace, host: Host, scope: Scope): void {
 	host.listenBehind('tcp/22', scope, function* (connection) {
-		return yield* (yield* moreTools.load()).serveSsh(machine, connection);
+		return yield* (yield* toolsModule.load()).serveSsh(machine, connection);
 	});
 }
 
@@ -16,6 +16,6 @@ export function listenForSsh(machine: MachineFace, host: Host, scope: Scope): vo
 export function dialSsh(machine: MachineFace, url: string): ApiHandler {
 	return dialThrough(function* ({ method, path }) {
 		const request = `${method[0]! + method.slice(1).toLowerCase()} "http://docker.example.com${path}"`;
-		return yield* (yield* moreTools.load()).reachDocker({ machine }, url, request);
+		return yield* (yield* toolsModule.load()).dialDocker({ machine }, url, request);
 	});
 }

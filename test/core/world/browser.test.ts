@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { followed } from '../../../src/core/shell/programs/url.ts';
+import { resolveUrl } from '../../../src/core/shell/programs/url.ts';
 import type { PageRequest, PageResult } from '../../../src/core/world/outside/page.ts';
 import { parseUrl } from '../../../src/core/shell/programs/url.ts';
 import { World } from '../../../src/common/eager-world.ts';
@@ -135,7 +135,7 @@ describe('the browser beside the cluster', () => {
 			['//wrk1/y', 'http://wrk1/y'],
 			['http://wrk1:81/z', 'http://wrk1:81/z']
 		]) {
-			expect(followed(from, to!)?.text, to).toBe(url);
+			expect(resolveUrl(from, to!)?.text, to).toBe(url);
 		}
 	});
 });

@@ -1,6 +1,6 @@
 import { FitAddon } from '@xterm/addon-fit';
 import { Terminal } from '@xterm/xterm';
-import { UNOPENED_SIZE } from '../../../core/shell/terminal-size.ts';
+import { DEFAULT_TERMINAL_SIZE } from '../../../core/shell/terminal-size.ts';
 import { copyText } from '../../ui/dom/copy-text.ts';
 import { cursorRow, linesFrom } from './buffer-lines.ts';
 import { findToken } from './carried.ts';
@@ -312,8 +312,8 @@ export class Screen {
 function newTerminal({ ground, reader, scale }: ScreenLook): Terminal {
 	return new Terminal({
 		allowProposedApi: true,
-		cols: UNOPENED_SIZE.columns,
-		rows: UNOPENED_SIZE.rows,
+		cols: DEFAULT_TERMINAL_SIZE.columns,
+		rows: DEFAULT_TERMINAL_SIZE.rows,
 		cursorBlink: !matchMedia('(prefers-reduced-motion: reduce)').matches,
 		cursorStyle: 'block',
 		cursorInactiveStyle: 'outline',

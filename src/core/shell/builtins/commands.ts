@@ -5,7 +5,7 @@ import { findCommand } from '../lookup.ts';
 import { singleQuoted } from '../../formats/shell-quote.ts';
 import { builtins, KEYWORDS, type Builtin } from './table.ts';
 
-interface Meaning {
+interface Resolution {
 	kind: 'alias' | 'keyword' | 'function' | 'builtin' | 'file';
 	/** The description that `type` prints. */
 	sentence: string;
@@ -13,8 +13,8 @@ interface Meaning {
 	short: string;
 }
 
-function meaningsOf(shell: Interpreter, name: string, skipFunctions = false): Meaning[] {
-	const found: Meaning[] = [];
+function resolveAll(shell: Interpreter, name: string, skipFunctions = false): Resolution[] {
+	const found: Resolution[] = [];
 	const alias = shell.aliases.get(name);
 	if (alias !== undefined && shell.style === 'interactive') {
 		found.push({ kind: 'alias', sentence: `${name} is aliased to \`${alias}'`, short: `alias ${name}='${alias}'` });
@@ -35,17 +35,17 @@ export const type: Builtin = function* (shell, args) {
 	const flags = args.filter((arg) => /^-[afptP]+$/.test(arg)).join('');
 	let status = 0;
 	for (const name of args.filter((arg) => !/^-[afptP]+$/.test(arg))) {
-		let meanings = meaningsOf(shell, name, flags.includes('f'));
-		if (flags.includes('P')) meanings = meanings.filter((meaning) => meaning.kind === 'file');
-		if (meanings.length === 0) {
+		let resolutions = resolveAll(shell, name, flags.includes('f'));
+		if (flags.includes('P')) resolutions = resolutions.filter((resolution) => resolution.kind === 'file');
+		if (resolutions.length === 0) {
 			status = 1;
-			if (!/[tpP]/.test(flags)) yield* shell.complain(`type: ${name}: not found`);
+			if (!/[tpP]/.test(flags)) yield* shell.printError(`type: ${name}: not found`);
 			continue;
 		}
-		for (const meaning of flags.includes('a') ? meanings : meanings.slice(0, 1)) {
-			if (flags.includes('t')) yield* shell.write(1, `${meaning.kind}\n`);
-			else if (/[pP]/.test(flags)) yield* shell.write(1, meaning.kind === 'file' ? `${meaning.short}\n` : '');
-			else yield* shell.write(1, `${meaning.sentence}\n`);
+		for (const resolution of flags.includes('a') ? resolutions : resolutions.slice(0, 1)) {
+			if (flags.includes('t')) yield* shell.write(1, `${resolution.kind}\n`);
+			else if (/[pP]/.test(flags)) yield* shell.write(1, resolution.kind === 'file' ? `${resolution.short}\n` : '');
+			else yield* shell.write(1, `${resolution.sentence}\n`);
 		}
 	}
 	return status;
@@ -60,11 +60,11 @@ export const command: Builtin = function* (shell, args) {
 	if (name === undefined) return 0;
 	if (!/[vV]/.test(flags)) {
 		if (name.startsWith('-')) {
-			yield* shell.complain(`command: ${name.slice(0, 2)}: invalid option`);
+			yield* shell.printError(`command: ${name.slice(0, 2)}: invalid option`);
 			yield* shell.write(2, 'command: usage: command [-pVv] command [arg ...]\n');
 			return 2;
 		}
-		return yield* shell.deeper('command', () =>
+		return yield* shell.runNested('command', () =>
 			dispatch(shell, name, rest, [], args.join(' '), { skipFunctions: true })
 		);
 	}
@@ -74,11 +74,11 @@ export const command: Builtin = function* (shell, args) {
 function* describeAll(shell: Interpreter, names: readonly string[], isVerbose: boolean): Process<number> {
 	let found = 0;
 	for (const name of names) {
-		const [meaning] = meaningsOf(shell, name);
-		if (meaning) {
+		const [resolution] = resolveAll(shell, name);
+		if (resolution) {
 			found++;
-			yield* shell.write(1, `${isVerbose ? meaning.sentence : meaning.short}\n`);
-		} else if (isVerbose) yield* shell.complain(`command: ${name}: not found`);
+			yield* shell.write(1, `${isVerbose ? resolution.sentence : resolution.short}\n`);
+		} else if (isVerbose) yield* shell.printError(`command: ${name}: not found`);
 	}
 	return found > 0 ? 0 : 1;
 }
@@ -99,7 +99,7 @@ export const alias: Builtin = function* (shell, args) {
 		const value = shell.aliases.get(argument);
 		if (value !== undefined) yield* show(argument, value);
 		else {
-			yield* shell.complain(`alias: ${argument}: not found`);
+			yield* shell.printError(`alias: ${argument}: not found`);
 			status = 1;
 		}
 	}
@@ -118,7 +118,7 @@ export const unalias: Builtin = function* (shell, args) {
 	let status = 0;
 	for (const name of args) {
 		if (shell.aliases.delete(name)) continue;
-		yield* shell.complain(`unalias: ${name}: not found`);
+		yield* shell.printError(`unalias: ${name}: not found`);
 		status = 1;
 	}
 	return status;

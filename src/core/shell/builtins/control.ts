@@ -17,16 +17,16 @@ export const falseBuiltin: Builtin = function* () {
 function loopJump(kind: 'break' | 'continue'): Builtin {
 	return function* (shell, args): Process<number> {
 		if (shell.loopDepth === 0) {
-			yield* shell.complain(`${kind}: only meaningful in a \`for', \`while', or \`until' loop`);
+			yield* shell.printError(`${kind}: only meaningful in a \`for', \`while', or \`until' loop`);
 			return 0;
 		}
 		const [count = '1'] = args;
 		if (!/^[-+]?\d+$/.test(count)) {
-			yield* shell.complain(`${kind}: ${count}: numeric argument required`);
+			yield* shell.printError(`${kind}: ${count}: numeric argument required`);
 			throw new Jump('exit', 128);
 		}
 		if (Number(count) < 1) {
-			yield* shell.complain(`${kind}: ${count}: loop count out of range`);
+			yield* shell.printError(`${kind}: ${count}: loop count out of range`);
 			throw new Jump('break', 1, shell.loopDepth);
 		}
 		throw new Jump(kind, 0, Math.min(Number(count), shell.loopDepth));
@@ -36,14 +36,14 @@ export const breakLoop = loopJump('break');
 export const continueLoop = loopJump('continue');
 
 export const exit: Builtin = function* (shell, args, name) {
-	if (shell.hasJobControl) yield* shell.write(2, shell.farewell());
+	if (shell.hasJobControl) yield* shell.write(2, shell.exitMessage());
 	const [status] = args;
 	if (status !== undefined && !/^[-+]?\d+$/.test(status)) {
-		yield* shell.complain(`${name}: ${status}: numeric argument required`);
+		yield* shell.printError(`${name}: ${status}: numeric argument required`);
 		throw new Jump('exit', 2);
 	}
 	if (args.length > 1) {
-		yield* shell.complain(`${name}: too many arguments`);
+		yield* shell.printError(`${name}: too many arguments`);
 		return 1;
 	}
 	throw new Jump('exit', status === undefined ? (shell.statusBeforeTrap ?? shell.lastStatus) : Number(status) & 255);
@@ -51,12 +51,12 @@ export const exit: Builtin = function* (shell, args, name) {
 
 export const returnFrom: Builtin = function* (shell, args) {
 	if (shell.returnDepth === 0) {
-		yield* shell.complain("return: can only `return' from a function or sourced script");
+		yield* shell.printError("return: can only `return' from a function or sourced script");
 		return 2;
 	}
 	const [status] = args;
 	if (status !== undefined && !/^[-+]?\d+$/.test(status)) {
-		yield* shell.complain(`return: ${status}: numeric argument required`);
+		yield* shell.printError(`return: ${status}: numeric argument required`);
 		throw new Jump('return', 2);
 	}
 	throw new Jump('return', status === undefined ? shell.lastStatus : Number(status) & 255);
@@ -71,7 +71,7 @@ export const evalText: Builtin = function* (shell, args) {
 export const source: Builtin = function* (shell, args, name) {
 	const [path, ...rest] = args;
 	if (path === undefined) {
-		yield* shell.complain(`${name}: filename argument required`);
+		yield* shell.printError(`${name}: filename argument required`);
 		yield* shell.write(2, `${name}: usage: ${name} filename [arguments]\n`);
 		return 2;
 	}
@@ -81,7 +81,7 @@ export const source: Builtin = function* (shell, args, name) {
 		text = pipe ? yield* readAll(pipe) : shell.machine.files.read(joinPath(shell.cwd, path));
 	} catch (error) {
 		if (!(error instanceof FileError)) throw error;
-		yield* shell.complain(error.code === 'EISDIR' ? `${name}: ${path}: is a directory` : `${path}: ${error.text}`);
+		yield* shell.printError(error.code === 'EISDIR' ? `${name}: ${path}: is a directory` : `${path}: ${error.text}`);
 		return 1;
 	}
 	const outer = { positional: shell.positional, sourcedFile: shell.sourcedFile };

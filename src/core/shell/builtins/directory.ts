@@ -8,26 +8,26 @@ export const cd: Builtin = function* (shell, args) {
 	const wrong =
 		operands[0]?.startsWith('-') && operands[0].length > 1 && operands[0] !== '--' ? operands[0] : undefined;
 	if (wrong) {
-		yield* shell.complain(`cd: ${wrong.slice(0, 2)}: invalid option`);
+		yield* shell.printError(`cd: ${wrong.slice(0, 2)}: invalid option`);
 		yield* shell.write(2, 'cd: usage: cd [-L|[-P [-e]] [-@]] [dir]\n');
 		return 2;
 	}
 	if (operands[0] === '--') operands.shift();
 	if (operands.length > 1) {
-		yield* shell.complain('cd: too many arguments');
+		yield* shell.printError('cd: too many arguments');
 		return 1;
 	}
 	let target = operands[0];
 	if (target === undefined) {
 		target = shell.variables.get('HOME');
 		if (target === undefined) {
-			yield* shell.complain('cd: HOME not set');
+			yield* shell.printError('cd: HOME not set');
 			return 1;
 		}
 	} else if (target === '-') {
 		target = shell.variables.get('OLDPWD');
 		if (target === undefined) {
-			yield* shell.complain('cd: OLDPWD not set');
+			yield* shell.printError('cd: OLDPWD not set');
 			return 1;
 		}
 	}
@@ -44,7 +44,7 @@ export const cd: Builtin = function* (shell, args) {
 				2,
 				`${shell.name}: cd: ${shell.hasJobControl ? '' : `line ${shell.line() - (shell.syntaxPrefix ? 1 : 0)}: `}${refusal}: ${error.text}\n`
 			);
-		else yield* shell.complain(shell.dialect === 'dash' ? `cd: ${refusal}` : `cd: ${target}: ${error.text}`);
+		else yield* shell.printError(shell.dialect === 'dash' ? `cd: ${refusal}` : `cd: ${target}: ${error.text}`);
 		return shell.dialect === 'bash' ? 1 : 2;
 	}
 	shell.variables.set('OLDPWD', shell.cwd);
@@ -57,7 +57,7 @@ export const cd: Builtin = function* (shell, args) {
 export const pwd: Builtin = function* (shell, args) {
 	const wrong = args.find((arg) => /^-[^LP]/.test(arg));
 	if (wrong) {
-		yield* shell.complain(`pwd: ${wrong.slice(0, 2)}: invalid option`);
+		yield* shell.printError(`pwd: ${wrong.slice(0, 2)}: invalid option`);
 		yield* shell.write(2, 'pwd: usage: pwd [-LP]\n');
 		return 2;
 	}
@@ -75,7 +75,7 @@ export const umask: Builtin = function* (shell, args) {
 		return 0;
 	}
 	if (!/^[0-7]+$/.test(mask)) {
-		yield* shell.complain(
+		yield* shell.printError(
 			/^\d+$/.test(mask)
 				? `umask: ${mask}: octal number out of range`
 				: `umask: \`${mask[0] ?? '\0'}': invalid symbolic mode operator`

@@ -20,7 +20,7 @@ export function echoText(args: readonly string[]): string {
 
 export const echo: Builtin = function* (shell, args) {
 	if (!shell.descriptors.has(1)) {
-		yield* shell.complain('echo: write error: Bad file descriptor');
+		yield* shell.printError('echo: write error: Bad file descriptor');
 		return 1;
 	}
 	yield* shell.write(1, echoText(args));

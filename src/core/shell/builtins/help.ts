@@ -11,7 +11,7 @@ A star (*) next to a name means that the command is disabled.
 `;
 
 /** The synopsis of each builtin, in the order of bash's `help`. */
-const FORMS = `job_spec [&]
+const SYNOPSES = `job_spec [&]
 (( expression ))
 . filename [arguments]
 :
@@ -91,15 +91,16 @@ while COMMANDS; do COMMANDS-2; done
 /** Prints the list of builtins in two columns, cut to the width of the terminal as in bash. */
 export const help: Builtin = function* (shell, args) {
 	if (args.length > 0) {
-		yield* shell.complain('help: swarmlab only simulates the list of commands');
+		yield* shell.printError('help: swarmlab only simulates the list of commands');
 		return 1;
 	}
 	const columns = shell.descriptors.get(1)?.terminal?.columns ?? Number(shell.variables.get('COLUMNS') ?? 80);
 	const width = Math.min(128, Math.max(20, columns >> 1));
-	const cell = (form: string, room: number): string => ` ${form.length > room ? `${form.slice(0, room)}>` : form}`;
-	const height = Math.ceil(FORMS.length / 2);
-	const rows = FORMS.slice(0, height).map((form, i) => {
-		const beside = FORMS[height + i];
+	const cell = (form: string, maxWidth: number): string =>
+		` ${form.length > maxWidth ? `${form.slice(0, maxWidth)}>` : form}`;
+	const height = Math.ceil(SYNOPSES.length / 2);
+	const rows = SYNOPSES.slice(0, height).map((form, i) => {
+		const beside = SYNOPSES[height + i];
 		return beside === undefined ? cell(form, width - 3) : cell(form, width - 3).padEnd(width) + cell(beside, width - 4);
 	});
 	yield* shell.write(1, `${HEAD}${rows.join('\n')}\n`);

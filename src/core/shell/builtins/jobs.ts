@@ -1,7 +1,7 @@
 import { isFatal, park, runningProc, Signal, SIGNAL_NUMBER, type Process, type SignalName } from '../../sim/process.ts';
 import type { Interpreter } from '../interpreter.ts';
-import { isOver, statusOf, type Job } from '../jobs.ts';
-import { parseSignal, processesOf, sendSignal, signalOther, SIGNALS } from '../processes.ts';
+import { isFinished, statusOf, type Job } from '../jobs.ts';
+import { parseSignal, processesOf, sendSignal, signalKernelProcess, SIGNALS } from '../processes.ts';
 import type { Builtin } from './table.ts';
 
 export const jobs: Builtin = function* (shell, args) {
@@ -9,21 +9,21 @@ export const jobs: Builtin = function* (shell, args) {
 	const wanted = args.filter((arg) => !arg.startsWith('-'));
 	for (const spec of wanted) {
 		if (shell.jobs.find(spec)) continue;
-		yield* shell.complain(`jobs: ${spec}: no such job`);
+		yield* shell.printError(`jobs: ${spec}: no such job`);
 		return 1;
 	}
 	for (const job of wanted.length > 0 ? wanted.map((spec) => shell.jobs.find(spec)!) : [...shell.jobs.all()]) {
-		if (options.includes('r') && isOver(job)) continue;
+		if (options.includes('r') && isFinished(job)) continue;
 		if (options.includes('p')) yield* shell.write(1, `${job.processes[0]!.pid}\n`);
 		else yield* shell.write(1, `${shell.jobs.line(job, { withPid: options.includes('l') })}\n`);
-		if (isOver(job)) shell.jobs.forget(job);
+		if (isFinished(job)) shell.jobs.remove(job);
 	}
 	return 0;
 };
 
 function* waitForJob(shell: Interpreter, job: Job): Process<number> {
 	for (const { proc } of job.processes) while (!proc.isOver) yield* park(proc.exited);
-	shell.jobs.forget(job);
+	shell.jobs.remove(job);
 	return statusOf(job);
 }
 
@@ -32,8 +32,8 @@ export const wait: Builtin = function* (shell, args) {
 	if (args.includes('-n')) {
 		const running = shell.jobs.all();
 		if (running.length === 0) return 127;
-		while (!running.some(isOver)) yield* park(running[0]!.processes[0]!.proc.exited, 10);
-		return yield* waitForJob(shell, running.find(isOver)!);
+		while (!running.some(isFinished)) yield* park(running[0]!.processes[0]!.proc.exited, 10);
+		return yield* waitForJob(shell, running.find(isFinished)!);
 	}
 	if (targets.length === 0) {
 		for (const job of [...shell.jobs.all()]) yield* waitForJob(shell, job);
@@ -43,7 +43,7 @@ export const wait: Builtin = function* (shell, args) {
 	for (const target of targets) {
 		const isSpec = target.startsWith('%');
 		if (!isSpec && !/^\d+$/.test(target)) {
-			yield* shell.complain(`wait: \`${target}': not a pid or valid job spec`);
+			yield* shell.printError(`wait: \`${target}': not a pid or valid job spec`);
 			status = 1;
 			continue;
 		}
@@ -54,47 +54,49 @@ export const wait: Builtin = function* (shell, args) {
 			status = yield* waitForJob(shell, job);
 			continue;
 		}
-		yield* shell.complain(isSpec ? `wait: ${target}: no such job` : `wait: pid ${target} is not a child of this shell`);
+		yield* shell.printError(
+			isSpec ? `wait: ${target}: no such job` : `wait: pid ${target} is not a child of this shell`
+		);
 		status = 127;
 	}
 	return status;
 };
 
 export const fg: Builtin = function* (shell, args) {
-	const job = yield* controlled(shell, 'fg', args[0]);
+	const job = yield* findControlledJob(shell, 'fg', args[0]);
 	if (!job) return 1;
 	yield* shell.write(1, `${job.command}\n`);
-	shell.jobs.forget(job);
+	shell.jobs.remove(job);
 	return yield* shell.waitForeground(job.processes, job.group, job.command);
 };
 
 export const bg: Builtin = function* (shell, args) {
-	const job = yield* controlled(shell, 'bg', args[0]);
+	const job = yield* findControlledJob(shell, 'bg', args[0]);
 	if (!job) return 1;
 	// Stopping jobs isn't simulated, so the job must already be running.
-	yield* shell.complain(`bg: job ${job.id} already in background`);
+	yield* shell.printError(`bg: job ${job.id} already in background`);
 	return 0;
 };
 
-function* controlled(shell: Interpreter, name: string, spec: string | undefined): Process<Job | undefined> {
+function* findControlledJob(shell: Interpreter, name: string, spec: string | undefined): Process<Job | undefined> {
 	if (!shell.hasJobControl) {
-		yield* shell.complain(`${name}: no job control`);
+		yield* shell.printError(`${name}: no job control`);
 		return undefined;
 	}
 	const job = spec === undefined ? shell.jobs.current() : shell.jobs.find(spec);
-	if (job && !isOver(job)) return job;
-	if (job) yield* shell.complain(`${name}: job has terminated`);
-	else yield* shell.complain(`${name}: ${spec ?? 'current'}: no such job`);
+	if (job && !isFinished(job)) return job;
+	if (job) yield* shell.printError(`${name}: job has terminated`);
+	else yield* shell.printError(`${name}: ${spec ?? 'current'}: no such job`);
 	return undefined;
 }
 
 export const disown: Builtin = function* (shell, args) {
 	const job = args[0] === undefined ? shell.jobs.current() : shell.jobs.find(args[0]);
 	if (job) {
-		shell.jobs.forget(job);
+		shell.jobs.remove(job);
 		return 0;
 	}
-	yield* shell.complain(`disown: ${args[0] ?? 'current'}: no such job`);
+	yield* shell.printError(`disown: ${args[0] ?? 'current'}: no such job`);
 	return 1;
 };
 
@@ -116,7 +118,7 @@ export const kill: Builtin = function* (shell, args) {
 		const text = first === '-s' || first === '-n' ? (rest.shift() ?? '') : first.slice(1);
 		const parsed = parseSignal(text);
 		if (parsed === undefined) {
-			yield* shell.complain(`kill: ${text}: invalid signal specification`);
+			yield* shell.printError(`kill: ${text}: invalid signal specification`);
 			return 1;
 		}
 		signal = parsed;
@@ -129,21 +131,21 @@ export const kill: Builtin = function* (shell, args) {
 	for (const target of rest) {
 		const problem = yield* killOne(shell, target, signal);
 		if (problem === undefined) continue;
-		yield* shell.complain(`kill: ${problem}`);
+		yield* shell.printError(`kill: ${problem}`);
 		status = 1;
 	}
 	return status;
 };
 
 /** Implements `kill -l`. Lists all signals, or converts the given signals between names and numbers. */
-function* listSignals(shell: Interpreter, asked: readonly string[]): Process<number> {
+function* listSignals(shell: Interpreter, specs: readonly string[]): Process<number> {
 	const cells = SIGNALS.map((name, i) => `${String(i + 1).padStart(2)}) ${name}${i % 5 === 4 ? '\n' : '\t'}`);
-	if (asked.length === 0) yield* shell.write(1, `${cells.join('')}\n`);
-	for (const text of asked) {
+	if (specs.length === 0) yield* shell.write(1, `${cells.join('')}\n`);
+	for (const text of specs) {
 		const isNumber = /^\d+$/.test(text);
 		const signal = parseSignal(isNumber ? String(Number(text) % 128) : text);
 		if (!signal) {
-			yield* shell.complain(`kill: ${text}: invalid signal specification`);
+			yield* shell.printError(`kill: ${text}: invalid signal specification`);
 			return 1;
 		}
 		yield* shell.write(1, `${isNumber ? signal.slice(3) : SIGNAL_NUMBER[signal]}\n`);
@@ -172,7 +174,8 @@ function* killOne(shell: Interpreter, target: string, signal: SignalName | 0): P
 		return undefined;
 	}
 	const entry = processesOf(shell.machine).find(pid);
-	if (!entry) return (yield* signalOther(shell.machine, pid, signal)) ? undefined : `(${target}) - No such process`;
+	if (!entry)
+		return (yield* signalKernelProcess(shell.machine, pid, signal)) ? undefined : `(${target}) - No such process`;
 	if (signal === 0) return undefined;
 	// If the process belongs to a job, signal the whole group, so that a subshell ends together with its commands.
 	const { proc } = entry;

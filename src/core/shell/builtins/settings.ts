@@ -94,16 +94,16 @@ export const set: Builtin = function* (shell, args) {
 					return 0;
 				}
 				if (!LONG.includes(name)) {
-					yield* shell.complain(`set: ${name}: invalid option name`);
+					yield* shell.printError(`set: ${name}: invalid option name`);
 					return 2;
 				}
 			}
 			if (name === undefined) {
-				yield* shell.complain(`set: ${arg[0]}${letter}: invalid option`);
+				yield* shell.printError(`set: ${arg[0]}${letter}: invalid option`);
 				yield* shell.write(2, USAGE);
 				return 2;
 			}
-			if (turnsOn && !SIMULATED.has(name)) yield* shell.complain(`set: swarmlab does not simulate ${name}`);
+			if (turnsOn && !SIMULATED.has(name)) yield* shell.printError(`set: swarmlab does not simulate ${name}`);
 			if (turnsOn) shell.options.add(name);
 			else shell.options.delete(name);
 			shell.variables.exportsAll = shell.options.has('allexport');
@@ -139,10 +139,10 @@ export const shopt: Builtin = function* (shell, args) {
 	let status = 0;
 	for (const name of names.length > 0 ? names : SHOPTS) {
 		if (!SHOPTS.includes(name)) {
-			yield* shell.complain(`shopt: ${name}: invalid shell option name`);
+			yield* shell.printError(`shopt: ${name}: invalid shell option name`);
 			status = 1;
 		} else if (mode.includes('s')) {
-			if (!SHOPTS_SIMULATED.has(name)) yield* shell.complain(`shopt: swarmlab does not simulate ${name}`);
+			if (!SHOPTS_SIMULATED.has(name)) yield* shell.printError(`shopt: swarmlab does not simulate ${name}`);
 			shell.options.add(name);
 		} else if (mode.includes('u')) shell.options.delete(name);
 		else {
@@ -156,12 +156,12 @@ export const shopt: Builtin = function* (shell, args) {
 export const shift: Builtin = function* (shell, args) {
 	const [count = '1'] = args;
 	if (!/^[-+]?\d+$/.test(count)) {
-		yield* shell.complain(`shift: ${count}: numeric argument required`);
+		yield* shell.printError(`shift: ${count}: numeric argument required`);
 		return 1;
 	}
 	const n = Number(count);
 	if (n < 0) {
-		yield* shell.complain(`shift: ${count}: shift count out of range`);
+		yield* shell.printError(`shift: ${count}: shift count out of range`);
 		return 1;
 	}
 	if (n > shell.positional.length) return 1;
@@ -182,7 +182,7 @@ export const trap: Builtin = function* (shell, args) {
 	for (const name of names.length === 0 ? [commands] : names) {
 		const signal = name === '0' || name.toUpperCase() === 'EXIT' ? 'EXIT' : parseSignal(name);
 		if (signal === undefined || signal === 0) {
-			yield* shell.complain(`trap: ${name}: invalid signal specification`);
+			yield* shell.printError(`trap: ${name}: invalid signal specification`);
 			status = 1;
 			continue;
 		}
@@ -209,11 +209,11 @@ export const history: Builtin = function* (shell, args) {
 	if (first === '-d') {
 		const at = Number(args[1]);
 		if (list?.removeAt(at)) return 0;
-		yield* shell.complain(`history: ${args[1] ?? ''}: history position out of range`);
+		yield* shell.printError(`history: ${args[1] ?? ''}: history position out of range`);
 		return 1;
 	}
 	if (first !== undefined && !/^\d+$/.test(first)) {
-		yield* shell.complain(
+		yield* shell.printError(
 			first.startsWith('-')
 				? `history: ${first.slice(0, 2)}: invalid option`
 				: `history: ${first}: numeric argument required`

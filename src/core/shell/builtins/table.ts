@@ -93,7 +93,7 @@ const SIMULATED: Readonly<Record<string, Builtin>> = {
 };
 
 function* refuse(shell: Interpreter, _args: readonly string[], name: string): Process<number> {
-	yield* shell.complain(`${name}: swarmlab does not simulate this builtin`);
+	yield* shell.printError(`${name}: swarmlab does not simulate this builtin`);
 	return 1;
 }
 
@@ -102,7 +102,7 @@ function* builtin(shell: Interpreter, args: readonly string[]): Process<number> 
 	if (name === undefined) return 0;
 	const found = builtins.get(name);
 	if (found) return yield* found(shell, rest, name);
-	yield* shell.complain(`builtin: ${name}: not a shell builtin`);
+	yield* shell.printError(`builtin: ${name}: not a shell builtin`);
 	return 1;
 }
 

@@ -12,7 +12,7 @@ export const test: Builtin = function* (shell, args, name) {
 	let operands = args;
 	if (name === '[') {
 		if (args.at(-1) !== ']') {
-			yield* shell.complain("[: missing `]'");
+			yield* shell.printError("[: missing `]'");
 			return 2;
 		}
 		operands = args.slice(0, -1);
@@ -21,7 +21,7 @@ export const test: Builtin = function* (shell, args, name) {
 		return evaluateTest(shell, operands) ? 0 : 1;
 	} catch (error) {
 		if (!(error instanceof TestError)) throw error;
-		yield* shell.complain(`${name}: ${error.message}`);
+		yield* shell.printError(`${name}: ${error.message}`);
 		return 2;
 	}
 };

@@ -12,7 +12,7 @@ export const printf: Builtin = function* (shell, args) {
 	if (rest[0] === '-v') {
 		variable = rest[1] ?? '';
 		if (!isName(variable)) {
-			yield* shell.complain(`printf: \`${variable}': not a valid identifier`);
+			yield* shell.printError(`printf: \`${variable}': not a valid identifier`);
 			return 2;
 		}
 		rest = rest.slice(2);
@@ -24,7 +24,7 @@ export const printf: Builtin = function* (shell, args) {
 		return 2;
 	}
 	const { output, errors } = formatPrintf(format, operands, shell.machine.sim.wallMs);
-	for (const error of errors) yield* shell.complain(`printf: ${error}`);
+	for (const error of errors) yield* shell.printError(`printf: ${error}`);
 	if (variable !== undefined) shell.variables.set(variable, output);
 	else yield* shell.write(1, output);
 	return errors.length > 0 ? 1 : 0;
@@ -74,27 +74,27 @@ export const read: Builtin = function* (shell, args) {
 				else if (letter === 'd') options.delimiter = value[0] ?? '\0';
 				else if (letter === 't') {
 					if (!/^(?:\d+\.?\d*|\.\d+)$/.test(value)) {
-						yield* shell.complain(`read: ${value}: invalid timeout specification`);
+						yield* shell.printError(`read: ${value}: invalid timeout specification`);
 						return 1;
 					}
 					options.timeoutMs = Number(value) * 1000;
 				} else if (letter === 'a') options.array = value;
 				else if (letter === 'u') {
 					if (!/^\d+$/.test(value)) {
-						yield* shell.complain(`read: ${value}: invalid file descriptor specification`);
+						yield* shell.printError(`read: ${value}: invalid file descriptor specification`);
 						return 1;
 					}
 					options.fd = Number(value);
 				} else {
 					if (!/^\d+$/.test(value)) {
-						yield* shell.complain(`read: ${value}: invalid number`);
+						yield* shell.printError(`read: ${value}: invalid number`);
 						return 1;
 					}
 					options.count = Number(value);
 					options.isExact = letter === 'N';
 				}
 			} else {
-				yield* shell.complain(`read: -${letter}: invalid option`);
+				yield* shell.printError(`read: -${letter}: invalid option`);
 				yield* shell.write(
 					2,
 					'read: usage: read [-ers] [-a array] [-d delim] [-i text] [-n nchars] [-N nchars] [-p prompt] [-t timeout] [-u fd] [name ...]\n'
@@ -105,12 +105,12 @@ export const read: Builtin = function* (shell, args) {
 	}
 	for (const name of names) {
 		if (isName(name)) continue;
-		yield* shell.complain(`read: \`${name}': not a valid identifier`);
+		yield* shell.printError(`read: \`${name}': not a valid identifier`);
 		return 1;
 	}
 	const file = shell.descriptors.get(options.fd);
 	if (!file?.reader) {
-		yield* shell.complain(`read: ${options.fd}: invalid file descriptor: Bad file descriptor`);
+		yield* shell.printError(`read: ${options.fd}: invalid file descriptor: Bad file descriptor`);
 		return 1;
 	}
 	if (options.prompt !== '' && file.terminal) yield* shell.write(2, options.prompt);

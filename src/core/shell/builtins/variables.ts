@@ -20,7 +20,7 @@ function describe(name: string, variable: Variable): string {
 	return `declare -${flags} ${name}${variable.value === undefined ? '' : `=${doubleQuoted(variable.value)}`}`;
 }
 
-function* listed(shell: Interpreter, wanted: (variable: Variable) => boolean): Process<number> {
+function* printVariables(shell: Interpreter, wanted: (variable: Variable) => boolean): Process<number> {
 	for (const name of shell.variables.names()) {
 		const variable = shell.variables.find(name);
 		if (variable && wanted(variable)) yield* shell.write(1, `${describe(name, variable)}\n`);
@@ -41,7 +41,7 @@ function* assignArgument(
 	const match = /^([^=+]*)(\+?)=(.*)$/s.exec(argument);
 	const name = match ? match[1]! : argument;
 	if (!isName(name)) {
-		yield* shell.complain(`${builtin}: \`${argument}': not a valid identifier`);
+		yield* shell.printError(`${builtin}: \`${argument}': not a valid identifier`);
 		return false;
 	}
 	const value = match ? (match[2] === '+' ? (shell.variables.get(name) ?? '') + match[3]! : match[3]!) : undefined;
@@ -49,7 +49,7 @@ function* assignArgument(
 		declareName(name, value);
 	} catch (error) {
 		if (!(error instanceof ReadonlyError)) throw error;
-		yield* shell.complain(error.message);
+		yield* shell.printError(error.message);
 		return false;
 	}
 	return true;
@@ -60,39 +60,39 @@ export const exportVariables: Builtin = function* (shell, args) {
 	const names = args.filter((arg) => !/^-[nfp]+$/.test(arg) && arg !== '--');
 	const wrong = names.find((arg) => arg.startsWith('-'));
 	if (wrong) {
-		yield* shell.complain(`export: ${wrong.slice(0, 2)}: invalid option`);
+		yield* shell.printError(`export: ${wrong.slice(0, 2)}: invalid option`);
 		yield* shell.write(2, 'export: usage: export [-fn] [name[=value] ...] or export -p\n');
 		return 2;
 	}
-	if (names.length === 0) return yield* listed(shell, (variable) => variable.isExported);
+	if (names.length === 0) return yield* printVariables(shell, (variable) => variable.isExported);
 	let status = 0;
 	for (const argument of names) {
-		const fine = yield* assignArgument(shell, 'export', argument, (name, value) => {
+		const ok = yield* assignArgument(shell, 'export', argument, (name, value) => {
 			if (value !== undefined) shell.variables.set(name, value);
 			shell.variables.declare(name, { isExported: !removes });
 		});
-		if (!fine) status = 1;
+		if (!ok) status = 1;
 	}
 	return status;
 };
 
 export const readonly: Builtin = function* (shell, args) {
 	const names = args.filter((arg) => !/^-[afAp]+$/.test(arg));
-	if (names.length === 0) return yield* listed(shell, (variable) => variable.isReadonly);
+	if (names.length === 0) return yield* printVariables(shell, (variable) => variable.isReadonly);
 	let status = 0;
 	for (const argument of names) {
-		const fine = yield* assignArgument(shell, 'readonly', argument, (name, value) => {
+		const ok = yield* assignArgument(shell, 'readonly', argument, (name, value) => {
 			if (value !== undefined) shell.variables.set(name, value);
 			shell.variables.declare(name, { isReadonly: true });
 		});
-		if (!fine) status = 1;
+		if (!ok) status = 1;
 	}
 	return status;
 };
 
 export const local: Builtin = function* (shell, args, name) {
 	if (shell.functionDepth === 0) {
-		yield* shell.complain('local: can only be used in a function');
+		yield* shell.printError('local: can only be used in a function');
 		return 1;
 	}
 	return yield* declare(shell, args, name);
@@ -109,7 +109,7 @@ export const declare: Builtin = function* (shell, args, builtin) {
 		}
 		for (const letter of arg.slice(1)) {
 			if (!'aAfFgiIlnrtuxp'.includes(letter)) {
-				yield* shell.complain(`${builtin}: ${arg[0]}${letter}: invalid option`);
+				yield* shell.printError(`${builtin}: ${arg[0]}${letter}: invalid option`);
 				yield* shell.write(
 					2,
 					`${builtin}: usage: ${builtin} [-aAfFgiIlnrtux] [name[=value] ...]${builtin === 'local' ? '' : ` or ${builtin} -p [-aAfFilnrtux] [name ...]`}\n`
@@ -136,14 +136,14 @@ export const declare: Builtin = function* (shell, args, builtin) {
 			const variable = shell.variables.find(name);
 			if (variable) yield* shell.write(1, `${describe(name, variable)}\n`);
 			else {
-				yield* shell.complain(`${builtin}: ${name}: not found`);
+				yield* shell.printError(`${builtin}: ${name}: not found`);
 				status = 1;
 			}
 		}
 		return status;
 	}
 	if (names.length === 0) {
-		return yield* listed(
+		return yield* printVariables(
 			shell,
 			(v) =>
 				(!flags.has('x') || v.isExported) &&
@@ -154,7 +154,7 @@ export const declare: Builtin = function* (shell, args, builtin) {
 	const isLocal = shell.functionDepth > 0 && !flags.has('g');
 	let status = 0;
 	for (const argument of names) {
-		const fine = yield* assignArgument(shell, builtin, argument, (name, value) => {
+		const ok = yield* assignArgument(shell, builtin, argument, (name, value) => {
 			if (isLocal) shell.variables.local(name, value);
 			else if (value !== undefined) shell.variables.set(name, value);
 			shell.variables.declare(name, {
@@ -164,7 +164,7 @@ export const declare: Builtin = function* (shell, args, builtin) {
 			if (flags.has('a') && !shell.variables.find(name)?.elements)
 				shell.variables.setArray(name, value === undefined ? [] : [value]);
 		});
-		if (!fine) status = 1;
+		if (!ok) status = 1;
 	}
 	return status;
 };
@@ -179,7 +179,7 @@ export const unset: Builtin = function* (shell, args) {
 			continue;
 		}
 		if (mode === '-v' && !isName(name)) {
-			yield* shell.complain(`unset: \`${name}': not a valid identifier`);
+			yield* shell.printError(`unset: \`${name}': not a valid identifier`);
 			status = 1;
 			continue;
 		}
@@ -192,7 +192,7 @@ export const unset: Builtin = function* (shell, args) {
 			shell.variables.unset(name);
 		} catch (error) {
 			if (!(error instanceof ReadonlyError)) throw error;
-			yield* shell.complain(`unset: ${name}: cannot unset: readonly variable`);
+			yield* shell.printError(`unset: ${name}: cannot unset: readonly variable`);
 			status = 1;
 		}
 	}
@@ -201,7 +201,7 @@ export const unset: Builtin = function* (shell, args) {
 
 export const letArithmetic: Builtin = function* (shell, args) {
 	if (args.length === 0) {
-		yield* shell.complain('let: expression expected');
+		yield* shell.printError('let: expression expected');
 		return 1;
 	}
 	let value = 0n;
@@ -210,7 +210,7 @@ export const letArithmetic: Builtin = function* (shell, args) {
 			value = evaluateExpanded(shell, argument);
 		} catch (error) {
 			if (!(error instanceof ShellError)) throw error;
-			yield* shell.complain(`let: ${error.message}`);
+			yield* shell.printError(`let: ${error.message}`);
 			return 1;
 		}
 	}

@@ -62,8 +62,8 @@ export const bash = shellProgram('bash');
 export const sh = shellProgram('sh');
 
 /** The default prompts in containers, from Debian's /etc/bash.bashrc and BusyBox's sh. */
-const CONTAINER_BASH = '\\u@\\h:\\w\\$ ';
-const CONTAINER_SH = '\\w \\$ ';
+const CONTAINER_BASH_PROMPT = '\\u@\\h:\\w\\$ ';
+const CONTAINER_SH_PROMPT = '\\w \\$ ';
 
 const LETTERS: Readonly<Record<string, string>> = {
 	a: 'allexport',
@@ -75,7 +75,7 @@ const LETTERS: Readonly<Record<string, string>> = {
 	C: 'noclobber'
 };
 
-interface Start {
+interface StartOptions {
 	command: string | undefined;
 	readsInput: boolean;
 	isInteractive: boolean;
@@ -83,7 +83,7 @@ interface Start {
 }
 
 /** Creates the interpreter for a shell that has no parent shell, such as a container's first process. */
-function* firstShell(sys: Sys, name: string): Process<Interpreter> {
+function* createRootShell(sys: Sys, name: string): Process<Interpreter> {
 	const proc = yield* self();
 	const open = (fd: 0 | 1 | 2, end: ConstructorParameters<typeof OpenFile>[0]): [number, OpenFile] => {
 		const terminal = sys.terminal(fd);
@@ -110,9 +110,9 @@ function* start(
 	sys: Sys,
 	name: string,
 	options: readonly string[],
-	{ command, readsInput, isInteractive, args }: Start
+	{ command, readsInput, isInteractive, args }: StartOptions
 ): Process<number> {
-	const outer = sys instanceof ProgramSys ? sys.shell : yield* firstShell(sys, name);
+	const outer = sys instanceof ProgramSys ? sys.shell : yield* createRootShell(sys, name);
 	const make = (zero: string, positional: readonly string[]): Interpreter => {
 		const shell = new Interpreter({
 			machine: sys.machine,
@@ -137,7 +137,7 @@ function* start(
 		shell.syntaxPrefix = '-c: ';
 		// Debian's dash doesn't exec its last command. That is why a container's shell-form command receives no signals on
 		// Debian.
-		shell.becomesLast = shell.pid === 1 && shell.dialect !== 'dash';
+		shell.execsLastCommand = shell.pid === 1 && shell.dialect !== 'dash';
 		return yield* shell.asProcess(() => shell.runText(command));
 	}
 	const [path, ...rest] = args;
@@ -168,7 +168,7 @@ function* start(
 			pid: outer.ownPid,
 			parentPid: outer.parentPid,
 			group: outer.group,
-			...(sys instanceof ProgramSys ? {} : { prompt: name === 'bash' ? CONTAINER_BASH : CONTAINER_SH })
+			...(sys instanceof ProgramSys ? {} : { prompt: name === 'bash' ? CONTAINER_BASH_PROMPT : CONTAINER_SH_PROMPT })
 		});
 	}
 	const text = yield* readAll(sys.stdin);

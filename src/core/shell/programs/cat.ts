@@ -1,5 +1,5 @@
 import { FileError } from '../../sim/files.ts';
-import { complainOf, LineReader, openInput } from './input.ts';
+import { printFileError, LineReader, openInput } from './input.ts';
 import { gnuProgram } from './options.ts';
 
 export const cat = gnuProgram(
@@ -42,7 +42,7 @@ export const cat = gnuProgram(
 					yield* sys.stderr.write(
 						`cat: ${error.code === 'EISDIR' ? 'read error' : `can't open '${path}'`}: ${error.text}\n`
 					);
-				else yield* complainOf(sys, path, error);
+				else yield* printFileError(sys, path, error);
 				code = 1;
 			}
 		}

@@ -3,7 +3,7 @@ import { work, type Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
 import type { Options } from '../../formats/getopt.ts';
 import { absolute } from './input.ts';
-import { Failure, gnuProgram, shown } from './options.ts';
+import { Failure, gnuProgram, quoteName } from './options.ts';
 
 /** Applies a mode such as '755' or 'go-w,a+r' to permission bits. Returns undefined if the mode is invalid. */
 export function changeMode(mode: number, change: string, umask: number): number | undefined {
@@ -78,7 +78,7 @@ export function* changeEach(
 			change(path, isInside);
 		} catch (error) {
 			if (!(error instanceof FileError)) throw error;
-			const subject = hasBusybox ? file : `${doing} ${shown(file)}`;
+			const subject = hasBusybox ? file : `${doing} ${quoteName(file)}`;
 			if (!options.has('f')) yield* sys.stderr.write(`${name}: ${subject}: ${error.text}\n`);
 			code = 1;
 		}

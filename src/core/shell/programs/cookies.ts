@@ -38,23 +38,23 @@ export class CookieJar {
 	}
 
 	/** Stores the cookie from the value of a Set-Cookie header. */
-	take(header: string, url: Url): void {
+	setCookie(header: string, url: Url): void {
 		const [first, ...rest] = header.split(';').map((part): [string, string] => {
 			const [name = '', ...value] = part.split('=');
 			return [name.trim(), value.join('=').trim()];
 		});
 		const [name, value] = first!;
-		const said = new Map(rest.map(([key, text]) => [key.toLowerCase(), text]));
-		const domain = said.get('domain')?.replace(/^\./, '').toLowerCase();
-		const seconds = said.has('max-age')
-			? this.now + Number(said.get('max-age')) - (Number(said.get('max-age')) > 0 ? 0 : 1)
-			: Date.parse((said.get('expires') ?? '').replace(/-/g, ' ')) / 1000;
+		const attributes = new Map(rest.map(([key, text]) => [key.toLowerCase(), text]));
+		const domain = attributes.get('domain')?.replace(/^\./, '').toLowerCase();
+		const seconds = attributes.has('max-age')
+			? this.now + Number(attributes.get('max-age')) - (Number(attributes.get('max-age')) > 0 ? 0 : 1)
+			: Date.parse((attributes.get('expires') ?? '').replace(/-/g, ' ')) / 1000;
 		const cookie: Cookie = {
 			domain: domain ?? url.host,
 			hasSubdomains: domain !== undefined && !isIpAddress(domain),
-			path: said.get('path') ?? url.path.replace(/\?.*/, '').replace(/[^/]*$/, ''),
-			isSecure: said.has('secure'),
-			isHttpOnly: said.has('httponly'),
+			path: attributes.get('path') ?? url.path.replace(/\?.*/, '').replace(/[^/]*$/, ''),
+			isSecure: attributes.has('secure'),
+			isHttpOnly: attributes.has('httponly'),
 			expires: Number.isNaN(seconds) ? 0 : Math.max(1, seconds),
 			name,
 			value
@@ -64,7 +64,7 @@ export class CookieJar {
 
 	/** Returns 'name=value' for each cookie that should be sent to `url`. */
 	pairsFor(url: Url): string[] {
-		const alive = this.alive();
+		const alive = this.unexpired();
 		if (alive.length === 0) return [];
 		const path = `${url.path.replace(/\?.*/, '')}/`;
 		return alive
@@ -75,10 +75,12 @@ export class CookieJar {
 
 	text(): string {
 		const flag = (isSet: boolean): string => (isSet ? 'TRUE' : 'FALSE');
-		const lines = this.alive().map(({ domain, hasSubdomains, path, isSecure, isHttpOnly, expires, name, value }) => {
-			const host = `${isHttpOnly ? HTTP_ONLY : ''}${hasSubdomains ? '.' : ''}${domain}`;
-			return `${[host, flag(hasSubdomains), path, flag(isSecure), expires, name, value].join('\t')}\n`;
-		});
+		const lines = this.unexpired().map(
+			({ domain, hasSubdomains, path, isSecure, isHttpOnly, expires, name, value }) => {
+				const host = `${isHttpOnly ? HTTP_ONLY : ''}${hasSubdomains ? '.' : ''}${domain}`;
+				return `${[host, flag(hasSubdomains), path, flag(isSecure), expires, name, value].join('\t')}\n`;
+			}
+		);
 		return HEAD + lines.join('');
 	}
 
@@ -86,7 +88,7 @@ export class CookieJar {
 		return Math.floor(this.clock.wallMs / 1000);
 	}
 
-	private alive(): Cookie[] {
+	private unexpired(): Cookie[] {
 		return this.cookies.filter(({ expires }) => expires === 0 || expires >= this.now);
 	}
 

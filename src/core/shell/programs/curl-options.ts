@@ -121,7 +121,7 @@ const UNSIMULATED =
  * @throws CurlError if an option is invalid.
  */
 export function* parseCurlOptions(sys: Sys): Process<CurlOptions> {
-	const given = givenOptions(sys.argv.slice(1));
+	const given = parseArguments(sys.argv.slice(1));
 	const values = (name: OptionName): string[] => given.flatMap(([other, value]) => (other === name ? [value] : []));
 	const value = (name: OptionName): string | undefined => values(name).at(-1);
 	const has = (name: OptionName): boolean => value(name) !== undefined;
@@ -171,10 +171,10 @@ export function* parseCurlOptions(sys: Sys): Process<CurlOptions> {
 	return options;
 }
 
-type Given = [name: OptionName, value: string];
+type ParsedOption = [name: OptionName, value: string];
 
-function givenOptions(args: readonly string[]): Given[] {
-	const given: Given[] = [];
+function parseArguments(args: readonly string[]): ParsedOption[] {
+	const given: ParsedOption[] = [];
 	for (let i = 0; i < args.length; i++) {
 		const arg = args[i]!;
 		if (!/^-./.test(arg)) given.push(['url', arg]);
@@ -198,7 +198,7 @@ function givenOptions(args: readonly string[]): Given[] {
 	return given;
 }
 
-function* readBody(sys: Sys, given: readonly Given[], options: CurlOptions): Process<void> {
+function* readBody(sys: Sys, given: readonly ParsedOption[], options: CurlOptions): Process<void> {
 	const unreadable = new CurlError(26, '(26) Failed to open/read local data from file/application');
 	const parts: string[] = [];
 	for (const [name, value] of given) {

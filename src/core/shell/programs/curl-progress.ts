@@ -66,20 +66,20 @@ export class ProgressMeter {
 
 	private *draw(): Process<void> {
 		const ms = Math.max(1, this.sys.machine.sim.now - this.startedAt);
-		const speed = (bytes: number): string => amount(Math.floor((bytes * 1000) / ms));
+		const speed = (bytes: number): string => formatSize(Math.floor((bytes * 1000) / ms));
 		const downTotal = this.total ?? this.down;
 		const percent = (part: number, whole: number): string =>
 			String(whole > 0 ? Math.floor((part * 100) / whole) : 0).padStart(3);
 		const known = this.total !== undefined && this.total > 0;
 		const all = (known ? downTotal : this.down) + this.up;
-		const spent = this.seconds > 0 ? clock(this.seconds).padStart(8) : '--:--:--';
+		const spent = this.seconds > 0 ? formatDuration(this.seconds).padStart(8) : '--:--:--';
 		const row = [
 			percent(this.down + this.up, known || this.down + this.up > 0 ? all : 0),
-			amount(all),
+			formatSize(all),
 			percent(this.down, known ? downTotal : 0),
-			amount(this.down),
+			formatSize(this.down),
 			percent(this.up, this.up),
-			amount(this.up)
+			formatSize(this.up)
 		];
 		const [a, b, c, d, e, f] = row;
 		const speeds = `${speed(this.down)}  ${speed(this.up)}`;
@@ -90,7 +90,7 @@ export class ProgressMeter {
 }
 
 /** Formats a byte count in five characters. Source: curl lib/progress.c, max5data. */
-function amount(bytes: number): string {
+function formatSize(bytes: number): string {
 	if (bytes < 100_000) return String(bytes).padStart(5);
 	if (bytes < 10_240_000) return `${String(Math.floor(bytes / 1024)).padStart(4)}k`;
 	if (bytes < 104_857_600)
@@ -98,7 +98,7 @@ function amount(bytes: number): string {
 	return `${String(Math.floor(bytes / 1_048_576)).padStart(4)}M`;
 }
 
-function clock(seconds: number): string {
+function formatDuration(seconds: number): string {
 	const two = (n: number): string => String(n).padStart(2, '0');
 	return `${Math.floor(seconds / 3600)}:${two(Math.floor(seconds / 60) % 60)}:${two(seconds % 60)}`;
 }

@@ -8,7 +8,7 @@ import { authoritiesIn, opensslDate, SYSTEM_BUNDLE, VERIFY_ERRORS } from './trus
 import type { Url } from './url.ts';
 
 /** Prints a line of `curl -v` output. The marks `{` and `}` denote binary data received and sent. */
-type Tell = (mark: '*' | '{' | '}', text: string) => Process<void>;
+type VerboseLog = (mark: '*' | '{' | '}', text: string) => Process<void>;
 
 const WRONG_VERSION = 'OpenSSL/3.0.16: error:0A00010B:SSL routines::wrong version number';
 
@@ -31,21 +31,21 @@ const HANDSHAKE: readonly (readonly ['IN' | 'OUT', string, number])[] = [
 ];
 
 /** Performs the TLS handshake and logs it like `curl -v`. Returns true if HTTP/2 was negotiated. */
-export function* greet(
+export function* tlsHandshake(
 	sys: Sys,
 	options: CurlOptions,
 	connection: Connection,
 	url: Url,
-	tell: Tell,
+	log: VerboseLog,
 	showsBytes: boolean
 ): Process<boolean> {
 	const bytes = function* (way: 'IN' | 'OUT', count: number): Process<void> {
-		if (showsBytes) yield* tell(way === 'IN' ? '{' : '}', `[${count} bytes data]`);
+		if (showsBytes) yield* log(way === 'IN' ? '{' : '}', `[${count} bytes data]`);
 	};
 	const fail = function* (code: number, text: string): Process<never> {
 		connection.close();
-		yield* tell('*', text);
-		yield* tell('*', 'Closing connection 0');
+		yield* log('*', text);
+		yield* log('*', 'Closing connection 0');
 		throw new CurlError(code, code === 60 ? text + MORE_DETAILS : text);
 	};
 	const isChecked = !options.has('insecure');
@@ -55,11 +55,11 @@ export function* greet(
 	const authorities = yield* authoritiesIn(sys, file);
 	if (isChecked && file !== SYSTEM_BUNDLE && authorities.length === 0)
 		yield* fail(77, `error setting certificate file: ${file}`);
-	yield* tell('*', `ALPN: offers ${protocols.join(',')}`);
+	yield* log('*', `ALPN: offers ${protocols.join(',')}`);
 	yield* bytes('OUT', 5);
-	yield* tell('*', 'TLSv1.3 (OUT), TLS handshake, Client hello (1):');
+	yield* log('*', 'TLSv1.3 (OUT), TLS handshake, Client hello (1):');
 	yield* bytes('OUT', 512);
-	for (const line of isChecked ? [` CAfile: ${file}`, ' CApath: /etc/ssl/certs'] : []) yield* tell('*', line);
+	for (const line of isChecked ? [` CAfile: ${file}`, ' CApath: /etc/ssl/certs'] : []) yield* log('*', line);
 	const session = yield* startTls(connection, url.host, protocols);
 	yield* bytes('IN', 5);
 	if (!session) return yield* fail(35, WRONG_VERSION);
@@ -67,31 +67,31 @@ export function* greet(
 	const distrust = distrustOf(certificate, sys.machine.sim.wallMs, authorities);
 	const problem = distrust && VERIFY_ERRORS[distrust];
 	for (const [way, what, count] of HANDSHAKE) {
-		yield* tell('*', `TLSv1.3 (${way}), ${what}:`);
+		yield* log('*', `TLSv1.3 (${way}), ${what}:`);
 		yield* bytes(way, count);
 		if (!isChecked || !problem || !what.includes('Certificate')) continue;
-		yield* tell('*', `TLSv1.3 (OUT), TLS alert, ${problem.alert}:`);
+		yield* log('*', `TLSv1.3 (OUT), TLS alert, ${problem.alert}:`);
 		yield* bytes('OUT', 2);
 		yield* fail(60, `SSL certificate problem: ${problem.text}`);
 	}
-	yield* tell('*', 'SSL connection using TLSv1.3 / TLS_AES_256_GCM_SHA384');
-	yield* tell('*', `ALPN: server accepted ${session.protocol}`);
-	yield* tell('*', 'Server certificate:');
-	yield* tell('*', ` subject: ${certificate.subject}`);
-	yield* tell('*', ` start date: ${opensslDate(certificate.from)}`);
-	yield* tell('*', ` expire date: ${opensslDate(certificate.until)}`);
+	yield* log('*', 'SSL connection using TLSv1.3 / TLS_AES_256_GCM_SHA384');
+	yield* log('*', `ALPN: server accepted ${session.protocol}`);
+	yield* log('*', 'Server certificate:');
+	yield* log('*', ` subject: ${certificate.subject}`);
+	yield* log('*', ` start date: ${opensslDate(certificate.from)}`);
+	yield* log('*', ` expire date: ${opensslDate(certificate.until)}`);
 	if (isChecked) {
 		const { line, error } = checkName(certificate, url.host);
-		if (line !== undefined) yield* tell('*', line);
+		if (line !== undefined) yield* log('*', line);
 		if (error !== undefined) yield* fail(60, `SSL: ${error} target host name '${url.host}'`);
 	}
-	yield* tell('*', ` issuer: ${certificate.issuer}`);
-	yield* tell(
+	yield* log('*', ` issuer: ${certificate.issuer}`);
+	yield* log(
 		'*',
 		` SSL certificate verify ${problem ? `result: ${problem.text} (${problem.code}), continuing anyway` : 'ok'}.`
 	);
 	const isHttp2 = session.protocol === 'h2';
-	yield* tell('*', isHttp2 ? 'using HTTP/2' : 'using HTTP/1.1');
+	yield* log('*', isHttp2 ? 'using HTTP/2' : 'using HTTP/1.1');
 	return isHttp2;
 }
 

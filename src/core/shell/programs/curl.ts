@@ -13,20 +13,20 @@ import { fileText } from './curl-data.ts';
 import { CurlError, parseCurlOptions, type CurlOptions } from './curl-options.ts';
 import { ProgressMeter } from './curl-progress.ts';
 import { readResponse, type HttpResponse } from '../../formats/http/response.ts';
-import { greet } from './curl-tls.ts';
+import { tlsHandshake } from './curl-tls.ts';
 import { openOutput } from './input.ts';
 import { resolve, type Destination } from './resolve.ts';
-import { followed, parseUrl, type Url } from './url.ts';
+import { resolveUrl, parseUrl, type Url } from './url.ts';
 
 /** The kernel's TCP connect timeout, which applies unless an option sets a shorter one. */
 const KERNEL_CONNECT_MS = 130_000;
 const REDIRECTS_MAX = 50;
 /** Size of the stdout buffer. */
-const BLOCK = 4096;
+const BUFFER_SIZE = 4096;
 const VERSION =
 	'curl 7.88.1 (x86_64-pc-linux-gnu) libcurl/7.88.1 OpenSSL/3.0.16\nRelease-Date: 2023-02-20\nProtocols: http https\n';
 /** The HTTP status codes that `--retry` treats as transient. */
-const PASSING = [408, 429, 500, 502, 503, 504];
+const TRANSIENT_STATUSES = [408, 429, 500, 502, 503, 504];
 const BAD_URL = 'URL using bad/illegal format or missing URL';
 
 /** Imitates curl 7.88.1, including its messages and exit codes, on the simulated network. */
@@ -84,7 +84,7 @@ function* withRetries(sys: Sys, options: CurlOptions, begin: () => Transfer): Pr
 	for (let left = Number(options.value('retry') ?? 0), seconds = 1; ; left--, seconds = Math.min(600, 2 * seconds)) {
 		const transfer = begin();
 		const code = yield* transfer.run();
-		const problem = transfer.passingProblem(code);
+		const problem = transfer.retryReason(code);
 		if (problem === undefined || left < 1 || sim.now >= lastAt) {
 			yield* transfer.writeOut(code);
 			return code;
@@ -115,10 +115,10 @@ class Transfer {
 	private isHttp2 = false;
 	private isFileStarted = false;
 	/** Output that hasn't been flushed to stdout yet. */
-	private held = '';
+	private buffered = '';
 	private isRefused = false;
 	/** The URL before any redirects. Credentials and a custom Host header are only sent to its host. */
-	private first: Url | undefined;
+	private firstUrl: Url | undefined;
 
 	constructor(
 		private readonly sys: Sys,
@@ -141,7 +141,7 @@ class Transfer {
 		try {
 			const url = this.urlOf(this.given);
 			this.effectiveUrl = url.text;
-			this.first = url;
+			this.firstUrl = url;
 			this.file = this.fileFor(url);
 			yield* this.fetch(url);
 		} catch (error) {
@@ -156,10 +156,10 @@ class Transfer {
 	}
 
 	/** Returns curl's reason for retrying the transfer, or undefined if it shouldn't be retried. */
-	passingProblem(code: number): string | undefined {
+	retryReason(code: number): string | undefined {
 		if (code === 28 || code === 6) return ': timeout';
 		if (this.isRefused && this.options.has('retry-connrefused')) return ': connection refused';
-		if ((code === 0 || code === 22) && PASSING.includes(this.response?.status ?? 0)) return ': HTTP error';
+		if ((code === 0 || code === 22) && TRANSIENT_STATUSES.includes(this.response?.status ?? 0)) return ': HTTP error';
 		return code !== 0 && this.options.has('retry-all-errors') ? '(retrying all errors)' : undefined;
 	}
 
@@ -192,7 +192,7 @@ class Transfer {
 		let body = this.options.body;
 		for (;;) {
 			yield* this.meter.start();
-			const response = yield* asJourney(this.sys.machine, 'command', url.text, this.ask(url, method, body));
+			const response = yield* asJourney(this.sys.machine, 'command', url.text, this.request(url, method, body));
 			const { location } = response;
 			const follows =
 				this.options.has('location') && location !== undefined && response.status >= 300 && response.status < 400;
@@ -201,9 +201,9 @@ class Transfer {
 			if (this.redirects === most) throw new CurlError(47, `Maximum (${most}) redirects followed`);
 			this.redirects++;
 			yield* this.meter.end(true);
-			yield* this.tell('*', `Connection #0 to host ${url.host} left intact`);
-			url = this.urlOf(followed(url, location)?.text ?? '');
-			yield* this.tell('*', `Issue another request to this URL: '${url.text}'`);
+			yield* this.logVerbose('*', `Connection #0 to host ${url.host} left intact`);
+			url = this.urlOf(resolveUrl(url, location)?.text ?? '');
+			yield* this.logVerbose('*', `Issue another request to this URL: '${url.text}'`);
 			this.effectiveUrl = url.text;
 			if (
 				response.status === 303 ||
@@ -216,50 +216,50 @@ class Transfer {
 		}
 	}
 
-	private *ask(url: Url, method: string, body: string | undefined): Process<HttpResponse> {
-		const connection = yield* this.connect(this.diverted(url));
+	private *request(url: Url, method: string, body: string | undefined): Process<HttpResponse> {
+		const connection = yield* this.connect(this.applyConnectTo(url));
 		yield* this.secure(connection, url);
 		return yield* this.exchange(connection, url, method, body);
 	}
 
 	/** Prints a line on stderr if -v is set. */
-	private *tell(mark: '*' | '>' | '<' | '{' | '}', text: string): Process<void> {
+	private *logVerbose(mark: '*' | '>' | '<' | '{' | '}', text: string): Process<void> {
 		if (this.options.has('verbose')) yield* this.sys.stderr.write(`${mark} ${text}\n`);
 	}
 
 	private *resolve(url: Url): Process<Destination> {
 		const { sim } = this.sys.machine;
 		const begun = sim.now;
-		const name = (yield* this.givenAddress(url)) ?? (url.host.endsWith('.localhost') ? 'localhost' : url.host);
-		const destination = yield* this.ticking(resolve(this.sys, name, Math.min(...this.limits())));
+		const name = (yield* this.resolveOverride(url)) ?? (url.host.endsWith('.localhost') ? 'localhost' : url.host);
+		const destination = yield* this.withProgress(resolve(this.sys, name, Math.min(...this.limits())));
 		if (typeof destination !== 'string') {
 			this.times.lookup = sim.now - this.startedAt;
 			return destination;
 		}
-		const isLate = destination === 'timed out';
-		const text = isLate
+		const hasTimedOut = destination === 'timed out';
+		const text = hasTimedOut
 			? `Resolving timed out after ${sim.now - begun} milliseconds`
 			: `Could not resolve host: ${url.host}`;
-		yield* this.tell('*', text);
-		yield* this.tell('*', 'Closing connection 0');
-		throw new CurlError(isLate ? 28 : 6, text, { endsLine: isLate });
+		yield* this.logVerbose('*', text);
+		yield* this.logVerbose('*', 'Closing connection 0');
+		throw new CurlError(hasTimedOut ? 28 : 6, text, { endsLine: hasTimedOut });
 	}
 
 	/** Returns the address that `--resolve` specifies for this host and port, if any. */
-	private *givenAddress({ host, port }: Url): Process<string | undefined> {
+	private *resolveOverride({ host, port }: Url): Process<string | undefined> {
 		let found: string | undefined;
 		for (const entry of this.options.values('resolve')) {
 			const [, name = '', number, address = ''] = /^\+?([^:]+):(\d+):([^,]+)/.exec(entry) ?? [];
 			if (!isIpAddress(address)) throw new CurlError(49, `Couldn't parse CURLOPT_RESOLVE entry '${entry}'`);
-			if (this.redirects === 0) yield* this.tell('*', `Added ${entry} to DNS cache`);
+			if (this.redirects === 0) yield* this.logVerbose('*', `Added ${entry} to DNS cache`);
 			if (Number(number) === port && (name.toLowerCase() === host || (name === '*' && !found))) found = address;
 		}
-		if (found !== undefined) yield* this.tell('*', `Hostname ${host} was found in DNS cache`);
+		if (found !== undefined) yield* this.logVerbose('*', `Hostname ${host} was found in DNS cache`);
 		return found;
 	}
 
 	/** Returns the URL with its host and port replaced according to `--connect-to`. */
-	private diverted(url: Url): Url {
+	private applyConnectTo(url: Url): Url {
 		for (const entry of this.options.values('connect-to')) {
 			const [host, port, toHost, toPort] = entry.split(':');
 			if ((!host || host.toLowerCase() === url.host) && (!port || Number(port) === url.port))
@@ -278,23 +278,23 @@ class Transfer {
 		this.isHttp2 = false;
 		if (url.scheme !== 'https') return;
 		const showsBytes = this.file !== undefined || !this.sys.terminal(1);
-		const tell = (mark: '*' | '{' | '}', text: string): Process<void> => this.tell(mark, text);
-		this.isHttp2 = yield* this.ticking(greet(this.sys, this.options, connection, url, tell, showsBytes));
+		const log = (mark: '*' | '{' | '}', text: string): Process<void> => this.logVerbose(mark, text);
+		this.isHttp2 = yield* this.withProgress(tlsHandshake(this.sys, this.options, connection, url, log, showsBytes));
 		this.times.secure = this.sys.machine.sim.now - this.startedAt;
 	}
 
 	private *connectToSocket(url: Url, path: string): Process<Connection> {
-		yield* this.tell('*', `  Trying ${path}:0...`);
+		yield* this.logVerbose('*', `  Trying ${path}:0...`);
 		try {
 			const connection = yield* connectToSocket(this.sys.machine.files, joinPath(this.sys.cwd, path));
-			yield* this.tell('*', `Connected to ${url.host} (${path}) port ${url.port} (#0)`);
+			yield* this.logVerbose('*', `Connected to ${url.host} (${path}) port ${url.port} (#0)`);
 			return connection;
 		} catch (error) {
 			if (!(error instanceof FileError)) throw error;
 			this.isRefused = error.code === 'ECONNREFUSED';
 			const text = `Failed to connect to ${url.host} port ${url.port} after 0 ms: Couldn't connect to server`;
 			for (const line of [`Immediate connect fail for ${path}: ${error.text}`, text, 'Closing connection 0'])
-				yield* this.tell('*', line);
+				yield* this.logVerbose('*', line);
 			throw new CurlError(7, text);
 		}
 	}
@@ -305,7 +305,7 @@ class Transfer {
 		const { net, sim, hostname } = this.sys.machine;
 		const destination = yield* this.resolve(url);
 		this.remoteAddress = destination.address;
-		yield* this.tell('*', `  Trying ${destination.address}:${url.port}...`);
+		yield* this.logVerbose('*', `  Trying ${destination.address}:${url.port}...`);
 		const begun = sim.now;
 		const limits = this.limits();
 		const limit = Math.min(KERNEL_CONNECT_MS, ...limits);
@@ -315,13 +315,13 @@ class Transfer {
 			const isBridged = net.find(hostname)?.isListening(bridged) ?? false;
 			if (destination.machine === undefined && !isBridged) {
 				if (limit < NO_ROUTE_MS) {
-					yield* this.ticking(sleep(limit));
+					yield* this.withProgress(sleep(limit));
 					throw new NetError('timeout');
 				}
-				yield* this.ticking(sleep(NO_ROUTE_MS));
+				yield* this.withProgress(sleep(NO_ROUTE_MS));
 				throw new NetError('unreachable');
 			}
-			const connection = yield* this.ticking(
+			const connection = yield* this.withProgress(
 				net.connect(
 					hostname,
 					destination.machine ?? hostname,
@@ -331,7 +331,7 @@ class Transfer {
 				)
 			);
 			this.times.connect = sim.now - this.startedAt;
-			yield* this.tell('*', `Connected to ${url.host} (${destination.address}) port ${url.port} (#0)`);
+			yield* this.logVerbose('*', `Connected to ${url.host} (${destination.address}) port ${url.port} (#0)`);
 			return connection;
 		} catch (error) {
 			if (!(error instanceof NetError)) throw error;
@@ -356,7 +356,7 @@ class Transfer {
 			}[error.kind];
 			const at = `${destination.address} port ${url.port}`;
 			const isImmediate = error.kind === 'no network';
-			yield* this.tell(
+			yield* this.logVerbose(
 				'*',
 				isImmediate
 					? `Immediate connect fail for ${destination.address}: ${reason}`
@@ -364,14 +364,14 @@ class Transfer {
 			);
 			const isTimeout = error.kind === 'timeout';
 			const text = `Failed to connect to ${url.host} port ${url.port} after ${ms} ms: ${isTimeout ? 'Timeout was reached' : "Couldn't connect to server"}`;
-			yield* this.tell('*', text);
-			yield* this.tell('*', 'Closing connection 0');
+			yield* this.logVerbose('*', text);
+			yield* this.logVerbose('*', 'Closing connection 0');
 			throw new CurlError(isTimeout ? 28 : 7, text);
 		}
 	}
 
 	/** Runs `work` and updates the progress meter for the time that it took. */
-	private *ticking<T>(work: Process<T>): Process<T> {
+	private *withProgress<T>(work: Process<T>): Process<T> {
 		return yield* this.meter.during(work);
 	}
 
@@ -382,17 +382,17 @@ class Transfer {
 			const response = yield* readResponse({
 				read: () => this.receive(connection),
 				hasBody: method !== 'HEAD',
-				onHead: (head) => this.takeHead(head, url),
-				onBody: (text, head) => this.takeBody(text, head)
+				onHead: (head) => this.handleHead(head, url),
+				onBody: (text, head) => this.handleBody(text, head)
 			});
 			this.response = response;
 			if ((options.has('fail') || options.has('fail-with-body')) && response.status >= 400) {
-				yield* this.tell('*', `The requested URL returned error: ${response.status}`);
+				yield* this.logVerbose('*', `The requested URL returned error: ${response.status}`);
 				throw new CurlError(22, `The requested URL returned error: ${response.status}`);
 			}
 			if (response.problem === 'empty') {
-				yield* this.tell('*', 'Empty reply from server');
-				yield* this.tell('*', 'Closing connection 0');
+				yield* this.logVerbose('*', 'Empty reply from server');
+				yield* this.logVerbose('*', 'Closing connection 0');
 				throw new CurlError(52, 'Empty reply from server');
 			}
 			if (response.problem === 'garbage') throw new CurlError(1, 'Received HTTP/0.9 when not allowed');
@@ -400,7 +400,7 @@ class Transfer {
 				throw new CurlError(18, `transfer closed with ${response.missing} bytes remaining to read`);
 			if (this.file !== undefined && !this.isFileStarted) yield* this.writeFile('');
 			if (!(options.has('location') && response.location !== undefined))
-				yield* this.tell('*', `Connection #0 to host ${url.host} left intact`);
+				yield* this.logVerbose('*', `Connection #0 to host ${url.host} left intact`);
 			return response;
 		} catch (error) {
 			if (error instanceof Signal && error.signal === 'SIGPIPE')
@@ -415,8 +415,9 @@ class Transfer {
 	private *send(connection: Connection, url: Url, method: string, body: string | undefined): Process<void> {
 		const headers = yield* this.headersFor(url, body);
 		const head = [`${method} ${url.path} HTTP/1.1`, ...headers.map(([name, value]) => `${name}: ${value}`)];
-		for (const line of this.isHttp2 ? yield* this.http2Head(method, url, headers) : head) yield* this.tell('>', line);
-		yield* this.tell('>', '');
+		for (const line of this.isHttp2 ? yield* this.http2Head(method, url, headers) : head)
+			yield* this.logVerbose('>', line);
+		yield* this.logVerbose('>', '');
 		const sent = body !== undefined && isChunked(headers) ? chunkedBody(body) : body;
 		yield* connection.write(`${head.join('\r\n')}\r\n\r\n${sent ?? ''}`);
 		this.meter.uploaded(body === undefined ? 0 : byteLength(body));
@@ -424,12 +425,13 @@ class Transfer {
 
 	private *headersFor(url: Url, body: string | undefined): Process<Header[]> {
 		const { options } = this;
-		const isFirstHost = url.origin === this.first?.origin;
-		const user = isFirstHost ? (options.value('user') ?? this.first?.user) : undefined;
-		if (user !== undefined) yield* this.tell('*', `Server auth using Basic with user '${user.split(':')[0]}'`);
-		const typed = url.host === this.first?.host ? options.values('cookie').filter((value) => value.includes('=')) : [];
+		const isFirstHost = url.origin === this.firstUrl?.origin;
+		const user = isFirstHost ? (options.value('user') ?? this.firstUrl?.user) : undefined;
+		if (user !== undefined) yield* this.logVerbose('*', `Server auth using Basic with user '${user.split(':')[0]}'`);
+		const typed =
+			url.host === this.firstUrl?.host ? options.values('cookie').filter((value) => value.includes('=')) : [];
 		const given = options.headers.filter(([name]) =>
-			/^host$/i.test(name) ? url.host === this.first?.host : isFirstHost || !/^(authorization|cookie)$/i.test(name)
+			/^host$/i.test(name) ? url.host === this.firstUrl?.host : isFirstHost || !/^(authorization|cookie)$/i.test(name)
 		);
 		const isHost = ([name]: (typeof given)[number]): boolean => name.toLowerCase() === 'host';
 		const own = (...headers: typeof given): typeof given =>
@@ -459,7 +461,7 @@ class Transfer {
 	/** Returns the URL for cookie matching. Like curl, it uses the name in a custom Host header. */
 	private cookieUrl(url: Url): Url {
 		const named = this.options.headers.find(([name]) => name.toLowerCase() === 'host')?.[1];
-		return named && url.host === this.first?.host ? { ...url, host: named.replace(/:\d+$/, '').toLowerCase() } : url;
+		return named && url.host === this.firstUrl?.host ? { ...url, host: named.replace(/:\d+$/, '').toLowerCase() } : url;
 	}
 
 	/** Logs the HTTP/2 stream setup, and returns the request lines that -v displays. */
@@ -471,8 +473,8 @@ class Transfer {
 			[':scheme', 'https'],
 			[':authority', url.hostHeader]
 		] as const;
-		for (const [name, value] of [...pseudo, ...rest]) yield* this.tell('*', `h2h3 [${name}: ${value}]`);
-		yield* this.tell('*', 'Using Stream ID: 1 (easy handle 0x55a42524b470)');
+		for (const [name, value] of [...pseudo, ...rest]) yield* this.logVerbose('*', `h2h3 [${name}: ${value}]`);
+		yield* this.logVerbose('*', 'Using Stream ID: 1 (easy handle 0x55a42524b470)');
 		const lines = rest.map(([name, value]) => `${name}: ${value}`);
 		return [`${method} ${url.path} HTTP/2`, `Host: ${url.hostHeader}`, ...lines];
 	}
@@ -482,7 +484,7 @@ class Transfer {
 	 * @throws CurlError if `--max-time` expires, or NetError if the connection fails.
 	 */
 	private *receive(connection: Connection): Process<string | undefined> {
-		if (this.deadline === undefined) return yield* this.ticking(connection.read());
+		if (this.deadline === undefined) return yield* this.withProgress(connection.read());
 		const { sim } = this.sys.machine;
 		for (;;) {
 			const text = connection.poll();
@@ -496,20 +498,20 @@ class Transfer {
 					`Operation timed out after ${ms} milliseconds with ${this.received} ${out}bytes received`
 				);
 			}
-			yield* this.ticking(waitBriefly(left));
+			yield* this.withProgress(waitBriefly(left));
 		}
 	}
 
-	private *takeHead(given: HttpResponse, url: Url): Process<void> {
+	private *handleHead(given: HttpResponse, url: Url): Process<void> {
 		const { options, sys } = this;
 		const head = this.isHttp2 ? { ...given, lines: http2Lines(given) } : given;
 		this.response = head;
 		if (this.times.firstByte === 0) this.times.firstByte = sys.machine.sim.now - this.startedAt;
-		for (const line of head.lines) yield* this.tell('<', line);
-		yield* this.tell('<', '');
+		for (const line of head.lines) yield* this.logVerbose('<', line);
+		yield* this.logVerbose('<', '');
 		this.meter.expect(head.length);
 		for (const [name, value] of head.lines.slice(1).map(parseHeader))
-			if (name.toLowerCase() === 'set-cookie') this.jar?.take(value, this.cookieUrl(url));
+			if (name.toLowerCase() === 'set-cookie') this.jar?.setCookie(value, this.cookieUrl(url));
 		const text = `${head.lines.map((line) => `${line}\r\n`).join('')}\r\n`;
 		const dump = options.value('dump-header');
 		if (dump !== undefined && !(yield* save(sys, dump, text, this.redirects > 0 ? 'append' : 'write')))
@@ -518,12 +520,12 @@ class Transfer {
 		if (options.has('include') || options.has('head')) yield* this.put(text);
 	}
 
-	private *takeBody(text: string, head: HttpResponse): Process<void> {
+	private *handleBody(text: string, head: HttpResponse): Process<void> {
 		const { options } = this;
 		if (options.has('fail') && head.status >= 400) return;
 		if (options.has('location') && head.location !== undefined && head.status >= 300 && head.status < 400) return;
 		const bytes = byteLength(text);
-		if (this.file !== undefined || !this.sys.terminal(1)) yield* this.tell('{', `[${bytes} bytes data]`);
+		if (this.file !== undefined || !this.sys.terminal(1)) yield* this.logVerbose('{', `[${bytes} bytes data]`);
 		this.received += bytes;
 		this.meter.downloaded(bytes);
 		yield* this.put(text);
@@ -531,14 +533,15 @@ class Transfer {
 
 	private *put(text: string): Process<void> {
 		if (this.file !== undefined) return yield* this.writeFile(text);
-		this.held += text;
+		this.buffered += text;
 		// Buffer piped output like C's stdio, so that a short response appears after the progress meter.
-		if (this.sys.terminal(1) || this.options.has('no-buffer') || this.held.length >= BLOCK) yield* this.flush();
+		if (this.sys.terminal(1) || this.options.has('no-buffer') || this.buffered.length >= BUFFER_SIZE)
+			yield* this.flush();
 	}
 
 	private *flush(): Process<void> {
-		const text = this.held;
-		this.held = '';
+		const text = this.buffered;
+		this.buffered = '';
 		yield* this.sys.stdout.write(text);
 	}
 
@@ -580,7 +583,7 @@ class Transfer {
 			time_namelookup: seconds(this.times.lookup),
 			time_appconnect: seconds(this.times.secure),
 			time_pretransfer: seconds(Math.max(this.times.connect, this.times.secure)),
-			redirect_url: (url && location !== undefined && followed(url, location)?.text) || '',
+			redirect_url: (url && location !== undefined && resolveUrl(url, location)?.text) || '',
 			remote_port: String(url?.port ?? 0),
 			method: this.options.method
 		};

@@ -1,6 +1,6 @@
 import { absolutePath, FileError } from '../../sim/files.ts';
 import { absolute } from './input.ts';
-import { Failure, gnuProgram, shown } from './options.ts';
+import { Failure, gnuProgram, quoteName } from './options.ts';
 
 export const pwd = gnuProgram({ name: 'pwd', short: 'LP', help: 'Usage: pwd [OPTION]...' }, function* (sys) {
 	yield* sys.stdout.write(`${sys.machine.files.realPath(sys.cwd)}\n`);
@@ -19,7 +19,7 @@ export const mkdir = gnuProgram(
 		if (options.operands.length === 0)
 			throw new Failure("missing operand\nTry 'mkdir --help' for more information.", 1);
 		const mode = options.value('m');
-		if (mode !== undefined && !/^[0-7]{1,4}$/.test(mode)) throw new Failure(`invalid mode ${shown(mode)}`, 1);
+		if (mode !== undefined && !/^[0-7]{1,4}$/.test(mode)) throw new Failure(`invalid mode ${quoteName(mode)}`, 1);
 		let code = 0;
 		for (const name of options.operands) {
 			try {
@@ -27,7 +27,7 @@ export const mkdir = gnuProgram(
 					parents: options.has('p'),
 					...(mode === undefined ? {} : { mode: parseInt(mode, 8) })
 				});
-				if (options.has('v')) yield* sys.stdout.write(`mkdir: created directory ${shown(name)}\n`);
+				if (options.has('v')) yield* sys.stdout.write(`mkdir: created directory ${quoteName(name)}\n`);
 			} catch (error) {
 				if (!(error instanceof FileError)) throw error;
 				// With -p, the error names the first parent directory that couldn't be created.
@@ -67,7 +67,7 @@ export const rmdir = gnuProgram(
 			} catch (error) {
 				if (!(error instanceof FileError)) throw error;
 				yield* sys.stderr.write(
-					`rmdir: ${sys.machine.hasBusybox ? '' : 'failed to remove '}${shown(path)}: ${error.text}\n`
+					`rmdir: ${sys.machine.hasBusybox ? '' : 'failed to remove '}${quoteName(path)}: ${error.text}\n`
 				);
 				code = 1;
 			}

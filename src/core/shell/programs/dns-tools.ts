@@ -5,7 +5,7 @@ import type { Program, Sys } from '../../sim/sys.ts';
 import { byteLength } from '../../sim/files.ts';
 import type { Lookup } from '../../sim/uplink.ts';
 import { formatDate } from '../date-format.ts';
-import { nameAsked, nameOf, noteOtherServer, reverseName } from './nslookup.ts';
+import { parseQueryName, reverseLookup, noteOtherServer, reverseName } from './nslookup.ts';
 
 const TIMEOUT_MS = 5000;
 const VERSION = '9.18.33-1~deb12u2-Debian';
@@ -13,7 +13,7 @@ const VERSION = '9.18.33-1~deb12u2-Debian';
 const DOCKER_TTL = 600;
 const TTL = 60;
 
-interface Question {
+interface QueryResult {
 	/** The queried name. For a reverse lookup, it has the form '8.8.8.8.in-addr.arpa'. */
 	name: string;
 	type: string;
@@ -22,12 +22,12 @@ interface Question {
 	ms: number;
 }
 
-function* ask(sys: Sys, name: string, type: string): Process<Question> {
+function* query(sys: Sys, name: string, type: string): Process<QueryResult> {
 	const { net, hostname, sim } = sys.machine;
 	const begun = sim.now;
 	const plain = name.replace(/(?<=.)\.$/, '');
 	const isReverse = type === 'PTR';
-	const found: Lookup = isReverse ? yield* nameOf(sys, plain) : yield* net.lookup(plain, hostname);
+	const found: Lookup = isReverse ? yield* reverseLookup(sys, plain) : yield* net.lookup(plain, hostname);
 	// Only A and PTR records are simulated. For other types, `['']` means that the name exists but has no records.
 	const answer = typeof found === 'string' || type === 'A' || isReverse ? found : found.length > 0 ? [''] : found;
 	return { name: isReverse ? reverseName(plain) : plain, type, answer, ms: sim.now - begun };
@@ -38,7 +38,7 @@ function serverOf(sys: Sys): string {
 }
 
 /** Waits for each attempt to time out, and prints BIND's error message for it. */
-function* noServer(sys: Sys, tries: number): Process<void> {
+function* printTimeouts(sys: Sys, tries: number): Process<void> {
 	for (let i = 0; i < tries; i++) {
 		yield* sleep(TIMEOUT_MS);
 		yield* sys.stdout.write(`;; communications error to ${serverOf(sys)}#53: timed out\n`);
@@ -62,10 +62,10 @@ export const dig: Program = {
 			: (given.find((word) => /^(A|AAAA|ANY|CNAME|MX|NS|SOA|SRV|TXT)$/i.test(word)) ?? 'A');
 		const names = given.filter((word) => isReverse || word !== type);
 		for (const name of names.length > 0 ? names : ['.']) {
-			const question = yield* ask(sys, name, type.toUpperCase());
+			const question = yield* query(sys, name, type.toUpperCase());
 			const isShort = flags.includes('+short');
 			if (question.answer === 'no answer') {
-				yield* noServer(sys, 3);
+				yield* printTimeouts(sys, 3);
 				if (!isShort) yield* sys.stdout.write(banner(sys));
 				yield* sys.stdout.write(';; no servers could be reached\n');
 				return 9;
@@ -82,18 +82,18 @@ function banner(sys: Sys): string {
 	return `\n; <<>> DiG ${VERSION} <<>> ${sys.argv.slice(1).join(' ')}\n;; global options: +cmd\n`;
 }
 
-function records({ answer }: Question): readonly string[] {
+function records({ answer }: QueryResult): readonly string[] {
 	return typeof answer === 'string' ? [] : answer.filter((value) => value !== '');
 }
 
-function shortAnswer(question: Question): string {
+function shortAnswer(question: QueryResult): string {
 	const dot = question.type === 'PTR' ? '.' : '';
 	return records(question)
 		.map((value) => `${value}${dot}\n`)
 		.join('');
 }
 
-function answerSection(sys: Sys, question: Question): string {
+function answerSection(sys: Sys, question: QueryResult): string {
 	const { name, type } = question;
 	const ttl = serverOf(sys) === '127.0.0.11' && !name.includes('.') ? DOCKER_TTL : TTL;
 	const dot = type === 'PTR' ? '.' : '';
@@ -102,7 +102,7 @@ function answerSection(sys: Sys, question: Question): string {
 		.join('');
 }
 
-function message(sys: Sys, question: Question): string {
+function message(sys: Sys, question: QueryResult): string {
 	const { name, type, answer, ms } = question;
 	const { rng, sim } = sys.machine;
 	const status = answer === 'failure' ? 'SERVFAIL' : answer.length === 0 ? 'NXDOMAIN' : 'NOERROR';
@@ -136,15 +136,15 @@ function column(text: string, width: number): string {
 export const host: Program = {
 	name: 'host',
 	*run(sys) {
-		const name = nameAsked(sys);
+		const name = parseQueryName(sys);
 		if (name === undefined) {
 			yield* sys.stderr.write('Usage: host [-aCdilrTvVw] [-t type] [-W time] [-R number] hostname [server]\n');
 			return 1;
 		}
 		const isReverse = isIpAddress(name);
-		const question = yield* ask(sys, name, isReverse ? 'PTR' : 'A');
+		const question = yield* query(sys, name, isReverse ? 'PTR' : 'A');
 		if (question.answer === 'no answer') {
-			yield* noServer(sys, 2);
+			yield* printTimeouts(sys, 2);
 			yield* sys.stdout.write(';; no servers could be reached\n');
 			return 1;
 		}
@@ -164,13 +164,13 @@ export const host: Program = {
 export const bindNslookup: Program = {
 	name: 'nslookup',
 	*run(sys) {
-		const name = nameAsked(sys);
+		const name = parseQueryName(sys);
 		// Without a name, the real nslookup enters interactive mode, which isn't simulated.
 		if (name === undefined) return 0;
 		const isReverse = isIpAddress(name);
-		const question = yield* ask(sys, name, isReverse ? 'PTR' : 'A');
+		const question = yield* query(sys, name, isReverse ? 'PTR' : 'A');
 		if (question.answer === 'no answer') {
-			yield* noServer(sys, 3);
+			yield* printTimeouts(sys, 3);
 			yield* sys.stdout.write(';; no servers could be reached\n\n');
 			return 1;
 		}

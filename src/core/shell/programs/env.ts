@@ -1,7 +1,7 @@
 import { waitFor, type Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
 import { loginEnvironment } from '../interpreter.ts';
-import { findCommand, type Found } from '../lookup.ts';
+import { findCommand, type LookupResult } from '../lookup.ts';
 import { ProgramSys, runProgram } from '../sys.ts';
 import { isName } from '../variables.ts';
 import { quoteArguments } from '../../formats/shell-quote.ts';
@@ -55,7 +55,7 @@ export const printenv: Program = {
 };
 
 /** The environment variables that sudo preserves. Source: sudoers(5), env_reset, with Debian's defaults. */
-const KEPT = /^(TERM|LANG|LANGUAGE|LC_\w+|TZ|COLORS|COLORTERM|DISPLAY|HOSTNAME|LS_COLORS|PS1|PS2)$/;
+const PRESERVED_VARIABLES = /^(TERM|LANG|LANGUAGE|LC_\w+|TZ|COLORS|COLORTERM|DISPLAY|HOSTNAME|LS_COLORS|PS1|PS2)$/;
 
 /** Imitates `sudo`. The user is already root, so it only changes the environment. */
 export const sudo = gnuProgram(
@@ -80,7 +80,7 @@ export const sudo = gnuProgram(
 		const lists = options.values('E');
 		const named = lists.flatMap((list) => list.split(','));
 		const keepsAll = lists.some((list) => /^[HnS]*$/.test(list));
-		const kept = [...sys.env].filter(([name]) => keepsAll || named.includes(name) || KEPT.test(name));
+		const kept = [...sys.env].filter(([name]) => keepsAll || named.includes(name) || PRESERVED_VARIABLES.test(name));
 		const environment = new Map([...loginEnvironment(), ...kept]);
 		const args = withoutAssignments(options.operands, environment);
 		if (args.length === 0 && (options.has('i') || options.has('s'))) args.push('bash');
@@ -105,7 +105,7 @@ function withoutAssignments(words: readonly string[], environment: Map<string, s
 	return end < 0 ? [] : words.slice(end);
 }
 
-function* runWith(sys: Sys, found: Found, argv: string[], environment: Map<string, string>): Process<number> {
+function* runWith(sys: Sys, found: LookupResult, argv: string[], environment: Map<string, string>): Process<number> {
 	if (found.kind === 'program' && sys instanceof ProgramSys)
 		return yield* runProgram(found.program, new ProgramSys(sys.shell, argv, environment));
 	const removed = [...sys.env.keys()].filter((name) => isName(name) && !environment.has(name) && name !== 'PATH');

@@ -3,7 +3,7 @@ import type { Process } from '../../sim/process.ts';
 import { regexIfValid, type Regex } from '../../formats/regex/regex.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
 import type { Options } from '../../formats/getopt.ts';
-import { complainOf, LineReader, openInput, readFiles } from './input.ts';
+import { printFileError, LineReader, openInput, readFiles } from './input.ts';
 import { isSymlink } from './links.ts';
 import { Failure, gnuProgram } from './options.ts';
 import { posixRegex } from '../posix-regex.ts';
@@ -156,7 +156,7 @@ class Search {
 		} catch (error) {
 			if (!(error instanceof FileError)) throw error;
 			this.failed = true;
-			if (!options.has('s')) yield* complainOf(sys, path, error);
+			if (!options.has('s')) yield* printFileError(sys, path, error);
 		}
 	}
 

@@ -4,7 +4,7 @@ import { readAll, type ReadEnd } from '../../sim/stream.ts';
 import type { Sys } from '../../sim/sys.ts';
 import { joinBytes, splitBytes } from '../../sim/utf8.ts';
 import { LineReader, openInput, wholeLinesOf } from './input.ts';
-import { Failure, gnuProgram, shown } from './options.ts';
+import { Failure, gnuProgram, quoteName } from './options.ts';
 
 export const head = gnuProgram(
 	{
@@ -28,7 +28,8 @@ export const head = gnuProgram(
 				input = openInput(sys, path);
 			} catch (error) {
 				if (!(error instanceof FileError)) throw error;
-				const how = error.code === 'EISDIR' ? `error reading ${shown(path)}` : `cannot open ${shown(path)} for reading`;
+				const how =
+					error.code === 'EISDIR' ? `error reading ${quoteName(path)}` : `cannot open ${quoteName(path)} for reading`;
 				if (error.code === 'EISDIR' && hasHeads) yield* sys.stdout.write(`${isFirst ? '' : '\n'}==> ${path} <==\n`);
 				yield* sys.stderr.write(`head: ${how}: ${error.text}\n`);
 				code = 1;

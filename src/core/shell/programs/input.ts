@@ -6,7 +6,7 @@ import { inLines, readAll, type ReadEnd, type WriteEnd } from '../../sim/stream.
 import type { Sys } from '../../sim/sys.ts';
 import { joinBytes } from '../../sim/utf8.ts';
 import { openPath } from '../descriptors.ts';
-import { Failure, shownIfOdd } from './options.ts';
+import { Failure, quoteNameIfNeeded } from './options.ts';
 
 /**
  * Opens a file for reading. '-' and /dev/stdin mean standard input.
@@ -23,7 +23,7 @@ export function openOperand(sys: Sys, path: string, code = 1): ReadEnd {
 		return openInput(sys, path);
 	} catch (error) {
 		if (!(error instanceof FileError)) throw error;
-		throw new Failure(`${shownIfOdd(path)}: ${error.text}`, code);
+		throw new Failure(`${quoteNameIfNeeded(path)}: ${error.text}`, code);
 	}
 }
 
@@ -39,9 +39,9 @@ export function openOutput(sys: Sys, path: string, mode: 'write' | 'append' = 'w
 }
 
 /** Prints a FileError in the form `cat: x: No such file or directory`. Rethrows other errors. */
-export function* complainOf(sys: Sys, path: string, error: unknown, before = ''): Process<void> {
+export function* printFileError(sys: Sys, path: string, error: unknown, before = ''): Process<void> {
 	if (!(error instanceof FileError)) throw error;
-	yield* sys.stderr.write(`${sys.argv[0]!.replace(/^.*\//, '')}: ${before}${shownIfOdd(path)}: ${error.text}\n`);
+	yield* sys.stderr.write(`${sys.argv[0]!.replace(/^.*\//, '')}: ${before}${quoteNameIfNeeded(path)}: ${error.text}\n`);
 }
 
 export function absolute(sys: Sys, path: string): string {
@@ -89,7 +89,7 @@ export function* readFiles(sys: Sys, paths: readonly string[]): Process<{ text: 
 		try {
 			text = grown(text, yield* readAll(openInput(sys, path)));
 		} catch (error) {
-			yield* complainOf(sys, path, error);
+			yield* printFileError(sys, path, error);
 			code = 1;
 		}
 	}
@@ -110,7 +110,7 @@ export function* eachLine(
 				if ((yield* handle(line, path)) === false) return code;
 			}
 		} catch (error) {
-			yield* complainOf(sys, path, error);
+			yield* printFileError(sys, path, error);
 			code = 1;
 		}
 	}

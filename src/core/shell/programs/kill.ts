@@ -1,5 +1,5 @@
 import type { Program } from '../../sim/sys.ts';
-import { parseSignal, processesOf, sendSignal, signalOther } from '../processes.ts';
+import { parseSignal, processesOf, sendSignal, signalKernelProcess } from '../processes.ts';
 
 /** Imitates kill(1) of util-linux. In a shell, the `kill` builtin takes precedence. */
 export const kill: Program = {
@@ -23,7 +23,7 @@ export const kill: Program = {
 			if (Number(text) === 1 && sys.machine.signalFirst) {
 				if (signal !== 0) sys.machine.signalFirst(signal);
 			} else if (entry && signal !== 0) sendSignal(entry.proc, signal);
-			else if (!entry && !(yield* signalOther(sys.machine, Number(text), signal))) {
+			else if (!entry && !(yield* signalKernelProcess(sys.machine, Number(text), signal))) {
 				yield* sys.stderr.write(`kill: (${text}): No such process\n`);
 				code = 1;
 			}

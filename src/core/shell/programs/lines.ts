@@ -3,7 +3,7 @@ import { needMemory } from '../../sim/limits.ts';
 import { readAll } from '../../sim/stream.ts';
 import { graphemes } from '../graphemes.ts';
 import { eachLine, LineReader, linesOf, openInput, readFiles, wholeLinesOf } from './input.ts';
-import { Failure, gnuProgram, shown } from './options.ts';
+import { Failure, gnuProgram, quoteName } from './options.ts';
 
 export const tac = gnuProgram(
 	{ name: 'tac', unsimulated: 'b r s before regex separator', help: 'Usage: tac [OPTION]... [FILE]...' },
@@ -16,7 +16,7 @@ export const tac = gnuProgram(
 			} catch (error) {
 				if (!(error instanceof FileError)) throw error;
 				yield* sys.stderr.write(
-					`tac: ${error.code === 'EISDIR' ? `${path}: read error` : `failed to open ${shown(path)} for reading`}: ${error.text}\n`
+					`tac: ${error.code === 'EISDIR' ? `${path}: read error` : `failed to open ${quoteName(path)} for reading`}: ${error.text}\n`
 				);
 				code = 1;
 			}

@@ -2,7 +2,7 @@ import type { Options } from '../../formats/getopt.ts';
 import type { Sys } from '../../sim/sys.ts';
 import { absolutePath, FileError, type Files } from '../../sim/files.ts';
 import { absolute } from './input.ts';
-import { Failure, gnuProgram, shown } from './options.ts';
+import { Failure, gnuProgram, quoteName } from './options.ts';
 
 export const ln = gnuProgram(
 	{
@@ -28,7 +28,7 @@ export const ln = gnuProgram(
 			if (problem !== undefined) {
 				yield* sys.stderr.write(`ln: ${problem}\n`);
 				code = 1;
-			} else if (options.has('v')) yield* sys.stdout.write(`${shown(name)} -> ${shown(target)}\n`);
+			} else if (options.has('v')) yield* sys.stdout.write(`${quoteName(name)} -> ${quoteName(target)}\n`);
 		}
 		return code;
 	}
@@ -43,8 +43,8 @@ function plannedLinks(sys: Sys, options: Options): [target: string, name: string
 	if (first === undefined) throw new Failure(`missing file operand${hint}`, 1);
 	if (options.has('T')) {
 		if (options.has('t')) throw new Failure('cannot combine --target-directory and --no-target-directory', 1);
-		if (second === undefined) throw new Failure(`missing destination file operand after ${shown(first)}${hint}`, 1);
-		if (extra !== undefined) throw new Failure(`extra operand ${shown(extra)}${hint}`, 1);
+		if (second === undefined) throw new Failure(`missing destination file operand after ${quoteName(first)}${hint}`, 1);
+		if (extra !== undefined) throw new Failure(`extra operand ${quoteName(extra)}${hint}`, 1);
 		return [[first, second]];
 	}
 	const place = options.value('t') ?? (second === undefined ? '.' : targets.pop()!);
@@ -56,7 +56,7 @@ function plannedLinks(sys: Sys, options: Options): [target: string, name: string
 		]);
 	if (targets.length === 1 && !options.has('t')) return [[first, place]];
 	throw new Failure(
-		`target ${shown(place)}: ${path && files.exists(path) ? 'Not a directory' : 'No such file or directory'}`,
+		`target ${quoteName(place)}: ${path && files.exists(path) ? 'Not a directory' : 'No such file or directory'}`,
 		1
 	);
 }
@@ -70,14 +70,14 @@ function makeLink(sys: Sys, target: string, name: string, replaces: boolean): st
 		else if (replaces && files.exists(path)) {
 			if (files.isDirectory(path)) return `${name}: cannot overwrite directory`;
 			if (!hasBusybox && files.isSame(absolute(sys, target), path))
-				return `${shown(target)} and ${shown(name)} are the same file`;
+				return `${quoteName(target)} and ${quoteName(name)} are the same file`;
 			files.unlink(path);
 		}
 		files.symlink(target, path);
 		return undefined;
 	} catch (error) {
 		if (!(error instanceof FileError)) throw error;
-		return `${hasBusybox ? name : `failed to create symbolic link ${shown(name)}`}: ${error.text}`;
+		return `${hasBusybox ? name : `failed to create symbolic link ${quoteName(name)}`}: ${error.text}`;
 	}
 }
 

@@ -6,7 +6,7 @@ import { formatDate } from '../date-format.ts';
 import { cellWidth } from '../graphemes.ts';
 import type { Options } from '../../formats/getopt.ts';
 import { absolute } from './input.ts';
-import { gnuProgram, shown } from './options.ts';
+import { gnuProgram, quoteName } from './options.ts';
 
 interface Entry {
 	name: string;
@@ -45,15 +45,15 @@ export const ls = gnuProgram(
 				(stat.kind === 'directory' && !options.has('d') ? directories : files).push({ name, stat });
 			} catch (error) {
 				if (!(error instanceof FileError)) throw error;
-				code = yield* complain(sys, sys.machine.hasBusybox ? name : `cannot access ${shown(name)}`, error);
+				code = yield* printError(sys, sys.machine.hasBusybox ? name : `cannot access ${quoteName(name)}`, error);
 			}
 		}
 		// Block here, before printing anything, if a path is on a mount whose server is unreachable.
 		yield* work(0);
-		if (files.length > 0) yield* sys.stdout.write(listing(sys, ordered(files, options), options));
+		if (files.length > 0) yield* sys.stdout.write(listing(sys, sortEntries(files, options), options));
 		const hasHeads = directories.length + files.length > 1 || options.has('R') || code !== 0;
 		let isFirst = files.length === 0;
-		for (const directory of ordered(directories, options)) {
+		for (const directory of sortEntries(directories, options)) {
 			code = (yield* listDirectory(sys, directory.name, options, hasHeads, isFirst)) || code;
 			isFirst = false;
 		}
@@ -62,7 +62,7 @@ export const ls = gnuProgram(
 );
 
 /** Prints a file error and returns the exit code for it. */
-function* complain(sys: Sys, subject: string, error: FileError): Process<number> {
+function* printError(sys: Sys, subject: string, error: FileError): Process<number> {
 	yield* sys.stderr.write(`ls: ${subject}: ${error.text}\n`);
 	return sys.machine.hasBusybox ? 1 : 2;
 }
@@ -74,15 +74,15 @@ function* listDirectory(sys: Sys, name: string, options: Options, hasHead: boole
 	try {
 		const names = files.list(path).filter((child) => options.has('a') || options.has('A') || !child.startsWith('.'));
 		if (options.has('a')) names.unshift('.', '..');
-		entries = ordered(
+		entries = sortEntries(
 			names.map((child) => ({ name: child, stat: files.stat(`${path}/${child}`, { follow: false }) })),
 			options
 		);
 	} catch (error) {
 		if (!(error instanceof FileError)) throw error;
-		return yield* complain(
+		return yield* printError(
 			sys,
-			`${sys.machine.hasBusybox ? "can't open" : 'cannot open directory'} ${shown(name)}`,
+			`${sys.machine.hasBusybox ? "can't open" : 'cannot open directory'} ${quoteName(name)}`,
 			error
 		);
 	}
@@ -107,7 +107,7 @@ function totalOf(entries: readonly Entry[], options: Options): string {
 	return options.has('h') ? humanSize(blocks * 1024) : String(blocks);
 }
 
-function ordered(entries: Entry[], options: Options): Entry[] {
+function sortEntries(entries: Entry[], options: Options): Entry[] {
 	const by = options.last('tS');
 	const sorted = [...entries].sort((a, b) => {
 		const first = by === 't' ? b.stat.mtimeMs - a.stat.mtimeMs : by === 'S' ? b.stat.size - a.stat.size : 0;
@@ -124,7 +124,7 @@ function listing(sys: Sys, entries: readonly Entry[], options: Options): string 
 			terminal && /[\s'"$`*?\\;&|<>()[\]!#~]/.test(name)
 				? name.includes("'") && !/["$`\\!]/.test(name)
 					? `"${name}"`
-					: shown(name)
+					: quoteName(name)
 				: name;
 		const mark =
 			stat.kind === 'directory'

@@ -1,6 +1,6 @@
 import type { Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
-import { Bottomless } from '../descriptors.ts';
+import { PacedWriter } from '../descriptors.ts';
 
 /**
  * A placeholder for a command that the real system has but we don't simulate. It says so, because "command not found"
@@ -10,7 +10,7 @@ export class MissingProgram implements Program {
 	constructor(readonly name: string) {}
 
 	*run(sys: Sys): Process<number> {
-		if (!isWatched(sys))
+		if (!isStderrVisible(sys))
 			sys.machine.sim.notes.tell(`Swarmlab doesn't have ${this.name}, so whatever runs it gets exit code 127.`);
 		yield* sys.stderr.write(`${this.name}: swarmlab does not simulate this command\n`);
 		return 127;
@@ -18,8 +18,8 @@ export class MissingProgram implements Program {
 }
 
 /** Returns true if the learner will see the program's stderr. In a container, stderr may only go to a log. */
-function isWatched(sys: Sys): boolean {
+function isStderrVisible(sys: Sys): boolean {
 	if (sys.machine.processes) return false;
 	const writer = sys.descriptor?.(2)?.writer;
-	return sys.terminal(2) !== undefined || (writer instanceof Bottomless && writer.behind !== undefined);
+	return sys.terminal(2) !== undefined || (writer instanceof PacedWriter && writer.behind !== undefined);
 }

@@ -14,7 +14,7 @@ import { openUdp, udpSocket } from './udp.ts';
 
 const KERNEL_CONNECT_MS = 130_000;
 /** Interval for polling stdin and the connection, in virtual milliseconds. */
-const LOOK_MS = 5;
+const POLL_INTERVAL_MS = 5;
 
 /** The messages and features that differ between OpenBSD's and BusyBox's nc. */
 interface Dialect {
@@ -23,7 +23,7 @@ interface Dialect {
 	open(host: string, address: string, port: string, service: string): string;
 	failed(host: string, address: string, port: string, why: string, hasGivenUp: boolean): string;
 	/** True if connection errors are printed even without -v. */
-	alwaysTells: boolean;
+	alwaysPrintsErrors: boolean;
 	listening(port: string): string;
 	/** True if the dialect supports -e and otherwise behaves like traditional netcat. */
 	hasExec: boolean;
@@ -36,7 +36,7 @@ const OPENBSD: Dialect = {
 	open: (host, address, port, service) => `Connection to ${both(host, address)} ${port} port [${service}] succeeded!`,
 	failed: (host, address, port, why, hasGivenUp) =>
 		`connect to ${both(host, address)} port ${port} (tcp) ${hasGivenUp ? 'timed out: Operation now in progress' : `failed: ${why}`}`,
-	alwaysTells: false,
+	alwaysPrintsErrors: false,
 	listening: (port) => `Listening on 0.0.0.0 ${port}`,
 	hasExec: false
 };
@@ -44,7 +44,7 @@ const BUSYBOX: Dialect = {
 	unknown: (host) => `bad address '${host}'`,
 	open: (host, address, port) => `${host} (${address}:${port}) open`,
 	failed: (host, address, port, why) => `${host} (${address}:${port}): ${why}`,
-	alwaysTells: true,
+	alwaysPrintsErrors: true,
 	listening: (port) => `listening on [::]:${port} ...`,
 	hasExec: true
 };
@@ -73,7 +73,7 @@ function ncOf(dialect: Dialect): Program {
 				code = 0;
 				if (options.has('z')) connection.close();
 				else if (options.has('e')) return yield* runWith(sys, connection, options.value('e')!);
-				else return yield* carry(sys, connection, options, true);
+				else return yield* relay(sys, connection, options, true);
 			}
 			return code;
 		}
@@ -109,16 +109,16 @@ function* listenForPackets(sys: Sys, options: Options, dialect: Dialect): Proces
 	const port = ownPort(options);
 	const incoming = new Pipe();
 	const first = new Deferred<Connection>();
-	let partner: string | undefined;
+	let peer: string | undefined;
 	const close = kernelOf(sys).listenUdp(Number(port), 'nc', ({ text, answer }, from) => {
-		if (partner === undefined) first.resolve(udpSocket(incoming, from, answer));
-		if ((partner ??= from) === from || options.has('k')) incoming.push(text);
+		if (peer === undefined) first.resolve(udpSocket(incoming, from, answer));
+		if ((peer ??= from) === from || options.has('k')) incoming.push(text);
 	});
 	if (typeof close === 'string') throw new Failure(dialect.hasExec ? `bind: ${close}` : close, 1);
 	try {
 		if (options.has('v')) yield* sys.stderr.write(`${dialect.listening(port).replace('Listening', 'Bound')}\n`);
 		const socket = yield* first.wait();
-		return yield* options.has('e') ? runWith(sys, socket, options.value('e')!) : carry(sys, socket, options, false);
+		return yield* options.has('e') ? runWith(sys, socket, options.value('e')!) : relay(sys, socket, options, false);
 	} finally {
 		close();
 	}
@@ -155,13 +155,13 @@ function* listen(sys: Sys, options: Options, dialect: Dialect): Process<number> 
 	if (typeof close === 'string') throw new Failure(dialect.hasExec ? `bind: ${close}` : close, 1);
 	try {
 		if (options.has('v')) yield* sys.stderr.write(`${dialect.listening(given)}\n`);
-		const patienceMs = dialect.hasExec && options.has('w') ? 1000 * Number(options.value('w')) : undefined;
+		const idleTimeoutMs = dialect.hasExec && options.has('w') ? 1000 * Number(options.value('w')) : undefined;
 		do {
-			while (waiting.length === 0) if (!(yield* park(arrived, patienceMs))) throw new Failure('timeout', 1);
+			while (waiting.length === 0) if (!(yield* park(arrived, idleTimeoutMs))) throw new Failure('timeout', 1);
 			if (!staysOpen) close();
 			const { connection, done } = waiting[0]!;
 			if (command !== undefined) return yield* runWith(sys, connection, command);
-			yield* carry(sys, connection, options, dialect.hasExec || options.has('N') || options.has('q'));
+			yield* relay(sys, connection, options, dialect.hasExec || options.has('N') || options.has('q'));
 			done.resolve(true);
 			waiting.shift();
 		} while (staysOpen);
@@ -191,21 +191,21 @@ function* connect(
 	const to = yield* resolve(sys, host);
 	if (typeof to === 'string') throw new Failure(dialect.unknown(host, port, RESOLVER_ERRORS[to]), 1);
 	const timeoutMs = options.has('w') ? 1000 * Number(options.value('w')) : KERNEL_CONNECT_MS;
-	const isTold = options.has('v');
+	const isVerbose = options.has('v');
 	try {
 		const isUdp = options.has('u');
 		const connection = isUdp
 			? openUdp(sys, to, Number(port))
 			: yield* asConnection(sys.machine.net, openConnection(sys, { port: Number(port) }, to, timeoutMs));
-		const probes = isUdp && (dialect.hasExec ? options.has('z') : isTold);
+		const probes = isUdp && (dialect.hasExec ? options.has('z') : isVerbose);
 		if (probes && (yield* isRefused(connection, Number(options.value('w') ?? 3)))) return undefined;
 		const service = `${isUdp ? 'udp' : 'tcp'}/${(!isUdp && !options.has('n') && nameOfPort(Number(port))) || '*'}`;
-		if (isTold) yield* sys.stderr.write(`${dialect.open(host, to.address, port, service)}\n`);
+		if (isVerbose) yield* sys.stderr.write(`${dialect.open(host, to.address, port, service)}\n`);
 		return connection;
 	} catch (error) {
 		if (!(error instanceof NetError)) throw error;
 		const why = CONNECT_ERRORS[error.kind];
-		if (isTold || dialect.alwaysTells)
+		if (isVerbose || dialect.alwaysPrintsErrors)
 			yield* sys.stderr.write(
 				`nc: ${dialect.failed(host, to.address, port, why, error.kind === 'timeout' && options.has('w'))}\n`
 			);
@@ -216,33 +216,34 @@ function* connect(
 /**
  * Copies data between the connection and the standard streams, until the peer closes or the -w idle timeout expires.
  */
-function* carry(sys: Sys, connection: Connection, options: Options, passesEndOn: boolean): Process<number> {
+function* relay(sys: Sys, connection: Connection, options: Options, forwardsEof: boolean): Process<number> {
 	const { sim } = sys.machine;
-	const patienceMs =
+	const idleTimeoutMs =
 		1000 * Number(options.value('w') ?? (options.has('u') ? options.value('q') : undefined) ?? Infinity);
 	let isOpen = true;
 	let lastAt = sim.now;
 	for (;;) {
 		// After stdin ends, block instead of polling. `nc -l` must exit promptly, so that a shell loop can reopen the port
 		// before the next client connects.
-		const heard = !isOpen && options.has('l') && patienceMs === Infinity ? yield* connection.read() : connection.poll();
-		if (heard === undefined) {
+		const received =
+			!isOpen && options.has('l') && idleTimeoutMs === Infinity ? yield* connection.read() : connection.poll();
+		if (received === undefined) {
 			// Send any remaining input before exiting.
 			const rest = isOpen ? sys.stdin.poll() : '';
 			if (rest) yield* connection.write(rest);
 			return 0;
 		}
-		if (heard !== '') yield* sys.stdout.write(heard);
+		if (received !== '') yield* sys.stdout.write(received);
 		const typed = isOpen ? sys.stdin.poll() : '';
 		if (typed === undefined) {
-			if (passesEndOn) connection.close();
+			if (forwardsEof) connection.close();
 			isOpen = false;
 		} else if (typed !== '') yield* connection.write(typed);
-		if (heard !== '' || (typed ?? '') !== '') lastAt = sim.now;
-		else if (sim.now - lastAt >= patienceMs) {
+		if (received !== '' || (typed ?? '') !== '') lastAt = sim.now;
+		else if (sim.now - lastAt >= idleTimeoutMs) {
 			connection.close();
 			return 0;
 		}
-		if (isOpen || !options.has('l') || patienceMs !== Infinity) yield* sleep(LOOK_MS);
+		if (isOpen || !options.has('l') || idleTimeoutMs !== Infinity) yield* sleep(POLL_INTERVAL_MS);
 	}
 }

@@ -14,7 +14,7 @@ const ONLY_A = /^-(type|q|query|querytype)=a$/i;
 export const nslookup: Program = {
 	name: 'nslookup',
 	*run(sys) {
-		const name = nameAsked(sys);
+		const name = parseQueryName(sys);
 		if (name === undefined) {
 			yield* sys.stderr.write('Usage: nslookup [-type=QUERY_TYPE] HOST [DNS_SERVER]\n');
 			return 1;
@@ -23,7 +23,9 @@ export const nslookup: Program = {
 		const isOnlyA = sys.argv.some((word) => ONLY_A.test(word));
 		const isAddress = isIpAddress(name);
 		const asked = isAddress ? reverseName(name) : name;
-		const found = isAddress ? yield* nameOf(sys, name) : yield* sys.machine.net.lookup(name, sys.machine.hostname);
+		const found = isAddress
+			? yield* reverseLookup(sys, name)
+			: yield* sys.machine.net.lookup(name, sys.machine.hostname);
 		if (found === 'no answer') {
 			yield* sleep(TIMEOUT_MS);
 			yield* sys.stdout.write(';; connection timed out; no servers could be reached\n\n');
@@ -49,7 +51,7 @@ export const nslookup: Program = {
  * Returns the name to look up from the arguments of nslookup or host. Notifies the learner of any options or server
  * that we ignore.
  */
-export function nameAsked(sys: Sys): string | undefined {
+export function parseQueryName(sys: Sys): string | undefined {
 	const [program, ...words] = sys.argv.join('\0').replace('\0-t\0', '\0-type=').split('\0');
 	const [name, server] = words.filter((word) => !word.startsWith('-'));
 	for (const word of words)
@@ -72,7 +74,7 @@ export function reverseName(address: string): string {
 }
 
 /** Looks up the name of an IP address. */
-export function* nameOf({ machine: { net } }: Sys, address: string): Process<Lookup> {
+export function* reverseLookup({ machine: { net } }: Sys, address: string): Process<Lookup> {
 	const name = yield* net.nameOf(address);
 	return name === 'no answer' ? name : name === undefined ? [] : [name];
 }

@@ -84,11 +84,11 @@ export function parseOptions(cli: Cli, args: readonly string[]): Options {
 }
 
 /** Wraps a file name in single quotes for an error message, like GNU coreutils. */
-export function shown(name: string): string {
+export function quoteName(name: string): string {
 	return singleQuoted(name);
 }
 
 /** Quotes a file name for an error message, but only if it contains special characters. */
-export function shownIfOdd(name: string): string {
-	return name === '' || /[\s'"$`*?\\;&|<>()[\]{}#~!]/.test(name) || name.includes(':') ? shown(name) : name;
+export function quoteNameIfNeeded(name: string): string {
+	return name === '' || /[\s'"$`*?\\;&|<>()[\]{}#~!]/.test(name) || name.includes(':') ? quoteName(name) : name;
 }

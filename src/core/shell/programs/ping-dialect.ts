@@ -11,14 +11,14 @@ export interface PingStatistics {
 /** The output format of one ping implementation: iputils, BusyBox or inetutils. */
 export interface PingDialect {
 	/** Sequence number of the first packet. */
-	first: 0 | 1;
+	firstSequence: 0 | 1;
 	/** True if the -M option is supported, which only iputils has. */
 	canForbidFragments?: true;
 	/** Returns the error message and exit code for a name that can't be resolved. */
 	unknown(name: string, why: string): { message: string; code: number };
 	/** The error message and exit code when there is no route to the address. */
 	noNetwork: [message: string, code: number];
-	hello(name: string, address: string, size: number): string;
+	header(name: string, address: string, size: number): string;
 	reply(packet: {
 		/** The responding host's name, or '' if the user pinged an IP address. */
 		name: string;
@@ -52,11 +52,11 @@ function fixed(...values: number[]): string {
 
 /** The format of iputils 20221126, which Debian machines use. */
 const iputils: PingDialect = {
-	first: 1,
+	firstSequence: 1,
 	canForbidFragments: true,
 	unknown: (name, why) => ({ message: `${name}: ${why}`, code: 2 }),
 	noNetwork: ['connect: Network is unreachable', 2],
-	hello: (name, address, size) => `PING ${name} (${address}) ${size}(${size + 28}) bytes of data.\n`,
+	header: (name, address, size) => `PING ${name} (${address}) ${size}(${size + 28}) bytes of data.\n`,
 	reply({ name, address, size, sequence, ms, ttl }) {
 		const from = name === '' ? address : `${name} (${address})`;
 		// Times from 1 to 100 ms are shown with three significant digits.
@@ -77,10 +77,10 @@ const iputils: PingDialect = {
 
 /** The format of BusyBox 1.36, which the alpine and busybox images use. */
 const busybox: PingDialect = {
-	first: 0,
+	firstSequence: 0,
 	unknown: (name) => ({ message: `bad address '${name}'`, code: 1 }),
 	noNetwork: ['sendto: Network unreachable', 1],
-	hello: (name, address, size) => `PING ${name} (${name === '0.0.0.0' ? name : address}): ${size} data bytes\n`,
+	header: (name, address, size) => `PING ${name} (${name === '0.0.0.0' ? name : address}): ${size} data bytes\n`,
 	reply: ({ address, size, sequence, ms, ttl }) =>
 		`${size + 8} bytes from ${address}: seq=${sequence} ttl=${ttl} time=${ms.toFixed(3)} ms\n`,
 	unreachable: () => '',
@@ -98,10 +98,10 @@ const busybox: PingDialect = {
  * because they include the original IP and ICMP headers. Source: moby issue 25497.
  */
 const inetutils: PingDialect = {
-	first: 0,
+	firstSequence: 0,
 	unknown: () => ({ message: 'unknown host', code: 1 }),
 	noNetwork: ['sending packet: Network is unreachable', 1],
-	hello: (name, address, size) => `PING ${name} (${address}): ${size} data bytes\n`,
+	header: (name, address, size) => `PING ${name} (${address}): ${size} data bytes\n`,
 	reply: ({ address, size, sequence, ms, ttl }) =>
 		`${size + 8} bytes from ${address}: icmp_seq=${sequence} ttl=${ttl} time=${ms.toFixed(3)} ms\n`,
 	unreachable: ({ name, address }, _sequence, size) =>

@@ -24,7 +24,7 @@ export const inetutilsPing: Program = pingOf(PING_DIALECTS.inetutils);
 
 const START_TTL = 64;
 /** Combined size of the IP and ICMP headers. */
-const HEADERS = 28;
+const HEADER_BYTES = 28;
 
 function pingOf(dialect: PingDialect): Program {
 	return {
@@ -76,7 +76,7 @@ function* main(sys: Sys, dialect: PingDialect): Process<number> {
 		throw new Failure(message, code);
 	}
 	const to = found.address === '0.0.0.0' ? { ...found, address: '127.0.0.1' } : found;
-	yield* sys.stdout.write(dialect.hello(name, to.address, size));
+	yield* sys.stdout.write(dialect.header(name, to.address, size));
 	const { sim } = sys.machine;
 	const statistics: PingStatistics = {
 		sent: 0,
@@ -86,8 +86,8 @@ function* main(sys: Sys, dialect: PingDialect): Process<number> {
 		startedAt: sim.now,
 		lastSentAt: sim.now
 	};
-	const cards = strategy === 'do' ? yield* kernelOf(sys).interfaces() : [];
-	const mtu = isLocal(to.address, cards) ? Infinity : (interfaceTo(to.address, cards)?.mtu ?? Infinity);
+	const interfaces = strategy === 'do' ? yield* kernelOf(sys).interfaces() : [];
+	const mtu = isLocal(to.address, interfaces) ? Infinity : (interfaceTo(to.address, interfaces)?.mtu ?? Infinity);
 	const run: Run = { sys, dialect, name, to, size, isQuiet: options.has('q'), statistics, unanswered: [] };
 	try {
 		while (count === undefined || statistics.sent < count) {
@@ -95,7 +95,7 @@ function* main(sys: Sys, dialect: PingDialect): Process<number> {
 			statistics.sent++;
 			statistics.lastSentAt = sim.now;
 			const isLast = statistics.sent === count;
-			if (size + HEADERS > mtu) {
+			if (size + HEADER_BYTES > mtu) {
 				statistics.errors++;
 				if (!run.isQuiet) yield* sys.stderr.write(`ping: local error: message too long, mtu=${mtu}\n`);
 			} else yield* probe(run, isLast ? waitMs : intervalMs);
@@ -125,7 +125,7 @@ interface Run {
 function* probe(run: Run, limitMs: number): Process<void> {
 	const { sys, dialect, name, to, size, isQuiet, statistics } = run;
 	const { net, hostname } = sys.machine;
-	const sequence = statistics.sent - 1 + dialect.first;
+	const sequence = statistics.sent - 1 + dialect.firstSequence;
 	const time = yield* echo(run, limitMs);
 	if (time === 'nobody') return yield* unreachable(run, sequence, limitMs);
 	if (time === undefined) return;

@@ -14,10 +14,10 @@ export interface Destination {
 }
 
 /** The reason why a name couldn't be resolved. */
-export type Unresolved = 'unknown' | 'temporary failure' | 'timed out';
+export type ResolveError = 'unknown' | 'temporary failure' | 'timed out';
 
 /** The message for each resolver error. The first two are from gai_strerror(3), and the timeout is from wget. */
-export const RESOLVER_ERRORS: Readonly<Record<Unresolved, string>> = {
+export const RESOLVER_ERRORS: Readonly<Record<ResolveError, string>> = {
 	unknown: 'Name or service not known',
 	'temporary failure': 'Temporary failure in name resolution',
 	'timed out': 'Connection timed out'
@@ -37,7 +37,7 @@ export function* resolve(
 	sys: Pick<Sys, 'machine'>,
 	name: string,
 	limitMs = Infinity
-): Process<Destination | Unresolved> {
+): Process<Destination | ResolveError> {
 	const { net, hostname, hasBusybox = false } = sys.machine;
 	const timeoutMs = hasBusybox ? TIMEOUT_MS / 2 : TIMEOUT_MS;
 	let leftMs = limitMs;

@@ -2,7 +2,7 @@ import { FileError } from '../../sim/files.ts';
 import type { Sys } from '../../sim/sys.ts';
 import type { Options } from '../../formats/getopt.ts';
 import { absolute } from './input.ts';
-import { Failure, gnuProgram, shown } from './options.ts';
+import { Failure, gnuProgram, quoteName } from './options.ts';
 
 export const rm = gnuProgram(
 	{
@@ -19,7 +19,7 @@ export const rm = gnuProgram(
 		let code = 0;
 		for (const name of options.operands) {
 			const problems = removeOne(sys, name, options);
-			if (problems.length === 0 && options.has('v')) yield* sys.stdout.write(`removed ${shown(name)}\n`);
+			if (problems.length === 0 && options.has('v')) yield* sys.stdout.write(`removed ${quoteName(name)}\n`);
 			for (const { text, isAbsent } of problems) {
 				if (options.has('f') && isAbsent) continue;
 				yield* sys.stderr.write(text.replace(/^/gm, 'rm: ') + '\n');
@@ -39,7 +39,7 @@ function removeOne(sys: Sys, name: string, options: Options): Problem[] {
 	const { files, hasBusybox } = sys.machine;
 	const isRecursive = options.has('r') || options.has('R');
 	if (isRecursive && /(^|\/)\.\.?\/*$/.test(name))
-		return [{ text: `refusing to remove '.' or '..' directory: skipping ${shown(name)}` }];
+		return [{ text: `refusing to remove '.' or '..' directory: skipping ${quoteName(name)}` }];
 	if (isRecursive && /^\/+$/.test(name))
 		return [
 			{ text: "it is dangerous to operate recursively on '/'\nuse --no-preserve-root to override this failsafe" }
@@ -59,9 +59,9 @@ function removeOne(sys: Sys, name: string, options: Options): Problem[] {
 			} else if (problems.length === next.problemsBefore) files.rmdir(path);
 		} catch (error) {
 			if (!(error instanceof FileError)) throw error;
-			const subject = `${hasBusybox ? "can't" : 'cannot'} remove ${shown(next.name)}`;
+			const subject = `${hasBusybox ? "can't" : 'cannot'} remove ${quoteName(next.name)}`;
 			problems.push({
-				text: hasBusybox && error.code === 'EISDIR' ? `${shown(name)} is a directory` : `${subject}: ${error.text}`,
+				text: hasBusybox && error.code === 'EISDIR' ? `${quoteName(name)} is a directory` : `${subject}: ${error.text}`,
 				isAbsent: error.code === 'ENOENT' || error.code === 'ENOTDIR'
 			});
 		}

@@ -4,7 +4,7 @@ import type { Sys } from '../../sim/sys.ts';
 import { formatDate } from '../date-format.ts';
 import { absolute } from './input.ts';
 import { modeText } from './ls.ts';
-import { Failure, gnuProgram, shown } from './options.ts';
+import { Failure, gnuProgram, quoteName } from './options.ts';
 
 const KINDS = {
 	file: 'regular file',
@@ -15,7 +15,7 @@ const KINDS = {
 } as const;
 
 /** The default output format. We only store the modification time, so all three timestamps show that. */
-const WHOLE = `  File: %N
+const DEFAULT_FORMAT = `  File: %N
   Size: %-10s\tBlocks: %-10b IO Block: %-6o %F
 Device: 254,1\tInode: %-11i Links: %h
 Access: (%04a/%A)  Uid: (%5u/%8U)   Gid: (%5g/%8G)
@@ -38,11 +38,11 @@ export const stat = gnuProgram(
 			try {
 				const found = sys.machine.files.stat(absolute(sys, name), { follow: options.has('L') });
 				const fields = fieldsOf(sys, name, found, options.has('c'));
-				yield* sys.stdout.write(`${filled(options.value('c') ?? WHOLE, fields)}\n`);
+				yield* sys.stdout.write(`${applyFormat(options.value('c') ?? DEFAULT_FORMAT, fields)}\n`);
 			} catch (error) {
 				if (!(error instanceof FileError)) throw error;
 				const failed = sys.machine.hasBusybox ? "can't stat" : 'cannot statx';
-				yield* sys.stderr.write(`stat: ${failed} ${shown(name)}: ${error.text}\n`);
+				yield* sys.stderr.write(`stat: ${failed} ${quoteName(name)}: ${error.text}\n`);
 				code = 1;
 			}
 		}
@@ -61,13 +61,13 @@ function fieldsOf(sys: Sys, name: string, found: Stat, isQuoted: boolean): Reado
 		a: found.mode.toString(8), A: modeText(found), F: kind === 'file' && size === 0 ? 'regular empty file' : KINDS[kind],
 		u: found.uid, U: accountNames(files, 'passwd')(found.uid) ?? 'UNKNOWN',
 		g: found.gid, G: accountNames(files, 'group')(found.gid) ?? 'UNKNOWN',
-		n: name, N: names.map((text) => (isQuoted ? shown(text) : text)).join(' -> '),
+		n: name, N: names.map((text) => (isQuoted ? quoteName(text) : text)).join(' -> '),
 		s: size, b: kind === 'symlink' ? 0 : Math.ceil(size / 4096) * 8, B: 512, o: 4096, h: found.links, i: found.inode,
 		x: time, y: time, z: time, X: seconds, Y: seconds, Z: seconds, '%': '%'
 	};
 }
 
-function filled(format: string, fields: Readonly<Record<string, string | number>>): string {
+function applyFormat(format: string, fields: Readonly<Record<string, string | number>>): string {
 	return format.replace(/%([-0]?)(\d{0,3})([a-zA-Z%])/g, (_, flag: string, width: string, letter: string) => {
 		if (fields[letter] === undefined) throw new Failure(`swarmlab does not simulate %${letter}`, 1);
 		const text = String(fields[letter]);

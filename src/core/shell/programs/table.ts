@@ -1,8 +1,8 @@
 import { Late } from '../../sim/late.ts';
 import type { Program } from '../../sim/sys.ts';
-import { jqCode } from './jq/late.ts';
-import { moreTools } from './tools/late.ts';
-import { viewersCode } from './viewers/late.ts';
+import { jqModule } from './jq/late.ts';
+import { toolsModule } from './tools/late.ts';
+import { viewersModule } from './viewers/late.ts';
 
 /** The names of the common programs. Their code is in all-programs.ts, which loads lazily. */
 const NAMES = {
@@ -43,14 +43,14 @@ export const allPrograms = new Late<{ PROGRAMS: ProgramTable }>('programs');
 const jq: Program = {
 	name: 'jq',
 	*run(sys) {
-		return yield* (yield* jqCode.load()).jq.run(sys);
+		return yield* (yield* jqModule.load()).jq.run(sys);
 	}
 };
 
 const viewers = (['crontab', 'less', 'pkill', 'ps', 'top', 'uptime', 'vi', 'vim'] as const).map((name): Program => ({
 	name,
 	*run(sys) {
-		return yield* (yield* viewersCode.load())[name].run(sys);
+		return yield* (yield* viewersModule.load())[name].run(sys);
 	}
 }));
 
@@ -61,7 +61,7 @@ const viewers = (['crontab', 'less', 'pkill', 'ps', 'top', 'uptime', 'vi', 'vim'
 export const processFinders = (['killall', 'pgrep', 'pidof'] as const).map((name): Program => ({
 	name,
 	*run(sys) {
-		return yield* (yield* viewersCode.load())[name].run(sys);
+		return yield* (yield* viewersModule.load())[name].run(sys);
 	}
 }));
 
@@ -88,7 +88,7 @@ function tools(kind: ToolKind): readonly Program[] {
 	return TOOL_NAMES[kind].map((name) => ({
 		name,
 		*run(sys) {
-			const byName: Readonly<Record<string, Program>> = (yield* moreTools.load()).TOOLS[kind];
+			const byName: Readonly<Record<string, Program>> = (yield* toolsModule.load()).TOOLS[kind];
 			return yield* byName[name]!.run(sys);
 		}
 	}));

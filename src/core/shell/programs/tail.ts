@@ -7,7 +7,7 @@ import type { Sys } from '../../sim/sys.ts';
 import { joinBytes, splitBytes } from '../../sim/utf8.ts';
 import type { Options } from '../../formats/getopt.ts';
 import { absolute, openInput, wholeLinesOf } from './input.ts';
-import { Failure, gnuProgram, shown } from './options.ts';
+import { Failure, gnuProgram, quoteName } from './options.ts';
 
 export const tail = gnuProgram(
 	{
@@ -53,7 +53,8 @@ export const tail = gnuProgram(
 				if (follows) followed.push({ path, file: fileAt(sys, path), position: length });
 			} catch (error) {
 				if (!(error instanceof FileError)) throw error;
-				const how = error.code === 'EISDIR' ? `error reading ${shown(path)}` : `cannot open ${shown(path)} for reading`;
+				const how =
+					error.code === 'EISDIR' ? `error reading ${quoteName(path)}` : `cannot open ${quoteName(path)} for reading`;
 				const isBusybox = sys.machine.hasBusybox === true && error.code !== 'EISDIR';
 				yield* sys.stderr.write(`tail: ${isBusybox ? `can't open '${path}'` : how}: ${error.text}\n`);
 				if (options.has('F')) followed.push({ path, file: undefined, position: 0 });
@@ -68,20 +69,20 @@ export const tail = gnuProgram(
 );
 
 /** Buffer length at which tail starts discarding text that it won't print. */
-const KEPT_MIN = 1 << 18;
+const TRIM_THRESHOLD = 1 << 18;
 
 /**
  * Reads the whole input. Returns a suffix long enough for the requested output, and the total number of characters
  * read.
  */
 function* readEnd(input: ReadEnd, unit: string, given: string): Process<{ text: string; length: number }> {
-	let [text, length, dropsAt] = ['', 0, KEPT_MIN];
+	let [text, length, dropsAt] = ['', 0, TRIM_THRESHOLD];
 	for (let chunk = yield* input.read(); chunk !== undefined; chunk = yield* input.read()) {
 		text = grown(text, chunk);
 		length += chunk.length;
 		if (text.length < dropsAt || given.startsWith('+')) continue;
 		text = lastOf(text, unit, given);
-		dropsAt = Math.max(KEPT_MIN, 2 * text.length);
+		dropsAt = Math.max(TRIM_THRESHOLD, 2 * text.length);
 	}
 	return { text: joinBytes(text), length };
 }
@@ -148,7 +149,7 @@ function* follow(
 							: entry.file === undefined
 								? 'has appeared;  following new file'
 								: 'has been replaced;  following new file';
-					yield* sys.stderr.write(`tail: ${shown(entry.path)} ${what}\n`);
+					yield* sys.stderr.write(`tail: ${quoteName(entry.path)} ${what}\n`);
 					Object.assign(entry, { file: now, position: 0 });
 				}
 			}

@@ -6,7 +6,7 @@ import { CONNECT_ERRORS } from './http-get.ts';
 import { resolve, RESOLVER_ERRORS } from './resolve.ts';
 
 /** Interval for polling stdin and the connection, in virtual milliseconds. */
-const LOOK_MS = 5;
+const POLL_INTERVAL_MS = 5;
 /** How long to keep printing after stdin ends, so that a script still gets its last response. */
 const LINGER_MS = 200;
 
@@ -36,16 +36,16 @@ export const telnet: Program = {
 			return 1;
 		}
 		yield* sys.stdout.write(`Connected to ${host}.\nEscape character is '^]'.\n`);
-		return yield* talk(sys, connection);
+		return yield* relay(sys, connection);
 	}
 };
 
-function* talk(sys: Sys, connection: Connection): Process<number> {
+function* relay(sys: Sys, connection: Connection): Process<number> {
 	let endsAt: number | undefined;
 	for (;;) {
-		const heard = connection.poll();
-		if (heard === undefined) break;
-		if (heard !== '') yield* sys.stdout.write(heard.replaceAll('\r\n', '\n'));
+		const received = connection.poll();
+		if (received === undefined) break;
+		if (received !== '') yield* sys.stdout.write(received.replaceAll('\r\n', '\n'));
 		if (endsAt === undefined) {
 			const typed = sys.stdin.poll();
 			if (typed === undefined) endsAt = sys.machine.sim.now + LINGER_MS;
@@ -57,7 +57,7 @@ function* talk(sys: Sys, connection: Connection): Process<number> {
 			connection.close();
 			break;
 		}
-		if (heard === '') yield* sleep(LOOK_MS);
+		if (received === '') yield* sleep(POLL_INTERVAL_MS);
 	}
 	yield* sys.stderr.write('Connection closed by foreign host.\n');
 	return 1;

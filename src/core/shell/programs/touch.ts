@@ -1,7 +1,7 @@
 import { FileError } from '../../sim/files.ts';
 import { parseDate } from './date.ts';
 import { absolute } from './input.ts';
-import { Failure, gnuProgram, shown } from './options.ts';
+import { Failure, gnuProgram, quoteName } from './options.ts';
 
 export const touch = gnuProgram(
 	{
@@ -29,7 +29,7 @@ export const touch = gnuProgram(
 				if (!options.has('a') || options.has('m')) sys.machine.files.touch(path, ms);
 			} catch (error) {
 				if (!(error instanceof FileError)) throw error;
-				const subject = sys.machine.hasBusybox ? name : `cannot touch ${shown(name)}`;
+				const subject = sys.machine.hasBusybox ? name : `cannot touch ${quoteName(name)}`;
 				yield* sys.stderr.write(`touch: ${subject}: ${error.text}\n`);
 				code = 1;
 			}

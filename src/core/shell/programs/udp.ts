@@ -27,10 +27,10 @@ export function openUdp(
 	port: number
 ): Connection {
 	const incoming = new Pipe();
-	const hear = (text?: string): void => (text === undefined ? incoming.writer.close() : void incoming.push(text));
+	const onReply = (text?: string): void => (text === undefined ? incoming.writer.close() : void incoming.push(text));
 	const isBridged = net.find(hostname)?.isListening(`bridge/${to.address}:icmp`);
 	return udpSocket(incoming, to.address, (text) => {
-		if (isBridged) net.datagram(hostname, hostname, `bridge/${to.address}:udp/${port}`, text, hear);
-		else if (to.machine !== undefined) net.datagram(hostname, to.machine, `udp/${port}`, text, hear);
+		if (isBridged) net.datagram(hostname, hostname, `bridge/${to.address}:udp/${port}`, text, onReply);
+		else if (to.machine !== undefined) net.datagram(hostname, to.machine, `udp/${port}`, text, onReply);
 	});
 }

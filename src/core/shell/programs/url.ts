@@ -44,7 +44,7 @@ export function parseUrl(text: string): Url | undefined {
 }
 
 /** Resolves a link or Location header against the URL `from`. */
-export function followed(from: Url, to: string): Url | undefined {
+export function resolveUrl(from: Url, to: string): Url | undefined {
 	if (/^[a-z][a-z0-9+.-]*:/i.test(to)) return parseUrl(to);
 	if (to.startsWith('//')) return parseUrl(`${from.scheme}:${to}`);
 	if (to.startsWith('/')) return parseUrl(`${from.origin}${to}`);

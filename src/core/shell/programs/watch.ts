@@ -30,7 +30,7 @@ export const watch: Program = {
 				return 1;
 			}
 			const seconds = Math.max(0.1, Number(interval.replace(',', '.')));
-			return yield* watchOver(sys, options.operands, seconds, {
+			return yield* watchLoop(sys, options.operands, seconds, {
 				hasTitle: !options.has('t'),
 				endsOnError: options.has('e'),
 				isExact: options.has('x')
@@ -43,21 +43,21 @@ export const watch: Program = {
 	}
 };
 
-interface Manner {
+interface WatchOptions {
 	hasTitle: boolean;
 	endsOnError: boolean;
 	/** True if the arguments are passed on literally, without shell interpretation (`--exec`). */
 	isExact: boolean;
 }
 
-function* watchOver(sys: Sys, command: readonly string[], seconds: number, manner: Manner): Process<number> {
+function* watchLoop(sys: Sys, command: readonly string[], seconds: number, options: WatchOptions): Process<number> {
 	// Switch to the alternate screen, so that the previous contents are restored on exit.
 	yield* sys.stdout.write('\x1b[?1049h\x1b[22;0;0t\x1b[H\x1b[2J');
 	try {
 		for (;;) {
-			const { output, code } = yield* runOnce(sys, manner.isExact ? quoteArguments(command) : command.join(' '));
-			yield* sys.stdout.write(screen(sys, command.join(' '), seconds, manner.hasTitle, output));
-			if (manner.endsOnError && code !== 0) return code;
+			const { output, code } = yield* runOnce(sys, options.isExact ? quoteArguments(command) : command.join(' '));
+			yield* sys.stdout.write(screen(sys, command.join(' '), seconds, options.hasTitle, output));
+			if (options.endsOnError && code !== 0) return code;
 			yield* sleep(seconds * 1000);
 		}
 	} catch (error) {
@@ -102,8 +102,8 @@ function title(sys: Sys, command: string, seconds: number, width: number): strin
 	const left = `Every ${seconds.toFixed(1)}s: `;
 	if (width < right.length) return '';
 	if (width < right.length + left.length) return right.padStart(width);
-	const room = width - left.length - right.length - 1;
-	const text = cellWidth(command) <= room ? command : room >= 4 ? `${command.slice(0, room - 3)}...` : '';
+	const space = width - left.length - right.length - 1;
+	const text = cellWidth(command) <= space ? command : space >= 4 ? `${command.slice(0, space - 3)}...` : '';
 	return `${left}${text}${' '.repeat(Math.max(0, width - left.length - cellWidth(text) - right.length))}${right}`;
 }
 

@@ -1,6 +1,6 @@
 import { byteLength, FileError } from '../../sim/files.ts';
 import { work } from '../../sim/process.ts';
-import { absolute, complainOf, openInput } from './input.ts';
+import { absolute, printFileError, openInput } from './input.ts';
 import { gnuProgram } from './options.ts';
 
 interface Counts {
@@ -71,7 +71,7 @@ export const wc = gnuProgram(
 					}
 				}
 			} catch (error) {
-				yield* complainOf(sys, path, error);
+				yield* printFileError(sys, path, error);
 				code = 1;
 				if (!(error instanceof FileError) || error.code !== 'EISDIR') continue;
 			}

@@ -24,7 +24,7 @@ import { gnuProgram, Failure } from './options.ts';
 import type { HttpResponse } from '../../formats/http/response.ts';
 import { resolve, RESOLVER_ERRORS } from './resolve.ts';
 import { authoritiesIn, SYSTEM_BUNDLE } from './trust.ts';
-import { followed, parseUrl, type Url } from './url.ts';
+import { resolveUrl, parseUrl, type Url } from './url.ts';
 
 /** Exit codes of wget(1). */
 const NETWORK_FAILURE = 4;
@@ -69,8 +69,8 @@ function* retrieve(sys: Sys, options: Options, text: string): Process<number> {
 	let url = first;
 	const timeoutMs = options.has('T') ? 1000 * Number(options.value('T')) : KERNEL_CONNECT_MS;
 	const tries = Number(options.value('t') ?? TRIES) || TRIES;
-	const say = function* (words: string): Process<void> {
-		if (!options.has('q') && !isBrief(options)) yield* sys.stderr.write(words);
+	const say = function* (message: string): Process<void> {
+		if (!options.has('q') && !isBrief(options)) yield* sys.stderr.write(message);
 	};
 	const fileName = [...options.values('P').slice(-1), fileNameOf(url)].join('/');
 	let question = yield* wgetRequest(sys, options, [
@@ -128,11 +128,11 @@ function* attemptOnce({
 	question: WgetRequest;
 	fileName: string;
 	timeoutMs: number;
-	say: (words: string) => Process<void>;
+	say: (message: string) => Process<void>;
 }): Process<Outcome> {
 	const isSpider = options.has('#');
-	const sayBriefly = function* (words: string): Process<void> {
-		if (isBrief(options)) yield* sys.stderr.write(words);
+	const sayBriefly = function* (message: string): Process<void> {
+		if (isBrief(options)) yield* sys.stderr.write(message);
 	};
 	const isName = !isDottedQuad(url.host);
 	if (isName) yield* say(`Resolving ${url.host} (${url.host})... `);
@@ -148,9 +148,9 @@ function* attemptOnce({
 		const connection = yield* openConnection(sys, url, to, timeoutMs);
 		yield* say('connected.\n');
 		const certificate = yield* secure(connection, url);
-		const complaints = certificate ? yield* complaintsAbout(sys, options, certificate, url.host) : '';
-		if (!options.has('q')) yield* sys.stderr.write(complaints);
-		if (complaints !== '' && !options.has('!')) {
+		const errors = certificate ? yield* certificateErrors(sys, options, certificate, url.host) : '';
+		if (!options.has('q')) yield* sys.stderr.write(errors);
+		if (errors !== '' && !options.has('!')) {
 			connection.close();
 			return BAD_CERTIFICATE;
 		}
@@ -179,7 +179,7 @@ function* attemptOnce({
 			yield* say(`${now(sys)} ERROR ${response.status}: ${reason}.\n\n`);
 			return SERVER_ERROR;
 		}
-		const next = response.location === undefined ? undefined : followed(url, response.location);
+		const next = response.location === undefined ? undefined : resolveUrl(url, response.location);
 		if (next && response.status >= 300) {
 			yield* say(`Location: ${response.location} [following]\n`);
 			return { url: next, status: response.status };
@@ -207,7 +207,7 @@ function* attemptOnce({
 /**
  * Returns wget's messages about an invalid certificate, or '' if it is valid. The wording is that of the GnuTLS build.
  */
-function* complaintsAbout(sys: Sys, options: Options, certificate: Certificate, host: string): Process<string> {
+function* certificateErrors(sys: Sys, options: Options, certificate: Certificate, host: string): Process<string> {
 	const { wallMs } = sys.machine.sim;
 	const authorities = yield* authoritiesIn(sys, options.value('@') ?? SYSTEM_BUNDLE);
 	const distrust = distrustOf(certificate, wallMs, authorities);
@@ -236,7 +236,7 @@ function* save(
 	fileName: string,
 	body: string,
 	type: string | undefined,
-	say: (words: string) => Process<void>
+	say: (message: string) => Process<void>
 ): Process<void> {
 	const given = options.value('O');
 	const bytes = byteLength(body);

@@ -1,5 +1,5 @@
 import { Failure, gnuProgram } from '../../shell/programs/options.ts';
-import { columns } from '../../shell/programs/tools/columns.ts';
+import { formatTable } from '../../shell/programs/tools/columns.ts';
 import { absolutePath } from '../../sim/files.ts';
 import { optionsOf } from '../../sim/mounts.ts';
 import type { Program } from '../../sim/sys.ts';
@@ -37,7 +37,7 @@ export function findmntProgram(machine: NfsMachine): Program {
 			if (rows.length === 0) return 1;
 			const table = options.has('n') ? rows : [COLUMNS, ...rows];
 			yield* sys.stdout.write(
-				columns(
+				formatTable(
 					table.map((row) => shown.map((i) => row[i]!)),
 					() => false
 				)

@@ -1,5 +1,5 @@
 import type { CookieJar } from '../../shell/programs/cookies.ts';
-import { followed, type Url } from '../../shell/programs/url.ts';
+import { resolveUrl, type Url } from '../../shell/programs/url.ts';
 import { base64 } from '../../formats/base64.ts';
 import { askHttp, type HttpAnswer } from '../../formats/http/client.ts';
 import { invariant } from '../../sim/invariant.ts';
@@ -80,9 +80,10 @@ export class Computer {
 			if (typeof answer === 'string') return failed(answer);
 			const { status, headers, distrust } = answer;
 			if (headerOf(headers, 'set-cookie') !== undefined)
-				for (const [name, value] of headers) if (name.toLowerCase() === 'set-cookie') habits.cookies.take(value, url);
+				for (const [name, value] of headers)
+					if (name.toLowerCase() === 'set-cookie') habits.cookies.setCookie(value, url);
 			const location = status >= 300 && status < 400 ? headerOf(headers, 'location') : undefined;
-			const next: Url | undefined = location === undefined ? undefined : followed(url, location);
+			const next: Url | undefined = location === undefined ? undefined : resolveUrl(url, location);
 			if (!next) {
 				const contentType = headerOf(headers, 'content-type') ?? 'text/html';
 				return {

@@ -29,9 +29,9 @@ export class MachineApt extends Apt {
 			: yield* this.fail(mistake, 'The list of sources could not be read.');
 	}
 
-	protected override *updateOthers(nextNumber: number): Process<string[]> {
+	protected override *updateExtraRepositories(nextNumber: number): Process<string[]> {
 		const { lines, complaints } = yield* fetchLists(this.sys, this.catalog.release, nextNumber);
-		for (const line of lines) yield* this.say(`${line}\n`);
+		for (const line of lines) yield* this.print(`${line}\n`);
 		return complaints;
 	}
 
@@ -59,7 +59,7 @@ export class MachineApt extends Apt {
 			this.machine.sim.notes.tell(
 				'Swarmlab upgrades Docker as if nftables were installed. On a server without it, apt-get upgrade holds Docker 29 back. This works on both: apt-get install docker-ce docker-ce-cli containerd.io'
 			);
-		return yield* this.carryOut(packages);
+		return yield* this.applyChanges(packages);
 	}
 
 	protected override *configure(name: string): Process<void> {
@@ -76,7 +76,7 @@ export class MachineApt extends Apt {
 		const skipped = this.hasLists() && missing.length < this.names.length ? missing : [];
 		if (skipped.length > 0)
 			this.machine.sim.notes.tell(`Swarmlab skips the packages that it doesn't simulate: ${skipped.join(', ')}`);
-		const others = yield* this.choose(ofDebian.filter((word) => !skipped.includes(word)));
+		const others = yield* this.resolvePackages(ofDebian.filter((word) => !skipped.includes(word)));
 		if (typeof others === 'number') return others;
 		const { chosen, errors } = yield* this.chooseVersions(this.names.filter(isForDocker));
 		if (errors.length > 0) return yield* this.fail(...errors);
@@ -91,7 +91,7 @@ export class MachineApt extends Apt {
 		for (const { name } of packages) {
 			const other = conflictsOf(name).find((each) => wanted.includes(each));
 			if (other === undefined) continue;
-			yield* this.say(`The following packages have unmet dependencies:\n ${name} : Conflicts: ${other}\n`);
+			yield* this.print(`The following packages have unmet dependencies:\n ${name} : Conflicts: ${other}\n`);
 			return yield* this.fail('Unable to correct problems, you have held broken packages.');
 		}
 		const conflicting = packages.flatMap(({ name }) => conflictsOf(name)).filter((name) => this.isInstalled(name));
@@ -99,7 +99,7 @@ export class MachineApt extends Apt {
 			this.machine.sim.notes.tell(
 				"Swarmlab's machines already have Docker. The package docker.io replaces it with Debian's version, 20.10."
 			);
-		return yield* this.carryOut([...others, ...packages], this.withDependents(conflicting));
+		return yield* this.applyChanges([...others, ...packages], this.withDependents(conflicting));
 	}
 
 	/** @param words `NAME` or `NAME=VERSION` */
@@ -113,9 +113,9 @@ export class MachineApt extends Apt {
 			const installed = this.versionOf(name);
 			const entry = versions.find(({ version }) => matches(version, pattern));
 			if (installed !== undefined && (entry ? entry.version === installed : matches(installed, pattern)))
-				yield* this.say(`${name} is already the newest version (${installed}).\n`, 2);
+				yield* this.print(`${name} is already the newest version (${installed}).\n`, 2);
 			else if (entry && installed === undefined && this.sys.argv.includes('--only-upgrade'))
-				yield* this.say(`Skipping ${name}, it is not installed and only upgrades are requested.\n`);
+				yield* this.print(`Skipping ${name}, it is not installed and only upgrades are requested.\n`);
 			else if (entry) chosen.set(name, entry);
 			else if (given !== undefined && (versions.length > 0 || installed !== undefined)) {
 				errors.push(`Version '${pattern}' for '${name}' was not found`);
@@ -123,7 +123,7 @@ export class MachineApt extends Apt {
 					'Swarmlab only has the versions of Docker that it simulates. To list them, use: apt-cache madison docker-ce'
 				);
 			} else if (versions.length > 0 || /^docker-ce(-cli)?$/.test(name)) {
-				yield* this.say(
+				yield* this.print(
 					`Package ${name} is not available, but is referred to by another package.\nThis may mean that the package is missing, has been obsoleted, or\nis only available from another source\n\n`
 				);
 				errors.push(`Package '${name}' has no installation candidate`);

@@ -1,5 +1,5 @@
 import { LISTS } from '../../shell/programs/packages/apt.ts';
-import { contact } from '../../shell/programs/packages/mirror.ts';
+import { connectToMirror } from '../../shell/programs/packages/mirror.ts';
 import type { Files } from '../../sim/files.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
@@ -99,7 +99,7 @@ export function* fetchLists(
 			continue;
 		}
 		const host = uri.split('/')[2]!;
-		const failure = yield* contact(sys, host, 443);
+		const failure = yield* connectToMirror(sys, host, 443);
 		if (failure !== undefined) {
 			const why =
 				typeof failure === 'string'

@@ -1,6 +1,6 @@
 import type { Options } from '../../formats/getopt.ts';
 import { matches } from '../../shell/pattern.ts';
-import { columns } from '../../shell/programs/tools/columns.ts';
+import { formatTable } from '../../shell/programs/tools/columns.ts';
 import type { Manager } from './manager.ts';
 import { propertiesOf } from './status.ts';
 import { UNIT_NAMES } from './unit-files.ts';
@@ -24,7 +24,7 @@ export function unitList(manager: Manager, options: Options): string {
 			states.length > 0 ? states.some((state) => row.includes(state)) : options.has('a') || !row.includes('inactive')
 		)
 		.map((row) => (isOfFiles ? [...row, 'enabled'] : [row.includes('failed') ? '●' : ' ', ...row]));
-	if (options.has('L')) return rows.length === 0 ? '' : columns(rows, () => false);
+	if (options.has('L')) return rows.length === 0 ? '' : formatTable(rows, () => false);
 	const head = isOfFiles ? ['UNIT FILE', 'STATE', 'PRESET'] : [' ', 'UNIT', 'LOAD', 'ACTIVE', 'SUB', 'DESCRIPTION'];
-	return `${columns([head, ...rows], () => false)}\n${rows.length} ${isOfFiles ? 'unit files' : 'loaded units'} listed.\n`;
+	return `${formatTable([head, ...rows], () => false)}\n${rows.length} ${isOfFiles ? 'unit files' : 'loaded units'} listed.\n`;
 }

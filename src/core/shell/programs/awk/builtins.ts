@@ -7,9 +7,9 @@ import { formatAwk } from './format.ts';
 import { splitText } from './record.ts';
 import type { AwkRun } from './run.ts';
 import type { Expression } from './tree.ts';
-import { fromOutside, numberOf, type Value } from './values.ts';
+import { fromInput, numberOf, type Value } from './values.ts';
 
-const MATHEMATICS: Readonly<Record<string, (x: number) => number>> = {
+const MATH_FUNCTIONS: Readonly<Record<string, (x: number) => number>> = {
 	sin: Math.sin,
 	cos: Math.cos,
 	exp: Math.exp,
@@ -83,7 +83,7 @@ export function* runBuiltin(run: AwkRun, name: string, args: readonly Expression
 			return Date.UTC(year, month - 1, day, hour, minute, second) / 1000;
 		}
 		default:
-			return MATHEMATICS[name]!(number(0));
+			return MATH_FUNCTIONS[name]!(number(0));
 	}
 }
 
@@ -110,7 +110,7 @@ function* split(run: AwkRun, args: readonly Expression[]): Process<Value> {
 		by?.kind === 'regex' && separator.length === 1 ? splitText(text, `(${separator})`) : splitText(text, separator);
 	const array = run.arrayOf(run.cellOf(into));
 	array.clear();
-	parts.forEach((part, i) => array.set(String(i + 1), fromOutside(part)));
+	parts.forEach((part, i) => array.set(String(i + 1), fromInput(part)));
 	return parts.length;
 }
 
@@ -118,7 +118,7 @@ function* substitute(run: AwkRun, args: readonly Expression[], isGlobal: boolean
 	const regex = yield* run.regex(args[0]!);
 	const replacement = run.text(yield* run.evaluate(args[1]!));
 	const target: Expression = args[2] ?? { kind: 'field', index: { kind: 'number', value: 0 } };
-	const isPlace = target.kind === 'name' || target.kind === 'field' || target.kind === 'element';
+	const isLValue = target.kind === 'name' || target.kind === 'field' || target.kind === 'element';
 	const text = run.text(yield* run.evaluate(target));
 	let out = '';
 	let end = 0;
@@ -134,6 +134,6 @@ function* substitute(run: AwkRun, args: readonly Expression[], isGlobal: boolean
 		end = lastEnd;
 		if (!isGlobal) break;
 	}
-	if (count > 0 && isPlace) yield* run.assign(target, () => out + text.slice(end));
+	if (count > 0 && isLValue) yield* run.assign(target, () => out + text.slice(end));
 	return count;
 }

@@ -31,12 +31,18 @@ export function formatAwk(what: 'printf' | 'sprintf', format: string, args: read
 	for (const match of format.matchAll(DIRECTIVE)) {
 		out += format.slice(end, match.index);
 		end = match.index + match[0].length;
-		out = grown(out, converted(match, take, convfmt, what, format));
+		out = grown(out, formatDirective(match, take, convfmt, what, format));
 	}
 	return out + format.slice(end);
 }
 
-function converted(match: RegExpExecArray, take: () => Value, convfmt: string, what: string, format: string): string {
+function formatDirective(
+	match: RegExpExecArray,
+	take: () => Value,
+	convfmt: string,
+	what: string,
+	format: string
+): string {
 	const [whole, flags = '', width, exact, letter = ''] = match;
 	if (letter === '%') return '%';
 	const size = width === '*' ? Math.trunc(numberOf(take())) : Number(width ?? 0);
@@ -61,7 +67,7 @@ function converted(match: RegExpExecArray, take: () => Value, convfmt: string, w
 		case 'x':
 		case 'X':
 		case 'u':
-			return formatPrintf(`${shape}${letter}`, [String(wholeNumber(numberOf(take())))], 0).output;
+			return formatPrintf(`${shape}${letter}`, [String(toInt64(numberOf(take())))], 0).output;
 		case 'e':
 		case 'E':
 		case 'f':
@@ -78,7 +84,7 @@ function converted(match: RegExpExecArray, take: () => Value, convfmt: string, w
 }
 
 /** Truncates a number towards zero, and clamps it to the signed 64-bit range. */
-function wholeNumber(value: number): bigint {
+function toInt64(value: number): bigint {
 	if (Number.isNaN(value)) return -(2n ** 63n);
 	const most = 2n ** 63n - 1n;
 	if (Math.abs(value) >= 2 ** 63) return value > 0 ? most : -most - 1n;

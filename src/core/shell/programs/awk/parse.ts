@@ -1,17 +1,17 @@
 import { nest } from '../../../sim/limits.ts';
 import { Failure } from '../options.ts';
-import { BUILTINS, tokensOf, type Token } from './tokens.ts';
-import type { AwkFunction, AwkProgram, Expression, Name, Place, Rule, Statement } from './tree.ts';
+import { BUILTINS, tokenize, type Token } from './tokens.ts';
+import type { AwkFunction, AwkProgram, Expression, Name, LValue, Rule, Statement } from './tree.ts';
 
 /**
  * Parses an awk program like mawk 1.3.4.
  * @throws Failure with mawk's message on a syntax error.
  */
 export function parseAwk(source: string): AwkProgram {
-	return new Parser(tokensOf(`${source}\n`)).program();
+	return new Parser(tokenize(`${source}\n`)).program();
 }
 
-const NOT_CHAINED = ['<', '<=', '==', '!=', '>', '>='];
+const COMPARISON_OPERATORS = ['<', '<=', '==', '!=', '>', '>='];
 
 class Parser {
 	private at = 0;
@@ -262,7 +262,7 @@ class Parser {
 			case 'exit':
 			case 'return':
 				if (text === 'return' && !this.isInFunction) throw new Failure(`line ${line}: return outside function body`, 2);
-				return { kind: text, value: this.startsNothing() ? undefined : this.expression() };
+				return { kind: text, value: this.isAtExpressionEnd() ? undefined : this.expression() };
 			case 'delete': {
 				const array = this.named(this.name());
 				return { kind: 'delete', array, index: this.is('[') ? this.subscript() : undefined };
@@ -273,14 +273,14 @@ class Parser {
 		}
 	}
 
-	private startsNothing(): boolean {
+	private isAtExpressionEnd(): boolean {
 		return ['newline', 'end'].includes(this.token.kind) || this.is(';', '}', ')', '>', '>>', '|');
 	}
 
 	private print(kind: 'print' | 'printf'): Statement {
 		const outer = this.isPrinting;
 		this.isPrinting = true;
-		let args: readonly Expression[] = this.startsNothing() ? [] : this.expressions();
+		let args: readonly Expression[] = this.isAtExpressionEnd() ? [] : this.expressions();
 		if (args.length === 1 && args[0]!.kind === 'list') args = args[0].items;
 		const mode = this.is('>', '>>', '|') ? (this.token.text as '>' | '>>' | '|') : undefined;
 		let target: Expression | undefined;
@@ -376,7 +376,7 @@ class Parser {
 
 	private comparing(): Expression {
 		const left = this.concatenation();
-		const operator = NOT_CHAINED.find((text) => this.is(text));
+		const operator = COMPARISON_OPERATORS.find((text) => this.is(text));
 		if (operator === undefined || (operator === '>' && this.isPrinting)) return left;
 		this.at++;
 		return { kind: 'binary', operator, left, right: this.concatenation() };
@@ -387,7 +387,7 @@ class Parser {
 		let left = this.postfix();
 		while (this.is('|') && this.tokens[this.at + 1]!.text === 'getline') {
 			this.at += 2;
-			left = { kind: 'getline', to: this.optionalPlace(), from: 'command', source: left };
+			left = { kind: 'getline', to: this.optionalLValue(), from: 'command', source: left };
 		}
 		return left;
 	}
@@ -425,7 +425,7 @@ class Parser {
 
 	private postfix(): Expression {
 		const operand = this.primary();
-		if (!this.is('++', '--') || !isPlace(operand)) return operand;
+		if (!this.is('++', '--') || !isLValue(operand)) return operand;
 		const by = this.token.text === '++' ? 1 : -1;
 		this.at++;
 		return { kind: 'step', by, isPrefix: false, to: operand };
@@ -456,7 +456,7 @@ class Parser {
 				if (text === '$') return { kind: 'field', index: nest(() => this.fieldIndex()) };
 				if (text === '++' || text === '--') {
 					const to = nest(() => this.primary());
-					if (!isPlace(to)) this.fail();
+					if (!isLValue(to)) this.fail();
 					return { kind: 'step', by: text === '++' ? 1 : -1, isPrefix: true, to };
 				}
 				if (text === '-' || text === '+' || text === '!') {
@@ -507,18 +507,18 @@ class Parser {
 	}
 
 	private getline(): Expression {
-		const to = this.optionalPlace();
+		const to = this.optionalLValue();
 		if (!this.take('<')) return { kind: 'getline', to, from: 'main', source: undefined };
 		return { kind: 'getline', to, from: 'file', source: this.postfix() };
 	}
 
-	private optionalPlace(): Place | undefined {
+	private optionalLValue(): LValue | undefined {
 		if (this.token.kind !== 'name' && !this.is('$')) return undefined;
 		const place = this.primary();
-		return isPlace(place) ? place : this.fail();
+		return isLValue(place) ? place : this.fail();
 	}
 }
 
-function isPlace(expression: Expression): expression is Place {
+function isLValue(expression: Expression): expression is LValue {
 	return expression.kind === 'name' || expression.kind === 'field' || expression.kind === 'element';
 }

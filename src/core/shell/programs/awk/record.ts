@@ -1,5 +1,5 @@
 import { ITEM_SIZE, needMemory } from '../../../sim/limits.ts';
-import { fromOutside, numberOf, awkRegex, textOfValue, type Value } from './values.ts';
+import { fromInput, numberOf, awkRegex, textOfValue, type Value } from './values.ts';
 
 /** The current record ($0) and its fields. Splitting and joining happen lazily, on access. */
 export class AwkRecord {
@@ -14,7 +14,7 @@ export class AwkRecord {
 	) {}
 
 	set(text: string): void {
-		this.whole = fromOutside(text);
+		this.whole = fromInput(text);
 		this.isJoined = true;
 		this.isSplit = false;
 	}
@@ -23,7 +23,7 @@ export class AwkRecord {
 		if (index === 0) {
 			if (!this.isJoined) {
 				const format = this.setting('CONVFMT');
-				this.whole = fromOutside(this.fields.map((field) => textOfValue(field, format)).join(this.setting('OFS')));
+				this.whole = fromInput(this.fields.map((field) => textOfValue(field, format)).join(this.setting('OFS')));
 				this.isJoined = true;
 			}
 			return this.whole;
@@ -66,7 +66,7 @@ export class AwkRecord {
 	private split(): void {
 		if (this.isSplit) return;
 		this.isSplit = true;
-		this.fields = splitText(textOfValue(this.whole, '%.6g'), this.setting('FS')).map(fromOutside);
+		this.fields = splitText(textOfValue(this.whole, '%.6g'), this.setting('FS')).map(fromInput);
 	}
 }
 

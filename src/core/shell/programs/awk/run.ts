@@ -11,8 +11,8 @@ import { FormatFailure, formatAwk } from './format.ts';
 import { AwkRecord, countOf } from './record.ts';
 import { fromBytes, RecordReader, Streams, toBytes } from './streams.ts';
 import { unescapeString } from './tokens.ts';
-import type { AwkProgram, Expression, Name, Place, Rule, Statement } from './tree.ts';
-import { compare, fromOutside, isTrue, numberOf, awkRegex, textOfValue, type Value } from './values.ts';
+import type { AwkProgram, Expression, Name, LValue, Rule, Statement } from './tree.ts';
+import { compare, fromInput, isTrue, numberOf, awkRegex, textOfValue, type Value } from './values.ts';
 
 /**
  * An awk variable: unset, a scalar or an array. A parameter links to the caller's variable, so that both share the
@@ -25,7 +25,7 @@ export interface Cell {
 }
 
 /** Thrown to implement statements such as `break`, `next` and `return`. */
-class Leap extends Error {
+class ControlFlow extends Error {
 	constructor(
 		readonly kind: 'next' | 'nextfile' | 'exit' | 'return' | 'break' | 'continue',
 		readonly value?: Value
@@ -36,7 +36,7 @@ class Leap extends Error {
 
 /** Maximum depth of awk function calls, to avoid overflowing the JavaScript stack. */
 const DEPTH_MAX = 200;
-const STEPS_OF_CALL = 8;
+const STEPS_PER_CALL = 8;
 
 export class AwkRun {
 	readonly streams: Streams;
@@ -77,32 +77,32 @@ export class AwkRun {
 		};
 		for (const [name, value] of Object.entries(initial)) this.globals.set(name, { value });
 		const argv = this.arrayOf(this.global('ARGV'));
-		[nameOf(sys), ...args].forEach((arg, i) => argv.set(String(i), fromOutside(toBytes(arg))));
+		[nameOf(sys), ...args].forEach((arg, i) => argv.set(String(i), fromInput(toBytes(arg))));
 		const environ = this.arrayOf(this.global('ENVIRON'));
-		for (const [name, value] of sys.env) environ.set(toBytes(name), fromOutside(toBytes(value)));
+		for (const [name, value] of sys.env) environ.set(toBytes(name), fromInput(toBytes(value)));
 	}
 
 	/** Applies a `name=value` assignment from the command line. */
 	assignText(text: string): void {
 		const equals = text.indexOf('=');
 		const value = unescapeString(toBytes(text.slice(equals + 1)));
-		this.set({ kind: 'name', name: text.slice(0, equals), local: undefined }, fromOutside(value));
+		this.set({ kind: 'name', name: text.slice(0, equals), local: undefined }, fromInput(value));
 	}
 
 	*run(): Process<number> {
 		const { rules } = this.program;
 		try {
 			try {
-				yield* this.special(rules, 'BEGIN');
+				yield* this.runSpecialRules(rules, 'BEGIN');
 				const ends = rules.some(({ pattern }) => pattern === 'END');
 				if (ends || rules.some(({ pattern }) => pattern !== 'BEGIN')) yield* this.main(rules);
 			} catch (error) {
-				if (!(error instanceof Leap) || error.kind !== 'exit') throw error;
+				if (!(error instanceof ControlFlow) || error.kind !== 'exit') throw error;
 			}
 			try {
-				yield* this.special(rules, 'END');
+				yield* this.runSpecialRules(rules, 'END');
 			} catch (error) {
-				if (!(error instanceof Leap) || error.kind !== 'exit') throw error;
+				if (!(error instanceof ControlFlow) || error.kind !== 'exit') throw error;
 			}
 		} catch (error) {
 			if (!(error instanceof Failure)) throw error;
@@ -118,7 +118,7 @@ export class AwkRun {
 		return this.code;
 	}
 
-	private *special(rules: readonly Rule[], pattern: 'BEGIN' | 'END'): Process<void> {
+	private *runSpecialRules(rules: readonly Rule[], pattern: 'BEGIN' | 'END'): Process<void> {
 		for (const rule of rules) if (rule.pattern === pattern) yield* this.execute(rule.body!);
 	}
 
@@ -128,18 +128,18 @@ export class AwkRun {
 			yield* pause();
 			try {
 				for (const rule of ordinary) {
-					if (!(yield* this.isChosen(rule))) continue;
+					if (!(yield* this.matchesRule(rule))) continue;
 					if (rule.body) yield* this.execute(rule.body);
 					else yield* this.streams.print(this.text(this.record.get(0)) + this.text(this.global('ORS').value));
 				}
 			} catch (error) {
-				if (!(error instanceof Leap) || (error.kind !== 'next' && error.kind !== 'nextfile')) throw error;
+				if (!(error instanceof ControlFlow) || (error.kind !== 'next' && error.kind !== 'nextfile')) throw error;
 				if (error.kind === 'nextfile') this.input = undefined;
 			}
 		}
 	}
 
-	private *isChosen(rule: Rule): Process<boolean> {
+	private *matchesRule(rule: Rule): Process<boolean> {
 		const { pattern, until } = rule;
 		if (pattern === undefined || typeof pattern === 'string') return true;
 		if (!until) return isTrue(yield* this.evaluate(pattern));
@@ -201,7 +201,7 @@ export class AwkRun {
 			if (!(error instanceof FileError)) throw error;
 			throw new Failure(`cannot open ${fromBytes(path)} (${error.text})`, 2);
 		}
-		this.global('FILENAME').value = path === '-' ? undefined : fromOutside(path);
+		this.global('FILENAME').value = path === '-' ? undefined : fromInput(path);
 		this.global('FNR').value = 0;
 	}
 
@@ -226,15 +226,15 @@ export class AwkRun {
 		return textOfValue(value, this.globals.get('CONVFMT')?.value as string);
 	}
 
-	*get(place: Place): Process<Value> {
-		switch (place.kind) {
+	*get(lvalue: LValue): Process<Value> {
+		switch (lvalue.kind) {
 			case 'name':
-				return place.name === 'NF' && place.local === undefined ? this.record.count : this.cellOf(place).value;
+				return lvalue.name === 'NF' && lvalue.local === undefined ? this.record.count : this.cellOf(lvalue).value;
 			case 'field':
-				return this.record.get(this.fieldNumber(yield* this.evaluate(place.index)));
+				return this.record.get(this.fieldNumber(yield* this.evaluate(lvalue.index)));
 			case 'element': {
-				const array = this.arrayOf(this.cellOf(place.array));
-				const key = yield* this.key(place.index);
+				const array = this.arrayOf(this.cellOf(lvalue.array));
+				const key = yield* this.key(lvalue.index);
 				// In awk, reading an array element creates it.
 				if (!array.elements.has(key)) array.set(key, undefined);
 				return array.elements.get(key);
@@ -255,20 +255,20 @@ export class AwkRun {
 	}
 
 	/** Updates a variable, field or element. The target is evaluated only once, so `a[i++] += 1` increments `i` once. */
-	*assign(place: Place, change: (before: Value) => Value): Process<Value> {
-		if (place.kind === 'name') {
-			const value = change(yield* this.get(place));
-			this.set(place, value);
+	*assign(lvalue: LValue, change: (before: Value) => Value): Process<Value> {
+		if (lvalue.kind === 'name') {
+			const value = change(yield* this.get(lvalue));
+			this.set(lvalue, value);
 			return value;
 		}
-		if (place.kind === 'field') {
-			const index = this.fieldNumber(yield* this.evaluate(place.index));
+		if (lvalue.kind === 'field') {
+			const index = this.fieldNumber(yield* this.evaluate(lvalue.index));
 			const value = change(this.record.get(index));
 			this.record.assign(index, value);
 			return value;
 		}
-		const array = this.arrayOf(this.cellOf(place.array));
-		const key = yield* this.key(place.index);
+		const array = this.arrayOf(this.cellOf(lvalue.array));
+		const key = yield* this.key(lvalue.index);
 		const value = change(array.elements.get(key));
 		array.set(key, value);
 		return value;
@@ -307,7 +307,7 @@ export class AwkRun {
 			case 'each': {
 				for (const key of this.arrayOf(this.cellOf(statement.array)).keys()) {
 					yield* work(1);
-					this.set(statement.name, fromOutside(key));
+					this.set(statement.name, fromInput(key));
 					if (!(yield* this.body(statement.body))) return;
 				}
 				return;
@@ -320,11 +320,11 @@ export class AwkRun {
 			}
 			case 'exit':
 				if (statement.value) this.code = countOf(yield* this.evaluate(statement.value)) & 255;
-				throw new Leap('exit');
+				throw new ControlFlow('exit');
 			case 'return':
-				throw new Leap('return', statement.value && (yield* this.evaluate(statement.value)));
+				throw new ControlFlow('return', statement.value && (yield* this.evaluate(statement.value)));
 			default:
-				throw new Leap(statement.kind);
+				throw new ControlFlow(statement.kind);
 		}
 	}
 
@@ -334,7 +334,7 @@ export class AwkRun {
 			yield* this.execute(statement);
 			return true;
 		} catch (error) {
-			if (!(error instanceof Leap) || (error.kind !== 'break' && error.kind !== 'continue')) throw error;
+			if (!(error instanceof ControlFlow) || (error.kind !== 'break' && error.kind !== 'continue')) throw error;
 			return error.kind === 'continue';
 		}
 	}
@@ -430,15 +430,15 @@ export class AwkRun {
 			}
 		}
 		const b = yield* this.evaluate(right);
-		if (!COMPARING[operator]) return calculate(operator, numberOf(a), numberOf(b));
-		return COMPARING[operator](compare(a, b, this.text(this.global('CONVFMT').value))) ? 1 : 0;
+		if (!COMPARISONS[operator]) return calculate(operator, numberOf(a), numberOf(b));
+		return COMPARISONS[operator](compare(a, b, this.text(this.global('CONVFMT').value))) ? 1 : 0;
 	}
 
 	private *call(name: string, args: readonly Expression[]): Process<Value> {
 		const { parameters, body } = this.program.functions.get(name)!;
 		if (args.length > parameters.length) throw new Failure(`too many arguments in call to ${name}`, 2);
 		if (this.depth >= DEPTH_MAX) throw new Failure('run time error: function call nesting too deep', 2);
-		yield* work(STEPS_OF_CALL);
+		yield* work(STEPS_PER_CALL);
 		const cells: Cell[] = [];
 		for (const arg of args) {
 			const passed = arg.kind === 'name' ? this.cellOf(arg) : undefined;
@@ -453,7 +453,7 @@ export class AwkRun {
 			yield* nested(this.execute(body));
 			return undefined;
 		} catch (error) {
-			if (!(error instanceof Leap) || error.kind !== 'return') throw error;
+			if (!(error instanceof ControlFlow) || error.kind !== 'return') throw error;
 			return error.value;
 		} finally {
 			this.locals = outer;
@@ -472,7 +472,7 @@ export class AwkRun {
 			if (line !== undefined && from === 'command') this.count('NR');
 		}
 		if (line === undefined) return 0;
-		const value = fromOutside(line);
+		const value = fromInput(line);
 		if (to) yield* this.assign(to, () => value);
 		else this.record.set(line);
 		return 1;
@@ -482,7 +482,7 @@ export class AwkRun {
 /** Returns the name that the program was invoked with: 'awk' or 'mawk'. */
 export const nameOf = (sys: Sys): string => sys.argv[0]!.replace(/^.*\//, '');
 
-const COMPARING: Readonly<Record<string, (order: number) => boolean>> = {
+const COMPARISONS: Readonly<Record<string, (order: number) => boolean>> = {
 	'<': (order) => order < 0,
 	'<=': (order) => order <= 0,
 	'==': (order) => order === 0,

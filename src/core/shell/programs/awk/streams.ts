@@ -32,7 +32,7 @@ export class RecordReader {
 		const paragraphs = separator === '';
 		if (paragraphs) {
 			do this.buffer = this.buffer.replace(/^\n+/, '');
-			while (this.buffer === '' && (yield* this.more()));
+			while (this.buffer === '' && (yield* this.fill()));
 		}
 		for (;;) {
 			const [end, length] = this.endOfRecord(separator);
@@ -42,7 +42,7 @@ export class RecordReader {
 				this.buffer = this.buffer.slice(end + length);
 				return record;
 			}
-			if (yield* this.more(separator.length === 1 ? separator : '')) continue;
+			if (yield* this.fill(separator.length === 1 ? separator : '')) continue;
 			if (this.buffer === '') return undefined;
 			const record = paragraphs ? this.buffer.replace(/\n+$/, '') : this.buffer;
 			this.buffer = '';
@@ -57,7 +57,7 @@ export class RecordReader {
 	/**
 	 * Reads at least one more chunk, and continues until a chunk contains `until`. Returns false at the end of the input.
 	 */
-	private *more(until = ''): Process<boolean> {
+	private *fill(until = ''): Process<boolean> {
 		while (!this.isOver) {
 			const chunk = yield* this.source.read();
 			if (chunk === undefined) break;
@@ -83,24 +83,24 @@ interface Output {
 }
 
 /** Size of the stdout buffer in bytes. Output to a terminal isn't buffered. */
-const BUFFER = 4096;
+const BUFFER_SIZE = 4096;
 
 /** Manages an awk process's standard output and its open files and pipes. */
 export class Streams {
 	private readonly outputs = new Map<string, Output>();
 	private readonly inputs = new Map<string, RecordReader>();
-	private waiting = '';
+	private buffered = '';
 
 	constructor(private readonly sys: Sys) {}
 
 	*print(text: string): Process<void> {
-		this.waiting += text;
-		if (this.waiting.length >= BUFFER || this.sys.terminal(1)) yield* this.flush();
+		this.buffered += text;
+		if (this.buffered.length >= BUFFER_SIZE || this.sys.terminal(1)) yield* this.flush();
 	}
 
 	*flush(): Process<void> {
-		const text = fromBytes(this.waiting);
-		this.waiting = '';
+		const text = fromBytes(this.buffered);
+		this.buffered = '';
 		if (text !== '') yield* this.sys.stdout.write(text);
 	}
 

@@ -35,7 +35,7 @@ const isValueEnd = ({ kind, text }: Token): boolean =>
  * Splits an awk program into tokens.
  * @throws Failure with mawk's error message.
  */
-export function tokensOf(source: string): Token[] {
+export function tokenize(source: string): Token[] {
 	const tokens: Token[] = [];
 	let line = 1;
 	const add = (kind: Token['kind'], text: string): void => void tokens.push({ kind, text, line });

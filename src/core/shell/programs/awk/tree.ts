@@ -5,9 +5,9 @@ export type Expression =
 	| { readonly kind: 'string'; readonly text: string }
 	/** A regex literal. When used as a value, it is matched against $0. */
 	| { readonly kind: 'regex'; readonly source: string }
-	| Place
-	| { readonly kind: 'assign'; readonly operator: string; readonly to: Place; readonly value: Expression }
-	| { readonly kind: 'step'; readonly by: 1 | -1; readonly isPrefix: boolean; readonly to: Place }
+	| LValue
+	| { readonly kind: 'assign'; readonly operator: string; readonly to: LValue; readonly value: Expression }
+	| { readonly kind: 'step'; readonly by: 1 | -1; readonly isPrefix: boolean; readonly to: LValue }
 	| { readonly kind: 'unary'; readonly operator: string; readonly of: Expression }
 	| { readonly kind: 'binary'; readonly operator: string; readonly left: Expression; readonly right: Expression }
 	| { readonly kind: 'choice'; readonly test: Expression; readonly yes: Expression; readonly no: Expression }
@@ -15,7 +15,7 @@ export type Expression =
 	| { readonly kind: 'call'; readonly name: string; readonly args: readonly Expression[]; readonly isBuiltin: boolean }
 	| {
 			readonly kind: 'getline';
-			readonly to: Place | undefined;
+			readonly to: LValue | undefined;
 			readonly from: 'main' | 'file' | 'command';
 			readonly source: Expression | undefined;
 	  }
@@ -30,7 +30,7 @@ export interface Name {
 }
 
 /** An expression that can be assigned to. */
-export type Place =
+export type LValue =
 	| Name
 	| { readonly kind: 'field'; readonly index: Expression }
 	| { readonly kind: 'element'; readonly array: Name; readonly index: readonly Expression[] };

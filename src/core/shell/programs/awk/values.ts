@@ -16,7 +16,7 @@ const LOOKS_NUMERIC = /^\s*[-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?\s*$/;
 const LEADING_NUMBER = /^\s*([-+]?)(0[xX][0-9a-fA-F]+|(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?)/;
 
 /** Converts input text, such as a field or argument, to an awk value. */
-export function fromOutside(text: string): Value {
+export function fromInput(text: string): Value {
 	return LOOKS_NUMERIC.test(text) ? { text, number: Number(text) } : text;
 }
 

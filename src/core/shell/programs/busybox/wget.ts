@@ -20,7 +20,7 @@ import { openOutput } from '../input.ts';
 import { Failure, gnuProgram } from '../options.ts';
 import { resolve } from '../resolve.ts';
 import { authoritiesIn, SYSTEM_BUNDLE } from '../trust.ts';
-import { followed, parseUrl, type Url } from '../url.ts';
+import { resolveUrl, parseUrl, type Url } from '../url.ts';
 import type { Options } from '../../../formats/getopt.ts';
 
 const KERNEL_CONNECT_MS = 130_000;
@@ -46,25 +46,25 @@ export const wget = gnuProgram(
 		const first = text === undefined ? undefined : parseUrl(text);
 		if (!first) throw new Failure(text === undefined ? 'missing URL' : `not an http or ftp url: ${text}`, 1);
 		let url = first;
-		let question = yield* wgetRequest(sys, options, ['User-Agent: Wget']);
+		let httpRequest = yield* wgetRequest(sys, options, ['User-Agent: Wget']);
 		for (let redirects = 0; redirects <= REDIRECTS_MAX; redirects++) {
 			const { response, body } = yield* asJourney(
 				sys.machine,
 				'command',
 				url.text,
-				request(sys, options, url, question)
+				request(sys, options, url, httpRequest)
 			);
 			if (response.status >= 400) throw new Failure(`server returned error: ${response.lines[0] ?? ''}`, 1);
-			const next = response.location === undefined ? undefined : followed(url, response.location);
+			const next = response.location === undefined ? undefined : resolveUrl(url, response.location);
 			if (!next || response.status < 300) return yield* save(sys, options, fileNameOf(first), body);
 			url = next;
-			question = redirected(question, response.status);
+			httpRequest = redirected(httpRequest, response.status);
 		}
 		throw new Failure('too many redirections', 1);
 	}
 );
 
-function* request(sys: Sys, options: Options, url: Url, question: WgetRequest): ReturnType<typeof httpGet> {
+function* request(sys: Sys, options: Options, url: Url, httpRequest: WgetRequest): ReturnType<typeof httpGet> {
 	const to = yield* resolve(sys, url.host);
 	if (typeof to === 'string') throw new Failure(`bad address '${url.host}'`, 1);
 	if (!options.has('q')) yield* sys.stderr.write(`Connecting to ${url.host}:${url.port} (${to.address}:${url.port})\n`);
@@ -80,7 +80,7 @@ function* request(sys: Sys, options: Options, url: Url, question: WgetRequest): 
 				throw new NoTlsError();
 			}
 		}
-		return yield* httpGet(connection, url, question, function* (head) {
+		return yield* httpGet(connection, url, httpRequest, function* (head) {
 			if (options.has('S')) yield* sys.stderr.write(head.lines.map((line) => `  ${line}\n`).join(''));
 		});
 	} catch (error) {

@@ -85,11 +85,11 @@ let frame: Filter | undefined;
  * Rewrites a filter to behave like jq 1.6. The new filter emits `[value]` for each result and `{error}` on failure,
  * because the library would discard earlier results if it threw.
  */
-export function corrected(filter: Filter): Filter {
+export function applyCorrections(filter: Filter): Filter {
 	const definitions = Object.entries(REPLACED).map(([head, body]) => `def _${head}: ${body};`);
-	frame ??= regrouped(parse(`${HELPERS}${definitions.join('\n')} try (_filter | [.]) catch {error: .}`));
+	frame ??= fixPrecedence(parse(`${HELPERS}${definitions.join('\n')} try (_filter | [.]) catch {error: .}`));
 	const own = new Set<string>();
-	const body = correct(regrouped(filter), own);
+	const body = correct(fixPrecedence(filter), own);
 	// Keep only the definitions that are called, because each definition slows down evaluation.
 	const called = new Set<string>();
 	const noteCalls = (node: Filter): Filter => {
@@ -109,18 +109,18 @@ export function corrected(filter: Filter): Filter {
  * Fixes two precedence errors of the library, which parses `a | b as $x` as `(a | b) as $x`, and `a = b // c` as `a =
  * (b // c)`.
  */
-function regrouped(node: Filter): Filter {
+function fixPrecedence(node: Filter): Filter {
 	// A node's span includes its parentheses, so a node without any starts where its left operand does.
 	const isBare = ({ span, left }: { span: Filter['span']; left: Filter }): boolean => span.start === left.span.start;
 	if (node.kind === 'As' && 'left' in node.bind && isBare(node.bind)) {
 		const { bind } = node;
-		return nest(() => regrouped({ ...bind, right: { ...node, bind: bind.right } }));
+		return nest(() => fixPrecedence({ ...bind, right: { ...node, bind: bind.right } }));
 	}
 	if (node.kind === 'Assignment' && node.right.kind === 'Alt' && isBare(node.right)) {
 		const { right: alternative } = node;
-		return nest(() => regrouped({ ...alternative, left: { ...node, right: alternative.left } }));
+		return nest(() => fixPrecedence({ ...alternative, left: { ...node, right: alternative.left } }));
 	}
-	return withChildren(node, (child) => nest(() => regrouped(child)));
+	return withChildren(node, (child) => nest(() => fixPrecedence(child)));
 }
 
 /**

@@ -7,8 +7,8 @@ import type { Program, Sys } from '../../../sim/sys.ts';
 import { LineReader, openInput, wholeLinesOf } from '../input.ts';
 import { Failure, parseOptions, plainProgram, type Cli } from '../options.ts';
 import type { Options } from '../../../formats/getopt.ts';
-import { corrected, TOO_LARGE, type Filter } from './corrections.ts';
-import { JsonError, JsonReader, printed } from './json.ts';
+import { applyCorrections, TOO_LARGE, type Filter } from './corrections.ts';
+import { JsonError, JsonReader, formatJson } from './json.ts';
 
 const HINT =
 	'Use jq --help for help with command-line options,\nor see the jq manpage, or online docs  at https://stedolan.github.io/jq';
@@ -42,7 +42,7 @@ const CLI: Cli = {
 const UNSIMULATED =
 	/^(input(_\w+)?|stderr|debug|halt(_error)?|format|builtins|JOIN|recurse_down|scalars_or_empty|modulemeta|get_\w+|[lt]?gamma(_r)?|erfc?|[jy][01n]|pow10|(ld|fr)exp|modf|significand|scalb(ln)?|rint|next\w+|nearbyint|logb|fma|drem|remainder)$/;
 /** Matches errors specific to the jq-ts library, which real jq words differently or doesn't raise. */
-const FOREIGN =
+const LIBRARY_ERRORS =
 	/^\w+(\(\w*\)|\/\d)? (expects|(key|input|update|init|prefix|suffix|separator) .*must)|path expression|^Cannot (convert|take|slice)|^Max depth/;
 /** CPU steps charged for each evaluation step of the library (see sim/budget.ts). */
 const STEP = 1;
@@ -94,7 +94,7 @@ function* takeVariables(sys: Sys, variables: Record<string, Value>): Process<str
 function valuesIn(text: string): Value[] | undefined {
 	const reader = new JsonReader();
 	try {
-		const values = wholeLinesOf(text).flatMap((line) => [...reader.take(line)]);
+		const values = wholeLinesOf(text).flatMap((line) => [...reader.feed(line)]);
 		reader.end();
 		return values;
 	} catch (error) {
@@ -120,7 +120,7 @@ function compile(source: string, variables: Record<string, Value>, hasInputs: bo
 			const isBound = tree.includes(`"kind":"VariablePattern","name":"${name}"`);
 			if (!isBound && !(name! in variables) && name !== 'ENV' && name !== 'ARGS') throw undefinedName(`$${name}`);
 		}
-		const filter = corrected(typed);
+		const filter = applyCorrections(typed);
 		validate(filter);
 		return filter;
 	} catch (error) {
@@ -140,7 +140,7 @@ class Run {
 	private code = 0;
 	private last: Value | undefined;
 	/** The current input position for error messages, such as '<stdin>:3'. */
-	private place = '<unknown>';
+	private location = '<unknown>';
 
 	constructor(
 		private readonly sys: Sys,
@@ -151,11 +151,11 @@ class Run {
 
 	*all(paths: readonly string[], readsInput: boolean): Process<number> {
 		const { sys, options } = this;
-		const kept: Value[] = [];
+		const collected: Value[] = [];
 		let isUnreadable = false;
 		for (const path of !readsInput ? [] : paths.length > 0 ? paths : ['-']) {
 			try {
-				yield* this.read(path, options.has('s') || options.has('n') ? kept : undefined);
+				yield* this.read(path, options.has('s') || options.has('n') ? collected : undefined);
 			} catch (error) {
 				if (error instanceof JsonError) {
 					yield* sys.stderr.write(`parse error: ${error.message}\n`);
@@ -166,8 +166,8 @@ class Run {
 				isUnreadable = true;
 			}
 		}
-		const whole = options.has('R') ? (kept as string[]).join('') : kept;
-		this.variables['__inputs'] = options.has('s') ? [whole] : kept;
+		const whole = options.has('R') ? (collected as string[]).join('') : collected;
+		this.variables['__inputs'] = options.has('s') ? [whole] : collected;
 		if (options.has('n') || options.has('s')) yield* this.apply(options.has('n') ? null : whole);
 		if (isUnreadable) return 2;
 		if (this.code !== 0 || !options.has('e')) return this.code;
@@ -178,16 +178,16 @@ class Run {
 	 * Reads a file's values and applies the filter to each. If `collected` is given, the values are appended to it
 	 * instead.
 	 */
-	private *read(path: string, kept: Value[] | undefined): Process<void> {
+	private *read(path: string, collected: Value[] | undefined): Process<void> {
 		const { options } = this;
 		const lines = new LineReader(openInput(this.sys, path));
 		const reader = new JsonReader();
 		let [count, size] = [0, 0];
 		for (let line = yield* lines.next(); line !== undefined; line = yield* lines.next()) {
-			if (kept) needMemory((size += 8 * line.length));
-			this.place = `${path === '-' ? '<stdin>' : path}:${line.endsWith('\n') ? ++count : count}`;
-			for (const value of options.has('R') ? [options.has('s') ? line : line.replace(/\n$/, '')] : reader.take(line)) {
-				if (kept) kept.push(value);
+			if (collected) needMemory((size += 8 * line.length));
+			this.location = `${path === '-' ? '<stdin>' : path}:${line.endsWith('\n') ? ++count : count}`;
+			for (const value of options.has('R') ? [options.has('s') ? line : line.replace(/\n$/, '')] : reader.feed(line)) {
+				if (collected) collected.push(value);
 				else yield* this.apply(value);
 			}
 		}
@@ -208,14 +208,14 @@ class Run {
 				const { error } = result as { error: string };
 				if (error === TOO_LARGE) throw new LimitError('memory');
 				yield* sys.stderr.write(
-					`jq: error (at ${this.place}): ${FOREIGN.test(error) ? "swarmlab's jq stops here: " : ''}${error}\n`
+					`jq: error (at ${this.location}): ${LIBRARY_ERRORS.test(error) ? "swarmlab's jq stops here: " : ''}${error}\n`
 				);
 				this.code = 5;
 				continue;
 			}
 			const value = (this.last = result[0]!);
 			const isRaw = typeof value === 'string' && (options.has('r') || options.has('j'));
-			const text = isRaw ? value : printed(value, { indent, sortsKeys: options.has('S'), hasColours });
+			const text = isRaw ? value : formatJson(value, { indent, sortsKeys: options.has('S'), hasColours });
 			yield* sys.stdout.write(options.has('j') ? text : `${text}\n`);
 		}
 	}

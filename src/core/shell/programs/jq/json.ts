@@ -19,7 +19,7 @@ export class JsonReader {
 	 * Consumes a line and yields each value that it completes.
 	 * @throws JsonError on reaching invalid JSON.
 	 */
-	*take(line: string): Iterable<Value> {
+	*feed(line: string): Iterable<Value> {
 		const number = this.lines + 1;
 		if (line.endsWith('\n')) this.lines++;
 		spend(line.length / 16);
@@ -57,7 +57,7 @@ export class JsonReader {
 				line.slice(start, at) + (this.isInString || /["[\]{}:,]/.test(character) ? '' : ' ')
 			);
 			if (this.depth > 0 || this.isInString) continue;
-			const value = parsed(this.text);
+			const value = tryParse(this.text);
 			this.text = '';
 			if (value === undefined) throw fail('Expected separator between values', at);
 			yield value;
@@ -76,7 +76,7 @@ export class JsonReader {
 	}
 }
 
-function parsed(text: string): Value | undefined {
+function tryParse(text: string): Value | undefined {
 	try {
 		return JSON.parse(text) as Value;
 	} catch (error) {
@@ -98,7 +98,7 @@ const COLOURS = { null: '1;30', scalar: '0;39', string: '0;32', key: '34;1', bra
  * Formats a value like jq.
  * @throws LimitError if the value is too large or too deeply nested.
  */
-export function printed(value: Value, layout: Layout): string {
+export function formatJson(value: Value, layout: Layout): string {
 	const { indent, sortsKeys, hasColours } = layout;
 	let text = '';
 	const put = (piece: string, colour?: keyof typeof COLOURS): void => {

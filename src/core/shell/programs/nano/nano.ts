@@ -42,7 +42,7 @@ class Editor {
 	private readonly screen: Screen;
 	private buffer = new Buffer('');
 	private status = '';
-	private searched = '';
+	private lastSearch = '';
 
 	constructor(
 		private readonly sys: Sys,
@@ -62,7 +62,7 @@ class Editor {
 				if (key === undefined) return 0;
 				this.status = '';
 				if (isKey(key, 'ctrl-x')) {
-					if (yield* this.mayLeave()) return 0;
+					if (yield* this.confirmExit()) return 0;
 				} else yield* this.press(key);
 			}
 		} finally {
@@ -157,7 +157,7 @@ class Editor {
 	}
 
 	/** Prompts for text in the status row. Returns undefined if the user cancels. */
-	private *ask(question: string, given: string): Process<string | undefined> {
+	private *prompt(question: string, given: string): Process<string | undefined> {
 		let answer = given;
 		for (;;) {
 			yield* this.screen.draw(this.name || 'New Buffer', this.buffer, { text: `${question}: ${answer}`, keys: CANCEL });
@@ -174,7 +174,7 @@ class Editor {
 
 	/** Saves the buffer, prompting for the file name unless `isQuiet` is set. Returns true if the file was written. */
 	private *save(isQuiet = false): Process<boolean> {
-		const name = isQuiet && this.name !== '' ? this.name : yield* this.ask('File Name to Write', this.name);
+		const name = isQuiet && this.name !== '' ? this.name : yield* this.prompt('File Name to Write', this.name);
 		if (!name) return false;
 		try {
 			this.sys.machine.files.save(joinPath(this.sys.cwd, name), this.buffer.text);
@@ -190,14 +190,14 @@ class Editor {
 	}
 
 	private *search(): Process<void> {
-		const before = this.searched === '' ? '' : ` [${this.searched}]`;
-		const text = yield* this.ask(`Search${before}`, '');
+		const before = this.lastSearch === '' ? '' : ` [${this.lastSearch}]`;
+		const text = yield* this.prompt(`Search${before}`, '');
 		if (text === undefined) return;
-		this.searched = text || this.searched;
-		if (this.searched !== '' && !this.buffer.find(this.searched)) this.status = `"${this.searched}" not found`;
+		this.lastSearch = text || this.lastSearch;
+		if (this.lastSearch !== '' && !this.buffer.find(this.lastSearch)) this.status = `"${this.lastSearch}" not found`;
 	}
 
-	private *mayLeave(): Process<boolean> {
+	private *confirmExit(): Process<boolean> {
 		while (this.buffer.isChanged) {
 			yield* this.screen.draw(this.name || 'New Buffer', this.buffer, { text: 'Save modified buffer? ', keys: YES_NO });
 			const key = yield* this.key();

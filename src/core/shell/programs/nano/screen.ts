@@ -5,7 +5,7 @@ import { cellWidth, graphemes } from '../../graphemes.ts';
 import type { Buffer } from './buffer.ts';
 
 /** Number of rows taken by the title bar, the status row and the shortcut list. */
-const FRAME = 4;
+const FRAME_ROWS = 4;
 const TAB = 8;
 
 export interface Prompt {
@@ -35,7 +35,7 @@ export class Screen {
 
 	/** Number of rows available for the file's text. */
 	get height(): number {
-		return Math.max(1, this.terminal.rows - FRAME);
+		return Math.max(1, this.terminal.rows - FRAME_ROWS);
 	}
 
 	*open(): Process<void> {
@@ -60,7 +60,7 @@ export class Screen {
 		const from = at < columns - 1 ? 0 : at - (at % Math.max(1, columns - TAB)) - 1;
 		const lines = Array.from({ length: height }, (_, i) => {
 			const row = this.top + i;
-			return part(buffer.lines[row] ?? '', row === buffer.row ? from : 0, columns);
+			return visiblePart(buffer.lines[row] ?? '', row === buffer.row ? from : 0, columns);
 		});
 		const isPrompt = typeof status !== 'string';
 		const bottom = isPrompt ? reverse(status.text.padEnd(columns)) : centred(status, columns);
@@ -97,7 +97,7 @@ function cellsOf(line: string): string[] {
 }
 
 /** Returns the part of a line that fits on the screen, marking cut-off ends with `<` and `>`. */
-function part(line: string, from: number, columns: number): string {
+function visiblePart(line: string, from: number, columns: number): string {
 	const cells = cellsOf(line);
 	const shown = cells.slice(from, from + columns);
 	if (from > 0) shown[0] = '<';
@@ -108,10 +108,12 @@ function part(line: string, from: number, columns: number): string {
 function title(name: string, isChanged: boolean, columns: number): string {
 	const program = '  GNU nano 7.2';
 	const changed = isChanged ? 'Modified ' : '';
-	const room = Math.max(0, columns - program.length - changed.length);
+	const space = Math.max(0, columns - program.length - changed.length);
 	const before = Math.max(1, Math.floor((columns - cellWidth(name)) / 2) - program.length);
 	const middle = ' '.repeat(before) + name;
-	return reverse(`${program}${(middle + ' '.repeat(Math.max(0, room - cellWidth(middle)))).slice(0, room)}${changed}`);
+	return reverse(
+		`${program}${(middle + ' '.repeat(Math.max(0, space - cellWidth(middle)))).slice(0, space)}${changed}`
+	);
 }
 
 function centred(status: string, columns: number): string {

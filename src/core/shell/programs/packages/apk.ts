@@ -2,9 +2,9 @@ import type { Process } from '../../../sim/process.ts';
 import type { Program, Sys } from '../../../sim/sys.ts';
 import { entryOf } from '../../../sim/table.ts';
 import { ALPINE_ALIASES, ALPINE_PACKAGES } from './alpine-packages.ts';
-import { contact, download } from './mirror.ts';
+import { connectToMirror, download } from './mirror.ts';
 import { withDependencies, type Package } from './package-table.ts';
-import { dryRunOption, refusePackages, removePrograms, unpack, whyLocked } from './provided.ts';
+import { dryRunOption, refusePackages, removePrograms, unpack, lockError } from './provided.ts';
 
 const MIRROR = 'dl-cdn.alpinelinux.org';
 const REPOSITORIES = [`https://${MIRROR}/alpine/v3.22/main`, `https://${MIRROR}/alpine/v3.22/community`];
@@ -23,7 +23,7 @@ class Apk {
 	private readonly command: string;
 	private readonly names: readonly string[];
 	private readonly isQuiet: boolean;
-	private readonly keepsIndex: boolean;
+	private readonly cachesIndex: boolean;
 	/** The name passed to `--virtual`, which groups packages so that they can be removed together. */
 	private readonly group: string | undefined;
 
@@ -32,14 +32,14 @@ class Apk {
 		const takesValue = (word: string | undefined): boolean => word === '-t' || word === '--virtual';
 		[this.command = '', ...this.names] = words.filter((word, i) => !word.startsWith('-') && !takesValue(words[i - 1]));
 		this.isQuiet = words.includes('-q') || words.includes('--quiet');
-		this.keepsIndex = !words.includes('--no-cache');
+		this.cachesIndex = !words.includes('--no-cache');
 		const at = words.findIndex(takesValue);
 		this.group = at < 0 ? undefined : words[at + 1];
 	}
 
 	*run(): Process<number> {
 		const { sys } = this;
-		const locked = /^(add|del|update|upgrade)$/.test(this.command) ? whyLocked(sys.machine) : undefined;
+		const locked = /^(add|del|update|upgrade)$/.test(this.command) ? lockError(sys.machine) : undefined;
 		if (locked !== undefined) {
 			yield* sys.stderr.write(
 				`ERROR: Unable to lock database: ${locked}\nERROR: Failed to open apk database: ${locked}\n`
@@ -59,7 +59,7 @@ class Apk {
 				return yield* this.update();
 			case 'upgrade':
 				yield* this.fetchIndex();
-				yield* this.say(this.total());
+				yield* this.print(this.total());
 				return 0;
 			case 'info': {
 				const installed = this.installed().map(({ name }) => name);
@@ -77,7 +77,7 @@ class Apk {
 		}
 	}
 
-	private *say(text: string): Process<void> {
+	private *print(text: string): Process<void> {
 		if (!this.isQuiet) yield* this.sys.stdout.write(text);
 	}
 
@@ -85,8 +85,8 @@ class Apk {
 	private *fetchIndex(): Process<number> {
 		let missing = 0;
 		for (const repository of REPOSITORIES) {
-			yield* this.say(`fetch ${repository}/x86_64/APKINDEX.tar.gz\n`);
-			const failure = yield* contact(this.sys, MIRROR, 443);
+			yield* this.print(`fetch ${repository}/x86_64/APKINDEX.tar.gz\n`);
+			const failure = yield* connectToMirror(this.sys, MIRROR, 443);
 			if (failure === undefined) {
 				yield* download(INDEX_BYTES / REPOSITORIES.length);
 				continue;
@@ -96,7 +96,7 @@ class Apk {
 			yield* this.sys.stderr.write(`WARNING: fetching ${repository}: ${why}\n`);
 		}
 		const { files } = this.sys.machine;
-		if (missing === 0 && this.keepsIndex) {
+		if (missing === 0 && this.cachesIndex) {
 			files.mkdir('/var/cache/apk', { parents: true });
 			files.write(INDEX, '');
 		}
@@ -106,17 +106,17 @@ class Apk {
 	private *update(): Process<number> {
 		const missing = yield* this.fetchIndex();
 		if (missing > 0) {
-			yield* this.say(`${missing} unavailable, 0 stale; ${BASE.count} distinct packages available\n`);
+			yield* this.print(`${missing} unavailable, 0 stale; ${BASE.count} distinct packages available\n`);
 			return missing;
 		}
-		for (const repository of REPOSITORIES) yield* this.say(`v3.22.0-33-g1b8a4ef3a5c [${repository}]\n`);
-		yield* this.say(`OK: ${AVAILABLE} distinct packages available\n`);
+		for (const repository of REPOSITORIES) yield* this.print(`v3.22.0-33-g1b8a4ef3a5c [${repository}]\n`);
+		yield* this.print(`OK: ${AVAILABLE} distinct packages available\n`);
 		return 0;
 	}
 
 	private *add(): Process<number> {
 		const { machine, stderr } = this.sys;
-		const hasIndex = this.keepsIndex && machine.files.exists(INDEX);
+		const hasIndex = this.cachesIndex && machine.files.exists(INDEX);
 		const isOffline = !hasIndex && (yield* this.fetchIndex()) > 0;
 		const installed = this.installed();
 		const isInstalled = (name: string): boolean => installed.some((entry) => entry.name === name);
@@ -136,16 +136,17 @@ class Apk {
 		const packages = withDependencies(ALPINE_PACKAGES, wanted, isInstalled, false);
 		for (const [i, { name, version, size }] of packages.entries()) {
 			yield* download(size);
-			yield* this.say(`(${i + 1}/${packages.length}) Installing ${name} (${version})\n`);
-			if (name === 'bash' || name === 'busybox-extras') yield* this.say(`Executing ${name}-${version}.post-install\n`);
+			yield* this.print(`(${i + 1}/${packages.length}) Installing ${name} (${version})\n`);
+			if (name === 'bash' || name === 'busybox-extras')
+				yield* this.print(`Executing ${name}-${version}.post-install\n`);
 		}
-		if (packages.length > 0) yield* this.say('Executing busybox-1.37.0-r18.trigger\n');
+		if (packages.length > 0) yield* this.print('Executing busybox-1.37.0-r18.trigger\n');
 		unpack(machine, packages);
 		const groups = this.groups();
 		if (this.group !== undefined) groups.set(this.group, wanted);
 		this.write([...installed, ...packages], groups);
 		this.writeWorld([...this.world(), ...(this.group === undefined ? wanted : [this.group])]);
-		yield* this.say(this.total());
+		yield* this.print(this.total());
 		return 0;
 	}
 
@@ -161,16 +162,16 @@ class Apk {
 		const before = this.installed();
 		const removed = before.filter(({ name }) => !kept.has(name)).reverse();
 		for (const [i, { name, version }] of removed.entries()) {
-			yield* this.say(`(${i + 1}/${removed.length}) Purging ${name} (${version})\n`);
+			yield* this.print(`(${i + 1}/${removed.length}) Purging ${name} (${version})\n`);
 			removePrograms(machine, name);
 		}
-		if (removed.length > 0) yield* this.say('Executing busybox-1.37.0-r18.trigger\n');
+		if (removed.length > 0) yield* this.print('Executing busybox-1.37.0-r18.trigger\n');
 		this.write(
 			before.filter(({ name }) => kept.has(name)),
 			groups
 		);
 		this.writeWorld(world);
-		yield* this.say(this.total());
+		yield* this.print(this.total());
 		return 0;
 	}
 

@@ -3,9 +3,9 @@ import type { Program, Sys } from '../../../sim/sys.ts';
 import { entryOf } from '../../../sim/table.ts';
 import { DEBIAN_BASE, DEBIAN_PACKAGES } from './debian-packages.ts';
 import { isOlder, readStatus, setStatus } from './dpkg-status.ts';
-import { contact, download } from './mirror.ts';
+import { connectToMirror, download } from './mirror.ts';
 import { withDependencies, type Package } from './package-table.ts';
-import { isBuiltIn, dryRunOption, refusePackages, removePrograms, unpack, whyLocked } from './provided.ts';
+import { isBuiltIn, dryRunOption, refusePackages, removePrograms, unpack, lockError } from './provided.ts';
 
 const MIRROR = 'deb.debian.org';
 export const LISTS = '/var/lib/apt/lists';
@@ -36,7 +36,7 @@ export const apt: Program = { name: 'apt', run: (sys) => new Apt(sys).run() };
 export class Apt {
 	protected readonly command: string;
 	protected readonly names: readonly string[];
-	protected readonly saysYes: boolean;
+	protected readonly assumeYes: boolean;
 	protected readonly quietness: number;
 	protected readonly withRecommended: boolean;
 
@@ -45,7 +45,7 @@ export class Apt {
 		// Skip the value after -o, because apt's settings aren't simulated.
 		const plain = words.filter((word, i) => !word.startsWith('-') && words[i - 1] !== '-o');
 		[this.command = '', ...this.names] = plain;
-		this.saysYes = words.some((word) => /^(-[a-z]*y[a-z]*|--yes|--assume-yes)$/.test(word));
+		this.assumeYes = words.some((word) => /^(-[a-z]*y[a-z]*|--yes|--assume-yes)$/.test(word));
 		this.quietness = words.some((word) => /^-y?qqy?$/.test(word)) ? 2 : 0;
 		this.withRecommended = !words.includes('--no-install-recommends');
 	}
@@ -55,7 +55,7 @@ export class Apt {
 		const isApt = sys.argv[0]!.endsWith('apt');
 		if (isApt && !sys.terminal(1) && this.command !== '')
 			yield* sys.stderr.write('\nWARNING: apt does not have a stable CLI interface. Use with caution in scripts.\n\n');
-		const locked = whyLocked(sys.machine);
+		const locked = lockError(sys.machine);
 		const why = `(${locked === 'Permission denied' ? 13 : 30}: ${locked})`;
 		if (locked !== undefined && this.command === 'update')
 			return yield* this.fail(`List directory /var/lib/apt/lists/partial is missing. - Acquire ${why}`);
@@ -81,7 +81,7 @@ export class Apt {
 			case 'dist-upgrade':
 			case 'full-upgrade':
 				yield* this.readLists();
-				yield* this.say('Calculating upgrade...\n');
+				yield* this.print('Calculating upgrade...\n');
 				return yield* this.upgrade();
 			case 'clean':
 			case 'autoclean':
@@ -95,11 +95,11 @@ export class Apt {
 	}
 
 	protected *upgrade(): Process<number> {
-		return yield* this.carryOut([]);
+		return yield* this.applyChanges([]);
 	}
 
 	/** Hook for fetching the indexes of third-party repositories. Returns warning and error lines. */
-	protected *updateOthers(_nextNumber: number): Process<string[]> {
+	protected *updateExtraRepositories(_nextNumber: number): Process<string[]> {
 		return [];
 	}
 
@@ -120,7 +120,7 @@ export class Apt {
 		return readStatus(this.sys.machine.files).get(name)?.version;
 	}
 
-	protected *say(text: string, quietness = 1): Process<void> {
+	protected *print(text: string, quietness = 1): Process<void> {
 		if (this.quietness < quietness) yield* this.sys.stdout.write(text);
 	}
 
@@ -132,14 +132,14 @@ export class Apt {
 	protected *readLists(): Process<void> {
 		const end = this.sys.terminal(1) ? ' Done\n' : '\n';
 		for (const step of ['Reading package lists', 'Building dependency tree', 'Reading state information'])
-			yield* this.say(`${step}...${end}`);
+			yield* this.print(`${step}...${end}`);
 	}
 
 	protected *update(): Process<number> {
 		const { sys } = this;
-		const failure = yield* this.unreachable((i) => `http://${MIRROR}/${RELEASES[i]}`, RELEASES.length);
+		const failure = yield* this.checkMirror((i) => `http://${MIRROR}/${RELEASES[i]}`, RELEASES.length);
 		if (failure !== undefined) {
-			yield* this.say(`Reading package lists...${sys.terminal(1) ? ' Done' : ''}\n`);
+			yield* this.print(`Reading package lists...${sys.terminal(1) ? ' Done' : ''}\n`);
 			for (const release of RELEASES) {
 				const path = release.replace(' ', '/dists/').replace(' ', '/');
 				yield* sys.stderr.write(`W: Failed to fetch http://${MIRROR}/${path}  ${failure}\n`);
@@ -158,28 +158,28 @@ export class Apt {
 				bytes += size;
 				ms += yield* download(size);
 			}
-			yield* this.say(
-				`${isKnown ? 'Hit' : 'Get'}:${i + 1} http://${MIRROR}/${what}${isKnown ? '' : ` [${sized(size)}]`}\n`
+			yield* this.print(
+				`${isKnown ? 'Hit' : 'Get'}:${i + 1} http://${MIRROR}/${what}${isKnown ? '' : ` [${formatSize(size)}]`}\n`
 			);
 		}
-		const complaints = yield* this.updateOthers(wanted.length + 1);
-		if (!isKnown) yield* this.say(fetched(bytes, ms));
-		yield* this.say(`Reading package lists...${sys.terminal(1) ? ' Done' : ''}\n`);
+		const warnings = yield* this.updateExtraRepositories(wanted.length + 1);
+		if (!isKnown) yield* this.print(fetched(bytes, ms));
+		yield* this.print(`Reading package lists...${sys.terminal(1) ? ' Done' : ''}\n`);
 		sys.machine.files.mkdir(LISTS, { parents: true });
 		sys.machine.files.write(`${LISTS}/${MIRROR}_debian_dists_bookworm_InRelease`, 'Suite: oldstable\n');
-		for (const line of complaints) yield* sys.stderr.write(`${line}\n`);
-		return complaints.some((line) => line.startsWith('E:')) ? FAILED : 0;
+		for (const line of warnings) yield* sys.stderr.write(`${line}\n`);
+		return warnings.some((line) => line.startsWith('E:')) ? FAILED : 0;
 	}
 
 	/**
 	 * Tries up to three times to reach the mirror, printing apt's Ign and Err lines. Returns the error, or undefined on
 	 * success.
 	 */
-	protected *unreachable(name: (i: number) => string, count: number): Process<string | undefined> {
+	protected *checkMirror(name: (i: number) => string, count: number): Process<string | undefined> {
 		const { sys } = this;
 		let failure = '';
 		for (let attempt = 1; attempt <= DOWNLOAD_TRIES; attempt++) {
-			const outcome = yield* contact(sys, MIRROR, 80);
+			const outcome = yield* connectToMirror(sys, MIRROR, 80);
 			if (outcome === undefined) return undefined;
 			failure =
 				typeof outcome === 'string'
@@ -188,9 +188,9 @@ export class Apt {
 						: `Temporary failure resolving '${MIRROR}'`
 					: `Could not connect to ${MIRROR}:80. - connect (${outcome.error})`;
 			if (attempt === DOWNLOAD_TRIES) break;
-			for (let i = 0; i < count; i++) yield* this.say(`Ign:${i + 1} ${name(i)}\n`);
+			for (let i = 0; i < count; i++) yield* this.print(`Ign:${i + 1} ${name(i)}\n`);
 		}
-		for (let i = 0; i < count; i++) yield* this.say(`Err:${i + 1} ${name(i)}\n  ${failure}\n`);
+		for (let i = 0; i < count; i++) yield* this.print(`Err:${i + 1} ${name(i)}\n  ${failure}\n`);
 		return failure;
 	}
 
@@ -201,12 +201,12 @@ export class Apt {
 
 	protected *install(): Process<number> {
 		yield* this.readLists();
-		const packages = yield* this.choose(this.names);
-		return typeof packages === 'number' ? packages : yield* this.carryOut(packages);
+		const packages = yield* this.resolvePackages(this.names);
+		return typeof packages === 'number' ? packages : yield* this.applyChanges(packages);
 	}
 
 	/** Returns the packages to install, including dependencies, or an exit code on failure. */
-	protected *choose(names: readonly string[]): Process<Package[] | number> {
+	protected *resolvePackages(names: readonly string[]): Process<Package[] | number> {
 		const { sys } = this;
 		const hasLists = this.hasLists();
 		for (const name of names) {
@@ -230,7 +230,7 @@ export class Apt {
 		for (const name of names) {
 			const version =
 				DEBIAN_BASE.get(name) ?? (this.isInstalled(name) ? DEBIAN_PACKAGES.get(name)?.version : undefined);
-			if (version !== undefined) yield* this.say(`${name} is already the newest version (${version}).\n`, 2);
+			if (version !== undefined) yield* this.print(`${name} is already the newest version (${version}).\n`, 2);
 		}
 		return withDependencies(DEBIAN_PACKAGES, names, (name) => this.isInstalled(name), this.withRecommended);
 	}
@@ -239,7 +239,7 @@ export class Apt {
 	 * Prints the plan, asks for confirmation if needed, and installs the packages.
 	 * @param removed Conflicting packages to remove first.
 	 */
-	protected *carryOut(packages: readonly Package[], removed: readonly string[] = []): Process<number> {
+	protected *applyChanges(packages: readonly Package[], removed: readonly string[] = []): Process<number> {
 		const named = (list: readonly Package[]): string[] => list.map(({ name }) => name).sort();
 		const all = named(packages);
 		const added = packages.filter(({ name }) => this.versionOf(name) === undefined);
@@ -257,9 +257,9 @@ export class Apt {
 			['packages will be DOWNGRADED', older]
 		];
 		for (const [title, names] of lists)
-			if (names.length > 0) yield* this.say(`The following ${title}:\n${wrapped(names)}`);
+			if (names.length > 0) yield* this.print(`The following ${title}:\n${wrapNames(names)}`);
 		const downgraded = older.length > 0 ? `${older.length} downgraded, ` : '';
-		yield* this.say(
+		yield* this.print(
 			`${newer.length} upgraded, ${added.length} newly installed, ${downgraded}${removed.length} to remove and ${kept.length} not upgraded.\n`
 		);
 		if (all.length === 0) return 0;
@@ -268,16 +268,16 @@ export class Apt {
 			[older.length > 0, 'Packages were downgraded', '--allow-downgrades'],
 			[isHeld, 'Held packages were changed', '--allow-change-held-packages']
 		] as const)
-			if (isSo && this.saysYes && !this.sys.argv.includes(option))
+			if (isSo && this.assumeYes && !this.sys.argv.includes(option))
 				return yield* this.fail(`${what} and -y was used without ${option}.`);
 		const bytes = packages.reduce((sum, { size }) => sum + size, 0);
 		const disk = 1024 * added.reduce((sum, { installedKb }) => sum + installedKb, 0);
-		yield* this.say(`Need to get ${sized(bytes)} of archives.\n`);
-		yield* this.say(`After this operation, ${sized(disk)} of additional disk space will be used.\n`);
+		yield* this.print(`Need to get ${formatSize(bytes)} of archives.\n`);
+		yield* this.print(`After this operation, ${formatSize(disk)} of additional disk space will be used.\n`);
 		const asks = isHeld || additional.length + removed.length + older.length > 0;
 		if (asks && !(yield* this.isConfirmed())) return 1;
 		if (!(yield* this.fetch(packages, bytes))) return FAILED;
-		yield* this.takeAway(removed);
+		yield* this.uninstall(removed);
 		yield* this.setUp(packages);
 		return 0;
 	}
@@ -293,7 +293,7 @@ export class Apt {
 	}
 
 	protected *isConfirmed(): Process<boolean> {
-		if (this.saysYes || this.quietness === 2) return true;
+		if (this.assumeYes || this.quietness === 2) return true;
 		const { sys } = this;
 		yield* sys.stdout.write('Do you want to continue? [Y/n] ');
 		const answer = (yield* sys.stdin.read()) ?? 'n';
@@ -308,7 +308,7 @@ export class Apt {
 			const archive = isSecurityFix ? 'debian-security bookworm-security' : 'debian bookworm';
 			return `${origin ?? `http://${MIRROR}/${archive}/main`} amd64 ${name} ${architecture === 'all' ? 'all' : 'amd64'} ${version}`;
 		};
-		const failure = yield* this.unreachable((i) => title(packages[i]!), packages.length);
+		const failure = yield* this.checkMirror((i) => title(packages[i]!), packages.length);
 		if (failure !== undefined) {
 			for (const entry of packages) yield* this.fail(`Failed to fetch http://${MIRROR}/${poolPath(entry)}  ${failure}`);
 			yield* this.fail('Unable to fetch some archives, maybe run apt-get update or try with --fix-missing?');
@@ -317,10 +317,10 @@ export class Apt {
 		let ms = 0;
 		for (const [i, entry] of packages.entries()) {
 			ms += yield* download(entry.size);
-			yield* this.say(`Get:${i + 1} ${title(entry)} [${sized(entry.size)}]\n`);
+			yield* this.print(`Get:${i + 1} ${title(entry)} [${formatSize(entry.size)}]\n`);
 		}
 		yield* sys.stderr.write('debconf: delaying package configuration, since apt-utils is not installed\n');
-		yield* this.say(fetched(bytes, ms));
+		yield* this.print(fetched(bytes, ms));
 		return true;
 	}
 
@@ -331,21 +331,21 @@ export class Apt {
 		const digits = packages.length > 3 ? String(packages.length - 1).length : 0;
 		for (const [i, entry] of packages.entries()) {
 			const before = this.versionOf(entry.name);
-			if (before === undefined) yield* this.say(`Selecting previously unselected package ${full(entry)}.\n`, 2);
-			if (i === 0) yield* this.say('(Reading database ... 6090 files and directories currently installed.)\n', 2);
+			if (before === undefined) yield* this.print(`Selecting previously unselected package ${full(entry)}.\n`, 2);
+			if (i === 0) yield* this.print('(Reading database ... 6090 files and directories currently installed.)\n', 2);
 			const number = digits === 0 ? '' : `${String(i).padStart(digits, '0')}-`;
-			yield* this.say(`Preparing to unpack .../${number}${archiveName(entry)} ...\n`, 2);
-			yield* this.say(
+			yield* this.print(`Preparing to unpack .../${number}${archiveName(entry)} ...\n`, 2);
+			yield* this.print(
 				`Unpacking ${full(entry)} (${entry.version})${before === undefined ? '' : ` over (${before})`} ...\n`,
 				2
 			);
 		}
 		for (const entry of packages) {
-			yield* this.say(`Setting up ${full(entry)} (${entry.version}) ...\n`, 2);
+			yield* this.print(`Setting up ${full(entry)} (${entry.version}) ...\n`, 2);
 			setStatus(files, entry.name, { version: entry.version, isHeld: false });
 			yield* this.configure(entry.name);
 		}
-		yield* this.say('Processing triggers for libc-bin (2.36-9+deb12u10) ...\n', 2);
+		yield* this.print('Processing triggers for libc-bin (2.36-9+deb12u10) ...\n', 2);
 		unpack(this.sys.machine, packages);
 	}
 
@@ -355,22 +355,22 @@ export class Apt {
 		for (const name of names) {
 			if (here.includes(name)) continue;
 			if (!this.find(name) && !DEBIAN_BASE.has(name)) return yield* this.fail(`Unable to locate package ${name}`);
-			yield* this.say(`Package '${name}' is not installed, so not removed\n`);
+			yield* this.print(`Package '${name}' is not installed, so not removed\n`);
 		}
-		if (here.length > 0) yield* this.say(`The following packages will be REMOVED:\n${wrapped(here)}`);
-		yield* this.say(`0 upgraded, 0 newly installed, ${here.length} to remove and 0 not upgraded.\n`);
+		if (here.length > 0) yield* this.print(`The following packages will be REMOVED:\n${wrapNames(here)}`);
+		yield* this.print(`0 upgraded, 0 newly installed, ${here.length} to remove and 0 not upgraded.\n`);
 		if (here.length === 0) return 0;
 		const kb = here.reduce((sum, name) => sum + (this.find(name)?.installedKb ?? 0), 0);
-		yield* this.say(`After this operation, ${sized(1024 * kb)} disk space will be freed.\n`);
+		yield* this.print(`After this operation, ${formatSize(1024 * kb)} disk space will be freed.\n`);
 		if (!(yield* this.isConfirmed())) return 1;
-		yield* this.say('(Reading database ... 6090 files and directories currently installed.)\n');
-		yield* this.takeAway(here);
+		yield* this.print('(Reading database ... 6090 files and directories currently installed.)\n');
+		yield* this.uninstall(here);
 		return 0;
 	}
 
-	private *takeAway(names: readonly string[]): Process<void> {
+	private *uninstall(names: readonly string[]): Process<void> {
 		for (const name of names) {
-			yield* this.say(`Removing ${name} (${this.versionOf(name)}) ...\n`);
+			yield* this.print(`Removing ${name} (${this.versionOf(name)}) ...\n`);
 			removePrograms(this.sys.machine, name);
 			setStatus(this.sys.machine.files, name, undefined);
 			yield* this.configure(name);
@@ -379,7 +379,7 @@ export class Apt {
 }
 
 /** Formats a size like apt, for example '6132 kB' or '96.3 kB'. Source: apt-pkg/contrib/strutl.cc, SizeToStr. */
-function sized(bytes: number): string {
+function formatSize(bytes: number): string {
 	let size = bytes;
 	for (const unit of ['B', 'kB', 'MB']) {
 		if (size < 100 && unit !== 'B') return `${size.toFixed(1)} ${unit}`;
@@ -390,11 +390,11 @@ function sized(bytes: number): string {
 }
 
 function fetched(bytes: number, ms: number): string {
-	return `Fetched ${sized(bytes)} in ${Math.round(ms / 1000)}s (${sized((1000 * bytes) / Math.max(1, ms))}/s)\n`;
+	return `Fetched ${formatSize(bytes)} in ${Math.round(ms / 1000)}s (${formatSize((1000 * bytes) / Math.max(1, ms))}/s)\n`;
 }
 
 /** Wraps a list of package names at 80 columns, like apt. */
-function wrapped(names: readonly string[]): string {
+function wrapNames(names: readonly string[]): string {
 	const lines: string[] = [];
 	let line = '';
 	for (const name of names) {

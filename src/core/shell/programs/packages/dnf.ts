@@ -2,7 +2,7 @@ import type { Process } from '../../../sim/process.ts';
 import type { Program, Sys } from '../../../sim/sys.ts';
 import { entryOf } from '../../../sim/table.ts';
 import { formatDate } from '../../date-format.ts';
-import { contact, download } from './mirror.ts';
+import { connectToMirror, download } from './mirror.ts';
 import { packageTable, withDependencies, type Package } from './package-table.ts';
 import { isBuiltIn, refusePackages, removePrograms, unpack } from './provided.ts';
 
@@ -41,12 +41,12 @@ export const microdnf: Program = { name: 'microdnf', run: (sys) => new Dnf(sys).
 class Dnf {
 	private readonly command: string;
 	private readonly names: readonly string[];
-	private readonly saysYes: boolean;
+	private readonly assumeYes: boolean;
 
 	constructor(private readonly sys: Sys) {
 		const words = sys.argv.slice(1);
 		[this.command = '', ...this.names] = words.filter((word) => !word.startsWith('-'));
-		this.saysYes = words.some((word) => /^(-[a-z]*y[a-z]*|--assumeyes)$/.test(word));
+		this.assumeYes = words.some((word) => /^(-[a-z]*y[a-z]*|--assumeyes)$/.test(word));
 	}
 
 	*run(): Process<number> {
@@ -81,7 +81,7 @@ class Dnf {
 
 	private *refresh(): Process<boolean> {
 		const { sys } = this;
-		const failure = yield* contact(sys, MIRROR, 443);
+		const failure = yield* connectToMirror(sys, MIRROR, 443);
 		if (failure === undefined) {
 			yield* download(METADATA_BYTES);
 			const now = formatDate(sys.machine.sim.wallMs, '%a %b %d %H:%M:%S %Y');
@@ -127,7 +127,7 @@ class Dnf {
 	}
 
 	private *isConfirmed(): Process<boolean> {
-		if (this.saysYes || this.sys.argv[0]!.endsWith('microdnf')) return true;
+		if (this.assumeYes || this.sys.argv[0]!.endsWith('microdnf')) return true;
 		yield* this.sys.stdout.write('Is this ok [y/N]: ');
 		const answer = (yield* this.sys.stdin.read()) ?? '';
 		if (/^y(es)?\r?\n/i.test(answer)) return true;
@@ -172,14 +172,15 @@ function fullName({ name, version, architecture }: Package): string {
 
 function summary(packages: readonly Package[], names: readonly string[]): string {
 	const row = ({ name, architecture, version, size }: Package): string =>
-		` ${name.padEnd(16)} ${architecture.padEnd(12)} ${version.padEnd(24)} ${'baseos'.padEnd(12)} ${short(size).padStart(8)}\n`;
+		` ${name.padEnd(16)} ${architecture.padEnd(12)} ${version.padEnd(24)} ${'baseos'.padEnd(12)} ${formatSize(size).padStart(8)}\n`;
 	const rows = (wanted: boolean): string =>
 		packages
 			.filter(({ name }) => names.includes(name) === wanted)
 			.map(row)
 			.join('');
 	const needed = rows(false);
-	const total = (of: (entry: Package) => number): string => short(packages.reduce((sum, entry) => sum + of(entry), 0));
+	const total = (of: (entry: Package) => number): string =>
+		formatSize(packages.reduce((sum, entry) => sum + of(entry), 0));
 	return [
 		RULE,
 		` ${'Package'.padEnd(16)} ${'Architecture'.padEnd(12)} ${'Version'.padEnd(24)} ${'Repository'.padEnd(12)} ${'Size'.padStart(8)}`,
@@ -196,6 +197,6 @@ function summary(packages: readonly Package[], names: readonly string[]): string
 }
 
 /** Formats a size like dnf, for example '768 k' or '3.1 M'. */
-function short(bytes: number): string {
+function formatSize(bytes: number): string {
 	return bytes < 1_000_000 ? `${Math.round(bytes / 1000)} k` : `${(bytes / 1_000_000).toFixed(1)} M`;
 }

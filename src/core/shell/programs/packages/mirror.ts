@@ -2,14 +2,18 @@ import { NetError } from '../../../sim/net.ts';
 import { sleep, type Process } from '../../../sim/process.ts';
 import type { Sys } from '../../../sim/sys.ts';
 import { CONNECT_ERRORS, openConnection } from '../http-get.ts';
-import { resolve, type Unresolved } from '../resolve.ts';
+import { resolve, type ResolveError } from '../resolve.ts';
 
 /** Download speed from a package mirror, in bytes per virtual millisecond. */
-const SPEED = 9_000;
+const BYTES_PER_MS = 9_000;
 const CONNECT_MS = 30_000;
 
 /** Tests the connection to a mirror. Returns the DNS or connection error, or undefined on success. */
-export function* contact(sys: Sys, host: string, port: number): Process<Unresolved | { error: string } | undefined> {
+export function* connectToMirror(
+	sys: Sys,
+	host: string,
+	port: number
+): Process<ResolveError | { error: string } | undefined> {
 	const to = yield* resolve(sys, host);
 	if (typeof to === 'string') return to;
 	try {
@@ -23,7 +27,7 @@ export function* contact(sys: Sys, host: string, port: number): Process<Unresolv
 
 /** Sleeps for as long as downloading `bytes` would take, and returns that time in virtual milliseconds. */
 export function* download(bytes: number): Process<number> {
-	const ms = Math.max(20, Math.round(bytes / SPEED));
+	const ms = Math.max(20, Math.round(bytes / BYTES_PER_MS));
 	yield* sleep(ms);
 	return ms;
 }

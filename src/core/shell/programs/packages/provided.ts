@@ -54,7 +54,7 @@ const PROGRAMS: Readonly<Record<string, readonly string[]>> = {
 	xxd: ['xxd']
 };
 
-const HOME = '/usr/bin';
+const INSTALL_DIRECTORY = '/usr/bin';
 
 export function programsOf(name: string): readonly string[] {
 	return entryOf(PROGRAMS, name) ?? [];
@@ -64,7 +64,8 @@ export function programsOf(name: string): readonly string[] {
 export function isBuiltIn(machine: MachineFace, name: string): boolean {
 	const programs = programsOf(name);
 	return (
-		programs.length > 0 && programs.every((each) => machine.program(each) && !machine.files.exists(`${HOME}/${each}`))
+		programs.length > 0 &&
+		programs.every((each) => machine.program(each) && !machine.files.exists(`${INSTALL_DIRECTORY}/${each}`))
 	);
 }
 
@@ -75,15 +76,16 @@ export function isBuiltIn(machine: MachineFace, name: string): boolean {
 export function unpack({ files }: MachineFace, packages: readonly Package[]): void {
 	let bytes = 1000 * packages.reduce((sum, { installedKb }) => sum + installedKb, 0);
 	for (const program of packages.flatMap(({ name }) => programsOf(name))) {
-		files.mkdir(HOME, { parents: true });
+		files.mkdir(INSTALL_DIRECTORY, { parents: true });
 		const content = installedProgram(program, bytes);
-		files.write(`${HOME}/${program}`, content, 0o755);
+		files.write(`${INSTALL_DIRECTORY}/${program}`, content, 0o755);
 		bytes = byteLength(content);
 	}
 }
 
 export function removePrograms({ files }: MachineFace, name: string): void {
-	for (const program of programsOf(name)) if (files.exists(`${HOME}/${program}`)) files.unlink(`${HOME}/${program}`);
+	for (const program of programsOf(name))
+		if (files.exists(`${INSTALL_DIRECTORY}/${program}`)) files.unlink(`${INSTALL_DIRECTORY}/${program}`);
 }
 
 /**
@@ -95,7 +97,7 @@ export function* refusePackages({ stderr }: Sys, names: readonly string[]): Proc
 }
 
 /** Returns the strerror(3) text that explains why packages can't be installed, or undefined if they can. */
-export function whyLocked({ files, user }: MachineFace): string | undefined {
+export function lockError({ files, user }: MachineFace): string | undefined {
 	if (files.mountOf('/').isReadOnly) return 'Read-only file system';
 	return (user?.uid ?? 0) === 0 ? undefined : 'Permission denied';
 }

@@ -6,7 +6,7 @@ import type { WriteEnd } from '../../../sim/stream.ts';
 import { bytesOf } from '../../../sim/utf8.ts';
 import type { Sys } from '../../../sim/sys.ts';
 import { openPath } from '../../descriptors.ts';
-import { complainOf, LineReader, openInput } from '../input.ts';
+import { printFileError, LineReader, openInput } from '../input.ts';
 import { Failure } from '../options.ts';
 import type { Address, Command, RangeEnd, Substitution } from './script.ts';
 
@@ -55,7 +55,7 @@ class Lines {
 				if (error instanceof FileError && error.code === 'EISDIR')
 					throw new Failure(`read error on ${path}: ${error.text}`, 4);
 				this.code = 2;
-				yield* complainOf(this.sys, path, error, "can't read ");
+				yield* printFileError(this.sys, path, error, "can't read ");
 			}
 		}
 		return false;
@@ -187,7 +187,7 @@ export class Run {
 		for (let i = 0; i < commands.length; i++) {
 			const command = commands[i]!;
 			needMemory(this.pattern.length + this.hold.length + this.appended.length * ITEM_SIZE);
-			if ((yield* this.isChosen(command)) === command.isNegated) {
+			if ((yield* this.isSelected(command)) === command.isNegated) {
 				if (command.name === '{') i = command.target - 1;
 				continue;
 			}
@@ -257,7 +257,7 @@ export class Run {
 					this.pattern = '';
 					break;
 				case 'l':
-					yield* this.output.text(visible(this.pattern, command.number ?? 70));
+					yield* this.output.text(formatUnambiguous(this.pattern, command.number ?? 70));
 					break;
 				case 'n':
 				case 'N': {
@@ -291,7 +291,7 @@ export class Run {
 		return 'print';
 	}
 
-	private *isChosen(command: Command): Process<boolean> {
+	private *isSelected(command: Command): Process<boolean> {
 		const { from, to } = command;
 		if (!from) return true;
 		if (!to) return yield* this.matches(from);
@@ -408,7 +408,7 @@ const NAMED: Readonly<Record<string, string>> = {
 };
 
 /** Formats text for the `l` command: escapes unprintable characters, and wraps long lines with a backslash. */
-function visible(text: string, width: number): string {
+function formatUnambiguous(text: string, width: number): string {
 	let out = '';
 	let column = 0;
 	for (const c of text) {

@@ -2,7 +2,7 @@ import { FileError } from '../../../sim/files.ts';
 import type { Process } from '../../../sim/process.ts';
 import { readAll } from '../../../sim/stream.ts';
 import type { Sys } from '../../../sim/sys.ts';
-import { absolute, complainOf, openInput } from '../input.ts';
+import { absolute, printFileError, openInput } from '../input.ts';
 import { Failure, gnuProgram } from '../options.ts';
 import type { Options } from '../../../formats/getopt.ts';
 import { parseScript } from './parse.ts';
@@ -110,7 +110,7 @@ function* inPlace(
 				close() {}
 			};
 			const { code, hasQuit } = yield* new Run(sys, commands, settings, { paths: [path], output }).run();
-			const temporary = writeBeside(sys, path, after);
+			const temporary = writeTempFile(sys, path, after);
 			if (suffix !== '') {
 				const name = path.replace(/^.*\//, '');
 				const backup = suffix.includes('*') ? suffix.replaceAll('*', name) : name + suffix;
@@ -124,7 +124,7 @@ function* inPlace(
 			last = Math.max(last, code);
 		} catch (error) {
 			if (!(error instanceof FileError)) throw error;
-			yield* complainOf(sys, path, error, "can't read ");
+			yield* printFileError(sys, path, error, "can't read ");
 			last = Math.max(last, 2);
 		}
 	}
@@ -135,7 +135,7 @@ function* inPlace(
  * Writes the result of -i to a temporary file next to the original, and returns its path.
  * @throws Failure if the directory isn't writable.
  */
-function writeBeside(sys: Sys, path: string, content: string): string {
+function writeTempFile(sys: Sys, path: string, content: string): string {
 	const { files, hasBusybox } = sys.machine;
 	const { mode, uid, gid, inode } = files.stat(absolute(sys, path));
 	const letters = ((inode * 2_654_435_761) % 36 ** 6).toString(36).padStart(6, 'X');

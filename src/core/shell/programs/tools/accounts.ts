@@ -18,7 +18,7 @@ interface NewUser {
 }
 
 /** The errors and defaults of one implementation: BusyBox, Debian's adduser, or shadow's useradd. */
-interface Words {
+interface Dialect {
 	userExists(name: string): Failure;
 	groupExists(name: string): Failure;
 	idExists(kind: 'uid' | 'gid', id: string): Failure;
@@ -28,7 +28,7 @@ interface Words {
 	system: readonly [first: number, step: 1 | -1];
 }
 
-const BUSYBOX: Words = {
+const BUSYBOX: Dialect = {
 	userExists: (name) => new Failure(`user '${name}' in use`, 1),
 	groupExists: (name) => new Failure(`group '${name}' in use`, 1),
 	idExists: (kind, id) => new Failure(`${kind} '${id}' in use`, 1),
@@ -36,7 +36,7 @@ const BUSYBOX: Words = {
 	notRoot: new Failure('permission denied (are you root?)', 1),
 	system: [100, 1]
 };
-const DEBIAN: Words = {
+const DEBIAN: Dialect = {
 	userExists: (name) => new Failure(`The user \`${name}' already exists.`, 1),
 	groupExists: (name) => new Failure(`The group \`${name}' already exists.`, 1),
 	idExists: (kind, id) => new Failure(`The ${kind.toUpperCase()} ${id} is already in use.`, 1),
@@ -44,7 +44,7 @@ const DEBIAN: Words = {
 	notRoot: new Failure('Only root may add a user or group to the system.', 1),
 	system: [100, 1]
 };
-const SHADOW: Words = {
+const SHADOW: Dialect = {
 	userExists: (name) => new Failure(`user '${name}' already exists`, 9),
 	groupExists: (name) => new Failure(`group '${name}' already exists`, 9),
 	idExists: (kind, id) => new Failure(kind === 'uid' ? `UID ${id} is not unique` : `GID '${id}' already exists`, 4),
@@ -59,7 +59,7 @@ class Accounts {
 
 	constructor(
 		{ machine }: Sys,
-		private readonly words: Words
+		private readonly words: Dialect
 	) {
 		if ((machine.user?.uid ?? 0) !== 0) throw words.notRoot;
 		this.files = machine.files;
@@ -118,7 +118,7 @@ class Accounts {
 
 function accountProgram(
 	cli: Cli,
-	words: Words,
+	dialect: Dialect,
 	main: (accounts: Accounts, name: string, options: Options) => void
 ): Program {
 	return gnuProgram(cli, function* (sys, options) {
@@ -127,7 +127,7 @@ function accountProgram(
 			yield* sys.stderr.write(`${cli.help}\n`);
 			return 1;
 		}
-		const accounts = new Accounts(sys, words);
+		const accounts = new Accounts(sys, dialect);
 		if (group === undefined) main(accounts, name, options);
 		else accounts.join(name, group);
 		return 0;

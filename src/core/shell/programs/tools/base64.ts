@@ -5,7 +5,7 @@ import type { Sys } from '../../../sim/sys.ts';
 import { bytesOf, textOf } from '../../../sim/utf8.ts';
 import { openOperand } from '../input.ts';
 import { Failure, gnuProgram } from '../options.ts';
-import { readBytes, wrapped } from './bytes.ts';
+import { readBytes, wrapLines } from './bytes.ts';
 
 export const base64 = gnuProgram(
 	{
@@ -43,9 +43,9 @@ function* encode(sys: Sys, input: ReadEnd, width: number): Process<number> {
 		line += bytesToBase64(bytes.splice(0, bytes.length - (bytes.length % 3)));
 		const whole = line.slice(0, width === 0 ? line.length : line.length - (line.length % width));
 		line = line.slice(whole.length);
-		yield* sys.stdout.write(width === 0 ? whole : wrapped(whole, width));
+		yield* sys.stdout.write(width === 0 ? whole : wrapLines(whole, width));
 	}
 	line += bytesToBase64(bytes);
-	yield* sys.stdout.write(width === 0 ? line : wrapped(line, width));
+	yield* sys.stdout.write(width === 0 ? line : wrapLines(line, width));
 	return 0;
 }

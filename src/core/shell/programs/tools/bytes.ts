@@ -34,7 +34,7 @@ export function* readSomeBytes(from: ReadEnd, count: number): Process<number[]> 
 }
 
 /** Breaks text into newline-terminated lines of `width` characters. */
-export function wrapped(text: string, width: number): string {
+export function wrapLines(text: string, width: number): string {
 	let lines = '';
 	for (let at = 0; at < text.length; at += width) lines += `${text.slice(at, at + width)}\n`;
 	return lines;

@@ -6,8 +6,8 @@ import { work, type Process } from '../../../sim/process.ts';
 import type { ReadEnd } from '../../../sim/stream.ts';
 import type { Program, Sys } from '../../../sim/sys.ts';
 import { bytesOf } from '../../../sim/utf8.ts';
-import { complainOf, linesOf, openInput, readFiles } from '../input.ts';
-import { Failure, gnuProgram, shownIfOdd } from '../options.ts';
+import { printFileError, linesOf, openInput, readFiles } from '../input.ts';
+import { Failure, gnuProgram, quoteNameIfNeeded } from '../options.ts';
 import type { Options } from '../../../formats/getopt.ts';
 
 export const HASHES = { md5, sha1, sha256, sha384, sha512 };
@@ -62,7 +62,7 @@ function* sumOf(sys: Sys, hash: HashName, path: string): Process<string | undefi
 	try {
 		return hexOf(yield* digestOf(hash, openInput(sys, path)));
 	} catch (error) {
-		yield* complainOf(sys, path, error);
+		yield* printFileError(sys, path, error);
 		return undefined;
 	}
 }
@@ -77,7 +77,7 @@ function* check(sys: Sys, options: Options, hash: HashName, list: string): Proce
 	});
 	if (entries.length === 0)
 		throw new Failure(
-			`${shownIfOdd(list === '-' ? 'standard input' : list)}: no properly formatted checksum lines found`,
+			`${quoteNameIfNeeded(list === '-' ? 'standard input' : list)}: no properly formatted checksum lines found`,
 			1
 		);
 	let unread = 0;

@@ -2,12 +2,12 @@
  * Formats rows as a table, with one space between columns.
  * @param isRight Returns true for right-aligned columns.
  */
-export function columns(
+export function formatTable(
 	rows: readonly (readonly string[])[],
 	isRight: (column: number) => boolean,
-	least: readonly number[] = []
+	minWidths: readonly number[] = []
 ): string {
-	const widths = rows[0]!.map((_, i) => rows.reduce((most, row) => Math.max(most, row[i]!.length), least[i] ?? 0));
+	const widths = rows[0]!.map((_, i) => rows.reduce((most, row) => Math.max(most, row[i]!.length), minWidths[i] ?? 0));
 	const line = (row: readonly string[]): string =>
 		row
 			.map((cell, i) =>

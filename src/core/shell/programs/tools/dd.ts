@@ -9,7 +9,7 @@ import { parseSize } from './bytes.ts';
 
 const TRY = "\nTry 'dd --help' for more information.";
 /** Operands that we can safely ignore, because they only affect buffering and syncing. */
-const HARMLESS = /^(conv=(fsync|fdatasync)|iflag=(fullblock|direct)|oflag=(direct|d?sync))$/;
+const IGNORED_OPERANDS = /^(conv=(fsync|fdatasync)|iflag=(fullblock|direct)|oflag=(direct|d?sync))$/;
 
 export const dd = plainProgram('dd', function* (sys) {
 	const settings = new Map<string, string>();
@@ -17,7 +17,7 @@ export const dd = plainProgram('dd', function* (sys) {
 		const [, name = '', value = ''] = /^(\w+)=(.*)$/s.exec(word) ?? [];
 		if (['if', 'of', 'bs', 'count', 'skip', 'status'].includes(name)) settings.set(name, value);
 		else if (!/^(conv|[io]flag|seek|[ioc]bs)$/.test(name)) throw new Failure(`unrecognized operand ‘${word}’${TRY}`, 1);
-		else if (!HARMLESS.test(word)) throw new Failure(`swarmlab does not simulate ${word}`, 1);
+		else if (!IGNORED_OPERANDS.test(word)) throw new Failure(`swarmlab does not simulate ${word}`, 1);
 	}
 	const number = (name: string, otherwise: number): number => {
 		const size = settings.has(name) ? parseSize(settings.get(name)!) : otherwise;

@@ -4,7 +4,7 @@ import { nested, type Process } from '../../../sim/process.ts';
 import { readAll } from '../../../sim/stream.ts';
 import type { Sys } from '../../../sim/sys.ts';
 import { formatDate } from '../../date-format.ts';
-import { absolute, complainOf, openInput, openOperand, wholeLinesOf } from '../input.ts';
+import { absolute, printFileError, openInput, openOperand, wholeLinesOf } from '../input.ts';
 import { Failure, gnuProgram } from '../options.ts';
 import type { Options } from '../../../formats/getopt.ts';
 import { readBytes } from './bytes.ts';
@@ -119,7 +119,7 @@ function* compareFiles(sys: Sys, options: Options, first: string, second: string
 			texts.push(options.has('R') ? text.replaceAll('\r\n', '\n') : text);
 		} catch (error) {
 			if (options.has('N') && error instanceof FileError && error.code === 'ENOENT') texts.push('');
-			else yield* complainOf(sys, path, error);
+			else yield* printFileError(sys, path, error);
 		}
 	}
 	if (texts.length < 2) return 2;

@@ -50,7 +50,7 @@ class Search {
 
 	*run(starts: readonly string[]): Process<number> {
 		const { sys, depth } = this;
-		const test = this.words.length === 0 ? is(() => true) : this.either();
+		const test = this.words.length === 0 ? is(() => true) : this.parseOr();
 		if (this.at < this.words.length) throw new Failure("invalid expression; you have too many ')'", 1);
 		const search = this;
 		const visit = function* (entry: Entry): Process<void> {
@@ -65,7 +65,7 @@ class Search {
 					return entry.depth < depth.most && !search.isPruned && !search.isOver;
 				},
 				...(this.isContentFirst && { leave: visit }),
-				fail: (path, error) => this.complain(`‘${path}’: ${error.text}`)
+				fail: (path, error) => this.printError(`‘${path}’: ${error.text}`)
 			});
 		}
 		for (const { command, paths } of this.batches)
@@ -73,7 +73,7 @@ class Search {
 		return this.code;
 	}
 
-	private *complain(text: string): Process<void> {
+	private *printError(text: string): Process<void> {
 		this.code = 1;
 		yield* this.sys.stderr.write(`find: ${text}\n`);
 	}
@@ -82,41 +82,41 @@ class Search {
 		return (yield* waitFor(this.sys.spawn(quoteArguments(command), {}))) === 0;
 	}
 
-	private takes(...words: string[]): boolean {
+	private accept(...words: string[]): boolean {
 		const isThere = words.includes(this.words[this.at] ?? '');
 		if (isThere) this.at++;
 		return isThere;
 	}
 
-	private either(): Test {
-		const tests = [this.both()];
-		while (this.takes('-o', '-or')) tests.push(this.both());
-		return until(true, tests);
+	private parseOr(): Test {
+		const tests = [this.parseAnd()];
+		while (this.accept('-o', '-or')) tests.push(this.parseAnd());
+		return shortCircuit(true, tests);
 	}
 
-	private both(): Test {
-		const tests = [this.single()];
+	private parseAnd(): Test {
+		const tests = [this.parsePrimary()];
 		while (![undefined, '-o', '-or', ')'].includes(this.words[this.at])) {
-			this.takes('-a', '-and');
-			tests.push(this.single());
+			this.accept('-a', '-and');
+			tests.push(this.parsePrimary());
 		}
-		return until(false, tests);
+		return shortCircuit(false, tests);
 	}
 
-	private single(): Test {
-		if (this.takes('!', '-not')) {
-			const test = nest(() => this.single());
+	private parsePrimary(): Test {
+		if (this.accept('!', '-not')) {
+			const test = nest(() => this.parsePrimary());
 			return function* (entry) {
 				return !(yield* test(entry));
 			};
 		}
-		if (!this.takes('(')) {
+		if (!this.accept('(')) {
 			const word = this.words[this.at++];
 			if (word === undefined) throw new Failure(`expected an expression after '${this.words.at(-1)}'`, 1);
 			return this.action(word) ?? is(this.condition(word));
 		}
-		const test = nest(() => this.either());
-		if (!this.takes(')'))
+		const test = nest(() => this.parseOr());
+		if (!this.accept(')'))
 			throw new Failure("invalid expression; I was expecting to find a ')' somewhere but did not see one.", 1);
 		return test;
 	}
@@ -264,7 +264,7 @@ class Search {
 			return true;
 		} catch (error) {
 			if (!(error instanceof FileError)) throw error;
-			yield* this.complain(`cannot delete ‘${path}’: ${error.text}`);
+			yield* this.printError(`cannot delete ‘${path}’: ${error.text}`);
 			return false;
 		}
 	}
@@ -277,7 +277,7 @@ function is(condition: (entry: Entry) => boolean): Test {
 }
 
 /** Combines tests, stopping at the first that returns `result`. Pass true for OR, and false for AND. */
-function until(result: boolean, tests: readonly Test[]): Test {
+function shortCircuit(result: boolean, tests: readonly Test[]): Test {
 	return function* (entry) {
 		for (const test of tests) if ((yield* test(entry)) === result) return result;
 		return !result;

@@ -4,7 +4,7 @@ import type { Sys } from '../../../sim/sys.ts';
 import { absolute, LineReader, linesOf } from '../input.ts';
 import { Failure, gnuProgram } from '../options.ts';
 import type { Options } from '../../../formats/getopt.ts';
-import { askPassword, randomSalt } from './password.ts';
+import { promptPassword, randomSalt } from './password.ts';
 
 const USAGE = `Usage:
 	htpasswd [-cimB25dpsDv] [-C cost] [-r rounds] passwordfile username
@@ -66,9 +66,9 @@ export const htpasswd = gnuProgram(
 
 function* readPassword(sys: Sys, options: Options): Process<string> {
 	if (options.has('i')) return ((yield* new LineReader(sys.stdin).next()) ?? '').replace(/\r?\n$/, '');
-	if (options.has('v')) return yield* askPassword(sys, 'Enter password: ');
-	const password = yield* askPassword(sys, 'New password: ');
-	if (password !== (yield* askPassword(sys, 'Re-type new password: ')))
+	if (options.has('v')) return yield* promptPassword(sys, 'Enter password: ');
+	const password = yield* promptPassword(sys, 'New password: ');
+	if (password !== (yield* promptPassword(sys, 'Re-type new password: ')))
 		throw new Failure('password verification error', 3);
 	return password;
 }

@@ -81,7 +81,7 @@ class Exchange {
 		const { files } = this.sys.machine;
 		const request = yield* readRequest(this.connection);
 		if (!request) return 0;
-		if (!request.target.startsWith('/') || !request.version.startsWith('HTTP/')) return yield* this.answer(400);
+		if (!request.target.startsWith('/') || !request.version.startsWith('HTTP/')) return yield* this.respond(400);
 		const [encoded = '', query = ''] = request.target.split(/\?(.*)/s);
 		const decoded = encoded.replace(/%([\da-f]{2})/gi, (_, hex: string) =>
 			String.fromCharCode(Number.parseInt(hex, 16))
@@ -91,11 +91,11 @@ class Exchange {
 		const [, script, rest = ''] = /^(\/cgi-bin\/[^/]+)(.*)$/s.exec(path) ?? [];
 		if (script !== undefined) return yield* this.runScript(request, script, rest, query);
 		if (!path.endsWith('/') && files.isDirectory(this.home + path))
-			return yield* this.answer(302, [`Location: ${path}/${query && `?${query}`}`]);
+			return yield* this.respond(302, [`Location: ${path}/${query && `?${query}`}`]);
 		const file = this.home + path + (path.endsWith('/') ? 'index.html' : '');
 		if (path.endsWith('/') && !files.exists(file) && files.exists(`${this.home}/cgi-bin/index.cgi`))
 			return yield* this.runScript(request, '/cgi-bin/index.cgi', '', query);
-		if (request.method !== 'GET' && request.method !== 'HEAD') return yield* this.answer(501);
+		if (request.method !== 'GET' && request.method !== 'HEAD') return yield* this.respond(501);
 		try {
 			const [content, { mtimeMs, size }] = [files.read(file), files.stat(file)];
 			const type = entryOf(TYPES, file.replace(/.*\./s, ''));
@@ -106,10 +106,10 @@ class Exchange {
 				`ETag: "${Math.floor(mtimeMs / 1000).toString(16)}-${size.toString(16)}"`,
 				`Content-Length: ${size}`
 			];
-			return yield* this.answer(200, headers, request.method === 'HEAD' ? '' : content);
+			return yield* this.respond(200, headers, request.method === 'HEAD' ? '' : content);
 		} catch (error) {
 			if (!(error instanceof FileError)) throw error;
-			return yield* this.answer(404);
+			return yield* this.respond(404);
 		}
 	}
 
@@ -119,7 +119,7 @@ class Exchange {
 			yield* stderr.write(`[::ffff:${this.connection.remote}]:${32768 + (machine.sim.now % 28000)}: ${text}\n`);
 	}
 
-	private *answer(status: keyof typeof STATUSES, headers: readonly string[] = [], content = ''): Process<number> {
+	private *respond(status: keyof typeof STATUSES, headers: readonly string[] = [], content = ''): Process<number> {
 		const [reason, why] = STATUSES[status];
 		if (this.options.has('v')) yield* this.log(`response:${status}`);
 		const title = `${status} ${reason}`;
@@ -139,7 +139,7 @@ class Exchange {
 	/** Runs a CGI script (RFC 3875), whose output includes the response headers. */
 	private *runScript(request: Request, script: string, rest: string, query: string): Process<number> {
 		const { sys, home, connection } = this;
-		if (!sys.machine.files.may(home + script, 'execute')) return yield* this.answer(404);
+		if (!sys.machine.files.may(home + script, 'execute')) return yield* this.respond(404);
 		const variables = [
 			['GATEWAY_INTERFACE', 'CGI/1.1'],
 			['PATH_INFO', rest],

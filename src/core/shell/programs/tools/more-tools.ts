@@ -22,7 +22,7 @@ import { top } from './top.ts';
 import { updateCaCertificates } from './update-ca-certificates.ts';
 
 export { openSocketPath } from './dev-tcp.ts';
-export { reachDocker } from './ssh/client.ts';
+export { dialDocker } from './ssh/client.ts';
 export { serveSsh } from './ssh/server.ts';
 
 /** The implementations of the programs in table.ts's TOOL_NAMES. */

@@ -4,7 +4,7 @@ import type { Sys } from '../../../sim/sys.ts';
 import { LineReader } from '../input.ts';
 
 /** Prints a prompt and reads a line from stdin. Returns undefined at the end of the input. */
-export function* askLine(sys: Sys, prompt: string): Process<string | undefined> {
+export function* promptLine(sys: Sys, prompt: string): Process<string | undefined> {
 	yield* sys.stderr.write(prompt);
 	const lines = readers.get(sys) ?? new LineReader(sys.stdin);
 	readers.set(sys, lines);
@@ -14,10 +14,10 @@ export function* askLine(sys: Sys, prompt: string): Process<string | undefined> 
 /** Each process reuses one reader, because a single chunk from a pipe can hold the answers to several prompts. */
 const readers = new WeakMap<Sys, LineReader>();
 
-export function* askPassword(sys: Sys, prompt: string): Process<string> {
+export function* promptPassword(sys: Sys, prompt: string): Process<string> {
 	const restore = sys.terminal(0)?.setNoEcho();
 	try {
-		const password = yield* askLine(sys, prompt);
+		const password = yield* promptLine(sys, prompt);
 		if (restore) yield* sys.stderr.write('\n');
 		return password ?? '';
 	} finally {

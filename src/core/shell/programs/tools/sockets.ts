@@ -21,7 +21,7 @@ export const ss = gnuProgram(
 		const filter = options.operands.join(' ').replace(/[()]/g, '').trim();
 		const port = /^(?:sport (?:= |== |eq )?|src ):?(\d+)$/.exec(filter)?.[1];
 		if (filter !== '' && port === undefined) throw new Failure(`swarmlab does not simulate the filter ${filter}`, 1);
-		const sockets = (yield* chosen(sys, options)).filter(
+		const sockets = (yield* selectSockets(sys, options)).filter(
 			(socket) => port === undefined || socket.port === Number(port)
 		);
 		const rows = [
@@ -57,7 +57,7 @@ export const netstat = gnuProgram(
 		help: 'usage: netstat [-tulanp]'
 	},
 	function* (sys, options) {
-		const sockets = yield* chosen(sys, options);
+		const sockets = yield* selectSockets(sys, options);
 		const which = options.has('a') ? 'servers and established' : options.has('l') ? 'only servers' : 'w/o servers';
 		const line = (start: string, local: string, far: string, state: string, program: string): string =>
 			`${start} ${local.padEnd(23)} ${far.padEnd(23)} ${state.padEnd(12)}${options.has('p') ? program.slice(0, 19).padEnd(20) : ''}\n`;
@@ -86,7 +86,7 @@ export const netstat = gnuProgram(
 );
 
 /** Returns the listening sockets that match the options, with IPv4 sockets first. */
-function* chosen(sys: Sys, options: Options): Process<Socket[]> {
+function* selectSockets(sys: Sys, options: Options): Process<Socket[]> {
 	if (!options.has('l'))
 		sys.machine.sim.notes.tell(
 			'Swarmlab only lists the ports that are listening in ss and netstat, not the connections. Add -l to see them.'

@@ -2,10 +2,10 @@ import type { FileError } from '../../../sim/files.ts';
 import type { Mount } from '../../../sim/mounts.ts';
 import type { Process } from '../../../sim/process.ts';
 import type { Sys, Usage } from '../../../sim/sys.ts';
-import { absolute, complainOf } from '../input.ts';
+import { absolute, printFileError } from '../input.ts';
 import { Failure, gnuProgram } from '../options.ts';
 import type { Options } from '../../../formats/getopt.ts';
-import { columns } from './columns.ts';
+import { formatTable } from './columns.ts';
 import { kernelOf } from '../kernel.ts';
 import { walk } from './walk.ts';
 
@@ -30,13 +30,14 @@ export const df = gnuProgram(
 				const mount = files.mountOf(absolute(sys, path));
 				chosen.push(table.find(([, other]) => other === mount) ?? ['/', mount]);
 			} catch (error) {
-				yield* complainOf(sys, path, error);
+				yield* printFileError(sys, path, error);
 				code = 1;
 			}
 		}
 		const disk = yield* kernelOf(sys).disk();
 		const unit = options.last('hkm') ?? 'k';
-		const shown = (bytes: number): string => (unit === 'h' && hasBusybox ? busyboxSize(bytes) : sized(bytes, options));
+		const shown = (bytes: number): string =>
+			unit === 'h' && hasBusybox ? busyboxSize(bytes) : formatSize(bytes, options);
 		const isWanted = ({ type }: Mount): boolean =>
 			!options.values('x').includes(type) && (!options.has('t') || options.values('t').includes(type));
 		const rows = chosen
@@ -54,7 +55,7 @@ export const df = gnuProgram(
 		const kept = <T>(row: T[]): T[] => row.filter((_, i) => i !== 1 || options.has('T'));
 		const isRight = kept([false, false, true, true, true, true, false]);
 		const widths = kept(hasBusybox ? [20, 10, 9, 9, 9] : [14, 4, 5, 5, 5]);
-		yield* sys.stdout.write(columns([head, ...rows].map(kept), (i) => isRight[i]!, widths));
+		yield* sys.stdout.write(formatTable([head, ...rows].map(kept), (i) => isRight[i]!, widths));
 		return code;
 	}
 );
@@ -88,7 +89,7 @@ export const du = gnuProgram(
 		if (!(deepest >= 0)) throw new Failure(`invalid maximum depth ‘${options.value('d')}’`, 1);
 		const isApparent = options.has('b') || options.has('A');
 		const show = (bytes: number, path: string): Process<void> =>
-			sys.stdout.write(`${sized(bytes, options)}\t${path}\n`);
+			sys.stdout.write(`${formatSize(bytes, options)}\t${path}\n`);
 		let code = 0;
 		/** A stack of sizes: the grand total, followed by a subtotal for each entry being visited. */
 		const sums = [0];
@@ -153,7 +154,7 @@ function blocks(bytes: number): number {
 }
 
 /** Formats a size in the unit selected by -h, -b, -k or -m, rounding up like GNU. */
-function sized(bytes: number, options: Options): string {
+function formatSize(bytes: number, options: Options): string {
 	const unit = options.last('hbkm') ?? 'k';
 	if (unit !== 'h') return String(Math.ceil(bytes / 1024 ** 'bkm'.indexOf(unit)));
 	const { number, letter } = scaled(bytes);

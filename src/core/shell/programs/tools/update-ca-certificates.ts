@@ -3,14 +3,14 @@ import { plainProgram } from '../options.ts';
 import { authoritiesIn, SYSTEM_BUNDLE } from '../trust.ts';
 import { walk } from './walk.ts';
 
-const OWN = '/usr/local/share/ca-certificates';
+const LOCAL_CERTIFICATES = '/usr/local/share/ca-certificates';
 
 /** Rebuilds the system CA bundle from /usr/local/share/ca-certificates, so that curl and wget trust those CAs. */
 export const updateCaCertificates = plainProgram('update-ca-certificates', function* (sys) {
 	const { files, hasBusybox } = sys.machine;
 	const before = (yield* authoritiesIn(sys, SYSTEM_BUNDLE)).map(({ pem }) => pem!);
 	const after: string[] = [];
-	yield* walk(sys, OWN, {
+	yield* walk(sys, LOCAL_CERTIFICATES, {
 		*enter({ path, stat }) {
 			if (stat.kind === 'file' && (hasBusybox || path.endsWith('.crt')))
 				after.push(...readCertificates(files.read(path)).map(({ pem }) => pem!));

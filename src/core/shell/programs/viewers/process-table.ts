@@ -11,7 +11,7 @@ export type ProcessRow = Required<Omit<KernelProcess, 'signal'>> & Pick<KernelPr
  */
 export function* processTable(machine: MachineFace): Process<ProcessRow[]> {
 	const { sim, kernel } = machine;
-	const asking = yield* self();
+	const caller = yield* self();
 	const others = kernel ? yield* kernel.processes() : [];
 	const started = processesOf(machine);
 	const ofShells = started.all().map(({ pid, parentPid, command, terminal, startedAt, proc }): KernelProcess => ({
@@ -20,7 +20,7 @@ export function* processTable(machine: MachineFace): Process<ProcessRow[]> {
 		command,
 		terminal,
 		uid: machine.user?.uid ?? 0,
-		state: proc === asking ? (terminal === '?' ? 'R' : 'R+') : command === '-bash' ? 'Ss' : 'S',
+		state: proc === caller ? (terminal === '?' ? 'R' : 'R+') : command === '-bash' ? 'Ss' : 'S',
 		startedMs: sim.wallMs - sim.now + startedAt,
 		signal: (signal) => sendSignal(proc, signal)
 	}));

@@ -2,21 +2,21 @@ import { formatDate } from '../../date-format.ts';
 import type { ProcessRow } from './process-table.ts';
 
 /** A process with the extra values that ps shows: its age, its share of memory, and its prefix in a tree view. */
-export type Listed = ProcessRow & { seconds: number; memory: number; branch: string };
+export type PsRow = ProcessRow & { seconds: number; memory: number; branch: string };
 
 export interface Column {
 	title: string;
 	/** The column width. As in printf, a negative width means left-aligned. */
 	width: number;
-	text: (row: Listed) => string | number;
+	text: (row: PsRow) => string | number;
 	/** Returns the sort key. Defaults to the column's text. */
-	order?: ((row: Listed) => number) | undefined;
+	order?: ((row: PsRow) => number) | undefined;
 }
 
 const DAY_S = 86_400;
-const byStart = ({ startedMs }: Listed): number => startedMs;
-const start = ({ startedMs, seconds }: Listed): string => formatDate(startedMs, seconds < DAY_S ? '%H:%M' : '%b%d');
-const elapsed = ({ seconds }: Listed): string =>
+const byStart = ({ startedMs }: PsRow): number => startedMs;
+const start = ({ startedMs, seconds }: PsRow): string => formatDate(startedMs, seconds < DAY_S ? '%H:%M' : '%b%d');
+const elapsed = ({ seconds }: PsRow): string =>
 	(seconds < DAY_S ? '' : `${Math.floor(seconds / DAY_S)}-`) +
 	formatDate(1000 * seconds, seconds < 3600 ? '%M:%S' : '%T');
 

@@ -3,7 +3,7 @@ import { Failure, plainProgram } from '../options.ts';
 import { ProgramSys } from '../../sys.ts';
 import type { Sys } from '../../../sim/sys.ts';
 import { processTable } from './process-table.ts';
-import { COLUMNS, lineOf, type Column, type Listed } from './ps-columns.ts';
+import { COLUMNS, lineOf, type Column, type PsRow } from './ps-columns.ts';
 
 const UNIX = {
 	short: 'AeafHwxo:p:q:C:u:U:',
@@ -48,17 +48,17 @@ export const ps = plainProgram('ps', function* (sys) {
 		.flatMap((list) => list.split(/[, ]+/))
 		.map(columnOf);
 
-	const isWanted = (row: Listed): boolean => {
+	const isWanted = (row: PsRow): boolean => {
 		if (unix.has('e') || unix.has('A')) return true;
 		const isAnyone = unix.has('a') || bsd.has('a');
 		if (unix.has('x') || bsd.has('x')) return isAnyone || row.uid === (sys.machine.user?.uid ?? 0);
 		if (listed('pqPCuU').length === 0)
-			return isAnyone || bsd.given.length > 0 ? row.terminal !== '?' : isNear(sys, row);
+			return isAnyone || bsd.given.length > 0 ? row.terminal !== '?' : isOnSameTerminal(sys, row);
 		const keys = { pq: [row.pid], P: [row.parent], C: [row.name], uU: [row.user, row.uid] };
 		return Object.entries(keys).some(([letters, own]) => own.some((key) => listed(letters).includes(String(key))));
 	};
 	let rows = (yield* processTable(sys.machine))
-		.map((row): Listed => ({
+		.map((row): PsRow => ({
 			...row,
 			seconds: Math.max(0, Math.floor((sys.machine.sim.wallMs - row.startedMs) / 1000)),
 			memory: (1024 * row.rss) / (sys.machine.kernel?.memory().size ?? Infinity),
@@ -80,7 +80,7 @@ export const ps = plainProgram('ps', function* (sys) {
 });
 
 /** Returns true if plain `ps` lists this process: it is on the same terminal, or ps is running in a container. */
-function isNear(sys: Sys, row: Listed): boolean {
+function isOnSameTerminal(sys: Sys, row: PsRow): boolean {
 	return (
 		sys.machine.processes !== undefined || row.terminal === (sys instanceof ProgramSys ? sys.shell.terminalName() : '?')
 	);
@@ -99,9 +99,9 @@ function columnOf(text: string): Column {
 }
 
 /** Arranges processes as a tree. Like the real ps, it doesn't indent the children of PID 1. */
-function forest(rows: readonly Listed[], isPlain: boolean): Listed[] {
-	const isChild = (row: Listed, { pid }: Listed): boolean => row.parent === pid && row.pid !== pid && pid !== 1;
-	const below = (parent: Listed, indent: string): Listed[] =>
+function forest(rows: readonly PsRow[], isPlain: boolean): PsRow[] {
+	const isChild = (row: PsRow, { pid }: PsRow): boolean => row.parent === pid && row.pid !== pid && pid !== 1;
+	const below = (parent: PsRow, indent: string): PsRow[] =>
 		rows
 			.filter((row) => isChild(row, parent))
 			.flatMap((row, i, all) => [

@@ -5,7 +5,7 @@ import { sleep, type Process } from '../../../sim/process.ts';
 import type { Sys } from '../../../sim/sys.ts';
 import { processTable } from './process-table.ts';
 
-const KEYS_MS = 100;
+const KEY_POLL_MS = 100;
 
 const count = (n: number, unit: string): string => `${n} ${unit}${n > 1 ? 's' : ''}`;
 
@@ -79,8 +79,8 @@ export const top = gnuProgram(
 				else yield* sys.stdout.write(`${round > 1 ? '\n' : ''}${lines.join('\n')}\n`);
 				if (round >= rounds) return 0;
 				let keys = '';
-				for (let ms = 0; keys === '' && ms < Math.max(1, 1000 * seconds); ms += KEYS_MS) {
-					yield* sleep(KEYS_MS);
+				for (let ms = 0; keys === '' && ms < Math.max(1, 1000 * seconds); ms += KEY_POLL_MS) {
+					yield* sleep(KEY_POLL_MS);
 					if (terminal) keys = sys.stdin.poll() ?? '';
 				}
 				if (keys.includes('q') || keys.includes('\x03')) return 0;

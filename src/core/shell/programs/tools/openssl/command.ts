@@ -35,7 +35,7 @@ export function usageError(command: string, problem?: string): OpensslError {
  * Parses a subcommand's arguments.
  * @throws OpensslError if an option is invalid.
  */
-export function parseWords(name: string, command: Command, words: readonly string[]): Options {
+export function parseArguments(name: string, command: Command, words: readonly string[]): Options {
 	const options = new Options();
 	const known = command.options.split(/\s+/);
 	for (let i = 0; i < words.length; i++) {

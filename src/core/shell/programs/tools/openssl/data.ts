@@ -8,9 +8,9 @@ import { readAll } from '../../../../sim/stream.ts';
 import type { Sys } from '../../../../sim/sys.ts';
 import { bytesOf, textOf } from '../../../../sim/utf8.ts';
 import { linesOf } from '../../input.ts';
-import { readBytes, wrapped } from '../bytes.ts';
+import { readBytes, wrapLines } from '../bytes.ts';
 import { digestOf, HASHES, type HashName } from '../checksums.ts';
-import { askPassword, randomSalt } from '../password.ts';
+import { promptPassword, randomSalt } from '../password.ts';
 import type { Options } from '../../../../formats/getopt.ts';
 import { randomBytes } from '../../../../formats/write-key.ts';
 import { notSimulated, open, OpensslError, save, usageError, type Command } from './command.ts';
@@ -28,7 +28,7 @@ export const rand: Command = {
 		const text = options.has('hex')
 			? `${hexOf(bytes)}\n`
 			: options.has('base64')
-				? wrapped(bytesToBase64(bytes), 64)
+				? wrapLines(bytesToBase64(bytes), 64)
 				: textOf(bytes);
 		yield* save(sys, options.value('out'), text);
 		return 0;
@@ -39,7 +39,7 @@ export const base64: Command = {
 	options: 'd e A a base64 in: out:',
 	*run(sys, options) {
 		const bytes = yield* readBytes(open(sys, options.value('in') ?? '-'));
-		const encoded = (): string => (options.has('A') ? bytesToBase64(bytes) : wrapped(bytesToBase64(bytes), 64));
+		const encoded = (): string => (options.has('A') ? bytesToBase64(bytes) : wrapLines(bytesToBase64(bytes), 64));
 		yield* save(sys, options.value('out'), options.has('d') ? textOf(bytesFromBase64(textOf(bytes))) : encoded());
 		return 0;
 	}
@@ -97,9 +97,9 @@ export const passwd: Command = {
 function* passwordsOf(sys: Sys, options: Options): Process<string[]> {
 	if (options.operands.length > 0) return options.operands;
 	if (options.has('stdin') || options.has('in')) return linesOf(yield* readAll(open(sys, options.value('in') ?? '-')));
-	const password = yield* askPassword(sys, 'Password: ');
+	const password = yield* promptPassword(sys, 'Password: ');
 	const isVerified = !options.has('salt') && !options.has('noverify');
-	if (isVerified && password !== (yield* askPassword(sys, 'Verifying - Password: ')))
+	if (isVerified && password !== (yield* promptPassword(sys, 'Verifying - Password: ')))
 		throw new OpensslError('Verify failure');
 	return [password];
 }

@@ -26,7 +26,7 @@ export interface Keys {
 }
 
 /** A type of X.509 extension (RFC 5280, 4.2). */
-interface Kind {
+interface ExtensionType {
 	oid: string;
 	title: string;
 	/** Encodes the comma-separated items of a setting as DER. Returns undefined if they are invalid. */
@@ -56,7 +56,7 @@ const PURPOSES = [
 ];
 const KEY_ID = 0x80;
 
-export const EXTENSIONS: Readonly<Record<string, Kind>> = {
+export const EXTENSIONS: Readonly<Record<string, ExtensionType>> = {
 	subjectAltName: {
 		oid: OID.subjectAltName,
 		title: 'Subject Alternative Name',
@@ -142,7 +142,7 @@ export function extensionsFrom(
 	settings: readonly Setting[],
 	config: Config,
 	keys: Keys,
-	complaint: string
+	errorMessage: string
 ): Extension[] {
 	return settings.map(([name, text]) => {
 		if (UNSIMULATED.test(name)) throw notSimulated(`the extension ${name}`);
@@ -155,7 +155,7 @@ export function extensionsFrom(
 			);
 		const kind = entryOf(EXTENSIONS, name);
 		const value = items.length > 0 ? kind?.write(items, keys) : undefined;
-		if (!kind || !value) throw new OpensslError(complaint);
+		if (!kind || !value) throw new OpensslError(errorMessage);
 		return { oid: kind.oid, isCritical, value };
 	});
 }
@@ -164,7 +164,7 @@ export function extensionsFrom(
  * Removes duplicate extensions, keeping the last of each type. If there are any extensions, it also adds the key
  * identifiers.
  */
-export function completed(extensions: readonly Extension[], keys: Keys, isSelfSigned: boolean): Extension[] {
+export function finalizeExtensions(extensions: readonly Extension[], keys: Keys, isSelfSigned: boolean): Extension[] {
 	const byOid = new Map(extensions.map((extension) => [extension.oid, extension]));
 	for (const name of byOid.size === 0
 		? []

@@ -1,6 +1,6 @@
 import type { Program } from '../../../../sim/sys.ts';
 import { entryOf } from '../../../../sim/table.ts';
-import { notSimulated, OpensslError, parseWords, type Command } from './command.ts';
+import { notSimulated, OpensslError, parseArguments, type Command } from './command.ts';
 import { base64, dgst, digestCommand, enc, passwd, rand } from './data.ts';
 import { ecparam, genpkey, genrsa, pkey } from './keys.ts';
 import { req } from './req.ts';
@@ -48,7 +48,7 @@ export const openssl: Program = {
 		const [name = 'help', ...words] = sys.argv.slice(1);
 		try {
 			const command = entryOf(COMMANDS, name);
-			if (command) return yield* command.run(sys, parseWords(name, command, words));
+			if (command) return yield* command.run(sys, parseArguments(name, command, words));
 			if (UNSIMULATED.test(name)) throw notSimulated(`${name}. It has: ${Object.keys(COMMANDS).join(', ')}`);
 			throw new OpensslError(`Invalid command '${name}'; type "help" for a list.`);
 		} catch (error) {

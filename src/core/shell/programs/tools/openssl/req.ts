@@ -3,12 +3,12 @@ import { pemOf } from '../../../../formats/der.ts';
 import type { Process } from '../../../../sim/process.ts';
 import { readAll } from '../../../../sim/stream.ts';
 import type { Sys } from '../../../../sim/sys.ts';
-import { askLine } from '../password.ts';
+import { promptLine } from '../password.ts';
 import type { Options } from '../../../../formats/getopt.ts';
 import { privateKeyPem } from '../../../../formats/write-key.ts';
 import { load, notSimulated, open, OpensslError, save, usageError, type Command } from './command.ts';
 import { readConfig, settingOf, SYSTEM_CONFIG, valueIn, type Config } from './config.ts';
-import { completed, extensionsFrom } from './extensions.ts';
+import { finalizeExtensions, extensionsFrom } from './extensions.ts';
 import { loadKey, modulusLine, newKey, saveKey } from './keys.ts';
 import { encodeRequest, issue, readRequest } from './signing.ts';
 import { nameText, requestText } from './text.ts';
@@ -69,11 +69,11 @@ export const req: Command = {
 		const section = isCertificate
 			? (options.value('extensions') ?? valueIn(config, 'req', 'x509_extensions'))
 			: (options.value('reqexts') ?? valueIn(config, 'req', 'req_extensions'));
-		const complaint = `Error checking ${isCertificate ? 'x509' : 'request'} extension section ${section}`;
+		const errorMessage = `Error checking ${isCertificate ? 'x509' : 'request'} extension section ${section}`;
 		const settings = section === undefined ? [] : config.get(section);
-		if (!settings) throw new OpensslError(complaint);
+		if (!settings) throw new OpensslError(errorMessage);
 		const extensions = [
-			...extensionsFrom(settings, config, keys, complaint),
+			...extensionsFrom(settings, config, keys, errorMessage),
 			...extensionsFrom(
 				options.values('addext').map(settingOf),
 				config,
@@ -84,7 +84,13 @@ export const req: Command = {
 		const pem = isCertificate
 			? pemOf(
 					'CERTIFICATE',
-					issue(sys, options, { subject, publicKey, extensions: completed(extensions, keys, true) }, subject, publicKey)
+					issue(
+						sys,
+						options,
+						{ subject, publicKey, extensions: finalizeExtensions(extensions, keys, true) },
+						subject,
+						publicKey
+					)
 				)
 			: pemOf('CERTIFICATE REQUEST', encodeRequest(sys, options, { subject, publicKey, extensions }));
 		// If -out and -keyout are the same file, keep the key and append to it.
@@ -125,19 +131,19 @@ function progressLine({ machine: { rng } }: Sys): string {
 
 function* subjectFor(sys: Sys, options: Options, config: Config): Process<Name> {
 	const given = options.value('subj');
-	if (given !== undefined) return checked(yield* parseSubject(sys, given));
+	if (given !== undefined) return validateName(yield* parseSubject(sys, given));
 	const settings = config.get(valueIn(config, 'req', 'distinguished_name') ?? '') ?? [];
 	if (valueIn(config, 'req', 'prompt') === 'no')
-		return checked(settings.flatMap(([name, value]) => named(name.replace(/^\d+\./, ''), value)));
+		return validateName(settings.flatMap(([name, value]) => nameAttribute(name.replace(/^\d+\./, ''), value)));
 	const questions =
 		config === SYSTEM_CONFIG
 			? QUESTIONS.map(([part, , question, usual]) => ({ part, question, usual }))
 			: settings.flatMap(([name, question]) => {
 					const usual = settings.find(([other]) => other === `${name}_default`)?.[1] ?? '';
-					return named(name.replace(/^\d+\./, ''), '').map(([part]) => ({ part, question, usual }));
+					return nameAttribute(name.replace(/^\d+\./, ''), '').map(([part]) => ({ part, question, usual }));
 				});
 	const ask = function* (question: string): Process<string> {
-		const answer = options.has('batch') ? '' : yield* askLine(sys, question);
+		const answer = options.has('batch') ? '' : yield* promptLine(sys, question);
 		if (answer === undefined) throw new OpensslError(FAILED);
 		return answer;
 	};
@@ -154,7 +160,7 @@ function* subjectFor(sys: Sys, options: Options, config: Config): Process<Name> 
 		);
 		for (const question of ['A challenge password []:', 'An optional company name []:']) yield* ask(question);
 	}
-	return checked(name);
+	return validateName(name);
 }
 
 /** Parses a subject such as '/C=US/CN=shop'. */
@@ -172,7 +178,7 @@ function* parseSubject(sys: Sys, text: string): Process<Name> {
 		const [part = '', value] = piece.replace(/\\(.)/g, '$1').split(/=(.*)/s);
 		if (value === undefined)
 			throw new OpensslError(`req: Missing '=' after RDN type string '${part}' in subject name string`);
-		const known = named(part, value);
+		const known = nameAttribute(part, value);
 		if (known.length === 0) yield* sys.stderr.write(`req warning: Skipping unknown subject name attribute "${part}"\n`);
 		else if (value === '')
 			yield* sys.stderr.write(`req warning: No value provided for subject name attribute "${part}", skipped\n`);
@@ -184,12 +190,12 @@ function* parseSubject(sys: Sys, text: string): Process<Name> {
 /**
  * Returns a name with one attribute, given as 'CN' or 'commonName'. The result is empty if the attribute is unknown.
  */
-function named(given: string, value: string): Name {
+function nameAttribute(given: string, value: string): Name {
 	const part = QUESTIONS.find(([, long]) => long === given)?.[0] ?? given;
 	return [...NAME_PARTS.values()].includes(part) ? [[part, value]] : [];
 }
 
-function checked(name: Name): Name {
+function validateName(name: Name): Name {
 	const isWrong = ([part, { length }]: Name[number]): boolean =>
 		part === 'C' ? length !== 2 : part === 'CN' && length > 64;
 	const wrong = name.find(isWrong);

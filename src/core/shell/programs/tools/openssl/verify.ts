@@ -68,7 +68,7 @@ export const client: Command = {
 		const distrust = distrustOf(certificate, sys.machine.sim.wallMs, authorities);
 		const { code, text } = distrust ? VERIFY_ERRORS[distrust] : { code: 0, text: 'ok' };
 		const [subject, issuer] = [certificate.subject, certificate.issuer].map((name) => nameText(nameIn(name)));
-		const pem = certificate.pem ?? madeUp(sys, certificate);
+		const pem = certificate.pem ?? synthesizePem(sys, certificate);
 		const chain = [{ ...certificate, pem }, ...(certificate.chain ?? [])].map(
 			(each, i) =>
 				` ${i} s:${nameText(nameIn(each.subject))}\n   i:${nameText(nameIn(each.issuer))}\n${options.has('showcerts') ? each.pem : ''}`
@@ -98,7 +98,7 @@ function nameIn(joined: string): Name {
 }
 
 /** Generates a PEM file for a simulated server certificate that has only metadata. */
-function madeUp(sys: Sys, { subject, issuer, names, from, until }: Certificate): string {
+function synthesizePem(sys: Sys, { subject, issuer, names, from, until }: Certificate): string {
 	const { publicKey } = newKey(sys, 'rsa', []);
 	const settings =
 		names.length === 0 ? [] : [['subjectAltName', names.map((name) => `DNS:${name}`).join(',')] as const];

@@ -9,7 +9,7 @@ import type { Options } from '../../../../formats/getopt.ts';
 import { encodePublicKey } from '../../../../formats/write-key.ts';
 import { load, notSimulated, OpensslError, save, usageError, type Command } from './command.ts';
 import { readConfig, valueIn, type Config } from './config.ts';
-import { completed, EXTENSIONS, extensionsFrom, showExtension } from './extensions.ts';
+import { finalizeExtensions, EXTENSIONS, extensionsFrom, showExtension } from './extensions.ts';
 import { loadKey, modulusLine } from './keys.ts';
 import { issue, readRequest } from './signing.ts';
 import { certificateText, nameText } from './text.ts';
@@ -100,8 +100,8 @@ function* sign(sys: Sys, options: Options): Process<Bytes> {
 		(options.has('extfile') ? options.value('extensions') : undefined) ??
 		valueIn(config, 'default', 'extensions') ??
 		'default';
-	const complaint = `Error checking extension section ${section}`;
-	if (!config.has(section)) throw new OpensslError(complaint);
+	const errorMessage = `Error checking extension section ${section}`;
+	if (!config.has(section)) throw new OpensslError(errorMessage);
 	const request = yield* load(sys, options.value('in'), 'certificate request input', readRequest);
 	yield* sys.stderr.write(`Certificate request self-signature ok\nsubject=${nameText(request.subject)}\n`);
 	const issuer =
@@ -112,8 +112,8 @@ function* sign(sys: Sys, options: Options): Process<Bytes> {
 	const keys = { subject: issuer ? request.publicKey : signer, issuer: signer };
 	// Like openssl, ignore the request's extensions unless `-copy_extensions` says to copy them.
 	const copied = options.value('copy_extensions')?.startsWith('copy') ? request.extensions : [];
-	const extensions = completed(
-		[...copied, ...extensionsFrom(config.get(section)!, config, keys, complaint)],
+	const extensions = finalizeExtensions(
+		[...copied, ...extensionsFrom(config.get(section)!, config, keys, errorMessage)],
 		keys,
 		!issuer
 	);

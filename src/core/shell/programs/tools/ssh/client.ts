@@ -23,7 +23,7 @@ const KERNEL_CONNECT_MS = 130_000;
  * SSH settings that we silently ignore. They control authentication, prompts and performance, which don't matter in the
  * simulation.
  */
-const HARMLESS =
+const IGNORED_SETTINGS =
 	/^(stricthostkeychecking|userknownhostsfile|batchmode|loglevel|identit(yfile|iesonly)|(password|pubkey)authentication|preferredauthentications|compression|control(master|path|persist)|serveralive\w+|tcpkeepalive|forwardagent|checkhostip|addressfamily)$/;
 
 /**
@@ -42,7 +42,7 @@ export function targetOf(
 	for (const setting of options?.values('o') ?? []) {
 		const [name = '', value = ''] = setting.trim().split(/[ =]+/);
 		if (/^(user|port|connecttimeout)$/i.test(name)) settings.set(name.toLowerCase(), value);
-		else if (!HARMLESS.test(name.toLowerCase())) machine.sim.notes.ignored(`ssh's option ${name}`);
+		else if (!IGNORED_SETTINGS.test(name.toLowerCase())) machine.sim.notes.ignored(`ssh's option ${name}`);
 	}
 	if (machine.files.exists('/root/.ssh/config') || (options?.value('F') ?? '/dev/null') !== '/dev/null')
 		machine.sim.notes.ignored("ssh's configuration file");
@@ -87,7 +87,7 @@ export function* logIn(
 }
 
 /** Connects to a remote engine for `docker -H ssh://…`. Returns the connection, or Docker's error message. */
-export function* reachDocker(sys: Pick<Sys, 'machine'>, url: string, request: string): Process<Connection | string> {
+export function* dialDocker(sys: Pick<Sys, 'machine'>, url: string, request: string): Process<Connection | string> {
 	let words = '';
 	try {
 		const target = { ...targetOf(sys, url), timeoutMs: 30_000 };

@@ -13,7 +13,7 @@ const USAGE = 'usage: scp [-pqr] [-i identity_file] [-o ssh_option] [-P port] so
 export const scp = gnuProgram(
 	{ name: 'scp', short: 'rpq34BCOTi:o:P:F:', unsimulated: '6 A c D J l R S s v X', wholeUsage: USAGE, help: USAGE },
 	function* (sys, options) {
-		const sources = options.operands.map(parsePlace);
+		const sources = options.operands.map(parseLocation);
 		const target = sources.pop();
 		if (!target || sources.length === 0) {
 			yield* sys.stderr.write(`${USAGE}\n`);
@@ -29,29 +29,29 @@ export const scp = gnuProgram(
 	}
 );
 
-interface Place {
+interface Location {
 	/** The remote host, such as 'root@wrk1', or undefined for a local path. */
 	host: string | undefined;
 	path: string;
 }
 
-function parsePlace(word: string): Place {
+function parseLocation(word: string): Location {
 	const [, host, path = word] = /^([^/:]+):(.*)$/s.exec(word) ?? [];
 	return { host, path };
 }
 
-function* copy(sys: Sys, options: Options, sources: readonly Place[], target: Place): Process<number> {
+function* copy(sys: Sys, options: Options, sources: readonly Location[], target: Location): Process<number> {
 	const { files } = sys.machine;
 	const isRecursive = options.has('r');
 	const keepsTimes = options.has('p');
 	const items: Item[] = [];
 	let code = 0;
-	const complain = function* (problems: readonly Problem[], host: string | undefined): Process<void> {
+	const printProblems = function* (problems: readonly Problem[], host: string | undefined): Process<void> {
 		for (const problem of problems) {
 			const isFatal =
 				host === undefined ? problem.kind === 'missing' && target.host !== undefined : problem.kind === 'no folder';
 			code = Math.max(code, isFatal ? 255 : 1);
-			for (const line of host === undefined ? localWords(problem, target) : remoteWords(problem))
+			for (const line of host === undefined ? localMessages(problem, target) : remoteMessages(problem))
 				yield* sys.stderr.write(`scp: ${line}\n`);
 		}
 	};
@@ -59,21 +59,21 @@ function* copy(sys: Sys, options: Options, sources: readonly Place[], target: Pl
 		const found =
 			host === undefined
 				? collect(files, sys.cwd, path, isRecursive, false)
-				: yield* ask(sys, options, host, { type: 'get', path, isRecursive });
+				: yield* sendRequest(sys, options, host, { type: 'get', path, isRecursive });
 		for (const item of found.items) items.push(item);
-		yield* complain(found.problems, host);
+		yield* printProblems(found.problems, host);
 	}
 	const { host, path } = target;
 	const problems =
 		host === undefined
 			? store(files, sys.cwd, path, items, keepsTimes)
-			: (yield* ask(sys, options, host, { type: 'put', path, items, keepsTimes })).problems;
+			: (yield* sendRequest(sys, options, host, { type: 'put', path, items, keepsTimes })).problems;
 	const terminal = options.has('q') || problems.length > 0 ? undefined : sys.terminal(1);
 	// Show progress only for uploads and downloads, not for local or remote-to-remote copies.
 	if (terminal && sources.some((source) => source.host !== undefined) !== (host !== undefined))
 		for (const item of items)
 			if (item.content !== undefined) yield* sys.stdout.write(progressLine(item, terminal.columns));
-	yield* complain(problems, host);
+	yield* printProblems(problems, host);
 	return code;
 }
 
@@ -81,7 +81,7 @@ function* copy(sys: Sys, options: Options, sources: readonly Place[], target: Pl
  * Logs in to a host, sends one request and returns the response.
  * @throws SshError if the connection fails.
  */
-function* ask(
+function* sendRequest(
 	sys: Sys,
 	options: Options,
 	host: string,
@@ -97,14 +97,14 @@ function* ask(
 	return answer;
 }
 
-function localWords({ kind, source, path, text }: Problem, target: Place): string[] {
+function localMessages({ kind, source, path, text }: Problem, target: Location): string[] {
 	if (kind === 'missing') return [`stat local "${source}": ${text}`];
 	if (kind === 'directory')
 		return [`local "${source}" is not a regular file`, `failed to upload file ${source} to ${target.path || '.'}`];
 	return [kind === 'no folder' ? `${path}: Not a directory` : `open local "${path}": ${text}`];
 }
 
-function remoteWords({ kind, source, path, text }: Problem): string[] {
+function remoteMessages({ kind, source, path, text }: Problem): string[] {
 	if (kind === 'missing') return [`${source}: ${text}`];
 	if (kind === 'directory') return [`download ${source}/: not a regular file`];
 	if (kind === 'no folder') return [`remote mkdir "${path}": Failure`];

@@ -7,7 +7,7 @@ import { Pipe, readAll, type WriteEnd } from '../../../../sim/stream.ts';
 import type { MachineFace } from '../../../../sim/sys.ts';
 import { connectToSocket } from '../../../../sim/unix-socket.ts';
 import { withinLimits } from '../../../../sim/within-limits.ts';
-import { Bottomless, OpenFile, type Descriptors } from '../../../descriptors.ts';
+import { PacedWriter, OpenFile, type Descriptors } from '../../../descriptors.ts';
 import { Interpreter, loginEnvironment } from '../../../interpreter.ts';
 import { processesOf } from '../../../processes.ts';
 import { runSession } from '../../../shell.ts';
@@ -30,10 +30,10 @@ export function* serveSsh(machine: MachineFace, connection: Connection): Process
 	}
 	count(1);
 	proc.onExit(() => count(-1));
-	return yield* withinLimits(converse(machine, new Channel(connection)), function* () {});
+	return yield* withinLimits(handleConnection(machine, new Channel(connection)), function* () {});
 }
 
-function* converse(machine: MachineFace, channel: Channel): Process<number> {
+function* handleConnection(machine: MachineFace, channel: Channel): Process<number> {
 	yield* channel.connection.write(BANNER);
 	if ((yield* channel.line()) !== GREETING) {
 		yield* channel.connection.write('Invalid SSH identification string.\r\n');
@@ -131,7 +131,7 @@ function* run(machine: MachineFace, channel: Channel, command: string, size: Siz
 function plainStreams(channel: Channel): Streams {
 	const stdin = new Pipe();
 	const output = (type: 'stdout' | 'stderr'): WriteEnd =>
-		new Bottomless({ write: (text) => channel.send({ type, text }), close() {} });
+		new PacedWriter({ write: (text) => channel.send({ type, text }), close() {} });
 	return {
 		descriptors: () =>
 			new Map([

@@ -37,14 +37,14 @@ export function collect(
 	const problems: Problem[] = [];
 	let size = 0;
 	const add = (source: string, path: string): void => {
-		const place = placeOf(cwd, source) + path;
+		const absolute = resolvePath(cwd, source) + path;
 		try {
-			const { kind, mode, mtimeMs } = files.stat(place);
+			const { kind, mode, mtimeMs } = files.stat(absolute);
 			if (kind === 'directory' && !isRecursive) return void problems.push({ kind, source, path, text: '' });
-			const content = kind === 'directory' ? undefined : files.read(place);
+			const content = kind === 'directory' ? undefined : files.read(absolute);
 			needMemory((size += 200 + 4 * (content?.length ?? 0)));
 			items.push({ source, path, mode, mtimeMs, ...(content !== undefined && { content }) });
-			if (content === undefined) for (const name of files.list(place)) nest(() => add(source, `${path}/${name}`));
+			if (content === undefined) for (const name of files.list(absolute)) nest(() => add(source, `${path}/${name}`));
 		} catch (error) {
 			if (!(error instanceof FileError)) throw error;
 			problems.push({ kind: 'missing', source: source + path, path, text: error.text });
@@ -52,9 +52,9 @@ export function collect(
 	};
 	const [, folder = '', name = ''] = /^(.*\/)?(.*)$/s.exec(given)!;
 	const found =
-		hasPatterns && isPattern(name) && files.isDirectory(placeOf(cwd, folder))
+		hasPatterns && isPattern(name) && files.isDirectory(resolvePath(cwd, folder))
 			? files
-					.list(placeOf(cwd, folder))
+					.list(resolvePath(cwd, folder))
 					.filter((other) => matches(other, name) && (name.startsWith('.') || !other.startsWith('.')))
 			: [];
 	for (const source of found.length > 0 ? found.map((other) => folder + other) : [given]) add(source, '');
@@ -70,18 +70,19 @@ export function store(
 ): Problem[] {
 	const problems: Problem[] = [];
 	const isMany = items.filter(({ path }) => path === '').length > 1;
-	const isFolder = files.isDirectory(placeOf(cwd, target));
+	const isFolder = files.isDirectory(resolvePath(cwd, target));
 	if (isMany && !isFolder) return [{ kind: 'no folder', source: '', path: target, text: '' }];
 	for (const { source, path: below, content, mode, mtimeMs } of items) {
 		if (problems.some((problem) => problem.source === source)) continue;
 		const path =
 			(isFolder ? `${(target || '.').replace(/\/$/, '')}/${source.split('/').findLast(Boolean) ?? '.'}` : target) +
 			below;
-		const place = placeOf(cwd, path);
+		const absolute = resolvePath(cwd, path);
 		try {
-			if (content !== undefined) files.save(place, content, files.exists(place) && !keepsTimes ? undefined : mode);
-			else if (!files.isDirectory(place)) files.mkdir(place, { mode });
-			if (keepsTimes) files.touch(place, mtimeMs);
+			if (content !== undefined)
+				files.save(absolute, content, files.exists(absolute) && !keepsTimes ? undefined : mode);
+			else if (!files.isDirectory(absolute)) files.mkdir(absolute, { mode });
+			if (keepsTimes) files.touch(absolute, mtimeMs);
 		} catch (error) {
 			if (!(error instanceof FileError)) throw error;
 			problems.push({ kind: 'unwritable', source, path, text: error.text });
@@ -90,6 +91,6 @@ export function store(
 	return problems;
 }
 
-function placeOf(cwd: string, path: string): string {
+function resolvePath(cwd: string, path: string): string {
 	return joinPath(cwd, path.replace(/^~(?=\/|$)/, '/root') || '.');
 }
