@@ -1,6 +1,6 @@
 // `npm run editions`: adds today's edition of each lesson to the folder `editions`, unless it's there already.
 import { appendFileSync } from 'node:fs';
-import { editionName, editionOf, type KeptEdition } from '../core/grading/edition.ts';
+import { editionName, editionOf, type ArchivedEdition } from '../core/grading/edition.ts';
 import { SOURCE_LANGUAGE } from '../core/locale/languages.ts';
 import { keptEditions } from '../site/editions.ts';
 import { findLessons, readLesson } from '../site/find-lessons.ts';
@@ -11,7 +11,7 @@ const changed = files
 	.map((file) => readLesson(file, course))
 	.filter((lesson) => !keptEditions(lesson.id).some(({ name }) => name === editionName(lesson)));
 for (const lesson of changed) {
-	const kept: KeptEdition = { version: 1, name: editionName(lesson), edition: editionOf(lesson) };
+	const kept: ArchivedEdition = { version: 1, name: editionName(lesson), edition: editionOf(lesson) };
 	appendFileSync(`editions/${lesson.id}.jsonl`, `${JSON.stringify(kept)}\n`);
 	process.stdout.write(`Added ${kept.name} to editions/${lesson.id}.jsonl\n`);
 }

@@ -1,5 +1,5 @@
-import { lineOf, type LessonCommand } from '../core/lesson/lesson-types.ts';
-import { COMMAND_LIMIT_MS, UNENDED } from '../core/lesson/player.ts';
+import { formatAction, type LessonCommand } from '../core/lesson/lesson-types.ts';
+import { COMMAND_LIMIT_MS, TIMED_OUT } from '../core/lesson/player.ts';
 import { ERAS } from '../core/era/eras.ts';
 import { DEFAULT_ERA, type EraId } from '../core/era/era.ts';
 import { LessonError } from '../core/lesson/lesson-error.ts';
@@ -141,7 +141,7 @@ class Script {
 		const { action, result } = played[0]!;
 		if (action.type === 'command') this.printCommand(action, result, t);
 		else if (step.type !== 'wait' && !this.options.json)
-			process.stdout.write(`${step.type === 'fault' ? lineOf(action) : step.source}\n`);
+			process.stdout.write(`${step.type === 'fault' ? formatAction(action) : step.source}\n`);
 		this.printNotes();
 		this.printTrace();
 		return true;
@@ -151,7 +151,7 @@ class Script {
 		this.commands++;
 		const { code, stdout } = result;
 		const stderr =
-			code === UNENDED
+			code === TIMED_OUT
 				? `swarmlab: still running after ${COMMAND_LIMIT_MS / 1000} virtual seconds. The next command on ${machine} waits for it, and stops it after ${MAKE_WAY_MS / 1000}.\n`
 				: result.stderr;
 		if (this.options.json) {

@@ -1,6 +1,6 @@
 import { existsSync, statSync, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { EXPORT_FORMS, exportSession, type ExportForm } from '../core/lesson/export/export-session.ts';
+import { EXPORT_FORMATS, exportSession, type ExportFormat } from '../core/lesson/export/export-session.ts';
 import { titlesOf, type Titles } from '../core/lesson/export/titles.ts';
 import { LessonError } from '../core/lesson/lesson-error.ts';
 import type { Lesson } from '../core/lesson/lesson-types.ts';
@@ -32,7 +32,7 @@ export function exportLesson(argv: readonly string[]): number {
 		throw new UsageError('name one lesson, saved recording or script for "swarmlab exec"');
 	const out = options.text('out', '');
 	const format = options.text('as', /\.(md|cast)$/.exec(out)?.[1] ?? 'sh');
-	if (!isForm(format)) throw new UsageError(`${format} isn't a format. Use ${EXPORT_FORMS.join(', ')}`);
+	if (!isForm(format)) throw new UsageError(`${format} isn't a format. Use ${EXPORT_FORMATS.join(', ')}`);
 	const { recording, titles } = sessionIn(source, format);
 	if (format === 'sh' && recording.cluster.classic)
 		throw new InputError(
@@ -44,12 +44,12 @@ export function exportLesson(argv: readonly string[]): number {
 	return 0;
 }
 
-function isForm(format: string): format is ExportForm {
-	return EXPORT_FORMS.some((known) => known === format);
+function isForm(format: string): format is ExportFormat {
+	return EXPORT_FORMATS.some((known) => known === format);
 }
 
 /** A lesson becomes the session of somebody who knows its solution. @throws InputError */
-function sessionIn(source: string, format: ExportForm): { recording: Recording; titles: Titles } {
+function sessionIn(source: string, format: ExportFormat): { recording: Recording; titles: Titles } {
 	try {
 		if (!existsSync(source) || !statSync(source).isFile()) {
 			const lesson = lessonIn(source);

@@ -5,7 +5,7 @@ import { commonAssignment, markAll, replaysOf } from '../classroom/table/marking
 import { rowsOf } from '../classroom/table/rows.ts';
 import { cutOf } from '../classroom/cut-link.ts';
 import { assignmentOf, readPlan } from '../classroom/class-plan.ts';
-import { plainName, type Assignment } from '../core/grading/assignment.ts';
+import { normalizeName, type Assignment } from '../core/grading/assignment.ts';
 import { classTexts } from '../languages/en/class.ts';
 import { COURSE } from '../site/built-page.ts';
 import { InputError } from '../site/input-error.ts';
@@ -69,7 +69,7 @@ async function gradeWith(options: Options): Promise<number> {
 		{ reports: withUploader ? reports.map(withUploader) : reports, refused: isForOne ? [] : refused },
 		assignment
 	);
-	const { size: people } = new Set(rows.map(({ name, account }) => account?.id ?? plainName(name)));
+	const { size: people } = new Set(rows.map(({ name, account }) => account?.id ?? normalizeName(name)));
 	if (isForOne && people > 1)
 		throw new InputError(`Gradescope's results are for one learner, and these files are from ${people}`);
 	const newest = rows.map(({ report }) => report);

@@ -1,8 +1,8 @@
 import { readDiff } from '../core/lesson/files/file-fences.ts';
-import { placeOf } from '../core/lesson/files/file-names.ts';
-import { playOffstage } from '../core/lesson/incident/offstage.ts';
+import { parseFileReference } from '../core/lesson/files/file-names.ts';
+import { playAutomatic } from '../core/lesson/incident/offstage.ts';
 import type { Action } from '../core/lesson/lesson-types.ts';
-import { playNow, type Played } from '../core/lesson/player.ts';
+import { playNow, type ActionResult } from '../core/lesson/player.ts';
 import { checkedCondition } from '../core/lesson/read-expression.ts';
 import { nearMiss } from '../core/lesson/script/near-miss.ts';
 import { changeAction, rebootActions } from '../core/lesson/script/read-script.ts';
@@ -26,7 +26,7 @@ export function playStep(
 	step: ScriptStep,
 	getWorld: () => World,
 	name: string
-): { played: Played[]; problem?: string } {
+): { played: ActionResult[]; problem?: string } {
 	const warn = (text: string): void => void process.stderr.write(`${name}:${step.line}: warning: ${text}\n`);
 	let actions: Action[] = [];
 	try {
@@ -36,7 +36,7 @@ export function playStep(
 		if (!step.mayBeComment) return { played: [], problem: error.message };
 		warn(`\`${step.source}\` is taken as a comment, because ${error.message.split('\n')[0]!}`);
 	}
-	const played = actions.length > 0 ? playNow(playOffstage(actions, new WorldMachines(getWorld()))) : [];
+	const played = actions.length > 0 ? playNow(playAutomatic(actions, new WorldMachines(getWorld()))) : [];
 	const problem = played.find(({ action, result }) => action.type !== 'command' && result.code !== 0)?.result.stderr;
 	if (problem === undefined) return { played };
 	if (!step.mayBeComment) return { played, problem };
@@ -61,7 +61,7 @@ function actionsOf(step: ScriptStep, getWorld: () => World, warn: (text: string)
 		case 'reboot':
 			return rebootActions(step.machines.length > 0 ? step.machines.map(known) : machines());
 		case 'change': {
-			const place = placeOf(step.file, machines(), fail, 'cluster');
+			const place = parseFileReference(step.file, machines(), fail, 'cluster');
 			const change = readDiff(place, step.diff, step.line, (_, problem) => fail(problem));
 			return [changeAction(change, step.isNew, fail)];
 		}

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { editionName, type KeptEdition } from '../core/grading/edition.ts';
+import { editionName, type ArchivedEdition } from '../core/grading/edition.ts';
 import type { Lesson } from '../core/lesson/lesson-types.ts';
 import { inPackage, inProject } from './own-files.ts';
 import { unpacked } from './packed-page.ts';
@@ -16,13 +16,13 @@ export function editionFiles(): Map<string, Uint8Array> {
 }
 
 /** The oldest first. */
-export function keptEditions(id: string): KeptEdition[] {
+export function keptEditions(id: string): ArchivedEdition[] {
 	const lines = new TextDecoder().decode(editionFiles().get(`${id}.jsonl`)).split(/\r?\n/);
-	return lines.filter(Boolean).map((line) => JSON.parse(line) as KeptEdition);
+	return lines.filter(Boolean).map((line) => JSON.parse(line) as ArchivedEdition);
 }
 
 /** A teacher's own lesson has none, even if it has the ID of one of ours. */
-export function otherEditions(lesson: Lesson): KeptEdition[] {
+export function otherEditions(lesson: Lesson): ArchivedEdition[] {
 	const all = keptEditions(lesson.id);
 	const others = all.filter(({ name }) => name !== editionName(lesson));
 	return others.length < all.length ? others : [];

@@ -3,7 +3,7 @@ import { basename, dirname, extname, join, relative, resolve, sep } from 'node:p
 import { ADVICE_FILES, mayUseAdvice, parseAdvice, type Advice } from '../core/lesson/advice.ts';
 import { parseCourse, type Course } from '../core/lesson/course.ts';
 import type { ScriptedImage } from '../core/images/scripted/scripted-image.ts';
-import { withSuppliedFigures } from '../core/lesson/figure/supplies.ts';
+import { withFigureAssets } from '../core/lesson/figure/supplies.ts';
 import { FILES_FOLDER, withStartFiles } from '../core/lesson/files/start-files.ts';
 import { lineOfKey, splitFrontMatter } from '../core/lesson/front-matter.ts';
 import { LessonError } from '../core/lesson/lesson-error.ts';
@@ -180,7 +180,7 @@ export function readLesson(
 	const images = [dirname(folder), folder]
 		.flatMap((place) => mistakes.recover(() => readImages(fileIn(place, 'images.yaml'))) ?? [])
 		.filter(({ name }) => texts.some((one) => one.includes(name)));
-	return withSuppliedFigures(images.length === 0 ? lesson : { ...lesson, cluster: { ...lesson.cluster, images } });
+	return withFigureAssets(images.length === 0 ? lesson : { ...lesson, cluster: { ...lesson.cluster, images } });
 }
 
 const textOf = ({ path, language, shown: file }: LessonFile): LessonText => ({ text: readText(path), language, file });

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { readPlan, writePlan, type ClassPlan } from '../../src/classroom/class-plan.ts';
-import { lineOf, solutionOf, type Lesson } from '../../src/core/lesson/lesson-types.ts';
+import { formatAction, solutionOf, type Lesson } from '../../src/core/lesson/lesson-types.ts';
 import { handedIn, Typist } from '../harness/typist.ts';
 import { classTexts as t } from '../../src/languages/en/class.ts';
 import { incident as incidentWords } from '../../src/languages/en/incident.ts';
@@ -139,7 +139,7 @@ it('a teacher sets an assignment, a learner hands it in, and the class page repl
 	await openLesson(ana, `#/lesson/${INCIDENT.id}/7`);
 	await ana.getByText(incidentWords.variant(variant.seed)).waitFor();
 	const deploy = solutionOf(variant.steps[0]!)
-		.map(lineOf)
+		.map(formatAction)
 		.find((line) => line.includes('stack deploy'))!
 		.replace('mgr1$ ', '');
 	const file = /\S+\.yaml/.exec(deploy)![0];

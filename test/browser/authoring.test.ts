@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, describe, expect, it } from 'vitest';
-import { lineOf } from '../../src/core/lesson/lesson-types.ts';
+import { formatAction } from '../../src/core/lesson/lesson-types.ts';
 import { page as en } from '../../src/languages/en/page.ts';
 import { findLessons, readLesson } from '../../src/site/find-lessons.ts';
 import { testLesson } from '../../src/cli/lessons/test.ts';
@@ -47,7 +47,7 @@ describe('an author', () => {
 
 		const { files, course } = findLessons([join(folder, 'played')]);
 		const lesson = readLesson(files[0]!, course);
-		expect(lesson.steps.flatMap(({ solutions }) => solutions[0]!.actions.map(lineOf))).toEqual([
+		expect(lesson.steps.flatMap(({ solutions }) => solutions[0]!.actions.map(formatAction))).toEqual([
 			'mgr1$ docker service create --detach --name web --replicas 4 nginx',
 			expect.stringMatching(/^# wait \d+s$/),
 			'mgr1$ docker service scale --detach web=2',

@@ -1,7 +1,7 @@
 import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { experiment as experimentWords } from '../../src/languages/en/experiment.ts';
-import { runsOfExperiment, type ExperimentId, type Reading } from '../../src/core/lesson/experiment/experiment.ts';
+import { runsOfExperiment, type ExperimentId, type Measurement } from '../../src/core/lesson/experiment/experiment.ts';
 import { measure } from '../../src/core/lesson/experiment/measure.ts';
 import { summarise } from '../../src/core/lesson/experiment/summary.ts';
 import '../../src/common/eager-world.ts';
@@ -31,7 +31,7 @@ async function table(page: Page): Promise<{ rows: string[][]; worlds: number }> 
 function expected(id: ExperimentId, parameter: number, worlds: number): string[][] {
 	const readings = runsOfExperiment(id, parameter)
 		.slice(0, worlds)
-		.map((run): Reading => measure(id, parameter, run));
+		.map((run): Measurement => measure(id, parameter, run));
 	const number = (value: number): string => String(Math.round(value * 10) / 10);
 	const { places } = summarise(id, parameter, readings);
 	return places.map(({ spreads, worlds: own }) => [

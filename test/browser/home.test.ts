@@ -1,7 +1,7 @@
 import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { LessonPlay } from '../../src/cli/lessons/play.ts';
-import { MOMENTS } from '../../src/core/lesson/incident/incident.ts';
+import { MILESTONES } from '../../src/core/lesson/incident/incident.ts';
 import { variantOf } from '../../src/core/lesson/incident/variant.ts';
 import { demo as demoWords } from '../../src/languages/en/demo.ts';
 import { page as en } from '../../src/languages/en/page.ts';
@@ -70,7 +70,7 @@ describe('the start page', () => {
 		const play = new LessonPlay(variantOf(incidents((id) => id === last)[0]!.languages[0]!, 1));
 		play.begin();
 		play.attempt(play.lesson.steps[0]!.solutions[0]!);
-		play.world.enterStep(MOMENTS.fixed);
+		play.world.enterStep(MILESTONES.fixed);
 		play.until(() => false, 1);
 		const buffer = Buffer.from(JSON.stringify(play.world.recording()));
 		await page

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { ErrorMatcher } from '../../src/core/lesson/errors/matcher.ts';
-import { mayPrintErrors, withWholeErrors } from '../../src/core/lesson/errors/offer.ts';
-import { causeError } from '../../src/core/lesson/errors/play-example.ts';
+import { mayPrintErrors, withUntruncatedErrors } from '../../src/core/lesson/errors/offer.ts';
+import { reproduceError } from '../../src/core/lesson/errors/play-example.ts';
 import { TypingMachines } from '../../src/core/lesson/figure/typing-machines.ts';
 import type { LessonCommand } from '../../src/core/lesson/lesson-types.ts';
-import { playActions, playNow, UNENDED } from '../../src/core/lesson/player.ts';
+import { playActions, playNow, TIMED_OUT } from '../../src/core/lesson/player.ts';
 import { readRecording } from '../../src/core/world/recording.ts';
 import { World, type RunResult } from '../../src/common/eager-world.ts';
 import { readErrors } from '../../src/site/errors/read-errors.ts';
@@ -42,9 +42,9 @@ test.each(playable.map((entry) => [entry.id, entry] as const))('%s appears, stay
 	const run = (command: LessonCommand): RunResult =>
 		playNow(playActions([{ type: 'command', ...command }], machines))[0]!.result;
 	const offered = ({ stdout }: RunResult): string | undefined =>
-		matcher.printedIn(withWholeErrors(stdout, world.view))?.id;
+		matcher.printedIn(withUntruncatedErrors(stdout, world.view))?.id;
 
-	const played = causeError(example, world);
+	const played = reproduceError(example, world);
 	expect(played.filter(({ result }) => result.stderr)).toEqual([]);
 	// The page opens the recording, and stores it.
 	const replayed = new World(readRecording(JSON.stringify(world.recording())));
@@ -60,7 +60,7 @@ test.each(playable.map((entry) => [entry.id, entry] as const))('%s appears, stay
 	// A reader takes a while, and time alone mustn't be the fix.
 	playNow(machines.wait(60_000));
 	const first = run(entry.first);
-	expect(first.code).not.toBe(UNENDED);
+	expect(first.code).not.toBe(TIMED_OUT);
 	expect(first.stdout).not.toMatch(/^$|command not found|unknown flag|template|swarmlab/i);
 	expect(offered(run(example.probe))).toBe(LATER[id] ?? id);
 

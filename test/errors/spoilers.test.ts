@@ -6,7 +6,7 @@ import { mayOfferErrors } from '../../src/app/panes/terminal/may-offer-errors.ts
 import { PageStorage } from '../../src/app/work/storage/storage.ts';
 import { KeptWorlds } from '../../src/app/work/storage/worlds.ts';
 import { LessonPlay } from '../../src/cli/lessons/play.ts';
-import { MOMENTS } from '../../src/core/lesson/incident/incident.ts';
+import { MILESTONES } from '../../src/core/lesson/incident/incident.ts';
 import { lessonRecording } from '../../src/core/lesson/lesson-recording.ts';
 import { parseLesson } from '../../src/core/lesson/parse.ts';
 import { Guided } from '../app/page/state/guided.ts';
@@ -67,6 +67,6 @@ it.each([
 		const search = new Search(await seenDebriefs([id], worlds, () => Promise.resolve(lesson)));
 		return search.find(typed).steps.map((found) => found.step);
 	};
-	expect(await foundAfter(MOMENTS.cause)).toEqual([]);
-	expect(await foundAfter(MOMENTS.fixed)).toEqual([String(seed)]);
+	expect(await foundAfter(MILESTONES.cause)).toEqual([]);
+	expect(await foundAfter(MILESTONES.fixed)).toEqual([String(seed)]);
 });

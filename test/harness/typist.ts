@@ -8,7 +8,7 @@ import { assignedSeed } from '../../src/core/grading/assignment.ts';
 import { seededLesson, type Attempt } from '../../src/core/grading/attempt.ts';
 import { editionName } from '../../src/core/grading/edition.ts';
 import { ownSteps } from '../../src/core/grading/own-steps.ts';
-import { MOMENTS } from '../../src/core/lesson/incident/incident.ts';
+import { MILESTONES } from '../../src/core/lesson/incident/incident.ts';
 import { solutionOf, type Action, type Lesson, type LessonCommand } from '../../src/core/lesson/lesson-types.ts';
 import { COMMAND_LIMIT_MS, playActions, playNow, resultOf, type Play } from '../../src/core/lesson/player.ts';
 import { entersStep } from '../../src/core/lesson/test-marks.ts';
@@ -45,7 +45,7 @@ export class Typist extends LessonPlay {
 			if (index === 0) this.begin();
 			else this.enter(index);
 			this.type([{ type: 'wait', ms: READING_MS }, ...solutionOf(this.lesson.steps[index]!)]);
-			if (this.lesson.incident) this.note(MOMENTS.fixed);
+			if (this.lesson.incident) this.note(MILESTONES.fixed);
 			else this.untilDone();
 		}
 		return this;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { parseLesson } from '../../src/core/lesson/parse.ts';
 import { recordedLesson } from '../../src/core/lesson/record.ts';
-import { lineOf } from '../../src/core/lesson/lesson-types.ts';
+import { formatAction } from '../../src/core/lesson/lesson-types.ts';
 import { numberedMachines, DEFAULT_NETWORK } from '../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION, type Recording } from '../../src/core/world/recording.ts';
 import { World } from '../../src/common/eager-world.ts';
@@ -30,7 +30,7 @@ const parsed = (language: Language) =>
 
 test('what was played in the sandbox becomes a lesson: its commands in steps, with goals that hold', () => {
 	const lesson = parsed('en');
-	expect(lesson.steps.map((step) => step.solutions[0]!.actions.map(lineOf))).toEqual([
+	expect(lesson.steps.map((step) => step.solutions[0]!.actions.map(formatAction))).toEqual([
 		['mgr1$ docker service create -d --name web --replicas 2 nginx', '# wait 25s'],
 		['mgr1$ docker node update --availability drain wrk1', '# wait 25s'],
 		['# fault power off wrk1']

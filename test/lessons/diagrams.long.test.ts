@@ -2,7 +2,7 @@
 // tasks and containers is what Docker prints there. SEEDS=7-7 lives through one world; `PRINT=1` shows what's done there.
 // Asking Docker takes time and can reach goals, so these plays aren't those of lessons.test.ts.
 import { afterAll, expect, test } from 'vitest';
-import { lineOf } from '../../src/core/lesson/lesson-types.ts';
+import { formatAction } from '../../src/core/lesson/lesson-types.ts';
 import { isUnnoticed } from '../../src/core/view/machine-mark.ts';
 import { raftView } from '../../src/core/view/raft.ts';
 import { replicasView } from '../../src/core/view/replicas.ts';
@@ -147,7 +147,7 @@ test.each(chosen(lessons))('$id', (lesson) => {
 		play.enter(index);
 		for (const action of step.solutions[0]?.actions ?? []) {
 			play.attempt({ actions: [action] });
-			if (!onlyLooks(action)) check(`step ${index + 1}, ${lineOf(action).split('\n')[0]}`);
+			if (!onlyLooks(action)) check(`step ${index + 1}, ${formatAction(action).split('\n')[0]}`);
 		}
 		play.untilDone();
 		check(`step ${index + 1}`);

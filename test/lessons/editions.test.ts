@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { editionName, editionOf, lessonAsItWas } from '../../src/core/grading/edition.ts';
+import { editionName, editionOf, restoreLesson } from '../../src/core/grading/edition.ts';
 import { editionFiles, keptEditions } from '../../src/site/editions.ts';
 import { COURSE, courseLesson } from './course.ts';
 
@@ -24,7 +24,7 @@ it("each kept edition can be restored, whatever today's lesson is like", () => {
 	const kept = ids.flatMap((id) => keptEditions(id).map((one) => ({ id, ...one })));
 	for (const { id, edition } of kept)
 		for (const today of [byId.get(id)!, lessons[0]!])
-			expect(editionOf(lessonAsItWas(edition, today)), id).toEqual(edition);
+			expect(editionOf(restoreLesson(edition, today)), id).toEqual(edition);
 	console.log(`${kept.length} editions of ${ids.length} lessons`);
 	expect(kept.filter(({ release }) => release === '0.3.0')).toHaveLength(55);
 });

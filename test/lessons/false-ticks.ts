@@ -2,14 +2,14 @@
 import { LessonPlay } from '../../src/cli/lessons/play.ts';
 import {
 	checksOf,
-	lineOf,
+	formatAction,
 	solutionOf,
 	type Action,
 	type Check,
 	type Lesson
 } from '../../src/core/lesson/lesson-types.ts';
-import { onlyLooks } from '../../src/core/lesson/looks.ts';
-import type { Played } from '../../src/core/lesson/player.ts';
+import { isReadOnlyCommand } from '../../src/core/lesson/looks.ts';
+import type { ActionResult } from '../../src/core/lesson/player.ts';
 
 const COMMAND_LIMIT_MS = 90_000;
 const SETTLE: Action = { type: 'wait', ms: 20_000 };
@@ -29,28 +29,28 @@ export function isAboutLearner({ that }: Check): boolean {
 	);
 }
 
-const isLook = ({ action, result }: Played): boolean =>
+const isLook = ({ action, result }: ActionResult): boolean =>
 	action.type === 'command' &&
-	(result.code !== 0 || onlyLooks(action.text.replace(/^sleep \d+; |^docker exec (\{\{.*?\}\}|\S+) /, '')));
+	(result.code !== 0 || isReadOnlyCommand(action.text.replace(/^sleep \d+; |^docker exec (\{\{.*?\}\}|\S+) /, '')));
 
 /** Leaves out IDs and times, which differ between two plays. */
-const wordsOf = ({ result }: Played): string[] =>
+const wordsOf = ({ result }: ActionResult): string[] =>
 	`${result.stdout} ${result.stderr}`.replace(/(about|less than|\d+) [\w ]*? ago/gi, '').match(/\b[a-z]{3,}\b/gi) ?? [];
 
-function showsTheSame(own: Played, intended: Played): boolean {
+function showsTheSame(own: ActionResult, intended: ActionResult): boolean {
 	const words = new Set(wordsOf(own));
 	return own.result.code === intended.result.code && wordsOf(intended).every((word) => words.has(word));
 }
 
-function slipsOf(earlier: readonly Played[], look: Action & { type: 'command' }): Slip[] {
-	const actions = earlier.map(({ action }) => action).filter((action) => lineOf(action) !== lineOf(look));
+function slipsOf(earlier: readonly ActionResult[], look: Action & { type: 'command' }): Slip[] {
+	const actions = earlier.map(({ action }) => action).filter((action) => formatAction(action) !== formatAction(look));
 	const changes = earlier.filter((one) => one.action.type !== 'wait' && !isLook(one)).map(({ action }) => action);
 	const typos = [`${look.text}x`, `${look.text} --typo`].map((text) => ({ ...look, text }));
 	return [
 		...typos.map((typo) => ({ name: `mistyped as \`${typo.text}\``, actions: [...actions, typo], look: typo })),
 		...(changes.length > 0 ? [{ name: 'first', actions: [look, ...actions], look }] : []),
 		...changes.slice(-3).map((change) => ({
-			name: `without \`${lineOf(change).split('\n')[0]}\``,
+			name: `without \`${formatAction(change).split('\n')[0]}\``,
 			actions: [...actions.filter((action) => action !== change), look],
 			look
 		}))
@@ -64,7 +64,7 @@ export function findFalseTicks(lesson: Lesson): { slips: number; falseTicks: str
 	for (const [index, step] of lesson.steps.entries()) {
 		play.enter(index);
 		const entry = play.world.recording();
-		const earlier: Played[] = [];
+		const earlier: ActionResult[] = [];
 		for (const action of solutionOf(step)) {
 			const open = checksOf(step).flatMap((check, i) => (isAboutLearner(check) && !play.goals[i]!.passed ? i : []));
 			const intended = play.attempt({ actions: [action, { type: 'wait', ms: 20 }] })[0]!;

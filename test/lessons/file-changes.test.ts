@@ -1,10 +1,10 @@
 // A step's change to a file, in files that learners have changed themselves.
 import { expect, test } from 'vitest';
 import { applyChange } from '../../src/core/lesson/files/apply-change.ts';
-import type { Applied } from '../../src/core/lesson/files/change.ts';
+import type { ChangeResult } from '../../src/core/lesson/files/change.ts';
 import { changeOf } from '../../src/core/lesson/files/describe-edit.ts';
 import { readDiff } from '../../src/core/lesson/files/file-fences.ts';
-import { numbersOf } from '../../src/core/lesson/files/find-lines.ts';
+import { findLineNumbers } from '../../src/core/lesson/files/find-lines.ts';
 
 const PLACE = { machine: 'mgr1', path: '/root/compose.yaml' };
 const FILE = `services:
@@ -28,7 +28,7 @@ const PORT = '     ports:\n       - "80:80"\n+      - "443:443"';
 const UNPUBLISH = '   blog:\n-    ports:\n-      - "80:80"';
 const PINNED = FILE.replace('      replicas: 1', '      placement:\n        constraints: [node.labels.db == true]\n$&');
 
-function applied(diff: string, text: string | undefined): Applied {
+function applied(diff: string, text: string | undefined): ChangeResult {
 	const fail = (_: number, problem: string): never => {
 		throw new Error(problem);
 	};
@@ -74,7 +74,7 @@ test.each<[string, string, string, string]>([
 	expect(applied(diff, after).is).toBe('there');
 });
 
-test.each<[string, string, string | undefined, Applied['is']]>([
+test.each<[string, string, string | undefined, ChangeResult['is']]>([
 	['no file', SCALE, undefined, 'no file'],
 	['another value', SCALE, FILE.replace('replicas: 2', 'replicas: 3'), 'differs'],
 	[
@@ -107,8 +107,8 @@ test('a new file never replaces one with other content', () => {
 
 test('the editor gets the numbers of the lines', () => {
 	expect(applied(`${SCALE}\n@@\n${PIN}`, FILE)).toMatchObject({ lines: [7, 12, 13] });
-	expect(numbersOf(['db:', '  image: mysql:8.4'], wide(FILE))).toEqual([9, 10]);
-	expect(numbersOf(['deploy:'], FILE)).toEqual([]);
+	expect(findLineNumbers(['db:', '  image: mysql:8.4'], wide(FILE))).toEqual([9, 10]);
+	expect(findLineNumbers(['deploy:'], FILE)).toEqual([]);
 });
 
 test("a learner's edit is described with the blocks around it", () => {

@@ -7,7 +7,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { solutionRecording } from '../../src/cli/export/solution.ts';
 import { LessonPlay } from '../../src/cli/lessons/play.ts';
 import { testLanguages, testLesson } from '../../src/cli/lessons/test.ts';
-import { exportSession, type ExportForm } from '../../src/core/lesson/export/export-session.ts';
+import { exportSession, type ExportFormat } from '../../src/core/lesson/export/export-session.ts';
 import { functionsFor } from '../../src/core/lesson/export/script-functions.ts';
 import { withStartFiles } from '../../src/core/lesson/files/start-files.ts';
 import type { Lesson } from '../../src/core/lesson/lesson-types.ts';
@@ -171,7 +171,7 @@ describe('goals', () => {
 });
 
 describe('a recording', () => {
-	const exported = (recording: Recording, form: ExportForm): string =>
+	const exported = (recording: Recording, form: ExportFormat): string =>
 		exportSession(recording, (from) => new World(from), form, { title: 'Files', summary: '', steps: {} });
 
 	/** The learner types in the editor, which saves twice, then uses nano, and deploys. */

@@ -4,7 +4,13 @@
 // says about containers and ports must be true on the machines themselves, and what it says about the learner must have
 // happened since the step began. `LESSON=id,id` plays only some lessons, and `PRINT=1` shows what's done and ticked.
 import { afterAll, expect, test } from 'vitest';
-import { checksOf, lineOf, type Attempt, type Lesson, type LessonCommand } from '../../src/core/lesson/lesson-types.ts';
+import {
+	checksOf,
+	formatAction,
+	type Attempt,
+	type Lesson,
+	type LessonCommand
+} from '../../src/core/lesson/lesson-types.ts';
 import { LessonPlay } from '../../src/cli/lessons/play.ts';
 import { SAMPLES } from '../tiers.ts';
 import { claimsOf, falseClaims } from './claims.ts';
@@ -38,7 +44,7 @@ class Learner {
 	run({ actions }: Attempt): void {
 		for (const action of actions) {
 			if (action.type === 'command') this.typed.push(action);
-			if (process.env['PRINT']) console.log(`${this.play.world.sim.now / 1000} s ${lineOf(action)}`);
+			if (process.env['PRINT']) console.log(`${this.play.world.sim.now / 1000} s ${formatAction(action)}`);
 			this.play.attempt({ actions: [action] });
 		}
 	}

@@ -3,9 +3,9 @@ import { describe, expect, test } from 'vitest';
 import { lastAct } from '../../src/app/simulation/worker/last-act.ts';
 import { LessonPlay } from '../../src/cli/lessons/play.ts';
 import { lintLanguages, testLesson } from '../../src/cli/lessons/test.ts';
-import { MOMENTS } from '../../src/core/lesson/incident/incident.ts';
+import { MILESTONES } from '../../src/core/lesson/incident/incident.ts';
 import { variantOf } from '../../src/core/lesson/incident/variant.ts';
-import { checksOf, lineOf, solutionOf, type Lesson } from '../../src/core/lesson/lesson-types.ts';
+import { checksOf, formatAction, solutionOf, type Lesson } from '../../src/core/lesson/lesson-types.ts';
 import { parseLesson } from '../../src/core/lesson/parse.ts';
 import { replicasView } from '../../src/core/view/replicas.ts';
 import { veiled } from '../../src/core/view/veiled.ts';
@@ -67,10 +67,10 @@ test('a seed always gives the same variant, and swaps whole words everywhere', (
 	for (let seed = 1; seed <= 16; seed++) {
 		const variant = variantOf(lesson, seed);
 		expect(variantOf(variantOf(lesson, seed + 1), seed)).toEqual(variant);
-		const [, node, name] = /hostname==(\w+) .* (\w+)$/.exec(lineOf(solutionOf(variant.steps[0]!)[0]!))!;
+		const [, node, name] = /hostname==(\w+) .* (\w+)$/.exec(formatAction(solutionOf(variant.steps[0]!)[0]!))!;
 		expect(JSON.stringify(variant.steps[0]!.blocks[0])).toContain(`<code>${name}</code> is down, and <code>acmes`);
 		expect(checksOf(variant.steps[0]!)[1]!.that).toContain(`services.${name}.`);
-		expect(lineOf(variant.incident!.causes[0]!.history[1]!)).toContain(`drain ${node}`);
+		expect(formatAction(variant.incident!.causes[0]!.history[1]!)).toContain(`drain ${node}`);
 		expect(variant.cluster.machines).toEqual(lesson.cluster.machines);
 		told.add(`${node} ${name}`);
 	}
@@ -141,7 +141,7 @@ describe('a learner who has arrived', () => {
 		play.attempt(play.lesson.steps[0]!.solutions[0]!);
 		expect(play.copy().testFix().isFixed).toBe(true);
 		expect(play.untilDone()).toBe(false);
-		play.world.enterStep(MOMENTS.fixed);
+		play.world.enterStep(MILESTONES.fixed);
 		play.until(() => false, 1);
 		const { steps, moments } = play.copy().runner.state;
 		expect(steps[0]!.done).toBe(true);

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { LessonPlay } from '../../src/cli/lessons/play.ts';
 import { testLesson } from '../../src/cli/lessons/test.ts';
-import { editionOf, lessonAsItWas } from '../../src/core/grading/edition.ts';
+import { editionOf, restoreLesson } from '../../src/core/grading/edition.ts';
 import { variantOf } from '../../src/core/lesson/incident/variant.ts';
 import type { Lesson } from '../../src/core/lesson/lesson-types.ts';
 import { parseLesson } from '../../src/core/lesson/parse.ts';
@@ -40,7 +40,7 @@ const SOURCE = [
 
 const read = (source = SOURCE): Lesson => parseLesson(source, 'down', 'en', 'en.md', { chapter: '' });
 // As grading has it.
-const lesson = variantOf(lessonAsItWas(editionOf(read()), { ...read(), steps: [] }), 1);
+const lesson = variantOf(restoreLesson(editionOf(read()), { ...read(), steps: [] }), 1);
 
 function outcomeOf(text: string): string {
 	const play = new LessonPlay(lesson);

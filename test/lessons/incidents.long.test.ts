@@ -5,7 +5,7 @@ import { packSession, unpackSession } from '../../src/app/work/links/link-data.t
 import { isOfLesson } from '../../src/classroom/progress/unpack.ts';
 import { LessonPlay } from '../../src/cli/lessons/play.ts';
 import { testLanguages } from '../../src/cli/lessons/test.ts';
-import { lessonAsItWas, type KeptEdition } from '../../src/core/grading/edition.ts';
+import { restoreLesson, type ArchivedEdition } from '../../src/core/grading/edition.ts';
 import { typable } from '../../src/core/lesson/incident/typable.ts';
 import { variantOf } from '../../src/core/lesson/incident/variant.ts';
 import { lessonRecording } from '../../src/core/lesson/lesson-recording.ts';
@@ -37,8 +37,8 @@ test.each(chosen(incidents()))(
 test.each(chosen(incidents()))(
 	"$id, begun in its first edition, opens and can be finished with the debrief's commands",
 	async ({ id, languages: [written] }) => {
-		const { edition } = JSON.parse(readFileSync(`editions/${id}.jsonl`, 'utf8').split('\n')[0]!) as KeptEdition;
-		const begun = new LessonPlay(variantOf(lessonAsItWas(edition, written!), 2));
+		const { edition } = JSON.parse(readFileSync(`editions/${id}.jsonl`, 'utf8').split('\n')[0]!) as ArchivedEdition;
+		const begun = new LessonPlay(variantOf(restoreLesson(edition, written!), 2));
 		begun.begin();
 		const recording = readRecording(JSON.stringify(begun.world.recording()));
 		const today = variantOf(written!, 2);

@@ -4,7 +4,7 @@ import { deedsOf } from '../../src/app/course/lesson/incident/account.ts';
 import { eventsOf } from '../../src/core/lesson/incident/events.ts';
 import { mistakeOf } from '../../src/core/lesson/incident/mistake.ts';
 import { seedOfOtherCause, variantOf } from '../../src/core/lesson/incident/variant.ts';
-import { checksOf, lineOf, solutionOf } from '../../src/core/lesson/lesson-types.ts';
+import { checksOf, formatAction, solutionOf } from '../../src/core/lesson/lesson-types.ts';
 import { LANGUAGES } from '../../src/core/locale/languages.ts';
 import { guidedLessons } from './guided.ts';
 import { incidents } from './incidents.ts';
@@ -40,7 +40,7 @@ test.each(all)("$id says what has to survive, reboots, and isn't in the ingress 
 	const checks = checksOf(steps[0]!);
 	const keep = checks.findIndex((check) => check.keep);
 	expect(keep).toBeGreaterThanOrEqual(0);
-	const later = checks.slice(keep).flatMap((check) => check.test?.map(lineOf) ?? []);
+	const later = checks.slice(keep).flatMap((check) => check.test?.map(formatAction) ?? []);
 	expect(later).toContain(`# fault power on ${cluster.machines[0]!.name}`);
 	expect(cluster.network).toMatch(/^192\.168\./);
 });
@@ -71,5 +71,5 @@ test.each([
 	['incident-nothing-changed', /deploy.sh.*registry off.*deploy.sh.*deploy.sh/]
 ])("the second cause of %s lists the events that the cluster doesn't show any more", (id, order) => {
 	const variant = variantOf(all.find((one) => one.id === id)!.languages[0]!, 1);
-	expect(eventsOf(variant).map(lineOf).join()).toMatch(order);
+	expect(eventsOf(variant).map(formatAction).join()).toMatch(order);
 });

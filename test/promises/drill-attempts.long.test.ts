@@ -6,7 +6,7 @@ import { unpackAttempts } from '../../src/classroom/progress/attempts.ts';
 import { seededLesson } from '../../src/core/grading/attempt.ts';
 import { replayAttempts } from '../../src/core/grading/replay.ts';
 import { playNow } from '../../src/core/lesson/player.ts';
-import { followWorld } from '../../src/core/lesson/follow-world.ts';
+import { attachRunner } from '../../src/core/lesson/follow-world.ts';
 import { World } from '../../src/common/eager-world.ts';
 import { keptEditions } from '../../src/site/editions.ts';
 import { findLessons, readLesson } from '../../src/site/find-lessons.ts';
@@ -30,7 +30,7 @@ it.each([0, 1, 2, 3])('confirms all steps of the earlier hand-in %i', (index) =>
 it.each([2, 3])("gives recording %i its ticks in today's lesson", (index) => {
 	const { recording } = attempts[index]!;
 	const world = new World(recording);
-	const runner = followWorld(world, seededLesson(lesson, recording.seed));
+	const runner = attachRunner(world, seededLesson(lesson, recording.seed));
 	world.sim.runUntil(recording.end);
 	expect(runner.state.steps.flatMap(({ id, done }) => (done ? id : []))).toEqual(STEPS);
 });

@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { editionName, editionOf, type KeptEdition } from '../../src/core/grading/edition.ts';
+import { editionName, editionOf, type ArchivedEdition } from '../../src/core/grading/edition.ts';
 import { editionFiles } from '../../src/site/editions.ts';
 import { readLessons } from '../../src/site/read-lessons.ts';
 
@@ -23,7 +23,7 @@ export async function asAnUpdate<T>(folder: string, run: () => Promise<T>): Prom
 	const { lesson } = readLessons([folder]).lessons[0]!;
 	const name = `${lesson.id}.jsonl`;
 	const before = editionFiles().get(name)!;
-	const kept: KeptEdition = { version: 1, name: editionName(lesson), edition: editionOf(lesson) };
+	const kept: ArchivedEdition = { version: 1, name: editionName(lesson), edition: editionOf(lesson) };
 	editionFiles().set(name, Buffer.concat([before, Buffer.from(JSON.stringify(kept))]));
 	try {
 		return await run();

@@ -1,7 +1,7 @@
 <!-- @component For teachers: the class link, a step to teach, and how far everybody is, from files and codes that stay in this browser, or live. -->
 <script lang="ts">
 	import { untrack } from 'svelte';
-	import { keyOf } from '../../core/grading/assignment.ts';
+	import { assignmentKey } from '../../core/grading/assignment.ts';
 	import type { Lesson } from '../../core/lesson/lesson-types.ts';
 	import { download } from '../ui/dom/download.ts';
 	import Icon from '../ui/icons/Icon.svelte';
@@ -55,7 +55,7 @@
 	let own = $derived(assignmentOf(roster.plan));
 	let named = $derived(commonAssignment(roster.reports));
 	/** The files are for another assignment than the teacher's class link. */
-	let isOther = $derived(own && named && keyOf(own) !== keyOf(named));
+	let isOther = $derived(own && named && assignmentKey(own) !== assignmentKey(named));
 	let assignment = $derived(!own || (isOther && roster.isByFiles) ? named : own);
 	let live = $derived(LIVE.loaded);
 	let isTeaching = $derived(Boolean(live?.teaching.secret));

@@ -1,6 +1,6 @@
 <!-- @component Who's learning: a class link leads here, and so does "New learner". -->
 <script lang="ts">
-	import { keyOf } from '../../core/grading/assignment.ts';
+	import { assignmentKey } from '../../core/grading/assignment.ts';
 	import Icon from '../ui/icons/Icon.svelte';
 	import { storage } from '../work/storage/storage.ts';
 	import { COURSE_TITLES, headOf } from '../course/catalog/site-index.ts';
@@ -38,7 +38,7 @@
 	/** The link would replace an assignment that hasn't been handed in. */
 	let isReplacing = $derived.by(() => {
 		const before = course.assignment;
-		return before && (!assignment || keyOf(assignment) !== keyOf(before)) && hadUnsent;
+		return before && (!assignment || assignmentKey(assignment) !== assignmentKey(before)) && hadUnsent;
 	});
 	const hadUnsent = unsentSteps(app) > 0;
 	let name = $state('');

@@ -1,6 +1,6 @@
 <!-- @component What a teacher wants to know about a step: its goals, a solution, the answers to its predictions, and mistakes that learners make. -->
 <script lang="ts">
-	import { checksOf, lineOf, predictionsOf, solutionOf, type Action } from '../../core/lesson/lesson-types.ts';
+	import { checksOf, formatAction, predictionsOf, solutionOf, type Action } from '../../core/lesson/lesson-types.ts';
 	import { useApp } from '../page/state/app-state.svelte.ts';
 	import { useWords } from './words.ts';
 
@@ -29,7 +29,8 @@
 		return () => (isShown = false);
 	});
 
-	const linesOf = (actions: readonly Action[]): string[] => actions.filter(({ type }) => type !== 'wait').map(lineOf);
+	const linesOf = (actions: readonly Action[]): string[] =>
+		actions.filter(({ type }) => type !== 'wait').map(formatAction);
 </script>
 
 {#await loading then lesson}

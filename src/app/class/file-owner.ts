@@ -1,4 +1,4 @@
-import { plainName } from '../../core/grading/assignment.ts';
+import { normalizeName } from '../../core/grading/assignment.ts';
 import { stateOf } from '../../classroom/progress/checksum.ts';
 import { KeptProgress } from '../work/progress/kept-progress.svelte.ts';
 import { classOf } from '../work/progress/learner.ts';
@@ -26,7 +26,7 @@ export async function goOnAsOwner(app: AppState, text: string): Promise<boolean>
 	if (!owner || stateOf(file) !== 'intact') return false;
 	// With the file's ID, the teacher sees one person on two computers, and not two with the same recordings.
 	if (isSameLearner(learner, owner)) changeLearner(app, { ...owner, name: learner.name });
-	if (plainName(owner.name) === plainName(learner.name)) return false;
+	if (normalizeName(owner.name) === normalizeName(learner.name)) return false;
 
 	const t = (await requestWords(settings.language)).owner;
 	const hasWork = Object.values(saving.allProgress.all()).some(

@@ -1,5 +1,5 @@
 // The teacher's table in IndexedDB. Recordings wouldn't fit into localStorage, or would crowd out the teacher's own work.
-import type { Replayed } from '../../core/grading/attempt.ts';
+import type { ReplayResult } from '../../core/grading/attempt.ts';
 import type { Decision } from '../../classroom/table/decisions.ts';
 import type { Refused, Report } from '../../classroom/uploads/report.ts';
 
@@ -13,7 +13,7 @@ export type Entry = { key: string } & (
 	| { refused: Refused }
 	| { decision: Decision; /** The report's key. */ of: string }
 	| {
-			replayed: Replayed;
+			replayed: ReplayResult;
 			lesson: string;
 			/** The report's key. */ of: string;
 			/** What has replayed it. */ site: string;

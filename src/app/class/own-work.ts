@@ -1,5 +1,5 @@
 // An assignment as the learner's page sees it. Only the teacher's replay gives the mark.
-import { keyOf } from '../../core/grading/assignment.ts';
+import { assignmentKey } from '../../core/grading/assignment.ts';
 import { pointsFor } from '../../core/grading/marks.ts';
 import { headOf } from '../course/catalog/site-index.ts';
 import type { Learner } from '../work/progress/learner.ts';
@@ -46,7 +46,7 @@ export const stepsIn = (work: readonly LessonWork[]): string[] =>
 	work.flatMap(({ id, recorded }) => recorded.map((step) => `${id}/${step}`));
 
 export function lastHandIn({ course: { learner, assignment } }: Common): Learner['handedIn'] {
-	return assignment && learner?.handedIn?.assignment === keyOf(assignment) ? learner.handedIn : undefined;
+	return assignment && learner?.handedIn?.assignment === assignmentKey(assignment) ? learner.handedIn : undefined;
 }
 
 /** How many recorded steps haven't been handed in. In a live class, saving a file isn't enough. */

@@ -1,5 +1,5 @@
-import { unconfirmed, type Doubt, type Replayed } from '../../core/grading/attempt.ts';
-import { cutsShort } from '../../core/grading/marks.ts';
+import { unconfirmed, type Doubt, type ReplayResult } from '../../core/grading/attempt.ts';
+import { isUnfinishedReplay } from '../../core/grading/marks.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import { startWorker, type WorkerClient } from '../simulation/worker-client/client.ts';
 import { loadEditions } from './editions.ts';
@@ -12,11 +12,11 @@ const MOST_WORKERS = 6;
 /** Working out all marks again takes the page a moment. */
 const SHOW_EVERY_MS = 2000;
 
-type Results = ReadonlyMap<Report, Readonly<Record<string, Replayed>>>;
+type Results = ReadonlyMap<Report, Readonly<Record<string, ReplayResult>>>;
 
 /** Whether a replay was cut short by something else than the limit of work, which would give the same result again. */
-export const isWorthRetrying = ({ doubts }: Replayed): boolean =>
-	doubts.some((doubt) => cutsShort(doubt) && doubt.kind !== 'long' && doubt.kind !== 'busy');
+export const isWorthRetrying = ({ doubts }: ReplayResult): boolean =>
+	doubts.some((doubt) => isUnfinishedReplay(doubt) && doubt.kind !== 'long' && doubt.kind !== 'busy');
 
 /** Replays what was handed in, in several workers at once. It goes on while the teacher looks at other pages. */
 export class Replays {
@@ -24,7 +24,7 @@ export class Replays {
 	results = $state.raw<Results>(new Map());
 	/** While there's something left to do. */
 	progress = $state.raw<{ done: number; of: number } | undefined>();
-	private readonly found = new Map<Report, Record<string, Replayed>>();
+	private readonly found = new Map<Report, Record<string, ReplayResult>>();
 	private queue: Replay[] = [];
 	private readonly running = new Set<Replay>();
 	private readonly workers = new Set<WorkerClient>();
@@ -33,10 +33,10 @@ export class Replays {
 	/** `found` has results that `results` doesn't. */
 	private hasNews = false;
 
-	constructor(private readonly onReplayed: (replay: Replay, replayed: Replayed) => void) {}
+	constructor(private readonly onReplayed: (replay: Replay, replayed: ReplayResult) => void) {}
 
 	/** Stores a result. The page only sees it in `results` after the next `schedule` or finished replay. */
-	addResult(report: Report, lesson: string, replayed: Replayed): void {
+	addResult(report: Report, lesson: string, replayed: ReplayResult): void {
 		this.found.set(report, { ...this.found.get(report), [lesson]: replayed });
 		this.hasNews = true;
 	}
@@ -91,7 +91,7 @@ export class Replays {
 			this.running.add(replay);
 			const editions = loadEditions(replay.lesson);
 			const watchdog = new Watchdog((message) => end({ kind: 'failed', message }));
-			const replayed = await new Promise<Replayed>((resolve) => {
+			const replayed = await new Promise<ReplayResult>((resolve) => {
 				end = (doubt) => {
 					isBroken = true;
 					resolve(unconfirmed(doubt));

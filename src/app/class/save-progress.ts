@@ -1,4 +1,4 @@
-import { keyOf } from '../../core/grading/assignment.ts';
+import { assignmentKey } from '../../core/grading/assignment.ts';
 import { download } from '../ui/dom/download.ts';
 import type { Attempts, Signature } from '../../classroom/progress/progress-file.ts';
 import type { AppState } from '../page/state/app-state.svelte.ts';
@@ -58,7 +58,7 @@ export async function sendProgress(app: AppState): Promise<Trouble | undefined> 
 }
 
 function handInOf(app: AppState): NonNullable<Learner['handedIn']> {
-	return { assignment: keyOf(app.course.assignment!), steps: stepsIn(ownWork(app)), at: Date.now() };
+	return { assignment: assignmentKey(app.course.assignment!), steps: stepsIn(ownWork(app)), at: Date.now() };
 }
 
 function attemptsOf({ course, saving }: AppState): Attempts | undefined {

@@ -1,4 +1,4 @@
-import { plainName } from '../../core/grading/assignment.ts';
+import { normalizeName } from '../../core/grading/assignment.ts';
 import { askToPersist } from '../work/storage/persist.ts';
 import { canReload } from '../ui/loading/can-reload.ts';
 import { keep, storage } from '../work/storage/storage.ts';
@@ -23,7 +23,8 @@ type Person = Pick<Learner, 'name' | 'number'>;
 
 /** Two with the same name are only told apart if both have a student number. */
 export const isSameLearner = (a: Person, b: Person): boolean =>
-	plainName(a.name) === plainName(b.name) && (!a.number || !b.number || plainName(a.number) === plainName(b.number));
+	normalizeName(a.name) === normalizeName(b.name) &&
+	(!a.number || !b.number || normalizeName(a.number) === normalizeName(b.number));
 
 export const knownLearner = (person: Person): KnownLearner | undefined =>
 	knownLearners().find(({ learner }) => learner && isSameLearner(learner, person));

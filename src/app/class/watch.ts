@@ -1,5 +1,5 @@
-import { asWritten } from '../../core/lesson/incident/variant.ts';
-import { onLessonsMachines, type Attempt } from '../../core/grading/attempt.ts';
+import { originalLesson } from '../../core/lesson/incident/variant.ts';
+import { withLessonCluster, type Attempt } from '../../core/grading/attempt.ts';
 import { chooseEdition } from '../../core/grading/choose-edition.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import type { MarkTexts } from '../../languages/en/class/marks.ts';
@@ -27,9 +27,9 @@ export async function watch(
 	const { recording } = attempt;
 	const [today, editions] = await Promise.all([course.load(id, settings.language, null), loadEditions(id)]);
 	if (!today) return;
-	const chosen = chooseEdition(asWritten(today), editions, attempt);
+	const chosen = chooseEdition(originalLesson(today), editions, attempt);
 	const lesson = withoutEmptyQuestions(chosen.fitting[0] ?? chosen.lesson);
-	const shown = onLessonsMachines(recording, lesson);
+	const shown = withLessonCluster(recording, lesson);
 	await app.openSession(shown, {
 		lesson,
 		isShared: true,

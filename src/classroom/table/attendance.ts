@@ -1,4 +1,4 @@
-import { plainName } from '../../core/grading/assignment.ts';
+import { normalizeName } from '../../core/grading/assignment.ts';
 import { isSamePerson, wordsOf } from '../../core/grading/names.ts';
 
 /** The same for a name in another order, or without its accents. */
@@ -13,7 +13,7 @@ export function attendanceOf(
 ): { missing: string[]; unlisted: string[] } {
 	let missing = [...roster];
 	const unlisted = [...learners];
-	for (const formOf of [plainName, looseName]) {
+	for (const formOf of [normalizeName, looseName]) {
 		const forms = unlisted.map(formOf);
 		missing = missing.filter((name) => {
 			const at = forms.indexOf(formOf(name));

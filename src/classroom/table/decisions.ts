@@ -1,5 +1,5 @@
 // What the teacher has changed in the table. Rows change as files come in, so decisions are kept with the files.
-import { keyOf, type Assignment } from '../../core/grading/assignment.ts';
+import { assignmentKey, type Assignment } from '../../core/grading/assignment.ts';
 import type { Verdict } from '../../core/grading/marks.ts';
 import { reportKey } from '../uploads/report-keys.ts';
 import type { Report } from '../uploads/report.ts';
@@ -46,7 +46,9 @@ export function correct(
 	assignment: Assignment | undefined,
 	correction: Omit<Correction, 'of'> | undefined
 ): Change {
-	const own = { [assignment ? keyOf(assignment) : '']: correction && { ...correction, of: reportKey(row.report) } };
+	const own = {
+		[assignment ? assignmentKey(assignment) : '']: correction && { ...correction, of: reportKey(row.report) }
+	};
 	return forAll(keysOf(row), ({ corrections }) => ({ corrections: { ...corrections, ...own } }));
 }
 

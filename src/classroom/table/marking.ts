@@ -1,7 +1,7 @@
 // From reports to marks, for the class page and for `swarmlab grade`.
-import { assignedSeed, keyOf, type Assignment } from '../../core/grading/assignment.ts';
-import type { Replayed } from '../../core/grading/attempt.ts';
-import { isFor, marksOf, withVerdict, type Mark } from '../../core/grading/marks.ts';
+import { assignedSeed, assignmentKey, type Assignment } from '../../core/grading/assignment.ts';
+import type { ReplayResult } from '../../core/grading/attempt.ts';
+import { isForAssignment, marksOf, withVerdict, type Mark } from '../../core/grading/marks.ts';
 import { withNewNames, type Progress } from '../progress/progress.ts';
 import { accountKey } from '../uploads/accounts.ts';
 import { hashesOf } from '../uploads/report-keys.ts';
@@ -30,7 +30,7 @@ export function commonAssignment(reports: readonly Report[]): Assignment | undef
 	};
 	const intact = reports.filter(({ state, assignment }) => assignment && state === 'intact');
 	const named = (intact.length > 0 ? intact : reports).flatMap(({ assignment }) => assignment ?? []);
-	return commonest(commonest(named, keyOf), JSON.stringify)[0];
+	return commonest(commonest(named, assignmentKey), JSON.stringify)[0];
 }
 
 /** What has to be replayed before these reports can be marked. The shortest come first, so that they don't wait for a long one. */
@@ -40,7 +40,7 @@ export function replaysOf(
 	reports: readonly Report[]
 ): Replay[] {
 	return reports
-		.filter((report) => isFor(assignment, report))
+		.filter((report) => isForAssignment(assignment, report))
 		.flatMap((report) =>
 			lessons.flatMap(({ id: lesson }) => {
 				const attempts = report.attempts?.[lesson];
@@ -62,7 +62,7 @@ export function markAll(
 	assignment: Assignment | undefined,
 	lessons: readonly ClassLesson[],
 	rows: readonly Row[],
-	replayed: (report: Report) => Readonly<Record<string, Replayed>>
+	replayed: (report: Report) => Readonly<Record<string, ReplayResult>>
 ): Marked[] {
 	const graded = assignment ?? NO_ASSIGNMENT;
 	const submissions = rows.map(({ report, name, account, number }) => ({
@@ -78,7 +78,7 @@ export function markAll(
 		const row = rows[i]!;
 		const { report, correction } = row;
 		const mark = correction ? corrected(calculated, correction) : calculated;
-		const shown = isFor(graded, report) ? confirmed(submissions[i]!.lessons, lessons, mark) : report.lessons;
+		const shown = isForAssignment(graded, report) ? confirmed(submissions[i]!.lessons, lessons, mark) : report.lessons;
 		return { ...standingOf({ ...report, lessons: shown }, lessons), report, row, mark, calculated };
 	});
 }

@@ -1,6 +1,6 @@
 // Which files are one learner's, and which of them counts.
-import { keyOf, plainName, type Assignment } from '../../core/grading/assignment.ts';
-import { isFor } from '../../core/grading/marks.ts';
+import { assignmentKey, normalizeName, type Assignment } from '../../core/grading/assignment.ts';
+import { isForAssignment } from '../../core/grading/marks.ts';
 import { isSamePerson, wordsOf } from '../../core/grading/names.ts';
 import { accountKey, accountsOf, type Account } from '../uploads/accounts.ts';
 import type { Correction, Decision, Decisions } from './decisions.ts';
@@ -82,7 +82,7 @@ function grouped(entries: readonly Entry[]): Entry[][] {
 		);
 		const likely = isForeign ? [] : linksOf(report);
 		// The first version's files have nothing but a name, and only in their path.
-		const byName = report.name && !isForeign ? [`name ${plainName(report.name)}`] : [];
+		const byName = report.name && !isForeign ? [`name ${normalizeName(report.name)}`] : [];
 		const linked = (links: readonly string[]): typeof groups => links.flatMap((link) => [...(byLink.get(link) ?? [])]);
 		const agrees = ({ identity: other }: (typeof groups)[number]): boolean =>
 			IDENTITIES.every((kind) => !identity[kind] || !other[kind] || identity[kind] === other[kind]);
@@ -97,20 +97,20 @@ function grouped(entries: readonly Entry[]): Entry[][] {
 }
 
 function identityOf({ report: { seat, number }, account, decision: { label } }: Entry): Identity {
-	return { label, account: account && accountKey(account), seat, number: number && plainName(number) };
+	return { label, account: account && accountKey(account), seat, number: number && normalizeName(number) };
 }
 
 /** What two files of one learner can have in common. */
 function linksOf(report: Report): string[] {
 	const { id, number, assignment, seat, lessons } = report;
-	const name = plainName(report.name.slice(0, MOST_LETTERS));
+	const name = normalizeName(report.name.slice(0, MOST_LETTERS));
 	// Whoever goes on at another computer takes their recordings along, and the times of their first steps.
 	const times = Object.values(lessons).flatMap(({ reached = {} }) => Object.values(reached).slice(0, 1));
 	const own = [id, ...times, ...Object.values(hashesOf(report)).flat()].filter(Boolean);
 	return [
 		...own.map((link) => `under ${name} ${link}`),
 		// Anybody can mistype a number, so some of the name has to agree.
-		...(number ? [name, ...wordsOf(name).slice(0, 5)].map((word) => `number ${plainName(number)} ${word}`) : []),
+		...(number ? [name, ...wordsOf(name).slice(0, 5)].map((word) => `number ${normalizeName(number)} ${word}`) : []),
 		// A renamed copy still has the ID of its original, so where there are marks, that isn't enough.
 		...(id && !assignment && !seat ? [`browser ${id}`] : [])
 	];
@@ -118,7 +118,7 @@ function linksOf(report: Report): string[] {
 
 function rowOf(entries: readonly Entry[], assignment: Assignment | undefined): Row {
 	const worth = ({ report, isForeign }: Entry): number => {
-		if (!assignment || !isFor(assignment, report)) return report.state === 'missing' ? 0 : 1;
+		if (!assignment || !isForAssignment(assignment, report)) return report.state === 'missing' ? 0 : 1;
 		return report.state !== 'intact' ? 2 : isForeign ? 3 : 4;
 	};
 	const sorted = entries.toSorted((a, b) => worth(b) - worth(a) || b.report.savedAt - a.report.savedAt);
@@ -133,7 +133,7 @@ function rowOf(entries: readonly Entry[], assignment: Assignment | undefined): R
 		report,
 		others,
 		made: first(({ decision }) => decision.made),
-		correction: first(({ decision }) => decision.corrections?.[assignment ? keyOf(assignment) : ''])
+		correction: first(({ decision }) => decision.corrections?.[assignment ? assignmentKey(assignment) : ''])
 	};
 }
 

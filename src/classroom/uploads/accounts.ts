@@ -1,5 +1,5 @@
 // Who has uploaded a file, from the way that learning platforms name their downloads.
-import { plainName } from '../../core/grading/assignment.ts';
+import { normalizeName } from '../../core/grading/assignment.ts';
 import { isSamePerson } from '../../core/grading/names.ts';
 import { groupBy } from '../../core/view/group-by.ts';
 
@@ -59,7 +59,7 @@ export function accountsOf<T extends Upload>(files: readonly T[]): Map<T, Accoun
 	type Found = typeof all;
 	const count = (some: Found, textOf: (one: Found[number]) => string | undefined): number =>
 		new Set(some.map(textOf).filter(Boolean)).size;
-	const people = (some: Found): number => count(some, ({ file }) => file.id && plainName(file.name ?? ''));
+	const people = (some: Found): number => count(some, ({ file }) => file.id && normalizeName(file.name ?? ''));
 	const ids = (some: Found): number => count(some, ({ candidate }) => candidate.id);
 	const fits = (some: Found): boolean =>
 		some.some(({ file, candidate }) => file.id && isSamePerson(file.name ?? '', candidate.name));

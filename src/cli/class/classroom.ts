@@ -2,7 +2,7 @@ import { createHash, randomUUID } from 'node:crypto';
 import type { News, Results, Seat } from '../../classroom/live-protocol.ts';
 import { assignmentOf, readPlan, writePlan } from '../../classroom/class-plan.ts';
 import { progressIn, signatureIn } from '../../classroom/progress/progress-file.ts';
-import { keyOf, plainName } from '../../core/grading/assignment.ts';
+import { assignmentKey, normalizeName } from '../../core/grading/assignment.ts';
 import type { ClassFile } from './class-file.ts';
 import { MOST, Refusal } from './limits.ts';
 import { fieldsOf, stepIn, workIn } from './work.ts';
@@ -17,7 +17,7 @@ const hashOf = (text: string): string => createHash('sha256').update(text).diges
 
 function assignmentIn(link: string): string | undefined {
 	const assignment = assignmentOf(readPlan(link));
-	return assignment && keyOf(assignment);
+	return assignment && assignmentKey(assignment);
 }
 
 /** Who's in the class, and what they've done. Methods that change it throw a `Refusal` if they can't. */
@@ -73,7 +73,7 @@ export class Classroom {
 		const seat = this.file.seats.get(hashOf(key));
 		if (!seat) throw new Refusal(403, "you haven't joined this class");
 		const { learner, assignment: link = '' } = signatureIn(fieldsOf(given));
-		if (!progressIn(given) || plainName(learner?.name ?? '') !== plainName(seat.work.name))
+		if (!progressIn(given) || normalizeName(learner?.name ?? '') !== normalizeName(seat.work.name))
 			throw new Refusal(400, "this isn't your progress file");
 		const assignment = assignmentIn(this.file.head.plan);
 		if (!assignment || assignment !== assignmentIn(link))

@@ -3,7 +3,7 @@ import { Worker } from 'node:worker_threads';
 import type { Replay } from '../../classroom/table/marking.ts';
 import { Watchdog } from '../../classroom/table/watchdog.ts';
 import type { Report } from '../../classroom/uploads/report.ts';
-import { unconfirmed, type Doubt, type Replayed } from '../../core/grading/attempt.ts';
+import { unconfirmed, type Doubt, type ReplayResult } from '../../core/grading/attempt.ts';
 import { otherEditions } from '../../site/editions.ts';
 import type { Course } from './course.ts';
 import type { Job } from './thread.ts';
@@ -22,7 +22,7 @@ export async function replayAll(
 	course: Course,
 	seconds: number | undefined,
 	signal: AbortSignal
-): Promise<Map<Report, Record<string, Replayed>>> {
+): Promise<Map<Report, Record<string, ReplayResult>>> {
 	const lessons = new Map(
 		[...new Set(replays.map(({ lesson }) => lesson))].map((id) => {
 			const lesson = course.lesson(id);
@@ -30,7 +30,7 @@ export async function replayAll(
 		})
 	);
 	const show = (text: string): unknown => process.stderr.isTTY && process.stderr.write(`\r\x1b[K${text}`);
-	const finished = new Map<Replay, Replayed>();
+	const finished = new Map<Replay, ReplayResult>();
 	const showProgress = (): unknown => show(`Replayed ${finished.size} of ${replays.length}. Ctrl+C skips the rest.`);
 	const queue = [...replays];
 	const threads = Array.from({ length: threadCount() }, () => idleThreads.pop() ?? new ReplayThread());
@@ -48,7 +48,7 @@ export async function replayAll(
 	);
 	idleThreads.push(...threads.toReversed());
 	show('');
-	const results = new Map<Report, Record<string, Replayed>>();
+	const results = new Map<Report, Record<string, ReplayResult>>();
 	for (const replay of replays) {
 		const replayed = finished.get(replay) ?? unconfirmed({ kind: 'stopped' });
 		results.set(replay.report, { ...results.get(replay.report), [replay.lesson]: replayed });
@@ -64,9 +64,9 @@ function threadCount(): number {
 /** A worker that starts when it's needed. If it crashes, hangs or runs out of memory, the next replay gets a new one. */
 class ReplayThread {
 	private worker: Worker | undefined;
-	private current: { resolve: (replayed: Replayed) => void; watchdog: Watchdog } | undefined;
+	private current: { resolve: (replayed: ReplayResult) => void; watchdog: Watchdog } | undefined;
 
-	replay(job: Job): Promise<Replayed> {
+	replay(job: Job): Promise<ReplayResult> {
 		return new Promise((resolve) => {
 			this.current = { resolve, watchdog: new Watchdog((message) => this.end({ kind: 'failed', message })) };
 			try {
@@ -85,7 +85,7 @@ class ReplayThread {
 		this.finish(unconfirmed(doubt));
 	}
 
-	private finish(replayed: Replayed): void {
+	private finish(replayed: ReplayResult): void {
 		// An idle worker doesn't keep the process alive.
 		this.worker?.unref();
 		this.current?.watchdog.stop();
@@ -101,7 +101,7 @@ class ReplayThread {
 			if (worker === this.worker) this.end({ kind: 'failed', message });
 		};
 		return worker
-			.on('message', (replayed: Replayed | undefined) => {
+			.on('message', (replayed: ReplayResult | undefined) => {
 				if (worker !== this.worker) return;
 				if (replayed) this.finish(replayed);
 				else this.current?.watchdog.noteProgress();

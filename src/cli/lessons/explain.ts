@@ -1,11 +1,11 @@
 // Why a solution hasn't reached its goals.
 import { stripVTControlCharacters } from 'node:util';
 import { parse, type ASTNode } from '@marcbachmann/cel-js';
-import { compileCheck } from '../../core/lesson/check-language.ts';
+import { compileExpression } from '../../core/lesson/check-language.ts';
 import { ExpressionLimitError } from '../../core/lesson/check-limits.ts';
-import { seenBy } from '../../core/lesson/earlier-steps.ts';
-import { lineOf } from '../../core/lesson/lesson-types.ts';
-import type { Played } from '../../core/lesson/player.ts';
+import { withEarlierSteps } from '../../core/lesson/earlier-steps.ts';
+import { formatAction } from '../../core/lesson/lesson-types.ts';
+import type { ActionResult } from '../../core/lesson/player.ts';
 import type { Snapshot } from '../../core/lesson/snapshot.ts';
 
 const MOST = { lines: 8, characters: 240, items: 5 } as const;
@@ -20,7 +20,7 @@ const shortened = (text: string): string =>
 	text.length > MOST.characters ? `${text.slice(0, MOST.characters)}…` : text;
 
 /** The end of what a command has printed. */
-export function outputOf({ stdout, stderr }: Played['result']): string[] {
+export function outputOf({ stdout, stderr }: ActionResult['result']): string[] {
 	const lines = stripVTControlCharacters(`${stdout}\n${stderr}`)
 		.split(/[\r\n]+/)
 		.filter((line) => line.trim() !== '' && !CURL_METER.test(line));
@@ -28,14 +28,16 @@ export function outputOf({ stdout, stderr }: Played['result']): string[] {
 }
 
 /** The commands that have failed, with their output. If none has, the last one may say something. */
-export function failedCommands(played: readonly Played[]): string[] {
+export function failedCommands(played: readonly ActionResult[]): string[] {
 	const commands = played.filter(({ action }) => action.type === 'command' || action.type === 'fault');
 	const failed = commands.filter(({ result }) => result.code !== 0);
-	const [last] = commands.slice(-1).map(({ action, result }) => ({ line: lineOf(action), output: outputOf(result) }));
+	const [last] = commands
+		.slice(-1)
+		.map(({ action, result }) => ({ line: formatAction(action), output: outputOf(result) }));
 	if (failed.length === 0 && last?.output.length)
 		return [`No command failed. The last one, \`${last.line}\`, printed:`, ...indented(last.output)];
 	return failed.flatMap(({ action, result }) => [
-		`\`${lineOf(action)}\` ${result.code < 0 ? "didn't end" : `failed with exit code ${result.code}`}:`,
+		`\`${formatAction(action)}\` ${result.code < 0 ? "didn't end" : `failed with exit code ${result.code}`}:`,
 		...indented(outputOf(result))
 	]);
 }
@@ -50,8 +52,8 @@ export function taskErrors({ services, tasks }: Snapshot): string[] {
 
 /** The parts that make an expression false, with the values that they read. */
 export function falseParts(expression: string, now: Snapshot, before: Snapshot): string[] {
-	const scope = { ...now, ...seenBy(expression, now, before), before };
-	return falsePartsOf(expression, (part) => compileCheck(part)(scope));
+	const scope = { ...now, ...withEarlierSteps(expression, now, before), before };
+	return falsePartsOf(expression, (part) => compileExpression(part)(scope));
 }
 
 export function falsePartsOf(expression: string, read: Read): string[] {

@@ -6,7 +6,7 @@ import { isTrue, outcomeOf, valueOf } from '../../core/lesson/figure/outcome.ts'
 import '../../common/eager-world.ts';
 import { playFigure } from '../../core/lesson/figure/play-now.ts';
 import { mistakesOf, resultMistakes } from '../../core/lesson/figure/run-mistakes.ts';
-import { dialsOf, settingsOf } from '../../core/lesson/figure/settings.ts';
+import { valueControls, allSettings } from '../../core/lesson/figure/settings.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import { playNow } from '../../core/lesson/player.ts';
 import { falsePartsOf, indented, taskErrors } from './explain.ts';
@@ -52,7 +52,7 @@ class FigureTest {
 		const { figure } = this;
 		const buttons = figure.controls.flatMap(({ kind, name }) => (kind === 'button' ? [name] : []));
 		try {
-			for (const setting of settingsOf(figure)) for (const order of ordersOf(buttons)) this.play(setting, order);
+			for (const setting of allSettings(figure)) for (const order of ordersOf(buttons)) this.play(setting, order);
 		} catch (error) {
 			if (!(error instanceof ExpressionLimitError)) throw error;
 			return this.tell(figure.line, error.message);
@@ -68,7 +68,7 @@ class FigureTest {
 
 	private play(setting: Setting, buttons: readonly string[]): void {
 		const run = playFigure(this.figure, setting);
-		const names = dialsOf(this.figure).map(({ name, positions }) => `${name}=${positions[setting[name]!]!.name}`);
+		const names = valueControls(this.figure).map(({ name, positions }) => `${name}=${positions[setting[name]!]!.name}`);
 		let name = names.join(' ') || 'as it begins';
 		this.check(run, name);
 		for (const button of buttons) {

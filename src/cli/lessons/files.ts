@@ -1,7 +1,7 @@
 // What `swarmlab lesson test` checks about the files that steps show and change.
-import { numbersOf } from '../../core/lesson/files/find-lines.ts';
-import { lineOf, type Attempt, type Lesson, type Step } from '../../core/lesson/lesson-types.ts';
-import type { Played } from '../../core/lesson/player.ts';
+import { findLineNumbers } from '../../core/lesson/files/find-lines.ts';
+import { formatAction, type Attempt, type Lesson, type Step } from '../../core/lesson/lesson-types.ts';
+import type { ActionResult } from '../../core/lesson/player.ts';
 import { told } from './lint.ts';
 import type { LessonPlay } from './play.ts';
 
@@ -22,11 +22,11 @@ export function unusedChanges(lesson: Lesson): string[] {
 }
 
 /** Reports each change of an attempt that couldn't be made, and each `# until` that stayed false. */
-export function failedDirectives(lesson: Lesson, { line }: Attempt, played: readonly Played[]): string[] {
+export function failedDirectives(lesson: Lesson, { line }: Attempt, played: readonly ActionResult[]): string[] {
 	return played
 		.filter(({ action, result }) => (action.type === 'change' || action.type === 'wait') && result.code !== 0)
 		.map(({ action, result }) =>
-			told(lesson, line, `${action.type === 'wait' ? `\`${lineOf(action)}\`: ` : ''}${result.stderr}.`)
+			told(lesson, line, `${action.type === 'wait' ? `\`${formatAction(action)}\`: ` : ''}${result.stderr}.`)
 		);
 }
 
@@ -43,7 +43,7 @@ export function shownLines({ lesson, world }: LessonPlay, { blocks }: Step): () 
 				const text = world.readFile(machine, path);
 				if (text === undefined)
 					return [[block.line, `there's no file ${machine}:${path}. For a file that learners create, add \`new\`.`]];
-				if (lines.join('') === '' || numbersOf(lines, text).length > 0) return [];
+				if (lines.join('') === '' || findLineNumbers(lines, text).length > 0) return [];
 				return [[block.line, `these lines aren't in ${machine}:${path}, or they're there more than once.`]];
 			})
 		);

@@ -6,8 +6,8 @@ import { mistakeOf } from '../../core/lesson/incident/mistake.ts';
 import { historyOf } from '../../core/lesson/incident/offstage.ts';
 import type { FixReport } from '../../core/lesson/incident/test-fix.ts';
 import { variantOf } from '../../core/lesson/incident/variant.ts';
-import { checksOf, lineOf, type Attempt, type Lesson } from '../../core/lesson/lesson-types.ts';
-import type { Played } from '../../core/lesson/player.ts';
+import { checksOf, formatAction, type Attempt, type Lesson } from '../../core/lesson/lesson-types.ts';
+import type { ActionResult } from '../../core/lesson/player.ts';
 import type { Recording } from '../../core/world/recording.ts';
 import { textsIn } from '../../languages/all.ts';
 import { failedCommands, falseParts, indented } from './explain.ts';
@@ -47,7 +47,7 @@ export function lintIncident(lesson: Lesson): string[] {
 				: []),
 			...offstage
 				.filter((action) => action.type === 'command' && LASTING.test(action.text))
-				.map((action) => `\`${lineOf(action)}\` would affect later commands. Put the line in parentheses.`)
+				.map((action) => `\`${formatAction(action)}\` would affect later commands. Put the line in parentheses.`)
 		].map((problem) => told(lesson, step.line, `cause \`${step.id}\`: ${problem}`));
 	});
 	return [...new Set(problems)];
@@ -77,20 +77,20 @@ export function testVariant(
 		if (result.code !== 0)
 			return tell(
 				cause.line,
-				`\`${lineOf(action)}\` fails in the history: ${lastLines(result.stdout + result.stderr)}`
+				`\`${formatAction(action)}\` fails in the history: ${lastLines(result.stdout + result.stderr)}`
 			);
 	const hasSymptom = (): boolean => {
 		const { now, before } = arrived.runner.snapshots();
 		return holds(lesson.incident!.symptom, now, before);
 	};
 	if (!arrived.until(hasSymptom, SYMPTOM_MS)) return tell(cause.line, "the `symptom` isn't there.");
-	for (const { kind, name } of arrived.runner.belongings?.unknown ?? [])
+	for (const { kind, name } of arrived.runner.keepTracker?.unknown ?? [])
 		tell(step.line, `\`keep\` lists \`${kind}: ${name}\`, which is missing or empty when the learner arrives.`);
 	const start = arrived.world.recording();
 	for (const { kind, name } of arrived.emptyClues())
 		tell(cause.line, `a clue for \`${kind}: ${name}\` shows nothing. Check its names, and its \`match\`.`);
 
-	const tryOut = (attempt: Attempt, play = new LessonPlay(lesson, start)): [FixReport, Played[], Recording] => {
+	const tryOut = (attempt: Attempt, play = new LessonPlay(lesson, start)): [FixReport, ActionResult[], Recording] => {
 		const played = play.attempt(attempt);
 		report.commands += played.length;
 		report.problems.push(...failedDirectives(lesson, attempt, played));
@@ -102,7 +102,7 @@ export function testVariant(
 		const play = nth === 0 ? arrived : new LessonPlay(lesson, start);
 		const [result, played, untested] = tryOut(solution, play);
 		if (result.isFixed) {
-			const hasRemarks = !isQuick && (solution.remarks ?? lesson.incident!.remarks ?? play.runner.belongings);
+			const hasRemarks = !isQuick && (solution.remarks ?? lesson.incident!.remarks ?? play.runner.keepTracker);
 			const problem = hasRemarks && remarksProblem(solution, new LessonPlay(lesson, untested));
 			if (problem) tell(solution.line, problem);
 			continue;
@@ -151,7 +151,7 @@ function remarksProblem({ remarks = [] }: Attempt, play: LessonPlay): string | u
 const sayOf = ({ steps, language }: Lesson, report: FixReport): string =>
 	plain(whyFixFailed(report, steps[0]!, textsIn(language).incident));
 
-function whyNot(lesson: Lesson, report: FixReport, played: readonly Played[]): string {
+function whyNot(lesson: Lesson, report: FixReport, played: readonly ActionResult[]): string {
 	const { passed, test } = report;
 	return [
 		`The goal in line ${checksOf(lesson.steps[0]!)[passed]!.line} says: ${sayOf(lesson, report)}`,

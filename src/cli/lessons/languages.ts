@@ -1,4 +1,4 @@
-import { machinePart } from '../../core/lesson/blocks.ts';
+import { withoutText } from '../../core/lesson/blocks.ts';
 import type { Lesson, Step } from '../../core/lesson/lesson-types.ts';
 import { told } from './lint.ts';
 
@@ -26,7 +26,7 @@ export function compareLanguages(a: Lesson, b: Lesson): string[] {
 			solutions: step.solutions.map((s) => s.actions),
 			wrongs: step.wrongs.map((w) => w.attempt.actions),
 			expects: step.expects.map((e) => ({ command: e.command, pattern: e.pattern })),
-			blocks: step.blocks.map(machinePart)
+			blocks: step.blocks.map(withoutText)
 		}))
 	});
 	const left = machine(a) as { steps: unknown[] };

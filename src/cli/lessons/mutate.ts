@@ -1,6 +1,6 @@
-import { lineOf, solutionOf, type Lesson, type Step } from '../../core/lesson/lesson-types.ts';
-import { onlyLooks } from '../../core/lesson/looks.ts';
-import type { Played } from '../../core/lesson/player.ts';
+import { formatAction, solutionOf, type Lesson, type Step } from '../../core/lesson/lesson-types.ts';
+import { isReadOnlyCommand } from '../../core/lesson/looks.ts';
+import type { ActionResult } from '../../core/lesson/player.ts';
 import type { Recording } from '../../core/world/recording.ts';
 import { told } from './lint.ts';
 import { LessonPlay } from './play.ts';
@@ -15,7 +15,7 @@ export type Mutated = (nth: number) => boolean;
  * @param played what the complete solution printed
  */
 export function needlessCommands(
-	{ lesson, step, entry, played }: { lesson: Lesson; step: Step; entry: Recording; played: readonly Played[] },
+	{ lesson, step, entry, played }: { lesson: Lesson; step: Step; entry: Recording; played: readonly ActionResult[] },
 	mutated: Mutated,
 	report: LessonReport
 ): void {
@@ -28,8 +28,8 @@ export function needlessCommands(
 		const copy = new LessonPlay(lesson, entry);
 		copy.attempt({ actions: actions.filter((_, j) => j !== i) });
 		if (!copy.untilDone()) return;
-		const harmless = (left.type === 'command' && onlyLooks(left.text)) || played[i]!.result.code !== 0;
-		const text = told(lesson, line, `step \`${step.id}\` reaches its goals without \`${lineOf(left)}\`.`);
+		const harmless = (left.type === 'command' && isReadOnlyCommand(left.text)) || played[i]!.result.code !== 0;
+		const text = told(lesson, line, `step \`${step.id}\` reaches its goals without \`${formatAction(left)}\`.`);
 		if (harmless) report.needless.push(text);
 		else
 			report.problems.push(

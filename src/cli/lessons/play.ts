@@ -1,12 +1,12 @@
-import { followWorld } from '../../core/lesson/follow-world.ts';
-import { takeReadings } from '../../core/lesson/incident/clues.ts';
+import { attachRunner } from '../../core/lesson/follow-world.ts';
+import { readClueValues } from '../../core/lesson/incident/clues.ts';
 import type { Clue } from '../../core/lesson/incident/incident.ts';
 import { playHistory } from '../../core/lesson/incident/offstage.ts';
 import { findRisks, type Risk } from '../../core/lesson/incident/remarks.ts';
 import { testFix, type FixReport } from '../../core/lesson/incident/test-fix.ts';
 import { lessonRecording } from '../../core/lesson/lesson-recording.ts';
 import type { Attempt, Lesson } from '../../core/lesson/lesson-types.ts';
-import { playActions, playNow, waitForGoals, type Played } from '../../core/lesson/player.ts';
+import { playActions, playNow, waitForGoals, type ActionResult } from '../../core/lesson/player.ts';
 import type { CheckState, LessonRunner } from '../../core/lesson/runner.ts';
 import type { Snapshot } from '../../core/lesson/snapshot.ts';
 import { lostGoals, seemsDone } from '../../core/lesson/step-state.ts';
@@ -31,7 +31,7 @@ export class LessonPlay {
 	) {
 		this.world = new World(recording);
 		this.machines = new WorldMachines(this.world, commandLimitMs);
-		this.runner = followWorld(this.world, lesson);
+		this.runner = attachRunner(this.world, lesson);
 		this.world.sim.runUntil(recording.end);
 		if (recording.inputs.length === 0) playNow(this.machines.wait(0));
 	}
@@ -47,7 +47,7 @@ export class LessonPlay {
 	}
 
 	/** Plays an incident's history, and enters the first step. */
-	begin(): Played[] {
+	begin(): ActionResult[] {
 		const played = playNow(playHistory(this.lesson, this.machines));
 		this.enter(0);
 		return played;
@@ -66,7 +66,7 @@ export class LessonPlay {
 	/** Reads the clues of an incident's cause, and returns those that show nothing. */
 	emptyClues(): Clue[] {
 		const empty: Clue[] = [];
-		playNow(takeReadings(this.lesson.incident!.causes[0]!.clues ?? [], this.machines, (clue) => empty.push(clue)));
+		playNow(readClueValues(this.lesson.incident!.causes[0]!.clues ?? [], this.machines, (clue) => empty.push(clue)));
 		return empty;
 	}
 
@@ -75,7 +75,7 @@ export class LessonPlay {
 		return isDone();
 	}
 
-	attempt({ actions }: Pick<Attempt, 'actions'>): Played[] {
+	attempt({ actions }: Pick<Attempt, 'actions'>): ActionResult[] {
 		return playNow(playActions(actions, this.machines));
 	}
 

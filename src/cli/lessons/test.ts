@@ -2,7 +2,7 @@ import { snapshotFor } from '../../core/lesson/check.ts';
 import { variantOf } from '../../core/lesson/incident/variant.ts';
 import { lessonRecording } from '../../core/lesson/lesson-recording.ts';
 import { checksOf, commandsOf, type Lesson, type Step } from '../../core/lesson/lesson-types.ts';
-import type { Played } from '../../core/lesson/player.ts';
+import type { ActionResult } from '../../core/lesson/player.ts';
 import { failedCommands, falseParts, indented, taskErrors } from './explain.ts';
 import { testFigures } from './figures.ts';
 import { failedDirectives, shownLines, unusedChanges } from './files.ts';
@@ -187,7 +187,7 @@ function playThrough(
 }
 
 /** Runs the solution of the current step. */
-function solve(play: LessonPlay, index: number, report: LessonReport): Played[] {
+function solve(play: LessonPlay, index: number, report: LessonReport): ActionResult[] {
 	const { lesson } = play;
 	const step = lesson.steps[index]!;
 	const played = play.attempt(step.solutions[0]!);
@@ -252,7 +252,8 @@ function wrongAttempt(
 	report.problems.push(...saysNot(lesson, wrong, [...outputs(printed), ...checks.map((check) => plain(check.say))]));
 }
 
-const outputs = (played: readonly Played[]): string[] => played.map(({ result }) => result.stdout + result.stderr);
+const outputs = (played: readonly ActionResult[]): string[] =>
+	played.map(({ result }) => result.stdout + result.stderr);
 
 function saysNot(lesson: Lesson, wrong: Step['wrongs'][number], texts: readonly string[]): string[] {
 	const text = texts.join('\n');
@@ -275,7 +276,13 @@ function twinSays(
 		nth,
 		printed,
 		checks
-	}: { lesson: Lesson; index: number; nth: number; printed: readonly Played[]; checks: readonly { say: string }[] }
+	}: {
+		lesson: Lesson;
+		index: number;
+		nth: number;
+		printed: readonly ActionResult[];
+		checks: readonly { say: string }[];
+	}
 ): string[] {
 	const step = twin.steps[index]!;
 	const own = checksOf(lesson.steps[index]!);
@@ -286,7 +293,7 @@ function twinSays(
 	return saysNot(twin, step.wrongs[nth]!, [...outputs(printed), ...says]);
 }
 
-function expectations(step: Step, played: readonly Played[], lesson: Lesson, report: LessonReport): void {
+function expectations(step: Step, played: readonly ActionResult[], lesson: Lesson, report: LessonReport): void {
 	const shown = commandsOf(step);
 	for (const expect of step.expects) {
 		report.expects++;
@@ -334,7 +341,7 @@ export function playSeed(written: Lesson, seed: number, report: LessonReport): v
 }
 
 /** The goals that aren't reached, and below them, why. */
-function open({ runner, goals: checks, failure }: LessonPlay, step: Step, played: readonly Played[]): string {
+function open({ runner, goals: checks, failure }: LessonPlay, step: Step, played: readonly ActionResult[]): string {
 	const { now: seen, before } = failure ?? runner.snapshots();
 	const now = { ...seen, ...(failure?.test && { test: failure.test }) };
 	const left = checksOf(step).flatMap((check, i) =>

@@ -1,5 +1,5 @@
 import { predictionsOf } from '../../core/lesson/lesson-types.ts';
-import { isJudged } from '../../core/lesson/verdict.ts';
+import { hasRevealCondition } from '../../core/lesson/verdict.ts';
 import { plain, told } from './lint.ts';
 import type { LessonPlay } from './play.ts';
 import type { LessonReport } from './report.ts';
@@ -23,7 +23,7 @@ export function judgedRight({ lesson, runner, world }: LessonPlay, report: Lesso
 	const waitMs = Math.max(0, ...predictions.map(({ afterMs }) => afterMs));
 	if (waitMs > 0) world.sim.runUntil(world.sim.now + waitMs);
 	for (const [i, prediction] of predictions.entries()) {
-		if (!isJudged(prediction)) continue;
+		if (!hasRevealCondition(prediction)) continue;
 		report.tally['CI-13'] += prediction.choices.length;
 		const right = prediction.choices.findIndex((choice) => choice.right);
 		if (verdicts[i]?.came.includes(right)) continue;

@@ -1,5 +1,5 @@
 import { usesFiles } from '../../core/lesson/files/start-files.ts';
-import { checksOf, lineOf, type Lesson } from '../../core/lesson/lesson-types.ts';
+import { checksOf, formatAction, type Lesson } from '../../core/lesson/lesson-types.ts';
 import type { RunResult } from '../../core/world/world.ts';
 import { plain } from '../lessons/lint.ts';
 import { LessonPlay } from '../lessons/play.ts';
@@ -133,7 +133,12 @@ async function compareStep(
 	comparison.commands += theirs.length;
 	for (const [i, played] of theirs.entries())
 		if (!isSameEnd(played.result, ours[i]!.result))
-			add({ what: lineOf(played.action), that: '', real: shown(played.result), simulated: shown(ours[i]!.result) });
+			add({
+				what: formatAction(played.action),
+				that: '',
+				real: shown(played.result),
+				simulated: shown(ours[i]!.result)
+			});
 	for (const [i, check] of checksOf(step).entries()) {
 		if (check.test) {
 			(comparison.untested ??= []).push({ step: step.id, what: plain(check.goal) });

@@ -8,7 +8,7 @@ import {
 	waitForGoals,
 	type Machines,
 	type Play,
-	type Played
+	type ActionResult
 } from '../../core/lesson/player.ts';
 import { LessonRunner, type StepState } from '../../core/lesson/runner.ts';
 import { conditionOn } from '../../core/lesson/script/condition.ts';
@@ -66,7 +66,7 @@ export class RealPlay implements Machines {
 		await this.swarm.look();
 	}
 
-	async attempt({ actions }: Attempt): Promise<Played[]> {
+	async attempt({ actions }: Attempt): Promise<ActionResult[]> {
 		const real = actions.map((action) =>
 			action.type === 'change' ? { ...action, lines: action.lines.map((line) => realWords(line, this.words)) } : action
 		);

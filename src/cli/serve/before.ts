@@ -1,4 +1,4 @@
-import { COMMAND_LIMIT_MS, UNENDED } from '../../core/lesson/player.ts';
+import { COMMAND_LIMIT_MS, TIMED_OUT } from '../../core/lesson/player.ts';
 import type { ClusterShape } from '../../core/world/cluster-shape.ts';
 import type { World } from '../../core/world/world.ts';
 import { UsageError } from '../usage-error.ts';
@@ -47,7 +47,7 @@ export function playFirst(world: World, steps: readonly ScriptStep[], name: stri
 		if (problem !== undefined) fail(problem);
 		if (step.type !== 'command') continue;
 		const { code } = played[0]!.result;
-		if (code === UNENDED)
+		if (code === TIMED_OUT)
 			fail(`this command is still running after ${COMMAND_LIMIT_MS / 60_000} virtual minutes: ${step.text}`);
 		if (code !== 0) fail(`this command failed with exit code ${code}: ${step.text}`);
 	}

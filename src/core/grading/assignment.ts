@@ -11,13 +11,14 @@ export interface Assignment {
 }
 
 /** Normalizes a name's case, whitespace and Unicode form, so that names can be compared. */
-export const plainName = (name: string): string => name.normalize('NFKC').trim().replace(/\s+/g, ' ').toLowerCase();
+export const normalizeName = (name: string): string => name.normalize('NFKC').trim().replace(/\s+/g, ' ').toLowerCase();
 
 /**
  * Returns the key that identifies an assignment. The key leaves out the due date and the lessons, so a teacher can
  * change them without invalidating submitted work.
  */
-export const keyOf = (assignment: Assignment): string => [assignment.class, assignment.title].map(plainName).join('\n');
+export const assignmentKey = (assignment: Assignment): string =>
+	[assignment.class, assignment.title].map(normalizeName).join('\n');
 
 /**
  * Derives a learner's random seed for a lesson, using FNV-1a. The result must never change, because submitted files are
@@ -25,7 +26,7 @@ export const keyOf = (assignment: Assignment): string => [assignment.class, assi
  */
 export function assignedSeed(assignment: Assignment, learner: string, lesson: string): number {
 	let sum = 0x811c9dc5;
-	for (const character of [keyOf(assignment), plainName(learner), lesson].join('\n'))
+	for (const character of [assignmentKey(assignment), normalizeName(learner), lesson].join('\n'))
 		sum = Math.imul(sum ^ character.codePointAt(0)!, 16777619);
 	// Mix the high bits into the low bits. FNV-1a mixes the low bits poorly, and they select an incident's cause.
 	return (sum ^ (sum >>> 15)) >>> 1;

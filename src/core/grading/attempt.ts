@@ -49,7 +49,7 @@ export type Doubt =
 	| { kind: 'failed'; message: string };
 
 /** The result of replaying one learner's attempts at a lesson. */
-export interface Replayed {
+export interface ReplayResult {
 	/** IDs of the steps that the learner has done by themselves. */
 	done: string[];
 	/** IDs of the completed steps whose solution the learner viewed first. */
@@ -65,25 +65,25 @@ export interface Replayed {
 }
 
 /** Returns a replay result with no confirmed steps. */
-export const unconfirmed = (doubt: Doubt): Replayed => ({ done: [], assisted: [], doubts: [doubt], rhythm: [] });
+export const unconfirmed = (doubt: Doubt): ReplayResult => ({ done: [], assisted: [], doubts: [doubt], rhythm: [] });
 
 /** Returns the variant of the lesson that a learner with this seed gets. */
 export const seededLesson = (lesson: Lesson, seed: number): Lesson =>
 	variantOf(lesson, lesson.seedFixed ? lesson.seed : seed);
 
 /** Returns the current ID of a step that may have been renamed. */
-export const stepId = ({ steps }: Pick<Lesson, 'steps'>, step: string): string =>
+export const currentStepId = ({ steps }: Pick<Lesson, 'steps'>, step: string): string =>
 	steps.find(({ was }) => was.includes(step))?.id ?? step;
 
 /**
  * Returns a recording that combines the learner's inputs with the initial state of the teacher's lesson. Both grading
  * and the teacher's playback use this recording.
  */
-export function onLessonsMachines({ inputs, end }: Recording, lesson: Lesson): Recording {
+export function withLessonCluster({ inputs, end }: Recording, lesson: Lesson): Recording {
 	const hasMachine = (input: Input): boolean =>
 		!('machine' in input) || lesson.cluster.machines.some(({ name }) => name === input.machine);
 	const own = inputs
 		.filter(hasMachine)
-		.map((input) => (input.type === 'step' ? { ...input, step: stepId(lesson, input.step) } : input));
+		.map((input) => (input.type === 'step' ? { ...input, step: currentStepId(lesson, input.step) } : input));
 	return { ...lessonRecording(lesson), madeBy: SWARMLAB_VERSION, inputs: own, end };
 }

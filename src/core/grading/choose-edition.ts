@@ -2,12 +2,12 @@ import { lessonRecording } from '../lesson/lesson-recording.ts';
 import type { Lesson } from '../lesson/lesson-types.ts';
 import { readRecording, type Recording } from '../world/recording.ts';
 import { seededLesson, type Attempt } from './attempt.ts';
-import { editionName, lessonAsItWas, type KeptEdition } from './edition.ts';
+import { editionName, restoreLesson, type ArchivedEdition } from './edition.ts';
 
 /** The other editions of the teacher's lesson, oldest first, or 'unavailable' if they failed to load. */
-export type OtherEditions = readonly KeptEdition[] | 'unavailable';
+export type OtherEditions = readonly ArchivedEdition[] | 'unavailable';
 
-export interface Chosen {
+export interface EditionChoice {
 	/** The lesson in the attempt's edition, with the attempt's seed applied. */
 	lesson: Lesson;
 	/** True if the attempt's edition was found. If false, `lesson` is the current edition. */
@@ -23,10 +23,14 @@ export interface Chosen {
  * Chooses the lesson edition to grade an attempt with. The lesson's content always comes from the teacher's copies,
  * never from the attempt.
  */
-export function chooseEdition(today: Lesson, others: OtherEditions, { edition, recording, done }: Attempt): Chosen {
-	const kept = others === 'unavailable' ? [] : others.toReversed();
-	const all = [today, ...kept.map((one) => lessonAsItWas(one.edition, today))];
-	const index = kept.findIndex(({ name, release }) => (edition === undefined ? release : name === edition));
+export function chooseEdition(
+	current: Lesson,
+	others: OtherEditions,
+	{ edition, recording, done }: Attempt
+): EditionChoice {
+	const archived = others === 'unavailable' ? [] : others.toReversed();
+	const all = [current, ...archived.map((one) => restoreLesson(one.edition, current))];
+	const index = archived.findIndex(({ name, release }) => (edition === undefined ? release : name === edition));
 	const named = all[index + 1]!;
 	const { missingImages: _, ...rest } = named;
 	const withStartOf = ({ era, cluster, missingImages, incident }: Lesson): Lesson => ({
@@ -40,7 +44,7 @@ export function chooseEdition(today: Lesson, others: OtherEditions, { edition, r
 	const likely = edition === undefined && done.length === 0 ? all : [...new Set([named, ...all])].map(withStartOf);
 	return {
 		lesson: seededLesson(named, recording.seed),
-		isKnown: others !== 'unavailable' && (index >= 0 || edition === undefined || edition === editionName(today)),
+		isKnown: others !== 'unavailable' && (index >= 0 || edition === undefined || edition === editionName(current)),
 		fitting: likely.map((one) => seededLesson(one, recording.seed)).filter((one) => hasSameStart(recording, one))
 	};
 }

@@ -1,6 +1,6 @@
 // Detects copied work by comparing all submissions of a class.
-import { assignedSeed, plainName, type Assignment } from './assignment.ts';
-import { isSameName, likenessOf, wordsOf, type Likeness } from './names.ts';
+import { assignedSeed, normalizeName, type Assignment } from './assignment.ts';
+import { isSameName, nameSimilarity, wordsOf, type NameSimilarity } from './names.ts';
 import type { Finding, Submission } from './submission.ts';
 
 /**
@@ -13,13 +13,13 @@ export function compareClass(
 	all: readonly Submission[]
 ): Finding[][] {
 	const comparison = new Comparison(assignment, lessons, all);
-	const taken = new Map(all.map((one) => [one, comparison.takenFromOthers(one)]));
+	const taken = new Map(all.map((one) => [one, comparison.evidenceOfCopying(one)]));
 	const isSuspect = (one: Submission): boolean =>
 		taken.get(one)!.length > 0 || one.state === 'edited' || foreignSeeds(one).length > 0;
 	return all.map((one) => {
 		// Skip the other checks, because the submission is already known to be a copy.
 		if (taken.get(one)!.length > 0) return taken.get(one)!;
-		const shared = [...comparison.twinsOf(one)].map(([other, lesson]): Finding => {
+		const shared = [...comparison.keystrokeMatches(one)].map(([other, lesson]): Finding => {
 			const kind = isSuspect(other) && !isSuspect(one) ? 'lent' : mayBeMixedUp(one, other) ? 'overlap' : 'twin';
 			return { kind, lesson, name: other.learner };
 		});
@@ -34,7 +34,7 @@ class Comparison {
 	private readonly byListedName: Lookup;
 
 	constructor(assignment: Assignment, lessons: readonly string[], all: readonly Submission[]) {
-		this.bySample = lookup(all, (one) => lessons.flatMap((lesson) => samplesOf(one, lesson)));
+		this.bySample = lookup(all, (one) => lessons.flatMap((lesson) => fingerprintsOf(one, lesson)));
 		this.bySeed = lookup(all, ({ name, account }) =>
 			[name, account?.name || name].flatMap((own) => lessons.map((id) => String(assignedSeed(assignment, own, id))))
 		);
@@ -45,23 +45,23 @@ class Comparison {
 	/**
 	 * Returns the other submissions that share keystrokes with this submission, each mapped to a lesson where they match.
 	 */
-	twinsOf(one: Submission): Map<Submission, string> {
-		const twins = new Map<Submission, string>();
+	keystrokeMatches(one: Submission): Map<Submission, string> {
+		const matches = new Map<Submission, string>();
 		for (const lesson of Object.keys(one.replayed))
-			for (const sample of samplesOf(one, lesson))
-				for (const other of this.bySample(sample)) if (isOther(one, other)) twins.set(other, lesson);
-		return twins;
+			for (const sample of fingerprintsOf(one, lesson))
+				for (const other of this.bySample(sample)) if (isOther(one, other)) matches.set(other, lesson);
+		return matches;
 	}
 
 	/** Returns the evidence that a classmate created this submission. */
-	takenFromOthers(one: Submission): Finding[] {
+	evidenceOfCopying(one: Submission): Finding[] {
 		const findings = foreignSeeds(one).flatMap(({ lesson, seed }): Finding[] => {
 			const owners = this.bySeed(String(seed));
 			const isOthers = owners.length > 0 && owners.every((other) => isOther(one, other));
 			return isOthers ? [{ kind: 'owner', lesson, name: owners[0]!.learner }] : [];
 		});
-		const maker = this.makerOf(one);
-		return maker ? [{ kind: 'sender', sender: one.learner, name: maker.learner }, ...findings] : findings;
+		const author = this.originalAuthor(one);
+		return author ? [{ kind: 'sender', sender: one.learner, name: author.learner }, ...findings] : findings;
 	}
 
 	questionsAbout(one: Submission): Finding[] {
@@ -76,13 +76,13 @@ class Comparison {
 	}
 
 	/** Returns the classmate who created the file, if the submission is an unchanged upload of a classmate's file. */
-	private makerOf(one: Submission): Submission | undefined {
+	private originalAuthor(one: Submission): Submission | undefined {
 		if (!one.assignment || !hasOtherName(one)) return undefined;
 		const isUnrelated = likeness(one) === 'unrelated';
 		const fitsBetter = (other: Submission): boolean =>
 			likeness(other) === 'same' || (likeness(other) === 'related' && isUnrelated);
-		const twin = [...this.twinsOf(one).keys()].find((other) => hasSameName(one, other) && fitsBetter(other));
-		if (twin) return twin;
+		const match = [...this.keystrokeMatches(one).keys()].find((other) => hasSameName(one, other) && fitsBetter(other));
+		if (match) return match;
 		// No recording matches, so the two learners may just have the same name. Require more evidence: the file has the
 		// classmate's browser ID, or the classmate submitted no file of their own.
 		return this.namedIn(one).find((other) =>
@@ -117,10 +117,11 @@ function mayBeMixedUp(one: Submission, other: Submission): boolean {
 	return !isIdentical && likeness(one) === 'same' && likeness(other) === 'same';
 }
 
-const likeness = ({ name, account }: Submission): Likeness =>
-	account?.name ? likenessOf(name, account.name) : 'unknown';
+const likeness = ({ name, account }: Submission): NameSimilarity =>
+	account?.name ? nameSimilarity(name, account.name) : 'unknown';
 const hasOtherName = (one: Submission): boolean => Boolean(one.account?.name && one.id) && likeness(one) !== 'same';
-const hasSameName = (one: Submission, other: Submission): boolean => plainName(one.name) === plainName(other.name);
+const hasSameName = (one: Submission, other: Submission): boolean =>
+	normalizeName(one.name) === normalizeName(other.name);
 const areTwoAccounts = ({ account: one }: Submission, { account: other }: Submission): boolean =>
 	Boolean(one && other && one.id !== other.id);
 const areTwoNumbers = ({ number: one }: Submission, { number: other }: Submission): boolean =>
@@ -134,14 +135,14 @@ const isOther = (one: Submission, other: Submission): boolean =>
 
 const lettersOf = (name: string): string => [...wordsOf(name).join('')].sort().join('');
 const labelsOf = ({ name, number }: Submission): string[] =>
-	[name && `name ${plainName(name)}`, number ? `number ${number}` : ''].filter(Boolean);
+	[name && `name ${normalizeName(name)}`, number ? `number ${number}` : ''].filter(Boolean);
 
 /**
  * Returns the fingerprints used to detect copies of a lesson. They include hashes of whole recordings, because learners
  * who click on commands type too little for timing samples.
  */
-function samplesOf({ name, replayed, hashes }: Submission, lesson: string): string[] {
-	const whole = replayed[lesson] ? (hashes[lesson] ?? []).map((hash) => `${hash} ${plainName(name)}`) : [];
+function fingerprintsOf({ name, replayed, hashes }: Submission, lesson: string): string[] {
+	const whole = replayed[lesson] ? (hashes[lesson] ?? []).map((hash) => `${hash} ${normalizeName(name)}`) : [];
 	return [...(replayed[lesson]?.rhythm ?? []), ...whole].map((sample) => `${lesson} ${sample}`);
 }
 

@@ -1,5 +1,5 @@
 import type { Incident } from '../lesson/incident/incident.ts';
-import { asWritten } from '../lesson/incident/variant.ts';
+import { originalLesson } from '../lesson/incident/variant.ts';
 import {
 	checksOf,
 	predictionsOf,
@@ -41,7 +41,7 @@ interface EditionStep extends Pick<Step, 'id' | 'visitors'> {
 }
 
 /** An archived lesson edition that learners may have used. */
-export interface KeptEdition {
+export interface ArchivedEdition {
 	version: 1;
 	name: string;
 	/** Set on the edition that shipped with 0.3.0, because attempts from that release don't record their edition. */
@@ -51,7 +51,7 @@ export interface KeptEdition {
 
 export function editionOf(lesson: Lesson): Edition {
 	const { format, era, cluster, missingImages, goalFiles, seed, seedFixed, steps, incident, project } =
-		asWritten(lesson);
+		originalLesson(lesson);
 	return {
 		format,
 		era,
@@ -104,9 +104,9 @@ export function editionName(lesson: Lesson): string {
  * Rebuilds a lesson from an archived edition. Unchanged steps get the current text, and changed steps only show their
  * goals.
  */
-export function lessonAsItWas({ fixedSeed, steps, incident, project, ...start }: Edition, today: Lesson): Lesson {
-	const { incident: todays, goalFiles: _, missingImages: __, project: ___, ...rest } = today;
-	const known = [...today.steps, ...(todays?.causes.map(({ step }) => step) ?? [])];
+export function restoreLesson({ fixedSeed, steps, incident, project, ...start }: Edition, current: Lesson): Lesson {
+	const { incident: currentIncident, goalFiles: _, missingImages: __, project: ___, ...rest } = current;
+	const known = [...current.steps, ...(currentIncident?.causes.map(({ step }) => step) ?? [])];
 	const restored = (step: EditionStep): Step => {
 		const now = known.find(({ id, was }) => id === step.id || was.includes(step.id));
 		const isSame = now && JSON.stringify(editionStep(now, incident !== undefined)) === JSON.stringify(step);
@@ -115,14 +115,14 @@ export function lessonAsItWas({ fixedSeed, steps, incident, project, ...start }:
 	return {
 		...rest,
 		...start,
-		seed: fixedSeed ?? project?.seed ?? today.seed,
+		seed: fixedSeed ?? project?.seed ?? current.seed,
 		seedFixed: fixedSeed !== undefined,
 		steps: steps.map(restored),
 		...(project && { project: { variants: project.variants } }),
 		...(incident && {
 			incident: {
 				...incident,
-				difficulty: todays?.difficulty ?? 1,
+				difficulty: currentIncident?.difficulty ?? 1,
 				symptom: 'true',
 				causes: incident.causes.map((cause) => ({ ...cause, step: restored(cause.step), spoilers: [], lesson: '' }))
 			}

@@ -1,4 +1,4 @@
-import { keyOf, plainName, type Assignment } from './assignment.ts';
+import { assignmentKey, normalizeName, type Assignment } from './assignment.ts';
 import { compareClass } from './copies.ts';
 import type { Finding, Submission } from './submission.ts';
 
@@ -82,17 +82,17 @@ const verdictOf = (findings: readonly Finding[]): Verdict =>
 	VERDICTS[Math.min(rank('verified'), ...findings.map(({ kind }) => rank(VERDICT_OF[kind])))]!;
 
 /** Returns true if confirmed steps earn points under this verdict. */
-const isCounted = (verdict: Verdict): boolean => rank(verdict) > rank('unverified');
+const earnsPoints = (verdict: Verdict): boolean => rank(verdict) > rank('unverified');
 
 /** Returns true if the finding means that a replay didn't finish. */
-export const cutsShort = ({ kind }: Pick<Finding, 'kind'>): boolean => VERDICT_OF[kind] === 'ungraded';
+export const isUnfinishedReplay = ({ kind }: Pick<Finding, 'kind'>): boolean => VERDICT_OF[kind] === 'ungraded';
 
 /** Returns true if the verdict means that the whole file is untrustworthy. */
 export const isRejected = (verdict: Verdict): boolean => rank(verdict) < rank('unverified');
 
 /** Returns true if the submission was made for this assignment. */
-export const isFor = (assignment: Assignment, { assignment: own }: Pick<Submission, 'assignment'>): boolean =>
-	own !== undefined && keyOf(own) === keyOf(assignment);
+export const isForAssignment = (assignment: Assignment, { assignment: own }: Pick<Submission, 'assignment'>): boolean =>
+	own !== undefined && assignmentKey(own) === assignmentKey(assignment);
 
 /**
  * Returns one mark per submission. The class is graded together, because some copies can only be detected by comparing
@@ -132,7 +132,7 @@ export function withVerdict(
 ): Mark {
 	const marks = lessons.map((lesson): LessonMark => {
 		const { done, assisted, steps, isCutShort } = lesson;
-		if (!isCounted(verdict) || steps === 0) return { ...lesson, points: 0 };
+		if (!earnsPoints(verdict) || steps === 0) return { ...lesson, points: 0 };
 		return { ...lesson, points: isCutShort ? undefined : pointsFor(done.length - assisted.length, steps) };
 	});
 	const graded = marks.flatMap(({ points }) => (points === undefined ? [] : { points }));
@@ -149,7 +149,7 @@ function findingsOf(assignment: Assignment, lessons: readonly GradedLesson[], su
 	if (names.length > 0) findings.push({ kind: 'loaded', names });
 	if (state === 'edited') findings.push({ kind: 'edited' });
 	if (!own) return [...findings, { kind: 'plain' }];
-	if (!isFor(assignment, submission))
+	if (!isForAssignment(assignment, submission))
 		return [...findings, { kind: 'assignment', title: [own.class, own.title].filter(Boolean).join(': ') }];
 	if (savedAt > assignment.due) findings.push({ kind: 'late' });
 	for (const { id: lesson, steps } of lessons) {
@@ -165,14 +165,14 @@ function findingsOf(assignment: Assignment, lessons: readonly GradedLesson[], su
 /** Returns the names of other learners whose progress was imported into this submission. */
 export function loadedFrom({ name, lessons }: Pick<Submission, 'name' | 'lessons'>): string[] {
 	const names = new Set(Object.values(lessons).flatMap(({ from = [] }) => from));
-	return [...names].filter((other) => other === '' || plainName(other) !== plainName(name));
+	return [...names].filter((other) => other === '' || normalizeName(other) !== normalizeName(name));
 }
 
 function confirmedIn({ id, steps }: GradedLesson, { lessons, replayed }: Submission): Confirmed {
 	const all = replayed[id]?.steps ?? steps.map((step) => step.id);
 	const done = all.filter((step) => replayed[id]?.done.includes(step));
 	const assisted = done.filter((step) => [lessons[id], replayed[id]].some((one) => one?.assisted.includes(step)));
-	return { done, assisted, steps: all.length, isCutShort: replayed[id]?.doubts.some(cutsShort) ?? false };
+	return { done, assisted, steps: all.length, isCutShort: replayed[id]?.doubts.some(isUnfinishedReplay) ?? false };
 }
 
 const rounded = (points: number): number => Math.round(points * 100) / 100;

@@ -1,14 +1,14 @@
 // Compares the names that learners type with the names on a learning platform or roster. A match is only a hint, not
 // proof of identity.
-import { plainName } from './assignment.ts';
+import { normalizeName } from './assignment.ts';
 
 /** ASCII spellings of letters that Unicode normalization doesn't decompose. */
 const LETTERS: Readonly<Record<string, string>> = { ß: 'ss', ø: 'o', æ: 'ae', œ: 'oe', ł: 'l', đ: 'd', ı: 'i' };
-const MOST_LETTERS = 200;
+const MAX_NAME_LENGTH = 200;
 
 /** Splits a name into lowercase words without accents. Each Chinese character counts as a word. */
 export function wordsOf(name: string): string[] {
-	const bare = plainName(name.slice(0, MOST_LETTERS))
+	const bare = normalizeName(name.slice(0, MAX_NAME_LENGTH))
 		.normalize('NFD')
 		.replace(/[\p{M}'’]/gu, '')
 		.replace(/./gu, (letter) => LETTERS[letter] ?? letter);
@@ -24,7 +24,7 @@ export function isSameName(one: string, other: string): boolean {
 	const rest = more
 		.toSorted((a, b) => b.length - a.length)
 		.reduce((text, word) => (text.includes(word) ? text.replace(word, ' ') : '?'), fewer.join(' '));
-	return plainName(one) === plainName(other) || (fewer.length > 0 && rest.trim() === '');
+	return normalizeName(one) === normalizeName(other) || (fewer.length > 0 && rest.trim() === '');
 }
 
 /** Like `isSameName`, but allows one name to have extra words, such as a middle name. */
@@ -37,9 +37,9 @@ export function isSamePerson(one: string, other: string): boolean {
  * How similar two names are. Mike Chen and Michael Chen are `related`. Non-Latin names that don't match are `unknown`,
  * because 王伟, 王偉 and Wang Wei can be the same person.
  */
-export type Likeness = 'same' | 'related' | 'unrelated' | 'unknown';
+export type NameSimilarity = 'same' | 'related' | 'unrelated' | 'unknown';
 
-export function likenessOf(typed: string, listed: string): Likeness {
+export function nameSimilarity(typed: string, listed: string): NameSimilarity {
 	if (isSamePerson(typed, listed)) return 'same';
 	// Drop the "e" after a, o and u, so that Mueller matches Müller.
 	const [own = [], other = []] = [typed, listed].map((name) =>

@@ -1,4 +1,4 @@
-import { MOMENTS } from '../lesson/incident/incident.ts';
+import { MILESTONES } from '../lesson/incident/incident.ts';
 import { playHistory } from '../lesson/incident/offstage.ts';
 import { testFix } from '../lesson/incident/test-fix.ts';
 import { checksOf, type Lesson } from '../lesson/lesson-types.ts';
@@ -8,25 +8,32 @@ import { entersStep, isMark } from '../lesson/test-marks.ts';
 import { testStep } from '../lesson/test-step.ts';
 import { DAY_MS, type Input, type Recording } from '../world/recording.ts';
 import type { World } from '../world/world.ts';
-import { onLessonsMachines, stepId, unconfirmed, type Attempt, type Doubt, type Replayed } from './attempt.ts';
+import {
+	withLessonCluster,
+	currentStepId,
+	unconfirmed,
+	type Attempt,
+	type Doubt,
+	type ReplayResult
+} from './attempt.ts';
 import { chooseEdition, type OtherEditions } from './choose-edition.ts';
 import { ownSteps } from './own-steps.ts';
-import { rhythmOf } from './rhythm.ts';
+import { keystrokeSamples } from './rhythm.ts';
 import { SIMULATION_NAME } from './simulation-name.ts';
-import { Stages, type Stage } from './stages.ts';
+import { ReplayWorlds, type ReplayWorld } from './stages.ts';
 import { replayEnd, WORK_LIMIT, type WorkLimit } from './work-limit.ts';
 
 /** Interval, in virtual ms, at which a replay checks for newly completed steps. */
-const LOOK_MS = 1000;
+const POLL_MS = 1000;
 /** Extra replay time, in virtual ms, for recordings made with another version of the simulation. */
 const GRACE_MS = 30_000;
 
 /** A change since the attempt was recorded that could make an honest attempt fail to replay. */
 type Excuse = 'edition' | 'simulation' | undefined;
 /** The result of replaying one attempt. Step IDs refer to the attempt's lesson edition. */
-type Found = Pick<Replayed, 'done' | 'assisted' | 'doubts'>;
+type AttemptResult = Pick<ReplayResult, 'done' | 'assisted' | 'doubts'>;
 
-export interface Replayer {
+export interface ReplayOptions {
 	createWorld(beginning: Recording): World;
 	/** Limits how much is simulated. Defaults to `WORK_LIMIT`. */
 	limit?: WorkLimit;
@@ -46,51 +53,51 @@ export function* replayAttempts(
 	written: Lesson,
 	seed: number,
 	attempts: readonly Attempt[] | undefined,
-	replayer: Replayer
-): Play<Replayed> {
+	options: ReplayOptions
+): Play<ReplayResult> {
 	if (!attempts) return unconfirmed({ kind: 'unreadable' });
-	const result: Replayed = {
+	const result: ReplayResult = {
 		done: [],
 		assisted: [],
 		doubts: [],
-		rhythm: rhythmOf(attempts.map((one) => one.recording))
+		rhythm: keystrokeSamples(attempts.map((one) => one.recording))
 	};
 	const { done, assisted, doubts } = result;
-	const todays = (step: string): string => stepId(written, step);
+	const currentId = (step: string): string => currentStepId(written, step);
 	/** Maps each claimed step to the version change, if any, that could explain a failed replay. */
 	const claimed = new Map<string, Excuse>();
 	const graded: { steps: string[]; isKnown: boolean }[] = [];
-	const { limit = WORK_LIMIT } = replayer;
-	const stages = new Stages((beginning) => replayer.createWorld(beginning));
+	const { limit = WORK_LIMIT } = options;
+	const worlds = new ReplayWorlds((beginning) => options.createWorld(beginning));
 	const totalMs = attempts.reduce((sum, one) => sum + (one.done.length > 0 ? replayEnd(one.recording, limit) : 0), 0);
 	/** Maps a step's ID to the reason why the replay stopped before that step. */
 	const cutShort = new Map<string, Doubt>();
 	const exhausted = (): Doubt | undefined => {
-		if (stages.events > limit.events) return { kind: 'busy' };
-		return replayer.isOverdue?.() ? { kind: 'slow' } : undefined;
+		if (worlds.events > limit.events) return { kind: 'busy' };
+		return options.isOverdue?.() ? { kind: 'slow' } : undefined;
 	};
 	try {
 		for (const attempt of attempts) {
 			const { recording } = attempt;
-			const { lesson, isKnown, fitting } = chooseEdition(written, replayer.editions ?? [], attempt);
+			const { lesson, isKnown, fitting } = chooseEdition(written, options.editions ?? [], attempt);
 			// Only note a wrong seed here. `compareClass` later checks whether it belongs to a classmate.
 			if (recording.seed !== (lesson.seedFixed ? lesson.seed : seed))
 				doubts.push({ kind: 'seed', seed: recording.seed });
 			if (attempt.done.length === 0) continue;
 			if (isKnown && fitting.length === 0) doubts.push({ kind: 'machines' });
 			const ids = lesson.steps.map(({ id }) => id);
-			graded.push({ steps: ids.map(todays), isKnown });
+			graded.push({ steps: ids.map(currentId), isKnown });
 			// Only confirm steps that the learner's browser marked as done. Other steps may have been played automatically,
 			// which the inputs don't always show.
-			const counted = attempt.done.map((step) => stepId(lesson, step));
-			const wanted = ids.filter((step) => counted.includes(step) && !done.includes(todays(step)));
-			const own = onLessonsMachines(recording, fitting[0] ?? lesson);
+			const counted = attempt.done.map((step) => currentStepId(lesson, step));
+			const wanted = ids.filter((step) => counted.includes(step) && !done.includes(currentId(step)));
+			const own = withLessonCluster(recording, fitting[0] ?? lesson);
 			const hasChanged = fitting.length > 0 && attempt.simulation !== SIMULATION_NAME;
 			const excuse = !isKnown ? 'edition' : hasChanged ? 'simulation' : undefined;
 			for (const step of wanted) {
 				// A changed simulation only excuses steps that the learner actually opened.
-				const isVisited = indexOf(own.inputs, lesson.incident ? MOMENTS.fixed : step) >= 0;
-				claimed.set(todays(step), isVisited || !isKnown ? excuse : undefined);
+				const isVisited = indexOf(own.inputs, lesson.incident ? MILESTONES.fixed : step) >= 0;
+				claimed.set(currentId(step), isVisited || !isKnown ? excuse : undefined);
 			}
 			if (wanted.length === 0) continue;
 			const end = replayEnd(own, limit);
@@ -99,21 +106,21 @@ export function* replayAttempts(
 			const tooLong: Doubt = { kind: 'long', days: Math.round(Math.max(own.end, totalMs) / DAY_MS) };
 			const isOutOfReach = isShortened && wanted.some((step) => indexOf(inputs, step) < 0);
 			let stop = isOutOfReach || totalMs > limit.totalMs ? tooLong : exhausted();
-			const found: Found = { done: [], assisted: [], doubts: [] };
+			const found: AttemptResult = { done: [], assisted: [], doubts: [] };
 			const play = lesson.incident
-				? replayIncident(fitting.length > 0 ? fitting : [lesson], stages, inputs, found)
-				: replayLesson(fitting[0] ?? lesson, stages, { inputs, end }, wanted, found, hasChanged);
+				? replayIncident(fitting.length > 0 ? fitting : [lesson], worlds, inputs, found)
+				: replayLesson(fitting[0] ?? lesson, worlds, { inputs, end }, wanted, found, hasChanged);
 			try {
 				while (!stop && !play.next().done) {
-					stages.trimTraces();
+					worlds.trimTraces();
 					yield;
 					stop = exhausted();
 				}
-				if (stop || isShortened) for (const step of wanted) cutShort.set(todays(step), stop ?? tooLong);
+				if (stop || isShortened) for (const step of wanted) cutShort.set(currentId(step), stop ?? tooLong);
 			} finally {
-				stages.closeAll();
-				done.push(...new Set(found.done.map(todays)));
-				assisted.push(...found.assisted.map(todays));
+				worlds.closeAll();
+				done.push(...new Set(found.done.map(currentId)));
+				assisted.push(...found.assisted.map(currentId));
 				// Ignore these doubts if the cluster or the version differs. Boot times differ then, so early inputs aren't
 				// evidence of forgery.
 				if (!excuse && fitting.length > 0) doubts.push(...found.doubts);
@@ -140,7 +147,7 @@ export function* replayAttempts(
 	if (!best) return result;
 	// Flag an incomplete result if an edition is unknown, because that edition may have had fewer steps.
 	if (shareOf(best) < 1 && graded.some(({ isKnown }) => !isKnown))
-		doubts.push({ kind: replayer.editions === 'unavailable' ? 'offline' : 'edition' });
+		doubts.push({ kind: options.editions === 'unavailable' ? 'offline' : 'edition' });
 	return { ...result, steps: best };
 }
 
@@ -153,13 +160,13 @@ const indexOf = (inputs: readonly Input[], step: string): number =>
  */
 function* replayLesson(
 	lesson: Lesson,
-	stages: Stages,
+	worlds: ReplayWorlds,
 	recorded: Pick<Recording, 'inputs' | 'end'>,
 	wanted: readonly string[],
-	result: Found,
+	result: AttemptResult,
 	hasChanged: boolean
 ): Play {
-	const { world, runner, machines } = stages.open(lesson);
+	const { world, runner, machines } = worlds.open(lesson);
 	const { sim } = world;
 	const delay = Math.max(0, sim.now - (recorded.inputs[0]?.t ?? sim.now));
 	if (delay > 0 && !hasChanged) return void result.doubts.push({ kind: 'inputs' });
@@ -170,14 +177,14 @@ function* replayLesson(
 
 	function* confirmUntil(end: number): Play {
 		do {
-			yield* machines.wait(Math.max(0, Math.min(LOOK_MS, end - sim.now)));
+			yield* machines.wait(Math.max(0, Math.min(POLL_MS, end - sim.now)));
 			// Record confirmed steps right away, because the caller can stop the replay at any time.
 			if (reached().length > count) {
 				count = reached().length;
 				const own = ownSteps(runner.lesson, world.inputs, runner.state);
 				for (const step of reached().filter((id) => own.includes(id) && !judged.has(id))) {
 					judged.add(step);
-					if (yield* passesTests(lesson, step, world.inputs, stages)) result.done.push(step);
+					if (yield* passesTests(lesson, step, world.inputs, worlds)) result.done.push(step);
 				}
 			}
 			yield;
@@ -237,15 +244,15 @@ function testMarks(lesson: Lesson, id: string, inputs: readonly Input[]): { begu
 }
 
 /** Verifies that a step's tests pass, by replaying to the recorded start of the test and running them again. */
-function* passesTests(lesson: Lesson, id: string, inputs: readonly Input[], stages: Stages): Play<boolean> {
+function* passesTests(lesson: Lesson, id: string, inputs: readonly Input[], worlds: ReplayWorlds): Play<boolean> {
 	if (!hasTests(lesson, id)) return true;
 	const { begun } = testMarks(lesson, id, inputs);
 	if (begun < 0) return false;
-	const { world, runner, machines } = stages.open(lesson);
+	const { world, runner, machines } = worlds.open(lesson);
 	for (const input of inputs.slice(0, begun + 1)) world.plan(input);
 	yield* machines.wait(inputs[begun]!.t - world.sim.now);
 	const failure = yield* testStep(runner, machines);
-	stages.close(world);
+	worlds.close(world);
 	return failure === undefined;
 }
 
@@ -253,11 +260,16 @@ function* passesTests(lesson: Lesson, id: string, inputs: readonly Input[], stag
  * Replays an attempt at an incident. The incident's setup and tests are run again, because the recorded ones could be
  * forged.
  */
-function* replayIncident(lessons: readonly Lesson[], stages: Stages, inputs: readonly Input[], result: Found): Play {
+function* replayIncident(
+	lessons: readonly Lesson[],
+	worlds: ReplayWorlds,
+	inputs: readonly Input[],
+	result: AttemptResult
+): Play {
 	const { id } = lessons[0]!.steps[0]!;
-	const [arrival, fixed] = [indexOf(inputs, id), indexOf(inputs, MOMENTS.fixed)];
+	const [arrival, fixed] = [indexOf(inputs, id), indexOf(inputs, MILESTONES.fixed)];
 	if (arrival < 0 || fixed < arrival) return;
-	const { world, runner, machines } = yield* afterHistory(lessons, stages, inputs.slice(0, arrival), result);
+	const { world, runner, machines } = yield* afterHistory(lessons, worlds, inputs.slice(0, arrival), result);
 	const { lesson } = runner;
 	const delay = Math.max(0, world.sim.now - inputs[arrival]!.t);
 	for (const input of inputs.slice(arrival, fixed + 1)) world.plan({ ...input, t: input.t + delay });
@@ -275,15 +287,15 @@ function* replayIncident(lessons: readonly Lesson[], stages: Stages, inputs: rea
  */
 function* afterHistory(
 	lessons: readonly Lesson[],
-	stages: Stages,
+	worlds: ReplayWorlds,
 	recorded: readonly Input[],
-	result: Found
-): Play<Stage> {
-	let first: Stage | undefined;
+	result: AttemptResult
+): Play<ReplayWorld> {
+	let first: ReplayWorld | undefined;
 	for (const lesson of lessons) {
-		const stage = stages.open(lesson);
+		const stage = worlds.open(lesson);
 		yield* playHistory(lesson, stage.machines);
-		if (textOf(stage.world.inputs) === textOf(recorded)) return stage;
+		if (serializeInputs(stage.world.inputs) === serializeInputs(recorded)) return stage;
 		first ??= stage;
 	}
 	result.doubts.push({ kind: 'machines' });
@@ -291,5 +303,5 @@ function* afterHistory(
 }
 
 /** Serializes inputs for comparison. Object keys are sorted, because their order varies. */
-const textOf = (inputs: readonly Input[]): string =>
+const serializeInputs = (inputs: readonly Input[]): string =>
 	JSON.stringify(inputs.filter(({ type }) => type !== 'size').map((input) => Object.entries(input).sort()));

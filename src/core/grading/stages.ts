@@ -1,4 +1,4 @@
-import { followWorld } from '../lesson/follow-world.ts';
+import { attachRunner } from '../lesson/follow-world.ts';
 import { lessonRecording } from '../lesson/lesson-recording.ts';
 import type { Lesson } from '../lesson/lesson-types.ts';
 import type { LessonRunner } from '../lesson/runner.ts';
@@ -10,17 +10,17 @@ import type { World } from '../world/world.ts';
  * Number of trace events at which a replay discards its trace. A crash loop adds 100,000 events per hour, which would
  * take gigabytes over a weekend.
  */
-export const MOST_TRACED = 5000;
+export const MAX_TRACE_EVENTS = 5000;
 
 /** A simulated cluster in which an attempt is replayed. */
-export interface Stage {
+export interface ReplayWorld {
 	world: World;
 	runner: LessonRunner;
 	machines: WorldMachines;
 }
 
 /** Creates the worlds for replaying one learner's lesson, counts their events, and limits their memory use. */
-export class Stages {
+export class ReplayWorlds {
 	private readonly worlds = new Set<World>();
 	private closedEvents = 0;
 
@@ -33,10 +33,10 @@ export class Stages {
 		return events;
 	}
 
-	open(lesson: Lesson): Stage {
+	open(lesson: Lesson): ReplayWorld {
 		const world = this.createWorld(lessonRecording(lesson));
 		this.worlds.add(world);
-		return { world, runner: followWorld(world, lesson), machines: new WorldMachines(world) };
+		return { world, runner: attachRunner(world, lesson), machines: new WorldMachines(world) };
 	}
 
 	close(world: World): void {
@@ -53,7 +53,7 @@ export class Stages {
 	 */
 	trimTraces(): void {
 		for (const { sim, machines } of this.worlds) {
-			if (sim.trace.kept.length < MOST_TRACED) continue;
+			if (sim.trace.kept.length < MAX_TRACE_EVENTS) continue;
 			for (const { unit } of machines) unit.journal.catchUp();
 			sim.trace.dropKept();
 		}

@@ -1,5 +1,5 @@
 import type { Assignment } from './assignment.ts';
-import type { Doubt, Replayed } from './attempt.ts';
+import type { Doubt, ReplayResult } from './attempt.ts';
 
 /** A learner's submission: their identity, the progress that their file claims, and the replay results. */
 export interface Submission {
@@ -24,7 +24,7 @@ export interface Submission {
 	/** A hash of each recording, by lesson. */
 	hashes: Readonly<Record<string, readonly string[]>>;
 	/** Replay results, by lesson ID. */
-	replayed: Readonly<Record<string, Replayed>>;
+	replayed: Readonly<Record<string, ReplayResult>>;
 }
 
 export type Finding =

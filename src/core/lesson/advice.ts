@@ -1,6 +1,6 @@
 import { inLanguage, LANGUAGES, type Language } from '../locale/languages.ts';
 import { unknownKey, unknownWord } from './lesson-error.ts';
-import { LESSON_LIMITS, limitIs } from './lesson-limits.ts';
+import { LESSON_LIMITS, describeLimit } from './lesson-limits.ts';
 import { Mistakes } from './mistakes.ts';
 import { isMap, readYaml } from './read-yaml.ts';
 
@@ -14,7 +14,7 @@ export type Advice = ReadonlyMap<string, Entry>;
 
 const KEYS: readonly string[] = ['when', ...LANGUAGES];
 /** Matches a placeholder such as `{file}`, but not a shell's `${file}` or a template's `{{end}}`. */
-const BLANK = /(?<![{$])\{([a-z]+)\}/g;
+const PLACEHOLDER = /(?<![{$])\{([a-z]+)\}/g;
 
 /** Returns true if the lesson's source mentions `advice:`. If it doesn't, the advice files needn't be loaded. */
 export const mayUseAdvice = (lesson: string): boolean => /\badvice["']? *:/.test(lesson);
@@ -41,13 +41,13 @@ function problemOf(entry: unknown): string | undefined {
 	for (const [key, value] of Object.entries(entry)) {
 		if (!KEYS.includes(key)) return unknownKey(key, KEYS);
 		if (typeof value !== 'string') return `\`${key}\` must be text. Put it in quotes.`;
-		if (value.length > LESSON_LIMITS.advice) return `\`${key}\` is too long. ${limitIs('advice', 'characters')}`;
+		if (value.length > LESSON_LIMITS.advice) return `\`${key}\` is too long. ${describeLimit('advice', 'characters')}`;
 	}
 	return LANGUAGES.some((language) => language in entry) ? undefined : noText;
 }
 
 /** Expands a reference such as `{ advice: file-missing, file: compose.yaml }` into the advice's condition and text. */
-export function adviceFor(
+export function expandAdvice(
 	{ advice: name, when: ownWhen, ...values }: Record<string, unknown>,
 	advice: Advice,
 	language: Language,
@@ -57,16 +57,21 @@ export function adviceFor(
 	if (advice.size === 0)
 		fail(`the advice \`${String(name)}\` needs an advice.yaml, in the lesson's folder or in the one above it.`);
 	if (!entry) return fail(unknownWord(`advice.yaml has no \`${String(name)}\``, String(name), [...advice.keys()]));
-	const blanks = new Set(Array.from(Object.values(entry).join('\n').matchAll(BLANK), ([, blank]) => blank!));
-	for (const key of Object.keys(values)) if (!blanks.has(key)) fail(unknownKey(key, ['advice', 'when', ...blanks]));
+	const placeholders = new Set(
+		Array.from(Object.values(entry).join('\n').matchAll(PLACEHOLDER), ([, placeholder]) => placeholder!)
+	);
+	for (const key of Object.keys(values))
+		if (!placeholders.has(key)) fail(unknownKey(key, ['advice', 'when', ...placeholders]));
 	const filled = (text: string): string => {
 		let { length } = text;
-		return text.replace(BLANK, (written, blank: string) => {
-			const value = values[blank];
+		return text.replace(PLACEHOLDER, (written, placeholder: string) => {
+			const value = values[placeholder];
 			if (typeof value !== 'string' && typeof value !== 'number')
-				return fail(`the advice \`${String(name)}\` needs a value for \`${blank}\`. Add \`${blank}: …\` to this item.`);
+				return fail(
+					`the advice \`${String(name)}\` needs a value for \`${placeholder}\`. Add \`${placeholder}: …\` to this item.`
+				);
 			length += String(value).length - written.length;
-			if (length > LESSON_LIMITS.advice) fail(`this advice is too long. ${limitIs('advice', 'characters')}`);
+			if (length > LESSON_LIMITS.advice) fail(`this advice is too long. ${describeLimit('advice', 'characters')}`);
 			return String(value);
 		});
 	};

@@ -1,7 +1,7 @@
 import type { ExperimentId } from './experiment/experiment.ts';
 import type { Fence } from './fence.ts';
 import type { Figure } from './figure/figure.ts';
-import type { FileChange, FilePart } from './files/change.ts';
+import type { FileChange, FileExcerpt } from './files/change.ts';
 import type { Block, Check, Choice, FigureRow, LessonCommand } from './lesson-types.ts';
 import { readQuiz, type Quiz } from './quiz.ts';
 import type { ChoiceOrder } from './shown-order.ts';
@@ -63,7 +63,7 @@ export interface Blocks {
 	 */
 	turn: { html: string; cards: number; done: TurnCondition; line: number };
 	/** A link that opens a file at certain lines. */
-	file: { file: FilePart; line: number };
+	file: { file: FileExcerpt; line: number };
 	/** A file edit that the learner can apply with a click. */
 	change: { change: FileChange; line: number };
 }
@@ -73,7 +73,7 @@ export interface BlockKind<Fields> {
 	/** Parses the code fence named after this block type. Undefined if the type has no fence of its own. */
 	read: ((fence: Fence) => Fields) | undefined;
 	/** Returns the block's fields that must be identical in all translations. */
-	machine(block: Fields): object;
+	untranslated(block: Fields): object;
 	/** Estimated time to complete the block, in minutes, excluding reading time. */
 	minutes: number;
 }
@@ -81,12 +81,12 @@ export interface BlockKind<Fields> {
 const nothing = (): object => ({});
 
 export const BLOCKS: { readonly [Type in keyof Blocks]: BlockKind<Blocks[Type]> } = {
-	html: { read: undefined, machine: nothing, minutes: 0 },
-	command: { read: undefined, machine: ({ command }) => ({ command }), minutes: 0.3 },
-	output: { read: undefined, machine: nothing, minutes: 0 },
+	html: { read: undefined, untranslated: nothing, minutes: 0 },
+	command: { read: undefined, untranslated: ({ command }) => ({ command }), minutes: 0.3 },
+	output: { read: undefined, untranslated: nothing, minutes: 0 },
 	check: {
 		read: (fence) => ({ check: fence.yaml.check(fence) }),
-		machine: ({ check }) => ({
+		untranslated: ({ check }) => ({
 			keep: check.keep,
 			that: check.that,
 			while: check.while,
@@ -100,7 +100,7 @@ export const BLOCKS: { readonly [Type in keyof Blocks]: BlockKind<Blocks[Type]> 
 	},
 	predict: {
 		read: ({ yaml, text, line, step }) => yaml.predict(text, line, step),
-		machine: ({ id, reveal, afterMs, choices }) => ({
+		untranslated: ({ id, reveal, afterMs, choices }) => ({
 			id,
 			reveal,
 			after: afterMs,
@@ -114,40 +114,40 @@ export const BLOCKS: { readonly [Type in keyof Blocks]: BlockKind<Blocks[Type]> 
 			shell.checkFault(fault, line + 1);
 			return { text: fault, line: line + 1 };
 		},
-		machine: ({ text }) => ({ text }),
+		untranslated: ({ text }) => ({ text }),
 		minutes: 0.3
 	},
-	hint: { read: ({ text, markdown }) => ({ html: markdown.render(text) }), machine: nothing, minutes: 0 },
-	note: { read: ({ text, markdown }) => ({ html: markdown.render(text) }), machine: nothing, minutes: 0 },
-	remember: { read: ({ text, markdown }) => ({ html: markdown.render(text) }), machine: nothing, minutes: 0 },
+	hint: { read: ({ text, markdown }) => ({ html: markdown.render(text) }), untranslated: nothing, minutes: 0 },
+	note: { read: ({ text, markdown }) => ({ html: markdown.render(text) }), untranslated: nothing, minutes: 0 },
+	remember: { read: ({ text, markdown }) => ({ html: markdown.render(text) }), untranslated: nothing, minutes: 0 },
 	checklist: {
 		read: ({ text, words, markdown }) => ({
 			html: markdown.render(text),
 			...(words.includes('print') && { isPrintOnly: true })
 		}),
-		machine: nothing,
+		untranslated: nothing,
 		minutes: 2
 	},
 	download: {
 		read: ({ text, markdown }) => ({ html: markdown.render(text), markdown: text }),
-		machine: nothing,
+		untranslated: nothing,
 		minutes: 1
 	},
 	figure: {
 		read: undefined,
-		machine: ({ rows }) => ({
+		untranslated: ({ rows }) => ({
 			rows: rows.map(({ flow }) => flow.map((box) => (Array.isArray(box) ? box.length : 0)))
 		}),
 		minutes: 0
 	},
 	experiment: {
 		read: ({ yaml, text, line }) => yaml.experiment(text, line),
-		machine: ({ measure }) => ({ measure }),
+		untranslated: ({ measure }) => ({ measure }),
 		minutes: 0
 	},
 	simulation: {
 		read: undefined,
-		machine: ({ figure: { id, view, seed, scripts, goal, claims } }) => ({
+		untranslated: ({ figure: { id, view, seed, scripts, goal, claims } }) => ({
 			id,
 			view,
 			seed,
@@ -156,18 +156,18 @@ export const BLOCKS: { readonly [Type in keyof Blocks]: BlockKind<Blocks[Type]> 
 		}),
 		minutes: 0.4
 	},
-	file: { read: undefined, machine: ({ file }) => ({ file }), minutes: 0.3 },
-	change: { read: undefined, machine: ({ change }) => ({ change }), minutes: 0.3 },
-	turn: { read: readTurn, machine: ({ cards, done }) => ({ cards, done }), minutes: 0.3 },
+	file: { read: undefined, untranslated: ({ file }) => ({ file }), minutes: 0.3 },
+	change: { read: undefined, untranslated: ({ change }) => ({ change }), minutes: 0.3 },
+	turn: { read: readTurn, untranslated: ({ cards, done }) => ({ cards, done }), minutes: 0.3 },
 	quiz: {
 		read: readQuiz,
-		machine: ({ id, choices }) => ({ id, choices: choices.map(({ right }) => right) }),
+		untranslated: ({ id, choices }) => ({ id, choices: choices.map(({ right }) => right) }),
 		minutes: 0.4
 	}
 };
 
 /** Returns a block without its translatable text, for comparing translations. */
-export function machinePart(block: Block): object {
-	const { machine } = BLOCKS[block.type] as BlockKind<Block>;
+export function withoutText(block: Block): object {
+	const { untranslated: machine } = BLOCKS[block.type] as BlockKind<Block>;
 	return { type: block.type, ...machine(block) };
 }

@@ -1,6 +1,6 @@
 import { unknownWord } from './lesson-error.ts';
 import { checksOf, SHOWABLE, type Action, type Lesson, type Showable, type Step } from './lesson-types.ts';
-import { fenceNamed } from './fence-names.ts';
+import { normalizeFenceName } from './fence-names.ts';
 import type { Definitions } from './definitions.ts';
 import { FENCES } from './fences.ts';
 import { isFileFence, readFileFence } from './files/file-fences.ts';
@@ -9,8 +9,8 @@ import { lessonMarkdown } from './links.ts';
 import type { Mistakes } from './mistakes.ts';
 import { splitHeading, type FencePart, type Part } from './parts.ts';
 import { ScriptFences } from './script/script-fences.ts';
-import { checkTurns, coverCards } from './turn/read-turn.ts';
-import { YamlFences, type Advised } from './yaml-fences.ts';
+import { checkTurns, attachTurnAnswer } from './turn/read-turn.ts';
+import { YamlFences, type AdviceResolver } from './yaml-fences.ts';
 
 /** Matches expressions that read a field of `test`, unless `test` is a loop variable as in `exists(test, …)`. */
 const USES_TEST = /^(?![^]*\(test,)[^]*(?<![\w.'"-])test\.(since|served|failed|output|code)\b/;
@@ -25,13 +25,13 @@ export class BodyParser {
 	/** Maps each former step ID (from `was`) to the line that declares it. */
 	private readonly formerIds = new Map<string, number>();
 	/** Steps with a fence that failed to parse. They aren't checked for completeness, to avoid follow-up errors. */
-	private readonly unread = new Set<Step | undefined>();
+	private readonly stepsWithErrors = new Set<Step | undefined>();
 
 	constructor(
 		private readonly lesson: Lesson,
 		private readonly mistakes: Mistakes,
 		machines: ReadonlySet<string> | undefined,
-		advised: Advised,
+		advised: AdviceResolver,
 		definitions: Definitions
 	) {
 		this.shell = new ScriptFences(machines, mistakes, { definitions });
@@ -46,7 +46,7 @@ export class BodyParser {
 		for (const part of parts) {
 			if (part.type === 'heading') this.openStep(part.text, part.line);
 			else if (part.type !== 'fence') this.addProse(part.text);
-			else if (!this.mistakes.recover(() => this.readFence(part))) this.unread.add(this.step);
+			else if (!this.mistakes.recover(() => this.readFence(part))) this.stepsWithErrors.add(this.step);
 		}
 		for (const [id, line] of this.formerIds) {
 			if (this.ids.has(id)) this.mistakes.tell(line, `\`was\` names \`${id}\`, but a step still has this ID.`);
@@ -131,7 +131,7 @@ export class BodyParser {
 		const { lesson, markdown, shell, yaml, mistakes } = this;
 		const { fail } = mistakes;
 		const [written = '', ...words] = info.split(/\s+/);
-		const name = fenceNamed(written);
+		const name = normalizeFenceName(written);
 		if (!Object.hasOwn(FENCES, name) && !isFileFence(info))
 			fail(line, unknownWord(`unknown fence \`${written}\``, name, Object.keys(FENCES)));
 		const { step } = this;
@@ -141,7 +141,7 @@ export class BodyParser {
 		const from = step.blocks.length;
 		if (isFileFence(info)) readFileFence(info, fence);
 		else FENCES[name]!(fence);
-		coverCards(step, from);
+		attachTurnAnswer(step, from);
 		return true;
 	}
 
@@ -152,7 +152,7 @@ export class BodyParser {
 			return block.type === 'fault' ? [{ type: 'fault', text: block.text }] : [];
 		});
 		if (!step.ownSolution && shown.length > 0) step.solutions.unshift({ actions: shown, line: step.line });
-		if (this.unread.has(step)) return;
+		if (this.stepsWithErrors.has(step)) return;
 		const checks = step.blocks.filter((b) => b.type === 'check').length;
 		if (checks > 0 && step.solutions.length === 0)
 			this.mistakes.tell(

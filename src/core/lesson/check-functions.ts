@@ -1,12 +1,12 @@
 // Helper functions for goal expressions. They're documented for authors in docs/lessons/functions.md.
 import type { Environment } from '@marcbachmann/cel-js';
-import { spend } from './check-limits.ts';
+import { spendSteps } from './check-limits.ts';
 import { hasPrinted } from './program-output.ts';
-import { fitsPattern } from './program-pattern.ts';
+import { matchesProgram } from './program-pattern.ts';
 import type { ProgramFacts } from './programs.ts';
 import type { ServiceFacts, Snapshot } from './snapshot.ts';
 
-export interface Scope extends Snapshot {
+export interface ExpressionScope extends Snapshot {
 	before: Snapshot;
 	/**
 	 * Called with the remaining seconds when an expression is waiting for time to pass. Return true to treat the wait as
@@ -22,15 +22,15 @@ type Patterns = string | string[];
 const UNFINISHED = ['updating', 'paused', 'rollback_started', 'rollback_paused'];
 const INTERRUPTED = 130;
 /** Seconds without a failed request before `servedFor` starts its countdown. Even a flaky site has shorter streaks. */
-const PROMISING_SECONDS = 3;
+const MIN_STREAK_SECONDS = 3;
 
 /**
  * The scope of the expression being evaluated. It's a module variable, because cel-js passes no context to custom
  * functions.
  */
-let scope: Scope;
+let scope: ExpressionScope;
 
-export function setScope(next: Scope): void {
+export function setScope(next: ExpressionScope): void {
 	scope = next;
 }
 
@@ -38,7 +38,7 @@ const serviceIn = ({ services }: Snapshot, name: string): ServiceFacts | undefin
 	Object.hasOwn(services, name) ? services[name] : undefined;
 
 function tasksOf(service: string): Snapshot['tasks'] {
-	spend(scope.tasks.length);
+	spendSteps(scope.tasks.length);
 	return scope.tasks.filter((task) => task.service === service);
 }
 
@@ -78,7 +78,7 @@ function member(name: string): boolean {
 
 function everyNode(isTrue: (name: string) => boolean): boolean {
 	const names = Object.keys(scope.nodes);
-	spend(names.length);
+	spendSteps(names.length);
 	return names.length > 0 && names.every(isTrue);
 }
 
@@ -90,8 +90,10 @@ const answers = (port: Amount): boolean =>
 
 function runs(patterns: Patterns, since: Amount = 0): ProgramFacts[] {
 	const all = [patterns].flat().map(String);
-	spend(scope.programs.length * all.join('').length);
-	return scope.programs.filter((program) => program.started >= since && all.some((one) => fitsPattern(program, one)));
+	spendSteps(scope.programs.length * all.join('').length);
+	return scope.programs.filter(
+		(program) => program.started >= since && all.some((one) => matchesProgram(program, one))
+	);
 }
 
 const successes = (patterns: Patterns, since?: Amount): ProgramFacts[] =>
@@ -102,7 +104,7 @@ const lastFailed = (patterns: Patterns, since?: Amount): boolean =>
 
 function printed(which: Patterns | ProgramFacts, text: string, since: Amount = 0): boolean {
 	const programs = typeof which === 'string' || Array.isArray(which) ? runs(which) : [which];
-	spend(programs.length * text.length);
+	spendSteps(programs.length * text.length);
 	return programs.some((program) => program?.started >= since && hasPrinted(program, text));
 }
 
@@ -117,7 +119,7 @@ const runningFor = (name: string, seconds: Amount): boolean =>
 
 function servedFor(seconds: Amount, site?: string | Amount): boolean {
 	const visitors = site === undefined ? scope.visitors : scope.visitors.at[String(site)];
-	if (!visitors?.on || visitors.streak < Math.min(PROMISING_SECONDS, Number(seconds))) return false;
+	if (!visitors?.on || visitors.streak < Math.min(MIN_STREAK_SECONDS, Number(seconds))) return false;
 	const left = Number(seconds) - Math.min(visitors.streak, scope.clock - scope.before.time);
 	// Keep waiting while the page shows an outage, which it does until ten requests in a row have succeeded.
 	return isOver(visitors.failing ? Math.max(1, left) : left);

@@ -1,20 +1,26 @@
 import { Environment, type ASTNode } from '@marcbachmann/cel-js';
-import { registerFunctions, setScope, type Scope } from './check-functions.ts';
-import { ExpressionLimitError, expressionLimitIn, guarded, registerGuards, withinLimits } from './check-limits.ts';
+import { registerFunctions, setScope, type ExpressionScope } from './check-functions.ts';
+import {
+	ExpressionLimitError,
+	expressionLimitIn,
+	addLimitGuards,
+	registerGuards,
+	withinLimits
+} from './check-limits.ts';
 import { compilePattern, patternProblem } from './check-pattern.ts';
-import { LESSON_LIMITS, limitIs } from './lesson-limits.ts';
+import { LESSON_LIMITS, describeLimit } from './lesson-limits.ts';
 
 /**
  * A compiled CEL expression. Returns undefined if evaluation fails, for example because a key doesn't exist.
  * @throws ExpressionLimitError if evaluation exceeds a limit
  */
-export type Program = (scope: Readonly<Record<string, unknown>>) => unknown;
+export type CompiledExpression = (scope: Readonly<Record<string, unknown>>) => unknown;
 
 /**
  * The variables available in goal expressions. Besides the snapshot's fields, `test` holds test results, and `before`
  * is the snapshot from the start of the step.
  */
-export const CHECK_NAMES = [
+export const EXPRESSION_VARIABLES = [
 	'time',
 	'clock',
 	'machines',
@@ -39,7 +45,7 @@ const environment = new Environment({
 	unlistedVariablesAreDyn: false,
 	limits: { maxDepth: LESSON_LIMITS.expressionNesting }
 });
-for (const name of CHECK_NAMES) environment.registerVariable(name, 'dyn');
+for (const name of EXPRESSION_VARIABLES) environment.registerVariable(name, 'dyn');
 registerFunctions(environment);
 
 /** A separate environment for the functions that enforce limits, so that lesson authors can't call them directly. */
@@ -74,23 +80,25 @@ function withNames(base: Environment, names: readonly string[]): Environment {
  * @param names additional variables that the expression may use
  * @throws ExpressionLimitError if the expression is too large, or an Error with a one-line message if it's invalid
  */
-export function compileCheck(expression: string, names: readonly string[] = []): Program {
+export function compileExpression(expression: string, names: readonly string[] = []): CompiledExpression {
 	if (expression.length > LESSON_LIMITS.expression)
-		throw new ExpressionLimitError(`this expression is too long. ${limitIs('expression', 'characters')}`);
+		throw new ExpressionLimitError(`this expression is too long. ${describeLimit('expression', 'characters')}`);
 	let parsed;
 	try {
 		const written = withNames(environment, names).parse(expression);
 		const types = written.check();
 		if (!types.valid) throw types.error ?? new Error('wrong types');
 		for (const pattern of patternsIn(written.ast)) compilePattern(pattern);
-		parsed = withNames(guardedEnvironment, names).parse(guarded(expression));
+		parsed = withNames(guardedEnvironment, names).parse(addLimitGuards(expression));
 	} catch (error) {
 		if (firstLine(error).includes('maxDepth'))
-			throw new ExpressionLimitError(`this expression is nested too deeply. ${limitIs('expressionNesting', 'levels')}`);
+			throw new ExpressionLimitError(
+				`this expression is nested too deeply. ${describeLimit('expressionNesting', 'levels')}`
+			);
 		throw expressionLimitIn(error) ?? new Error(firstLine(error), { cause: error });
 	}
 	return (scope) => {
-		setScope(scope as unknown as Scope);
+		setScope(scope as unknown as ExpressionScope);
 		try {
 			return withinLimits(() => parsed(scope));
 		} catch (error) {

@@ -3,7 +3,7 @@
 import { EvaluationError, type Environment } from '@marcbachmann/cel-js';
 import { limitIn } from '../sim/limits.ts';
 import { compilePattern } from './check-pattern.ts';
-import { LESSON_LIMITS, limitIs } from './lesson-limits.ts';
+import { LESSON_LIMITS, describeLimit } from './lesson-limits.ts';
 
 /** Thrown when an expression exceeds a limit. The message is meant for the lesson's author. */
 export class ExpressionLimitError extends Error {
@@ -18,12 +18,12 @@ export function expressionLimitIn(error: unknown): ExpressionLimitError | undefi
 }
 
 /** Matches a CEL string literal. */
-export const TEXT = /[rR]?[bB]?(?:"""[^]*?"""|'''[^]*?'''|"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*')/;
-const TOKEN = new RegExp(`${TEXT.source}|//.*|\\.\\s*(\\w+)\\s*\\(|[()[\\]{},]`, 'g');
+export const STRING_LITERAL = /[rR]?[bB]?(?:"""[^]*?"""|'''[^]*?'''|"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*')/;
+const TOKEN = new RegExp(`${STRING_LITERAL.source}|//.*|\\.\\s*(\\w+)\\s*\\(|[()[\\]{},]`, 'g');
 const LOOPS = ['all', 'exists', 'exists_one', 'map', 'filter'];
 
 /** Rewrites a valid CEL expression so that its loops, bindings and `matches` calls count against the limits. */
-export function guarded(expression: string): string {
+export function addLimitGuards(expression: string): string {
 	const open: { isBind: boolean; commas: number }[] = [];
 	return expression.replace(TOKEN, (token, method: string | undefined) => {
 		if (method !== undefined || '([{'.includes(token)) open.push({ isBind: method === 'bind', commas: 0 });
@@ -40,7 +40,7 @@ let steps = 0;
  * The limit error of the current evaluation. It's saved and rethrown at the end, because CEL can swallow errors in `||`
  * and `exists`.
  */
-let reached: ExpressionLimitError | undefined;
+let limitError: ExpressionLimitError | undefined;
 
 /** Registers the functions that the rewritten expressions call to enforce limits. */
 export function registerGuards(environment: Environment): void {
@@ -56,28 +56,30 @@ export function registerGuards(environment: Environment): void {
  */
 export function withinLimits(evaluate: () => unknown): unknown {
 	steps = 0;
-	reached = undefined;
+	limitError = undefined;
 	try {
 		const value = evaluate();
-		spend(0);
+		spendSteps(0);
 		return value;
 	} catch (error) {
-		throw expressionLimitIn(reached ?? error) ?? error;
+		throw expressionLimitIn(limitError ?? error) ?? error;
 	}
 }
 
-export function spend(more: number): void {
+export function spendSteps(more: number): void {
 	steps += more;
 	if (steps > LESSON_LIMITS.expressionSteps)
-		reached ??= new ExpressionLimitError(`this expression takes too long. ${limitIs('expressionSteps', 'steps')}`);
-	if (reached) throw reached;
+		limitError ??= new ExpressionLimitError(
+			`this expression takes too long. ${describeLimit('expressionSteps', 'steps')}`
+		);
+	if (limitError) throw limitError;
 }
 
 function counted(value: unknown): unknown {
 	const items: unknown[] = Array.isArray(value) ? value : [];
-	spend(sizeOf(value));
+	spendSteps(sizeOf(value));
 	// Count nested strings and lists too, because each loop could double their length.
-	for (const item of items) if (typeof item === 'string' || Array.isArray(item)) spend(item.length);
+	for (const item of items) if (typeof item === 'string' || Array.isArray(item)) spendSteps(item.length);
 	return value;
 }
 
@@ -88,12 +90,12 @@ function sizeOf(value: unknown): number {
 }
 
 function matches(text: string, pattern: string): boolean {
-	spend(1);
+	spendSteps(1);
 	try {
 		const regex = compilePattern(pattern);
 		if (regex) return regex.test(text);
 	} catch (error) {
-		reached = expressionLimitIn(error);
+		limitError = expressionLimitIn(error);
 		throw error;
 	}
 	throw new EvaluationError(`Invalid regular expression: ${pattern}`);

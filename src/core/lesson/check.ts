@@ -1,13 +1,13 @@
-import type { Scope } from './check-functions.ts';
-import { compileCheck, type Program } from './check-language.ts';
+import type { ExpressionScope } from './check-functions.ts';
+import { compileExpression, type CompiledExpression } from './check-language.ts';
 import { ExpressionLimitError } from './check-limits.ts';
 import { Periods } from './check-while.ts';
-import { looksBack, seenBy } from './earlier-steps.ts';
+import { looksBack, withEarlierSteps } from './earlier-steps.ts';
 import type { Check } from './lesson-types.ts';
 import type { Snapshot } from './snapshot.ts';
 
 interface Compiled {
-	program: Program;
+	program: CompiledExpression;
 	looksBack: boolean;
 }
 
@@ -16,7 +16,7 @@ const compiled = new Map<string, Compiled>();
 function compiledOf(expression: string): Compiled {
 	let known = compiled.get(expression);
 	if (!known)
-		compiled.set(expression, (known = { program: compileCheck(expression), looksBack: looksBack(expression) }));
+		compiled.set(expression, (known = { program: compileExpression(expression), looksBack: looksBack(expression) }));
 	return known;
 }
 
@@ -38,7 +38,7 @@ export function count(expression: string, now: Snapshot, before: Snapshot): numb
  * Expressions that exceeded a limit, with their error messages. They aren't evaluated again in the same step. Keyed by
  * the step's initial snapshot.
  */
-const givenUp = new WeakMap<Snapshot, Map<string, string>>();
+const exceededLimits = new WeakMap<Snapshot, Map<string, string>>();
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -48,9 +48,9 @@ type Fields = Readonly<Record<string, unknown>>;
  */
 const lastValues = new WeakMap<Snapshot, Map<string, { value: unknown; read: { name: string; was: unknown }[] }>>();
 
-function valueOf(expression: string, now: Snapshot, before: Snapshot, onWait: Scope['onWait']): unknown {
+function valueOf(expression: string, now: Snapshot, before: Snapshot, onWait: ExpressionScope['onWait']): unknown {
 	const { program, looksBack } = compiledOf(expression);
-	const seen: Fields | undefined = looksBack ? seenBy(expression, now, before) : undefined;
+	const seen: Fields | undefined = looksBack ? withEarlierSteps(expression, now, before) : undefined;
 	const field = (name: string): unknown =>
 		name === 'before' ? before : name === 'onWait' ? onWait : (seen?.[name] ?? now[name as keyof Snapshot]);
 	const known = lastValues.get(before) ?? lastValues.set(before, new Map()).get(before)!;
@@ -66,13 +66,13 @@ function valueOf(expression: string, now: Snapshot, before: Snapshot, onWait: Sc
 	return value;
 }
 
-function evaluate(expression: string, now: Snapshot, before: Snapshot, onWait?: Scope['onWait']): unknown {
-	if (givenUp.get(before)?.has(expression)) return undefined;
+function evaluate(expression: string, now: Snapshot, before: Snapshot, onWait?: ExpressionScope['onWait']): unknown {
+	if (exceededLimits.get(before)?.has(expression)) return undefined;
 	try {
 		return valueOf(expression, now, before, onWait);
 	} catch (error) {
 		if (!(error instanceof ExpressionLimitError)) throw error;
-		givenUp.set(before, new Map(givenUp.get(before)).set(expression, error.message));
+		exceededLimits.set(before, new Map(exceededLimits.get(before)).set(expression, error.message));
 		return undefined;
 	}
 }
@@ -127,14 +127,14 @@ export function evaluateCheck(check: Check, now: Snapshot, before: Snapshot): Ch
 		const wanted = count(check.progress.wanted, counted, before);
 		result.progress = { reached: Math.min(wanted, count(check.progress.reached, counted, before)), wanted };
 	}
-	if (!givenUp.has(before)) return result;
+	if (!exceededLimits.has(before)) return result;
 	const expressions = [
 		check.that,
 		check.while,
 		...check.else.map(({ when }) => when),
 		...Object.values(check.progress ?? {})
 	];
-	const limit = expressions.map((one) => givenUp.get(before)?.get(one ?? '')).find(Boolean);
+	const limit = expressions.map((one) => exceededLimits.get(before)?.get(one ?? '')).find(Boolean);
 	if (limit && !passed) result.say = `swarmlab: line ${check.line}: ${limit}`;
 	return result;
 }

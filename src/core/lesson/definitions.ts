@@ -1,14 +1,14 @@
 // Named expressions from a lesson's `define` setting. They're expanded like macros when the lesson is parsed.
-import { CHECK_NAMES, compileCheck } from './check-language.ts';
-import { ExpressionLimitError, TEXT } from './check-limits.ts';
+import { EXPRESSION_VARIABLES, compileExpression } from './check-language.ts';
+import { ExpressionLimitError, STRING_LITERAL } from './check-limits.ts';
 import { unknownField } from './fields.ts';
-import { LESSON_LIMITS, limitIs } from './lesson-limits.ts';
+import { LESSON_LIMITS, describeLimit } from './lesson-limits.ts';
 import { isMap } from './read-yaml.ts';
 
 export type Definitions = ReadonlyMap<string, { parameters: readonly string[]; expression: string }>;
 
 /** Tokenizes a CEL expression. `.field` is a single token, so that field names are never expanded as definitions. */
-const TOKEN = new RegExp(String.raw`${TEXT.source}|//.*|\.\s*\w+|\w+|[^]`, 'g');
+const TOKEN = new RegExp(String.raw`${STRING_LITERAL.source}|//.*|\.\s*\w+|\w+|[^]`, 'g');
 const HEAD = /^([a-zA-Z]\w*)(?:\(([a-zA-Z]\w*(?:, *[a-zA-Z]\w*)*)\))?$/;
 const EXAMPLE = 'such as `isUp: services.web.running > 0` or `isOn(node): services.web.on[node] > 0`';
 
@@ -20,11 +20,12 @@ export function readDefinitions(yaml: unknown, tell: (key: string, problem: stri
 		const [, name, list] = HEAD.exec(key) ?? [];
 		const parameters = list?.split(/, */) ?? [];
 		if (!name || typeof source !== 'string') tell(key, `\`${key}\` must be a name with an expression, ${EXAMPLE}.`);
-		else if (CHECK_NAMES.some((one) => one === name)) tell(key, `\`${name}\` is a field. Choose another name.`);
+		else if (EXPRESSION_VARIABLES.some((one) => one === name))
+			tell(key, `\`${name}\` is a field. Choose another name.`);
 		else {
 			try {
-				const expression = writtenOut(source, definitions);
-				compileCheck(filled(expression, parameters, () => 'time'));
+				const expression = expandDefinitions(source, definitions);
+				compileExpression(substituteParameters(expression, parameters, () => 'time'));
 				const problem = unknownField(expression);
 				if (problem) tell(key, problem);
 				definitions.set(name, { parameters, expression });
@@ -41,7 +42,7 @@ export function readDefinitions(yaml: unknown, tell: (key: string, problem: stri
  * Expands all defined names in an expression.
  * @throws ExpressionLimitError if the result is too long, or an Error if a call has the wrong number of arguments
  */
-export function writtenOut(expression: string, definitions: Definitions): string {
+export function expandDefinitions(expression: string, definitions: Definitions): string {
 	if (definitions.size === 0) return expression;
 	const tokens = withinLimit(expression).match(TOKEN) ?? [];
 	let next = 0;
@@ -64,26 +65,30 @@ export function writtenOut(expression: string, definitions: Definitions): string
 			throw new Error(
 				`write \`${name}${parameters.length > 0 ? `(${parameters.join(', ')})` : ''}\`, as in \`define\`.`
 			);
-		return grouped(filled(definition.expression, parameters, (i) => values[i]!));
+		return parenthesize(substituteParameters(definition.expression, parameters, (i) => values[i]!));
 	};
 	return read(false);
 }
 
-const filled = (expression: string, parameters: readonly string[], valueOf: (index: number) => string): string =>
+const substituteParameters = (
+	expression: string,
+	parameters: readonly string[],
+	valueOf: (index: number) => string
+): string =>
 	expression.replace(TOKEN, (token) =>
-		parameters.includes(token) ? grouped(valueOf(parameters.indexOf(token))) : token
+		parameters.includes(token) ? parenthesize(valueOf(parameters.indexOf(token))) : token
 	);
 
 /**
  * Wraps an expression in parentheses. Field paths and string literals aren't wrapped, because later passes search for
  * field and file names.
  */
-const grouped = (expression: string): string =>
+const parenthesize = (expression: string): string =>
 	/^(?:'[^']*'|"[^"]*"|(?:[\w.]|\['[^']*'\])+)$/.test(expression) ? expression : `(${expression})`;
 
 function withinLimit(expression: string): string {
 	if (expression.length <= LESSON_LIMITS.expression) return expression;
 	throw new ExpressionLimitError(
-		`this expression is too long when its names are written out. ${limitIs('expression', 'characters')}`
+		`this expression is too long when its names are written out. ${describeLimit('expression', 'characters')}`
 	);
 }

@@ -23,7 +23,7 @@ export const looksBack = (expression: string): boolean =>
  * Returns the snapshot's lists for a 0.1.0-style expression. Each list that the expression reads from `before` also
  * includes the entries from earlier steps.
  */
-export function seenBy(expression: string, now: Snapshot, before: Snapshot): Partial<Snapshot> {
+export function withEarlierSteps(expression: string, now: Snapshot, before: Snapshot): Partial<Snapshot> {
 	const seen = { requests: now.requests, commands: now.commands, classic: now.classic };
 	for (const [, name, inner] of expression.matchAll(FIELD_OF_BEFORE)) {
 		if (name === 'requests') seen.requests = [...before.requests, ...now.requests];

@@ -4,11 +4,11 @@ import type { ClusterView, SeenEvent } from '../view/cluster.ts';
 import type { FileWatch } from './files/file-watch.ts';
 import { saveOutput } from './program-output.ts';
 import { programFacts, type ProgramFacts } from './programs.ts';
-import { CLUSTER, isUp, type ClusterFacts, type ServiceFacts } from './snapshot.ts';
+import { FACT_READERS, isUp, type ClusterFacts, type ServiceFacts } from './snapshot.ts';
 
-const PROGRAMS_KEPT = 1000;
+const MAX_PROGRAMS = 1000;
 /** Frequent event types that don't affect `ClusterFacts`, and so don't invalidate the cache. */
-const PASSING: ReadonlySet<SeenEvent['type']> = new Set([
+const IGNORED_EVENTS: ReadonlySet<SeenEvent['type']> = new Set([
 	'net.send',
 	'net.recv',
 	'raft.timer',
@@ -36,17 +36,17 @@ export class Evidence {
 	 * For each step, the ranges of trace sequence numbers during which it was active. `from` is exclusive and `to` is
 	 * inclusive.
 	 */
-	private readonly visits = new Map<number, { from: number; to: number }[]>();
+	private readonly stepRanges = new Map<number, { from: number; to: number }[]>();
 	/** The fewest running tasks of each service since a step began, by step and service. */
-	private readonly lows = new Map<number, Map<string, number>>();
+	private readonly minRunning = new Map<number, Map<string, number>>();
 	/** The peak number of running tasks, and the largest drop below that peak, by step and service. */
 	private readonly gaps = new Map<string, { isUpdating: boolean; peak: number; most: number }>();
 	/** Counts of simulated visitors, by step and site. */
 	private readonly visitors = new Map<string, { served: number; failed: number }>();
 	private step = -1;
 	/** Cached facts about the cluster. Caching matters because goals are checked after every simulated visitor. */
-	private knownCluster: Partial<ClusterFacts> | undefined;
-	private knownPrograms: ProgramFacts[] | undefined;
+	private cachedCluster: Partial<ClusterFacts> | undefined;
+	private cachedPrograms: ProgramFacts[] | undefined;
 
 	/** @param onEnd called whenever a program exits or a container starts listening on a port */
 	constructor(
@@ -60,26 +60,26 @@ export class Evidence {
 			started: (program) => {
 				const facts = programFacts(view, program);
 				const seq = sim.trace.count + 1;
-				const tellFiles = files?.started(program);
+				const notifyFiles = files?.started(program);
 				return (code, output) => {
-					tellFiles?.(code);
+					notifyFiles?.(code);
 					const ended = { ...facts, code, ended: sim.now / 1000 };
 					if (output !== undefined) saveOutput(ended, output);
 					this.ended.push({ program: ended, seq });
-					this.knownPrograms = undefined;
-					if (this.ended.length > PROGRAMS_KEPT) this.forgetOne();
+					this.cachedPrograms = undefined;
+					if (this.ended.length > MAX_PROGRAMS) this.evictProgram();
 					onEnd();
 				};
 			},
 			listening: (container, port) => {
 				this.ports.set(container, (this.ports.get(container) ?? new Set()).add(port));
-				this.knownCluster = undefined;
+				this.cachedCluster = undefined;
 				onEnd();
 			}
 		};
 		sim.observer = observer;
 		sim.trace.listen((event) => {
-			if (!PASSING.has(event.type)) this.knownCluster = undefined;
+			if (!IGNORED_EVENTS.has(event.type)) this.cachedCluster = undefined;
 			if (event.type === 'visit') this.visitsTo(event.site)[event.failure ? 'failed' : 'served']++;
 			if (event.type !== 'machine') return;
 			const isNowUp = isUp(event);
@@ -95,26 +95,26 @@ export class Evidence {
 	/** Makes `step` the current step. All later events are attributed to it. */
 	enter(step: number): void {
 		const now = this.sim.trace.count;
-		const last = this.visits.get(this.step)?.at(-1);
+		const last = this.stepRanges.get(this.step)?.at(-1);
 		if (last) last.to = now;
 		this.step = step;
-		this.knownCluster = this.knownPrograms = undefined;
-		this.visits.set(step, [...(this.visits.get(step) ?? []), { from: now, to: Infinity }]);
+		this.cachedCluster = this.cachedPrograms = undefined;
+		this.stepRanges.set(step, [...(this.stepRanges.get(step) ?? []), { from: now, to: Infinity }]);
 	}
 
 	/** Returns true if the trace event with this sequence number happened during the current step. */
-	isOfStep(seq: number): boolean {
-		return (this.visits.get(this.step) ?? []).some(({ from, to }) => seq > from && seq <= to);
+	isInStep(seq: number): boolean {
+		return (this.stepRanges.get(this.step) ?? []).some(({ from, to }) => seq > from && seq <= to);
 	}
 
 	/** Returns the finished programs that were started in the current step, in the order in which they exited. */
 	programs(): ProgramFacts[] {
-		return (this.knownPrograms ??= this.ended.filter(({ seq }) => this.isOfStep(seq)).map(({ program }) => program));
+		return (this.cachedPrograms ??= this.ended.filter(({ seq }) => this.isInStep(seq)).map(({ program }) => program));
 	}
 
 	fact<Name extends keyof ClusterFacts>(name: Name): ClusterFacts[Name] {
-		const known = (this.knownCluster ??= {});
-		return (known[name] ??= CLUSTER[name](this.view, this));
+		const known = (this.cachedCluster ??= {});
+		return (known[name] ??= FACT_READERS[name](this.view, this));
 	}
 
 	/**
@@ -122,9 +122,9 @@ export class Evidence {
 	 * @returns each service's minimum since the step began, which is 0 if the service didn't exist the whole time
 	 */
 	fewest(running: ReadonlyMap<string, number>): ReadonlyMap<string, number> {
-		const isFirst = !this.lows.has(this.step);
-		const lows = this.lows.get(this.step) ?? new Map<string, number>();
-		this.lows.set(this.step, lows);
+		const isFirst = !this.minRunning.has(this.step);
+		const lows = this.minRunning.get(this.step) ?? new Map<string, number>();
+		this.minRunning.set(this.step, lows);
 		for (const name of new Set([...lows.keys(), ...running.keys()]))
 			lows.set(name, Math.min(lows.get(name) ?? (isFirst ? Infinity : 0), running.get(name) ?? 0));
 		return lows;
@@ -165,8 +165,8 @@ export class Evidence {
 	 * Evicts an old program. Programs in containers go first, so that endless health checks don't push out the learner's
 	 * commands.
 	 */
-	private forgetOne(): void {
+	private evictProgram(): void {
 		const inside = this.ended.findIndex(({ program }) => program.container !== '');
-		this.ended.splice(inside >= 0 && inside < PROGRAMS_KEPT / 2 ? inside : 0, 1);
+		this.ended.splice(inside >= 0 && inside < MAX_PROGRAMS / 2 ? inside : 0, 1);
 	}
 }

@@ -15,7 +15,7 @@ const SAMPLE_NAMES: readonly string[] =
 	properties ps1 py python rb ruby rust sql systemd terraform toml ts tsx txt typescript xml yml`.split(/\s+/);
 
 /** Normalizes a code fence's language name, resolving aliases. */
-export function fenceNamed(written: string): string {
+export function normalizeFenceName(written: string): string {
 	const name = written.toLowerCase();
 	if (SESSION_NAMES.includes(name)) return 'console';
 	return name === '' || SCRIPT_NAMES.includes(name) || SAMPLE_NAMES.includes(name) ? 'text' : name;

@@ -4,14 +4,14 @@ import type { ClusterView } from '../view/cluster.ts';
  * A placeholder for something that the author can't know in advance, such as `{{worker-token}}`. It's filled in from the
  * state of the cluster, so that learners don't have to copy the value by hand.
  */
-interface BlankRow {
+interface PlaceholderKind {
 	/** The name of the placeholder's argument, for error messages. Empty if it takes no argument. */
 	argument: '' | 'TASK' | 'SERVICE' | 'MACHINE';
 	/** Returns the placeholder's value, or an empty string if it isn't available yet. */
 	value(view: ClusterView, machine: string, argument: string): string;
 }
 
-const BLANKS: Readonly<Record<string, BlankRow>> = {
+const PLACEHOLDERS: Readonly<Record<string, PlaceholderKind>> = {
 	'worker-token': { argument: '', value: (view) => view.bestStore()?.swarm?.workerToken ?? '' },
 	'manager-token': { argument: '', value: (view) => view.bestStore()?.swarm?.managerToken ?? '' },
 	'unlock-key': { argument: '', value: (view) => view.bestStore()?.swarm?.unlockKey ?? '' },
@@ -36,7 +36,7 @@ const BLANKS: Readonly<Record<string, BlankRow>> = {
 };
 
 /** Matches only known placeholder names, because Go templates such as `{{end}}` use the same braces. */
-const BLANK = new RegExp(`\\{\\{ *(${Object.keys(BLANKS).join('|')})(?: +([\\w.-]+))? *\\}\\}`, 'g');
+const PLACEHOLDER = new RegExp(`\\{\\{ *(${Object.keys(PLACEHOLDERS).join('|')})(?: +([\\w.-]+))? *\\}\\}`, 'g');
 
 function runningTask(
 	view: ClusterView,
@@ -52,21 +52,22 @@ function runningTask(
 /** Substitutes a command's placeholders. Placeholders that have no value yet are left unchanged. */
 export function fillCommand(text: string, machine: string, view: ClusterView): string {
 	return text.replace(
-		BLANK,
-		(blank, name: string, argument = '') => BLANKS[name]!.value(view, machine, String(argument)) || blank
+		PLACEHOLDER,
+		(placeholder, name: string, argument = '') =>
+			PLACEHOLDERS[name]!.value(view, machine, String(argument)) || placeholder
 	);
 }
 
 /** A parsed placeholder. For example, `{{container web}}` has the name `container` and the argument `web`. */
-interface Blank {
+interface Placeholder {
 	name: string;
 	argument: string;
 }
 
 /** Returns the command's first placeholder that has no value yet, if any. */
-export function emptyBlank(text: string, machine: string, view: ClusterView): Blank | undefined {
-	for (const [, name = '', argument = ''] of text.matchAll(BLANK))
-		if (BLANKS[name]!.value(view, machine, argument) === '') return { name, argument };
+export function firstUnfilledPlaceholder(text: string, machine: string, view: ClusterView): Placeholder | undefined {
+	for (const [, name = '', argument = ''] of text.matchAll(PLACEHOLDER))
+		if (PLACEHOLDERS[name]!.value(view, machine, argument) === '') return { name, argument };
 	return undefined;
 }
 
@@ -80,10 +81,10 @@ export function showCommand(
 	view: ClusterView,
 	wordsFor?: (name: string, argument: string) => string
 ): string {
-	return text.replace(BLANK, (blank, name: string, argument = '') => {
-		const value = fillCommand(blank, machine, view);
-		if (value === blank && wordsFor) return `‹${wordsFor(name, String(argument))}›`;
-		return value === blank ? value : shorten(value);
+	return text.replace(PLACEHOLDER, (placeholder, name: string, argument = '') => {
+		const value = fillCommand(placeholder, machine, view);
+		if (value === placeholder && wordsFor) return `‹${wordsFor(name, String(argument))}›`;
+		return value === placeholder ? value : shorten(value);
 	});
 }
 
@@ -92,7 +93,7 @@ export function showCommand(
  * the learner guessed the value, so the placeholders are shown instead.
  */
 export function showRun(text: string, line: string): string {
-	return text.search(BLANK) < 0 || !/[a-z\d]{12}|SWM/.test(line)
+	return text.search(PLACEHOLDER) < 0 || !/[a-z\d]{12}|SWM/.test(line)
 		? text
 		: line.replace(/\S+/g, (word) => (text.includes(word) ? word : shorten(word)));
 }
@@ -106,7 +107,7 @@ const shorten = (value: string): string => (value.length > 44 ? `${value.slice(0
 export function isSameCommand(line: string, text: string): boolean {
 	const plain = (command: string): string => command.replace(/\\\n/g, ' ').replace(/\s+/g, ' ').trim();
 	// Mark placeholders with a newline, which can't occur after normalization.
-	const shown = plain(text).replace(BLANK, '\n').split(' ');
+	const shown = plain(text).replace(PLACEHOLDER, '\n').split(' ');
 	const words = plain(line).split(' ');
 	return words.length === shown.length && shown.every((word, i) => hasPieces(words[i]!, word.split('\n')));
 }
@@ -125,16 +126,16 @@ function hasPieces(word: string, [first = '', ...rest]: readonly string[]): bool
 }
 
 /** Returns an error message if the command has an invalid placeholder. */
-export function blankProblem(text: string): string | undefined {
-	const known = Object.entries(BLANKS).map(([id, { argument }]) => `{{${argument ? `${id} ${argument}` : id}}}`);
-	for (const [blank, name = '', argument] of text.matchAll(
+export function placeholderProblem(text: string): string | undefined {
+	const known = Object.entries(PLACEHOLDERS).map(([id, { argument }]) => `{{${argument ? `${id} ${argument}` : id}}}`);
+	for (const [placeholder, name = '', argument] of text.matchAll(
 		/\{\{ *([a-z]+(?:-[a-z]+)*)(?: +([A-Za-z][\w.-]*))? *\}\}/g
 	)) {
-		const row = BLANKS[name];
+		const row = PLACEHOLDERS[name];
 		const isTemplate = !row && !name.includes('-');
 		if (!isTemplate && (argument !== undefined) !== ((row?.argument ?? '') !== ''))
-			return `unknown placeholder \`${blank}\`. Allowed: ${known.join(', ')}.`;
-		if (!isTemplate && !row) return `no blank \`${blank}\`. Allowed: ${known.join(', ')}.`;
+			return `unknown placeholder \`${placeholder}\`. Allowed: ${known.join(', ')}.`;
+		if (!isTemplate && !row) return `no blank \`${placeholder}\`. Allowed: ${known.join(', ')}.`;
 	}
 	return undefined;
 }

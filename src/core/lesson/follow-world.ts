@@ -1,11 +1,11 @@
 import type { World } from '../world/world.ts';
 import { watchFiles } from './files/file-watch.ts';
-import { watchBelongings } from './incident/belongings.ts';
+import { trackKeptObjects } from './incident/belongings.ts';
 import type { Lesson } from './lesson-types.ts';
 import { LessonRunner } from './runner.ts';
 
 /** Attaches a lesson runner to a world. Call this before applying any inputs. */
-export function followWorld(world: World, lesson: Lesson): LessonRunner {
+export function attachRunner(world: World, lesson: Lesson): LessonRunner {
 	const files = watchFiles(lesson, world, (machine) => world.machine(machine).files);
 	const runner = new LessonRunner(
 		world.sim,
@@ -16,6 +16,6 @@ export function followWorld(world: World, lesson: Lesson): LessonRunner {
 		files
 	);
 	world.onStep((id) => runner.follow(id));
-	watchBelongings(world, runner);
+	trackKeptObjects(world, runner);
 	return runner;
 }

@@ -3,7 +3,7 @@ import type { Step } from './lesson-types.ts';
 import { checkedExpression } from './read-expression.ts';
 
 /** What has to happen before the rest of a step is shown. */
-export type Awaited =
+export type GateCondition =
 	/** The goal with this index is reached. */
 	| { type: 'goal'; index: number }
 	| { type: 'goals' }
@@ -22,7 +22,7 @@ export type Awaited =
 /** A parsed `after` fence. It hides the step's blocks from index `from` onward until a condition is met. */
 export interface Gate {
 	from: number;
-	awaited: Awaited;
+	awaited: GateCondition;
 }
 
 const ALLOWED = '`goals`, `goal 1`, `command`, `prediction`, `branch`, or `that` and an expression';
@@ -32,7 +32,7 @@ export function readGate(fence: Fence): void {
 	(step.gates ??= []).push({ from: step.blocks.length, awaited: awaitedIn(fence) });
 }
 
-function awaitedIn({ step, words, text, line, fail, yaml }: Fence): Awaited {
+function awaitedIn({ step, words, text, line, fail, yaml }: Fence): GateCondition {
 	const said = [...words, text].join(' ').trim();
 	const above = (what: string, ...types: string[]): number => {
 		const block = step.blocks.findLastIndex(({ type }) => types.includes(type));

@@ -28,5 +28,5 @@ export const LESSON_LIMITS = {
 } as const;
 
 /** Returns a sentence that states a limit, for use in error messages. */
-export const limitIs = (limit: keyof typeof LESSON_LIMITS, unit: string): string =>
+export const describeLimit = (limit: keyof typeof LESSON_LIMITS, unit: string): string =>
 	`Swarmlab's limit is ${String(LESSON_LIMITS[limit]).replace(/\B(?=(\d{3})+$)/g, ',')} ${unit}.`;

@@ -5,7 +5,7 @@ import type { FileChange } from './files/change.ts';
 import type { LessonFormat } from './format.ts';
 import type { Gate } from './gates.ts';
 import type { Incident } from './incident/incident.ts';
-import type { Kept } from './incident/keep.ts';
+import type { KeptObject } from './incident/keep.ts';
 import type { TurnCondition } from './turn/turn.ts';
 import type { EraId } from '../era/era.ts';
 import type { ClusterShape } from '../world/cluster-shape.ts';
@@ -59,7 +59,7 @@ export interface Check {
 	/** The goal's description, as a single line of HTML. */
 	goal: string;
 	/** Objects that an incident's fix must preserve. They're checked at this goal and again after each later goal. */
-	keep?: Kept[];
+	keep?: KeptObject[];
 	/** The CEL condition that defines the goal. It's evaluated against a `Snapshot`. */
 	that: string;
 	/** An optional CEL condition. Programs and requests only count towards the goal if they ran while it was true. */
@@ -159,7 +159,7 @@ export interface Step {
 }
 
 /** A mismatch between a translation and its original. */
-export interface Misfit {
+export interface TranslationMismatch {
 	line: number;
 	problem: string;
 	/** True if only the original's wording changed. The translation is still used, but may be outdated. */
@@ -207,7 +207,7 @@ export interface Lesson {
 	 * app/api/moved-addresses.ts.
 	 */
 	formerNetwork?: string;
-	misfits?: Misfit[];
+	misfits?: TranslationMismatch[];
 	/** Parser warnings about suspicious script lines. */
 	warnings?: { line: number; problem: string }[];
 	/** ID of the chapter in course.yaml. */
@@ -239,7 +239,7 @@ export function commandsOf(step: Step): LessonCommand[] {
 export const solutionOf = (step: Step): readonly Action[] => step.solutions[0]?.actions ?? [];
 
 /** Formats an action as a line of a lesson script. */
-export function lineOf(action: Action): string {
+export function formatAction(action: Action): string {
 	if (action.type === 'command') return `${action.node}$ ${action.text}`;
 	if (action.type === 'change') return `# ${action.isNew ? 'create' : 'change'} ${action.machine}:${action.path}`;
 	if (action.type === 'fault') return `# fault ${action.text}`;

@@ -7,8 +7,8 @@ import { diagramsOf, type Lesson } from './lesson-types.ts';
 export function lessonMarkdown(): ReturnType<typeof MarkdownIt> {
 	const markdown = new MarkdownIt({ html: false, linkify: false, typographer: false });
 	markdown.validateLink = (url) => /^(https?:|#|term:|mark:|browser:)/.test(url) || isPicture(url);
-	drawLinks(markdown);
-	drawPictures(markdown);
+	addLinkRules(markdown);
+	addImageRule(markdown);
 	return markdown;
 }
 
@@ -51,7 +51,7 @@ export function isPicture(url: string): boolean {
  * Adds the rendering rule for images. Remote images are replaced by their alt text, because the page loads nothing from
  * other sites.
  */
-function drawPictures({ renderer, utils }: ReturnType<typeof MarkdownIt>): void {
+function addImageRule({ renderer, utils }: ReturnType<typeof MarkdownIt>): void {
 	renderer.rules['image'] = (tokens, index, options, env) => {
 		const token = tokens[index]!;
 		const source = String(token.attrGet('src') ?? '');
@@ -64,7 +64,7 @@ function drawPictures({ renderer, utils }: ReturnType<typeof MarkdownIt>): void 
  * Adds the rendering rules for links. `term:`, `mark:` and `browser:` links act within the page, so they become
  * buttons. Other links open in a new tab, to keep the simulation running.
  */
-function drawLinks(markdown: ReturnType<typeof MarkdownIt>): void {
+function addLinkRules(markdown: ReturnType<typeof MarkdownIt>): void {
 	const { rules, renderToken } = markdown.renderer;
 	const closing: string[] = [];
 	rules['link_open'] = (tokens, index, options) => {

@@ -1,5 +1,5 @@
 /** Matches read-only commands, which a solution may contain even though no goal requires them. */
-const LOOKS: readonly RegExp[] = [
+const READ_ONLY: readonly RegExp[] = [
 	/^docker$/,
 	/^docker(?: -\S+ \S+)*(?: \w+)? (?:ls|ps|inspect|info|version|images|logs|events|port|top|stats|df)\b/,
 	/^docker stack (?:config|services)\b/,
@@ -13,4 +13,4 @@ const LOOKS: readonly RegExp[] = [
 	/^(?:curl|wget|ls|cat|ping|dig|nslookup|lsmod|swarm list|sleep \d+(?:; docker (?:-\S+ \S+ )*(?:\w+ )?(?:ps|info|ls)\b.*)?$)/
 ];
 
-export const onlyLooks = (line: string): boolean => LOOKS.some((look) => look.test(line));
+export const isReadOnlyCommand = (line: string): boolean => READ_ONLY.some((pattern) => pattern.test(line));

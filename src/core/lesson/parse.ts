@@ -1,7 +1,7 @@
 import type { Language } from '../locale/languages.ts';
 import { DEFAULT_ERA, type EraId } from '../era/era.ts';
 import { hasEra, unknownEra } from '../era/eras.ts';
-import { adviceFor, type Advice } from './advice.ts';
+import { expandAdvice, type Advice } from './advice.ts';
 import { BodyParser } from './body.ts';
 import { CLUSTER_KEYS, clusterShape } from './cluster-yaml.ts';
 import { readDefinitions } from './definitions.ts';
@@ -17,7 +17,7 @@ import { diagramsOf, type DiagramName, type Lesson } from './lesson-types.ts';
 import { readLinks } from './links.ts';
 import { Mistakes } from './mistakes.ts';
 import { splitParts, type Part } from './parts.ts';
-import type { Advised } from './yaml-fences.ts';
+import type { AdviceResolver } from './yaml-fences.ts';
 
 /** Default lesson settings from course.yaml. */
 export interface LessonDefaults {
@@ -65,7 +65,7 @@ export function parseLesson(
 	found?: LessonError[]
 ): Lesson {
 	const mistakes = new Mistakes(file, found);
-	return lessonOf(splitLesson(text, mistakes), id, language, mistakes, defaults, glossary);
+	return buildLesson(splitLesson(text, mistakes), id, language, mistakes, defaults, glossary);
 }
 
 const isRepository = (name: unknown): name is string =>
@@ -81,7 +81,7 @@ export function splitLesson(text: string, { file, tell }: Mistakes): SplitLesson
 }
 
 /** Builds a lesson from the result of `splitLesson`. */
-export function lessonOf(
+export function buildLesson(
 	{ text, front, body, bodyLine, parts }: SplitLesson,
 	id: string,
 	language: Language,
@@ -155,8 +155,8 @@ export function lessonOf(
 	// If the cluster is invalid, don't validate machine names, or every prompt would be reported too.
 	const machines = isClusterKnown ? new Set(cluster.machines.map((m) => m.name)) : undefined;
 	for (const part of parts) readLinks(part.text, part.line + (part.type === 'fence' ? 1 : 0), lesson, glossary, tell);
-	const advised: Advised = (item, failItem) => {
-		const reason = adviceFor(item, defaults.advice ?? new Map(), language, failItem);
+	const advised: AdviceResolver = (item, failItem) => {
+		const reason = expandAdvice(item, defaults.advice ?? new Map(), language, failItem);
 		readLinks(reason.say, 0, lesson, glossary, (_, problem) => failItem(problem));
 		return reason;
 	};

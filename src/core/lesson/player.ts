@@ -1,7 +1,7 @@
 import type { ClusterView } from '../view/cluster.ts';
 import type { RunResult } from '../world/run-queue.ts';
 import { applyChange } from './files/apply-change.ts';
-import { misfitText, type FileChange } from './files/change.ts';
+import { conflictMessage, type FileChange } from './files/change.ts';
 import { fillCommand } from './fill.ts';
 import { checksOf, type Action, type LessonCommand, type Step } from './lesson-types.ts';
 
@@ -35,16 +35,16 @@ export interface Machines {
 /** Timeout after which a command is assumed to run forever. */
 export const COMMAND_LIMIT_MS = 600_000;
 /** The exit code reported for a command that timed out. */
-export const UNENDED = -1;
+export const TIMED_OUT = -1;
 
-export interface Played {
+export interface ActionResult {
 	action: Action;
 	result: RunResult;
 }
 
 /** Plays the actions in order, and returns their results. */
-export function* playActions(actions: readonly Action[], machines: Machines): Play<Played[]> {
-	const played: Played[] = [];
+export function* playActions(actions: readonly Action[], machines: Machines): Play<ActionResult[]> {
+	const played: ActionResult[] = [];
 	for (const action of actions) played.push({ action, result: yield* playAction(action, machines) });
 	return played;
 }
@@ -79,7 +79,7 @@ export function* waitUntil(
 function* changeFile(change: FileChange, machines: Machines): Play<string | undefined> {
 	const { machine, path } = change;
 	const applied = applyChange(change, yield* machines.readFile(machine, path));
-	if (applied.is !== 'new') return applied.is === 'there' ? undefined : misfitText(change, applied.is);
+	if (applied.is !== 'new') return applied.is === 'there' ? undefined : conflictMessage(change, applied.is);
 	const problem = yield* machines.writeFile(machine, path, applied.text);
 	return problem && `can't save ${machine}:${path}: ${problem}`;
 }

@@ -1,6 +1,6 @@
-import { compileCheck } from './check-language.ts';
-import { ExpressionLimitError, TEXT } from './check-limits.ts';
-import { writtenOut, type Definitions } from './definitions.ts';
+import { compileExpression } from './check-language.ts';
+import { ExpressionLimitError, STRING_LITERAL } from './check-limits.ts';
+import { expandDefinitions, type Definitions } from './definitions.ts';
 import { unknownField } from './fields.ts';
 
 type Fail = (problem: string) => never;
@@ -17,8 +17,8 @@ export function checkedExpression(
 ): string {
 	let expression;
 	try {
-		expression = writtenOut(source, definitions);
-		compileCheck(expression, names);
+		expression = expandDefinitions(source, definitions);
+		compileExpression(expression, names);
 	} catch (error) {
 		if (error instanceof ExpressionLimitError) return fail(error.message);
 		return fail(`there's a mistake in the expression \`${source}\`: ${(error as Error).message}`);
@@ -33,7 +33,7 @@ export function checkedExpression(
  */
 export function checkedCondition(source: string, fail: Fail, definitions: Definitions = new Map()): string {
 	const expression = checkedExpression(source, fail, definitions);
-	const code = expression.replace(new RegExp(TEXT.source, 'g'), '');
+	const code = expression.replace(new RegExp(STRING_LITERAL.source, 'g'), '');
 	const name = /(?<![\w.])(files|test|programs|ran|runs|successes|lastFailed|printed)\b/.exec(code)?.[1];
 	return name ? fail(`\`# until\` looks at the cluster, so it can't use \`${name}\`.`) : expression;
 }

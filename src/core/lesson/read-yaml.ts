@@ -1,5 +1,5 @@
 import { EVENT_ID, load, parseEvents, type LoadOptions, type YAMLException } from 'js-yaml';
-import { LESSON_LIMITS, limitIs } from './lesson-limits.ts';
+import { LESSON_LIMITS, describeLimit } from './lesson-limits.ts';
 
 /**
  * Parses YAML, enforcing the limits on nesting and alias expansion.
@@ -19,13 +19,13 @@ export function readYaml(
 	} catch (error) {
 		const { mark, reason = String(error) } = error as Partial<YAMLException>;
 		const line = (mark?.line ?? 0) + 1;
-		if (reason.includes('maxDepth')) fail(line, `this is nested too deeply. ${limitIs('yamlNesting', 'levels')}`);
+		if (reason.includes('maxDepth')) fail(line, `this is nested too deeply. ${describeLimit('yamlNesting', 'levels')}`);
 		return fail(line, `${invalid}: ${reason}.`);
 	}
 	const at = text.includes('*') ? aliasBeyondLimit(text) : undefined;
 	if (at === undefined) return value;
 	const line = text.slice(0, at).split('\n').length;
-	return fail(line, `the aliases up to here stand for too much text. ${limitIs('aliases', 'characters')}`);
+	return fail(line, `the aliases up to here stand for too much text. ${describeLimit('aliases', 'characters')}`);
 }
 
 export const isMap = (value: unknown): value is Record<string, unknown> =>

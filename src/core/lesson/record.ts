@@ -3,7 +3,7 @@ import type { Recording } from '../world/recording.ts';
 import type { World } from '../world/world.ts';
 import { shellQuote } from '../formats/shell-quote.ts';
 import { changeOf, type Edit } from './files/describe-edit.ts';
-import { followEditor } from './files/edits.ts';
+import { trackEditor } from './files/edits.ts';
 import type { Action } from './lesson-types.ts';
 import { skeleton, type SkeletonStep } from './skeleton.ts';
 import { takeSnapshot, type Snapshot } from './snapshot.ts';
@@ -15,7 +15,7 @@ const COMMANDS_PER_STEP = 3;
 const PAUSE_MS = { least: 2000, most: 60_000 } as const;
 
 /** A command, a fault or a saved file, with the state of the cluster just before it. */
-interface Moment {
+interface RecordedAction {
 	action: Action;
 	at: number;
 	endedAt: number;
@@ -40,32 +40,37 @@ export interface RecordedTexts {
  * step's goal.
  * @param world the recording's world, not yet run
  */
-export function recordedLesson(recording: Recording, world: World, words: RecordedTexts): string {
+export function recordedLesson(recording: Recording, world: World, texts: RecordedTexts): string {
 	const { view, sim } = world;
-	const moments: Moment[] = [];
-	const momentOf = (action: Action): Moment => ({ action, at: sim.now, endedAt: sim.now, before: takeSnapshot(view) });
+	const recorded: RecordedAction[] = [];
+	const recordAction = (action: Action): RecordedAction => ({
+		action,
+		at: sim.now,
+		endedAt: sim.now,
+		before: takeSnapshot(view)
+	});
 	// Create the machines' initial files in the first step, because a draft has no `files` folder.
 	for (const { executable, ...file } of recording.cluster.files ?? []) {
-		moments.push(momentOf(actionOf({ ...file, before: undefined })));
+		recorded.push(recordAction(actionOf({ ...file, before: undefined })));
 		if (executable)
-			moments.push(momentOf({ type: 'command', node: file.machine, text: `chmod +x ${shellQuote(file.path)}` }));
+			recorded.push(recordAction({ type: 'command', node: file.machine, text: `chmod +x ${shellQuote(file.path)}` }));
 	}
-	const editors = new Map<Moment, ReturnType<typeof followEditor>>();
+	const editors = new Map<RecordedAction, ReturnType<typeof trackEditor>>();
 	sim.trace.listen((event) => {
 		if (event.type === 'fault') {
-			moments.push(momentOf({ type: 'fault', text: event.text }));
+			recorded.push(recordAction({ type: 'fault', text: event.text }));
 		} else if (event.type === 'command' && !event.line.startsWith('fault ')) {
-			moments.push(momentOf({ type: 'command', node: event.where, text: event.line }));
-			editors.set(moments.at(-1)!, followEditor(world, event.where, event.line));
+			recorded.push(recordAction({ type: 'command', node: event.where, text: event.line }));
+			editors.set(recorded.at(-1)!, trackEditor(world, event.where, event.line));
 		} else if (event.type === 'command.end') {
-			const ended = moments.findLast(
+			const ended = recorded.findLast(
 				({ action }) => action.type === 'command' && action.node === event.where && action.text === event.line
 			);
 			if (!ended) return;
 			ended.endedAt = sim.now;
 			editors.get(ended)?.((edit) => {
 				if (edit) ended.action = actionOf(edit);
-				else moments.splice(moments.indexOf(ended), 1);
+				else recorded.splice(recorded.indexOf(ended), 1);
 			});
 		}
 	});
@@ -75,28 +80,30 @@ export function recordedLesson(recording: Recording, world: World, words: Record
 		if (input.t > sim.now) sim.runUntil(input.t - 1);
 		if (!world.machine(machine).isOn) continue;
 		// Merge consecutive saves of the same file, because the editor autosaves about once a second.
-		const last = moments.at(-1)?.edit;
-		const earlier = last && isSamePlace(last, input) ? moments.pop() : undefined;
+		const last = recorded.at(-1)?.edit;
+		const earlier = last && isSamePlace(last, input) ? recorded.pop() : undefined;
 		const edit = { machine, path, text, before: earlier ? last?.before : world.readFile(machine, path) };
-		if (edit.text !== edit.before) moments.push({ ...momentOf(actionOf(edit)), at: earlier?.at ?? sim.now, edit });
+		if (edit.text !== edit.before) recorded.push({ ...recordAction(actionOf(edit)), at: earlier?.at ?? sim.now, edit });
 	}
 	sim.runUntil(recording.end);
-	const steps = inSteps(moments, takeSnapshot(view), words.goals).map(({ actions, before, after }, i): SkeletonStep => {
-		const goals = suggestGoals(before, after, words.goals);
-		const step: SkeletonStep = { id: `step-${i + 1}`, title: words.step(i + 1), prose: words.prose, actions };
-		if (goals.length === 0) return step;
-		return {
-			...step,
-			checks: [
-				{
-					goal: goals.map(({ goal }) => goal).join(words.semicolon),
-					that: goals.map(({ that }) => that).join(' && '),
-					notYet: words.notYet
-				}
-			]
-		};
-	});
-	const { title, summary } = words;
+	const steps = groupIntoSteps(recorded, takeSnapshot(view), texts.goals).map(
+		({ actions, before, after }, i): SkeletonStep => {
+			const goals = suggestGoals(before, after, texts.goals);
+			const step: SkeletonStep = { id: `step-${i + 1}`, title: texts.step(i + 1), prose: texts.prose, actions };
+			if (goals.length === 0) return step;
+			return {
+				...step,
+				checks: [
+					{
+						goal: goals.map(({ goal }) => goal).join(texts.semicolon),
+						that: goals.map(({ that }) => that).join(' && '),
+						notYet: texts.notYet
+					}
+				]
+			};
+		}
+	);
+	const { title, summary } = texts;
 	return skeleton({
 		title,
 		summary,
@@ -118,20 +125,20 @@ export function actionOf(edit: Edit): Action {
 	return { type: 'command', node: edit.machine, text: `cat > ${shellQuote(edit.path)} <<'${end}'\n${text}${end}` };
 }
 
-function inSteps(
-	moments: readonly Moment[],
+function groupIntoSteps(
+	recorded: readonly RecordedAction[],
 	end: Snapshot,
 	goals: GoalTexts
 ): { actions: Action[]; before: Snapshot; after: Snapshot }[] {
 	const steps: { actions: Action[]; before: Snapshot; after: Snapshot }[] = [];
 	let open: { actions: Action[]; before: Snapshot; shown: number } | undefined;
-	moments.forEach((moment, i) => {
-		const next = moments[i + 1];
+	recorded.forEach((entry, i) => {
+		const next = recorded[i + 1];
 		const after = next?.before ?? end;
-		open ??= { actions: [], before: moment.before, shown: 0 };
-		open.actions.push(moment.action);
+		open ??= { actions: [], before: entry.before, shown: 0 };
+		open.actions.push(entry.action);
 		open.shown++;
-		const pause = next ? next.at - moment.endedAt : 0;
+		const pause = next ? next.at - entry.endedAt : 0;
 		const hasChanged = suggestGoals(open.before, after, goals).length > 0;
 		if (pause >= PAUSE_MS.least)
 			open.actions.push({ type: 'wait', ms: Math.ceil(Math.min(pause, PAUSE_MS.most) / 1000) * 1000 });

@@ -5,12 +5,12 @@ import { evaluateCheck, holds as isTrue, type CheckResult } from './check.ts';
 import { snapshotAtStart } from './earlier-steps.ts';
 import { Evidence } from './evidence.ts';
 import type { FileWatch } from './files/file-watch.ts';
-import type { Belongings } from './incident/belongings.ts';
-import { momentOf, type MomentName } from './incident/incident.ts';
+import type { KeepTracker } from './incident/belongings.ts';
+import { milestoneOf, type Milestone } from './incident/incident.ts';
 import { awaitedResultsOf, checksOf, predictionsOf, type Lesson, type Step } from './lesson-types.ts';
 import { takeSnapshot, type Snapshot } from './snapshot.ts';
 import { TEST_MARKS } from './test-marks.ts';
-import { isJudged, isKnown, judge, type Verdict } from './verdict.ts';
+import { hasRevealCondition, isRevealed, resolvePrediction, type PredictionResult } from './verdict.ts';
 
 export interface CheckState extends CheckResult {
 	/** The virtual time at which the goal was reached, or undefined if it isn't reached. */
@@ -31,7 +31,7 @@ export interface StepState {
 	visited: boolean;
 	checks: CheckState[];
 	/** The result of each prediction in the step, or undefined while the outcome is unknown. */
-	verdicts: (Verdict | undefined)[];
+	verdicts: (PredictionResult | undefined)[];
 	/** The conditions of the step's `after` and `turn` fences that have been met. */
 	results?: string[];
 	/** True if all goals are reached. A step without goals is done as soon as it's visited. */
@@ -55,13 +55,13 @@ export interface LessonState {
 	current: number;
 	steps: StepState[];
 	/** The virtual time at which each incident milestone was first reached. */
-	moments?: Partial<Record<MomentName, number>>;
+	moments?: Partial<Record<Milestone, number>>;
 	/** If this world is a copy for testing a step, the virtual time at which it was copied. */
 	copiedAt?: number;
 }
 
 /** Events that can change the result of a check. All others are ignored. */
-const WAKING: ReadonlySet<SeenEvent['type']> = new Set([
+const RELEVANT_EVENTS: ReadonlySet<SeenEvent['type']> = new Set([
 	'store.apply',
 	'raft.role',
 	'raft.stop',
@@ -99,10 +99,10 @@ export class LessonRunner {
 	/** True if the cluster can be copied to run tests. False for real machines. */
 	canBeCopied = true;
 	/** Tracks the objects that an incident's fix must preserve. Only set in worlds that test the fix. */
-	belongings: Belongings | undefined;
+	keepTracker: KeepTracker | undefined;
 	/** Records what the learner did in each step. */
 	private readonly evidence: Evidence;
-	private readonly befores = new Map<number, Snapshot>();
+	private readonly initialSnapshots = new Map<number, Snapshot>();
 	/**
 	 * For each completed step, the indexes of the goals that were still true on completion. Only these goals can be
 	 * reported as lost later.
@@ -111,9 +111,9 @@ export class LessonRunner {
 	/** Goals whose `check.pass` event was already emitted, as "step/index". */
 	private readonly traced = new Set<string>();
 	private testRounds = 0;
-	private woken = false;
+	private isCheckScheduled = false;
 	/** The virtual end time of each delay started by `hasWaited`. */
-	private readonly judgeAt: Record<string, number> = {};
+	private readonly deadlines: Record<string, number> = {};
 
 	constructor(
 		private readonly sim: Sim,
@@ -125,11 +125,11 @@ export class LessonRunner {
 		/** Watches the files that goals read. Can be omitted if there are none. */
 		files?: FileWatch
 	) {
-		this.evidence = new Evidence(sim, view, () => this.state.current >= 0 && this.wake(), files);
-		files?.follow(() => {
+		this.evidence = new Evidence(sim, view, () => this.state.current >= 0 && this.scheduleCheck(), files);
+		files?.watch(() => {
 			if (this.state.current < 0) return;
-			this.noteTry();
-			this.wake();
+			this.markTried();
+			this.scheduleCheck();
 		});
 		this.state = {
 			lesson: lesson.id,
@@ -146,9 +146,9 @@ export class LessonRunner {
 		};
 		// The world subscribed `view` before this listener, so `view` is already up to date here.
 		sim.trace.listen((event) => {
-			if (!WAKING.has(event.type) || this.state.current < 0) return;
-			if (event.type === 'command.end' || event.type === 'fault') this.noteTry();
-			this.wake();
+			if (!RELEVANT_EVENTS.has(event.type) || this.state.current < 0) return;
+			if (event.type === 'command.end' || event.type === 'fault') this.markTried();
+			this.scheduleCheck();
 		});
 	}
 
@@ -178,7 +178,7 @@ export class LessonRunner {
 			this.state.copiedAt ??= this.sim.now;
 			return this.onChange();
 		}
-		const moment = momentOf(id);
+		const moment = milestoneOf(id);
 		if (!moment || !this.lesson.incident) return this.enter(this.lesson.steps.findIndex((step) => step.id === id));
 		this.state.moments = { [moment]: this.sim.now, ...this.state.moments };
 		const step = this.state.steps[0]!;
@@ -194,7 +194,7 @@ export class LessonRunner {
 	snapshots(): { now: Snapshot; before: Snapshot } {
 		return {
 			now: takeSnapshot(this.view, this.evidence),
-			before: this.befores.get(this.state.current)!
+			before: this.initialSnapshots.get(this.state.current)!
 		};
 	}
 
@@ -209,11 +209,11 @@ export class LessonRunner {
 		if (step.checks.length === 0) step.done = true;
 		this.sim.trace.emit({ type: 'lesson.step', lesson: this.lesson.id, step: step.id, number: index + 1 });
 		this.evidence.enter(index);
-		if (!this.befores.has(index)) {
-			this.befores.set(index, snapshotAtStart(this.view, this.evidence));
+		if (!this.initialSnapshots.has(index)) {
+			this.initialSnapshots.set(index, snapshotAtStart(this.view, this.evidence));
 			for (const order of this.step.visitors ?? []) this.sendVisitors(order);
 		}
-		this.wake();
+		this.scheduleCheck();
 	}
 
 	/** Checks the goals of the current step now. */
@@ -229,7 +229,7 @@ export class LessonRunner {
 		const checks = checksOf(this.step);
 		const predictions = predictionsOf(this.step);
 		const awaited = awaitedResultsOf(this.step).filter((that) => !step.results?.includes(that));
-		const isAsked = awaited.length > 0 || predictions.some((one, i) => !step.verdicts[i] && isJudged(one));
+		const isAsked = awaited.length > 0 || predictions.some((one, i) => !step.verdicts[i] && hasRevealCondition(one));
 		// Stop rechecking a completed step once the learner has moved on, because later steps may undo its result.
 		const isLeft = this.state.steps[this.state.current + 1]?.visited ?? !checks.some(({ holds }) => holds);
 		if (step.done && (isLeft || checks.length === 0) && !isAsked) return this.onChange();
@@ -244,22 +244,22 @@ export class LessonRunner {
 			if (state.hasMoved || (state.progress && state.progress.reached !== result.progress?.reached))
 				step.checks[index].hasMoved = true;
 			if (result.waitsUntil && result.waitsUntil !== state.waitsUntil)
-				this.sim.after(Math.max(1, result.waitsUntil - this.sim.now), () => this.wake());
+				this.sim.after(Math.max(1, result.waitsUntil - this.sim.now), () => this.scheduleCheck());
 			if (result.passed) this.tracePass(index);
 		});
 		if (!step.done) this.awaitTests();
 		const passed = step.checks.map((check) => check.passed);
 		step.done = passed.every(Boolean);
-		if (step.done && !isLeft) this.noteLosses(now, before);
+		if (step.done && !isLeft) this.updateLostGoals(now, before);
 		for (const that of awaited) if (isTrue(that, now, before)) step.results = [...(step.results ?? []), that];
 		predictions.forEach((one, i) => {
-			if (!step.verdicts[i] && isKnown(one, passed, now, before) && this.hasWaited(`${step.id}/${i}`, one.afterMs))
-				step.verdicts[i] = judge(one, now, before);
+			if (!step.verdicts[i] && isRevealed(one, passed, now, before) && this.hasWaited(`${step.id}/${i}`, one.afterMs))
+				step.verdicts[i] = resolvePrediction(one, now, before);
 		});
 		this.onChange();
 	}
 
-	private noteTry(): void {
+	private markTried(): void {
 		const step = this.current;
 		step.tried = true;
 		if (step.testRound !== undefined) step.testRound = ++this.testRounds;
@@ -297,7 +297,7 @@ export class LessonRunner {
 		this.evaluate();
 	}
 
-	private noteLosses(now: Snapshot, before: Snapshot): void {
+	private updateLostGoals(now: Snapshot, before: Snapshot): void {
 		const step = this.current;
 		const results = checksOf(this.step).map((check) => (check.test ? undefined : evaluateCheck(check, now, before)));
 		const lasting = this.lasting.get(step) ?? results.flatMap((result, index) => (result?.passed ? [index] : []));
@@ -315,19 +315,19 @@ export class LessonRunner {
 	 * for that time.
 	 */
 	private hasWaited(key: string, ms: number): boolean {
-		if (this.judgeAt[key] === undefined) {
-			this.judgeAt[key] = this.sim.now + ms;
-			if (ms > 0) this.sim.after(ms, () => this.wake());
+		if (this.deadlines[key] === undefined) {
+			this.deadlines[key] = this.sim.now + ms;
+			if (ms > 0) this.sim.after(ms, () => this.scheduleCheck());
 		}
-		return this.judgeAt[key] <= this.sim.now;
+		return this.deadlines[key] <= this.sim.now;
 	}
 
 	/** Checks the goals once everything in this millisecond has happened. */
-	private wake(): void {
-		if (this.woken) return;
-		this.woken = true;
+	private scheduleCheck(): void {
+		if (this.isCheckScheduled) return;
+		this.isCheckScheduled = true;
 		this.sim.after(0, () => {
-			this.woken = false;
+			this.isCheckScheduled = false;
 			this.evaluate();
 		});
 	}

@@ -1,7 +1,7 @@
 import type { FileChange } from './files/change.ts';
 import { languageOf, shortPath } from './files/file-names.ts';
 import { LATEST_FORMAT } from './format.ts';
-import { lineOf, type Action } from './lesson-types.ts';
+import { formatAction, type Action } from './lesson-types.ts';
 
 /** An item in a generated step: an action, prose or sample output. */
 export type SkeletonPart = Action | { type: 'markdown'; text: string } | { type: 'output'; text: string };
@@ -91,7 +91,7 @@ function changeFence({ machine, path, lines, isNew }: FileChange): string {
 export function linesOf(action: Action): string[] {
 	const typed = action.type === 'command' ? action.typed?.map((line) => `${action.node}< ${line}`) : undefined;
 	// Double a leading `> `, because the parser strips the first as bash's continuation prompt.
-	return [...lineOf(action).replaceAll('\n> ', '\n> > ').split('\n'), ...(typed ?? [])];
+	return [...formatAction(action).replaceAll('\n> ', '\n> > ').split('\n'), ...(typed ?? [])];
 }
 
 export function fence(name: string, lines: readonly string[]): string {

@@ -319,7 +319,7 @@ export type ClusterFacts = Omit<Snapshot, 'time' | 'clock' | 'files' | 'visitors
  */
 export function takeSnapshot(view: ClusterView, evidence?: Evidence): Snapshot {
 	const fact = <Name extends keyof ClusterFacts>(name: Name): ClusterFacts[Name] =>
-		evidence?.fact(name) ?? CLUSTER[name](view);
+		evidence?.fact(name) ?? FACT_READERS[name](view);
 	return {
 		time: view.now / 1000,
 		clock: Math.max(view.now, evidence?.now ?? 0) / 1000,
@@ -340,10 +340,10 @@ export function takeSnapshot(view: ClusterView, evidence?: Evidence): Snapshot {
 	};
 }
 
-const isOfStep = (evidence: Evidence | undefined, seq: number): boolean => evidence?.isOfStep(seq) ?? true;
+const isOfStep = (evidence: Evidence | undefined, seq: number): boolean => evidence?.isInStep(seq) ?? true;
 
 /** The function that computes each field of `ClusterFacts`. */
-export const CLUSTER: {
+export const FACT_READERS: {
 	readonly [Name in keyof ClusterFacts]: (view: ClusterView, evidence?: Evidence) => ClusterFacts[Name];
 } = {
 	machines(view, evidence) {
@@ -387,7 +387,7 @@ export const CLUSTER: {
 		return {
 			id: store?.swarm?.id ?? '',
 			active: [...view.machines.values()].some((m) => m.swarm === 'active'),
-			nodes: Object.keys(CLUSTER.nodes(view)).length,
+			nodes: Object.keys(FACT_READERS.nodes(view)).length,
 			managers: managers.length,
 			reachable: reachable.length,
 			leader: leader?.machine ?? '',
@@ -423,7 +423,7 @@ export const CLUSTER: {
 	services(view, evidence) {
 		const store = view.bestStore();
 		const running = runningTasks(view);
-		const nodes = CLUSTER.nodes(view);
+		const nodes = FACT_READERS.nodes(view);
 		const services: Snapshot['services'] = {};
 		for (const service of store?.services.values() ?? []) {
 			const tasks = [...store!.tasks.values()].filter((task) => task.serviceId === service.id);

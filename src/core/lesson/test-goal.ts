@@ -1,9 +1,9 @@
 import type { ClusterView } from '../view/cluster.ts';
 import { evaluateCheck } from './check.ts';
 import { fillCommand } from './fill.ts';
-import { placed } from './incident/offstage.ts';
+import { resolveMachines } from './incident/offstage.ts';
 import type { Check } from './lesson-types.ts';
-import { playActions, type Machines, type Play, type Played } from './player.ts';
+import { playActions, type Machines, type Play, type ActionResult } from './player.ts';
 import type { LessonRunner } from './runner.ts';
 import type { Snapshot } from './snapshot.ts';
 
@@ -13,7 +13,7 @@ const SETTLE_MS = 30_000;
 const UPDATE_MS = 90_000;
 const UPDATING = ['updating', 'rollback_started'];
 /** Interval, in virtual ms, at which a goal is checked. */
-const LOOK_MS = 1000;
+const POLL_MS = 1000;
 
 /** The results of a goal's test, available as `test` in its expressions. */
 export interface TestFacts {
@@ -45,12 +45,12 @@ export function* testGoal(
 	check: Check,
 	runner: LessonRunner,
 	machines: Machines,
-	played: Played[] = []
+	played: ActionResult[] = []
 ): Play<{ say: string; test: TestFacts; at: number | undefined } | undefined> {
 	const start = runner.snapshots().now;
 	const commands: EndedCommand[] = [];
 	for (const written of check.test ?? []) {
-		const action = { ...placed(written, machines.cluster) };
+		const action = { ...resolveMachines(written, machines.cluster) };
 		// Substitute placeholders here, so that a failure report shows the actual commands.
 		if (action.type === 'command') action.text = fillCommand(action.text, action.node, machines.cluster);
 		played.push(...(yield* playActions([action], machines)));
@@ -64,7 +64,7 @@ export function* testGoal(
 		output: results.map(({ stdout, stderr }) => stdout + stderr).join(''),
 		code: results.find(({ code }) => code !== 0)?.code ?? 0
 	});
-	for (let waited = 0; ; waited += LOOK_MS) {
+	for (let waited = 0; ; waited += POLL_MS) {
 		const { now, before } = runner.snapshots();
 		const seen = { ...now, test: factsAt(now) };
 		const { passed, say } = evaluateCheck(check, seen, before);
@@ -75,7 +75,7 @@ export function* testGoal(
 				test: seen.test,
 				at: failedAt(check, seen.test, commands, runner.view)
 			};
-		yield* machines.wait(LOOK_MS);
+		yield* machines.wait(POLL_MS);
 		yield;
 	}
 }

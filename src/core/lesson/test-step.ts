@@ -1,5 +1,5 @@
 import { checksOf } from './lesson-types.ts';
-import { waitForGoals, type Play, type Played } from './player.ts';
+import { waitForGoals, type Play, type ActionResult } from './player.ts';
 import type { LessonRunner } from './runner.ts';
 import { settle, testGoal, type TestFacts } from './test-goal.ts';
 import { TEST_MARKS } from './test-marks.ts';
@@ -17,7 +17,7 @@ export interface TestFailure {
 	/** The virtual time, in ms, at which the failure is visible. */
 	at: number;
 	/** The test's actions and their results. */
-	played: Played[];
+	played: ActionResult[];
 	test?: TestFacts;
 }
 
@@ -37,7 +37,7 @@ export function* testStep(runner: LessonRunner, machines: WorldMachines): Play<T
 	for (const [goal, check] of checks.entries()) {
 		if (!check.test) continue;
 		const from = machines.now;
-		const played: Played[] = [];
+		const played: ActionResult[] = [];
 		const failure = yield* testGoal(check, runner, machines, played);
 		if (failure) return { goal, from, played, ...failure, at: failure.at ?? machines.now };
 	}

@@ -3,7 +3,7 @@ import type { Prediction } from './lesson-types.ts';
 import type { Snapshot } from './snapshot.ts';
 
 /** The actual outcome of a prediction question. */
-export interface Verdict {
+export interface PredictionResult {
 	/** Indexes of the choices that came true. May be empty if the learner did something unexpected. */
 	came: number[];
 }
@@ -12,12 +12,17 @@ export interface Verdict {
  * Returns true if a prediction's `reveal` condition is met.
  * @param passed for each of the step's goals, whether it's reached
  */
-export function isKnown({ reveal }: Prediction, passed: readonly boolean[], now: Snapshot, before: Snapshot): boolean {
+export function isRevealed(
+	{ reveal }: Prediction,
+	passed: readonly boolean[],
+	now: Snapshot,
+	before: Snapshot
+): boolean {
 	return typeof reveal === 'string' ? holds(reveal, now, before) : passed[reveal] === true;
 }
 
 /** Determines which of a prediction's choices came true. */
-export function judge({ choices }: Prediction, now: Snapshot, before: Snapshot): Verdict {
+export function resolvePrediction({ choices }: Prediction, now: Snapshot, before: Snapshot): PredictionResult {
 	return { came: choices.flatMap(({ that, right }, i) => ((that ? holds(that, now, before) : right) ? [i] : [])) };
 }
 
@@ -25,6 +30,6 @@ export function judge({ choices }: Prediction, now: Snapshot, before: Snapshot):
  * Returns true if the prediction has a `reveal` condition. Otherwise, its answer is shown after the next command or
  * experiment.
  */
-export function isJudged({ reveal }: Prediction): boolean {
+export function hasRevealCondition({ reveal }: Prediction): boolean {
 	return reveal !== -1;
 }

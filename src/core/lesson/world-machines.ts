@@ -1,15 +1,15 @@
 import type { RunResult, World } from '../world/world.ts';
 import { solutionOf, type Lesson, type LessonCommand } from './lesson-types.ts';
-import { COMMAND_LIMIT_MS, playActions, UNENDED, waitForGoals, type Machines, type Play } from './player.ts';
+import { COMMAND_LIMIT_MS, playActions, TIMED_OUT, waitForGoals, type Machines, type Play } from './player.ts';
 import type { LessonState } from './runner.ts';
 import { conditionOn } from './script/condition.ts';
 import { lostGoals, seemsDone } from './step-state.ts';
 import { TEST_MARKS } from './test-marks.ts';
 
 /** Interval, in virtual ms, at which `until` checks its condition. */
-const LOOK_MS = 250;
+const POLL_MS = 250;
 /** Number of simulation steps between yields, which let the caller pause. */
-const STEPS_AT_ONCE = 64;
+const STEPS_PER_YIELD = 64;
 
 /**
  * Plays actions on a simulated world, without using its terminals. Virtual time only advances while an action is
@@ -37,7 +37,7 @@ export class WorldMachines implements Machines {
 
 	*run(command: LessonCommand): Play<RunResult> {
 		const stderr = `still running after ${this.limitMs / 1000} s`;
-		return (yield* this.runToEnd(command)) ?? { code: UNENDED, stdout: '', stderr };
+		return (yield* this.runToEnd(command)) ?? { code: TIMED_OUT, stdout: '', stderr };
 	}
 
 	/** Runs a command and returns its result, or undefined on timeout. */
@@ -49,7 +49,7 @@ export class WorldMachines implements Machines {
 		// Advance one event at a time, so that the clock stops exactly when the command exits.
 		while (!result && (sim.awaited || (sim.nextAt() ?? Infinity) <= limit)) {
 			// Yield periodically, and whenever the simulation is blocked on loading a lazy module.
-			if (!sim.step() || sim.steps % STEPS_AT_ONCE === 0) yield;
+			if (!sim.step() || sim.steps % STEPS_PER_YIELD === 0) yield;
 		}
 		yield* this.wait(0);
 		return result;
@@ -90,7 +90,7 @@ export class WorldMachines implements Machines {
 		const { sim } = this.world;
 		const end = sim.now + ms;
 		while (!isDone() && sim.now < end) {
-			yield* this.wait(Math.min(LOOK_MS, end - sim.now));
+			yield* this.wait(Math.min(POLL_MS, end - sim.now));
 			yield;
 		}
 	}

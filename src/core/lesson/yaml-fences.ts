@@ -22,14 +22,17 @@ const CHOICE_KEYS = ['say', 'that'] as const;
 type Markdown = ReturnType<typeof lessonMarkdown>;
 
 /** Resolves an `else` item that refers to an entry in advice.yaml. */
-export type Advised = (item: Record<string, unknown>, fail: (problem: string) => never) => Record<string, unknown>;
+export type AdviceResolver = (
+	item: Record<string, unknown>,
+	fail: (problem: string) => never
+) => Record<string, unknown>;
 
 /** Reads fences that contain YAML: checks, predictions, figures and experiments. */
 export class YamlFences {
 	constructor(
 		private readonly markdown: Markdown,
 		private readonly mistakes: Mistakes,
-		private readonly advised: Advised,
+		private readonly advised: AdviceResolver,
 		readonly definitions: Definitions
 	) {}
 
@@ -86,7 +89,7 @@ export class YamlFences {
 		}
 		if (yaml.get('test') !== undefined) {
 			const lines = yaml.need('test', 'write `test: |`, and the commands below it').split('\n');
-			check.test = shell.offstage(lines, yaml.lineOf('test') + 1, step).actions;
+			check.test = shell.automatic(lines, yaml.lineOf('test') + 1, step).actions;
 		}
 		return check;
 	}

@@ -1,8 +1,8 @@
-import type { FolderWords } from '../../core/lesson/export/folder/words.ts';
+import type { ProjectFolderTexts } from '../../core/lesson/export/folder/words.ts';
 
 const list = (items: readonly string[]): string => items.map((item) => `- ${item}\n`).join('');
 
-export const folder: FolderWords = {
+export const folder: ProjectFolderTexts = {
 	readme: ({ title, notes, servers, laptop, needsDocker, names, leftOut, toEdit }) => `# ${title}
 
 This folder sets up real servers the way you did in Swarmlab. It has the last version of your files, and the commands that changed something.

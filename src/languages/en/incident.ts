@@ -1,5 +1,5 @@
 import type { Loss } from '../../core/lesson/incident/keep.ts';
-import type { UsualRisk } from '../../core/lesson/incident/remarks.ts';
+import type { BuiltInRisk } from '../../core/lesson/incident/remarks.ts';
 
 /** What the page says around an incident. It's loaded with the first one. */
 export const incident = {
@@ -58,7 +58,7 @@ export const incident = {
 			`The swarm still lists ${names} as <code>Down</code>. If an entry is an old one, remove it by its ID with <code>docker node rm</code>, so that a real failure stands out.`,
 		'even-managers': (names): string =>
 			`The managers are now ${names}. An even number can't survive more failures than one manager fewer could.`
-	} satisfies Record<UsualRisk, (names: string) => string>,
+	} satisfies Record<BuiltInRisk, (names: string) => string>,
 	notPassed: 'The tests ran on a copy. Your cluster is as you left it.',
 	crashed:
 		"Swarmlab couldn't run the tests. That's our fault. Try again, or save the recording from the menu and send it to us.",

@@ -1,8 +1,8 @@
-import type { FolderWords } from '../../core/lesson/export/folder/words.ts';
+import type { ProjectFolderTexts } from '../../core/lesson/export/folder/words.ts';
 
 const list = (items: readonly string[]): string => items.map((item) => `- ${item}\n`).join('');
 
-export const folder: FolderWords = {
+export const folder: ProjectFolderTexts = {
 	readme: ({ title, notes, servers, laptop, needsDocker, names, leftOut, toEdit }) => `# ${title}
 
 这个文件夹能按你在 Swarmlab 里的做法配置真实的服务器。里面有你的文件的最终版本，以及真正做过改动的那些命令。

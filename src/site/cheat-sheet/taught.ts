@@ -1,6 +1,6 @@
 import { applyChange } from '../../core/lesson/files/apply-change.ts';
 import { shortPath } from '../../core/lesson/files/file-names.ts';
-import { keyOf, lineOf } from '../../core/lesson/files/find-lines.ts';
+import { keyOf, parseLine } from '../../core/lesson/files/find-lines.ts';
 import { commandsOf, solutionOf, type Lesson, type Step } from '../../core/lesson/lesson-types.ts';
 import type { FilePlace } from '../../core/world/file-inputs.ts';
 import { commandsIn, type UsedCommand } from './commands.ts';
@@ -50,7 +50,7 @@ function taughtIn(step: Step, files: Map<string, string>): Taught & Edits {
 	for (const { file } of step.blocks.filter((block) => block.type === 'file')) {
 		const name = nameOf(file);
 		const text = files.get(name) ?? '';
-		const shown = new Set(file.lines.map((line) => keyOf(lineOf(line.replace(/^\s*- /, '')))));
+		const shown = new Set(file.lines.map((line) => keyOf(parseLine(line.replace(/^\s*- /, '')))));
 		keys.push(...keysIn(text).filter(({ path }) => shown.has(path.at(-1))));
 		if (isScript(name, text)) {
 			const script = file.lines.join('\n') || text;

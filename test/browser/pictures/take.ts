@@ -4,7 +4,7 @@
 import { join, resolve } from 'node:path';
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
 import { holds } from '../../../src/core/lesson/check.ts';
-import { arrivalIn, MOMENTS } from '../../../src/core/lesson/incident/incident.ts';
+import { learnerStartIndex, MILESTONES } from '../../../src/core/lesson/incident/incident.ts';
 import { variantOf } from '../../../src/core/lesson/incident/variant.ts';
 import type { Recording } from '../../../src/core/world/recording.ts';
 import { KEEP_NAMES, launchChromium, serveStatic } from '../../harness/static-site.ts';
@@ -35,7 +35,7 @@ function recordingOf({ at, isUnsolved }: Omit<Situation, 'answer'>): Recording {
 		const { inputs, end } = recording;
 		return {
 			...recording,
-			inputs: [...inputs, { t: end, type: 'step', step: MOMENTS.debrief }],
+			inputs: [...inputs, { t: end, type: 'step', step: MILESTONES.debrief }],
 			end: end + LOOKING_MS
 		};
 	}
@@ -77,7 +77,8 @@ try {
 		await page.waitForSelector('#diagram [data-mark]');
 		await page.waitForFunction((end) => window.swarmlab.now >= end, recording.end);
 		await page.evaluate(() => window.swarmlab.ready.then(() => window.swarmlab.pause()));
-		if (arrivalIn(recording.inputs) >= 0) await page.waitForSelector('#clues[aria-busy=false]', { state: 'attached' });
+		if (learnerStartIndex(recording.inputs) >= 0)
+			await page.waitForSelector('#clues[aria-busy=false]', { state: 'attached' });
 		// What has changed is outlined for two seconds.
 		await page.waitForTimeout(2500);
 		// A name would give the answer away.

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { assignedSeed, type Assignment } from '../../../src/core/grading/assignment.ts';
 import { isSamePerson } from '../../../src/core/grading/names.ts';
-import { rhythmOf } from '../../../src/core/grading/rhythm.ts';
+import { keystrokeSamples } from '../../../src/core/grading/rhythm.ts';
 import { createRng } from '../../../src/core/sim/rng.ts';
 import type { Input } from '../../../src/core/world/recording.ts';
 
@@ -55,7 +55,7 @@ function typed(pause: () => number, start = 0): { inputs: Input[] } {
 it('nobody in a large class has the rhythm of somebody else, but a delayed copy has', () => {
 	const person = (name: string, start = 0): string[] => {
 		const rng = createRng(name);
-		return rhythmOf([typed(() => 80 + rng.int(80), start)]);
+		return keystrokeSamples([typed(() => 80 + rng.int(80), start)]);
 	};
 	const samples = Array.from({ length: 200 }, (_, i) => person(`Learner ${i}`)).flat();
 	expect(new Set(samples).size).toBe(200 * 32);
@@ -65,5 +65,5 @@ it('nobody in a large class has the rhythm of somebody else, but a delayed copy 
 it('a key that is held down, a paused clock and a coarse one have no rhythm', () => {
 	const rng = createRng(1);
 	for (const pause of [() => 30 + rng.int(8), () => 0, () => 100 * (1 + rng.int(4))])
-		expect(rhythmOf([typed(pause)])).toEqual([]);
+		expect(keystrokeSamples([typed(pause)])).toEqual([]);
 });

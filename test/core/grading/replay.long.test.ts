@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { assignmentOf, type ClassPlan } from '../../../src/classroom/class-plan.ts';
 import { packAttempt, unpackAttempts } from '../../../src/classroom/progress/attempts.ts';
 import { assignedSeed } from '../../../src/core/grading/assignment.ts';
-import type { Attempt, Replayed } from '../../../src/core/grading/attempt.ts';
+import type { Attempt, ReplayResult } from '../../../src/core/grading/attempt.ts';
 import { editionName, editionOf } from '../../../src/core/grading/edition.ts';
-import { replayAttempts, type Replayer } from '../../../src/core/grading/replay.ts';
-import { MOST_TRACED } from '../../../src/core/grading/stages.ts';
+import { replayAttempts, type ReplayOptions } from '../../../src/core/grading/replay.ts';
+import { MAX_TRACE_EVENTS } from '../../../src/core/grading/stages.ts';
 import { NO_WORK_LIMIT, WORK_LIMIT } from '../../../src/core/grading/work-limit.ts';
-import { MOMENTS } from '../../../src/core/lesson/incident/incident.ts';
+import { MILESTONES } from '../../../src/core/lesson/incident/incident.ts';
 import { solutionOf, type Lesson } from '../../../src/core/lesson/lesson-types.ts';
 import { parseLesson } from '../../../src/core/lesson/parse.ts';
 import { playNow } from '../../../src/core/lesson/player.ts';
@@ -42,8 +42,8 @@ const PLAN: ClassPlan = { name: 'Networks', lessons: ['web'], size: 100, due: 60
 function replayed(
 	attempts: readonly Attempt[],
 	lesson = LESSON,
-	more: Partial<Replayer> = {}
-): Omit<Replayed, 'rhythm'> {
+	more: Partial<ReplayOptions> = {}
+): Omit<ReplayResult, 'rhythm'> {
 	const seed = assignedSeed(assignmentOf(PLAN)!, 'Ana', lesson.id);
 	const read = unpackAttempts(JSON.parse(JSON.stringify(attempts.map(packAttempt))));
 	const replayer = {
@@ -62,7 +62,7 @@ const edited = (attempt: Attempt, change: Partial<Recording>): Attempt => ({
 });
 /** The same attempt with the simulation name of release 9d972808. */
 const onOldSimulation = (attempt: Attempt): Attempt => ({ ...attempt, simulation: '91f6ad5ae2' });
-const having = (...lessons: Lesson[]): Partial<Replayer> => ({
+const having = (...lessons: Lesson[]): Partial<ReplayOptions> => ({
 	editions: lessons.map((lesson) => ({ version: 1, name: editionName(lesson), edition: editionOf(lesson) }))
 });
 const honest = ana().solve().kept;
@@ -179,7 +179,7 @@ describe('a lesson', () => {
 
 describe('the limit of work', () => {
 	/** Replays, and keeps the worlds that it took. */
-	function watched(attempts: Attempt[], lesson = LESSON, more: Partial<Replayer> = {}) {
+	function watched(attempts: Attempt[], lesson = LESSON, more: Partial<ReplayOptions> = {}) {
 		const worlds: World[] = [];
 		const createWorld = (beginning: Recording): World => {
 			worlds.push(new World(beginning));
@@ -188,7 +188,7 @@ describe('the limit of work', () => {
 		const result = replayed(attempts, lesson, { createWorld, ...more });
 		return { ...result, worlds, events: worlds.reduce((sum, { sim }) => sum + sim.steps, 0) };
 	}
-	const within = (events: number): Partial<Replayer> => ({ limit: { ...WORK_LIMIT, events } });
+	const within = (events: number): Partial<ReplayOptions> => ({ limit: { ...WORK_LIMIT, events } });
 	const tested = (name: string): string =>
 		step(name, `mgr1$ docker service create -d --name ${name} nginx`, `'${name}' in services`) +
 		`\n\`\`\`check\ngoal: It scales\ntest: |\n  mgr1$ docker service scale -d ${name}=2\nthat: services.${name}.running == 2\nelse: [{ say: No. }]\n\`\`\`\n`;
@@ -245,8 +245,8 @@ describe('the limit of work', () => {
 			.solve(2);
 		const { done, worlds } = watched([typist.kept]);
 		expect(done).toEqual(ALL);
-		expect(typist.world.sim.trace.kept.length).toBeGreaterThan(MOST_TRACED);
-		expect(worlds[0]!.sim.trace.kept.length).toBeLessThan(MOST_TRACED);
+		expect(typist.world.sim.trace.kept.length).toBeGreaterThan(MAX_TRACE_EVENTS);
+		expect(worlds[0]!.sim.trace.kept.length).toBeLessThan(MAX_TRACE_EVENTS);
 		const log = typist.world.readFile('mgr1', '/root/log');
 		expect(log).toContain('non-zero exit');
 		expect(worlds[0]!.readFile('mgr1', '/root/log')).toBe(log);
@@ -373,14 +373,14 @@ describe('an incident', () => {
 	});
 
 	it("doesn't count because the recording says that it has passed", () => {
-		const { kept } = arrived().note(MOMENTS.fixed);
+		const { kept } = arrived().note(MILESTONES.fixed);
 		expect(kept.done).toEqual([id]);
 		expect(replayed([kept], incident)).toMatchObject({ done: [], doubts: [{ kind: 'missed', steps: 1 }] });
 	});
 
 	it('gains nothing from a history in which it was fixed already', () => {
 		const cheat = arrived();
-		cheat.type(solutionOf(cheat.lesson.steps[0]!)).note(id).note(MOMENTS.fixed);
+		cheat.type(solutionOf(cheat.lesson.steps[0]!)).note(id).note(MILESTONES.fixed);
 		const { inputs } = cheat.kept.recording;
 		const arrival = inputs.findIndex((input) => input.type === 'step' && input.step === id);
 		expect(replayed([edited(cheat.kept, { inputs: inputs.toSpliced(arrival, 1) })], incident)).toMatchObject({
@@ -390,8 +390,8 @@ describe('an incident', () => {
 	});
 
 	it('counts as a solution seen if the debrief came first', () => {
-		const curious = arrived().note(MOMENTS.debrief);
-		curious.type(solutionOf(curious.lesson.steps[0]!)).note(MOMENTS.fixed);
+		const curious = arrived().note(MILESTONES.debrief);
+		curious.type(solutionOf(curious.lesson.steps[0]!)).note(MILESTONES.fixed);
 		expect(replayed([curious.kept], incident)).toEqual({ done: [id], steps: [id], assisted: [id], doubts: [] });
 	});
 });

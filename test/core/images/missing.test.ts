@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { packSession, unpackSession } from '../../../src/app/work/links/link-data.ts';
 import { createWorld } from '../../../src/cli/create-world.ts';
-import { editionOf, lessonAsItWas } from '../../../src/core/grading/edition.ts';
+import { editionOf, restoreLesson } from '../../../src/core/grading/edition.ts';
 import { lessonRecording } from '../../../src/core/lesson/lesson-recording.ts';
 import type { Lesson } from '../../../src/core/lesson/lesson-types.ts';
 import { parseLesson } from '../../../src/core/lesson/parse.ts';
@@ -40,7 +40,7 @@ test('recordings, lessons and editions without a list lack what they lacked in 0
 		FORMER
 	);
 	expect(refused(lessonRecording(old))).toEqual(FORMER);
-	expect(refused(lessonRecording(lessonAsItWas(editionOf(old), lessonWith('missing: []'))))).toEqual(FORMER);
+	expect(refused(lessonRecording(restoreLesson(editionOf(old), lessonWith('missing: []'))))).toEqual(FORMER);
 });
 
 test.each(['', 'missing: []', 'missing: [acme/*]'])(

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { compileCheck, patternProblemsIn } from '../../../src/core/lesson/check-language.ts';
+import { compileExpression, patternProblemsIn } from '../../../src/core/lesson/check-language.ts';
 
 const matching = (text: string, pattern: string): string => `${JSON.stringify(text)}.matches(r'${pattern}')`;
 
@@ -20,7 +20,7 @@ test.each([
 	['P', '^[(?P<]$', true],
 	[String.raw`\A`, String.raw`^\\A$`, true]
 ])('%j matches %s: %s', (text, pattern, expected) => {
-	expect(compileCheck(matching(text, pattern))({})).toBe(expected);
+	expect(compileExpression(matching(text, pattern))({})).toBe(expected);
 });
 
 test.each([
@@ -38,7 +38,7 @@ test.each([
 	['[_[:^digit:]]', '`[:^digit:]`'],
 	['[]a]', '`[]`']
 ])('%s gets a warning, since it means something else', (pattern, part) => {
-	expect(() => compileCheck(matching('a', pattern))).not.toThrow();
+	expect(() => compileExpression(matching('a', pattern))).not.toThrow();
 	expect(patternProblemsIn(matching('a', pattern)).join()).toContain(`doesn't support ${part} in this pattern. `);
 });
 
@@ -49,6 +49,6 @@ test.each(['(web', '[a-', '*.test'])('%s gets a warning that it is invalid, also
 });
 
 test('a computed pattern can have flags, and has no value if it is invalid', () => {
-	const program = compileCheck("'WEB'.matches('(?i)' + configs[0])");
+	const program = compileExpression("'WEB'.matches('(?i)' + configs[0])");
 	expect([program({ configs: ['web'] }), program({ configs: ['(web'] })]).toEqual([true, undefined]);
 });

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { DEFAULT_ERA } from '../../../src/core/era/era.ts';
 import { Evidence } from '../../../src/core/lesson/evidence.ts';
-import { CLUSTER, takeSnapshot, type ClusterFacts } from '../../../src/core/lesson/snapshot.ts';
+import { FACT_READERS, takeSnapshot, type ClusterFacts } from '../../../src/core/lesson/snapshot.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/common/eager-world.ts';
@@ -20,7 +20,7 @@ it('never gives goals outdated facts about the cluster', () => {
 	const { sim, view } = world;
 	const evidence = new Evidence(sim, view, () => {});
 	const made = new Set<unknown>();
-	const names = Object.keys(CLUSTER) as (keyof ClusterFacts)[];
+	const names = Object.keys(FACT_READERS) as (keyof ClusterFacts)[];
 	let looks = 0;
 	const lines = [
 		'docker service create --name web --replicas 2 -p 80:80 nginx',
@@ -34,7 +34,7 @@ it('never gives goals outdated facts about the cluster', () => {
 			made.add(evidence.fact('services'));
 			const snapshot = takeSnapshot(view, evidence);
 			expect(JSON.stringify(names.map((name) => snapshot[name]))).toBe(
-				JSON.stringify(names.map((name) => CLUSTER[name](view, evidence)))
+				JSON.stringify(names.map((name) => FACT_READERS[name](view, evidence)))
 			);
 			sim.step();
 		}

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { exportSession, type ExportForm } from '../../../src/core/lesson/export/export-session.ts';
-import { faultByHand } from '../../../src/core/lesson/export/fault-by-hand.ts';
+import { exportSession, type ExportFormat } from '../../../src/core/lesson/export/export-session.ts';
+import { faultInstructions } from '../../../src/core/lesson/export/fault-by-hand.ts';
 import { screenText } from '../../../src/core/lesson/export/screen-text.ts';
 import { sessionLog } from '../../../src/core/lesson/export/session-log.ts';
 import { FAULT_USAGE } from '../../../src/core/world/fault.ts';
@@ -25,7 +25,7 @@ function typed(...lines: [machine: string, line: string][]): Recording {
 	return recordingOf(inputs, start + (lines.length + 1) * 5000);
 }
 
-const save = (recording: Recording, form: ExportForm): string =>
+const save = (recording: Recording, form: ExportFormat): string =>
 	exportSession(recording, (beginning) => new World(beginning), form, {
 		title: 'A *title*\nrm -rf $HOME',
 		summary: '',
@@ -96,9 +96,11 @@ it('tells by hand what every fault is', () => {
 			.trim()
 			.replace('NODE', 'wrk1')
 			.replace('raft|call|A-B', 'A-B');
-		expect(faultByHand(text, machines, 'mgr1'), text).not.toBe(text);
+		expect(faultInstructions(text, machines, 'mgr1'), text).not.toBe(text);
 	}
-	expect(faultByHand('stop leader', machines, 'mgr1')).toContain('Stop Docker on the leader (mgr1 in the session)');
+	expect(faultInstructions('stop leader', machines, 'mgr1')).toContain(
+		'Stop Docker on the leader (mgr1 in the session)'
+	);
 });
 
 it('reads a screen as it was in the end', () => {

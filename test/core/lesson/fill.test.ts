@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { blankProblem, fillCommand, isSameCommand, showCommand, showRun } from '../../../src/core/lesson/fill.ts';
+import { placeholderProblem, fillCommand, isSameCommand, showCommand, showRun } from '../../../src/core/lesson/fill.ts';
 import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { World } from '../../../src/common/eager-world.ts';
 
@@ -50,10 +50,10 @@ test('a command that ran is known whatever its blanks were, and no other', () =>
 });
 
 test('a blank that does not exist is told with those that do', () => {
-	expect(blankProblem('docker exec {{task}} sh')).toContain('{{task TASK}}');
-	expect(blankProblem('echo {{manger-token}}')).toContain('{{manager-token}}');
-	expect(blankProblem('docker ps --format {{worker-token}}')).toBeUndefined();
-	expect(blankProblem("docker inspect -f '{{range .A}}{{json .}}{{end}}' {{container web}}")).toBeUndefined();
+	expect(placeholderProblem('docker exec {{task}} sh')).toContain('{{task TASK}}');
+	expect(placeholderProblem('echo {{manger-token}}')).toContain('{{manager-token}}');
+	expect(placeholderProblem('docker ps --format {{worker-token}}')).toBeUndefined();
+	expect(placeholderProblem("docker inspect -f '{{range .A}}{{json .}}{{end}}' {{container web}}")).toBeUndefined();
 });
 
 test("a guessed value doesn't replace a command's placeholder", () => {

@@ -1,6 +1,6 @@
 // Diagrams show the setting that causes a service's trouble, except in an open incident.
 import { expect, test } from 'vitest';
-import { takeReadings } from '../../../src/core/lesson/incident/clues.ts';
+import { readClueValues } from '../../../src/core/lesson/incident/clues.ts';
 import type { Clue } from '../../../src/core/lesson/incident/incident.ts';
 import { playNow } from '../../../src/core/lesson/player.ts';
 import { WorldMachines } from '../../../src/core/lesson/world-machines.ts';
@@ -76,7 +76,7 @@ test("a debrief's clues are read from the cluster", () => {
 		{ kind: 'service', name: 'typo', settings: ['limits'], match: [] }
 	];
 	const empty: string[] = [];
-	const readings = playNow(takeReadings(clues, new WorldMachines(world), ({ name }) => empty.push(name)));
+	const readings = playNow(readClueValues(clues, new WorldMachines(world), ({ name }) => empty.push(name)));
 	expect(readings.map(settingText)).toEqual(['stop_grace_period: 7s', 'a.b: c', 'limits: ', '/tmp/list: 2\n12']);
 	expect(empty).toEqual(['typo']);
 });
@@ -84,7 +84,7 @@ test("a debrief's clues are read from the cluster", () => {
 test("a debrief leaves out a service's settings if the cause is on a machine", () => {
 	const { world } = Story.swarm(1, 0).do(`${CREATE} --constraint node.role==worker nginx`, 2);
 	const keysOf = (clues: Clue[]): string[] =>
-		playNow(takeReadings(clues, new WorldMachines(world))).map(({ key }) => key);
+		playNow(readClueValues(clues, new WorldMachines(world))).map(({ key }) => key);
 	expect(keysOf([])).toEqual(['constraints']);
 	expect(keysOf([{ kind: 'node', name: 'mgr1', settings: ['role'], match: [] }])).toEqual(['role']);
 });

@@ -2,13 +2,13 @@ import { LessonPlay } from '../../../src/cli/lessons/play.ts';
 import type { LessonReport } from '../../../src/cli/lessons/report.ts';
 import { testLanguages, type LessonTestOptions } from '../../../src/cli/lessons/test.ts';
 import type { Action, Attempt, Lesson } from '../../../src/core/lesson/lesson-types.ts';
-import type { Played } from '../../../src/core/lesson/player.ts';
+import type { ActionResult } from '../../../src/core/lesson/player.ts';
 
 /** Watches a play without changing its world, and reports with `expect.soft`. */
 export type Checker = (play: LessonPlay) => {
 	beforeStep?(index: number): void;
 	beforeAction?(action: Action): void;
-	afterAction?(action: Action, played: readonly Played[]): void;
+	afterAction?(action: Action, played: readonly ActionResult[]): void;
 	afterStep?(index: number): void;
 	atEnd?(): void;
 };
@@ -27,7 +27,7 @@ class CheckedPlay extends LessonPlay {
 		for (const checker of this.checkers) checker.beforeStep?.(index);
 	}
 
-	override attempt({ actions }: Pick<Attempt, 'actions'>): Played[] {
+	override attempt({ actions }: Pick<Attempt, 'actions'>): ActionResult[] {
 		return actions.flatMap((action) => {
 			for (const checker of this.checkers) checker.beforeAction?.(action);
 			const played = super.attempt({ actions: [action] });

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import { ErrorMatcher } from '../../../src/core/lesson/errors/matcher.ts';
-import { mayPrintErrors, withWholeErrors } from '../../../src/core/lesson/errors/offer.ts';
+import { mayPrintErrors, withUntruncatedErrors } from '../../../src/core/lesson/errors/offer.ts';
 import { readErrors } from '../../../src/site/errors/read-errors.ts';
 import type { Checker } from './checked-play.ts';
 
@@ -14,6 +14,6 @@ export const errorOffers: Checker = (play) => ({
 		if (action.type !== 'command' || played?.result.code !== 0) return;
 		const { stdout } = played.result;
 		if (TROUBLE.test(action.text + stdout) || !mayPrintErrors({ line: action.text, code: 0 })) return;
-		expect.soft(matcher.printedIn(withWholeErrors(stdout, play.world.view))?.id, action.text).toBeUndefined();
+		expect.soft(matcher.printedIn(withUntruncatedErrors(stdout, play.world.view))?.id, action.text).toBeUndefined();
 	}
 });

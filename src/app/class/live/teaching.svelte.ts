@@ -1,4 +1,4 @@
-import { keyOf } from '../../../core/grading/assignment.ts';
+import { assignmentKey } from '../../../core/grading/assignment.ts';
 import { assignmentOf, readPlan } from '../../../classroom/class-plan.ts';
 import { stepIdsOf } from '../../course/catalog/step-ids.ts';
 import { storage } from '../../work/storage/storage.ts';
@@ -18,7 +18,7 @@ class Teaching {
 	/** On the server's clock. */
 	now = $state(0);
 	trouble = $state<Trouble | undefined>();
-	/** `keyOf` the class's assignment. */
+	/** `assignmentKey` the class's assignment. */
 	private assignment = $state<string | undefined>();
 	/** What has been handed in for it. */
 	private readonly handIns = $derived(
@@ -51,7 +51,7 @@ class Teaching {
 			this.away = results.away;
 			this.now = results.now;
 			const assignment = assignmentOf(readPlan(results.plan));
-			this.assignment = assignment && keyOf(assignment);
+			this.assignment = assignment && assignmentKey(assignment);
 			if (!this.isLoading) void this.loadFiles();
 			if (this.unsent === undefined && results.plan !== this.plan) onPlan(results.plan);
 			this.plan = results.plan;

@@ -1,6 +1,6 @@
 import { isSameCommand } from '../../../core/lesson/fill.ts';
 import type { Action } from '../../../core/lesson/lesson-types.ts';
-import { onlyLooks } from '../../../core/lesson/looks.ts';
+import { isReadOnlyCommand } from '../../../core/lesson/looks.ts';
 import type { CommandView } from '../../../core/view/cluster.ts';
 import type { Moment } from '../../simulation/session/timeline.ts';
 
@@ -44,7 +44,7 @@ export function isDeedOf({ command, text }: Deed, action: Action): boolean {
 
 /** Whether it may have changed the cluster. 130 is the exit code after Ctrl-C, which only ends the waiting. */
 export function isChange({ command }: Deed): boolean {
-	return !command || ([undefined, 0, 130].includes(command.code) && !onlyLooks(command.line));
+	return !command || ([undefined, 0, 130].includes(command.code) && !isReadOnlyCommand(command.line));
 }
 
 /**

@@ -1,5 +1,5 @@
 import { checksOf, solutionOf, type Action, type Lesson, type Step } from '../../../core/lesson/lesson-types.ts';
-import { onlyLooks } from '../../../core/lesson/looks.ts';
+import { isReadOnlyCommand } from '../../../core/lesson/looks.ts';
 import type { LessonState, StepState } from '../../../core/lesson/runner.ts';
 import { lostGoals } from '../../../core/lesson/step-state.ts';
 import { isTurnTaken } from '../../../core/lesson/turn/turn.ts';
@@ -73,7 +73,7 @@ const setsShell = (action: Action): boolean => action.type === 'command' && ENVI
 
 function changes(action: Action): boolean {
 	const fault = faultOf(action);
-	return fault === undefined ? action.type === 'command' && !onlyLooks(action.text) : !isRepair(fault);
+	return fault === undefined ? action.type === 'command' && !isReadOnlyCommand(action.text) : !isRepair(fault);
 }
 
 /** Whether it would undo what the learner has run of the later actions. What a step doesn't show only leads up to those. */
@@ -96,7 +96,7 @@ function undoneGoals({ checks }: StepState, own: readonly Deed[], deeds: readonl
 	const doneAt = Math.max(...checks.map(({ at }) => at ?? 0));
 	return checks.flatMap(({ lostAt }, index) => {
 		if (lostAt === undefined) return [];
-		const cause = deeds.findLast((deed) => deed.t <= lostAt && !onlyLooks(deed.text));
+		const cause = deeds.findLast((deed) => deed.t <= lostAt && !isReadOnlyCommand(deed.text));
 		return cause && own.includes(cause) && cause.t >= doneAt && lostAt - cause.t < REACTION_MS ? [index] : [];
 	});
 }

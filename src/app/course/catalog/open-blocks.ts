@@ -1,11 +1,11 @@
-import type { Awaited, Gate } from '../../../core/lesson/gates.ts';
+import type { GateCondition, Gate } from '../../../core/lesson/gates.ts';
 import { checksOf, predictionsOf, type Block, type Prediction, type Step } from '../../../core/lesson/lesson-types.ts';
 import { isRepair } from '../../../core/view/explain/fault-words.ts';
 import { answerKey } from '../../../classroom/progress/progress.ts';
 
 /** By `answerKey`. */
 type Answers = Readonly<Record<string, unknown>>;
-type HasHappened = (awaited: Awaited) => boolean;
+type HasHappened = (awaited: GateCondition) => boolean;
 
 /** Whether a block only appears once the goals have been reached. */
 export function isAfterGoals({ blocks, gates = [] }: Step, block: Block): boolean {

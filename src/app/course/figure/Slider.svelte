@@ -1,9 +1,9 @@
 <!-- @component A slider with its value. While it's being dragged, only the positions where it rests count. -->
 <script lang="ts">
 	import { onDestroy } from 'svelte';
-	import type { Dial } from '../../../core/lesson/figure/figure.ts';
+	import type { ValueControl } from '../../../core/lesson/figure/figure.ts';
 
-	let { dial, value, onchange }: { dial: Dial; value: number; onchange: (position: number) => void } = $props();
+	let { dial, value, onchange }: { dial: ValueControl; value: number; onchange: (position: number) => void } = $props();
 	const REST_MS = 120;
 	let shown = $derived(value);
 	let timer: ReturnType<typeof setTimeout> | undefined;

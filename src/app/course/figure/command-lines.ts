@@ -1,5 +1,5 @@
 import type { Figure } from '../../../core/lesson/figure/figure.ts';
-import { dialsOf, shownLines, type Piece } from '../../../core/lesson/figure/settings.ts';
+import { valueControls, shownLines, type Piece } from '../../../core/lesson/figure/settings.ts';
 import type { FigureWords } from '../../../languages/en/figure.ts';
 import type { Choices } from './choices.ts';
 import { eventInWords } from './event-words.ts';
@@ -16,7 +16,7 @@ interface CommandLine {
 
 /** What a figure shows of its script: the part of the setup that controls change, what's played, and the last button's lines. */
 export function commandLines(figure: Figure, { setting, presses }: Choices, words: FigureWords): CommandLine[] {
-	const dials = dialsOf(figure).map(({ name }) => name);
+	const dials = valueControls(figure).map(({ name }) => name);
 	const hasDial = (line: string): boolean =>
 		[...line.matchAll(/\{\{ *(\w+) *\}\}/g)].some(([, name]) => dials.includes(name!));
 	const joined = (text: string): string => text.replace(/ *\\\n(> )? */g, ' ');

@@ -1,7 +1,7 @@
 <!-- @component A command of the lesson: a click types it into its machine's terminal, the next one (or Enter) runs it. -->
 <script lang="ts">
 	import { untrack } from 'svelte';
-	import { emptyBlank, fillCommand, showCommand, showRun } from '../../../core/lesson/fill.ts';
+	import { firstUnfilledPlaceholder, fillCommand, showCommand, showRun } from '../../../core/lesson/fill.ts';
 	import { keysOf } from '../../../core/shell/keys.ts';
 	import type { CommandView } from '../../../core/view/cluster.ts';
 	import { markOfMachine } from '../../../core/view/machine-mark.ts';
@@ -43,7 +43,7 @@
 	/** Something else has to happen before the command is complete. */
 	let blank = $derived.by(() => {
 		void session.facts.version;
-		return emptyBlank(text, node, session.facts.cluster);
+		return firstUnfilledPlaceholder(text, node, session.facts.cluster);
 	});
 	/** While only Docker is stopped, commands still run: one of them may start it again. */
 	let down = $derived(mark.condition === 'off');

@@ -1,16 +1,16 @@
-import { runsOfExperiment, type ExperimentId, type Reading } from '../../../core/lesson/experiment/experiment.ts';
+import { runsOfExperiment, type ExperimentId, type Measurement } from '../../../core/lesson/experiment/experiment.ts';
 import { startWorker, type WorkerClient } from '../../simulation/worker-client/client.ts';
 
 /** An experiment that is being done: its worlds live one after another in a worker of their own. */
 export class Measuring {
-	readings = $state.raw<readonly Reading[]>([]);
+	readings = $state.raw<readonly Measurement[]>([]);
 	state = $state<'idle' | 'running' | 'stopped' | 'done' | 'failed'>('idle');
 	private client: WorkerClient | undefined;
 
 	/** @param readings what was measured before a reload */
 	constructor(
 		private readonly id: ExperimentId,
-		readings: readonly Reading[] = [],
+		readings: readonly Measurement[] = [],
 		all = 0
 	) {
 		this.readings = readings;

@@ -1,4 +1,4 @@
-import { withSuppliedFigures } from '../../../core/lesson/figure/supplies.ts';
+import { withFigureAssets } from '../../../core/lesson/figure/supplies.ts';
 import { FILES_FOLDER, savedName, withStartFiles, type SavedFile } from '../../../core/lesson/files/start-files.ts';
 import { LessonError } from '../../../core/lesson/lesson-error.ts';
 import { LESSON_LIMITS } from '../../../core/lesson/lesson-limits.ts';
@@ -23,7 +23,7 @@ export async function withFilesFrom(lesson: Lesson, file: string): Promise<Lesso
 		if (!lesson.listedFiles) return [];
 		throw new LessonError(href, 1, `this file can't be loaded${status === 0 ? '' : ` (status ${status})`}.`);
 	};
-	return withSuppliedFigures(withStartFiles(lesson, (await Promise.all(names.map(load))).flat()));
+	return withFigureAssets(withStartFiles(lesson, (await Promise.all(names.map(load))).flat()));
 }
 
 /** The files that steps show or change, or that goals read, unless a step creates them. */

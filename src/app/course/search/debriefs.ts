@@ -1,5 +1,5 @@
 import { keptRecording } from '../../../classroom/progress/unpack.ts';
-import { MOMENTS } from '../../../core/lesson/incident/incident.ts';
+import { MILESTONES } from '../../../core/lesson/incident/incident.ts';
 import { variantOf } from '../../../core/lesson/incident/variant.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
 import type { KeptWorlds } from '../../work/storage/worlds.ts';
@@ -21,7 +21,7 @@ export async function seenDebriefs(
 			.flatMap((world) => (world.isShared ? [] : (keptRecording(worlds, world.id) ?? [])))
 			.filter(({ inputs }) =>
 				inputs.some(
-					(input) => input.type === 'step' && (input.step === MOMENTS.fixed || input.step === MOMENTS.debrief)
+					(input) => input.type === 'step' && (input.step === MILESTONES.fixed || input.step === MILESTONES.debrief)
 				)
 			)
 			.map(({ seed }) => seed);

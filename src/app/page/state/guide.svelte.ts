@@ -1,4 +1,4 @@
-import type { Awaited } from '../../../core/lesson/gates.ts';
+import type { GateCondition } from '../../../core/lesson/gates.ts';
 import {
 	checksOf,
 	predictionsOf,
@@ -203,7 +203,7 @@ export class Guide {
 		return this.commands.every(({ code }) => code !== undefined) && now < this.waitsUntil;
 	}
 
-	private hasHappened(awaited: Awaited): boolean {
+	private hasHappened(awaited: GateCondition): boolean {
 		const { session, step, state } = this;
 		void session.facts.version;
 		if (awaited.type === 'branch') return hasBranched(session, this.place.step);
@@ -226,7 +226,7 @@ export class Guide {
 	}
 
 	/** Returns what the learner must do to reveal the step's hidden text. */
-	private todoBeforeMore(awaited: Awaited): Todo {
+	private todoBeforeMore(awaited: GateCondition): Todo {
 		const block = awaited.type === 'result' ? this.step.blocks[awaited.block] : this.nextAct?.block;
 		const running = this.commands.find(({ code }) => code === undefined);
 		if (running) return { kind: 'running', command: running };

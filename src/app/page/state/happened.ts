@@ -1,7 +1,7 @@
 import { checksOf, predictionsOf, type Prediction, type Step } from '../../../core/lesson/lesson-types.ts';
 import type { StepState } from '../../../core/lesson/runner.ts';
 import { isTurnTaken } from '../../../core/lesson/turn/turn.ts';
-import type { Verdict } from '../../../core/lesson/verdict.ts';
+import type { PredictionResult } from '../../../core/lesson/verdict.ts';
 import type { CommandView } from '../../../core/view/cluster.ts';
 import { isAfterGoals } from '../../course/catalog/open-blocks.ts';
 import { answerKey } from '../../../classroom/progress/progress.ts';
@@ -32,7 +32,7 @@ export function verdictOf(
 	{ facts, notes }: Pick<Session, 'facts' | 'notes'>,
 	step: Step,
 	question: Prediction
-): Verdict | undefined {
+): PredictionResult | undefined {
 	const answer = notes.answers[answerKey(step, question)];
 	if (!answer && !isGivenAway({ facts, notes }, step, question)) return undefined;
 	const state = facts.presentLesson?.steps.find(({ id }) => id === step.id);

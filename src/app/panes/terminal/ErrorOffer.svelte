@@ -1,6 +1,6 @@
 <!-- @component A link to the explanation of the error that a terminal's last command has printed. -->
 <script lang="ts">
-	import { mayPrintErrors, withWholeErrors } from '../../../core/lesson/errors/offer.ts';
+	import { mayPrintErrors, withUntruncatedErrors } from '../../../core/lesson/errors/offer.ts';
 	import { errorsPage } from '../../course/errors/addresses.ts';
 	import { ERRORS } from '../../course/errors/parts.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
@@ -25,7 +25,7 @@
 		return hang && 'error' in hang ? hang.error : '';
 	});
 	let errors = $derived(printed ? ERRORS[settings.language].now : undefined);
-	let entry = $derived(errors?.matcher.printedIn(withWholeErrors(printed, session.facts.cluster)));
+	let entry = $derived(errors?.matcher.printedIn(withUntruncatedErrors(printed, session.facts.cluster)));
 </script>
 
 {#if errors && entry && entry.id !== session.errorEntry}

@@ -1,7 +1,7 @@
 <!-- @component Under a phone's terminal: the step's commands as chips, the keys a phone lacks, and an input row of our own (IME-safe). -->
 <script lang="ts">
 	import { untrack } from 'svelte';
-	import { emptyBlank, fillCommand, showCommand } from '../../../core/lesson/fill.ts';
+	import { firstUnfilledPlaceholder, fillCommand, showCommand } from '../../../core/lesson/fill.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import MachineGlyph from '../../ui/icons/MachineGlyph.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
@@ -43,7 +43,7 @@
 		return walk.guide.open
 			.filter((block) => !block.turn || session.notes.revealed[`${step.id}/${turnAbove(step.blocks.indexOf(block))}`])
 			.flatMap((block) => (block.type === 'command' ? [block.command] : []))
-			.filter(({ node, text }) => !emptyBlank(text, node, cluster))
+			.filter(({ node, text }) => !firstUnfilledPlaceholder(text, node, cluster))
 			.map(({ node, text }) => ({
 				node,
 				command: inOneLine(fillCommand(text, node, cluster)),

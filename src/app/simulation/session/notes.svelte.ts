@@ -1,10 +1,10 @@
-import type { Reading } from '../../../core/lesson/experiment/experiment.ts';
+import type { Measurement } from '../../../core/lesson/experiment/experiment.ts';
 import type { Answer } from '../../../classroom/progress/progress.ts';
 
 /** What an experiment has measured so far. */
 export interface Measured {
 	parameter: number;
-	readings: readonly Reading[];
+	readings: readonly Measurement[];
 }
 
 /** The fields that are saved, and restored after a reload. */

@@ -1,6 +1,6 @@
 import type { Finding } from '../../../core/docker/compose/check.ts';
 import type { Drilled } from '../../../core/drill/command.ts';
-import { MOMENTS } from '../../../core/lesson/incident/incident.ts';
+import { MILESTONES } from '../../../core/lesson/incident/incident.ts';
 import type { FixReport } from '../../../core/lesson/incident/test-fix.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
 import { TEST_MARKS } from '../../../core/lesson/test-marks.ts';
@@ -272,7 +272,7 @@ export class Driver {
 	markFixed(tested: Recording): boolean {
 		const { inputs, sim } = this.pacer.theWorld();
 		if (sim.now !== tested.end || inputs.slice(tested.inputs.length).some(({ type }) => type !== 'size')) return false;
-		this.pacer.act((world) => world.enterStep(MOMENTS.fixed));
+		this.pacer.act((world) => world.enterStep(MILESTONES.fixed));
 		this.pacer.frames.flush(true);
 		return true;
 	}
@@ -294,7 +294,7 @@ export class Driver {
 	}
 
 	markDebrief(): void {
-		this.pacer.act((world) => world.enterStep(MOMENTS.debrief));
+		this.pacer.act((world) => world.enterStep(MILESTONES.debrief));
 		this.pacer.frames.flush(true);
 	}
 

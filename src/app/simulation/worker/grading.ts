@@ -1,6 +1,6 @@
 import { unpackAttempts } from '../../../classroom/progress/attempts.ts';
 import { REPORT_EVERY_MS } from '../../../classroom/table/watchdog.ts';
-import type { Replayed } from '../../../core/grading/attempt.ts';
+import type { ReplayResult } from '../../../core/grading/attempt.ts';
 import type { OtherEditions } from '../../../core/grading/choose-edition.ts';
 import { replayAttempts } from '../../../core/grading/replay.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
@@ -8,7 +8,7 @@ import type { Play } from '../../../core/lesson/player.ts';
 import { drillCode } from '../../../core/world/swarmlab-program.ts';
 import { World } from '../../../core/world/world.ts';
 
-let unfinished: Play<Replayed> | undefined;
+let unfinished: Play<ReplayResult> | undefined;
 
 /**
  * Replays a learner's attempts for grading. Each call runs for only a few seconds, so that the page can distinguish a
@@ -20,7 +20,7 @@ export function continueReplay(
 	seed: number,
 	attempts: unknown,
 	editions: OtherEditions
-): Replayed | undefined {
+): ReplayResult | undefined {
 	const play =
 		unfinished ??
 		replayAttempts(lesson, seed, unpackAttempts(attempts), {

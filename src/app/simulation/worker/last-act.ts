@@ -1,5 +1,5 @@
 import type { CommandView } from '../../../core/view/cluster.ts';
-import { arrivalIn } from '../../../core/lesson/incident/incident.ts';
+import { learnerStartIndex } from '../../../core/lesson/incident/incident.ts';
 import { isMark } from '../../../core/lesson/test-marks.ts';
 import { isFileInput, isSamePlace } from '../../../core/world/file-inputs.ts';
 import type { Input, Recording } from '../../../core/world/recording.ts';
@@ -31,7 +31,7 @@ export function lastAct({ inputs }: Pick<Recording, 'inputs'>, commands: readonl
 	};
 	const place = firstOfChanges(inputs, inputs.findLastIndex(isAct));
 	const act = inputs[place];
-	if (!act || place < arrivalIn(inputs)) return undefined;
+	if (!act || place < learnerStartIndex(inputs)) return undefined;
 	const before = inputs.slice(0, place).filter(({ t }) => t === act.t);
 	if (act.type !== 'key') return { t: act.t, before };
 	// Undo all lines that were entered in the same millisecond together, since the last one may be `undo` itself.

@@ -41,7 +41,7 @@ export async function makersOf({ recording, lesson, step = 0 }: Start): Promise<
 				watch?.watchFiles(lesson, world, (machine) => world.disk(machine).files)
 			);
 			world.onStep((id) => runner.follow(id));
-			belongings?.watchBelongings(world.inside!, runner);
+			belongings?.trackKeptObjects(world.inside!, runner);
 			return runner;
 		},
 		load: loadPart

@@ -1,12 +1,12 @@
 import type { Run } from '../../../core/drill/report.ts';
 import type { ErrorExample } from '../../../core/lesson/errors/entry.ts';
-import { causeError } from '../../../core/lesson/errors/play-example.ts';
+import { reproduceError } from '../../../core/lesson/errors/play-example.ts';
 import { measure } from '../../../core/lesson/experiment/measure.ts';
-import { exportSession, type ExportForm } from '../../../core/lesson/export/export-session.ts';
+import { exportSession, type ExportFormat } from '../../../core/lesson/export/export-session.ts';
 import type { Titles } from '../../../core/lesson/export/titles.ts';
-import { followWorld } from '../../../core/lesson/follow-world.ts';
-import { takeReadings, type Reading } from '../../../core/lesson/incident/clues.ts';
-import { arrivalIn, MOMENTS } from '../../../core/lesson/incident/incident.ts';
+import { attachRunner } from '../../../core/lesson/follow-world.ts';
+import { readClueValues, type ClueValue } from '../../../core/lesson/incident/clues.ts';
+import { learnerStartIndex, MILESTONES } from '../../../core/lesson/incident/incident.ts';
 import { findRisks, type Risk } from '../../../core/lesson/incident/remarks.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
 import { playNow } from '../../../core/lesson/player.ts';
@@ -39,20 +39,20 @@ const TOOLS = {
 	},
 	/** Returns the risks that remained when an incident's latest fix passed. Later inputs are ignored. */
 	findRisks(lesson: Lesson, recording: Recording): Risk[] {
-		const fixed = recording.inputs.findLastIndex((input) => input.type === 'step' && input.step === MOMENTS.fixed);
+		const fixed = recording.inputs.findLastIndex((input) => input.type === 'step' && input.step === MILESTONES.fixed);
 		const inputs = recording.inputs.slice(0, fixed);
 		const world = new World({ ...recording, inputs });
-		const runner = followWorld(world, lesson);
+		const runner = attachRunner(world, lesson);
 		world.sim.runUntil(recording.inputs[fixed]!.t);
 		return playNow(findRisks(runner, new WorldMachines(world)));
 	},
 	/** Reads the settings that caused an incident, as they were when the learner took over. */
-	takeReadings(lesson: Lesson, recording: Recording): Reading[] {
-		const arrival = arrivalIn(recording.inputs);
+	takeReadings(lesson: Lesson, recording: Recording): ClueValue[] {
+		const arrival = learnerStartIndex(recording.inputs);
 		const world = new World({ ...recording, inputs: recording.inputs.slice(0, arrival) });
 		const machines = new WorldMachines(world);
 		world.sim.runUntil(recording.inputs[arrival]!.t);
-		return playNow(takeReadings(lesson.incident!.causes[0]!.clues ?? [], machines));
+		return playNow(readClueValues(lesson.incident!.causes[0]!.clues ?? [], machines));
 	},
 	/**
 	 * Returns a recording that reproduces an error. The outcome is omitted, because there's no earlier run to compare
@@ -60,7 +60,7 @@ const TOOLS = {
 	 */
 	errorRecording(example: ErrorExample): Recording {
 		const world = new World(example.start);
-		causeError(example, world);
+		reproduceError(example, world);
 		const { outcome: _, ...recording } = world.recording();
 		return recording;
 	},
@@ -84,7 +84,7 @@ const TOOLS = {
 	zippedFolder: async (recording: Recording, language: Language, title: string, notes: string) =>
 		(await retried(() => import('./zipped-folder.ts'))).zippedFolder(recording, language, title, notes),
 	/** Exports a recording as a script, a transcript or an asciicast. */
-	exported: (recording: Recording, form: ExportForm, titles: Titles): string =>
+	exported: (recording: Recording, form: ExportFormat, titles: Titles): string =>
 		exportSession(recording, (beginning) => new World(beginning), form, titles)
 };
 

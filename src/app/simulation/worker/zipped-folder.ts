@@ -1,6 +1,6 @@
 import { zipSync, type Zippable } from 'fflate';
 import { projectFolder } from '../../../core/lesson/export/folder/project-folder.ts';
-import type { FolderWords } from '../../../core/lesson/export/folder/words.ts';
+import type { ProjectFolderTexts } from '../../../core/lesson/export/folder/words.ts';
 import { bytesOf } from '../../../core/sim/utf8.ts';
 import type { Recording } from '../../../core/world/recording.ts';
 import { World } from '../../../core/world/world.ts';
@@ -17,7 +17,7 @@ export async function zippedFolder(
 	notes: string
 ): Promise<{ name: string; zip: Uint8Array<ArrayBuffer> }> {
 	const texts: unknown = await retried(() => import(`../../../languages/${language}/folder.ts`));
-	const words = (texts as { folder: FolderWords }).folder;
+	const words = (texts as { folder: ProjectFolderTexts }).folder;
 	const name = recording.lesson.replace(/[^\w-]+/g, '-');
 	const zip: Zippable = {};
 	for (const { path, text, isExecutable } of projectFolder(recording, (from) => new World(from), {

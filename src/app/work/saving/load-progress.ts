@@ -1,5 +1,5 @@
 // Progress from a file or a code, which may be somebody else's.
-import { assignedSeed, plainName } from '../../../core/grading/assignment.ts';
+import { assignedSeed, normalizeName } from '../../../core/grading/assignment.ts';
 import { loadedFrom } from '../../../core/grading/marks.ts';
 import { stateOf } from '../../../classroom/progress/checksum.ts';
 import { assignmentOf, readPlan } from '../../../classroom/class-plan.ts';
@@ -39,7 +39,7 @@ export function loadProgress(
 }
 
 const isOwn = (owner: string, learner: Learner | undefined): boolean =>
-	learner !== undefined && owner !== '' && plainName(owner) === plainName(learner.name);
+	learner !== undefined && owner !== '' && normalizeName(owner) === normalizeName(learner.name);
 
 /** Also takes over its recordings, so that an assignment can be finished on another computer. @returns undefined if it's no progress file */
 export function loadProgressFile(

@@ -1,6 +1,6 @@
 <!-- @component "Save as": the session in view as a script, a transcript or a terminal recording, and the open diagram. -->
 <script lang="ts">
-	import type { ExportForm } from '../../../core/lesson/export/export-session.ts';
+	import type { ExportFormat } from '../../../core/lesson/export/export-session.ts';
 	import { titlesOf } from '../../../core/lesson/export/titles.ts';
 	import { download } from '../../ui/dom/download.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
@@ -24,7 +24,7 @@
 	let isDrawing = $state(false);
 
 	/** What a standalone Swarm did can't be repeated on real machines. */
-	let forms = $derived<ExportForm[]>(session.shape?.classic === undefined ? ['sh', 'md', 'cast'] : ['md', 'cast']);
+	let forms = $derived<ExportFormat[]>(session.shape?.classic === undefined ? ['sh', 'md', 'cast'] : ['md', 'cast']);
 	let Diagram = $derived(viewsFor(app.session, settings.language)?.diagramComponent(workspace.focus));
 	let diagramName = $derived(settings.t.diagramNames[workspace.focus][0]);
 	let fileName = $derived(session.begun?.lesson?.id ?? 'swarmlab');
@@ -45,7 +45,7 @@
 	const plain = (html: string): string => new DOMParser().parseFromString(html, 'text/html').body.textContent;
 
 	/** Lives through the session again, in a worker of its own. */
-	async function written(form: ExportForm): Promise<string> {
+	async function written(form: ExportFormat): Promise<string> {
 		const recording = await session.recording();
 		const end = session.facts.lookedAt?.t ?? recording.end;
 		const inView = { ...recording, inputs: recording.inputs.filter((input) => input.t <= end), end };

@@ -1,6 +1,6 @@
 // Solutions that do the right thing, and then spoil it.
 import { isDeepStrictEqual } from 'node:util';
-import { lineOf, type Action } from '../../../core/lesson/lesson-types.ts';
+import { formatAction, type Action } from '../../../core/lesson/lesson-types.ts';
 import type { Snapshot } from '../../../core/lesson/snapshot.ts';
 import type { Mutant, Solved } from './mutant.ts';
 import { rewritten } from './slips.ts';
@@ -27,7 +27,7 @@ function damaged(
 	damage = actions.length
 ): Mutant {
 	const action: Action = { type: 'command', node, text };
-	const what = `\`${lineOf(action)}\` ${damage < actions.length ? `before \`${lineOf(actions[damage]!)}\`` : 'at the end'}`;
+	const what = `\`${formatAction(action)}\` ${damage < actions.length ? `before \`${formatAction(actions[damage]!)}\`` : 'at the end'}`;
 	return { kind, what, actions: actions.toSpliced(damage, 0, action), damage };
 }
 
@@ -44,10 +44,10 @@ function changedServices({ before, after }: Solved): string[] {
 export function brokenAgain(solved: Solved): Mutant[] {
 	const { actions, before, after } = solved;
 	const broken = (name: string, node: string, text: string): Mutant => {
-		const last = actions.findLastIndex((action) => lineOf(action).includes(name));
+		const last = actions.findLastIndex((action) => formatAction(action).includes(name));
 		const end = actions.findLastIndex(({ type }) => type !== 'wait');
 		// A deploy would repair the damage.
-		const at = last >= 0 && last < end && !lineOf(actions[end]!).includes('deploy') ? end : actions.length;
+		const at = last >= 0 && last < end && !formatAction(actions[end]!).includes('deploy') ? end : actions.length;
 		return damaged(solved, 'broken again', node, text, at);
 	};
 	const machines = Object.entries(after.machines).filter(([name, { up, since, node }]) => {

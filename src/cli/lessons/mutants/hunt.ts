@@ -2,8 +2,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import { variantOf } from '../../../core/lesson/incident/variant.ts';
 import { checksOf, solutionOf, type Lesson } from '../../../core/lesson/lesson-types.ts';
-import { onlyLooks } from '../../../core/lesson/looks.ts';
-import type { Played } from '../../../core/lesson/player.ts';
+import { isReadOnlyCommand } from '../../../core/lesson/looks.ts';
+import type { ActionResult } from '../../../core/lesson/player.ts';
 import type { Snapshot } from '../../../core/lesson/snapshot.ts';
 import { seemsDone } from '../../../core/lesson/step-state.ts';
 import { told } from '../lint.ts';
@@ -68,7 +68,9 @@ function huntStep(play: LessonPlay, name: string, hunt: Hunt): void {
 	takeEffect(play);
 	const after = runner.snapshots().now;
 	const effective = played.flatMap(({ action, result }, i) =>
-		result.code !== 0 || action.type === 'wait' || (action.type === 'command' && onlyLooks(action.text)) ? [] : i
+		result.code !== 0 || action.type === 'wait' || (action.type === 'command' && isReadOnlyCommand(action.text))
+			? []
+			: i
 	);
 	// A deploy that waits for a broken service never ends.
 	const limitMs = Math.round((after.clock - before.clock) * 1000) + PATIENCE_MS;
@@ -97,8 +99,8 @@ function mutantsOf(solved: Solved, isIncident: boolean, isChallenge: boolean): M
 }
 
 /** @returns undefined if the damage couldn't be done, as with a flag that an old Docker doesn't have */
-function playMutant(play: LessonPlay, { actions, damage }: Mutant): Played[] | undefined {
-	const played: Played[] = [];
+function playMutant(play: LessonPlay, { actions, damage }: Mutant): ActionResult[] | undefined {
+	const played: ActionResult[] = [];
 	for (const action of actions.slice(0, damage)) {
 		played.push(...play.attempt({ actions: [action] }));
 		if (played.at(-1)!.result.code < 0) return played;
@@ -118,7 +120,7 @@ function isAccepted(play: LessonPlay): boolean {
 }
 
 /** What doesn't depend on timing. */
-const outcomeOf = (played: readonly Played[], { services, machines, secrets, configs }: Snapshot): unknown => [
+const outcomeOf = (played: readonly ActionResult[], { services, machines, secrets, configs }: Snapshot): unknown => [
 	played.filter(({ result }) => result.code !== 0).length,
 	Object.fromEntries(Object.entries(services).map(([name, one]) => [name, { ...one, id: '', on: {} }])),
 	Object.values(machines).map(({ up, swarm, manager }) => [up, swarm, manager]),

@@ -1,5 +1,5 @@
 // Mistakes within a solution's own lines.
-import { lineOf, type Action } from '../../../core/lesson/lesson-types.ts';
+import { formatAction, type Action } from '../../../core/lesson/lesson-types.ts';
 import type { Mutant, Solved } from './mutant.ts';
 
 /** Wherever these work, they do the same. */
@@ -37,7 +37,8 @@ export function rewritten(
 		const mutantsOf = (text: string, actionWith: (text: string) => Action): Mutant[] =>
 			[...text.matchAll(pattern)].map((match) => {
 				const changed = text.slice(0, match.index) + replacement(match) + text.slice(match.index + match[0].length);
-				const line = action.type === 'change' ? `${action.path}: ${changed.slice(1)}` : lineOf(actionWith(changed));
+				const line =
+					action.type === 'change' ? `${action.path}: ${changed.slice(1)}` : formatAction(actionWith(changed));
 				const what = `\`${line.replace(/(?:\s|\\\n)+/g, ' ')}\`, where the solution has \`${match[0]}\``;
 				return { kind, what, actions: actions.with(index, actionWith(changed)) };
 			});
@@ -62,7 +63,7 @@ export function wrongMachines(solved: Solved): Mutant[] {
 		const action = actions[index]!;
 		if (action.type !== 'command' || ANYWHERE.test(action.text)) return [];
 		const node = other(action.node);
-		const what = `\`${lineOf(action)}\` on ${node}`;
+		const what = `\`${formatAction(action)}\` on ${node}`;
 		return [{ kind: 'wrong machine', what, actions: actions.with(index, { ...action, node }) }];
 	});
 	const named = new RegExp(`(?<![\\w-])(?:${names.join('|')})(?![\\w-])`, 'g');
@@ -74,13 +75,13 @@ export const otherOrders = ({ actions, effective }: Solved): Mutant[] =>
 		const first = effective[i]!;
 		const [early, late] = [actions[first]!, actions[second]!];
 		if (early.type === 'change' && late.type === 'change') return [];
-		const what = `\`${lineOf(late)}\` before \`${lineOf(early)}\``;
+		const what = `\`${formatAction(late)}\` before \`${formatAction(early)}\``;
 		return [{ kind: 'other order', what, actions: actions.with(first, late).with(second, early) }];
 	});
 
 export const leftOut = ({ actions, effective }: Solved): Mutant[] =>
 	effective.map((index) => ({
 		kind: 'left out',
-		what: `\`${lineOf(actions[index]!)}\``,
+		what: `\`${formatAction(actions[index]!)}\``,
 		actions: actions.toSpliced(index, 1)
 	}));

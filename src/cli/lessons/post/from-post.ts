@@ -3,7 +3,7 @@ import { basename, dirname, extname, join, resolve } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { LessonError } from '../../../core/lesson/lesson-error.ts';
 import { checksOf, commandsOf } from '../../../core/lesson/lesson-types.ts';
-import { withPlainBlanks } from '../../../core/lesson/script/command-lines.ts';
+import { withPlainSpaces } from '../../../core/lesson/script/command-lines.ts';
 import { hasLesson, languageOfText } from '../../../site/find-lessons.ts';
 import { InputError } from '../../../site/input-error.ts';
 import { fileError, readInput } from '../../read-input.ts';
@@ -34,7 +34,7 @@ export function lessonFromPost(post: string, out: string, seeds: number): string
 	refuseBeyond(post, text.length, 'characters');
 	const findings = new Map<string, number>();
 	const tell: Tell = (line, finding) => void findings.set(`${post}:${line}: ${finding}\n`, line);
-	const { body, ...given } = readFront(withPlainBlanks(stripVTControlCharacters(text)));
+	const { body, ...given } = readFront(withPlainSpaces(stripVTControlCharacters(text)));
 	const addresses = new PostAddresses(post, given.source, tell);
 	const { front, pieces } = withTitle(
 		given,

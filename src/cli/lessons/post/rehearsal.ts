@@ -2,7 +2,7 @@ import { posix } from 'node:path';
 import { load } from 'js-yaml';
 import { holds } from '../../../core/lesson/check.ts';
 import { readDiff } from '../../../core/lesson/files/file-fences.ts';
-import { placeOf } from '../../../core/lesson/files/file-names.ts';
+import { parseFileReference } from '../../../core/lesson/files/file-names.ts';
 import { LessonError } from '../../../core/lesson/lesson-error.ts';
 import type { Action, Lesson, LessonCommand } from '../../../core/lesson/lesson-types.ts';
 import { Mistakes } from '../../../core/lesson/mistakes.ts';
@@ -302,7 +302,7 @@ export class Rehearsal {
 
 	private pathOf(node: string, name: string): string {
 		const path = posix.join(/^[/~]/.test(name) ? '' : (this.folders.get(node) ?? ''), name);
-		return placeOf(`${node}:${path}`, this.machines, (problem) => this.mistakes.fail(1, problem)).path;
+		return parseFileReference(`${node}:${path}`, this.machines, (problem) => this.mistakes.fail(1, problem)).path;
 	}
 
 	/** @throws LessonError if a lesson can't have it */

@@ -1,5 +1,5 @@
 import { holds } from '../../../core/lesson/check.ts';
-import { fenceNamed } from '../../../core/lesson/fence-names.ts';
+import { normalizeFenceName } from '../../../core/lesson/fence-names.ts';
 import { fence, type SkeletonPart, type SkeletonStep } from '../../../core/lesson/skeleton.ts';
 import type { Suggestion } from '../../../core/lesson/suggest.ts';
 import type { Authoring } from '../../../languages/en/authoring.ts';
@@ -186,7 +186,7 @@ function partsOf(written: readonly Rehearsed[]): SkeletonPart[] {
 		if (piece.type === 'act') parts.push(...piece.parts);
 		else if (piece.type === 'code') {
 			const language = languageIn(piece.info);
-			const name = language && /^(?:text|yaml|json)$/.test(fenceNamed(language)) ? language : 'text';
+			const name = language && /^(?:text|yaml|json)$/.test(normalizeFenceName(language)) ? language : 'text';
 			parts.push({ type: 'markdown', text: fence(name, piece.text.trimEnd().split('\n')) });
 		} else if (piece.type === 'prose' && piece.isTight && pieces[i - 1]?.type === 'prose' && last?.type === 'markdown')
 			last.text += `\n${piece.text}`;

@@ -12,13 +12,13 @@ export interface ErrorMatch<Entry> {
 }
 
 /** Words that are too common to distinguish error messages. */
-const COMMON = new Set(
+const STOP_WORDS = new Set(
 	'a an and are as at be by container docker error failed for in is it node of on or service swarm that the this to with'.split(
 		' '
 	)
 );
 /** Maximum number of characters to search. For longer text, only the start and the end are searched. */
-const MOST_CHARACTERS = 40_000;
+const MAX_CHARACTERS = 40_000;
 
 /**
  * Ranks of a match: the text equals the message (exact), contains it (whole), is a part of it (fragment), or shares a
@@ -57,9 +57,9 @@ export class ErrorMatcher<Entry extends Matchable> {
 	}
 
 	private quotedIn(pasted: string, mustBeWhole: boolean): ErrorMatch<Entry>[] {
-		const half = MOST_CHARACTERS / 2;
+		const half = MAX_CHARACTERS / 2;
 		const text = wordsOfText(
-			pasted.length > MOST_CHARACTERS ? `${pasted.slice(0, half)}\n${pasted.slice(-half)}` : pasted
+			pasted.length > MAX_CHARACTERS ? `${pasted.slice(0, half)}\n${pasted.slice(-half)}` : pasted
 		);
 		return this.wordings
 			.map(({ entry, message, words }) => {
@@ -73,7 +73,7 @@ export class ErrorMatcher<Entry extends Matchable> {
 	}
 
 	private withKeywords(typed: string): ErrorMatch<Entry>[] {
-		const keywords = wordsOfText(typed.slice(0, MOST_CHARACTERS)).filter(({ text }) => !COMMON.has(text));
+		const keywords = wordsOfText(typed.slice(0, MAX_CHARACTERS)).filter(({ text }) => !STOP_WORDS.has(text));
 		const chinese = typed.match(/\p{Script=Han}+/gu) ?? [];
 		if (keywords.length + chinese.length === 0) return [];
 		return this.wordings
@@ -137,12 +137,12 @@ const fitsGap = (before: TextWord, after: TextWord, gap: number): boolean =>
  */
 function scoreOf(run: Run, words: readonly MessageWord[], text: readonly TextWord[], priority: number): number {
 	const length = run.last - run.first + 1;
-	const telling = words.slice(run.first, run.last + 1).filter((word) => !COMMON.has(word.text)).length;
+	const significant = words.slice(run.first, run.last + 1).filter((word) => !STOP_WORDS.has(word.text)).length;
 	const isAllOfText = run.textFirst === 0 && run.textLast === text.length - 1;
 	const isTruncated = run.first === 0 && length >= 3 && text[run.textLast]!.isCut;
-	const ranked = (rank: number): number => 100 * rank + telling + length / 10;
+	const ranked = (rank: number): number => 100 * rank + significant + length / 10;
 	if (isWhole(run, words) || isTruncated)
 		return ranked(isAllOfText ? RANK.exact : priority < 0 ? RANK.part + priority : RANK.whole);
-	if (isAllOfText && length >= 3 && telling >= 2) return ranked(RANK.fragment);
-	return length >= 6 && telling >= 4 ? ranked(priority < 0 ? 0 : RANK.part) : 0;
+	if (isAllOfText && length >= 3 && significant >= 2) return ranked(RANK.fragment);
+	return length >= 6 && significant >= 4 ? ranked(priority < 0 ? 0 : RANK.part) : 0;
 }

@@ -11,7 +11,7 @@ export function mayPrintErrors({ line, code }: Pick<CommandView, 'line' | 'code'
 }
 
 /** Returns a command's output as plain text, restoring the task errors that `docker service ps` truncated. */
-export function withWholeErrors(printed: string, cluster: ClusterView): string {
+export function withUntruncatedErrors(printed: string, cluster: ClusterView): string {
 	const errors = [...(cluster.bestStore()?.tasks.values() ?? [])].map(({ err }) => err);
 	// Remove this generic message, because the progress bar prints it for every kind of task failure.
 	const text = screenText(printed).replaceAll('verify: Detected task failure', '');

@@ -46,7 +46,7 @@ export interface Run {
 }
 
 /** The measured values of one run. */
-export interface Reading extends Run {
+export interface Measurement extends Run {
 	values: number[];
 }
 

@@ -4,10 +4,10 @@ import { RECORDING_VERSION } from '../../world/recording.ts';
 import { World } from '../../world/world.ts';
 
 /** Timeout for a write, as in Docker's client. Writes always time out in a partition without a leader. */
-const PATIENCE_MS = 20_000;
+const WRITE_TIMEOUT_MS = 20_000;
 
 /** A temporary swarm that consists only of managers, for measurements. */
-export class Laboratory {
+export class ExperimentSwarm {
 	private readonly world: World;
 	private changes = 0;
 
@@ -27,7 +27,7 @@ export class Laboratory {
 	}
 
 	/** Adds network delay as if the managers were arranged in a line, with `ms` between neighbours. */
-	spread(ms: number): void {
+	setDelay(ms: number): void {
 		const { managers, world } = this;
 		managers.forEach((a, i) => {
 			managers.slice(i + 1).forEach((b, gap) => world.net.setLink(a, b, { delayMs: ms * (gap + 1) }));
@@ -35,11 +35,11 @@ export class Laboratory {
 	}
 
 	/** Drops this fraction (0 to 1) of the Raft messages between managers. */
-	lose(loss: number): void {
+	setLoss(loss: number): void {
 		this.world.net.setKindLoss('raft', loss);
 	}
 
-	cut(left: number): void {
+	partition(left: number): void {
 		this.world.net.partition([this.managers.slice(0, left), this.managers.slice(left)]);
 	}
 
@@ -56,17 +56,17 @@ export class Laboratory {
 		const { engine } = this.world.machine(manager);
 		const begun = sim.now;
 		const body = { Name: `change-${++this.changes}`, Data: 'eA==' };
-		let answer: { status: number; at: number } | undefined;
+		let response: { status: number; at: number } | undefined;
 		sim.root.spawn(
 			(function* () {
 				const { status } = yield* engine.handler({ method: 'POST', path: '/configs/create', body });
-				answer = { status, at: sim.now };
+				response = { status, at: sim.now };
 				return 0;
 			})(),
 			{ name: 'a change that is measured' }
 		);
-		while (!answer && sim.now < begun + PATIENCE_MS && sim.step());
-		return answer && answer.status < 300 ? answer.at - begun : undefined;
+		while (!response && sim.now < begun + WRITE_TIMEOUT_MS && sim.step());
+		return response && response.status < 300 ? response.at - begun : undefined;
 	}
 
 	/** Counts how often a manager starts an election during `act`. */

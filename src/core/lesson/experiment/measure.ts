@@ -1,5 +1,5 @@
-import { WRITES, type ExperimentId, type Reading, type Run } from './experiment.ts';
-import { Laboratory } from './laboratory.ts';
+import { WRITES, type ExperimentId, type Measurement, type Run } from './experiment.ts';
+import { ExperimentSwarm } from './laboratory.ts';
 
 const CHANGES = 15;
 /** Pause between writes. It doesn't divide a second evenly, so the writes aren't in phase with Raft's ticks. */
@@ -9,38 +9,38 @@ const TEN_MINUTES_MS = 600_000;
  * Time for both sides of a partition to settle. A leader without a quorum steps down after 10 seconds, and an election
  * takes another 10 to 20.
  */
-const UNTIL_BOTH_SIDES_KNOW_MS = 45_000;
+const PARTITION_SETTLE_MS = 45_000;
 
 /** For each experiment, the function that simulates one swarm and returns its measurements. */
 const RUNS: Readonly<Record<ExperimentId, (x: number, parameter: number, seed: number) => number[]>> = {
 	agreement(managers, spreadMs, seed) {
-		const lab = new Laboratory(names(managers), seed);
-		lab.spread(spreadMs);
-		lab.wait(1000);
+		const swarm = new ExperimentSwarm(names(managers), seed);
+		swarm.setDelay(spreadMs);
+		swarm.wait(1000);
 		let sum = 0;
 		for (let i = 0; i < CHANGES; i++) {
-			sum += lab.change('mgr1') ?? 0;
-			lab.wait(BETWEEN_CHANGES_MS);
+			sum += swarm.change('mgr1') ?? 0;
+			swarm.wait(BETWEEN_CHANGES_MS);
 		}
 		return [sum / CHANGES];
 	},
 	elections(percent, managers, seed) {
-		const lab = new Laboratory(names(managers), seed);
-		lab.lose(percent / 100);
-		return [lab.electionsDuring(() => lab.wait(TEN_MINUTES_MS))];
+		const swarm = new ExperimentSwarm(names(managers), seed);
+		swarm.setLoss(percent / 100);
+		return [swarm.electionsDuring(() => swarm.wait(TEN_MINUTES_MS))];
 	},
 	split(left, managers, seed) {
-		const lab = new Laboratory(names(managers), seed);
-		lab.cut(left);
-		lab.wait(UNTIL_BOTH_SIDES_KNOW_MS);
+		const swarm = new ExperimentSwarm(names(managers), seed);
+		swarm.partition(left);
+		swarm.wait(PARTITION_SETTLE_MS);
 		const writes = (manager: string): number =>
-			Array.from({ length: WRITES }, () => lab.change(manager)).filter((ms) => ms !== undefined).length;
+			Array.from({ length: WRITES }, () => swarm.change(manager)).filter((ms) => ms !== undefined).length;
 		return [writes('mgr1'), writes(`mgr${managers}`)];
 	}
 };
 
 /** Simulates a swarm and measures it. The same run always gives the same numbers, in Node and in the browser. */
-export function measure(id: ExperimentId, parameter: number, { x, seed }: Run): Reading {
+export function measure(id: ExperimentId, parameter: number, { x, seed }: Run): Measurement {
 	return { x, seed, values: RUNS[id](x, parameter, seed) };
 }
 

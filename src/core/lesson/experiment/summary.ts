@@ -1,4 +1,4 @@
-import { EXPERIMENTS, type ExperimentId, type Reading } from './experiment.ts';
+import { EXPERIMENTS, type ExperimentId, type Measurement } from './experiment.ts';
 
 /** Statistics over all runs, for one x value and one data series. */
 export interface Spread {
@@ -7,7 +7,7 @@ export interface Spread {
 	most: number;
 }
 
-export interface Place {
+export interface DataPoint {
 	x: number;
 	/** Number of finished runs for this x value. */
 	worlds: number;
@@ -16,15 +16,15 @@ export interface Place {
 }
 
 export interface Summary {
-	places: Place[];
+	places: DataPoint[];
 	/** The largest value on the y-axis. */
 	most: number;
 }
 
 /** Aggregates an experiment's measurements for its plot and table. */
-export function summarise(id: ExperimentId, parameter: number, readings: readonly Reading[]): Summary {
+export function summarise(id: ExperimentId, parameter: number, readings: readonly Measurement[]): Summary {
 	const { xs, series, most } = EXPERIMENTS[id];
-	const places = xs(parameter).map((x): Place => {
+	const places = xs(parameter).map((x): DataPoint => {
 		const here = readings.filter((reading) => reading.x === x);
 		const spreads = Array.from({ length: here.length === 0 ? 0 : series }, (_, i) =>
 			spreadOf(here.map(({ values }) => values[i]!))

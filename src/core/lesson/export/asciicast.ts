@@ -9,9 +9,9 @@ interface Screen {
 }
 
 /** The size of a terminal that hasn't been opened yet. */
-const SIZE = { columns: 100, rows: 24 };
+const DEFAULT_SIZE = { columns: 100, rows: 24 };
 /** Number of scrollback lines to reprint when switching to a terminal. */
-const LINES_AGAIN = 200;
+const SCROLLBACK_LINES = 200;
 /** Asciicast players shorten pauses to this many seconds. */
 const LONGEST_PAUSE = 2;
 
@@ -20,7 +20,9 @@ const LONGEST_PAUSE = 2;
  * time. Format: https://docs.asciinema.org/manual/asciicast/v2/
  */
 export function asciicastOf({ recording, screens, start }: SessionLog, { title }: Titles): string {
-	const machines = new Map<string, Screen>(recording.cluster.machines.map(({ name }) => [name, { ...SIZE, text: '' }]));
+	const machines = new Map<string, Screen>(
+		recording.cluster.machines.map(({ name }) => [name, { ...DEFAULT_SIZE, text: '' }])
+	);
 	const events: [time: number, code: 'o' | 'r', data: string][] = [];
 	/** Start with the first terminal that is used. Until then, the others only show a prompt. */
 	let shown =
@@ -86,5 +88,5 @@ export function asciicastOf({ recording, screens, start }: SessionLog, { title }
 
 function lastLines(text: string): string {
 	const lines = text.split('\n');
-	return lines.length > LINES_AGAIN * 1.5 ? lines.slice(-LINES_AGAIN).join('\n') : text;
+	return lines.length > SCROLLBACK_LINES * 1.5 ? lines.slice(-SCROLLBACK_LINES).join('\n') : text;
 }

@@ -12,8 +12,8 @@ const FORMATS = { sh: shellScriptOf, md: markdownOf, cast: asciicastOf } satisfi
 >;
 
 /** An export format: a shell script for real machines, Markdown, or an asciinema recording. */
-export type ExportForm = keyof typeof FORMATS;
-export const EXPORT_FORMS = Object.keys(FORMATS) as ExportForm[];
+export type ExportFormat = keyof typeof FORMATS;
+export const EXPORT_FORMATS = Object.keys(FORMATS) as ExportFormat[];
 
 /**
  * Replays a recording and returns it as text in the given format.
@@ -22,7 +22,7 @@ export const EXPORT_FORMS = Object.keys(FORMATS) as ExportForm[];
 export function exportSession(
 	recording: Recording,
 	create: (beginning: Recording) => World,
-	form: ExportForm,
+	form: ExportFormat,
 	titles: Titles
 ): string {
 	return FORMATS[form](sessionLog(recording, create), titles);

@@ -4,7 +4,7 @@ import { FaultError, parseFault, type Fault } from '../../world/fault.ts';
  * Returns instructions for causing a simulated fault on real machines.
  * @param leader the swarm's leader in the simulation, which may differ from the real leader
  */
-export function faultByHand(text: string, machines: readonly string[], leader: string): string {
+export function faultInstructions(text: string, machines: readonly string[], leader: string): string {
 	let fault: Fault;
 	try {
 		fault = parseFault(text, machines, `the leader (${leader} in the session)`);

@@ -2,7 +2,7 @@ import type { ClusterView } from '../../view/cluster.ts';
 import type { ClusterShape } from '../../world/cluster-shape.ts';
 
 /** A piece of a command: either literal text, or a value that differs on real machines. */
-export type RealPart =
+export type CommandPart =
 	| string
 	| { type: 'address'; machine: string }
 	/** A join token or an unlock key. */
@@ -20,8 +20,13 @@ const WORD = /SWMTKN-[\w-]+|SWMKEY-[\w+/-]+|\b\d{1,3}(?:\.\d{1,3}){3}\b|\b[a-z]+
 /**
  * Splits a command into literal text and values that differ on real machines. IDs are replaced by names where possible.
  */
-export function withRealValues(line: string, machine: string, view: ClusterView, cluster: ClusterShape): RealPart[] {
-	const parts: RealPart[] = [];
+export function splitCommandValues(
+	line: string,
+	machine: string,
+	view: ClusterView,
+	cluster: ClusterShape
+): CommandPart[] {
+	const parts: CommandPart[] = [];
 	let text = '';
 	let from = 0;
 	for (const { 0: word, index } of line.matchAll(WORD)) {
@@ -38,7 +43,7 @@ export function withRealValues(line: string, machine: string, view: ClusterView,
 	return parts.filter((part) => part !== '');
 }
 
-function realValue(word: string, where: string, view: ClusterView, { machines, network }: ClusterShape): RealPart {
+function realValue(word: string, where: string, view: ClusterView, { machines, network }: ClusterShape): CommandPart {
 	if (/^SWM(TKN|KEY)-/.test(word)) return { type: 'secret', value: word };
 	if (word.includes('.')) {
 		const owner = machines.find(({ host }) => `${network}${host}` === word);

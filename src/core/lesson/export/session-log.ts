@@ -4,11 +4,11 @@ import { isSamePlace, withWholeFiles } from '../../world/file-inputs.ts';
 import type { Recording } from '../../world/recording.ts';
 import type { World } from '../../world/world.ts';
 import { changeOf, type Edit } from '../files/describe-edit.ts';
-import { followEditor } from '../files/edits.ts';
+import { trackEditor } from '../files/edits.ts';
 import { shortPath } from '../files/file-names.ts';
 import { commentText } from '../../formats/shell-quote.ts';
-import { withRealValues, type RealPart } from './real-values.ts';
-import { situationOf, type Situation } from './situation.ts';
+import { splitCommandValues, type CommandPart } from './real-values.ts';
+import { swarmStateOf, type SwarmState } from './situation.ts';
 import { screenText } from './screen-text.ts';
 
 /** A user action in the session log, with its result. */
@@ -19,7 +19,7 @@ export interface CommandEntry {
 	machine: string;
 	line: string;
 	/** The command line, split into literal text and values that differ on real machines. */
-	parts: RealPart[];
+	parts: CommandPart[];
 	at: number;
 	/** The command's output as plain text, without colours. */
 	output: string;
@@ -29,7 +29,7 @@ export interface CommandEntry {
 	ms: number;
 	/** Keystrokes typed while the command was running. */
 	typed: string;
-	before: Situation;
+	before: SwarmState;
 }
 
 export interface FaultEntry {
@@ -38,7 +38,7 @@ export interface FaultEntry {
 	/** The machine that `leader` in the fault's text referred to. */
 	leader: string;
 	at: number;
-	before: Situation;
+	before: SwarmState;
 }
 
 /** A file that the user saved, or that existed at the start of the session. */
@@ -46,10 +46,10 @@ export interface FileEntry {
 	type: 'file';
 	edit: Edit;
 	/** The file's content, split into literal text and values that differ on real machines. */
-	parts: RealPart[];
+	parts: CommandPart[];
 	executable?: true;
 	at: number;
-	before: Situation;
+	before: SwarmState;
 }
 
 /** The learner went to a step of the lesson. */
@@ -75,8 +75,8 @@ export interface SessionLog {
 	/** The swarm's join tokens and unlock keys. `from` is the index of the first log entry at which the value existed. */
 	secrets: { kind: 'worker' | 'manager' | 'unlock'; value: string; from: number }[];
 	/** The cluster's state at the start and at the end of the session. */
-	before: Situation;
-	after: Situation;
+	before: SwarmState;
+	after: SwarmState;
 	/** The virtual time, in ms, at which the session starts. */
 	start: number;
 }
@@ -95,8 +95,8 @@ export function sessionLog(recording: Recording, create: (beginning: Recording) 
 		entries: [],
 		screens: [],
 		secrets: [],
-		before: situationOf(view),
-		after: situationOf(view),
+		before: swarmStateOf(view),
+		after: swarmStateOf(view),
 		start: sim.now
 	};
 	const raw = new Map<CommandEntry, string>();
@@ -105,32 +105,32 @@ export function sessionLog(recording: Recording, create: (beginning: Recording) 
 	/**
 	 * Command lines that are running in the background. Each line gets one log entry, even if it has several commands.
 	 */
-	const beside: CommandEntry[] = [];
+	const background: CommandEntry[] = [];
 
 	const begin = (machine: string, line: string): CommandEntry => {
-		noteSecrets(log, view);
+		recordSecrets(log, view);
 		return {
 			type: 'command',
 			machine,
 			line,
-			parts: withRealValues(line, machine, view, recording.cluster),
+			parts: splitCommandValues(line, machine, view, recording.cluster),
 			at: sim.now,
 			output: '',
 			code: undefined,
 			ms: 0,
 			typed: '',
-			before: situationOf(view)
+			before: swarmStateOf(view)
 		};
 	};
 	const saved = (edit: Edit): FileEntry => {
-		noteSecrets(log, view);
-		const parts = withRealValues(edit.text, edit.machine, view, recording.cluster);
-		return { type: 'file', edit, parts, at: sim.now, before: situationOf(view) };
+		recordSecrets(log, view);
+		const parts = splitCommandValues(edit.text, edit.machine, view, recording.cluster);
+		return { type: 'file', edit, parts, at: sim.now, before: swarmStateOf(view) };
 	};
 	for (const { executable, ...file } of recording.cluster.files ?? [])
 		log.entries.push({ ...saved({ ...file, before: undefined }), ...(executable && { executable }) });
 	/** Callbacks that collect the file edit when an editor such as `nano` exits, by command ID. */
-	const editors = new Map<number, ReturnType<typeof followEditor>>();
+	const editors = new Map<number, ReturnType<typeof trackEditor>>();
 	/** Files that were saved in the page's editor. */
 	const inEditor = new Set<Entry>();
 	const inTerminal = (machine: string): CommandEntry | undefined =>
@@ -144,20 +144,20 @@ export function sessionLog(recording: Recording, create: (beginning: Recording) 
 		});
 	sim.trace.listen((event) => {
 		if (event.type === 'fault') {
-			noteSecrets(log, view);
+			recordSecrets(log, view);
 			log.entries.push({
 				type: 'fault',
 				text: event.text,
 				leader: event.leader ?? '',
 				at: sim.now,
-				before: situationOf(view)
+				before: swarmStateOf(view)
 			});
 		} else if (event.type === 'command') {
-			const isBeside = beside.some(({ machine, line }) => machine === event.where && line.includes(event.line));
-			if (isBeside || isFault(event.line)) return;
+			const isBackground = background.some(({ machine, line }) => machine === event.where && line.includes(event.line));
+			if (isBackground || isFault(event.line)) return;
 			const entry = begin(event.where, event.line);
 			running.set(event.id, entry);
-			editors.set(event.id, followEditor(world, event.where, event.line));
+			editors.set(event.id, trackEditor(world, event.where, event.line));
 			log.entries.push(entry);
 		} else if (event.type === 'command.end') {
 			const entry = running.get(event.id);
@@ -198,7 +198,7 @@ export function sessionLog(recording: Recording, create: (beginning: Recording) 
 				const entry = begin(machine, command);
 				entry.typed = typed.map((line) => (line === '^C' ? '\x03' : `${line}\r`)).join('');
 				log.entries.push(entry);
-				beside.push(entry);
+				background.push(entry);
 				world.run(
 					machine,
 					command,
@@ -207,7 +207,7 @@ export function sessionLog(recording: Recording, create: (beginning: Recording) 
 						entry.ms = sim.now - entry.at;
 						const text = lastProgress(stdout + stderr);
 						entry.output = screenText(text);
-						beside.splice(beside.indexOf(entry), 1);
+						background.splice(background.indexOf(entry), 1);
 						log.screens.push({ type: 'beside', at: sim.now, machine, line: command, text });
 					},
 					typed
@@ -245,8 +245,8 @@ export function sessionLog(recording: Recording, create: (beginning: Recording) 
 	sim.runUntil(recording.end);
 	for (const entry of log.entries) if (entry.type === 'file' && inEditor.has(entry)) showSaved(log.screens, entry);
 	for (const [entry, text] of raw) entry.output = screenText(text);
-	noteSecrets(log, view);
-	log.after = situationOf(view);
+	recordSecrets(log, view);
+	log.after = swarmStateOf(view);
 	return log;
 }
 
@@ -271,7 +271,7 @@ function lastProgress(output: string): string {
 	return output.replace(/^overall progress:[^]*(?=^overall progress:)/gm, '').replace(/^verify: Waiting .*\n/gm, '');
 }
 
-function noteSecrets({ secrets, entries }: SessionLog, view: ClusterView): void {
+function recordSecrets({ secrets, entries }: SessionLog, view: ClusterView): void {
 	const swarm = view.bestStore()?.swarm;
 	if (!swarm) return;
 	const values = { worker: swarm.workerToken, manager: swarm.managerToken, unlock: swarm.unlockKey } as const;

@@ -1,20 +1,21 @@
 import { shortPath } from '../files/file-names.ts';
 import { commentText, shellQuote } from '../../formats/shell-quote.ts';
-import type { RealPart } from './real-values.ts';
+import type { CommandPart } from './real-values.ts';
 import type { CommandEntry, FaultEntry, FileEntry, SessionLog } from './session-log.ts';
-import { faultByHand } from './fault-by-hand.ts';
+import { faultInstructions } from './fault-by-hand.ts';
 import { functionsFor } from './script-functions.ts';
-import { conditionsBetween, type Condition, type Situation } from './situation.ts';
+import { conditionsBetween, type Condition, type SwarmState } from './situation.ts';
 import type { Titles } from './titles.ts';
 
 /**
  * Matches commands that change the shell's state, such as `cd` and `export`. They're repeated before later commands,
  * because the script runs each command in a new shell.
  */
-const KEPT_BY_SHELL = /^\s*(?:cd|export|alias|set|source|\.)\s|^\s*\w+=(?:[^\s;|&]*|\$\([^)]*\)|"[^"]*"|'[^']*')\s*$/;
+const CHANGES_SHELL_STATE =
+	/^\s*(?:cd|export|alias|set|source|\.)\s|^\s*\w+=(?:[^\s;|&]*|\$\([^)]*\)|"[^"]*"|'[^']*')\s*$/;
 /** Matches command substitutions with side effects, which must not be repeated. */
-const CHANGES_SOMETHING = /\$\([^)]*\b(?:create|run|init|commit|build|rotate)\b/;
-const NOTHING: Situation = {
+const HAS_SIDE_EFFECTS = /\$\([^)]*\b(?:create|run|init|commit|build|rotate)\b/;
+const EMPTY_STATE: SwarmState = {
 	nodes: {},
 	services: {},
 	since: {},
@@ -39,7 +40,7 @@ class Script {
 	/** Maps each simulated token or key to the shell variable that holds the real value. */
 	private readonly secrets = new Map<string, string>();
 	/** Commands that restore each machine's shell state, such as its directory and variables. */
-	private readonly kept = new Map<string, RealPart[]>();
+	private readonly shellState = new Map<string, CommandPart[]>();
 
 	constructor(
 		private readonly log: SessionLog,
@@ -66,7 +67,7 @@ class Script {
 		log.entries.forEach((entry, i) => {
 			if (entry.type === 'step') {
 				// Wait for the previous step's effects before starting the next step.
-				const next = this.nextSituation(i);
+				const next = this.nextState(i);
 				this.waitFor(before, next);
 				before = next;
 				this.step(entry.step, i);
@@ -74,7 +75,7 @@ class Script {
 			}
 			this.waitFor(before, entry.before);
 			({ before } = entry);
-			this.takeSecrets(i);
+			this.saveSecrets(i);
 			if (entry.type === 'command') this.command(entry);
 			else if (entry.type === 'file') this.save(entry);
 			else this.fault(entry);
@@ -87,7 +88,7 @@ class Script {
 	}
 
 	/** Returns the cluster's state at the start of the next action after `index`. */
-	private nextSituation(index: number): Situation {
+	private nextState(index: number): SwarmState {
 		const next = this.log.entries.slice(index + 1).find((entry) => entry.type !== 'step');
 		return next?.before ?? this.log.after;
 	}
@@ -112,14 +113,14 @@ class Script {
 			`run ${first!.name} "docker swarm init --advertise-addr ${address}"`,
 			...others.map(({ name, role }) => `run ${name} "docker swarm join --token $(token ${role}) ${address}:2377"`)
 		);
-		this.waitFor(NOTHING, { ...this.log.before, docker: [] });
+		this.waitFor(EMPTY_STATE, { ...this.log.before, docker: [] });
 	}
 
 	/**
 	 * Emits lines that save new tokens and keys in variables. They're saved right away, because they may be rotated
 	 * later.
 	 */
-	private takeSecrets(index: number): void {
+	private saveSecrets(index: number): void {
 		for (const { kind, value, from } of this.log.secrets) {
 			const name = this.secrets.get(value);
 			if (name === undefined || from !== index) continue;
@@ -129,10 +130,10 @@ class Script {
 
 	private command(entry: CommandEntry): void {
 		const { machine, code, typed } = entry;
-		const kept = this.kept.get(machine) ?? [];
-		const command = this.quoted([...kept, ...entry.parts]);
+		const state = this.shellState.get(machine) ?? [];
+		const command = this.quoted([...state, ...entry.parts]);
 		// The user interrupted the command with Ctrl-C, so run it with an equivalent timeout.
-		if (code === 130 && /^\x03+$/.test(typed) && !/[;&|<>()\n]/.test(entry.line) && kept.length === 0) {
+		if (code === 130 && /^\x03+$/.test(typed) && !/[;&|<>()\n]/.test(entry.line) && state.length === 0) {
 			const seconds = Math.min(60, Math.max(1, Math.round(entry.ms / 1000)));
 			this.lines.push(`run ${machine} ${this.quoted([`timeout -s INT ${seconds} `, ...entry.parts])}`);
 			return;
@@ -149,8 +150,9 @@ class Script {
 		}
 		if (code !== 0) this.lines.push('# This one is supposed to fail.');
 		this.lines.push(`run ${machine} ${command}`);
-		const isKept = KEPT_BY_SHELL.test(entry.line) && !CHANGES_SOMETHING.test(entry.line) && !entry.line.includes('\n');
-		if (isKept && code === 0) this.kept.set(machine, [...kept, ...entry.parts, '\n']);
+		const changesState =
+			CHANGES_SHELL_STATE.test(entry.line) && !HAS_SIDE_EFFECTS.test(entry.line) && !entry.line.includes('\n');
+		if (changesState && code === 0) this.shellState.set(machine, [...state, ...entry.parts, '\n']);
 	}
 
 	/**
@@ -163,11 +165,11 @@ class Script {
 	}
 
 	private fault({ text, leader }: FaultEntry): void {
-		const sentence = faultByHand(text, this.machines, leader);
+		const sentence = faultInstructions(text, this.machines, leader);
 		this.lines.push(`fault ${shellQuote(sentence)} ${text.trim().split(/\s+/).map(shellQuote).join(' ')}`);
 	}
 
-	private waitFor(before: Situation, after: Situation): void {
+	private waitFor(before: SwarmState, after: SwarmState): void {
 		let hasSlept = false;
 		for (const condition of conditionsBetween(before, after)) {
 			// The condition was already true earlier, so sleep first to avoid reading stale state.
@@ -180,7 +182,7 @@ class Script {
 	}
 
 	/** Quotes a command as a single shell word, with expansions for the real swarm's values. */
-	private quoted(parts: readonly RealPart[]): string {
+	private quoted(parts: readonly CommandPart[]): string {
 		const resolved = parts.map((part) => (typeof part === 'string' ? { text: part } : this.value(part)));
 		if (resolved.every((part) => 'text' in part)) return shellQuote(resolved.map(({ text }) => text).join(''));
 		const isPlain = resolved.every((part) => !('text' in part) || !/["\\$`!]/.test(part.text));
@@ -197,7 +199,7 @@ class Script {
 		return resolved.map((part) => ('text' in part ? shellQuote(part.text) : `"${part.value}"`)).join('');
 	}
 
-	private value(part: Exclude<RealPart, string>): { text: string } | { value: string } {
+	private value(part: Exclude<CommandPart, string>): { text: string } | { value: string } {
 		switch (part.type) {
 			case 'address':
 				return { value: `$${addressOf(part.machine)}` };
@@ -255,7 +257,7 @@ trap clean_up EXIT
 	}
 }
 
-function isSecret(part: RealPart): part is Extract<RealPart, { type: 'secret' }> {
+function isSecret(part: CommandPart): part is Extract<CommandPart, { type: 'secret' }> {
 	return typeof part !== 'string' && part.type === 'secret';
 }
 

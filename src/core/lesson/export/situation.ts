@@ -3,7 +3,7 @@ import { isWanted } from '../../view/task-states.ts';
 import { outcomeOf, type Outcome } from '../../world/outcome.ts';
 
 /** The parts of a swarm's state that an exported script can wait for. */
-export interface Situation extends Outcome {
+export interface SwarmState extends Outcome {
 	/** The virtual time, in ms, of each node's last state change, by hostname. */
 	since: Record<string, number>;
 	/** The space-separated task IDs of each service, by service name. */
@@ -18,7 +18,7 @@ export interface Situation extends Outcome {
 	docker: string[];
 }
 
-export function situationOf(view: ClusterView): Situation {
+export function swarmStateOf(view: ClusterView): SwarmState {
 	const store = view.bestStore();
 	const services = [...(store?.services.values() ?? [])];
 	const wanted = [...(store?.tasks.values() ?? [])].filter(isWanted);
@@ -69,7 +69,7 @@ const SETTLED = new Set(['completed', 'paused', 'rollback_completed', 'rollback_
  * Returns the conditions for the changes between two states. Changes that were still in progress are omitted, because
  * the user didn't wait for them either.
  */
-export function conditionsBetween(before: Situation, after: Situation): Condition[] {
+export function conditionsBetween(before: SwarmState, after: SwarmState): Condition[] {
 	const conditions: Condition[] = after.docker
 		.filter((machine) => !before.docker.includes(machine))
 		.map((machine) => ({ type: 'docker', machine }));

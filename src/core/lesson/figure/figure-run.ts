@@ -2,12 +2,12 @@ import { versionOf, type Recording } from '../../world/recording.ts';
 import type { RunResult, World } from '../../world/world.ts';
 import { snapshotAtStart } from '../earlier-steps.ts';
 import { Evidence } from '../evidence.ts';
-import { playOffstage } from '../incident/offstage.ts';
+import { playAutomatic } from '../incident/offstage.ts';
 import { waitUntil, type Play } from '../player.ts';
 import { takeSnapshot, type Snapshot } from '../snapshot.ts';
 import type { Figure, FigureAction, Script, Setting } from './figure.ts';
 import { isTrue, type FigureFacts } from './outcome.ts';
-import { dialsOf, scriptOf } from './settings.ts';
+import { valueControls, scriptOf } from './settings.ts';
 import { TypingMachines } from './typing-machines.ts';
 
 /**
@@ -89,7 +89,9 @@ export class FigureRun {
 		return {
 			...now,
 			...Object.fromEntries(figure.controls.map(({ name }) => [name, presses.filter((one) => one === name).length])),
-			...Object.fromEntries(dialsOf(figure).map(({ name, positions }) => [name, positions[setting[name]!]!.name])),
+			...Object.fromEntries(
+				valueControls(figure).map(({ name, positions }) => [name, positions[setting[name]!]!.name])
+			),
 			before,
 			visitors: { ...now.visitors, sent: now.visitors.served + now.visitors.failed },
 			output: commands.at(-1)?.result.stdout ?? '',
@@ -115,7 +117,7 @@ export class FigureRun {
 
 	private *resultOf(action: FigureAction): Play<RunResult> {
 		if (action.type !== 'wait' || action.until === undefined)
-			return (yield* playOffstage([action], this.machines))[0]!.result;
+			return (yield* playAutomatic([action], this.machines))[0]!.result;
 		const result = yield* waitUntil(() => isTrue(action.until, this.figure, this.facts()), action, this.machines);
 		this.reached.push(this.seconds);
 		return result;

@@ -12,7 +12,7 @@ export interface Position {
 }
 
 /** A switch or slider that changes a value in the figure's commands. */
-export interface Dial {
+export interface ValueControl {
 	kind: 'switch' | 'slider';
 	name: string;
 	label: string;
@@ -30,7 +30,7 @@ export interface Button {
 	text: string;
 }
 
-export type Control = Dial | Button;
+export type Control = ValueControl | Button;
 
 /** The selected position index of each switch and slider, by control name. */
 export type Setting = Readonly<Record<string, number>>;

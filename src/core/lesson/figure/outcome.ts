@@ -1,5 +1,5 @@
 // Evaluates a figure's expressions and builds its result message.
-import { compileCheck, type Program } from '../check-language.ts';
+import { compileExpression, type CompiledExpression } from '../check-language.ts';
 import type { Snapshot } from '../snapshot.ts';
 import type { Figure, Outcome } from './figure.ts';
 
@@ -29,14 +29,14 @@ export const namesOf = ({ controls }: Pick<Figure, 'controls'>): string[] => [
 	...controls.map(({ name }) => name)
 ];
 
-const programs = new Map<string, Program>();
+const programs = new Map<string, CompiledExpression>();
 
 /**
  * Evaluates a figure's expression. Returns undefined if evaluation fails, for example because a key doesn't exist.
  * @throws ExpressionLimitError if evaluation exceeds a limit
  */
 export function valueOf(expression: string, figure: Figure, facts: FigureFacts): unknown {
-	const program = programs.get(expression) ?? compileCheck(expression, namesOf(figure));
+	const program = programs.get(expression) ?? compileExpression(expression, namesOf(figure));
 	programs.set(expression, program);
 	return program(facts);
 }
@@ -46,8 +46,9 @@ export const isTrue = (expression: string | undefined, figure: Figure, facts: Fi
 	expression === undefined || valueOf(expression, figure, facts) === true;
 
 /** Formats a value for a result message. Returns undefined for values that can't be shown, such as maps. */
-export function worded(value: unknown): string | undefined {
-	if (Array.isArray(value)) return value.map(worded).includes(undefined) ? undefined : value.map(worded).join(', ');
+export function formatValue(value: unknown): string | undefined {
+	if (Array.isArray(value))
+		return value.map(formatValue).includes(undefined) ? undefined : value.map(formatValue).join(', ');
 	if (typeof value === 'number')
 		return Number.isFinite(value)
 			? String(Math.abs(value) < 10 ? Number(value.toPrecision(2)) : Math.round(value))
@@ -58,7 +59,7 @@ export function worded(value: unknown): string | undefined {
 export function outcomeOf(figure: Figure, facts: FigureFacts): Outcome {
 	const say = figure.results.find(({ when }) => isTrue(when, figure, facts))?.say ?? [];
 	return {
-		result: say.map((part, i) => (i % 2 ? (worded(valueOf(part, figure, facts)) ?? '?') : part)).join(''),
+		result: say.map((part, i) => (i % 2 ? (formatValue(valueOf(part, figure, facts)) ?? '?') : part)).join(''),
 		isReached: figure.goal && isTrue(figure.goal.that, figure, facts)
 	};
 }

@@ -1,11 +1,11 @@
-import { CHECK_NAMES, compileCheck } from '../check-language.ts';
+import { EXPRESSION_VARIABLES, compileExpression } from '../check-language.ts';
 import { unknownKey, unknownWord } from '../lesson-error.ts';
-import { LESSON_LIMITS, limitIs } from '../lesson-limits.ts';
+import { LESSON_LIMITS, describeLimit } from '../lesson-limits.ts';
 import { isMap } from '../read-yaml.ts';
 import type { Fail, YamlBlock } from '../yaml-block.ts';
 import type { Control, Position } from './figure.ts';
 import { FIGURE_NAMES } from './outcome.ts';
-import { dialsOf } from './settings.ts';
+import { valueControls } from './settings.ts';
 
 const KEYS = {
 	switch: ['label', 'switch', 'labels', 'start'],
@@ -14,9 +14,9 @@ const KEYS = {
 };
 const KINDS = ['switch', 'slider', 'button'] as const;
 const EXAMPLE = 'such as `replicas: { label: Replicas, slider: [1, 6] }`';
-const TOO_MANY = `this figure has too many settings. ${limitIs('figureSettings', 'combinations')}`;
+const TOO_MANY = `this figure has too many settings. ${describeLimit('figureSettings', 'combinations')}`;
 /** Names that controls can't have. `end` and `else` would clash with Go templates' `{{end}}` and `{{else}}`. */
-const TAKEN: readonly string[] = [...CHECK_NAMES, ...FIGURE_NAMES, 'end', 'else'];
+const RESERVED_NAMES: readonly string[] = [...EXPRESSION_VARIABLES, ...FIGURE_NAMES, 'end', 'else'];
 
 type Yaml = Record<string, unknown>;
 type FailHere = (problem: string) => never;
@@ -25,18 +25,18 @@ export function readControls(yaml: YamlBlock, fail: Fail): Control[] {
 	const written = yaml.get('controls') ?? {};
 	if (!isMap(written)) return yaml.fail('controls', `\`controls\` needs a name for each control, ${EXAMPLE}.`);
 	if (Object.keys(written).length > LESSON_LIMITS.figureControls)
-		yaml.fail('controls', `this figure has too many controls. ${limitIs('figureControls', 'controls')}`);
+		yaml.fail('controls', `this figure has too many controls. ${describeLimit('figureControls', 'controls')}`);
 	const controls = Object.entries(written).map(([name, control]) =>
 		readControl(name, control, (problem) => fail(yaml.lineWith('controls', `${name}:`), problem))
 	);
-	const settings = dialsOf({ controls }).reduce((count, { positions }) => count * positions.length, 1);
+	const settings = valueControls({ controls }).reduce((count, { positions }) => count * positions.length, 1);
 	return settings > LESSON_LIMITS.figureSettings ? yaml.fail('controls', TOO_MANY) : controls;
 }
 
 function isFree(name: string): boolean {
 	try {
-		compileCheck(name, [name]);
-		return !TAKEN.includes(name);
+		compileExpression(name, [name]);
+		return !RESERVED_NAMES.includes(name);
 	} catch {
 		return false;
 	}

@@ -1,7 +1,7 @@
 import { dump } from 'js-yaml';
 import type { EraId } from '../../era/era.ts';
 import { hasEra, unknownEra } from '../../era/eras.ts';
-import { TEXT } from '../check-limits.ts';
+import { STRING_LITERAL } from '../check-limits.ts';
 import type { Definitions } from '../definitions.ts';
 import { parseImages } from '../images.ts';
 import { LessonError, nearestWord, unknownKey, unknownWord } from '../lesson-error.ts';
@@ -13,7 +13,7 @@ import type { Figure } from './figure.ts';
 import { namesOf } from './outcome.ts';
 import { readControls } from './read-controls.ts';
 import { SettingReader } from './read-setting.ts';
-import { dialsOf, piecesOf, settingsOf } from './settings.ts';
+import { valueControls, piecesOf, allSettings } from './settings.ts';
 
 const KEYS = [
 	'id',
@@ -35,27 +35,29 @@ const KEYS = [
 ];
 
 /** Default settings that a figure inherits from its lesson. */
-type Surroundings = Pick<Lesson, 'cluster' | 'era' | 'seed' | 'missingImages'>;
+type FigureDefaults = Pick<Lesson, 'cluster' | 'era' | 'seed' | 'missingImages'>;
 
 /** A figure's YAML. Rejects expressions that use `files` or `test`, because figures provide neither. */
 class FigureYaml extends YamlBlock {
 	override expression(source: unknown, key: string, line = this.lineOf(key)): string {
 		const expression = super.expression(source, key, line);
-		const field = /(?<![\w.])(files|test)[.[]/.exec(expression.replace(new RegExp(TEXT.source, 'g'), ''))?.[1];
+		const field = /(?<![\w.])(files|test)[.[]/.exec(
+			expression.replace(new RegExp(STRING_LITERAL.source, 'g'), '')
+		)?.[1];
 		if (field) this.mistakes.tell(line, `a figure can't read \`${field}\`. Run a command, and read its \`output\`.`);
 		return expression;
 	}
 }
 
 /** Quotes values that start with a `{{` placeholder, which YAML would otherwise parse as nested maps. */
-export const withQuotes = (text: string): string =>
+export const quotePlaceholders = (text: string): string =>
 	text
 		.replace(/^cluster:.*(\n .*)*/m, (cluster) => cluster.replace(/: (\{\{ *\w+ *\}\})/g, ': "$1"'))
 		.replace(/^result: +(\{\{.*)/m, (_, say: string) => `result: ${JSON.stringify(say)}`);
 
 /** Determines the block type of a `figure` fence from its keys. */
 export function figureKind(text: string, line: number, { fail }: Mistakes): 'figure' | 'experiment' | 'simulation' {
-	const yaml = readYaml(withQuotes(text), (at, problem) => fail(line + at, problem));
+	const yaml = readYaml(quotePlaceholders(text), (at, problem) => fail(line + at, problem));
 	const unknown = Object.keys(isMap(yaml) ? yaml : {}).filter((key) => !KEYS.includes(key));
 	if (nearestWord('rows', unknown, 1)) return 'figure';
 	return nearestWord('measure', unknown, 2) ? 'experiment' : 'simulation';
@@ -69,7 +71,7 @@ export function figureKind(text: string, line: number, { fail }: Mistakes): 'fig
 export function readFigure(
 	text: string,
 	line: number,
-	lesson: Surroundings,
+	lesson: FigureDefaults,
 	mistakes: Mistakes,
 	taken: readonly string[] = [],
 	definitions?: Definitions
@@ -77,17 +79,17 @@ export function readFigure(
 	const found: LessonError[] = [];
 	const own = new Mistakes(mistakes.file, found);
 	const figure = own.recover(() =>
-		figureIn(new FigureYaml(withQuotes(text), line, KEYS, own, definitions), lesson, own, taken)
+		figureIn(new FigureYaml(quotePlaceholders(text), line, KEYS, own, definitions), lesson, own, taken)
 	);
 	for (const warning of own.warnings) mistakes.warn(...warning);
 	// Report only one error per line, because the commands are parsed again for every setting of the controls.
-	const told = found.filter((one, i) => found.findIndex((other) => other.line === one.line) === i);
-	const last = figure ? undefined : told.pop();
-	for (const one of told) mistakes.tell(one.line, one.problem);
+	const unique = found.filter((one, i) => found.findIndex((other) => other.line === one.line) === i);
+	const last = figure ? undefined : unique.pop();
+	for (const one of unique) mistakes.tell(one.line, one.problem);
 	return figure ?? mistakes.fail(last!.line, last!.problem);
 }
 
-function figureIn(yaml: YamlBlock, lesson: Surroundings, mistakes: Mistakes, taken: readonly string[]): Figure {
+function figureIn(yaml: YamlBlock, lesson: FigureDefaults, mistakes: Mistakes, taken: readonly string[]): Figure {
 	const tell = (key: string, problem: string): void => mistakes.tell(yaml.lineOf(key), problem);
 	const id = String(yaml.get('id') ?? `figure-${taken.length + 1}`);
 	if (!/^[a-z0-9-]+$/.test(id)) tell('id', `\`${id}\` can't be an ID. Use lowercase letters, digits and hyphens.`);
@@ -108,8 +110,8 @@ function figureIn(yaml: YamlBlock, lesson: Surroundings, mistakes: Mistakes, tak
 	if (!lines.setup && !lines.play && lines.controls.length === 0)
 		yaml.fail('play', 'a figure needs `play` with commands, `rows` of boxes, or something to `measure`.');
 	yaml.names = namesOf(lines);
-	const scripts = settingsOf(lines).map((one) => new SettingReader(yaml, lines, one, mistakes).read(lesson.cluster));
-	for (const name of idleDials(lines, yaml))
+	const scripts = allSettings(lines).map((one) => new SettingReader(yaml, lines, one, mistakes).read(lesson.cluster));
+	for (const name of unusedControls(lines, yaml))
 		mistakes.tell(
 			yaml.lineWith('controls', `${name}:`),
 			`this control changes nothing. Write \`{{${name}}}\` where its value belongs.`
@@ -144,11 +146,11 @@ function linesIn(yaml: YamlBlock, key: string): string {
 	return typeof lines === 'string' ? lines : yaml.fail(key, `write \`${key}: |\`, and the commands below it.`);
 }
 
-function idleDials(lines: Pick<Figure, 'controls' | 'setup' | 'play'>, yaml: YamlBlock): string[] {
+function unusedControls(lines: Pick<Figure, 'controls' | 'setup' | 'play'>, yaml: YamlBlock): string[] {
 	const buttons = lines.controls.map((one) => (one.kind === 'button' ? one.text : ''));
 	const all = [JSON.stringify(yaml.get('cluster')), lines.setup, lines.play, ...buttons].join('\n');
-	const used = new Set(settingsOf(lines).flatMap((one) => piecesOf(all, lines, one).map(({ control }) => control)));
-	return dialsOf(lines).flatMap(({ name }) => (used.has(name) ? [] : [name]));
+	const used = new Set(allSettings(lines).flatMap((one) => piecesOf(all, lines, one).map(({ control }) => control)));
+	return valueControls(lines).flatMap(({ name }) => (used.has(name) ? [] : [name]));
 }
 
 function imagesIn(yaml: YamlBlock): ReturnType<typeof parseImages> {

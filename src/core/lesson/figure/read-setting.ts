@@ -3,13 +3,13 @@ import type { ClusterShape } from '../../world/cluster-shape.ts';
 import { FaultError, parseFault } from '../../world/fault.ts';
 import { CLUSTER_KEYS, clusterShape } from '../cluster-yaml.ts';
 import { unknownKey, unknownWord } from '../lesson-error.ts';
-import { LESSON_LIMITS, limitIs } from '../lesson-limits.ts';
+import { LESSON_LIMITS, describeLimit } from '../lesson-limits.ts';
 import type { Mistakes } from '../mistakes.ts';
 import { isMap } from '../read-yaml.ts';
 import { ScriptFences } from '../script/script-fences.ts';
 import type { YamlBlock } from '../yaml-block.ts';
 import type { Figure, FigureAction, Script, Setting } from './figure.ts';
-import { dialsOf, filled, piecesOf } from './settings.ts';
+import { valueControls, fillControls, piecesOf } from './settings.ts';
 
 /** Matches a leftover `{{name}}` placeholder, but not Go template keywords such as `{{end}}`. */
 const UNFILLED = /\{\{ *(?!(?:end|else|println|break|continue)\b)([a-zA-Z]\w*) *\}\}/;
@@ -36,10 +36,10 @@ export class SettingReader {
 	}
 
 	private fill(text: string, line: number): string {
-		const whole = filled(text, this.figure, this.setting);
+		const whole = fillControls(text, this.figure, this.setting);
 		const name = UNFILLED.exec(whole)?.[1];
 		if (name === undefined) return whole;
-		const names = dialsOf(this.figure).map((dial) => dial.name);
+		const names = valueControls(this.figure).map((dial) => dial.name);
 		if (names.includes(name)) this.mistakes.fail(line, `a switch's text can't contain \`{{${name}}}\`.`);
 		const problem = `there's no switch or slider \`${name}\``;
 		return this.mistakes.fail(
@@ -66,7 +66,7 @@ export class SettingReader {
 		const { yaml, mistakes } = this;
 		const size = piecesOf(text, this.figure, this.setting).reduce((sum, piece) => sum + piece.text.length, 0);
 		if (size > LESSON_LIMITS.figureCharacters)
-			yaml.fail(key, `these lines are too long. ${limitIs('figureCharacters', 'characters')}`);
+			yaml.fail(key, `these lines are too long. ${describeLimit('figureCharacters', 'characters')}`);
 		const written = text.trim().split('\n');
 		const first = yaml.lineWith(key, written[0]!);
 		const isOneLine = yaml.lineWith(key, `${written[0]!}\\n`) === first && key === 'controls';
@@ -87,7 +87,7 @@ export class SettingReader {
 		const actions = read.map(({ action, line }) => ({ ...action, line }));
 		for (const one of actions) if (one.type === 'fault') this.checkFault(one.text, [...machines], one.line);
 		if (actions.reduce((sum, one) => sum + ('ms' in one ? one.ms : 0), 0) > LESSON_LIMITS.figureMinutes * 60_000)
-			mistakes.tell(first, `these lines wait for too long. ${limitIs('figureMinutes', 'minutes')}`);
+			mistakes.tell(first, `these lines wait for too long. ${describeLimit('figureMinutes', 'minutes')}`);
 		return actions;
 	}
 

@@ -1,9 +1,9 @@
 // Detects authoring errors that only appear when a figure is played.
-import { lineOf } from '../lesson-types.ts';
-import { UNENDED } from '../player.ts';
+import { formatAction } from '../lesson-types.ts';
+import { TIMED_OUT } from '../player.ts';
 import type { FigureRun, PlayedLine } from './figure-run.ts';
 import type { Figure, RunMistake } from './figure.ts';
-import { isTrue, valueOf, worded, type FigureFacts } from './outcome.ts';
+import { isTrue, valueOf, formatValue, type FigureFacts } from './outcome.ts';
 
 /** Number of output lines to show for a failed command. */
 const LINES_SHOWN = 8;
@@ -25,7 +25,7 @@ export function resultMistakes(figure: Figure, facts: FigureFacts): RunMistake[]
 			.slice(0, 1)
 			.map(({ line }) => ({ line, problem: 'no result applies. End the list with one that has no `when`.' }));
 	return result.say
-		.filter((part, i) => i % 2 === 1 && worded(valueOf(part, figure, facts)) === undefined)
+		.filter((part, i) => i % 2 === 1 && formatValue(valueOf(part, figure, facts)) === undefined)
 		.map((part) => ({ line: result.line, problem: `\`{{${part}}}\` in the result gives no text or number.` }));
 }
 
@@ -35,7 +35,7 @@ export function resultMistakes(figure: Figure, facts: FigureFacts): RunMistake[]
  */
 function isUnexpected({ action, result, isSetup }: PlayedLine, { figure, script }: FigureRun): boolean {
 	if (result.code === 0) return false;
-	if (isSetup || action.type !== 'command' || result.code === UNENDED) return true;
+	if (isSetup || action.type !== 'command' || result.code === TIMED_OUT) return true;
 	const read = [
 		figure.goal?.that,
 		...figure.results.flatMap(({ when, say }) => [when, ...say.filter((_, i) => i % 2 === 1)]),
@@ -51,10 +51,10 @@ function failureOf({ action, result: { code, stdout, stderr } }: PlayedLine): Ru
 	const { line } = action;
 	if (action.type === 'wait' && action.until !== undefined)
 		return { line, that: action.until, problem: `${stderr}. If that's intended, add \`within\` and a duration.` };
-	if (stderr) return { line, problem: `\`${lineOf(action)}\`: ${stderr}` };
+	if (stderr) return { line, problem: `\`${formatAction(action)}\`: ${stderr}` };
 	const printed = stdout.split('\n').filter(Boolean).slice(-LINES_SHOWN);
 	return {
 		line,
-		problem: [`\`${lineOf(action)}\` failed with exit code ${code}${stdout ? ':' : '.'}`, ...printed].join('\n  ')
+		problem: [`\`${formatAction(action)}\` failed with exit code ${code}${stdout ? ':' : '.'}`, ...printed].join('\n  ')
 	};
 }

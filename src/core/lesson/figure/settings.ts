@@ -1,21 +1,22 @@
-import type { Dial, Figure, Script, Setting } from './figure.ts';
+import type { ValueControl, Figure, Script, Setting } from './figure.ts';
 
 type Controlled = Pick<Figure, 'controls'>;
 
-export const dialsOf = ({ controls }: Controlled): Dial[] => controls.filter((one) => one.kind !== 'button');
+export const valueControls = ({ controls }: Controlled): ValueControl[] =>
+	controls.filter((one) => one.kind !== 'button');
 
 export const startSetting = (figure: Controlled): Setting =>
-	Object.fromEntries(dialsOf(figure).map(({ name, start }) => [name, start]));
+	Object.fromEntries(valueControls(figure).map(({ name, start }) => [name, start]));
 
 /** Returns every combination of switch and slider positions. The last control varies fastest. */
-export const settingsOf = (figure: Controlled): Setting[] =>
-	dialsOf(figure).reduce<Setting[]>(
+export const allSettings = (figure: Controlled): Setting[] =>
+	valueControls(figure).reduce<Setting[]>(
 		(settings, { name, positions }) => settings.flatMap((one) => positions.map((_, at) => ({ ...one, [name]: at }))),
 		[{}]
 	);
 
 export const scriptOf = (figure: Figure, setting: Setting): Script =>
-	figure.scripts[dialsOf(figure).reduce((at, { name, positions }) => at * positions.length + setting[name]!, 0)]!;
+	figure.scripts[valueControls(figure).reduce((at, { name, positions }) => at * positions.length + setting[name]!, 0)]!;
 
 export interface Piece {
 	text: string;
@@ -31,7 +32,7 @@ export function piecesOf(text: string, figure: Controlled, setting: Setting): Pi
 	const pieces: Piece[] = [];
 	const parts = text.split(/(\{\{ *\w+ *\}\})/);
 	for (const [i, part] of parts.entries()) {
-		const dial = i % 2 === 1 ? dialsOf(figure).find(({ name }) => name === part.slice(2, -2).trim()) : undefined;
+		const dial = i % 2 === 1 ? valueControls(figure).find(({ name }) => name === part.slice(2, -2).trim()) : undefined;
 		const value = dial?.positions[setting[dial.name]!]!.text ?? part;
 		const last = pieces.at(-1);
 		if (value) pieces.push({ text: value, ...(dial && { control: dial.name }) });
@@ -41,7 +42,7 @@ export function piecesOf(text: string, figure: Controlled, setting: Setting): Pi
 	return pieces;
 }
 
-export const filled = (text: string, figure: Controlled, setting: Setting): string =>
+export const fillControls = (text: string, figure: Controlled, setting: Setting): string =>
 	piecesOf(text, figure, setting)
 		.map((piece) => piece.text)
 		.join('');

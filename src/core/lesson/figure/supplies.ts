@@ -5,7 +5,7 @@ import type { Figure } from './figure.ts';
  * Copies the lesson's images that a figure mentions into the figure, so that it can run on its own. The lesson's files
  * are copied too, if the figure mentions any of them or builds an image.
  */
-export function supplied(figure: Figure, { images = [], files = [] }: NonNullable<Figure['supplies']>): Figure {
+export function withAssets(figure: Figure, { images = [], files = [] }: NonNullable<Figure['supplies']>): Figure {
 	const lines = JSON.stringify(figure.scripts);
 	const hasFiles = / build /.test(lines) || files.some(({ path }) => lines.includes(path.split('/').at(-1)!));
 	const ownFiles = hasFiles ? files : [];
@@ -19,8 +19,8 @@ export function supplied(figure: Figure, { images = [], files = [] }: NonNullabl
 }
 
 /** Gives each figure the images and files that it needs. Call this after the lesson's images and files are loaded. */
-export function withSuppliedFigures(lesson: Lesson): Lesson {
+export function withFigureAssets(lesson: Lesson): Lesson {
 	const supply = (block: Block): Block =>
-		block.type === 'simulation' ? { ...block, figure: supplied(block.figure, lesson.cluster) } : block;
+		block.type === 'simulation' ? { ...block, figure: withAssets(block.figure, lesson.cluster) } : block;
 	return { ...lesson, steps: lesson.steps.map((step) => ({ ...step, blocks: step.blocks.map(supply) })) };
 }

@@ -4,12 +4,12 @@ import { BEFORE_TYPING_MS } from '../../world/run-queue.ts';
 import type { RunResult, World } from '../../world/world.ts';
 import { screenText } from '../export/screen-text.ts';
 import type { LessonCommand } from '../lesson-types.ts';
-import { COMMAND_LIMIT_MS, UNENDED, type Play } from '../player.ts';
+import { COMMAND_LIMIT_MS, TIMED_OUT, type Play } from '../player.ts';
 import { WorldMachines } from '../world-machines.ts';
 
 /** How long to wait for a prompt before treating the terminal as busy or frozen. */
-const PROMPT_MS = 10_000;
-const MOST_CHARACTERS = 1_000_000;
+const PROMPT_TIMEOUT_MS = 10_000;
+const MAX_OUTPUT_LENGTH = 1_000_000;
 
 /** Runs commands by typing them into the world's terminals, so that they're visible when the recording is opened. */
 export class TypingMachines extends WorldMachines {
@@ -29,17 +29,17 @@ export class TypingMachines extends WorldMachines {
 			if (machine.isOn && machine.tty.isAtPrompt) machine.tty.whenShown(() => (isShown = true));
 			return isShown || !machine.isOn;
 		};
-		if (!machine.isOn || !(yield* this.stepUntil(isReady, PROMPT_MS)))
-			return { code: UNENDED, stdout: '', stderr: `${node} ${machine.isOn ? "doesn't respond" : 'has no power'}.` };
+		if (!machine.isOn || !(yield* this.stepUntil(isReady, PROMPT_TIMEOUT_MS)))
+			return { code: TIMED_OUT, stdout: '', stderr: `${node} ${machine.isOn ? "doesn't respond" : 'has no power'}.` };
 		let shown = '';
 		const stopListening = terminal.onOutput((more) => (shown += more));
 		terminal.input(`\x1b[200~${text}\x1b[201~`);
 		yield* this.wait(0);
-		yield* this.stepUntil(isReady, PROMPT_MS);
+		yield* this.stepUntil(isReady, PROMPT_TIMEOUT_MS);
 		shown = '';
 		terminal.input('\r');
 		yield* this.wait(0);
-		const isOver = (): boolean => isReady() || shown.length > MOST_CHARACTERS;
+		const isOver = (): boolean => isReady() || shown.length > MAX_OUTPUT_LENGTH;
 		for (const line of typed) if (!(yield* this.stepUntil(isOver, BEFORE_TYPING_MS))) terminal.input(keysOf(line));
 		yield* this.stepUntil(isOver, COMMAND_LIMIT_MS);
 		stopListening();
@@ -50,7 +50,7 @@ export class TypingMachines extends WorldMachines {
 		}
 		terminal.input(keysOf('^C'));
 		yield* this.wait(0);
-		return { code: UNENDED, stdout: screenText(shown), stderr: "it didn't end by itself." };
+		return { code: TIMED_OUT, stdout: screenText(shown), stderr: "it didn't end by itself." };
 	}
 
 	/** Advances the simulation until `isDone` returns true or `ms` have passed. Returns false on timeout. */

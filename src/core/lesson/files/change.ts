@@ -1,20 +1,20 @@
 import type { FilePlace } from '../../world/file-inputs.ts';
 
 /** An excerpt of a file, shown in a step. */
-export interface FilePart extends FilePlace {
+export interface FileExcerpt extends FilePlace {
 	lines: string[];
 }
 
 /** A change to a file, as a diff. Each line starts with a space, `+` or `-`, and `@@` separates the hunks. */
-export interface FileChange extends FilePart {
+export interface FileChange extends FileExcerpt {
 	/** True if the change creates the file. All lines then start with `+`. */
 	isNew?: true;
 }
 
-export const BETWEEN_PLACES = '@@';
+export const HUNK_SEPARATOR = '@@';
 
 /** The reason why a file change can't be applied. */
-export type Misfit =
+export type ChangeConflict =
 	| 'no file'
 	/** The file to create already exists with different content. */
 	| 'exists'
@@ -25,19 +25,20 @@ export type Misfit =
 /**
  * The result of applying a file change. `lines` holds the 1-based numbers of the changed lines in the resulting file.
  */
-export type Applied = { is: 'new'; text: string; lines: number[] } | { is: 'there'; lines: number[] } | { is: Misfit };
+export type ChangeResult =
+	{ is: 'new'; text: string; lines: number[] } | { is: 'there'; lines: number[] } | { is: ChangeConflict };
 
 /** Splits a change into its hunks. */
-export function placesOf({ lines }: FileChange): string[][] {
-	const places: string[][] = [[]];
+export function hunksOf({ lines }: FileChange): string[][] {
+	const hunks: string[][] = [[]];
 	for (const line of lines) {
-		if (line === BETWEEN_PLACES) places.push([]);
-		else places.at(-1)!.push(line);
+		if (line === HUNK_SEPARATOR) hunks.push([]);
+		else hunks.at(-1)!.push(line);
 	}
-	return places;
+	return hunks;
 }
 
-const MISFITS: Readonly<Record<Misfit, string>> = {
+const CONFLICT_MESSAGES: Readonly<Record<ChangeConflict, string>> = {
 	'no file': "the file doesn't exist",
 	exists: 'the file already exists, with other content',
 	differs: "the file doesn't have the lines that begin with a blank or `-`, or it has other values for those with `+`",
@@ -46,5 +47,5 @@ const MISFITS: Readonly<Record<Misfit, string>> = {
 };
 
 /** Returns the error message that tells a lesson's author why a change can't be applied. */
-export const misfitText = ({ machine, path }: FilePlace, misfit: Misfit): string =>
-	`can't change ${machine}:${path}: ${MISFITS[misfit]}`;
+export const conflictMessage = ({ machine, path }: FilePlace, conflict: ChangeConflict): string =>
+	`can't change ${machine}:${path}: ${CONFLICT_MESSAGES[conflict]}`;

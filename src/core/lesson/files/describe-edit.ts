@@ -3,8 +3,8 @@ import type { FilePlace } from '../../world/file-inputs.ts';
 import { LESSON_LIMITS } from '../lesson-limits.ts';
 import { playNow } from '../player.ts';
 import { applyChange } from './apply-change.ts';
-import { BETWEEN_PLACES, type FileChange } from './change.ts';
-import { lineOf } from './find-lines.ts';
+import { HUNK_SEPARATOR, type FileChange } from './change.ts';
+import { parseLine } from './find-lines.ts';
 
 /** A file's content before and after it was saved. */
 export interface Edit extends FilePlace {
@@ -14,7 +14,7 @@ export interface Edit extends FilePlace {
 }
 
 /** Longer files aren't diffed, because diffing takes quadratic time. */
-const MOST_LINES = 2000;
+const MAX_LINES = 2000;
 
 const linesOf = (text: string): string[] => (text === '' ? [] : text.replace(/\n$/, '').split('\n'));
 
@@ -24,7 +24,7 @@ const linesOf = (text: string): string[] => (text === '' ? [] : text.replace(/\n
  */
 export function changeOf({ machine, path, before, text }: Edit): FileChange | undefined {
 	const [old, lines] = [linesOf(before ?? ''), linesOf(text)];
-	if (Math.max(old.length, lines.length) > MOST_LINES) return undefined;
+	if (Math.max(old.length, lines.length) > MAX_LINES) return undefined;
 	const change: FileChange =
 		old.length === 0
 			? { machine, path, lines: lines.map((line) => `+${line}`), isNew: true }
@@ -36,28 +36,29 @@ export function changeOf({ machine, path, before, text }: Edit): FileChange | un
 }
 
 function diffOf(old: readonly string[], lines: readonly string[]): string[] {
-	const places = playNow(changesBetween(old, lines)).flatMap(({ from, to }) => {
+	const hunks = playNow(changesBetween(old, lines)).flatMap(({ from, to }) => {
 		const rows = [...old.slice(...from).map((line) => `-${line}`), ...lines.slice(...to).map((line) => `+${line}`)];
 		const first = rows.find((row) => row.slice(1).trim() !== '');
 		if (first === undefined) return [];
-		const above = wayTo(lines.slice(0, to[0]), lineOf(first.slice(1)).level, from[0] === from[1]);
+		const above = contextLines(lines.slice(0, to[0]), parseLine(first.slice(1)).level, from[0] === from[1]);
 		return [[...above.map((line) => ` ${line}`), ...rows]];
 	});
-	return places.flatMap((rows, i) => (i === 0 ? rows : [BETWEEN_PLACES, ...rows]));
+	return hunks.flatMap((rows, i) => (i === 0 ? rows : [HUNK_SEPARATOR, ...rows]));
 }
 
 /**
  * Returns the context lines for a hunk: the ancestors of a line at the given nesting level.
  * @param withSibling true to include the preceding sibling too
  */
-function wayTo(above: readonly string[], level: number, withSibling: boolean): string[] {
-	const way: string[] = [];
+function contextLines(above: readonly string[], level: number, withSibling: boolean): string[] {
+	const context: string[] = [];
 	let inside = level;
 	for (const text of above.toReversed()) {
-		const line = lineOf(text);
-		if (line.isLoose || line.level > inside || (line.level === inside && (way.length > 0 || !withSibling))) continue;
-		way.unshift(text);
+		const line = parseLine(text);
+		if (line.isTrivia || line.level > inside || (line.level === inside && (context.length > 0 || !withSibling)))
+			continue;
+		context.unshift(text);
 		inside = line.level;
 	}
-	return way;
+	return context;
 }

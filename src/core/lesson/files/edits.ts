@@ -11,7 +11,7 @@ const IN_EDITOR = /^\s*(?:sudo +)?(?:nano|vim?) +([\w./~-]+)\s*$/;
  * @returns a function to call when the command exits, or undefined if the command isn't an editor. That function
  * reports no edit if the file is unchanged or was saved by the page's editor, which records its own saves.
  */
-export function followEditor(
+export function trackEditor(
 	world: World,
 	machine: string,
 	line: string

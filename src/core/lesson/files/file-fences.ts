@@ -1,8 +1,8 @@
 import type { Fence } from '../fence.ts';
 import { unknownWord } from '../lesson-error.ts';
-import { LESSON_LIMITS, limitIs } from '../lesson-limits.ts';
+import { LESSON_LIMITS, describeLimit } from '../lesson-limits.ts';
 import type { Fail } from '../yaml-block.ts';
-import { BETWEEN_PLACES, placesOf, type FileChange } from './change.ts';
+import { HUNK_SEPARATOR, hunksOf, type FileChange } from './change.ts';
 import type { FilePlace } from '../../world/file-inputs.ts';
 
 const FILE = /(?:^|\s)file=(?:"([^"]*)"|'([^']*)'|(\S*))/;
@@ -23,7 +23,7 @@ export function readFileFence(info: string, { step, content, line, shell, fail }
 	for (const word of words.filter((one) => /^[a-z]+$/.test(one) && !allowed.includes(one)))
 		fail(line, unknownWord(`unknown word \`${word}\` after the backticks`, word, ['file=NAME', ...allowed]));
 	if (content.length > LESSON_LIMITS.changeLines)
-		fail(line, `this fence is too long. ${limitIs('changeLines', 'lines')}`);
+		fail(line, `this fence is too long. ${describeLimit('changeLines', 'lines')}`);
 	const lines = content.map((one) => one.replaceAll('\u00a0', ' '));
 	if (language === 'diff') step.blocks.push({ type: 'change', change: readDiff(place, lines, line, fail), line });
 	else if (words.includes('new')) {
@@ -40,24 +40,24 @@ export const isDiffLine = (line: string): boolean => /^([ +-]|@@|$)/.test(line);
  * @param line the number of the source line just above the diff
  */
 export function readDiff(place: FilePlace, content: readonly string[], line: number, fail: Fail): FileChange {
-	const firstPlace = content.findIndex((text) => text.startsWith('@@'));
-	const hasHead = content[firstPlace - 1]?.startsWith('+++ ') === true;
+	const firstHunk = content.findIndex((text) => text.startsWith('@@'));
+	const hasHead = content[firstHunk - 1]?.startsWith('+++ ') === true;
 	const lines: string[] = [];
 	for (const [i, text] of content.entries()) {
-		if ((hasHead && i < firstPlace) || text.startsWith('\\ ')) continue;
+		if ((hasHead && i < firstHunk) || text.startsWith('\\ ')) continue;
 		if (!isDiffLine(text))
 			fail(
 				line + 1 + i,
 				'each line of a change must begin with `+` (new), `-` (removed), a blank (unchanged) or `@@` (another place).'
 			);
 		if (!text.startsWith('@@')) lines.push(text || ' ');
-		else if (lines.length > 0) lines.push(BETWEEN_PLACES);
+		else if (lines.length > 0) lines.push(HUNK_SEPARATOR);
 	}
 	while (lines.at(-1)?.trim() === '') lines.pop();
 	if (lines.length > LESSON_LIMITS.changeLines)
-		fail(line, `this change is too long. ${limitIs('changeLines', 'lines')}`);
+		fail(line, `this change is too long. ${describeLimit('changeLines', 'lines')}`);
 	const change = { ...place, lines };
-	if (placesOf(change).some((rows) => !rows.some((row) => /^[+-]\s*\S/.test(row))))
+	if (hunksOf(change).some((rows) => !rows.some((row) => /^[+-]\s*\S/.test(row))))
 		fail(line, 'this change has a part that changes nothing. Begin new lines with `+`, and removed ones with `-`.');
 	return change;
 }

@@ -8,7 +8,7 @@ export const shortPath = (path: string): string => (path.startsWith(`${HOME}/`) 
  * Parses a file reference such as `compose.yaml` or `wrk1:/etc/hosts`. The machine defaults to the first machine, and
  * relative paths start in the home folder.
  */
-export function placeOf(
+export function parseFileReference(
 	name: string,
 	machines: readonly string[],
 	fail: (problem: string) => never,

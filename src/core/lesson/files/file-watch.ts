@@ -36,8 +36,8 @@ const INTERRUPTED = 130;
 /** Watches the files that a lesson's goals read, and parses them when they change. */
 export class FileWatch {
 	private readonly files: ReadonlyMap<string, Watched>;
-	private isLooking = false;
-	private known: Record<string, FileFacts> | undefined;
+	private isRefreshPending = false;
+	private cachedFacts: Record<string, FileFacts> | undefined;
 
 	constructor(
 		private readonly sim: Sim,
@@ -50,24 +50,24 @@ export class FileWatch {
 	}
 
 	/** Starts watching. Calls `onChange` in the same virtual millisecond in which a watched file changes. */
-	follow(onChange: () => void): void {
-		const lookSoon = (): void => {
-			if (this.isLooking) return;
-			this.isLooking = true;
+	watch(onChange: () => void): void {
+		const scheduleRefresh = (): void => {
+			if (this.isRefreshPending) return;
+			this.isRefreshPending = true;
 			this.sim.after(0, () => {
-				this.isLooking = false;
-				if (this.look()) onChange();
+				this.isRefreshPending = false;
+				if (this.refresh()) onChange();
 			});
 		};
-		this.look();
+		this.refresh();
 		for (const machine of new Set([...this.files.values()].map((file) => file.machine)))
-			this.disks.onFileChange(machine, lookSoon);
+			this.disks.onFileChange(machine, scheduleRefresh);
 	}
 
 	facts(): Record<string, FileFacts> {
-		return (this.known ??= Object.fromEntries(
+		return (this.cachedFacts ??= Object.fromEntries(
 			[...this.files].flatMap(([name, { content, deployed }]) =>
-				content ? [[name, { ...content, deployed: deployed !== undefined && meansTheSame(content, deployed) }]] : []
+				content ? [[name, { ...content, deployed: deployed !== undefined && isEquivalent(content, deployed) }]] : []
 			)
 		));
 	}
@@ -90,25 +90,25 @@ export class FileWatch {
 		let read: [Watched, Content | undefined][] = [];
 		// Defer reading the files, so that it doesn't count against the program's limits.
 		this.sim.after(0, () => {
-			this.look();
+			this.refresh();
 			read = [...this.files.values()].flatMap((file) =>
 				file.machine === machine && isRead(file) ? [[file, file.content]] : []
 			);
 		});
 		return (code) => {
-			this.known = undefined;
+			this.cachedFacts = undefined;
 			if (code === 0 || code === INTERRUPTED) for (const [file, content] of read) file.deployed = content;
 		};
 	}
 
 	/** Rereads the watched files. Returns true if any of them changed. */
-	private look(): boolean {
+	private refresh(): boolean {
 		let hasChanged = false;
 		for (const file of this.files.values()) {
 			const text = this.disks.readFile(file.machine, file.path);
 			if (text === file.content?.text) continue;
 			file.content = text === undefined ? undefined : { text, ...parsed(text), since: this.sim.now / 1000 };
-			this.known = undefined;
+			this.cachedFacts = undefined;
 			hasChanged = true;
 		}
 		return hasChanged;
@@ -147,7 +147,7 @@ function isMap(value: unknown): value is object {
 }
 
 /** Compares two versions of a file, ignoring YAML comments and formatting. */
-function meansTheSame(a: Content, b: Content): boolean {
+function isEquivalent(a: Content, b: Content): boolean {
 	return a.text === b.text || (isMap(a.data) && JSON.stringify(a.data) === JSON.stringify(b.data));
 }
 

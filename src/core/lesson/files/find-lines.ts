@@ -11,48 +11,48 @@ export interface Line {
 	 */
 	level: number;
 	/** True for blank lines and comments, which don't affect nesting. */
-	isLoose: boolean;
+	isTrivia: boolean;
 }
 
-export function lineOf(text: string): Line {
+export function parseLine(text: string): Line {
 	const words = text.trim();
 	const indent = text.length - text.trimStart().length;
-	return { text: words, indent, level: indent + (/^-(\s|$)/.test(words) ? 0.5 : 0), isLoose: /^(#|$)/.test(words) };
+	return { text: words, indent, level: indent + (/^-(\s|$)/.test(words) ? 0.5 : 0), isTrivia: /^(#|$)/.test(words) };
 }
 
 /** A line to search for. `by` normalizes both lines before they're compared. */
-export interface Wanted {
+export interface LinePattern {
 	line: Line;
 	by: (line: Line) => string;
 }
 
 /** Normalizes a line by removing quotes and collapsing whitespace. */
-export const byWords = ({ text }: Line): string => text.replace(/["']/g, '').replace(/\s+/g, ' ');
+export const normalized = ({ text }: Line): string => text.replace(/["']/g, '').replace(/\s+/g, ' ');
 
 /** Normalizes a line's quotes and whitespace, and removes any trailing comment. */
-export const byMeaning = (line: Line): string => byWords(line).replace(/ #.*/, '');
+export const withoutComment = (line: Line): string => normalized(line).replace(/ #.*/, '');
 
 /** Returns a line's key, such as `replicas` in `replicas: 2` or `TAG` in `TAG=v1`. */
-export const keyOf = (line: Line): string | undefined => /^([\w.-]+)(?::(?: |$)|=)/.exec(byWords(line))?.[1];
+export const keyOf = (line: Line): string | undefined => /^([\w.-]+)(?::(?: |$)|=)/.exec(normalized(line))?.[1];
 
 /**
  * Returns all matches of the wanted lines, each as a list of line indexes. If exactly one match is contiguous, only
  * that match is returned.
  */
-export function findLines(file: readonly Line[], wanted: readonly Wanted[]): number[][] {
-	const places = file.flatMap((_, start) => {
+export function findLines(file: readonly Line[], wanted: readonly LinePattern[]): number[][] {
+	const matches = file.flatMap((_, start) => {
 		const found = foundFrom(file, wanted, start);
 		return found ? [found] : [];
 	});
-	const tight = places.filter((found) => {
+	const tight = matches.filter((found) => {
 		const between = file.slice(found[0], found.at(-1)! + 1);
-		return between.every(({ isLoose }, i) => isLoose || found.includes(found[0]! + i));
+		return between.every(({ isTrivia }, i) => isTrivia || found.includes(found[0]! + i));
 	});
-	return tight.length === 1 ? tight : places;
+	return tight.length === 1 ? tight : matches;
 }
 
-function foundFrom(file: readonly Line[], wanted: readonly Wanted[], start: number): number[] | undefined {
-	const isIt = (at: number, { line, by }: Wanted): boolean => by(file[at]!) === by(line);
+function foundFrom(file: readonly Line[], wanted: readonly LinePattern[], start: number): number[] | undefined {
+	const isIt = (at: number, { line, by }: LinePattern): boolean => by(file[at]!) === by(line);
 	if (!wanted[0] || !isIt(start, wanted[0])) return undefined;
 	const found = [start];
 	for (const next of wanted.slice(1)) {
@@ -60,17 +60,17 @@ function foundFrom(file: readonly Line[], wanted: readonly Wanted[], start: numb
 		const fits = (level: number): boolean =>
 			found.every(
 				(at, i) =>
-					wanted[i]!.line.isLoose ||
+					wanted[i]!.line.isTrivia ||
 					!isOpen(wanted, i, found.length) ||
 					Math.sign(level - file[at]!.level) === Math.sign(next.line.level - wanted[i]!.line.level)
 			);
 		let shallowest = Infinity;
 		let at = found.at(-1)! + 1;
 		for (; at < file.length; at++) {
-			const { level, isLoose } = file[at]!;
+			const { level, isTrivia } = file[at]!;
 			// Reject a match that follows a less indented line, because it belongs to another block.
-			if (isIt(at, next) && (isLoose || (level <= shallowest && fits(level)))) break;
-			if (!isLoose) shallowest = Math.min(shallowest, level);
+			if (isIt(at, next) && (isTrivia || (level <= shallowest && fits(level)))) break;
+			if (!isTrivia) shallowest = Math.min(shallowest, level);
 		}
 		if (at === file.length) return undefined;
 		found.push(at);
@@ -79,14 +79,14 @@ function foundFrom(file: readonly Line[], wanted: readonly Wanted[], start: numb
 }
 
 /** Returns true if the block that starts at line `index` is still open at line `end`. */
-function isOpen(wanted: readonly Wanted[], index: number, end: number): boolean {
+function isOpen(wanted: readonly LinePattern[], index: number, end: number): boolean {
 	const { level } = wanted[index]!.line;
-	return wanted.slice(index + 1, end).every(({ line }) => line.isLoose || line.level > level);
+	return wanted.slice(index + 1, end).every(({ line }) => line.isTrivia || line.level > level);
 }
 
 /** Returns the 1-based line numbers of `lines` in a text, or an empty list unless they match exactly once. */
-export function numbersOf(lines: readonly string[], text: string): number[] {
-	const wanted = lines.filter((one) => one.trim() !== '').map((one) => ({ line: lineOf(one), by: byMeaning }));
-	const [found = [], other] = findLines(text.split('\n').map(lineOf), wanted);
+export function findLineNumbers(lines: readonly string[], text: string): number[] {
+	const wanted = lines.filter((one) => one.trim() !== '').map((one) => ({ line: parseLine(one), by: withoutComment }));
+	const [found = [], other] = findLines(text.split('\n').map(parseLine), wanted);
 	return other ? [] : found.map((at) => at + 1);
 }

@@ -2,7 +2,7 @@
 import type { FilePlace } from '../../world/file-inputs.ts';
 import { awaitedResultsOf, checksOf, predictionsOf, type Lesson } from '../lesson-types.ts';
 import type { Fail } from '../yaml-block.ts';
-import { placeOf } from './file-names.ts';
+import { parseFileReference } from './file-names.ts';
 
 const TEXT = String.raw`'([^'\\]*)'|"([^"\\]*)"`;
 const FILES = String.raw`(?<![\w.])(?:before\.)?files\b`;
@@ -25,7 +25,7 @@ export function filesOfGoals({ steps, cluster, incident }: Lesson, fail: Fail): 
 			if (name === undefined) continue;
 			places.set(
 				name,
-				placeOf(name, machines, (problem) => fail(line, problem))
+				parseFileReference(name, machines, (problem) => fail(line, problem))
 			);
 		}
 	};

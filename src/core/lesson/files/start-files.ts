@@ -2,9 +2,9 @@ import type { StartFile } from '../../world/cluster-shape.ts';
 import { isSamePlace, type FilePlace } from '../../world/file-inputs.ts';
 import { EncodingError, fileText } from '../../formats/file-text.ts';
 import { LessonError, unknownWord } from '../lesson-error.ts';
-import { LESSON_LIMITS, limitIs } from '../lesson-limits.ts';
+import { LESSON_LIMITS, describeLimit } from '../lesson-limits.ts';
 import type { Block, Lesson } from '../lesson-types.ts';
-import { placeOf, shortPath } from './file-names.ts';
+import { parseFileReference, shortPath } from './file-names.ts';
 
 /** The subfolder of a lesson that holds the machines' initial files. */
 export const FILES_FOLDER = 'files';
@@ -67,13 +67,13 @@ export function withStartFiles(lesson: Lesson, saved: readonly SavedFile[]): Les
 			fail(unknownWord(`there's no machine \`${folder}\` in this lesson`, folder, [...machines, ALL]));
 		const text = textOf(file.bytes, fail);
 		for (const machine of isForAll(file) ? machines : [folder]) {
-			const place = placeOf(`${machine}:${rest.join('/').replace(/^@/, '/')}`, machines, fail);
+			const place = parseFileReference(`${machine}:${rest.join('/').replace(/^@/, '/')}`, machines, fail);
 			if (!files.some((one) => isSamePlace(one, place)))
 				files.push({ ...place, text, ...(text.startsWith('#!') && { executable: true }) });
 		}
-		if (files.length > LESSON_LIMITS.files) fail(`this lesson has too many files. ${limitIs('files', 'files')}`);
+		if (files.length > LESSON_LIMITS.files) fail(`this lesson has too many files. ${describeLimit('files', 'files')}`);
 		if (files.reduce((sum, one) => sum + one.text.length, 0) > LESSON_LIMITS.fileCharacters)
-			fail(`with this file, the lesson's files are too large. ${limitIs('fileCharacters', 'characters in all')}`);
+			fail(`with this file, the lesson's files are too large. ${describeLimit('fileCharacters', 'characters in all')}`);
 	}
 	return files.length === 0 ? lesson : { ...lesson, cluster: { ...lesson.cluster, files } };
 }
@@ -96,6 +96,6 @@ export function readListed(value: unknown, fail: (problem: string) => never): st
 		return fail(
 			`\`files\` must list what's in the folder ${FILES_FOLDER}, such as \`[mgr1/compose.yaml, mgr1/.env]\`.`
 		);
-	if (value.length > LESSON_LIMITS.files) fail(`this lesson has too many files. ${limitIs('files', 'files')}`);
+	if (value.length > LESSON_LIMITS.files) fail(`this lesson has too many files. ${describeLimit('files', 'files')}`);
 	return value.toSorted();
 }

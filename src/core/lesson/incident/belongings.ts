@@ -3,12 +3,12 @@ import type { World } from '../../world/world.ts';
 import { checksOf } from '../lesson-types.ts';
 import type { LessonRunner } from '../runner.ts';
 import { takeSnapshot, type Snapshot } from '../snapshot.ts';
-import type { Kept, Loss } from './keep.ts';
+import type { KeptObject, Loss } from './keep.ts';
 
 /** Compares an object with its baseline. Returns how the object was lost, or undefined if it's intact. */
 type Comparison = (now: Snapshot) => Loss['how'] | undefined;
 
-interface Arrival {
+interface Baseline {
 	world: World;
 	before: Snapshot;
 	/** Returns the current content of the named secret or config. */
@@ -19,31 +19,31 @@ interface Arrival {
  * Records an object's baseline, and returns a function that compares against it. Returns undefined if the object is
  * missing or empty.
  */
-type Noter = (kept: Kept, arrival: Arrival) => Comparison | undefined;
+type BaselineRecorder = (kept: KeptObject, baseline: Baseline) => Comparison | undefined;
 
 /**
  * Sets up tracking of the objects that an incident's `keep` fence lists. The runner must already be subscribed to the
  * world's step changes.
  */
-export function watchBelongings(world: World, runner: LessonRunner): void {
+export function trackKeptObjects(world: World, runner: LessonRunner): void {
 	const kept = runner.lesson.steps.flatMap(checksOf).flatMap(({ keep = [] }) => keep);
 	if (kept.length === 0) return;
-	const belongings = (runner.belongings = new Belongings(world, kept));
-	world.onStep(() => runner.isInHistory || belongings.note());
+	const tracker = (runner.keepTracker = new KeepTracker(world, kept));
+	world.onStep(() => runner.isInHistory || tracker.recordBaseline());
 }
 
 /**
  * Records the objects listed in a `keep` fence when the learner starts an incident, and later checks that the fix
  * preserved them.
  */
-export class Belongings {
+export class KeepTracker {
 	/** The contents of secrets and configs, by ID. */
 	private readonly data = new Map<string, string>();
-	private comparisons: Map<Kept, Comparison | undefined> | undefined;
+	private comparisons: Map<KeptObject, Comparison | undefined> | undefined;
 
 	constructor(
 		private readonly world: World,
-		private readonly objects: readonly Kept[]
+		private readonly objects: readonly KeptObject[]
 	) {
 		world.sim.trace.listen((event) => {
 			if (event.type !== 'store.apply') return;
@@ -52,21 +52,21 @@ export class Belongings {
 	}
 
 	/** Records the baseline of all objects. Later calls do nothing. */
-	note(): void {
+	recordBaseline(): void {
 		if (this.comparisons) return;
 		const { world } = this;
-		const dataOf: Arrival['dataOf'] = (kind, name) =>
+		const dataOf: Baseline['dataOf'] = (kind, name) =>
 			this.data.get([...(world.view.bestStore()?.[kind] ?? [])].find(([, one]) => one === name)?.[0] ?? '');
-		const arrival = { world, before: takeSnapshot(world.view), dataOf };
-		this.comparisons = new Map(this.objects.map((kept) => [kept, NOTERS[kept.kind](kept, arrival)]));
+		const baseline = { world, before: takeSnapshot(world.view), dataOf };
+		this.comparisons = new Map(this.objects.map((kept) => [kept, RECORDERS[kept.kind](kept, baseline)]));
 	}
 
 	/** The listed objects that didn't exist when the baseline was recorded, which is an error in the lesson. */
-	get unknown(): Kept[] {
+	get unknown(): KeptObject[] {
 		return this.objects.filter((kept) => !this.comparisons?.get(kept));
 	}
 
-	firstLoss(objects: readonly Kept[], now: Snapshot): Loss | undefined {
+	firstLoss(objects: readonly KeptObject[], now: Snapshot): Loss | undefined {
 		for (const kept of objects) {
 			const how = this.comparisons?.get(kept)?.(now);
 			if (how) return { ...kept, how };
@@ -79,7 +79,7 @@ export class Belongings {
  * Checks that a service or container still runs the same program. Image names aren't compared, because a valid fix may
  * retag or extend the image.
  */
-const program: Noter = ({ kind, name, replicas = 1, runs, visited }, { world, before }) => {
+const program: BaselineRecorder = ({ kind, name, replicas = 1, runs, visited }, { world, before }) => {
 	const isService = kind === 'service';
 	const image = isService ? before.services[name]?.image : containersOf(world, name)[0]?.image;
 	if (image === undefined) return undefined;
@@ -88,22 +88,22 @@ const program: Noter = ({ kind, name, replicas = 1, runs, visited }, { world, be
 	return (now) => {
 		if (isService && !now.services[name]) return 'gone';
 		const programs = runs === 'anything' ? undefined : world.registry.programsOf(runs ?? image);
-		const isAtWork = (life: Life): boolean => {
+		const isAtWork = (run: Life): boolean => {
 			if (!programs) return true;
 			// Images such as busybox have no main program, so compare the command line instead.
-			if (programs.length === 0) return commands.length === 0 || commands.includes(commandOf(life));
-			return programs.some((one) => life.isRunning(one));
+			if (programs.length === 0) return commands.length === 0 || commands.includes(commandOf(run));
+			return programs.some((one) => run.isRunning(one));
 		};
-		const lives = livesOf(world, name, isService);
-		const working = lives.filter(isAtWork);
-		if (working.length < replicas) return working.length < lives.length ? 'program' : 'stopped';
+		const containerRuns = livesOf(world, name, isService);
+		const working = containerRuns.filter(isAtWork);
+		if (working.length < replicas) return working.length < containerRuns.length ? 'program' : 'stopped';
 		return visited && !working.some(({ isVisited }) => isVisited) ? 'bypassed' : undefined;
 	};
 };
 
 /** Checks that the same services still receive a secret's or config's content. Renaming it is allowed. */
 const secretOrConfig =
-	(kind: 'secrets' | 'configs'): Noter =>
+	(kind: 'secrets' | 'configs'): BaselineRecorder =>
 	({ name }, { before, dataOf }) => {
 		const data = dataOf(kind, name);
 		if (data === undefined) return undefined;
@@ -120,7 +120,7 @@ function hasAll(found: readonly string[], wanted: readonly string[]): boolean {
 	return wanted.every((one) => all.has(one));
 }
 
-const NOTERS: Readonly<Record<Kept['kind'], Noter>> = {
+const RECORDERS: Readonly<Record<KeptObject['kind'], BaselineRecorder>> = {
 	service: program,
 	container: program,
 	secret: secretOrConfig('secrets'),
@@ -137,9 +137,9 @@ const NOTERS: Readonly<Record<Kept['kind'], Noter>> = {
 		];
 		if (records.length === 0) return undefined;
 		return () => {
-			const lives = livesOf(world, name);
-			if (lives.length === 0) return 'stopped';
-			return lives.every((life) => hasAll(mountedRecords(life), records)) ? undefined : 'data';
+			const containerRuns = livesOf(world, name);
+			if (containerRuns.length === 0) return 'stopped';
+			return containerRuns.every((run) => hasAll(mountedRecords(run), records)) ? undefined : 'data';
 		};
 	},
 

@@ -4,21 +4,21 @@ import type { StoreView } from '../../view/fold/stores.ts';
 import { decidingSettings, SETTINGS, type Setting, type SettingKey } from '../../view/settings.ts';
 import type { Machines, Play } from '../player.ts';
 import type { Clue } from './incident.ts';
-import { playOffstage } from './offstage.ts';
+import { playAutomatic } from './offstage.ts';
 
 /** The value of a clue (a setting, a file or a command's output), with the object that it belongs to. */
-export interface Reading extends Setting, Pick<Clue, 'kind' | 'name'> {}
+export interface ClueValue extends Setting, Pick<Clue, 'kind' | 'name'> {}
 
 /**
  * Reads the values of an incident's clues, plus any settings that task errors point to. Clues can run commands, so pass
  * a copy of the world from the start of the incident.
  * @param onEmpty called for each clue whose object, file or output is missing
  */
-export function* takeReadings(
+export function* readClueValues(
 	clues: readonly Clue[],
 	machines: Machines,
 	onEmpty: (clue: Clue) => void = () => {}
-): Play<Reading[]> {
+): Play<ClueValue[]> {
 	const store = machines.cluster.bestStore();
 	const tasks = [...(store?.tasks.values() ?? [])];
 	// If all clues are about nodes, don't add service settings, because the services' errors are only symptoms.
@@ -28,9 +28,9 @@ export function* takeReadings(
 			service,
 			tasks.filter(({ serviceId }) => serviceId === service.id),
 			machines.cluster
-		).map((setting): Reading => ({ kind: 'service', name: service.name, ...setting }))
+		).map((setting): ClueValue => ({ kind: 'service', name: service.name, ...setting }))
 	);
-	const readings: Reading[] = [];
+	const readings: ClueValue[] = [];
 	for (const clue of clues) {
 		const settings =
 			clue.settings.length > 0
@@ -45,7 +45,7 @@ export function* takeReadings(
 function* outputOf({ kind, name, file, run, on, match, as }: Clue, machines: Machines): Play<Setting[]> {
 	const node = on ?? (kind === 'node' ? name : 'leader');
 	if (node !== 'leader' && !machines.cluster.machines.has(node)) return [];
-	const [played] = yield* playOffstage([{ type: 'command', node, text: run ?? `cat ${file}` }], machines);
+	const [played] = yield* playAutomatic([{ type: 'command', node, text: run ?? `cat ${file}` }], machines);
 	const { stdout, stderr } = played!.result;
 	const lines = (run ? stdout + stderr : stdout)
 		.split('\n')

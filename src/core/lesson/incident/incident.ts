@@ -82,7 +82,7 @@ export interface Clue {
 }
 
 /** Milestones of an incident, recorded as `step` inputs. Their IDs can't collide with real step IDs. */
-export const MOMENTS = {
+export const MILESTONES = {
 	/** Recorded just before the action that triggers the incident. */
 	cause: 'incident:cause',
 	/** The learner's fix passed the tests. If this is recorded more than once, grading uses the first occurrence. */
@@ -91,17 +91,17 @@ export const MOMENTS = {
 	debrief: 'incident:debrief'
 } as const;
 
-export type MomentName = keyof typeof MOMENTS;
+export type Milestone = keyof typeof MILESTONES;
 
 /** Returns the incident milestone that a `step` input's ID refers to, or undefined for an ordinary step. */
-export const momentOf = (id: string): MomentName | undefined =>
-	(Object.keys(MOMENTS) as MomentName[]).find((name) => MOMENTS[name] === id);
+export const milestoneOf = (id: string): Milestone | undefined =>
+	(Object.keys(MILESTONES) as Milestone[]).find((name) => MILESTONES[name] === id);
 
 /**
  * Returns the index of the input at which an incident's setup ends and the learner starts, or -1 if the recording isn't
  * an incident.
  */
-export function arrivalIn(inputs: readonly Input[]): number {
-	const cause = inputs.findIndex((input) => input.type === 'step' && input.step === MOMENTS.cause);
+export function learnerStartIndex(inputs: readonly Input[]): number {
+	const cause = inputs.findIndex((input) => input.type === 'step' && input.step === MILESTONES.cause);
 	return cause < 0 ? -1 : inputs.findIndex((input, i) => i > cause && input.type === 'step');
 }

@@ -19,7 +19,7 @@ const KINDS = {
 	node: {}
 } as const;
 
-export interface Kept {
+export interface KeptObject {
 	kind: keyof typeof KINDS;
 	/** The object's name. Files use `machine:/path`, and `data` uses the name of a service or container. */
 	name: string;
@@ -35,7 +35,7 @@ export interface Kept {
 }
 
 /** An object that a fix failed to preserve, and how it was lost. */
-export interface Loss extends Kept {
+export interface Loss extends KeptObject {
 	how: 'gone' | 'stopped' | 'program' | 'bypassed' | 'content' | 'unused' | 'changed' | 'data' | 'idle';
 }
 
@@ -44,7 +44,7 @@ export function readKeep({ text, line, mistakes, markdown, shell }: Fence): Chec
 	const goal = markdown.renderInline(yaml.need('goal', 'tell the learner in one line what has to survive'));
 	const items = yaml.list('objects') ?? [];
 	if (items.length === 0) yaml.fail('objects', '`objects` must list what has to survive, such as `- service: web`.');
-	const keep = items.map((item, i): Kept => {
+	const keep = items.map((item, i): KeptObject => {
 		const kept = readKept(item, (problem) => yaml.failItem('objects', i, problem));
 		if (kept.kind !== 'file') return kept;
 		const { machine, path } = shell.place(kept.name, yaml.lineOf('objects'));
@@ -53,8 +53,8 @@ export function readKeep({ text, line, mistakes, markdown, shell }: Fence): Chec
 	return { goal, that: 'true', else: [], withinMs: 0, keep, line };
 }
 
-function readKept(item: unknown, fail: (problem: string) => never): Kept {
-	const kinds = Object.keys(KINDS) as Kept['kind'][];
+function readKept(item: unknown, fail: (problem: string) => never): KeptObject {
+	const kinds = Object.keys(KINDS) as KeptObject['kind'][];
 	const fields = isMap(item) ? item : {};
 	const kind = kinds.find((one) => typeof fields[one] === 'string');
 	if (!kind) return fail(`each object needs a kind and a name, such as \`service: web\`. Kinds: ${kinds.join(', ')}.`);

@@ -2,21 +2,25 @@
 import type { ClusterView } from '../../view/cluster.ts';
 import { runningContainers } from '../../view/running.ts';
 import type { Action, Lesson } from '../lesson-types.ts';
-import { playActions, type Machines, type Play, type Played } from '../player.ts';
+import { playActions, type Machines, type Play, type ActionResult } from '../player.ts';
 import type { WorldMachines } from '../world-machines.ts';
-import { MOMENTS } from './incident.ts';
+import { MILESTONES } from './incident.ts';
 
 /** Like `playActions`, but first resolves `leader$` and `{{node SERVICE}}` to machine names. */
-export function* playOffstage(actions: readonly Action[], machines: Machines): Play<Played[]> {
-	const played: Played[] = [];
-	for (const action of actions) played.push(...(yield* playActions([placed(action, machines.cluster)], machines)));
+export function* playAutomatic(actions: readonly Action[], machines: Machines): Play<ActionResult[]> {
+	const played: ActionResult[] = [];
+	for (const action of actions)
+		played.push(...(yield* playActions([resolveMachines(action, machines.cluster)], machines)));
 	return played;
 }
 
 /** Replaces `leader` and `{{node SERVICE}}` in an action with machine names. */
-export function placed(action: Action, view: ClusterView): Action {
+export function resolveMachines(action: Action, view: ClusterView): Action {
 	if (action.type !== 'command' && action.type !== 'fault') return action;
-	const text = action.text.replace(/\{\{node ([\w.-]+)\}\}/g, (blank, name: string) => nodeOf(name, view) ?? blank);
+	const text = action.text.replace(
+		/\{\{node ([\w.-]+)\}\}/g,
+		(placeholder, name: string) => nodeOf(name, view) ?? placeholder
+	);
 	if (action.type === 'fault' || view.machines.has(action.node)) return { ...action, text };
 	return { ...action, text, node: view.leader()?.machine ?? view.managers()[0] ?? [...view.machines.keys()][0]! };
 }
@@ -45,14 +49,18 @@ export function historyOf({ incident }: Lesson): [before: Action[], after: Actio
  * Plays an incident's setup actions in a new world. Call this before entering the incident's step.
  * @param onAction called before each action
  */
-export function* playHistory(lesson: Lesson, machines: WorldMachines, onAction: () => void = () => {}): Play<Played[]> {
-	const played: Played[] = [];
+export function* playHistory(
+	lesson: Lesson,
+	machines: WorldMachines,
+	onAction: () => void = () => {}
+): Play<ActionResult[]> {
+	const played: ActionResult[] = [];
 	if (!lesson.incident) return played;
 	for (const [part, actions] of historyOf(lesson).entries()) {
-		if (part === 1) yield* machines.enter(MOMENTS.cause);
+		if (part === 1) yield* machines.enter(MILESTONES.cause);
 		for (const action of actions) {
 			onAction();
-			played.push(...(yield* playOffstage([action], machines)));
+			played.push(...(yield* playAutomatic([action], machines)));
 		}
 	}
 	return played;

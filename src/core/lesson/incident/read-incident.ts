@@ -8,7 +8,7 @@ import { readKeep } from './keep.ts';
 import { readClues } from './read-clues.ts';
 
 /** The parsed contents of a step's incident-specific fences. */
-interface Parts {
+interface IncidentFences {
 	/** The line number of the step's first incident-specific fence. */
 	line: number;
 	histories: Action[][];
@@ -19,9 +19,9 @@ interface Parts {
 	cause?: Pick<Cause, 'spoilers' | 'lesson' | 'clues' | 'mistake' | 'events'>;
 }
 
-const parts = new WeakMap<Step, Parts>();
+const parts = new WeakMap<Step, IncidentFences>();
 
-function partsOf({ step, line }: Pick<Fence, 'step' | 'line'>): Parts {
+function partsOf({ step, line }: Pick<Fence, 'step' | 'line'>): IncidentFences {
 	if (!parts.has(step)) parts.set(step, { line, histories: [], after: [] });
 	return parts.get(step)!;
 }
@@ -30,7 +30,7 @@ export const INCIDENT_FENCES: Readonly<Record<string, (fence: Fence) => void>> =
 	history(fence) {
 		const { step, content, words, line, shell, fail } = fence;
 		if (words.length > 0 && words.join(' ') !== 'after') fail(line, 'only `after` can follow `history`.');
-		const { actions } = shell.offstage(content, line + 1, step);
+		const { actions } = shell.automatic(content, line + 1, step);
 		if (words.length > 0) partsOf(fence).after.push(...actions);
 		else partsOf(fence).histories.push(actions);
 	},
@@ -52,7 +52,7 @@ export const INCIDENT_FENCES: Readonly<Record<string, (fence: Fence) => void>> =
 		const test = yaml.get('test') === undefined ? undefined : yaml.need('test').split('\n');
 		remarks.push({
 			id,
-			...(test && { test: shell.offstage(test, yaml.lineOf('test') + 1, step).actions }),
+			...(test && { test: shell.automatic(test, yaml.lineOf('test') + 1, step).actions }),
 			when: yaml.expression(yaml.get('when'), 'when'),
 			say: markdown.renderInline(yaml.need('say', 'tell the learner which risk is left')),
 			line

@@ -9,20 +9,20 @@ import { settle, testGoal } from '../test-goal.ts';
  * A risk that a fix leaves: either a remark written by the author, or a built-in risk with the `names` of the affected
  * objects.
  */
-export type Risk = { id: string; names?: undefined } | { id: UsualRisk; names: string[] };
-export type UsualRisk = keyof typeof WEAKENED | 'node-unused' | 'node-down' | 'even-managers';
+export type Risk = { id: string; names?: undefined } | { id: BuiltInRisk; names: string[] };
+export type BuiltInRisk = keyof typeof WEAKENED | 'node-unused' | 'node-down' | 'even-managers';
 
 /** Predicates that detect when a fix made a service less robust. */
 const WEAKENED = {
 	'fewer-replicas': (name, now, before) =>
 		now.services[name]!.mode === 'replicated' && now.services[name]!.desired < before.services[name]!.desired,
-	'no-healthcheck': (name, now, before) => isChecked(name, before) && !isChecked(name, now),
+	'no-healthcheck': (name, now, before) => hasHealthcheck(name, before) && !hasHealthcheck(name, now),
 	'no-limit': (name, now, before) => !!before.services[name]!.limit?.memory && !now.services[name]!.limit?.memory,
 	'no-reservation': (name, now, before) =>
 		!!before.services[name]!.reserved?.memory && !now.services[name]!.reserved?.memory
 } satisfies Record<string, (name: string, now: Snapshot, before: Snapshot) => boolean>;
 
-function isChecked(name: string, { services, tasks }: Snapshot): boolean {
+function hasHealthcheck(name: string, { services, tasks }: Snapshot): boolean {
 	const command = services[name]!.healthcheck;
 	if (command) return !/(^|\|\||;)\s*((\/bin\/)?true|exit 0|:)\s*$/.test(command);
 	return tasks.some(({ service, health }) => service === name && health !== '');
@@ -35,7 +35,7 @@ function isChecked(name: string, { services, tasks }: Snapshot): boolean {
 export function* findRisks(runner: LessonRunner, machines: Machines): Play<Risk[]> {
 	yield* settle(runner, machines);
 	const risks: Risk[] = [];
-	const usual = runner.belongings ? usualRisks(runner) : [];
+	const usual = runner.keepTracker ? builtInRisks(runner) : [];
 	for (const { id, when, test = [], line } of runner.lesson.incident?.remarks ?? []) {
 		const failure = yield* testGoal({ goal: '', that: when, else: [], withinMs: 0, test, line }, runner, machines);
 		if (!failure) risks.push({ id });
@@ -43,7 +43,7 @@ export function* findRisks(runner: LessonRunner, machines: Machines): Play<Risk[
 	return [...risks, ...usual];
 }
 
-function usualRisks(runner: LessonRunner): Risk[] {
+function builtInRisks(runner: LessonRunner): Risk[] {
 	const { now, before } = runner.snapshots();
 	const services = checksOf(runner.step)
 		.flatMap(({ keep = [] }) => keep)
@@ -53,9 +53,9 @@ function usualRisks(runner: LessonRunner): Risk[] {
 	const isActive = ({ nodes: all }: Snapshot, name: string): boolean => all[name]?.availability === 'active';
 	// Read the nodes from the store, because snapshots omit the stale entry of a machine that rejoined.
 	const entries = [...(runner.view.bestStore()?.nodes.values() ?? [])];
-	const found: [UsualRisk, string[]][] = [
-		...Object.entries(WEAKENED).map(([id, isWeaker]): [UsualRisk, string[]] => [
-			id as UsualRisk,
+	const found: [BuiltInRisk, string[]][] = [
+		...Object.entries(WEAKENED).map(([id, isWeaker]): [BuiltInRisk, string[]] => [
+			id as BuiltInRisk,
 			services.filter((name) => isWeaker(name, now, before))
 		]),
 		['node-unused', nodes.filter((name) => isActive(before, name) && !isActive(now, name))],

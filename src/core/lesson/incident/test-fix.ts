@@ -3,11 +3,11 @@ import { checksOf } from '../lesson-types.ts';
 import type { Machines, Play } from '../player.ts';
 import type { LessonRunner } from '../runner.ts';
 import { settle, testGoal, type TestFacts } from '../test-goal.ts';
-import type { Kept, Loss } from './keep.ts';
+import type { KeptObject, Loss } from './keep.ts';
 
 /** How long to wait, in virtual ms, for a protected object to recover before reporting it as lost. */
-const RETURN_MS = 60_000;
-const LOOK_MS = 1000;
+const RECOVERY_TIMEOUT_MS = 60_000;
+const POLL_MS = 1000;
 
 export interface FixReport {
 	/** The number of goals that passed. Testing stops at the first failure. */
@@ -26,8 +26,8 @@ export interface FixReport {
 /** Tests an incident's goals in order. The tests are destructive, so pass a copy of the learner's world. */
 export function* testFix(runner: LessonRunner, machines: Machines): Play<FixReport> {
 	const checks = checksOf(runner.step);
-	const kept: Kept[] = [];
-	if (runner.belongings) yield* restoreVisitors(runner, machines);
+	const kept: KeptObject[] = [];
+	if (runner.keepTracker) yield* restoreVisitors(runner, machines);
 	yield* settle(runner, machines);
 	for (const [index, check] of checks.entries()) {
 		const failure = yield* testGoal(check, runner, machines);
@@ -43,11 +43,11 @@ export function* testFix(runner: LessonRunner, machines: Machines): Play<FixRepo
 	return { passed: checks.length, isFixed: true, say: '', reason: -1 };
 }
 
-function* findLoss(kept: readonly Kept[], runner: LessonRunner, machines: Machines): Play<Loss | undefined> {
-	for (let waited = 0; ; waited += LOOK_MS) {
-		const loss = runner.belongings?.firstLoss(kept, runner.snapshots().now);
-		if (!loss || waited >= RETURN_MS) return loss;
-		yield* machines.wait(LOOK_MS);
+function* findLoss(kept: readonly KeptObject[], runner: LessonRunner, machines: Machines): Play<Loss | undefined> {
+	for (let waited = 0; ; waited += POLL_MS) {
+		const loss = runner.keepTracker?.firstLoss(kept, runner.snapshots().now);
+		if (!loss || waited >= RECOVERY_TIMEOUT_MS) return loss;
+		yield* machines.wait(POLL_MS);
 		yield;
 	}
 }

@@ -2,14 +2,14 @@ import { createRng } from '../../sim/rng.ts';
 import type { Lesson } from '../lesson-types.ts';
 
 /** Returns the original lesson of a variant. Other lessons are returned unchanged. */
-export const asWritten = (lesson: Lesson): Lesson => (lesson.incident ?? lesson.project)?.written ?? lesson;
+export const originalLesson = (lesson: Lesson): Lesson => (lesson.incident ?? lesson.project)?.written ?? lesson;
 
 /**
  * Returns the variant of a lesson for a seed. In incidents and projects, the seed selects names, nodes and numbers. It
  * also selects an incident's cause, which `playHistory` must then set up.
  */
 export function variantOf(lesson: Lesson, seed: number): Lesson {
-	const written = asWritten(lesson);
+	const written = originalLesson(lesson);
 	if (written.project) return projectVariant(written, written.project.variants, seed);
 	const { incident, cluster, intro, goalFiles } = written;
 	if (!incident) return { ...lesson, seed };
@@ -70,7 +70,7 @@ function projectVariant(written: Lesson, variants: string[][], seed: number): Le
  * @param seen the seeds already played, oldest first
  */
 export function seedOfOtherCause(lesson: Lesson, seed: number, seen: readonly number[]): number {
-	const { length } = asWritten(lesson).incident!.causes;
+	const { length } = originalLesson(lesson).incident!.causes;
 	const lastSeen = (one: number): number => seen.findLastIndex((other) => other % length === one % length);
 	return Array.from({ length }, (_, i) => seed + i).sort((a, b) => lastSeen(a) - lastSeen(b))[0]!;
 }

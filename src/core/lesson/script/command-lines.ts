@@ -8,7 +8,7 @@ const PROMPT = /^(?:root@([a-z][a-z0-9-]*) ?\$? |([a-z][a-z0-9-]*)\$ )(.*)$/;
 const TYPED = /^([a-z][a-z0-9-]*)< (.*)$/;
 
 /** Replaces no-break spaces, which come with text copied from a web page or a word processor. */
-export const withPlainBlanks = (line: string): string => line.replaceAll('\u00a0', ' ');
+export const withPlainSpaces = (line: string): string => line.replaceAll('\u00a0', ' ');
 
 export const unindented = (line: string, indent: string): string =>
 	line.startsWith(indent) ? line.slice(indent.length) : line;

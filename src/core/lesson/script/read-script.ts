@@ -8,7 +8,7 @@ import {
 	promptedCommand,
 	unindented,
 	wholeCommand,
-	withPlainBlanks
+	withPlainSpaces
 } from './command-lines.ts';
 import { nearMiss } from './near-miss.ts';
 
@@ -57,7 +57,7 @@ export function readScript(
 	lineAt: (index: number) => number,
 	checkSize: (text: string, continuations: number, line: number) => void = () => {}
 ): ScriptLine[] {
-	const lines = written.map(withPlainBlanks);
+	const lines = written.map(withPlainSpaces);
 	const script: ScriptLine[] = [];
 	for (let i = 0; i < lines.length; i++) {
 		const line = lineAt(i);

@@ -5,10 +5,10 @@ import { isSamePlace, type FilePlace } from '../../world/file-inputs.ts';
 import type { Definitions } from '../definitions.ts';
 import type { FileChange } from '../files/change.ts';
 import { readDiff } from '../files/file-fences.ts';
-import { placeOf, shortPath } from '../files/file-names.ts';
-import { blankProblem } from '../fill.ts';
+import { parseFileReference, shortPath } from '../files/file-names.ts';
+import { placeholderProblem } from '../fill.ts';
 import { nearestWord, unknownWord } from '../lesson-error.ts';
-import { LESSON_LIMITS, limitIs } from '../lesson-limits.ts';
+import { LESSON_LIMITS, describeLimit } from '../lesson-limits.ts';
 import type { Action, Attempt, Block, Step } from '../lesson-types.ts';
 import type { Mistakes } from '../mistakes.ts';
 import { checkedCondition } from '../read-expression.ts';
@@ -18,7 +18,7 @@ import {
 	isTypedLine,
 	promptedCommand,
 	wholeCommand,
-	withPlainBlanks
+	withPlainSpaces
 } from './command-lines.ts';
 import { nearMiss } from './near-miss.ts';
 import { changeAction, DIRECTIVES, ignoredComment, readScript, rebootActions, type ScriptLine } from './read-script.ts';
@@ -48,7 +48,7 @@ export class ScriptFences {
 
 	/** Reads commands and the sample output between them. An incomplete command continues on the next line, as in bash. */
 	console(written: string[], firstLine: number): Block[] {
-		const content = written.map(withPlainBlanks);
+		const content = written.map(withPlainSpaces);
 		const blocks: Block[] = [];
 		let output: string[] = [];
 		const flush = (): void => {
@@ -91,7 +91,7 @@ export class ScriptFences {
 	}
 
 	/** Parses a script that runs automatically, such as a test. Such scripts may use `leader$` as a prompt. */
-	offstage(written: string[], firstLine: number, step: Pick<Step, 'blocks'>): Attempt {
+	automatic(written: string[], firstLine: number, step: Pick<Step, 'blocks'>): Attempt {
 		const fences = new ScriptFences(this.machines, this.mistakes, { ...this.options, hasLeader: true });
 		return fences.attempt(written, firstLine, step);
 	}
@@ -164,7 +164,7 @@ export class ScriptFences {
 
 	place(name: string, line: number): FilePlace {
 		const machines = [...(this.machines ?? name.split(':'))];
-		return placeOf(name, machines, (problem) => this.fail(line, problem), this.options.owner);
+		return parseFileReference(name, machines, (problem) => this.fail(line, problem), this.options.owner);
 	}
 
 	/** Removes and returns the first change in `shown` that applies to the given file. */
@@ -177,9 +177,9 @@ export class ScriptFences {
 
 	private checkSize(text: string, continuations: number, line: number): void {
 		if (text.length > LESSON_LIMITS.commandCharacters)
-			this.fail(line, `this command is too long. ${limitIs('commandCharacters', 'characters')}`);
+			this.fail(line, `this command is too long. ${describeLimit('commandCharacters', 'characters')}`);
 		if (continuations >= LESSON_LIMITS.commandLines)
-			this.fail(line, `this command is too long; is a quote missing? ${limitIs('commandLines', 'lines')}`);
+			this.fail(line, `this command is too long; is a quote missing? ${describeLimit('commandLines', 'lines')}`);
 	}
 
 	private machine(name: string, line: number): string {
@@ -206,7 +206,7 @@ export class ScriptFences {
 				line,
 				`this command contains \`${wide[0]}\`, which a shell doesn't understand. Use the plain ASCII character instead.`
 			);
-		const blank = blankProblem(text);
+		const blank = placeholderProblem(text);
 		if (blank) this.fail(line, blank);
 	}
 

@@ -2,14 +2,14 @@
 import { dump } from 'js-yaml';
 import { naturalOrder } from '../choice-order.ts';
 import { splitChoice } from '../choice-text.ts';
-import { fenceNamed } from '../fence-names.ts';
-import { figureKind, withQuotes } from '../figure/read-figure.ts';
+import { normalizeFenceName } from '../fence-names.ts';
+import { figureKind, quotePlaceholders } from '../figure/read-figure.ts';
 import { isFileFence } from '../files/file-fences.ts';
 import { Mistakes } from '../mistakes.ts';
 import type { FencePart, Part } from '../parts.ts';
 import { isMap, readYaml } from '../read-yaml.ts';
 import { YamlBlock } from '../yaml-block.ts';
-import { figureWords, withFigureWords } from './figure-words.ts';
+import { figureTexts, translateFigure } from './figure-words.ts';
 
 /** The translatable keys of each kind of YAML fence. */
 const KEYS: Readonly<Record<string, readonly string[]>> = {
@@ -22,7 +22,7 @@ const KEYS: Readonly<Record<string, readonly string[]>> = {
 	remark: ['say'],
 	cause: ['spoilers']
 };
-const WITH_WORDS = [
+const TRANSLATABLE = [
 	'prose',
 	'hint',
 	'note',
@@ -42,36 +42,36 @@ const WITH_WORDS = [
 export function kindOf(part: Part): string {
 	if (part.type !== 'fence') return part.type;
 	if (isFileFence(part.info)) return 'file';
-	const name = fenceNamed(part.info.split(/\s/)[0]!);
+	const name = normalizeFenceName(part.info.split(/\s/)[0]!);
 	return name === 'yaml' || name === 'json' ? 'text' : name;
 }
 
-export const hasWords = (part: Part): boolean => WITH_WORDS.includes(kindOf(part));
+export const isTranslatable = (part: Part): boolean => TRANSLATABLE.includes(kindOf(part));
 
 const isMessage = (line: string): boolean => line.startsWith('# => ');
 /** Returns false for references to shared advice, which is translated in advice.yaml. */
 const isOwn = (item: unknown): boolean => !isMap(item) || !('advice' in item);
 const sayOf = (item: unknown): unknown => (isMap(item) ? item['say'] : item);
-const isSayings = (key: string): boolean => key === 'else' || key === 'choices';
+const isTextList = (key: string): boolean => key === 'else' || key === 'choices';
 
 /** Parses the YAML of a fence that is known to be valid. */
 const yamlOf = ({ text }: Part): Record<string, unknown> =>
-	readYaml(withQuotes(text), new Mistakes('').fail) as Record<string, unknown>;
+	readYaml(quotePlaceholders(text), new Mistakes('').fail) as Record<string, unknown>;
 
 /** Like `kindOf`, but distinguishes the kinds of figures. */
 const exactKindOf = (part: Part): string =>
 	kindOf(part) === 'figure' ? figureKind(part.text, part.line, new Mistakes('')) : kindOf(part);
 
 /** Returns a part's translatable text, either as a string or as a subset of its YAML keys. */
-export function wordsOf(part: Part): string | Record<string, unknown> {
+export function textsOf(part: Part): string | Record<string, unknown> {
 	const kind = exactKindOf(part);
-	if (kind === 'simulation') return figureWords(yamlOf(part));
+	if (kind === 'simulation') return figureTexts(yamlOf(part));
 	if (kind === 'wrong') return part.text.split('\n').filter(isMessage).join('\n');
 	if (!KEYS[kind]) return part.text.trimEnd();
 	const yaml = yamlOf(part);
 	return Object.fromEntries(
 		KEYS[kind].flatMap((key) => {
-			if (!isSayings(key)) return [[key, yaml[key]]];
+			if (!isTextList(key)) return [[key, yaml[key]]];
 			const said = ((yaml[key] ?? []) as unknown[]).filter(isOwn).map(sayOf);
 			return said.length > 0 ? [[key, said]] : [];
 		})
@@ -79,8 +79,8 @@ export function wordsOf(part: Part): string | Record<string, unknown> {
 }
 
 /** Formats a part's translatable text as it appears in a translation file. */
-export function writtenWords(part: Part): string {
-	const words = wordsOf(part);
+export function formatTexts(part: Part): string {
+	const words = textsOf(part);
 	if (typeof words === 'string') return words;
 	const flowLevel = { cause: 1, simulation: 2 }[exactKindOf(part)] ?? 3;
 	return dump(words, { lineWidth: -1, quoteStyle: 'double', flowLevel }).trimEnd();
@@ -91,9 +91,9 @@ export function writtenWords(part: Part): string {
  * @param there the original fence's file and line, for error messages
  * @throws LessonError if the translation doesn't match the original
  */
-export function withWords(original: FencePart, own: FencePart, there: string, mistakes: Mistakes): string {
+export function translateFence(original: FencePart, own: FencePart, there: string, mistakes: Mistakes): string {
 	const kind = exactKindOf(original);
-	if (kind === 'simulation') return JSON.stringify(withFigureWords(yamlOf(original), own, there, mistakes));
+	if (kind === 'simulation') return JSON.stringify(translateFigure(yamlOf(original), own, there, mistakes));
 	if (kind === 'wrong') {
 		if (!own.text.trim().split('\n').every(isMessage))
 			mistakes.fail(own.line + 1, `its commands come from ${there}. Only write \`# => \` and the message here.`);
@@ -106,14 +106,14 @@ export function withWords(original: FencePart, own: FencePart, there: string, mi
 	// Derive the order from the original choices, so that it's the same in all languages.
 	if (Array.isArray(merged['choices'])) merged['order'] ??= naturalOrder(merged['choices']);
 	for (const key of keys) {
-		if (isSayings(key)) merged[key] = withSayings((merged[key] ?? []) as unknown[], yaml, key, there);
+		if (isTextList(key)) merged[key] = translateItems((merged[key] ?? []) as unknown[], yaml, key, there);
 		else if (typeof merged[key] === 'string') merged[key] = yaml.need(key, `translate it from ${there}`);
 		else merged[key] = yaml.list(key) ?? yaml.fail(key, `\`${key}\` must be a list, as in ${there}.`);
 	}
 	return JSON.stringify(merged);
 }
 
-function withSayings(items: readonly unknown[], yaml: YamlBlock, key: string, there: string): unknown[] {
+function translateItems(items: readonly unknown[], yaml: YamlBlock, key: string, there: string): unknown[] {
 	const said = yaml.list(key) ?? [];
 	const wanted = items.filter(isOwn).length;
 	if (said.length !== wanted)

@@ -1,6 +1,6 @@
 // Extracts and replaces the translatable text of simulated figures.
 import { switchLabels } from '../figure/read-controls.ts';
-import { withQuotes } from '../figure/read-figure.ts';
+import { quotePlaceholders } from '../figure/read-figure.ts';
 import { unknownWord } from '../lesson-error.ts';
 import type { Mistakes } from '../mistakes.ts';
 import type { FencePart } from '../parts.ts';
@@ -18,7 +18,7 @@ const labelsOf = (control: Yaml): unknown[] =>
 
 const oneOrAll = (texts: unknown[]): unknown => (texts.length === 1 ? texts[0] : texts);
 
-export function figureWords(figure: Yaml): Yaml {
+export function figureTexts(figure: Yaml): Yaml {
 	const { caption, result, goal } = figure;
 	const controls = controlsIn(figure).map(([name, control]) => [name, oneOrAll(labelsOf(control))] as const);
 	return {
@@ -33,9 +33,9 @@ export function figureWords(figure: Yaml): Yaml {
  * Merges translated text into a figure's YAML.
  * @throws LessonError if the translation doesn't match the original
  */
-export function withFigureWords(figure: Yaml, own: FencePart, there: string, mistakes: Mistakes): Yaml {
-	const words = figureWords(figure);
-	const yaml = new YamlBlock(withQuotes(own.text), own.line, Object.keys(words), mistakes);
+export function translateFigure(figure: Yaml, own: FencePart, there: string, mistakes: Mistakes): Yaml {
+	const words = figureTexts(figure);
+	const yaml = new YamlBlock(quotePlaceholders(own.text), own.line, Object.keys(words), mistakes);
 	const texts = (key: string, given: unknown, counts: number[], line: number): string[] => {
 		const all = [given ?? []].flat();
 		if (counts.includes(all.length) && all.every((one) => typeof one !== 'object')) return all.map(String);

@@ -1,10 +1,10 @@
 // Merges a text-only translation with the commands and goals of its original lesson.
 import { FENCES } from '../fences.ts';
 import { LessonError } from '../lesson-error.ts';
-import type { Misfit } from '../lesson-types.ts';
+import type { TranslationMismatch } from '../lesson-types.ts';
 import { Mistakes } from '../mistakes.ts';
 import type { Part } from '../parts.ts';
-import { hasWords, kindOf, withWords } from './fence-words.ts';
+import { isTranslatable, kindOf, translateFence } from './fence-words.ts';
 import { checksumOf, sectionsOf, type Section } from './sections.ts';
 
 /** A line such as `[console]` in a translation, which marks the position of a fence from the original. */
@@ -22,8 +22,12 @@ const mistakes: Mistakes = new Mistakes('');
  * @param name the original's file name
  * @returns the merged parts, with the translation's line numbers, and any mismatches
  */
-export function merge(original: Part[], translation: Part[], name: string): { parts: Part[]; misfits: Misfit[] } {
-	const misfits: Misfit[] = [];
+export function merge(
+	original: Part[],
+	translation: Part[],
+	name: string
+): { parts: Part[]; misfits: TranslationMismatch[] } {
+	const misfits: TranslationMismatch[] = [];
 	const sections = sectionsOf(original);
 	const translated = new Map<string, Section>();
 	const ids = new Set(sections.map(({ id }) => id));
@@ -74,7 +78,7 @@ function mergeSection(original: Section, translated: Section, name: string): Par
 		const kind = kindOf(part);
 		const there = `${name}:${part.line}`;
 		if (!own || kind !== (own.type === 'placeholder' ? own.kind : kindOf(own))) {
-			if (!hasWords(part)) return { ...part, line: translated.line };
+			if (!isTranslatable(part)) return { ...part, line: translated.line };
 			const problem = `${described(part)} comes next (${there}), but ${own ? `this is ${described(own)}` : 'the translation ends before it'}.`;
 			const isJoined = kind === 'prose' && given[next - 1]?.type === 'prose';
 			const advice = isJoined ? ' Where a fence divides the text, write its name on a line, such as `[console]`.' : '';
@@ -83,9 +87,9 @@ function mergeSection(original: Section, translated: Section, name: string): Par
 		next++;
 		if (own.type === 'placeholder') return { ...part, line: own.line };
 		if (own.type !== 'fence' || part.type !== 'fence') return own;
-		if (!hasWords(part) && kind !== 'text')
+		if (!isTranslatable(part) && kind !== 'text')
 			mistakes.fail(own.line, `this fence comes from ${there}. Write the line \`[${kind}]\` in its place.`);
-		const text = withWords(part, own, there, mistakes);
+		const text = translateFence(part, own, there, mistakes);
 		return { ...part, text, content: text.split('\n'), line: own.line };
 	});
 	const extra = given[next];

@@ -4,7 +4,7 @@ import type { Glossary } from '../glossary.ts';
 import { unknownWord, type LessonError } from '../lesson-error.ts';
 import type { Lesson } from '../lesson-types.ts';
 import { Mistakes } from '../mistakes.ts';
-import { lessonOf, splitLesson, type LessonDefaults } from '../parse.ts';
+import { buildLesson, splitLesson, type LessonDefaults } from '../parse.ts';
 import { merge } from './merge.ts';
 
 const KEYS: readonly string[] = ['original', 'title', 'summary'];
@@ -60,7 +60,7 @@ export function parseTranslation(
 	if (theirs.front['original'] !== undefined)
 		mistakes.fail(lineOfKey(text, 'original'), `${name} is a translation, too. Name the file that has the commands.`);
 	// Parse the original first, so that its errors are reported with its own file and line numbers.
-	if (!original.isChecked) lessonOf(theirs, id, original.language, new Mistakes(original.file), defaults, glossary);
+	if (!original.isChecked) buildLesson(theirs, id, original.language, new Mistakes(original.file), defaults, glossary);
 	const own = splitLesson(text, mistakes);
 	for (const key of Object.keys(own.front).filter((one) => !KEYS.includes(one)))
 		mistakes.tell(
@@ -69,6 +69,6 @@ export function parseTranslation(
 		);
 	const { parts, misfits } = merge(theirs.parts, own.parts, name);
 	const front = { ...theirs.front, title: own.front['title'], summary: own.front['summary'] };
-	const lesson = lessonOf({ ...own, front, parts }, id, language, mistakes, defaults, glossary);
+	const lesson = buildLesson({ ...own, front, parts }, id, language, mistakes, defaults, glossary);
 	return misfits.length > 0 ? { ...lesson, misfits } : lesson;
 }

@@ -1,6 +1,6 @@
 import { sha256Hex } from '../../formats/sha256.ts';
 import { splitHeading, type Part } from '../parts.ts';
-import { hasWords, wordsOf } from './fence-words.ts';
+import { isTranslatable, textsOf } from './fence-words.ts';
 
 /** The source of one step. The first section is the lesson's introduction, and has no heading. */
 export interface Section extends ReturnType<typeof splitHeading> {
@@ -22,7 +22,7 @@ export function sectionsOf(parts: readonly Part[]): [Section, ...Section[]] {
  * changes.
  */
 export function checksumOf({ title, parts }: Section): string {
-	const words = parts.filter(hasWords).map(wordsOf);
+	const words = parts.filter(isTranslatable).map(textsOf);
 	const unwrapped = words.map((one) => (typeof one === 'string' ? one.replace(/\s+/g, ' ') : one));
 	return sha256Hex(JSON.stringify([title, unwrapped])).slice(0, 4);
 }

@@ -3,7 +3,7 @@ import { Mistakes } from '../mistakes.ts';
 import { splitLesson } from '../parse.ts';
 import type { Part } from '../parts.ts';
 import { fence, scalar } from '../skeleton.ts';
-import { hasWords, kindOf, writtenWords } from './fence-words.ts';
+import { isTranslatable, kindOf, formatTexts } from './fence-words.ts';
 import { checksumOf, sectionsOf } from './sections.ts';
 
 /** Fences whose position is marked in a translation, because the prose refers to them. */
@@ -30,9 +30,9 @@ function written(parts: readonly Part[]): string[] {
 	return parts.flatMap((part, i) => {
 		const kind = kindOf(part);
 		const divides = last === 'prose' && parts[i + 1]?.type === 'prose';
-		if (!hasWords(part) && !divides && (!SHOWN.includes(kind) || kind === last)) return [];
+		if (!isTranslatable(part) && !divides && (!SHOWN.includes(kind) || kind === last)) return [];
 		last = kind;
-		if (!hasWords(part)) return `[${kind}]`;
-		return kind === 'prose' ? writtenWords(part) : fence(kind, writtenWords(part).split('\n'));
+		if (!isTranslatable(part)) return `[${kind}]`;
+		return kind === 'prose' ? formatTexts(part) : fence(kind, formatTexts(part).split('\n'));
 	});
 }

@@ -1,7 +1,7 @@
 // Builds CEL expressions that recognize a lesson's command even if the learner spells it differently.
 import { forEachChild, parse, type SyntaxNode } from 'unbash';
 import type { BlockOf } from '../lesson-types.ts';
-import { fitsPattern } from '../program-pattern.ts';
+import { matchesProgram } from '../program-pattern.ts';
 import { dockerCommand, type ProgramFacts } from '../programs.ts';
 
 type Program = Pick<ProgramFacts, 'machine' | 'container' | 'name' | 'args'>;
@@ -39,7 +39,7 @@ export function equivalentOf(card: BlockOf<'command'>, earlier: readonly BlockOf
 		const pattern = patternOf(program);
 		// Accept exit code 130 too, because Ctrl-C only stops the client from waiting.
 		const filter = card.isMeantToFail ? '' : '.filter(p, p.code in [0, 130])';
-		return `runs('${pattern}')${filter}.size() > ${before.filter((one) => fitsPattern(one, pattern)).length}`;
+		return `runs('${pattern}')${filter}.size() > ${before.filter((one) => matchesProgram(one, pattern)).length}`;
 	});
 	return conditions.join(' && ');
 }

@@ -25,7 +25,7 @@ function conditionIn({ words, line, yaml, fail }: Fence): TurnCondition {
  * If the fence that was just parsed follows a `turn`, marks its blocks as the turn's hidden answer.
  * @param from the index of the fence's first block
  */
-export function coverCards({ blocks, gates = [] }: Step, from: number): void {
+export function attachTurnAnswer({ blocks, gates = [] }: Step, from: number): void {
 	const turn = blocks[from - 1];
 	if (turn?.type !== 'turn' || gates.at(-1)?.from === from) return;
 	const cards = blocks.slice(from);

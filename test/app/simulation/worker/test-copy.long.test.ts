@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { followWorld } from '../../../../src/core/lesson/follow-world.ts';
+import { attachRunner } from '../../../../src/core/lesson/follow-world.ts';
 import { testFix } from '../../../../src/core/lesson/incident/test-fix.ts';
 import { variantOf } from '../../../../src/core/lesson/incident/variant.ts';
 import { lessonRecording } from '../../../../src/core/lesson/lesson-recording.ts';
@@ -20,7 +20,7 @@ const lessonNamed = (name: string): Lesson =>
 /** The copy that a teacher's replay tests. */
 function replayed(lesson: Lesson, recording: Recording) {
 	const world = new World(recording);
-	const runner = followWorld(world, lesson);
+	const runner = attachRunner(world, lesson);
 	world.sim.runUntil(recording.end);
 	return { world, runner, machines: new WorldMachines(world) };
 }

@@ -1,8 +1,8 @@
 <!-- @component Lines of a file between the text, or a change to one. -->
 <script lang="ts">
-	import type { FilePart } from '../../../../core/lesson/files/change.ts';
+	import type { FileExcerpt } from '../../../../core/lesson/files/change.ts';
 	import { shortPath } from '../../../../core/lesson/files/file-names.ts';
-	import { numbersOf } from '../../../../core/lesson/files/find-lines.ts';
+	import { findLineNumbers } from '../../../../core/lesson/files/find-lines.ts';
 	import { useSettings } from '../../../page/settings/settings.svelte.ts';
 	import type { BlockProps } from '../blocks.ts';
 	import FileCard from './FileCard.svelte';
@@ -15,11 +15,11 @@
 	let t = $derived(FILE_WORDS[settings.language]);
 	let problem = $state('');
 
-	async function open({ machine, path, lines }: FilePart): Promise<void> {
+	async function open({ machine, path, lines }: FileExcerpt): Promise<void> {
 		const text = await session.files.read(machine, path);
 		problem = text === undefined ? t.misfit['no file'](shortPath(path), machine) : '';
 		if (text === undefined) return;
-		const numbers = numbersOf(lines, text);
+		const numbers = findLineNumbers(lines, text);
 		const isWhole = numbers.length === text.split('\n').filter((line) => line.trim() !== '').length;
 		session.files.open(machine, path, isWhole ? [] : numbers);
 	}

@@ -1,4 +1,4 @@
-import { BETWEEN_PLACES, type FileChange, type FilePart } from '../../../../core/lesson/files/change.ts';
+import { HUNK_SEPARATOR, type FileChange, type FileExcerpt } from '../../../../core/lesson/files/change.ts';
 
 export interface ShownLine {
 	/** '' if the lines aren't a diff. */
@@ -8,11 +8,11 @@ export interface ShownLine {
 }
 
 /** The lines of a file, or of a new one. */
-export const linesOfPart = ({ lines }: FilePart): ShownLine[] => movedLeft(lines.map((line) => shown('', line)));
+export const linesOfPart = ({ lines }: FileExcerpt): ShownLine[] => movedLeft(lines.map((line) => shown('', line)));
 
 export function linesOfChange({ lines, isNew }: FileChange): ShownLine[] {
 	return movedLeft(
-		lines.map((line) => (line === BETWEEN_PLACES ? shown('⋮', '') : shown(isNew ? '' : line.charAt(0), line.slice(1))))
+		lines.map((line) => (line === HUNK_SEPARATOR ? shown('⋮', '') : shown(isNew ? '' : line.charAt(0), line.slice(1))))
 	);
 }
 

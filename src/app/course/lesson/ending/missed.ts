@@ -1,6 +1,6 @@
 import { answerKey } from '../../../../classroom/progress/progress.ts';
 import { predictionsOf, type Choice, type Prediction, type Step } from '../../../../core/lesson/lesson-types.ts';
-import type { Verdict } from '../../../../core/lesson/verdict.ts';
+import type { PredictionResult } from '../../../../core/lesson/verdict.ts';
 
 interface MissedPrediction {
 	key: string;
@@ -18,7 +18,7 @@ interface MissedPrediction {
 export function missedPredictions(
 	steps: readonly Step[],
 	answers: Readonly<Record<string, { choice: number }>>,
-	verdictOf: (step: Step, prediction: Prediction) => Verdict | undefined
+	verdictOf: (step: Step, prediction: Prediction) => PredictionResult | undefined
 ): MissedPrediction[] {
 	return steps.flatMap((step) =>
 		predictionsOf(step).flatMap((prediction) => {

@@ -3,7 +3,7 @@ While a debrief's diagram shows the problem: the settings that decide it and the
 -->
 <script lang="ts">
 	import { tick, untrack } from 'svelte';
-	import type { Reading } from '../../../../core/lesson/incident/clues.ts';
+	import type { ClueValue } from '../../../../core/lesson/incident/clues.ts';
 	import { eventsOf } from '../../../../core/lesson/incident/events.ts';
 	import { useSettings } from '../../../page/settings/settings.svelte.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
@@ -20,7 +20,7 @@ While a debrief's diagram shows the problem: the settings that decide it and the
 	const SETTLES_MS = 200;
 	let t = $derived(wordsIn(settings));
 
-	let readings = $state.raw<Reading[] | 'failed'>();
+	let readings = $state.raw<ClueValue[] | 'failed'>();
 	untrack(async () => useTool('takeReadings', session.begun!.lesson!, await session.recording())).then(
 		(found) => (readings = found),
 		() => (readings = 'failed')

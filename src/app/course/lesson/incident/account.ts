@@ -1,6 +1,6 @@
 // What the debrief tells of a session.
 import { shortPath } from '../../../../core/lesson/files/file-names.ts';
-import { arrivalIn } from '../../../../core/lesson/incident/incident.ts';
+import { learnerStartIndex } from '../../../../core/lesson/incident/incident.ts';
 import { typable } from '../../../../core/lesson/incident/typable.ts';
 import type { Action, Lesson } from '../../../../core/lesson/lesson-types.ts';
 import type { ClusterView, SeenEvent } from '../../../../core/view/cluster.ts';
@@ -33,7 +33,7 @@ export function deedsOf(actions: readonly Action[], { cluster }: Lesson): Deed[]
 
 /** What the learner did from their arrival until the debrief. Saves of one file in a row are one edit. */
 export function ownDeeds({ commands }: ClusterView, inputs: readonly Input[], from: number, to: number): Deed[] {
-	const others = inputs.slice(arrivalIn(inputs)).flatMap((input): (Deed & { t: number })[] => {
+	const others = inputs.slice(learnerStartIndex(inputs)).flatMap((input): (Deed & { t: number })[] => {
 		if (isFileInput(input)) return [{ t: input.t, machine: input.machine, file: shortPath(input.path) }];
 		return input.type === 'fault' ? [{ t: input.t, machine: '', line: `fault ${input.text}` }] : [];
 	});

@@ -1,15 +1,15 @@
-import type { Reading } from '../../../../core/lesson/incident/clues.ts';
+import type { ClueValue } from '../../../../core/lesson/incident/clues.ts';
 import type { Setting } from '../../../../core/view/settings.ts';
 import type { ReportedError } from './errors.ts';
 
 /** All that a debrief attaches to one object of its diagram. */
-export interface Tag extends Pick<Reading, 'kind' | 'name'> {
+export interface Tag extends Pick<ClueValue, 'kind' | 'name'> {
 	settings: Setting[];
 	errors: ReportedError[];
 }
 
 /** A task's error belongs to its service, and Docker's own to its machine, unless the cause is only about services. */
-export function tagsOf(readings: readonly Reading[], errors: readonly ReportedError[]): Tag[] {
+export function tagsOf(readings: readonly ClueValue[], errors: readonly ReportedError[]): Tag[] {
 	const tags = new Map<string, Tag>();
 	const tagOf = (kind: Tag['kind'], name: string): Tag => {
 		const tag = tags.get(`${kind} ${name}`) ?? { kind, name, settings: [], errors: [] };

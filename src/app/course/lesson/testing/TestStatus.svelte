@@ -1,7 +1,7 @@
 <!-- @component Below a step's goals: how its tests on a copy of the cluster are going, and the way to that copy and back. -->
 <script lang="ts">
 	import { tick } from 'svelte';
-	import { checksOf, lineOf } from '../../../../core/lesson/lesson-types.ts';
+	import { checksOf, formatAction } from '../../../../core/lesson/lesson-types.ts';
 	import { useApp } from '../../../page/state/app-state.svelte.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
 	import { reasonFor } from '../reason.ts';
@@ -25,7 +25,10 @@
 	const OUTPUT = 400;
 	let transcript = $derived(
 		(failure?.played ?? [])
-			.flatMap(({ action, result }) => [lineOf(action), (result.stdout + result.stderr).trim().slice(-OUTPUT) || []])
+			.flatMap(({ action, result }) => [
+				formatAction(action),
+				(result.stdout + result.stderr).trim().slice(-OUTPUT) || []
+			])
 			.flat()
 			.join('\n')
 	);

@@ -1,5 +1,5 @@
 import { lineOf } from './effects.ts';
-import type { FileVersion, History, Typed } from './history.ts';
+import type { FileVersion, History, TypedCommand } from './history.ts';
 import { mentions } from './plan.ts';
 
 /** A password or hash from the simulation, which is replaced by a placeholder in the exported folder. */
@@ -8,7 +8,7 @@ export interface Credential {
 	name: string;
 	value: string;
 	/** The command that generated the value, if any. It can be rerun to generate a fresh value. */
-	source: Typed | undefined;
+	source: TypedCommand | undefined;
 }
 
 const VALUE = String.raw`(?<value>(?<=')[^'\n]+(?=')|(?<=")[^"\n]+(?=")|[^\s"'\\|;&<>(),{}[\]]+)`;
@@ -47,7 +47,7 @@ const withoutLineEnd = (value: string): string => value.replace(/\\n$/, '');
 /** Detects the passwords and hashes in a session from their context, and replaces them with placeholders. */
 export class Credentials {
 	readonly all: Credential[] = [];
-	private readonly commands: Typed[];
+	private readonly commands: TypedCommand[];
 
 	constructor(history: History) {
 		this.commands = history.filter((entry) => entry.type === 'typed');
@@ -83,7 +83,7 @@ export class Credentials {
 		}
 	}
 
-	hide(text: string): string {
+	redact(text: string): string {
 		const placeholder = (value: string, suffix = ''): string => {
 			const found = this.all.find((one) => one.value === value);
 			return found ? `__${found.name}${suffix}__` : value;

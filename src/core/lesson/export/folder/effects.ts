@@ -1,8 +1,8 @@
 // Classifies the effects of a typed command, based on the programs that it ran.
 
 import { absolutePath } from '../../../sim/paths.ts';
-import { onlyLooks } from '../../looks.ts';
-import { INTERRUPTED, isWorkFile, type Program, type Typed } from './history.ts';
+import { isReadOnlyCommand } from '../../looks.ts';
+import { INTERRUPTED, isWorkFile, type Program, type TypedCommand } from './history.ts';
 
 const set = (names: string): ReadonlySet<string> => new Set(names.split(/\s+/));
 
@@ -19,7 +19,7 @@ const HARMLESS =
 /** Matches commands that test or break a cluster, and so don't belong in a setup script. */
 const EXPERIMENTS =
 	/^(fault|undo|visitors|swarmlab|reboot|poweroff|shutdown|p?kill|systemctl reboot|docker (kill|rmi|(\w+ )?prune))( |$)|^rm .*acme\.json/;
-const LOOKS: readonly RegExp[] = [
+const READ_ONLY: readonly RegExp[] = [
 	/^docker (help|exec|history|search|diff|context show)\b/,
 	/^docker compose .*\b(config|ps|logs|ls|version)\b/,
 	/^(ufw (status|show|version|app)|systemctl (status|is-|list-|cat|show)|apt-mark show|apt (list|show|search|policy)|dpkg -[lLs])/,
@@ -48,19 +48,20 @@ function isChange(program: Program): boolean {
 		HARMLESS.has(program.name) ||
 		program.name.endsWith('.sh') ||
 		EXPERIMENTS.test(line) ||
-		onlyLooks(line) ||
-		LOOKS.some((look) => look.test(line))
+		isReadOnlyCommand(line) ||
+		READ_ONLY.some((pattern) => pattern.test(line))
 	);
 }
 
 /** Returns the command's programs that successfully changed something. */
-export const changesOf = ({ programs }: Typed): Program[] => programs.filter((one) => hasWorked(one) && isChange(one));
+export const changesOf = ({ programs }: TypedCommand): Program[] =>
+	programs.filter((one) => hasWorked(one) && isChange(one));
 
-export const isExperiment = ({ programs }: Typed): boolean =>
+export const isExperiment = ({ programs }: TypedCommand): boolean =>
 	programs.length > 0 && EXPERIMENTS.test(lineOf(programs[0]!));
 
 /** Returns true if the command redirects output into a system file, such as /etc/exports. */
-export function writesSystemFile({ text, cwd }: Typed): boolean {
+export function writesSystemFile({ text, cwd }: TypedCommand): boolean {
 	return [...text.split('\n')[0]!.matchAll(/>\s*["']?([\w./-]+)/g)].some(([, target]) => {
 		const path = absolutePath(cwd, target!);
 		return /^\/(etc|usr|var|lib|mnt|data|proc)\//.test(path) && !isWorkFile(path);
@@ -68,7 +69,7 @@ export function writesSystemFile({ text, cwd }: Typed): boolean {
 }
 
 /** Returns true if the command only edits the user's files, and would give the same result on any machine. */
-export const isEdit = (typed: Typed): boolean =>
+export const isEdit = (typed: TypedCommand): boolean =>
 	typed.written.length > 0 &&
 	!writesSystemFile(typed) &&
 	!/\/dev\/u?random|\$RANDOM/.test(typed.text) &&

@@ -6,7 +6,7 @@ import { HOME, isFileInput, type FilePlace } from '../../../world/file-inputs.ts
 import type { Recording } from '../../../world/recording.ts';
 import type { World } from '../../../world/world.ts';
 import { programFacts, type ProgramFacts } from '../../programs.ts';
-import { withRealValues, type RealPart } from '../real-values.ts';
+import { splitCommandValues, type CommandPart } from '../real-values.ts';
 
 export interface FileVersion extends FilePlace {
 	/** The file's content, or undefined if the file was deleted. */
@@ -22,14 +22,14 @@ export interface Program extends ProgramFacts {
 }
 
 /** A command that the learner typed. Commands joined by `;`, `&&` or `||` are recorded separately. */
-export interface Typed {
+export interface TypedCommand {
 	type: 'typed';
 	machine: string;
 	/** Identifies the shell that ran the command. Commands in the same shell share variables. */
 	shell: object;
 	cwd: string;
 	text: string;
-	parts: RealPart[];
+	parts: CommandPart[];
 	code: number;
 	/** All programs that the command ran, including in scripts, in containers and over SSH. */
 	programs: Program[];
@@ -42,7 +42,7 @@ interface Saved {
 	file: FileVersion;
 }
 
-export type History = (Typed | Saved)[];
+export type History = (TypedCommand | Saved)[];
 
 export const INTERRUPTED = 130;
 const WORK_FOLDERS = [HOME, '/home', '/opt', '/srv', '/tmp'];
@@ -60,7 +60,7 @@ export const keyOf = ({ machine, path }: FilePlace): string => `${machine}:${pat
 export function historyOf(recording: Recording, world: World): History {
 	const { sim, view } = world;
 	const history: History = [];
-	const running: Typed[] = [];
+	const running: TypedCommand[] = [];
 	let known = workFiles(world);
 
 	const save = (place: FilePlace): void => {
@@ -101,8 +101,8 @@ export function historyOf(recording: Recording, world: World): History {
 			const meanwhile = changes();
 			running.at(-1)?.written.push(...meanwhile);
 			const text = textOf(shell, node);
-			const parts = withRealValues(text, machine, view, recording.cluster);
-			const typed: Typed = {
+			const parts = splitCommandValues(text, machine, view, recording.cluster);
+			const typed: TypedCommand = {
 				type: 'typed',
 				machine,
 				shell,
@@ -144,7 +144,7 @@ export function historyOf(recording: Recording, world: World): History {
  * Returns true if the typed command started this program. The program could also come from another terminal or from a
  * health check.
  */
-function hasStarted({ machine, programs }: Typed, program: Program): boolean {
+function hasStarted({ machine, programs }: TypedCommand, program: Program): boolean {
 	const active = programs.filter(({ code }) => code === INTERRUPTED);
 	if (program.container !== '')
 		return active.some(

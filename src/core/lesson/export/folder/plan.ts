@@ -1,28 +1,37 @@
 import { changesOf, isEdit, isExperiment, isPreparation, lineOf, writesSystemFile } from './effects.ts';
-import { INTERRUPTED, isWorkFile, keyOf, type FileVersion, type History, type Program, type Typed } from './history.ts';
+import {
+	INTERRUPTED,
+	isWorkFile,
+	keyOf,
+	type FileVersion,
+	type History,
+	type Program,
+	type TypedCommand
+} from './history.ts';
 
 export interface Command {
 	type: 'command';
-	typed: Typed;
+	typed: TypedCommand;
 	changes: Program[];
 	/** Earlier variable assignments, functions and aliases that this command depends on. */
-	definitions: Typed[];
+	definitions: TypedCommand[];
 }
 
 export type Action = Command | { type: 'copy'; file: FileVersion; wasDeleted?: boolean };
 
 const DEFINITION =
 	/^(?:(?:export|alias|unset|set|source|umask|\.)\s|(?:function\s+)?[\w-]+\s*\(\)|\w+=(?:\$\(.*\)|"[^"]*"|'[^']*'|[^\s"'])*$)/;
-const definedBy = ({ text }: Typed): string => /^(?:(?:export|alias|unset|function)\s+)?([\w-]*)/.exec(text)![1]!;
+const definedBy = ({ text }: TypedCommand): string =>
+	/^(?:(?:export|alias|unset|function)\s+)?([\w-]*)/.exec(text)![1]!;
 const wordsIn = (text: string): string[] => text.split(/[^\w.-]+/);
 
 /** Returns true if the text contains the file's base name as a whole word. */
 export const mentions = (text: string, { path }: FileVersion): boolean =>
 	wordsIn(text).includes(path.replace(/.*\//, ''));
-const fullText = ({ text, programs }: Typed): string => [text, ...programs.map(lineOf)].join('\n');
+const fullText = ({ text, programs }: TypedCommand): string => [text, ...programs.map(lineOf)].join('\n');
 
 /** Returns true if the command reads the file. Merely printing the file's name doesn't count. */
-const reads = ({ machine, text, programs }: Typed, file: FileVersion): boolean =>
+const reads = ({ machine, text, programs }: TypedCommand, file: FileVersion): boolean =>
 	file.machine === machine &&
 	(programs.some(
 		({ name, files }) => !/^(echo|printf)$/.test(name) && files.some((path) => `${file.path}/`.startsWith(`${path}/`))
@@ -49,21 +58,21 @@ export const isUsed = (file: FileVersion, actions: readonly Action[]): boolean =
  */
 export function planOf(
 	history: History,
-	credentials: readonly { value: string; source: Typed | undefined }[]
+	credentials: readonly { value: string; source: TypedCommand | undefined }[]
 ): Action[] {
 	const authored = new Map<string, FileVersion>();
 	const deleted = new Set<string>();
 	/** Files that commands generate, such as keys. They aren't exported, because the setup script regenerates them. */
 	const generated = new Map<string, FileVersion>();
-	const definitions: Typed[] = [];
+	const definitions: TypedCommand[] = [];
 	const actions: Action[] = [];
 
-	const isSource = (typed: Typed): boolean => credentials.some(({ source }) => source === typed);
+	const isSource = (typed: TypedCommand): boolean => credentials.some(({ source }) => source === typed);
 	/**
 	 * Returns true if the command pastes the generated password in `from` into the learner's files, where a placeholder
 	 * can replace it.
 	 */
-	const pastesPassword = ({ written }: Typed, from: FileVersion): boolean =>
+	const pastesPassword = ({ written }: TypedCommand, from: FileVersion): boolean =>
 		credentials.some(
 			({ value, source }) =>
 				source !== undefined &&
@@ -124,8 +133,8 @@ export function planOf(
 }
 
 /** Returns the earlier shell definitions that a command depends on, either by name or through the environment. */
-function neededBy(typed: Typed, definitions: readonly Typed[]): Typed[] {
-	const needed: Typed[] = [];
+function neededBy(typed: TypedCommand, definitions: readonly TypedCommand[]): TypedCommand[] {
+	const needed: TypedCommand[] = [];
 	const replaced = new Set<string>();
 	const own = definitions.filter(({ shell }) => shell === typed.shell);
 	for (const one of own.toReversed()) {

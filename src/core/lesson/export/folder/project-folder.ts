@@ -9,10 +9,10 @@ import { historyOf, type FileVersion } from './history.ts';
 import { isUnusedCompose, isUsed, planOf } from './plan.ts';
 import { domainOf, settingsOf, variableOf, withPlaceholders } from './settings.ts';
 import { setupFunctions } from './setup-functions.ts';
-import { commandLines, formingLines } from './setup-lines.ts';
+import { commandLines, swarmSetupLines } from './setup-lines.ts';
 import { shorten } from './shorten.ts';
 import { withoutUnusedImages } from './unused-images.ts';
-import type { FolderWords, ReadmeFacts } from './words.ts';
+import type { ProjectFolderTexts, ReadmeFacts } from './words.ts';
 
 export interface FolderFile {
 	path: string;
@@ -20,11 +20,11 @@ export interface FolderFile {
 	isExecutable?: boolean;
 }
 
-interface FolderTexts {
+interface FolderOptions {
 	title: string;
 	/** Markdown for the README. */
 	notes: string;
-	words: FolderWords;
+	words: ProjectFolderTexts;
 }
 
 const pathInFolder = ({ machine, path }: FileVersion): string =>
@@ -38,7 +38,7 @@ const laptopOf = ({ machines }: ClusterShape): string | undefined => machines.fi
 export function projectFolder(
 	whole: Recording,
 	create: (beginning: Recording) => World,
-	{ title, notes, words }: FolderTexts
+	{ title, notes, words }: FolderOptions
 ): FolderFile[] {
 	// If the learner is watching a failed test, cut the test's commands off the end of the recording.
 	const recording = whole.inputs.some((input) => isMark(input, 'copy')) ? upToMark(whole, 'copy') : whole;
@@ -119,7 +119,7 @@ finish
 function setupOf(
 	recording: Recording,
 	world: World,
-	words: FolderWords
+	words: ProjectFolderTexts
 ): { files: FolderFile[]; lines: string[]; leftOut: string[]; credentials: Credentials } {
 	const { cluster } = recording;
 	const managerTokens = new Set([world.view.bestStore()?.swarm?.managerToken]);
@@ -133,7 +133,7 @@ function setupOf(
 		const withoutTokens = text
 			.replace(/SWMTKN-[\w-]+/g, (token) => (managerTokens.has(token) ? '__MANAGER_TOKEN__' : '__WORKER_TOKEN__'))
 			.replace(/SWMKEY-[\w+/-]+/g, 'YOUR_UNLOCK_KEY');
-		const general = withPlaceholders(credentials.hide(withoutTokens), settings);
+		const general = withPlaceholders(credentials.redact(withoutTokens), settings);
 		// Map the laptop's home folder to `work`, so that the script doesn't overwrite files in the learner's real home
 		// folder.
 		return machine === laptopOf(cluster)
@@ -147,7 +147,7 @@ function setupOf(
 	const files = new Map<string, FolderFile>();
 	const leftOut = new Set<string>();
 	const cleanUp: string[] = [];
-	const lines = formingLines(cluster);
+	const lines = swarmSetupLines(cluster);
 	/** Files that can't be copied until a password or token exists, keyed by their `copy` line in setup.sh. */
 	const waiting = new Map<string, { target: string; text: string }>();
 	const plan = planOf(history, credentials.all);

@@ -1,6 +1,6 @@
 import { addressOf, type ClusterShape } from '../../../world/cluster-shape.ts';
 import { escapeRegExp } from './credentials.ts';
-import type { FolderWords } from './words.ts';
+import type { ProjectFolderTexts } from './words.ts';
 
 /** A value that differs on real servers. Exported files and commands contain `__NAME__` instead. */
 export interface Setting {
@@ -19,7 +19,7 @@ export const domainOf = ({ machines }: ClusterShape): string | undefined =>
 		.join('.');
 
 /** Returns all settings that may apply to the cluster, in replacement order. */
-export function settingsOf(cluster: ClusterShape, t: FolderWords['settings']): Setting[] {
+export function settingsOf(cluster: ClusterShape, t: ProjectFolderTexts['settings']): Setting[] {
 	const servers = cluster.machines.filter(({ outside }) => !outside);
 	const domain = domainOf(cluster);
 	const isHosted = servers.some((one) => one.public);

@@ -2,10 +2,10 @@ import { commentText, shellQuote, singleQuoted } from '../../../formats/shell-qu
 import { addressOf, joinsAtStart, type ClusterShape } from '../../../world/cluster-shape.ts';
 import { HOME } from '../../../world/file-inputs.ts';
 import { shortPath } from '../../files/file-names.ts';
-import type { RealPart } from '../real-values.ts';
+import type { CommandPart } from '../real-values.ts';
 import type { Credential } from './credentials.ts';
 import { lineOf } from './effects.ts';
-import { INTERRUPTED, type Typed } from './history.ts';
+import { INTERRUPTED, type TypedCommand } from './history.ts';
 import type { Command } from './plan.ts';
 import { variableOf } from './settings.ts';
 
@@ -20,7 +20,7 @@ const SYSTEM_TOOLS = /^(apt(-get|-mark)?|ufw|ip6?tables|systemctl|hostnamectl|ip
 const ASSIGNED = /^(?:export )?(\w+)=/;
 
 /** Returns the setup.sh lines that create the lesson's initial swarm. */
-export function formingLines({ formed, machines }: ClusterShape): string[] {
+export function swarmSetupLines({ formed, machines }: ClusterShape): string[] {
 	const [first, ...others] = formed ? machines.filter(joinsAtStart) : [];
 	if (!first) return [];
 	const address = (name: string): string => `__ADDRESS_${variableOf(name)}__`;
@@ -72,7 +72,7 @@ const quoted = (text: string): string =>
 	text.includes("'") && !/["$`\\!]/.test(text) ? `"${text}"` : singleQuoted(text);
 
 function commandText({ typed, definitions }: Command, { cluster, credentials, generalize }: LineContext): string {
-	const textOf = ({ parts, machine }: Typed): string =>
+	const textOf = ({ parts, machine }: TypedCommand): string =>
 		generalize(parts.map((part) => partText(part, cluster)).join(''), machine);
 	const before = definitions.map((one) => {
 		const made = credentials.find(({ source }) => source === one);
@@ -94,7 +94,7 @@ function commandText({ typed, definitions }: Command, { cluster, credentials, ge
 	return before.join('') + text.replace(/\bapt(-get)? install(?!.* -\w*y)/, '$& -y');
 }
 
-function partText(part: RealPart, cluster: ClusterShape): string {
+function partText(part: CommandPart, cluster: ClusterShape): string {
 	if (typeof part === 'string') return part;
 	switch (part.type) {
 		case 'address':
@@ -136,7 +136,7 @@ function verbFor({ typed: { text, code, programs }, changes }: Command): string 
  * Returns the machine to run a command on. Commands in a task's container look the machine up, because the real swarm
  * may schedule the task elsewhere. Commands with pipes or redirections stay on their original machine.
  */
-function machineFor({ machine, text, programs }: Typed): string {
+function machineFor({ machine, text, programs }: TypedCommand): string {
 	const task = programs.find((one) => one.machine === machine && /\.\d+$/.test(one.container))?.container;
 	return task !== undefined && !/[<>|]/.test(text)
 		? `"$(machine_of ${shellQuote(task.replace(/\.\d+$/, ''))})"`

@@ -1,5 +1,5 @@
 /** Translated texts for an exported project folder. */
-export interface FolderWords {
+export interface ProjectFolderTexts {
 	readme(facts: ReadmeFacts): string;
 	/** The comments in settings.sh. */
 	settings: {
