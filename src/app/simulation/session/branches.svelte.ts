@@ -65,7 +65,7 @@ export class Branches {
 	/** Starts a new branch that forks from `left` at the given point. */
 	begin(at: Parting, left: Branch): void {
 		const id = Math.max(left.id, ...this.others.map((branch) => branch.id)) + 1;
-		// Round down, because only integers can be saved, and image pushes have fractional sequence numbers.
+		// Round down, because only integers can be saved, and display-only events have fractional sequence numbers.
 		this.current = { id, name: '', from: this.parentAt(left, { ...at, seq: Math.floor(at.seq) }) };
 		this.shared.clear();
 	}

@@ -29,14 +29,18 @@ async function importAndProvide(module: Late): Promise<void> {
 	group.forEach((member, index) => member.provide(imported[index]!));
 }
 
-/** When the world of this recording needs which parts: before it's made, for its first command, for the usual next ones, and perhaps later. */
+/**
+ * Groups the lazy modules that a recording needs by when they're needed: to create the world (`start`), for the first
+ * command (`first`), for typical next commands (`next`), and possibly later (`rest`).
+ */
 export function partsOf({
 	era,
 	client = era,
 	cluster
 }: Recording): Record<'start' | 'first' | 'next' | 'rest', readonly Late[]> {
 	const hasClassic = cluster.classic !== undefined || cluster.machines.some(({ services = [] }) => services.length > 0);
-	// Machines read these when they boot, and a world that's being made can't wait.
+	// Machines read some configuration files at boot, so the modules for those files must be loaded before the world is
+	// created.
 	const hasFile = (pattern: RegExp): boolean => cluster.files?.some(({ path }) => pattern.test(path)) ?? false;
 	return {
 		start: [

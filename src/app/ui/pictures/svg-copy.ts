@@ -1,11 +1,11 @@
 const NAMESPACE = 'http://www.w3.org/2000/svg';
-/** Typefaces that computers have. */
+/** Commonly installed fonts, since an exported file can't use the page's web fonts. */
 const FONTS = {
 	sans: "Arial, Helvetica, 'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC', sans-serif",
 	mono: "Menlo, Consolas, 'DejaVu Sans Mono', 'Courier New', monospace"
 };
 
-/** Properties that a drawing gets from the page's styles, with what they are if nobody says anything. */
+/** The CSS properties to copy into SVG attributes, with their default values. */
 const STYLES: Readonly<Record<string, string>> = {
 	fill: 'rgb(0, 0, 0)',
 	'fill-opacity': '1',
@@ -27,9 +27,9 @@ const STYLES: Readonly<Record<string, string>> = {
 	'dominant-baseline': 'auto',
 	transform: 'none'
 };
-/** Those that an element takes from the one around it, if it has none of its own. */
+/** The properties that an element inherits from its parent. */
 const INHERITED = new Set(Object.keys(STYLES).filter((name) => name !== 'opacity' && name !== 'transform'));
-/** Sizes and places that styles can set, too, except those of texts. */
+/** Geometry attributes that CSS can override, except on text elements. */
 const GEOMETRY = ['x', 'y', 'width', 'height', 'cx', 'cy', 'r', 'rx', 'ry'] as const;
 
 export function svgElement(
@@ -44,14 +44,14 @@ export function svgElement(
 	return element;
 }
 
-/** A copy of a drawing that looks the same without the page's styles. */
+/** Clones an SVG element with its computed styles as attributes, so that it doesn't depend on the page's CSS. */
 export function copyOf(element: SVGElement, around?: CSSStyleDeclaration): SVGElement {
 	const copy = document.createElementNS(NAMESPACE, element.localName);
 	const style = getComputedStyle(element);
 	for (const { name, value } of element.attributes)
 		if (!/^(class|style|tabindex|role|on.*|aria-.*|data-.*)$/.test(name)) copy.setAttribute(name, value);
 	for (const [name, usual] of Object.entries(STYLES)) {
-		// Patterns have one of another name.
+		// Skip elements such as patterns, which have `patternTransform` instead.
 		if (name === 'transform' && !(element instanceof SVGGraphicsElement)) continue;
 		const value = style.getPropertyValue(name);
 		const before = INHERITED.has(name) && around ? around.getPropertyValue(name) : usual;
@@ -59,7 +59,7 @@ export function copyOf(element: SVGElement, around?: CSSStyleDeclaration): SVGEl
 			copy.setAttribute(name, name === 'transform' ? transformOf(element, value) : plainValue(value));
 		else copy.removeAttribute(name);
 	}
-	// An attribute stays as it was where no style says otherwise.
+	// Keep the original `transform` attribute if CSS doesn't override it.
 	if (style.transform === 'none' && element.hasAttribute('transform'))
 		copy.setAttribute('transform', element.getAttribute('transform')!);
 	for (const name of GEOMETRY) {
@@ -82,7 +82,10 @@ export function isSeen(element: Element): boolean {
 	return element.closest('defs') !== null || getComputedStyle(element).display !== 'none';
 }
 
-/** `url("#id")` needs no quotes, and other programs don't know lengths like `1px` everywhere, or mixed colours. */
+/**
+ * Rewrites a computed CSS value for non-browser SVG viewers: unquotes `url()`, drops `px`, and converts `color(srgb …)`
+ * to `rgba()`.
+ */
 export function plainValue(value: string): string {
 	return value
 		.replace(/url\("([^"]*)"\)/g, 'url($1)')
@@ -93,7 +96,7 @@ export function plainValue(value: string): string {
 		});
 }
 
-/** In attributes, a transform has its origin at 0 0. */
+/** Includes the CSS `transform-origin` in the transform, because an SVG attribute always uses the origin (0, 0). */
 function transformOf(element: SVGElement, value: string): string {
 	const [x = 0, y = 0] = getComputedStyle(element).transformOrigin.split(' ').map(parseFloat);
 	return x === 0 && y === 0 ? value : `translate(${x} ${y}) ${value} translate(${-x} ${-y})`;

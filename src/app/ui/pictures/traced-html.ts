@@ -1,13 +1,13 @@
 import { copyOf, fontOf, isSeen, plainValue, svgElement } from './svg-copy.ts';
 
-/** What only makes sense on the page. */
+/** Interactive and hidden elements, which are omitted from the picture. */
 const LEFT_OUT = 'button, input, select, label, fieldset, .visually-hidden';
 const SIDES = ['top', 'right', 'bottom', 'left'] as const;
 
 /**
- * Draws what a piece of HTML shows: its boxes, its text, and the drawings in it. Some diagrams leave their layout to the browser,
- * and programs other than browsers can't show HTML inside SVG.
- * @returns in the coordinates of the viewport
+ * Converts rendered HTML to SVG shapes and text. Some diagrams are laid out as HTML, which only browsers can display
+ * inside an SVG.
+ * @returns elements positioned in viewport coordinates
  */
 export function tracedHtml(element: Element): SVGElement[] {
 	if (!isSeen(element) || element.matches(LEFT_OUT)) return [];
@@ -18,7 +18,7 @@ export function tracedHtml(element: Element): SVGElement[] {
 		if (child instanceof Text) return linesOf(child).map((line) => textOf(line, style));
 		return child instanceof Element ? tracedHtml(child) : [];
 	});
-	// What has been scrolled away stays out of the picture.
+	// Clip a scrolled element to its visible area.
 	const viewBox = `${x} ${y} ${width} ${height}`;
 	const inView = element.scrollTop > 0 ? [svgElement('svg', { x, y, width, height, viewBox }, ...content)] : content;
 	return [...boxOf(new DOMRect(x, y, width, height), style), ...inView, ...markOf(element)];
@@ -66,7 +66,7 @@ function boxOf(box: DOMRect, style: CSSStyleDeclaration): SVGElement[] {
 	return [...shapes, ...lines];
 }
 
-/** What styles have put onto an element, such as a stop on a line. */
+/** Converts an element's decorative `::after` box, such as a dot on a line, to SVG. */
 function markOf(element: Element): SVGElement[] {
 	const style = getComputedStyle(element, '::after');
 	if (style.content !== '""' || style.position !== 'absolute') return [];
@@ -81,7 +81,7 @@ interface Line {
 	box: DOMRect;
 }
 
-/** Where the browser has broken a text into lines. */
+/** Splits a text node at the line breaks that the browser has chosen. */
 function linesOf(text: Text): Line[] {
 	const range = new Range();
 	const boxFrom = (start: number, end: number): DOMRect => {
@@ -108,7 +108,7 @@ function textOf({ text, box }: Line, style: CSSStyleDeclaration): SVGElement {
 	const attributes = {
 		x: box.x,
 		y: box.y + box.height / 2 + size * 0.35,
-		// The reader's fonts may be wider.
+		// Fix the text's width, because the viewer's font may be wider.
 		textLength: box.width,
 		lengthAdjust: 'spacingAndGlyphs',
 		fill: plainValue(style.color),

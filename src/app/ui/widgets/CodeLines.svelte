@@ -1,4 +1,7 @@
-<!-- @component Lines of code. If there are several, the rest of a long one is indented, so that it doesn't look like the next. -->
+<!--
+	@component Renders code. In multi-line code, wrapped lines get a hanging indent, so that they don't look like new
+	lines.
+-->
 <script lang="ts">
 	import CodeWords from './CodeWords.svelte';
 

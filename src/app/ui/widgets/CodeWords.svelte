@@ -1,4 +1,7 @@
-<!-- @component Code that wraps between its words, where a browser would also break at hyphens. A long setting wraps before its value, and a long key or path after its punctuation. -->
+<!--
+	@component Renders code that wraps at spaces but not at hyphens. Very long words can also wrap after `=` or other
+	punctuation.
+-->
 <script lang="ts">
 	let { text }: { text: string } = $props();
 	const LONGEST_WORD = 26;

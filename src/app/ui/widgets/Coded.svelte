@@ -1,4 +1,4 @@
-<!-- @component A sentence of the page in which commands and names stand between backticks. -->
+<!-- @component Renders text, formatting the parts between backticks as code. -->
 <script lang="ts">
 	let { text }: { text: string } = $props();
 </script>

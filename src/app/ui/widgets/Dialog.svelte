@@ -1,4 +1,4 @@
-<!-- @component Asks before something is lost: title, sentence, two buttons. -->
+<!-- @component A modal confirmation dialog. -->
 <script lang="ts">
 	interface Props {
 		title: string;

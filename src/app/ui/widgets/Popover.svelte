@@ -1,4 +1,7 @@
-<!-- @component A button and what it opens. Focus moves into it, arrows walk its rows, Esc gives focus back. -->
+<!--
+	@component A popover with its trigger button. It takes the focus when opened, the arrow keys move between its rows,
+	and Esc closes it.
+-->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
 	import type { Attachment } from 'svelte/attachments';
@@ -6,16 +9,16 @@
 
 	interface Props {
 		open: boolean;
-		/** Name of what opens. */
+		/** The popover's accessible name. */
 		label: string;
 		side?: 'below' | 'above';
 		align?: 'start' | 'end';
 		role?: 'menu' | 'dialog';
-		/** What has to be loaded first. The focus moves into the popover when it opens, so there must be something in it. */
+		/** A lazy module to load before opening, so that the popover has content to focus. */
 		part?: Late<object>;
-		/** Pressing one of its rows closes it. */
+		/** If true, clicking a row closes the popover. */
 		closesOnChoice?: boolean;
-		/** Gets what makes its button open the popover. */
+		/** Renders the trigger button. Receives the attachment that makes the button toggle the popover. */
 		trigger: Snippet<[Attachment<HTMLElement>]>;
 		children: Snippet;
 	}
@@ -40,7 +43,7 @@
 		);
 
 	const EDGE = 8;
-	/** As high as there is room for, and not over the window's edge. */
+	/** Limits the popover's height and shifts it sideways, so that it stays inside the window. */
 	function fit(popover: HTMLElement): void {
 		const at = frame.getBoundingClientRect();
 		const room = side === 'above' ? at.top : innerHeight - at.bottom;
@@ -81,7 +84,10 @@
 		frame.querySelector<HTMLElement>('[aria-haspopup]')?.focus();
 	}
 
-	/** Comes after the row's own handler. If that has moved the focus elsewhere, it stays there. */
+	/**
+	 * Closes the popover after a click on a row. Returns the focus to the trigger, unless the row's handler has moved it
+	 * elsewhere.
+	 */
 	function chosen(event: MouseEvent): void {
 		if (!closesOnChoice || !(event.target as Element).closest('.row')) return;
 		if (frame.contains(document.activeElement)) close();

@@ -1,4 +1,4 @@
-<!-- @component One of a few, as buttons in a row; arrows choose. -->
+<!-- @component A segmented control: a row of radio buttons with arrow-key navigation. -->
 <script lang="ts" generics="T extends string | number | boolean">
 	interface Props {
 		label: string;

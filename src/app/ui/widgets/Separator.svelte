@@ -1,13 +1,13 @@
-<!-- @component A line between two panes that can be dragged, or moved with the arrow keys; double click resets. -->
+<!-- @component A divider that resizes two panes by dragging or with the arrow keys. A double click resets it. -->
 <script lang="ts">
 	interface Props {
 		orientation: 'vertical' | 'horizontal';
-		/** Pixels of the pane it resizes. */
+		/** The size of the resized pane, in pixels. */
 		value: number;
 		min: number;
 		max: number;
 		label: string;
-		/** The pane lies after the line, so moving on makes it smaller. */
+		/** True if the resized pane is to the right of or below the divider. */
 		after?: boolean;
 		onchange: (value: number) => void;
 		onreset: () => void;

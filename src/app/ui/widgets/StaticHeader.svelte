@@ -1,4 +1,7 @@
-<!-- @component The top of a page that's complete without the app. The page's script has to call `offerTheme`. -->
+<!--
+	@component The header of a static page that doesn't run the app. The page's script must call `offerTheme` to enable
+	the theme button.
+-->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
 	import { ABOUT, LANGUAGES, type Language } from '../../../core/locale/languages.ts';

@@ -1,4 +1,4 @@
-<!-- @component A row of a menu that switches something on and off. -->
+<!-- @component A menu row that toggles a setting. -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
 	import Icon from '../icons/Icon.svelte';

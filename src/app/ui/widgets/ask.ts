@@ -1,7 +1,7 @@
 import { mount, unmount } from 'svelte';
 import Dialog from './Dialog.svelte';
 
-/** Opens a dialog. @returns whether the answer is yes */
+/** Shows a confirmation dialog, and resolves to true if the user confirms. */
 export function ask(words: { title: string; text: string; yes: string; no: string }): Promise<boolean> {
 	return new Promise((resolve) => {
 		const onclose = (): void => {

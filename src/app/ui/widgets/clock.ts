@@ -1,4 +1,4 @@
-/** Virtual milliseconds as mm:ss.d; `tenths` false leaves out the tenths. Over an hour h:mm:ss. */
+/** Formats a time as mm:ss.d, or as h:mm:ss.d from one hour on. If `tenths` is false, the fraction is omitted. */
 export function formatClock(ms: number, tenths = true): string {
 	const two = (n: number): string => String(n).padStart(2, '0');
 	const all = Math.floor(ms / 100);

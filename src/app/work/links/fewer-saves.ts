@@ -1,14 +1,14 @@
 import { isFileInput, isSamePlace, type FileAction } from '../../../core/world/file-inputs.ts';
 import type { Input } from '../../../core/world/recording.ts';
 
-/** Says whether nothing happened from `from` to `to` that could have come from reading a file on this machine. */
+/** Returns true if nothing can have read a file on `machine` between the virtual times `from` and `to`. */
 export type IsQuiet = (machine: string, from: number, to: number) => boolean;
 
 type Save = Input & FileAction;
 
 /**
- * The same inputs in a fraction of the room. The editor saves whenever somebody pauses. As long as nothing else happens, it doesn't
- * matter when, so the saves all come with the last one, and those that touch each other become one.
+ * Merges the editor's autosaves, to make links shorter. Consecutive saves with no other activity between them all get
+ * the time of the last one, and adjacent edits are combined.
  */
 export function withFewerSaves(inputs: readonly Input[], isQuiet: IsQuiet): Input[] {
 	const result: Input[] = [];
@@ -33,13 +33,13 @@ export function withFewerSaves(inputs: readonly Input[], isQuiet: IsQuiet): Inpu
 	return result;
 }
 
-/** One save that does what two do; undefined if they change different places of the file. */
+/** Combines two saves into one, or returns undefined if they change separate parts of the file. */
 function joined(first: Save, second: Save): Save | undefined {
 	if (second.type === 'file') return second;
 	const { t, at, remove, insert } = second;
 	if (first.type === 'file')
 		return { ...first, t, text: first.text.slice(0, at) + insert + first.text.slice(at + remove) };
-	// Both count from the beginning of what the first one has inserted.
+	// `from` and `to` are relative to the start of the first edit's inserted text.
 	const from = at - first.at;
 	const to = from + remove;
 	if (to < 0 || from > first.insert.length) return undefined;

@@ -16,33 +16,36 @@ import type { KeptBranch, KeptBranches } from '../../simulation/session/branches
 import type { Moment } from '../../simulation/session/timeline.ts';
 import { shortSum } from '../storage/short-sum.ts';
 
-/** A session as a link carries it. */
+/** The decoded contents of a shared link. */
 export interface SharedSession extends Branched {
-	/** Of its trace at the end of the recording (`Trace.hash`). */
+	/** The trace's hash at the end of the recording (see `Trace.hash`). */
 	hash: string;
-	/** What the sender wants to say about it, or ''. */
+	/** The sender's message, or ''. */
 	note: string;
 	/** Machines whose terminals were shown, the active one first. */
 	terminals: string[];
-	/** The moment that it opens at, if that isn't the end. */
+	/** The time to display when the link is opened, by default the end. */
 	moment?: SharedMoment;
-	/** The diagram that it opens with. */
+	/** The diagram to display when the link is opened. */
 	diagram?: DiagramName;
 }
 
-/** A moment of the past: the end of a virtual millisecond, and the event that the explanation line speaks of. */
+/** A virtual time, with the sequence number of the event to show in the explanation line. */
 export interface SharedMoment {
 	t: number;
 	seq: number;
 }
 
-/** The machines of a session: `[managers, workers]` if they have the usual names, and whether they form a swarm. */
+/** A cluster's encoding in a link. Clusters with default names and addresses use the short tuple form. */
 type PackedCluster = [managers: number, workers: number, formed: 0 | 1] | ClusterShape;
 
 /**
- * A key is `[ms since the input before, index of its machine, text]`, and `[…, ms until Enter]` if that follows. A terminal's
- * size is `[ms, machine, columns, rows]`, and a lesson's step `[ms, ID]`. A change to the file that was saved last is
- * `[ms, [at, remove, insert]]`. Everything else is `[ms, input]`.
+ * An input's encoding in a link. `ms` is the time since the previous input, and `machine` is an index.
+ * - Keys: `[ms, machine, text]`, plus the delay until Enter if Enter follows
+ * - Terminal size: `[ms, machine, columns, rows]`
+ * - Lesson step: `[ms, ID]`
+ * - Edit of the last saved file: `[ms, [at, remove, insert]]`
+ * - Anything else: `[ms, input]`
  */
 type PackedInput =
 	| [number, number, string]
@@ -54,35 +57,35 @@ type PackedInput =
 
 type PackedEdit = [at: number, remove: number, insert: string];
 
-/** A branch that isn't in view. Its first input counts its milliseconds from the beginning. */
+/** An inactive branch's encoding in a link. The time of its first input is relative to the start of the session. */
 type PackedBranch = Omit<KeptBranch, 'inputs' | 'moments'> & {
 	inputs: PackedInput[];
 	moments: [t: number, seq: number, kind: Moment['kind'], text: string][];
 };
 
-/** Characters of a note. The page lets people write 300. */
+/** The maximum length of a sender's message when reading a link. The UI only allows 300 characters. */
 const LONGEST_NOTE = 2000;
 
 /**
- * What a link contains, as JSON. Each letter counts, so names are short. Later versions can add fields, such as the event to
- * open: pages that don't know a field ignore it.
+ * The JSON payload of a link. The keys are short to keep links small. New fields can be added, because older versions
+ * ignore unknown fields.
  */
 interface LinkData {
-	/** Version of Swarmlab that made it. */
+	/** The Swarmlab version that created the link. */
 	v: string;
-	/** ID of its lesson. The machines are then those of the lesson, and in older links, so is the seed. */
+	/** The lesson's ID. If set, the cluster is taken from the lesson. Older links also take the seed from there. */
 	l?: string;
-	/** What `startSum` returns for the lesson's machines. It also tells which version of Docker they had. */
+	/** The `startChecksum` of the lesson's cluster. It's also used to recover the Docker version. */
 	m?: string;
-	/** The lesson's files as they were, since version 3. Its author may change them. */
+	/** The lesson's initial files, in case its author changes them later. Added in link version 3. */
 	f?: StartFile[];
 	seed?: number;
 	era?: string;
 	client?: string;
 	cluster?: PackedCluster;
-	/** `commandsTakeTimeFrom` */
+	/** The recording's `commandsTakeTimeFrom`. */
 	c?: number;
-	/** `missingImages` */
+	/** The recording's `missingImages`. */
 	x?: string[];
 	/** Inputs. */
 	i: PackedInput[];
@@ -90,26 +93,26 @@ interface LinkData {
 	e: number;
 	/** Hash of the trace. */
 	h: string;
-	/** `outcome` */
+	/** The recording's `outcome`. */
 	o?: Outcome;
 	/** Indexes of the machines whose terminals were shown, the active one first. */
 	t: number[];
 	/** The sender's note. */
 	n?: string;
-	/** `moment`: virtual milliseconds, and the number of the event. Pages before 0.2 open the end instead. */
+	/** The virtual time and the event to open at. Versions before 0.2 ignore this, and open at the end. */
 	a?: [t: number, seq: number];
-	/** `diagram` */
+	/** The diagram to display. */
 	d?: string;
-	/** `branches`, since version 2. */
+	/** The session's branches. Added in link version 2. */
 	b?: [current: KeptBranches['current'], ...others: PackedBranch[]];
 }
 
-/** The machines of the lesson aren't those that the link was made for: its author has changed them. */
+/** Thrown if the lesson's cluster has changed since the link was created. */
 export class LessonChangedError extends Error {
 	override name = 'LessonChangedError';
 }
 
-/** The lesson isn't part of this site. */
+/** Thrown if a link refers to a lesson that this site doesn't have. */
 export class LessonMissingError extends Error {
 	override name = 'LessonMissingError';
 	constructor(readonly lesson: string) {
@@ -117,7 +120,10 @@ export class LessonMissingError extends Error {
 	}
 }
 
-/** @param isLessons whether its machines are those of its lesson, so that the link doesn't need to contain them */
+/**
+ * Encodes a session as the JSON payload of a link.
+ * @param usesLessonCluster true if the cluster matches the lesson's, and can be omitted
+ */
 export function packSession(session: SharedSession, isLessons: boolean): string {
 	const { recording, branches, hash, note, terminals, moment, diagram } = session;
 	const { seed, era, client, cluster, lesson, commandsTakeTimeFrom, inputs, end, outcome } = recording;
@@ -149,7 +155,8 @@ export function packSession(session: SharedSession, isLessons: boolean): string 
 }
 
 /**
- * @param lessonStart what the session of a lesson starts from; undefined if there's no such lesson
+ * Decodes the JSON payload of a link.
+ * @param lessonStart returns a lesson's initial recording, or undefined if there's no such lesson
  * @throws LessonMissingError, LessonChangedError, or another error if the text is damaged
  */
 export async function unpackSession(
@@ -231,7 +238,7 @@ function packInputs(inputs: readonly Input[], names: readonly string[]): PackedI
 	return packed;
 }
 
-/** Nobody has checked yet whether they're inputs at all: `readRecording` does. */
+/** Decodes inputs without validating them. The caller validates them with `readRecording`. */
 function unpackInputs(packed: readonly PackedInput[], names: readonly string[]): Input[] {
 	let t = 0;
 	let file: FilePlace | undefined;
@@ -269,14 +276,14 @@ function unpackCluster(cluster: PackedCluster): ClusterShape {
 	return { machines: numberedMachines(managers, workers), formed: formed === 1, network: DEFAULT_NETWORK };
 }
 
-/** Tells whether two sessions start the same way apart from their files, in a few letters. */
+/** Returns a short checksum of a recording's seed, Docker version and cluster, excluding its files. */
 export function startSum({ seed, era, client, cluster }: Recording): string {
 	return shortSum(sortedJson([seed, era, client, { ...cluster, files: undefined }]));
 }
 
 /**
- * A lesson may have moved to another version of Docker, or away from the default addresses.
- * @returns the start with which it has this sum; undefined if there's none
+ * Finds the initial recording that matches a link's checksum, or returns undefined. Tries every Docker version and the
+ * default network, because the lesson may have changed them since.
  */
 export function startOfSum(today: Recording, sum: string | undefined): Recording | undefined {
 	return [today.cluster, { ...today.cluster, network: DEFAULT_NETWORK }]
@@ -286,7 +293,7 @@ export function startOfSum(today: Recording, sum: string | undefined): Recording
 
 const sameJson = (a: unknown, b: unknown): boolean => sortedJson(a) === sortedJson(b);
 
-/** The order of an object's keys depends on who made it. */
+/** Like JSON.stringify, but sorts object keys so that equal values give equal text. */
 function sortedJson(value: unknown): string {
 	return JSON.stringify(value, (_, part: unknown) =>
 		typeof part === 'object' && part !== null && !Array.isArray(part)

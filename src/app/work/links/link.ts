@@ -1,43 +1,49 @@
 /**
- * Of the links' form. Raise it if older pages would misunderstand a new link, or lose a part of its session. Version 2 is version 1
- * with the other branches, and version 3 has files. Links have the oldest version that will do (`fileVersionOf`).
+ * The newest version of the link format. Increase it if older pages would misread a new link. Version 2 added branches,
+ * and version 3 added files. Each link uses the lowest version that can represent it (see `fileVersionOf`).
  */
 export const LINK_VERSION = 3;
 
 /**
- * The longest link that the page offers. Browsers take more than 64,000 characters, but Slack only takes messages of up to
- * 4,000, and Telegram of up to 4,096.
+ * The maximum length of a shared link. Browsers accept over 64,000 characters, but Slack limits messages to 4,000, and
+ * Telegram to 4,096.
  */
 export const LONGEST_LINK = 4000;
-/** Discord refuses longer messages. */
+/** Discord's message length limit. Longer links get a warning. */
 export const SHORT_LINK = 2000;
 
-/** What a link can inflate to: as much as a recording file, and a hundred times what the longest links need. */
+/**
+ * The maximum decompressed size of a link. It matches the limit for recording files, and is about 100 times what real
+ * links need.
+ */
 export const MOST_MEGABYTES = 4;
 
 export class LinkError extends Error {
 	override name = 'LinkError';
 	constructor(
 		readonly kind: 'damaged' | 'newer' | 'large',
-		/** Version of the link's form. */
+		/** The link's format version. */
 		readonly version = 0
 	) {
 		super(`link: ${kind} (version ${version})`);
 	}
 }
 
-/** What comes after `#/session/`. */
+/** Compresses `data` into the part of a link that follows `#/session/`. */
 export async function writeLink(data: string, version = 1): Promise<string> {
 	for (let padding = ''; ; padding += ' ') {
 		const link = `${version}/${toBase64(await compress(data + padding))}`;
-		// Some programs don't take a sign at the end of an address for a part of it.
+		// Pad the data until the link doesn't end in `-` or `_`, which some programs drop when they detect URLs.
 		if (!/[-_]$/.test(link)) return link;
 	}
 }
 
-/** @throws LinkError */
+/**
+ * Decompresses a link's payload.
+ * @throws LinkError if the link is damaged, too large or too new
+ */
 export async function readLink(link: string): Promise<string> {
-	// Programs that find addresses in a text may add what comes after them, such as a full stop or a bracket.
+	// Ignore trailing characters, because programs that detect URLs may include a following full stop or bracket.
 	const [, version, text] = /^(\d+)\/([\w-]+)/.exec(link) ?? [];
 	if (text === undefined) throw new LinkError('damaged');
 	if (Number(version) > LINK_VERSION) throw new LinkError('newer', Number(version));
@@ -48,7 +54,7 @@ export async function readLink(link: string): Promise<string> {
 	}
 }
 
-/** With a checksum, so that a link that was cut off or changed is recognised. */
+/** Unlike 'deflate-raw', this format has a checksum, which detects truncated or altered links. */
 const FORMAT = 'deflate';
 
 async function compress(text: string): Promise<Uint8Array> {
@@ -56,7 +62,10 @@ async function compress(text: string): Promise<Uint8Array> {
 	return new Uint8Array(await new Response(stream).arrayBuffer());
 }
 
-/** Browsers inflate a whole chunk at once, and each byte can become a thousand. */
+/**
+ * Input is decompressed in small chunks to enforce the size limit, because each chunk is inflated at once and can grow
+ * a thousandfold.
+ */
 const CHUNK_BYTES = 1024;
 
 async function decompress(bytes: Uint8Array<ArrayBuffer>): Promise<string> {
@@ -66,7 +75,7 @@ async function decompress(bytes: Uint8Array<ArrayBuffer>): Promise<string> {
 		for (let at = 0; at < bytes.length; at += CHUNK_BYTES) await writer.write(bytes.subarray(at, at + CHUNK_BYTES));
 		await writer.close();
 	};
-	// Whatever goes wrong there, the reader hears of it.
+	// Ignore errors here, because `reader.read()` reports them too.
 	feed().catch(() => {});
 	const reader = readable.getReader();
 	const parts: Uint8Array<ArrayBuffer>[] = [];

@@ -13,14 +13,17 @@ import { withWholeLines } from './typed-lines.ts';
 export { LONGEST_LINK } from './link.ts';
 
 /**
- * The address that opens a session as it was at a moment, with all of its branches.
- * @param lookedAt an earlier one, which it shows first
+ * Returns a link to a session, including all its branches.
+ * @param openAt an earlier time to display when the link is opened
  */
 export function linkTo(session: Session, moment: Moment, note: string, lookedAt?: SharedMoment): Promise<string> {
 	return addressOf(session, moment, { note, lookedAt, hasBranches: true });
 }
 
-/** The same, but only with the branch in view if the others make it too long. @returns `leftOut`: how many branches are missing */
+/**
+ * Like `linkTo`, but omits the inactive branches if the link would be too long. `leftOut` is the number of omitted
+ * branches.
+ */
 export async function fittingLink(
 	session: Session,
 	moment: Moment,
@@ -59,7 +62,8 @@ async function addressOf(
 			...(branches && { branches }),
 			hash,
 			note: note.trim(),
-			// An aside's number may change with the diagrams. Without one, the page explains what matters most at that time.
+			// Omit fractional sequence numbers, which belong to display-only events and can change between versions. The page
+			// then picks an event itself.
 			...(lookedAt && { moment: { t: lookedAt.t, seq: Number.isInteger(lookedAt.seq) ? lookedAt.seq : 0 } }),
 			terminals: [terminals.shown, ...terminals.columns.machines.filter((name) => name !== terminals.shown)]
 		},

@@ -2,7 +2,7 @@ import type { ClusterView } from '../../../core/view/cluster.ts';
 import type { IsQuiet } from './fewer-saves.ts';
 import type { IsAtPrompt } from './typed-lines.ts';
 
-/** Where a machine's shell waited for commands: whenever it didn't run one. */
+/** Returns a predicate that is true if no command was running on a machine during a time range. */
 export function promptsOf({ commands }: Pick<ClusterView, 'commands'>): IsAtPrompt {
 	return (machine, from, to) =>
 		!commands.some(
@@ -11,7 +11,9 @@ export function promptsOf({ commands }: Pick<ClusterView, 'commands'>): IsAtProm
 		);
 }
 
-/** When nobody can have read a file: no command was running on its machine, and nothing was traced anywhere. */
+/**
+ * Returns a predicate that is true if, during a time range, no command ran on a machine and no event occurred anywhere.
+ */
 export function quietTimesOf(cluster: Pick<ClusterView, 'commands'>, events: readonly { t: number }[]): IsQuiet {
 	const isAtPrompt = promptsOf(cluster);
 	return (machine, from, to) => isAtPrompt(machine, from, to) && !events.some(({ t }) => t >= from && t <= to);

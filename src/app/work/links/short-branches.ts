@@ -4,9 +4,9 @@ import { withFewerSaves, type IsQuiet } from './fewer-saves.ts';
 import { withWholeLines, type IsAtPrompt } from './typed-lines.ts';
 
 /**
- * Another branch, for a link in which the branch in view has whole lines (typed-lines.ts).
- * @param shown the inputs of the branch in view, as they came and with whole lines
- * @param isAtPrompt of the branch in view, so it only holds until the two have parted; the same goes for `isQuiet`
+ * Compacts an inactive branch for a link, and recomputes the prefix that it shares with the current branch.
+ * @param shown the current branch's inputs, before and after compacting
+ * @param isAtPrompt like `isQuiet`, describes the current branch, and is only valid up to the fork point
  */
 export function shortBranch(
 	branch: KeptBranch,
@@ -16,7 +16,7 @@ export function shortBranch(
 ): KeptBranch {
 	const typed = [...shown.typed.slice(0, branch.same), ...branch.inputs];
 	const parted = Math.min(shown.typed[branch.same]?.t ?? Infinity, branch.inputs[0]?.t ?? Infinity);
-	// The input that has stopped the simulation, and all after it, stay as they are.
+	// Don't compact the input that stopped the simulation, or any later inputs.
 	const stop = branch.stopsAt ?? typed.length;
 	const lines = withWholeLines(
 		typed.slice(0, stop),

@@ -1,20 +1,19 @@
 import type { Input } from '../../../core/world/recording.ts';
 
-/** Says whether a machine's shell was waiting for a command all the time from `from` to `to`. */
+/** Returns true if a machine's shell was at its prompt for the whole time from `from` to `to`. */
 export type IsAtPrompt = (machine: string, from: number, to: number) => boolean;
 
-/** What readline adds to the line, and the key that takes it back. */
+/** Matches text without control characters. */
 const IS_TEXT = /^[^\x00-\x1f\x7f]*$/;
 const BACKSPACE = '\x7f';
 
 /**
- * The same inputs in a fraction of the room. While a shell waits for a command, only the line matters, not when each of its
- * letters was typed. So the line comes at once, when its last letter was typed. Of several sizes that a terminal had in the
- * meantime, only the last one matters. Programs that read what's typed get everything when it was typed.
+ * Merges keystrokes at a shell prompt into whole lines, to make links shorter. Each line gets the time of its last key.
+ * Consecutive resizes are merged too. Input to running programs is unchanged, because its timing can matter.
  */
 export function withWholeLines(inputs: readonly Input[], isAtPrompt: IsAtPrompt): Input[] {
 	const result: (Input | undefined)[] = [];
-	/** By machine: where its last key and its last size are in `result`, unless something has happened since. */
+	/** For each machine, the index in `result` of the last key or resize input that can still be merged. */
 	const keys = new Map<string, number>();
 	const sizes = new Map<string, number>();
 	const take = (places: Map<string, number>, machine: string, t: number): Input | undefined => {
@@ -35,7 +34,7 @@ export function withWholeLines(inputs: readonly Input[], isAtPrompt: IsAtPrompt)
 			sizes.delete(input.machine);
 			keys.set(input.machine, result.push({ ...input, data }) - 1);
 		} else {
-			// A key such as Enter or Tab, or something that happens to the machines.
+			// Any other input, such as Enter, Tab or a fault, ends the merging.
 			keys.clear();
 			sizes.clear();
 			result.push(input);

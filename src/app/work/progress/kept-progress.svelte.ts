@@ -8,16 +8,16 @@ import {
 	type Progress
 } from '../../../classroom/progress/progress.ts';
 
-/** The progress of every lesson, as this browser keeps it. */
+/** Reads and writes each lesson's progress in the browser's storage. */
 export class KeptProgress {
-	/** Grows when a file or another tab has changed what's stored. */
+	/** Incremented when an import or another tab changes the stored progress. */
 	private changes = $state(0);
-	/** The answers that this tab has given to `keep`, as JSON, by lesson and key. */
+	/** The answers that this tab has already saved, as JSON, keyed by lesson and answer key. */
 	private readonly answered = new Map<string, string>();
 
 	/**
-	 * @param lessons their IDs; nothing is kept or taken of others
-	 * @param stepsOf the steps of a lesson, with their earlier names, if they're known
+	 * @param lessons the IDs of the site's lessons. Other lessons are neither listed nor imported.
+	 * @param stepsOf returns a lesson's steps with their former IDs, if known
 	 */
 	constructor(
 		private readonly lessons: readonly string[],
@@ -30,14 +30,17 @@ export class KeptProgress {
 		return progress && withNewNames(withAnswersByPrediction(progress), this.stepsOf(lesson));
 	}
 
-	/** By lesson; lessons that were never begun are not there. */
+	/** Returns the progress of every lesson that has been started, by lesson ID. */
 	all(): Record<string, Progress> {
 		void this.changes;
 		const entries = this.lessons.map((lesson) => [lesson, this.of(lesson)] as const);
 		return Object.fromEntries(entries.filter((entry): entry is [string, Progress] => entry[1] !== undefined));
 	}
 
-	/** Adds to what's stored, by this tab or another. What's new was reached just now. @returns everything that's known then */
+	/**
+	 * Merges `progress` into the stored progress, and timestamps newly completed steps.
+	 * @returns the merged progress
+	 */
 	keep(lesson: string, progress: Progress): Progress {
 		const before = this.of(lesson);
 		const now = Date.now();
@@ -50,7 +53,10 @@ export class KeptProgress {
 		});
 	}
 
-	/** An answer is only stored once. Otherwise, a tab that's just open would keep replacing the later answer of another one. */
+	/**
+	 * Returns true if this tab hasn't saved this answer yet. Saving it again could overwrite a newer answer from another
+	 * tab.
+	 */
 	private isNew(key: string, answer: Progress['answers'][string]): boolean {
 		const before = this.answered.get(key);
 		this.answered.set(key, JSON.stringify(answer));
@@ -68,18 +74,21 @@ export class KeptProgress {
 		this.store.write(`progress.${lesson}`, JSON.stringify(progress));
 	}
 
-	/** The solution of a step was seen outside its lesson. @param first ID of the lesson's first step */
+	/**
+	 * Records that the learner has seen a step's solution outside its lesson.
+	 * @param first the ID of the lesson's first step
+	 */
 	noteSolution(lesson: string, step: string, first: string): void {
 		this.add(lesson, { step: this.of(lesson)?.step ?? first, done: [], assisted: [step], answers: {} });
 		this.refresh();
 	}
 
-	/** Another tab has stored something. */
+	/** Notifies reactive readers that the stored progress has changed. */
 	refresh(): void {
 		this.changes++;
 	}
 
-	/** The learner starts these steps again: their questions are open. */
+	/** Deletes the answers in `steps`, so that the learner can answer again. */
 	forgetAnswers(lesson: string, steps: readonly string[]): void {
 		this.answered.clear();
 		const progress = this.of(lesson);
@@ -89,8 +98,8 @@ export class KeptProgress {
 	}
 
 	/**
-	 * Takes over the progress of another browser; what was reached here stays reached.
-	 * @returns IDs of the lessons that it knows
+	 * Merges progress from another browser, without losing completed steps.
+	 * @returns the IDs of the imported lessons
 	 */
 	takeAll(read: Readonly<Record<string, Progress>>): string[] {
 		const known = Object.entries(read).filter(([lesson]) => this.lessons.includes(lesson));

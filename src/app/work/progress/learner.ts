@@ -1,18 +1,21 @@
 import { kept, parsed, type PageStorage } from '../storage/storage.ts';
 import { readPlan, type ClassPlan } from '../../../classroom/class-plan.ts';
 
-/** Who learns in this browser. There can be several, each with progress, answers and machines of their own. */
+/** A named learner. A browser can have several, each with their own progress and saved sessions. */
 export interface Learner {
-	/** Tells two people with the same name apart. */
+	/** Distinguishes learners who have the same name. */
 	id: string;
 	name: string;
-	/** Their student number, if they've given one. */
+	/** The learner's student number, if provided. */
 	number?: string;
-	/** The part of their class link after `#/class/`; '' without a class. */
+	/** The part of the class link after `#/class/`, or '' if the learner isn't in a class. */
 	plan: string;
-	/** The live class that they've joined, and the secret that tells its server who they are. */
+	/** The live class that the learner has joined, and the secret key that identifies them to its server. */
 	live?: { class: string; key: string };
-	/** The last hand-in: `keyOf` its assignment, its steps as lesson/step, when it was, and the live class that has received it. */
+	/**
+	 * The last submission: the assignment's key, the submitted steps ("lesson/step"), the time, and the live class that
+	 * received it.
+	 */
 	handedIn?: { assignment: string; steps: string[]; at: number; to?: string };
 }
 
@@ -21,7 +24,7 @@ const isLearner = (value: unknown): value is Learner =>
 	value !== null &&
 	['id', 'name', 'plan'].every((key) => typeof (value as Record<string, unknown>)[key] === 'string');
 
-/** Whoever has typed a name in this browser, and was here last. */
+/** Returns the active learner, or undefined if no name has been entered in this browser. */
 export const currentLearner = (): Learner | undefined => kept('learner', isLearner);
 
 export const learnerIn = (storage: PageStorage): Learner | undefined => parsed(storage.read('learner'), isLearner);
@@ -34,9 +37,9 @@ interface Entry {
 }
 
 /**
- * The lessons of a class in its order. Those that follow one another and are of one chapter stay together. The teacher
- * has chosen the route, so the course's stages don't apply.
- * @param plan undefined for the whole course
+ * Returns a class's lessons in the teacher's order. Consecutive lessons from the same chapter stay grouped, and the
+ * course's stages are dropped.
+ * @param plan the class's plan, or undefined for the whole course
  */
 export function courseOf<T extends Entry>(course: readonly T[], plan: ClassPlan | undefined): readonly T[] {
 	const chosen = (plan?.lessons ?? []).flatMap((id) => course.find((entry) => entry.id === id) ?? []);

@@ -1,6 +1,6 @@
 import { keep, kept } from '../storage/storage.ts';
 
-/** What decides when a lesson is offered for practice. It stays in this browser, and is no part of progress files. */
+/** The data that determines when a lesson is offered for practice. It isn't exported in progress files. */
 export interface PracticeLog {
 	/** IDs of the steps in which the learner has opened a hint. */
 	hinted?: string[];
@@ -29,7 +29,7 @@ export function afterRound(log: PracticeLog, wasHelped: boolean, at: number): Pr
 	return { ...log, at, rounds: wasHelped ? 0 : (log.rounds ?? 0) + 1 };
 }
 
-/** The number of the calendar day in the learner's time zone. */
+/** Returns the number of days since 1970, in the learner's time zone. */
 export function dayOf(time: number): number {
 	return Math.floor((time - new Date(time).getTimezoneOffset() * 60_000) / 86_400_000);
 }

@@ -1,4 +1,5 @@
-// What a learner hands in for an assignment. Stored simulations get undone, restarted and forgotten, so it's kept beside them.
+// Stores the recordings that a learner submits for an assignment. They're separate from saved sessions, which can be
+// undone, restarted or evicted.
 import type { Attempt } from '../../../core/grading/attempt.ts';
 import { editionName } from '../../../core/grading/edition.ts';
 import { ownSteps } from '../../../core/grading/own-steps.ts';
@@ -11,21 +12,24 @@ import { parsed } from '../storage/storage.ts';
 import { keptRecording } from '../../../classroom/progress/unpack.ts';
 import type { KeptWorlds } from '../storage/worlds.ts';
 
-/** Virtual time that's handed in after the last input, to show what came of it. A page may have been left open for hours. */
+/**
+ * The maximum virtual time to submit after the last input. It's enough to show that input's effect, without including
+ * hours of idling.
+ */
 const AFTER_MS = 30_000;
 
 const isAttempts = (value: unknown): value is KeptAttempt[] =>
 	Array.isArray(value) && value.every((one: Partial<KeptAttempt> | null) => Array.isArray(one?.done) && one.recording);
 
-/** @param seed what `assignedSeed` gives the learner */
+/** Returns the saved attempts for a lesson and the learner's assigned seed. */
 const keptAttempts = (worlds: KeptWorlds, lesson: string, seed: number): KeptAttempt[] =>
 	parsed(worlds.attempts(lesson, seed), isAttempts) ?? [];
 
-/** IDs of the steps that a replay is going to confirm. */
+/** Returns the IDs of the steps that the saved attempts have completed. */
 export const recordedSteps = (worlds: KeptWorlds, lesson: string, seed: number): string[] =>
 	keptAttempts(worlds, lesson, seed).flatMap(({ done }) => done);
 
-/** Keeps the recording of the open lesson, if the learner has done a step in it that no other one has. */
+/** Saves the open lesson's recording as an attempt, if it completes a step that no saved attempt does. */
 export function keepSession(
 	worlds: KeptWorlds,
 	session: Session,
@@ -44,19 +48,20 @@ export function keepSession(
 
 export function keepAttempt(worlds: KeptWorlds, lesson: string, seed: number, attempt: Attempt): void {
 	const kept = keptAttempts(worlds, lesson, seed);
-	// Once Swarmlab or the lesson has changed, the older ones may not replay any more, so doing a step again has to count.
+	// Only compare with attempts from the same version of Swarmlab and of the lesson, because older ones may no longer
+	// replay.
 	const startOf = ({ edition, simulation, recording: { madeBy, era, cluster } }: Attempt | KeptAttempt): string =>
 		JSON.stringify([edition, simulation, madeBy, era, cluster]);
 	const alike = kept.filter((one) => startOf(one) === startOf(attempt));
 	if (attempt.done.every((step) => alike.some(({ done }) => done.includes(step)))) return;
-	// In another edition, the same steps may be a larger part of the lesson.
+	// Keep attempts from other editions of the lesson, where the same steps may count for more.
 	const needed = kept.filter(
 		({ done, edition }) => edition !== attempt.edition || done.some((step) => !attempt.done.includes(step))
 	);
 	worlds.keepAttempts(lesson, seed, JSON.stringify([...needed, packAttempt(attempt)]));
 }
 
-/** The kept attempts, and what the learner has tried since, so that a teacher can see where they got stuck. */
+/** Returns the saved attempts plus the learner's latest session, so that a teacher can see where they got stuck. */
 export function attemptsToHandIn(worlds: KeptWorlds, lesson: string, seed: number): KeptAttempt[] {
 	const kept = keptAttempts(worlds, lesson, seed);
 	const latest = worlds
@@ -77,6 +82,9 @@ export function attemptsToHandIn(worlds: KeptWorlds, lesson: string, seed: numbe
 	return [...kept.filter((one) => one !== continued), last];
 }
 
-/** A branch can have the same inputs, and yet do something else before the goals were reached. */
+/**
+ * Returns true if the recording adds no input before the attempt's end. Otherwise, it's a different branch with the
+ * same first inputs.
+ */
 const goesOnAfter = ({ recording }: KeptAttempt, { inputs }: Recording, same: number): boolean =>
 	(inputs[same]?.t ?? Infinity) >= recording.end;

@@ -1,18 +1,18 @@
 import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
 import type { SessionDesk } from '../../simulation/session/desk.ts';
 
-/** What a phone shows, and what is enlarged elsewhere. */
+/** The three main panes. A phone shows one of them at a time. */
 export type Area = 'lesson' | 'terminal' | 'diagram';
 
-/** What the whole page showed of a stored simulation. */
+/** The page's UI state, as saved with a session. */
 export interface Desk extends SessionDesk {
-	/** Diagram in the middle. */
+	/** The diagram that is shown at full size. */
 	focus: DiagramName;
-	/** ID of the step in view; '' in a sandbox. */
+	/** The ID of the current step, or '' in a sandbox. */
 	step: string;
 }
 
-/** What was stored; whatever another version wrote differently counts as unknown. */
+/** Parses saved UI state. Invalid JSON yields an empty object. */
 export function readDesk(text: string | undefined): Partial<Desk> {
 	try {
 		const value: unknown = JSON.parse(text ?? '{}');

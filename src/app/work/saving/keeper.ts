@@ -3,42 +3,43 @@ import type { Desk } from './desk.ts';
 import type { KeptWorld, KeptWorlds } from '../storage/worlds.ts';
 import { workOf } from './work.ts';
 
-/** While somebody works, this often at most. */
+/** The delay between a change and its autosave. */
 const PAUSE_MS = 1500;
 
 const newId = (): string => crypto.getRandomValues(new Uint32Array(2)).reduce((id, n) => id + n.toString(36), '');
-/** This page, from when it's opened or reloaded until it's closed. */
+/** A random ID for this page load. */
 const PAGE = newId();
 
-/** Stores one simulation while the learner works with it, so that closing the page costs nothing. */
+/** Autosaves one session, so that closing the page loses nothing. */
 export class Keeper {
 	private isChanged = false;
 	private timer: ReturnType<typeof setTimeout> | undefined;
-	/** What was done in it when this page last read or stored it. */
+	/** The `workChecksum` of the session when this tab last loaded or saved it. */
 	private work: string | undefined;
-	/** The same when it was opened. */
+	/** The `workChecksum` of the session when this tab opened it. */
 	private readonly from: string | undefined;
 	private readonly openedAt = Date.now();
-	/** What this page has stored as its risk. */
+	/** The crash marker that is currently stored for this session. */
 	private risk: number | undefined;
 
 	/**
-	 * @param id of the stored simulation that's continued; a new one is stored under a new ID
-	 * @param onKeep told the ID each time. It changes if another tab continues the same simulation: then both are kept.
+	 * @param id the ID of the saved session to continue, by default a new ID
+	 * @param onSave called with the ID after each save. If another tab has changed the same session, this tab's copy gets
+	 * a new ID.
 	 */
 	constructor(
 		private readonly worlds: KeptWorlds,
 		private readonly state: () => { recording: Recording; desk: Desk; isProject?: boolean } | undefined,
 		public id: string = newId(),
 		private readonly onKeep: (id: string) => void = () => {},
-		/** Whether it began with a link from somebody else. */
+		/** True if the session was opened from someone else's link. */
 		readonly isShared = worlds.get(id)?.isShared ?? false
 	) {
 		this.work = this.from = worlds.get(id)?.work;
 		this.risk = worlds.risk(id);
 	}
 
-	/** Something has changed that's worth storing. */
+	/** Schedules a save. */
 	changed(): void {
 		this.isChanged = true;
 		this.timer ??= setTimeout(() => this.now(), PAUSE_MS);
@@ -49,7 +50,7 @@ export class Keeper {
 		this.timer = undefined;
 	}
 
-	/** Stores it at once: time has passed, even if nothing else has happened. */
+	/** Saves immediately, even without changes, since virtual time may have advanced. */
 	now(): void {
 		this.stop();
 		const state = this.state();
@@ -59,8 +60,8 @@ export class Keeper {
 		const work = workOf(state.recording, state.desk);
 		const isOvertaken = stored !== undefined && stored.work !== this.work && stored.work !== work;
 		if (isOvertaken) {
-			// Another tab has gone on with it. Only what that one has never seen needs a place of its own. That can be something
-			// that was stored already, because the storage has no lock.
+			// Another tab has overwritten this session. Save under a new ID, but only if this tab has work that the other tab
+			// hasn't seen. That may include work that was already saved, because localStorage has no locking.
 			if (work === this.from || work === stored.from) return;
 			this.noteRisk(undefined);
 			this.id = newId();
@@ -88,8 +89,8 @@ export class Keeper {
 	}
 
 	/**
-	 * Notes that the simulation is busy, so that the note is still there if the page crashes.
-	 * @param reached how many inputs it has got to; undefined once it has answered
+	 * Stores a crash marker while the simulation is busy, so that the next visit can detect a crash.
+	 * @param reached the number of inputs reached, or undefined to clear the marker
 	 */
 	noteRisk(reached: number | undefined): void {
 		if (reached === this.risk) return;
@@ -99,7 +100,9 @@ export class Keeper {
 		this.worlds.keepRisk(this.id, reached);
 	}
 
-	/** IDs of what other tabs have stored of the same lesson or sandbox while this one was open. */
+	/**
+	 * Returns the IDs of the sessions that other tabs have saved for the same lesson or sandbox while this one was open.
+	 */
 	private twins(lesson: string, stored: KeptWorld | undefined, isOvertaken: boolean): string[] {
 		const others = lesson === '' || this.isShared ? [] : this.worlds.of(lesson);
 		const active = others.filter(({ by, at, isShared }) => by !== PAGE && at > this.openedAt && !isShared);

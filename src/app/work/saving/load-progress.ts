@@ -1,4 +1,4 @@
-// Progress from a file or a code, which may be somebody else's.
+// The result of importing progress from a file or a code.
 import { assignedSeed, normalizeName } from '../../../core/grading/assignment.ts';
 import { loadedFrom } from '../../../core/grading/marks.ts';
 import { stateOf } from '../../../classroom/progress/checksum.ts';
@@ -12,13 +12,16 @@ import type { KeptWorlds } from '../storage/worlds.ts';
 import { keepAttempt } from './attempts.ts';
 
 export interface Loaded {
-	/** How many of its lessons this site has. */
+	/** The number of imported lessons that exist on this site. */
 	lessons: number;
-	/** Whose progress the learner now has besides their own; '' for an edited file. */
+	/** The names of other people whose progress the learner now has. '' stands for a file that was edited by hand. */
 	others: string[];
 }
 
-/** @param owner the name in it; '' if it was edited, and undefined if it has none */
+/**
+ * Imports progress, and records its origin if it belongs to someone else.
+ * @param owner the learner named in the file: '' if the file was edited, or undefined if it has no name
+ */
 export function loadProgress(
 	read: Readonly<Record<string, Progress>>,
 	owner: string | undefined,
@@ -34,14 +37,17 @@ export function loadProgress(
 		];
 	});
 	const lessons = Object.fromEntries(marked);
-	// Somebody without a name may be loading their own.
+	// Don't report other owners to an unnamed learner, who may be importing their own file.
 	return { lessons: kept.takeAll(lessons).length, others: learner ? loadedFrom({ name: learner.name, lessons }) : [] };
 }
 
 const isOwn = (owner: string, learner: Learner | undefined): boolean =>
 	learner !== undefined && owner !== '' && normalizeName(owner) === normalizeName(learner.name);
 
-/** Also takes over its recordings, so that an assignment can be finished on another computer. @returns undefined if it's no progress file */
+/**
+ * Imports a progress file with its recordings, so that an assignment can be finished on another computer.
+ * @returns undefined if `text` isn't a progress file
+ */
 export function loadProgressFile(
 	text: string,
 	{ allProgress, worlds }: { allProgress: Pick<KeptProgress, 'of' | 'takeAll'>; worlds: KeptWorlds },
@@ -51,7 +57,7 @@ export function loadProgressFile(
 	if (!read) return undefined;
 	const file = JSON.parse(text) as Record<string, unknown>;
 	const signature = signatureIn(file);
-	// Otherwise, loading and saving an edited file would give it a new checksum.
+	// Mark an edited file's progress as foreign. Otherwise, importing and exporting it would give it a valid checksum.
 	const owner = stateOf(file) === 'edited' ? '' : signature.learner?.name;
 	const assignment = assignmentOf(readPlan(signature.assignment ?? ''));
 	if (assignment && owner && (!learner || isOwn(owner, learner))) {

@@ -1,7 +1,7 @@
 import { Late } from '../../ui/loading/late.svelte.ts';
 
-/** Reads recordings: from files, and those that the browser has stored. */
+/** The code that reads recordings from files and from storage. */
 export const RECORDINGS = new Late(() => import('./recordings.ts'));
 
-/** Keeps what a learner hands in. */
+/** The code that saves attempts for assignments. */
 export const ATTEMPTS = new Late(() => import('./attempts.ts'));

@@ -5,10 +5,13 @@ import { DAY_MS, FILES_VERSION, LONGEST_MS, RecordingError, type Recording } fro
 import type { PageTexts } from '../../../languages/en/page.ts';
 import { MOST_BRANCHES, MOST_INPUTS } from '../../simulation/session/branched.ts';
 
-/** Larger ones aren't ours. */
+/** The maximum size of a recording or progress file. */
 const MOST_BYTES = 4_000_000;
 
-/** Text of a file that the learner has chosen. @throws what `whyUnreadable` explains */
+/**
+ * Reads an uploaded file as text.
+ * @throws if it's too large or can't be decoded. `whyUnreadable` turns the error into a message.
+ */
 export async function textOfFile(file: File): Promise<string> {
 	if (file.size > MOST_BYTES) throw new RecordingError('broken', 'size');
 	return fileText(new Uint8Array(await file.arrayBuffer()));
@@ -27,8 +30,8 @@ export function whyUnreadable(error: unknown, why: PageTexts['recording']['why']
 }
 
 /**
- * Steps of a recorded lesson whose commands were played for the learner: they ran beside the terminals, or came as a whole line
- * at once.
+ * Returns the IDs of the steps that were autoplayed in a recording. In such steps, all commands either ran outside a
+ * terminal or were entered as whole lines.
  */
 export function playedSteps({ inputs }: Recording): string[] {
 	const played = new Map<string, boolean>();

@@ -6,9 +6,9 @@ import type { PageTexts } from '../../../languages/en/page.ts';
 const SHOWN = 4;
 
 /**
- * Tells people that a replay has ended differently than the original session.
- * @param replayed recorded when the replay has reached the end of `saved`
- * @returns undefined if both ended the same way, or if `saved` doesn't say how it ended
+ * Builds the notice that a replay's outcome differs from the recorded one.
+ * @param replayed the result of replaying `saved` to its end
+ * @returns undefined if the outcomes match, or if either is missing
  */
 export function replayNote(
 	saved: Recording,

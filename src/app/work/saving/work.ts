@@ -2,7 +2,10 @@ import type { Input, Recording } from '../../../core/world/recording.ts';
 import type { SessionDesk } from '../../simulation/session/desk.ts';
 import { shortSum } from '../storage/short-sum.ts';
 
-/** Tells in a few letters whether the learner has done the same in two sessions. Waiting, reading and resizing don't count. */
+/**
+ * Returns a short checksum of the learner's actions in a session. Timing, step changes and terminal sizes don't affect
+ * it.
+ */
 export function workOf({ inputs }: Recording, { branches, notes }: Partial<SessionDesk>): string {
 	return shortSum(
 		JSON.stringify([

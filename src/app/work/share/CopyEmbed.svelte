@@ -1,4 +1,7 @@
-<!-- @component In the Share menu: the line that puts the lesson or the sandbox in view into another page (docs/embedding.md). -->
+<!--
+	@component The Share menu's row for copying the HTML that embeds the current lesson or sandbox (see
+	docs/embedding.md).
+-->
 <script lang="ts">
 	import { examplePostPage } from '../../../common/example-post.ts';
 	import { copyText } from '../../ui/dom/copy-text.ts';
@@ -15,10 +18,10 @@
 	const { session } = app;
 	const lesson = router.route.page === 'lesson' ? walk.lesson?.id : undefined;
 	let code = $state('');
-	/** What the code lacks of the sandbox. */
+	/** The part of the sandbox that didn't fit into the embed code, if any. */
 	let lack = $state<'branches' | 'session' | undefined>();
 	let isCopied = $state<boolean | undefined>();
-	// Safari only lets a page copy right after a click, so it's made when the menu opens.
+	// Build the code when the menu opens, because Safari only allows copying right after a click.
 	const made = make();
 
 	async function make(): Promise<void> {
@@ -28,7 +31,8 @@
 				.call('moment')
 				.then((moment) => fittingLink(session, moment, ''))
 				.catch(() => undefined);
-			// It becomes a part of the frame's address, which servers only take up to about 8,000 characters.
+			// Limit the length, because the link becomes part of the iframe's URL, and servers only accept about 8,000
+			// characters.
 			if (fitting && fitting.link.length <= LONGEST_LINK) link = fitting.link;
 			lack = link === '' ? 'session' : fitting?.leftOut ? 'branches' : undefined;
 		}

@@ -1,4 +1,4 @@
-<!-- @component "Copy link": the session in view, as an address that brings it back anywhere. -->
+<!-- @component The Share menu's row for copying a link to the current session. -->
 <script lang="ts">
 	import { formatClock } from '../../ui/widgets/clock.ts';
 	import { copyText } from '../../ui/dom/copy-text.ts';
@@ -16,16 +16,16 @@
 	let t = $derived(SHARE_WORDS[settings.language]);
 	let number = $derived(new Intl.NumberFormat(settings.language));
 
-	/** The link leads to the moment in which the menu was opened. */
+	/** The link captures the session as it was when the menu opened. */
 	const moment = session.call('moment');
 	const { lookedAt } = session.facts;
 	let at = $state(0);
 	let note = $state('');
 	let link = $state('');
-	/** How many branches would make it too long. */
+	/** The number of branches that were omitted to keep the link short enough. */
 	let leftOut = $state(0);
 	let hasFailed = $state(false);
-	/** What became of the last click; undefined after a change. */
+	/** Whether the last copy succeeded, or undefined if the current link hasn't been copied yet. */
 	let isCopied = $state<boolean | undefined>();
 	let made: Promise<void> = Promise.resolve();
 

@@ -1,4 +1,7 @@
-<!-- @component Warns that a run of the fire drill has the user's own values, wherever it can be passed on. -->
+<!--
+	@component Warns before sharing that a fire drill's recording contains the user's own values, which may include
+	passwords.
+-->
 <script lang="ts">
 	import { ownValuesIn } from '../../../core/drill/own-values.ts';
 	import type { AppState } from '../../page/state/app-state.svelte.ts';

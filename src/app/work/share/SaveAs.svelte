@@ -1,4 +1,7 @@
-<!-- @component "Save as": the session in view as a script, a transcript or a terminal recording, and the open diagram. -->
+<!--
+	@component The Share menu's "Save as" rows. They export the session as a script, transcript or asciicast, and the
+	diagram as an image.
+-->
 <script lang="ts">
 	import type { ExportFormat } from '../../../core/lesson/export/export-session.ts';
 	import { titlesOf } from '../../../core/lesson/export/titles.ts';
@@ -10,7 +13,7 @@
 	import { savePicture, type PictureFormat } from '../../ui/pictures/save-picture.ts';
 	import { SHARE_WORDS } from '../links/words.ts';
 
-	// The menu stays open, because somebody may want more than one file.
+	// `close` is unused: the menu stays open, because the user may want several files.
 	let { close: _close }: { close: () => void } = $props();
 	const app = useApp();
 	const { settings, workspace } = app;
@@ -19,11 +22,11 @@
 	let isOpen = $state(false);
 	let isWorking = $state(false);
 	let said = $state('');
-	/** The diagram is drawn once more, so that it's large and light whatever the page looks like. */
+	/** Holds a second copy of the diagram, so that the export is always large and uses the light theme. */
 	let picture = $state<HTMLElement>();
 	let isDrawing = $state(false);
 
-	/** What a standalone Swarm did can't be repeated on real machines. */
+	/** Classic Swarm sessions can't be exported as scripts, because they can't be repeated on real machines. */
 	let forms = $derived<ExportFormat[]>(session.shape?.classic === undefined ? ['sh', 'md', 'cast'] : ['md', 'cast']);
 	let Diagram = $derived(viewsFor(app.session, settings.language)?.diagramComponent(workspace.focus));
 	let diagramName = $derived(settings.t.diagramNames[workspace.focus][0]);
@@ -44,7 +47,7 @@
 
 	const plain = (html: string): string => new DOMParser().parseFromString(html, 'text/html').body.textContent;
 
-	/** Lives through the session again, in a worker of its own. */
+	/** Exports the session by replaying it in a separate worker, and returns the file's name. */
 	async function written(form: ExportFormat): Promise<string> {
 		const recording = await session.recording();
 		const end = session.facts.lookedAt?.t ?? recording.end;
@@ -59,7 +62,8 @@
 	async function drawn(format: PictureFormat): Promise<string> {
 		isDrawing = true;
 		try {
-			// It learns its size with the first frame, places its marks in the second, and then they begin to appear.
+			// Wait several frames, because the diagram needs one to measure itself and another for layout before its
+			// animations start.
 			for (let i = 0; i < 6; i++) {
 				await new Promise((resolve) => requestAnimationFrame(resolve));
 				for (const animation of picture!.getAnimations({ subtree: true })) {

@@ -1,4 +1,4 @@
-<!-- @component What the Share menu contains. It's loaded when somebody opens it. -->
+<!-- @component The contents of the Share menu, which are loaded when it first opens. -->
 <script lang="ts">
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import OwnValues from './OwnValues.svelte';

@@ -2,9 +2,9 @@ import type { ClusterShape } from '../../../core/world/cluster-shape.ts';
 import { escapeText } from '../../../core/formats/html.ts';
 
 /**
- * The line that embeds a lesson or a sandbox in another page.
- * @param page address of this page
- * @param link to the sandbox's session. Without it, the machines are new
+ * Returns the HTML that embeds a lesson or a sandbox in another page.
+ * @param page the URL of this page
+ * @param link a link to the sandbox's session. Without it, the embedded cluster starts fresh.
  */
 export function embedCode(
 	page: string,

@@ -5,15 +5,15 @@ import type { AppState } from '../../page/state/app-state.svelte.ts';
 import CopyLink from './CopyLink.svelte';
 import SaveAs from './SaveAs.svelte';
 
-/** One thing that the Share menu offers. */
+/** An entry in the Share menu. */
 interface ShareRow {
-	/** Whether it makes sense for what's in view. */
+	/** Returns true if the entry applies to the current page. */
 	isOffered: (app: AppState) => boolean;
-	/** Draws the row, with everything that opens below it. It can use the page's state (`useApp`). */
+	/** The component that renders the entry. It can call `useApp`. */
 	Row: Component<{ /** Closes the menu and gives the focus back. */ close: () => void }>;
 }
 
-/** From top to bottom. To offer something else, add a row. */
+/** The Share menu's entries, from top to bottom. */
 export const SHARE_ROWS: readonly ShareRow[] = [
 	{ isOffered: (app) => app.session !== undefined, Row: CopyLink },
 	{ isOffered: (app) => app.session !== undefined, Row: SaveAs },

@@ -1,20 +1,20 @@
 import { answersOfVersion1 } from '../../../classroom/progress/old-answers.ts';
 
-/** Of what lies in the browser's storage. Raise it with every new form, and add a migration from the one before. */
+/** The version of the localStorage format. Increase it whenever the format changes, and add a migration. */
 export const STORAGE_VERSION = 2;
 
 /**
- * Everything in the storage: key → JSON. What belongs to one of several learners has the usual key after `of.<learner>.`, since
- * version 2.
+ * The whole storage, as a map from key to JSON. Since version 2, the keys of additional learners have the prefix
+ * `of.<learner>.`.
  */
 type Texts = ReadonlyMap<string, string>;
 
-/** By the version that each starts from. They're history: don't let them use code that may change. */
+/** Migrations, keyed by the version that they upgrade from. They must not depend on code that may change. */
 const MIGRATIONS: Readonly<Record<number, (texts: Texts) => Map<string, string>>> = { 1: toVersion2 };
 
 /**
- * What's stored, in today's form. Version 1 didn't say its version.
- * @returns `texts` itself if there's nothing to do
+ * Upgrades stored data to the current format. Data without a version is version 1.
+ * @returns `texts` itself if it's already up to date
  */
 export function migrated(texts: Texts): Texts {
 	let version = Number(texts.get('version') ?? 1);
@@ -23,7 +23,7 @@ export function migrated(texts: Texts): Texts {
 	return result;
 }
 
-/** Version 1 had a single sandbox, as JSON within JSON. */
+/** Migrates from version 1, which stored a single sandbox as a JSON string inside JSON. */
 function toVersion2(texts: Texts): Map<string, string> {
 	const result = new Map(texts);
 	for (const [key, text] of texts) {

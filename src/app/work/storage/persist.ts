@@ -1,9 +1,12 @@
 let isAsked = false;
 
-/** Asks the browser not to delete what's stored. Firefox passes the question on, so call it once there's something to lose. */
+/**
+ * Asks the browser not to evict the site's storage. Firefox prompts the user, so only call this once there's work worth
+ * keeping.
+ */
 export function askToPersist(): void {
 	if (isAsked || typeof window === 'undefined' || window.parent !== window) return;
 	isAsked = true;
-	// Pages over plain http don't have it.
+	// `navigator.storage` is undefined over plain HTTP.
 	(navigator.storage as Partial<StorageManager> | undefined)?.persist?.().catch(() => {});
 }

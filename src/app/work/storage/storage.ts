@@ -1,27 +1,29 @@
 import { migrated, STORAGE_VERSION } from './migrations.ts';
 
 const PREFIX = 'swarmlab.';
-/** What each learner has for themselves. The language, sizes and so on belong to the browser. */
+/** Matches the keys that are stored per learner. Other keys, such as the language, are shared by all learners. */
 const PERSONAL = /^(learner$|lesson$|(progress|practice|world|recording|desk|risk|attempts)\.)/;
-/** Where the first learner's things are is where they were before there could be others. */
+/**
+ * Matches the key prefix of additional learners. The first learner's keys have no prefix, for backward compatibility.
+ */
 const OTHERS = /^of\.([^.]+)\./;
 
-/** The browser's storage, or what a test puts in its place. */
+/** The subset of localStorage that is used, so that tests can substitute it. */
 export type Box = Pick<Storage, 'getItem' | 'setItem' | 'removeItem' | 'key' | 'length'>;
 
 /**
- * What the page remembers on this computer. If the browser forbids storage or it's full, the page goes on with what it has
- * in memory, until it's closed.
+ * Wraps localStorage with per-learner keys. If storage is blocked or full, values are held in memory until the page is
+ * closed.
  */
 export class PageStorage {
-	/** What couldn't be stored. `undefined`: removed, but only here. */
+	/** Values that couldn't be written to storage. An undefined value marks a key as deleted. */
 	private readonly memory = new Map<string, string | undefined>();
 	private isFull = false;
 
-	/** Whose things this reads and writes; '' for the first learner. It's the same until the page is reloaded. */
+	/** The ID of the learner whose keys are used, or '' for the first learner. It doesn't change after startup. */
 	private person = '';
 
-	/** @param box throws where the browser forbids storage */
+	/** @param backend returns the underlying storage, or throws if the browser blocks it */
 	constructor(private readonly box: () => Box) {
 		this.migrate();
 		this.person = parsed(this.read('current'), isText) ?? '';
@@ -31,27 +33,27 @@ export class PageStorage {
 		return this.person;
 	}
 
-	/** Only before the page has read anything. */
+	/** Selects the learner. Must be called before the page reads any per-learner data. */
 	become(learner: string): void {
 		this.person = learner;
 	}
 
-	/** The same storage as another learner sees it. */
+	/** Returns a view of the same storage for another learner. */
 	of(learner: string): PageStorage {
 		return Object.assign(Object.create(PageStorage.prototype) as PageStorage, this, { person: learner });
 	}
 
-	/** Everybody who has something stored here. */
+	/** Returns the IDs of all learners who have stored data. */
 	learners(): string[] {
 		return [...new Set(this.names().flatMap((name) => (PERSONAL.test(name) ? '' : (OTHERS.exec(name)?.[1] ?? []))))];
 	}
 
-	/** What a key of the browser's storage is called here; undefined for those of other learners and other pages. */
+	/** Strips the prefixes from a raw localStorage key. Returns undefined for keys of other learners or other apps. */
 	keyOf(stored: string): string | undefined {
 		return stored.startsWith(PREFIX) ? this.own(stored.slice(PREFIX.length)) : undefined;
 	}
 
-	/** Why something is only in memory, if it is. */
+	/** The reason why some values are only in memory, or undefined if everything is stored. */
 	get refusal(): 'full' | 'forbidden' | undefined {
 		if (this.memory.size === 0) return undefined;
 		return this.isFull ? 'full' : 'forbidden';
@@ -63,7 +65,7 @@ export class PageStorage {
 		return this.attempt((box) => box.getItem(PREFIX + name)) ?? undefined;
 	}
 
-	/** @returns whether it's stored, and not only remembered until the page is closed */
+	/** Writes a value, and returns false if it could only be held in memory. */
 	write(key: string, text: string): boolean {
 		const name = this.nameOf(key);
 		if (this.attempt((box) => (box.setItem(PREFIX + name, text), true))) {
@@ -87,7 +89,7 @@ export class PageStorage {
 			.filter((key) => key.startsWith(start));
 	}
 
-	/** What a key is stored under. */
+	/** Adds the learner's prefix to `key`, if it needs one. */
 	private nameOf(key: string): string {
 		return this.learner !== '' && PERSONAL.test(key) ? `of.${this.learner}.${key}` : key;
 	}
@@ -98,7 +100,7 @@ export class PageStorage {
 		return learner === this.learner || (start === '' && !PERSONAL.test(key)) ? key : undefined;
 	}
 
-	/** Of everything that's stored, by anybody. */
+	/** Returns the keys of all learners, including their learner prefixes. */
 	private names(): string[] {
 		const stored = this.attempt((box) => Array.from({ length: box.length }, (_, i) => box.key(i) ?? '')) ?? [];
 		const all = new Set(stored.flatMap((key) => (key.startsWith(PREFIX) ? [key.slice(PREFIX.length)] : [])));
@@ -109,7 +111,7 @@ export class PageStorage {
 		return [...all];
 	}
 
-	/** Brings what an older Swarmlab stored into today's form. Nothing is removed before the new form is stored. */
+	/** Upgrades data from older versions. Old keys are only removed once the new data has been written. */
 	private migrate(): void {
 		const old = new Map(this.keys('').map((key) => [key, this.read(key) ?? '']));
 		const texts = migrated(old);
@@ -121,7 +123,7 @@ export class PageStorage {
 			for (const key of gone) this.remove(key);
 			this.write('version', String(STORAGE_VERSION));
 		} else {
-			// There's no room for both. What was stored stays there, and the next visit tries again.
+			// The new data didn't fit. Hide the old keys without deleting them, so that the next visit can try again.
 			for (const key of gone) this.memory.set(key, undefined);
 		}
 	}
@@ -130,7 +132,7 @@ export class PageStorage {
 		try {
 			return what(this.box());
 		} catch (error) {
-			// Firefox had a name of its own for it.
+			// Match loosely, because older Firefox versions use a different name for QuotaExceededError.
 			this.isFull = /quota/i.test((error as Error).name);
 			return undefined;
 		}
@@ -145,7 +147,7 @@ export function keep(key: string, value: unknown): void {
 	storage.write(key, JSON.stringify(value));
 }
 
-/** The kept value if `accept` takes it for one. What another version wrote is not trusted. */
+/** Reads a JSON value from storage. Returns undefined if it's missing or if `accept` rejects it. */
 export function kept<T>(key: string, accept: (value: unknown) => value is T): T | undefined {
 	return parsed(storage.read(key), accept);
 }

@@ -2,45 +2,51 @@ import type { Recording } from '../../../core/world/recording.ts';
 import { parsed, type PageStorage } from './storage.ts';
 import { packRecording } from '../../../classroom/progress/pack.ts';
 
-/** A simulation that can be continued later. Its recording is stored beside it, under the same ID. */
+/** The metadata of a saved simulation. Its recording is stored separately, under the same ID. */
 export interface KeptWorld {
 	id: string;
 	/** ID of the lesson; '' for a sandbox. */
 	lesson: string;
-	/** The name that the learner gave it, or ''. */
+	/** The name given by the learner, or ''. */
 	name: string;
-	/** When it was last used, in milliseconds since 1970; 0 if that isn't known. */
+	/** The time of last use in ms since 1970, or 0 if unknown. */
 	at: number;
 	machines: number;
-	/** Virtual milliseconds. */
+	/** The recording's length in virtual ms. */
 	end: number;
-	/** The page that stored it. */
+	/** The random ID of the page load that last saved this simulation. */
 	by: string;
-	/** It began with a link from somebody else. */
+	/** True if the simulation was opened from someone else's link. */
 	isShared?: boolean;
-	/** It has the learner's own work on a project. */
+	/** True if the simulation contains the learner's work on a project. */
 	isProject?: boolean;
-	/** ID of the error whose example it is. */
+	/** If the simulation demonstrates an error, the ID of that error's entry. */
 	errorEntry?: string | undefined;
-	/** Changes whenever the learner has done something in it (work/saving/keeper.ts). Older versions didn't keep it. */
+	/** A checksum of the learner's actions, for detecting conflicts between tabs. Missing in data from older versions. */
 	work?: string;
-	/** What `work` was when that page opened it. */
+	/** The value of `work` when the saving tab opened the simulation. */
 	from?: string;
-	/** IDs of those that other tabs had open at the same time. */
+	/** The IDs of the simulations of the same lesson or sandbox that other tabs had open at the same time. */
 	twins?: string[];
 }
 
 export const MOST_SANDBOXES = 10;
-/** A link to another step of a lesson begins another simulation. */
+/**
+ * The maximum number of saved simulations per lesson. There can be several, because a link to another step starts a new
+ * one.
+ */
 const MOST_PER_LESSON = 3;
-/** Those of a lesson that were open in several tabs at once count separately. */
+/** A separate per-lesson limit for simulations that were open in several tabs at once. */
 const MOST_TWINS = 10;
 
-/** The simulations of this browser. Each has keys of its own, so that tabs don't overwrite each other's. */
+/**
+ * The simulations that are saved in this browser. Each has its own storage keys, so that tabs don't overwrite each
+ * other.
+ */
 export class KeptWorlds {
 	constructor(private readonly storage: PageStorage) {}
 
-	/** Those of a lesson, or the sandboxes (''), the last used one first. */
+	/** Returns a lesson's saved simulations, most recently used first. Pass '' for sandboxes. */
 	of(lesson: string): KeptWorld[] {
 		return this.all().filter((world) => world.lesson === lesson);
 	}
@@ -49,23 +55,25 @@ export class KeptWorlds {
 		return parsed(this.storage.read(`world.${id}`), isWorld);
 	}
 
-	/** Packed; unpack.ts reads it. */
+	/** Returns a simulation's recording in its packed form (see unpack.ts). */
 	recording(id: string): string | undefined {
 		return this.storage.read(`recording.${id}`);
 	}
 
-	/** What the page showed of it, as JSON. */
+	/** Returns a simulation's saved UI state, as JSON. */
 	desk(id: string): string | undefined {
 		return this.storage.read(`desk.${id}`);
 	}
 
-	/** The others that were open at the same time as this one, the last used one first. */
+	/** Returns the simulations that other tabs had open at the same time as `id`, most recently used first. */
 	twinsOf(id: string): KeptWorld[] {
 		const world = this.get(id);
 		return world ? this.of(world.lesson).filter((other) => areTwins(world, other)) : [];
 	}
 
-	/** How many inputs it had got to, if its page ended while it was busy (session.svelte.ts, `Risk`). */
+	/**
+	 * Returns the number of inputs that a simulation had reached if the page died while it was busy, otherwise undefined.
+	 */
 	risk(id: string): number | undefined {
 		return parsed(this.storage.read(`risk.${id}`), (value): value is number => Number.isInteger(value));
 	}
@@ -75,7 +83,7 @@ export class KeptWorlds {
 		else this.write(id, `risk.${id}`, String(reached));
 	}
 
-	/** Stores a simulation in the place of its earlier state, and forgets the oldest ones. */
+	/** Saves a simulation, and evicts the oldest ones that exceed the limits. */
 	keep(
 		{
 			id,
@@ -110,7 +118,7 @@ export class KeptWorlds {
 		this.write(id, `recording.${id}`, packRecording(recording));
 		this.write(id, `desk.${id}`, desk);
 		this.write(id, `world.${id}`, JSON.stringify(world));
-		// Links take no room from what the learner has done, and the examples of errors take none from either.
+		// The limits apply separately to the learner's own sessions, shared sessions and error examples.
 		const alike = this.of(lesson).filter(
 			(one) => (one.isShared ?? false) === isShared && !one.errorEntry === !errorEntry
 		);
@@ -120,7 +128,7 @@ export class KeptWorlds {
 		for (const old of [...single.slice(most), ...paired.slice(MOST_TWINS)]) this.remove(old.id);
 	}
 
-	/** What a learner hands in for a lesson (attempts.ts), as JSON. Unlike the simulations, it never has to make room. */
+	/** Returns a lesson's assignment attempts as JSON (see attempts.ts). Attempts are never evicted. */
 	attempts(lesson: string, seed: number): string | undefined {
 		return this.storage.read(`attempts.${lesson}.${seed}`);
 	}
@@ -138,7 +146,10 @@ export class KeptWorlds {
 		for (const kind of ['world', 'recording', 'desk', 'risk']) this.storage.remove(`${kind}.${id}`);
 	}
 
-	/** If there's no room, the machines of other lessons make some: their steps can be played again, sandboxes and projects can't. */
+	/**
+	 * Writes a value, evicting the oldest lesson simulations while storage is full. Sandboxes and projects aren't
+	 * evicted, because autoplay can't recreate them.
+	 */
 	private write(id: string, key: string, text: string): void {
 		while (!this.storage.write(key, text) && this.storage.refusal === 'full') {
 			const everybody = this.storage.learners().map((learner) => new KeptWorlds(this.storage.of(learner)));
@@ -151,9 +162,9 @@ export class KeptWorlds {
 		}
 	}
 
-	/** The last used one first. */
+	/** Returns all saved simulations, most recently used first. */
 	all(): KeptWorld[] {
-		// If there was no room for a recording, there's nothing to continue.
+		// List by recording key, because a simulation whose recording didn't fit into storage can't be resumed.
 		return this.storage
 			.keys('recording.')
 			.flatMap((key) => this.get(key.slice('recording.'.length)) ?? [])
