@@ -133,7 +133,7 @@
 		}
 	}
 
-	/* Hide the less important parts on phones, where they don't all fit. */
+	/* On phones, hide Redo, the clock or the branch button when too many controls would be visible at once. */
 	@container (max-width: 28rem) {
 		.time-tools {
 			gap: 0.125rem;
