@@ -4,19 +4,22 @@ import type { Timer } from '../sim/sim.ts';
 import type { Program, Sys } from '../sim/sys.ts';
 import { dayTime } from './journalctl.ts';
 
-/** The machine's power, as its own programs reach it. */
+/** Lets programs power off or reboot their machine. */
 export interface PowerFace {
-	/** Ends with the machine's power. */
+	/** The scope that ends when the machine is powered off. */
 	readonly scope: Scope;
-	/** Stops Docker first, as systemd does. */
+	/** Stops Docker gracefully, and then powers off or reboots. */
 	shutDown(restarts: boolean): void;
-	/** At once, without telling anybody. */
+	/** Powers off or reboots immediately, without stopping services. */
 	cut(restarts: boolean): void;
 }
 
 const MINUTE_MS = 60_000;
 
-/** `poweroff`, `halt`, `reboot` and `shutdown`. Source: systemd src/systemctl/systemctl-compat-shutdown.c, -compat-halt.c. */
+/**
+ * Creates `poweroff`, `halt`, `reboot` and `shutdown`. Source: systemd's systemctl-compat-shutdown.c and
+ * systemctl-compat-halt.c.
+ */
 export function powerPrograms(power: PowerFace): Program[] {
 	let planned: Timer | undefined;
 	const atOnce = (name: string, restarts: boolean): Program => ({
@@ -60,7 +63,7 @@ export function powerPrograms(power: PowerFace): Program[] {
 	return [atOnce('poweroff', false), atOnce('halt', false), atOnce('reboot', true), shutdown].map(withHelp);
 }
 
-/** Asking for help mustn't switch the machine off. */
+/** Wraps a program so that `--help` prints its usage instead of shutting the machine down. */
 function withHelp(program: Program): Program {
 	const { name } = program;
 	return {
@@ -73,7 +76,9 @@ function withHelp(program: Program): Program {
 	};
 }
 
-/** Of `now`, minutes such as `+5` or `5`, and times of the day such as `23:30`. */
+/**
+ * Converts shutdown's time argument (`now`, `+5`, `5` or `23:30`) to a delay in ms. Returns undefined if it's invalid.
+ */
 function delayOf(time: string, sys: Sys): number | undefined {
 	if (time === 'now') return 0;
 	const minutes = /^\+?(\d{1,6})$/.exec(time);

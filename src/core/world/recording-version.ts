@@ -1,23 +1,26 @@
-// Apart from recording.ts, because the page needs this at once, and only reads recordings later.
+// This file is separate from recording.ts so that the page can use the version numbers without loading the parser.
 import { isFileInput } from './file-inputs.ts';
 import type { Recording } from './recording.ts';
 
-/** Of the file format. */
+/** Base version of the recording file format. */
 export const RECORDING_VERSION = 1;
-/**
- * Of a file that also has the other `branches` of its session. Without them it's a recording of version 1, which is how
- * `readRecording` reads it.
- */
+/** Format version that adds `branches`. `readRecording` ignores the branches and reads the rest as version 1. */
 export const BRANCHED_VERSION = 2;
-/** Of one in which files are saved, or machines begin with files. It may have `branches`. */
+/** Format version that adds initial files and file inputs. It may also contain `branches`. */
 export const FILES_VERSION = 3;
 
-/** The oldest version that has everything in a recording, so that older pages can open what they understand. */
+/**
+ * Returns the oldest format version that can represent a recording, so that older Swarmlab versions can open it if
+ * possible.
+ */
 export function versionOf({ cluster, inputs }: Pick<Recording, 'cluster' | 'inputs'>): Recording['version'] {
 	return cluster.files?.length || inputs.some(isFileInput) ? FILES_VERSION : RECORDING_VERSION;
 }
 
-/** Up to 0.3.0, every world refused these images. Recordings and lessons that have no list of their own may depend on that. */
+/**
+ * Image patterns that could never be pulled up to Swarmlab 0.3.0. Used as the default for recordings and lessons
+ * without their own list.
+ */
 export const MISSING_UP_TO_0_3_0: readonly string[] = ['nosuch*', 'hypriot/*', 'nigelpoulton/*'];
 
 /** Swarmlab's version. It has to equal `version` in package.json. */

@@ -14,84 +14,89 @@ import { BRANCHED_VERSION, FILES_VERSION, RECORDING_VERSION, versionOf } from '.
 
 export * from './recording-version.ts';
 
-/** Everything that is needed to live through a session again, to the byte. */
+/** Everything needed to replay a session deterministically. */
 export interface Recording {
-	/** What `versionOf` says. */
+	/** File format version, as returned by `versionOf`. */
 	version: typeof RECORDING_VERSION | typeof FILES_VERSION;
-	/** Version of Swarmlab that saved it; 0.1.0 didn't say. */
+	/** The Swarmlab version that saved the recording. Missing in recordings from 0.1.0. */
 	madeBy?: string;
 	/**
-	 * Docker commands take time from this virtual millisecond on; 0 if it's missing. In Swarmlab 0.1.0, they took none. To
-	 * replay its recordings the way they were, commands take no time until the recording's end.
+	 * Virtual time in ms from which docker commands have a startup delay (default 0). Swarmlab 0.1.0 had no delay, so for
+	 * its recordings the delay only begins after they end.
 	 */
 	commandsTakeTimeFrom?: number;
 	seed: number;
-	/** Of the engines. */
+	/** Docker version of the engines. */
 	era: EraId;
-	/** Of the docker clients, where it is another one. */
+	/** Docker version of the clients, if it differs from the engines'. */
 	client?: EraId;
 	cluster: ClusterShape;
-	/** Repositories that no registry has (`Registry.missing`). A new sandbox has an empty list. Without one, it's `MISSING_UP_TO_0_3_0`. */
+	/** Patterns of image repositories that don't exist in any registry. Defaults to `MISSING_UP_TO_0_3_0`. */
 	missingImages?: string[];
-	/** The lesson that was followed, '' in the sandbox. */
+	/** ID of the lesson, or '' for the sandbox. */
 	lesson: string;
-	/** In the order they were given; `t` never falls. */
+	/** All inputs, in chronological order. */
 	inputs: Input[];
 	/** Virtual time at which the recording was taken. */
 	end: number;
-	/** The swarm at that time. */
+	/** A summary of the swarm at the end of the recording. */
 	outcome?: Outcome;
 }
 
-/** What comes from outside. `t`: virtual milliseconds; it takes effect after everything of that millisecond. */
+/** A user action at virtual time `t`, in ms. It's applied after all simulation events of that millisecond. */
 export type Input = { t: number } & InputAction;
 
 export type InputAction =
-	/** Typed or pasted into a terminal, as xterm sends it. */
+	/** Raw terminal input from typing or pasting. */
 	| { type: 'key'; machine: string; data: string }
 	| { type: 'size'; machine: string; columns: number; rows: number }
-	/** A fault by button, menu or API: the words after `fault`. */
+	/** A fault injected through the UI or API. `text` holds the arguments of the `fault` command. */
 	| { type: 'fault'; text: string }
-	/** A command run beside the terminals (page API, `swarmlab exec`); n counts from 1. */
+	/**
+	 * A command run outside the terminals, by the page API or `swarmlab exec`. `n` is its sequence number, starting at 1.
+	 */
 	| {
 			type: 'run';
 			machine: string;
 			command: string;
-			/** Lines for the program that the command starts: then it has a terminal, and they are typed there. */
+			/** Lines to type into the command. If present, the command runs with a TTY. */
 			typed?: string[];
 			n: number;
 	  }
-	/** The browser's address bar, a link or a form on its page; n counts from 1. */
+	/** A navigation in the simulated browser. `n` is its sequence number, starting at 1. */
 	| { type: 'browse'; url: string; method: 'GET' | 'POST'; body: string; n: number }
-	/** A file is saved. The path is absolute. */
+	/** Saves a file at an absolute path. */
 	| { type: 'file'; machine: string; path: string; text: string }
-	/** The same, as a change to the text that the file was last given (file-inputs.ts). */
+	/** Saves a file as a change to its previously saved text. See file-inputs.ts. */
 	| { type: 'edit'; machine: string; path: string; at: number; remove: number; insert: string }
-	/** The learner goes to a step of the lesson. */
+	/** Navigates to a lesson step. */
 	| { type: 'step'; step: string };
 
 export const DAY_MS = 86_400_000;
 /**
- * A recording can't be longer, in virtual time. A page that runs at full speed all night gets less far than this, and
- * replaying it takes minutes. Longer ones come from a damaged file, or from times in another unit.
+ * Maximum length of a recording in virtual time. Even a night at full speed stays below this, so a longer recording is
+ * corrupt or uses the wrong time unit.
  */
 export const LONGEST_MS = 60 * DAY_MS;
-/** Columns and rows of a terminal. The kernel keeps each in 16 bits. */
+/** Maximum number of terminal columns or rows. The kernel stores each in 16 bits. */
 const MOST_CELLS = 65_535;
 
-/** The file is no recording, or one that this version cannot read. The message says what was found and what is wanted. */
+/** Thrown if a file isn't a valid recording or has an unsupported version. */
 export class RecordingError extends Error {
 	override name = 'RecordingError';
 	constructor(
 		readonly kind: 'not json' | 'not a recording' | 'other version' | 'too long' | 'broken',
-		/** Where in the file, and what: 'inputs[3].t', '2'. */
+		/** The invalid field or value, e.g. 'inputs[3].t'. */
 		readonly detail: string
 	) {
 		super(`${kind}: ${detail}`);
 	}
 }
 
-/** Text of a file → recording, every field checked. @throws RecordingError */
+/**
+ * Parses and validates a recording file.
+ * @throws RecordingError
+ */
 export function readRecording(text: string): Recording {
 	let value: unknown;
 	try {
@@ -222,7 +227,7 @@ export function readRecording(text: string): Recording {
 	};
 }
 
-/** The same machines and the same seed, with nothing done yet. */
+/** Returns a recording with the same setup and seed, but no inputs. */
 export function beginningOf({ seed, era, client, cluster, missingImages, lesson }: Recording): Recording {
 	const version = versionOf({ cluster, inputs: [] });
 	return {
@@ -241,7 +246,7 @@ export function beginningOf({ seed, era, client, cluster, missingImages, lesson 
 function commandTime(record: Record<string, unknown>, end: number): Pick<Recording, 'commandsTakeTimeFrom'> {
 	const from = record['commandsTakeTimeFrom'];
 	if (from !== undefined) return { commandsTakeTimeFrom: number(from, 'commandsTakeTimeFrom') };
-	// If nothing has happened yet, there's nothing to preserve.
+	// Recordings from 0.1.0 have no `madeBy`. Preserve their timing, unless they are empty.
 	return record['madeBy'] === undefined && end > 0 ? { commandsTakeTimeFrom: end + 1 } : {};
 }
 
@@ -257,7 +262,7 @@ function readOutcome(value: unknown): Outcome {
 	return { nodes: texts('nodes'), services: texts('services') };
 }
 
-/** A table that was read from a lesson's file; whether each row is one shows in its name and tags. */
+/** Reads a lesson's custom images. Only their basic structure is validated. */
 function readImages(value: unknown): ScriptedImage[] {
 	return list(value, 'cluster.images').map((raw, i) => {
 		const image = object(raw, `cluster.images[${i}]`);
@@ -292,7 +297,7 @@ function path(value: unknown, at: string): string {
 
 function eraId(value: unknown, at: string): EraId {
 	const id = string(value, at);
-	// The page looks for the word `era` to explain what is wrong.
+	// Keep the word `era` in this message, because the UI matches on it to explain the error.
 	if (!hasEra(id)) throw new RecordingError('broken', `era ${id} (known: ${ERAS.map((e) => e.id).join(', ')})`);
 	return id as EraId;
 }

@@ -5,13 +5,14 @@ import type { Process } from '../../sim/process.ts';
 import { Computer, noPage } from './computer.ts';
 import type { PageRequest, PageResult } from './page.ts';
 
-/** Names that nobody on the internet can have (RFC 2606, 6761 and 8375), and those that people use at home. */
+/** Reserved domains (RFC 2606, 6761 and 8375) and domains commonly used on home networks. */
 const OWN_NAMES = /\.(test|example|localhost|local|lan|internal|home\.arpa)$|(^|\.)example\.(com|net|org)$/;
 
 /**
- * The learner's own web browser. Names such as `blog.test` lead to the cluster, as if they were in the computer's hosts file.
+ * The learner's simulated web browser. Names such as `blog.test` resolve to the cluster, as if they were in the hosts
+ * file.
  *
- * Not modelled: scripts, caches and images. A page is one request.
+ * It doesn't run scripts, load images or cache responses.
  */
 export class Browser {
 	private readonly computer: Computer;
@@ -20,7 +21,7 @@ export class Browser {
 
 	constructor(net: Net, network: string) {
 		this.cookies = new CookieJar(net.sim);
-		// As the diagrams call it.
+		// The diagrams identify this host by the name 'browser'.
 		this.computer = new Computer(net, network, 'browser');
 	}
 

@@ -14,26 +14,26 @@ import { headerOf, type Header } from '../../formats/http/message.ts';
 import type { PageFailure, PageResult } from './page.ts';
 import { memoized } from '../../sim/memo.ts';
 
-/** As many as Chromium follows. */
+/** The same redirect limit as in Chromium. */
 const REDIRECTS_MAX = 20;
 const AGENT = 'Mozilla/5.0 (X11; Linux x86_64) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/137.0.0.0 Safari/537.36';
 
 const keyOf = memoized((port: number): string => `tcp/${port}`);
 
-/** What differs between those who open pages. */
+/** Per-user state and settings for loading a page. */
 export interface Habits {
 	cookies: CookieJar;
-	/** 'name:password' by origin. */
+	/** Basic auth credentials ('name:password'), keyed by origin. */
 	logins?: ReadonlyMap<string, string>;
-	/** Chooses among the addresses of a name. */
+	/** Round-robin counter, used when a name resolves to several addresses. */
 	turn?: number;
-	/** Where a name leads that's no machine's. */
+	/** Fallback resolver for hostnames that don't belong to a machine. */
 	machineOf: (url: Url) => Host | undefined;
 }
 
 /**
- * A computer beside the cluster, on the same network, that no fault touches and no partition cuts off. It has the network's
- * highest address that nobody has.
+ * An HTTP client outside the cluster, which isn't affected by partitions or other faults. It takes the highest free
+ * address in its network.
  */
 export class Computer {
 	constructor(
@@ -50,9 +50,9 @@ export class Computer {
 	}
 
 	/**
-	 * The machine that a load balancer in front of the cluster would choose: in turn, those that are on and have the port open.
-	 * @param turn counts the requests
-	 * @param site if it's a public name, only its addresses count. Browsers, too, skip those that don't connect.
+	 * Picks a machine like an external load balancer would: round-robin among those that accept connections on the port.
+	 * @param turn the round-robin counter
+	 * @param site a public DNS name, which restricts the choice to its addresses
 	 */
 	entrance(port: number, turn: number, site = ''): Host {
 		const { net } = this;
@@ -67,7 +67,10 @@ export class Computer {
 		return open[turn % open.length] ?? machines.find(({ isUp }) => isUp) ?? machines[0]!;
 	}
 
-	/** Opens a page and follows its redirects. @param form as application/x-www-form-urlencoded; with it, the request is a POST */
+	/**
+	 * Loads a page, following redirects.
+	 * @param form URL-encoded form data to POST, or undefined for a GET request
+	 */
 	*load(first: Url, form: string | undefined, habits: Habits): Process<PageResult> {
 		const { sim } = this.net;
 		const begun = sim.now;

@@ -6,28 +6,28 @@ import type { ClusterView } from '../../view/cluster.ts';
 import { isRunning, runningTasks } from '../../view/running.ts';
 import type { PageResult } from './page.ts';
 
-/** A visit that has failed. */
+/** The information needed to diagnose a simulated visitor's failed request. */
 export interface Visit {
 	net: Net;
 	view: ClusterView;
 	journey: Journey;
 	page: PageResult;
-	/** The machine that took the request. */
+	/** The machine through which the request entered the cluster. */
 	via: string;
 	expect: string;
-	/** IDs of the services that the site needed when it last worked. */
+	/** IDs of the services that handled the last successful request. */
 	services: readonly string[];
 }
 
 interface Finding {
 	failure: VisitFailure;
-	/** The event that brought it about; 0 if nothing has ever been there. */
+	/** The trace event that caused the failure, or 0 if there is none. */
 	cause: number;
 }
 
 const ENDED: readonly TaskSummary['state'][] = ['complete', 'shutdown', 'failed', 'rejected', 'orphaned'];
 
-/** IDs of the services that a request came through. */
+/** Returns the IDs of the services that a request passed through. */
 export function servicesOn({ legs }: Journey, view: ClusterView): string[] {
 	const tasks = view.bestStore()?.tasks;
 	return legs
@@ -35,11 +35,13 @@ export function servicesOn({ legs }: Journey, view: ClusterView): string[] {
 		.filter((id) => id !== undefined);
 }
 
-/** Finds where a request got stuck. What's furthest behind the proxies comes first: a 502 is only the symptom. */
+/**
+ * Finds the root cause of a failed request. Checks the deepest backend first, since a proxy's 502 is only a symptom.
+ */
 export function diagnose(visit: Visit): Finding {
 	const { legs } = visit.journey;
 	const containers = legs.filter((leg) => leg.kind === 'container');
-	// Whoever waits behind a link that loses packets isn't to blame.
+	// Check for oversized packets first, because they make healthy containers look unresponsive.
 	const lossy = containers.findLast(({ isTooLarge }) => isTooLarge);
 	if (lossy) return obstacleAt(lossy, visit)!;
 	for (const [i, leg] of [...legs.entries()].reverse()) {
@@ -54,7 +56,7 @@ export function diagnose(visit: Visit): Finding {
 
 const isConnected = ({ state }: ContainerLeg): boolean => state === 'connected' || state === 'answered';
 
-/** @param sender the container that the request had got to */
+/** @param sender the last container that the request reached before this hop */
 function obstacleOn(leg: Leg, sender: ContainerLeg | undefined, visit: Visit): Finding | undefined {
 	if (leg.kind === 'machine') return undefined;
 	if (leg.kind === 'container') return obstacleAt(leg, visit);
@@ -74,10 +76,10 @@ function obstacleOn(leg: Leg, sender: ContainerLeg | undefined, visit: Visit): F
 	);
 	const empty = meant.find(({ id }) => !hasRunningTask(id, visit.view));
 	if (empty) return { failure: { why: 'no task', service: empty.name }, cause: whyWithoutTasks(empty.id, visit) };
-	// A proxy may still have the address of a task that's gone.
+	// A proxy may still be using the address of a task that has ended.
 	const former = tasksOf(visit.view).findLast(({ networks = [] }) => networks.some(({ address }) => address === to));
 	const found = former && whatBecameOf(former, visit);
-	// Either side may have been put on the wrong network.
+	// An update to either service may have removed their shared network, so blame the most recent change.
 	const changes = [former?.serviceId, ...meant.map(({ id }) => id)].map((id) => visit.view.seqOf(`service ${id}`) ?? 0);
 	return found ?? missingService(visit) ?? { failure: { why: leg.kind, who, to }, cause: Math.max(cause, ...changes) };
 }
@@ -101,19 +103,22 @@ function obstacleAt(leg: ContainerLeg, visit: Visit): Finding | undefined {
 	return isLate && leg.state !== 'answered' ? { failure: { why: 'slow', who }, cause } : undefined;
 }
 
-/** A proxy that has forgotten a service doesn't try to reach it, and neither does the routing mesh. */
+/**
+ * Finds a previously used service that has no running tasks. Proxies don't contact such a service, so it doesn't appear
+ * in the request's path.
+ */
 function missingService(visit: Visit): Finding | undefined {
 	const { view } = visit;
 	const id = visit.services.findLast((one) => !hasRunningTask(one, view));
 	if (id === undefined) return undefined;
 	const task = tasksOf(view).find(({ serviceId }) => serviceId === id);
 	const service = view.bestStore()?.services.get(id)?.name ?? task?.name.replace(/\.[^.]*$/, '') ?? id;
-	// One with the same name has taken its place.
+	// Ignore the service if it has been recreated under the same name.
 	if (servicesOf(view).some((other) => other.name === service && other.id !== id)) return undefined;
 	return { failure: { why: 'no task', service }, cause: whyWithoutTasks(id, visit) };
 }
 
-/** The request has reached no container. */
+/** Diagnoses a request that never reached a container. */
 function atEntrance(visit: Visit): Finding {
 	const { view, via, page } = visit;
 	const { port, host } = parseUrl(page.url)!;
@@ -130,7 +135,10 @@ function atEntrance(visit: Visit): Finding {
 	return { failure: { why: 'closed', port }, cause: Math.max(...changes) };
 }
 
-/** Everybody on the way is running. What one of them says is likely due to the one that started last. */
+/**
+ * Diagnoses a bad response when all containers on the path are running. The most recent container start is taken as the
+ * cause.
+ */
 function wrongAnswer(legs: readonly ContainerLeg[], visit: Visit): Finding {
 	const { status, failure } = visit.page;
 	const emptied = legs.map(({ taskId }) => visit.net.sim.trace.latest.get(`${taskId} volume`) ?? 0);
@@ -157,7 +165,7 @@ function whatBecameOf(task: TaskSummary, visit: Visit): Finding | undefined {
 	return { failure: { why: 'ended', who: task.name }, cause: lastChange({ taskId: task.id }, visit) };
 }
 
-/** The end of its last task, or else the last change to the service. */
+/** Returns the trace event that left a service without tasks: its latest task exit or service update. */
 function whyWithoutTasks(serviceId: string, visit: Visit): number {
 	const { view } = visit;
 	const causes = [...(view.bestStore()?.tasks.values() ?? [])]
@@ -169,7 +177,7 @@ function whyWithoutTasks(serviceId: string, visit: Visit): number {
 	return causes.reduce((a, b) => Math.max(a, b), view.seqOf(`service ${serviceId}`) ?? 0);
 }
 
-/** The event in which a task's container started or ended. */
+/** Returns the trace event in which a task's container last started or exited. */
 function lastChange({ taskId }: Pick<ContainerLeg, 'taskId'>, { net }: Visit): number {
 	return net.sim.trace.latest.get(`${taskId} container`) ?? 0;
 }
@@ -192,7 +200,7 @@ function hasRunningTask(serviceId: string, view: ClusterView): boolean {
 
 const servicesOf = (view: ClusterView): ServiceSummary[] => [...(view.bestStore()?.services.values() ?? [])];
 
-/** The removed ones first. */
+/** Returns all tasks, with removed tasks first. */
 const tasksOf = (view: ClusterView): TaskSummary[] => [
 	...view.gone.values(),
 	...(view.bestStore()?.tasks.values() ?? [])

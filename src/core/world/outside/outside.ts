@@ -5,7 +5,10 @@ import { Visitors } from './visitors.ts';
 
 export { visitorsCommand } from './visitors-command.ts';
 
-/** Those who use the cluster from outside. Each only gets a computer on the network when it's first needed. */
+/**
+ * The cluster's external clients: the learner's browser and simulated visitors. Each is attached to the network on
+ * first use.
+ */
 export class Outside {
 	private ownBrowser: Browser | undefined;
 	readonly visitors: Visitors;

@@ -1,29 +1,29 @@
 import type { Distrust } from '../../formats/tls.ts';
 
-/** What the address bar, a link or a form asks for. */
+/** A navigation in the simulated browser, from the address bar, a link or a form. */
 export interface PageRequest {
 	url: string;
 	method: 'GET' | 'POST';
-	/** Of a form, as application/x-www-form-urlencoded. */
+	/** URL-encoded form data for a POST request. */
 	body: string;
 }
 
-/** Why there is no page, in the words of a browser. */
+/** The reason why a page failed to load. */
 export type PageFailure =
 	'refused' | 'timeout' | 'unreachable' | 'reset' | 'empty' | 'unknown host' | 'no address' | 'no tls' | 'redirects';
 
 export interface PageResult {
-	/** Where redirects led. */
+	/** The final URL, after redirects. */
 	url: string;
-	/** HTTP status; 0 where nothing was answered. */
+	/** HTTP status code, or 0 if there was no response. */
 	status: number;
 	contentType: string;
 	body: string;
-	/** Virtual milliseconds it took. */
+	/** Load time in virtual milliseconds. */
 	ms: number;
 	failure?: PageFailure;
-	/** The site asks for a user name and a password (HTTP Basic). They're sent as part of the next URL. */
+	/** True if the site requires HTTP Basic authentication. Pass the credentials in the URL of the next request. */
 	wantsLogin?: true;
-	/** Why a real browser would warn about the server's certificate. */
+	/** The certificate problem that a real browser would warn about, if any. */
 	distrust?: Distrust | 'wrong name';
 }

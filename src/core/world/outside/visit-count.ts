@@ -1,9 +1,12 @@
 import type { VisitTally } from '../../trace-events.ts';
 
-/** With one broken replica of several, visitors fail in turns. That's one outage. */
+/**
+ * Number of consecutive successes that end an outage. This makes intermittent failures from one broken replica count as
+ * a single outage.
+ */
 const SERVED_TO_RECOVER = 10;
 
-/** Counts the visitors of one site, and tells when an outage begins and ends. */
+/** Counts a site's successful and failed visits, and detects when an outage starts and ends. */
 export class VisitCount {
 	private tally: VisitTally;
 	private servedInARow = 0;
@@ -14,8 +17,8 @@ export class VisitCount {
 	}
 
 	/**
-	 * @param ms how long the visit took
-	 * @returns these fields of its `visit` event
+	 * Records a visit, and returns the counters for its `visit` trace event.
+	 * @param ms the duration of the visit
 	 */
 	add(isServed: boolean, now: number, ms: number): { isNews?: true; tally: VisitTally } {
 		const before = this.tally;

@@ -14,7 +14,7 @@ visitors              show how many were served, how many failed, and why
 visitors off [SITE]   stop them
 `;
 
-/** `visitors` on every machine. It's Swarmlab's own, like `fault`. */
+/** Implements Swarmlab's `visitors` command, which starts, stops and reports on simulated traffic. */
 export function* visitorsCommand({ argv, stdout, stderr, machine }: Sys, visitors: Visitors): Process<number> {
 	const words = argv.slice(1);
 	const sites = [...visitors.view.visitors.values()];

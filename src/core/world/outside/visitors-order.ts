@@ -1,20 +1,20 @@
 import { parseUrl, type Url } from '../../shell/programs/url.ts';
 import { DurationFault, parseGoDuration } from '../../formats/go-duration.ts';
 
-/** A stream of visitors. */
+/** Settings for the simulated traffic to one site. */
 export interface Stream {
-	/** As it was written, which is also its name: '8080', 'blog.test/shop'. */
+	/** The site as the user typed it, e.g. '8080' or 'blog.test/shop'. Also identifies the stream. */
 	site: string;
-	/** Its host is `ANY_MACHINE` if the site has none. */
+	/** The URL to request. The host is `ANY_MACHINE` if the user didn't specify one. */
 	url: Url;
 	everyMs: number;
 	/** How long a visitor waits for the page. */
 	timeoutMs: number;
-	/** Text that the page must have; '' for any. */
+	/** Text that the response must contain. '' accepts any response. */
 	expect: string;
 }
 
-/** What the words after `visitors` ask for. Without a site, 'off' is for all of them. */
+/** The parsed arguments of the `visitors` command. 'off' without a site stops all traffic. */
 export type Order = ({ type: 'on' } & Stream) | { type: 'off'; site: string | undefined };
 
 export const ANY_MACHINE = '*';
@@ -24,12 +24,12 @@ const TIMES = {
 	'--timeout': { usual: 10_000, least: 100, most: 120_000, range: '100ms to 2m' }
 } as const;
 
-/** The message is for whoever wrote the words. */
+/** A usage error of the `visitors` command. The message is shown to the user. */
 export class OrderError extends Error {
 	override name = 'OrderError';
 }
 
-/** @throws OrderError */
+/** @throws VisitorsError if the arguments are invalid */
 export function parseOrder(words: readonly string[]): Order {
 	const options = new Map<string, string>();
 	const operands: string[] = [];
@@ -67,7 +67,7 @@ function urlOf(site: string): Url {
 	const url = parseUrl(hasNoHost ? ANY_MACHINE + site.replace(/^(?=\d)/, ':') : site);
 	if (!url || url.port === 0 || !['http', 'https'].includes(url.scheme))
 		throw new OrderError('name a port, a host or a path, for example: 8080, blog.test, 8080/shop or https://blog.test');
-	// Whoever types localhost means the cluster, and not the visitors' own computers.
+	// Treat localhost as the cluster, since the command is typed on a cluster machine.
 	return /^(localhost|127\.[\d.]+)$/.test(url.host) ? parseUrl(url.text.replace(url.host, ANY_MACHINE))! : url;
 }
 

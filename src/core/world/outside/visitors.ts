@@ -16,17 +16,19 @@ import { memoized } from '../../sim/memo.ts';
 
 interface Running extends Stream {
 	readonly scope: Scope;
-	/** The event with which it began. */
+	/** The trace event that started this stream. */
 	readonly begun: number;
-	/** The page, by the address of the machine that's asked for it. */
+	/** Returns the URL to request from the machine with the given address. */
 	readonly urlAt: (address: string) => Url;
 	turn: number;
 	readonly count: VisitCount;
-	/** IDs of the services that the last visitor who got the page came through. */
+	/** IDs of the services that handled the last successful request. */
 	services: string[];
 }
 
-/** Simulated users who open a page again and again, each with a new connection and without cookies. */
+/**
+ * Simulates users who request a page at regular intervals. Each request uses a new connection and an empty cookie jar.
+ */
 export class Visitors {
 	private readonly streams = new Map<string, Running>();
 	private computer: Computer | undefined;
@@ -37,7 +39,7 @@ export class Visitors {
 		readonly view: ClusterView
 	) {}
 
-	/** @returns why it can't be done, if it can't */
+	/** Starts or stops traffic. Returns an error message, or undefined on success. */
 	follow(order: Order): string | undefined {
 		const sites = [...this.streams.keys()];
 		if (order.type === 'on') {
@@ -118,7 +120,8 @@ export class Visitors {
 		const blame = (services: Running['services']): ReturnType<typeof diagnose> =>
 			diagnose({ net, view, journey, page, via, expect, services });
 		const found = isServed ? undefined : blame(stream.services);
-		// A wrong page is about who sent it, not about the service that used to answer.
+		// If the response was a 200 with the wrong content, report the container that sent it rather than a missing
+		// service.
 		const shown = found && page.status === 200 ? blame([]) : undefined;
 		trace.because(found ? found.cause || stream.begun : 0, () =>
 			trace.emit({

@@ -9,17 +9,17 @@ import { DEBIAN_DOCKER, dockerPackages } from './docker-packages.ts';
 import { Preferences } from './preferences.ts';
 import { DOCKER_LIST, readSources, releaseOf, SOURCES, type Release } from './sources.ts';
 
-/** The only version that isn't Docker's own build. */
+/** The Docker version in Debian's docker.io package. All other versions come from Docker's repository. */
 const DEBIAN_ERA = eraOf('20.10');
-/** Below this priority, apt never replaces a package with an older version. */
+/** Minimum pin priority at which apt will downgrade a package. */
 const DOWNGRADE_PRIORITY = 1000;
 const described = new WeakSet<Machine>();
 
-/** Which packages a machine has, and which it can get. */
+/** The installed and available packages of a machine. */
 export class Catalog {
 	readonly release: Release;
 	readonly preferences: Preferences;
-	/** All that Docker's repository has, the newest first. It has nothing that's newer than the world. */
+	/** The packages in Docker's repository, newest first, up to the cluster's Docker version. */
 	readonly ofDocker: readonly Package[];
 
 	constructor(private readonly machine: Machine) {
@@ -38,12 +38,12 @@ export class Catalog {
 		return readStatus(this.machine.files);
 	}
 
-	/** Whether it's one of Docker's packages, or one that's only there to install them. */
+	/** True for Docker's packages and their installation prerequisites. */
 	isForDocker(name: string): boolean {
 		return DEBIAN_DOCKER.has(name) || this.ofDocker.some((entry) => entry.name === name);
 	}
 
-	/** What can be installed, the newest first. */
+	/** Returns the installable versions of a package, newest first. */
 	versions(name: string): Package[] {
 		const debian = DEBIAN_DOCKER.get(name) ?? DEBIAN_PACKAGES.get(name);
 		if (debian) return [debian];
@@ -53,7 +53,7 @@ export class Catalog {
 		];
 	}
 
-	/** Every version that's available or installed, the newest first, with its priority. */
+	/** Returns all available and installed versions of a package, with their pin priorities. */
 	ranked(
 		name: string,
 		installed = this.installed
@@ -68,7 +68,9 @@ export class Catalog {
 		}));
 	}
 
-	/** The version that apt would choose: the newest of those with the highest priority. */
+	/**
+	 * Returns the version that apt would install: the one with the highest priority, preferring newer versions on a tie.
+	 */
 	candidate(name: string, installed = this.installed): { version: string; entry: Package | undefined } | undefined {
 		const now = installed.get(name)?.version ?? '';
 		return this.ranked(name, installed)
@@ -76,7 +78,7 @@ export class Catalog {
 			.sort((a, b) => b.priority - a.priority)[0];
 	}
 
-	/** The candidate of each package. */
+	/** Returns the installation candidate of every package, keyed by name. */
 	candidates(): Map<string, Package> {
 		const { installed } = this;
 		const all = [...DEBIAN_PACKAGES.values(), ...DEBIAN_DOCKER.values(), ...this.ofDocker];
@@ -89,7 +91,7 @@ export class Catalog {
 		return this.changes((now, next) => isOlder(now, next));
 	}
 
-	/** Packages that a pin takes back to an older version. */
+	/** Returns the packages that are pinned to an older version than the installed one. */
 	downgrades(): Package[] {
 		return this.changes((now, next) => isOlder(next, now));
 	}
@@ -102,13 +104,13 @@ export class Catalog {
 		});
 	}
 
-	/** Which Docker an installed package contains. */
+	/** Returns the Docker version that an installed package provides. */
 	eraIn(name: string): Era | undefined {
 		const version = this.installed.get(name)?.version.replace(/^\d+:/, '');
 		return ERAS.find(({ engine }) => version?.startsWith(`${engine.version}-`));
 	}
 
-	/** A machine that has had Docker from the start gets the files that installing it would have left. */
+	/** Creates the dpkg entries, repository file and signing key for a preinstalled Docker. */
 	private describeInstalled(): void {
 		const { files, era } = this.machine;
 		const isDebians = era.id === DEBIAN_ERA.id;
@@ -127,7 +129,7 @@ export class Catalog {
 				`${SOURCES}/docker.list`,
 				`deb [signed-by=${key}] https://download.docker.com/linux/${id} ${codename} stable\n`
 			);
-		// The lists of an older installation don't have the new version yet.
+		// If an older Docker is installed, omit the package list, so that upgrading requires `apt-get update`.
 		if (era.id === this.machine.newestEra.id) files.write(DOCKER_LIST, '');
 	}
 }

@@ -2,7 +2,9 @@ import type { Era } from '../../era/era.ts';
 import { packageTable, type Package } from '../../shell/programs/packages/package-table.ts';
 import type { Release } from './sources.ts';
 
-/** Debian's own Docker, and what guides install before Docker's. Source: Debian 12's package lists. */
+/**
+ * Debian's Docker packages, plus the prerequisites that installation guides list. Source: Debian 12's package lists.
+ */
 export const DEBIAN_DOCKER = packageTable(`
 apt-transport-https|2.6.2|all|25604|35|0||
 containerd|1.6.20~ds1-1+deb12u3|amd64|25903404|98393|0|runc|
@@ -23,10 +25,10 @@ ufw|0.36.2-1|all|167940|857|0||
 vim|2:9.0.1378-2+deb12u2|amd64|1567756|3650|0||
 `);
 
-/** Guides remove these first. They're never installed here. */
+/** Packages that installation guides tell users to remove. apt recognizes these names, but they are never installed. */
 export const NEVER_INSTALLED = packageTable('docker\ndocker-doc\npodman-docker');
 
-/** A package of one side can't be installed beside those of the other. */
+/** Pairs of package groups that conflict with each other. */
 const CONFLICTS: readonly (readonly [string[], string[]])[] = [
 	[['docker-ce', 'docker-ce-cli'], ['docker.io']],
 	[['ufw'], ['iptables-persistent', 'netfilter-persistent']],
@@ -37,7 +39,7 @@ export function conflictsOf(name: string): string[] {
 	return CONFLICTS.flatMap(([one, other]) => (one.includes(name) ? other : other.includes(name) ? one : []));
 }
 
-/** The packages of one version in Docker's own repository. Their sizes are approximate. */
+/** Returns the packages of one Docker version in Docker's repository. Sizes are approximate. */
 export function dockerPackages({ engine, components }: Era, { id, version, codename }: Release): Package[] {
 	const revision = `-1~${id}.${version}~${codename}`;
 	const containerd = components.containerd.version.replace(/^v/, '');

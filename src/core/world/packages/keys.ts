@@ -7,10 +7,13 @@ import type { Sys } from '../../sim/sys.ts';
 import { pathsIn, textAt } from '../systemd/settings-files.ts';
 
 const TRUSTED = '/etc/apt/trusted.gpg';
-/** `_apt`, who checks the signatures. */
+/** The `_apt` user, which apt uses to verify signatures. */
 const APT_USER = { uid: 42, gid: 65534 };
 
-/** apt tells a key's format by the file's name, so an armoured key in a .gpg file doesn't count. */
+/**
+ * True if apt can read Docker's signing key. apt infers a key's format from its file extension, so an ASCII-armoured
+ * key in a .gpg file is rejected.
+ */
 export function trustsDocker(files: Files, signedBy: string | undefined): boolean {
 	const paths = signedBy === undefined ? [TRUSTED, ...pathsIn(files, `${TRUSTED}.d`, '')] : [signedBy];
 	return paths.some((path) =>
@@ -18,7 +21,7 @@ export function trustsDocker(files: Files, signedBy: string | undefined): boolea
 	);
 }
 
-/** 0x99 begins a public key's packet. */
+/** Converts an ASCII-armoured key to a fake binary key, which starts with OpenPGP's public key packet tag (0x99). */
 function dearmored(text: string): string {
 	const [, body] = text.split(/-----(?:BEGIN|END) PGP PUBLIC KEY BLOCK-----/);
 	if (body === undefined) throw new Failure('no valid OpenPGP data found.', 2);

@@ -9,7 +9,7 @@ export const packageCode = new Late<typeof Code>("a machine's packages");
 const NAMES = ['add-apt-repository', 'apt', 'apt-cache', 'apt-get', 'apt-key', 'apt-mark', 'dpkg', 'gpg', 'install', 'lsb_release', 'usermod'] as const;
 export type PackageProgramName = (typeof NAMES)[number];
 
-/** apt, and what else it takes to install Docker. */
+/** Creates apt and the other lazily loaded programs needed to install Docker. */
 export function packageTools(machine: Machine): Program[] {
 	return NAMES.map((name) => ({
 		name,

@@ -10,7 +10,7 @@ import { matches } from '../../shell/pattern.ts';
 import { fetchLists, readSources } from './sources.ts';
 import { firewallCode } from '../firewall/late.ts';
 
-/** apt on a machine, where it also installs, upgrades and removes Docker. */
+/** Extends the basic apt with support for installing, upgrading and removing Docker. */
 export class MachineApt extends Apt {
 	constructor(
 		sys: Sys,
@@ -72,7 +72,7 @@ export class MachineApt extends Apt {
 		const isForDocker = (word: string): boolean => this.catalog.isForDocker(word.split('=')[0]!);
 		const ofDebian = this.names.filter((word) => !isForDocker(word));
 		const missing = ofDebian.filter((word) => !this.isSimulated(word));
-		// Guides install their favourite tools along with what they need.
+		// Skip unsupported packages instead of failing, because guides often install unrelated tools in the same command.
 		const skipped = this.hasLists() && missing.length < this.names.length ? missing : [];
 		if (skipped.length > 0)
 			this.machine.sim.notes.tell(`Swarmlab skips the packages that it doesn't simulate: ${skipped.join(', ')}`);
@@ -102,7 +102,7 @@ export class MachineApt extends Apt {
 		return yield* this.applyChanges([...others, ...packages], this.withDependents(conflicting));
 	}
 
-	/** @param words `NAME` or `NAME=VERSION` */
+	/** @param words package arguments in the form `NAME` or `NAME=VERSION` */
 	private *chooseVersions(words: readonly string[]): Process<{ chosen: Map<string, Package>; errors: string[] }> {
 		const chosen = new Map<string, Package>();
 		const errors: string[] = [];
@@ -138,7 +138,7 @@ export class MachineApt extends Apt {
 		return super.remove(this.withDependents(this.names));
 	}
 
-	/** Those that need them come first. */
+	/** Returns `names`, preceded by the installed Docker packages that depend on them. */
 	private withDependents(names: readonly string[]): string[] {
 		const dependents = [...this.catalog.installed.keys()].filter(
 			(name) => this.catalog.isForDocker(name) && this.find(name)?.needs.some((each) => names.includes(each))

@@ -5,7 +5,7 @@ import type { Machine } from '../machine.ts';
 import { UNIT_FOLDER, unitFiles } from '../systemd/unit-files.ts';
 import type { Catalog } from './catalog.ts';
 
-/** What Docker's packages do to a machine when they've been installed, upgraded or removed. */
+/** Simulates the maintainer scripts that run when a Docker package is installed, upgraded or removed. */
 export function* configureDocker(sys: Sys, machine: Machine, name: string, catalog: Catalog): Process<void> {
 	const era = catalog.eraIn(name);
 	if (name === 'docker-ce-cli' || name === 'docker.io') machine.useClient(era);
@@ -26,15 +26,18 @@ export function* configureDocker(sys: Sys, machine: Machine, name: string, catal
 	files.mkdir('/var/lib/docker', { parents: true, mode: 0o710 });
 	files.mkdir('/var/lib/docker/containers', { parents: true, mode: 0o710 });
 	files.mkdir('/var/lib/docker/volumes', { parents: true, mode: 0o701 });
-	// Changes to the package's own unit files are lost, and drop-ins stay.
+	// Overwrite the package's unit files, discarding local edits. Drop-ins are preserved.
 	for (const [unit, text] of units) files.write(`${UNIT_FOLDER}/${unit}`, text);
 	yield* hasDaemon ? systemctl('daemon-reload') : systemctl('enable', ...units.map(([unit]) => unit));
-	// Source: deb-systemd-invoke(1p), which leaves a disabled unit alone unless it's running.
+	// Like deb-systemd-invoke(1p), only restart the unit if it's running or enabled.
 	if (machine.engine.isUp || (yield* systemctl('is-enabled', '--quiet', 'docker')) === 0)
 		yield* systemctl('restart', 'docker');
 }
 
-/** An engine that finds images of overlay2 keeps using that driver. Source: Docker's manual, "containerd image store". */
+/**
+ * Keeps the previous storage driver after an upgrade, as Docker does when it finds overlay2 data. Source: Docker's
+ * manual, "containerd image store".
+ */
 function withOldStore(era: Era, before: Era): Era {
 	if (before.capabilities.containerdStore) return era;
 	return { ...era, storage: before.storage, capabilities: { ...era.capabilities, containerdStore: false } };

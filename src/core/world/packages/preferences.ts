@@ -1,4 +1,4 @@
-// Pinning, as in apt_preferences(5). Compared with apt 2.6.1.
+// Implements package pinning as described in apt_preferences(5). Verified against apt 2.6.1.
 import { matches } from '../../shell/pattern.ts';
 import type { Package } from '../../shell/programs/packages/package-table.ts';
 import type { Machine } from '../machine.ts';
@@ -9,16 +9,16 @@ const ARCHIVE_PRIORITY = 500;
 const INSTALLED_PRIORITY = 100;
 
 interface Pin {
-	/** Patterns for names. undefined for `Package: *`, which sets the priority of a whole archive. */
+	/** Package name patterns. Undefined for `Package: *`, which sets the priority of a whole archive. */
 	packages: string[] | undefined;
 	type: 'version' | 'origin';
 	pattern: string;
 	priority: number;
 }
 
-/** A machine's pins, which decide the version that apt installs. */
+/** A machine's apt pins, which determine the version that apt installs. */
 export class Preferences {
-	/** apt's error, if a record is invalid. */
+	/** The error message for the first invalid record, if any. */
 	mistake: string | undefined;
 	private readonly pins: Pin[] = [];
 
@@ -37,7 +37,7 @@ export class Preferences {
 		return this.pins.find((pin) => !pin.packages && applies(pin, entry.version, entry))?.priority ?? ARCHIVE_PRIORITY;
 	}
 
-	/** @param entry undefined for an installed version that no archive has */
+	/** @param entry the package in the archive, or undefined if this version is only installed locally */
 	priority(name: string, version: string, entry: Package | undefined, isInstalled: boolean): number {
 		const own = this.pins.find(
 			(pin) => pin.packages?.some((pattern) => matches(name, pattern)) && applies(pin, version, entry)

@@ -16,7 +16,7 @@ const indexOf = ({ origin = 'http://deb.debian.org/debian bookworm/main' }: Pack
 const isAmong = (patterns: readonly string[], name: string): boolean =>
 	patterns.length === 0 || patterns.some((pattern) => matches(name, pattern));
 
-/** `apt-cache madison` and `apt-cache policy` */
+/** Implements `apt-cache madison` and `apt-cache policy`. */
 export function* aptCache(sys: Sys, catalog: Catalog): Process<number> {
 	const [verb, ...names] = operands(sys);
 	if ((verb !== 'madison' && verb !== 'policy') || names.length === 0)

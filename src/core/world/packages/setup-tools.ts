@@ -1,4 +1,4 @@
-// The small programs that guides use before and after they install Docker.
+// Small utilities used in Docker installation guides.
 import { Failure, gnuProgram } from '../../shell/programs/options.ts';
 import { absolutePath, parentPath } from '../../sim/files.ts';
 import type { Sys } from '../../sim/sys.ts';

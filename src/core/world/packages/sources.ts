@@ -7,7 +7,7 @@ import { pathsIn, textAt } from '../systemd/settings-files.ts';
 import { trustsDocker } from './keys.ts';
 
 export const SOURCES = '/etc/apt/sources.list.d';
-/** It's there once `apt-get update` has read Docker's repository. */
+/** Marker file that exists once `apt-get update` has fetched Docker's repository. */
 export const DOCKER_LIST = `${LISTS}/download.docker.com_Packages`;
 
 export interface Release {
@@ -21,7 +21,7 @@ interface Source {
 	suite: string;
 	components: readonly string[];
 	signedBy: string | undefined;
-	/** Docker's repository, or a mirror of it. */
+	/** True for Docker's repository and its mirrors. */
 	isDockers: boolean;
 }
 
@@ -31,14 +31,14 @@ const SUITES: Readonly<Record<string, RegExp>> = {
 	ubuntu: /^(xenial|bionic|focal|jammy|noble|oracular|plucky)$/
 };
 
-/** @param system 'Debian GNU/Linux 12 (bookworm)' */
+/** Parses an operating system name such as 'Debian GNU/Linux 12 (bookworm)'. */
 export function releaseOf(system: string): Release {
 	const version = /\d+(\.\d+)?/.exec(system)?.[0] ?? '';
 	const codename = /\((\w+)\)/.exec(system)?.[1] ?? (version === '16.04' ? 'xenial' : 'focal');
 	return { id: system.split(' ')[0]!.toLowerCase(), version, codename };
 }
 
-/** Both formats of sources.list(5). */
+/** Reads apt's sources in both the one-line and deb822 formats of sources.list(5). */
 export function readSources(files: Files): { sources: Source[]; mistake?: string } {
 	const sources: Source[] = [];
 	const add = (uri: string, suite: string, components: string[], signedBy: string | undefined): void => {
@@ -80,7 +80,10 @@ function lacking(
 	return components.length === 0 && !suite.endsWith('/') ? 'Component' : undefined;
 }
 
-/** The part of `apt-get update` that's about other repositories than Debian's. @param first the number of its first line */
+/**
+ * Fetches the package lists of third-party repositories for `apt-get update`.
+ * @param first the number of the first `Get:` or `Hit:` line
+ */
 export function* fetchLists(
 	sys: Sys,
 	release: Release,
