@@ -3,19 +3,22 @@ import type { ClusterView, CommandView } from './cluster.ts';
 import { runningContainers } from './running.ts';
 import { majorityIn } from './sides.ts';
 
-/** Why the tasks of a service don't get to run. */
+/** The reason why a service's tasks aren't running. */
 type Trouble =
 	| { kind: 'image' | 'registry'; service: string; image: string }
 	| { kind: 'placement' | 'failing'; service: string; error: string }
 	| { kind: 'ending'; service: string };
 
-/** Why a command doesn't end. 'slow' is for one that has taken long without any reason that the cluster knows. */
+/** The reason why a command hasn't finished. 'slow' means that it's taking long for no known reason. */
 export type Hang = Trouble | { kind: 'leader' | 'frozen' | 'endless' | 'attached' | 'input' | 'slow' };
 
-/** Virtual milliseconds after which a command is explained. Before that, people are still reading what it prints. */
+/**
+ * Delay, in virtual ms, before we explain why a command is still running. Until then, the learner is probably reading
+ * its output.
+ */
 const PATIENCE_MS = 3000;
 const SLOW_MS = 30_000;
-/** A task that has been running for so long has got over whatever ended the one before it. */
+/** Once a replacement task has run for this long, its predecessor's failure is ignored. */
 const STABLE_MS = 5000;
 
 const WAITS_FOR_TASKS = /\bdocker\b.*\b(?:service (?:create|update|scale|rollback)|stack (?:deploy|up))\b/;
@@ -28,16 +31,20 @@ const ENDLESS = [
 	/^tcpdump\b(?!.* -[a-z]*c)/,
 	/^(?:watch|top|yes|while (?:true|:|sleep)|swarm (?:manage|join))(?:\W|$)/
 ];
-/** Programs that read what's typed without asking for it. */
+/** Matches commands that read from stdin without showing a prompt. */
 const READS_SILENTLY = /^(?:cat|grep|sort|wc|head|tail|tee|sed|awk|jq|tr|cut|uniq|xargs|base64|read)\b|\s-$/;
 
-/** @param isRead whether a program on the machine is waiting for input */
+/**
+ * Diagnoses why a command is still running. Returns undefined if there's nothing to report.
+ * @param isRead true if a program on the machine is waiting for input
+ */
 export function hangOf(view: ClusterView, command: CommandView, now: number, isRead: boolean): Hang | undefined {
 	const line = command.line.trim().replace(/^sudo\s+/, '');
 	const machine = view.machine(command.machine);
 	if (now - command.at < PATIENCE_MS) return undefined;
 	if (machine.paused) return { kind: 'frozen' };
-	// In `docker service create alpine ping HOST`, it's the task that never ends.
+	// Ignore a service's arguments: in `docker service create alpine ping HOST`, ping runs in the task and doesn't block
+	// the command.
 	const own = line.replace(/\bservice (?:create|update)\b(?:"[^"]*"|'[^']*'|[^;&|])*/g, '');
 	if (ENDLESS.some((endless) => endless.test(own))) return { kind: 'endless' };
 	if (isRead) return READS_SILENTLY.test(line) ? { kind: 'input' } : undefined;
@@ -54,13 +61,13 @@ export function hangOf(view: ClusterView, command: CommandView, now: number, isR
 	return now - command.at >= SLOW_MS && !/\bsleep\b/.test(line) ? { kind: 'slow' } : undefined;
 }
 
-/** Whether a manager can reach a leader that has a majority behind it. */
+/** Returns true if the manager and the leader are both in the majority partition. */
 function hasLeader(view: ClusterView, manager: string): boolean {
 	const majority = majorityIn(view) ?? [];
 	return majority.includes(manager) && majority.includes(view.leader()?.machine ?? '');
 }
 
-/** Those that a command names, or has created. */
+/** Returns the services that a command names, or that were created after it started. */
 function servicesOf(view: ClusterView, { line, at }: CommandView): ServiceSummary[] {
 	const words = line.split(/[\s='"]+/);
 	const isNamed = (name: string): boolean => words.some((word) => name === word || name.startsWith(`${word}_`));
@@ -68,7 +75,7 @@ function servicesOf(view: ClusterView, { line, at }: CommandView): ServiceSummar
 	return services.filter(({ id, name }) => isNamed(name) || (view.createdAt.get(id) ?? -1) >= at);
 }
 
-/** undefined if the service's tasks are running, or on their way. */
+/** Diagnoses why a service's tasks aren't running. Returns undefined if they're running or starting normally. */
 export function troubleOf(view: ClusterView, service: ServiceSummary): Trouble | undefined {
 	const isCurrent = (task: TaskSummary): boolean =>
 		task.serviceId === service.id && task.template === service.template && task.image === service.image;
@@ -87,7 +94,8 @@ export function troubleOf(view: ClusterView, service: ServiceSummary): Trouble |
 			(other) => other.name === task.name && other.state === 'running' && view.now - other.stateAt > STABLE_MS
 		);
 	const ended = tasks.filter((task) => hasEnded(task) && view.now - task.stateAt < SLOW_MS && !isReplaced(task));
-	// A container that has ended once may have been killed. One that's rejected never started.
+	// Report a rejected task at once, but an exited task only if it happened twice. A single exit may just mean that the
+	// container was killed.
 	const last = ended.findLast(
 		(task) => task.state === 'rejected' || ended.some((other) => other !== task && other.name === task.name)
 	);

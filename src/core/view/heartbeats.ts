@@ -1,16 +1,16 @@
 import type { ClusterView } from './cluster.ts';
 
-/** A node's heartbeats as the leader gets them. Times are virtual milliseconds. */
+/** The heartbeats that the leader has received from one node. Times are in virtual ms. */
 export interface HeartbeatLane {
 	machine: string;
 	received: number[];
-	/** When the ones were due that haven't come since the last. */
+	/** Due times of the heartbeats that were missed since the last one arrived. */
 	missed: number[];
 	/** When the leader marked the node Down, if it's still down. */
 	downAt: number | undefined;
 }
 
-/** A heartbeat needs a moment to arrive. */
+/** Allowance for network latency before a heartbeat counts as missed. */
 const LATE_MS = 250;
 
 export function heartbeatLanes(view: ClusterView, now: number): HeartbeatLane[] {

@@ -4,21 +4,21 @@ import type { ClusterView } from './cluster.ts';
 import { imageName, taskOfContainer } from './explain/names.ts';
 import { isRunning, runningContainers, runningTasks } from './running.ts';
 
-/** The images on the machines and in the registries, as Replicas shows them on request. */
+/** The images on machines and in registries, which the Replicas diagram can optionally show. */
 export interface ImagesView {
-	/** By machine. Those that were built or pushed here come first. */
+	/** Images by machine. Locally built images and those from private registries come first. */
 	machines: ReadonlyMap<string, ImageName[]>;
 	registries: RegistryMark[];
 }
 
 export interface RegistryMark {
 	key: string;
-	/** Of its task or container; its address if it's on no machine. */
+	/** The registry's task or container name, or its address if it's outside the cluster. */
 	name: string;
-	/** '' for none. */
+	/** The machine that runs the registry, or '' if it's outside the cluster. */
 	machine: string;
 	images: ImageName[];
-	/** Services with a running task whose tag has another digest here. */
+	/** Services that are running an outdated image: its tag now points to a different digest in this registry. */
 	behind: { service: string; image: ImageName }[];
 }
 
@@ -48,7 +48,7 @@ export function imagesView(view: ClusterView): ImagesView {
 	return { machines: new Map([...images.machines].map(([machine, names]) => [machine, sorted(names)])), registries };
 }
 
-/** What running tasks have been pinned to, from registries other than Docker Hub. */
+/** Returns the image digests that running tasks are pinned to, excluding images from Docker Hub. */
 function pinnedImages(view: ClusterView): RegistryMark['behind'] {
 	const [store, running] = [view.bestStore(), runningTasks(view)];
 	const found = new Map<string, RegistryMark['behind'][number]>();

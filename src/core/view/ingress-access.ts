@@ -4,13 +4,16 @@ import { accessTo } from './firewall.ts';
 import { groupBy } from './group-by.ts';
 import type { MachineMark } from './machine-mark.ts';
 
-/** One network interface of a machine, and what its firewall lets in there. */
+/** A machine's network interface, with the ports that its firewall allows and blocks. */
 export interface Card {
-	/** 'local' is the only network of a machine without a public address. */
+	/** The network that the interface is on. 'local' is used if no machine has a public address. */
 	network: 'public' | 'private' | 'local';
 	name: string;
 	address: string;
-	/** Such as '22', '7946/udp' or 'ESP'. Both lists are empty if the firewall stops nothing on any interface. */
+	/**
+	 * Allowed ports, such as '22', '7946/udp' or 'ESP'. Both `open` and `closed` are empty if the firewall blocks
+	 * nothing.
+	 */
 	open: string[];
 	closed: string[];
 	/** True if `open` only lists what ufw allows, without the ports that bypass it. */
@@ -18,26 +21,26 @@ export interface Card {
 }
 
 export interface MachineAccess {
-	/** True for a computer on the internet, which has no cards in the diagram. */
+	/** True for a computer outside the cluster. The diagram doesn't show its interfaces. */
 	isOutside: boolean;
-	/** The node labels of a rented server: 'zone=a'. */
+	/** Node labels, such as 'zone=a'. Only set for servers with a public address. */
 	labels: string[];
 	cards: Card[];
 }
 
-/** The firewall in front of one port, as a request from outside meets it. */
+/** What a firewall does with outside requests to one port. */
 export interface Gate {
-	/** 'ufw', or a chain of iptables; '' for a port of the machine itself that nothing blocks. */
+	/** 'ufw' or the name of an iptables chain. '' for an unblocked port that Docker didn't publish. */
 	chain: string;
 	action: 'pass' | 'drop' | 'reject';
 	port: number;
-	/** What would stop the request if Docker didn't forward it first: 'ufw'. */
+	/** The firewall that would have blocked the request if Docker hadn't forwarded it first, such as 'ufw'. */
 	bypasses: string | undefined;
 }
 
 /**
- * Whether the diagram keeps to ufw's own rules. In a lesson, learners find out by themselves that a rented server's published
- * ports bypass ufw. So it's only drawn once they've tried such a port from outside in this step, or have blocked one.
+ * Returns true if the diagram should hide that published ports bypass ufw, so that learners can discover it themselves.
+ * It's revealed once they've tried such a port from outside, or blocked one.
  */
 export function hidesBypass(view: ClusterView): boolean {
 	if (view.step.number === 0) return false;
@@ -53,7 +56,10 @@ export function hidesBypass(view: ClusterView): boolean {
 	return bypassing.length > 0 && !isTried;
 }
 
-/** By machine. Only those that are on the internet, share a private network or block a port have an entry. */
+/**
+ * Returns each machine's interfaces and firewall state. If no machine has a public address, only includes machines that
+ * block a port.
+ */
 export function accessOf(
 	rows: readonly MachineMark[],
 	view: ClusterView,
@@ -88,7 +94,7 @@ export function accessOf(
 	return found;
 }
 
-/** A port's protocol is only named if TCP and UDP are treated differently. */
+/** Returns labels for the matching ports. A label only includes the protocol if TCP and UDP are treated differently. */
 function portNames(ports: readonly PortAccess[], isWanted: (port: PortAccess) => boolean): string[] {
 	const sorted = [...ports].sort((a, b) => (a.port || Infinity) - (b.port || Infinity));
 	return [...groupBy(sorted, ({ port }) => String(port || 'ESP'))].flatMap(([name, same]) =>
@@ -96,7 +102,7 @@ function portNames(ports: readonly PortAccess[], isWanted: (port: PortAccess) =>
 	);
 }
 
-/** The gates of a port, by machine. There are none unless a firewall has a say in requests from outside. */
+/** Returns each machine's firewall verdict for a port. Empty if no firewall affects outside requests. */
 export function gatesOf(port: number, machines: readonly string[], view: ClusterView): Map<string, Gate> {
 	const hasSay = (machine: string): boolean => {
 		const access = accessTo(view, machine, port);
@@ -120,5 +126,5 @@ export function gatesOf(port: number, machines: readonly string[], view: Cluster
 	return gates;
 }
 
-/** Whether a firewall has stopped this hop. */
+/** Returns true if a firewall dropped or rejected this hop. */
 export const isBlocked = ({ firewall }: Hop): boolean => firewall !== undefined && firewall.action !== 'pass';

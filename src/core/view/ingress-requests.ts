@@ -4,25 +4,25 @@ import type { JourneyView } from './fold/journeys.ts';
 import { groupBy } from './group-by.ts';
 import { asJourney, isPast } from './request-journey.ts';
 
-/** The requests to ports of machines since the step began. */
+/** The requests sent to machines' ports during the current lesson step. */
 export interface PortRequests {
-	/** The last one on each way, with the way's count. */
+	/** The latest request for each distinct path, with that path's total count. */
 	ways: JourneyView[];
-	/** The last ones that weren't visitors', newest first. */
+	/** Recent requests, newest first, excluding simulated visitors. */
 	recent: JourneyView[];
-	/** One for each site, which stands for its visitors. Failures come first. */
+	/** One representative simulated request for each site. Failures come first. */
 	visits: JourneyView[];
 }
 
 const RECENT_SHOWN = 20;
-/** A failure stands for a site until so many visitors have come after it. */
+/** A site keeps showing a failed request until this many more requests have been sent. */
 const FAILURE_VISITS = 8;
-/** One way stays in view as long as one of so many visitors takes it. */
+/** The diagram keeps showing the same path if it was used within this many requests. */
 const STEADY_VISITS = 40;
 
 export function portRequests(view: ClusterView): PortRequests {
 	const services = [...(view.bestStore()?.services.values() ?? [])];
-	// A new service doesn't take over the requests of an earlier one with its name or its port.
+	// Ignore requests to an earlier service that had the same name or port.
 	const isCurrent = ({ service, port, failure }: Hop, t: number): boolean => {
 		if (service === '' && failure !== 'closed') return true;
 		const meant = services.find(({ name, ports }) =>
@@ -54,7 +54,10 @@ export function portRequests(view: ClusterView): PortRequests {
 
 export const failureOf = ({ hops, failedAt }: JourneyView): HopFailure | undefined => hops[failedAt ?? -1]?.failure;
 
-/** Visitors take another way each time. So that the picture can be read, it stays with one of those that end alike. */
+/**
+ * Picks a representative request for a site. Load balancing changes the path every time, so this makes a stable choice
+ * among paths with the same outcome.
+ */
 function typicalVisit(ways: readonly JourneyView[], everyMs: number, view: ClusterView): JourneyView {
 	const last = ways.at(-1)!;
 	const failed = ways.findLast((one) => failureOf(one) && last.t - one.t <= FAILURE_VISITS * everyMs);
@@ -67,7 +70,7 @@ function typicalVisit(ways: readonly JourneyView[], everyMs: number, view: Clust
 	return alike.sort((a, b) => (a.way < b.way ? -1 : 1))[0] ?? model;
 }
 
-/** The hops that lead from the sender to the failure, or else to the last one who was asked. */
+/** Returns the hops from the sender to the point of failure or, on success, to the last destination. */
 export function pathOf({ hops, failedAt }: JourneyView): Hop[] {
 	const path: Hop[] = [];
 	for (let at = failedAt ?? hops.findLastIndex(({ failure }) => !failure); at > 0;) {

@@ -11,27 +11,33 @@ import type { MachineMark, ShapeOf } from './machine-mark.ts';
 import { replicasView, type NodeColumn, type TaskMark } from './replicas.ts';
 import { isWanted } from './task-states.ts';
 
-/** What the Ingress diagram shows; its text twin is made from the same object. Counts are since the step began. */
+/** View model of the Ingress diagram and its text alternative. Counts cover the current lesson step. */
 export interface IngressViewModel {
-	/** The nodes, rented servers, and other machines that the request in view has touched. */
+	/** The machines to show: swarm nodes, public servers, and any others on the selected request's path. */
 	rows: MachineMark[];
-	/** Their networks and firewalls, by machine, where there's something to show. */
+	/** Interfaces and firewall state, by machine. Machines with nothing to show are omitted. */
 	access: Record<string, MachineAccess>;
 	/** Every port that a service publishes. */
 	ports: PublishedPort[];
-	/** The request in view. */
+	/** The request that the diagram is showing. */
 	flight: Flight | undefined;
-	/** Its stops from left to right, each with all who could have been asked there. Without a request: a port and its tasks. */
+	/**
+	 * The diagram's columns: one per hop of the request, with all possible targets of that hop. Without a request, they
+	 * show a port and its tasks.
+	 */
 	stages: Stage[];
-	/** The ways of successful requests between these stages, by the keys of their stops. */
+	/** Counts of successful requests between adjacent columns. `from` and `to` are `Stop` keys. */
 	traffic: { from: string; to: string; count: number }[];
-	/** Those that can be chosen: one visitor for each site, then the last requests, newest first. */
+	/** The requests that the user can select: one simulated visitor per site, then recent requests, newest first. */
 	last: Flight[];
 	requests: number;
 	failures: number;
 }
 
-/** 'host-elsewhere': only where a task is; 'none': closed. */
+/**
+ * A published port's state on one node. 'host-elsewhere' means that it's a host-mode port with no task on this node,
+ * and 'none' that it's closed.
+ */
 export type PortState = 'open' | 'host' | 'host-elsewhere' | 'none';
 
 export interface PublishedPort {
@@ -40,66 +46,69 @@ export interface PublishedPort {
 	target: number;
 	service: string;
 	mode: 'ingress' | 'host';
-	/** In the order of `rows`, without computers on the internet. */
+	/** The port's state on each machine, in the order of `rows`. Excludes computers outside the cluster. */
 	nodes: { machine: string; state: PortState; tasks: TaskMark[]; gate: Gate | undefined }[];
 }
 
 export interface Flight extends Pick<JourneyView, 'by' | 'from' | 'site' | 'status' | 'text' | 'ms' | 't'> {
 	key: string;
-	/** What the sentence about it is made from. */
+	/** The trace event used to describe this request. */
 	event: SeenEvent;
-	/** Its number in the timeline, if it has one. */
+	/** The request's number in the timeline, if it has one. */
 	n: number | undefined;
-	/** 'shop.test', 'wrk1:8080' */
+	/** The requested address, such as 'shop.test' or 'wrk1:8080'. */
 	address: string;
-	/** The program that sent it, where that's known. */
+	/** The client program, such as 'curl', or '' if it's unknown. */
 	program: string;
-	/** At least one hop. A failure is at the last one. */
+	/** The request's hops. Never empty. If the request failed, it failed at the last hop. */
 	path: Hop[];
 	failure: HopFailure | undefined;
 	isWaiting: boolean;
-	/** Something on its way has changed since. */
+	/** True if something on the request's path has changed since it was sent. */
 	isPast: boolean;
-	/** Whether the node whose routing mesh took it had a task of its own in the rotation. */
+	/** True if the node that load-balanced the request had a task of the service itself. */
 	hadReplica: boolean;
 	seq: number | undefined;
 }
 
 export interface Stage {
 	kind: 'client' | 'port' | 'tasks';
-	/** Of the service, the plain container, or whatever was asked for in vain. */
+	/** Name of the service or standalone container, or the requested name if it didn't resolve. */
 	name: string;
-	/** 0 if it isn't known. */
+	/** The destination port, or 0 if it's unknown. */
 	port: number;
-	/** How a port is published; '' if it isn't. */
+	/** The port's publish mode, or '' if it isn't published. */
 	rule: NonNullable<Hop['rule']> | '';
 	isService: boolean;
-	/** Of a plain container: 'haproxy'. */
+	/** The image name of a standalone container, such as 'haproxy'. */
 	image?: string;
 	stops: Stop[];
 }
 
 export interface Stop {
 	key: string;
-	/** '' outside the cluster. */
+	/** The machine's name, or '' if it's outside the cluster. */
 	machine: string;
 	name: string;
-	/** A closed port, a task that's gone, or a name that led nowhere. */
+	/** True for a closed port, a removed task, or a name that didn't resolve. */
 	isAbsent: boolean;
-	/** The request in view came here. */
+	/** True if the selected request passed through this stop. */
 	isChosen: boolean;
-	/** Requests that it has answered. A task goes on with the count of those before it in its slot. */
+	/** Number of requests served. A task's count includes its predecessors in the same slot. */
 	count: number;
 	task?: TaskMark;
 	gate?: Gate | undefined;
 }
 
-/** What people and lessons send requests with. */
+/** Matches the client programs that are commonly used to send requests. */
 const CLIENTS = /\b(?:curl|wget|redis-cli|telnet|nc|ab)\b/;
 
 export const isOpen = (state: PortState): boolean => state === 'open' || state === 'host';
 
-/** @param wanted the key of a request or a port; left out: the last request, or else the first port */
+/**
+ * Builds the view model of the Ingress diagram.
+ * @param wanted key of the request or port to show; defaults to the latest request, or else the first port
+ */
 export function ingressView(view: ClusterView, shapeOf: ShapeOf, wanted?: string): IngressViewModel {
 	const { services, columns } = replicasView(view, shapeOf);
 	const { ways, recent, visits } = portRequests(view);
@@ -167,7 +176,10 @@ export function ingressView(view: ClusterView, shapeOf: ShapeOf, wanted?: string
 	};
 }
 
-/** A failure that may have been fixed is only drawn on request. Ports of plain containers aren't known, so any action may have opened one. */
+/**
+ * Returns true if a request's failure may have been fixed since. For a closed port, any later command counts, because
+ * the ports of standalone containers aren't tracked.
+ */
 const isOldFailure = (flight: Flight, view: ClusterView): boolean =>
 	flight.by !== 'visitor' &&
 	flight.failure !== undefined &&
@@ -175,7 +187,10 @@ const isOldFailure = (flight: Flight, view: ClusterView): boolean =>
 
 const isShown = (task: TaskMark): boolean => isWanted(task) && (task.lost === '' || task.lost === 'unnoticed');
 
-/** A machine that left and came back is two nodes, but has its ports only once. */
+/**
+ * Returns one column per machine to show. A machine that left and rejoined the swarm has two nodes, so this picks the
+ * current one.
+ */
 function nodesOf(columns: readonly NodeColumn[], flight: Flight | undefined, view: ClusterView): NodeColumn[] {
 	const touched = new Set(flight?.path.flatMap(({ from, to }) => [from.machine, to?.machine]));
 	const shown = columns.filter(
@@ -196,7 +211,7 @@ function stateOf({ port, service, mode }: Omit<PublishedPort, 'nodes'>, name: st
 function flightOf(journey: JourneyView, view: ClusterView): Flight {
 	const { by, from, site, host, status, text, ms, t, seq, count } = journey;
 	const taskOf = (id: string) => view.bestStore()?.tasks.get(id) ?? view.gone.get(id);
-	// The name of a global service's task ends in the ID of its node.
+	// Name a global service's task after the service, because its own name ends in a long node ID.
 	const named = (party: Party): Party => (taskOf(party.taskId)?.slot === 0 ? { ...party, name: party.service } : party);
 	const path = pathOf(journey).map((hop) => ({ ...hop, from: named(hop.from), ...(hop.to && { to: named(hop.to) }) }));
 	const { port, to } = path[0]!;
@@ -281,7 +296,8 @@ function stagesOf(
 		}
 		const stage = taskStage(service, port, nodes, to?.taskId);
 		const name = to?.name ?? (hop.name || service);
-		// If the service has tasks that weren't reached, the request ends in front of them.
+		// Add a placeholder if the destination isn't in this column. If the service has tasks but none was reached, the
+		// path just ends before them.
 		if (to ? !stage.stops.some(({ isChosen }) => isChosen) : stage.stops.length === 0)
 			stage.stops.push(stopAt((to ?? hop.from).machine, name, { isChosen: true, isAbsent: !to || service !== '' }));
 		const containers = [...(view.machines.get(to?.machine ?? '')?.containers.values() ?? [])];

@@ -1,40 +1,46 @@
 import type { ClusterView } from './cluster.ts';
 import type { NodeSummary } from '../trace-events.ts';
 
-/** A machine as every diagram draws it: shape, condition, and the words Docker has for it. */
+/** The display state of a machine, shared by all diagrams. */
 export interface MachineMark {
 	machine: string;
 	shape: 'manager' | 'worker';
 	leader: boolean;
 	condition: 'up' | 'down' | 'off' | 'paused' | 'locked';
 	/**
-	 * Why the managers hear nothing of a node whose machine is running, as long as they haven't noticed; else ''. A machine
-	 * that isn't listed may be in an 'other' swarm, or 'alone' in one that has no managers any more.
+	 * Why a running machine is out of contact with this swarm, or '' if it isn't or is already marked down:
+	 * - 'left': it has left the swarm.
+	 * - 'cut': a partition separates it from the leader.
+	 * - 'other': it's in another swarm.
+	 * - 'alone': it isn't a listed node, and there's no leader.
 	 */
 	away: '' | 'left' | 'cut' | 'other' | 'alone';
-	/** As the store has it; 'none' for a machine that is no node. */
+	/** The node's state in the store, or 'none' if the machine isn't a node. */
 	state: NodeSummary['state'] | 'none';
-	/** As `docker node ls` says; '' for a worker, and while nobody leads who could say. */
+	/** The manager status that `docker node ls` shows. '' for a worker, or if there's no leader. */
 	manager: 'Leader' | 'Reachable' | 'Unreachable' | '';
 	availability: NodeSummary['availability'];
 	nodeId: string;
-	/** The machine has left since, and joined again as another node. */
+	/** True if this node is stale, because its machine has left and rejoined with a new node ID. */
 	isFormer: boolean;
-	/** What the machine is doing instead of being a member of this swarm; left out for nothing. */
+	/** Set if the machine isn't a member because it's still joining, or is in another swarm. */
 	instead?: 'joining' | 'other';
 	address: string;
-	/** What explains it. */
+	/** Sequence number of the last event that changed the machine or its node. */
 	seq: number | undefined;
-	/** What a fault has done to the machine although it's running; left out for nothing. */
+	/** Faults that affect the machine without stopping it. Omitted if there are none. */
 	troubles?: Trouble[];
 }
 
 export type Trouble = 'disk' | 'clock' | 'port';
 
-/** The shape of a machine that is in no swarm. */
+/** Returns the shape to draw for a machine that isn't in a swarm. */
 export type ShapeOf = (machine: string) => 'manager' | 'worker';
 
-/** @param node its entry in the store in view, if it has one */
+/**
+ * Builds a machine's display state.
+ * @param node the machine's node in the displayed store, if it has one
+ */
 export function markMachine(
 	view: ClusterView,
 	name: string,
@@ -53,7 +59,7 @@ export function markMachine(
 		away: awayOf(view, name, node),
 		state: node?.state ?? 'none',
 		manager:
-			// Who has been promoted is a manager as soon as it takes part in Raft.
+			// A promoted node only gets a manager status once it's a Raft voter.
 			node?.role !== 'manager' || !leader?.voters.includes(name) || isFormer(view, name, node)
 				? ''
 				: isLeader
@@ -71,7 +77,7 @@ export function markMachine(
 	};
 }
 
-/** The node that a running machine is in this swarm. It stays one while it reconnects after a restart. */
+/** Returns a machine's node if it's a member of this swarm, including while it reconnects after a restart. */
 export function memberNode(view: ClusterView, name: string): NodeSummary | undefined {
 	const machine = view.machines.get(name);
 	const node = machine && view.bestStore()?.nodes.get(machine.nodeId);
@@ -98,7 +104,7 @@ function troublesOf(view: ClusterView, name: string): Pick<MachineMark, 'trouble
 	return troubles.length > 0 ? { troubles } : {};
 }
 
-/** What's listed of the node isn't true any more, but no manager knows that yet. */
+/** Returns true if the node is stopped or unreachable, but the managers haven't marked it down yet. */
 export function isUnnoticed({ state, condition, away }: MachineMark): boolean {
 	return state !== 'none' && state !== 'down' && (condition !== 'up' || away !== '');
 }
@@ -113,13 +119,13 @@ function awayOf(view: ClusterView, name: string, node: NodeSummary | undefined):
 	return side && leader && !side.includes(leader) ? 'cut' : '';
 }
 
-/** The machine has left since, and joined again as another node. */
+/** Returns true if the machine has since left the swarm and rejoined with a different node ID. */
 function isFormer(view: ClusterView, name: string, { id }: NodeSummary): boolean {
 	const now = view.machines.get(name)?.nodeId;
 	return now !== undefined && now !== '' && now !== id;
 }
 
-/** A machine by its name: as the node that it is now, whatever nodes it has been before. */
+/** Builds a machine's display state from its current node, ignoring any earlier memberships. */
 export function markOfMachine(view: ClusterView, name: string, shape: MachineMark['shape']): MachineMark {
 	const machine = view.machines.get(name);
 	const inSwarm = machine?.swarm === 'active' || machine?.swarm === 'locked';

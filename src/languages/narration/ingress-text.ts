@@ -4,7 +4,7 @@ import { isOpen, type Flight, type IngressViewModel } from '../../core/view/ingr
 import type { TextTwin, TwinTable } from './text-alternative.ts';
 import { WORDS } from './cluster-texts.ts';
 
-/** What became of a request, and then each hop that takes some explaining. */
+/** Describes a request's outcome, with a sentence for each hop that needs explaining. */
 export function storyOf(flight: Flight, language: Language): { headline: string; details: string[] } {
 	const words = WORDS[language].ingress;
 	const { path, event } = flight;
@@ -26,7 +26,7 @@ function portSentences({ ports, rows }: IngressViewModel, language: Language): s
 	});
 }
 
-/** The Ingress diagram as text. */
+/** Builds the text alternative of the Ingress diagram. */
 export function ingressTwin(view: IngressViewModel, language: Language): TextTwin {
 	const { ingress: words, clock, space } = WORDS[language];
 	const { table } = words;

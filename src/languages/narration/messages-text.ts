@@ -7,7 +7,7 @@ import { WORDS } from './cluster-texts.ts';
 
 const ROWS = 60;
 
-/** The Messages diagram as text. */
+/** Builds the text alternative of the Messages diagram. */
 export function messagesTwin(view: MessagesViewModel, language: Language): TextTwin {
 	const words = WORDS[language].messages;
 	const { kind, messageKind } = WORDS[language].raft;
@@ -36,13 +36,13 @@ export function messagesTwin(view: MessagesViewModel, language: Language): TextT
 	return { sentence: lately(view, language), tables: [{ ...words.table, rows }] };
 }
 
-/** What there was in the last few seconds, for somebody who can't see the picture. */
+/** Summarises the messages of the last few seconds, for screen readers. */
 export function lately(view: MessagesViewModel, language: Language): string {
 	const leader = view.machines.find(({ mark }) => mark.leader)?.name ?? '';
 	return WORDS[language].messages.sentence(view.lately.sent, view.lately.missed, leader, view.seenBy);
 }
 
-/** What a message said, and what became of it: "mgr1 sent mgr2 a heartbeat. It took 1 ms." */
+/** Describes a message and its delivery: "mgr1 sent mgr2 a heartbeat. It took 1 ms." */
 export function tellMessage(message: MessageMark, language: Language): string {
 	const said = explain({ type: 'net.send', ...sentOf(message) }, language);
 	return `${said}${WORDS[language].stop}${WORDS[language].space}${WORDS[language].messages.fate(message)}`;
@@ -52,7 +52,7 @@ function sentOf({ id, from, to, kind, what, latencyMs, reply, seq, sentAt }: Mes
 	return { id, from, to, kind, what, latencyMs, ...(reply && { reply }), seq, t: sentAt, cause: 0 };
 }
 
-/** Virtual milliseconds as mm:ss.ddd: messages are that fast. */
+/** Formats virtual time as mm:ss.ddd. Messages need millisecond precision. */
 export function exactClock(ms: number): string {
 	return `${clock(ms, false)}.${String(Math.floor(ms) % 1000).padStart(3, '0')}`;
 }

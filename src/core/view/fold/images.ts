@@ -1,12 +1,12 @@
 import type { ImageName, TraceEvent } from '../../trace-events.ts';
 
-/** Which images are where. */
+/** The images stored on each machine and in each registry. */
 export interface ImageFacts {
-	/** By machine. */
+	/** Local images, by machine name. */
 	machines: Map<string, ImageName[]>;
-	/** By the ID of the registry's container. */
+	/** Images in self-hosted registries, by the registry's container ID. */
 	registries: Map<string, ImageName[]>;
-	/** What has been pushed to registries that are on no machine, by their address. */
+	/** Images pushed to registries outside the cluster, by registry address. */
 	outside: Map<string, ImageName[]>;
 }
 

@@ -1,16 +1,24 @@
 import { isRoutine, type JourneyReport } from '../../trace-events.ts';
 import type { SeenEvent } from '../cluster.ts';
 
-/** With the time and the number of its event, which comes when it ends. */
+/** A request's path and result, with the time and sequence number of the trace event that reported it. */
 export type JourneyView = JourneyReport & { t: number; seq: number };
 
-/** The requests since the step began. */
+/** The requests sent during the current lesson step. */
 export interface JourneysView {
-	/** The last journey on each way, by its `way`, with the way's `count`. The most recent comes last. */
+	/**
+	 * The latest request for each distinct path, keyed by `way`, oldest first. Its `count` is the total for that path.
+	 */
 	ways: Map<string, JourneyView>;
-	/** The last ones of commands and the browser, oldest first. Those with a `count` of 0 are still waiting. */
+	/**
+	 * Recent requests from commands and the browser, oldest first. A `count` of 0 means that the request is still
+	 * pending.
+	 */
 	recent: JourneyView[];
-	/** The last connection that each container has opened by itself to each name, also in earlier steps: it may still stand. */
+	/**
+	 * The latest connection from each container to each host. Includes earlier lesson steps, because a connection may
+	 * still be open.
+	 */
 	links: Map<string, JourneyView>;
 }
 

@@ -1,17 +1,20 @@
 import type { SeenEvent } from '../cluster.ts';
 
-/** What a machine has been for the other managers since a moment, as the Messages diagram draws its line. */
+/**
+ * A period in which a manager's state didn't change. The Messages diagram draws it as one segment of the manager's
+ * lifeline.
+ */
 export interface Life {
 	from: number;
-	/** 'off': it hears nothing, because its Docker or the whole machine stands still. */
+	/** 'off' means that the manager can't receive messages, because Docker or the machine is stopped or paused. */
 	state: 'leader' | 'member' | 'off';
-	/** Of Raft, while it leads. */
+	/** The Raft term if the manager is the leader, and otherwise 0. */
 	term: number;
-	/** It was frozen, and then goes on as before. */
+	/** True if the machine is paused. It returns to its previous state when it resumes. */
 	isPaused?: true;
 }
 
-/** Of each machine, oldest first. */
+/** Each machine's lifeline segments, oldest first. */
 export type Lifelines = Map<string, Life[]>;
 
 const LIVES_KEPT = 100;

@@ -4,27 +4,27 @@ import type { VolumeView } from './volumes.ts';
 export interface MachineView {
 	name: string;
 	address: string;
-	/** If the machine has a public address, that's on eth0, and `address` is on eth1. */
+	/** The machine's public IP address, if any. It's assigned to eth0, and `address` then moves to eth1. */
 	publicAddress?: string | undefined;
 	/** True for a computer on the internet, such as the learner's laptop. */
 	isOutside?: boolean;
 	power: 'on' | 'off';
 	paused: boolean;
-	/** 'none' on a machine without an engine. */
+	/** State of the Docker daemon, or 'none' if Docker isn't installed. */
 	daemon: 'up' | 'down' | 'none';
 	logDriver: string;
 	era: string;
-	/** Membership as `docker info` on it says. */
+	/** Swarm membership, as `docker info` reports it on this machine. */
 	swarm: 'inactive' | 'pending' | 'active' | 'error' | 'locked';
 	nodeId: string;
 	manager: boolean;
 	containers: Map<string, ContainerView>;
-	/** By name or path. */
+	/** Volumes by name, and bind-mounted directories by path. */
 	volumes: Map<string, VolumeView>;
 	ports: { port: number; protocol: string; service: string; serviceId: string; mode: 'ingress' | 'host' }[];
-	/** It has lost its power since it last told of its ports, so none of them is open. */
+	/** True if the machine has lost power since it last reported `ports`, so they're all closed. */
 	hasLostPorts?: boolean;
-	/** Turn order of each virtual server on this machine, by service ID. */
+	/** The round-robin order of tasks in this machine's load balancer, by service ID. */
 	backends: Map<string, { service: string; port: number; tasks: string[] }>;
 }
 
@@ -36,7 +36,7 @@ export interface ContainerView {
 	exitCode: number;
 	taskId: string;
 	mounts?: readonly VolumeMount[];
-	/** What its health check last said; left out if it has none. */
+	/** The latest health status, or undefined if the container has no health check. */
 	health?: Health;
 }
 
@@ -60,7 +60,7 @@ export function newMachine(
 	};
 }
 
-/** A machine that has not been told of yet is taken for one that runs. */
+/** Returns a machine's entry. If there's none yet, creates one for a running machine. */
 export function machineIn(machines: Machines, name: string): MachineView {
 	let machine = machines.get(name);
 	if (!machine) {
@@ -77,7 +77,7 @@ export function machineIn(machines: Machines, name: string): MachineView {
 	return machine;
 }
 
-/** Whether a running container on the machine belongs to a task of the service. */
+/** Returns true if the machine is running a task of the service. */
 export function runsTaskOf(machine: MachineView, service: string): boolean {
 	for (const container of machine.containers.values()) {
 		if (container.state === 'running' && container.taskId && container.name.startsWith(`${service}.`)) return true;

@@ -1,10 +1,10 @@
 import type { SeenEvent } from '../cluster.ts';
 
-/** What explains a mark: the number of the last event that changed it. */
+/** Identifies an object in the diagrams. Used to look up the last trace event that changed it. */
 export type MarkKey =
 	`${'machine' | 'raft' | 'commit' | 'node' | 'service' | 'task' | 'empty'} ${string}` | 'partition';
 
-/** The mark that an event changes. */
+/** Returns the key of the diagram object that an event changes, if any. */
 export function markOf(event: SeenEvent): MarkKey | undefined {
 	switch (event.type) {
 		case 'machine':

@@ -1,31 +1,40 @@
 import type { SeenEvent } from '../cluster.ts';
 
-/** A message between managers, under way or just ended. */
+/** A message between managers that's in flight, or was recently delivered or lost. */
 export interface MessageView {
 	id: number;
 	from: string;
 	to: string;
 	kind: MessageKind;
-	/** '' for a request, else what the answer says. */
+	/** '' for a request, '+' for a positive response, and '-' for a rejection. */
 	reply: '' | '+' | '-';
 	what: string;
 	sentAt: number;
 	latencyMs: number;
 	state: 'flying' | 'arrived' | 'lost';
-	/** When it arrived or was lost. */
+	/** Time at which the message arrived or was lost. */
 	endedAt: number;
-	/** 'partition', 'loss' or 'down' for a lost one. */
+	/** Why the message was lost: 'partition', 'loss' or 'down'. Otherwise ''. */
 	why: string;
 	seq: number;
 }
 
-/** V vote, A append, H heartbeat, S snapshot, T hands leadership over, C a client's request handed on. */
+/**
+ * Message types: V = vote, A = append, H = heartbeat, S = snapshot, T = leadership transfer, C = forwarded client
+ * request.
+ */
 export type MessageKind = 'V' | 'A' | 'H' | 'S' | 'T' | 'C';
 
-/** Heartbeats of a minute or two. Earlier ones can be seen by looking back, and that needs many copies of these. */
+/**
+ * Maximum number of messages to retain, about a minute or two of heartbeats. It's small because the history holds many
+ * copies of this list.
+ */
 const MESSAGES_KEPT = 500;
 
-/** Only what managers say to one another of Raft and of requests: 'D' is the dispatcher's. @returns those that are kept */
+/**
+ * Applies a network event to the list of messages between managers, and returns the new list. Dispatcher messages ('D')
+ * are ignored.
+ */
 export function foldMessage(
 	messages: MessageView[],
 	event: Extract<SeenEvent, { type: 'net.send' | 'net.recv' | 'net.drop' }>
@@ -49,7 +58,8 @@ export function foldMessage(
 		return messages.length > MESSAGES_KEPT ? messages.slice(-MESSAGES_KEPT * 0.8) : messages;
 	}
 	let i = messages.length - 1;
-	// They're in the order of their numbers, and most of those that aren't kept are newer.
+	// Search backwards. Messages are sorted by ID, so the search ends quickly even for a recent message that isn't in the
+	// list.
 	while (i >= 0 && messages[i]!.id > event.id) i--;
 	const message = messages[i];
 	if (message?.id !== event.id) return messages;

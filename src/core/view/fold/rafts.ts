@@ -7,16 +7,16 @@ export interface LogCell {
 	label: string;
 }
 
-/** One manager's Raft. */
+/** The Raft state of one manager. */
 export interface RaftState {
 	machine: string;
-	/** 'unknown' only as another manager believes. */
+	/** The Raft role. 'unknown' only occurs in another manager's view of this one. */
 	role: RaftRole | 'stopped' | 'unknown';
 	term: number;
-	/** Machine it follows; '' for none. */
+	/** The machine that this manager considers the leader, or '' if there's none. */
 	leader: string;
 	why: string;
-	/** When the role was taken. */
+	/** Time at which the role or term last changed. */
 	since: number;
 	/** The election timer fires at timerFrom + timerMs unless it is reset. */
 	timerFrom: number;
@@ -24,25 +24,25 @@ export interface RaftState {
 	votesGranted: number;
 	votesRejected: number;
 	votesNeeded: number;
-	/** Managers that had a vote when it was counted; 0 before any election. */
+	/** Number of voters at the last vote count, or 0 before the first election. */
 	votesOf: number;
-	/** Term and candidate of its last vote. */
+	/** The candidate that this manager voted for in the current term, or ''. */
 	votedFor: string;
-	/** The last entries, oldest first, at most LOG_KEPT. */
+	/** The most recent log entries, oldest first. */
 	log: LogCell[];
 	commit: number;
-	/** Everything up to here is in a snapshot. */
+	/** Index of the last log entry that a snapshot covers. */
 	snapshotTo: number;
 	voters: string[];
-	/** Managers it holds for unreachable. */
+	/** The peers that this manager considers unreachable. */
 	inactivePeers: Set<string>;
-	/** Managers that it has reached at least once. */
+	/** The peers that this manager has reached at least once. */
 	metPeers: Set<string>;
-	/** Entries that another leader's took the place of, and when. At most OVERWRITTEN_KEPT. */
+	/** Recent log entries that a new leader overwrote, each with the time when that happened. */
 	overwritten: (LogCell & { at: number })[];
 }
 
-/** Rafts of the managers by machine. */
+/** The Raft state of each manager, by machine name. */
 export type Rafts = Map<string, RaftState>;
 
 const LOG_KEPT = 500;
@@ -55,7 +55,7 @@ export function foldRaft(rafts: Rafts, event: SeenEvent): void {
 			if (raft.role !== event.role || raft.term !== event.term) raft.since = event.t;
 			if (raft.term !== event.term) raft.votedFor = '';
 			if (event.role === 'candidate') raft.votedFor = event.where;
-			// The one that has won keeps its count: it is what made it leader.
+			// Keep the vote count when a candidate becomes leader, so that the election result can still be shown.
 			if (event.role === 'follower' || raft.term !== event.term) raft.votesGranted = raft.votesRejected = 0;
 			raft.role = event.role;
 			raft.term = event.term;
@@ -112,7 +112,7 @@ export function foldRaft(rafts: Rafts, event: SeenEvent): void {
 			raftOf(rafts, event.where, event.t).commit = event.index;
 			return;
 		case 'raft.members':
-			// A manager may advertise an address that isn't its own, such as that of a gateway.
+			// A voter with no machine name is this manager, advertising an address that isn't its own, such as a gateway's.
 			raftOf(rafts, event.where, event.t).voters = event.voters.map((name) => name || event.where);
 			return;
 		case 'raft.snapshot': {

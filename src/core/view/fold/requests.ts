@@ -5,7 +5,7 @@ import { machineIn, runsTaskOf, type Machines } from './machines.ts';
 export interface RequestView {
 	n: number;
 	at: number;
-	/** A journey tells of it too. */
+	/** True if a `journey` trace event also reports this request. */
 	isFollowed: boolean;
 	client: string;
 	to: string;
@@ -17,29 +17,29 @@ export interface RequestView {
 	chosen: number;
 	taskId: string;
 	task: string;
-	/** Machine of the task. */
+	/** The machine that runs the chosen task. */
 	node: string;
 	overlay: boolean;
 	status: number;
 	ms: number;
 	text: string;
-	/** '' while under way or answered. */
+	/** Why the request failed, or '' if it's pending or succeeded. */
 	failure: '' | 'refused' | 'timeout' | 'no task' | 'unreachable';
-	/** The container that refused it, and the port in it on which nothing listened. */
+	/** If the connection was refused: the task that refused it, and the container port that wasn't listening. */
 	refusedBy: { task: string; port: number } | undefined;
-	/** 'asked' → 'accepted' → 'balanced' → 'forwarded' → 'answered' or 'failed' */
+	/** How far the request has progressed. The stages are listed in order, and end with 'answered' or 'failed'. */
 	stage: 'asked' | 'accepted' | 'balanced' | 'forwarded' | 'answered' | 'failed';
-	/** Whether the machine that was asked ran a task of the service at that moment. */
+	/** True if the machine that received the request was running a task of the service at the time. */
 	hadReplica: boolean;
-	/** Trace numbers of its hops, for links. */
+	/** Sequence numbers of the request's trace events. */
 	seqs: number[];
 }
 
 const REQUESTS_KEPT = 200;
-/** Ports on which engines take commands: `docker -H` is no request to a service. */
+/** Ports of the Docker API. Connections from `docker -H` don't count as requests to a service. */
 const ENGINE_PORTS: readonly number[] = [2375, 2376];
 
-/** @returns the requests that are kept */
+/** Applies an ingress event to the list of requests, and returns the new list. */
 export function foldRequest(requests: RequestView[], event: SeenEvent, machines: Machines): RequestView[] {
 	if (event.type === 'ingress.request' && ENGINE_PORTS.includes(event.port)) return requests;
 	if (event.type === 'ingress.request') return [...withRoom(requests), asked(event)];
@@ -49,10 +49,10 @@ export function foldRequest(requests: RequestView[], event: SeenEvent, machines:
 	return requests;
 }
 
-/** Time in which every answer comes that comes at all. */
+/** A request that's unanswered after this long counts as timed out when its command exits. */
 const ANSWERED_MS = 500;
 
-/** A client has ended: what it was still waiting for can't be answered any more. */
+/** Marks a client's unanswered requests as timed out. Called when its command exits. */
 export function giveUp(requests: readonly RequestView[], client: string, t: number): void {
 	for (const request of requests) {
 		const isOpen = request.stage !== 'answered' && request.stage !== 'failed';
@@ -62,7 +62,10 @@ export function giveUp(requests: readonly RequestView[], client: string, t: numb
 	}
 }
 
-/** A load balancer's checks are many and get no answer: they make way before what was answered does. */
+/**
+ * Evicts one request if the list is full. Unanswered requests go first, because a load balancer's health checks create
+ * many of them.
+ */
 function withRoom(requests: RequestView[]): RequestView[] {
 	if (requests.length < REQUESTS_KEPT) return requests;
 	const first = Math.max(

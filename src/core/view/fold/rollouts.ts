@@ -16,30 +16,33 @@ import {
 } from './task-life.ts';
 import { logVisit, type VisitLog } from './visit-log.ts';
 
-/** The lives of tasks, with the updates and the visitors around them. */
+/** The history behind the Rollout diagram: task lifecycles, service updates, heartbeats and request results. */
 export interface Rollouts {
-	/** Of the latest event, which may be a detail that doesn't move the cluster's clock. */
+	/** Time of the latest event. It can be later than `ClusterView.now`, which ignores diagram-only events. */
 	now: number;
 	services: Map<string, ServiceLife>;
-	/** By the task's ID, and also by its container's. */
+	/** Task histories, keyed by both task ID and container ID. */
 	lives: Map<string, TaskLife>;
-	/** By node ID: when the leader `where` expects to hear from it, and when it gives up. */
+	/**
+	 * Heartbeat timers by node ID. The leader `where` expects the next heartbeat at `due`, and marks the node down at
+	 * `until`.
+	 */
 	heartbeats: Map<string, { where: string; due: number; until: number }>;
-	/** When each node's latest heartbeats arrived, and how soon the next was due, by node ID. */
+	/** Recent heartbeats by node ID, each with its arrival time and the interval until the next was due. */
 	lastHeartbeats: Map<string, { t: number; dueMs: number }[]>;
 	visits: Map<string, VisitLog>;
 }
 
 export interface ServiceLife {
-	/** By slot, or by node ID for a global service. Oldest first. */
+	/** Task histories, oldest first. Keyed by slot, or by node ID for a global service. */
 	slots: Map<number | string, TaskLife[]>;
 	updateState: string;
-	/** The service now, and before its spec last changed. */
+	/** The current service. `before` is the service before its last spec change. */
 	latest?: ServiceSummary;
 	before?: ServiceSummary;
-	/** Both of them, each time that its update reached another state. */
+	/** One entry for each change of the update state, with the new and the previous version of the service. */
 	milestones: { t: number; service: ServiceSummary; before: ServiceSummary }[];
-	/** Of its updates, each with the leader whose timer it is. */
+	/** The delay and monitor timers of the service's updates. `where` is the leader that runs the timer. */
 	waits: (Wait & { where: string })[];
 }
 
@@ -57,7 +60,10 @@ export const noRollouts = (): Rollouts => ({
 	visits: new Map()
 });
 
-/** @param before the cluster, which hasn't seen the event yet */
+/**
+ * Applies an event to the rollout history.
+ * @param before the cluster's state before the event
+ */
 export function foldRollouts(rollouts: Rollouts, event: SeenEvent, before: ClusterView): void {
 	const { t } = event;
 	const { lives, services } = rollouts;
@@ -82,7 +88,7 @@ export function foldRollouts(rollouts: Rollouts, event: SeenEvent, before: Clust
 		}
 		case 'health': {
 			const life = lives.get(event.taskId);
-			// A program that has been told to stop fails its checks, too.
+			// Ignore failed health checks of a task that's shutting down, because they're expected.
 			if (!life || event.status !== 'unhealthy' || !isWanted(life.task)) return;
 			life.fate = 'unhealthy';
 			life.output = event.output?.value ?? '';
@@ -126,7 +132,10 @@ export function foldRollouts(rollouts: Rollouts, event: SeenEvent, before: Clust
 	}
 }
 
-/** From when on the managers count on a task without hearing from its node. It's in the future while all is well. */
+/**
+ * Returns when a task's node went silent: the time of its power cut, or when its next heartbeat was due. For a healthy
+ * node, this is in the future.
+ */
 export function silentSince({ heartbeats }: Rollouts, { task, end, phases }: TaskLife): number {
 	if (!isWanted(task) || isEnded(task.state)) return Infinity;
 	return end?.why === 'power' ? end.t : Math.max(phases[0]!.t, heartbeats.get(task.nodeId)?.due ?? Infinity);
@@ -144,12 +153,12 @@ function foldService(known: ServiceLife, service: ServiceSummary, t: number): vo
 	const hasNewSpec = latest !== undefined && latest.specVersion !== service.specVersion;
 	if (hasNewSpec) known.before = latest;
 	known.latest = service;
-	// A rollback during a rollback changes the direction, but not the state.
+	// Also record a rollback during a rollback, which changes the spec but not the update state.
 	const isReversed = hasNewSpec && service.updateState === 'rollback_started';
 	if (isReversed || (service.updateState !== known.updateState && service.updateState !== ''))
 		append(known.milestones, { t, service, before: known.before ?? service });
 	known.updateState = service.updateState;
-	// A paused update's delays run on, but nothing follows them.
+	// End a paused update's timers here. They keep running in the swarm, but have no effect.
 	if (isPaused(known)) for (const wait of known.waits) wait.to = Math.min(wait.to, t);
 }
 
@@ -166,7 +175,7 @@ function foldTask(rollouts: Rollouts, event: EventOf<'task.state' | 'task.gone'>
 	life.machine = event.node || life.machine;
 	if (task.state === 'pending' && task.err !== '') life.pending = { why: task.err, to: Infinity };
 	else if (life.pending) life.pending.to = Math.min(life.pending.to, t);
-	// Of a real swarm, there may be no more to know than what its managers say.
+	// Also derive the phase from the task state, because a real swarm may not provide container events.
 	if (task.state === 'running' && !hasStarted(life)) enter(life, 'started', t);
 	const isOver = isEnded(task.state) || event.type === 'task.gone';
 	if (!hasStarted(life) && (isOver || !isWanted(task))) endLife(life, t, 'dropped');
@@ -207,7 +216,8 @@ function foldLifeEvent(rollouts: Rollouts, event: EventOf<'life'>): void {
 		return;
 	}
 	const { where } = event;
-	// A new leader starts with a longer timer, before it has heard from the node.
+	// Only the usual timeout of three intervals means that a heartbeat arrived. A new leader starts a longer timer
+	// without having received one.
 	if (event.what === 'heartbeat' && event.ms === 3 * event.dueMs) {
 		const earlier = rollouts.lastHeartbeats.get(event.nodeId)?.filter((beat) => t - beat.t < 60_000) ?? [];
 		rollouts.lastHeartbeats.set(event.nodeId, [...earlier, { t, dueMs: event.dueMs }]);
@@ -229,7 +239,7 @@ function cutShort(waits: ServiceLife['waits'], where: string, t: number): void {
 	for (const wait of waits) if (wait.where === where) wait.to = Math.min(wait.to, t);
 }
 
-/** A leader's timers end with its leadership. */
+/** Cancels a manager's update and heartbeat timers when it stops being the leader. */
 function stopTimers({ services, heartbeats }: Rollouts, { where, t }: { where: string; t: number }): void {
 	for (const { waits } of services.values()) cutShort(waits, where, t);
 	for (const [nodeId, heartbeat] of heartbeats) if (heartbeat.where === where) heartbeats.delete(nodeId);
@@ -243,7 +253,7 @@ function losePower({ lives }: Rollouts, { where, t }: EventOf<'machine'>, { mach
 		.filter((name) => side?.includes(name) ?? true);
 	for (const life of lives.values()) {
 		if (life.machine === where && !life.end) {
-			// One that hasn't started yet still can, if its machine comes back in time.
+			// Don't end a task that hasn't started yet. It can still start if its machine comes back in time.
 			if (!hasStarted(life)) enter(life, 'waiting', t);
 			else {
 				life.senders = senders;
@@ -254,7 +264,10 @@ function losePower({ lives }: Rollouts, { where, t }: EventOf<'machine'>, { mach
 	}
 }
 
-/** A task without power gets requests until the last of the other machines has noticed. */
+/**
+ * Records that some machines have stopped sending requests to a powered-off task. The task leaves load balancing once
+ * all of them have stopped.
+ */
 function unrouteLost(life: TaskLife, t: number, hasStopped: (sender: string) => boolean): void {
 	if (life.senders.length === 0) return;
 	life.senders = life.senders.filter((sender) => !hasStopped(sender));

@@ -7,7 +7,7 @@ import type {
 	TaskSummary
 } from '../../trace-events.ts';
 
-/** What one manager's copy of the store says. */
+/** The contents of one manager's copy of the store. */
 export interface StoreView {
 	index: number;
 	term: number;
@@ -15,10 +15,10 @@ export interface StoreView {
 	services: Map<string, ServiceSummary>;
 	tasks: Map<string, TaskSummary>;
 	networks: Map<string, NetworkSummary>;
-	/** Names by ID. */
+	/** Secret names, by ID. */
 	secrets: Map<string, string>;
 	configs: Map<string, string>;
-	/** Absent until the store holds the swarm's own record. */
+	/** The cluster object, or undefined until the store contains it. */
 	swarm?: ClusterSummary & { id: string };
 }
 
@@ -40,7 +40,7 @@ export function storeOf(stores: Map<string, StoreView>, where: string): StoreVie
 	return store;
 }
 
-/** @param gone is given the tasks that are removed */
+/** Applies a change to a store. Deleted tasks are added to `gone`. */
 export function foldChange(store: StoreView, change: StoreChange, gone: Map<string, TaskSummary>): void {
 	if (change.op === 'delete') {
 		if (change.kind === 'node') store.nodes.delete(change.id);

@@ -1,10 +1,10 @@
 import type { LifeDetail, TaskSummary } from '../../trace-events.ts';
 import { isWanted } from '../task-states.ts';
 
-/** 'started': its container is running, and nothing in it is listening. */
+/** A phase of a task's lifecycle. 'started' means that the container is running but not listening on any port. */
 export type LifePhase = 'waiting' | 'pulling' | 'started' | 'listening' | 'stopping';
 
-/** A timer. `to` is earlier than `from + ms` if it was cut short. */
+/** The interval of a timer. `to` is earlier than `from + ms` if the timer was cancelled. */
 export interface Wait {
 	kind: 'delay' | 'monitor' | 'grace' | 'restart' | 'unnoticed' | 'check';
 	from: number;
@@ -14,37 +14,42 @@ export interface Wait {
 
 export interface Ending {
 	t: number;
-	/** 'interrupted': it was stopped, but not by the swarm. 'killed': its grace period ran out. 'dropped': it never started. */
+	/**
+	 * Why the task ended:
+	 * - 'interrupted': something other than Swarm stopped it.
+	 * - 'killed': its stop grace period expired.
+	 * - 'dropped': it never started.
+	 */
 	why: 'stopped' | 'interrupted' | 'killed' | 'exited' | 'unhealthy' | 'memory' | 'power' | 'dropped';
 	code: number;
 }
 
-/** What has really happened to a task, whether the managers know it or not. */
+/** A task's actual history, including events that the managers haven't seen. */
 export interface TaskLife {
-	/** As the managers last had it. */
+	/** The task's latest state in the managers' store. */
 	task: TaskSummary;
 	machine: string;
 	container: string;
-	/** Each lasts until the next one, or the end. */
+	/** The task's phases in order. Each lasts until the next one starts or the task ends. */
 	phases: { t: number; phase: LifePhase }[];
 	ports: number;
-	/** When it was in load balancing. `to` is Infinity while it still is. */
+	/** The intervals in which the task was in the load balancer. `to` is Infinity for an ongoing interval. */
 	routed: { from: number; to: number }[];
-	/** After a power cut: the machines that are still sending it requests. */
+	/** The machines that are still sending requests to the task after its node lost power. */
 	senders: string[];
-	/** Of several passed checks in a row, only the first. */
+	/** Health check results. Only the first of several consecutive passes is recorded. */
 	checks: { t: number; result: Extract<LifeDetail, { what: 'check' }>['result'] }[];
 	nextCheck?: Wait;
 	waits: Wait[];
-	/** What it's going to die of. */
+	/** The reason why the task is about to end, if it's already known. */
 	fate?: Ending['why'];
-	/** Of the check that made it unhealthy. */
+	/** Output of the health check that marked the task unhealthy. */
 	output?: string;
-	/** Why the scheduler found no node for it, and until when. */
+	/** The scheduler's reason for leaving the task pending, and the time at which that ended. */
 	pending?: { why: string; to: number };
-	/** Its node was drained. */
+	/** True if the task was shut down because its node was drained. */
 	isEvicted?: true;
-	/** Its service was scaled down. */
+	/** True if the task was removed because its service was scaled down. */
 	isSurplus?: true;
 	end?: Ending;
 }
@@ -52,7 +57,9 @@ export interface TaskLife {
 const MOST_KEPT = 24;
 const SIGKILL_CODE = 137;
 
-/** Adds to a list, of which only the first entry and the latest ones are kept. */
+/**
+ * Appends to a bounded list. When it's full, drops the second entry, so that the first and the newest entries remain.
+ */
 export function append<Item>(list: Item[], item: Item, most = MOST_KEPT): void {
 	if (list.push(item) > most) list.splice(1, 1);
 }
@@ -67,7 +74,10 @@ export function enter(life: TaskLife, phase: LifePhase, t: number): void {
 	if (!life.end && phaseOf(life) !== phase && phaseOf(life) !== 'stopping') append(life.phases, { t, phase });
 }
 
-/** A container may start after its task's end: its node hasn't heard of that, or somebody has started it by hand. */
+/**
+ * Records that a task's container has started. This can happen after the task ended, if its node missed the update or
+ * the user started the container manually.
+ */
 export function start(life: TaskLife, t: number): void {
 	if (life.end) {
 		append(life.phases, { t: life.end.t, phase: 'waiting' });
@@ -91,7 +101,8 @@ export function endLife(life: TaskLife, t: number, why: Ending['why'], code = 0)
 }
 
 export function exit(life: TaskLife, t: number, code: number): void {
-	// A container can survive the kernel's killing one of its processes.
+	// Only blame an OOM kill or a stop timeout if the exit code shows SIGKILL. A container can survive when one of its
+	// processes is killed.
 	const fate = life.fate === 'unhealthy' || code === SIGKILL_CODE ? life.fate : undefined;
 	const stop = isWanted(life.task) ? 'interrupted' : 'stopped';
 	endLife(life, t, fate ?? (phaseOf(life) === 'stopping' ? stop : 'exited'), code);

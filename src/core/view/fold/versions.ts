@@ -3,10 +3,16 @@ import { isEnded } from '../task-states.ts';
 import { templateKey, withVersion } from '../versions.ts';
 import type { StoreView } from './stores.ts';
 
-/** By the service's ID. It outlasts the task history and is the same for all managers, so that no label ever changes. */
+/**
+ * The versions of each service, by service ID. They're stored apart from the tasks and shared by all managers, so that
+ * version labels stay stable.
+ */
 export type KnownVersions = Map<string, readonly ServiceVersion[]>;
 
-/** @returns the change, in which a service has all its versions so far */
+/**
+ * Records a service's version, and returns the change with the service's version history attached. Other changes are
+ * returned as is.
+ */
 export function foldVersions(known: KnownVersions, store: StoreView, change: StoreChange): StoreChange {
 	if (change.op !== 'put' || change.kind !== 'service') return change;
 	const service = change.object;

@@ -2,15 +2,15 @@ import type { VisitFailure } from '../../trace-events.ts';
 import type { SeenEvent } from '../cluster.ts';
 
 /**
- * How a site's visitors have fared over a long time. Of visitors who were served in a row, it only needs the first and the
- * last, which the page is also told of at high speed.
+ * A long-term log of a site's request results. Consecutive successes are stored as one interval, because at high speed
+ * the page only receives the first and the last.
  */
 export interface VisitLog {
-	/** Stretches in which visitors were served, between two that failed. */
+	/** Intervals in which all requests succeeded. */
 	served: { from: number; to: number }[];
-	/** The latest ones. Each had been waiting for `ms`. */
+	/** The most recent failed requests. `ms` is how long each one took. */
 	failures: { t: number; ms: number; seq: number; failure: VisitFailure }[];
-	/** The last visitor was served. */
+	/** True if the latest request succeeded. */
 	isServing: boolean;
 }
 

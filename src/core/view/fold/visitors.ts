@@ -3,45 +3,54 @@ import type { SeenEvent } from '../cluster.ts';
 
 type Visit = Extract<SeenEvent, { type: 'visit' }>;
 
-/** The visitors of one site. */
+/** Statistics of the simulated visitors to one site. */
 export interface VisitorsView {
 	site: string;
-	/** 0: they've stopped coming. */
+	/** Interval between requests, or 0 if the traffic has been stopped. */
 	everyMs: number;
 	tally: VisitTally;
-	/** In an incident: why they fail isn't told yet. */
+	/** True if failure reasons are hidden because the learner is still solving an incident. */
 	isVeiled?: true;
 	lastFailure?: { t: number; seq: number; status: number; failure: VisitFailure };
-	/** The last failure as the trace records it, for goals and scripts. */
+	/**
+	 * The last failure as recorded in the trace, which lesson goals and scripts use. The page may show a more detailed
+	 * reason.
+	 */
 	recordedFailure?: VisitFailure | undefined;
-	/** The visit that stands for the outage, and how many have failed differently since the last one like it. */
+	/**
+	 * A representative failed request for the current outage. `unlike` counts consecutive failures with a different
+	 * reason.
+	 */
 	typicalFailure?: { visit: Visit; unlike: number } | undefined;
-	/** The tally when the lesson's step began. */
+	/** The request counts at the start of the current lesson step. */
 	beforeStep: VisitTally;
-	/** How many have been served since the last failure, and the most that were between two failures of this outage. */
+	/**
+	 * Consecutive successful requests: `now` since the last failure, and `most` for the longest streak during the current
+	 * outage.
+	 */
 	inARow: { now: number; most: number };
-	/** How much time a tick stands for. */
+	/** Duration of one entry in `ticks`. */
 	tickMs: number;
-	/** The last `MOST_TICKS` at most, oldest first. Those without visitors are left out. */
+	/** Recent request counts per interval, oldest first. Intervals without requests are omitted. */
 	ticks: Tick[];
-	/** When something was last told of them. */
+	/** Time of the last event for this site. */
 	toldAt: number;
 }
 
-/** The visitors who were served or gave up in one stretch of time. */
+/** Counts of successful and failed requests in one time interval. */
 export interface Tick {
-	/** Virtual time divided by `tickMs`. */
+	/** Index of the interval: virtual time divided by `tickMs`. */
 	n: number;
 	served: number;
 	failed: number;
-	/** The last one who failed. */
+	/** The last failed request in this interval. */
 	failure?: VisitorsView['lastFailure'];
 }
 
 export const MOST_TICKS = 90;
 const SHORTEST_TICK_MS = 1000;
 
-/** @param sites by name */
+/** Applies a traffic event to `sites`, which is keyed by site address. */
 export function foldVisit(
 	sites: Map<string, VisitorsView>,
 	event: Extract<SeenEvent, { type: 'visitors' | 'visit' }>
@@ -80,18 +89,21 @@ export function foldVisit(
 	}
 }
 
-/** Why a visit failed, as the page tells it. */
+/** Returns the failure reason to display: the detailed reason if there is one, and otherwise the basic one. */
 export const shownReason = ({ reason, failure }: Pick<Visit, 'reason' | 'failure'>): VisitFailure | undefined =>
 	reason?.value ?? failure;
 
 export interface VisitCounts {
 	failed: number;
 	total: number;
-	/** Requests from before the lesson's step are left out. */
+	/** True if there were requests before the current lesson step, which these counts exclude. */
 	isOfStep: boolean;
 }
 
-/** The counts that every part of the page shows for these sites: the requests since the step began. */
+/**
+ * Counts the requests to `sites` during the current lesson step. All parts of the page use this, so that their numbers
+ * agree.
+ */
 export function visitCounts(sites: readonly VisitorsView[]): VisitCounts {
 	const counts = { failed: 0, total: 0, isOfStep: false };
 	for (const {
@@ -105,7 +117,10 @@ export function visitCounts(sites: readonly VisitorsView[]): VisitCounts {
 	return counts;
 }
 
-/** Replicas fail in turns. The sentence keeps to one of them, so that there's time to read it. */
+/**
+ * Updates the representative failure. It only changes after several different failures, so that the explanation doesn't
+ * flicker between replicas.
+ */
 function noteTypical(visitors: VisitorsView, visit: Visit): void {
 	const typical = visitors.tally.isFailing ? visitors.typicalFailure : undefined;
 	const [before, now] = [typical && shownReason(typical.visit), shownReason(visit)];
@@ -114,7 +129,10 @@ function noteTypical(visitors: VisitorsView, visit: Visit): void {
 		visitors.typicalFailure = { visit, unlike: 0 };
 }
 
-/** At high speed, not every visitor who's served is told. They came at even intervals since the last one who was. */
+/**
+ * Adds successful requests whose events were skipped at high speed. Spreads them evenly over the time since the last
+ * event.
+ */
 function addUntold(visitors: VisitorsView, count: number, until: number): void {
 	const { toldAt, tickMs } = visitors;
 	const apart = (until - toldAt) / (count + 1);

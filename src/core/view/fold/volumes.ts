@@ -5,15 +5,15 @@ import type { ContainerView, MachineView } from './machines.ts';
 
 /** A volume on a machine, or a directory that a container has mounted. */
 export interface VolumeView {
-	/** Of a directory: its path. */
+	/** The volume's name, or the directory's path for a bind mount. */
 	name: string;
 	kind: VolumeKind;
 	content: VolumeContent;
-	/** It has never had any data. */
+	/** True if the volume has never contained data. */
 	isNew: boolean;
-	/** The task that mounted it last, such as 'db.1', and where. */
+	/** The last task that mounted the volume, such as 'db.1', and the mount's target path. */
 	user: { task: string; target: string } | undefined;
-	/** The last event that says something about it. */
+	/** Sequence number of the last event about this volume. */
 	seq: number;
 }
 
@@ -30,11 +30,12 @@ export function foldVolume(machine: MachineView, event: Extract<SeenEvent, { typ
 	const known = machine.volumes.get(name);
 	const isNew = (known?.isNew ?? true) && !hasData(content);
 	machine.volumes.set(name, { name, kind, content, isNew, user: known?.user, seq });
-	// An anonymous volume is only told once there's a database in it.
+	// Look for containers that already use the volume, because an anonymous volume is only reported once it contains a
+	// database.
 	if (!known) for (const container of machine.containers.values()) noteUser(machine, container);
 }
 
-/** A container has been started. */
+/** Records a container's task as the latest user of each volume that it mounts. */
 export function noteUser({ volumes }: MachineView, container: ContainerView): void {
 	const task = taskOfContainer(container);
 	for (const { name, target } of task === '' ? [] : (container.mounts ?? [])) {
@@ -43,7 +44,7 @@ export function noteUser({ volumes }: MachineView, container: ContainerView): vo
 	}
 }
 
-/** The running containers that have mounted a volume. */
+/** Returns the running or paused containers that mount a volume. */
 export function usersOf({ containers }: MachineView, name: string): ContainerView[] {
 	return [...containers.values()].filter(
 		({ state, mounts }) => (state === 'running' || state === 'paused') && mounts?.some((mount) => mount.name === name)
