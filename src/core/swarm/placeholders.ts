@@ -9,8 +9,8 @@ import { goQuote } from '../formats/go-quote.ts';
 import type { ContainerSpec, Mount, Task } from './objects.ts';
 
 /**
- * Go templates in a service's container spec, such as `--hostname '{{.Node.Hostname}}'`, and in secrets and configs with
- * `--template-driver golang`.
+ * Thrown when a Go template in a container spec, secret or config can't be expanded. An example of such a template is
+ * `--hostname '{{.Node.Hostname}}'`.
  *
  * Source: swarmkit template/*.go.
  */
@@ -22,7 +22,7 @@ export function hasPlaceholders(spec: object): boolean {
 	return JSON.stringify(spec).includes('{{');
 }
 
-/** The machine that a task runs on. */
+/** The node attributes that are available to templates. */
 export interface PlaceholderNode {
 	hostname: string;
 	platform: { architecture: string; os: string };
@@ -55,7 +55,7 @@ ${TASK}
 	Slot string
 `);
 
-/** Takes the separator first, unlike that of docker's command line. */
+/** SwarmKit's `join` template function. Unlike the Docker CLI's version, it takes the separator first. */
 const join = func('...string', (...parts) => {
 	const [separator, ...rest] = parts.map(({ v }) => String(v));
 	if (separator === undefined) throw new FunctionError('runtime error: slice bounds out of range [1:0]');
@@ -105,8 +105,8 @@ function within<T>(what: string, expand: () => T): T {
 }
 
 /**
- * The container spec as this task's container gets it: environment, mounts and hostname are filled in, in this order.
- * @throws PlaceholderError `expanding hostname failed: template: …`
+ * Expands the templates in a container spec's environment, mounts and hostname, in that order.
+ * @throws PlaceholderError
  */
 export function expandContainerSpec(spec: ContainerSpec, task: Task, node: PlaceholderNode): ContainerSpec {
 	const context = contextOf(task, node);
@@ -176,8 +176,9 @@ const EXAMPLE_NODE: PlaceholderNode = {
 };
 
 /**
- * Tries out the placeholders of a new service, on a task that doesn't exist. It has no service labels, so only `index`
- * can ask for one. @throws PlaceholderError
+ * Validates a container spec's templates by expanding them for a dummy task. The task has no service labels, so label
+ * lookups only pass if they use `index`.
+ * @throws PlaceholderError
  */
 export function checkPlaceholders(container: ContainerSpec): void {
 	const task = {
@@ -191,14 +192,17 @@ export function checkPlaceholders(container: ContainerSpec): void {
 	expandContainerSpec(container, task as Task, EXAMPLE_NODE);
 }
 
-/** What the template of a secret or config can also ask for: the task's other files and its variables. */
+/** Gives secret and config templates access to the task's secrets, configs and environment variables. */
 export interface Payloads {
 	secret(target: string): string | undefined;
 	config(target: string): string | undefined;
 	env(name: string): string | undefined;
 }
 
-/** The content of a secret or config with `--template-driver golang`. @throws PlaceholderError */
+/**
+ * Expands a secret or config that was created with `--template-driver golang`.
+ * @throws PlaceholderError
+ */
 export function expandPayload(source: string, task: Task, payloads: Payloads): string {
 	const file = (kind: 'secret' | 'config'): Func =>
 		func('string', ({ v: target }) => {
@@ -212,7 +216,8 @@ export function expandPayload(source: string, task: Task, payloads: Payloads): s
 		['config', file('config')],
 		['env', func('string', ({ v: name }) => text(payloads.env(String(name)) ?? ''))]
 	]);
-	// Docker passes no description of the node here, so only its ID is known. Source: moby executor/container/executor.go.
+	// Docker doesn't pass the node description here, so templates only see the node's ID. Source: moby
+	// executor/container/executor.go.
 	const node = { hostname: '', platform: { architecture: '', os: '' } };
 	return fill(source, contextOf(task, node), functions, '*template.PayloadContext');
 }

@@ -19,18 +19,18 @@ import {
 	taskName
 } from './task.ts';
 
-/** A replacement waits no longer than this for the old task to stop. */
+/** Maximum time that a replacement task waits for the old task to stop. */
 const OLD_TASK_LIMIT_MS = 60_000;
 
-/** A replacement that is READY and waits for its start. */
+/** The pending start of a replacement task. */
 export interface DelayedStart {
 	readonly done: boolean;
-	/** Runs when the task was started, or at once if it was. */
+	/** Calls `run` once the start has completed or been cancelled, or immediately if it already has. */
 	onDone(run: () => void): void;
 }
 
 /**
- * Replaces tasks by the rules of their restart policy. One for each orchestrator.
+ * Replaces tasks according to their restart policy. Each orchestrator has its own supervisor.
  *
  * Source: swarmkit manager/orchestrator/restart/restart.go.
  */
@@ -49,13 +49,14 @@ export class RestartSupervisor {
 	}
 
 	/**
-	 * Shuts a task down and, where its policy says so, creates its successor: observed NEW, desired READY, so that image
-	 * and container are there when the delay is over.
+	 * Shuts down a task and, if its restart policy allows, creates a replacement. The replacement has desired state
+	 * READY, so that its container is prepared during the restart delay.
 	 */
 	restart(tx: WriteTx, service: Service, task: Task): void {
 		const delay = this.delays.get(task.id);
 		if (delay) {
-			// The task failed while its own start is still delayed (no such image): no faster than the delay allows.
+			// The task failed during its own restart delay, for example because its image is missing. Wait for the delay, to
+			// avoid a tight restart loop.
 			if (!delay.hasWaiter) {
 				delay.hasWaiter = true;
 				delay.onDone(() => this.restartLater(task.id));
@@ -64,7 +65,7 @@ export class RestartSupervisor {
 		}
 		if (isAfter(task.desiredState, 'COMPLETE')) return;
 		const { sim, rng } = this.context;
-		// The task has ended, or its node can't keep it.
+		// The trace cause is either the end of the task or the loss of its node.
 		const hasEnded = isAfter(task.status.state, 'RUNNING');
 		sim.trace.cause = hasEnded ? changeOf(sim.trace, task.id) : changeOf(sim.trace, task.nodeId, 'loss');
 		tx.update('task', { ...task, desiredState: 'SHUTDOWN' });
@@ -97,7 +98,8 @@ export class RestartSupervisor {
 	}
 
 	shouldRestart(task: Task, service: Service): boolean {
-		// A global job's history is kept per node but looked up without one, so its attempts are not limited. As upstream.
+		// Like SwarmKit, look up a global job's history by slot although it's recorded by node. As a result, its attempts
+		// are unlimited.
 		const key = isGlobalJob(service) ? `slot ${task.slot}` : slotKey(task, service);
 		return shouldRestart(task, service, this.histories.get(task.serviceId ?? '')?.get(key));
 	}
@@ -106,7 +108,10 @@ export class RestartSupervisor {
 		return updatableTasks(slot, service, (task) => this.shouldRestart(task, service));
 	}
 
-	/** Notes that `replacement` was started in its slot. `atMs`: milliseconds since 1970, default now. */
+	/**
+	 * Records a restart in the history of the replacement's slot.
+	 * @param atMs the time of the restart, in Unix milliseconds
+	 */
 	record(replacement: Task, service: Service, atMs = this.context.sim.wallMs): void {
 		const serviceId = replacement.serviceId ?? '';
 		const key = slotKey(replacement, service);
@@ -118,9 +123,10 @@ export class RestartSupervisor {
 	}
 
 	/**
-	 * Moves `newTaskId` from READY to RUNNING when the delay is over and, if wanted, the old task is past RUNNING (or its
-	 * node is down or gone, or a minute has passed). To be called within the transaction that writes the two tasks, so
-	 * that no change of the old one is missed.
+	 * Starts the new task after `delayMs`. With `waitStop`, also waits up to a minute for the old task to stop or its
+	 * node to go down.
+	 *
+	 * Call this inside the transaction that writes both tasks, so that no change to the old task is missed.
 	 */
 	delayStart(oldTask: Task | undefined, newTaskId: string, delayMs: number, waitStop: boolean): DelayedStart {
 		this.cancel(newTaskId);
@@ -140,7 +146,7 @@ export class RestartSupervisor {
 		return delay;
 	}
 
-	/** Forgets a pending start; who waits for it goes on. */
+	/** Cancels a task's pending start and runs its completion callbacks. */
 	cancel(taskId: string): void {
 		const delay = this.delays.get(taskId);
 		if (!delay) return;
@@ -168,7 +174,7 @@ export class RestartSupervisor {
 	}
 }
 
-/** Lets a READY task go on: to RUNNING, or COMPLETE for a task of a job. */
+/** Starts a READY task by setting its desired state to RUNNING, or to COMPLETE for a job. */
 export function startNow(tx: WriteTx, taskId: string): string | undefined {
 	const task = tx.get('task', taskId);
 	if (!task || isAtLeast(task.desiredState, 'RUNNING')) return undefined;
@@ -187,7 +193,7 @@ class Delay implements DelayedStart {
 	constructor(
 		private readonly context: LeaderContext,
 		delayMs: number,
-		/** Task to wait for; undefined when there is none or it has stopped. */
+		/** The task that must stop first, or undefined if there is nothing to wait for. */
 		private oldTask: Task | undefined,
 		oldTaskLimitMs: number,
 		private readonly start: () => void
@@ -237,7 +243,7 @@ class Delay implements DelayedStart {
 	private stoppedOld(): void {
 		if (!this.oldTask) return;
 		this.oldTask = undefined;
-		// Not within the commit that told us.
+		// Defer the start until the current commit has finished.
 		if (this.elapsed) this.context.scope.after(0, () => this.go());
 	}
 

@@ -4,11 +4,11 @@ import type { Service } from '../objects.ts';
 import { isBefore } from '../task-state.ts';
 
 /**
- * A service was deleted: its tasks get desired state REMOVE, are shut down by their nodes and then reaped.
+ * Marks a deleted service's tasks for removal. Their nodes shut them down, and then the task reaper deletes them.
  * Source: swarmkit manager/orchestrator/service.go.
  */
 export function removeTasksOfService({ store, scope, sim }: LeaderContext, service: Service): void {
-	// Not within the commit that told us.
+	// Defer the work until the current commit has finished.
 	scope.after(0, () => {
 		sim.trace.cause = changeOf(sim.trace, service.id);
 		store.batch(`remove ${service.spec.annotations.name}`, (tx) => {

@@ -3,12 +3,12 @@ import { isAtMost } from '../task-state.ts';
 import { byStatusTime } from './task.ts';
 
 /**
- * The tasks that take one place of a service: a slot number for replicated services, a node for global ones. Mostly
- * one task; two while one replaces the other.
+ * The tasks of one replica. They share a slot number, or a node for a global service. A slot usually has one active
+ * task, and two during a replacement.
  */
 export type Slot = readonly Task[];
 
-/** Names a slot within all services. */
+/** Returns the key that identifies a task's slot within its service. */
 export function slotKey(task: Pick<Task, 'slot' | 'nodeId'>, service: Service | undefined): string {
 	return service?.spec.global || service?.spec.globalJob ? `node ${task.nodeId ?? ''}` : `slot ${task.slot}`;
 }
@@ -24,12 +24,13 @@ export function groupBy<K>(tasks: readonly Task[], key: (task: Task) => K): Map<
 }
 
 /**
- * The tasks of a slot that an update has to look at; none means that the slot is dead. A slot lives while a task in it
- * is wanted, or when its newest task ended and is not to be restarted (it still holds its place). During a rollback
- * such a slot is dead, so that the rollback always ends with as many tasks as are asked for.
+ * Returns the tasks in a slot that an update must consider, or an empty list if the slot is dead.
+ *
+ * These are the tasks that should be running. If there are none, the newest task keeps the slot occupied if it may not
+ * be restarted. That exception doesn't apply during a rollback, so that rollbacks restore the full replica count.
  *
  * Source: swarmkit manager/orchestrator/restart/restart.go, UpdatableTasksInSlot.
- * @param mayRestart whether the restart policy would restart this task
+ * @param mayRestart returns true if the restart policy would restart a task
  */
 export function updatableTasks(slot: Slot, service: Service, mayRestart: (task: Task) => boolean): Slot {
 	const wanted = slot.filter((task) => isAtMost(task.desiredState, 'RUNNING'));
@@ -41,12 +42,11 @@ export function updatableTasks(slot: Slot, service: Service, mayRestart: (task: 
 }
 
 /**
- * Slots in the order in which a scale-down keeps them: the first of the service on each node, then the second on each,
- * and so on; within a round observed RUNNING before others, then by slot number. Slots with several tasks or with an
- * unassigned one come last. So tasks go from the fullest nodes first.
+ * Sorts slots for a scale-down, which removes slots from the end of the list. Each node's first replica comes first,
+ * then each node's second, and so on, so that the fullest nodes lose tasks first. Ties favour running tasks, then lower
+ * slot numbers. Unassigned slots and slots with several tasks come last.
  *
- * Source: swarmkit manager/orchestrator/replicated/services.go, slot.go. In 70 scale-downs of a real swarm, it was
- * always like this.
+ * Source: swarmkit manager/orchestrator/replicated/services.go, slot.go. Matches 70 scale-downs on a real swarm.
  */
 export function scaleDownOrder(slots: readonly Slot[]): Slot[] {
 	const running = (slot: Slot): number => (slot.some((task) => task.status.state === 'RUNNING') ? 0 : 1);
@@ -62,7 +62,7 @@ export function scaleDownOrder(slots: readonly Slot[]): Slot[] {
 	return ranked.sort((a, b) => (a.rank === b.rank ? 0 : a.rank - b.rank)).map(({ slot }) => slot);
 }
 
-/** The lowest `count` numbers from 1 that no slot in `taken` has. */
+/** Returns the lowest `count` slot numbers that aren't taken, starting from 1. */
 export function freeSlots(taken: ReadonlySet<number>, count: number): number[] {
 	const free: number[] = [];
 	for (let slot = 1; free.length < count; slot++) if (!taken.has(slot)) free.push(slot);

@@ -8,12 +8,12 @@ import { groupBy, slotKey } from './slot.ts';
 import { restartDelayMs, statusTimeMs, timeMs } from './task.ts';
 
 /**
- * What a new leader finds half done: tasks whose service is gone are deleted, tasks with desired state READY get what
- * is left of their delay (or start at once), and the history of restarts is made anew from the tasks that are there.
+ * Finishes the work that the previous leader left incomplete. Deletes the tasks of removed services, resumes restart
+ * delays, and rebuilds the restart history.
  *
  * Source: swarmkit manager/orchestrator/taskinit/init.go.
- * @param isRelated whether the service is this orchestrator's
- * @param fix looks at each of its tasks
+ * @param isRelated returns true for services that this orchestrator manages
+ * @param fix called for each task of those services
  */
 export function checkTasks(
 	context: LeaderContext,
@@ -49,7 +49,7 @@ export function checkTasks(
 	}
 }
 
-/** All but the oldest task of the newest spec version replaced another one. */
+/** Returns the tasks in a slot that count as restarts: those with the newest spec version, except for the first. */
 export function restarted(slot: readonly Task[]): Task[] {
 	const newest = Math.max(...slot.map((task) => task.specVersion?.index ?? 0));
 	return slot
@@ -58,7 +58,7 @@ export function restarted(slot: readonly Task[]): Task[] {
 		.slice(1);
 }
 
-/** The delay counts from the task's last status. */
+/** Returns the remaining restart delay, measured from the task's last status update. */
 function remainingDelayMs(task: Task, nowMs: number): number {
 	const delayMs = restartDelayMs(task);
 	const since = statusTimeMs(task);

@@ -6,13 +6,13 @@ import type { Change, ReadTx } from '../store/store.ts';
 import { isAfter, isAtLeast, isBefore } from '../task-state.ts';
 import { byStatusTime, defaultCluster, isGlobal, isReplicated } from './task.ts';
 
-/** The reaper waits this long after the first thing to do … */
+/** How long the reaper collects work before processing it. */
 const BATCH_MS = 250;
-/** … unless there is more than this to do. */
+/** If more items than this are queued, the reaper processes them immediately. */
 const BATCH_LIMIT = 1_000;
 
 /**
- * Deletes tasks that were removed and have stopped, and old tasks beyond the history limit of their slot.
+ * Starts the task reaper. It deletes removed tasks once they have stopped, and trims each slot's task history.
  *
  * Source: swarmkit manager/orchestrator/taskreaper/task_reaper.go.
  */
@@ -24,12 +24,12 @@ interface DirtySlot {
 	serviceId: string;
 	slot: number;
 	nodeId: string;
-	/** The task that was created there last. */
+	/** ID of the most recently created task in the slot. */
 	newest: string;
 }
 
 class TaskReaper {
-	/** Slots in which a task was created. */
+	/** Slots that have a new task, so their history may need trimming. */
 	private readonly dirty = new Map<string, DirtySlot>();
 	private readonly cleanup = new Set<string>();
 	private timer: Timer | undefined;
@@ -60,7 +60,7 @@ class TaskReaper {
 		const { scope } = this.context;
 		if (this.dirty.size + this.cleanup.size > BATCH_LIMIT) {
 			this.timer?.cancel();
-			// Not within the commit that told us.
+			// Defer the tick until the current commit has finished.
 			this.timer = scope.after(0, () => this.tick());
 		} else {
 			this.timer ??= scope.after(BATCH_MS, () => this.tick());
@@ -71,7 +71,7 @@ class TaskReaper {
 		this.timer = undefined;
 		if (this.dirty.size + this.cleanup.size === 0) return;
 		this.context.store.batch('reap', (tx) => {
-			/** Task to delete → the one that it's deleted because of. */
+			/** Maps each task to delete to the task whose last change is the trace cause. */
 			const doomed = new Map([...this.cleanup].map((id) => [id, id]));
 			this.cleanup.clear();
 			const limit = defaultCluster(tx)?.spec.orchestration.taskHistoryRetentionLimit ?? 0;
@@ -95,15 +95,18 @@ class TaskReaper {
 	}
 }
 
-/** How many tasks a slot keeps, the running one included; negative: all. MaxAttempts needs them all to count. */
+/**
+ * Returns how many tasks to keep per slot, including the running task. A negative value keeps all tasks. MaxAttempts
+ * overrides the cluster's limit, because restarts are counted from the history.
+ */
 export function historyLimit(service: Service | undefined, clusterLimit: number): number {
 	const maxAttempts = service?.spec.task.restart?.maxAttempts ?? 0;
 	return maxAttempts > 0 ? maxAttempts + 1 : clusterLimit;
 }
 
 /**
- * What to delete of a slot, oldest first: tasks that ended or will never run, until `limit` are left in all.
- * @returns also whether to look at the slot again: more than one of its tasks has not ended yet
+ * Selects the oldest inactive tasks for deletion until at most `limit` tasks remain. `staysDirty` is true if the slot
+ * has several active tasks and must be checked again.
  */
 export function trimHistory(tasks: readonly Task[], limit: number): { ids: string[]; staysDirty: boolean } {
 	if (limit < 0 || tasks.length <= limit) return { ids: [], staysDirty: false };
@@ -122,7 +125,10 @@ export function trimHistory(tasks: readonly Task[], limit: number): { ids: strin
 	return { ids, staysDirty: going > 1 };
 }
 
-/** Removed and stopped (or never started), or orphaned without a service that could replace it. */
+/**
+ * Returns true if a task can be deleted: it's marked for removal and isn't running, or it's orphaned and has no
+ * service.
+ */
 function isReapable(task: Task): boolean {
 	const { state } = task.status;
 	if (isAtLeast(state, 'ORPHANED') && !task.serviceId) return true;

@@ -4,7 +4,7 @@ import type { Cluster, Duration, RestartPolicy, Service, SwarmNode, Task, Timest
 import { MILLISECOND } from '../objects.ts';
 import type { ReadTx } from '../store/store.ts';
 
-/** Restart delay of a task whose spec says nothing (swarmkit api/defaults/service.go). */
+/** Restart delay used if the spec doesn't set one. Source: swarmkit api/defaults/service.go. */
 export const DEFAULT_RESTART_DELAY_MS = 5_000;
 
 export const isReplicated = (service: Service | undefined): boolean => service?.spec.replicated !== undefined;
@@ -13,24 +13,23 @@ export const isReplicatedJob = (service: Service | undefined): boolean => servic
 export const isGlobalJob = (service: Service | undefined): boolean => service?.spec.globalJob !== undefined;
 export const isJob = (service: Service | undefined): boolean => isReplicatedJob(service) || isGlobalJob(service);
 
-/** What a new task is made with besides the service. */
+/** The inputs other than the service that are needed to create a task. */
 export interface Maker {
 	rng: Rng;
 	timestamp: Timestamp;
-	/** For the default log driver. */
+	/** Provides the default log driver. */
 	cluster: Cluster | undefined;
 }
 
 /**
- * A task of the service: observed NEW, desired RUNNING.
- * Source: swarmkit manager/orchestrator/task.go, NewTask.
- * @param nodeId only for global services and global jobs
+ * Creates a task in state NEW with desired state RUNNING. Source: swarmkit manager/orchestrator/task.go, NewTask.
+ * @param nodeId the preassigned node, for global services and global jobs
  */
 export function newTask({ rng, timestamp, cluster }: Maker, service: Service, slot: number, nodeId = ''): Task {
 	const logDriver = service.spec.task.logDriver ?? cluster?.spec.taskDefaults.logDriver;
 	return {
 		id: newId(rng),
-		// The store sets it when the task is created.
+		// The store overwrites this metadata when it saves the task.
 		meta: { version: { index: 0 }, createdAt: timestamp, updatedAt: timestamp },
 		spec: service.spec.task,
 		...(service.specVersion ? { specVersion: service.specVersion } : {}),
@@ -45,20 +44,23 @@ export function newTask({ rng, timestamp, cluster }: Maker, service: Service, sl
 	};
 }
 
-/** The cluster object, once there is one. */
+/** Returns the cluster object, or undefined if it hasn't been created yet. */
 export function defaultCluster(tx: ReadTx): Cluster | undefined {
 	const clusters = tx.byName('cluster', 'default');
 	return clusters.length === 1 ? clusters[0] : undefined;
 }
 
-/** `web.2`, for global services `web.<node id>`; tasks without a service have a name of their own. */
+/**
+ * Returns a task's display name, such as `web.2`, or `web.<node id>` for a global service. An explicit name takes
+ * precedence.
+ */
 export function taskName(task: Task): string {
 	if (task.annotations?.name) return task.annotations.name;
 	const service = task.serviceAnnotations.name || (task.serviceId ?? task.id);
 	return task.slot !== 0 || !task.nodeId || task.jobIteration ? `${service}.${task.slot}` : `${service}.${task.nodeId}`;
 }
 
-/** For labels of transactions: 'web.5', or '3 tasks'. */
+/** Describes tasks for a transaction label, such as 'web.5' or '3 tasks'. */
 export function shortNames(tasks: readonly Task[]): string {
 	const only = tasks.length === 1 ? tasks[0] : undefined;
 	if (!only) return `${tasks.length} tasks`;
@@ -66,7 +68,6 @@ export function shortNames(tasks: readonly Task[]): string {
 	return only.slot !== 0 ? `${service}.${only.slot}` : service;
 }
 
-/** A policy that is there says what it says; a missing one means any. */
 export function restartCondition(task: Task): RestartPolicy['condition'] {
 	return task.spec.restart?.condition ?? 'ANY';
 }
@@ -80,12 +81,18 @@ export function milliseconds(duration: Duration): number {
 	return duration / MILLISECOND;
 }
 
-/** Tasks of replicated services are moved away from such a node. PAUSE and UNKNOWN are not among them. */
+/**
+ * Returns true if a node can't keep its tasks, because it's missing, down or drained. Paused and UNKNOWN nodes are
+ * still valid.
+ */
 export function isInvalidNode(node: SwarmNode | undefined): boolean {
 	return !node || node.status.state === 'DOWN' || node.spec.availability === 'DRAIN';
 }
 
-/** Milliseconds since 1970 of the last status, by the manager's clock where it wrote one; undefined without any. */
+/**
+ * Returns the time of a task's last status update in Unix milliseconds, preferring the manager's timestamp to the
+ * agent's.
+ */
 export function statusTimeMs(task: Task): number | undefined {
 	return timeMs(task.status.appliedAt ?? task.status.timestamp);
 }
@@ -95,7 +102,7 @@ export function timeMs(timestamp: Timestamp | undefined): number | undefined {
 	return Number.isNaN(time) ? undefined : time;
 }
 
-/** Older status first; a task without any time stamp is the oldest. */
+/** Comparator that sorts tasks by status time, oldest first. Tasks without a timestamp come first. */
 export function byStatusTime(a: Task, b: Task): number {
 	return (statusTimeMs(a) ?? -Infinity) - (statusTimeMs(b) ?? -Infinity) || 0;
 }

@@ -3,8 +3,8 @@ import type { ReadTx } from '../store/store.ts';
 import { isAbsent, isTaskDirty, MAPS, sameSpec } from './dirty.ts';
 
 /**
- * A number for what an update compares (dirty.ts): if it's the same, no update replaces one task by the other. It leaves out
- * how the image is pulled, which doesn't matter once a task runs, and where tasks may run (`tasksToMove`).
+ * Returns a hash of a service's task and endpoint specs, used to tell old tasks from new tasks during an update.
+ * Ignores pull options, which don't affect running tasks, and placement, which `tasksToMove` handles.
  */
 export function templateOf({ spec }: Pick<Service, 'spec'>): number {
 	return numberOf(spec.task) ^ numberOf(spec.endpoint);
@@ -14,7 +14,7 @@ export function templateOfTask({ spec, endpoint }: Task): number {
 	return numberOf(spec) ^ numberOf(endpoint?.spec);
 }
 
-/** Tasks with the service's template that an update replaces nevertheless: their nodes don't meet its new constraints. */
+/** Returns the tasks that an update replaces only because their nodes don't meet the service's new constraints. */
 export function tasksToMove(service: Service, store: Pick<ReadTx, 'get' | 'tasksOfService'>): Task[] {
 	const { placement } = service.spec.task;
 	return store
@@ -27,7 +27,7 @@ export function tasksToMove(service: Service, store: Pick<ReadTx, 'get' | 'tasks
 		);
 }
 
-/** Specs are never changed in place, and all the tasks of a service share theirs. */
+/** Caches hashes by spec object. Specs are immutable and shared between a service's tasks. */
 const known = new WeakMap<object, number>();
 
 function numberOf(spec: object | undefined): number {
@@ -42,7 +42,7 @@ function numberOf(spec: object | undefined): number {
 
 const IGNORED: ReadonlySet<string> = new Set(['placement', 'pullOptions']);
 
-/** The same text for whatever `sameSpec` calls the same. */
+/** Serialises a spec canonically, so that specs that are equal under `sameSpec` produce the same string. */
 function textOf(value: unknown, key: string): string {
 	if (typeof value !== 'object' || value === null) return JSON.stringify(value);
 	if (Array.isArray(value)) return `[${value.map((item) => textOf(item, 'item')).join()}]`;

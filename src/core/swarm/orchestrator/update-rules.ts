@@ -1,30 +1,30 @@
 import type { Service, UpdateConfig, UpdateStatus } from '../objects.ts';
 import { milliseconds } from './task.ts';
 
-/** What a service does that says nothing about updates (swarmkit api/defaults/service.go). */
+/** The update settings for services that don't specify any. Source: swarmkit api/defaults/service.go. */
 export const DEFAULT_UPDATE: UpdateConfig = { parallelism: 1, failureAction: 'PAUSE', order: 'STOP_FIRST' };
 const DEFAULT_MONITOR_MS = 5_000;
 
-/** A rollback goes by the rollback's own settings. */
+/** Returns the service's rollback config during a rollback, and its update config otherwise. */
 export function updateConfigOf(service: Service): UpdateConfig {
 	const config = isRollingBack(service.updateStatus) ? service.spec.rollback : service.spec.update;
 	return config ?? DEFAULT_UPDATE;
 }
 
-/** How long a new task is watched after it runs. */
+/** Returns how long a new task is monitored for failure after it starts running. */
 export function monitorMs(config: UpdateConfig): number {
 	return config.monitor === undefined ? DEFAULT_MONITOR_MS : milliseconds(config.monitor);
 }
 
-/** After the last slot, how long the update and each of its tasks are watched. It outlasts a worker's delay. */
+/** Returns the monitoring period after the last slot has been updated. It's always longer than the update delay. */
 export function finalMonitorMs(config: UpdateConfig): number {
 	const delayMs = milliseconds(config.delay ?? 0);
 	return delayMs >= monitorMs(config) ? delayMs + 1_000 : monitorMs(config);
 }
 
 /**
- * Whether so many failures are too many. Strictly more than the ratio, in 32-bit floats: 1 of 10 is not above 0.1.
- * Source: swarmkit manager/orchestrator/update/updater.go, failureTriggersAction.
+ * Returns true if the failure ratio exceeds the configured maximum. Like SwarmKit, compares 32-bit floats, so 1 failure
+ * in 10 doesn't exceed 0.1. Source: swarmkit manager/orchestrator/update/updater.go, failureTriggersAction.
  */
 export function tooManyFailures(failures: number, dirtySlots: number, config: UpdateConfig): boolean {
 	return Math.fround(Math.fround(failures) / Math.fround(dirtySlots)) > Math.fround(config.maxFailureRatio ?? 0);
@@ -34,12 +34,12 @@ export function isRollingBack(status: UpdateStatus | undefined): boolean {
 	return status?.state === 'ROLLBACK_STARTED';
 }
 
-/** An update that waits for the user: nothing is touched. */
+/** Returns true if an update or rollback is paused. */
 export function isPaused(status: UpdateStatus | undefined): boolean {
 	return status?.state === 'PAUSED' || status?.state === 'ROLLBACK_PAUSED';
 }
 
-/** The first transition; undefined when there is a status already. */
+/** Returns the initial UPDATING status, or undefined if the service already has an update status. */
 export function started(status: UpdateStatus | undefined, now: string): UpdateStatus | undefined {
 	return status ? undefined : { state: 'UPDATING', startedAt: now, message: 'update in progress' };
 }
@@ -50,10 +50,13 @@ export function completed(status: UpdateStatus, now: string): UpdateStatus {
 		: { ...status, state: 'COMPLETED', message: 'update completed', completedAt: now };
 }
 
-/** What too many failures lead to. */
+/** The action to take when an update exceeds its failure ratio. */
 export type FailureOutcome = { action: 'none' } | { action: 'pause' | 'rollback'; message: string };
 
-/** A rollback is never rolled back, it pauses; with PAUSE its message still says update. */
+/**
+ * Chooses the action and message for a failed update. A failed rollback is paused instead of being rolled back again.
+ * With failure action PAUSE, the message always says "update paused".
+ */
 export function failureOutcome(config: UpdateConfig, rollingBack: boolean, taskId: string): FailureOutcome {
 	const because = `due to failure or early termination of task ${taskId}`;
 	switch (config.failureAction) {
@@ -67,7 +70,7 @@ export function failureOutcome(config: UpdateConfig, rollingBack: boolean, taskI
 	}
 }
 
-/** The service after its update was paused. */
+/** Returns a copy of the service with its update or rollback paused. */
 export function paused(service: Service, message: string): Service {
 	if (!service.updateStatus) return service;
 	const state = isRollingBack(service.updateStatus) ? 'ROLLBACK_PAUSED' : 'PAUSED';
@@ -75,8 +78,8 @@ export function paused(service: Service, message: string): Service {
 }
 
 /**
- * The service with its previous spec again, which is then gone: no way back from an automatic rollback.
- * @returns undefined when there is no previous spec; the status then stays as it is
+ * Returns the service reverted to its previous spec, or undefined if it has none. The failed spec is discarded, so an
+ * automatic rollback can't be undone.
  */
 export function rolledBack(service: Service, message: string): Service | undefined {
 	const { previousSpec, previousSpecVersion, specVersion: _, ...rest } = service;

@@ -22,7 +22,7 @@ import {
 	updateConfigOf
 } from './update-rules.ts';
 
-/** Keeps at most one update going per service. One for each orchestrator. */
+/** Runs at most one update per service. Each orchestrator has its own supervisor. */
 export class UpdateSupervisor {
 	private readonly updates = new Map<string, Updater>();
 
@@ -32,8 +32,8 @@ export class UpdateSupervisor {
 	) {}
 
 	/**
-	 * Brings the slots to the service's spec, in the background and in the given order. An update towards the same spec
-	 * goes on; one towards another spec is given up.
+	 * Starts updating the slots in the background, in the given order. An update in progress continues if it has the same
+	 * spec, and is cancelled otherwise.
 	 */
 	update(service: Service, slots: readonly Slot[]): void {
 		const running = this.updates.get(service.id);
@@ -50,29 +50,32 @@ export class UpdateSupervisor {
 }
 
 /**
- * One rolling update. Workers take slot after slot, each at its own pace: replace, wait until the new task runs, wait
- * the delay. A new task that cannot be placed holds its worker for ever.
+ * Runs one rolling update. Each parallel worker takes a slot, replaces its task, waits for the new task to run, and
+ * then waits for the update delay. A task that can't be scheduled blocks its worker indefinitely.
  *
  * Source: swarmkit manager/orchestrator/update/updater.go.
  */
 class Updater {
 	private readonly config: UpdateConfig;
-	/** For the trace: what made the tasks outdated. */
+	/** The trace event that changed the service's template. */
 	private readonly cause: number;
 	private readonly queue: Slot[] = [];
-	/** For how long after its start a task's failure counts. It can grow after the last slot. */
+	/**
+	 * A task's failure counts against the update if it occurs within this time of its start. May increase after the last
+	 * slot.
+	 */
 	private monitorMs: number;
 	private dirtySlots = 0;
 	private busyWorkers = 0;
-	/** Tasks made by this update, with the time they were seen running (undefined before). */
+	/** Maps each task created by this update to the time it started running, or undefined if it hasn't yet. */
 	private readonly updatedTasks = new Map<string, number | undefined>();
 	private readonly failedTasks = new Set<string>();
 	private readonly unheard: Task[] = [];
-	/** What workers wait for: a task past its start. */
+	/** Callbacks of the workers that are waiting for a task to run or end, by task ID. */
 	private readonly waiting = new Map<string, (task: Task) => void>();
 	private readonly timers = new Set<Timer>();
 	private unwatch: (() => void) | undefined;
-	/** No further slots; the workers finish theirs. */
+	/** True if workers should finish their current slots but not take new ones. */
 	private stopped = false;
 	private isMonitoring = false;
 	private ended = false;
@@ -88,7 +91,7 @@ class Updater {
 		this.cause = changeOf(context.sim.trace, service.id, 'template');
 	}
 
-	/** A transaction that replaces tasks. Until the last of them, it's the change of the service that leads to it. */
+	/** Runs a store transaction with the service's template change as its trace cause. */
 	private write(label: string, change: (tx: WriteTx) => string | void, done: () => void): void {
 		const { store, sim } = this.context;
 		sim.trace.because(this.cause, () => store.update(label, change, done));
@@ -109,7 +112,7 @@ class Updater {
 		for (let i = 0; i < workers && this.queue.length > 0; i++) this.work();
 	}
 
-	/** Gives up at once; starts that are under way still happen. */
+	/** Stops the update immediately. Task starts that are already scheduled still happen. */
 	cancel(): void {
 		this.stopped = true;
 		this.end();
@@ -135,7 +138,7 @@ class Updater {
 		this.timers.add(timer);
 	}
 
-	/** A timer that diagrams count down. */
+	/** Starts a timer and emits a trace event, so that diagrams can show a countdown. */
 	private wait(what: 'delay' | 'monitor', ms: number, run: () => void): void {
 		const { sim, where } = this.context;
 		sim.trace.emit({ type: 'life', what, where, serviceId: this.service.id, ms });
@@ -182,12 +185,14 @@ class Updater {
 		else next();
 	}
 
-	/** The slot holds an up-to-date task: the others go, and it is started if it is not wanted yet. */
+	/**
+	 * Updates a slot that already has an up-to-date task: shuts down the other tasks, and starts `existing` if necessary.
+	 */
 	private keepOnly(slot: Slot, existing: Task): void {
 		const others = slot.filter((task) => task !== existing);
 		const start = existing.desiredState !== 'RUNNING';
 		if (others.length === 0 && !start) {
-			// Never within the commit that freed this worker.
+			// Defer taking the next slot until the current commit has finished.
 			this.after(0, () => this.workDone());
 			return;
 		}
@@ -221,7 +226,7 @@ class Updater {
 				const task: Task = { ...newTask(maker, this.service, first.slot, nodeId), desiredState: 'READY' };
 				const removed = startFirst ? undefined : this.removeOld(tx, slot);
 				tx.create('task', task);
-				// From here on its failure counts.
+				// Track the new task, so that its failure counts against the update.
 				this.updatedTasks.set(task.id, undefined);
 				delay = this.restarts.delayStart(removed, task.id, 0, !startFirst);
 				updated = task;
@@ -229,7 +234,7 @@ class Updater {
 			},
 			() => {
 				if (this.ended) return;
-				// The old task was shut down by somebody else, or the service is gone: this slot is not ours any more.
+				// Skip the slot if the service was removed or another component already shut down the old task.
 				if (!updated || !delay) return this.after(0, () => this.workDone());
 				const { id } = updated;
 				delay.onDone(() => this.awaitRunning(id, slot, startFirst));
@@ -237,7 +242,10 @@ class Updater {
 		);
 	}
 
-	/** Without limit of time: whoever updates to an impossible spec waits. */
+	/**
+	 * Waits, without a timeout, for the new task to run or end. With start-first order, shuts down the old tasks once
+	 * it's running.
+	 */
 	private awaitRunning(taskId: string, slot: Slot, startFirst: boolean): void {
 		if (this.ended) return;
 		const reached = (task: Task): void => {
@@ -258,9 +266,8 @@ class Updater {
 	}
 
 	/**
-	 * Shuts the tasks down.
-	 * @returns the last one that was, undefined when none had to be
-	 * @throws StoreError when all of them had been shut down by somebody else already: the slot was replaced meanwhile
+	 * Shuts down a slot's old tasks, and returns the last of them, or undefined if none needed shutting down.
+	 * @throws StoreError if another component has shut them all down in the meantime
 	 */
 	private removeOld(tx: WriteTx, slot: readonly Task[]): Task | undefined {
 		let removed: Task | undefined;
@@ -283,12 +290,13 @@ class Updater {
 		return isTaskDirty(this.service, task, this.context.store.get('node', task.nodeId ?? ''));
 	}
 
-	// ── failures and the end ───────────────────────────────────────────────────────────────────────────────────────
+	// ── failures and completion ──
 
 	/**
-	 * A task of this update that ended before it ran, or too soon after, counts once. COMPLETE counts as well. Once the
-	 * last slot is handed out, failures are looked at only when all workers are done, delay included: upstream waits
-	 * for its workers there and does not listen meanwhile.
+	 * Counts a new task as failed if it ended, even successfully, before its monitoring period was over. Applies the
+	 * failure action if there are too many failures.
+	 *
+	 * Like in SwarmKit, once the last slot has been taken, failures are deferred until all workers have finished.
 	 */
 	private onFailure(task: Task): void {
 		if (this.stopped || this.config.failureAction === 'CONTINUE') return;
@@ -303,14 +311,15 @@ class Updater {
 		if (!tooManyFailures(this.failedTasks.size, this.dirtySlots, this.config)) return;
 		const outcome = failureOutcome(this.config, isRollingBack(this.service.updateStatus), task.id);
 		if (outcome.action === 'none') return;
-		// Upstream pauses a rollback that it's told to roll back, but doesn't stop: it still monitors it, and completes it.
+		// If a rollback fails and its failure action is ROLLBACK, SwarmKit marks it as paused but still monitors and
+		// completes it.
 		const completes = outcome.action === 'pause' && this.config.failureAction === 'ROLLBACK';
 		const { isMonitoring } = this;
 		this.stopped = !completes || isMonitoring;
 		this.queue.length = 0;
 		const after = (service: Service): Service | undefined =>
 			outcome.action === 'pause' ? paused(service, outcome.message) : rolledBack(service, outcome.message);
-		// Not within the commit that told us.
+		// Defer the status change until the current commit has finished.
 		this.after(0, () => {
 			const { trace } = this.context.sim;
 			trace.cause = changeOf(trace, task.id);
@@ -341,7 +350,7 @@ class Updater {
 
 	private complete(): void {
 		this.writeStatus('updated', ({ updateStatus, ...service }) => {
-			// Without a status the service was changed since this update began.
+			// A missing status means that the service was changed after this update began.
 			if (!updateStatus) return undefined;
 			return { ...service, updateStatus: completed(updateStatus, this.context.sim.timestamp()) };
 		});

@@ -4,7 +4,8 @@ import { isAfter, isAtLeast } from '../task-state.ts';
 import { shortNames } from './task.ts';
 
 /**
- * Rejects the tasks of a cluster volume that is being drained; their orchestrator restarts them elsewhere.
+ * Starts the volume enforcer, which rejects tasks that use a drained cluster volume. The orchestrator then replaces
+ * them.
  *
  * Source: swarmkit manager/orchestrator/volumeenforcer/volume_enforcer.go.
  */
@@ -36,7 +37,7 @@ export function startVolumeEnforcer(context: LeaderContext): void {
 		store.watch((changes) => {
 			for (const change of changes) {
 				if (change.kind !== 'volume' || change.op !== 'update' || !isDraining(change.object)) continue;
-				// Not within the commit that told us.
+				// Defer the work until the current commit has finished.
 				scope.after(0, () => enforce(change.id));
 			}
 		})

@@ -4,20 +4,20 @@ import { hasEnough } from './generic-resources.ts';
 import { hostPorts, reservationsOf, type NodeInfo } from './nodes.ts';
 import { clusterMounts, type VolumeSet } from './volumes.ts';
 
-/** One reason why a node may not take a task. */
+/** A scheduling check that decides whether a node can run a task. */
 export interface Filter {
-	/** Prepares for a task. @returns whether the filter applies to it at all */
+	/** Sets the task for subsequent checks. Returns false if the filter doesn't apply to it. */
 	setTask(task: Task): boolean;
 	check(info: NodeInfo): boolean;
-	/** What `docker service ps` shows when this filter refused `nodes` nodes. */
+	/** Returns the error text for `docker service ps`, given the number of nodes that this filter rejected. */
 	explain(nodes: number): string;
 }
 
 /**
- * All filters in the order in which they are asked; a node is charged to the first that refuses it.
+ * Creates the scheduler's filters in evaluation order. A rejected node is counted only by the first filter that rejects
+ * it.
  *
  * Source: swarmkit manager/scheduler/filter.go.
- * @param networkById attachments name their network only
  */
 export function createFilters(networkById: (id: string) => Network | undefined, volumes: VolumeSet): Filter[] {
 	return [
@@ -59,7 +59,9 @@ function resources(): Filter {
 	};
 }
 
-/** Volume, network and log drivers. An engine that does not list its plugins is not asked. */
+/**
+ * Checks that a node has the task's volume, network and log drivers. Nodes that don't report their plugins always pass.
+ */
 function plugins(networkById: (id: string) => Network | undefined): Filter {
 	let drivers: { type: 'Volume' | 'Network' | 'Log'; name: string }[] = [];
 	return {
@@ -152,12 +154,15 @@ function maxReplicas(): Filter {
 			return (next.spec.placement?.maxReplicas ?? 0) > 0;
 		},
 		check: (info) => info.activeTasksOf(task.serviceId) < (task.spec.placement?.maxReplicas ?? 0),
-		// Without a number, and in this grammar: the words are SwarmKit's.
+		// This ungrammatical message matches SwarmKit's.
 		explain: () => 'max replicas per node limit exceed'
 	};
 }
 
-/** One of the volumes is enough here; whether all can be had is found out when they are chosen. */
+/**
+ * Accepts a node if at least one of the task's cluster volumes is available on it. The other mounts are checked when
+ * volumes are assigned.
+ */
 function clusterVolumes(volumes: VolumeSet): Filter {
 	let mounts: Mount[] = [];
 	return {
@@ -170,7 +175,7 @@ function clusterVolumes(volumes: VolumeSet): Filter {
 	};
 }
 
-/** Docker's names for the same machines. */
+/** Converts `uname` architecture names to Go's names. */
 function sameArchitecture(name: string): string {
 	return name === 'x86_64' ? 'amd64' : name === 'aarch64' ? 'arm64' : name;
 }

@@ -1,8 +1,8 @@
 import type { GenericResource } from '../objects.ts';
 
 /**
- * User-defined resources of nodes: counted ones (`apple=3`) and named ones (`gpu=one`, `gpu=two`). Tasks only ever
- * reserve counted ones; of named ones they are given that many. All functions return new lists.
+ * Returns the kind of a user-defined resource, which is either discrete (`apple=3`) or named (`gpu=one`). Tasks reserve
+ * both by count.
  *
  * Source: swarmkit api/genericresource/*.go.
  */
@@ -10,7 +10,7 @@ export function kindOf(resource: GenericResource): string {
 	return resource.discreteResourceSpec?.kind ?? resource.namedResourceSpec?.kind ?? '';
 }
 
-/** Whether a node with `available` can take a task that reserves `wanted`. */
+/** Returns true if the `available` resources can satisfy the reservation `wanted`. */
 export function hasEnough(available: readonly GenericResource[], wanted: GenericResource): boolean {
 	const reservation = wanted.discreteResourceSpec;
 	if (!reservation) return false;
@@ -20,7 +20,7 @@ export function hasEnough(available: readonly GenericResource[], wanted: Generic
 	return reservation.value <= (first.discreteResourceSpec?.value ?? ofKind.length);
 }
 
-/** Whether the node still has what a task was given. */
+/** Returns true if `list` contains the named resource, or enough of the discrete resource. */
 export function hasResource(wanted: GenericResource, list: readonly GenericResource[]): boolean {
 	for (const resource of list) {
 		if (kindOf(resource) !== kindOf(wanted)) continue;
@@ -34,7 +34,7 @@ export function hasResource(wanted: GenericResource, list: readonly GenericResou
 	return false;
 }
 
-/** Gives a task what it reserves. When something is missing it gets nothing at all. */
+/** Assigns resources for a task's reservations. If a reserved kind is missing, nothing is assigned. */
 export function claim(
 	available: readonly GenericResource[],
 	reservations: readonly GenericResource[]
@@ -48,7 +48,7 @@ export function claim(
 	return { available: consume(available, assigned), assigned };
 }
 
-/** What is left of `available` without `taken`. */
+/** Returns the `available` resources minus the `taken` resources. */
 export function consume(available: readonly GenericResource[], taken: readonly GenericResource[]): GenericResource[] {
 	const left: GenericResource[] = [];
 	for (const resource of available) {
@@ -58,7 +58,7 @@ export function consume(available: readonly GenericResource[], taken: readonly G
 	return left;
 }
 
-/** `available` with what a task gives back, never more than the node has in `total`. */
+/** Adds a task's `assigned` resources back to `available`, capped at the node's `total`. */
 export function reclaim(
 	available: readonly GenericResource[],
 	assigned: readonly GenericResource[],
@@ -117,7 +117,7 @@ function without(resource: GenericResource, taken: readonly GenericResource[]): 
 	return rest;
 }
 
-/** A node may have been re-described since the task took its share: kinds that do not fit are taken anew from `total`. */
+/** Reconciles the available resources with the node's `total`, which may have changed since they were claimed. */
 function sanitize(list: readonly GenericResource[], total: readonly GenericResource[]): GenericResource[] {
 	const kept: GenericResource[] = [];
 	const renewed: GenericResource[] = [];
@@ -141,7 +141,7 @@ function sanitize(list: readonly GenericResource[], total: readonly GenericResou
 		}
 		if (kinds.has(kind)) continue;
 		kinds.add(kind);
-		// A single name that is gone is dropped; only a kind that changed its nature is renewed.
+		// Reset the kind from `total`, unless this is just a named resource that the node no longer has.
 		if (resource.discreteResourceSpec || counted) renewed.push(...ofKind);
 	}
 	return [...kept, ...renewed];

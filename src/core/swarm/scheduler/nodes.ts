@@ -3,26 +3,25 @@ import { isAfter, isAtMost } from '../task-state.ts';
 import { claim, consume, reclaim } from './generic-resources.ts';
 import { machineOf } from '../machine-name.ts';
 
-/** A node with this many failures in the window is chosen last. */
+/** Nodes with this many task failures within FAILURE_WINDOW_MS are chosen last. */
 export const MAX_FAILURES = 5;
 export const FAILURE_WINDOW_MS = 5 * 60_000;
 
 /**
- * What the scheduler keeps in mind of one node. A task counts as active while its desired state is at most COMPLETE,
- * whatever is observed; its reservations and host ports stay taken until it is removed (observed past RUNNING, or
- * deleted), even when it is to be shut down.
+ * The scheduler's in-memory state for one node. A task counts as active while its desired state is at most COMPLETE. It
+ * holds its reservations and host ports until it has actually stopped or is deleted.
  *
- * Source: swarmkit manager/scheduler/nodeinfo.go. Memory of one leader only.
+ * Source: swarmkit manager/scheduler/nodeinfo.go.
  */
 export class NodeInfo {
 	readonly tasks = new Map<string, Task>();
 	activeTasks = 0;
-	/** The last task that made room here. */
+	/** ID of the task most recently removed from this node. */
 	lastGone = '';
 	private readonly activeByService = new Map<string, number>();
 	available: { nanoCpus: number; memoryBytes: number; generic: GenericResource[] };
 	private readonly usedHostPorts = new Set<string>();
-	/** Times of failures per service and version of its spec, in virtual milliseconds. */
+	/** Failure times in virtual milliseconds, keyed by service ID and spec version. */
 	private readonly failures = new Map<string, number[]>();
 
 	constructor(public node: SwarmNode) {
@@ -33,12 +32,12 @@ export class NodeInfo {
 		return this.node.id;
 	}
 
-	/** Machine, as traces name it. */
+	/** The node's machine name, as used in the trace. */
 	get name(): string {
 		return machineOf(this.node) ?? this.node.id;
 	}
 
-	/** The node object changed: resources are counted anew. */
+	/** Replaces the node object and recomputes its available resources. */
 	update(node: SwarmNode): void {
 		this.node = node;
 		this.available = total(node);
@@ -55,7 +54,7 @@ export class NodeInfo {
 		return this.activeByService.get(serviceId ?? '') ?? 0;
 	}
 
-	/** Adds a task, or notes that the desired state of a known one went past COMPLETE. */
+	/** Adds a task to the node. If it's already there, only updates whether it counts as active. */
 	addTask(task: Task): void {
 		const old = this.tasks.get(task.id);
 		if (old) {
@@ -73,7 +72,7 @@ export class NodeInfo {
 		if (isActive(task)) this.count(task.serviceId, 1);
 	}
 
-	/** @returns whether it was here */
+	/** Removes a task and releases its resources. Returns false if it wasn't on this node. */
 	removeTask(id: string): boolean {
 		const task = this.tasks.get(id);
 		if (!task) return false;
@@ -91,7 +90,7 @@ export class NodeInfo {
 		return true;
 	}
 
-	/** What a task would get of the node's generic resources. */
+	/** Returns the generic resources that would be assigned to a task, without reserving them. */
 	genericFor(task: Task): GenericResource[] {
 		return claim(this.available.generic, reservationsOf(task).generic ?? []).assigned;
 	}
@@ -121,12 +120,12 @@ export function reservationsOf(task: Task): Resources {
 	return task.spec.resources?.reservations ?? {};
 }
 
-/** Host-mode ports that are taken on a node. Ones without a number are chosen by the engine and never clash. */
+/** Returns a task's fixed host-mode ports. Dynamic ports are excluded, because the engine picks free ones. */
 export function hostPorts(task: Task): PortConfig[] {
 	return (task.endpoint?.ports ?? []).filter((port) => port.publishMode === 'HOST' && (port.publishedPort ?? 0) !== 0);
 }
 
-/** A new version of a spec starts with no failures. */
+/** Returns the key for counting a task's failures. It includes the spec version, so an update resets the count. */
 function versionKey(task: Task): string {
 	return `${task.serviceId ?? ''} ${task.specVersion?.index ?? 0}`;
 }
@@ -148,7 +147,7 @@ function total(node: SwarmNode): NodeInfo['available'] {
 	};
 }
 
-/** Whether the task is one the scheduler keeps in mind: from PENDING to RUNNING. */
+/** Returns true if the task's state is between PENDING and RUNNING, the range that the scheduler tracks. */
 export function isScheduled(task: Task): boolean {
 	return !isAfter('PENDING', task.status.state) && isAtMost(task.status.state, 'RUNNING');
 }

@@ -4,8 +4,8 @@ import type { NodeInfo } from './nodes.ts';
 import type { VolumeSet } from './volumes.ts';
 
 /**
- * The filters with their counts of refused nodes. A node that passes all of them sets every count to 0, so an
- * explanation covers only the nodes that were tried after the last success.
+ * Runs the scheduler's filters and counts how many nodes each rejects. The counts are reset whenever a node passes, so
+ * `explain` only covers the nodes tried since then.
  *
  * Source: swarmkit manager/scheduler/pipeline.go.
  */
@@ -26,7 +26,7 @@ export class Pipeline {
 		}
 	}
 
-	/** Whether the node may take the task. */
+	/** Returns true if the node passes all filters, and updates the rejection counts. */
 	process(info: NodeInfo): boolean {
 		for (const check of this.checks) {
 			if (check.enabled && !check.filter.check(info)) {
@@ -38,13 +38,13 @@ export class Pipeline {
 		return true;
 	}
 
-	/** Whether the node may take the task, without any count of it. */
+	/** Returns true if the node passes all filters, without updating the rejection counts. */
 	fits(info: NodeInfo): boolean {
 		for (const check of this.checks) if (check.enabled && !check.filter.check(info)) return false;
 		return true;
 	}
 
-	/** The filter that refused most nodes first; '' when no node was refused. */
+	/** Describes why nodes were rejected, with the most common reason first. Returns '' if none were rejected. */
 	explain(): string {
 		return this.checks
 			.filter(({ refused }) => refused > 0)

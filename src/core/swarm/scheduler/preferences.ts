@@ -2,28 +2,28 @@ import { ENGINE_LABEL_PREFIX, NODE_LABEL_PREFIX, labelOf } from '../constraint.t
 import type { Task } from '../objects.ts';
 import type { NodeInfo } from './nodes.ts';
 
-/** Nodes grouped by the values of the labels that placement preferences name; one level per preference. */
+/** A tree that groups nodes by label value, with one level for each placement preference. */
 export interface Branch {
-	/** 'node.labels.zone = east', '' for the root: for explanations. */
+	/** The label shown in explanations, such as 'node.labels.zone = east'. Empty for the root. */
 	name: string;
-	/** Active tasks of the service on all nodes below, also on those that no filter lets through. */
+	/** Number of the service's active tasks in this subtree, including those on nodes that fail the filters. */
 	tasks: number;
-	/** Sub-branches by label value; none in a leaf. */
+	/** Subtrees by label value. Empty for a leaf. */
 	next: Map<string, Branch>;
-	/** Leaf: all nodes in it. */
+	/** In a leaf, all nodes that have its label values. */
 	nodes: NodeInfo[];
-	/** Leaf: the best nodes that passed the filters, at most as many as there are tasks to place. */
+	/** In a leaf, the best nodes that passed the filters. Limited to the number of tasks being scheduled. */
 	candidates: NodeInfo[];
-	/** Leaf: whether tasks were placed here before, so that the candidates have to be checked again. */
+	/** True if this leaf was visited before, so its candidates must be filtered again. */
 	used: boolean;
 }
 
 /**
- * Builds the tree. Nodes without the label form a branch of their own; descriptors that are no labels are ignored.
+ * Groups nodes into a decision tree by the task's placement preferences. Nodes without a label share a branch.
+ * Preferences that don't name a label are ignored.
  *
  * Source: swarmkit manager/scheduler/nodeset.go.
- * @param nodes in the order in which they are tried
- * @param room how many candidates a leaf keeps
+ * @param maxCandidates the maximum number of candidates per leaf
  */
 export function buildTree(
 	task: Task,
@@ -54,13 +54,12 @@ export function buildTree(
 }
 
 /**
- * Shares n tasks among branches (not among nodes), evening out with what the branches have already. A branch that
- * could not take its share is full, and its tasks leave the sum.
+ * Distributes `n` tasks so that the tree's branches end up with equal task counts, and returns the number placed. A
+ * branch that can't take its share is excluded from later rounds.
  *
  * Source: swarmkit manager/scheduler/scheduler.go, scheduleNTasksOnSubtree.
- * @param place puts up to n tasks on a leaf, @returns how many found a place
- * @param order the order in which branches are asked
- * @returns how many found a place
+ * @param place places up to `n` tasks on a leaf and returns the number placed
+ * @param order returns the branches in the order to visit them
  */
 export function shareOut(
 	tree: Branch,
@@ -85,7 +84,7 @@ export function shareOut(
 			moving = true;
 			const share = desired - has + (remainder > 0 ? 1 : 0);
 			const taken = shareOut(child, share, place, order);
-			// What is placed now is not added to the branch: the next round shares out what is left, and that alone.
+			// `child.tasks` is deliberately not updated: the next round only distributes the remaining tasks.
 			if (taken < share) {
 				full.add(child);
 				tasksInUsable -= has;
@@ -109,7 +108,10 @@ function isLabel(descriptor: string): boolean {
 	);
 }
 
-/** Keeps the best `room` nodes. The filters are only asked about nodes that would be kept, as their counts show. */
+/**
+ * Adds a node to the candidates if it's among the best `maxCandidates`. Worse nodes skip the filters, so they don't
+ * affect the rejection counts.
+ */
 function offer(
 	candidates: NodeInfo[],
 	info: NodeInfo,

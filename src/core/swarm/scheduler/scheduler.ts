@@ -10,13 +10,13 @@ import { Pipeline } from './pipeline.ts';
 import { placeGroup } from './spread.ts';
 import { VolumeSet } from './volumes.ts';
 
-/** The scheduler waits this long after the last commit … */
+/** Debounce delay between the last commit and a scheduling pass. */
 const DEBOUNCE_MS = 50;
-/** … but no longer than this after the first. */
+/** Maximum time that continuous commits can postpone a scheduling pass. */
 const DEBOUNCE_LIMIT_MS = 1_000;
 
 /**
- * Gives every PENDING task a node, or the reason why there is none.
+ * Starts the scheduler, which assigns each PENDING task to a node or records why no node is suitable.
  *
  * Source: swarmkit manager/scheduler/scheduler.go.
  */
@@ -26,10 +26,12 @@ export function startScheduler(context: LeaderContext): void {
 
 class Scheduler {
 	private readonly nodes = new Map<string, NodeInfo>();
-	/** Tasks from PENDING to RUNNING, as last seen. */
+	/** The latest version of each task whose state is between PENDING and RUNNING. */
 	private readonly tasks = new Map<string, Task>();
 	private readonly unassigned = new Set<string>();
-	/** Tasks of global services come with their node and only need its consent. */
+	/**
+	 * Tasks that were created with a node, as for global services. The scheduler only checks that the node is suitable.
+	 */
 	private readonly preassigned = new Set<string>();
 	private readonly pendingPreassigned = new Set<string>();
 	private madeVolumes: VolumeSet | undefined;
@@ -84,7 +86,7 @@ class Scheduler {
 			this.debounce.timer.cancel();
 			if (sim.now - this.debounce.startedMs > DEBOUNCE_LIMIT_MS) {
 				this.debounce = undefined;
-				// Not within the commit that woke us.
+				// Defer scheduling until the current commit has finished.
 				scope.after(0, () => this.schedule());
 				return;
 			}
@@ -147,7 +149,7 @@ class Scheduler {
 		this.nodes.get(task.nodeId)?.addTask(task);
 	}
 
-	/** @returns whether it freed something on a node */
+	/** Stops tracking a task. Returns true if it was removed from a node. */
 	private forget(task: Task): boolean {
 		this.tasks.delete(task.id);
 		this.unassigned.delete(task.id);
@@ -172,7 +174,7 @@ class Scheduler {
 			const task = tx.get('task', id);
 			const info = this.nodes.get(task?.nodeId ?? '');
 			if (!task || !info || task.status.state !== 'PENDING') {
-				// A node that is not known yet may still come; a task that moved on needs nothing any more.
+				// Drop tasks that are no longer pending. Keep those whose node is unknown, because it may still appear.
 				if (!task || task.status.state !== 'PENDING') this.pendingPreassigned.delete(id);
 				continue;
 			}
@@ -256,18 +258,21 @@ class Scheduler {
 		this.publish(tx, task);
 	}
 
-	/** A task that had to wait is placed because of what has changed on its node since; any other because it's there. */
+	/**
+	 * Returns the trace cause of an assignment. This is the task's last change or, if it had to wait, the change that
+	 * made the node suitable.
+	 */
 	private whyNow(task: Task | undefined, info: NodeInfo): number {
 		const { trace } = this.context.sim;
 		const own = changeOf(trace, task?.id);
 		const err = task?.status.err ?? '';
 		if (err === '') return own;
-		// Another task can only make room for it where there was none.
+		// Another task's removal only counts if this task was waiting for resources, a port or the replica limit.
 		const roomBy = /resources|port|max replicas/.test(err) ? changeOf(trace, info.lastGone) : 0;
 		return Math.max(own, changeOf(trace, info.id), roomBy);
 	}
 
-	/** The task's node is to have its volumes. */
+	/** Marks the task's cluster volumes for publishing on its node. */
 	private publish(tx: WriteTx, task: Task): void {
 		for (const { id } of task.volumes ?? []) {
 			const volume = tx.get('volume', id);
@@ -277,7 +282,7 @@ class Scheduler {
 		}
 	}
 
-	/** Nodes give back the volumes that no task of theirs uses any more. */
+	/** Marks cluster volumes for unpublishing on nodes where no task uses them any more. */
 	private freeVolumes(tx: WriteTx): void {
 		for (const volume of tx.all('volume')) {
 			const isFree = (nodeId: string): boolean => !this.volumes.isUsedOn(volume.id, nodeId);
@@ -298,7 +303,7 @@ class Scheduler {
 		const service = tx.get('service', task.serviceId ?? '');
 		if (!service) return;
 		if ((service.specVersion?.index ?? 0) > (task.specVersion?.index ?? Infinity)) {
-			// The task is of an older version of the service: nobody will ask why it waits, and it may end here.
+			// Don't retry a task with an outdated spec. If it's being shut down, mark it as SHUTDOWN now.
 			if (isAtLeast(task.desiredState, 'SHUTDOWN')) {
 				const { err: _, ...status } = task.status;
 				const { trace } = this.context.sim;
@@ -314,7 +319,7 @@ class Scheduler {
 		this.leaveWaiting(tx, task, explanation === '' ? 'no suitable node' : `no suitable node (${explanation})`);
 	}
 
-	/** Writes the reason into the task, if it is a new one. */
+	/** Records why a task can't be scheduled, unless the reason is unchanged. */
 	private leaveWaiting(tx: WriteTx, task: Task, err: string): void {
 		if (task.status.err === err) return;
 		const { sim, where } = this.context;

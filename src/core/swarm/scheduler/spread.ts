@@ -4,14 +4,14 @@ import { MAX_FAILURES, type NodeInfo } from './nodes.ts';
 import type { Pipeline } from './pipeline.ts';
 import { buildTree, shareOut, type Branch } from './preferences.ts';
 
-/** A task of the group found its node. */
+/** The assignment of one task to a node. */
 export interface Placed {
-	/** As it was in the store. */
+	/** The task before the assignment. */
 	old: Task;
-	/** ASSIGNED, with its node. */
+	/** The task in state ASSIGNED, with its node set. */
 	task: Task;
 	info: NodeInfo;
-	/** In words: 'fewest tasks of web (0), fewest in all (2)'. */
+	/** A human-readable reason for the choice, such as 'fewest tasks of web (0), fewest in all (2)'. */
 	why: string;
 }
 
@@ -24,8 +24,8 @@ export interface Surroundings {
 }
 
 /**
- * Whether node a is the better one for the task: fewer recent failures (only once one of the two has too many), then
- * fewer active tasks of the same service, then fewer active tasks in all.
+ * Returns true if node `a` is a better choice than `b`. Compares recent failures (if either node has too many), then
+ * the service's task count, then the total task count.
  *
  * Source: swarmkit manager/scheduler/scheduler.go, nodeLess.
  */
@@ -39,11 +39,11 @@ export function isBetter(a: NodeInfo, b: NodeInfo, task: Task, nowMs: number): b
 }
 
 /**
- * Places tasks that share service and spec version, and notes them in the nodes' bookkeeping. Which slot goes where,
- * and which of two equal nodes is first, is drawn: SwarmKit leaves both to the order of a Go map.
+ * Assigns nodes to tasks with the same service and spec version, and updates each NodeInfo. Tasks and nodes are
+ * shuffled to imitate Go's map iteration order.
  *
  * Source: swarmkit manager/scheduler/scheduler.go, scheduleTaskGroup.
- * @returns the tasks that fitted and those that did not; why they did not is in `pipeline.explain()`
+ * @returns the placed tasks and the remaining tasks, for which `pipeline.explain()` gives the reason
  */
 export function placeGroup(group: readonly Task[], around: Surroundings): { placed: Placed[]; left: Task[] } {
 	const { pipeline, rng, nowMs } = around;
@@ -65,7 +65,7 @@ export function placeGroup(group: readonly Task[], around: Surroundings): { plac
 	return { placed, left: waiting };
 }
 
-/** Best first. At a second visit of a leaf the nodes must pass the filters again. */
+/** Returns a leaf's candidate nodes, best first. Reapplies the filters if the leaf was visited before. */
 function orderedNodes(
 	leaf: Branch,
 	passes: (info: NodeInfo) => boolean,
@@ -77,8 +77,8 @@ function orderedNodes(
 }
 
 /**
- * Walks along the sorted nodes: on to the next only when that one is now strictly better, and round robin once the
- * last has been reached. So what nodes had before is evened out only up to a point.
+ * Places up to `n` tasks on the sorted nodes. Fills each node until the next node is strictly better, and uses round
+ * robin after reaching the last node. This doesn't always even out an existing imbalance.
  */
 function placeOnNodes(
 	n: number,
@@ -117,7 +117,7 @@ function placeOnNodes(
 
 function assigned(task: Task, info: NodeInfo, { pipeline, timestamp }: Surroundings): Task {
 	const generic = info.genericFor(task);
-	// A mount that finds none, though another did, is left out: SwarmKit only logs it.
+	// Ignore mounts that have no available volume. SwarmKit only logs this error.
 	const volumes = pipeline.volumes.choose(task, info).attachments;
 	return {
 		...task,
@@ -128,7 +128,10 @@ function assigned(task: Task, info: NodeInfo, { pipeline, timestamp }: Surroundi
 	};
 }
 
-/** The reason in words, as far as it is true: the walk along the nodes does not always choose the emptiest. */
+/**
+ * Describes why a node was chosen. Compares it with the other nodes first, because the scheduler doesn't always choose
+ * the emptiest node.
+ */
 function explainChoice(info: NodeInfo, task: Task, leaf: Branch, around: Surroundings): string {
 	const branch = leaf.name === '' ? '' : `spread over ${leaf.name}: `;
 	const others = compareWithOthers(info, task, leaf, around);
@@ -147,7 +150,10 @@ function explainChoice(info: NodeInfo, task: Task, leaf: Branch, around: Surroun
 	return `${fewest}, fewest in all (${all})${drawn}${also}`;
 }
 
-/** How many other nodes could have taken the task, and how they compare. This runs for each task and node: it only counts. */
+/**
+ * Counts the other eligible nodes by how their load compares with the chosen node's. This runs for every task, so it
+ * avoids building lists.
+ */
 function compareWithOthers(
 	info: NodeInfo,
 	task: Task,
