@@ -182,7 +182,7 @@ async function share({ session }: EmbedState): Promise<string> {
 
 /** Tests the stack file of a post. */
 async function drill(text: string): Promise<void> {
-	const { drilling } = await DRILLING.request();
+	const { drillState: drilling } = await DRILLING.request();
 	drilling.edit(text);
 	await drilling.start();
 }

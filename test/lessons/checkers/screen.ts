@@ -1,5 +1,5 @@
 import { currentEvent } from '../../../src/app/cluster/explanation/current-event.ts';
-import { Story } from '../../../src/app/cluster/explanation/explained.ts';
+import { EventExplainer } from '../../../src/app/cluster/explanation/explained.ts';
 import { Headline } from '../../../src/app/simulation/session/headline.ts';
 import { appView } from '../../../src/core/view/app.ts';
 import type { SeenEvent } from '../../../src/core/view/cluster.ts';
@@ -26,7 +26,7 @@ export interface Screen {
 
 /** @returns a function that reads the screen at the present moment */
 export function watchScreen({ sim, view }: World): () => Screen {
-	const past = new Story(sim.trace.kept);
+	const past = new EventExplainer(sim.trace.kept);
 	const headline = new Headline();
 	const words = WORDS.en;
 	let taken = 0;

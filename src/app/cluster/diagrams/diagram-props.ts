@@ -6,7 +6,7 @@ import type { Language } from '../../../core/locale/languages.ts';
 export type DiagramSize = 'focus' | 'peek' | 'phone';
 
 /** Props of every component that draws a view model. The view model is replaced on each change, and never mutated. */
-export interface DrawnProps<View> {
+export interface DrawingProps<View> {
 	view: View;
 	/** The current virtual time, in ms. */
 	now: number;
@@ -28,7 +28,7 @@ export interface DrawnProps<View> {
  * Rounds the virtual time down to a multiple of 500 ms (100 ms in slow motion), so that labels with times change slowly
  * enough to read.
  */
-export function wholeSeconds(now: number, speed: number): number {
+export function coarseTime(now: number, speed: number): number {
 	const grain = speed >= 1 ? 500 : 100;
 	return Math.floor(now / grain) * grain;
 }

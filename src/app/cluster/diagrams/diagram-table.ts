@@ -6,7 +6,7 @@ import { raftView } from '../../../core/view/raft.ts';
 import { replicasView } from '../../../core/view/replicas.ts';
 import { raftTwin, replicasTwin, type TextTwin } from '../../../languages/narration/text-alternative.ts';
 import type { Language } from '../../../core/locale/languages.ts';
-import type { DrawnProps } from './diagram-props.ts';
+import type { DrawingProps } from './diagram-props.ts';
 import Raft from './raft/Raft.svelte';
 import RaftDiagram from './raft/RaftDiagram.svelte';
 import Replicas from './replicas/Replicas.svelte';
@@ -19,38 +19,38 @@ interface DiagramRow {
 	/** SVG path of the diagram's icon, in the same format as ui/icons/icons.ts. */
 	icon: string;
 	/** The components that render the diagram. Most diagrams are loaded lazily, because most users never open them. */
-	parts: DiagramParts | Late<DiagramParts>;
+	parts: DiagramModule | Late<DiagramModule>;
 }
 
-export interface DiagramParts {
+export interface DiagramModule {
 	/** The component that renders the diagram on the page, at any size or as text. */
 	Page: Component<DiagramProps>;
 	/** How to print the diagram, or undefined if it can't be printed. */
-	paper: Paper | undefined;
+	paper: Printable | undefined;
 }
 
 /** The functions and the component that are needed to print a snapshot of a diagram with a one-sentence summary. */
-export interface Paper<View = unknown> {
+export interface Printable<View = unknown> {
 	view(cluster: ClusterView, shapeOf: ShapeOf): View;
 	/** Returns true if the view model has anything to draw. */
-	isFilled(view: View): boolean;
-	twin(view: View, language: Language): TextTwin;
-	Drawn: Component<DrawnProps<View>>;
+	hasContent(view: View): boolean;
+	textAlternative(view: View, language: Language): TextTwin;
+	Drawing: Component<DrawingProps<View>>;
 }
 
 /** Erases the view model's type, so that all diagrams fit into one table. */
-export const paper = <View>(parts: Paper<View>): Paper => parts as unknown as Paper;
+export const asPrintable = <View>(parts: Printable<View>): Printable => parts as unknown as Printable;
 
-const unprinted = (load: () => Promise<{ default: DiagramParts['Page'] }>): Late<DiagramParts> =>
+const screenOnly = (load: () => Promise<{ default: DiagramModule['Page'] }>): Late<DiagramModule> =>
 	new Late(async () => ({ Page: (await load()).default, paper: undefined }));
 
 /**
  * The lazily loaded Ingress diagram. It's exported because any lesson's printout may need it for steps that send
  * requests.
  */
-export const INGRESS = new Late<DiagramParts>(async () => {
+export const INGRESS = new Late<DiagramModule>(async () => {
 	const { Page, print } = await import('./ingress/ingress.ts');
-	return { Page, paper: paper(print) };
+	return { Page, paper: asPrintable(print) };
 });
 
 /**
@@ -62,11 +62,11 @@ export const DIAGRAMS: Readonly<Record<DiagramName, DiagramRow>> = {
 		icon: ICONS.replicas,
 		parts: {
 			Page: Replicas,
-			paper: paper({
+			paper: asPrintable({
 				view: replicasView,
-				isFilled: ({ inSwarm }) => inSwarm,
-				twin: replicasTwin,
-				Drawn: ReplicasDiagram
+				hasContent: ({ inSwarm }) => inSwarm,
+				textAlternative: replicasTwin,
+				Drawing: ReplicasDiagram
 			})
 		}
 	},
@@ -74,11 +74,11 @@ export const DIAGRAMS: Readonly<Record<DiagramName, DiagramRow>> = {
 		icon: 'M8 1.5 10.2 2.75v2.5L8 6.5 5.8 5.25v-2.5zM4 8.75 6.2 10v2.5L4 13.75 1.8 12.5V10zM12 8.75 14.2 10v2.5L12 13.75 9.8 12.5V10z',
 		parts: {
 			Page: Raft,
-			paper: paper({
+			paper: asPrintable({
 				view: raftView,
-				isFilled: ({ managers }) => managers.length > 0,
-				twin: raftTwin,
-				Drawn: RaftDiagram
+				hasContent: ({ managers }) => managers.length > 0,
+				textAlternative: raftTwin,
+				Drawing: RaftDiagram
 			})
 		}
 	},
@@ -90,45 +90,45 @@ export const DIAGRAMS: Readonly<Record<DiagramName, DiagramRow>> = {
 		icon: 'M1.5 6h4v4h-4zM10.5 2h4v4h-4zM10.5 10h4v4h-4zM5.5 8C8.5 8 7.5 4 10.5 4M5.5 8c3 0 2 4 5 4',
 		parts: new Late(async () => {
 			const { Page, print } = await import('./app/app.ts');
-			return { Page, paper: paper(print) };
+			return { Page, paper: asPrintable(print) };
 		})
 	},
 	messages: {
 		icon: 'M3 1.75v12.5M13 1.75v12.5M3.5 4.25l9 2M10.5 4.25l2 2-2.5 1M12.5 9.75l-9 2M5.5 9.75l-2 2 2.5 1',
-		parts: unprinted(() => import('./messages/Messages.svelte'))
+		parts: screenOnly(() => import('./messages/Messages.svelte'))
 	},
 	networks: {
 		icon: 'M1.5 8h13M4.5 8V5.25M11.5 8V5.25M8 8v2.75M2.75 2h3.5v3.25h-3.5zM9.75 2h3.5v3.25h-3.5zM6.25 10.75h3.5V14h-3.5z',
 		parts: new Late(async () => {
 			const { Page, print } = await import('./networks/networks.ts');
-			return { Page, paper: paper(print) };
+			return { Page, paper: asPrintable(print) };
 		})
 	},
 	rollout: {
 		icon: 'M1.75 2.5h7v3h-7zM6.25 7.5h8v3h-8zM1.75 13.5h12.5',
 		parts: new Late(async () => {
 			const { Page, print } = await import('./rollout/rollout.ts');
-			return { Page, paper: paper(print) };
+			return { Page, paper: asPrintable(print) };
 		})
 	},
 	classic: {
 		icon: 'M8 5.1 10.5 6.55v2.9L8 10.9 5.5 9.45v-2.9zM1.25 6.75h1.75v2.5H1.25zM12.75 2h2v2h-2zM12.75 7h2v2h-2zM12.75 12h2v2h-2z',
-		parts: unprinted(() => import('./classic/Classic.svelte'))
+		parts: screenOnly(() => import('./classic/Classic.svelte'))
 	},
 	schedule: {
 		icon: 'M1.5 4h5.25M1.5 8h12.75M1.5 12h8.25M7 2.75v2.5M10 10.75v2.5M12 5.75 14.25 8 12 10.25',
-		parts: unprinted(() => import('./classic/Schedule.svelte'))
+		parts: screenOnly(() => import('./classic/Schedule.svelte'))
 	},
 	discovery: {
 		icon: 'M2.5 3.25h11v9.5h-11zM2.5 6.4h11M2.5 9.6h11M4.75 4.85h.5M4.75 8h.5M4.75 11.2h.5',
-		parts: unprinted(() => import('./classic/Discovery.svelte'))
+		parts: screenOnly(() => import('./classic/Discovery.svelte'))
 	}
 };
 
 /**
  * Returns a diagram's components, or undefined while they're loading. Reactive callers run again when loading finishes.
  */
-export function partsOf(name: DiagramName): DiagramParts | undefined {
+export function diagramModule(name: DiagramName): DiagramModule | undefined {
 	const { parts } = DIAGRAMS[name];
 	return parts instanceof Late ? parts.now : parts;
 }

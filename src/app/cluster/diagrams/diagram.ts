@@ -2,7 +2,7 @@ import type { Component } from 'svelte';
 import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
 import type { ClusterView, SeenEvent } from '../../../core/view/cluster.ts';
 import type { Language } from '../../../core/locale/languages.ts';
-import { partsOf } from './diagram-table.ts';
+import { diagramModule } from './diagram-table.ts';
 
 /** Props of every diagram's top-level component. */
 export interface DiagramProps {
@@ -50,5 +50,5 @@ export interface DiagramProps {
 
 /** Returns a diagram's top-level component, or undefined while it's loading. */
 export function diagramComponent(name: DiagramName): Component<DiagramProps> | undefined {
-	return partsOf(name)?.Page;
+	return diagramModule(name)?.Page;
 }

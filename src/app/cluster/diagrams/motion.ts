@@ -102,7 +102,7 @@ export function draw(
 	});
 }
 
-interface Upright {
+interface VerticalLine {
 	moves: boolean;
 	x: number;
 	y1: number;
@@ -112,9 +112,9 @@ interface Upright {
 /**
  * Svelte action that extends a vertical line downwards. It animates the path itself, so it also works for dashed lines.
  */
-export function drawDown(element: SVGElement, given: Upright) {
-	let { x, y1, y2 } = given;
-	let share = given.moves ? 0 : 1;
+export function drawDown(element: SVGElement, options: VerticalLine) {
+	let { x, y1, y2 } = options;
+	let share = options.moves ? 0 : 1;
 	const put = (): void =>
 		element.setAttribute(
 			'd',
@@ -125,7 +125,7 @@ export function drawDown(element: SVGElement, given: Upright) {
 		);
 	put();
 	let stop = (): void => {};
-	if (given.moves) {
+	if (options.moves) {
 		stop = tween({
 			ms: TIMES.cut,
 			ease: EASE.out,
@@ -136,7 +136,7 @@ export function drawDown(element: SVGElement, given: Upright) {
 		});
 	}
 	return {
-		update(next: Upright) {
+		update(next: VerticalLine) {
 			({ x, y1, y2 } = next);
 			put();
 		},
@@ -148,8 +148,8 @@ export function drawDown(element: SVGElement, given: Upright) {
  * Svelte action that outlines an element for two seconds when `key` changes. Replaces animations for users who prefer
  * reduced motion.
  */
-export function outlineChange(element: SVGElement, given: { key: string; reduced: boolean }) {
-	let { key } = given;
+export function outlineChange(element: SVGElement, options: { key: string; reduced: boolean }) {
+	let { key } = options;
 	let timer: ReturnType<typeof setTimeout> | undefined;
 	return {
 		update(next: { key: string; reduced: boolean }) {

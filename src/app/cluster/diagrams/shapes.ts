@@ -3,12 +3,12 @@ import type { ShapeOf } from '../../../core/view/machine-mark.ts';
 type Machines = readonly { name: string; role: 'manager' | 'worker' }[];
 
 /** Caches one function per machine list. A stable function identity lets diagrams share their cached view models. */
-const known = new WeakMap<Machines, ShapeOf>();
+const cache = new WeakMap<Machines, ShapeOf>();
 
 /** Returns a function that gives the icon shape for a machine that isn't in a swarm. */
 export function shapesOf(machines: Machines): ShapeOf {
-	const shapeOf = known.get(machines) ?? shapesIn(machines);
-	known.set(machines, shapeOf);
+	const shapeOf = cache.get(machines) ?? shapesIn(machines);
+	cache.set(machines, shapeOf);
 	return shapeOf;
 }
 

@@ -11,7 +11,7 @@
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { formatClock } from '../../ui/widgets/clock.ts';
 	import { currentEvent } from './current-event.ts';
-	import { storyOf } from './explained.ts';
+	import { explainerFor } from './explained.ts';
 	import Sentence from './Sentence.svelte';
 
 	interface Props {
@@ -30,18 +30,18 @@
 
 	/**
 	 * True if the pointer has recently moved over the explanation line. The text is frozen until the pointer leaves or
-	 * stays still for `REST_MS`.
+	 * stays still for `HOVER_TIMEOUT_MS`.
 	 */
 	let isHovered = $state(false);
-	let rest: ReturnType<typeof setTimeout> | undefined;
-	const REST_MS = 6000;
+	let hoverTimer: ReturnType<typeof setTimeout> | undefined;
+	const HOVER_TIMEOUT_MS = 6000;
 	function move(): void {
 		isHovered = true;
-		clearTimeout(rest);
-		rest = setTimeout(() => (isHovered = false), REST_MS);
+		clearTimeout(hoverTimer);
+		hoverTimer = setTimeout(() => (isHovered = false), HOVER_TIMEOUT_MS);
 	}
 	function leave(): void {
-		clearTimeout(rest);
+		clearTimeout(hoverTimer);
 		isHovered = false;
 	}
 	let hasFocus = $state(false);
@@ -63,12 +63,12 @@
 		if (JSON.stringify(current) !== JSON.stringify(shown)) shown = current;
 		return shown;
 	});
-	let told = $derived(event && storyOf(session.facts.past).explain(event, settings.language));
+	let explained = $derived(event && explainerFor(session.facts.past).explain(event, settings.language));
 	$effect(() => {
 		session.selection.useLine(isInUse);
 		return () => session.selection.useLine(false);
 	});
-	let chain = $derived(open && event ? storyOf(session.facts.past).chain(event, settings.language) : []);
+	let chain = $derived(open && event ? explainerFor(session.facts.past).chain(event, settings.language) : []);
 </script>
 
 <section
@@ -86,12 +86,12 @@
 		onfocusin={() => (hasFocus = true)}
 		onfocusout={(event) => (hasFocus = event.currentTarget.contains(event.relatedTarget as Node | null))}
 	>
-		{#if told}
-			<Sentence {told} {hasTime} oncause={(cause) => void session.time.lookAt(cause)} />
+		{#if explained}
+			<Sentence {explained} {hasTime} oncause={(cause) => void session.time.lookAt(cause)} />
 			{#if session.selection.held && !session.selection.isGlance && !session.facts.lookedAt}
 				<button class="button ghost small" onclick={() => session.selection.followLatest()}>{t.latest}</button>
 			{/if}
-			{#if told.hasStory && hasChain}
+			{#if explained.hasCauseChain && hasChain}
 				<Popover bind:open label={t.chainTitle} side="above" align="end" role="dialog">
 					{#snippet trigger(opens)}
 						<button class="icon-button" aria-label={t.chain} title={t.chain} {@attach opens}

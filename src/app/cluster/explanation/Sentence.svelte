@@ -5,15 +5,15 @@
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import { formatClock } from '../../ui/widgets/clock.ts';
 	import type { Explained } from './explained.ts';
-	import { FORMS, shortened } from './shorten.ts';
+	import { SENTENCE_FORMS, shortened } from './shorten.ts';
 
 	interface Props {
-		told: Explained;
+		explained: Explained;
 		hasTime: boolean;
 		oncause: (cause: SeenEvent) => void;
 	}
 
-	let { told, hasTime, oncause }: Props = $props();
+	let { explained, hasTime, oncause }: Props = $props();
 	const settings = useSettings();
 	let t = $derived(settings.t.explanation);
 	let room = $state.raw<DOMRectReadOnly>();
@@ -24,15 +24,15 @@
 	 * changes.
 	 */
 	let tried = $derived.by(() => {
-		void [told, room?.width];
+		void [explained, room?.width];
 		return 0;
 	});
-	let form = $derived(FORMS[tried]!);
+	let form = $derived(SENTENCE_FORMS[tried]!);
 	// Measure in an animation frame. That avoids forcing a layout now, and still happens before the next paint.
 	$effect(() => {
-		void [told, room];
+		void [explained, room];
 		const frame = requestAnimationFrame(() => {
-			while (room && tried < FORMS.length - 1 && text.offsetHeight > room.height + 1) flushSync(() => tried++);
+			while (room && tried < SENTENCE_FORMS.length - 1 && text.offsetHeight > room.height + 1) flushSync(() => tried++);
 		});
 		return () => cancelAnimationFrame(frame);
 	});
@@ -51,11 +51,11 @@
 
 <div class="sentence" bind:contentRect={room}>
 	<p bind:this={text}>
-		{#if hasTime}<time>{formatClock(told.event.t)}</time>{/if}
-		<strong>{@render whole(form.causes > 0 ? told.text : shortened(told.text, form.words))}</strong>
-		{#if told.causes.length > 0 && form.causes > 0}
+		{#if hasTime}<time>{formatClock(explained.event.t)}</time>{/if}
+		<strong>{@render whole(form.causes > 0 ? explained.text : shortened(explained.text, form.words))}</strong>
+		{#if explained.causes.length > 0 && form.causes > 0}
 			<span class="because"
-				>{#each told.causes.slice(0, form.causes) as cause, i (cause.event.seq)}{i > 0 ? t.after : t.because}{gap(
+				>{#each explained.causes.slice(0, form.causes) as cause, i (cause.event.seq)}{i > 0 ? t.after : t.because}{gap(
 						cause.text
 					)}<button class="jump" onclick={() => oncause(cause.event)}
 						>{@render whole(shortened(cause.text, form.words))}</button

@@ -17,32 +17,32 @@ export function currentEvent(
 	view: ClusterView,
 	past: StoryEvents
 ): SeenEvent | undefined {
-	const news = newsOf(headline, view, past);
+	const news = relevantEvent(headline, view, past);
 	const request = currentRequest(view);
 	const outage = failingSite(view)?.typicalFailure?.visit;
 	const isFresh = ({ t }: SeenEvent): boolean => view.now - t < FRESH_MS;
 	if (request && (!news || news.seq < request.seq || (isFresh(request) && !isUrgent(news)))) return request;
 	if (!news || !outage) return news ?? outage;
 	// Prefer a task's error over the failed requests that it causes, because the error is more specific.
-	return (isFresh(news) && news.type !== 'visit' && news.type !== 'visitors') || isTrouble(news) ? news : outage;
+	return (isFresh(news) && news.type !== 'visit' && news.type !== 'visitors') || isOngoingProblem(news) ? news : outage;
 }
 
 /**
  * Returns `headline`, or an earlier event if `headline` is only a minor detail. Returns undefined if the event is no
  * longer relevant.
  */
-function newsOf(headline: SeenEvent | undefined, view: ClusterView, past: StoryEvents): SeenEvent | undefined {
+function relevantEvent(headline: SeenEvent | undefined, view: ClusterView, past: StoryEvents): SeenEvent | undefined {
 	if (!headline) return undefined;
 	const action = lastAction(view);
 	const since = Math.max(action?.seq ?? 0, view.lastFaultSeq - 1);
-	const isMinor = (event: SeenEvent): boolean => isPlumbing(event) || isAfterthought(event, since, past);
+	const isMinor = (event: SeenEvent): boolean => isInternal(event) || isNoOpOrStale(event, since, past);
 	let news = headline;
 	if (isMinor(headline)) {
 		const before = past.events.findLast(
 			(one) => one.seq <= since || (one.seq < headline.seq && isTelling(one) && !isMinor(one))
 		);
 		if (before && before.seq > since) news = before;
-		else if (isPlumbing(headline)) return undefined;
+		else if (isInternal(headline)) return undefined;
 	}
 	// Ignore the event when a lesson step stops its simulated visitors, because the sentence would read like an outage.
 	if (news.type === 'visitors' && news.everyMs === 0 && reasonsOf(news, (seq) => past.find(seq)).length === 0)
@@ -56,14 +56,14 @@ function newsOf(headline: SeenEvent | undefined, view: ClusterView, past: StoryE
 		const site = view.visitors.get(news.site);
 		if (news.failure || !site || visitorsState(site) !== 'served') return undefined;
 	}
-	return news.seq > since || (isTrouble(news) && news.seq > view.step.seq) ? news : undefined;
+	return news.seq > since || (isOngoingProblem(news) && news.seq > view.step.seq) ? news : undefined;
 }
 
 /**
  * Returns true for internal details: a single hop of a request, or a task that only attaches a plain container to a
  * network.
  */
-function isPlumbing(event: SeenEvent): boolean {
+function isInternal(event: SeenEvent): boolean {
 	return event.type.startsWith('ingress.') || (event.type === 'task.state' && event.service === '');
 }
 
@@ -71,14 +71,14 @@ function isPlumbing(event: SeenEvent): boolean {
  * Returns true if the event is a service update that changed nothing, or a delayed task shutdown that was caused before
  * the event numbered `since`.
  */
-function isAfterthought(event: SeenEvent, since: number, past: StoryEvents): boolean {
+function isNoOpOrStale(event: SeenEvent, since: number, past: StoryEvents): boolean {
 	if (event.type === 'service.change') return event.what === 'updated' && event.detail === 'no changes';
 	if (event.type !== 'task.state' || event.task.state !== 'shutdown') return false;
 	return (reasonsOf(event, (seq) => past.find(seq)).at(-1)?.seq ?? since) < since;
 }
 
 /** Returns true if the event reports an ongoing problem, such as a failed task or a node that is down. */
-function isTrouble(event: SeenEvent): boolean {
+function isOngoingProblem(event: SeenEvent): boolean {
 	if (event.type === 'task.state') return ['failed', 'rejected'].includes(event.task.state);
 	if (event.type === 'node.state') return event.node.state === 'down' && !event.gone;
 	return ['scheduler.wait', 'service.pause', 'health', 'volume.empty'].includes(event.type);

@@ -14,11 +14,11 @@ export interface Explained {
 	/** Up to two causes of the event, with the most direct cause first. */
 	causes: { event: SeenEvent; text: string }[];
 	/** True if the event has a chain of causes that is worth showing, even if `causes` is empty. */
-	hasStory: boolean;
+	hasCauseChain: boolean;
 }
 
 /** Explains trace events and their causes in plain sentences. */
-export class Story extends StoryEvents {
+export class EventExplainer extends StoryEvents {
 	explain(event: SeenEvent, language: Language): Explained {
 		let before = event;
 		const reasons = reasonsOf(event, (seq) => this.find(seq));
@@ -38,7 +38,7 @@ export class Story extends StoryEvents {
 			event,
 			text: explain(this.attributed(event), language),
 			causes,
-			hasStory: causes.length > 0 || this.hasStory(event)
+			hasCauseChain: causes.length > 0 || this.hasCauseChain(event)
 		};
 	}
 
@@ -65,7 +65,7 @@ export class Story extends StoryEvents {
 		return part?.type === 'command.part' ? { ...cause, line: part.line } : cause;
 	}
 
-	private hasStory(event: SeenEvent): boolean {
+	private hasCauseChain(event: SeenEvent): boolean {
 		let cause = this.find(event.cause);
 		while (cause && !isStory(cause)) cause = this.find(cause.cause);
 		return cause !== undefined;
@@ -97,4 +97,4 @@ function isEarlierAttempt(cause: SeenEvent, effect: SeenEvent): boolean {
 }
 
 /** Creates an explainer that shares the given event array, so it also sees events that are appended later. */
-export const storyOf = ({ events }: StoryEvents): Story => new Story(events);
+export const explainerFor = ({ events }: StoryEvents): EventExplainer => new EventExplainer(events);

@@ -2,7 +2,7 @@
  * Limits on the number of causes and words in the explanation line, from longest to shortest. The first form that fits
  * is used.
  */
-export const FORMS = [
+export const SENTENCE_FORMS = [
 	{ causes: 2, words: Infinity },
 	{ causes: 2, words: 9 },
 	{ causes: 1, words: Infinity },
@@ -22,9 +22,9 @@ const LONGEST_WORD = 40;
  * Shortens a sentence by replacing words in the middle with an ellipsis. Only whole words are removed, so names are
  * never cut.
  */
-export function shortened(text: string, most: number): string {
-	if (most === Infinity) return text;
+export function shortened(text: string, maxWords: number): string {
+	if (maxWords === Infinity) return text;
 	const words = text.split(' ').map((word) => (word.length > LONGEST_WORD && /^[!-~]+$/.test(word) ? '…' : word));
-	if (words.length <= most + 1) return words.join(' ');
-	return [...words.slice(0, most - LAST_WORDS), '…', ...words.slice(-LAST_WORDS)].join(' ');
+	if (words.length <= maxWords + 1) return words.join(' ');
+	return [...words.slice(0, maxWords - LAST_WORDS), '…', ...words.slice(-LAST_WORDS)].join(' ');
 }

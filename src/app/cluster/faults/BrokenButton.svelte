@@ -18,10 +18,10 @@
 	});
 	let count = $derived(broken.length);
 	/** Maximum length of the fault summary in the toolbar, in characters. A Chinese character counts as two. */
-	const ROOM = 40;
+	const MAX_SUMMARY_LENGTH = 40;
 	let words = $derived(WORDS[settings.language]);
 	let what = $derived(broken.map(words.broken).join(words.comma));
-	let fits = $derived(what.replace(/\p{Script=Han}/gu, '..').length <= ROOM);
+	let fits = $derived(what.replace(/\p{Script=Han}/gu, '..').length <= MAX_SUMMARY_LENGTH);
 </script>
 
 {#if count > 0}

@@ -5,7 +5,7 @@
 	import { WORDS } from '../../../languages/narration/cluster-texts.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
-	import { machinePlaces, sidesOfLine, throughBox, type Line, type Point } from './sides.ts';
+	import { machinePositions, sidesOfLine, extendLine, type Line, type Point } from './sides.ts';
 	import SplitDialog from './SplitDialog.svelte';
 
 	interface Props {
@@ -28,9 +28,9 @@
 	let isDown = $state(start !== undefined);
 	let side = $state.raw<readonly string[] | undefined>();
 	let hint = $state('');
-	let shown = $derived(line && throughBox(line, innerWidth, innerHeight));
+	let shown = $derived(line && extendLine(line, innerWidth, innerHeight));
 	/** Drags shorter than this many px count as clicks. */
-	const LEAST_PX = 24;
+	const MIN_DRAG_PX = 24;
 
 	function press(event: PointerEvent): void {
 		if (event.button !== 0 || side) return;
@@ -52,8 +52,8 @@
 		line = { ...line, to: { x: event.clientX, y: event.clientY } };
 		const { from, to } = line;
 		const names = session.machines.map(({ name }) => name);
-		const sides = sidesOfLine(line, machinePlaces(drawing, names));
-		if (Math.hypot(to.x - from.x, to.y - from.y) < LEAST_PX || sides.some((one) => one.length === 0)) {
+		const sides = sidesOfLine(line, machinePositions(drawing, names));
+		if (Math.hypot(to.x - from.x, to.y - from.y) < MIN_DRAG_PX || sides.some((one) => one.length === 0)) {
 			line = undefined;
 			// A drag on the background that separates no machines was probably accidental, so close without showing a hint.
 			if (start) onclose();

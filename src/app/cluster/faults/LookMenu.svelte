@@ -11,7 +11,7 @@
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import MenuFrame from './MenuFrame.svelte';
 	import { useOfferedTerminals } from './offered-terminals.ts';
-	import type { Look } from './task-commands.ts';
+	import type { Inspection } from './task-commands.ts';
 
 	interface Props {
 		session: Session;
@@ -22,14 +22,14 @@
 		facts: readonly (readonly [label: string, value: string])[];
 		/** A sentence to show below the details, or '' for none. */
 		note: string;
-		looks: readonly Look[];
+		inspections: readonly Inspection[];
 		onkey?: (event: KeyboardEvent) => boolean;
-		onclose: (isBack: boolean) => void;
+		onclose: (restoreFocus: boolean) => void;
 		/** Additional menu items. */
 		children?: Snippet;
 	}
 
-	const ICONS: Readonly<Record<Look['what'], IconName>> = {
+	const ICONS: Readonly<Record<Inspection['what'], IconName>> = {
 		error: 'question',
 		state: 'replicas',
 		logs: 'list',
@@ -44,7 +44,7 @@
 		status,
 		facts,
 		note,
-		looks: all,
+		inspections: all,
 		onkey = () => false,
 		onclose,
 		children
@@ -53,22 +53,22 @@
 	const app = useApp();
 	let t = $derived(WORDS[app.settings.language].breaking.look);
 	const isOffered = useOfferedTerminals();
-	let looks = $derived(
+	let inspections = $derived(
 		session.machines.some(({ name }) => isOffered(name))
-			? all.filter((look) => !('machine' in look) || isOffered(look.machine))
+			? all.filter((inspection) => !('machine' in inspection) || isOffered(inspection.machine))
 			: []
 	);
 	/** The menu item that is focused or hovered. */
-	let pointed = $state<Look['what']>();
-	let shown = $derived(looks.find(({ what }) => what === pointed));
+	let pointed = $state<Inspection['what']>();
+	let shown = $derived(inspections.find(({ what }) => what === pointed));
 
-	function choose(look: Look): void {
-		pointed = look.what;
-		if (!('command' in look)) return;
+	function choose(inspection: Inspection): void {
+		pointed = inspection.what;
+		if (!('command' in inspection)) return;
 		// Send Ctrl+E and Ctrl+U to clear any text that is already on the command line.
-		session.input(look.machine, '\x05\x15');
-		session.terminals.screens.type(look.machine, `${look.command}\r`);
-		app.openTerminal(look.machine);
+		session.input(inspection.machine, '\x05\x15');
+		session.terminals.screens.type(inspection.machine, `${inspection.command}\r`);
+		app.openTerminal(inspection.machine);
 		onclose(false);
 	}
 </script>
@@ -87,25 +87,25 @@
 	</span>
 {/snippet}
 
-<MenuFrame {mark} label={app.settings.t.fault.menu(name)} {onkey} {onclose} {...looks.length > 0 && { foot }}>
+<MenuFrame {mark} label={app.settings.t.fault.menu(name)} {onkey} {onclose} {...inspections.length > 0 && { foot }}>
 	<p class="head"><strong>{name}</strong><span>{status}</span></p>
 	{#each facts as [label, value] (label)}
 		<p class="fact"><span>{label}</span><code>{value}</code></p>
 	{/each}
 	{#if note}<p class="fact">{note}</p>{/if}
-	{#if looks.length > 0}<p class="group">{t.types}</p>{/if}
-	{#each looks as look (look.what)}
+	{#if inspections.length > 0}<p class="group">{t.types}</p>{/if}
+	{#each inspections as inspection (inspection.what)}
 		<button
 			class="row"
 			role="menuitem"
 			tabindex="-1"
-			aria-disabled={'obstacle' in look}
+			aria-disabled={'obstacle' in inspection}
 			aria-describedby="{uid}-foot"
-			onfocus={() => (pointed = look.what)}
-			onpointerenter={(event) => event.pointerType === 'mouse' && (pointed = look.what)}
-			onclick={() => choose(look)}
+			onfocus={() => (pointed = inspection.what)}
+			onpointerenter={(event) => event.pointerType === 'mouse' && (pointed = inspection.what)}
+			onclick={() => choose(inspection)}
 		>
-			<Icon name={ICONS[look.what]} /><span>{t.rows[look.what]}</span>
+			<Icon name={ICONS[inspection.what]} /><span>{t.rows[inspection.what]}</span>
 		</button>
 	{/each}
 	{#if children}

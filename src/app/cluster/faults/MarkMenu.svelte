@@ -11,10 +11,10 @@
 	let { session, machine, mark, canBreak, onclose }: MenuProps = $props();
 	let kind = $derived(mark.hasAttribute('data-task') ? 'task' : mark.getAttribute('data-menu'));
 
-	function close(isBack: boolean): void {
+	function close(restoreFocus: boolean): void {
 		const back = mark;
-		onclose(isBack);
-		if (isBack && (back instanceof HTMLElement || back instanceof SVGElement)) back.focus();
+		onclose(restoreFocus);
+		if (restoreFocus && (back instanceof HTMLElement || back instanceof SVGElement)) back.focus();
 	}
 </script>
 

@@ -14,7 +14,7 @@
 		/** Handles a key press before the default handling, and returns true if it consumed the key. */
 		onkey?: (event: KeyboardEvent) => boolean;
 		/** Called to close the menu. If `restoreFocus` is true, the focus returns to the element that opened it. */
-		onclose: (isBack: boolean) => void;
+		onclose: (restoreFocus: boolean) => void;
 		children: Snippet;
 		foot?: Snippet;
 	}

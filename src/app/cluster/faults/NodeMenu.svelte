@@ -11,7 +11,7 @@
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import MenuFrame from './MenuFrame.svelte';
 	import type { MenuProps } from './menu-props.ts';
-	import { BREAKING } from './parts.ts';
+	import { FAULT_TOOLS } from './parts.ts';
 	import { linkRows, linksRows, machineRows, moreRows, type MenuRow, type Page } from './menu-rows.ts';
 	import SplitDialog from './SplitDialog.svelte';
 	import type { ValueFault } from './values.ts';
@@ -102,7 +102,7 @@
 
 	/** Activates the menu item with the given shortcut key. Returns false if there's no such item. */
 	function press(pressed: string): boolean {
-		const chosen = [...rows.mends, ...rows.breaks].find((row) => row.key === pressed);
+		const chosen = [...rows.repairs, ...rows.breaks].find((row) => row.key === pressed);
 		if (pressed === 'T') terminal();
 		else if (chosen) void choose(chosen);
 		return pressed === 'T' || chosen !== undefined;
@@ -139,7 +139,7 @@
 {#if isSplitting}
 	<SplitDialog {session} side={[machine]} isChosen onclose={close} />
 {:else if valued}
-	{#if BREAKING.now}<BREAKING.now.ValueDialog {session} fault={valued} onclose={close} />{/if}
+	{#if FAULT_TOOLS.now}<FAULT_TOOLS.now.ValueDialog {session} fault={valued} onclose={close} />{/if}
 {:else}
 	<MenuFrame mark={anchor} label={page === 'machine' ? t.menu(machine) : title} {page} {onkey} {onclose}>
 		{#if hasWayBack}
@@ -166,9 +166,9 @@
 				<Icon name="terminal" /><span>{t.terminal}</span><span class="end"><span class="key">T</span></span>
 			</button>
 		{/if}
-		{#if rows.mends.length > 0}
+		{#if rows.repairs.length > 0}
 			<p class="group">{t.mend}</p>
-			{#each rows.mends as row (row.fault)}{@render item(row)}{/each}
+			{#each rows.repairs as row (row.fault)}{@render item(row)}{/each}
 		{/if}
 		{#if rows.breaks.length > 0}
 			<p class="group">{title}</p>
@@ -178,7 +178,7 @@
 			{#if error}<span class="error">{error}</span>{:else if shown?.fault !== undefined || shown?.value}<span
 					class="dollar">$</span
 				>
-				<code>fault {shown.fault ?? `${shown.value?.words} …`}</code><span class="key end">↵</span>{:else}<code
+				<code>fault {shown.fault ?? `${shown.value?.prefix} …`}</code><span class="key end">↵</span>{:else}<code
 					>{page === 'machine' || typeof page === 'string' ? machine : `${page.a}-${page.b}`}</code
 				>{/if}
 		{/snippet}

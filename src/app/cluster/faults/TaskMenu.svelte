@@ -13,7 +13,7 @@
 	import { machineRows } from './menu-rows.ts';
 	import NodeMenu from './NodeMenu.svelte';
 	import { useOfferedTerminals } from './offered-terminals.ts';
-	import { looksAtTask } from './task-commands.ts';
+	import { taskInspections } from './task-commands.ts';
 
 	let { session, mark, canBreak, onclose }: Omit<MenuProps, 'machine'> = $props();
 	const settings = useSettings();
@@ -31,10 +31,10 @@
 		const all = [...columns.flatMap(({ tasks, history }) => [...tasks, ...history]), ...waiting];
 		return (last = all.find((one) => one.id === id) ?? last);
 	});
-	let looks = $derived.by(() => {
+	let inspections = $derived.by(() => {
 		void session.facts.version;
 		const preferred = [session.terminals.shown, ...session.machines.map(({ name }) => name)].filter(isOffered);
-		return task ? looksAtTask(session.facts.cluster, task, preferred) : [];
+		return task ? taskInspections(session.facts.cluster, task, preferred) : [];
 	});
 	let hasFaults = $derived(canBreak && task !== undefined && task.node !== '');
 	// The task that the menu offers to kill, or '' for none. Tasks of global services are excluded, because faults
@@ -55,9 +55,9 @@
 
 	function key({ key, ctrlKey, metaKey, altKey, target }: KeyboardEvent): boolean {
 		if (!task || !hasFaults || ctrlKey || metaKey || altKey) return false;
-		const { mends, breaks } = machineRows(session.facts.cluster, task.node, victim, own, (word) => t[word]);
+		const { repairs, breaks } = machineRows(session.facts.cluster, task.node, victim, own, (word) => t[word]);
 		const letter = key.toUpperCase();
-		if (letter === 'T' || [...mends, ...breaks].some((row) => row.key === letter)) faults = { letter };
+		if (letter === 'T' || [...repairs, ...breaks].some((row) => row.key === letter)) faults = { letter };
 		else if (key === 'ArrowRight' && (target as Element).hasAttribute('aria-haspopup')) faults = { letter: '' };
 		return faults !== undefined;
 	}
@@ -81,7 +81,7 @@
 		status={words.status(task, session.now)}
 		facts={factsOf(task)}
 		note={session.isVeiled ? '' : words.why(task)}
-		{looks}
+		{inspections}
 		onkey={key}
 		{onclose}
 	>

@@ -7,7 +7,7 @@
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import Segmented from '../../ui/widgets/Segmented.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { FIRST, plainNumber, rangeOf, RANGES, wordsOf, type ValueFault } from './values.ts';
+	import { DEFAULT_VALUES, plainNumber, rangeOf, RANGES, faultArguments, type ValueFault } from './values.ts';
 
 	let { session, fault, onclose }: { session: Session; fault: ValueFault; onclose: () => void } = $props();
 	const settings = useSettings();
@@ -15,13 +15,13 @@
 	let dialog: HTMLDialogElement;
 	let field: HTMLInputElement;
 	// svelte-ignore state_referenced_locally
-	const first = FIRST[fault.kind];
+	const first = DEFAULT_VALUES[fault.kind];
 	let text = $state(first.text);
 	let unit = $state(first.unit);
 	let isBehind = $state(true);
 	let error = $state('');
 	let range = $derived(rangeOf(fault.kind, unit));
-	let command = $derived(wordsOf(fault, text, unit, isBehind));
+	let command = $derived(faultArguments(fault, text, unit, isBehind));
 
 	$effect(() => {
 		dialog.showModal();
@@ -66,7 +66,7 @@
 			type="range"
 			aria-label={t.slider}
 			min={range.least}
-			max={range.often}
+			max={range.sliderMax}
 			value={Number(plainNumber(text)) || 0}
 			oninput={(event) => (text = event.currentTarget.value)}
 		/>
@@ -85,7 +85,7 @@
 		<p id="value-range" class:error={command === undefined}>
 			{t.range(range.least, range.most, range.hasFractions === true)}
 		</p>
-		<p class="command"><span>$</span> <code>fault {command ?? `${fault.words} …`}</code></p>
+		<p class="command"><span>$</span> <code>fault {command ?? `${fault.prefix} …`}</code></p>
 		{#if error}<p class="error" role="alert">{error}</p>{/if}
 		<div class="buttons">
 			<button type="button" class="button" onclick={() => dialog.close()}

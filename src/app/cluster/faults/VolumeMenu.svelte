@@ -6,7 +6,7 @@
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import LookMenu from './LookMenu.svelte';
 	import type { MenuProps } from './menu-props.ts';
-	import { looksAtVolume } from './task-commands.ts';
+	import { volumeInspections } from './task-commands.ts';
 
 	let { session, mark, onclose }: Omit<MenuProps, 'machine' | 'canBreak'> = $props();
 	const settings = useSettings();
@@ -27,7 +27,7 @@
 		status={words.kind[volume.kind]}
 		facts={[]}
 		note={words.label(volume)}
-		looks={looksAtVolume(session.facts.cluster, volume)}
+		inspections={volumeInspections(session.facts.cluster, volume)}
 		{onclose}
 	/>
 {/if}

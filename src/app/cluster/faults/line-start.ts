@@ -1,8 +1,8 @@
 import type { Action } from 'svelte/action';
-import { BREAKING } from './parts.ts';
+import { FAULT_TOOLS } from './parts.ts';
 
 /** Distance, in px, that the mouse must move before a press counts as a drag. */
-const LEAST_PX = 10;
+const MIN_DRAG_PX = 10;
 
 /**
  * Svelte action that calls `onstart` with the start point when the user drags the mouse across a diagram's background.
@@ -13,16 +13,17 @@ export const lineStart: Action<HTMLElement, (start: { x: number; y: number }) =>
 
 	function press(event: PointerEvent): void {
 		const { target, pointerType, button, clientX, clientY } = event;
-		const isGround = !(target as Element).closest('[data-mark], [data-link], button, a, input, table');
+		const isBackground = !(target as Element).closest('[data-mark], [data-link], button, a, input, table');
 		// Ignore presses to the right of the content, which are on the scroll bar.
 		const isInside = clientX < node.getBoundingClientRect().left + node.clientWidth;
-		start = pointerType === 'mouse' && button === 0 && isGround && isInside ? { x: clientX, y: clientY } : undefined;
+		start =
+			pointerType === 'mouse' && button === 0 && isBackground && isInside ? { x: clientX, y: clientY } : undefined;
 		// Start loading the partition tool now, so that it's ready when the drag begins.
-		if (start) BREAKING.request().catch(() => {});
+		if (start) FAULT_TOOLS.request().catch(() => {});
 	}
 
 	function move(event: PointerEvent): void {
-		if (!start || Math.hypot(event.clientX - start.x, event.clientY - start.y) < LEAST_PX) return;
+		if (!start || Math.hypot(event.clientX - start.x, event.clientY - start.y) < MIN_DRAG_PX) return;
 		const from = start;
 		start = undefined;
 		// Clear any text that the drag has selected.

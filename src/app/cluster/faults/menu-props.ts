@@ -10,5 +10,5 @@ export interface MenuProps {
 	/** True if the menu offers to inject faults. */
 	canBreak: boolean;
 	/** Called to close the menu. If `restoreFocus` is true, the focus returns to the element that opened it. */
-	onclose: (isBack: boolean) => void;
+	onclose: (restoreFocus: boolean) => void;
 }

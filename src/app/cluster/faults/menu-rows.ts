@@ -1,7 +1,7 @@
 import { brokenOn, type Broken } from '../../../core/view/broken.ts';
 import type { ClusterView } from '../../../core/view/cluster.ts';
 import type { IconName } from '../../ui/icons/icons.ts';
-import { actsOf, type Act } from './node-acts.ts';
+import { machineActions, type MachineAction } from './node-acts.ts';
 import type { ValueFault } from './values.ts';
 import type { BreakingTexts } from '../../../languages/en/cluster/breaking.ts';
 
@@ -28,7 +28,7 @@ export interface MenuRow {
 
 /** The items of a menu page, in two groups: items that repair faults, and items that inject them. */
 export interface MenuRows {
-	mends: MenuRow[];
+	repairs: MenuRow[];
 	breaks: MenuRow[];
 }
 
@@ -42,24 +42,24 @@ export function machineRows(
 	machine: string,
 	task: string,
 	t: BreakingTexts,
-	textOf: (word: Act['word']) => string
+	textOf: (word: MachineAction['textKey']) => string
 ): MenuRows {
-	const acts = actsOf(cluster, machine, task).map((act) => ({
-		...act,
-		icon: act.mends ? ('check' as const) : act.icon,
-		text: textOf(act.word)
+	const actions = machineActions(cluster, machine, task).map((action) => ({
+		...action,
+		icon: action.isRepair ? ('check' as const) : action.icon,
+		text: textOf(action.textKey)
 	}));
-	const mends: MenuRow[] = acts.filter((act) => act.mends);
+	const repairs: MenuRow[] = actions.filter((action) => action.isRepair);
 	for (const broken of brokenOn(cluster, machine)) {
 		const text = undoText(broken, t);
-		if (text !== undefined) mends.push({ icon: 'check', text, fault: broken.undo });
+		if (text !== undefined) repairs.push({ icon: 'check', text, fault: broken.undo });
 	}
 	for (const { a, b } of cluster.faults.links) {
 		if (a !== machine && b !== machine) continue;
-		mends.push({ icon: 'check', text: t.undo.link(a === machine ? b : a), fault: `heal ${a}-${b}` });
+		repairs.push({ icon: 'check', text: t.undo.link(a === machine ? b : a), fault: `heal ${a}-${b}` });
 	}
-	if (cluster.faults.registry !== 'up') mends.push({ icon: 'check', text: t.undo.registry, fault: 'registry on' });
-	const breaks: MenuRow[] = acts.filter((act) => !act.mends);
+	if (cluster.faults.registry !== 'up') repairs.push({ icon: 'check', text: t.undo.registry, fault: 'registry on' });
+	const breaks: MenuRow[] = actions.filter((action) => !action.isRepair);
 	const stop = breaks.findIndex(({ fault }) => fault === `stop ${machine}`);
 	if (stop >= 0) breaks.splice(stop + 1, 0, { key: 'D', icon: 'cross', text: t.kill, fault: `kill ${machine}` });
 	if (cluster.machines.size > 1) {
@@ -67,7 +67,7 @@ export function machineRows(
 		breaks.push({ key: 'L', icon: 'link', text: t.links, page: 'links' });
 	}
 	breaks.push({ key: 'M', icon: 'bolt', text: t.more, page: 'more' });
-	return { mends, breaks };
+	return { repairs, breaks };
 }
 
 /** Returns the label for repairing a fault, or undefined if `machineActions` already has an item for that repair. */
@@ -84,7 +84,7 @@ export function linksRows(cluster: ClusterView, machine: string, t: BreakingText
 	const others = [...cluster.machines.keys()].filter((name) => name !== machine);
 	const { loss } = cluster.faults;
 	return {
-		mends: LOSSES_OF.filter((of) => loss[of] > 0).map((of) => ({
+		repairs: LOSSES_OF.filter((of) => loss[of] > 0).map((of) => ({
 			icon: 'check',
 			text: t.undo.lossOf[of],
 			fault: `drop ${of} 0%`
@@ -94,7 +94,7 @@ export function linksRows(cluster: ClusterView, machine: string, t: BreakingText
 			...LOSSES_OF.map((of): MenuRow => ({
 				icon: 'bolt',
 				text: t.lossOf[of],
-				value: { kind: 'loss', words: `drop ${of}` }
+				value: { kind: 'loss', prefix: `drop ${of}` }
 			}))
 		]
 	};
@@ -111,12 +111,12 @@ export function linkRows(cluster: ClusterView, { a, b }: { a: string; b: string 
 	const trouble = cluster.faults.links.find((link) => link.a === first && link.b === second);
 	const breaks: MenuRow[] = [
 		...DELAYS_MS.map((ms): MenuRow => ({ icon: 'bolt', text: t.delay(ms), fault: `delay ${pair} ${ms}ms` })),
-		{ icon: 'bolt', text: t.otherDelay, value: { kind: 'delay', words: `delay ${pair}` } },
+		{ icon: 'bolt', text: t.otherDelay, value: { kind: 'delay', prefix: `delay ${pair}` } },
 		...LOSSES.map((percent): MenuRow => ({ icon: 'bolt', text: t.loss(percent), fault: `drop ${pair} ${percent}%` })),
-		{ icon: 'bolt', text: t.otherLoss, value: { kind: 'loss', words: `drop ${pair}` } }
+		{ icon: 'bolt', text: t.otherLoss, value: { kind: 'loss', prefix: `drop ${pair}` } }
 	];
 	if (!trouble?.isCut) breaks.push({ icon: 'cut', text: t.cut, fault: `cut ${pair}` });
-	return { mends: trouble ? [{ icon: 'check', text: t.healLink, fault: `heal ${pair}` }] : [], breaks };
+	return { repairs: trouble ? [{ icon: 'check', text: t.healLink, fault: `heal ${pair}` }] : [], breaks };
 }
 
 /** Returns the menu items for port, disk, clock and registry faults, except for faults that are already active. */
@@ -130,9 +130,9 @@ export function moreRows(cluster: ClusterView, machine: string, t: BreakingTexts
 		breaks.push({ icon: 'bolt', text: t.clockBack, fault: `clock ${machine} -2h` });
 		breaks.push({ icon: 'bolt', text: t.clockForward, fault: `clock ${machine} +100d` });
 	}
-	breaks.push({ icon: 'bolt', text: t.otherClock, value: { kind: 'clock', words: `clock ${machine}` } });
+	breaks.push({ icon: 'bolt', text: t.otherClock, value: { kind: 'clock', prefix: `clock ${machine}` } });
 	if (registry !== 'slow') breaks.push({ icon: 'bolt', text: t.registrySlow, fault: 'registry slow' });
-	breaks.push({ icon: 'bolt', text: t.registryOther, value: { kind: 'registry', words: 'registry slow' } });
+	breaks.push({ icon: 'bolt', text: t.registryOther, value: { kind: 'registry', prefix: 'registry slow' } });
 	if (registry !== 'down') breaks.push({ icon: 'bolt', text: t.registryOff, fault: 'registry off' });
-	return { mends: [], breaks };
+	return { repairs: [], breaks };
 }

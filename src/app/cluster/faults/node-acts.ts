@@ -3,9 +3,9 @@ import { conditionOf } from '../../../core/view/machine-mark.ts';
 import type { IconName } from '../../ui/icons/icons.ts';
 
 /** An item in a machine's menu that injects or repairs a fault. */
-export interface Act {
+export interface MachineAction {
 	key: 'K' | 'S' | 'P' | 'Z' | 'C' | 'R' | 'I';
-	word:
+	textKey:
 		| 'killTask'
 		| 'stop'
 		| 'start'
@@ -21,7 +21,7 @@ export interface Act {
 	fault: string;
 	icon: IconName;
 	/** True if the action repairs an active fault. */
-	mends: boolean;
+	isRepair: boolean;
 }
 
 /**
@@ -29,42 +29,42 @@ export interface Act {
  * is returned instead.
  * @param task the name of a running task that can be killed, such as web.3
  */
-export function actsOf(cluster: ClusterView, machine: string, task = ''): Act[] {
+export function machineActions(cluster: ClusterView, machine: string, task = ''): MachineAction[] {
 	const condition = conditionOf(cluster, machine);
 	const cut = cluster.partition.length > 0;
 	const { links, loss, ports } = cluster.faults;
 	const isDisturbed = links.length + ports.length + loss.raft + loss.call > 0;
-	const acts: Act[] = task
-		? [{ key: 'K', word: 'killTask', fault: `kill task ${task}`, icon: 'cross', mends: false }]
+	const actions: MachineAction[] = task
+		? [{ key: 'K', textKey: 'killTask', fault: `kill task ${task}`, icon: 'cross', isRepair: false }]
 		: [];
 	// Only offer to stop or start Docker if the machine is on and has Docker installed.
 	if (condition !== 'off' && cluster.machines.get(machine)?.daemon !== 'none') {
-		acts.push(
+		actions.push(
 			condition === 'down'
-				? { key: 'S', word: 'start', fault: `start ${machine}`, icon: 'power', mends: true }
-				: { key: 'S', word: 'stop', fault: `stop ${machine}`, icon: 'power', mends: false }
+				? { key: 'S', textKey: 'start', fault: `start ${machine}`, icon: 'power', isRepair: true }
+				: { key: 'S', textKey: 'stop', fault: `stop ${machine}`, icon: 'power', isRepair: false }
 		);
 	}
-	acts.push(
+	actions.push(
 		condition === 'off'
-			? { key: 'P', word: 'powerOn', fault: `power on ${machine}`, icon: 'bolt', mends: true }
-			: { key: 'P', word: 'powerOff', fault: `power off ${machine}`, icon: 'bolt', mends: false }
+			? { key: 'P', textKey: 'powerOn', fault: `power on ${machine}`, icon: 'bolt', isRepair: true }
+			: { key: 'P', textKey: 'powerOff', fault: `power off ${machine}`, icon: 'bolt', isRepair: false }
 	);
 	if (condition !== 'off') {
-		acts.push(
+		actions.push(
 			condition === 'paused'
-				? { key: 'Z', word: 'unpause', fault: `resume ${machine}`, icon: 'freeze', mends: true }
-				: { key: 'Z', word: 'pause', fault: `pause ${machine}`, icon: 'freeze', mends: false }
+				? { key: 'Z', textKey: 'unpause', fault: `resume ${machine}`, icon: 'freeze', isRepair: true }
+				: { key: 'Z', textKey: 'pause', fault: `pause ${machine}`, icon: 'freeze', isRepair: false }
 		);
 	}
-	if (cut) acts.push({ key: 'C', word: 'heal', fault: 'heal', icon: 'heal', mends: true });
+	if (cut) actions.push({ key: 'C', textKey: 'heal', fault: 'heal', icon: 'heal', isRepair: true });
 	else if (cluster.machines.size > 1)
-		acts.push({ key: 'C', word: 'partition', fault: `partition ${machine}`, icon: 'cut', mends: false });
-	if (!cut && isDisturbed) acts.push({ key: 'R', word: 'heal', fault: 'heal', icon: 'heal', mends: true });
-	acts.push(
+		actions.push({ key: 'C', textKey: 'partition', fault: `partition ${machine}`, icon: 'cut', isRepair: false });
+	if (!cut && isDisturbed) actions.push({ key: 'R', textKey: 'heal', fault: 'heal', icon: 'heal', isRepair: true });
+	actions.push(
 		cluster.isOnline
-			? { key: 'I', word: 'offline', fault: 'internet off', icon: 'cut', mends: false }
-			: { key: 'I', word: 'online', fault: 'internet on', icon: 'heal', mends: true }
+			? { key: 'I', textKey: 'offline', fault: 'internet off', icon: 'cut', isRepair: false }
+			: { key: 'I', textKey: 'online', fault: 'internet on', icon: 'heal', isRepair: true }
 	);
-	return acts;
+	return actions;
 }

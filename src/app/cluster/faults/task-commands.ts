@@ -8,7 +8,7 @@ import type { Obstacle } from '../../../languages/en/cluster/breaking.ts';
 import { quoteArguments } from '../../../core/formats/shell-quote.ts';
 
 /** A read-only command that a menu offers, with the machine to run it on, or the reason why it can't run. */
-export type Look = { what: 'error' | 'state' | 'logs' | 'inspect' | 'files' } & (
+export type Inspection = { what: 'error' | 'state' | 'logs' | 'inspect' | 'files' } & (
 	{ machine: string; command: string } | { obstacle: Obstacle }
 );
 
@@ -19,7 +19,7 @@ const TAIL = 15;
  * Returns the commands that show a task's state or error, its logs and its details.
  * @param preferred the machines to run them on, in order of preference
  */
-export function looksAtTask(cluster: ClusterView, task: TaskMark, preferred: readonly string[]): Look[] {
+export function taskInspections(cluster: ClusterView, task: TaskMark, preferred: readonly string[]): Inspection[] {
 	const reachable = reachableManagers(cluster);
 	const managers = [...preferred.filter((name) => reachable.includes(name)), ...reachable];
 	const manager = managers.find((name) => !isBusy(cluster, name)) ?? managers[0];
@@ -27,9 +27,9 @@ export function looksAtTask(cluster: ClusterView, task: TaskMark, preferred: rea
 	// Docker 1.12 has neither `service logs` nor `service ps --format`. Both are available in 17.05 and later.
 	const isOld = isOlder(era.replace(/-.*/, ''), '17.05');
 	const id = shortId(task.id);
-	const onManager = (what: Look['what'], command: string): Look =>
+	const onManager = (what: Inspection['what'], command: string): Inspection =>
 		manager === undefined ? { what, obstacle: { why: 'no manager' } } : on(cluster, manager, what, command);
-	const onNode = (what: Look['what'], command: string): Look => on(cluster, task.node, what, command);
+	const onNode = (what: Inspection['what'], command: string): Inspection => on(cluster, task.node, what, command);
 
 	const ps = `docker service ${era.includes('-rc') ? 'tasks' : 'ps'} ${task.service}`;
 	if (task.state === 'missing')
@@ -41,8 +41,8 @@ export function looksAtTask(cluster: ClusterView, task: TaskMark, preferred: rea
 	// Fall back to the task's own node, which can show its containers even if it's partitioned or no manager is
 	// reachable.
 	const hasContainer = task.container !== '';
-	const needsNode = manager === undefined || isOld || !isListening(cluster, task.node);
-	const logs: Look = !hasContainer
+	const needsNode = manager === undefined || isOld || !isReachable(cluster, task.node);
+	const logs: Inspection = !hasContainer
 		? { what: 'logs', obstacle: { why: 'never started' } }
 		: needsNode
 			? onNode('logs', `docker logs --tail ${TAIL} ${task.container}`)
@@ -54,7 +54,7 @@ export function looksAtTask(cluster: ClusterView, task: TaskMark, preferred: rea
 	return [first, logs, inspect];
 }
 
-export function looksAtVolume(cluster: ClusterView, { machine, name, kind }: VolumeMark): Look[] {
+export function volumeInspections(cluster: ClusterView, { machine, name, kind }: VolumeMark): Inspection[] {
 	if (name.startsWith('/')) return [on(cluster, machine, 'files', quoteArguments(['ls', '-l', name]))];
 	const inspect = on(cluster, machine, 'inspect', `docker volume inspect ${name}`);
 	// Don't offer to list the files of an NFS volume, because it's only mounted while a container uses it.
@@ -62,7 +62,7 @@ export function looksAtVolume(cluster: ClusterView, { machine, name, kind }: Vol
 	return [on(cluster, machine, 'files', `ls -l /var/lib/docker/volumes/${name}/_data`), inspect];
 }
 
-function on(cluster: ClusterView, machine: string, what: Look['what'], command: string): Look {
+function on(cluster: ClusterView, machine: string, what: Inspection['what'], command: string): Inspection {
 	const condition = conditionOf(cluster, machine);
 	const works = condition === 'up' || condition === 'locked' || (condition === 'down' && !command.startsWith('docker'));
 	if (!works) return { what, obstacle: { why: 'down', machine } };
@@ -74,14 +74,14 @@ function reachableManagers(cluster: ClusterView): string[] {
 	const all = cluster.managers();
 	const reachable = all.filter(
 		(name) =>
-			isListening(cluster, name) && ['Leader', 'Reachable'].includes(markOfMachine(cluster, name, 'manager').manager)
+			isReachable(cluster, name) && ['Leader', 'Reachable'].includes(markOfMachine(cluster, name, 'manager').manager)
 	);
 	const hasLeader = reachable.includes(cluster.leader()?.machine ?? '');
 	return hasLeader && reachable.length > all.length / 2 ? reachable : [];
 }
 
 /** Returns true if the leader can reach the machine's Docker engine. */
-function isListening(cluster: ClusterView, machine: string): boolean {
+function isReachable(cluster: ClusterView, machine: string): boolean {
 	const { condition, away, state } = markOfMachine(cluster, machine, 'worker');
 	return condition === 'up' && away === '' && state !== 'down' && state !== 'none';
 }

@@ -48,7 +48,7 @@
 
 	if (query.has('replay')) replay();
 
-	function given(one: Case) {
+	function propsFor(one: Case) {
 		const { events, now, managers } = built.get(one.name)!;
 		const seen = upTo === undefined ? events : events.slice(0, upTo);
 		const time = upTo === undefined ? now : (seen.at(-1)?.t ?? 0);
@@ -98,7 +98,7 @@
 			>
 				{#if Diagram}
 					<Diagram
-						{...given(one)}
+						{...propsFor(one)}
 						{playing}
 						{log}
 						{beliefs}

@@ -5,7 +5,7 @@
 <script lang="ts">
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
-	import { backToTyping } from './back-to-typing.ts';
+	import { keepTypingFocus } from './back-to-typing.ts';
 
 	let { session }: { session: Session } = $props();
 	const settings = useSettings();
@@ -14,7 +14,7 @@
 
 {#if !session.facts.isCopy}<button
 		class="button small"
-		{@attach backToTyping(session, settings)}
+		{@attach keepTypingFocus(session, settings)}
 		title={`${words.toNow} (End)`}
 		onclick={() => void session.time.toNow()}>{words.toNow}</button
 	>{/if}

@@ -10,7 +10,7 @@
 	import { TIMELINE_TEXT } from './parts.ts';
 	import Timeline from './Timeline.svelte';
 	import UndoButtons from './UndoButtons.svelte';
-	import { backToTyping } from './back-to-typing.ts';
+	import { keepTypingFocus } from './back-to-typing.ts';
 
 	interface Props {
 		session: Session;
@@ -73,7 +73,7 @@
 		{#if !compact}{@render back()}{/if}
 		<button
 			class="button primary play"
-			{@attach backToTyping(session, settings)}
+			{@attach keepTypingFocus(session, settings)}
 			disabled={idle}
 			aria-label={playing ? t.pause : t.play}
 			title={`${playing ? t.pause : t.play} (Alt+P)`}

@@ -5,7 +5,7 @@
 <script lang="ts">
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
-	import { backToTyping } from './back-to-typing.ts';
+	import { keepTypingFocus } from './back-to-typing.ts';
 
 	let { session }: { session: Session } = $props();
 	const settings = useSettings();
@@ -26,7 +26,7 @@
 		onpointerleave={() => (isHovered = false)}
 		onfocus={({ currentTarget }) => (hasFocus = currentTarget.matches(':focus-visible'))}
 		onblur={() => queueMicrotask(() => (hasFocus = false))}
-		{@attach backToTyping(session, settings)}>{t.skipWait}<span aria-hidden="true">»</span></button
+		{@attach keepTypingFocus(session, settings)}>{t.skipWait}<span aria-hidden="true">»</span></button
 	>
 {/if}
 

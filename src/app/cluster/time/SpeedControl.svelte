@@ -16,11 +16,11 @@
 	 */
 	let wanted = $state<number | undefined>();
 	let speed = $derived(wanted ?? session.playback.status.speed);
-	let forgetting: ReturnType<typeof setTimeout> | undefined;
+	let resetTimer: ReturnType<typeof setTimeout> | undefined;
 	function choose(value: number): void {
 		wanted = value;
-		clearTimeout(forgetting);
-		forgetting = setTimeout(() => (wanted = undefined), 1000);
+		clearTimeout(resetTimer);
+		resetTimer = setTimeout(() => (wanted = undefined), 1000);
 		session.playback.setSpeed(value);
 	}
 	let at = $derived(

@@ -10,7 +10,7 @@
 	import BackToPresent from './BackToPresent.svelte';
 	import SkipWait from './SkipWait.svelte';
 	import UndoButtons from './UndoButtons.svelte';
-	import { backToTyping } from './back-to-typing.ts';
+	import { keepTypingFocus } from './back-to-typing.ts';
 
 	let { session }: { session: Session } = $props();
 	const { settings, workspace } = useApp();
@@ -22,12 +22,12 @@
 	let idle = $derived(session.phase !== 'live' || session.stopped !== undefined);
 
 	/** Delay before "paused" is shown, in ms. It hides the brief pauses that occur during startup and undo. */
-	const MOMENT_MS = 400;
+	const PAUSED_DELAY_MS = 400;
 	let isStill = $derived(!playing && !idle);
 	let isPaused = $state(false);
 	$effect(() => {
 		if (!isStill) return void (isPaused = false);
-		const timer = setTimeout(() => (isPaused = true), MOMENT_MS);
+		const timer = setTimeout(() => (isPaused = true), PAUSED_DELAY_MS);
 		return () => clearTimeout(timer);
 	});
 </script>
@@ -44,7 +44,7 @@
 			<span class="state">{t.paused}</span>
 			<button
 				class="button small primary"
-				{@attach backToTyping(session, settings)}
+				{@attach keepTypingFocus(session, settings)}
 				title={`${t.play} (Alt+P)`}
 				onclick={session.playback.play}><Icon name="play" size={12} />{t.play}</button
 			>
@@ -53,7 +53,7 @@
 				<time>{formatClock(session.now)}</time>
 				<button
 					class="button small speed"
-					{@attach backToTyping(session, settings)}
+					{@attach keepTypingFocus(session, settings)}
 					title={t.normalSpeed}
 					aria-label={`${speed}×: ${t.normalSpeed}`}
 					onclick={() => session.playback.setSpeed(1)}>{speed}×<Icon name="cross" size={12} /></button

@@ -10,7 +10,7 @@
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import { formatClock } from '../../ui/widgets/clock.ts';
 	import { nearestMoment, spanOf, ticksFor, type Moment } from '../../simulation/session/timeline.ts';
-	import { storyOf } from '../explanation/explained.ts';
+	import { explainerFor } from '../explanation/explained.ts';
 
 	let { session, compact = false }: { session: Session; compact?: boolean } = $props();
 	const settings = useSettings();
@@ -19,7 +19,7 @@
 	const size = new Size(600);
 	let width = $derived(size.width);
 	/** Minimum interval between redraws of the timeline, in ms. */
-	const PAUSE_MS = 100;
+	const REDRAW_MS = 100;
 	let drawn = $state(0);
 	let drawnAt = -Infinity;
 	let timer: ReturnType<typeof setTimeout> | undefined;
@@ -33,8 +33,8 @@
 		void session.playback.status;
 		// If the interval has passed, redraw immediately, so that the timeline updates in the same frame as the rest of the
 		// page.
-		if (timer === undefined && performance.now() - drawnAt >= PAUSE_MS) untrack(draw);
-		else timer ??= setTimeout(draw, PAUSE_MS);
+		if (timer === undefined && performance.now() - drawnAt >= REDRAW_MS) untrack(draw);
+		else timer ??= setTimeout(draw, REDRAW_MS);
 	});
 	$effect(() => () => clearTimeout(timer));
 
@@ -68,7 +68,7 @@
 		let lastStep: Moment | undefined;
 		for (const moment of timeline.moments) if (moment.kind === 'step') lastStep = moment;
 		const marks = timeline.moments.filter((moment) => moment.t >= from && moment.t <= to);
-		const moments = thin(marks.map((moment) => ({ ...moment, x: x(moment.t) })));
+		const moments = removeOverlaps(marks.map((moment) => ({ ...moment, x: x(moment.t) })));
 		const present = Math.min(width, x(now));
 		return {
 			from,
@@ -87,12 +87,12 @@
 
 	/** The visible time range, or undefined to show the whole history. */
 	let zoom = $state.raw<{ from: number; to: number } | undefined>();
-	const LEAST_SPAN = 200;
+	const MIN_SPAN = 200;
 	function zoomBy(factor: number, at: number): void {
 		const { now } = session.playback.status;
 		const all = spanOf(now);
 		const { from, to } = zoom ?? { from: 0, to: all };
-		const span = Math.max(LEAST_SPAN, (to - from) * factor);
+		const span = Math.max(MIN_SPAN, (to - from) * factor);
 		const start = Math.max(0, Math.min(at - ((at - from) / (to - from)) * span, now - span * 0.9));
 		zoom = span >= all ? undefined : { from: start, to: start + span };
 	}
@@ -102,7 +102,7 @@
 	/**
 	 * The pointer snaps to a marker within this many px. Touch input gets a larger distance, because it's less precise.
 	 */
-	const REACH = { mouse: 6, touch: 16 };
+	const SNAP_DISTANCE = { mouse: 6, touch: 16 };
 
 	/** Returns the virtual time at the pointer's position. */
 	function timeAt(event: PointerEvent | WheelEvent): number {
@@ -115,7 +115,7 @@
 		const mark = nearestMoment(
 			picture.moments,
 			at,
-			((event.pointerType === 'touch' ? REACH.touch : REACH.mouse) / inner) * picture.span
+			((event.pointerType === 'touch' ? SNAP_DISTANCE.touch : SNAP_DISTANCE.mouse) / inner) * picture.span
 		);
 		if (mark) void session.time.lookAt(mark);
 		else void session.time.look(at);
@@ -142,7 +142,7 @@
 		const { time } = session;
 		if (event.altKey || event.metaKey || event.ctrlKey) return;
 		const far = event.shiftKey ? 10_000 : 1000;
-		const acts: Record<string, () => unknown> = {
+		const actions: Record<string, () => unknown> = {
 			ArrowLeft: () => time.move(-far),
 			ArrowDown: () => time.move(-far),
 			ArrowRight: () => time.move(far),
@@ -154,31 +154,31 @@
 			'+': () => zoomBy(0.5, session.now),
 			'-': () => zoomBy(2, session.now)
 		};
-		const act = acts[event.key];
-		if (!act) return;
+		const action = actions[event.key];
+		if (!action) return;
 		event.preventDefault();
 		event.stopPropagation();
 		time.pause();
-		act();
+		action();
 	}
 
 	/** The explanation of the displayed past event, for screen readers. It's '' while the present is shown. */
-	let told = $derived(
+	let explanation = $derived(
 		session.facts.lookedAt && session.selection.latest
-			? storyOf(session.facts.past).explain(session.selection.latest, settings.language).text
+			? explainerFor(session.facts.past).explain(session.selection.latest, settings.language).text
 			: ''
 	);
 	let valueText = $derived.by(() => {
 		void drawn;
 		const clock = formatClock(session.now);
-		return session.facts.lookedAt ? words.then(clock, told) : words.now(clock);
+		return session.facts.lookedAt ? words.then(clock, explanation) : words.now(clock);
 	});
 
 	/**
 	 * Removes overlapping markers. Faults take priority over lesson steps, and steps over commands. Among markers of the
 	 * same kind, the latest is kept.
 	 */
-	function thin<T extends { x: number; seq: number; kind: Moment['kind'] }>(all: T[]): T[] {
+	function removeOverlaps<T extends { x: number; seq: number; kind: Moment['kind'] }>(all: T[]): T[] {
 		const weight = { command: 0, step: 1, fault: 2 };
 		const stay: T[] = [];
 		for (const mark of [...all].sort((a, b) => weight[b.kind] - weight[a.kind] || b.x - a.x || b.seq - a.seq)) {

@@ -7,7 +7,7 @@
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import { formatClock } from '../../ui/widgets/clock.ts';
 	import { TimelineRows } from './timeline-rows.ts';
-	import { storyOf } from '../explanation/explained.ts';
+	import { explainerFor } from '../explanation/explained.ts';
 
 	let { session }: { session: Session } = $props();
 	const settings = useSettings();
@@ -17,7 +17,7 @@
 	let rows = $derived.by(() => {
 		// Rebuild the rows when the session starts a new simulation.
 		void session.begun;
-		return new TimelineRows(storyOf(session.facts.past), settings.language);
+		return new TimelineRows(explainerFor(session.facts.past), settings.language);
 	});
 	let table = $derived.by(() => {
 		void session.facts.version;

@@ -4,7 +4,7 @@
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import { BRANCHES } from './parts.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { backToTyping } from './back-to-typing.ts';
+	import { keepTypingFocus } from './back-to-typing.ts';
 
 	interface Props {
 		session: Session;
@@ -34,7 +34,7 @@
 	{#if session.time.canRedo}
 		<button
 			class="icon-button redo"
-			{@attach backToTyping(session, settings)}
+			{@attach keepTypingFocus(session, settings)}
 			disabled={idle}
 			aria-label={words.redo}
 			title={`${words.redo} (Ctrl+Shift+Z)`}
@@ -65,7 +65,7 @@
 	{#if canUndo || others > 0}
 		<button
 			class="button ghost small undo"
-			{@attach backToTyping(session, settings)}
+			{@attach keepTypingFocus(session, settings)}
 			disabled={idle || !canUndo}
 			aria-label={words.undo}
 			title={`${words.undo} (Ctrl+Z)`}
@@ -75,7 +75,7 @@
 {:else}
 	<button
 		class="icon-button"
-		{@attach backToTyping(session, settings)}
+		{@attach keepTypingFocus(session, settings)}
 		disabled={idle || !canUndo}
 		aria-label={words.undo}
 		title={`${words.undo} (Ctrl+Z)`}

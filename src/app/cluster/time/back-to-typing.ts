@@ -7,7 +7,7 @@ import type { Session } from '../../simulation/session/session.svelte.ts';
  * Svelte attachment that stops a button from taking the focus on click. The focus stays in the current terminal or
  * editor, or moves to the terminal, so the user can keep typing.
  */
-export function backToTyping({ terminals }: Session, settings: Pick<Settings, 'touch'>): Attachment<HTMLElement> {
+export function keepTypingFocus({ terminals }: Session, settings: Pick<Settings, 'touch'>): Attachment<HTMLElement> {
 	return (button) =>
 		on(button, 'mousedown', (event) => {
 			if (settings.touch) return;

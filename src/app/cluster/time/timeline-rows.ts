@@ -1,6 +1,6 @@
 import type { SeenEvent } from '../../../core/view/cluster.ts';
 import type { Language } from '../../../core/locale/languages.ts';
-import { isTelling, type Story } from '../explanation/explained.ts';
+import { isTelling, type EventExplainer } from '../explanation/explained.ts';
 
 export interface TimelineRow {
 	seq: number;
@@ -17,27 +17,27 @@ export interface TimelineRow {
  * event.
  */
 export class TimelineRows {
-	private readonly made: TimelineRow[] = [];
+	private readonly rows: TimelineRow[] = [];
 	/** Number of trace events processed so far. */
 	private read = 0;
 
 	constructor(
-		private readonly story: Story,
+		private readonly explainer: EventExplainer,
 		private readonly language: Language
 	) {}
 
 	/** Returns the latest `count` rows, newest first, and whether older rows exist. */
 	newest(count: number): { rows: TimelineRow[]; more: boolean } {
-		const { events } = this.story;
+		const { events } = this.explainer;
 		for (; this.read < events.length; this.read++) {
 			const event = events[this.read]!;
 			const kind = kindOf(event);
 			if (kind === undefined) continue;
-			const { text, causes } = this.story.explain(event, this.language);
+			const { text, causes } = this.explainer.explain(event, this.language);
 			if (text === '') continue;
-			this.made.push({ seq: event.seq, t: event.t, kind, text, because: causes[0]?.text ?? '' });
+			this.rows.push({ seq: event.seq, t: event.t, kind, text, because: causes[0]?.text ?? '' });
 		}
-		return { rows: this.made.slice(-count).reverse(), more: this.made.length > count };
+		return { rows: this.rows.slice(-count).reverse(), more: this.rows.length > count };
 	}
 }
 

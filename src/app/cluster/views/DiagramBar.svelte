@@ -7,7 +7,7 @@
 	import type { Snippet } from 'svelte';
 	import DiagramTabs from './DiagramTabs.svelte';
 	import MoreMenu from './MoreMenu.svelte';
-	import { ALWAYS_TABS } from './tabs.ts';
+	import { FIXED_TAB_COUNT } from './tabs.ts';
 
 	interface Props {
 		session: Session;
@@ -25,7 +25,7 @@
 	let tabs = $derived.by(() => {
 		const lesson = router.route.page === 'lesson' && !settings.touch ? walk.lesson : undefined;
 		const wanted = [workspace.focus, lesson?.steps[walk.step]?.view, lesson?.view[0]];
-		return diagramsOf(session.shape).filter((name, i) => i < ALWAYS_TABS || wanted.includes(name));
+		return diagramsOf(session.shape).filter((name, i) => i < FIXED_TAB_COUNT || wanted.includes(name));
 	});
 	let managers = $derived.by(() => {
 		void session.facts.version;

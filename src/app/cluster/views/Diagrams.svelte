@@ -2,13 +2,13 @@
 <script lang="ts">
 	import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
 	import { taskBehind } from '../../ui/dom/next-task.svelte.ts';
-	import { ring } from '../diagrams/frame/rings.ts';
-	import { providePlaces, Size } from '../diagrams/frame/size.svelte.ts';
+	import { highlightMarks } from '../diagrams/frame/rings.ts';
+	import { providePanelSizes, Size } from '../diagrams/frame/size.svelte.ts';
 	import { isBroken } from '../faults/is-broken.ts';
 	import NodeMenu from '../faults/LateNodeMenu.svelte';
 	import { lineStart } from '../faults/line-start.ts';
 	import { longPress } from '../faults/long-press.ts';
-	import { BREAKING } from '../faults/parts.ts';
+	import { FAULT_TOOLS } from '../faults/parts.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { INCIDENT } from '../../course/lesson/parts.ts';
 	import { viewerOf } from '../../simulation/session/seen-by.ts';
@@ -18,8 +18,8 @@
 	import { TIMELINE_TEXT } from '../time/parts.ts';
 	import { ContentHeight } from './content-height.svelte.ts';
 	import DiagramBar from './DiagramBar.svelte';
-	import type { Drawn } from './drawn.ts';
-	import { heldHeight } from './held-height.ts';
+	import type { DisplayedCluster } from './drawn.ts';
+	import { panelHeight } from './held-height.ts';
 	import LiveDiagram from './LiveDiagram.svelte';
 	import { VIEWPOINTS } from './parts.ts';
 	import SideDiagrams from './SideDiagrams.svelte';
@@ -65,7 +65,7 @@
 	 * The cluster state to draw. The real state is mutated in place, while a single manager's view is rebuilt on every
 	 * change.
 	 */
-	let drawn = $derived.by<Drawn | undefined>(() => {
+	let drawn = $derived.by<DisplayedCluster | undefined>(() => {
 		const { cluster, version, beats } = session.facts;
 		if (session.machines.length === 0) return undefined;
 		if (session.isVeiled) return VIEWPOINTS.now && { cluster: VIEWPOINTS.now.veiled(cluster, viewer), version, beats };
@@ -80,7 +80,7 @@
 	let large = $derived((before = stepDrawn.current === walk.step ? workspace.focus : before));
 
 	const place = new Size();
-	providePlaces(() => place);
+	providePanelSizes(() => place);
 	/** Diagrams use their phone layout if the panel is narrower than this many px. */
 	const NARROW = 480;
 	let narrow = $derived(settings.touch || (place.width > 0 && place.width < NARROW));
@@ -111,7 +111,7 @@
 	let held = $state(guess * settings.scale);
 	const content = new ContentHeight((height) => {
 		if (room === undefined || !isSettled) return;
-		held = Math.max(LEAST_DIAGRAM * settings.scale, heldHeight(held, height, arrangement !== heldFor));
+		held = Math.max(LEAST_DIAGRAM * settings.scale, panelHeight(held, height, arrangement !== heldFor));
 		heldFor = arrangement;
 	});
 	$effect(() => {
@@ -129,12 +129,12 @@
 	$effect(() => {
 		void session.facts.version;
 		void [large, settings.asText, settings.sizes, hasPeeks];
-		ring(area, session.selection.pointed);
+		highlightMarks(area, session.selection.pointed);
 		if (!session.selection.pointed) return;
 		// Repeat after two frames, because a newly opened diagram measures itself in the first frame and moves its elements
 		// in the second.
 		let frame = requestAnimationFrame(() => {
-			frame = requestAnimationFrame(() => ring(area, session.selection.pointed));
+			frame = requestAnimationFrame(() => highlightMarks(area, session.selection.pointed));
 		});
 		return () => cancelAnimationFrame(frame);
 	});
@@ -170,7 +170,7 @@
 	<div use:head.observe>
 		{#if hasBar}
 			<DiagramBar {session} oncut={() => (cutting = { start: undefined })}>
-				{#if hasFaults && BREAKING.now}<BREAKING.now.BrokenButton {session} />{/if}
+				{#if hasFaults && FAULT_TOOLS.now}<FAULT_TOOLS.now.BrokenButton {session} />{/if}
 			</DiagramBar>
 		{/if}
 		{#if viewer && VIEWPOINTS.now}<VIEWPOINTS.now.ViewerNote {session} {viewer} />{/if}
@@ -212,8 +212,8 @@
 							{drawn}
 							{onmenu}
 						/>
-						{#if settings.asText && hasFaults && BREAKING.now}
-							<div class="broken page-sized"><BREAKING.now.BrokenList {session} /></div>
+						{#if settings.asText && hasFaults && FAULT_TOOLS.now}
+							<div class="broken page-sized"><FAULT_TOOLS.now.BrokenList {session} /></div>
 						{/if}
 						{#if settings.asText && (settings.touch || settings.layout === 'sheet') && workspace.isOpen('timeline')}
 							{@const text = TIMELINE_TEXT.now}
@@ -242,8 +242,8 @@
 		onclose={() => (menu = undefined)}
 	/>
 {/if}
-{#if cutting && drawing && BREAKING.now}
-	<BREAKING.now.CutTool {session} {drawing} start={cutting.start} onclose={() => (cutting = undefined)} />
+{#if cutting && drawing && FAULT_TOOLS.now}
+	<FAULT_TOOLS.now.CutTool {session} {drawing} start={cutting.start} onclose={() => (cutting = undefined)} />
 {/if}
 
 <style>

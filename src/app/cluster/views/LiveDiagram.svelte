@@ -4,12 +4,12 @@
 	import { diagramComponent, type DiagramProps } from '../diagrams/diagram.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
-	import type { Drawn } from './drawn.ts';
+	import type { DisplayedCluster } from './drawn.ts';
 
 	interface Props extends Pick<DiagramProps, 'form' | 'narrow' | 'onmenu'> {
 		session: Session;
 		name: DiagramName;
-		drawn: Drawn;
+		drawn: DisplayedCluster;
 		/**
 		 * True if clicking the diagram may seek to an earlier time. Only enable this if the page has a way to return to the
 		 * present.

@@ -7,7 +7,7 @@
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import SwitchRow from '../../ui/widgets/SwitchRow.svelte';
 	import { VIEWPOINTS } from './parts.ts';
-	import { ALWAYS_TABS } from './tabs.ts';
+	import { FIXED_TAB_COUNT } from './tabs.ts';
 
 	let { session, oncut }: { session: Session; oncut: () => void } = $props();
 	const { settings, workspace } = useApp();
@@ -26,7 +26,7 @@
 	}
 </script>
 
-{#each names.slice(ALWAYS_TABS) as name (name)}
+{#each names.slice(FIXED_TAB_COUNT) as name (name)}
 	<button class="row" role="menuitem" data-diagram={name} onclick={() => (workspace.focus = name)}
 		><Icon path={DIAGRAMS[name].icon} />{settings.t.diagramNames[name][0]}</button
 	>

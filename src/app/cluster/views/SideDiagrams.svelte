@@ -2,14 +2,14 @@
 <script lang="ts">
 	import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
 	import { taskBehind } from '../../ui/dom/next-task.svelte.ts';
-	import { providePlaces, Size } from '../diagrams/frame/size.svelte.ts';
+	import { providePanelSizes, Size } from '../diagrams/frame/size.svelte.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import Separator from '../../ui/widgets/Separator.svelte';
-	import type { Drawn } from './drawn.ts';
+	import type { DisplayedCluster } from './drawn.ts';
 	import LiveDiagram from './LiveDiagram.svelte';
 
-	let { session, drawn }: { session: Session; drawn: Drawn | undefined } = $props();
+	let { session, drawn }: { session: Session; drawn: DisplayedCluster | undefined } = $props();
 	const app = useApp();
 	const { settings, workspace } = app;
 	let t = $derived(settings.t.diagram);
@@ -22,7 +22,7 @@
 	const lower = taskBehind(() => upper.current);
 
 	const place = new Size();
-	providePlaces(() => place);
+	providePanelSizes(() => place);
 
 	/** Returns the text for a thumbnail's corner: the current Raft term, or the number of the last request. */
 	function aside(name: DiagramName): string {

@@ -1,2 +1,2 @@
 /** Number of diagrams that always have a tab. The others are in the "More" menu. */
-export const ALWAYS_TABS = 3;
+export const FIXED_TAB_COUNT = 3;

@@ -2,7 +2,7 @@
 <script lang="ts">
 	import type { Figure } from '../../../core/lesson/figure/figure.ts';
 	import { diagramComponent, type DiagramProps } from '../../cluster/diagrams/diagram.ts';
-	import { providePlaces, Size } from '../../cluster/diagrams/frame/size.svelte.ts';
+	import { providePanelSizes, Size } from '../../cluster/diagrams/frame/size.svelte.ts';
 	import { NARROW_BELOW } from '../../cluster/diagrams/frame/still.ts';
 	import RequestSentence from '../../cluster/explanation/RequestSentence.svelte';
 	import Heartbeats from './Heartbeats.svelte';
@@ -34,7 +34,7 @@
 	// Without a height, each diagram takes its usual one.
 	// svelte-ignore state_referenced_locally
 	const place = new Size(width, 0);
-	providePlaces(() => place);
+	providePanelSizes(() => place);
 	$effect.pre(() => void (place.width = width));
 </script>
 

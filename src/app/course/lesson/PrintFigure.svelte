@@ -5,7 +5,7 @@
 
 	let { of }: { of: Pictured } = $props();
 	const settings = useSettings();
-	let { Drawn, twin } = $derived(of.paper);
+	let { Drawing: Drawn, textAlternative: twin } = $derived(of.paper);
 </script>
 
 <figure>

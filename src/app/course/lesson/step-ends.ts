@@ -1,11 +1,11 @@
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
 import { ClusterView } from '../../../core/view/cluster.ts';
-import { partsOf, type Paper } from '../../cluster/diagrams/diagram-table.ts';
+import { diagramModule, type Printable } from '../../cluster/diagrams/diagram-table.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 
 /** A diagram at one moment. */
 export interface Pictured {
-	paper: Paper;
+	paper: Printable;
 	now: number;
 	view: unknown;
 }
@@ -27,9 +27,9 @@ export function stepEnds(
 		// Where requests were sent, their way is shown.
 		const isAsked = shown.requestCount > requests && diagrams.includes('ingress');
 		const name = steps[step - 1]?.view ?? (isAsked ? 'ingress' : diagrams[0]);
-		const paper = partsOf(name ?? 'replicas')?.paper ?? partsOf(diagrams[0] ?? 'replicas')?.paper;
+		const paper = diagramModule(name ?? 'replicas')?.paper ?? diagramModule(diagrams[0] ?? 'replicas')?.paper;
 		const view = paper?.view(shown, (machine) => session.shapeOf(machine));
-		if (step > 0 && paper?.isFilled(view)) ends.set(step, { paper, now: shown.now, view });
+		if (step > 0 && paper?.hasContent(view)) ends.set(step, { paper, now: shown.now, view });
 	};
 	for (const event of session.facts.past.events) {
 		if (event.type === 'lesson.step' && event.number !== step) {

@@ -22,7 +22,7 @@
 	import LessonChoice from './LessonChoice.svelte';
 	import Swarm from './Swarm.svelte';
 	import { withoutTerms } from './without-terms.ts';
-	import { wordsIn } from './words.ts';
+	import { textsIn } from './words.ts';
 
 	let { app }: { app: ConnectState } = $props();
 	// svelte-ignore state_referenced_locally
@@ -31,7 +31,7 @@
 	const { settings, notices, workspace, walk } = app;
 	// svelte-ignore state_referenced_locally
 	followLearner(app);
-	let t = $derived(wordsIn(settings.language));
+	let t = $derived(textsIn(settings.language));
 	let session = $derived(app.session);
 	let views = $derived(viewsFor(session, settings.language));
 	let isWide = $derived(isDesk(settings.layout));

@@ -7,13 +7,13 @@
 	import Icon from '../../ui/icons/Icon.svelte';
 	import Dialog from '../../ui/widgets/Dialog.svelte';
 	import type { ConnectState } from './connect-state.svelte.ts';
-	import { wordsIn } from './words.ts';
+	import { textsIn } from './words.ts';
 
 	let { app }: { app: ConnectState } = $props();
-	let t = $derived(wordsIn(app.settings.language));
+	let t = $derived(textsIn(app.settings.language));
 	let isAsking = $state(false);
 	let hasFaults = $derived(
-		app.spoken?.steps.some(
+		app.sourceLesson?.steps.some(
 			({ blocks, solutions }) =>
 				blocks.some(({ type }) => type === 'fault') ||
 				solutions.some(({ actions }) => actions.some(({ type }) => type === 'fault'))

@@ -15,10 +15,10 @@ import { CLUSTER_WORDS } from '../../page/settings/texts.ts';
 import { AppState } from '../../page/state/app-state.svelte.ts';
 import { Walk } from '../../page/state/walk.svelte.ts';
 import { escapeText } from '../../../core/formats/html.ts';
-import { Link } from './link.svelte.ts';
+import { ServerConnection } from './link.svelte.ts';
 import type { FromServer, Whole } from '../../../common/connect-protocol.ts';
 import { RealSource, statusAt } from './real-source.ts';
-import { wordsIn } from './words.ts';
+import { textsIn } from './words.ts';
 
 /** The diagrams that can be drawn from the data in Docker's API. */
 const DIAGRAMS: readonly DiagramName[] = ['replicas', 'raft', 'ingress', 'networks', 'app'];
@@ -29,14 +29,14 @@ const DIAGRAMS: readonly DiagramName[] = ['replicas', 'raft', 'ingress', 'networ
 class RealWalk extends Walk {
 	override readonly isSimulated = false;
 	/** Called when the lesson step changes, to notify the server. */
-	onTurn: (index: number) => void = () => {};
+	onStepChange: (index: number) => void = () => {};
 
 	override walkTo(index: number): Promise<void> {
 		const step = this.lesson?.steps[index];
 		if (!step) return Promise.resolve();
 		this.step = index;
 		if (step.view && DIAGRAMS.includes(step.view)) this.workspace.focus = step.view;
-		this.onTurn(index);
+		this.onStepChange(index);
 		return Promise.resolve();
 	}
 
@@ -47,7 +47,7 @@ class RealWalk extends Walk {
 
 /** The state of the `swarmlab connect` page: a single permanent session, and an optional lesson. */
 export class ConnectState extends AppState {
-	readonly link = new Link((message) => this.hear(message));
+	readonly link = new ServerConnection((message) => this.handleMessage(message));
 	readonly names = DIAGRAMS;
 	/** True once the user has allowed lessons to inject faults into the real swarm. */
 	mayBreak = $state(false);
@@ -56,7 +56,7 @@ export class ConnectState extends AppState {
 	/** The Docker API requests that the engines have refused. The diagrams may be incomplete without their data. */
 	gaps = $state.raw<readonly string[]>([]);
 	/** The unmodified lesson in the source language, which is the version that the server checks. */
-	spoken = $state.raw<Lesson | undefined>();
+	sourceLesson = $state.raw<Lesson | undefined>();
 	/** The step whose goals the server checks. */
 	private current = 0;
 	private source: RealSource | undefined;
@@ -66,7 +66,7 @@ export class ConnectState extends AppState {
 	constructor() {
 		super(VIEWS, { createWalk: (...usual) => new RealWalk(...usual) });
 		this.workspace.hasExtras = false;
-		this.walk.onTurn = (index) => this.link.send({ type: 'step', index });
+		this.walk.onStepChange = (index) => this.link.send({ type: 'step', index });
 		this.course.adapt = (lesson, language) => this.adapted(lesson, language);
 	}
 
@@ -80,24 +80,33 @@ export class ConnectState extends AppState {
 		void this.link.open();
 	}
 
-	private async hear(message: FromServer): Promise<void> {
+	private async handleMessage(message: FromServer): Promise<void> {
 		const { session } = this.walk;
 		if (message.type === 'frame' && message.lesson && message.lesson.current !== this.current) {
 			// Another browser tab has changed the lesson step, so follow it.
 			this.walk.step = this.current = message.lesson.current;
 		}
 		if (message.type === 'whole' || message.type === 'gaps') this.gaps = message.gaps;
-		if (message.type === 'whole') await this.take(message);
-		else if (message.type === 'frame' || message.type === 'output') this.source?.hear(message);
+		if (message.type === 'whole') await this.applySnapshot(message);
+		else if (message.type === 'frame' || message.type === 'output') this.source?.handleMessage(message);
 		else if (message.type === 'ended')
 			session?.terminals.screens.write(
 				message.machine,
-				`\r\n\x1b[2m${wordsIn(this.settings.language).ended}\x1b[m\r\n`
+				`\r\n\x1b[2m${textsIn(this.settings.language).ended}\x1b[m\r\n`
 			);
 	}
 
 	/** Replaces the page's state with a full snapshot from the server. */
-	private async take({ now, machines, view, events, lesson, mayBreak, missing, output = {} }: Whole): Promise<void> {
+	private async applySnapshot({
+		now,
+		machines,
+		view,
+		events,
+		lesson,
+		mayBreak,
+		missing,
+		output = {}
+	}: Whole): Promise<void> {
 		const recording: Recording = {
 			version: 1,
 			seed: 0,
@@ -134,13 +143,13 @@ export class ConnectState extends AppState {
 		if (lesson) {
 			await LESSON_EXTRAS.request();
 			// Also load the lesson in the source language, because the server's goal results refer to that version.
-			this.spoken = await this.course.loadAsWritten(id, SOURCE_LANGUAGE);
-			session.begun = { ...session.begun!, ...(this.spoken && { lesson: this.spoken }) };
+			this.sourceLesson = await this.course.loadAsWritten(id, SOURCE_LANGUAGE);
+			session.begun = { ...session.begun!, ...(this.sourceLesson && { lesson: this.sourceLesson }) };
 			if (this.walk.lesson?.id !== id) {
 				this.workspace.area = 'lesson';
 				this.workspace.focus = DIAGRAMS.find((name) => lesson.view.includes(name)) ?? this.workspace.focus;
 			}
-		} else this.spoken = undefined;
+		} else this.sourceLesson = undefined;
 		this.walk.lesson = lesson;
 		this.router.route = lesson ? { page: 'lesson', lesson: id, step: '' } : { page: 'sandbox' };
 	}
@@ -161,7 +170,7 @@ export class ConnectState extends AppState {
 
 	/** Removes a lesson's faults unless the user has allowed them. */
 	private adapted(lesson: Lesson, language: Language): Lesson {
-		return this.mayBreak ? lesson : withoutFaults(lesson, wordsIn(language).faultOff);
+		return this.mayBreak ? lesson : withoutFaults(lesson, textsIn(language).faultOff);
 	}
 }
 

@@ -4,16 +4,16 @@ import { fromText, type Act, type Done, type FromServer } from '../../../common/
 const RETRY_MS = 2000;
 
 /** The page's connection to `swarmlab connect`. */
-export class Link {
+export class ServerConnection {
 	/** The connection state, or undefined until the first connection attempt finishes. */
 	state = $state<'live' | 'lost' | 'replaced' | undefined>();
 	private readonly tab = [...crypto.getRandomValues(new Uint32Array(2))].map((n) => n.toString(36)).join('');
-	private waiting: Act[] = [];
+	private queue: Act[] = [];
 	private isSending = false;
 	private isReading = false;
 
 	/** @param onMessage called for each message from the server, and awaited before the next message is handled */
-	constructor(private readonly hear: (message: FromServer) => Promise<void> | void) {
+	constructor(private readonly onMessage: (message: FromServer) => Promise<void> | void) {
 		// Reconnect when the tab becomes visible, because another tab may have taken over its connection in the meantime.
 		document.addEventListener('visibilitychange', () => {
 			if (!document.hidden && this.state !== 'live') void this.open();
@@ -44,31 +44,31 @@ export class Link {
 	/**
 	 * Queues an action for the server, preserving the order of actions. Input is deliberately dropped while disconnected.
 	 */
-	send(act: Act): void {
+	send(action: Act): void {
 		if (this.state !== 'live') return;
-		this.waiting.push(act);
-		if (!this.isSending) void this.sendWaiting();
+		this.queue.push(action);
+		if (!this.isSending) void this.flush();
 	}
 
 	/** Sends a single action immediately. The result contains an error message if the action failed. */
-	async do(act: Act): Promise<Done> {
+	async do(action: Act): Promise<Done> {
 		try {
-			const response = await fetch(`./do?tab=${this.tab}`, { method: 'POST', body: JSON.stringify([act]) });
+			const response = await fetch(`./do?tab=${this.tab}`, { method: 'POST', body: JSON.stringify([action]) });
 			return (await response.json()) as Done;
 		} catch (error) {
 			return { error: String(error) };
 		}
 	}
 
-	private async sendWaiting(): Promise<void> {
+	private async flush(): Promise<void> {
 		this.isSending = true;
-		while (this.waiting.length > 0) {
-			const acts = this.waiting;
-			this.waiting = [];
+		while (this.queue.length > 0) {
+			const actions = this.queue;
+			this.queue = [];
 			try {
-				await fetch(`./do?tab=${this.tab}`, { method: 'POST', body: JSON.stringify(acts) });
+				await fetch(`./do?tab=${this.tab}`, { method: 'POST', body: JSON.stringify(actions) });
 			} catch {
-				this.waiting = [];
+				this.queue = [];
 			}
 		}
 		this.isSending = false;
@@ -84,7 +84,7 @@ export class Link {
 			for (const line of lines) {
 				const message = fromText(line) as FromServer;
 				if (message.type === 'replaced') this.state = 'replaced';
-				else await this.hear(message);
+				else await this.onMessage(message);
 			}
 		}
 	}

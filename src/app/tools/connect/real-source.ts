@@ -2,7 +2,7 @@ import { callOf, type Source, type SourceListener } from '../../simulation/worke
 import type { CallName, Status, ToWorker } from '../../simulation/worker/protocol.ts';
 import type { MachineInfo } from '../../../common/machine-info.ts';
 import type { Recording } from '../../../core/world/recording.ts';
-import type { Link } from './link.svelte.ts';
+import type { ServerConnection } from './link.svelte.ts';
 import type { FromServer } from '../../../common/connect-protocol.ts';
 
 export const statusAt = (now: number): Status => ({ now, playing: true, speed: 1, waiting: false, read: [] });
@@ -17,12 +17,12 @@ export class RealSource implements Source {
 	private readonly listeners = new Set<SourceListener>();
 
 	constructor(
-		private readonly link: Link,
+		private readonly link: ServerConnection,
 		private readonly machines: MachineInfo[],
-		private readonly begun: Recording
+		private readonly initialRecording: Recording
 	) {}
 
-	hear(message: Extract<FromServer, { type: 'frame' | 'output' }>): void {
+	handleMessage(message: Extract<FromServer, { type: 'frame' | 'output' }>): void {
 		for (const listener of this.listeners) {
 			if (message.type === 'output') listener.output(message.machine, message.text);
 			else listener.frame(statusAt(message.now), message.events, message.lesson, []);
@@ -38,7 +38,7 @@ export class RealSource implements Source {
 		if (name === 'start') return this.machines;
 		if (name === 'fault') return this.link.do({ type: 'fault', text: text as string });
 		// Real swarms aren't recorded, so return the initial recording, which has no inputs.
-		if (name === 'recording') return this.begun;
+		if (name === 'recording') return this.initialRecording;
 		if (IGNORED.includes(name)) return undefined;
 		throw new Error(`only a simulation can answer the call "${name}"`);
 	});

@@ -3,4 +3,4 @@ import type { Language } from '../../../core/locale/languages.ts';
 
 const TEXTS = import.meta.glob<ConnectTexts>('../../../languages/*/connect.ts', { eager: true, import: 'connect' });
 
-export const wordsIn = (language: Language): ConnectTexts => TEXTS[`../../../languages/${language}/connect.ts`]!;
+export const textsIn = (language: Language): ConnectTexts => TEXTS[`../../../languages/${language}/connect.ts`]!;

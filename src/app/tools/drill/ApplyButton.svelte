@@ -2,12 +2,12 @@
 <script lang="ts">
 	import type { Patch } from '../../../core/drill/patches/patch.ts';
 	import { firstClick } from '../../ui/dom/first-click.ts';
-	import { offerOf } from './apply-patch.ts';
+	import { patchAction } from './apply-patch.ts';
 	import type { ShownReport } from './shown-report.ts';
 
 	let { patches, shown }: { patches: readonly Patch[]; shown: ShownReport } = $props();
 	let t = $derived(shown.words.drillPage);
-	let offer = $derived(offerOf(patches, shown.text, shown.source.text, shown.report));
+	let offer = $derived(patchAction(patches, shown.text, shown.source.text, shown.report));
 	let isAll = $derived(patches.length > 1);
 	let label = $derived(offer?.isApplied ? (isAll ? t.undoAll : t.undo) : isAll ? t.applyAll : t.apply);
 </script>

@@ -3,14 +3,14 @@
 	import { tick } from 'svelte';
 	import { DRILL_LIMITS } from '../../../core/drill/limits.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
-	import { drilling } from './drilling.svelte.ts';
+	import { drillState } from './drilling.svelte.ts';
 	import { EXAMPLE } from './example.ts';
 	import Results from './Results.svelte';
 	import Said from './Said.svelte';
 	import StackPane from './StackPane.svelte';
 	import { verdictOf } from './verdict.ts';
 	import { watch } from './watch.ts';
-	import { WORDS, type Words } from './words.ts';
+	import { REPORT_TEXTS, type ReportTexts } from './words.ts';
 
 	const app = useApp();
 	const { settings } = app;
@@ -20,9 +20,9 @@
 	 * Keep the previous language's texts until the new language has loaded. Otherwise, the editor would be recreated and
 	 * lose its undo history.
 	 */
-	let last: Words | undefined;
-	let words = $derived((last = WORDS[settings.language].now ?? last));
-	let { state: now, report, progress } = $derived(drilling);
+	let last: ReportTexts | undefined;
+	let words = $derived((last = REPORT_TEXTS[settings.language].now ?? last));
+	let { state: now, report, progress } = $derived(drillState);
 	let trial = $derived(progress?.trial);
 
 	let [title, lead] = $derived.by(() => {
@@ -40,20 +40,20 @@
 				progress ? t.step(done + 1, progress.total, t.doing[progress.test.type](progress.test.service)) : t.loading
 			];
 		if (now === 'stopped') return [t.stopped, t.stoppedAfter(done)];
-		if (now === 'failed') return [t.failed, t.ourFault(drilling.failure)];
-		if (now === 'refused') return [t.refused, drill.cannot[drilling.refusal](DRILL_LIMITS)];
+		if (now === 'failed') return [t.failed, t.ourFault(drillState.failure)];
+		if (now === 'refused') return [t.refused, drill.cannot[drillState.refusal](DRILL_LIMITS)];
 		if (now === 'idle' || !report) return [t.title, t.summary];
 		return verdictOf(report, words);
 	});
 
 	async function start(): Promise<void> {
-		void drilling.start();
+		void drillState.start();
 		await tick();
 		heading?.scrollIntoView({ block: 'nearest' });
 	}
 
 	function tryExample(): void {
-		drilling.edit(EXAMPLE, 'compose.yaml');
+		drillState.edit(EXAMPLE, 'compose.yaml');
 		void start();
 		heading?.focus();
 	}
@@ -80,8 +80,8 @@
 					shown={{
 						report,
 						words,
-						source: drilling.drilled,
-						text: drilling.file.text,
+						source: drillState.drilled,
+						text: drillState.file.text,
 						isRunning: now === 'running',
 						showLine: (line) => pane?.showLine(line),
 						write: (text) => pane?.write(text),
@@ -93,10 +93,10 @@
 					{#each t.does as line (line)}<li>{line}</li>{/each}
 				</ul>
 				<p class="lead"><Said text={t.how} /></p>
-				{#if drilling.file.text.trim() === ''}<button class="button" onclick={tryExample}>{t.example}</button>{/if}
+				{#if drillState.file.text.trim() === ''}<button class="button" onclick={tryExample}>{t.example}</button>{/if}
 			{/if}
 			<p class="pipeline">{t.pipeline} <code>swarmlab drill compose.yaml</code></p>
-			{#if now !== 'running' && drilling.isOutdated}<p class="note current">{t.outdated}</p>{/if}
+			{#if now !== 'running' && drillState.isOutdated}<p class="note current">{t.outdated}</p>{/if}
 		</div>
 	</main>
 {/if}

@@ -4,13 +4,13 @@
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { PICTURE } from './pictures.ts';
-	import type { Words } from './words.ts';
+	import type { ReportTexts } from './words.ts';
 
 	interface Props {
 		name: 'app' | 'rollout';
 		title: string;
 		view: Promise<unknown>;
-		words: Words;
+		words: ReportTexts;
 		/** Additional buttons for the figure's header. */
 		children?: Snippet;
 	}

@@ -1,6 +1,6 @@
 <!-- @component Renders a static diagram or its text alternative. -->
 <script lang="ts">
-	import { partsOf } from '../../cluster/diagrams/diagram-table.ts';
+	import { diagramModule } from '../../cluster/diagrams/diagram-table.ts';
 	import Shown from '../../cluster/diagrams/frame/Shown.svelte';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import { CLUSTER_WORDS } from '../../page/settings/texts.ts';
@@ -8,7 +8,7 @@
 	let { name, view, asText }: { name: 'app' | 'rollout'; view: unknown; asText: boolean } = $props();
 	const settings = useSettings();
 	let language = $derived(settings.language);
-	let paper = $derived(partsOf(name)?.paper);
+	let paper = $derived(diagramModule(name)?.paper);
 	const ignore = (): void => {};
 </script>
 
@@ -17,10 +17,10 @@
 		form={asText ? 'text' : 'full'}
 		narrow={settings.layout === 'phone'}
 		onpick={ignore}
-		twin={() => paper.twin(view, language)}
+		textAlternative={() => paper.textAlternative(view, language)}
 	>
 		{#snippet drawn(size)}
-			<paper.Drawn {view} {size} {language} now={0} speed={1} playing={false} onfocus={ignore} onmenu={ignore} />
+			<paper.Drawing {view} {size} {language} now={0} speed={1} playing={false} onfocus={ignore} onmenu={ignore} />
 		{/snippet}
 	</Shown>
 {/if}

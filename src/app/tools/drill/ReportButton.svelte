@@ -12,12 +12,12 @@
 	import Results from './Results.svelte';
 	import { verdictOf } from './verdict.ts';
 	import { watch } from './watch.ts';
-	import { WORDS } from './words.ts';
+	import { REPORT_TEXTS } from './words.ts';
 
 	let { session, command }: { session: Session; command: CommandView } = $props();
 	const app = useApp();
 	const titleId = $props.id();
-	let words = $derived(WORDS[app.settings.language].now);
+	let words = $derived(REPORT_TEXTS[app.settings.language].now);
 	let drilled = $state.raw<Drilled>();
 	/** The stack file's current content, or undefined while the dialog is closed. */
 	let text = $state<string>();

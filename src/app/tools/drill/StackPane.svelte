@@ -15,18 +15,18 @@
 	import { pickFiles } from '../../panes/file-import/pick-files.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
-	import { drilling, SWARMS } from './drilling.svelte.ts';
-	import type { Words } from './words.ts';
+	import { drillState, SWARM_SIZES } from './drilling.svelte.ts';
+	import type { ReportTexts } from './words.ts';
 
-	let { words, onstart }: { words: Words; onstart: () => void } = $props();
+	let { words, onstart }: { words: ReportTexts; onstart: () => void } = $props();
 	const { settings, notices } = useApp();
 	const hintId = $props.id();
 	provideWords(() => words.editor);
 	let t = $derived(words.drillPage);
 	let place: HTMLElement;
 	let editor = $state.raw<TextEditor>();
-	let text = $derived(drilling.file.text);
-	let isRunning = $derived(drilling.state === 'running');
+	let text = $derived(drillState.file.text);
+	let isRunning = $derived(drillState.state === 'running');
 	let isEmpty = $derived(text.trim() === '');
 	// Check for invisible and lookalike characters, which are common in YAML copied from web pages.
 	let odd = $derived(problemsOf(text, text.length <= 200_000 ? oddCharacters(text, 'yaml') : [], [], '', words.editor));
@@ -45,16 +45,20 @@
 	});
 
 	$effect(() => {
-		const { editor: said } = words;
+		const { editor: editorTexts } = words;
 		editor?.configure({
 			kind: 'yaml',
 			label: t.stackFile,
 			describedBy: hintId,
 			placeholder: t.paste,
-			phrases: said.phrases,
-			completion: stackCompletion('compose.yaml', eraOf(DEFAULT_ERA).capabilities.compose.newest, said.ignoredShort),
-			allows: (length) => length <= LARGEST_FILE || (notices.say(said.tooLong), false),
-			onType: (typed) => drilling.edit(typed),
+			phrases: editorTexts.phrases,
+			completion: stackCompletion(
+				'compose.yaml',
+				eraOf(DEFAULT_ERA).capabilities.compose.newest,
+				editorTexts.ignoredShort
+			),
+			allows: (length) => length <= LARGEST_FILE || (notices.say(editorTexts.tooLong), false),
+			onType: (typed) => drillState.edit(typed),
 			onSave: () => {}
 		});
 	});
@@ -68,17 +72,17 @@
 	 * Imports files that the user has picked or dropped.
 	 * @param path if the user is supplying a missing file, the path by which the stack file refers to it
 	 */
-	async function take(files: readonly File[], path?: string): Promise<void> {
-		const given = await readGiven(files, settings.t.givenFiles);
+	async function importFiles(files: readonly File[], path?: string): Promise<void> {
+		const uploaded = await readGiven(files, settings.t.givenFiles);
 		const problem =
-			'problem' in given
-				? given.problem
-				: given.files.some((file) => file.text.length > LARGEST_FILE) && words.editor.tooLong;
+			'problem' in uploaded
+				? uploaded.problem
+				: uploaded.files.some((file) => file.text.length > LARGEST_FILE) && words.editor.tooLong;
 		if (problem) notices.note = { tone: 'bad', title: t.notOpened, text: problem };
-		if (problem || !('files' in given)) return;
-		if (path !== undefined) return given.files[0] && drilling.putBeside({ ...given.files[0], name: path });
+		if (problem || !('files' in uploaded)) return;
+		if (path !== undefined) return uploaded.files[0] && drillState.addExtraFile({ ...uploaded.files[0], name: path });
 		const before = text;
-		drilling.take(given.files);
+		drillState.importFiles(uploaded.files);
 		if (before !== '' && text !== before) write(text);
 	}
 
@@ -91,20 +95,22 @@
 		if (files.length === 0) return;
 		event.preventDefault();
 		event.stopPropagation();
-		void take(files);
+		void importFiles(files);
 	}
 </script>
 
 <section aria-label={t.stackFile} ondragover={(event) => event.preventDefault()} ondropcapture={drop}>
 	<div class="bar">
-		<span class="name">{drilling.file.name}</span>
-		<button class="button ghost" onclick={async () => take(await pickFiles())}><Icon name="open" />{t.open}</button>
+		<span class="name">{drillState.file.name}</span>
+		<button class="button ghost" onclick={async () => importFiles(await pickFiles())}
+			><Icon name="open" />{t.open}</button
+		>
 		<button
 			class="button"
 			class:primary={!isRunning && !isEmpty}
 			aria-disabled={isEmpty && !isRunning}
-			onclick={firstClick(() => (isRunning ? drilling.stop() : isEmpty ? editor?.focus() : onstart()))}
-			>{isRunning ? t.stop : drilling.state === 'idle' ? t.run : t.again}</button
+			onclick={firstClick(() => (isRunning ? drillState.stop() : isEmpty ? editor?.focus() : onstart()))}
+			>{isRunning ? t.stop : drillState.state === 'idle' ? t.run : t.again}</button
 		>
 	</div>
 	<div class="text" bind:this={place}></div>
@@ -118,20 +124,20 @@
 	<div class="foot">
 		<label
 			>{t.swarm}
-			<select bind:value={drilling.swarm}>
-				{#each SWARMS as [managers, workers], i (i)}<option value={i}>{t.size(managers, workers)}</option>{/each}
+			<select bind:value={drillState.swarm}>
+				{#each SWARM_SIZES as [managers, workers], i (i)}<option value={i}>{t.size(managers, workers)}</option>{/each}
 			</select></label
 		>
-		{#each drilling.beside as file (file.name)}
+		{#each drillState.extraFiles as file (file.name)}
 			<button
 				class="button small"
 				aria-label={t.remove(file.name)}
-				onclick={() => (drilling.beside = drilling.beside.filter((other) => other !== file))}
+				onclick={() => (drillState.extraFiles = drillState.extraFiles.filter((other) => other !== file))}
 				>{file.name}<Icon name="cross" size={12} /></button
 			>
 		{/each}
-		{#each drilling.wanted.filter((path) => !drilling.beside.some(({ name }) => name === path)) as path (path)}
-			<button class="button ghost small" onclick={async () => take(await pickFiles(), path)}
+		{#each drillState.unmatchedPaths.filter((path) => !drillState.extraFiles.some(({ name }) => name === path)) as path (path)}
+			<button class="button ghost small" onclick={async () => importFiles(await pickFiles(), path)}
 				><Icon name="open" />{t.add(path)}</button
 			>
 		{/each}

@@ -16,7 +16,7 @@ const depthOf = (line: string): number => (/^\s*(#|$)/.test(line) ? Infinity : l
  * Splits a stack file's lines into those before, inside and after a service's definition. Returns undefined if the
  * service isn't found.
  */
-function around(text: string, service: string): [before: string[], own: string[], after: string[]] | undefined {
+function splitAtService(text: string, service: string): [before: string[], own: string[], after: string[]] | undefined {
 	const lines = text.split('\n');
 	const isKey = (line: string, key: string): boolean => line.replace(/["'\s]/g, '').startsWith(`${key}:`);
 	// Detect the indentation of top-level keys, because they're indented in JSON files.
@@ -58,9 +58,9 @@ function isSameChange(texts: readonly [text: string, result: string, from: strin
 /**
  * Applies the change between `from` and `to` to `text`. Returns undefined if the change conflicts with edits in `text`.
  */
-function carried(text: string, from: string, to: string, service: string): string | undefined {
+function applyChange(text: string, from: string, to: string, service: string): string | undefined {
 	if (text === from) return to;
-	const [now, old, wanted] = [text, from, to].map((one) => around(one, service));
+	const [now, old, wanted] = [text, from, to].map((one) => splitAtService(one, service));
 	if (!now || !old || !wanted || now[1].join('\n') !== old[1].join('\n')) return undefined;
 	const swapped = ([before, , after]: typeof now): string => [...before, ...wanted[1], ...after].join('\n');
 	if (withVersionOf(to, swapped(old)) !== to) return undefined;
@@ -72,7 +72,7 @@ function carried(text: string, from: string, to: string, service: string): strin
  * The effect of clicking the Apply button. It applies the remaining patches, or reverts all of them if they're already
  * applied.
  */
-export interface Offer {
+export interface PatchAction {
 	isApplied: boolean;
 	/** The file's content after the click. */
 	text: string;
@@ -84,19 +84,19 @@ export interface Offer {
  * @param drilled the file's content when it was tested
  * @returns the result, or undefined if it would overwrite an edit
  */
-export function offerOf(
+export function patchAction(
 	chosen: readonly Patch[],
 	text: string,
 	drilled: string,
 	{ patches, patched }: Pick<Report, 'patches' | 'patched'>
-): Offer | undefined {
+): PatchAction | undefined {
 	const whole = chosen.length === patches.length ? patched?.sources[0]?.text : undefined;
 	if (whole !== undefined && text === drilled) return { isApplied: false, text: whole };
 	if (text === whole) return { isApplied: true, text: drilled };
 	const apply = (now: string | undefined, { service, sources }: Patch) =>
-		now && carried(now, drilled, sources[0]!.text, service);
+		now && applyChange(now, drilled, sources[0]!.text, service);
 	const undo = (now: string | undefined, { service, sources }: Patch) =>
-		now && carried(now, sources[0]!.text, drilled, service);
+		now && applyChange(now, sources[0]!.text, drilled, service);
 	const open = chosen.filter((patch) => !undo(text, patch));
 	const result = open.length > 0 ? open.reduce(apply, text) : chosen.reduce(undo, text);
 	if (!result) return undefined;

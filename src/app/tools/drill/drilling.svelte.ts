@@ -6,7 +6,7 @@ import { startWorker, type WorkerClient } from '../../simulation/worker-client/c
 import { keep, kept } from '../../work/storage/storage.ts';
 
 /** The cluster sizes that the fire drill offers, as [managers, workers]. */
-export const SWARMS = [
+export const SWARM_SIZES = [
 	[3, 2],
 	[3, 0],
 	[1, 2],
@@ -22,12 +22,12 @@ const isFile = (value: unknown): value is GivenFile =>
  * The state of the fire drill page: the stack file and the latest results. The drill runs in its own worker, so it
  * continues while the user watches a replay.
  */
-class Drilling {
+class DrillState {
 	file = $state.raw<GivenFile>(kept('drill', isFile) ?? { name: 'compose.yaml', text: '' });
 	/**
 	 * Additional files that the stack file refers to. They aren't saved in the browser, because they may contain secrets.
 	 */
-	beside = $state.raw<readonly GivenFile[]>([]);
+	extraFiles = $state.raw<readonly GivenFile[]>([]);
 	/** Index of the selected cluster size in `SWARM_SIZES`. */
 	swarm = $state(0);
 	state = $state<'idle' | 'running' | 'stopped' | 'done' | 'refused' | 'failed'>('idle');
@@ -40,7 +40,7 @@ class Drilling {
 	/**
 	 * Paths in the stack file that can't be matched to an uploaded file by name alone. The user can pick a file for each.
 	 */
-	wanted = $state.raw<readonly string[]>([]);
+	unmatchedPaths = $state.raw<readonly string[]>([]);
 	private client: WorkerClient | undefined;
 
 	get isOutdated(): boolean {
@@ -56,27 +56,27 @@ class Drilling {
 	 * Imports uploaded files. A stack file replaces the current stack file, and all other files are added to
 	 * `extraFiles`.
 	 */
-	take(files: readonly GivenFile[]): void {
+	importFiles(files: readonly GivenFile[]): void {
 		const [name] = stackFiles(files);
 		const isOnlyFile =
 			this.file.text.trim() === '' && files.length === 1 && !/dockerfile|\.env\b/i.test(files[0]!.name);
 		const stack = files.find((file) => file.name === name) ?? (isOnlyFile ? files[0] : undefined);
 		if (stack) this.edit(stack.text, stack.name);
-		this.wanted = [];
-		for (const file of files) if (file !== stack) this.putBeside(file);
+		this.unmatchedPaths = [];
+		for (const file of files) if (file !== stack) this.addExtraFile(file);
 	}
 
-	putBeside(file: GivenFile): void {
-		this.beside = [...this.beside.filter(({ name }) => name !== file.name), file];
+	addExtraFile(file: GivenFile): void {
+		this.extraFiles = [...this.extraFiles.filter(({ name }) => name !== file.name), file];
 	}
 
 	async start(): Promise<void> {
 		this.end('running');
 		this.report = this.progress = undefined;
 		this.drilled = { ...this.file };
-		const [managers, workers] = SWARMS[this.swarm]!;
-		const beside = this.beside.map(({ name, text }): [string, string] => [name, text]);
-		const wish = { ...this.file, beside, managers, workers };
+		const [managers, workers] = SWARM_SIZES[this.swarm]!;
+		const beside = this.extraFiles.map(({ name, text }): [string, string] => [name, text]);
+		const request = { ...this.file, beside, managers, workers };
 		const fail = (why: unknown): void => {
 			if (this.client !== client) return;
 			this.failure = why instanceof Error ? why.message : String(why);
@@ -85,13 +85,13 @@ class Drilling {
 		const client = startWorker(() => {}, fail);
 		this.client = client;
 		while (this.client === client) {
-			const news = await client.use('drillOn', wish).catch(fail);
-			if (!news || this.client !== client) return;
-			this.wanted = news.wanted;
-			if (news.state === 'refused') this.refusal = news.why;
-			else this.report = news.state === 'done' ? news.report : news.progress.report;
-			if (news.state === 'running') this.progress = news.progress;
-			else this.end(news.state);
+			const update = await client.use('drillOn', request).catch(fail);
+			if (!update || this.client !== client) return;
+			this.unmatchedPaths = update.wanted;
+			if (update.state === 'refused') this.refusal = update.why;
+			else this.report = update.state === 'done' ? update.report : update.progress.report;
+			if (update.state === 'running') this.progress = update.progress;
+			else this.end(update.state);
 		}
 	}
 
@@ -99,11 +99,11 @@ class Drilling {
 		if (this.state === 'running') this.end('stopped');
 	}
 
-	private end(state: Drilling['state']): void {
+	private end(state: DrillState['state']): void {
 		this.client?.close();
 		this.client = undefined;
 		this.state = state;
 	}
 }
 
-export const drilling = new Drilling();
+export const drillState = new DrillState();

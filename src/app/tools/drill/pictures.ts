@@ -9,7 +9,7 @@ export const PICTURE = new Late(() => import('./Picture.svelte'));
 /** The worker that replays test runs for all of the report's diagrams. It's closed when no requests are pending. */
 let shared: { client: WorkerClient; failed: Promise<never>; users: number } | undefined;
 
-async function inWorker<View>(ask: (client: WorkerClient) => Promise<View>): Promise<View> {
+async function inWorker<View>(request: (client: WorkerClient) => Promise<View>): Promise<View> {
 	if (!shared) {
 		let fail: (message: string) => void;
 		const failed = new Promise<never>((_, reject) => (fail = (message) => reject(new Error(message))));
@@ -18,7 +18,7 @@ async function inWorker<View>(ask: (client: WorkerClient) => Promise<View>): Pro
 	const own = shared;
 	own.users++;
 	try {
-		return await Promise.race([ask(own.client), own.failed]);
+		return await Promise.race([request(own.client), own.failed]);
 	} finally {
 		if (--own.users === 0) {
 			own.client.close();

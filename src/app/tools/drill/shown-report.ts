@@ -1,6 +1,6 @@
 import type { Source } from '../../../core/drill/order.ts';
 import type { Report, Run } from '../../../core/drill/report.ts';
-import type { Words } from './words.ts';
+import type { ReportTexts } from './words.ts';
 
 /** A fire drill report, with the actions provided by the page or dialog that displays it. */
 export interface ShownReport {
@@ -9,7 +9,7 @@ export interface ShownReport {
 	source: Source;
 	text: string;
 	isRunning: boolean;
-	words: Words;
+	words: ReportTexts;
 	/** Shows a line in the editor. The line number refers to the current `text`. */
 	showLine(line: number): void;
 	write(text: string): void;

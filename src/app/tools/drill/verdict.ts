@@ -1,5 +1,5 @@
 import { acceptedOf, findingsOf, type Finding, type Report } from '../../../core/drill/report.ts';
-import type { Words } from './words.ts';
+import type { ReportTexts } from './words.ts';
 
 export function countsOf(findings: readonly Finding[]): [errors: number, warnings: number] {
 	const errors = findings.filter(({ level }) => level === 'error').length;
@@ -10,7 +10,7 @@ export function countsOf(findings: readonly Finding[]): [errors: number, warning
  * Returns the heading and summary of a finished report. The heading counts findings instead of failed tests, because
  * one finding can fail several tests.
  */
-export function verdictOf(report: Report, { drill, drillPage: t }: Words): [title: string, lead: string] {
+export function verdictOf(report: Report, { drill, drillPage: t }: ReportTexts): [title: string, lead: string] {
 	const { runs, swarm } = report;
 	const findings = findingsOf(report);
 	if (runs.length === 0) return [drill.refused, ''];

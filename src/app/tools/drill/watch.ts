@@ -1,9 +1,9 @@
 import type { Run } from '../../../core/drill/report.ts';
 import type { AppState } from '../../page/state/app-state.svelte.ts';
-import type { Words } from './words.ts';
+import type { ReportTexts } from './words.ts';
 
 /** Opens a test run in a sandbox, seeks to the start of the test, and starts playback. */
-export async function watch(run: Run, app: AppState, { drill, drillPage }: Words): Promise<void> {
+export async function watch(run: Run, app: AppState, { drill, drillPage }: ReportTexts): Promise<void> {
 	// Drop the recorded outcome, so that the page doesn't verify the replay and show a notice about it.
 	const { outcome: _, ...recording } = run.recording;
 	const managers = recording.cluster.machines.filter(({ role }) => role === 'manager');

@@ -4,20 +4,20 @@ import type { EditorWords } from '../../../languages/en/editor.ts';
 import { byLanguage } from '../../../core/locale/languages.ts';
 import { Late } from '../../ui/loading/late.svelte.ts';
 
-export interface Words {
+export interface ReportTexts {
 	drill: DrillWords;
 	drillPage: DrillPageWords;
 	editor: EditorWords;
 }
 
-export const WORDS = byLanguage(
+export const REPORT_TEXTS = byLanguage(
 	(language) =>
 		new Late(async () => {
 			const parts = (await Promise.all([
 				import(`../../../languages/${language}/drill.ts`),
 				import(`../../../languages/${language}/drill-page.ts`),
 				import(`../../../languages/${language}/editor.ts`)
-			])) as Partial<Words>[];
-			return Object.assign({}, ...parts) as Words;
+			])) as Partial<ReportTexts>[];
+			return Object.assign({}, ...parts) as ReportTexts;
 		})
 );

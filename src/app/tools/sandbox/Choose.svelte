@@ -8,13 +8,13 @@
 	import { openStack, type Stack } from './open-stack.ts';
 	import Sandboxes from './Sandboxes.svelte';
 	import StackChoice from './StackChoice.svelte';
-	import { forStacks, parseWorkers, recordingOf, USUAL_CHOICE } from './start-shape.ts';
-	import { SANDBOX_WORDS } from './words.ts';
+	import { forStacks, parseWorkers, recordingOf, DEFAULT_CHOICE } from './start-shape.ts';
+	import { SANDBOX_TEXTS } from './words.ts';
 
 	const app = useApp();
 	const { settings, sandboxes } = app;
-	let t = $derived(SANDBOX_WORDS[settings.language].start);
-	let choice = $state({ ...USUAL_CHOICE });
+	let t = $derived(SANDBOX_TEXTS[settings.language].start);
+	let choice = $state({ ...DEFAULT_CHOICE });
 	let workers = $derived(parseWorkers(choice.workersText) ?? 0);
 	let recording = $derived(recordingOf(choice));
 	let stackRecording = $derived(recordingOf(forStacks(choice)));

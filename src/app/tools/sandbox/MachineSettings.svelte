@@ -9,19 +9,19 @@
 	import Segmented from '../../ui/widgets/Segmented.svelte';
 	import ManagerCards from './ManagerCards.svelte';
 	import {
-		MOST_WORKERS,
+		MAX_WORKERS,
 		parseSeed,
 		parseWorkers,
 		SANDBOX_ERAS,
-		SWARMS,
+		SWARM_KINDS,
 		WORKER_COUNTS,
 		type Choice
 	} from './start-shape.ts';
-	import { SANDBOX_WORDS } from './words.ts';
+	import { SANDBOX_TEXTS } from './words.ts';
 
 	let { choice = $bindable() }: { choice: Choice } = $props();
 	const settings = useSettings();
-	let t = $derived(SANDBOX_WORDS[settings.language].start);
+	let t = $derived(SANDBOX_TEXTS[settings.language].start);
 	let workers = $derived(parseWorkers(choice.workersText));
 	let seed = $derived(parseSeed(choice.seedText));
 </script>
@@ -31,7 +31,7 @@
 	<Segmented
 		label={t.kind}
 		wide
-		options={SWARMS.map((value) => ({ value, text: t.kinds[value] }))}
+		options={SWARM_KINDS.map((value) => ({ value, text: t.kinds[value] }))}
 		value={choice.kind}
 		onchange={(value) => (choice.kind = value)}
 	/>
@@ -60,7 +60,7 @@
 			aria-describedby="workers-text"
 		/>
 		<span id="workers-text" class:error={workers === undefined}
-			>{workers === undefined ? t.workersError(MOST_WORKERS) : t.upTo(MOST_WORKERS)}</span
+			>{workers === undefined ? t.workersError(MAX_WORKERS) : t.upTo(MAX_WORKERS)}</span
 		>
 	</div>
 

@@ -2,11 +2,11 @@
 <script lang="ts">
 	import { hexagon } from '../../ui/icons/hexagon.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
-	import { SANDBOX_WORDS } from './words.ts';
+	import { SANDBOX_TEXTS } from './words.ts';
 
 	let { managers, workers, formed }: { managers: number; workers: number; formed: boolean } = $props();
 	const settings = useSettings();
-	let t = $derived(SANDBOX_WORDS[settings.language].start);
+	let t = $derived(SANDBOX_TEXTS[settings.language].start);
 	let quorum = $derived(Math.floor(managers / 2) + 1);
 	let ring = $derived(
 		Array.from({ length: managers }, (_, i) => {
@@ -17,14 +17,14 @@
 	);
 	let links = $derived(ring.flatMap((a, i) => ring.slice(i + 1).map((b) => ({ key: a.name + b.name, a, b }))));
 	/** Maximum number of workers that are drawn with their names. */
-	const MOST_NAMED = 5;
+	const MAX_NAMED = 5;
 	const PER_ROW = 13;
 	let boxes = $derived(
-		Array.from({ length: workers }, (_, i) => ({ name: `wrk${i + 1}`, ...placeOfWorker(i, workers) }))
+		Array.from({ length: workers }, (_, i) => ({ name: `wrk${i + 1}`, ...workerPosition(i, workers) }))
 	);
 
-	function placeOfWorker(i: number, count: number): { x: number; y: number } {
-		if (count <= MOST_NAMED) return { x: 210 + (i - (count - 1) / 2) * 84, y: 392 };
+	function workerPosition(i: number, count: number): { x: number; y: number } {
+		if (count <= MAX_NAMED) return { x: 210 + (i - (count - 1) / 2) * 84, y: 392 };
 		const row = Math.floor(i / PER_ROW);
 		const inRow = Math.min(PER_ROW, count - row * PER_ROW);
 		return { x: 210 + ((i % PER_ROW) - (inRow - 1) / 2) * 30, y: 372 + row * 30 };
@@ -42,7 +42,7 @@
 	{/each}
 	{#each boxes as { name, x, y } (name)}
 		<g transform="translate({x} {y})">
-			{#if boxes.length > MOST_NAMED}
+			{#if boxes.length > MAX_NAMED}
 				<rect x="-9" y="-9" width="18" height="18" rx="3" />
 			{:else}
 				<rect x="-38" y="-20" width="76" height="40" rx="6" /><rect x="-28" y="-6.5" width="13" height="13" rx="2.5" />

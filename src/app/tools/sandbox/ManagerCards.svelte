@@ -3,11 +3,11 @@
 	import { hexagon } from '../../ui/icons/hexagon.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import { MANAGER_COUNTS } from './start-shape.ts';
-	import { SANDBOX_WORDS } from './words.ts';
+	import { SANDBOX_TEXTS } from './words.ts';
 
 	let { managers = $bindable() }: { managers: number } = $props();
 	const settings = useSettings();
-	let t = $derived(SANDBOX_WORDS[settings.language].start);
+	let t = $derived(SANDBOX_TEXTS[settings.language].start);
 </script>
 
 <fieldset>

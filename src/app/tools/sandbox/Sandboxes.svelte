@@ -6,11 +6,11 @@
 	import Dialog from '../../ui/widgets/Dialog.svelte';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import { formatClock } from '../../ui/widgets/clock.ts';
-	import { SANDBOX_WORDS } from './words.ts';
+	import { SANDBOX_TEXTS } from './words.ts';
 
 	const app = useApp();
 	const { settings, saving } = app;
-	let t = $derived(SANDBOX_WORDS[settings.language].stored);
+	let t = $derived(SANDBOX_TEXTS[settings.language].stored);
 	let worlds = $state.raw(saving.worlds.of(''));
 	/** ID of the sandbox that is being renamed, or '' if there's none. */
 	let renaming = $state('');
@@ -37,7 +37,7 @@
 		input?.select();
 	}
 
-	function keepName(event?: Event): void {
+	function finishRenaming(event?: Event): void {
 		event?.preventDefault();
 		const id = renaming;
 		if (event) saving.worlds.rename(id, name.trim());
@@ -63,14 +63,14 @@
 			{#each worlds as world (world.id)}
 				<li>
 					{#if renaming === world.id}
-						<form onsubmit={keepName}>
+						<form onsubmit={finishRenaming}>
 							<input
 								aria-label={t.name}
 								maxlength="60"
 								autocomplete="off"
 								bind:value={name}
 								onkeydown={(event) => {
-									if (event.key === 'Escape') keepName();
+									if (event.key === 'Escape') finishRenaming();
 								}}
 							/>
 							<button class="button small">{t.keepName}</button>

@@ -5,11 +5,11 @@
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import { EXAMPLE_NAMES } from './example-names.ts';
 	import type { Stack } from './open-stack.ts';
-	import { SANDBOX_WORDS } from './words.ts';
+	import { SANDBOX_TEXTS } from './words.ts';
 
 	let { disabled, onchoose }: { disabled: boolean; onchoose: (stack: Stack) => void } = $props();
 	const settings = useSettings();
-	let t = $derived(SANDBOX_WORDS[settings.language].start);
+	let t = $derived(SANDBOX_TEXTS[settings.language].start);
 </script>
 
 <section aria-labelledby="stacks">

@@ -12,11 +12,11 @@ export const WORKER_COUNTS = [0, 1, 2, 3, 4, 5] as const;
  * Maximum number of workers in a sandbox. It's lower than the CLI's limit, because the browser runs a terminal and a
  * simulated engine for each machine.
  */
-export const MOST_WORKERS = 25;
+export const MAX_WORKERS = 25;
 
 /** The kinds of cluster that the sandbox offers: Docker's swarm mode, or one of two versions of standalone Swarm. */
-export const SWARMS = ['mode', 'rc1', '1.2.5'] as const;
-type SwarmKind = (typeof SWARMS)[number];
+export const SWARM_KINDS = ['mode', 'rc1', '1.2.5'] as const;
+type SwarmKind = (typeof SWARM_KINDS)[number];
 
 export interface SandboxShape {
 	managers: number;
@@ -36,7 +36,7 @@ export interface Choice {
 	seedText: string;
 }
 
-export const USUAL_CHOICE: Readonly<Choice> = {
+export const DEFAULT_CHOICE: Readonly<Choice> = {
 	kind: 'mode',
 	managers: 3,
 	workersText: '2',
@@ -61,7 +61,7 @@ export const hasStacks = (era: EraId): boolean => !era.startsWith('1.12');
  * supports stacks.
  */
 export function forStacks(choice: Choice): Choice {
-	return { ...choice, kind: 'mode', formed: true, era: hasStacks(choice.era) ? choice.era : USUAL_CHOICE.era };
+	return { ...choice, kind: 'mode', formed: true, era: hasStacks(choice.era) ? choice.era : DEFAULT_CHOICE.era };
 }
 
 /** Parses a random seed. Returns undefined unless the text is an unsigned 32-bit integer. */
@@ -71,7 +71,7 @@ export function parseSeed(text: string): number | undefined {
 
 /** Parses a number of workers. Returns undefined if it's invalid or too large. */
 export function parseWorkers(text: string): number | undefined {
-	return parseCount(text, MOST_WORKERS);
+	return parseCount(text, MAX_WORKERS);
 }
 
 function parseCount(text: string, most: number): number | undefined {

@@ -4,4 +4,4 @@ import { byLanguage } from '../../../core/locale/languages.ts';
 // The sandbox's texts are bundled for all languages, because at about 1 kB each they aren't worth a separate request.
 const FILES = import.meta.glob<SandboxWords>('../../../languages/*/sandbox.ts', { eager: true, import: 'sandbox' });
 
-export const SANDBOX_WORDS = byLanguage((language) => FILES[`../../../languages/${language}/sandbox.ts`]!);
+export const SANDBOX_TEXTS = byLanguage((language) => FILES[`../../../languages/${language}/sandbox.ts`]!);

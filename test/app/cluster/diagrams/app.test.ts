@@ -39,12 +39,11 @@ it(`lays out ${numRuns} random applications without overlaps, also with links in
 	fc.assert(
 		fc.property(application, (view) => {
 			for (const width of [360, 1200]) {
-				const { boxes, stacks, ways } = arrange(
-					view,
-					{ width, height: 2000, isPhone: width < 480 },
-					new Map(),
-					WORDS.en
-				);
+				const {
+					boxes,
+					stacks,
+					paths: ways
+				} = arrange(view, { width, height: 2000, isPhone: width < 480 }, new Map(), WORDS.en);
 				const loose = [...boxes].flatMap(([key, box]) => (view.boxes.find((one) => one.key === key)?.stack ? [] : box));
 				expect(overlapping([...boxes.values()])).toEqual([]);
 				expect(overlapping([...stacks, ...loose])).toEqual([]);

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { columnPlaces, type Box, type ColumnForm } from '../../../../src/app/cluster/diagrams/replicas/columns.ts';
-import { smallPlaces } from '../../../../src/app/cluster/diagrams/replicas/small-columns.ts';
+import { columnLayout, type Box, type ColumnForm } from '../../../../src/app/cluster/diagrams/replicas/columns.ts';
+import { smallLayout } from '../../../../src/app/cluster/diagrams/replicas/small-columns.ts';
 import { BOX, tagWidth } from '../../../../src/app/cluster/diagrams/replicas/task-boxes.ts';
 import { textWidth } from '../../../../src/app/cluster/diagrams/layout/text.ts';
 import { replicasView, type ReplicasViewModel } from '../../../../src/core/view/replicas.ts';
@@ -33,8 +33,8 @@ function withVolumes(view: ReplicasViewModel): ReplicasViewModel {
 }
 
 const placesOf = (view: ReplicasViewModel, width: number, height: number, form: ColumnForm = 'columns') =>
-	columnPlaces(view, { form, width, height, open: new Set(), words: WORDS.en });
-const boxesOf = (places: ReturnType<typeof columnPlaces>) => [...places.columns.values()].flatMap(({ tasks }) => tasks);
+	columnLayout(view, { form, width, height, open: new Set(), words: WORDS.en });
+const boxesOf = (places: ReturnType<typeof columnLayout>) => [...places.columns.values()].flatMap(({ tasks }) => tasks);
 const isWithin = (a: Box, b: Box): boolean =>
 	a.x >= b.x && a.y >= b.y && a.x + a.width <= b.x + b.width + 0.01 && a.y + a.height <= b.y + b.height + 0.01;
 const overlaps = (boxes: Box[]): boolean =>
@@ -67,7 +67,7 @@ it('has whole names, in boxes that are inside their nodes and clear of each othe
 			for (const [language, words] of Object.entries(WORDS)) {
 				const where = `view ${i}, ${form}, ${width} px, ${language}`;
 				const open = new Set(view.columns.map(({ key }) => key));
-				const places = columnPlaces(view, { form, width, height: 300, open, words });
+				const places = columnLayout(view, { form, width, height: 300, open, words });
 				const sheets = [...places.columns.values(), ...places.waiting.values()];
 				expect(overlaps(sheets), where).toBe(false);
 				for (const sheet of sheets) {
@@ -130,7 +130,7 @@ it("leaves out the stack's name before it wraps a task's, and uses fewer columns
 
 it('at the side, names all nodes or none', () => {
 	const named = (nodes: number): boolean[] => {
-		const places = smallPlaces(spread(nodes, 'web', nodes * 2), { width: 244, height: 90 });
+		const places = smallLayout(spread(nodes, 'web', nodes * 2), { width: 244, height: 90 });
 		expect(places.height).toBeLessThanOrEqual(90);
 		return [...new Set([...places.columns.values()].map(({ hasName }) => hasName))];
 	};

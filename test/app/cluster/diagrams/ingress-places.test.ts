@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { inLanes } from '../../../../src/app/cluster/diagrams/ingress/lanes.ts';
-import { inBrief, onRail } from '../../../../src/app/cluster/diagrams/ingress/rail.ts';
+import { laneLayout } from '../../../../src/app/cluster/diagrams/ingress/lanes.ts';
+import { thumbnailLayout, verticalLayout } from '../../../../src/app/cluster/diagrams/ingress/rail.ts';
 import { overlap } from '../../../../src/app/cluster/diagrams/layout/boxes.ts';
 import { ingressTwin } from '../../../../src/languages/narration/ingress-text.ts';
 import { ingressView, type IngressViewModel } from '../../../../src/core/view/ingress.ts';
@@ -26,7 +26,7 @@ test('nothing overlaps or leaves the picture, and the task that answered is alwa
 			const view = mesh(workers, replicas, [replicas - 1]);
 			for (const width of [320, 600, 960]) {
 				const { stops, hops, height } =
-					inLanes(view, view.rows, { width, height: 220 }, words) ?? onRail(view, width, words);
+					laneLayout(view, view.rows, { width, height: 220 }, words) ?? verticalLayout(view, width, words);
 				expect(stops.filter((a) => stops.some((b) => a !== b && overlap(a, b)))).toEqual([]);
 				expect(stops.filter((box) => box.x + box.width > width || box.y + box.height > height)).toEqual([]);
 				expect(stops.findLast(({ stop }) => stop.isChosen)?.stop.name).toBe(`web.${replicas}`);
@@ -40,14 +40,14 @@ test('nothing overlaps or leaves the picture, and the task that answered is alwa
 
 test('tasks use the room that there is, and bars are to scale', () => {
 	const view = mesh(1, 5, [0, 0, 0, 0, 0, 0, 0, 1]);
-	const tasks = inLanes(view, view.rows, { width: 960, height: 230 }, words)!.stops.filter(({ stop }) => stop.task);
+	const tasks = laneLayout(view, view.rows, { width: 960, height: 230 }, words)!.stops.filter(({ stop }) => stop.task);
 	expect(tasks.map(({ label }) => label)).toEqual(['web.1', 'web.2', 'web.3', 'web.4', 'web.5']);
 	expect(tasks[0]!.bar / tasks[1]!.bar).toBeCloseTo(7);
 	expect(tasks[2]!.bar).toBe(0);
 });
 
 test('the small form lists the stops of the request', () => {
-	const { labels } = inBrief(mesh(1, 1, [0]), { width: 244, height: 120 }, words);
+	const { labels } = thumbnailLayout(mesh(1, 1, [0]), { width: 244, height: 120 }, words);
 	expect(labels.map(({ text }) => text)).toEqual(['client ← 200', 'mgr1:8080', 'web.1 on wrk1']);
 });
 
@@ -62,7 +62,7 @@ test('a request ends at the firewall that drops it, and passes the one that Dock
 		run('curl -m 1 203.0.113.1:8080', 'laptop');
 		const model = ingressView(view, () => 'manager');
 		const text = JSON.stringify(ingressTwin(model, 'en'));
-		return { ...inLanes(model, model.rows, { width, height: 230 }, words)!, text };
+		return { ...laneLayout(model, model.rows, { width, height: 230 }, words)!, text };
 	};
 	run('docker service create --name web -p 8080:80 nginx');
 	const bare = tryPort(960);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { arrowsOf, withLetters } from '../../../../src/app/cluster/diagrams/messages/arrows.ts';
-import { barOf, ticksOf, timeScale, ZOOMS } from '../../../../src/app/cluster/diagrams/messages/time-scale.ts';
+import { scaleBar, ticksOf, timeScale, ZOOMS } from '../../../../src/app/cluster/diagrams/messages/time-scale.ts';
 import type { MessageMark } from '../../../../src/core/view/messages.ts';
 
 const xOf = (machine: string): number => ({ mgr1: 100, mgr2: 300, mgr3: 500 })[machine] ?? 0;
@@ -40,7 +40,7 @@ test('every pause is followed by a time', () => {
 
 test('the bar for the zoom stands for a round time and always fits', () => {
 	for (const zoom of ZOOMS) {
-		const { ms, height } = barOf(zoom);
+		const { ms, height } = scaleBar(zoom);
 		expect(String(ms)).toMatch(/^[125]0*$/);
 		expect(height).toBeGreaterThanOrEqual(15);
 		expect(height).toBeLessThanOrEqual(45);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { keepUnchanged } from '../../../../src/app/cluster/diagrams/frame/keep-unchanged.ts';
+import { reuseUnchanged } from '../../../../src/app/cluster/diagrams/frame/keep-unchanged.ts';
 import { needsGrid } from '../../../../src/app/cluster/diagrams/replicas/needs-grid.ts';
-import { nodeGrid, oldestFirst, placeInGrid } from '../../../../src/app/cluster/diagrams/replicas/node-grid.ts';
+import { nodeGrid, oldestFirst, cellPosition } from '../../../../src/app/cluster/diagrams/replicas/node-grid.ts';
 import { tallyTasks } from '../../../../src/app/cluster/diagrams/replicas/task-tally.ts';
 import { replicasView, type ReplicasViewModel } from '../../../../src/core/view/replicas.ts';
 import { replicasTwin } from '../../../../src/languages/narration/text-alternative.ts';
@@ -66,7 +66,7 @@ describe('the grid', () => {
 				view.columns.forEach(({ tasks: own }, i) => {
 					const inner = { x: 0, y: 0, width: grid.nodeWidth, height: nodes[i]!.height };
 					const boxes = own.map((_, n) => {
-						const { x, y } = placeInGrid(n, grid.task);
+						const { x, y } = cellPosition(n, grid.task);
 						return { x: x + grid.pad, y: y + grid.head + grid.pad, width: grid.task.width, height: grid.task.height };
 					});
 					for (const box of boxes) expect(isWithin(box, inner), where).toBe(true);
@@ -134,7 +134,7 @@ describe('a new view', () => {
 		const story = spread(3, 22, 1000);
 		const before = viewFrom(story);
 		story.at(70_000).task('web', 500, story.machines[0]!, 'failed', { desired: 'shutdown' }, ['mgr1']);
-		const after = keepUnchanged(before, viewFrom(story, 70_000));
+		const after = reuseUnchanged(before, viewFrom(story, 70_000));
 		const changedNodes = after.columns.filter((column) => !before.columns.includes(column));
 		expect(changedNodes.map(({ mark }) => mark.machine)).toEqual(['mgr1']);
 		const known = new Set(before.columns.flatMap(({ tasks }) => tasks));
@@ -147,6 +147,6 @@ describe('a new view', () => {
 		const before = viewFrom(story);
 		story.at(70_000).setNode('wrk3', { availability: 'drain' }, ['mgr1']);
 		const after = viewFrom(story, 70_000);
-		expect(keepUnchanged(before, structuredClone(after))).toEqual(after);
+		expect(reuseUnchanged(before, structuredClone(after))).toEqual(after);
 	});
 });

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { nextPortion } from '../../../../src/app/cluster/diagrams/frame/portion.ts';
+import { nextBatch } from '../../../../src/app/cluster/diagrams/frame/portion.ts';
 
 type Items = Map<string, { state: string }>;
 /** 'a1 b2' → the items a and b, in the states 1 and 2. */
@@ -8,28 +8,28 @@ const textOf = (all: Items): string => [...all].map(([key, { state }]) => key + 
 
 it('gets from what is drawn to what is wanted, a few items at a time and in the wanted order', () => {
 	const wanted = items('f1 a2 b1 g1 d2 e2');
-	const first = nextPortion(items('a1 b1 c1 d1 e1'), wanted, 2);
+	const first = nextBatch(items('a1 b1 c1 d1 e1'), wanted, 2);
 	expect(textOf(first.items)).toBe('f1 a2 b1 d1 e1');
-	const second = nextPortion(first.items, wanted, 2, first.next);
+	const second = nextBatch(first.items, wanted, 2, first.next);
 	expect(textOf(second.items)).toBe('f1 a2 b1 g1 d2 e1');
-	expect(nextPortion(second.items, wanted, 2, second.next)).toEqual({ items: wanted, changed: 1, next: undefined });
+	expect(nextBatch(second.items, wanted, 2, second.next)).toEqual({ items: wanted, changed: 1, next: undefined });
 });
 
 it("keeps the objects of items that haven't changed, and doesn't count them", () => {
 	const drawn = items('a1 b1');
-	const portion = nextPortion(drawn, items('a1 b1 c1'), 1);
+	const portion = nextBatch(drawn, items('a1 b1 c1'), 1);
 	expect(portion.items.get('b')).toBe(drawn.get('b'));
 	expect(portion).toMatchObject({ changed: 1, next: undefined });
 });
 
 it('gets to the last item while the first ones keep changing', () => {
-	let portion = nextPortion(items(''), items('a1 b1 c1 d1'), 2);
-	portion = nextPortion(portion.items, items('a2 b2 c1 d1'), 2, portion.next);
+	let portion = nextBatch(items(''), items('a1 b1 c1 d1'), 2);
+	portion = nextBatch(portion.items, items('a2 b2 c1 d1'), 2, portion.next);
 	expect(textOf(portion.items)).toBe('a1 b1 c1 d1');
 	expect(portion.next).toBe(0);
 });
 
 it('goes on in a list that has become shorter or empty', () => {
-	expect(textOf(nextPortion(items('a1 b1'), items('a2 b2'), 2, 7).items)).toBe('a2 b2');
-	expect(nextPortion(items('a1'), items(''), 2, 7)).toEqual({ items: items(''), changed: 0, next: undefined });
+	expect(textOf(nextBatch(items('a1 b1'), items('a2 b2'), 2, 7).items)).toBe('a2 b2');
+	expect(nextBatch(items('a1'), items(''), 2, 7)).toEqual({ items: items(''), changed: 0, next: undefined });
 });

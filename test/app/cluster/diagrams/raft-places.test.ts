@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { boxAround, overlap, type Box } from '../../../../src/app/cluster/diagrams/layout/boxes.ts';
-import { messageWay, raftLinks, restingPlace } from '../../../../src/app/cluster/diagrams/raft/raft-links.ts';
+import { messagePath, raftLinks, stationaryPosition } from '../../../../src/app/cluster/diagrams/raft/raft-links.ts';
 import { entryLines } from '../../../../src/app/cluster/diagrams/raft/raft-log.ts';
-import { raftPlaces, type RaftPlaces } from '../../../../src/app/cluster/diagrams/raft/raft-places.ts';
+import { raftLayout, type RaftLayout } from '../../../../src/app/cluster/diagrams/raft/raft-places.ts';
 import { textWidth } from '../../../../src/app/cluster/diagrams/layout/text.ts';
 import { raftView, type RaftViewModel } from '../../../../src/core/view/raft.ts';
 import { WORDS } from '../../../../src/languages/narration/cluster-texts.ts';
@@ -37,7 +37,7 @@ function swarm(managers: number, workers: number, first = 0): RaftViewModel {
 }
 
 /** The machines and all words around them. */
-function boxesOf({ managers, workers, sides, radius, log }: RaftPlaces): Box[] {
+function boxesOf({ managers, workers, sides, radius, log }: RaftLayout): Box[] {
 	return [
 		...[...managers.values()].flatMap((place) => [
 			boxAround(place, { width: 1.73 * radius, height: 1.5 * radius }),
@@ -63,7 +63,7 @@ it('nothing overlaps or sticks out, from one manager to the largest sandbox, how
 				for (const { size, width, height } of PANES) {
 					for (const hasLog of [false, true]) {
 						const where = `${first} of ${managers} managers, ${workers} workers, ${width} × ${height}, log ${hasLog}`;
-						const places = raftPlaces(view, size, { width, height, words, hasLog });
+						const places = raftLayout(view, size, { width, height, words, hasLog });
 						const boxes = boxesOf(places);
 						expect(places.managers.size, where).toBe(managers);
 						expect(places.workers.size, where).toBe(size === 'peek' ? 0 : workers);
@@ -95,13 +95,13 @@ it("the lessons' swarms fit into the height of their place, and don't take more 
 	for (const language of LANGUAGES) {
 		for (const [i, view] of swarms.entries()) {
 			for (const place of places) {
-				const { height } = raftPlaces(view, 'focus', { ...place, words: WORDS[language] });
+				const { height } = raftLayout(view, 'focus', { ...place, words: WORDS[language] });
 				expect(height, `swarm ${i} in ${place.width} × ${place.height}`).toBeLessThanOrEqual(place.height);
 			}
 		}
 	}
 	const heightOf = (view: RaftViewModel): number =>
-		raftPlaces(view, 'focus', { width: 1047, height: 500, words, hasLog: false }).height;
+		raftLayout(view, 'focus', { width: 1047, height: 500, words, hasLog: false }).height;
 	expect(heightOf(swarm(1, 2))).toBeLessThan(170);
 	expect(heightOf(swarm(3, 3))).toBeLessThan(260);
 });
@@ -113,12 +113,12 @@ it("messages don't come to rest on a name, on the delay of a link, or on each ot
 		{ a: 'mgr1', b: 'mgr3', ...slow },
 		{ a: 'mgr2', b: 'mgr4', ...slow }
 	];
-	const places = raftPlaces(view, 'focus', { width: 1047, height: 376, words, hasLog: false });
+	const places = raftLayout(view, 'focus', { width: 1047, height: 376, words, hasLog: false });
 	const { links, taken } = raftLinks(view, places, false);
 	const tags = links.flatMap(({ trouble }) => (trouble ? [trouble] : []));
 	expect(tags.map(({ text }) => text)).toEqual(['+200 ms', '+200 ms']);
-	const way = messageWay(places.managers.get('mgr1')!, places.managers.get('mgr3')!, places.radius + 12);
-	const messages = [0.5, 0.5, 0.5].map((share) => restingPlace(way, share, taken)!);
+	const way = messagePath(places.managers.get('mgr1')!, places.managers.get('mgr3')!, places.radius + 12);
+	const messages = [0.5, 0.5, 0.5].map((share) => stationaryPosition(way, share, taken)!);
 	const boxes = [
 		...boxesOf(places),
 		...tags.map((tag) => boxAround(tag, { width: tag.width, height: 18 })),

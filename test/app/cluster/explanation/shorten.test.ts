@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { FORMS, shortened } from '../../../../src/app/cluster/explanation/shorten.ts';
+import { SENTENCE_FORMS, shortened } from '../../../../src/app/cluster/explanation/shorten.ts';
 
 const LINE = 'docker service create --name storefront --replicas 3 --publish 80:80 nginx:alpine';
 
 it.each([`you ran ${LINE} on manager-1`, `你在 manager-1 上运行了 ${LINE}`])(
 	'keeps the machine and only whole words of "%s"',
 	(text) => {
-		const forms = new Set(FORMS.map(({ words }) => shortened(text, words)));
+		const forms = new Set(SENTENCE_FORMS.map(({ words }) => shortened(text, words)));
 		expect(forms.size).toBeGreaterThan(2);
 		for (const form of forms) {
 			expect(form).toContain('manager-1');

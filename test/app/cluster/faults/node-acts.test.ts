@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { SeenEvent } from '../../../../src/core/view/cluster.ts';
 import { ClusterView } from '../../../../src/core/view/cluster.ts';
 import { parseFault } from '../../../../src/core/world/fault.ts';
-import { actsOf } from '../../../../src/app/cluster/faults/node-acts.ts';
+import { machineActions } from '../../../../src/app/cluster/faults/node-acts.ts';
 
 const MACHINES = ['mgr1', 'wrk1'];
 
@@ -26,7 +26,7 @@ function cluster(facts: { power?: 'on' | 'off'; paused?: boolean; daemon?: 'up' 
 }
 
 it('offers what can befall a machine, and the cure where it has befallen', () => {
-	const words = (view: ClusterView) => actsOf(view, 'mgr1').map(({ key, word }) => `${key} ${word}`);
+	const words = (view: ClusterView) => machineActions(view, 'mgr1').map(({ key, textKey: word }) => `${key} ${word}`);
 	expect(words(cluster({}))).toEqual(['S stop', 'P powerOff', 'Z pause', 'C partition', 'I offline']);
 	expect(words(cluster({ daemon: 'down' }))).toEqual(['S start', 'P powerOff', 'Z pause', 'C partition', 'I offline']);
 	expect(words(cluster({ power: 'off' }))).toEqual(['P powerOn', 'C partition', 'I offline']);
@@ -36,9 +36,9 @@ it('offers what can befall a machine, and the cure where it has befallen', () =>
 it('offers to repair a network that has a blocked port', () => {
 	const view = cluster({});
 	view.apply({ type: 'fault', text: 'block mgr1 2377', seq: 9, t: 0, cause: 0 });
-	expect(actsOf(view, 'mgr1').map(({ key, word }) => `${key} ${word}`)).toContain('R heal');
+	expect(machineActions(view, 'mgr1').map(({ key, textKey: word }) => `${key} ${word}`)).toContain('R heal');
 	view.apply({ type: 'net.heal', seq: 10, t: 0, cause: 0 });
-	expect(actsOf(view, 'mgr1').map(({ word }) => word)).not.toContain('heal');
+	expect(machineActions(view, 'mgr1').map(({ textKey: word }) => word)).not.toContain('heal');
 });
 
 it('every row is a fault that the fault command takes', () => {
@@ -47,7 +47,7 @@ it('every row is a fault that the fault command takes', () => {
 		for (const power of ['on', 'off'] as const) {
 			for (const paused of [true, false]) {
 				for (const cut of [true, false]) {
-					for (const { fault } of actsOf(cluster({ daemon, power, paused }, cut), 'mgr1')) {
+					for (const { fault } of machineActions(cluster({ daemon, power, paused }, cut), 'mgr1')) {
 						expect(() => parseFault(fault, MACHINES, ''), fault).not.toThrow();
 						counted++;
 					}

@@ -1,6 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { EraId } from '../../../../src/core/era/era.ts';
-import { looksAtTask, looksAtVolume, type Look } from '../../../../src/app/cluster/faults/task-commands.ts';
+import {
+	taskInspections,
+	volumeInspections,
+	type Inspection
+} from '../../../../src/app/cluster/faults/task-commands.ts';
 import { replicasView, type TaskMark } from '../../../../src/core/view/replicas.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../../src/core/world/recording.ts';
@@ -36,21 +40,21 @@ class Swarm {
 		this.run('mgr1', `docker service create ${detach} ${options}`, 60);
 	}
 
-	looks(isMeant: (task: TaskMark) => boolean, preferred = 'wrk1'): Look[] {
+	looks(isMeant: (task: TaskMark) => boolean, preferred = 'wrk1'): Inspection[] {
 		const { columns, waiting } = replicasView(this.world.view, () => 'worker');
 		const task = [...columns.flatMap(({ tasks, history }) => [...tasks, ...history]), ...waiting].find(isMeant)!;
-		return looksAtTask(this.world.view, task, [preferred]);
+		return taskInspections(this.world.view, task, [preferred]);
 	}
 
 	/** What each of them prints, or why it can't be run. */
-	answers(looks: Look[]): Record<string, string> {
+	answers(looks: Inspection[]): Record<string, string> {
 		return Object.fromEntries(
 			looks.map((look) => [look.what, 'command' in look ? this.run(look.machine, look.command) : look.obstacle.why])
 		);
 	}
 }
 
-const placesOf = (looks: Look[]): string[] =>
+const placesOf = (looks: Inspection[]): string[] =>
 	looks.map((look) => ('command' in look ? look.machine : look.obstacle.why));
 const WEB = '--name web --constraint node.role==worker nginx';
 const isWeb = ({ service }: TaskMark): boolean => service === 'web';
@@ -110,7 +114,7 @@ it('a volume shows its files and its details', () => {
 	const swarm = new Swarm('29', 1);
 	swarm.create(`--mount src=site,dst=/usr/share/nginx/html ${WEB}`);
 	const [volume] = replicasView(swarm.world.view, () => 'worker').columns.flatMap(({ volumes }) => volumes);
-	expect(swarm.answers(looksAtVolume(swarm.world.view, volume!))).toEqual({
+	expect(swarm.answers(volumeInspections(swarm.world.view, volume!))).toEqual({
 		files: expect.stringContaining('index.html'),
 		inspect: expect.stringContaining('"Name": "site"')
 	});

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Branch } from '../../../../src/app/simulation/session/branches.svelte.ts';
-import { tellingMoment } from '../../../../src/app/cluster/time/branches/telling-moment.ts';
+import { timeOfLargestDifference } from '../../../../src/app/cluster/time/branches/telling-moment.ts';
 import { factsOf } from '../../../../src/core/view/compare.ts';
 import { World } from '../../../../src/common/eager-world.ts';
 import { Story } from '../../../core/view/story.ts';
@@ -25,11 +25,13 @@ function factsAt({ recording }: Branch, t: number) {
 it('compares two splits while they last, although both have been repaired', async () => {
 	const even = branch(['partition mgr1 mgr2 | mgr3 mgr4', 60], ['heal', 150]);
 	const uneven = branch(['partition mgr4 | mgr1 mgr2 mgr3', 50], ['heal', 150]);
-	const t = await tellingMoment([even, uneven], 10_000, factsAt);
+	const t = await timeOfLargestDifference([even, uneven], 10_000, factsAt);
 	expect([(await factsAt(even, t)).canChange, (await factsAt(uneven, t)).canChange]).toEqual([false, true]);
 });
 
 it('compares the ends if one branch was left before anything differed', async () => {
 	const pair = [branch(['power off mgr4', 30]), branch()] as const;
-	expect(await tellingMoment(pair, 9000, (one, t) => factsAt(one, t === Infinity ? t : t - 1))).toBe(Infinity);
+	expect(await timeOfLargestDifference(pair, 9000, (one, t) => factsAt(one, t === Infinity ? t : t - 1))).toBe(
+		Infinity
+	);
 });

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { Story } from '../../../../src/app/cluster/explanation/explained.ts';
+import { EventExplainer } from '../../../../src/app/cluster/explanation/explained.ts';
 import { TimelineRows } from '../../../../src/app/cluster/time/timeline-rows.ts';
 import { CASES } from '../../../cases/cases.ts';
 
-const told = (name: string): Story => {
-	const story = new Story();
+const told = (name: string): EventExplainer => {
+	const story = new EventExplainer();
 	for (const event of CASES.find((one) => one.name === name)!.build().events) story.add(event);
 	return story;
 };

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { heldHeight } from '../../../../src/app/cluster/views/held-height.ts';
+import { panelHeight } from '../../../../src/app/cluster/views/held-height.ts';
 
 it('always has room for the diagram, and changes rarely while it grows', () => {
 	const heights = new Set<number>();
 	let held = 0;
 	for (let content = 100; content <= 400; content++) {
-		held = heldHeight(held, content, false);
+		held = panelHeight(held, content, false);
 		expect(held).toBeGreaterThanOrEqual(content);
 		expect(held).toBeLessThan(content + 40);
 		heights.add(held);
@@ -14,7 +14,7 @@ it('always has room for the diagram, and changes rarely while it grows', () => {
 });
 
 it('only shrinks when it may, and when the terminal gains several rows', () => {
-	expect(heldHeight(360, 100, false)).toBe(360);
-	expect(heldHeight(360, 320, true)).toBe(360);
-	expect(heldHeight(360, 100, true)).toBeLessThan(140);
+	expect(panelHeight(360, 100, false)).toBe(360);
+	expect(panelHeight(360, 320, true)).toBe(360);
+	expect(panelHeight(360, 100, true)).toBeLessThan(140);
 });

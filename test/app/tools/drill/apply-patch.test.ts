@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { offerOf } from '../../../../src/app/tools/drill/apply-patch.ts';
+import { patchAction } from '../../../../src/app/tools/drill/apply-patch.ts';
 import { movedLine } from '../../../../src/app/tools/drill/moved-line.ts';
 import type { Patch } from '../../../../src/core/drill/patches/patch.ts';
 
@@ -13,7 +13,7 @@ const b: Patch = { service: 'b', sources: sources(file('3.4', '', B)), proofs: [
 const BOTH = file('3.7', A, B);
 const report = { patches: [a, b], patched: { sources: sources(BOTH), findings: [] } };
 const click = (text: string, ...clicks: Patch[][]): string | undefined =>
-	clicks.reduce<string | undefined>((now, chosen) => now && offerOf(chosen, now, DRILLED, report)?.text, text);
+	clicks.reduce<string | undefined>((now, chosen) => now && patchAction(chosen, now, DRILLED, report)?.text, text);
 
 it('applies and undoes patches in any order', () => {
 	const orders = [[[a], [b]], [[b], [a]], [[a, b]]];
@@ -41,7 +41,7 @@ it('follows lines that a patch has moved', () => {
 
 function offered(now: string, drilled: string, patched: string): string | undefined {
 	const patches = [{ service: 'a', sources: sources(patched), proofs: [] }];
-	return offerOf(patches, now, drilled, { patches })?.text;
+	return patchAction(patches, now, drilled, { patches })?.text;
 }
 
 it("doesn't bring back an inherited value that has been edited since", () => {

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { stackCommand } from '../../../../src/app/panes/file-import/stack-command.ts';
 import { EXAMPLE_NAMES, type ExampleName } from '../../../../src/app/tools/sandbox/example-names.ts';
 import { EXAMPLES } from '../../../../src/app/tools/sandbox/examples.ts';
-import { recordingOf, USUAL_CHOICE } from '../../../../src/app/tools/sandbox/start-shape.ts';
+import { recordingOf, DEFAULT_CHOICE } from '../../../../src/app/tools/sandbox/start-shape.ts';
 import { playNow } from '../../../../src/core/lesson/player.ts';
 import { takeSnapshot } from '../../../../src/core/lesson/snapshot.ts';
 import { WorldMachines } from '../../../../src/core/lesson/world-machines.ts';
@@ -18,7 +18,7 @@ const PAGES: Readonly<Record<ExampleName, readonly RegExp[]>> = {
 };
 
 test.each(EXAMPLE_NAMES)('%s is deployed, answers in the browser and causes no note', (name) => {
-	const world = new World(recordingOf(USUAL_CHOICE)!);
+	const world = new World(recordingOf(DEFAULT_CHOICE)!);
 	const machines = new WorldMachines(world);
 	const files = Object.entries(EXAMPLES[name]).map(([file, text]) => ({ name: file, text }));
 	for (const file of files) playNow(machines.writeFile('mgr1', file.name, file.text));

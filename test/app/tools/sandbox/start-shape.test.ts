@@ -3,7 +3,7 @@ import { readRecording } from '../../../../src/core/world/recording.ts';
 import { parseRoute, writeRoute } from '../../../../src/app/page/routing/route.ts';
 import {
 	MANAGER_COUNTS,
-	MOST_WORKERS,
+	MAX_WORKERS,
 	parseSeed,
 	parseWorkers,
 	sandboxRecording,
@@ -24,7 +24,7 @@ it('takes whole numbers of workers up to 25 and nothing else', () => {
 it('every choice of the start page is a recording that can be saved and opened again', () => {
 	let counted = 0;
 	for (const managers of MANAGER_COUNTS) {
-		for (const workers of [...WORKER_COUNTS, MOST_WORKERS]) {
+		for (const workers of [...WORKER_COUNTS, MAX_WORKERS]) {
 			for (const era of SANDBOX_ERAS) {
 				for (const formed of [true, false]) {
 					const recording = sandboxRecording({ managers, workers, formed, era, seed: 7 });

@@ -9,9 +9,9 @@
 	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { Language } from '../../../../core/locale/languages.ts';
 	import Cylinder from '../glyphs/Cylinder.svelte';
-	import { serviceLook } from '../glyphs/service-look.ts';
+	import { serviceStyle } from '../glyphs/service-look.ts';
 	import { translate } from '../motion.ts';
-	import { CELL_PITCH, LINE, MOST_CELLS, PAD } from './cards.ts';
+	import { CELL_PITCH, LINE, MAX_CELLS, PAD } from './cards.ts';
 	import type { PlacedBox } from './places.ts';
 
 	let { box, view, place, language }: { box: AppBox; view: AppViewModel; place: PlacedBox; language: Language } =
@@ -30,7 +30,7 @@
 			.join('; ')
 	);
 	let hasCells = $derived(
-		box.tasks.length >= Math.max(1, box.wanted) && box.tasks.length <= Math.min(MOST_CELLS, box.wanted + 1)
+		box.tasks.length >= Math.max(1, box.wanted) && box.tasks.length <= Math.min(MAX_CELLS, box.wanted + 1)
 	);
 
 	const isWrong = (network: string): boolean =>
@@ -89,7 +89,7 @@
 						width="10"
 						height="10"
 						rx="2"
-						style:fill={state === 'running' ? serviceLook(box.order).fill : undefined}
+						style:fill={state === 'running' ? serviceStyle(box.order).fill : undefined}
 					/>
 					{#if state === 'done'}<path d="M2 5l2 2.5 4-5" />{/if}
 					<rect class="ring" x="-2" y="-2" width="14" height="14" rx="3" />

@@ -7,12 +7,12 @@
 	import { appNotes, appSentence } from '../../../../languages/narration/app-text.ts';
 	import type { AppBox, AppViewModel } from '../../../../core/view/app.ts';
 	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
-	import type { DrawnProps } from '../diagram-props.ts';
+	import type { DrawingProps } from '../diagram-props.ts';
 	import Empty from '../frame/Empty.svelte';
 	import SmallList from '../frame/SmallList.svelte';
 	import AppMap from './AppMap.svelte';
 
-	let { view, size, speed, playing, language, onfocus }: DrawnProps<AppViewModel> = $props();
+	let { view, size, speed, playing, language, onfocus }: DrawingProps<AppViewModel> = $props();
 	let words = $derived(WORDS[language]);
 	let notes = $derived(appNotes(view, language));
 	let sentence = $derived(appSentence(view, notes, language));

@@ -6,56 +6,56 @@
 	import { TIMES, translate } from '../motion.ts';
 	import { tween } from '../tween.ts';
 	import type { Arrangement } from './arrange.ts';
-	import { stretchesOf, type Stretch } from './flights.ts';
+	import { requestSegments, type PathSegment } from './flights.ts';
 
-	interface Flight {
+	interface AnimatedRequest {
 		seq: number;
 		/** Identifies the route. Requests that follow the same links have the same value. */
 		route: string;
-		stretches: Stretch[];
+		segments: PathSegment[];
 	}
 
 	let { view, places }: { view: AppViewModel; places: Arrangement } = $props();
-	const MOST = 16;
-	const MOST_ON_ROUTE = 2;
-	let flights = $state.raw<Flight[]>([]);
+	const MAX_DOTS = 16;
+	const MAX_DOTS_PER_ROUTE = 2;
+	let requests = $state.raw<AnimatedRequest[]>([]);
 	let newest = $derived(view.trips.at(-1)?.seq ?? 0);
 	let seen = untrack(() => newest);
 
 	$effect(() => {
 		void newest;
-		untrack(takeOff);
+		untrack(addNewRequests);
 	});
 
-	function takeOff(): void {
+	function addNewRequests(): void {
 		for (const trip of view.trips.filter(({ seq }) => seq > seen)) {
 			const route = trip.legs.map(({ key }) => key).join();
-			const most = flights.length < MOST / 4 ? MOST_ON_ROUTE : 1;
-			if (flights.length >= MOST || flights.filter((one) => one.route === route).length >= most) continue;
-			const stretches = stretchesOf(trip, view.boxes, places);
-			if (stretches.length > 0) flights = [...flights, { seq: trip.seq, route, stretches }];
+			const most = requests.length < MAX_DOTS / 4 ? MAX_DOTS_PER_ROUTE : 1;
+			if (requests.length >= MAX_DOTS || requests.filter((one) => one.route === route).length >= most) continue;
+			const segments = requestSegments(trip, view.boxes, places);
+			if (segments.length > 0) requests = [...requests, { seq: trip.seq, route, segments }];
 		}
 		seen = newest;
 	}
 
-	function fly(dot: SVGCircleElement, { seq, stretches }: Flight) {
+	function animate(dot: SVGCircleElement, { seq, segments }: AnimatedRequest) {
 		// Use detached path elements, because measuring them doesn't force a page layout.
-		const paths = stretches.map(({ d }) => create<SVGPathElement>('svg:path').attr('d', d).node()!);
+		const paths = segments.map(({ d }) => create<SVGPathElement>('svg:path').attr('d', d).node()!);
 		const lengths = paths.map((path) => path.getTotalLength());
 		const step = (t: number): void => {
 			const i = Math.min(paths.length - 1, Math.floor(t * paths.length));
 			const share = t * paths.length - i;
-			const { isReply } = stretches[i]!;
+			const { isReply } = segments[i]!;
 			dot.setAttribute('transform', translate(paths[i]!.getPointAtLength(lengths[i]! * (isReply ? 1 - share : share))));
 			dot.classList.toggle('reply', isReply);
 		};
 		step(0);
-		const onend = (): void => void (flights = flights.filter((one) => one.seq !== seq));
+		const onend = (): void => void (requests = requests.filter((one) => one.seq !== seq));
 		return { destroy: tween({ ms: paths.length * TIMES.hop, ease: easeLinear, step, onend }) };
 	}
 </script>
 
-{#each flights as flight (flight.seq)}<circle class="dot" r="4" use:fly={flight} />{/each}
+{#each requests as flight (flight.seq)}<circle class="dot" r="4" use:animate={flight} />{/each}
 
 <style>
 	.dot {

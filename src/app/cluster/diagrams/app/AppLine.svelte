@@ -10,12 +10,12 @@
 	import type { Language } from '../../../../core/locale/languages.ts';
 	import { translate } from '../motion.ts';
 	import type { LinkLabel } from './labels.ts';
-	import type { Way } from './places.ts';
+	import type { LinkPath } from './places.ts';
 
 	interface Props {
 		link: AppLink;
 		view: AppViewModel;
-		way: Way;
+		way: LinkPath;
 		labels: readonly LinkLabel[];
 		language: Language;
 	}

@@ -10,31 +10,31 @@
 	import type { AppNote } from '../../../../languages/narration/app-text.ts';
 	import type { AppViewModel } from '../../../../core/view/app.ts';
 	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
-	import type { DrawnProps } from '../diagram-props.ts';
+	import type { DrawingProps } from '../diagram-props.ts';
 	import Drawing from '../frame/Drawing.svelte';
-	import { sizeOfWhole } from '../frame/size.svelte.ts';
-	import { Stage } from '../frame/stage.svelte.ts';
+	import { availableSpace } from '../frame/size.svelte.ts';
+	import { MotionState } from '../frame/stage.svelte.ts';
 	import { translate } from '../motion.ts';
 	import AppCard from './AppCard.svelte';
 	import AppDots from './AppDots.svelte';
 	import AppLine from './AppLine.svelte';
 	import AppStack from './AppStack.svelte';
-	import { arrange, structureOf } from './arrange.ts';
+	import { arrange, layoutKey } from './arrange.ts';
 	import { captionOf, linkLabels } from './labels.ts';
 
-	interface Props extends Omit<DrawnProps<AppViewModel>, 'now' | 'onmenu'> {
+	interface Props extends Omit<DrawingProps<AppViewModel>, 'now' | 'onmenu'> {
 		notes: readonly AppNote[];
 		sentence: string;
 	}
 
 	let { view, notes, sentence, size, speed, playing, language, onfocus }: Props = $props();
 	const NOTE = { line: 16, margin: 14 };
-	const room = sizeOfWhole(
+	const room = availableSpace(
 		untrack(() => size),
 		960,
 		420
 	);
-	const stage = new Stage();
+	const stage = new MotionState();
 	const chosen = new SvelteMap<string, boolean>();
 
 	let words = $derived(WORDS[language]);
@@ -43,7 +43,7 @@
 	let mapHeight = $derived(room.height - NOTE.line - 10);
 	// A link without a target is only drawn while its requests are failing.
 	let whole = $derived({ ...view, links: view.links.filter(({ to, isFailing }) => to !== '' || isFailing) });
-	let structure = $derived(structureOf(whole));
+	let structure = $derived(layoutKey(whole));
 	let places = $derived.by(() => {
 		void structure;
 		return arrange(
@@ -71,9 +71,9 @@
 				<rect class="stack" {x} {y} {width} {height} rx="9" />
 			{/each}
 			{#each shown.links as link (link.key)}
-				<AppLine {link} view={shown} way={places.ways.get(link.key)!} labels={labels.get(link.key)!} {language} />
+				<AppLine {link} view={shown} way={places.paths.get(link.key)!} labels={labels.get(link.key)!} {language} />
 			{/each}
-			{#if playing && stage.moves(speed)}
+			{#if playing && stage.canAnimate(speed)}
 				{#key places}<AppDots {view} {places} />{/key}
 			{/if}
 			{#each shown.boxes as box (box.key)}

@@ -13,7 +13,7 @@
 	});
 </script>
 
-<Shown {form} {narrow} {onpick} twin={() => appTwin(view, language)}>
+<Shown {form} {narrow} {onpick} textAlternative={() => appTwin(view, language)}>
 	{#snippet drawn(size)}
 		<AppDiagram {view} {now} {speed} {playing} {size} {language} onfocus={onpick} {onmenu} />
 	{/snippet}

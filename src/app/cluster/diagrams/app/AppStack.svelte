@@ -6,11 +6,11 @@
 	import type { Words } from '../../../../languages/en/cluster.ts';
 	import { translate } from '../motion.ts';
 	import { titleWidth } from './arrange.ts';
-	import { STACK, type Places } from './places.ts';
+	import { STACK, type AppLayout } from './places.ts';
 
 	interface Props {
 		name: string;
-		places: Places;
+		places: AppLayout;
 		words: Words;
 		ontoggle: (isOpen: boolean) => void;
 	}

@@ -4,19 +4,19 @@ import type { Words } from '../../../../languages/en/cluster.ts';
 import type { Extent } from '../layout/boxes.ts';
 import { textWidth } from '../layout/text.ts';
 import { cardOf, type Card, type Detail } from './cards.ts';
-import { inColumns } from './columns.ts';
-import { MARGIN, STACK, type Places } from './places.ts';
-import { GUTTER, inRows } from './rows.ts';
+import { layOutColumns } from './columns.ts';
+import { MARGIN, STACK, type AppLayout } from './places.ts';
+import { GUTTER, layOutRows } from './rows.ts';
 
-export interface Arrangement extends Places {
+export interface Arrangement extends AppLayout {
 	/** Names of the collapsed stacks, each of which is drawn as a single box. */
 	folded: string[];
 }
 
 /** If the diagram has more boxes than this, only one stack is expanded by default. */
-const MANY = 12;
+const LARGE_BOX_COUNT = 12;
 /** Preferred gap between columns, in px. If the gap would be smaller, the boxes are made narrower. */
-const GOOD_GAP = 84;
+const PREFERRED_GAP = 84;
 
 /**
  * Returns the most detailed layout that fits the available space. If none fits, returns the most compact one, and the
@@ -42,11 +42,11 @@ export function arrange(
 				})
 			);
 		if (room.isPhone)
-			return { ...inRows(shown, cards(room.width * (1 - GUTTER) - MARGIN - STACK.side - 1), room.width), folded };
-		const wide = inColumns(shown, cards(220), room.width);
-		return { ...(wide.gap >= GOOD_GAP ? wide : inColumns(shown, cards(150), room.width)), folded };
+			return { ...layOutRows(shown, cards(room.width * (1 - GUTTER) - MARGIN - STACK.side - 1), room.width), folded };
+		const wide = layOutColumns(shown, cards(220), room.width);
+		return { ...(wide.gap >= PREFERRED_GAP ? wide : layOutColumns(shown, cards(150), room.width)), folded };
 	};
-	const isLarge = view.boxes.length > MANY;
+	const isLarge = view.boxes.length > LARGE_BOX_COUNT;
 	if (room.isPhone) return attempt('networks', isLarge ? 1 : Infinity);
 	const choices: [Detail, open: number][] = isLarge
 		? [
@@ -78,7 +78,7 @@ export const titleWidth = (stack: string, words: Words): number =>
  * Returns a cache key that changes whenever the layout must be recomputed. Request counts and task states don't affect
  * it.
  */
-export function structureOf({ boxes, links, stacks }: AppViewModel): string {
+export function layoutKey({ boxes, links, stacks }: AppViewModel): string {
 	return JSON.stringify([
 		stacks,
 		links.map(({ key }) => key),

@@ -31,17 +31,17 @@ export const PAD = 8;
 export const LINE = 14;
 export const CELL_PITCH = 13;
 /** Maximum number of task cells in a box. A service with more tasks shows a count instead. */
-export const MOST_CELLS = 5;
+export const MAX_CELLS = 5;
 const ICON = 20;
-const MOST_BELONGINGS = 5;
-const MOST_PORTS = 3;
+const MAX_MOUNTS = 5;
+const MAX_PORTS = 3;
 
 export function cardOf(box: AppBox, detail: Detail, widest: number, words: Words): Card {
 	const card: Card = { width: 0, height: 5, lines: [], networks: [], icons: [], tab: tabOf(box) };
 	if (box.kind === 'outside') return { ...card, width: 68, height: 30 };
 	const inner = widest - 2 * PAD;
-	const write = (texts: string[], look: Card['lines'][number]['look'], of?: Belonging): void => {
-		for (const text of texts) {
+	const write = (lines: string[], look: Card['lines'][number]['look'], of?: Belonging): void => {
+		for (const text of lines) {
 			const x = PAD + (of ? ICON : 0);
 			const width = textWidth(
 				text,
@@ -62,7 +62,7 @@ export function cardOf(box: AppBox, detail: Detail, widest: number, words: Words
 	if (detail === 'image' && box.image) write(wrapName(box.image.replace(/.*\//, ''), inner, 11), 'image');
 	if (detail === 'image' || detail === 'networks') addNetworks(card, box.networks, inner);
 	if (detail !== 'name') {
-		for (const one of box.belongings.slice(0, MOST_BELONGINGS)) {
+		for (const one of box.belongings.slice(0, MAX_MOUNTS)) {
 			card.height += 2;
 			card.icons.push({ of: one, y: card.height + LINE / 2 });
 			const name = one.volume?.kind === 'anonymous' ? words.volumes.anonymous : one.name;
@@ -70,7 +70,7 @@ export function cardOf(box: AppBox, detail: Detail, widest: number, words: Words
 			if (one.volume)
 				write(wrap(words.app.stored(one.machines, words.volumes.facts(one.volume)), inner - ICON, 11), 'facts', one);
 		}
-		const more = box.belongings.length - MOST_BELONGINGS;
+		const more = box.belongings.length - MAX_MOUNTS;
 		if (more > 0) write([words.volumes.more(more)], 'facts');
 	}
 	for (const setting of box.settings) {
@@ -100,7 +100,7 @@ export function cardOf(box: AppBox, detail: Detail, widest: number, words: Words
 function tasksWidth({ kind, wanted }: AppBox): number {
 	if (kind === 'container') return 0;
 	if (kind === 'stack') return 22 + textWidth(`${wanted}/${wanted}`, 11, 'mono');
-	return 4 + Math.min(MOST_CELLS, Math.max(1, wanted) + 1) * CELL_PITCH;
+	return 4 + Math.min(MAX_CELLS, Math.max(1, wanted) + 1) * CELL_PITCH;
 }
 
 function addNetworks(card: Card, names: readonly string[], inner: number): void {
@@ -119,8 +119,8 @@ function addNetworks(card: Card, names: readonly string[], inner: number): void 
 
 function tabOf({ ports }: AppBox): Card['tab'] {
 	if (ports.length === 0) return { lines: [], width: 0, height: 0 };
-	const shown = MOST_PORTS - 1;
-	const lines = ports.length > MOST_PORTS ? [...ports.slice(0, shown), `+${ports.length - shown}`] : ports;
+	const shown = MAX_PORTS - 1;
+	const lines = ports.length > MAX_PORTS ? [...ports.slice(0, shown), `+${ports.length - shown}`] : ports;
 	return { lines, width: widthOf(lines) + 10, height: lines.length * LINE + 5 };
 }
 

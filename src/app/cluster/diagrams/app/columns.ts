@@ -2,7 +2,7 @@ import { cumsum, curveBumpX, group, line, max, min, range, scalePoint, sort, sum
 import { OUTSIDE, type AppLink, type AppViewModel } from '../../../../core/view/app.ts';
 import type { Point } from '../motion.ts';
 import type { Card } from './cards.ts';
-import { MARGIN, outlinesOf, STACK, type PlacedBox, type Places, type Way } from './places.ts';
+import { MARGIN, stackOutlines, STACK, type PlacedBox, type AppLayout, type LinkPath } from './places.ts';
 import { ranksOf } from './ranks.ts';
 
 /**
@@ -19,11 +19,11 @@ const curve = line<Point>(
 ).curve(curveBumpX);
 
 /** Lays out the boxes in columns from left to right, and spreads them over `width` if they fit. */
-export function inColumns(
+export function layOutColumns(
 	view: AppViewModel,
 	cards: ReadonlyMap<string, Card>,
 	width: number
-): Places & { gap: number } {
+): AppLayout & { gap: number } {
 	const ranks = ranksOf(view, cards, Math.max(2, Math.floor(width / 270)));
 	const stop = (key: string) => ranks.boxes.get(key)!;
 	const byColumn = group(cards, ([key]) => stop(key).column);
@@ -79,7 +79,7 @@ export function inColumns(
 		return { x: side > 0 ? x + width : x, y: key === OUTSIDE ? y + height / 2 : spread(link.key)! };
 	};
 
-	const wayOf = (link: AppLink): Way => {
+	const pathOf = (link: AppLink): LinkPath => {
 		const heading = headingOf(link);
 		const start = anchor(link, link.from, heading);
 		if (link.to === '') {
@@ -110,12 +110,12 @@ export function inColumns(
 			label: { left, right, y: end.y }
 		};
 	};
-	const ways = new Map(view.links.map((link) => [link.key, wayOf(link)]));
-	const stacks = outlinesOf(view.boxes, boxes);
+	const ways = new Map(view.links.map((link) => [link.key, pathOf(link)]));
+	const stacks = stackOutlines(view.boxes, boxes);
 	const bottoms = [...boxes.values(), ...stacks].map(({ y, height }) => y + height);
 	return {
 		boxes,
-		ways,
+		paths: ways,
 		stacks,
 		gap,
 		width: (rights.at(-1) ?? 0) + edge + (endsOpen ? gap : 0),

@@ -3,7 +3,7 @@ import type { AppBox } from '../../../../core/view/app.ts';
 import type { Arrangement } from './arrange.ts';
 
 /** The part of a request's animation that follows one link. */
-export interface Stretch {
+export interface PathSegment {
 	d: string;
 	isReply: boolean;
 }
@@ -12,15 +12,19 @@ export interface Stretch {
  * Returns the path segments of a request and its replies, in animation order. If a service calls two others, the first
  * reply comes before the second call.
  */
-export function stretchesOf({ legs }: Trip, boxes: readonly AppBox[], { ways, folded }: Arrangement): Stretch[] {
+export function requestSegments(
+	{ legs }: Trip,
+	boxes: readonly AppBox[],
+	{ paths: ways, folded }: Arrangement
+): PathSegment[] {
 	const drawnAs = (key: string): string => {
 		const stack = boxes.find((box) => box.key === key)?.stack ?? '';
 		return folded.includes(stack) ? `stack ${stack}` : key;
 	};
-	const stretches: Stretch[] = [];
+	const segments: PathSegment[] = [];
 	const go = ({ key, from, to, isAnswered }: Trip['legs'][number], isReply: boolean): void => {
 		const way = ways.get(to === '' ? key : `${drawnAs(from)} > ${drawnAs(to)}`);
-		if (way && (isAnswered || !isReply)) stretches.push({ d: way.d, isReply });
+		if (way && (isAnswered || !isReply)) segments.push({ d: way.d, isReply });
 	};
 	const open: Trip['legs'] = [];
 	for (const leg of legs) {
@@ -29,5 +33,5 @@ export function stretchesOf({ legs }: Trip, boxes: readonly AppBox[], { ways, fo
 		open.push(leg);
 	}
 	for (const leg of open.reverse()) go(leg, true);
-	return stretches;
+	return segments;
 }

@@ -5,7 +5,7 @@ import type { Words } from '../../../../languages/en/cluster.ts';
 import { boxAround, takeSpot, type Box } from '../layout/boxes.ts';
 import { textWidth, wrap, wrapName } from '../layout/text.ts';
 import { titleWidth } from './arrange.ts';
-import { STACK, type Places, type Way } from './places.ts';
+import { STACK, type AppLayout, type LinkPath } from './places.ts';
 
 /** A line of text beside a link. `x` is the centre of the text. */
 export interface LinkLabel {
@@ -17,7 +17,7 @@ export interface LinkLabel {
 
 type Line = Pick<LinkLabel, 'text' | 'look'>;
 const LINE = 13;
-const MOST_NAMES = 2;
+const MAX_NAMES = 2;
 /** Extra distances between a label and its link, in px, that are tried in order until the label fits. */
 const SHIFTS = [0, 5, 12];
 
@@ -25,7 +25,7 @@ const SHIFTS = [0, 5, 12];
  * Positions the labels of all links: names above the line, and failures or request counts below it. Failures are placed
  * first, and labels that don't fit are omitted.
  */
-export function linkLabels(view: AppViewModel, places: Places, words: Words): Map<string, LinkLabel[]> {
+export function linkLabels(view: AppViewModel, places: AppLayout, words: Words): Map<string, LinkLabel[]> {
 	const { links } = view;
 	const labels = new Map(links.map(({ key }): [string, LinkLabel[]] => [key, []]));
 	const taken: Box[] = [
@@ -39,12 +39,12 @@ export function linkLabels(view: AppViewModel, places: Places, words: Words): Ma
 			width: STACK.side + titleWidth(name, words),
 			height: STACK.top
 		})),
-		...[...places.ways.values()].map(({ end, heading }) =>
+		...[...places.paths.values()].map(({ end, heading }) =>
 			boxAround({ x: end.x - heading * 14, y: end.y }, { width: 28, height: 2 })
 		)
 	];
 	const put = (link: AppLink, sides: number[], linesIn: (width: number) => Line[]): boolean => {
-		const way = places.ways.get(link.key)!;
+		const way = places.paths.get(link.key)!;
 		const lines = linesIn(way.label.right - way.label.left - 8);
 		const extent = { width: max(lines, widthOf) ?? 0, height: lines.length * LINE };
 		const clear = extent.height / 2 + (isBlocked(link, view) ? 9 : link.isFailing ? 7 : 4);
@@ -59,7 +59,7 @@ export function linkLabels(view: AppViewModel, places: Places, words: Words): Ma
 		labels.get(link.key)!.push(...lines.map((line, i) => ({ ...line, x: spot.x, y: top + i * LINE + 10 })));
 		return true;
 	};
-	const as = (look: Line['look'], texts: string[]): Line[] => texts.map((text) => ({ text, look }));
+	const as = (look: Line['look'], strings: string[]): Line[] => strings.map((text) => ({ text, look }));
 	/** Omit a label if wrapping it would break a word or a request count. */
 	const wrapped = (look: Line['look'], text: string, width: number): Line[] =>
 		(look === 'count' ? [text] : (text.match(/\w+/g) ?? [])).some((word) => widthOf({ text: word, look }) > width)
@@ -76,12 +76,12 @@ export function linkLabels(view: AppViewModel, places: Places, words: Words): Ma
 	}
 	for (const link of sort(links, ({ isFailing }) => !isFailing)) {
 		const { names } = link;
-		const shown = names.length > MOST_NAMES ? [`${names[0]} +${names.length - 1}`] : names;
+		const shown = names.length > MAX_NAMES ? [`${names[0]} +${names.length - 1}`] : names;
 		put(link, [-1, 1], (width) => shown.flatMap((name) => wrapped('name', name, width)));
 	}
 	for (const link of links) {
 		const all = link.passed + link.failed;
-		const sides = places.ways.get(link.key)!.isRising && link.names.length === 0 ? [-1, 1] : [1];
+		const sides = places.paths.get(link.key)!.isRising && link.names.length === 0 ? [-1, 1] : [1];
 		if (!link.isFailing && all > 0) put(link, sides, (width) => wrapped('count', words.app.requests(all), width));
 	}
 	return labels;
@@ -90,16 +90,16 @@ export function linkLabels(view: AppViewModel, places: Places, words: Words): Ma
 const widthOf = ({ text, look }: Line): number => textWidth(text, 11, look === 'name' ? 'mono' : 'sans', 600);
 
 /** Returns the x coordinate of a label's centre. Labels go near the end of their link, where the line is horizontal. */
-function middleOf({ label: { left, right }, end, heading }: Way, width: number): number {
+function middleOf({ label: { left, right }, end, heading }: LinkPath, width: number): number {
 	const half = width / 2 + Math.min(11, (right - left - width) / 2);
 	return Math.max(left + half, Math.min(right - half, end.x - heading * 8));
 }
 
 /** Returns the caption's lines: as many complete notes as fit within the line limit, but at least one. */
-export function captionOf(notes: readonly AppNote[], width: number, most: number, words: Words): string[] {
-	const texts = notes.flatMap(({ text, isCaption }) => (isCaption ? text : []));
-	const linesOf = (count: number): string[] => wrap(texts.slice(0, count).join(words.space), width, 12);
+export function captionOf(notes: readonly AppNote[], width: number, maxLines: number, words: Words): string[] {
+	const strings = notes.flatMap(({ text, isCaption }) => (isCaption ? text : []));
+	const linesOf = (count: number): string[] => wrap(strings.slice(0, count).join(words.space), width, 12);
 	let count = 1;
-	while (count < texts.length && linesOf(count + 1).length <= most) count++;
+	while (count < strings.length && linesOf(count + 1).length <= maxLines) count++;
 	return linesOf(count);
 }

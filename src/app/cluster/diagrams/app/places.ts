@@ -8,10 +8,10 @@ import type { Card } from './cards.ts';
  * Positions of the App diagram's boxes, links and stacks. Link labels are placed separately, because they change with
  * each request.
  */
-export interface Places extends Extent {
+export interface AppLayout extends Extent {
 	/** The positioned boxes, indexed by `AppBox.key`. */
 	boxes: Map<string, PlacedBox>;
-	ways: Map<string, Way>;
+	paths: Map<string, LinkPath>;
 	stacks: (Box & { name: string })[];
 }
 
@@ -22,7 +22,7 @@ export interface PlacedBox extends Box {
 }
 
 /** The geometry of a link between two boxes. */
-export interface Way {
+export interface LinkPath {
 	d: string;
 	/** Position of the arrowhead. It points right if `heading` is 1, and left if `heading` is -1. */
 	end: Point;
@@ -36,7 +36,7 @@ export interface Way {
 export const MARGIN = 8;
 export const STACK = { side: 7, top: 20, bottom: 6 };
 
-export function outlinesOf(boxes: readonly AppBox[], placed: Places['boxes']): Places['stacks'] {
+export function stackOutlines(boxes: readonly AppBox[], placed: AppLayout['boxes']): AppLayout['stacks'] {
 	const stacked = boxes.filter(({ stack }) => stack !== '');
 	return [...group(stacked, ({ stack }) => stack)].map(([name, members]) => {
 		const all = members.map(({ key }) => placed.get(key)!);

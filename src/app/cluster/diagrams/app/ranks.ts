@@ -3,24 +3,24 @@ import { group, least, sort } from 'd3';
 import type { AppBox, AppViewModel } from '../../../../core/view/app.ts';
 import type { Card } from './cards.ts';
 
-interface Stop {
+interface RankPosition {
 	column: number;
 	y: number;
 }
 
 export interface Ranks {
 	/** The centre of each box, indexed by `AppBox.key`. */
-	boxes: Map<string, Stop>;
+	boxes: Map<string, RankPosition>;
 	/** Returns the points at which a link crosses the columns between its source and its target. */
-	passes(from: string, to: string): Stop[];
+	passes(from: string, to: string): RankPosition[];
 }
 
 type Pair = [from: string, to: string];
 /** With at most this many boxes, layout is fast enough to try several dagre alignments and pick the most compact. */
-const FEW = 8;
+const SMALL_BOX_COUNT = 8;
 /** Cache of dagre's results. Most changes, such as a resize, produce the same input graph. */
-const known = new Map<string, Ranks>();
-const CACHED = 40;
+const cache = new Map<string, Ranks>();
+const MAX_CACHE_SIZE = 40;
 
 /**
  * Assigns a column and a vertical position to each box, using dagre. The graph is rebuilt in sorted order each time, so
@@ -28,15 +28,15 @@ const CACHED = 40;
  */
 export function ranksOf(view: AppViewModel, cards: ReadonlyMap<string, Card>, perRow: number): Ranks {
 	const linked = view.links.flatMap(({ from, to }): Pair[] => (to === '' ? [] : [[from, to]]));
-	const pairs = sort([...linked, ...neighbours(view.boxes, linked, perRow)], String);
+	const pairs = sort([...linked, ...invisibleEdges(view.boxes, linked, perRow)], String);
 	const input = JSON.stringify([pairs, view.boxes.map(({ key, stack }) => [key, stack, cards.get(key)!.height])]);
-	if (known.size > CACHED) known.clear();
-	if (!known.has(input)) known.set(input, laidOut(view, cards, pairs));
-	return known.get(input)!;
+	if (cache.size > MAX_CACHE_SIZE) cache.clear();
+	if (!cache.has(input)) cache.set(input, runDagre(view, cards, pairs));
+	return cache.get(input)!;
 }
 
-function laidOut(view: AppViewModel, cards: ReadonlyMap<string, Card>, pairs: readonly Pair[]): Ranks {
-	const alignments = view.boxes.length > FEW ? [{}] : ([{}, { align: 'UL' }, { align: 'DR' }] as const);
+function runDagre(view: AppViewModel, cards: ReadonlyMap<string, Card>, pairs: readonly Pair[]): Ranks {
+	const alignments = view.boxes.length > SMALL_BOX_COUNT ? [{}] : ([{}, { align: 'UL' }, { align: 'DR' }] as const);
 	const graphs = alignments.map((alignment) => {
 		const graph = new Graph<GraphLabel, NodeLabel, EdgeLabel>({ compound: true });
 		graph.setGraph({ rankdir: 'LR', nodesep: 8, edgesep: 13, ranksep: 20, ...alignment });
@@ -51,7 +51,10 @@ function laidOut(view: AppViewModel, cards: ReadonlyMap<string, Card>, pairs: re
 	const graph = least(graphs, (one) => one.graph().height! + (one.graph().align ? 12 : 0))!;
 	const columns = sort(new Set(view.boxes.map(({ key }) => graph.node(key).x!)));
 	// Flip the y axis, because dagre tends to put the first node at the bottom.
-	const stopAt = ({ x = 0, y = 0 }: Pick<NodeLabel, 'x' | 'y'>): Stop => ({ column: columns.indexOf(x), y: -y });
+	const stopAt = ({ x = 0, y = 0 }: Pick<NodeLabel, 'x' | 'y'>): RankPosition => ({
+		column: columns.indexOf(x),
+		y: -y
+	});
 	return {
 		boxes: new Map(view.boxes.map(({ key }) => [key, stopAt(graph.node(key))])),
 		passes: (from, to) =>
@@ -67,7 +70,7 @@ function laidOut(view: AppViewModel, cards: ReadonlyMap<string, Card>, pairs: re
  * An unlinked box is placed after a likely caller, so it rarely has to move when its first request arrives. Boxes
  * without a likely caller are chained into rows.
  */
-function neighbours(boxes: readonly AppBox[], linked: readonly Pair[], perRow: number): Pair[] {
+function invisibleEdges(boxes: readonly AppBox[], linked: readonly Pair[], perRow: number): Pair[] {
 	const pairs: Pair[] = [];
 	const hasLink = new Set(linked.flat());
 	const senders = new Set(linked.map(([from]) => from));

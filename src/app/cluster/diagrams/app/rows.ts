@@ -2,7 +2,7 @@ import { curveStepBefore, group, line, max, scalePoint } from 'd3';
 import { OUTSIDE, type AppBox, type AppViewModel } from '../../../../core/view/app.ts';
 import type { Point } from '../motion.ts';
 import type { Card } from './cards.ts';
-import { MARGIN, outlinesOf, STACK, type PlacedBox, type Places, type Way } from './places.ts';
+import { MARGIN, stackOutlines, STACK, type PlacedBox, type AppLayout, type LinkPath } from './places.ts';
 
 /** Fraction of the diagram's width that is reserved on the left for links and their labels. */
 export const GUTTER = 0.42;
@@ -16,13 +16,13 @@ const elbow = line<Point>(
  * Lays out the boxes vertically for phones, in the order that a request reaches them. Each caller's links run down a
  * separate lane on the left.
  */
-export function inRows(view: AppViewModel, cards: ReadonlyMap<string, Card>, width: number): Places {
+export function layOutRows(view: AppViewModel, cards: ReadonlyMap<string, Card>, width: number): AppLayout {
 	const x = Math.round(width * GUTTER);
 	const wide = Math.max(width - x - MARGIN - STACK.side, max(cards.values(), (card) => card.width) ?? 0);
 	const arriving = group(view.links, ({ from, to }) => to || from);
 	const boxes = new Map<string, PlacedBox>();
 	let y = MARGIN;
-	for (const members of group(inOrder(view), ({ stack, key }) => stack || key).values()) {
+	for (const members of group(sortByRequestOrder(view), ({ stack, key }) => stack || key).values()) {
 		const { stack } = members[0]!;
 		if (stack) y += STACK.top;
 		for (const { key } of members) {
@@ -37,7 +37,7 @@ export function inRows(view: AppViewModel, cards: ReadonlyMap<string, Card>, wid
 	}
 	const senders = [...boxes.keys()].filter((key) => view.links.some(({ from }) => from === key));
 	const lane = scalePoint(senders, [16, 16 + Math.min(28, 7 * (senders.length - 1))]);
-	const ways = view.links.map((link): [string, Way] => {
+	const ways = view.links.map((link): [string, LinkPath] => {
 		const from = boxes.get(link.from)!;
 		const to = boxes.get(link.to) ?? from;
 		const place = arriving.get(link.to || link.from)!.indexOf(link);
@@ -59,11 +59,11 @@ export function inRows(view: AppViewModel, cards: ReadonlyMap<string, Card>, wid
 		const points = link.from === OUTSIDE ? [turn, end] : [{ x, y: turn.y }, turn, end];
 		return [link.key, { d: elbow(points)!, end, heading: 1, label }];
 	});
-	const stacks = outlinesOf(view.boxes, boxes);
-	return { boxes, ways: new Map(ways), stacks, width: x + wide + STACK.side, height: Math.max(y - 6, 40) };
+	const stacks = stackOutlines(view.boxes, boxes);
+	return { boxes, paths: new Map(ways), stacks, width: x + wide + STACK.side, height: Math.max(y - 6, 40) };
 }
 
-function inOrder({ boxes, links }: AppViewModel): AppBox[] {
+function sortByRequestOrder({ boxes, links }: AppViewModel): AppBox[] {
 	const ordered = new Set<AppBox>();
 	const visit = (box: AppBox | undefined): void => {
 		if (!box || ordered.has(box)) return;

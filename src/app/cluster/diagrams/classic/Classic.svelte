@@ -6,20 +6,20 @@
 	import { classicViewModel } from '../../../../core/view/classic-diagram.ts';
 	import { classicTwin } from '../../../../languages/narration/classic-text.ts';
 	import type { DiagramProps } from '../diagram.ts';
-	import { wholeSeconds } from '../diagram-props.ts';
+	import { coarseTime } from '../diagram-props.ts';
 	import ClassicDiagram from './ClassicDiagram.svelte';
 	import Shown from '../frame/Shown.svelte';
 
 	let { cluster, version, now, speed, playing, form, narrow, language, onpick, onmenu }: DiagramProps = $props();
 	/** The view model depends on the time, because finished requests stay visible for a while. */
-	let moment = $derived(wholeSeconds(now, speed));
+	let moment = $derived(coarseTime(now, speed));
 	let view = $derived.by(() => {
 		void version;
 		return classicViewModel(cluster, moment);
 	});
 </script>
 
-<Shown {form} {narrow} {onpick} twin={() => classicTwin(view, language)}>
+<Shown {form} {narrow} {onpick} textAlternative={() => classicTwin(view, language)}>
 	{#snippet drawn(size)}
 		<ClassicDiagram {view} {now} {speed} {playing} {size} {language} onfocus={onpick} {onmenu} />
 	{/snippet}

@@ -6,15 +6,15 @@
 	import type { ClassicViewModel } from '../../../../core/view/classic-diagram.ts';
 	import { classicTwin } from '../../../../languages/narration/classic-text.ts';
 	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
-	import type { DrawnProps } from '../diagram-props.ts';
+	import type { DrawingProps } from '../diagram-props.ts';
 	import Drawing from '../frame/Drawing.svelte';
 	import FlightLine from './FlightLine.svelte';
 	import Machine from '../glyphs/Machine.svelte';
-	import { classicPlaces, legWays } from './classic-places.ts';
+	import { classicLayout, hopPaths } from './classic-places.ts';
 	import { firstThatFits, textWidth, wrap } from '../layout/text.ts';
 	import { appear, leave, outlineChange } from '../motion.ts';
-	import { sizeOfWhole } from '../frame/size.svelte.ts';
-	import { Stage } from '../frame/stage.svelte.ts';
+	import { availableSpace } from '../frame/size.svelte.ts';
+	import { MotionState } from '../frame/stage.svelte.ts';
 	import ClassicNode from './ClassicNode.svelte';
 
 	let {
@@ -26,20 +26,23 @@
 		language,
 		onfocus,
 		onmenu
-	}: DrawnProps<ClassicViewModel> = $props();
+	}: DrawingProps<ClassicViewModel> = $props();
 	const uid = $props.id();
-	const stage = new Stage();
+	const stage = new MotionState();
 	/** Height, in px, reserved for the line that describes the latest request. */
-	const LAST = 38;
+	const LAST_REQUEST_HEIGHT = 38;
 	// svelte-ignore state_referenced_locally
-	const room = sizeOfWhole(size, 1040, 400);
+	const room = availableSpace(size, 1040, 400);
 	let { width, height } = $derived(room);
 	let words = $derived(WORDS[language].classic);
 	let peek = $derived(size === 'peek');
-	let moves = $derived(stage.moves(speed));
+	let moves = $derived(stage.canAnimate(speed));
 	let sentence = $derived(classicTwin(view, language).sentence);
 	let places = $derived(
-		classicPlaces(view, size, { width: Math.max(peek ? 120 : 300, width), height: peek ? height : height - LAST })
+		classicLayout(view, size, {
+			width: Math.max(peek ? 120 : 300, width),
+			height: peek ? height : height - LAST_REQUEST_HEIGHT
+		})
 	);
 	let noManagerWidth = $derived(size === 'phone' ? 128 : 180);
 	let noManagerLines = $derived(wrap(words.noManager.text, noManagerWidth - 8, 11.5));
@@ -124,7 +127,7 @@
 		{/each}
 		{#each view.flights as flight, order (flight.n)}
 			<FlightLine
-				ways={legWays(flight, places, view, order)}
+				ways={hopPaths(flight, places, view, order)}
 				number={flight.number}
 				failed={flight.status >= 400}
 				isPlain={order < view.flights.length - 1}

@@ -4,7 +4,7 @@
 	import type { ClassicWords } from '../../../../core/view/words/classic.ts';
 	import type { DiagramSize } from '../diagram-props.ts';
 	import Machine from '../glyphs/Machine.svelte';
-	import type { NodeLook } from '../glyphs/node-look.ts';
+	import type { NodeStyle } from '../glyphs/node-look.ts';
 	import NodeSheet from '../glyphs/NodeSheet.svelte';
 	import TaskBox from '../glyphs/TaskBox.svelte';
 	import { BOX } from '../replicas/task-boxes.ts';
@@ -25,7 +25,7 @@
 
 	let { node, place, size, words, moves, reduced }: Props = $props();
 	let peek = $derived(size === 'peek');
-	let look = $derived.by((): NodeLook => {
+	let look = $derived.by((): NodeStyle => {
 		if (node.state === 'Unhealthy') return 'failed';
 		if (node.condition !== 'up') return 'far';
 		return node.state === 'unknown' || node.state === 'Pending' ? 'apart' : 'usual';

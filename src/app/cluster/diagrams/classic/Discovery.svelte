@@ -5,20 +5,20 @@
 	import { discoveryViewModel } from '../../../../core/view/classic-discovery.ts';
 	import { discoveryTwin } from '../../../../languages/narration/classic-text.ts';
 	import type { DiagramProps } from '../diagram.ts';
-	import { wholeSeconds } from '../diagram-props.ts';
+	import { coarseTime } from '../diagram-props.ts';
 	import DiscoveryPane from './DiscoveryPane.svelte';
 	import Shown from '../frame/Shown.svelte';
 
 	let { cluster, version, now, speed, form, narrow, language, onpick }: DiagramProps = $props();
 	/** A rounded time is enough, because the remaining TTLs are shown in whole seconds. */
-	let moment = $derived(wholeSeconds(now, speed));
+	let moment = $derived(coarseTime(now, speed));
 	let view = $derived.by(() => {
 		void version;
 		return discoveryViewModel(cluster.classic, moment);
 	});
 </script>
 
-<Shown {form} {narrow} {onpick} twin={() => discoveryTwin(view, language)}>
+<Shown {form} {narrow} {onpick} textAlternative={() => discoveryTwin(view, language)}>
 	{#snippet drawn(size)}
 		<DiscoveryPane {view} {size} {language} onfocus={onpick} />
 	{/snippet}

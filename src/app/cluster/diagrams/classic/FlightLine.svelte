@@ -3,13 +3,13 @@
 	a badge with the request's number moves along the path.
 -->
 <script lang="ts">
-	import { letteredWays, type FlightWay } from './classic-places.ts';
+	import { labelledHops, type HopPath } from './classic-places.ts';
 	import { appear, draw, EASE, TIMES, translate, type Point } from '../motion.ts';
 	import { tween } from '../tween.ts';
 
 	interface Props {
 		/** The hops to draw. The badge with the request's number is placed on the last hop. */
-		ways: readonly FlightWay[];
+		ways: readonly HopPath[];
 		number: number;
 		/** True if the response is an error. The badge then shows a cross instead of the request's number. */
 		failed?: boolean;
@@ -26,31 +26,31 @@
 
 	let { ways, number, failed = false, isPlain = false, moves, reduced, peek, uid, label, marks }: Props = $props();
 	let last = $derived(ways.at(-1));
-	let lettered = $derived(peek || isPlain ? [] : letteredWays(ways));
+	let lettered = $derived(peek || isPlain ? [] : labelledHops(ways));
 	/** Half the height of the request's badge, in px. */
 	let r = $derived(peek ? 8.5 : 11);
 	let reach = $derived(failed ? r : Math.max(r, String(number).length * 4 + 2));
 	/** The time at which the queued hop animations end. New hops wait until then, so that they're drawn one at a time. */
 	let busyUntil = 0;
 
-	function turn(): number {
+	function nextDelay(): number {
 		const start = Math.max(performance.now(), busyUntil);
 		busyUntil = start + TIMES.hop;
 		return start - performance.now();
 	}
 
-	function enter(element: SVGElement, { way }: { way: FlightWay }) {
-		const delay = moves ? turn() : 0;
+	function enter(element: SVGElement, { way }: { way: HopPath }) {
+		const delay = moves ? nextDelay() : 0;
 		// The response fades in instead of being traced, because the tracing animation doesn't work on a dashed line.
-		draw(element.querySelector<SVGElement>('.line')!, { moves: moves && !way.isBack, delay });
-		appear(element, { moves: moves && way.isBack, delay });
+		draw(element.querySelector<SVGElement>('.line')!, { moves: moves && !way.isResponse, delay });
+		appear(element, { moves: moves && way.isResponse, delay });
 		for (const sign of element.querySelectorAll<SVGElement>('.hop'))
 			appear(sign, { moves, delay: delay + TIMES.hop * 0.6 });
 	}
 
 	/** Svelte action that moves the request's badge along each new hop, and leaves it near the end of the last hop. */
-	function ride(element: SVGElement, given: { ways: readonly FlightWay[]; moves: boolean }) {
-		let done = given.moves ? 0 : given.ways.length;
+	function moveBadge(element: SVGElement, options: { ways: readonly HopPath[]; moves: boolean }) {
+		let done = options.moves ? 0 : options.ways.length;
 		let mine = 0;
 		let stops: (() => void)[] = [];
 		const put = (point: Point): void => element.setAttribute('transform', translate(point));
@@ -58,13 +58,13 @@
 			for (const end of stops) end();
 			stops = [];
 		};
-		const rest = (all: readonly FlightWay[]): void => {
+		const rest = (all: readonly HopPath[]): void => {
 			const way = all.at(-1);
 			if (!way) return;
 			stop();
-			put(way.ballAt);
+			put(way.badgeAt);
 		};
-		const go = (all: readonly FlightWay[]): void => {
+		const go = (all: readonly HopPath[]): void => {
 			const now = performance.now();
 			let at = Math.max(now, mine);
 			for (const way of all.slice(done)) {
@@ -81,10 +81,10 @@
 			mine = at;
 			done = all.length;
 		};
-		if (given.moves) go(given.ways);
-		else rest(given.ways);
+		if (options.moves) go(options.ways);
+		else rest(options.ways);
 		return {
-			update(next: { ways: readonly FlightWay[]; moves: boolean }) {
+			update(next: { ways: readonly HopPath[]; moves: boolean }) {
 				if (next.moves && next.ways.length > done) return go(next.ways);
 				if (next.ways.length !== done || !next.moves || performance.now() > mine) {
 					done = next.ways.length;
@@ -121,11 +121,11 @@
 		</marker>
 	</defs>
 	{#each ways as way (way.key)}
-		<g class="way" class:reply={way.isBack} data-hop={way.letter} use:enter={{ way }}>
+		<g class="way" class:reply={way.isResponse} data-hop={way.letter} use:enter={{ way }}>
 			<path
 				class="line"
 				d={way.path}
-				pathLength={way.isBack ? undefined : 1}
+				pathLength={way.isResponse ? undefined : 1}
 				marker-end={peek ? undefined : `url(#${uid}-arrow)`}
 			/>
 			{#if reduced}<circle class="end" cx={way.from.x} cy={way.from.y} r="2.5" />{/if}
@@ -140,10 +140,10 @@
 	{#if last && !isPlain}
 		<g
 			class="ball"
-			class:hollow={last.isBack}
+			class:hollow={last.isResponse}
 			class:failed
-			use:ride={{ ways, moves }}
-			transform={translate(last.ballAt)}
+			use:moveBadge={{ ways, moves }}
+			transform={translate(last.badgeAt)}
 		>
 			<rect x={-reach} y={-r} width={2 * reach} height={2 * r} rx={r} />
 			{#if failed}<path class="cross" d="M-4-4l8 8M4-4l-8 8" />{:else}<text y="4">{number}</text>{/if}

@@ -21,7 +21,7 @@
 	});
 </script>
 
-<Shown {form} {narrow} {onpick} twin={() => scheduleTwin(view, language)}>
+<Shown {form} {narrow} {onpick} textAlternative={() => scheduleTwin(view, language)}>
 	{#snippet drawn(size)}
 		<ScheduleDiagram
 			{view}

@@ -6,15 +6,15 @@
 	import type { ScheduleViewModel } from '../../../../core/view/classic-schedule.ts';
 	import { scheduleTwin } from '../../../../languages/narration/classic-text.ts';
 	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
-	import type { DrawnProps } from '../diagram-props.ts';
+	import type { DrawingProps } from '../diagram-props.ts';
 	import Drawing from '../frame/Drawing.svelte';
 	import Empty from '../frame/Empty.svelte';
-	import { schedulePlaces } from './schedule-places.ts';
-	import { sizeOfWhole } from '../frame/size.svelte.ts';
-	import { Stage } from '../frame/stage.svelte.ts';
+	import { scheduleLayout } from './schedule-places.ts';
+	import { availableSpace } from '../frame/size.svelte.ts';
+	import { MotionState } from '../frame/stage.svelte.ts';
 	import ScheduleRow from './ScheduleRow.svelte';
 
-	interface Props extends DrawnProps<ScheduleViewModel> {
+	interface Props extends DrawingProps<ScheduleViewModel> {
 		/** Called when the user selects a scheduling decision from the list. */
 		onshow?: (seq: number) => void;
 	}
@@ -30,25 +30,25 @@
 		onmenu: _onmenu,
 		onshow = () => {}
 	}: Props = $props();
-	const stage = new Stage();
+	const stage = new MotionState();
 	/** Total height, in px, of the text above and below the drawing. */
-	const AROUND = 92;
+	const TEXT_HEIGHT = 92;
 	// svelte-ignore state_referenced_locally
-	const room = sizeOfWhole(size, 1040, 400);
+	const room = availableSpace(size, 1040, 400);
 	let { width, height } = $derived(room);
 	let all = $derived(WORDS[language].classic);
 	let words = $derived(all.schedule);
 	let peek = $derived(size === 'peek');
-	let moves = $derived(stage.moves(speed));
+	let moves = $derived(stage.canAnimate(speed));
 	let sentence = $derived(scheduleTwin(view, language).sentence);
 	let decision = $derived(view.decision);
 	/** Width of the list of decisions, or 0 if the list isn't shown beside the drawing. */
 	let listWidth = $derived(peek || width < 760 ? 0 : 200);
 	let places = $derived(
 		decision &&
-			schedulePlaces(decision, size, {
+			scheduleLayout(decision, size, {
 				width: Math.max(peek ? 120 : 300, width - listWidth),
-				height: peek ? height : height - AROUND
+				height: peek ? height : height - TEXT_HEIGHT
 			})
 	);
 </script>

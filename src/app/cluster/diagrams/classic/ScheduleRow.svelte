@@ -5,14 +5,14 @@
 <script lang="ts">
 	import type { DecisionRow } from '../../../../core/view/classic-schedule.ts';
 	import { number } from '../../../../core/view/words/classic.ts';
-	import type { SchedulePlaces } from './schedule-places.ts';
+	import type { ScheduleLayout } from './schedule-places.ts';
 	import { curved } from '../layout/paths.ts';
 	import { firstThatFits } from '../layout/text.ts';
 	import { draw, TIMES } from '../motion.ts';
 
 	interface Props {
 		row: DecisionRow;
-		places: SchedulePlaces;
+		places: ScheduleLayout;
 		filters: readonly string[];
 		label: string;
 		seq: number;

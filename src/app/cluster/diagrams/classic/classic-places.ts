@@ -6,7 +6,7 @@ import { between, boxAround, takeSpot, type Box, type Extent } from '../layout/b
 import { curved } from '../layout/paths.ts';
 import { textWidth } from '../layout/text.ts';
 
-export interface ClassicPlaces {
+export interface ClassicLayout {
 	width: number;
 	height: number;
 	headY: number;
@@ -27,17 +27,17 @@ const ROW = {
 };
 
 /** Height, in px, of the two-line label below a manager. */
-const UNDER = 40;
+const MANAGER_LABEL_HEIGHT = 40;
 
 /**
  * Lays out the clients, managers and nodes of standalone Swarm in three columns, with one row per node.
  * @param space the available width and the maximum height
  */
-export function classicPlaces(
+export function classicLayout(
 	view: Pick<ClassicViewModel, 'clients' | 'managers' | 'nodes'>,
 	size: DiagramSize,
 	room: Extent
-): ClassicPlaces {
+): ClassicLayout {
 	const peek = size === 'peek';
 	const { width } = room;
 	const top = peek ? 6 : 28;
@@ -45,9 +45,9 @@ export function classicPlaces(
 	const { least, most, gap } = ROW[size];
 	const pitch = Math.min(most, Math.max(least, Math.floor((room.height - top) / count)));
 	const managers = view.managers.length;
-	const isRoomy = size === 'focus' && top + managers * (2 * 34 + UNDER + 6) <= room.height;
+	const isRoomy = size === 'focus' && top + managers * (2 * 34 + MANAGER_LABEL_HEIGHT + 6) <= room.height;
 	const r = peek ? 13 : isRoomy ? 34 : 29;
-	const managerPitch = 2 * r + (peek ? 8 : UNDER + 6);
+	const managerPitch = 2 * r + (peek ? 8 : MANAGER_LABEL_HEIGHT + 6);
 	const clientHeight = peek ? 22 : 36;
 	const clientPitch = clientHeight + (peek ? 4 : 10);
 	const height = top + Math.max(pitch * count, managerPitch * managers, clientPitch * view.clients.length);
@@ -69,7 +69,8 @@ export function classicPlaces(
 	const managerY = spread(addresses, managerPitch);
 	// Shift the managers up to make space for their labels. A single manager stays level with the client if its label
 	// fits.
-	const lift = peek || (managers === 1 && middle + r + UNDER <= height) ? 0 : UNDER / 2 - 6;
+	const lift =
+		peek || (managers === 1 && middle + r + MANAGER_LABEL_HEIGHT <= height) ? 0 : MANAGER_LABEL_HEIGHT / 2 - 6;
 	return {
 		width,
 		height,
@@ -93,60 +94,60 @@ export function classicPlaces(
 }
 
 /** The geometry of one hop of a request. */
-export interface FlightWay {
+export interface HopPath {
 	key: string;
 	letter: string;
 	path: string;
 	from: Point;
 	letterAt: Point;
 	/** The position at which the request's badge stops. */
-	ballAt: Point;
+	badgeAt: Point;
 	rest: number;
 	/** True if this hop is the response to the client. */
-	isBack: boolean;
+	isResponse: boolean;
 }
 
 /** Returns the hops whose letters can be drawn without overlapping the request's badge or another letter. */
-export function letteredWays(ways: readonly FlightWay[]): FlightWay[] {
-	const taken = ways.slice(-1).map(({ ballAt }) => boxAround(ballAt, { width: 20, height: 20 }));
-	return ways.filter(({ letterAt }) => takeSpot([letterAt], { width: 15, height: 15 }, taken));
+export function labelledHops(hops: readonly HopPath[]): HopPath[] {
+	const taken = hops.slice(-1).map(({ badgeAt }) => boxAround(badgeAt, { width: 20, height: 20 }));
+	return hops.filter(({ letterAt }) => takeSpot([letterAt], { width: 15, height: 15 }, taken));
 }
 
 /**
  * Returns the paths of a request's hops, skipping hops to machines that aren't drawn.
  * @param order the request's index, used to offset the lines of concurrent requests
  */
-export function legWays(
+export function hopPaths(
 	flight: ClassicFlight,
-	places: ClassicPlaces,
+	places: ClassicLayout,
 	view: Pick<ClassicViewModel, 'nodes' | 'managers'>,
 	order: number
-): FlightWay[] {
+): HopPath[] {
 	const manager = places.managers.get(flight.manager);
 	const client = places.clients.get(flight.from);
 	if (!manager || !client) return [];
 	const aside = order * 9;
 	const inner = places.r * 0.87 + 3;
-	const ways: FlightWay[] = [];
+	const hops: HopPath[] = [];
 	for (const [i, { leg, to }] of flight.legs.entries()) {
 		const line = lineOf(leg, to);
 		if (!line) continue;
 		const [from, end] = line;
 		// Stop the badge short of the destination, so that it doesn't cover the destination's name.
 		const rest = Math.min(24, Math.abs(end.x - from.x) / 2);
-		const ballAt = { x: end.x - Math.sign(end.x - from.x) * rest, y: end.y };
-		ways.push({
+		const badgeAt = { x: end.x - Math.sign(end.x - from.x) * rest, y: end.y };
+		hops.push({
 			key: `${leg} ${to}`,
 			letter: String.fromCharCode(97 + i),
-			path: curved([from, ballAt, end])!,
+			path: curved([from, badgeAt, end])!,
 			from,
-			letterAt: between(from, ballAt, 0.5),
-			ballAt,
+			letterAt: between(from, badgeAt, 0.5),
+			badgeAt,
 			rest,
-			isBack: leg === 'answer'
+			isResponse: leg === 'answer'
 		});
 	}
-	return ways;
+	return hops;
 
 	function lineOf(leg: ClassicFlight['legs'][number]['leg'], to: string): [Point, Point] | undefined {
 		const clientY = client!.y + client!.height / 2;

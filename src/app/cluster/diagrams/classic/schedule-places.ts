@@ -3,7 +3,7 @@ import type { DiagramSize } from '../diagram-props.ts';
 import type { Box, Extent } from '../layout/boxes.ts';
 import { textWidth, wrapName } from '../layout/text.ts';
 
-export interface SchedulePlaces {
+export interface ScheduleLayout {
 	width: number;
 	height: number;
 	/**
@@ -36,11 +36,11 @@ export interface SchedulePlaces {
  * names.
  * @param space the available width and the maximum height
  */
-export function schedulePlaces(
+export function scheduleLayout(
 	decision: Pick<DecisionModel, 'filters' | 'rows' | 'container' | 'image'>,
 	size: DiagramSize,
 	room: Extent
-): SchedulePlaces {
+): ScheduleLayout {
 	const peek = size === 'peek';
 	const phone = size === 'phone';
 	const { width } = room;

@@ -4,10 +4,10 @@
 -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
-	import type { DrawnProps } from '../diagram-props.ts';
+	import type { DrawingProps } from '../diagram-props.ts';
 	import { roving } from './roving.ts';
 
-	interface Props extends Pick<DrawnProps<unknown>, 'onfocus'> {
+	interface Props extends Pick<DrawingProps<unknown>, 'onfocus'> {
 		name: string;
 		/** A one-sentence description of the diagram's current state, for screen readers. */
 		sentence: string;
@@ -15,7 +15,7 @@
 		height: number;
 		/** True if the diagram is a thumbnail, which can't be focused with the keyboard. */
 		peek: boolean;
-		onmenu?: DrawnProps<unknown>['onmenu'];
+		onmenu?: DrawingProps<unknown>['onmenu'];
 		/** Colours of the service that is drawn. */
 		service?: { fill: string; soft: string } | undefined;
 		children: Snippet;

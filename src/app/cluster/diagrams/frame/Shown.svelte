@@ -3,21 +3,21 @@
 	import type { Snippet } from 'svelte';
 	import type { TextTwin as Twin } from '../../../../languages/narration/text-alternative.ts';
 	import type { DiagramProps } from '../diagram.ts';
-	import { TEXT_TWIN } from '../parts.ts';
+	import { TEXT_VIEW } from '../parts.ts';
 	import type { DiagramSize } from '../diagram-props.ts';
 
 	interface Props extends Pick<DiagramProps, 'form' | 'narrow' | 'onpick'> {
 		/** Builds the diagram's text alternative. It's only called while the text is shown. */
-		twin: () => Twin;
+		textAlternative: () => Twin;
 		drawn: Snippet<[size: DiagramSize]>;
 	}
 
-	let { form, narrow, onpick, twin, drawn }: Props = $props();
+	let { form, narrow, onpick, textAlternative, drawn }: Props = $props();
 </script>
 
 {#if form === 'text'}
-	{@const text = TEXT_TWIN.now}
-	{#if text}<text.default twin={twin()} onfocus={onpick} />{/if}
+	{@const text = TEXT_VIEW.now}
+	{#if text}<text.default twin={textAlternative()} onfocus={onpick} />{/if}
 {:else}
 	{@render drawn(form === 'peek' || form === 'low' ? 'peek' : narrow ? 'phone' : 'focus')}
 {/if}

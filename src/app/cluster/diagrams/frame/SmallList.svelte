@@ -4,7 +4,7 @@
 -->
 <script lang="ts" generics="Item">
 	import type { Snippet } from 'svelte';
-	import { sizeOfWhole } from './size.svelte.ts';
+	import { availableSpace } from './size.svelte.ts';
 
 	interface Props {
 		items: readonly Item[];
@@ -16,7 +16,7 @@
 
 	let { items, itemHeight, label, item }: Props = $props();
 	const LINE = 17;
-	const room = sizeOfWhole('peek', 244, 165);
+	const room = availableSpace('peek', 244, 165);
 	/** In a narrow panel, allow one extra line per item, because the text may wrap. */
 	let pitch = $derived(itemHeight + (room.width < 240 ? LINE : 0));
 	let shown = $derived(

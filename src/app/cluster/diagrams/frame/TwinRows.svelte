@@ -1,7 +1,7 @@
 <!-- @component Renders the rows of a table in a diagram's text alternative, a few rows per frame. -->
 <script lang="ts">
 	import type { TextTwin } from '../../../../languages/narration/text-alternative.ts';
-	import { inPortions } from './in-portions.svelte.ts';
+	import { inBatches } from './in-portions.svelte.ts';
 
 	interface Props {
 		rows: TextTwin['tables'][number]['rows'];
@@ -9,8 +9,8 @@
 	}
 
 	let { rows, onfocus }: Props = $props();
-	const ROWS_A_FRAME = 20;
-	const drawn = inPortions(() => new Map(rows.map((row) => [row.key, row])), ROWS_A_FRAME);
+	const ROWS_PER_FRAME = 20;
+	const drawn = inBatches(() => new Map(rows.map((row) => [row.key, row])), ROWS_PER_FRAME);
 </script>
 
 {#each drawn.current.values() as row (row.key)}

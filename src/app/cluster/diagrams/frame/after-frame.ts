@@ -1,4 +1,4 @@
 /** Runs a callback in a separate task after the browser has painted the next frame. */
-export function afterFrame(act: () => void): void {
-	requestAnimationFrame(() => setTimeout(act));
+export function afterFrame(callback: () => void): void {
+	requestAnimationFrame(() => setTimeout(callback));
 }

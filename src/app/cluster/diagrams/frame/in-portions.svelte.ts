@@ -1,45 +1,45 @@
 import { afterFrame } from './after-frame.ts';
-import { nextPortion, type Portion } from './portion.ts';
-import { hasPlace } from './size.svelte.ts';
+import { nextBatch, type Batch } from './portion.ts';
+import { isInPanel } from './size.svelte.ts';
 
 /** Lists with at most this many items are rendered at once, without batching. */
-const SHORT = 50;
+const MAX_UNBATCHED = 50;
 
 /**
  * Spreads the updates of a long list over several frames, so that rendering doesn't delay keyboard input. Short lists
  * and printed diagrams are updated at once. Must be called during component initialisation.
  * @param limit the maximum number of items to add or change per frame
  */
-export function inPortions<Item extends object>(
+export function inBatches<Item extends object>(
 	wanted: () => ReadonlyMap<string, Item>,
-	most: number
+	limit: number
 ): { readonly current: ReadonlyMap<string, Item> } {
-	const canWait = hasPlace();
+	const canWait = isInPanel();
 	const all = $derived(wanted());
 	let frames = $state(0);
-	let left = most;
-	let last: Portion<Item> = { items: new Map(), changed: 0, next: undefined };
-	let isAsked = false;
-	const portion = $derived.by(() => {
+	let left = limit;
+	let last: Batch<Item> = { items: new Map(), changed: 0, next: undefined };
+	let isScheduled = false;
+	const batch = $derived.by(() => {
 		void frames;
-		last = nextPortion(last.items, all, canWait && all.size > SHORT ? left : Infinity, last.next);
+		last = nextBatch(last.items, all, canWait && all.size > MAX_UNBATCHED ? left : Infinity, last.next);
 		left = Math.max(0, left - last.changed);
 		return last;
 	});
-	function goOn(): void {
-		isAsked = false;
-		left = most;
+	function resume(): void {
+		isScheduled = false;
+		left = limit;
 		if (last.next !== undefined) frames++;
 	}
 	$effect(() => {
-		void portion;
-		if (left === most || isAsked) return;
-		isAsked = true;
-		afterFrame(goOn);
+		void batch;
+		if (left === limit || isScheduled) return;
+		isScheduled = true;
+		afterFrame(resume);
 	});
 	return {
 		get current() {
-			return portion.items;
+			return batch.items;
 		}
 	};
 }

@@ -4,22 +4,22 @@ import type { NodeColumn, ReplicasViewModel, TaskMark } from '../../../../core/v
  * Returns a copy of `view` that reuses the objects of `before` for unchanged tasks and columns. Svelte compares objects
  * by identity, so only the changed tasks are rendered again.
  */
-export function keepUnchanged(before: ReplicasViewModel | undefined, view: ReplicasViewModel): ReplicasViewModel {
+export function reuseUnchanged(before: ReplicasViewModel | undefined, view: ReplicasViewModel): ReplicasViewModel {
 	if (!before) return view;
 	const tasks = new Map<string, TaskMark>();
 	for (const column of before.columns) for (const task of column.tasks) tasks.set(task.id, task);
 	for (const task of before.waiting) tasks.set(task.id, task);
-	const keepTasks = (marks: TaskMark[]): TaskMark[] => marks.map((mark) => same(tasks.get(mark.id), mark));
+	const reuseTasks = (marks: TaskMark[]): TaskMark[] => marks.map((mark) => reuseIfEqual(tasks.get(mark.id), mark));
 	const columns = new Map(before.columns.map((column) => [column.key, column]));
 	return {
 		...view,
-		columns: view.columns.map((column) => keepColumn(columns.get(column.key), column, keepTasks(column.tasks))),
-		waiting: keepTasks(view.waiting)
+		columns: view.columns.map((column) => reuseColumn(columns.get(column.key), column, reuseTasks(column.tasks))),
+		waiting: reuseTasks(view.waiting)
 	};
 }
 
-function keepColumn(before: NodeColumn | undefined, column: NodeColumn, tasks: TaskMark[]): NodeColumn {
-	const mark = same(before?.mark, column.mark);
+function reuseColumn(before: NodeColumn | undefined, column: NodeColumn, tasks: TaskMark[]): NodeColumn {
+	const mark = reuseIfEqual(before?.mark, column.mark);
 	const isSame =
 		before?.mark === mark &&
 		before.tasks.length === tasks.length &&
@@ -30,7 +30,7 @@ function keepColumn(before: NodeColumn | undefined, column: NodeColumn, tasks: T
 }
 
 /** Returns `before` if it's deeply equal to `after`, and otherwise `after`. */
-export function same<T extends object>(before: T | undefined, after: T): T {
+export function reuseIfEqual<T extends object>(before: T | undefined, after: T): T {
 	return before && isEqual(before, after) ? before : after;
 }
 

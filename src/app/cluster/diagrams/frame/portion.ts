@@ -1,6 +1,6 @@
-import { same } from './keep-unchanged.ts';
+import { reuseIfEqual } from './keep-unchanged.ts';
 
-export interface Portion<Item> {
+export interface Batch<Item> {
 	/**
 	 * The items to render now, in their final order. Deferred items keep their old value, or are omitted if they're new.
 	 */
@@ -16,12 +16,12 @@ export interface Portion<Item> {
  * once.
  * @param from the index to resume at, so that frequently changing items don't starve later items
  */
-export function nextPortion<Item extends object>(
+export function nextBatch<Item extends object>(
 	drawn: ReadonlyMap<string, Item>,
 	wanted: ReadonlyMap<string, Item>,
-	most: number,
+	limit: number,
 	from = 0
-): Portion<Item> {
+): Batch<Item> {
 	const all = [...wanted];
 	const taken = new Set<string>();
 	let next: number | undefined;
@@ -29,8 +29,8 @@ export function nextPortion<Item extends object>(
 		const at = (from + i) % all.length;
 		const [key, item] = all[at]!;
 		const before = drawn.get(key);
-		if (same(before, item) === before) continue;
-		if (taken.size < most) taken.add(key);
+		if (reuseIfEqual(before, item) === before) continue;
+		if (taken.size < limit) taken.add(key);
 		else next = at;
 	}
 	const items = new Map<string, Item>();

@@ -8,18 +8,18 @@ const SVG = 'http://www.w3.org/2000/svg';
  * cells, which can number in the thousands, only get the `data-pointed` attribute.
  * @returns the number of highlighted elements
  */
-export function ring(root: Element, pointed: Pointed | undefined): number {
+export function highlightMarks(root: Element, pointed: Pointed | undefined): number {
 	for (const old of root.querySelectorAll('.pointed-ring')) old.remove();
 	const before = new Set(root.querySelectorAll('[data-pointed]'));
 	const keep = (element: Element): void => {
 		if (!before.delete(element)) element.setAttribute('data-pointed', '');
 	};
-	const count = pointed ? markPointed(root, pointed, keep) : 0;
+	const count = pointed ? addHighlights(root, pointed, keep) : 0;
 	for (const element of before) element.removeAttribute('data-pointed');
 	return count;
 }
 
-function markPointed(root: Element, pointed: Pointed, keep: (element: Element) => void): number {
+function addHighlights(root: Element, pointed: Pointed, keep: (element: Element) => void): number {
 	let count = 0;
 	const marks = [...root.querySelectorAll<SVGGraphicsElement>('[data-mark]')];
 	const own = marks.filter(({ dataset }) => isPointed(dataset['mark'] ?? '', dataset['machine'], pointed));

@@ -1,4 +1,4 @@
-interface Given {
+interface RovingOptions {
 	/** True if the diagram is a tab stop. If false, no event listeners are installed. */
 	stop: boolean;
 	onfocus: (seq: number | undefined) => void;
@@ -11,9 +11,9 @@ interface Given {
  * Hovering over or focusing an element passes its `data-seq` to `onfocus`. Activating an element that has
  * `data-machine`, `data-task` or `data-menu` calls `onmenu`.
  */
-export function roving(root: HTMLElement | SVGElement, given: Given) {
-	let { onfocus, onmenu } = given;
-	if (!given.stop) return;
+export function roving(root: HTMLElement | SVGElement, options: RovingOptions) {
+	let { onfocus, onmenu } = options;
+	if (!options.stop) return;
 	root.tabIndex = 0;
 	let lastKey = '';
 	const marks = (): Marked[] => [...root.querySelectorAll<Marked>('[data-mark]')];
@@ -24,14 +24,14 @@ export function roving(root: HTMLElement | SVGElement, given: Given) {
 		mark.tabIndex = -1;
 		mark.focus();
 	};
-	const tell = (mark: Marked | null): void => onfocus(mark?.dataset['seq'] ? Number(mark.dataset['seq']) : undefined);
+	const notify = (mark: Marked | null): void => onfocus(mark?.dataset['seq'] ? Number(mark.dataset['seq']) : undefined);
 
 	function focusin(event: Event): void {
 		const mark = markOf(event.target);
 		if (mark) {
 			lastKey = mark.dataset['mark'] ?? '';
 			root.tabIndex = -1;
-			tell(mark);
+			notify(mark);
 		} else if (event.target === root) {
 			const all = marks();
 			focus(all.find((one) => one.dataset['mark'] === lastKey) ?? all[0]);
@@ -58,9 +58,9 @@ export function roving(root: HTMLElement | SVGElement, given: Given) {
 			onmenu(machine, mark);
 			return;
 		}
-		const way = WAYS[key];
-		if (!way || shiftKey) return;
-		const next = mark ? nearest(mark, marks(), way) : marks()[0];
+		const direction = DIRECTIONS[key];
+		if (!direction || shiftKey) return;
+		const next = mark ? nearest(mark, marks(), direction) : marks()[0];
 		if (!next) return;
 		event.preventDefault();
 		event.stopPropagation();
@@ -84,7 +84,7 @@ export function roving(root: HTMLElement | SVGElement, given: Given) {
 
 	/** The pointer's last position, as "x y". */
 	let at = '';
-	let rest: ReturnType<typeof setTimeout> | undefined;
+	let hoverTimer: ReturnType<typeof setTimeout> | undefined;
 	/**
 	 * Reports the element under the pointer. Events without pointer movement are ignored, because they're caused by an
 	 * element moving under the pointer.
@@ -93,12 +93,12 @@ export function roving(root: HTMLElement | SVGElement, given: Given) {
 		const { clientX, clientY } = event as PointerEvent;
 		if (at === `${clientX} ${clientY}`) return;
 		at = `${clientX} ${clientY}`;
-		clearTimeout(rest);
-		rest = setTimeout(() => onfocus(undefined), REST_MS);
-		tell(markOf(event.target));
+		clearTimeout(hoverTimer);
+		hoverTimer = setTimeout(() => onfocus(undefined), HOVER_TIMEOUT_MS);
+		notify(markOf(event.target));
 	}
 	function out(): void {
-		clearTimeout(rest);
+		clearTimeout(hoverTimer);
 		at = '';
 		onfocus(undefined);
 	}
@@ -114,18 +114,18 @@ export function roving(root: HTMLElement | SVGElement, given: Given) {
 	];
 	for (const [type, listener] of listeners) root.addEventListener(type, listener);
 	return {
-		update(next: Given) {
+		update(next: RovingOptions) {
 			({ onfocus, onmenu } = next);
 		},
 		destroy() {
-			clearTimeout(rest);
+			clearTimeout(hoverTimer);
 			for (const [type, listener] of listeners) root.removeEventListener(type, listener);
 		}
 	};
 }
 
 /** A hover ends automatically after the pointer has stayed on one element for this many ms. */
-const REST_MS = 6000;
+const HOVER_TIMEOUT_MS = 6000;
 
 type Marked = (HTMLElement | SVGElement) & { dataset: DOMStringMap };
 
@@ -137,7 +137,7 @@ function machineOf({ dataset }: Marked): string | undefined {
 	return dataset['machine'] || ('task' in dataset || 'menu' in dataset ? '' : undefined);
 }
 
-const WAYS: Readonly<Record<string, readonly [number, number]>> = {
+const DIRECTIONS: Readonly<Record<string, readonly [number, number]>> = {
 	ArrowLeft: [-1, 0],
 	ArrowRight: [1, 0],
 	ArrowUp: [0, -1],

@@ -5,8 +5,8 @@ import type { DiagramSize } from '../diagram-props.ts';
  * Returns the dimensions of the panel that holds diagrams of the given size. The width is 0 until the browser has laid
  * out the panel.
  */
-type Places = (size: DiagramSize) => Size;
-const PLACES = Symbol();
+type PanelSizes = (size: DiagramSize) => Size;
+const PANEL_SIZES = Symbol();
 /** If the current frame has already taken this many ms, a size change is deferred to a separate task. */
 const BUSY_MS = 12;
 
@@ -26,7 +26,7 @@ export class Size {
 	constructor(
 		width = 0,
 		height = 0,
-		private readonly isUrgent = false
+		private readonly isImmediate = false
 	) {
 		this.width = $state(width);
 		this.height = $state(height);
@@ -42,9 +42,9 @@ export class Size {
 			clearTimeout(timer);
 			if (canWait && performance.now() - Number(document.timeline.currentTime) > BUSY_MS) timer = setTimeout(take);
 			else take();
-			canWait = !this.isUrgent;
+			canWait = !this.isImmediate;
 		};
-		if (this.isUrgent) measure();
+		if (this.isImmediate) measure();
 		const observer = new ResizeObserver(measure);
 		observer.observe(element, { box: 'border-box' });
 		return {
@@ -60,25 +60,25 @@ export class Size {
  * Makes the panel sizes available to all diagrams inside the current component. Must be called during component
  * initialisation.
  */
-export function providePlaces(places: Places): void {
-	setContext(PLACES, places);
+export function providePanelSizes(sizes: PanelSizes): void {
+	setContext(PANEL_SIZES, sizes);
 }
 
 /** Returns true if an ancestor component has called `providePanelSizes`. Printed diagrams have no such ancestor. */
-export function hasPlace(): boolean {
-	return getContext<Places | undefined>(PLACES) !== undefined;
+export function isInPanel(): boolean {
+	return getContext<PanelSizes | undefined>(PANEL_SIZES) !== undefined;
 }
 
 /**
  * Creates a size tracker for part of a diagram, starting from an estimated size. Outside a diagram panel, it measures
  * synchronously.
  */
-export function sizeOfPart(width: number, height: number): Size {
-	return new Size(width, height, !hasPlace());
+export function measuredSize(width: number, height: number): Size {
+	return new Size(width, height, !isInPanel());
 }
 
 /** The space available to a diagram, in px. */
-export interface Room {
+export interface AvailableSpace {
 	readonly width: number;
 	/** The maximum height. A diagram should be no taller than its content needs. */
 	readonly height: number;
@@ -90,15 +90,15 @@ export interface Room {
  * Returns the space available to a diagram. It starts from the size of the enclosing panel, which avoids a second
  * render after measuring. `width` and `height` are the defaults if there's no panel.
  */
-export function sizeOfWhole(size: DiagramSize, width: number, height: number): Room {
-	const place = getContext<Places | undefined>(PLACES)?.(size);
-	const root = sizeOfPart(0, 0);
+export function availableSpace(size: DiagramSize, width: number, height: number): AvailableSpace {
+	const panel = getContext<PanelSizes | undefined>(PANEL_SIZES)?.(size);
+	const root = measuredSize(0, 0);
 	return {
 		get width() {
-			return root.width || place?.width || width;
+			return root.width || panel?.width || width;
 		},
 		get height() {
-			return place?.height || height;
+			return panel?.height || height;
 		},
 		observe: root.observe
 	};

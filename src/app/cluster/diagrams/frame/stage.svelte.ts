@@ -2,13 +2,13 @@
  * Decides whether a diagram may animate. Animations are off while the diagram is off screen, the page is hidden, or the
  * user prefers reduced motion.
  */
-export class Stage {
+export class MotionState {
 	reduced = $state(false);
 	private hidden = $state(false);
 	private onScreen = $state(true);
 
 	/** Returns true if the diagram may animate. At 10× speed or more, changes are shown without animation. */
-	moves(speed: number): boolean {
+	canAnimate(speed: number): boolean {
 		return !this.reduced && !this.hidden && this.onScreen && speed < 10;
 	}
 

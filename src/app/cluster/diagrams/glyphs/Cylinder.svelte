@@ -4,10 +4,10 @@
 -->
 <script lang="ts">
 	import type { VolumeMark } from '../../../../core/view/volumes.ts';
-	import { serviceLook } from './service-look.ts';
+	import { serviceStyle } from './service-look.ts';
 
 	let { volume }: { volume: Pick<VolumeMark, 'hasData' | 'order'> } = $props();
-	let fill = $derived(volume.order === undefined ? 'var(--d6)' : serviceLook(volume.order).fill);
+	let fill = $derived(volume.order === undefined ? 'var(--d6)' : serviceStyle(volume.order).fill);
 </script>
 
 <path d="M-6-4.6v9.2a6 2.6 0 0 0 12 0v-9.2z" style:fill={volume.hasData ? fill : undefined} />

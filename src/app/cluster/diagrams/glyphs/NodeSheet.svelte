@@ -3,7 +3,7 @@
 	that has `data-mark` and `use:outlineChange`.
 -->
 <script lang="ts">
-	import type { NodeLook } from './node-look.ts';
+	import type { NodeStyle } from './node-look.ts';
 
 	interface Props {
 		x?: number;
@@ -11,7 +11,7 @@
 		width: number;
 		height: number;
 		rx?: number;
-		look: NodeLook;
+		look: NodeStyle;
 	}
 
 	let { x = 0, y = 0, width, height, rx = 6, look }: Props = $props();

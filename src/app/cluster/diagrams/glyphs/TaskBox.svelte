@@ -5,9 +5,9 @@
 <script lang="ts">
 	import { BOX, tagWidth, type PlacedTask } from '../replicas/task-boxes.ts';
 	import { firstThatFits, textWidth } from '../layout/text.ts';
-	import { serviceLook } from './service-look.ts';
+	import { serviceStyle } from './service-look.ts';
 	import StateIcon from './StateIcon.svelte';
-	import { taskLook } from './task-look.ts';
+	import { taskStyle } from './task-look.ts';
 
 	interface Props {
 		place: Pick<PlacedTask, 'width' | 'height' | 'name' | 'state'> & {
@@ -24,8 +24,8 @@
 
 	let { place, states, isNew, patterns }: Props = $props();
 	let { task, width, height, name } = $derived(place);
-	let look = $derived(taskLook(task));
-	let service = $derived(serviceLook(task.order));
+	let look = $derived(taskStyle(task));
+	let service = $derived(serviceStyle(task.order));
 	let bar = $derived(`M4 .6H6V${height - 0.6}H4a3.4 3.4 0 0 1-3.4-3.4V4A3.4 3.4 0 0 1 4 .6z`);
 	let nameEnd = $derived(BOX.name + Math.max(...name.map((line) => textWidth(line, BOX.namePx, 'mono'))));
 	let isBelow = $derived(place.state === 'below');

@@ -5,12 +5,12 @@
 -->
 <script lang="ts">
 	import type { TaskMark } from '../../../../core/view/replicas.ts';
-	import type { TaskPlaces } from '../replicas/node-grid.ts';
+	import type { CellLayout } from '../replicas/node-grid.ts';
 	import { cellShape } from './task-cell.ts';
 
 	interface Props {
 		task: TaskMark;
-		places: Omit<TaskPlaces, 'perRow'>;
+		places: Omit<CellLayout, 'perRow'>;
 		/** ID prefix of the diagram's SVG patterns (see Patterns.svelte). */
 		patterns: string;
 	}
@@ -24,7 +24,7 @@
 	class:empty={cell.isEmpty}
 	class:small={places.height <= 6}
 	d={cell.body}
-	style:fill={cell.ground}
+	style:fill={cell.background}
 />
 <path class="part" d={cell.part} style:fill={cell.fill} />
 <path class="part" d={cell.pattern && cell.part} style:fill="url(#{patterns}-{cell.pattern || 'dots'})" />

@@ -4,9 +4,9 @@ import { isUnnoticed, type MachineMark } from '../../../../core/view/machine-mar
  * The style of a node's background. 'apart' is for machines outside the swarm, and 'far' is for nodes that are down or
  * unreachable.
  */
-export type NodeLook = 'usual' | 'apart' | 'far' | 'failed';
+export type NodeStyle = 'usual' | 'apart' | 'far' | 'failed';
 
-export function nodeLook(mark: MachineMark): NodeLook {
+export function nodeStyle(mark: MachineMark): NodeStyle {
 	if (mark.state === 'none') return 'apart';
 	return mark.state === 'down' || isUnnoticed(mark) ? 'far' : 'usual';
 }

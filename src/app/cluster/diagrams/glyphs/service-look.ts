@@ -2,7 +2,7 @@
  * The colour and pattern of a service, assigned in order of creation. After the first five services, the patterns
  * repeat in grey.
  */
-export interface ServiceLook {
+export interface ServiceStyle {
 	/** CSS colour of the service's bar. `soft` is a paler shade for the background of running tasks. */
 	fill: string;
 	soft: string;
@@ -14,7 +14,7 @@ const PATTERNS = ['', 'slanted', 'upright', 'dots', 'rising'] as const;
 /** --d4 comes before --d3, because --d3 is a blue that is easy to confuse with --d1. */
 const HUES = ['--d1', '--d2', '--d4', '--d3', '--d5'] as const;
 
-export function serviceLook(order: number): ServiceLook {
+export function serviceStyle(order: number): ServiceStyle {
 	const place = ((order % 5) + 5) % 5;
 	const hue = order < 5 ? HUES[place]! : '--d6';
 	const soft =

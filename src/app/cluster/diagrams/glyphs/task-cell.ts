@@ -1,20 +1,20 @@
 import type { TaskMark } from '../../../../core/view/replicas.ts';
-import type { TaskPlaces } from '../replicas/node-grid.ts';
+import type { CellLayout } from '../replicas/node-grid.ts';
 import { firstThatFits } from '../layout/text.ts';
-import { serviceLook } from './service-look.ts';
-import { taskLook, type TaskLook } from './task-look.ts';
+import { serviceStyle } from './service-look.ts';
+import { taskStyle, type TaskStyle } from './task-look.ts';
 
-type Shown = Pick<TaskMark, 'state' | 'lost' | 'health' | 'stopping' | 'version' | 'isNewVersion'>;
+type CellTask = Pick<TaskMark, 'state' | 'lost' | 'health' | 'stopping' | 'version' | 'isNewVersion'>;
 
 /**
  * The style of a task's cell. 'old' is a running task that a service update will replace, and 'stopping' is a task that
  * is being shut down.
  */
-export type CellLook = TaskLook | 'old' | 'stopping';
+export type CellStyle = TaskStyle | 'old' | 'stopping';
 
 /** The SVG paths and colours needed to draw a task's cell. Unused paths are empty strings. */
 export interface CellShape {
-	look: CellLook;
+	look: CellStyle;
 	/** True if no part of the cell is filled with the service's colour. */
 	isEmpty: boolean;
 	body: string;
@@ -22,7 +22,7 @@ export interface CellShape {
 	part: string;
 	fill: string;
 	/** Background colour of the cell, or '' to use the default from the CSS. */
-	ground: string;
+	background: string;
 	/** Name of the service's pattern, or '' for a solid colour. */
 	pattern: string;
 	sign: string;
@@ -31,9 +31,9 @@ export interface CellShape {
 	label: string;
 }
 
-export function cellShape(task: TaskMark, { kind, width, height }: Omit<TaskPlaces, 'perRow'>): CellShape {
-	const look = cellLook(task);
-	const service = serviceLook(task.order);
+export function cellShape(task: TaskMark, { kind, width, height }: Omit<CellLayout, 'perRow'>): CellShape {
+	const look = cellStyle(task);
+	const service = serviceStyle(task.order);
 	const share = look === 'running' || look === 'coming' ? (SHARE[task.listed] ?? 0) : 0;
 	const hasLabel = kind !== 'cell';
 	const scale = hasLabel ? 0.75 : height / 12;
@@ -43,9 +43,9 @@ export function cellShape(task: TaskMark, { kind, width, height }: Omit<TaskPlac
 		look,
 		isEmpty: share === 0,
 		body: box(0, 0, width, height, radius),
-		part: share === 0 ? '' : partOf(share, hasLabel ? BAR : width, height, radius),
+		part: share === 0 ? '' : fillPath(share, hasLabel ? BAR : width, height, radius),
 		fill: service.fill,
-		ground: look === 'running' ? (hasLabel ? service.soft : service.fill) : '',
+		background: look === 'running' ? (hasLabel ? service.soft : service.fill) : '',
 		pattern: service.pattern,
 		sign: look === 'old' ? FRAME : signOf(task),
 		signTransform: `translate(${hasLabel ? 1 : 0} ${(height - 12 * scale) / 2}) scale(${scale})`,
@@ -53,8 +53,8 @@ export function cellShape(task: TaskMark, { kind, width, height }: Omit<TaskPlac
 	};
 }
 
-export function cellLook(task: Shown): CellLook {
-	const look = taskLook(task);
+export function cellStyle(task: CellTask): CellStyle {
+	const look = taskStyle(task);
 	if (task.stopping && (look === 'running' || look === 'coming')) return 'stopping';
 	return look === 'running' && task.version !== '' && !task.isNewVersion ? 'old' : look;
 }
@@ -71,7 +71,7 @@ const SHARE: Readonly<Record<string, number>> = {
 };
 
 // Returns the path that fills the bottom `share` (0 to 1) of a cell, inside its border.
-function partOf(share: number, width: number, height: number, radius: number): string {
+function fillPath(share: number, width: number, height: number, radius: number): string {
 	const edge = height > 6 ? 0.55 : 0.3;
 	const high = (height - 2 * edge) * share;
 	return box(edge, height - edge - high, width - 2 * edge, high, Math.min(radius - edge, high / 2));
@@ -92,7 +92,7 @@ const WARNING = 'M6 2.8v3.8M6 9.2v.1';
 const SQUARE = 'M3.8 3.8h4.4v4.4H3.8z';
 const FRAME = 'M2 2h8v8H2z';
 
-function signOf({ state, stopping, health }: Shown): string {
+function signOf({ state, stopping, health }: CellTask): string {
 	if (health === 'unhealthy') return WARNING;
 	if (state === 'complete') return CHECK;
 	if (state === 'failed') return CROSS;

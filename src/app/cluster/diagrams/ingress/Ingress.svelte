@@ -23,7 +23,7 @@
 	});
 </script>
 
-<Shown {form} {narrow} {onpick} twin={() => ingressTwin(view, language)}>
+<Shown {form} {narrow} {onpick} textAlternative={() => ingressTwin(view, language)}>
 	{#snippet drawn(size)}
 		<IngressDiagram
 			{view}

@@ -7,31 +7,31 @@
 	import { ingressTwin } from '../../../../languages/narration/ingress-text.ts';
 	import type { IngressViewModel } from '../../../../core/view/ingress.ts';
 	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
-	import type { DrawnProps } from '../diagram-props.ts';
+	import type { DrawingProps } from '../diagram-props.ts';
 	import Drawing from '../frame/Drawing.svelte';
 	import Empty from '../frame/Empty.svelte';
-	import { sizeOfWhole } from '../frame/size.svelte.ts';
-	import { Stage } from '../frame/stage.svelte.ts';
+	import { availableSpace } from '../frame/size.svelte.ts';
+	import { MotionState } from '../frame/stage.svelte.ts';
 	import IngressChoice from './IngressChoice.svelte';
 	import IngressFlight from './IngressFlight.svelte';
 	import IngressGate from './IngressGate.svelte';
 	import IngressLane from './IngressLane.svelte';
 	import IngressStop from './IngressStop.svelte';
-	import { inLanes } from './lanes.ts';
-	import { some } from './places.ts';
-	import { inBrief, onRail } from './rail.ts';
+	import { laneLayout } from './lanes.ts';
+	import { limitItems } from './places.ts';
+	import { thumbnailLayout, verticalLayout } from './rail.ts';
 
-	interface Props extends DrawnProps<IngressViewModel> {
+	interface Props extends DrawingProps<IngressViewModel> {
 		/** Called when the user selects another request or port. If undefined, the drop-down is hidden. */
 		onshow?: (key: string) => void;
 	}
 
-	const MOST_LANES = 8;
+	const MAX_LANES = 8;
 
 	let { view, speed, playing, size, language, onfocus, onmenu, onshow }: Props = $props();
-	const stage = new Stage();
+	const stage = new MotionState();
 	// svelte-ignore state_referenced_locally
-	const room = sizeOfWhole(size, 1040, 400);
+	const room = availableSpace(size, 1040, 400);
 	let { width, height } = $derived(room);
 	let words = $derived(WORDS[language]);
 	let t = $derived(words.ingress);
@@ -40,12 +40,12 @@
 	/** True if the user has chosen to show all nodes of a large cluster. */
 	let all = $state(false);
 	let places = $derived.by(() => {
-		if (peek) return inBrief(view, { width, height }, t);
+		if (peek) return thumbnailLayout(view, { width, height }, t);
 		const touched = new Set(flight?.path.flatMap(({ from, to }) => [from.machine, to?.machine]));
-		const rows = all ? view.rows : some(view.rows, MOST_LANES, ({ machine }) => touched.has(machine));
+		const rows = all ? view.rows : limitItems(view.rows, MAX_LANES, ({ machine }) => touched.has(machine));
 		// Always reserve space for the drop-down list of requests, even before it appears.
 		const free = { width, height: height - 34 };
-		return (size === 'phone' && flight ? undefined : inLanes(view, rows, free, t)) ?? onRail(view, width, t);
+		return (size === 'phone' && flight ? undefined : laneLayout(view, rows, free, t)) ?? verticalLayout(view, width, t);
 	});
 	/** Group ports and tasks by machine, so that screen readers announce them together. */
 	let groups = $derived.by(() => {
@@ -94,11 +94,15 @@
 							>{text}</text
 						>{/each}
 				</g>
-				{#if flight}<IngressFlight {flight} hops={places.hops} moves={stage.moves(speed) && playing && !peek} />{/if}
+				{#if flight}<IngressFlight
+						{flight}
+						hops={places.hops}
+						moves={stage.canAnimate(speed) && playing && !peek}
+					/>{/if}
 				{#each places.gates as place, i (i)}<IngressGate {place} />{/each}
 			</Drawing>
 		</div>
-		{#if places.lanes.length > 0 && view.rows.length > MOST_LANES}
+		{#if places.lanes.length > 0 && view.rows.length > MAX_LANES}
 			<button class="button small page-sized" onclick={() => (all = !all)}
 				>{all ? t.fewerNodes : t.allNodes(view.rows.length)}</button
 			>

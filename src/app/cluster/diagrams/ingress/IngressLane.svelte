@@ -3,15 +3,18 @@
 	import type { MachineAccess } from '../../../../core/view/ingress-access.ts';
 	import type { Words } from '../../../../languages/en/cluster.ts';
 	import Machine from '../glyphs/Machine.svelte';
-	import { nodeLook } from '../glyphs/node-look.ts';
+	import { nodeStyle } from '../glyphs/node-look.ts';
 	import NodeSheet from '../glyphs/NodeSheet.svelte';
 	import { LANE_LINE } from './lane-texts.ts';
 	import { NAME_X } from './lanes.ts';
-	import type { Places } from './places.ts';
+	import type { IngressLayout } from './places.ts';
 
-	let { lane, access, words }: { lane: Places['lanes'][number]; access: MachineAccess | undefined; words: Words } =
-		$props();
-	let { mark, texts, x, y, width, height, farX } = $derived(lane);
+	let {
+		lane,
+		access,
+		words
+	}: { lane: IngressLayout['lanes'][number]; access: MachineAccess | undefined; words: Words } = $props();
+	let { mark, texts: content, x, y, width, height, farX } = $derived(lane);
 	let t = $derived(words.ingress.access);
 	let details = $derived([
 		...(access?.labels ?? []),
@@ -23,7 +26,7 @@
 	const baseline = (line: number, lines: number): number => height / 2 + 4 + (line - (lines - 1) / 2) * LANE_LINE;
 </script>
 
-{#if mark && texts}
+{#if mark && content}
 	<g
 		class="lane"
 		transform="translate({x} {y})"
@@ -33,18 +36,18 @@
 		role="img"
 		aria-label={[words.machine.label(mark), ...details].join(words.comma)}
 	>
-		<NodeSheet {width} {height} look={nodeLook(mark)} />
+		<NodeSheet {width} {height} look={nodeStyle(mark)} />
 		<g transform="translate({NAME_X / 2} {height / 2})"><Machine {mark} r={7} /></g>
 		<g aria-hidden="true">
-			<text class="name" x={NAME_X} y={baseline(0, texts.near.length + 1)}
-				>{mark.machine}{#if texts.labels}<tspan class="address" dx="7">{texts.labels}</tspan>{/if}</text
+			<text class="name" x={NAME_X} y={baseline(0, content.near.length + 1)}
+				>{mark.machine}{#if content.labels}<tspan class="address" dx="7">{content.labels}</tspan>{/if}</text
 			>
-			{#each texts.near as { text, kind }, i (i)}<text
+			{#each content.near as { text, kind }, i (i)}<text
 					class={kind}
 					x={NAME_X}
-					y={baseline(i + 1, texts.near.length + 1)}>{text}</text
+					y={baseline(i + 1, content.near.length + 1)}>{text}</text
 				>{/each}
-			{#each texts.far as { text, kind }, i (i)}<text class={kind} x={farX - x} y={baseline(i, texts.far.length)}
+			{#each content.far as { text, kind }, i (i)}<text class={kind} x={farX - x} y={baseline(i, content.far.length)}
 					>{text}</text
 				>{/each}
 		</g>

@@ -5,9 +5,9 @@
 <script lang="ts">
 	import type { Flight } from '../../../../core/view/ingress.ts';
 	import type { Words } from '../../../../languages/en/cluster.ts';
-	import { serviceLook } from '../glyphs/service-look.ts';
+	import { serviceStyle } from '../glyphs/service-look.ts';
 	import StateIcon from '../glyphs/StateIcon.svelte';
-	import { taskLook } from '../glyphs/task-look.ts';
+	import { taskStyle } from '../glyphs/task-look.ts';
 	import { countText, STOP, type PlacedStop } from './places.ts';
 
 	interface Props {
@@ -23,13 +23,13 @@
 	let { task, machine, isAbsent, gate } = $derived(stop);
 	let isBlocked = $derived(gate !== undefined && gate.action !== 'pass');
 	let t = $derived(words.ingress);
-	let look = $derived(task && serviceLook(task.order));
+	let look = $derived(task && serviceStyle(task.order));
 	let mark = $derived.by(() => {
 		if (task) return `task ${task.id}`;
 		if (kind === 'client') return 'flight';
 		return kind === 'port' && !hasLane ? `node ${stop.key}` : undefined;
 	});
-	let said = $derived.by(() => {
+	let labelParts = $derived.by(() => {
 		if (kind === 'client') return [label, flight && t.answerOf(flight)];
 		if (kind === 'port')
 			return [
@@ -41,7 +41,7 @@
 </script>
 
 <g
-	class="stop {kind} {task ? taskLook(task) : ''}"
+	class="stop {kind} {task ? taskStyle(task) : ''}"
 	class:absent={isAbsent}
 	class:blocked={isBlocked}
 	transform="translate({x} {y})"
@@ -53,7 +53,7 @@
 	data-machine={kind === 'client' ? undefined : machine}
 	data-seq={kind === 'client' ? flight?.seq : task?.seq}
 	role="img"
-	aria-label={said.filter(Boolean).join(words.comma)}
+	aria-label={labelParts.filter(Boolean).join(words.comma)}
 >
 	{#if stop.isChosen && kind !== 'client' && !flight?.isPast && !isBlocked}
 		<rect class="chosen" x="-2" y="-2" width={width + 4} height={height + 4} rx="5.5" />

@@ -1,13 +1,13 @@
 import { ingressTwin } from '../../../../languages/narration/ingress-text.ts';
 import { ingressView, type IngressViewModel } from '../../../../core/view/ingress.ts';
-import type { Paper } from '../diagram-table.ts';
+import type { Printable } from '../diagram-table.ts';
 import IngressDiagram from './IngressDiagram.svelte';
 
 export { default as Page } from './Ingress.svelte';
 
-export const print: Paper<IngressViewModel> = {
+export const print: Printable<IngressViewModel> = {
 	view: ingressView,
-	isFilled: ({ stages }) => stages.length > 0,
-	twin: ingressTwin,
-	Drawn: IngressDiagram
+	hasContent: ({ stages }) => stages.length > 0,
+	textAlternative: ingressTwin,
+	Drawing: IngressDiagram
 };

@@ -20,7 +20,7 @@ export interface LaneTexts {
 }
 
 export const LANE_LINE = 13;
-const MOST_WIDTH = 170;
+const MAX_WIDTH = 170;
 
 /**
  * Returns the node labels, addresses and firewall summaries to show in a machine's lane.
@@ -33,7 +33,7 @@ export function laneTexts(
 	words: Words['ingress']['access']
 ): LaneTexts {
 	const lines = (text: string, kind: LaneLine['kind']): LaneLine[] =>
-		wrap(text, MOST_WIDTH, 11).map((line) => ({ text: line, kind }));
+		wrap(text, MAX_WIDTH, 11).map((line) => ({ text: line, kind }));
 	const linesOf = (card: Card): LaneLine[] => {
 		const own = card.network === 'local' ? [] : lines(`${card.name} ${card.address}`, 'address');
 		const ports = portsLine(card, words);
@@ -45,7 +45,7 @@ export function laneTexts(
 	if (isOutside) near.push({ text: words.onInternet, kind: 'open' });
 	else if (cards.every(({ network }) => network === 'local')) near.push({ text: mark.address, kind: 'address' });
 	return {
-		labels: firstThatFits([labels.join(' '), `${labels[0]} …`, '…'], MOST_WIDTH - 40, 11, 'mono'),
+		labels: firstThatFits([labels.join(' '), `${labels[0]} …`, '…'], MAX_WIDTH - 40, 11, 'mono'),
 		near: hasFarEnd ? near : [...near, ...far],
 		far: hasFarEnd ? far : []
 	};

@@ -21,13 +21,13 @@ import {
 	LINE,
 	NOTE_PX,
 	reasonOf,
-	some,
+	limitItems,
 	STOP,
 	stopWidth,
 	type PlacedGate,
 	type PlacedHop,
 	type PlacedStop,
-	type Places
+	type IngressLayout
 } from './places.ts';
 
 const MARGIN = 12;
@@ -37,14 +37,14 @@ const LANE = { least: 30, most: 52 };
 const GATE = { height: 30, gap: 16 };
 const PITCH = STOP.height + STOP.gap;
 /** Maximum number of tasks stacked vertically in one machine's lane. */
-const MOST_LINES = 8;
+const MAX_LINES = 8;
 const MORE_WIDTH = 32;
 const REASON_WIDTH = 104;
 /**
  * Maximum number of background traffic links. If there are more, none are drawn, because they'd obscure the displayed
  * request.
  */
-const MOST_TRAFFIC = 30;
+const MAX_TRAFFIC_LINKS = 30;
 /** Offset of the machine's name from the left edge of its lane, in px. */
 export const NAME_X = 30;
 
@@ -83,27 +83,30 @@ interface Column {
  * Lays out the Ingress diagram with one horizontal lane per machine, and one column per stage of the request.
  * @returns the layout, or undefined if the available space is too narrow
  */
-export function inLanes(
+export function laneLayout(
 	view: IngressViewModel,
 	rows: readonly MachineMark[],
 	room: Extent,
 	words: Words['ingress']
-): Places | undefined {
+): IngressLayout | undefined {
 	const hasAccess = Object.keys(view.access).length > 0;
-	return layOut(view, rows, room, words, true) ?? (hasAccess ? layOut(view, rows, room, words, false) : undefined);
+	return (
+		tryLaneLayout(view, rows, room, words, true) ??
+		(hasAccess ? tryLaneLayout(view, rows, room, words, false) : undefined)
+	);
 }
 
 /**
  * Computes the lane layout, or returns undefined if it doesn't fit.
  * @param hasFarEnd true to give the private network its own column at the right end
  */
-function layOut(
+function tryLaneLayout(
 	view: IngressViewModel,
 	rows: readonly MachineMark[],
 	room: Extent,
 	words: Words['ingress'],
 	hasFarEnd: boolean
-): Places | undefined {
+): IngressLayout | undefined {
 	const known = new Set(view.rows.map(({ machine }) => machine));
 	const laneOf = ({ machine }: Pick<Stop, 'machine'>): string => (known.has(machine) ? machine : '');
 	const hasOutside = view.stages.some(({ stops }) => stops.some((stop) => laneOf(stop) === ''));
@@ -113,9 +116,9 @@ function layOut(
 		...rows.filter(isOutside),
 		...rows.filter((mark) => !isOutside(mark))
 	];
-	const texts = marks.map((mark) => mark && laneTexts(mark, view.access[mark.machine], hasFarEnd, words.access));
+	const contents = marks.map((mark) => mark && laneTexts(mark, view.access[mark.machine], hasFarEnd, words.access));
 	const names = max(
-		texts,
+		contents,
 		(own, i) =>
 			own && Math.max(textWidth(`${marks[i]!.machine} ${own.labels}`.trim(), 12, 'mono'), linesWidth(own.near))
 	);
@@ -124,7 +127,7 @@ function layOut(
 		isRented ? words.access.networks.private : words.access.firewall,
 		words.access.betweenNodes
 	];
-	const farLines = texts.flatMap((own) => own?.far ?? []);
+	const farLines = contents.flatMap((own) => own?.far ?? []);
 	const far = farLines.length > 0 ? Math.ceil(Math.max(linesWidth(farLines), headWidth(farHead))) : 0;
 	const farX = room.width - MARGIN - 8 - far;
 	const left = MARGIN + NAME_X + (names ?? 50) + 18;
@@ -132,7 +135,7 @@ function layOut(
 	const grouped = view.stages.map(({ stops }) => groupBy(stops, laneOf));
 	const fullest = marks.map((mark) => max(grouped, (byLane) => byLane.get(mark?.machine ?? '')?.length) ?? 1);
 	const isGated = view.stages.some(({ stops }) => stops.some(({ gate }) => gate));
-	const lowest = texts.map((own, i) =>
+	const lowest = contents.map((own, i) =>
 		Math.max(
 			isGated && !isOutside(marks[i]) ? GATE.height + 6 : LANE.least,
 			own ? Math.max(1 + own.near.length, own.far.length) * LANE_LINE + 4 : 0
@@ -142,7 +145,7 @@ function layOut(
 		fullest.map((n, i) => Math.max(lowest[i]!, Math.min(n, lines) * PITCH + 3));
 	const spareFor = (lines: number): number =>
 		room.height - HEADS - sum(heightsFor(lines)) - marks.length * GAP.lanes - 4;
-	let lines = MOST_LINES;
+	let lines = MAX_LINES;
 	while (lines > 1 && spareFor(lines) < 0) lines--;
 
 	const columnsFor = (naming: Naming, mostAcross: number): Column[] =>
@@ -190,7 +193,7 @@ function layOut(
 	const beside = others.filter(({ width }) => width + GAP.other <= spare && (spare -= width + GAP.other) >= 0);
 	const gap = Math.min(GAP.most, GAP.least + spare / columns.length);
 
-	const places: Places = {
+	const places: IngressLayout = {
 		width: room.width,
 		height: HEADS,
 		lanes: [],
@@ -201,12 +204,12 @@ function layOut(
 		hops: [],
 		hasHiddenPorts: beside.length < others.length
 	};
-	const air = Math.max(0, Math.floor(spareFor(lines) / marks.length));
+	const padding = Math.max(0, Math.floor(spareFor(lines) / marks.length));
 	for (const [i, least] of heightsFor(lines).entries()) {
-		const height = isOutside(marks[i]) ? least : Math.min(least + air, Math.max(LANE.most, least + 6));
+		const height = isOutside(marks[i]) ? least : Math.min(least + padding, Math.max(LANE.most, least + 6));
 		places.lanes.push({
 			mark: marks[i],
-			texts: texts[i],
+			texts: contents[i],
 			farX,
 			x: MARGIN,
 			y: places.height,
@@ -257,7 +260,7 @@ function firstFitting(
 const headWidth = ([title, note]: [string, string]): number =>
 	Math.max(textWidth(title, 12, 'sans', 600), textWidth(note, NOTE_PX));
 
-function placeHead([title, note]: Column['head'], x: number, { labels }: Places): void {
+function placeHead([title, note]: Column['head'], x: number, { labels }: IngressLayout): void {
 	labels.push({ text: title, kind: 'head', x, y: 15 }, { text: note, kind: 'note', x, y: 16 + LINE });
 }
 
@@ -304,7 +307,7 @@ function placeColumn(
 	column: Column,
 	x: number,
 	lines: number,
-	places: Places,
+	places: IngressLayout,
 	words: Words['ingress'],
 	isOutside: (mark: MachineMark | undefined) => boolean
 ): void {
@@ -318,7 +321,7 @@ function placeColumn(
 	const barOf = barScale(stage, box);
 	for (const { mark, y, height } of places.lanes) {
 		const all = column.byLane.get(mark?.machine ?? '') ?? [];
-		const shown = some(all, lines * across, ({ isChosen }) => isChosen);
+		const shown = limitItems(all, lines * across, ({ isChosen }) => isChosen);
 		const middle = y + height / 2;
 		const gate = lead > 0 ? all[0]?.gate : undefined;
 		if (gate) {
@@ -350,14 +353,14 @@ function placeColumn(
 	}
 }
 
-function placeLinks(view: IngressViewModel, columns: Column[], xs: number[], places: Places): void {
+function placeLinks(view: IngressViewModel, columns: Column[], xs: number[], places: IngressLayout): void {
 	const { flight, traffic } = view;
 	const placed = new Map(places.stops.map((one) => [one.stop.key, one]));
 	const middle = ({ y, height }: PlacedStop): number => y + height / 2;
 	const isInRow = (one: PlacedStop, side: 1 | -1): boolean =>
 		places.stops.some(({ x, y }) => y === one.y && x === one.x + side * (one.width + STOP.gap));
 	const widthOf = scaleLinear([0, max(traffic, ({ count }) => count) ?? 1], [0, 4]);
-	if (traffic.length <= MOST_TRAFFIC && columns.every(({ across }) => across === 1)) {
+	if (traffic.length <= MAX_TRAFFIC_LINKS && columns.every(({ across }) => across === 1)) {
 		for (const link of traffic) {
 			const [from, to] = [placed.get(link.from), placed.get(link.to)];
 			if (!from || !to || (from.stop.isChosen && to.stop.isChosen)) continue;

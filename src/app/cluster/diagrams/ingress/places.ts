@@ -12,7 +12,7 @@ import type { LaneTexts } from './lane-texts.ts';
  * Positions of all elements of the Ingress diagram. Computed by lanes.ts, or by rail.ts for narrow screens and
  * thumbnails.
  */
-export interface Places extends Extent {
+export interface IngressLayout extends Extent {
 	/** One lane per machine. A lane whose `mark` is undefined represents everything outside the cluster. */
 	lanes: (Box & { mark: MachineMark | undefined; texts: LaneTexts | undefined; farX: number })[];
 	gates: PlacedGate[];
@@ -106,7 +106,7 @@ export function headOf(stage: Stage, words: Words['ingress']): [title: string, n
  * Shortens `items` to `limit` entries, preserving their order. Items that match `isNeeded` are always kept, even beyond
  * the limit.
  */
-export function some<Item>(items: readonly Item[], most: number, isNeeded: (item: Item) => boolean): Item[] {
-	let spare = most - items.filter(isNeeded).length;
+export function limitItems<Item>(items: readonly Item[], limit: number, isNeeded: (item: Item) => boolean): Item[] {
+	let spare = limit - items.filter(isNeeded).length;
 	return items.filter((item) => isNeeded(item) || spare-- > 0);
 }

@@ -12,30 +12,30 @@ import {
 	headOf,
 	LINE,
 	reasonOf,
-	some,
+	limitItems,
 	STOP,
 	stopWidth,
 	type Label,
 	type PlacedHop,
-	type Places
+	type IngressLayout
 } from './places.ts';
 
 const RAIL_X = 18;
 const LEFT = 36;
 const MARGIN = 10;
-const MOST_STOPS = 6;
+const MAX_STOPS = 6;
 
 /**
  * Lays out the Ingress diagram for narrow screens. The stages run from top to bottom, and the request is a vertical
  * line to their left.
  */
-export function onRail(view: IngressViewModel, width: number, words: Words['ingress']): Places {
+export function verticalLayout(view: IngressViewModel, width: number, words: Words['ingress']): IngressLayout {
 	const { stages, flight, ports, access } = view;
 	const free = width - LEFT - MARGIN;
 	const hasHiddenPorts = ports.some(
 		({ port }) => !stages.some((stage) => stage.kind === 'port' && stage.port === port)
 	);
-	const places: Places = {
+	const places: IngressLayout = {
 		width,
 		height: 4,
 		lanes: [],
@@ -65,7 +65,7 @@ export function onRail(view: IngressViewModel, width: number, words: Words['ingr
 			const whole = stage.kind === 'port' ? `${machine}:${name}` : `${machine} ${own}`.trim();
 			return firstThatFits([whole, own, machine], free - 70, STOP.px, 'mono');
 		};
-		const shown = some(stage.stops, MOST_STOPS, ({ isChosen }) => isChosen);
+		const shown = limitItems(stage.stops, MAX_STOPS, ({ isChosen }) => isChosen);
 		const box = max(shown, (stop) => stopWidth(stage, stop, labelOf(stop))) ?? 0;
 		const barOf = barScale(stage, box);
 		const [dx, dy] = [box + STOP.gap, STOP.height + STOP.gap];
@@ -115,7 +115,11 @@ export function onRail(view: IngressViewModel, width: number, words: Words['ingr
  * Lays out the Ingress thumbnail, with one line of text per hop of the request. If there's no request, lists the
  * published ports instead.
  */
-export function inBrief({ flight, ports }: IngressViewModel, room: Extent, words: Words['ingress']): Places {
+export function thumbnailLayout(
+	{ flight, ports }: IngressViewModel,
+	room: Extent,
+	words: Words['ingress']
+): IngressLayout {
 	const x = flight ? LEFT : 12;
 	const all = flight
 		? [

@@ -1,11 +1,11 @@
-type Face = 'mono' | 'sans';
+type Typeface = 'mono' | 'sans';
 type Weight = 500 | 600;
 
 const WIDE = /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60\uffe0-\uffe6]/;
 const NARROW = /[ijltfr.,:;'|()[\]!\u202f]/;
-const CACHED = 4000;
+const MAX_CACHE_SIZE = 4000;
 
-let brush: CanvasRenderingContext2D | null | undefined;
+let context: CanvasRenderingContext2D | null | undefined;
 const families = new Map<string, string>();
 const measured = new Map<string, number>();
 
@@ -20,7 +20,7 @@ export function measureWith(width: typeof measure): void {
  * Returns the width of `text` at font size `px`. Sans-serif text is measured if possible, and estimated otherwise.
  * Monospace characters always count as 0.6 em, so the result doesn't depend on whether the font has loaded.
  */
-export function textWidth(text: string, px: number, face: Face = 'sans', weight: Weight = 500): number {
+export function textWidth(text: string, px: number, face: Typeface = 'sans', weight: Weight = 500): number {
 	if (face === 'sans' && sansWidth) return sansWidth(text, px, weight);
 	let ems = 0;
 	for (const sign of text) {
@@ -37,11 +37,11 @@ function measure(text: string, px: number, weight: number): number {
 	const key = `${document.documentElement.lang} ${weight} ${px} ${text}`;
 	const known = measured.get(key);
 	if (known !== undefined) return known;
-	brush ??= document.createElement('canvas').getContext('2d');
-	if (!brush) return text.length * px * 0.6;
-	brush.font = `${weight} ${px}px ${sansFamily()}`;
-	const { width } = brush.measureText(text);
-	if (measured.size > CACHED) measured.clear();
+	context ??= document.createElement('canvas').getContext('2d');
+	if (!context) return text.length * px * 0.6;
+	context.font = `${weight} ${px}px ${sansFamily()}`;
+	const { width } = context.measureText(text);
+	if (measured.size > MAX_CACHE_SIZE) measured.clear();
 	measured.set(key, width);
 	return width;
 }
@@ -62,14 +62,14 @@ export function firstThatFits(
 	wordings: readonly string[],
 	width: number,
 	px: number,
-	face: Face = 'sans',
+	face: Typeface = 'sans',
 	weight: Weight = 500
 ): string {
 	return wordings.find((wording) => textWidth(wording, px, face, weight) <= width) ?? '';
 }
 
 /** Wraps text into lines no wider than `width`. Prefers to break at punctuation, unless that needs more lines. */
-export function wrap(text: string, width: number, px: number, face: Face = 'sans', weight: Weight = 500): string[] {
+export function wrap(text: string, width: number, px: number, face: Typeface = 'sans', weight: Weight = 500): string[] {
 	const words = text.match(/(?:[^\s\u2e80-\uffef]+|（?[\u2e80-\uffef])[，。：；、）]*\s*/g) ?? [];
 	const lines = fillLines(words, width, px, face, weight);
 	const clauses = text.split(/(?<=[，：；。]|[,:.] )/);
@@ -79,12 +79,18 @@ export function wrap(text: string, width: number, px: number, face: Face = 'sans
 }
 
 /** Wraps a name into lines no wider than `width`, breaking after one of `_-./:` if possible. */
-export function wrapName(name: string, width: number, px: number, face: Face = 'mono', weight: Weight = 500): string[] {
+export function wrapName(
+	name: string,
+	width: number,
+	px: number,
+	face: Typeface = 'mono',
+	weight: Weight = 500
+): string[] {
 	return fillLines(name.split(/(?<=[-_./: ])/), width, px, face, weight);
 }
 
 /** Puts as many pieces on each line as fit. A piece that's wider than a line is broken anywhere. */
-function fillLines(pieces: readonly string[], width: number, px: number, face: Face, weight: Weight): string[] {
+function fillLines(pieces: readonly string[], width: number, px: number, face: Typeface, weight: Weight): string[] {
 	const fits = (text: string): boolean => textWidth(text.trimEnd(), px, face, weight) <= width;
 	const lines: string[] = [];
 	for (const piece of pieces.flatMap((whole) => (fits(whole) ? [whole] : Array.from(whole)))) {

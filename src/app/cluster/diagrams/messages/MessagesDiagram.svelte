@@ -11,9 +11,9 @@
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import MachineGlyph from '../../../ui/icons/MachineGlyph.svelte';
 	import { afterFrame } from '../frame/after-frame.ts';
-	import type { DrawnProps } from '../diagram-props.ts';
+	import type { DrawingProps } from '../diagram-props.ts';
 	import Empty from '../frame/Empty.svelte';
-	import { same } from '../frame/keep-unchanged.ts';
+	import { reuseIfEqual } from '../frame/keep-unchanged.ts';
 	import { firstThatFits, textWidth } from '../layout/text.ts';
 	import { overlap, type Box } from '../layout/boxes.ts';
 	import Message from '../glyphs/Message.svelte';
@@ -21,33 +21,33 @@
 	import { roving } from '../frame/roving.ts';
 	import { arrowsOf, withLetters, type Arrow } from './arrows.ts';
 	import MessageArrow from './MessageArrow.svelte';
-	import { barOf, ticksOf, timeScale, USUAL_ZOOM, ZOOMS } from './time-scale.ts';
-	import { hasPlace, sizeOfPart } from '../frame/size.svelte.ts';
+	import { scaleBar, ticksOf, timeScale, DEFAULT_ZOOM, ZOOMS } from './time-scale.ts';
+	import { isInPanel, measuredSize } from '../frame/size.svelte.ts';
 
-	type Props = Pick<DrawnProps<MessagesViewModel>, 'view' | 'size' | 'language' | 'onfocus' | 'onmenu'>;
+	type Props = Pick<DrawingProps<MessagesViewModel>, 'view' | 'size' | 'language' | 'onfocus' | 'onmenu'>;
 	let { view, size, language, onfocus, onmenu }: Props = $props();
 	const uid = $props.id();
 	/**
 	 * Extra height, in px, that is rendered above and below the viewport, so that scrolling doesn't reveal blank space.
 	 */
-	const SPARE = 240;
+	const OVERSCAN = 240;
 	/** The diagram keeps auto-scrolling while it's within this many px of the bottom. */
 	const NEAR_END = 24;
 	const HEAD = 30;
 
 	let peek = $derived(size === 'peek');
 	let words = $derived(WORDS[language].messages);
-	let zoom = $state(USUAL_ZOOM);
-	const room = sizeOfPart(600, 300);
+	let zoom = $state(DEFAULT_ZOOM);
+	const room = measuredSize(600, 300);
 	let { width, height } = $derived(room);
 	/**
 	 * False until the first frame has been painted. Before then, the width is only an estimate, and scrolling would force
 	 * a layout.
 	 */
-	let isLaidOut = $state(!hasPlace());
+	let isLaidOut = $state(!isInPanel());
 	onMount(() =>
 		afterFrame(() => {
-			keepPlace();
+			restoreScroll();
 			isLaidOut = true;
 		})
 	);
@@ -66,12 +66,12 @@
 	);
 	let arrows = $derived(arrowsOf(view.messages, scale, xOf));
 	let ticks = $derived(peek ? [] : ticksOf(scale));
-	let bar = $derived(barOf(ZOOMS[zoom]!));
+	let bar = $derived(scaleBar(ZOOMS[zoom]!));
 	/** The scroll offset. A thumbnail always shows the latest messages. */
 	let top = $derived((peek ? undefined : scrolledTo) ?? scale.height - height);
-	let from = $derived(top - SPARE);
-	let to = $derived(from + height + 2 * SPARE);
-	const isSeen = (y: number, end = y): boolean => end >= from && y <= to;
+	let from = $derived(top - OVERSCAN);
+	let to = $derived(from + height + 2 * OVERSCAN);
+	const isVisible = (y: number, end = y): boolean => end >= from && y <= to;
 
 	/** Labels with the term number, placed where each machine becomes leader. */
 	let terms = $derived.by(() => {
@@ -79,7 +79,7 @@
 		if (size !== 'focus') return placed;
 		for (const machine of view.machines) {
 			for (const { state, term, begins } of linesOf(machine)) {
-				const text = state === 'leader' && isSeen(begins) ? firstThatFits([words.term(term)], lane - 12, 11) : '';
+				const text = state === 'leader' && isVisible(begins) ? firstThatFits([words.term(term)], lane - 12, 11) : '';
 				const label = { text, x: xOf(machine.name) + 8, y: begins - 15, width: textWidth(text, 11), height: 13 };
 				const fits = label.x + label.width <= width && label.y >= 0;
 				if (text !== '' && fits && !placed.some((other) => overlap(other, label))) placed.push(label);
@@ -91,7 +91,7 @@
 	/** ID of the focused message. Its arrow stays in the DOM even when it's scrolled out of view. */
 	let focused = $state<number | undefined>();
 	/** ID of the previously focused message. Its arrow stays in the DOM until the focus has moved on. */
-	let left = $state<number | undefined>();
+	let previouslyFocused = $state<number | undefined>();
 	/**
 	 * The arrows of the previous render, by message ID. Unchanged arrows are reused, so that Svelte doesn't render them
 	 * again.
@@ -100,17 +100,17 @@
 	let shown = $derived.by(() => {
 		if (!isLaidOut) return [];
 		const near = arrows.filter(
-			({ from, to, message: { id } }) => isSeen(from.y, to.y) || id === focused || id === left
+			({ from, to, message: { id } }) => isVisible(from.y, to.y) || id === focused || id === previouslyFocused
 		);
-		const next = withLetters(near, terms).map((arrow) => same(last.get(arrow.message.id), arrow));
+		const next = withLetters(near, terms).map((arrow) => reuseIfEqual(last.get(arrow.message.id), arrow));
 		last = new Map(next.map((arrow) => [arrow.message.id, arrow]));
 		return next;
 	});
 	/** Sequence number of the trace event for the hovered or focused message. */
 	let picked = $state<number | undefined>();
-	let told = $derived(picked === undefined ? undefined : arrows.find(({ message }) => message.seq === picked));
+	let pickedArrow = $derived(picked === undefined ? undefined : arrows.find(({ message }) => message.seq === picked));
 
-	function tell(arrow: Arrow): string {
+	function describeArrow(arrow: Arrow): string {
 		const more = arrow.more > 0 ? `${WORDS[language].space}${words.alike(arrow.more)}` : '';
 		return `${tellMessage(arrow.message, language)}${more}`;
 	}
@@ -141,7 +141,7 @@
 		anchor = { t: scale.timeAt(top), y: 0 };
 	}
 
-	function keepPlace(): void {
+	function restoreScroll(): void {
 		if (!scroller) return;
 		scroller.scrollTop = follows && !isHeld ? scale.height : scale.yOf(anchor.t) - anchor.y;
 		scrolledTo = scroller.scrollTop;
@@ -149,7 +149,7 @@
 
 	$effect(() => {
 		void [scale, height];
-		untrack(() => isLaidOut && keepPlace());
+		untrack(() => isLaidOut && restoreScroll());
 	});
 
 	function toLatest(): void {
@@ -193,17 +193,17 @@
 		const step = { ArrowUp: -1, ArrowDown: 1, Home: -Infinity, End: Infinity }[event.key];
 		const zoomStep = { '+': 1, '=': 1, '-': -1 }[event.key];
 		if (zoomStep !== undefined) zoomBy(zoomStep);
-		else if (step !== undefined && focused !== undefined) void walk(step);
+		else if (step !== undefined && focused !== undefined) void moveFocus(step);
 		else return;
 		event.preventDefault();
 		event.stopPropagation();
 	}
 
-	async function walk(step: number): Promise<void> {
+	async function moveFocus(step: number): Promise<void> {
 		const at = arrows.findIndex(({ message }) => message.id === focused);
 		const arrow = arrows[Math.max(0, Math.min(arrows.length - 1, at + step))];
 		if (!arrow || !scroller) return;
-		left = focused;
+		previouslyFocused = focused;
 		focused = arrow.message.id;
 		const { y } = arrow.from;
 		if (y < top + HEAD || y > top + height - HEAD) {
@@ -214,7 +214,7 @@
 		const mark = scroller?.querySelector<SVGElement>(`[data-mark="message ${focused}"]`);
 		if (mark) mark.tabIndex = -1;
 		mark?.focus({ preventScroll: true });
-		left = undefined;
+		previouslyFocused = undefined;
 	}
 
 	function focusin(event: FocusEvent): void {
@@ -229,7 +229,7 @@
 	function focusout(event: FocusEvent): void {
 		const root = event.currentTarget as Element;
 		void tick().then(() => {
-			if (!isGone && !root.contains(document.activeElement)) focused = undefined;
+			if (!isDestroyed && !root.contains(document.activeElement)) focused = undefined;
 		});
 	}
 
@@ -238,15 +238,15 @@
 		choose();
 	}
 
-	let isGone = false;
-	onDestroy(() => (isGone = true));
+	let isDestroyed = false;
+	onDestroy(() => (isDestroyed = true));
 
 	let wanted: number | undefined;
 	function pick(seq: number | undefined): void {
 		wanted = seq;
 		void tick().then(() => {
 			if (wanted !== seq) return;
-			if (!isGone) hold(() => (picked = seq));
+			if (!isDestroyed) hold(() => (picked = seq));
 			onfocus(seq);
 		});
 	}
@@ -256,7 +256,7 @@
 	<svg {width} height={peek ? height : scale.height} aria-hidden={peek}>
 		<g transform={peek ? `translate(0 ${height - scale.height})` : undefined}>
 			{#each scale.gaps as gap (gap.y)}
-				{#if isSeen(gap.y, gap.y + gap.height)}
+				{#if isVisible(gap.y, gap.y + gap.height)}
 					<rect class="gap" x="0" y={gap.y + 6} {width} height={gap.height - 12} />
 					{#if !peek}<text class="later" x="8" y={gap.y + gap.height / 2 + 4}
 							>{words.later(words.duration(gap.ms))}</text
@@ -270,10 +270,10 @@
 				{/each}
 			{/each}
 			{#each ticks as { y, t } (y)}
-				{#if isSeen(y)}<text class="time" x="8" y={y + 4}>{exactClock(t)}</text>{/if}
+				{#if isVisible(y)}<text class="time" x="8" y={y + 4}>{exactClock(t)}</text>{/if}
 			{/each}
 			{#each shown as arrow (arrow.message.id)}
-				<MessageArrow {arrow} {peek} label={peek ? '' : tell(arrow)} />
+				<MessageArrow {arrow} {peek} label={peek ? '' : describeArrow(arrow)} />
 			{/each}
 			{#each terms as { text, x, y }, i (i)}<text class="term" {x} y={y + 10}>{text}</text>{/each}
 			<g class="letters" aria-hidden="true">
@@ -337,7 +337,7 @@
 		</div>
 	</div>
 	<div class="foot page-sized" class:phone={size === 'phone'}>
-		<p class:legend={!told}>{told ? tell(told) : words.legend}</p>
+		<p class:legend={!pickedArrow}>{pickedArrow ? describeArrow(pickedArrow) : words.legend}</p>
 		<div class="zoom" role="group" aria-label={words.scale(words.duration(bar.ms))}>
 			<svg width="8" height={bar.height + 2} aria-hidden="true"
 				><path d="M0 1H8M4 1V{bar.height + 1}M0 {bar.height + 1}H8" /></svg

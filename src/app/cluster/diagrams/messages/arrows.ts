@@ -18,9 +18,9 @@ export interface Arrow {
 /** Width and height of a message's letter icon, in px. */
 const LETTER = 20;
 /** Similar arrows that are less than this many px apart are merged. */
-const TOUCHING = 3;
+const MERGE_DISTANCE = 3;
 /** Candidate positions for a message's letter, as fractions of the arrow's length, in order of preference. */
-const PLACES = [0.42, 0.28, 0.6, 0.75];
+const LETTER_POSITIONS = [0.42, 0.28, 0.6, 0.75];
 /** Half the width of a machine's vertical line, in px. */
 const LINE = 3;
 /** Length of a lost message's arrow, as a fraction of the full distance. */
@@ -42,7 +42,7 @@ export function arrowsOf(
 		const arrow = draw(message, scale, xOf);
 		const way = `${message.from} ${message.to} ${message.kind}${message.reply} ${message.fate}`;
 		const before = last.get(way);
-		if (before && arrow.from.y - before.from.y < TOUCHING) {
+		if (before && arrow.from.y - before.from.y < MERGE_DISTANCE) {
 			before.more++;
 			continue;
 		}
@@ -69,10 +69,10 @@ export function withLetters(arrows: readonly Arrow[], labels: readonly Box[] = [
 	return arrows.map((arrow) => {
 		const { from, to, message } = arrow;
 		// Put the cross at the point where the message was lost, or next to the machine that refused it.
-		const places = message.fate === 'lost' ? [1] : message.fate === 'refused' ? [0.9] : PLACES;
+		const positions = message.fate === 'lost' ? [1] : message.fate === 'refused' ? [0.9] : LETTER_POSITIONS;
 		// Arrows are processed from top to bottom, so boxes above this arrow can't cause any more collisions.
 		taken = taken.filter(({ y, height }) => y + height > from.y - LETTER);
-		const spots = places.map((share) => between(from, to, share));
+		const spots = positions.map((share) => between(from, to, share));
 		return { ...arrow, letter: takeSpot(spots, { width: LETTER, height: LETTER }, taken) };
 	});
 }

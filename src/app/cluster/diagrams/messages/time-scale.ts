@@ -18,7 +18,7 @@ export interface TimeScale {
 /** Zoom levels, in pixels per millisecond. One screen covers about 60 s at the first level, and 10 ms at the last. */
 export const ZOOMS: readonly number[] = [0.008, 0.03, 0.1, 0.3, 1, 3, 12, 40];
 /** Default index into `ZOOMS`. At this level, a typical message latency of 1 ms gives the arrow a visible slope. */
-export const USUAL_ZOOM = 6;
+export const DEFAULT_ZOOM = 6;
 
 const MARGIN = 18;
 const LONGEST = 64;
@@ -61,7 +61,7 @@ export function ticksOf({ gaps, height, timeAt }: TimeScale): { y: number; t: nu
 const TICK = 96;
 
 /** Returns a round duration and its height in px, for the scale bar next to the zoom buttons. */
-export function barOf(pixelsPerMs: number): { ms: number; height: number } {
+export function scaleBar(pixelsPerMs: number): { ms: number; height: number } {
 	const least = 16 / pixelsPerMs;
 	const power = 10 ** Math.floor(Math.log10(least));
 	const ms = [1, 2, 5, 10].map((n) => n * power).find((n) => n >= least * 0.999)!;

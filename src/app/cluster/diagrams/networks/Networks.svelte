@@ -6,7 +6,7 @@
 	import { networksView } from '../../../../core/view/networks.ts';
 	import { visitorsStrips } from '../../../../core/view/visitors.ts';
 	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
-	import { sizeOfWhole } from '../frame/size.svelte.ts';
+	import { availableSpace } from '../frame/size.svelte.ts';
 	import ReplicasVisitors from '../replicas/ReplicasVisitors.svelte';
 	import { visitorsSecond } from '../../../../core/view/visitors-second.ts';
 	import type { DiagramProps } from '../diagram.ts';
@@ -20,7 +20,7 @@
 		void version;
 		return networksView(cluster, shapesOf(machines));
 	});
-	const room = sizeOfWhole('focus', 390, 0);
+	const room = availableSpace('focus', 390, 0);
 	let second = $derived.by(() => {
 		void version;
 		return visitorsSecond({ cluster, now, speed, playing });
@@ -31,7 +31,7 @@
 	});
 </script>
 
-<Shown {form} {narrow} {onpick} twin={() => networksTwin(view, language)}>
+<Shown {form} {narrow} {onpick} textAlternative={() => networksTwin(view, language)}>
 	{#snippet drawn(size)}
 		{#if size !== 'peek' && visitors.length > 0}
 			<div use:room.observe>

@@ -9,26 +9,26 @@
 	import { isUnnoticed } from '../../../../core/view/machine-mark.ts';
 	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
 	import MachineGlyph from '../../../ui/icons/MachineGlyph.svelte';
-	import type { DrawnProps } from '../diagram-props.ts';
+	import type { DrawingProps } from '../diagram-props.ts';
 	import Empty from '../frame/Empty.svelte';
-	import { serviceLook } from '../glyphs/service-look.ts';
+	import { serviceStyle } from '../glyphs/service-look.ts';
 	import { roving } from '../frame/roving.ts';
 	import SmallList from '../frame/SmallList.svelte';
 	import { lineOf } from './wires.ts';
 
-	let { view, size, language, onfocus, onmenu }: DrawnProps<NetworksViewModel> = $props();
+	let { view, size, language, onfocus, onmenu }: DrawingProps<NetworksViewModel> = $props();
 	const uid = $props.id();
 
 	/** Maximum number of nodes shown side by side. Larger clusters have one row per node. */
-	const MOST_COLUMNS = 9;
+	const MAX_COLUMNS = 9;
 	/** Maximum number of containers shown per network on each node. */
-	const MOST_TASKS = 6;
-	const MOST_ROWS = 12;
+	const MAX_TASKS = 6;
+	const MAX_ROWS = 12;
 
 	let words = $derived(WORDS[language].networks);
-	let machineWords = $derived(WORDS[language].machine);
+	let machineTexts = $derived(WORDS[language].machine);
 	let sentence = $derived(networksTwin(view, language).sentence);
-	let inRows = $derived(size === 'phone' || view.nodes.length > MOST_COLUMNS);
+	let inRows = $derived(size === 'phone' || view.nodes.length > MAX_COLUMNS);
 	let lines = $derived([...(view.sides.length > 0 ? view.sides : [[]]).keys()]);
 	let hasOwn = $derived(view.networks.some(({ isIngress }) => !isIngress));
 
@@ -52,7 +52,7 @@
 {/snippet}
 
 {#snippet box(one: Attached, network: NetworkMark)}
-	{@const look = one.task && serviceLook(one.task.order)}
+	{@const look = one.task && serviceStyle(one.task.order)}
 	{@const state = stateOf(one, language)}
 	<div
 		class="attached cell"
@@ -111,10 +111,10 @@
 						data-seq={mark.seq}
 						tabindex="-1"
 						role="group"
-						aria-label={machineWords.label(mark)}
+						aria-label={machineTexts.label(mark)}
 					>
 						<p><MachineGlyph {mark} /><strong>{mark.machine}</strong></p>
-						<p>{machineWords.head(mark)}</p>
+						<p>{machineTexts.head(mark)}</p>
 						{#if view.sides.length > 0}<p>{words.side(letterOf(lineOf(view, mark.machine)))}</p>{/if}
 					</div>
 				{/each}
@@ -130,7 +130,7 @@
 					{#each network.services as service (service.id)}
 						<p
 							class="service cell"
-							style:--service={serviceLook(service.order).fill}
+							style:--service={serviceStyle(service.order).fill}
 							data-mark="service {service.id}"
 							data-seq={service.seq}
 							tabindex="-1"
@@ -155,7 +155,7 @@
 				</div>
 				{#if used.length > 0 && attachedTo(network).length > 0}
 					<div class="columns">
-						{#each inRows ? used.slice(0, MOST_ROWS) : used as { key, mark } (key)}
+						{#each inRows ? used.slice(0, MAX_ROWS) : used as { key, mark } (key)}
 							{@const attached = network.attached[key] ?? []}
 							<div class="on" role="group" aria-label={mark.machine}>
 								{#if inRows}<p class="name">
@@ -163,13 +163,13 @@
 												>{words.side(letterOf(lineOf(view, mark.machine)))}</span
 											>{/if}
 									</p>{:else}{@render wires(mark.machine, attached)}{/if}
-								{#each attached.slice(0, MOST_TASKS) as one (one.id)}{@render box(one, network)}{/each}
-								{#if attached.length > MOST_TASKS}<p class="none">
-										{words.moreTasks(attached.length - MOST_TASKS)}
+								{#each attached.slice(0, MAX_TASKS) as one (one.id)}{@render box(one, network)}{/each}
+								{#if attached.length > MAX_TASKS}<p class="none">
+										{words.moreTasks(attached.length - MAX_TASKS)}
 									</p>{/if}
 							</div>
 						{/each}
-						{#if inRows && used.length > MOST_ROWS}<p class="none">{words.moreNodes(used.length - MOST_ROWS)}</p>{/if}
+						{#if inRows && used.length > MAX_ROWS}<p class="none">{words.moreNodes(used.length - MAX_ROWS)}</p>{/if}
 					</div>
 				{/if}
 			</section>

@@ -5,10 +5,10 @@
 <script lang="ts">
 	import type { Quorum } from '../../../../core/view/raft.ts';
 	import { hexagon } from '../../../ui/icons/hexagon.ts';
-	import type { GaugePlace } from './raft-places.ts';
+	import type { GaugeLayout } from './raft-places.ts';
 	import { translate } from '../motion.ts';
 
-	let { quorum, place }: { quorum: Quorum; place: GaugePlace } = $props();
+	let { quorum, place }: { quorum: Quorum; place: GaugeLayout } = $props();
 	const R = 8.5;
 	const STEP = 19;
 	/** Sort reachable managers first, so that the gauge fills up towards the quorum line. */

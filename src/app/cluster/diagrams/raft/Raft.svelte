@@ -33,7 +33,7 @@
 	});
 </script>
 
-<Shown {form} {narrow} {onpick} twin={() => raftTwin(view, language)}>
+<Shown {form} {narrow} {onpick} textAlternative={() => raftTwin(view, language)}>
 	{#snippet drawn(size)}
 		<RaftDiagram
 			{view}

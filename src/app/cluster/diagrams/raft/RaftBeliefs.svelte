@@ -5,11 +5,11 @@
 	import Machine from '../glyphs/Machine.svelte';
 
 	let { view, words, now }: { view: RaftViewModel; words: Words; now: number } = $props();
-	const MOST_SERVICES = 3;
+	const MAX_SERVICES = 3;
 	let b = $derived(words.raft.belief);
 	let newest = $derived(Math.max(0, ...view.beliefs.map(({ storeIndex }) => storeIndex)));
 	let services = $derived(
-		[...new Set(view.beliefs.flatMap(({ services }) => services.map(({ name }) => name)))].slice(0, MOST_SERVICES)
+		[...new Set(view.beliefs.flatMap(({ services }) => services.map(({ name }) => name)))].slice(0, MAX_SERVICES)
 	);
 </script>
 

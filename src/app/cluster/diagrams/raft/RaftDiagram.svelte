@@ -7,12 +7,12 @@
 	import { raftTwin } from '../../../../languages/narration/text-alternative.ts';
 	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
 	import { RAFT_DETAILS } from '../parts.ts';
-	import { wholeSeconds, type DrawnProps } from '../diagram-props.ts';
+	import { coarseTime, type DrawingProps } from '../diagram-props.ts';
 	import Drawing from '../frame/Drawing.svelte';
 	import Empty from '../frame/Empty.svelte';
 	import Patterns from '../glyphs/Patterns.svelte';
 	import { raftLinks } from './raft-links.ts';
-	import { raftPlaces } from './raft-places.ts';
+	import { raftLayout } from './raft-places.ts';
 	import { firstThatFits, textWidth } from '../layout/text.ts';
 	import { appear, drawDown, glide, leave, translate } from '../motion.ts';
 	import QuorumGauge from './QuorumGauge.svelte';
@@ -21,10 +21,10 @@
 	import RaftMessages from './RaftMessages.svelte';
 	import RaftStub from './RaftStub.svelte';
 	import RaftTrouble from './RaftTrouble.svelte';
-	import { sizeOfWhole } from '../frame/size.svelte.ts';
-	import { Stage } from '../frame/stage.svelte.ts';
+	import { availableSpace } from '../frame/size.svelte.ts';
+	import { MotionState } from '../frame/stage.svelte.ts';
 
-	interface Props extends DrawnProps<RaftViewModel> {
+	interface Props extends DrawingProps<RaftViewModel> {
 		log?: boolean;
 		beliefs?: boolean;
 		/** Called when the user scrolls the log, with the last index to show, or undefined to follow the end of the log. */
@@ -45,23 +45,23 @@
 		onmenu
 	}: Props = $props();
 	/** Height of a row in the `RaftBeliefs` table, in px. */
-	const BELIEF = 25;
+	const BELIEF_ROW_HEIGHT = 25;
 	const uid = $props.id();
-	const stage = new Stage();
+	const stage = new MotionState();
 	// svelte-ignore state_referenced_locally
-	const room = sizeOfWhole(size, 1050, 350);
+	const room = availableSpace(size, 1050, 350);
 	let { width, height } = $derived(room);
 	let words = $derived(WORDS[language]);
 	let t = $derived(words.raft);
-	let moves = $derived(stage.moves(speed));
+	let moves = $derived(stage.canAnimate(speed));
 	let peek = $derived(size === 'peek');
 	let details = $derived(!peek && (log || beliefs) ? RAFT_DETAILS.now : undefined);
 	let sentence = $derived(raftTwin(view, language).sentence);
 	let hasBeliefs = $derived(!peek && beliefs && view.managers.length > 0 && view.seenBy === '');
 	let places = $derived(
-		raftPlaces(view, size, {
+		raftLayout(view, size, {
 			width: Math.max(peek ? 120 : 300, width),
-			height: hasBeliefs ? height - (view.beliefs.length + 1) * BELIEF : height,
+			height: hasBeliefs ? height - (view.beliefs.length + 1) * BELIEF_ROW_HEIGHT : height,
 			words,
 			hasLog: log
 		})
@@ -69,7 +69,7 @@
 	/** Update the election timers at most 30 times per second, which looks smooth and saves DOM updates. */
 	let grain = $derived(33 * Math.max(speed, 0.1));
 	let timerNow = $derived(Math.floor(now / grain) * grain);
-	let textNow = $derived(wholeSeconds(now, speed));
+	let textNow = $derived(coarseTime(now, speed));
 	let { links, taken } = $derived(raftLinks(view, places, peek));
 	let leader = $derived(view.managers.find(({ role }) => role === 'leader'));
 	let footWordings = $derived.by(() => {

@@ -6,14 +6,14 @@
 	import type { RaftViewModel } from '../../../../core/view/raft.ts';
 	import type { Words } from '../../../../languages/en/cluster.ts';
 	import Machine from '../glyphs/Machine.svelte';
-	import { entryLines, LOG_HEAD, type LogPlace } from './raft-log.ts';
+	import { entryLines, LOG_HEAD, type LogLayout } from './raft-log.ts';
 	import { firstThatFits, textWidth, wrapName } from '../layout/text.ts';
 	import { LogScroll } from './log-scroll.ts';
 	import { appear, glide, translate } from '../motion.ts';
 
 	interface Props {
 		view: RaftViewModel;
-		place: LogPlace;
+		place: LogLayout;
 		moves: boolean;
 		words: Words;
 		/** True to enlarge the buttons for touch screens. */
@@ -44,7 +44,7 @@
 		const to = Math.max(Math.min(view.log.last, view.log.first + log.indices.length - 1), last + by);
 		onlog?.(to >= view.log.last ? undefined : to);
 	}
-	const hand = new LogScroll(
+	const gestures = new LogScroll(
 		() => place.pitch,
 		(by) => scroll(by)
 	);
@@ -96,11 +96,11 @@
 	<g
 		class="cells"
 		class:scrolls={navWidth > 0}
-		onwheel={hand.wheel}
-		onpointerdown={hand.down}
-		onpointermove={hand.move}
-		onpointerup={hand.up}
-		onpointercancel={hand.up}
+		onwheel={gestures.wheel}
+		onpointerdown={gestures.down}
+		onpointermove={gestures.move}
+		onpointerup={gestures.up}
+		onpointercancel={gestures.up}
 	>
 		<rect
 			class="ground"

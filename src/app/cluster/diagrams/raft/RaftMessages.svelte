@@ -9,14 +9,14 @@
 	import type { Words } from '../../../../languages/en/cluster.ts';
 	import Message from '../glyphs/Message.svelte';
 	import { between, type Box } from '../layout/boxes.ts';
-	import { messageWay, restingPlace } from './raft-links.ts';
-	import type { RaftPlaces } from './raft-places.ts';
+	import { messagePath, stationaryPosition } from './raft-links.ts';
+	import type { RaftLayout } from './raft-places.ts';
 	import { EASE, TIMES, translate, type Point } from '../motion.ts';
 	import { tween } from '../tween.ts';
 
 	interface Props {
 		messages: MessageView[];
-		places: RaftPlaces;
+		places: RaftLayout;
 		/** Areas that stationary messages must not cover. */
 		taken: readonly Box[];
 		now: number;
@@ -34,13 +34,13 @@
 	 * Maximum number of append messages to animate in one batch. Older messages are skipped, because a larger batch would
 	 * move too fast to see.
 	 */
-	const MOST_APPENDS = 48;
+	const MAX_APPENDS = 48;
 	const finished = new SvelteSet<number>();
 	const crossed = new SvelteSet<number>();
 	/** Animation timing by message ID. The value is undefined for messages that aren't animated. */
 	const plans = new Map<number, { delay: number; ms: number } | undefined>();
 
-	interface Way {
+	interface MessagePath {
 		message: MessageView;
 		from: Point;
 		to: Point;
@@ -49,27 +49,29 @@
 	}
 
 	let heartbeats = $derived(!playing || speed <= 0.5);
-	let ways = $derived(
+	let paths = $derived(
 		speed >= 10 && playing
 			? []
-			: messages.flatMap((message): Way[] => {
+			: messages.flatMap((message): MessagePath[] => {
 					if (message.kind === 'H' && !heartbeats) return [];
 					const from = places.managers.get(message.from);
 					const to = places.managers.get(message.to);
 					if (!from || !to) return [];
-					const way = messageWay(from, to, places.radius + (peek ? 5 : 12), peek ? 4 : 6);
+					const way = messagePath(from, to, places.radius + (peek ? 5 : 12), peek ? 4 : 6);
 					return [{ message, ...way, end: between(way.from, way.to, lossAt(message, way)) }];
 				})
 	);
-	let travelling = $derived(playing && moves ? planned(ways.filter(({ message }) => !finished.has(message.id))) : []);
+	let travelling = $derived(
+		playing && moves ? scheduleAnimations(paths.filter(({ message }) => !finished.has(message.id))) : []
+	);
 	let standing = $derived.by(() => {
 		if (playing && moves) return [];
 		const crowd = [...taken];
-		return ways
+		return paths
 			.filter(({ message }) => message.state !== 'arrived' || (reduced && playing))
 			.map((way) => {
-				const share = way.message.state === 'lost' ? lossAt(way.message, way) : shareOf(way.message);
-				const free = restingPlace(way, share, crowd);
+				const share = way.message.state === 'lost' ? lossAt(way.message, way) : progressOf(way.message);
+				const free = stationaryPosition(way, share, crowd);
 				return { ...way, place: free ?? between(way.from, way.to, share), hasRoom: free !== undefined };
 			});
 	});
@@ -88,12 +90,12 @@
 	 * Schedules the animations of new messages, and returns the messages to animate. A response starts only after its
 	 * request has arrived. Long chains are sped up to fit into `TIMES.max`.
 	 */
-	function planned(all: Way[]): Way[] {
+	function scheduleAnimations(all: MessagePath[]): MessagePath[] {
 		const fresh = all.filter(({ message }) => !plans.has(message.id));
 		if (fresh.length > 0) {
 			const stages = new Map<MessageView, number>();
 			const appends = fresh.filter(({ message }) => message.kind === 'A' && message.state !== 'lost');
-			for (const { message } of appends.slice(0, -MOST_APPENDS)) plans.set(message.id, undefined);
+			for (const { message } of appends.slice(0, -MAX_APPENDS)) plans.set(message.id, undefined);
 			for (const { message } of fresh.filter(({ message }) => !plans.has(message.id))) {
 				let stage = 0;
 				for (const [earlier, at] of stages) {
@@ -111,7 +113,7 @@
 		return all.filter(({ message }) => plans.get(message.id));
 	}
 
-	function travel(element: SVGElement, { message, from, to, end }: Way) {
+	function travel(element: SVGElement, { message, from, to, end }: MessagePath) {
 		const plan = plans.get(message.id) ?? { delay: 0, ms: TIMES.hop };
 		const target = message.state === 'lost' ? end : to;
 		const done = (): void => void finished.add(message.id);
@@ -147,7 +149,7 @@
 	 * Returns how far a message has travelled, as a fraction of its path. The result is clamped so that the message
 	 * doesn't overlap either manager.
 	 */
-	function shareOf(message: MessageView): number {
+	function progressOf(message: MessageView): number {
 		if (reduced && playing) return 0.5;
 		return Math.min(0.82, Math.max(0.18, (now - message.sentAt) / Math.max(1, message.latencyMs)));
 	}

@@ -6,13 +6,13 @@
 	import type { MachineMark } from '../../../../core/view/machine-mark.ts';
 	import type { Words } from '../../../../languages/en/cluster.ts';
 	import Machine from '../glyphs/Machine.svelte';
-	import { nodeLook } from '../glyphs/node-look.ts';
+	import { nodeStyle } from '../glyphs/node-look.ts';
 	import NodeSheet from '../glyphs/NodeSheet.svelte';
 	import { textWidth } from '../layout/text.ts';
 	import { glide, translate } from '../motion.ts';
-	import { STUB, type StubPlace } from './raft-stubs.ts';
+	import { STUB, type StubLayout } from './raft-stubs.ts';
 
-	let { mark, place, words, moves }: { mark: MachineMark; place: StubPlace; words: Words; moves: boolean } = $props();
+	let { mark, place, words, moves }: { mark: MachineMark; place: StubLayout; words: Words; moves: boolean } = $props();
 	let isOutside = $derived(mark.state === 'none');
 </script>
 
@@ -33,7 +33,7 @@
 			width={place.width}
 			height={STUB.height}
 			rx={5}
-			look={nodeLook(mark)}
+			look={nodeStyle(mark)}
 		/>
 		<text class="name" x={STUB.name} y="4.2">{mark.machine}</text>
 		<text x={STUB.name + textWidth(mark.machine, 12, 'mono') + STUB.space} y="4.2">{place.note}</text>

@@ -3,7 +3,7 @@ import type { LinkTrouble } from '../../../../core/view/fold/faults.ts';
 import type { RaftManager, RaftViewModel } from '../../../../core/view/raft.ts';
 import type { Point } from '../motion.ts';
 import { between, boxAround, takeSpot, type Box } from '../layout/boxes.ts';
-import type { RaftPlaces } from './raft-places.ts';
+import type { RaftLayout } from './raft-places.ts';
 import { textWidth } from '../layout/text.ts';
 
 /** The connection between two managers. */
@@ -19,15 +19,15 @@ export interface Link {
 	trouble: (Point & { isCut: boolean; text: string; width: number }) | undefined;
 }
 
-const FAR: ReadonlySet<RaftManager['role']> = new Set(['stopped', 'unknown']);
+const UNAVAILABLE_ROLES: ReadonlySet<RaftManager['role']> = new Set(['stopped', 'unknown']);
 /** Candidate positions for a fault marker, as fractions of the link's length, in order of preference. */
-const SHARES = [0.5, 0.35, 0.65, 0.2, 0.8];
+const MARKER_POSITIONS = [0.5, 0.35, 0.65, 0.2, 0.8];
 
 /**
  * Returns the links between all managers that aren't separated by a partition. `taken` lists the areas that messages
  * must not cover.
  */
-export function raftLinks(view: RaftViewModel, places: RaftPlaces, isPeek: boolean): { links: Link[]; taken: Box[] } {
+export function raftLinks(view: RaftViewModel, places: RaftLayout, isPeek: boolean): { links: Link[]; taken: Box[] } {
 	const shape = { width: 1.74 * places.radius, height: 1.5 * places.radius };
 	const taken = [...places.managers.values()].flatMap((place) => [boxAround(place, shape), place.label]);
 	const links = view.managers.flatMap((a, i) =>
@@ -35,22 +35,22 @@ export function raftLinks(view: RaftViewModel, places: RaftPlaces, isPeek: boole
 			.slice(i + 1)
 			.filter(({ side }) => side === a.side)
 			.map((b): Link => {
-				const way = messageWay(places.managers.get(a.machine)!, places.managers.get(b.machine)!, places.radius, 0);
+				const way = messagePath(places.managers.get(a.machine)!, places.managers.get(b.machine)!, places.radius, 0);
 				const pair = [a.machine, b.machine];
 				const trouble = view.troubles.find((link) => pair.includes(link.a) && pair.includes(link.b));
 				return {
 					name: pair.join(' '),
 					machine: a.machine,
 					...way,
-					isBroken: FAR.has(a.role) || FAR.has(b.role),
-					trouble: trouble && placeTrouble(trouble, way, taken, isPeek)
+					isBroken: UNAVAILABLE_ROLES.has(a.role) || UNAVAILABLE_ROLES.has(b.role),
+					trouble: trouble && placeFault(trouble, way, taken, isPeek)
 				};
 			})
 	);
 	return { links, taken };
 }
 
-function placeTrouble(
+function placeFault(
 	{ isCut, delayMs, loss }: LinkTrouble,
 	{ from, to }: Pick<Link, 'from' | 'to'>,
 	taken: Box[],
@@ -63,7 +63,7 @@ function placeTrouble(
 	];
 	const text = isCut || isPeek ? '' : figures.join(' ');
 	const width = textWidth(text, 11, 'sans', 600) + 10;
-	const spots = SHARES.map((share) => between(from, to, share));
+	const spots = MARKER_POSITIONS.map((share) => between(from, to, share));
 	const spot = takeSpot(spots, { width, height: 18 }, taken);
 	return { ...(spot ?? spots[0]!), isCut, text: spot ? text : '', width };
 }
@@ -72,7 +72,11 @@ function placeTrouble(
  * Returns a free position for a stationary message, as close as possible to the fraction `share` of its path. Returns
  * undefined if no position is free.
  */
-export function restingPlace({ from, to }: Pick<Link, 'from' | 'to'>, share: number, taken: Box[]): Point | undefined {
+export function stationaryPosition(
+	{ from, to }: Pick<Link, 'from' | 'to'>,
+	share: number,
+	taken: Box[]
+): Point | undefined {
 	const others = ticks(0, 1, 10).sort((a, b) => Math.abs(a - share) - Math.abs(b - share));
 	const spots = [share, ...others].map((one) => between(from, to, one));
 	return takeSpot(spots, { width: 19, height: 16 }, taken);
@@ -82,7 +86,7 @@ export function restingPlace({ from, to }: Pick<Link, 'from' | 'to'>, share: num
  * Returns the start and end of a message's path between two managers. The path is shifted sideways by `aside` px, so
  * that opposite directions don't overlap.
  */
-export function messageWay(from: Point, to: Point, radius: number, aside = 6): { from: Point; to: Point } {
+export function messagePath(from: Point, to: Point, radius: number, aside = 6): { from: Point; to: Point } {
 	const dx = to.x - from.x;
 	const dy = to.y - from.y;
 	const length = Math.hypot(dx, dy) || 1;

@@ -4,7 +4,7 @@ import type { Box, Extent } from '../layout/boxes.ts';
 import { textWidth, wrap } from '../layout/text.ts';
 
 /** The layout of the managers' logs in the Raft diagram. */
-export interface LogPlace extends Box {
+export interface LogLayout extends Box {
 	/** True if the logs are beside the managers, and false if they're below them. */
 	isBeside: boolean;
 	/** Width of the column with the managers' names. */
@@ -23,7 +23,7 @@ export interface LogPlace extends Box {
  * smaller cells.
  */
 const PITCH = { least: 100, usual: 112, most: 150 };
-const MOST_SHOWN = 5;
+const MAX_SHOWN = 5;
 const ROW_PITCH = 37;
 /** Height, in px, of the log's header, which holds the title and the entry indices. */
 export const LOG_HEAD = 40;
@@ -41,14 +41,14 @@ function namesWidth({ log }: RaftViewModel): number {
 export function logWidthBeside(view: RaftViewModel, width: number): number {
 	const around = Math.ceil(namesWidth(view)) + 24;
 	const ring = view.partition ? RING_WIDTH.split : RING_WIDTH.usual;
-	const shown = Math.max(3, Math.min(MOST_SHOWN, Math.floor((width - ring - around) / PITCH.usual)));
+	const shown = Math.max(3, Math.min(MAX_SHOWN, Math.floor((width - ring - around) / PITCH.usual)));
 	const widths = [shown, 2].map((count) => around + count * PITCH.usual);
 	return widths.find((log) => width - log >= RING_WIDTH.least) ?? 0;
 }
 
-export function logPlace(view: RaftViewModel, area: Omit<Box, 'height'>, isBeside: boolean, words: Words): LogPlace {
+export function logLayout(view: RaftViewModel, area: Omit<Box, 'height'>, isBeside: boolean, words: Words): LogLayout {
 	const names = namesWidth(view);
-	const shown = Math.max(1, Math.min(MOST_SHOWN, Math.floor((area.width - names) / PITCH.least)));
+	const shown = Math.max(1, Math.min(MAX_SHOWN, Math.floor((area.width - names) / PITCH.least)));
 	const pitch = Math.min(PITCH.most, (area.width - names) / shown);
 	const notes = wrap(notesOn(view, words).join(words.space), area.width, 12);
 	// Reserve at least two lines for the notes. Otherwise, the diagram's height would jump each time an entry is

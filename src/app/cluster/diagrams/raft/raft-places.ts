@@ -3,28 +3,28 @@ import type { Words } from '../../../../languages/en/cluster.ts';
 import type { DiagramSize } from '../diagram-props.ts';
 import type { Point } from '../motion.ts';
 import type { Box, Extent } from '../layout/boxes.ts';
-import { logPlace, logWidthBeside, type LogPlace } from './raft-log.ts';
-import { placeRing, type ManagerPlace, type RingSize } from './raft-ring.ts';
-import { addStubs, rowWidth, STUB, stubsOf, type StubPlace } from './raft-stubs.ts';
+import { logLayout, logWidthBeside, type LogLayout } from './raft-log.ts';
+import { placeRing, type ManagerPosition, type RingSize } from './raft-ring.ts';
+import { addStubs, rowWidth, STUB, stubsOf, type StubLayout } from './raft-stubs.ts';
 import { firstThatFits, textWidth, wrap } from '../layout/text.ts';
 
 /** Positions of all elements of the Raft diagram. */
-export interface RaftPlaces extends Extent {
+export interface RaftLayout extends Extent {
 	/** Distance from the centre of a manager's hexagon to its corners, in px. */
 	radius: number;
-	managers: Map<string, ManagerPlace>;
+	managers: Map<string, ManagerPosition>;
 	/** Positions of workers and of machines outside the swarm, by name. Machines that don't fit are omitted. */
-	workers: Map<string, StubPlace>;
-	sides: SidePlace[];
+	workers: Map<string, StubLayout>;
+	sides: SideLayout[];
 	/** The vertical lines that separate the sides of a network partition. */
 	cuts: { x: number; y1: number; y2: number }[];
-	gauge: GaugePlace | undefined;
-	log: LogPlace | undefined;
+	gauge: GaugeLayout | undefined;
+	log: LogLayout | undefined;
 	/** Position of the one-line summary that replaces the quorum gauge in small diagrams. */
 	foot: Point | undefined;
 }
 
-interface SidePlace extends Box {
+interface SideLayout extends Box {
 	side: Side;
 	tag: string;
 	/** Positioned lines of text that describe what this side of the partition can still do. */
@@ -32,7 +32,7 @@ interface SidePlace extends Box {
 }
 
 /** The layout of the quorum gauge. `x` and `y` are the middle of its left edge. */
-export interface GaugePlace extends Point {
+export interface GaugeLayout extends Point {
 	/** Offset of the text from the gauge's left edge, in px. */
 	textX: number;
 	cellsX: number;
@@ -43,7 +43,7 @@ export interface GaugePlace extends Point {
 	notes: string[];
 }
 
-interface Given extends Extent {
+interface LayoutOptions extends Extent {
 	words: Words;
 	hasLog: boolean;
 }
@@ -74,28 +74,28 @@ const GAUGE_WIDTH = 620;
 const ONE_LINE_SIDE = 410;
 
 /** Lays out the Raft diagram, using the largest ring of managers that fits into `options.height`. */
-export function raftPlaces(view: RaftViewModel, size: DiagramSize, given: Given): RaftPlaces {
+export function raftLayout(view: RaftViewModel, size: DiagramSize, options: LayoutOptions): RaftLayout {
 	const isPeek = size === 'peek';
-	const hasLog = given.hasLog && !isPeek && view.managers.length > 0;
-	const beside = hasLog ? logWidthBeside(view, given.width) : 0;
-	let places!: RaftPlaces;
-	for (const ring of isPeek ? SMALL_SIZES : sizesFor(view, given.width - beside, given.height)) {
-		places = placeMachines(view, ring, isPeek, { ...given, width: given.width - beside });
-		if (places.height <= given.height) break;
+	const hasLog = options.hasLog && !isPeek && view.managers.length > 0;
+	const beside = hasLog ? logWidthBeside(view, options.width) : 0;
+	let places!: RaftLayout;
+	for (const ring of isPeek ? SMALL_SIZES : sizesFor(view, options.width - beside, options.height)) {
+		places = placeMachines(view, ring, isPeek, { ...options, width: options.width - beside });
+		if (places.height <= options.height) break;
 	}
-	if (view.partition && places.height > given.height && heightOfSides(places) <= given.height) {
+	if (view.partition && places.height > options.height && heightOfSides(places) <= options.height) {
 		// Drop the quorum gauge to save height, because the partition's labels also show which side has a quorum.
 		places = { ...places, gauge: undefined, height: heightOfSides(places) };
-	} else if (size === 'phone' && !view.partition && !hasLog && places.gauge && places.gauge.y + LINE > given.height) {
-		places = placeMachines(view, LOWEST, false, given, true);
+	} else if (size === 'phone' && !view.partition && !hasLog && places.gauge && places.gauge.y + LINE > options.height) {
+		places = placeMachines(view, LOWEST, false, options, true);
 	}
 	if (!hasLog) return places;
 	const at = beside > 0 ? { x: places.width + 12, y: MARGIN } : { x: 12, y: places.height + MARGIN };
-	const log = logPlace(view, { ...at, width: (beside || given.width) - 24 }, beside > 0, given.words);
+	const log = logLayout(view, { ...at, width: (beside || options.width) - 24 }, beside > 0, options.words);
 	return { ...places, log, width: places.width + beside, height: Math.max(places.height, log.y + log.height) };
 }
 
-const heightOfSides = ({ cuts, height }: RaftPlaces): number => (cuts[0] ? cuts[0].y2 + 2 : height);
+const heightOfSides = ({ cuts, height }: RaftLayout): number => (cuts[0] ? cuts[0].y2 + 2 : height);
 
 function sizesFor(view: RaftViewModel, width: number, height: number): readonly RingSize[] {
 	if (width < 480) return SIZES.slice(view.partition ? 2 : 1);
@@ -106,11 +106,11 @@ function placeMachines(
 	view: RaftViewModel,
 	ring: RingSize,
 	isPeek: boolean,
-	given: Given,
+	options: LayoutOptions,
 	isBrief = isPeek
-): RaftPlaces {
-	const places: RaftPlaces = {
-		width: given.width,
+): RaftLayout {
+	const places: RaftLayout = {
+		width: options.width,
 		height: isPeek ? 4 : MARGIN,
 		radius: ring.radius,
 		managers: new Map(),
@@ -122,28 +122,28 @@ function placeMachines(
 		foot: undefined
 	};
 	if (view.managers.length === 0) {
-		const area = { x: MARGIN, y: 0, width: given.width - 2 * MARGIN };
-		places.height += addStubs(places.workers, stubsOf(view, given.words), area);
+		const area = { x: MARGIN, y: 0, width: options.width - 2 * MARGIN };
+		places.height += addStubs(places.workers, stubsOf(view, options.words), area);
 		return places;
 	}
-	if (view.partition) addSides(places, view, view.partition.sides, ring, isPeek, given.words);
+	if (view.partition) addSides(places, view, view.partition.sides, ring, isPeek, options.words);
 	else {
 		const names = view.managers.map(({ machine }) => machine);
-		places.height += addRing(places, names, { x: 0, y: places.height, width: given.width }, ring, isPeek);
+		places.height += addRing(places, names, { x: 0, y: places.height, width: options.width }, ring, isPeek);
 	}
-	if (!isBrief) addFoot(places, view, given);
+	if (!isBrief) addFoot(places, view, options);
 	else if (!view.partition) {
 		places.height += 22;
-		places.foot = { x: given.width / 2, y: places.height - 6 };
-		const area = { x: MARGIN, y: places.height, width: given.width - 2 * MARGIN };
-		if (!isPeek) places.height += addStubs(places.workers, stubsOf(view, given.words), area);
+		places.foot = { x: options.width / 2, y: places.height - 6 };
+		const area = { x: MARGIN, y: places.height, width: options.width - 2 * MARGIN };
+		if (!isPeek) places.height += addStubs(places.workers, stubsOf(view, options.words), area);
 	}
 	return places;
 }
 
 /** Adds a ring of managers to the layout, and returns the ring's height. */
 function addRing(
-	places: RaftPlaces,
+	places: RaftLayout,
 	names: readonly string[],
 	area: Omit<Box, 'height'>,
 	ring: RingSize,
@@ -158,7 +158,7 @@ function addRing(
  * Adds the quorum gauge to the layout, with the workers beside or below it. During a partition, `addSides` places the
  * workers instead.
  */
-function addFoot(places: RaftPlaces, view: RaftViewModel, { width, words, hasLog }: Given): void {
+function addFoot(places: RaftLayout, view: RaftViewModel, { width, words, hasLog }: LayoutOptions): void {
 	const workers = view.partition ? [] : stubsOf(view, words);
 	const workersWidth = rowWidth(workers);
 	const isShared = GAUGE_WIDTH + workersWidth <= width;
@@ -183,7 +183,7 @@ function addFoot(places: RaftPlaces, view: RaftViewModel, { width, words, hasLog
  * Adds one frame for each side of a network partition, from left to right, and places that side's machines inside it.
  */
 function addSides(
-	places: RaftPlaces,
+	places: RaftLayout,
 	view: RaftViewModel,
 	sides: readonly Side[],
 	ring: RingSize,
@@ -238,7 +238,7 @@ function headOf(
 	view: RaftViewModel,
 	isPeek: boolean,
 	{ raft }: Words
-): Pick<SidePlace, 'tag' | 'lines'> {
+): Pick<SideLayout, 'tag' | 'lines'> {
 	const wordings = [raft.side(side), raft.sideShort(side), side.letter];
 	if (isPeek) return { tag: firstThatFits(wordings, width - 10, 11, 'sans', 600), lines: [] };
 	const tag = firstThatFits(wordings, width - 28, 12.5, 'sans', 600);

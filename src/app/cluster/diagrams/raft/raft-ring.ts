@@ -14,7 +14,7 @@ export interface RingSize {
 	air: number;
 }
 
-export interface ManagerPlace extends Point {
+export interface ManagerPosition extends Point {
 	/** The area for a one-line label above or below the manager. Its height is 0 in thumbnails. */
 	label: Box;
 }
@@ -32,7 +32,7 @@ export function placeRing(
 	area: Omit<Box, 'height'>,
 	size: RingSize,
 	hasLabels: boolean
-): { managers: ManagerPlace[]; height: number } {
+): { managers: ManagerPosition[]; height: number } {
 	if (count === 0) return { managers: [], height: 0 };
 	const rim = size.radius + (hasLabels ? RIM : RIM / 2);
 	const line = hasLabels ? LABEL : 0;
@@ -84,11 +84,11 @@ function onEllipse(count: number, width: number, size: RingSize, rim: number, ha
  * Returns true if no two managers are too close together. Managers in the same row may be closer, because the hexagons
  * are taller than they're wide.
  */
-function areApart(spots: readonly Point[], rim: number, air: number): boolean {
+function areApart(spots: readonly Point[], rim: number, minGap: number): boolean {
 	return spots.every((a, i) =>
 		spots.slice(i + 1).every((b) => {
 			const isLevel = Math.abs(a.y - b.y) < 1;
-			return Math.hypot(a.x - b.x, a.y - b.y) >= (isLevel ? 1.74 * rim : 2 * rim + air);
+			return Math.hypot(a.x - b.x, a.y - b.y) >= (isLevel ? 1.74 * rim : 2 * rim + minGap);
 		})
 	);
 }

@@ -13,7 +13,7 @@ export interface Stub {
 }
 
 /** The layout of a non-manager's label. `x` and `y` are the centre of its icon. */
-export interface StubPlace extends Point {
+export interface StubLayout extends Point {
 	hasName: boolean;
 	note: string;
 	width: number;
@@ -24,7 +24,7 @@ export interface StubPlace extends Point {
  * `name` from that centre to the text.
  */
 export const STUB = { row: 26, height: 22, shape: 12, name: 11, space: 6, gap: 6 } as const;
-const MOST_ROWS = 3;
+const MAX_ROWS = 3;
 const NAMELESS = 11;
 
 export function stubsOf({ workers, outsiders }: RaftViewModel, { raft }: Words): Stub[] {
@@ -46,14 +46,14 @@ export const rowWidth = (stubs: readonly Stub[]): number => sum(stubs, (stub) =>
  * Arranges the labels of non-managers in rows, and returns their total height. If they don't fit, it drops their
  * descriptions, then their names, and finally the excess machines.
  */
-export function addStubs(places: Map<string, StubPlace>, stubs: readonly Stub[], area: Omit<Box, 'height'>): number {
+export function addStubs(places: Map<string, StubLayout>, stubs: readonly Stub[], area: Omit<Box, 'height'>): number {
 	const plain = stubs.map(({ name }) => ({ name, note: '' }));
 	const fits = (stub: Stub): boolean => rowWidth([stub]) <= area.width;
 	const named = [stubs.map((stub, i) => (fits(stub) ? stub : plain[i]!)), plain]
 		.map((all) => inRows(all, widthOf, area.width))
-		.find((rows) => rows.length <= MOST_ROWS && plain.every(fits));
+		.find((rows) => rows.length <= MAX_ROWS && plain.every(fits));
 	const measure = named ? widthOf : (): number => NAMELESS;
-	const rows = named ?? inRows(plain, measure, area.width).slice(0, MOST_ROWS);
+	const rows = named ?? inRows(plain, measure, area.width).slice(0, MAX_ROWS);
 	for (const [i, row] of rows.entries()) {
 		let x = area.x + (area.width + STUB.gap - sum(row, (stub) => measure(stub) + STUB.gap)) / 2;
 		for (const stub of row) {

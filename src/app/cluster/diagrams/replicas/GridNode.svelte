@@ -4,7 +4,7 @@
 	import type { Words } from '../../../../languages/en/cluster.ts';
 	import Cylinder from '../glyphs/Cylinder.svelte';
 	import Machine from '../glyphs/Machine.svelte';
-	import { nodeLook } from '../glyphs/node-look.ts';
+	import { nodeStyle } from '../glyphs/node-look.ts';
 	import NodeSheet from '../glyphs/NodeSheet.svelte';
 	import GridTasks from './GridTasks.svelte';
 	import type { Cell } from './grid-cells.ts';
@@ -43,7 +43,7 @@
 </script>
 
 <g
-	class="node {nodeLook(mark)}"
+	class="node {nodeStyle(mark)}"
 	data-mark="node {column.key}"
 	data-machine={mark.machine}
 	data-seq={mark.seq}
@@ -54,7 +54,7 @@
 		reduced
 	}}
 >
-	<NodeSheet {width} {height} rx={head ? 5 : 2} look={nodeLook(mark)} />
+	<NodeSheet {width} {height} rx={head ? 5 : 2} look={nodeStyle(mark)} />
 	{#if head}
 		<g transform="translate(13 {head / 2 + 2})"><Machine {mark} r={mark.leader ? 5.2 : 6} /></g>
 		<text class="name" x="24" y={head / 2 + 6}>{nameWidth + 26 <= width ? mark.machine : ''}</text>

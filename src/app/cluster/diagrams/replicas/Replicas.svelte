@@ -39,7 +39,7 @@
 	});
 </script>
 
-<Shown {form} {narrow} {onpick} twin={() => replicasTwin(view, language)}>
+<Shown {form} {narrow} {onpick} textAlternative={() => replicasTwin(view, language)}>
 	{#snippet drawn(size)}
 		<ReplicasDiagram
 			{view}

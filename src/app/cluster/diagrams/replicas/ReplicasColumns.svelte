@@ -7,22 +7,22 @@
 	import type { ReplicasViewModel, TaskMark } from '../../../../core/view/replicas.ts';
 	import { replicasTwin } from '../../../../languages/narration/text-alternative.ts';
 	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
-	import { wholeSeconds, type DrawnProps } from '../diagram-props.ts';
+	import { coarseTime, type DrawingProps } from '../diagram-props.ts';
 	import Drawing from '../frame/Drawing.svelte';
 	import Patterns from '../glyphs/Patterns.svelte';
 	import TaskBox from '../glyphs/TaskBox.svelte';
 	import { isNewTask } from '../glyphs/task-look.ts';
-	import { columnPlaces, type ColumnForm, type PlacedColumn } from './columns.ts';
+	import { columnLayout, type ColumnForm, type PlacedColumn } from './columns.ts';
 	import { appear, glide, leave, outlineChange, translate } from '../motion.ts';
 	import { IMAGES } from '../parts.ts';
 	import ReplicasNode from './ReplicasNode.svelte';
 	import ReplicasServices from './ReplicasServices.svelte';
 	import ReplicasVisitors from './ReplicasVisitors.svelte';
 	import ReplicasVolumes from './ReplicasVolumes.svelte';
-	import { sizeOfPart, sizeOfWhole } from '../frame/size.svelte.ts';
-	import { Stage } from '../frame/stage.svelte.ts';
+	import { measuredSize, availableSpace } from '../frame/size.svelte.ts';
+	import { MotionState } from '../frame/stage.svelte.ts';
 
-	interface Props extends DrawnProps<ReplicasViewModel> {
+	interface Props extends DrawingProps<ReplicasViewModel> {
 		/** True if the panel is a wide, short strip. Ended tasks and some labels are then omitted. */
 		isLow: boolean;
 	}
@@ -37,16 +37,16 @@
 
 	let { view, now, speed, playing, size, isLow, language, onfocus, onmenu }: Props = $props();
 	const uid = $props.id();
-	const stage = new Stage();
+	const stage = new MotionState();
 	// svelte-ignore state_referenced_locally
-	const room = sizeOfWhole(size, size === 'phone' ? 390 : 1050, 340);
-	const bands = sizeOfPart(0, 38);
+	const room = availableSpace(size, size === 'phone' ? 390 : 1050, 340);
+	const bands = measuredSize(0, 38);
 	const open = new SvelteSet<string>();
 	let words = $derived(WORDS[language]);
 	let t = $derived(words.replicas);
-	let moves = $derived(stage.moves(speed));
+	let moves = $derived(stage.canAnimate(speed));
 	let sentence = $derived(replicasTwin(view, language).sentence);
-	let textNow = $derived(wholeSeconds(now, speed));
+	let textNow = $derived(coarseTime(now, speed));
 	let form = $derived<ColumnForm>(isLow ? 'low' : room.width < COLUMNS_FROM ? 'rows' : 'columns');
 	let shown = $derived.by(() => {
 		if (view.waiting.length === 0 || !playing || speed < 1) return view;
@@ -56,7 +56,7 @@
 	let details = $derived(IMAGES.loaded);
 	let images = $derived(view.images && details?.imagePlacer(view.images, words));
 	let places = $derived(
-		columnPlaces(shown, { form, width: room.width, height: room.height - bands.height, open, words, images })
+		columnLayout(shown, { form, width: room.width, height: room.height - bands.height, open, words, images })
 	);
 	let folded = $derived(view.columns.filter(({ key, history }) => history.length > 0 && !open.has(key)));
 

@@ -5,14 +5,14 @@
 <script lang="ts">
 	import type { ReplicasViewModel } from '../../../../core/view/replicas.ts';
 	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
-	import type { DrawnProps } from '../diagram-props.ts';
+	import type { DrawingProps } from '../diagram-props.ts';
 	import Empty from '../frame/Empty.svelte';
 	import { needsGrid } from './needs-grid.ts';
 	import { GRID } from '../parts.ts';
 	import ReplicasColumns from './ReplicasColumns.svelte';
 	import ReplicasSmall from './ReplicasSmall.svelte';
 
-	interface Props extends DrawnProps<ReplicasViewModel> {
+	interface Props extends DrawingProps<ReplicasViewModel> {
 		/** True if the panel is a wide, short strip. */
 		isLow?: boolean;
 	}

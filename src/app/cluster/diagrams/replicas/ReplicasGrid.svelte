@@ -7,35 +7,35 @@
 	import { awaitedBy, type ReplicasViewModel } from '../../../../core/view/replicas.ts';
 	import { replicasTwin } from '../../../../languages/narration/text-alternative.ts';
 	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
-	import { wholeSeconds, type DrawnProps } from '../diagram-props.ts';
+	import { coarseTime, type DrawingProps } from '../diagram-props.ts';
 	import Drawing from '../frame/Drawing.svelte';
 	import Patterns from '../glyphs/Patterns.svelte';
 	import GridNode from './GridNode.svelte';
 	import { isNewTask } from '../glyphs/task-look.ts';
 	import GridTasks from './GridTasks.svelte';
 	import GridTip from './GridTip.svelte';
-	import { inPortions } from '../frame/in-portions.svelte.ts';
-	import { keepUnchanged, same } from '../frame/keep-unchanged.ts';
+	import { inBatches } from '../frame/in-portions.svelte.ts';
+	import { reuseUnchanged, reuseIfEqual } from '../frame/keep-unchanged.ts';
 	import { gridCells } from './grid-cells.ts';
-	import { nodeGrid, oldestFirst, placeInGrid, type TaskPlaces } from './node-grid.ts';
+	import { nodeGrid, oldestFirst, cellPosition, type CellLayout } from './node-grid.ts';
 	import { translate } from '../motion.ts';
 	import ReplicasServices from './ReplicasServices.svelte';
 	import ReplicasVisitors from './ReplicasVisitors.svelte';
-	import { sizeOfPart, sizeOfWhole } from '../frame/size.svelte.ts';
-	import { Stage } from '../frame/stage.svelte.ts';
+	import { measuredSize, availableSpace } from '../frame/size.svelte.ts';
+	import { MotionState } from '../frame/stage.svelte.ts';
 	import { tallyKey } from './task-tally.ts';
 	import TaskTally from './TaskTally.svelte';
 
-	let { view, now, speed, size, language, onfocus, onmenu }: DrawnProps<ReplicasViewModel> = $props();
+	let { view, now, speed, size, language, onfocus, onmenu }: DrawingProps<ReplicasViewModel> = $props();
 	const uid = $props.id();
-	const stage = new Stage();
+	const stage = new MotionState();
 	// svelte-ignore state_referenced_locally
-	const room = sizeOfWhole(size, 1050, 340);
+	const room = availableSpace(size, 1050, 340);
 	let { width, height } = $derived(room);
-	const bands = sizeOfPart(0, 60);
+	const bands = measuredSize(0, 60);
 	let picture = $state<HTMLElement>();
 	let last: ReplicasViewModel | undefined;
-	let shown = $derived((last = keepUnchanged(last, oldestFirst(view))));
+	let shown = $derived((last = reuseUnchanged(last, oldestFirst(view))));
 	let words = $derived(WORDS[language]);
 	let t = $derived(words.replicas);
 	let peek = $derived(size === 'peek');
@@ -43,29 +43,29 @@
 	let withContainers = $derived(
 		view.columns.flatMap(({ mark, containers }) => (containers.length > 0 ? mark.machine : []))
 	);
-	let textNow = $derived(wholeSeconds(now, speed));
+	let textNow = $derived(coarseTime(now, speed));
 	let grid = $derived(nodeGrid(shown, size, { width, height: Math.max(60, height - bands.height) }));
 	/** Reuse the previous cell layout if it's unchanged, because a new object would re-render every task. */
-	let lastPlaces: TaskPlaces | undefined;
-	let places = $derived((lastPlaces = same(lastPlaces, grid.task)));
+	let lastLayout: CellLayout | undefined;
+	let places = $derived((lastLayout = reuseIfEqual(lastLayout, grid.task)));
 	const placeOf = (key: string) => grid.nodes.get(key)!;
-	const CELLS_A_FRAME = 50;
-	const drawn = inPortions(() => gridCells(shown, places, grid.waiting?.perRow ?? 1), CELLS_A_FRAME);
+	const CELLS_PER_FRAME = 50;
+	const drawn = inBatches(() => gridCells(shown, places, grid.waiting?.perRow ?? 1), CELLS_PER_FRAME);
 	let cells = $derived(groupBy(drawn.current.values(), ({ column }) => column));
 
 	/** If there are more replacement tasks than this, none of them are highlighted. */
-	const MOST_FRESH = 40;
+	const MAX_HIGHLIGHTED = 40;
 	/** Positions of the tasks to highlight because they've just replaced another task. */
 	let fresh = $derived.by(() => {
 		if (peek) return [];
 		const found = shown.columns.flatMap(({ key, tasks }) =>
 			tasks.flatMap((task, i) => {
 				if (!task.replaces || !isNewTask(task, textNow, speed)) return [];
-				const [node, place] = [placeOf(key), placeInGrid(i, places)];
+				const [node, place] = [placeOf(key), cellPosition(i, places)];
 				return [{ id: task.id, x: node.x + grid.pad + place.x, y: node.y + grid.head + grid.pad + place.y }];
 			})
 		);
-		return found.length > MOST_FRESH ? [] : found;
+		return found.length > MAX_HIGHLIGHTED ? [] : found;
 	});
 
 	/** Focuses the next task that matches the legend entry `key`, wrapping around at the end. */

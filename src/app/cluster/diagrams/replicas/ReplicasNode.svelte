@@ -5,7 +5,7 @@
 	import type { MachineMark } from '../../../../core/view/machine-mark.ts';
 	import type { Words } from '../../../../languages/en/cluster.ts';
 	import Machine from '../glyphs/Machine.svelte';
-	import { nodeLook } from '../glyphs/node-look.ts';
+	import { nodeStyle } from '../glyphs/node-look.ts';
 	import NodeSheet from '../glyphs/NodeSheet.svelte';
 	import type { PlacedColumn } from './columns.ts';
 	import { outlineChange, translate } from '../motion.ts';
@@ -23,7 +23,7 @@
 </script>
 
 {#snippet sheet()}
-	<NodeSheet {width} {height} look={node ? nodeLook(node.mark) : 'apart'} />
+	<NodeSheet {width} {height} look={node ? nodeStyle(node.mark) : 'apart'} />
 	{#each place.head.labels as { kind, text, x, y }, i (i)}
 		<text class={kind} {x} {y}>{text}</text>
 	{/each}
@@ -32,7 +32,7 @@
 {#if node}
 	{@const { key, mark } = node}
 	<g
-		class="node {nodeLook(mark)}"
+		class="node {nodeStyle(mark)}"
 		transform={translate(place)}
 		data-mark="node {key}"
 		data-machine={mark.machine}

@@ -3,24 +3,24 @@
 	import type { ReplicasViewModel } from '../../../../core/view/replicas.ts';
 	import { replicasTwin } from '../../../../languages/narration/text-alternative.ts';
 	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
-	import type { DrawnProps } from '../diagram-props.ts';
+	import type { DrawingProps } from '../diagram-props.ts';
 	import Drawing from '../frame/Drawing.svelte';
 	import Machine from '../glyphs/Machine.svelte';
-	import { nodeLook } from '../glyphs/node-look.ts';
+	import { nodeStyle } from '../glyphs/node-look.ts';
 	import NodeSheet from '../glyphs/NodeSheet.svelte';
-	import { serviceLook } from '../glyphs/service-look.ts';
-	import { taskLook } from '../glyphs/task-look.ts';
-	import { smallPlaces } from './small-columns.ts';
+	import { serviceStyle } from '../glyphs/service-look.ts';
+	import { taskStyle } from '../glyphs/task-look.ts';
+	import { smallLayout } from './small-columns.ts';
 	import { translate } from '../motion.ts';
 	import ReplicasServices from './ReplicasServices.svelte';
-	import { sizeOfPart, sizeOfWhole } from '../frame/size.svelte.ts';
+	import { measuredSize, availableSpace } from '../frame/size.svelte.ts';
 
-	let { view, language, onfocus }: Pick<DrawnProps<ReplicasViewModel>, 'view' | 'language' | 'onfocus'> = $props();
-	const room = sizeOfWhole('peek', 244, 170);
-	const bands = sizeOfPart(0, 22);
+	let { view, language, onfocus }: Pick<DrawingProps<ReplicasViewModel>, 'view' | 'language' | 'onfocus'> = $props();
+	const room = availableSpace('peek', 244, 170);
+	const bands = measuredSize(0, 22);
 	let words = $derived(WORDS[language]);
 	let sentence = $derived(replicasTwin(view, language).sentence);
-	let places = $derived(smallPlaces(view, { width: room.width, height: room.height - bands.height }));
+	let places = $derived(smallLayout(view, { width: room.width, height: room.height - bands.height }));
 </script>
 
 <div class="replicas peek" use:room.observe>
@@ -29,14 +29,14 @@
 		{#each view.columns as { key, mark } (key)}
 			{@const place = places.columns.get(key)!}
 			<g transform={translate(place)} data-mark="node {key}" data-machine={mark.machine}>
-				<NodeSheet width={place.width} height={place.height} rx={5} look={nodeLook(mark)} />
+				<NodeSheet width={place.width} height={place.height} rx={5} look={nodeStyle(mark)} />
 				<g transform="translate({place.width / 2} 12)"><Machine {mark} r={6.5} /></g>
 				{#if place.hasName}<text x={place.width / 2} y="31">{mark.machine}</text>{/if}
 			</g>
 			{#each place.bars as { task, width, height, ...at } (task.id)}
-				{@const look = serviceLook(task.order)}
+				{@const look = serviceStyle(task.order)}
 				<g
-					class={taskLook(task)}
+					class={taskStyle(task)}
 					transform={translate(at)}
 					data-mark="{task.isPlain ? 'container' : 'task'} {task.id}"
 					data-task={task.isPlain ? undefined : task.id}

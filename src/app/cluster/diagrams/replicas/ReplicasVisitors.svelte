@@ -2,10 +2,10 @@
 <script lang="ts">
 	import type { ReplicasViewModel } from '../../../../core/view/replicas.ts';
 	import type { Words } from '../../../../languages/en/cluster.ts';
-	import type { DrawnProps } from '../diagram-props.ts';
+	import type { DrawingProps } from '../diagram-props.ts';
 	import VisitorsStrip from './VisitorsStrip.svelte';
 
-	interface Props extends Pick<DrawnProps<Pick<ReplicasViewModel, 'visitors'>>, 'view' | 'onfocus' | 'onmenu'> {
+	interface Props extends Pick<DrawingProps<Pick<ReplicasViewModel, 'visitors'>>, 'view' | 'onfocus' | 'onmenu'> {
 		/** The diagram's width. */
 		room: number;
 		words: Words;

@@ -9,7 +9,7 @@
 	let { foot, words }: { foot: PlacedColumn['foot']; words: Words } = $props();
 </script>
 
-{#snippet texts(labels: PlacedVolume['labels'])}
+{#snippet labelList(labels: PlacedVolume['labels'])}
 	{#each labels as { kind, text, x, y }, i (i)}<text class={kind} {x} {y}>{text}</text>{/each}
 {/snippet}
 
@@ -27,11 +27,11 @@
 		>
 			<rect class="hit" width={foot.width} {height} rx="4" />
 			<g transform="translate(10 11)"><Cylinder {volume} /></g>
-			{@render texts(labels)}
+			{@render labelList(labels)}
 			<rect class="ring" x="-1" y="-1" width={foot.width + 2} height={height + 2} rx="5" />
 		</g>
 	{:else}
-		<g {transform}>{@render texts(labels)}</g>
+		<g {transform}>{@render labelList(labels)}</g>
 	{/if}
 {/each}
 

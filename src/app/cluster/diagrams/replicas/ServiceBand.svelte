@@ -6,7 +6,7 @@
 	import type { ServiceBand } from '../../../../core/view/replicas.ts';
 	import { settingText } from '../../../../core/view/settings.ts';
 	import type { Words } from '../../../../languages/en/cluster.ts';
-	import { serviceLook } from '../glyphs/service-look.ts';
+	import { serviceStyle } from '../glyphs/service-look.ts';
 
 	interface Props {
 		band: ServiceBand;
@@ -21,10 +21,10 @@
 	}
 
 	/** A service with more replicas than this gets a progress bar instead of individual cells. */
-	const MOST_CELLS = 60;
+	const MAX_CELLS = 60;
 
 	let { band, name, words, patterns, brief, peek }: Props = $props();
-	let look = $derived(serviceLook(band.order));
+	let look = $derived(serviceStyle(band.order));
 	let t = $derived(words.replicas);
 	let cell = $derived(band.slots.length > 24 ? 8 : 11);
 	let pitch = $derived(cell + 2.5);
@@ -48,7 +48,7 @@
 			{#if look.pattern && patterns}<rect fill="url(#{patterns}-{look.pattern})" width="5" height="18" />{/if}
 		</svg>
 		<strong>{name}</strong>
-		{#if band.slots.length > MOST_CELLS}
+		{#if band.slots.length > MAX_CELLS}
 			{#if !peek}
 				<svg width="102" height="12" aria-hidden="true">
 					<rect class="sheet" x=".7" y=".7" width="100.6" height="10.6" rx="2" />

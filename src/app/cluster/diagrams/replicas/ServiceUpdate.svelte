@@ -5,7 +5,7 @@
 <script lang="ts">
 	import type { ServiceBand, UpdateProgress } from '../../../../core/view/replicas.ts';
 	import type { Words } from '../../../../languages/en/cluster.ts';
-	import { serviceLook } from '../glyphs/service-look.ts';
+	import { serviceStyle } from '../glyphs/service-look.ts';
 
 	interface Props {
 		band: ServiceBand;
@@ -18,12 +18,12 @@
 	}
 
 	/** Maximum number of replicas for which individual version tags are shown. */
-	const MOST_VERSIONS = 24;
+	const MAX_VERSIONS = 24;
 
 	let { band, update, words, brief, isNamed }: Props = $props();
 	let t = $derived(words.replicas);
 	let versioned = $derived(
-		!brief && band.slots.length <= MOST_VERSIONS && band.slots.some(({ version }) => version !== '')
+		!brief && band.slots.length <= MAX_VERSIONS && band.slots.some(({ version }) => version !== '')
 	);
 	let tagWidth = $derived(
 		9 + 7 * Math.max(2, ...band.slots.flatMap(({ version, wantedVersion }) => [version.length, wantedVersion.length]))
@@ -37,7 +37,7 @@
 <div
 	class="update page-sized"
 	class:paused={update.state.endsWith('paused')}
-	style:--soft={serviceLook(band.order).soft}
+	style:--soft={serviceStyle(band.order).soft}
 	data-update={band.name}
 >
 	<p>

@@ -17,7 +17,7 @@
 		onfind: (key: string) => void;
 	}
 
-	const PLACES = { kind: 'cell', width: 12, height: 12, gap: 0 } as const;
+	const CELL_LAYOUT = { kind: 'cell', width: 12, height: 12, gap: 0 } as const;
 	let { shown, words, patterns, onfind }: Props = $props();
 	let tallies = $derived(tallyTasks(shown));
 	let t = $derived(words.replicas);
@@ -29,7 +29,7 @@
 			<li>
 				<button title={t.findNext} data-tally={key} onclick={() => onfind(key)}>
 					<svg width="14" height="14" viewBox="-1 -1 14 14" aria-hidden="true"
-						><TaskCell {task} places={PLACES} {patterns} /></svg
+						><TaskCell {task} places={CELL_LAYOUT} {patterns} /></svg
 					>
 					<span>{count}</span>
 					{t.tally(task)}

@@ -7,10 +7,10 @@
 	import { MOST_TICKS } from '../../../../core/view/fold/visitors.ts';
 	import type { VisitorsStrip } from '../../../../core/view/visitors.ts';
 	import type { Words } from '../../../../languages/en/cluster.ts';
-	import type { DrawnProps } from '../diagram-props.ts';
+	import type { DrawingProps } from '../diagram-props.ts';
 	import { roving } from '../frame/roving.ts';
 
-	interface Props extends Pick<DrawnProps<unknown>, 'onfocus' | 'onmenu'> {
+	interface Props extends Pick<DrawingProps<unknown>, 'onfocus' | 'onmenu'> {
 		strip: VisitorsStrip;
 		/** The diagram's width, in px. */
 		room: number;

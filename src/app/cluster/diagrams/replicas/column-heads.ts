@@ -43,15 +43,15 @@ export function headsOf(
 	words: Words
 ): Map<string, Head> {
 	const marks = columns.map(({ mark }) => mark);
-	const roomBeside = (mark: MachineMark): number => width - HEAD.inset - nameEnd(mark) - SPACE;
-	const rest = (mark: MachineMark, status: string): number => roomBeside(mark) - textWidth(status, STATUS_PX);
-	const hasRoomForAddress = (mark: MachineMark, status: string): boolean =>
+	const spaceBeside = (mark: MachineMark): number => width - HEAD.inset - nameEnd(mark) - SPACE;
+	const rest = (mark: MachineMark, status: string): number => spaceBeside(mark) - textWidth(status, STATUS_PX);
+	const addressFits = (mark: MachineMark, status: string): boolean =>
 		rest(mark, status) >= textWidth(mark.address, ADDRESS_PX, 'mono') + SPACE;
-	const usual = marks.filter(isUsual);
+	const usual = marks.filter(isHealthy);
 	const isBrief = usual.some((mark) => rest(mark, words.machine.head(mark)) < 0);
 	const statusOf = (mark: MachineMark): string =>
-		(isBrief && isUsual(mark) && mark.manager) || words.machine.head(mark);
-	const hasAddresses = !isBrief && usual.every((mark) => hasRoomForAddress(mark, statusOf(mark)));
+		(isBrief && isHealthy(mark) && mark.manager) || words.machine.head(mark);
+	const hasAddresses = !isBrief && usual.every((mark) => addressFits(mark, statusOf(mark)));
 	const isBelow = form === 'rows' || usual.some((mark) => rest(mark, statusOf(mark)) < 0);
 
 	const headOf = (mark: MachineMark): Head => {
@@ -59,11 +59,11 @@ export function headsOf(
 		const names = wrapName(mark.machine, width - HEAD.name - HEAD.inset, NAME_PX);
 		const lines = names.map((text): Line => ({ kind: 'name', text, x: HEAD.name }));
 		const beside: Line[] = [];
-		const hasAddress = hasAddresses && form !== 'rows' && hasRoomForAddress(mark, form === 'low' ? status : '');
+		const hasAddress = hasAddresses && form !== 'rows' && addressFits(mark, form === 'low' ? status : '');
 		if (hasAddress) beside.push({ kind: 'address', text: mark.address, x: nameEnd(mark) + SPACE });
-		if (!isBelow && (hasAddress ? hasRoomForAddress(mark, status) : rest(mark, status) >= 0))
+		if (!isBelow && (hasAddress ? addressFits(mark, status) : rest(mark, status) >= 0))
 			beside.push(atRight(status, width));
-		else if (form !== 'low' || !isUsual(mark)) lines.push(...wrapped('status', status, width));
+		else if (form !== 'low' || !isHealthy(mark)) lines.push(...wrapped('status', status, width));
 		if (isUnnoticed(mark) && form !== 'low') lines.push(...wrapped('unnoticed', words.machine.unnoticed, width));
 		return stacked(lines, beside);
 	};
@@ -71,7 +71,7 @@ export function headsOf(
 }
 
 /** Returns true if the node is ready, active and has no faults. */
-function isUsual(mark: MachineMark): boolean {
+function isHealthy(mark: MachineMark): boolean {
 	const { state, condition, away, availability, manager, troubles } = mark;
 	const isWell = condition === 'up' && away === '' && availability === 'active' && troubles === undefined;
 	return isWell && state === 'ready' && manager !== 'Unreachable';

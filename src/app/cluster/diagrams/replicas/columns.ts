@@ -11,8 +11,8 @@ import { groupBy } from '../../../../core/view/group-by.ts';
 import type { Words } from '../../../../languages/en/cluster.ts';
 import { HEAD, headsOf, headWidth, waitingHead, type Head } from './column-heads.ts';
 import type { ImagePlacer, ImageRows } from './image-rows.ts';
-import { tasksWanted } from './needs-grid.ts';
-import { arrangements, BOX, leastTaskWidth, placeTasks, type Arrangement, type PlacedTask } from './task-boxes.ts';
+import { desiredTaskCount } from './needs-grid.ts';
+import { arrangements, BOX, minTaskWidth, placeTasks, type Arrangement, type PlacedTask } from './task-boxes.ts';
 import { textWidth } from '../layout/text.ts';
 import { volumeRows, type PlacedVolume } from './volume-rows.ts';
 
@@ -40,7 +40,7 @@ export interface PlacedColumn extends Box {
 	images?: (ImageRows & Box) | undefined;
 }
 
-export interface ColumnPlaces {
+export interface ColumnLayout {
 	width: number;
 	height: number;
 	/** The layout of each node, indexed by column key. */
@@ -50,7 +50,7 @@ export interface ColumnPlaces {
 	registries: (ImageRows & Box)[];
 }
 
-interface Given {
+interface LayoutOptions {
 	form: ColumnForm;
 	width: number;
 	/** The available height, in px. */
@@ -69,13 +69,15 @@ const COLUMN = { least: 104, wrapsFrom: 250 };
 const ROW_HEAD = { least: 108, share: 0.42 };
 
 /** Returns the most detailed column layout that fits the available height, or the shortest layout if none fits. */
-export function columnPlaces(view: ReplicasViewModel, given: Given): ColumnPlaces {
+export function columnLayout(view: ReplicasViewModel, given: LayoutOptions): ColumnLayout {
 	const shown = view.columns.flatMap((column) => [...boxesOf(column), ...unfolded(column, given)]);
 	const frame = given.form === 'rows' ? rowFrame(view, given) : columnFrame(view, shown, given);
-	const most = Math.max(evenShare(view), ...view.columns.map((column) => boxesOf(column).length));
-	const options = arrangements(shown, frame.body.width, most).map((way) => place(view, frame, way, given));
-	const lowest = options.reduce((best, option) => (option.height < best.height ? option : best));
-	return options.find(({ height }) => height <= given.height) ?? lowest;
+	const most = Math.max(tasksPerNode(view), ...view.columns.map((column) => boxesOf(column).length));
+	const candidates = arrangements(shown, frame.body.width, most).map((arrangement) =>
+		place(view, frame, arrangement, given)
+	);
+	const lowest = candidates.reduce((best, option) => (option.height < best.height ? option : best));
+	return candidates.find(({ height }) => height <= given.height) ?? lowest;
 }
 
 /** The dimensions that are shared by all nodes' columns. */
@@ -89,9 +91,9 @@ interface Frame {
 }
 
 /** Chooses the column width, putting as many nodes side by side as their names and task names allow. */
-function columnFrame({ columns }: ReplicasViewModel, shown: TaskMark[], { form, width, words }: Given): Frame {
+function columnFrame({ columns }: ReplicasViewModel, shown: TaskMark[], { form, width, words }: LayoutOptions): Frame {
 	const room = width - 2 * MARGIN + GAP;
-	const names = Math.max(headWidth(columns), leastTaskWidth(shown) + 2 * PAD);
+	const names = Math.max(headWidth(columns), minTaskWidth(shown) + 2 * PAD);
 	const least = Math.min(COLUMN.wrapsFrom, Math.max(form === 'low' ? 0 : COLUMN.least, names));
 	const lines = Math.ceil(columns.length / Math.max(1, Math.floor(room / (least + GAP))));
 	const perLine = Math.ceil(columns.length / lines);
@@ -99,7 +101,7 @@ function columnFrame({ columns }: ReplicasViewModel, shown: TaskMark[], { form, 
 	return { perLine, width: each, heads: headsOf(columns, each, form, words), body: { x: PAD, width: each - 2 * PAD } };
 }
 
-function rowFrame({ columns }: ReplicasViewModel, { width, words }: Given): Frame {
+function rowFrame({ columns }: ReplicasViewModel, { width, words }: LayoutOptions): Frame {
 	const each = width - 2 * MARGIN;
 	const head = Math.min(each * ROW_HEAD.share, Math.max(ROW_HEAD.least, headWidth(columns)));
 	const heads = headsOf(columns, head, 'rows', words);
@@ -110,18 +112,18 @@ function rowFrame({ columns }: ReplicasViewModel, { width, words }: Given): Fram
  * Returns the number of tasks per node if all desired tasks were spread evenly. Used to reserve space before the tasks
  * start.
  */
-function evenShare({ columns, services, waiting }: ReplicasViewModel): number {
+function tasksPerNode({ columns, services, waiting }: ReplicasViewModel): number {
 	const stuck = waiting.filter(({ err }) => err !== '').length;
 	const nodes = columns.filter(({ mark }) => mark.state !== 'none').length;
-	return Math.ceil(Math.max(0, tasksWanted({ services }) - stuck) / Math.max(1, nodes));
+	return Math.ceil(Math.max(0, desiredTaskCount({ services }) - stuck) / Math.max(1, nodes));
 }
 
-const unfolded = ({ key, history }: NodeColumn, { open }: Given): TaskMark[] => (open.has(key) ? history : []);
+const unfolded = ({ key, history }: NodeColumn, { open }: LayoutOptions): TaskMark[] => (open.has(key) ? history : []);
 
-function place(view: ReplicasViewModel, frame: Frame, way: Arrangement, given: Given): ColumnPlaces {
+function place(view: ReplicasViewModel, frame: Frame, arrangement: Arrangement, given: LayoutOptions): ColumnLayout {
 	const columns = new Map<string, PlacedColumn>();
 	const isRows = given.form === 'rows';
-	const reserved = isRows ? 0 : Math.ceil(evenShare(view) / way.perRow) * (way.height + BOX.gap);
+	const reserved = isRows ? 0 : Math.ceil(tasksPerNode(view) / arrangement.perRow) * (arrangement.height + BOX.gap);
 	let y = 2;
 	for (let from = 0; from < view.columns.length; from += frame.perLine) {
 		const line = view.columns.slice(from, from + frame.perLine);
@@ -130,7 +132,7 @@ function place(view: ReplicasViewModel, frame: Frame, way: Arrangement, given: G
 		const least = reserved && Math.min(...line.map(({ key }) => topOf(key))) + reserved + PAD - BOX.gap;
 		const placed = line.map((column, i) => {
 			const corner = { x: MARGIN + i * (frame.width + GAP), y };
-			return placeColumn(column, corner, topOf(column.key), frame, way, given);
+			return placeColumn(column, corner, topOf(column.key), frame, arrangement, given);
 		});
 		const height = Math.max(heads, least, ...placed.map((one) => one.height));
 		line.forEach(({ key }, i) => {
@@ -173,11 +175,11 @@ function placeColumn(
 	corner: { x: number; y: number },
 	top: number,
 	frame: Frame,
-	way: Arrangement,
-	given: Given
+	arrangement: Arrangement,
+	given: LayoutOptions
 ): PlacedColumn {
 	const x = corner.x + frame.body.x;
-	const current = placeTasks(boxesOf(column), way, { x, y: corner.y + top });
+	const current = placeTasks(boxesOf(column), arrangement, { x, y: corner.y + top });
 	let { bottom } = current;
 	let fold: PlacedColumn['fold'];
 	if (column.history.length > 0 && given.form !== 'low') {
@@ -187,7 +189,7 @@ function placeColumn(
 		fold = { x, y: bottom - 1, width: textWidth(said, 12) + 22, height: FOLD - 2, text: said };
 		bottom += FOLD;
 	}
-	const older = placeTasks(unfolded(column, given), way, { x, y: bottom });
+	const older = placeTasks(unfolded(column, given), arrangement, { x, y: bottom });
 	const rows = volumeRows(column.volumes, frame.body.width, given.form === 'low', given.words);
 	const foot = {
 		x,
@@ -210,11 +212,14 @@ function placeColumn(
 	};
 }
 
-function placeWaiting(tasks: TaskMark[], title: string, reason: string, y: number, given: Given): PlacedColumn {
+function placeWaiting(tasks: TaskMark[], title: string, reason: string, y: number, given: LayoutOptions): PlacedColumn {
 	const width = given.width - 2 * MARGIN;
 	const head = waitingHead(title, reason, width);
-	const way = arrangements(tasks, width - 2 * PAD, Infinity)[0]!;
-	const { placed, bottom } = placeTasks(tasks, way, { x: MARGIN + PAD, y: y + Math.max(HEAD.height, head.height) });
+	const arrangement = arrangements(tasks, width - 2 * PAD, Infinity)[0]!;
+	const { placed, bottom } = placeTasks(tasks, arrangement, {
+		x: MARGIN + PAD,
+		y: y + Math.max(HEAD.height, head.height)
+	});
 	const box = { x: MARGIN, y, width, height: bottom - y + PAD - BOX.gap };
 	return { ...box, head, tasks: placed, fold: undefined, foot: { ...box, rows: [] } };
 }

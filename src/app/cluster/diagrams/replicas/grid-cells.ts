@@ -1,12 +1,12 @@
 import type { ReplicasViewModel, TaskMark } from '../../../../core/view/replicas.ts';
-import { placeInGrid, type TaskPlaces } from './node-grid.ts';
+import { cellPosition, type CellLayout } from './node-grid.ts';
 
 /** A task in the grid, with its position inside its node. */
 export interface Cell {
 	/** Column key of the task's node, or undefined if the task isn't assigned yet. */
 	column: string | undefined;
 	task: TaskMark;
-	places: TaskPlaces;
+	places: CellLayout;
 	at: { x: number; y: number };
 }
 
@@ -14,11 +14,11 @@ export interface Cell {
  * Returns the cells of all tasks, indexed by task ID.
  * @param waitingPerRow the number of unassigned tasks per row
  */
-export function gridCells(view: ReplicasViewModel, places: TaskPlaces, waitingPerRow: number): Map<string, Cell> {
+export function gridCells(view: ReplicasViewModel, places: CellLayout, waitingPerRow: number): Map<string, Cell> {
 	const cells = new Map<string, Cell>();
 	const add = (column: string | undefined, tasks: readonly TaskMark[], perRow: number): void => {
 		const rows = { ...places, perRow };
-		tasks.forEach((task, i) => cells.set(task.id, { column, task, places, at: placeInGrid(i, rows) }));
+		tasks.forEach((task, i) => cells.set(task.id, { column, task, places, at: cellPosition(i, rows) }));
 	};
 	for (const { key, tasks } of view.columns) add(key, tasks, places.perRow);
 	add(undefined, view.waiting, waitingPerRow);

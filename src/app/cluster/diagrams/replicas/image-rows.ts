@@ -27,7 +27,7 @@ export interface ImagePlacer {
 const ROW = { height: 16, baseline: 12, inset: 3, space: 8, px: 11.5 };
 const SHEET = { x: 9, y: 6, between: 22 };
 /** Maximum number of images drawn per node and per registry. The diagram's text alternative lists all images. */
-const MOST = { node: 5, registry: 12 };
+const MAX_IMAGES = { node: 5, registry: 12 };
 
 export function imagePlacer({ machines, registries }: ImagesView, { images: t }: Words): ImagePlacer {
 	return {
@@ -47,7 +47,7 @@ function nodeRows(machine: string, all: ImageName[], width: number, t: Words['im
 	const digest = firstThatFits([t.digest], room - textWidth(t.title, ROW.px) - ROW.space, ROW.px);
 	if (all.length > 0) labels.push(note(digest, width - ROW.inset - textWidth(digest, ROW.px), ROW.inset));
 	let y = ROW.inset + ROW.height;
-	const images = firstOf(all, MOST.node).map((image) => {
+	const images = firstOf(all, MAX_IMAGES.node).map((image) => {
 		const row = { ...imageRow(image, machine, room, t), x: ROW.inset, y };
 		y += row.height;
 		return row;
@@ -80,7 +80,7 @@ function registryRows(registry: RegistryMark, width: number, t: Words['images'])
 		{ ...say(t.registry, ROW.space), kind: 'title' },
 		say(firstThatFits([where, registry.machine], room, ROW.px), SHEET.between)
 	];
-	const images = firstOf(registry.images, MOST.registry).map((image) => {
+	const images = firstOf(registry.images, MAX_IMAGES.registry).map((image) => {
 		const needed = Math.ceil(monoWidth(`${imageName(image)}@${shortDigest(image)}`)) + ROW.space + 1;
 		const row = imageRow(image, where, Math.min(room, needed), t);
 		return { ...row, ...take(row.width, row.height, SHEET.between) };

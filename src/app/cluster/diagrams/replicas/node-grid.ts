@@ -1,6 +1,6 @@
 import type { ReplicasViewModel } from '../../../../core/view/replicas.ts';
 import type { DiagramSize } from '../diagram-props.ts';
-import { tasksWanted } from './needs-grid.ts';
+import { desiredTaskCount } from './needs-grid.ts';
 import { textWidth } from '../layout/text.ts';
 
 /** The grid layout for large clusters. Each node is a box, and each task is a cell in its node's box. */
@@ -8,7 +8,7 @@ export interface NodeGrid {
 	width: number;
 	height: number;
 	/** The size and style of the task cells. */
-	task: TaskPlaces;
+	task: CellLayout;
 	/** Height of a node's header in px, or 0 if node names are hidden. */
 	head: number;
 	pad: number;
@@ -19,7 +19,7 @@ export interface NodeGrid {
 	waiting: { x: number; y: number; perRow: number } | undefined;
 }
 
-export interface TaskPlaces {
+export interface CellLayout {
 	/** The cell's label: the task's name ('name'), its slot number ('number'), or no label ('cell'). */
 	kind: 'name' | 'number' | 'cell';
 	/** Width of a cell in px, excluding the gap. */
@@ -30,7 +30,7 @@ export interface TaskPlaces {
 	perRow: number;
 }
 
-type TaskKind = Omit<TaskPlaces, 'perRow'>;
+type TaskKind = Omit<CellLayout, 'perRow'>;
 
 const NAME = { kind: 'name', width: 70, height: 22, gap: 5 } as const;
 const WIDEST_NAME = 132;
@@ -53,15 +53,15 @@ const MARGINS: Readonly<Record<DiagramSize, { side: number; gap: number; pad: nu
 };
 /** Width added to a node's name, in px, for its icons. `withCount` also leaves space for the number of tasks. */
 const BESIDE_NAME = { least: 32, withCount: 46 };
-const MOST_WITH_COUNT = 60;
+const MAX_NODES_WITH_COUNT = 60;
 /** Heights in the section for unassigned tasks, in px: the title alone, and the title plus one row of tasks. */
 const WAITING = { title: 22, line: 40 };
 
 type Sized = Pick<ReplicasViewModel, 'columns' | 'services' | 'waiting'>;
 
-export function nodeGrid(view: Sized, size: DiagramSize, given: { width: number; height: number }): NodeGrid {
+export function nodeGrid(view: Sized, size: DiagramSize, available: { width: number; height: number }): NodeGrid {
 	const { side, gap, pad, head } = MARGINS[size];
-	const { perLine, nodeWidth, task, even } = chooseShape(view, size, given);
+	const { perLine, nodeWidth, task, even } = chooseShape(view, size, available);
 	const nodes = new Map<string, { x: number; y: number; height: number }>();
 	let y = 2;
 	for (let from = 0; from < view.columns.length; from += perLine) {
@@ -74,18 +74,18 @@ export function nodeGrid(view: Sized, size: DiagramSize, given: { width: number;
 	}
 	let waiting: NodeGrid['waiting'];
 	if (view.waiting.length > 0 && size !== 'peek') {
-		const perRow = Math.max(1, Math.floor((given.width - 2 * side + task.gap) / (task.width + task.gap)));
+		const perRow = Math.max(1, Math.floor((available.width - 2 * side + task.gap) / (task.width + task.gap)));
 		waiting = { x: side, y: y + WAITING.title, perRow };
 		y += WAITING.title + Math.ceil(view.waiting.length / perRow) * (task.height + task.gap) + 4;
 	}
-	return { width: given.width, height: y + 4, task, head, pad, nodeWidth, nodes, waiting };
+	return { width: available.width, height: y + 4, task, head, pad, nodeWidth, nodes, waiting };
 }
 
 interface Shape {
 	/** Number of nodes per row. */
 	perLine: number;
 	nodeWidth: number;
-	task: TaskPlaces;
+	task: CellLayout;
 	/** Number of tasks per node if the tasks are spread evenly. */
 	even: number;
 	height: number;
@@ -95,12 +95,12 @@ interface Shape {
  * Returns the grid with the most detailed task cells that fits the panel. If none fits, uses the smallest cells, and
  * the panel scrolls.
  */
-function chooseShape(view: Sized, size: DiagramSize, given: { width: number; height: number }): Shape {
-	const widest = given.width - 2 * (MARGINS[size].side + MARGINS[size].pad);
+function chooseShape(view: Sized, size: DiagramSize, available: { width: number; height: number }): Shape {
+	const widest = available.width - 2 * (MARGINS[size].side + MARGINS[size].pad);
 	const kinds = kindsOf(view, size).filter(({ kind, width }) => kind === 'cell' || width <= widest);
-	const shapes = kinds.map((kind) => lowestShape(view, size, given.width, kind));
+	const shapes = kinds.map((kind) => lowestShape(view, size, available.width, kind));
 	// Always reserve one row for unassigned tasks, so that the layout doesn't change when the first such task appears.
-	const room = given.height - (size === 'peek' ? 0 : WAITING.line);
+	const room = available.height - (size === 'peek' ? 0 : WAITING.line);
 	return shapes.find(({ height }) => height <= room) ?? shapes.at(-1)!;
 }
 
@@ -126,8 +126,8 @@ function lowestShape(view: Sized, size: DiagramSize, width: number, kind: TaskKi
 	const { side, gap, pad } = MARGINS[size];
 	const room = width - 2 * side;
 	const nodes = Math.max(1, view.columns.length);
-	const even = Math.max(1, Math.ceil(tasksWanted(view) / nodes));
-	const least = Math.max(leastNodeWidth(view, size), kind.width + 2 * pad);
+	const even = Math.max(1, Math.ceil(desiredTaskCount(view) / nodes));
+	const least = Math.max(minNodeWidth(view, size), kind.width + 2 * pad);
 	const mostPerLine = Math.max(1, Math.min(nodes, Math.floor((room + gap) / (least + gap))));
 	const shapes = Array.from({ length: mostPerLine }, (_, i): Shape => {
 		const perLine = i + 1;
@@ -145,13 +145,13 @@ function lowestShape(view: Sized, size: DiagramSize, width: number, kind: TaskKi
 	return shapes.reduce((best, shape) => (shape.height < best.height ? shape : best));
 }
 
-function leastNodeWidth({ columns }: Sized, size: DiagramSize): number {
+function minNodeWidth({ columns }: Sized, size: DiagramSize): number {
 	if (size === 'peek') return 8;
 	const longest = Math.max(0, ...columns.map(({ mark }) => textWidth(mark.machine, 11.5, 'mono')));
-	return longest + (columns.length > MOST_WITH_COUNT ? BESIDE_NAME.least : BESIDE_NAME.withCount);
+	return longest + (columns.length > MAX_NODES_WITH_COUNT ? BESIDE_NAME.least : BESIDE_NAME.withCount);
 }
 
-function nodeHeight(tasks: number, { perRow, height, gap }: TaskPlaces, size: DiagramSize): number {
+function nodeHeight(tasks: number, { perRow, height, gap }: CellLayout, size: DiagramSize): number {
 	const { pad, head } = MARGINS[size];
 	return head + Math.max(1, Math.ceil(tasks / perRow)) * (height + gap) - gap + 2 * pad;
 }
@@ -166,6 +166,6 @@ export function oldestFirst(view: ReplicasViewModel): ReplicasViewModel {
 }
 
 /** Returns the offset of the `i`-th task cell from the first cell. */
-export function placeInGrid(i: number, { width, height, gap, perRow }: TaskPlaces): { x: number; y: number } {
+export function cellPosition(i: number, { width, height, gap, perRow }: CellLayout): { x: number; y: number } {
 	return { x: (i % perRow) * (width + gap), y: Math.floor(i / perRow) * (height + gap) };
 }

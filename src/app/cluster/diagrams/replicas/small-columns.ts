@@ -16,28 +16,28 @@ const HEAD = { named: 36, bare: 23 };
 const STEP = { least: 6, most: 14 };
 
 /** Lays out the Replicas thumbnail. Node names are only shown if all of them fit. */
-export function smallPlaces(
+export function smallLayout(
 	view: ReplicasViewModel,
-	given: { width: number; height: number }
+	available: { width: number; height: number }
 ): { height: number; columns: ReadonlyMap<string, SmallColumn> } {
 	const longest = Math.max(0, ...view.columns.map(({ mark }) => textWidth(mark.machine, 11, 'mono')));
-	const named = place(view, given, longest + PAD);
-	const fits = longest + PAD <= given.width - 2 * MARGIN && named.height <= given.height;
-	return fits ? named : place(view, given, 0);
+	const named = place(view, available, longest + PAD);
+	const fits = longest + PAD <= available.width - 2 * MARGIN && named.height <= available.height;
+	return fits ? named : place(view, available, 0);
 }
 
 /**
  * Positions the thumbnail's nodes and task bars.
  * @param nameWidth the width to reserve for node names, or 0 to hide them
  */
-function place({ columns }: ReplicasViewModel, given: { width: number; height: number }, nameWidth: number) {
-	const room = given.width - 2 * MARGIN + GAP;
+function place({ columns }: ReplicasViewModel, available: { width: number; height: number }, nameWidth: number) {
+	const room = available.width - 2 * MARGIN + GAP;
 	const lines = Math.ceil(columns.length / Math.max(1, Math.floor(room / (Math.max(20, nameWidth) + GAP))));
 	const perLine = Math.ceil(columns.length / lines);
 	const width = Math.min(Math.max(WIDEST, nameWidth), room / perLine - GAP);
 	const head = nameWidth > 0 ? HEAD.named : HEAD.bare;
 	const most = Math.max(1, ...columns.map((column) => boxesOf(column).length));
-	const step = Math.max(STEP.least, Math.min(STEP.most, (given.height / lines - head - 2 * GAP) / most));
+	const step = Math.max(STEP.least, Math.min(STEP.most, (available.height / lines - head - 2 * GAP) / most));
 	const height = head + most * step + 2;
 	const placed = columns.map((column, i): [string, SmallColumn] => {
 		const x = MARGIN + (i % perLine) * (width + GAP);

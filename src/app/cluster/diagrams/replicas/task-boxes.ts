@@ -52,13 +52,13 @@ export function tagWidth({ version }: Pick<TaskMark, 'version'>): number {
 	return version === '' ? 0 : textWidth(version, 11, 'mono') + 8;
 }
 
-const roomForTag = (task: TaskMark): number => (task.version === '' ? 0 : BOX.space + tagWidth(task));
+const spaceForTag = (task: TaskMark): number => (task.version === '' ? 0 : BOX.space + tagWidth(task));
 
 /**
  * Returns the minimum box width that fits all task names. Version tags are ignored, because they're only shown
  * temporarily.
  */
-export function leastTaskWidth(tasks: readonly TaskMark[], hasStacks = false): number {
+export function minTaskWidth(tasks: readonly TaskMark[], hasStacks = false): number {
 	const names = tasks.map((task) => textWidth(hasStacks ? task.name : task.shortName, BOX.namePx, 'mono'));
 	return Math.ceil(BOX.name + Math.max(STATE_WIDTH / 2, ...names) + BOX.end);
 }
@@ -67,20 +67,20 @@ export function leastTaskWidth(tasks: readonly TaskMark[], hasStacks = false): n
  * Returns the possible formats for task boxes in the available width, from most detailed to most compact.
  * @param maxTasks the largest number of tasks on any node
  */
-export function arrangements(tasks: readonly TaskMark[], room: number, most: number): Arrangement[] {
+export function arrangements(tasks: readonly TaskMark[], room: number, maxTasks: number): Arrangement[] {
 	const fitting = (width: number): number => Math.floor((room + BOX.gap) / (width + BOX.gap));
-	const tag = Math.max(0, ...tasks.map(roomForTag));
+	const tag = Math.max(0, ...tasks.map(spaceForTag));
 	const fewest = Math.ceil(room / WIDEST);
 	const ways = (state: Arrangement['state'], needs: (names: number) => number): Arrangement[] => {
-		const mostPerRow = fitting(needs(leastTaskWidth(tasks)));
+		const mostPerRow = fitting(needs(minTaskWidth(tasks)));
 		if (mostPerRow === 0 && state !== 'below') return [];
-		const last = Math.max(1, Math.min(mostPerRow, Math.max(fewest, most)));
-		const first = Math.min(last, Math.max(fewest, Math.ceil(most / FEW_ROWS)));
+		const last = Math.max(1, Math.min(mostPerRow, Math.max(fewest, maxTasks)));
+		const first = Math.min(last, Math.max(fewest, Math.ceil(maxTasks / FEW_ROWS)));
 		return Array.from({ length: last - first + 1 }, (_, i) => {
 			const perRow = first + i;
 			const width = (room + BOX.gap) / perRow - BOX.gap;
 			const height = BOX.height + (state === 'below' ? BOX.line : 0);
-			return { perRow, width, height, state, hasStacks: needs(leastTaskWidth(tasks, true)) <= width };
+			return { perRow, width, height, state, hasStacks: needs(minTaskWidth(tasks, true)) <= width };
 		});
 	};
 	return [

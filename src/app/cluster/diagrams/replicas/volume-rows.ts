@@ -13,7 +13,7 @@ export interface PlacedVolume {
 
 const ROW = { height: 22, line: 14, baseline: 15.2, name: 23, end: 3, space: 10, px: 11.5 };
 /** Maximum number of volume rows per node. The diagram's text alternative lists all volumes. */
-const MOST = 4;
+const MAX_ROWS = 4;
 
 /**
  * Lays out a node's volumes. A summary of each volume's contents goes beside its name, or below it if it doesn't fit.
@@ -25,7 +25,7 @@ export function volumeRows(
 	isLow: boolean,
 	words: Words
 ): PlacedVolume[] {
-	const shown = volumes.length > MOST ? volumes.slice(0, MOST - 1) : volumes;
+	const shown = volumes.length > MAX_ROWS ? volumes.slice(0, MAX_ROWS - 1) : volumes;
 	const rows: PlacedVolume[] = [];
 	let y = 0;
 	for (const volume of shown) {

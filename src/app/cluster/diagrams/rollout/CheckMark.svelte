@@ -3,9 +3,9 @@
 	failure was ignored.
 -->
 <script lang="ts">
-	import type { BarPlace } from './lanes.ts';
+	import type { BarLayout } from './lanes.ts';
 
-	let { x, y, result, height }: BarPlace['checks'][number] & Pick<BarPlace, 'y' | 'height'> = $props();
+	let { x, y, result, height }: BarLayout['checks'][number] & Pick<BarLayout, 'y' | 'height'> = $props();
 	const SIGNS = { passed: 'M-3 0l2 2.4 4-4.8', failed: 'M-2.5-2.5l5 5m0-5l-5 5', ignored: 'M-2.8 0h5.6' };
 </script>
 

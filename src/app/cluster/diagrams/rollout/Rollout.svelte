@@ -9,9 +9,9 @@
 	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import type { DiagramProps } from '../diagram.ts';
-	import { same } from '../frame/keep-unchanged.ts';
+	import { reuseIfEqual } from '../frame/keep-unchanged.ts';
 	import Shown from '../frame/Shown.svelte';
-	import { sizeOfPart } from '../frame/size.svelte.ts';
+	import { measuredSize } from '../frame/size.svelte.ts';
 	import RolloutDiagram from './RolloutDiagram.svelte';
 
 	let { cluster, version, now, speed, playing, form, narrow, language, onpick, onlook, presentStep }: DiagramProps =
@@ -32,7 +32,7 @@
 	let before: RolloutViewModel | undefined;
 	let view = $derived.by(() => {
 		void tick;
-		return (before = same(
+		return (before = reuseIfEqual(
 			before,
 			rolloutView(
 				cluster,
@@ -47,7 +47,7 @@
 	let isBeside = $derived(form === 'full' && !narrow);
 	/** On phones, put the controls below the chart, because vertical space is scarce. */
 	let isBelow = $derived(form === 'full' && narrow);
-	const controls = sizeOfPart(190, 30);
+	const controls = measuredSize(190, 30);
 
 	/** Shows the rollout at the time `at`. If that is the latest rollout, the diagram follows new rollouts again. */
 	function turnTo(at: number | undefined): void {
@@ -90,7 +90,7 @@
 
 <div class="page">
 	{#if !isBelow}{@render choices()}{/if}
-	<Shown {form} {narrow} {onpick} twin={() => rolloutTwin(view, language)}>
+	<Shown {form} {narrow} {onpick} textAlternative={() => rolloutTwin(view, language)}>
 		{#snippet drawn(size)}
 			<RolloutDiagram
 				{view}

@@ -8,34 +8,34 @@
 	import type { Rollout } from '../../../../core/view/rollout.ts';
 	import { clock } from '../../../../core/view/words/common.ts';
 	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
-	import type { DrawnProps } from '../diagram-props.ts';
+	import type { DrawingProps } from '../diagram-props.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import Drawing from '../frame/Drawing.svelte';
 	import CheckMark from './CheckMark.svelte';
 	import { PX } from './labels.ts';
 	import type { Span } from './lanes.ts';
 	import PhaseBox from './PhaseBox.svelte';
-	import { isAlarm, PAD, RolloutPlaces, TITLE_PX, type RolloutRoom } from './rollout-places.ts';
+	import { isAlarm, PAD, RolloutLayout, TITLE_PX, type RolloutSpace } from './rollout-places.ts';
 	import TaskLife from './TaskLife.svelte';
 	import WaitBracket from './WaitBracket.svelte';
 
-	interface Props extends Pick<DrawnProps<unknown>, 'language' | 'onfocus'>, Pick<DiagramProps, 'onlook'> {
+	interface Props extends Pick<DrawingProps<unknown>, 'language' | 'onfocus'>, Pick<DiagramProps, 'onlook'> {
 		rollout: Rollout;
-		room: RolloutRoom;
+		room: RolloutSpace;
 	}
 
 	let { rollout, room, language, onfocus, onlook }: Props = $props();
 	const patterns = $props.id();
 	/** Distance from the vertical centre of a text line to its baseline, in px. */
-	const DROP = 4;
+	const BASELINE_OFFSET = 4;
 	let words = $derived(WORDS[language].rollout);
-	let places = $derived(new RolloutPlaces(rollout, room, language));
+	let places = $derived(new RolloutLayout(rollout, room, language));
 	let { top, bottom } = $derived(places);
 	let left = $derived(places.x(rollout.from));
 	let right = $derived(places.x(rollout.to));
 	let role = $derived<'button' | 'img'>(onlook ? 'button' : 'img');
 	/** The virtual time at the pointer's position, or undefined if the pointer is outside the chart. */
-	let aimed = $state<number>();
+	let hoveredTime = $state<number>();
 
 	const cells = (spans: readonly Span[], y: number, height: number): string =>
 		spans.map(([from, to]) => `M${from} ${y - height / 2}H${to}v${height}H${from}z`).join('');
@@ -44,19 +44,19 @@
 	 * Returns the virtual time that a UI event refers to. Status flags and elements activated by keyboard use their
 	 * `data-moment`. Otherwise, the time comes from the pointer's position.
 	 */
-	function momentOf(event: UIEvent): number {
+	function timeOf(event: UIEvent): number {
 		const mark = (event.target as Element).closest<SVGElement>('[data-moment]');
 		const isPointed = event.type === 'pointermove' || event.detail > 0;
 		if (mark && (!isPointed || mark.classList.contains('flag'))) return Number(mark.dataset['moment']);
 		return Math.min(rollout.to, places.scale.invert(pointer(event, event.currentTarget)[0]));
 	}
 
-	function look(event: MouseEvent | KeyboardEvent): void {
+	function seek(event: MouseEvent | KeyboardEvent): void {
 		if (!onlook || ('key' in event && event.key !== 'Enter' && event.key !== ' ')) return;
 		event.preventDefault();
 		event.stopPropagation();
-		aimed = undefined;
-		onlook(momentOf(event));
+		hoveredTime = undefined;
+		onlook(timeOf(event));
 	}
 </script>
 
@@ -90,7 +90,7 @@
 			aria-label={words.about(rollout.service.name, words.status(rollout))}
 		>
 			{#each places.title as { text, y }, i (i)}
-				<text class="strong" x={PAD} y={y + DROP} font-size={TITLE_PX}>{text}</text>
+				<text class="strong" x={PAD} y={y + BASELINE_OFFSET} font-size={TITLE_PX}>{text}</text>
 			{/each}
 			<rect
 				class="ring"
@@ -104,12 +104,12 @@
 		<g
 			class:clickable={onlook}
 			role="presentation"
-			onclick={look}
-			onkeydown={look}
-			onpointermove={(event) => (aimed = onlook && momentOf(event))}
-			onpointerleave={() => (aimed = undefined)}
+			onclick={seek}
+			onkeydown={seek}
+			onpointermove={(event) => (hoveredTime = onlook && timeOf(event))}
+			onpointerleave={() => (hoveredTime = undefined)}
 		>
-			{#if aimed !== undefined}<title>{words.look(clock(aimed))}</title>{/if}
+			{#if hoveredTime !== undefined}<title>{words.look(clock(hoveredTime))}</title>{/if}
 			<rect class="plot" x={left} y={top} width={right - left} height={bottom - top} />
 			<path class="band" d={cells(places.bands, (top + bottom) / 2, bottom - top)} />
 			<path class="grid" d={places.grid.map((x) => `M${x} ${top}V${bottom}`).join('')} />
@@ -152,14 +152,20 @@
 						aria-label={words.about(words.flags[state], onlook ? words.look(clock(t)) : clock(t))}
 					>
 						<rect class="tag" x={tag[0]} y={y - 9} width={tag[1] - tag[0]} height="18" rx="3" />
-						<text class={isAlarm(state) ? 'inverse' : 'strong'} x={tag[0] + 7} y={y + DROP}>{words.flags[state]}</text>
+						<text class={isAlarm(state) ? 'inverse' : 'strong'} x={tag[0] + 7} y={y + BASELINE_OFFSET}
+							>{words.flags[state]}</text
+						>
 						<rect class="ring" x={tag[0] - 3} y={y - 12} width={tag[1] - tag[0] + 6} height="24" rx="5" />
 					</g>
 				{/if}
 			{/each}
 		</g>
 		<g class="labels" aria-hidden="true">
-			{#if aimed !== undefined}<path class="pole" d="M{places.x(aimed)} {top}V{bottom}" stroke-dasharray="3 3" />{/if}
+			{#if hoveredTime !== undefined}<path
+					class="pole"
+					d="M{places.x(hoveredTime)} {top}V{bottom}"
+					stroke-dasharray="3 3"
+				/>{/if}
 			{#each places.legend as { key, x, y } (key)}
 				{#if key === 'routed'}
 					<path class="routed" d="M{x} {y}h17" />
@@ -178,7 +184,8 @@
 			{/each}
 			{#each places.labels.placed as { text, x, y, tone, plate }, i (i)}
 				{#if plate}<rect class="plate" x={x - 2} y={y - 5.5} width={plate + 4} height="11" rx="2" />{/if}
-				<text class={tone} x={x + (plate ?? 0) / 2} y={y + DROP} text-anchor={plate ? 'middle' : undefined}>{text}</text
+				<text class={tone} x={x + (plate ?? 0) / 2} y={y + BASELINE_OFFSET} text-anchor={plate ? 'middle' : undefined}
+					>{text}</text
 				>
 			{/each}
 		</g>

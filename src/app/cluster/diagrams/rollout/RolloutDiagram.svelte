@@ -2,21 +2,23 @@
 <script lang="ts">
 	import type { RolloutViewModel } from '../../../../core/view/rollout.ts';
 	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
-	import type { DrawnProps } from '../diagram-props.ts';
+	import type { DrawingProps } from '../diagram-props.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import Empty from '../frame/Empty.svelte';
-	import { sizeOfWhole } from '../frame/size.svelte.ts';
+	import { availableSpace } from '../frame/size.svelte.ts';
 	import RolloutChart from './RolloutChart.svelte';
 
 	interface Props
-		extends Pick<DrawnProps<RolloutViewModel>, 'view' | 'size' | 'language' | 'onfocus'>, Pick<DiagramProps, 'onlook'> {
+		extends
+			Pick<DrawingProps<RolloutViewModel>, 'view' | 'size' | 'language' | 'onfocus'>,
+			Pick<DiagramProps, 'onlook'> {
 		/** Width, in px, to keep free for the controls beside the title. */
 		beside?: number;
 	}
 
 	let { view, size, language, onfocus, onlook, beside = 0 }: Props = $props();
 	// svelte-ignore state_referenced_locally
-	const whole = sizeOfWhole(size, size === 'focus' ? 900 : 340, size === 'peek' ? 150 : 420);
+	const whole = availableSpace(size, size === 'focus' ? 900 : 340, size === 'peek' ? 150 : 420);
 	let room = $derived({ width: whole.width, height: whole.height, size, reserved: beside });
 </script>
 

@@ -5,13 +5,13 @@
 <script lang="ts">
 	import type { LifeBar } from '../../../../core/view/rollout.ts';
 	import CheckMark from './CheckMark.svelte';
-	import type { BarPlace } from './lanes.ts';
+	import type { BarLayout } from './lanes.ts';
 	import PhaseBox from './PhaseBox.svelte';
 	import WaitBracket from './WaitBracket.svelte';
 
 	interface Props {
 		bar: LifeBar;
-		place: BarPlace;
+		place: BarLayout;
 		label: string;
 		role: 'button' | 'img';
 		patterns: string;

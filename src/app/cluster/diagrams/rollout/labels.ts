@@ -40,16 +40,16 @@ export class Labels {
 		[from, to]: readonly [number, number],
 		y: number,
 		tone: Label['tone'],
-		isPlate = false
+		hasBackground = false
 	): boolean {
 		const near = this.taken.filter((box) => Math.abs(box.y - y) < PX).sort((a, b) => a.from - b.from);
 		for (const text of wordings.filter(Boolean)) {
 			const width = widthOf(text);
-			let x = isPlate ? Math.max(from, (from + to - width) / 2) : from;
+			let x = hasBackground ? Math.max(from, (from + to - width) / 2) : from;
 			for (const box of near) if (x < box.to + 4 && x + width > box.from - 4) x = box.to + 4;
 			if (x + width > to + 0.01) continue;
 			this.block(x, x + width, y);
-			this.placed.push({ text, x, y, tone, ...(isPlate && { plate: width }) });
+			this.placed.push({ text, x, y, tone, ...(hasBackground && { plate: width }) });
 			return true;
 		}
 		return false;

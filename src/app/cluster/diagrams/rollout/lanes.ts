@@ -16,7 +16,7 @@ export interface Bracket {
 }
 
 /** The geometry of a task's bar, in px. */
-export interface BarPlace {
+export interface BarLayout {
 	/** The y coordinate of the bar's centre. */
 	y: number;
 	height: number;
@@ -69,7 +69,7 @@ export function placeBar(
 	y: number,
 	height: number,
 	coveredUntil: number
-): BarPlace {
+): BarLayout {
 	const delay = bar.waits.find(({ kind }) => kind === 'restart');
 	const phases = bar.phases
 		.map(({ phase, from, to }) => {
@@ -87,7 +87,7 @@ export function placeBar(
 		if (one.phase === next.phase) phases.splice(i - 1, 2, { phase: one.phase, span: [one.span[0], next.span[1]] });
 	}
 	// If health check icons would overlap, keep the most recent.
-	const checks: BarPlace['checks'] = [];
+	const checks: BarLayout['checks'] = [];
 	for (const { t, result } of [...bar.checks].reverse())
 		if ((checks.at(-1)?.x ?? Infinity) - x(t) >= Math.min(height, 14)) checks.push({ x: x(t), result });
 	const running = nextWait(bar.waits, rollout);

@@ -16,11 +16,11 @@ import type { Language } from '../../../../core/locale/languages.ts';
 import type { DiagramSize } from '../diagram-props.ts';
 import { textWidth, wrap } from '../layout/text.ts';
 import { Labels, LINE, PX, widthOf, type Label } from './labels.ts';
-import { bracketOf, isIdle, lanesOf, PITCH, placeBar, type BarPlace, type Bracket, type Span } from './lanes.ts';
+import { bracketOf, isIdle, lanesOf, PITCH, placeBar, type BarLayout, type Bracket, type Span } from './lanes.ts';
 
 export type LegendKey = keyof Words['rollout']['legend'];
 
-export interface RolloutRoom {
+export interface RolloutSpace {
 	width: number;
 	height: number;
 	size: DiagramSize;
@@ -42,13 +42,13 @@ const SHORTEST_AXIS_MS = 15_000;
 const LOOK_AHEAD_MS = 20_000;
 
 /** Computes the positions of all elements of the Rollout diagram, from top to bottom. */
-export class RolloutPlaces {
+export class RolloutLayout {
 	readonly scale: ScaleLinear<number, number>;
 	readonly labels = new Labels();
 	readonly title: { text: string; y: number }[] = [];
 	readonly flags: { t: number; state: UpdateState; x: number; y: number; tag: Span | undefined }[] = [];
 	readonly brackets: Bracket[] = [];
-	readonly bars: { bar: LifeBar; place: BarPlace }[] = [];
+	readonly bars: { bar: LifeBar; place: BarLayout }[] = [];
 	readonly strips: { row: VisitorsRow; y: number; served: Span[]; failed: Span[]; waited: Span[] }[] = [];
 	readonly legend: { key: LegendKey; x: number; y: number }[] = [];
 	/** The horizontal ranges during which the update was paused or rolling back. */
@@ -65,7 +65,7 @@ export class RolloutPlaces {
 
 	constructor(
 		private readonly rollout: Rollout,
-		private readonly room: RolloutRoom,
+		private readonly room: RolloutSpace,
 		private readonly language: Language
 	) {
 		const { width, size } = room;
@@ -228,7 +228,7 @@ export class RolloutPlaces {
 	 * Places the labels inside and after a task's bar.
 	 * @param limit the x coordinate at which the next task in the same lane starts
 	 */
-	private labelBar(bar: LifeBar, { phases, span, y, brackets }: BarPlace, limit: number): void {
+	private labelBar(bar: LifeBar, { phases, span, y, brackets }: BarLayout, limit: number): void {
 		const { words, labels, x } = this;
 		const names = [words.bar(bar), bar.version || bar.machine];
 		const inside = ([from, to]: Span): Span => [from + 5, Math.min(to, limit) - 4];

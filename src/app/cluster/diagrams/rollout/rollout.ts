@@ -1,13 +1,13 @@
 import { rolloutTwin } from '../../../../languages/narration/rollout-text.ts';
 import { rolloutView, type RolloutViewModel } from '../../../../core/view/rollout.ts';
-import type { Paper } from '../diagram-table.ts';
+import type { Printable } from '../diagram-table.ts';
 import RolloutDiagram from './RolloutDiagram.svelte';
 
 export { default as Page } from './Rollout.svelte';
 
-export const print: Paper<RolloutViewModel> = {
+export const print: Printable<RolloutViewModel> = {
 	view: (cluster) => rolloutView(cluster),
-	isFilled: ({ rollout }) => rollout !== undefined,
-	twin: rolloutTwin,
-	Drawn: RolloutDiagram
+	hasContent: ({ rollout }) => rollout !== undefined,
+	textAlternative: rolloutTwin,
+	Drawing: RolloutDiagram
 };

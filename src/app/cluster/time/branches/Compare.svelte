@@ -13,10 +13,10 @@
 	import { useApp } from '../../../page/state/app-state.svelte.ts';
 	import { formatClock } from '../../../ui/widgets/clock.ts';
 	import type { Branch } from '../../../simulation/session/branches.svelte.ts';
-	import { compare, inWords } from './comparison.ts';
-	import { tellingMoment } from './telling-moment.ts';
+	import { compare, summarize } from './comparison.ts';
+	import { timeOfLargestDifference } from './telling-moment.ts';
 	import Tree from './Tree.svelte';
-	import { partedAt, treeOf } from './tree.ts';
+	import { divergedAt, treeOf } from './tree.ts';
 
 	let { session, onclose }: { session: Session; onclose: () => void } = $props();
 	const { settings, workspace } = useApp();
@@ -42,14 +42,14 @@
 	);
 	/** The latest virtual time that both branches have reached. */
 	let common = $derived(Math.min(...pair.map(({ branch }) => branch.recording.end)));
-	let parted = $derived(pair.length === 2 ? partedAt(pair[0]!.branch, pair[1]!.branch, branches) : 0);
+	let forkTime = $derived(pair.length === 2 ? divergedAt(pair[0]!.branch, pair[1]!.branch, branches) : 0);
 	/** The virtual time selected with the slider. It starts at the time when the branches differ most. */
 	let moment = $derived(common);
 	/** The pair of branches for which the search for the largest difference has finished. */
 	let searched = $state.raw<typeof pair>();
 	/** Step size of the slider, in virtual ms. */
 	const STEP_MS = 500;
-	let steps = $derived(Math.max(0, Math.ceil((common - parted) / STEP_MS)));
+	let steps = $derived(Math.max(0, Math.ceil((common - forkTime) / STEP_MS)));
 	let shown = $state.raw<readonly { id: number; t: number; cluster: ClusterView }[]>([]);
 	let renaming = $state<number | undefined>();
 
@@ -79,7 +79,7 @@
 			if (one && other && wanted === pair && dialog?.open) {
 				const factsAt = async (branch: Branch, at: number) =>
 					factsOf((await time.clusterOf(branch, at)).cluster, shapeOf);
-				const found = await tellingMoment([one.branch, other.branch], parted, factsAt);
+				const found = await timeOfLargestDifference([one.branch, other.branch], forkTime, factsAt);
 				if (wanted !== pair) return;
 				atEnd = found === Infinity;
 				moment = Math.min(found, common);
@@ -127,7 +127,7 @@
 		onclose();
 	}
 
-	async function goOn(branch: Branch): Promise<void> {
+	async function switchBranch(branch: Branch): Promise<void> {
 		dialog.close();
 		await time.switchTo(branch);
 	}
@@ -156,7 +156,7 @@
 		<header>
 			{#if pair.length === 2}
 				<h3>{t.beside(pair[0]!.line.letter, pair[1]!.line.letter)}</h3>
-				<p>{t.parted(formatClock(parted))}</p>
+				<p>{t.parted(formatClock(forkTime))}</p>
 				<Segmented
 					label={t.when}
 					options={[
@@ -177,7 +177,7 @@
 				max={steps}
 				value={steps - Math.ceil((common - moment) / STEP_MS)}
 				oninput={({ currentTarget }) => {
-					moment = Math.max(parted, common - (steps - currentTarget.valueAsNumber) * STEP_MS);
+					moment = Math.max(forkTime, common - (steps - currentTarget.valueAsNumber) * STEP_MS);
 					atEnd = false;
 				}}
 			/>
@@ -214,7 +214,7 @@
 							{#if !branches.some(({ from }) => from?.id === branch.id)}
 								<button class="text" onclick={() => void remove(branch.id)}>{t.remove}</button>
 							{/if}
-							<button class="button small" onclick={() => void goOn(branch)}>{t.goOn}</button>
+							<button class="button small" onclick={() => void switchBranch(branch)}>{t.goOn}</button>
 						{/if}
 					</div>
 					<div class="diagram" inert>
@@ -258,7 +258,7 @@
 					{/each}
 				</tbody>
 			</table>
-			<p class="words"><strong>{t.inWords}</strong> {inWords(rows, t)}</p>
+			<p class="words"><strong>{t.inWords}</strong> {summarize(rows, t)}</p>
 		{/if}
 	</section>
 </dialog>

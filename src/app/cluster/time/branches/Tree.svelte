@@ -25,7 +25,7 @@
 	const LEFT = 62;
 	const GAP = 92;
 	/** Minimum vertical distance between markers, in px. Closer markers are omitted. */
-	const ROOM = 11;
+	const MIN_MARKER_GAP = 11;
 	/** Height of the curve where a branch forks from its parent, in px. */
 	const BEND = 24;
 	let end = $derived(Math.max(1, ...lines.map(({ to }) => to)));
@@ -48,7 +48,7 @@
 		let last = -Infinity;
 		return line.marks.flatMap((mark) => {
 			const at = Math.max(y(mark.t), ...partings.flatMap(({ from }) => (from <= mark.t ? y(from) + BEND : [])));
-			if (at - last < ROOM || y(line.to) - at < ROOM) return [];
+			if (at - last < MIN_MARKER_GAP || y(line.to) - at < MIN_MARKER_GAP) return [];
 			last = at;
 			return { ...mark, y: at };
 		});

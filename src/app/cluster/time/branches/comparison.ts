@@ -65,8 +65,8 @@ export function compare(
 }
 
 /** Summarises the most important differences in one or two sentences. */
-export function inWords(rows: readonly ComparedRow[], words: BranchWords): string {
-	const told = rows.flatMap(({ sentence }) => sentence || []).slice(0, 2);
-	if (told.length > 0) return told.join(words.gap);
+export function summarize(rows: readonly ComparedRow[], words: BranchWords): string {
+	const sentences = rows.flatMap(({ sentence }) => sentence || []).slice(0, 2);
+	if (sentences.length > 0) return sentences.join(words.gap);
 	return rows.every(({ isSame }) => isSame) ? words.same : words.onlyDetails;
 }

@@ -3,7 +3,7 @@ import type { Moment } from '../../../simulation/session/timeline.ts';
 import { actsOf, editedIn, isAct, type Branch } from '../../../simulation/session/branches.svelte.ts';
 
 /** Maximum number of lines for a branch's name in the tree. */
-const MOST_LINES = 4;
+const MAX_LINES = 4;
 
 /** The data needed to draw one branch of the tree. Times are in virtual ms. */
 export interface TreeLine {
@@ -33,7 +33,7 @@ export function treeOf(branches: readonly Branch[]): TreeLine[] {
 		lines.push({
 			id: branch.id,
 			letter: letterOf(lines.length),
-			name: branch.name || shortened(ownAct(branch, branches)) || editedIn(branch).replace(/.*\//, ''),
+			name: branch.name || shortened(firstOwnAction(branch, branches)) || editedIn(branch).replace(/.*\//, ''),
 			column: lines.length,
 			from,
 			to: Math.max(from, branch.recording.end),
@@ -53,26 +53,26 @@ const letterOf = (n: number): string =>
  * Returns the text of the branch's first action after a child forked from it, since earlier actions are shared. Falls
  * back to the branch's very first action.
  */
-function ownAct(branch: Branch, all: readonly Branch[]): string {
+function firstOwnAction(branch: Branch, all: readonly Branch[]): string {
 	const since = Math.min(...all.flatMap(({ from }) => (from?.id === branch.id ? from.seq : [])));
-	const acts = actsOf(branch);
-	return (acts.find(({ seq }) => seq > since) ?? acts[0])?.text ?? '';
+	const actions = actsOf(branch);
+	return (actions.find(({ seq }) => seq > since) ?? actions[0])?.text ?? '';
 }
 
 /**
  * Removes the prompt and "docker" from a command, and joins continued lines. For example, 'mgr1$ docker service ls'
  * becomes 'service ls'.
  */
-const shortened = (act: string): string => act.replace(/^\S+\$ (?:docker )?/, '').replace(/\s*\\\s+/g, ' ');
+const shortened = (action: string): string => action.replace(/^\S+\$ (?:docker )?/, '').replace(/\s*\\\s+/g, ' ');
 
 /** Wraps a branch's name into lines of monospace text. Very long names end with an ellipsis. */
 export function nameLines(name: string, width: number, px: number): string[] {
 	const lines = wrapName(name, width, px);
-	return lines.length <= MOST_LINES ? lines : [...lines.slice(0, MOST_LINES - 1), '…'];
+	return lines.length <= MAX_LINES ? lines : [...lines.slice(0, MAX_LINES - 1), '…'];
 }
 
 /** Returns the virtual time at which two branches diverged. */
-export function partedAt(one: Branch, other: Branch, all: readonly Branch[]): number {
+export function divergedAt(one: Branch, other: Branch, all: readonly Branch[]): number {
 	const way = (branch: Branch | undefined): { id: number; until: number }[] => {
 		const steps: { id: number; until: number }[] = [];
 		for (let until = Infinity; branch;) {

@@ -5,14 +5,14 @@
 
 <script lang="ts">
 	import Replicas from '../../../cluster/diagrams/replicas/Replicas.svelte';
-	import { providePlaces, Size } from '../../../cluster/diagrams/frame/size.svelte.ts';
+	import { providePanelSizes, Size } from '../../../cluster/diagrams/frame/size.svelte.ts';
 	import { useSettings } from '../../../page/settings/settings.svelte.ts';
 	import { SPEED, type DemoSwarm as Swarm } from './demo-swarm.svelte.ts';
 
 	let { swarm, playing, asText }: { swarm: Swarm; playing: boolean; asText: boolean } = $props();
 	const settings = useSettings();
 	const place = new Size();
-	providePlaces(() => place);
+	providePanelSizes(() => place);
 	const ignore = (): void => {};
 </script>
 
