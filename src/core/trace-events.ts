@@ -1,15 +1,15 @@
 /**
- * The vocabulary of the trace: everything meaningful that happens, one event each. Types only; everybody may import it.
- * `where` is always the name of a machine. The sentence a learner reads for each type is in core/view/explain.
+ * The types of all trace events. Any folder may import this file. In every event, `where` is a machine's name. The
+ * explanations that learners see are in core/view/explain.
  */
 
-/** What the trace adds to every event. */
+/** The metadata that the trace adds to every event. */
 export interface Stamp {
-	/** 1, 2, 3 …, and fractions for the asides in between (`isAside`). */
+	/** The sequence number, starting at 1. Auxiliary events get fractional numbers (see `isAuxiliary`). */
 	seq: number;
-	/** Virtual milliseconds since the start of the world. */
+	/** Virtual milliseconds since the simulation started. */
 	t: number;
-	/** `seq` of the event that led to this one, 0 for none. Noise is never a cause. */
+	/** The `seq` of the event that caused this event, or 0 if there is none. */
 	cause: number;
 }
 
@@ -30,10 +30,10 @@ export type TaskStateName =
 	| 'remove'
 	| 'orphaned';
 
-/** A swarm node as pictures need it. */
+/** The fields of a swarm node that the diagrams need. */
 export interface NodeSummary {
 	id: string;
-	/** Name of its machine; '' until the node has described itself. */
+	/** The name of the node's machine, or '' until the node has sent its description. */
 	hostname: string;
 	role: 'manager' | 'worker';
 	availability: 'active' | 'pause' | 'drain';
@@ -43,43 +43,48 @@ export interface NodeSummary {
 	labels?: NotInJson<Record<string, string>>;
 }
 
-/** Left out of the event's JSON; see `sim/unwritten.ts`. */
+/** A field that is omitted when the event is serialized as JSON (see `JsonOmitted`). */
 export interface NotInJson<T> {
 	readonly value: T;
 }
 
 /** The firewall rule that stops a new connection. */
 export interface PortBlock {
-	/** 'ufw', or a chain of iptables such as 'DOCKER-USER'. */
+	/** The source of the rule: 'ufw', or an iptables chain such as 'DOCKER-USER'. */
 	by: string;
 	/** False if the rule drops packets silently. */
 	rejects: boolean;
-	/** The event that made the rule; 0 if there's none. */
+	/** The trace event that created the rule, or 0 if there is none. */
 	seq: number;
 }
 
-/** What a machine's firewall does with new connections to one port. */
+/** How a machine's firewall treats new connections to one port. */
 export interface PortAccess {
 	/** The port number; 0 for ESP, which has no ports. */
 	port: number;
 	protocol: string;
-	/** What stops a stranger on eth0. */
+	/** The rule that blocks external clients on eth0, if any. */
 	outside: PortBlock | undefined;
-	/** What stops at least one other node, on the private interface if there is one. */
+	/**
+	 * The rule that blocks at least one other node, if any. It is tested on the private interface if the machine has one.
+	 */
 	neighbours: PortBlock | undefined;
-	/** Set if Docker forwards the port. `bypasses` names what would stop a stranger if it didn't: 'ufw'. */
+	/**
+	 * Set if Docker publishes the port. `bypasses` names a firewall, such as 'ufw', whose rule the published port
+	 * bypasses.
+	 */
 	published?: { boundTo: string | undefined; bypasses: string | undefined };
 }
 
 export interface PortSummary {
 	protocol: 'tcp' | 'udp' | 'sctp';
 	target: number;
-	/** 0 until allocated. */
+	/** The published port, or 0 until one is allocated. */
 	published: number;
 	mode: 'ingress' | 'host';
 }
 
-/** What a service's tasks were like at some time, and what the diagrams call that. */
+/** One version of a service's task template, with its label for the diagrams. */
 export interface ServiceVersion {
 	key: string;
 	image: string;
@@ -89,110 +94,116 @@ export interface ServiceVersion {
 export interface ServiceSummary {
 	id: string;
 	name: string;
-	/** The stack that it was deployed with; left out for none. */
+	/** The stack that the service belongs to, if any. */
 	stack?: string;
 	image: string;
 	mode: 'replicated' | 'global' | 'replicated-job' | 'global-job';
-	/** Wanted replicas; 0 for global. */
+	/** The desired number of replicas, or 0 for a global service. */
 	replicas: number;
 	ports: PortSummary[];
-	/** Grows with each change of the spec. */
+	/** Increases with every change to the service's spec. */
 	specVersion: number;
-	/** What its tasks are like: an update replaces those with another number. If it's left out, only the image tells. */
+	/**
+	 * Identifies the task template. An update replaces tasks whose number differs. If omitted, tasks are compared by
+	 * image.
+	 */
 	template?: number;
-	/** All that it has had, oldest first. Only in the stores of a `ClusterView`. */
+	/** The service's versions, oldest first. Only set by `ClusterView`. */
 	versions?: readonly ServiceVersion[];
-	/** Order of creation in this swarm, from 0: gives hue and pattern. */
+	/** The service's creation index in this swarm, starting at 0. It determines its colour and pattern in diagrams. */
 	order: number;
 	updateState: string;
 	updateMessage: string;
-	/** Who takes its lines; left out where the machines' own driver does. */
+	/** The service's logging driver. Omitted if it uses the daemon's default. */
 	logDriver?: string;
-	/** Its last update changed something else than the image. */
+	/** True if the last update left the image unchanged. */
 	keepsImage?: true;
-	/** Left out where the service does not say. */
+	/** The update settings, if the service specifies any. */
 	updateConfig?: UpdatePace;
 	rollbackConfig?: UpdatePace;
-	/** The overlay networks that it's on; left out for none. */
+	/** The service's overlay networks. Omitted if there are none. */
 	networks?: ServiceNetwork[];
 	settings?: NotInJson<ServiceSettings>;
-	/** Only from a real swarm, whose settings never reach the page. */
+	/** The service's dependencies. Only set for a real swarm, whose full settings are never sent to the page. */
 	wiring?: ServiceWiring;
 }
 
-/** A service's place in its application, going by its settings. */
+/** A service's dependencies within its application, inferred from its settings. */
 export interface ServiceWiring {
 	secrets: string[];
 	configs: string[];
 	/** Names of volumes, and paths of bind mounts. */
 	mounts: string[];
-	/** The services that its variables name, and the proxies that its labels are for, with the host names in them. */
+	/**
+	 * The services that this service's environment variables refer to. `proxies` lists the proxies that its labels
+	 * configure. Both include the hostnames used.
+	 */
 	uses: { id: string; names: string[] }[];
 	proxies: { id: string; names: string[] }[];
 }
 
-/** What a service's spec says, with Docker's defaults for what it leaves out. */
+/** A service's settings, with Docker's defaults filled in. */
 export interface ServiceSettings {
-	/** Its environment variables. */
+	/** The environment variables. */
 	env: Record<string, string>;
-	/** Those of the service, not of its containers. */
+	/** The service's labels, not its container labels. */
 	labels: Record<string, string>;
-	/** As given with `--hostname`. */
+	/** The value of `--hostname`. */
 	hostname: string;
-	/** The names of its secrets in the swarm. */
+	/** The names of the swarm secrets that the service uses. */
 	secrets: string[];
-	/** The same for its configs. */
+	/** The names of the swarm configs that the service uses. */
 	configs: string[];
-	/** `type` is 'bind', 'volume' or 'tmpfs'. `shared` says that it's a volume on an NFS server. */
+	/** The mounts. `type` is 'bind', 'volume' or 'tmpfs'. `shared` is true for a volume on an NFS server. */
 	mounts: { type: string; source: string; target: string; shared: boolean }[];
-	/** Without blanks: `node.role==manager`. */
+	/** The placement constraints, without spaces, such as `node.role==manager`. */
 	constraints: string[];
-	/** What its tasks are spread over: `node.labels.zone`. */
+	/** The labels that tasks are spread over, such as `node.labels.zone`. */
 	spread: string[];
-	/** 0 for any number. */
+	/** The maximum number of replicas per node, or 0 for no limit. */
 	maxPerNode: number;
-	/** Processors and MiB that each task reserves; 0 for none. */
+	/** The CPUs and MiB of memory that each task reserves, or 0 for none. */
 	reserved: ResourceAmount;
-	/** The most that each task may use, in the same units. */
+	/** The CPUs and MiB of memory that each task may use, or 0 for no limit. */
 	limit: ResourceAmount;
-	/** The command of its own health check; '' if it has none, or only that of its image. */
+	/** The service's health check command, or '' if it sets none. The image's health check isn't included. */
 	healthcheck: string;
-	/** Of an update: 'stop-first' or 'start-first'. */
+	/** The update order: 'stop-first' or 'start-first'. */
 	order: string;
-	/** What a failing update does: 'pause', 'continue' or 'rollback'. */
+	/** The action when an update fails: 'pause', 'continue' or 'rollback'. */
 	onFailure: string;
-	/** Seconds for which an update watches a new task. */
+	/** How long an update monitors each new task, in seconds. */
 	monitor: number;
 	/** Seconds between the stop signal and SIGKILL. */
 	grace: number;
-	/** '' for that of its image. */
+	/** The stop signal, or '' to use the image's signal. */
 	stopSignal: string;
-	/** 'any', 'on-failure' or 'none'. */
+	/** The restart condition: 'any', 'on-failure' or 'none'. */
 	restart: string;
-	/** How often a task is restarted; 0 for no limit. */
+	/** The maximum number of restart attempts, or 0 for no limit. */
 	maxAttempts: number;
-	/** As given with `--log-opt`. */
+	/** The values of `--log-opt`. */
 	logOptions: Record<string, string>;
 }
 
-/** Processors and MiB; 0 for none. */
+/** A number of CPUs and an amount of memory in MiB. 0 means not set. */
 export interface ResourceAmount {
 	cpus: number;
 	memory: number;
 }
 
-/** A service on an overlay network. */
+/** A service's attachment to an overlay network. */
 export interface ServiceNetwork {
 	id: string;
-	/** Its virtual IP; '' with DNS round robin, and until it's allocated. */
+	/** The service's virtual IP. Empty in DNS round-robin mode, or if it hasn't been allocated yet. */
 	vip: string;
-	/** Other names for it in the network's DNS. */
+	/** The service's DNS aliases on this network. */
 	aliases: string[];
 }
 
-/** How an update or a rollback goes. */
+/** The settings that control the pace of an update or rollback. */
 export interface UpdatePace {
-	/** Tasks at a time; 0: all at once. */
+	/** The number of tasks to update at a time, or 0 for all at once. */
 	parallelism: number;
 	delayMs: number;
 	order: 'stop-first' | 'start-first';
@@ -200,7 +211,7 @@ export interface UpdatePace {
 
 export interface TaskSummary {
 	id: string;
-	/** service.slot, or service.nodeID for global services */
+	/** The task's name: `service.slot`, or `service.nodeID` for global services. */
 	name: string;
 	serviceId: string;
 	slot: number;
@@ -211,17 +222,17 @@ export interface TaskSummary {
 	message: string;
 	err: string;
 	specVersion: number;
-	/** As in its service. */
+	/** Identifies the task's template (see `ServiceSummary.template`). */
 	template?: number;
-	/** Virtual time of the last change of `state`, and of the task's creation. */
+	/** The virtual time at which `state` last changed. */
 	stateAt: number;
 	createdAt: number;
 	containerId: string;
-	/** Task this one replaces, '' for none. */
+	/** The task that this task replaces, or '' if there is none. */
 	replaces: string;
-	/** Its addresses on overlay networks; left out for none. */
+	/** The task's addresses on overlay networks. Omitted if there are none. */
 	networks?: { id: string; address: string }[];
-	/** Of a task that only connects somebody's own container to a network: that container's ID. */
+	/** For a network attachment task, the ID of the standalone container that it attaches. */
 	connects?: string;
 }
 
@@ -230,24 +241,24 @@ export interface NetworkSummary {
 	name: string;
 	subnet: string;
 	ingress: boolean;
-	/** Left out for overlay. */
+	/** The network driver. Omitted for 'overlay'. */
 	driver?: string;
-	/** Containers that no service has started can connect to it. */
+	/** True if standalone containers can connect to the network. */
 	attachable?: true;
-	/** Without a way out to other networks. */
+	/** True if the network has no external connectivity. */
 	internal?: true;
 	encrypted?: true;
-	/** If one was given. */
+	/** The network's MTU, if one was specified. */
 	mtu?: NotInJson<number>;
 }
 
-/** What a manager can tell about the swarm as a whole. */
+/** Swarm-wide settings from a manager's store. */
 export interface ClusterSummary {
-	/** '' in an era without tokens. */
+	/** The join token for workers, or '' in Docker versions without join tokens. */
 	workerToken: string;
 	managerToken: string;
 	autolock: boolean;
-	/** '' while autolock is off. */
+	/** The unlock key, or '' while autolock is off. */
 	unlockKey: string;
 }
 
@@ -264,7 +275,7 @@ export type StoreChange =
 			id: string;
 	  };
 
-/** Why a request failed. `who` is a task or a container. */
+/** The reason why a request failed. `who` is the name of a task or container. */
 export type VisitFailure =
 	| { why: 'closed'; port: number; machine?: string }
 	| { why: 'no task'; service: string }
@@ -279,105 +290,124 @@ export type VisitFailure =
 	| { why: 'content'; who: string; text: string }
 	| { why: 'ended' | 'slow' | 'no page'; who: string };
 
-/** Somebody who sends or receives a request. */
+/** The sender or receiver of a request. */
 export interface Party {
-	/** 'outside': a computer beside the cluster, named 'visitors' or 'browser'. */
+	/** The type of endpoint. 'outside' is a client outside the cluster, named 'visitors' or 'browser'. */
 	kind: 'outside' | 'machine' | 'container';
-	/** 'wrk1', 'web.1', or the name of a plain container. */
+	/** The name of the machine ('wrk1'), task ('web.1') or standalone container. */
 	name: string;
-	/** '' outside. */
+	/** The machine's name, or '' for a client outside the cluster. */
 	machine: string;
-	/** Both are '' unless it's a task. The service is given by its name. */
+	/** The task's ID and its service's name. Both are '' if the endpoint isn't a task. */
 	taskId: string;
 	service: string;
 }
 
 export type HopFailure =
-	/** Nothing is published on that port of the machine. */
+	/** The port isn't published on the machine. */
 	| 'closed'
 	| 'no task'
-	/** The receiver's machine is off, frozen or cut off, or a firewall is in the way (`Hop.firewall`). */
+	/** The receiver's machine is off, frozen, partitioned or blocked by a firewall (see `Hop.firewall`). */
 	| 'unreachable'
 	| 'not listening'
 	/** The receiver had stopped. */
 	| 'ended'
 	| 'no common network'
 	| 'unknown name'
-	/** Nothing answers at that address. */
+	/** No host responds at the address. */
 	| 'no route'
-	/** The address is a machine's, but the sender looks for it on an overlay network with the same addresses. */
+	/**
+	 * The target is a machine, but the sender routes to an overlay network whose subnet overlaps the machine's address.
+	 */
 	| 'overlap'
-	/** Small packets get through, but not those of full size. */
+	/** Full-size packets are dropped because they exceed the MTU. */
 	| 'too large'
 	| 'certificate'
-	/** The receiver is a proxy that has no route for the host and path, or no working server behind that route. */
+	/**
+	 * The receiver is a proxy with no route for the host and path. 'no server' means that the route has no working
+	 * backend.
+	 */
 	| 'no proxy route'
 	| 'no server'
 	| 'refused login'
-	/** The receiver has answered with a status of 400 or more, or without the text that visitors expect. */
+	/** The response had a status of 400 or above. 'content' means that it lacked the expected text. */
 	| 'status'
 	| 'content'
 	| 'no answer';
 
-/** What a machine's firewall did with a connection. */
+/** A firewall's decision about a connection. */
 export interface FirewallVerdict {
 	machine: string;
 	action: 'drop' | 'reject' | 'pass';
-	/** The chain whose rule or policy stopped it, or else the one that could have: 'DOCKER-USER', 'INPUT'. All of ufw's are 'ufw'. */
+	/**
+	 * The chain that blocked the connection or let it pass, such as 'DOCKER-USER'. All ufw chains are reported as 'ufw'.
+	 */
 	chain: string;
-	/** The network interface: 'eth0'. */
+	/** The name of the network interface, such as 'eth0'. */
 	card: string;
-	/** As on the wire: between containers on two machines, that's the tunnel's 4789/udp, or ESP. */
+	/** The protocol on the wire. For overlay traffic between machines, this is the tunnel's protocol (UDP or ESP). */
 	protocol: string;
 	port: number;
 }
 
-/** One connection on a request's way. */
+/** One connection on a request's path. */
 export interface Hop {
 	from: Party;
-	/** Left out if it led to nobody. */
+	/** The receiver. Omitted if none was found. */
 	to?: Party;
-	/** The name of the service that was meant, even if it wasn't reached; '' for none. */
+	/** The name of the target service, even if it wasn't reached, or '' if the target isn't a service. */
 	service: string;
-	/** How a machine has passed it on from a published port: by the routing mesh, in host mode, or by `docker run -p`. */
+	/** How a published port forwarded the connection: through the routing mesh, in host mode, or by `docker run -p`. */
 	rule?: 'ingress' | 'host' | 'container';
-	/** The name or address that the sender asked for; '' with a `rule`. */
+	/** The hostname or address that the sender dialled, or '' if `rule` is set. */
 	name: string;
-	/** At the receiver; 0 if it didn't get as far as that. */
+	/** The receiver's port, or 0 if the request failed before the port was known. */
 	port: number;
-	/** IDs of the tasks that took turns in the routing mesh of `from`. */
+	/** The IDs of the backend tasks in the sender's routing mesh, in round-robin order. */
 	order?: string[];
 	isAnswered: boolean;
-	/** 0 unless the answer was HTTP. */
+	/** The HTTP status, or 0 if there was no HTTP response. */
 	status: number;
-	/** Only where it went wrong, not on the hops before. A request may succeed all the same, if somebody tries again. */
+	/** Set only on the hop that failed. The request as a whole can still succeed after a retry. */
 	failure?: HopFailure;
-	/** Set if a firewall stopped the connection, or let the learner's own one in at a public address. */
+	/** Set if a firewall blocked the connection, or admitted the learner's connection to a public address. */
 	firewall?: FirewallVerdict;
 }
 
-/** A request from its sender to the last one who worked on it. */
+/** The complete path and outcome of a request. */
 export interface JourneyReport {
-	/** The same for all requests with the same sender, host, hops and outcome. */
+	/** A key shared by all requests with the same sender, host, hops and outcome. */
 	way: string;
-	/** How many have gone this way since the step began, with this one. 0: it's still waiting for an answer. */
+	/**
+	 * The number of requests with the same `way` in this lesson step, including this request. It is 0 while the request
+	 * is pending.
+	 */
 	count: number;
-	/** 'command': curl or wget anywhere, or nc, telnet or redis-cli on a machine. 'program': any other connection that a container opens. */
+	/**
+	 * The origin of the request. 'command' means curl or wget, or nc, telnet or redis-cli on a machine. 'program' means
+	 * any other connection from a container.
+	 */
 	by: 'visitor' | 'browser' | 'command' | 'program';
 	from: Party;
-	/** '' for a plain connection. */
+	/** The requested URL, or '' for a plain TCP connection. */
 	url: string;
-	/** The Host header without its port, or else the name that was asked for. */
+	/** The Host header without its port. Falls back to the dialled name. */
 	host: string;
-	/** The visitors' site; '' for others. */
+	/** The site that a simulated visitor requested, or '' for other requests. */
 	site: string;
-	/** At least one, in the order in which they began. An app that asks two databases is the sender of two. */
+	/**
+	 * The request's connections, in the order in which they were opened. There is at least one, and several can have the
+	 * same sender.
+	 */
 	hops: Hop[];
-	/** The index of the hop that made it fail; left out if it hasn't failed. */
+	/** The index of the hop that caused the request to fail, if it failed. */
 	failedAt?: number;
 	/** The service whose port was closed because it had no running task. */
 	idleService?: string;
-	/** Only the application's log has the reason, and the learner of a lesson hasn't read any logs yet. Sentences leave it out. */
+	/**
+	 * True if explanations should hide the failure's reason, because it only appears in the application's log and the
+	 * learner hasn't read any logs yet.
+	 */
 	isLeftToLogs?: true;
 	status: number;
 	/** The beginning of the reply. */
@@ -385,51 +415,57 @@ export interface JourneyReport {
 	ms: number;
 }
 
-/** How a site's visitors have fared since they began to come. */
+/** Running totals of the simulated visits to a site. */
 export interface VisitTally {
 	served: number;
 	failed: number;
-	/** An outage begins with a failure, and ends when ten visitors in a row have been served. */
+	/** True during an outage, which starts with a failed visit and ends after ten consecutive successful visits. */
 	isFailing: boolean;
-	/** When the outage began; otherwise, since when nobody has failed. */
+	/** The start time of the current outage, or of the current period without failures. */
 	since: number;
 }
 
-/** What happens between two states of a task, and the timers that it waits for. `ms` is how long such a timer runs from now. */
+/** Fine-grained lifecycle events between task state changes. For events that start a timer, `ms` is its duration. */
 export type LifeDetail =
-	/** 'routed': it's behind its service's name, virtual IP and ports. */
+	/** Progress of a task. 'routed' means that it was added to its service's DNS records and load balancer. */
 	| { what: 'pulling' | 'pulled' | 'routed' | 'unrouted'; taskId: string }
-	/** On how many ports its programs are listening now. */
+	/** The number of ports that a container listens on has changed. */
 	| { what: 'listening'; container: string; ports: number }
 	| { what: 'next check'; container: string; ms: number }
-	/** 'ignored': it failed within the start period. */
+	/** A health check finished. The result is 'ignored' if it failed during the start period. */
 	| { what: 'check'; container: string; result: 'passed' | 'failed' | 'ignored' }
-	/** It has been sent its stop signal. With a negative `ms`, it's never killed. */
+	/** A container was sent its stop signal, and will be killed after `ms`. A negative `ms` means never. */
 	| { what: 'grace'; container: string; ms: number }
 	| { what: 'grace over' | 'out of memory'; container: string }
 	| { what: 'delay' | 'monitor'; where: string; serviceId: string; ms: number }
 	| { what: 'update over'; where: string; serviceId: string }
 	/** The leader expects a node's next heartbeat in `dueMs`, and marks the node Down after `ms`. */
 	| { what: 'heartbeat'; where: string; nodeId: string; dueMs: number; ms: number }
-	/** An engine has stopped sending requests to the tasks that it knew on another machine. */
+	/** An engine has stopped routing requests to the tasks on another machine. */
 	| { what: 'peer dropped'; where: string; machine: string };
 
 export type Health = 'starting' | 'healthy' | 'unhealthy';
 
-/** 'bind': a directory of the machine that a container has mounted. 'shared': a volume or such a directory on an NFS server. */
+/**
+ * The type of a volume. 'bind' is a bind-mounted host directory, and 'shared' is a volume or directory on an NFS
+ * server.
+ */
 export type VolumeKind = 'named' | 'anonymous' | 'bind' | 'shared';
 
-/** What's in a volume, counted in what people would miss. */
+/** A summary of a volume's data, in units that are meaningful to users. */
 export interface VolumeContent {
 	unit: 'files' | 'tables' | 'posts' | 'keys' | 'documents';
 	count: number;
-	/** In all tables together. */
+	/** The total number of rows in all tables. */
 	rows?: number;
-	/** All its files are as they were copied from an image. */
+	/** True if the volume only contains unmodified files copied from an image. */
 	isOfImage?: true;
 }
 
-/** A name of an image. `tag` is '' if it was pulled by its digest, and `digest` if it has never been in that repository. */
+/**
+ * An image reference. `tag` is '' if the image was pulled by digest. `digest` is '' if it was never pushed to or pulled
+ * from this repository.
+ */
 export interface ImageName {
 	repository: string;
 	tag: string;
@@ -437,58 +473,64 @@ export interface ImageName {
 }
 
 export interface VolumeMount {
-	/** Of the volume; of a directory, its path. */
+	/** The volume's name, or the host path of a bind mount. */
 	name: string;
-	/** Where it is in the container. */
+	/** The mount point in the container. */
 	target: string;
 }
 
 export type TraceEvent =
-	// ── the world ──────────────────────────────────────────────────────────────────────────────────────────────────
-	/** A machine exists or changed: power, freeze, Docker daemon. First thing in every trace, once per machine. */
+	// Machine and network events
+	/** A machine's power, pause or daemon state changed. Every trace starts with one of these events per machine. */
 	| {
 			type: 'machine';
 			where: string;
 			address: string;
 			power: 'on' | 'off';
 			paused: boolean;
-			/** 'none' on a machine without an engine. */
+			/** The Docker daemon's state, or 'none' if Docker isn't installed. */
 			daemon: 'up' | 'down' | 'none';
-			/** The daemon's own, for containers that do not choose; left out for json-file. */
+			/** The daemon's default logging driver. Omitted for json-file. */
 			logDriver?: string;
 			era: string;
 	  }
-	/** A fault as typed, clicked or scripted ('stop mgr1'). `leader` is the machine that the word 'leader' in it meant. */
+	/**
+	 * A fault such as 'stop mgr1' was injected. If the text contains the word 'leader', `leader` is the machine that it
+	 * resolved to.
+	 */
 	| { type: 'fault'; text: string; leader?: string }
 	| { type: 'net.partition'; sides: string[][] }
-	/** A machine's place on the internet, and what its firewall lets in. `ports` is empty while it's off or has never had rules. */
+	/**
+	 * Reports a machine's public address and the ports that its firewall allows. `ports` is empty if the machine is off
+	 * or has never had rules.
+	 */
 	| { type: 'net.access'; where: string; publicAddress: string | undefined; isOutside: boolean; ports: PortAccess[] }
 	/** ufw or iptables has changed a machine's rules. */
 	| {
 			type: 'net.firewall';
 			where: string;
-			/** It closes the ports that no rule names. */
+			/** True if the firewall blocks incoming connections by default. */
 			isOn: boolean;
-			/** The swarm's ports that its rules close to a neighbour: '4789/udp'. */
+			/** The swarm ports that are closed to another node, such as '4789/udp'. */
 			closed: string[];
-			/** Those that they leave open to strangers. */
+			/** The swarm ports that are open to external clients. */
 			exposed: string[];
-			/** Those that `fault block` still closes. */
+			/** The ports that are still closed by the `fault block` command. */
 			blocked: number[];
 	  }
-	/** The network works normally again, or only its parts are joined. */
+	/** All network faults were removed. If `only` is set, just the partition was removed. */
 	| { type: 'net.heal'; only?: 'partition' }
 	/** The cluster loses its connection to the internet, or gets it back. */
 	| { type: 'net.uplink'; isUp: boolean }
-	| { type: 'net.link'; a: string; b: string; delayMs: number; /** 0..1 */ loss: number; isCut?: true }
-	/** The registries that images are pulled from answer slowly or not at all, or normally again. */
+	| { type: 'net.link'; a: string; b: string; delayMs: number; /** probability, from 0 to 1 */ loss: number; isCut?: true }
+	/** The image registries became slow, went down or recovered. */
 	| {
 			type: 'net.registry';
 			state: 'up' | 'slow' | 'down';
-			/** How many times longer downloads take, unless it's ten. */ slowness?: number;
+			/** The factor by which downloads are slowed. Defaults to 10. */ slowness?: number;
 	  }
 	| { type: 'machine.disk'; where: string; isFull: boolean }
-	/** A machine's clock is so much ahead of the real time, or behind it if that's negative. */
+	/** A machine's clock was set `aheadMs` ahead of the correct time. A negative value means behind. */
 	| { type: 'machine.clock'; where: string; aheadMs: number }
 	| {
 			type: 'net.send';
@@ -511,20 +553,23 @@ export type TraceEvent =
 			what: string;
 			why: 'partition' | 'loss' | 'down';
 	  }
-	/** A command line begins and ends in the shell of a machine. */
+	/** A machine's shell started running a command line. */
 	| { type: 'command'; where: string; id: number; line: string }
-	/** One of several commands on the line with this `id` begins. */
+	/** One command within the compound command line `id` started. */
 	| { type: 'command.part'; where: string; id: number; line: string }
 	| { type: 'command.end'; where: string; id: number; line: string; code: number; ms: number }
-	// ── lesson ─────────────────────────────────────────────────────────────────────────────────────────────────────
-	/** Somebody wants to go back to before the last command or fault. */
+	// Lesson events
+	/** The user requested to undo the last command or fault. */
 	| { type: 'undo'; where: string }
-	| { type: 'lesson.step'; lesson: string; step: string; /** from 1 */ number: number }
-	| { type: 'check.pass'; step: string; /** index of the check in its step */ index: number }
-	// ── raft: `where` is the manager it happened on ────────────────────────────────────────────────────────────────
-	/** `leader` is the machine it follows, '' for none. why: short key such as 'election timeout'. */
+	| { type: 'lesson.step'; lesson: string; step: string; /** The step's number, starting at 1. */ number: number }
+	| { type: 'check.pass'; step: string; /** The check's index in its step. */ index: number }
+	// Raft events. `where` is the manager on which the event happened.
+	/**
+	 * A manager's role, term or leader changed. `leader` is '' if unknown, and `why` is a short reason such as 'election
+	 * timeout'.
+	 */
 	| { type: 'raft.role'; where: string; role: RaftRole; term: number; leader: string; why: string }
-	/** The manager's Raft ended (left, demoted, daemon stopped). */
+	/** A manager stopped running Raft, because it left the swarm, was demoted or its daemon stopped. */
 	| { type: 'raft.stop'; where: string; why: string }
 	/** The election timer was reset: it fires `timeoutMs` after `t` unless reset again. */
 	| { type: 'raft.timer'; where: string; timeoutMs: number }
@@ -533,13 +578,13 @@ export type TraceEvent =
 	| {
 			type: 'raft.append';
 			where: string;
-			entries: { index: number; term: number; /** in Swarm's words: 'scale=6' */ label: string }[];
+			entries: { index: number; term: number; /** A short description, such as 'scale=6'. */ label: string }[];
 	  }
-	/** What a manager finds on its disk when it starts: nothing, its own log, or that of a backup. */
+	/** A manager loaded its Raft log from disk at startup. The log may be empty or restored from a backup. */
 	| {
 			type: 'raft.load';
 			where: string;
-			/** Everything up to here is in the snapshot; 0 for none. */
+			/** The last index in the snapshot, or 0 if there is no snapshot. */
 			snapshot: number;
 			commit: number;
 			entries: { index: number; term: number; label: string }[];
@@ -548,11 +593,11 @@ export type TraceEvent =
 	| { type: 'raft.commit'; where: string; index: number }
 	| { type: 'raft.members'; where: string; voters: string[] }
 	| { type: 'raft.snapshot'; where: string; index: number }
-	/** How one manager sees another: the flag behind Reachable / Unreachable. */
+	/** A manager marked a peer as Reachable or Unreachable. */
 	| { type: 'raft.peer'; where: string; peer: string; active: boolean }
 	| { type: 'raft.ignored'; where: string; from: string; what: string; why: string }
-	// ── swarm ──────────────────────────────────────────────────────────────────────────────────────────────────────
-	/** A committed transaction changed the store of manager `where`; every manager applies every one. */
+	// Swarm events
+	/** A manager applied a committed transaction to its store. Each manager emits its own event. */
 	| {
 			type: 'store.apply';
 			where: string;
@@ -562,16 +607,16 @@ export type TraceEvent =
 			leader: boolean;
 			changes: StoreChange[];
 	  }
-	/** Manager `where` has an empty store again (left, restored from a snapshot follows as store.apply). */
+	/** A manager's store was cleared. If it is being restored from a snapshot, a `store.apply` event follows. */
 	| { type: 'store.reset'; where: string }
-	/** Told once, by the leader, when it happened in the replicated store. */
+	/** A node's state changed in the replicated store. Only the leader emits this event. */
 	| {
 			type: 'node.state';
 			where: string;
 			node: NodeSummary;
 			was: 'none' | NodeSummary['state'];
 			gone?: true;
-			/** Its machine has joined again since, as another node. */
+			/** True if the node's machine has since rejoined the swarm as a new node. */
 			isFormer?: true;
 	  }
 	| { type: 'node.spec'; where: string; node: NodeSummary; what: string }
@@ -581,19 +626,19 @@ export type TraceEvent =
 			service: ServiceSummary;
 			what: 'created' | 'updated' | 'scaled' | 'removed' | 'rolled back';
 			detail: string;
-			/** IDs of tasks that are only replaced because their nodes don't meet its constraints; left out for none. */
+			/** The IDs of tasks that are replaced only because their nodes no longer meet the service's constraints. */
 			toMove?: string[];
 	  }
-	/** Too many of its new tasks have failed. */
+	/** An update or rollback was paused, because too many new tasks failed. */
 	| { type: 'service.pause'; where: string; service: string; isRollback: boolean }
-	/** An object was created, changed or removed that nothing else is told of. */
+	/** A network, secret, config or volume was created, updated or removed. */
 	| {
 			type: 'object.change';
 			where: string;
 			kind: 'network' | 'secret' | 'config' | 'volume';
 			name: string;
 			what: 'created' | 'updated' | 'removed';
-			/** It only exists on this machine; left out for those of the swarm. */
+			/** True if the object is local to this machine instead of swarm-scoped. */
 			isLocal?: true;
 	  }
 	| {
@@ -601,7 +646,7 @@ export type TraceEvent =
 			where: string;
 			task: TaskSummary;
 			service: string;
-			/** machine, '' while unassigned */ node: string;
+			/** The task's machine, or '' while the task is unassigned. */ node: string;
 			was: TaskStateName | 'none';
 			wasDesired: TaskStateName | 'none';
 	  }
@@ -612,7 +657,7 @@ export type TraceEvent =
 			taskId: string;
 			task: string;
 			node: string;
-			/** 'fewest tasks of web (0), fewest in all (1)' */ why: string;
+			/** The scheduler's reason, such as 'fewest tasks of web (0), fewest in all (1)'. */ why: string;
 	  }
 	| { type: 'scheduler.wait'; where: string; taskId: string; task: string; err: string }
 	| {
@@ -625,17 +670,17 @@ export type TraceEvent =
 			why: 'failed' | 'node down' | 'node drained' | 'node gone' | 'finished' | 'rejected';
 	  }
 	| { type: 'dispatcher.register'; where: string; node: string }
-	// ── engine ─────────────────────────────────────────────────────────────────────────────────────────────────────
-	/** The local swarm membership of an engine, as `docker info` says it. */
+	// Engine events
+	/** An engine's swarm membership changed. `state` is the value shown by `docker info`. */
 	| {
 			type: 'engine.swarm';
 			where: string;
 			state: 'inactive' | 'pending' | 'active' | 'error' | 'locked';
 			nodeId: string;
 			manager: boolean;
-			/** It was in the swarm before its daemon was started. */
+			/** True if the engine is resuming its membership after a daemon restart. */
 			back?: true;
-			/** The swarm is new: this engine has just created it. */
+			/** True if this engine has just created the swarm. */
 			created?: true;
 	  }
 	| { type: 'api.request'; where: string; id: number; method: string; path: string }
@@ -649,10 +694,10 @@ export type TraceEvent =
 			state: 'created' | 'running' | 'paused' | 'exited' | 'removed';
 			exitCode: number;
 			taskId: string;
-			/** Only when it's started, and left out for none. */
+			/** The container's volumes, if any. Only set when the container starts. */
 			mounts?: VolumeMount[];
 	  }
-	/** A container with a health check has been started, or its checks have come to another result. */
+	/** A container's health status was initialized or changed. */
 	| {
 			type: 'health';
 			where: string;
@@ -660,15 +705,21 @@ export type TraceEvent =
 			name: string;
 			taskId: string;
 			status: Health;
-			/** Only when it's unhealthy: the last line that the failed check printed, '' for none. */
+			/** The last output line of the failed health check. Only set if the container is unhealthy. */
 			output?: NotInJson<string>;
 	  }
-	/** What Docker or a task's program has said about a failure, where no state has it. `task` is a container's name, or ''. */
+	/**
+	 * An error message from Docker or a task's program that no other event records. `task` is the container's name, or
+	 * ''.
+	 */
 	| { type: 'error'; where: string; task: string; text: NotInJson<string> }
 	| ({ type: 'life' } & LifeDetail)
-	/** A volume is there, or what's in it has changed. Without `content`, it has been removed. */
+	/** A volume was created or its content changed. If `content` is omitted, the volume was removed. */
 	| { type: 'volume'; where: string; name: string; kind: VolumeKind; content?: VolumeContent }
-	/** A task has started on a volume without data, while the data that it had or would have had is `left` elsewhere. */
+	/**
+	 * A task started with an empty volume, although its data exists elsewhere. `left` describes that data and its
+	 * location.
+	 */
 	| {
 			type: 'volume.empty';
 			where: string;
@@ -678,22 +729,22 @@ export type TraceEvent =
 			left: { where: string; content: VolumeContent };
 	  }
 	| { type: 'image'; where: string; image: string; state: 'pulling' | 'pulled' | 'missing' }
-	/** All the named images on a machine now. */
+	/** The current list of named images on a machine. */
 	| { type: 'image.list'; where: string; images: ImageName[] }
-	/** All the tags that the registry in a container has now. */
+	/** The current list of tags in a registry container. */
 	| { type: 'image.registry'; container: string; images: ImageName[] }
-	/** A push, or a pull that a client has asked for, is complete. `outside`: the registry that took it, if it's on no machine. */
+	/** A client's push or pull finished. `outside` names the receiving registry if it is outside the cluster. */
 	| { type: 'image.transfer'; where: string; how: 'pushed' | 'pulled'; image: ImageName; outside?: string }
-	// ── ingress ────────────────────────────────────────────────────────────────────────────────────────────────────
-	/** What a machine's published-port table holds now (whole table). */
+	// Ingress events
+	/** The complete current list of a machine's published ports. */
 	| {
 			type: 'ingress.ports';
 			where: string;
 			ports: { port: number; protocol: string; service: string; serviceId: string; mode: 'ingress' | 'host' }[];
 	  }
-	/** The round-robin order of one virtual server on one machine (whole list of task ids, in turn order). */
+	/** The complete list of backend task IDs for one load-balanced port on a machine, in round-robin order. */
 	| { type: 'ingress.backends'; where: string; service: string; serviceId: string; port: number; tasks: string[] }
-	/** Request number n (from 1) leaves a client. */
+	/** A client sent a request. `n` numbers the requests, starting at 1. */
 	| {
 			type: 'ingress.request';
 			n: number;
@@ -701,10 +752,10 @@ export type TraceEvent =
 			to: string;
 			address: string;
 			port: number;
-			/** It's part of the journey of a command or the browser. */
+			/** True if the request comes from a command or the browser, and is also reported as a `journey` event. */
 			isFollowed?: NotInJson<true>;
 	  }
-	/** Hop a: the machine's port took it. rule: 'ingress' = published on every node; 'host' = this node's task. */
+	/** A machine accepted the request on a published port. `rule` is the port's publishing mode. */
 	| {
 			type: 'ingress.accept';
 			n: number;
@@ -713,7 +764,7 @@ export type TraceEvent =
 			service: string;
 			rule: 'ingress' | 'host' | 'container';
 	  }
-	/** Hop b: IPVS chose task `chosen` (index into order). */
+	/** The IPVS load balancer picked a task for the request. `chosen` is an index into `order`. */
 	| {
 			type: 'ingress.balance';
 			n: number;
@@ -724,9 +775,9 @@ export type TraceEvent =
 			taskId: string;
 			task: string;
 	  }
-	/** Hop c: to the machine of the task; overlay when it leaves this machine. */
+	/** The request was forwarded to the task's machine. `overlay` is true if that is a different machine. */
 	| { type: 'ingress.forward'; n: number; from: string; to: string; overlay: boolean; taskId: string }
-	/** Hop d: the answer is back at the client. */
+	/** The response reached the client. */
 	| {
 			type: 'ingress.reply';
 			n: number;
@@ -743,34 +794,42 @@ export type TraceEvent =
 			where: string;
 			port: number;
 			why: 'refused' | 'timeout' | 'no task' | 'unreachable';
-			/** The container that was reached and refused, and the port in it. */
+			/** The container and port that refused the connection, if the request got that far. */
 			by?: { task: string; port: number };
 	  }
-	// ── visitors ───────────────────────────────────────────────────────────────────────────────────────────────────
-	/** Visitors begin to come to a site, such as '8080' or 'blog.test/shop'. With 0, they stop. */
+	// Events of simulated visitors
+	/**
+	 * Simulated visitors started requesting a site, such as '8080' or 'blog.test/shop'. If `everyMs` is 0, they stopped.
+	 */
 	| { type: 'visitors'; site: string; everyMs: number }
 	/** A request has ended, or has been waiting for a while. */
 	| ({ type: 'journey' } & JourneyReport)
-	/** A visitor has got the page, or has given up. The cause of a failure is what went wrong on the way. */
+	/** A simulated visit succeeded or failed. On failure, `cause` is the event responsible for the problem. */
 	| {
 			type: 'visit';
 			site: string;
-			/** The machine that took the request. */
+			/** The machine that received the request. */
 			via: string;
-			/** 0 if no response came. */
+			/** The HTTP status, or 0 if there was no response. */
 			status: number;
 			ms: number;
-			/** For goals and scripts. It's part of the hashes in people's links, so it can't get more precise. */
+			/**
+			 * The failure reason for lesson goals and scripts. Its values must not change, because saved links contain hashes
+			 * of it.
+			 */
 			failure?: VisitFailure;
-			/** The reason that the page shows (view/request-account.ts). A real swarm's visits only have `failure`. */
+			/** A more precise failure reason for display. Not available for visits to a real swarm. */
 			reason?: NotInJson<VisitFailure>;
-			/** It's the first visit, or an outage begins or ends with it. */
+			/** True for the first visit, and for visits that start or end an outage. */
 			isNews?: true;
-			/** With this visit. */
+			/** The site's totals, including this visit. */
 			tally: VisitTally;
 	  }
-	// ── classic: the standalone Swarm ──────────────────────────────────────────────────────────────────────────────
-	/** A key of a discovery service; `where` is its machine, 'hub' for Docker's own. ttlMs 0: it does not end. */
+	// Events of the classic standalone Swarm
+	/**
+	 * A key changed in a discovery service. `where` is the service's machine, or 'hub' for Docker Hub. A `ttlMs` of 0
+	 * means no expiry.
+	 */
 	| {
 			type: 'discovery.key';
 			where: string;
@@ -780,9 +839,12 @@ export type TraceEvent =
 			op: 'created' | 'refreshed' | 'deleted' | 'expired';
 			ttlMs: number;
 	  }
-	/** `swarm join` runs on a machine, for an engine's address. */
+	/** A `swarm join` agent started or stopped advertising an engine's address. */
 	| { type: 'classic.agent'; where: string; address: string; discovery: string; state: 'registering' | 'stopped' }
-	/** `swarm manage` runs; `manager` is where it listens. primary: '' where there is no replication or nobody leads. */
+	/**
+	 * The state of a `swarm manage` process changed. `manager` is its listen address. `primary` is '' if replication is
+	 * off or there is no leader.
+	 */
 	| {
 			type: 'classic.manager';
 			where: string;
@@ -793,11 +855,11 @@ export type TraceEvent =
 			primary: string;
 			strategy: string;
 			filters: string[];
-			/** Where it learns of engines, and how often it looks there when it is not told. */
+			/** The discovery backend that lists the engines. `heartbeatMs` is its polling interval. */
 			discovery: string;
 			heartbeatMs: number;
 	  }
-	/** What a manager knows of an engine has changed. `machine`: whose engine it is, '' for nobody's. */
+	/** A manager's view of an engine changed. `machine` is the engine's machine, or '' if no machine has that address. */
 	| {
 			type: 'classic.engine';
 			where: string;
@@ -806,12 +868,15 @@ export type TraceEvent =
 			name: string;
 			machine: string;
 			state: 'Pending' | 'Healthy' | 'Unhealthy' | 'Disconnected';
-			/** 'changed': it answers under another ID. */
+			/** The type of change. 'changed' means that the engine now reports a different ID. */
 			event: 'found' | 'connect' | 'disconnect' | 'reconnect' | 'removed' | 'changed';
 	  }
-	/** A client asks a manager. Later events of the same request carry this one's number as `n`. */
+	/** A manager received a client request. Later events for this request have this event's `seq` as their `n`. */
 	| { type: 'classic.request'; where: string; manager: string; from: string; method: string; path: string }
-	/** How a node was found for a container; `n` 0 for one that moves. */
+	/**
+	 * The scheduler's decision for a container. `n` identifies the request, or is 0 if the container is being
+	 * rescheduled.
+	 */
 	| {
 			type: 'classic.schedule';
 			where: string;
@@ -819,23 +884,23 @@ export type TraceEvent =
 			n: number;
 			container: string;
 			image: string;
-			/** What it asks of its node, in the words of the command line. */
+			/** The container's placement requirements, in command-line syntax. */
 			asks: string[];
 			strategy: string;
-			/** All engines that were looked at. */
+			/** All engines that the scheduler considered. */
 			nodes: string[];
 			passes: {
-				/** Soft expressions counted. */
+				/** True if this pass enforced soft constraints and affinities. */
 				soft: boolean;
 				filters: { name: string; left: string[] }[];
-				/** Best first; weight 0 where the strategy does not weigh. */
+				/** The remaining nodes, best first. `weight` is 0 if the strategy doesn't use weights. */
 				ranking: { node: string; weight: number }[];
 				error: string;
 			}[];
-			/** '' for none. */
+			/** The chosen node, or '' if none was suitable. */
 			node: string;
 	  }
-	/** The manager hands it to the engine of machine `to`. */
+	/** The manager forwarded a request to the engine on machine `to`. */
 	| {
 			type: 'classic.forward';
 			where: string;
@@ -856,7 +921,10 @@ export type TraceEvent =
 			status: number;
 	  };
 
-/** Visitors and containers may ask for ever. Of a container's requests, only the first on each way are kept. */
+/**
+ * Returns true for requests that are too frequent to retain in the trace: all simulated visits, and a container's
+ * repeated requests along the same path.
+ */
 export const isRoutine = ({ by, from, count }: JourneyReport): boolean =>
 	by === 'visitor' || (from.kind === 'container' && count > (by === 'command' ? 20 : 1));
 
@@ -873,7 +941,7 @@ const ASIDES: ReadonlySet<TraceEvent['type']> = new Set([
 ]);
 
 /**
- * Events that only diagrams and explanations need. They cause nothing, and they're neither counted nor hashed, so the hashes and
- * event numbers in people's links don't depend on them. Their numbers are fractions.
+ * Returns true for events that only diagrams and explanations need. They get fractional sequence numbers, never cause
+ * other events and aren't hashed, so adding them doesn't break saved links.
  */
 export const isAside = (event: TraceEvent): boolean => ASIDES.has(event.type);

@@ -6,7 +6,10 @@ import { Unwritten } from './unwritten.ts';
 export type TracedEvent = TraceEvent & Stamp;
 export type TraceListener = (event: TracedEvent) => void;
 
-/** Events that come with every heartbeat, or with every visitor who is served: they are shown live, but neither kept nor a cause of anything. */
+/**
+ * Returns true for high-frequency events, such as heartbeats and successful visits. Listeners receive them, but they
+ * aren't retained and never cause other events.
+ */
 export function isNoise(event: TraceEvent): boolean {
 	if (event.type === 'life') return true;
 	if (event.type === 'visit') return !event.failure && !event.isNews;
@@ -16,13 +19,13 @@ export function isNoise(event: TraceEvent): boolean {
 	);
 }
 
-/** How far the numbers of two asides in a row are apart. */
+/** The fractional increment of `seq` for each auxiliary event (see `isAuxiliary`). */
 const ASIDE_STEP = 2 ** -20;
 const LONGEST_ERROR = 300;
 
 /**
- * Events that only report. Nothing happens because a manager wrote its log or a command ended, so whatever follows one of
- * them in the same turn keeps the cause that it had. All other events are the cause of what follows them.
+ * Event types that only report a result, so emitting them doesn't change `Trace.cause`. Other retained events become
+ * the cause of whatever follows in the same step.
  */
 const REPORTS: ReadonlySet<TraceEvent['type']> = new Set([
 	'command.end',
@@ -65,36 +68,38 @@ const REPORTS: ReadonlySet<TraceEvent['type']> = new Set([
 ]);
 
 /**
- * What happened, in order: the one source of all pictures and explanations. State machines never read it.
+ * The ordered log of simulation events, from which all diagrams and explanations are derived. State machines never read
+ * it.
  *
- * Every event carries its time, its number and the number of the event that led to it. That's `cause`, which the queue
- * (sim.ts) restores for every timer, message and process that an event started. Where several things are done in one go,
- * or something is done because of an object, whoever does it names the cause (`because`, `latest`).
+ * Each event has a time, a sequence number, and a cause: the sequence number of the event that led to it. Causes
+ * propagate automatically through timers, messages and processes. Use `because` to set a cause explicitly.
  */
 export class Trace {
-	/** Number of the event that the code now running was started by; 0 for none. */
+	/** The sequence number of the event that triggered the running code, or 0 if there is none. */
 	cause = 0;
-	/** The request that the code now running is working on. */
+	/** The request that the running code is handling, if any. */
 	journey: Journey | undefined;
-	/** Makes an event of a journey. That takes a view of the whole world. */
+	/**
+	 * Emits the trace event for a journey. The world provides this callback, because it needs the whole cluster's state.
+	 */
 	reportJourney: ((journey: Journey) => void) | undefined;
 	/**
-	 * By the ID of an object, sometimes with a word for one side of it: the event that last changed it. What's done because
-	 * of the object has this cause.
+	 * The event that last changed each object, used as the cause of reactions to the change. The key is the object's ID,
+	 * optionally combined with the aspect that changed.
 	 */
 	readonly latest = new Map<string, number>();
-	/** Kept events in order, without the noise. */
+	/** The retained events, in order. High-frequency events (see `isNoise`) are excluded. */
 	readonly kept: TracedEvent[] = [];
-	/** How many events `dropKept` has removed from the start of `kept`. */
+	/** The number of events that `dropEvents` has discarded. */
 	dropped = 0;
-	/** `after`: how many kept events came before it. */
+	/** Events for the daemons' logs. `after` is the number of retained trace events that preceded each entry. */
 	readonly remarks: { remark: Remark; t: number; after: number }[] = [];
-	/** How many were emitted, with the noise and without the asides. */
+	/** The number of events emitted so far, excluding auxiliary events. */
 	count = 0;
 	private lastSeq = 0;
 	private readonly listeners: TraceListener[] = [];
 	private readonly noise = new Digest();
-	/** Of the kept events up to `digested`: the rest is added when somebody asks. */
+	/** The hash of the first `digested` retained events. `hash()` adds the rest on demand. */
 	private readonly events = new Digest();
 	private digested = 0;
 	private shared = 0;
@@ -102,9 +107,9 @@ export class Trace {
 	constructor(private readonly clock: { readonly now: number }) {}
 
 	/**
-	 * Appends one event. Unless it only reports something, it's the cause of what follows in this turn.
-	 * @param event noise is stamped in place, so it has to be a new object
-	 * @returns its number (`seq`, from 1).
+	 * Appends an event, and returns its sequence number. Most events become the cause of whatever follows in the same
+	 * step.
+	 * @param event a new object, because high-frequency events are modified in place
 	 */
 	emit(event: TraceEvent): number {
 		const isCounted = !isAside(event);
@@ -128,19 +133,19 @@ export class Trace {
 		this.remarks.push({ remark, t: this.clock.now, after: this.dropped + this.kept.length });
 	}
 
-	/** Frees the kept events, in a world that nobody looks at. `hash` and `share` are meaningless afterwards. */
+	/** Discards the retained events to save memory. `hash` and `share` must not be used afterwards. */
 	dropKept(): void {
 		this.dropped += this.kept.length;
 		this.kept.length = 0;
 	}
 
-	/** Notes the words of an error, for an incident's debrief. */
+	/** Records an error message, so that an incident's debrief can quote it. */
 	error(where: string, text: string, task = ''): void {
 		const short = text.length > LONGEST_ERROR ? `${text.slice(0, LONGEST_ERROR)}…` : text;
 		if (text !== '') this.emit({ type: 'error', where, task, text: new Unwritten(short) });
 	}
 
-	/** Does something that has another cause than the code around it. */
+	/** Runs a callback with `cause` as the current cause, and then restores the previous cause. */
 	because<T>(cause: number, run: () => T): T {
 		const around = this.cause;
 		this.cause = cause;
@@ -159,13 +164,19 @@ export class Trace {
 		};
 	}
 
-	/** Takes events that another life of the same recording has traced instead of its own, so that they're in memory only once. */
+	/**
+	 * Replaces this trace's events with the identical events from another replay of the same recording, so that they are
+	 * in memory only once.
+	 */
 	share({ kept }: Trace): void {
 		const end = Math.min(this.kept.length, kept.length);
 		for (; this.shared < end; this.shared++) this.kept[this.shared] = kept[this.shared]!;
 	}
 
-	/** 16 hexadecimal digits over every byte emitted so far, noise included: equal hashes, equal runs. */
+	/**
+	 * Returns a hash of all non-auxiliary events so far, as 16 hexadecimal digits. It is used to check that two runs are
+	 * identical.
+	 */
 	hash(): string {
 		for (; this.digested < this.kept.length; this.digested++) {
 			const event = this.kept[this.digested]!;
@@ -174,7 +185,10 @@ export class Trace {
 		return this.events.with(this.noise);
 	}
 
-	/** Without the JSON, and character by character only once a word: an idle world does little else. */
+	/**
+	 * Hashes a high-frequency event field by field. This is faster than JSON, and these events dominate an idle
+	 * simulation.
+	 */
 	private digestNoise(event: TracedEvent): void {
 		const { noise } = this;
 		noise.addNumber(event.t);
@@ -207,7 +221,7 @@ export class Trace {
 class Digest {
 	private low = 0x811c9dc5;
 	private high = 0x2bbb42d1;
-	/** Hashes of words that come again and again. */
+	/** Caches the hashes of frequently repeated strings. */
 	private readonly words = new Map<string, number>();
 
 	addText(text: string): void {
@@ -236,7 +250,7 @@ class Digest {
 		this.addNumber(hash);
 	}
 
-	/** Of both. */
+	/** Combines this digest with another into 16 hexadecimal digits. */
 	with(other: Digest): string {
 		const hex = (n: number): string => (n >>> 0).toString(16).padStart(8, '0');
 		return hex(this.high ^ Math.imul(other.high, 16777619)) + hex(this.low ^ Math.imul(other.low, 16777619));

@@ -9,24 +9,26 @@ interface Listener {
 	serve: (connection: Connection) => Process<number>;
 }
 
-/** By the socket's inode, so that it can be reached wherever it's mounted. */
+/** Listeners are keyed by the socket's inode, so that a socket also works through bind mounts. */
 const listeners = new WeakMap<object, Listener>();
 
-/** Takes connections on a socket until the scope ends. It takes the place of anything else at this path. @throws FileError */
+/**
+ * Accepts connections on a Unix socket until the scope ends. Any other file at the path is replaced. @throws FileError
+ */
 export function listenOnSocket(files: Files, path: string, scope: Scope, serve: Listener['serve']): void {
 	if (files.exists(path) && files.stat(path).kind !== 'socket') files.removeTree(path);
 	if (!files.exists(path)) files.makeSpecial(path, 'socket', 0o660);
 	listeners.set(files.socketAt(path), { scope, serve });
 }
 
-/** Who listens on a socket. @throws FileError ENOENT, EACCES or ECONNREFUSED */
+/** Returns the listener of a Unix socket. @throws FileError ENOENT, EACCES or ECONNREFUSED */
 export function reachSocket(files: Files, path: string): Listener {
 	const listener = listeners.get(files.socketAt(path));
 	if (!listener || listener.scope.isEnded) throw new FileError('ECONNREFUSED', path);
 	return listener;
 }
 
-/** The connection is closed when the calling process ends, if not before. @throws FileError as `reachSocket` */
+/** Connects to a Unix socket. The connection closes automatically when the calling process exits. @throws FileError */
 export function* connectToSocket(files: Files, path: string): Process<Connection> {
 	const { scope, serve } = reachSocket(files, path);
 	const [there, back] = [new Pipe(), new Pipe()];

@@ -2,20 +2,20 @@ import { isIpAddress, isOwnAddress } from './ip-address.ts';
 import type { Net } from './net.ts';
 import { isPublicAddress } from './uplink.ts';
 
-/** A loop that scans a network shouldn't fill the terminal with notes. */
+/** Maximum number of notes about unknown addresses, so that a network scan doesn't flood the terminal. */
 const MOST_NOTES = 5;
 const MOST_LISTED = 6;
 
 /**
- * Guides print the addresses of their own machines. If nothing in this world has `address`, a note lists those that work.
- * @param purpose 'swarm' for init and join, after which Docker keeps the wrong address
+ * Shows the learner the machines' addresses if no machine has `address`, which was probably copied from a tutorial.
+ * @param purpose 'swarm' for `swarm init` and `swarm join`, which adds a hint on how to undo the attempt
  */
 export function noteUnknownAddress(net: Net, address: string, purpose?: 'swarm'): void {
 	const { notes } = net.sim;
 	const machines = net.all().filter((host) => !host.isOutside);
 	const found = net.find(address);
 	if (!isIpAddress(address) || isOwnAddress(address) || (found && !found.distant)) return;
-	// Containers, the router and well-known servers aren't machines, but it's no mistake to connect to them.
+	// Skip the note for containers, the router and well-known servers, which are valid destinations too.
 	const isKnown = machines.some((host) => host.router === address || host.roleOf?.(address));
 	if (!purpose && (isKnown || net.uplink?.internet.nameOf(address))) return;
 	if (!purpose && notes.all().filter((note) => note.startsWith('Swarmlab has no machine')).length >= MOST_NOTES) return;

@@ -1,6 +1,7 @@
 /**
- * A part of an event that only goals or diagrams read. It's left out when the event is written as JSON: it can hold passwords, and the
- * hashes in people's links don't include it. In a structured clone, such as the page gets from its worker, it's plain data.
+ * Wraps an event field to exclude it from JSON, and thus from the trace hash. Use it for data that may contain
+ * passwords, or that must not affect the hashes in saved links. The value survives structured cloning, so the page
+ * still receives it.
  */
 export class Unwritten<T> {
 	constructor(readonly value: T) {}

@@ -2,27 +2,30 @@ import { isDottedQuad } from './ip-address.ts';
 import type { Connection } from './net.ts';
 import type { Process } from './process.ts';
 
-/** A computer somewhere on the internet. */
+/** A simulated host on the internet. */
 export interface DistantHost {
-	/** How long a packet takes to it from the cluster's router, in virtual milliseconds. */
+	/** The one-way latency from the cluster's router, in virtual milliseconds. */
 	distanceMs: number;
-	/** Routers on the way back, each of which takes one off a packet's time to live. */
+	/** The number of routers on the return path. Each of them decrements a packet's TTL. */
 	hops: number;
-	/** By port. Firewalls drop what comes in on any other. */
+	/** Connection handlers by TCP port. Packets to other ports are dropped. */
 	ports: Readonly<Record<number, (connection: Connection) => Process<number>>>;
 }
 
-/** The internet: `core/internet`. */
+/** The simulated internet, implemented in `core/internet`. */
 export interface Internet {
-	/** Addresses of a name; empty when it doesn't exist. */
+	/** Resolves a name. Returns an empty list if it doesn't exist. */
 	addressesOf(name: string): readonly string[];
-	/** The name that belongs to an address, if its owner has published one. */
+	/** Returns the reverse DNS name of an address, if any. */
 	nameOf(address: string): string | undefined;
-	/** @param nowMs reads the clock, in milliseconds since 1970 */
+	/**
+	 * Creates the host at a public address.
+	 * @param nowMs returns the current time in Unix milliseconds
+	 */
 	hostAt(address: string, nowMs: () => number): DistantHost;
 }
 
-/** What a name server can say: addresses (none: the name doesn't exist), a failure, or nothing at all. */
+/** The result of a DNS lookup: the addresses (empty for NXDOMAIN), a server failure, or a timeout. */
 export type Lookup = readonly string[] | 'failure' | 'no answer';
 
 /** The cluster's connection to the internet. */
@@ -32,7 +35,7 @@ export class Uplink {
 	constructor(readonly internet: Internet) {}
 }
 
-/** Whether a name may be one of the internet's. Those of machines, services and networks at home aren't. */
+/** Returns true if a name could exist in public DNS. Single labels and private suffixes such as .local can't. */
 export function mayBePublic(name: string): boolean {
 	return (
 		/^([a-z\d]([\w-]*[a-z\d])?\.)+[a-z][a-z\d-]*[a-z\d]\.?$/i.test(name) &&
@@ -40,7 +43,7 @@ export function mayBePublic(name: string): boolean {
 	);
 }
 
-/** Whether routers of the internet know the way to an address. Source: RFC 6890. */
+/** Returns true if an IPv4 address is routable on the internet. Source: RFC 6890. */
 export function isPublicAddress(address: string): boolean {
 	const [a = 0, b = 0] = address.split('.').map(Number);
 	const isPrivate = a === 10 || (a === 172 && b >= 16 && b < 32) || (a === 192 && b === 168);

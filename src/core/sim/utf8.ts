@@ -1,4 +1,4 @@
-/** The bytes of a text in UTF-8. U+DC80…U+DCFF stand for one byte each that belongs to no character (see stream.ts). */
+/** Encodes a string as UTF-8. The surrogate escapes U+DC80 to U+DCFF become the raw bytes 0x80 to 0xFF. */
 export function bytesOf(text: string): number[] {
 	const bytes: number[] = [];
 	for (let i = 0; i < text.length; i++) {
@@ -13,7 +13,7 @@ export function bytesOf(text: string): number[] {
 	return bytes;
 }
 
-/** The text of bytes; what is no UTF-8 becomes U+DC80…U+DCFF, byte by byte. */
+/** Decodes UTF-8. Each invalid byte becomes a surrogate escape (U+DC80 to U+DCFF), so that no data is lost. */
 export function textOf(bytes: ArrayLike<number>): string {
 	let text = '';
 	for (let i = 0; i < bytes.length;) {
@@ -31,26 +31,30 @@ export function textOf(bytes: ArrayLike<number>): string {
 	return text;
 }
 
-/** Puts characters together whose bytes were written one by one. */
+/** Recombines runs of escaped bytes into characters, where they form valid UTF-8. */
 export function joinBytes(text: string): string {
 	return text.replace(/[\udc80-\udcff]{2,}/gu, (bytes) => textOf(bytesOf(bytes)));
 }
 
-/** The opposite: the same bytes with one character for each, so that the text can be cut anywhere. */
+/**
+ * Replaces each non-ASCII character with its escaped bytes, so that the string can be cut at any byte. `joinBytes`
+ * reverses this.
+ */
 export function splitBytes(text: string): string {
 	return text.replace(/[^\0-\x7f\udc80-\udcff]/gu, (character) =>
 		String.fromCharCode(...bytesOf(character).map((byte) => 0xdc00 + byte))
 	);
 }
 
-/** Bytes of the character that begins there; 0 when none does. */
+/** Returns the length of the UTF-8 sequence at `at`, or 0 if it is invalid. */
 function lengthOf(bytes: ArrayLike<number>, at: number): number {
 	const first = bytes[at]!;
 	if (first < 0x80) return 1;
 	const length = first < 0xc2 ? 0 : first < 0xe0 ? 2 : first < 0xf0 ? 3 : first < 0xf5 ? 4 : 0;
 	for (let i = 1; i < length; i++) {
 		const byte = bytes[at + i] ?? 0;
-		// The second byte leaves out longer forms than needed, surrogates, and what is beyond Unicode (Unicode 3.9, table 3-7).
+		// Restrict the second byte to reject overlong encodings, surrogates and values above U+10FFFF (Unicode standard,
+		// section 3.9, table 3-7).
 		const least = i > 1 ? 0x80 : first === 0xe0 ? 0xa0 : first === 0xf0 ? 0x90 : 0x80;
 		const most = i > 1 ? 0xbf : first === 0xed ? 0x9f : first === 0xf4 ? 0x8f : 0xbf;
 		if (byte < least || byte > most) return 0;

@@ -2,7 +2,9 @@ import { FileError } from './files.ts';
 import { LimitError, limitIn, LIMITS } from './limits.ts';
 import { runningProc, Signal, spend, work, type Process } from './process.ts';
 
-/** Runs somebody's program. If it reaches a limit, or a file error that it doesn't expect, it says so and ends. */
+/**
+ * Runs a user program. If it exceeds a limit or throws an unhandled FileError, prints the error and ends the program.
+ */
 export function* withinLimits(program: Process<number>, tell: (text: string) => Process<void>): Process<number> {
 	try {
 		return yield* program;
@@ -11,11 +13,11 @@ export function* withinLimits(program: Process<number>, tell: (text: string) => 
 		const line = limit?.message ?? fileErrorLine(error);
 		if (line === undefined) throw error;
 		try {
-			// A process that has been killed in the meantime ends here, and whoever killed it has said why.
+			// Let an already killed process exit here without a message, because the reason has been reported.
 			yield* work(0);
 			yield* tell(`${line}\n`);
 		} catch (again) {
-			// Its messages go to a full disk.
+			// Ignore file errors, because stderr may be redirected to a full disk.
 			if (!(again instanceof FileError)) throw again;
 		}
 		if (limit?.kills) throw new Signal('SIGKILL');
@@ -23,15 +25,18 @@ export function* withinLimits(program: Process<number>, tell: (text: string) => 
 	}
 }
 
-/** We don't know what the real program would say, so Swarmlab says it. */
+/** Returns a generic message for an unhandled FileError, or undefined for other errors. */
 export function fileErrorLine(error: unknown): string | undefined {
 	return error instanceof FileError ? `swarmlab: this program can't go on: ${error.message}` : undefined;
 }
 
-/** What it costs to start a process. */
+/** The cost of starting a process, in budget steps. */
 const STEPS_OF_FORK = 80;
 
-/** Call it before starting a process. One too many ends all the others, too, or a fork bomb would go on. @throws LimitError */
+/**
+ * Checks the process limit before a process is started. If it is reached, all processes of the command line are killed,
+ * to stop fork bombs. @throws LimitError
+ */
 export function needProcess(): void {
 	spend(STEPS_OF_FORK);
 	const running = runningProc();
@@ -41,11 +46,11 @@ export function needProcess(): void {
 	throw new LimitError('processes');
 }
 
-/** Counts the steps of a computation that can't wait in between, such as a template. */
+/** Limits the steps of a synchronous computation that can't be throttled, such as rendering a template. */
 export class StepCounter {
 	private taken = 0;
 
-	/** @throws LimitError */
+	/** Charges steps. @throws LimitError if the total exceeds `LIMITS.steps` */
 	take(steps = 1): void {
 		spend(steps);
 		this.taken += steps;

@@ -2,7 +2,7 @@ import { FunctionError } from './function-error.ts';
 import { printed } from './print.ts';
 import { indirect, isInvalid, valueKind, type Value } from './value.ts';
 
-/** eq, ne, lt, le, gt, ge. Source: Go text/template/funcs.go. */
+/** The template comparison functions eq, ne, lt, le, gt and ge. Source: Go text/template/funcs.go. */
 
 const INCOMPATIBLE = 'incompatible types for comparison';
 
@@ -42,7 +42,7 @@ function isEqual(a: Value, b: Value): boolean {
 	return a.type === b.type && a.v === b.v;
 }
 
-/** Of the structures only moments have no maps and lists in them as a rule. */
+/** Treats only time.Time as comparable. Most other structs contain maps or slices, which Go can't compare. */
 function isComparable(value: Value): boolean {
 	return value.type === 'time.Time';
 }
@@ -59,7 +59,7 @@ export function lessThan(a: Value, b: Value): boolean {
 	return (a.v as number) < (b.v as number);
 }
 
-/** Whether `if` takes it for true. Source: Go text/template/exec.go, isTrue. */
+/** Returns true if `{{if}}` treats the value as true. Source: Go text/template/exec.go, isTrue. */
 export function truth(value: Value): boolean {
 	const kind = valueKind(value);
 	if (kind === 'invalid' || value.v === null || value.v === undefined) return false;

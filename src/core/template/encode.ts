@@ -2,13 +2,15 @@ import { goJson } from '../formats/go-json.ts';
 import { elementOf, fieldsOf, isAddress, kindOf } from './types.ts';
 import { fieldValues, isInvalid, JsonNumber, Row, type Value } from './value.ts';
 
-/** A row as `{{json .}}` shows it: its plain cells by name. */
+/** Converts a table row to the object that `{{json .}}` prints. Cells that take an argument are omitted. */
 export function rowObject(row: Row): Record<string, unknown> {
 	const names = [...row.cells.keys()].filter((name) => typeof row.cells.get(name) !== 'function').sort();
 	return Object.fromEntries(names.map((name) => [name, row.cells.get(name)]));
 }
 
-/** Go's encoding/json of a value of a known type: fields in their order, without what is empty, maps sorted. */
+/**
+ * Encodes a typed value like Go's encoding/json: fields in declaration order, map keys sorted, and `omitempty` applied.
+ */
 export function encode(value: Value): string {
 	if (value.v instanceof Row) return goJson(rowObject(value.v), true);
 	return goJson(plain(value));
@@ -44,13 +46,13 @@ function plain(value: Value): unknown {
 }
 
 function structObject(value: Value): Record<string, unknown> {
-	// Without a description nothing is left out.
+	// If the struct type has no description, keep all its fields.
 	if (fieldsOf(value.type).length === 0) return sorted(value.v) as Record<string, unknown>;
 	const object: Record<string, unknown> = {};
 	for (const { field, value: inner } of fieldValues(value)) {
 		if (field.json === '-') continue;
 		if (field.embedded) {
-			// Nothing of it came.
+			// Skip an optional embedded pointer if none of its fields are present.
 			const struct = inner.type.replace(/^\*/, '');
 			const given = (value.v ?? {}) as Record<string, unknown>;
 			if (struct !== inner.type && field.omitEmpty && !fieldsOf(struct).some(({ json }) => json in given)) continue;
@@ -60,7 +62,7 @@ function structObject(value: Value): Record<string, unknown> {
 	return object;
 }
 
-/** What omitempty leaves out: never a structure. */
+/** Returns true if `omitempty` omits the value. Structs are never empty, except for IP addresses. */
 function isEmpty({ type, v }: Value): boolean {
 	if (type === '' || v === null || v === undefined) return true;
 	if (isAddress(type)) return v === '';

@@ -22,21 +22,21 @@ import {
 	type Value
 } from './value.ts';
 
-/** Source: Go text/template/exec.go, whose rules and error texts these are. */
+/** Executes parsed templates. The rules and error messages follow Go's text/template/exec.go. */
 export class TemplateError extends Error {
 	override name = 'TemplateError';
-	/** What the template had written before it failed. */
+	/** The output that the template produced before it failed. */
 	written = '';
 }
 
 export interface Execution {
 	readonly source: string;
-	/** In error texts. */
+	/** The name of the template to run, which also appears in error messages. */
 	readonly name: string;
 	readonly templates: ReadonlyMap<string, readonly Node[]>;
 	readonly functions: ReadonlyMap<string, Func>;
 	readonly types: Types;
-	/** Whether a key that a map does not have is an error. */
+	/** If true, a missing map key is an error, like Go's `missingkey=error`. */
 	readonly missingKeyFails: boolean;
 }
 
@@ -54,7 +54,8 @@ interface Variable {
 }
 
 /**
- * @param out where it is printed; after an error it has what came before
+ * Executes a template and returns its output.
+ * @param out collects the output, including partial output before an error
  * @throws TemplateError, LimitError
  */
 export function execute(execution: Execution, data: Value, out = { text: '' }): string {
@@ -62,7 +63,8 @@ export function execute(execution: Execution, data: Value, out = { text: '' }): 
 	try {
 		withTypes(execution.types, () => run.list(data, execution.templates.get(execution.name) ?? []));
 	} catch (error) {
-		// Templates that call themselves reach the end of this machine's stack before Go's limit.
+		// Recursive templates overflow the JavaScript stack before they reach Go's depth limit, so report Go's error for
+		// that too.
 		if (error instanceof RangeError) run.tooDeep();
 		if (error instanceof TemplateError) error.written = out.text;
 		throw error;
@@ -192,7 +194,7 @@ class Run {
 		}
 	}
 
-	// ── pipelines ──────────────────────────────────────────────────────────────────────────────────────────────────
+	// Pipelines
 
 	private pipeline(dot: Value, pipe: Pipe): Value {
 		this.at = pipe;
@@ -235,7 +237,7 @@ class Run {
 		}
 	}
 
-	/** A field, a chain or a variable, called with what follows it. */
+	/** Evaluates a field, chain or variable. If it resolves to a method, calls it with the arguments. */
 	private operand(dot: Value, node: Operand, args: readonly Operand[] | undefined, final: Value | undefined): Value {
 		this.at = node;
 		switch (node.type) {
@@ -278,7 +280,7 @@ class Run {
 		}
 	}
 
-	// ── fields ─────────────────────────────────────────────────────────────────────────────────────────────────────
+	// Field access
 
 	private fieldChain(
 		dot: Value,
@@ -365,7 +367,7 @@ class Run {
 		return this.call(dot, method, node, name, args, final);
 	}
 
-	// ── calls ──────────────────────────────────────────────────────────────────────────────────────────────────────
+	// Function calls
 
 	private functionCall(
 		dot: Value,
@@ -421,7 +423,10 @@ class Run {
 		}
 	}
 
-	/** @param type undefined: whatever it is */
+	/**
+	 * Evaluates a function argument.
+	 * @param type the parameter's Go type, or undefined to accept any type
+	 */
 	private argument(dot: Value, type: string | undefined, node: Operand): Value {
 		this.at = node;
 		switch (node.type) {
@@ -460,7 +465,10 @@ class Run {
 		}
 	}
 
-	/** Source: validateType. */
+	/**
+	 * Checks that a value is assignable to `type`, dereferencing a pointer if needed. Source: Go text/template/exec.go,
+	 * validateType.
+	 */
 	private checked(value: Value, type: string | undefined): Value {
 		if (type === undefined || type === 'any') return valueKind(value) === 'interface' ? dynamic(value.v) : value;
 		if (isInvalid(value)) {
@@ -492,7 +500,10 @@ function canBeNil(type: string): boolean {
 	return ['slice', 'map', 'pointer', 'interface'].includes(kindOf(underlying(type)));
 }
 
-/** Nothing that a template sees is a function value. */
+/**
+ * Returns the error message for `call`. That function always fails here, because template data never contains function
+ * values.
+ */
 function notAFunction(value: Value, operand: Operand | undefined): string {
 	if (isInvalid(value)) return 'call of nil';
 	return `non-function ${operand ? nodeText(operand) : printed(value)} of type ${value.type}`;

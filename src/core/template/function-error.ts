@@ -1,4 +1,4 @@
-/** What a function called by a template returned as its error. */
+/** An error returned by a function that a template called. */
 export class FunctionError extends Error {
 	override name = 'FunctionError';
 }

@@ -8,8 +8,8 @@ import { elements, indirect, isInvalid, typed, valueKind, type Value } from './v
 import { bytesOf, textOf } from '../sim/utf8.ts';
 
 /**
- * What a template can call. 'any' takes whatever comes, also an untyped nil; a type that begins with '...' any number of
- * values.
+ * A template function. `parameters` lists Go types, where 'any' also accepts an untyped nil, and a '...' prefix makes
+ * the last parameter variadic.
  */
 export interface Func {
 	readonly parameters: readonly string[];
@@ -23,7 +23,7 @@ export const func = (parameters: string, run: (...args: Value[]) => Value): Func
 export const text = (v: string): Value => ({ type: 'string', v });
 const bool = (v: boolean): Value => ({ type: 'bool', v });
 
-/** Go's own. */
+/** The built-in functions of Go's text/template. */
 export const FUNCTIONS: ReadonlyMap<string, Func> = new Map(
 	Object.entries({
 		print: func('...any', (...values) => text(sprint(values))),
@@ -42,7 +42,8 @@ export const FUNCTIONS: ReadonlyMap<string, Func> = new Map(
 		le: func('any, any', (a, b) => bool(lessThan(a, b) || equal(a, [b]))),
 		gt: func('any, any', (a, b) => bool(!lessThan(a, b) && !equal(a, [b]))),
 		ge: func('any, any', (a, b) => bool(!lessThan(a, b))),
-		// These three are called otherwise: the first two stop at what decides, the third names what it calls.
+		// These three are placeholders. exec.ts implements them, because `and` and `or` short-circuit, and `call` needs its
+		// operand's source text.
 		and: func('any, ...any', (first) => first),
 		or: func('any, ...any', (first) => first),
 		call: func('any, ...any', (first) => first)
@@ -133,7 +134,7 @@ function fail(message: string): never {
 	throw new FunctionError(message);
 }
 
-/** One text as it is, anything else as fmt.Sprint shows it; pointers as what they point to. */
+/** Converts an escaping function's arguments to a string, like fmt.Sprint with pointers dereferenced. */
 function argumentText(values: readonly Value[]): string {
 	if (values.length === 1 && values[0]!.type === 'string') return String(values[0]!.v);
 	return sprint(values.map((value) => (isInvalid(value) ? text('<no value>') : indirect(value).value)));

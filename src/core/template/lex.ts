@@ -1,7 +1,4 @@
-/**
- * Go's template language, cut into items. Source: Go text/template/parse/lex.go, whose rules and error texts these are
- *.
- */
+/** The lexer for Go templates. The rules and error messages follow Go's text/template/parse/lex.go. */
 export type ItemKind =
 	| 'error'
 	| 'bool'
@@ -30,7 +27,7 @@ export type ItemKind =
 export interface Item {
 	readonly kind: ItemKind;
 	readonly text: string;
-	/** Where it begins. */
+	/** The token's start offset in the source. */
 	readonly at: number;
 	readonly line: number;
 }
@@ -49,12 +46,12 @@ const KEYWORDS = new Set([
 	'with'
 ]);
 
-/** '}}', or ' -}}' which takes the blanks after it along. */
+/** The closing delimiter. The form ' -}}' also trims the whitespace that follows. */
 const RIGHT = '}}';
 const LEFT = '{{';
 const BLANK = ' \t\r\n';
 
-/** All items of a template. The last one is EOF or an error. */
+/** Splits a template into tokens. The last token is always EOF or an error. */
 export function lexTemplate(input: string): Item[] {
 	const items: Item[] = [];
 	let start = 0;
@@ -118,7 +115,7 @@ export function lexTemplate(input: string): Item[] {
 		state = lexLeftDelim;
 	}
 
-	/** '-' and a blank after '{{'. */
+	/** Returns true if a left trim marker ('-' followed by whitespace) is at this position. */
 	function isTrimMarker(position: number): boolean {
 		return input[position] === '-' && position + 1 < input.length && BLANK.includes(input[position + 1]!);
 	}
@@ -150,7 +147,7 @@ export function lexTemplate(input: string): Item[] {
 		state = lexText;
 	}
 
-	/** Length of the closing delimiter here, 0 when there is none. */
+	/** Returns the length of the closing delimiter at this position, including any trim marker, or 0 if there is none. */
 	function rightDelimAt(position: number): number {
 		if (input.startsWith(RIGHT, position)) return RIGHT.length;
 		const isMarked = position < input.length && BLANK.includes(input[position]!) && input[position + 1] === '-';
@@ -231,7 +228,7 @@ export function lexTemplate(input: string): Item[] {
 			next();
 			count++;
 		}
-		// The blank before '-}}' belongs to it.
+		// Back up, because the space before '-}}' is part of the delimiter.
 		if (rightDelimAt(at - 1) > RIGHT.length) {
 			at -= 1;
 			if (count === 1) {
@@ -256,7 +253,7 @@ export function lexTemplate(input: string): Item[] {
 		emit(kind);
 	}
 
-	/** Whether the next character may follow a name. */
+	/** Returns true if the next character can end an identifier. */
 	function isTerminated(): boolean {
 		const char = peek();
 		return char === '' || BLANK.includes(char) || '.,|:)('.includes(char) || input.startsWith(RIGHT, at);
@@ -323,7 +320,7 @@ function isAlphaNumeric(char: string): boolean {
 	return char === '_' || /^[\p{L}\p{Nd}]$/u.test(char);
 }
 
-/** Go's %#U: U+007D '}' */
+/** Formats a character like Go's %#U, for example U+007D '}'. */
 function runeName(char: string): string {
 	const code = (char.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0');
 	return `U+${code} '${char}'`;

@@ -4,10 +4,10 @@ import { goTimeString, parseTime } from '../formats/go-time.ts';
 import { formatLayout } from './time-layout.ts';
 import type { Value } from './value.ts';
 
-/** How types with a String method of their own are printed. */
+/** Returns the result of the value's Go String method, or undefined if its type has none. */
 export function stringerText({ type, v }: Value): string | undefined {
 	if (v === null) return undefined;
-	// What a type can do a pointer to it can do, too.
+	// In Go, a pointer also has the methods of the type that it points to.
 	if (type === '*time.Duration' || type === '*time.Time') return stringerText({ type: type.slice(1), v });
 	switch (type) {
 		case 'time.Time':
@@ -67,7 +67,7 @@ const OF_DURATION: Readonly<Record<string, readonly [type: string, ns: number]>>
 	Nanoseconds: ['int64', 1]
 };
 
-/** The methods of Go's types that a template may call. */
+/** Looks up a Go method that templates can call on the value. */
 export function methodOf(value: Value, name: string): Method | undefined {
 	const { type, v } = value;
 	if (type === 'time.Time') {

@@ -5,7 +5,7 @@ const INTEGER = /^[-+]?(0[xX](_?[\da-fA-F])+|0[bB](_?[01])+|0[oO](_?[0-7])+|0(_?
 const FLOAT = /^[-+]?(\d(_?\d)*\.?(\d(_?\d)*)?|\.\d(_?\d)*)([eE][-+]?\d(_?\d)*)?$/;
 const HEX_FLOAT = /^([-+]?)0[xX]([\da-fA-F_]*)\.?([\da-fA-F_]*)[pP]([-+]?\d+)$/;
 
-/** A constant of a template. Source: Go text/template/parse/node.go, newNumber. */
+/** Parses a numeric or character literal. Source: Go text/template/parse/node.go, newNumber. */
 export function parseNumber(
 	text: string,
 	kind: 'charConstant' | 'complex' | 'number'
@@ -53,7 +53,7 @@ function floatOf(text: string): number | undefined {
 	return (sign === '-' ? -1 : 1) * mantissa * 2 ** Number(exponent);
 }
 
-/** A float as %v prints it. */
+/** Formats a float like Go's %v. */
 export function formatFloat(value: number): string {
 	if (value !== 0 && (Math.abs(value) >= 1e21 || Math.abs(value) < 1e-4)) {
 		return value.toExponential().replace(/e([-+])(\d)$/, 'e$10$2');

@@ -4,12 +4,12 @@ import { parseNumber } from './number.ts';
 import { goQuote, unquote } from './quote.ts';
 import { nodeText, type Command, type Node, type Operand, type Pipe } from './tree.ts';
 
-/** Go's text/template: items → trees by name. Source: Go text/template/parse/parse.go, whose error texts these are. */
+/** The parser for Go templates. The error messages follow Go's text/template/parse/parse.go. */
 export class TemplateSyntaxError extends Error {
 	override name = 'TemplateSyntaxError';
 }
 
-/** next: the word after `else`, which begins a control of its own. */
+/** The action that ends a block. `next` is set for `else if` and `else with`. */
 type Ended = { type: 'end' } | { type: 'else'; next?: 'if' | 'with' };
 
 const OPERANDS: readonly ItemKind[] = [
@@ -25,13 +25,14 @@ const OPERANDS: readonly ItemKind[] = [
 	'variable',
 	'leftParen'
 ];
-/** What no stage of a pipeline but the first may begin with. */
+/** Operand types that can't be called, so they may only start the first stage of a pipeline. */
 const NOT_CALLABLE: readonly string[] = ['bool', 'dot', 'nil', 'number', 'string'];
 
 /**
- * @param name as error texts show it; Docker leaves it empty for most commands
- * @returns the templates by name: the whole one and those it defines
- * @throws TemplateSyntaxError with Go's text
+ * Parses a template.
+ * @param name the template's name in error messages. Docker usually leaves it empty.
+ * @returns the main template and any templates that it defines, by name
+ * @throws TemplateSyntaxError
  */
 export function parseTemplate(
 	source: string,
@@ -44,7 +45,7 @@ export function parseTemplate(
 class Parser {
 	private readonly items: Item[];
 	private next = 0;
-	/** The item that errors take their line from. */
+	/** The most recently read token, whose line number is used in errors. */
 	private last: Item;
 	private variables = ['$'];
 	private ranges = 0;
@@ -101,7 +102,7 @@ class Parser {
 		});
 	}
 
-	/** A definition sees no variables but $. */
+	/** Runs the callback in a new variable scope, because a template definition can only access `$`. */
 	private inOwnScope(run: () => void): void {
 		const { variables, ranges } = this;
 		this.variables = ['$'];
@@ -293,7 +294,7 @@ class Parser {
 	private operand(): Operand | undefined {
 		const node = this.term();
 		if (!node || this.peek().kind !== 'field') return node;
-		// Go gives a chain of fields the place of the first one that follows.
+		// Like Go, use the position of the first chained field as the position of the whole chain.
 		const { at } = this.peek();
 		const path: string[] = [];
 		while (this.peek().kind === 'field') path.push(this.take().text.slice(1));
@@ -347,7 +348,7 @@ class Parser {
 		}
 	}
 
-	// ── items ──────────────────────────────────────────────────────────────────────────────────────────────────────
+	// Token helpers
 
 	private peek(): Item {
 		this.last = this.items[Math.min(this.next, this.items.length - 1)]!;

@@ -15,9 +15,9 @@ import {
 } from './value.ts';
 import { bytesOf, textOf } from '../sim/utf8.ts';
 
-/** Go's fmt. Source: Go fmt/print.go, fmt/format.go. */
+/** Formats values like Go's fmt package. Source: Go fmt/print.go, fmt/format.go. */
 
-/** How a verb is to be printed. */
+/** A parsed format directive: the verb with its flags, width and precision. */
 export interface Spec {
 	readonly verb: string;
 	readonly plus?: boolean;
@@ -30,15 +30,15 @@ export interface Spec {
 }
 
 const PLAIN: Spec = { verb: 'v' };
-/** Where a pointer points to is another place in every run of the real client; here it is always the same. */
+/** The address printed for all pointers. Real addresses vary between runs, but our output must be deterministic. */
 const ADDRESS = '0xc000012120';
 
-/** As fmt.Print shows a value. */
+/** Formats a value like Go's fmt.Print. */
 export function printed(value: Value): string {
 	return formatValue(value, PLAIN);
 }
 
-/** fmt.Sprint: blanks between operands that are no strings. */
+/** Implements Go's fmt.Sprint, which adds a space between two operands if neither is a string. */
 export function sprint(values: readonly Value[]): string {
 	let text = '';
 	values.forEach((value, i) => {

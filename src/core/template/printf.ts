@@ -1,10 +1,10 @@
 import { formatValue, printed, type Spec } from './print.ts';
 import { isInvalid, valueKind, type Value } from './value.ts';
 
-/** Of widths and precisions. Source: Go, fmt/print.go. */
+/** The largest allowed width or precision. Source: Go fmt/print.go. */
 const NUMBER_MAX = 1_000_000;
 
-/** fmt.Sprintf. Source: Go fmt/print.go, doPrintf. */
+/** Implements Go's fmt.Sprintf. Source: Go fmt/print.go, doPrintf. */
 export function sprintf(format: string, values: readonly Value[]): string {
 	let text = '';
 	let at = 0;
@@ -66,12 +66,12 @@ export function sprintf(format: string, values: readonly Value[]): string {
 	function digits(): number | undefined {
 		const found = /^\d+/.exec(format.slice(at))?.[0];
 		if (found === undefined) return undefined;
-		// Go gives up on the whole format once a number has passed a million.
+		// Like Go, skip the rest of the format string if the number is too large.
 		at = Number(found.slice(0, -1)) > NUMBER_MAX ? format.length : at + found.length;
 		return Number(found);
 	}
 
-	/** '[2]': the argument to go on with. @returns false when there is no such */
+	/** Parses an optional argument index such as '[2]'. Returns false if it is malformed or out of range. */
 	function argumentIndex(): boolean {
 		if (format[at] !== '[') return true;
 		reordered = true;

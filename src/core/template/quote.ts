@@ -1,4 +1,4 @@
-/** Go's quoted strings: strconv.Quote and Unquote. */
+/** Implements Go's strconv.Quote and strconv.Unquote. */
 const ESCAPES: Readonly<Record<string, string>> = {
 	a: '\x07',
 	b: '\b',
@@ -13,7 +13,10 @@ const ESCAPES: Readonly<Record<string, string>> = {
 };
 const LETTERS = new Map(Object.entries(ESCAPES).map(([letter, char]) => [char, letter]));
 
-/** The character that a text begins with and what is left; undefined when that is no valid escape. */
+/**
+ * Decodes the first character or escape sequence, and returns it with the remaining text. Returns undefined if it is
+ * invalid.
+ */
 export function unquoteChar(text: string, quote: string): { char: string; rest: string } | undefined {
 	if (text[0] === quote || text === '') return undefined;
 	if (text[0] !== '\\') {
@@ -27,13 +30,13 @@ export function unquoteChar(text: string, quote: string): { char: string; rest: 
 		return { char: String.fromCodePoint(code), rest: text.slice(coded[0].length) };
 	}
 	const letter = text[1] ?? '';
-	// Within one kind of quotes the other needs no escape, and may have none.
+	// Go only allows escaping the kind of quote that encloses the literal.
 	if ((letter === "'" || letter === '"') && letter !== quote) return undefined;
 	const char = ESCAPES[letter];
 	return char === undefined ? undefined : { char, rest: text.slice(2) };
 }
 
-/** The text that a literal in double quotes or backquotes stands for; undefined when it is malformed. */
+/** Decodes a double-quoted or backquoted Go string literal. Returns undefined if it is malformed. */
 export function unquote(literal: string): string | undefined {
 	const quote = literal[0]!;
 	let rest = literal.slice(1, -1);
@@ -48,7 +51,10 @@ export function unquote(literal: string): string | undefined {
 	return text;
 }
 
-/** @param ascii everything else as \u escapes (%+q) */
+/**
+ * Quotes a string like Go's strconv.Quote.
+ * @param ascii true to escape all non-ASCII characters, like %+q
+ */
 export function goQuote(text: string, quote = '"', ascii = false): string {
 	let body = '';
 	for (const char of text) {

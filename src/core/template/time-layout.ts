@@ -1,11 +1,11 @@
 import { MONTHS, SHORT_MONTHS, SHORT_WEEKDAYS, WEEKDAYS } from '../formats/calendar.ts';
 import { parseTime } from '../formats/go-time.ts';
 
-/** The parts of a layout, longest first where one begins with another. Source: Go time/format.go. */
+/** Matches the tokens of a Go time layout. Longer tokens must come before their prefixes. Source: Go time/format.go. */
 const PARTS =
 	/January|Jan|Monday|Mon|MST|2006|-07:00:00|-070000|-07:00|-0700|-07|Z07:00|Z0700|Z07|002|01|02|03|04|05|06|15|PM|pm|[.,]0+(?!\d)|[.,]9+(?!\d)|_2|1|2|3|4|5/g;
 
-/** A moment of the API (in UTC) as time.Format prints it. */
+/** Formats an RFC 3339 timestamp in UTC, like Go's time.Format. */
 export function formatLayout(text: string, layout: string): string {
 	const date = new Date(parseTime(text.replace(/(\.\d{3})\d*/, '$1')));
 	const nanoseconds = (/\.(\d+)/.exec(text)?.[1] ?? '').padEnd(9, '0');

@@ -1,6 +1,6 @@
 import { goQuote } from './quote.ts';
 
-/** The syntax tree of a template, and how error texts show its parts. Source: Go text/template/parse/node.go. */
+/** The template syntax tree, and its text form for error messages. Source: Go text/template/parse/node.go. */
 export type Node =
 	| { type: 'text'; text: string; at: number }
 	| { type: 'action'; pipe: Pipe; at: number }
@@ -25,7 +25,7 @@ export interface Command {
 export interface Variable {
 	type: 'variable';
 	at: number;
-	/** '$x', then fields. */
+	/** The variable's name, such as '$x', followed by any field names. */
 	path: string[];
 }
 

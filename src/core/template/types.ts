@@ -1,14 +1,12 @@
 /**
- * Go types, as far as a template or fmt can tell them: kinds, names, fields in their order, what JSON leaves out. A type
- * is written as in Go: 'string', '[]string', 'map[string]string', '*swarm.ServiceSpec', 'interface {}'. Whoever runs
- * templates describes the named types that they know, with `describeTypes`:
- *
- *     swarm.NodeSpec             a structure; its fields follow, indented
- *       + swarm.Annotations      embedded
- *       Role swarm.NodeRole ?    ? = left out of JSON when it is zero
- *       ID string @Id            @ = under another name in JSON
- *       Cause error @-           not in JSON
- *     = swarm.NodeRole string    a name for another type
+ * Describes Go types in enough detail for templates, fmt and JSON. Types use Go's syntax, such as '[]string' or
+ * '*swarm.ServiceSpec'. `describeTypes` parses named types from lines like these:
+ * - `swarm.NodeSpec` starts a struct. Its fields follow on indented lines.
+ * - `+ swarm.Annotations` is an embedded struct.
+ * - `Role swarm.NodeRole ?` is a field with `omitempty`.
+ * - `ID string @Id` is a field with a different JSON name.
+ * - `Cause error @-` is a field that JSON omits.
+ * - `= swarm.NodeRole string` defines a named type and its underlying type.
  */
 export type Kind = 'bool' | 'int' | 'uint' | 'float' | 'string' | 'slice' | 'map' | 'pointer' | 'struct' | 'interface';
 
@@ -23,12 +21,12 @@ export interface Field {
 const INTS = new Set(['int', 'int8', 'int16', 'int32', 'int64']);
 const UINTS = new Set(['uint', 'uint8', 'uint16', 'uint32', 'uint64']);
 
-/** The named types that a template knows. */
+/** The named Go types that are available to a template. */
 export interface Types {
-	/** By name, with a line for each field. */
+	/** Maps each struct's name to its unparsed field lines. */
 	readonly structs: ReadonlyMap<string, readonly string[]>;
 	readonly names: ReadonlyMap<string, string>;
-	/** The fields of the structures that were used before. */
+	/** Caches the parsed fields of each struct. */
 	readonly fields: Map<string, readonly Field[]>;
 }
 
@@ -48,10 +46,12 @@ export function describeTypes(text: string): Types {
 	return { structs, names, fields: new Map() };
 }
 
-/** Those of the template that is running. */
+/** The types of the template that is currently executing. */
 let known = describeTypes('');
 
-/** Runs a template that knows these types. It can't wait for anything, so there's only one at a time. */
+/**
+ * Runs a callback with `types` as the current types. A global is safe here, because templates execute synchronously.
+ */
 export function withTypes<Result>(types: Types, run: () => Result): Result {
 	const before = known;
 	known = types;
@@ -74,7 +74,7 @@ function fieldOf(line: string): Field {
 	return { name, type, json: json ?? name, omitEmpty: omit !== undefined, embedded: embedded === '+' };
 }
 
-/** A field, also one of an embedded structure. */
+/** Finds a struct's field by name, including fields of embedded structs. */
 export function fieldNamed(struct: string, name: string): Field | undefined {
 	const fields = fieldsOf(struct);
 	const own = fields.find((field) => field.name === name);
@@ -86,7 +86,7 @@ export function fieldNamed(struct: string, name: string): Field | undefined {
 	return undefined;
 }
 
-/** Without the name that it was given: 'string' for 'swarm.NodeRole'. */
+/** Returns a named type's underlying type, such as 'string' for 'swarm.NodeRole'. */
 export function underlying(type: string): string {
 	return known.names.get(type) ?? type;
 }
@@ -103,7 +103,7 @@ export function kindOf(type: string): Kind {
 	return plain === 'interface {}' ? 'interface' : 'struct';
 }
 
-/** What a pointer points to, a list or a map holds. */
+/** Returns the element type of a pointer, slice or map type. */
 export function elementOf(type: string): string {
 	const plain = underlying(type);
 	if (plain.startsWith('*')) return plain.slice(1);
@@ -114,7 +114,7 @@ export function keyOf(mapType: string): string {
 	return /^map\[([^\]]*)\]/.exec(underlying(mapType))?.[1] ?? 'string';
 }
 
-/** Go's addresses and subnets are structures, which JSON has as text. */
+/** Returns true for the netip types, which are structs in Go but strings in JSON. */
 export function isAddress(type: string): boolean {
 	return type === 'netip.Addr' || type === 'netip.Prefix';
 }
@@ -137,7 +137,7 @@ export function zeroOf(type: string): unknown {
 	}
 }
 
-/** Whether a value of one type may stand where another is wanted. */
+/** Returns true if Go allows assigning a value of `type` to the type `to`. */
 export function isAssignable(type: string, to: string): boolean {
 	if (type === to || to === 'interface {}') return true;
 	return underlying(type) === underlying(to) && !(isNamed(type) && isNamed(to));

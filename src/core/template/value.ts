@@ -1,16 +1,16 @@
 import { bytesFromBase64 } from '../formats/base64.ts';
 import { elementOf, fieldNamed, fieldsOf, kindOf, zeroOf, type Field, type Kind } from './types.ts';
 
-/** A row of a table: named cells, some of which take an argument ({{.Label "com.example"}}). */
+/** A table row with named cells. A cell can be a function that takes an argument, as in `{{.Label "com.example"}}`. */
 export class Row {
 	constructor(
-		/** '*node.nodeContext' in error texts */
+		/** The Go type shown in error messages, such as '*node.nodeContext'. */
 		readonly typeName: string,
 		readonly cells: ReadonlyMap<string, unknown>
 	) {}
 }
 
-/** A number that was kept as text, as JSON of an unknown shape is. */
+/** A number that keeps its original text, like Go's json.Number. */
 export class JsonNumber {
 	constructor(readonly text: string) {}
 
@@ -19,7 +19,7 @@ export class JsonNumber {
 	}
 }
 
-/** A structure with a String method: templates print its text, and JSON has its fields. */
+/** A Go struct with a String method. Templates print `text`, while JSON encodes `fields`. */
 export class Described {
 	constructor(
 		readonly text: string,
@@ -31,7 +31,9 @@ export class Described {
 	}
 }
 
-/** A Go value: a JSON value with its type. No type: what reflect calls an invalid value (an untyped nil). */
+/**
+ * A Go value, represented as JSON data plus a Go type. An empty type means an untyped nil (reflect's invalid value).
+ */
 export interface Value {
 	readonly type: string;
 	readonly v: unknown;
@@ -48,7 +50,7 @@ export function valueKind(value: Value): Kind | 'invalid' | 'complex' {
 	return value.type === 'complex128' ? 'complex' : kindOf(value.type);
 }
 
-/** What is inside an interface. */
+/** Infers the dynamic Go type of a value that is stored in an `interface {}`. */
 export function dynamic(v: unknown): Value {
 	if (v === null || v === undefined) return INVALID;
 	if (typeof v === 'string') return { type: 'string', v };
@@ -60,13 +62,13 @@ export function dynamic(v: unknown): Value {
 	return { type: Array.isArray(v) ? '[]interface {}' : 'map[string]interface {}', v };
 }
 
-/** A value of this type; inside an interface, of what is in it. */
+/** Wraps data as a value of the given type. Missing data becomes the zero value, and interfaces are unwrapped. */
 export function typed(type: string, v: unknown): Value {
 	if (type === 'interface {}') return dynamic(v);
 	return { type, v: v === undefined ? zeroOf(type) : v };
 }
 
-/** Follows pointers. */
+/** Dereferences pointers until it reaches a non-pointer value or nil. */
 export function indirect(value: Value): { value: Value; isNil: boolean } {
 	let at = value;
 	while (valueKind(at) === 'pointer' && !(at.v instanceof Row)) {
@@ -76,13 +78,13 @@ export function indirect(value: Value): { value: Value; isNil: boolean } {
 	return { value: at, isNil: false };
 }
 
-/** The fields of a structure with their values; those of an embedded one as one field. */
+/** Returns a struct's fields with their values. An embedded struct counts as one field. */
 export function fieldValues(value: Value): { field: Field; value: Value }[] {
 	return fieldsOf(value.type).map((field) => ({ field, value: valueOfField(value.v, field) }));
 }
 
 function valueOfField(holder: unknown, field: Field): Value {
-	// An embedded structure's fields lie beside the others in JSON.
+	// JSON flattens an embedded struct into its parent, so reuse the parent's object.
 	if (field.embedded) return { type: field.type, v: holder };
 	return raw(field.type, (holder as Record<string, unknown> | null)?.[field.json]);
 }
@@ -92,7 +94,7 @@ export function fieldValue(value: Value, name: string): Value | undefined {
 	return field && valueOfField(value.v, field);
 }
 
-/** Like typed(), but an interface stays one: nil prints as such. */
+/** Like `typed`, but a nil interface keeps its interface type. */
 export function raw(type: string, v: unknown): Value {
 	if (type === 'interface {}' && (v === null || v === undefined)) return { type, v: null };
 	return typed(type, v);
@@ -105,13 +107,13 @@ export function elements(value: Value): Value[] {
 	return (value.v as unknown[]).map((item) => typed(type, item));
 }
 
-/** []byte is base64 in JSON. */
+/** Returns the bytes of a Go []byte, which JSON encodes as base64. */
 export function sliceBytes(v: unknown): number[] {
 	if (Array.isArray(v)) return v as number[];
 	return bytesFromBase64(String(v ?? ''));
 }
 
-/** Keys and values of a map, sorted as templates and fmt sort them. */
+/** Returns a map's entries sorted by key, as Go's templates and fmt do. */
 export function entries(value: Value): [string, Value][] {
 	const object = (value.v ?? {}) as Record<string, unknown>;
 	const type = elementOf(value.type);
