@@ -62,7 +62,7 @@ export default tseslint.config(
 			'@typescript-eslint/no-unsafe-call': 'off',
 			'@typescript-eslint/no-unsafe-member-access': 'off',
 			'@typescript-eslint/no-unsafe-return': 'off',
-			// The HTML of lessons is made from Markdown at build time, with raw HTML off and links checked (core/lesson/parse.ts).
+			// The HTML of lessons is made from Markdown at build time, with raw HTML off and links checked (core/lesson/parse/parse.ts).
 			'svelte/no-at-html-tags': 'off',
 			// A map that lives within one computation needs no reactivity.
 			'svelte/prefer-svelte-reactivity': 'off',

@@ -1,7 +1,7 @@
 import { DEFAULT_ERA } from '../core/era/era.ts';
-import { COMMAND_LIMIT_MS } from '../core/lesson/player.ts';
-import { notADuration, parseDuration } from '../core/lesson/duration.ts';
-import { takeSnapshot, type Snapshot } from '../core/lesson/snapshot.ts';
+import { COMMAND_LIMIT_MS } from '../core/lesson/run/player.ts';
+import { notADuration, parseDuration } from '../core/lesson/parse/duration.ts';
+import { takeSnapshot, type Snapshot } from '../core/lesson/snapshot/snapshot.ts';
 import { readRecording, RECORDING_VERSION, type Recording as SavedRecording } from '../core/world/recording.ts';
 import { World as SimulatedWorld, type RunResult } from '../common/eager-world.ts';
 import { quoteArguments } from '../core/formats/shell-quote.ts';

@@ -1,5 +1,5 @@
 import { formatAction, type LessonCommand } from '../core/lesson/lesson-types.ts';
-import { COMMAND_LIMIT_MS, TIMED_OUT } from '../core/lesson/player.ts';
+import { COMMAND_LIMIT_MS, TIMED_OUT } from '../core/lesson/run/player.ts';
 import { ERAS } from '../core/era/eras.ts';
 import { DEFAULT_ERA, type EraId } from '../core/era/era.ts';
 import { LessonError } from '../core/lesson/lesson-error.ts';

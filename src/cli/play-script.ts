@@ -1,12 +1,12 @@
 import { readDiff } from '../core/lesson/files/file-fences.ts';
 import { parseFileReference } from '../core/lesson/files/file-names.ts';
-import { playAutomatic } from '../core/lesson/incident/offstage.ts';
+import { playAutomatic } from '../core/lesson/incident/automatic-actions.ts';
 import type { Action } from '../core/lesson/lesson-types.ts';
-import { playNow, type ActionResult } from '../core/lesson/player.ts';
-import { checkedCondition } from '../core/lesson/read-expression.ts';
+import { playNow, type ActionResult } from '../core/lesson/run/player.ts';
+import { checkedCondition } from '../core/lesson/expressions/read-expression.ts';
 import { nearMiss } from '../core/lesson/script/near-miss.ts';
 import { changeAction, rebootActions } from '../core/lesson/script/read-script.ts';
-import { WorldMachines } from '../core/lesson/world-machines.ts';
+import { WorldMachines } from '../core/lesson/run/world-machines.ts';
 import type { World } from '../core/world/world.ts';
 import { unknownMachine, type ScriptStep } from './script.ts';
 

@@ -1,5 +1,5 @@
-import { playNow } from '../core/lesson/player.ts';
-import { WorldMachines } from '../core/lesson/world-machines.ts';
+import { playNow } from '../core/lesson/run/player.ts';
+import { WorldMachines } from '../core/lesson/run/world-machines.ts';
 import type { RunResult, World } from '../core/world/world.ts';
 
 /** Runs a command line and lets virtual time pass until it has ended. @returns undefined if it's still running */

@@ -1,6 +1,6 @@
 import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import type { Course } from '../core/lesson/course.ts';
+import type { Course } from '../core/lesson/course/course.ts';
 import { SOURCE_LANGUAGE } from '../core/locale/languages.ts';
 import { COURSE } from '../site/built-page.ts';
 import { findLessons, hasLesson, loadCourse } from '../site/find-lessons.ts';

@@ -1,4 +1,4 @@
-import { notADuration, parseDuration } from '../core/lesson/duration.ts';
+import { notADuration, parseDuration } from '../core/lesson/parse/duration.ts';
 import { nearMiss } from '../core/lesson/script/near-miss.ts';
 import {
 	ignoredComment,

@@ -1,4 +1,4 @@
-import type { LessonState } from '../core/lesson/runner.ts';
+import type { LessonState } from '../core/lesson/run/runner.ts';
 import type { ClusterView, SeenEvent } from '../core/view/cluster.ts';
 import type { MachineInfo } from './machine-info.ts';
 

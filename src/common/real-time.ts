@@ -1,4 +1,4 @@
-import type { Play } from '../core/lesson/player.ts';
+import type { Play } from '../core/lesson/run/player.ts';
 
 /** For machines that have to wait for something outside: `yield* awaited(promise)`. */
 export function* awaited<Result>(promise: Promise<Result>): Play<Result> {

@@ -1,5 +1,5 @@
 // What a code block is. Its text counts for more than its language, which authors and highlighters choose for the colours.
-import { SCRIPT_NAMES } from '../core/lesson/fence-names.ts';
+import { SCRIPT_NAMES } from '../core/lesson/parse/fence-names.ts';
 import { isKnownCommand, isLikelyOutput } from './line-kinds.ts';
 import { lineStart } from './post-limits.ts';
 import { promptHeading, splitAmbiguousPrompt, splitPrompt } from './prompts.ts';

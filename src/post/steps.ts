@@ -1,5 +1,5 @@
 // The commands of a block, before they have their machines.
-import { SCRIPT_NAMES } from '../core/lesson/fence-names.ts';
+import { SCRIPT_NAMES } from '../core/lesson/parse/fence-names.ts';
 import type { BlockHints } from './hints.ts';
 import { isKnownCommand } from './line-kinds.ts';
 import { POST_LIMITS } from './post-limits.ts';

@@ -1,4 +1,4 @@
-import { lessonRecording } from '../core/lesson/lesson-recording.ts';
+import { lessonRecording } from '../core/lesson/run/lesson-recording.ts';
 import type { Lesson } from '../core/lesson/lesson-types.ts';
 import { markOfMachine, type MachineMark } from '../core/view/machine-mark.ts';
 import { World } from '../common/eager-world.ts';

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Course } from '../core/lesson/course.ts';
+import type { Course } from '../core/lesson/course/course.ts';
 import type { Lesson } from '../core/lesson/lesson-types.ts';
 import { escapeText } from '../core/formats/html.ts';
 import { writeEmbedFiles } from './embed-files.ts';

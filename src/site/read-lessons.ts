@@ -1,5 +1,5 @@
 import { relative, resolve } from 'node:path';
-import type { Course } from '../core/lesson/course.ts';
+import type { Course } from '../core/lesson/course/course.ts';
 import { LessonError } from '../core/lesson/lesson-error.ts';
 import { byLanguage, ABOUT } from '../core/locale/languages.ts';
 import { fileIn, findLessons, hasLesson, loadCourse, readLesson, readText, LESSON_FILES } from './find-lessons.ts';

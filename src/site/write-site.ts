@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
-import type { Course } from '../core/lesson/course.ts';
+import type { Course } from '../core/lesson/course/course.ts';
 import { writeLessonPages } from './lesson-pages.ts';
 import { builtPage, COURSE, lessonPageStyles } from './built-page.ts';
 import { atAddress } from './essay/address.ts';

@@ -3,7 +3,7 @@ import type { Page } from 'playwright';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { withSizeMarks } from '../../src/app/simulation/worker/create-world.ts';
 import type { Lesson } from '../../src/core/lesson/lesson-types.ts';
-import { LessonRunner } from '../../src/core/lesson/runner.ts';
+import { LessonRunner } from '../../src/core/lesson/run/runner.ts';
 import { createRng } from '../../src/core/sim/rng.ts';
 import { isNoise, type TracedEvent } from '../../src/core/sim/trace.ts';
 import { readRecording, type Recording } from '../../src/core/world/recording.ts';

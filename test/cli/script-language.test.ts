@@ -5,11 +5,11 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { LessonPlay } from '../../src/cli/lessons/play.ts';
 import { warningsOf } from '../../src/cli/lessons/warnings.ts';
-import { parseFigure } from '../../src/core/lesson/figure/lone-figure.ts';
+import { parseFigure } from '../../src/core/lesson/figure/standalone-figure.ts';
 import '../../src/common/eager-world.ts';
 import { playFigure } from '../../src/core/lesson/figure/play-now.ts';
 import type { Lesson } from '../../src/core/lesson/lesson-types.ts';
-import { parseLesson } from '../../src/core/lesson/parse.ts';
+import { parseLesson } from '../../src/core/lesson/parse/parse.ts';
 import { swarmlab } from './swarmlab.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-script-'));

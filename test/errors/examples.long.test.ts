@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { ErrorMatcher } from '../../src/core/lesson/errors/matcher.ts';
-import { mayPrintErrors, withUntruncatedErrors } from '../../src/core/lesson/errors/offer.ts';
+import { mayPrintErrors, withUntruncatedErrors } from '../../src/core/lesson/errors/command-output.ts';
 import { reproduceError } from '../../src/core/lesson/errors/play-example.ts';
 import { TypingMachines } from '../../src/core/lesson/figure/typing-machines.ts';
 import type { LessonCommand } from '../../src/core/lesson/lesson-types.ts';
-import { playActions, playNow, TIMED_OUT } from '../../src/core/lesson/player.ts';
+import { playActions, playNow, TIMED_OUT } from '../../src/core/lesson/run/player.ts';
 import { readRecording } from '../../src/core/world/recording.ts';
 import { World, type RunResult } from '../../src/common/eager-world.ts';
 import { readErrors } from '../../src/site/errors/read-errors.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { ErrorMatcher } from '../../src/core/lesson/errors/matcher.ts';
-import { mayPrintErrors } from '../../src/core/lesson/errors/offer.ts';
+import { mayPrintErrors } from '../../src/core/lesson/errors/command-output.ts';
 import { readErrors } from '../../src/site/errors/read-errors.ts';
 
 const entries = readErrors('lessons', 'zh-CN');

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { parseLesson } from '../../src/core/lesson/parse.ts';
-import { recordedLesson } from '../../src/core/lesson/record.ts';
+import { parseLesson } from '../../src/core/lesson/parse/parse.ts';
+import { recordedLesson } from '../../src/core/lesson/draft/record.ts';
 import { formatAction } from '../../src/core/lesson/lesson-types.ts';
 import { numberedMachines, DEFAULT_NETWORK } from '../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION, type Recording } from '../../src/core/world/recording.ts';

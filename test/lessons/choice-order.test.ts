@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { answerKey } from '../../src/classroom/progress/progress.ts';
-import { naturalOrder, readOrder } from '../../src/core/lesson/choice-order.ts';
-import { Mistakes } from '../../src/core/lesson/mistakes.ts';
-import { shownOrder } from '../../src/core/lesson/shown-order.ts';
-import { YamlBlock } from '../../src/core/lesson/yaml-block.ts';
+import { naturalOrder, readOrder } from '../../src/core/lesson/questions/choice-order.ts';
+import { Mistakes } from '../../src/core/lesson/parse/mistakes.ts';
+import { shownOrder } from '../../src/core/lesson/questions/shown-order.ts';
+import { YamlBlock } from '../../src/core/lesson/yaml/yaml-block.ts';
 import { guidedLessons } from './guided.ts';
 import { courseLesson } from './course.ts';
 

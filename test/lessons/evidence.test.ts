@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { emptySwarm } from '../../src/core/drill/order.ts';
 import { DEFAULT_ERA } from '../../src/core/era/era.ts';
-import { Evidence } from '../../src/core/lesson/evidence.ts';
+import { Evidence } from '../../src/core/lesson/snapshot/evidence.ts';
 import { World } from '../../src/common/eager-world.ts';
 
 it("remembers the learner's command after more than a thousand health checks", () => {

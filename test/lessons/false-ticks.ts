@@ -8,8 +8,8 @@ import {
 	type Check,
 	type Lesson
 } from '../../src/core/lesson/lesson-types.ts';
-import { isReadOnlyCommand } from '../../src/core/lesson/looks.ts';
-import type { ActionResult } from '../../src/core/lesson/player.ts';
+import { isReadOnlyCommand } from '../../src/core/lesson/script/read-only-commands.ts';
+import type { ActionResult } from '../../src/core/lesson/run/player.ts';
 
 const COMMAND_LIMIT_MS = 90_000;
 const SETTLE: Action = { type: 'wait', ms: 20_000 };

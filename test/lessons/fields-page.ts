@@ -1,10 +1,14 @@
 // Makes docs/lessons/fields.md from the types that goals read, and their comments.
 import ts from 'typescript';
 
-const SNAPSHOT = 'src/core/lesson/snapshot.ts';
-const TEST = 'src/core/lesson/test-goal.ts';
+const SNAPSHOT = 'src/core/lesson/snapshot/snapshot.ts';
+const TEST = 'src/core/lesson/run/test-goal.ts';
 /** With these, the compiler needn't read the whole simulation. */
-const PARTS = ['src/core/trace-events.ts', 'src/core/lesson/programs.ts', 'src/core/lesson/visitor-facts.ts'];
+const PARTS = [
+	'src/core/trace-events.ts',
+	'src/core/lesson/snapshot/programs.ts',
+	'src/core/lesson/snapshot/visitor-facts.ts'
+];
 
 const HEAD = `<!-- Generated from ${SNAPSHOT}. To update it: npx vitest run test/lessons/manual.test.ts -u -->
 

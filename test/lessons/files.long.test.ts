@@ -11,8 +11,8 @@ import { exportSession, type ExportFormat } from '../../src/core/lesson/export/e
 import { functionsFor } from '../../src/core/lesson/export/script-functions.ts';
 import { withStartFiles } from '../../src/core/lesson/files/start-files.ts';
 import type { Lesson } from '../../src/core/lesson/lesson-types.ts';
-import { parseLesson } from '../../src/core/lesson/parse.ts';
-import { recordedLesson } from '../../src/core/lesson/record.ts';
+import { parseLesson } from '../../src/core/lesson/parse/parse.ts';
+import { recordedLesson } from '../../src/core/lesson/draft/record.ts';
 import { readRecording, type Recording } from '../../src/core/world/recording.ts';
 import { World } from '../../src/common/eager-world.ts';
 import { textsIn } from '../../src/languages/all.ts';

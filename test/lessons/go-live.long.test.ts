@@ -5,7 +5,7 @@ import { unpackSession } from '../../src/app/work/links/link-data.ts';
 import { readLink } from '../../src/app/work/links/link.ts';
 import { LessonPlay } from '../../src/cli/lessons/play.ts';
 import { singleQuoted } from '../../src/core/formats/shell-quote.ts';
-import { lessonRecording } from '../../src/core/lesson/lesson-recording.ts';
+import { lessonRecording } from '../../src/core/lesson/run/lesson-recording.ts';
 import { commandsOf, solutionOf } from '../../src/core/lesson/lesson-types.ts';
 import { ingressTwin } from '../../src/languages/narration/ingress-text.ts';
 import { ingressView } from '../../src/core/view/ingress.ts';

@@ -6,7 +6,7 @@ import { lintLanguages, testLesson } from '../../src/cli/lessons/test.ts';
 import { MILESTONES } from '../../src/core/lesson/incident/incident.ts';
 import { variantOf } from '../../src/core/lesson/incident/variant.ts';
 import { checksOf, formatAction, solutionOf, type Lesson } from '../../src/core/lesson/lesson-types.ts';
-import { parseLesson } from '../../src/core/lesson/parse.ts';
+import { parseLesson } from '../../src/core/lesson/parse/parse.ts';
 import { replicasView } from '../../src/core/view/replicas.ts';
 import { veiled } from '../../src/core/view/veiled.ts';
 

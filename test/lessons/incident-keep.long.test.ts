@@ -5,7 +5,7 @@ import { testLesson } from '../../src/cli/lessons/test.ts';
 import { editionOf, restoreLesson } from '../../src/core/grading/edition.ts';
 import { variantOf } from '../../src/core/lesson/incident/variant.ts';
 import type { Lesson } from '../../src/core/lesson/lesson-types.ts';
-import { parseLesson } from '../../src/core/lesson/parse.ts';
+import { parseLesson } from '../../src/core/lesson/parse/parse.ts';
 
 const fence = (name: string, ...lines: string[]): string => ['```' + name, ...lines, '```\n'].join('\n');
 const UPDATE = 'docker service update -d web';

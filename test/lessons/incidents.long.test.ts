@@ -8,7 +8,7 @@ import { testLanguages } from '../../src/cli/lessons/test.ts';
 import { restoreLesson, type ArchivedEdition } from '../../src/core/grading/edition.ts';
 import { typable } from '../../src/core/lesson/incident/typable.ts';
 import { variantOf } from '../../src/core/lesson/incident/variant.ts';
-import { lessonRecording } from '../../src/core/lesson/lesson-recording.ts';
+import { lessonRecording } from '../../src/core/lesson/run/lesson-recording.ts';
 import { solutionOf } from '../../src/core/lesson/lesson-types.ts';
 import { readRecording } from '../../src/core/world/recording.ts';
 import { chosen } from './chosen.ts';

@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
 import { CHECK_IDS } from '../../src/cli/lessons/checks.ts';
 import { testLanguages } from '../../src/cli/lessons/test.ts';
-import { parseLesson } from '../../src/core/lesson/parse.ts';
+import { parseLesson } from '../../src/core/lesson/parse/parse.ts';
 import { parseTranslation } from '../../src/core/lesson/translation/read.ts';
 import { fieldsPage } from './fields-page.ts';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { huntMutants } from '../../src/cli/lessons/mutants/hunt.ts';
-import { parseLesson } from '../../src/core/lesson/parse.ts';
+import { parseLesson } from '../../src/core/lesson/parse/parse.ts';
 
 const FRONT = [
 	'format: 1',

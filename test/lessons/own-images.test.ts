@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { load as loadYaml } from 'js-yaml';
 import { expect, test } from 'vitest';
-import { IMAGE_KEYS } from '../../src/core/lesson/images.ts';
+import { IMAGE_KEYS } from '../../src/core/lesson/course/images.ts';
 import { IMAGES } from '../../src/core/images/table.ts';
 import { findLessons, readLesson } from '../../src/site/find-lessons.ts';
 import { testLesson } from '../../src/cli/lessons/test.ts';

@@ -4,9 +4,9 @@ import { Driver } from '../../src/app/simulation/worker/driver.ts';
 import { later } from '../../src/app/simulation/worker/host.ts';
 import { makersOf } from '../../src/app/simulation/worker/makers.ts';
 import type { FromWorker } from '../../src/app/simulation/worker/protocol.ts';
-import { lessonRecording } from '../../src/core/lesson/lesson-recording.ts';
+import { lessonRecording } from '../../src/core/lesson/run/lesson-recording.ts';
 import { solutionOf } from '../../src/core/lesson/lesson-types.ts';
-import { parseLesson } from '../../src/core/lesson/parse.ts';
+import { parseLesson } from '../../src/core/lesson/parse/parse.ts';
 import { solutionRecording } from '../../src/cli/export/solution.ts';
 import { LessonPlay } from '../../src/cli/lessons/play.ts';
 

@@ -7,7 +7,7 @@ import { LessonPlay } from '../../src/cli/lessons/play.ts';
 import type { FolderFile } from '../../src/core/lesson/export/folder/project-folder.ts';
 import { variantOf } from '../../src/core/lesson/incident/variant.ts';
 import { checksOf, type Lesson } from '../../src/core/lesson/lesson-types.ts';
-import { seemsDone } from '../../src/core/lesson/step-state.ts';
+import { seemsDone } from '../../src/core/lesson/run/step-state.ts';
 import { byTier, IS_FULL } from '../tiers.ts';
 import { COURSE, courseLesson } from './course.ts';
 import { folderOf, NEW_PASSWORD, run, runFolder } from './run-folder.ts';

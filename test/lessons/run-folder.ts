@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import { LessonPlay } from '../../src/cli/lessons/play.ts';
 import { projectFolder, type FolderFile } from '../../src/core/lesson/export/folder/project-folder.ts';
-import { lessonRecording } from '../../src/core/lesson/lesson-recording.ts';
+import { lessonRecording } from '../../src/core/lesson/run/lesson-recording.ts';
 import type { Lesson } from '../../src/core/lesson/lesson-types.ts';
 import { addressOf, type ClusterShape } from '../../src/core/world/cluster-shape.ts';
 import { World } from '../../src/common/eager-world.ts';

@@ -6,7 +6,7 @@ import { afterAll, expect, test } from 'vitest';
 import { plain } from '../../src/cli/lessons/lint.ts';
 import { LessonPlay } from '../../src/cli/lessons/play.ts';
 import { commandsOf, type Action, type Lesson } from '../../src/core/lesson/lesson-types.ts';
-import { seemsDone } from '../../src/core/lesson/step-state.ts';
+import { seemsDone } from '../../src/core/lesson/run/step-state.ts';
 import { isChosen } from './chosen.ts';
 import { guidedLessons } from './guided.ts';
 import { courseLesson } from './course.ts';

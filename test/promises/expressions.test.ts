@@ -1,7 +1,7 @@
 // What the expressions in lessons mean is a promise. The values are those that 0.2.0 gave.
 import { expect, test } from 'vitest';
-import { count, holds } from '../../src/core/lesson/check.ts';
-import type { Snapshot } from '../../src/core/lesson/snapshot.ts';
+import { count, holds } from '../../src/core/lesson/expressions/evaluate.ts';
+import type { Snapshot } from '../../src/core/lesson/snapshot/snapshot.ts';
 
 const web = { running: 3, desired: 3, ports: [80, 8080], image: 'nginx:alpine', on: { mgr1: 2 }, update: '' };
 const programs = [

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { csvParse } from 'd3';
-import type { Snapshot } from '../../src/core/lesson/snapshot.ts';
+import type { Snapshot } from '../../src/core/lesson/snapshot/snapshot.ts';
 
 /** What a cluster has, without IDs, the leader or where tasks run. These may change between versions. */
 export interface Summary {

@@ -1,11 +1,11 @@
 // What `format: 1` means. If a test here fails, lessons that people have written would change their meaning. Don't edit the
-// expectation: leave format 1 as it is, and add a format (src/core/lesson/format.ts). A new field only needs a new statement.
+// expectation: leave format 1 as it is, and add a format (src/core/lesson/parse/format.ts). A new field only needs a new statement.
 import { describe, expect, test } from 'vitest';
 import { LessonPlay } from '../../src/cli/lessons/play.ts';
 import { checksOf, predictionsOf, solutionOf, type Lesson } from '../../src/core/lesson/lesson-types.ts';
-import { parseLesson } from '../../src/core/lesson/parse.ts';
-import { programFacts } from '../../src/core/lesson/programs.ts';
-import { takeSnapshot } from '../../src/core/lesson/snapshot.ts';
+import { parseLesson } from '../../src/core/lesson/parse/parse.ts';
+import { programFacts } from '../../src/core/lesson/snapshot/programs.ts';
+import { takeSnapshot } from '../../src/core/lesson/snapshot/snapshot.ts';
 
 /** What a learner does in a step, and expressions that are true afterwards. */
 type Row = readonly [id: string, solution: readonly string[], statements: readonly string[]];

@@ -4,7 +4,7 @@ import { readLink } from '../../src/app/work/links/link.ts';
 import { Life } from '../../src/app/simulation/worker/life.ts';
 import { makersOf } from '../../src/app/simulation/worker/makers.ts';
 import { variantOf } from '../../src/core/lesson/incident/variant.ts';
-import { lessonRecording } from '../../src/core/lesson/lesson-recording.ts';
+import { lessonRecording } from '../../src/core/lesson/run/lesson-recording.ts';
 import type { Lesson } from '../../src/core/lesson/lesson-types.ts';
 import '../../src/common/eager-world.ts';
 import { findLessons, readLesson } from '../../src/site/find-lessons.ts';

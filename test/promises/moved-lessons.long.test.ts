@@ -5,7 +5,7 @@ import { readLink } from '../../src/app/work/links/link.ts';
 import { isOfLesson } from '../../src/classroom/progress/unpack.ts';
 import { LessonPlay } from '../../src/cli/lessons/play.ts';
 import type { EraId } from '../../src/core/era/era.ts';
-import { lessonRecording } from '../../src/core/lesson/lesson-recording.ts';
+import { lessonRecording } from '../../src/core/lesson/run/lesson-recording.ts';
 import { solutionOf, type Lesson } from '../../src/core/lesson/lesson-types.ts';
 import { readRecording, type Recording } from '../../src/core/world/recording.ts';
 import { findLessons, readLesson } from '../../src/site/find-lessons.ts';

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { load as loadYaml } from 'js-yaml';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { CheatSheet, SheetStep } from '../../src/app/course/catalog/cheat-sheet.ts';
-import { dockerCommand } from '../../src/core/lesson/programs.ts';
+import { dockerCommand } from '../../src/core/lesson/snapshot/programs.ts';
 import { commandsOf, solutionOf, type Lesson, type Step } from '../../src/core/lesson/lesson-types.ts';
 import { LANGUAGES } from '../../src/core/locale/languages.ts';
 import { commandsIn } from '../../src/site/cheat-sheet/commands.ts';

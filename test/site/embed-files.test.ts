@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import type { PreviewData } from '../../src/app/embed/loader/preview.ts';
-import { lessonRecording } from '../../src/core/lesson/lesson-recording.ts';
+import { lessonRecording } from '../../src/core/lesson/run/lesson-recording.ts';
 import { replicasView } from '../../src/core/view/replicas.ts';
 import { WORDS } from '../../src/languages/narration/cluster-texts.ts';
 import { World } from '../../src/common/eager-world.ts';

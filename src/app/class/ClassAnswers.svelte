@@ -7,7 +7,7 @@
 	import type { Report } from '../../classroom/uploads/report.ts';
 	import type { ClassLesson } from '../../classroom/table/standing.ts';
 	import { useWords } from './words.ts';
-	import { shownOrder } from '../../core/lesson/shown-order.ts';
+	import { shownOrder } from '../../core/lesson/questions/shown-order.ts';
 
 	let { reports, lessons }: { reports: readonly Report[]; lessons: readonly ClassLesson[] } = $props();
 	const settings = useSettings();

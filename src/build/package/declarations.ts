@@ -4,10 +4,10 @@ import ts from 'typescript';
 /** The interfaces from other files that the package's functions mention. */
 const MENTIONED: Readonly<Record<string, readonly string[]>> = {
 	'src/core/world/run-queue.ts': ['RunResult'],
-	'src/core/lesson/snapshot.ts': ['Snapshot', 'ServiceFacts', 'FileFacts'],
+	'src/core/lesson/snapshot/snapshot.ts': ['Snapshot', 'ServiceFacts', 'FileFacts'],
 	'src/core/trace-events.ts': ['ServiceSettings', 'ResourceAmount'],
-	'src/core/lesson/visitor-facts.ts': ['VisitorFacts'],
-	'src/core/lesson/programs.ts': ['ProgramFacts']
+	'src/core/lesson/snapshot/visitor-facts.ts': ['VisitorFacts'],
+	'src/core/lesson/snapshot/programs.ts': ['ProgramFacts']
 };
 
 /** The types of `import … from 'swarmlab'` in one file, with their comments, so that editors can show them. */

@@ -1,4 +1,4 @@
-import { lessonRecording } from '../../core/lesson/lesson-recording.ts';
+import { lessonRecording } from '../../core/lesson/run/lesson-recording.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import { readRecording, type Input, type Recording } from '../../core/world/recording.ts';
 import type { Packed } from './pack.ts';

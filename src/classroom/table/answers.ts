@@ -1,5 +1,5 @@
 import type { Choice, Lesson } from '../../core/lesson/lesson-types.ts';
-import type { ChoiceOrder } from '../../core/lesson/shown-order.ts';
+import type { ChoiceOrder } from '../../core/lesson/questions/shown-order.ts';
 import { answerKey, withAnswersByPrediction, withNewNames } from '../progress/progress.ts';
 import type { Report } from '../uploads/report.ts';
 

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { NEVER_CHANGES } from '../../common/site-files.ts';
-import type { Course } from '../../core/lesson/course.ts';
+import type { Course } from '../../core/lesson/course/course.ts';
 import { filesIn, writeFileList } from '../../site/file-list.ts';
 import { typeOf } from '../../site/file-server.ts';
 import type { ReadLesson } from '../../site/lesson-files.ts';

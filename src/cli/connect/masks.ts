@@ -1,5 +1,5 @@
 import { toText, type FromServer } from '../../common/connect-protocol.ts';
-import { isSameCommand } from '../../core/lesson/fill.ts';
+import { isSameCommand } from '../../core/lesson/script/placeholders.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import type { ClusterSummary } from '../../core/trace-events.ts';
 import type { ClusterView } from '../../core/view/cluster.ts';

@@ -1,6 +1,6 @@
 import { toText, type Act, type FromServer, type Whole } from '../../common/connect-protocol.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
-import { LessonRunner } from '../../core/lesson/runner.ts';
+import { LessonRunner } from '../../core/lesson/run/runner.ts';
 import type { SeenEvent } from '../../core/view/cluster.ts';
 import { InputError } from '../../site/input-error.ts';
 import { Keep } from '../hiding/rule.ts';

@@ -1,6 +1,6 @@
 import type { Lesson, LessonCommand } from '../../core/lesson/lesson-types.ts';
-import { COMMAND_LIMIT_MS, playNow, resultOf, type Play } from '../../core/lesson/player.ts';
-import { playSteps, WorldMachines } from '../../core/lesson/world-machines.ts';
+import { COMMAND_LIMIT_MS, playNow, resultOf, type Play } from '../../core/lesson/run/player.ts';
+import { playSteps, WorldMachines } from '../../core/lesson/run/world-machines.ts';
 import type { Recording } from '../../core/world/recording.ts';
 import type { RunResult, World } from '../../core/world/world.ts';
 import { LessonPlay } from '../lessons/play.ts';

@@ -4,7 +4,7 @@ import { isOurs, ZIP_MOST } from '../../classroom/uploads/file-kinds.ts';
 import { Uploads } from '../../classroom/uploads/read-uploads.ts';
 import { ReportError, type Refused, type Report } from '../../classroom/uploads/report.ts';
 import type { Steps } from '../../classroom/progress/code.ts';
-import { playNow } from '../../core/lesson/player.ts';
+import { playNow } from '../../core/lesson/run/player.ts';
 import { fileError } from '../read-input.ts';
 
 /**

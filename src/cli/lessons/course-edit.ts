@@ -2,8 +2,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import { isMap, isScalar, isSeq, parseDocument, stringify, type Node, type YAMLMap } from 'yaml';
 import { exactText, fileText } from '../../core/formats/file-text.ts';
-import { Mistakes } from '../../core/lesson/mistakes.ts';
-import { readYaml } from '../../core/lesson/read-yaml.ts';
+import { Mistakes } from '../../core/lesson/parse/mistakes.ts';
+import { readYaml } from '../../core/lesson/yaml/read-yaml.ts';
 import { inEncodingOf } from '../same-encoding.ts';
 
 interface Edit {

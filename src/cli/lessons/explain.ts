@@ -1,12 +1,12 @@
 // Why a solution hasn't reached its goals.
 import { stripVTControlCharacters } from 'node:util';
 import { parse, type ASTNode } from '@marcbachmann/cel-js';
-import { compileExpression } from '../../core/lesson/check-language.ts';
-import { ExpressionLimitError } from '../../core/lesson/check-limits.ts';
-import { withEarlierSteps } from '../../core/lesson/earlier-steps.ts';
+import { compileExpression } from '../../core/lesson/expressions/compile.ts';
+import { ExpressionLimitError } from '../../core/lesson/expressions/limits.ts';
+import { withEarlierSteps } from '../../core/lesson/expressions/earlier-steps.ts';
 import { formatAction } from '../../core/lesson/lesson-types.ts';
-import type { ActionResult } from '../../core/lesson/player.ts';
-import type { Snapshot } from '../../core/lesson/snapshot.ts';
+import type { ActionResult } from '../../core/lesson/run/player.ts';
+import type { Snapshot } from '../../core/lesson/snapshot/snapshot.ts';
 
 const MOST = { lines: 8, characters: 240, items: 5 } as const;
 const COMPARISONS: ReadonlySet<string> = new Set(['==', '!=', '<', '<=', '>', '>=', 'in']);

@@ -1,5 +1,5 @@
 // What `swarmlab lesson test` checks about figures.
-import { ExpressionLimitError } from '../../core/lesson/check-limits.ts';
+import { ExpressionLimitError } from '../../core/lesson/expressions/limits.ts';
 import type { FigureRun } from '../../core/lesson/figure/figure-run.ts';
 import { figuresOf, type Figure, type Setting } from '../../core/lesson/figure/figure.ts';
 import { isTrue, outcomeOf, valueOf } from '../../core/lesson/figure/outcome.ts';
@@ -8,7 +8,7 @@ import { playFigure } from '../../core/lesson/figure/play-now.ts';
 import { mistakesOf, resultMistakes } from '../../core/lesson/figure/run-mistakes.ts';
 import { valueControls, allSettings } from '../../core/lesson/figure/settings.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
-import { playNow } from '../../core/lesson/player.ts';
+import { playNow } from '../../core/lesson/run/player.ts';
 import { falsePartsOf, indented, taskErrors } from './explain.ts';
 import { told } from './lint.ts';
 import type { LessonReport } from './report.ts';

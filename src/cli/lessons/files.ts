@@ -1,7 +1,7 @@
 // What `swarmlab lesson test` checks about the files that steps show and change.
 import { findLineNumbers } from '../../core/lesson/files/find-lines.ts';
 import { formatAction, type Attempt, type Lesson, type Step } from '../../core/lesson/lesson-types.ts';
-import type { ActionResult } from '../../core/lesson/player.ts';
+import type { ActionResult } from '../../core/lesson/run/player.ts';
 import { told } from './lint.ts';
 import type { LessonPlay } from './play.ts';
 

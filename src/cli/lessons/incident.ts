@@ -1,13 +1,13 @@
 // What `swarmlab lesson lint` and `test` check about an incident.
 import { whyFixFailed } from '../../common/fix-failure.ts';
-import { holds } from '../../core/lesson/check.ts';
+import { holds } from '../../core/lesson/expressions/evaluate.ts';
 import { eventsOf } from '../../core/lesson/incident/events.ts';
 import { mistakeOf } from '../../core/lesson/incident/mistake.ts';
-import { historyOf } from '../../core/lesson/incident/offstage.ts';
+import { historyOf } from '../../core/lesson/incident/automatic-actions.ts';
 import type { FixReport } from '../../core/lesson/incident/test-fix.ts';
 import { variantOf } from '../../core/lesson/incident/variant.ts';
 import { checksOf, formatAction, type Attempt, type Lesson } from '../../core/lesson/lesson-types.ts';
-import type { ActionResult } from '../../core/lesson/player.ts';
+import type { ActionResult } from '../../core/lesson/run/player.ts';
 import type { Recording } from '../../core/world/recording.ts';
 import { textsIn } from '../../languages/all.ts';
 import { failedCommands, falseParts, indented } from './explain.ts';

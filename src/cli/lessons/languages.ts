@@ -1,4 +1,4 @@
-import { withoutText } from '../../core/lesson/blocks.ts';
+import { withoutText } from '../../core/lesson/parse/blocks.ts';
 import type { Lesson, Step } from '../../core/lesson/lesson-types.ts';
 import { told } from './lint.ts';
 

@@ -1,4 +1,4 @@
-import { BLOCKS } from '../../core/lesson/blocks.ts';
+import { BLOCKS } from '../../core/lesson/parse/blocks.ts';
 import { figuresOf } from '../../core/lesson/figure/figure.ts';
 import { checksOf, commandsOf, type Lesson, type Step } from '../../core/lesson/lesson-types.ts';
 import type { Tally } from './checks.ts';

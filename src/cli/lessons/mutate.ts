@@ -1,6 +1,6 @@
 import { formatAction, solutionOf, type Lesson, type Step } from '../../core/lesson/lesson-types.ts';
-import { isReadOnlyCommand } from '../../core/lesson/looks.ts';
-import type { ActionResult } from '../../core/lesson/player.ts';
+import { isReadOnlyCommand } from '../../core/lesson/script/read-only-commands.ts';
+import type { ActionResult } from '../../core/lesson/run/player.ts';
 import type { Recording } from '../../core/world/recording.ts';
 import { told } from './lint.ts';
 import { LessonPlay } from './play.ts';

@@ -1,8 +1,8 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { DEFAULT_ERA } from '../../core/era/era.ts';
-import { parseCourse } from '../../core/lesson/course.ts';
-import { skeleton, type SkeletonStep } from '../../core/lesson/skeleton.ts';
+import { parseCourse } from '../../core/lesson/course/course.ts';
+import { skeleton, type SkeletonStep } from '../../core/lesson/draft/skeleton.ts';
 import { writeTranslation } from '../../core/lesson/translation/write.ts';
 import { textsIn } from '../../languages/all.ts';
 import { LANGUAGES, SOURCE_LANGUAGE, type Language } from '../../core/locale/languages.ts';

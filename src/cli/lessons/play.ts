@@ -1,18 +1,18 @@
-import { attachRunner } from '../../core/lesson/follow-world.ts';
+import { attachRunner } from '../../core/lesson/run/attach-runner.ts';
 import { readClueValues } from '../../core/lesson/incident/clues.ts';
 import type { Clue } from '../../core/lesson/incident/incident.ts';
-import { playHistory } from '../../core/lesson/incident/offstage.ts';
+import { playHistory } from '../../core/lesson/incident/automatic-actions.ts';
 import { findRisks, type Risk } from '../../core/lesson/incident/remarks.ts';
 import { testFix, type FixReport } from '../../core/lesson/incident/test-fix.ts';
-import { lessonRecording } from '../../core/lesson/lesson-recording.ts';
+import { lessonRecording } from '../../core/lesson/run/lesson-recording.ts';
 import type { Attempt, Lesson } from '../../core/lesson/lesson-types.ts';
-import { playActions, playNow, waitForGoals, type ActionResult } from '../../core/lesson/player.ts';
-import type { CheckState, LessonRunner } from '../../core/lesson/runner.ts';
-import type { Snapshot } from '../../core/lesson/snapshot.ts';
-import { lostGoals, seemsDone } from '../../core/lesson/step-state.ts';
-import { TEST_MARKS } from '../../core/lesson/test-marks.ts';
-import { testStep, type TestFailure } from '../../core/lesson/test-step.ts';
-import { WorldMachines } from '../../core/lesson/world-machines.ts';
+import { playActions, playNow, waitForGoals, type ActionResult } from '../../core/lesson/run/player.ts';
+import type { CheckState, LessonRunner } from '../../core/lesson/run/runner.ts';
+import type { Snapshot } from '../../core/lesson/snapshot/snapshot.ts';
+import { lostGoals, seemsDone } from '../../core/lesson/run/step-state.ts';
+import { TEST_MARKS } from '../../core/lesson/run/test-marks.ts';
+import { testStep, type TestFailure } from '../../core/lesson/run/test-step.ts';
+import { WorldMachines } from '../../core/lesson/run/world-machines.ts';
 import type { Recording } from '../../core/world/recording.ts';
 import { World } from '../../common/eager-world.ts';
 

@@ -1,6 +1,6 @@
 import type { LessonError } from '../../core/lesson/lesson-error.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
-import { Mistakes } from '../../core/lesson/mistakes.ts';
+import { Mistakes } from '../../core/lesson/parse/mistakes.ts';
 import { findLessons, readLesson, readOriginal, type LessonFile } from '../../site/find-lessons.ts';
 import { emptyTally } from './checks.ts';
 import { lintLesson } from './lint.ts';

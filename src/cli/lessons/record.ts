@@ -1,5 +1,5 @@
 import { DEFAULT_ERA } from '../../core/era/era.ts';
-import { recordedLesson } from '../../core/lesson/record.ts';
+import { recordedLesson } from '../../core/lesson/draft/record.ts';
 import { LessonError } from '../../core/lesson/lesson-error.ts';
 import {
 	DAY_MS,

@@ -1,8 +1,8 @@
-import { snapshotFor } from '../../core/lesson/check.ts';
+import { snapshotFor } from '../../core/lesson/expressions/evaluate.ts';
 import { variantOf } from '../../core/lesson/incident/variant.ts';
-import { lessonRecording } from '../../core/lesson/lesson-recording.ts';
+import { lessonRecording } from '../../core/lesson/run/lesson-recording.ts';
 import { checksOf, commandsOf, type Lesson, type Step } from '../../core/lesson/lesson-types.ts';
-import type { ActionResult } from '../../core/lesson/player.ts';
+import type { ActionResult } from '../../core/lesson/run/player.ts';
 import { failedCommands, falseParts, indented, taskErrors } from './explain.ts';
 import { testFigures } from './figures.ts';
 import { failedDirectives, shownLines, unusedChanges } from './files.ts';

@@ -1,5 +1,5 @@
 import { predictionsOf } from '../../core/lesson/lesson-types.ts';
-import { hasRevealCondition } from '../../core/lesson/verdict.ts';
+import { hasRevealCondition } from '../../core/lesson/questions/prediction-result.ts';
 import { plain, told } from './lint.ts';
 import type { LessonPlay } from './play.ts';
 import type { LessonReport } from './report.ts';

@@ -1,4 +1,4 @@
-import { patternProblemsIn } from '../../core/lesson/check-language.ts';
+import { patternProblemsIn } from '../../core/lesson/expressions/compile.ts';
 import { checksOf, predictionsOf, type Block, type Lesson, type Step } from '../../core/lesson/lesson-types.ts';
 import { plain, told } from './lint.ts';
 

@@ -1,6 +1,6 @@
 // Plays a post from top to bottom, as a reader would who presses every button.
-import { playNow } from '../../core/lesson/player.ts';
-import { takeSnapshot } from '../../core/lesson/snapshot.ts';
+import { playNow } from '../../core/lesson/run/player.ts';
+import { takeSnapshot } from '../../core/lesson/snapshot/snapshot.ts';
 import type { ServiceSummary } from '../../core/trace-events.ts';
 import type { ClusterView } from '../../core/view/cluster.ts';
 import { troubleOf } from '../../core/view/hangs.ts';

@@ -9,8 +9,8 @@ import {
 	type Machines,
 	type Play,
 	type ActionResult
-} from '../../core/lesson/player.ts';
-import { LessonRunner, type StepState } from '../../core/lesson/runner.ts';
+} from '../../core/lesson/run/player.ts';
+import { LessonRunner, type StepState } from '../../core/lesson/run/runner.ts';
 import { conditionOn } from '../../core/lesson/script/condition.ts';
 import type { RunResult } from '../../core/world/world.ts';
 import { InputError } from '../../site/input-error.ts';

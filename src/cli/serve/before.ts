@@ -1,4 +1,4 @@
-import { COMMAND_LIMIT_MS, TIMED_OUT } from '../../core/lesson/player.ts';
+import { COMMAND_LIMIT_MS, TIMED_OUT } from '../../core/lesson/run/player.ts';
 import type { ClusterShape } from '../../core/world/cluster-shape.ts';
 import type { World } from '../../core/world/world.ts';
 import { UsageError } from '../usage-error.ts';

@@ -1,5 +1,5 @@
 import { variantOf } from '../lesson/incident/variant.ts';
-import { lessonRecording } from '../lesson/lesson-recording.ts';
+import { lessonRecording } from '../lesson/run/lesson-recording.ts';
 import type { Lesson } from '../lesson/lesson-types.ts';
 import { SWARMLAB_VERSION, type Input, type Recording } from '../world/recording.ts';
 

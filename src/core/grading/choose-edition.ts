@@ -1,4 +1,4 @@
-import { lessonRecording } from '../lesson/lesson-recording.ts';
+import { lessonRecording } from '../lesson/run/lesson-recording.ts';
 import type { Lesson } from '../lesson/lesson-types.ts';
 import { readRecording, type Recording } from '../world/recording.ts';
 import { seededLesson, type Attempt } from './attempt.ts';

@@ -1,6 +1,6 @@
-import { isSameCommand } from '../lesson/fill.ts';
+import { isSameCommand } from '../lesson/script/placeholders.ts';
 import { solutionOf, type Lesson, type Step } from '../lesson/lesson-types.ts';
-import type { LessonState } from '../lesson/runner.ts';
+import type { LessonState } from '../lesson/run/runner.ts';
 import type { Input } from '../world/recording.ts';
 
 /** When the page plays a command, it clears the line, types the command and presses Enter, all in one input. */

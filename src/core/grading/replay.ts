@@ -1,11 +1,11 @@
 import { MILESTONES } from '../lesson/incident/incident.ts';
-import { playHistory } from '../lesson/incident/offstage.ts';
+import { playHistory } from '../lesson/incident/automatic-actions.ts';
 import { testFix } from '../lesson/incident/test-fix.ts';
 import { checksOf, type Lesson } from '../lesson/lesson-types.ts';
-import type { Play } from '../lesson/player.ts';
-import type { LessonRunner } from '../lesson/runner.ts';
-import { entersStep, isMark } from '../lesson/test-marks.ts';
-import { testStep } from '../lesson/test-step.ts';
+import type { Play } from '../lesson/run/player.ts';
+import type { LessonRunner } from '../lesson/run/runner.ts';
+import { entersStep, isMark } from '../lesson/run/test-marks.ts';
+import { testStep } from '../lesson/run/test-step.ts';
 import { DAY_MS, type Input, type Recording } from '../world/recording.ts';
 import type { World } from '../world/world.ts';
 import {
@@ -20,7 +20,7 @@ import { chooseEdition, type OtherEditions } from './choose-edition.ts';
 import { ownSteps } from './own-steps.ts';
 import { keystrokeSamples } from './rhythm.ts';
 import { SIMULATION_NAME } from './simulation-name.ts';
-import { ReplayWorlds, type ReplayWorld } from './stages.ts';
+import { ReplayWorlds, type ReplayWorld } from './replay-worlds.ts';
 import { replayEnd, WORK_LIMIT, type WorkLimit } from './work-limit.ts';
 
 /** Interval, in virtual ms, at which a replay checks for newly completed steps. */

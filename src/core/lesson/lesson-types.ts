@@ -1,9 +1,9 @@
 // Types for parsed lessons, which are plain data. All HTML fields come from our own Markdown renderer.
 import type { Language } from '../locale/languages.ts';
-import type { Blocks } from './blocks.ts';
+import type { Blocks } from './parse/blocks.ts';
 import type { FileChange } from './files/change.ts';
-import type { LessonFormat } from './format.ts';
-import type { Gate } from './gates.ts';
+import type { LessonFormat } from './parse/format.ts';
+import type { Gate } from './parse/gates.ts';
 import type { Incident } from './incident/incident.ts';
 import type { KeptObject } from './incident/keep.ts';
 import type { TurnCondition } from './turn/turn.ts';

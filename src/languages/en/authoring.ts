@@ -1,4 +1,4 @@
-import type { RecordedTexts } from '../../core/lesson/record.ts';
+import type { RecordedTexts } from '../../core/lesson/draft/record.ts';
 
 const recorded: RecordedTexts = {
 	title: 'A recorded lesson',

@@ -1,4 +1,4 @@
-import type { ProjectFolderTexts } from '../../core/lesson/export/folder/words.ts';
+import type { ProjectFolderTexts } from '../../core/lesson/export/folder/texts.ts';
 
 const list = (items: readonly string[]): string => items.map((item) => `- ${item}\n`).join('');
 

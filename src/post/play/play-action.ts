@@ -1,5 +1,5 @@
-import { fillCommand } from '../../core/lesson/fill.ts';
-import type { Play } from '../../core/lesson/player.ts';
+import { fillCommand } from '../../core/lesson/script/placeholders.ts';
+import type { Play } from '../../core/lesson/run/player.ts';
 import { keysOf } from '../../core/shell/keys.ts';
 import type { ClusterView, CommandView } from '../../core/view/cluster.ts';
 import { hangOf } from '../../core/view/hangs.ts';

@@ -1,5 +1,5 @@
 import { LessonError, unknownKey, unknownWord } from '../../core/lesson/lesson-error.ts';
-import { isMap, readYaml } from '../../core/lesson/read-yaml.ts';
+import { isMap, readYaml } from '../../core/lesson/yaml/read-yaml.ts';
 import { LANGUAGES, SOURCE_LANGUAGE, type Language } from '../../core/locale/languages.ts';
 
 type Text = Partial<Record<Language, string>>;

@@ -1,6 +1,6 @@
 import { dirname, relative } from 'node:path';
 import { lessonsOfPlan, type PlanSlot, type ReadyPlan } from '../../app/course/catalog/ready-plan.ts';
-import type { Course } from '../../core/lesson/course.ts';
+import type { Course } from '../../core/lesson/course/course.ts';
 import { figuresOf } from '../../core/lesson/figure/figure.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import { inLanguage, type Language } from '../../core/locale/languages.ts';

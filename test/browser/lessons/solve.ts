@@ -2,7 +2,7 @@ import type { Locator } from 'playwright';
 import { applyChange } from '../../../src/core/lesson/files/apply-change.ts';
 import type { FileChange } from '../../../src/core/lesson/files/change.ts';
 import type { Block, Lesson, LessonCommand, Step } from '../../../src/core/lesson/lesson-types.ts';
-import type { Snapshot } from '../../../src/core/lesson/snapshot.ts';
+import type { Snapshot } from '../../../src/core/lesson/snapshot/snapshot.ts';
 import { screen } from '../site.ts';
 import type { Learner } from './learner.ts';
 

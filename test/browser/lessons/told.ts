@@ -1,5 +1,5 @@
 import type { ExpectStatic } from 'vitest';
-import type { Snapshot } from '../../../src/core/lesson/snapshot.ts';
+import type { Snapshot } from '../../../src/core/lesson/snapshot/snapshot.ts';
 import type { Language } from '../../../src/core/locale/languages.ts';
 import type { DiagramKey, Learner, Twin } from './learner.ts';
 

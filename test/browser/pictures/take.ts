@@ -3,7 +3,7 @@
 // INCIDENT/CAUSE takes the debrief of any cause. WINDOW=1366x768, LOCALE=zh-CN and THEME=dark change the page.
 import { join, resolve } from 'node:path';
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
-import { holds } from '../../../src/core/lesson/check.ts';
+import { holds } from '../../../src/core/lesson/expressions/evaluate.ts';
 import { learnerStartIndex, MILESTONES } from '../../../src/core/lesson/incident/incident.ts';
 import { variantOf } from '../../../src/core/lesson/incident/variant.ts';
 import type { Recording } from '../../../src/core/world/recording.ts';

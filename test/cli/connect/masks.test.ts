@@ -5,7 +5,7 @@ import { hiddenWords } from '../../../src/cli/hiding/commands.ts';
 import { Keep, Rule } from '../../../src/cli/hiding/rule.ts';
 import { runToEnd } from '../../../src/cli/run-to-end.ts';
 import { formedShape } from '../../../src/cli/script.ts';
-import { isSameCommand } from '../../../src/core/lesson/fill.ts';
+import { isSameCommand } from '../../../src/core/lesson/script/placeholders.ts';
 import type { Lesson } from '../../../src/core/lesson/lesson-types.ts';
 import type { SeenEvent } from '../../../src/core/view/cluster.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { withLesson } from '../../../src/cli/lessons/course-edit.ts';
 import { fileText } from '../../../src/core/formats/file-text.ts';
-import { parseCourse } from '../../../src/core/lesson/course.ts';
+import { parseCourse } from '../../../src/core/lesson/course/course.ts';
 
 /** Ways to write a chapter. `ID` stands for its ID, and `¶` for a place where a comment can be. */
 const CHAPTERS = [

@@ -5,7 +5,7 @@ import { connect as dial, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { createServer } from 'node:tls';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { takeSnapshot, type Snapshot } from '../../../src/core/lesson/snapshot.ts';
+import { takeSnapshot, type Snapshot } from '../../../src/core/lesson/snapshot/snapshot.ts';
 import { connect, type RealSwarm } from '../../../src/cli/real/connect.ts';
 import { contextEndpoint, hostEndpoint } from '../../../src/cli/real/endpoint.ts';
 import { Engines } from './engines.ts';

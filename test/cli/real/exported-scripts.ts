@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { checksOf, type Lesson } from '../../../src/core/lesson/lesson-types.ts';
-import { LessonRunner } from '../../../src/core/lesson/runner.ts';
+import { LessonRunner } from '../../../src/core/lesson/run/runner.ts';
 import { plain } from '../../../src/cli/lessons/lint.ts';
 import { findLessons, readLesson } from '../../../src/site/find-lessons.ts';
 import { main } from '../../../src/cli/main.ts';

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { readSwarm } from '../../../src/cli/import/read-swarm.ts';
 import { connect, type RealSwarm } from '../../../src/cli/real/connect.ts';
 import { hostEndpoint } from '../../../src/cli/real/endpoint.ts';
-import { takeSnapshot } from '../../../src/core/lesson/snapshot.ts';
+import { takeSnapshot } from '../../../src/core/lesson/snapshot/snapshot.ts';
 import { swarmlab } from '../swarmlab.ts';
 import { FakeEngine, html, swarmAnswers } from './fake-engine.ts';
 

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
-import { FUNCTION_NAMES } from '../../../src/core/lesson/check-functions.ts';
-import { holds } from '../../../src/core/lesson/check.ts';
+import { FUNCTION_NAMES } from '../../../src/core/lesson/expressions/functions.ts';
+import { holds } from '../../../src/core/lesson/expressions/evaluate.ts';
 import { checksOf, type Lesson } from '../../../src/core/lesson/lesson-types.ts';
-import { parseLesson } from '../../../src/core/lesson/parse.ts';
+import { parseLesson } from '../../../src/core/lesson/parse/parse.ts';
 
 function lessonWith(that: string, define: string[] = []): Lesson {
 	const front = [

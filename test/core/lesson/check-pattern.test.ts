@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { compileExpression, patternProblemsIn } from '../../../src/core/lesson/check-language.ts';
+import { compileExpression, patternProblemsIn } from '../../../src/core/lesson/expressions/compile.ts';
 
 const matching = (text: string, pattern: string): string => `${JSON.stringify(text)}.matches(r'${pattern}')`;
 

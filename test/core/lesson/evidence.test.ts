@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { DEFAULT_ERA } from '../../../src/core/era/era.ts';
-import { Evidence } from '../../../src/core/lesson/evidence.ts';
-import { FACT_READERS, takeSnapshot, type ClusterFacts } from '../../../src/core/lesson/snapshot.ts';
+import { Evidence } from '../../../src/core/lesson/snapshot/evidence.ts';
+import { FACT_READERS, takeSnapshot, type ClusterFacts } from '../../../src/core/lesson/snapshot/snapshot.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/common/eager-world.ts';

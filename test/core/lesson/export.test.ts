@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { exportSession, type ExportFormat } from '../../../src/core/lesson/export/export-session.ts';
-import { faultInstructions } from '../../../src/core/lesson/export/fault-by-hand.ts';
+import { faultInstructions } from '../../../src/core/lesson/export/fault-instructions.ts';
 import { screenText } from '../../../src/core/lesson/export/screen-text.ts';
 import { sessionLog } from '../../../src/core/lesson/export/session-log.ts';
 import { FAULT_USAGE } from '../../../src/core/world/fault.ts';

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { screenText } from '../../../src/core/lesson/export/screen-text.ts';
-import { parseFigure } from '../../../src/core/lesson/figure/lone-figure.ts';
+import { parseFigure } from '../../../src/core/lesson/figure/standalone-figure.ts';
 import { outcomeOf } from '../../../src/core/lesson/figure/outcome.ts';
 import { playFigure } from '../../../src/core/lesson/figure/play-now.ts';
 import { scriptOf, shownLines, startSetting } from '../../../src/core/lesson/figure/settings.ts';
 import type { LessonError } from '../../../src/core/lesson/lesson-error.ts';
-import { Mistakes } from '../../../src/core/lesson/mistakes.ts';
+import { Mistakes } from '../../../src/core/lesson/parse/mistakes.ts';
 import { readRecording } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/common/eager-world.ts';
 

@@ -1,5 +1,11 @@
 import { expect, test } from 'vitest';
-import { placeholderProblem, fillCommand, isSameCommand, showCommand, showRun } from '../../../src/core/lesson/fill.ts';
+import {
+	placeholderProblem,
+	fillCommand,
+	isSameCommand,
+	showCommand,
+	showRun
+} from '../../../src/core/lesson/script/placeholders.ts';
 import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { World } from '../../../src/common/eager-world.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { withNewNames } from '../../../src/classroom/progress/progress.ts';
-import { parseLesson } from '../../../src/core/lesson/parse.ts';
+import { parseLesson } from '../../../src/core/lesson/parse/parse.ts';
 
 const lesson = (...headings: string[]) =>
 	parseLesson(

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { parseImages } from '../../../src/core/lesson/images.ts';
+import { parseImages } from '../../../src/core/lesson/course/images.ts';
 import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { World } from '../../../src/common/eager-world.ts';
 import { smallSwarm } from '../images/small-swarm.ts';

@@ -1,12 +1,12 @@
 // Reads oversized lessons and prints what the author is told about each. oversized.long.test.ts caps its memory.
 import { runInNewContext } from 'node:vm';
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
-import { parseCourse } from '../../../src/core/lesson/course.ts';
-import { isSameCommand } from '../../../src/core/lesson/fill.ts';
-import { parseGlossary } from '../../../src/core/lesson/glossary.ts';
-import { parseImages } from '../../../src/core/lesson/images.ts';
+import { parseCourse } from '../../../src/core/lesson/course/course.ts';
+import { isSameCommand } from '../../../src/core/lesson/script/placeholders.ts';
+import { parseGlossary } from '../../../src/core/lesson/course/glossary.ts';
+import { parseImages } from '../../../src/core/lesson/course/images.ts';
 import { solutionOf, type Lesson } from '../../../src/core/lesson/lesson-types.ts';
-import { parseLesson } from '../../../src/core/lesson/parse.ts';
+import { parseLesson } from '../../../src/core/lesson/parse/parse.ts';
 
 /** Each case needs a small part of this, or else minutes. */
 const PATIENCE_MS = 20_000;

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { parseGlossary, termIn } from '../../../src/core/lesson/glossary.ts';
-import { parseLesson } from '../../../src/core/lesson/parse.ts';
+import { parseGlossary, termIn } from '../../../src/core/lesson/course/glossary.ts';
+import { parseLesson } from '../../../src/core/lesson/parse/parse.ts';
 
 const HEAD = `---
 format: 1

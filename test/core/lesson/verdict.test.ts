@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { predictionsOf } from '../../../src/core/lesson/lesson-types.ts';
-import { parseLesson } from '../../../src/core/lesson/parse.ts';
+import { parseLesson } from '../../../src/core/lesson/parse/parse.ts';
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
 
 const LESSON = `---

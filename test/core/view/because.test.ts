@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { isTelling } from '../../../src/app/cluster/explanation/explained.ts';
 import { classicShape } from '../../../src/core/world/cluster-shape.ts';
-import { fillCommand } from '../../../src/core/lesson/fill.ts';
+import { fillCommand } from '../../../src/core/lesson/script/placeholders.ts';
 import { Story } from './story.ts';
 
 /** All the lines about one thing have this reason. */

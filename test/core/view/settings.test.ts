@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { readClueValues } from '../../../src/core/lesson/incident/clues.ts';
 import type { Clue } from '../../../src/core/lesson/incident/incident.ts';
-import { playNow } from '../../../src/core/lesson/player.ts';
-import { WorldMachines } from '../../../src/core/lesson/world-machines.ts';
+import { playNow } from '../../../src/core/lesson/run/player.ts';
+import { WorldMachines } from '../../../src/core/lesson/run/world-machines.ts';
 import { appView, isBlocked } from '../../../src/core/view/app.ts';
 import type { ClusterView } from '../../../src/core/view/cluster.ts';
 import { heartbeatLanes } from '../../../src/core/view/heartbeats.ts';

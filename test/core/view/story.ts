@@ -1,7 +1,7 @@
 import { page as en } from '../../../src/languages/en/page.ts';
 import type { Language } from '../../../src/core/locale/languages.ts';
 import { page as zhCN } from '../../../src/languages/zh-CN/page.ts';
-import { fillCommand } from '../../../src/core/lesson/fill.ts';
+import { fillCommand } from '../../../src/core/lesson/script/placeholders.ts';
 import type { SeenEvent } from '../../../src/core/view/cluster.ts';
 import { chain } from '../../../src/core/view/cause-chain.ts';
 import { explain, explainCause } from '../../../src/languages/narration/explain.ts';

@@ -1,6 +1,6 @@
 // Every fault is as easy to undo as it was to cause, and the list of what's broken knows both.
 import { expect, test } from 'vitest';
-import { fillCommand } from '../../../src/core/lesson/fill.ts';
+import { fillCommand } from '../../../src/core/lesson/script/placeholders.ts';
 import { brokenNow } from '../../../src/core/view/broken.ts';
 import { WORDS } from '../../../src/languages/narration/cluster-texts.ts';
 import { parseFault } from '../../../src/core/world/fault.ts';

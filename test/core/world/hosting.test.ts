@@ -1,7 +1,7 @@
 // Messages, addresses and sizes are those of a real Docker 20.10 on machines with two cards, with iputils 20221126 and
 // iproute2 6.1. The routing mesh couldn't be tried there.
 import { describe, expect, test } from 'vitest';
-import { clusterShape } from '../../../src/core/lesson/cluster-yaml.ts';
+import { clusterShape } from '../../../src/core/lesson/parse/cluster-yaml.ts';
 import { readRecording, RECORDING_VERSION } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/common/eager-world.ts';
 import { run as play } from '../../harness/replay/play.ts';

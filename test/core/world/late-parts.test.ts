@@ -2,8 +2,8 @@
 import { expect, test, vi } from 'vitest';
 import { FIRST_COMMAND, partsOf } from '../../../src/app/simulation/worker/parts.ts';
 import type { EraId } from '../../../src/core/era/era.ts';
-import { lessonRecording } from '../../../src/core/lesson/lesson-recording.ts';
-import { WorldMachines } from '../../../src/core/lesson/world-machines.ts';
+import { lessonRecording } from '../../../src/core/lesson/run/lesson-recording.ts';
+import { WorldMachines } from '../../../src/core/lesson/run/world-machines.ts';
 import { Late } from '../../../src/core/sim/late.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION, type Recording } from '../../../src/core/world/recording.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { clusterShape } from '../../../src/core/lesson/cluster-yaml.ts';
+import { clusterShape } from '../../../src/core/lesson/parse/cluster-yaml.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/common/eager-world.ts';
 import { run } from '../../harness/replay/play.ts';

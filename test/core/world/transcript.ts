@@ -1,6 +1,6 @@
 import type { EraId } from '../../../src/core/era/era.ts';
 import { eraOf } from '../../../src/core/era/eras.ts';
-import { parseDuration } from '../../../src/core/lesson/duration.ts';
+import { parseDuration } from '../../../src/core/lesson/parse/duration.ts';
 import { isIncomplete } from '../../../src/core/lesson/script/command-lines.ts';
 import {
 	classicShape,

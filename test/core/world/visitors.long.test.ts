@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { createWorld, replay } from '../../../src/cli/create-world.ts';
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
-import { parseLesson } from '../../../src/core/lesson/parse.ts';
+import { parseLesson } from '../../../src/core/lesson/parse/parse.ts';
 import type { SeenEvent } from '../../../src/core/view/cluster.ts';
 import { chain } from '../../../src/core/view/cause-chain.ts';
 import { explain } from '../../../src/languages/narration/explain.ts';

@@ -2,7 +2,7 @@ import { LessonPlay } from '../../../src/cli/lessons/play.ts';
 import type { LessonReport } from '../../../src/cli/lessons/report.ts';
 import { testLanguages, type LessonTestOptions } from '../../../src/cli/lessons/test.ts';
 import type { Action, Attempt, Lesson } from '../../../src/core/lesson/lesson-types.ts';
-import type { ActionResult } from '../../../src/core/lesson/player.ts';
+import type { ActionResult } from '../../../src/core/lesson/run/player.ts';
 
 /** Watches a play without changing its world, and reports with `expect.soft`. */
 export type Checker = (play: LessonPlay) => {

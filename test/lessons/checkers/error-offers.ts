@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import { ErrorMatcher } from '../../../src/core/lesson/errors/matcher.ts';
-import { mayPrintErrors, withUntruncatedErrors } from '../../../src/core/lesson/errors/offer.ts';
+import { mayPrintErrors, withUntruncatedErrors } from '../../../src/core/lesson/errors/command-output.ts';
 import { readErrors } from '../../../src/site/errors/read-errors.ts';
 import type { Checker } from './checked-play.ts';
 

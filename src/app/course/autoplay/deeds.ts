@@ -1,6 +1,6 @@
-import { isSameCommand } from '../../../core/lesson/fill.ts';
+import { isSameCommand } from '../../../core/lesson/script/placeholders.ts';
 import type { Action } from '../../../core/lesson/lesson-types.ts';
-import { isReadOnlyCommand } from '../../../core/lesson/looks.ts';
+import { isReadOnlyCommand } from '../../../core/lesson/script/read-only-commands.ts';
 import type { CommandView } from '../../../core/view/cluster.ts';
 import type { Moment } from '../../simulation/session/timeline.ts';
 

@@ -1,6 +1,6 @@
 import { solutionOf, type Action, type Lesson } from '../../../core/lesson/lesson-types.ts';
-import { playActions, waitForGoals } from '../../../core/lesson/player.ts';
-import { seemsDone } from '../../../core/lesson/step-state.ts';
+import { playActions, waitForGoals } from '../../../core/lesson/run/player.ts';
+import { seemsDone } from '../../../core/lesson/run/step-state.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import type { LessonNotes } from '../../simulation/session/notes.svelte.ts';
 import { environmentBefore, missingActions, missingRepairs } from './left-out.ts';

@@ -1,4 +1,4 @@
-import { isSameCommand } from '../../../core/lesson/fill.ts';
+import { isSameCommand } from '../../../core/lesson/script/placeholders.ts';
 import { solutionOf, type Action, type Lesson, type Step } from '../../../core/lesson/lesson-types.ts';
 import type { CommandView } from '../../../core/view/cluster.ts';
 import { isRepair } from '../../../core/view/explain/fault-words.ts';

@@ -1,7 +1,7 @@
 import { checksOf, solutionOf, type Action, type Lesson, type Step } from '../../../core/lesson/lesson-types.ts';
-import { isReadOnlyCommand } from '../../../core/lesson/looks.ts';
-import type { LessonState, StepState } from '../../../core/lesson/runner.ts';
-import { lostGoals } from '../../../core/lesson/step-state.ts';
+import { isReadOnlyCommand } from '../../../core/lesson/script/read-only-commands.ts';
+import type { LessonState, StepState } from '../../../core/lesson/run/runner.ts';
+import { lostGoals } from '../../../core/lesson/run/step-state.ts';
 import { isTurnTaken } from '../../../core/lesson/turn/turn.ts';
 import { brokenNow, type Broken } from '../../../core/view/broken.ts';
 import type { ClusterView, CommandView } from '../../../core/view/cluster.ts';

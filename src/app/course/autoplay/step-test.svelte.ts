@@ -1,6 +1,6 @@
 import { untrack } from 'svelte';
-import { isMark, upToMark } from '../../../core/lesson/test-marks.ts';
-import type { TestFailure } from '../../../core/lesson/test-step.ts';
+import { isMark, upToMark } from '../../../core/lesson/run/test-marks.ts';
+import type { TestFailure } from '../../../core/lesson/run/test-step.ts';
 import { isFileInput } from '../../../core/world/file-inputs.ts';
 import type { Recording } from '../../../core/world/recording.ts';
 import { deskOf } from '../../simulation/session/desk.ts';

@@ -1,5 +1,5 @@
 import { predictionsOf, type Step } from '../../../core/lesson/lesson-types.ts';
-import type { StepState } from '../../../core/lesson/runner.ts';
+import type { StepState } from '../../../core/lesson/run/runner.ts';
 import { answerKey } from '../../../classroom/progress/progress.ts';
 
 /** Virtual milliseconds for which the end of a command is waited for: it can tell the answer, but some commands never end. */

@@ -1,4 +1,4 @@
-import type { GateCondition, Gate } from '../../../core/lesson/gates.ts';
+import type { GateCondition, Gate } from '../../../core/lesson/parse/gates.ts';
 import { checksOf, predictionsOf, type Block, type Prediction, type Step } from '../../../core/lesson/lesson-types.ts';
 import { isRepair } from '../../../core/view/explain/fault-words.ts';
 import { answerKey } from '../../../classroom/progress/progress.ts';

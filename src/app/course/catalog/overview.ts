@@ -1,4 +1,4 @@
-import type { Chapter } from '../../../core/lesson/course.ts';
+import type { Chapter } from '../../../core/lesson/course/course.ts';
 import { inLanguage, type Language } from '../../../core/locale/languages.ts';
 import type { Progress } from '../../../classroom/progress/progress.ts';
 

@@ -1,4 +1,4 @@
-import type { Chapter } from '../../../core/lesson/course.ts';
+import type { Chapter } from '../../../core/lesson/course/course.ts';
 import type { Lesson, Term } from '../../../core/lesson/lesson-types.ts';
 import { inLanguage, type Language } from '../../../core/locale/languages.ts';
 import { Late } from '../../ui/loading/late.svelte.ts';

@@ -1,7 +1,12 @@
 <!-- @component A command of the lesson: a click types it into its machine's terminal, the next one (or Enter) runs it. -->
 <script lang="ts">
 	import { untrack } from 'svelte';
-	import { firstUnfilledPlaceholder, fillCommand, showCommand, showRun } from '../../../core/lesson/fill.ts';
+	import {
+		firstUnfilledPlaceholder,
+		fillCommand,
+		showCommand,
+		showRun
+	} from '../../../core/lesson/script/placeholders.ts';
 	import { keysOf } from '../../../core/shell/keys.ts';
 	import type { CommandView } from '../../../core/view/cluster.ts';
 	import { markOfMachine } from '../../../core/view/machine-mark.ts';

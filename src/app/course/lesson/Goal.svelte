@@ -1,6 +1,6 @@
 <!-- @component One goal of a step: an empty cell, a part of it, or a green one; why not yet, once something was tried. -->
 <script lang="ts">
-	import type { CheckState } from '../../../core/lesson/runner.ts';
+	import type { CheckState } from '../../../core/lesson/run/runner.ts';
 	import Cell from '../../ui/icons/Cell.svelte';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 

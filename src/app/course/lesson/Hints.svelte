@@ -9,7 +9,7 @@
 	import Command from './Command.svelte';
 	import FaultCommand from './FaultCommand.svelte';
 	import { FILE_CARDS } from './parts.ts';
-	import { isSameCommand } from '../../../core/lesson/fill.ts';
+	import { isSameCommand } from '../../../core/lesson/script/placeholders.ts';
 
 	interface Props {
 		session: Session;

@@ -11,7 +11,7 @@
 	import type { BlockProps } from './blocks.ts';
 	import type { Answer } from '../../../classroom/progress/progress.ts';
 	import { answerKey } from '../../../classroom/progress/progress.ts';
-	import { shownOrder } from '../../../core/lesson/shown-order.ts';
+	import { shownOrder } from '../../../core/lesson/questions/shown-order.ts';
 
 	let { session, step, block, id }: BlockProps<'predict'> = $props();
 	let { ask, choices } = $derived(block);

@@ -32,7 +32,7 @@ interface LateLook<Type extends Block['type']> {
 
 /**
  * How each type of block looks, or where that comes from when it's needed. undefined: the step shows it below its text. What
- * the parser has to know about blocks is in core/lesson/blocks.ts, and paper/papers.ts prints them.
+ * the parser has to know about blocks is in core/lesson/parse/blocks.ts, and paper/papers.ts prints them.
  */
 const LOOKS: { readonly [Type in Block['type']]: Look<Type> | LateLook<Type> | undefined } = {
 	html: Text,

@@ -1,5 +1,5 @@
 import { checksOf, type Lesson } from '../../../core/lesson/lesson-types.ts';
-import type { CheckResult } from '../../../core/lesson/check.ts';
+import type { CheckResult } from '../../../core/lesson/expressions/evaluate.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 
 /** A goal that's only waiting has nothing wrong with it. */

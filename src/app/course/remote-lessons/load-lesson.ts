@@ -1,4 +1,4 @@
-import type { Glossary } from '../../../core/lesson/glossary.ts';
+import type { Glossary } from '../../../core/lesson/course/glossary.ts';
 import { LessonError } from '../../../core/lesson/lesson-error.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
 import { EncodingError, fileText } from '../../../core/formats/file-text.ts';

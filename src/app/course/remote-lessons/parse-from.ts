@@ -1,7 +1,7 @@
-import { ADVICE_FILES, mayUseAdvice, parseAdvice } from '../../../core/lesson/advice.ts';
-import type { Glossary } from '../../../core/lesson/glossary.ts';
+import { ADVICE_FILES, mayUseAdvice, parseAdvice } from '../../../core/lesson/course/advice.ts';
+import type { Glossary } from '../../../core/lesson/course/glossary.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
-import { parseLesson } from '../../../core/lesson/parse.ts';
+import { parseLesson } from '../../../core/lesson/parse/parse.ts';
 import {
 	missingOriginal,
 	originalOf,

@@ -1,4 +1,4 @@
-import { withFigureAssets } from '../../../core/lesson/figure/supplies.ts';
+import { withFigureAssets } from '../../../core/lesson/figure/assets.ts';
 import { FILES_FOLDER, savedName, withStartFiles, type SavedFile } from '../../../core/lesson/files/start-files.ts';
 import { LessonError } from '../../../core/lesson/lesson-error.ts';
 import { LESSON_LIMITS } from '../../../core/lesson/lesson-limits.ts';

@@ -1,5 +1,5 @@
 import { playInRealTime } from '../../../common/real-time.ts';
-import type { Play } from '../../../core/lesson/player.ts';
+import type { Play } from '../../../core/lesson/run/player.ts';
 import type { PlayedAction } from '../../../post/play/play-action.ts';
 import type { ActionResult, PostAction, PostBlock } from '../../../post/post-types.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';

@@ -1,5 +1,5 @@
 import { awaited } from '../../../common/real-time.ts';
-import type { Play } from '../../../core/lesson/player.ts';
+import type { Play } from '../../../core/lesson/run/player.ts';
 import type { ClusterView } from '../../../core/view/cluster.ts';
 import { playAction, type PlayedAction, type PostTerminals } from '../../../post/play/play-action.ts';
 import type { PostAction } from '../../../post/post-types.ts';

@@ -1,5 +1,5 @@
 import type { Figure } from '../../../core/lesson/figure/figure.ts';
-import { parseFigure } from '../../../core/lesson/figure/lone-figure.ts';
+import { parseFigure } from '../../../core/lesson/figure/standalone-figure.ts';
 import { LessonError, nearestWord } from '../../../core/lesson/lesson-error.ts';
 import type { FigureFrameWords } from '../../../languages/en/figure-frame.ts';
 

@@ -1,4 +1,4 @@
-import type { GateCondition } from '../../../core/lesson/gates.ts';
+import type { GateCondition } from '../../../core/lesson/parse/gates.ts';
 import {
 	checksOf,
 	predictionsOf,

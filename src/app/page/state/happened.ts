@@ -1,7 +1,7 @@
 import { checksOf, predictionsOf, type Prediction, type Step } from '../../../core/lesson/lesson-types.ts';
-import type { StepState } from '../../../core/lesson/runner.ts';
+import type { StepState } from '../../../core/lesson/run/runner.ts';
 import { isTurnTaken } from '../../../core/lesson/turn/turn.ts';
-import type { PredictionResult } from '../../../core/lesson/verdict.ts';
+import type { PredictionResult } from '../../../core/lesson/questions/prediction-result.ts';
 import type { CommandView } from '../../../core/view/cluster.ts';
 import { isAfterGoals } from '../../course/catalog/open-blocks.ts';
 import { answerKey } from '../../../classroom/progress/progress.ts';

@@ -1,6 +1,6 @@
 import { nearestWord } from '../../../core/lesson/lesson-error.ts';
 import { diagramsOf, type Lesson, type Step } from '../../../core/lesson/lesson-types.ts';
-import { entersStep } from '../../../core/lesson/test-marks.ts';
+import { entersStep } from '../../../core/lesson/run/test-marks.ts';
 import type { Recording } from '../../../core/world/recording.ts';
 import { stepNamed } from '../../course/catalog/step-named.ts';
 import { isEmbedded } from '../routing/address.ts';

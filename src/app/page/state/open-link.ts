@@ -1,11 +1,11 @@
-import { entersStep } from '../../../core/lesson/test-marks.ts';
+import { entersStep } from '../../../core/lesson/run/test-marks.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
 import { RecordingError, SWARMLAB_VERSION } from '../../../core/world/recording.ts';
 import { EXAMPLE_LINK } from '../../course/errors/addresses.ts';
 import { Late } from '../../ui/loading/late.svelte.ts';
 import { whyUnreadable } from '../../work/saving/recording-file.ts';
 import { isFromElsewhere } from '../routing/elsewhere.ts';
-import { lessonRecording } from '../../../core/lesson/lesson-recording.ts';
+import { lessonRecording } from '../../../core/lesson/run/lesson-recording.ts';
 import { replayNote } from '../../work/saving/replay-note.ts';
 import type { AppState } from './app-state.svelte.ts';
 import type { Moment } from '../../simulation/worker/protocol.ts';

@@ -1,5 +1,5 @@
 import type { EraId } from '../../../core/era/era.ts';
-import { lessonRecording } from '../../../core/lesson/lesson-recording.ts';
+import { lessonRecording } from '../../../core/lesson/run/lesson-recording.ts';
 import type { Lesson, Step } from '../../../core/lesson/lesson-types.ts';
 import { PLAYING } from '../../course/autoplay/parts.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';

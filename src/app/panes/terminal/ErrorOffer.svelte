@@ -1,6 +1,6 @@
 <!-- @component A link to the explanation of the error that a terminal's last command has printed. -->
 <script lang="ts">
-	import { mayPrintErrors, withUntruncatedErrors } from '../../../core/lesson/errors/offer.ts';
+	import { mayPrintErrors, withUntruncatedErrors } from '../../../core/lesson/errors/command-output.ts';
 	import { errorsPage } from '../../course/errors/addresses.ts';
 	import { ERRORS } from '../../course/errors/parts.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';

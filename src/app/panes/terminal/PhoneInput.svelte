@@ -1,7 +1,7 @@
 <!-- @component Under a phone's terminal: the step's commands as chips, the keys a phone lacks, and an input row of our own (IME-safe). -->
 <script lang="ts">
 	import { untrack } from 'svelte';
-	import { firstUnfilledPlaceholder, fillCommand, showCommand } from '../../../core/lesson/fill.ts';
+	import { firstUnfilledPlaceholder, fillCommand, showCommand } from '../../../core/lesson/script/placeholders.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import MachineGlyph from '../../ui/icons/MachineGlyph.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';

@@ -1,4 +1,4 @@
-import type { LessonState } from '../../../core/lesson/runner.ts';
+import type { LessonState } from '../../../core/lesson/run/runner.ts';
 import { isNoise } from '../../../core/sim/trace.ts';
 import { ClusterView, type SeenEvent } from '../../../core/view/cluster.ts';
 import { revived } from '../../../core/view/revive.ts';

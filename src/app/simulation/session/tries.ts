@@ -1,5 +1,5 @@
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
-import type { LessonState } from '../../../core/lesson/runner.ts';
+import type { LessonState } from '../../../core/lesson/run/runner.ts';
 import type { ClusterView } from '../../../core/view/cluster.ts';
 import type { Timeline } from './timeline.ts';
 

@@ -1,5 +1,5 @@
 import { addressOf } from '../../../core/world/cluster-shape.ts';
-import { takeSnapshot } from '../../../core/lesson/snapshot.ts';
+import { takeSnapshot } from '../../../core/lesson/snapshot/snapshot.ts';
 import { sizeMark, withoutSizeMarks } from '../../../core/shell/size-mark.ts';
 import type { Timer } from '../../../core/sim/sim.ts';
 import { diskOf } from '../../../core/world/machine-files.ts';

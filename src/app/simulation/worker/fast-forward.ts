@@ -1,7 +1,7 @@
 // Fast-forwards a new simulation to the point where the learner takes over.
-import { historyOf as pastOf, playHistory } from '../../../core/lesson/incident/offstage.ts';
+import { historyOf as pastOf, playHistory } from '../../../core/lesson/incident/automatic-actions.ts';
 import { solutionOf, type Lesson } from '../../../core/lesson/lesson-types.ts';
-import { playSteps, WorldMachines } from '../../../core/lesson/world-machines.ts';
+import { playSteps, WorldMachines } from '../../../core/lesson/run/world-machines.ts';
 import type { Recording } from '../../../core/world/recording.ts';
 import type { Host } from './host.ts';
 import { REPLAY_SLICE_MS, type Pacer } from './pacer.ts';

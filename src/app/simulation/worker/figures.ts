@@ -5,8 +5,8 @@ import type { Figure, Outcome, Setting } from '../../../core/lesson/figure/figur
 import { outcomeOf } from '../../../core/lesson/figure/outcome.ts';
 import { mistakesOf } from '../../../core/lesson/figure/run-mistakes.ts';
 import { startSetting } from '../../../core/lesson/figure/settings.ts';
-import type { Play } from '../../../core/lesson/player.ts';
-import { WorldMachines } from '../../../core/lesson/world-machines.ts';
+import type { Play } from '../../../core/lesson/run/player.ts';
+import { WorldMachines } from '../../../core/lesson/run/world-machines.ts';
 import type { SeenEvent } from '../../../core/view/cluster.ts';
 import type { Recording } from '../../../core/world/recording.ts';
 import { World } from '../../../core/world/world.ts';

@@ -1,4 +1,4 @@
-import type { LessonState } from '../../../core/lesson/runner.ts';
+import type { LessonState } from '../../../core/lesson/run/runner.ts';
 import { isNoise } from '../../../core/sim/trace.ts';
 import type { SeenEvent } from '../../../core/view/cluster.ts';
 import type { Input } from '../../../core/world/recording.ts';

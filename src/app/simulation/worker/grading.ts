@@ -4,7 +4,7 @@ import type { ReplayResult } from '../../../core/grading/attempt.ts';
 import type { OtherEditions } from '../../../core/grading/choose-edition.ts';
 import { replayAttempts } from '../../../core/grading/replay.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
-import type { Play } from '../../../core/lesson/player.ts';
+import type { Play } from '../../../core/lesson/run/player.ts';
 import { drillCode } from '../../../core/world/swarmlab-program.ts';
 import { World } from '../../../core/world/world.ts';
 

@@ -1,4 +1,4 @@
-import type { LessonState } from '../../../core/lesson/runner.ts';
+import type { LessonState } from '../../../core/lesson/run/runner.ts';
 import { lastSizeMark } from '../../../core/shell/size-mark.ts';
 import { isNoise } from '../../../core/sim/trace.ts';
 import { isAside, type JourneyReport } from '../../../core/trace-events.ts';

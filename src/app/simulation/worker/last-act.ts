@@ -1,6 +1,6 @@
 import type { CommandView } from '../../../core/view/cluster.ts';
 import { learnerStartIndex } from '../../../core/lesson/incident/incident.ts';
-import { isMark } from '../../../core/lesson/test-marks.ts';
+import { isMark } from '../../../core/lesson/run/test-marks.ts';
 import { isFileInput, isSamePlace } from '../../../core/world/file-inputs.ts';
 import type { Input, Recording } from '../../../core/world/recording.ts';
 

@@ -1,4 +1,4 @@
-import type { LessonRunner } from '../../../core/lesson/runner.ts';
+import type { LessonRunner } from '../../../core/lesson/run/runner.ts';
 import type { SeenEvent } from '../../../core/view/cluster.ts';
 import type { Input, Recording } from '../../../core/world/recording.ts';
 import { History } from './history.ts';

@@ -1,4 +1,4 @@
-import { LessonRunner } from '../../../core/lesson/runner.ts';
+import { LessonRunner } from '../../../core/lesson/run/runner.ts';
 import { retried } from '../../ui/loading/retried.ts';
 import { createWorld } from './create-world.ts';
 import { loadPart, loadParts, partsOf } from './parts.ts';
@@ -19,7 +19,7 @@ export async function makersOf({ recording, lesson, step = 0 }: Start): Promise<
 		.then(() => loadParts(next))
 		.catch(() => {});
 	const watch = lesson?.goalFiles && (await retried(() => import('../../../core/lesson/files/file-watch.ts')));
-	const belongings = lesson?.incident && (await retried(() => import('../../../core/lesson/incident/belongings.ts')));
+	const belongings = lesson?.incident && (await retried(() => import('../../../core/lesson/incident/keep-tracker.ts')));
 	await needed;
 	return {
 		world(other = recording) {

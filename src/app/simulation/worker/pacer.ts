@@ -1,5 +1,5 @@
-import type { LessonRunner, LessonState } from '../../../core/lesson/runner.ts';
-import type { TestActivity } from '../../../core/lesson/test-activity.ts';
+import type { LessonRunner, LessonState } from '../../../core/lesson/run/runner.ts';
+import type { TestActivity } from '../../../core/lesson/run/test-activity.ts';
 import { hasAskedWait } from './asked-waits.ts';
 import { FRAME_MS, Frames } from './frames.ts';
 import type { Host } from './host.ts';

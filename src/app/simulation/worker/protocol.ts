@@ -1,6 +1,6 @@
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
-import type { LessonState } from '../../../core/lesson/runner.ts';
-import type { TestActivity } from '../../../core/lesson/test-activity.ts';
+import type { LessonState } from '../../../core/lesson/run/runner.ts';
+import type { TestActivity } from '../../../core/lesson/run/test-activity.ts';
 import type { ClusterView, SeenEvent } from '../../../core/view/cluster.ts';
 import type { Input, Recording } from '../../../core/world/recording.ts';
 import type { Driver } from './driver.ts';

@@ -1,14 +1,14 @@
 // Runs the tests of a challenge or an incident on a copy of the learner's cluster. This module is loaded on demand.
-import type { Play } from '../../../core/lesson/player.ts';
-import type { LessonRunner } from '../../../core/lesson/runner.ts';
-import { WorldMachines } from '../../../core/lesson/world-machines.ts';
-import { activityAfter, type TestActivity } from '../../../core/lesson/test-activity.ts';
+import type { Play } from '../../../core/lesson/run/player.ts';
+import type { LessonRunner } from '../../../core/lesson/run/runner.ts';
+import { WorldMachines } from '../../../core/lesson/run/world-machines.ts';
+import { activityAfter, type TestActivity } from '../../../core/lesson/run/test-activity.ts';
 import type { Host } from './host.ts';
 import type { Life } from './life.ts';
 import type { Pacer } from './pacer.ts';
 
 export { testFix } from '../../../core/lesson/incident/test-fix.ts';
-export { testStep } from '../../../core/lesson/test-step.ts';
+export { testStep } from '../../../core/lesson/run/test-step.ts';
 
 /** How long a test may run before yielding to the learner's simulation and keystrokes, in real ms. */
 const SLICE_MS = 16;

@@ -1,4 +1,4 @@
-import type { LessonState } from '../../../core/lesson/runner.ts';
+import type { LessonState } from '../../../core/lesson/run/runner.ts';
 import type { TaskSummary } from '../../../core/trace-events.ts';
 import type { ClusterView, SeenEvent } from '../../../core/view/cluster.ts';
 import { hangOf, troubleOf, type Hang } from '../../../core/view/hangs.ts';

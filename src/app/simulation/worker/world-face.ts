@@ -2,7 +2,7 @@ import type { Input, Recording } from '../../../core/world/recording.ts';
 import type { ClusterView } from '../../../core/view/cluster.ts';
 import type { Late } from '../../../core/sim/late.ts';
 import type { Sim } from '../../../core/sim/sim.ts';
-import type { LessonRunner } from '../../../core/lesson/runner.ts';
+import type { LessonRunner } from '../../../core/lesson/run/runner.ts';
 import type { Order } from '../../../core/world/outside/visitors-order.ts';
 import type { PageRequest, PageResult, World } from '../../../core/world/world.ts';
 import type { Disk, Refusal } from '../../../core/world/machine-files.ts';

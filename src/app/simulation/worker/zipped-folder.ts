@@ -1,6 +1,6 @@
 import { zipSync, type Zippable } from 'fflate';
 import { projectFolder } from '../../../core/lesson/export/folder/project-folder.ts';
-import type { ProjectFolderTexts } from '../../../core/lesson/export/folder/words.ts';
+import type { ProjectFolderTexts } from '../../../core/lesson/export/folder/texts.ts';
 import { bytesOf } from '../../../core/sim/utf8.ts';
 import type { Recording } from '../../../core/world/recording.ts';
 import { World } from '../../../core/world/world.ts';

@@ -1,4 +1,4 @@
-import { lessonRecording } from '../../../core/lesson/lesson-recording.ts';
+import { lessonRecording } from '../../../core/lesson/run/lesson-recording.ts';
 import { siteAddress } from '../../page/routing/site-address.ts';
 import { fileVersionOf } from '../../simulation/session/file-version.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';

@@ -1,6 +1,6 @@
 import { isWholeLine } from '../../../core/grading/own-steps.ts';
 import { EncodingError, fileText } from '../../../core/formats/file-text.ts';
-import { entersStep } from '../../../core/lesson/test-marks.ts';
+import { entersStep } from '../../../core/lesson/run/test-marks.ts';
 import { DAY_MS, FILES_VERSION, LONGEST_MS, RecordingError, type Recording } from '../../../core/world/recording.ts';
 import type { PageTexts } from '../../../languages/en/page.ts';
 import { MOST_BRANCHES, MOST_INPUTS } from '../../simulation/session/branched.ts';

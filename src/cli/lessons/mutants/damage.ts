@@ -1,7 +1,7 @@
 // Solutions that do the right thing, and then spoil it.
 import { isDeepStrictEqual } from 'node:util';
 import { formatAction, type Action } from '../../../core/lesson/lesson-types.ts';
-import type { Snapshot } from '../../../core/lesson/snapshot.ts';
+import type { Snapshot } from '../../../core/lesson/snapshot/snapshot.ts';
 import type { Mutant, Solved } from './mutant.ts';
 import { rewritten } from './slips.ts';
 

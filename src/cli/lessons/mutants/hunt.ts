@@ -2,10 +2,10 @@
 import { isDeepStrictEqual } from 'node:util';
 import { variantOf } from '../../../core/lesson/incident/variant.ts';
 import { checksOf, solutionOf, type Lesson } from '../../../core/lesson/lesson-types.ts';
-import { isReadOnlyCommand } from '../../../core/lesson/looks.ts';
-import type { ActionResult } from '../../../core/lesson/player.ts';
-import type { Snapshot } from '../../../core/lesson/snapshot.ts';
-import { seemsDone } from '../../../core/lesson/step-state.ts';
+import { isReadOnlyCommand } from '../../../core/lesson/script/read-only-commands.ts';
+import type { ActionResult } from '../../../core/lesson/run/player.ts';
+import type { Snapshot } from '../../../core/lesson/snapshot/snapshot.ts';
+import { seemsDone } from '../../../core/lesson/run/step-state.ts';
 import { told } from '../lint.ts';
 import { LessonPlay } from '../play.ts';
 import { brokenAgain, emptyResults, hollowed } from './damage.ts';

@@ -1,5 +1,5 @@
 import type { Action } from '../../../core/lesson/lesson-types.ts';
-import type { Snapshot } from '../../../core/lesson/snapshot.ts';
+import type { Snapshot } from '../../../core/lesson/snapshot/snapshot.ts';
 
 /** A solution with one mistake. */
 export interface Mutant {

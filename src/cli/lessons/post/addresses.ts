@@ -1,7 +1,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { unescape } from 'node:querystring';
-import { isPicture } from '../../../core/lesson/links.ts';
+import { isPicture } from '../../../core/lesson/parse/links.ts';
 import { readInput } from '../../read-input.ts';
 import type { Addresses } from './inline.ts';
 import type { Tell } from './pieces.ts';

@@ -1,5 +1,5 @@
 // `<service name>` and `your_node_id`: what readers are meant to fill in.
-import type { Snapshot } from '../../../core/lesson/snapshot.ts';
+import type { Snapshot } from '../../../core/lesson/snapshot/snapshot.ts';
 import { mentions } from '../../../post/plain-text.ts';
 import { NEW_IMAGE, otherImage } from './new-image.ts';
 import type { Piece } from './pieces.ts';

@@ -1,9 +1,9 @@
 import { DEFAULT_ERA } from '../../../core/era/era.ts';
-import { lessonRecording } from '../../../core/lesson/lesson-recording.ts';
+import { lessonRecording } from '../../../core/lesson/run/lesson-recording.ts';
 import { solutionOf, type Lesson } from '../../../core/lesson/lesson-types.ts';
-import { parseLesson } from '../../../core/lesson/parse.ts';
-import { skeleton, type SkeletonStep } from '../../../core/lesson/skeleton.ts';
-import type { Suggestion } from '../../../core/lesson/suggest.ts';
+import { parseLesson } from '../../../core/lesson/parse/parse.ts';
+import { skeleton, type SkeletonStep } from '../../../core/lesson/draft/skeleton.ts';
+import type { Suggestion } from '../../../core/lesson/draft/suggest.ts';
 import { textsIn } from '../../../languages/all.ts';
 import type { LessonFile } from '../../../site/find-lessons.ts';
 import { emptyTally } from '../checks.ts';

@@ -1,12 +1,12 @@
 // Goals for a post's steps. A command or a deployment that fails must never reach one.
-import { holds } from '../../../core/lesson/check.ts';
+import { holds } from '../../../core/lesson/expressions/evaluate.ts';
 import {
 	suggestFiles,
 	suggestGoals,
 	suggestRuns,
 	type GoalTexts,
 	type Suggestion
-} from '../../../core/lesson/suggest.ts';
+} from '../../../core/lesson/draft/suggest.ts';
 import type { Act } from './rehearsal.ts';
 
 /** What has changed in the swarm. */

@@ -1,5 +1,5 @@
 import MarkdownIt, { type Env, type Token } from 'markdown-it';
-import { checkEmphasis } from '../../../core/lesson/emphasis.ts';
+import { checkEmphasis } from '../../../core/lesson/parse/emphasis.ts';
 
 /** What a post's addresses become in the lesson; undefined for those that wouldn't work there. */
 export interface Addresses {

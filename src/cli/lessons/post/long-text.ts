@@ -1,5 +1,5 @@
 // Text that's too long for one step.
-import { lessonMarkdown } from '../../../core/lesson/links.ts';
+import { lessonMarkdown } from '../../../core/lesson/parse/links.ts';
 import { sentencesOf } from '../../../post/plain-text.ts';
 import { plain, WORDS_PER_STEP, wordsIn } from '../lint.ts';
 

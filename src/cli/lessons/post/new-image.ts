@@ -1,5 +1,5 @@
 // Posts update their services to images that they've made up.
-import type { Snapshot } from '../../../core/lesson/snapshot.ts';
+import type { Snapshot } from '../../../core/lesson/snapshot/snapshot.ts';
 
 export const NEW_IMAGE = /(?<=service update\s[^]*--image[ =])(?:<[^>]*>|\S)+/;
 

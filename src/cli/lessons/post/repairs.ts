@@ -1,7 +1,7 @@
 // What a reader would do when one of the post's commands fails.
 import { posix } from 'node:path';
 import { nearestWord } from '../../../core/lesson/lesson-error.ts';
-import type { Snapshot } from '../../../core/lesson/snapshot.ts';
+import type { Snapshot } from '../../../core/lesson/snapshot/snapshot.ts';
 import { mentions } from '../../../post/plain-text.ts';
 import { INIT } from '../../../post/swarm-commands.ts';
 import { likeliest, type Scene } from './blanks.ts';

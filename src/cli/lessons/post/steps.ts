@@ -1,7 +1,7 @@
-import { holds } from '../../../core/lesson/check.ts';
-import { normalizeFenceName } from '../../../core/lesson/fence-names.ts';
-import { fence, type SkeletonPart, type SkeletonStep } from '../../../core/lesson/skeleton.ts';
-import type { Suggestion } from '../../../core/lesson/suggest.ts';
+import { holds } from '../../../core/lesson/expressions/evaluate.ts';
+import { normalizeFenceName } from '../../../core/lesson/parse/fence-names.ts';
+import { fence, type SkeletonPart, type SkeletonStep } from '../../../core/lesson/draft/skeleton.ts';
+import type { Suggestion } from '../../../core/lesson/draft/suggest.ts';
 import type { Authoring } from '../../../languages/en/authoring.ts';
 import { commandName, COMMANDS_PER_STEP } from '../lint.ts';
 import { languageIn } from './code.ts';

@@ -1,5 +1,5 @@
 import type { ErrorEntry } from './entry.ts';
-import { wordsOfMessage, wordsOfText, type MessageWord, type TextWord } from './words.ts';
+import { wordsOfMessage, wordsOfText, type MessageWord, type TextWord } from './tokenize.ts';
 
 export type Matchable = Pick<ErrorEntry, 'id' | 'messages' | 'priority'> & { text: { title: string } };
 

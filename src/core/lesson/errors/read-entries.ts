@@ -1,14 +1,14 @@
 import { LANGUAGES, SOURCE_LANGUAGE, type Language } from '../../locale/languages.ts';
 import type { ClusterShape } from '../../world/cluster-shape.ts';
-import { CLUSTER_KEYS, clusterShape } from '../cluster-yaml.ts';
+import { CLUSTER_KEYS, clusterShape } from '../parse/cluster-yaml.ts';
 import { unknownKey } from '../lesson-error.ts';
 import type { Action, LessonCommand } from '../lesson-types.ts';
-import { Mistakes } from '../mistakes.ts';
-import { isMap } from '../read-yaml.ts';
+import { Mistakes } from '../parse/mistakes.ts';
+import { isMap } from '../yaml/read-yaml.ts';
 import { ScriptFences } from '../script/script-fences.ts';
-import { YamlBlock } from '../yaml-block.ts';
+import { YamlBlock } from '../yaml/yaml-block.ts';
 import type { ErrorEntry, ErrorExample, ErrorTopic } from './entry.ts';
-import { wordsOfMessage } from './words.ts';
+import { wordsOfMessage } from './tokenize.ts';
 
 const EXAMPLE_KEYS = ['cluster', 'setup', 'probe', 'fix', 'retry', 'works'];
 const KEYS = ['id', 'messages', 'priority', 'source', 'first', ...EXAMPLE_KEYS, ...LANGUAGES];

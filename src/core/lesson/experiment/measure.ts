@@ -1,5 +1,5 @@
 import { WRITES, type ExperimentId, type Measurement, type Run } from './experiment.ts';
-import { ExperimentSwarm } from './laboratory.ts';
+import { ExperimentSwarm } from './experiment-swarm.ts';
 
 const CHANGES = 15;
 /** Pause between writes. It doesn't divide a second evenly, so the writes aren't in phase with Raft's ticks. */

@@ -1,14 +1,14 @@
-import { TEST_MARKS } from '../test-marks.ts';
+import { TEST_MARKS } from '../run/test-marks.ts';
 import type { ClusterView } from '../../view/cluster.ts';
 import { isSamePlace, withWholeFiles } from '../../world/file-inputs.ts';
 import type { Recording } from '../../world/recording.ts';
 import type { World } from '../../world/world.ts';
 import { changeOf, type Edit } from '../files/describe-edit.ts';
-import { trackEditor } from '../files/edits.ts';
+import { trackEditor } from '../files/track-editor.ts';
 import { shortPath } from '../files/file-names.ts';
 import { commentText } from '../../formats/shell-quote.ts';
 import { splitCommandValues, type CommandPart } from './real-values.ts';
-import { swarmStateOf, type SwarmState } from './situation.ts';
+import { swarmStateOf, type SwarmState } from './swarm-state.ts';
 import { screenText } from './screen-text.ts';
 
 /** A user action in the session log, with its result. */

@@ -2,9 +2,9 @@ import { shortPath } from '../files/file-names.ts';
 import { commentText, shellQuote } from '../../formats/shell-quote.ts';
 import type { CommandPart } from './real-values.ts';
 import type { CommandEntry, FaultEntry, FileEntry, SessionLog } from './session-log.ts';
-import { faultInstructions } from './fault-by-hand.ts';
+import { faultInstructions } from './fault-instructions.ts';
 import { functionsFor } from './script-functions.ts';
-import { conditionsBetween, type Condition, type SwarmState } from './situation.ts';
+import { conditionsBetween, type Condition, type SwarmState } from './swarm-state.ts';
 import type { Titles } from './titles.ts';
 
 /**

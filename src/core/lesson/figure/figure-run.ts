@@ -1,10 +1,10 @@
 import { versionOf, type Recording } from '../../world/recording.ts';
 import type { RunResult, World } from '../../world/world.ts';
-import { snapshotAtStart } from '../earlier-steps.ts';
-import { Evidence } from '../evidence.ts';
-import { playAutomatic } from '../incident/offstage.ts';
-import { waitUntil, type Play } from '../player.ts';
-import { takeSnapshot, type Snapshot } from '../snapshot.ts';
+import { snapshotAtStart } from '../expressions/earlier-steps.ts';
+import { Evidence } from '../snapshot/evidence.ts';
+import { playAutomatic } from '../incident/automatic-actions.ts';
+import { waitUntil, type Play } from '../run/player.ts';
+import { takeSnapshot, type Snapshot } from '../snapshot/snapshot.ts';
 import type { Figure, FigureAction, Script, Setting } from './figure.ts';
 import { isTrue, type FigureFacts } from './outcome.ts';
 import { valueControls, scriptOf } from './settings.ts';

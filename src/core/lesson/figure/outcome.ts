@@ -1,6 +1,6 @@
 // Evaluates a figure's expressions and builds its result message.
-import { compileExpression, type CompiledExpression } from '../check-language.ts';
-import type { Snapshot } from '../snapshot.ts';
+import { compileExpression, type CompiledExpression } from '../expressions/compile.ts';
+import type { Snapshot } from '../snapshot/snapshot.ts';
 import type { Figure, Outcome } from './figure.ts';
 
 /**

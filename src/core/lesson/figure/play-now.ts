@@ -1,5 +1,5 @@
 import { World } from '../../world/world.ts';
-import { playNow } from '../player.ts';
+import { playNow } from '../run/player.ts';
 import { figureRecording, FigureRun } from './figure-run.ts';
 import type { Figure } from './figure.ts';
 import { startSetting } from './settings.ts';

@@ -1,8 +1,8 @@
-import { EXPRESSION_VARIABLES, compileExpression } from '../check-language.ts';
+import { EXPRESSION_VARIABLES, compileExpression } from '../expressions/compile.ts';
 import { unknownKey, unknownWord } from '../lesson-error.ts';
 import { LESSON_LIMITS, describeLimit } from '../lesson-limits.ts';
-import { isMap } from '../read-yaml.ts';
-import type { Fail, YamlBlock } from '../yaml-block.ts';
+import { isMap } from '../yaml/read-yaml.ts';
+import type { Fail, YamlBlock } from '../yaml/yaml-block.ts';
 import type { Control, Position } from './figure.ts';
 import { FIGURE_NAMES } from './outcome.ts';
 import { valueControls } from './settings.ts';

@@ -1,13 +1,13 @@
 // Substitutes one setting of a figure's controls into its cluster and commands, and parses the result.
 import type { ClusterShape } from '../../world/cluster-shape.ts';
 import { FaultError, parseFault } from '../../world/fault.ts';
-import { CLUSTER_KEYS, clusterShape } from '../cluster-yaml.ts';
+import { CLUSTER_KEYS, clusterShape } from '../parse/cluster-yaml.ts';
 import { unknownKey, unknownWord } from '../lesson-error.ts';
 import { LESSON_LIMITS, describeLimit } from '../lesson-limits.ts';
-import type { Mistakes } from '../mistakes.ts';
-import { isMap } from '../read-yaml.ts';
+import type { Mistakes } from '../parse/mistakes.ts';
+import { isMap } from '../yaml/read-yaml.ts';
 import { ScriptFences } from '../script/script-fences.ts';
-import type { YamlBlock } from '../yaml-block.ts';
+import type { YamlBlock } from '../yaml/yaml-block.ts';
 import type { Figure, FigureAction, Script, Setting } from './figure.ts';
 import { valueControls, fillControls, piecesOf } from './settings.ts';
 

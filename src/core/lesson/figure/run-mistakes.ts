@@ -1,6 +1,6 @@
 // Detects authoring errors that only appear when a figure is played.
 import { formatAction } from '../lesson-types.ts';
-import { TIMED_OUT } from '../player.ts';
+import { TIMED_OUT } from '../run/player.ts';
 import type { FigureRun, PlayedLine } from './figure-run.ts';
 import type { Figure, RunMistake } from './figure.ts';
 import { isTrue, valueOf, formatValue, type FigureFacts } from './outcome.ts';

@@ -4,8 +4,8 @@ import { BEFORE_TYPING_MS } from '../../world/run-queue.ts';
 import type { RunResult, World } from '../../world/world.ts';
 import { screenText } from '../export/screen-text.ts';
 import type { LessonCommand } from '../lesson-types.ts';
-import { COMMAND_LIMIT_MS, TIMED_OUT, type Play } from '../player.ts';
-import { WorldMachines } from '../world-machines.ts';
+import { COMMAND_LIMIT_MS, TIMED_OUT, type Play } from '../run/player.ts';
+import { WorldMachines } from '../run/world-machines.ts';
 
 /** How long to wait for a prompt before treating the terminal as busy or frozen. */
 const PROMPT_TIMEOUT_MS = 10_000;

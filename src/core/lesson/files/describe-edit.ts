@@ -1,7 +1,7 @@
 import { changesBetween } from '../../formats/line-changes.ts';
 import type { FilePlace } from '../../world/file-inputs.ts';
 import { LESSON_LIMITS } from '../lesson-limits.ts';
-import { playNow } from '../player.ts';
+import { playNow } from '../run/player.ts';
 import { applyChange } from './apply-change.ts';
 import { HUNK_SEPARATOR, type FileChange } from './change.ts';
 import { parseLine } from './find-lines.ts';

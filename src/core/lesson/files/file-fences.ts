@@ -1,7 +1,7 @@
-import type { Fence } from '../fence.ts';
+import type { Fence } from '../parse/fence.ts';
 import { unknownWord } from '../lesson-error.ts';
 import { LESSON_LIMITS, describeLimit } from '../lesson-limits.ts';
-import type { Fail } from '../yaml-block.ts';
+import type { Fail } from '../yaml/yaml-block.ts';
 import { HUNK_SEPARATOR, hunksOf, type FileChange } from './change.ts';
 import type { FilePlace } from '../../world/file-inputs.ts';
 

@@ -3,9 +3,9 @@ import { absolutePath, type Files } from '../../sim/files.ts';
 import type { StartedProgram } from '../../sim/observer.ts';
 import type { Sim } from '../../sim/sim.ts';
 import type { Lesson } from '../lesson-types.ts';
-import { dockerCommand } from '../programs.ts';
-import { readYaml } from '../read-yaml.ts';
-import type { FileFacts } from '../snapshot.ts';
+import { dockerCommand } from '../snapshot/programs.ts';
+import { readYaml } from '../yaml/read-yaml.ts';
+import type { FileFacts } from '../snapshot/snapshot.ts';
 import type { FilePlace } from '../../world/file-inputs.ts';
 
 /** Read access to the files of simulated or real machines. */

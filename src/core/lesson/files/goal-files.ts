@@ -1,7 +1,7 @@
 // Finds the files that goal expressions refer to, so that only those files are watched.
 import type { FilePlace } from '../../world/file-inputs.ts';
 import { awaitedResultsOf, checksOf, predictionsOf, type Lesson } from '../lesson-types.ts';
-import type { Fail } from '../yaml-block.ts';
+import type { Fail } from '../yaml/yaml-block.ts';
 import { parseFileReference } from './file-names.ts';
 
 const TEXT = String.raw`'([^'\\]*)'|"([^"\\]*)"`;

@@ -2,9 +2,9 @@
 import type { ServiceSummary } from '../../trace-events.ts';
 import type { StoreView } from '../../view/fold/stores.ts';
 import { decidingSettings, SETTINGS, type Setting, type SettingKey } from '../../view/settings.ts';
-import type { Machines, Play } from '../player.ts';
+import type { Machines, Play } from '../run/player.ts';
 import type { Clue } from './incident.ts';
-import { playAutomatic } from './offstage.ts';
+import { playAutomatic } from './automatic-actions.ts';
 
 /** The value of a clue (a setting, a file or a command's output), with the object that it belongs to. */
 export interface ClueValue extends Setting, Pick<Clue, 'kind' | 'name'> {}

@@ -1,5 +1,5 @@
 import type { Action, Lesson } from '../lesson-types.ts';
-import { historyOf } from './offstage.ts';
+import { historyOf } from './automatic-actions.ts';
 
 /** Returns the commands and faults in an incident's history that contain any of `quotes`, in chronological order. */
 export function eventsOf(

@@ -1,10 +1,10 @@
 // Parses an incident's `keep` fence, which lists the objects that a fix must preserve. They're checked in
 // keep-tracker.ts.
-import type { Fence } from '../fence.ts';
+import type { Fence } from '../parse/fence.ts';
 import { unknownKey } from '../lesson-error.ts';
 import type { Check } from '../lesson-types.ts';
-import { isMap } from '../read-yaml.ts';
-import { YamlBlock } from '../yaml-block.ts';
+import { isMap } from '../yaml/read-yaml.ts';
+import { YamlBlock } from '../yaml/yaml-block.ts';
 
 /** The kinds of objects, with the types of their options. */
 const KINDS = {

@@ -1,5 +1,5 @@
 import type { Action, Lesson } from '../lesson-types.ts';
-import { historyOf } from './offstage.ts';
+import { historyOf } from './automatic-actions.ts';
 
 /** A line in one of the lesson's initial files. */
 interface FileLine {

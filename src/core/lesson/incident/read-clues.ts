@@ -1,7 +1,7 @@
 import { SETTINGS } from '../../view/settings.ts';
 import { unknownKey } from '../lesson-error.ts';
-import { isMap } from '../read-yaml.ts';
-import type { YamlBlock } from '../yaml-block.ts';
+import { isMap } from '../yaml/read-yaml.ts';
+import type { YamlBlock } from '../yaml/yaml-block.ts';
 import type { Clue } from './incident.ts';
 
 const KINDS = ['service', 'node', 'network'] as const;

@@ -1,8 +1,8 @@
 // Parses incidents. They use the lesson syntax: the first step is the problem report, and each later step is a possible
 // cause.
-import type { Fence } from '../fence.ts';
+import type { Fence } from '../parse/fence.ts';
 import { checksOf, type Action, type Block, type Lesson, type Step } from '../lesson-types.ts';
-import { YamlBlock, type Fail } from '../yaml-block.ts';
+import { YamlBlock, type Fail } from '../yaml/yaml-block.ts';
 import type { Cause, Diagnosis, Remark } from './incident.ts';
 import { readKeep } from './keep.ts';
 import { readClues } from './read-clues.ts';

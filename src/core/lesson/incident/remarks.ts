@@ -1,9 +1,9 @@
 // Finds the risks that remain after a successful fix. They're shown in the debrief, and don't affect grading.
 import { checksOf } from '../lesson-types.ts';
-import type { Machines, Play } from '../player.ts';
-import type { LessonRunner } from '../runner.ts';
-import type { Snapshot } from '../snapshot.ts';
-import { settle, testGoal } from '../test-goal.ts';
+import type { Machines, Play } from '../run/player.ts';
+import type { LessonRunner } from '../run/runner.ts';
+import type { Snapshot } from '../snapshot/snapshot.ts';
+import { settle, testGoal } from '../run/test-goal.ts';
 
 /**
  * A risk that a fix leaves: either a remark written by the author, or a built-in risk with the `names` of the affected

@@ -1,8 +1,8 @@
 import { quoteArguments } from '../../formats/shell-quote.ts';
 import { checksOf } from '../lesson-types.ts';
-import type { Machines, Play } from '../player.ts';
-import type { LessonRunner } from '../runner.ts';
-import { settle, testGoal, type TestFacts } from '../test-goal.ts';
+import type { Machines, Play } from '../run/player.ts';
+import type { LessonRunner } from '../run/runner.ts';
+import { settle, testGoal, type TestFacts } from '../run/test-goal.ts';
 import type { KeptObject, Loss } from './keep.ts';
 
 /** How long to wait, in virtual ms, for a protected object to recover before reporting it as lost. */

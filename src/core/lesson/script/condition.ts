@@ -1,6 +1,6 @@
 import type { ClusterView } from '../../view/cluster.ts';
-import { holds } from '../check.ts';
-import { takeSnapshot } from '../snapshot.ts';
+import { holds } from '../expressions/evaluate.ts';
+import { takeSnapshot } from '../snapshot/snapshot.ts';
 
 /**
  * Returns the predicate for an `# until` line. In the expression, `before` is the cluster's state at the start of the

@@ -1,5 +1,5 @@
 import { FAULT_VERBS } from '../../world/fault.ts';
-import { parseDuration } from '../duration.ts';
+import { parseDuration } from '../parse/duration.ts';
 import { nearestWord } from '../lesson-error.ts';
 
 const areMachines = (words: string): boolean =>

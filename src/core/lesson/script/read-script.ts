@@ -1,4 +1,4 @@
-import { notADuration, parseDuration } from '../duration.ts';
+import { notADuration, parseDuration } from '../parse/duration.ts';
 import type { FileChange } from '../files/change.ts';
 import { isDiffLine } from '../files/file-fences.ts';
 import type { Action } from '../lesson-types.ts';

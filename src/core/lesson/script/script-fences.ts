@@ -2,16 +2,16 @@ import { parse as parseShell } from 'unbash';
 import { LIMITS } from '../../sim/limits.ts';
 import { FAULT_VERBS } from '../../world/fault.ts';
 import { isSamePlace, type FilePlace } from '../../world/file-inputs.ts';
-import type { Definitions } from '../definitions.ts';
+import type { Definitions } from '../expressions/definitions.ts';
 import type { FileChange } from '../files/change.ts';
 import { readDiff } from '../files/file-fences.ts';
 import { parseFileReference, shortPath } from '../files/file-names.ts';
-import { placeholderProblem } from '../fill.ts';
+import { placeholderProblem } from './placeholders.ts';
 import { nearestWord, unknownWord } from '../lesson-error.ts';
 import { LESSON_LIMITS, describeLimit } from '../lesson-limits.ts';
 import type { Action, Attempt, Block, Step } from '../lesson-types.ts';
-import type { Mistakes } from '../mistakes.ts';
-import { checkedCondition } from '../read-expression.ts';
+import type { Mistakes } from '../parse/mistakes.ts';
+import { checkedCondition } from '../expressions/read-expression.ts';
 import {
 	addTypedLine,
 	isIncomplete,

@@ -1,10 +1,10 @@
 // Merges a text-only translation with the commands and goals of its original lesson.
-import { FENCES } from '../fences.ts';
+import { FENCES } from '../parse/fences.ts';
 import { LessonError } from '../lesson-error.ts';
 import type { TranslationMismatch } from '../lesson-types.ts';
-import { Mistakes } from '../mistakes.ts';
-import type { Part } from '../parts.ts';
-import { isTranslatable, kindOf, translateFence } from './fence-words.ts';
+import { Mistakes } from '../parse/mistakes.ts';
+import type { Part } from '../parse/split-markdown.ts';
+import { isTranslatable, kindOf, translateFence } from './fence-texts.ts';
 import { checksumOf, sectionsOf, type Section } from './sections.ts';
 
 /** A line such as `[console]` in a translation, which marks the position of a fence from the original. */

@@ -1,10 +1,10 @@
 import { LANGUAGES, type Language } from '../../locale/languages.ts';
-import { lineOfKey, splitFrontMatter } from '../front-matter.ts';
-import type { Glossary } from '../glossary.ts';
+import { lineOfKey, splitFrontMatter } from '../parse/front-matter.ts';
+import type { Glossary } from '../course/glossary.ts';
 import { unknownWord, type LessonError } from '../lesson-error.ts';
 import type { Lesson } from '../lesson-types.ts';
-import { Mistakes } from '../mistakes.ts';
-import { buildLesson, splitLesson, type LessonDefaults } from '../parse.ts';
+import { Mistakes } from '../parse/mistakes.ts';
+import { buildLesson, splitLesson, type LessonDefaults } from '../parse/parse.ts';
 import { merge } from './merge.ts';
 
 const KEYS: readonly string[] = ['original', 'title', 'summary'];

@@ -1,6 +1,6 @@
 import { sha256Hex } from '../../formats/sha256.ts';
-import { splitHeading, type Part } from '../parts.ts';
-import { isTranslatable, textsOf } from './fence-words.ts';
+import { splitHeading, type Part } from '../parse/split-markdown.ts';
+import { isTranslatable, textsOf } from './fence-texts.ts';
 
 /** The source of one step. The first section is the lesson's introduction, and has no heading. */
 export interface Section extends ReturnType<typeof splitHeading> {

@@ -1,9 +1,9 @@
 import type { Language } from '../../locale/languages.ts';
-import { Mistakes } from '../mistakes.ts';
-import { splitLesson } from '../parse.ts';
-import type { Part } from '../parts.ts';
-import { fence, scalar } from '../skeleton.ts';
-import { isTranslatable, kindOf, formatTexts } from './fence-words.ts';
+import { Mistakes } from '../parse/mistakes.ts';
+import { splitLesson } from '../parse/parse.ts';
+import type { Part } from '../parse/split-markdown.ts';
+import { fence, scalar } from '../draft/skeleton.ts';
+import { isTranslatable, kindOf, formatTexts } from './fence-texts.ts';
 import { checksumOf, sectionsOf } from './sections.ts';
 
 /** Fences whose position is marked in a translation, because the prose refers to them. */

@@ -1,8 +1,8 @@
 // Builds CEL expressions that recognize a lesson's command even if the learner spells it differently.
 import { forEachChild, parse, type SyntaxNode } from 'unbash';
 import type { BlockOf } from '../lesson-types.ts';
-import { matchesProgram } from '../program-pattern.ts';
-import { dockerCommand, type ProgramFacts } from '../programs.ts';
+import { matchesProgram } from '../expressions/program-pattern.ts';
+import { dockerCommand, type ProgramFacts } from '../snapshot/programs.ts';
 
 type Program = Pick<ProgramFacts, 'machine' | 'container' | 'name' | 'args'>;
 

@@ -1,8 +1,8 @@
-import type { Blocks } from '../blocks.ts';
-import type { Fence } from '../fence.ts';
+import type { Blocks } from '../parse/blocks.ts';
+import type { Fence } from '../parse/fence.ts';
 import { checksOf, type Block, type Step } from '../lesson-types.ts';
-import type { Mistakes } from '../mistakes.ts';
-import { checkedExpression } from '../read-expression.ts';
+import type { Mistakes } from '../parse/mistakes.ts';
+import { checkedExpression } from '../expressions/read-expression.ts';
 import { equivalentOf } from './equivalent.ts';
 import type { TurnCondition } from './turn.ts';
 

@@ -1,5 +1,5 @@
 import type { Block } from '../lesson-types.ts';
-import type { StepState } from '../runner.ts';
+import type { StepState } from '../run/runner.ts';
 
 /** Conditions that complete a "Your turn" prompt. Either condition is enough. */
 export interface TurnCondition {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Stage } from '../../../../src/app/simulation/session/session.svelte.ts';
 import { solutionOf, type Lesson } from '../../../../src/core/lesson/lesson-types.ts';
-import { waitForGoals } from '../../../../src/core/lesson/player.ts';
+import { waitForGoals } from '../../../../src/core/lesson/run/player.ts';
 import { playInTerminals } from '../../../../src/app/course/autoplay/terminal-machines.ts';
 import { finishStep, typeActions, type Walked } from '../../../../src/app/course/autoplay/finish-step.ts';
 import { Timeline } from '../../../../src/app/simulation/session/timeline.ts';

@@ -3,7 +3,7 @@ import { overview } from '../../../../src/app/course/catalog/overview.ts';
 import type { CourseEntry } from '../../../../src/app/course/catalog/site-index.ts';
 import { choicesOf } from '../../../../src/app/course/contents/choices.ts';
 import { stagesOf, type StageView } from '../../../../src/app/course/contents/stages.ts';
-import type { Stage } from '../../../../src/core/lesson/course.ts';
+import type { Stage } from '../../../../src/core/lesson/course/course.ts';
 import type { Progress } from '../../../../src/classroom/progress/progress.ts';
 
 const both = (text: string) => ({ en: text, 'zh-CN': text });

@@ -3,7 +3,7 @@ import { leftOver } from '../../../../src/app/course/autoplay/left-over.ts';
 import { timelineAt } from '../../../../src/app/simulation/session/timeline.ts';
 import { LessonPlay } from '../../../../src/cli/lessons/play.ts';
 import type { Lesson } from '../../../../src/core/lesson/lesson-types.ts';
-import { parseLesson } from '../../../../src/core/lesson/parse.ts';
+import { parseLesson } from '../../../../src/core/lesson/parse/parse.ts';
 import { Guided } from './guided.ts';
 
 const fence = (name: string, ...lines: string[]): string => ['```' + name, ...lines, '```'].join('\n');

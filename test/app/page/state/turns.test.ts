@@ -4,7 +4,7 @@ import { emptyTally } from '../../../../src/cli/lessons/checks.ts';
 import { lintLesson } from '../../../../src/cli/lessons/lint.ts';
 import { LessonPlay } from '../../../../src/cli/lessons/play.ts';
 import type { Lesson } from '../../../../src/core/lesson/lesson-types.ts';
-import { parseLesson } from '../../../../src/core/lesson/parse.ts';
+import { parseLesson } from '../../../../src/core/lesson/parse/parse.ts';
 import { isTurnTaken } from '../../../../src/core/lesson/turn/turn.ts';
 import { page } from '../../../../src/languages/en/page.ts';
 import { Guided } from './guided.ts';

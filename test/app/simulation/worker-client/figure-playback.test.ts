@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { FigurePlayback } from '../../../../src/app/simulation/worker-client/figure-playback.ts';
 import { Figures } from '../../../../src/app/simulation/worker/figures.ts';
-import { parseFigure } from '../../../../src/core/lesson/figure/lone-figure.ts';
+import { parseFigure } from '../../../../src/core/lesson/figure/standalone-figure.ts';
 import { outcomeOf } from '../../../../src/core/lesson/figure/outcome.ts';
 import { playFigure } from '../../../../src/core/lesson/figure/play-now.ts';
-import { takeSnapshot } from '../../../../src/core/lesson/snapshot.ts';
+import { takeSnapshot } from '../../../../src/core/lesson/snapshot/snapshot.ts';
 import { ClusterView } from '../../../../src/core/view/cluster.ts';
 import { World } from '../../../../src/common/eager-world.ts';
 

@@ -2,7 +2,7 @@ import { afterAll, expect, it } from 'vitest';
 import { Driver } from '../../../../src/app/simulation/worker/driver.ts';
 import { makersOf } from '../../../../src/app/simulation/worker/makers.ts';
 import type { Past } from '../../../../src/app/simulation/worker/protocol.ts';
-import { fillCommand } from '../../../../src/core/lesson/fill.ts';
+import { fillCommand } from '../../../../src/core/lesson/script/placeholders.ts';
 import type { Lesson } from '../../../../src/core/lesson/lesson-types.ts';
 import { createRng, type Rng } from '../../../../src/core/sim/rng.ts';
 import { ClusterView, type SeenEvent } from '../../../../src/core/view/cluster.ts';

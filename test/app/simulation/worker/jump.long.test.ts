@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { lessonRecording } from '../../../../src/core/lesson/lesson-recording.ts';
+import { lessonRecording } from '../../../../src/core/lesson/run/lesson-recording.ts';
 import type { Lesson } from '../../../../src/core/lesson/lesson-types.ts';
 import { Driver } from '../../../../src/app/simulation/worker/driver.ts';
 import { makersOf } from '../../../../src/app/simulation/worker/makers.ts';

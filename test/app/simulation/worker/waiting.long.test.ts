@@ -3,7 +3,7 @@ import { Driver } from '../../../../src/app/simulation/worker/driver.ts';
 import { makersOf } from '../../../../src/app/simulation/worker/makers.ts';
 import type { Status } from '../../../../src/app/simulation/worker/protocol.ts';
 import { Skip, waitsIn } from '../../../../src/app/simulation/worker/waiting.ts';
-import { lessonRecording } from '../../../../src/core/lesson/lesson-recording.ts';
+import { lessonRecording } from '../../../../src/core/lesson/run/lesson-recording.ts';
 import { numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import type { Recording } from '../../../../src/core/world/recording.ts';
 import { World } from '../../../../src/common/eager-world.ts';

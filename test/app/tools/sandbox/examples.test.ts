@@ -4,9 +4,9 @@ import { stackCommand } from '../../../../src/app/panes/file-import/stack-comman
 import { EXAMPLE_NAMES, type ExampleName } from '../../../../src/app/tools/sandbox/example-names.ts';
 import { EXAMPLES } from '../../../../src/app/tools/sandbox/examples.ts';
 import { recordingOf, DEFAULT_CHOICE } from '../../../../src/app/tools/sandbox/start-shape.ts';
-import { playNow } from '../../../../src/core/lesson/player.ts';
-import { takeSnapshot } from '../../../../src/core/lesson/snapshot.ts';
-import { WorldMachines } from '../../../../src/core/lesson/world-machines.ts';
+import { playNow } from '../../../../src/core/lesson/run/player.ts';
+import { takeSnapshot } from '../../../../src/core/lesson/snapshot/snapshot.ts';
+import { WorldMachines } from '../../../../src/core/lesson/run/world-machines.ts';
 import { World } from '../../../../src/common/eager-world.ts';
 
 /** What's on the pages that the file's first lines name, in their order. */

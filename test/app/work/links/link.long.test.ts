@@ -9,8 +9,8 @@ import {
 } from '../../../../src/app/work/links/link-data.ts';
 import { withWholeLines } from '../../../../src/app/work/links/typed-lines.ts';
 import { promptsOf } from '../../../../src/app/work/links/prompts.ts';
-import { fillCommand } from '../../../../src/core/lesson/fill.ts';
-import { lessonRecording } from '../../../../src/core/lesson/lesson-recording.ts';
+import { fillCommand } from '../../../../src/core/lesson/script/placeholders.ts';
+import { lessonRecording } from '../../../../src/core/lesson/run/lesson-recording.ts';
 import type { Lesson } from '../../../../src/core/lesson/lesson-types.ts';
 import { createRng, type Rng } from '../../../../src/core/sim/rng.ts';
 import type { Recording } from '../../../../src/core/world/recording.ts';

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { readProgressFile, writeProgressFile } from '../../../../src/classroom/progress/progress-file.ts';
 import { answerKey, type Progress } from '../../../../src/classroom/progress/progress.ts';
 import { predictionsOf } from '../../../../src/core/lesson/lesson-types.ts';
-import { parseLesson } from '../../../../src/core/lesson/parse.ts';
+import { parseLesson } from '../../../../src/core/lesson/parse/parse.ts';
 
 const read = (version: number, lesson: string, answers: object): object | undefined => {
 	const lessons = { [lesson]: { step: 'leave', done: ['init', 'join'], assisted: [], answers } };

@@ -4,7 +4,7 @@ import { unpackRecording } from '../../../../src/classroom/progress/unpack.ts';
 import { Driver } from '../../../../src/app/simulation/worker/driver.ts';
 import { makersOf } from '../../../../src/app/simulation/worker/makers.ts';
 import type { FromWorker } from '../../../../src/app/simulation/worker/protocol.ts';
-import { fillCommand } from '../../../../src/core/lesson/fill.ts';
+import { fillCommand } from '../../../../src/core/lesson/script/placeholders.ts';
 import type { Lesson } from '../../../../src/core/lesson/lesson-types.ts';
 import { withoutSizeMarks } from '../../../../src/core/shell/size-mark.ts';
 import { createRng, type Rng } from '../../../../src/core/sim/rng.ts';

@@ -1,6 +1,6 @@
 import { answerKey } from '../../../../classroom/progress/progress.ts';
 import { predictionsOf, type Choice, type Prediction, type Step } from '../../../../core/lesson/lesson-types.ts';
-import type { PredictionResult } from '../../../../core/lesson/verdict.ts';
+import type { PredictionResult } from '../../../../core/lesson/questions/prediction-result.ts';
 
 interface MissedPrediction {
 	key: string;

@@ -1,7 +1,7 @@
 <!-- @component Before a debrief: asks what the cause was. The answer stays with the session, and is never scored. -->
 <script lang="ts">
 	import type { Lesson } from '../../../../core/lesson/lesson-types.ts';
-	import { shownOrder } from '../../../../core/lesson/shown-order.ts';
+	import { shownOrder } from '../../../../core/lesson/questions/shown-order.ts';
 	import { useSettings } from '../../../page/settings/settings.svelte.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
 	import Options from '../quiz/Options.svelte';

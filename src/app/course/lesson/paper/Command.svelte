@@ -1,6 +1,6 @@
 <!-- @component A command on paper with what it has printed, or a fault. -->
 <script lang="ts">
-	import { showCommand } from '../../../../core/lesson/fill.ts';
+	import { showCommand } from '../../../../core/lesson/script/placeholders.ts';
 	import type { BlockOf } from '../../../../core/lesson/lesson-types.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../../page/settings/settings.svelte.ts';

@@ -3,7 +3,7 @@
 	import { useSettings } from '../../../page/settings/settings.svelte.ts';
 	import { answerKey } from '../../../../classroom/progress/progress.ts';
 	import type { BlockOf, Step } from '../../../../core/lesson/lesson-types.ts';
-	import { shownOrder } from '../../../../core/lesson/shown-order.ts';
+	import { shownOrder } from '../../../../core/lesson/questions/shown-order.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
 
 	let { session, step, block }: { session: Session; step: Step; block: BlockOf<'predict'> | BlockOf<'quiz'> } =

@@ -7,7 +7,7 @@
 	import { bringIntoView } from '../scrolling.ts';
 	import type { BlockProps } from '../blocks.ts';
 	import { answerKey } from '../../../../classroom/progress/progress.ts';
-	import { shownOrder } from '../../../../core/lesson/shown-order.ts';
+	import { shownOrder } from '../../../../core/lesson/questions/shown-order.ts';
 
 	let { session, step, block }: BlockProps<'quiz'> = $props();
 	const { settings, saving } = useApp();

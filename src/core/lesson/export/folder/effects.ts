@@ -1,7 +1,7 @@
 // Classifies the effects of a typed command, based on the programs that it ran.
 
 import { absolutePath } from '../../../sim/paths.ts';
-import { isReadOnlyCommand } from '../../looks.ts';
+import { isReadOnlyCommand } from '../../script/read-only-commands.ts';
 import { INTERRUPTED, isWorkFile, type Program, type TypedCommand } from './history.ts';
 
 const set = (names: string): ReadonlySet<string> => new Set(names.split(/\s+/));

@@ -5,7 +5,7 @@ import { absolutePath, segments } from '../../../sim/paths.ts';
 import { HOME, isFileInput, type FilePlace } from '../../../world/file-inputs.ts';
 import type { Recording } from '../../../world/recording.ts';
 import type { World } from '../../../world/world.ts';
-import { programFacts, type ProgramFacts } from '../../programs.ts';
+import { programFacts, type ProgramFacts } from '../../snapshot/programs.ts';
 import { splitCommandValues, type CommandPart } from '../real-values.ts';
 
 export interface FileVersion extends FilePlace {

@@ -3,7 +3,7 @@ import type { ClusterShape } from '../../../world/cluster-shape.ts';
 import type { Recording } from '../../../world/recording.ts';
 import type { World } from '../../../world/world.ts';
 import { shortPath } from '../../files/file-names.ts';
-import { isMark, upToMark } from '../../test-marks.ts';
+import { isMark, upToMark } from '../../run/test-marks.ts';
 import { Credentials, hasPrivateKey } from './credentials.ts';
 import { historyOf, type FileVersion } from './history.ts';
 import { isUnusedCompose, isUsed, planOf } from './plan.ts';
@@ -12,7 +12,7 @@ import { setupFunctions } from './setup-functions.ts';
 import { commandLines, swarmSetupLines } from './setup-lines.ts';
 import { shorten } from './shorten.ts';
 import { withoutUnusedImages } from './unused-images.ts';
-import type { ProjectFolderTexts, ReadmeFacts } from './words.ts';
+import type { ProjectFolderTexts, ReadmeFacts } from './texts.ts';
 
 export interface FolderFile {
 	path: string;

@@ -1,6 +1,6 @@
 import { addressOf, type ClusterShape } from '../../../world/cluster-shape.ts';
 import { escapeRegExp } from './credentials.ts';
-import type { ProjectFolderTexts } from './words.ts';
+import type { ProjectFolderTexts } from './texts.ts';
 
 /** A value that differs on real servers. Exported files and commands contain `__NAME__` instead. */
 export interface Setting {

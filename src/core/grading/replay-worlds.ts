@@ -1,0 +1,61 @@
+import { attachRunner } from '../lesson/run/attach-runner.ts';
+import { lessonRecording } from '../lesson/run/lesson-recording.ts';
+import type { Lesson } from '../lesson/lesson-types.ts';
+import type { LessonRunner } from '../lesson/run/runner.ts';
+import { WorldMachines } from '../lesson/run/world-machines.ts';
+import type { Recording } from '../world/recording.ts';
+import type { World } from '../world/world.ts';
+
+/**
+ * Number of trace events at which a replay discards its trace. A crash loop adds 100,000 events per hour, which would
+ * take gigabytes over a weekend.
+ */
+export const MAX_TRACE_EVENTS = 5000;
+
+/** A simulated cluster in which an attempt is replayed. */
+export interface ReplayWorld {
+	world: World;
+	runner: LessonRunner;
+	machines: WorldMachines;
+}
+
+/** Creates the worlds for replaying one learner's lesson, counts their events, and limits their memory use. */
+export class ReplayWorlds {
+	private readonly worlds = new Set<World>();
+	private closedEvents = 0;
+
+	constructor(private readonly createWorld: (beginning: Recording) => World) {}
+
+	/** Total number of events simulated in all worlds, including closed ones. */
+	get events(): number {
+		let events = this.closedEvents;
+		for (const { sim } of this.worlds) events += sim.steps;
+		return events;
+	}
+
+	open(lesson: Lesson): ReplayWorld {
+		const world = this.createWorld(lessonRecording(lesson));
+		this.worlds.add(world);
+		return { world, runner: attachRunner(world, lesson), machines: new WorldMachines(world) };
+	}
+
+	close(world: World): void {
+		if (this.worlds.delete(world)) this.closedEvents += world.sim.steps;
+	}
+
+	closeAll(): void {
+		for (const world of this.worlds) this.close(world);
+	}
+
+	/**
+	 * Discards long traces to save memory. The systemd journals are updated first, because they're the only readers of
+	 * past events.
+	 */
+	trimTraces(): void {
+		for (const { sim, machines } of this.worlds) {
+			if (sim.trace.kept.length < MAX_TRACE_EVENTS) continue;
+			for (const { unit } of machines) unit.journal.catchUp();
+			sim.trace.dropKept();
+		}
+	}
+}

@@ -1,0 +1,80 @@
+import { inLanguage, LANGUAGES, type Language } from '../../locale/languages.ts';
+import { unknownKey, unknownWord } from '../lesson-error.ts';
+import { LESSON_LIMITS, describeLimit } from '../lesson-limits.ts';
+import { Mistakes } from '../parse/mistakes.ts';
+import { isMap, readYaml } from '../yaml/read-yaml.ts';
+
+/** Paths of the advice files, relative to a lesson's folder. Entries in the second file override those in the first. */
+export const ADVICE_FILES = ['../advice.yaml', 'advice.yaml'] as const;
+
+type Entry = Partial<Record<Language | 'when', string>>;
+
+/** Reusable hints for goals' `else` lists, by name. */
+export type Advice = ReadonlyMap<string, Entry>;
+
+const KEYS: readonly string[] = ['when', ...LANGUAGES];
+/** Matches a placeholder such as `{file}`, but not a shell's `${file}` or a template's `{{end}}`. */
+const PLACEHOLDER = /(?<![{$])\{([a-z]+)\}/g;
+
+/** Returns true if the lesson's source mentions `advice:`. If it doesn't, the advice files needn't be loaded. */
+export const mayUseAdvice = (lesson: string): boolean => /\badvice["']? *:/.test(lesson);
+
+/**
+ * Parses advice.yaml.
+ * @throws LessonError if the file is invalid
+ */
+export function parseAdvice(text: string, file: string): Advice {
+	const { fail } = new Mistakes(file);
+	const yaml = readYaml(text, fail) ?? {};
+	if (!isMap(yaml)) return fail(1, 'each piece of advice needs a name, such as `not-deployed:`, with its text below.');
+	for (const [name, entry] of Object.entries(yaml)) {
+		const problem = problemOf(entry);
+		if (problem)
+			fail(text.split('\n').findIndex((line) => line.startsWith(`${name}:`)) + 1 || 1, `\`${name}\`: ${problem}`);
+	}
+	return new Map(Object.entries(yaml as Record<string, Entry>));
+}
+
+function problemOf(entry: unknown): string | undefined {
+	const noText = `it needs a text for at least one of these keys: ${LANGUAGES.join(', ')}.`;
+	if (!isMap(entry)) return noText;
+	for (const [key, value] of Object.entries(entry)) {
+		if (!KEYS.includes(key)) return unknownKey(key, KEYS);
+		if (typeof value !== 'string') return `\`${key}\` must be text. Put it in quotes.`;
+		if (value.length > LESSON_LIMITS.advice) return `\`${key}\` is too long. ${describeLimit('advice', 'characters')}`;
+	}
+	return LANGUAGES.some((language) => language in entry) ? undefined : noText;
+}
+
+/** Expands a reference such as `{ advice: file-missing, file: compose.yaml }` into the advice's condition and text. */
+export function expandAdvice(
+	{ advice: name, when: ownWhen, ...values }: Record<string, unknown>,
+	advice: Advice,
+	language: Language,
+	fail: (problem: string) => never
+): { when: unknown; say: string } {
+	const entry = advice.get(String(name));
+	if (advice.size === 0)
+		fail(`the advice \`${String(name)}\` needs an advice.yaml, in the lesson's folder or in the one above it.`);
+	if (!entry) return fail(unknownWord(`advice.yaml has no \`${String(name)}\``, String(name), [...advice.keys()]));
+	const placeholders = new Set(
+		Array.from(Object.values(entry).join('\n').matchAll(PLACEHOLDER), ([, placeholder]) => placeholder!)
+	);
+	for (const key of Object.keys(values))
+		if (!placeholders.has(key)) fail(unknownKey(key, ['advice', 'when', ...placeholders]));
+	const filled = (text: string): string => {
+		let { length } = text;
+		return text.replace(PLACEHOLDER, (written, placeholder: string) => {
+			const value = values[placeholder];
+			if (typeof value !== 'string' && typeof value !== 'number')
+				return fail(
+					`the advice \`${String(name)}\` needs a value for \`${placeholder}\`. Add \`${placeholder}: …\` to this item.`
+				);
+			length += String(value).length - written.length;
+			if (length > LESSON_LIMITS.advice) fail(`this advice is too long. ${describeLimit('advice', 'characters')}`);
+			return String(value);
+		});
+	};
+	const { when, ...texts } = entry;
+	return { when: ownWhen ?? (when && filled(when)), say: filled(inLanguage(texts, language)) };
+}

@@ -1,0 +1,181 @@
+import type { Language } from '../../locale/languages.ts';
+import { DEFAULT_ERA, type EraId } from '../../era/era.ts';
+import { hasEra, unknownEra } from '../../era/eras.ts';
+import { expandAdvice, type Advice } from '../course/advice.ts';
+import { BodyParser } from './body.ts';
+import { CLUSTER_KEYS, clusterShape } from './cluster-yaml.ts';
+import { readDefinitions } from '../expressions/definitions.ts';
+import { checkEmphasis } from './emphasis.ts';
+import { filesOfGoals } from '../files/goal-files.ts';
+import { readListed } from '../files/start-files.ts';
+import { LATEST_FORMAT, readFormat } from './format.ts';
+import { lineOfKey, splitFrontMatter } from './front-matter.ts';
+import type { Glossary } from '../course/glossary.ts';
+import { readIncident } from '../incident/read-incident.ts';
+import { unknownKey, unknownWord, type LessonError } from '../lesson-error.ts';
+import { diagramsOf, type DiagramName, type Lesson } from '../lesson-types.ts';
+import { readLinks } from './links.ts';
+import { Mistakes } from './mistakes.ts';
+import { splitParts, type Part } from './split-markdown.ts';
+import type { AdviceResolver } from './yaml-fences.ts';
+
+/** Default lesson settings from course.yaml. */
+export interface LessonDefaults {
+	era?: string;
+	cluster?: unknown;
+	minutes?: number;
+	chapter: string;
+	/** Reusable hints from advice.yaml. */
+	advice?: Advice;
+}
+
+const FRONT_KEYS = [
+	'format',
+	'title',
+	'summary',
+	'source',
+	'minutes',
+	'era',
+	'cluster',
+	'seed',
+	'view',
+	'files',
+	'missing',
+	'define',
+	'difficulty',
+	'variants',
+	'kind'
+] as const;
+
+/**
+ * Parses a lesson's Markdown. For text-only translations, see ../translation/read.ts.
+ * @param id the name of the lesson's folder
+ * @param file the path to show in error messages
+ * @param glossary the terms for `term:…` links
+ * @param found if given, collects recoverable errors. The returned lesson is incomplete if there are any.
+ * @throws LessonError for errors that aren't collected
+ */
+export function parseLesson(
+	text: string,
+	id: string,
+	language: Language,
+	file: string,
+	defaults: LessonDefaults,
+	glossary: Glossary = new Map(),
+	found?: LessonError[]
+): Lesson {
+	const mistakes = new Mistakes(file, found);
+	return buildLesson(splitLesson(text, mistakes), id, language, mistakes, defaults, glossary);
+}
+
+const isRepository = (name: unknown): name is string =>
+	typeof name === 'string' && /^[a-z\d][a-z\d_./-]*\*?$/.test(name);
+
+type SplitLesson = ReturnType<typeof splitFrontMatter> & { text: string; parts: Part[] };
+
+/** Splits a lesson's source into front matter, headings, fences and prose. */
+export function splitLesson(text: string, { file, tell }: Mistakes): SplitLesson {
+	// Strip single trailing spaces. Keep double spaces, which are a line break in Markdown.
+	const split = splitFrontMatter(text.replace(/(?<=\S)[ \t]$/gm, ''), file);
+	return { ...split, text, parts: splitParts(split.body, split.bodyLine, tell) };
+}
+
+/** Builds a lesson from the result of `splitLesson`. */
+export function buildLesson(
+	{ text, front, body, bodyLine, parts }: SplitLesson,
+	id: string,
+	language: Language,
+	mistakes: Mistakes,
+	defaults: LessonDefaults,
+	glossary: Glossary
+): Lesson {
+	const { fail, tell } = mistakes;
+	// Check the format first, because a newer format may have unknown keys.
+	const formatOf = (): Lesson['format'] =>
+		readFormat(front['format'], (problem) => fail(lineOfKey(text, 'format'), problem));
+	const format = Number(front['format']) > LATEST_FORMAT ? formatOf() : (mistakes.recover(formatOf) ?? LATEST_FORMAT);
+	for (const key of Object.keys(front)) {
+		if (!(FRONT_KEYS as readonly string[]).includes(key)) tell(lineOfKey(text, key), unknownKey(key, FRONT_KEYS));
+	}
+	const need = (key: string): string => {
+		const value = front[key];
+		if (typeof value === 'string' && value !== '') return value;
+		tell(lineOfKey(text, key), `\`${key}\` is missing at the top of the file.`);
+		return key;
+	};
+	const era = String(front['era'] ?? defaults.era ?? DEFAULT_ERA);
+	if (!hasEra(era)) tell(lineOfKey(text, 'era'), unknownEra(era));
+	const clusterYaml = (front['cluster'] ?? defaults.cluster ?? { managers: 3, workers: 2 }) as Record<string, unknown>;
+	for (const key of Object.keys(clusterYaml)) {
+		if (!(CLUSTER_KEYS as readonly string[]).includes(key)) tell(lineOfKey(text, key), unknownKey(key, CLUSTER_KEYS));
+	}
+	const shape = mistakes.recover(() =>
+		clusterShape(clusterYaml, (problem) => fail(lineOfKey(text, 'cluster'), problem))
+	);
+	const cluster = shape ?? { machines: [], formed: false, network: '' };
+	const seed = clusterYaml['seed'] ?? front['seed'] ?? 1;
+	const diagrams = diagramsOf(cluster);
+	const view = [front['view'] ?? diagrams].flat() as DiagramName[];
+	for (const name of view)
+		if (!diagrams.includes(name))
+			tell(lineOfKey(text, 'view'), unknownWord(`there's no diagram \`${name}\``, name, diagrams));
+
+	const lesson: Lesson = {
+		format,
+		id,
+		language,
+		title: need('title'),
+		summary: need('summary'),
+		source: front['kind'] === 'essay' ? String(front['source'] ?? '') : need('source'),
+		minutes: Number(front['minutes'] ?? defaults.minutes ?? 10),
+		era: era as EraId,
+		cluster,
+		seed: seed === 'fixed' ? 1 : Number(seed),
+		seedFixed: front['seed'] === 'fixed' || clusterYaml['seed'] === 'fixed',
+		view,
+		intro: '',
+		steps: [],
+		terms: [],
+		chapter: defaults.chapter
+	};
+	if (front['kind'] === 'essay') lesson.isEssay = true;
+	else if (front['kind'] === 'project') lesson.project = { variants: [] };
+	else if ((front['kind'] ?? 'lesson') !== 'lesson')
+		tell(lineOfKey(text, 'kind'), '`kind` must be lesson, project or essay.');
+	if (front['missing'] !== undefined) {
+		const names = [front['missing']].flat();
+		if (names.every(isRepository)) lesson.missingImages = names;
+		else
+			tell(
+				lineOfKey(text, 'missing'),
+				'`missing` takes names of images without tags: `missing: [acme/shop, other/*]`.'
+			);
+	}
+	const isClusterKnown = shape && Object.keys(clusterYaml).every((key) => CLUSTER_KEYS.some((one) => one === key));
+	// If the cluster is invalid, don't validate machine names, or every prompt would be reported too.
+	const machines = isClusterKnown ? new Set(cluster.machines.map((m) => m.name)) : undefined;
+	for (const part of parts) readLinks(part.text, part.line + (part.type === 'fence' ? 1 : 0), lesson, glossary, tell);
+	const advised: AdviceResolver = (item, failItem) => {
+		const reason = expandAdvice(item, defaults.advice ?? new Map(), language, failItem);
+		readLinks(reason.say, 0, lesson, glossary, (_, problem) => failItem(problem));
+		return reason;
+	};
+	checkEmphasis(body, bodyLine, tell);
+	const definitions = readDefinitions(front['define'], (key, problem) => tell(lineOfKey(text, key), problem));
+	const before = mistakes.count;
+	new BodyParser(lesson, mistakes, machines, advised, definitions).parse(parts, front['difficulty'] !== undefined);
+	if (lesson.steps.length === 0)
+		fail(bodyLine, 'this lesson has no steps. Start one with a heading: `## Title {#my-step}`.');
+	// Skip the incident's validation after parse errors, which would be reported again as missing fences.
+	if (mistakes.count === before || front['difficulty'] === undefined)
+		mistakes.recover(() => readIncident(lesson, front, (key) => lineOfKey(text, key), fail));
+	const goalFiles = machines && mistakes.recover(() => [...filesOfGoals(lesson, fail)]);
+	if (goalFiles?.length) lesson.goalFiles = goalFiles;
+	if (front['files'] !== undefined)
+		mistakes.recover(() => {
+			lesson.listedFiles = readListed(front['files'], (problem) => fail(lineOfKey(text, 'files'), problem));
+		});
+	if (mistakes.warnings.size > 0)
+		lesson.warnings = [...mistakes.warnings].map(([line, problem]) => ({ line, problem }));
+	return lesson;
+}

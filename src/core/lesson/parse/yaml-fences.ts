@@ -1,0 +1,182 @@
+import type { Blocks } from './blocks.ts';
+import { readOrder } from '../questions/choice-order.ts';
+import { splitChoice } from '../questions/choice-text.ts';
+import type { Definitions } from '../expressions/definitions.ts';
+import { notADuration, parseDuration } from './duration.ts';
+import { EXPERIMENT_IDS } from '../experiment/experiment.ts';
+import type { Fence } from './fence.ts';
+import { unknownKey } from '../lesson-error.ts';
+import type { Check, Choice, Step } from '../lesson-types.ts';
+import type { lessonMarkdown } from './links.ts';
+import type { Mistakes } from './mistakes.ts';
+import { questionId } from '../questions/question-id.ts';
+import { YamlBlock } from '../yaml/yaml-block.ts';
+
+const CHECK_KEYS = ['goal', 'that', 'while', 'else', 'within', 'progress', 'holds', 'test'] as const;
+const ELSE_KEYS = ['when', 'say', 'advice'] as const;
+const EXPERIMENT_KEYS = ['measure', 'caption'] as const;
+const FIGURE_KEYS = ['caption', 'rows'] as const;
+const PREDICT_KEYS = ['ask', 'choices', 'reveal', 'after', 'id', 'order'] as const;
+const CHOICE_KEYS = ['say', 'that'] as const;
+
+type Markdown = ReturnType<typeof lessonMarkdown>;
+
+/** Resolves an `else` item that refers to an entry in advice.yaml. */
+export type AdviceResolver = (
+	item: Record<string, unknown>,
+	fail: (problem: string) => never
+) => Record<string, unknown>;
+
+/** Reads fences that contain YAML: checks, predictions, figures and experiments. */
+export class YamlFences {
+	constructor(
+		private readonly markdown: Markdown,
+		private readonly mistakes: Mistakes,
+		private readonly advised: AdviceResolver,
+		readonly definitions: Definitions
+	) {}
+
+	check({ text, line, step, shell }: Fence): Check {
+		const yaml = new YamlBlock(text, line, CHECK_KEYS, this.mistakes, this.definitions);
+		const goal = yaml.need('goal', 'tell the learner in one line what to achieve');
+		if (yaml.get('that') === undefined)
+			this.mistakes.fail(
+				line + 1,
+				'`that` is missing: write the expression that is true when the goal is reached, such as `services.web.running == 2`.'
+			);
+		const reasons = yaml.get('else') ?? [];
+		if (!Array.isArray(reasons) || reasons.includes(null))
+			return yaml.fail('else', '`else` must be a list; each item has a `say` and, except for the last, a `when`.');
+		const within = yaml.get('within') === undefined ? 60_000 : parseDuration(String(yaml.get('within')));
+		if (within === undefined) this.mistakes.tell(yaml.lineOf('within'), notADuration(String(yaml.get('within'))));
+		const check: Check = {
+			goal: this.markdown.renderInline(goal),
+			that: yaml.expression(yaml.get('that'), 'that'),
+			else: (reasons as Record<string, unknown>[]).map((item, i) => {
+				const row =
+					item['advice'] === undefined ? item : this.advised(item, (problem) => yaml.failItem('else', i, problem));
+				for (const key of Object.keys(row))
+					if (!(ELSE_KEYS as readonly string[]).includes(key)) yaml.fail('else', unknownKey(key, ELSE_KEYS));
+				if (typeof row['say'] !== 'string')
+					return yaml.fail('else', "each item of `else` needs a `say`: the reason why the goal isn't reached yet.");
+				const say = this.markdown.renderInline(row['say']);
+				return row['when'] === undefined ? { say } : { when: yaml.expression(row['when'], 'else'), say };
+			}),
+			withinMs: within ?? 0,
+			line
+		};
+		if (yaml.get('progress') !== undefined) {
+			const parts = String(yaml.get('progress')).split(' of ');
+			if (parts.length !== 2)
+				yaml.fail(
+					'progress',
+					'`progress` needs two expressions with "of" between them, such as `services.web.running of 5`.'
+				);
+			check.progress = {
+				reached: yaml.expression(parts[0], 'progress'),
+				wanted: yaml.expression(parts[1], 'progress')
+			};
+		}
+		const holds = yaml.get('holds') ?? false;
+		if (typeof holds !== 'boolean') yaml.fail('holds', '`holds` must be true or false. The expression goes in `that`.');
+		if (holds && yaml.get('test') !== undefined)
+			yaml.fail('holds', "a goal with a `test` is only checked on a copy, so it can't have `holds`.");
+		if (holds) check.holds = true;
+		if (yaml.get('while') !== undefined) {
+			if (yaml.get('test') !== undefined)
+				yaml.fail('while', "a goal with a `test` is only checked on a copy, so it can't have `while`.");
+			check.while = yaml.expression(yaml.get('while'), 'while');
+		}
+		if (yaml.get('test') !== undefined) {
+			const lines = yaml.need('test', 'write `test: |`, and the commands below it').split('\n');
+			check.test = shell.automatic(lines, yaml.lineOf('test') + 1, step).actions;
+		}
+		return check;
+	}
+
+	/**
+	 * Parses a `predict` fence.
+	 * @param step the step as parsed so far
+	 */
+	predict(text: string, line: number, step: Step): Blocks['predict'] {
+		const yaml = new YamlBlock(text, line, PREDICT_KEYS, this.mistakes, this.definitions);
+		const ask = yaml.need('ask');
+		const rows = yaml.list('choices') ?? [];
+		if (rows.length < 2) this.mistakes.fail(line + 1, '`choices` must be a list of at least two answers.');
+		const choices = rows.map((row) => this.choice(row, yaml));
+		if (choices.filter((c) => c.right).length !== 1)
+			this.mistakes.tell(line + 1, 'mark exactly one choice as the right answer: start it with `[x]`.');
+		const reveal = this.reveal(yaml);
+		const after = yaml.get('after') === undefined ? 0 : parseDuration(String(yaml.get('after')));
+		if (after === undefined) return yaml.fail('after', notADuration(String(yaml.get('after'))));
+		if (reveal === -1 && choices.some(({ that }) => that !== undefined))
+			this.mistakes.fail(line + 1, 'a choice with `that` also needs a `reveal`, which says when the answer is known.');
+		return {
+			id: questionId(yaml, 'predict', step),
+			ask: this.markdown.renderInline(ask),
+			choices,
+			...readOrder(yaml, rows),
+			reveal,
+			afterMs: after
+		};
+	}
+
+	private choice(row: unknown, yaml: YamlBlock): Choice {
+		const { say, that, ...others } = (typeof row === 'object' && row !== null ? row : { say: row }) as Record<
+			string,
+			unknown
+		>;
+		for (const key of Object.keys(others)) yaml.fail('choices', unknownKey(key, CHOICE_KEYS));
+		if (typeof say !== 'string')
+			return yaml.fail('choices', 'each choice must be text. Put it in quotes if it contains a colon.');
+		const { right, say: answer, because } = splitChoice(say);
+		return {
+			html: this.markdown.renderInline(answer),
+			right,
+			because: this.markdown.renderInline(because),
+			...(that !== undefined && { that: yaml.expression(that, 'choices') })
+		};
+	}
+
+	private reveal(yaml: YamlBlock): number | string {
+		const reveal = yaml.get('reveal');
+		if (reveal === undefined) return -1;
+		if (typeof reveal === 'string') return yaml.expression(reveal, 'reveal');
+		if (!Number.isInteger(reveal) || Number(reveal) < 1)
+			yaml.fail(
+				'reveal',
+				'`reveal` must be a number, 1 for the first check of the step, or an expression that becomes true.'
+			);
+		return Number(reveal) - 1;
+	}
+
+	experiment(text: string, line: number): Blocks['experiment'] {
+		const yaml = new YamlBlock(text, line, EXPERIMENT_KEYS, this.mistakes);
+		const caption = yaml.need('caption', 'say what the plot shows');
+		const measure = EXPERIMENT_IDS.find((id) => id === yaml.get('measure'));
+		if (!measure) return yaml.fail('measure', `\`measure\` must be one of ${EXPERIMENT_IDS.join(', ')}.`);
+		return { measure, caption };
+	}
+
+	figure(text: string, line: number): Blocks['figure'] {
+		const yaml = new YamlBlock(text, line, FIGURE_KEYS, this.mistakes);
+		const rows = yaml.list('rows');
+		const caption = yaml.get('caption');
+		if (typeof caption !== 'string' || !rows)
+			return this.mistakes.fail(line + 1, 'a figure needs a `caption` and `rows`.');
+		return {
+			caption,
+			rows: (rows as { label?: unknown; flow?: unknown }[]).map((row) => {
+				if (typeof row.label !== 'string' || !Array.isArray(row.flow))
+					return this.mistakes.fail(
+						line + 1,
+						'each row of a figure needs a `label` and a `flow`, which is a list of boxes.'
+					);
+				return {
+					label: row.label,
+					flow: row.flow.map((box: unknown) => (Array.isArray(box) ? box.map(String) : String(box)))
+				};
+			})
+		};
+	}
+}

@@ -1,0 +1,21 @@
+import type { World } from '../../world/world.ts';
+import { watchFiles } from '../files/file-watch.ts';
+import { trackKeptObjects } from '../incident/keep-tracker.ts';
+import type { Lesson } from '../lesson-types.ts';
+import { LessonRunner } from './runner.ts';
+
+/** Attaches a lesson runner to a world. Call this before applying any inputs. */
+export function attachRunner(world: World, lesson: Lesson): LessonRunner {
+	const files = watchFiles(lesson, world, (machine) => world.machine(machine).files);
+	const runner = new LessonRunner(
+		world.sim,
+		lesson,
+		world.view,
+		undefined,
+		(order) => world.sendVisitors(order),
+		files
+	);
+	world.onStep((id) => runner.follow(id));
+	trackKeptObjects(world, runner);
+	return runner;
+}

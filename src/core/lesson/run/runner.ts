@@ -1,0 +1,339 @@
+import type { ClusterView, SeenEvent } from '../../view/cluster.ts';
+import type { Sim } from '../../sim/sim.ts';
+import type { Order } from '../../world/outside/visitors-order.ts';
+import { evaluateCheck, holds as isTrue, type CheckResult } from '../expressions/evaluate.ts';
+import { snapshotAtStart } from '../expressions/earlier-steps.ts';
+import { Evidence } from '../snapshot/evidence.ts';
+import type { FileWatch } from '../files/file-watch.ts';
+import type { KeepTracker } from '../incident/keep-tracker.ts';
+import { milestoneOf, type Milestone } from '../incident/incident.ts';
+import { awaitedResultsOf, checksOf, predictionsOf, type Lesson, type Step } from '../lesson-types.ts';
+import { takeSnapshot, type Snapshot } from '../snapshot/snapshot.ts';
+import { TEST_MARKS } from './test-marks.ts';
+import {
+	hasRevealCondition,
+	isRevealed,
+	resolvePrediction,
+	type PredictionResult
+} from '../questions/prediction-result.ts';
+
+export interface CheckState extends CheckResult {
+	/** The virtual time at which the goal was reached, or undefined if it isn't reached. */
+	at: number | undefined;
+	/** True if `progress` has changed since the step began. The initial count isn't the learner's work. */
+	hasMoved?: true;
+	/** The virtual time at which the goal became false again after the step was done. `say` explains why. */
+	lostAt?: number;
+	/** True if a `holds` goal was reached and then lost. Text that the goal revealed stays visible. */
+	wasReached?: true;
+	/** True if the goal passed without its test, because real machines can't be copied for testing. */
+	isUntested?: true;
+}
+
+export interface StepState {
+	id: string;
+	/** True if the learner has opened this step. */
+	visited: boolean;
+	checks: CheckState[];
+	/** The result of each prediction in the step, or undefined while the outcome is unknown. */
+	verdicts: (PredictionResult | undefined)[];
+	/** The conditions of the step's `after` and `turn` fences that have been met. */
+	results?: string[];
+	/** True if all goals are reached. A step without goals is done as soon as it's visited. */
+	done: boolean;
+	/**
+	 * True once the learner has run a command or changed a file in this step. Feedback on missed goals is hidden until
+	 * then.
+	 */
+	tried: boolean;
+	enteredAt: number;
+	/**
+	 * Set when only goals with tests remain. Increases whenever the learner does something that could change the tests'
+	 * result.
+	 */
+	testRound?: number;
+}
+
+export interface LessonState {
+	lesson: string;
+	/** Index of the learner's current step. */
+	current: number;
+	steps: StepState[];
+	/** The virtual time at which each incident milestone was first reached. */
+	moments?: Partial<Record<Milestone, number>>;
+	/** If this world is a copy for testing a step, the virtual time at which it was copied. */
+	copiedAt?: number;
+}
+
+/** Events that can change the result of a check. All others are ignored. */
+const RELEVANT_EVENTS: ReadonlySet<SeenEvent['type']> = new Set([
+	'store.apply',
+	'raft.role',
+	'raft.stop',
+	'raft.peer',
+	'engine.swarm',
+	'machine',
+	'container',
+	'health',
+	'volume',
+	'command.end',
+	'fault',
+	'ingress.backends',
+	'ingress.ports',
+	'ingress.reply',
+	'ingress.fail',
+	'visitors',
+	'visit',
+	'net.partition',
+	'net.heal',
+	'net.firewall',
+	'raft.members',
+	'discovery.key',
+	'classic.agent',
+	'classic.manager',
+	'classic.engine',
+	'classic.schedule'
+]);
+
+/**
+ * Tracks the learner's progress through a lesson, checking the current step's goals after every relevant event. Reached
+ * goals stay reached, unless they have `holds`. Goals with a `test` are checked by `testStep` instead.
+ */
+export class LessonRunner {
+	readonly state: LessonState;
+	/** True if the cluster can be copied to run tests. False for real machines. */
+	canBeCopied = true;
+	/** Tracks the objects that an incident's fix must preserve. Only set in worlds that test the fix. */
+	keepTracker: KeepTracker | undefined;
+	/** Records what the learner did in each step. */
+	private readonly evidence: Evidence;
+	private readonly initialSnapshots = new Map<number, Snapshot>();
+	/**
+	 * For each completed step, the indexes of the goals that were still true on completion. Only these goals can be
+	 * reported as lost later.
+	 */
+	private readonly lasting = new Map<StepState, number[]>();
+	/** Goals whose `check.pass` event was already emitted, as "step/index". */
+	private readonly traced = new Set<string>();
+	private testRounds = 0;
+	private isCheckScheduled = false;
+	/** The virtual end time of each delay started by `hasWaited`. */
+	private readonly deadlines: Record<string, number> = {};
+
+	constructor(
+		private readonly sim: Sim,
+		readonly lesson: Lesson,
+		readonly view: ClusterView,
+		private readonly onChange: () => void = () => {},
+		/** Starts or stops simulated visitors. Does nothing by default. */
+		private readonly sendVisitors: (order: Order) => void = () => {},
+		/** Watches the files that goals read. Can be omitted if there are none. */
+		files?: FileWatch
+	) {
+		this.evidence = new Evidence(sim, view, () => this.state.current >= 0 && this.scheduleCheck(), files);
+		files?.watch(() => {
+			if (this.state.current < 0) return;
+			this.markTried();
+			this.scheduleCheck();
+		});
+		this.state = {
+			lesson: lesson.id,
+			current: -1,
+			steps: lesson.steps.map((step) => ({
+				id: step.id,
+				visited: false,
+				checks: checksOf(step).map(() => ({ passed: false, say: '', at: undefined })),
+				verdicts: predictionsOf(step).map(() => undefined),
+				done: false,
+				tried: false,
+				enteredAt: 0
+			}))
+		};
+		// The world subscribed `view` before this listener, so `view` is already up to date here.
+		sim.trace.listen((event) => {
+			if (!RELEVANT_EVENTS.has(event.type) || this.state.current < 0) return;
+			if (event.type === 'command.end' || event.type === 'fault') this.markTried();
+			this.scheduleCheck();
+		});
+	}
+
+	get step(): Step {
+		return this.lesson.steps[this.state.current]!;
+	}
+
+	/** True while actions run automatically, either during an incident's setup or in a test on a copy of the cluster. */
+	get isInHistory(): boolean {
+		return this.lesson.incident ? this.state.current < 0 : this.state.copiedAt !== undefined;
+	}
+
+	/** True if completing the current step requires a test on a copy of the cluster. */
+	get expectsTest(): boolean {
+		if (this.state.current < 0 || this.isInHistory || this.current.done) return false;
+		return this.lesson.incident !== undefined || checksOf(this.step).some(({ test }) => test);
+	}
+
+	private get current(): StepState {
+		return this.state.steps[this.state.current]!;
+	}
+
+	/** Handles a recording's `step` input, whose ID is a step, a test marker or an incident milestone. */
+	follow(id: string): void {
+		if (id === TEST_MARKS.passed) return this.passTests();
+		if (id === TEST_MARKS.copy) {
+			this.state.copiedAt ??= this.sim.now;
+			return this.onChange();
+		}
+		const moment = milestoneOf(id);
+		if (!moment || !this.lesson.incident) return this.enter(this.lesson.steps.findIndex((step) => step.id === id));
+		this.state.moments = { [moment]: this.sim.now, ...this.state.moments };
+		const step = this.state.steps[0]!;
+		if (moment === 'fixed' && step.visited && !step.done) {
+			step.checks = step.checks.map(() => ({ passed: true, say: '', at: this.sim.now }));
+			step.done = true;
+			for (const index of step.checks.keys()) this.sim.trace.emit({ type: 'check.pass', step: step.id, index });
+		}
+		this.onChange();
+	}
+
+	/** Returns snapshots of the cluster now and at the start of the current step. */
+	snapshots(): { now: Snapshot; before: Snapshot } {
+		return {
+			now: takeSnapshot(this.view, this.evidence),
+			before: this.initialSnapshots.get(this.state.current)!
+		};
+	}
+
+	/** Moves to a step without changing the world. */
+	enter(index: number): void {
+		if (index === this.state.current || !this.lesson.steps[index]) return;
+		this.state.current = index;
+		const step = this.current;
+		step.visited = true;
+		delete step.testRound;
+		step.enteredAt = this.sim.now;
+		if (step.checks.length === 0) step.done = true;
+		this.sim.trace.emit({ type: 'lesson.step', lesson: this.lesson.id, step: step.id, number: index + 1 });
+		this.evidence.enter(index);
+		if (!this.initialSnapshots.has(index)) {
+			this.initialSnapshots.set(index, snapshotAtStart(this.view, this.evidence));
+			for (const order of this.step.visitors ?? []) this.sendVisitors(order);
+		}
+		this.scheduleCheck();
+	}
+
+	/** Checks the goals of the current step now. */
+	evaluate(): void {
+		if (this.state.current < 0) return;
+		// An incident's goals are only checked by tests. Still sample the services, to keep their minimum task count
+		// (`fewest`) up to date.
+		if (this.lesson.incident) {
+			this.evidence.fact('services');
+			return this.onChange();
+		}
+		const step = this.current;
+		const checks = checksOf(this.step);
+		const predictions = predictionsOf(this.step);
+		const awaited = awaitedResultsOf(this.step).filter((that) => !step.results?.includes(that));
+		const isAsked = awaited.length > 0 || predictions.some((one, i) => !step.verdicts[i] && hasRevealCondition(one));
+		// Stop rechecking a completed step once the learner has moved on, because later steps may undo its result.
+		const isLeft = this.state.steps[this.state.current + 1]?.visited ?? !checks.some(({ holds }) => holds);
+		if (step.done && (isLeft || checks.length === 0) && !isAsked) return this.onChange();
+		const { now, before } = this.snapshots();
+		checks.forEach((check, index) => {
+			const state = step.checks[index]!;
+			if (check.test || (state.passed && (step.done || !check.holds))) return;
+			const result = evaluateCheck(check, now, before);
+			if (state.passed && result.passed) return;
+			step.checks[index] = Object.assign(result, { at: result.passed ? this.sim.now : undefined });
+			if (state.passed || state.wasReached) step.checks[index].wasReached = true;
+			if (state.hasMoved || (state.progress && state.progress.reached !== result.progress?.reached))
+				step.checks[index].hasMoved = true;
+			if (result.waitsUntil && result.waitsUntil !== state.waitsUntil)
+				this.sim.after(Math.max(1, result.waitsUntil - this.sim.now), () => this.scheduleCheck());
+			if (result.passed) this.tracePass(index);
+		});
+		if (!step.done) this.awaitTests();
+		const passed = step.checks.map((check) => check.passed);
+		step.done = passed.every(Boolean);
+		if (step.done && !isLeft) this.updateLostGoals(now, before);
+		for (const that of awaited) if (isTrue(that, now, before)) step.results = [...(step.results ?? []), that];
+		predictions.forEach((one, i) => {
+			if (!step.verdicts[i] && isRevealed(one, passed, now, before) && this.hasWaited(`${step.id}/${i}`, one.afterMs))
+				step.verdicts[i] = resolvePrediction(one, now, before);
+		});
+		this.onChange();
+	}
+
+	private markTried(): void {
+		const step = this.current;
+		step.tried = true;
+		if (step.testRound !== undefined) step.testRound = ++this.testRounds;
+	}
+
+	private tracePass(index: number): void {
+		const { id } = this.current;
+		if (!this.traced.has(`${id}/${index}`)) this.sim.trace.emit({ type: 'check.pass', step: id, index });
+		this.traced.add(`${id}/${index}`);
+	}
+
+	/** Requests a test run if only goals with tests remain. On real machines, passes those goals untested. */
+	private awaitTests(): void {
+		const step = this.current;
+		const open = checksOf(this.step).filter((_, index) => !step.checks[index]!.passed);
+		if (open.length === 0 || open.some(({ test }) => !test)) delete step.testRound;
+		else if (this.canBeCopied) step.testRound ??= ++this.testRounds;
+		else
+			step.checks = step.checks.map((one) =>
+				one.passed ? one : { passed: true, say: '', at: this.sim.now, isUntested: true }
+			);
+	}
+
+	/**
+	 * Marks the current step as done because its tests passed. The tests aren't rerun, so a saved step stays done even if
+	 * the lesson has become stricter.
+	 */
+	private passTests(): void {
+		if (this.state.current < 0 || this.lesson.incident || !checksOf(this.step).some(({ test }) => test)) return;
+		const step = this.current;
+		step.checks = step.checks.map((one) => (one.passed ? one : { passed: true, say: '', at: this.sim.now }));
+		step.done = true;
+		delete step.testRound;
+		for (const index of step.checks.keys()) this.tracePass(index);
+		this.evaluate();
+	}
+
+	private updateLostGoals(now: Snapshot, before: Snapshot): void {
+		const step = this.current;
+		const results = checksOf(this.step).map((check) => (check.test ? undefined : evaluateCheck(check, now, before)));
+		const lasting = this.lasting.get(step) ?? results.flatMap((result, index) => (result?.passed ? [index] : []));
+		this.lasting.set(step, lasting);
+		for (const index of lasting) {
+			const { lostAt = this.sim.now, ...state } = step.checks[index]!;
+			const { passed, say, waitsUntil } = results[index]!;
+			if (waitsUntil) this.hasWaited(`lost until ${waitsUntil}`, Math.max(1, waitsUntil - this.sim.now));
+			step.checks[index] = { ...state, say, ...(!passed && { lostAt }) };
+		}
+	}
+
+	/**
+	 * Returns true once `ms` have passed since the first call with this key. The first call also schedules a goal check
+	 * for that time.
+	 */
+	private hasWaited(key: string, ms: number): boolean {
+		if (this.deadlines[key] === undefined) {
+			this.deadlines[key] = this.sim.now + ms;
+			if (ms > 0) this.sim.after(ms, () => this.scheduleCheck());
+		}
+		return this.deadlines[key] <= this.sim.now;
+	}
+
+	/** Checks the goals once everything in this millisecond has happened. */
+	private scheduleCheck(): void {
+		if (this.isCheckScheduled) return;
+		this.isCheckScheduled = true;
+		this.sim.after(0, () => {
+			this.isCheckScheduled = false;
+			this.evaluate();
+		});
+	}
+}

@@ -1,0 +1,45 @@
+import { checksOf } from '../lesson-types.ts';
+import { waitForGoals, type Play, type ActionResult } from './player.ts';
+import type { LessonRunner } from './runner.ts';
+import { settle, testGoal, type TestFacts } from './test-goal.ts';
+import { TEST_MARKS } from './test-marks.ts';
+import type { WorldMachines } from './world-machines.ts';
+
+export interface TestFailure {
+	/**
+	 * The index of the failed goal. A goal without a `test` can fail too, if it becomes false while the cluster settles.
+	 */
+	goal: number;
+	/** HTML that explains the failure. */
+	say: string;
+	/** The virtual time, in ms, from which to play back the failure. */
+	from: number;
+	/** The virtual time, in ms, at which the failure is visible. */
+	at: number;
+	/** The test's actions and their results. */
+	played: ActionResult[];
+	test?: TestFacts;
+}
+
+/**
+ * Runs the current step's tests. They're destructive, so pass a copy of the learner's world.
+ * @returns the first failure, or undefined if all tests passed
+ */
+export function* testStep(runner: LessonRunner, machines: WorldMachines): Play<TestFailure | undefined> {
+	const checks = checksOf(runner.step);
+	const state = runner.state.steps[runner.state.current]!;
+	const firstOpen = (): number => checks.findIndex(({ test }, i) => !test && !state.checks[i]!.passed);
+	const begun = machines.now;
+	yield* machines.enter(TEST_MARKS.copy);
+	yield* settle(runner, machines);
+	if (!(yield* waitForGoals(runner.step, () => firstOpen() < 0, machines)))
+		return { goal: firstOpen(), say: state.checks[firstOpen()]!.say, from: begun, at: machines.now, played: [] };
+	for (const [goal, check] of checks.entries()) {
+		if (!check.test) continue;
+		const from = machines.now;
+		const played: ActionResult[] = [];
+		const failure = yield* testGoal(check, runner, machines, played);
+		if (failure) return { goal, from, played, ...failure, at: failure.at ?? machines.now };
+	}
+	return undefined;
+}
