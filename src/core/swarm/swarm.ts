@@ -16,7 +16,7 @@ import type {
 	VolumeSpec
 } from './objects.ts';
 
-/** gRPC codes as SwarmKit answers them, or 'docker' for errors of the daemon itself, which have no code in their text. */
+/** A gRPC status code from SwarmKit, or 'docker' for an error from the daemon itself. */
 export type SwarmErrorCode =
 	| 'InvalidArgument'
 	| 'NotFound'
@@ -30,7 +30,7 @@ export type SwarmErrorCode =
 	| 'Unimplemented'
 	| 'docker';
 
-/** An answer to what the user asked for. `status` is the HTTP status the daemon gives it. */
+/** A user-facing error from a swarm operation. `status` is the HTTP status that the daemon responds with. */
 export class SwarmError extends Error {
 	override name = 'SwarmError';
 	constructor(
@@ -41,7 +41,7 @@ export class SwarmError extends Error {
 		super(message);
 	}
 
-	/** As the daemon's API prints it. */
+	/** The message as the Docker API returns it, including the gRPC prefix if there is one. */
 	get text(): string {
 		return this.code === 'docker' ? this.message : `rpc error: code = ${this.code} desc = ${this.message}`;
 	}
@@ -63,14 +63,14 @@ const STATUS: Record<SwarmErrorCode, number> = {
 
 export interface InitRequest {
 	listenAddr: string;
-	/** '' to choose. With or without a port. */
+	/** The address to advertise, with an optional port, or '' to choose it automatically. */
 	advertiseAddr: string;
 	dataPathAddr?: string;
 	dataPathPort?: number;
 	forceNewCluster: boolean;
 	availability: NodeSpec['availability'];
 	autoLockManagers: boolean;
-	/** Left out for the daemon's own. */
+	/** If omitted, the daemon's default pool is used. */
 	defaultAddressPool?: string[];
 	subnetSize: number;
 	/** Fields of the cluster's spec that differ from the defaults. */
@@ -81,24 +81,24 @@ export interface JoinRequest {
 	listenAddr: string;
 	advertiseAddr: string;
 	dataPathAddr?: string;
-	/** host:port or host */
+	/** The managers to contact, as host or host:port. */
 	remoteAddrs: string[];
-	/** '' in the era before tokens; then `manager` says the wish. */
+	/** The join token. Empty for Docker versions without tokens, where `manager` selects the role. */
 	token: string;
 	manager?: boolean;
 	availability: NodeSpec['availability'];
 }
 
-/** What `docker info` says of the swarm. */
+/** The swarm section of `docker info`. */
 export interface SwarmInfo {
 	nodeId: string;
 	nodeAddr: string;
 	localNodeState: 'inactive' | 'pending' | 'active' | 'error' | 'locked';
-	/** This node is a manager and its manager runs. */
+	/** True if a manager is running on this node. */
 	controlAvailable: boolean;
 	error: string;
 	remoteManagers: { nodeId: string; addr: string }[];
-	/** Known on a manager that can answer. */
+	/** The following three fields are only set on a manager that can reach the leader. */
 	cluster?: Cluster;
 	nodes?: number;
 	managers?: number;
@@ -108,18 +108,18 @@ export interface ManagerStatus {
 	nodeId: string;
 	leader: boolean;
 	reachability: 'unknown' | 'unreachable' | 'reachable';
-	/** host:port */
+	/** The manager's advertise address, as host:port. */
 	addr: string;
 }
 
 /**
- * A machine's membership in a swarm, as its Docker daemon drives it (moby daemon/cluster). Everything that a user's
- * command may have to wait for is a process; what goes wrong for the user is a SwarmError with the daemon's exact text.
+ * The Docker daemon's interface to swarm mode, like moby's daemon/cluster. Operations that take time are processes.
+ * User errors are thrown as SwarmError, with Docker's exact message.
  */
 export interface Swarm {
-	/** What the daemon knows by itself, at once: no cluster, no counts. */
+	/** Returns the locally known swarm state, without contacting the leader. */
 	local(): SwarmInfo;
-	/** The same, and on a manager what the leader knows; waits for one. */
+	/** Returns the swarm state. On a manager, also fetches the cluster object and node counts from the leader. */
 	info(): Process<SwarmInfo>;
 	/** @returns the node's ID */
 	init(request: InitRequest): Process<string>;
@@ -127,33 +127,35 @@ export interface Swarm {
 	leave(force: boolean): Process<void>;
 	unlock(key: string): Process<void>;
 	unlockKey(): Process<string>;
-	/** The manager's API; throws the daemon's "not a swarm manager" texts where there is none. */
+	/** Returns the control API. Throws a SwarmError if no manager is running on this node. */
 	control(): ControlApi;
-	/** Single containers on overlay networks; undefined where this node is in no swarm. */
+	/**
+	 * Returns the API for attaching standalone containers to overlay networks, or undefined if the node isn't active in a
+	 * swarm.
+	 */
 	attachments(): AttachmentApi | undefined;
-	/** The daemon starts (again): takes up what its disk says. */
+	/** Restores the node from its state on disk. Called when the daemon starts. */
 	start(): void;
-	/** The daemon ends gracefully or is killed: nothing runs afterwards, the disk stays. */
+	/** Stops the node and keeps its state on disk. Called when the daemon exits or is killed. */
 	stop(): void;
 }
 
-/** What a node may ask of the leader for a container of the user's own. Errors: SwarmError with SwarmKit's text. */
+/** Attaches standalone containers to overlay networks through the leader. Methods throw SwarmError on failure. */
 export interface AttachmentApi {
-	/** @returns the ID of the task that stands for the attachment; the agent hands it to the executor like any other */
+	/** Creates a network attachment task for the container, and returns the task's ID. */
 	attach(target: string, containerId: string, addresses: string[]): Process<string>;
 	detach(attachmentId: string): Process<void>;
 }
 
 /**
- * SwarmKit's control API on this manager: reads and writes are carried to the leader (manager/leader-proxy.ts).
- * A call waits while there is no leader; once there has been none for ten seconds, new calls fail at once.
- * Errors: SwarmError with SwarmKit's text and code.
+ * SwarmKit's control API. Reads and writes are forwarded to the leader (see manager/leader-proxy.ts). Calls wait for a
+ * leader, but fail immediately once there has been none for ten seconds. Errors are thrown as SwarmError.
  */
 export interface ControlApi {
-	/** By full ID only. */
+	/** Returns an object by its full ID. Names and ID prefixes aren't accepted. */
 	get<K extends Kind>(kind: K, id: string): Process<Tables[K]>;
 	list<K extends Kind>(kind: K): Process<Tables[K][]>;
-	/** Several tables at one moment. */
+	/** Lists several kinds of objects in one consistent read. */
 	listMany(kinds: readonly Kind[]): Process<{ [K in Kind]: Tables[K][] }>;
 	managerStatuses(): Process<ManagerStatus[]>;
 	createService(spec: ServiceSpec): Process<Service>;
@@ -177,23 +179,23 @@ export interface ControlApi {
 		spec: ClusterSpec,
 		rotate: { workerToken: boolean; managerToken: boolean; unlockKey: boolean }
 	): Process<Cluster>;
-	/** Lines of the logs of tasks, gathered from their nodes (swarmkit manager/logbroker). */
+	/** Streams the logs of the selected tasks from their nodes (swarmkit manager/logbroker). */
 	subscribeLogs(
 		selector: { serviceIds: string[]; taskIds: string[] },
 		options: LogSubscribeOptions
 	): Process<LogSubscription>;
 }
 
-/** The part of it that the leader serves request by request; logs are a stream and go their own way. */
+/** The control API's request-response methods. Log streams are handled separately, by the log broker. */
 export type LeaderApi = Omit<ControlApi, 'subscribeLogs'>;
 
 export interface LogSubscribeOptions {
 	follow: boolean;
 	stdout: boolean;
 	stderr: boolean;
-	/** Last lines of each task; absent: all. */
+	/** Number of lines to return from the end of each task's log, or undefined for all lines. */
 	tail?: number;
-	/** Seconds since 1970 */
+	/** Earliest time to include, as a Unix timestamp in seconds. */
 	since?: number;
 }
 
@@ -204,7 +206,7 @@ export interface LogMessage extends LogLine {
 }
 
 export interface LogSubscription {
-	/** The next line or complaint of a node; undefined when all nodes have answered (never when following). */
+	/** Waits for the next log line or error. Returns undefined when the subscription has ended. */
 	read(): Process<LogMessage | { error: string } | undefined>;
 	close(): void;
 }

@@ -1,8 +1,8 @@
 import type { TaskStateName } from '../trace-events.ts';
 
 /**
- * Task states with their wire values (swarmkit api/types.proto). Observed states only grow; REMOVE is only ever a
- * desired state.
+ * Task states and their numeric values in swarmkit api/types.proto. A task's observed state never decreases. REMOVE is
+ * only used as a desired state.
  */
 export const TASK_STATES = {
 	NEW: 0,
@@ -23,7 +23,7 @@ export const TASK_STATES = {
 
 export type TaskState = keyof typeof TASK_STATES;
 
-/** Negative when a comes before b, 0 when equal, positive when after. */
+/** Returns a negative number if state `a` comes before `b`, 0 if they're equal, and a positive number otherwise. */
 export function compareStates(a: TaskState, b: TaskState): number {
 	return TASK_STATES[a] - TASK_STATES[b];
 }
@@ -33,7 +33,7 @@ export const isBefore = (a: TaskState, b: TaskState): boolean => TASK_STATES[a] 
 export const isAtLeast = (a: TaskState, b: TaskState): boolean => TASK_STATES[a] >= TASK_STATES[b];
 export const isAtMost = (a: TaskState, b: TaskState): boolean => TASK_STATES[a] <= TASK_STATES[b];
 
-/** As the trace, the API and the command line write it. */
+/** Returns the lowercase state name used by the trace, API and CLI. */
 export function stateName(state: TaskState): TaskStateName {
 	return state.toLowerCase() as TaskStateName;
 }

@@ -6,22 +6,22 @@ interface Usage {
 	isReadOnly: boolean;
 }
 
-/** A volume whose plugin has made it, and the tasks that use it. */
+/** A volume that its CSI plugin has created, and the tasks that use it. */
 interface KnownVolume {
 	volume: Volume;
 	tasks: Map<string, Usage>;
 }
 
 /**
- * The cluster (CSI) volumes that the scheduler gives out. Only those count that their plugin has made.
+ * Tracks the cluster (CSI) volumes that the scheduler can assign to tasks.
  *
- * Source: swarmkit manager/scheduler/volumes.go. Of a group the first volume in order of creation is taken, where
- * SwarmKit walks a Go map.
+ * Source: swarmkit manager/scheduler/volumes.go. For a volume group, we pick the oldest suitable volume, while SwarmKit
+ * uses Go's map order.
  */
 export class VolumeSet {
 	private readonly known = new Map<string, KnownVolume>();
 
-	/** @returns whether it is one that can be used */
+	/** Adds or updates a volume. Returns false and ignores it if its plugin hasn't created it yet. */
 	learn(volume: Volume): boolean {
 		if (!volume.volumeInfo?.volumeId) return false;
 		const known = this.known.get(volume.id);
@@ -34,7 +34,10 @@ export class VolumeSet {
 		this.known.delete(id);
 	}
 
-	/** The ID of a volume that the mount can have on the node. A source is a volume's name, or `group:` and a group's. */
+	/**
+	 * Returns the ID of a volume that can satisfy the mount on this node. The mount's source is a volume name or
+	 * `group:<name>`.
+	 */
 	find(mount: Mount, info: NodeInfo): string | undefined {
 		const source = mount.source ?? '';
 		const group = source.startsWith('group:') ? source.slice('group:'.length) : undefined;
@@ -46,7 +49,10 @@ export class VolumeSet {
 		return undefined;
 	}
 
-	/** Volumes for all mounts of the task, none of them reserved yet; or the source of the first mount that finds none. */
+	/**
+	 * Chooses a volume for each of the task's cluster mounts, without reserving them. On failure, `missing` is the source
+	 * of the first unsatisfied mount.
+	 */
 	choose(task: Task, info: NodeInfo): { attachments: VolumeAttachment[]; missing?: string } {
 		const attachments: VolumeAttachment[] = [];
 		let missing: string | undefined;
@@ -97,8 +103,8 @@ function fits({ volume, tasks }: KnownVolume, info: NodeInfo, isReadOnly: boolea
 }
 
 /**
- * Whether a node there can reach a volume that is accessible from these places: all segments of one of them are the
- * node's too. Who names no place is everywhere.
+ * Returns true if the node matches every segment of at least one `accessible` topology, or if either side has no
+ * topology.
  *
  * Source: swarmkit manager/scheduler/topology.go.
  */

@@ -1,23 +1,23 @@
 import { invariant } from '../../sim/invariant.ts';
 import { KINDS, nameOf, type Kind, type Tables, type Task } from '../objects.ts';
 
-/** One change of one object. `old` is there for update and delete. */
+/** A change to one store object. `old` is set for updates and deletes. */
 export type Change = {
 	[K in Kind]: { op: 'create' | 'update' | 'delete'; kind: K; id: string; object: Tables[K]; old?: Tables[K] };
 }[Kind];
 
-/** What goes through Raft: every manager applies it unchanged. */
+/** A set of changes that is replicated as one Raft entry and applied by every manager. */
 export interface Transaction {
-	/** In Swarm's words, short: 'scale=6', 'task web.5', 'node up'. Shown in the diagram's log. */
+	/** A short description for the Raft log diagram, such as 'scale=6' or 'task web.5'. */
 	label: string;
 	changes: { op: 'create' | 'update' | 'delete'; kind: Kind; id: string; object: Tables[Kind] | undefined }[];
-	/** For the trace: number of the event that led to this transaction. */
+	/** The trace event that caused this transaction. */
 	cause?: number;
-	/** For the trace: what led to the change of single objects, where that differs (id → number of the event). */
+	/** Overrides `cause` for individual changes, by object ID. */
 	causes?: Record<string, number>;
 }
 
-/** Errors of a transaction, in SwarmKit's words (manager/state/store). */
+/** Thrown when a transaction fails. The messages match SwarmKit's manager/state/store. */
 export class StoreError extends Error {
 	override name = 'StoreError';
 	constructor(
@@ -37,42 +37,45 @@ const STORE_ERROR_TEXT = {
 	'too large': "raft: raft message is too large and can't be sent"
 } as const;
 
-/** Commits transactions: the Raft host of a leader, or `applyAtOnce` in tests. */
+/** Commits transactions. Implemented by the leader's RaftHost, or by `applyAtOnce` in tests. */
 export interface Proposer {
 	/**
-	 * Commits, applies to the store (via `MemoryStore.apply`) and then calls `done`; or calls `done` with an error and
-	 * applies nothing (yet: a transaction that was in flight when leadership was lost may still commit later).
+	 * Commits a transaction, applies it to the store, and calls `done`. On failure, calls `done` with an error. A
+	 * transaction that fails because leadership was lost may still commit later.
 	 */
 	propose(transaction: Transaction, done: (error?: StoreError) => void): void;
-	/** Raft index that objects written now get as their version. */
+	/** Returns the Raft index to use as the version of newly written objects. */
 	version(): number;
 }
 
-/** Reading: all lists are in order of creation. */
+/** Read access to the store. Lists are returned in creation order. */
 export interface ReadTx {
 	get<K extends Kind>(kind: K, id: string): Tables[K] | undefined;
 	all<K extends Kind>(kind: K): Tables[K][];
 	byName<K extends Kind>(kind: K, name: string): Tables[K][];
 	tasksOfService(serviceId: string): Task[];
 	tasksOfNode(nodeId: string): Task[];
-	/** All tasks that a replicated service has had in this slot, as far as they're kept. */
+	/** Returns all stored tasks in a replicated service's slot, including its task history. */
 	tasksOfSlot(serviceId: string, slot: number): Task[];
 }
 
-/** In the trace, each change has the cause that's current (`Trace.cause`) when it's written. */
+/** A read-write transaction. Each write records the current `Trace.cause` as the cause of that change. */
 export interface WriteTx extends ReadTx {
-	/** @throws StoreError exist, name conflict */
+	/**
+	 * Adds an object.
+	 * @throws StoreError if its ID or name is already in use
+	 */
 	create<K extends Kind>(kind: K, object: Tables[K]): void;
 	/**
-	 * Replaces an object. Its `meta.version` must be the stored one, its new one is set here.
-	 * @throws StoreError not exist, sequence conflict, name conflict
+	 * Replaces an object and gives it a new version.
+	 * @throws StoreError if the object doesn't exist, its `meta.version` is stale, or its name is in use
 	 */
 	update<K extends Kind>(kind: K, object: Tables[K]): void;
-	/** @throws StoreError not exist */
+	/** @throws StoreError if the object doesn't exist */
 	delete(kind: Kind, id: string): void;
 }
 
-/** A batch is committed in transactions of this many changes. Source: swarmkit manager/state/store/memory.go. */
+/** Maximum number of changes in each transaction of a batch. Source: swarmkit manager/state/store/memory.go. */
 const CHANGES_PER_TRANSACTION = 200;
 
 interface PendingUpdate {
@@ -80,13 +83,13 @@ interface PendingUpdate {
 	change: (tx: WriteTx) => string | void;
 	done: ((error?: StoreError) => void) | undefined;
 	isBatch: boolean;
-	/** Of who asked: its turn comes when others' transactions are done. */
+	/** The trace cause at the time the update was queued. Restored when the update runs. */
 	cause: number;
 }
 
 export type StoreListener = (changes: readonly Change[]) => void;
 
-/** Names are unique, in lower case, in these tables. */
+/** The object kinds whose names must be unique, ignoring case. */
 const UNIQUE_NAMES: ReadonlySet<Kind> = new Set<Kind>(['service', 'network', 'secret', 'config', 'volume', 'cluster']);
 
 class Table<T> {
@@ -96,10 +99,10 @@ class Table<T> {
 type TableSet = { [K in Kind]: Table<Tables[K]> };
 
 /**
- * The replicated store of one manager. Reads are synchronous and see the last applied transaction; writes go through
- * the proposer, one transaction at a time, and are seen when they are committed. Components meet here and nowhere else.
+ * A manager's copy of the replicated store. Reads are synchronous. Writes go through the proposer one transaction at a
+ * time, and become visible once committed.
  *
- * Source: swarmkit manager/state/store/memory.go. Not modelled: resources, extensions; the wedged-lock timeout.
+ * Source: swarmkit manager/state/store/memory.go. Not modelled: resources, extensions, and the wedged-lock timeout.
  */
 export class MemoryStore implements ReadTx {
 	private tables = emptyTables();
@@ -113,7 +116,10 @@ export class MemoryStore implements ReadTx {
 
 	constructor(private readonly clock: { timestamp(): string; readonly trace?: { cause: number } }) {}
 
-	/** A leader's store has a proposer; without one every update fails with 'lost leader'. Pending updates fail too. */
+	/**
+	 * Sets the proposer when this manager becomes leader. Clearing it makes queued and future updates fail with 'lost
+	 * leader'.
+	 */
 	setProposer(proposer: Proposer | undefined): void {
 		this.proposer = proposer;
 		if (proposer) return;
@@ -147,17 +153,18 @@ export class MemoryStore implements ReadTx {
 	}
 
 	/**
-	 * Runs `change` against the state after all earlier updates, commits what it did and calls `done`. Whatever `change`
-	 * throws as StoreError comes to `done`, with nothing changed; a transaction without changes is done at once.
-	 * A text that `change` returns takes the place of `label`: some labels are known only after the decision.
+	 * Queues a transaction. After all earlier updates, runs `change`, commits its writes and calls `done`.
+	 *
+	 * If `change` throws a StoreError, nothing is written and `done` receives the error. If it returns a string, that
+	 * replaces `label`.
 	 */
 	update(label: string, change: (tx: WriteTx) => string | void, done?: (error?: StoreError) => void): void {
 		this.enqueue(label, change, done, false);
 	}
 
 	/**
-	 * The same for many objects that don't depend on one another: whatever doesn't fit into one transaction is committed in
-	 * several. If leadership ends in between, the first ones count.
+	 * Like `update`, but splits a large set of changes into several transactions. This isn't atomic: if leadership is
+	 * lost, only some of them may commit.
 	 */
 	batch(label: string, change: (tx: WriteTx) => string | void, done?: (error?: StoreError) => void): void {
 		this.enqueue(label, change, done, true);
@@ -199,7 +206,7 @@ export class MemoryStore implements ReadTx {
 			this.busy = true;
 			const whole = { label: label ?? update.label, changes, causes: tx.causes() };
 			this.proposeInTurn(proposer, update.isBatch ? partsOf(whole) : [whole], update.cause, (error) => {
-				// Leadership may have changed hands while this one was in flight; then the queue was emptied already.
+				// If the proposer changed while this transaction was in flight, `setProposer` has already reset `busy`.
 				if (this.proposer === proposer) this.busy = false;
 				update.done?.(error);
 				this.next();
@@ -225,7 +232,7 @@ export class MemoryStore implements ReadTx {
 		});
 	}
 
-	/** Applies a committed transaction and tells the watchers. Called by the Raft host on every manager. */
+	/** Applies a committed transaction and notifies the watchers. Called by the RaftHost on every manager. */
 	apply(transaction: Transaction): readonly Change[] {
 		const changes: Change[] = [];
 		for (const { op, kind, id, object } of transaction.changes) {
@@ -246,20 +253,20 @@ export class MemoryStore implements ReadTx {
 		return changes;
 	}
 
-	/** Calls the listener after every applied transaction. Listeners must not read the clock's future: they set timers. */
+	/** Calls `listener` synchronously after each applied transaction. Returns a function that unregisters it. */
 	watch(listener: StoreListener): () => void {
 		this.listeners.add(listener);
 		return () => this.listeners.delete(listener);
 	}
 
-	/** Everything, for a Raft snapshot; objects are shared, tables are copied. */
+	/** Returns all objects, for a Raft snapshot. The objects are shared, not copied. */
 	snapshot(): Transaction['changes'] {
 		return KINDS.flatMap((kind) =>
 			this.all(kind).map((object) => ({ op: 'create' as const, kind, id: object.id, object }))
 		);
 	}
 
-	/** Replaces everything by a snapshot. */
+	/** Replaces the store's contents with a snapshot. */
 	restore(snapshot: Transaction['changes']): readonly Change[] {
 		const gone = this.snapshot().map((row) => ({ ...row, op: 'delete' as const }));
 		this.tables = emptyTables();
@@ -278,12 +285,12 @@ export class MemoryStore implements ReadTx {
 	private index(old: Task | undefined, task: Task | undefined): void {
 		move(this.serviceTasks, old?.serviceId, task?.serviceId, (old ?? task)!.id);
 		move(this.nodeTasks, old?.nodeId, task?.nodeId, (old ?? task)!.id);
-		// A task never changes its slot.
+		// A task's slot never changes, so only update this index on create and delete.
 		if (!old || !task) move(this.slotTasks, old && slotOf(old), task && slotOf(task), (old ?? task)!.id);
 	}
 }
 
-/** Commits at once, on this store alone: for tests of components, and for a store without Raft. */
+/** Creates a proposer that applies transactions immediately, without Raft. Used in tests. */
 export function applyAtOnce(store: MemoryStore): Proposer {
 	let index = 0;
 	return {
@@ -337,7 +344,7 @@ function move(map: Map<string, Set<string>>, from: string | undefined, to: strin
 	}
 }
 
-/** A transaction in progress: reads see its own writes. */
+/** An uncommitted transaction. Buffers writes, and merges them into the results of reads. */
 class Overlay implements WriteTx {
 	private readonly written = new Map<
 		string,
@@ -353,11 +360,11 @@ class Overlay implements WriteTx {
 		this.cause = trace?.cause;
 	}
 
-	/** Of the transaction as a whole. */
+	/** The trace cause at the start of the transaction. */
 	private readonly cause: number | undefined;
 	private ownCauses: Record<string, number> | undefined;
 
-	/** Of the changes that have another cause than the whole. */
+	/** Returns the trace causes of individual changes, or undefined if they all share the transaction's cause. */
 	causes(): Transaction['causes'] {
 		return this.ownCauses;
 	}
