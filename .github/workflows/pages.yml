@@ -1,15 +1,20 @@
 # Publishes the site on GitHub Pages. Under Settings > Pages, the source has to be "GitHub Actions".
+# release.yml calls this after the tests. A fork also publishes each push, because its own lessons needn't pass our tests.
 name: Pages
 
 on:
+  workflow_call:
   push:
+    branches: ['**']
   workflow_dispatch:
 
 permissions: {}
 
 jobs:
   build:
-    if: github.ref == format('refs/heads/{0}', github.event.repository.default_branch)
+    if: >-
+      (github.event_name == 'push' && github.ref_type == 'tag') ||
+      (github.event.repository.fork && github.ref_name == github.event.repository.default_branch)
     runs-on: ubuntu-latest
     timeout-minutes: 15
     permissions:

@@ -15,6 +15,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { load } from 'js-yaml';
 import { launchChromium, serveStatic } from '../harness/static-site.ts';
+import { IS_FULL } from '../tiers.ts';
 
 /**
  * Installs Swarmlab in an empty folder and uses everything that it offers there: `tsx test/cli/installed.ts PACKAGE`, where
@@ -150,6 +151,8 @@ createWorld({ size: 3 });
 		) && hashes.every(([name, hash]) => hashOf(name).startsWith(hash))
 	);
 
+	if (IS_FULL) check('the first lesson can be finished in that site', playsFirstLesson(site));
+
 	writeFileSync(
 		join(folder, 'compose.yaml'),
 		'services:\n  web:\n    image: nginx:1.28-alpine\n    ports: ["80:80"]\n'
@@ -169,6 +172,13 @@ createWorld({ size: 3 });
 	check('a docker client can connect to `swarmlab serve`', (await ping()) === 'OK');
 } finally {
 	rmSync(folder, { recursive: true });
+}
+
+/** Runs the browser test that plays the first lesson to its end, against the site in this folder. */
+function playsFirstLesson(site: string): boolean {
+	const args = ['run', '--config=test/browser/vitest.config.ts', 'test/browser/lessons/play.test.ts'];
+	const env = { ...process.env, SWARMLAB_DIST: site, LESSON: 'first-swarm' };
+	return spawnSync('node_modules/.bin/vitest', args, { env, stdio: 'inherit' }).status === 0;
 }
 
 /** The files that a Markdown page points to, except in its examples. */

@@ -5,6 +5,7 @@
 <script lang="ts">
 	import { errorsPage } from '../../course/errors/addresses.ts';
 	import { markOfMachine } from '../../../core/view/machine-mark.ts';
+	import { homepage } from '../../../../package.json';
 	import { SWARMLAB_VERSION } from '../../../core/world/recording-version.ts';
 	import { ABOUT, LANGUAGES } from '../../../core/locale/languages.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
@@ -111,7 +112,11 @@
 	<a class="row" href="licenses.txt" target="_blank"><Icon name="sheet" />{t.licenses}</a>
 	<hr />
 	{#if chip}<p class="chip">{chip}</p>{/if}
-	<p class="version">Swarmlab {SWARMLAB_VERSION}</p>
+	{#if homepage}
+		<a class="row" href={homepage} target="_blank" rel="noreferrer">Swarmlab {SWARMLAB_VERSION}</a>
+	{:else}
+		<p class="version">Swarmlab {SWARMLAB_VERSION}</p>
+	{/if}
 	{#if settings.touch}
 		<hr />
 		<LessonRows />
