@@ -184,7 +184,7 @@ describe('without a mouse', () => {
 			if (seen.at(-1) !== place) seen.push(place);
 		}
 		console.log(`focus: ${seen.join(' → ')}`);
-		// UI.md section 6; separators lie between the panes they move, and the outermost comes last.
+		// Separators lie between the panes they move, and the outermost comes last.
 		expect(seen.filter((place) => place !== 'separator')).toEqual([
 			'skip links',
 			'top bar',

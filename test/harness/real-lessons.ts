@@ -4,6 +4,8 @@ import type { Comparison } from '../../src/cli/real/compare.ts';
 import { InputError } from '../../src/site/input-error.ts';
 import { realLessonsPage } from './real-lessons/page.ts';
 
+const PAGE = 'docs/real-docker.md';
+
 export const REAL_LESSONS_OPTIONS: readonly OptionRow[] = [
 	{ name: 'results', value: 'FILE', text: 'results so far (default test/harness/real-lessons/results.json)' },
 	{ name: 'page', value: 'FILE', text: 'the page (default docs/real-docker.md)' }
@@ -17,7 +19,7 @@ export function realLessons(argv: readonly string[]): number {
 	for (const one of options.words.flatMap(read)) results.set(one.lesson, one);
 	const all = [...results.values()].sort((a, b) => (a.lesson < b.lesson ? -1 : 1));
 	writeFileSync(file, `${JSON.stringify(all, null, '\t')}\n`);
-	writeFileSync(options.text('page', 'docs/real-docker.md'), realLessonsPage(all));
+	writeFileSync(options.text('page', PAGE), realLessonsPage(readFileSync(PAGE, 'utf8'), all));
 	console.log(`${all.length} lessons, ${all.flatMap(({ differences }) => differences).length} differences`);
 	return 0;
 }

@@ -10,7 +10,7 @@ import { filmFigure } from './moving-picture.ts';
 import { KEEP_NAMES, launchChromium, serveStatic } from './static-site.ts';
 
 /**
- * Takes the pictures for the README: the first lesson with six running replicas, in both themes. The lesson, seed and
+ * Takes the picture for the README: a lesson with the ingress, replica and Raft diagrams. The lesson, seed and
  * keystrokes are always the same, so a picture only changes if the page does. It also films a figure of the essay.
  */
 const OPTIONS: readonly OptionRow[] = [
@@ -18,7 +18,7 @@ const OPTIONS: readonly OptionRow[] = [
 	{ name: 'out', value: 'DIR', text: 'folder for the pictures (default docs)' },
 	{ name: 'only', value: 'WHAT', text: 'lesson or figure (default both)' }
 ];
-const SIZE = { width: 1440, height: 900 } as const;
+const SIZE = { width: 1680, height: 900 } as const;
 
 async function screenshot(argv: readonly string[]): Promise<void> {
 	const options = parseOptions(argv, OPTIONS);
@@ -39,35 +39,23 @@ async function screenshot(argv: readonly string[]): Promise<void> {
 			process.stdout.write(`${path}\n`);
 		}
 		if (only === 'figure') return;
-		for (const colorScheme of ['light', 'dark'] as const) {
-			const context = await browser.newContext({
-				viewport: SIZE,
-				locale: 'en-US',
-				colorScheme,
-				deviceScaleFactor: 1.5
-			});
-			await context.addInitScript(KEEP_NAMES);
-			const page = await context.newPage();
-			await page.goto(`${site.origin}/#/lesson/first-swarm/scale`);
-			await page.waitForFunction(() => 'swarmlab' in window);
-			await page.evaluate(() => window.swarmlab.ready);
-			await page.evaluate(() => window.swarmlab.speed(5));
-			for (const line of ['docker service scale web=6', 'docker service ps web']) {
-				await page.evaluate((text) => window.swarmlab.type(`${text}\r`, { node: 'mgr1' }), line);
-				await page.waitForFunction((text) => window.swarmlab.screen('mgr1').split(text)[1]?.endsWith('$'), line);
-			}
-			await page.waitForFunction(
-				() => document.querySelectorAll('.focus [data-task][data-state=running]').length === 6
-			);
-			await page.waitForFunction(() => /web\.6 .*\n.*\$$/.test(window.swarmlab.screen('mgr1')));
-			await page.evaluate(() => window.swarmlab.speed(1));
-			// Wait until nothing moves: animations take up to 600 ms, and a new task keeps its ring for 2.4 s.
-			await page.waitForTimeout(3000);
-			const path = join(out, `screenshot-${colorScheme}.webp`);
-			execFileSync('cwebp', ['-quiet', '-lossless', '-o', path, '--', '-'], { input: await page.screenshot() });
-			process.stdout.write(`${path}\n`);
-			await context.close();
+		const page = await browser.newPage({ viewport: SIZE, locale: 'en-US', deviceScaleFactor: 1.5 });
+		await page.addInitScript(KEEP_NAMES);
+		await page.goto(`${site.origin}/#/lesson/deep-dive-services/look`);
+		await page.waitForFunction(() => 'swarmlab' in window);
+		await page.evaluate(() => window.swarmlab.ready);
+		await page.getByRole('button', { name: 'More', exact: true }).click();
+		await page.locator('[data-switch=peeks]').click();
+		await page.getByRole('tab', { name: 'Ingress' }).click();
+		for (const line of ['docker service ls', 'docker service ps web-fe', 'curl -sI wrk1:8080 | head -1']) {
+			await page.evaluate((text) => window.swarmlab.type(`${text}\r`, { node: 'mgr1' }), line);
+			await page.waitForFunction((text) => window.swarmlab.screen('mgr1').split(text)[1]?.endsWith('$'), line);
 		}
+		// Wait until the request's animation has ended.
+		await page.waitForTimeout(5000);
+		const path = join(out, 'screenshot.webp');
+		execFileSync('cwebp', ['-quiet', '-lossless', '-o', path, '--', '-'], { input: await page.screenshot() });
+		process.stdout.write(`${path}\n`);
 	} finally {
 		await browser.close();
 		site.close();

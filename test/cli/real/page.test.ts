@@ -8,7 +8,7 @@ const text = (path: string): string => readFileSync(new URL(`../../../${path}`, 
 test('docs/real-docker.md explains every difference in the results (npx --no-install swarmlab real-lessons writes it)', () => {
 	const results = JSON.parse(text('test/harness/real-lessons/results.json')) as Comparison[];
 	const page = text('docs/real-docker.md');
-	expect(page).toBe(realLessonsPage(results));
+	expect(page).toBe(realLessonsPage(page, results));
 	expect(page).not.toContain('Not explained yet');
 	expect(results.length).toBeGreaterThanOrEqual(13);
 	for (const { lesson, problem } of results) expect(problem, lesson).toBe('');

@@ -1,5 +1,5 @@
 // What a learner sees in the sandbox, command by command: the files in test/testdata/world hold it word for word. The
-// words themselves were read beside FINDINGS.md, SEMANTICS.md and the recordings of a real swarm; REWRITE=1 writes the
+// words themselves were read beside the recordings of a real swarm; REWRITE=1 writes the
 // files anew.
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';

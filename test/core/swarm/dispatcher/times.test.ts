@@ -1,5 +1,5 @@
 // Six nodes, three of them managers, under loss of a worker, of the leader, of the quorum, and under a partition. The
-// limits are what was measured on a real swarm (FINDINGS.md section 1), over several seeds.
+// limits are what was measured on a real swarm (test/recordings), over several seeds.
 import { expect, test } from 'vitest';
 import type { TracedEvent } from '../../../../src/core/sim/trace.ts';
 import type { TraceEvent } from '../../../../src/core/trace-events.ts';

@@ -1,4 +1,4 @@
-// init, join, leave, roles and restarts, as the daemon answers them (SEMANTICS.md section 15, FINDINGS.md sections 1, 6).
+// init, join, leave, roles and restarts, as the daemon answers them (test/recordings).
 import { expect, test } from 'vitest';
 import type { TraceEvent } from '../../../../src/core/trace-events.ts';
 import { formatToken } from '../../../../src/core/swarm/ca/tokens.ts';

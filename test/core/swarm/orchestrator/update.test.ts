@@ -51,7 +51,7 @@ describe('a rolling update', () => {
 		expect(orders.size).toBeGreaterThan(5);
 	});
 
-	// Recordings FINDINGS section 4: delay + monitor, but with delay >= monitor twice the delay and one second.
+	// As in test/recordings: delay + monitor, but with delay >= monitor twice the delay and one second.
 	it.each([
 		[0, 5],
 		[2, 7],

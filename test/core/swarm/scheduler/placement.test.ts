@@ -11,7 +11,7 @@ interface Spread {
 	slots: [number, string][];
 }
 
-/** Method: what 302 recorded placements of a real six-node swarm have in common holds for ours, too (FINDINGS section 3). */
+/** Method: what 302 recorded placements of a real six-node swarm have in common holds for ours, too (test/recordings). */
 describe('placement of replicas on six nodes', () => {
 	const recorded = readRecording<Spread>('spread');
 
