@@ -2,10 +2,10 @@ import { mount } from 'svelte';
 import type { Lesson } from '../core/lesson/lesson-types.ts';
 import App from './page/frame/App.svelte';
 import { keepFocus } from './ui/dom/keep-focus.ts';
-import { keepSiteLater } from './page/offline/later.ts';
-import { noteWhatIsMissing } from './page/offline/missing.ts';
+import { scheduleCaching } from './page/offline/later.ts';
+import { reportLoadFailures } from './page/offline/missing.ts';
 import { exposePageApi } from './api/page-api.ts';
-import { replaceOutline } from './page/frame/outline.ts';
+import { replaceSkeleton } from './page/frame/outline.ts';
 import { SANDBOX_START, VIEWS } from './page/frame/parts.ts';
 import { TERMINAL } from './panes/xterm/parts.ts';
 import { parseRoute } from './page/routing/route.ts';
@@ -14,7 +14,7 @@ import { terminalFont } from './panes/xterm/font.ts';
 
 const isEmbedded = document.documentElement.hasAttribute('data-embed');
 // Set if the site is a SCORM package. The learning platform then identifies the learner and receives their progress.
-const packaged = document.documentElement.dataset['scorm'];
+const scormConfig = document.documentElement.dataset['scorm'];
 
 // Start loading the font and the terminal before the page is mounted. Each slow startup step runs in its own task, so
 // that keystrokes can be handled in between.
@@ -27,33 +27,33 @@ if (document.documentElement.dataset['embed'] === 'figure') void import('./embed
 else if (isEmbedded) void import('./embed/start.ts');
 else if (document.documentElement.hasAttribute('data-essay')) void import('./essay/start.ts');
 else if (document.documentElement.hasAttribute('data-connect')) void import('./tools/connect/start.ts');
-else if (packaged === undefined) beginSoon();
+else if (scormConfig === undefined) startDeferred();
 else {
 	void import('./class/scorm.svelte.ts')
-		.then(({ connectScorm }) => connectScorm(packaged))
-		.then((report) => report(begin()));
+		.then(({ connectScorm }) => connectScorm(scormConfig))
+		.then((report) => report(startApp()));
 }
 
 /** Starts the app in a later task, or as soon as a script accesses `window.swarmlab`. */
-function beginSoon(): void {
-	const timer = setTimeout(begin);
+function startDeferred(): void {
+	const timer = setTimeout(startApp);
 	Object.defineProperty(window, 'swarmlab', {
 		configurable: true,
 		enumerable: true,
 		get() {
 			clearTimeout(timer);
-			begin();
+			startApp();
 			return window.swarmlab;
 		}
 	});
 }
 
-function begin(): AppState {
+function startApp(): AppState {
 	Reflect.deleteProperty(window, 'swarmlab');
 	const app = new AppState(VIEWS);
 	const begun = app.begin(() => {
-		const place = document.getElementById('app')!;
-		replaceOutline(place, app, () => mount(App, { target: place, props: { app } }));
+		const container = document.getElementById('app')!;
+		replaceSkeleton(container, app, () => mount(App, { target: container, props: { app } }));
 	});
 	begun.catch((error: unknown) => {
 		app.notices.note ??= {
@@ -63,21 +63,21 @@ function begin(): AppState {
 		};
 		throw error;
 	});
-	noteWhatIsMissing(app);
+	reportLoadFailures(app);
 	keepFocus();
 	exposePageApi(app, begun);
 	begun.then(
-		() => keepSiteLater(app),
+		() => scheduleCaching(app),
 		() => {}
 	);
 
-	const takeEdited = (lesson: Lesson): void => {
-		app.course.takeEdited(lesson);
-		void app.course.load(lesson.id, lesson.language).then((loaded) => app.walk.takeEdited(loaded!));
+	const applyEdit = (lesson: Lesson): void => {
+		app.course.applyEdit(lesson);
+		void app.course.load(lesson.id, lesson.language).then((loaded) => app.walk.applyEdit(loaded!));
 	};
 	// In development, show a lesson's edits without reloading the page. The event comes from build/lessons.ts.
-	import.meta.hot?.on('swarmlab:lesson', (lesson: Lesson) => takeEdited(lesson));
+	import.meta.hot?.on('swarmlab:lesson', (lesson: Lesson) => applyEdit(lesson));
 	// The installed package's preview server reports lesson edits with a DOM event (see cli/lessons/preview-built.ts).
-	addEventListener('swarmlab:lesson', (event) => takeEdited((event as CustomEvent<Lesson>).detail));
+	addEventListener('swarmlab:lesson', (event) => applyEdit((event as CustomEvent<Lesson>).detail));
 	return app;
 }

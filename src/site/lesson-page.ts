@@ -4,7 +4,7 @@ import { closingOf } from '../app/course/catalog/closing.ts';
 import type { FigureBlock } from '../app/course/figure/still.ts';
 import { holdOf, openBlocks, openGoals } from '../app/course/catalog/open-blocks.ts';
 import { PANE_NAMES } from '../app/simulation/session/pane-names.ts';
-import { diagramAtStart } from '../app/page/settings/layout.ts';
+import { initialDiagramHeight } from '../app/page/settings/layout.ts';
 import type { Course } from '../core/lesson/course/course.ts';
 import { shortPath } from '../core/lesson/files/file-names.ts';
 import { showCommand } from '../core/lesson/script/placeholders.ts';
@@ -96,7 +96,7 @@ function firstView(lesson: Lesson, language: Language, course: Course, screen: F
 		blocks.filter(({ turn }) => !turn).map((block) => blockHtml(block, lesson, language));
 	// Without scripts, nothing happens that would bring up the rest of the step.
 	const later = html(step.blocks.filter((block) => !isShown(block))).join('');
-	const diagram = diagramAtStart(step.view ?? lesson.view[0] ?? diagramsOf(lesson.cluster)[0], lesson.cluster);
+	const diagram = initialDiagramHeight(step.view ?? lesson.view[0] ?? diagramsOf(lesson.cluster)[0], lesson.cluster);
 	const cells = lesson.steps.map(({ challenge }, i) => cell(i === 0 ? 'here' : challenge ? 'challenge' : ''));
 	const other = LANGUAGES.filter((one) => one !== language)
 		.map((one) => `<a href="#${one}" lang="${one}">${ABOUT[one].name}</a>`)

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { MovedAddresses } from '../../src/app/api/moved-addresses.ts';
+import { AddressTranslator } from '../../src/app/api/moved-addresses.ts';
 import { keptEditions, withFormerNetwork } from '../../src/site/editions.ts';
 import { COURSE, courseLesson } from '../lessons/course.ts';
 
 const inCourse = (id: string): ReturnType<typeof courseLesson> =>
 	courseLesson(COURSE.files.find((file) => file.id === id)!);
 const lesson = withFormerNetwork(inCourse('first-swarm'));
-const today = (): MovedAddresses => new MovedAddresses(lesson.cluster, lesson);
+const today = (): AddressTranslator => new AddressTranslator(lesson.cluster, lesson);
 
 test.each([
 	'docker swarm join --token x NET1:2377',
@@ -17,7 +17,7 @@ test.each([
 	'docker network ls && ping -c1 NET2'
 ])('%s works with either network, in a new cluster and in a saved one', (line) => {
 	const both = ['10.0.0.', '192.168.1.'].map((network) => line.replaceAll('NET', network));
-	const saved = new MovedAddresses(keptEditions('first-swarm')[0]!.edition.cluster, lesson);
+	const saved = new AddressTranslator(keptEditions('first-swarm')[0]!.edition.cluster, lesson);
 	expect(both.map((one) => saved.command(one))).toEqual([both[0], both[0]]);
 	expect(both.map((one) => today().command(one))).toEqual([both[1], both[1]]);
 });
@@ -35,7 +35,7 @@ test.each([
 
 test("lessons that never moved, and a teacher's own, are left alone", () => {
 	for (const one of [inCourse('ship-proxy'), { ...inCourse('first-swarm'), steps: [] }])
-		expect(new MovedAddresses(one.cluster, withFormerNetwork(one)).command('ping 10.0.0.1')).toBe('ping 10.0.0.1');
+		expect(new AddressTranslator(one.cluster, withFormerNetwork(one)).command('ping 10.0.0.1')).toBe('ping 10.0.0.1');
 });
 
 test('an address can be typed key by key', () => {

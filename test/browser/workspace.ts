@@ -1,12 +1,12 @@
 import type { Locator, Page } from 'playwright';
-import type { Extra } from '../../src/app/page/state/workspace.svelte.ts';
+import type { OptionalPanel } from '../../src/app/page/state/workspace.svelte.ts';
 import type { DiagramName } from '../../src/core/lesson/lesson-types.ts';
 import { ABOUT, type Language } from '../../src/core/locale/languages.ts';
 
 // Ways to what the page keeps closed or in a menu, as a learner takes them. They work in every layout and language.
 
 /** Opens the time bar, the small diagrams, Raft's log or the managers' beliefs, unless it's open. The last two show Raft. */
-export async function openExtra(page: Page, extra: Extra): Promise<void> {
+export async function openExtra(page: Page, extra: OptionalPanel): Promise<void> {
 	if (extra === 'timeline') {
 		await page.waitForSelector('#time, .time-tools');
 		if ((await page.locator('#time').count()) === 0) await page.locator('.time-tools .opens').click();

@@ -5,7 +5,7 @@ import { rowsOf } from '../../src/classroom/table/rows.ts';
 import { heldUpAt, standingOf } from '../../src/classroom/table/standing.ts';
 import { signedFile } from '../../src/classroom/progress/checksum.ts';
 import { writeCode } from '../../src/classroom/progress/code.ts';
-import { KeptProgress } from '../../src/app/work/progress/kept-progress.svelte.ts';
+import { ProgressStore } from '../../src/app/work/progress/kept-progress.svelte.ts';
 import { answerKey, type Progress } from '../../src/classroom/progress/progress.ts';
 import { readLessons } from '../../src/site/read-lessons.ts';
 
@@ -57,15 +57,15 @@ it('the first answer to a quiz counts, also after more tries and a restart', () 
 		step,
 		step.blocks.find((block) => block.type === 'quiz')!
 	);
-	const kept = new KeptProgress([lesson.id], () => []);
+	const kept = new ProgressStore([lesson.id], () => []);
 	const expectFirst = (): void => {
 		const [tally] = talliesOf(lesson, [read(signedFile(kept.all(), SIGNATURE))]);
 		expect([tally!.answered, tally!.choices[1]!.names]).toEqual([1, ['Ana']]);
 	};
 	for (const choice of [1, 0, 2]) {
-		kept.keep(lesson.id, progress(step.id, { answers: { [key]: { choice, sure: 'fairly' } } }));
+		kept.save(lesson.id, progress(step.id, { answers: { [key]: { choice, sure: 'fairly' } } }));
 		expectFirst();
 	}
-	kept.forgetAnswers(lesson.id, [step.id]);
+	kept.clearAnswers(lesson.id, [step.id]);
 	expectFirst();
 });

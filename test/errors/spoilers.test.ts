@@ -4,7 +4,7 @@ import { Search } from '../../src/app/course/search/search.ts';
 import type { AppState } from '../../src/app/page/state/app-state.svelte.ts';
 import { mayOfferErrors } from '../../src/app/panes/terminal/may-offer-errors.ts';
 import { PageStorage } from '../../src/app/work/storage/storage.ts';
-import { KeptWorlds } from '../../src/app/work/storage/worlds.ts';
+import { WorldStore } from '../../src/app/work/storage/worlds.ts';
 import { LessonPlay } from '../../src/cli/lessons/play.ts';
 import { MILESTONES } from '../../src/core/lesson/incident/incident.ts';
 import { lessonRecording } from '../../src/core/lesson/run/lesson-recording.ts';
@@ -58,8 +58,8 @@ it.each([
 	const lesson = courseLesson(COURSE.files.find((file) => file.id === id && file.language === 'en')!);
 	const foundAfter = async (step: string): Promise<string[]> => {
 		const box = new TestBox();
-		const worlds = new KeptWorlds(new PageStorage(() => box));
-		worlds.keep(
+		const worlds = new WorldStore(new PageStorage(() => box));
+		worlds.save(
 			{ id: 'a', by: 'tab', at: 1 },
 			{ ...lessonRecording(lesson, seed), inputs: [{ t: 0, type: 'step', step }] },
 			'{}'

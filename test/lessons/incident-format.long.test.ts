@@ -1,6 +1,6 @@
 // What an author can write in an incident, and what the tools make of it.
 import { describe, expect, test } from 'vitest';
-import { lastAct } from '../../src/app/simulation/worker/last-act.ts';
+import { lastUndoableAction } from '../../src/app/simulation/worker/last-act.ts';
 import { LessonPlay } from '../../src/cli/lessons/play.ts';
 import { lintLanguages, testLesson } from '../../src/cli/lessons/test.ts';
 import { MILESTONES } from '../../src/core/lesson/incident/incident.ts';
@@ -128,7 +128,7 @@ describe('a learner who has arrived', () => {
 	play.until(() => false, 5000);
 
 	test("can't undo the history", () => {
-		expect(lastAct(play.world.recording(), play.world.view.commands)).toBeUndefined();
+		expect(lastUndoableAction(play.world.recording(), play.world.view.commands)).toBeUndefined();
 	});
 
 	test('sees neither errors nor why visitors fail', () => {

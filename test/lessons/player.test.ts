@@ -1,8 +1,8 @@
 // There's one lesson player. Whatever `swarmlab lesson test` accepts has to work on the other machines, too.
 import { expect, it } from 'vitest';
 import { Driver } from '../../src/app/simulation/worker/driver.ts';
-import { later } from '../../src/app/simulation/worker/host.ts';
-import { makersOf } from '../../src/app/simulation/worker/makers.ts';
+import { scheduleTimeout } from '../../src/app/simulation/worker/host.ts';
+import { loadWorldFactory } from '../../src/app/simulation/worker/makers.ts';
 import type { FromWorker } from '../../src/app/simulation/worker/protocol.ts';
 import { lessonRecording } from '../../src/core/lesson/run/lesson-recording.ts';
 import { solutionOf } from '../../src/core/lesson/lesson-types.ts';
@@ -60,9 +60,9 @@ it.each([
 	expect(inputs.find(({ type }) => type === 'run')!.t - inputs[0]!.t).toBe('ms' in action ? action.ms : 0);
 
 	const posted: FromWorker[] = [];
-	const driver = new Driver(makersOf, {
+	const driver = new Driver(loadWorldFactory, {
 		clock: () => performance.now(),
-		after: later,
+		after: scheduleTimeout,
 		post: (one) => posted.push(one)
 	});
 	await driver.start({ recording: lessonRecording(lesson), lesson, step: 1, playing: false, speed: 1 });

@@ -6,10 +6,10 @@ import { unpackSession } from '../../src/app/work/links/link-data.ts';
 import { readLink } from '../../src/app/work/links/link.ts';
 import { cutOf } from '../../src/classroom/cut-link.ts';
 import { readPlan } from '../../src/classroom/class-plan.ts';
-import { readRecordingFile, type Branched } from '../../src/app/simulation/session/branched.ts';
+import { readRecordingFile, type BranchedRecording } from '../../src/app/simulation/session/branched.ts';
 import { PageStorage } from '../../src/app/work/storage/storage.ts';
 import { keptRecording } from '../../src/classroom/progress/unpack.ts';
-import { KeptWorlds } from '../../src/app/work/storage/worlds.ts';
+import { WorldStore } from '../../src/app/work/storage/worlds.ts';
 import { replay } from '../../src/cli/create-world.ts';
 import { TestBox } from '../app/work/storage/box.ts';
 import { swarmlab } from '../cli/swarmlab.ts';
@@ -26,7 +26,7 @@ const CLUSTERS = [
 	{ ...BOTH, services: { web: 'nginx 2/2' } }
 ];
 
-function clustersOf({ recording, branches }: Branched): unknown[] {
+function clustersOf({ recording, branches }: BranchedRecording): unknown[] {
 	const others = (branches?.others ?? []).map(({ same, inputs, end }) => ({
 		...recording,
 		inputs: [...recording.inputs.slice(0, same), ...inputs],
@@ -69,10 +69,10 @@ it("a class link of version 2 has the class's name, lessons, language and text s
 
 it("the browser's storage has the work of two tabs, and leads from one to the other", () => {
 	const box = new TestBox((JSON.parse(read('two-tabs.json')) as { localStorage: Record<string, string> }).localStorage);
-	const worlds = new KeptWorlds(new PageStorage(() => box));
+	const worlds = new WorldStore(new PageStorage(() => box));
 	const [last] = worlds.of('first-swarm');
 	const notes: string[] = [];
-	for (const { id } of [last!, ...worlds.twinsOf(last!.id)])
+	for (const { id } of [last!, ...worlds.concurrentWith(last!.id)])
 		notes.push(replay(keptRecording(worlds, id)!).run('cat notes').stdout);
 	expect(notes.sort()).toEqual(['both\none\n', 'both\ntwo\n']);
 });

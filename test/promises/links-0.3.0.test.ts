@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { unpackSession } from '../../src/app/work/links/link-data.ts';
 import { readLink } from '../../src/app/work/links/link.ts';
-import { Life } from '../../src/app/simulation/worker/life.ts';
-import { makersOf } from '../../src/app/simulation/worker/makers.ts';
+import { WorldInstance } from '../../src/app/simulation/worker/life.ts';
+import { loadWorldFactory } from '../../src/app/simulation/worker/makers.ts';
 import { variantOf } from '../../src/core/lesson/incident/variant.ts';
 import { lessonRecording } from '../../src/core/lesson/run/lesson-recording.ts';
 import type { Lesson } from '../../src/core/lesson/lesson-types.ts';
@@ -19,8 +19,8 @@ it.each(Object.entries(LINKS.sessions))('the session link "%s" of 0.3.0 replays 
 		lesson = written.incident ? variantOf(written, seed ?? written.seed) : written;
 		return Promise.resolve(lessonRecording(lesson));
 	});
-	const makers = await makersOf({ recording, ...(lesson && { lesson }), playing: false, speed: 1 });
-	const { world } = new Life(makers);
+	const makers = await loadWorldFactory({ recording, ...(lesson && { lesson }), playing: false, speed: 1 });
+	const { world } = new WorldInstance(makers);
 	world.sim.runUntil(recording.end);
 	expect(world.sim.trace.hash()).toBe(hash);
 });

@@ -10,12 +10,12 @@ import type { ClusterShape } from '../../core/world/cluster-shape.ts';
  */
 const ADDRESS = /(?<![\w.])((?:\d{1,3}\.){3})(?=(\d{1,3})(?!\.?\d|\/\d\d?\b)(:\d)?|[${])/g;
 /** Matches commands in which 10.0.0.x without a port is an address in the ingress network, not a machine's address. */
-const ABOUT_OVERLAYS = /\bdocker +(network|service +inspect|(container +)?exec)\b/;
+const OVERLAY_COMMAND = /\bdocker +(network|service +inspect|(container +)?exec)\b/;
 
-export class MovedAddresses {
+export class AddressTranslator {
 	private readonly network: string;
 	/** The network prefix to translate from, or undefined if the lesson's machines have never moved. */
-	private readonly other: string | undefined;
+	private readonly otherNetwork: string | undefined;
 	private readonly hosts: readonly number[];
 	/** The text typed through the API since the last control key, by machine name. */
 	private readonly typed = new Map<string, string>();
@@ -24,21 +24,21 @@ export class MovedAddresses {
 		this.network = cluster?.network ?? '';
 		this.hosts = cluster?.machines.map(({ host }) => host) ?? [];
 		const networks = lesson?.formerNetwork ? [lesson.cluster.network, lesson.formerNetwork] : [];
-		this.other = networks.includes(this.network) ? networks.find((one) => one !== this.network) : undefined;
+		this.otherNetwork = networks.includes(this.network) ? networks.find((one) => one !== this.network) : undefined;
 	}
 
 	command(text: string): string {
-		const { other, network } = this;
+		const { otherNetwork, network } = this;
 		// Don't translate a command that already uses the running cluster's addresses.
-		if (!other || this.replaced(text, network, other) !== text) return text;
+		if (!otherNetwork || this.replaceNetwork(text, network, otherNetwork) !== text) return text;
 		return text.replace(/(?:\\\n|[^;&\n])+/g, (part) =>
-			this.replaced(part, other, network, other === '10.0.0.' && ABOUT_OVERLAYS.test(part))
+			this.replaceNetwork(part, otherNetwork, network, otherNetwork === '10.0.0.' && OVERLAY_COMMAND.test(part))
 		);
 	}
 
 	/** Translates the addresses in a command's output back to the network that the caller used. */
 	output(text: string): string {
-		return this.other ? this.replaced(text, this.network, this.other) : text;
+		return this.otherNetwork ? this.replaceNetwork(text, this.network, this.otherNetwork) : text;
 	}
 
 	/**
@@ -57,7 +57,7 @@ export class MovedAddresses {
 		});
 	}
 
-	private replaced(text: string, from: string, to: string, needsPort = false): string {
+	private replaceNetwork(text: string, from: string, to: string, needsPort = false): string {
 		return text.replace(ADDRESS, (network, _, host?: string, port?: string) =>
 			network === from && (!host || this.hosts.includes(Number(host))) && (port || !needsPort) ? to : network
 		);

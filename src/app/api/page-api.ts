@@ -2,12 +2,12 @@ import { tick } from 'svelte';
 import { RECORDINGS } from '../work/saving/parts.ts';
 import type { AppState } from '../page/state/app-state.svelte.ts';
 import type { Session } from '../simulation/session/session.svelte.ts';
-import { noteActivity } from '../ui/dom/attendance.ts';
-import { MovedAddresses } from './moved-addresses.ts';
+import { reportActivity } from '../ui/dom/attendance.ts';
+import { AddressTranslator } from './moved-addresses.ts';
 
 export function exposePageApi(app: AppState, ready: Promise<void>): void {
 	const session = (): Session => {
-		noteActivity();
+		reportActivity();
 		if (!app.session) throw new Error('swarmlab: no machines are running yet');
 		return app.session;
 	};
@@ -21,10 +21,10 @@ export function exposePageApi(app: AppState, ready: Promise<void>): void {
 		}
 		return wanted;
 	};
-	let moved: { begun: Session['begun']; addresses: MovedAddresses } | undefined;
-	const addresses = (): MovedAddresses => {
+	let moved: { begun: Session['begun']; addresses: AddressTranslator } | undefined;
+	const addresses = (): AddressTranslator => {
 		const { begun, shape } = session();
-		if (!moved || moved.begun !== begun) moved = { begun, addresses: new MovedAddresses(shape, begun?.lesson) };
+		if (!moved || moved.begun !== begun) moved = { begun, addresses: new AddressTranslator(shape, begun?.lesson) };
 		return moved.addresses;
 	};
 	const isHome = (): boolean => app.router.route.page === 'home';
@@ -41,7 +41,7 @@ export function exposePageApi(app: AppState, ready: Promise<void>): void {
 		return act();
 	};
 	/** Like `inWorld`, for actions without a result. Runs synchronously if no lesson has to be opened. */
-	const soon = (act: () => void): void => {
+	const runInWorld = (act: () => void): void => {
 		if (isHome() || opening) void inWorld(act);
 		else act();
 	};
@@ -68,9 +68,9 @@ export function exposePageApi(app: AppState, ready: Promise<void>): void {
 				const { error } = await session().fault(text);
 				if (error !== undefined) throw new Error(error);
 			}),
-		pause: () => soon(() => session().playback.pause()),
-		play: () => soon(() => session().playback.play()),
-		speed: (factor) => soon(() => session().playback.setSpeed(factor)),
+		pause: () => runInWorld(() => session().playback.pause()),
+		play: () => runInWorld(() => session().playback.play()),
+		speed: (factor) => runInWorld(() => session().playback.setSpeed(factor)),
 		async goto(step) {
 			await inWorld(() => {});
 			const steps = app.walk.lesson?.steps ?? [];

@@ -41,8 +41,8 @@
 
 	function again(id: string): void {
 		// What's done in somebody else's session is never recorded.
-		if (saving.lessonKeeper?.isShared) walk.lesson = undefined;
-		void lessons.anew(id);
+		if (saving.lessonAutosaver?.isShared) walk.lesson = undefined;
+		void lessons.startOver(id);
 	}
 </script>
 

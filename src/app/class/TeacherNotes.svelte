@@ -20,7 +20,7 @@
 			({ id, steps }) => {
 				const step = steps.find((one) => one.id === seen);
 				if (!isShown || !step || solutionOf(step).length === 0) return;
-				saving.allProgress.noteSolution(id, seen, steps[0]!.id);
+				saving.allProgress.markSolutionSeen(id, seen, steps[0]!.id);
 				saving.readProgress();
 			},
 			// The notes say so.

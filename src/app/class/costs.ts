@@ -2,13 +2,13 @@
 import { pointsFor } from '../../core/grading/marks.ts';
 import type { Lesson, Step } from '../../core/lesson/lesson-types.ts';
 import { COURSE_TITLES } from '../course/catalog/site-index.ts';
-import type { Common } from '../page/state/common.ts';
-import { ask } from '../ui/widgets/ask.ts';
+import type { AppContext } from '../page/state/common.ts';
+import { showConfirmDialog } from '../ui/widgets/ask.ts';
 import { ownWork } from './own-work.ts';
 import { classWords, requestWords } from './words.ts';
 
 /** What it costs to have these steps played; '' if nothing. */
-export function playCost(app: Common, lesson: Lesson, steps: readonly Step[]): string {
+export function playCost(app: AppContext, lesson: Lesson, steps: readonly Step[]): string {
 	const work = ownWork(app).find(({ id }) => id === lesson.id);
 	const t = classWords(app.settings.language)?.cost;
 	if (!work || !t) return '';
@@ -16,15 +16,18 @@ export function playCost(app: Common, lesson: Lesson, steps: readonly Step[]): s
 	return length > 0 ? t.played(length, pointsFor(length, work.of)) : '';
 }
 
-export async function mayPlay(app: Common, lesson: Lesson, steps: readonly Step[]): Promise<boolean> {
+export async function mayPlay(app: AppContext, lesson: Lesson, steps: readonly Step[]): Promise<boolean> {
 	const [{ cost }] = await Promise.all([requestWords(app.settings.language), COURSE_TITLES.request()]);
 	const text = playCost(app, lesson, steps);
-	return text === '' || ask({ ...cost.play, text });
+	return text === '' || showConfirmDialog({ ...cost.play, text });
 }
 
-export async function maySee(app: Common, lesson: string, step: string): Promise<boolean> {
+export async function maySee(app: AppContext, lesson: string, step: string): Promise<boolean> {
 	const [{ cost }] = await Promise.all([requestWords(app.settings.language), COURSE_TITLES.request()]);
 	const work = ownWork(app).find(({ id }) => id === lesson);
 	if (!work || work.assisted.includes(step)) return true;
-	return ask({ ...cost.see, text: (work.recorded.includes(step) ? cost.seenAfter : cost.seen)(pointsFor(1, work.of)) });
+	return showConfirmDialog({
+		...cost.see,
+		text: (work.recorded.includes(step) ? cost.seenAfter : cost.seen)(pointsFor(1, work.of))
+	});
 }

@@ -1,13 +1,13 @@
 import { normalizeName } from '../../core/grading/assignment.ts';
 import { stateOf } from '../../classroom/progress/checksum.ts';
-import { KeptProgress } from '../work/progress/kept-progress.svelte.ts';
+import { ProgressStore } from '../work/progress/kept-progress.svelte.ts';
 import { classOf } from '../work/progress/learner.ts';
 import { readProgressFile, signatureIn } from '../../classroom/progress/progress-file.ts';
 import { loadProgressFile } from '../work/saving/load-progress.ts';
 import type { AppState } from '../page/state/app-state.svelte.ts';
 import { storage } from '../work/storage/storage.ts';
-import { KeptWorlds } from '../work/storage/worlds.ts';
-import { ask } from '../ui/widgets/ask.ts';
+import { WorldStore } from '../work/storage/worlds.ts';
+import { showConfirmDialog } from '../ui/widgets/ask.ts';
 import { joinedClass } from './live/joined.ts';
 import { changeLearner, enter, inClass, isSameLearner, knownLearner, randomHex } from './switch-learner.ts';
 import { requestWords } from './words.ts';
@@ -38,7 +38,7 @@ export async function goOnAsOwner(app: AppState, text: string): Promise<boolean>
 		yes: t.yes(owner.name),
 		no: t.no(learner.name)
 	};
-	if (!(await ask(question))) return false;
+	if (!(await showConfirmDialog(question))) return false;
 
 	const known = knownLearner(owner);
 	const key = known?.key ?? (hasWork ? randomHex(3) : storage.learner);
@@ -46,12 +46,12 @@ export async function goOnAsOwner(app: AppState, text: string): Promise<boolean>
 	const next = { ...(key === storage.learner ? learner : known?.learner), ...owner, plan: learner.plan || assignment };
 	const plan = classOf(next);
 	store.write('learner', JSON.stringify(plan && joinedClass(learner) ? inClass(next, plan) : next));
-	const allProgress = new KeptProgress(
+	const allProgress = new ProgressStore(
 		course.lessons.map(({ id }) => id),
 		(id) => course.stepsOf(id),
 		store
 	);
-	loadProgressFile(text, { allProgress, worlds: new KeptWorlds(store) }, next);
+	loadProgressFile(text, { allProgress, worlds: new WorldStore(store) }, next);
 	saving.allProgress.refresh();
 	await enter(key, plan, app);
 	return true;

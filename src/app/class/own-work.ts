@@ -4,7 +4,7 @@ import { pointsFor } from '../../core/grading/marks.ts';
 import { headOf } from '../course/catalog/site-index.ts';
 import type { Learner } from '../work/progress/learner.ts';
 import { recordedSteps } from '../work/saving/attempts.ts';
-import type { Common } from '../page/state/common.ts';
+import type { AppContext } from '../page/state/common.ts';
 import { joinedClass } from './live/joined.ts';
 
 interface LessonWork {
@@ -21,7 +21,7 @@ interface LessonWork {
 }
 
 /** For each lesson of the assignment, once the course's titles have been loaded. */
-export function ownWork({ course, saving, settings }: Common): LessonWork[] {
+export function ownWork({ course, saving, settings }: AppContext): LessonWork[] {
 	// It's replaced whenever the open lesson is stored.
 	void saving.progress;
 	const progress = saving.allProgress.all();
@@ -45,12 +45,12 @@ export function ownWork({ course, saving, settings }: Common): LessonWork[] {
 export const stepsIn = (work: readonly LessonWork[]): string[] =>
 	work.flatMap(({ id, recorded }) => recorded.map((step) => `${id}/${step}`));
 
-export function lastHandIn({ course: { learner, assignment } }: Common): Learner['handedIn'] {
+export function lastHandIn({ course: { learner, assignment } }: AppContext): Learner['handedIn'] {
 	return assignment && learner?.handedIn?.assignment === assignmentKey(assignment) ? learner.handedIn : undefined;
 }
 
 /** How many recorded steps haven't been handed in. In a live class, saving a file isn't enough. */
-export function unsentSteps(app: Common): number {
+export function unsentSteps(app: AppContext): number {
 	const last = lastHandIn(app);
 	const sent = last?.to === joinedClass(app.course.learner)?.class ? last?.steps : [];
 	return stepsIn(ownWork(app)).filter((step) => !sent?.includes(step)).length;

@@ -1,7 +1,7 @@
-import { Late } from '../ui/loading/late.svelte.ts';
+import { Lazy } from '../ui/loading/late.svelte.ts';
 
-export const PROGRESS_FILE = new Late(() => import('./save-progress.ts'));
-export const CODE_DIALOG = new Late(() => import('./CodeDialog.svelte'));
-export const QR_CODES = new Late(() => import('uqr'));
-export const UPLOADS = new Late(() => import('../../classroom/uploads/read-uploads.ts'));
-export const NAME_EDITOR = new Late(() => import('./NameEditor.svelte'));
+export const PROGRESS_FILE = new Lazy(() => import('./save-progress.ts'));
+export const CODE_DIALOG = new Lazy(() => import('./CodeDialog.svelte'));
+export const QR_CODES = new Lazy(() => import('uqr'));
+export const UPLOADS = new Lazy(() => import('../../classroom/uploads/read-uploads.ts'));
+export const NAME_EDITOR = new Lazy(() => import('./NameEditor.svelte'));

@@ -1,6 +1,6 @@
 import { sha256Hex } from '../../core/formats/sha256.ts';
 import { isTexts } from '../../classroom/progress/progress.ts';
-import { keep, kept, storage } from '../work/storage/storage.ts';
+import { saveValue, loadValue, storage } from '../work/storage/storage.ts';
 import { codesIn, type Steps } from '../../classroom/progress/code.ts';
 import type { Change, Decisions } from '../../classroom/table/decisions.ts';
 import type { DroppedFile } from '../ui/dom/folders.ts';
@@ -26,10 +26,10 @@ class Roster {
 	/** While files are being read. */
 	reading = $state.raw<{ done: number; of: number } | undefined>();
 	/** The class as its link describes it. This browser keeps it. */
-	plan = $state.raw<ClassPlan>(readPlan(kept('class', isText) ?? '') ?? NO_CLASS);
+	plan = $state.raw<ClassPlan>(readPlan(loadValue('class', isText) ?? '') ?? NO_CLASS);
 
 	/** Those who should be there. */
-	names = $state.raw<readonly string[]>(kept('class-names', isTexts) ?? []);
+	names = $state.raw<readonly string[]>(loadValue('class-names', isTexts) ?? []);
 	/** What was stored has been read. */
 	isRestored = $state(false);
 	/** The browser has refused to store something. */
@@ -59,12 +59,12 @@ class Roster {
 
 	gradeByFiles(isByFiles: boolean): void {
 		this.isByFiles = isByFiles;
-		keep('class-by-files', isByFiles);
+		saveValue('class-by-files', isByFiles);
 	}
 
 	change(plan: Partial<ClassPlan>): void {
 		this.plan = { ...this.plan, ...plan };
-		keep('class', writePlan(this.plan));
+		saveValue('class', writePlan(this.plan));
 		LIVE.loaded?.teaching.setPlan(writePlan(this.plan));
 	}
 

@@ -29,7 +29,7 @@ export function signatureOf({ course, lessons }: Pick<AppState, 'course' | 'less
 
 /** Under an assignment, it's the file to hand in. */
 function progressFile(app: AppState): string {
-	app.saving.lessonKeeper?.now();
+	app.saving.lessonAutosaver?.saveNow();
 	const attempts = attemptsOf(app);
 	const signature = { ...signatureOf(app), ...(attempts && { assignment: app.course.learner!.plan }) };
 	return signedFile(app.saving.allProgress.all(), signature, attempts);

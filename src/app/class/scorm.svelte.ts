@@ -1,13 +1,13 @@
 import { sha256Hex } from '../../core/formats/sha256.ts';
-import { keep, storage } from '../work/storage/storage.ts';
-import { KeptProgress } from '../work/progress/kept-progress.svelte.ts';
+import { saveValue, storage } from '../work/storage/storage.ts';
+import { ProgressStore } from '../work/progress/kept-progress.svelte.ts';
 import { COURSE_TITLES } from '../course/catalog/site-index.ts';
 import type { AppState } from '../page/state/app-state.svelte.ts';
 import { stepIdsOf } from '../course/catalog/step-ids.ts';
 import type { Learner } from '../work/progress/learner.ts';
 import { readAttempt, resultToReport, type Attempt } from './scorm-attempt.ts';
 import { readSuspendData, withAttempt, writeSuspendData } from './suspend-data.ts';
-import { EMBED_WORDS } from '../page/settings/embed-words.ts';
+import { EMBED_TEXTS } from '../page/settings/embed-words.ts';
 
 /** What a learning platform gives to a SCORM 1.2 package. Every function returns a text. */
 interface ScormApi {
@@ -32,16 +32,16 @@ export async function connectScorm(id: string): Promise<(app: AppState) => void>
 	const attempt = readAttempt((element) => api.LMSGetValue(element), newId);
 	const student = api.LMSGetValue('cmi.core.student_id');
 	// The browser also has the progress of earlier attempts, and on a shared computer that of other learners.
-	storage.become(keyOf(attempt.id === '' ? student : `${student}\n${attempt.id}`));
+	storage.setLearner(keyOf(attempt.id === '' ? student : `${student}\n${attempt.id}`));
 	const learner: Learner = { id: keyOf(student), name: nameOf(api.LMSGetValue('cmi.core.student_name')), plan: '' };
-	keep('learner', learner);
+	saveValue('learner', learner);
 	const { data } = attempt;
 	const stored = readSuspendData(
 		data,
 		id,
 		data.startsWith('swarmlab-') ? stepIdsOf((await COURSE_TITLES.request()).course) : new Map()
 	);
-	const known = new KeptProgress([id], () => []);
+	const known = new ProgressStore([id], () => []);
 	if (stored) known.takeAll({ [id]: stored });
 	const step = stored?.step || attempt.step || known.of(id)?.step || '';
 	if (location.hash === '') history.replaceState(null, '', `#/lesson/${id}${step && `/${encodeURIComponent(step)}`}`);
@@ -94,7 +94,7 @@ class ScormReport {
 	) {}
 
 	follow(app: AppState): void {
-		if (this.attempt.reports !== 'all') app.notices.say(EMBED_WORDS[app.settings.language].notCounted);
+		if (this.attempt.reports !== 'all') app.notices.show(EMBED_TEXTS[app.settings.language].notCounted);
 		// Now, because a browser that crashes says nothing any more.
 		this.set('cmi.core.exit', 'suspend');
 		$effect.root(() => {

@@ -1,5 +1,5 @@
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
-import { parsed } from '../work/storage/storage.ts';
+import { parseStored } from '../work/storage/storage.ts';
 import { isProgress, type Progress } from '../../classroom/progress/progress.ts';
 import { CodeError, readCode, writeCode, type Steps } from '../../classroom/progress/code.ts';
 import type { Learner } from '../work/progress/learner.ts';
@@ -31,7 +31,7 @@ export function writeSuspendData(
 
 /** @returns undefined if there's none, or if it's of an earlier edition of the lesson */
 export function readSuspendData(data: string, lesson: string, steps: Steps): Progress | undefined {
-	if (!data.startsWith('swarmlab-')) return parsed(data, isProgress);
+	if (!data.startsWith('swarmlab-')) return parseStored(data, isProgress);
 	try {
 		return readCode(data, steps).lessons[lesson];
 	} catch (error) {

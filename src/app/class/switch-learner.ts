@@ -1,7 +1,7 @@
 import { normalizeName } from '../../core/grading/assignment.ts';
 import { askToPersist } from '../work/storage/persist.ts';
 import { canReload } from '../ui/loading/can-reload.ts';
-import { keep, storage } from '../work/storage/storage.ts';
+import { saveValue, storage } from '../work/storage/storage.ts';
 import type { AppState } from '../page/state/app-state.svelte.ts';
 import { currentLearner, learnerIn, type Learner } from '../work/progress/learner.ts';
 import { writePlan, type ClassPlan } from '../../classroom/class-plan.ts';
@@ -33,7 +33,7 @@ export const knownLearner = (person: Person): KnownLearner | undefined =>
 export function changeLearner({ course }: Pick<AppState, 'course'>, changes: Partial<Learner>): void {
 	course.learner = { ...course.learner!, ...changes };
 	// Another tab may have opened another class link.
-	keep('learner', { ...(currentLearner() ?? course.learner), ...changes });
+	saveValue('learner', { ...(currentLearner() ?? course.learner), ...changes });
 }
 
 export const randomHex = (bytes: number): string =>
@@ -76,15 +76,15 @@ export async function enter(key: string, plan: ClassPlan | undefined, app: AppSt
 			app.notices.note = { tone: 'bad', title, text: offline };
 			return;
 		}
-		if (plan?.language) keep('language', plan.language);
-		if (isOther) keep('current', key);
+		if (plan?.language) saveValue('language', plan.language);
+		if (isOther) saveValue('current', key);
 		history.replaceState(null, '', '#/contents');
 		location.reload();
 		return;
 	}
 	const seedOf = (): number | undefined => app.walk.lesson && app.course.seedOf(app.walk.lesson.id);
 	const before = seedOf();
-	app.saving.lessonKeeper?.now();
+	app.saving.lessonAutosaver?.saveNow();
 	app.course.learner = currentLearner();
 	// The lesson that's open has to begin anew, with the machines of the assignment.
 	if (seedOf() !== before) app.walk.lesson = undefined;

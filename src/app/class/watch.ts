@@ -40,7 +40,7 @@ export async function watch(
 	if (session?.begun?.recording !== shown || session.stopped) return;
 	workspace.setOpen('timeline', true);
 	const start = shown.inputs.find(({ type }) => type === 'key')?.t ?? 0;
-	const run = (): void => void session.time.look(start - 1).then(() => session.time.play());
+	const run = (): void => void session.time.seek(start - 1).then(() => session.time.play());
 	notices.note = {
 		tone: 'plain',
 		title: t.title(name),

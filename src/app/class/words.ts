@@ -1,10 +1,10 @@
 import { createContext } from 'svelte';
 import type { ClassTexts } from '../../languages/en/class.ts';
 import { byLanguage, type Language } from '../../core/locale/languages.ts';
-import { Late } from '../ui/loading/late.svelte.ts';
+import { Lazy } from '../ui/loading/late.svelte.ts';
 
 const CLASS_WORDS = byLanguage(
-	(language) => new Late(() => import(`../../languages/${language}/class.ts`) as Promise<{ classTexts: ClassTexts }>)
+	(language) => new Lazy(() => import(`../../languages/${language}/class.ts`) as Promise<{ classTexts: ClassTexts }>)
 );
 
 /** After a change of language, the words before stay until the new ones are there, so that nothing that's typed is lost. */

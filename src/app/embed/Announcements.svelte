@@ -13,7 +13,7 @@
 	});
 	let alarm = $derived.by(() => {
 		void session?.facts.version;
-		return session?.facts.timeline.hadLeader && !session.facts.timeline.reign ? settings.t.live.noLeader : '';
+		return session?.facts.timeline.hadLeader && !session.facts.timeline.currentTerm ? settings.t.live.noLeader : '';
 	});
 </script>
 

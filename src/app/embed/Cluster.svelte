@@ -1,13 +1,13 @@
 <!-- @component The cluster in an embed: the diagram, the terminal, or one above the other, and the time bar. -->
 <script lang="ts">
 	import DiagramTabs from '../cluster/views/DiagramTabs.svelte';
-	import type { Panes } from '../page/frame/layouts/panes.ts';
+	import type { LayoutProps } from '../page/frame/layouts/panes.ts';
 	import SmallTimeBar from '../page/frame/layouts/SmallTimeBar.svelte';
 	import { fitsEditor } from '../panes/terminal/editor-room.ts';
 	import TerminalPane from '../panes/terminal/TerminalPane.svelte';
 	import type { EmbedState } from './embed-state.svelte.ts';
 
-	interface Props extends Omit<Panes, 'lesson'> {
+	interface Props extends Omit<LayoutProps, 'lesson'> {
 		app: EmbedState;
 		shown: 'both' | 'diagram' | 'terminal';
 		hasTimeBar: boolean;

@@ -9,7 +9,7 @@
 	import { LESSON_EXTRAS } from '../course/lesson/parts.ts';
 	import { followLearner } from '../page/frame/layouts/follow-learner.svelte.ts';
 	import LessonWithPeek from '../page/frame/layouts/LessonWithPeek.svelte';
-	import { DRILL_PAGE, KEYS_PANEL, KEYS_WORDS } from '../page/frame/parts.ts';
+	import { DRILL_PAGE, KEYS_PANEL, KEYS_TEXTS } from '../page/frame/parts.ts';
 	import { shortcutName, shortcuts } from '../page/frame/shortcuts.ts';
 	import Stopped from '../page/frame/Stopped.svelte';
 	import { PLAYING } from '../course/autoplay/parts.ts';
@@ -25,7 +25,7 @@
 	import Parts from './Parts.svelte';
 	import Panel from './post/Panel.svelte';
 	import TextColumn from './TextColumn.svelte';
-	import { EMBED_WORDS } from '../page/settings/embed-words.ts';
+	import { EMBED_TEXTS } from '../page/settings/embed-words.ts';
 
 	let { app, isSeen }: { app: EmbedState; isSeen: () => boolean } = $props();
 	// svelte-ignore state_referenced_locally
@@ -39,7 +39,7 @@
 	});
 	// svelte-ignore state_referenced_locally
 	const onkey = shortcuts(app, () => app.typedInto.length > 0);
-	let t = $derived(EMBED_WORDS[settings.language]);
+	let t = $derived(EMBED_TEXTS[settings.language]);
 	let { session, lesson, options } = $derived(app);
 	let views = $derived(viewsFor(session, settings.language));
 	let isDrill = $derived(app.router.route.page === 'drill');
@@ -152,7 +152,7 @@
 
 {#if workspace.keysOpen}
 	{@const keys = KEYS_PANEL.now}
-	{@const words = KEYS_WORDS[settings.language].now}
+	{@const words = KEYS_TEXTS[settings.language].now}
 	{#if keys && words}<keys.default t={words.keys} />{/if}
 {/if}
 

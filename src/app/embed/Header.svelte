@@ -7,10 +7,10 @@
 	import ResetButton from './ResetButton.svelte';
 	import ShareButton from './ShareButton.svelte';
 	import Steps from './Steps.svelte';
-	import { EMBED_WORDS } from '../page/settings/embed-words.ts';
+	import { EMBED_TEXTS } from '../page/settings/embed-words.ts';
 
 	let { app, children }: { app: EmbedState; children: Snippet } = $props();
-	let t = $derived(EMBED_WORDS[app.settings.language]);
+	let t = $derived(EMBED_TEXTS[app.settings.language]);
 	let { lesson, session } = $derived(app);
 	let controls = $derived(app.options.controls);
 </script>

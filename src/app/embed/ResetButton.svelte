@@ -4,11 +4,11 @@
 	import { useApp } from '../page/state/app-state.svelte.ts';
 	import Dialog from '../ui/widgets/Dialog.svelte';
 	import type { EmbedState } from './embed-state.svelte.ts';
-	import { EMBED_WORDS } from '../page/settings/embed-words.ts';
+	import { EMBED_TEXTS } from '../page/settings/embed-words.ts';
 
 	let { label, question }: { label?: string; question?: string } = $props();
 	const app = useApp() as EmbedState;
-	let t = $derived(EMBED_WORDS[app.settings.language]);
+	let t = $derived(EMBED_TEXTS[app.settings.language]);
 	let isAsking = $state(false);
 </script>
 

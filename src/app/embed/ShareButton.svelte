@@ -6,17 +6,17 @@
 	import { useApp } from '../page/state/app-state.svelte.ts';
 	import type { EmbedState } from './embed-state.svelte.ts';
 	import { LINK_MAKER } from '../work/links/parts.ts';
-	import { SHARE_WORDS } from '../work/links/words.ts';
-	import { EMBED_WORDS } from '../page/settings/embed-words.ts';
+	import { SHARE_TEXTS } from '../work/links/words.ts';
+	import { EMBED_TEXTS } from '../page/settings/embed-words.ts';
 
 	const app = useApp() as EmbedState;
 	const { settings, notices } = app;
-	let t = $derived(EMBED_WORDS[settings.language]);
+	let t = $derived(EMBED_TEXTS[settings.language]);
 
 	async function copy(): Promise<void> {
 		const session = app.session!;
-		const { linkTo, LONGEST_LINK } = await LINK_MAKER.request();
-		const words = SHARE_WORDS[settings.language];
+		const { linkTo, MAX_LINK_LENGTH: LONGEST_LINK } = await LINK_MAKER.request();
+		const words = SHARE_TEXTS[settings.language];
 		const number = new Intl.NumberFormat(settings.language);
 		const moment = await session.call('moment');
 		const link = await linkTo(session, moment, '');

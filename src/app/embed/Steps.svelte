@@ -43,7 +43,7 @@
 					aria-label={`${index + 1}. ${title}, ${t.state[state]}`}
 					{title}
 					aria-current={state === 'here' ? 'step' : undefined}
-					onclick={() => void walk.walkTo(index)}><StepCell {state} size={17} /></button
+					onclick={() => void walk.goToStep(index)}><StepCell {state} size={17} /></button
 				>
 			</li>
 		{/each}

@@ -17,7 +17,7 @@ import type { EmbedOptions } from './options.ts';
 import type { Peers } from './peers.svelte.ts';
 import type { News } from './protocol.ts';
 import { sharedSource } from './shared-source.ts';
-import { EMBED_WORDS } from '../page/settings/embed-words.ts';
+import { EMBED_TEXTS } from '../page/settings/embed-words.ts';
 
 /** A frame may be as narrow or low as a phone, but only a phone needs keys of its own below the terminal. */
 class FrameSettings extends Settings {
@@ -115,7 +115,7 @@ export class EmbedState extends AppState {
 		const number = (lesson?.steps.findIndex(({ id }) => id === at) ?? -1) + 1;
 		const entry = session?.facts.timeline.moments.find(({ kind, text }) => kind === 'step' && text === String(number));
 		const t = event?.t ?? entry?.t;
-		if (t !== undefined) await session?.time.look(t, event?.seq);
+		if (t !== undefined) await session?.time.seek(t, event?.seq);
 	}
 
 	/** Shows the first terminal that the page around the frame wants to offer, and says so if there's no such machine. */
@@ -130,7 +130,7 @@ export class EmbedState extends AppState {
 		this.notices.note ??= {
 			tone: 'bad',
 			title: '',
-			text: EMBED_WORDS[this.settings.language].noMachine(unknown, names)
+			text: EMBED_TEXTS[this.settings.language].noMachine(unknown, names)
 		};
 	}
 
@@ -156,7 +156,7 @@ export class EmbedState extends AppState {
 
 	get title(): string {
 		const { t } = this.settings;
-		return this.lesson?.title ?? (this.options.drill ? t.top.drill : EMBED_WORDS[this.settings.language].sandbox);
+		return this.lesson?.title ?? (this.options.drill ? t.top.drill : EMBED_TEXTS[this.settings.language].sandbox);
 	}
 
 	/** Where all of this can be had on a page of its own. */

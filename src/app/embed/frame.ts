@@ -3,7 +3,7 @@
  * what it expects from a browser, also where the frame is a sandbox without an origin of its own.
  */
 import { preferredLanguage } from '../../core/locale/languages.ts';
-import { hashFrom, isFromElsewhere } from '../page/routing/elsewhere.ts';
+import { remoteLessonHash, isRemoteLesson } from '../page/routing/elsewhere.ts';
 import { asked } from './asked.ts';
 import { prepareStill } from './figure/first-paint.ts';
 import { shareWorker } from './one-worker.ts';
@@ -115,7 +115,7 @@ function explainFailure(): void {
 				>;
 				const lesson = searchParams.get('lesson') ?? '';
 				const full = new URL('./', asked);
-				full.hash = isDrill ? '#/drill' : isFromElsewhere(lesson) ? hashFrom(lesson, '') : `#/lesson/${lesson}`;
+				full.hash = isDrill ? '#/drill' : isRemoteLesson(lesson) ? remoteLessonHash(lesson, '') : `#/lesson/${lesson}`;
 				for (const [lang, { lab: text }] of Object.entries(texts)) {
 					const line = document.createElement('p');
 					line.lang = lang;

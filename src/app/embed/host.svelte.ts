@@ -1,17 +1,17 @@
 import { checksOf } from '../../core/lesson/lesson-types.ts';
-import { isTelling } from '../simulation/session/story-events.ts';
+import { isSignificant } from '../simulation/session/story-events.ts';
 import { triesOf } from '../simulation/session/tries.ts';
 import { preferredLanguage } from '../../core/locale/languages.ts';
 import { LINK_MAKER } from '../work/links/parts.ts';
-import { Late } from '../ui/loading/late.svelte.ts';
+import { Lazy } from '../ui/loading/late.svelte.ts';
 import type { EmbedState } from './embed-state.svelte.ts';
 import { machineNamed } from './machine-names.ts';
 import { keepAwake } from './seen.svelte.ts';
 import { openPorts } from './ports.ts';
 import type { Call, News, Resize } from './protocol.ts';
 
-const BLOCKS = new Late(() => import('./blocks/calls.ts'));
-const DRILLING = new Late(() => import('../tools/drill/drilling.svelte.ts'));
+const BLOCKS = new Lazy(() => import('./blocks/calls.ts'));
+const DRILLING = new Lazy(() => import('../tools/drill/drilling.svelte.ts'));
 
 /** Tells the page around the frame what happens, and does what it asks for (protocol.ts). */
 export function talkToHost(app: EmbedState, ready: Promise<void>): void {
@@ -83,7 +83,7 @@ function reportProgress(app: EmbedState, tell: (news: News) => void): void {
 function reportEvents(app: EmbedState, tell: (news: News) => void): void {
 	$effect(() =>
 		app.session?.facts.watch((events) => {
-			for (const event of events) if (isTelling(event)) tell({ type: 'event', event });
+			for (const event of events) if (isSignificant(event)) tell({ type: 'event', event });
 		})
 	);
 
@@ -166,11 +166,11 @@ function act(app: EmbedState, call: Call): unknown {
 function seek(app: EmbedState, by: number): Promise<void> {
 	const { time, facts, selection } = app.session!;
 	const { past, lookedAt } = facts;
-	const events = past.events.filter(isTelling);
+	const events = past.events.filter(isSignificant);
 	const seq = (lookedAt ? lookedAt.seq : selection.latest?.seq) ?? 0;
 	const wanted = events.findLastIndex((event) => event.seq <= seq) + Math.trunc(by);
 	const event = events[Math.max(0, wanted)];
-	return by && event ? time.lookAt(event) : time.toNow();
+	return by && event ? time.seekToEvent(event) : time.toNow();
 }
 
 /** An address that opens the same session anywhere. */

@@ -1,4 +1,4 @@
-import { lessonFrom } from '../page/routing/elsewhere.ts';
+import { parseRemoteLessonHash } from '../page/routing/elsewhere.ts';
 import { readCluster } from './cluster.ts';
 
 const VIEWS = ['both', 'diagram', 'terminal', 'lesson'] as const;
@@ -68,7 +68,7 @@ export function readOptions(search: string): EmbedOptions {
 	const controls = words('controls');
 	const drill = given.has('drill') && !text('lesson') && !text('state');
 	return {
-		lesson: lessonFrom(`#/from/${text('lesson')}`)?.lesson ?? text('lesson'),
+		lesson: parseRemoteLessonHash(`#/from/${text('lesson')}`)?.lesson ?? text('lesson'),
 		variant: text('variant'),
 		drill,
 		steps: { first, last },

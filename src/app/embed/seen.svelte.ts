@@ -1,4 +1,4 @@
-import { noteActivity } from '../ui/dom/attendance.ts';
+import { reportActivity } from '../ui/dom/attendance.ts';
 
 let isInView = $state(true);
 let isPageShown = $state(!document.hidden);
@@ -8,7 +8,7 @@ let calls = $state(0);
 // Without a root, this also tells whether the page around the frame is scrolled to it.
 new IntersectionObserver((entries) => {
 	isInView = entries.at(-1)!.isIntersecting;
-	if (isInView) noteActivity();
+	if (isInView) reportActivity();
 }).observe(document.documentElement);
 document.addEventListener('visibilitychange', () => (isPageShown = !document.hidden));
 
@@ -17,7 +17,7 @@ export const isSeen = (): boolean => (isInView && isPageShown) || calls > 0;
 
 /** Lets the machines run until it's done: commands take virtual time. */
 export async function keepAwake<T>(act: () => T | Promise<T>): Promise<T> {
-	noteActivity();
+	reportActivity();
 	calls++;
 	try {
 		return await act();

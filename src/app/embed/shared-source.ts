@@ -1,5 +1,5 @@
 import type { SeenEvent } from '../../core/view/cluster.ts';
-import { callOf, passOn, type Source, type SourceListener } from '../simulation/worker-client/source.ts';
+import { callOf, forwardCall, type Source, type SourceListener } from '../simulation/worker-client/source.ts';
 import type { CallName, ToWorker } from '../simulation/worker/protocol.ts';
 import type { MachineInfo } from '../../common/machine-info.ts';
 import type { Peers } from './peers.svelte.ts';
@@ -111,7 +111,7 @@ function hostedSource(peers: Peers, source: Source, isResumed: boolean): Source 
 		machines = undefined;
 		post({ type: 'starting', isResumed });
 		isResumed = false;
-		const started = (await passOn(source, 'start', given)) as MachineInfo[];
+		const started = (await forwardCall(source, 'start', given)) as MachineInfo[];
 		// Otherwise, another start has begun or is about to.
 		if (told === own && !isResumed) machines = started;
 		welcome();
@@ -128,7 +128,7 @@ function hostedSource(peers: Peers, source: Source, isResumed: boolean): Source 
 		// The other frames would still have what comes after a branch. So whatever is done in the past is done now, and nothing is
 		// undone.
 		if (name === 'lastAct') return undefined;
-		if (name !== 'branch') return passOn(source, name, given);
+		if (name !== 'branch') return forwardCall(source, name, given);
 		return source.call('look', { at: Infinity, machines: (machines ?? []).map((machine) => machine.name) });
 	}
 	return {
@@ -174,7 +174,7 @@ function joinedSource(peers: Peers, createSource: () => Source): Source {
 		hosted = hostedSource(peers, createSource(), hasJoined);
 		for (const listener of listeners) hosted.listen(listener);
 		if (hasJoined) resume();
-		else starting?.resolve(passOn(hosted, 'start', starting.given));
+		else starting?.resolve(forwardCall(hosted, 'start', starting.given));
 	});
 	channel.onmessage = ({ data }: MessageEvent<Message>) => {
 		if (data.type === 'past' && data.to === me && starting) {
@@ -197,7 +197,7 @@ function joinedSource(peers: Peers, createSource: () => Source): Source {
 	};
 	return {
 		call: callOf((name, given) => {
-			if (hosted) return passOn(hosted, name, given);
+			if (hosted) return forwardCall(hosted, name, given);
 			const call = createPromise<unknown>();
 			if (name === 'start') {
 				hasJoined = false;

@@ -1,6 +1,6 @@
 import { mount } from 'svelte';
 import { keepFocus } from '../ui/dom/keep-focus.ts';
-import { noteWhatIsMissing } from '../page/offline/missing.ts';
+import { reportLoadFailures } from '../page/offline/missing.ts';
 import { exposePageApi } from '../api/page-api.ts';
 import { takeWorker } from '../simulation/worker-client/spare.ts';
 import { asked } from './asked.ts';
@@ -43,7 +43,7 @@ function start(app: EmbedState): void {
 		};
 		throw error;
 	});
-	noteWhatIsMissing(app);
+	reportLoadFailures(app);
 	keepFocus();
 	exposePageApi(app, ready);
 	// A command takes virtual time, which stands still in a lab that's out of sight.

@@ -48,7 +48,7 @@ it('plays blocks in order and in the present, whatever the reader was doing', as
 	const clicks = [play([command('sleep 3; touch first')]), play([command('ls first'), command('vi notes')])];
 	expect(await Promise.all(clicks)).toEqual(['done', 'done,stopped']);
 	session.playback.pause();
-	await session.time.look(1);
+	await session.time.seek(1);
 	expect(await play([command('ls first')])).toBe('done');
 	await session.fault('power off hand');
 	expect(await play([command('ls', 'hand'), command('ls')])).toBe('failed,done');

@@ -5,13 +5,13 @@ import { Sim } from '../../../src/core/sim/sim.ts';
 import type { Input, Recording } from '../../../src/core/world/recording.ts';
 import type { RunResult } from '../../../src/app/simulation/worker/protocol.ts';
 import type { MachineInfo } from '../../../src/common/machine-info.ts';
-import type { WorldFace } from '../../../src/app/simulation/worker/world-face.ts';
+import type { WorldApi } from '../../../src/app/simulation/worker/world-face.ts';
 
 /**
  * A world just deep enough to hold the page against: lines are echoed, commands take 300 ms, machines form a swarm, a fault
  * ends a leader. Nothing in it is Docker.
  */
-export function createWorld(recording: Recording): WorldFace {
+export function createWorld(recording: Recording): WorldApi {
 	const sim = new Sim(recording.seed, v28_2.epochMs);
 	const { trace } = sim;
 	const view = new ClusterView();
@@ -100,7 +100,7 @@ export function createWorld(recording: Recording): WorldFace {
 		}
 		return {};
 	};
-	const world: WorldFace = {
+	const world: WorldApi = {
 		sim,
 		view,
 		machines,
@@ -125,7 +125,7 @@ export function createWorld(recording: Recording): WorldFace {
 			const terminal = terminals.get(name)!;
 			return {
 				isRead: () => false,
-				owesEcho: () => false,
+				hasPendingEcho: () => false,
 				input(text) {
 					record({ t: sim.now, type: 'key', machine: name, data: text });
 					for (const sign of text.replace(/\x1b\[20[01]~/g, '')) {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { headlineAt } from '../../../src/app/simulation/session/headline.ts';
-import { Collapse } from '../../../src/app/simulation/worker/collapse.ts';
+import { EventFilter } from '../../../src/app/simulation/worker/collapse.ts';
 import { believedBy } from '../../../src/core/view/believed.ts';
 import { ClusterView, type SeenEvent } from '../../../src/core/view/cluster.ts';
 import { explain } from '../../../src/languages/narration/explain.ts';
@@ -265,7 +265,7 @@ describe('the strip of visitors', () => {
 	it('looks the same when the page only hears of a few of those who were served', () => {
 		const { story, events } = outage();
 		const hurried = new ClusterView();
-		for (const event of new Collapse().few(events)) hurried.apply(event);
+		for (const event of new EventFilter().thin(events)) hurried.apply(event);
 		const look = (view: ClusterView): string[] =>
 			visitorsStrips(view)[0]!.ticks.map(({ place, served, failed }) => `${place} ${served > 0} ${failed}`);
 		expect(look(hurried)).toEqual(look(story.world.view));

@@ -1,6 +1,6 @@
 // Explanations that were wrong or missing when people played the lessons, each in a small world of its own.
 import { expect, test } from 'vitest';
-import { isTelling } from '../../../src/app/cluster/explanation/explained.ts';
+import { isSignificant } from '../../../src/app/cluster/explanation/explained.ts';
 import { classicShape } from '../../../src/core/world/cluster-shape.ts';
 import { fillCommand } from '../../../src/core/lesson/script/placeholders.ts';
 import { Story } from './story.ts';
@@ -120,7 +120,7 @@ test('a replica of the old Swarm takes over because the lock expired', () => {
 
 test('a container that belongs to no service is told of', () => {
 	const { world } = new Story(classicShape('rc1')).do('node-1$ docker run -d --name web nginx', 60);
-	const told = world.sim.trace.kept.filter((event) => isTelling(event));
+	const told = world.sim.trace.kept.filter((event) => isSignificant(event));
 	expect(told.map(({ type }) => type)).toEqual(['image.transfer', 'container']);
 });
 

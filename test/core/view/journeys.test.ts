@@ -1,6 +1,6 @@
 // Whole journeys, and what Ingress makes of them.
 import { expect, test } from 'vitest';
-import { Collapse } from '../../../src/app/simulation/worker/collapse.ts';
+import { EventFilter } from '../../../src/app/simulation/worker/collapse.ts';
 import { ClusterView, type SeenEvent } from '../../../src/core/view/cluster.ts';
 import { ingressView } from '../../../src/core/view/ingress.ts';
 import { veiled } from '../../../src/core/view/veiled.ts';
@@ -95,7 +95,7 @@ test('counts are exact at high speed, go on in a slot, and begin anew with a ste
 	story.do(`${CREATE} --name web --replicas 2 -p 80:80 traefik/whoami`).do('visitors on shop.test', 10);
 	story.do('docker service update -d --force web');
 	const fast = new ClusterView();
-	for (const event of new Collapse().few(events)) fast.apply(event);
+	for (const event of new EventFilter().thin(events)) fast.apply(event);
 	expect(ingress(fast)).toEqual(ingress(view));
 	const { served, failed } = view.visitors.get('shop.test')!.tally;
 	const { requests, stages } = ingress(view);

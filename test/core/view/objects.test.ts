@@ -1,6 +1,6 @@
 // Networks, secrets, configs and volumes that somebody creates or removes are told, with the command that did it.
 import { expect, test } from 'vitest';
-import { isTelling } from '../../../src/app/cluster/explanation/explained.ts';
+import { isSignificant } from '../../../src/app/cluster/explanation/explained.ts';
 import { Story } from './story.ts';
 
 /** What the explanation line says of its own accord. */
@@ -9,7 +9,7 @@ function told(story: Story, since: number): string[] {
 	return story.world.sim.trace.kept
 		.map((event, i) => ({ event, line: lines[i]! }))
 		.slice(since)
-		.filter(({ event }) => isTelling(event))
+		.filter(({ event }) => isSignificant(event))
 		.map(({ line }) => line);
 }
 

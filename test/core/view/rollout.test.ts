@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Collapse } from '../../../src/app/simulation/worker/collapse.ts';
+import { EventFilter } from '../../../src/app/simulation/worker/collapse.ts';
 import { Trace } from '../../../src/core/sim/trace.ts';
 import { believedBy } from '../../../src/core/view/believed.ts';
 import { ClusterView, type SeenEvent } from '../../../src/core/view/cluster.ts';
@@ -97,7 +97,7 @@ describe('the Rollout diagram', () => {
 		sim.trace.listen((event) => events.push(event));
 		story.do(WEB).do('visitors 8080', 10).do(`${SICK} --update-parallelism 0 --update-failure-action rollback web`, 60);
 		const fast = new ClusterView();
-		for (const event of new Collapse().few(events)) fast.apply(event);
+		for (const event of new EventFilter().thin(events)) fast.apply(event);
 		expect(said(story)).toContain('Update failed and was rolled back');
 		expect(viewOf(story).rollout!.visitors[0]!.failed).toBeGreaterThan(0);
 		for (const other of [fast, revived(structuredClone(view))])

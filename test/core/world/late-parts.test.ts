@@ -1,6 +1,6 @@
 // The page loads parts of the simulation when they're needed. A run mustn't show that they came late.
 import { expect, test, vi } from 'vitest';
-import { FIRST_COMMAND, partsOf } from '../../../src/app/simulation/worker/parts.ts';
+import { FIRST_COMMAND, modulesOf } from '../../../src/app/simulation/worker/parts.ts';
 import type { EraId } from '../../../src/core/era/era.ts';
 import { lessonRecording } from '../../../src/core/lesson/run/lesson-recording.ts';
 import { WorldMachines } from '../../../src/core/lesson/run/world-machines.ts';
@@ -28,7 +28,7 @@ const startOf = (era: EraId): Recording => ({
  * @returns names of the parts in the order they were awaited
  */
 function live(start: Recording, lines: readonly string[], meanwhile = ''): string[] {
-	const { first, next, rest } = partsOf(start);
+	const { first, next, rest } = modulesOf(start);
 	const missing = new Set([...first, ...next, ...rest, ...Object.values(APPLICATIONS).map(({ code }) => code)]);
 	const isThere = vi.spyOn(Late.prototype, 'isThere', 'get').mockImplementation(function (this: Late) {
 		return !missing.has(this);
@@ -70,7 +70,7 @@ test.each(['28.2', '19.03', '1.12.3'] as const)(
 		const start = startOf(era);
 		const awaited = live(start, ['docker swarm init', 'docker node ls', 'docker service ls']);
 		expect(awaited.length).toBeGreaterThan(0);
-		const { first, next } = partsOf(start);
+		const { first, next } = modulesOf(start);
 		expect([...first, ...next].map(({ name }) => name)).toEqual(expect.arrayContaining(awaited));
 	}
 );
@@ -86,7 +86,7 @@ test.each(['28.2', '1.12.3'] as const)(
 			'docker network create -d overlay back',
 			'docker ps'
 		];
-		expect(live(start, lines, 'cd\r')).toEqual(expect.arrayContaining(partsOf(start).rest.map(({ name }) => name)));
+		expect(live(start, lines, 'cd\r')).toEqual(expect.arrayContaining(modulesOf(start).rest.map(({ name }) => name)));
 	}
 );
 
@@ -136,7 +136,7 @@ test('a world whose driver loads nothing says which part is missing, instead of 
 
 test("a solution's command runs to its end, although its parts come late", () => {
 	const start = startOf('28.2');
-	const { first, next, rest } = partsOf(start);
+	const { first, next, rest } = modulesOf(start);
 	const missing = new Set([...first, ...next, ...rest]);
 	const isThere = vi.spyOn(Late.prototype, 'isThere', 'get').mockImplementation(function (this: Late) {
 		return !missing.has(this);
@@ -183,7 +183,7 @@ test('a world can be made with the parts that the page loads for its start', () 
 	});
 	try {
 		for (const recording of [...ofLessons, ...withFiles]) {
-			({ start } = partsOf(recording));
+			({ start } = modulesOf(recording));
 			expect.soft(() => new World(recording), recording.lesson).not.toThrow();
 		}
 	} finally {

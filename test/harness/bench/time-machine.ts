@@ -1,7 +1,7 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { Driver } from '../../../src/app/simulation/worker/driver.ts';
-import { makersOf } from '../../../src/app/simulation/worker/makers.ts';
+import { loadWorldFactory } from '../../../src/app/simulation/worker/makers.ts';
 import { packSession } from '../../../src/app/work/links/link-data.ts';
 import { writeLink } from '../../../src/app/work/links/link.ts';
 import { DEFAULT_ERA } from '../../../src/core/era/era.ts';
@@ -65,7 +65,7 @@ function busyHour(): Recording {
 async function measure(): Promise<TimeMachineCost> {
 	const recording = busyHour();
 	const pending = new Set<NodeJS.Immediate>();
-	const driver = new Driver(makersOf, {
+	const driver = new Driver(loadWorldFactory, {
 		clock: () => performance.now(),
 		// Nobody has to be let in between two slices, so what's spread over a learner's hour is done at once.
 		after(_ms, run) {

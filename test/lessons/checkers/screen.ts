@@ -31,7 +31,7 @@ export function watchScreen({ sim, view }: World): () => Screen {
 	const words = WORDS.en;
 	let taken = 0;
 	return () => {
-		for (; taken < past.events.length; taken++) headline.take(past.events[taken]!, past);
+		for (; taken < past.events.length; taken++) headline.apply(past.events[taken]!, past);
 		const event = currentEvent(headline.event, view, past);
 		const told = event && past.explain(event, 'en');
 		const coming = [...view.visitors.values()].filter(({ everyMs }) => everyMs > 0);

@@ -1,6 +1,6 @@
 // After "Skip the wait", the page has only been told some of the events, and after an undo, it goes on from a copy of the facts.
 // The diagrams say the same as if it had watched it all. app/simulation/worker/history.long.test.ts does this through the worker, and reloads.
-import { Collapse } from '../../../src/app/simulation/worker/collapse.ts';
+import { EventFilter } from '../../../src/app/simulation/worker/collapse.ts';
 import type { SeenEvent } from '../../../src/core/view/cluster.ts';
 import { revived } from '../../../src/core/view/revive.ts';
 import type { Claims } from './claims.ts';
@@ -9,13 +9,13 @@ import { twinsOf } from './twins.ts';
 const SKIP_MS = 15_000;
 
 export const claims: Claims = ({ sim, view }, compare) => {
-	const collapse = new Collapse();
+	const collapse = new EventFilter();
 	const events: SeenEvent[] = [];
 	const page = revived(structuredClone(view));
 	sim.trace.listen((event) => events.push(event));
 	return () => {
 		if (view.now - page.now < SKIP_MS) return;
-		for (const event of structuredClone(collapse.few(events.splice(0)))) page.apply(event);
+		for (const event of structuredClone(collapse.thin(events.splice(0)))) page.apply(event);
 		// The last event may have been a heartbeat.
 		page.now = view.now;
 		const watched = twinsOf(view, sim.now);

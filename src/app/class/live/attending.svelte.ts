@@ -1,6 +1,6 @@
 import { readPlan } from '../../../classroom/class-plan.ts';
 import type { AppState } from '../../page/state/app-state.svelte.ts';
-import { keep, kept, storage } from '../../work/storage/storage.ts';
+import { saveValue, loadValue, storage } from '../../work/storage/storage.ts';
 import { joinedClass } from './joined.ts';
 import { LearnerLine, type Trouble } from './line.ts';
 import { liveClass } from './parts.ts';
@@ -72,7 +72,7 @@ export class Attending {
 			id,
 			name,
 			...(number && { number }),
-			at: kept('live-step', isStep) ?? null,
+			at: loadValue('live-step', isStep) ?? null,
 			lessons: saving.allProgress.all()
 		};
 	}
@@ -83,6 +83,6 @@ export class Attending {
 		const learner = course.learner!;
 		if (plan === learner.plan || readPlan(plan)?.due || course.assignment) return;
 		course.learner = { ...learner, plan };
-		keep('learner', course.learner);
+		saveValue('learner', course.learner);
 	}
 }

@@ -1,8 +1,8 @@
 import { byLanguage } from '../../../core/locale/languages.ts';
 import { loadReadyPlans } from '../../course/catalog/site-index.ts';
-import { Late } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/late.svelte.ts';
 
-export const READY_PLANS = new Late(async () => (await loadReadyPlans()) ?? byLanguage(() => []));
+export const READY_PLANS = new Lazy(async () => (await loadReadyPlans()) ?? byLanguage(() => []));
 
 /** A plan's page is at `#/class/plan=ID`. */
 export const PLAN_PREFIX = 'plan=';

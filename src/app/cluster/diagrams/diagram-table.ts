@@ -12,14 +12,14 @@ import RaftDiagram from './raft/RaftDiagram.svelte';
 import Replicas from './replicas/Replicas.svelte';
 import ReplicasDiagram from './replicas/ReplicasDiagram.svelte';
 import { ICONS } from '../../ui/icons/icons.ts';
-import { Late } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/late.svelte.ts';
 import type { DiagramProps } from './diagram.ts';
 
 interface DiagramRow {
 	/** SVG path of the diagram's icon, in the same format as ui/icons/icons.ts. */
 	icon: string;
 	/** The components that render the diagram. Most diagrams are loaded lazily, because most users never open them. */
-	parts: DiagramModule | Late<DiagramModule>;
+	parts: DiagramModule | Lazy<DiagramModule>;
 }
 
 export interface DiagramModule {
@@ -41,14 +41,14 @@ export interface Printable<View = unknown> {
 /** Erases the view model's type, so that all diagrams fit into one table. */
 export const asPrintable = <View>(parts: Printable<View>): Printable => parts as unknown as Printable;
 
-const screenOnly = (load: () => Promise<{ default: DiagramModule['Page'] }>): Late<DiagramModule> =>
-	new Late(async () => ({ Page: (await load()).default, paper: undefined }));
+const screenOnly = (load: () => Promise<{ default: DiagramModule['Page'] }>): Lazy<DiagramModule> =>
+	new Lazy(async () => ({ Page: (await load()).default, paper: undefined }));
 
 /**
  * The lazily loaded Ingress diagram. It's exported because any lesson's printout may need it for steps that send
  * requests.
  */
-export const INGRESS = new Late<DiagramModule>(async () => {
+export const INGRESS = new Lazy<DiagramModule>(async () => {
 	const { Page, print } = await import('./ingress/ingress.ts');
 	return { Page, paper: asPrintable(print) };
 });
@@ -88,7 +88,7 @@ export const DIAGRAMS: Readonly<Record<DiagramName, DiagramRow>> = {
 	},
 	app: {
 		icon: 'M1.5 6h4v4h-4zM10.5 2h4v4h-4zM10.5 10h4v4h-4zM5.5 8C8.5 8 7.5 4 10.5 4M5.5 8c3 0 2 4 5 4',
-		parts: new Late(async () => {
+		parts: new Lazy(async () => {
 			const { Page, print } = await import('./app/app.ts');
 			return { Page, paper: asPrintable(print) };
 		})
@@ -99,14 +99,14 @@ export const DIAGRAMS: Readonly<Record<DiagramName, DiagramRow>> = {
 	},
 	networks: {
 		icon: 'M1.5 8h13M4.5 8V5.25M11.5 8V5.25M8 8v2.75M2.75 2h3.5v3.25h-3.5zM9.75 2h3.5v3.25h-3.5zM6.25 10.75h3.5V14h-3.5z',
-		parts: new Late(async () => {
+		parts: new Lazy(async () => {
 			const { Page, print } = await import('./networks/networks.ts');
 			return { Page, paper: asPrintable(print) };
 		})
 	},
 	rollout: {
 		icon: 'M1.75 2.5h7v3h-7zM6.25 7.5h8v3h-8zM1.75 13.5h12.5',
-		parts: new Late(async () => {
+		parts: new Lazy(async () => {
 			const { Page, print } = await import('./rollout/rollout.ts');
 			return { Page, paper: asPrintable(print) };
 		})
@@ -130,5 +130,5 @@ export const DIAGRAMS: Readonly<Record<DiagramName, DiagramRow>> = {
  */
 export function diagramModule(name: DiagramName): DiagramModule | undefined {
 	const { parts } = DIAGRAMS[name];
-	return parts instanceof Late ? parts.now : parts;
+	return parts instanceof Lazy ? parts.now : parts;
 }

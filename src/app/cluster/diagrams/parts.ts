@@ -1,10 +1,10 @@
-import { Late } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/late.svelte.ts';
 
 /** The optional parts of the Raft diagram: the managers' logs, and each manager's view of the cluster. */
-export const RAFT_DETAILS = new Late(() => import('./raft/raft-details.ts'));
+export const RAFT_DETAILS = new Lazy(() => import('./raft/raft-details.ts'));
 /** The grid layout that the Replicas diagram uses for large clusters. */
-export const GRID = new Late(() => import('./replicas/ReplicasGrid.svelte'));
+export const GRID = new Lazy(() => import('./replicas/ReplicasGrid.svelte'));
 /** The component that renders a diagram's text alternative. */
-export const TEXT_VIEW = new Late(() => import('./frame/TextTwin.svelte'));
+export const TEXT_VIEW = new Lazy(() => import('./frame/TextTwin.svelte'));
 /** The Replicas diagram's optional lists of images. */
-export const IMAGES = new Late(() => import('./replicas/image-details.ts'));
+export const IMAGES = new Lazy(() => import('./replicas/image-details.ts'));

@@ -50,7 +50,7 @@
 	let event = $derived.by(() => {
 		const {
 			facts,
-			selection: { held, latest }
+			selection: { pinned: held, latest }
 		} = session;
 		if (session.isVeiled || (session.phase === 'starting' && session.preview)) return undefined;
 		if (held) return held;
@@ -65,8 +65,8 @@
 	});
 	let explained = $derived(event && explainerFor(session.facts.past).explain(event, settings.language));
 	$effect(() => {
-		session.selection.useLine(isInUse);
-		return () => session.selection.useLine(false);
+		session.selection.setLineInUse(isInUse);
+		return () => session.selection.setLineInUse(false);
 	});
 	let chain = $derived(open && event ? explainerFor(session.facts.past).chain(event, settings.language) : []);
 </script>
@@ -87,8 +87,8 @@
 		onfocusout={(event) => (hasFocus = event.currentTarget.contains(event.relatedTarget as Node | null))}
 	>
 		{#if explained}
-			<Sentence {explained} {hasTime} oncause={(cause) => void session.time.lookAt(cause)} />
-			{#if session.selection.held && !session.selection.isGlance && !session.facts.lookedAt}
+			<Sentence {explained} {hasTime} oncause={(cause) => void session.time.seekToEvent(cause)} />
+			{#if session.selection.pinned && !session.selection.isHoverPin && !session.facts.lookedAt}
 				<button class="button ghost small" onclick={() => session.selection.followLatest()}>{t.latest}</button>
 			{/if}
 			{#if explained.hasCauseChain && hasChain}
@@ -111,7 +111,7 @@
 									<button
 										class="row"
 										aria-current={link.event.seq === event?.seq ? 'true' : undefined}
-										onclick={() => session.time.lookAt(link.event)}
+										onclick={() => session.time.seekToEvent(link.event)}
 										><time>{formatClock(link.event.t)}</time><span>{link.text}</span></button
 									>
 								</li>

@@ -2,7 +2,7 @@ import type { ClusterView, SeenEvent } from '../../../core/view/cluster.ts';
 import { currentRequest, failingSite, lastAction } from '../../../core/view/current-request.ts';
 import { reasonsOf } from '../../../core/view/reasons.ts';
 import { visitorsState } from '../../../core/view/visitors.ts';
-import { isTelling, isUrgent, type StoryEvents } from '../../simulation/session/story-events.ts';
+import { isSignificant, isUrgent, type EventLog } from '../../simulation/session/story-events.ts';
 
 /** How long a new event takes priority over less important events in the explanation line, in virtual ms. */
 const FRESH_MS = 10_000;
@@ -15,7 +15,7 @@ const FRESH_MS = 10_000;
 export function currentEvent(
 	headline: SeenEvent | undefined,
 	view: ClusterView,
-	past: StoryEvents
+	past: EventLog
 ): SeenEvent | undefined {
 	const news = relevantEvent(headline, view, past);
 	const request = currentRequest(view);
@@ -31,7 +31,7 @@ export function currentEvent(
  * Returns `headline`, or an earlier event if `headline` is only a minor detail. Returns undefined if the event is no
  * longer relevant.
  */
-function relevantEvent(headline: SeenEvent | undefined, view: ClusterView, past: StoryEvents): SeenEvent | undefined {
+function relevantEvent(headline: SeenEvent | undefined, view: ClusterView, past: EventLog): SeenEvent | undefined {
 	if (!headline) return undefined;
 	const action = lastAction(view);
 	const since = Math.max(action?.seq ?? 0, view.lastFaultSeq - 1);
@@ -39,7 +39,7 @@ function relevantEvent(headline: SeenEvent | undefined, view: ClusterView, past:
 	let news = headline;
 	if (isMinor(headline)) {
 		const before = past.events.findLast(
-			(one) => one.seq <= since || (one.seq < headline.seq && isTelling(one) && !isMinor(one))
+			(one) => one.seq <= since || (one.seq < headline.seq && isSignificant(one) && !isMinor(one))
 		);
 		if (before && before.seq > since) news = before;
 		else if (isInternal(headline)) return undefined;
@@ -71,7 +71,7 @@ function isInternal(event: SeenEvent): boolean {
  * Returns true if the event is a service update that changed nothing, or a delayed task shutdown that was caused before
  * the event numbered `since`.
  */
-function isNoOpOrStale(event: SeenEvent, since: number, past: StoryEvents): boolean {
+function isNoOpOrStale(event: SeenEvent, since: number, past: EventLog): boolean {
 	if (event.type === 'service.change') return event.what === 'updated' && event.detail === 'no changes';
 	if (event.type !== 'task.state' || event.task.state !== 'shutdown') return false;
 	return (reasonsOf(event, (seq) => past.find(seq)).at(-1)?.seq ?? since) < since;

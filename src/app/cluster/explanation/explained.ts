@@ -3,9 +3,9 @@ import { explain, explainCause } from '../../../languages/narration/explain.ts';
 import type { SeenEvent } from '../../../core/view/cluster.ts';
 import { reasonsOf } from '../../../core/view/reasons.ts';
 import type { Language } from '../../../core/locale/languages.ts';
-import { StoryEvents } from '../../simulation/session/story-events.ts';
+import { EventLog } from '../../simulation/session/story-events.ts';
 
-export { isTelling, isUrgent } from '../../simulation/session/story-events.ts';
+export { isSignificant, isUrgent } from '../../simulation/session/story-events.ts';
 
 /** A one-sentence explanation of a trace event. */
 export interface Explained {
@@ -18,7 +18,7 @@ export interface Explained {
 }
 
 /** Explains trace events and their causes in plain sentences. */
-export class EventExplainer extends StoryEvents {
+export class EventExplainer extends EventLog {
 	explain(event: SeenEvent, language: Language): Explained {
 		let before = event;
 		const reasons = reasonsOf(event, (seq) => this.find(seq));
@@ -97,4 +97,4 @@ function isEarlierAttempt(cause: SeenEvent, effect: SeenEvent): boolean {
 }
 
 /** Creates an explainer that shares the given event array, so it also sees events that are appended later. */
-export const explainerFor = ({ events }: StoryEvents): EventExplainer => new EventExplainer(events);
+export const explainerFor = ({ events }: EventLog): EventExplainer => new EventExplainer(events);

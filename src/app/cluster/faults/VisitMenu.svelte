@@ -34,7 +34,7 @@
 			role="menuitem"
 			tabindex="-1"
 			onclick={() => {
-				void session.time.lookAt(event);
+				void session.time.seekToEvent(event);
 				onclose(true);
 			}}><time>{formatClock(event.t)}</time><span>{explain(event, settings.language)}</span></button
 		>

@@ -1,6 +1,6 @@
 import { mount } from 'svelte';
-import { CLUSTER_WORDS } from '../../page/settings/texts.ts';
+import { LAZY_CLUSTER_TEXTS } from '../../page/settings/texts.ts';
 import Gallery from './Gallery.svelte';
 
-await Promise.all(Object.values(CLUSTER_WORDS).map((words) => words.request()));
+await Promise.all(Object.values(LAZY_CLUSTER_TEXTS).map((words) => words.request()));
 mount(Gallery, { target: document.getElementById('gallery')! });

@@ -9,7 +9,7 @@
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import { formatClock } from '../../ui/widgets/clock.ts';
-	import { nearestMoment, spanOf, ticksFor, type Moment } from '../../simulation/session/timeline.ts';
+	import { nearestMoment, spanOf, ticksFor, type TimelineEntry } from '../../simulation/session/timeline.ts';
 	import { explainerFor } from '../explanation/explained.ts';
 
 	let { session, compact = false }: { session: Session; compact?: boolean } = $props();
@@ -49,7 +49,7 @@
 		const span = to - from;
 		const x = (ms: number): number => INSET + ((ms - from) / span) * inner;
 		const base = compact ? 30 : 38;
-		const reigns = timeline.reigns.map(({ term, leader, from, to }, i) => ({
+		const reigns = timeline.leaderTerms.map(({ term, leader, from, to }, i) => ({
 			key: i,
 			term,
 			leader,
@@ -57,15 +57,15 @@
 			width: Math.max(1, x(to ?? now) - x(from)),
 			present: to === undefined
 		}));
-		const gaps = timeline.reigns.flatMap((reign, i) => {
+		const gaps = timeline.leaderTerms.flatMap((reign, i) => {
 			if (reign.to === undefined) return [];
-			const end = timeline.reigns[i + 1]?.from ?? now;
+			const end = timeline.leaderTerms[i + 1]?.from ?? now;
 			return end > reign.to ? [{ from: x(reign.to), width: x(end) - x(reign.to) }] : [];
 		});
 		const path = ticksFor(timeline, span, inner, from)
 			.map((tick) => `M${INSET + tick.x + 0.5} ${base}v${-tick.height}`)
 			.join('');
-		let lastStep: Moment | undefined;
+		let lastStep: TimelineEntry | undefined;
 		for (const moment of timeline.moments) if (moment.kind === 'step') lastStep = moment;
 		const marks = timeline.moments.filter((moment) => moment.t >= from && moment.t <= to);
 		const moments = removeOverlaps(marks.map((moment) => ({ ...moment, x: x(moment.t) })));
@@ -117,8 +117,8 @@
 			at,
 			((event.pointerType === 'touch' ? SNAP_DISTANCE.touch : SNAP_DISTANCE.mouse) / inner) * picture.span
 		);
-		if (mark) void session.time.lookAt(mark);
-		else void session.time.look(at);
+		if (mark) void session.time.seekToEvent(mark);
+		else void session.time.seek(at);
 	}
 	function press(event: PointerEvent): void {
 		if (event.button !== 0 || session.phase !== 'live') return;
@@ -143,13 +143,13 @@
 		if (event.altKey || event.metaKey || event.ctrlKey) return;
 		const far = event.shiftKey ? 10_000 : 1000;
 		const actions: Record<string, () => unknown> = {
-			ArrowLeft: () => time.move(-far),
-			ArrowDown: () => time.move(-far),
-			ArrowRight: () => time.move(far),
-			ArrowUp: () => time.move(far),
+			ArrowLeft: () => time.seekBy(-far),
+			ArrowDown: () => time.seekBy(-far),
+			ArrowRight: () => time.seekBy(far),
+			ArrowUp: () => time.seekBy(far),
 			PageUp: () => time.step(-1),
 			PageDown: () => time.step(1),
-			Home: () => time.look(0),
+			Home: () => time.seek(0),
 			End: () => time.toNow(),
 			'+': () => zoomBy(0.5, session.now),
 			'-': () => zoomBy(2, session.now)
@@ -178,7 +178,7 @@
 	 * Removes overlapping markers. Faults take priority over lesson steps, and steps over commands. Among markers of the
 	 * same kind, the latest is kept.
 	 */
-	function removeOverlaps<T extends { x: number; seq: number; kind: Moment['kind'] }>(all: T[]): T[] {
+	function removeOverlaps<T extends { x: number; seq: number; kind: TimelineEntry['kind'] }>(all: T[]): T[] {
 		const weight = { command: 0, step: 1, fault: 2 };
 		const stay: T[] = [];
 		for (const mark of [...all].sort((a, b) => weight[b.kind] - weight[a.kind] || b.x - a.x || b.seq - a.seq)) {
@@ -192,7 +192,7 @@
 		void drawn;
 		const { timeline } = session.facts.present;
 		const { now } = session.playback.status;
-		const reign = timeline.reign;
+		const reign = timeline.currentTerm;
 		const leader = timeline.hadLeader ? (reign?.leader ?? '') : undefined;
 		return t.summary(formatClock(now), leader, reign?.term ?? 0, timeline.commands, timeline.faults);
 	});

@@ -27,7 +27,7 @@
 	let sentence = $derived.by(() => {
 		void session.facts.version;
 		const { timeline, cluster } = session.facts;
-		const reign = timeline.reign;
+		const reign = timeline.currentTerm;
 		return t.summary(
 			formatClock(cluster.now),
 			timeline.hadLeader ? (reign?.leader ?? '') : undefined,
@@ -52,7 +52,7 @@
 			{#each table.rows as row (row.seq)}
 				<tr class={row.kind}>
 					<td><time>{formatClock(row.t)}</time></td>
-					<th scope="row"><button onclick={() => session.selection.hold(row.seq)}>{row.text}</button></th>
+					<th scope="row"><button onclick={() => session.selection.pin(row.seq)}>{row.text}</button></th>
 					<td>{row.because}</td>
 				</tr>
 			{/each}

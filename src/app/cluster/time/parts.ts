@@ -1,6 +1,6 @@
-import { Late } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/late.svelte.ts';
 
 /** The timeline's text alternative. */
-export const TIMELINE_TEXT = new Late(() => import('./TimelineText.svelte'));
+export const TIMELINE_TEXT = new Lazy(() => import('./TimelineText.svelte'));
 /** The dialog that compares a session's history branches. */
-export const BRANCHES = new Late(() => import('./branches/Compare.svelte'));
+export const BRANCHES = new Lazy(() => import('./branches/Compare.svelte'));

@@ -1,6 +1,6 @@
 import type { SeenEvent } from '../../../core/view/cluster.ts';
 import type { Language } from '../../../core/locale/languages.ts';
-import { isTelling, type EventExplainer } from '../explanation/explained.ts';
+import { isSignificant, type EventExplainer } from '../explanation/explained.ts';
 
 export interface TimelineRow {
 	seq: number;
@@ -45,5 +45,5 @@ function kindOf(event: SeenEvent): TimelineRow['kind'] | undefined {
 	if (event.type === 'command') return 'command';
 	if (event.type === 'lesson.step') return 'step';
 	if (event.type === 'fault') return 'fault';
-	return isTelling(event) ? 'event' : undefined;
+	return isSignificant(event) ? 'event' : undefined;
 }

@@ -1,7 +1,7 @@
 <!-- @component The diagram panel, which shows the selected diagram below its tabs. -->
 <script lang="ts">
 	import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
-	import { taskBehind } from '../../ui/dom/next-task.svelte.ts';
+	import { deferredValue } from '../../ui/dom/next-task.svelte.ts';
 	import { highlightMarks } from '../diagrams/frame/rings.ts';
 	import { providePanelSizes, Size } from '../diagrams/frame/size.svelte.ts';
 	import { isBroken } from '../faults/is-broken.ts';
@@ -13,7 +13,7 @@
 	import { INCIDENT } from '../../course/lesson/parts.ts';
 	import { viewerOf } from '../../simulation/session/seen-by.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { LEAST_DIAGRAM } from '../../page/settings/layout.ts';
+	import { MIN_DIAGRAM_HEIGHT } from '../../page/settings/layout.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import { TIMELINE_TEXT } from '../time/parts.ts';
 	import { ContentHeight } from './content-height.svelte.ts';
@@ -23,7 +23,7 @@
 	import LiveDiagram from './LiveDiagram.svelte';
 	import { VIEWPOINTS } from './parts.ts';
 	import SideDiagrams from './SideDiagrams.svelte';
-	import { pointedAt } from '../../simulation/session/pointing.ts';
+	import { highlightsFor } from '../../simulation/session/pointing.ts';
 	import { scrollToMark } from './scroll-to-mark.ts';
 
 	interface Props {
@@ -37,7 +37,7 @@
 		onmachine?: ((machine: string) => void) | undefined;
 	}
 
-	let { session, room, guess = LEAST_DIAGRAM, hasBar = true, onmachine }: Props = $props();
+	let { session, room, guess = MIN_DIAGRAM_HEIGHT, hasBar = true, onmachine }: Props = $props();
 	const { settings, workspace, walk } = useApp();
 	let hasPeeks = $derived(settings.sizes.peeks > 0 && workspace.isOpen('peeks'));
 	let hasFaults = $derived.by(() => {
@@ -74,7 +74,7 @@
 
 	// Render the diagram one browser task after a new lesson step, because rendering both at once would delay keyboard
 	// input.
-	const stepDrawn = taskBehind(() => walk.step);
+	const stepDrawn = deferredValue(() => walk.step);
 	let before: DiagramName | undefined;
 	/** The name of the main diagram. It's undefined during the first render, which only creates the toolbar. */
 	let large = $derived((before = stepDrawn.current === walk.step ? workspace.focus : before));
@@ -111,7 +111,7 @@
 	let held = $state(guess * settings.scale);
 	const content = new ContentHeight((height) => {
 		if (room === undefined || !isSettled) return;
-		held = Math.max(LEAST_DIAGRAM * settings.scale, panelHeight(held, height, arrangement !== heldFor));
+		held = Math.max(MIN_DIAGRAM_HEIGHT * settings.scale, panelHeight(held, height, arrangement !== heldFor));
 		heldFor = arrangement;
 	});
 	$effect(() => {
@@ -129,12 +129,12 @@
 	$effect(() => {
 		void session.facts.version;
 		void [large, settings.asText, settings.sizes, hasPeeks];
-		highlightMarks(area, session.selection.pointed);
-		if (!session.selection.pointed) return;
+		highlightMarks(area, session.selection.highlights);
+		if (!session.selection.highlights) return;
 		// Repeat after two frames, because a newly opened diagram measures itself in the first frame and moves its elements
 		// in the second.
 		let frame = requestAnimationFrame(() => {
-			frame = requestAnimationFrame(() => highlightMarks(area, session.selection.pointed));
+			frame = requestAnimationFrame(() => highlightMarks(area, session.selection.highlights));
 		});
 		return () => cancelAnimationFrame(frame);
 	});
@@ -152,7 +152,7 @@
 		const { text } = fault;
 		const timer = setTimeout(() => {
 			const things = text.split(' ').flatMap((word) => session.selection.names.inText(word));
-			scrollToMark(area.querySelector('.focus')!, pointedAt(things, session.facts.cluster));
+			scrollToMark(area.querySelector('.focus')!, highlightsFor(things, session.facts.cluster));
 		}, DRAWN_MS);
 		return () => clearTimeout(timer);
 	});

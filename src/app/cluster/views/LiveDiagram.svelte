@@ -26,7 +26,7 @@
 		if (name === 'raft' || name === 'messages' || name === 'rollout') return drawn.version + drawn.beats;
 		return name === 'app' || name === 'ingress' ? drawn.version + session.facts.traffic : drawn.version;
 	});
-	let speed = $derived(session.playback.pace);
+	let speed = $derived(session.playback.effectiveSpeed);
 	let playing = $derived(session.playback.status.playing && !session.playback.status.resting);
 	let images = $derived(workspace.isOpen('images'));
 	let log = $derived(workspace.isOpen('log'));
@@ -39,8 +39,8 @@
 		clearTimeout(hold);
 		// Clear the selection after a short delay, so that the explanation line doesn't flicker as the pointer moves
 		// between elements.
-		if (seq === undefined) hold = setTimeout(() => session.selection.glance(undefined), 120);
-		else session.selection.glance(seq);
+		if (seq === undefined) hold = setTimeout(() => session.selection.pinOnHover(undefined), 120);
+		else session.selection.pinOnHover(seq);
 	}
 </script>
 
@@ -63,6 +63,6 @@
 		{onpick}
 		{onmenu}
 		presentStep={() => session.facts.present.cluster.step.number}
-		onlook={canLook ? (t) => void session.time.look(t) : undefined}
+		onlook={canLook ? (t) => void session.time.seek(t) : undefined}
 	/>
 {/if}

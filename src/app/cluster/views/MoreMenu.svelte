@@ -3,7 +3,7 @@
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
-	import { Late } from '../../ui/loading/late.svelte.ts';
+	import { Lazy } from '../../ui/loading/late.svelte.ts';
 	import Popover from '../../ui/widgets/Popover.svelte';
 
 	let { session, oncut }: { session: Session; oncut: () => void } = $props();
@@ -11,7 +11,7 @@
 	let t = $derived(settings.t.diagram);
 	let open = $state(false);
 
-	const MORE_ROWS = new Late(() => import('./MoreRows.svelte'));
+	const MORE_ROWS = new Lazy(() => import('./MoreRows.svelte'));
 </script>
 
 <Popover bind:open label={t.moreTitle} part={MORE_ROWS} closesOnChoice>

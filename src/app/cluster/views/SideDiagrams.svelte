@@ -1,7 +1,7 @@
 <!-- @component Shows two live thumbnails beside the main diagram. Clicking a thumbnail makes it the main diagram. -->
 <script lang="ts">
 	import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
-	import { taskBehind } from '../../ui/dom/next-task.svelte.ts';
+	import { deferredValue } from '../../ui/dom/next-task.svelte.ts';
 	import { providePanelSizes, Size } from '../diagrams/frame/size.svelte.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
@@ -18,8 +18,8 @@
 	// Render each thumbnail in its own browser task, because rendering all three diagrams at once would delay keyboard
 	// input.
 	let changes = $derived(drawn && { ...drawn, names });
-	const upper = taskBehind(() => changes);
-	const lower = taskBehind(() => upper.current);
+	const upper = deferredValue(() => changes);
+	const lower = deferredValue(() => upper.current);
 
 	const place = new Size();
 	providePanelSizes(() => place);
@@ -27,7 +27,7 @@
 	/** Returns the text for a thumbnail's corner: the current Raft term, or the number of the last request. */
 	function aside(name: DiagramName): string {
 		void session.facts.version;
-		const reign = session.facts.timeline.reign;
+		const reign = session.facts.timeline.currentTerm;
 		if (name === 'raft') return reign ? t.term(reign.term) : '';
 		if (name === 'classic' && session.facts.cluster.classic.requestCount > 0)
 			return t.request(session.facts.cluster.classic.requestCount);

@@ -1,18 +1,18 @@
 import type { Language } from '../../../core/locale/languages.ts';
-import { Late } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/late.svelte.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
-import { CLUSTER_WORDS } from '../../page/settings/texts.ts';
+import { LAZY_CLUSTER_TEXTS } from '../../page/settings/texts.ts';
 import { firstCommand } from './first-command.svelte.ts';
 
 /** The lazily loaded diagrams, explanation line and time bar. */
-export const CLUSTER_VIEWS = new Late(async () => {
+export const CLUSTER_VIEWS = new Lazy(async () => {
 	await firstCommand.loaded;
 	return import('./cluster-views.ts');
 });
 export type ClusterViews = NonNullable<typeof CLUSTER_VIEWS.loaded>;
 
 /** The lazily loaded code that limits the diagrams to one manager's view, or hides the cause of an incident. */
-export const VIEWPOINTS = new Late(() => import('./viewpoints.ts'));
+export const VIEWPOINTS = new Lazy(() => import('./viewpoints.ts'));
 
 /**
  * Returns the cluster's view components, or undefined until they and their texts have loaded. Loading starts only after
@@ -22,6 +22,6 @@ export function viewsFor(session: Session | undefined, language: Language): Clus
 	if (!session || (!CLUSTER_VIEWS.loaded && session.phase !== 'live' && !session.stopped)) return undefined;
 	const stage = firstCommand.stageIn(session.facts);
 	if (stage === 'loading') return undefined;
-	const [views, words] = [CLUSTER_VIEWS.now, CLUSTER_WORDS[language].now];
+	const [views, words] = [CLUSTER_VIEWS.now, LAZY_CLUSTER_TEXTS[language].now];
 	return stage === 'over' ? words && views : undefined;
 }

@@ -1,4 +1,4 @@
-import type { Pointed } from '../../simulation/session/pointing.ts';
+import type { Highlights } from '../../simulation/session/pointing.ts';
 
 /** Margin to leave around the element that is scrolled into view, in px. */
 const MARGIN = 24;
@@ -7,7 +7,7 @@ const MARGIN = 24;
  * Scrolls the diagram to the first of the given tasks or, if none is drawn, to the first of the given machines. The
  * rest of the page doesn't scroll.
  */
-export function scrollToMark(scroller: Element, { tasks, machines }: Pointed): void {
+export function scrollToMark(scroller: Element, { tasks, machines }: Highlights): void {
 	const marks = [...scroller.querySelectorAll<SVGElement>('[data-mark]')];
 	const mark =
 		marks.find(({ dataset }) => tasks.has(dataset['task'] ?? '')) ??

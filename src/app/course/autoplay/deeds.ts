@@ -2,7 +2,7 @@ import { isSameCommand } from '../../../core/lesson/script/placeholders.ts';
 import type { Action } from '../../../core/lesson/lesson-types.ts';
 import { isReadOnlyCommand } from '../../../core/lesson/script/read-only-commands.ts';
 import type { CommandView } from '../../../core/view/cluster.ts';
-import type { Moment } from '../../simulation/session/timeline.ts';
+import type { TimelineEntry } from '../../simulation/session/timeline.ts';
 
 /** A command that has run, or a fault. */
 export interface Deed {
@@ -15,7 +15,7 @@ export interface Deed {
 }
 
 /** Everything that has been done in a lesson, in order. */
-export function deedsIn(moments: readonly Moment[], commands: readonly CommandView[]): Deed[] {
+export function deedsIn(moments: readonly TimelineEntry[], commands: readonly CommandView[]): Deed[] {
 	let step = 0;
 	let count = 0;
 	return moments.flatMap(({ kind, t, text }): Deed[] => {

@@ -3,7 +3,7 @@ import { isMark, upToMark } from '../../../core/lesson/run/test-marks.ts';
 import type { TestFailure } from '../../../core/lesson/run/test-step.ts';
 import { isFileInput } from '../../../core/world/file-inputs.ts';
 import type { Recording } from '../../../core/world/recording.ts';
-import { deskOf } from '../../simulation/session/desk.ts';
+import { uiStateOf } from '../../simulation/session/desk.ts';
 import type { StepPreview } from '../../simulation/session/preview.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 
@@ -90,7 +90,7 @@ class StepTest {
 			const end = result.at;
 			await this.show({ ...copy, end, inputs: copy.inputs.filter(({ t }, i) => i <= copied || t < end) }, false, look);
 			if (matchMedia('(prefers-reduced-motion: reduce)').matches) return;
-			await session.time.look(Math.max(result.from, end - LEAD_IN_MS));
+			await session.time.seek(Math.max(result.from, end - LEAD_IN_MS));
 			session.time.play();
 			return;
 		}
@@ -116,9 +116,9 @@ class StepTest {
 		const step = session.facts.presentLesson!.current;
 		// What the other branches share with this one has to be counted anew.
 		session.time.branches.enter({ ...session.time.branches.current, recording, moments: [], clicks: {} });
-		const branches = session.time.branches.kept(recording);
+		const branches = session.time.branches.serialize(recording);
 		const desk = {
-			...deskOf(session),
+			...uiStateOf(session),
 			playing,
 			...(look && { preview: { ...session.terminals.preview(), step: look } }),
 			...(branches && { branches })

@@ -3,11 +3,11 @@ import { COMMAND_LIMIT_MS, type Machines, type Play } from '../../../core/lesson
 import { keysOf } from '../../../core/shell/keys.ts';
 import type { ClusterView, CommandView } from '../../../core/view/cluster.ts';
 import type { RunResult } from '../../../core/world/run-queue.ts';
-import type { Stage } from '../../simulation/session/session.svelte.ts';
+import type { AutoplayTarget } from '../../simulation/session/session.svelte.ts';
 import { awaited, playInRealTime } from '../../../common/real-time.ts';
-import { Late } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/late.svelte.ts';
 
-const CONDITION = new Late(() => import('../../../core/lesson/script/condition.ts'));
+const CONDITION = new Lazy(() => import('../../../core/lesson/script/condition.ts'));
 
 /** A program that still runs after this much virtual time is waiting for the learner. */
 const PATIENCE_MS = 60_000;
@@ -18,7 +18,7 @@ const LEAST_MS = 1000;
 
 /** Plays something in the learner's own terminals. @returns undefined if the simulation has ended before */
 export function playInTerminals<Result>(
-	stage: Stage,
+	stage: AutoplayTarget,
 	play: (machines: Machines) => Play<Result>
 ): Promise<Result | undefined> {
 	return playInRealTime(play(new TerminalMachines(stage)), stage.isOver);
@@ -26,7 +26,7 @@ export function playInTerminals<Result>(
 
 /** Commands are typed, so what they print is in the terminals and not in their results. */
 class TerminalMachines implements Machines {
-	constructor(private readonly stage: Stage) {}
+	constructor(private readonly stage: AutoplayTarget) {}
 
 	get cluster(): ClusterView {
 		return this.stage.cluster;

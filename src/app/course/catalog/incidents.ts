@@ -2,11 +2,11 @@ import { variantOf } from '../../../core/lesson/incident/variant.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
 import type { IncidentWords } from '../../../languages/en/incident.ts';
 import { byLanguage, type Language } from '../../../core/locale/languages.ts';
-import { Late } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/late.svelte.ts';
 
 export const INCIDENT_WORDS = byLanguage(
 	(language) =>
-		new Late(() => import(`../../../languages/${language}/incident.ts`) as Promise<{ incident: IncidentWords }>)
+		new Lazy(() => import(`../../../languages/${language}/incident.ts`) as Promise<{ incident: IncidentWords }>)
 );
 
 /** Short enough to tell somebody. */

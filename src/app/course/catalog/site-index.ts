@@ -1,8 +1,8 @@
 import type { Chapter } from '../../../core/lesson/course/course.ts';
 import type { Lesson, Term } from '../../../core/lesson/lesson-types.ts';
 import { inLanguage, type Language } from '../../../core/locale/languages.ts';
-import { Late } from '../../ui/loading/late.svelte.ts';
-import { retried } from '../../ui/loading/retried.ts';
+import { Lazy } from '../../ui/loading/late.svelte.ts';
+import { withRetry } from '../../ui/loading/retried.ts';
 import type { CheatSheet } from './cheat-sheet.ts';
 import type { ReadyPlan } from './ready-plan.ts';
 import type { SearchIndex } from './search-index.ts';
@@ -88,7 +88,7 @@ export const lessons: readonly LessonEntry[] = (index?.lessons ?? []).map(({ cha
 }));
 
 /** The titles of all lessons and their steps, in the course's order. */
-export const COURSE_TITLES = new Late(async () => ({ course: await loadData<CourseEntry[]>(index!.course) }));
+export const COURSE_TITLES = new Lazy(async () => ({ course: await loadData<CourseEntry[]>(index!.course) }));
 
 /** What a lesson is called, and its steps. Where a translation is missing, another language takes its place. */
 export const headOf = ({ languages }: Pick<CourseEntry, 'languages'>, language?: Language): LessonHead =>
@@ -109,7 +109,7 @@ const loaded = new Map<string, Promise<unknown>>();
 
 /** Everything is only requested once, unless that fails. */
 export function loadData<T>(file: string): Promise<T> {
-	const data = loaded.get(file) ?? retried(() => fetchData(file));
+	const data = loaded.get(file) ?? withRetry(() => fetchData(file));
 	loaded.set(file, data);
 	data.catch(() => loaded.delete(file));
 	return data as Promise<T>;

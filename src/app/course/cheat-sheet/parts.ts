@@ -1,12 +1,12 @@
 import type { SheetWords } from '../../../languages/en/cheat-sheet.ts';
 import { byLanguage } from '../../../core/locale/languages.ts';
 import { loadCheatSheet } from '../catalog/site-index.ts';
-import { Late } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/late.svelte.ts';
 
 /** The sheet's entries and its words. */
 export const SHEETS = byLanguage(
 	(language) =>
-		new Late(async () => {
+		new Lazy(async () => {
 			const [sheet, { cheatSheet }] = await Promise.all([
 				loadCheatSheet(language),
 				import(`../../../languages/${language}/cheat-sheet.ts`) as Promise<{ cheatSheet: SheetWords }>

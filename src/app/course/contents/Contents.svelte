@@ -6,7 +6,7 @@
 	import Mark from '../../ui/icons/Mark.svelte';
 	import Glossary from '../lesson/Glossary.svelte';
 	import Cell from '../lesson/StepCell.svelte';
-	import { taskAfter } from '../../ui/dom/next-task.svelte.ts';
+	import { deferredFlag } from '../../ui/dom/next-task.svelte.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import { INCIDENT_WORDS } from '../catalog/incidents.ts';
 	import { overview, type ChapterView } from '../catalog/overview.ts';
@@ -35,7 +35,7 @@
 	let { next } = $derived(choicesOf(stages, last, storedWork(course.entries, kept, saving.worlds)));
 	let words = $state(false);
 	// Together with the rest of the page, its hundreds of cells would hold up the keys.
-	const list = taskAfter();
+	const list = deferredFlag();
 
 	// `#/contents/<chapter>` begins to read at this chapter.
 	$effect(() => {
@@ -103,7 +103,7 @@
 					{:else if row.state === 'begun'}
 						<button onclick={() => lessons.resume(row.id)}>{t.resume}</button>
 					{:else if row.state === 'done'}
-						<button onclick={() => void lessons.anew(row.id)}>{t.again}</button>
+						<button onclick={() => void lessons.startOver(row.id)}>{t.again}</button>
 					{:else if row.id === next?.id}<a href={hrefOf(row.id)}>{settings.t.home.begin}</a>
 					{/if}
 				</span>

@@ -1,7 +1,7 @@
 import type { Progress } from '../../../classroom/progress/progress.ts';
 import { readPractice } from '../../work/progress/practice-log.ts';
-import { readDesk } from '../../work/saving/desk.ts';
-import type { KeptWorlds } from '../../work/storage/worlds.ts';
+import { readUiState } from '../../work/saving/desk.ts';
+import type { WorldStore } from '../../work/storage/worlds.ts';
 import type { CourseEntry } from '../catalog/site-index.ts';
 import type { Work } from './offers.ts';
 
@@ -9,7 +9,7 @@ import type { Work } from './offers.ts';
 export function storedWork(
 	course: readonly CourseEntry[],
 	kept: Readonly<Record<string, Progress>>,
-	worlds: KeptWorlds
+	worlds: WorldStore
 ): Work[] {
 	const own = worlds.all().filter(({ isShared }) => !isShared);
 	return course.flatMap((entry) => {
@@ -18,7 +18,7 @@ export function storedWork(
 		const world = own.find(({ lesson }) => lesson === entry.id);
 		const log = readPractice(entry.id);
 		// Earlier versions only noted hints with the session.
-		const hinted = log.hinted ?? Object.keys(readDesk(world && worlds.desk(world.id)).notes?.hints ?? {});
+		const hinted = log.hinted ?? Object.keys(readUiState(world && worlds.uiState(world.id)).notes?.hints ?? {});
 		return { entry, progress, log: { ...log, hinted }, savedAt: world?.at };
 	});
 }

@@ -2,14 +2,14 @@ import type { Figure } from '../../../core/lesson/figure/figure.ts';
 import type { Language } from '../../../core/locale/languages.ts';
 import { DIAGRAMS } from '../../cluster/diagrams/diagram-table.ts';
 import { IMAGES, RAFT_DETAILS, TEXT_VIEW } from '../../cluster/diagrams/parts.ts';
-import { CLUSTER_WORDS } from '../../page/settings/texts.ts';
-import { Late } from '../../ui/loading/late.svelte.ts';
+import { LAZY_CLUSTER_TEXTS } from '../../page/settings/texts.ts';
+import { Lazy } from '../../ui/loading/late.svelte.ts';
 
 /** Loads all that Picture.svelte needs for a figure. */
 export async function loadPicture({ view, show }: Figure, language: Language): Promise<void> {
 	const { parts } = DIAGRAMS[view];
-	const needed: Late<object>[] = [CLUSTER_WORDS[language], TEXT_VIEW];
-	if (parts instanceof Late) needed.push(parts);
+	const needed: Lazy<object>[] = [LAZY_CLUSTER_TEXTS[language], TEXT_VIEW];
+	if (parts instanceof Lazy) needed.push(parts);
 	if (show.includes('images')) needed.push(IMAGES);
 	if (show.includes('log') || show.includes('beliefs')) needed.push(RAFT_DETAILS);
 	await Promise.all(needed.map((part) => part.request()));

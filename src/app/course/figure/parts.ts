@@ -1,12 +1,12 @@
 import type { FigureWords } from '../../../languages/en/figure.ts';
 import { byLanguage } from '../../../core/locale/languages.ts';
-import { Late } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/late.svelte.ts';
 
 export const FIGURE_WORDS = byLanguage(
 	(language) =>
-		new Late(async () => ((await import(`../../../languages/${language}/figure.ts`)) as { figure: FigureWords }).figure)
+		new Lazy(async () => ((await import(`../../../languages/${language}/figure.ts`)) as { figure: FigureWords }).figure)
 );
 /** The diagrams and the way to the worker. A still needs neither. */
-export const LIVE = new Late(() => import('./live.ts'));
+export const LIVE = new Lazy(() => import('./live.ts'));
 /** Links, files and embed codes. */
-export const SHARING = new Late(() => import('./sharing.ts'));
+export const SHARING = new Lazy(() => import('./sharing.ts'));

@@ -38,8 +38,8 @@ export class Run {
 			setting,
 			{
 				frame: (events, now) => {
-					this.facts.take(events, undefined);
-					this.facts.tell(events);
+					this.facts.apply(events, undefined);
+					this.facts.emit(events);
 					this.now = now;
 					this.speed = this.playback.speed;
 					this.progress = this.playback.progress;
@@ -48,7 +48,7 @@ export class Run {
 					hasBegun = true;
 				},
 				end: (outcome, commands) => {
-					this.facts.catchUp();
+					this.facts.flush();
 					this.transcript = commands;
 					listener.end(outcome);
 				},

@@ -1,7 +1,7 @@
 import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
 import { siteAddress } from '../../page/routing/site-address.ts';
 import { fileVersionOf } from '../../simulation/session/file-version.ts';
-import type { Moment } from '../../simulation/worker/protocol.ts';
+import type { HashedRecording } from '../../simulation/worker/protocol.ts';
 import { packSession } from '../../work/links/link-data.ts';
 import { writeLink } from '../../work/links/link.ts';
 
@@ -9,7 +9,11 @@ export { figureCode } from '../../ui/pictures/figure-code.ts';
 export { savePicture } from '../../ui/pictures/save-picture.ts';
 
 /** The address that continues a moment in the sandbox, with this diagram and this machine's terminal in view. */
-export async function sandboxLink({ recording, hash }: Moment, diagram: DiagramName, machine: string): Promise<string> {
+export async function sandboxLink(
+	{ recording, hash }: HashedRecording,
+	diagram: DiagramName,
+	machine: string
+): Promise<string> {
 	const data = packSession({ recording, hash, note: '', diagram, terminals: [machine] }, false);
 	return `${siteAddress()}#/session/${await writeLink(data, fileVersionOf({ recording }))}`;
 }

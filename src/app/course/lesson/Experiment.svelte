@@ -30,7 +30,7 @@
 	// The plot is there again after a reload, and when the learner comes back to the step.
 	$effect(() => {
 		const { readings } = measuring;
-		if (notes && readings.length > 0) untrack(() => notes.keepExperiment(key, { parameter, readings }));
+		if (notes && readings.length > 0) untrack(() => notes.saveExperiment(key, { parameter, readings }));
 	});
 
 	let t = $derived(EXPERIMENT_WORDS[settings.language]);

@@ -1,7 +1,7 @@
 <!-- @component A fault of the lesson: pressing it makes it happen. -->
 <script lang="ts">
 	import { isRepair } from '../../../core/view/explain/fault-words.ts';
-	import type { Moment } from '../../simulation/session/timeline.ts';
+	import type { TimelineEntry } from '../../simulation/session/timeline.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { firstClick } from '../../ui/dom/first-click.ts';
 	import { faultIcon } from '../../cluster/faults/fault-icon.ts';
@@ -13,7 +13,7 @@
 		session: Session;
 		text: string;
 		/** When it was done. */
-		done: Moment | undefined;
+		done: TimelineEntry | undefined;
 	}
 
 	let { session, text, done }: Props = $props();

@@ -4,7 +4,7 @@
 	import { checksOf, solutionOf } from '../../../core/lesson/lesson-types.ts';
 	import Cell from '../../ui/icons/Cell.svelte';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { thingsOfMark } from '../../simulation/session/pointing.ts';
+	import { resolveMarkLink } from '../../simulation/session/pointing.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import { partsFor } from './blocks.ts';
@@ -51,7 +51,7 @@
 
 	async function turn(index: number, isForward = false): Promise<void> {
 		lessons.resumeAt = undefined;
-		await walk.walkTo(index);
+		await walk.goToStep(index);
 		await tick();
 		if (isForward) heading?.focus({ preventScroll: true });
 	}
@@ -71,7 +71,7 @@
 		const { id } = step;
 		if (what === 'lines' && linesShown === 0 && !(await lessons.maySee(lesson.id, id))) return;
 		const extras = await LESSON_EXTRAS.request().catch(() => undefined);
-		if (what === 'hints' && !frame) extras?.noteHint(lesson.id, id);
+		if (what === 'hints' && !frame) extras?.recordHint(lesson.id, id);
 		session.notes[what][id] = Math.min(most, (session.notes[what][id] ?? 0) + 1);
 		await tick();
 		if (!pane) return;
@@ -96,7 +96,7 @@
 	);
 	$effect(() => {
 		if (reached || Object.keys(session.notes.answers).length > 0 || linesShown > 0)
-			untrack(() => saving.keepProgress());
+			untrack(() => saving.saveProgress());
 	});
 
 	// After a command, the question below it comes into view with all of its answers.
@@ -136,9 +136,9 @@
 
 	/** Brings the diagram into view and rings the marks for a while. */
 	function showMark(mark: string): void {
-		const { diagram, things } = thingsOfMark(mark, session.facts.cluster);
+		const { diagram, things } = resolveMarkLink(mark, session.facts.cluster);
 		workspace.showDiagram(diagram);
-		session.selection.pointFor(things);
+		session.selection.highlightBriefly(things);
 		nothingThere = things.length === 0;
 		if (nothingThere) voice.say(settings.t.hint.nothingThere);
 	}

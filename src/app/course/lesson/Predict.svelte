@@ -3,7 +3,7 @@
 	import { tick, untrack } from 'svelte';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
-	import { isGivenAway, verdictOf } from '../../page/state/happened.ts';
+	import { isResultRevealed, verdictOf } from '../../page/state/happened.ts';
 	import Segmented from '../../ui/widgets/Segmented.svelte';
 	import { answerOfKey } from './answer-keys.ts';
 	import AnswerMark from './AnswerMark.svelte';
@@ -19,7 +19,7 @@
 	let key = $derived(answerKey(step, block));
 	let order = $derived(shownOrder(block, session.begun?.lesson, key));
 	let answer = $derived(session.notes.answers[key]);
-	let isTold = $derived(answer === undefined && isGivenAway(session, step, block));
+	let isTold = $derived(answer === undefined && isResultRevealed(session, step, block));
 	/** How it turned out; undefined as long as it hasn't happened. */
 	let verdict = $derived.by(() => {
 		void session.facts.version;

@@ -5,7 +5,7 @@
 	import type { PictureFormat } from '../../ui/pictures/save-picture.ts';
 	import Popover from '../../ui/widgets/Popover.svelte';
 	import { SHARING } from '../figure/parts.ts';
-	import { SHARE_WORDS } from '../../work/links/words.ts';
+	import { SHARE_TEXTS } from '../../work/links/words.ts';
 
 	let {
 		picture,
@@ -13,7 +13,7 @@
 		notes = []
 	}: { picture: HTMLElement | undefined; caption: string; notes?: readonly string[] } = $props();
 	const settings = useSettings();
-	let t = $derived(SHARE_WORDS[settings.language].saveAs);
+	let t = $derived(SHARE_TEXTS[settings.language].saveAs);
 	let open = $state(false);
 	let hasFailed = $state(false);
 

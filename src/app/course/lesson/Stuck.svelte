@@ -3,7 +3,7 @@
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { IconName } from '../../ui/icons/icons.ts';
 	import { isEmbedded } from '../../page/routing/address.ts';
-	import { isAct } from '../../simulation/session/branches.svelte.ts';
+	import { isUserAction } from '../../simulation/session/branches.svelte.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import { giveUp, tryAnother } from './incident/acts.ts';
@@ -33,7 +33,7 @@
 	let last = $derived.by(() => {
 		void session.facts.version;
 		const { moments } = session.facts.present.timeline;
-		const act = moments.findLast(isAct);
+		const act = moments.findLast(isUserAction);
 		const entry = moments.findLast(({ kind }) => kind === 'step');
 		return act && act.seq > (entry?.seq ?? 0) ? act : undefined;
 	});

@@ -1,7 +1,7 @@
 import type { Component, Snippet } from 'svelte';
 import type { Block, BlockOf, Step } from '../../../core/lesson/lesson-types.ts';
 import type { CommandView } from '../../../core/view/cluster.ts';
-import type { Late } from '../../ui/loading/late.svelte.ts';
+import type { Lazy } from '../../ui/loading/late.svelte.ts';
 import { EXPERIMENT, FILE_CARDS, LESSON_EXTRAS, QUIZ, SIMULATION } from './parts.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import Command from './blocks/Command.svelte';
@@ -26,7 +26,7 @@ export interface BlockProps<Type extends Block['type']> {
 type Look<Type extends Block['type']> = Component<BlockProps<Type>>;
 
 interface LateLook<Type extends Block['type']> {
-	part: Late<object>;
+	part: Lazy<object>;
 	late: () => Look<Type> | undefined;
 }
 
@@ -62,7 +62,7 @@ export function lookOf({ type }: Block): Look<Block['type']> | undefined {
 }
 
 /** What has to be loaded before all of these steps can be shown. */
-export const partsFor = (steps: readonly Step[]): Late<object>[] =>
+export const partsFor = (steps: readonly Step[]): Lazy<object>[] =>
 	steps.flatMap(({ blocks }) =>
 		blocks.flatMap(({ type }) => {
 			const look = LOOKS[type];

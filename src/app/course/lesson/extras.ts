@@ -5,7 +5,7 @@ export { default as Glossary } from './Glossary.svelte';
 export { default as Hints } from './Hints.svelte';
 export { default as Output } from './blocks/Output.svelte';
 export { default as Predict } from './Predict.svelte';
-export { noteHint } from '../../work/progress/practice-log.ts';
+export { recordHint } from '../../work/progress/practice-log.ts';
 export { jumpTo, restartAt } from './restart.ts';
 export { default as Stuck } from './Stuck.svelte';
 export { default as TermPopover } from './TermPopover.svelte';

@@ -1,7 +1,7 @@
 import type { Attachment } from 'svelte/attachments';
 import { on } from 'svelte/events';
 import type { Thing } from '../../panes/xterm/mention.ts';
-import { thingsOfMark } from '../../simulation/session/pointing.ts';
+import { resolveMarkLink } from '../../simulation/session/pointing.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 
 /** Pointing at the name of a service, task or node in a lesson rings it in the diagram. So does the focus on a "Show me". */
@@ -10,7 +10,7 @@ export function pointFromText({ facts, selection }: Session): Attachment<HTMLEle
 
 	function thingsOf(name: HTMLElement | null): Thing[] {
 		const mark = name?.dataset['pointsAt'];
-		if (mark) return thingsOfMark(mark, facts.cluster).things;
+		if (mark) return resolveMarkLink(mark, facts.cluster).things;
 		return name ? selection.names.inText(name.textContent) : [];
 	}
 
@@ -21,14 +21,14 @@ export function pointFromText({ facts, selection }: Session): Attachment<HTMLEle
 		lit?.removeAttribute('data-lit');
 		lit = name!;
 		lit.setAttribute('data-lit', '');
-		selection.light(things);
+		selection.hoverInLesson(things);
 	}
 
 	function leave(event: Event): void {
 		if (!lit) return;
 		// A finger leaves at once, and has to be out of the way before there's anything to see.
-		if ((event as PointerEvent).pointerType === 'touch') selection.pointFor(thingsOf(lit));
-		else selection.light(undefined);
+		if ((event as PointerEvent).pointerType === 'touch') selection.highlightBriefly(thingsOf(lit));
+		else selection.hoverInLesson(undefined);
 		lit.removeAttribute('data-lit');
 		lit = undefined;
 	}

@@ -25,8 +25,8 @@ async function rewindStep({ walk: { session, step } }: AppState): Promise<(() =>
 	if (!session || !state) return undefined;
 	const { time } = session;
 	const { id } = time.branches.current;
-	await time.look(state.enteredAt);
-	await time.here();
+	await time.seek(state.enteredAt);
+	await time.branchIfInPast();
 	session.changed();
 	const left = time.branches.others.find((branch) => branch.id === id);
 	return left && (() => time.switchTo(left));
@@ -37,12 +37,12 @@ export async function jumpTo(app: AppState, index: number): Promise<void> {
 	const { lessons, saving, walk } = app;
 	const { lesson } = walk;
 	if (!lesson || walk.session?.phase === 'starting') return;
-	if ((await lessons.askToPlay(lesson, lesson.steps.slice(0, index))) === false || walk.lesson?.id !== lesson.id)
+	if ((await lessons.confirmAutoplay(lesson, lesson.steps.slice(0, index))) === false || walk.lesson?.id !== lesson.id)
 		return;
 	lessons.resumeAt = undefined;
 	await restartAt(app, index);
 	if (walk.lesson?.id !== lesson.id) return;
-	saving.keepProgress();
+	saving.saveProgress();
 	document.querySelector<HTMLElement>('#lesson h1')?.focus({ preventScroll: true });
 }
 
@@ -50,10 +50,10 @@ export async function jumpTo(app: AppState, index: number): Promise<void> {
 async function startOver({ lessons, notices, saving, settings, walk }: AppState): Promise<void> {
 	const { lesson, session } = walk;
 	if (!lesson || !session) return;
-	const left = saving.lessonKeeper;
+	const left = saving.lessonAutosaver;
 	if (left) {
 		saving.leave(left);
-		saving.keepLesson(lesson, session);
+		saving.autosaveLesson(lesson, session);
 	}
 	await walk.playTo(0);
 	if (!left || !saving.worlds.get(left.id)) return;

@@ -4,9 +4,9 @@ import type { Lesson } from '../../../core/lesson/lesson-types.ts';
 import { EncodingError, fileText } from '../../../core/formats/file-text.ts';
 import type { ElsewhereTexts } from '../../../languages/en/elsewhere.ts';
 import { ABOUT, SOURCE_LANGUAGE, byLanguage, LANGUAGES, type Language } from '../../../core/locale/languages.ts';
-import { translationAt } from '../../page/routing/elsewhere.ts';
-import { ask } from '../../ui/widgets/ask.ts';
-import { keep, kept } from '../../work/storage/storage.ts';
+import { translationUrl } from '../../page/routing/elsewhere.ts';
+import { showConfirmDialog } from '../../ui/widgets/ask.ts';
+import { saveValue, loadValue } from '../../work/storage/storage.ts';
 import { loadGlossary } from '../catalog/site-index.ts';
 import { fetchElsewhere, type Answer } from './fetch-elsewhere.ts';
 import { parseFrom } from './parse-from.ts';
@@ -64,8 +64,8 @@ async function load(lesson: string, language: Language): Promise<Lesson> {
 	const { host } = new URL(lesson);
 	if (!(await isAgreed(lesson, t.ask(host), t.about(lesson), t))) throw new FromError('');
 	let missing = '';
-	for (const one of translationAt(lesson, language) ? new Set([language, ...LANGUAGES]) : [undefined]) {
-		const address = one ? translationAt(lesson, one)! : lesson;
+	for (const one of translationUrl(lesson, language) ? new Set([language, ...LANGUAGES]) : [undefined]) {
+		const address = one ? translationUrl(lesson, one)! : lesson;
 		const answer = await request(address, lesson, t);
 		missing = t.missing(new URL(answer.address).host, answer.status);
 		if (answer.status !== 200) continue;
@@ -117,7 +117,7 @@ async function request(address: string, lesson: string, t: ElsewhereTexts): Prom
 	const known = agreed().flatMap((one) => (one.startsWith(`${lesson} `) ? one.slice(lesson.length + 1) : []));
 	const answer = await fetchElsewhere(address, [origin, ...known].join(' ')).catch(unreachable);
 	if (answer !== 'elsewhere') return answer;
-	if (!(await ask({ title: t.askOnward(host), text: t.aboutOnward(host), yes: t.follow, no: t.cancel })))
+	if (!(await showConfirmDialog({ title: t.askOnward(host), text: t.aboutOnward(host), yes: t.follow, no: t.cancel })))
 		throw new FromError('');
 	// Nobody on the internet can lead to a server on the learner's own computer.
 	const moved = await fetchElsewhere(address, protocol === 'https:' ? 'https:' : '*').catch(unreachable);
@@ -132,7 +132,7 @@ const isAddresses = (value: unknown): value is string[] =>
 	Array.isArray(value) && value.every((one) => typeof one === 'string');
 
 /** The addresses of lessons, and "address origin" for other sites that they were redirected to. */
-const agreed = (): string[] => kept('from', isAddresses) ?? [];
+const agreed = (): string[] => loadValue('from', isAddresses) ?? [];
 
 let asked = Promise.resolve(false);
 
@@ -140,8 +140,8 @@ let asked = Promise.resolve(false);
 function isAgreed(what: string, title: string, text: string, t: ElsewhereTexts): Promise<boolean> {
 	return (asked = asked.then(async () => {
 		if (agreed().includes(what)) return true;
-		const isWanted = await ask({ title, text, yes: t.open, no: t.cancel });
-		if (isWanted) keep('from', [...agreed(), what]);
+		const isWanted = await showConfirmDialog({ title, text, yes: t.open, no: t.cancel });
+		if (isWanted) saveValue('from', [...agreed(), what]);
 		return isWanted;
 	}));
 }

@@ -2,7 +2,7 @@ import { keptRecording } from '../../../classroom/progress/unpack.ts';
 import { MILESTONES } from '../../../core/lesson/incident/incident.ts';
 import { variantOf } from '../../../core/lesson/incident/variant.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
-import type { KeptWorlds } from '../../work/storage/worlds.ts';
+import type { WorldStore } from '../../work/storage/worlds.ts';
 import type { SearchIndex } from '../catalog/search-index.ts';
 import { linesOf } from '../catalog/search-text.ts';
 
@@ -12,7 +12,7 @@ import { linesOf } from '../catalog/search-text.ts';
  */
 export async function seenDebriefs(
 	incidents: readonly string[],
-	worlds: KeptWorlds,
+	worlds: WorldStore,
 	load: (id: string) => Promise<Lesson | undefined>
 ): Promise<SearchIndex> {
 	const lessons = incidents.map(async (id) => {

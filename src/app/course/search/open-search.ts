@@ -1,8 +1,8 @@
 import { flushSync } from 'svelte';
-import { Late } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/late.svelte.ts';
 import type { AppState } from '../../page/state/app-state.svelte.ts';
 
-const SEARCH = new Late(() => import('./Search.svelte'));
+const SEARCH = new Lazy(() => import('./Search.svelte'));
 
 /** Loads the search and opens it. What somebody types in the meantime is already part of the query, not a shortcut. */
 export async function openSearch(app: AppState): Promise<void> {

@@ -1,6 +1,6 @@
 import type { DrillPageWords } from '../../../languages/en/drill-page.ts';
 import { byLanguage, type Language } from '../../../core/locale/languages.ts';
-import { Late } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/late.svelte.ts';
 import type { Route } from '../../page/routing/route.ts';
 import { stem, wordsOf, type Word } from './words.ts';
 
@@ -15,7 +15,7 @@ export interface OtherPage {
 
 const DRILL_WORDS = byLanguage(
 	(language) =>
-		new Late(() => import(`../../../languages/${language}/drill-page.ts`) as Promise<{ drillPage: DrillPageWords }>)
+		new Lazy(() => import(`../../../languages/${language}/drill-page.ts`) as Promise<{ drillPage: DrillPageWords }>)
 );
 
 export async function otherPages(language: Language): Promise<OtherPage[]> {

@@ -1,8 +1,8 @@
 // The calls that play code blocks: `block` for a whole post, and `play` for a lab with `for`.
 import type { PlayedAction } from '../../../post/play/play-action.ts';
 import type { ActionResult, PostAction } from '../../../post/post-types.ts';
-import { MovedAddresses } from '../../api/moved-addresses.ts';
-import type { Note } from '../../page/state/notices.svelte.ts';
+import { AddressTranslator } from '../../api/moved-addresses.ts';
+import type { Notice } from '../../page/state/notices.svelte.ts';
 import type { EmbedState, Lab } from '../embed-state.svelte.ts';
 import { actionsIn } from './actions-in.ts';
 import { BlockPlayer } from './block-player.ts';
@@ -11,7 +11,7 @@ import { PANEL_WORDS } from './words.ts';
 
 const players = new WeakMap<Lab, BlockPlayer>();
 /** The note about the last failure. The reader's next click removes it, unless it's about set-up, which later blocks need. */
-let passingNote: Note | undefined;
+let passingNote: Notice | undefined;
 
 export function playBlock(app: EmbedState, lab: Lab, call: Record<string, unknown>): Promise<ActionResult[]> {
 	const names = lab.session.shape?.machines.map(({ name }) => name) ?? [];
@@ -22,12 +22,12 @@ export function playBlock(app: EmbedState, lab: Lab, call: Record<string, unknow
 
 export async function playCode(app: EmbedState, lab: Lab, code: string): Promise<void> {
 	const { shape, begun, machines, terminals } = lab.session;
-	const addresses = new MovedAddresses(shape, begun?.lesson);
+	const addresses = new AddressTranslator(shape, begun?.lesson);
 	const actions = actionsIn(code, machines, terminals.shown).map((action) => ({
 		...action,
 		text: addresses.command(action.text)
 	}));
-	if (actions.length === 0) return app.notices.say(PANEL_WORDS[app.settings.language].noCommands);
+	if (actions.length === 0) return app.notices.show(PANEL_WORDS[app.settings.language].noCommands);
 	try {
 		await playerOf(app, lab).play({ actions, setup: [], isHurried: true });
 	} catch (error) {
@@ -58,7 +58,7 @@ function playerOf(app: EmbedState, lab: Lab): BlockPlayer {
 }
 
 /** @returns undefined if the terminal explains the failure */
-function noteAbout(app: EmbedState, action: PostAction, result: PlayedAction, isSetup: boolean): Note | undefined {
+function noteAbout(app: EmbedState, action: PostAction, result: PlayedAction, isSetup: boolean): Notice | undefined {
 	const t = PANEL_WORDS[app.settings.language];
 	const { machine } = action;
 	const { reason, problem } = result;

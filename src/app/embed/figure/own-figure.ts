@@ -3,14 +3,14 @@ import type { Outcome } from '../../../core/lesson/figure/figure.ts';
 import type { FigureFrameWords } from '../../../languages/en/figure-frame.ts';
 import type { Language } from '../../../core/locale/languages.ts';
 import { FIGURE_WORDS } from '../../course/figure/parts.ts';
-import { Late } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/late.svelte.ts';
 import { asked } from '../asked.ts';
 import OwnFigure from './OwnFigure.svelte';
 import Problems from './Problems.svelte';
 import { readOwn, refusalOf, type Refusal } from './read-own.ts';
 
 const language = document.documentElement.lang as Language;
-const WORDS = new Late(
+const WORDS = new Lazy(
 	() => import(`../../../languages/${language}/figure-frame.ts`) as Promise<{ figureFrame: FigureFrameWords }>
 );
 

@@ -1,7 +1,7 @@
 /** Starts the frame of one figure (site/figure-frames.ts). */
 import type { Outcome } from '../../../core/lesson/figure/figure.ts';
 import { wake } from '../../essay/wake.ts';
-import { Late } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/late.svelte.ts';
 import { asked } from '../asked.ts';
 import { applyOverrides } from '../overrides.ts';
 import { openPorts } from '../ports.ts';
@@ -9,7 +9,7 @@ import type { Call, News } from '../protocol.ts';
 import { heightNow, setTheme, watchHeight } from './first-paint.ts';
 
 /** It has the parser, which the site's figures don't need. */
-const OWN = new Late(() => import('./own-figure.ts'));
+const OWN = new Lazy(() => import('./own-figure.ts'));
 
 applyOverrides(asked.search);
 const shown = show().then(

@@ -1,4 +1,4 @@
-import { keep } from '../../work/storage/storage.ts';
+import { saveValue } from '../../work/storage/storage.ts';
 
 /** Marks the part that's being read in the contents, and lets the links to translations lead there. */
 export function followParts(): void {
@@ -15,5 +15,5 @@ export function followParts(): void {
 	);
 	for (const part of document.querySelectorAll('#essay > *')) observer.observe(part);
 	contents.onclick = () => contents.hidePopover();
-	for (const link of translations) link.onclick = () => keep('language', link.hreflang);
+	for (const link of translations) link.onclick = () => saveValue('language', link.hreflang);
 }

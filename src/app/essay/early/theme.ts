@@ -1,4 +1,4 @@
-import { keep, kept } from '../../work/storage/storage.ts';
+import { saveValue, loadValue } from '../../work/storage/storage.ts';
 
 const system = matchMedia('(prefers-color-scheme: dark)');
 const { dataset } = document.documentElement;
@@ -6,7 +6,7 @@ const isDark = (): boolean => (dataset['theme'] ? dataset['theme'] === 'dark' : 
 
 /** The choice is the same on all pages of the site. */
 export function applyTheme(): void {
-	const theme = kept('theme', (value) => value === 'light' || value === 'dark');
+	const theme = loadValue('theme', (value) => value === 'light' || value === 'dark');
 	if (theme) dataset['theme'] = theme;
 	else delete dataset['theme'];
 }
@@ -16,7 +16,7 @@ export function offerTheme(): void {
 	const button = document.getElementById('theme')!;
 	const show = (): void => button.setAttribute('aria-pressed', String(isDark()));
 	button.onclick = () => {
-		keep('theme', isDark() !== system.matches ? 'system' : isDark() ? 'light' : 'dark');
+		saveValue('theme', isDark() !== system.matches ? 'system' : isDark() ? 'light' : 'dark');
 		applyTheme();
 		show();
 	};

@@ -12,7 +12,7 @@
 	$effect(() => {
 		void session?.facts.version;
 		const timeline = session?.facts.timeline;
-		alarm = timeline?.hadLeader && !timeline.reign ? t.live.noLeader : '';
+		alarm = timeline?.hadLeader && !timeline.currentTerm ? t.live.noLeader : '';
 	});
 
 	/** The announcement of the latest fault in a sandbox. Lessons announce their faults themselves. */

@@ -5,12 +5,12 @@
 <script lang="ts">
 	import { flushSync } from 'svelte';
 	import { stayAboveKeyboard } from '../../ui/dom/above-keyboard.ts';
-	import { taskAfter, taskBehind } from '../../ui/dom/next-task.svelte.ts';
+	import { deferredFlag, deferredValue } from '../../ui/dom/next-task.svelte.ts';
 	import { viewsFor } from '../../cluster/views/parts.ts';
 	import { COURSE_TITLES } from '../../course/catalog/site-index.ts';
 	import Lesson from '../../course/lesson/Lesson.svelte';
 	import { PRINT } from '../../course/lesson/parts.ts';
-	import { isDesk } from '../settings/layout.ts';
+	import { isDesktop } from '../settings/layout.ts';
 	import { provideApp, type AppState } from '../state/app-state.svelte.ts';
 	import { SMALL_SCREEN } from '../../panes/terminal/parts.ts';
 	import Announcements from './Announcements.svelte';
@@ -26,7 +26,7 @@
 		DRILL_PAGE,
 		ERROR_EXAMPLE,
 		KEYS_PANEL,
-		KEYS_WORDS,
+		KEYS_TEXTS,
 		MENUS,
 		SANDBOX_START
 	} from './parts.ts';
@@ -48,14 +48,14 @@
 	let views = $derived(viewsFor(session, settings.language));
 	let start = $derived(router.route.page === 'start' ? SANDBOX_START.now : undefined);
 	// Rendering is spread over several tasks, in this order: top bar, terminal pane, lesson, diagrams, time bar.
-	const belowBar = taskAfter();
+	const belowBar = deferredFlag();
 	// When the user navigates here from another page, the lesson renders immediately, because it receives the focus.
-	const lessonText = taskAfter(() => belowBar.isDue && (session !== undefined || router.route.page !== 'lesson'));
-	const drawings = taskAfter(() => views !== undefined);
+	const lessonText = deferredFlag(() => belowBar.isDue && (session !== undefined || router.route.page !== 'lesson'));
+	const drawings = deferredFlag(() => views !== undefined);
 	// After navigation from another page, the diagrams render one task later.
-	const pageBefore = taskBehind(() => router.route.page);
+	const pageBefore = deferredValue(() => router.route.page);
 	let drawnViews = $derived(drawings.isDue && pageBefore.current === router.route.page ? views : undefined);
-	let desk = $derived(isDesk(settings.layout));
+	let desk = $derived(isDesktop(settings.layout));
 	let Layout = $derived(desk ? DeskLayout : settings.layout === 'phone' ? PhoneLayout : SheetLayout);
 	// svelte-ignore state_referenced_locally
 	followLearner(app);
@@ -135,8 +135,8 @@
 {/if}
 {#if workspace.keysOpen}
 	{@const keys = KEYS_PANEL.now}
-	{@const words = KEYS_WORDS[settings.language].now}
-	{#if keys && words}<keys.default t={words.keys} />{/if}
+	{@const texts = KEYS_TEXTS[settings.language].now}
+	{#if keys && texts}<keys.default t={texts.keys} />{/if}
 {/if}
 {#if workspace.search}<workspace.search.Dialog typed={workspace.search.typed} />{/if}
 <Announcements />

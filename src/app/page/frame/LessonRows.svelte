@@ -8,7 +8,7 @@
 	const app = useApp();
 	const { settings, course, router, walk } = app;
 	let t = $derived(settings.t.top);
-	let kept = $derived(app.saving.allProgress.all());
+	let progress = $derived(app.saving.allProgress.all());
 	let stages = $derived(
 		course.entries.map(({ chapter }) => {
 			const title = (chapter?.stage ?? chapter)?.title[settings.language];
@@ -22,7 +22,7 @@
 	{@const isHere = router.route.page === 'lesson' && lesson.id === walk.lesson?.id}
 	{#if stages[i] !== stages[i - 1]}<p class="stage">{stages[i]}</p>{/if}
 	{#if head}
-		{@const isDone = head.steps.every(({ id }) => kept[lesson.id]?.done.includes(id))}
+		{@const isDone = head.steps.every(({ id }) => progress[lesson.id]?.done.includes(id))}
 		<button
 			class="row lesson"
 			{role}

@@ -28,7 +28,7 @@
 	<div class="note" role="status">
 		<Icon name="flag" size={18} />
 		<p>{t.resume.left(walk.lesson.steps[lessons.resumeAt]!.title)}</p>
-		<button class="button small" onclick={() => void lessons.takeOffer()}>{t.resume.goOn}</button>
+		<button class="button small" onclick={() => void lessons.acceptResume()}>{t.resume.goOn}</button>
 		<button class="icon-button" aria-label={t.recording.dismiss} onclick={() => (lessons.resumeAt = undefined)}
 			><Icon name="cross" size={14} /></button
 		>

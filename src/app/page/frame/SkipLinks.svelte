@@ -2,7 +2,7 @@
 <script lang="ts">
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useApp } from '../state/app-state.svelte.ts';
-	import { goTo } from './shortcuts.ts';
+	import { focusPane } from './shortcuts.ts';
 
 	let { hasLesson }: { hasLesson: boolean } = $props();
 	const app = useApp();
@@ -12,12 +12,12 @@
 </script>
 
 <div class="skip">
-	{#if hasLesson}<button class="button" onclick={() => goTo(app, 'lesson')}>{t.skip.lesson}</button>{/if}
+	{#if hasLesson}<button class="button" onclick={() => focusPane(app, 'lesson')}>{t.skip.lesson}</button>{/if}
 	{#if session}
 		<button class="button" onclick={() => session && app.openTerminal(session.terminals.shown)}
 			>{t.skip.terminal}</button
 		>
-		<button class="button" onclick={() => goTo(app, 'diagram')}>{t.skip.diagram}</button>
+		<button class="button" onclick={() => focusPane(app, 'diagram')}>{t.skip.diagram}</button>
 	{/if}
 	<button
 		class="button"

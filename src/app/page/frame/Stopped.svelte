@@ -7,7 +7,7 @@
 	import type { AppState } from '../state/app-state.svelte.ts';
 	import OwnValues from '../../work/share/OwnValues.svelte';
 	import { saveRecording } from '../state/recording-files.ts';
-	import { goOn } from '../state/replay.ts';
+	import { recoverSession } from '../state/replay.ts';
 
 	/** With `isOver`, the banner overlays the page instead of pushing it down. */
 	let { app, isOver = false }: { app: AppState; isOver?: boolean } = $props();
@@ -15,11 +15,11 @@
 	let session = $derived(app.session);
 	let stopped = $derived(session?.stopped);
 	/** Commands are truncated to this many characters. */
-	const LONGEST = 120;
+	const MAX_COMMAND_LENGTH = 120;
 
 	async function resume(how: 'before' | 'again'): Promise<void> {
 		const own = session!;
-		await goOn(own, how, app);
+		await recoverSession(own, how, app);
 		// Don't focus the terminal from an overlay banner, because an embedded lab may have no terminal.
 		if (own === session && !own.stopped && !isOver) app.openTerminal(own.terminals.shown);
 	}
@@ -47,7 +47,9 @@
 			{#if suspect}
 				<p>
 					{t.stopped.last(formatClock(suspect.t), suspect.machine)}
-					{#if suspect.text}<code>{suspect.text.slice(0, LONGEST)}{suspect.text.length > LONGEST ? '…' : ''}</code>{/if}
+					{#if suspect.text}<code
+							>{suspect.text.slice(0, MAX_COMMAND_LENGTH)}{suspect.text.length > MAX_COMMAND_LENGTH ? '…' : ''}</code
+						>{/if}
 				</p>
 				<p>{t.stopped.text}</p>
 			{/if}

@@ -26,9 +26,9 @@
 		return page === 'start' || page === 'sandbox' ? t.sandbox : (walk.lesson?.title ?? '');
 	});
 	/** The maximum number of language buttons in the top bar. With more languages, the selector moves into the menu. */
-	const MOST_BUTTONS = 2;
+	const MAX_LANGUAGE_BUTTONS = 2;
 	let others = $derived(LANGUAGES.filter((language) => language !== settings.language));
-	let hasLanguages = $derived(!phone && others.length <= MOST_BUTTONS);
+	let hasLanguages = $derived(!phone && others.length <= MAX_LANGUAGE_BUTTONS);
 
 	function openChosen(event: Event & { currentTarget: HTMLInputElement }): void {
 		const chosen = event.currentTarget.files?.[0];

@@ -6,34 +6,34 @@ import { keepEarlyTerminal } from '../../panes/xterm/early/take-over.ts';
  * stays visible until the lesson has loaded.
  * @param mount mounts the app. If it throws, the skeleton stays, and the script in index.html shows the error.
  */
-export function replaceOutline(place: Element, app: AppState, mount: () => void): void {
-	const outline = [...place.querySelectorAll<HTMLElement>(':scope > *')];
-	const scrolled = followScrolling(place);
+export function replaceSkeleton(container: Element, app: AppState, mount: () => void): void {
+	const skeleton = [...container.querySelectorAll<HTMLElement>(':scope > *')];
+	const scrolled = trackScroll(container);
 	mount();
 	/** Returns true once the app has rendered content below the top bar. */
-	const isDrawn = (): boolean => place.querySelector(':scope > .page > :not(:first-child, [aria-busy])') !== null;
+	const isDrawn = (): boolean => container.querySelector(':scope > .page > :not(:first-child, [aria-busy])') !== null;
 	const replace = (): void => {
-		for (const element of outline) if (!app.walk.session || !keepEarlyTerminal(element)) element.remove();
-		keepPlace(scrolled(), app);
+		for (const element of skeleton) if (!app.walk.session || !keepEarlyTerminal(element)) element.remove();
+		restoreScroll(scrolled(), app);
 	};
-	if (isDrawn() || !outline.some((element) => element.matches('.first'))) return replace();
+	if (isDrawn() || !skeleton.some((element) => element.matches('.first'))) return replace();
 	// Remove this class now, because the script in index.html takes it to mean that the app hasn't started.
-	for (const bar of place.querySelectorAll('.outline-bar')) bar.classList.remove('outline-bar');
+	for (const bar of container.querySelectorAll('.outline-bar')) bar.classList.remove('outline-bar');
 	const observer = new MutationObserver(() => {
 		if (!isDrawn()) return;
 		observer.disconnect();
 		replace();
 	});
-	observer.observe(place, { childList: true, subtree: true, attributeFilter: ['aria-busy'] });
+	observer.observe(container, { childList: true, subtree: true, attributeFilter: ['aria-busy'] });
 }
 
 /**
  * Tracks the scroll position of the prerendered first step, and returns a getter for it. Reading `scrollTop` after
  * mounting would force a synchronous layout.
  */
-function followScrolling(place: Element): () => number {
+function trackScroll(container: Element): () => number {
 	let top = 0;
-	for (const text of place.querySelectorAll('.first-text')) {
+	for (const text of container.querySelectorAll('.first-text')) {
 		top = Math.max(top, text.scrollTop);
 		text.addEventListener('scroll', () => (top = text.scrollTop));
 	}
@@ -41,7 +41,7 @@ function followScrolling(place: Element): () => number {
 }
 
 /** Restores the scroll position of the prerendered text in the mounted lesson. */
-function keepPlace(top: number, { walk: { session } }: AppState): void {
+function restoreScroll(top: number, { walk: { session } }: AppState): void {
 	const scroller = document.querySelector('#lesson .scroll');
 	if (top === 0 || !scroller || !session) return;
 	scroller.scrollTop = top;

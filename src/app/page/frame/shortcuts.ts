@@ -12,7 +12,7 @@ const ids = { L: 'lesson', G: 'diagram', M: 'time', W: 'explanation' } as const;
 type Pane = (typeof ids)[keyof typeof ids];
 
 /** Opens a pane if it's closed, and focuses it once it has rendered. */
-export function goTo(app: AppState, pane: Pane): void {
+export function focusPane(app: AppState, pane: Pane): void {
 	if (!document.getElementById(pane)) open(app, pane);
 	flushSync();
 	const focus = (): void => document.getElementById(pane)?.focus();
@@ -43,7 +43,7 @@ export function shortcuts(app: AppState, hasTerminal = (): boolean => true): (ev
 	/** True after Alt+T, when the next digit selects a terminal. */
 	let isChoosingTerminal = false;
 	return (event) => {
-		if (!isWriting(event.target) && handle(event)) event.preventDefault();
+		if (!isTextInput(event.target) && handle(event)) event.preventDefault();
 	};
 
 	function handle(event: KeyboardEvent): boolean {
@@ -63,18 +63,18 @@ export function shortcuts(app: AppState, hasTerminal = (): boolean => true): (ev
 		if (document.querySelector('dialog[open], [role=menu]')) return false;
 		const name = shortcutName(event);
 		if (!session || !['lesson', 'sandbox'].includes(app.router.route.page))
-			return (altKey || app.settings.singleKeys) && '/?'.includes(name) && act(name);
+			return (altKey || app.settings.singleKeys) && '/?'.includes(name) && runShortcut(name);
 		const machine = isChoosingTerminal ? session.machines[Number(name) - 1] : undefined;
 		isChoosingTerminal = false;
 		if (machine) {
 			app.openTerminal(machine.name);
 			return true;
 		}
-		if ((altKey && !isAltGraph) || key === 'End' || key === 'Escape') return act(name, event.target as Element);
+		if ((altKey && !isAltGraph) || key === 'End' || key === 'Escape') return runShortcut(name, event.target as Element);
 		return hasTerminal() && type(event);
 	}
 
-	function act(key: string, target?: Element): boolean {
+	function runShortcut(key: string, target?: Element): boolean {
 		const { session } = app;
 		switch (key) {
 			case 'P':
@@ -96,7 +96,7 @@ export function shortcuts(app: AppState, hasTerminal = (): boolean => true): (ev
 			case '[':
 			case ']':
 				if (app.router.route.page !== 'lesson') return false;
-				void app.walk.walkTo(app.walk.step + (key === ']' ? 1 : -1));
+				void app.walk.goToStep(app.walk.step + (key === ']' ? 1 : -1));
 				// Focus the heading, because the focused element may disappear with the old step. This also announces the new
 				// step.
 				void tick().then(() => document.querySelector<HTMLElement>('#lesson h1')?.focus({ preventScroll: true }));
@@ -133,7 +133,7 @@ export function shortcuts(app: AppState, hasTerminal = (): boolean => true): (ev
 			case 'G':
 			case 'M':
 			case 'W':
-				goTo(app, ids[key]);
+				focusPane(app, ids[key]);
 				return true;
 			case '/':
 				void openSearch(app);
@@ -169,7 +169,7 @@ export function shortcutName({ key, code, shiftKey, altKey }: KeyboardEvent): st
 }
 
 /** Returns true if `target` handles keys itself, as text fields and terminals do. */
-function isWriting(target: EventTarget | null): boolean {
+function isTextInput(target: EventTarget | null): boolean {
 	return (
 		target instanceof Element &&
 		target.closest('input:not([type=checkbox], [type=radio]), textarea, select, [contenteditable], .xterm') !== null

@@ -1,7 +1,7 @@
 import type { AppState } from '../state/app-state.svelte.ts';
 
 /** Keys that are only forwarded to the terminal once typing has begun. At other times, they press buttons or scroll. */
-const CONTINUING: Readonly<Record<string, string>> = { ' ': ' ', Enter: '\r', Backspace: '\x7f' };
+const CONTINUATION_KEYS: Readonly<Record<string, string>> = { ' ': ' ', Enter: '\r', Backspace: '\x7f' };
 /** How long a terminal may take to open and receive the focus, in ms. */
 const OPENING_MS = 2000;
 
@@ -14,7 +14,7 @@ export function typingToTerminal(app: AppState): (event: KeyboardEvent) => boole
 	const stop = (): void => void (continuesUntil = 0);
 	return ({ key, timeStamp }) => {
 		const { terminals } = app.session!;
-		const text = /^\S$/u.test(key) ? key : timeStamp < continuesUntil ? CONTINUING[key] : undefined;
+		const text = /^\S$/u.test(key) ? key : timeStamp < continuesUntil ? CONTINUATION_KEYS[key] : undefined;
 		if (text === undefined) return false;
 		continuesUntil = timeStamp + OPENING_MS;
 		addEventListener('focusin', stop, { once: true });

@@ -2,7 +2,7 @@
 export type FileList = Readonly<Record<string, string>>;
 
 /** Matches references to content-hashed files in an HTML page. */
-const NAMED = /(?<="(?:\.\/)?)(?:assets|lessons)\/[\w./-]+-[\w-]{8}\.\w+(?=")/g;
+const HASHED_FILE = /(?<="(?:\.\/)?)(?:assets|lessons)\/[\w./-]+-[\w-]{8}\.\w+(?=")/g;
 
 /**
  * Returns true if a file is usable although its hash differs from the one in files.json. Hosts such as Cloudflare
@@ -14,7 +14,7 @@ export function isHarmlessChange(name: string, type: string, content: ArrayBuffe
 	if (/\.(png|jpe?g|gif|svg|webp|avif)$/i.test(name)) return type.startsWith('image/');
 	if (!name.endsWith('.html')) return false;
 	const page = new TextDecoder().decode(content);
-	const named = page.match(NAMED);
+	const named = page.match(HASHED_FILE);
 	return named ? named.every((file) => file in files) : page.includes('<title>Swarmlab</title>');
 }
 

@@ -8,7 +8,7 @@ import { LANGUAGES, type Language } from '../../../core/locale/languages.ts';
 export function filesToStore(names: readonly string[], language: Language, page: string): string[] {
 	const others = LANGUAGES.filter((other) => other !== language);
 	const translated = /^(?:assets\/texts-|lessons\/(?:[^/]+\/|cheat-sheet-|glossary-|search-))(.+\.js(?:on)?)$/;
-	const turnOf = (name: string): number => {
+	const priorityOf = (name: string): number => {
 		const rest = translated.exec(name)?.[1];
 		if (others.some((other) => rest?.startsWith(`${other}-`))) return 3;
 		// Per-lesson HTML pages have low priority: index.html can open every lesson, so only bookmarks need them.
@@ -16,5 +16,5 @@ export function filesToStore(names: readonly string[], language: Language, page:
 		return 1;
 	};
 	// Skip the previews of embedded labs, which only other sites show.
-	return names.filter((name) => !name.startsWith('embed/')).sort((a, b) => turnOf(a) - turnOf(b));
+	return names.filter((name) => !name.startsWith('embed/')).sort((a, b) => priorityOf(a) - priorityOf(b));
 }

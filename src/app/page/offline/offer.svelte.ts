@@ -1,8 +1,8 @@
 import type { AppState } from '../state/app-state.svelte.ts';
-import type { Note } from '../state/notices.svelte.ts';
+import type { Notice } from '../state/notices.svelte.ts';
 
 /** Shows a notice whenever no other notice is visible, until the reader uses or dismisses it. */
-export function offer({ notices }: AppState, note: Note): void {
+export function queueNotice({ notices }: AppState, note: Notice): void {
 	let last: unknown;
 	const stop = $effect.root(() => {
 		$effect(() => {

@@ -7,12 +7,12 @@
  */
 const worker = self as unknown as ServiceWorkerGlobalScope;
 const { scope } = worker.registration;
-const CACHES = `swarmlab ${scope} `;
+const CACHE_PREFIX = `swarmlab ${scope} `;
 const HAS_HASH = /^(assets|lessons)\/.*-[\w-]{8}\.\w+$/;
 /**
  * How long to wait for the network before serving a cached page. On some networks, requests hang instead of failing.
  */
-const PATIENCE_MS = 5000;
+const NETWORK_TIMEOUT_MS = 5000;
 
 worker.addEventListener('install', () => void worker.skipWaiting());
 worker.addEventListener('activate', (event) => event.waitUntil(worker.clients.claim()));
@@ -21,8 +21,8 @@ worker.addEventListener('fetch', (event) => {
 	const name = nameOf(request.url);
 	if (request.method !== 'GET' || name === undefined || name === 'files.json') return;
 	if (request.mode === 'navigate') event.respondWith(openPage(event, name));
-	else if (HAS_HASH.test(name)) event.respondWith(stored([name]).then((response) => response ?? fetch(request)));
-	else event.respondWith(fetch(request).catch(async () => (await stored([name])) ?? Response.error()));
+	else if (HAS_HASH.test(name)) event.respondWith(findCached([name]).then((response) => response ?? fetch(request)));
+	else event.respondWith(fetch(request).catch(async () => (await findCached([name])) ?? Response.error()));
 });
 
 /** Returns the URL's path relative to the site, or undefined if the URL is outside the site. */
@@ -35,23 +35,23 @@ async function openPage(event: FetchEvent, name: string): Promise<Response> {
 	const tabs = await worker.clients.matchAll({ type: 'window', includeUncontrolled: true });
 	if (tabs.some(({ url }) => url.startsWith(scope))) {
 		// If an open tab uses an older version, keep serving that version until the user chooses to update.
-		const used = await stored(names, 'in-use');
+		const used = await findCached(names, 'in-use');
 		if (used) return used;
 	} else {
-		event.waitUntil(tidyUp());
+		event.waitUntil(deleteOldVersions());
 	}
 	const fetched = fetch(event.request);
-	const late = new Promise<undefined>((resolve) => setTimeout(resolve, PATIENCE_MS));
-	const response = await Promise.race([fetched, late]).catch(() => undefined);
+	const timeout = new Promise<undefined>((resolve) => setTimeout(resolve, NETWORK_TIMEOUT_MS));
+	const response = await Promise.race([fetched, timeout]).catch(() => undefined);
 	if (response && response.status < 500) return response;
-	return (await stored(names, 'files.json')) ?? (await stored(names)) ?? fetched;
+	return (await findCached(names, 'files.json')) ?? (await findCached(names)) ?? fetched;
 }
 
 /**
  * Returns a cached file from the newest site version that has one of `names`.
  * @param mark if set, only versions that contain this entry are searched
  */
-async function stored(names: readonly string[], mark?: string): Promise<Response | undefined> {
+async function findCached(names: readonly string[], mark?: string): Promise<Response | undefined> {
 	for (const version of (await versions()).reverse()) {
 		const cache = await caches.open(version);
 		if (mark && !(await cache.match(scope + mark))) continue;
@@ -65,14 +65,14 @@ async function stored(names: readonly string[], mark?: string): Promise<Response
 
 /** Returns the names of this site's caches, oldest first. Excludes other sites on the same host. */
 async function versions(): Promise<string[]> {
-	return (await caches.keys()).filter((key) => key.startsWith(CACHES));
+	return (await caches.keys()).filter((key) => key.startsWith(CACHE_PREFIX));
 }
 
 /**
  * Deletes old versions from the cache. Call only when no tab has the site open. The previous version stays, because the
  * browser or the host may serve its pages for a few more minutes.
  */
-async function tidyUp(): Promise<void> {
+async function deleteOldVersions(): Promise<void> {
 	// If files.json is gone, the site has been replaced, so unregister the service worker and delete all its caches.
 	const list = await fetch(`${scope}files.json`, { method: 'HEAD', cache: 'no-cache' }).catch(() => undefined);
 	const isGone = list?.status === 404 || list?.status === 410;

@@ -3,4 +3,4 @@ import { byLanguage } from '../../../core/locale/languages.ts';
 
 const FILES = import.meta.glob<OfflineWords>('../../../languages/*/offline.ts', { eager: true, import: 'offline' });
 
-export const OFFLINE_WORDS = byLanguage((language) => FILES[`../../../languages/${language}/offline.ts`]!);
+export const OFFLINE_TEXTS = byLanguage((language) => FILES[`../../../languages/${language}/offline.ts`]!);

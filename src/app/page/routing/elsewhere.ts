@@ -3,7 +3,7 @@ import { SOURCE_LANGUAGE, LANGUAGES, type Language } from '../../../core/locale/
 const START = '#/from/';
 
 /** Returns true if the lesson is loaded from another site. The ID of such a lesson is its URL. */
-export function isFromElsewhere(lesson: string): boolean {
+export function isRemoteLesson(lesson: string): boolean {
 	return /^https?:/.test(lesson);
 }
 
@@ -11,7 +11,7 @@ export function isFromElsewhere(lesson: string): boolean {
  * Parses a fragment such as `#/from/https://example.org/my-lesson/en.md`, optionally followed by `#` and a step ID. All
  * translations of a lesson yield the same lesson ID.
  */
-export function lessonFrom(hash: string): { lesson: string; step: string } | undefined {
+export function parseRemoteLessonHash(hash: string): { lesson: string; step: string } | undefined {
 	if (!hash.startsWith(START)) return undefined;
 	try {
 		const address = hash.slice(START.length);
@@ -19,15 +19,15 @@ export function lessonFrom(hash: string): { lesson: string; step: string } | und
 		const url = new URL(/^https?%3A/i.test(address) ? decodeURIComponent(address) : address);
 		const step = decodeURIComponent(url.hash.slice(1));
 		url.hash = '';
-		if (!isFromElsewhere(url.href)) return undefined;
-		return { lesson: translationAt(rawFile(url.href), SOURCE_LANGUAGE) ?? rawFile(url.href), step };
+		if (!isRemoteLesson(url.href)) return undefined;
+		return { lesson: translationUrl(rawFile(url.href), SOURCE_LANGUAGE) ?? rawFile(url.href), step };
 	} catch {
 		return undefined;
 	}
 }
 
 /** Returns the URL fragment that opens a step of a remote lesson. */
-export function hashFrom(lesson: string, step: string): string {
+export function remoteLessonHash(lesson: string, step: string): string {
 	return START + lesson + (step && `#${encodeURIComponent(step)}`);
 }
 
@@ -40,7 +40,7 @@ function rawFile(address: string): string {
 }
 
 /** Returns the URL of a lesson file's translation, or undefined if the file isn't named after its language. */
-export function translationAt(address: string, language: Language): string | undefined {
+export function translationUrl(address: string, language: Language): string | undefined {
 	const name = new RegExp(`/(${LANGUAGES.join('|')})\\.md(?=$|\\?)`);
 	return name.test(address) ? address.replace(name, `/${language}.md`) : undefined;
 }

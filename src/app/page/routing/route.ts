@@ -1,5 +1,5 @@
 import { isLanguage } from '../../../core/locale/languages.ts';
-import { hashFrom, isFromElsewhere, lessonFrom } from './elsewhere.ts';
+import { remoteLessonHash, isRemoteLesson, parseRemoteLessonHash } from './elsewhere.ts';
 
 /** A location in the app. Routes are stored in the URL fragment, so that the site works on any static host. */
 export type Route =
@@ -27,7 +27,7 @@ export const PRACTICE_STEP = '_practice';
  * The lesson that this HTML page was prerendered for, if any (see site/lesson-page.ts). It opens if the URL has no
  * route.
  */
-const ownLesson = typeof document === 'undefined' ? undefined : document.documentElement.dataset['lesson'];
+const prerenderedLesson = typeof document === 'undefined' ? undefined : document.documentElement.dataset['lesson'];
 
 /**
  * Parses a URL fragment. An empty fragment is the home page, and the other forms are:
@@ -39,9 +39,10 @@ const ownLesson = typeof document === 'undefined' ? undefined : document.documen
  */
 export function parseRoute(hash: string): Route {
 	// A fragment such as `#zh` isn't a route. It selects the language of a prerendered page when JavaScript is off.
-	if (ownLesson && (hash === '' || isLanguage(hash.slice(1)))) return { page: 'lesson', lesson: ownLesson, step: '' };
-	const elsewhere = lessonFrom(hash);
-	if (elsewhere) return { page: 'lesson', ...elsewhere };
+	if (prerenderedLesson && (hash === '' || isLanguage(hash.slice(1))))
+		return { page: 'lesson', lesson: prerenderedLesson, step: '' };
+	const remote = parseRemoteLessonHash(hash);
+	if (remote) return { page: 'lesson', ...remote };
 	const [page, first = '', second = ''] = hash.replace(/^#\/?/, '').split('/').map(decode);
 	if (page === 'sandbox') {
 		if (first !== 'run') return { page: 'start' };
@@ -66,7 +67,7 @@ export function writeRoute(route: Route): string {
 	if (route.page === 'start') return '#/sandbox';
 	if (route.page === 'shared') return `#/session/${route.link}`;
 	if (route.page === 'sandbox') return `#/sandbox/run${route.world ? `/${route.world}` : ''}`;
-	if (isFromElsewhere(route.lesson)) return hashFrom(route.lesson, route.step);
+	if (isRemoteLesson(route.lesson)) return remoteLessonHash(route.lesson, route.step);
 	return `#/lesson/${encodeURIComponent(route.lesson)}${route.step ? `/${encodeURIComponent(route.step)}` : ''}`;
 }
 

@@ -3,4 +3,4 @@ import { byLanguage } from '../../../core/locale/languages.ts';
 
 const FILES = import.meta.glob<EmbedMessages>('../../../languages/*/embed.ts', { eager: true, import: 'embed' });
 
-export const EMBED_WORDS = byLanguage((language) => FILES[`../../../languages/${language}/embed.ts`]!);
+export const EMBED_TEXTS = byLanguage((language) => FILES[`../../../languages/${language}/embed.ts`]!);

@@ -45,35 +45,35 @@ const AROUND_ROWS = 70;
  * px window.
  * @param shared the height available to the terminal and the diagram together
  */
-export function leastTerminal(shared: number, scale: number): number {
+export function minTerminalHeight(shared: number, scale: number): number {
 	const rows = Math.max(8, 14 + Math.floor((shared / scale - 720) / 33));
 	return (AROUND_ROWS + rows * ROW) * scale;
 }
 
 /** The height of an empty diagram, in pixels. */
-export const LEAST_DIAGRAM = 108;
+export const MIN_DIAGRAM_HEIGHT = 108;
 
 /** Estimates a diagram's initial height in pixels, so that the terminal doesn't move when the diagram loads. */
-export function diagramAtStart(name: DiagramName | undefined, cluster: ClusterShape | undefined): number {
+export function initialDiagramHeight(name: DiagramName | undefined, cluster: ClusterShape | undefined): number {
 	if (name === 'classic') return 252;
-	if (!cluster?.formed) return LEAST_DIAGRAM;
+	if (!cluster?.formed) return MIN_DIAGRAM_HEIGHT;
 	if (name === 'raft') return cluster.machines.filter(({ role }) => role === 'manager').length > 3 ? 288 : 252;
-	return name === 'networks' ? 144 : LEAST_DIAGRAM;
+	return name === 'networks' ? 144 : MIN_DIAGRAM_HEIGHT;
 }
 
 /** Returns true for desktop layouts, which show the lesson, the diagram and the terminal at the same time. */
-export const isDesk = (layout: Layout): boolean => layout === 'wide' || layout === 'desk' || layout === 'narrow';
+export const isDesktop = (layout: Layout): boolean => layout === 'wide' || layout === 'desk' || layout === 'narrow';
 
 /**
  * The minimum window height for a desktop layout, in pixels. A shorter window can't fit the diagram above the terminal.
  */
-const LOWEST_DESK = 620;
+const MIN_DESKTOP_HEIGHT = 620;
 
 /** Chooses the layout for a window of the given size in pixels. */
 export function layoutFor(width: number, height: number): Layout {
 	if (width < 640) return 'phone';
 	if (height < 480 && width < 1024) return 'landscape';
-	if (width < 1024 || height < LOWEST_DESK) return 'sheet';
+	if (width < 1024 || height < MIN_DESKTOP_HEIGHT) return 'sheet';
 	if (width < 1200) return 'narrow';
 	return width < 1680 ? 'desk' : 'wide';
 }

@@ -2,7 +2,7 @@ import { createContext } from 'svelte';
 import { isLanguage, preferredLanguage, SOURCE_LANGUAGE, type Language } from '../../../core/locale/languages.ts';
 import { classOf, currentLearner } from '../../work/progress/learner.ts';
 import type { ScreenLook } from '../../panes/xterm/screens.ts';
-import { keep, kept } from '../../work/storage/storage.ts';
+import { saveValue, loadValue } from '../../work/storage/storage.ts';
 import { deckScale, isDeck, withDeck } from './deck.ts';
 import { defaultSizes, isSizes, layoutFor, type Layout, type Sizes } from './layout.ts';
 import { loadTexts, textsOf } from './texts.ts';
@@ -14,17 +14,18 @@ const isBoolean = (value: unknown): value is boolean => typeof value === 'boolea
 const isNumber = (value: unknown): value is number => Number.isFinite(value);
 
 /** Returns the saved language, falling back to the browser's preference. */
-export const wantedLanguage = (): Language => kept('language', isLanguage) ?? preferredLanguage(navigator.languages);
+export const initialLanguage = (): Language =>
+	loadValue('language', isLanguage) ?? preferredLanguage(navigator.languages);
 
 /** User preferences for the whole page, such as language, theme and pane sizes. */
 export class Settings {
 	/** The UI language. Stays English until the reader's preferred language has loaded. */
 	language = $state<Language>(SOURCE_LANGUAGE);
-	theme = $state<ThemeChoice>(kept('theme', isTheme) ?? 'system');
+	theme = $state<ThemeChoice>(loadValue('theme', isTheme) ?? 'system');
 	private systemDark = $state(matchMedia('(prefers-color-scheme: dark)').matches);
-	singleKeys = $state(kept('keys', isBoolean) ?? true);
-	screenReader = $state(kept('reader', isBoolean) ?? false);
-	asText = $state(kept('text', isBoolean) ?? false);
+	singleKeys = $state(loadValue('keys', isBoolean) ?? true);
+	screenReader = $state(loadValue('reader', isBoolean) ?? false);
+	asText = $state(loadValue('text', isBoolean) ?? false);
 	/** True in presentation mode, which enlarges everything for a projector. */
 	isPresenting = $state(isDeck(location.search));
 	/** The text size that is set for the learner's class, in percent. */
@@ -41,7 +42,7 @@ export class Settings {
 	/** True in the phone layouts, which use a custom input row and open menus from the bottom. */
 	touch = $derived(this.layout === 'phone' || this.layout === 'landscape');
 	t = $derived(textsOf(this.language));
-	ground = $derived<'light' | 'dark'>(this.theme === 'system' ? (this.systemDark ? 'dark' : 'light') : this.theme);
+	colorScheme = $derived<'light' | 'dark'>(this.theme === 'system' ? (this.systemDark ? 'dark' : 'light') : this.theme);
 
 	constructor() {
 		matchMedia('(prefers-color-scheme: dark)').addEventListener('change', (event) => {
@@ -68,8 +69,8 @@ export class Settings {
 		this.setLayout(layoutFor(innerWidth / this.scale, innerHeight / this.scale));
 	}
 
-	get screenLook(): ScreenLook {
-		return { ground: this.ground, reader: this.screenReader, scale: this.scale, language: this.language };
+	get screenOptions(): ScreenLook {
+		return { ground: this.colorScheme, reader: this.screenReader, scale: this.scale, language: this.language };
 	}
 
 	/** Loads a language's texts. Await this before calling `setLanguage`. */
@@ -81,35 +82,35 @@ export class Settings {
 	setLanguage(language: Language, isChosen: boolean): void {
 		this.language = document.documentElement.lang = language;
 		if (!isChosen) return;
-		keep('language', language);
+		saveValue('language', language);
 		this.onChange();
 	}
 
 	setTheme(theme: ThemeChoice): void {
 		this.theme = theme;
-		keep('theme', theme);
+		saveValue('theme', theme);
 		this.applyTheme();
 	}
 
 	setSingleKeys(on: boolean): void {
 		this.singleKeys = on;
-		keep('keys', on);
+		saveValue('keys', on);
 	}
 
 	setScreenReader(on: boolean): void {
 		this.screenReader = on;
-		keep('reader', on);
+		saveValue('reader', on);
 		this.onChange();
 	}
 
 	setAsText(on: boolean): void {
 		this.asText = on;
-		keep('text', on);
+		saveValue('text', on);
 	}
 
 	resize(sizes: Partial<Sizes>): void {
 		this.sizes = { ...this.sizes, ...sizes };
-		keep(this.sizesKey, this.sizes);
+		saveValue(this.sizesKey, this.sizes);
 	}
 
 	resetSize(which: keyof Sizes): void {
@@ -119,15 +120,15 @@ export class Settings {
 	/** @param height the height in pixels, or undefined to size the terminal automatically */
 	setTerminalHeight(height: number | undefined): void {
 		this.terminalHeight = height;
-		keep(`${this.sizesKey}.terminal`, height ?? 0);
+		saveValue(`${this.sizesKey}.terminal`, height ?? 0);
 	}
 
 	protected setLayout(layout: Layout): void {
 		this.layout = layout;
-		this.sizes = kept(this.sizesKey, isSizes) ?? defaultSizes(layout, this.scale);
+		this.sizes = loadValue(this.sizesKey, isSizes) ?? defaultSizes(layout, this.scale);
 		// The terminal's height has its own key. Older versions saved it with the other sizes even if the user had never
 		// set it, so that value is ignored.
-		this.terminalHeight = kept(`${this.sizesKey}.terminal`, isNumber) || undefined;
+		this.terminalHeight = loadValue(`${this.sizesKey}.terminal`, isNumber) || undefined;
 	}
 
 	private get sizesKey(): string {

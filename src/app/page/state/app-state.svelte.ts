@@ -2,46 +2,46 @@ import { createContext, tick } from 'svelte';
 import { diagramsOf, type DiagramName } from '../../../core/lesson/lesson-types.ts';
 import type { Recording } from '../../../core/world/recording.ts';
 import type { Language } from '../../../core/locale/languages.ts';
-import { Late } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/late.svelte.ts';
 import { Address } from '../routing/address.ts';
 import type { Route } from '../routing/route.ts';
 import { TERMINAL } from '../../panes/xterm/parts.ts';
 import { Session } from '../../simulation/session/session.svelte.ts';
-import { provideSettings, Settings, wantedLanguage } from '../settings/settings.svelte.ts';
+import { provideSettings, Settings, initialLanguage } from '../settings/settings.svelte.ts';
 import { createLiveSource } from '../../simulation/worker-client/live.ts';
 import type { Source } from '../../simulation/worker-client/source.ts';
 import { beginSpare } from '../../simulation/worker-client/spare.ts';
-import type { Common, Views } from './common.ts';
+import type { AppContext, LazyViews } from './common.ts';
 import { Course } from './course.svelte.ts';
 import { Lessons } from './lessons.svelte.ts';
 import { Notices } from './notices.svelte.ts';
-import type { Opening } from './replay.ts';
+import type { OpenOptions } from './replay.ts';
 import { Router } from './router.svelte.ts';
 import { Sandboxes } from './sandboxes.svelte.ts';
 import { Saving } from './saving.svelte.ts';
-import { Walk } from './walk.svelte.ts';
+import { LessonNavigator } from './walk.svelte.ts';
 import { Workspace, type ShownStep } from './workspace.svelte.ts';
 
-const LINKS = new Late(() => import('./open-link.ts'));
-const FOLLOWING = new Late(() => import('./follow-step.ts'));
+const LINKS = new Lazy(() => import('./open-link.ts'));
+const FOLLOW_STEP = new Lazy(() => import('./follow-step.ts'));
 
 /** The time that a slow computer needs to render a new page. */
-const DRAWN_MS = 300;
+const RENDER_MS = 300;
 
 /** Overrides for embedded labs and for the page that shows a real swarm. */
-interface Variant {
+interface AppOverrides {
 	settings?: Settings;
-	createWalk?(...usual: ConstructorParameters<typeof Walk>): Walk;
+	createWalk?(...usual: ConstructorParameters<typeof LessonNavigator>): LessonNavigator;
 }
 
 /** The root of the page's state. Connects the other state objects, and opens the page for each route. */
-export class AppState implements Common {
+export class AppState implements AppContext {
 	readonly settings: Settings;
 	readonly notices: Notices;
 	readonly workspace: Workspace = new Workspace(() => this.shownStep);
-	readonly router = new Router(new Address(), (route, isWanted) => this.show(route, isWanted));
+	readonly router = new Router(new Address(), (route, isCurrent) => this.show(route, isCurrent));
 	readonly course: Course;
-	readonly walk: Walk;
+	readonly walk: LessonNavigator;
 	readonly saving: Saving;
 	readonly lessons = new Lessons(this);
 	readonly sandboxes = new Sandboxes(this);
@@ -68,13 +68,13 @@ export class AppState implements Common {
 	});
 
 	constructor(
-		readonly views: Views,
-		{ settings = new Settings(), createWalk = (...usual) => new Walk(...usual) }: Variant = {}
+		readonly views: LazyViews,
+		{ settings = new Settings(), createWalk = (...usual) => new LessonNavigator(...usual) }: AppOverrides = {}
 	) {
 		this.settings = settings;
 		this.notices = new Notices(settings);
 		settings.onChange = () => {
-			for (const { terminals } of this.sessions) terminals.screens.setLook(settings.screenLook);
+			for (const { terminals } of this.sessions) terminals.screens.setLook(settings.screenOptions);
 			this.notices.noticeRefusal();
 		};
 		this.course = new Course((id, problem) => {
@@ -85,18 +85,18 @@ export class AppState implements Common {
 		this.walk = createWalk(this.router, this.workspace, {
 			leaves: () => this.notices.leaveStep(),
 			skips: (lesson, steps) =>
-				this.saving.lessonKeeper?.isShared ? undefined : this.lessons.askToPlay(lesson, steps),
-			arrived: () => this.saving.keepProgress(),
-			reopened: ({ id }, steps) => this.saving.allProgress.forgetAnswers(id, steps),
-			restarted: () => this.notices.say(settings.t.step.restarted, true)
+				this.saving.lessonAutosaver?.isShared ? undefined : this.lessons.confirmAutoplay(lesson, steps),
+			arrived: () => this.saving.saveProgress(),
+			reopened: ({ id }, steps) => this.saving.allProgress.clearAnswers(id, steps),
+			restarted: () => this.notices.show(settings.t.step.restarted, true)
 		});
 		this.saving = new Saving(this.course, this.walk, this.workspace, this.notices);
-		this.saving.onLessonKept = () => this.lessons.offerTwin();
+		this.saving.onLessonSaved = () => this.lessons.offerOtherTab();
 		this.saving.watchPage();
 		$effect.root(() => {
 			$effect(() => {
 				const { walk } = this;
-				if (walk.lesson && (walk.guide.hasTests || walk.guide.step.isSetup)) FOLLOWING.now?.followStep(walk);
+				if (walk.lesson && (walk.guide.hasTests || walk.guide.step.isSetup)) FOLLOW_STEP.now?.followStep(walk);
 			});
 		});
 	}
@@ -107,11 +107,11 @@ export class AppState implements Common {
 	 */
 	async begin(mount: () => void): Promise<void> {
 		const { router, settings } = this;
-		const language = wantedLanguage();
+		const language = initialLanguage();
 		if (language !== settings.language) {
 			// Load the lesson in parallel with the texts, because it's needed next.
 			if (router.route.page === 'lesson') this.course.load(router.route.lesson, language).catch(() => {});
-			await this.speak(language);
+			await this.initLanguage(language);
 		}
 		const opened = router.follow(router.route);
 		// Yield before mounting, so that keystrokes from during startup are handled first.
@@ -123,7 +123,7 @@ export class AppState implements Common {
 
 	/** Switches the UI and the open lesson to `language`, and saves the choice. */
 	async setLanguage(language: Language): Promise<void> {
-		if (!(await this.hasTexts(language))) return;
+		if (!(await this.tryLoadLanguage(language))) return;
 		const { walk } = this;
 		const lesson = walk.lesson && (await this.course.load(walk.lesson.id, language, walk.lesson.seed));
 		if (lesson && lesson.id === walk.lesson?.id) walk.lesson = lesson;
@@ -135,7 +135,7 @@ export class AppState implements Common {
 	}
 
 	/** Opens a recording in its lesson, or as a new sandbox if it has no lesson. */
-	openSession(recording: Recording, opening: Opening): Promise<void> {
+	openSession(recording: Recording, opening: OpenOptions): Promise<void> {
 		const { lesson } = opening;
 		return lesson
 			? this.lessons.openRecorded(lesson, recording, opening)
@@ -153,7 +153,7 @@ export class AppState implements Common {
 	}
 
 	newSession(source: Source = createLiveSource()): Session {
-		const session = new Session(source, this.settings.screenLook);
+		const session = new Session(source, this.settings.screenOptions);
 		this.sessions.add(session);
 		return session;
 	}
@@ -168,12 +168,12 @@ export class AppState implements Common {
 	}
 
 	/** Sets the initial language without saving it as a preference. */
-	protected async speak(language: Language): Promise<void> {
-		this.settings.setLanguage((await this.hasTexts(language)) ? language : this.settings.language, false);
+	protected async initLanguage(language: Language): Promise<void> {
+		this.settings.setLanguage((await this.tryLoadLanguage(language)) ? language : this.settings.language, false);
 	}
 
 	/** Loads a language's texts. On failure, shows a notice and returns false. */
-	private async hasTexts(language: Language): Promise<boolean> {
+	private async tryLoadLanguage(language: Language): Promise<boolean> {
 		try {
 			await this.settings.loadLanguage(language);
 			return true;
@@ -183,36 +183,36 @@ export class AppState implements Common {
 		}
 	}
 
-	private async show(route: Route, isWanted: () => boolean): Promise<void> {
+	private async show(route: Route, isCurrent: () => boolean): Promise<void> {
 		const { router } = this;
-		if (route.page === 'lesson') return this.lessons.follow(route.lesson, route.step, isWanted);
-		if (route.page === 'shared') return this.followLink(route.link, isWanted);
+		if (route.page === 'lesson') return this.lessons.follow(route.lesson, route.step, isCurrent);
+		if (route.page === 'shared') return this.followLink(route.link, isCurrent);
 		this.walk.session?.leave();
 		if (route.page === 'sandbox') {
-			if (await this.sandboxes.follow(route.world, isWanted)) return;
-			if (route.world !== undefined) this.notices.say(this.settings.t.sandbox.gone);
+			if (await this.sandboxes.follow(route.world, isCurrent)) return;
+			if (route.world !== undefined) this.notices.show(this.settings.t.sandbox.gone);
 			router.route = { page: 'start' };
 			void this.requestViews(router.route);
 			return;
 		}
 		// Save the sessions now, because the home page lists them.
-		if (router.route.page === 'lesson') this.saving.lessonKeeper?.now();
-		this.saving.sandboxKeeper?.now();
+		if (router.route.page === 'lesson') this.saving.lessonAutosaver?.saveNow();
+		this.saving.sandboxAutosaver?.saveNow();
 		this.leaveSandbox();
 		// Keep showing the previous page until the new page's modules have loaded.
 		if (this.views.ofPage(route.page).some(({ loaded }) => !loaded)) await this.requestViews(route);
-		if (isWanted()) router.route = route;
+		if (isCurrent()) router.route = route;
 		// Delay the preloading, because compiling the simulation would slow down the rendering of this page.
-		if (route.page !== 'class') setTimeout(prepareWorld, DRAWN_MS);
+		if (route.page !== 'class') setTimeout(preloadSimulation, RENDER_MS);
 	}
 
-	private async followLink(link: string, isWanted: () => boolean): Promise<void> {
+	private async followLink(link: string, isCurrent: () => boolean): Promise<void> {
 		const { router } = this;
 		const isFirst = router.route.page === 'shared';
 		const before: Route = isFirst ? { page: 'home' } : router.route;
-		const part = await LINKS.request().catch(() => undefined);
-		const open = await part?.sessionFrom(link, this);
-		if (!isWanted()) return;
+		const module = await LINKS.request().catch(() => undefined);
+		const open = await module?.sessionFrom(link, this);
+		if (!isCurrent()) return;
 		// Replace the link's history entry, so that Back doesn't open the link again.
 		router.write(before, 'replace');
 		if (open) await open();
@@ -224,12 +224,12 @@ export class AppState implements Common {
 	 * works.
 	 */
 	private async requestViews({ page }: Route): Promise<void> {
-		await Promise.allSettled(this.views.ofPage(page).map((part) => part.request()));
+		await Promise.allSettled(this.views.ofPage(page).map((module) => module.request()));
 	}
 }
 
 /** Preloads the worker and the terminal, which every lesson and sandbox needs. */
-function prepareWorld(): void {
+function preloadSimulation(): void {
 	beginSpare();
 	TERMINAL.request().catch(() => {});
 }

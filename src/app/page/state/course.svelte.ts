@@ -2,13 +2,13 @@ import { assignedSeed } from '../../../core/grading/assignment.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
 import type { Language } from '../../../core/locale/languages.ts';
 import { COURSE_TITLES, headOf, lessons, type CourseEntry } from '../../course/catalog/site-index.ts';
-import { Late } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/late.svelte.ts';
 import { assignmentOf } from '../../../classroom/class-plan.ts';
 import { classOf, courseOf, currentLearner } from '../../work/progress/learner.ts';
-import { isFromElsewhere } from '../routing/elsewhere.ts';
+import { isRemoteLesson } from '../routing/elsewhere.ts';
 
-const INCIDENTS = new Late(() => import('../../course/catalog/incidents.ts'));
-const FROM_ELSEWHERE = new Late(() => import('../../course/remote-lessons/load-lesson.ts'));
+const INCIDENTS = new Lazy(() => import('../../course/catalog/incidents.ts'));
+const REMOTE_LESSONS = new Lazy(() => import('../../course/remote-lessons/load-lesson.ts'));
 
 /** The available lessons and the current learner. */
 export class Course {
@@ -67,13 +67,13 @@ export class Course {
 		return this.seedOf(id) === undefined;
 	}
 
-	takeEdited(lesson: Lesson): void {
+	applyEdit(lesson: Lesson): void {
 		this.edited.set(`${lesson.id}/${lesson.language}`, lesson);
 	}
 
 	async loadAsWritten(id: string, language: Language): Promise<Lesson | undefined> {
-		if (!isFromElsewhere(id)) return lessons.find((entry) => entry.id === id)?.load(language);
-		const { lessonFromElsewhere } = await FROM_ELSEWHERE.request();
+		if (!isRemoteLesson(id)) return lessons.find((entry) => entry.id === id)?.load(language);
+		const { lessonFromElsewhere } = await REMOTE_LESSONS.request();
 		return lessonFromElsewhere(id, language, (problem) => this.onRefused(id, problem));
 	}
 }

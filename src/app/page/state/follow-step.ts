@@ -1,13 +1,13 @@
 import { untrack } from 'svelte';
 import { hurrySetup } from '../../course/autoplay/hurry-setup.ts';
 import { stepTestOf } from '../../course/autoplay/step-test.svelte.ts';
-import type { Walk } from './walk.svelte.ts';
+import type { LessonNavigator } from './walk.svelte.ts';
 
 /**
  * Runs the current step's tests when they're due, and fast-forwards setup commands. Call this in an effect. It also
  * works while the lesson pane is hidden.
  */
-export function followStep({ session, guide, isSimulated, isSkipping }: Walk): void {
+export function followStep({ session, guide, isSimulated, isSkipping }: LessonNavigator): void {
 	if (!session || !isSimulated || isSkipping) return;
 	stepTestOf(session).runIfDue();
 	if (!guide.step.isSetup) return;

@@ -16,7 +16,7 @@ import { LEFT_OVER } from '../../course/autoplay/parts.ts';
 import { answerKey } from '../../../classroom/progress/progress.ts';
 import type { StepPreview } from '../../simulation/session/preview.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
-import { actsDone, entryOf, hasBranched, isGivenAway, verdictOf } from './happened.ts';
+import { completedActionsOf, stepEntryOf, hasBranched, isResultRevealed, verdictOf } from './happened.ts';
 
 /** Something that the learner must still do or wait for in a step, apart from reaching its goals. */
 export type Todo =
@@ -24,7 +24,7 @@ export type Todo =
 	| { kind: 'run'; action: Action }
 	| { kind: 'running'; command: CommandView };
 
-interface Place {
+interface LessonPosition {
 	readonly lesson: Lesson | undefined;
 	readonly session: Session | undefined;
 	readonly step: number;
@@ -39,10 +39,10 @@ export class Guide {
 	/** True if the learner chose to reveal the rest of the step early. */
 	isUnfolded = $state(false);
 
-	constructor(private readonly place: Place) {}
+	constructor(private readonly position: LessonPosition) {}
 
-	readonly step = $derived.by(() => this.lesson.steps[this.place.step] ?? this.lesson.steps[0]!);
-	readonly state = $derived.by(() => this.session.facts.presentLesson?.steps[this.place.step]);
+	readonly step = $derived.by(() => this.lesson.steps[this.position.step] ?? this.lesson.steps[0]!);
+	readonly state = $derived.by(() => this.session.facts.presentLesson?.steps[this.position.step]);
 	/** The step's saved appearance, which is shown after a reload until the replay has finished. */
 	readonly preview = $derived.by(() => {
 		const stored = this.session.preview?.step;
@@ -54,7 +54,7 @@ export class Guide {
 	readonly hasTests = $derived.by(() => !this.lesson.incident && checksOf(this.step).some(({ test }) => test));
 
 	/** The virtual time at which the step was first entered. Earlier commands don't count for this step. */
-	readonly since = $derived.by(() => entryOf(this.present.timeline.moments, this.place.step)?.t ?? Infinity);
+	readonly since = $derived.by(() => stepEntryOf(this.present.timeline.moments, this.position.step)?.t ?? Infinity);
 	readonly faults = $derived.by(() =>
 		this.present.timeline.moments.filter(({ kind, t }) => kind === 'fault' && t >= this.since)
 	);
@@ -65,9 +65,9 @@ export class Guide {
 	readonly runs = $derived.by(() =>
 		runsOf(this.step, this.present.cluster.commands, this.since, this.session.notes.clicks)
 	);
-	private readonly acted = $derived.by(() => {
+	private readonly completedActions = $derived.by(() => {
 		const faults = this.faults.map(({ text }) => text);
-		return actsDone(this.step, this.runs, this.commands, faults, this.state);
+		return completedActionsOf(this.step, this.runs, this.commands, faults, this.state);
 	});
 
 	private readonly answerDueAt = $derived.by(() => {
@@ -82,8 +82,8 @@ export class Guide {
 	/** The learner's answers. A prediction whose result is already revealed counts as answered. */
 	private readonly answers = $derived.by<Readonly<Record<string, unknown>>>(() => {
 		const { answers } = this.session.notes;
-		const told = predictionsOf(this.step).filter((one) => isGivenAway(this.session, this.step, one));
-		return { ...Object.fromEntries(told.map((one) => [answerKey(this.step, one), true])), ...answers };
+		const revealed = predictionsOf(this.step).filter((one) => isResultRevealed(this.session, this.step, one));
+		return { ...Object.fromEntries(revealed.map((one) => [answerKey(this.step, one), true])), ...answers };
 	});
 	private readonly hold = $derived.by(() =>
 		holdOf(this.step, this.answers, this.isDone, (awaited) => this.hasHappened(awaited))
@@ -103,7 +103,7 @@ export class Guide {
 		() =>
 			this.preview?.goals.filter((index) => checksOf(this.step)[index]) ??
 			openGoals(this.step, this.hold, this.state?.checks.map(({ passed }) => passed) ?? []).filter(
-				(index) => this.place.isSimulated || !checksOf(this.step)[index]!.test
+				(index) => this.position.isSimulated || !checksOf(this.step)[index]!.test
 			)
 	);
 	/** The first prediction or quiz that's shown and hasn't been answered. */
@@ -113,7 +113,7 @@ export class Guide {
 		)
 	);
 	/** The block index of the last command or fault that has run, or -1 if none has. */
-	readonly lastAct = $derived(this.acted.at(-1) ?? -1);
+	readonly lastAct = $derived(this.completedActions.at(-1) ?? -1);
 	/** The next visible command or fault block after the last one that has run. */
 	readonly nextAct = $derived.by(() => {
 		const last = this.lastAct;
@@ -127,10 +127,10 @@ export class Guide {
 	 * Unfinished work in this step that would break later steps. Undefined while the module that computes it is loading.
 	 */
 	private readonly leftOver = $derived.by(() => {
-		const { place } = this;
-		if (!this.isDone || !place.isSimulated || this.lesson.incident)
+		const { position } = this;
+		if (!this.isDone || !position.isSimulated || this.lesson.incident)
 			return { undone: [], actions: [], running: undefined };
-		return LEFT_OVER.now?.leftOver(this.lesson, place.step, this.facts);
+		return LEFT_OVER.now?.leftOver(this.lesson, position.step, this.facts);
 	});
 	/** The indexes of goals that were reached but no longer hold. */
 	readonly undone = $derived<readonly number[]>(this.leftOver?.undone ?? []);
@@ -175,12 +175,12 @@ export class Guide {
 	);
 
 	private readonly waitsUntil = $derived.by(() =>
-		this.isTried ? (LEFT_OVER.now?.waitsUntil(this.step, this.place.step, this.facts) ?? 0) : 0
+		this.isTried ? (LEFT_OVER.now?.waitsUntil(this.step, this.position.step, this.facts) ?? 0) : 0
 	);
 
 	/** Resets the per-step state. Call this whenever the learner enters a step. */
 	enter(): void {
-		const { session } = this.place;
+		const { session } = this.position;
 		this.isUnfolded = false;
 		if (!session) return;
 		session.notes.queued = {};
@@ -195,7 +195,7 @@ export class Guide {
 
 	/** True if the step only needs time to pass, with no action from the learner. */
 	private get isWaiting(): boolean {
-		if (!this.place.lesson || this.place.lesson.incident || this.isAsked) return false;
+		if (!this.position.lesson || this.position.lesson.incident || this.isAsked) return false;
 		if (this.state?.testRound !== undefined) return false;
 		if (this.isDone) return this.todo?.kind === 'result';
 		const { now } = this.session.playback.status;
@@ -206,7 +206,7 @@ export class Guide {
 	private hasHappened(awaited: GateCondition): boolean {
 		const { session, step, state } = this;
 		void session.facts.version;
-		if (awaited.type === 'branch') return hasBranched(session, this.place.step);
+		if (awaited.type === 'branch') return hasBranched(session, this.position.step);
 		if (this.isUnfolded || (this.isDone && session.notes.played[step.id])) return true;
 		switch (awaited.type) {
 			case 'goal':
@@ -216,7 +216,7 @@ export class Guide {
 			case 'result':
 				return state?.results?.includes(awaited.that) ?? false;
 			case 'command':
-				return this.acted.some((index) => index >= awaited.block);
+				return this.completedActions.some((index) => index >= awaited.block);
 			case 'prediction': {
 				const question = step.blocks[awaited.block] as Prediction;
 				if (this.isSettled && checksOf(step).length > 0 && !isAfterGoals(step, question)) return true;
@@ -244,11 +244,11 @@ export class Guide {
 	}
 
 	private get lesson(): Lesson {
-		return this.place.lesson!;
+		return this.position.lesson!;
 	}
 
 	private get session(): Session {
-		return this.place.session!;
+		return this.position.session!;
 	}
 
 	private get present(): Session['facts']['present'] {

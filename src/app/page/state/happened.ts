@@ -7,17 +7,17 @@ import { isAfterGoals } from '../../course/catalog/open-blocks.ts';
 import { answerKey } from '../../../classroom/progress/progress.ts';
 import { programName } from '../../simulation/session/program-name.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
-import type { Moment } from '../../simulation/session/timeline.ts';
+import type { TimelineEntry } from '../../simulation/session/timeline.ts';
 
 /** Returns the timeline entry for the start of the step with the given index. */
-export const entryOf = (moments: readonly Moment[], index: number): Moment | undefined =>
+export const stepEntryOf = (moments: readonly TimelineEntry[], index: number): TimelineEntry | undefined =>
 	moments.find(({ kind, text }) => kind === 'step' && text === String(index + 1));
 
 /**
  * Returns true if a prediction's result is already visible, because the step was autoplayed or the learner finished it
  * before answering.
  */
-export function isGivenAway(
+export function isResultRevealed(
 	{ facts, notes }: Pick<Session, 'facts' | 'notes'>,
 	step: Step,
 	question: Prediction
@@ -34,7 +34,7 @@ export function verdictOf(
 	question: Prediction
 ): PredictionResult | undefined {
 	const answer = notes.answers[answerKey(step, question)];
-	if (!answer && !isGivenAway({ facts, notes }, step, question)) return undefined;
+	if (!answer && !isResultRevealed({ facts, notes }, step, question)) return undefined;
 	const state = facts.presentLesson?.steps.find(({ id }) => id === step.id);
 	if (question.reveal !== -1) return state?.verdicts[predictionsOf(step).indexOf(question)];
 	const last = facts.past.events.findLast(({ type }) => type === 'command.end' || type === 'fault');
@@ -48,7 +48,7 @@ export function verdictOf(
  * also counts, as does another fault of the same kind.
  * @param runs the latest run of each command, keyed by block index
  */
-export function actsDone(
+export function completedActionsOf(
 	step: Step,
 	runs: ReadonlyMap<number, CommandView>,
 	commands: readonly CommandView[],
@@ -76,8 +76,8 @@ const kindOfFault = (text: string): string => `fault ${/^\s*(?:power \S+|\S*)/.e
 
 /** Returns true if the learner has rewound to before the step and started a new branch there. */
 export function hasBranched({ facts, time }: Pick<Session, 'facts' | 'time'>, index: number): boolean {
-	const entry = entryOf(facts.present.timeline.moments, index);
+	const entry = stepEntryOf(facts.present.timeline.moments, index);
 	// A branch at time 0 doesn't count, because it comes from restarting the step.
 	if (time.branches.current.from?.t === 0) return false;
-	return time.branches.others.some(({ moments }) => (entryOf(moments, index)?.t ?? 0) > (entry?.t ?? Infinity));
+	return time.branches.others.some(({ moments }) => (stepEntryOf(moments, index)?.t ?? 0) > (entry?.t ?? Infinity));
 }

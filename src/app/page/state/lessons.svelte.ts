@@ -4,18 +4,18 @@ import { entersStep } from '../../../core/lesson/run/test-marks.ts';
 import type { Recording } from '../../../core/world/recording.ts';
 import { stepNamed } from '../../course/catalog/step-named.ts';
 import { isEmbedded } from '../routing/address.ts';
-import { isFromElsewhere } from '../routing/elsewhere.ts';
+import { isRemoteLesson } from '../routing/elsewhere.ts';
 import { PRACTICE_STEP } from '../routing/route.ts';
-import { Late } from '../../ui/loading/late.svelte.ts';
-import { readDesk } from '../../work/saving/desk.ts';
+import { Lazy } from '../../ui/loading/late.svelte.ts';
+import { readUiState } from '../../work/saving/desk.ts';
 import { hasVariants, rememberTab, worldOfLesson } from '../../work/saving/lesson-worlds.ts';
 import { RECORDINGS } from '../../work/saving/parts.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
-import { keep, kept } from '../../work/storage/storage.ts';
-import type { Common } from './common.ts';
-import { replay, type Opening } from './replay.ts';
+import { saveValue, loadValue } from '../../work/storage/storage.ts';
+import type { AppContext } from './common.ts';
+import { replay, type OpenOptions } from './replay.ts';
 
-const PRACTICE = new Late(() => import('./practice.ts'));
+const PRACTICE = new Lazy(() => import('./practice.ts'));
 
 const isText = (value: unknown): value is string => typeof value === 'string';
 
@@ -25,25 +25,25 @@ export class Lessons {
 	resumeAt = $state<number | undefined>();
 
 	/** The ID of the saved session for which another tab's copy was already offered, so that it's only offered once. */
-	private twinOffered: string | undefined;
+	private otherTabOfferedFor: string | undefined;
 
-	constructor(private readonly app: Common) {}
+	constructor(private readonly app: AppContext) {}
 
 	/** Returns the ID of the most recently opened lesson. */
 	last(): string | undefined {
-		return kept('lesson', isText);
+		return loadValue('lesson', isText);
 	}
 
 	/** Opens the lesson and step named in a URL, or the closest matches if they don't exist. */
-	async follow(name: string, stepName: string, isWanted: () => boolean): Promise<void> {
+	async follow(name: string, stepName: string, isCurrent: () => boolean): Promise<void> {
 		const { course, notices, router, saving, settings, views, walk } = this.app;
 		const ids = course.lessons.map(({ id }) => id);
 		const asked = name || (this.last() ?? '');
 		const id =
-			ids.includes(asked) || isFromElsewhere(asked) ? asked : (nearestWord(asked, ids, asked.length / 2) ?? ids[0]);
+			ids.includes(asked) || isRemoteLesson(asked) ? asked : (nearestWord(asked, ids, asked.length / 2) ?? ids[0]);
 		if (id === undefined) return router.follow({ page: 'start' });
-		if (stepName === PRACTICE_STEP) return (await PRACTICE.request()).openPractice(this.app, this, id, isWanted);
-		keep('lesson', id);
+		if (stepName === PRACTICE_STEP) return (await PRACTICE.request()).openPractice(this.app, this, id, isCurrent);
+		saveValue('lesson', id);
 		// For an incident or project, a number in place of the step ID is the seed of a variant.
 		const seed = /^\d{1,10}$/.test(stepName) && course.canVary(id) ? Number(stepName) : undefined;
 		const isOther = walk.lesson && hasVariants(walk.lesson) && seed !== undefined && seed !== walk.lesson.seed;
@@ -55,33 +55,33 @@ export class Lessons {
 		if (!lesson) return;
 		const { index, isNamed } = stepNamed(lesson, stepName);
 		// Load the step's components first, because a block that appears late would shift the text below it.
-		const parts = known ? [] : views.ofLesson(lesson, index);
-		if (parts.length > 0) await Promise.allSettled(parts.map((part) => part.request()));
-		const isJump = !known && index > 0 && isWanted() && !worldOfLesson(lesson, index, saving.worlds);
-		const asking = isJump && this.askToPlay(lesson, lesson.steps.slice(0, index));
-		if (asking && !(await asking) && isWanted()) return this.follow(id, '', isWanted);
-		if (!isWanted()) return;
+		const modules = known ? [] : views.ofLesson(lesson, index);
+		if (modules.length > 0) await Promise.allSettled(modules.map((module) => module.request()));
+		const isJump = !known && index > 0 && isCurrent() && !worldOfLesson(lesson, index, saving.worlds);
+		const confirmation = isJump && this.confirmAutoplay(lesson, lesson.steps.slice(0, index));
+		if (confirmation && !(await confirmation) && isCurrent()) return this.follow(id, '', isCurrent);
+		if (!isCurrent()) return;
 		// Dismiss any informational notice about the previous lesson.
 		if (walk.lesson && !known && notices.note?.tone === 'plain') notices.note = undefined;
 		router.route = { page: 'lesson', lesson: id, step: stepName };
 		this.app.leaveSandbox();
-		if (name && id !== name) notices.say(settings.t.step.lessonGone(name, lesson.title));
+		if (name && id !== name) notices.show(settings.t.step.lessonGone(name, lesson.title));
 		else if (stepName && !isNamed && !lesson.incident && !(lesson.project && seed))
-			notices.say(settings.t.step.gone(stepName, lesson.steps[index]!.title));
+			notices.show(settings.t.step.gone(stepName, lesson.steps[index]!.title));
 		const wanted = stepName === '' || (lesson.project && seed) ? undefined : index;
-		await (known && walk.session ? this.comeBack(walk.session, wanted) : this.begin(lesson, wanted, isWanted, seed));
+		await (known && walk.session ? this.returnTo(walk.session, wanted) : this.begin(lesson, wanted, isCurrent, seed));
 	}
 
 	/**
 	 * Asks the learner to confirm autoplaying `steps`, because autoplayed steps earn no points in an assignment.
 	 * @returns their decision, or undefined if no confirmation is needed
 	 */
-	askToPlay(lesson: Lesson, steps: readonly Step[]): Promise<boolean> | undefined {
+	confirmAutoplay(lesson: Lesson, steps: readonly Step[]): Promise<boolean> | undefined {
 		const { app } = this;
 		if (isEmbedded || steps.length === 0 || app.course.seedOf(lesson.id) === undefined) return undefined;
 		return app.views.classwork
 			.request()
-			.then((part) => part.mayPlay(app, lesson, steps))
+			.then((module) => module.mayPlay(app, lesson, steps))
 			.catch(() => false);
 	}
 
@@ -94,14 +94,14 @@ export class Lessons {
 		if (app.course.seedOf(lesson) === undefined || app.walk.isPractice) return true;
 		return app.views.classwork
 			.request()
-			.then((part) => part.maySee(app, lesson, step))
+			.then((module) => module.maySee(app, lesson, step))
 			.catch(() => false);
 	}
 
 	/** Opens a lesson at the step where the learner left off. */
 	resume(id: string): void {
 		const { router, saving, walk } = this.app;
-		if (walk.lesson?.id === id && saving.lessonKeeper?.isShared) return this.leaveShared();
+		if (walk.lesson?.id === id && saving.lessonAutosaver?.isShared) return this.leaveShared();
 		const step = saving.allProgress.of(id)?.step ?? '';
 		// If the lesson is still open, prefer its current step to the saved one.
 		const here = walk.lesson?.id === id ? walk.lesson.steps[walk.step]?.id : undefined;
@@ -112,38 +112,38 @@ export class Lessons {
 	 * Resumes the lesson at `resumeAt`. Restores the saved session if there is one, and otherwise autoplays the earlier
 	 * steps.
 	 */
-	async takeOffer(): Promise<void> {
+	async acceptResume(): Promise<void> {
 		const { router, saving, walk } = this.app;
 		const at = this.resumeAt;
 		this.resumeAt = undefined;
 		const { lesson } = walk;
 		if (at === undefined || !lesson) return;
-		const isWanted = router.overtake();
+		const isCurrent = router.cancelPending();
 		const world = worldOfLesson(lesson, at, saving.worlds);
 		if (world) await RECORDINGS.request().catch(() => {});
-		else if ((await this.askToPlay(lesson, lesson.steps.slice(0, at))) === false) return;
-		if (!isWanted()) return;
-		if (!world || !(await this.continue(lesson, world, isWanted))) await walk.playTo(at);
-		saving.keepProgress();
+		else if ((await this.confirmAutoplay(lesson, lesson.steps.slice(0, at))) === false) return;
+		if (!isCurrent()) return;
+		if (!world || !(await this.continue(lesson, world, isCurrent))) await walk.playTo(at);
+		saving.saveProgress();
 	}
 
 	/** Restarts a lesson from its first step. Completed steps stay marked as done. */
-	async anew(id: string): Promise<void> {
+	async startOver(id: string): Promise<void> {
 		const { course, router, saving, walk } = this.app;
 		const isOpen = walk.lesson?.id === id && walk.session !== undefined && !walk.isPractice;
 		const steps = course.stepsOf(id).map((step) => step.id);
 		if (!isOpen) {
 			for (const world of saving.worlds.of(id)) saving.worlds.remove(world.id);
-			saving.allProgress.forgetAnswers(id, steps);
+			saving.allProgress.clearAnswers(id, steps);
 		}
 		router.go({ page: 'lesson', lesson: id, step: steps[0] ?? '' });
 		if (isOpen) await walk.playTo(0);
 	}
 
 	/** Opens a recording of a lesson, at its last step. */
-	async openRecorded(lesson: Lesson, recording: Recording, opening: Opening): Promise<void> {
+	async openRecorded(lesson: Lesson, recording: Recording, opening: OpenOptions): Promise<void> {
 		const { router, walk, workspace } = this.app;
-		router.overtake();
+		router.cancelPending();
 		const session = this.open(lesson, opening.isShared);
 		for (const step of opening.played ?? []) session.notes.played[step] = true;
 		const last = recording.inputs.findLast(entersStep);
@@ -160,15 +160,16 @@ export class Lessons {
 	}
 
 	/** If another tab has saved a different session of this lesson, shows a notice that offers to switch to it. */
-	offerTwin(): void {
+	offerOtherTab(): void {
 		const { notices, saving, settings } = this.app;
-		const id = saving.lessonKeeper?.id;
+		const id = saving.lessonAutosaver?.id;
 		// Pick the least recently used session, so that repeated switching cycles through all of them.
-		const twin = id === undefined || id === this.twinOffered ? undefined : saving.worlds.twinsOf(id).at(-1);
-		if (!twin || notices.note || this.app.walk.lesson?.incident) return;
-		this.twinOffered = id;
-		const { open, ...words } = settings.t.otherTab.lesson;
-		notices.note = { tone: 'plain', ...words, action: { text: open, run: () => this.switchTo(twin.id) } };
+		const otherSession =
+			id === undefined || id === this.otherTabOfferedFor ? undefined : saving.worlds.concurrentWith(id).at(-1);
+		if (!otherSession || notices.note || this.app.walk.lesson?.incident) return;
+		this.otherTabOfferedFor = id;
+		const { open, ...texts } = settings.t.otherTab.lesson;
+		notices.note = { tone: 'plain', ...texts, action: { text: open, run: () => this.switchTo(otherSession.id) } };
 	}
 
 	/**
@@ -179,21 +180,21 @@ export class Lessons {
 		const { notices, router, saving, walk } = this.app;
 		const { lesson } = walk;
 		if (!lesson) return;
-		saving.lessonKeeper?.now();
+		saving.lessonAutosaver?.saveNow();
 		rememberTab(lesson.id, world);
 		walk.lesson = notices.note = undefined;
 		router.go({ page: 'lesson', lesson: lesson.id, step: '' });
 	}
 
 	/** Returns to a lesson whose session is still running, optionally at another step. */
-	private async comeBack(session: Session, index: number | undefined): Promise<void> {
+	private async returnTo(session: Session, index: number | undefined): Promise<void> {
 		const { walk } = this.app;
 		session.playback.comeBack();
 		if (index === undefined || index === walk.step) return;
 		// An unvisited step may need earlier steps to be autoplayed. A visited step is shown with the cluster as it is.
-		if (!session.facts.lessonState?.steps[index]?.visited) return walk.walkTo(index);
-		walk.wanted = index;
-		walk.place(index);
+		if (!session.facts.lessonState?.steps[index]?.visited) return walk.goToStep(index);
+		walk.targetStep = index;
+		walk.showStep(index);
 	}
 
 	/**
@@ -203,36 +204,36 @@ export class Lessons {
 	private async begin(
 		lesson: Lesson,
 		index: number | undefined,
-		isWanted: () => boolean,
+		isCurrent: () => boolean,
 		seed?: number
 	): Promise<void> {
 		const { course, saving, settings, walk } = this.app;
 		const world = worldOfLesson(lesson, index, saving.worlds);
-		const kept = world && hasVariants(lesson) && RECORDINGS.loaded?.keptRecording(saving.worlds, world);
-		if (kept && course.canVary(lesson.id))
-			lesson = (await course.load(lesson.id, settings.language, seed ?? kept.seed)) ?? lesson;
+		const saved = world && hasVariants(lesson) && RECORDINGS.loaded?.keptRecording(saving.worlds, world);
+		if (saved && course.canVary(lesson.id))
+			lesson = (await course.load(lesson.id, settings.language, seed ?? saved.seed)) ?? lesson;
 		const session = this.open(lesson);
-		if (world && (await this.continue(lesson, world, isWanted, index))) return;
+		if (world && (await this.continue(lesson, world, isCurrent, index))) return;
 		if (walk.lesson !== lesson) return;
 		const left = stepNamed(lesson, saving.progress?.step ?? '').index;
 		this.resumeAt = index === undefined && left > 0 ? left : undefined;
-		session.notes.restore(saving.progress?.answers ?? {});
+		session.notes.restoreAnswers(saving.progress?.answers ?? {});
 		await walk.startAt(lesson, session, index ?? 0);
 	}
 
 	/** Makes `lesson` the open lesson, without starting its simulation. */
 	open(lesson: Lesson, isShared?: boolean): Session {
 		const { saving, walk, workspace } = this.app;
-		saving.leave(saving.lessonKeeper);
+		saving.leave(saving.lessonAutosaver);
 		walk.lesson = lesson;
-		this.resumeAt = this.twinOffered = undefined;
+		this.resumeAt = this.otherTabOfferedFor = undefined;
 		workspace.focus = lesson.view[0] ?? diagramsOf(lesson.cluster)[0]!;
 		saving.readProgress();
 		const session = (walk.session ??= this.app.newSession());
 		// The session is reused, and may still be paused from when the learner left the previous lesson.
 		session.playback.comeBack();
 		session.notes.clear();
-		saving.keepLesson(lesson, session, undefined, isShared);
+		saving.autosaveLesson(lesson, session, undefined, isShared);
 		return session;
 	}
 
@@ -240,22 +241,22 @@ export class Lessons {
 	 * Resumes a saved session.
 	 * @returns false if the recording is unreadable or no longer matches the lesson's machines
 	 */
-	async continue(lesson: Lesson, world: string, isWanted: () => boolean, index?: number): Promise<boolean> {
+	async continue(lesson: Lesson, world: string, isCurrent: () => boolean, index?: number): Promise<boolean> {
 		const { saving, walk, workspace } = this.app;
 		const recordings = RECORDINGS.loaded;
 		const recording = recordings?.keptRecording(saving.worlds, world);
 		const { session } = walk;
 		if (!recording || !session || !recordings?.isOfLesson(recording, lesson)) return false;
-		const desk = readDesk(saving.worlds.desk(world));
-		saving.keepLesson(lesson, session, world);
-		session.notes.takeUp(desk.notes ?? {});
+		const desk = readUiState(saving.worlds.uiState(world));
+		saving.autosaveLesson(lesson, session, world);
+		session.notes.deserialize(desk.notes ?? {});
 		walk.step = stepNamed(lesson, desk.step ?? '').index;
-		walk.wanted = index ?? walk.step;
+		walk.targetStep = index ?? walk.step;
 		if (desk.focus) workspace.focus = desk.focus;
 		await session.start(recording, { lesson, desk, crashedAfter: saving.worlds.risk(world) });
-		this.offerTwin();
-		if (isWanted()) walk.place(walk.step, 'replace');
-		if (walk.wanted !== walk.step) await walk.walkTo(walk.wanted);
+		this.offerOtherTab();
+		if (isCurrent()) walk.showStep(walk.step, 'replace');
+		if (walk.targetStep !== walk.step) await walk.goToStep(walk.targetStep);
 		return true;
 	}
 }

@@ -1,7 +1,7 @@
 import type { Settings } from '../settings/settings.svelte.ts';
 import { storage } from '../../work/storage/storage.ts';
 
-export interface Note {
+export interface Notice {
 	tone: 'plain' | 'bad';
 	title: string;
 	text: string;
@@ -13,12 +13,12 @@ export interface Note {
 
 /** Holds the notice that is shown at the top of the page. */
 export class Notices {
-	note = $state.raw<Note | undefined>();
-	private isRefusalTold = false;
+	note = $state.raw<Notice | undefined>();
+	private isStorageErrorShown = false;
 
 	constructor(private readonly settings: Pick<Settings, 't'>) {}
 
-	say(title: string, isAboutStep = false): void {
+	show(title: string, isAboutStep = false): void {
 		this.note = { tone: 'plain', title, text: '', isAboutStep };
 	}
 
@@ -30,8 +30,8 @@ export class Notices {
 	noticeRefusal(): void {
 		const { refusal } = storage;
 		const { t } = this.settings;
-		if (!refusal || this.isRefusalTold) return;
-		this.isRefusalTold = true;
-		this.say(refusal === 'full' ? t.storageFull : t.storageRefused);
+		if (!refusal || this.isStorageErrorShown) return;
+		this.isStorageErrorShown = true;
+		this.show(refusal === 'full' ? t.storageFull : t.storageRefused);
 	}
 }

@@ -14,7 +14,7 @@ export async function exampleSession(id: string, app: AppState): Promise<(() => 
 		notices.note = { tone: 'bad', title: words.unknown, text: '' };
 		return undefined;
 	}
-	notices.say(words.preparing);
+	notices.show(words.preparing);
 	const recording = await useTool('errorRecording', entry.example).catch(() => undefined);
 	notices.note = recording ? undefined : { tone: 'bad', title: words.failed, text: '' };
 	if (!recording) return undefined;
@@ -30,7 +30,7 @@ export async function exampleSession(id: string, app: AppState): Promise<(() => 
 		// On a small screen, show the explanation with the terminal below it.
 		workspace.showLesson();
 		workspace.companion = 'terminal';
-		saving.sandboxKeeper?.now();
+		saving.sandboxAutosaver?.saveNow();
 		saving.worlds.rename(world, entry.text.title);
 	};
 }

@@ -1,7 +1,7 @@
-import type { Branched } from '../../simulation/session/branched.ts';
+import type { BranchedRecording } from '../../simulation/session/branched.ts';
 import { RECORDINGS } from '../../work/saving/parts.ts';
 import type { AppState } from './app-state.svelte.ts';
-import { SHARE_WORDS } from '../../work/links/words.ts';
+import { SHARE_TEXTS } from '../../work/links/words.ts';
 
 /** Opens a recording or a progress file. Any other file only causes an error notice. */
 export async function openFile(app: AppState, file: File): Promise<void> {
@@ -9,7 +9,7 @@ export async function openFile(app: AppState, file: File): Promise<void> {
 	const t = settings.t.recording;
 	const { loadProgressFile, playedSteps, readRecordingFile, textOfFile, whyUnreadable } = await RECORDINGS.request();
 	const classwork = course.learner && (await app.views.classwork.request());
-	let opened: Branched;
+	let opened: BranchedRecording;
 	try {
 		const text = await textOfFile(file);
 		if (await classwork?.goOnAsOwner(app, text)) return;
@@ -37,7 +37,7 @@ export async function openFile(app: AppState, file: File): Promise<void> {
 	// An imported recording can't count towards an assignment, because it doesn't identify its author.
 	const isAssigned = lesson !== undefined && course.seedOf(lesson.id) !== undefined;
 	if (isAssigned) {
-		const action = { text: SHARE_WORDS[settings.language].back, run: () => app.lessons.leaveShared() };
+		const action = { text: SHARE_TEXTS[settings.language].back, run: () => app.lessons.leaveShared() };
 		notices.note = { tone: 'plain', title: settings.t.learner.notCounted, text: '', action };
 	}
 	await app.openSession(recording, {

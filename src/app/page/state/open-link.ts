@@ -2,23 +2,23 @@ import { entersStep } from '../../../core/lesson/run/test-marks.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
 import { RecordingError, SWARMLAB_VERSION } from '../../../core/world/recording.ts';
 import { EXAMPLE_LINK } from '../../course/errors/addresses.ts';
-import { Late } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/late.svelte.ts';
 import { whyUnreadable } from '../../work/saving/recording-file.ts';
-import { isFromElsewhere } from '../routing/elsewhere.ts';
+import { isRemoteLesson } from '../routing/elsewhere.ts';
 import { lessonRecording } from '../../../core/lesson/run/lesson-recording.ts';
 import { replayNote } from '../../work/saving/replay-note.ts';
 import type { AppState } from './app-state.svelte.ts';
-import type { Moment } from '../../simulation/worker/protocol.ts';
+import type { HashedRecording } from '../../simulation/worker/protocol.ts';
 import {
 	LessonChangedError,
 	LessonMissingError,
 	unpackSession,
 	type SharedSession
 } from '../../work/links/link-data.ts';
-import { LinkError, MOST_MEGABYTES, readLink } from '../../work/links/link.ts';
-import { SHARE_WORDS } from '../../work/links/words.ts';
+import { LinkError, MAX_MEGABYTES, readLink } from '../../work/links/link.ts';
+import { SHARE_TEXTS } from '../../work/links/words.ts';
 
-const EXAMPLES = new Late(() => import('./open-error.ts'));
+const EXAMPLES = new Lazy(() => import('./open-error.ts'));
 
 /**
  * Decodes a shared link.
@@ -32,29 +32,29 @@ export async function sessionFrom(link: string, app: AppState): Promise<(() => P
 			.catch(() => undefined);
 	let lesson: Lesson | undefined;
 	/** True if loading the lesson failed or was declined, in which case no further notice is needed. */
-	let isTold = false;
+	let isReported = false;
 	try {
 		const shared = await unpackSession(await readLink(link), async (id, seed) => {
-			if (!isFromElsewhere(id) && !app.course.lessons.some((entry) => entry.id === id)) return undefined;
-			isTold = true;
+			if (!isRemoteLesson(id) && !app.course.lessons.some((entry) => entry.id === id)) return undefined;
+			isReported = true;
 			lesson = await app.course.load(id, app.settings.language, seed ?? null);
-			isTold = lesson === undefined;
+			isReported = lesson === undefined;
 			return lesson && lessonRecording(lesson);
 		});
 		return () => open(shared, lesson, app);
 	} catch (error) {
-		if (isTold) return undefined;
-		const t = SHARE_WORDS[app.settings.language];
-		const text = `${why(error, app)} ${app.settings.t.recording.unchanged}`;
+		if (isReported) return undefined;
+		const t = SHARE_TEXTS[app.settings.language];
+		const text = `${describeError(error, app)} ${app.settings.t.recording.unchanged}`;
 		app.notices.note = { tone: 'bad', title: t.unreadable, text };
 		return undefined;
 	}
 }
 
-function why(error: unknown, app: AppState): string {
-	const t = SHARE_WORDS[app.settings.language];
+function describeError(error: unknown, app: AppState): string {
+	const t = SHARE_TEXTS[app.settings.language];
 	if (error instanceof LinkError && error.kind === 'newer') return t.newer(String(error.version));
-	if (error instanceof LinkError && error.kind === 'large') return t.large(MOST_MEGABYTES);
+	if (error instanceof LinkError && error.kind === 'large') return t.large(MAX_MEGABYTES);
 	if (error instanceof LessonMissingError) return t.lessonGone(error.lesson);
 	if (error instanceof LessonChangedError) return t.lessonChanged;
 	if (error instanceof RecordingError) return whyUnreadable(error, app.settings.t.recording.why);
@@ -66,12 +66,12 @@ async function open(
 	lesson: Lesson | undefined,
 	app: AppState
 ) {
-	const t = SHARE_WORDS[app.settings.language];
+	const t = SHARE_TEXTS[app.settings.language];
 	const { outcome: _, ...beginning } = recording;
 	const [active = ''] = terminals;
 	const isWide = app.settings.layout === 'wide' || app.settings.layout === 'desk';
 	const steps = recording.inputs.flatMap((input) => (entersStep(input) ? input.step : []));
-	let end: Moment | undefined;
+	let end: HashedRecording | undefined;
 	const opened = app.openSession(beginning, {
 		...(lesson && { lesson }),
 		played: steps,
@@ -94,7 +94,7 @@ async function open(
 	const last = steps.at(-1);
 	const index = lesson?.steps.findIndex(({ id }) => id === last) ?? -1;
 	if (last !== undefined && !session.facts.lessonState?.steps[index]?.done) delete session.notes.played[last];
-	if (moment) await session.time.look(moment.t, moment.seq);
+	if (moment) await session.time.seek(moment.t, moment.seq);
 	if (end.hash === hash) return;
 	const differs = replayNote(recording, end.recording, app.settings.t.recording.differs) ?? {
 		title: t.differs.title,

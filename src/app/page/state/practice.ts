@@ -5,11 +5,11 @@ import type { Lesson } from '../../../core/lesson/lesson-types.ts';
 import { keptRecording } from '../../../classroom/progress/unpack.ts';
 import { anySeed } from '../../course/catalog/incidents.ts';
 import { afterRound, dayOf, readPractice, writePractice } from '../../work/progress/practice-log.ts';
-import { readDesk } from '../../work/saving/desk.ts';
+import { readUiState } from '../../work/saving/desk.ts';
 import { RECORDINGS } from '../../work/saving/parts.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import { PRACTICE_STEP } from '../routing/route.ts';
-import type { Common } from './common.ts';
+import type { AppContext } from './common.ts';
 
 /** The part of `Lessons` that opens sessions. */
 interface Opener {
@@ -18,13 +18,18 @@ interface Opener {
 }
 
 /** Opens a practice session. Resumes the existing one if it began today or if the page was reloaded. */
-export async function openPractice(app: Common, opener: Opener, id: string, isWanted: () => boolean): Promise<void> {
+export async function openPractice(
+	app: AppContext,
+	opener: Opener,
+	id: string,
+	isWanted: () => boolean
+): Promise<void> {
 	const { course, notices, router, saving, settings, views, walk } = app;
 	const { worlds } = saving;
 	const route = { page: 'lesson', lesson: id, step: PRACTICE_STEP } as const;
 	const isReload = router.route.page === 'lesson' && !walk.lesson;
 	const isCurrent = (since = 0): boolean => isReload || dayOf(since) === dayOf(Date.now());
-	const sinceOf = (world: string): number | undefined => readDesk(worlds.desk(world)).notes?.practice?.since;
+	const sinceOf = (world: string): number | undefined => readUiState(worlds.uiState(world)).notes?.practice?.since;
 	if (walk.lesson?.id === id && isCurrent(walk.session?.notes.practice.since)) {
 		if (!isWanted()) return;
 		router.route = route;
@@ -50,7 +55,7 @@ export async function openPractice(app: Common, opener: Opener, id: string, isWa
 		: written.incident && seedOfOtherCause(written, anySeed(), seen.reverse());
 	const lesson = await course.load(id, settings.language, seed ?? null);
 	if (!lesson) return;
-	await Promise.allSettled([RECORDINGS, ...views.ofLesson(lesson, index)].map((part) => part.request()));
+	await Promise.allSettled([RECORDINGS, ...views.ofLesson(lesson, index)].map((module) => module.request()));
 	if (!isWanted()) return;
 
 	if (notices.note?.tone === 'plain') notices.note = undefined;
@@ -58,14 +63,14 @@ export async function openPractice(app: Common, opener: Opener, id: string, isWa
 	app.leaveSandbox();
 	const session = opener.open(lesson, true);
 	session.notes.practice = { since: Date.now() };
-	saving.onPractice = () => noteRound(app);
+	saving.onPractice = () => logRound(app);
 	if (stored && (await opener.continue(lesson, stored.id, isWanted))) return;
 	for (const world of worlds.of(id)) if (sinceOf(world.id)) worlds.remove(world.id);
 	await walk.startAt(lesson, session, index);
 }
 
 /** Logs the practice round once the learner has passed it, or has given up on an incident. */
-function noteRound({ course, saving, walk: { lesson, session, guide } }: Common): void {
+function logRound({ course, saving, walk: { lesson, session, guide } }: AppContext): void {
 	if (!lesson || session?.phase !== 'live' || !guide.step.challenge) return;
 	const { notes } = session;
 	const { id } = guide.step;
@@ -75,5 +80,5 @@ function noteRound({ course, saving, walk: { lesson, session, guide } }: Common)
 	if ((log.at ?? 0) < notes.practice.since!) writePractice(lesson.id, afterRound(log, wasHelped, Date.now()));
 	// Solving an incident in practice marks it as done, except in an assignment, where only the assigned variant counts.
 	if (lesson.incident && guide.isDone && course.canVary(lesson.id))
-		saving.allProgress.keep(lesson.id, { step: id, done: [id], assisted: [], answers: {} });
+		saving.allProgress.save(lesson.id, { step: id, done: [id], assisted: [], answers: {} });
 }

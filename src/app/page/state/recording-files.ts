@@ -1,6 +1,6 @@
 import type { Language } from '../../../core/locale/languages.ts';
 import { download } from '../../ui/dom/download.ts';
-import { fileOf } from '../../work/saving/file-of.ts';
+import { serializeRecording } from '../../work/saving/file-of.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import { useTool } from '../../simulation/worker-client/client.ts';
 import type { AppState } from './app-state.svelte.ts';
@@ -8,8 +8,8 @@ import type { AppState } from './app-state.svelte.ts';
 export async function saveRecording({ session, settings }: AppState): Promise<void> {
 	if (!session) return;
 	const recording = await session.recording();
-	const branches = session.time.branches.kept(recording);
-	download(fileOf({ recording, ...(branches && { branches }) }), settings.t.recording.fileName);
+	const branches = session.time.branches.serialize(recording);
+	download(serializeRecording({ recording, ...(branches && { branches }) }), settings.t.recording.fileName);
 }
 
 /** Downloads the session as a Markdown draft of a lesson. */

@@ -1,10 +1,10 @@
 import type { Recording } from '../../../core/world/recording.ts';
 import { RECORDINGS } from '../../work/saving/parts.ts';
 import type { Session, StartOptions } from '../../simulation/session/session.svelte.ts';
-import type { Common } from './common.ts';
+import type { AppContext } from './common.ts';
 
 /** Options for opening an existing recording. */
-export interface Opening extends Pick<StartOptions, 'lesson' | 'desk' | 'onReplayed'> {
+export interface OpenOptions extends Pick<StartOptions, 'lesson' | 'desk' | 'onReplayed'> {
 	/** The IDs of steps that the learner gets no credit for. */
 	played?: readonly string[];
 	/** True if the recording is someone else's, and must not replace the learner's own sessions or progress. */
@@ -15,14 +15,14 @@ export interface Opening extends Pick<StartOptions, 'lesson' | 'desk' | 'onRepla
 export async function replay(
 	session: Session,
 	recording: Recording,
-	opening: Opening,
-	{ notices, settings }: Pick<Common, 'notices' | 'settings'>
+	opening: OpenOptions,
+	{ notices, settings }: Pick<AppContext, 'notices' | 'settings'>
 ): Promise<void> {
 	await session.start(recording, { ...opening, playing: !recording.outcome });
 	// Skip the comparison if the simulation has stopped, or if another one was started in the meantime.
 	if (!recording.outcome || session.stopped || session.begun?.recording !== recording) return;
 	const replayed = await session.call('recording');
-	session.playback.goOn();
+	session.playback.resume();
 	const { replayNote } = await RECORDINGS.request();
 	const note = replayNote(recording, replayed, settings.t.recording.differs);
 	if (note) notices.note = { tone: 'plain', ...note };
@@ -31,10 +31,14 @@ export async function replay(
 /**
  * Recovers from a stopped simulation. 'before' resumes just before the suspected input, and 'again' replays all inputs.
  */
-export async function goOn(session: Session, how: 'before' | 'again', { walk }: Pick<Common, 'walk'>): Promise<void> {
+export async function recoverSession(
+	session: Session,
+	how: 'before' | 'again',
+	{ walk }: Pick<AppContext, 'walk'>
+): Promise<void> {
 	const { stopped } = session;
 	if (!stopped) return;
-	if (how === 'before' && stopped.suspect) await session.time.goOnBefore(stopped.recording, stopped.suspect);
+	if (how === 'before' && stopped.suspect) await session.time.resumeBefore(stopped.recording, stopped.suspect);
 	else await session.recover();
 	// Keep the learner on the step that they're reading.
 	if (session === walk.session && !session.stopped) session.enterStep(walk.step);

@@ -2,15 +2,15 @@ import type { Address } from '../routing/address.ts';
 import type { Route } from '../routing/route.ts';
 
 /** Opens a route. Must give up once `isCurrent` returns false, which means that a newer navigation has started. */
-type Show = (route: Route, isWanted: () => boolean) => Promise<void>;
+type Show = (route: Route, isCurrent: () => boolean) => Promise<void>;
 
 /** Tracks the current route. A new navigation cancels any that is still in progress. */
 export class Router {
 	/** The route that is currently displayed. */
 	route: Route;
 	/** Settles when the latest navigation has finished, including starting its simulation. */
-	private following: Promise<void> = Promise.resolve();
-	private turn = 0;
+	private pending: Promise<void> = Promise.resolve();
+	private generation = 0;
 
 	constructor(
 		private readonly address: Pick<Address, 'route' | 'listen' | 'go' | 'write' | 'arrived'>,
@@ -27,7 +27,7 @@ export class Router {
 
 	/** Opens `route` without changing the URL. */
 	follow(route: Route): Promise<void> {
-		return (this.following = this.show(route, this.overtake()));
+		return (this.pending = this.show(route, this.cancelPending()));
 	}
 
 	/** Updates the URL without navigating. */
@@ -39,16 +39,16 @@ export class Router {
 	 * Cancels any navigation in progress.
 	 * @returns a function that returns true until the next navigation starts
 	 */
-	overtake(): () => boolean {
-		const turn = ++this.turn;
-		return () => turn === this.turn;
+	cancelPending(): () => boolean {
+		const generation = ++this.generation;
+		return () => generation === this.generation;
 	}
 
 	/** Resolves when no navigation is in progress. */
 	async arrived(): Promise<void> {
 		await this.address.arrived();
-		for (let last; last !== this.following;) {
-			last = this.following;
+		for (let last; last !== this.pending;) {
+			last = this.pending;
 			await last;
 		}
 	}

@@ -1,27 +1,27 @@
 import { diagramsOf } from '../../../core/lesson/lesson-types.ts';
 import type { Recording } from '../../../core/world/recording.ts';
-import { readDesk } from '../../work/saving/desk.ts';
+import { readUiState } from '../../work/saving/desk.ts';
 import { RECORDINGS } from '../../work/saving/parts.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
-import type { Common } from './common.ts';
-import { replay, type Opening } from './replay.ts';
+import type { AppContext } from './common.ts';
+import { replay, type OpenOptions } from './replay.ts';
 
 /** Opens new and saved sandboxes. Only one sandbox runs at a time. */
 export class Sandboxes {
 	session = $state.raw<Session | undefined>();
 
-	constructor(private readonly app: Common) {}
+	constructor(private readonly app: AppContext) {}
 
 	/** The ID of the running sandbox, if any. */
 	get id(): string | undefined {
-		return this.app.saving.sandboxKeeper?.id;
+		return this.app.saving.sandboxAutosaver?.id;
 	}
 
 	/**
 	 * Opens a saved sandbox, by default the most recent one.
 	 * @returns false if the sandbox doesn't exist or can't be read
 	 */
-	async follow(wanted: string | undefined, isWanted: () => boolean): Promise<boolean> {
+	async follow(wanted: string | undefined, isCurrent: () => boolean): Promise<boolean> {
 		const { router, saving } = this.app;
 		const world = wanted ?? this.id ?? saving.worlds.of('')[0]?.id;
 		if (world === undefined) return false;
@@ -32,7 +32,7 @@ export class Sandboxes {
 		}
 		if (saving.worlds.recording(world) === undefined) return false;
 		const { keptRecording } = await RECORDINGS.request();
-		if (!isWanted()) return true;
+		if (!isCurrent()) return true;
 		const recording = keptRecording(saving.worlds, world);
 		if (recording) await this.start(recording, world);
 		return recording !== undefined;
@@ -42,14 +42,14 @@ export class Sandboxes {
 	 * Starts a sandbox from a recording.
 	 * @param savedId the ID of the saved sandbox to resume, if any
 	 */
-	async start(recording: Recording, kept?: string, opening: Opening = {}): Promise<void> {
+	async start(recording: Recording, savedId?: string, opening: OpenOptions = {}): Promise<void> {
 		const { app } = this;
 		const { router, saving, workspace } = app;
-		saving.leave(saving.sandboxKeeper);
+		saving.leave(saving.sandboxAutosaver);
 		this.close();
 		const session = app.newSession();
-		let storedAs = kept;
-		const keeper = saving.keeperOf(session, kept, opening.isShared, (id) => {
+		let storedAs = savedId;
+		const autosaver = saving.createAutosaver(session, savedId, opening.isShared, (id) => {
 			const isCopy = storedAs !== undefined && storedAs !== id;
 			storedAs = id;
 			if (!isCopy) return;
@@ -60,16 +60,16 @@ export class Sandboxes {
 			router.write(router.route, 'replace');
 		});
 		this.session = session;
-		saving.sandboxKeeper = keeper;
+		saving.sandboxAutosaver = autosaver;
 		workspace.area = 'terminal';
-		const desk = kept === undefined ? {} : readDesk(saving.worlds.desk(kept));
+		const desk = savedId === undefined ? {} : readUiState(saving.worlds.uiState(savedId));
 		const diagrams = diagramsOf(recording.cluster);
 		if (desk.focus) workspace.focus = desk.focus;
 		if (!diagrams.includes(workspace.focus)) workspace.focus = diagrams[0]!;
-		router.go({ page: 'sandbox', world: keeper.id });
-		if (kept === undefined) await replay(session, recording, opening, app);
-		else await session.start(recording, { desk, crashedAfter: saving.worlds.risk(kept) });
-		keeper.changed();
+		router.go({ page: 'sandbox', world: autosaver.id });
+		if (savedId === undefined) await replay(session, recording, opening, app);
+		else await session.start(recording, { desk, crashedAfter: saving.worlds.risk(savedId) });
+		autosaver.changed();
 		app.notices.noticeRefusal();
 	}
 
@@ -80,8 +80,8 @@ export class Sandboxes {
 
 	private close(): void {
 		const { app, session } = this;
-		app.saving.sandboxKeeper?.stop();
-		this.session = app.saving.sandboxKeeper = undefined;
+		app.saving.sandboxAutosaver?.stop();
+		this.session = app.saving.sandboxAutosaver = undefined;
 		if (session) app.closeSession(session);
 	}
 }

@@ -1,42 +1,42 @@
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
-import { KeptProgress } from '../../work/progress/kept-progress.svelte.ts';
+import { ProgressStore } from '../../work/progress/kept-progress.svelte.ts';
 import type { Progress } from '../../../classroom/progress/progress.ts';
-import { Keeper } from '../../work/saving/keeper.ts';
+import { Autosaver } from '../../work/saving/keeper.ts';
 import { rememberTab } from '../../work/saving/lesson-worlds.ts';
 import { ATTEMPTS } from '../../work/saving/parts.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import { triesOf } from '../../simulation/session/tries.ts';
 import { askToPersist } from '../../work/storage/persist.ts';
 import { storage } from '../../work/storage/storage.ts';
-import { KeptWorlds } from '../../work/storage/worlds.ts';
+import { WorldStore } from '../../work/storage/worlds.ts';
 import type { Course } from './course.svelte.ts';
 import type { Notices } from './notices.svelte.ts';
-import type { Walk } from './walk.svelte.ts';
+import type { LessonNavigator } from './walk.svelte.ts';
 import type { Workspace } from './workspace.svelte.ts';
 
 /** Saves the learner's progress and sessions automatically, so that closing the page loses nothing. */
 export class Saving {
 	/** The saved simulations, which can be resumed on a later visit. */
-	readonly worlds = new KeptWorlds(storage);
+	readonly worlds = new WorldStore(storage);
 	/** The learner's progress in every lesson. */
-	readonly allProgress: KeptProgress;
+	readonly allProgress: ProgressStore;
 	/** The learner's progress in the open lesson. */
 	progress = $state.raw<Progress | undefined>();
-	lessonKeeper: Keeper | undefined;
-	sandboxKeeper: Keeper | undefined;
+	lessonAutosaver: Autosaver | undefined;
+	sandboxAutosaver: Autosaver | undefined;
 	/** Called after the lesson's session has been saved. */
-	onLessonKept: () => void = () => {};
+	onLessonSaved: () => void = () => {};
 	/** Called instead of storing progress while the learner is practising. */
 	onPractice: (() => void) | undefined;
-	private readonly sessions = new WeakMap<Keeper, Session>();
+	private readonly sessions = new WeakMap<Autosaver, Session>();
 
 	constructor(
 		private readonly course: Pick<Course, 'lessons' | 'stepsOf' | 'seedOf'>,
-		private readonly walk: Pick<Walk, 'lesson' | 'session' | 'step' | 'guide' | 'isPractice'>,
+		private readonly walk: Pick<LessonNavigator, 'lesson' | 'session' | 'step' | 'guide' | 'isPractice'>,
 		private readonly workspace: Pick<Workspace, 'focus'>,
 		private readonly notices: Pick<Notices, 'noticeRefusal'>
 	) {
-		this.allProgress = new KeptProgress(
+		this.allProgress = new ProgressStore(
 			course.lessons.map(({ id }) => id),
 			(id) => (walk.lesson?.id === id ? walk.lesson.steps : course.stepsOf(id))
 		);
@@ -44,15 +44,15 @@ export class Saving {
 
 	/** Installs listeners that save when the page is hidden or closed, and that pick up changes from other tabs. */
 	watchPage(): void {
-		const keepAll = (): void => {
-			this.lessonKeeper?.now();
-			this.sandboxKeeper?.now();
+		const saveAll = (): void => {
+			this.lessonAutosaver?.saveNow();
+			this.sandboxAutosaver?.saveNow();
 		};
 		addEventListener('pagehide', () => {
-			this.leave(this.lessonKeeper);
-			this.leave(this.sandboxKeeper);
+			this.leave(this.lessonAutosaver);
+			this.leave(this.sandboxAutosaver);
 		});
-		document.addEventListener('visibilitychange', keepAll);
+		document.addEventListener('visibilitychange', saveAll);
 		window.addEventListener('storage', ({ key }) => {
 			const own = storage.keyOf(key ?? '');
 			// Reload if another tab has switched to a different learner.
@@ -67,9 +67,9 @@ export class Saving {
 	 * Saves a session that the user is leaving. Clears its crash marker unless the simulation was stuck, so that the next
 	 * visit resumes it normally.
 	 */
-	leave(keeper: Keeper | undefined): void {
-		keeper?.now();
-		if (keeper && !this.sessions.get(keeper)?.risk?.isStuck) keeper.noteRisk(undefined);
+	leave(autosaver: Autosaver | undefined): void {
+		autosaver?.saveNow();
+		if (autosaver && !this.sessions.get(autosaver)?.risk?.isStuck) autosaver.setCrashMarker(undefined);
 	}
 
 	readProgress(): void {
@@ -77,10 +77,10 @@ export class Saving {
 	}
 
 	/** Saves the current step, the completed steps and the answers. Does nothing for a real swarm. */
-	keepProgress(): void {
+	saveProgress(): void {
 		const { session } = this.walk;
-		if (!session || !this.lessonKeeper) return;
-		this.noteProgress();
+		if (!session || !this.lessonAutosaver) return;
+		this.writeProgress();
 		session.changed();
 		this.notices.noticeRefusal();
 	}
@@ -89,14 +89,14 @@ export class Saving {
 	 * Starts autosaving a lesson's session.
 	 * @param savedId the ID of the saved session that is being resumed, if any
 	 */
-	keepLesson(lesson: Lesson, session: Session, kept?: string, isShared?: boolean): void {
+	autosaveLesson(lesson: Lesson, session: Session, savedId?: string, isShared?: boolean): void {
 		if (this.course.seedOf(lesson.id) !== undefined) ATTEMPTS.request().catch(() => {});
-		this.lessonKeeper = this.keeperOf(session, kept, isShared, (id) => {
-			if (this.walk.isPractice) return this.noteProgress();
+		this.lessonAutosaver = this.createAutosaver(session, savedId, isShared, (id) => {
+			if (this.walk.isPractice) return this.writeProgress();
 			rememberTab(lesson.id, id);
 			// Update the progress on every save, so that teachers also see the attempts at an unfinished step.
-			if (this.walk.lesson?.id === lesson.id && !isShared) this.noteProgress();
-			this.onLessonKept();
+			if (this.walk.lesson?.id === lesson.id && !isShared) this.writeProgress();
+			this.onLessonSaved();
 		});
 	}
 
@@ -104,19 +104,19 @@ export class Saving {
 	 * Creates the autosaver for a session.
 	 * @param onSave called after each save, with the ID that the session was saved under
 	 */
-	keeperOf(
+	createAutosaver(
 		session: Session,
-		kept: string | undefined,
+		savedId: string | undefined,
 		isShared: boolean | undefined,
-		onKeep: (id: string) => void
-	): Keeper {
+		onSave: (id: string) => void
+	): Autosaver {
 		const { walk, workspace } = this;
 		const state = () => {
-			const own = session.kept();
+			const own = session.serialize();
 			const step = session === walk.session ? (walk.lesson?.steps[walk.step]?.id ?? '') : '';
 			// All lessons share one Session object, so a previous lesson's autosaver must not save the current lesson's
 			// state.
-			if (!own || (step && keeper !== this.lessonKeeper)) return undefined;
+			if (!own || (step && autosaver !== this.lessonAutosaver)) return undefined;
 			const preview = {
 				...own.desk.preview,
 				...(step && session.phase === 'live' && { step: walk.guide.toPreview() })
@@ -127,22 +127,22 @@ export class Saving {
 				desk: { ...own.desk, focus: workspace.focus, step, preview }
 			};
 		};
-		const keeper: Keeper = new Keeper(this.worlds, state, kept, onKeep, isShared);
-		session.onChange = () => keeper.changed();
-		session.onRisk = () => keeper.noteRisk(session.risk?.reached);
-		this.sessions.set(keeper, session);
-		return keeper;
+		const autosaver: Autosaver = new Autosaver(this.worlds, state, savedId, onSave, isShared);
+		session.onChange = () => autosaver.changed();
+		session.onRisk = () => autosaver.setCrashMarker(session.risk?.reached);
+		this.sessions.set(autosaver, session);
+		return autosaver;
 	}
 
-	private noteProgress(): void {
+	private writeProgress(): void {
 		const { lesson, session, step } = this.walk;
 		// Activity on a test copy of the cluster doesn't count as progress or as an attempt.
 		if (!lesson || !session || session.facts.isCopy) return;
 		if (this.walk.isPractice) return this.onPractice?.();
 		const { notes, facts } = session;
 		const ids = lesson.steps.map(({ id }) => id);
-		const own = this.lessonKeeper?.isShared ? this.progress : undefined;
-		this.progress = this.allProgress.keep(lesson.id, {
+		const own = this.lessonAutosaver?.isShared ? this.progress : undefined;
+		this.progress = this.allProgress.save(lesson.id, {
 			step: own?.step ?? ids[step] ?? '',
 			done: ids.filter((id, i) => facts.lessonState?.steps[i]?.done && !notes.played[id]),
 			assisted: ids.filter((id) => notes.isAssisted(id)),
@@ -154,7 +154,7 @@ export class Saving {
 			tries: triesOf(lesson, facts, notes)
 		});
 		if (this.progress.done.includes(ids.at(-1)!)) askToPersist();
-		if (this.course.seedOf(lesson.id) !== undefined && !this.lessonKeeper?.isShared)
-			ATTEMPTS.now?.keepSession(this.worlds, session, (id) => this.course.seedOf(id));
+		if (this.course.seedOf(lesson.id) !== undefined && !this.lessonAutosaver?.isShared)
+			ATTEMPTS.now?.saveSessionAttempt(this.worlds, session, (id) => this.course.seedOf(id));
 	}
 }

@@ -9,7 +9,7 @@ import type { Router } from './router.svelte.ts';
 import type { Workspace } from './workspace.svelte.ts';
 
 /** Callbacks for navigation between a lesson's steps. */
-export interface WalkListener {
+export interface NavigationListener {
 	/** Called when the learner requests a different step. */
 	leaves(): void;
 	/**
@@ -26,7 +26,7 @@ export interface WalkListener {
 }
 
 /** Holds the open lesson and navigates between its steps. */
-export class Walk {
+export class LessonNavigator {
 	lesson = $state.raw<Lesson | undefined>();
 	/** The lesson's session. The same object is reused for the next lesson. */
 	session = $state.raw<Session | undefined>();
@@ -35,17 +35,17 @@ export class Walk {
 	/** True while a skipped step's commands are being autoplayed. */
 	isSkipping = $state(false);
 	/** The index of the step that the learner has requested. */
-	wanted = 0;
+	targetStep = 0;
 	/** The learner's progress through the current step. */
 	readonly guide = new Guide(this);
 	/** False for a real swarm, which supports neither rewinding nor autoplay. */
 	readonly isSimulated: boolean = true;
-	private isWalking = false;
+	private isNavigating = false;
 
 	constructor(
 		private readonly router: Pick<Router, 'route' | 'write'>,
 		protected readonly workspace: Pick<Workspace, 'focus'>,
-		private readonly listener: WalkListener
+		private readonly listener: NavigationListener
 	) {}
 
 	/** True in a practice session, which is separate from the learner's progress and saved sessions. */
@@ -64,49 +64,50 @@ export class Walk {
 	 * Navigates to a step. Unfinished steps before it are autoplayed, and count as skipped. A call during navigation
 	 * changes the target.
 	 */
-	async walkTo(index: number): Promise<void> {
+	async goToStep(index: number): Promise<void> {
 		const { lesson, session } = this;
 		if (!lesson?.steps[index] || !session) return;
-		this.wanted = index;
-		if (this.isWalking || session.phase === 'starting') return;
-		this.isWalking = true;
+		this.targetStep = index;
+		if (this.isNavigating || session.phase === 'starting') return;
+		this.isNavigating = true;
 		if (index !== this.step) this.listener.leaves();
 		const isOpen = (): boolean => this.lesson?.id === lesson.id && this.session === session;
 		try {
 			// Before finishing a step, wait for any pending Undo and return to the present.
-			if (session.time.isChanging) await session.time.here();
+			if (session.time.isChanging) await session.time.branchIfInPast();
 			if (session.facts.lookedAt) await session.time.toNow();
 			let agreed = this.step;
-			while (isOpen() && this.step !== this.wanted) {
-				const asking = this.wanted > agreed && this.listener.skips?.(lesson, this.stepsToPlay(lesson, session));
-				agreed = this.wanted;
-				if (asking) {
-					if (!(await asking) && isOpen()) this.place((this.wanted = this.step), 'replace');
+			while (isOpen() && this.step !== this.targetStep) {
+				const confirmation =
+					this.targetStep > agreed && this.listener.skips?.(lesson, this.stepsToPlay(lesson, session));
+				agreed = this.targetStep;
+				if (confirmation) {
+					if (!(await confirmation) && isOpen()) this.showStep((this.targetStep = this.step), 'replace');
 					continue;
 				}
 				const { isDone, undone, todo } = this.guide;
-				this.isSkipping = this.wanted > this.step && (!isDone || undone.length > 0 || todo?.kind === 'run');
-				if (this.wanted < this.step) {
-					this.place(this.wanted, 'push');
+				this.isSkipping = this.targetStep > this.step && (!isDone || undone.length > 0 || todo?.kind === 'run');
+				if (this.targetStep < this.step) {
+					this.showStep(this.targetStep, 'push');
 					continue;
 				}
 				const playing = await PLAYING.request().catch(() => undefined);
 				if (!playing || !isOpen()) return;
-				if (await playing.finishStep(session, lesson, this.step)) this.place(this.step + 1, 'push');
+				if (await playing.finishStep(session, lesson, this.step)) this.showStep(this.step + 1, 'push');
 				else if (isOpen()) {
-					await this.restart(this.wanted);
+					await this.restart(this.targetStep);
 					this.listener.restarted();
 				}
 			}
 		} finally {
-			this.isWalking = this.isSkipping = false;
+			this.isNavigating = this.isSkipping = false;
 		}
 		if (isOpen()) this.listener.arrived();
 	}
 
 	/** Returns the unfinished steps from the current step up to, but excluding, the requested one. */
 	private stepsToPlay({ steps }: Lesson, { facts }: Session): Step[] {
-		return steps.filter((_, i) => i >= this.step && i < this.wanted && !facts.presentLesson?.steps[i]?.done);
+		return steps.filter((_, i) => i >= this.step && i < this.targetStep && !facts.presentLesson?.steps[i]?.done);
 	}
 
 	/**
@@ -117,7 +118,7 @@ export class Walk {
 		const { lesson, session } = this;
 		if (!lesson || !session) return;
 		const again = lesson.steps.slice(index).map(({ id }) => id);
-		for (const step of again) session.notes.forget(step);
+		for (const step of again) session.notes.resetStep(step);
 		if (!this.isPractice) this.listener.reopened(lesson, again);
 		await this.startAt(lesson, session, index, era);
 	}
@@ -135,7 +136,7 @@ export class Walk {
 		const isKept = this.isSimulated && session.isTouched && session.begun?.recording.seed === lesson.seed;
 		const present = isKept ? await time.present() : undefined;
 		const { current, others } = branches;
-		const keptNotes = notes.kept();
+		const savedNotes = notes.serialize();
 		const playing = this.playTo(index, this.otherEra);
 		if (present) {
 			// Restore the branches, which the restart has cleared.
@@ -148,28 +149,28 @@ export class Walk {
 		return async () => {
 			if (!branches.others.includes(left)) return;
 			await time.switchTo(left);
-			notes.takeUp(keptNotes);
-			this.wanted = step;
-			this.place(step, 'replace');
+			notes.deserialize(savedNotes);
+			this.targetStep = step;
+			this.showStep(step, 'replace');
 		};
 	}
 
 	/** Like `playTo`, but keeps the learner's answers. Used when a lesson is opened. */
 	async startAt(lesson: Lesson, session: Session, index: number, era = lesson.era): Promise<void> {
-		this.step = this.wanted = index;
+		this.step = this.targetStep = index;
 		for (const step of lesson.steps.slice(0, index)) session.notes.played[step.id] = true;
 		await session.start({ ...lessonRecording(lesson), era }, { lesson, step: index });
 		if (this.lesson?.id !== lesson.id || session.begun?.recording.lesson !== lesson.id) return;
-		this.place(index, 'replace');
+		this.showStep(index, 'replace');
 		if (index > 0) await (await PLAYING.request()).bringEnvironment(session, lesson, index);
-		if (this.wanted !== this.step) await this.walkTo(this.wanted);
+		if (this.targetStep !== this.step) await this.goToStep(this.targetStep);
 	}
 
 	/**
 	 * Shows a step without autoplaying anything.
 	 * @param entry how to update the browser's history. Omit it if the URL is already correct.
 	 */
-	place(index: number, entry?: 'push' | 'replace'): void {
+	showStep(index: number, entry?: 'push' | 'replace'): void {
 		const { lesson, workspace, router } = this;
 		const step = lesson?.steps[index];
 		if (!lesson || !step) return;
@@ -186,7 +187,7 @@ export class Walk {
 	}
 
 	/** Replaces the open lesson with its author's edited version, and restarts it at the current step. */
-	async takeEdited(lesson: Lesson): Promise<void> {
+	async applyEdit(lesson: Lesson): Promise<void> {
 		const open = this.lesson;
 		if (open?.id !== lesson.id || open.language !== lesson.language) return;
 		const step = lesson.steps.findIndex(({ id }) => id === open.steps[this.step]?.id);

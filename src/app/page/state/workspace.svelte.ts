@@ -1,10 +1,10 @@
 import type { Component } from 'svelte';
 import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
 import type { Area } from '../../work/saving/desk.ts';
-import { keep, kept } from '../../work/storage/storage.ts';
+import { saveValue, loadValue } from '../../work/storage/storage.ts';
 
 /** The optional panels, which stay closed until a step or the learner opens them. */
-export type Extra = 'peeks' | 'log' | 'beliefs' | 'images' | 'timeline';
+export type OptionalPanel = 'peeks' | 'log' | 'beliefs' | 'images' | 'timeline';
 
 /** The properties of the current step that determine which panels are open. */
 export interface ShownStep {
@@ -35,14 +35,14 @@ export class Workspace {
 	hasExtras = true;
 
 	/** The optional panels that the learner has opened. */
-	private chosen = $state.raw(kept('extras', isList) ?? []);
+	private chosen = $state.raw(loadValue('extras', isList) ?? []);
 	/** For each panel, the key of the step in which the learner last closed it. */
-	private closedIn = $state<Partial<Record<Extra, string>>>({});
+	private closedIn = $state<Partial<Record<OptionalPanel, string>>>({});
 
 	/** @param step returns the current step, or undefined outside lessons */
 	constructor(readonly step: () => ShownStep | undefined = () => undefined) {}
 
-	isOpen(extra: Extra): boolean {
+	isOpen(extra: OptionalPanel): boolean {
 		const step = this.step();
 		if (!this.hasExtras || ((extra === 'timeline' || extra === 'images') && step?.isVeiled)) return false;
 		const isAsked = step !== undefined && step.show.includes(extra) && this.closedIn[extra] !== step.key;
@@ -50,11 +50,11 @@ export class Workspace {
 	}
 
 	/** Opens or closes a panel, and saves the choice. A closed panel reopens when another step requests it. */
-	setOpen(extra: Extra, on: boolean): void {
+	setOpen(extra: OptionalPanel, on: boolean): void {
 		const others = this.chosen.filter((one) => one !== extra);
 		this.chosen = on ? [...others, extra] : others;
 		this.closedIn[extra] = on ? '' : (this.step()?.key ?? '');
-		keep('extras', this.chosen);
+		saveValue('extras', this.chosen);
 	}
 
 	/** Shows a diagram without hiding the lesson text. */

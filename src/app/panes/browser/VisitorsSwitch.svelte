@@ -5,7 +5,7 @@
 	import { WORDS } from '../../../languages/narration/cluster-texts.ts';
 	import { visitorsSecond } from '../../../core/view/visitors-second.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { CLUSTER_WORDS } from '../../page/settings/texts.ts';
+	import { LAZY_CLUSTER_TEXTS } from '../../page/settings/texts.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import { WEB_WORDS } from './words.ts';
 
@@ -19,7 +19,7 @@
 		const {
 			facts,
 			now,
-			playback: { pace, status }
+			playback: { effectiveSpeed: pace, status }
 		} = session;
 		void facts.version;
 		return visitorsSecond({ cluster: facts.cluster, now, speed: pace, playing: status.playing && !status.resting });
@@ -43,7 +43,7 @@
 </script>
 
 <span class="visitors">
-	{#if counts && CLUSTER_WORDS[settings.language].now}<span>{WORDS[settings.language].visitors.count(counts)}</span
+	{#if counts && LAZY_CLUSTER_TEXTS[settings.language].now}<span>{WORDS[settings.language].visitors.count(counts)}</span
 		>{/if}
 	<button class="button small" onclick={toggle}>{coming.length > 0 ? t.stop : t.send}</button>
 </span>

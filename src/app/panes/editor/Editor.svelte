@@ -89,7 +89,7 @@
 		const { giveFiles } = await GIVEN_FILES.request();
 		const problem = await giveFiles(session, file?.machine ?? machine, given, settings.t.givenFiles);
 		notAdded = problem?.text ?? '';
-		files.wantsKeys = !problem && !settings.touch;
+		files.wantsFocus = !problem && !settings.touch;
 	}
 
 	function drag(event: DragEvent): void {

@@ -41,15 +41,15 @@
 	});
 
 	$effect(() => {
-		if (!listed || !session.files.wantsKeys) return;
-		session.files.wantsKeys = false;
+		if (!listed || !session.files.wantsFocus) return;
+		session.files.wantsFocus = false;
 		// On a phone, the field would bring up the keyboard.
 		untrack(() => root.querySelector<HTMLElement>(settings.touch ? 'li button' : 'li button, input')?.focus());
 	});
 
 	function open(path: string): void {
 		session.files.open(machine, fullPath(path, folder));
-		session.files.wantsKeys = !settings.touch;
+		session.files.wantsFocus = !settings.touch;
 	}
 
 	function submit(event: Event): void {

@@ -22,11 +22,11 @@
 
 	function show(tab: OpenFile | undefined): void {
 		files.shown = tab;
-		files.wantsKeys = !settings.touch;
+		files.wantsFocus = !settings.touch;
 	}
 
 	async function close(tab: OpenFile): Promise<void> {
-		if (await files.close(tab)) files.wantsKeys = !settings.touch;
+		if (await files.close(tab)) files.wantsFocus = !settings.touch;
 	}
 
 	const inView: Attachment<HTMLElement> = (tab) => {

@@ -91,8 +91,8 @@
 	});
 
 	$effect(() => {
-		if (!editor || !session.files.wantsKeys || (isVi && !vim)) return;
-		session.files.wantsKeys = false;
+		if (!editor || !session.files.wantsFocus || (isVi && !vim)) return;
+		session.files.wantsFocus = false;
 		editor.focus();
 	});
 

@@ -1,4 +1,4 @@
-import { Late } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/late.svelte.ts';
 
-export const EDITOR_PANE = new Late(() => import('./EditorPane.svelte'));
-export const VIM = new Late(() => import('./vim.ts'));
+export const EDITOR_PANE = new Lazy(() => import('./EditorPane.svelte'));
+export const VIM = new Lazy(() => import('./vim.ts'));

@@ -1,3 +1,3 @@
-import { Late } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/late.svelte.ts';
 
-export const GIVEN_FILES = new Late(() => import('./give-files.ts'));
+export const GIVEN_FILES = new Lazy(() => import('./give-files.ts'));

@@ -3,7 +3,7 @@
 	import { EDITOR_PANE } from '../editor/parts.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
-	import { keep, kept } from '../../work/storage/storage.ts';
+	import { saveValue, loadValue } from '../../work/storage/storage.ts';
 	import Separator from '../../ui/widgets/Separator.svelte';
 
 	let { session, room }: { session: Session; room: number } = $props();
@@ -13,14 +13,14 @@
 	const LEAST = 280;
 	const isShare = (value: unknown): value is number => typeof value === 'number' && value > 0 && value < 1;
 
-	let share = $state(kept('editor-share', isShare) ?? USUAL_SHARE);
+	let share = $state(loadValue('editor-share', isShare) ?? USUAL_SHARE);
 	let least = $derived(LEAST * settings.scale);
 	let width = $derived(Math.round(Math.min(room - least, Math.max(least, room * share))));
 	let Editor = $derived(EDITOR_PANE.now?.default);
 
 	function setShare(wanted: number): void {
 		share = wanted;
-		keep('editor-share', share);
+		saveValue('editor-share', share);
 	}
 </script>
 

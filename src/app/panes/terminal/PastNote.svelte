@@ -14,7 +14,7 @@
 	<div class="note current">
 		<Icon name="branch" size={18} />
 		<p><strong>{words.looking(formatClock(session.now))}</strong> {words.branches}</p>
-		<button class="button small" onclick={() => void session.time.here()}>{words.goOn}</button>
+		<button class="button small" onclick={() => void session.time.branchIfInPast()}>{words.goOn}</button>
 	</div>
 </div>
 

@@ -9,7 +9,9 @@
 	const settings = useSettings();
 	let t = $derived(settings.t);
 	let terminals = $derived(session.terminals);
-	let command = $derived(terminals.trapped?.machine === machine ? terminals.trapped.text : undefined);
+	let command = $derived(
+		terminals.punctuationWarning?.machine === machine ? terminals.punctuationWarning.text : undefined
+	);
 	let sentence = $derived.by(() => {
 		if (command === undefined) return undefined;
 		const { chinese, found, needs } = explainTraps(command);

@@ -1,6 +1,6 @@
-import { Late } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/late.svelte.ts';
 
 /** xterm, and how terminals look and work. */
-export const TERMINAL = new Late(() => import('./live-screens.ts'));
+export const TERMINAL = new Lazy(() => import('./live-screens.ts'));
 /** How wide terminals draw characters that English has none of. */
-export const CHARACTER_WIDTHS = new Late(() => import('@xterm/addon-unicode11'));
+export const CHARACTER_WIDTHS = new Lazy(() => import('@xterm/addon-unicode11'));

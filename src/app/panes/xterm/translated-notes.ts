@@ -1,7 +1,7 @@
 // The simulation writes its notes in English, so that a replay is the same for everybody. They're translated on their way to the screen.
 import type { NoteTranslator } from '../../../languages/note-translator.ts';
 import { byLanguage, type Language } from '../../../core/locale/languages.ts';
-import { Late } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/late.svelte.ts';
 
 /** As core/shell/announcer.ts writes it, or core/world/machine.ts when the power is cut. */
 const NOTE = /(\x1b\[(?:36|0)m)(Swarmlab[^\x1b]{1,400}(?=\x1b\[39m)|\[\S+: no power\])/g;
@@ -9,7 +9,7 @@ const NOTE = /(\x1b\[(?:36|0)m)(Swarmlab[^\x1b]{1,400}(?=\x1b\[39m)|\[\S+: no po
 const FILES = import.meta.glob<NoteTranslator>('../../../languages/*/notes.ts', { import: 'notes' });
 const TRANSLATORS = byLanguage((language) => {
 	const load = FILES[`../../../languages/${language}/notes.ts`];
-	return load && new Late(load);
+	return load && new Lazy(load);
 });
 
 /** undefined if this text needs nothing that isn't there yet. */

@@ -5,29 +5,29 @@ import {
 	RecordingError,
 	type Recording
 } from '../../../core/world/recording.ts';
-import type { Branch, KeptBranch, KeptBranches } from './branches.svelte.ts';
-import type { Moment } from './timeline.ts';
+import type { Branch, SavedBranch, SavedBranches } from './branches.svelte.ts';
+import type { TimelineEntry } from './timeline.ts';
 
 /** The maximum number of branches in a file or link. Each undo creates a branch. */
-export const MOST_BRANCHES = 2000;
+export const MAX_BRANCHES = 2000;
 /**
  * The maximum number of inputs across all branches. Shared inputs count once per branch, because each branch has its
  * own array.
  */
-export const MOST_INPUTS = 20_000_000;
+export const MAX_INPUTS = 20_000_000;
 
 /** A session with all of its branches. */
-export interface Branched {
+export interface BranchedRecording {
 	/** The current branch's recording. */
 	recording: Recording;
-	branches?: KeptBranches | undefined;
+	branches?: SavedBranches | undefined;
 }
 
 /**
  * Parses a recording file, including its branches.
  * @throws RecordingError if the file is invalid
  */
-export function readRecordingFile(text: string): Branched {
+export function readRecordingFile(text: string): BranchedRecording {
 	const recording = readRecording(text);
 	const { version, branches } = JSON.parse(text) as { version: number; branches: unknown };
 	const hasBranches = version === BRANCHED_VERSION || (version === FILES_VERSION && branches !== undefined);
@@ -39,11 +39,11 @@ export function readRecordingFile(text: string): Branched {
  * @param recording the current branch's recording
  * @throws RecordingError if any field is invalid
  */
-export function readBranches(value: unknown, recording: Recording): KeptBranches {
+export function readBranches(value: unknown, recording: Recording): SavedBranches {
 	const { current, others } = fields(value);
 	check(Array.isArray(others));
 	const inputs = others.length * recording.inputs.length;
-	if (others.length > MOST_BRANCHES || inputs > MOST_INPUTS) throw new RecordingError('broken', 'many branches');
+	if (others.length > MAX_BRANCHES || inputs > MAX_INPUTS) throw new RecordingError('broken', 'many branches');
 	const branches = { current: readHead(current), others: others.map((other) => readBranch(other, recording)) };
 	check(new Set([branches.current, ...branches.others].map(({ id }) => id)).size === others.length + 1);
 	return branches;
@@ -59,7 +59,7 @@ function readHead(value: unknown): Pick<Branch, 'id' | 'name' | 'from'> {
 	return { id, name, from: { t, seq, id: parent } };
 }
 
-function readBranch(value: unknown, { inputs: shown, seed, era, cluster, version }: Recording): KeptBranch {
+function readBranch(value: unknown, { inputs: shown, seed, era, cluster, version }: Recording): SavedBranch {
 	const { same, inputs: given, end: givenEnd, moments, clicks, stopsAt } = fields(value);
 	check(isCount(same) && same <= shown.length && Array.isArray(moments));
 	check(stopsAt === undefined || isCount(stopsAt));
@@ -82,7 +82,7 @@ function readBranch(value: unknown, { inputs: shown, seed, era, cluster, version
 	};
 }
 
-function readMoment(value: unknown): Moment {
+function readMoment(value: unknown): TimelineEntry {
 	const { t, seq, kind, text } = fields(value);
 	check(isCount(t) && isCount(seq) && typeof text === 'string');
 	check(kind === 'command' || kind === 'step' || kind === 'fault');

@@ -1,12 +1,12 @@
 import { isFileInput } from '../../../core/world/file-inputs.ts';
 import type { Input, Recording } from '../../../core/world/recording.ts';
-import type { Moment } from './timeline.ts';
+import type { TimelineEntry } from './timeline.ts';
 
 /**
  * The point at which two branches diverge. The time alone is ambiguous, because several inputs can share a millisecond
  * while the simulation is paused.
  */
-interface Parting {
+interface ForkPoint {
 	t: number;
 	/** The sequence number of the last event that both branches share. */
 	seq: number;
@@ -18,9 +18,9 @@ export interface Branch {
 	/** The name given by the learner. If it's empty, the branch is labelled with its first action. */
 	name: string;
 	/** The branch's commands, faults and lesson steps (see timeline.ts). */
-	moments: readonly Moment[];
+	moments: readonly TimelineEntry[];
 	/** The parent branch and the fork point, or undefined for the root branch. */
-	from: (Parting & { id: number }) | undefined;
+	from: (ForkPoint & { id: number }) | undefined;
 	recording: Recording;
 	/** The lesson commands that were clicked in this branch (see course/catalog/step-run.ts). */
 	clicks: Record<string, string>;
@@ -31,16 +31,16 @@ export interface Branch {
 }
 
 /** The saved form of an inactive branch. It omits the inputs that it shares with the current branch. */
-export interface KeptBranch extends Omit<Branch, 'recording'> {
+export interface SavedBranch extends Omit<Branch, 'recording'> {
 	/** The number of leading inputs that are shared with the current branch. */
 	same: number;
 	inputs: Input[];
 	end: number;
 }
 
-export interface KeptBranches {
+export interface SavedBranches {
 	current: Pick<Branch, 'id' | 'name' | 'from'>;
-	others: KeptBranch[];
+	others: SavedBranch[];
 }
 
 /** The branches of a session. */
@@ -63,7 +63,7 @@ export class Branches {
 	}
 
 	/** Starts a new branch that forks from `left` at the given point. */
-	begin(at: Parting, left: Branch): void {
+	begin(at: ForkPoint, left: Branch): void {
 		const id = Math.max(left.id, ...this.others.map((branch) => branch.id)) + 1;
 		// Round down, because only integers can be saved, and display-only events have fractional sequence numbers.
 		this.current = { id, name: '', from: this.parentAt(left, { ...at, seq: Math.floor(at.seq) }) };
@@ -74,7 +74,7 @@ export class Branches {
 	 * Finds the parent for a new branch. That's `branch`, or one of its ancestors if `branch` is empty or began after the
 	 * fork point.
 	 */
-	private parentAt(branch: Branch, at: Parting): Branch['from'] {
+	private parentAt(branch: Branch, at: ForkPoint): Branch['from'] {
 		const { from } = branch;
 		if (!from || (at.seq >= from.seq && isWorthKeeping(branch))) return { ...at, id: branch.id };
 		const parent = this.others.find(({ id }) => id === from.id);
@@ -104,10 +104,10 @@ export class Branches {
 	}
 
 	/** Returns the branches in their saved form, or undefined if there's only one branch. */
-	kept({ inputs }: Recording): KeptBranches | undefined {
+	serialize({ inputs }: Recording): SavedBranches | undefined {
 		if (this.others.length === 0) return undefined;
-		const others = this.others.map(({ recording, ...branch }): KeptBranch => {
-			const same = this.shared.get(branch.id) ?? sameInputs(recording.inputs, inputs);
+		const others = this.others.map(({ recording, ...branch }): SavedBranch => {
+			const same = this.shared.get(branch.id) ?? commonPrefixLength(recording.inputs, inputs);
 			this.shared.set(branch.id, same);
 			return { ...branch, same, inputs: recording.inputs.slice(same), end: recording.end };
 		});
@@ -118,7 +118,7 @@ export class Branches {
 	 * Restores saved branches.
 	 * @param recording the current branch's recording
 	 */
-	takeUp({ current, others }: KeptBranches, recording: Recording): void {
+	deserialize({ current, others }: SavedBranches, recording: Recording): void {
 		this.current = current;
 		this.shared.clear();
 		this.others = others.map(({ same, inputs, end, ...branch }): Branch => {
@@ -130,23 +130,23 @@ export class Branches {
 
 /** Returns false if a branch adds no command, fault or file edit to its parent. */
 const isWorthKeeping = (branch: Branch): boolean =>
-	!branch.from || actsOf(branch).length > 0 || editedIn(branch) !== '';
+	!branch.from || actionsInBranch(branch).length > 0 || firstEditedFile(branch) !== '';
 
 /** Returns the path of the first file that was saved after the branch's fork point, or '' if none was. */
-export function editedIn({ recording, from }: Pick<Branch, 'recording' | 'from'>): string {
+export function firstEditedFile({ recording, from }: Pick<Branch, 'recording' | 'from'>): string {
 	return recording.inputs.filter(isFileInput).find(({ t }) => t >= (from?.t ?? 0))?.path ?? '';
 }
 
 /** Returns true for faults and commands, except for `undo`, which only switches branches. */
-export const isAct = ({ kind, text }: Moment): boolean => kind !== 'step' && !/^\S+\$ undo$/.test(text);
+export const isUserAction = ({ kind, text }: TimelineEntry): boolean => kind !== 'step' && !/^\S+\$ undo$/.test(text);
 
 /** Returns the commands and faults after the branch's fork point. */
-export function actsOf({ moments, from }: Pick<Branch, 'moments' | 'from'>): Moment[] {
-	return moments.filter((moment) => isAct(moment) && moment.seq > (from?.seq ?? 0));
+export function actionsInBranch({ moments, from }: Pick<Branch, 'moments' | 'from'>): TimelineEntry[] {
+	return moments.filter((moment) => isUserAction(moment) && moment.seq > (from?.seq ?? 0));
 }
 
 /** Returns the length of the common prefix of two input lists. */
-export function sameInputs(one: readonly Input[], other: readonly Input[]): number {
+export function commonPrefixLength(one: readonly Input[], other: readonly Input[]): number {
 	const differs = one.findIndex((input, i) => JSON.stringify(input) !== JSON.stringify(other[i]));
 	return differs < 0 ? one.length : differs;
 }

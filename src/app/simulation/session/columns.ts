@@ -5,7 +5,7 @@ export interface Columns {
 }
 
 /** With more columns, each terminal would be too narrow for Docker's tables. */
-export const MOST_COLUMNS = 3;
+export const MAX_COLUMNS = 3;
 
 /** Activates a machine's terminal. If it isn't visible yet, it replaces the active column. */
 export function showIn(columns: Columns, machine: string): Columns {
@@ -19,7 +19,7 @@ export function showIn(columns: Columns, machine: string): Columns {
  * visible.
  */
 export function nextColumn(columns: Columns, all: readonly string[]): string | undefined {
-	if (columns.machines.length >= MOST_COLUMNS) return undefined;
+	if (columns.machines.length >= MAX_COLUMNS) return undefined;
 	const at = all.indexOf(columns.active);
 	return [...all.slice(at + 1), ...all.slice(0, at + 1)].find((name) => !columns.machines.includes(name));
 }

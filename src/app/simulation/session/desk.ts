@@ -1,43 +1,43 @@
-import type { KeptBranches } from './branches.svelte.ts';
+import type { SavedBranches } from './branches.svelte.ts';
 import type { Columns } from './columns.ts';
-import type { KeptFiles } from './files.svelte.ts';
-import type { KeptNotes } from './notes.svelte.ts';
+import type { SavedEditorState } from './files.svelte.ts';
+import type { SavedNotes } from './notes.svelte.ts';
 import { PANE_NAMES, type PaneName } from './pane-names.ts';
 import type { Preview } from './preview.ts';
 import type { Session } from './session.svelte.ts';
-import type { KeptPage } from './web-page.svelte.ts';
+import type { SavedPage } from './web-page.svelte.ts';
 
 /** The saved state of the extra tabs beside the terminals, by pane name. */
-type KeptPanes = Partial<Record<PaneName, { shown?: boolean }>>;
+type SavedPanes = Partial<Record<PaneName, { shown?: boolean }>>;
 
 /** The UI state of a session. It's saved with the recording, because a replay can't restore it. */
-export interface SessionDesk extends KeptPanes {
+export interface SessionUiState extends SavedPanes {
 	columns: Columns;
-	web: KeptPage & { shown?: boolean };
+	web: SavedPage & { shown?: boolean };
 	playing: boolean;
 	speed: number;
-	notes: KeptNotes;
-	files: KeptFiles;
-	branches?: KeptBranches;
+	notes: SavedNotes;
+	files: SavedEditorState;
+	branches?: SavedBranches;
 	/** What to display during the replay. Only set for sessions that are resumed from storage. */
 	preview?: Preview;
 	/** If the session demonstrates an error, the ID of that error's entry. */
 	errorEntry?: string | undefined;
 }
 
-export function deskOf({ terminals, web, notes, playback, files, errorEntry }: Session): SessionDesk {
+export function uiStateOf({ terminals, web, notes, playback, files, errorEntry }: Session): SessionUiState {
 	const { columns, pane } = terminals;
-	const desk: SessionDesk = {
+	const state: SessionUiState = {
 		columns,
-		web: web.kept(),
-		playing: playback.isWanted,
+		web: web.serialize(),
+		playing: playback.shouldResume,
 		speed: playback.speed,
-		notes: notes.kept(),
-		files: files.kept(),
+		notes: notes.serialize(),
+		files: files.serialize(),
 		errorEntry
 	};
-	return pane ? { ...desk, [pane]: { ...desk[pane], shown: true } } : desk;
+	return pane ? { ...state, [pane]: { ...state[pane], shown: true } } : state;
 }
 
 /** Returns the pane that was shown instead of the terminals, if any. */
-export const paneOf = (desk: KeptPanes): PaneName | undefined => PANE_NAMES.find((name) => desk[name]?.shown);
+export const paneOf = (state: SavedPanes): PaneName | undefined => PANE_NAMES.find((name) => state[name]?.shown);

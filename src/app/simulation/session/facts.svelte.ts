@@ -2,19 +2,19 @@ import type { LessonState } from '../../../core/lesson/run/runner.ts';
 import { isNoise } from '../../../core/sim/trace.ts';
 import { ClusterView, type SeenEvent } from '../../../core/view/cluster.ts';
 import { revived } from '../../../core/view/revive.ts';
-import { Redraws } from '../../ui/dom/redraws.ts';
-import type { Past } from '../worker/protocol.ts';
-import { StoryEvents } from './story-events.ts';
+import { RedrawThrottle } from '../../ui/dom/redraws.ts';
+import type { PastState } from '../worker/protocol.ts';
+import { EventLog } from './story-events.ts';
 import { Timeline, timelineAt } from './timeline.ts';
 
 /** The state that is reduced from the trace up to some time. Both fields are mutated in place. */
-interface Folded {
+interface ReducedState {
 	cluster: ClusterView;
 	timeline: Timeline;
 }
 
 /** A past state that the page displays instead of the present. */
-export interface LookedAt extends Folded {
+export interface PastView extends ReducedState {
 	/** The virtual time in ms. The state includes all events of this millisecond. */
 	t: number;
 	/** The sequence number of the event to show in the explanation line. */
@@ -24,7 +24,7 @@ export interface LookedAt extends Folded {
 
 type Watcher = (events: readonly SeenEvent[]) => void;
 
-const empty = (): Folded => ({ cluster: new ClusterView(), timeline: new Timeline() });
+const empty = (): ReducedState => ({ cluster: new ClusterView(), timeline: new Timeline() });
 
 /** The page's model of the simulated cluster, computed entirely from trace events. */
 export class Facts {
@@ -38,25 +38,25 @@ export class Facts {
 	/** Incremented when simulated requests have finished. Most successful requests don't increment `version`. */
 	traffic = $state(0);
 	/** The past state that is displayed, or undefined if the present is displayed. */
-	lookedAt = $state.raw<LookedAt | undefined>();
+	lookedAt = $state.raw<PastView | undefined>();
 	/** The latest state, even while the past is displayed. */
 	present = empty();
 	presentLesson = $state.raw<LessonState | undefined>();
 	/** All events so far except routine noise, regardless of which time is displayed. */
-	past = new StoryEvents();
+	past = new EventLog();
 	/**
 	 * Snapshots, taken at the end of each step, of the state that can't be rebuilt from `past`. Keyed by the sequence
 	 * number of the event that began the next step.
 	 */
 	readonly atStepEnds = new Map<number, Pick<ClusterView, 'rollouts' | 'journeys' | 'visitors'>>();
 	/** True if a non-routine event has arrived since `version` was last incremented. */
-	private hasNews = false;
+	private hasChanges = false;
 	private hasTraffic = false;
-	private readonly redraws = new Redraws(() => {
-		if (this.hasNews) this.version++;
+	private readonly redraws = new RedrawThrottle(() => {
+		if (this.hasChanges) this.version++;
 		else this.beats++;
 		if (this.hasTraffic) this.traffic++;
-		this.hasNews = this.hasTraffic = false;
+		this.hasChanges = this.hasTraffic = false;
 	});
 	private readonly watchers = new Set<Watcher>();
 
@@ -78,7 +78,7 @@ export class Facts {
 		return this.lookedAt ? this.lookedAt.lesson : this.presentLesson;
 	}
 
-	take(events: readonly SeenEvent[], lesson: LessonState | undefined): void {
+	apply(events: readonly SeenEvent[], lesson: LessonState | undefined): void {
 		for (const event of events) {
 			if (event.type === 'lesson.step') {
 				const { rollouts, journeys, visitors } = this.present.cluster;
@@ -92,8 +92,8 @@ export class Facts {
 		}
 		if (lesson) this.presentLesson = lesson;
 		if (events.length === 0) return;
-		this.hasNews ||= !events.every(isNoise);
-		this.redraws.request(this.hasNews);
+		this.hasChanges ||= !events.every(isNoise);
+		this.redraws.request(this.hasChanges);
 	}
 
 	/**
@@ -106,30 +106,30 @@ export class Facts {
 	}
 
 	/** Sends a batch of live or replayed events to the subscribers. */
-	tell(events: readonly SeenEvent[]): void {
+	emit(events: readonly SeenEvent[]): void {
 		for (const watcher of this.watchers) watcher(events);
 	}
 
 	/** Runs any throttled redraw immediately. */
-	catchUp(): void {
-		this.redraws.catchUp();
+	flush(): void {
+		this.redraws.flush();
 	}
 
-	lookAt(moment: LookedAt | undefined): void {
+	lookAt(moment: PastView | undefined): void {
 		this.lookedAt = moment;
 		this.version++;
 	}
 
 	/** Makes a past state the present, and discards all later events. */
-	adopt({ t, seq = Infinity, view, lesson }: Past): void {
-		this.past = new StoryEvents(this.past.events.filter((event) => event.t <= t && event.seq <= seq));
+	adopt({ t, seq = Infinity, view, lesson }: PastState): void {
+		this.past = new EventLog(this.past.events.filter((event) => event.t <= t && event.seq <= seq));
 		this.present = { cluster: revived(view!), timeline: timelineAt(this.past.events, t) };
 		this.presentLesson = lesson;
 	}
 
-	forget(): void {
+	reset(): void {
 		this.present = empty();
-		this.past = new StoryEvents();
+		this.past = new EventLog();
 		this.atStepEnds.clear();
 		this.presentLesson = undefined;
 		this.lookAt(undefined);

@@ -7,10 +7,10 @@ import type { Session } from './session.svelte.ts';
 /** The delay between the last keystroke and the autosave, in real ms. */
 const SAVE_MS = 800;
 /** The throttle interval for notifications that files may have changed. */
-const NEWS_MS = 150;
+const CHANGE_THROTTLE_MS = 150;
 
 /** The editor's saved state. It only includes unsaved drafts, because the replay restores the files themselves. */
-export interface KeptFiles {
+export interface SavedEditorState {
 	/**
 	 * The open tabs. `vi` is stored so that a draft in vi isn't autosaved after a reload, before the terminal's output
 	 * has arrived.
@@ -30,7 +30,7 @@ export class OpenFiles {
 	/** Incremented on every request to show the editor. */
 	requests = $state(0);
 	/** True if the editor should take the focus once it has rendered. */
-	wantsKeys = $state(false);
+	wantsFocus = $state(false);
 	/** Incremented whenever a file may have changed. */
 	version = $state(0);
 	/** True if a file has been saved in this branch. Saves can be undone, although the timeline doesn't list them. */
@@ -42,7 +42,7 @@ export class OpenFiles {
 	shown = $state.raw<OpenFile | undefined>();
 	private saving: Promise<void> | undefined;
 	private saveTimer: ReturnType<typeof setTimeout> | undefined;
-	private newsTimer: ReturnType<typeof setTimeout> | undefined;
+	private changeTimer: ReturnType<typeof setTimeout> | undefined;
 	/** Incremented before and after every write, so that the results of earlier reads can be discarded as stale. */
 	private writes = 0;
 	/** The file that `vi` is editing in each machine's terminal, if any. */
@@ -96,7 +96,7 @@ export class OpenFiles {
 
 	/** Shows and focuses the editor, without changing its tabs. */
 	show(): void {
-		this.wantsKeys = true;
+		this.wantsFocus = true;
 		this.reveal();
 	}
 
@@ -164,7 +164,7 @@ export class OpenFiles {
 		}, SAVE_MS);
 		if (!session.facts.lookedAt || tab.isBranching) return;
 		tab.isBranching = true;
-		const branching = tab.vi ? session.time.here().catch(() => {}) : this.save();
+		const branching = tab.vi ? session.time.branchIfInPast().catch(() => {}) : this.save();
 		void branching?.then(() => (tab.isBranching = false));
 	}
 
@@ -204,14 +204,14 @@ export class OpenFiles {
 	}
 
 	/** Schedules a throttled increment of `version`, so that open files are read again. */
-	mayHaveChanged(): void {
-		this.newsTimer ??= setTimeout(() => {
-			this.newsTimer = undefined;
+	invalidate(): void {
+		this.changeTimer ??= setTimeout(() => {
+			this.changeTimer = undefined;
 			this.version++;
-		}, NEWS_MS);
+		}, CHANGE_THROTTLE_MS);
 	}
 
-	kept(): KeptFiles {
+	serialize(): SavedEditorState {
 		const { tabs, shown, isOpen } = this;
 		return {
 			tabs: tabs.map(({ machine, path, draft, vi }) => ({ machine, path, vi, ...(draft !== undefined && { draft }) })),
@@ -221,17 +221,17 @@ export class OpenFiles {
 	}
 
 	/** Restores the editor's saved state. Call this after the machines have started. */
-	takeUp(kept: KeptFiles | undefined): void {
+	deserialize(saved: SavedEditorState | undefined): void {
 		const isThere = ({ machine }: FilePlace): boolean => this.session.machines.some(({ name }) => name === machine);
-		this.tabs = (kept?.tabs ?? []).filter(isThere).map((tab) => new OpenFile(tab, tab.draft, tab.vi));
-		this.shown = this.tabs[kept?.shown ?? 0];
-		this.isOpen = kept?.isOpen ?? false;
+		this.tabs = (saved?.tabs ?? []).filter(isThere).map((tab) => new OpenFile(tab, tab.draft, tab.vi));
+		this.shown = this.tabs[saved?.shown ?? 0];
+		this.isOpen = saved?.isOpen ?? false;
 		for (const request of this.viRequests.values()) this.openForVi(request);
-		this.mayHaveChanged();
+		this.invalidate();
 		this.saveNow();
 	}
 
-	forget(): void {
+	reset(): void {
 		this.writes++;
 		this.hasSaved = false;
 		this.viRequests.clear();
@@ -243,7 +243,7 @@ export class OpenFiles {
 		if (!request || !this.session.machines.some(({ name }) => name === request.machine)) return;
 		this.open(request.machine, request.path, request.line > 1 ? [request.line] : []);
 		this.shown!.vi = request;
-		this.wantsKeys = true;
+		this.wantsFocus = true;
 	}
 
 	private tabOf(place: FilePlace): OpenFile | undefined {

@@ -1,6 +1,6 @@
 import type { SeenEvent } from '../../../core/view/cluster.ts';
 import { taskOfContainer } from '../../../core/view/explain/names.ts';
-import { isTelling, StoryEvents } from './story-events.ts';
+import { isSignificant, EventLog } from './story-events.ts';
 
 /**
  * Chooses the event that the explanation line shows by default. This is the latest significant event, unless an earlier
@@ -9,22 +9,22 @@ import { isTelling, StoryEvents } from './story-events.ts';
 export class Headline {
 	event: SeenEvent | undefined;
 	/** The priority of `event`. Reset to 0 once that event is no longer relevant. */
-	private weight = 0;
+	private priority = 0;
 	/** True if the learner has run a command since `event`. */
 	private hasActed = false;
 
-	take(event: SeenEvent, past: StoryEvents): void {
+	apply(event: SeenEvent, past: EventLog): void {
 		if (event.type === 'command') this.hasActed = true;
-		if (isTurn(event) || this.isSettledBy(event)) this.weight = 0;
-		if (!this.isNews(event, past)) return;
-		const weight = weightOf(event);
-		if (weight < this.weight && !this.givesWayTo(event)) return;
+		if (startsNewTopic(event) || this.isResolvedBy(event)) this.priority = 0;
+		if (!this.isCandidate(event, past)) return;
+		const priority = priorityOf(event);
+		if (priority < this.priority && !this.isOverriddenBy(event)) return;
 		this.event = event;
-		this.weight = weight;
+		this.priority = priority;
 		this.hasActed = false;
 	}
 
-	private isNews(event: SeenEvent, past: StoryEvents): boolean {
+	private isCandidate(event: SeenEvent, past: EventLog): boolean {
 		const shown = this.event;
 		// Report a failed swarm command, so that "mgr2 is starting" doesn't stay on screen.
 		if (event.type === 'command.end')
@@ -36,10 +36,10 @@ export class Headline {
 			return event.daemon === 'down' && event.power !== 'off' && past.find(event.cause)?.type !== 'fault';
 		// Also accept any event of higher priority. For example, simulated visitors that were already failing may now fail
 		// for a more important reason.
-		return isTelling(event) || weightOf(event) > this.weight;
+		return isSignificant(event) || priorityOf(event) > this.priority;
 	}
 
-	private givesWayTo(event: SeenEvent): boolean {
+	private isOverriddenBy(event: SeenEvent): boolean {
 		if (event.type !== 'task.state' && event.type !== 'restart' && event.type !== 'visit')
 			return this.hasActed || event.type === 'scheduler.wait';
 		const hasFailed = event.type === 'task.state' && ['failed', 'rejected'].includes(event.task.state);
@@ -47,16 +47,16 @@ export class Headline {
 	}
 
 	/** Returns true if `event` resolves the problem that is currently shown. */
-	private isSettledBy(event: SeenEvent): boolean {
+	private isResolvedBy(event: SeenEvent): boolean {
 		const shown = this.event;
-		if (shown?.type === 'visit') return event.type === 'visit' && event.site === shown.site && weightOf(event) === 0;
+		if (shown?.type === 'visit') return event.type === 'visit' && event.site === shown.site && priorityOf(event) === 0;
 		if (shown?.type !== 'health' || event.type !== 'health') return false;
 		return event.status === 'healthy' && taskOfContainer(event) === taskOfContainer(shown);
 	}
 }
 
 /** Returns an event's priority. An event with priority 0 is replaced by the next significant event. */
-function weightOf(event: SeenEvent): number {
+function priorityOf(event: SeenEvent): number {
 	switch (event.type) {
 		case 'service.change':
 			return event.what === 'rolled back' ? 2 : 0;
@@ -75,15 +75,15 @@ function weightOf(event: SeenEvent): number {
 }
 
 /** Returns true if `event` starts a new topic, which resets the priority of the current headline. */
-function isTurn(event: SeenEvent): boolean {
+function startsNewTopic(event: SeenEvent): boolean {
 	if (event.type === 'node.state') return event.node.state === 'down';
 	return ['fault', 'lesson.step', 'service.change', 'node.spec', 'raft.role'].includes(event.type);
 }
 
 /** Computes the headline from all events up to and including virtual time `t`. */
 export function headlineAt(events: SeenEvent[], t = Infinity): Headline {
-	const [headline, past] = [new Headline(), new StoryEvents(events)];
-	const turn = events.findLastIndex((event) => event.t <= t && isTurn(event) && isTelling(event));
-	for (let i = Math.max(0, turn); i < events.length && events[i]!.t <= t; i++) headline.take(events[i]!, past);
+	const [headline, past] = [new Headline(), new EventLog(events)];
+	const turn = events.findLastIndex((event) => event.t <= t && startsNewTopic(event) && isSignificant(event));
+	for (let i = Math.max(0, turn); i < events.length && events[i]!.t <= t; i++) headline.apply(events[i]!, past);
 	return headline;
 }

@@ -8,7 +8,7 @@ export interface Measured {
 }
 
 /** The fields that are saved, and restored after a reload. */
-const KEPT = [
+const SAVED_FIELDS = [
 	'answers',
 	'verdictsBelow',
 	'measured',
@@ -22,7 +22,7 @@ const KEPT = [
 	'played',
 	'skipped'
 ] as const;
-export type KeptNotes = Pick<LessonNotes, (typeof KEPT)[number] | 'scroll'>;
+export type SavedNotes = Pick<LessonNotes, (typeof SAVED_FIELDS)[number] | 'scroll'>;
 
 /** The learner's activity in a lesson that isn't part of the simulation, such as answers and opened hints. */
 export class LessonNotes {
@@ -63,35 +63,35 @@ export class LessonNotes {
 	/** When this practice session began, in milliseconds since 1970. Empty in other sessions. */
 	practice = $state<{ since?: number }>({});
 	/** Called after a change that needs to be saved. */
-	onKeep: () => void = () => {};
+	onChange: () => void = () => {};
 	/** How far the step was scrolled, in pixels. */
 	scroll = 0;
 
 	/** Restores answers from saved progress, as if they were given at the start of this session. */
-	restore(answers: Readonly<Record<string, Pick<Answer, 'choice' | 'sure'>>>): void {
+	restoreAnswers(answers: Readonly<Record<string, Pick<Answer, 'choice' | 'sure'>>>): void {
 		this.answers = Object.fromEntries(Object.entries(answers).map(([key, answer]) => [key, { ...answer, at: 0 }]));
 	}
 
-	keepExperiment(key: string, measured: Measured): void {
+	saveExperiment(key: string, measured: Measured): void {
 		this.experiments = { ...this.experiments, [key]: measured };
-		this.onKeep();
+		this.onChange();
 	}
 
 	/** Returns the notes as plain data for saving. */
-	kept(): KeptNotes {
-		const notes = Object.fromEntries(KEPT.map((key) => [key, $state.snapshot(this[key])]));
-		return { ...notes, scroll: this.scroll } as KeptNotes;
+	serialize(): SavedNotes {
+		const notes = Object.fromEntries(SAVED_FIELDS.map((key) => [key, $state.snapshot(this[key])]));
+		return { ...notes, scroll: this.scroll } as SavedNotes;
 	}
 
-	takeUp(kept: Partial<KeptNotes>): void {
+	deserialize(saved: Partial<SavedNotes>): void {
 		this.clear();
-		for (const key of KEPT) if (kept[key]) Object.assign(this, { [key]: kept[key] });
-		this.scroll = kept.scroll ?? 0;
+		for (const key of SAVED_FIELDS) if (saved[key]) Object.assign(this, { [key]: saved[key] });
+		this.scroll = saved.scroll ?? 0;
 	}
 
 	/** Clears everything. Call this when the lesson changes, because step IDs are only unique within a lesson. */
 	clear(): void {
-		for (const key of KEPT) Object.assign(this, { [key]: {} });
+		for (const key of SAVED_FIELDS) Object.assign(this, { [key]: {} });
 		this.typed = undefined;
 		this.queued = {};
 		this.revealed = {};
@@ -110,7 +110,7 @@ export class LessonNotes {
 	}
 
 	/** Resets one step, so that it can be done again. */
-	forget(step: string): void {
+	resetStep(step: string): void {
 		for (const notes of [this.hints, this.entered, this.measured, this.diagnosis, this.played, this.skipped])
 			delete notes[step];
 		for (const notes of [this.answers, this.verdictsBelow])

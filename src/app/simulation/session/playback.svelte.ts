@@ -5,7 +5,7 @@ const IDLE: Status = { now: 0, playing: false, speed: 1, waiting: false, read: [
 const FAST = 100;
 
 /** The playback controls that apply while history is displayed. */
-export interface PastPlayer {
+export interface HistoryPlayer {
 	readonly isPlaying: boolean;
 	play(): void;
 	pause(): void;
@@ -16,7 +16,7 @@ export interface PastPlayer {
 export class Playback {
 	status = $state.raw<Status>(IDLE);
 	/** The effective speed. It differs from `speed` during autoplay, replays and skipped waits. */
-	pace = $state(1);
+	effectiveSpeed = $state(1);
 	/** Returns true if the current lesson step only needs time to pass. */
 	isStepWaiting = $state.raw<() => boolean>(() => false);
 	/** The speed that the learner has chosen. */
@@ -30,15 +30,15 @@ export class Playback {
 	private wasAway = false;
 	private isLive = false;
 	/** True if the user has explicitly paused this simulation, possibly while it was still starting. */
-	private isHeld = false;
+	private isPausedByUser = false;
 	private isFast = false;
 	/** Callbacks that run on every frame, even if the frame has no events. */
-	private readonly clocks = new Set<() => void>();
+	private readonly frameListeners = new Set<() => void>();
 
 	/** @param past returns the history's playback controls, or undefined while the present is displayed */
 	constructor(
 		private readonly call: Call,
-		private readonly past: () => PastPlayer | undefined
+		private readonly past: () => HistoryPlayer | undefined
 	) {}
 
 	/** True if the displayed time is advancing, either live or in history. */
@@ -47,7 +47,7 @@ export class Playback {
 	}
 
 	/** True if the simulation should be playing when it's restored on a later visit. */
-	get isWanted(): boolean {
+	get shouldResume(): boolean {
 		return this.isAway ? this.resumes : this.isPlaying;
 	}
 
@@ -65,21 +65,21 @@ export class Playback {
 	play = (): void => {
 		const past = this.past();
 		if (past) return past.play();
-		this.isHeld = false;
+		this.isPausedByUser = false;
 		this.setPlaying(true);
 	};
 
 	pause = (): void => {
 		const past = this.past();
 		if (past) return past.pause();
-		this.isHeld = true;
+		this.isPausedByUser = true;
 		this.setPlaying(false);
 	};
 
 	stepEvent = (): void => {
 		const past = this.past();
 		if (past) return void past.step(1);
-		this.isHeld = true;
+		this.isPausedByUser = true;
 		this.isPlaying = false;
 		void this.call('stepEvent');
 	};
@@ -90,8 +90,8 @@ export class Playback {
 	};
 
 	/** Resumes after an internal pause, unless the user has paused in the meantime. */
-	goOn(): void {
-		if (!this.isHeld) this.setPlaying(true);
+	resume(): void {
+		if (!this.isPausedByUser) this.setPlaying(true);
 	}
 
 	/** Resumes the simulation if it was only paused for viewing history. */
@@ -116,7 +116,7 @@ export class Playback {
 	 * @returns the play state and speed to use while the simulation starts
 	 */
 	begin(isPlaying: boolean, speed: number, isReplay: boolean): { playing: boolean; speed: number } {
-		this.isHeld = this.isLive = false;
+		this.isPausedByUser = this.isLive = false;
 		this.wasAway = this.isAway;
 		this.isFast = isReplay;
 		this.speed = speed;
@@ -130,13 +130,13 @@ export class Playback {
 		this.isLive = true;
 		this.isFast = false;
 		if (isReplay) void this.call('setSpeed', this.speed);
-		this.resumes = this.isPlaying = isPlaying && !this.isHeld;
+		this.resumes = this.isPlaying = isPlaying && !this.isPausedByUser;
 		if ((isReplay || this.wasAway) && this.resumes && !this.isAway) void this.call('play');
-		if (this.isHeld) void this.call('pause');
+		if (this.isPausedByUser) void this.call('pause');
 	}
 
-	take(status: Status): void {
-		this.pace = status.replaying || status.skipping ? FAST : status.speed;
+	setStatus(status: Status): void {
+		this.effectiveSpeed = status.replaying || status.skipping ? FAST : status.speed;
 		// While fast-forwarding, keep showing the speed that the learner chose.
 		this.status = this.isFast ? { ...status, speed: this.speed } : status;
 	}
@@ -172,20 +172,20 @@ export class Playback {
 	until(isTrue: () => boolean, ms: number, isOver: () => boolean): Promise<boolean> {
 		const end = this.status.now + ms;
 		return new Promise((resolve) => {
-			const look = (): void => {
+			const check = (): void => {
 				const isReached = !isOver() && isTrue();
 				if (!isReached && !isOver() && this.status.now < end) return;
-				this.clocks.delete(look);
+				this.frameListeners.delete(check);
 				resolve(isReached);
 			};
-			this.clocks.add(look);
-			look();
+			this.frameListeners.add(check);
+			check();
 		});
 	}
 
 	/** Rechecks the conditions of all pending `until` calls. */
 	tick(): void {
-		for (const clock of [...this.clocks]) clock();
+		for (const listener of [...this.frameListeners]) listener();
 	}
 
 	private setPlaying(isPlaying: boolean): void {

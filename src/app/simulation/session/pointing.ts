@@ -6,7 +6,7 @@ import type { Mention, Thing } from '../../panes/xterm/mention.ts';
  * An index of machines, services and tasks by every name or ID that commands print for them. Must be rebuilt when the
  * cluster changes.
  */
-export class ThingNames {
+export class NameIndex {
 	private readonly exact = new Map<string, Thing>();
 	/** Keyed by full ID. Commands may print only the first twelve characters. */
 	private readonly ids = new Map<string, Thing>();
@@ -71,7 +71,7 @@ export class ThingNames {
 }
 
 /** Finds the known IDs and names in a line of terminal output, from left to right. */
-export function mentionsIn(text: string, names: ThingNames): Mention[] {
+export function mentionsIn(text: string, names: NameIndex): Mention[] {
 	const mentions: Mention[] = [];
 	for (const match of text.matchAll(/[A-Za-z0-9][\w.-]*/g)) {
 		const word = match[0].replace(/[.-]+$/, '');
@@ -83,19 +83,19 @@ export function mentionsIn(text: string, names: ThingNames): Mention[] {
 	for (const mention of mentions) {
 		if (mention.thing.kind !== 'task') continue;
 		const name = text.slice(mention.from, mention.to);
-		const told = mentions.find(
+		const byId = mentions.find(
 			({ thing }) => thing.kind === 'task' && thing !== mention.thing && names.nameOf(thing.task) === name
 		);
-		if (told && names.nameOf((mention.thing as { task: string }).task) === name) {
+		if (byId && names.nameOf((mention.thing as { task: string }).task) === name) {
 			const own = mentions.indexOf(mention);
-			if (mentions.indexOf(told) < own) mention.thing = told.thing;
+			if (mentions.indexOf(byId) < own) mention.thing = byId.thing;
 		}
 	}
 	return mentions;
 }
 
 /** Returns the sequence number of the last event that changed a machine, service or task. */
-export function seqOfThing(thing: Thing, cluster: ClusterView): number | undefined {
+export function lastChangeSeq(thing: Thing, cluster: ClusterView): number | undefined {
 	if (thing.kind === 'task') return cluster.seqOf(`task ${thing.task}`);
 	if (thing.kind === 'service') return cluster.seqOf(`service ${thing.service}`);
 	const node = [...(cluster.bestStore()?.nodes.values() ?? [])].find(({ hostname }) => hostname === thing.machine);
@@ -105,13 +105,13 @@ export function seqOfThing(thing: Thing, cluster: ClusterView): number | undefin
 }
 
 /** The machines, services and tasks to highlight in the diagrams. Highlighting a service includes its tasks. */
-export interface Pointed {
+export interface Highlights {
 	machines: ReadonlySet<string>;
 	services: ReadonlySet<string>;
 	tasks: ReadonlySet<string>;
 }
 
-export function pointedAt(things: readonly Thing[], cluster: ClusterView): Pointed {
+export function highlightsFor(things: readonly Thing[], cluster: ClusterView): Highlights {
 	const machines = new Set<string>();
 	const services = new Set<string>();
 	const tasks = new Set<string>();
@@ -132,7 +132,7 @@ export function pointedAt(things: readonly Thing[], cluster: ClusterView): Point
  * Resolves a lesson's `mark:[diagram/]name` link. The name is a machine, service, task or ID, or the keyword `leader`
  * or `machines`. A diagram's name alone selects all machines in that diagram.
  */
-export function thingsOfMark(
+export function resolveMarkLink(
 	mark: string,
 	cluster: ClusterView
 ): { diagram: DiagramName | undefined; things: Thing[] } {
@@ -146,8 +146,8 @@ export function thingsOfMark(
 	if (name === 'machines') {
 		return { diagram, things: [...cluster.machines.keys()].map((machine) => ({ kind: 'machine', machine })) };
 	}
-	const thing = new ThingNames(cluster).find(name);
+	const thing = new NameIndex(cluster).find(name);
 	const whole = [...diagramsOf(undefined), ...diagramsOf({ classic: true })].find((one) => one === mark);
-	if (!thing && whole) return thingsOfMark(`${whole}/machines`, cluster);
+	if (!thing && whole) return resolveMarkLink(`${whole}/machines`, cluster);
 	return { diagram, things: thing ? [thing] : [] };
 }

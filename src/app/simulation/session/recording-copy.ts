@@ -24,7 +24,7 @@ export class RecordingCopy {
 	 * Updates the copy from the worker's full recording. If a replay was interrupted, the inputs that it didn't reach are
 	 * preserved.
 	 */
-	take(recording: Recording): void {
+	update(recording: Recording): void {
 		const { inputs, end } = recording.inputs.length < this.whole.inputs.length ? this.whole : recording;
 		this.whole = { ...recording, inputs, end };
 		this.add(0, recording.inputs);
@@ -49,7 +49,7 @@ export class RecordingCopy {
 	}
 
 	/** Returns a recording of all inputs that the worker has confirmed. It omits the outcome, which may be stale. */
-	taken(now: number): Recording {
+	confirmed(now: number): Recording {
 		const { outcome: _, ...whole } = this.whole;
 		const inputs = this.inputs.length > whole.inputs.length ? [...this.inputs] : whole.inputs;
 		// Set `madeBy` below, because a recording without it is assumed to come from version 0.1.0.
@@ -59,8 +59,8 @@ export class RecordingCopy {
 
 	/** Returns the recording, including keys that the worker hasn't confirmed yet. */
 	withTyped(now: number): Recording {
-		const taken = this.taken(now);
-		const late = this.typed.map((key): Input => ({ t: taken.end, type: 'key', ...key }));
-		return { ...taken, inputs: [...taken.inputs, ...late] };
+		const taken = this.confirmed(now);
+		const pending = this.typed.map((key): Input => ({ t: taken.end, type: 'key', ...key }));
+		return { ...taken, inputs: [...taken.inputs, ...pending] };
 	}
 }

@@ -3,105 +3,105 @@ import type { SeenEvent } from '../../../core/view/cluster.ts';
 import type { Mention, Thing } from '../../panes/xterm/mention.ts';
 import type { Facts } from './facts.svelte.ts';
 import { Headline, headlineAt } from './headline.ts';
-import { mentionsIn, pointedAt, seqOfThing, ThingNames, type Pointed } from './pointing.ts';
-import type { SeenBy } from './seen-by.ts';
+import { mentionsIn, highlightsFor, lastChangeSeq, NameIndex, type Highlights } from './pointing.ts';
+import type { Viewpoint } from './seen-by.ts';
 import { isUrgent } from './story-events.ts';
 
 /** How long a temporary highlight stays in the diagram. */
-const POINTED_MS = 4000;
+const HIGHLIGHT_MS = 4000;
 /** How long the explanation line describes a name that is hovered in a terminal. */
-const RESTS_MS = 6000;
+const HOVER_MS = 6000;
 
 /** Tracks the event in the explanation line, the highlights in the diagrams, and the selected viewpoint. */
 export class Selection {
 	/** The event that the explanation line shows unless another one is pinned. */
 	latest = $state.raw<SeenEvent | undefined>();
-	held = $state.raw<SeenEvent | undefined>();
+	pinned = $state.raw<SeenEvent | undefined>();
 	/** The selected viewpoint for the diagrams, if any. */
-	seenBy = $state.raw<SeenBy | undefined>();
+	seenBy = $state.raw<Viewpoint | undefined>();
 	/** The items that are highlighted in the diagrams, by a hint or by hovering over their name. */
-	pointed = $state.raw<Pointed | undefined>();
+	highlights = $state.raw<Highlights | undefined>();
 	private headline = new Headline();
 	private isLineInUse = false;
 	/** True if the event is only pinned because the pointer is hovering over its item. */
-	isGlance = $state(false);
+	isHoverPin = $state(false);
 	/**
 	 * True while history is displayed. Not derived from `facts`, because an effect's cleanup function would see the old
 	 * value there.
 	 */
 	private isLookingBack = false;
-	private lit: Pointed | undefined;
-	private pointing: ReturnType<typeof setTimeout> | undefined;
-	private known: { version: number; names: ThingNames } | undefined;
+	private lessonHighlights: Highlights | undefined;
+	private highlightTimer: ReturnType<typeof setTimeout> | undefined;
+	private nameCache: { version: number; names: NameIndex } | undefined;
 
 	constructor(private readonly facts: Pick<Facts, 'cluster' | 'past' | 'version'>) {}
 
 	/** Pins an event in the explanation line. Pass undefined to unpin it. */
-	hold(seq: number | undefined): void {
-		this.held = seq === undefined ? undefined : this.facts.past.find(seq);
-		this.isGlance = false;
+	pin(seq: number | undefined): void {
+		this.pinned = seq === undefined ? undefined : this.facts.past.find(seq);
+		this.isHoverPin = false;
 	}
 
 	/** Pins an event while the pointer hovers over its item. An urgent event unpins it. */
-	glance(seq: number | undefined): void {
-		this.hold(seq);
-		this.isGlance = seq !== undefined;
+	pinOnHover(seq: number | undefined): void {
+		this.pin(seq);
+		this.isHoverPin = seq !== undefined;
 	}
 
 	/** Shows the last event in the explanation line again. */
 	followLatest(): void {
 		this.isLookingBack = false;
-		this.held = undefined;
+		this.pinned = undefined;
 		this.latest = this.headline.event;
 	}
 
 	/** Shows `event` in the explanation line while history is displayed. */
 	lookBackAt(event: SeenEvent | undefined): void {
 		this.isLookingBack = true;
-		this.held = undefined;
+		this.pinned = undefined;
 		this.latest = event;
 	}
 
 	/**
 	 * Freezes the explanation line while the user interacts with it, so that its links don't change under the pointer.
 	 */
-	useLine(isInUse: boolean): void {
+	setLineInUse(isInUse: boolean): void {
 		this.isLineInUse = isInUse;
 		if (!isInUse && !this.isLookingBack) this.latest = this.headline.event;
 	}
 
 	/** Highlights items in the diagrams for four seconds. */
-	pointFor(things: readonly Thing[]): void {
-		this.pointed = pointedAt(things, this.facts.cluster);
-		clearTimeout(this.pointing);
-		this.pointing = setTimeout(() => (this.pointed = undefined), POINTED_MS);
+	highlightBriefly(things: readonly Thing[]): void {
+		this.highlights = highlightsFor(things, this.facts.cluster);
+		clearTimeout(this.highlightTimer);
+		this.highlightTimer = setTimeout(() => (this.highlights = undefined), HIGHLIGHT_MS);
 	}
 
 	/** Highlights the item whose name is hovered in a terminal. Pass undefined when the pointer leaves. */
-	pointOver(thing: Thing | undefined): void {
+	hoverInTerminal(thing: Thing | undefined): void {
 		const { cluster } = this.facts;
-		clearTimeout(this.pointing);
-		this.pointed = thing && pointedAt([thing], cluster);
-		this.glance(thing && seqOfThing(thing, cluster));
+		clearTimeout(this.highlightTimer);
+		this.highlights = thing && highlightsFor([thing], cluster);
+		this.pinOnHover(thing && lastChangeSeq(thing, cluster));
 		// Unpin the event after a while, in case the pointer was just left there.
-		if (thing) this.pointing = setTimeout(() => this.glance(undefined), RESTS_MS);
+		if (thing) this.highlightTimer = setTimeout(() => this.pinOnHover(undefined), HOVER_MS);
 	}
 
 	/**
 	 * Highlights items while their name is hovered in the lesson. Passing undefined clears that highlight, but not one
 	 * started by a click.
 	 */
-	light(things: readonly Thing[] | undefined): void {
+	hoverInLesson(things: readonly Thing[] | undefined): void {
 		if (things) {
-			clearTimeout(this.pointing);
-			this.pointed = this.lit = pointedAt(things, this.facts.cluster);
-		} else if (this.pointed === this.lit) this.pointed = undefined;
+			clearTimeout(this.highlightTimer);
+			this.highlights = this.lessonHighlights = highlightsFor(things, this.facts.cluster);
+		} else if (this.highlights === this.lessonHighlights) this.highlights = undefined;
 	}
 
-	get names(): ThingNames {
+	get names(): NameIndex {
 		const { version, cluster } = this.facts;
-		if (this.known?.version !== version) this.known = { version, names: new ThingNames(cluster) };
-		return this.known.names;
+		if (this.nameCache?.version !== version) this.nameCache = { version, names: new NameIndex(cluster) };
+		return this.nameCache.names;
 	}
 
 	/** Finds the names in `text` that refer to items in the diagrams. */
@@ -110,11 +110,11 @@ export class Selection {
 	}
 
 	/** Updates the explanation line for new events, which must already have been applied to `facts`. */
-	take(events: readonly SeenEvent[]): void {
+	apply(events: readonly SeenEvent[]): void {
 		for (const event of events) {
 			if (isNoise(event)) continue;
-			this.headline.take(event, this.facts.past);
-			if (this.isGlance && isUrgent(event)) this.hold(undefined);
+			this.headline.apply(event, this.facts.past);
+			if (this.isHoverPin && isUrgent(event)) this.pin(undefined);
 		}
 		if (!this.isLookingBack && (!this.isLineInUse || !this.latest)) this.latest = this.headline.event;
 	}
@@ -124,9 +124,9 @@ export class Selection {
 		this.headline = headlineAt(this.facts.past.events);
 	}
 
-	forget(): void {
+	reset(): void {
 		this.headline = new Headline();
-		this.pointed = this.seenBy = undefined;
+		this.highlights = this.seenBy = undefined;
 		this.followLatest();
 	}
 }

@@ -7,12 +7,12 @@ import type { Refusal } from '../../../core/world/machine-files.ts';
 import { outcomeOf } from '../../../core/world/outcome.ts';
 import type { Recording } from '../../../core/world/recording.ts';
 import type { ScreenLook } from '../../panes/xterm/screens.ts';
-import { noteActivity, watchAttendance } from '../../ui/dom/attendance.ts';
+import { reportActivity, watchActivity } from '../../ui/dom/attendance.ts';
 import type { Source, SourceListener } from '../worker-client/source.ts';
-import type { Pulse } from '../worker-client/watchdog.ts';
-import type { Call, Moment, Past, RunResult, Stopped } from '../worker/protocol.ts';
+import type { WorkerHealth } from '../worker-client/watchdog.ts';
+import type { Call, HashedRecording, PastState, RunResult, Stopped } from '../worker/protocol.ts';
 import type { MachineInfo } from '../../../common/machine-info.ts';
-import { deskOf, paneOf, type SessionDesk } from './desk.ts';
+import { uiStateOf, paneOf, type SessionUiState } from './desk.ts';
 import { Facts } from './facts.svelte.ts';
 import { OpenFiles } from './files.svelte.ts';
 import { LessonNotes } from './notes.svelte.ts';
@@ -31,9 +31,9 @@ export interface StartOptions {
 	step?: number;
 	playing?: boolean;
 	/** The saved UI state to restore when resuming a session. */
-	desk?: Partial<SessionDesk> | undefined;
+	desk?: Partial<SessionUiState> | undefined;
 	/** Called with the final state once the recording has been replayed. */
-	onReplayed?: (end: Moment) => void;
+	onReplayed?: (end: HashedRecording) => void;
 	/**
 	 * Set if the page crashed after this many inputs on the last visit. The recording is then only replayed if the
 	 * learner asks for it.
@@ -42,7 +42,7 @@ export interface StartOptions {
 }
 
 /** Describes a stopped simulation, with the data needed to recover it. */
-export interface Halt extends Stopped {
+export interface StoppedSession extends Stopped {
 	/** The full recording, including inputs that an interrupted replay didn't reach. */
 	recording: Recording;
 	/** The number of inputs that the simulation had reached. */
@@ -55,7 +55,7 @@ export interface Halt extends Stopped {
  * Indicates that the simulation is busy and might hang or crash. If the page dies in this state, the next visit must
  * not replay the session automatically.
  */
-export interface Risk {
+export interface CrashRisk {
 	/** The number of inputs that the simulation has reached. */
 	reached: number;
 	/** True if the simulation is stuck. The risk then remains even if the learner closes or reloads the page normally. */
@@ -63,7 +63,7 @@ export interface Risk {
 }
 
 /** The interface through which autoplay controls the running simulation. */
-export interface Stage {
+export interface AutoplayTarget {
 	/** The live cluster state, which is mutated in place. */
 	readonly cluster: ClusterView;
 	/** Types into a machine's terminal. */
@@ -92,7 +92,7 @@ export class Session {
 	readonly terminals: Terminals;
 	readonly time: TimeMachine;
 	/** The state of the simulated Browser tab. */
-	readonly web = new WebPage((request) => this.act(() => this.call('browse', request)));
+	readonly web = new WebPage((request) => this.runAction(() => this.call('browse', request)));
 	/** Access to the machines' files, and the editor's tabs. */
 	readonly files = new OpenFiles(this, (place, text) => this.writeFile(place, text));
 	readonly notes = new LessonNotes();
@@ -100,7 +100,7 @@ export class Session {
 	readonly call: Call;
 	machines = $state.raw<MachineInfo[]>([]);
 	phase = $state<'starting' | 'live'>('starting');
-	stopped = $state.raw<Halt | undefined>();
+	stopped = $state.raw<StoppedSession | undefined>();
 	/** The UI snapshot to show while a saved session is being replayed. */
 	preview = $state.raw<Preview | undefined>();
 	/** The recording and lesson that the simulation was started with. */
@@ -124,7 +124,7 @@ export class Session {
 	onChange: () => void = () => {};
 	/** Called when `risk` may have changed. */
 	onRisk: () => void = () => {};
-	private pulse: Pulse = 'answering';
+	private pulse: WorkerHealth = 'answering';
 	/** The options of the last `start` call. */
 	private options: StartOptions = {};
 	/**
@@ -135,10 +135,10 @@ export class Session {
 	/** True if a terminal was resized while history was displayed. The new sizes are sent on returning to the present. */
 	private hasOtherSizes = false;
 	/** Incremented whenever the simulation is replaced, so that async code can detect stale results. */
-	private life = 0;
+	private generation = 0;
 	private recorded: RecordingCopy | undefined;
 	private readonly stopListening: () => void;
-	private readonly stopWatching = watchAttendance((isAttended) => void this.call('setAttended', isAttended));
+	private readonly stopWatching = watchActivity((isAttended) => void this.call('setAttended', isAttended));
 
 	constructor(
 		private readonly source: Source,
@@ -159,19 +159,19 @@ export class Session {
 				resized: (machine, columns, rows) => this.resize(machine, columns, rows),
 				drawn: (machine, length) => source.send({ type: 'ack', machine, length }),
 				mentions: (text) => selection.mentionsIn(text),
-				over: (thing) => selection.pointOver(thing),
-				picked: (thing) => selection.pointFor([thing]),
+				over: (thing) => selection.hoverInTerminal(thing),
+				picked: (thing) => selection.highlightBriefly([thing]),
 				shown: () => void this.time.showTerminals()
 			},
 			look
 		);
-		this.notes.onKeep = () => this.changed();
+		this.notes.onChange = () => this.changed();
 		this.stopListening = source.listen({
-			frame: (...frame) => this.take(...frame),
+			frame: (...frame) => this.handleFrame(...frame),
 			output: (machine, text) => {
 				this.terminals.write(machine, text, this.phase === 'live');
 				this.files.followVi(machine, text);
-				this.files.mayHaveChanged();
+				this.files.invalidate();
 			},
 			recorded: (first, inputs) => {
 				this.recorded?.add(first, inputs);
@@ -192,7 +192,7 @@ export class Session {
 		return this.facts.lookedAt?.t ?? this.playback.status.now;
 	}
 
-	get risk(): Risk | undefined {
+	get risk(): CrashRisk | undefined {
 		const { pulse, stopped } = this;
 		if (stopped)
 			return ['hang', 'crash'].includes(stopped.cause) ? { reached: stopped.reached, isStuck: true } : undefined;
@@ -204,8 +204,8 @@ export class Session {
 	async start(recording: Recording, options: StartOptions = {}): Promise<void> {
 		const { lesson, step, desk, onReplayed, crashedAfter } = (this.options = options);
 		const { playback, terminals } = this;
-		noteActivity();
-		const life = this.forget();
+		reportActivity();
+		const generation = this.reset();
 		this.errorEntry ??= desk?.errorEntry;
 		const isPlaying = desk?.playing ?? options.playing ?? true;
 		const isReplay = (this.isTouched = recording.inputs.length > 0);
@@ -216,7 +216,7 @@ export class Session {
 		const recorded = (this.recorded = new RecordingCopy(recording));
 		this.preview = isReplay ? desk?.preview : undefined;
 		if (this.preview) terminals.open(namesOf(recording.cluster.machines), desk?.columns);
-		if (desk?.branches) this.time.branches.takeUp(desk.branches, recording);
+		if (desk?.branches) this.time.branches.deserialize(desk.branches, recording);
 		if (crashedAfter !== undefined) {
 			this.stop({ at: 0, message: 'The page ended while the simulation was busy.', cause: 'crash' }, crashedAfter);
 			// Start an empty simulation, because the worker may still be running the previous one.
@@ -225,13 +225,13 @@ export class Session {
 		}
 		this.onRisk();
 		const machines = await this.call('start', { ...this.begun, ...(step !== undefined && { step }), ...pace });
-		if (life !== this.life) return;
+		if (generation !== this.generation) return;
 		if (this.stopped?.cause === 'neighbour') return this.start(recording, options);
 		if (machines.length === 0) return;
 		// Capture the final state before the terminals open, because resizing them can affect running programs.
 		if (onReplayed) {
 			onReplayed(await this.call('moment'));
-			if (life !== this.life) return;
+			if (generation !== this.generation) return;
 		}
 		this.machines = machines;
 		if (!this.preview)
@@ -239,12 +239,12 @@ export class Session {
 		const keys = this.preview?.keys ?? [];
 		this.preview = undefined;
 		if (desk?.web) {
-			this.web.takeUp(desk.web);
+			this.web.deserialize(desk.web);
 			terminals.pane = paneOf(desk);
 		}
 		this.phase = 'live';
-		this.facts.catchUp();
-		this.files.takeUp(desk?.files);
+		this.facts.flush();
+		this.files.deserialize(desk?.files);
 		terminals.screens.announce();
 		playback.goLive(isPlaying, isReplay);
 		for (const { machine, text } of keys) this.input(machine, text);
@@ -257,7 +257,7 @@ export class Session {
 	async restart(recording: Recording, clicks: Record<string, string>): Promise<void> {
 		const lesson = this.begun?.lesson;
 		const step = this.step ?? this.facts.presentLesson?.current ?? -1;
-		await this.start(recording, { desk: deskOf(this), ...(lesson && { lesson }) });
+		await this.start(recording, { desk: uiStateOf(this), ...(lesson && { lesson }) });
 		this.notes.clicks = clicks;
 		if (step >= 0) this.enterStep(step);
 	}
@@ -275,7 +275,7 @@ export class Session {
 		await this.start(from, {
 			...(begun.lesson && { lesson: begun.lesson }),
 			...(isRepeated && options.step !== undefined && { step: options.step }),
-			desk: this.desk(from)
+			desk: this.uiState(from)
 		});
 		this.changed(false);
 	}
@@ -287,7 +287,7 @@ export class Session {
 	}
 
 	/** Returns the data needed to resume this session later, or undefined if there's nothing worth saving. */
-	kept(): { recording: Recording; desk: SessionDesk } | undefined {
+	serialize(): { recording: Recording; desk: SessionUiState } | undefined {
 		const { begun, recorded, stopped } = this;
 		// Don't save a lesson that was only opened.
 		if (!recorded || (!this.isTouched && (begun?.lesson || this.phase === 'starting'))) return undefined;
@@ -297,7 +297,7 @@ export class Session {
 			...(outcome && { outcome })
 		};
 		const preview = this.preview ?? (this.phase === 'live' && !this.time.isInPast ? this.terminals.preview() : {});
-		return { recording, desk: { ...this.desk(recording), preview } };
+		return { recording, desk: { ...this.uiState(recording), preview } };
 	}
 
 	/** Reports a change that needs to be saved. */
@@ -312,18 +312,18 @@ export class Session {
 		this.selection.followLatest();
 		if (this.hasOtherSizes) this.terminals.screens.announce();
 		this.hasOtherSizes = false;
-		this.files.mayHaveChanged();
+		this.files.invalidate();
 		this.playback.backInPresent();
 	}
 
 	/** Switches to a new branch, resetting the page's state to the fork point `past`. */
-	adopt(past: Past, recording: Recording): void {
+	adopt(past: PastState, recording: Recording): void {
 		const { facts, playback } = this;
 		const step = (this.step ??= facts.presentLesson?.current) ?? -1;
-		this.life++;
+		this.generation++;
 		this.begun = { ...this.begun!, recording };
 		this.recorded = new RecordingCopy(recording);
-		this.recorded.take(recording);
+		this.recorded.update(recording);
 		this.files.hasSaved = recording.inputs.some(isFileInput);
 		facts.adopt(past);
 		this.selection.adopt();
@@ -364,7 +364,7 @@ export class Session {
 		if (this.time.isInPast) {
 			// Typing in the past starts a new branch. That only fails if the simulation has stopped, which is reported
 			// separately.
-			this.time.here().then(
+			this.time.branchIfInPast().then(
 				() => this.type(machine, text),
 				() => {}
 			);
@@ -374,7 +374,7 @@ export class Session {
 		// line.
 		if (text.startsWith(CLEAR_LINE) && this.terminals.screens.line(machine).endsWith('(y or n)'))
 			this.type(machine, '\x07');
-		this.time.forgetUndone();
+		this.time.clearRedo();
 		// Ctrl+C and Ctrl+U clear the line, including any command that the lesson has typed there.
 		if (/[\x03\x15]/.test(text) && this.notes.typed?.machine === machine) this.notes.typed = undefined;
 		this.source.send({ type: 'input', machine, text });
@@ -383,11 +383,11 @@ export class Session {
 	}
 
 	run(machine: string, command: string): Promise<RunResult> {
-		return this.act(() => this.call('run', machine, command));
+		return this.runAction(() => this.call('run', machine, command));
 	}
 
 	private writeFile({ machine, path }: FilePlace, text: string): Promise<Refusal | undefined> {
-		return this.actNow(async () => {
+		return this.runActionNow(async () => {
 			const { recorded } = this;
 			const refusal = await this.call('writeFile', machine, path, text);
 			// Sync the recording before returning, because the editor then discards its draft.
@@ -397,7 +397,7 @@ export class Session {
 	}
 
 	fault(text: string): Promise<{ error?: string }> {
-		return this.act(async () => {
+		return this.runAction(async () => {
 			const { recorded } = this;
 			const result = await this.call('fault', text);
 			// Sync the recording before returning, so that an immediate reload restores the fault. The streamed input may
@@ -416,10 +416,10 @@ export class Session {
 	}
 
 	/** Runs `play` with the simulation at maximum speed, then restores the previous speed. */
-	hurry<T>(play: (stage: Stage) => Promise<T>): Promise<T> {
-		const { life, playback } = this;
-		const isOver = (): boolean => life !== this.life || this.stopped !== undefined;
-		const stage: Stage = {
+	hurry<T>(play: (stage: AutoplayTarget) => Promise<T>): Promise<T> {
+		const { generation, playback } = this;
+		const isOver = (): boolean => generation !== this.generation || this.stopped !== undefined;
+		const stage: AutoplayTarget = {
 			cluster: this.facts.cluster,
 			input: (machine, keys) => this.input(machine, keys),
 			fault: (text) => this.fault(text),
@@ -427,7 +427,7 @@ export class Session {
 			until: (isTrue, ms) => playback.until(isTrue, ms, isOver),
 			isOver
 		};
-		noteActivity();
+		reportActivity();
 		return playback.hurry(() => play(stage), isOver);
 	}
 
@@ -445,29 +445,29 @@ export class Session {
 	}
 
 	/** Runs an action that changes the simulation. Saves the editor's drafts first, and redraws afterwards. */
-	private act<T>(what: () => Promise<T>): Promise<T> {
-		return this.files.save()?.then(() => this.actNow(what)) ?? this.actNow(what);
+	private runAction<T>(what: () => Promise<T>): Promise<T> {
+		return this.files.save()?.then(() => this.runActionNow(what)) ?? this.runActionNow(what);
 	}
 
-	private actNow<T>(what: () => Promise<T>): Promise<T> {
+	private runActionNow<T>(what: () => Promise<T>): Promise<T> {
 		if (this.stopped) return Promise.reject(new Error(this.stopped.message));
-		if (this.time.isInPast) return this.time.here().then(() => this.actNow(what));
-		this.time.forgetUndone();
+		if (this.time.isInPast) return this.time.branchIfInPast().then(() => this.runActionNow(what));
+		this.time.clearRedo();
 		const input = what();
 		this.changed();
-		return input.finally(() => this.facts.catchUp());
+		return input.finally(() => this.facts.flush());
 	}
 
-	private desk(recording: Recording): SessionDesk {
+	private uiState(recording: Recording): SessionUiState {
 		// During startup, the terminals and panes haven't been restored yet, so use the state that was passed to `start`.
 		const { branches: _, notes: __, ...wanted } = this.phase === 'starting' ? (this.options.desk ?? {}) : {};
-		const branches = this.time.branches.kept(recording);
-		return { ...deskOf(this), ...wanted, ...(branches && { branches }) };
+		const branches = this.time.branches.serialize(recording);
+		return { ...uiStateOf(this), ...wanted, ...(branches && { branches }) };
 	}
 
 	private copyRecording(copy: RecordingCopy | undefined): Promise<void> {
 		return this.call('recording').then(
-			(recording) => copy?.take(recording),
+			(recording) => copy?.update(recording),
 			// Ignore the error: the simulation has stopped, which is reported separately.
 			() => {}
 		);
@@ -500,28 +500,28 @@ export class Session {
 		this.changed(false);
 	}
 
-	private take(...[status, events, lesson, printed]: Parameters<SourceListener['frame']>): void {
-		this.facts.take(events, lesson);
-		this.selection.take(events);
-		this.playback.take(status);
-		this.terminals.takeReaders(status.read);
+	private handleFrame(...[status, events, lesson, printed]: Parameters<SourceListener['frame']>): void {
+		this.facts.apply(events, lesson);
+		this.selection.apply(events);
+		this.playback.setStatus(status);
+		this.terminals.setReaders(status.read);
 		// Ignore `undo` commands during a replay, because they already took effect when they were recorded.
 		const isNew = this.phase === 'live' && !status.replaying;
 		for (const { type } of events) if (isNew && type === 'undo') void this.time.undo();
-		if (events.length > 0) this.facts.tell(events);
-		if (!events.every(isNoise)) this.files.mayHaveChanged();
+		if (events.length > 0) this.facts.emit(events);
+		if (!events.every(isNoise)) this.files.invalidate();
 		this.playback.tick();
 		for (const one of printed) this.terminals.lastPrinted[one.machine] = one;
 		// Collect command output for the print view, which only lessons have.
-		if (this.begun?.lesson) for (const one of printed) void this.terminals.keepPrinted(one);
+		if (this.begun?.lesson) for (const one of printed) void this.terminals.storeOutput(one);
 	}
 
 	/** Resets all per-simulation state, and returns the new generation number. */
-	private forget(): number {
+	private reset(): number {
 		this.phase = 'starting';
 		if (this.pulse === 'stuck') this.pulse = 'answering';
 		this.stopped = this.step = this.notes.typed = undefined;
-		for (const part of [this.time, this.facts, this.selection, this.terminals, this.web, this.files]) part.forget();
-		return ++this.life;
+		for (const part of [this.time, this.facts, this.selection, this.terminals, this.web, this.files]) part.reset();
+		return ++this.generation;
 	}
 }

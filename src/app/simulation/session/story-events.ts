@@ -4,7 +4,7 @@ import type { SeenEvent } from '../../../core/view/cluster.ts';
  * The event types that can appear in the explanation line automatically. Other events only appear when the user selects
  * them.
  */
-const TELLING: ReadonlySet<SeenEvent['type']> = new Set([
+const SIGNIFICANT_TYPES: ReadonlySet<SeenEvent['type']> = new Set([
 	'fault',
 	'net.partition',
 	'net.heal',
@@ -34,8 +34,8 @@ const TELLING: ReadonlySet<SeenEvent['type']> = new Set([
 	'discovery.key'
 ]);
 
-export function isTelling(event: SeenEvent): boolean {
-	if (!TELLING.has(event.type)) return false;
+export function isSignificant(event: SeenEvent): boolean {
+	if (!SIGNIFICANT_TYPES.has(event.type)) return false;
 	// Ignore a machine's initial 'inactive' state.
 	if (event.type === 'engine.swarm')
 		return event.state === 'pending' ? !event.manager : event.state !== 'inactive' || event.t > 0;
@@ -58,7 +58,7 @@ export function isUrgent(event: SeenEvent): boolean {
 }
 
 /** A trace's events without the routine noise, sorted by sequence number for binary search. */
-export class StoryEvents {
+export class EventLog {
 	constructor(readonly events: SeenEvent[] = []) {}
 
 	add(event: SeenEvent): void {

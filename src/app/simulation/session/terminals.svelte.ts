@@ -4,7 +4,7 @@ import type { EditedLine } from '../../panes/xterm/edited-line.ts';
 import { plainText } from '../../panes/xterm/plain.ts';
 import { findTraps } from '../../panes/xterm/punctuation.ts';
 import { Screens, type ScreenListener, type ScreenLook } from '../../panes/xterm/screens.ts';
-import type { PrintedBy } from '../worker/protocol.ts';
+import type { CommandOutput } from '../worker/protocol.ts';
 import { closeColumn, nextColumn, showIn, split, type Columns } from './columns.ts';
 import type { Facts } from './facts.svelte.ts';
 import type { PaneName } from './pane-names.ts';
@@ -41,7 +41,7 @@ export class Terminals {
 	 * The current command, if it contains punctuation that the shell doesn't understand. Cleared when the next command is
 	 * typed.
 	 */
-	trapped = $state.raw<{ machine: string; text: string } | undefined>();
+	punctuationWarning = $state.raw<{ machine: string; text: string } | undefined>();
 	/** The latest output of a visible terminal, for screen readers to announce. */
 	spoken = $state.raw<{ machine: string; text: string; more: number }>({ machine: '', text: '', more: 0 });
 	/** The result of the last copy from a terminal. `lines` is undefined if the browser denied clipboard access. */
@@ -49,7 +49,7 @@ export class Terminals {
 	/** The last token that each terminal has printed, for pasting on another machine. */
 	tokens = $state.raw<Tokens>({});
 	/** The output of each machine's last command, including control sequences. */
-	lastPrinted = $state<Record<string, PrintedBy>>({});
+	lastPrinted = $state<Record<string, CommandOutput>>({});
 	/** Called before the line at the prompt is replaced. */
 	onReplace: (() => void) | undefined;
 	/** The line being edited at each machine's prompt. */
@@ -59,24 +59,24 @@ export class Terminals {
 	private read = $state.raw<readonly string[]>([]);
 	/** The plain-text output of the lesson's commands, keyed by machine name and command ID. */
 	private printed = $state.raw<Readonly<Record<string, string>>>({});
-	private readonly greeted = new Set<string>();
+	private readonly hasPrinted = new Set<string>();
 
 	constructor(
 		private readonly facts: Pick<Facts, 'cluster'>,
 		private readonly listener: TerminalsListener,
-		look: ScreenLook
+		options: ScreenLook
 	) {
 		this.screens = new Screens(
 			{
 				...listener,
 				pasted: (machine, text) => this.checkPunctuation(machine, text),
-				edits: (machine, line) => this.noteLine(machine, line),
+				edits: (machine, line) => this.setLine(machine, line),
 				say: (machine, text, more) => (this.spoken = { machine, text, more }),
 				copied: (lines) => (this.copied = { lines }),
-				token: (machine, token) => this.noteToken(machine, token),
+				token: (machine, token) => this.setToken(machine, token),
 				carry: (machine) => this.insertToken(machine)
 			},
-			look
+			options
 		);
 	}
 
@@ -129,13 +129,13 @@ export class Terminals {
 	}
 
 	/** @param isLive false for replayed output, which doesn't mark the terminal as unread */
-	write(machine: string, text: string, isNews: boolean): void {
+	write(machine: string, text: string, isLive: boolean): void {
 		this.screens.write(machine, text);
 		// Don't mark the terminal as unread for its first prompt, or for a prompt that is redrawn after a resize.
-		const isFirst = !this.greeted.has(machine);
-		this.greeted.add(machine);
+		const isFirst = !this.hasPrinted.has(machine);
+		this.hasPrinted.add(machine);
 		const isKnown = this.columns.machines.includes(machine) || this.unread.has(machine);
-		if (isNews && !isFirst && !isKnown && text.includes('\n')) this.unread = new Set([...this.unread, machine]);
+		if (isLive && !isFirst && !isKnown && text.includes('\n')) this.unread = new Set([...this.unread, machine]);
 	}
 
 	/**
@@ -155,7 +155,7 @@ export class Terminals {
 
 	/** Replaces the line at a machine's prompt with `text`. */
 	replaceLine(machine: string, text: string): void {
-		this.trapped = undefined;
+		this.punctuationWarning = undefined;
 		this.onReplace?.();
 		this.screens.type(machine, CLEAR_LINE);
 		this.screens.type(machine, text);
@@ -163,8 +163,8 @@ export class Terminals {
 
 	/** Checks a command for punctuation that the shell doesn't understand, and updates the warning. */
 	checkPunctuation(machine: string, text: string): void {
-		if (findTraps(text).length > 0) this.trapped = { machine, text };
-		else if (text !== '' && this.trapped?.machine === machine) this.trapped = undefined;
+		if (findTraps(text).length > 0) this.punctuationWarning = { machine, text };
+		else if (text !== '' && this.punctuationWarning?.machine === machine) this.punctuationWarning = undefined;
 	}
 
 	/** Returns the command that is running in a machine's terminal, if any. */
@@ -182,7 +182,7 @@ export class Terminals {
 	 * Updates the list of machines that are waiting for input. This runs on every frame, so it only assigns if the list
 	 * has changed.
 	 */
-	takeReaders(machines: readonly string[]): void {
+	setReaders(machines: readonly string[]): void {
 		if (machines.join() !== this.read.join()) this.read = machines;
 	}
 
@@ -191,7 +191,7 @@ export class Terminals {
 		return this.printed[`${machine} ${id}`];
 	}
 
-	async keepPrinted({ machine, id, text }: PrintedBy): Promise<void> {
+	async storeOutput({ machine, id, text }: CommandOutput): Promise<void> {
 		const { cluster } = this.facts;
 		const plain = await plainText(text);
 		if (this.facts.cluster === cluster) this.printed = { ...this.printed, [`${machine} ${id}`]: plain };
@@ -204,24 +204,24 @@ export class Terminals {
 		};
 	}
 
-	forget(): void {
+	reset(): void {
 		this.printed = {};
 		this.lastPrinted = {};
-		this.trapped = this.copied = undefined;
+		this.punctuationWarning = this.copied = undefined;
 		this.lines = {};
 		this.tokens = {};
 		this.read = [];
 		this.screens.clear();
-		this.greeted.clear();
+		this.hasPrinted.clear();
 	}
 
-	private noteLine(machine: string, line: EditedLine | undefined): void {
+	private setLine(machine: string, line: EditedLine | undefined): void {
 		const before = this.lines[machine];
 		if (line || before) this.lines = { ...this.lines, [machine]: line };
 		if (line?.isCommand && line.text !== before?.text) this.checkPunctuation(machine, line.text);
 	}
 
-	private noteToken(machine: string, token: Token): void {
+	private setToken(machine: string, token: Token): void {
 		if (this.tokens[machine]?.token === token.token) return;
 		const at = Math.max(0, ...Object.values(this.tokens).map((one) => one.at)) + 1;
 		this.tokens = { ...this.tokens, [machine]: { ...token, at } };

@@ -3,15 +3,15 @@ import { revived } from '../../../core/view/revive.ts';
 import type { ClusterView, SeenEvent } from '../../../core/view/cluster.ts';
 import type { Input, Recording } from '../../../core/world/recording.ts';
 import { headlineAt } from './headline.ts';
-import { isTelling } from './story-events.ts';
+import { isSignificant } from './story-events.ts';
 import { recordingBefore, type Suspect } from './suspect.ts';
-import { timelineAt, type Moment } from './timeline.ts';
+import { timelineAt, type TimelineEntry } from './timeline.ts';
 import type { Session } from './session.svelte.ts';
 import type { Source } from '../worker-client/source.ts';
 import { Branches, type Branch } from './branches.svelte.ts';
 
 /** The interval between frames while history is playing back, in real ms. */
-const PICTURE_MS = 100;
+const FRAME_MS = 100;
 /** Ctrl+U. After an undo, this clears the undone command from the prompt. */
 const CLEAR_LINE = '\x15';
 
@@ -25,14 +25,14 @@ export class TimeMachine {
 	isPlaying = $state(false);
 	private timer: ReturnType<typeof setTimeout> | undefined;
 	/** The target of the latest seek, until it has been displayed. */
-	private wanted: { t: number; seq?: number } | undefined;
+	private seekTarget: { t: number; seq?: number } | undefined;
 	private showing: Promise<void> | undefined;
 	/** Resolves when all queued undo, redo and branch operations have finished. Undefined if there are none. */
 	private changing = $state.raw<Promise<unknown> | undefined>();
 	/** The historical output that each machine's terminal is currently showing. */
 	private readonly texts = new Map<string, string>();
 	/** The redo stack: branches that were left by Undo, with the most recent last. */
-	private undone = $state.raw<readonly Branch[]>([]);
+	private redoStack = $state.raw<readonly Branch[]>([]);
 	/** True while switching to another branch. */
 	private isSwitching = false;
 
@@ -42,40 +42,41 @@ export class TimeMachine {
 	) {}
 
 	/** Displays the state at the end of virtual millisecond `t`. If calls overlap, the last one wins. */
-	look(t: number, seq?: number): Promise<void> {
+	seek(t: number, seq?: number): Promise<void> {
 		// Wait for any pending undo or redo, because it returns to the present and would cancel this seek.
-		return this.changing?.then(() => this.look(t, seq)) ?? this.lookAtOnce(t, seq);
+		return this.changing?.then(() => this.seek(t, seq)) ?? this.seekNow(t, seq);
 	}
 
-	private lookAtOnce(t: number, seq?: number): Promise<void> {
+	private seekNow(t: number, seq?: number): Promise<void> {
 		// A session that stopped without history may no longer have a worker.
 		if (this.session.stopped && !this.session.stopped.hasPast) return Promise.resolve();
 		const { isVeiled, arrival } = this.session;
 		if (isVeiled && t < arrival) [t, seq] = [arrival, undefined];
-		this.wanted = { t: Math.max(0, Math.round(t)), ...(seq !== undefined && { seq }) };
-		this.showing ??= this.showWanted().finally(() => (this.showing = undefined));
+		this.seekTarget = { t: Math.max(0, Math.round(t)), ...(seq !== undefined && { seq }) };
+		this.showing ??= this.runSeeks().finally(() => (this.showing = undefined));
 		return this.showing;
 	}
 
 	/** Seeks to the time of `event`, and shows that event in the explanation line. */
-	lookAt(event: Pick<SeenEvent, 't' | 'seq'>): Promise<void> {
-		return this.look(event.t, event.seq);
+	seekToEvent(event: Pick<SeenEvent, 't' | 'seq'>): Promise<void> {
+		return this.seek(event.t, event.seq);
 	}
 
 	/** Seeks to the previous or next significant event. */
-	step(way: -1 | 1): Promise<void> {
+	step(direction: -1 | 1): Promise<void> {
 		const { session } = this;
 		const { events } = session.facts.past;
 		const at = session.facts.lookedAt?.seq ?? session.selection.latest?.seq ?? Infinity;
-		const isNext = (event: SeenEvent): boolean => isTelling(event) && (way < 0 ? event.seq < at : event.seq > at);
-		const next = way < 0 ? events.findLast(isNext) : events.find(isNext);
-		if (next) return this.lookAt(next);
-		return way < 0 ? Promise.resolve() : this.toNow();
+		const isNext = (event: SeenEvent): boolean =>
+			isSignificant(event) && (direction < 0 ? event.seq < at : event.seq > at);
+		const next = direction < 0 ? events.findLast(isNext) : events.find(isNext);
+		if (next) return this.seekToEvent(next);
+		return direction < 0 ? Promise.resolve() : this.toNow();
 	}
 
 	/** Seeks by `ms`, relative to the displayed time. */
-	move(ms: number): Promise<void> {
-		return this.look((this.wanted?.t ?? this.session.now) + ms);
+	seekBy(ms: number): Promise<void> {
+		return this.seek((this.seekTarget?.t ?? this.session.now) + ms);
 	}
 
 	/** Plays back history at the current speed until it reaches the present. */
@@ -84,12 +85,12 @@ export class TimeMachine {
 		let last = performance.now();
 		const next = async (): Promise<void> => {
 			const now = performance.now();
-			await this.move((now - last) * this.session.playback.status.speed);
+			await this.seekBy((now - last) * this.session.playback.status.speed);
 			last = now;
-			if (this.isPlaying && this.session.facts.lookedAt) this.timer = setTimeout(() => void next(), PICTURE_MS);
+			if (this.isPlaying && this.session.facts.lookedAt) this.timer = setTimeout(() => void next(), FRAME_MS);
 			else this.pause();
 		};
-		this.timer = setTimeout(() => void next(), PICTURE_MS);
+		this.timer = setTimeout(() => void next(), FRAME_MS);
 	}
 
 	pause(): void {
@@ -98,15 +99,15 @@ export class TimeMachine {
 	}
 
 	toNow(): Promise<void> {
-		return this.look(Infinity);
+		return this.seek(Infinity);
 	}
 
-	private async showWanted(): Promise<void> {
-		while (this.wanted) {
-			const { t, seq } = this.wanted;
+	private async runSeeks(): Promise<void> {
+		while (this.seekTarget) {
+			const { t, seq } = this.seekTarget;
 			if (t < this.session.playback.status.now) await this.show(t, seq);
 			else if (this.session.facts.lookedAt) await this.leave();
-			if (this.wanted?.t === t) this.wanted = undefined;
+			if (this.seekTarget?.t === t) this.seekTarget = undefined;
 		}
 	}
 
@@ -121,17 +122,17 @@ export class TimeMachine {
 			before.apply(event);
 			if (!isNoise(event)) moment?.timeline.apply(event);
 		}
-		const told = (seq === undefined ? undefined : session.facts.past.find(seq)) ?? headlineAt(events, past.t).event;
+		const headline = (seq === undefined ? undefined : session.facts.past.find(seq)) ?? headlineAt(events, past.t).event;
 		this.showTexts(past.output);
 		session.facts.lookAt({
 			t: past.t,
-			seq: told?.seq ?? 0,
+			seq: headline?.seq ?? 0,
 			cluster: past.view ? revived(past.view) : before,
 			timeline: moment && past.events ? moment.timeline : timelineAt(events, past.t),
 			lesson: past.lesson
 		});
-		session.selection.lookBackAt(told);
-		if (this.isPlaying) session.facts.tell(past.events ?? []);
+		session.selection.lookBackAt(headline);
+		if (this.isPlaying) session.facts.emit(past.events ?? []);
 	}
 
 	/** Loads the historical output for terminals that have just become visible. */
@@ -166,8 +167,8 @@ export class TimeMachine {
 	 * Starts a new branch if the past is displayed, or waits for a pending undo or redo. Await this before sending any
 	 * input.
 	 */
-	async here(): Promise<void> {
-		if (!this.changing && this.session.facts.lookedAt) await this.inTurn(() => this.branch());
+	async branchIfInPast(): Promise<void> {
+		if (!this.changing && this.session.facts.lookedAt) await this.enqueue(() => this.branch());
 		else await this.changing;
 	}
 
@@ -182,7 +183,7 @@ export class TimeMachine {
 	}
 
 	/** Queues `change` behind any pending changes, because the user can press Undo faster than it completes. */
-	private inTurn<T>(change: () => Promise<T>): Promise<T> {
+	private enqueue<T>(change: () => Promise<T>): Promise<T> {
 		const changed = (this.changing ?? Promise.resolve()).then(change);
 		const settled = changed
 			.catch(() => {})
@@ -194,12 +195,12 @@ export class TimeMachine {
 	}
 
 	/** Clears the redo stack. Called whenever there is new input. */
-	forgetUndone(): void {
-		if (this.undone.length > 0) this.undone = [];
+	clearRedo(): void {
+		if (this.redoStack.length > 0) this.redoStack = [];
 	}
 
 	get canRedo(): boolean {
-		return this.undone.length > 0;
+		return this.redoStack.length > 0;
 	}
 
 	/**
@@ -210,18 +211,18 @@ export class TimeMachine {
 		// Save the editor's drafts first, because an unsaved edit is the most recent action.
 		const saving = this.isInPast ? undefined : this.session.files.save();
 		if (saving) await saving;
-		return this.inTurn(async () => {
+		return this.enqueue(async () => {
 			const { session } = this;
 			const { begun } = session;
 			if (session.stopped) return false;
-			await this.lookAtOnce(Infinity);
-			const act = await this.source.call('lastAct');
-			if (!act || session.begun !== begun) return false;
+			await this.seekNow(Infinity);
+			const action = await this.source.call('lastAct');
+			if (!action || session.begun !== begun) return false;
 			// Display the earlier state immediately, because replaying the simulation up to it takes a while.
-			await this.lookAtOnce(act.t - 1);
-			const left = await this.branchAt(act.t - 1, act.before);
-			this.undone = [...this.undone, left];
-			if (act.typedOn !== undefined) this.source.send({ type: 'input', machine: act.typedOn, text: CLEAR_LINE });
+			await this.seekNow(action.t - 1);
+			const left = await this.branchAt(action.t - 1, action.before);
+			this.redoStack = [...this.redoStack, left];
+			if (action.typedOn !== undefined) this.source.send({ type: 'input', machine: action.typedOn, text: CLEAR_LINE });
 			session.changed();
 			return true;
 		});
@@ -232,10 +233,10 @@ export class TimeMachine {
 	 * @returns false if there's nothing to redo
 	 */
 	redo(): Promise<boolean> {
-		return this.inTurn(async () => {
-			const last = this.undone.at(-1);
+		return this.enqueue(async () => {
+			const last = this.redoStack.at(-1);
 			if (!last) return false;
-			this.undone = this.undone.slice(0, -1);
+			this.redoStack = this.redoStack.slice(0, -1);
 			await this.enter(last);
 			return true;
 		});
@@ -243,20 +244,20 @@ export class TimeMachine {
 
 	/** Switches to another branch, and continues from its end. */
 	switchTo(branch: Branch): Promise<void> {
-		return this.inTurn(() => this.enter(branch));
+		return this.enqueue(() => this.enter(branch));
 	}
 
 	/**
 	 * Restarts a stopped simulation from just before the suspected input. The rest of the recording is preserved as a
 	 * branch.
 	 */
-	async goOnBefore(recording: Recording, { index, t, machine, text }: Suspect): Promise<void> {
+	async resumeBefore(recording: Recording, { index, t, machine, text }: Suspect): Promise<void> {
 		const { branches, session } = this;
 		const before = session.facts.present.timeline.moments.filter((moment) => moment.t < t);
 		const at = { t, seq: before.at(-1)?.seq ?? 0 };
 		// Add a timeline entry for the suspected input, because the simulation may have stopped before reporting it.
 		const seq = Math.max(at.seq, branches.current.from?.seq ?? 0) + 1;
-		const last: Moment = { t, seq, kind: 'command', text: `${machine && `${machine}$ `}${text || '…'}` };
+		const last: TimelineEntry = { t, seq, kind: 'command', text: `${machine && `${machine}$ `}${text || '…'}` };
 		const clicks = { ...session.notes.clicks };
 		branches.begin(at, branches.leave({ recording, clicks, moments: [...before, last], stopsAt: index }));
 		await session.recover(recordingBefore(recording, index));
@@ -265,7 +266,7 @@ export class TimeMachine {
 
 	private async enter(branch: Branch): Promise<void> {
 		const { session } = this;
-		await this.lookAtOnce(Infinity);
+		await this.seekNow(Infinity);
 		this.branches.leave(await this.present());
 		this.branches.enter(branch);
 		if (branch.played) session.notes.played = { ...branch.played };
@@ -282,15 +283,15 @@ export class TimeMachine {
 		const { lookedAt } = this.session.facts;
 		if (!lookedAt) return;
 		await this.branchAt(Math.max(lookedAt.t, this.session.arrival));
-		this.forgetUndone();
+		this.clearRedo();
 	}
 
 	/** Starts a new branch at virtual time `t`, and returns the previous branch. */
-	private async branchAt(t: number, staying: readonly Input[] = []): Promise<Branch> {
+	private async branchAt(t: number, retainedInputs: readonly Input[] = []): Promise<Branch> {
 		const { session } = this;
 		this.pause();
 		const present = await this.present();
-		const past = await this.source.call('branch', t, staying);
+		const past = await this.source.call('branch', t, retainedInputs);
 		const left = this.branches.leave(present);
 		this.texts.clear();
 		session.adopt(past, await this.source.call('recording'));
@@ -329,12 +330,12 @@ export class TimeMachine {
 	}
 
 	/** Resets the state for a new simulation. The branches are preserved during a branch switch. */
-	forget(): void {
+	reset(): void {
 		this.pause();
 		this.texts.clear();
-		this.wanted = undefined;
+		this.seekTarget = undefined;
 		if (this.isSwitching) return;
-		this.forgetUndone();
+		this.clearRedo();
 		this.branches.clear();
 	}
 }

@@ -1,14 +1,14 @@
 import type { SeenEvent } from '../../../core/view/cluster.ts';
 
 /** A period during which one manager is the leader. `to` is undefined for the current leader. */
-export interface Reign {
+export interface LeaderTerm {
 	term: number;
 	leader: string;
 	from: number;
 	to: number | undefined;
 }
 
-export interface Moment {
+export interface TimelineEntry {
 	t: number;
 	seq: number;
 	kind: 'command' | 'step' | 'fault';
@@ -20,7 +20,7 @@ export interface Moment {
 const TICK_MS = 100;
 
 /** Returns the height of an event's tick mark in the timeline, from 3 to 14, or 0 for no mark. */
-export function weightOf(event: SeenEvent): number {
+export function tickHeightOf(event: SeenEvent): number {
 	switch (event.type) {
 		case 'fault':
 		case 'net.partition':
@@ -55,8 +55,8 @@ export function weightOf(event: SeenEvent): number {
 
 /** The data for the time bar: leaders, commands, faults, steps and tick marks. Events must be applied in order. */
 export class Timeline {
-	readonly reigns: Reign[] = [];
-	readonly moments: Moment[] = [];
+	readonly leaderTerms: LeaderTerm[] = [];
+	readonly moments: TimelineEntry[] = [];
 	/** The height of each tick mark, keyed by virtual time divided by TICK_MS. */
 	readonly ticks = new Map<number, number>();
 	commands = 0;
@@ -66,13 +66,13 @@ export class Timeline {
 	/** The term of each machine that leads a different swarm, for example after an accidental `swarm init`. */
 	private readonly others = new Map<string, number>();
 
-	get reign(): Reign | undefined {
-		const last = this.reigns.at(-1);
+	get currentTerm(): LeaderTerm | undefined {
+		const last = this.leaderTerms.at(-1);
 		return last?.to === undefined ? last : undefined;
 	}
 
 	apply(event: SeenEvent): void {
-		const weight = weightOf(event);
+		const weight = tickHeightOf(event);
 		if (weight > 0) {
 			const tick = Math.floor(event.t / TICK_MS);
 			this.ticks.set(tick, Math.max(this.ticks.get(tick) ?? 0, weight));
@@ -90,7 +90,7 @@ export class Timeline {
 				this.moments.push({ t: event.t, seq: event.seq, kind: 'step', text: String(event.number) });
 				return;
 			case 'raft.role':
-				if (event.role === 'leader') this.crown(event.where, event.term, event.t);
+				if (event.role === 'leader') this.setLeader(event.where, event.term, event.t);
 				else this.stepDown(event.where, event.t);
 				return;
 			case 'raft.stop':
@@ -104,8 +104,8 @@ export class Timeline {
 		}
 	}
 
-	private crown(leader: string, term: number, t: number): void {
-		const present = this.reign;
+	private setLeader(leader: string, term: number, t: number): void {
+		const present = this.currentTerm;
 		// Ignore a leader with an older term, which can persist for a while in a minority partition.
 		if (present && present.term > term) return;
 		// Raft allows one leader per term, so a second leader in the same term belongs to a different swarm.
@@ -113,19 +113,19 @@ export class Timeline {
 		this.others.delete(leader);
 		this.end(t);
 		this.hadLeader = true;
-		this.reigns.push({ term, leader, from: t, to: undefined });
+		this.leaderTerms.push({ term, leader, from: t, to: undefined });
 	}
 
 	private stepDown(machine: string, t: number): void {
 		this.others.delete(machine);
-		if (this.reign?.leader !== machine) return;
+		if (this.currentTerm?.leader !== machine) return;
 		this.end(t);
 		const [other] = this.others;
-		if (other) this.crown(...other, t);
+		if (other) this.setLeader(...other, t);
 	}
 
 	private end(t: number): void {
-		const present = this.reign;
+		const present = this.currentTerm;
 		if (present) present.to = t;
 	}
 }
@@ -144,8 +144,8 @@ export interface Tick {
 }
 
 /** Returns the timeline entry closest to `t`, if there is one within `reach` virtual ms. */
-export function nearestMoment(moments: readonly Moment[], t: number, reach: number): Moment | undefined {
-	let best: Moment | undefined;
+export function nearestMoment(moments: readonly TimelineEntry[], t: number, reach: number): TimelineEntry | undefined {
+	let best: TimelineEntry | undefined;
 	for (const moment of moments) {
 		const distance = Math.abs(moment.t - t);
 		if (distance <= reach && (!best || distance < Math.abs(best.t - t))) best = moment;

@@ -11,10 +11,10 @@ export interface Address {
 	path: string;
 }
 
-export type KeptPage = Partial<Pick<WebPage, 'address' | 'chosen' | 'result'>>;
+export type SavedPage = Partial<Pick<WebPage, 'address' | 'chosen' | 'result'>>;
 
 /** The longest response body that is saved with the session, in characters. The learner has to reload larger pages. */
-const MOST_PAGE = 100_000;
+const MAX_SAVED_BODY = 100_000;
 
 /** The state of the simulated web browser: its address and the last response. */
 export class WebPage {
@@ -27,7 +27,7 @@ export class WebPage {
 	result = $state.raw<PageResult | undefined>();
 	/** True once the learner has opened an address. Until then, the address bar shows a suggestion. */
 	chosen = $state(false);
-	private asked = 0;
+	private requestId = 0;
 
 	constructor(private readonly browse: (request: PageRequest) => Promise<PageResult>) {}
 
@@ -40,35 +40,35 @@ export class WebPage {
 
 	/** Sends a request and displays the response. */
 	async load(request: PageRequest): Promise<void> {
-		const n = ++this.asked;
+		const n = ++this.requestId;
 		this.loading = true;
 		let result: PageResult;
 		try {
 			result = await this.browse(request);
 		} catch {
 			// Ignore the error: the simulation has stopped, which is reported separately.
-			if (n === this.asked) this.loading = false;
+			if (n === this.requestId) this.loading = false;
 			return;
 		}
 		// Discard the response if a newer request has been sent.
-		if (n !== this.asked) return;
+		if (n !== this.requestId) return;
 		this.loading = false;
 		this.result = result;
 	}
 
-	kept(): KeptPage {
+	serialize(): SavedPage {
 		const { address, chosen, result } = this;
-		return { address, chosen, ...(result && result.body.length <= MOST_PAGE && { result }) };
+		return { address, chosen, ...(result && result.body.length <= MAX_SAVED_BODY && { result }) };
 	}
 
-	takeUp({ address = this.address, chosen = false, result }: KeptPage): void {
+	deserialize({ address = this.address, chosen = false, result }: SavedPage): void {
 		this.address = address;
 		this.chosen = chosen;
 		this.result = result;
 	}
 
-	forget(): void {
-		this.asked++;
+	reset(): void {
+		this.requestId++;
 		this.loading = false;
 		this.result = this.draft = undefined;
 		this.chosen = false;

@@ -26,7 +26,7 @@ export function startWorker(
 	const name = `swarmlab ${crypto.getRandomValues(new Uint32Array(4)).join('-')}`;
 	const receiver = new Receiver(port1, name, onMessage);
 	const useShortcut = (isOpen: boolean): void => {
-		receiver.use(isOpen);
+		receiver.setBroadcast(isOpen);
 		port1.postMessage({ type: 'shortcut', isOpen } satisfies UseShortcut);
 	};
 	const leave = (): void => useShortcut(false);
@@ -37,15 +37,15 @@ export function startWorker(
 	addEventListener('pageshow', comeBack);
 	void api.connect(transfer(port2, [port2]), name);
 	return {
-		call: (name, ...given) => api.call(name, given) as never,
-		use: (name, ...given) => api.use(name, given) as never,
-		figures: (name, ...given) => api.figures(name, given) as never,
+		call: (name, ...args) => api.call(name, args) as never,
+		use: (name, ...args) => api.use(name, args) as never,
+		figures: (name, ...args) => api.figures(name, args) as never,
 		worker: worker as MaybeShared,
 		send: (message) => port1.postMessage(message),
 		close() {
 			removeEventListener('pagehide', leave);
 			removeEventListener('pageshow', comeBack);
-			receiver.use(false);
+			receiver.setBroadcast(false);
 			port1.close();
 			worker.terminate();
 		}
@@ -53,14 +53,14 @@ export function startWorker(
 }
 
 /** Runs a function from worker/tools.ts in a temporary worker. */
-export const useTool: Caller<Tools> = (name, ...given) =>
+export const useTool: Caller<Tools> = (name, ...args) =>
 	new Promise((resolve, reject) => {
 		const worker = startWorker(
 			() => {},
 			(message) => reject(new Error(message))
 		);
 		worker
-			.use(name, ...given)
+			.use(name, ...args)
 			.then(resolve, reject)
 			.finally(() => worker.close());
 	});

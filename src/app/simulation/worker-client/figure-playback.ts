@@ -1,20 +1,20 @@
 import type { Figure, Outcome, Setting } from '../../../core/lesson/figure/figure.ts';
 import { scriptOf } from '../../../core/lesson/figure/settings.ts';
 import type { SeenEvent } from '../../../core/view/cluster.ts';
-import { Collapse, COLLAPSE_SPEED } from '../worker/collapse.ts';
-import type { Ending, FigureCommand } from '../worker/figures.ts';
-import type { Moment } from '../worker/protocol.ts';
-import { askFigures } from './figure-worker.ts';
+import { EventFilter, FILTER_SPEED } from '../worker/collapse.ts';
+import type { FigureResult, FigureCommand } from '../worker/figures.ts';
+import type { HashedRecording } from '../worker/protocol.ts';
+import { callFigures } from './figure-worker.ts';
 
 /** The interval between frames, in real ms. */
 const FRAME_MS = 33;
 /** The maximum real time that one frame can cover, so that playback doesn't jump after the page was busy or hidden. */
-const ARREARS_MS = 250;
+const MAX_LAG_MS = 250;
 /**
  * Target durations in real ms. A long animation is sped up to last about `usual`, and a short one is slowed down to
  * last `least`.
  */
-const LASTS_MS = { usual: 9000, least: 3000 };
+const DURATION_MS = { usual: 9000, least: 3000 };
 
 interface Listener {
 	/** Called for each frame. The first frame contains all events from the figure's setup. */
@@ -28,12 +28,12 @@ interface Listener {
  * Preloads the worker and the code that `figure` needs. Errors are ignored here, and reported when the figure is
  * played.
  */
-export const warmUp = (figure: Figure): void => void askFigures('warmUp', figure).catch(() => {});
+export const warmUp = (figure: Figure): void => void callFigures('warmUp', figure).catch(() => {});
 
 const speedFor = (ms: number): number =>
-	ms < LASTS_MS.least
-		? Math.max(0.1, Math.ceil((10 * ms) / LASTS_MS.least) / 10)
-		: Math.max(1, Math.round(ms / LASTS_MS.usual));
+	ms < DURATION_MS.least
+		? Math.max(0.1, Math.ceil((10 * ms) / DURATION_MS.least) / 10)
+		: Math.max(1, Math.round(ms / DURATION_MS.usual));
 
 let runs = 0;
 
@@ -51,14 +51,14 @@ export class FigurePlayback {
 	private readonly id = ++runs;
 	private readonly presses: string[];
 	private readonly isInstant: boolean;
-	private readonly collapse = new Collapse();
+	private readonly collapse = new EventFilter();
 	/** Events that were received from the worker but haven't been shown yet. */
-	private ahead: SeenEvent[] = [];
+	private buffered: SeenEvent[] = [];
 	/**
 	 * The script that is playing. `number` is the count of button presses so far, `known` is the virtual time simulated
 	 * so far, and `least` is its earliest possible end.
 	 */
-	private act: { number: number; from: number; known: number; least: number; ending?: Ending } | undefined;
+	private script: { number: number; from: number; known: number; least: number; ending?: FigureResult } | undefined;
 	private fetched: Promise<void>;
 	/** Scripts up to this number jump to their end instead of being animated. */
 	private skipped = -1;
@@ -81,9 +81,9 @@ export class FigurePlayback {
 
 	/** The fraction of the current script that has been shown, from 0 to 1. */
 	get progress(): number {
-		const { act, now } = this;
-		if (!act || this.hasEnded) return Number(this.hasEnded);
-		return (now - act.from) / Math.max(1, Math.max(act.least, act.known) - act.from);
+		const { script, now } = this;
+		if (!script || this.hasEnded) return Number(this.hasEnded);
+		return (now - script.from) / Math.max(1, Math.max(script.least, script.known) - script.from);
 	}
 
 	pause(): void {
@@ -114,21 +114,21 @@ export class FigurePlayback {
 	}
 
 	/** Returns the recording and trace hash up to the displayed time. */
-	async moment(): Promise<Moment> {
+	async moment(): Promise<HashedRecording> {
 		const at = this.isInstant || this.skipped >= this.presses.length ? Infinity : this.now;
 		for (let awaited; awaited !== this.fetched;) await (awaited = this.fetched);
-		const whole = this.act?.ending?.moment;
+		const whole = this.script?.ending?.moment;
 		if (!whole) throw new Error('the figure has stopped');
 		if (at >= whole.recording.end) return whole;
-		return askFigures('momentAt', whole.recording, Math.max(this.from, Math.floor(at)));
+		return callFigures('momentAt', whole.recording, Math.max(this.from, Math.floor(at)));
 	}
 
 	close(): void {
 		if (this.isClosed()) return;
 		this.state = 'closed';
 		clearTimeout(this.timer);
-		this.ahead = [];
-		this.fetched.then(() => askFigures('drop', this.id)).catch(() => {});
+		this.buffered = [];
+		this.fetched.then(() => callFigures('drop', this.id)).catch(() => {});
 	}
 
 	private isClosed(): boolean {
@@ -138,15 +138,15 @@ export class FigurePlayback {
 	private async fetch(presses: readonly string[]): Promise<void> {
 		const { id, figure, setting } = this;
 		try {
-			if (!this.isClosed()) await askFigures('begin', id, figure, { ...setting }, presses);
+			if (!this.isClosed()) await callFigures('begin', id, figure, { ...setting }, presses);
 			while (!this.isClosed()) {
-				const stretch = await askFigures('goOn', id);
-				if (!stretch || this.isClosed()) continue;
-				const { events, now, ending } = stretch;
-				this.ahead = this.ahead.concat(events);
-				if (this.act?.number !== presses.length) this.open(presses, now);
-				const act = Object.assign(this.act!, { known: now }, ending && { ending });
-				this.speed = figure.speed ?? speedFor(Math.max(act.least, now) - act.from);
+				const batch = await callFigures('goOn', id);
+				if (!batch || this.isClosed()) continue;
+				const { events, now, ending } = batch;
+				this.buffered = this.buffered.concat(events);
+				if (this.script?.number !== presses.length) this.open(presses, now);
+				const script = Object.assign(this.script!, { known: now }, ending && { ending });
+				this.speed = figure.speed ?? speedFor(Math.max(script.least, now) - script.from);
 				this.show();
 				if (ending) return;
 			}
@@ -161,31 +161,31 @@ export class FigurePlayback {
 		const { play, buttons } = scriptOf(this.figure, this.setting);
 		const actions = presses.length > 0 ? buttons[presses.at(-1)!]! : play;
 		const least = actions.reduce((sum, one) => sum + (one.type === 'wait' && !one.until ? one.ms : 0), from);
-		this.act = { number: presses.length, from, known: from, least };
+		this.script = { number: presses.length, from, known: from, least };
 		if (presses.length === 0) this.from = from;
 		this.now = from;
 		this.hasEnded = false;
 		this.running = '';
-		if (!this.isSkipped()) this.listener.frame(this.collapse.few(this.ahead.splice(0)), from);
+		if (!this.isSkipped()) this.listener.frame(this.collapse.thin(this.buffered.splice(0)), from);
 	}
 
 	private isSkipped(): boolean {
-		return this.isInstant || this.act!.number <= this.skipped;
+		return this.isInstant || this.script!.number <= this.skipped;
 	}
 
 	/** Schedules the next frame, or jumps to the end if the script is being skipped. */
 	private show(): void {
-		const { act } = this;
-		if (act?.number !== this.presses.length || this.hasEnded || this.isClosed()) return;
+		const { script } = this;
+		if (script?.number !== this.presses.length || this.hasEnded || this.isClosed()) return;
 		if (this.isSkipped()) {
-			if (act.ending) this.goTo(act.known);
+			if (script.ending) this.goTo(script.known);
 			return;
 		}
 		if (this.state === 'paused') return;
 		const begun = performance.now();
 		this.timer ??= setTimeout(() => {
 			this.timer = undefined;
-			const ms = Math.min(ARREARS_MS, performance.now() - begun) * this.speed;
+			const ms = Math.min(MAX_LAG_MS, performance.now() - begun) * this.speed;
 			// Schedule the next frame before rendering this one, so that rendering time counts as elapsed time.
 			this.show();
 			if (this.state === 'playing' && !this.hasEnded && !this.isSkipped()) this.goTo(this.now + ms);
@@ -193,17 +193,17 @@ export class FigurePlayback {
 	}
 
 	private goTo(time: number): void {
-		const { known, ending } = this.act!;
+		const { known, ending } = this.script!;
 		this.now = Math.min(known, time);
-		const events = this.ahead.splice(0, this.ahead.findLastIndex(({ t }) => t <= this.now) + 1);
+		const events = this.buffered.splice(0, this.buffered.findLastIndex(({ t }) => t <= this.now) + 1);
 		for (const event of events) {
 			if (event.type === 'command') this.running = event.line;
 			else if (event.type === 'fault') this.running = event.text;
 		}
 		const isEnd = ending !== undefined && this.now === known;
 		this.hasEnded = isEnd;
-		const isFast = this.speed >= COLLAPSE_SPEED || this.isSkipped();
-		this.listener.frame(isFast ? this.collapse.few(events) : this.collapse.all(events), Math.floor(this.now));
+		const isFast = this.speed >= FILTER_SPEED || this.isSkipped();
+		this.listener.frame(isFast ? this.collapse.thin(events) : this.collapse.passAll(events), Math.floor(this.now));
 		if (isEnd) this.listener.end(ending.outcome, ending.commands);
 	}
 }

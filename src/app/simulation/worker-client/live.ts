@@ -1,7 +1,7 @@
 import type { CallName, FromWorker, Stopped, ToWorker } from '../worker/protocol.ts';
 import { startWorker } from './client.ts';
-import { callOf, passOn, type Source, type SourceListener } from './source.ts';
-import { PATIENCE_S, Watchdog } from './watchdog.ts';
+import { callOf, forwardCall, type Source, type SourceListener } from './source.ts';
+import { HANG_TIMEOUT_S, Watchdog } from './watchdog.ts';
 
 /** The results that calls resolve with after the worker has died. Calls that aren't listed here reject. */
 const WITHOUT_WORKER: Partial<Record<CallName, unknown>> = {
@@ -20,11 +20,11 @@ const WITHOUT_WORKER: Partial<Record<CallName, unknown>> = {
  */
 export function createLiveSource(): Source {
 	const listeners = new Set<SourceListener>();
-	let patienceS = PATIENCE_S;
+	let timeoutS = HANG_TIMEOUT_S;
 	const begin = (): WatchedWorker =>
-		watchWorker(listeners, patienceS, ({ cause }) => {
+		watchWorker(listeners, timeoutS, ({ cause }) => {
 			// Double the timeout after each hang, in case the computer is just very slow.
-			if (cause === 'hang') patienceS *= 2;
+			if (cause === 'hang') timeoutS *= 2;
 		});
 	let worker = begin();
 	return {
@@ -32,12 +32,12 @@ export function createLiveSource(): Source {
 			listeners.add(listener);
 			return () => listeners.delete(listener);
 		},
-		call: callOf((name, given) => {
+		call: callOf((name, args) => {
 			if (name === 'start' && worker.isLost()) {
 				worker.close();
 				worker = begin();
 			}
-			return worker.call(name, given);
+			return worker.call(name, args);
 		}),
 		send: (message) => worker.send(message),
 		close: () => worker.close()
@@ -45,7 +45,7 @@ export function createLiveSource(): Source {
 }
 
 interface WatchedWorker {
-	call(name: CallName, given: readonly unknown[]): Promise<unknown>;
+	call(name: CallName, args: readonly unknown[]): Promise<unknown>;
 	send(message: ToWorker): void;
 	/** Returns true if the worker has been terminated or is stuck. */
 	isLost(): boolean;
@@ -54,46 +54,46 @@ interface WatchedWorker {
 
 function watchWorker(
 	listeners: ReadonlySet<SourceListener>,
-	patienceS: number,
+	timeoutS: number,
 	onEnd: (stopped: Stopped) => void
 ): WatchedWorker {
 	/**
 	 * The `start` and `branch` calls that are waiting for their 'started' message. Earlier messages belong to the
 	 * previous simulation, and are dropped for a `start` but delivered for a `branch`.
 	 */
-	const awaited: ('world' | (() => void))[] = [];
+	const pendingStarts: ('world' | (() => void))[] = [];
 	/** Callbacks that settle the pending calls if the worker dies. */
-	const unanswered = new Set<() => void>();
-	let hasSpoken = false;
+	const pendingCalls = new Set<() => void>();
+	let hasResponded = false;
 	let ended: Stopped | undefined;
 
-	const client = startWorker(hear, (message) => end(hasSpoken ? 'error' : 'worker', message));
+	const client = startWorker(handleMessage, (message) => end(hasResponded ? 'error' : 'worker', message));
 	const watchdog = new Watchdog(
 		{
 			ping: () => client.send({ type: 'ping' }),
 			// Don't time out while the worker is still loading or the page is hidden, when browsers may throttle it.
-			isExpected: () => (hasSpoken || client.worker.giveUp !== undefined) && !document.hidden,
+			isExpected: () => (hasResponded || client.worker.giveUp !== undefined) && !document.hidden,
 			onPulse: (pulse) => listeners.forEach((listener) => listener.pulse?.(pulse)),
 			onHang() {
-				if (client.worker.giveUp || awaited.includes('world'))
+				if (client.worker.giveUp || pendingStarts.includes('world'))
 					end('neighbour', 'Something else on this page had stopped the simulation. Try once more.');
-				else end('hang', `The simulation hasn't responded for ${patienceS} seconds.`);
+				else end('hang', `The simulation hasn't responded for ${timeoutS} seconds.`);
 			}
 		},
-		patienceS
+		timeoutS
 	);
 
-	function hear(message: FromWorker): void {
-		hasSpoken = true;
-		watchdog.hear(message);
+	function handleMessage(message: FromWorker): void {
+		hasResponded = true;
+		watchdog.handleMessage(message);
 		if (message.type === 'frame') watchdog.setResting(message.status.resting ?? false);
 		if (message.type === 'started') {
-			const begun = awaited.shift();
+			const begun = pendingStarts.shift();
 			if (begun !== 'world') begun?.();
-		} else if (!awaited.includes('world')) tell(message);
+		} else if (!pendingStarts.includes('world')) emit(message);
 	}
 
-	function tell(message: FromWorker): void {
+	function emit(message: FromWorker): void {
 		for (const listener of listeners) {
 			if (message.type === 'output') listener.output(message.machine, message.text);
 			else if (message.type === 'frame')
@@ -114,28 +114,28 @@ function watchWorker(
 		ended = { at: 0, message, cause };
 		close();
 		onEnd(ended);
-		for (const settle of unanswered) settle();
-		tell({ type: 'stopped', stopped: ended });
+		for (const settle of pendingCalls) settle();
+		emit({ type: 'stopped', stopped: ended });
 	}
 
-	async function ask(name: CallName, given: readonly unknown[]): Promise<unknown> {
-		if (name === 'start') awaited.push('world');
-		const begun = name === 'branch' ? new Promise<void>((resolve) => awaited.push(resolve)) : undefined;
-		const answer = await passOn(client, name, given);
+	async function callWorker(name: CallName, args: readonly unknown[]): Promise<unknown> {
+		if (name === 'start') pendingStarts.push('world');
+		const begun = name === 'branch' ? new Promise<void>((resolve) => pendingStarts.push(resolve)) : undefined;
+		const response = await forwardCall(client, name, args);
 		await begun;
-		return answer;
+		return response;
 	}
 
 	return {
-		call: (name, given) =>
+		call: (name, args) =>
 			new Promise((resolve, reject) => {
 				const settle = (): void =>
 					name in WITHOUT_WORKER ? resolve(WITHOUT_WORKER[name]) : reject(new Error(ended?.message));
 				if (ended) return settle();
-				unanswered.add(settle);
-				ask(name, given)
+				pendingCalls.add(settle);
+				callWorker(name, args)
 					.then(resolve, reject)
-					.finally(() => unanswered.delete(settle));
+					.finally(() => pendingCalls.delete(settle));
 			}),
 		send: (message) => client.send(message),
 		isLost: () => ended !== undefined || watchdog.pulse === 'stuck',

@@ -1,8 +1,8 @@
 import type { LessonState } from '../../../core/lesson/run/runner.ts';
 import type { SeenEvent } from '../../../core/view/cluster.ts';
 import type { Input } from '../../../core/world/recording.ts';
-import type { Call, CallName, PrintedBy, Status, Stopped, ToWorker } from '../worker/protocol.ts';
-import type { Pulse } from './watchdog.ts';
+import type { Call, CallName, CommandOutput, Status, Stopped, ToWorker } from '../worker/protocol.ts';
+import type { WorkerHealth } from './watchdog.ts';
 
 /** The backend of a session: a simulation in a worker, a simulation in another frame, or a real swarm. */
 export interface Source {
@@ -19,14 +19,14 @@ export interface SourceListener {
 		status: Status,
 		events: readonly SeenEvent[],
 		lesson: LessonState | undefined,
-		printed: readonly PrintedBy[]
+		printed: readonly CommandOutput[]
 	): void;
 	output(machine: string, text: string): void;
 	/** Reports new inputs. `first` is the index of `inputs[0]` in the recording. */
 	recorded(first: number, inputs: readonly Input[]): void;
 	stopped(stopped: Stopped): void;
 	/** Called when the worker becomes unresponsive, and when it responds again. */
-	pulse?(pulse: Pulse): void;
+	pulse?(pulse: WorkerHealth): void;
 }
 
 /** A worker that may be shared by all embedded labs on a page (see embed/one-worker.ts). */
@@ -39,10 +39,13 @@ export interface MaybeShared {
 
 /** Wraps an untyped handler as a typed `Call`, for sources that only forward calls. */
 export const callOf =
-	(answer: (name: CallName, given: unknown[]) => Promise<unknown>): Call =>
-	(name, ...given) =>
-		answer(name, given) as never;
+	(handler: (name: CallName, args: unknown[]) => Promise<unknown>): Call =>
+	(name, ...args) =>
+		handler(name, args) as never;
 
 /** Invokes a typed `Call` with an untyped list of arguments. */
-export const passOn = ({ call }: Pick<Source, 'call'>, name: CallName, given: readonly unknown[]): Promise<unknown> =>
-	Reflect.apply(call, undefined, [name, ...given]) as Promise<unknown>;
+export const forwardCall = (
+	{ call }: Pick<Source, 'call'>,
+	name: CallName,
+	args: readonly unknown[]
+): Promise<unknown> => Reflect.apply(call, undefined, [name, ...args]) as Promise<unknown>;

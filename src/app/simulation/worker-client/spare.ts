@@ -21,14 +21,14 @@ const opensWorld =
 		(!location.hash.startsWith('#/')
 			? 'lesson' in dataset
 			: /^#\/(lesson|from|session|sandbox\/run)\b/.test(location.hash)));
-let isPutOff = !opensWorld && !root.spare;
-let spare = isPutOff ? undefined : (root.spare ?? begin());
+let isDeferred = !opensWorld && !root.spare;
+let spare = isDeferred ? undefined : (root.spare ?? begin());
 delete root.spare;
 
 /** Starts the first worker, unless it has already been started. */
 export function beginSpare(): void {
-	if (isPutOff) spare = begin();
-	isPutOff = false;
+	if (isDeferred) spare = begin();
+	isDeferred = false;
 }
 
 /** Starts a new spare worker if there is none, so that the next simulation starts quickly. */
@@ -43,7 +43,7 @@ export function renewSpare(): void {
 export function takeWorker(onFailure: (message: string) => void): Worker {
 	const { worker, failure } = spare ?? begin();
 	spare = undefined;
-	isPutOff = false;
+	isDeferred = false;
 	worker.onerror = (event) => onFailure(messageOf(event));
 	if (failure !== undefined) queueMicrotask(() => onFailure(messageOf(failure)));
 	return worker;

@@ -3,12 +3,12 @@ import type { FromWorker } from '../worker/protocol.ts';
 /** The interval between checks of the worker. */
 const TICK_MS = 1000;
 /** The worker is considered hung after this many seconds without a message. */
-export const PATIENCE_S = 12;
+export const HANG_TIMEOUT_S = 12;
 /**
  * Multiplies the timeouts while a cluster is being created. With 200 machines, that takes several seconds even on a
  * fast computer.
  */
-const MAKING_FACTOR = 10;
+const CREATION_FACTOR = 10;
 /**
  * The time after which an unanswered ping counts as late. It's short because a worker that runs out of memory can soon
  * crash the whole page.
@@ -17,13 +17,13 @@ const LATE_MS = 300;
 /** The worker is considered stuck, rather than just slow, after this many seconds without a message. */
 const STUCK_S = 3;
 
-export type Pulse = 'answering' | 'late' | 'stuck';
+export type WorkerHealth = 'answering' | 'late' | 'stuck';
 
-export interface Watched {
+export interface WatchdogTarget {
 	ping(): void;
 	/** Returns true if the worker should be able to respond now. Otherwise, the timeout is suspended. */
 	isExpected(): boolean;
-	onPulse(pulse: Pulse): void;
+	onPulse(pulse: WorkerHealth): void;
 	onHang(): void;
 }
 
@@ -32,30 +32,30 @@ export interface Watched {
  * timer ticks, so that a sleeping computer or a busy page doesn't cause a false alarm.
  */
 export class Watchdog {
-	pulse: Pulse = 'answering';
+	pulse: WorkerHealth = 'answering';
 	private silentS = 0;
-	private isMaking = false;
-	private isAsked = false;
+	private isCreating = false;
+	private isPingPending = false;
 	private lateTimer: ReturnType<typeof setTimeout> | undefined;
 	private ticker: ReturnType<typeof setInterval> | undefined = setInterval(() => this.tick(), TICK_MS);
 
 	constructor(
-		private readonly watched: Watched,
-		private readonly patienceS = PATIENCE_S
+		private readonly watched: WatchdogTarget,
+		private readonly timeoutS = HANG_TIMEOUT_S
 	) {}
 
-	hear({ type }: Pick<FromWorker, 'type'>): void {
+	handleMessage({ type }: Pick<FromWorker, 'type'>): void {
 		this.silentS = 0;
-		this.isMaking = type === 'making';
+		this.isCreating = type === 'making';
 		if (type === 'pong') {
-			this.isAsked = false;
+			this.isPingPending = false;
 			clearTimeout(this.lateTimer);
-			this.tell('answering');
+			this.setHealth('answering');
 			return;
 		}
-		if (this.pulse === 'stuck') this.tell('late');
+		if (this.pulse === 'stuck') this.setHealth('late');
 		// Ping right after each input, because that's when a hang is most likely.
-		if (type === 'recorded') this.ask();
+		if (type === 'recorded') this.ping();
 	}
 
 	/** Suspends the checks while the worker is idle. An idle worker can't hang, and a ping would wake it up. */
@@ -70,22 +70,22 @@ export class Watchdog {
 		clearTimeout(this.lateTimer);
 	}
 
-	private ask(): void {
-		if (this.isAsked) return;
-		this.isAsked = true;
+	private ping(): void {
+		if (this.isPingPending) return;
+		this.isPingPending = true;
 		this.watched.ping();
-		this.lateTimer = setTimeout(() => this.pulse === 'answering' && this.tell('late'), LATE_MS);
+		this.lateTimer = setTimeout(() => this.pulse === 'answering' && this.setHealth('late'), LATE_MS);
 	}
 
 	private tick(): void {
-		if (!this.isAsked) return this.ask();
+		if (!this.isPingPending) return this.ping();
 		if (!this.watched.isExpected()) return;
-		const silentS = ++this.silentS / (this.isMaking ? MAKING_FACTOR : 1);
-		if (silentS >= this.patienceS) this.watched.onHang();
-		else if (silentS >= STUCK_S) this.tell('stuck');
+		const silentS = ++this.silentS / (this.isCreating ? CREATION_FACTOR : 1);
+		if (silentS >= this.timeoutS) this.watched.onHang();
+		else if (silentS >= STUCK_S) this.setHealth('stuck');
 	}
 
-	private tell(pulse: Pulse): void {
+	private setHealth(pulse: WorkerHealth): void {
 		if (pulse === this.pulse) return;
 		this.pulse = pulse;
 		this.watched.onPulse(pulse);

@@ -1,14 +1,14 @@
 import { hangOf } from '../../../core/view/hangs.ts';
-import type { WorldFace } from './world-face.ts';
+import type { WorldApi } from './world-face.ts';
 
 /**
  * A command is assumed to run forever once it has exceeded its explicit sleeps and timeouts by this much virtual time.
  */
-const LONGEST_MS = 3_600_000;
+const MAX_RUNTIME_MS = 3_600_000;
 const UNIT_MS: Readonly<Record<string, number>> = { '': 1000, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 
 /** Returns the total duration of all `sleep` and `timeout` commands in a command line. */
-function namedMs(line: string): number {
+function explicitWaitMs(line: string): number {
 	const waits = [...line.matchAll(/\b(?:sleep|timeout) +(\d+(?:\.\d+)?)([smhd]?)\b/g)];
 	return waits.reduce((sum, [, count, unit]) => sum + Number(count) * UNIT_MS[unit!]!, 0);
 }
@@ -18,17 +18,17 @@ function namedMs(line: string): number {
  * user is away.
  * @param isAwaited true if a script is waiting for a result. Scripts can't press keys, so the check is more lenient.
  */
-export function hasAskedWait(world: WorldFace, isAwaited: boolean): boolean {
+export function hasFinishingCommand(world: WorldApi, isAwaited: boolean): boolean {
 	const { view, sim } = world;
 	return view.commands.some((command) => {
 		if (command.code !== undefined || /\bsleep +inf/.test(command.line)) return false;
 		const age = sim.now - command.at;
-		const named = namedMs(command.line);
+		const named = explicitWaitMs(command.line);
 		const isRead = !isAwaited && world.terminal(command.machine).isRead();
 		const hang = hangOf(view, command, sim.now, isRead);
 		const hasTimeout = /\btimeout +\d/.test(command.line);
 		const mayEnd = hasTimeout || (hang ? hang.kind === 'slow' || hang.kind === 'leader' : !isRead);
-		const isInTime = age < named + LONGEST_MS;
+		const isInTime = age < named + MAX_RUNTIME_MS;
 		return isAwaited ? mayEnd || isInTime : mayEnd && isInTime;
 	});
 }

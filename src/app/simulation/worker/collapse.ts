@@ -2,27 +2,27 @@ import { isNoise } from '../../../core/sim/trace.ts';
 import type { SeenEvent } from '../../../core/view/cluster.ts';
 
 /** At this speed and above, routine events such as heartbeats aren't sent to the page. */
-export const COLLAPSE_SPEED = 10;
+export const FILTER_SPEED = 10;
 
 /**
  * Thins out routine events at high speed. Each batch keeps only the last Raft timer per manager, the last request per
  * route, and the first and last simulated visit per second. If a message's send event was kept, so is its receive
  * event, so that its animation ends.
  */
-export class Collapse {
+export class EventFilter {
 	/** The IDs of messages that the page has seen sent, but not yet received or dropped. */
-	private readonly flying = new Set<number>();
+	private readonly inFlight = new Set<number>();
 
 	/** The last visit event that was sent to the page, by site. */
 	private readonly visits = new Map<string, Extract<SeenEvent, { type: 'visit' }>>();
 
 	/** Passes all events through, while still tracking in-flight messages. Used at low speed. */
-	all(events: SeenEvent[]): SeenEvent[] {
-		for (const event of events) this.follow(event);
+	passAll(events: SeenEvent[]): SeenEvent[] {
+		for (const event of events) this.track(event);
 		return events;
 	}
 
-	few(events: readonly SeenEvent[]): SeenEvent[] {
+	thin(events: readonly SeenEvent[]): SeenEvent[] {
 		const last = new Map<string, SeenEvent>();
 		for (const event of events) {
 			if (event.type === 'raft.timer') last.set(event.where, event);
@@ -32,22 +32,22 @@ export class Collapse {
 				last.set(`last ${second}`, event);
 			} else if (event.type === 'journey') last.set(event.way, event);
 		}
-		const latest = new Set([...last.values(), ...this.besideFailures(events)]);
+		const latest = new Set([...last.values(), ...this.aroundFailures(events)]);
 		return events.filter((event) => {
 			if (event.type === 'life') return true;
-			const isTold = event.type === 'net.recv' ? this.flying.has(event.id) : latest.has(event) || !isNoise(event);
-			if (isTold) this.follow(event);
-			return isTold;
+			const isSent = event.type === 'net.recv' ? this.inFlight.has(event.id) : latest.has(event) || !isNoise(event);
+			if (isSent) this.track(event);
+			return isSent;
 		});
 	}
 
 	clear(): void {
-		this.flying.clear();
+		this.inFlight.clear();
 		this.visits.clear();
 	}
 
 	/** Returns the visit events on either side of a failure or recovery, which the page needs to time an outage. */
-	private besideFailures(events: readonly SeenEvent[]): SeenEvent[] {
+	private aroundFailures(events: readonly SeenEvent[]): SeenEvent[] {
 		const visits = new Map(this.visits);
 		const found: SeenEvent[] = [];
 		for (const event of events) {
@@ -59,9 +59,9 @@ export class Collapse {
 		return found;
 	}
 
-	private follow(event: SeenEvent): void {
+	private track(event: SeenEvent): void {
 		if (event.type === 'visit') this.visits.set(event.site, event);
-		if (event.type === 'net.send') this.flying.add(event.id);
-		else if (event.type === 'net.recv' || event.type === 'net.drop') this.flying.delete(event.id);
+		if (event.type === 'net.send') this.inFlight.add(event.id);
+		else if (event.type === 'net.recv' || event.type === 'net.drop') this.inFlight.delete(event.id);
 	}
 }

@@ -5,7 +5,7 @@ import type { Timer } from '../../../core/sim/sim.ts';
 import { diskOf } from '../../../core/world/machine-files.ts';
 import type { Input, Recording } from '../../../core/world/recording.ts';
 import { World } from '../../../core/world/world.ts';
-import type { WorldFace } from './world-face.ts';
+import type { WorldApi } from './world-face.ts';
 
 /** A world that reports each input before applying it, in case the input hangs or crashes the worker. */
 class AnnouncingWorld extends World {
@@ -34,7 +34,7 @@ class AnnouncingWorld extends World {
 }
 
 /** Creates a simulated world, and adapts it to the interface that the driver uses. */
-export function createWorld(recording: Recording): WorldFace {
+export function createWorld(recording: Recording): WorldApi {
 	const world = new AnnouncingWorld(recording);
 	world.sim.canWait = true;
 	const { cluster } = recording;
@@ -67,11 +67,11 @@ export function createWorld(recording: Recording): WorldFace {
 }
 
 /** Wraps a machine's terminal so that its output includes a marker whenever the terminal's size has changed. */
-export function withSizeMarks(world: World, machine: string): ReturnType<WorldFace['terminal']> {
+export function withSizeMarks(world: World, machine: string): ReturnType<WorldApi['terminal']> {
 	const terminal = world.terminal(machine);
 	return {
 		...terminal,
-		owesEcho() {
+		hasPendingEcho() {
 			const { tty } = world.machine(machine);
 			let isOwed = tty.isAtPrompt;
 			if (isOwed) tty.whenShown(() => (isOwed = false));

@@ -8,7 +8,7 @@ import { DEFAULT_ERA } from '../../../core/era/era.ts';
 import { numberedMachines } from '../../../core/world/cluster-shape.ts';
 
 /** The stack file and cluster size for a fire drill. */
-export interface DrillWish {
+export interface DrillRequest {
 	name: string;
 	text: string;
 	/**
@@ -20,7 +20,7 @@ export interface DrillWish {
 	workers: number;
 }
 
-export type DrillNews = { wanted: string[] } & (
+export type DrillUpdate = { wanted: string[] } & (
 	| { state: 'running'; progress: Progress }
 	| { state: 'done'; report: Report }
 	| { state: 'refused'; why: CannotDrill['why'] }
@@ -28,14 +28,14 @@ export type DrillNews = { wanted: string[] } & (
 
 /** The generator of the running drill. Each worker runs only one drill. */
 let steps: ReturnType<typeof drill> | undefined;
-let told = '';
+let lastProgress = '';
 /** The paths to request from the user: missing Dockerfiles, and files whose base name is ambiguous. */
 let wanted: string[] = [];
 
 const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 const plain = (path: string): string => path.replace(/^(\.\/)+/, '');
 
-function begin({ name, text, beside, managers, workers }: DrillWish): ReturnType<typeof drill> {
+function begin({ name, text, beside, managers, workers }: DrillRequest): ReturnType<typeof drill> {
 	const files = new Map(beside);
 	const named = new Set<string>();
 	const order: Order = {
@@ -62,15 +62,15 @@ function begin({ name, text, beside, managers, workers }: DrillWish): ReturnType
  * Starts or continues the drill, and returns whenever a test begins or ends. To cancel a drill, the page terminates the
  * worker.
  */
-export function drillOn(wish: DrillWish): DrillNews {
+export function drillOn(request: DrillRequest): DrillUpdate {
 	try {
-		steps ??= begin(wish);
+		steps ??= begin(request);
 		for (;;) {
 			const { done, value } = steps.next();
 			if (done) return { state: 'done', report: value, wanted };
-			const news = JSON.stringify([value.report.runs.length, value.test, value.trial]);
-			if (news === told) continue;
-			told = news;
+			const progressKey = JSON.stringify([value.report.runs.length, value.test, value.trial]);
+			if (progressKey === lastProgress) continue;
+			lastProgress = progressKey;
 			return { state: 'running', progress: value, wanted };
 		}
 	} catch (error) {

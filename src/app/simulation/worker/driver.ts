@@ -9,34 +9,34 @@ import type { PageRequest, PageResult } from '../../../core/world/world.ts';
 import type { Input, Recording } from '../../../core/world/recording.ts';
 import { HOME, type FilePlace } from '../../../core/world/file-inputs.ts';
 import { filesIn, seeFile, type Refusal, type SeenFile } from '../../../core/world/machine-files.ts';
-import { retried } from '../../ui/loading/retried.ts';
+import { withRetry } from '../../ui/loading/retried.ts';
 import type { Host } from './host.ts';
-import { lastAct, type LastAct } from './last-act.ts';
-import type { Look, Moment, Past, RunResult, Start, ToWorker } from './protocol.ts';
+import { lastUndoableAction, type UndoableAction } from './last-act.ts';
+import type { SeekRequest, HashedRecording, PastState, RunResult, StartRequest, ToWorker } from './protocol.ts';
 import type { MachineInfo } from '../../../common/machine-info.ts';
-import type { Makers, WorldFace } from './world-face.ts';
-import { jump, replay } from './fast-forward.ts';
+import type { WorldFactory, WorldApi } from './world-face.ts';
+import { playToStep, replay } from './fast-forward.ts';
 import { Pacer } from './pacer.ts';
 import { TimeTravel } from './time-travel.ts';
 
-const loadTests = () => retried(() => import('./test-copy.ts'));
+const loadTests = () => withRetry(() => import('./test-copy.ts'));
 
 /** The worker's API for one simulation. The page calls the public methods by name, through `Source.call`. */
 export class Driver {
 	private readonly pacer: Pacer;
-	private readonly past: TimeTravel;
+	private readonly timeTravel: TimeTravel;
 	private script: Lesson | undefined;
 
 	constructor(
-		private readonly load: (start: Start) => Makers | Promise<Makers>,
+		private readonly load: (start: StartRequest) => WorldFactory | Promise<WorldFactory>,
 		private readonly host: Host
 	) {
-		this.pacer = new Pacer(host, () => this.past.follow());
-		this.past = new TimeTravel(this.pacer, host);
+		this.pacer = new Pacer(host, () => this.timeTravel.follow());
+		this.timeTravel = new TimeTravel(this.pacer, host);
 	}
 
 	/** Starts a new simulation, replacing the current one. All later frames belong to the new simulation. */
-	async start(start: Start): Promise<MachineInfo[]> {
+	async start(start: StartRequest): Promise<MachineInfo[]> {
 		const opening = this.open(start);
 		this.pacer.opening = opening;
 		try {
@@ -46,7 +46,7 @@ export class Driver {
 		}
 	}
 
-	private async open(start: Start): Promise<MachineInfo[]> {
+	private async open(start: StartRequest): Promise<MachineInfo[]> {
 		const generation = ++this.pacer.generation;
 		this.script = start.lesson;
 		this.pacer.stopped = undefined;
@@ -54,33 +54,33 @@ export class Driver {
 		this.host.post({ type: 'started' });
 		this.pacer.speed = start.speed;
 		this.pacer.playing = false;
-		this.pacer.leave();
-		this.past.clear();
-		let makers: Makers;
+		this.pacer.detach();
+		this.timeTravel.clear();
+		let factory: WorldFactory;
 		try {
-			makers = await this.load(start);
+			factory = await this.load(start);
 		} catch (error) {
 			if (generation === this.pacer.generation) this.pacer.fail(error, 'file');
 			return [];
 		}
 		if (generation !== this.pacer.generation) return [];
 		const opened = this.pacer.guard(() => {
-			this.pacer.makers = makers;
-			const life = this.pacer.makeLife({ hearer: this.pacer.frames });
-			this.pacer.life = life;
-			return life.world.machines.map(({ name, address, role }): MachineInfo => ({ name, address, role }));
+			this.pacer.factory = factory;
+			const instance = this.pacer.createInstance({ hearer: this.pacer.frames });
+			this.pacer.life = instance;
+			return instance.world.machines.map(({ name, address, role }): MachineInfo => ({ name, address, role }));
 		});
 		if (!opened) return [];
 		if (start.recording.inputs.length > 0) await replay(this.pacer, this.host, start.recording, generation);
 		const needsHistory = start.lesson?.incident && start.recording.inputs.length === 0;
 		if (start.lesson && (start.step || needsHistory))
-			await jump(this.pacer, this.host, start.lesson, start.step ?? 0, generation);
+			await playToStep(this.pacer, this.host, start.lesson, start.step ?? 0, generation);
 		if (generation !== this.pacer.generation) return opened;
 		this.pacer.replaying = undefined;
 		this.pacer.playing = start.playing;
-		this.past.follow();
+		this.timeTravel.follow();
 		this.pacer.anchor();
-		this.pacer.turn();
+		this.pacer.tick();
 		return opened;
 	}
 
@@ -109,36 +109,36 @@ export class Driver {
 		return this.pacer.skipWait();
 	}
 
-	look(look: Look): Past {
-		return this.past.look(look);
+	look(look: SeekRequest): PastState {
+		return this.timeTravel.seek(look);
 	}
 
-	branch(at: number, staying?: readonly Input[]): Promise<Past> {
-		return this.past.branch(at, staying);
+	branch(at: number, staying?: readonly Input[]): Promise<PastState> {
+		return this.timeTravel.branch(at, staying);
 	}
 
-	beside(recording: Recording, at: number): Promise<Past> {
-		return this.past.beside(recording, at);
+	beside(recording: Recording, at: number): Promise<PastState> {
+		return this.timeTravel.stateOfBranch(recording, at);
 	}
 
 	/** Returns the last command, fault or file edit, for Undo. */
-	lastAct(): LastAct | undefined {
-		return lastAct(this.recording(), this.pacer.theWorld().view.commands);
+	lastAct(): UndoableAction | undefined {
+		return lastUndoableAction(this.recording(), this.pacer.requireWorld().view.commands);
 	}
 
 	receive(message: ToWorker): void {
 		switch (message.type) {
 			case 'ack': {
-				this.pacer.frames.drawn(message.machine, message.length);
-				if (!this.pacer.frames.isBehind()) this.pacer.turnIn(0);
+				this.pacer.frames.acknowledge(message.machine, message.length);
+				if (!this.pacer.frames.isBehind()) this.pacer.scheduleTick(0);
 				return;
 			}
 			case 'input':
-				this.pacer.act((world) => world.terminal(message.machine).input(message.text));
+				this.pacer.applyInput((world) => world.terminal(message.machine).input(message.text));
 				this.pacer.finishEcho(message.machine);
 				return;
 			case 'resize':
-				this.pacer.act((world) => world.terminal(message.machine).resize(message.columns, message.rows));
+				this.pacer.applyInput((world) => world.terminal(message.machine).resize(message.columns, message.rows));
 				this.pacer.finishEcho(message.machine);
 				return;
 			default:
@@ -169,13 +169,13 @@ export class Driver {
 	}
 
 	/** Sends an input to the simulation, and waits for its result. */
-	private async request<T>(give: (world: WorldFace, resolve: (result: T) => void) => void): Promise<T> {
+	private async request<T>(submit: (world: WorldApi, resolve: (result: T) => void) => void): Promise<T> {
 		while (this.pacer.opening) await this.pacer.opening;
 		return new Promise((resolve, reject) => {
-			const done = this.pacer.act((world) => {
-				this.pacer.awaitedResults++;
-				give(world, (result) => {
-					this.pacer.awaitedResults--;
+			const done = this.pacer.applyInput((world) => {
+				this.pacer.pendingResults++;
+				submit(world, (result) => {
+					this.pacer.pendingResults--;
 					resolve(result);
 				});
 				return true;
@@ -194,25 +194,25 @@ export class Driver {
 		at?: number,
 		draft = '\n'
 	): Promise<{ file: SeenFile; refusal: Refusal | undefined }> {
-		const disk = (await this.past.worldAt(at)).disk(machine);
+		const disk = (await this.timeTravel.worldAt(at)).disk(machine);
 		return { file: seeFile(disk.files, path), refusal: disk.refusal(path, draft) };
 	}
 
 	/** Returns the terminal's working directory, and the files in that directory and the home directory. */
 	async listFiles(machine: string, at?: number): Promise<{ folder: string; paths: string[] }> {
-		const { files, folder } = (await this.past.worldAt(at)).disk(machine);
+		const { files, folder } = (await this.timeTravel.worldAt(at)).disk(machine);
 		return { folder, paths: [...new Set([...filesIn(files, folder), ...filesIn(files, HOME)])] };
 	}
 
 	/** Returns true if a machine's terminal is waiting for a command. Commands started with `run` are ignored. */
 	isAtPrompt(machine: string): boolean {
-		return this.pacer.theWorld().disk(machine).isAtPrompt;
+		return this.pacer.requireWorld().disk(machine).isAtPrompt;
 	}
 
 	/** Returns the result of the last finished `swarmlab drill` command. */
 	async lastDrill(): Promise<Drilled | undefined> {
-		const { lastDrill } = await retried(() => import('../../../core/drill/command.ts'));
-		return lastDrill(this.pacer.theWorld().sim);
+		const { lastDrill } = await withRetry(() => import('../../../core/drill/command.ts'));
+		return lastDrill(this.pacer.requireWorld().sim);
 	}
 
 	/**
@@ -220,18 +220,18 @@ export class Driver {
 	 * support stacks.
 	 */
 	async checkStack({ machine, path }: FilePlace, text: string, at?: number): Promise<Finding[] | undefined> {
-		const { checkStack } = await retried(() => import('../../../core/docker/compose/check.ts'));
-		const disk = (await this.past.worldAt(at)).disk(machine);
+		const { checkStack } = await withRetry(() => import('../../../core/docker/compose/check.ts'));
+		const disk = (await this.timeTravel.worldAt(at)).disk(machine);
 		return disk.era.capabilities.compose.newest > 0 ? checkStack(text, path, disk) : undefined;
 	}
 
 	async fault(text: string): Promise<{ error?: string }> {
 		while (this.pacer.opening) await this.pacer.opening;
-		return this.pacer.act((world) => world.fault(text)) ?? { error: this.pacer.stopped?.message ?? '' };
+		return this.pacer.applyInput((world) => world.fault(text)) ?? { error: this.pacer.stopped?.message ?? '' };
 	}
 
 	enterStep(index: number): void {
-		this.pacer.act((world) => {
+		this.pacer.applyInput((world) => {
 			const id = this.script?.steps[index]?.id;
 			if (id !== undefined && this.pacer.lesson && this.pacer.lesson.state.current !== index) world.enterStep(id);
 		});
@@ -247,8 +247,8 @@ export class Driver {
 		const { testCopy, testFix } = await loadTests();
 		await this.pacer.finishMillisecond();
 		const tested = this.recording();
-		const report = await testCopy(this.past.takeCopy(), testFix, this.pacer, this.host);
-		this.past.follow();
+		const report = await testCopy(this.timeTravel.takeCopy(), testFix, this.pacer, this.host);
+		this.timeTravel.follow();
 		return { report, tested };
 	}
 
@@ -259,9 +259,9 @@ export class Driver {
 	async testStep(round: number): Promise<'passed' | (TestFailure & { copy: Recording }) | undefined> {
 		const { testCopy, testStep } = await loadTests();
 		if (this.pacer.replaying || !(await this.markTest('begun', round))) return undefined;
-		const copy = this.past.takeCopy();
+		const copy = this.timeTravel.takeCopy();
 		const failure = await testCopy(copy, testStep, this.pacer, this.host);
-		this.past.follow();
+		this.timeTravel.follow();
 		return failure ? { ...failure, copy: copy.world.recording() } : 'passed';
 	}
 
@@ -270,9 +270,9 @@ export class Driver {
 	 * @returns false if the simulation has advanced since the test
 	 */
 	markFixed(tested: Recording): boolean {
-		const { inputs, sim } = this.pacer.theWorld();
+		const { inputs, sim } = this.pacer.requireWorld();
 		if (sim.now !== tested.end || inputs.slice(tested.inputs.length).some(({ type }) => type !== 'size')) return false;
-		this.pacer.act((world) => world.enterStep(MILESTONES.fixed));
+		this.pacer.applyInput((world) => world.enterStep(MILESTONES.fixed));
 		this.pacer.frames.flush(true);
 		return true;
 	}
@@ -282,7 +282,7 @@ export class Driver {
 	 * @returns false if `round` is out of date
 	 */
 	async markTest(mark: 'begun' | 'passed', round: number): Promise<boolean> {
-		const isMarked = this.pacer.act((world) => {
+		const isMarked = this.pacer.applyInput((world) => {
 			const state = this.pacer.lesson?.state;
 			if (state?.steps[state.current]?.testRound !== round) return false;
 			world.enterStep(TEST_MARKS[mark]);
@@ -294,25 +294,25 @@ export class Driver {
 	}
 
 	markDebrief(): void {
-		this.pacer.act((world) => world.enterStep(MILESTONES.debrief));
+		this.pacer.applyInput((world) => world.enterStep(MILESTONES.debrief));
 		this.pacer.frames.flush(true);
 	}
 
 	recording(): Recording {
-		return this.pacer.theWorld().recording();
+		return this.pacer.requireWorld().recording();
 	}
 
 	snapshot(): unknown {
-		return this.pacer.theWorld().snapshot();
+		return this.pacer.requireWorld().snapshot();
 	}
 
 	/** Returns a hash of the whole trace. Identical runs have the same hash. */
 	hash(): string {
-		return this.pacer.theWorld().sim.trace.hash();
+		return this.pacer.requireWorld().sim.trace.hash();
 	}
 
 	/** Returns the recording so far, together with the hash of its trace. */
-	async moment(): Promise<Moment> {
+	async moment(): Promise<HashedRecording> {
 		while (this.pacer.opening) await this.pacer.opening;
 		await this.pacer.finishMillisecond();
 		return { recording: this.recording(), hash: this.hash() };

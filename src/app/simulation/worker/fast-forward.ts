@@ -14,29 +14,29 @@ async function inSlices(
 	pacer: Pacer,
 	host: Host,
 	generation: number,
-	slice: (isEnough: () => boolean) => boolean
+	slice: (shouldYield: () => boolean) => boolean
 ): Promise<void> {
-	let toldAt = -Infinity;
+	let reportedAt = -Infinity;
 	while (generation === pacer.generation) {
 		const begun = host.clock();
 		// Start the timer before the slice, so that the browser's minimum delay of 4 ms overlaps with the work.
-		const rested = pacer.rest();
+		const yielded = pacer.yieldToEventLoop();
 		if (pacer.guard(() => slice(() => host.clock() - begun >= REPLAY_SLICE_MS)) !== false) return;
-		if (begun - toldAt >= PROGRESS_MS) {
-			toldAt = begun;
+		if (begun - reportedAt >= PROGRESS_MS) {
+			reportedAt = begun;
 			pacer.frames.flush(false);
 		}
-		await rested;
+		await yielded;
 	}
 }
 
 /** Runs the simulation to the end of a recording, whose inputs are already scheduled. */
 export async function replay(pacer: Pacer, host: Host, { inputs, end }: Recording, generation: number): Promise<void> {
-	const sim = pacer.theWorld().sim;
+	const sim = pacer.requireWorld().sim;
 	let done = 0;
 	pacer.replaying = { done, of: inputs.length };
-	await inSlices(pacer, host, generation, (isEnough) => {
-		const hasArrived = sim.runUntil(end, isEnough);
+	await inSlices(pacer, host, generation, (shouldYield) => {
+		const hasArrived = sim.runUntil(end, shouldYield);
 		while (done < inputs.length && inputs[done]!.t <= sim.now) done++;
 		pacer.replaying = { done, of: inputs.length };
 		return hasArrived;
@@ -46,7 +46,13 @@ export async function replay(pacer: Pacer, host: Host, { inputs, end }: Recordin
 }
 
 /** Plays an incident's history, or the solutions of all steps before `step`. */
-export async function jump(pacer: Pacer, host: Host, script: Lesson, step: number, generation: number): Promise<void> {
+export async function playToStep(
+	pacer: Pacer,
+	host: Host,
+	script: Lesson,
+	step: number,
+	generation: number
+): Promise<void> {
 	const { world, lesson } = pacer;
 	if (!world || !lesson) return;
 	const machines = new WorldMachines(world);
@@ -57,9 +63,9 @@ export async function jump(pacer: Pacer, host: Host, script: Lesson, step: numbe
 		yield* playSteps(script, step, machines, lesson, onAction);
 		yield* machines.enter(script.steps[step]!.id);
 	})(() => (pacer.replaying = { done: done++, of }));
-	await inSlices(pacer, host, generation, (isEnough) => {
+	await inSlices(pacer, host, generation, (shouldYield) => {
 		// End the slice if the simulation is waiting for a lazy module, which can only load between slices.
-		while (!isEnough() && !world.sim.awaited) if (play.next().done) return true;
+		while (!shouldYield() && !world.sim.awaited) if (play.next().done) return true;
 		return false;
 	});
 }

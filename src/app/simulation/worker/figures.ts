@@ -10,14 +10,14 @@ import { WorldMachines } from '../../../core/lesson/run/world-machines.ts';
 import type { SeenEvent } from '../../../core/view/cluster.ts';
 import type { Recording } from '../../../core/world/recording.ts';
 import { World } from '../../../core/world/world.ts';
-import { Collapse } from './collapse.ts';
-import { loadPart, loadParts, partsOf } from './parts.ts';
-import type { Moment } from './protocol.ts';
+import { EventFilter } from './collapse.ts';
+import { loadModule, loadModules, modulesOf } from './parts.ts';
+import type { HashedRecording } from './protocol.ts';
 
 /** How long one figure may run before yielding to other figures and labs, in real ms. */
 const SLICE_MS = 25;
 /** How many finished simulations are cached for later button presses. Evicted ones are replayed when needed. */
-const WORLDS_KEPT = 3;
+const MAX_CACHED_WORLDS = 3;
 
 export interface FigureCommand {
 	node: string;
@@ -26,22 +26,22 @@ export interface FigureCommand {
 	code: number;
 }
 
-export interface Ending {
+export interface FigureResult {
 	outcome: Outcome;
 	/** The commands that have run, excluding the figure's setup. */
 	commands: FigureCommand[];
-	moment: Moment;
+	moment: HashedRecording;
 }
 
 /** A batch of events from a figure's `play` script or from a button's script. */
-export interface Stretch {
+export interface EventBatch {
 	/** In the first batch, these are the events from before the script started. */
 	events: SeenEvent[];
 	now: number;
-	ending?: Ending;
+	ending?: FigureResult;
 }
 
-interface Stage {
+interface RunState {
 	run: FigureRun;
 	events: SeenEvent[];
 	/** The setup that must run before `act`. Removed once it has finished. */
@@ -49,7 +49,7 @@ interface Stage {
 	act?: Play;
 }
 
-const loadFor = (recording: Recording): Promise<void> => loadParts(Object.values(partsOf(recording)).flat());
+const loadFor = (recording: Recording): Promise<void> => loadModules(Object.values(modulesOf(recording)).flat());
 
 async function worldOf(recording: Recording): Promise<World> {
 	await loadFor(recording);
@@ -63,14 +63,14 @@ async function slice(play: Play, { sim }: World): Promise<boolean> {
 	const begun = performance.now();
 	while (performance.now() - begun < SLICE_MS) {
 		if (play.next().done) return true;
-		if (sim.awaited) await loadPart(sim.awaited);
+		if (sim.awaited) await loadModule(sim.awaited);
 	}
 	return false;
 }
 
 /** The worker's API for figures. The page calls the public methods by name, and assigns an ID to each run. */
 export class Figures {
-	private readonly stages = new Map<number, Stage>();
+	private readonly runs = new Map<number, RunState>();
 
 	warmUp(figure: Figure): Promise<void> {
 		return loadFor(figureRecording(figure, startSetting(figure)));
@@ -81,48 +81,48 @@ export class Figures {
 	 * that press aren't sent again.
 	 */
 	async begin(id: number, figure: Figure, setting: Setting, presses: readonly string[]): Promise<void> {
-		const kept = this.stages.get(id);
-		const run = kept?.run ?? new FigureRun(figure, setting, await worldOf(figureRecording(figure, setting)));
+		const cached = this.runs.get(id);
+		const run = cached?.run ?? new FigureRun(figure, setting, await worldOf(figureRecording(figure, setting)));
 		const { trace } = run.world.sim;
-		const stage: Stage = kept ?? { run, events: [...trace.kept] };
-		if (!kept) trace.listen((event) => void stage.events.push(event));
+		const state: RunState = cached ?? { run, events: [...trace.kept] };
+		if (!cached) trace.listen((event) => void state.events.push(event));
 		const button = presses.at(-1);
-		stage.lead = (function* () {
-			if (kept) return;
+		state.lead = (function* () {
+			if (cached) return;
 			yield* run.setUp();
 			if (button === undefined) return;
 			yield* run.play();
 			for (const earlier of presses.slice(0, -1)) yield* run.press(earlier);
-			stage.events = [];
+			state.events = [];
 		})();
-		stage.act = button === undefined ? run.play() : run.press(button);
-		this.stages.set(id, stage);
+		state.act = button === undefined ? run.play() : run.press(button);
+		this.runs.set(id, state);
 	}
 
 	/** Simulates one time slice and returns its events, or undefined if the setup is still running. */
-	async goOn(id: number): Promise<Stretch | undefined> {
-		const stage = this.stages.get(id)!;
-		const { run, lead, act } = stage;
+	async goOn(id: number): Promise<EventBatch | undefined> {
+		const state = this.runs.get(id)!;
+		const { run, lead, act } = state;
 		const isOver = await slice(lead ?? act!, run.world);
 		if (lead && !isOver) return undefined;
-		delete stage.lead;
-		const events = stage.events.splice(0);
+		delete state.lead;
+		const events = state.events.splice(0);
 		const { now } = run.world.sim;
-		if (lead) return { events: new Collapse().few(events), now };
+		if (lead) return { events: new EventFilter().thin(events), now };
 		if (!isOver) return { events, now };
-		delete stage.act;
+		delete state.act;
 		this.drop(id);
-		if (run.figure.controls.some(({ kind }) => kind === 'button')) this.stages.set(id, stage);
-		for (const [old] of [...this.stages].filter(([, one]) => !one.act).slice(0, -WORLDS_KEPT)) this.drop(old);
-		return { events, now, ending: endingOf(run) };
+		if (run.figure.controls.some(({ kind }) => kind === 'button')) this.runs.set(id, state);
+		for (const [old] of [...this.runs].filter(([, one]) => !one.act).slice(0, -MAX_CACHED_WORLDS)) this.drop(old);
+		return { events, now, ending: resultOf(run) };
 	}
 
 	drop(id: number): void {
-		this.stages.delete(id);
+		this.runs.delete(id);
 	}
 
 	/** Replays a recording up to virtual time `at`, and returns the truncated recording with its trace hash. */
-	async momentAt(whole: Recording, at: number): Promise<Moment> {
+	async momentAt(whole: Recording, at: number): Promise<HashedRecording> {
 		const world = await worldOf(whole);
 		const play = new WorldMachines(world).wait(at - world.sim.now);
 		while (!(await slice(play, world))) await new Promise((resolve) => setTimeout(resolve));
@@ -130,9 +130,9 @@ export class Figures {
 	}
 }
 
-const momentOf = (world: World): Moment => ({ recording: world.recording(), hash: world.sim.trace.hash() });
+const momentOf = (world: World): HashedRecording => ({ recording: world.recording(), hash: world.sim.trace.hash() });
 
-function endingOf(run: FigureRun): Ending {
+function resultOf(run: FigureRun): FigureResult {
 	const commands = run.played.flatMap(({ action, result: { stdout, stderr, code }, isSetup }) =>
 		action.type === 'command' && !isSetup
 			? [{ node: action.node, text: action.text, output: stdout || stderr, code }]

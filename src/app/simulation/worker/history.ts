@@ -9,21 +9,21 @@ import { revived } from '../../../core/view/revive.ts';
  * The minimum number of events between snapshots, both in total and per task. Copying a large cluster costs more than
  * reapplying a few thousand events.
  */
-const STRETCH = { least: 8192, perTask: 10 } as const;
+const SEGMENT_EVENTS = { least: 8192, perTask: 10 } as const;
 /**
  * When there are more segments than this, the older half is merged in pairs. This limits memory use in a page that is
  * open for days.
  */
-const MOST_STRETCHES = 96;
+const MAX_SEGMENTS = 96;
 /** Only this many recent segments keep routine events such as heartbeats. */
-const NOISY_STRETCHES = 48;
+const DETAILED_SEGMENTS = 48;
 /** The maximum number of characters of past output to show per terminal. */
-const MOST_TEXT = 256 * 1024;
+const MAX_TEXT = 256 * 1024;
 /** The maximum size of the cache that deduplicates request routes. */
-const MOST_ROUTES = 200;
-const OTHER_SCREEN = { enter: '\x1b[?1049h', leave: '\x1b[?1049l' } as const;
+const MAX_ROUTES = 200;
+const ALT_SCREEN = { enter: '\x1b[?1049h', leave: '\x1b[?1049l' } as const;
 
-interface Stretch {
+interface Segment {
 	/** A snapshot of the cluster before the first of `events`. */
 	view: ClusterView;
 	events: SeenEvent[];
@@ -33,14 +33,14 @@ interface Chunk {
 	t: number;
 	text: string;
 	/** True if the alternate screen, which nano and watch use, was active before this chunk. */
-	isOther: boolean;
+	isAltScreen: boolean;
 }
 
 /**
  * Stores a simulation's events, output and periodic snapshots, so that any past state can be shown without simulating.
  */
 export class History {
-	private stretches: Stretch[] = [{ view: new ClusterView(), events: [] }];
+	private segments: Segment[] = [{ view: new ClusterView(), events: [] }];
 	/** Terminal output, by machine. */
 	private readonly output = new Map<string, Chunk[]>();
 	/** Every change of the lesson's state, as JSON. */
@@ -52,13 +52,13 @@ export class History {
 
 	add(event: SeenEvent): void {
 		if (event.type === 'journey') this.shareRoute(event);
-		const last = this.stretches.at(-1)!;
+		const last = this.segments.at(-1)!;
 		last.events.push(event);
 		// Don't start a segment at this event, because it doesn't advance `view.now`, which segments are looked up by.
 		if (isAside(event)) return;
-		if (last.events.length < STRETCH.least || last.events.length < STRETCH.perTask * this.tasks()) return;
-		this.stretches.push({ view: copyOf(this.view), events: [] });
-		this.thin();
+		if (last.events.length < SEGMENT_EVENTS.least || last.events.length < SEGMENT_EVENTS.perTask * this.tasks()) return;
+		this.segments.push({ view: copyOf(this.view), events: [] });
+		this.compact();
 	}
 
 	/**
@@ -67,10 +67,10 @@ export class History {
 	 */
 	upTo(t: number, view: ClusterView): History {
 		const history = new History(view);
-		history.stretches = this.stretches
-			.filter((stretch, i) => i === 0 || stretch.view.now <= t)
+		history.segments = this.segments
+			.filter((segment, i) => i === 0 || segment.view.now <= t)
 			.map((one) => ({ ...one }));
-		const last = history.stretches.at(-1)!;
+		const last = history.segments.at(-1)!;
 		last.events = last.events.filter((event) => event.t <= t);
 		for (const [machine, printed] of this.output)
 			history.output.set(
@@ -88,7 +88,7 @@ export class History {
 	private shareRoute(journey: JourneyReport): void {
 		const { way, host, hops } = journey;
 		const key = way + JSON.stringify(hops);
-		if (this.routes.size > MOST_ROUTES) this.routes.clear();
+		if (this.routes.size > MAX_ROUTES) this.routes.clear();
 		if (!this.routes.has(key)) this.routes.set(key, { way, host, hops });
 		Object.assign(journey, this.routes.get(key));
 	}
@@ -105,10 +105,10 @@ export class History {
 		this.output.set(machine, printed);
 		const last = printed.at(-1);
 		if (last?.t === t) last.text += text;
-		else printed.push({ t, text, isOther: last !== undefined && leavesOther(last) });
+		else printed.push({ t, text, isAltScreen: last !== undefined && endsInAltScreen(last) });
 	}
 
-	noteLesson(t: number, state: LessonState): void {
+	recordLesson(t: number, state: LessonState): void {
 		const text = JSON.stringify(state);
 		const last = this.lessons.at(-1);
 		if (last?.text === text) return;
@@ -120,10 +120,10 @@ export class History {
 	at(t: number): ClusterView {
 		const from = Math.max(
 			0,
-			this.stretches.findLastIndex(({ view }) => view.now <= t)
+			this.segments.findLastIndex(({ view }) => view.now <= t)
 		);
-		const view = copyOf(this.stretches[from]!.view);
-		for (const event of this.stretches[from]!.events) {
+		const view = copyOf(this.segments[from]!.view);
+		for (const event of this.segments[from]!.events) {
 			if (event.t > t) break;
 			view.apply(event);
 		}
@@ -131,15 +131,15 @@ export class History {
 	}
 
 	/** Returns the events in the time range (from, to], or undefined if there are more than `limit`. */
-	between(from: number, to: number, most: number): SeenEvent[] | undefined {
+	between(from: number, to: number, limit: number): SeenEvent[] | undefined {
 		const found: SeenEvent[] = [];
-		for (const [i, { events }] of this.stretches.entries()) {
-			const next = this.stretches[i + 1]?.view.now;
+		for (const [i, { events }] of this.segments.entries()) {
+			const next = this.segments[i + 1]?.view.now;
 			if (next !== undefined && next < from) continue;
 			for (const event of events) {
 				if (event.t <= from) continue;
 				if (event.t > to) return found;
-				if (found.length === most) return undefined;
+				if (found.length === limit) return undefined;
 				found.push(event);
 			}
 		}
@@ -156,25 +156,25 @@ export class History {
 		const printed = this.output.get(machine) ?? [];
 		const end = printed.findLastIndex((chunk) => chunk.t <= t) + 1;
 		let start = end;
-		for (let length = 0; start > 0 && length < MOST_TEXT; start--) length += printed[start - 1]!.text.length;
+		for (let length = 0; start > 0 && length < MAX_TEXT; start--) length += printed[start - 1]!.text.length;
 		const shown = printed.slice(start, end);
 		const text = shown.map((chunk) => chunk.text).join('');
 		if (start === 0) return text;
 		const cut = text.indexOf('\n') + 1;
 		let size = lastSizeMark(text.slice(0, cut));
 		for (let i = start - 1; size === '' && i >= 0; i--) size = lastSizeMark(printed[i]!.text);
-		return size + (shown[0]?.isOther ? OTHER_SCREEN.enter : '') + text.slice(cut);
+		return size + (shown[0]?.isAltScreen ? ALT_SCREEN.enter : '') + text.slice(cut);
 	}
 
-	private thin(): void {
-		const quiet = this.stretches[this.stretches.length - NOISY_STRETCHES];
+	private compact(): void {
+		const quiet = this.segments[this.segments.length - DETAILED_SEGMENTS];
 		if (quiet) quiet.events = quiet.events.filter((event) => !isNoise(event) || isOneOff(event));
-		if (this.stretches.length <= MOST_STRETCHES) return;
-		const old = this.stretches.splice(0, MOST_STRETCHES / 2);
-		const joined = old.flatMap((first, i): Stretch[] =>
+		if (this.segments.length <= MAX_SEGMENTS) return;
+		const old = this.segments.splice(0, MAX_SEGMENTS / 2);
+		const joined = old.flatMap((first, i): Segment[] =>
 			i % 2 === 1 ? [] : [{ view: first.view, events: [...first.events, ...(old[i + 1]?.events ?? [])] }]
 		);
-		this.stretches.unshift(...joined);
+		this.segments.unshift(...joined);
 	}
 }
 
@@ -185,8 +185,8 @@ const isOneOff = (event: SeenEvent): boolean =>
 const copyOf = (view: ClusterView): ClusterView => revived(structuredClone(view));
 
 /** Returns true if the alternate screen is active after a chunk of output. */
-function leavesOther({ text, isOther }: Chunk): boolean {
-	const entered = text.lastIndexOf(OTHER_SCREEN.enter);
-	const left = text.lastIndexOf(OTHER_SCREEN.leave);
-	return entered === left ? isOther : entered > left;
+function endsInAltScreen({ text, isAltScreen }: Chunk): boolean {
+	const entered = text.lastIndexOf(ALT_SCREEN.enter);
+	const left = text.lastIndexOf(ALT_SCREEN.leave);
+	return entered === left ? isAltScreen : entered > left;
 }

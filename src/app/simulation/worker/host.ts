@@ -12,7 +12,7 @@ export interface Host {
 }
 
 /** Implements `Host.after` with setTimeout. */
-export const later: Host['after'] = (ms, run) => {
+export const scheduleTimeout: Host['after'] = (ms, run) => {
 	const timer = setTimeout(run, ms);
 	return () => clearTimeout(timer);
 };

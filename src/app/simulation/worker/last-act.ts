@@ -5,7 +5,7 @@ import { isFileInput, isSamePlace } from '../../../core/world/file-inputs.ts';
 import type { Input, Recording } from '../../../core/world/recording.ts';
 
 /** A user action that can be undone. */
-export interface LastAct {
+export interface UndoableAction {
 	/** The virtual time of the action, in ms. */
 	t: number;
 	/**
@@ -21,34 +21,37 @@ export interface LastAct {
  * Finds the last undoable action: a command, a fault, or a series of saves to one file.
  * @param commands all commands that have started
  */
-export function lastAct({ inputs }: Pick<Recording, 'inputs'>, commands: readonly CommandView[]): LastAct | undefined {
+export function lastUndoableAction(
+	{ inputs }: Pick<Recording, 'inputs'>,
+	commands: readonly CommandView[]
+): UndoableAction | undefined {
 	const command = commands.findLast(({ line }) => line !== 'undo');
-	const isAct = (input: Input): boolean => {
+	const isAction = (input: Input): boolean => {
 		if (input.type === 'fault' || isFileInput(input)) return true;
 		if (!command || input.t > command.at) return false;
 		if (input.type === 'run') return input.machine === command.machine;
 		return input.type === 'key' && input.machine === command.machine && /[\r\n]/.test(input.data);
 	};
-	const place = firstOfChanges(inputs, inputs.findLastIndex(isAct));
-	const act = inputs[place];
-	if (!act || place < learnerStartIndex(inputs)) return undefined;
-	const before = inputs.slice(0, place).filter(({ t }) => t === act.t);
-	if (act.type !== 'key') return { t: act.t, before };
+	const index = firstOfChanges(inputs, inputs.findLastIndex(isAction));
+	const action = inputs[index];
+	if (!action || index < learnerStartIndex(inputs)) return undefined;
+	const before = inputs.slice(0, index).filter(({ t }) => t === action.t);
+	if (action.type !== 'key') return { t: action.t, before };
 	// Undo all lines that were entered in the same millisecond together, since the last one may be `undo` itself.
-	const isTypedThere = (input: Input): boolean => input.type === 'key' && input.machine === act.machine;
+	const isTypedThere = (input: Input): boolean => input.type === 'key' && input.machine === action.machine;
 	const typedFrom = before.findLastIndex((input) => !isTypedThere(input) && input.type !== 'size') + 1;
-	return { t: act.t, before: before.slice(0, typedFrom), typedOn: act.machine };
+	return { t: action.t, before: before.slice(0, typedFrom), typedOn: action.machine };
 }
 
 /**
  * Returns the index of the first in a run of consecutive saves to one file. The editor autosaves often, so such a run
  * counts as one action.
  */
-function firstOfChanges(inputs: readonly Input[], place: number): number {
-	const last = inputs[place];
-	if (!last || !isFileInput(last)) return place;
+function firstOfChanges(inputs: readonly Input[], index: number): number {
+	const last = inputs[index];
+	if (!last || !isFileInput(last)) return index;
 	const isPart = (input: Input): boolean =>
 		isFileInput(input) ? isSamePlace(input, last) : input.type === 'size' || isMark(input, 'begun');
-	const from = inputs.slice(0, place).findLastIndex((input) => !isPart(input)) + 1;
+	const from = inputs.slice(0, index).findLastIndex((input) => !isPart(input)) + 1;
 	return inputs.findIndex((input, i) => i >= from && isFileInput(input));
 }

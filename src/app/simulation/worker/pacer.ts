@@ -1,20 +1,20 @@
 import type { LessonRunner, LessonState } from '../../../core/lesson/run/runner.ts';
 import type { TestActivity } from '../../../core/lesson/run/test-activity.ts';
-import { hasAskedWait } from './asked-waits.ts';
-import { FRAME_MS, Frames } from './frames.ts';
+import { hasFinishingCommand } from './asked-waits.ts';
+import { FRAME_MS, FrameSender } from './frames.ts';
 import type { Host } from './host.ts';
 import type { Status, Stopped } from './protocol.ts';
-import { Life } from './life.ts';
-import { Stall } from './stall.ts';
-import { Skip, waitsIn, type Waits } from './waiting.ts';
-import type { Makers, WorldFace } from './world-face.ts';
+import { WorldInstance } from './life.ts';
+import { StallDetector } from './stall.ts';
+import { WaitSkip, waitsIn, type Waits } from './waiting.ts';
+import type { WorldFactory, WorldApi } from './world-face.ts';
 
 /** How long the simulation may run before yielding to incoming messages, in real ms. */
 const SLICE_MS = 8;
 /** The time slice for replays. It can be longer than SLICE_MS, because there's no typing to echo. */
 export const REPLAY_SLICE_MS = 50;
 /** The maximum lag to catch up on, in real ms. A longer lag, such as after a laptop has slept, is dropped. */
-const ARREARS_MS = 250;
+const MAX_LAG_MS = 250;
 /**
  * How long an idle page may delay events in order to batch them, in real ms. Waking up for a heartbeat costs more than
  * simulating it.
@@ -36,11 +36,11 @@ export const SPEEDS = { least: 0.1, most: 100 } as const;
  */
 export class Pacer {
 	/** The main world, which the page displays. */
-	life: Life | undefined;
-	makers: Makers | undefined;
+	life: WorldInstance | undefined;
+	factory: WorldFactory | undefined;
 	playing = false;
 	speed = 1;
-	readonly frames: Frames;
+	readonly frames: FrameSender;
 	/** Set while a simulation is starting, including any replay or autoplayed steps. */
 	opening: Promise<unknown> | undefined;
 	replaying: { done: number; of: number } | undefined;
@@ -49,33 +49,33 @@ export class Pacer {
 	/** False while the user is away from the page. */
 	isAttended = true;
 	/** The number of calls from the page that are waiting for a result from the simulation. */
-	awaitedResults = 0;
+	pendingResults = 0;
 	/** Incremented whenever the world is replaced, so that async work on the old world can stop. */
 	generation = 0;
 	/** The reference point for pacing: virtual time `anchorNow` corresponds to real time `anchorWall`. */
 	private anchorNow = 0;
 	private anchorWall = 0;
-	private readonly stall = new Stall();
+	private readonly stall = new StallDetector();
 	/** The world for which a lazy module is being loaded, to avoid requesting the module twice. */
-	private waiting: WorldFace | undefined;
-	private skip: Skip | undefined;
+	private waiting: WorldApi | undefined;
+	private skip: WaitSkip | undefined;
 	/** The cached result of `waitsIn`. */
 	private waits: { key: string; found: Waits } | undefined;
-	private cancelTurn = (): void => {};
+	private cancelTick = (): void => {};
 
 	/** @param onProgress called after the simulation has advanced */
 	constructor(
 		private readonly host: Host,
 		private readonly onProgress: () => void
 	) {
-		this.frames = new Frames(
+		this.frames = new FrameSender(
 			host,
 			() => this.status(),
 			() => this.lessonState()
 		);
 	}
 
-	get world(): WorldFace | undefined {
+	get world(): WorldApi | undefined {
 		return this.life?.world;
 	}
 
@@ -84,17 +84,17 @@ export class Pacer {
 	}
 
 	/** Disconnects the current world from the page. */
-	leave(): void {
-		this.life?.tell(undefined);
+	detach(): void {
+		this.life?.setListener(undefined);
 		this.life = this.skip = this.waits = undefined;
-		this.awaitedResults = 0;
+		this.pendingResults = 0;
 	}
 
 	play(): void {
 		if (this.stopped) return;
 		this.playing = true;
 		this.anchor();
-		this.turn();
+		this.tick();
 	}
 
 	pause(): void {
@@ -108,21 +108,21 @@ export class Pacer {
 		this.catchUp();
 		this.isAttended = isAttended;
 		this.anchor();
-		this.turn();
+		this.tick();
 		if (isAttended) this.onProgress();
 	}
 
 	/** True if the simulation is suspended because the user is away and no work is pending. */
-	private get isResting(): boolean {
+	private get isSuspended(): boolean {
 		if (this.isAttended || !this.world || this.replaying || this.skip || this.testing) return false;
-		return !this.playing || !hasAskedWait(this.world, this.awaitedResults > 0);
+		return !this.playing || !hasFinishingCommand(this.world, this.pendingResults > 0);
 	}
 
 	setSpeed(speed: number): void {
 		this.catchUp();
 		this.speed = Math.min(SPEEDS.most, Math.max(SPEEDS.least, speed));
 		this.anchor();
-		this.turn();
+		this.tick();
 	}
 
 	/** Advances to the next non-routine event, but by at most one virtual minute. */
@@ -130,7 +130,7 @@ export class Pacer {
 		this.catchUp();
 		this.playing = false;
 		this.guard(() => {
-			const sim = this.theWorld().sim;
+			const sim = this.requireWorld().sim;
 			const before = sim.trace.kept.length;
 			const until = sim.now + 60_000;
 			for (let at = sim.nextAt(); at !== undefined && at <= until; at = sim.nextAt()) {
@@ -147,13 +147,13 @@ export class Pacer {
 	 */
 	async skipWait(): Promise<void> {
 		if (this.opening || this.skip || this.stopped) return;
-		const world = this.theWorld();
-		const skip = (this.skip = new Skip(world, this.lesson?.state));
+		const world = this.requireWorld();
+		const skip = (this.skip = new WaitSkip(world, this.lesson?.state));
 		/** Runs one time slice, and returns true if the wait is over. */
 		const slice = (): boolean => {
 			const begun = this.host.clock();
-			const enough = (): boolean => this.host.clock() - begun >= SLICE_MS || this.frames.outputIsLong();
-			while (!this.frames.isBehind() && !enough() && world.sim.runUntil(world.sim.now + SKIP_STEP_MS, enough))
+			const shouldYield = (): boolean => this.host.clock() - begun >= SLICE_MS || this.frames.outputIsLong();
+			while (!this.frames.isBehind() && !shouldYield() && world.sim.runUntil(world.sim.now + SKIP_STEP_MS, shouldYield))
 				if (skip.isOver()) return true;
 			return skip.isOver();
 		};
@@ -162,10 +162,10 @@ export class Pacer {
 			this.anchor();
 			this.frames.flush(isOver);
 			if (isOver) this.skip = undefined;
-			else await this.rest();
+			else await this.yieldToEventLoop();
 		}
 		this.frames.flush(true);
-		this.turn();
+		this.tick();
 	}
 
 	/**
@@ -174,25 +174,25 @@ export class Pacer {
 	 */
 	async finishMillisecond(): Promise<void> {
 		for (;;) {
-			const { sim } = this.theWorld();
+			const { sim } = this.requireWorld();
 			if (this.guard(() => sim.runUntil(sim.now)) !== false || this.stopped) return;
-			await this.rest();
+			await this.yieldToEventLoop();
 		}
 	}
 
 	/** Runs one time slice, and schedules the next. */
-	turn(): void {
+	tick(): void {
 		const world = this.world;
 		if (!world || this.stopped) return;
-		const isThere = this.catchUp();
-		if (isThere && this.playing) this.onProgress();
+		const isCaughtUp = this.catchUp();
+		if (isCaughtUp && this.playing) this.onProgress();
 		this.frames.flush(false);
-		if (this.stopped || !this.playing || this.isResting || this.frames.isBehind()) return;
-		this.turnIn(isThere ? Math.max(FRAME_MS / 2, this.untilNext(world)) : 0);
+		if (this.stopped || !this.playing || this.isSuspended || this.frames.isBehind()) return;
+		this.scheduleTick(isCaughtUp ? Math.max(FRAME_MS / 2, this.untilNext(world)) : 0);
 	}
 
 	/** Returns the real time, in ms, until the next simulation event or clock update. */
-	private untilNext({ sim }: WorldFace): number {
+	private untilNext({ sim }: WorldApi): number {
 		const due = this.anchorNow + (this.host.clock() - this.anchorWall) * this.speed;
 		const untilEvent = ((sim.nextAt() ?? Infinity) - due) / this.speed;
 		return Math.min(Math.max(untilEvent, this.frames.isIdle ? IDLE_DELAY_MS : 0), this.frames.untilClock());
@@ -205,7 +205,7 @@ export class Pacer {
 	private catchUp(): boolean {
 		const world = this.world;
 		if (!world || this.stopped) return true;
-		if (!this.playing || this.isResting || this.frames.isBehind() || world.sim.awaited) {
+		if (!this.playing || this.isSuspended || this.frames.isBehind() || world.sim.awaited) {
 			this.anchor();
 			return true;
 		}
@@ -215,28 +215,28 @@ export class Pacer {
 		const isReached = this.guard(() =>
 			world.sim.runUntil(target, () => this.host.clock() - begun >= SLICE_MS || this.frames.outputIsLong())
 		);
-		if (isReached === false && due - world.sim.now > ARREARS_MS * this.speed) this.anchor();
+		if (isReached === false && due - world.sim.now > MAX_LAG_MS * this.speed) this.anchor();
 		return isReached !== false;
 	}
 
 	/** Applies an input to the simulation, and runs its immediate effects. */
-	act<T>(what: (world: WorldFace) => T): T | undefined {
+	applyInput<T>(what: (world: WorldApi) => T): T | undefined {
 		this.catchUp();
 		const world = this.world;
 		if (!world || this.stopped) return undefined;
 		const result = this.guard(() => {
 			const begun = this.host.clock();
-			const enough = (): boolean => this.host.clock() - begun >= SLICE_MS;
-			world.sim.runUntil(world.sim.now, enough);
+			const shouldYield = (): boolean => this.host.clock() - begun >= SLICE_MS;
+			world.sim.runUntil(world.sim.now, shouldYield);
 			// External input isn't caused by any trace event.
 			world.sim.trace.cause = 0;
 			const value = what(world);
-			world.sim.runUntil(world.sim.now, enough);
+			world.sim.runUntil(world.sim.now, shouldYield);
 			return value;
 		});
 		this.onProgress();
 		this.frames.flush(false);
-		if (this.playing) this.turnIn(0);
+		if (this.playing) this.scheduleTick(0);
 		return result;
 	}
 
@@ -246,24 +246,24 @@ export class Pacer {
 	 */
 	finishEcho(machine: string): void {
 		if (this.playing || this.opening || this.stopped) return;
-		for (let ms = 0; ms < ECHO_MS && this.world?.terminal(machine).owesEcho(); ms++)
-			this.act(({ sim }) => sim.runUntil(sim.now + 1));
+		for (let ms = 0; ms < ECHO_MS && this.world?.terminal(machine).hasPendingEcho(); ms++)
+			this.applyInput(({ sim }) => sim.runUntil(sim.now + 1));
 	}
 
-	makeLife(options: ConstructorParameters<typeof Life>[1]): Life {
-		if (!this.makers) throw new Error('no world has been started');
+	createInstance(options: ConstructorParameters<typeof WorldInstance>[1]): WorldInstance {
+		if (!this.factory) throw new Error('no world has been started');
 		this.host.post({ type: 'making' });
-		const life = new Life(this.makers, options);
+		const instance = new WorldInstance(this.factory, options);
 		this.host.post({ type: 'pong' });
-		return life;
+		return instance;
 	}
 
-	turnIn(ms: number): void {
-		this.cancelTurn();
-		this.cancelTurn = this.host.after(ms, () => this.turn());
+	scheduleTick(ms: number): void {
+		this.cancelTick();
+		this.cancelTick = this.host.after(ms, () => this.tick());
 	}
 
-	rest(): Promise<void> {
+	yieldToEventLoop(): Promise<void> {
 		return new Promise((resolve) => void this.host.after(0, resolve));
 	}
 
@@ -276,12 +276,12 @@ export class Pacer {
 			read: this.world?.machines.map(({ name }) => name).filter((name) => this.world?.terminal(name).isRead()) ?? [],
 			...(this.replaying ? { replaying: this.replaying } : this.world && { waits: this.waitsIn(this.world) }),
 			...(this.skip && { skipping: true }),
-			...(this.isResting && { resting: true }),
+			...(this.isSuspended && { resting: true }),
 			...(this.testing && { testing: this.testing })
 		};
 	}
 
-	private waitsIn(world: WorldFace): Waits {
+	private waitsIn(world: WorldApi): Waits {
 		const key = `${world.sim.trace.kept.length} ${Math.floor(world.sim.now / WAITS_MS)}`;
 		if (this.waits?.key !== key) this.waits = { key, found: waitsIn(world) };
 		return this.waits.found;
@@ -297,13 +297,13 @@ export class Pacer {
 		this.anchorWall = this.host.clock();
 	}
 
-	theLife(): Life {
+	requireInstance(): WorldInstance {
 		if (!this.life) throw new Error('no world has been started');
 		return this.life;
 	}
 
-	theWorld(): WorldFace {
-		return this.theLife().world;
+	requireWorld(): WorldApi {
+		return this.requireInstance().world;
 	}
 
 	/**
@@ -313,7 +313,7 @@ export class Pacer {
 		try {
 			const begun = this.host.clock();
 			const result = run();
-			if (this.world && this.stall.isEndless(this.world, this.host.clock() - begun))
+			if (this.world && this.stall.isStalled(this.world, this.host.clock() - begun))
 				return this.fail('Virtual time has stopped moving.', 'hang');
 			this.loadAwaited();
 			return result;
@@ -328,15 +328,15 @@ export class Pacer {
 	 */
 	private loadAwaited(): void {
 		const { world } = this;
-		const part = world?.sim.awaited;
-		if (!part || this.waiting === world) return;
+		const module = world?.sim.awaited;
+		if (!module || this.waiting === world) return;
 		this.waiting = world;
-		this.makers!.load(part).then(
+		this.factory!.load(module).then(
 			() => {
 				if (this.world !== world) return;
 				this.waiting = undefined;
 				this.anchor();
-				this.act(() => {});
+				this.applyInput(() => {});
 			},
 			(error: unknown) => this.world === world && this.fail(error, 'file')
 		);

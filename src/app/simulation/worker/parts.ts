@@ -16,7 +16,7 @@ import { nfsCode } from '../../../core/world/nfs/late.ts';
 import type { Recording } from '../../../core/world/recording.ts';
 import { drillCode } from '../../../core/world/swarmlab-program.ts';
 import { startsWithUnits, systemdCode } from '../../../core/world/systemd/machine-systemd.ts';
-import { retried } from '../../ui/loading/retried.ts';
+import { withRetry } from '../../ui/loading/retried.ts';
 
 export const FIRST_COMMAND: readonly Late[] = [shellParser, dockerClient, daemonApi, swarmMode];
 
@@ -33,7 +33,7 @@ async function importAndProvide(module: Late): Promise<void> {
  * Groups the lazy modules that a recording needs by when they're needed: to create the world (`start`), for the first
  * command (`first`), for typical next commands (`next`), and possibly later (`rest`).
  */
-export function partsOf({
+export function modulesOf({
 	era,
 	client = era,
 	cluster
@@ -57,13 +57,13 @@ export function partsOf({
 	};
 }
 
-export async function loadPart(part: Late): Promise<void> {
-	if (!part.isThere) await retried(() => importAndProvide(part));
+export async function loadModule(module: Late): Promise<void> {
+	if (!module.isThere) await withRetry(() => importAndProvide(module));
 }
 
-export async function loadParts(parts: readonly Late[]): Promise<void> {
-	await Promise.all(parts.map(loadPart));
+export async function loadModules(modules: readonly Late[]): Promise<void> {
+	await Promise.all(modules.map(loadModule));
 }
 
 export const loadAllButDrill = (): Promise<void> =>
-	loadParts([...LAZY_MODULES.keys()].filter((part) => part !== drillCode));
+	loadModules([...LAZY_MODULES.keys()].filter((module) => module !== drillCode));

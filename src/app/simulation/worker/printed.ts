@@ -1,12 +1,12 @@
-import type { PrintedBy } from './protocol.ts';
+import type { CommandOutput } from './protocol.ts';
 
 /** The maximum number of characters to capture per command. */
-const KEPT = 16_384;
+const MAX_LENGTH = 16_384;
 
 /** Captures the terminal output of each command, for the lesson's print view. */
-export class Printed {
+export class OutputCapture {
 	private readonly open = new Map<string, { id: number; text: string }>();
-	private ended: PrintedBy[] = [];
+	private ended: CommandOutput[] = [];
 
 	begin(machine: string, id: number): void {
 		this.open.set(machine, { id, text: '' });
@@ -14,7 +14,7 @@ export class Printed {
 
 	add(machine: string, text: string): void {
 		const command = this.open.get(machine);
-		if (command && command.text.length < KEPT) command.text = (command.text + text).slice(0, KEPT);
+		if (command && command.text.length < MAX_LENGTH) command.text = (command.text + text).slice(0, MAX_LENGTH);
 	}
 
 	end(machine: string, id: number): void {
@@ -25,7 +25,7 @@ export class Printed {
 	}
 
 	/** Returns the output of the commands that have finished since the last call. */
-	take(): PrintedBy[] {
+	take(): CommandOutput[] {
 		const { ended } = this;
 		this.ended = [];
 		return ended;

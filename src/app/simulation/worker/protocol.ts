@@ -36,11 +36,11 @@ export type FromWorker =
 	/** New inputs of the recording, sent just before they take effect. `first` is the index of the first one. */
 	| { type: 'recorded'; first: number; inputs: Input[] }
 	/** A batch of events with the current status. Sent at most once per animation frame. */
-	| { type: 'frame'; status: Status; events: SeenEvent[]; lesson?: LessonState; printed?: PrintedBy[] }
+	| { type: 'frame'; status: Status; events: SeenEvent[]; lesson?: LessonState; printed?: CommandOutput[] }
 	| { type: 'stopped'; stopped: Stopped };
 
 /** The terminal output of a finished command. */
-export interface PrintedBy {
+export interface CommandOutput {
 	machine: string;
 	/** The command's ID. */
 	id: number;
@@ -96,13 +96,13 @@ export interface RunResult {
 	stderr: string;
 }
 
-export interface Moment {
+export interface HashedRecording {
 	recording: Recording;
 	hash: string;
 }
 
 /** A request for the simulation's state at a past time. */
-export interface Look {
+export interface SeekRequest {
 	/** The virtual time in ms. Events in this millisecond are included. */
 	at: number;
 	/** The time that the page currently displays. If set, the worker may return only the events since then. */
@@ -112,7 +112,7 @@ export interface Look {
 }
 
 /** The simulation's state at the end of a virtual millisecond. */
-export interface Past {
+export interface PastState {
 	t: number;
 	/** For a new branch, the sequence number of the last event before the fork. */
 	seq?: number;
@@ -126,7 +126,7 @@ export interface Past {
 }
 
 /** The parameters for starting a simulation. */
-export interface Start {
+export interface StartRequest {
 	recording: Recording;
 	lesson?: Lesson;
 	/** The index of the lesson step to start at. Earlier steps are autoplayed. */
@@ -140,11 +140,11 @@ type Calls = Omit<Driver, 'receive'>;
 export type CallName = keyof Calls;
 
 /** A typed function that calls a member of `Functions` by name, in another thread. */
-export type Caller<Functions extends Record<keyof Functions, (...given: never[]) => unknown>> = <
+export type Caller<Functions extends Record<keyof Functions, (...args: never[]) => unknown>> = <
 	Name extends keyof Functions
 >(
 	name: Name,
-	...given: Parameters<Functions[Name]>
+	...args: Parameters<Functions[Name]>
 ) => Promise<Awaited<ReturnType<Functions[Name]>>>;
 
 export type Call = Caller<Calls>;
@@ -155,7 +155,7 @@ export interface WorkerApi {
 	 * before any other method.
 	 */
 	connect(port: MessagePort, shortcut: string): void;
-	call(name: CallName, given: readonly unknown[]): unknown;
-	figures(name: keyof Figures, given: readonly unknown[]): Promise<unknown>;
-	use(name: keyof Tools, given: readonly unknown[]): Promise<unknown>;
+	call(name: CallName, args: readonly unknown[]): unknown;
+	figures(name: keyof Figures, args: readonly unknown[]): Promise<unknown>;
+	use(name: keyof Tools, args: readonly unknown[]): Promise<unknown>;
 }

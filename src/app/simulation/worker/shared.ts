@@ -2,7 +2,7 @@
  * Runs the simulations of several embedded labs in one SharedWorker (see embed/one-worker.ts). They can share it
  * because each driver yields every few milliseconds, and `core` shares no state between worlds.
  */
-import { later, type Host } from './host.ts';
+import { scheduleTimeout, type Host } from './host.ts';
 
 /** Starts a simulation for a lab, and returns a function that closes its message channels. */
 type Simulate = (endpoint: MessagePort, after: Host['after']) => () => void;
@@ -45,16 +45,16 @@ async function sweep(): Promise<void> {
 export function shareSimulations(simulate: Simulate): void {
 	setInterval(() => void sweep(), SWEEP_MS);
 	addEventListener('connect', (event) => {
-		const [line] = (event as MessageEvent).ports;
-		if (line) greet(line, simulate);
+		const [port] = (event as MessageEvent).ports;
+		if (port) acceptConnection(port, simulate);
 	});
 }
 
-function greet(line: MessagePort, simulate: Simulate): void {
-	const post = (message: FromShared): void => line.postMessage(message);
+function acceptConnection(port: MessagePort, simulate: Simulate): void {
+	const post = (message: FromShared): void => port.postMessage(message);
 	const fail = (error: unknown): void => post({ type: 'failed', message: String(error) });
 	let own = '';
-	line.onmessage = ({ data, ports: [endpoint] }: MessageEvent<ToShared>) => {
+	port.onmessage = ({ data, ports: [endpoint] }: MessageEvent<ToShared>) => {
 		if (data.type === 'end') end(own);
 		else if (endpoint) {
 			own = data.lock;
@@ -66,27 +66,27 @@ function greet(line: MessagePort, simulate: Simulate): void {
 
 /** Starts a simulation, and returns a function that stops it and cancels all its timers. */
 function begin(simulate: Simulate, endpoint: MessagePort, fail: (error: unknown) => void): () => void {
-	const planned = new Set<() => void>();
+	const timers = new Set<() => void>();
 	let isOver = false;
 	const close = simulate(endpoint, (ms, run) => {
 		if (isOver) return () => {};
-		const drop = later(ms, () => {
-			planned.delete(drop);
+		const cancel = scheduleTimeout(ms, () => {
+			timers.delete(cancel);
 			try {
 				run();
 			} catch (error) {
 				fail(error);
 			}
 		});
-		planned.add(drop);
+		timers.add(cancel);
 		return () => {
-			planned.delete(drop);
-			drop();
+			timers.delete(cancel);
+			cancel();
 		};
 	});
 	return () => {
 		isOver = true;
-		for (const drop of planned) drop();
+		for (const cancel of timers) cancel();
 		close();
 		endpoint.close();
 	};

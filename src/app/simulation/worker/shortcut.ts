@@ -17,7 +17,7 @@ export interface UseShortcut {
 }
 
 /** Output of this length or more can't be a keystroke's echo, so it's only sent through the port. */
-const SHORT = 4096;
+const MAX_ECHO_LENGTH = 4096;
 
 function openChannel(name: string): BroadcastChannel | undefined {
 	try {
@@ -36,10 +36,10 @@ export class Sender {
 		private readonly port: MessagePort,
 		private readonly name: string
 	) {
-		this.use(true);
+		this.setBroadcast(true);
 	}
 
-	use(isOpen: boolean): void {
+	setBroadcast(isOpen: boolean): void {
 		this.channel?.close();
 		this.channel = isOpen ? openChannel(this.name) : undefined;
 	}
@@ -47,7 +47,7 @@ export class Sender {
 	post(message: FromWorker): void {
 		const isInOrder = message.type === 'output' || message.type === 'started';
 		const numbered: Numbered = isInOrder ? { ...message, n: ++this.sent } : message;
-		if (message.type === 'output' && message.text.length < SHORT) this.channel?.postMessage(numbered);
+		if (message.type === 'output' && message.text.length < MAX_ECHO_LENGTH) this.channel?.postMessage(numbered);
 		this.port.postMessage(numbered);
 	}
 }
@@ -60,26 +60,26 @@ export class Receiver {
 	constructor(
 		port: MessagePort,
 		private readonly name: string,
-		private readonly hear: (message: FromWorker) => void
+		private readonly onMessage: (message: FromWorker) => void
 	) {
 		port.onmessage = ({ data }: MessageEvent<Numbered>) => {
-			if (data.n === undefined || data.n > this.received) this.take(data);
+			if (data.n === undefined || data.n > this.received) this.deliver(data);
 		};
-		this.use(true);
+		this.setBroadcast(true);
 	}
 
-	use(isOpen: boolean): void {
+	setBroadcast(isOpen: boolean): void {
 		this.channel?.close();
 		this.channel = isOpen ? openChannel(this.name) : undefined;
 		if (!this.channel) return;
 		this.channel.onmessage = ({ data }: MessageEvent<Numbered>) => {
 			// Ignore a message that is out of order. It will also arrive through the port.
-			if (data.n === this.received + 1) this.take(data);
+			if (data.n === this.received + 1) this.deliver(data);
 		};
 	}
 
-	private take({ n, ...message }: Numbered): void {
+	private deliver({ n, ...message }: Numbered): void {
 		if (n !== undefined) this.received = n;
-		this.hear(message);
+		this.onMessage(message);
 	}
 }

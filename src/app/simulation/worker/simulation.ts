@@ -1,10 +1,10 @@
 import { expose, type Endpoint } from 'comlink';
-import { retried } from '../../ui/loading/retried.ts';
+import { withRetry } from '../../ui/loading/retried.ts';
 import { Driver } from './driver.ts';
 import type { Figures } from './figures.ts';
-import { later } from './host.ts';
-import { makersOf } from './makers.ts';
-import { FIRST_COMMAND, loadParts } from './parts.ts';
+import { scheduleTimeout } from './host.ts';
+import { loadWorldFactory } from './makers.ts';
+import { FIRST_COMMAND, loadModules } from './parts.ts';
 import type { Ping, ToWorker, WorkerApi } from './protocol.ts';
 import { shareSimulations } from './shared.ts';
 import { Sender, type UseShortcut } from './shortcut.ts';
@@ -12,7 +12,7 @@ import { Sender, type UseShortcut } from './shortcut.ts';
 export function begin(isShared: boolean): void {
 	// Preload the modules that every simulation needs. Errors are ignored, because a command that needs a module retries
 	// the load.
-	loadParts(FIRST_COMMAND).catch(() => {});
+	loadModules(FIRST_COMMAND).catch(() => {});
 	if (isShared) shareSimulations(simulate);
 	else simulate();
 }
@@ -22,11 +22,11 @@ export function begin(isShared: boolean): void {
  * @param endpoint the port that calls arrive on, by default the worker's global scope
  * @returns a function that closes the message channels, for use in a shared worker
  */
-function simulate(endpoint?: Endpoint, after = later): () => void {
+function simulate(endpoint?: Endpoint, after = scheduleTimeout): () => void {
 	let sender: Sender | undefined;
 	let stream: MessagePort | undefined;
 	let figures: Figures | undefined;
-	const driver = new Driver(makersOf, {
+	const driver = new Driver(loadWorldFactory, {
 		clock: () => performance.now(),
 		after,
 		post: (message) => sender?.post(message),
@@ -40,24 +40,24 @@ function simulate(endpoint?: Endpoint, after = later): () => void {
 			sender = new Sender(port, shortcut);
 			port.onmessage = ({ data }: MessageEvent<ToWorker | UseShortcut | Ping>) => {
 				if (data.type === 'ping') sender?.post({ type: 'pong' });
-				else if (data.type === 'shortcut') sender?.use(data.isOpen);
+				else if (data.type === 'shortcut') sender?.setBroadcast(data.isOpen);
 				else driver.receive(data);
 			};
 		},
-		call: (name, given) => Reflect.apply(driver[name], driver, given) as unknown,
-		async figures(name, given) {
-			const code = await retried(() => import('./figures.ts'));
+		call: (name, args) => Reflect.apply(driver[name], driver, args) as unknown,
+		async figures(name, args) {
+			const code = await withRetry(() => import('./figures.ts'));
 			figures ??= new code.Figures();
-			return Reflect.apply(figures[name], figures, given) as unknown;
+			return Reflect.apply(figures[name], figures, args) as unknown;
 		},
-		async use(name, given) {
-			const { runTool } = await retried(() => import('./tools.ts'));
-			return runTool(name, given);
+		async use(name, args) {
+			const { runTool } = await withRetry(() => import('./tools.ts'));
+			return runTool(name, args);
 		}
 	};
 	expose(api, endpoint);
 	return () => {
-		sender?.use(false);
+		sender?.setBroadcast(false);
 		stream?.close();
 	};
 }

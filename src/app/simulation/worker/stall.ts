@@ -1,29 +1,29 @@
-import type { WorldFace } from './world-face.ts';
+import type { WorldApi } from './world-face.ts';
 
 /** The maximum real time that the simulation may spend on one virtual millisecond. */
-export const LONGEST_STALL_MS = 30_000;
+export const MAX_STALL_MS = 30_000;
 /** Caps the time counted for one slice, in case the computer slept during it. */
-const LONGEST_SLICE_MS = 1000;
+const MAX_SLICE_MS = 1000;
 
 /**
  * Detects a livelock, in which the simulation keeps working but virtual time doesn't advance. The watchdog can't detect
  * this, because the worker still responds.
  */
-export class Stall {
-	private world: WorldFace | undefined;
-	private place = '';
+export class StallDetector {
+	private world: WorldApi | undefined;
+	private position = '';
 	private steps = 0;
 	private spentMs = 0;
 
 	/** Returns true if the simulation has stalled. Call this after each slice, with the slice's real duration in `ms`. */
-	isEndless(world: WorldFace, ms: number): boolean {
+	isStalled(world: WorldApi, ms: number): boolean {
 		const { now, steps } = world.sim;
-		const place = `${now} ${world.inputs.length}`;
-		if (world !== this.world || place !== this.place) this.spentMs = 0;
-		else if (steps > this.steps) this.spentMs += Math.min(ms, LONGEST_SLICE_MS);
+		const position = `${now} ${world.inputs.length}`;
+		if (world !== this.world || position !== this.position) this.spentMs = 0;
+		else if (steps > this.steps) this.spentMs += Math.min(ms, MAX_SLICE_MS);
 		this.world = world;
-		this.place = place;
+		this.position = position;
 		this.steps = steps;
-		return this.spentMs > LONGEST_STALL_MS;
+		return this.spentMs > MAX_STALL_MS;
 	}
 }

@@ -1,15 +1,15 @@
-import { lastAct } from './last-act.ts';
-import type { WorldFace } from './world-face.ts';
+import { lastUndoableAction } from './last-act.ts';
+import type { WorldApi } from './world-face.ts';
 
 /** Below this many simulation steps, replaying from the start is so fast that no standby worlds are needed. */
-const FEW_STEPS = 2000;
+const MIN_STEPS = 2000;
 /**
  * How far standby worlds stay behind the present, in virtual ms, so that they can still be used to undo a command that
  * has just begun.
  */
 const LAG_MS = 2000;
 /** Larger clusters get no standby worlds, which would delay keystrokes and use too much memory. */
-const LARGEST = { machines: 40, tasks: 1000 } as const;
+const MAX_SIZE = { machines: 40, tasks: 1000 } as const;
 
 /**
  * Returns the virtual times at which standby worlds should wait (see standby.ts), in order of priority:
@@ -19,16 +19,16 @@ const LARGEST = { machines: 40, tasks: 1000 } as const;
  * - Also just behind the present if a test is expected, and otherwise at the target of a second Undo. Omitted on small
  * devices.
  */
-export function standbyPlaces(
-	{ sim, view, inputs, machines }: WorldFace,
+export function standbyTargets(
+	{ sim, view, inputs, machines }: WorldApi,
 	{ expectsTest, isSmallDevice }: { expectsTest: boolean; isSmallDevice: boolean }
 ): number[] {
-	const isLarge = machines.length > LARGEST.machines || (view.bestStore()?.tasks.size ?? 0) > LARGEST.tasks;
-	if ((sim.steps < FEW_STEPS && !expectsTest) || isLarge) return [];
+	const isLarge = machines.length > MAX_SIZE.machines || (view.bestStore()?.tasks.size ?? 0) > MAX_SIZE.tasks;
+	if ((sim.steps < MIN_STEPS && !expectsTest) || isLarge) return [];
 	const undoneFrom = (end: number): number | undefined => {
 		const commands = view.commands.filter(({ at }) => at <= end);
-		const act = lastAct({ inputs: inputs.filter(({ t }) => t <= end) }, commands);
-		return act && act.t - 1;
+		const action = lastUndoableAction({ inputs: inputs.filter(({ t }) => t <= end) }, commands);
+		return action && action.t - 1;
 	};
 	const undo = undoneFrom(sim.now);
 	const present = sim.now - LAG_MS;

@@ -1,8 +1,8 @@
 import type { Host } from './host.ts';
-import type { Life } from './life.ts';
+import type { WorldInstance } from './life.ts';
 
 /** The debounce, in real ms, before a standby world starts replaying to the selected time. */
-const AIM_DELAY_MS = 150;
+const SEEK_DEBOUNCE_MS = 150;
 /** The delay between an input and background replaying, in real ms, so that the input's output appears first. */
 const FOLLOW_DELAY_MS = 500;
 const SLICE_MS = 8;
@@ -14,25 +14,25 @@ const PAUSE_MS = { wanted: 1, otherwise: 12 } as const;
 /** Without new input, standby worlds only catch up once the main world has run this many steps. */
 const BATCH_STEPS = 500;
 /** The maximum number of standby worlds. */
-const MOST = 4;
+const MAX_WORLDS = 4;
 
-interface Follower {
-	life: Life;
+interface StandbyWorld {
+	life: WorldInstance;
 	/** The number of the main world's inputs that have been scheduled in this world. */
 	given: number;
 }
 
-const timeOf = ({ life }: Follower): number => life.world.sim.now;
+const timeOf = ({ life }: StandbyWorld): number => life.world.sim.now;
 
 /**
  * A pool of standby worlds that makes Undo, branching and tests fast. A simulation can't be rewound or copied, so these
  * worlds replay the main world's inputs in the background, and pause at times that are likely to be needed. Callers
  * take the nearest one and only simulate the remainder.
  */
-export class Standby {
-	private followers: Follower[] = [];
+export class StandbyPool {
+	private worlds: StandbyWorld[] = [];
 	/** The past virtual time that the user is viewing, if any. */
-	private goal: number | undefined;
+	private seekTime: number | undefined;
 	/** The main world's progress when all standby worlds last reached their targets. */
 	private placedAt: { steps: number; inputs: number } | undefined;
 	private hasFailed = false;
@@ -47,24 +47,24 @@ export class Standby {
 	 * them as they are
 	 */
 	constructor(
-		private readonly present: () => Life | undefined,
-		private readonly begin: () => Life,
-		private readonly places: () => readonly number[] | undefined,
+		private readonly mainWorld: () => WorldInstance | undefined,
+		private readonly begin: () => WorldInstance,
+		private readonly targets: () => readonly number[] | undefined,
 		private readonly host: Host
 	) {}
 
 	/** Schedules a standby world to replay up to `t`, the time that the user is viewing. */
-	aim(t: number): void {
-		this.goal = t;
+	seek(t: number): void {
+		this.seekTime = t;
 		this.placedAt = undefined;
-		this.after(AIM_DELAY_MS);
+		this.after(SEEK_DEBOUNCE_MS);
 	}
 
 	/** Schedules the standby worlds to catch up after the main world has advanced. */
 	follow(): void {
 		const { placedAt } = this;
-		const world = this.present()?.world;
-		this.goal = undefined;
+		const world = this.mainWorld()?.world;
+		this.seekTime = undefined;
 		if (!world || this.cancel || this.hasFailed) return;
 		if (placedAt?.inputs !== world.inputs.length || world.sim.steps - placedAt.steps >= BATCH_STEPS)
 			this.after(FOLLOW_DELAY_MS);
@@ -89,10 +89,10 @@ export class Standby {
 	 * @param fallbackTime the target time if the user isn't viewing history
 	 * @returns the world once it has reached the target. It stays in the pool.
 	 */
-	visit(asked: number): Life | undefined {
-		const t = this.goal ?? asked;
+	visit(fallbackTime: number): WorldInstance | undefined {
+		const t = this.seekTime ?? fallbackTime;
 		// Wait for the debounce. Otherwise, dragging the timeline backwards would create a new world at every position.
-		if (this.goal !== undefined && this.cancel && !this.before(t)) return undefined;
+		if (this.seekTime !== undefined && this.cancel && !this.before(t)) return undefined;
 		return this.advance(t, SLICE_MS) ? this.before(t)?.life : undefined;
 	}
 
@@ -100,18 +100,18 @@ export class Standby {
 	 * Removes and returns the standby world at `t`, to become the new main world. Standby worlds that have passed `t` are
 	 * discarded.
 	 */
-	take(t: number): Life | undefined {
+	take(t: number): WorldInstance | undefined {
 		this.stop();
 		const taken = this.before(t);
 		if (!taken) return undefined;
 		const { world } = taken.life;
 		world.dropPlanned(t);
-		this.followers = this.followers.filter((one) => one !== taken && timeOf(one) <= t);
-		for (const follower of this.followers) {
-			follower.life.world.dropPlanned(t);
-			follower.given = Math.min(follower.given, world.inputs.length);
+		this.worlds = this.worlds.filter((one) => one !== taken && timeOf(one) <= t);
+		for (const standby of this.worlds) {
+			standby.life.world.dropPlanned(t);
+			standby.given = Math.min(standby.given, world.inputs.length);
 		}
-		this.goal = this.placedAt = undefined;
+		this.seekTime = this.placedAt = undefined;
 		return taken.life;
 	}
 
@@ -119,25 +119,25 @@ export class Standby {
 	 * Removes and returns the most advanced standby world, with all inputs scheduled. Running it to the present yields a
 	 * copy of the main world.
 	 */
-	takeCopy(): Life {
+	takeCopy(): WorldInstance {
 		const copy = this.before(Infinity) ?? this.add();
-		this.giveInputs(copy, Infinity);
-		this.followers = this.followers.filter((one) => one !== copy);
+		this.scheduleInputs(copy, Infinity);
+		this.worlds = this.worlds.filter((one) => one !== copy);
 		this.placedAt = undefined;
 		return copy.life;
 	}
 
 	/** Discards all standby worlds. */
-	drop(): void {
+	clear(): void {
 		this.stop();
-		this.followers = [];
-		this.goal = this.placedAt = undefined;
+		this.worlds = [];
+		this.seekTime = this.placedAt = undefined;
 		this.hasFailed = false;
 	}
 
 	private after(ms: number): void {
 		this.stop();
-		this.cancel = this.host.after(ms, () => this.go());
+		this.cancel = this.host.after(ms, () => this.tick());
 	}
 
 	private stop(): void {
@@ -145,16 +145,16 @@ export class Standby {
 		this.cancel = undefined;
 	}
 
-	private go(): void {
+	private tick(): void {
 		this.cancel = undefined;
 		try {
-			if (this.goal === undefined) {
-				if (!this.spread()) this.after(PAUSE_MS.otherwise);
-			} else if (!this.advance(this.goal, SLICE_MS)) this.after(PAUSE_MS.wanted);
+			if (this.seekTime === undefined) {
+				if (!this.fillTargets()) this.after(PAUSE_MS.otherwise);
+			} else if (!this.advance(this.seekTime, SLICE_MS)) this.after(PAUSE_MS.wanted);
 		} catch {
 			// Ignore errors in this speculative work. If a standby world is really needed, the replay is retried and any
 			// error is reported then.
-			this.drop();
+			this.clear();
 			this.hasFailed = true;
 		}
 	}
@@ -163,53 +163,53 @@ export class Standby {
 	 * Runs one slice towards the highest-priority target that no standby world has reached.
 	 * @returns true if there's nothing left to do
 	 */
-	private spread(): boolean {
-		const world = this.present()?.world;
-		const places = world && this.places();
-		if (!places) return true;
-		let free = this.followers;
+	private fillTargets(): boolean {
+		const world = this.mainWorld()?.world;
+		const targets = world && this.targets();
+		if (!targets) return true;
+		let free = this.worlds;
 		let vacant = 0;
-		for (const [rank, place] of places.entries()) {
+		for (const [rank, target] of targets.entries()) {
 			// A new standby world must replay from the start, so only create one for the top target or if the pool isn't
 			// full.
-			const mayAdd = rank === 0 || this.followers.length < places.length;
-			const follower = this.before(place, free) ?? (mayAdd ? this.add() : undefined);
-			if (!follower) vacant++;
-			else if (!this.run(follower, place, SLICE_MS)) return false;
-			free = free.filter((one) => one !== follower);
+			const mayAdd = rank === 0 || this.worlds.length < targets.length;
+			const standby = this.before(target, free) ?? (mayAdd ? this.add() : undefined);
+			if (!standby) vacant++;
+			else if (!this.run(standby, target, SLICE_MS)) return false;
+			free = free.filter((one) => one !== standby);
 		}
 		const surplus = free.slice(vacant);
-		this.followers = this.followers.filter((one) => !surplus.includes(one));
+		this.worlds = this.worlds.filter((one) => !surplus.includes(one));
 		this.placedAt = { steps: world.sim.steps, inputs: world.inputs.length };
 		return true;
 	}
 
 	/** Returns the latest standby world that hasn't passed `t`. */
-	private before(t: number, among = this.followers): Follower | undefined {
+	private before(t: number, among = this.worlds): StandbyWorld | undefined {
 		return among.filter((one) => timeOf(one) <= Math.max(t, this.begunAt)).sort((a, b) => timeOf(b) - timeOf(a))[0];
 	}
 
-	private add(): Follower {
-		const follower = { life: this.begin(), given: 0 };
-		this.begunAt = timeOf(follower);
-		this.followers = [...this.followers.slice(0, MOST - 1), follower];
-		return follower;
+	private add(): StandbyWorld {
+		const standby = { life: this.begin(), given: 0 };
+		this.begunAt = timeOf(standby);
+		this.worlds = [...this.worlds.slice(0, MAX_WORLDS - 1), standby];
+		return standby;
 	}
 
-	private giveInputs(follower: Follower, upTo: number): void {
-		const inputs = this.present()?.world.inputs ?? [];
-		while (follower.given < inputs.length && inputs[follower.given]!.t <= upTo)
-			follower.life.world.plan(inputs[follower.given++]!);
+	private scheduleInputs(standby: StandbyWorld, upTo: number): void {
+		const inputs = this.mainWorld()?.world.inputs ?? [];
+		while (standby.given < inputs.length && inputs[standby.given]!.t <= upTo)
+			standby.life.world.plan(inputs[standby.given++]!);
 	}
 
 	/** Runs a standby world for up to `ms` of real time, and returns true if it has reached `t`. */
-	private run(follower: Follower, t: number, ms: number): boolean {
-		const { sim } = follower.life.world;
+	private run(standby: StandbyWorld, t: number, ms: number): boolean {
+		const { sim } = standby.life.world;
 		const begun = this.host.clock();
-		this.giveInputs(follower, t);
-		const isThere = sim.now > t || sim.runUntil(t, () => this.host.clock() - begun >= ms);
-		const present = this.present();
-		if (present) sim.trace.share(present.world.sim.trace);
-		return isThere;
+		this.scheduleInputs(standby, t);
+		const hasArrived = sim.now > t || sim.runUntil(t, () => this.host.clock() - begun >= ms);
+		const main = this.mainWorld();
+		if (main) sim.trace.share(main.world.sim.trace);
+		return hasArrived;
 	}
 }

@@ -4,7 +4,7 @@ import type { LessonRunner } from '../../../core/lesson/run/runner.ts';
 import { WorldMachines } from '../../../core/lesson/run/world-machines.ts';
 import { activityAfter, type TestActivity } from '../../../core/lesson/run/test-activity.ts';
 import type { Host } from './host.ts';
-import type { Life } from './life.ts';
+import type { WorldInstance } from './life.ts';
 import type { Pacer } from './pacer.ts';
 
 export { testFix } from '../../../core/lesson/incident/test-fix.ts';
@@ -18,7 +18,7 @@ const SLICE_MS = 16;
  * @throws if the test throws, or if the learner's simulation is replaced in the meantime
  */
 export async function testCopy<Result>(
-	{ world, lesson }: Life,
+	{ world, lesson }: WorldInstance,
 	test: (runner: LessonRunner, machines: WorldMachines) => Play<Result>,
 	pacer: Pacer,
 	host: Host
@@ -32,19 +32,19 @@ export async function testCopy<Result>(
 		activity = { kind: 'settle', machines: [] };
 		sim.trace.listen((event) => (activity = activityAfter(activity, event, lesson!.step)));
 		return yield* test(lesson!, machines);
-	})(pacer.theWorld().sim.now);
+	})(pacer.requireWorld().sim.now);
 	try {
 		while (generation === pacer.generation) {
 			const begun = host.clock();
 			// Start the timer before the slice, so that the browser's minimum delay of 4 ms overlaps with the work.
-			const rested = pacer.rest();
+			const yielded = pacer.yieldToEventLoop();
 			while (!sim.awaited && host.clock() - begun < SLICE_MS) {
 				const next = play.next();
 				if (next.done) return next.value;
 			}
 			pacer.testing = activity;
 			pacer.frames.flush(false);
-			await (sim.awaited ? pacer.makers!.load(sim.awaited) : rested);
+			await (sim.awaited ? pacer.factory!.load(sim.awaited) : yielded);
 		}
 		throw new Error('another world was started');
 	} finally {

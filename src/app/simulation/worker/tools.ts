@@ -17,13 +17,13 @@ import { drillCode } from '../../../core/world/swarmlab-program.ts';
 import { World } from '../../../core/world/world.ts';
 import type { Authoring } from '../../../languages/en/authoring.ts';
 import type { Language } from '../../../core/locale/languages.ts';
-import { retried } from '../../ui/loading/retried.ts';
-import type { DrillNews, DrillWish } from './drilling.ts';
+import { withRetry } from '../../ui/loading/retried.ts';
+import type { DrillUpdate, DrillRequest } from './drilling.ts';
 import { continueReplay } from './grading.ts';
 import { unpackRecording } from '../../../classroom/progress/unpack.ts';
-import { loadAllButDrill, loadPart } from './parts.ts';
+import { loadAllButDrill, loadModule } from './parts.ts';
 
-const drillPictures = () => retried(() => import('../../../core/drill/pictures.ts'));
+const drillPictures = () => withRetry(() => import('../../../core/drill/pictures.ts'));
 
 /**
  * Worker functions that don't use the running simulation. They create their own worlds, so the page runs them in a
@@ -34,7 +34,7 @@ const TOOLS = {
 	measure,
 	/** Converts a recording to the Markdown draft of a lesson. */
 	async recordedLesson(recording: Recording, language: Language): Promise<string> {
-		const texts: unknown = await retried(() => import(`../../../languages/${language}/authoring.ts`));
+		const texts: unknown = await withRetry(() => import(`../../../languages/${language}/authoring.ts`));
 		return recordedLesson(recording, new World(recording), (texts as { authoring: Authoring }).authoring.recorded);
 	},
 	/** Returns the risks that remained when an incident's latest fix passed. Later inputs are ignored. */
@@ -65,7 +65,8 @@ const TOOLS = {
 		return recording;
 	},
 	/** Continues this worker's fire drill until there is progress to report. */
-	drillOn: async (wish: DrillWish): Promise<DrillNews> => (await retried(() => import('./drilling.ts'))).drillOn(wish),
+	drillOn: async (request: DrillRequest): Promise<DrillUpdate> =>
+		(await withRetry(() => import('./drilling.ts'))).drillOn(request),
 	/** The diagrams of a drill's report. */
 	appPicture: async (run: Run, stackText: string) => (await drillPictures()).appPicture(run, stackText),
 	rolloutPicture: async (run: Run, service: string, stackText: string) =>
@@ -77,12 +78,12 @@ const TOOLS = {
 	 * @param packed the recordings of other lessons, in their storage format
 	 */
 	ownFiles: async (recording: Recording, packed: readonly string[]) =>
-		(await retried(() => import('./own-files.ts'))).ownFiles([
+		(await withRetry(() => import('./own-files.ts'))).ownFiles([
 			...packed.map((text) => unpackRecording(text)),
 			recording
 		]),
 	zippedFolder: async (recording: Recording, language: Language, title: string, notes: string) =>
-		(await retried(() => import('./zipped-folder.ts'))).zippedFolder(recording, language, title, notes),
+		(await withRetry(() => import('./zipped-folder.ts'))).zippedFolder(recording, language, title, notes),
 	/** Exports a recording as a script, a transcript or an asciicast. */
 	exported: (recording: Recording, form: ExportFormat, titles: Titles): string =>
 		exportSession(recording, (beginning) => new World(beginning), form, titles)
@@ -94,13 +95,13 @@ export type Tools = typeof TOOLS;
  * Runs a tool by name. Tools simulate synchronously, so all lazy modules are loaded first, except for the large and
  * rarely used drill module. If a tool turns out to need that module, it's loaded and the tool runs again.
  */
-export async function runTool(name: keyof Tools, given: readonly unknown[]): Promise<unknown> {
+export async function runTool(name: keyof Tools, args: readonly unknown[]): Promise<unknown> {
 	await loadAllButDrill();
-	const run = async (): Promise<unknown> => await Reflect.apply(TOOLS[name], undefined, given);
+	const run = async (): Promise<unknown> => await Reflect.apply(TOOLS[name], undefined, args);
 	if (drillCode.isThere) return run();
 	const first = run();
 	await first.catch(() => {});
 	if (!drillCode.wasMissed) return first;
-	await loadPart(drillCode);
+	await loadModule(drillCode);
 	return run();
 }

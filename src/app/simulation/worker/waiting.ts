@@ -3,7 +3,7 @@ import type { TaskSummary } from '../../../core/trace-events.ts';
 import type { ClusterView, SeenEvent } from '../../../core/view/cluster.ts';
 import { hangOf, troubleOf, type Hang } from '../../../core/view/hangs.ts';
 import { majorityIn, sidesOf } from '../../../core/view/sides.ts';
-import type { WorldFace } from './world-face.ts';
+import type { WorldApi } from './world-face.ts';
 
 /** Describes the operations that a learner may be waiting for. */
 export interface Waits {
@@ -14,21 +14,21 @@ export interface Waits {
 }
 
 /** How long a command must run before "Skip the wait" is offered, in virtual ms. */
-const NOTICED_MS = 1000;
+const SKIPPABLE_AFTER_MS = 1000;
 /** The maximum virtual time that one skip covers. */
-const MOST_MS = 120_000;
+const MAX_SKIP_MS = 120_000;
 /** After a visible change, a skip continues until there has been no further change for this long. */
-const TOGETHER_MS = 1000;
+const QUIET_MS = 1000;
 /** The maximum time that a skip continues after the first visible change. */
 const BURST_MS = 3000;
 
 export function waitsIn(
-	world: Pick<WorldFace, 'view' | 'sim'> & { terminal(machine: string): { isRead(): boolean } }
+	world: Pick<WorldApi, 'view' | 'sim'> & { terminal(machine: string): { isRead(): boolean } }
 ): Waits {
 	const { view, sim } = world;
 	const waits: Waits = { isUnderWay: false, hangs: {} };
 	for (const command of view.commands) {
-		if (command.code !== undefined || sim.now - command.at < NOTICED_MS) continue;
+		if (command.code !== undefined || sim.now - command.at < SKIPPABLE_AFTER_MS) continue;
 		const isRead = world.terminal(command.machine).isRead();
 		const hang = hangOf(view, command, sim.now, isRead);
 		if (hang) waits.hangs[command.machine] = hang;
@@ -47,7 +47,7 @@ function isElecting(view: ClusterView): boolean {
 }
 
 /** Returns true if tasks are starting or stopping, or if the leader hasn't yet noticed that a node went up or down. */
-function isSettling({ view, sim }: Pick<WorldFace, 'view' | 'sim'>): boolean {
+function isSettling({ view, sim }: Pick<WorldApi, 'view' | 'sim'>): boolean {
 	const leader = view.leader()?.machine;
 	const store = view.bestStore();
 	if (leader === undefined || !store) return false;
@@ -56,7 +56,7 @@ function isSettling({ view, sim }: Pick<WorldFace, 'view' | 'sim'>): boolean {
 	const isMisjudged = [...store.nodes.values()].some(({ id, state }) => (state === 'ready') !== isReached(id));
 	// Only expect a node's state to change soon after a disruption. A firewalled or locked node stays down forever.
 	const last =
-		isMisjudged && sim.trace.kept.findLast(({ t, type }) => sim.now - t >= REACTION_MS || UPSETS.includes(type));
+		isMisjudged && sim.trace.kept.findLast(({ t, type }) => sim.now - t >= REACTION_MS || DISRUPTIONS.includes(type));
 	if (last && sim.now - last.t < REACTION_MS) return true;
 	const isStopping = ({ state, desired, nodeId }: TaskSummary): boolean =>
 		state === 'running' &&
@@ -72,22 +72,22 @@ function isSettling({ view, sim }: Pick<WorldFace, 'view' | 'sim'>): boolean {
 	return [...store.services.values()].some((service) => {
 		const isUpdating = ['updating', 'rollback_started'].includes(service.updateState);
 		if (!isUpdating && !starting.has(service.id) && !hasNewImage) return false;
-		const trouble = troubleOf(view, service)?.kind;
+		const problem = troubleOf(view, service)?.kind;
 		// An update makes progress when tasks fail, but waits forever for a task that can't be scheduled.
-		if (isUpdating) return trouble !== 'placement';
-		return trouble ? trouble === 'image' && hasNewImage : starting.has(service.id);
+		if (isUpdating) return problem !== 'placement';
+		return problem ? problem === 'image' && hasNewImage : starting.has(service.id);
 	});
 }
 
 /** The maximum time that the swarm takes to react to a change, in virtual ms. */
 const REACTION_MS = 60_000;
-const UPSETS: readonly SeenEvent['type'][] = ['fault', 'machine', 'engine.swarm', 'raft.role'];
+const DISRUPTIONS: readonly SeenEvent['type'][] = ['fault', 'machine', 'engine.swarm', 'raft.role'];
 /** Matches commands that can make a missing image available, so that a rejected task's next attempt may succeed. */
 const PROVIDES_IMAGE = /\bdocker (?:\w+ )?(?:build|push|pull|load|tag)\b/;
 const STARTING = ['new', 'pending', 'assigned', 'accepted', 'preparing', 'ready', 'starting'];
 
 /** Returns true if an event visibly changes a diagram. */
-function isNoticed(event: SeenEvent): boolean {
+function isVisibleChange(event: SeenEvent): boolean {
 	switch (event.type) {
 		case 'task.state':
 			return event.was !== event.task.state && !STARTING.includes(event.task.state);
@@ -111,9 +111,9 @@ function isNoticed(event: SeenEvent): boolean {
  * Decides when "Skip the wait" ends: when a goal, a prediction's result or the leader changes, when a command exits, or
  * shortly after any other visible change.
  */
-export class Skip {
+export class WaitSkip {
 	/** The virtual time at which the skip ends at the latest. It never increases. */
-	private latest: number;
+	private deadline: number;
 	private changedAt = Infinity;
 	private seen: number;
 	private readonly results: string;
@@ -122,10 +122,10 @@ export class Skip {
 	private readonly failing: readonly string[];
 
 	constructor(
-		private readonly world: Pick<WorldFace, 'view' | 'sim'>,
+		private readonly world: Pick<WorldApi, 'view' | 'sim'>,
 		private readonly lesson: LessonState | undefined
 	) {
-		this.latest = world.sim.now + MOST_MS;
+		this.deadline = world.sim.now + MAX_SKIP_MS;
 		this.seen = world.sim.trace.kept.length;
 		this.results = this.resultsNow();
 		this.leader = world.view.leader()?.machine;
@@ -139,11 +139,11 @@ export class Skip {
 		this.seen += events.length;
 		if (this.resultsNow() !== this.results || events.some(({ type }) => type === 'command.end')) return true;
 		if (view.leader()?.machine !== this.leader) return true;
-		if (events.some((event) => isNoticed(event) && !this.failsAgain(event))) {
+		if (events.some((event) => isVisibleChange(event) && !this.failsAgain(event))) {
 			this.changedAt = sim.now;
-			this.latest = Math.min(this.latest, sim.now + BURST_MS);
+			this.deadline = Math.min(this.deadline, sim.now + BURST_MS);
 		}
-		return sim.now >= Math.min(this.latest, this.changedAt + TOGETHER_MS);
+		return sim.now >= Math.min(this.deadline, this.changedAt + QUIET_MS);
 	}
 
 	private failsAgain(event: SeenEvent): boolean {

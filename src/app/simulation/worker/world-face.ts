@@ -9,7 +9,7 @@ import type { Disk, Refusal } from '../../../core/world/machine-files.ts';
 import type { RunResult } from './protocol.ts';
 
 /** The interface through which the worker uses a simulated world (see core/world). */
-export interface WorldFace {
+export interface WorldApi {
 	readonly sim: Sim;
 	/** The underlying world, for incident tests that inspect containers and volumes. */
 	readonly inside?: World;
@@ -21,7 +21,7 @@ export interface WorldFace {
 		resize(columns: number, rows: number): void;
 		isRead(): boolean;
 		/** Returns true if the shell is at its prompt, but part of the typed line hasn't been echoed yet. */
-		owesEcho(): boolean;
+		hasPendingEcho(): boolean;
 		onOutput(listener: (text: string) => void): void;
 	};
 	/** Runs a command line outside the terminal, and calls `done` when it exits. */
@@ -53,17 +53,17 @@ export interface WorldFace {
 }
 
 /** Creates the worlds and lesson runners for one session. The modules that they need to start are already loaded. */
-export interface Makers {
+export interface WorldFactory {
 	/**
 	 * Creates a world with the recording's inputs scheduled.
 	 * @param recording overrides the session's recording. It must have the same seed and cluster.
 	 */
-	world(recording?: Recording): WorldFace;
+	world(recording?: Recording): WorldApi;
 	/**
 	 * Creates the runner that checks the lesson's goals in `world`, or returns undefined in a sandbox.
 	 * @param onChange called after the goals have been checked
 	 */
-	lesson(world: WorldFace, onChange: () => void): LessonRunner | undefined;
+	lesson(world: WorldApi, onChange: () => void): LessonRunner | undefined;
 	/** Loads a lazy module that a world is waiting for. */
-	load(part: Late): Promise<void>;
+	load(module: Late): Promise<void>;
 }

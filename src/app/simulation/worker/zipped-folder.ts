@@ -5,7 +5,7 @@ import { bytesOf } from '../../../core/sim/utf8.ts';
 import type { Recording } from '../../../core/world/recording.ts';
 import { World } from '../../../core/world/world.ts';
 import type { Language } from '../../../core/locale/languages.ts';
-import { retried } from '../../ui/loading/retried.ts';
+import { withRetry } from '../../ui/loading/retried.ts';
 
 const UNIX = 3;
 
@@ -16,7 +16,7 @@ export async function zippedFolder(
 	title: string,
 	notes: string
 ): Promise<{ name: string; zip: Uint8Array<ArrayBuffer> }> {
-	const texts: unknown = await retried(() => import(`../../../languages/${language}/folder.ts`));
+	const texts: unknown = await withRetry(() => import(`../../../languages/${language}/folder.ts`));
 	const words = (texts as { folder: ProjectFolderTexts }).folder;
 	const name = recording.lesson.replace(/[^\w-]+/g, '-');
 	const zip: Zippable = {};

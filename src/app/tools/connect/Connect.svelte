@@ -12,7 +12,7 @@
 	import Bench from '../../page/frame/layouts/Bench.svelte';
 	import { followLearner } from '../../page/frame/layouts/follow-learner.svelte.ts';
 	import LessonWithPeek from '../../page/frame/layouts/LessonWithPeek.svelte';
-	import { isDesk } from '../../page/settings/layout.ts';
+	import { isDesktop } from '../../page/settings/layout.ts';
 	import Segmented from '../../ui/widgets/Segmented.svelte';
 	import Separator from '../../ui/widgets/Separator.svelte';
 	import type { Area } from '../../work/saving/desk.ts';
@@ -34,7 +34,7 @@
 	let t = $derived(textsIn(settings.language));
 	let session = $derived(app.session);
 	let views = $derived(viewsFor(session, settings.language));
-	let isWide = $derived(isDesk(settings.layout));
+	let isWide = $derived(isDesktop(settings.layout));
 	let panes = $derived<Area[]>(walk.lesson ? ['lesson', 'terminal', 'diagram'] : ['terminal', 'diagram']);
 	let pane = $derived<Area>(panes.includes(workspace.area) ? workspace.area : 'terminal');
 
@@ -89,10 +89,10 @@
 		/>
 		<button
 			class="icon-button"
-			aria-label={`${settings.t.top.theme.label}: ${settings.t.top.theme[settings.ground]}`}
+			aria-label={`${settings.t.top.theme.label}: ${settings.t.top.theme[settings.colorScheme]}`}
 			title={settings.t.top.theme.label}
-			onclick={() => settings.setTheme(settings.ground === 'dark' ? 'light' : 'dark')}
-			><Icon name={settings.ground === 'dark' ? 'moon' : 'sun'} /></button
+			onclick={() => settings.setTheme(settings.colorScheme === 'dark' ? 'light' : 'dark')}
+			><Icon name={settings.colorScheme === 'dark' ? 'moon' : 'sun'} /></button
 		>
 	</header>
 	<p class="real"><Icon name="bolt" size={15} /><span><strong>{t.banner}</strong> {t.bannerText}</span></p>

@@ -9,11 +9,11 @@ import { VIEWS } from '../../page/frame/parts.ts';
 import type { Route } from '../../page/routing/route.ts';
 import { TERMINAL } from '../../panes/xterm/parts.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
-import { StoryEvents } from '../../simulation/session/story-events.ts';
-import { wantedLanguage } from '../../page/settings/settings.svelte.ts';
-import { CLUSTER_WORDS } from '../../page/settings/texts.ts';
+import { EventLog } from '../../simulation/session/story-events.ts';
+import { initialLanguage } from '../../page/settings/settings.svelte.ts';
+import { LAZY_CLUSTER_TEXTS } from '../../page/settings/texts.ts';
 import { AppState } from '../../page/state/app-state.svelte.ts';
-import { Walk } from '../../page/state/walk.svelte.ts';
+import { LessonNavigator } from '../../page/state/walk.svelte.ts';
 import { escapeText } from '../../../core/formats/html.ts';
 import { ServerConnection } from './link.svelte.ts';
 import type { FromServer, Whole } from '../../../common/connect-protocol.ts';
@@ -26,12 +26,12 @@ const DIAGRAMS: readonly DiagramName[] = ['replicas', 'raft', 'ingress', 'networ
 /**
  * Lesson navigation for a real swarm. Jumping to a step doesn't replay the earlier steps, so the swarm isn't changed.
  */
-class RealWalk extends Walk {
+class RealWalk extends LessonNavigator {
 	override readonly isSimulated = false;
 	/** Called when the lesson step changes, to notify the server. */
 	onStepChange: (index: number) => void = () => {};
 
-	override walkTo(index: number): Promise<void> {
+	override goToStep(index: number): Promise<void> {
 		const step = this.lesson?.steps[index];
 		if (!step) return Promise.resolve();
 		this.step = index;
@@ -41,7 +41,7 @@ class RealWalk extends Walk {
 	}
 
 	override playTo(index: number): Promise<void> {
-		return this.walkTo(index);
+		return this.goToStep(index);
 	}
 }
 
@@ -72,10 +72,10 @@ export class ConnectState extends AppState {
 
 	/** Loads the page's lazy modules, and then starts connecting to the server. */
 	async open(): Promise<void> {
-		await this.speak(wantedLanguage());
+		await this.initLanguage(initialLanguage());
 		this.router.route = { page: 'sandbox' };
 		this.workspace.area = 'terminal';
-		const parts = [CLUSTER_VIEWS, CLUSTER_WORDS[this.settings.language], TERMINAL, COURSE_TITLES];
+		const parts = [CLUSTER_VIEWS, LAZY_CLUSTER_TEXTS[this.settings.language], TERMINAL, COURSE_TITLES];
 		await Promise.all(parts.map((part) => part.request()));
 		void this.link.open();
 	}
@@ -129,7 +129,7 @@ export class ConnectState extends AppState {
 		this.missing = missing;
 		this.mayBreak = mayBreak;
 		await this.showLesson(session, lesson?.lesson ?? '');
-		session.facts.past = new StoryEvents(events);
+		session.facts.past = new EventLog(events);
 		session.adopt({ t: now, view, lesson, output }, recording);
 		session.playback.status = statusAt(now);
 		// The lesson and the sandbox share one session, because there's only one real swarm.

@@ -1,6 +1,6 @@
 import { mount } from 'svelte';
 import { keepFocus } from '../../ui/dom/keep-focus.ts';
-import { noteWhatIsMissing } from '../../page/offline/missing.ts';
+import { reportLoadFailures } from '../../page/offline/missing.ts';
 import { ConnectState } from './connect-state.svelte.ts';
 import Connect from './Connect.svelte';
 
@@ -8,6 +8,6 @@ import Connect from './Connect.svelte';
 addEventListener('hashchange', (event) => event.stopImmediatePropagation(), true);
 const app = new ConnectState();
 mount(Connect, { target: document.getElementById('app')!, props: { app } });
-noteWhatIsMissing(app);
+reportLoadFailures(app);
 keepFocus();
 void app.open();

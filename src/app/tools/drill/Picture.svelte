@@ -3,7 +3,7 @@
 	import { diagramModule } from '../../cluster/diagrams/diagram-table.ts';
 	import Shown from '../../cluster/diagrams/frame/Shown.svelte';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
-	import { CLUSTER_WORDS } from '../../page/settings/texts.ts';
+	import { LAZY_CLUSTER_TEXTS } from '../../page/settings/texts.ts';
 
 	let { name, view, asText }: { name: 'app' | 'rollout'; view: unknown; asText: boolean } = $props();
 	const settings = useSettings();
@@ -12,7 +12,7 @@
 	const ignore = (): void => {};
 </script>
 
-{#if paper && CLUSTER_WORDS[language].now}
+{#if paper && LAZY_CLUSTER_TEXTS[language].now}
 	<Shown
 		form={asText ? 'text' : 'full'}
 		narrow={settings.layout === 'phone'}

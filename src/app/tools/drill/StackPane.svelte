@@ -57,7 +57,7 @@
 				eraOf(DEFAULT_ERA).capabilities.compose.newest,
 				editorTexts.ignoredShort
 			),
-			allows: (length) => length <= LARGEST_FILE || (notices.say(editorTexts.tooLong), false),
+			allows: (length) => length <= LARGEST_FILE || (notices.show(editorTexts.tooLong), false),
 			onType: (typed) => drillState.edit(typed),
 			onSave: () => {}
 		});

@@ -3,7 +3,7 @@ import type { Progress, Report } from '../../../core/drill/report.ts';
 import type { GivenFile } from '../../panes/file-import/read-given.ts';
 import { stackFiles } from '../../panes/file-import/stack-command.ts';
 import { startWorker, type WorkerClient } from '../../simulation/worker-client/client.ts';
-import { keep, kept } from '../../work/storage/storage.ts';
+import { saveValue, loadValue } from '../../work/storage/storage.ts';
 
 /** The cluster sizes that the fire drill offers, as [managers, workers]. */
 export const SWARM_SIZES = [
@@ -23,7 +23,7 @@ const isFile = (value: unknown): value is GivenFile =>
  * continues while the user watches a replay.
  */
 class DrillState {
-	file = $state.raw<GivenFile>(kept('drill', isFile) ?? { name: 'compose.yaml', text: '' });
+	file = $state.raw<GivenFile>(loadValue('drill', isFile) ?? { name: 'compose.yaml', text: '' });
 	/**
 	 * Additional files that the stack file refers to. They aren't saved in the browser, because they may contain secrets.
 	 */
@@ -49,7 +49,7 @@ class DrillState {
 
 	edit(text: string, name = this.file.name): void {
 		this.file = { name, text };
-		keep('drill', this.file);
+		saveValue('drill', this.file);
 	}
 
 	/**

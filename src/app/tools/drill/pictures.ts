@@ -2,9 +2,9 @@ import type { Run } from '../../../core/drill/report.ts';
 import type { AppViewModel } from '../../../core/view/app.ts';
 import type { RolloutViewModel } from '../../../core/view/rollout.ts';
 import { startWorker, type WorkerClient } from '../../simulation/worker-client/client.ts';
-import { Late } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/late.svelte.ts';
 
-export const PICTURE = new Late(() => import('./Picture.svelte'));
+export const PICTURE = new Lazy(() => import('./Picture.svelte'));
 
 /** The worker that replays test runs for all of the report's diagrams. It's closed when no requests are pending. */
 let shared: { client: WorkerClient; failed: Promise<never>; users: number } | undefined;

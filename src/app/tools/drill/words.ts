@@ -2,7 +2,7 @@ import type { DrillPageWords } from '../../../languages/en/drill-page.ts';
 import type { DrillWords } from '../../../core/drill/english/texts.ts';
 import type { EditorWords } from '../../../languages/en/editor.ts';
 import { byLanguage } from '../../../core/locale/languages.ts';
-import { Late } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/late.svelte.ts';
 
 export interface ReportTexts {
 	drill: DrillWords;
@@ -12,7 +12,7 @@ export interface ReportTexts {
 
 export const REPORT_TEXTS = byLanguage(
 	(language) =>
-		new Late(async () => {
+		new Lazy(async () => {
 			const parts = (await Promise.all([
 				import(`../../../languages/${language}/drill.ts`),
 				import(`../../../languages/${language}/drill-page.ts`),

@@ -2,7 +2,7 @@
 <script lang="ts">
 	import { tick } from 'svelte';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import type { KeptWorld } from '../../work/storage/worlds.ts';
+	import type { SavedWorld } from '../../work/storage/worlds.ts';
 	import Dialog from '../../ui/widgets/Dialog.svelte';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import { formatClock } from '../../ui/widgets/clock.ts';
@@ -15,12 +15,12 @@
 	/** ID of the sandbox that is being renamed, or '' if there's none. */
 	let renaming = $state('');
 	let name = $state('');
-	let removing = $state.raw<KeptWorld | undefined>();
+	let removing = $state.raw<SavedWorld | undefined>();
 	let list = $state<HTMLElement>();
 	let heading = $state<HTMLElement>();
 
 	let dates = $derived(new Intl.DateTimeFormat(settings.language, { dateStyle: 'medium', timeStyle: 'short' }));
-	const nameOf = (world: KeptWorld): string => world.name || t.unnamed(world.machines);
+	const nameOf = (world: SavedWorld): string => world.name || t.unnamed(world.machines);
 	const refresh = (): void => void (worlds = saving.worlds.of(''));
 
 	async function focus(id: string): Promise<void> {
@@ -28,7 +28,7 @@
 		(list?.querySelector<HTMLElement>(`[data-world="${id}"]`) ?? heading)?.focus();
 	}
 
-	async function rename(world: KeptWorld): Promise<void> {
+	async function rename(world: SavedWorld): Promise<void> {
 		renaming = world.id;
 		name = nameOf(world);
 		await tick();
@@ -46,7 +46,7 @@
 		void focus(id);
 	}
 
-	function remove({ id }: KeptWorld): void {
+	function remove({ id }: SavedWorld): void {
 		const at = worlds.findIndex((world) => world.id === id);
 		app.sandboxes.remove(id);
 		refresh();

@@ -1,5 +1,5 @@
-import { Late } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/late.svelte.ts';
 
-export const EXAMPLE_FILES = new Late(() => import('./examples.ts'));
+export const EXAMPLE_FILES = new Lazy(() => import('./examples.ts'));
 /** The bar that suggests example stacks in a new sandbox. */
-export const SUGGESTIONS = new Late(() => import('./Suggestions.svelte'));
+export const SUGGESTIONS = new Lazy(() => import('./Suggestions.svelte'));

@@ -1,7 +1,7 @@
 /**
  * How long without input until the user counts as away. The value for hidden tabs allows for their timers firing late.
  */
-const ABSENT_MS = { hidden: 118_000, shown: 600_000 } as const;
+const IDLE_MS = { hidden: 118_000, shown: 600_000 } as const;
 const INPUTS = ['keydown', 'pointerdown', 'pointermove', 'wheel', 'click', 'input', 'focusin'];
 
 const listeners = new Set<(isAttended: boolean) => void>();
@@ -15,24 +15,24 @@ function setAttended(now: boolean): void {
 }
 
 /** Restarts the inactivity timer. Call this whenever the user or a script uses the page. */
-export function noteActivity(): void {
+export function reportActivity(): void {
 	clearTimeout(timer);
-	timer = setTimeout(() => setAttended(false), ABSENT_MS[document.hidden ? 'hidden' : 'shown']);
+	timer = setTimeout(() => setAttended(false), IDLE_MS[document.hidden ? 'hidden' : 'shown']);
 	setAttended(true);
 }
 
-function noteVisibility(): void {
-	if (isAttended || !document.hidden) noteActivity();
+function onVisibilityChange(): void {
+	if (isAttended || !document.hidden) reportActivity();
 }
 
 /**
  * Calls `listener` when the user becomes inactive or active again.
  * @returns a function that unsubscribes
  */
-export function watchAttendance(listener: (isAttended: boolean) => void): () => void {
-	for (const type of INPUTS) addEventListener(type, noteActivity, { capture: true, passive: true });
-	document.addEventListener('visibilitychange', noteVisibility);
-	noteActivity();
+export function watchActivity(listener: (isAttended: boolean) => void): () => void {
+	for (const type of INPUTS) addEventListener(type, reportActivity, { capture: true, passive: true });
+	document.addEventListener('visibilitychange', onVisibilityChange);
+	reportActivity();
 	listeners.add(listener);
 	return () => listeners.delete(listener);
 }

@@ -6,7 +6,7 @@
 export async function copyText(text: string): Promise<boolean> {
 	try {
 		// Use a timeout, because some browsers never settle this promise while the page is in the background.
-		await Promise.race([navigator.clipboard.writeText(text), refusal()]);
+		await Promise.race([navigator.clipboard.writeText(text), rejectAfterTimeout()]);
 		return true;
 	} catch {
 		const focused = document.activeElement;
@@ -23,6 +23,6 @@ export async function copyText(text: string): Promise<boolean> {
 	}
 }
 
-function refusal(): Promise<never> {
+function rejectAfterTimeout(): Promise<never> {
 	return new Promise((_, reject) => setTimeout(() => reject(new Error('no answer')), 1000));
 }

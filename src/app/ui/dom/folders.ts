@@ -8,16 +8,16 @@ export interface DroppedFile {
  * Yields the files in a dropped or selected file or folder, recursively. Folders that `isWanted` rejects aren't read.
  */
 export async function* filesOf(
-	given: File | FileSystemEntry,
+	source: File | FileSystemEntry,
 	isWanted: (path: string) => boolean
 ): AsyncGenerator<DroppedFile> {
-	const path = given instanceof File ? given.webkitRelativePath || given.name : given.fullPath.replace(/^\//, '');
+	const path = source instanceof File ? source.webkitRelativePath || source.name : source.fullPath.replace(/^\//, '');
 	if (!isWanted(path)) return;
-	if (given instanceof File) yield { path, file: given };
-	else if (given.isFile)
-		yield { path, file: await new Promise((resolve, reject) => (given as FileSystemFileEntry).file(resolve, reject)) };
+	if (source instanceof File) yield { path, file: source };
+	else if (source.isFile)
+		yield { path, file: await new Promise((resolve, reject) => (source as FileSystemFileEntry).file(resolve, reject)) };
 	else {
-		const reader = (given as FileSystemDirectoryEntry).createReader();
+		const reader = (source as FileSystemDirectoryEntry).createReader();
 		// `readEntries` returns at most 100 entries per call, so repeat until it returns none.
 		for (;;) {
 			const next = await new Promise<FileSystemEntry[]>((resolve, reject) => reader.readEntries(resolve, reject));

@@ -3,7 +3,7 @@
  * initialisation.
  * @returns an object whose `isDue` becomes true one task after `isReady` does, and then stays true
  */
-export function taskAfter(isReady: () => boolean = () => true): { readonly isDue: boolean } {
+export function deferredFlag(isReady: () => boolean = () => true): { readonly isDue: boolean } {
 	let isDue = $state(false);
 	const ready = $derived(isReady());
 	$effect(() => {
@@ -22,7 +22,7 @@ export function taskAfter(isReady: () => boolean = () => true): { readonly isDue
  * Delays a reactive value by one task. Must be called during component initialisation.
  * @returns an object whose `current` is the delayed value, initially undefined
  */
-export function taskBehind<Value>(value: () => Value): { readonly current: Value | undefined } {
+export function deferredValue<Value>(value: () => Value): { readonly current: Value | undefined } {
 	let current = $state.raw<Value>();
 	$effect(() => {
 		const next = value();

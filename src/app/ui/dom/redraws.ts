@@ -7,7 +7,7 @@ const LONG_MS = 100;
  * Throttles redraws. After a slow redraw, the next one waits for the same amount of time, so that the page stays
  * responsive while a large cluster changes.
  */
-export class Redraws {
+export class RedrawThrottle {
 	private nextAt = 0;
 	private timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -18,15 +18,15 @@ export class Redraws {
 	 * Redraws as soon as the throttle allows.
 	 * @param isExpensive true to always redraw in a separate task
 	 */
-	request(isMuch: boolean): void {
+	request(isExpensive: boolean): void {
 		if (this.timer !== undefined) return;
-		const rest = this.nextAt - performance.now();
-		if (rest <= 0 && !isMuch) void this.measure();
-		else this.timer = setTimeout(() => void this.measure(), rest);
+		const delay = this.nextAt - performance.now();
+		if (delay <= 0 && !isExpensive) void this.measure();
+		else this.timer = setTimeout(() => void this.measure(), delay);
 	}
 
 	/** Runs any pending redraw immediately. */
-	catchUp(): void {
+	flush(): void {
 		if (this.timer === undefined) return;
 		clearTimeout(this.timer);
 		void this.measure();

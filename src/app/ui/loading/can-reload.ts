@@ -1,17 +1,17 @@
 /** The site's base URL. The built version of this module is one level below it, in `assets`. */
-export const SITE = import.meta.url.replace(/[^/]*\/[^/]*$/, '');
+export const SITE_URL = import.meta.url.replace(/[^/]*\/[^/]*$/, '');
 /**
  * The URL of the site's file list. It's cached last, so its presence marks a complete offline copy (see
  * page/offline/cache-site.ts).
  */
-export const LIST = `${SITE}files.json`;
+export const FILE_LIST_URL = `${SITE_URL}files.json`;
 /** The timeout for the connectivity check. On some networks, requests hang instead of failing. */
-const PATIENCE_MS = 4000;
+const TIMEOUT_MS = 4000;
 
 /** Returns true if any version of the site is completely cached for offline use. */
-export async function hasCopy(): Promise<boolean> {
+export async function hasOfflineCopy(): Promise<boolean> {
 	try {
-		return (await caches.match(LIST)) !== undefined;
+		return (await caches.match(FILE_LIST_URL)) !== undefined;
 	} catch {
 		return false;
 	}
@@ -19,9 +19,9 @@ export async function hasCopy(): Promise<boolean> {
 
 /** Returns true if reloading would work, because the site is cached or the server is reachable. */
 export async function canReload(): Promise<boolean> {
-	if (await hasCopy()) return true;
+	if (await hasOfflineCopy()) return true;
 	try {
-		const signal = AbortSignal.timeout(PATIENCE_MS);
+		const signal = AbortSignal.timeout(TIMEOUT_MS);
 		return (await fetch(location.pathname, { method: 'HEAD', cache: 'no-store', signal })).status < 500;
 	} catch {
 		return false;

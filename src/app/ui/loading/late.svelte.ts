@@ -1,32 +1,32 @@
-import { retried } from './retried.ts';
+import { withRetry } from './retried.ts';
 
 /** A module that is loaded on first use and then cached. */
-export class Late<Part extends object> {
+export class Lazy<Module extends object> {
 	/** The module, or undefined until it has loaded. Reading this doesn't start loading. */
-	loaded = $state.raw<Part | undefined>();
-	private loading: Promise<Part> | undefined;
-	private isAwaited = false;
+	loaded = $state.raw<Module | undefined>();
+	private loading: Promise<Module> | undefined;
+	private isScheduled = false;
 
-	constructor(private readonly load: () => Promise<Part>) {}
+	constructor(private readonly load: () => Promise<Module>) {}
 
 	/**
 	 * Returns the module, or undefined if it hasn't loaded yet. In that case, loading starts in the next task, and Svelte
 	 * updates the caller when it's done.
 	 */
-	get now(): Part | undefined {
-		if (!this.loaded && !this.isAwaited) {
-			this.isAwaited = true;
+	get now(): Module | undefined {
+		if (!this.loaded && !this.isScheduled) {
+			this.isScheduled = true;
 			setTimeout(() => {
-				this.isAwaited = false;
+				this.isScheduled = false;
 				this.request().catch(() => {});
 			});
 		}
 		return this.loaded;
 	}
 
-	request(): Promise<Part> {
-		this.loading ??= retried(this.load).then(
-			(part) => (this.loaded = part),
+	request(): Promise<Module> {
+		this.loading ??= withRetry(this.load).then(
+			(module) => (this.loaded = module),
 			(error: unknown) => {
 				// Forget the failed attempt, so that the next request retries.
 				this.loading = undefined;

@@ -1,28 +1,28 @@
 import { canReload } from './can-reload.ts';
 
 /** The delay before each retry. */
-const PAUSES_MS = [300, 2000];
+const RETRY_DELAYS_MS = [300, 2000];
 
-let tellMissing: (canReload: boolean) => void = () => {};
+let failureListener: (canReload: boolean) => void = () => {};
 
 /** Sets the listener that is called when a module fails to load after all retries. */
-export function whenMissing(listener: (canReload: boolean) => void): void {
-	tellMissing = listener;
+export function onLoadFailure(listener: (canReload: boolean) => void): void {
+	failureListener = listener;
 }
 
 /** Runs a dynamic import, and retries it on failure to survive brief network outages. */
-export async function retried<T>(load: () => Promise<T>): Promise<T> {
+export async function withRetry<T>(load: () => Promise<T>): Promise<T> {
 	let missingStyle: string | undefined;
 	for (let attempt = 0; ; attempt++) {
 		try {
-			if (missingStyle !== undefined) await renewStyle(missingStyle);
+			if (missingStyle !== undefined) await reloadStyleSheet(missingStyle);
 			missingStyle = undefined;
 			return await load();
 		} catch (error) {
 			missingStyle = /preload CSS for (\S+)/.exec(String(error))?.[1] ?? missingStyle;
-			const pause = PAUSES_MS[attempt];
+			const pause = RETRY_DELAYS_MS[attempt];
 			if (pause === undefined) {
-				void canReload().then(tellMissing);
+				void canReload().then(failureListener);
 				throw error;
 			}
 			await new Promise((resolve) => setTimeout(resolve, pause));
@@ -31,7 +31,7 @@ export async function retried<T>(load: () => Promise<T>): Promise<T> {
 }
 
 /** Reloads a style sheet that failed to load, which Vite never retries by itself. */
-function renewStyle(href: string): Promise<void> {
+function reloadStyleSheet(href: string): Promise<void> {
 	const old = [...document.querySelectorAll<HTMLLinkElement>('link[rel=stylesheet]')].find(
 		(link) => link.href === href
 	);

@@ -14,13 +14,13 @@ export function notesBelow(
 	notes: readonly string[],
 	style: CSSStyleDeclaration
 ): { texts: SVGElement[]; bottom: number } {
-	const brush = new OffscreenCanvas(1, 1).getContext('2d')!;
-	brush.font = `${SIZE}px ${fontOf(style)}`;
-	const lines = notes.flatMap((note) => wrapped(note, (line) => brush.measureText(line).width <= box.width));
-	const look = { fill: plainValue(style.color), 'font-family': fontOf(style), 'font-size': SIZE };
+	const context = new OffscreenCanvas(1, 1).getContext('2d')!;
+	context.font = `${SIZE}px ${fontOf(style)}`;
+	const lines = notes.flatMap((note) => wrapped(note, (line) => context.measureText(line).width <= box.width));
+	const attributes = { fill: plainValue(style.color), 'font-family': fontOf(style), 'font-size': SIZE };
 	return {
 		texts: lines.map((line, i) =>
-			svgElement('text', { x: box.x, y: box.bottom + GAP + (i + 1) * LINE, ...look }, line)
+			svgElement('text', { x: box.x, y: box.bottom + GAP + (i + 1) * LINE, ...attributes }, line)
 		),
 		bottom: box.bottom + (lines.length > 0 ? GAP + lines.length * LINE + (LINE - SIZE) : 0)
 	};

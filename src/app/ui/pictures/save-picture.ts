@@ -6,7 +6,7 @@ export type PictureFormat = 'svg' | 'png';
 /** PNGs are rendered at twice the size, so that they look sharp on slides and phones. */
 const SCALE = 2;
 /** The maximum canvas area in mobile Safari. */
-const MOST_PIXELS = 16_000_000;
+const MAX_PIXELS = 16_000_000;
 /** How long to wait for a diagram's entry animation before capturing it (see cluster/diagrams/motion.ts). */
 const APPEAR_MS = 600;
 
@@ -46,7 +46,7 @@ async function pngOf(svg: string): Promise<Blob> {
 	// Use a data URL, because the Content Security Policy doesn't allow blob images.
 	image.src = `data:image/svg+xml,${encodeURIComponent(svg)}`;
 	await image.decode();
-	const scale = Math.min(SCALE, Math.sqrt(MOST_PIXELS / (image.width * image.height)));
+	const scale = Math.min(SCALE, Math.sqrt(MAX_PIXELS / (image.width * image.height)));
 	const canvas = new OffscreenCanvas(Math.floor(image.width * scale), Math.floor(image.height * scale));
 	canvas.getContext('2d')!.drawImage(image, 0, 0, canvas.width, canvas.height);
 	return canvas.convertToBlob();

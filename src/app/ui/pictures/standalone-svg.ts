@@ -1,6 +1,6 @@
 import { notesBelow } from './notes-below.ts';
-import { copyOf, plainValue, svgElement } from './svg-copy.ts';
-import { tracedHtml } from './traced-html.ts';
+import { cloneWithStyles, plainValue, svgElement } from './svg-copy.ts';
+import { htmlToSvg } from './traced-html.ts';
 
 const MARGIN = 12;
 
@@ -21,16 +21,16 @@ export function standaloneSvg(picture: HTMLElement, title: string, notes: readon
 	svg.setAttribute('width', String(width));
 	svg.setAttribute('height', String(height));
 	svg.setAttribute('role', 'img');
-	const fill = groundOf(picture);
+	const fill = backgroundOf(picture);
 	svg.prepend(svgElement('title', {}, title), svgElement('rect', { x, y, width, height, fill }));
 	return `<?xml version="1.0" encoding="UTF-8"?>\n${new XMLSerializer().serializeToString(svg)}\n`;
 }
 
 /** Returns the background colour of an element, or of its nearest ancestor that has one. */
-function groundOf(element: Element | null): string {
+function backgroundOf(element: Element | null): string {
 	if (!element) return 'none';
 	const { backgroundColor } = getComputedStyle(element);
-	return backgroundColor === 'rgba(0, 0, 0, 0)' ? groundOf(element.parentElement) : plainValue(backgroundColor);
+	return backgroundColor === 'rgba(0, 0, 0, 0)' ? backgroundOf(element.parentElement) : plainValue(backgroundColor);
 }
 
 /** Returns an SVG copy of the diagram, and the bounding box of its content. */
@@ -42,10 +42,10 @@ function drawingOf(picture: HTMLElement): { svg: SVGElement; box: DOMRect } {
 	if (drawing) {
 		const { x, y, width, height } = drawing.getBBox();
 		const [left, top] = [Math.min(0, x), Math.min(0, y)];
-		return { svg: copyOf(drawing), box: new DOMRect(left, top, x + width - left, y + height - top) };
+		return { svg: cloneWithStyles(drawing), box: new DOMRect(left, top, x + width - left, y + height - top) };
 	}
 	const { x, y } = picture.getBoundingClientRect();
-	const traced = [...picture.children].flatMap(tracedHtml);
+	const traced = [...picture.children].flatMap(htmlToSvg);
 	const svg = svgElement('svg', {}, svgElement('g', { transform: `translate(${-x} ${-y})` }, ...traced));
 	return { svg, box: new DOMRect(0, 0, picture.scrollWidth, picture.scrollHeight) };
 }

@@ -45,7 +45,7 @@ export function svgElement(
 }
 
 /** Clones an SVG element with its computed styles as attributes, so that it doesn't depend on the page's CSS. */
-export function copyOf(element: SVGElement, around?: CSSStyleDeclaration): SVGElement {
+export function cloneWithStyles(element: SVGElement, parentStyle?: CSSStyleDeclaration): SVGElement {
 	const copy = document.createElementNS(NAMESPACE, element.localName);
 	const style = getComputedStyle(element);
 	for (const { name, value } of element.attributes)
@@ -54,7 +54,7 @@ export function copyOf(element: SVGElement, around?: CSSStyleDeclaration): SVGEl
 		// Skip elements such as patterns, which have `patternTransform` instead.
 		if (name === 'transform' && !(element instanceof SVGGraphicsElement)) continue;
 		const value = style.getPropertyValue(name);
-		const before = INHERITED.has(name) && around ? around.getPropertyValue(name) : usual;
+		const before = INHERITED.has(name) && parentStyle ? parentStyle.getPropertyValue(name) : usual;
 		if (value !== before)
 			copy.setAttribute(name, name === 'transform' ? transformOf(element, value) : plainValue(value));
 		else copy.removeAttribute(name);
@@ -67,10 +67,10 @@ export function copyOf(element: SVGElement, around?: CSSStyleDeclaration): SVGEl
 		if (!(element instanceof SVGTextContentElement) && element.hasAttribute(name) && /^-?[\d.]+px$/.test(value))
 			copy.setAttribute(name, value.slice(0, -2));
 	}
-	if (!around || style.fontFamily !== around.fontFamily) copy.setAttribute('font-family', fontOf(style));
+	if (!parentStyle || style.fontFamily !== parentStyle.fontFamily) copy.setAttribute('font-family', fontOf(style));
 	for (const child of element.childNodes) {
 		if (child instanceof Text) copy.append(child.data);
-		else if (child instanceof SVGElement && isSeen(child)) copy.append(copyOf(child, style));
+		else if (child instanceof SVGElement && isDisplayed(child)) copy.append(cloneWithStyles(child, style));
 	}
 	return copy;
 }
@@ -78,7 +78,7 @@ export function copyOf(element: SVGElement, around?: CSSStyleDeclaration): SVGEl
 export const fontOf = (style: CSSStyleDeclaration): string =>
 	/mono/i.test(style.fontFamily) ? FONTS.mono : FONTS.sans;
 
-export function isSeen(element: Element): boolean {
+export function isDisplayed(element: Element): boolean {
 	return element.closest('defs') !== null || getComputedStyle(element).display !== 'none';
 }
 

@@ -1,4 +1,4 @@
-import { copyOf, fontOf, isSeen, plainValue, svgElement } from './svg-copy.ts';
+import { cloneWithStyles, fontOf, isDisplayed, plainValue, svgElement } from './svg-copy.ts';
 
 /** Interactive and hidden elements, which are omitted from the picture. */
 const LEFT_OUT = 'button, input, select, label, fieldset, .visually-hidden';
@@ -9,14 +9,14 @@ const SIDES = ['top', 'right', 'bottom', 'left'] as const;
  * inside an SVG.
  * @returns elements positioned in viewport coordinates
  */
-export function tracedHtml(element: Element): SVGElement[] {
-	if (!isSeen(element) || element.matches(LEFT_OUT)) return [];
+export function htmlToSvg(element: Element): SVGElement[] {
+	if (!isDisplayed(element) || element.matches(LEFT_OUT)) return [];
 	const { x, y, width, height } = element.getBoundingClientRect();
 	const style = getComputedStyle(element);
 	if (element instanceof SVGSVGElement) return [drawingAt(element, new DOMRect(x, y, width, height), style)];
 	const content = [...element.childNodes].flatMap((child) => {
 		if (child instanceof Text) return linesOf(child).map((line) => textOf(line, style));
-		return child instanceof Element ? tracedHtml(child) : [];
+		return child instanceof Element ? htmlToSvg(child) : [];
 	});
 	// Clip a scrolled element to its visible area.
 	const viewBox = `${x} ${y} ${width} ${height}`;
@@ -25,9 +25,9 @@ export function tracedHtml(element: Element): SVGElement[] {
 }
 
 function drawingAt(drawing: SVGSVGElement, { x, y, width, height }: DOMRect, style: CSSStyleDeclaration): SVGElement {
-	if (style.rotate === 'none') return svgElement('svg', { x, y, width, height }, copyOf(drawing));
+	if (style.rotate === 'none') return svgElement('svg', { x, y, width, height }, cloneWithStyles(drawing));
 	const transform = `translate(${x + width / 2} ${y + height / 2}) rotate(${parseFloat(style.rotate)}) translate(${-drawing.clientWidth / 2} ${-drawing.clientHeight / 2})`;
-	return svgElement('g', { transform }, copyOf(drawing));
+	return svgElement('g', { transform }, cloneWithStyles(drawing));
 }
 
 function boxOf(box: DOMRect, style: CSSStyleDeclaration): SVGElement[] {

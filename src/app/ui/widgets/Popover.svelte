@@ -5,7 +5,7 @@
 <script lang="ts">
 	import type { Snippet } from 'svelte';
 	import type { Attachment } from 'svelte/attachments';
-	import type { Late } from '../loading/late.svelte.ts';
+	import type { Lazy } from '../loading/late.svelte.ts';
 
 	interface Props {
 		open: boolean;
@@ -15,7 +15,7 @@
 		align?: 'start' | 'end';
 		role?: 'menu' | 'dialog';
 		/** A lazy module to load before opening, so that the popover has content to focus. */
-		part?: Late<object>;
+		part?: Lazy<object>;
 		/** If true, clicking a row closes the popover. */
 		closesOnChoice?: boolean;
 		/** Renders the trigger button. Receives the attachment that makes the button toggle the popover. */
@@ -37,7 +37,7 @@
 	let frame: HTMLElement;
 	let body = $state<HTMLElement>();
 
-	const stops = (): HTMLElement[] =>
+	const focusables = (): HTMLElement[] =>
 		[...(body?.querySelectorAll<HTMLElement>('a[href], button:not(:disabled), input:not(:disabled)') ?? [])].filter(
 			(element) => element.getClientRects().length > 0
 		);
@@ -46,8 +46,8 @@
 	/** Limits the popover's height and shifts it sideways, so that it stays inside the window. */
 	function fit(popover: HTMLElement): void {
 		const at = frame.getBoundingClientRect();
-		const room = side === 'above' ? at.top : innerHeight - at.bottom;
-		popover.style.maxHeight = `min(34rem, 70vh, ${Math.round(room) - 6 - EDGE}px)`;
+		const space = side === 'above' ? at.top : innerHeight - at.bottom;
+		popover.style.maxHeight = `min(34rem, 70vh, ${Math.round(space) - 6 - EDGE}px)`;
 		const { left, right } = popover.getBoundingClientRect();
 		const over = Math.max(0, EDGE - left) || Math.min(0, innerWidth - EDGE - right);
 		popover.style.transform = over === 0 ? '' : `translateX(${over}px)`;
@@ -56,7 +56,7 @@
 	$effect(() => {
 		if (!open || !body) return;
 		fit(body);
-		(body.querySelector<HTMLElement>('[data-first]') ?? stops()[0] ?? body).focus({ preventScroll: true });
+		(body.querySelector<HTMLElement>('[data-first]') ?? focusables()[0] ?? body).focus({ preventScroll: true });
 		const outside = (event: Event): void => {
 			if (!frame.contains(event.target as Node)) open = false;
 		};
@@ -104,11 +104,11 @@
 		}
 		const target = event.target as HTMLElement;
 		if (role !== 'menu' || target.role === 'radio' || target instanceof HTMLInputElement) return;
-		const way = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0;
-		if (!way) return;
+		const direction = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0;
+		if (!direction) return;
 		event.preventDefault();
-		const all = stops();
-		all[(all.indexOf(target) + way + all.length) % all.length]?.focus();
+		const all = focusables();
+		all[(all.indexOf(target) + direction + all.length) % all.length]?.focus();
 	}
 </script>
 

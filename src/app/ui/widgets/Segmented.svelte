@@ -11,16 +11,16 @@
 	let { label, options, value, wide = false, onchange }: Props = $props();
 
 	function key(event: KeyboardEvent): void {
-		const way = ['ArrowRight', 'ArrowDown'].includes(event.key)
+		const direction = ['ArrowRight', 'ArrowDown'].includes(event.key)
 			? 1
 			: ['ArrowLeft', 'ArrowUp'].includes(event.key)
 				? -1
 				: 0;
-		if (!way) return;
+		if (!direction) return;
 		event.preventDefault();
 		event.stopPropagation();
 		const at = options.findIndex((option) => option.value === value);
-		const next = (at + way + options.length) % options.length;
+		const next = (at + direction + options.length) % options.length;
 		onchange(options[next]!.value);
 		((event.currentTarget as HTMLElement).children[next] as HTMLElement).focus();
 	}

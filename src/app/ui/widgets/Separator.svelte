@@ -32,8 +32,8 @@
 
 	function move(event: PointerEvent): void {
 		if (!dragging) return;
-		const way = position(event) - from;
-		onchange(clamp(begun + (after ? -way : way)));
+		const distance = position(event) - from;
+		onchange(clamp(begun + (after ? -distance : distance)));
 	}
 
 	function key(event: KeyboardEvent): void {

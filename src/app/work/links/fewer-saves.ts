@@ -10,7 +10,7 @@ type Save = Input & FileAction;
  * Merges the editor's autosaves, to make links shorter. Consecutive saves with no other activity between them all get
  * the time of the last one, and adjacent edits are combined.
  */
-export function withFewerSaves(inputs: readonly Input[], isQuiet: IsQuiet): Input[] {
+export function mergeSaves(inputs: readonly Input[], isQuiet: IsQuiet): Input[] {
 	const result: Input[] = [];
 	let run: Save[] = [];
 	const endRun = (): void => {

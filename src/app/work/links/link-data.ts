@@ -11,13 +11,13 @@ import {
 	type ClusterShape,
 	type StartFile
 } from '../../../core/world/cluster-shape.ts';
-import { readBranches, type Branched } from '../../simulation/session/branched.ts';
-import type { KeptBranch, KeptBranches } from '../../simulation/session/branches.svelte.ts';
-import type { Moment } from '../../simulation/session/timeline.ts';
-import { shortSum } from '../storage/short-sum.ts';
+import { readBranches, type BranchedRecording } from '../../simulation/session/branched.ts';
+import type { SavedBranch, SavedBranches } from '../../simulation/session/branches.svelte.ts';
+import type { TimelineEntry } from '../../simulation/session/timeline.ts';
+import { shortChecksum } from '../storage/short-sum.ts';
 
 /** The decoded contents of a shared link. */
-export interface SharedSession extends Branched {
+export interface SharedSession extends BranchedRecording {
 	/** The trace's hash at the end of the recording (see `Trace.hash`). */
 	hash: string;
 	/** The sender's message, or ''. */
@@ -58,13 +58,13 @@ type PackedInput =
 type PackedEdit = [at: number, remove: number, insert: string];
 
 /** An inactive branch's encoding in a link. The time of its first input is relative to the start of the session. */
-type PackedBranch = Omit<KeptBranch, 'inputs' | 'moments'> & {
+type PackedBranch = Omit<SavedBranch, 'inputs' | 'moments'> & {
 	inputs: PackedInput[];
-	moments: [t: number, seq: number, kind: Moment['kind'], text: string][];
+	moments: [t: number, seq: number, kind: TimelineEntry['kind'], text: string][];
 };
 
 /** The maximum length of a sender's message when reading a link. The UI only allows 300 characters. */
-const LONGEST_NOTE = 2000;
+const MAX_NOTE_LENGTH = 2000;
 
 /**
  * The JSON payload of a link. The keys are short to keep links small. New fields can be added, because older versions
@@ -104,7 +104,7 @@ interface LinkData {
 	/** The diagram to display. */
 	d?: string;
 	/** The session's branches. Added in link version 2. */
-	b?: [current: KeptBranches['current'], ...others: PackedBranch[]];
+	b?: [current: SavedBranches['current'], ...others: PackedBranch[]];
 }
 
 /** Thrown if the lesson's cluster has changed since the link was created. */
@@ -124,14 +124,14 @@ export class LessonMissingError extends Error {
  * Encodes a session as the JSON payload of a link.
  * @param usesLessonCluster true if the cluster matches the lesson's, and can be omitted
  */
-export function packSession(session: SharedSession, isLessons: boolean): string {
+export function packSession(session: SharedSession, usesLessonCluster: boolean): string {
 	const { recording, branches, hash, note, terminals, moment, diagram } = session;
 	const { seed, era, client, cluster, lesson, commandsTakeTimeFrom, inputs, end, outcome } = recording;
 	const names = cluster.machines.map(({ name }) => name);
-	const start = isLessons
+	const start = usesLessonCluster
 		? {
 				l: lesson,
-				m: startSum(recording),
+				m: startChecksum(recording),
 				seed,
 				...(cluster.files && { f: cluster.files })
 			}
@@ -166,7 +166,7 @@ export async function unpackSession(
 	const { v, l, m, f, c, x, i, e, h, o, t, n, a, d, b, cluster, ...start } = JSON.parse(text) as LinkData;
 	const lesson = l === undefined ? undefined : await lessonStart(l, start.seed);
 	if (l !== undefined && !lesson) throw new LessonMissingError(l);
-	const then = lesson && startOfSum(lesson, m);
+	const then = lesson && findStartByChecksum(lesson, m);
 	if (lesson && !then) throw new LessonChangedError();
 	const shape = then ? { ...then.cluster, files: f } : unpackCluster(cluster!);
 	const names = shape.machines.map(({ name }) => name);
@@ -192,14 +192,14 @@ export async function unpackSession(
 		recording,
 		...(b && { branches: unpackBranches(b, recording) }),
 		hash: h,
-		note: typeof n === 'string' ? n.slice(0, LONGEST_NOTE) : '',
+		note: typeof n === 'string' ? n.slice(0, MAX_NOTE_LENGTH) : '',
 		terminals,
 		...(diagram && { diagram }),
 		...(isMoment && { moment: { t: a[0], seq: a[1] } })
 	};
 }
 
-function packBranch({ inputs, moments, played: _, ...rest }: KeptBranch, names: readonly string[]): PackedBranch {
+function packBranch({ inputs, moments, played: _, ...rest }: SavedBranch, names: readonly string[]): PackedBranch {
 	return {
 		...rest,
 		inputs: packInputs(inputs, names),
@@ -207,7 +207,7 @@ function packBranch({ inputs, moments, played: _, ...rest }: KeptBranch, names: 
 	};
 }
 
-function unpackBranches([current, ...packed]: NonNullable<LinkData['b']>, recording: Recording): KeptBranches {
+function unpackBranches([current, ...packed]: NonNullable<LinkData['b']>, recording: Recording): SavedBranches {
 	const names = recording.cluster.machines.map(({ name }) => name);
 	const others = packed.map(({ inputs, moments, ...rest }) => ({
 		...rest,
@@ -277,18 +277,18 @@ function unpackCluster(cluster: PackedCluster): ClusterShape {
 }
 
 /** Returns a short checksum of a recording's seed, Docker version and cluster, excluding its files. */
-export function startSum({ seed, era, client, cluster }: Recording): string {
-	return shortSum(sortedJson([seed, era, client, { ...cluster, files: undefined }]));
+export function startChecksum({ seed, era, client, cluster }: Recording): string {
+	return shortChecksum(sortedJson([seed, era, client, { ...cluster, files: undefined }]));
 }
 
 /**
  * Finds the initial recording that matches a link's checksum, or returns undefined. Tries every Docker version and the
  * default network, because the lesson may have changed them since.
  */
-export function startOfSum(today: Recording, sum: string | undefined): Recording | undefined {
+export function findStartByChecksum(today: Recording, sum: string | undefined): Recording | undefined {
 	return [today.cluster, { ...today.cluster, network: DEFAULT_NETWORK }]
 		.flatMap((cluster) => [today.era, ...ERA_IDS].map((era) => ({ ...today, era, cluster })))
-		.find((start) => startSum(start) === sum);
+		.find((start) => startChecksum(start) === sum);
 }
 
 const sameJson = (a: unknown, b: unknown): boolean => sortedJson(a) === sortedJson(b);

@@ -8,15 +8,15 @@ export const LINK_VERSION = 3;
  * The maximum length of a shared link. Browsers accept over 64,000 characters, but Slack limits messages to 4,000, and
  * Telegram to 4,096.
  */
-export const LONGEST_LINK = 4000;
+export const MAX_LINK_LENGTH = 4000;
 /** Discord's message length limit. Longer links get a warning. */
-export const SHORT_LINK = 2000;
+export const WARN_LINK_LENGTH = 2000;
 
 /**
  * The maximum decompressed size of a link. It matches the limit for recording files, and is about 100 times what real
  * links need.
  */
-export const MOST_MEGABYTES = 4;
+export const MAX_MEGABYTES = 4;
 
 export class LinkError extends Error {
 	override name = 'LinkError';
@@ -79,7 +79,7 @@ async function decompress(bytes: Uint8Array<ArrayBuffer>): Promise<string> {
 	feed().catch(() => {});
 	const reader = readable.getReader();
 	const parts: Uint8Array<ArrayBuffer>[] = [];
-	for (let size = 0; size <= MOST_MEGABYTES * 1e6;) {
+	for (let size = 0; size <= MAX_MEGABYTES * 1e6;) {
 		const { done, value } = await reader.read();
 		if (done) return new Blob(parts).text();
 		parts.push(value);

@@ -2,21 +2,26 @@ import { lessonRecording } from '../../../core/lesson/run/lesson-recording.ts';
 import { siteAddress } from '../../page/routing/site-address.ts';
 import { fileVersionOf } from '../../simulation/session/file-version.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
-import type { Moment } from '../../simulation/worker/protocol.ts';
-import { withFewerSaves } from './fewer-saves.ts';
-import { packSession, startOfSum, startSum, type SharedMoment } from './link-data.ts';
-import { LONGEST_LINK, writeLink } from './link.ts';
+import type { HashedRecording } from '../../simulation/worker/protocol.ts';
+import { mergeSaves } from './fewer-saves.ts';
+import { packSession, findStartByChecksum, startChecksum, type SharedMoment } from './link-data.ts';
+import { MAX_LINK_LENGTH, writeLink } from './link.ts';
 import { promptsOf, quietTimesOf } from './prompts.ts';
-import { shortBranch } from './short-branches.ts';
-import { withWholeLines } from './typed-lines.ts';
+import { compactBranch } from './short-branches.ts';
+import { mergeKeystrokes } from './typed-lines.ts';
 
-export { LONGEST_LINK } from './link.ts';
+export { MAX_LINK_LENGTH } from './link.ts';
 
 /**
  * Returns a link to a session, including all its branches.
  * @param openAt an earlier time to display when the link is opened
  */
-export function linkTo(session: Session, moment: Moment, note: string, lookedAt?: SharedMoment): Promise<string> {
+export function linkTo(
+	session: Session,
+	moment: HashedRecording,
+	note: string,
+	lookedAt?: SharedMoment
+): Promise<string> {
 	return addressOf(session, moment, { note, lookedAt, hasBranches: true });
 }
 
@@ -26,12 +31,12 @@ export function linkTo(session: Session, moment: Moment, note: string, lookedAt?
  */
 export async function fittingLink(
 	session: Session,
-	moment: Moment,
+	moment: HashedRecording,
 	note: string,
 	lookedAt?: SharedMoment
 ): Promise<{ link: string; leftOut: number }> {
 	const link = await linkTo(session, moment, note, lookedAt);
-	const leftOut = link.length > LONGEST_LINK ? session.time.branches.others.length : 0;
+	const leftOut = link.length > MAX_LINK_LENGTH ? session.time.branches.others.length : 0;
 	return {
 		link: leftOut > 0 ? await addressOf(session, moment, { note, lookedAt, hasBranches: false }) : link,
 		leftOut
@@ -40,7 +45,7 @@ export async function fittingLink(
 
 async function addressOf(
 	session: Session,
-	{ hash, recording }: Moment,
+	{ hash, recording }: HashedRecording,
 	{ note, lookedAt, hasBranches }: { note: string; lookedAt: SharedMoment | undefined; hasBranches: boolean }
 ): Promise<string> {
 	const { terminals } = session;
@@ -49,12 +54,12 @@ async function addressOf(
 	const isQuiet = quietTimesOf(session.facts.present.cluster, session.facts.past.events);
 	const inputs = {
 		typed: recording.inputs,
-		whole: withFewerSaves(withWholeLines(recording.inputs, isAtPrompt), isQuiet)
+		whole: mergeSaves(mergeKeystrokes(recording.inputs, isAtPrompt), isQuiet)
 	};
-	const kept = hasBranches ? session.time.branches.kept(recording) : undefined;
-	const branches = kept && {
-		...kept,
-		others: kept.others.map((branch) => shortBranch(branch, inputs, isAtPrompt, isQuiet))
+	const saved = hasBranches ? session.time.branches.serialize(recording) : undefined;
+	const branches = saved && {
+		...saved,
+		others: saved.others.map((branch) => compactBranch(branch, inputs, isAtPrompt, isQuiet))
 	};
 	const data = packSession(
 		{
@@ -67,7 +72,7 @@ async function addressOf(
 			...(lookedAt && { moment: { t: lookedAt.t, seq: Number.isInteger(lookedAt.seq) ? lookedAt.seq : 0 } }),
 			terminals: [terminals.shown, ...terminals.columns.machines.filter((name) => name !== terminals.shown)]
 		},
-		lesson !== undefined && startOfSum(lessonRecording(lesson), startSum(recording)) !== undefined
+		lesson !== undefined && findStartByChecksum(lessonRecording(lesson), startChecksum(recording)) !== undefined
 	);
 	return `${siteAddress()}#/session/${await writeLink(data, fileVersionOf({ recording, branches }))}`;
 }

@@ -1,3 +1,3 @@
-import { Late } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/late.svelte.ts';
 
-export const LINK_MAKER = new Late(() => import('./make-link.ts'));
+export const LINK_MAKER = new Lazy(() => import('./make-link.ts'));

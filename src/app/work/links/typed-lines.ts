@@ -11,16 +11,16 @@ const BACKSPACE = '\x7f';
  * Merges keystrokes at a shell prompt into whole lines, to make links shorter. Each line gets the time of its last key.
  * Consecutive resizes are merged too. Input to running programs is unchanged, because its timing can matter.
  */
-export function withWholeLines(inputs: readonly Input[], isAtPrompt: IsAtPrompt): Input[] {
+export function mergeKeystrokes(inputs: readonly Input[], isAtPrompt: IsAtPrompt): Input[] {
 	const result: (Input | undefined)[] = [];
 	/** For each machine, the index in `result` of the last key or resize input that can still be merged. */
 	const keys = new Map<string, number>();
 	const sizes = new Map<string, number>();
-	const take = (places: Map<string, number>, machine: string, t: number): Input | undefined => {
-		const place = places.get(machine);
-		const before = place === undefined ? undefined : result[place];
+	const take = (indexes: Map<string, number>, machine: string, t: number): Input | undefined => {
+		const index = indexes.get(machine);
+		const before = index === undefined ? undefined : result[index];
 		if (!before || !isAtPrompt(machine, before.t, t)) return undefined;
-		result[place!] = undefined;
+		result[index!] = undefined;
 		return before;
 	};
 	for (const input of inputs) {

@@ -4,4 +4,4 @@ import { byLanguage } from '../../../core/locale/languages.ts';
 // All languages are bundled here, because at about 1 kB each, they aren't worth separate requests.
 const FILES = import.meta.glob<ShareWords>('../../../languages/*/share.ts', { eager: true, import: 'share' });
 
-export const SHARE_WORDS = byLanguage((language) => FILES[`../../../languages/${language}/share.ts`]!);
+export const SHARE_TEXTS = byLanguage((language) => FILES[`../../../languages/${language}/share.ts`]!);

@@ -1,4 +1,4 @@
-import { parsed, storage, type PageStorage } from '../storage/storage.ts';
+import { parseStored, storage, type PageStorage } from '../storage/storage.ts';
 import {
 	isProgress,
 	mergeProgress,
@@ -9,7 +9,7 @@ import {
 } from '../../../classroom/progress/progress.ts';
 
 /** Reads and writes each lesson's progress in the browser's storage. */
-export class KeptProgress {
+export class ProgressStore {
 	/** Incremented when an import or another tab changes the stored progress. */
 	private changes = $state(0);
 	/** The answers that this tab has already saved, as JSON, keyed by lesson and answer key. */
@@ -26,7 +26,7 @@ export class KeptProgress {
 	) {}
 
 	of(lesson: string): Progress | undefined {
-		const progress = parsed(this.store.read(`progress.${lesson}`), isProgress);
+		const progress = parseStored(this.store.read(`progress.${lesson}`), isProgress);
 		return progress && withNewNames(withAnswersByPrediction(progress), this.stepsOf(lesson));
 	}
 
@@ -41,7 +41,7 @@ export class KeptProgress {
 	 * Merges `progress` into the stored progress, and timestamps newly completed steps.
 	 * @returns the merged progress
 	 */
-	keep(lesson: string, progress: Progress): Progress {
+	save(lesson: string, progress: Progress): Progress {
 		const before = this.of(lesson);
 		const now = Date.now();
 		const reached = progress.done.filter((step) => !before?.done.includes(step)).map((step) => [step, now]);
@@ -78,7 +78,7 @@ export class KeptProgress {
 	 * Records that the learner has seen a step's solution outside its lesson.
 	 * @param first the ID of the lesson's first step
 	 */
-	noteSolution(lesson: string, step: string, first: string): void {
+	markSolutionSeen(lesson: string, step: string, first: string): void {
 		this.add(lesson, { step: this.of(lesson)?.step ?? first, done: [], assisted: [step], answers: {} });
 		this.refresh();
 	}
@@ -89,7 +89,7 @@ export class KeptProgress {
 	}
 
 	/** Deletes the answers in `steps`, so that the learner can answer again. */
-	forgetAnswers(lesson: string, steps: readonly string[]): void {
+	clearAnswers(lesson: string, steps: readonly string[]): void {
 		this.answered.clear();
 		const progress = this.of(lesson);
 		if (!progress) return;

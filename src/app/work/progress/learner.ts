@@ -1,4 +1,4 @@
-import { kept, parsed, type PageStorage } from '../storage/storage.ts';
+import { loadValue, parseStored, type PageStorage } from '../storage/storage.ts';
 import { readPlan, type ClassPlan } from '../../../classroom/class-plan.ts';
 
 /** A named learner. A browser can have several, each with their own progress and saved sessions. */
@@ -25,9 +25,9 @@ const isLearner = (value: unknown): value is Learner =>
 	['id', 'name', 'plan'].every((key) => typeof (value as Record<string, unknown>)[key] === 'string');
 
 /** Returns the active learner, or undefined if no name has been entered in this browser. */
-export const currentLearner = (): Learner | undefined => kept('learner', isLearner);
+export const currentLearner = (): Learner | undefined => loadValue('learner', isLearner);
 
-export const learnerIn = (storage: PageStorage): Learner | undefined => parsed(storage.read('learner'), isLearner);
+export const learnerIn = (storage: PageStorage): Learner | undefined => parseStored(storage.read('learner'), isLearner);
 
 export const classOf = (learner: Learner | undefined): ClassPlan | undefined => learner && readPlan(learner.plan);
 

@@ -1,4 +1,4 @@
-import { keep, kept } from '../storage/storage.ts';
+import { saveValue, loadValue } from '../storage/storage.ts';
 
 /** The data that determines when a lesson is offered for practice. It isn't exported in progress files. */
 export interface PracticeLog {
@@ -16,11 +16,11 @@ function isLog(value: unknown): value is PracticeLog {
 	return Array.isArray(hinted) && Number.isFinite(at) && Number.isInteger(rounds);
 }
 
-export const readPractice = (lesson: string): PracticeLog => kept(`practice.${lesson}`, isLog) ?? {};
+export const readPractice = (lesson: string): PracticeLog => loadValue(`practice.${lesson}`, isLog) ?? {};
 
-export const writePractice = (lesson: string, log: PracticeLog): void => keep(`practice.${lesson}`, log);
+export const writePractice = (lesson: string, log: PracticeLog): void => saveValue(`practice.${lesson}`, log);
 
-export function noteHint(lesson: string, step: string): void {
+export function recordHint(lesson: string, step: string): void {
 	const { hinted = [], ...rest } = readPractice(lesson);
 	if (!hinted.includes(step)) writePractice(lesson, { ...rest, hinted: [...hinted, step] });
 }

@@ -5,12 +5,12 @@ import { editionName } from '../../../core/grading/edition.ts';
 import { ownSteps } from '../../../core/grading/own-steps.ts';
 import type { Recording } from '../../../core/world/recording.ts';
 import { SIMULATION_NAME } from '../../../core/grading/simulation-name.ts';
-import { sameInputs } from '../../simulation/session/branches.svelte.ts';
+import { commonPrefixLength } from '../../simulation/session/branches.svelte.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import { packAttempt, unpackAttempts, type KeptAttempt } from '../../../classroom/progress/attempts.ts';
-import { parsed } from '../storage/storage.ts';
+import { parseStored } from '../storage/storage.ts';
 import { keptRecording } from '../../../classroom/progress/unpack.ts';
-import type { KeptWorlds } from '../storage/worlds.ts';
+import type { WorldStore } from '../storage/worlds.ts';
 
 /**
  * The maximum virtual time to submit after the last input. It's enough to show that input's effect, without including
@@ -22,16 +22,16 @@ const isAttempts = (value: unknown): value is KeptAttempt[] =>
 	Array.isArray(value) && value.every((one: Partial<KeptAttempt> | null) => Array.isArray(one?.done) && one.recording);
 
 /** Returns the saved attempts for a lesson and the learner's assigned seed. */
-const keptAttempts = (worlds: KeptWorlds, lesson: string, seed: number): KeptAttempt[] =>
-	parsed(worlds.attempts(lesson, seed), isAttempts) ?? [];
+const savedAttempts = (worlds: WorldStore, lesson: string, seed: number): KeptAttempt[] =>
+	parseStored(worlds.attempts(lesson, seed), isAttempts) ?? [];
 
 /** Returns the IDs of the steps that the saved attempts have completed. */
-export const recordedSteps = (worlds: KeptWorlds, lesson: string, seed: number): string[] =>
-	keptAttempts(worlds, lesson, seed).flatMap(({ done }) => done);
+export const recordedSteps = (worlds: WorldStore, lesson: string, seed: number): string[] =>
+	savedAttempts(worlds, lesson, seed).flatMap(({ done }) => done);
 
 /** Saves the open lesson's recording as an attempt, if it completes a step that no saved attempt does. */
-export function keepSession(
-	worlds: KeptWorlds,
+export function saveSessionAttempt(
+	worlds: WorldStore,
 	session: Session,
 	assigned: (lesson: string) => number | undefined
 ): void {
@@ -40,51 +40,55 @@ export function keepSession(
 	const seed = lesson && assigned(lesson.id);
 	const state = facts.presentLesson;
 	if (!lesson || seed === undefined || !state || phase !== 'live' || playback.status.replaying) return;
-	const recording = session.kept()?.recording;
+	const recording = session.serialize()?.recording;
 	if (recording?.seed !== (lesson.seedFixed ? lesson.seed : seed)) return;
 	const done = ownSteps(lesson, recording.inputs, state).filter((step) => !notes.played[step]);
-	keepAttempt(worlds, lesson.id, seed, { recording, done, edition: editionName(lesson), simulation: SIMULATION_NAME });
+	saveAttempt(worlds, lesson.id, seed, { recording, done, edition: editionName(lesson), simulation: SIMULATION_NAME });
 }
 
-export function keepAttempt(worlds: KeptWorlds, lesson: string, seed: number, attempt: Attempt): void {
-	const kept = keptAttempts(worlds, lesson, seed);
+export function saveAttempt(worlds: WorldStore, lesson: string, seed: number, attempt: Attempt): void {
+	const saved = savedAttempts(worlds, lesson, seed);
 	// Only compare with attempts from the same version of Swarmlab and of the lesson, because older ones may no longer
 	// replay.
 	const startOf = ({ edition, simulation, recording: { madeBy, era, cluster } }: Attempt | KeptAttempt): string =>
 		JSON.stringify([edition, simulation, madeBy, era, cluster]);
-	const alike = kept.filter((one) => startOf(one) === startOf(attempt));
+	const alike = saved.filter((one) => startOf(one) === startOf(attempt));
 	if (attempt.done.every((step) => alike.some(({ done }) => done.includes(step)))) return;
 	// Keep attempts from other editions of the lesson, where the same steps may count for more.
-	const needed = kept.filter(
+	const needed = saved.filter(
 		({ done, edition }) => edition !== attempt.edition || done.some((step) => !attempt.done.includes(step))
 	);
-	worlds.keepAttempts(lesson, seed, JSON.stringify([...needed, packAttempt(attempt)]));
+	worlds.saveAttempts(lesson, seed, JSON.stringify([...needed, packAttempt(attempt)]));
 }
 
 /** Returns the saved attempts plus the learner's latest session, so that a teacher can see where they got stuck. */
-export function attemptsToHandIn(worlds: KeptWorlds, lesson: string, seed: number): KeptAttempt[] {
-	const kept = keptAttempts(worlds, lesson, seed);
+export function attemptsToHandIn(worlds: WorldStore, lesson: string, seed: number): KeptAttempt[] {
+	const saved = savedAttempts(worlds, lesson, seed);
 	const latest = worlds
 		.of(lesson)
 		.flatMap(({ id, isShared }) => (isShared ? [] : (keptRecording(worlds, id) ?? [])))
 		.find((recording) => recording.seed === seed);
-	if (!latest) return kept;
+	if (!latest) return saved;
 	const { outcome: _, ...recording } = latest;
 	const until = (end: number): Recording => ({
 		...recording,
 		end: Math.max(end, Math.min(latest.end, (latest.inputs.at(-1)?.t ?? 0) + AFTER_MS))
 	});
-	const continued = kept.findLast((one) => {
+	const continued = saved.findLast((one) => {
 		const inputs = unpackAttempts([one])?.[0]?.recording.inputs;
-		return inputs && sameInputs(inputs, latest.inputs) === inputs.length && goesOnAfter(one, latest, inputs.length);
+		return (
+			inputs &&
+			commonPrefixLength(inputs, latest.inputs) === inputs.length &&
+			extendsAttempt(one, latest, inputs.length)
+		);
 	});
 	const last = packAttempt({ done: [], ...continued, recording: until(continued?.recording.end ?? 0) });
-	return [...kept.filter((one) => one !== continued), last];
+	return [...saved.filter((one) => one !== continued), last];
 }
 
 /**
  * Returns true if the recording adds no input before the attempt's end. Otherwise, it's a different branch with the
  * same first inputs.
  */
-const goesOnAfter = ({ recording }: KeptAttempt, { inputs }: Recording, same: number): boolean =>
+const extendsAttempt = ({ recording }: KeptAttempt, { inputs }: Recording, same: number): boolean =>
 	(inputs[same]?.t ?? Infinity) >= recording.end;

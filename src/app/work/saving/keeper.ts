@@ -1,17 +1,17 @@
 import type { Recording } from '../../../core/world/recording.ts';
-import type { Desk } from './desk.ts';
-import type { KeptWorld, KeptWorlds } from '../storage/worlds.ts';
-import { workOf } from './work.ts';
+import type { UiState } from './desk.ts';
+import type { SavedWorld, WorldStore } from '../storage/worlds.ts';
+import { workChecksum } from './work.ts';
 
 /** The delay between a change and its autosave. */
-const PAUSE_MS = 1500;
+const SAVE_DELAY_MS = 1500;
 
 const newId = (): string => crypto.getRandomValues(new Uint32Array(2)).reduce((id, n) => id + n.toString(36), '');
 /** A random ID for this page load. */
-const PAGE = newId();
+const PAGE_ID = newId();
 
 /** Autosaves one session, so that closing the page loses nothing. */
-export class Keeper {
+export class Autosaver {
 	private isChanged = false;
 	private timer: ReturnType<typeof setTimeout> | undefined;
 	/** The `workChecksum` of the session when this tab last loaded or saved it. */
@@ -28,10 +28,10 @@ export class Keeper {
 	 * a new ID.
 	 */
 	constructor(
-		private readonly worlds: KeptWorlds,
-		private readonly state: () => { recording: Recording; desk: Desk; isProject?: boolean } | undefined,
+		private readonly worlds: WorldStore,
+		private readonly state: () => { recording: Recording; desk: UiState; isProject?: boolean } | undefined,
 		public id: string = newId(),
-		private readonly onKeep: (id: string) => void = () => {},
+		private readonly onSave: (id: string) => void = () => {},
 		/** True if the session was opened from someone else's link. */
 		readonly isShared = worlds.get(id)?.isShared ?? false
 	) {
@@ -42,7 +42,7 @@ export class Keeper {
 	/** Schedules a save. */
 	changed(): void {
 		this.isChanged = true;
-		this.timer ??= setTimeout(() => this.now(), PAUSE_MS);
+		this.timer ??= setTimeout(() => this.saveNow(), SAVE_DELAY_MS);
 	}
 
 	stop(): void {
@@ -51,27 +51,27 @@ export class Keeper {
 	}
 
 	/** Saves immediately, even without changes, since virtual time may have advanced. */
-	now(): void {
+	saveNow(): void {
 		this.stop();
 		const state = this.state();
 		if (!state) return;
 		const { worlds, risk } = this;
 		const stored = worlds.get(this.id);
-		const work = workOf(state.recording, state.desk);
-		const isOvertaken = stored !== undefined && stored.work !== this.work && stored.work !== work;
-		if (isOvertaken) {
+		const work = workChecksum(state.recording, state.desk);
+		const hasConflict = stored !== undefined && stored.work !== this.work && stored.work !== work;
+		if (hasConflict) {
 			// Another tab has overwritten this session. Save under a new ID, but only if this tab has work that the other tab
 			// hasn't seen. That may include work that was already saved, because localStorage has no locking.
 			if (work === this.from || work === stored.from) return;
-			this.noteRisk(undefined);
+			this.setCrashMarker(undefined);
 			this.id = newId();
 		}
 		this.isChanged = false;
 		this.work = work;
-		const twins = this.twins(state.recording.lesson, stored, isOvertaken);
+		const twins = this.concurrentIds(state.recording.lesson, stored, hasConflict);
 		const world = {
 			id: this.id,
-			by: PAGE,
+			by: PAGE_ID,
 			at: Date.now(),
 			isShared: this.isShared,
 			isProject: !!state.isProject,
@@ -80,35 +80,35 @@ export class Keeper {
 			...(this.from && { from: this.from }),
 			twins
 		};
-		worlds.keep(world, state.recording, JSON.stringify(state.desk));
-		if (isOvertaken) {
+		worlds.save(world, state.recording, JSON.stringify(state.desk));
+		if (hasConflict) {
 			worlds.rename(this.id, stored.name);
-			this.noteRisk(risk);
+			this.setCrashMarker(risk);
 		}
-		this.onKeep(this.id);
+		this.onSave(this.id);
 	}
 
 	/**
 	 * Stores a crash marker while the simulation is busy, so that the next visit can detect a crash.
 	 * @param reached the number of inputs reached, or undefined to clear the marker
 	 */
-	noteRisk(reached: number | undefined): void {
+	setCrashMarker(reached: number | undefined): void {
 		if (reached === this.risk) return;
-		if (this.risk === undefined && (this.isChanged || !this.worlds.get(this.id))) this.now();
+		if (this.risk === undefined && (this.isChanged || !this.worlds.get(this.id))) this.saveNow();
 		if (reached !== undefined && !this.worlds.get(this.id)) return;
 		this.risk = reached;
-		this.worlds.keepRisk(this.id, reached);
+		this.worlds.saveRisk(this.id, reached);
 	}
 
 	/**
 	 * Returns the IDs of the sessions that other tabs have saved for the same lesson or sandbox while this one was open.
 	 */
-	private twins(lesson: string, stored: KeptWorld | undefined, isOvertaken: boolean): string[] {
+	private concurrentIds(lesson: string, stored: SavedWorld | undefined, hasConflict: boolean): string[] {
 		const others = lesson === '' || this.isShared ? [] : this.worlds.of(lesson);
-		const active = others.filter(({ by, at, isShared }) => by !== PAGE && at > this.openedAt && !isShared);
+		const active = others.filter(({ by, at, isShared }) => by !== PAGE_ID && at > this.openedAt && !isShared);
 		const ids = [
 			...(stored?.twins ?? []),
-			...(stored && isOvertaken ? [stored.id] : []),
+			...(stored && hasConflict ? [stored.id] : []),
 			...active.map(({ id }) => id)
 		];
 		return [...new Set(ids)].filter((id) => id !== this.id && this.worlds.get(id));

@@ -1,7 +1,7 @@
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
 import { stepNamed } from '../../course/catalog/step-named.ts';
-import { readDesk } from './desk.ts';
-import type { KeptWorlds } from '../storage/worlds.ts';
+import { readUiState } from './desk.ts';
+import type { WorldStore } from '../storage/worlds.ts';
 
 export const hasVariants = ({ incident, project }: Lesson): boolean => !!(incident ?? project);
 
@@ -9,11 +9,11 @@ export const hasVariants = ({ incident, project }: Lesson): boolean => !!(incide
  * Returns the ID of the saved session to resume for a lesson: this tab's, or else the learner's most recent one.
  * @param wanted if set, the session must be at this step index. Ignored for projects and incidents.
  */
-export function worldOfLesson(lesson: Lesson, wanted: number | undefined, worlds: KeptWorlds): string | undefined {
+export function worldOfLesson(lesson: Lesson, wanted: number | undefined, worlds: WorldStore): string | undefined {
 	const own = worldOfTab(lesson.id);
 	const ids = worlds.of(lesson.id).flatMap(({ id, isShared }) => (isShared && id !== own ? [] : id));
 	const isLeftThere = (id: string): boolean => {
-		const { index, isNamed } = stepNamed(lesson, readDesk(worlds.desk(id)).step ?? '');
+		const { index, isNamed } = stepNamed(lesson, readUiState(worlds.uiState(id)).step ?? '');
 		// Allow this tab's session to be one step off, in case the browser crashed before saving the last step change.
 		return isNamed && (wanted === undefined || hasVariants(lesson) || Math.abs(index - wanted) <= (id === own ? 1 : 0));
 	};

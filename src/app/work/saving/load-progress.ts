@@ -3,15 +3,15 @@ import { assignedSeed, normalizeName } from '../../../core/grading/assignment.ts
 import { loadedFrom } from '../../../core/grading/marks.ts';
 import { stateOf } from '../../../classroom/progress/checksum.ts';
 import { assignmentOf, readPlan } from '../../../classroom/class-plan.ts';
-import type { KeptProgress } from '../progress/kept-progress.svelte.ts';
+import type { ProgressStore } from '../progress/kept-progress.svelte.ts';
 import type { Learner } from '../progress/learner.ts';
 import { attemptsIn, readProgressFile, signatureIn } from '../../../classroom/progress/progress-file.ts';
 import type { Progress } from '../../../classroom/progress/progress.ts';
 import { unpackAttempts } from '../../../classroom/progress/attempts.ts';
-import type { KeptWorlds } from '../storage/worlds.ts';
-import { keepAttempt } from './attempts.ts';
+import type { WorldStore } from '../storage/worlds.ts';
+import { saveAttempt } from './attempts.ts';
 
-export interface Loaded {
+export interface ImportResult {
 	/** The number of imported lessons that exist on this site. */
 	lessons: number;
 	/** The names of other people whose progress the learner now has. '' stands for a file that was edited by hand. */
@@ -25,12 +25,12 @@ export interface Loaded {
 export function loadProgress(
 	read: Readonly<Record<string, Progress>>,
 	owner: string | undefined,
-	kept: Pick<KeptProgress, 'of' | 'takeAll'>,
+	store: Pick<ProgressStore, 'of' | 'takeAll'>,
 	learner: Learner | undefined
-): Loaded {
+): ImportResult {
 	const isOthers = owner !== undefined && !isOwn(owner, learner);
 	const marked = Object.entries(read).map(([lesson, progress]): [string, Progress] => {
-		const isNew = progress.done.some((step) => !kept.of(lesson)?.done.includes(step));
+		const isNew = progress.done.some((step) => !store.of(lesson)?.done.includes(step));
 		return [
 			lesson,
 			isOthers && isNew ? { ...progress, from: [...new Set([...(progress.from ?? []), owner])] } : progress
@@ -38,7 +38,7 @@ export function loadProgress(
 	});
 	const lessons = Object.fromEntries(marked);
 	// Don't report other owners to an unnamed learner, who may be importing their own file.
-	return { lessons: kept.takeAll(lessons).length, others: learner ? loadedFrom({ name: learner.name, lessons }) : [] };
+	return { lessons: store.takeAll(lessons).length, others: learner ? loadedFrom({ name: learner.name, lessons }) : [] };
 }
 
 const isOwn = (owner: string, learner: Learner | undefined): boolean =>
@@ -50,9 +50,9 @@ const isOwn = (owner: string, learner: Learner | undefined): boolean =>
  */
 export function loadProgressFile(
 	text: string,
-	{ allProgress, worlds }: { allProgress: Pick<KeptProgress, 'of' | 'takeAll'>; worlds: KeptWorlds },
+	{ allProgress, worlds }: { allProgress: Pick<ProgressStore, 'of' | 'takeAll'>; worlds: WorldStore },
 	learner: Learner | undefined
-): Loaded | undefined {
+): ImportResult | undefined {
 	const read = readProgressFile(text);
 	if (!read) return undefined;
 	const file = JSON.parse(text) as Record<string, unknown>;
@@ -63,7 +63,7 @@ export function loadProgressFile(
 	if (assignment && owner && (!learner || isOwn(owner, learner))) {
 		for (const lesson of assignment.lessons) {
 			const seed = assignedSeed(assignment, owner, lesson);
-			for (const attempt of unpackAttempts(attemptsIn(file)[lesson]) ?? []) keepAttempt(worlds, lesson, seed, attempt);
+			for (const attempt of unpackAttempts(attemptsIn(file)[lesson]) ?? []) saveAttempt(worlds, lesson, seed, attempt);
 		}
 	}
 	return loadProgress(read, owner, allProgress, learner);

@@ -1,7 +1,7 @@
-import { Late } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/late.svelte.ts';
 
 /** The code that reads recordings from files and from storage. */
-export const RECORDINGS = new Late(() => import('./recordings.ts'));
+export const RECORDINGS = new Lazy(() => import('./recordings.ts'));
 
 /** The code that saves attempts for assignments. */
-export const ATTEMPTS = new Late(() => import('./attempts.ts'));
+export const ATTEMPTS = new Lazy(() => import('./attempts.ts'));

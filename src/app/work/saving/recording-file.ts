@@ -3,17 +3,17 @@ import { EncodingError, fileText } from '../../../core/formats/file-text.ts';
 import { entersStep } from '../../../core/lesson/run/test-marks.ts';
 import { DAY_MS, FILES_VERSION, LONGEST_MS, RecordingError, type Recording } from '../../../core/world/recording.ts';
 import type { PageTexts } from '../../../languages/en/page.ts';
-import { MOST_BRANCHES, MOST_INPUTS } from '../../simulation/session/branched.ts';
+import { MAX_BRANCHES, MAX_INPUTS } from '../../simulation/session/branched.ts';
 
 /** The maximum size of a recording or progress file. */
-const MOST_BYTES = 4_000_000;
+const MAX_BYTES = 4_000_000;
 
 /**
  * Reads an uploaded file as text.
  * @throws if it's too large or can't be decoded. `whyUnreadable` turns the error into a message.
  */
 export async function textOfFile(file: File): Promise<string> {
-	if (file.size > MOST_BYTES) throw new RecordingError('broken', 'size');
+	if (file.size > MAX_BYTES) throw new RecordingError('broken', 'size');
 	return fileText(new Uint8Array(await file.arrayBuffer()));
 }
 
@@ -21,7 +21,7 @@ export function whyUnreadable(error: unknown, why: PageTexts['recording']['why']
 	if (error instanceof EncodingError) return why.encoding;
 	if (!(error instanceof RecordingError) || error.kind === 'not json') return why.json;
 	if (error.detail === 'size') return why.size;
-	if (error.detail === 'many branches') return why.branches(MOST_BRANCHES, MOST_INPUTS);
+	if (error.detail === 'many branches') return why.branches(MAX_BRANCHES, MAX_INPUTS);
 	if (error.kind === 'too long') return why.long(Number(error.detail), LONGEST_MS / DAY_MS);
 	if (error.kind === 'other version') return why.version(Number(error.detail), FILES_VERSION);
 	if (error.kind === 'not a recording') return why.other;

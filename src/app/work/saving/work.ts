@@ -1,15 +1,15 @@
 import type { Input, Recording } from '../../../core/world/recording.ts';
-import type { SessionDesk } from '../../simulation/session/desk.ts';
-import { shortSum } from '../storage/short-sum.ts';
+import type { SessionUiState } from '../../simulation/session/desk.ts';
+import { shortChecksum } from '../storage/short-sum.ts';
 
 /**
  * Returns a short checksum of the learner's actions in a session. Timing, step changes and terminal sizes don't affect
  * it.
  */
-export function workOf({ inputs }: Recording, { branches, notes }: Partial<SessionDesk>): string {
-	return shortSum(
+export function workChecksum({ inputs }: Recording, { branches, notes }: Partial<SessionUiState>): string {
+	return shortChecksum(
 		JSON.stringify([
-			inputs.flatMap(whatWasDone),
+			inputs.flatMap(inputSummary),
 			branches && [branches.current, ...branches.others].map(({ id, name }) => [id, name]),
 			Object.entries(notes?.answers ?? {}).map(([key, { choice }]) => [key, choice]),
 			notes?.experiments
@@ -17,7 +17,7 @@ export function workOf({ inputs }: Recording, { branches, notes }: Partial<Sessi
 	);
 }
 
-function whatWasDone(input: Input): string[] {
+function inputSummary(input: Input): string[] {
 	if (input.type === 'key') return [input.machine, input.data];
 	if (input.type === 'run') return [input.machine, input.command];
 	if (input.type === 'file') return [input.machine, input.path, input.text];

@@ -6,15 +6,15 @@
 	import { examplePostPage } from '../../../common/example-post.ts';
 	import { copyText } from '../../ui/dom/copy-text.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { fittingLink, LONGEST_LINK } from '../links/make-link.ts';
+	import { fittingLink, MAX_LINK_LENGTH } from '../links/make-link.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import { embedCode } from './embed-code.ts';
-	import { SHARE_WORDS } from '../links/words.ts';
+	import { SHARE_TEXTS } from '../links/words.ts';
 
 	let { close: _close }: { close: () => void } = $props();
 	const app = useApp();
 	const { settings, router, walk } = app;
-	let t = $derived(SHARE_WORDS[settings.language].copyEmbed);
+	let t = $derived(SHARE_TEXTS[settings.language].copyEmbed);
 	const { session } = app;
 	const lesson = router.route.page === 'lesson' ? walk.lesson?.id : undefined;
 	let code = $state('');
@@ -33,7 +33,7 @@
 				.catch(() => undefined);
 			// Limit the length, because the link becomes part of the iframe's URL, and servers only accept about 8,000
 			// characters.
-			if (fitting && fitting.link.length <= LONGEST_LINK) link = fitting.link;
+			if (fitting && fitting.link.length <= MAX_LINK_LENGTH) link = fitting.link;
 			lack = link === '' ? 'session' : fitting?.leftOut ? 'branches' : undefined;
 		}
 		code = embedCode(document.baseURI, lesson, session?.shape, link);
@@ -50,7 +50,7 @@
 {#if isCopied === false}
 	<input readonly value={code} aria-label={t.copy} onfocus={({ currentTarget }) => currentTarget.select()} />
 {/if}
-{#if lack}<p>{SHARE_WORDS[settings.language].embedLacks[lack]}</p>{/if}
+{#if lack}<p>{SHARE_TEXTS[settings.language].embedLacks[lack]}</p>{/if}
 <a class="row" href={examplePostPage(settings.language)} target="_blank" rel="noopener"
 	><Icon name="play" />{t.example}</a
 >

@@ -4,16 +4,16 @@
 	import { copyText } from '../../ui/dom/copy-text.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
-	import { LONGEST_LINK, SHORT_LINK } from '../links/link.ts';
+	import { MAX_LINK_LENGTH, WARN_LINK_LENGTH } from '../links/link.ts';
 	import { fittingLink } from '../links/make-link.ts';
 	import { saveRecording } from '../../page/state/recording-files.ts';
-	import { SHARE_WORDS } from '../links/words.ts';
+	import { SHARE_TEXTS } from '../links/words.ts';
 
 	let { close }: { close: () => void } = $props();
 	const app = useApp();
 	const { settings } = app;
 	const session = app.session!;
-	let t = $derived(SHARE_WORDS[settings.language]);
+	let t = $derived(SHARE_TEXTS[settings.language]);
 	let number = $derived(new Intl.NumberFormat(settings.language));
 
 	/** The link captures the session as it was when the menu opened. */
@@ -52,10 +52,10 @@
 		if (link && !isTooLong) isCopied = await copyText(link);
 	}
 
-	let isTooLong = $derived(link.length > LONGEST_LINK);
+	let isTooLong = $derived(link.length > MAX_LINK_LENGTH);
 	let size = $derived(`${number.format(Math.ceil(link.length / 100) / 10)} kB`);
 	let refusal = $derived(
-		hasFailed ? t.failed : isTooLong ? t.tooLong(number.format(link.length), number.format(LONGEST_LINK)) : ''
+		hasFailed ? t.failed : isTooLong ? t.tooLong(number.format(link.length), number.format(MAX_LINK_LENGTH)) : ''
 	);
 </script>
 
@@ -87,7 +87,7 @@
 		<p>{t.oneBranch}</p>
 		{@render file()}
 	{/if}
-	{#if link.length > SHORT_LINK}<p>{t.long(number.format(SHORT_LINK))}</p>{/if}
+	{#if link.length > WARN_LINK_LENGTH}<p>{t.long(number.format(WARN_LINK_LENGTH))}</p>{/if}
 	<p role="status">
 		{#if isCopied}<Icon name="check" size={14} />{t.copied(
 				size,

@@ -11,14 +11,14 @@
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import { useTool } from '../../simulation/worker-client/client.ts';
 	import { savePicture, type PictureFormat } from '../../ui/pictures/save-picture.ts';
-	import { SHARE_WORDS } from '../links/words.ts';
+	import { SHARE_TEXTS } from '../links/words.ts';
 
 	// `close` is unused: the menu stays open, because the user may want several files.
 	let { close: _close }: { close: () => void } = $props();
 	const app = useApp();
 	const { settings, workspace } = app;
 	const session = app.session!;
-	let t = $derived(SHARE_WORDS[settings.language].saveAs);
+	let t = $derived(SHARE_TEXTS[settings.language].saveAs);
 	let isOpen = $state(false);
 	let isWorking = $state(false);
 	let said = $state('');

@@ -1,3 +1,3 @@
-import { Late } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/late.svelte.ts';
 
-export const SHARE_MENU = new Late(() => import('./ShareMenu.svelte'));
+export const SHARE_MENU = new Lazy(() => import('./ShareMenu.svelte'));

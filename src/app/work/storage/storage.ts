@@ -9,7 +9,7 @@ const PERSONAL = /^(learner$|lesson$|(progress|practice|world|recording|desk|ris
 const OTHERS = /^of\.([^.]+)\./;
 
 /** The subset of localStorage that is used, so that tests can substitute it. */
-export type Box = Pick<Storage, 'getItem' | 'setItem' | 'removeItem' | 'key' | 'length'>;
+export type StorageBackend = Pick<Storage, 'getItem' | 'setItem' | 'removeItem' | 'key' | 'length'>;
 
 /**
  * Wraps localStorage with per-learner keys. If storage is blocked or full, values are held in memory until the page is
@@ -24,9 +24,9 @@ export class PageStorage {
 	private person = '';
 
 	/** @param backend returns the underlying storage, or throws if the browser blocks it */
-	constructor(private readonly box: () => Box) {
+	constructor(private readonly backend: () => StorageBackend) {
 		this.migrate();
-		this.person = parsed(this.read('current'), isText) ?? '';
+		this.person = parseStored(this.read('current'), isText) ?? '';
 	}
 
 	get learner(): string {
@@ -34,7 +34,7 @@ export class PageStorage {
 	}
 
 	/** Selects the learner. Must be called before the page reads any per-learner data. */
-	become(learner: string): void {
+	setLearner(learner: string): void {
 		this.person = learner;
 	}
 
@@ -62,13 +62,13 @@ export class PageStorage {
 	read(key: string): string | undefined {
 		const name = this.nameOf(key);
 		if (this.memory.has(name)) return this.memory.get(name);
-		return this.attempt((box) => box.getItem(PREFIX + name)) ?? undefined;
+		return this.attempt((backend) => backend.getItem(PREFIX + name)) ?? undefined;
 	}
 
 	/** Writes a value, and returns false if it could only be held in memory. */
 	write(key: string, text: string): boolean {
 		const name = this.nameOf(key);
-		if (this.attempt((box) => (box.setItem(PREFIX + name, text), true))) {
+		if (this.attempt((backend) => (backend.setItem(PREFIX + name, text), true))) {
 			this.memory.delete(name);
 			return true;
 		}
@@ -79,7 +79,7 @@ export class PageStorage {
 	remove(key: string): void {
 		const name = this.nameOf(key);
 		this.memory.delete(name);
-		if (!this.attempt((box) => (box.removeItem(PREFIX + name), true))) this.memory.set(name, undefined);
+		if (!this.attempt((backend) => (backend.removeItem(PREFIX + name), true))) this.memory.set(name, undefined);
 	}
 
 	/** All keys that start with `start`. */
@@ -102,7 +102,8 @@ export class PageStorage {
 
 	/** Returns the keys of all learners, including their learner prefixes. */
 	private names(): string[] {
-		const stored = this.attempt((box) => Array.from({ length: box.length }, (_, i) => box.key(i) ?? '')) ?? [];
+		const stored =
+			this.attempt((backend) => Array.from({ length: backend.length }, (_, i) => backend.key(i) ?? '')) ?? [];
 		const all = new Set(stored.flatMap((key) => (key.startsWith(PREFIX) ? [key.slice(PREFIX.length)] : [])));
 		for (const [key, text] of this.memory) {
 			if (text === undefined) all.delete(key);
@@ -128,9 +129,9 @@ export class PageStorage {
 		}
 	}
 
-	private attempt<T>(what: (box: Box) => T): T | undefined {
+	private attempt<T>(what: (backend: StorageBackend) => T): T | undefined {
 		try {
-			return what(this.box());
+			return what(this.backend());
 		} catch (error) {
 			// Match loosely, because older Firefox versions use a different name for QuotaExceededError.
 			this.isFull = /quota/i.test((error as Error).name);
@@ -143,16 +144,16 @@ const isText = (value: unknown): value is string => typeof value === 'string';
 
 export const storage = new PageStorage(() => localStorage);
 
-export function keep(key: string, value: unknown): void {
+export function saveValue(key: string, value: unknown): void {
 	storage.write(key, JSON.stringify(value));
 }
 
 /** Reads a JSON value from storage. Returns undefined if it's missing or if `accept` rejects it. */
-export function kept<T>(key: string, accept: (value: unknown) => value is T): T | undefined {
-	return parsed(storage.read(key), accept);
+export function loadValue<T>(key: string, accept: (value: unknown) => value is T): T | undefined {
+	return parseStored(storage.read(key), accept);
 }
 
-export function parsed<T>(text: string | undefined, accept: (value: unknown) => value is T): T | undefined {
+export function parseStored<T>(text: string | undefined, accept: (value: unknown) => value is T): T | undefined {
 	if (text === undefined) return undefined;
 	try {
 		const value: unknown = JSON.parse(text);

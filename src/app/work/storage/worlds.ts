@@ -1,9 +1,9 @@
 import type { Recording } from '../../../core/world/recording.ts';
-import { parsed, type PageStorage } from './storage.ts';
+import { parseStored, type PageStorage } from './storage.ts';
 import { packRecording } from '../../../classroom/progress/pack.ts';
 
 /** The metadata of a saved simulation. Its recording is stored separately, under the same ID. */
-export interface KeptWorld {
+export interface SavedWorld {
 	id: string;
 	/** ID of the lesson; '' for a sandbox. */
 	lesson: string;
@@ -30,29 +30,29 @@ export interface KeptWorld {
 	twins?: string[];
 }
 
-export const MOST_SANDBOXES = 10;
+export const MAX_SANDBOXES = 10;
 /**
  * The maximum number of saved simulations per lesson. There can be several, because a link to another step starts a new
  * one.
  */
-const MOST_PER_LESSON = 3;
+const MAX_PER_LESSON = 3;
 /** A separate per-lesson limit for simulations that were open in several tabs at once. */
-const MOST_TWINS = 10;
+const MAX_CONCURRENT = 10;
 
 /**
  * The simulations that are saved in this browser. Each has its own storage keys, so that tabs don't overwrite each
  * other.
  */
-export class KeptWorlds {
+export class WorldStore {
 	constructor(private readonly storage: PageStorage) {}
 
 	/** Returns a lesson's saved simulations, most recently used first. Pass '' for sandboxes. */
-	of(lesson: string): KeptWorld[] {
+	of(lesson: string): SavedWorld[] {
 		return this.all().filter((world) => world.lesson === lesson);
 	}
 
-	get(id: string): KeptWorld | undefined {
-		return parsed(this.storage.read(`world.${id}`), isWorld);
+	get(id: string): SavedWorld | undefined {
+		return parseStored(this.storage.read(`world.${id}`), isWorld);
 	}
 
 	/** Returns a simulation's recording in its packed form (see unpack.ts). */
@@ -61,30 +61,30 @@ export class KeptWorlds {
 	}
 
 	/** Returns a simulation's saved UI state, as JSON. */
-	desk(id: string): string | undefined {
+	uiState(id: string): string | undefined {
 		return this.storage.read(`desk.${id}`);
 	}
 
 	/** Returns the simulations that other tabs had open at the same time as `id`, most recently used first. */
-	twinsOf(id: string): KeptWorld[] {
+	concurrentWith(id: string): SavedWorld[] {
 		const world = this.get(id);
-		return world ? this.of(world.lesson).filter((other) => areTwins(world, other)) : [];
+		return world ? this.of(world.lesson).filter((other) => wereConcurrent(world, other)) : [];
 	}
 
 	/**
 	 * Returns the number of inputs that a simulation had reached if the page died while it was busy, otherwise undefined.
 	 */
 	risk(id: string): number | undefined {
-		return parsed(this.storage.read(`risk.${id}`), (value): value is number => Number.isInteger(value));
+		return parseStored(this.storage.read(`risk.${id}`), (value): value is number => Number.isInteger(value));
 	}
 
-	keepRisk(id: string, reached: number | undefined): void {
+	saveRisk(id: string, reached: number | undefined): void {
 		if (reached === undefined) this.storage.remove(`risk.${id}`);
 		else this.write(id, `risk.${id}`, String(reached));
 	}
 
 	/** Saves a simulation, and evicts the oldest ones that exceed the limits. */
-	keep(
+	save(
 		{
 			id,
 			by,
@@ -95,12 +95,12 @@ export class KeptWorlds {
 			work,
 			from,
 			twins = []
-		}: Omit<KeptWorld, 'lesson' | 'name' | 'machines' | 'end'>,
+		}: Omit<SavedWorld, 'lesson' | 'name' | 'machines' | 'end'>,
 		recording: Recording,
 		desk: string
 	): void {
 		const { lesson, cluster, end } = recording;
-		const world: KeptWorld = {
+		const world: SavedWorld = {
 			id,
 			lesson,
 			name: this.get(id)?.name ?? '',
@@ -122,10 +122,10 @@ export class KeptWorlds {
 		const alike = this.of(lesson).filter(
 			(one) => (one.isShared ?? false) === isShared && !one.errorEntry === !errorEntry
 		);
-		const paired = lesson === '' ? [] : alike.filter((one) => alike.some((other) => areTwins(one, other)));
+		const paired = lesson === '' ? [] : alike.filter((one) => alike.some((other) => wereConcurrent(one, other)));
 		const single = alike.filter((one) => !paired.includes(one));
-		const most = lesson === '' ? MOST_SANDBOXES : MOST_PER_LESSON;
-		for (const old of [...single.slice(most), ...paired.slice(MOST_TWINS)]) this.remove(old.id);
+		const limit = lesson === '' ? MAX_SANDBOXES : MAX_PER_LESSON;
+		for (const old of [...single.slice(limit), ...paired.slice(MAX_CONCURRENT)]) this.remove(old.id);
 	}
 
 	/** Returns a lesson's assignment attempts as JSON (see attempts.ts). Attempts are never evicted. */
@@ -133,7 +133,7 @@ export class KeptWorlds {
 		return this.storage.read(`attempts.${lesson}.${seed}`);
 	}
 
-	keepAttempts(lesson: string, seed: number, text: string): void {
+	saveAttempts(lesson: string, seed: number, text: string): void {
 		this.write(this.of(lesson)[0]?.id ?? '', `attempts.${lesson}.${seed}`, text);
 	}
 
@@ -152,7 +152,7 @@ export class KeptWorlds {
 	 */
 	private write(id: string, key: string, text: string): void {
 		while (!this.storage.write(key, text) && this.storage.refusal === 'full') {
-			const everybody = this.storage.learners().map((learner) => new KeptWorlds(this.storage.of(learner)));
+			const everybody = this.storage.learners().map((learner) => new WorldStore(this.storage.of(learner)));
 			const [oldest] = everybody
 				.flatMap((worlds) => worlds.all().map((world) => ({ worlds, world })))
 				.filter(({ world }) => world.lesson !== '' && !world.isProject && world.id !== id)
@@ -163,7 +163,7 @@ export class KeptWorlds {
 	}
 
 	/** Returns all saved simulations, most recently used first. */
-	all(): KeptWorld[] {
+	all(): SavedWorld[] {
 		// List by recording key, because a simulation whose recording didn't fit into storage can't be resumed.
 		return this.storage
 			.keys('recording.')
@@ -172,12 +172,12 @@ export class KeptWorlds {
 	}
 }
 
-const areTwins = (one: KeptWorld, other: KeptWorld): boolean =>
+const wereConcurrent = (one: SavedWorld, other: SavedWorld): boolean =>
 	[one.twins?.includes(other.id), other.twins?.includes(one.id)].includes(true);
 
-function isWorld(value: unknown): value is KeptWorld {
+function isWorld(value: unknown): value is SavedWorld {
 	if (typeof value !== 'object' || value === null) return false;
-	const world = value as Partial<Record<keyof KeptWorld, unknown>>;
+	const world = value as Partial<Record<keyof SavedWorld, unknown>>;
 	return (
 		[world.id, world.lesson, world.name, world.by].every((text) => typeof text === 'string') &&
 		[world.at, world.machines, world.end].every((number) => typeof number === 'number') &&

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import type { Branch } from '../../../../src/app/simulation/session/branches.svelte.ts';
 import { nameLines, treeOf } from '../../../../src/app/cluster/time/branches/tree.ts';
-import type { Moment } from '../../../../src/app/simulation/session/timeline.ts';
+import type { TimelineEntry } from '../../../../src/app/simulation/session/timeline.ts';
 import type { Recording } from '../../../../src/core/world/recording.ts';
 
-const created: Moment = { t: 100, seq: 10, kind: 'command', text: 'mgr1$ docker service create nginx' };
-const branch = (id: number, from: Branch['from'], ...moments: Moment[]): Branch => ({
+const created: TimelineEntry = { t: 100, seq: 10, kind: 'command', text: 'mgr1$ docker service create nginx' };
+const branch = (id: number, from: Branch['from'], ...moments: TimelineEntry[]): Branch => ({
 	id,
 	name: '',
 	from,

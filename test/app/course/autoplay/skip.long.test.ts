@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Stage } from '../../../../src/app/simulation/session/session.svelte.ts';
+import type { AutoplayTarget } from '../../../../src/app/simulation/session/session.svelte.ts';
 import { solutionOf, type Lesson } from '../../../../src/core/lesson/lesson-types.ts';
 import { waitForGoals } from '../../../../src/core/lesson/run/player.ts';
 import { playInTerminals } from '../../../../src/app/course/autoplay/terminal-machines.ts';
@@ -24,7 +24,7 @@ const lessons = [
 
 class Learner {
 	readonly play: LessonPlay;
-	readonly stage: Stage;
+	readonly stage: AutoplayTarget;
 	readonly session: Walked;
 
 	constructor(readonly lesson: Lesson) {

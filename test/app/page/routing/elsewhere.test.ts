@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { hashFrom, isFromElsewhere, lessonFrom } from '../../../../src/app/page/routing/elsewhere.ts';
+import { remoteLessonHash, isRemoteLesson, parseRemoteLessonHash } from '../../../../src/app/page/routing/elsewhere.ts';
 
 it('reads the address of a lesson on another site, and a step in it', () => {
 	const lesson = 'https://example.org/my%20lesson/en.md';
@@ -10,11 +10,13 @@ it('reads the address of a lesson on another site, and a step in it', () => {
 		'#/from/https://example.org/my lesson/zh-CN.md',
 		`#/from/${encodeURIComponent(lesson)}`
 	])
-		expect(lessonFrom(hash), hash).toEqual({ lesson, step: '' });
-	expect(lessonFrom(`#/from/${lesson}#join`)).toEqual({ lesson, step: 'join' });
-	expect(hashFrom(lesson, 'join')).toBe(`#/from/${lesson}#join`);
-	expect(lessonFrom('#/from/https://example.org/post.md?raw=1')?.lesson).toBe('https://example.org/post.md?raw=1');
-	expect(lessonFrom('#/from/https://github.com/me/lessons/blob/main/a/en.md')?.lesson).toBe(
+		expect(parseRemoteLessonHash(hash), hash).toEqual({ lesson, step: '' });
+	expect(parseRemoteLessonHash(`#/from/${lesson}#join`)).toEqual({ lesson, step: 'join' });
+	expect(remoteLessonHash(lesson, 'join')).toBe(`#/from/${lesson}#join`);
+	expect(parseRemoteLessonHash('#/from/https://example.org/post.md?raw=1')?.lesson).toBe(
+		'https://example.org/post.md?raw=1'
+	);
+	expect(parseRemoteLessonHash('#/from/https://github.com/me/lessons/blob/main/a/en.md')?.lesson).toBe(
 		'https://raw.githubusercontent.com/me/lessons/main/a/en.md'
 	);
 });
@@ -28,8 +30,8 @@ it('takes nothing else for one', () => {
 		'#/from/data:text/plain,x',
 		'#/lesson/a'
 	])
-		expect(lessonFrom(hash), hash).toBeUndefined();
-	expect(isFromElsewhere('https-lesson')).toBe(false);
+		expect(parseRemoteLessonHash(hash), hash).toBeUndefined();
+	expect(isRemoteLesson('https-lesson')).toBe(false);
 });
 
 it('only lets a page with a single script contact other sites', () => {

@@ -1,12 +1,12 @@
 import { beforeEach, expect, it } from 'vitest';
 import { Workspace, type ShownStep } from '../../../../src/app/page/state/workspace.svelte.ts';
-import { keep } from '../../../../src/app/work/storage/storage.ts';
+import { saveValue } from '../../../../src/app/work/storage/storage.ts';
 
 let step: ShownStep | undefined;
 const open = (): Workspace => new Workspace(() => step);
 
 beforeEach(() => {
-	keep('extras', []);
+	saveValue('extras', []);
 	step = undefined;
 });
 
@@ -32,7 +32,7 @@ it("remembers the learner's choice, and ignores anything else that's stored", ()
 	expect(open().isOpen('peeks')).toBe(true);
 	open().setOpen('peeks', false);
 	expect(open().isOpen('peeks')).toBe(false);
-	keep('extras', 'peeks');
+	saveValue('extras', 'peeks');
 	expect(open().isOpen('peeks')).toBe(false);
 });
 

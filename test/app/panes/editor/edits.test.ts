@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { withFewerSaves } from '../../../../src/app/work/links/fewer-saves.ts';
+import { mergeSaves } from '../../../../src/app/work/links/fewer-saves.ts';
 import { packSession, unpackSession } from '../../../../src/app/work/links/link-data.ts';
-import { LONGEST_LINK, readLink, writeLink } from '../../../../src/app/work/links/link.ts';
+import { MAX_LINK_LENGTH, readLink, writeLink } from '../../../../src/app/work/links/link.ts';
 import { quietTimesOf } from '../../../../src/app/work/links/prompts.ts';
-import { fileOf } from '../../../../src/app/work/saving/file-of.ts';
+import { serializeRecording } from '../../../../src/app/work/saving/file-of.ts';
 import { whyUnreadable } from '../../../../src/app/work/saving/recording-file.ts';
 import { readRecordingFile } from '../../../../src/app/simulation/session/branched.ts';
 import { fileVersionOf } from '../../../../src/app/simulation/session/file-version.ts';
 import { packRecording } from '../../../../src/classroom/progress/pack.ts';
 import { unpackRecording } from '../../../../src/classroom/progress/unpack.ts';
 import { Driver } from '../../../../src/app/simulation/worker/driver.ts';
-import { makersOf } from '../../../../src/app/simulation/worker/makers.ts';
+import { loadWorldFactory } from '../../../../src/app/simulation/worker/makers.ts';
 import { createRng } from '../../../../src/core/sim/rng.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import { withWholeFiles } from '../../../../src/core/world/file-inputs.ts';
@@ -94,17 +94,17 @@ it('ten minutes of typing in a file of 200 lines fit into a link, which gives th
 	);
 	expect(texts).toEqual(saved);
 
-	const inputs = withFewerSaves(recording.inputs, quietTimesOf(world.view, world.sim.trace.kept));
+	const inputs = mergeSaves(recording.inputs, quietTimesOf(world.view, world.sim.trace.kept));
 	const hash = world.sim.trace.hash();
 	const link = await writeLink(
 		packSession({ recording: { ...recording, inputs }, hash, note: '', terminals: [] }, false),
 		3
 	);
 	console.log(
-		`${saved.length} saves: a recording of ${fileOf({ recording }).length} characters, a link of ${link.length}`
+		`${saved.length} saves: a recording of ${serializeRecording({ recording }).length} characters, a link of ${link.length}`
 	);
-	expect(fileOf({ recording }).length).toBeLessThan(saved.join('').length / 20);
-	expect(link.length).toBeLessThan(LONGEST_LINK);
+	expect(serializeRecording({ recording }).length).toBeLessThan(saved.join('').length / 20);
+	expect(link.length).toBeLessThan(MAX_LINK_LENGTH);
 	const opened = replayed((await unpackSession(await readLink(link), () => Promise.resolve(undefined))).recording);
 	expect(opened.sim.trace.hash()).toBe(hash);
 	for (const path of [FILE.path, 'all']) expect(opened.readFile('mgr1', path)).toBe(world.readFile('mgr1', path));
@@ -140,7 +140,7 @@ describe('version 3', () => {
 		];
 		expect(sessions.map(fileVersionOf)).toEqual([1, 2, 3, 3]);
 		for (const session of sessions) {
-			const read = readRecordingFile(fileOf(session));
+			const read = readRecordingFile(serializeRecording(session));
 			expect([read.recording.inputs, read.branches]).toEqual([session.recording.inputs, session.branches]);
 		}
 	});
@@ -161,7 +161,7 @@ describe('version 3', () => {
 
 describe('the worker', () => {
 	async function started(inputs: Input[]): Promise<Driver> {
-		const driver = new Driver(makersOf, {
+		const driver = new Driver(loadWorldFactory, {
 			clock: () => 0,
 			after(ms, run) {
 				const timer = ms === 0 ? setImmediate(run) : undefined;

@@ -10,7 +10,7 @@ import { Story } from '../../../core/view/story.ts';
 function lineOf({ world }: { world: World }): string {
 	const past = new Told(world.sim.trace.kept);
 	const live = new Headline();
-	for (const event of past.events) live.take(event, past);
+	for (const event of past.events) live.apply(event, past);
 	expect(headlineAt(past.events).event).toBe(live.event);
 	const { text, causes } = past.explain(live.event!, 'en');
 	return [text, ...causes.map((cause) => cause.text)].join(' because ');

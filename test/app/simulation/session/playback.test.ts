@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { Playback, type PastPlayer } from '../../../../src/app/simulation/session/playback.svelte.ts';
+import { Playback, type HistoryPlayer } from '../../../../src/app/simulation/session/playback.svelte.ts';
 import type { Call } from '../../../../src/app/simulation/worker/protocol.ts';
 
 /** A live world's playback, and what it asks of the worker from then on. */
-function live(past?: PastPlayer): { playback: Playback; calls: string[] } {
+function live(past?: HistoryPlayer): { playback: Playback; calls: string[] } {
 	const calls: string[] = [];
 	const call = ((...words: unknown[]) => Promise.resolve(void calls.push(words.join(' ')))) as Call;
 	const playback = new Playback(call, () => past);
@@ -15,7 +15,7 @@ function live(past?: PastPlayer): { playback: Playback; calls: string[] } {
 it('time stands still on other pages, and only goes on again if it did before', () => {
 	const { playback, calls } = live();
 	playback.leave();
-	expect(playback.isWanted).toBe(true);
+	expect(playback.shouldResume).toBe(true);
 	playback.comeBack();
 	expect(calls.splice(0)).toEqual(['pause', 'play']);
 	playback.pause();
@@ -38,7 +38,7 @@ it('a pause during the start is kept', () => {
 	playback.begin(true, 1, true);
 	playback.pause();
 	playback.goLive(true, true);
-	playback.goOn();
+	playback.resume();
 	expect(calls).not.toContain('play');
 	expect(playback.isPlaying).toBe(false);
 });

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import {
 	mentionsIn,
-	pointedAt,
-	seqOfThing,
-	ThingNames,
-	thingsOfMark
+	highlightsFor,
+	lastChangeSeq,
+	NameIndex,
+	resolveMarkLink
 } from '../../../../src/app/simulation/session/pointing.ts';
 import { createWorld } from '../../../../src/app/simulation/worker/create-world.ts';
 import { sandboxRecording } from '../../../../src/app/tools/sandbox/start-shape.ts';
@@ -25,7 +25,7 @@ function run(machine: string, line: string): string {
 
 /** Every name that has a mark, in guillemets, with what it stands for after the line. */
 function marked(output: string): string {
-	const names = new ThingNames(world.view);
+	const names = new NameIndex(world.view);
 	return output
 		.trimEnd()
 		.split('\n')
@@ -64,13 +64,13 @@ it('finds the mark of every ID and name that commands print, old tasks apart fro
 });
 
 it('rings all tasks of a service, one task, or a machine', () => {
-	const names = new ThingNames(world.view);
-	const web = pointedAt([names.find('web')!], world.view);
+	const names = new NameIndex(world.view);
+	const web = highlightsFor([names.find('web')!], world.view);
 	expect([web.machines.size, web.tasks.size]).toEqual([0, 4]);
-	const node = pointedAt([names.find('10.0.0.2')!], world.view);
+	const node = highlightsFor([names.find('10.0.0.2')!], world.view);
 	expect([[...node.machines], node.tasks.size]).toEqual([['wrk1'], 0]);
-	expect(seqOfThing(names.find('web.1')!, world.view)).toBeGreaterThan(0);
-	expect(seqOfThing({ kind: 'machine', machine: 'wrk1' }, world.view)).toBeGreaterThan(0);
+	expect(lastChangeSeq(names.find('web.1')!, world.view)).toBeGreaterThan(0);
+	expect(lastChangeSeq({ kind: 'machine', machine: 'wrk1' }, world.view)).toBeGreaterThan(0);
 	expect(names.find('nothing')).toBeUndefined();
 	// Short words that happen to begin an ID are no IDs.
 	const id = [...world.view.bestStore()!.tasks.keys()][0]!;
@@ -79,12 +79,12 @@ it('rings all tasks of a service, one task, or a machine', () => {
 });
 
 it('understands what a hint points at', () => {
-	expect(thingsOfMark('raft/leader', world.view)).toEqual({
+	expect(resolveMarkLink('raft/leader', world.view)).toEqual({
 		diagram: 'raft',
 		things: [{ kind: 'machine', machine: 'mgr1' }]
 	});
-	expect(thingsOfMark('machines', world.view).things).toHaveLength(3);
-	expect(thingsOfMark('raft', world.view)).toEqual(thingsOfMark('raft/machines', world.view));
-	expect(thingsOfMark('web.2', world.view).things[0]?.kind).toBe('task');
-	expect(thingsOfMark('replicas/absent', world.view)).toEqual({ diagram: 'replicas', things: [] });
+	expect(resolveMarkLink('machines', world.view).things).toHaveLength(3);
+	expect(resolveMarkLink('raft', world.view)).toEqual(resolveMarkLink('raft/machines', world.view));
+	expect(resolveMarkLink('web.2', world.view).things[0]?.kind).toBe('task');
+	expect(resolveMarkLink('replicas/absent', world.view)).toEqual({ diagram: 'replicas', things: [] });
 });

@@ -4,8 +4,8 @@ import '../../../../src/common/eager-world.ts';
 import { RecordingCopy } from '../../../../src/app/simulation/session/recording-copy.ts';
 import { sandboxRecording } from '../../../../src/app/tools/sandbox/start-shape.ts';
 import { Driver } from '../../../../src/app/simulation/worker/driver.ts';
-import { makersOf } from '../../../../src/app/simulation/worker/makers.ts';
-import { loadPart } from '../../../../src/app/simulation/worker/parts.ts';
+import { loadWorldFactory } from '../../../../src/app/simulation/worker/makers.ts';
+import { loadModule } from '../../../../src/app/simulation/worker/parts.ts';
 import type { FromWorker } from '../../../../src/app/simulation/worker/protocol.ts';
 import { outsideCode } from '../../../../src/core/world/outside/late.ts';
 import { readRecording, type Input, type Recording } from '../../../../src/core/world/recording.ts';
@@ -16,7 +16,7 @@ const key = (t: number, data: string): Input => ({ t, type: 'key', machine: 'mgr
 /** A paused simulation and a page that only listens. Frames are never due. */
 async function listening(recording: Recording) {
 	const page = { copy: new RecordingCopy(recording), posted: [] as FromWorker[] };
-	const driver = new Driver(makersOf, {
+	const driver = new Driver(loadWorldFactory, {
 		clock: () => 0,
 		after(ms, run) {
 			const timer = ms === 0 ? setImmediate(run) : undefined;
@@ -33,7 +33,7 @@ async function listening(recording: Recording) {
 
 it('has every kind of input as soon as the simulation has taken it', async () => {
 	// Otherwise, the world stands still at the first page until the browser's code is there.
-	await loadPart(outsideCode);
+	await loadModule(outsideCode);
 	const { driver, page } = await listening({ ...EMPTY, inputs: [key(20_000, 'echo before\r')], end: 21_000 });
 	const acts = [
 		() => driver.receive({ type: 'input', machine: 'mgr1', text: 'hostname\r' }),
@@ -44,7 +44,7 @@ it('has every kind of input as soon as the simulation has taken it', async () =>
 	];
 	for (const [i, act] of acts.entries()) {
 		act();
-		const { inputs } = page.copy.taken(21_000);
+		const { inputs } = page.copy.confirmed(21_000);
 		expect(inputs).toHaveLength(i + 2);
 		expect(inputs).toEqual(driver.recording().inputs);
 	}
@@ -68,9 +68,9 @@ it('knows how far a replay has got before each input takes effect, and keeps the
 	const told = page.posted.filter((message) => message.type === 'recorded');
 	expect(told).toEqual(inputs.map((input, first) => ({ type: 'recorded', first, inputs: [input] })));
 	const copy = new RecordingCopy(driver.recording());
-	copy.take({ ...EMPTY, inputs: inputs.slice(0, 1), end: 20_000 });
+	copy.update({ ...EMPTY, inputs: inputs.slice(0, 1), end: 20_000 });
 	expect(copy.reached).toBe(1);
-	expect(copy.taken(20_000)).toMatchObject({ inputs, end: 22_000 });
+	expect(copy.confirmed(20_000)).toMatchObject({ inputs, end: 22_000 });
 });
 
 it('follows a branch from where it begins', async () => {
@@ -78,9 +78,9 @@ it('follows a branch from where it begins', async () => {
 	const { driver, page } = await listening({ ...EMPTY, inputs, end: 23_000 });
 	await driver.branch(20_500);
 	page.copy = new RecordingCopy(driver.recording());
-	page.copy.take(driver.recording());
+	page.copy.update(driver.recording());
 	driver.receive({ type: 'input', machine: 'mgr1', text: 'd' });
-	expect(page.copy.taken(20_500).inputs).toEqual([key(20_000, 'a'), key(20_500, 'd')]);
+	expect(page.copy.confirmed(20_500).inputs).toEqual([key(20_000, 'a'), key(20_500, 'd')]);
 });
 
 it('stores keys that are on their way exactly once', () => {
@@ -92,10 +92,10 @@ it('stores keys that are on their way exactly once', () => {
 	copy.add(0, [played]);
 	expect(copy.withTyped(30).inputs).toEqual([played, key(30, 'l'), key(30, 'l')]);
 	// The same key arrives in an answer first, and then in the stream.
-	copy.take({ ...EMPTY, inputs: [played, key(20, 'l')], end: 20 });
+	copy.update({ ...EMPTY, inputs: [played, key(20, 'l')], end: 20 });
 	copy.add(1, [key(20, 'l')]);
 	expect(copy.withTyped(30).inputs).toEqual([played, key(20, 'l'), key(30, 'l')]);
-	expect(copy.taken(30).inputs).toEqual([played, key(20, 'l')]);
+	expect(copy.confirmed(30).inputs).toEqual([played, key(20, 'l')]);
 });
 
 it("ends after its last input, even if the page's clock is behind", () => {

@@ -41,7 +41,7 @@ describe('the timeline', () => {
 			role(9000, 'mgr2', 'candidate', 3),
 			role(9100, 'mgr2', 'leader', 3)
 		);
-		expect(timeline.reigns).toEqual([
+		expect(timeline.leaderTerms).toEqual([
 			{ term: 2, leader: 'mgr1', from: 100, to: 5000 },
 			{ term: 3, leader: 'mgr2', from: 9100, to: undefined }
 		]);
@@ -53,17 +53,19 @@ describe('the timeline', () => {
 			role(900, 'mgr2', 'leader', 3),
 			role(1000, 'mgr1', 'leader', 2)
 		);
-		expect(timeline.reign).toMatchObject({ leader: 'mgr2', term: 3 });
-		expect(timeline.reigns).toHaveLength(2);
+		expect(timeline.currentTerm).toMatchObject({ leader: 'mgr2', term: 3 });
+		expect(timeline.leaderTerms).toHaveLength(2);
 	});
 
 	it('still has a leader when one of two swarms ends', () => {
 		const both = [role(100, 'mgr1', 'leader', 2), role(900, 'wrk1', 'leader', 2)];
 		const firstEnds = role(2000, 'mgr1', 'follower', 2);
 		const secondEnds = role(1500, 'wrk1', 'follower', 2);
-		expect(timelineOf(...both, secondEnds).reigns).toEqual([{ term: 2, leader: 'mgr1', from: 100, to: undefined }]);
-		expect(timelineOf(...both, firstEnds).reign).toMatchObject({ leader: 'wrk1', from: 2000 });
-		expect(timelineOf(...both, secondEnds, firstEnds).reign).toBeUndefined();
+		expect(timelineOf(...both, secondEnds).leaderTerms).toEqual([
+			{ term: 2, leader: 'mgr1', from: 100, to: undefined }
+		]);
+		expect(timelineOf(...both, firstEnds).currentTerm).toMatchObject({ leader: 'wrk1', from: 2000 });
+		expect(timelineOf(...both, secondEnds, firstEnds).currentTerm).toBeUndefined();
 	});
 
 	it('merges ticks that would be closer than 2 px, and makes the merged one taller but never over 14', () => {

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { PATIENCE_S, Watchdog } from '../../../../src/app/simulation/worker-client/watchdog.ts';
+import { HANG_TIMEOUT_S, Watchdog } from '../../../../src/app/simulation/worker-client/watchdog.ts';
 
 let told: string[];
 let isVisible: boolean;
@@ -23,10 +23,10 @@ beforeEach(() => {
 afterEach(() => vi.useRealTimers());
 
 it('says at once that an input has no answer, and after its patience that the worker hangs', () => {
-	dog.hear({ type: 'recorded' });
+	dog.handleMessage({ type: 'recorded' });
 	pass(0.5);
 	expect(told).toEqual(['late']);
-	pass(PATIENCE_S - 1);
+	pass(HANG_TIMEOUT_S - 1);
 	expect(told).toEqual(['late', 'stuck']);
 	pass(1);
 	expect(told).toEqual(['late', 'stuck', 'hang']);
@@ -34,16 +34,16 @@ it('says at once that an input has no answer, and after its patience that the wo
 
 it('waits for a replay that only gets from one input to the next', () => {
 	for (let i = 0; i < 100; i++) {
-		dog.hear({ type: 'recorded' });
-		pass(PATIENCE_S - 1);
+		dog.handleMessage({ type: 'recorded' });
+		pass(HANG_TIMEOUT_S - 1);
 	}
-	dog.hear({ type: 'pong' });
+	dog.handleMessage({ type: 'pong' });
 	expect(told).not.toContain('hang');
 	expect(dog.pulse).toBe('answering');
 });
 
 it('waits longer while a world is being made, but not for ever', () => {
-	dog.hear({ type: 'making' });
+	dog.handleMessage({ type: 'making' });
 	pass(60);
 	expect(told).not.toContain('hang');
 	pass(70);
@@ -56,6 +56,6 @@ it("doesn't count the time in the background, or the time that the computer has 
 	isVisible = true;
 	vi.setSystemTime(Date.now() + 8 * 3_600_000);
 	pass(2);
-	dog.hear({ type: 'pong' });
+	dog.handleMessage({ type: 'pong' });
 	expect(told).toEqual(['late', 'answering']);
 });

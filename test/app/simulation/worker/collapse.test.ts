@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Collapse } from '../../../../src/app/simulation/worker/collapse.ts';
+import { EventFilter } from '../../../../src/app/simulation/worker/collapse.ts';
 import type { SeenEvent } from '../../../../src/core/view/cluster.ts';
 
 let seq = 0;
@@ -21,28 +21,28 @@ const timer = (where: string): SeenEvent => stamped({ type: 'raft.timer', where,
 describe('what is told at high speed', () => {
 	it('is the last timer of each manager', () => {
 		const [early, other, late] = [timer('mgr1'), timer('mgr2'), timer('mgr1')];
-		expect(new Collapse().few([early, other, late])).toEqual([other, late]);
+		expect(new EventFilter().thin([early, other, late])).toEqual([other, late]);
 	});
 
 	it('is no heartbeat, but each message that carries something, from its sending to its end', () => {
 		const [heartbeat, append] = [sent(1, true), sent(2)];
 		const [ofHeartbeat, ofAppend] = [arrived(1), arrived(2)];
-		expect(new Collapse().few([heartbeat, append, ofHeartbeat, ofAppend])).toEqual([append, ofAppend]);
+		expect(new EventFilter().thin([heartbeat, append, ofHeartbeat, ofAppend])).toEqual([append, ofAppend]);
 	});
 
 	it('is the arrival of a heartbeat that was seen to leave at low speed', () => {
-		const collapse = new Collapse();
+		const collapse = new EventFilter();
 		const heartbeat = sent(1, true);
-		expect(collapse.all([heartbeat])).toEqual([heartbeat]);
+		expect(collapse.passAll([heartbeat])).toEqual([heartbeat]);
 		const end = arrived(1);
-		expect(collapse.few([end])).toEqual([end]);
-		expect(collapse.few([arrived(1)])).toEqual([]);
+		expect(collapse.thin([end])).toEqual([end]);
+		expect(collapse.thin([arrived(1)])).toEqual([]);
 	});
 
 	it('is no arrival of what another world sent', () => {
-		const collapse = new Collapse();
-		collapse.all([sent(1)]);
+		const collapse = new EventFilter();
+		collapse.passAll([sent(1)]);
 		collapse.clear();
-		expect(collapse.few([arrived(1)])).toEqual([]);
+		expect(collapse.thin([arrived(1)])).toEqual([]);
 	});
 });

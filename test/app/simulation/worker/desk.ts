@@ -1,7 +1,7 @@
 import { Driver } from '../../../../src/app/simulation/worker/driver.ts';
-import { makersOf } from '../../../../src/app/simulation/worker/makers.ts';
-import type { FromWorker, Start, Status } from '../../../../src/app/simulation/worker/protocol.ts';
-import type { Makers, WorldFace } from '../../../../src/app/simulation/worker/world-face.ts';
+import { loadWorldFactory } from '../../../../src/app/simulation/worker/makers.ts';
+import type { FromWorker, StartRequest, Status } from '../../../../src/app/simulation/worker/protocol.ts';
+import type { WorldFactory, WorldApi } from '../../../../src/app/simulation/worker/world-face.ts';
 // Otherwise, parts would still be loading when a test file ends, and would fail for the next ones.
 import '../../../../src/common/eager-world.ts';
 
@@ -13,15 +13,15 @@ export class Desk {
 	posted: FromWorker[] = [];
 	wakings = 0;
 	/** Every world that has been made. */
-	readonly worlds: WorldFace[] = [];
+	readonly worlds: WorldApi[] = [];
 	readonly driver: Driver;
 	private timers: { at: number; run: () => void }[] = [];
 
 	constructor(
-		public makers: (start: Start) => Makers | Promise<Makers> = makersOf,
+		public makers: (start: StartRequest) => WorldFactory | Promise<WorldFactory> = loadWorldFactory,
 		isSmallDevice = false
 	) {
-		const counting = async (start: Start): Promise<Makers> => {
+		const counting = async (start: StartRequest): Promise<WorldFactory> => {
 			const own = await this.makers(start);
 			return { ...own, world: (other) => this.worlds[this.worlds.push(own.world(other)) - 1]! };
 		};

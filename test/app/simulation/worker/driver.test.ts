@@ -3,13 +3,13 @@ import { Late } from '../../../../src/core/sim/late.ts';
 import { numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import type { Recording } from '../../../../src/core/world/recording.ts';
 import { Driver } from '../../../../src/app/simulation/worker/driver.ts';
-import { makersOf } from '../../../../src/app/simulation/worker/makers.ts';
-import type { FromWorker, Start } from '../../../../src/app/simulation/worker/protocol.ts';
-import type { Makers } from '../../../../src/app/simulation/worker/world-face.ts';
+import { loadWorldFactory } from '../../../../src/app/simulation/worker/makers.ts';
+import type { FromWorker, StartRequest } from '../../../../src/app/simulation/worker/protocol.ts';
+import type { WorldFactory } from '../../../../src/app/simulation/worker/world-face.ts';
 import { createWorld } from '../../stand-in/world.ts';
 import { Desk } from './desk.ts';
 
-const standInMakers = ({ recording }: Start): Promise<Makers> =>
+const standInMakers = ({ recording }: StartRequest): Promise<WorldFactory> =>
 	Promise.resolve({ world: () => createWorld(recording), lesson: () => undefined, load: () => Promise.resolve() });
 
 const recording: Recording = {
@@ -89,7 +89,7 @@ describe('the driver of a world', () => {
 
 	it('echoes more while paused than a terminal sends in a millisecond', async () => {
 		const real = new Desk(standInMakers);
-		real.makers = makersOf;
+		real.makers = loadWorldFactory;
 		await real.driver.start({ recording, playing: true, speed: 1 });
 		real.pass(500);
 		real.driver.pause();
@@ -302,7 +302,7 @@ describe('the driver of a world', () => {
 
 	it('wakes up twice a second when the page rests, and keeps its time', async () => {
 		// Real managers send heartbeats all the time.
-		desk.makers = makersOf;
+		desk.makers = loadWorldFactory;
 		await desk.driver.start({ recording, playing: true, speed: 1 });
 		desk.driver.pause();
 		desk.driver.play();

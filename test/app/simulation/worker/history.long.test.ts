@@ -1,7 +1,7 @@
 import { afterAll, expect, it } from 'vitest';
 import { Driver } from '../../../../src/app/simulation/worker/driver.ts';
-import { makersOf } from '../../../../src/app/simulation/worker/makers.ts';
-import type { Past } from '../../../../src/app/simulation/worker/protocol.ts';
+import { loadWorldFactory } from '../../../../src/app/simulation/worker/makers.ts';
+import type { PastState } from '../../../../src/app/simulation/worker/protocol.ts';
 import { fillCommand } from '../../../../src/core/lesson/script/placeholders.ts';
 import type { Lesson } from '../../../../src/core/lesson/lesson-types.ts';
 import { createRng, type Rng } from '../../../../src/core/sim/rng.ts';
@@ -83,7 +83,7 @@ function live(lesson: Lesson, rng: Rng): { play: LessonPlay; moments: Moment[] }
 async function replayed(play: LessonPlay, lesson: Lesson): Promise<Driver> {
 	let now = 0;
 	const page = new ClusterView();
-	const driver = new Driver(makersOf, {
+	const driver = new Driver(loadWorldFactory, {
 		clock: () => now++,
 		after(_ms, run) {
 			const timer = setImmediate(run);
@@ -101,7 +101,7 @@ async function replayed(play: LessonPlay, lesson: Lesson): Promise<Driver> {
 	return driver;
 }
 
-function compare(past: Past, view: ClusterView, moment: Moment, where: string): void {
+function compare(past: PastState, view: ClusterView, moment: Moment, where: string): void {
 	expect(JSON.stringify(past.lesson), where).toBe(moment.steps);
 	expect(twinsOf(view, moment.t), where).toEqual(moment.twins);
 	// Where the swarm isn't formed yet, the first prompt came before anybody listened.

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { lessonRecording } from '../../../../src/core/lesson/run/lesson-recording.ts';
 import type { Lesson } from '../../../../src/core/lesson/lesson-types.ts';
 import { Driver } from '../../../../src/app/simulation/worker/driver.ts';
-import { makersOf } from '../../../../src/app/simulation/worker/makers.ts';
+import { loadWorldFactory } from '../../../../src/app/simulation/worker/makers.ts';
 import { LessonPlay } from '../../../../src/cli/lessons/play.ts';
 import { chosen } from '../../../lessons/chosen.ts';
 import { guidedLessons } from '../../../lessons/guided.ts';
@@ -21,7 +21,7 @@ function jumpsOf({ steps }: Lesson): number[] {
 
 function createDriver(): Driver {
 	const real = { now: 0 };
-	return new Driver(makersOf, {
+	return new Driver(loadWorldFactory, {
 		// A clock by which every look takes a millisecond: slices end in the middle of things.
 		clock: () => real.now++,
 		after: (_ms, run) => {

@@ -17,8 +17,8 @@ function connected(): { sender: Sender; receiver: Receiver; heard: string[] } {
 	});
 	const sender = new Sender(port2, 'test');
 	end = () => {
-		sender.use(false);
-		receiver.use(false);
+		sender.setBroadcast(false);
+		receiver.setBroadcast(false);
 		port1.close();
 	};
 	return { sender, receiver, heard };
@@ -50,10 +50,10 @@ it('never delivers output of a new world before the message that the world has s
 it('loses nothing while the shortcut is closed at either end', async () => {
 	const { sender, receiver, heard } = connected();
 	for (const [i, text] of numbers.entries()) {
-		if (i === 5) receiver.use(false);
-		if (i === 10) sender.use(false);
-		if (i === 15) receiver.use(true);
-		if (i === 20) sender.use(true);
+		if (i === 5) receiver.setBroadcast(false);
+		if (i === 10) sender.setBroadcast(false);
+		if (i === 15) receiver.setBroadcast(true);
+		if (i === 20) sender.setBroadcast(true);
 		sender.post(output(text));
 		await new Promise((resolve) => setTimeout(resolve, i % 3));
 	}

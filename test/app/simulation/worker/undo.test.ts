@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { Driver } from '../../../../src/app/simulation/worker/driver.ts';
-import { makersOf } from '../../../../src/app/simulation/worker/makers.ts';
+import { loadWorldFactory } from '../../../../src/app/simulation/worker/makers.ts';
 import type { FromWorker } from '../../../../src/app/simulation/worker/protocol.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import type { Input, Recording } from '../../../../src/core/world/recording.ts';
@@ -20,7 +20,7 @@ const BEGINNING = new World(EMPTY).sim.now;
 
 async function replayed(inputs: Input[]): Promise<{ driver: Driver; posted: FromWorker[] }> {
 	const posted: FromWorker[] = [];
-	const driver = new Driver(makersOf, {
+	const driver = new Driver(loadWorldFactory, {
 		// Frames are never due by themselves.
 		clock: () => 0,
 		after(ms, run) {

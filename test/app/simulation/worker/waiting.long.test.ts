@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { Driver } from '../../../../src/app/simulation/worker/driver.ts';
-import { makersOf } from '../../../../src/app/simulation/worker/makers.ts';
+import { loadWorldFactory } from '../../../../src/app/simulation/worker/makers.ts';
 import type { Status } from '../../../../src/app/simulation/worker/protocol.ts';
-import { Skip, waitsIn } from '../../../../src/app/simulation/worker/waiting.ts';
+import { WaitSkip, waitsIn } from '../../../../src/app/simulation/worker/waiting.ts';
 import { lessonRecording } from '../../../../src/core/lesson/run/lesson-recording.ts';
 import { numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import type { Recording } from '../../../../src/core/world/recording.ts';
@@ -130,7 +130,7 @@ describe('a wait', () => {
 	it("isn't ended by yet another try with an image that doesn't exist", () => {
 		const world = typed('docker service create -d --name web ngnix');
 		pass(world, 20);
-		const skip = new Skip(world, undefined);
+		const skip = new WaitSkip(world, undefined);
 		const { now } = world.sim;
 		while (!skip.isOver()) pass(world, 0.5);
 		expect(world.sim.now - now).toBeGreaterThan(60_000);
@@ -143,7 +143,7 @@ describe('a wait', () => {
 		const step = lesson.steps.findIndex(({ id }) => id === 'heal');
 		let status: Status | undefined;
 		let doneAt: number | undefined;
-		const driver = new Driver(makersOf, {
+		const driver = new Driver(loadWorldFactory, {
 			clock: () => 0,
 			after: (_, run) => {
 				const timer = setTimeout(run);

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import { packSession, unpackSession } from '../../../../src/app/work/links/link-data.ts';
 import { promptsOf } from '../../../../src/app/work/links/prompts.ts';
-import { shortBranch } from '../../../../src/app/work/links/short-branches.ts';
-import { withWholeLines } from '../../../../src/app/work/links/typed-lines.ts';
+import { compactBranch } from '../../../../src/app/work/links/short-branches.ts';
+import { mergeKeystrokes } from '../../../../src/app/work/links/typed-lines.ts';
 import { sandboxRecording } from '../../../../src/app/tools/sandbox/start-shape.ts';
 import { readRecordingFile } from '../../../../src/app/simulation/session/branched.ts';
-import { fileOf } from '../../../../src/app/work/saving/file-of.ts';
-import type { KeptBranch, KeptBranches } from '../../../../src/app/simulation/session/branches.svelte.ts';
+import { serializeRecording } from '../../../../src/app/work/saving/file-of.ts';
+import type { SavedBranch, SavedBranches } from '../../../../src/app/simulation/session/branches.svelte.ts';
 import { readRecording, type Input, type Recording } from '../../../../src/core/world/recording.ts';
 import { World } from '../../../../src/common/eager-world.ts';
 
@@ -21,7 +21,7 @@ const SHOWN: Recording = {
 };
 
 /** Parts from the branch in view after so many keys. */
-function branchAfter(same: number): KeptBranch {
+function branchAfter(same: number): SavedBranch {
 	const moments = [{ t: 6000, seq: 40, kind: 'command' as const, text: 'mgr1$ ls' }];
 	const inputs = typed(1000 + 100 * same - 50, 'x\rls\r');
 	return {
@@ -35,7 +35,7 @@ function branchAfter(same: number): KeptBranch {
 		end: 8000
 	};
 }
-const BRANCHES: KeptBranches = {
+const BRANCHES: SavedBranches = {
 	current: { id: 1, name: 'first', from: undefined },
 	others: SHOWN.inputs.map((_, same) => branchAfter(same))
 };
@@ -46,13 +46,13 @@ function lived(recording: Recording): World {
 	return world;
 }
 
-const hashOf = ({ same, inputs, end }: KeptBranch, shown: Recording): string =>
+const hashOf = ({ same, inputs, end }: SavedBranch, shown: Recording): string =>
 	lived({ ...shown, inputs: [...shown.inputs.slice(0, same), ...inputs], end }).sim.trace.hash();
 
 it('a link brings back each branch with the same trace, wherever it has parted', async () => {
 	const isAtPrompt = promptsOf(lived(SHOWN).view);
-	const inputs = { typed: SHOWN.inputs, whole: withWholeLines(SHOWN.inputs, isAtPrompt) };
-	const branches = { ...BRANCHES, others: BRANCHES.others.map((branch) => shortBranch(branch, inputs, isAtPrompt)) };
+	const inputs = { typed: SHOWN.inputs, whole: mergeKeystrokes(SHOWN.inputs, isAtPrompt) };
+	const branches = { ...BRANCHES, others: BRANCHES.others.map((branch) => compactBranch(branch, inputs, isAtPrompt)) };
 	const session = { recording: { ...SHOWN, inputs: inputs.whole }, branches, hash: '', note: '', terminals: [] };
 	const opened = await unpackSession(packSession(session, false), () => Promise.resolve(undefined));
 	expect(opened.branches).toEqual(branches);
@@ -63,11 +63,11 @@ it('a link brings back each branch with the same trace, wherever it has parted',
 });
 
 it('a file has version 2 only if it has branches, and commands read the branch in view', () => {
-	const file = fileOf({ recording: SHOWN, branches: BRANCHES });
+	const file = serializeRecording({ recording: SHOWN, branches: BRANCHES });
 	expect(JSON.parse(file)).toMatchObject({ version: 2 });
 	expect(readRecordingFile(file)).toEqual({ recording: SHOWN, branches: BRANCHES });
 	expect(readRecording(file)).toEqual(SHOWN);
-	expect(JSON.parse(fileOf({ recording: SHOWN }))).toEqual(SHOWN);
+	expect(JSON.parse(serializeRecording({ recording: SHOWN }))).toEqual(SHOWN);
 });
 
 it.each<[string, object]>([
@@ -79,5 +79,5 @@ it.each<[string, object]>([
 	['no moments', { moments: null }]
 ])('a branch with %s is refused', (_, damage) => {
 	const branches = { ...BRANCHES, others: [{ ...branchAfter(3), ...damage }] };
-	expect(() => readRecordingFile(fileOf({ recording: SHOWN, branches }))).toThrow('broken');
+	expect(() => readRecordingFile(serializeRecording({ recording: SHOWN, branches }))).toThrow('broken');
 });

@@ -1,5 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { LinkError, LONGEST_LINK, readLink, SHORT_LINK, writeLink } from '../../../../src/app/work/links/link.ts';
+import {
+	LinkError,
+	MAX_LINK_LENGTH,
+	readLink,
+	WARN_LINK_LENGTH,
+	writeLink
+} from '../../../../src/app/work/links/link.ts';
 import {
 	LessonChangedError,
 	LessonMissingError,
@@ -7,7 +13,7 @@ import {
 	unpackSession,
 	type SharedSession
 } from '../../../../src/app/work/links/link-data.ts';
-import { withWholeLines } from '../../../../src/app/work/links/typed-lines.ts';
+import { mergeKeystrokes } from '../../../../src/app/work/links/typed-lines.ts';
 import { promptsOf } from '../../../../src/app/work/links/prompts.ts';
 import { fillCommand } from '../../../../src/core/lesson/script/placeholders.ts';
 import { lessonRecording } from '../../../../src/core/lesson/run/lesson-recording.ts';
@@ -48,7 +54,7 @@ function typeLine(world: World, machine: string, line: string, rng: Rng): void {
 function shared(world: World, note = ''): SharedSession {
 	const recording = world.recording();
 	return {
-		recording: { ...recording, inputs: withWholeLines(recording.inputs, promptsOf(world.view)) },
+		recording: { ...recording, inputs: mergeKeystrokes(recording.inputs, promptsOf(world.view)) },
 		hash: world.sim.trace.hash(),
 		note,
 		terminals: [recording.cluster.machines[0]!.name]
@@ -99,7 +105,7 @@ describe('a link', () => {
 		console.log(
 			`${FIFTEEN.length} commands (${typed} letters), ${world.recording().inputs.length} inputs: ${link.length} characters`
 		);
-		expect(link.length).toBeLessThan(SHORT_LINK - 100);
+		expect(link.length).toBeLessThan(WARN_LINK_LENGTH - 100);
 		const opened = await unpackSession(await readLink(link), lessonStart);
 		expect(opened).toEqual(session);
 		const again = new World(opened.recording);
@@ -149,7 +155,7 @@ describe('a link', () => {
 		const session: SharedSession = { recording: start, hash: '0'.repeat(16), note: '', terminals: ['pi6'] };
 		const data = packSession(session, true);
 		const link = await writeLink(data);
-		expect(link.length).toBeLessThan(LONGEST_LINK);
+		expect(link.length).toBeLessThan(MAX_LINK_LENGTH);
 		for (const bad of ['', '1/', link.slice(0, -3), link.replace('1/', '1/e'), '1/AAAA', 'x/AAAA'])
 			await expect(readLink(bad), bad).rejects.toMatchObject({ name: LinkError.name, kind: 'damaged' });
 		await expect(readLink(link.replace('1/', '4/'))).rejects.toMatchObject({ kind: 'newer', version: 4 });

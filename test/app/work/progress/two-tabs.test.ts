@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { KeptProgress } from '../../../../src/app/work/progress/kept-progress.svelte.ts';
+import { ProgressStore } from '../../../../src/app/work/progress/kept-progress.svelte.ts';
 import type { Progress } from '../../../../src/classroom/progress/progress.ts';
 
 const progress = (done: string, answers: Progress['answers']): Progress => ({
@@ -10,12 +10,12 @@ const progress = (done: string, answers: Progress['answers']): Progress => ({
 });
 
 it("keeps the steps of both tabs, and an open tab doesn't replace the other one's later answer", () => {
-	const [one, two] = [0, 1].map(() => new KeptProgress(['tabs'], () => [])) as [KeptProgress, KeptProgress];
+	const [one, two] = [0, 1].map(() => new ProgressStore(['tabs'], () => [])) as [ProgressStore, ProgressStore];
 	const early = progress('a', { 'a/predict': { choice: 0, sure: 'guess' } });
 	const late = progress('b', { 'a/predict': { choice: 1, sure: 'certain' } });
-	one.keep('tabs', early);
-	two.keep('tabs', late);
-	expect(one.keep('tabs', early)).toMatchObject({ done: ['a', 'b'], answers: late.answers });
-	one.forgetAnswers('tabs', ['a']);
-	expect(one.keep('tabs', early).answers).toEqual(early.answers);
+	one.save('tabs', early);
+	two.save('tabs', late);
+	expect(one.save('tabs', early)).toMatchObject({ done: ['a', 'b'], answers: late.answers });
+	one.clearAnswers('tabs', ['a']);
+	expect(one.save('tabs', early).answers).toEqual(early.answers);
 });

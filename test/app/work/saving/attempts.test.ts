@@ -6,11 +6,11 @@ import { readCode, writeCode } from '../../../../src/classroom/progress/code.ts'
 import type { Learner } from '../../../../src/app/work/progress/learner.ts';
 import { readProgressFile } from '../../../../src/classroom/progress/progress-file.ts';
 import { mergeProgress, type Progress } from '../../../../src/classroom/progress/progress.ts';
-import { attemptsToHandIn, keepAttempt, recordedSteps } from '../../../../src/app/work/saving/attempts.ts';
+import { attemptsToHandIn, saveAttempt, recordedSteps } from '../../../../src/app/work/saving/attempts.ts';
 import { loadProgress, loadProgressFile } from '../../../../src/app/work/saving/load-progress.ts';
 import { packAttempt } from '../../../../src/classroom/progress/attempts.ts';
 import { PageStorage } from '../../../../src/app/work/storage/storage.ts';
-import { KeptWorlds } from '../../../../src/app/work/storage/worlds.ts';
+import { WorldStore } from '../../../../src/app/work/storage/worlds.ts';
 import { assignedSeed } from '../../../../src/core/grading/assignment.ts';
 import type { Recording } from '../../../../src/core/world/recording.ts';
 import { TestBox } from '../storage/box.ts';
@@ -44,7 +44,7 @@ function browser(box = new TestBox()) {
 		takeAll: (read: Readonly<Record<string, Progress>>) =>
 			Object.entries(read).map(([lesson, progress]) => ((all[lesson] = mergeProgress(all[lesson], progress)), lesson))
 	};
-	return { storage, worlds: new KeptWorlds(storage), all, allProgress };
+	return { storage, worlds: new WorldStore(storage), all, allProgress };
 }
 
 it('only a link with a due date and lessons is an assignment, and has version 3', () => {
@@ -60,7 +60,7 @@ it('only a link with a due date and lessons is an assignment, and has version 3'
 it('each step stays in one kept recording, and no more of them are kept than that takes', () => {
 	const { worlds, storage } = browser();
 	const keep = (keys: string, done: string, more?: Partial<Recording>): string[] => {
-		keepAttempt(worlds, 'one', SEED, { recording: typed(keys, more), done: [...done] });
+		saveAttempt(worlds, 'one', SEED, { recording: typed(keys, more), done: [...done] });
 		return attemptsToHandIn(worlds, 'one', SEED).map(
 			({ done, recording }) => `${done.join('')} ${recording.inputs.length}`
 		);
@@ -71,16 +71,16 @@ it('each step stays in one kept recording, and no more of them are kept than tha
 	expect(keep('xxxx', 'ab')).toEqual(['ab 4']);
 	expect(keep('y', 'c')).toEqual(['ab 4', 'c 1']);
 	expect(keep('zzzzz', 'ab', { madeBy: '0.4.0' })).toEqual(['c 1', 'ab 5']);
-	expect(recordedSteps(new KeptWorlds(storage.of('ben')), 'one', SEED)).toEqual([]);
+	expect(recordedSteps(new WorldStore(storage.of('ben')), 'one', SEED)).toEqual([]);
 });
 
 it("what's handed in has the learner's last try, without hours of waiting and without other people's sessions", () => {
 	const { worlds } = browser();
 	const store = (id: string, at: number, recording: Recording, isShared = false): void =>
-		worlds.keep({ id, by: '', at, isShared }, recording, '{}');
+		worlds.save({ id, by: '', at, isShared }, recording, '{}');
 	const handedIn = (): string[] =>
 		attemptsToHandIn(worlds, 'one', SEED).map(({ done, recording }) => `${done.join('')} ${recording.end}`);
-	keepAttempt(worlds, 'one', SEED, { recording: typed('xx'), done: ['a'] });
+	saveAttempt(worlds, 'one', SEED, { recording: typed('xx'), done: ['a'] });
 	store('own', 1, typed('xxxx', { end: 9e6 }));
 	store('link', 2, typed('link'), true);
 	store('other assignment', 3, typed('old', { seed: 7 }));
@@ -91,9 +91,9 @@ it("what's handed in has the learner's last try, without hours of waiting and wi
 
 it("an attempt keeps its edition, and doesn't replace one of another edition", () => {
 	const { worlds } = browser();
-	keepAttempt(worlds, 'one', SEED, { recording: typed('x'), done: ['a'] });
-	keepAttempt(worlds, 'one', SEED, { recording: typed('xx'), done: ['a'], edition: 'new', simulation: 'now' });
-	worlds.keep({ id: 'own', by: '', at: 1 }, typed('xxx'), '{}');
+	saveAttempt(worlds, 'one', SEED, { recording: typed('x'), done: ['a'] });
+	saveAttempt(worlds, 'one', SEED, { recording: typed('xx'), done: ['a'], edition: 'new', simulation: 'now' });
+	worlds.save({ id: 'own', by: '', at: 1 }, typed('xxx'), '{}');
 	expect(
 		attemptsToHandIn(worlds, 'one', SEED).map(({ edition, simulation, recording }) => [
 			edition,
@@ -109,9 +109,9 @@ it("an attempt keeps its edition, and doesn't replace one of another edition", (
 it('kept attempts stay when the storage is full', () => {
 	const box = new TestBox();
 	const { worlds } = browser(box);
-	keepAttempt(worlds, 'one', SEED, { recording: typed('xx'), done: ['a'] });
+	saveAttempt(worlds, 'one', SEED, { recording: typed('xx'), done: ['a'] });
 	box.room = 3000;
-	for (const id of ['p', 'q', 'r']) worlds.keep({ id, by: '', at: 1 }, typed('x'.repeat(100), { lesson: id }), '{}');
+	for (const id of ['p', 'q', 'r']) worlds.save({ id, by: '', at: 1 }, typed('x'.repeat(100), { lesson: id }), '{}');
 	expect([worlds.get('p'), recordedSteps(worlds, 'one', SEED)]).toEqual([undefined, ['a']]);
 });
 

@@ -1,27 +1,27 @@
 import { beforeEach, expect, it, vi } from 'vitest';
 import { sandboxRecording } from '../../../../src/app/tools/sandbox/start-shape.ts';
-import type { Desk } from '../../../../src/app/work/saving/desk.ts';
-import { Keeper } from '../../../../src/app/work/saving/keeper.ts';
+import type { UiState } from '../../../../src/app/work/saving/desk.ts';
+import { Autosaver } from '../../../../src/app/work/saving/keeper.ts';
 import { PageStorage } from '../../../../src/app/work/storage/storage.ts';
 import { keptRecording } from '../../../../src/classroom/progress/unpack.ts';
-import { KeptWorlds } from '../../../../src/app/work/storage/worlds.ts';
+import { WorldStore } from '../../../../src/app/work/storage/worlds.ts';
 import type { Input } from '../../../../src/core/world/recording.ts';
 import { TestBox } from '../storage/box.ts';
 
 const EMPTY = sandboxRecording({ managers: 1, workers: 0, formed: true, era: '28.2', seed: 7 });
-let worlds: KeptWorlds;
+let worlds: WorldStore;
 beforeEach(() => {
 	const box = new TestBox();
-	worlds = new KeptWorlds(new PageStorage(() => box));
+	worlds = new WorldStore(new PageStorage(() => box));
 });
 
 function openTab(id?: string, lesson = '') {
 	const inputs = id === undefined ? [] : keptRecording(worlds, id)!.inputs;
-	const keeper = new Keeper(worlds, () => ({ recording: { ...EMPTY, lesson, inputs }, desk: {} as Desk }), id);
+	const keeper = new Autosaver(worlds, () => ({ recording: { ...EMPTY, lesson, inputs }, desk: {} as UiState }), id);
 	const give = (input: Input): void => {
 		inputs.push(input);
 		keeper.changed();
-		keeper.now();
+		keeper.saveNow();
 	};
 	return {
 		keeper,
@@ -59,7 +59,7 @@ it('keeps both if two tabs store at the same moment, and neither sees the other'
 	vi.spyOn(worlds, 'get').mockReturnValueOnce(before);
 	b.type('b');
 	expect(stored()).toEqual(['0b']);
-	for (const { keeper } of [first, a, b]) keeper.now();
+	for (const { keeper } of [first, a, b]) keeper.saveNow();
 	expect(stored()).toEqual(['0a', '0b']);
 });
 
@@ -79,20 +79,20 @@ it('keeps five tabs of a lesson, and leads from each one to another', () => {
 	const tabs = [first, ...[1, 2, 3, 4].map(() => openTab(first.keeper.id, 'one'))];
 	for (const [i, tab] of tabs.entries()) tab.type(String(i + 1));
 	expect(stored('one')).toEqual(['01', '02', '03', '04', '05']);
-	for (const { keeper } of tabs) expect(worlds.twinsOf(keeper.id)).not.toEqual([]);
+	for (const { keeper } of tabs) expect(worlds.concurrentWith(keeper.id)).not.toEqual([]);
 });
 
 it('notes a risk only beside a stored simulation, and removes it with that', () => {
 	const { keeper } = openTab();
-	keeper.noteRisk(3);
+	keeper.setCrashMarker(3);
 	expect([worlds.get(keeper.id)?.id, worlds.risk(keeper.id)]).toEqual([keeper.id, 3]);
 	worlds.remove(keeper.id);
 	expect(worlds.risk(keeper.id)).toBeUndefined();
 });
 
 it("keeps sandboxes and links, however many errors' examples are opened", () => {
-	const store = (id: string, isShared: boolean, desk: Partial<Desk> = {}): void => {
-		new Keeper(worlds, () => ({ recording: EMPTY, desk: desk as Desk }), id, undefined, isShared).now();
+	const store = (id: string, isShared: boolean, desk: Partial<UiState> = {}): void => {
+		new Autosaver(worlds, () => ({ recording: EMPTY, desk: desk as UiState }), id, undefined, isShared).saveNow();
 	};
 	store('own', false);
 	store('link', true);

@@ -1,7 +1,7 @@
-import type { Box } from '../../../../src/app/work/storage/storage.ts';
+import type { StorageBackend } from '../../../../src/app/work/storage/storage.ts';
 
 /** A browser's storage in memory, with room for so many characters. */
-export class TestBox implements Box {
+export class TestBox implements StorageBackend {
 	readonly texts = new Map<string, string>();
 
 	constructor(

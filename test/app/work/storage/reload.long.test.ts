@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { packRecording } from '../../../../src/classroom/progress/pack.ts';
 import { unpackRecording } from '../../../../src/classroom/progress/unpack.ts';
 import { Driver } from '../../../../src/app/simulation/worker/driver.ts';
-import { makersOf } from '../../../../src/app/simulation/worker/makers.ts';
+import { loadWorldFactory } from '../../../../src/app/simulation/worker/makers.ts';
 import type { FromWorker } from '../../../../src/app/simulation/worker/protocol.ts';
 import { fillCommand } from '../../../../src/core/lesson/script/placeholders.ts';
 import type { Lesson } from '../../../../src/core/lesson/lesson-types.ts';
@@ -73,7 +73,7 @@ function live(lesson: Lesson, rng: Rng): Moment[] {
 async function reload({ stored }: Moment, lesson: Lesson): Promise<Omit<Moment, 'stored'>> {
 	const told: FromWorker[] = [];
 	const real = { now: 0 };
-	const driver = new Driver(makersOf, {
+	const driver = new Driver(loadWorldFactory, {
 		clock: () => real.now++,
 		after(_ms, run) {
 			const timer = setImmediate(run);

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { PageStorage } from '../../../../src/app/work/storage/storage.ts';
 import { packRecording } from '../../../../src/classroom/progress/pack.ts';
 import { keptRecording, unpackRecording } from '../../../../src/classroom/progress/unpack.ts';
-import { KeptWorlds, MOST_SANDBOXES } from '../../../../src/app/work/storage/worlds.ts';
+import { WorldStore, MAX_SANDBOXES } from '../../../../src/app/work/storage/worlds.ts';
 import { isProgress } from '../../../../src/classroom/progress/progress.ts';
 import { readRecording, type Recording } from '../../../../src/core/world/recording.ts';
 import { TestBox } from './box.ts';
@@ -55,7 +55,7 @@ describe('what an older version stored', () => {
 			assisted: ['join'],
 			answers: { 'join/predict': { choice: 1, sure: 'certain' } }
 		});
-		const worlds = new KeptWorlds(storage);
+		const worlds = new WorldStore(storage);
 		const [sandbox, ...others] = worlds.of('');
 		expect(others).toEqual([]);
 		const whole = recorded('typed-by-hand');
@@ -85,7 +85,7 @@ describe('what an older version stored', () => {
 		const box = new TestBox(JSON.parse(stored) as Record<string, string>);
 		const old = readRecording(JSON.parse(box.texts.get('swarmlab.sandbox')!) as string);
 		const storage = new PageStorage(() => box);
-		const worlds = new KeptWorlds(storage);
+		const worlds = new WorldStore(storage);
 		expect(old.inputs).toHaveLength(306);
 		expect(keptRecording(worlds, worlds.of('')[0]!.id)).toEqual(old);
 		expect(JSON.parse(storage.read('progress.deep-dive-build')!)).toMatchObject({ done: ['alone', 'init', 'list'] });
@@ -97,12 +97,12 @@ describe('what an older version stored', () => {
 		const old = box.texts.get('swarmlab.sandbox');
 		box.room = [...box.texts].reduce((sum, [key, text]) => sum + key.length + text.length, 0) + 50;
 		const storage = new PageStorage(() => box);
-		expect(new KeptWorlds(storage).of('')).toHaveLength(1);
+		expect(new WorldStore(storage).of('')).toHaveLength(1);
 		expect(storage.refusal).toBe('full');
 		expect(box.texts.get('swarmlab.sandbox')).toBe(old);
 		expect(box.texts.has('swarmlab.version')).toBe(false);
 		box.room = Infinity;
-		const later = new KeptWorlds(new PageStorage(() => box));
+		const later = new WorldStore(new PageStorage(() => box));
 		expect(keptRecording(later, later.of('')[0]!.id)).toEqual(recorded('typed-by-hand'));
 	});
 
@@ -111,7 +111,7 @@ describe('what an older version stored', () => {
 		box.texts.set('swarmlab.sandbox', '"{half');
 		box.texts.set('swarmlab.progress.deep-dive-lock', '{half');
 		const storage = new PageStorage(() => box);
-		expect(new KeptWorlds(storage).of('')).toEqual([]);
+		expect(new WorldStore(storage).of('')).toEqual([]);
 		expect(storage.read('progress.quick-start-swarm')).toContain('leave');
 	});
 });
@@ -152,16 +152,16 @@ describe('kept simulations', () => {
 
 	it('are the last ten sandboxes, with their names', () => {
 		const box = new TestBox();
-		const worlds = new KeptWorlds(new PageStorage(() => box));
+		const worlds = new WorldStore(new PageStorage(() => box));
 		const recording = { ...recorded('typed-by-hand'), lesson: '' };
 		for (let i = 1; i <= 13; i++) {
-			worlds.keep(head(`w${i}`, i), recording, '{}');
+			worlds.save(head(`w${i}`, i), recording, '{}');
 			// Whatever is used stays.
-			worlds.keep(head('w1', i + 0.5), recording, '{}');
+			worlds.save(head('w1', i + 0.5), recording, '{}');
 			if (i === 1) worlds.rename('w1', 'Mine');
 		}
 		expect(worlds.of('').map(({ id }) => id)).toEqual(['w1', ...[13, 12, 11, 10, 9, 8, 7, 6, 5].map((n) => `w${n}`)]);
-		expect(worlds.of('')).toHaveLength(MOST_SANDBOXES);
+		expect(worlds.of('')).toHaveLength(MAX_SANDBOXES);
 		expect(worlds.get('w1')).toMatchObject({ name: 'Mine', at: 13.5 });
 		worlds.remove('w1');
 		expect(worlds.get('w1')).toBeUndefined();
@@ -170,22 +170,22 @@ describe('kept simulations', () => {
 
 	it('of another tab stay when this one stores its own', () => {
 		const box = new TestBox();
-		const [one, two] = [0, 1].map(() => new KeptWorlds(new PageStorage(() => box))) as [KeptWorlds, KeptWorlds];
+		const [one, two] = [0, 1].map(() => new WorldStore(new PageStorage(() => box))) as [WorldStore, WorldStore];
 		const recording = recorded('lesson');
-		one.keep(head('a', 1), recording, '{"tab":1}');
-		two.keep(head('b', 2), recording, '{"tab":2}');
-		one.keep(head('a', 3), recording, '{"tab":1}');
+		one.save(head('a', 1), recording, '{"tab":1}');
+		two.save(head('b', 2), recording, '{"tab":2}');
+		one.save(head('a', 3), recording, '{"tab":1}');
 		expect(two.of(recording.lesson).map(({ id }) => id)).toEqual(['a', 'b']);
-		expect(one.desk('b')).toBe('{"tab":2}');
+		expect(one.uiState('b')).toBe('{"tab":2}');
 	});
 
 	it('of a project stay when later lessons need room', () => {
 		const recording = recorded('typed-by-hand');
 		const box = new TestBox({}, packRecording(recording).length * 2.5);
-		const worlds = new KeptWorlds(new PageStorage(() => box));
+		const worlds = new WorldStore(new PageStorage(() => box));
 		const ids = ['project', 'a', 'b', 'c'];
 		for (const [i, id] of ids.entries())
-			worlds.keep({ ...head(id, i), isProject: i === 0 }, { ...recording, lesson: id }, '{}');
+			worlds.save({ ...head(id, i), isProject: i === 0 }, { ...recording, lesson: id }, '{}');
 		expect(ids.filter((id) => worlds.get(id))).toEqual(['project', 'c']);
 	});
 
@@ -194,14 +194,14 @@ describe('kept simulations', () => {
 		const size = packRecording(recording).length;
 		const box = new TestBox({}, size * 3.5);
 		const storage = new PageStorage(() => box);
-		const worlds = new KeptWorlds(storage);
-		worlds.keep(head('lesson', 1), { ...recording, lesson: 'one' }, '{}');
-		for (const [i, id] of ['a', 'b', 'c'].entries()) worlds.keep(head(id, i + 2), { ...recording, lesson: '' }, '{}');
+		const worlds = new WorldStore(storage);
+		worlds.save(head('lesson', 1), { ...recording, lesson: 'one' }, '{}');
+		for (const [i, id] of ['a', 'b', 'c'].entries()) worlds.save(head(id, i + 2), { ...recording, lesson: '' }, '{}');
 		expect(storage.refusal).toBeUndefined();
 		expect(worlds.of('one')).toEqual([]);
-		worlds.keep(head('d', 9), { ...recording, lesson: '' }, '{}');
+		worlds.save(head('d', 9), { ...recording, lesson: '' }, '{}');
 		expect(storage.refusal).toBe('full');
 		expect(worlds.of('')).toHaveLength(4);
-		expect(new KeptWorlds(new PageStorage(() => box)).of('').map(({ id }) => id)).toEqual(['c', 'b', 'a']);
+		expect(new WorldStore(new PageStorage(() => box)).of('').map(({ id }) => id)).toEqual(['c', 'b', 'a']);
 	});
 });

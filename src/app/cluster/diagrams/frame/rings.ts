@@ -1,4 +1,4 @@
-import type { Pointed } from '../../../simulation/session/pointing.ts';
+import type { Highlights } from '../../../simulation/session/pointing.ts';
 
 const SVG = 'http://www.w3.org/2000/svg';
 
@@ -8,7 +8,7 @@ const SVG = 'http://www.w3.org/2000/svg';
  * cells, which can number in the thousands, only get the `data-pointed` attribute.
  * @returns the number of highlighted elements
  */
-export function highlightMarks(root: Element, pointed: Pointed | undefined): number {
+export function highlightMarks(root: Element, pointed: Highlights | undefined): number {
 	for (const old of root.querySelectorAll('.pointed-ring')) old.remove();
 	const before = new Set(root.querySelectorAll('[data-pointed]'));
 	const keep = (element: Element): void => {
@@ -19,7 +19,7 @@ export function highlightMarks(root: Element, pointed: Pointed | undefined): num
 	return count;
 }
 
-function addHighlights(root: Element, pointed: Pointed, keep: (element: Element) => void): number {
+function addHighlights(root: Element, pointed: Highlights, keep: (element: Element) => void): number {
 	let count = 0;
 	const marks = [...root.querySelectorAll<SVGGraphicsElement>('[data-mark]')];
 	const own = marks.filter(({ dataset }) => isPointed(dataset['mark'] ?? '', dataset['machine'], pointed));
@@ -52,7 +52,7 @@ function addHighlights(root: Element, pointed: Pointed, keep: (element: Element)
 	return count;
 }
 
-function isPointed(mark: string, machine: string | undefined, pointed: Pointed): boolean {
+function isPointed(mark: string, machine: string | undefined, pointed: Highlights): boolean {
 	const space = mark.indexOf(' ');
 	const kind = mark.slice(0, space);
 	if (kind === 'task') return pointed.tasks.has(mark.slice(space + 1));

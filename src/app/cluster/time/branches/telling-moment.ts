@@ -1,5 +1,5 @@
 import { distance, type ClusterFacts } from '../../../../core/view/compare.ts';
-import { isAct, type Branch } from '../../../simulation/session/branches.svelte.ts';
+import { isUserAction, type Branch } from '../../../simulation/session/branches.svelte.ts';
 
 /**
  * How many of a branch's latest actions are sampled. The number is small because each sample needs a replay of both
@@ -37,7 +37,9 @@ export async function timeOfLargestDifference(
  */
 function sampleTimes(pair: readonly Branch[], forkTime: number, common: number): number[] {
 	const moments = pair.flatMap((branch) => {
-		const actions = branch.moments.filter((moment) => isAct(moment) && moment.t >= forkTime && moment.t <= common);
+		const actions = branch.moments.filter(
+			(moment) => isUserAction(moment) && moment.t >= forkTime && moment.t <= common
+		);
 		const [first, ...later] = actions.map(({ t }) => t);
 		if (first === undefined) return [];
 		return [...SAMPLE_DELAYS_MS.map((ms) => first + ms), ...later.slice(-MAX_ACTIONS).map((t) => t - 1)];

@@ -1,6 +1,11 @@
 import { wrapName } from '../../diagrams/layout/text.ts';
-import type { Moment } from '../../../simulation/session/timeline.ts';
-import { actsOf, editedIn, isAct, type Branch } from '../../../simulation/session/branches.svelte.ts';
+import type { TimelineEntry } from '../../../simulation/session/timeline.ts';
+import {
+	actionsInBranch,
+	firstEditedFile,
+	isUserAction,
+	type Branch
+} from '../../../simulation/session/branches.svelte.ts';
 
 /** Maximum number of lines for a branch's name in the tree. */
 const MAX_LINES = 4;
@@ -21,7 +26,7 @@ export interface TreeLine {
 	/** Column of the parent branch, or undefined for the root. */
 	parent: number | undefined;
 	/** Commands and faults that only this branch has. */
-	marks: Moment[];
+	marks: TimelineEntry[];
 	commands: number;
 }
 
@@ -33,13 +38,13 @@ export function treeOf(branches: readonly Branch[]): TreeLine[] {
 		lines.push({
 			id: branch.id,
 			letter: letterOf(lines.length),
-			name: branch.name || shortened(firstOwnAction(branch, branches)) || editedIn(branch).replace(/.*\//, ''),
+			name: branch.name || shortened(firstOwnAction(branch, branches)) || firstEditedFile(branch).replace(/.*\//, ''),
 			column: lines.length,
 			from,
 			to: Math.max(from, branch.recording.end),
 			parent: branch.from && lines.find(({ id }) => id === branch.from?.id)?.column,
-			marks: actsOf(branch),
-			commands: branch.moments.filter((moment) => moment.kind === 'command' && isAct(moment)).length
+			marks: actionsInBranch(branch),
+			commands: branch.moments.filter((moment) => moment.kind === 'command' && isUserAction(moment)).length
 		});
 	}
 	return lines;
@@ -55,7 +60,7 @@ const letterOf = (n: number): string =>
  */
 function firstOwnAction(branch: Branch, all: readonly Branch[]): string {
 	const since = Math.min(...all.flatMap(({ from }) => (from?.id === branch.id ? from.seq : [])));
-	const actions = actsOf(branch);
+	const actions = actionsInBranch(branch);
 	return (actions.find(({ seq }) => seq > since) ?? actions[0])?.text ?? '';
 }
 

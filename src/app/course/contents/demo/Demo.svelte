@@ -5,13 +5,13 @@ still while nobody sees it. With reduced motion it waits for Play.
 <script lang="ts">
 	import { untrack } from 'svelte';
 	import Icon from '../../../ui/icons/Icon.svelte';
-	import { Late } from '../../../ui/loading/late.svelte.ts';
+	import { Lazy } from '../../../ui/loading/late.svelte.ts';
 	import { useSettings } from '../../../page/settings/settings.svelte.ts';
-	import { CLUSTER_WORDS } from '../../../page/settings/texts.ts';
+	import { LAZY_CLUSTER_TEXTS } from '../../../page/settings/texts.ts';
 	import type { DemoSwarm } from './demo-swarm.svelte.ts';
 	import { DEMO_WORDS } from './words.ts';
 
-	const DIAGRAM = new Late(() => import('./DemoDiagram.svelte'));
+	const DIAGRAM = new Lazy(() => import('./DemoDiagram.svelte'));
 	/** Somebody who knows where they're going has left by then. */
 	const WAIT_MS = 800;
 
@@ -82,7 +82,7 @@ still while nobody sees it. With reduced motion it waits for Play.
 		</button>
 	</div>
 	<div class="picture">
-		{#if swarm && isReady && DIAGRAM.loaded && CLUSTER_WORDS[settings.language].now}
+		{#if swarm && isReady && DIAGRAM.loaded && LAZY_CLUSTER_TEXTS[settings.language].now}
 			<DIAGRAM.loaded.default {swarm} {playing} {asText} />
 		{:else if mayLoad || isDue}
 			<p>{settings.t.terminal.starting(3)}</p>

@@ -32,7 +32,7 @@ export class DemoSwarm {
 		renewSpare();
 		this.source.listen({
 			frame: ({ now }, events) => {
-				this.latest.take(events, undefined);
+				this.latest.apply(events, undefined);
 				this.now = now;
 				if (this.hasCut || this.isStarting || now < FAULT_AT) return;
 				this.hasCut = true;

@@ -1,6 +1,6 @@
 <!-- @component A figure in a step. It has a cluster of its own, so nothing that happens in it touches the lesson's. -->
 <script lang="ts">
-	import { isFromElsewhere } from '../../../page/routing/elsewhere.ts';
+	import { isRemoteLesson } from '../../../page/routing/elsewhere.ts';
 	import { useApp } from '../../../page/state/app-state.svelte.ts';
 	import Figure from '../../figure/Figure.svelte';
 	import { FIGURE_WORDS } from '../../figure/parts.ts';
@@ -12,7 +12,7 @@
 	let { language } = $derived(settings);
 	let words = $derived(FIGURE_WORDS[language].now);
 	/** Only the site's own lessons have frames for their figures. */
-	let lesson = $derived(course.lessons.find(({ id }) => id === walk.lesson?.id && !isFromElsewhere(id)));
+	let lesson = $derived(course.lessons.find(({ id }) => id === walk.lesson?.id && !isRemoteLesson(id)));
 </script>
 
 {#if words}

@@ -51,7 +51,7 @@
 	function rewind(to: number): void {
 		workspace.setOpen('timeline', true);
 		workspace.showDiagram(cause.step.view);
-		void session.time.look(to);
+		void session.time.seek(to);
 	}
 
 	// Any sooner, the choice of diagram would be a hint.

@@ -15,12 +15,12 @@ export async function giveUp({ walk, saving, lessons }: AppState, session: Sessi
 	askCause(session);
 	await session.time.toNow();
 	await session.call('markDebrief');
-	saving.keepProgress();
+	saving.saveProgress();
 }
 
 export async function tryAnother({ walk, saving, lessons, notices, router, settings }: AppState): Promise<void> {
-	const left = saving.lessonKeeper;
-	left?.now();
+	const left = saving.lessonAutosaver;
+	left?.saveNow();
 	const lesson = walk.lesson!;
 	// It's loaded whenever an incident has variants from earlier visits.
 	const stored = saving.worlds

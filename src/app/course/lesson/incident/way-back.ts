@@ -1,4 +1,4 @@
-import type { KeptProgress } from '../../../work/progress/kept-progress.svelte.ts';
+import type { ProgressStore } from '../../../work/progress/kept-progress.svelte.ts';
 import { lessons } from '../../catalog/site-index.ts';
 
 /**
@@ -6,7 +6,7 @@ import { lessons } from '../../catalog/site-index.ts';
  * yet goes back to their route, because the next incident may need what they haven't learned.
  * @param at the incident's index
  */
-export function placeOnRoute(at: number, progress: KeptProgress): number {
+export function placeOnRoute(at: number, progress: ProgressStore): number {
 	const start = lessons.findIndex(({ chapter }) => chapter === lessons[at]?.chapter);
 	const furthest = lessons.findLastIndex(({ id }, i) => i < start && progress.of(id)?.done.length);
 	return furthest >= 0 && furthest + 1 < start ? furthest : at;

@@ -22,7 +22,7 @@
 	function pick(index: number): void {
 		// Stored like an answer to a prediction, which also says how sure somebody was.
 		session.notes.answers[key] = { choice: index, sure: 'fairly', at: 0 };
-		saving.keepProgress();
+		saving.saveProgress();
 		void tick().then(() => bringIntoView(reply));
 	}
 </script>

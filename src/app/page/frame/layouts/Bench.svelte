@@ -4,22 +4,22 @@
 -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
-	import { taskAfter } from '../../../ui/dom/next-task.svelte.ts';
-	import { diagramAtStart, LEAST_DIAGRAM, leastTerminal } from '../../settings/layout.ts';
+	import { deferredFlag } from '../../../ui/dom/next-task.svelte.ts';
+	import { initialDiagramHeight, MIN_DIAGRAM_HEIGHT, minTerminalHeight } from '../../settings/layout.ts';
 	import { useApp } from '../../state/app-state.svelte.ts';
 	import TerminalPane from '../../../panes/terminal/TerminalPane.svelte';
 	import Separator from '../../../ui/widgets/Separator.svelte';
 	import AwaitedDiagram from './AwaitedDiagram.svelte';
-	import type { Panes } from './panes.ts';
+	import type { LayoutProps } from './panes.ts';
 
-	interface Props extends Omit<Panes, 'lesson'> {
+	interface Props extends Omit<LayoutProps, 'lesson'> {
 		/** The panes to render for a real swarm, which has no time bar. `diagram` receives its maximum height in pixels. */
 		real?: { diagram: Snippet<[room: number | undefined]>; explanation: Snippet; terminal: Snippet };
 	}
 
 	let { session, views, real }: Props = $props();
 	const { settings, workspace } = useApp();
-	const timeBar = taskAfter(() => views !== undefined);
+	const timeBar = deferredFlag(() => views !== undefined);
 	let hasTimeline = $derived(!real && workspace.isOpen('timeline'));
 	let compact = $derived(settings.layout === 'sheet');
 
@@ -33,7 +33,7 @@
 	let height = $derived(box?.height ?? innerHeight - TOP_BAR);
 	/** The height available to the diagram and the terminal together, in pixels. */
 	let shared = $derived(height - (linesBox ? linesBox.height + 1 : LINE * settings.scale));
-	let highest = $derived(shared - (BAR + LEAST_DIAGRAM) * settings.scale);
+	let highest = $derived(shared - (BAR + MIN_DIAGRAM_HEIGHT) * settings.scale);
 	let chosen = $derived(workspace.enlarged ? undefined : settings.terminalHeight);
 	/** Halve the terminal's minimum height during an incident's debrief, where the diagram matters more. */
 	let terminalShare = $derived(session.begun?.lesson?.incident && !session.isVeiled ? 0.5 : 1);
@@ -41,9 +41,9 @@
 	let room = $derived(
 		workspace.enlarged || chosen
 			? undefined
-			: Math.max(BAR * settings.scale, shared - leastTerminal(height, settings.scale) * terminalShare)
+			: Math.max(BAR * settings.scale, shared - minTerminalHeight(height, settings.scale) * terminalShare)
 	);
-	let guess = $derived(diagramAtStart(workspace.focus, session.shape));
+	let guess = $derived(initialDiagramHeight(workspace.focus, session.shape));
 </script>
 
 <div class="bench" bind:contentRect={box}>

@@ -3,9 +3,9 @@
 	import { useSettings } from '../../settings/settings.svelte.ts';
 	import Separator from '../../../ui/widgets/Separator.svelte';
 	import Bench from './Bench.svelte';
-	import type { Panes } from './panes.ts';
+	import type { LayoutProps } from './panes.ts';
 
-	let { session, lesson, views }: Panes = $props();
+	let { session, lesson, views }: LayoutProps = $props();
 	const settings = useSettings();
 </script>
 

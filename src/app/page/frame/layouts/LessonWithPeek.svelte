@@ -6,10 +6,10 @@
 	import CatchUpBar from '../../../panes/terminal/CatchUpBar.svelte';
 	import { SMALL_SCREEN } from '../../../panes/terminal/parts.ts';
 	import { beginsWithDiagram } from './follow-learner.svelte.ts';
-	import type { Panes } from './panes.ts';
-	import { watchQuestions, type QuestionRoom } from './questions.ts';
+	import type { LayoutProps } from './panes.ts';
+	import { watchQuestions, type QuestionFit } from './questions.ts';
 
-	interface Props extends Panes {
+	interface Props extends LayoutProps {
 		lesson: Snippet;
 		/** The fraction of the height that the preview takes. */
 		share?: number;
@@ -27,35 +27,35 @@
 	let box = $state.raw<DOMRectReadOnly>();
 
 	/** True while the terminal is shrunk to make space for a question. The next command restores its height. */
-	let isLow = $state(false);
+	let isShrunk = $state(false);
 	$effect(() => {
-		if (session.notes.typed || !peek) isLow = false;
+		if (session.notes.typed || !peek) isShrunk = false;
 	});
 
 	/** The last command or fault in the current step, if any. */
-	let act = $derived.by(() => {
+	let lastAction = $derived.by(() => {
 		void session.facts.version;
 		const last = session.facts.timeline.moments.at(-1);
 		return last?.kind === 'step' ? undefined : last;
 	});
 	/** The sequence number of the last command or fault whose result the learner has finished looking at. */
-	let seen: number | undefined;
-	const wentOn = (): void => void (seen = act?.seq);
+	let seenSeq: number | undefined;
+	const wentOn = (): void => void (seenSeq = lastAction?.seq);
 
 	/** The last line of the command's output, shown while the diagram replaces the terminal. */
 	let lastLine = $derived.by(() => {
-		const command = act?.kind === 'command' && session.facts.cluster.commands.at(-1);
+		const command = lastAction?.kind === 'command' && session.facts.cluster.commands.at(-1);
 		const { terminals } = session;
 		if (!command || command.machine !== terminals.shown) return '';
 		return terminals.lineOf(command.machine) ? terminals.screens.text(command.machine).split('\n').at(-2) : '…';
 	});
 
-	function makeRoom(question: QuestionRoom): void {
-		if (act && act.seq !== seen) return;
+	function makeRoom(question: QuestionFit): void {
+		if (lastAction && lastAction.seq !== seenSeq) return;
 		// Don't shrink the preview while a command is typed or running, because the learner wants to watch it.
 		if (!peek || session.notes.typed || [...walk.guide.runs.values()].some(({ code }) => code === undefined)) return;
 		if (peek === 'diagram' ? question.isWhole() : question.fits()) return;
-		if (peek === 'terminal' && !isLow) isLow = true;
+		if (peek === 'terminal' && !isShrunk) isShrunk = true;
 		else close();
 	}
 
@@ -70,7 +70,7 @@
 		<CatchUpBar {session} />
 	{:else if peek === 'terminal'}
 		{@const small = SMALL_SCREEN.now}
-		<div class="terminal" class:low={isLow}>
+		<div class="terminal" class:low={isShrunk}>
 			{#if small}<small.TerminalPeek
 					{session}
 					onclose={close}

@@ -3,11 +3,11 @@
 	import { useApp } from '../../state/app-state.svelte.ts';
 	import TerminalPane from '../../../panes/terminal/TerminalPane.svelte';
 	import Segmented from '../../../ui/widgets/Segmented.svelte';
-	import type { Panes } from './panes.ts';
+	import type { LayoutProps } from './panes.ts';
 	import SmallTimeBar from './SmallTimeBar.svelte';
 	import WholeDiagram from './WholeDiagram.svelte';
 
-	let { session, views }: Omit<Panes, 'lesson'> = $props();
+	let { session, views }: Omit<LayoutProps, 'lesson'> = $props();
 	const { settings, workspace } = useApp();
 	let t = $derived(settings.t.pane);
 	let shown = $derived(

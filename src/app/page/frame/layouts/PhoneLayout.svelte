@@ -5,11 +5,11 @@
 	import { useApp } from '../../state/app-state.svelte.ts';
 	import TerminalPane from '../../../panes/terminal/TerminalPane.svelte';
 	import LessonWithPeek from './LessonWithPeek.svelte';
-	import type { Panes } from './panes.ts';
+	import type { LayoutProps } from './panes.ts';
 	import SmallTimeBar from './SmallTimeBar.svelte';
 	import WholeDiagram from './WholeDiagram.svelte';
 
-	let { session, lesson, views }: Panes = $props();
+	let { session, lesson, views }: LayoutProps = $props();
 	const { settings, workspace } = useApp();
 	let t = $derived(settings.t.pane);
 	let areas = $derived<Area[]>(lesson ? ['lesson', 'terminal', 'diagram'] : ['terminal', 'diagram']);

@@ -9,11 +9,11 @@
 	import TerminalPane from '../../../panes/terminal/TerminalPane.svelte';
 	import Bench from './Bench.svelte';
 	import OneOfTwo from './OneOfTwo.svelte';
-	import type { Panes } from './panes.ts';
+	import type { LayoutProps } from './panes.ts';
 	import SmallTimeBar from './SmallTimeBar.svelte';
 	import WholeDiagram from './WholeDiagram.svelte';
 
-	let { session, lesson, views }: Panes = $props();
+	let { session, lesson, views }: LayoutProps = $props();
 	const { settings, workspace } = useApp();
 	let t = $derived(settings.t.pane);
 	/** True if the lesson sheet is collapsed. Reset whenever the step changes. */
@@ -25,10 +25,10 @@
 	/**
 	 * The minimum window height, in pixels, for showing both the diagram and the terminal, by the position of the lesson.
 	 */
-	const LOWEST = { beside: 560, above: 900 };
+	const MIN_HEIGHT = { beside: 560, above: 900 };
 	let hasBoth = $derived.by(() => {
 		const [width, height] = [innerWidth.current ?? 0, innerHeight.current ?? 0];
-		return height / settings.scale >= (lesson && height >= width ? LOWEST.above : LOWEST.beside);
+		return height / settings.scale >= (lesson && height >= width ? MIN_HEIGHT.above : MIN_HEIGHT.beside);
 	});
 </script>
 

@@ -1,9 +1,9 @@
 <!-- @component The bottom bar on small screens. Shows Undo and "Skip the wait", or the full time bar when expanded. -->
 <script lang="ts">
 	import { useApp } from '../../state/app-state.svelte.ts';
-	import type { Panes } from './panes.ts';
+	import type { LayoutProps } from './panes.ts';
 
-	let { session, views }: Omit<Panes, 'lesson'> = $props();
+	let { session, views }: Omit<LayoutProps, 'lesson'> = $props();
 	const { workspace } = useApp();
 	let bar: HTMLElement | null;
 

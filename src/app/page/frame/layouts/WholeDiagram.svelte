@@ -2,9 +2,9 @@
 <script lang="ts">
 	import { useApp } from '../../state/app-state.svelte.ts';
 	import AwaitedDiagram from './AwaitedDiagram.svelte';
-	import type { Panes } from './panes.ts';
+	import type { LayoutProps } from './panes.ts';
 
-	let { session, views }: Omit<Panes, 'lesson'> = $props();
+	let { session, views }: Omit<LayoutProps, 'lesson'> = $props();
 	const { workspace } = useApp();
 </script>
 

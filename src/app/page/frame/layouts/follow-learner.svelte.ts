@@ -1,11 +1,11 @@
 import { tick, untrack } from 'svelte';
 import { solutionOf } from '../../../../core/lesson/lesson-types.ts';
 import { quotesOf } from '../../../panes/xterm/talked-about.ts';
-import { isDesk } from '../../settings/layout.ts';
+import { isDesktop } from '../../settings/layout.ts';
 import type { AppState } from '../../state/app-state.svelte.ts';
 
 /** Matches commands that print only progress, so that their result is best seen in the diagram. */
-const ONLY_CHANGES = /^docker (service (create|scale|update|rollback)|node (update|promote|demote))\b[^;|&]*$/;
+const PROGRESS_ONLY_COMMAND = /^docker (service (create|scale|update|rollback)|node (update|promote|demote))\b[^;|&]*$/;
 
 /**
  * Switches panes automatically to show what the learner needs next, mainly on small screens. Must be called during
@@ -36,17 +36,17 @@ export function beginsWithDiagram({ workspace, settings, walk }: AppState): bool
 function followSteps(app: AppState): void {
 	const { workspace, settings, walk } = app;
 	const key = $derived(workspace.step()?.key);
-	const hasDesk = $derived(isDesk(settings.layout));
+	const hasDesktopLayout = $derived(isDesktop(settings.layout));
 	let lesson: string | undefined;
 	$effect.pre(() => {
-		void [key, hasDesk];
+		void [key, hasDesktopLayout];
 		untrack(() => {
 			const step = workspace.step();
 			const before = lesson;
 			lesson = step && walk.lesson?.id;
 			workspace.companion = undefined;
 			if (!step) return;
-			if (!hasDesk || lesson !== before) workspace.showLesson();
+			if (!hasDesktopLayout || lesson !== before) workspace.showLesson();
 			if (beginsWithDiagram(app)) workspace.showDiagram();
 		});
 	});
@@ -59,7 +59,7 @@ function followSteps(app: AppState): void {
 function followCommands(app: AppState): void {
 	const { workspace, walk } = app;
 	/** The tapped command that is being tracked. `index` is the position that it will have in the session's commands. */
-	let awaited: { index: number; step: string | undefined; hasBegun: boolean; wasStuck?: boolean } | undefined;
+	let tracked: { index: number; step: string | undefined; hasBegun: boolean; wasStuck?: boolean } | undefined;
 
 	$effect(() => {
 		const { session } = app;
@@ -68,7 +68,7 @@ function followCommands(app: AppState): void {
 		untrack(() => {
 			const step = walk.lesson?.steps[walk.step];
 			session.terminals.screens.showFrom(typed.machine, step ? quotesOf(step) : []);
-			awaited = { index: session.facts.cluster.commands.length, step: workspace.step()?.key, hasBegun: false };
+			tracked = { index: session.facts.cluster.commands.length, step: workspace.step()?.key, hasBegun: false };
 			workspace.companion = 'terminal';
 			if (workspace.area === 'diagram') workspace.area = 'lesson';
 		});
@@ -79,14 +79,14 @@ function followCommands(app: AppState): void {
 	$effect(() => {
 		void app.session?.facts.version;
 		const step = workspace.step();
-		const command = awaited && app.session?.facts.cluster.commands[awaited.index];
-		if (!awaited || !command || awaited.step !== step?.key || !step?.show.includes('diagram')) return;
+		const command = tracked && app.session?.facts.cluster.commands[tracked.index];
+		if (!tracked || !command || tracked.step !== step?.key || !step?.show.includes('diagram')) return;
 		const { playing, waits } = app.session.playback.status;
 		// A stuck command switches back to the terminal, which explains why the command is waiting.
 		const isStuck = command.code === undefined && (!playing || waits?.hangs[command.machine]);
-		if (command.code || (isStuck && !awaited.wasStuck)) workspace.companion = 'terminal';
-		else if (!awaited.hasBegun && ONLY_CHANGES.test(command.line)) workspace.companion = 'diagram';
-		awaited = command.code === undefined ? { ...awaited, hasBegun: true, wasStuck: Boolean(isStuck) } : undefined;
+		if (command.code || (isStuck && !tracked.wasStuck)) workspace.companion = 'terminal';
+		else if (!tracked.hasBegun && PROGRESS_ONLY_COMMAND.test(command.line)) workspace.companion = 'diagram';
+		tracked = command.code === undefined ? { ...tracked, hasBegun: true, wasStuck: Boolean(isStuck) } : undefined;
 	});
 }
 

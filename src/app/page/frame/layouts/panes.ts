@@ -3,7 +3,7 @@ import type { ClusterViews } from '../../../cluster/views/parts.ts';
 import type { Session } from '../../../simulation/session/session.svelte.ts';
 
 /** The props of every layout component. */
-export interface Panes {
+export interface LayoutProps {
 	session: Session;
 	/** Renders the lesson text. Undefined in a sandbox. */
 	lesson: Snippet | undefined;
