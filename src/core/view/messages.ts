@@ -4,25 +4,25 @@ import type { MessageView } from './fold/messages.ts';
 import { markMachine, type MachineMark, type ShapeOf } from './machine-mark.ts';
 import { nodeNamed } from './raft.ts';
 
-/** What the Messages diagram shows; its text version is made from the same object. Times are virtual milliseconds. */
+/** View model of the Messages diagram and its text alternative. Times are in virtual ms. */
 export interface MessagesViewModel {
 	now: number;
-	/** In the order of the machines. */
+	/** The managers to show, in the cluster's machine order. */
 	machines: MessageMachine[];
-	/** Those that the filter lets through, oldest first. */
+	/** The messages that match the filter, oldest first. */
 	messages: MessageMark[];
-	/** How many it keeps back. */
+	/** Number of messages that the filter hides. */
 	filtered: number;
-	/** Whatever the filter says: sent in the last ten seconds, and how many of these didn't arrive. */
+	/** Counts of the messages sent in the last ten seconds, and of those that weren't delivered. Ignores the filter. */
 	lately: { sent: number; missed: number };
-	/** The manager that believes it all; '' for what is so. */
+	/** The manager whose point of view this is, or '' for the actual state. */
 	seenBy: string;
 }
 
 export interface MessageMachine {
 	name: string;
 	mark: MachineMark;
-	/** What it has been, oldest first. */
+	/** The manager's states over time, oldest first. */
 	lives: readonly Life[];
 }
 
@@ -30,15 +30,15 @@ export interface MessageMark extends Pick<
 	MessageView,
 	'id' | 'from' | 'to' | 'kind' | 'reply' | 'what' | 'sentAt' | 'latencyMs' | 'seq'
 > {
-	/** When it arrived, got lost, or will arrive. */
+	/** Time at which the message arrived, was lost, or is due to arrive. */
 	endsAt: number;
-	/** 'refused': the machine was there, but its Docker wasn't. */
+	/** Delivery status. 'refused' means that the message reached the machine, but Docker wasn't running. */
 	fate: 'flying' | 'arrived' | 'lost' | 'refused';
-	/** Of a lost one. */
+	/** Why the message was lost, or '' if it wasn't. */
 	why: 'partition' | 'loss' | 'down' | '';
 }
 
-/** What a message is about; snapshots are log entries, too. */
+/** The categories by which messages can be filtered. Snapshots count as 'entries'. */
 export const MESSAGE_TOPICS = ['votes', 'entries', 'heartbeats', 'requests'] as const;
 export type MessageTopic = (typeof MESSAGE_TOPICS)[number];
 
@@ -53,9 +53,9 @@ const TOPIC_OF: Readonly<Record<MessageView['kind'], MessageTopic>> = {
 
 export interface MessageFilter {
 	topics: ReadonlySet<MessageTopic>;
-	/** Answers, of whatever topic. */
+	/** True to include responses as well as requests. */
 	answers: boolean;
-	/** Only messages from or to this machine; '' for all. */
+	/** If not '', only messages from or to this machine are shown. */
 	machine: string;
 }
 
@@ -63,7 +63,7 @@ export const ALL_MESSAGES: MessageFilter = { topics: new Set(MESSAGE_TOPICS), an
 
 export function messagesView(view: ClusterView, shapeOf: ShapeOf, filter = ALL_MESSAGES): MessagesViewModel {
 	const { now, lifelines, seenBy } = view;
-	// Who was a manager once stays as long as there are messages of theirs. Workers only ask to join.
+	// Keep messages between current or former managers. This excludes join requests from workers.
 	const known = view.messages.filter(({ from, to }) => lifelines.has(from) && lifelines.has(to));
 	const names = new Set([...view.managers(), ...known.flatMap(({ from, to }) => [from, to])]);
 	const marks = known.map((message) => markOf(message, now, lifelines.get(message.to) ?? []));
@@ -93,12 +93,12 @@ export function messagesView(view: ClusterView, shapeOf: ShapeOf, filter = ALL_M
 
 const LATELY_MS = 10_000;
 
-/** It never got to the program that it was for. */
+/** Returns true if the message was lost or refused. */
 export function hasMissed({ fate }: Pick<MessageMark, 'fate'>): boolean {
 	return fate === 'lost' || fate === 'refused';
 }
 
-/** Of messages that have ended: there are many, and nothing happens to them any more. */
+/** Cache for delivered and lost messages, which are numerous and no longer change. */
 const ended = new WeakMap<MessageView, MessageMark>();
 
 function markOf(message: MessageView, now: number, receiver: readonly Life[]): MessageMark {
@@ -112,10 +112,10 @@ function markOf(message: MessageView, now: number, receiver: readonly Life[]): M
 function markMessage(message: MessageView, now: number, receiver: readonly Life[]): MessageMark {
 	const { id, from, to, kind, reply, what, sentAt, latencyMs, seq, state } = message;
 	const endsAt = state === 'flying' ? sentAt + latencyMs : message.endedAt;
-	// Nobody tells the page that one has arrived while time runs fast, and a story that's told again doesn't say so either.
+	// Assume delivery once the latency has passed, because arrival events are omitted at high speed and in replays.
 	const hasArrived = state === 'arrived' || (state === 'flying' && endsAt < now);
 	const life = receiver.findLast(({ from }) => from <= endsAt);
-	// What comes to a machine that's paused waits there.
+	// A message to a paused machine stays in flight until the machine resumes.
 	const isWaiting = life?.isPaused === true && life === receiver.at(-1);
 	const isRefused = life?.state === 'off' && !life.isPaused;
 	return {

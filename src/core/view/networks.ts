@@ -9,57 +9,60 @@ import { isEnded } from './task-states.ts';
 import { runningContainers } from './running.ts';
 import type { NetworkSummary, ServiceSummary, TaskSummary } from '../trace-events.ts';
 
-/** What the Networks diagram shows; its text version is made from the same object. */
+/** View model of the Networks diagram and its text alternative. */
 export interface NetworksViewModel {
-	/** The manager that believes all this; '' for what is so. */
+	/** The manager whose point of view this is, or '' for the actual state. */
 	seenBy: string;
 	inSwarm: boolean;
-	/** Nobody leads, so this is the last that the managers knew. */
+	/** True if there's no leader, so the data may be stale. */
 	isOld: boolean;
-	/** In the order of the machines. */
+	/** The swarm's nodes, in the cluster's machine order. */
 	nodes: { key: string; mark: MachineMark }[];
 	/** The swarm's overlay networks: ingress first, the others by name. */
 	networks: NetworkMark[];
-	/** The machines on each side of a split network, side A first. Packets of overlay networks don't get across. */
+	/** The machines on each side of a network partition, side A first. Overlay traffic can't cross between sides. */
 	sides: string[][];
 }
 
 export interface NetworkMark {
 	id: string;
 	name: string;
-	/** '' until it's allocated. */
+	/** The network's subnet, or '' until one is allocated. */
 	subnet: string;
 	isIngress: boolean;
 	attachable: boolean;
 	internal: boolean;
 	encrypted: boolean;
-	/** In order of creation. */
+	/** The attached services, in order of creation. */
 	services: NetworkService[];
-	/** What's connected to it on each node, by the node's key. */
+	/** The attached tasks and containers, by node key. */
 	attached: Record<string, Attached[]>;
 }
 
 export interface NetworkService {
 	id: string;
 	name: string;
-	/** From 0: gives hue, pattern and letter. */
+	/** The service's zero-based index, which determines its colour, pattern and letter. */
 	order: number;
-	/** '' for none: then its name leads to its tasks. */
+	/** The service's virtual IP, or '' if its name resolves directly to its tasks. */
 	vip: string;
-	/** In the network's DNS: its name, `tasks.NAME` and aliases. The ingress network has no DNS. */
+	/**
+	 * The service's DNS names: its own name, `tasks.NAME` and any aliases. Empty on the ingress network, which has no
+	 * DNS.
+	 */
 	names: string[];
-	/** DNS only knows the names of services with running tasks. */
+	/** True if the service has a running task. Otherwise, its names don't resolve. */
 	isRunning: boolean;
 	seq: number | undefined;
 }
 
-/** A task on a network, or a container that somebody has connected to it. */
+/** A task or standalone container that's attached to a network. */
 export interface Attached {
 	id: string;
 	name: string;
 	address: string;
 	node: string;
-	/** undefined for a container without a service. */
+	/** The task, or undefined for a standalone container. */
 	task: TaskMark | undefined;
 	isRunning: boolean;
 	seq: number | undefined;
@@ -90,7 +93,7 @@ function networkOf(
 	store: StoreView,
 	network: NetworkSummary,
 	nodes: readonly NodeColumn[],
-	/** Tasks that only connect somebody's own container. */
+	/** The network attachment tasks of standalone containers. */
 	connected: readonly TaskSummary[]
 ): NetworkMark {
 	const { id, name, subnet, ingress, attachable, internal, encrypted } = network;
@@ -138,7 +141,7 @@ function serviceOn(
 const addressOn = (task: TaskSummary | undefined, networkId: string): string | undefined =>
 	task?.networks?.find(({ id }) => id === networkId)?.address;
 
-/** Tasks that have ended have given their addresses back. */
+/** Returns a node's tasks on a network. Skips tasks that have ended, because they've released their addresses. */
 function tasksOn(store: StoreView, networkId: string, { tasks, mark }: NodeColumn): Attached[] {
 	return tasks.flatMap((task) => {
 		const address = addressOn(store.tasks.get(task.id), networkId);
@@ -148,7 +151,7 @@ function tasksOn(store: StoreView, networkId: string, { tasks, mark }: NodeColum
 	});
 }
 
-/** Containers that somebody has started on the node with `docker run --network`. */
+/** Returns the standalone containers on a node that were attached with `docker run --network`. */
 function containersOn(
 	view: ClusterView,
 	connected: readonly TaskSummary[],
@@ -161,7 +164,7 @@ function containersOn(
 		const address = addressOn(task, networkId);
 		if (task.connects === undefined || task.nodeId !== mark.nodeId || address === undefined || isEnded(task.state))
 			return [];
-		// A manager only knows the container's ID, and what it has heard of its node.
+		// In a manager's view, use only what its store has: the container's ID, and the states of the task and node.
 		const isFact = view.seenBy === '';
 		const name = (isFact && machine?.containers.get(task.connects)?.name) || shortId(task.connects);
 		const isRunning = isFact ? running.has(task.connects) : task.state === 'running' && mark.state !== 'down';

@@ -7,54 +7,56 @@ import type { StoreView } from './fold/stores.ts';
 import { conditionOf, markMachine, memberNode, type MachineMark, type ShapeOf } from './machine-mark.ts';
 import { isWanted } from './task-states.ts';
 
-/** What the Raft diagram shows; its text twin is made from the same object. Times are virtual milliseconds. */
+/** View model of the Raft diagram and its text alternative. Times are in virtual ms. */
 export interface RaftViewModel {
-	/** The manager that believes this; '' for what is so. */
+	/** The manager whose point of view this is, or '' for the actual state. */
 	seenBy: string;
-	/** Where drawn times count from: the last event. */
+	/** Time of the last event. Timers in the diagram are drawn relative to it. */
 	now: number;
-	/** In ring order: by name, the first at the top, clockwise. Empty: no managers yet. */
+	/** The managers, sorted by name. They're drawn clockwise, starting at the top. */
 	managers: RaftManager[];
 	workers: { mark: MachineMark; side: number }[];
-	/** Machines with Docker that aren't members, even if the managers still list them. */
+	/** Machines with Docker that aren't swarm members, even if the managers still list them. */
 	outsiders: { mark: MachineMark; side: number }[];
-	/** There have been managers at some time. */
+	/** True if any machine has ever been a manager. */
 	hadManagers: boolean;
 	leader: string;
-	/** The leader's term, else the highest there is. */
+	/** The leader's term or, without a leader, the highest term of any manager. */
 	term: number;
 	messages: MessageView[];
 	log: RaftLog;
 	quorum: Quorum;
-	/** undefined while the network is whole. */
+	/** The current network partition, or undefined if there's none. */
 	partition: { at: number; sides: Side[]; seq: number | undefined } | undefined;
 	beliefs: Belief[];
-	/** What's wrong with single connections, between any two machines. */
+	/** Faults on individual links between machines. */
 	troubles: LinkTrouble[];
 }
 
 export interface RaftManager {
 	machine: string;
 	mark: MachineMark;
-	/** 'unknown': the manager whose view this is has not heard of it. */
+	/** The Raft role. 'unknown' only occurs in another manager's view of this one. */
 	role: 'leader' | 'follower' | 'candidate' | 'stopped' | 'unknown';
 	term: number;
-	/** Machine it follows, '' for none. */
+	/** The leader that this manager follows, or '' if there's none. */
 	follows: string;
-	/** When it took its role. */
+	/** Time at which the role or term last changed. */
 	since: number;
-	/** As counted in its last election, when there may have been fewer managers. */
-	/** `isPast`: there's another number of managers now. */
+	/** The vote count of this manager's last election. `isPast` is true if the number of managers has changed since. */
 	votes: { granted: number; rejected: number; needed: number; of: number; isPast: boolean };
-	/** Candidate that has its vote in this term, '' for none. */
+	/** The candidate that this manager voted for in the current term, or ''. */
 	votedFor: string;
-	/** Its election timer; undefined for a leader and for one that does not run. */
+	/** The election timer, or undefined if the manager is the leader or is stopped. */
 	timer: { from: number; ms: number } | undefined;
-	/** It runs, and on its side of the network there are managers enough. */
+	/**
+	 * True if the manager is running, is on the main side of any partition, and the leader doesn't consider it
+	 * unreachable.
+	 */
 	reachable: boolean;
-	/** Index in `partition.sides`, 0 while whole. */
+	/** Index into `partition.sides`, or 0 if there's no partition. */
 	side: number;
-	/** On a side that cannot change anything. */
+	/** True if the manager is on a side of a partition that has no quorum. */
 	isMinority: boolean;
 	lastIndex: number;
 	commit: number;
@@ -62,32 +64,32 @@ export interface RaftManager {
 }
 
 export interface Side {
-	/** 'A' the one that can change the swarm; else by size. */
+	/** The side's label. The side with the quorum is 'A', and the others follow by number of managers. */
 	letter: string;
 	machines: string[];
 	managers: string[];
-	/** Managers of it that run. */
+	/** Number of running managers on this side. */
 	running: number;
 	isMajority: boolean;
 }
 
 export interface RaftLog {
-	/** The indices shown, ascending. */
+	/** The log indices to show, in ascending order. */
 	indices: number[];
-	/** The oldest entry known of, and the newest; 0 for none. */
+	/** Indices of the oldest and the newest known entry. Both are 0 if the logs are empty. */
 	first: number;
 	last: number;
-	/** One for each manager whose log is known, in ring order. */
+	/** One row for each manager whose log is visible, sorted by name. */
 	rows: LogRow[];
 }
 
 export interface LogRow {
 	machine: string;
-	/** Of its newest entry. */
+	/** Index of the manager's newest log entry. */
 	lastIndex: number;
 	cells: LogMark[];
 	commit: number;
-	/** Everything up to here is in a snapshot; 0 for none. */
+	/** Index of the last entry that a snapshot covers, or 0 if there's no snapshot. */
 	snapshotTo: number;
 	seq: number | undefined;
 }
@@ -97,52 +99,54 @@ export interface LogMark {
 	term: number;
 	label: string;
 	state: 'committed' | 'open' | 'overwritten';
-	/** When an overwritten one was. */
+	/** Time at which the entry was overwritten, or 0 if it wasn't. */
 	at: number;
 }
 
 export interface Quorum {
-	/** What a single manager sees doesn't say that there's none. */
+	/**
+	 * True if there's a leader. Always true in a single manager's view, because that can't prove that no leader exists.
+	 */
 	hasLeader: boolean;
 	of: number;
 	needed: number;
 	reachable: number;
-	/** How many managers may be lost. */
+	/** Number of managers that can fail without losing the quorum. */
 	tolerates: number;
 	holds: boolean;
 	marks: { machine: string; reachable: boolean }[];
 }
 
-/** What one manager holds for true. */
+/** A summary of the swarm according to one manager's Raft state and store. */
 export interface Belief {
 	machine: string;
 	role: RaftManager['role'];
 	term: number;
 	leader: string;
 	since: number;
-	/** When it last had a sign of a leader; 0 for never. */
+	/** Time at which the manager's election timer was last reset, usually by a leader's message. 0 if it never was. */
 	heardAt: number;
 	isMinority: boolean;
 	readyNodes: number;
 	otherNodes: { name: string; state: string }[];
 	services: { name: string; running: number; wanted: number }[];
-	/** Its store holds everything up to this index. */
+	/** The last log index that the manager's store reflects. */
 	storeIndex: number;
 	can: { kind: 'leads' | 'passes' | 'votes' | 'alone' | 'stopped'; to: string; have: number; needed: number };
-	/** Where it differs from the leader's. */
+	/** Which parts of this summary differ from the leader's. */
 	differs: { leader: boolean; nodes: boolean; services: boolean };
 }
 
-/** Which part of the logs is wanted. */
+/** The range of log entries to show. */
 export interface LogWindow {
-	/** So many entries. */
+	/** Number of entries to show. */
 	count: number;
-	/** The newest of them; left out: the newest there is. */
+	/** Index of the last entry to show. Defaults to the newest entry. */
 	to?: number;
 }
 
 const LOG_SHOWN: LogWindow = { count: 5 };
-/** How long a message that has ended stays drawn: long enough for its way to be shown. */
+/** How long a delivered or lost message stays visible, so that its animation can finish. */
 const MESSAGE_STAYS_MS = 1200;
 const OVERWRITTEN_STAYS_MS = 2000;
 
@@ -159,7 +163,7 @@ export function raftView(view: ClusterView, shapeOf: ShapeOf, window: LogWindow 
 		);
 	const runs = (name: string): boolean => isRunning(view, name);
 	const needed = Math.floor(names.length / 2) + 1;
-	// Whole: all of them. Cut: the side that holds the majority, else the largest.
+	// The main side of a partition is the one with the quorum, or else the one with the most managers.
 	const main =
 		partition.length > 0
 			? Math.max(
@@ -190,7 +194,7 @@ export function raftView(view: ClusterView, shapeOf: ShapeOf, window: LogWindow 
 				raft && raft.timerMs > 0 && (role === 'follower' || role === 'candidate')
 					? { from: raft.timerFrom, ms: raft.timerMs }
 					: undefined,
-			// After a cut is healed, the leader takes a while to reach the others again.
+			// Also check the leader's peer list, because it takes a while to reconnect after a partition heals.
 			reachable: runs(name) && role !== 'unknown' && side === main && !leader?.inactivePeers.has(name),
 			side,
 			isMinority: partition.length > 0 && !partition[side]?.isMajority,
@@ -223,7 +227,7 @@ export function raftView(view: ClusterView, shapeOf: ShapeOf, window: LogWindow 
 			(m) =>
 				names.includes(m.from) &&
 				names.includes(m.to) &&
-				// At high speed nobody tells the page that one has come: its time is over all the same.
+				// Expire in-flight messages by their latency, because arrival events are omitted at high speed.
 				(m.state === 'flying' ? view.now <= m.sentAt + m.latencyMs : view.now - m.endedAt < MESSAGE_STAYS_MS)
 		),
 		log: logOf(view, view.seenBy === '' ? names : names.filter((name) => name === view.seenBy), window),
@@ -246,7 +250,7 @@ export function raftView(view: ClusterView, shapeOf: ShapeOf, window: LogWindow 
 export function nodeNamed(store: StoreView | undefined, machine: string) {
 	let found;
 	for (const node of store?.nodes.values() ?? []) {
-		// A machine that has left and joined again has two; the older one stays Down.
+		// Prefer a node that isn't down. A machine that left and rejoined has two nodes, and the old one stays down.
 		if (node.hostname === machine && (!found || found.state === 'down')) found = node;
 	}
 	return found;
@@ -256,7 +260,7 @@ function isRunning(view: ClusterView, name: string): boolean {
 	return conditionOf(view, name) === 'up' && (view.rafts.get(name)?.role ?? 'stopped') !== 'stopped';
 }
 
-/** The sides of a cut network as they lie, left to right: by their first manager. */
+/** Returns the sides of a network partition in display order, sorted by their first manager. */
 export function sidesOf(view: ClusterView, managers: string[]): Side[] {
 	const needed = Math.floor(managers.length / 2) + 1;
 	const sides = view.partition
@@ -279,7 +283,7 @@ function lastIndexOf(raft: RaftState | undefined): number {
 	return raft?.log.at(-1)?.index ?? raft?.snapshotTo ?? 0;
 }
 
-/** The machines that aren't managers. Only members are marked as nodes. */
+/** Returns the display state of the Docker machines that aren't managers. Non-members get the state 'none'. */
 function othersOf(
 	view: ClusterView,
 	store: StoreView | undefined,
@@ -289,7 +293,7 @@ function othersOf(
 	return [...view.machines.values()]
 		.filter(({ name, daemon }) => daemon !== 'none' && !managers.includes(name))
 		.map(({ name }) => {
-			// A machine that isn't running can't say what it is, so the managers' list counts.
+			// A stopped machine can't report its membership, so look it up in the managers' store.
 			const node = conditionOf(view, name) === 'up' ? memberNode(view, name) : nodeNamed(store, name);
 			return markMachine(view, name, managers.length > 0 ? node : undefined, shapeOf);
 		});
@@ -310,7 +314,7 @@ function logOf(view: ClusterView, names: string[], window: LogWindow): RaftLog {
 	const rows = names.map((machine): LogRow => {
 		const raft = view.rafts.get(machine);
 		const commit = raft?.commit ?? 0;
-		// What was overwritten stands in its place for a while, then the entry that took it.
+		// Show an overwritten entry briefly before showing its replacement.
 		const overwritten = (raft?.overwritten ?? []).filter((cell) => view.now - cell.at < OVERWRITTEN_STAYS_MS);
 		const struck = new Set(overwritten.map(({ index }) => index));
 		const cells: LogMark[] = [
@@ -375,7 +379,7 @@ function beliefOf(view: ClusterView, manager: RaftManager, needed: number): Beli
 	};
 }
 
-/** What each store said when it was last asked, by its index: heartbeats ask again and again. */
+/** Caches each store's task counts until its index changes, because the view is rebuilt on every heartbeat. */
 const counted = new WeakMap<StoreView, { index: number; services: Belief['services'] }>();
 
 function servicesIn(store: StoreView): Belief['services'] {

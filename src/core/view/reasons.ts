@@ -4,13 +4,12 @@ import type { SeenEvent } from './cluster.ts';
 type Type = TraceEvent['type'];
 type Find = (seq: number) => SeenEvent | undefined;
 
-/** What the learner did. It needs no reason. */
+/** Event types for the learner's own actions, which need no further explanation. */
 const DEEDS: readonly Type[] = ['command', 'fault'];
 
 /**
- * What is worth telling as the reason of an event, by the event's type; for types left out, what the learner did. The
- * causes in the trace go step by step: from a task to its container, to the image, to the message that ordered it. The chain
- * shows them all; the line gives the answer that a colleague would give.
+ * For each event type, the types of earlier event that may be given as its reason. The default is the learner's
+ * actions. This skips the many low-level steps in the trace's chain of causes.
  */
 const REASONS: Partial<Record<Type, readonly Type[]>> = {
 	'node.state': [...DEEDS, 'raft.role'],
@@ -24,7 +23,7 @@ const REASONS: Partial<Record<Type, readonly Type[]>> = {
 	'classic.manager': [...DEEDS, 'discovery.key'],
 	'classic.engine': [...DEEDS, 'classic.manager'],
 	'discovery.key': [...DEEDS, 'classic.agent'],
-	// Their sentences say why.
+	// These events need no reason, because their descriptions already include one.
 	fault: [],
 	'command.end': [],
 	'scheduler.assign': [],
@@ -41,7 +40,7 @@ const REASONS: Partial<Record<Type, readonly Type[]>> = {
 	'raft.load': [],
 	'raft.members': [],
 	'raft.stop': [],
-	// A fault says it all.
+	// Don't cite a fault as the reason, because it would only repeat what happened to the machine.
 	machine: ['command'],
 	'scheduler.wait': [],
 	'ingress.reply': [],
@@ -57,14 +56,16 @@ const REASONS: Partial<Record<Type, readonly Type[]>> = {
 	'net.drop': []
 };
 
-/** How far back a reason is looked for. */
+/** Maximum number of causes to follow when searching for a reason. */
 const HOPS = 2000;
-/** How many reasons may lie between an event and what the learner did, to name both in one line. */
+/**
+ * Maximum number of intermediate reasons between an event and the learner's action for the explanation to mention both.
+ */
 const STEPS = 5;
 
 /**
- * Why an event happened: its nearest reason, and what the learner did to bring that about, if anything.
- * @param find a kept event by its number
+ * Returns an event's nearest reason, followed by the learner's action that led to it, if any.
+ * @param find looks up an event by its sequence number
  */
 export function reasonsOf(event: SeenEvent, find: Find): SeenEvent[] {
 	const nearest = reasonOf(event, find);
@@ -73,14 +74,16 @@ export function reasonsOf(event: SeenEvent, find: Find): SeenEvent[] {
 	return deed ? [nearest, deed] : [nearest];
 }
 
-/** What the learner did in the end: reasons have reasons. */
+/**
+ * Follows an event's reasons back to an action of the learner. Returns undefined if there's none within a few steps.
+ */
 function rootDeedOf(event: SeenEvent, find: Find): SeenEvent | undefined {
 	let reason = reasonOf(event, find);
 	for (let steps = 1; reason && !isDeed(reason) && steps < STEPS; steps++) reason = reasonOf(reason, find);
 	return reason && isDeed(reason) ? reason : undefined;
 }
 
-/** Events of types that usually need a reason, where the sentence already has one or a reason would be misread. */
+/** Returns true if an event should get no reason, because its description already has one or a reason would mislead. */
 function isSelfExplaining(event: SeenEvent, find: Find): boolean {
 	switch (event.type) {
 		case 'container':
@@ -110,12 +113,12 @@ function reasonOf(event: SeenEvent, find: Find): SeenEvent | undefined {
 	return undefined;
 }
 
-/** A node is Ready again although nothing has been repaired: one of its messages got through. */
+/** Returns true if a node recovered without any repair, just because one of its messages got through. */
 function isLucky(event: SeenEvent, cause: SeenEvent): boolean {
 	return event.type === 'node.state' && cause.type === 'node.state' && cause.node.state === 'down' && !event.gone;
 }
 
-/** What the learner did, if that's the reason of the event. */
+/** Returns the event's direct reason if that's an action of the learner. */
 function deedOf(event: SeenEvent, find: Find): SeenEvent | undefined {
 	const reason = reasonOf(event, find);
 	return reason && isDeed(reason) ? reason : undefined;
@@ -125,21 +128,21 @@ function isDeed({ type }: SeenEvent): boolean {
 	return DEEDS.includes(type);
 }
 
-/** What only carries out a command: the command itself says more. */
+/** Returns true if the event merely carries out a command, so that the command is the better explanation. */
 function isCarriedOut(event: SeenEvent, find: Find): boolean {
 	if (event.type === 'raft.role') {
-		// Who is the only manager campaigns because it was told to begin, and wins.
+		// A sole manager campaigns and wins as a direct result of the command that started it.
 		const campaign = event.role === 'leader' ? find(event.cause) : event;
 		return campaign?.type === 'raft.role' && campaign.role === 'candidate' && campaign.why === 'campaign';
 	}
 	return ['service.change', 'node.spec', 'classic.agent', 'classic.manager'].includes(event.type);
 }
 
-/** Of the events of a telling type only some are a reason for this one. */
+/** Returns true if `cause`, whose type is already known to be relevant, really explains `event`. */
 function isReason(cause: SeenEvent, event: SeenEvent, find: Find): boolean {
 	switch (cause.type) {
 		case 'task.state':
-			// A task doesn't fail because the one before it did.
+			// An ended task explains its replacement, but not the replacement's own failure.
 			return hasEnded(cause) && !(event.type === 'task.state' && hasEnded(event));
 		case 'container':
 			return (
@@ -151,7 +154,7 @@ function isReason(cause: SeenEvent, event: SeenEvent, find: Find): boolean {
 			if (event.type === 'node.state') return cause.role === 'leader';
 			if (event.type !== 'raft.role' || event.why === 'start') return false;
 			if (event.role === 'leader') return cause.role === 'candidate';
-			// Nobody becomes a follower because of their own election.
+			// Only another manager's election explains why a manager became a follower.
 			return event.role === 'follower' && cause.role !== 'follower' && cause.where !== event.where;
 		case 'discovery.key':
 			return cause.op === 'expired' || cause.op === 'deleted';
@@ -161,8 +164,8 @@ function isReason(cause: SeenEvent, event: SeenEvent, find: Find): boolean {
 }
 
 /**
- * Whether nobody ended a container. A program that ends by itself doesn't do so because somebody started it, so what the
- * learner did before that is no reason.
+ * Returns true if a container's program exited on its own. The command that started it must then not be cited as the
+ * reason.
  */
 function endedByItself(event: Extract<SeenEvent, { type: 'container' }>, find: Find): boolean {
 	if (event.state !== 'exited') return false;

@@ -15,54 +15,61 @@ import { isUpdating, shortImage, Versions } from './versions.ts';
 import { visitorsStrips, type VisitorsStrip } from './visitors.ts';
 import { volumesOn, type VolumeMark } from './volumes.ts';
 
-/** What the Replicas diagram shows; its text twin is made from the same object. Times are virtual milliseconds. */
+/** View model of the Replicas diagram and its text alternative. Times are in virtual ms. */
 export interface ReplicasViewModel {
 	now: number;
-	/** Whether any node of the swarm is known. */
+	/** True if the store has at least one node. */
 	inSwarm: boolean;
-	/** Machines that are still in a swarm whose last manager has left, with the number of their tasks' containers. */
+	/**
+	 * Machines that are still in a swarm whose last manager has left, each with its number of running task containers.
+	 */
 	abandoned: { machine: string; running: number }[];
-	/** Nobody leads, so this is the last that the managers knew. */
+	/** True if there's no leader, so the data may be stale. */
 	isOld: boolean;
-	/** In order of creation. */
+	/** The services, in order of creation. */
 	services: ServiceBand[];
-	/** One for each node, in the order of the machines; a machine that is no node has one too. */
+	/** One column for each node and for each machine outside the swarm, in machine order. */
 	columns: NodeColumn[];
-	/** Tasks without a node, and slots without a task, by name. */
+	/** Unassigned tasks and placeholders for empty slots, sorted by name. */
 	waiting: TaskMark[];
-	/** Tasks in the folded history of all columns. */
+	/** Total number of tasks in the columns' collapsed histories. */
 	earlier: number;
 	visitors: VisitorsStrip[];
-	/** Only on request. */
+	/** The images on machines and in registries. Only set if the user has turned on that display. */
 	images?: ImagesView;
 }
 
 export interface ServiceBand {
 	id: string;
 	name: string;
-	/** '' for none. */
+	/** The stack's name, or '' if the service isn't part of one. */
 	stack: string;
-	/** Without its stack's name, unless another service would then have the same. */
+	/** The name without the stack prefix, unless that would be ambiguous. */
 	shortName: string;
-	/** From 0: gives hue and pattern. */
+	/** The service's zero-based index, which determines its colour and pattern. */
 	order: number;
 	image: string;
 	ports: ServiceSummary['ports'];
 	mode: ServiceSummary['mode'];
 	wanted: number;
-	/** Of the wanted ones, those whose containers are running. */
+	/** Number of desired tasks whose containers are actually running. */
 	running: number;
-	/** How many `docker service ls` lists as running: also those that are stopping, or that have stopped unnoticed. */
+	/**
+	 * Number of tasks listed as running on nodes that aren't down. Includes tasks that are stopping, or have stopped
+	 * without the managers' knowledge.
+	 */
 	listed: number;
-	/** The managers list tasks as running that aren't. */
+	/** True if the managers list tasks as running that have actually stopped. */
 	isUnnoticed: boolean;
-	/** What `docker service ls` counts, if tasks on nodes that are down hide missing ones there; else 0. */
+	/**
+	 * The running count in `docker service ls`, if it's misleading because it includes tasks on down nodes. Otherwise 0.
+	 */
 	counted: number;
-	/** The settings that keep its tasks from running. */
+	/** The settings that prevent the service's tasks from running. */
 	settings: Setting[];
-	/** The network on which its new tasks can't get an address. */
+	/** The network that has no free address for the service's new tasks, if any. */
 	fullNetwork: FullNetwork | undefined;
-	/** One for each wanted slot, in slot order. */
+	/** One cell for each desired replica, in slot order. */
 	slots: SlotCell[];
 	update: UpdateProgress | undefined;
 	seq: number | undefined;
@@ -71,24 +78,24 @@ export interface ServiceBand {
 export interface SlotCell {
 	key: string;
 	slot: number;
-	/** State of the slot's newest wanted task; 'missing' for none. */
+	/** State of the newest task that should run in this slot, or 'missing' if there's none. */
 	state: TaskStateName | 'missing';
 	running: boolean;
-	/** Version it should have and has, '' where versions do not matter. */
+	/** Labels of the slot's desired and current version. Both are '' if versions aren't shown. */
 	wantedVersion: string;
 	version: string;
-	/** It's running as the service wants it now. */
+	/** True if the slot's task is running the service's current version. */
 	isUpdated: boolean;
-	/** Its version is being changed. */
+	/** True while the slot is being updated. */
 	underWay: boolean;
 }
 
 export interface UpdateProgress {
 	state: string;
 	message: string;
-	/** '' if it keeps its image. */
+	/** The new image, or '' if the update doesn't change the image. */
 	image: string;
-	/** How it goes, where the service says so. */
+	/** The service's update or rollback settings, if it has any. */
 	config: UpdatePace | undefined;
 	updated: number;
 	underWay: number;
@@ -98,19 +105,22 @@ export interface UpdateProgress {
 export interface NodeColumn {
 	key: string;
 	mark: MachineMark;
-	/** Of its services, by name; each with its history. */
+	/** The node's current tasks and recent failures, sorted by service and slot. */
 	tasks: TaskMark[];
-	/** Ended tasks, newest first, folded. */
+	/** The other tasks that have ended, newest first. The diagram shows them collapsed. */
 	history: TaskMark[];
-	/** Those in `docker ps` that belong to no task. */
+	/** Standalone containers that are running or paused. */
 	containers: TaskMark[];
 	volumes: VolumeMark[];
 }
 
-/** All that's drawn as a box on a node, without its history. */
+/** Returns the tasks and standalone containers to draw on a node, excluding its history. */
 export const boxesOf = ({ tasks, containers }: NodeColumn): TaskMark[] => [...tasks, ...containers];
 
-/** What tasks without a node are waiting for. The scheduler only sees a task once it's pending. */
+/**
+ * Returns what unassigned tasks are waiting for. Only pending tasks wait for a node, because the scheduler ignores
+ * earlier states.
+ */
 export function awaitedBy(tasks: readonly TaskMark[], { services }: ReplicasViewModel): 'node' | 'address' | 'unknown' {
 	if (tasks.every(({ state }) => state === 'pending')) return 'node';
 	return tasks.every((task) => fullNetworkFor(task, services)) ? 'address' : 'unknown';
@@ -124,58 +134,66 @@ export const fullNetworkFor = (
 
 export interface TaskMark {
 	id: string;
-	/** It's no task, but a container that somebody has started on this machine. */
+	/** True if this is a standalone container rather than a task. */
 	isPlain?: true;
-	/** Of such a container. */
+	/** True if the standalone container is paused. */
 	isPaused?: boolean;
-	/** Short: web.3; for a global service its name. */
+	/** The display name, such as web.3. A global service's tasks use the service's name. */
 	name: string;
-	/** With the short name of its service. */
+	/** The display name without the stack prefix. */
 	shortName: string;
 	service: string;
-	/** From 0: gives hue and pattern. */
+	/** The service's zero-based index, which determines the task's colour and pattern. */
 	order: number;
 	slot: number;
-	/** 'lost': no manager knows how it is. */
+	/** The state to display. 'lost' means that the managers don't know the task's real state. */
 	state: TaskStateName | 'lost' | 'missing';
-	/** As `docker service ps` lists it. */
+	/** The state that `docker service ps` shows. */
 	listed: TaskStateName | 'missing';
-	/** Of a lost one: its node is down, and its container with it or not; or the managers haven't noticed yet that it has stopped. */
+	/**
+	 * Details for a lost task:
+	 * - 'down': its node is down, and its container isn't known to be running.
+	 * - 'runs': its node is marked down, but its container is still running.
+	 * - 'unnoticed': it has stopped, but the managers haven't detected that.
+	 */
 	lost: '' | 'down' | 'runs' | 'unnoticed';
 	desired: TaskStateName;
-	/** What its health check says; '' without one, and once it has ended, unless the check was the reason. */
+	/** The health status. '' if the task has no health check, or has ended for a reason other than being unhealthy. */
 	health: Health | '';
-	/** Since when it is in its state. */
+	/** Time of the task's last state change. */
 	since: number;
 	createdAt: number;
-	/** Wanted no more, but not ended yet. */
+	/** True if the task has been told to shut down but hasn't ended yet. */
 	stopping: boolean;
-	/** Started when all that goes before it has ended: it waits for the task it replaces. */
+	/** True if the task is held in the Ready state until its predecessor stops or its restart delay ends. */
 	waits: boolean;
-	/** When it may start at the earliest, where its service's restart delay keeps it waiting; else 0. */
+	/** Time at which the task's restart delay ends, or 0 if there's no delay. */
 	startsAt: number;
-	/** What `docker service ps` prints as its error. */
+	/** The error that `docker service ps` shows. */
 	err: string;
 	image: string;
-	/** The beginning of the digest that it's pinned to; '' for none. */
+	/** The shortened image digest that the task is pinned to, or '' if there's none. */
 	digest: string;
-	/** Short ID of its container, as `docker ps` prints it; '' for none. */
+	/** The short container ID, as in `docker ps`, or '' if there's no container. */
 	container: string;
-	/** Its label (versions.ts) while versions matter, else ''. */
+	/** The task's version label, or '' if versions aren't shown. */
 	version: string;
-	/** Newest version of its service. */
+	/** True if the task has its service's current version. */
 	isNewVersion: boolean;
-	/** Task that it replaces and that replaces it; node '' when unknown. */
+	/** The task that this one replaces, if any. `node` is '' if it's unknown. */
 	replaces: { id: string; node: string; state: TaskStateName | '' } | undefined;
 	replacedBy: { id: string; node: string } | undefined;
 	node: string;
 	seq: number | undefined;
 }
 
-/** At most so many ended tasks that failed stay unfolded in a column. */
+/** Maximum number of failed tasks shown in a column outside its collapsed history. */
 const FAILURES_SHOWN = 2;
 
-/** The last view of each cluster. Two diagrams need it after every event, and in a large cluster it takes a while. */
+/**
+ * Caches each cluster's latest view model. Several diagrams need it after every event, and it's slow to build for large
+ * clusters.
+ */
 const made = new WeakMap<ClusterView, { version: number; now: number; shapeOf: ShapeOf; model: ReplicasViewModel }>();
 
 export function replicasView(view: ClusterView, shapeOf: ShapeOf): ReplicasViewModel {
@@ -229,22 +247,22 @@ function abandonedIn(view: ClusterView): ReplicasViewModel['abandoned'] {
 		}));
 }
 
-/** What is looked up for each task. It's made once for all of them, because a service may have thousands. */
+/** Lookup tables that are built once per view model, because a service may have thousands of tasks. */
 interface TaskIndex {
 	services: ReadonlyMap<string, ServiceSummary>;
-	/** By the ID of their service. */
+	/** Service names without their stack prefix, by service ID. */
 	shortNames: ReadonlyMap<string, string>;
-	/** By the ID of their service. */
+	/** Tasks by service ID. */
 	tasks: ReadonlyMap<string, TaskSummary[]>;
-	/** By the ID of their service. */
+	/** Version labels by service ID. */
 	versions: ReadonlyMap<string, Versions>;
-	/** By the ID of the task that they replace. */
+	/** Maps a task's ID to the task that replaces it. */
 	successors: ReadonlyMap<string, TaskSummary>;
-	/** Names of machines, by the ID of their node. */
+	/** Machine names by node ID. */
 	machines: ReadonlyMap<string, string>;
-	/** Nodes that are listed as if nothing had happened to them. */
+	/** IDs of the nodes whose listed state may be out of date. */
 	unnoticed: ReadonlySet<string>;
-	/** Tasks whose containers are running; undefined where only what a manager believes is shown. */
+	/** IDs of the tasks whose containers are running. Undefined in a single manager's view. */
 	running: ReadonlySet<string> | undefined;
 }
 
@@ -270,7 +288,7 @@ function indexOf(
 		),
 		successors,
 		machines: new Map([...nodeIds].map((id) => [id, view.machineOfNode(id)])),
-		// Without a leader, nothing new is noticed anywhere.
+		// Without a leader, the store isn't updated, so every node's state may be out of date.
 		unnoticed: new Set(
 			[...(store?.nodes.values() ?? [])]
 				.filter((node) => !view.leader() || isUnnoticed(markMachine(view, node.hostname, node, () => 'worker')))
@@ -285,8 +303,8 @@ function hasNode(store: StoreView | undefined, taskId: string): boolean {
 }
 
 /**
- * Tasks that have ended well and were given no successor: their service restarts only what fails.
- * @returns their IDs
+ * Returns the IDs of the tasks that completed successfully and weren't replaced, as with the `on-failure` restart
+ * policy.
  */
 function doneForGood(services: ServiceSummary[], tasks: TaskSummary[]): ReadonlySet<string> {
 	const newest = new Map<string, TaskSummary>();
@@ -315,7 +333,7 @@ function columnsOf(
 	const columns: NodeColumn[] = [];
 	const places = new Map([...view.machines.keys()].map((name, i) => [name, i]));
 	const rank = (name: string): number => places.get(name) ?? places.size;
-	// A machine that has joined again has its old entries first.
+	// If a machine has rejoined the swarm, sort its old nodes before the current one.
 	const isCurrent = ({ id, hostname }: NodeSummary): number => Number(view.machines.get(hostname)?.nodeId === id);
 	const nodes = [...(store?.nodes.values() ?? [])].sort(
 		(a, b) => rank(a.hostname) - rank(b.hostname) || isCurrent(a) - isCurrent(b) || (a.id < b.id ? -1 : 1)
@@ -350,7 +368,7 @@ function columnsOf(
 
 function containersOn(view: ClusterView, node: string): TaskMark[] {
 	const machine = view.machines.get(node);
-	// Managers only know about tasks.
+	// A manager's view has no standalone containers, because managers only track tasks.
 	if (!machine || machine.power === 'off' || view.seenBy !== '') return [];
 	return [...machine.containers.values()]
 		.filter(({ taskId, state }) => taskId === '' && (state === 'running' || state === 'paused'))
@@ -374,7 +392,7 @@ function hasFailed({ state, health }: TaskMark): boolean {
 	return ['failed', 'rejected', 'orphaned'].includes(state) || (isEnded(state) && health === 'unhealthy');
 }
 
-/** IDs of the ended tasks that stay in view. */
+/** IDs of the ended tasks that stay visible instead of moving to the collapsed history. */
 interface Unfolded {
 	done: ReadonlySet<string>;
 	failures: ReadonlySet<string>;
@@ -394,7 +412,7 @@ function fold(marks: TaskMark[], { done, failures }: Unfolded): { tasks: TaskMar
 function markTask(view: ClusterView, store: StoreView | undefined, task: TaskSummary, index: TaskIndex): TaskMark {
 	const service = index.services.get(task.serviceId);
 	const node = store?.nodes.get(task.nodeId);
-	// The successor may be gone, too: a slot that was scaled away and back has a new task, but that one replaces nothing.
+	// Only the first successor counts as a replacement. A task created by scaling down and up again replaces nothing.
 	const isSuccessor = (view.successors.get(task.replaces) ?? task.id) === task.id;
 	const replaced =
 		task.replaces && isSuccessor ? (store?.tasks.get(task.replaces) ?? view.gone.get(task.replaces)) : undefined;
@@ -438,10 +456,10 @@ function markTask(view: ClusterView, store: StoreView | undefined, task: TaskSum
 
 function healthOf(view: ClusterView, task: TaskSummary, { machines }: TaskIndex): TaskMark['health'] {
 	if (task.err.includes('unhealthy container')) return 'unhealthy';
-	// Managers only see that a task is still starting, or that it has ended.
+	// A manager's view has no health status, because managers only see task states.
 	if (view.seenBy !== '') return '';
 	const health = view.machines.get(machines.get(task.nodeId) ?? '')?.containers.get(task.containerId)?.health ?? '';
-	// Checks also fail while a task is being stopped for another reason.
+	// Ignore health checks that fail while the task is being stopped for another reason.
 	if (task.state === 'shutdown' || (health === 'unhealthy' && !isEnded(task.state) && !isWanted(task))) return '';
 	return isEnded(task.state) && health !== 'unhealthy' ? '' : health;
 }
@@ -465,7 +483,7 @@ function bandOf(
 ): ServiceBand {
 	const isJob = service.mode.endsWith('-job');
 	const own = (index.tasks.get(service.id) ?? []).filter(
-		// A job that's updated begins again.
+		// An updated job starts over, so only count the tasks of its current spec version.
 		(task) => (isWanted(task) || done.has(task.id)) && (!isJob || task.specVersion === service.specVersion)
 	);
 	const versions = index.versions.get(service.id) ?? new Versions(service, []);
@@ -481,7 +499,7 @@ function bandOf(
 	const runs = (task: TaskSummary): boolean =>
 		index.running ? isRunning(task, index.running) : task.state === 'running';
 	const slots = keys.map((key): SlotCell => {
-		// During an update a slot has two tasks for a while: the newer one says where it is going.
+		// A slot can have two tasks during an update. Show the newer one.
 		const task = [...(bySlot.get(key) ?? [])].sort((a, b) => b.createdAt - a.createdAt)[0];
 		return {
 			key,
@@ -503,7 +521,7 @@ function bandOf(
 	const listed = marks.filter((mark) => ids.has(mark.id) && mark.listed === 'running' && !isOnDownNode(mark));
 	const all = index.tasks.get(service.id) ?? [];
 	const counted = all.filter(({ state }) => state === 'running').length;
-	// Before Docker 20.10, the client left those nodes out.
+	// Since Docker 20.10, `docker service ls` also counts tasks on nodes that are down.
 	const countsDownNodes = parseInt(view.machines.get(view.leader()?.machine ?? '')?.era ?? '') >= 20;
 	const updated = slots.filter((cell) => cell.isUpdated).length;
 	return {
@@ -542,7 +560,7 @@ function bandOf(
 	};
 }
 
-/** For the marks that have no task in the store. */
+/** Default fields for entries without a task in the store: empty slots and standalone containers. */
 const BLANK = {
 	service: '',
 	order: 5,
@@ -568,7 +586,10 @@ const BLANK = {
 	seq: undefined
 } as const satisfies Partial<TaskMark>;
 
-/** @param since when its service was last changed */
+/**
+ * Creates a placeholder for a slot that has no task.
+ * @param since the time of the service's last change
+ */
 function ghost(band: ServiceBand, cell: SlotCell, since: number): TaskMark {
 	return {
 		...BLANK,

@@ -1,30 +1,34 @@
-// The one account of a request: its outcome and the reason for it. Sentences, diagrams and the Browser tab all read it from here.
+// Summarises a request's outcome and its reason. Explanations, diagrams and the Browser tab all use this summary, so
+// that they agree.
 import type { Hop, JourneyReport, Party, VisitFailure } from '../trace-events.ts';
 import { withoutId } from './explain/names.ts';
 
 export interface RequestAccount {
-	/** 'answered' includes error pages for which no other reason is known. 'connected': a plain connection was opened. */
+	/**
+	 * 'answered' includes HTTP errors with no known underlying cause. 'connected' means that a non-HTTP connection was
+	 * opened.
+	 */
 	outcome: 'waiting' | 'connected' | 'answered' | 'failed';
-	/** Who sent it, unless that's the learner or a visitor: a container, or a site on the internet. */
+	/** The container or internet host that sent the request. Undefined for the learner and simulated visitors. */
 	sender: string | undefined;
-	/** 'shop.test', 'wrk1:8080' */
+	/** The requested address, such as 'shop.test' or 'wrk1:8080'. */
 	address: string;
-	/** 0 unless the answer was HTTP. */
+	/** The HTTP status, or 0 if there was no HTTP response. */
 	status: number;
-	/** Who wrote the answer, behind all proxies. */
+	/** The server that produced the response, behind any proxies. */
 	receiver: Party | undefined;
-	/** The machine that was asked, if its routing mesh passed the request to the receiver on another machine. */
+	/** The entry node, if the routing mesh forwarded the request to another machine. */
 	via: string | undefined;
-	/** Why it failed, if that's known. */
+	/** Why the request failed, if that's known. */
 	reason: VisitFailure | undefined;
-	/** The firewall that let a plain connection in. */
+	/** The firewall verdict that allowed the connection, if any. */
 	passed: Hop['firewall'];
 }
 
 export function accountOf(journey: JourneyReport): RequestAccount {
 	const { hops, status, count, failedAt, url, by, from } = journey;
 	const first = hops[0]!;
-	// The Browser tab shows machines by name, although it sends their addresses.
+	// The Browser tab connects to IP addresses but displays machine names, so use the name here too.
 	const host = by === 'browser' && /^[\d.]+$/.test(journey.host) ? first.name : journey.host;
 	const last = answeringHop(journey);
 	const found = reasonOf(journey);
@@ -46,7 +50,7 @@ export function accountOf(journey: JourneyReport): RequestAccount {
 const answeringHop = ({ hops, status }: JourneyReport): Hop =>
 	hops.findLast((hop) => hop.isAnswered && hop.status === status) ?? hops[0]!;
 
-/** Why a request failed. It's undefined if the request succeeded, or if all we know is that the expected answer didn't come. */
+/** Returns why a request failed, or undefined if it succeeded or no specific reason is known. */
 export function reasonOf(journey: JourneyReport): VisitFailure | undefined {
 	const { hops, failedAt, status, host, isLeftToLogs, idleService } = journey;
 	const hop = hops[failedAt ?? -1];
@@ -88,9 +92,9 @@ export function reasonOf(journey: JourneyReport): VisitFailure | undefined {
 }
 
 /**
- * The reason to show for a failed visit. That's its journey's, unless the visitor knows more: what the page had to contain, or which
- * service used to answer before a proxy forgot about it.
- * @param recorded the visit's own `failure`
+ * Returns the reason to show for a failed simulated request. Prefers the reason derived from its path, unless that's
+ * only a symptom, such as a proxy losing the route to a stopped service.
+ * @param recorded the failure in the request's trace event
  */
 export function reasonOfVisit(journey: JourneyReport | undefined, recorded: VisitFailure): VisitFailure {
 	const reason = journey && reasonOf(journey);

@@ -1,10 +1,13 @@
-// A request's journey, as both the explanation line and the Ingress diagram need it.
+// Helpers for request paths, shared by the explanation line and the Ingress diagram.
 import type { Hop, HopFailure, Party } from '../trace-events.ts';
 import type { ClusterView } from './cluster.ts';
 import type { JourneyView } from './fold/journeys.ts';
 import type { RequestView } from './fold/requests.ts';
 
-/** Whether a service or a machine on its way has changed since, so that it might end differently now. */
+/**
+ * Returns true if a service or machine on the request's path has changed, so that the same request might now end
+ * differently.
+ */
 export function isPast({ hops, t }: JourneyView, view: ClusterView): boolean {
 	const services = [...(view.bestStore()?.services.values() ?? [])];
 	const tasks = [...(view.bestStore()?.tasks.values() ?? [])];
@@ -22,7 +25,10 @@ export function isPast({ hops, t }: JourneyView, view: ClusterView): boolean {
 	});
 }
 
-/** Of clients that report no journey, and of a real swarm, there's only what the published port has seen. */
+/**
+ * Reconstructs a request's path from ingress events. Used for real swarms, and for clients that don't report their
+ * path.
+ */
 export function asJourney(request: RequestView): JourneyView {
 	const { n, at, client, to, port, service, rule, order, task, taskId, node, status, ms, text, stage } = request;
 	const machine = (name: string): Party => ({ kind: 'machine', name, machine: name, taskId: '', service: '' });

@@ -3,30 +3,33 @@ import { silentSince, type Rollouts, type ServiceLife } from './fold/rollouts.ts
 import { hasStarted, phaseOf, waitOf, type TaskLife, type Wait } from './fold/task-life.ts';
 import { isWanted } from './task-states.ts';
 
-/** A time in which a service's tasks kept changing. While a timer is running, it ends in the future. */
+/** A period in which a service's tasks kept changing. `to` is in the future while a timer is running. */
 export interface Episode {
 	from: number;
 	to: number;
-	/** How much it matters. */
+	/** The episode's priority for display. See `WEIGHT`. */
 	weight: number;
 }
 
 const WEIGHT = { routine: 0, update: 1, trouble: 2 } as const;
-/** After so long without a change, the next one begins another episode. */
+/** A gap of this length without changes ends an episode. */
 const QUIET_MS = 12_000;
-/** A task that's still starting after so long doesn't keep the time axis moving. */
+/** Maximum time for which a task that's still starting extends an episode. */
 const PATIENCE_MS = 120_000;
-/** A heartbeat needs a moment to arrive. */
+/** Allowance for network latency before a heartbeat counts as missed. */
 const LATE_MS = 1000;
 
-/** It ended without having been asked to. A job's task is meant to. */
+/** Returns true if the task ended unexpectedly. A job's successful exit doesn't count. */
 export function hasDied({ end, task }: TaskLife): boolean {
 	if (end?.why === 'dropped') return task.state === 'rejected' || task.state === 'failed';
 	if (end?.why === 'exited') return end.code !== 0 || task.desired !== 'complete';
 	return end?.why === 'unhealthy' || end?.why === 'memory' || end?.why === 'interrupted';
 }
 
-/** Whether its tasks are only of use once they're listening. Of a real swarm, whose tasks are never `routed`, that isn't known. */
+/**
+ * Returns true if the service's tasks are expected to listen on a port. This can't be detected on a real swarm, which
+ * reports no listening or routing events.
+ */
 export function isServer({ ports }: ServiceSummary, lives: readonly TaskLife[]): boolean {
 	const isPublished = ports.some(({ protocol }) => protocol === 'tcp');
 	return lives.some(
@@ -35,7 +38,7 @@ export function isServer({ ports }: ServiceSummary, lives: readonly TaskLife[]):
 	);
 }
 
-/** Those that are over, and those that are running. A healthy task's next check isn't waited for. */
+/** Returns a task's past and running timers. The next health check is omitted once the task is healthy. */
 export function waitsOf(rollouts: Rollouts, life: TaskLife, now: number): Wait[] {
 	const waits = [...life.waits];
 	const { nextCheck, checks, end } = life;
@@ -50,7 +53,10 @@ export function waitsOf(rollouts: Rollouts, life: TaskLife, now: number): Wait[]
 
 export const isByHand = ({ updateMessage }: ServiceSummary): boolean => updateMessage.startsWith('manually');
 
-/** Oldest first. Each update begins one of its own, and so does a power cut while all is calm. */
+/**
+ * Splits a service's history into episodes, oldest first. A new episode starts after a quiet period, with each update,
+ * and with a power cut that doesn't interrupt an update or outage.
+ */
 export function episodesOf(rollouts: Rollouts, known: ServiceLife, service: ServiceSummary, now: number): Episode[] {
 	const spans: (Episode & { role?: 'update' | 'completion' | 'power cut' })[] = [];
 	const add = (from: number, to: number, weight: number = WEIGHT.routine): void =>
@@ -100,7 +106,7 @@ export function episodesOf(rollouts: Rollouts, known: ServiceLife, service: Serv
 	return episodes;
 }
 
-/** A replica's last task has died, and the managers have shut it down without a replacement. */
+/** Returns true if a replica's last task has died and the managers won't replace it. */
 export function isGivenUp({ slots }: ServiceLife, { mode, replicas }: ServiceSummary): boolean {
 	const empty = [...slots.values()].filter((slot) => !slot.some(({ task }) => isWanted(task)));
 	const isLast = (life: TaskLife): boolean =>
@@ -108,14 +114,20 @@ export function isGivenUp({ slots }: ServiceLife, { mode, replicas }: ServiceSum
 	return mode === 'replicated' && slots.size - empty.length < replicas && empty.some((slot) => isLast(slot.at(-1)!));
 }
 
-/** A service that was given up doesn't change any more, but it competes for so long. */
+/** How much longer a service counts as recently changed if Swarm has stopped restarting its tasks. */
 const GIVEN_UP_MS = 180_000;
-/** Episodes that ended within so long of the latest one compete with it. */
+/** An episode counts as recent if it ended at most this long before the latest episode. */
 const RECENT_MS = 30_000;
-/** The services of a stack are deployed one after the other. */
+/**
+ * Episodes that start within this interval count as simultaneous, because a stack's services are deployed one after
+ * another.
+ */
 const TOGETHER_MS = 5000;
 
-/** Of the services that changed last, the one in trouble, or else in an update; then the newest change, and the most tasks. */
+/**
+ * Picks the service to show by default from those that changed recently. Prefers failures, then updates, then the
+ * newest change, then the most tasks.
+ */
 export function mostTelling<One extends { episode: Episode; size: number; isGivenUp: boolean }>(
 	all: One[],
 	stepAt: number

@@ -18,37 +18,37 @@ import {
 import { templateKey, Versions } from './versions.ts';
 
 export interface RolloutViewModel {
-	/** It's a manager's view, which has no history. */
+	/** True in a single manager's view, which has no task history to show. */
 	isHidden: boolean;
-	/** Names of those that can be chosen. */
+	/** Names of the services that the user can select. */
 	services: string[];
 	rollout: Rollout | undefined;
 }
 
-/** One episode of one service. All times are virtual milliseconds. */
+/** The timeline of one service during one period of change (an episode). Times are in virtual ms. */
 export interface Rollout {
 	service: { id: string; name: string; seq: number | undefined };
-	/** When the episode began, and when the ones before and after it did. */
+	/** Start time of this episode. `earlier` and `later` are the start times of the adjacent episodes. */
 	start: number;
 	earlier: number | undefined;
 	later: number | undefined;
-	/** The time that's shown. While it `isLive`, it ends now. */
+	/** The displayed time range. If `isLive` is true, `to` is the current time. */
 	from: number;
 	to: number;
 	isLive: boolean;
 	status: UpdateState | 'node lost' | 'given up' | 'looping' | 'died' | 'drained' | 'pending' | 'changing' | 'steady';
-	/** How many tasks were in service at `to`. */
+	/** Number of tasks that were up at the end of the displayed range. */
 	running: number;
-	/** Those that were lost, or else drained. */
+	/** The nodes that were lost or, if there are none, the nodes that were drained. */
 	nodes: string[];
-	/** The task that says best what went wrong. */
+	/** The task that best illustrates what went wrong, if anything did. */
 	culprit: LifeBar | undefined;
 	update: Update | undefined;
 	flags: { t: number; state: UpdateState }[];
-	/** The update's own. */
+	/** The update's delay and monitor timers. */
 	waits: Wait[];
 	rows: { key: string; name: string; bars: LifeBar[] }[];
-	/** Rows of a very large service that aren't shown. */
+	/** Number of rows omitted because the service has too many. */
 	leftOut: number;
 	visitors: VisitorsRow[];
 }
@@ -57,37 +57,40 @@ export type UpdateState =
 	'updating' | 'paused' | 'completed' | 'rollback_started' | 'rollback_paused' | 'rollback_completed';
 
 export interface Update extends UpdatePace {
-	/** Labels of versions. */
+	/** Labels of the versions that are being replaced. */
 	old: string[];
 	wanted: string;
-	/** Keys of a stack file. */
+	/** The changed settings, named by their stack file keys. */
 	changed: string[];
 	hasCheck: boolean;
-	/** It's a rollback that somebody has asked for. */
+	/** True for a rollback that the user requested. */
 	isByHand: boolean;
 }
 
-/** 'starting': a server that isn't listening. 'running': a program that isn't expected to. */
+/**
+ * A task's displayed phase. 'starting' is for a server that isn't listening yet, and 'running' for a program that isn't
+ * a server.
+ */
 export type Phase = 'waiting' | 'pulling' | 'starting' | 'listening' | 'running' | 'stopping';
 
 export interface LifeBar {
 	id: string;
 	name: string;
 	machine: string;
-	/** '' if there's only one. */
+	/** The task's version label, or '' if all tasks have the same version. */
 	version: string;
-	/** It doesn't have the version that the episode set out for. */
+	/** True if the task doesn't have the version that's being rolled out. */
 	isOld: boolean;
 	phases: { phase: Phase; from: number; to: number }[];
 	routed: { from: number; to: number }[];
 	checks: TaskLife['checks'];
 	waits: Wait[];
 	end: Ending | undefined;
-	/** It has ended, and not in good order. */
+	/** True if the task crashed, was killed or lost power. */
 	isFailure: boolean;
-	/** It was stopped because the service was scaled down. */
+	/** True if the task was stopped because the service was scaled down. */
 	isSurplus: boolean;
-	/** Why it can't start, or what its health check printed. */
+	/** The reason why the task can't start, or the output of its failed health check. */
 	error: string;
 	seq: number | undefined;
 }
@@ -95,25 +98,25 @@ export interface LifeBar {
 export interface VisitorsRow extends Pick<VisitLog, 'served' | 'failures'> {
 	site: string;
 	failed: number;
-	/** Earlier failures of this episode have moved out of view, and aren't counted. */
+	/** True if some of this episode's failures are before the displayed range, and so aren't counted. */
 	isPartial: boolean;
-	/** The task at whose end most of them failed, after they had been waiting. */
+	/** Name of a task that stopped with requests in progress, if that caused most of the failures. */
 	cutBy: string | undefined;
-	/** The picture has come to rest, but they're failing now. */
+	/** True if requests are failing now, after the end of the displayed range. */
 	isFailingNow: boolean;
 }
 
-/** What the learner has picked: a service's name, and a moment in one of its episodes. */
+/** The learner's selection: a service name, and a time that selects one of its episodes. */
 export interface RolloutChoice {
 	service?: string | undefined;
 	at?: number | undefined;
 }
 
-/** What's shown before and after an episode, as a share of its length, and at least. */
+/** Padding before and after an episode: a fraction of its length, rounded to a multiple of `ms`. */
 const MARGIN = { share: 0.14, ms: 4000 } as const;
-/** Of a restart loop, so many rounds are shown. */
+/** Maximum number of tasks shown per slot during a restart loop. */
 const MOST_ROUNDS = 7;
-/** What's less far apart happens at the same time. */
+/** Events less than this far apart are treated as simultaneous. */
 export const MOMENT_MS = 1000;
 const MOST_ROWS = 60;
 const DEFAULT_PACE: UpdatePace = { parallelism: 1, delayMs: 0, order: 'stop-first' };
@@ -127,7 +130,10 @@ interface Candidate {
 	isGivenUp: boolean;
 }
 
-/** @param clock the time, if it has moved on since the last event */
+/**
+ * Builds the view model of the Rollout diagram.
+ * @param clock the current time, which may be later than the last event
+ */
 export function rolloutView(cluster: ClusterView, clock = 0, choice: RolloutChoice = {}): RolloutViewModel {
 	const { rollouts } = cluster;
 	if (!rollouts) return { isHidden: true, services: [], rollout: undefined };
@@ -158,11 +164,17 @@ export function rolloutView(cluster: ClusterView, clock = 0, choice: RolloutChoi
 
 const bornAt = ({ phases }: TaskLife): number => phases[0]!.t;
 
-/** A replacement that a rollback or an update made needless at once. It would only be an empty lane. */
+/**
+ * Returns true for a task that was cancelled right after its creation. It's hidden, because it would only add an empty
+ * lane.
+ */
 const isFleeting = (life: TaskLife): boolean =>
 	life.end?.why === 'dropped' && !hasDied(life) && life.end.t - bornAt(life) < MOMENT_MS;
 
-/** The time to show. It stops growing a little after the last change, so that the episode stays readable. */
+/**
+ * Returns the time range to display. It stops growing shortly after the last change, so that the episode stays
+ * readable.
+ */
 function windowOf({ known, episodes, episode }: Candidate, now: number) {
 	const index = episodes.indexOf(episode);
 	const later = episodes[index + 1]?.from;
@@ -231,7 +243,7 @@ function rolloutOf(cluster: ClusterView, rollouts: Rollouts, candidate: Candidat
 	const kept = new Set([...rows].sort((a, b) => changedAt(b) - changedAt(a)).slice(0, MOST_ROWS));
 	const flags = milestones.map(({ t, service: then }) => ({ t, state: then.updateState as UpdateState }));
 	const culprit = culpritOf(bars);
-	// A change of the service that replaces nothing clears its update's state.
+	// Check the service's current state, because a later change that replaces no tasks clears a paused update.
 	const isStuck = window.later === undefined && service.updateState.endsWith('paused');
 	const state = isStuck ? (service.updateState as UpdateState) : flags.at(-1)?.state;
 	const isOvertaken = culprit?.end && culprit.end.why !== 'killed' && culprit.end.t > (flags.at(-1)?.t ?? 0);
@@ -256,7 +268,7 @@ function rolloutOf(cluster: ClusterView, rollouts: Rollouts, candidate: Candidat
 		visitors: sitesOf(cluster, service).flatMap((site): VisitorsRow[] => {
 			const log = rollouts.visits.get(site);
 			const served = clipped(log?.served ?? []);
-			// Earlier ones belong to the episode before.
+			// Failures before `start` belong to the previous episode.
 			const failures = (log?.failures ?? []).filter(({ t }) => t >= Math.max(from, start) && t <= to);
 			if (served.length + failures.length === 0) return [];
 			const { tally, everyMs } = cluster.visitors.get(site)!;
@@ -285,7 +297,7 @@ function cutBy(failures: VisitLog['failures'], bars: readonly LifeBar[]): string
 }
 
 function labelsOf(service: ServiceSummary, lives: readonly TaskLife[]): (life: TaskLife) => string {
-	// An update that's over is drawn with the labels that it had while it was running.
+	// Pretend that the update is still running, so that a finished update keeps its version labels.
 	const versions = new Versions(
 		{ ...service, updateState: 'updating' },
 		lives.map(({ task }) => task)
@@ -334,7 +346,10 @@ function updateOf(
 	};
 }
 
-/** The sites on the service's own ports. Without any, it may be behind a proxy or another service, so all of them count. */
+/**
+ * Returns the sites on the service's published ports. If there are none, returns all sites, because the service may be
+ * behind a proxy or another service.
+ */
 function sitesOf({ visitors }: ClusterView, { ports }: ServiceSummary): string[] {
 	const sites = [...visitors.keys()];
 	const portOf = (site: string): number => Number(/(?:^|:)(\d+)(?:\/|$)/.exec(site)?.[1] ?? 80);
@@ -342,7 +357,7 @@ function sitesOf({ visitors }: ClusterView, { ports }: ServiceSummary): string[]
 	return own.length > 0 ? own : sites;
 }
 
-/** The timer that runs out next, if any is running. */
+/** Returns the running timer that expires next, if any. */
 export function nextWait(waits: readonly Wait[], { to, isLive }: Rollout): Wait | undefined {
 	return isLive ? waits.filter((wait) => wait.to > to).sort((a, b) => a.to - b.to)[0] : undefined;
 }

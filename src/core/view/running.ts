@@ -2,15 +2,15 @@ import type { TaskSummary } from '../trace-events.ts';
 import type { ClusterView } from './cluster.ts';
 import type { ContainerView, MachineView } from './fold/machines.ts';
 
-/** The machine's containers that are really running: nothing does without power, or while the machine is frozen. */
+/** Returns a machine's running containers, or [] if the machine is powered off or paused. */
 export function runningContainers(machine: MachineView): ContainerView[] {
 	if (machine.power === 'off' || machine.paused) return [];
 	return [...machine.containers.values()].filter(({ state }) => state === 'running');
 }
 
 /**
- * IDs of the tasks whose containers are really running. Diagrams and goals both use this, so they agree. A manager may still
- * list a task as running when its machine has just lost power, or may not have heard yet that a container has started.
+ * Returns the IDs of the tasks whose containers are actually running. The managers' store can lag behind this, for
+ * example after a power cut. Diagrams and lesson goals both use this function, so that they agree.
  */
 export function runningTasks(view: ClusterView): ReadonlySet<string> {
 	const ids = new Set<string>();
@@ -19,7 +19,7 @@ export function runningTasks(view: ClusterView): ReadonlySet<string> {
 	return ids;
 }
 
-/** Whether a task is running: the swarm says so, and its container agrees. */
+/** Returns true if Swarm lists the task as running and its container really is running. */
 export function isRunning(task: Pick<TaskSummary, 'id' | 'state'>, running: ReadonlySet<string>): boolean {
 	return task.state === 'running' && running.has(task.id);
 }

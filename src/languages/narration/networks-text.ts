@@ -4,7 +4,7 @@ import type { TextTwin, TwinTable } from './text-alternative.ts';
 import { alike } from '../../core/view/words/common.ts';
 import { WORDS } from './cluster-texts.ts';
 
-/** The Networks diagram as text. */
+/** Builds the text alternative of the Networks diagram. */
 export function networksTwin(view: NetworksViewModel, language: Language): TextTwin {
 	const words = WORDS[language].networks;
 	const { machine, replicas } = WORDS[language];
@@ -58,12 +58,12 @@ export function networksTwin(view: NetworksViewModel, language: Language): TextT
 	return { sentence: sentences.filter((text) => text !== '').join(WORDS[language].space), tables };
 }
 
-/** On all nodes, in their order. */
+/** Returns all tasks and containers on a network, in node order. */
 export function attachedTo({ attached }: NetworkMark): Attached[] {
 	return Object.values(attached).flat();
 }
 
-/** What `docker network create` was told about it. */
+/** Returns labels for a network's options, such as encrypted or attachable. */
 export function optionsOf(network: NetworkMark, language: Language): string[] {
 	const words = WORDS[language].networks;
 	return [

@@ -15,7 +15,7 @@ const MOST_COUNTDOWNS = 3;
 
 const during = ({ from, to }: { from: number; to: number }): string => `${clock(from)}–${clock(to)}`;
 
-/** The Rollout diagram as text. */
+/** Builds the text alternative of the Rollout diagram. */
 export function rolloutTwin({ rollout, isHidden }: RolloutViewModel, language: Language): TextTwin {
 	const { rollout: words, stop, space, comma } = WORDS[language];
 	if (!rollout) {
@@ -68,13 +68,13 @@ export function rolloutSentence(rollout: Rollout, language: Language): string {
 		.join(space);
 }
 
-/** '' if none of the timers is running. */
+/** Describes the time left on the next timer to expire. Returns '' if no timer is running. */
 export function countdown(waits: readonly Wait[], rollout: Rollout, language: Language, machine = ''): string {
 	const wait = nextWait(waits, rollout);
 	return wait ? WORDS[language].rollout.countdown(wait.kind, Math.ceil((wait.to - rollout.to) / 1000), machine) : '';
 }
 
-/** The first few of all that are running, each with its task's name. */
+/** Describes the first few running timers of the update and its tasks. */
 export function countdowns(rollout: Rollout, language: Language): string[] {
 	const ofTasks = rollout.rows
 		.flatMap(({ bars }) => bars)
@@ -87,7 +87,7 @@ export function countdowns(rollout: Rollout, language: Language): string[] {
 		.slice(0, MOST_COUNTDOWNS);
 }
 
-/** A task's phases, waits and end, in order. */
+/** Describes a task's phases, timers and end in chronological order. */
 export function lifeStory(bar: LifeBar, rollout: Rollout, language: Language): string {
 	const { rollout: words, comma } = WORDS[language];
 	const phases = bar.phases.filter(({ from, to }) => to - from >= 100 || to === rollout.to);
@@ -99,7 +99,7 @@ export function lifeStory(bar: LifeBar, rollout: Rollout, language: Language): s
 	return [...steps.map(({ t, text }) => `${clock(t)} ${text}`), bar.error].filter(Boolean).join(comma);
 }
 
-/** The most frequent reason; '' if nobody has failed. */
+/** Describes the most frequent reason for failed requests. Returns '' if none failed. */
 export function whyFailed({ failures, cutBy }: VisitorsRow, language: Language): string {
 	if (cutBy) return WORDS[language].rollout.cutBy(cutBy);
 	const counts = new Map<string, number>();
