@@ -5,13 +5,13 @@ import type { FirewallVerdict, Hop, HopFailure, Party, ServiceSummary, TraceEven
 import type { ClusterView } from '../view/cluster.ts';
 import { memoized } from '../sim/memo.ts';
 
-/** Docker's API and NFS: what goes there is no request to an application. */
+/** Ports of the Docker API and NFS. Traffic to them isn't reported as an application request. */
 const OTHER_PORTS = /^tcp\/(2375|2376|2049|111)$/;
 const HOPS_MAX = 16;
 const TEXT_MAX = 60;
 const URL_MAX = 200;
 
-/** Tells the trace which way a request has gone, and where it has failed. */
+/** Emits a trace event with the path that a request took and the hop where it failed, if any. */
 export function reportJourney(journey: Journey, net: Net, view: ClusterView): void {
 	const legs = legsOf(journey);
 	const [first] = legs;
@@ -22,7 +22,7 @@ export function reportJourney(journey: Journey, net: Net, view: ClusterView): vo
 		if (by === 'command' && journey.url === '' && 'state' in leg) hop.isAnswered ||= leg.state === 'connected';
 		const firewall = 'state' in leg ? verdictOn(leg, by) : undefined;
 		if (firewall) hop.firewall = firewall;
-		// A published port only passes on what happens behind it.
+		// A published port only forwards the request, so attribute any failure to the next hop.
 		const isPassedOn = leg.kind === 'machine' && legs[i + 1]?.rule !== undefined;
 		const failure = isOver && !isPassedOn ? obstacleOn(leg, hop, net, view) : undefined;
 		return failure ? { ...hop, failure } : hop;
@@ -49,7 +49,7 @@ export function reportJourney(journey: Journey, net: Net, view: ClusterView): vo
 	if (isOver && !(visit?.isServed ?? isFine)) {
 		const cut = all.findLast((_, i) => i < HOPS_MAX && 'isCut' in legs[i]!);
 		failedAt = blame(hops, cut && keyOf(cut));
-		// Blame changes a key.
+		// Recompute the keys, because they include the failure that was just marked.
 		keys = hops.map(keyOf);
 	}
 	const url = shownUrl(journey.url);
@@ -88,7 +88,10 @@ function idleServiceAt({ failure, port }: Hop, view: ClusterView): string | unde
 	return isRunning ? undefined : service?.name;
 }
 
-/** An application that has a wrong address only answers with 500. Lessons let learners find the reason where they would in reality. */
+/**
+ * True if a lesson should hide the cause of a 500 response until the learner has read the logs. Applies when an
+ * application uses a wrong backend address.
+ */
 function isLeftToLogs({ from, failure }: Hop, status: number, { step, commands }: ClusterView): boolean {
 	const hasWrongAddress = from.kind === 'container' && (failure === 'unknown name' || failure === 'overlap');
 	return (
@@ -99,7 +102,7 @@ function isLeftToLogs({ from, failure }: Hop, status: number, { step, commands }
 	);
 }
 
-/** Of a visitor who was redirected, only the last request. */
+/** Returns the connections to report. If a simulated visitor was redirected, only the final request is included. */
 function legsOf({ legs, by, publicNames }: Journey): Leg[] {
 	if (OTHER_PORTS.test(legs[0]?.key ?? '')) return [];
 	const start = by === 'visitor' ? legs.findLastIndex(({ from }) => from === legs[0]!.from) : 0;
@@ -117,7 +120,7 @@ const idOf = (party: Party | undefined): string => (party ? party.taskId || `${p
 const keyOf = ({ from, to, service, name, port, status, failure }: Hop): string =>
 	`${idOf(from)} ${to ? idOf(to) : service} ${name} ${port} ${status} ${failure ?? ''}`;
 
-/** A page's title, or else its first line. */
+/** Returns the title of the page in an HTTP response, or its first line if it has no title. */
 function gistOf(answer: string): string {
 	return gistIn(answer.slice(answer.indexOf('\r\n\r\n') + 4, 2000));
 }
@@ -147,12 +150,15 @@ function partyOf(who: Destination | string, view: ClusterView): Party {
 		return { kind: isInside ? 'machine' : 'outside', name: who, machine: isInside ? who : '', taskId: '', service: '' };
 	}
 	const { name, machine, taskId } = who;
-	// A plain container on an overlay network has a task too, which only connects it.
+	// A standalone container on an overlay network has a network attachment task, but no service.
 	const service = taskId === '' || view.bestStore()?.tasks.get(taskId)?.connects ? '' : serviceOf(name);
 	return { kind: 'container', name, machine, taskId: service && taskId, service };
 }
 
-/** The service that has a name or an address. Several stacks may have a `db`: a task means the one of its own stack. */
+/**
+ * Finds the service that a failed connection was addressed to. If several stacks use the same name, prefers the
+ * sender's stack.
+ */
 function meantBy(leg: Leg, from: Party, view: ClusterView): ServiceSummary | undefined {
 	const store = view.bestStore();
 	if (!store) return undefined;
@@ -232,8 +238,9 @@ function obstacleAt(leg: ConnectionLeg, net: Net, view: ClusterView): HopFailure
 }
 
 /**
- * Finds the hop that made a request fail, and marks it. What's furthest behind the proxies counts: a 502 is only the symptom.
- * @param cut the key of the last hop whose receiver has hung up
+ * Marks the hop that caused a request to fail, and returns its index. Prefers the deepest hop, since a proxy's 502 is
+ * only a symptom.
+ * @param cut the key of the last hop whose receiver closed the connection
  */
 function blame(hops: Hop[], cut: string | undefined): number {
 	const obstacle = hops.findLastIndex(({ failure }) => failure);

@@ -10,7 +10,10 @@ import { joinBytes } from '../sim/utf8.ts';
 import type { Machine } from './machine.ts';
 
 export interface RunResult {
-	/** Exit code; 137 when it was killed or the machine lost its power, 141 when it went on printing after 64 million characters. */
+	/**
+	 * The exit code. It's 137 if the command was killed or the machine lost power, and 141 if the output exceeded 64
+	 * million characters.
+	 */
 	code: number;
 	stdout: string;
 	stderr: string;
@@ -22,20 +25,23 @@ interface Waiting {
 	typed: readonly string[];
 }
 
-/** How long one looks at what a program says before typing the next line to it. */
+/** Delay before each line is typed into an interactive program, to imitate a user reading its output. */
 export const BEFORE_TYPING_MS = 2300;
 const DRAINING_MS = 10;
-/** Of stdout, and of stderr. After that, nobody reads any more, as after `| head`. */
+/** Maximum number of characters captured from each of stdout and stderr. Further writes raise SIGPIPE. */
 const MOST_CHARACTERS = 64_000_000;
 
-/** Nobody can press ^C here. A line that has been running for this long is stopped if another one is waiting for it. */
+/**
+ * A command is killed after running this long if another command is queued, since there is no terminal to press Ctrl-C
+ * in.
+ */
 export const MAKE_WAY_MS = 900_000;
 
-/** Command lines given beside the terminal, for one machine: they share a shell and take turns. */
+/** Runs commands on a machine one at a time, in a shared shell that is separate from the terminal. */
 export class RunQueue {
 	private shell: HeadlessShell | undefined;
 	private readonly waiting: Waiting[] = [];
-	/** The line whose turn it is. */
+	/** The command that is currently running. */
 	private running: { since: number; stop(why: string): void; timer?: Timer } | undefined;
 
 	constructor(private readonly machine: Machine) {}
@@ -54,7 +60,7 @@ export class RunQueue {
 			line.done({ code: 255, stdout: '', stderr: `${machine.hostname} has no power\n` });
 			return this.next();
 		}
-		// A machine that was switched off and on has forgotten its shells.
+		// Start a new shell if the machine has rebooted since the last command.
 		const scope = machine.runningScope;
 		if (this.shell?.scope !== scope) this.shell = new HeadlessShell(machine, scope);
 		const texts = { stdout: '', stderr: '' };
@@ -90,7 +96,7 @@ export class RunQueue {
 				line.done({ code, stdout: joinBytes(texts.stdout), stderr: joinBytes(texts.stderr) });
 				this.next();
 			};
-			// A terminal prints in its own time.
+			// Terminal output is asynchronous, so let it drain before reporting the result.
 			if (terminal && !scope.isEnded) scope.after(DRAINING_MS, end);
 			else end();
 		};

@@ -5,14 +5,14 @@ import type { Host } from '../sim/net.ts';
 import type { Scope } from '../sim/scope.ts';
 import type { MachineFace } from '../sim/sys.ts';
 
-/** Every machine has an sshd. Its code is in shell/programs/tools/ssh. */
+/** Starts a machine's SSH server. The implementation is loaded on the first connection. */
 export function listenForSsh(machine: MachineFace, host: Host, scope: Scope): void {
 	host.listenBehind('tcp/22', scope, function* (connection) {
 		return yield* (yield* toolsModule.load()).serveSsh(machine, connection);
 	});
 }
 
-/** The engine at ssh://… */
+/** Connects to a Docker engine through an `ssh://` URL. */
 export function dialSsh(machine: MachineFace, url: string): ApiHandler {
 	return dialThrough(function* ({ method, path }) {
 		const request = `${method[0]! + method.slice(1).toLowerCase()} "http://docker.example.com${path}"`;

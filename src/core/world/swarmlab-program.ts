@@ -3,10 +3,13 @@ import type { Process } from '../sim/process.ts';
 import type { Program, Sys } from '../sim/sys.ts';
 import type { World } from './world.ts';
 
-/** The drill makes worlds of its own, so it's above this folder (drill/command.ts). */
+/**
+ * Implemented in drill/command.ts. The type is spelled out here because `drill` imports `world`, and importing it back
+ * would create a cycle.
+ */
 export const drillCode = new Late<{ drillCommand(sys: Sys, world: World): Process<number> }>('the fire drill');
 
-/** `swarmlab drill` on every machine, as if the package were installed there. */
+/** Creates the `swarmlab` command, which provides `swarmlab drill` on the simulated machines. */
 export function swarmlabProgram(world: World): Program {
 	return {
 		name: 'swarmlab',

@@ -1,14 +1,17 @@
-/** How the systemd of an operating system words things, and whether rsyslog writes a file beside it. */
+/** Differences in systemd's output and logging between operating systems. */
 export interface SystemdStyle {
-	/** rsyslog's file for everything. */
+	/** Path of rsyslog's main log file, or undefined if rsyslog isn't installed. */
 	readonly syslogFile: string | undefined;
-	/** From systemd 247 messages name the unit before its description. */
+	/** True if messages include the unit's name before its description (systemd 247 and later). */
 	readonly namesUnit: boolean;
-	/** From 245 the columns of `status` are wider. */
+	/** True if `systemctl status` uses a wider label column (systemd 245 and later). */
 	readonly isWide: boolean;
-	/** ● for every state, or × for failed and ○ for dead (from 246). */
+	/**
+	 * True if failed units are marked with × and inactive units with ○ (systemd 246 and later). Older versions always use
+	 * ●.
+	 */
 	readonly marks: boolean;
-	/** What `journalctl` is told to be asked for. */
+	/** The journalctl command that systemd suggests after a job fails. */
 	readonly hint: string;
 	readonly preset: string;
 }
@@ -23,9 +26,9 @@ const OLD: SystemdStyle = {
 };
 
 /**
- * By what an os-release names. Source: units' and users' reports of each (docker-library/docker issue 493 for Debian 12,
- * moby issues 34104 and 25471 for Ubuntu 16.04; Ubuntu 20.04 as in reports of docker.service there); Debian 12 has no
- * rsyslog unless it is installed.
+ * Output styles, matched by operating system name. Debian 12 doesn't install rsyslog by default. Sources:
+ * docker-library/docker issue 493 (Debian 12), moby issues 34104 and 25471 (Ubuntu 16.04), and user reports (Ubuntu
+ * 20.04).
  */
 const STYLES: readonly (readonly [RegExp, SystemdStyle])[] = [
 	[

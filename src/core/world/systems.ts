@@ -1,15 +1,15 @@
 import type { Hardware } from '../era/era.ts';
 
-/** An operating system that a machine may have instead of its era's usual one. */
+/** An alternative operating system for a machine. */
 export interface System {
 	hardware: Pick<Hardware, 'kernel' | 'operatingSystem'>;
-	/** Kernel modules that are not installed with it. */
+	/** Kernel modules that this system doesn't install. */
 	lacks: readonly string[];
 }
 
 /**
- * `suse`: SLES 12 SP1, whose kernel packages put ip_vs into one that is not installed by default; published ports stay
- * closed (moby issues 33972, 34523). `centos`: a system of the same time that has ip_vs.
+ * SLES 12 SP1 doesn't install ip_vs by default, which breaks published ports (moby issues 33972 and 34523). CentOS 7 is
+ * from the same period and includes ip_vs.
  */
 export const SYSTEMS = {
 	suse: {

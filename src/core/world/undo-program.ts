@@ -4,7 +4,10 @@ import type { Program } from '../sim/sys.ts';
 const USAGE = `undo: goes back to just before the last command, fault or edit. Everything that came after it is kept as a branch.
 `;
 
-/** `undo` as a command on every machine. A simulation can't go back by itself: whoever drives it hears of the wish. */
+/**
+ * Creates the `undo` command. The simulation can't rewind itself, so the command calls `requestUndo` and leaves the
+ * rewind to the host application.
+ */
 export function undoProgram(hasActed: () => boolean, wish: (machine: string) => void): Program {
 	return {
 		name: 'undo',

@@ -37,32 +37,34 @@ import { MISSING_UP_TO_0_3_0 } from './recording-version.ts';
 
 export type { PageRequest, PageResult, RunResult };
 
-/** A lesson's images were pushed two days before the world begins. */
+/** Age of a lesson's custom images when the simulation starts (two days). */
 const IMAGE_AGE_MS = 172_800_000;
 
 /**
- * Machines, the wires between them, and the one way in: inputs. A world is a function of its recording: the same seed,
- * era, cluster and inputs give the same trace, byte for byte, in Node and in a browser.
+ * A simulated cluster: its machines and the network between them. It's deterministic: the same recording always
+ * produces the same trace, in Node and in a browser.
  *
- * Virtual time stands still unless `sim.runUntil` or `sim.step` is called by whoever drives the world.
+ * Virtual time only advances when the caller runs `sim.runUntil` or `sim.step`.
  */
 export class World {
 	readonly sim: Sim;
 	readonly net: Net;
-	/** Everything traced so far, as facts. */
+	/** The cluster's current state, derived from the trace. */
 	readonly view = new ClusterView();
-	/** Where images come from; with other images than Docker Hub's where a replay says so. */
+	/** The public image registry. It simulates Docker Hub, unless custom images were passed to the constructor. */
 	readonly registry: Registry;
 	readonly machines: readonly Machine[];
 	private readonly byName = new Map<string, Machine>();
-	/** What has come in from outside. */
+	/** All inputs that have been applied so far. */
 	readonly inputs: Input[] = [];
-	/** Recorded inputs that are still to come. */
+	/** Inputs that are scheduled but not yet applied. */
 	private readonly planned = new Map<Timer, Input>();
 	private readonly givenTexts: GivenTexts;
 	private readonly saves = new WeakMap<Input, (refusal: Refusal | undefined) => void>();
 	private readonly outputs = new Map<string, Set<(text: string) => void>>();
-	/** What terminals printed while the swarm was formed, when nobody could listen yet: the first prompt. */
+	/**
+	 * Terminal output produced during construction, such as the first prompt. It's buffered until a listener subscribes.
+	 */
 	private readonly early = new Map<string, string>();
 	private isMade = false;
 	private readonly stepListeners: ((step: string) => void)[] = [];
@@ -75,9 +77,9 @@ export class World {
 	private requests = 0;
 
 	/**
-	 * Makes the machines, forms the swarm where the shape says so (this takes virtual seconds, which are over when the
-	 * constructor returns), and plans the recorded inputs; they happen as time is let on.
-	 * @param images without them those of Docker Hub, and the rest of the internet
+	 * Creates the machines, forms the swarm if requested, and schedules the recorded inputs. Forming the swarm advances
+	 * virtual time.
+	 * @param images if given, replaces Docker Hub's images and disables the simulated internet
 	 */
 	constructor(
 		private readonly from: Recording,
@@ -95,12 +97,12 @@ export class World {
 			for (const { host } of this.byName.values()) reportAccess(this.net, host);
 		});
 		this.givenTexts = new GivenTexts(from.cluster);
-		// Other images than Docker Hub's are all there are, and then nothing else of the internet is there either.
+		// A world with a custom set of images has no internet access.
 		if (!images) this.net.uplink = new Uplink(createInternet(this.sim.notes));
 		const registry = new Registry(images ?? IMAGES, undefined, images === undefined, era.epochMs);
 		this.registry = registry;
 		registry.missing = from.missingImages ?? MISSING_UP_TO_0_3_0;
-		// Images are fetched by HTTPS.
+		// Pulling an image needs internet access and an open outbound HTTPS port.
 		registry.isOnline = () => this.net.uplink?.isUp ?? true;
 		registry.isReachable = (machine) => !this.net.obstacleToWeb(machine);
 		for (const image of from.cluster.images ?? []) registry.add(scriptedImage(image, era.epochMs - IMAGE_AGE_MS));
@@ -113,10 +115,11 @@ export class World {
 				this.inputs.some((input) => input.type === 'fault' || isFileInput(input)),
 			(where) => this.sim.trace.emit({ type: 'undo', where })
 		);
-		// Beside the standalone Swarm, it would change what Tab makes of `swa` in recordings.
+		// Omit the `swarmlab` command if standalone Swarm is installed, because existing recordings rely on `swa<Tab>`
+		// completing to `swarm`.
 		const drill = from.cluster.classic === undefined ? [swarmlabProgram(this)] : [];
 		this.machines = from.cluster.machines.map((shape, i) => {
-			// A machine is not there because another one is.
+			// Clear the trace's current cause, so that this boot isn't attributed to the previous machine's events.
 			this.sim.trace.cause = 0;
 			this.outputs.set(shape.name, new Set());
 			const machine = new Machine({
@@ -154,11 +157,11 @@ export class World {
 		return machine;
 	}
 
-	/** A machine's terminal, as the page or a test uses it. */
+	/** Returns a handle for typing into a machine's terminal and receiving its output. */
 	terminal(name: string): {
 		input(text: string): void;
 		resize(columns: number, rows: number): void;
-		/** Whether a program other than the shell waits for input. */
+		/** True if a program other than the shell is waiting for input. */
 		isRead(): boolean;
 		onOutput(listener: (text: string) => void): () => void;
 	} {
@@ -178,8 +181,9 @@ export class World {
 	}
 
 	/**
-	 * Runs a command line beside the terminal; lines on one machine share variables and directory and take turns.
-	 * @param typed lines for the program that it starts (a shell in a container, telnet): it gets a terminal for them
+	 * Runs a command outside the terminal. Commands on the same machine run sequentially and share variables and a
+	 * working directory.
+	 * @param typed lines to type into the command; if there are any, it runs with a TTY
 	 */
 	run(machine: string, command: string, done: (result: RunResult) => void, typed: readonly string[] = []): void {
 		this.machine(machine);
@@ -189,13 +193,13 @@ export class World {
 	}
 
 	/**
-	 * Saves a file, at the end of the present millisecond like every input.
-	 * @param path absolute, or from the home folder
+	 * Saves a file. Like all inputs, this takes effect at the end of the current virtual millisecond.
+	 * @param path an absolute path, or a path relative to the home directory
 	 */
 	writeFile(machine: string, path: string, text: string, done?: (refusal: Refusal | undefined) => void): void {
 		this.machine(machine);
 		const place = { machine, path: fullPath(path) };
-		// A change can only refer to a text that has come in.
+		// Record the full text if another save is pending, because an edit would be based on outdated text.
 		const isQueued = [...this.planned.values()].some(isFileInput);
 		const action = isQueued ? { type: 'file' as const, ...place, text } : this.givenTexts.inputFor(place, text);
 		const input = { t: this.sim.now, ...action };
@@ -203,27 +207,33 @@ export class World {
 		this.plan(input);
 	}
 
-	/** The text of a file; undefined if there's no such text file. Reading is no input, and changes nothing. */
+	/** Returns a text file's contents, or undefined if it can't be read as text. Has no side effects. */
 	readFile(machine: string, path: string): string | undefined {
 		const file = seeFile(this.machine(machine).files, fullPath(path));
 		return file.kind === 'text' ? file.text : undefined;
 	}
 
-	/** Asks for a page from the learner's own browser, beside the cluster. */
+	/** Loads a page in the simulated browser. */
 	browse(request: PageRequest, done: (result: PageResult) => void): void {
 		const n = this.pageCount + 1;
 		this.pages.set(n, done);
 		this.input({ type: 'browse', ...request, n });
 	}
 
-	/** For the steps of a lesson, which are inputs themselves. Everybody else runs the command `visitors`. */
+	/**
+	 * Starts or stops simulated visitors without recording an input. Only lesson steps may call this, since entering a
+	 * step is already recorded.
+	 */
 	sendVisitors(order: Order): void {
 		this.fromOutside('visitors', function* ({ visitors }) {
 			visitors.follow(order);
 		});
 	}
 
-	/** A fault by button. @returns what is wrong with the words; then nothing happens */
+	/**
+	 * Injects a fault, given the arguments of the `fault` command. If they are invalid, returns an error and does
+	 * nothing.
+	 */
 	fault(text: string): { error?: string } {
 		try {
 			this.parse(text);
@@ -235,7 +245,7 @@ export class World {
 		return {};
 	}
 
-	/** The learner turns to a step; whoever follows the lesson hears it (`onStep`). */
+	/** Records that the learner has moved to a lesson step, and notifies the `onStep` listeners. */
 	enterStep(step: string): void {
 		this.input({ type: 'step', step });
 	}
@@ -244,7 +254,7 @@ export class World {
 		this.stepListeners.push(listener);
 	}
 
-	/** Everything needed to live through this again, up to now. */
+	/** Returns a recording that replays this session up to the current time. */
 	recording(): Recording {
 		const { seed, era, client, cluster, missingImages, lesson, commandsTakeTimeFrom } = this.from;
 		return {
@@ -263,16 +273,16 @@ export class World {
 		};
 	}
 
-	/** Lets something come in from outside, at the end of the present millisecond. */
+	/** Schedules an input for the end of the current virtual millisecond. */
 	private input(action: InputAction): void {
 		this.plan({ t: this.sim.now, ...action });
 	}
 
-	/** Lets something that's recorded come in when it's due. */
+	/** Schedules an input to be applied at its timestamp. */
 	plan(input: Input): void {
 		if (input.type === 'run') this.runCount = Math.max(this.runCount, input.n);
 		if (input.type === 'browse') this.pageCount = Math.max(this.pageCount, input.n);
-		// What comes from outside has no cause inside.
+		// Inputs come from the user, so no trace event is their cause.
 		this.sim.trace.cause = 0;
 		const timer = this.sim.atEnd(input.t, () => {
 			this.planned.delete(timer);
@@ -282,7 +292,7 @@ export class World {
 		this.planned.set(timer, input);
 	}
 
-	/** After `t`, it's another run: what the recording has for later never happens. */
+	/** Cancels all inputs scheduled after `t`, so that the session can diverge from its recording. */
 	dropPlanned(t: number): void {
 		for (const timer of this.planned.keys()) {
 			if (timer.at <= t) continue;
@@ -360,7 +370,7 @@ export class World {
 		};
 	}
 
-	/** The learner is looking at the machine where the last command began. */
+	/** Shows a note in the terminal of the most recent command, where the learner is probably looking. */
 	private showNote(text: string): void {
 		const last = this.byName.get(this.view.commands.at(-1)?.machine ?? '');
 		const machine = last?.isOn ? last : this.machines.find(({ isOn }) => isOn);
@@ -380,7 +390,7 @@ export class World {
 		return parseFault(text, [...this.byName.keys()], this.view.leader()?.machine ?? '');
 	}
 
-	/** @returns the message for whoever typed it, '' when it was done */
+	/** Parses and applies a fault immediately. Returns an error message, or '' on success. */
 	private faultNow(text: string): string {
 		let fault: Fault;
 		try {

@@ -7,24 +7,26 @@ export interface UnitFile {
 	text: string;
 }
 
-/** A unit as systemd has read it. Source: systemd.unit(5), systemd.syntax(7), and `systemd-analyze verify` 252. */
+/**
+ * A parsed unit, including its drop-ins. Source: systemd.unit(5), systemd.syntax(7), and `systemd-analyze verify` 252.
+ */
 export interface Definition {
 	state: 'loaded' | 'not-found' | 'masked' | 'bad-setting';
 	/** The unit's file, then its drop-ins. */
 	files: readonly UnitFile[];
-	/** The values of each key since its last empty assignment. */
+	/** The values assigned to each key. An empty assignment resets the list. */
 	settings: ReadonlyMap<string, readonly string[]>;
-	/** For the journal. */
+	/** Problems found while parsing, to be written to the journal. */
 	complaints: readonly string[];
 }
 
-/** The keys that we read, by section. */
+/** The unit settings that we simulate, by section. */
 export const READ_KEYS = {
 	Unit: ['Description', 'Documentation', 'Requires', 'RequiresMountsFor'],
 	Service: ['Environment', 'EnvironmentFile', 'ExecStart', 'Restart', 'RestartSec']
 };
 
-/** The administrator's files hide the package's files of the same name. */
+/** Returns a unit's file followed by its drop-ins. Files in /etc override files with the same name in /lib. */
 export function filesOf(files: Files, name: string): UnitFile[] {
 	const main = [OWN_FOLDER, UNIT_FOLDER]
 		.map((folder) => `${folder}/${name}`)
@@ -59,7 +61,7 @@ export function define(name: string, files: readonly UnitFile[]): Definition {
 	};
 }
 
-/** @returns what's wrong with the file */
+/** Parses a unit file into `settings`, and returns any warnings. */
 function readInto(settings: Map<string, string[]>, { path, text }: UnitFile, sections: readonly string[]): string[] {
 	const complaints: string[] = [];
 	let section: string | undefined;
@@ -79,20 +81,20 @@ function readInto(settings: Map<string, string[]>, { path, text }: UnitFile, sec
 				.set(key, settings.get(key) ?? [])
 				.get(key)!
 				.push(value);
-		// Dependencies can only be added.
+		// An empty assignment resets a setting, except for dependencies, which systemd doesn't allow to be reset.
 		else if (!key.startsWith('Requires')) settings.delete(key);
 	}
 	return complaints;
 }
 
-/** One of our keys, in another section or with other capitals. */
+/** True if a supported key is in the wrong section or has the wrong case. */
 function isMisplaced(key: string, section: string): boolean {
 	return Object.entries(READ_KEYS).some(([home, keys]) =>
 		keys.some((each) => each.toLowerCase() === key.toLowerCase() && (each !== key || home !== section))
 	);
 }
 
-/** Without comments, and joined where they end with a backslash. */
+/** Yields a unit file's lines, skipping comments and joining backslash continuations. */
 function* logicalLines(text: string): Iterable<[number: number, line: string]> {
 	let begun = '';
 	for (const [i, raw] of `${text}\n`.split(/\r\n?|\n/).entries()) {
@@ -103,12 +105,12 @@ function* logicalLines(text: string): Iterable<[number: number, line: string]> {
 	}
 }
 
-/** Split at spaces, except in quotes. */
+/** Splits text at unquoted whitespace, and removes the quotes. */
 export function wordsOf(text: string): string[] {
 	return (text.match(/(?:"[^"]*"|'[^']*'|\S)+/g) ?? []).map((word) => word.replace(/"([^"]*)"|'([^']*)'/g, '$1$2'));
 }
 
-/** All the words of a key that takes a list. */
+/** Returns the items of a space-separated list setting. */
 export function listOf({ settings }: Definition, key: string): string[] {
 	return (settings.get(key) ?? []).flatMap(wordsOf);
 }

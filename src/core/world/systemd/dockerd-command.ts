@@ -18,7 +18,10 @@ const SHORT: Readonly<Record<string, string>> = {
 	s: 'storage-driver'
 };
 
-/** What ExecStart runs. Environment files are read at each start. Source: systemd.service(5), "Command lines". */
+/**
+ * Builds dockerd's command line from ExecStart. Environment files are reread on every start. Source:
+ * systemd.service(5), "Command lines".
+ */
 export function launchOf(definition: Definition, { files, sim, era }: Machine): Launch {
 	const written = definition.settings.get('ExecStart')![0]!;
 	const variables = new Map(listOf(definition, 'Environment').map(pairOf));
@@ -69,7 +72,7 @@ function pairOf(text: string): [string, string] {
 	return [name, rest.join('=')];
 }
 
-/** @returns what dockerd says if it can't read them. Source: dockerd 20.10.24. */
+/** Parses dockerd's flags, or returns an error message if they are invalid. Source: dockerd 20.10.24. */
 function parseFlags(args: string[], era: EraId): DaemonCommand | string {
 	const flags = new Map<string, string[]>();
 	const settings: Record<string, unknown> = {};
@@ -104,7 +107,7 @@ function faultOf(flag: string, type: string, value: string): string | undefined 
 		: undefined;
 }
 
-/** As daemon.json would say it. */
+/** Converts a flag's values to the equivalent daemon.json value. */
 function settingOf(type: string, values: readonly string[]): unknown {
 	if (type === '[]string') return values;
 	if (type === 'pools') return values.map((value) => Object.fromEntries(value.split(',').map(pairOf)));

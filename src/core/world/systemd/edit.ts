@@ -9,7 +9,10 @@ import { OWN_FOLDER } from './unit-files.ts';
 const BEGIN = '### Anything between here and the comment below will become the new contents of the file';
 const END = '### Lines below this comment will be discarded';
 
-/** `systemctl edit`: nano on a copy, which then becomes the drop-in, or the whole unit. */
+/**
+ * Implements `systemctl edit`. Opens a temporary file in nano, and saves the result as a drop-in, or as the whole unit
+ * with --full.
+ */
 export function* edit(sys: Sys, manager: Manager, name: string, isFull: boolean): Process<number> {
 	const { files } = manager.machine;
 	const all = filesOf(files, name);

@@ -8,7 +8,7 @@ export function enablementOf(files: Files, name: string): 'enabled' | 'disabled'
 	return main.text === '' ? 'masked' : isListed(files, linkOf(name)) ? 'enabled' : 'disabled';
 }
 
-/** `enable`, `disable`, `mask` and `unmask` only make and remove links. Source: systemctl 252. */
+/** Creates or removes the symlinks for `enable`, `disable`, `mask` and `unmask`. Source: systemctl 252. */
 export function changeLinks(files: Files, name: string, verb: string): { text: string; code: number } {
 	const state = enablementOf(files, name);
 	const own = `${OWN_FOLDER}/${name}`;
@@ -33,7 +33,7 @@ export function changeLinks(files: Files, name: string, verb: string): { text: s
 	};
 }
 
-/** Also a link that leads nowhere. */
+/** True if the path exists, even as a dangling symlink. */
 function isListed(files: Files, path: string): boolean {
 	const folder = parentPath(path);
 	return files.isDirectory(folder) && files.list(folder).includes(path.slice(folder.length));

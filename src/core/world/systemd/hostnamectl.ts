@@ -40,7 +40,10 @@ function mistakeIn(verb: string, operands: number): string | undefined {
 	return verb === 'set-hostname' && operands === 0 ? 'Too few arguments.' : undefined;
 }
 
-/** Without options, a name like "Node 1" becomes the pretty name, and a cleaned copy becomes the other two. */
+/**
+ * Sets the hostname. By default, a name like "Node 1" becomes the pretty hostname, and a sanitized version becomes the
+ * static and transient hostnames.
+ */
 function* setName(sys: Sys, machine: Machine, options: Options, given: string): Process<number> {
 	const sets = (kind: string): boolean => options.has(kind) || !options.last('stp');
 	const name = cleanHostname(given);

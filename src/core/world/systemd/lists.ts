@@ -5,7 +5,7 @@ import type { Manager } from './manager.ts';
 import { propertiesOf } from './status.ts';
 import { UNIT_NAMES } from './unit-files.ts';
 
-/** `systemctl list-units` and `list-unit-files` */
+/** Implements `systemctl list-units` and `systemctl list-unit-files`. */
 export function unitList(manager: Manager, options: Options): string {
 	manager.machine.sim.notes.tell("Swarmlab's systemctl only lists Docker's units.");
 	const [verb, ...patterns] = options.operands;

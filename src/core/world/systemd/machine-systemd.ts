@@ -11,11 +11,17 @@ export const systemdCode = new Late<typeof Code>('systemd');
 
 const NAMES = ['hostnamectl', 'init', 'service', 'systemctl', 'telinit'] as const;
 
-/** Such a world needs the code before it's made. */
+/**
+ * True if a cluster's initial files include systemd units. If so, `systemdCode` must be loaded before the cluster is
+ * created.
+ */
 export const startsWithUnits = ({ files = [] }: ClusterShape): boolean =>
 	files.some(({ path }) => path.includes('/systemd/'));
 
-/** What a machine has of systemd before that code is loaded. With units that nobody has changed, it boots without it. */
+/**
+ * The always-loaded part of a machine's systemd. A machine with unmodified units can boot without the lazy systemd
+ * module.
+ */
 export class MachineSystemd {
 	readonly programs: readonly Program[];
 	private manager: Manager | undefined;
@@ -35,7 +41,7 @@ export class MachineSystemd {
 		return yield* code[name](this.loaded(), name).run(sys);
 	}
 
-	/** @param isFirst the world is being made, and can't wait */
+	/** @param isFirst true for the initial boot, which runs in a constructor and can't wait for a lazy module */
 	boot(isFirst: boolean): void {
 		const { unit, runningScope, hasDaemon } = this.machine;
 		this.manager = undefined;
@@ -46,7 +52,7 @@ export class MachineSystemd {
 		else runningScope.spawn(this.bootLate(), { name: 'systemd' });
 	}
 
-	/** A client is connecting to Docker's socket. */
+	/** Performs socket activation. Called when a client connects to Docker's socket. */
 	*activate(): Process<void> {
 		if (this.manager) yield* this.manager.activate();
 	}

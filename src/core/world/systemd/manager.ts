@@ -8,7 +8,7 @@ import { UNIT_FOLDER, UNIT_NAMES, unitFiles, type UnitName } from './unit-files.
 
 export type ActiveState = 'active' | 'activating' | 'deactivating' | 'failed' | 'inactive';
 
-/** Why a job has failed. */
+/** The error message and exit code of a failed systemd job. */
 export interface JobFailure {
 	text: string;
 	code: number;
@@ -16,16 +16,18 @@ export interface JobFailure {
 
 const SOCKET = 'docker.socket';
 const CONTAINERD = 'containerd.service';
-/** How often a waiting program looks, in virtual milliseconds. */
+/** Polling interval while waiting for the daemon to start or stop, in virtual ms. */
 const LOOK_MS = 20;
 const READY_LIMIT_MS = 20_000;
-/** In Docker's real units. They change nothing that a learner could see here. */
+/**
+ * Settings from Docker's real units that have no visible effect in the simulation. They are ignored without a warning.
+ */
 const INVISIBLE = /^(Delegate|KillMode|Limit\w+|OOMScoreAdjust|TasksMax|Timeout\w*Sec)$/;
 
-/** systemd on one machine, from one boot to the next. It goes by the units' files as it last read them. */
+/** systemd's unit manager for one boot of a machine. Changes to unit files only take effect after `readUnits`. */
 export class Manager {
 	private readonly definitions = new Map<UnitName, Definition>();
-	/** The socket is open without a daemon, and the first client starts one. */
+	/** True if docker.socket is listening while dockerd is stopped. The next connection then starts the daemon. */
 	private isListening = false;
 	/** The PID of the last dockerd that was stopped while docker.socket was active. */
 	private stoppedPid: number | undefined;
@@ -45,7 +47,7 @@ export class Manager {
 		return JSON.stringify(filesOf(this.machine.files, name)) !== JSON.stringify(this.definition(name).files);
 	}
 
-	/** `systemctl daemon-reload` */
+	/** Reloads all unit files, like `systemctl daemon-reload`. */
 	readUnits(): void {
 		const { files, unit } = this.machine;
 		for (const name of UNIT_NAMES) {
@@ -85,7 +87,10 @@ export class Manager {
 		);
 	}
 
-	/** Whether a real docker.socket would still be open. Ours stops with Docker, because lessons rely on Docker staying stopped. */
+	/**
+	 * True if docker.socket would still be listening on a real machine. We stop it along with Docker, because lessons
+	 * need Docker to stay stopped.
+	 */
 	get wouldListen(): boolean {
 		return this.stoppedPid === this.machine.unit.pid && this.state(SOCKET) === 'inactive' && !this.refusal(UNIT);
 	}
@@ -110,7 +115,7 @@ export class Manager {
 		return isWaiting ? 'activating' : isFailed ? 'failed' : 'inactive';
 	}
 
-	/** Why systemd won't even try to start it. */
+	/** Returns an error if a unit can't be started because it's missing, masked or invalid. */
 	refusal(name: UnitName): JobFailure | undefined {
 		const { state } = this.definition(name);
 		if (state === 'loaded')
@@ -122,7 +127,10 @@ export class Manager {
 		return { text: `Unit ${name} ${why}.${hint}`, code: state === 'not-found' ? 5 : 1 };
 	}
 
-	/** dockerd tells systemd that it is ready once its node runs, or after 20 s (moby daemon/cluster/cluster.go, Start). */
+	/**
+	 * Starts a unit and waits until it's ready. dockerd reports readiness once its swarm node is running, or after 20 s.
+	 * Source: Start in moby daemon/cluster/cluster.go.
+	 */
 	*start(name: UnitName): Process<JobFailure | undefined> {
 		const { unit, nfs } = this.machine;
 		if (name === SOCKET) this.isListening = !unit.daemon.isUp;
@@ -135,7 +143,7 @@ export class Manager {
 			unit.say(`${UNIT}: Job ${UNIT}/start failed with result 'dependency'.`, 5);
 			return { text: `A dependency job for ${UNIT} failed. See 'journalctl -xe' for details.`, code: 1 };
 		}
-		// Source: systemd src/shared/bus-wait-for-jobs.c; the same for a start that came too often.
+		// The same message is used when the start limit is hit. Source: systemd src/shared/bus-wait-for-jobs.c.
 		if (!unit.start())
 			return {
 				text: `Job for ${UNIT} failed because the control process exited with error code.\nSee "systemctl status ${UNIT}" and "${unit.style.hint}" for details.`,
@@ -145,7 +153,7 @@ export class Manager {
 		return undefined;
 	}
 
-	/** The service requires its socket, so it stops with it. */
+	/** Stops a unit. Stopping docker.socket also stops docker.service, which requires it. */
 	*stop(name: UnitName): Process<void> {
 		const { unit } = this.machine;
 		if (name === CONTAINERD) return void (this.hasContainerd = false);
@@ -184,7 +192,7 @@ export class Manager {
 	}
 }
 
-/** '5', '500ms', '1min 30s'. At least systemd's default of 100 ms. */
+/** Parses a RestartSec value such as '5', '500ms' or '1min 30s'. The result is at least 100 ms, systemd's default. */
 function spanMs(text: string): number {
 	const factor = (unit = 's'): number => ({ ms: 1, m: 60_000, h: 3_600_000 })[unit] ?? 1000;
 	const parts = [...text.matchAll(/(\d{1,9}(?:\.\d+)?) ?(ms|m|h)?/g)];

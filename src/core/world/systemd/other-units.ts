@@ -3,7 +3,7 @@ import type { Sys } from '../../sim/sys.ts';
 import type { Machine } from '../machine.ts';
 import { firewallCode } from '../firewall/late.ts';
 
-/** A unit without a file, which answers `OTHER_VERBS` itself. */
+/** A unit that has no unit file and implements the systemctl commands in `OTHER_VERBS` itself. */
 interface OtherUnit {
 	names: readonly string[];
 	control(machine: Machine, sys: Sys, verb: string): Process<number>;
@@ -24,6 +24,6 @@ export const OTHER_UNITS: readonly OtherUnit[] = [
 	}
 ];
 
-/** A real server has these, so "not found" would be wrong. */
+/** Units that exist on real servers. systemctl reports them as not simulated rather than not found. */
 export const UNSIMULATED_UNITS =
 	/^(sshd?|cron|dbus|networking|nftables|rpcbind|rsyslog|apparmor|systemd-.*)\.|\.(target|mount|timer)$|[*?]/;

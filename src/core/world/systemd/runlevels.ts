@@ -3,14 +3,14 @@ import type { Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
 import type { Manager } from './manager.ts';
 
-/** Starts a target that shuts the machine down, such as `reboot.target`. @returns undefined for any other unit */
+/** Starts a shutdown target such as `reboot.target`. Returns undefined for any other unit. */
 export function powerTarget(sys: Sys, unit: string): Process<number> | undefined {
 	const alias = unit.replace('runlevel0', 'poweroff').replace('runlevel6', 'reboot');
 	const name = /^(poweroff|halt|reboot)\.target$/.exec(alias)?.[1];
 	return name === undefined ? undefined : sys.machine.program(name)!.run(sys);
 }
 
-/** `telinit`, and `init` when it isn't the first process. Source: telinit(8) of systemd 252. */
+/** Implements `telinit`, and `init` when run as a command. Source: telinit(8) of systemd 252. */
 export function telinit(manager: Manager, name: string): Program {
 	return plainProgram(name, function* (sys) {
 		const levels = sys.argv.slice(1).filter((word) => word !== '--no-wall');
@@ -19,7 +19,7 @@ export function telinit(manager: Manager, name: string): Program {
 			const shutdown = powerTarget(sys, `runlevel${level}.target`);
 			if (shutdown) return yield* shutdown;
 			if (/[qu]/i.test(level)) manager.readUnits();
-			// A server is already running everything that the levels 2 to 5 start.
+			// Runlevels 2 to 5 are no-ops, because their services are already running.
 			else if (!/[2-5]/.test(level))
 				throw new Failure(`swarmlab does not simulate ${level}; use 0 for poweroff, or 6 for reboot`, 1);
 			return 0;

@@ -17,7 +17,7 @@ const SUB_STATES = {
 	inactive: 'dead'
 };
 
-/** What `systemctl show` knows. */
+/** Returns the unit properties that `systemctl show` prints. */
 export function propertiesOf(manager: Manager, name: UnitName): Record<string, string> {
 	const { unit, files } = manager.machine;
 	const definition = manager.definition(name);
@@ -46,7 +46,7 @@ export function propertiesOf(manager: Manager, name: UnitName): Record<string, s
 	};
 }
 
-/** `systemctl status`: what systemd knows, and the unit's last lines. Source: see systemd-style.ts. */
+/** Returns the output of `systemctl status`: the unit's state and its latest log lines. */
 export function* status(manager: Manager, name: UnitName, lineCount: number): Process<string> {
 	const { style, journal, sinceMs, nowMs } = manager.machine.unit;
 	const { Description, SubState, FragmentPath, UnitFileState } = propertiesOf(manager, name);
@@ -103,7 +103,10 @@ function processRows({ machine }: Manager, width: number): Row[] {
 	];
 }
 
-/** '4s', '1min 33s', '2h 5min'. Source: systemd src/basic/time-util.c, format_timestamp_relative. */
+/**
+ * Formats an elapsed time, e.g. '4s', '1min 33s' or '2h 5min'. Source: format_timestamp_relative in systemd
+ * src/basic/time-util.c.
+ */
 function ago(ms: number): string {
 	const seconds = Math.floor(ms / 1000);
 	if (seconds < 1) return `${ms}ms`;

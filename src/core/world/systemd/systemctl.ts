@@ -114,12 +114,12 @@ function* forUnits(
 	if (manager.wouldListen && !wouldListen) {
 		if (machine.unit.style.namesUnit && !options.has('q'))
 			yield* sys.stderr.write(`Warning: Stopping ${UNIT}, but it can still be activated by:\n  docker.socket\n`);
-		// A script may be setting up an incident. Its note waits until a client finds the socket closed.
+		// Only show the note in interactive use, because it would reveal what a lesson's setup script has broken.
 		if (sys.terminal(2)) manager.noteSocket();
 	}
 	if (manager.state(UNIT) === 'active' && manager.state('containerd.service') !== 'active')
 		machine.sim.notes.ignored('stopping containerd while Docker is running');
-	// A question is answered with yes if that's so for any of them.
+	// Queries such as `is-active` succeed if any of the units matches.
 	return verb.startsWith('is-') ? Math.min(...codes) : (codes.find((code) => code !== 0) ?? 0);
 }
 

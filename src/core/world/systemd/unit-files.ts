@@ -1,7 +1,7 @@
 import type { FileTree } from '../../sim/files.ts';
 import type { MachineShape } from '../cluster-shape.ts';
 
-/** The packages' units, and the administrator's. */
+/** Directory of the units installed by packages. Files in ADMIN_FOLDER override them. */
 export const UNIT_FOLDER = '/lib/systemd/system';
 export const OWN_FOLDER = '/etc/systemd/system';
 
@@ -10,7 +10,7 @@ export type UnitName = (typeof UNIT_NAMES)[number];
 
 const targetOf = (name: string): string => (name.endsWith('.socket') ? 'sockets.target' : 'multi-user.target');
 
-/** A unit is enabled if this link exists. */
+/** Returns the path of the symlink that enables a unit. */
 export const linkOf = (name: string): string => `${OWN_FOLDER}/${targetOf(name)}.wants/${name}`;
 
 export function usualCommand({ tcp, labels = [] }: MachineShape): string {
@@ -18,7 +18,7 @@ export function usualCommand({ tcp, labels = [] }: MachineShape): string {
 	return `/usr/bin/dockerd -H fd://${tcp ? ` -H tcp://0.0.0.0:${tcp}` : ''} --containerd=/run/containerd/containerd.sock${more}`;
 }
 
-/** The settings of Docker's own units, without those about limits and cgroups. */
+/** Returns the contents of Docker's unit files, omitting the settings for resource limits and cgroups. */
 export function unitFiles(shape: MachineShape): Record<UnitName, string> {
 	const unit = (kind: string, text: string): string =>
 		`[Unit]\nDescription=${text}\n\n[Install]\nWantedBy=${targetOf(kind)}\n`;
@@ -45,7 +45,7 @@ Restart=always`
 	};
 }
 
-/** Installed and enabled. */
+/** Returns Docker's unit files and the symlinks that enable them. */
 export function unitTree(shape: MachineShape): FileTree {
 	return Object.fromEntries(
 		Object.entries(unitFiles(shape)).flatMap(([name, content]): [string, FileTree[string]][] => [

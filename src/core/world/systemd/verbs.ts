@@ -10,7 +10,7 @@ import { propertiesOf, status } from './status.ts';
 import { OWN_FOLDER, type UnitName } from './unit-files.ts';
 import { parseSignal } from '../../shell/processes.ts';
 
-/** One verb for one of Docker's units. */
+/** The arguments for running a systemctl command on one of Docker's units. */
 export interface Call {
 	sys: Sys;
 	manager: Manager;
@@ -97,7 +97,10 @@ function* warnIfChanged({ sys, manager, name }: Call): Process<void> {
 		);
 }
 
-/** Waits until it's done. A restart that's refused leaves the unit running. */
+/**
+ * Starts, stops or restarts a unit, and waits for completion. If the unit file is invalid, a restart fails without
+ * stopping the unit.
+ */
 function* job(call: Call): Process<number> {
 	const { sys, manager, name, verb } = call;
 	const refusal = verb === 'stop' ? undefined : manager.refusal(name);
@@ -114,7 +117,7 @@ function* job(call: Call): Process<number> {
 	return failure?.code ?? 0;
 }
 
-/** It only sends SIGHUP, so it succeeds whatever the daemon makes of its file. */
+/** Reloads Docker by sending SIGHUP. The command succeeds even if daemon.json is invalid. */
 function* reload(call: Call): Process<number> {
 	const { sys, manager, name } = call;
 	const { unit } = manager.machine;
