@@ -2,7 +2,7 @@
 <script lang="ts">
 	import { untrack } from 'svelte';
 	import { stayAboveKeyboard } from '../ui/dom/above-keyboard.ts';
-	import { viewsFor } from '../cluster/views/parts.ts';
+	import { viewsFor } from '../cluster/views/lazy.ts';
 	import { offerTerminals } from '../cluster/faults/offered-terminals.ts';
 	import Icon from '../ui/icons/Icon.svelte';
 	import Lesson from '../course/lesson/Lesson.svelte';

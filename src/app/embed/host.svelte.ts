@@ -11,7 +11,7 @@ import { openPorts } from './ports.ts';
 import type { Call, News, Resize } from './protocol.ts';
 
 const BLOCKS = new Lazy(() => import('./blocks/calls.ts'));
-const DRILLING = new Lazy(() => import('../tools/drill/drilling.svelte.ts'));
+const DRILLING = new Lazy(() => import('../tools/drill/drill-state.svelte.ts'));
 
 /** Tells the page around the frame what happens, and does what it asks for (protocol.ts). */
 export function talkToHost(app: EmbedState, ready: Promise<void>): void {

@@ -1,6 +1,6 @@
 import { STILL_WIDTHS, type StillPicture } from '../../app/cluster/diagrams/frame/still.ts';
 import { measureWith } from '../../app/cluster/diagrams/layout/text.ts';
-import { GRID } from '../../app/cluster/diagrams/parts.ts';
+import { GRID } from '../../app/cluster/diagrams/lazy.ts';
 import Picture from '../../app/course/figure/Picture.svelte';
 import { loadPicture } from '../../app/course/figure/load-picture.ts';
 import type { Still } from '../../app/course/figure/still.ts';

@@ -1,6 +1,6 @@
 // Explanations that were wrong or missing when people played the lessons, each in a small world of its own.
 import { expect, test } from 'vitest';
-import { isSignificant } from '../../../src/app/cluster/explanation/explained.ts';
+import { isSignificant } from '../../../src/app/cluster/explanation/event-explainer.ts';
 import { classicShape } from '../../../src/core/world/cluster-shape.ts';
 import { fillCommand } from '../../../src/core/lesson/script/placeholders.ts';
 import { Story } from './story.ts';

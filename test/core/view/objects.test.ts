@@ -1,6 +1,6 @@
 // Networks, secrets, configs and volumes that somebody creates or removes are told, with the command that did it.
 import { expect, test } from 'vitest';
-import { isSignificant } from '../../../src/app/cluster/explanation/explained.ts';
+import { isSignificant } from '../../../src/app/cluster/explanation/event-explainer.ts';
 import { Story } from './story.ts';
 
 /** What the explanation line says of its own accord. */

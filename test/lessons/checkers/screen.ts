@@ -1,5 +1,5 @@
 import { currentEvent } from '../../../src/app/cluster/explanation/current-event.ts';
-import { EventExplainer } from '../../../src/app/cluster/explanation/explained.ts';
+import { EventExplainer } from '../../../src/app/cluster/explanation/event-explainer.ts';
 import { Headline } from '../../../src/app/simulation/session/headline.ts';
 import { appView } from '../../../src/core/view/app.ts';
 import type { SeenEvent } from '../../../src/core/view/cluster.ts';

@@ -1,5 +1,5 @@
 // What Replicas says about containers, new tasks, failures, versions and visitors.
-import { isNewTask } from '../../../src/app/cluster/diagrams/glyphs/task-look.ts';
+import { isNewTask } from '../../../src/app/cluster/diagrams/glyphs/task-style.ts';
 import { replicasView, type TaskMark } from '../../../src/core/view/replicas.ts';
 import { WORDS } from '../../../src/languages/narration/cluster-texts.ts';
 import type { Claims } from './claims.ts';

@@ -11,7 +11,7 @@
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { formatClock } from '../../ui/widgets/clock.ts';
 	import { currentEvent } from './current-event.ts';
-	import { explainerFor } from './explained.ts';
+	import { explainerFor } from './event-explainer.ts';
 	import Sentence from './Sentence.svelte';
 
 	interface Props {

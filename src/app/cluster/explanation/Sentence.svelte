@@ -4,7 +4,7 @@
 	import type { SeenEvent } from '../../../core/view/cluster.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import { formatClock } from '../../ui/widgets/clock.ts';
-	import type { Explained } from './explained.ts';
+	import type { Explained } from './event-explainer.ts';
 	import { SENTENCE_FORMS, shortened } from './shorten.ts';
 
 	interface Props {

@@ -11,7 +11,7 @@
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import MenuFrame from './MenuFrame.svelte';
 	import type { MenuProps } from './menu-props.ts';
-	import { FAULT_TOOLS } from './parts.ts';
+	import { FAULT_TOOLS } from './lazy.ts';
 	import { linkRows, linksRows, machineRows, moreRows, type MenuRow, type Page } from './menu-rows.ts';
 	import SplitDialog from './SplitDialog.svelte';
 	import type { ValueFault } from './values.ts';

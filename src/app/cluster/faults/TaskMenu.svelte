@@ -8,7 +8,7 @@
 	import { WORDS } from '../../../languages/narration/cluster-texts.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
-	import LookMenu from './LookMenu.svelte';
+	import InspectMenu from './InspectMenu.svelte';
 	import type { MenuProps } from './menu-props.ts';
 	import { machineRows } from './menu-rows.ts';
 	import NodeMenu from './NodeMenu.svelte';
@@ -74,7 +74,7 @@
 		{onclose}
 	/>
 {:else if task}
-	<LookMenu
+	<InspectMenu
 		{session}
 		{mark}
 		name={task.name}
@@ -90,5 +90,5 @@
 				<Icon name="bolt" /><span>{own.breakIt}</span><span class="end"><Icon name="chevron-right" size={14} /></span>
 			</button>
 		{/if}
-	</LookMenu>
+	</InspectMenu>
 {/if}

@@ -4,7 +4,7 @@
 	import { volumesOn } from '../../../core/view/volumes.ts';
 	import { WORDS } from '../../../languages/narration/cluster-texts.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
-	import LookMenu from './LookMenu.svelte';
+	import InspectMenu from './InspectMenu.svelte';
 	import type { MenuProps } from './menu-props.ts';
 	import { volumeInspections } from './task-commands.ts';
 
@@ -20,7 +20,7 @@
 </script>
 
 {#if volume}
-	<LookMenu
+	<InspectMenu
 		{session}
 		{mark}
 		name={volume.kind === 'anonymous' ? shortId(volume.name) : volume.name}

@@ -1,5 +1,5 @@
 import type { Action } from 'svelte/action';
-import { FAULT_TOOLS } from './parts.ts';
+import { FAULT_TOOLS } from './lazy.ts';
 
 /** Distance, in px, that the mouse must move before a press counts as a drag. */
 const MIN_DRAG_PX = 10;

@@ -1,7 +1,7 @@
 import { brokenOn, type Broken } from '../../../core/view/broken.ts';
 import type { ClusterView } from '../../../core/view/cluster.ts';
 import type { IconName } from '../../ui/icons/icons.ts';
-import { machineActions, type MachineAction } from './node-acts.ts';
+import { machineActions, type MachineAction } from './machine-actions.ts';
 import type { ValueFault } from './values.ts';
 import type { BreakingTexts } from '../../../languages/en/cluster/breaking.ts';
 

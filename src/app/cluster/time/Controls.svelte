@@ -7,10 +7,10 @@
 	import BackToPresent from './BackToPresent.svelte';
 	import SkipWait from './SkipWait.svelte';
 	import SpeedControl from './SpeedControl.svelte';
-	import { TIMELINE_TEXT } from './parts.ts';
+	import { TIMELINE_TEXT } from './lazy.ts';
 	import Timeline from './Timeline.svelte';
 	import UndoButtons from './UndoButtons.svelte';
-	import { keepTypingFocus } from './back-to-typing.ts';
+	import { keepTypingFocus } from './keep-typing-focus.ts';
 
 	interface Props {
 		session: Session;

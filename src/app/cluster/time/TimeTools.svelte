@@ -10,7 +10,7 @@
 	import BackToPresent from './BackToPresent.svelte';
 	import SkipWait from './SkipWait.svelte';
 	import UndoButtons from './UndoButtons.svelte';
-	import { keepTypingFocus } from './back-to-typing.ts';
+	import { keepTypingFocus } from './keep-typing-focus.ts';
 
 	let { session }: { session: Session } = $props();
 	const { settings, workspace } = useApp();

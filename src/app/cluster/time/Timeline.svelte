@@ -10,7 +10,7 @@
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import { formatClock } from '../../ui/widgets/clock.ts';
 	import { nearestMoment, spanOf, ticksFor, type TimelineEntry } from '../../simulation/session/timeline.ts';
-	import { explainerFor } from '../explanation/explained.ts';
+	import { explainerFor } from '../explanation/event-explainer.ts';
 
 	let { session, compact = false }: { session: Session; compact?: boolean } = $props();
 	const settings = useSettings();

@@ -7,7 +7,7 @@
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import { formatClock } from '../../ui/widgets/clock.ts';
 	import { TimelineRows } from './timeline-rows.ts';
-	import { explainerFor } from '../explanation/explained.ts';
+	import { explainerFor } from '../explanation/event-explainer.ts';
 
 	let { session }: { session: Session } = $props();
 	const settings = useSettings();

@@ -2,9 +2,9 @@
 <script lang="ts">
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
-	import { BRANCHES } from './parts.ts';
+	import { BRANCHES } from './lazy.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { keepTypingFocus } from './back-to-typing.ts';
+	import { keepTypingFocus } from './keep-typing-focus.ts';
 
 	interface Props {
 		session: Session;

@@ -1,6 +1,6 @@
 import type { SeenEvent } from '../../../core/view/cluster.ts';
 import type { Language } from '../../../core/locale/languages.ts';
-import { isSignificant, type EventExplainer } from '../explanation/explained.ts';
+import { isSignificant, type EventExplainer } from '../explanation/event-explainer.ts';
 
 export interface TimelineRow {
 	seq: number;

@@ -4,7 +4,7 @@
 	import { diagramComponent, type DiagramProps } from '../diagrams/diagram.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
-	import type { DisplayedCluster } from './drawn.ts';
+	import type { DisplayedCluster } from './displayed-cluster.ts';
 
 	interface Props extends Pick<DiagramProps, 'form' | 'narrow' | 'onmenu'> {
 		session: Session;

@@ -6,7 +6,7 @@
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import SwitchRow from '../../ui/widgets/SwitchRow.svelte';
-	import { VIEWPOINTS } from './parts.ts';
+	import { VIEWPOINTS } from './lazy.ts';
 	import { FIXED_TAB_COUNT } from './tabs.ts';
 
 	let { session, oncut }: { session: Session; oncut: () => void } = $props();

@@ -6,7 +6,7 @@
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import Separator from '../../ui/widgets/Separator.svelte';
-	import type { DisplayedCluster } from './drawn.ts';
+	import type { DisplayedCluster } from './displayed-cluster.ts';
 	import LiveDiagram from './LiveDiagram.svelte';
 
 	let { session, drawn }: { session: Session; drawn: DisplayedCluster | undefined } = $props();

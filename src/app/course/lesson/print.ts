@@ -1,5 +1,5 @@
 import { INGRESS } from '../../cluster/diagrams/diagram-table.ts';
-import { RAFT_DETAILS } from '../../cluster/diagrams/parts.ts';
+import { RAFT_DETAILS } from '../../cluster/diagrams/lazy.ts';
 
 export { default as PrintLesson } from './PrintLesson.svelte';
 

@@ -2,7 +2,7 @@
 <script lang="ts">
 	import type { Snippet } from 'svelte';
 	import DiagramTabs from '../../cluster/views/DiagramTabs.svelte';
-	import { viewsFor } from '../../cluster/views/parts.ts';
+	import { viewsFor } from '../../cluster/views/lazy.ts';
 	import TerminalPane from '../../panes/terminal/TerminalPane.svelte';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { PANEL_WORDS } from '../blocks/words.ts';

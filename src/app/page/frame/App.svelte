@@ -6,7 +6,7 @@
 	import { flushSync } from 'svelte';
 	import { stayAboveKeyboard } from '../../ui/dom/above-keyboard.ts';
 	import { deferredFlag, deferredValue } from '../../ui/dom/next-task.svelte.ts';
-	import { viewsFor } from '../../cluster/views/parts.ts';
+	import { viewsFor } from '../../cluster/views/lazy.ts';
 	import { COURSE_TITLES } from '../../course/catalog/site-index.ts';
 	import Lesson from '../../course/lesson/Lesson.svelte';
 	import { PRINT } from '../../course/lesson/parts.ts';

@@ -1,6 +1,6 @@
 import type { KeysTexts } from '../../../languages/en/keys.ts';
 import { byLanguage } from '../../../core/locale/languages.ts';
-import { CLUSTER_VIEWS } from '../../cluster/views/parts.ts';
+import { CLUSTER_VIEWS } from '../../cluster/views/lazy.ts';
 import { COURSE_TITLES } from '../../course/catalog/site-index.ts';
 import { partsFor } from '../../course/lesson/blocks.ts';
 import { INCIDENT } from '../../course/lesson/parts.ts';

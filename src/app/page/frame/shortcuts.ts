@@ -1,6 +1,6 @@
 import { flushSync, tick } from 'svelte';
 import { diagramOfKey } from '../../../core/lesson/lesson-types.ts';
-import { CLUSTER_VIEWS, viewsFor } from '../../cluster/views/parts.ts';
+import { CLUSTER_VIEWS, viewsFor } from '../../cluster/views/lazy.ts';
 import { openSearch } from '../../course/search/open-search.ts';
 import type { AppState } from '../state/app-state.svelte.ts';
 import { typingToTerminal } from './typing.ts';

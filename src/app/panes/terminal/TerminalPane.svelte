@@ -1,7 +1,7 @@
 <!-- @component Tabs of the machines, the terminal of one of them (or of several side by side), and the editor. Takes the session. -->
 <script lang="ts">
 	import { EDITOR_PANE } from '../editor/parts.ts';
-	import { SUGGESTIONS } from '../../tools/sandbox/parts.ts';
+	import { SUGGESTIONS } from '../../tools/sandbox/lazy.ts';
 	import { dropEarlyPage, earlyMachine } from '../xterm/early/take-over.ts';
 	import { PANE_NAMES, type PaneName } from '../../simulation/session/pane-names.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';

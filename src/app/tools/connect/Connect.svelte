@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
 	import { LANGUAGES, ABOUT } from '../../../core/locale/languages.ts';
-	import { viewsFor } from '../../cluster/views/parts.ts';
+	import { viewsFor } from '../../cluster/views/lazy.ts';
 	import { stayAboveKeyboard } from '../../ui/dom/above-keyboard.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import Mark from '../../ui/icons/Mark.svelte';
@@ -22,7 +22,7 @@
 	import LessonChoice from './LessonChoice.svelte';
 	import Swarm from './Swarm.svelte';
 	import { withoutTerms } from './without-terms.ts';
-	import { textsIn } from './words.ts';
+	import { textsIn } from './texts.ts';
 
 	let { app }: { app: ConnectState } = $props();
 	// svelte-ignore state_referenced_locally

@@ -7,7 +7,7 @@
 	import Icon from '../../ui/icons/Icon.svelte';
 	import Dialog from '../../ui/widgets/Dialog.svelte';
 	import type { ConnectState } from './connect-state.svelte.ts';
-	import { textsIn } from './words.ts';
+	import { textsIn } from './texts.ts';
 
 	let { app }: { app: ConnectState } = $props();
 	let t = $derived(textsIn(app.settings.language));

@@ -1,7 +1,7 @@
 <!-- @component The diagram panel for a real swarm. Clicking a machine opens its terminal. -->
 <script lang="ts">
 	import DiagramTabs from '../../cluster/views/DiagramTabs.svelte';
-	import type { ClusterViews } from '../../cluster/views/parts.ts';
+	import type { ClusterViews } from '../../cluster/views/lazy.ts';
 	import { offerTerminals } from '../../cluster/faults/offered-terminals.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import type { ConnectState } from './connect-state.svelte.ts';

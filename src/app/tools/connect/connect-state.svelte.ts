@@ -2,7 +2,7 @@ import { DEFAULT_ERA } from '../../../core/era/era.ts';
 import type { DiagramName, Lesson } from '../../../core/lesson/lesson-types.ts';
 import type { Recording } from '../../../core/world/recording.ts';
 import { SOURCE_LANGUAGE, type Language } from '../../../core/locale/languages.ts';
-import { CLUSTER_VIEWS } from '../../cluster/views/parts.ts';
+import { CLUSTER_VIEWS } from '../../cluster/views/lazy.ts';
 import { COURSE_TITLES } from '../../course/catalog/site-index.ts';
 import { LESSON_EXTRAS } from '../../course/lesson/parts.ts';
 import { VIEWS } from '../../page/frame/parts.ts';
@@ -15,10 +15,10 @@ import { LAZY_CLUSTER_TEXTS } from '../../page/settings/texts.ts';
 import { AppState } from '../../page/state/app-state.svelte.ts';
 import { LessonNavigator } from '../../page/state/walk.svelte.ts';
 import { escapeText } from '../../../core/formats/html.ts';
-import { ServerConnection } from './link.svelte.ts';
+import { ServerConnection } from './server-connection.svelte.ts';
 import type { FromServer, Whole } from '../../../common/connect-protocol.ts';
 import { RealSource, statusAt } from './real-source.ts';
-import { textsIn } from './words.ts';
+import { textsIn } from './texts.ts';
 
 /** The diagrams that can be drawn from the data in Docker's API. */
 const DIAGRAMS: readonly DiagramName[] = ['replicas', 'raft', 'ingress', 'networks', 'app'];

@@ -2,7 +2,7 @@ import { callOf, type Source, type SourceListener } from '../../simulation/worke
 import type { CallName, Status, ToWorker } from '../../simulation/worker/protocol.ts';
 import type { MachineInfo } from '../../../common/machine-info.ts';
 import type { Recording } from '../../../core/world/recording.ts';
-import type { ServerConnection } from './link.svelte.ts';
+import type { ServerConnection } from './server-connection.svelte.ts';
 import type { FromServer } from '../../../common/connect-protocol.ts';
 
 export const statusAt = (now: number): Status => ({ now, playing: true, speed: 1, waiting: false, read: [] });

@@ -3,14 +3,14 @@
 	import { tick } from 'svelte';
 	import { DRILL_LIMITS } from '../../../core/drill/limits.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
-	import { drillState } from './drilling.svelte.ts';
+	import { drillState } from './drill-state.svelte.ts';
 	import { EXAMPLE } from './example.ts';
 	import Results from './Results.svelte';
-	import Said from './Said.svelte';
+	import TextWithCode from './TextWithCode.svelte';
 	import StackPane from './StackPane.svelte';
 	import { verdictOf } from './verdict.ts';
 	import { watch } from './watch.ts';
-	import { REPORT_TEXTS, type ReportTexts } from './words.ts';
+	import { REPORT_TEXTS, type ReportTexts } from './texts.ts';
 
 	const app = useApp();
 	const { settings } = app;
@@ -66,7 +66,7 @@
 		<div class="report">
 			<div role="status" bind:this={heading} tabindex="-1">
 				<h1>{title}</h1>
-				<p class="lead"><Said text={lead} /></p>
+				<p class="lead"><TextWithCode text={lead} /></p>
 			</div>
 			{#if now === 'running'}
 				<progress
@@ -92,7 +92,7 @@
 				<ul>
 					{#each t.does as line (line)}<li>{line}</li>{/each}
 				</ul>
-				<p class="lead"><Said text={t.how} /></p>
+				<p class="lead"><TextWithCode text={t.how} /></p>
 				{#if drillState.file.text.trim() === ''}<button class="button" onclick={tryExample}>{t.example}</button>{/if}
 			{/if}
 			<p class="pipeline">{t.pipeline} <code>swarmlab drill compose.yaml</code></p>

@@ -4,7 +4,7 @@
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { PICTURE } from './pictures.ts';
-	import type { ReportTexts } from './words.ts';
+	import type { ReportTexts } from './texts.ts';
 
 	interface Props {
 		name: 'app' | 'rollout';

@@ -1,7 +1,7 @@
 <!-- @component Renders a static diagram or its text alternative. -->
 <script lang="ts">
 	import { diagramModule } from '../../cluster/diagrams/diagram-table.ts';
-	import Shown from '../../cluster/diagrams/frame/Shown.svelte';
+	import DrawingOrText from '../../cluster/diagrams/frame/DrawingOrText.svelte';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import { LAZY_CLUSTER_TEXTS } from '../../page/settings/texts.ts';
 
@@ -13,7 +13,7 @@
 </script>
 
 {#if paper && LAZY_CLUSTER_TEXTS[language].now}
-	<Shown
+	<DrawingOrText
 		form={asText ? 'text' : 'full'}
 		narrow={settings.layout === 'phone'}
 		onpick={ignore}
@@ -22,5 +22,5 @@
 		{#snippet drawn(size)}
 			<paper.Drawing {view} {size} {language} now={0} speed={1} playing={false} onfocus={ignore} onmenu={ignore} />
 		{/snippet}
-	</Shown>
+	</DrawingOrText>
 {/if}

@@ -4,10 +4,10 @@
 	import type { Patch, Proof } from '../../../core/drill/patches/patch.ts';
 	import ApplyButton from './ApplyButton.svelte';
 	import Figure from './Figure.svelte';
-	import Fold from './Fold.svelte';
+	import Collapsible from './Collapsible.svelte';
 	import { rolloutOf } from './pictures.ts';
 	import Rows from './Rows.svelte';
-	import Said from './Said.svelte';
+	import TextWithCode from './TextWithCode.svelte';
 	import type { ShownReport } from './shown-report.ts';
 	import WatchButton from './WatchButton.svelte';
 
@@ -21,14 +21,14 @@
 
 <div class="remedy" data-patch={isFirst ? service : undefined}>
 	<p>
-		<strong><Said text={isFirst ? t.patch(service) : t.samePatch(service)} /></strong>
-		<Said text={words.drill.proof(proof)} />
+		<strong><TextWithCode text={isFirst ? t.patch(service) : t.samePatch(service)} /></strong>
+		<TextWithCode text={words.drill.proof(proof)} />
 	</p>
 	{#if isFirst}
 		{#each changedRows([source], patch.sources) as { name, rows } (name)}<Rows {rows} />{/each}
 		<ApplyButton patches={[patch]} {shown} />
 	{/if}
-	<Fold
+	<Collapsible
 		within={source}
 		name="{service} {proof.finding.cause}"
 		title={t.beforeAndAfter}
@@ -42,7 +42,7 @@
 				>
 			{/each}
 		</div>
-	</Fold>
+	</Collapsible>
 </div>
 
 <style>

@@ -12,7 +12,7 @@
 	import Results from './Results.svelte';
 	import { verdictOf } from './verdict.ts';
 	import { watch } from './watch.ts';
-	import { REPORT_TEXTS } from './words.ts';
+	import { REPORT_TEXTS } from './texts.ts';
 
 	let { session, command }: { session: Session; command: CommandView } = $props();
 	const app = useApp();

@@ -7,9 +7,9 @@
 	import { acceptedOf, findingsOf, type Finding } from '../../../core/drill/report.ts';
 	import { grouped, warningKey } from '../../../core/drill/same-warnings.ts';
 	import ApplyButton from './ApplyButton.svelte';
-	import Fold from './Fold.svelte';
-	import Found from './Found.svelte';
-	import Said from './Said.svelte';
+	import Collapsible from './Collapsible.svelte';
+	import FindingItem from './FindingItem.svelte';
+	import TextWithCode from './TextWithCode.svelte';
 	import type { ShownReport } from './shown-report.ts';
 	import StackFigure from './StackFigure.svelte';
 	import Tests from './Tests.svelte';
@@ -43,15 +43,17 @@
 {#snippet list(all: readonly Finding[], folds = false)}
 	{#if all.length > 0}<ol>
 			{#each groupsOf(all, folds) as [found, ...others] (keyOf(found))}
-				<Found {found} {shown}>
+				<FindingItem {found} {shown}>
 					{#if others.length > 0}
 						<div class="others">
-							<Fold within={source} name={keyOf(found)} title={t.sameWarning(others.map(({ service }) => service))}
-								>{@render list(others)}</Fold
+							<Collapsible
+								within={source}
+								name={keyOf(found)}
+								title={t.sameWarning(others.map(({ service }) => service))}>{@render list(others)}</Collapsible
 							>
 						</div>
 					{/if}
-				</Found>
+				</FindingItem>
 			{/each}
 		</ol>{/if}
 {/snippet}
@@ -67,21 +69,25 @@
 	true
 )}
 {#if ignored.length > 0}
-	<Fold within={source} name="ignored" title={t.counted(t.ignored, ignored.length)}>{@render list(ignored)}</Fold>
+	<Collapsible within={source} name="ignored" title={t.counted(t.ignored, ignored.length)}
+		>{@render list(ignored)}</Collapsible
+	>
 {/if}
 {#if runs.length > 0 && !shown.isRunning}<div class="part"><StackFigure {shown} {findings} /></div>{/if}
 <div class="part">
 	{#if accepted.length > 0}
-		<Fold within={source} name="accepted" title={t.counted(t.accepted, accepted.length)}>{@render list(accepted)}</Fold>
+		<Collapsible within={source} name="accepted" title={t.counted(t.accepted, accepted.length)}
+			>{@render list(accepted)}</Collapsible
+		>
 	{/if}
 	{#if runs.length > 0}
-		<Fold within={source} name="tests" title={t.counted(t.tests, runs.length)}><Tests {shown} /></Fold>
-		<Fold within={source} name="assumed" title={t.counted(drill.assumed, assumptions.length + 1)}>
+		<Collapsible within={source} name="tests" title={t.counted(t.tests, runs.length)}><Tests {shown} /></Collapsible>
+		<Collapsible within={source} name="assumed" title={t.counted(drill.assumed, assumptions.length + 1)}>
 			<ul>
 				<li>{drill.swarm(report.swarm)}</li>
-				{#each assumptions as one, i (i)}<li><Said text={drill.assumptions[one.guess](one)} /></li>{/each}
+				{#each assumptions as one, i (i)}<li><TextWithCode text={drill.assumptions[one.guess](one)} /></li>{/each}
 			</ul>
-		</Fold>
+		</Collapsible>
 	{/if}
 </div>
 

@@ -15,8 +15,8 @@
 	import { pickFiles } from '../../panes/file-import/pick-files.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
-	import { drillState, SWARM_SIZES } from './drilling.svelte.ts';
-	import type { ReportTexts } from './words.ts';
+	import { drillState, SWARM_SIZES } from './drill-state.svelte.ts';
+	import type { ReportTexts } from './texts.ts';
 
 	let { words, onstart }: { words: ReportTexts; onstart: () => void } = $props();
 	const { settings, notices } = useApp();

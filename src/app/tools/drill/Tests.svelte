@@ -1,7 +1,7 @@
 <!-- @component Lists the fire drill's completed tests and their outcomes. -->
 <script lang="ts">
 	import { markOf, outcomeOf } from '../../../core/drill/describe.ts';
-	import Said from './Said.svelte';
+	import TextWithCode from './TextWithCode.svelte';
 	import type { ShownReport } from './shown-report.ts';
 	import TestMark from './TestMark.svelte';
 	import VisitStrip from './VisitStrip.svelte';
@@ -21,8 +21,8 @@
 		{@const headlines = new Set(run.findings.map((found) => drill.findings[found.cause](found)[0]))}
 		<li class="row-of" data-test="{run.type} {run.service}">
 			<TestMark mark={markOf(run)} label={drill.marks[markOf(run)]} />
-			<p class="did"><Said text={drill.tests[run.type](run.service)} /></p>
-			<p class="happened"><Said text={drill.sentences([outcomeOf(run, drill), ...headlines])} /></p>
+			<p class="did"><TextWithCode text={drill.tests[run.type](run.service)} /></p>
+			<p class="happened"><TextWithCode text={drill.sentences([outcomeOf(run, drill), ...headlines])} /></p>
 			<div class="visits">
 				{#if strip.length > 0}<VisitStrip {strip} label={t.served(served, failed)} />{/if}
 			</div>

@@ -1,6 +1,6 @@
 import type { Source } from '../../../core/drill/order.ts';
 import type { Report, Run } from '../../../core/drill/report.ts';
-import type { ReportTexts } from './words.ts';
+import type { ReportTexts } from './texts.ts';
 
 /** A fire drill report, with the actions provided by the page or dialog that displays it. */
 export interface ShownReport {

@@ -1,5 +1,5 @@
 import { acceptedOf, findingsOf, type Finding, type Report } from '../../../core/drill/report.ts';
-import type { ReportTexts } from './words.ts';
+import type { ReportTexts } from './texts.ts';
 
 export function countsOf(findings: readonly Finding[]): [errors: number, warnings: number] {
 	const errors = findings.filter(({ level }) => level === 'error').length;

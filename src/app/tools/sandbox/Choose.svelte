@@ -9,7 +9,7 @@
 	import Sandboxes from './Sandboxes.svelte';
 	import StackChoice from './StackChoice.svelte';
 	import { forStacks, parseWorkers, recordingOf, DEFAULT_CHOICE } from './start-shape.ts';
-	import { SANDBOX_TEXTS } from './words.ts';
+	import { SANDBOX_TEXTS } from './texts.ts';
 
 	const app = useApp();
 	const { settings, sandboxes } = app;

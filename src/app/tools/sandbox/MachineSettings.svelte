@@ -17,7 +17,7 @@
 		WORKER_COUNTS,
 		type Choice
 	} from './start-shape.ts';
-	import { SANDBOX_TEXTS } from './words.ts';
+	import { SANDBOX_TEXTS } from './texts.ts';
 
 	let { choice = $bindable() }: { choice: Choice } = $props();
 	const settings = useSettings();

@@ -2,7 +2,7 @@
 <script lang="ts">
 	import { hexagon } from '../../ui/icons/hexagon.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
-	import { SANDBOX_TEXTS } from './words.ts';
+	import { SANDBOX_TEXTS } from './texts.ts';
 
 	let { managers, workers, formed }: { managers: number; workers: number; formed: boolean } = $props();
 	const settings = useSettings();

@@ -3,7 +3,7 @@
 	import { hexagon } from '../../ui/icons/hexagon.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import { MANAGER_COUNTS } from './start-shape.ts';
-	import { SANDBOX_TEXTS } from './words.ts';
+	import { SANDBOX_TEXTS } from './texts.ts';
 
 	let { managers = $bindable() }: { managers: number } = $props();
 	const settings = useSettings();

@@ -6,7 +6,7 @@
 	import Dialog from '../../ui/widgets/Dialog.svelte';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import { formatClock } from '../../ui/widgets/clock.ts';
-	import { SANDBOX_TEXTS } from './words.ts';
+	import { SANDBOX_TEXTS } from './texts.ts';
 
 	const app = useApp();
 	const { settings, saving } = app;

@@ -5,7 +5,7 @@
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import { EXAMPLE_NAMES } from './example-names.ts';
 	import type { Stack } from './open-stack.ts';
-	import { SANDBOX_TEXTS } from './words.ts';
+	import { SANDBOX_TEXTS } from './texts.ts';
 
 	let { disabled, onchoose }: { disabled: boolean; onchoose: (stack: Stack) => void } = $props();
 	const settings = useSettings();

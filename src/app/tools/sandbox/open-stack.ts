@@ -3,7 +3,7 @@ import { pickFiles } from '../../panes/file-import/pick-files.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import type { AppState } from '../../page/state/app-state.svelte.ts';
 import type { ExampleName } from './example-names.ts';
-import { EXAMPLE_FILES } from './parts.ts';
+import { EXAMPLE_FILES } from './lazy.ts';
 
 /** The name of an example stack, or 'own' to let the learner pick files. */
 export type Stack = ExampleName | 'own';

@@ -7,7 +7,7 @@
 	import { titlesOf } from '../../../core/lesson/export/titles.ts';
 	import { download } from '../../ui/dom/download.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { viewsFor } from '../../cluster/views/parts.ts';
+	import { viewsFor } from '../../cluster/views/lazy.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import { useTool } from '../../simulation/worker-client/client.ts';
 	import { savePicture, type PictureFormat } from '../../ui/pictures/save-picture.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { reuseUnchanged } from '../../../../src/app/cluster/diagrams/frame/keep-unchanged.ts';
+import { reuseUnchanged } from '../../../../src/app/cluster/diagrams/frame/reuse-unchanged.ts';
 import { needsGrid } from '../../../../src/app/cluster/diagrams/replicas/needs-grid.ts';
 import { nodeGrid, oldestFirst, cellPosition } from '../../../../src/app/cluster/diagrams/replicas/node-grid.ts';
 import { tallyTasks } from '../../../../src/app/cluster/diagrams/replicas/task-tally.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { nextBatch } from '../../../../src/app/cluster/diagrams/frame/portion.ts';
+import { nextBatch } from '../../../../src/app/cluster/diagrams/frame/batch.ts';
 
 type Items = Map<string, { state: string }>;
 /** 'a1 b2' → the items a and b, in the states 1 and 2. */

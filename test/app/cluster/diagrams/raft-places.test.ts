@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { boxAround, overlap, type Box } from '../../../../src/app/cluster/diagrams/layout/boxes.ts';
 import { messagePath, raftLinks, stationaryPosition } from '../../../../src/app/cluster/diagrams/raft/raft-links.ts';
 import { entryLines } from '../../../../src/app/cluster/diagrams/raft/raft-log.ts';
-import { raftLayout, type RaftLayout } from '../../../../src/app/cluster/diagrams/raft/raft-places.ts';
+import { raftLayout, type RaftLayout } from '../../../../src/app/cluster/diagrams/raft/raft-layout.ts';
 import { textWidth } from '../../../../src/app/cluster/diagrams/layout/text.ts';
 import { raftView, type RaftViewModel } from '../../../../src/core/view/raft.ts';
 import { WORDS } from '../../../../src/languages/narration/cluster-texts.ts';

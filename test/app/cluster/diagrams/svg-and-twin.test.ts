@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import IngressDiagram from '../../../../src/app/cluster/diagrams/ingress/IngressDiagram.svelte';
 import RaftDiagram from '../../../../src/app/cluster/diagrams/raft/RaftDiagram.svelte';
 import ReplicasDiagram from '../../../../src/app/cluster/diagrams/replicas/ReplicasDiagram.svelte';
-import { GRID, RAFT_DETAILS } from '../../../../src/app/cluster/diagrams/parts.ts';
+import { GRID, RAFT_DETAILS } from '../../../../src/app/cluster/diagrams/lazy.ts';
 import { ingressTwin } from '../../../../src/languages/narration/ingress-text.ts';
 import { ingressView } from '../../../../src/core/view/ingress.ts';
 import { raftView } from '../../../../src/core/view/raft.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isUrgent, EventExplainer as Sentences } from '../../../../src/app/cluster/explanation/explained.ts';
+import { isUrgent, EventExplainer as Sentences } from '../../../../src/app/cluster/explanation/event-explainer.ts';
 import { commandText } from '../../../../src/core/view/explain/trace-texts.ts';
 import { Story } from '../../../core/view/story.ts';
 

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { SeenEvent } from '../../../../src/core/view/cluster.ts';
 import { ClusterView } from '../../../../src/core/view/cluster.ts';
 import { parseFault } from '../../../../src/core/world/fault.ts';
-import { machineActions } from '../../../../src/app/cluster/faults/node-acts.ts';
+import { machineActions } from '../../../../src/app/cluster/faults/machine-actions.ts';
 
 const MACHINES = ['mgr1', 'wrk1'];
 

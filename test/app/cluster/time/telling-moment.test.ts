@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Branch } from '../../../../src/app/simulation/session/branches.svelte.ts';
-import { timeOfLargestDifference } from '../../../../src/app/cluster/time/branches/telling-moment.ts';
+import { timeOfLargestDifference } from '../../../../src/app/cluster/time/branches/largest-difference.ts';
 import { factsOf } from '../../../../src/core/view/compare.ts';
 import { World } from '../../../../src/common/eager-world.ts';
 import { Story } from '../../../core/view/story.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { EventExplainer } from '../../../../src/app/cluster/explanation/explained.ts';
+import { EventExplainer } from '../../../../src/app/cluster/explanation/event-explainer.ts';
 import { TimelineRows } from '../../../../src/app/cluster/time/timeline-rows.ts';
 import { CASES } from '../../../cases/cases.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { panelHeight } from '../../../../src/app/cluster/views/held-height.ts';
+import { panelHeight } from '../../../../src/app/cluster/views/panel-height.ts';
 
 it('always has room for the diagram, and changes rarely while it grows', () => {
 	const heights = new Set<number>();

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { EventExplainer as Told } from '../../../../src/app/cluster/explanation/explained.ts';
+import { EventExplainer as Told } from '../../../../src/app/cluster/explanation/event-explainer.ts';
 import { Headline, headlineAt } from '../../../../src/app/simulation/session/headline.ts';
 import { LessonPlay } from '../../../../src/cli/lessons/play.ts';
 import type { World } from '../../../../src/core/world/world.ts';

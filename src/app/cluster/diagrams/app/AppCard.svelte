@@ -9,10 +9,10 @@
 	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { Language } from '../../../../core/locale/languages.ts';
 	import Cylinder from '../glyphs/Cylinder.svelte';
-	import { serviceStyle } from '../glyphs/service-look.ts';
+	import { serviceStyle } from '../glyphs/service-style.ts';
 	import { translate } from '../motion.ts';
 	import { CELL_PITCH, LINE, MAX_CELLS, PAD } from './cards.ts';
-	import type { PlacedBox } from './places.ts';
+	import type { PlacedBox } from './app-layout.ts';
 
 	let { box, view, place, language }: { box: AppBox; view: AppViewModel; place: PlacedBox; language: Language } =
 		$props();

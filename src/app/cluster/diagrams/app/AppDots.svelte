@@ -6,7 +6,7 @@
 	import { TIMES, translate } from '../motion.ts';
 	import { tween } from '../tween.ts';
 	import type { Arrangement } from './arrange.ts';
-	import { requestSegments, type PathSegment } from './flights.ts';
+	import { requestSegments, type PathSegment } from './request-segments.ts';
 
 	interface AnimatedRequest {
 		seq: number;

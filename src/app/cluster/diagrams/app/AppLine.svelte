@@ -10,7 +10,7 @@
 	import type { Language } from '../../../../core/locale/languages.ts';
 	import { translate } from '../motion.ts';
 	import type { LinkLabel } from './labels.ts';
-	import type { LinkPath } from './places.ts';
+	import type { LinkPath } from './app-layout.ts';
 
 	interface Props {
 		link: AppLink;

@@ -13,7 +13,7 @@
 	import type { DrawingProps } from '../diagram-props.ts';
 	import Drawing from '../frame/Drawing.svelte';
 	import { availableSpace } from '../frame/size.svelte.ts';
-	import { MotionState } from '../frame/stage.svelte.ts';
+	import { MotionState } from '../frame/motion-state.svelte.ts';
 	import { translate } from '../motion.ts';
 	import AppCard from './AppCard.svelte';
 	import AppDots from './AppDots.svelte';

@@ -3,7 +3,7 @@
 	import { appTwin } from '../../../../languages/narration/app-text.ts';
 	import { appView } from '../../../../core/view/app.ts';
 	import type { DiagramProps } from '../diagram.ts';
-	import Shown from '../frame/Shown.svelte';
+	import DrawingOrText from '../frame/DrawingOrText.svelte';
 	import AppDiagram from './AppDiagram.svelte';
 
 	let { cluster, version, now, speed, playing, form, narrow, language, onpick, onmenu }: DiagramProps = $props();
@@ -13,8 +13,8 @@
 	});
 </script>
 
-<Shown {form} {narrow} {onpick} textAlternative={() => appTwin(view, language)}>
+<DrawingOrText {form} {narrow} {onpick} textAlternative={() => appTwin(view, language)}>
 	{#snippet drawn(size)}
 		<AppDiagram {view} {now} {speed} {playing} {size} {language} onfocus={onpick} {onmenu} />
 	{/snippet}
-</Shown>
+</DrawingOrText>

@@ -6,7 +6,7 @@
 	import type { Words } from '../../../../languages/en/cluster.ts';
 	import { translate } from '../motion.ts';
 	import { titleWidth } from './arrange.ts';
-	import { STACK, type AppLayout } from './places.ts';
+	import { STACK, type AppLayout } from './app-layout.ts';
 
 	interface Props {
 		name: string;

@@ -5,7 +5,7 @@ import type { Extent } from '../layout/boxes.ts';
 import { textWidth } from '../layout/text.ts';
 import { cardOf, type Card, type Detail } from './cards.ts';
 import { layOutColumns } from './columns.ts';
-import { MARGIN, STACK, type AppLayout } from './places.ts';
+import { MARGIN, STACK, type AppLayout } from './app-layout.ts';
 import { GUTTER, layOutRows } from './rows.ts';
 
 export interface Arrangement extends AppLayout {

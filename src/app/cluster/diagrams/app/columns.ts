@@ -2,7 +2,7 @@ import { cumsum, curveBumpX, group, line, max, min, range, scalePoint, sort, sum
 import { OUTSIDE, type AppLink, type AppViewModel } from '../../../../core/view/app.ts';
 import type { Point } from '../motion.ts';
 import type { Card } from './cards.ts';
-import { MARGIN, stackOutlines, STACK, type PlacedBox, type AppLayout, type LinkPath } from './places.ts';
+import { MARGIN, stackOutlines, STACK, type PlacedBox, type AppLayout, type LinkPath } from './app-layout.ts';
 import { ranksOf } from './ranks.ts';
 
 /**

@@ -5,7 +5,7 @@ import type { Words } from '../../../../languages/en/cluster.ts';
 import { boxAround, takeSpot, type Box } from '../layout/boxes.ts';
 import { textWidth, wrap, wrapName } from '../layout/text.ts';
 import { titleWidth } from './arrange.ts';
-import { STACK, type AppLayout, type LinkPath } from './places.ts';
+import { STACK, type AppLayout, type LinkPath } from './app-layout.ts';
 
 /** A line of text beside a link. `x` is the centre of the text. */
 export interface LinkLabel {

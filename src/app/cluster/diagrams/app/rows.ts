@@ -2,7 +2,7 @@ import { curveStepBefore, group, line, max, scalePoint } from 'd3';
 import { OUTSIDE, type AppBox, type AppViewModel } from '../../../../core/view/app.ts';
 import type { Point } from '../motion.ts';
 import type { Card } from './cards.ts';
-import { MARGIN, stackOutlines, STACK, type PlacedBox, type AppLayout, type LinkPath } from './places.ts';
+import { MARGIN, stackOutlines, STACK, type PlacedBox, type AppLayout, type LinkPath } from './app-layout.ts';
 
 /** Fraction of the diagram's width that is reserved on the left for links and their labels. */
 export const GUTTER = 0.42;

@@ -8,7 +8,7 @@
 	import type { DiagramProps } from '../diagram.ts';
 	import { coarseTime } from '../diagram-props.ts';
 	import ClassicDiagram from './ClassicDiagram.svelte';
-	import Shown from '../frame/Shown.svelte';
+	import DrawingOrText from '../frame/DrawingOrText.svelte';
 
 	let { cluster, version, now, speed, playing, form, narrow, language, onpick, onmenu }: DiagramProps = $props();
 	/** The view model depends on the time, because finished requests stay visible for a while. */
@@ -19,8 +19,8 @@
 	});
 </script>
 
-<Shown {form} {narrow} {onpick} textAlternative={() => classicTwin(view, language)}>
+<DrawingOrText {form} {narrow} {onpick} textAlternative={() => classicTwin(view, language)}>
 	{#snippet drawn(size)}
 		<ClassicDiagram {view} {now} {speed} {playing} {size} {language} onfocus={onpick} {onmenu} />
 	{/snippet}
-</Shown>
+</DrawingOrText>

@@ -8,13 +8,13 @@
 	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { DrawingProps } from '../diagram-props.ts';
 	import Drawing from '../frame/Drawing.svelte';
-	import FlightLine from './FlightLine.svelte';
+	import RequestLine from './RequestLine.svelte';
 	import Machine from '../glyphs/Machine.svelte';
-	import { classicLayout, hopPaths } from './classic-places.ts';
+	import { classicLayout, hopPaths } from './classic-layout.ts';
 	import { firstThatFits, textWidth, wrap } from '../layout/text.ts';
 	import { appear, leave, outlineChange } from '../motion.ts';
 	import { availableSpace } from '../frame/size.svelte.ts';
-	import { MotionState } from '../frame/stage.svelte.ts';
+	import { MotionState } from '../frame/motion-state.svelte.ts';
 	import ClassicNode from './ClassicNode.svelte';
 
 	let {
@@ -126,7 +126,7 @@
 			<ClassicNode {node} place={places.nodes.get(node.address)!} {size} {words} {moves} reduced={stage.reduced} />
 		{/each}
 		{#each view.flights as flight, order (flight.n)}
-			<FlightLine
+			<RequestLine
 				ways={hopPaths(flight, places, view, order)}
 				number={flight.number}
 				failed={flight.status >= 400}

@@ -4,7 +4,7 @@
 	import type { ClassicWords } from '../../../../core/view/words/classic.ts';
 	import type { DiagramSize } from '../diagram-props.ts';
 	import Machine from '../glyphs/Machine.svelte';
-	import type { NodeStyle } from '../glyphs/node-look.ts';
+	import type { NodeStyle } from '../glyphs/node-style.ts';
 	import NodeSheet from '../glyphs/NodeSheet.svelte';
 	import TaskBox from '../glyphs/TaskBox.svelte';
 	import { BOX } from '../replicas/task-boxes.ts';

@@ -7,7 +7,7 @@
 	import type { DiagramProps } from '../diagram.ts';
 	import { coarseTime } from '../diagram-props.ts';
 	import DiscoveryPane from './DiscoveryPane.svelte';
-	import Shown from '../frame/Shown.svelte';
+	import DrawingOrText from '../frame/DrawingOrText.svelte';
 
 	let { cluster, version, now, speed, form, narrow, language, onpick }: DiagramProps = $props();
 	/** A rounded time is enough, because the remaining TTLs are shown in whole seconds. */
@@ -18,8 +18,8 @@
 	});
 </script>
 
-<Shown {form} {narrow} {onpick} textAlternative={() => discoveryTwin(view, language)}>
+<DrawingOrText {form} {narrow} {onpick} textAlternative={() => discoveryTwin(view, language)}>
 	{#snippet drawn(size)}
 		<DiscoveryPane {view} {size} {language} onfocus={onpick} />
 	{/snippet}
-</Shown>
+</DrawingOrText>

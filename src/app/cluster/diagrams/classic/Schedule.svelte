@@ -7,7 +7,7 @@
 	import { scheduleTwin } from '../../../../languages/narration/classic-text.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import ScheduleDiagram from './ScheduleDiagram.svelte';
-	import Shown from '../frame/Shown.svelte';
+	import DrawingOrText from '../frame/DrawingOrText.svelte';
 
 	let { cluster, version, now, speed, playing, form, narrow, language, onpick, onmenu }: DiagramProps = $props();
 	/**
@@ -21,7 +21,7 @@
 	});
 </script>
 
-<Shown {form} {narrow} {onpick} textAlternative={() => scheduleTwin(view, language)}>
+<DrawingOrText {form} {narrow} {onpick} textAlternative={() => scheduleTwin(view, language)}>
 	{#snippet drawn(size)}
 		<ScheduleDiagram
 			{view}
@@ -35,4 +35,4 @@
 			onshow={(seq) => (chosen = { seq, of: cluster.classic.decisionCount })}
 		/>
 	{/snippet}
-</Shown>
+</DrawingOrText>

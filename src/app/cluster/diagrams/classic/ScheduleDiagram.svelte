@@ -9,9 +9,9 @@
 	import type { DrawingProps } from '../diagram-props.ts';
 	import Drawing from '../frame/Drawing.svelte';
 	import Empty from '../frame/Empty.svelte';
-	import { scheduleLayout } from './schedule-places.ts';
+	import { scheduleLayout } from './schedule-layout.ts';
 	import { availableSpace } from '../frame/size.svelte.ts';
-	import { MotionState } from '../frame/stage.svelte.ts';
+	import { MotionState } from '../frame/motion-state.svelte.ts';
 	import ScheduleRow from './ScheduleRow.svelte';
 
 	interface Props extends DrawingProps<ScheduleViewModel> {

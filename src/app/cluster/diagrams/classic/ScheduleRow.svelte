@@ -5,7 +5,7 @@
 <script lang="ts">
 	import type { DecisionRow } from '../../../../core/view/classic-schedule.ts';
 	import { number } from '../../../../core/view/words/classic.ts';
-	import type { ScheduleLayout } from './schedule-places.ts';
+	import type { ScheduleLayout } from './schedule-layout.ts';
 	import { curved } from '../layout/paths.ts';
 	import { firstThatFits } from '../layout/text.ts';
 	import { draw, TIMES } from '../motion.ts';

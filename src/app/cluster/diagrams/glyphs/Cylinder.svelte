@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
 	import type { VolumeMark } from '../../../../core/view/volumes.ts';
-	import { serviceStyle } from './service-look.ts';
+	import { serviceStyle } from './service-style.ts';
 
 	let { volume }: { volume: Pick<VolumeMark, 'hasData' | 'order'> } = $props();
 	let fill = $derived(volume.order === undefined ? 'var(--d6)' : serviceStyle(volume.order).fill);

@@ -3,7 +3,7 @@
 	that has `data-mark` and `use:outlineChange`.
 -->
 <script lang="ts">
-	import type { NodeStyle } from './node-look.ts';
+	import type { NodeStyle } from './node-style.ts';
 
 	interface Props {
 		x?: number;

@@ -5,9 +5,9 @@
 <script lang="ts">
 	import { BOX, tagWidth, type PlacedTask } from '../replicas/task-boxes.ts';
 	import { firstThatFits, textWidth } from '../layout/text.ts';
-	import { serviceStyle } from './service-look.ts';
+	import { serviceStyle } from './service-style.ts';
 	import StateIcon from './StateIcon.svelte';
-	import { taskStyle } from './task-look.ts';
+	import { taskStyle } from './task-style.ts';
 
 	interface Props {
 		place: Pick<PlacedTask, 'width' | 'height' | 'name' | 'state'> & {

@@ -1,8 +1,8 @@
 import type { TaskMark } from '../../../../core/view/replicas.ts';
 import type { CellLayout } from '../replicas/node-grid.ts';
 import { firstThatFits } from '../layout/text.ts';
-import { serviceStyle } from './service-look.ts';
-import { taskStyle, type TaskStyle } from './task-look.ts';
+import { serviceStyle } from './service-style.ts';
+import { taskStyle, type TaskStyle } from './task-style.ts';
 
 type CellTask = Pick<TaskMark, 'state' | 'lost' | 'health' | 'stopping' | 'version' | 'isNewVersion'>;
 

@@ -5,7 +5,7 @@
 	import { ingressTwin } from '../../../../languages/narration/ingress-text.ts';
 	import { ingressView } from '../../../../core/view/ingress.ts';
 	import type { DiagramProps } from '../diagram.ts';
-	import Shown from '../frame/Shown.svelte';
+	import DrawingOrText from '../frame/DrawingOrText.svelte';
 	import { shapesOf } from '../shapes.ts';
 	import IngressDiagram from './IngressDiagram.svelte';
 
@@ -23,7 +23,7 @@
 	});
 </script>
 
-<Shown {form} {narrow} {onpick} textAlternative={() => ingressTwin(view, language)}>
+<DrawingOrText {form} {narrow} {onpick} textAlternative={() => ingressTwin(view, language)}>
 	{#snippet drawn(size)}
 		<IngressDiagram
 			{view}
@@ -37,4 +37,4 @@
 			onshow={(key) => (chosen = { key, when: when() })}
 		/>
 	{/snippet}
-</Shown>
+</DrawingOrText>

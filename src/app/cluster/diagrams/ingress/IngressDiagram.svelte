@@ -11,14 +11,14 @@
 	import Drawing from '../frame/Drawing.svelte';
 	import Empty from '../frame/Empty.svelte';
 	import { availableSpace } from '../frame/size.svelte.ts';
-	import { MotionState } from '../frame/stage.svelte.ts';
+	import { MotionState } from '../frame/motion-state.svelte.ts';
 	import IngressChoice from './IngressChoice.svelte';
-	import IngressFlight from './IngressFlight.svelte';
+	import IngressRequest from './IngressRequest.svelte';
 	import IngressGate from './IngressGate.svelte';
 	import IngressLane from './IngressLane.svelte';
 	import IngressStop from './IngressStop.svelte';
 	import { laneLayout } from './lanes.ts';
-	import { limitItems } from './places.ts';
+	import { limitItems } from './ingress-layout.ts';
 	import { thumbnailLayout, verticalLayout } from './rail.ts';
 
 	interface Props extends DrawingProps<IngressViewModel> {
@@ -94,7 +94,7 @@
 							>{text}</text
 						>{/each}
 				</g>
-				{#if flight}<IngressFlight
+				{#if flight}<IngressRequest
 						{flight}
 						hops={places.hops}
 						moves={stage.canAnimate(speed) && playing && !peek}

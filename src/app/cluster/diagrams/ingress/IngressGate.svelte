@@ -1,6 +1,6 @@
 <!-- @component The firewall in front of a port. It's dashed where it lets requests through, and solid where it stops them. -->
 <script lang="ts">
-	import type { PlacedGate } from './places.ts';
+	import type { PlacedGate } from './ingress-layout.ts';
 
 	let { place }: { place: PlacedGate } = $props();
 	let { gate, lines, x, y, width, height } = $derived(place);

@@ -3,11 +3,11 @@
 	import type { MachineAccess } from '../../../../core/view/ingress-access.ts';
 	import type { Words } from '../../../../languages/en/cluster.ts';
 	import Machine from '../glyphs/Machine.svelte';
-	import { nodeStyle } from '../glyphs/node-look.ts';
+	import { nodeStyle } from '../glyphs/node-style.ts';
 	import NodeSheet from '../glyphs/NodeSheet.svelte';
 	import { LANE_LINE } from './lane-texts.ts';
 	import { NAME_X } from './lanes.ts';
-	import type { IngressLayout } from './places.ts';
+	import type { IngressLayout } from './ingress-layout.ts';
 
 	let {
 		lane,

@@ -5,10 +5,10 @@
 <script lang="ts">
 	import type { Flight } from '../../../../core/view/ingress.ts';
 	import type { Words } from '../../../../languages/en/cluster.ts';
-	import { serviceStyle } from '../glyphs/service-look.ts';
+	import { serviceStyle } from '../glyphs/service-style.ts';
 	import StateIcon from '../glyphs/StateIcon.svelte';
-	import { taskStyle } from '../glyphs/task-look.ts';
-	import { countText, STOP, type PlacedStop } from './places.ts';
+	import { taskStyle } from '../glyphs/task-style.ts';
+	import { countText, STOP, type PlacedStop } from './ingress-layout.ts';
 
 	interface Props {
 		place: PlacedStop;

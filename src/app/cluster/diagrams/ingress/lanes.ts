@@ -28,7 +28,7 @@ import {
 	type PlacedHop,
 	type PlacedStop,
 	type IngressLayout
-} from './places.ts';
+} from './ingress-layout.ts';
 
 const MARGIN = 12;
 const HEADS = 36;

@@ -18,7 +18,7 @@ import {
 	type Label,
 	type PlacedHop,
 	type IngressLayout
-} from './places.ts';
+} from './ingress-layout.ts';
 
 const RAIL_X = 18;
 const LEFT = 36;

@@ -6,7 +6,7 @@
 	import { ALL_MESSAGES, messagesView, type MessageFilter } from '../../../../core/view/messages.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import { shapesOf } from '../shapes.ts';
-	import TextTwin from '../frame/TextTwin.svelte';
+	import TextView from '../frame/TextView.svelte';
 	import MessageFilters from './MessageFilters.svelte';
 	import MessagesDiagram from './MessagesDiagram.svelte';
 
@@ -38,7 +38,7 @@
 			/>
 		{/if}
 		{#if form === 'text'}
-			<TextTwin twin={messagesTwin(view, language)} onfocus={onpick} />
+			<TextView twin={messagesTwin(view, language)} onfocus={onpick} />
 		{:else}
 			<MessagesDiagram {view} {language} size={narrow ? 'phone' : 'focus'} onfocus={onpick} {onmenu} />
 		{/if}

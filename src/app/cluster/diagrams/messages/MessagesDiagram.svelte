@@ -13,7 +13,7 @@
 	import { afterFrame } from '../frame/after-frame.ts';
 	import type { DrawingProps } from '../diagram-props.ts';
 	import Empty from '../frame/Empty.svelte';
-	import { reuseIfEqual } from '../frame/keep-unchanged.ts';
+	import { reuseIfEqual } from '../frame/reuse-unchanged.ts';
 	import { firstThatFits, textWidth } from '../layout/text.ts';
 	import { overlap, type Box } from '../layout/boxes.ts';
 	import Message from '../glyphs/Message.svelte';

@@ -11,7 +11,7 @@
 	import { visitorsSecond } from '../../../../core/view/visitors-second.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import { shapesOf } from '../shapes.ts';
-	import Shown from '../frame/Shown.svelte';
+	import DrawingOrText from '../frame/DrawingOrText.svelte';
 	import NetworksDiagram from './NetworksDiagram.svelte';
 
 	let { cluster, version, now, speed, playing, form, narrow, language, machines, onpick, onmenu }: DiagramProps =
@@ -31,7 +31,7 @@
 	});
 </script>
 
-<Shown {form} {narrow} {onpick} textAlternative={() => networksTwin(view, language)}>
+<DrawingOrText {form} {narrow} {onpick} textAlternative={() => networksTwin(view, language)}>
 	{#snippet drawn(size)}
 		{#if size !== 'peek' && visitors.length > 0}
 			<div use:room.observe>
@@ -40,4 +40,4 @@
 		{/if}
 		<NetworksDiagram {view} {now} {speed} {playing} {size} {language} onfocus={onpick} {onmenu} />
 	{/snippet}
-</Shown>
+</DrawingOrText>

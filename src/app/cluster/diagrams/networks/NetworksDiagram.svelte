@@ -11,7 +11,7 @@
 	import MachineGlyph from '../../../ui/icons/MachineGlyph.svelte';
 	import type { DrawingProps } from '../diagram-props.ts';
 	import Empty from '../frame/Empty.svelte';
-	import { serviceStyle } from '../glyphs/service-look.ts';
+	import { serviceStyle } from '../glyphs/service-style.ts';
 	import { roving } from '../frame/roving.ts';
 	import SmallList from '../frame/SmallList.svelte';
 	import { lineOf } from './wires.ts';

@@ -5,7 +5,7 @@
 <script lang="ts">
 	import type { Quorum } from '../../../../core/view/raft.ts';
 	import { hexagon } from '../../../ui/icons/hexagon.ts';
-	import type { GaugeLayout } from './raft-places.ts';
+	import type { GaugeLayout } from './raft-layout.ts';
 	import { translate } from '../motion.ts';
 
 	let { quorum, place }: { quorum: Quorum; place: GaugeLayout } = $props();

@@ -5,7 +5,7 @@
 	import type { DiagramProps } from '../diagram.ts';
 	import { shapesOf } from '../shapes.ts';
 	import RaftDiagram from './RaftDiagram.svelte';
-	import Shown from '../frame/Shown.svelte';
+	import DrawingOrText from '../frame/DrawingOrText.svelte';
 
 	let {
 		cluster,
@@ -33,7 +33,7 @@
 	});
 </script>
 
-<Shown {form} {narrow} {onpick} textAlternative={() => raftTwin(view, language)}>
+<DrawingOrText {form} {narrow} {onpick} textAlternative={() => raftTwin(view, language)}>
 	{#snippet drawn(size)}
 		<RaftDiagram
 			{view}
@@ -49,4 +49,4 @@
 			{onmenu}
 		/>
 	{/snippet}
-</Shown>
+</DrawingOrText>

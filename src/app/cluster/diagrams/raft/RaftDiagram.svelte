@@ -6,13 +6,13 @@
 	import type { RaftViewModel } from '../../../../core/view/raft.ts';
 	import { raftTwin } from '../../../../languages/narration/text-alternative.ts';
 	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
-	import { RAFT_DETAILS } from '../parts.ts';
+	import { RAFT_DETAILS } from '../lazy.ts';
 	import { coarseTime, type DrawingProps } from '../diagram-props.ts';
 	import Drawing from '../frame/Drawing.svelte';
 	import Empty from '../frame/Empty.svelte';
 	import Patterns from '../glyphs/Patterns.svelte';
 	import { raftLinks } from './raft-links.ts';
-	import { raftLayout } from './raft-places.ts';
+	import { raftLayout } from './raft-layout.ts';
 	import { firstThatFits, textWidth } from '../layout/text.ts';
 	import { appear, drawDown, glide, leave, translate } from '../motion.ts';
 	import QuorumGauge from './QuorumGauge.svelte';
@@ -20,9 +20,9 @@
 	import RaftManager from './RaftManager.svelte';
 	import RaftMessages from './RaftMessages.svelte';
 	import RaftStub from './RaftStub.svelte';
-	import RaftTrouble from './RaftTrouble.svelte';
+	import RaftLinkFault from './RaftLinkFault.svelte';
 	import { availableSpace } from '../frame/size.svelte.ts';
-	import { MotionState } from '../frame/stage.svelte.ts';
+	import { MotionState } from '../frame/motion-state.svelte.ts';
 
 	interface Props extends DrawingProps<RaftViewModel> {
 		log?: boolean;
@@ -162,7 +162,7 @@
 				{words}
 			/>
 			{#each links as { name, trouble } (name)}
-				{#if trouble}<RaftTrouble {trouble} {peek} />{/if}
+				{#if trouble}<RaftLinkFault {trouble} {peek} />{/if}
 			{/each}
 			{#if view.partition && !peek}
 				{@const tagWidth = textWidth(cutTag, 12.5, 'sans', 600) + 20}

@@ -10,7 +10,7 @@
 	import Message from '../glyphs/Message.svelte';
 	import { between, type Box } from '../layout/boxes.ts';
 	import { messagePath, stationaryPosition } from './raft-links.ts';
-	import type { RaftLayout } from './raft-places.ts';
+	import type { RaftLayout } from './raft-layout.ts';
 	import { EASE, TIMES, translate, type Point } from '../motion.ts';
 	import { tween } from '../tween.ts';
 

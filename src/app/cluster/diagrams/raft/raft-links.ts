@@ -3,7 +3,7 @@ import type { LinkTrouble } from '../../../../core/view/fold/faults.ts';
 import type { RaftManager, RaftViewModel } from '../../../../core/view/raft.ts';
 import type { Point } from '../motion.ts';
 import { between, boxAround, takeSpot, type Box } from '../layout/boxes.ts';
-import type { RaftLayout } from './raft-places.ts';
+import type { RaftLayout } from './raft-layout.ts';
 import { textWidth } from '../layout/text.ts';
 
 /** The connection between two managers. */

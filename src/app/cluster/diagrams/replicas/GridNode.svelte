@@ -4,7 +4,7 @@
 	import type { Words } from '../../../../languages/en/cluster.ts';
 	import Cylinder from '../glyphs/Cylinder.svelte';
 	import Machine from '../glyphs/Machine.svelte';
-	import { nodeStyle } from '../glyphs/node-look.ts';
+	import { nodeStyle } from '../glyphs/node-style.ts';
 	import NodeSheet from '../glyphs/NodeSheet.svelte';
 	import GridTasks from './GridTasks.svelte';
 	import type { Cell } from './grid-cells.ts';

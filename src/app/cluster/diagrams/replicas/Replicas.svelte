@@ -7,9 +7,9 @@
 	import type { DiagramProps } from '../diagram.ts';
 	import ReplicasDiagram from './ReplicasDiagram.svelte';
 	import { shapesOf } from '../shapes.ts';
-	import { IMAGES } from '../parts.ts';
+	import { IMAGES } from '../lazy.ts';
 	import { visitorsSecond } from '../../../../core/view/visitors-second.ts';
-	import Shown from '../frame/Shown.svelte';
+	import DrawingOrText from '../frame/DrawingOrText.svelte';
 
 	let {
 		cluster,
@@ -39,7 +39,7 @@
 	});
 </script>
 
-<Shown {form} {narrow} {onpick} textAlternative={() => replicasTwin(view, language)}>
+<DrawingOrText {form} {narrow} {onpick} textAlternative={() => replicasTwin(view, language)}>
 	{#snippet drawn(size)}
 		<ReplicasDiagram
 			{view}
@@ -53,4 +53,4 @@
 			{onmenu}
 		/>
 	{/snippet}
-</Shown>
+</DrawingOrText>

@@ -11,16 +11,16 @@
 	import Drawing from '../frame/Drawing.svelte';
 	import Patterns from '../glyphs/Patterns.svelte';
 	import TaskBox from '../glyphs/TaskBox.svelte';
-	import { isNewTask } from '../glyphs/task-look.ts';
+	import { isNewTask } from '../glyphs/task-style.ts';
 	import { columnLayout, type ColumnForm, type PlacedColumn } from './columns.ts';
 	import { appear, glide, leave, outlineChange, translate } from '../motion.ts';
-	import { IMAGES } from '../parts.ts';
+	import { IMAGES } from '../lazy.ts';
 	import ReplicasNode from './ReplicasNode.svelte';
 	import ReplicasServices from './ReplicasServices.svelte';
 	import ReplicasVisitors from './ReplicasVisitors.svelte';
 	import ReplicasVolumes from './ReplicasVolumes.svelte';
 	import { measuredSize, availableSpace } from '../frame/size.svelte.ts';
-	import { MotionState } from '../frame/stage.svelte.ts';
+	import { MotionState } from '../frame/motion-state.svelte.ts';
 
 	interface Props extends DrawingProps<ReplicasViewModel> {
 		/** True if the panel is a wide, short strip. Ended tasks and some labels are then omitted. */

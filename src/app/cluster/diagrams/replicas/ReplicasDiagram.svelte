@@ -8,7 +8,7 @@
 	import type { DrawingProps } from '../diagram-props.ts';
 	import Empty from '../frame/Empty.svelte';
 	import { needsGrid } from './needs-grid.ts';
-	import { GRID } from '../parts.ts';
+	import { GRID } from '../lazy.ts';
 	import ReplicasColumns from './ReplicasColumns.svelte';
 	import ReplicasSmall from './ReplicasSmall.svelte';
 

@@ -11,18 +11,18 @@
 	import Drawing from '../frame/Drawing.svelte';
 	import Patterns from '../glyphs/Patterns.svelte';
 	import GridNode from './GridNode.svelte';
-	import { isNewTask } from '../glyphs/task-look.ts';
+	import { isNewTask } from '../glyphs/task-style.ts';
 	import GridTasks from './GridTasks.svelte';
 	import GridTip from './GridTip.svelte';
-	import { inBatches } from '../frame/in-portions.svelte.ts';
-	import { reuseUnchanged, reuseIfEqual } from '../frame/keep-unchanged.ts';
+	import { inBatches } from '../frame/in-batches.svelte.ts';
+	import { reuseUnchanged, reuseIfEqual } from '../frame/reuse-unchanged.ts';
 	import { gridCells } from './grid-cells.ts';
 	import { nodeGrid, oldestFirst, cellPosition, type CellLayout } from './node-grid.ts';
 	import { translate } from '../motion.ts';
 	import ReplicasServices from './ReplicasServices.svelte';
 	import ReplicasVisitors from './ReplicasVisitors.svelte';
 	import { measuredSize, availableSpace } from '../frame/size.svelte.ts';
-	import { MotionState } from '../frame/stage.svelte.ts';
+	import { MotionState } from '../frame/motion-state.svelte.ts';
 	import { tallyKey } from './task-tally.ts';
 	import TaskTally from './TaskTally.svelte';
 

@@ -5,7 +5,7 @@
 	import type { MachineMark } from '../../../../core/view/machine-mark.ts';
 	import type { Words } from '../../../../languages/en/cluster.ts';
 	import Machine from '../glyphs/Machine.svelte';
-	import { nodeStyle } from '../glyphs/node-look.ts';
+	import { nodeStyle } from '../glyphs/node-style.ts';
 	import NodeSheet from '../glyphs/NodeSheet.svelte';
 	import type { PlacedColumn } from './columns.ts';
 	import { outlineChange, translate } from '../motion.ts';

@@ -6,10 +6,10 @@
 	import type { DrawingProps } from '../diagram-props.ts';
 	import Drawing from '../frame/Drawing.svelte';
 	import Machine from '../glyphs/Machine.svelte';
-	import { nodeStyle } from '../glyphs/node-look.ts';
+	import { nodeStyle } from '../glyphs/node-style.ts';
 	import NodeSheet from '../glyphs/NodeSheet.svelte';
-	import { serviceStyle } from '../glyphs/service-look.ts';
-	import { taskStyle } from '../glyphs/task-look.ts';
+	import { serviceStyle } from '../glyphs/service-style.ts';
+	import { taskStyle } from '../glyphs/task-style.ts';
 	import { smallLayout } from './small-columns.ts';
 	import { translate } from '../motion.ts';
 	import ReplicasServices from './ReplicasServices.svelte';

@@ -6,7 +6,7 @@
 	import type { ServiceBand } from '../../../../core/view/replicas.ts';
 	import { settingText } from '../../../../core/view/settings.ts';
 	import type { Words } from '../../../../languages/en/cluster.ts';
-	import { serviceStyle } from '../glyphs/service-look.ts';
+	import { serviceStyle } from '../glyphs/service-style.ts';
 
 	interface Props {
 		band: ServiceBand;

@@ -5,7 +5,7 @@
 <script lang="ts">
 	import type { ServiceBand, UpdateProgress } from '../../../../core/view/replicas.ts';
 	import type { Words } from '../../../../languages/en/cluster.ts';
-	import { serviceStyle } from '../glyphs/service-look.ts';
+	import { serviceStyle } from '../glyphs/service-style.ts';
 
 	interface Props {
 		band: ServiceBand;

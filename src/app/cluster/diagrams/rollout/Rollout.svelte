@@ -9,8 +9,8 @@
 	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import type { DiagramProps } from '../diagram.ts';
-	import { reuseIfEqual } from '../frame/keep-unchanged.ts';
-	import Shown from '../frame/Shown.svelte';
+	import { reuseIfEqual } from '../frame/reuse-unchanged.ts';
+	import DrawingOrText from '../frame/DrawingOrText.svelte';
 	import { measuredSize } from '../frame/size.svelte.ts';
 	import RolloutDiagram from './RolloutDiagram.svelte';
 
@@ -90,7 +90,7 @@
 
 <div class="page">
 	{#if !isBelow}{@render choices()}{/if}
-	<Shown {form} {narrow} {onpick} textAlternative={() => rolloutTwin(view, language)}>
+	<DrawingOrText {form} {narrow} {onpick} textAlternative={() => rolloutTwin(view, language)}>
 		{#snippet drawn(size)}
 			<RolloutDiagram
 				{view}
@@ -101,7 +101,7 @@
 				beside={hasControls && isBeside ? controls.width : 0}
 			/>
 		{/snippet}
-	</Shown>
+	</DrawingOrText>
 	{#if isBelow}{@render choices()}{/if}
 </div>
 

@@ -15,8 +15,8 @@
 	import { PX } from './labels.ts';
 	import type { Span } from './lanes.ts';
 	import PhaseBox from './PhaseBox.svelte';
-	import { isAlarm, PAD, RolloutLayout, TITLE_PX, type RolloutSpace } from './rollout-places.ts';
-	import TaskLife from './TaskLife.svelte';
+	import { isAlarm, PAD, RolloutLayout, TITLE_PX, type RolloutSpace } from './rollout-layout.ts';
+	import TaskLifecycle from './TaskLifecycle.svelte';
 	import WaitBracket from './WaitBracket.svelte';
 
 	interface Props extends Pick<DrawingProps<unknown>, 'language' | 'onfocus'>, Pick<DiagramProps, 'onlook'> {
@@ -118,7 +118,7 @@
 				<path class="pole" class:alarm={isAlarm(state)} d={places.labels.lineAt(x, y - 9, bottom)} />
 			{/each}
 			{#each places.bars as { bar, place } (bar.id)}
-				<TaskLife
+				<TaskLifecycle
 					{bar}
 					{place}
 					{role}

@@ -14,7 +14,7 @@
 	import { formatClock } from '../../../ui/widgets/clock.ts';
 	import type { Branch } from '../../../simulation/session/branches.svelte.ts';
 	import { compare, summarize } from './comparison.ts';
-	import { timeOfLargestDifference } from './telling-moment.ts';
+	import { timeOfLargestDifference } from './largest-difference.ts';
 	import Tree from './Tree.svelte';
 	import { divergedAt, treeOf } from './tree.ts';
 

@@ -1,5 +1,5 @@
 import type { Snippet } from 'svelte';
-import type { ClusterViews } from '../../../cluster/views/parts.ts';
+import type { ClusterViews } from '../../../cluster/views/lazy.ts';
 import type { Session } from '../../../simulation/session/session.svelte.ts';
 
 /** The props of every layout component. */

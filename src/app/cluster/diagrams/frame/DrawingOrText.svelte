@@ -3,7 +3,7 @@
 	import type { Snippet } from 'svelte';
 	import type { TextTwin as Twin } from '../../../../languages/narration/text-alternative.ts';
 	import type { DiagramProps } from '../diagram.ts';
-	import { TEXT_VIEW } from '../parts.ts';
+	import { TEXT_VIEW } from '../lazy.ts';
 	import type { DiagramSize } from '../diagram-props.ts';
 
 	interface Props extends Pick<DiagramProps, 'form' | 'narrow' | 'onpick'> {

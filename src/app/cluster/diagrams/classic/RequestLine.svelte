@@ -3,7 +3,7 @@
 	a badge with the request's number moves along the path.
 -->
 <script lang="ts">
-	import { labelledHops, type HopPath } from './classic-places.ts';
+	import { labelledHops, type HopPath } from './classic-layout.ts';
 	import { appear, draw, EASE, TIMES, translate, type Point } from '../motion.ts';
 	import { tween } from '../tween.ts';
 

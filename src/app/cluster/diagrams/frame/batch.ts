@@ -1,4 +1,4 @@
-import { reuseIfEqual } from './keep-unchanged.ts';
+import { reuseIfEqual } from './reuse-unchanged.ts';
 
 export interface Batch<Item> {
 	/**

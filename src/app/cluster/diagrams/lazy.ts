@@ -5,6 +5,6 @@ export const RAFT_DETAILS = new Lazy(() => import('./raft/raft-details.ts'));
 /** The grid layout that the Replicas diagram uses for large clusters. */
 export const GRID = new Lazy(() => import('./replicas/ReplicasGrid.svelte'));
 /** The component that renders a diagram's text alternative. */
-export const TEXT_VIEW = new Lazy(() => import('./frame/TextTwin.svelte'));
+export const TEXT_VIEW = new Lazy(() => import('./frame/TextView.svelte'));
 /** The Replicas diagram's optional lists of images. */
 export const IMAGES = new Lazy(() => import('./replicas/image-details.ts'));

@@ -1,7 +1,7 @@
 <!-- @component Renders a diagram's text alternative as a summary sentence and HTML tables. -->
 <script lang="ts">
 	import type { TextTwin } from '../../../../languages/narration/text-alternative.ts';
-	import TwinRows from './TwinRows.svelte';
+	import TextRows from './TextRows.svelte';
 
 	let { twin, onfocus }: { twin: TextTwin; onfocus: (seq: number | undefined) => void } = $props();
 </script>
@@ -19,7 +19,7 @@
 						>{#each table.head as head (head)}<th scope="col">{head}</th>{/each}</tr
 					>
 				</thead>
-				<tbody><TwinRows rows={table.rows} {onfocus} /></tbody>
+				<tbody><TextRows rows={table.rows} {onfocus} /></tbody>
 			</table>
 		</div>
 	{/each}

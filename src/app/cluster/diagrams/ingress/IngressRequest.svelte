@@ -7,7 +7,7 @@
 	import type { Flight } from '../../../../core/view/ingress.ts';
 	import { TIMES, translate } from '../motion.ts';
 	import { tween } from '../tween.ts';
-	import type { PlacedHop } from './places.ts';
+	import type { PlacedHop } from './ingress-layout.ts';
 
 	let { flight, hops, moves }: { flight: Flight; hops: readonly PlacedHop[]; moves: boolean } = $props();
 	let root: SVGGElement;

@@ -4,5 +4,5 @@ import { Lazy } from '../../ui/loading/late.svelte.ts';
  * The fault list, the partition tool and the value dialog. They're loaded on first use, or as soon as a fault is
  * active.
  */
-export const FAULT_TOOLS = new Lazy(() => import('./breaking.ts'));
+export const FAULT_TOOLS = new Lazy(() => import('./fault-tools.ts'));
 export const MARK_MENU = new Lazy(() => import('./MarkMenu.svelte'));

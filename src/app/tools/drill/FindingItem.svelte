@@ -15,7 +15,7 @@
 	import { movedLine } from './moved-line.ts';
 	import Remedy from './Remedy.svelte';
 	import Rows from './Rows.svelte';
-	import Said from './Said.svelte';
+	import TextWithCode from './TextWithCode.svelte';
 	import type { ShownReport } from './shown-report.ts';
 	import TestMark from './TestMark.svelte';
 	import WatchButton from './WatchButton.svelte';
@@ -37,7 +37,7 @@
 		<TestMark mark={found.level} label={drill.marks[found.level]} />
 		<h2>
 			{#if found.level === 'warning'}<span aria-hidden="true">{t.warning}</span>{/if}
-			<Said text={headline} />
+			<TextWithCode text={headline} />
 		</h2>
 		<div class="buttons">
 			<code>{found.kind}</code>
@@ -49,10 +49,10 @@
 	</div>
 	<div class="body">
 		<div>
-			<p><Said text={happened} /></p>
+			<p><TextWithCode text={happened} /></p>
 			<p class="advice">
 				{#if isSuggestion(found, report.patches)}<b>{t.suggestion}</b>{/if}
-				<Said text={advice} />
+				<TextWithCode text={advice} />
 				{#if lesson}
 					<a
 						href={(isEmbedded ? './' : '') + writeRoute({ page: 'lesson', lesson: lesson.id, step: found.lesson.step })}
@@ -62,7 +62,7 @@
 			</p>
 			{#each found.restsOn ?? [] as one, i (i)}<p>
 					<b>{t.restsOn}</b>
-					<Said text={drill.assumptions[one.guess](one)} />
+					<TextWithCode text={drill.assumptions[one.guess](one)} />
 				</p>{/each}
 			{#if found.accepted}<p><b>{t.reason}</b> {found.accepted}</p>{/if}
 		</div>

@@ -1,7 +1,7 @@
 <!-- @component Lazily loads and shows the context menu of a diagram element. -->
 <script lang="ts">
 	import type { MenuProps } from './menu-props.ts';
-	import { MARK_MENU } from './parts.ts';
+	import { MARK_MENU } from './lazy.ts';
 
 	type Props = Omit<MenuProps, 'canBreak'> & Partial<MenuProps>;
 

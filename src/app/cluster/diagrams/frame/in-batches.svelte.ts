@@ -1,5 +1,5 @@
 import { afterFrame } from './after-frame.ts';
-import { nextBatch, type Batch } from './portion.ts';
+import { nextBatch, type Batch } from './batch.ts';
 import { isInPanel } from './size.svelte.ts';
 
 /** Lists with at most this many items are rendered at once, without batching. */
