@@ -4,7 +4,8 @@ import { nested, self, spend, type Proc, type Process } from '../sim/process.ts'
 import { assign, assignElements, traceAssignments, valueOf } from './assignment.ts';
 import { builtins } from './builtins/table.ts';
 import { shareDescriptors } from './descriptors.ts';
-import { expandText, expandWords, quoteForShell } from './expand.ts';
+import { expandText, expandWords } from './expand.ts';
+import { quoteForShell } from './quote.ts';
 import { Interpreter } from './interpreter.ts';
 import { findCommand, type LookupResult } from './lookup.ts';
 import { processesOf } from './processes.ts';

@@ -4,7 +4,7 @@ import { spend } from '../sim/process.ts';
 import { joinBytes } from '../sim/utf8.ts';
 import { formatDate } from './date-format.ts';
 import { unescape, unescapeFormat } from './escapes.ts';
-import { quoteForShell } from './expand.ts';
+import { quoteForShell } from './quote.ts';
 
 export interface Formatted {
 	output: string;

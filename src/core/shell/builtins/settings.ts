@@ -1,4 +1,4 @@
-import { quoteForShell } from '../expand.ts';
+import { quoteForShell } from '../quote.ts';
 import { parseSignal } from '../processes.ts';
 import { installHandlers } from '../traps.ts';
 import type { Builtin } from './table.ts';

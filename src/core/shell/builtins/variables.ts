@@ -1,5 +1,6 @@
 import type { Process } from '../../sim/process.ts';
-import { evaluateExpanded, quoteForShell } from '../expand.ts';
+import { evaluateExpanded } from '../expand.ts';
+import { quoteForShell } from '../quote.ts';
 import type { Interpreter } from '../interpreter.ts';
 import { ShellError } from '../shell-error.ts';
 import { isName, ReadonlyError, type Variable } from '../variables.ts';
