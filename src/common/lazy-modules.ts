@@ -7,6 +7,7 @@ import { containerCode, daemonApi } from '../core/engine/daemon/late.ts';
 import { publicImages, registrySession } from '../core/engine/registry/late.ts';
 import { APPLICATIONS } from '../core/images/table.ts';
 import { shellParser } from '../core/shell/parse.ts';
+import { socketPathsModule } from '../core/shell/socket-paths.ts';
 import { jqModule } from '../core/shell/programs/jq/late.ts';
 import { allPrograms } from '../core/shell/programs/table.ts';
 import { toolsModule } from '../core/shell/programs/tools/late.ts';
@@ -50,6 +51,7 @@ export const LAZY_MODULES: ReadonlyMap<Late, () => Promise<object>> = new Map([
 	entry(builder, () => import('../core/engine/build/builder.ts')),
 	entry(composePlugin, () => import('../core/docker/compose-plugin/compose.ts')),
 	entry(toolsModule, () => import('../core/shell/programs/tools/more-tools.ts')),
+	entry(socketPathsModule, () => import('../core/shell/programs/tools/more-tools.ts')),
 	entry(jqModule, () => import('../core/shell/programs/jq/jq.ts')),
 	entry(diagnosticsCode, () => import('../core/world/diagnostics/diagnostics.ts')),
 	entry(packageCode, () => import('../core/world/packages/package-programs.ts')),

@@ -5,7 +5,7 @@ import { regexIfValid } from '../formats/regex/regex.ts';
 import { evaluateArithmetic, expandPattern, expandRegex, expandText } from './expand.ts';
 import type { Interpreter } from './interpreter.ts';
 import { matches } from './pattern.ts';
-import { POSIX_CLASSES } from './posix-regex.ts';
+import { POSIX_CLASSES } from './posix-classes.ts';
 import { ShellError } from './shell-error.ts';
 import { entryOf } from '../sim/table.ts';
 

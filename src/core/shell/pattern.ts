@@ -1,7 +1,7 @@
 import { LimitError, LIMITS, nest } from '../sim/limits.ts';
 import { regexOf } from '../formats/regex/regex.ts';
 import { StepCounter } from '../sim/within-limits.ts';
-import { POSIX_CLASSES } from './posix-regex.ts';
+import { POSIX_CLASSES } from './posix-classes.ts';
 import { entryOf } from '../sim/table.ts';
 
 /** Escapes special characters, so that the text matches literally in a shell pattern. */

@@ -1,21 +1,6 @@
 import { Failure } from './programs/options.ts';
 import { entryOf } from '../sim/table.ts';
-
-/** Maps each POSIX character class to its regex character ranges in the C locale. */
-export const POSIX_CLASSES: Readonly<Record<string, string>> = {
-	alpha: 'A-Za-z',
-	digit: '0-9',
-	alnum: 'A-Za-z0-9',
-	upper: 'A-Z',
-	lower: 'a-z',
-	space: '\\s',
-	blank: ' \\t',
-	punct: '!-\\/:-@\\[-`{-~',
-	xdigit: '0-9A-Fa-f',
-	cntrl: '\\x00-\\x1f\\x7f',
-	print: '\\x20-\\x7e',
-	graph: '\\x21-\\x7e'
-};
+import { POSIX_CLASSES } from './posix-classes.ts';
 
 /** Maximum repetition count in `{n,m}`, as in glibc. */
 const RE_DUP_MAX = 32_767;

@@ -5,7 +5,7 @@ import { openPath, openText, type OpenFile, type OpenMode } from './descriptors.
 import { expandHereDocument, expandText, expandWords } from './expand.ts';
 import type { Interpreter } from './interpreter.ts';
 import { ShellError } from './shell-error.ts';
-import { toolsModule } from './programs/tools/late.ts';
+import { socketPathsModule } from './socket-paths.ts';
 
 const MODES: Readonly<Record<string, OpenMode>> = {
 	'<': 'read',
@@ -89,7 +89,7 @@ function* applyOne(shell: Interpreter, redirect: Redirection, put: Put): Process
 		return duplicate(shell, redirect.target, target, given ?? (operator === '>&' ? 1 : 0), put);
 	let file: OpenFile | undefined;
 	if (shell.dialect === 'bash' && /^\/dev\/(tcp|udp)\/.*\//.test(target)) {
-		const socket = yield* (yield* toolsModule.load()).openSocketPath(shell, target);
+		const socket = yield* (yield* socketPathsModule.load()).openSocketPath(shell, target);
 		if (Array.isArray(socket)) {
 			const [what, why, error] = socket;
 			const prefix = what === 'connect' ? shell.prefix().replace(/line \d+: $/, '') : shell.prefix();

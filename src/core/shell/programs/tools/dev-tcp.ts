@@ -2,15 +2,13 @@ import { parsePort } from '../../../formats/port-names.ts';
 import { NetError } from '../../../sim/net.ts';
 import type { Process } from '../../../sim/process.ts';
 import { OpenFile } from '../../descriptors.ts';
+import type { SocketFailure } from '../../socket-paths.ts';
 import type { Sys } from '../../../sim/sys.ts';
 import { CONNECT_ERRORS, openConnection } from '../http-get.ts';
 import { resolve, RESOLVER_ERRORS } from '../resolve.ts';
 import { openUdp } from '../udp.ts';
 
 const KERNEL_CONNECT_MS = 130_000;
-
-/** The parts of bash's two error lines for a socket path: `what: why`, followed by `path: error`. */
-export type SocketFailure = [what: string, why: string, error: string];
 
 /** Opens bash's special paths /dev/tcp/HOST/PORT and /dev/udp/HOST/PORT. */
 export function* openSocketPath(shell: Pick<Sys, 'machine'>, path: string): Process<OpenFile | SocketFailure> {
