@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Listener } from '../../src/core/api/overhear.ts';
+import type { ResponseHook } from '../../src/core/api/overhear.ts';
 import type { ApiRequest, ApiResponse, ApiStream } from '../../src/core/api/wire/http.ts';
 import type { KeptAnswer } from './global.ts';
 import { shapeOf } from '../harness/api-description/shape.ts';
@@ -13,7 +13,7 @@ export class Listening {
 	private kept = new Map<string, KeptAnswer>();
 	private count = 0;
 
-	readonly listener: Listener = (request, response, apiVersion) => {
+	readonly listener: ResponseHook = (request, response, apiVersion) => {
 		this.note(request, response, apiVersion);
 		if (!response.stream || !STREAMS.test(request.path)) return response;
 		return { ...response, stream: this.overheard(request, response, apiVersion) };

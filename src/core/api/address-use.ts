@@ -6,7 +6,7 @@ import type { IpamConfig, NetworkStatus } from './wire/network.ts';
  * always count as used. Source: moby daemon/libnetwork/ipams/defaultipam, allocationStatus.
  * @param taken the allocated addresses, with or without a prefix length
  */
-export function addressUse(configs: readonly IpamConfig[], taken: readonly string[]): NetworkStatus {
+export function addressUsage(configs: readonly IpamConfig[], taken: readonly string[]): NetworkStatus {
 	const subnets = configs.flatMap(({ Subnet = '', IPRange, Gateway = '', AuxiliaryAddresses = {} }) => {
 		if (!isIpv4(Subnet)) return [];
 		const subnet = spanOf(Subnet);

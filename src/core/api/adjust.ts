@@ -12,7 +12,7 @@ import type { Resource } from './route.ts';
 import { isUserDefinedNetwork } from './wire/predefined-networks.ts';
 import { isOlder, type ApiVersion } from '../era/api-version.ts';
 
-export interface Audience {
+export interface VersionContext {
 	/** API version of the request. */
 	version: ApiVersion;
 	/** The `version` header of a service create or update request, or '' if the client didn't send it. */
@@ -26,16 +26,16 @@ type Json = Record<string, unknown>;
 interface Adjustment extends Dates {
 	resource: Resource;
 	/** Returns true if the adjustment applies to this client. By default, it applies to all clients. */
-	when?(audience: Audience): boolean;
-	change(body: Json, audience: Audience): void;
+	when?(context: VersionContext): boolean;
+	change(body: Json, context: VersionContext): void;
 }
 
-export function adjustAnswer(resource: Resource | undefined, body: unknown, audience: Audience): unknown {
-	return adjust(ANSWERS, resource, body, audience);
+export function adjustResponse(resource: Resource | undefined, body: unknown, context: VersionContext): unknown {
+	return adjust(RESPONSE_ADJUSTMENTS, resource, body, context);
 }
 
 /** Numeric gRPC status codes. Until 2017, error messages showed the number instead of the name. */
-const CODES: Readonly<Record<string, number>> = {
+const GRPC_CODES: Readonly<Record<string, number>> = {
 	Unknown: 2,
 	InvalidArgument: 3,
 	DeadlineExceeded: 4,
@@ -56,7 +56,7 @@ const ERRORS: readonly Message[] = [
 	{
 		until: '1.12.3',
 		today: /rpc error: code = (\w+)/,
-		then: (whole, code) => (code in CODES ? `rpc error: code = ${CODES[code]}` : whole)
+		then: (whole, code) => (code in GRPC_CODES ? `rpc error: code = ${GRPC_CODES[code]}` : whole)
 	},
 	{
 		since: '29',
@@ -84,8 +84,8 @@ export function adjustError({ kind, message }: ApiError, era: Era): ApiError {
 	return new ApiError(kind, reworded(era.id, message, ERRORS));
 }
 
-export function adjustRequest(resource: Resource | undefined, body: unknown, audience: Audience): unknown {
-	return adjust(REQUESTS, resource, body, audience);
+export function adjustRequest(resource: Resource | undefined, body: unknown, context: VersionContext): unknown {
+	return adjust(REQUEST_ADJUSTMENTS, resource, body, context);
 }
 
 /** Applies all matching adjustments to `body`, in place. */
@@ -93,34 +93,34 @@ function adjust(
 	rows: readonly Adjustment[],
 	resource: Resource | undefined,
 	body: unknown,
-	audience: Audience
+	context: VersionContext
 ): unknown {
 	if (resource === undefined) return body;
 	for (const row of rows) {
-		if (row.resource !== resource || !isIn(audience.era.id, row) || row.when?.(audience) === false) continue;
-		for (const item of Array.isArray(body) ? body : [body]) if (isObject(item)) row.change(item, audience);
+		if (row.resource !== resource || !isIn(context.era.id, row) || row.when?.(context) === false) continue;
+		for (const item of Array.isArray(body) ? body : [body]) if (isObject(item)) row.change(item, context);
 	}
 	return body;
 }
 
-const api = (before: ApiVersion) => (audience: Audience) => isOlder(audience.version, before);
-const apiFrom = (first: ApiVersion) => (audience: Audience) => !isOlder(audience.version, first);
+const apiBefore = (before: ApiVersion) => (context: VersionContext) => isOlder(context.version, before);
+const apiFrom = (first: ApiVersion) => (context: VersionContext) => !isOlder(context.version, first);
 /**
  * Matches clients whose `version` header is older than `before`. Service create and update check this header, which
  * only some clients send.
  */
-const clientApi = (before: ApiVersion) => (audience: Audience) =>
-	audience.clientVersion !== '' && isOlder(audience.clientVersion, before);
+const clientApiBefore = (before: ApiVersion) => (context: VersionContext) =>
+	context.clientVersion !== '' && isOlder(context.clientVersion, before);
 
-const REQUESTS: readonly Adjustment[] = [
-	{ resource: 'swarmInit', when: api('1.39'), change: (body) => drop(body, 'DefaultAddrPool', 'SubnetSize') },
-	{ resource: 'swarmInit', when: api('1.40'), change: (body) => drop(body, 'DataPathPort') },
+const REQUEST_ADJUSTMENTS: readonly Adjustment[] = [
+	{ resource: 'swarmInit', when: apiBefore('1.39'), change: (body) => drop(body, 'DefaultAddrPool', 'SubnetSize') },
+	{ resource: 'swarmInit', when: apiBefore('1.40'), change: (body) => drop(body, 'DataPathPort') },
 	// Drop the fields that Docker 1.12 doesn't support. If we stored them, tasks would look outdated as soon as a client
 	// sent back the spec without them.
-	{ resource: 'serviceSpec', until: '1.12.3', change: firstServiceSpec },
+	{ resource: 'serviceSpec', until: '1.12.3', change: serviceSpecToV112 },
 	{
 		resource: 'serviceSpec',
-		when: (audience) => clientApi('1.40')(audience) || isOlder(audience.era.engine.apiVersion, '1.40'),
+		when: (context) => clientApiBefore('1.40')(context) || isOlder(context.era.engine.apiVersion, '1.40'),
 		change: (spec) => {
 			drop(at(spec, 'TaskTemplate', 'ContainerSpec'), 'Sysctls');
 			drop(at(spec, 'TaskTemplate', 'Placement'), 'MaxReplicas');
@@ -128,7 +128,7 @@ const REQUESTS: readonly Adjustment[] = [
 	},
 	{
 		resource: 'serviceSpec',
-		when: (audience) => clientApi('1.41')(audience) || isOlder(audience.era.engine.apiVersion, '1.41'),
+		when: (context) => clientApiBefore('1.41')(context) || isOlder(context.era.engine.apiVersion, '1.41'),
 		change: (spec) => {
 			drop(at(spec, 'TaskTemplate', 'ContainerSpec'), 'CapabilityAdd', 'CapabilityDrop', 'Ulimits');
 			drop(at(spec, 'TaskTemplate', 'Resources', 'Limits'), 'Pids');
@@ -142,12 +142,12 @@ const REQUESTS: readonly Adjustment[] = [
 	},
 	{
 		resource: 'serviceSpec',
-		when: clientApi('1.46'),
+		when: clientApiBefore('1.46'),
 		change: (spec) => drop(at(spec, 'TaskTemplate', 'ContainerSpec'), 'OomScoreAdj')
 	},
 	{
 		resource: 'serviceSpec',
-		when: api('1.52'),
+		when: apiBefore('1.52'),
 		change: (spec) => drop(at(spec, 'TaskTemplate', 'Resources'), 'SwapBytes', 'MemorySwappiness')
 	}
 ];
@@ -155,9 +155,9 @@ const REQUESTS: readonly Adjustment[] = [
 /** Go's zero time, which Docker 1.12 returns for unset timestamps. */
 const ZERO_TIME = '0001-01-01T00:00:00Z';
 
-const ANSWERS: readonly Adjustment[] = [
-	{ resource: 'service', until: '1.12.3', change: firstService },
-	{ resource: 'task', until: '1.12.3', change: firstTask },
+const RESPONSE_ADJUSTMENTS: readonly Adjustment[] = [
+	{ resource: 'service', until: '1.12.3', change: serviceToV112 },
+	{ resource: 'task', until: '1.12.3', change: taskToV112 },
 	{ resource: 'node', since: '1.12.3', change: (node) => drop(at(node, 'Spec'), 'Membership') },
 	{
 		resource: 'node',
@@ -168,7 +168,7 @@ const ANSWERS: readonly Adjustment[] = [
 			drop(at(node, 'Status'), 'Addr');
 		}
 	},
-	{ resource: 'swarm', until: '1.12.3', change: firstSwarm },
+	{ resource: 'swarm', until: '1.12.3', change: swarmToV112 },
 	{ resource: 'swarm', until: '1.12.0-rc1', change: (swarm) => drop(swarm, 'JoinTokens') },
 	{
 		resource: 'info',
@@ -177,16 +177,16 @@ const ANSWERS: readonly Adjustment[] = [
 	},
 	{ resource: 'info', since: '1.12.3', change: (info) => drop(at(info, 'Swarm'), 'CACertHash') },
 	// Up to API 1.44, a container's network aliases included its ID and hostname.
-	{ resource: 'container', since: '28.2', when: api('1.45'), change: allAliases },
-	{ resource: 'container', since: '29', change: leanContainer },
-	{ resource: 'container', when: api('1.48'), change: (container) => drop(container, 'ImageManifestDescriptor') },
+	{ resource: 'container', since: '28.2', when: apiBefore('1.45'), change: addLegacyAliases },
+	{ resource: 'container', since: '29', change: dropLegacyContainerFields },
+	{ resource: 'container', when: apiBefore('1.48'), change: (container) => drop(container, 'ImageManifestDescriptor') },
 	{ resource: 'containerSummary', since: '29', change: (container) => endpointsOf(container).forEach(macAfterAddress) },
 	{
 		resource: 'containerSummary',
-		when: api('1.48'),
+		when: apiBefore('1.48'),
 		change: (container) => drop(container, 'ImageManifestDescriptor')
 	},
-	{ resource: 'containerSummary', when: api('1.52'), change: (container) => drop(container, 'Health') },
+	{ resource: 'containerSummary', when: apiBefore('1.52'), change: (container) => drop(container, 'Health') },
 	{ resource: 'network', since: '29', change: (network) => reorder(network, ['Containers', 'Services', 'Status']) },
 	// EnableIPv4 was added in API 1.48.
 	{ resource: 'network', until: '20.10', change: (network) => drop(network, 'EnableIPv4') },
@@ -224,7 +224,7 @@ const ANSWERS: readonly Adjustment[] = [
 	// Untagged images are listed as `<none>:<none>` up to API 1.42. From 1.43 on, they have an empty tag list.
 	{
 		resource: 'imageSummary',
-		when: api('1.43'),
+		when: apiBefore('1.43'),
 		change: (image) => {
 			if (image['RepoTags'] !== null || (image['RepoDigests'] as string[] | null)?.length) return;
 			image['RepoTags'] = ['<none>:<none>'];
@@ -244,11 +244,11 @@ const ANSWERS: readonly Adjustment[] = [
 		when: apiFrom('1.44'),
 		change: (image) => drop(image, 'VirtualSize')
 	},
-	{ resource: 'imageSummary', when: api('1.48'), change: (image) => drop(image, 'Descriptor') },
-	{ resource: 'image', when: api('1.48'), change: (image) => drop(image, 'Descriptor') },
-	{ resource: 'image', when: apiFrom('1.52'), change: leanImage },
-	{ resource: 'info', when: api('1.46'), change: (info) => drop(info, 'Containerd') },
-	{ resource: 'info', when: api('1.49'), change: (info) => drop(info, 'FirewallBackend') },
+	{ resource: 'imageSummary', when: apiBefore('1.48'), change: (image) => drop(image, 'Descriptor') },
+	{ resource: 'image', when: apiBefore('1.48'), change: (image) => drop(image, 'Descriptor') },
+	{ resource: 'image', when: apiFrom('1.52'), change: dropLegacyImageFields },
+	{ resource: 'info', when: apiBefore('1.46'), change: (info) => drop(info, 'Containerd') },
+	{ resource: 'info', when: apiBefore('1.49'), change: (info) => drop(info, 'FirewallBackend') },
 	{
 		resource: 'version',
 		since: '29',
@@ -280,9 +280,9 @@ const ANSWERS: readonly Adjustment[] = [
 	},
 	{
 		resource: 'diskUsage',
-		change: (usage, audience) => {
-			adjustAnswer('imageSummary', usage['Images'] ?? at(usage, 'ImageUsage')['Items'], audience);
-			adjustAnswer('containerSummary', usage['Containers'] ?? at(usage, 'ContainerUsage')['Items'], audience);
+		change: (usage, context) => {
+			adjustResponse('imageSummary', usage['Images'] ?? at(usage, 'ImageUsage')['Items'], context);
+			adjustResponse('containerSummary', usage['Containers'] ?? at(usage, 'ContainerUsage')['Items'], context);
 		}
 	},
 	// Since Docker 25.0, `Warnings` is present even if there are no warnings.
@@ -299,7 +299,7 @@ function ociConfig(config: Json): void {
 }
 
 /** Source: moby daemon/server/router/image/image_routes.go, getImagesByName. */
-function leanImage(image: Json): void {
+function dropLegacyImageFields(image: Json): void {
 	drop(image, 'GraphDriver');
 	for (const key of ['Parent', 'Comment', 'DockerVersion', 'Author']) if (image[key] === '') drop(image, key);
 }
@@ -309,7 +309,7 @@ function leanImage(image: Json): void {
  * before API 1.52, and only if the container is on the default bridge. Source: moby
  * daemon/server/router/container/inspect.go.
  */
-function leanContainer(container: Json, { version }: Audience): void {
+function dropLegacyContainerFields(container: Json, { version }: VersionContext): void {
 	const settings = at(container, 'NetworkSettings');
 	drop(settings, 'Bridge', 'HairpinMode', 'LinkLocalIPv6Address', 'LinkLocalIPv6PrefixLen');
 	drop(settings, 'SecondaryIPAddresses', 'SecondaryIPv6Addresses');
@@ -340,7 +340,7 @@ function macAfterAddress(endpoint: Json): void {
 }
 
 /** Source: moby api/server/router/container/inspect.go. */
-function allAliases(container: Json): void {
+function addLegacyAliases(container: Json): void {
 	const own = [String(container['Id']).slice(0, 12), at(container, 'Config')['Hostname'] as string];
 	for (const [name, endpoint] of Object.entries(at(container, 'NetworkSettings', 'Networks') as Record<string, Json>)) {
 		if (!isUserDefinedNetwork(name)) continue;
@@ -348,30 +348,30 @@ function allAliases(container: Json): void {
 	}
 }
 
-function firstService(service: Json, audience: Audience): void {
-	for (const spec of [at(service, 'Spec'), at(service, 'PreviousSpec')]) firstServiceSpec(spec, audience);
+function serviceToV112(service: Json, context: VersionContext): void {
+	for (const spec of [at(service, 'Spec'), at(service, 'PreviousSpec')]) serviceSpecToV112(spec, context);
 	drop(service, 'PreviousSpec', 'ServiceStatus', 'JobStatus');
 	const endpoint = at(service, 'Endpoint');
-	firstPorts(endpoint);
-	firstPorts(at(endpoint, 'Spec'));
+	portsToV112(endpoint);
+	portsToV112(at(endpoint, 'Spec'));
 	// UpdateStatus was added in 1.12.0-rc2.
-	if (!audience.era.capabilities.joinTokens) return drop(service, 'UpdateStatus');
+	if (!context.era.capabilities.joinTokens) return drop(service, 'UpdateStatus');
 	service['UpdateStatus'] = { StartedAt: ZERO_TIME, CompletedAt: ZERO_TIME, ...at(service, 'UpdateStatus') };
 	reorder(service['UpdateStatus'] as Json, ['State', 'StartedAt', 'CompletedAt', 'Message']);
 }
 
-function firstServiceSpec(spec: Json, audience: Audience): void {
+function serviceSpecToV112(spec: Json, context: VersionContext): void {
 	dropIfEmpty(spec, 'Labels');
 	drop(spec, 'RollbackConfig');
 	drop(at(spec, 'UpdateConfig'), 'Monitor', 'MaxFailureRatio', 'Order');
-	if (!audience.era.capabilities.joinTokens) drop(at(spec, 'UpdateConfig'), 'FailureAction');
+	if (!context.era.capabilities.joinTokens) drop(at(spec, 'UpdateConfig'), 'FailureAction');
 	const template = at(spec, 'TaskTemplate');
 	drop(template, 'Runtime');
-	firstTaskSpec(template);
-	firstPorts(at(spec, 'EndpointSpec'));
+	taskSpecToV112(template);
+	portsToV112(at(spec, 'EndpointSpec'));
 }
 
-function firstTaskSpec(template: Json): void {
+function taskSpecToV112(template: Json): void {
 	drop(template, 'ForceUpdate', 'NetworkAttachmentSpec');
 	drop(
 		at(template, 'ContainerSpec'),
@@ -386,14 +386,14 @@ function firstTaskSpec(template: Json): void {
 }
 
 /** Removes `PublishMode`, because Docker 1.12 published every port through the routing mesh. */
-function firstPorts(endpoint: Json): void {
+function portsToV112(endpoint: Json): void {
 	for (const port of (endpoint['Ports'] as Json[] | undefined) ?? []) drop(port, 'PublishMode');
 }
 
-function firstTask(task: Json): void {
+function taskToV112(task: Json): void {
 	dropIfEmpty(task, 'Labels');
 	drop(task, 'JobIteration', 'GenericResources');
-	firstTaskSpec(at(task, 'Spec'));
+	taskSpecToV112(at(task, 'Spec'));
 	const status = at(task, 'Status');
 	drop(status, 'PortStatus');
 	const container = (status['ContainerStatus'] ??= {}) as Json;
@@ -405,7 +405,7 @@ function firstTask(task: Json): void {
 	}
 }
 
-function firstSwarm(swarm: Json): void {
+function swarmToV112(swarm: Json): void {
 	drop(swarm, 'TLSInfo', 'RootRotationInProgress', 'DefaultAddrPool', 'SubnetSize', 'DataPathPort');
 	const spec = at(swarm, 'Spec');
 	dropIfEmpty(spec, 'Labels');

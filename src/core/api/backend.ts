@@ -25,7 +25,7 @@ export interface Backend {
 	readonly system: SystemBackend;
 	readonly containers: ContainerBackend;
 	readonly images: ImageBackend;
-	readonly making: ImageMakingBackend;
+	readonly imageCreation: ImageCreationBackend;
 	/** This engine's local networks. The routes merge them with the swarm's networks. */
 	readonly networks: NetworkBackend;
 	readonly volumes: VolumeBackend;
@@ -171,17 +171,17 @@ export interface ImageBackend {
 }
 
 /** Builds, commits, imports and exports images. Archives are encoded as strings (see sim/stream.ts). */
-export interface ImageMakingBackend {
+export interface ImageCreationBackend {
 	/** Builds an image from the build context in `archive`, and streams BuildMessage lines. */
 	build(archive: string, options: BuildOptions): Process<ApiStream>;
 	/** @returns the image's ID */
-	commit(container: string, work: image.ImageWork & { author: string; pause: boolean }): Process<string>;
+	commit(container: string, options: image.NewImageOptions & { author: string; pause: boolean }): Process<string>;
 	export(container: string): Process<string>;
 	/**
 	 * Imports a filesystem as an image, and streams JsonMessage lines.
 	 * @param source a URL, or '-' to use `archive`
 	 */
-	import(source: string, archive: string, work: image.ImageWork & { platform: string }): Process<ApiStream>;
+	import(source: string, archive: string, options: image.NewImageOptions & { platform: string }): Process<ApiStream>;
 	/** @param platform a JSON-encoded platform, or '' for any platform */
 	save(names: readonly string[], platform: string): Process<string>;
 	/** Loads images from an archive, and streams the progress as JsonMessage lines. */

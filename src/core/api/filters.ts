@@ -6,7 +6,7 @@ import type { Filters } from './wire/filters.ts';
  * Throws an ApiError if a filter key isn't in `accepted`. Sources of the message: a real Docker 20.10.24; moby 28
  * api/types/filters/errors.go.
  */
-export function acceptFilters(era: Era, filters: Filters, accepted: readonly string[]): void {
+export function validateFilters(era: Era, filters: Filters, accepted: readonly string[]): void {
 	const word = era.capabilities.lowerCaseErrors ? 'invalid' : 'Invalid';
 	for (const key of Object.keys(filters)) {
 		if (!accepted.includes(key)) throw new ApiError('invalid', `${word} filter '${key}'`);
@@ -19,7 +19,7 @@ export function acceptFilters(era: Era, filters: Filters, accepted: readonly str
  * @param isStrict true to accept only 'true' and 'false', not '1' and '0'
  * @throws ApiError (400)
  */
-export function truthOf(era: Era, filters: Filters, key: string, isStrict = false): boolean | undefined {
+export function booleanFilter(era: Era, filters: Filters, key: string, isStrict = false): boolean | undefined {
 	const given = filters[key] ?? [];
 	if (given.length === 0) return undefined;
 	const has = (word: string, digit: string): boolean => given.includes(word) || (!isStrict && given.includes(digit));

@@ -1,17 +1,17 @@
 import type { ApiRequest, ApiResponse } from './wire/http.ts';
 
 /** Observes a response before it's sent. Returns the same response, or a copy with a wrapped stream. */
-export type Listener = (request: ApiRequest, response: ApiResponse, apiVersion: string) => ApiResponse;
+export type ResponseHook = (request: ApiRequest, response: ApiResponse, apiVersion: string) => ApiResponse;
 
-let listener: Listener | undefined;
+let hook: ResponseHook | undefined;
 
 /**
  * Sets a hook that sees every API response, and returns the previous hook. Tests use it to validate responses against
  * Docker's API specification. It's global because tests create engines in many different ways.
  */
-export function overhear(by: Listener | undefined): Listener | undefined {
-	const before = listener;
-	listener = by;
+export function setResponseHook(next: ResponseHook | undefined): ResponseHook | undefined {
+	const before = hook;
+	hook = next;
 	return before;
 }
 
@@ -19,6 +19,6 @@ export function overhear(by: Listener | undefined): Listener | undefined {
  * Passes a response through the hook, if one is set.
  * @param apiVersion the engine's API version
  */
-export function heard(request: ApiRequest, response: ApiResponse, apiVersion: string): ApiResponse {
-	return listener ? listener(request, response, apiVersion) : response;
+export function applyResponseHook(request: ApiRequest, response: ApiResponse, apiVersion: string): ApiResponse {
+	return hook ? hook(request, response, apiVersion) : response;
 }

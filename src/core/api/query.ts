@@ -36,8 +36,8 @@ export class Query {
 	}
 
 	/** Source: moby api/server/httputils/form.go, BoolValue. */
-	flag(key: string, otherwise = false): boolean {
-		if (!this.has(key)) return otherwise;
+	flag(key: string, defaultValue = false): boolean {
+		if (!this.has(key)) return defaultValue;
 		return !['', '0', 'no', 'false', 'none'].includes(this.get(key).trim().toLowerCase());
 	}
 

@@ -7,7 +7,7 @@ import { isOlder, type ApiVersion } from '../era/api-version.ts';
 import type { ApiRequest, ApiResponse, ApiStream } from './wire/http.ts';
 
 /** The parsed request that is passed to a route handler. */
-export interface Call {
+export interface RouteContext {
 	readonly backend: Backend;
 	readonly era: Era;
 	/** The API version in the request path. Defaults to the engine's API version. */
@@ -45,7 +45,7 @@ export interface Route {
 	takes?: Resource;
 	/** The Go struct that the body is read into. */
 	body?: BodyName;
-	handler(call: Call): Process<ApiResponse>;
+	handler(call: RouteContext): Process<ApiResponse>;
 }
 
 export type Resource =
@@ -80,7 +80,7 @@ export function streaming(stream: ApiStream, headers: Record<string, string> = {
 }
 
 /** Creates a response that streams container logs. */
-export function printed(stream: ApiStream, call: Pick<Call, 'era' | 'version'>): ApiResponse {
+export function logResponse(stream: ApiStream, call: Pick<RouteContext, 'era' | 'version'>): ApiResponse {
 	return streaming(
 		stream,
 		call.era.capabilities.typedStreams ? { 'Content-Type': outputType(stream, call.version) } : {}
@@ -88,7 +88,7 @@ export function printed(stream: ApiStream, call: Pick<Call, 'era' | 'version'>):
 }
 
 /** Creates a response that upgrades the connection to a raw stream, for attach and exec. */
-export function hijacked(stream: ApiStream, { version }: Pick<Call, 'version'>): ApiResponse {
+export function hijacked(stream: ApiStream, { version }: Pick<RouteContext, 'version'>): ApiResponse {
 	return {
 		status: 101,
 		headers: { 'Content-Type': outputType(stream, version), Connection: 'Upgrade', Upgrade: 'tcp' },

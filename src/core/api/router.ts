@@ -4,16 +4,16 @@ import { LimitError } from '../sim/limits.ts';
 import { andThen, Deferred, type Process } from '../sim/process.ts';
 import type { Scope } from '../sim/scope.ts';
 import type { Sim } from '../sim/sim.ts';
-import { adjustAnswer, adjustError, adjustRequest } from './adjust.ts';
+import { adjustResponse, adjustError, adjustRequest } from './adjust.ts';
 import type { Backend } from './backend.ts';
 import { copyJson } from './compact.ts';
 import { readBody } from './bodies/read.ts';
 import { ApiError } from './error.ts';
-import { heard } from './overhear.ts';
+import { applyResponseHook } from './overhear.ts';
 import { POLL_HEADER } from './wire/poll.ts';
 import { Query } from './query.ts';
 import { relay } from './relay.ts';
-import type { Call, Route } from './route.ts';
+import type { RouteContext, Route } from './route.ts';
 import { nodeRoutes } from './routes/nodes.ts';
 import { serviceRoutes } from './routes/services.ts';
 import { swarmRoutes } from './routes/swarm.ts';
@@ -37,7 +37,7 @@ export interface ApiOptions {
 }
 
 /** Returned when the daemon isn't running. Status 0 means that no HTTP response arrived. */
-const NOBODY_LISTENS: ApiResponse = { status: 0, headers: {} };
+const DAEMON_NOT_RUNNING: ApiResponse = { status: 0, headers: {} };
 
 /**
  * Creates the result for a request that was aborted because the daemon stopped. The body is the client's complete error
@@ -52,7 +52,7 @@ function connectionClosed({ method, path }: ApiRequest): ApiResponse {
 /**
  * Routes that are available without loading the lazy route table. Their paths must not overlap with any other route.
  */
-const FIRST_ROUTES: readonly Route[] = [
+const EAGER_ROUTES: readonly Route[] = [
 	...systemRoutes,
 	...swarmRoutes,
 	...nodeRoutes,
@@ -69,12 +69,12 @@ interface CompiledRoute extends Route {
 export function createApi(options: ApiOptions): ApiHandler {
 	const { era, sim, scope, where } = options;
 	const compiled = (routes: readonly Route[]): CompiledRoute[] =>
-		routes.filter((route) => isOffered(route, era)).map(compile);
-	const first = compiled(FIRST_ROUTES);
+		routes.filter((route) => isSupported(route, era)).map(compile);
+	const first = compiled(EAGER_ROUTES);
 	let all: readonly CompiledRoute[] | undefined;
 	let requests = 0;
 
-	function* find(method: string, of: string): Process<Found | undefined> {
+	function* find(method: string, of: string): Process<RouteMatch | undefined> {
 		return (
 			findRoute(first, method, of) ?? findRoute((all ??= compiled((yield* options.all.load()).ROUTES)), method, of)
 		);
@@ -93,12 +93,12 @@ export function createApi(options: ApiOptions): ApiHandler {
 			if (response.status >= 400 && response.status !== 404 && !path.includes('/distribution/'))
 				sim.trace.error(where, (response.body as { message?: string } | undefined)?.message ?? '');
 		}
-		return heard(request, response, era.engine.apiVersion);
+		return applyResponseHook(request, response, era.engine.apiVersion);
 	}
 
 	if (!scope) return answer;
 	return function* (request) {
-		if (scope.isEnded) return NOBODY_LISTENS;
+		if (scope.isEnded) return DAEMON_NOT_RUNNING;
 		const answered = new Deferred<ApiResponse>();
 		const body = andThen(
 			() => answer(request),
@@ -119,7 +119,7 @@ export function createApi(options: ApiOptions): ApiHandler {
 	};
 }
 
-function isOffered(route: Route, era: Era): boolean {
+function isSupported(route: Route, era: Era): boolean {
 	const { apiVersion } = era.engine;
 	if (route.since !== undefined && isOlder(apiVersion, route.since)) return false;
 	return route.until === undefined || isOlder(apiVersion, route.until);
@@ -136,30 +136,30 @@ function compile(route: Route): CompiledRoute {
 
 function* handle(
 	options: ApiOptions,
-	find: (method: string, path: string) => Process<Found | undefined>,
+	find: (method: string, path: string) => Process<RouteMatch | undefined>,
 	request: ApiRequest
 ): Process<ApiResponse> {
 	const { era, backend } = options;
 	const headers = commonHeaders(era);
-	const { version, isAsked, path, query } = parsePath(era, request.path);
+	const { version, hasVersion, path, query } = parsePath(era, request.path);
 	// Docker accepts OPTIONS on every path (moby api/server/router/system/system.go).
 	if ((request.method as string) === 'OPTIONS') return { status: 200, headers };
 	const found = yield* find(request.method, path);
 	// Docker's middleware doesn't run for unknown paths, so omit the common headers.
-	if (!found) return failure(request, new ApiError('notFound', 'page not found'), {});
+	if (!found) return errorResponse(request, new ApiError('notFound', 'page not found'), {});
 	// Before API 1.24 errors were plain text (moby api/server/errorhandler.go).
-	const isPlain = isAsked && isOlder(version, '1.24');
+	const isPlain = hasVersion && isOlder(version, '1.24');
 	try {
 		checkVersion(era, version);
 	} catch (error) {
 		if (!(error instanceof ApiError)) throw error;
 		const { 'Docker-Experimental': _, ...known } = headers;
-		return failure(request, adjustError(error, era), known, isPlain);
+		return errorResponse(request, adjustError(error, era), known, isPlain);
 	}
 	const { route, params } = found;
 	const contentType = headerOf(request, 'Content-Type');
-	const audience = { version, clientVersion: headerOf(request, 'version'), era };
-	const call: Call = {
+	const versions = { version, clientVersion: headerOf(request, 'version'), era };
+	const call: RouteContext = {
 		backend,
 		era,
 		version,
@@ -167,22 +167,23 @@ function* handle(
 		query: new Query(query, era),
 		header: (name) => headerOf(request, name),
 		text: () => (typeof request.body === 'string' ? request.body : ''),
-		json: <T>() => adjustRequest(route.takes, readBody(request.body, contentType, route.body, era), audience) as T
+		json: <T>() => adjustRequest(route.takes, readBody(request.body, contentType, route.body, era), versions) as T
 	};
 	try {
 		const response = yield* route.handler(call);
 		const result: ApiResponse = { ...response, headers: { ...headers, ...response.headers } };
-		if (response.body !== undefined) result.body = adjustAnswer(route.answers, copyJson(response.body), audience);
+		if (response.body !== undefined) result.body = adjustResponse(route.answers, copyJson(response.body), versions);
 		if (request.method === 'HEAD') delete result.body;
 		return result;
 	} catch (error) {
-		if (error instanceof LimitError) return failure(request, new ApiError('invalid', error.message), headers, isPlain);
+		if (error instanceof LimitError)
+			return errorResponse(request, new ApiError('invalid', error.message), headers, isPlain);
 		if (!(error instanceof ApiError)) throw error;
-		return failure(request, adjustError(error, era), headers, isPlain);
+		return errorResponse(request, adjustError(error, era), headers, isPlain);
 	}
 }
 
-function failure(
+function errorResponse(
 	{ method }: ApiRequest,
 	{ kind, status, message }: ApiError,
 	headers: Record<string, string>,
@@ -209,22 +210,22 @@ function headerOf(request: ApiRequest, name: string): string {
 	return '';
 }
 
-interface Address {
+interface ParsedPath {
 	version: string;
 	/** True if the path had a version prefix. */
-	isAsked: boolean;
+	hasVersion: boolean;
 	path: string;
 	query: string;
 }
 
-function parsePath(era: Era, full: string): Address {
+function parsePath(era: Era, full: string): ParsedPath {
 	const at = full.indexOf('?');
 	const path = at < 0 ? full : full.slice(0, at);
 	const query = at < 0 ? '' : full.slice(at + 1);
 	const prefixed = /^\/v(\d[\d.]*)(\/.*)$/.exec(path);
 	return prefixed
-		? { version: prefixed[1]!, isAsked: true, path: prefixed[2]!, query }
-		: { version: era.engine.apiVersion, isAsked: false, path, query };
+		? { version: prefixed[1]!, hasVersion: true, path: prefixed[2]!, query }
+		: { version: era.engine.apiVersion, hasVersion: false, path, query };
 }
 
 /** Throws if the engine doesn't support the API version. Source: moby api/server/middleware/version.go. */
@@ -246,12 +247,12 @@ function checkVersion(era: Era, version: string): void {
 	}
 }
 
-interface Found {
+interface RouteMatch {
 	route: CompiledRoute;
 	params: Record<string, string>;
 }
 
-function findRoute(routes: readonly CompiledRoute[], method: string, path: string): Found | undefined {
+function findRoute(routes: readonly CompiledRoute[], method: string, path: string): RouteMatch | undefined {
 	for (const route of routes) {
 		if (route.method !== method) continue;
 		const match = route.pattern.exec(path);

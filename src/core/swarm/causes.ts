@@ -17,7 +17,7 @@ import { isAtMost } from './task-state.ts';
  * An aspect of an object whose last change is tracked separately, so that unrelated updates don't replace it as a
  * cause.
  */
-type Side =
+type Aspect =
 	/** A service's replica count. */
 	| 'size'
 	/** A service's task template and endpoint spec. */
@@ -30,14 +30,14 @@ type Side =
 	| 'role';
 
 /** Records trace event `seq` as the latest change of the object and of each affected aspect. */
-export function noteChange({ latest }: Trace, change: Change, seq: number): void {
+export function recordChange({ latest }: Trace, change: Change, seq: number): void {
 	const { id } = change;
 	latest.set(id, seq);
 	if (change.kind === 'node' && (change.op === 'delete' || isInvalidNode(change.object))) latest.set(`${id} loss`, seq);
 	if (change.op === 'delete') return;
 	if (change.kind === 'node' && change.old && change.old.spec.desiredRole !== change.object.spec.desiredRole)
 		latest.set(`${id} role`, seq);
-	if (change.kind === 'task' && isOrder(change.object, change.old)) latest.set(`${id} order`, seq);
+	if (change.kind === 'task' && isManagerChange(change.object, change.old)) latest.set(`${id} order`, seq);
 	if (change.kind !== 'service') return;
 	const { isResized, isRemade } = compare(change.object, change.old);
 	if (isResized) latest.set(`${id} size`, seq);
@@ -45,11 +45,11 @@ export function noteChange({ latest }: Trace, change: Change, seq: number): void
 }
 
 /** Returns the trace event that last changed an object (or the given aspect of it), or 0 if there is none. */
-export function changeOf({ latest }: Trace, id: string | undefined, side?: Side): number {
-	return latest.get(side ? `${id} ${side}` : (id ?? '')) ?? 0;
+export function lastChangeOf({ latest }: Trace, id: string | undefined, aspect?: Aspect): number {
+	return latest.get(aspect ? `${id} ${aspect}` : (id ?? '')) ?? 0;
 }
 
-function isOrder(task: Task, old: Task | undefined): boolean {
+function isManagerChange(task: Task, old: Task | undefined): boolean {
 	return !old || task.desiredState !== old.desiredState || isAtMost(task.status.state, 'ASSIGNED');
 }
 

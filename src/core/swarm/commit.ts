@@ -9,17 +9,17 @@ import { SwarmError } from './swarm.ts';
 export function* commit<T>(store: MemoryStore, label: string, change: (tx: WriteTx) => T): Process<T> {
 	const done = new Deferred<void>();
 	let result: { value: T } | undefined;
-	let refusal: SwarmError | undefined;
+	let rejection: SwarmError | undefined;
 	const attempt = (tx: WriteTx): void => {
 		try {
 			result = { value: change(tx) };
 		} catch (error) {
 			if (!(error instanceof SwarmError)) throw error;
-			refusal = error;
+			rejection = error;
 			throw new StoreError('not exist', 'refused');
 		}
 	};
-	store.update(label, attempt, (error) => (error ? done.reject(refusal ?? asSwarmError(error)) : done.resolve()));
+	store.update(label, attempt, (error) => (error ? done.reject(rejection ?? asSwarmError(error)) : done.resolve()));
 	yield* done.wait();
 	return result!.value;
 }

@@ -54,7 +54,7 @@ export function constraintsOf(expressions: readonly string[] | undefined): Const
  * case-insensitive, without wildcards.
  */
 export function constraintMatches({ op, value }: Constraint, values: readonly string[]): boolean {
-	const equal = values.some((other) => sameWord(other, value));
+	const equal = values.some((other) => equalsIgnoreCase(other, value));
 	return op === '==' ? equal : !equal;
 }
 
@@ -79,12 +79,12 @@ export function labelOf(node: SwarmNode, key: string): string | undefined {
 function nodeMatchesOne(constraint: Constraint, node: SwarmNode): boolean {
 	const { key } = constraint;
 	const matches = (value: string | undefined): boolean => constraintMatches(constraint, [value ?? '']);
-	if (sameWord(key, 'node.id')) return matches(node.id);
-	if (sameWord(key, 'node.hostname')) return matches(node.description?.hostname);
-	if (sameWord(key, 'node.ip')) return addressMatches(constraint, node.status.addr ?? '');
-	if (sameWord(key, 'node.role')) return matches(node.role);
-	if (sameWord(key, 'node.platform.os')) return matches(node.description?.platform?.os);
-	if (sameWord(key, 'node.platform.arch')) return matches(node.description?.platform?.architecture);
+	if (equalsIgnoreCase(key, 'node.id')) return matches(node.id);
+	if (equalsIgnoreCase(key, 'node.hostname')) return matches(node.description?.hostname);
+	if (equalsIgnoreCase(key, 'node.ip')) return addressMatches(constraint, node.status.addr ?? '');
+	if (equalsIgnoreCase(key, 'node.role')) return matches(node.role);
+	if (equalsIgnoreCase(key, 'node.platform.os')) return matches(node.description?.platform?.os);
+	if (equalsIgnoreCase(key, 'node.platform.arch')) return matches(node.description?.platform?.architecture);
 	const label = labelOf(node, key);
 	// An unknown key never matches, even with `!=`.
 	return label !== undefined && matches(label);
@@ -103,9 +103,9 @@ function addressMatches({ op, value }: Constraint, nodeAddress: string): boolean
 }
 
 function hasPrefix(key: string, prefix: string): boolean {
-	return key.length > prefix.length && sameWord(key.slice(0, prefix.length), prefix);
+	return key.length > prefix.length && equalsIgnoreCase(key.slice(0, prefix.length), prefix);
 }
 
-function sameWord(a: string, b: string): boolean {
+function equalsIgnoreCase(a: string, b: string): boolean {
 	return a.toLowerCase() === b.toLowerCase();
 }

@@ -8,11 +8,11 @@ const ROOT = '/var/lib/docker/swarm';
 const hasNode = ({ node }: SwarmDisk): boolean => node !== undefined;
 const hasCertificate = ({ node }: SwarmDisk): boolean => Boolean(node?.nodeId);
 
-interface Part {
+interface StateFile {
 	path: string;
 	mode: number;
 	/** Returns true if the file should exist in the current state. */
-	isThere(disk: SwarmDisk): boolean;
+	shouldExist(disk: SwarmDisk): boolean;
 	/** Generates the file's content from the current state. */
 	text(disk: SwarmDisk): string;
 	/**
@@ -28,11 +28,11 @@ interface Part {
  *
  * Sources: swarmkit ca/config.go, raft/storage; moby daemon/cluster.
  */
-const PARTS: readonly Part[] = [
+const STATE_FILES: readonly StateFile[] = [
 	{
 		path: 'docker-state.json',
 		mode: 0o600,
-		isThere: hasNode,
+		shouldExist: hasNode,
 		text: ({ node }) =>
 			JSON.stringify({
 				LocalAddr: '',
@@ -52,13 +52,13 @@ const PARTS: readonly Part[] = [
 	{
 		path: 'state.json',
 		mode: 0o600,
-		isThere: hasNode,
+		shouldExist: hasNode,
 		text: ({ node }) => JSON.stringify(node!.remotes.map(({ nodeId, addr }) => ({ node_id: nodeId, addr })))
 	},
 	{
 		path: 'certificates/swarm-node.crt',
 		mode: 0o644,
-		isThere: hasCertificate,
+		shouldExist: hasCertificate,
 		text: ({ certificate }) => certificate ?? '',
 		take(disk, text) {
 			if (text !== '') disk.certificate = text;
@@ -67,7 +67,7 @@ const PARTS: readonly Part[] = [
 	{
 		path: 'certificates/swarm-node.key',
 		mode: 0o600,
-		isThere: hasCertificate,
+		shouldExist: hasCertificate,
 		text: ({ node }) => pem(node!.lockKey === undefined ? 'PRIVATE KEY' : 'ENCRYPTED PRIVATE KEY', pack(node)),
 		take(disk, text) {
 			if (text === '') delete disk.node;
@@ -77,13 +77,13 @@ const PARTS: readonly Part[] = [
 	{
 		path: 'certificates/swarm-root-ca.crt',
 		mode: 0o644,
-		isThere: hasCertificate,
+		shouldExist: hasCertificate,
 		text: ({ node }) => node!.rootCertificate ?? pem('CERTIFICATE', pack(node!.rootDigest))
 	},
 	{
 		path: 'raft/wal-v3-encrypted/0000000000000000-0000000000000000.wal',
 		mode: 0o600,
-		isThere: ({ raft }) => raft !== undefined,
+		shouldExist: ({ raft }) => raft !== undefined,
 		text: ({ raft }) => pack(raft),
 		take(disk, text) {
 			if (text === '') delete disk.raft;
@@ -93,7 +93,7 @@ const PARTS: readonly Part[] = [
 	{
 		path: 'worker/tasks.db',
 		mode: 0o644,
-		isThere: hasCertificate,
+		shouldExist: hasCertificate,
 		text: ({ tasks }) => pack(tasks),
 		take(disk, text) {
 			disk.tasks = text === '' ? {} : (unpack(text) as SwarmDisk['tasks']);
@@ -133,19 +133,19 @@ export class DiskFiles {
 			// Ignore file errors, because the directory is only needed in a swarm.
 			if (!(error instanceof FileError)) throw error;
 		}
-		for (const part of PARTS) {
-			const path = `${ROOT}/${part.path}`;
+		for (const stateFile of STATE_FILES) {
+			const path = `${ROOT}/${stateFile.path}`;
 			const inode = this.live.get(path);
 			const found = this.files.exists(path) ? this.files.open(path) : undefined;
-			if (found === inode && (!found || tellsPresent(found))) continue;
+			if (found === inode && (!found || isGenerated(found))) continue;
 			// Freeze the old file's content, since the file may still exist under another name.
 			if (inode) this.files.setContent(inode, inode.content);
 			this.live.delete(path);
 			try {
-				part.take?.(this.disk, found?.content ?? '');
+				stateFile.take?.(this.disk, found?.content ?? '');
 			} catch {
 				// Treat a corrupt file as missing. A corrupt Raft log also prevents the manager from starting.
-				part.take?.(this.disk, '');
+				stateFile.take?.(this.disk, '');
 				if (path.endsWith('.wal')) this.disk.isLogDamaged = true;
 			}
 		}
@@ -157,13 +157,17 @@ export class DiskFiles {
 	/** Creates and removes files to match the current state. Files that the user deleted aren't recreated. */
 	sync(): void {
 		const { files, disk, live } = this;
-		for (const part of PARTS) {
-			const path = `${ROOT}/${part.path}`;
-			const isThere = part.isThere(disk);
-			if (isThere === live.has(path)) continue;
-			if (isThere) {
+		for (const stateFile of STATE_FILES) {
+			const path = `${ROOT}/${stateFile.path}`;
+			const shouldExist = stateFile.shouldExist(disk);
+			if (shouldExist === live.has(path)) continue;
+			if (shouldExist) {
 				this.makeDirectories(disk);
-				const file = files.writeLive(path, () => (part.isThere(disk) ? part.text(disk) : ''), part.mode);
+				const file = files.writeLive(
+					path,
+					() => (stateFile.shouldExist(disk) ? stateFile.text(disk) : ''),
+					stateFile.mode
+				);
 				if (path.endsWith('.wal')) file.onRemoved = this.onLogRemoved;
 				live.set(path, file);
 			} else {
@@ -193,7 +197,7 @@ export class DiskFiles {
  * Returns true if the file's content is still generated, and hasn't been overwritten by a command like `cp` or `tar
  * -x`.
  */
-function tellsPresent(file: FileInode): boolean {
+function isGenerated(file: FileInode): boolean {
 	return Object.getOwnPropertyDescriptor(file, 'content')?.get !== undefined;
 }
 

@@ -67,7 +67,7 @@ type Context = Record<'Service' | 'Node' | 'Task', Record<string, unknown>>;
 
 function contextOf(task: Task, node: PlaceholderNode): Context {
 	const nodeId = task.nodeId ?? '';
-	const place = task.slot > 0 ? String(task.slot) : nodeId;
+	const slot = task.slot > 0 ? String(task.slot) : nodeId;
 	const { name, labels } = task.serviceAnnotations;
 	const ownName = task.annotations?.name ?? '';
 	return {
@@ -77,11 +77,16 @@ function contextOf(task: Task, node: PlaceholderNode): Context {
 			Hostname: node.hostname,
 			Platform: { Architecture: node.platform.architecture, OS: node.platform.os }
 		},
-		Task: { ID: task.id, Name: ownName === '' ? `${name}.${place}.${task.id}` : ownName, Slot: place }
+		Task: { ID: task.id, Name: ownName === '' ? `${name}.${slot}.${task.id}` : ownName, Slot: slot }
 	};
 }
 
-function fill(source: string, context: Context, functions = CONTAINER_FUNCTIONS, type = '*template.Context'): string {
+function expandTemplate(
+	source: string,
+	context: Context,
+	functions = CONTAINER_FUNCTIONS,
+	type = '*template.Context'
+): string {
 	if (!source.includes('{{')) return source;
 	const name = 'expansion';
 	try {
@@ -96,7 +101,7 @@ function fill(source: string, context: Context, functions = CONTAINER_FUNCTIONS,
 	}
 }
 
-function within<T>(what: string, expand: () => T): T {
+function withErrorPrefix<T>(what: string, expand: () => T): T {
 	try {
 		return expand();
 	} catch (error) {
@@ -113,18 +118,24 @@ export function expandContainerSpec(spec: ContainerSpec, task: Task, node: Place
 	const { env, mounts, hostname } = spec;
 	return {
 		...spec,
-		...(env && { env: within('expanding env failed', () => env.map((pair) => expandVariable(pair, context))) }),
-		...(mounts && {
-			mounts: within('expanding mounts failed', () => mounts.map((mount) => expandMount(mount, context)))
+		...(env && {
+			env: withErrorPrefix('expanding env failed', () => env.map((pair) => expandVariable(pair, context)))
 		}),
-		...(hostname !== undefined && { hostname: within('expanding hostname failed', () => fill(hostname, context)) })
+		...(mounts && {
+			mounts: withErrorPrefix('expanding mounts failed', () => mounts.map((mount) => expandMount(mount, context)))
+		}),
+		...(hostname !== undefined && {
+			hostname: withErrorPrefix('expanding hostname failed', () => expandTemplate(hostname, context))
+		})
 	};
 }
 
 function expandVariable(pair: string, context: Context): string {
 	const equals = pair.indexOf('=');
 	if (equals < 0) return pair;
-	const value = within(`expanding env ${goQuote(pair)}`, () => fill(pair.slice(equals + 1), context));
+	const value = withErrorPrefix(`expanding env ${goQuote(pair)}`, () =>
+		expandTemplate(pair.slice(equals + 1), context)
+	);
 	return pair.slice(0, equals + 1) + value;
 }
 
@@ -134,9 +145,9 @@ function expandMount(mount: Mount, context: Context): Mount {
 	return {
 		...mount,
 		...(mount.source !== undefined && {
-			source: within(`expanding mount source ${goQuote(source)}`, () => fill(source, context))
+			source: withErrorPrefix(`expanding mount source ${goQuote(source)}`, () => expandTemplate(source, context))
 		}),
-		target: within(`expanding mount target ${goQuote(target)}`, () => fill(target, context)),
+		target: withErrorPrefix(`expanding mount target ${goQuote(target)}`, () => expandTemplate(target, context)),
 		...(volume && { options: { ...options, VolumeOptions: expandVolume(volume, context) } })
 	};
 }
@@ -151,11 +162,11 @@ function expandVolume(volume: VolumeOptions, context: Context): VolumeOptions {
 	const options = driver?.Options;
 	return {
 		...volume,
-		...(labels && { Labels: within('expanding volume labels', () => expandMap(labels, context)) }),
+		...(labels && { Labels: withErrorPrefix('expanding volume labels', () => expandMap(labels, context)) }),
 		...(options && {
 			DriverConfig: {
 				...driver,
-				Options: within('expanding volume driver config', () => expandMap(options, context))
+				Options: withErrorPrefix('expanding volume driver config', () => expandMap(options, context))
 			}
 		})
 	};
@@ -165,7 +176,7 @@ function expandMap(map: Record<string, string>, context: Context): Record<string
 	return Object.fromEntries(
 		Object.entries(map).map(([key, value]) => [
 			key,
-			within(`expanding map entry ${goQuote(key)}=""`, () => fill(value, context))
+			withErrorPrefix(`expanding map entry ${goQuote(key)}=""`, () => expandTemplate(value, context))
 		])
 	);
 }
@@ -219,5 +230,5 @@ export function expandPayload(source: string, task: Task, payloads: Payloads): s
 	// Docker doesn't pass the node description here, so templates only see the node's ID. Source: moby
 	// executor/container/executor.go.
 	const node = { hostname: '', platform: { architecture: '', os: '' } };
-	return fill(source, contextOf(task, node), functions, '*template.PayloadContext');
+	return expandTemplate(source, contextOf(task, node), functions, '*template.PayloadContext');
 }

@@ -27,7 +27,7 @@ import { sleep } from '../sim/process.ts';
 import type { MachineFace, Program } from '../sim/sys.ts';
 import { DiskFiles } from '../swarm/disk-files.ts';
 import { createSwarmDisk } from '../swarm/disk.ts';
-import { Outsider } from '../swarm/membership/outsider.ts';
+import { LazySwarm } from '../swarm/membership/outsider.ts';
 import { adviceAbout, MISSING_ON_MACHINES } from './dead-ends.ts';
 import { tcpdumpOn } from './diagnostics/late.ts';
 import { diskTree } from './disk-tree.ts';
@@ -513,7 +513,7 @@ export class Machine implements MachineFace {
 			},
 			nextRequest: this.options.nextRequest,
 			createSwarm: (parts) =>
-				new Outsider({
+				new LazySwarm({
 					sim,
 					scope: parts.scope,
 					net,

@@ -9,7 +9,7 @@ export class DecodeError extends Error {
 type Json = Record<string, unknown>;
 
 /** The location of a value in the request body, for error messages. */
-interface Place {
+interface FieldLocation {
 	struct: string;
 	path: string;
 	/** True for a map element. Errors then name the element's type instead of the field's type. */
@@ -32,8 +32,8 @@ export function decodeBody(value: unknown, name: BodyName): unknown {
 	return struct(value ?? {}, name, { struct: '', path: '' });
 }
 
-function struct(value: unknown, name: string, place: Place): Json {
-	if (!isObject(value)) throw mismatch(value, place, name);
+function struct(value: unknown, name: string, location: FieldLocation): Json {
+	if (!isObject(value)) throw mismatch(value, location, name);
 	const shape = SHAPES.get(name)!;
 	for (const key of Object.keys(value)) {
 		const field = shape.has(key) ? key : [...shape.keys()].find((known) => known.toLowerCase() === key.toLowerCase());
@@ -42,32 +42,32 @@ function struct(value: unknown, name: string, place: Place): Json {
 			value[field] = value[key];
 			delete value[key];
 		}
-		const path = place.path === '' ? field : `${place.path}.${field}`;
+		const path = location.path === '' ? field : `${location.path}.${field}`;
 		const decoded = decode(value[field], shape.get(field)!, { struct: name, path });
 		if (decoded === undefined) delete value[field];
 		else value[field] = decoded;
 	}
 	for (const [field, type] of shape) {
-		if (type.startsWith('!')) value[field] ??= type === '!string' ? '' : struct({}, type.slice(1), place);
+		if (type.startsWith('!')) value[field] ??= type === '!string' ? '' : struct({}, type.slice(1), location);
 	}
 	return value;
 }
 
 /** Decodes a value as the given Go type. Returns undefined if the value is null and the type can't be nil. */
-function decode(value: unknown, type: string, place: Place): unknown {
+function decode(value: unknown, type: string, location: FieldLocation): unknown {
 	if (value === null) return /^[[m*s]/.test(type) && type !== 'string' ? null : undefined;
-	if (type === '!string') return decode(value, 'string', place);
-	if (type.startsWith('*') || type.startsWith('!')) return struct(value, type.slice(1), place);
-	if (type === '[]byte') return bytes(value, place);
+	if (type === '!string') return decode(value, 'string', location);
+	if (type.startsWith('*') || type.startsWith('!')) return struct(value, type.slice(1), location);
+	if (type === '[]byte') return bytes(value, location);
 	if (type.startsWith('[]')) {
-		if (!Array.isArray(value)) throw mismatch(value, place, type);
-		return value.map((item) => decode(item, type.slice(2), place) ?? zeroOf(type.slice(2)));
+		if (!Array.isArray(value)) throw mismatch(value, location, type);
+		return value.map((item) => decode(item, type.slice(2), location) ?? zeroOf(type.slice(2)));
 	}
 	if (type.startsWith('map[string]')) {
-		if (!isObject(value)) throw mismatch(value, place, type);
+		if (!isObject(value)) throw mismatch(value, location, type);
 		const inner = type.slice('map[string]'.length);
 		for (const key of Object.keys(value)) {
-			const decoded = decode(value[key], inner, { ...place, isInner: true });
+			const decoded = decode(value[key], inner, { ...location, isInner: true });
 			// Keep null only for pointers. `*Empty` stands for Go's struct{}, which can't be nil.
 			value[key] = decoded === null && inner.startsWith('*') && inner !== '*Empty' ? null : (decoded ?? zeroOf(inner));
 		}
@@ -76,30 +76,30 @@ function decode(value: unknown, type: string, place: Place): unknown {
 	if (type === 'strslice') {
 		if (Array.isArray(value)) {
 			// If the value isn't a string array, Docker tries to decode it as a string, so the error names that type.
-			if (value.some((item) => typeof item !== 'string' && item !== null)) throw mismatch(value, place, 'string');
-			return decode(value, '[]string', place);
+			if (value.some((item) => typeof item !== 'string' && item !== null)) throw mismatch(value, location, 'string');
+			return decode(value, '[]string', location);
 		}
-		if (typeof value !== 'string') throw mismatch(value, place, 'string');
+		if (typeof value !== 'string') throw mismatch(value, location, 'string');
 		return [value];
 	}
 	if (type === 'string') {
-		if (typeof value !== 'string') throw mismatch(value, place, type);
+		if (typeof value !== 'string') throw mismatch(value, location, type);
 		return value;
 	}
 	if (type === 'bool') {
-		if (typeof value !== 'boolean') throw mismatch(value, place, type);
+		if (typeof value !== 'boolean') throw mismatch(value, location, type);
 		return value;
 	}
-	if (typeof value !== 'number') throw mismatch(value, place, type);
+	if (typeof value !== 'number') throw mismatch(value, location, type);
 	const range = RANGES[type];
 	if (range && (!Number.isInteger(value) || value < range[0] || value > range[1]))
-		throw mismatch(value, place, type, `number ${value}`);
+		throw mismatch(value, location, type, `number ${value}`);
 	return value;
 }
 
 /** Validates a base64-encoded []byte. Like Go, reports the offset of the first invalid byte. */
-function bytes(value: unknown, place: Place): string {
-	if (typeof value !== 'string') throw mismatch(value, place, '[]uint8');
+function bytes(value: unknown, location: FieldLocation): string {
+	if (typeof value !== 'string') throw mismatch(value, location, '[]uint8');
 	const text = value.replace(/[\r\n]/g, '');
 	const good = /^[A-Za-z0-9+/]*/.exec(text)![0].length;
 	const padding = text.slice(good);
@@ -118,7 +118,7 @@ function zeroOf(type: string): unknown {
 
 function mismatch(
 	value: unknown,
-	{ struct: name, path, isInner }: Place,
+	{ struct: name, path, isInner }: FieldLocation,
 	type: string,
 	what = kindOf(value)
 ): DecodeError {

@@ -6,9 +6,13 @@ import { decodeBody, DecodeError } from './decode.ts';
 import type { BodyName } from './shapes.ts';
 
 /** For these request bodies, Docker 20.10 and older answer invalid JSON with status 500 instead of 400. */
-const BLAMED_ON_ENGINE: readonly (BodyName | undefined)[] = ['ContainerConfigWrapper', 'ContainerUpdate', 'AuthConfig'];
+const SERVER_ERROR_BODIES: readonly (BodyName | undefined)[] = [
+	'ContainerConfigWrapper',
+	'ContainerUpdate',
+	'AuthConfig'
+];
 /** Docker 20.10 and older check the Content-Type only for these request bodies. Newer versions always check it. */
-const TYPE_CHECKED: readonly (BodyName | undefined)[] = [
+const CONTENT_TYPE_CHECKED: readonly (BodyName | undefined)[] = [
 	'ContainerConfigWrapper',
 	'ContainerUpdate',
 	'ExecConfig',
@@ -26,13 +30,13 @@ const TYPE_CHECKED: readonly (BodyName | undefined)[] = [
  */
 export function readBody(body: unknown, contentType: string, name: BodyName | undefined, era: Era): unknown {
 	const { strictJson } = era.capabilities;
-	const isBlamed = BLAMED_ON_ENGINE.includes(name) && !strictJson;
+	const isServerError = SERVER_ERROR_BODIES.includes(name) && !strictJson;
 	const bad = (message: string): ApiError =>
-		new ApiError(isBlamed ? 'system' : 'invalid', strictJson ? `invalid JSON: ${message}` : message);
+		new ApiError(isServerError ? 'system' : 'invalid', strictJson ? `invalid JSON: ${message}` : message);
 	const isText = typeof body === 'string' && body !== '';
-	if (isText && (strictJson || TYPE_CHECKED.includes(name)) && !/^application\/json *(;|$)/i.test(contentType))
+	if (isText && (strictJson || CONTENT_TYPE_CHECKED.includes(name)) && !/^application\/json *(;|$)/i.test(contentType))
 		throw new ApiError('invalid', `Content-Type specified (${contentType}) must be 'application/json'`);
-	if (body === undefined || body === '') throw bad(isBlamed ? 'EOF' : 'got EOF while reading request body');
+	if (body === undefined || body === '') throw bad(isServerError ? 'EOF' : 'got EOF while reading request body');
 	let value: unknown;
 	if (typeof body === 'string') {
 		const { fault, end, after } = firstJson(body);

@@ -14,7 +14,7 @@ export const buildRoutes: readonly Route[] = [
 		*handler({ backend, query, header, text }) {
 			const unknown = NOT_MODELLED.find((name) => query.flag(name) && query.get(name) !== 'null');
 			if (unknown) throw new ApiError('notImplemented', `swarmlab does not simulate ${unknown} of POST /build`);
-			const stream = yield* backend.making.build(text(), {
+			const stream = yield* backend.imageCreation.build(text(), {
 				dockerfile: query.get('dockerfile') || 'Dockerfile',
 				tags: query.all('t'),
 				args: pairs(query, 'buildargs', 'build args'),

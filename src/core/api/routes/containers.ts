@@ -1,7 +1,7 @@
 import type { Process } from '../../sim/process.ts';
 import type { Pending } from '../backend.ts';
 import { ApiError } from '../error.ts';
-import { empty, hijacked, json, printed, streaming, type Call, type Route } from '../route.ts';
+import { empty, hijacked, json, logResponse, streaming, type RouteContext, type Route } from '../route.ts';
 import type { ContainerWaitResponse, ExecCreateRequest, ExecStartRequest } from '../wire/container.ts';
 import type { ApiResponse, ApiStream } from '../wire/http.ts';
 import { isOlder } from '../../era/api-version.ts';
@@ -65,7 +65,7 @@ export const containerRoutes: readonly Route[] = [
 		path: '/containers/:id*/logs',
 		*handler(call) {
 			const { backend, params, query } = call;
-			return printed(yield* backend.containers.logs(params['id']!, logOptions(query)), call);
+			return logResponse(yield* backend.containers.logs(params['id']!, logOptions(query)), call);
 		}
 	},
 	{
@@ -133,7 +133,7 @@ export const containerRoutes: readonly Route[] = [
 			if (!known && condition !== '' && era.capabilities.strictQueries)
 				throw new ApiError('invalid', `invalid condition: "${condition}"`);
 			const pending = yield* backend.containers.wait(params['id']!, known ?? CONDITIONS[0]);
-			return streaming(waiting(pending), { 'Content-Type': 'application/json' });
+			return streaming(waitStream(pending), { 'Content-Type': 'application/json' });
 		}
 	},
 	{
@@ -184,7 +184,7 @@ export const containerRoutes: readonly Route[] = [
 /**
  * Creates the route POST /containers/ID/`name`. It responds with 304 if `run` returns false, and with 204 otherwise.
  */
-function action(name: string, run: (call: Call) => Process<boolean | void>): Route {
+function action(name: string, run: (call: RouteContext) => Process<boolean | void>): Route {
 	return {
 		method: 'POST',
 		path: `/containers/:id*/${name}`,
@@ -195,13 +195,13 @@ function action(name: string, run: (call: Call) => Process<boolean | void>): Rou
 	};
 }
 
-function stopOptions({ query }: Call): { signal?: string; timeout?: number } {
+function stopOptions({ query }: RouteContext): { signal?: string; timeout?: number } {
 	const timeout = query.integer('t');
 	const signal = query.get('signal');
 	return { ...(timeout !== undefined && { timeout }), ...(signal !== '' && { signal }) };
 }
 
-function size(query: Call['query']): { height: number; width: number } {
+function size(query: RouteContext['query']): { height: number; width: number } {
 	const [height, width] = (['h', 'w'] as const).map((key) => {
 		const text = query.get(key);
 		if (!/^[+-]?\d+$/.test(text)) throw new ApiError('invalid', `strconv.Atoi: parsing "${text}": invalid syntax`);
@@ -214,7 +214,7 @@ function size(query: Call['query']): { height: number; width: number } {
  * Wraps a pending wait result in a stream, so that the headers are sent immediately. Once the client has the headers,
  * it can't miss the container's exit.
  */
-function waiting(pending: Pending<ContainerWaitResponse>): ApiStream {
+function waitStream(pending: Pending<ContainerWaitResponse>): ApiStream {
 	let isRead = false;
 	return {
 		*read() {

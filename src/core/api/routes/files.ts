@@ -1,7 +1,7 @@
 import { empty, json, type Route } from '../route.ts';
 
 /** Secrets (API 1.25) and configs (1.30). Source: moby api/server/router/swarm/cluster_routes.go. */
-export const fileRoutes: readonly Route[] = [
+export const secretAndConfigRoutes: readonly Route[] = [
 	{
 		method: 'GET',
 		path: '/secrets',

@@ -2,7 +2,7 @@ import { ApiError } from '../error.ts';
 import type { Query } from '../query.ts';
 import { empty, json, streaming, type Route } from '../route.ts';
 import { isOlder, type ApiVersion } from '../../era/api-version.ts';
-import type { ImageWork } from '../wire/image.ts';
+import type { NewImageOptions } from '../wire/image.ts';
 import { buildRoutes } from './build.ts';
 
 const ARCHIVE = { 'Content-Type': 'application/x-tar' };
@@ -29,7 +29,10 @@ export const imageRoutes: readonly Route[] = [
 			const image = query.get('fromImage');
 			const stream =
 				image === ''
-					? yield* backend.making.import(query.get('fromSrc'), text(), { ...imageWork(query, 'message'), platform })
+					? yield* backend.imageCreation.import(query.get('fromSrc'), text(), {
+							...newImageOptions(query, 'message'),
+							platform
+						})
 					: yield* backend.images.pull(image, query.get('tag'), header('X-Registry-Auth'), platform);
 			return streaming(stream, { 'Content-Type': 'application/json' });
 		}
@@ -48,15 +51,15 @@ export const imageRoutes: readonly Route[] = [
 		*handler({ backend, query, version }) {
 			// Source: moby api/server/router/container/commit.go; a configuration in the body is not modelled.
 			const pause = query.flag('pause', !isOlder(version, '1.13'));
-			const work = { ...imageWork(query, 'comment'), author: query.get('author'), pause };
-			return json(201, { Id: yield* backend.making.commit(query.get('container'), work) });
+			const options = { ...newImageOptions(query, 'comment'), author: query.get('author'), pause };
+			return json(201, { Id: yield* backend.imageCreation.commit(query.get('container'), options) });
 		}
 	},
 	{
 		method: 'GET',
 		path: '/containers/:id*/export',
 		*handler({ backend, params }) {
-			const archive = yield* backend.making.export(params['id']!);
+			const archive = yield* backend.imageCreation.export(params['id']!);
 			return { status: 200, headers: { 'Content-Type': 'application/octet-stream' }, body: archive };
 		}
 	},
@@ -64,7 +67,7 @@ export const imageRoutes: readonly Route[] = [
 		method: 'GET',
 		path: '/images/get',
 		*handler({ backend, query, version }) {
-			const archive = yield* backend.making.save(query.all('names'), platformOf(query, version));
+			const archive = yield* backend.imageCreation.save(query.all('names'), platformOf(query, version));
 			return { status: 200, headers: ARCHIVE, body: archive };
 		}
 	},
@@ -72,7 +75,7 @@ export const imageRoutes: readonly Route[] = [
 		method: 'GET',
 		path: '/images/:name*/get',
 		*handler({ backend, params, query, version }) {
-			const archive = yield* backend.making.save([params['name']!], platformOf(query, version));
+			const archive = yield* backend.imageCreation.save([params['name']!], platformOf(query, version));
 			return { status: 200, headers: ARCHIVE, body: archive };
 		}
 	},
@@ -81,7 +84,7 @@ export const imageRoutes: readonly Route[] = [
 		path: '/images/load',
 		*handler({ backend, query, version, text }) {
 			const isQuiet = query.flag('quiet', true);
-			const stream = yield* backend.making.load(text(), isQuiet, platformOf(query, version));
+			const stream = yield* backend.imageCreation.load(text(), isQuiet, platformOf(query, version));
 			return streaming(stream, { 'Content-Type': 'application/json' });
 		}
 	},
@@ -135,7 +138,7 @@ export const imageRoutes: readonly Route[] = [
 	}
 ];
 
-function imageWork(query: Query, comment: string): ImageWork {
+function newImageOptions(query: Query, comment: string): NewImageOptions {
 	return {
 		repository: query.get('repo'),
 		tag: query.get('tag'),

@@ -7,10 +7,10 @@ import type { Query } from '../query.ts';
  * api/server/router/container/container_routes.go.
  * @param errorKind the kind of ApiError to throw if neither stdout nor stderr is selected
  */
-export function logOptions(query: Query, blame: 'invalid' | 'system' = 'invalid'): LogOptions {
+export function logOptions(query: Query, errorKind: 'invalid' | 'system' = 'invalid'): LogOptions {
 	const stdout = query.flag('stdout');
 	const stderr = query.flag('stderr');
-	if (!stdout && !stderr) throw new ApiError(blame, 'Bad parameters: you must choose at least one stream');
+	if (!stdout && !stderr) throw new ApiError(errorKind, 'Bad parameters: you must choose at least one stream');
 	const since = query.seconds('since');
 	const until = query.seconds('until');
 	// A non-numeric `tail` selects all lines.

@@ -1,15 +1,15 @@
 import type { Era } from '../../era/era.ts';
 import type { Process } from '../../sim/process.ts';
-import { addressUse } from '../address-use.ts';
+import { addressUsage } from '../address-use.ts';
 import { ApiError } from '../error.ts';
-import { acceptFilters, matchExact, matchLabels } from '../filters.ts';
-import { empty, json, type Call, type Route } from '../route.ts';
+import { validateFilters, matchExact, matchLabels } from '../filters.ts';
+import { empty, json, type RouteContext, type Route } from '../route.ts';
 import { isOlder } from '../../era/api-version.ts';
 import type { Filters } from '../wire/filters.ts';
 import type { EndpointSettings, Network, NetworkCreateRequest, NetworkStatus } from '../wire/network.ts';
 import { isPredefinedNetwork } from '../wire/predefined-networks.ts';
 
-const ACCEPTED = ['dangling', 'driver', 'id', 'label', 'name', 'scope', 'type'];
+const ACCEPTED_FILTERS = ['dangling', 'driver', 'id', 'label', 'name', 'scope', 'type'];
 
 /**
  * Routes for both local and swarm networks. On a manager, listings show the swarm's version of a network instead of the
@@ -22,14 +22,14 @@ export const networkRoutes: readonly Route[] = [
 		answers: 'network',
 		*handler({ backend, era, query, version }) {
 			const filters = query.filters();
-			acceptFilters(era, filters, ACCEPTED);
+			validateFilters(era, filters, ACCEPTED_FILTERS);
 			checkValues(filters);
-			const listed = yield* allNetworks(backend, (network) => isAskedFor(network, filters, era));
+			const listed = yield* allNetworks(backend, (network) => matchesManagerFilters(network, filters, era));
 			const networks = listed.filter((network) => matches(network, filters));
 			if (!isOlder(version, '1.28'))
 				return json(
 					200,
-					networks.map((network) => inList(network, era))
+					networks.map((network) => toListEntry(network, era))
 				);
 			const whole: Network[] = [];
 			for (const { Id } of networks) whole.push(yield* findNetwork(backend, Id, ''));
@@ -125,7 +125,7 @@ export const networkRoutes: readonly Route[] = [
 	}
 ];
 
-type Backend = Call['backend'];
+type Backend = RouteContext['backend'];
 
 function* allNetworks(backend: Backend, isListed: (network: Network) => boolean): Process<Network[]> {
 	const swarm = (yield* backend.swarm.networks()).filter(isListed);
@@ -138,7 +138,7 @@ function* allNetworks(backend: Backend, isListed: (network: Network) => boolean)
  * Applies the manager's name and ID filters to a swarm network. They run before the engine's filters and can be
  * stricter. Source: moby daemon/cluster/networks.go, GetNetworks.
  */
-function isAskedFor(network: Network, { name = [], id = [] }: Filters, { capabilities }: Era): boolean {
+function matchesManagerFilters(network: Network, { name = [], id = [] }: Filters, { capabilities }: Era): boolean {
 	const rule = capabilities.swarmNetworkNames;
 	if (rule === 'part') return true;
 	return (
@@ -151,7 +151,7 @@ function isAskedFor(network: Network, { name = [], id = [] }: Filters, { capabil
 /**
  * Converts a network to a list entry. Since API 1.28, lists omit the attached containers (docs/api/version-history.md).
  */
-function inList(network: Network, era: Era): Partial<Network> {
+function toListEntry(network: Network, era: Era): Partial<Network> {
 	const { Peers: _peers, ...rest } = network;
 	const { Containers: containers, ...summary } = rest;
 	return era.capabilities.leanNetworks ? summary : { ...rest, Containers: containers === null ? null : {} };
@@ -163,7 +163,7 @@ function inList(network: Network, era: Era): Partial<Network> {
  */
 function* statusOf(backend: Backend, { Id, Scope, IPAM, Containers }: Network): Process<NetworkStatus> {
 	const ofSwarm = Scope === 'swarm' ? yield* backend.swarm.addressesOn(Id) : undefined;
-	return addressUse(IPAM.Config ?? [], ofSwarm ?? Object.values(Containers ?? {}).map((each) => each.IPv4Address));
+	return addressUsage(IPAM.Config ?? [], ofSwarm ?? Object.values(Containers ?? {}).map((each) => each.IPv4Address));
 }
 
 /**
@@ -171,15 +171,20 @@ function* statusOf(backend: Backend, { Id, Scope, IPAM, Containers }: Network): 
  * includes its containers.
  * @throws ApiError if there is no match or more than one
  */
-function* findNetwork(backend: Backend, term: string, scope: string, refusal = ambiguousToShow): Process<Network> {
+function* findNetwork(
+	backend: Backend,
+	term: string,
+	scope: string,
+	ambiguityError = ambiguousOnInspect
+): Process<Network> {
 	const local = (yield* backend.networks.find(term)).filter((n) => scope === '' || n.Scope === scope);
 	const whole = local.find((network) => network.Id === term);
 	if (whole) return whole;
 	// An ID match or `scope=swarm` selects the swarm network even if a local network has the same name. This makes the
 	// swarm's unlisted `host` and `bridge` networks reachable.
-	const meant = yield* swarmNetwork(backend, term);
-	if (meant && scope !== 'local' && (scope === 'swarm' || meant.Id.startsWith(term))) {
-		return local.find((network) => network.Id === meant.Id) ?? meant;
+	const swarmMatch = yield* swarmNetwork(backend, term);
+	if (swarmMatch && scope !== 'local' && (scope === 'swarm' || swarmMatch.Id.startsWith(term))) {
+		return local.find((network) => network.Id === swarmMatch.Id) ?? swarmMatch;
 	}
 	const swarm = scope === 'local' ? [] : yield* backend.swarm.networks();
 	const candidates = [...local, ...swarm.filter((network) => !local.some((known) => known.Id === network.Id))];
@@ -187,10 +192,10 @@ function* findNetwork(backend: Backend, term: string, scope: string, refusal = a
 	if (byId) return byId;
 	const byName = candidates.filter((network) => network.Name === term);
 	if (byName.length === 1) return byName[0]!;
-	if (byName.length > 1) throw refusal(term, byName.length, 'name');
+	if (byName.length > 1) throw ambiguityError(term, byName.length, 'name');
 	const byPrefix = candidates.filter((network) => network.Id.startsWith(term));
 	if (byPrefix.length === 1) return byPrefix[0]!;
-	if (byPrefix.length > 1) throw refusal(term, byPrefix.length, 'ID prefix');
+	if (byPrefix.length > 1) throw ambiguityError(term, byPrefix.length, 'ID prefix');
 	throw new ApiError('notFound', `network ${term} not found`);
 }
 
@@ -211,7 +216,7 @@ function ambiguous(term: string, count: number, by: string): ApiError {
  * Creates the ambiguity error for `network inspect`, which has its own wording. Source: moby api/server/router/network,
  * getNetwork.
  */
-function ambiguousToShow(term: string, count: number, by: string): ApiError {
+function ambiguousOnInspect(term: string, count: number, by: string): ApiError {
 	return new ApiError('invalid', `${count} matches found based on ${by}: network ${term} is ambiguous`);
 }
 
@@ -231,8 +236,8 @@ function checkValues({ dangling = [], type = [] }: Filters): void {
 function matches(network: Network, filters: Filters): boolean {
 	return (
 		matchExact(filters, 'driver', network.Driver) &&
-		isPart(network.Name, filters['name']) &&
-		isPart(network.Id, filters['id']) &&
+		containsAny(network.Name, filters['name']) &&
+		containsAny(network.Id, filters['id']) &&
 		matchExact(filters, 'scope', network.Scope) &&
 		matchLabels(filters, 'label', network.Labels ?? {}) &&
 		matchExact(filters, 'type', isPredefinedNetwork(network.Name) ? 'builtin' : 'custom') &&
@@ -240,7 +245,7 @@ function matches(network: Network, filters: Filters): boolean {
 	);
 }
 
-function isPart(text: string, wanted: readonly string[] | undefined): boolean {
+function containsAny(text: string, wanted: readonly string[] | undefined): boolean {
 	return !wanted || wanted.length === 0 || wanted.some((part) => text.includes(part));
 }
 

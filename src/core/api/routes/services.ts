@@ -1,5 +1,5 @@
 import { ApiError } from '../error.ts';
-import { empty, json, printed, type Call, type Route } from '../route.ts';
+import { empty, json, logResponse, type RouteContext, type Route } from '../route.ts';
 import { isOlder } from '../../era/api-version.ts';
 import { logOptions } from './log-options.ts';
 
@@ -87,7 +87,7 @@ export const serviceRoutes: readonly Route[] = [
  * Reads the registry options from the headers. For clients before API 1.30, the manager resolves the image digest
  * itself.
  */
-function registryOptions({ header }: Call): { registryAuth: string; queryRegistry: boolean } {
+function registryOptions({ header }: RouteContext): { registryAuth: string; queryRegistry: boolean } {
 	const clientVersion = header('version');
 	return {
 		registryAuth: header('X-Registry-Auth'),
@@ -95,7 +95,7 @@ function registryOptions({ header }: Call): { registryAuth: string; queryRegistr
 	};
 }
 
-function* logs(call: Call, kind: 'services' | 'tasks'): ReturnType<Route['handler']> {
+function* logs(call: RouteContext, kind: 'services' | 'tasks'): ReturnType<Route['handler']> {
 	const { backend, params, query } = call;
 	const options = logOptions(query, 'system');
 	const tail = query.get('tail');
@@ -103,5 +103,5 @@ function* logs(call: Call, kind: 'services' | 'tasks'): ReturnType<Route['handle
 	if (tail !== '' && tail !== 'all' && !/^\d+$/.test(tail)) {
 		throw new ApiError('system', 'tail value must be a positive integer or "all"');
 	}
-	return printed(yield* backend.swarm.logs({ services: [], tasks: [], [kind]: [params['id']!] }, options), call);
+	return logResponse(yield* backend.swarm.logs({ services: [], tasks: [], [kind]: [params['id']!] }, options), call);
 }

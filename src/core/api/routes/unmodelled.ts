@@ -2,7 +2,7 @@ import { ApiError } from '../error.ts';
 import { json, type Route } from '../route.ts';
 
 /** Routes that operate on one plugin. Simulated engines have no plugins, so these always respond with 404. */
-const OF_A_PLUGIN: readonly [Route['method'], string][] = [
+const PLUGIN_PATHS: readonly [Route['method'], string][] = [
 	['GET', '/plugins/:name*/json'],
 	['DELETE', '/plugins/:name*'],
 	['POST', '/plugins/:name*/disable'],
@@ -18,7 +18,7 @@ const EXPERIMENTAL: readonly [Route['method'], string][] = [
 ];
 
 /** Docker API routes that aren't simulated. They respond with 501 instead of 'page not found'. */
-const PATHS: readonly [Route['method'], string][] = [
+const UNMODELLED_PATHS: readonly [Route['method'], string][] = [
 	['POST', '/build/cancel'],
 	['POST', '/session'],
 	['POST', '/grpc'],
@@ -56,7 +56,7 @@ export const unmodelledRoutes: readonly Route[] = [
 			throw noPlugin(`${params['name']!}:latest`.replace(/(:[^:]+):latest$/, '$1'));
 		}
 	},
-	...OF_A_PLUGIN.map(([method, path]): Route => ({
+	...PLUGIN_PATHS.map(([method, path]): Route => ({
 		method,
 		path,
 		since: '1.25',
@@ -75,7 +75,7 @@ export const unmodelledRoutes: readonly Route[] = [
 			);
 		}
 	})),
-	...PATHS.map(([method, path]): Route => ({
+	...UNMODELLED_PATHS.map(([method, path]): Route => ({
 		method,
 		path,
 		leftOut: true,

@@ -1,5 +1,5 @@
 import { ApiError } from '../error.ts';
-import { empty, json, type Call, type Route } from '../route.ts';
+import { empty, json, type RouteContext, type Route } from '../route.ts';
 import { isOlder } from '../../era/api-version.ts';
 import type { VolumeCreateRequest, VolumeListResponse } from '../wire/volume.ts';
 import type { Process } from '../../sim/process.ts';
@@ -91,16 +91,16 @@ function isNotFound(error: unknown): boolean {
 	return error instanceof ApiError && error.kind === 'notFound';
 }
 
-function* isManager(backend: Call['backend']): Process<boolean> {
+function* isManager(backend: RouteContext['backend']): Process<boolean> {
 	return (yield* backend.swarm.status()) === 'active/manager';
 }
 
-function* hasClusterVolumes({ backend, version }: Call): Process<boolean> {
+function* hasClusterVolumes({ backend, version }: RouteContext): Process<boolean> {
 	return !isOlder(version, CLUSTER_VOLUMES) && (yield* isManager(backend));
 }
 
 /** Appends the cluster volumes, unfiltered, to the local volumes. If listing them fails, adds a warning instead. */
-function* withClusterVolumes({ backend }: Call, own: VolumeListResponse): Process<VolumeListResponse> {
+function* withClusterVolumes({ backend }: RouteContext, own: VolumeListResponse): Process<VolumeListResponse> {
 	try {
 		return { ...own, Volumes: [...(own.Volumes ?? []), ...(yield* backend.swarm.volumes())] };
 	} catch (error) {

@@ -22,24 +22,24 @@ export interface DialOptions {
 	keepIn?: Scope;
 }
 
-const CONNECT_MS = 30_000;
-const NO_ANSWER: ApiResponse = { status: 0, headers: {}, body: 'EOF' };
+const CONNECT_TIMEOUT_MS = 30_000;
+const NO_RESPONSE: ApiResponse = { status: 0, headers: {}, body: 'EOF' };
 
 /**
  * Creates a handler that sends API requests over TCP. If the connection fails, the response has status 0, and its body
  * may contain Go's error message.
  */
 export function dialTcp(options: DialOptions): ApiHandler {
-	const { net, from, address, nameServer, timeoutMs = CONNECT_MS, keepIn } = options;
+	const { net, from, address, nameServer, timeoutMs = CONNECT_TIMEOUT_MS, keepIn } = options;
 	const idle = new IdleConnections(keepIn);
 	return function* (request) {
 		const host = net.find(address.host, from);
 		if (!host || !net.canConnect(from, host.name, `tcp/${address.port}`)) idle.close();
-		const kept = idle.take();
-		if (kept) {
-			const response = yield* exchange(kept, request);
+		const reused = idle.take();
+		if (reused) {
+			const response = yield* exchange(reused, request);
 			// If the reused connection was closed, retry only GET requests, which are idempotent. Go does the same.
-			if (response || request.method !== 'GET') return response ?? NO_ANSWER;
+			if (response || request.method !== 'GET') return response ?? NO_RESPONSE;
 		}
 		let connection: Connection;
 		try {
@@ -50,9 +50,9 @@ export function dialTcp(options: DialOptions): ApiHandler {
 			connection = yield* net.connect(from, host.name, `tcp/${address.port}`, timeoutMs);
 		} catch (error) {
 			if (!(error instanceof NetError)) throw error;
-			return noAnswer(error, address, nameServer?.());
+			return dialError(error, address, nameServer?.());
 		}
-		return (yield* exchange(connection, request)) ?? NO_ANSWER;
+		return (yield* exchange(connection, request)) ?? NO_RESPONSE;
 	};
 
 	/** Sends a request and reads the response. Returns undefined if the server closes the connection first. */
@@ -60,7 +60,7 @@ export function dialTcp(options: DialOptions): ApiHandler {
 		let isOpen = false;
 		try {
 			yield* connection.write(requestText(request, `${address.host}:${address.port}`, keepIn !== undefined));
-			const response = yield* answer(request, new MessageReader(connection), connection);
+			const response = yield* readResponse(request, new MessageReader(connection), connection);
 			isOpen = response?.stream !== undefined || (response !== undefined && idle.keep(connection));
 			return response;
 		} finally {
@@ -95,8 +95,8 @@ export function dialThrough(open: (request: ApiRequest) => Process<Connection | 
 		let response: ApiResponse | undefined;
 		try {
 			yield* connection.write(requestText(request, 'api.moby.localhost', false));
-			response = yield* answer(request, new MessageReader(connection), connection);
-			return response ?? NO_ANSWER;
+			response = yield* readResponse(request, new MessageReader(connection), connection);
+			return response ?? NO_RESPONSE;
 		} finally {
 			if (!response?.stream) connection.close();
 		}
@@ -132,7 +132,7 @@ class IdleConnections {
 	}
 }
 
-function requestText(request: ApiRequest, host: string, isKept: boolean): string {
+function requestText(request: ApiRequest, host: string, keepAlive: boolean): string {
 	const { body, headers, method, path } = request;
 	const text = body === undefined ? '' : typeof body === 'string' ? body : JSON.stringify(body);
 	const hijacks = headers !== undefined && headerOf(headers, 'upgrade') !== undefined;
@@ -140,13 +140,17 @@ function requestText(request: ApiRequest, host: string, isKept: boolean): string
 		headText(`${method} ${path} HTTP/1.1`, {
 			Host: host,
 			...headers,
-			...(hijacks || isKept ? {} : { Connection: 'close' }),
+			...(hijacks || keepAlive ? {} : { Connection: 'close' }),
 			...(text === '' && method === 'GET' ? {} : { 'Content-Length': String(byteLength(text)) })
 		}) + text
 	);
 }
 
-function* answer(request: ApiRequest, reader: MessageReader, connection: Connection): Process<ApiResponse | undefined> {
+function* readResponse(
+	request: ApiRequest,
+	reader: MessageReader,
+	connection: Connection
+): Process<ApiResponse | undefined> {
 	const head = yield* reader.head();
 	const status = Number(/^HTTP\/1\.[01] (\d{3})/.exec(head?.first ?? '')?.[1] ?? 0);
 	if (!head || status === 0) return undefined;
@@ -165,7 +169,7 @@ function* answer(request: ApiRequest, reader: MessageReader, connection: Connect
 	}
 }
 
-function noAnswer(error: NetError, { host, port }: TcpAddress, nameServer: string | undefined): ApiResponse {
+function dialError(error: NetError, { host, port }: TcpAddress, nameServer: string | undefined): ApiResponse {
 	// Omit the body for a refused connection, because each client has its own message for that case.
 	if (error.kind === 'refused') return { status: 0, headers: {} };
 	const why = {

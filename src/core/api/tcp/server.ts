@@ -14,7 +14,9 @@ import { headerOf, headText, REASONS } from './message.ts';
  * @returns a function that stops listening
  */
 export function serveTcp(host: Host, port: number, scope: Scope, handlerFor: (from: string) => ApiHandler): () => void {
-	return host.listen(`tcp/${port}`, scope, (connection) => converse(connection, scope, handlerFor(connection.remote)));
+	return host.listen(`tcp/${port}`, scope, (connection) =>
+		serveConnection(connection, scope, handlerFor(connection.remote))
+	);
 }
 
 /**
@@ -22,16 +24,16 @@ export function serveTcp(host: Host, port: number, scope: Scope, handlerFor: (fr
  * @throws FileError
  */
 export function serveSocket(files: Files, path: string, scope: Scope, handler: ApiHandler): void {
-	listenOnSocket(files, path, scope, (connection) => converse(connection, scope, handler));
+	listenOnSocket(files, path, scope, (connection) => serveConnection(connection, scope, handler));
 }
 
 /** Handles the requests on one connection until it closes. */
-function* converse(connection: Connection, scope: Scope, handler: ApiHandler): Process {
+function* serveConnection(connection: Connection, scope: Scope, handler: ApiHandler): Process {
 	const reader = new MessageReader(connection);
 	for (;;) {
 		const head = yield* reader.head();
 		if (!head) return 0;
-		const request = yield* requestOf(head, reader);
+		const request = yield* readRequest(head, reader);
 		if (!request) {
 			yield* connection.write(headText('HTTP/1.1 400 Bad Request', { Connection: 'close', 'Content-Length': '0' }));
 			return 0;
@@ -40,15 +42,15 @@ function* converse(connection: Connection, scope: Scope, handler: ApiHandler): P
 		// Status 0 means that the daemon stopped, so close the connection without a response.
 		if (response.status === 0) return 0;
 		if (response.stream) {
-			yield* carry(connection, scope, reader, response, response.stream);
+			yield* streamResponse(connection, scope, reader, response, response.stream);
 			return 0;
 		}
-		yield* connection.write(wholeAnswer(request, response));
+		yield* connection.write(responseText(request, response));
 		if (headerOf(request.headers ?? {}, 'connection')?.toLowerCase() === 'close') return 0;
 	}
 }
 
-function* requestOf(head: Head, reader: MessageReader): Process<ApiRequest | undefined> {
+function* readRequest(head: Head, reader: MessageReader): Process<ApiRequest | undefined> {
 	const [method = '', path = '', version = ''] = head.first.split(' ');
 	if (!/^(GET|HEAD|POST|PUT|DELETE)$/.test(method) || !path.startsWith('/') || !/^HTTP\/1\.[01]$/.test(version)) {
 		return undefined;
@@ -62,7 +64,7 @@ function* requestOf(head: Head, reader: MessageReader): Process<ApiRequest | und
 	};
 }
 
-function wholeAnswer(request: ApiRequest, { status, headers, body }: ApiResponse): string {
+function responseText(request: ApiRequest, { status, headers, body }: ApiResponse): string {
 	const first = `HTTP/1.1 ${status} ${REASONS[status] ?? 'Unknown'}`;
 	if (status === 204 || status === 304) return headText(first, headers);
 	const isText = typeof body === 'string' && !headerOf(headers, 'content-type')?.includes('json');
@@ -72,7 +74,7 @@ function wholeAnswer(request: ApiRequest, { status, headers, body }: ApiResponse
 }
 
 /** Sends a streaming response (logs, events, attach) until either side closes the stream. */
-function* carry(
+function* streamResponse(
 	connection: Connection,
 	scope: Scope,
 	reader: MessageReader,

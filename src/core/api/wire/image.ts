@@ -68,7 +68,7 @@ export interface DistributionInspect {
 }
 
 /** Options for creating an image with `docker commit` or `docker import`. */
-export interface ImageWork {
+export interface NewImageOptions {
 	/** The repository name, or '' for an untagged image. */
 	repository: string;
 	tag: string;

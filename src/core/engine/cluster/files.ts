@@ -1,4 +1,4 @@
-import { acceptFilters } from '../../api/filters.ts';
+import { validateFilters } from '../../api/filters.ts';
 import type { Config, ConfigSpec } from '../../api/wire/config.ts';
 import type { Filters } from '../../api/wire/filters.ts';
 import type { Secret, SecretSpec } from '../../api/wire/secret.ts';
@@ -10,7 +10,7 @@ import { inIndexOrder, lookUp } from './lookup.ts';
 
 /** Secrets and configs. Source: moby daemon/cluster/secrets.go, configs.go. */
 export function* listSecrets(options: ClusterOptions, filters: Filters): Process<Secret[]> {
-	acceptFilters(options.era, filters, ACCEPTED.secrets);
+	validateFilters(options.era, filters, ACCEPTED.secrets);
 	const found = (yield* options.swarm.control().list('secret')).filter(fileFilter(filters, 'secret'));
 	return inIndexOrder(found, filters, (secret) => secret.spec.annotations.name).map(secretToApi);
 }
@@ -36,7 +36,7 @@ export function* removeSecret(options: ClusterOptions, id: string): Process<void
 }
 
 export function* listConfigs(options: ClusterOptions, filters: Filters): Process<Config[]> {
-	acceptFilters(options.era, filters, ACCEPTED.configs);
+	validateFilters(options.era, filters, ACCEPTED.configs);
 	const found = (yield* options.swarm.control().list('config')).filter(fileFilter(filters, 'config'));
 	return inIndexOrder(found, filters, (config) => config.spec.annotations.name).map(configToApi);
 }

@@ -1,4 +1,4 @@
-import { acceptFilters } from '../../api/filters.ts';
+import { validateFilters } from '../../api/filters.ts';
 import type { Filters } from '../../api/wire/filters.ts';
 import type { Node, NodeSpec } from '../../api/wire/node.ts';
 import type { Process } from '../../sim/process.ts';
@@ -9,7 +9,7 @@ import { inIndexOrder, lookUp, nameOrHostname } from './lookup.ts';
 
 /** Source: moby daemon/cluster/nodes.go. */
 export function* listNodes(options: ClusterOptions, filters: Filters): Process<Node[]> {
-	acceptFilters(options.era, filters, ACCEPTED.nodes);
+	validateFilters(options.era, filters, ACCEPTED.nodes);
 	const control = options.swarm.control();
 	const matches = nodeFilter(filters);
 	const found = (yield* control.list('node')).filter(matches);

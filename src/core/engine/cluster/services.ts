@@ -1,4 +1,4 @@
-import { acceptFilters } from '../../api/filters.ts';
+import { validateFilters } from '../../api/filters.ts';
 import { ApiError } from '../../api/error.ts';
 import type { ServiceUpdateOptions } from '../../api/backend.ts';
 import type { Filters } from '../../api/wire/filters.ts';
@@ -18,7 +18,7 @@ export function* listServices(
 	options: ClusterOptions,
 	{ filters, status }: { filters: Filters; status: boolean }
 ): Process<api.Service[]> {
-	acceptFilters(options.era, filters, ACCEPTED.services);
+	validateFilters(options.era, filters, ACCEPTED.services);
 	const control = options.swarm.control();
 	const tables = yield* control.listMany(status ? ['service', 'task'] : ['service']);
 	const found = tables.service.filter(serviceFilter(filters));

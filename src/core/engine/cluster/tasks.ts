@@ -1,4 +1,4 @@
-import { acceptFilters } from '../../api/filters.ts';
+import { validateFilters } from '../../api/filters.ts';
 import type { Filters } from '../../api/wire/filters.ts';
 import type { Task as ApiTask } from '../../api/wire/task.ts';
 import type { Process } from '../../sim/process.ts';
@@ -15,7 +15,7 @@ export function* listTasks(options: ClusterOptions, given: Filters): Process<Api
 	// The release candidate of 1.12 spelled it so.
 	const isFirst = !options.era.capabilities.joinTokens && asSpelledThen !== undefined;
 	const filters = isFirst ? { ...rest, 'desired-state': asSpelledThen } : given;
-	acceptFilters(options.era, filters, ACCEPTED.tasks);
+	validateFilters(options.era, filters, ACCEPTED.tasks);
 	const control = options.swarm.control();
 	const resolved: Record<string, readonly string[]> = { ...filters };
 	for (const kind of ['service', 'node'] as const) {

@@ -1,7 +1,7 @@
 import type { AttachOptions, ContainerBackend, LogOptions, Pending } from '../../api/backend.ts';
 import { ChunkStream } from '../../api/chunk-stream.ts';
 import { ApiError } from '../../api/error.ts';
-import { acceptFilters } from '../../api/filters.ts';
+import { validateFilters } from '../../api/filters.ts';
 import type * as wire from '../../api/wire/container.ts';
 import type { Filters } from '../../api/wire/filters.ts';
 import type { ApiStream, StreamChunk } from '../../api/wire/http.ts';
@@ -282,7 +282,7 @@ export class ContainerApi implements ContainerBackend {
 
 	*prune(filters: Filters): Process<wire.ContainerPruneResponse> {
 		const { era, sim } = this.containers.context;
-		acceptFilters(era, filters, ['label', 'label!', 'until']);
+		validateFilters(era, filters, ['label', 'label!', 'until']);
 		const isMeant = pruneFilter(era, filters, sim.wallMs);
 		const gone: string[] = [];
 		for (const record of this.containers.all()) {

@@ -1,5 +1,5 @@
 import { ApiError } from '../../api/error.ts';
-import { acceptFilters, matchLabels, truthOf } from '../../api/filters.ts';
+import { validateFilters, matchLabels, booleanFilter } from '../../api/filters.ts';
 import type { Filters } from '../../api/wire/filters.ts';
 import type { Era } from '../../era/era.ts';
 import { regexIfValid } from '../../formats/regex/regex.ts';
@@ -33,12 +33,12 @@ const HEALTHS = ['none', 'starting', 'healthy', 'unhealthy'];
  */
 export function containerFilter(containers: Containers, filters: Filters): (record: ContainerRecord) => boolean {
 	const { era } = containers.context;
-	acceptFilters(era, filters, LIST_FILTERS);
+	validateFilters(era, filters, LIST_FILTERS);
 	const codes = filters['exited']?.map((text) => exitCode(text, era));
 	for (const value of filters['status'] ?? [])
 		if (!STATUSES.includes(value))
 			throw refusal(era, 'status', value, 'state', STATUSES, `Invalid filter 'status=${value}'`);
-	const isTask = truthOf(era, filters, 'is-task', !era.capabilities.numericFilters);
+	const isTask = booleanFilter(era, filters, 'is-task', !era.capabilities.numericFilters);
 	for (const value of filters['health'] ?? [])
 		if (!HEALTHS.includes(value))
 			throw refusal(era, 'health', value, 'health', HEALTHS, `Unrecognised filter value for health: ${value}`);

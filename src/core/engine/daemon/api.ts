@@ -36,7 +36,7 @@ export function createDaemonApi(
 			return requests();
 		},
 		images,
-		get making() {
+		get imageCreation() {
 			return (workshop ??= new containerCode.loaded.ImageWorkshop(context, containers, images));
 		},
 		networks,

@@ -1,4 +1,4 @@
-import { acceptFilters, matchExact, matchPrefix } from '../../api/filters.ts';
+import { validateFilters, matchExact, matchPrefix } from '../../api/filters.ts';
 import { ChunkStream } from '../../api/chunk-stream.ts';
 import type { Filters } from '../../api/wire/filters.ts';
 import type { ApiStream } from '../../api/wire/http.ts';
@@ -67,7 +67,7 @@ export class Events {
 	 * @param scope what the stream lives in: the daemon's
 	 */
 	stream(scope: Scope, options: { since?: number; until?: number; filters: Filters; isLean?: boolean }): ApiStream {
-		acceptFilters(this.era, options.filters, FILTER_KEYS);
+		validateFilters(this.era, options.filters, FILTER_KEYS);
 		const stream = new ChunkStream({ onClose: () => this.readers.delete(read) });
 		const nowSeconds = this.sim.wallMs / 1000;
 		const until = options.until;

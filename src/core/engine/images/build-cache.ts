@@ -1,4 +1,4 @@
-import { acceptFilters } from '../../api/filters.ts';
+import { validateFilters } from '../../api/filters.ts';
 import type { BuildCacheRecord, BuildPruneResponse } from '../../api/wire/build.ts';
 import type { Filters } from '../../api/wire/filters.ts';
 import { rfc3339Nano } from '../../sim/sim.ts';
@@ -42,7 +42,17 @@ export function pruneBuildCache(
 	filters: Filters
 ): BuildPruneResponse {
 	const { until, 'unused-for': unusedFor, ...others } = filters;
-	acceptFilters(era, others, ['label', 'label!', 'id', 'parent', 'type', 'description', 'inuse', 'shared', 'private']);
+	validateFilters(era, others, [
+		'label',
+		'label!',
+		'id',
+		'parent',
+		'type',
+		'description',
+		'inuse',
+		'shared',
+		'private'
+	]);
 	const unknown = Object.keys(others).find((name) => !name.startsWith('label'));
 	if (unknown !== undefined) sim.notes.ignored(`the build cache's filter ${unknown}`);
 	const age = until ?? unusedFor;

@@ -1,7 +1,7 @@
 import type { ImageBackend, ImageListOptions } from '../../api/backend.ts';
 import { ChunkStream } from '../../api/chunk-stream.ts';
 import { ApiError } from '../../api/error.ts';
-import { acceptFilters, truthOf } from '../../api/filters.ts';
+import { validateFilters, booleanFilter } from '../../api/filters.ts';
 import type { BuildCacheRecord, BuildPruneResponse } from '../../api/wire/build.ts';
 import type { Filters } from '../../api/wire/filters.ts';
 import type { ApiStream } from '../../api/wire/http.ts';
@@ -282,8 +282,8 @@ export class Images implements ImageBackend {
 
 	*prune(filters: Filters): Process<ImagePruneResponse> {
 		const { era, sim } = this.context;
-		acceptFilters(era, filters, ['dangling', 'label', 'label!', 'until']);
-		const isDangling = truthOf(era, filters, 'dangling') ?? true;
+		validateFilters(era, filters, ['dangling', 'label', 'label!', 'until']);
+		const isDangling = booleanFilter(era, filters, 'dangling') ?? true;
 		const isMeant = pruneFilter(era, filters, sim.wallMs);
 		return containerCode.loaded.pruneImages(this, this.disk, isDangling, (image) =>
 			isMeant(imageConfig(image.source).Labels, image.source.createdMs)

@@ -1,6 +1,6 @@
 import type { ImageListOptions } from '../../api/backend.ts';
 import { ApiError } from '../../api/error.ts';
-import { acceptFilters, matchLabels, truthOf } from '../../api/filters.ts';
+import { validateFilters, matchLabels, booleanFilter } from '../../api/filters.ts';
 import type { ImageHistoryItem, ImageInspect, ImageSummary } from '../../api/wire/image.ts';
 import type { Era } from '../../era/era.ts';
 import { pathPattern } from '../../formats/go-path.ts';
@@ -19,9 +19,9 @@ const FILTER_KEYS = ['dangling', 'label', 'before', 'since', 'reference', 'until
 /** `docker images`, newest first. */
 export function listImages(images: Images, options: ImageListOptions): ImageSummary[] {
 	const { era } = images;
-	acceptFilters(era, options.filters, FILTER_KEYS);
+	validateFilters(era, options.filters, FILTER_KEYS);
 	const wanted = options.filters['reference']?.map(referencePattern);
-	const dangling = truthOf(era, options.filters, 'dangling', !era.capabilities.numericFilters);
+	const dangling = booleanFilter(era, options.filters, 'dangling', !era.capabilities.numericFilters);
 	const before = options.filters['before']?.[0];
 	const since = options.filters['since']?.[0];
 	if (before !== undefined) images.get(before);

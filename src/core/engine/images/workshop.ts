@@ -1,8 +1,8 @@
-import type { ImageMakingBackend } from '../../api/backend.ts';
+import type { ImageCreationBackend } from '../../api/backend.ts';
 import { ChunkStream } from '../../api/chunk-stream.ts';
 import { ApiError } from '../../api/error.ts';
 import type { BuildOptions } from '../../api/wire/build.ts';
-import type { ImageWork } from '../../api/wire/image.ts';
+import type { NewImageOptions } from '../../api/wire/image.ts';
 import { goArchitecture } from '../../api/wire/platform-names.ts';
 import { writeTar } from '../../formats/tar.ts';
 import type { ApiStream } from '../../api/wire/http.ts';
@@ -25,7 +25,7 @@ import type { Platform } from './source.ts';
 import { draw, TIMING } from '../timings.ts';
 
 /** Images and archives made on one machine: build, commit, export, import, save, load. */
-export class ImageWorkshop implements ImageMakingBackend {
+export class ImageWorkshop implements ImageCreationBackend {
 	constructor(
 		private readonly context: EngineContext,
 		private readonly containers: Containers,
@@ -38,7 +38,7 @@ export class ImageWorkshop implements ImageMakingBackend {
 	}
 
 	/** Source: moby daemon/commit.go. */
-	*commit(container: string, work: ImageWork & { author: string; pause: boolean }): Process<string> {
+	*commit(container: string, work: NewImageOptions & { author: string; pause: boolean }): Process<string> {
 		const { context, containers, images } = this;
 		const { era } = context;
 		const record = containers.get(container);
@@ -90,7 +90,7 @@ export class ImageWorkshop implements ImageMakingBackend {
 	}
 
 	/** Source: moby daemon/images/image_import.go. */
-	*import(source: string, archive: string, work: ImageWork & { platform: string }): Process<ApiStream> {
+	*import(source: string, archive: string, work: NewImageOptions & { platform: string }): Process<ApiStream> {
 		const { context, images } = this;
 		const { era } = context;
 		const platform = work.platform === '' ? this.mine : parsePlatform(work.platform, this.mine);
@@ -162,7 +162,7 @@ export class ImageWorkshop implements ImageMakingBackend {
 		return { os: 'linux', architecture: goArchitecture(this.context.era.hardware.architecture) };
 	}
 
-	private reference({ repository, tag }: ImageWork): ImageReference | undefined {
+	private reference({ repository, tag }: NewImageOptions): ImageReference | undefined {
 		if (repository === '') return undefined;
 		return parseReference(tag === '' ? repository : `${repository}:${tag}`, this.context.era.id);
 	}

@@ -1,6 +1,6 @@
 import type { NetworkBackend } from '../../api/backend.ts';
 import { ApiError } from '../../api/error.ts';
-import { acceptFilters } from '../../api/filters.ts';
+import { validateFilters } from '../../api/filters.ts';
 import type { Filters } from '../../api/wire/filters.ts';
 import type {
 	EndpointSettings,
@@ -383,7 +383,7 @@ export class Networks implements NetworkBackend {
 
 	*prune(filters: Filters): Process<NetworkPruneResponse> {
 		const { era, sim } = this.context;
-		acceptFilters(era, filters, ['label', 'label!', 'until']);
+		validateFilters(era, filters, ['label', 'label!', 'until']);
 		const isMeant = pruneFilter(era, filters, sim.wallMs);
 		const gone: string[] = [];
 		for (const network of [...this.disk.networks.values()]) {

@@ -1,7 +1,7 @@
 import type { VolumeBackend } from '../../api/backend.ts';
 import { ApiError } from '../../api/error.ts';
 import { sortKeys } from '../../api/compact.ts';
-import { acceptFilters, matchLabels } from '../../api/filters.ts';
+import { validateFilters, matchLabels } from '../../api/filters.ts';
 import type { Filters } from '../../api/wire/filters.ts';
 import type { Volume, VolumeCreateRequest, VolumeListResponse, VolumePruneResponse } from '../../api/wire/volume.ts';
 import { FileError, parentPath } from '../../sim/files.ts';
@@ -116,7 +116,7 @@ export class Volumes implements VolumeBackend {
 	}
 
 	*list(filters: Filters): Process<VolumeListResponse> {
-		acceptFilters(this.context.era, filters, ['dangling', 'driver', 'label', 'name']);
+		validateFilters(this.context.era, filters, ['dangling', 'driver', 'label', 'name']);
 		const dangling = filters['dangling']?.[0];
 		const names = filters['name'];
 		const drivers = filters['driver'];
@@ -156,7 +156,7 @@ export class Volumes implements VolumeBackend {
 
 	*prune(filters: Filters): Process<VolumePruneResponse> {
 		const { era, sim } = this.context;
-		acceptFilters(era, filters, ['all', 'label', 'label!']);
+		validateFilters(era, filters, ['all', 'label', 'label!']);
 		const isMeant = pruneFilter(era, filters, sim.wallMs);
 		// From 23.0 named volumes stay unless `all` is asked for; the API said so from 1.42.
 		const all = ['1', 'true'].includes(filters['all']?.[0] ?? 'false');

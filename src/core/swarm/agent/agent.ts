@@ -3,18 +3,18 @@ import { NetError, type Host, type MessageNote, type Net } from '../../sim/net.t
 import type { Rng } from '../../sim/rng.ts';
 import type { Scope } from '../../sim/scope.ts';
 import type { Sim, Timer } from '../../sim/sim.ts';
-import { canShakeHands, handshakeError } from '../ca/validity.ts';
+import { canHandshake, handshakeError } from '../ca/validity.ts';
 import type { SwarmDisk } from '../disk.ts';
 import type { AttachmentRequest } from '../manager/resource-allocator.ts';
 import type { NodeDescription, SwarmNode, Task, TaskStatus } from '../objects.ts';
 import { SwarmError } from '../swarm.ts';
 import type { Executor } from './controller.ts';
 import {
-	BEAT_NOTE,
+	HEARTBEAT_NOTE,
 	FOREVER_MS,
 	type AgentPush,
-	type Beat,
-	type Beaten,
+	type HeartbeatRequest,
+	type HeartbeatResponse,
 	type ManagerAddress,
 	type SessionRequest,
 	type StatusRequest
@@ -34,7 +34,7 @@ const SESSION_TIMEOUT_MS = RPC_TIMEOUT_MS + 50;
 /** Timeout for requests made on behalf of the daemon. Source: moby daemon/cluster/cluster.go, swarmRequestTimeout. */
 const DAEMON_TIMEOUT_MS = 20_000;
 /** How often an agent checks whether its node's description has changed. */
-const DESCRIBE_MS = 20_000;
+const NODE_UPDATE_PERIOD_MS = 20_000;
 const BACKOFF_MS = 100;
 const BACKOFF_MAX_MS = 8000;
 
@@ -73,11 +73,11 @@ export class Agent {
 		{ id: string; manager: string; over: Deferred<boolean>; scope: Scope; logs: LogPublisher } | undefined;
 	private attempts = 0;
 	/** The node description that was sent when the current session was opened. */
-	private described: NodeDescription | undefined;
+	private description: NodeDescription | undefined;
 	/** The reason to log when the session ends. */
-	private why = '';
-	private beatTimer: Timer | undefined;
-	private readonly beat: Beat;
+	private endReason = '';
+	private heartbeatTimer: Timer | undefined;
+	private readonly heartbeat: HeartbeatRequest;
 	/**
 	 * Statuses that the dispatcher hasn't acknowledged, by task ID. Each records the trace event that caused it, because
 	 * they're sent in batches.
@@ -89,7 +89,7 @@ export class Agent {
 
 	constructor(private readonly options: AgentOptions) {
 		const { scope, host, disk, executor, nodeId } = options;
-		this.beat = { nodeId, sessionId: '', agent: host.name };
+		this.heartbeat = { nodeId, sessionId: '', agent: host.name };
 		this.worker = new Worker(scope, disk, executor, (task) => this.report(task));
 		const agent = this;
 		openPorts(host, scope, ['tcp/7946', 'udp/7946', `udp/${options.net.tunnelPort}`]);
@@ -97,7 +97,7 @@ export class Agent {
 			agent.receive(payload as AgentPush);
 			return null;
 		});
-		host.onMessage('agent.beaten', scope, (payload) => this.beaten(payload as Beaten));
+		host.onMessage('agent.beaten', scope, (payload) => this.handleHeartbeatResponse(payload as HeartbeatResponse));
 	}
 
 	start(): void {
@@ -115,9 +115,9 @@ export class Agent {
 		const startedAt = sim.now;
 		host.onDescriptionChange = () => {
 			if (scope.isEnded) return;
-			scope.after(DESCRIBE_MS - ((sim.now - startedAt) % DESCRIBE_MS), () => {
-				if (JSON.stringify(executor.describe()) === JSON.stringify(this.described)) return;
-				this.why = 'rpc error: code = Canceled desc = context canceled';
+			scope.after(NODE_UPDATE_PERIOD_MS - ((sim.now - startedAt) % NODE_UPDATE_PERIOD_MS), () => {
+				if (JSON.stringify(executor.describe()) === JSON.stringify(this.description)) return;
+				this.endReason = 'rpc error: code = Canceled desc = context canceled';
 				this.session?.over.resolve(true);
 			});
 		};
@@ -132,19 +132,19 @@ export class Agent {
 			const wasRegistered = yield* this.runSession();
 			backoffMs = Math.min(BACKOFF_MAX_MS, BACKOFF_MS + (wasRegistered ? 0 : 2 * backoffMs));
 			const { sim, host } = this.options;
-			sim.trace.remark({ what: 'session failed', where: host.name, why: this.why, backoffMs });
+			sim.trace.remark({ what: 'session failed', where: host.name, why: this.endReason, backoffMs });
 		}
 	}
 
 	/** Opens a session and waits for it to end. Returns true if the dispatcher accepted it. */
 	private *runSession(): Process<boolean> {
 		const { sim, scope, net, host, nodeId, remotes } = this.options;
-		this.why = 'timeout';
+		this.endReason = 'timeout';
 		const manager = this.options.hasLocalManager() ? host.name : remotes.select();
 		if (manager === '') return false;
 		sim.trace.remark({ what: 'session', where: host.name, nodeId, manager });
-		if (manager !== host.name && !canShakeHands(host, net.find(manager) ?? host)) {
-			this.why = handshakeError(sim.wallMs, net.find(manager)) ?? this.why;
+		if (manager !== host.name && !canHandshake(host, net.find(manager) ?? host)) {
+			this.endReason = handshakeError(sim.wallMs, net.find(manager)) ?? this.endReason;
 			// A real agent keeps retrying the TLS handshake until the session times out.
 			yield* sleep(SESSION_TIMEOUT_MS);
 			remotes.observe(manager, false);
@@ -179,7 +179,7 @@ export class Agent {
 			nodeId,
 			machine: host.name,
 			addr: this.options.address ?? host.address,
-			description: (this.described = executor.describe()),
+			description: (this.description = executor.describe()),
 			via: manager,
 			attempt: this.attempts
 		};
@@ -188,7 +188,7 @@ export class Agent {
 			yield* net.call(host.name, manager, 'dispatcher', request, note, FOREVER_MS);
 		} catch (error) {
 			if (!(error instanceof NetError) && !(error instanceof SwarmError)) throw error;
-			this.why = error instanceof NetError ? error.kind : error.text;
+			this.endReason = error instanceof NetError ? error.kind : error.text;
 			over.resolve(error instanceof SwarmError && error.code !== 'Unknown');
 		}
 		return 0;
@@ -201,20 +201,20 @@ export class Agent {
 			if (push.attempt !== this.attempts) return;
 			if (session.id === '') {
 				session.id = push.sessionId;
-				this.why = 'heartbeat';
+				this.endReason = 'heartbeat';
 				this.ready.resolve();
-				this.sendBeat();
+				this.sendHeartbeat();
 				const { cause } = this.options.sim.trace;
 				for (const { id, status } of this.worker.tasks())
 					this.unreported.set(id, { status, cause: this.causes.get(status) ?? cause });
-				this.planReport();
+				this.scheduleReport();
 			}
 			if (push.sessionId === session.id) this.options.onSession(push.node, push.managers);
 			return;
 		}
 		if (push.sessionId !== session.id) return;
 		if (push.type === 'logs') {
-			session.logs.take(push.message);
+			session.logs.handleSubscription(push.message);
 			return;
 		}
 		if (push.node) this.options.executor.configure(push.node);
@@ -222,7 +222,7 @@ export class Agent {
 	}
 
 	/** Asks the leader to attach a container to a network or detach it, through the current session's manager. */
-	*ask(request: AttachmentRequest): Process<string> {
+	*requestAttachment(request: AttachmentRequest): Process<string> {
 		const { net, host } = this.options;
 		const { session } = this;
 		if (!session) throw new SwarmError('Unavailable', 'no session with a manager');
@@ -237,30 +237,30 @@ export class Agent {
 
 	// ── Heartbeats ───────────────────────────────────────────────────────────────────────────────────────────────────
 
-	private sendBeat(): void {
+	private sendHeartbeat(): void {
 		const { session } = this;
 		if (!session) return;
 		const { net, host, sim } = this.options;
-		if (this.beat.sessionId !== session.id) this.beat.sessionId = session.id;
+		if (this.heartbeat.sessionId !== session.id) this.heartbeat.sessionId = session.id;
 		// Heartbeats have no cause in the trace, so clear the current cause while sending.
 		sim.trace.because(0, () => {
-			this.beatTimer = session.scope.after(RPC_TIMEOUT_MS, () =>
+			this.heartbeatTimer = session.scope.after(RPC_TIMEOUT_MS, () =>
 				session.over.resolve(net.canReach(host.name, session.manager))
 			);
-			net.send(host.name, session.manager, 'dispatcher.beat', { ...this.beat }, BEAT_NOTE, () =>
+			net.send(host.name, session.manager, 'dispatcher.beat', { ...this.heartbeat }, HEARTBEAT_NOTE, () =>
 				session.over.resolve(false)
 			);
 		});
 	}
 
-	private beaten({ sessionId, periodMs }: Beaten): void {
+	private handleHeartbeatResponse({ sessionId, periodMs }: HeartbeatResponse): void {
 		const { session } = this;
 		if (!session || session.id !== sessionId) return;
-		this.beatTimer?.cancel();
+		this.heartbeatTimer?.cancel();
 		if (periodMs === 0) {
-			this.why = 'rpc error: code = NotFound desc = node not registered';
+			this.endReason = 'rpc error: code = NotFound desc = node not registered';
 			session.over.resolve(true);
-		} else this.beatTimer = session.scope.after(periodMs, () => this.sendBeat());
+		} else this.heartbeatTimer = session.scope.after(periodMs, () => this.sendHeartbeat());
 	}
 
 	// ── Reports ──────────────────────────────────────────────────────────────────────────────────────────────────────
@@ -269,10 +269,10 @@ export class Agent {
 		const { cause } = this.options.sim.trace;
 		this.unreported.set(task.id, { status: task.status, cause });
 		this.causes.set(task.status, cause);
-		this.planReport();
+		this.scheduleReport();
 	}
 
-	private planReport(): void {
+	private scheduleReport(): void {
 		if (this.isReporting || this.unreported.size === 0) return;
 		this.isReporting = true;
 		this.options.scope.spawn(this.sendReports(), { name: 'reports' });
@@ -301,7 +301,7 @@ export class Agent {
 		}
 		this.isReporting = false;
 		// A new session may have started while the failed report was timing out. If so, report again.
-		if (this.session !== failed && (this.session?.id ?? '') !== '') this.planReport();
+		if (this.session !== failed && (this.session?.id ?? '') !== '') this.scheduleReport();
 		return 0;
 	}
 }

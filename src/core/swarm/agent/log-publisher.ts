@@ -23,7 +23,7 @@ export class LogPublisher {
 		private readonly call: (request: LogRequest) => Process<unknown>
 	) {}
 
-	take(message: SubscriptionMessage): void {
+	handleSubscription(message: SubscriptionMessage): void {
 		const { id, options, close } = message;
 		if (close) {
 			this.stop(id);
@@ -59,7 +59,7 @@ export class LogPublisher {
 		for (const proc of procs) yield* waitFor(proc);
 		if (options.follow) return 0;
 		this.publishing.delete(id);
-		yield* this.tell({ op: 'published', id, nodeId: this.nodeId });
+		yield* this.send({ op: 'published', id, nodeId: this.nodeId });
 		return 0;
 	}
 
@@ -71,8 +71,8 @@ export class LogPublisher {
 			for (;;) {
 				const lines = yield* reader?.read() ?? nothing();
 				if (!lines) return 0;
-				const isHeard = yield* this.tell({ op: 'publish', id, nodeId: this.nodeId, serviceId, taskId, lines });
-				if (!isHeard) return 0;
+				const isDelivered = yield* this.send({ op: 'publish', id, nodeId: this.nodeId, serviceId, taskId, lines });
+				if (!isDelivered) return 0;
 			}
 		} finally {
 			reader?.close();
@@ -80,7 +80,7 @@ export class LogPublisher {
 	}
 
 	/** Sends a request to the log broker. Returns false if the request fails. */
-	private *tell(request: LogRequest): Process<boolean> {
+	private *send(request: LogRequest): Process<boolean> {
 		try {
 			yield* this.call(request);
 			return true;

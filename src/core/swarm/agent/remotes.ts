@@ -29,10 +29,10 @@ export class Remotes {
 		const entries = [...this.weights].map(([machine, weight]) => [machine, Math.max(0, weight) + BIAS] as const);
 		let total = 0;
 		for (const [, weight] of entries) total += weight;
-		let dice = this.rng.between(0, total);
+		let remaining = this.rng.between(0, total);
 		for (const [machine, weight] of entries) {
-			dice -= weight;
-			if (dice < 0) return machine;
+			remaining -= weight;
+			if (remaining < 0) return machine;
 		}
 		return entries.at(-1)?.[0] ?? '';
 	}

@@ -37,11 +37,11 @@ export class Worker {
 			for (const id of [...this.runners.keys()]) if (!wanted.has(id)) this.remove(id);
 		}
 		for (const id of removed) this.remove(id);
-		tasks.forEach((task, i) => trace.because(causes[i] || trace.cause, () => this.take(task)));
+		tasks.forEach((task, i) => trace.because(causes[i] || trace.cause, () => this.assignTask(task)));
 		if (complete) this.executor.removeStale(new Set(this.runners.keys()));
 	}
 
-	private take(task: Task): void {
+	private assignTask(task: Task): void {
 		const runner = this.runners.get(task.id);
 		if (runner) {
 			runner.update(task);

@@ -1,8 +1,8 @@
-import { changeOf } from '../causes.ts';
+import { lastChangeOf } from '../causes.ts';
 import type { LeaderContext } from '../component.ts';
 import type { Network, NetworkAttachment, Service, SwarmNode, Task } from '../objects.ts';
 import { sameSpec } from '../orchestrator/dirty.ts';
-import { defaultCluster, shortNames } from '../orchestrator/task.ts';
+import { defaultCluster, describeTasks } from '../orchestrator/task.ts';
 import type { Change, WriteTx } from '../store/store.ts';
 import { isAfter, isAtLeast, isAtMost, isBefore } from '../task-state.ts';
 import { AllocationError, type PoolSource } from './ipam.ts';
@@ -29,14 +29,14 @@ class Allocator {
 	private ingressId: string | undefined;
 	/** Store changes that haven't been processed yet. */
 	private queue: Change[] = [];
-	private awake = false;
+	private isScheduled = false;
 	private readonly pendingTasks = new Set<string>();
 	/**
 	 * Objects whose allocation failed and will be retried. Services are stored with their partially allocated endpoint.
 	 */
-	private readonly waitingNetworks = new Set<string>();
-	private readonly waitingServices = new Map<string, Service>();
-	private readonly waitingTasks = new Set<string>();
+	private readonly unallocatedNetworks = new Set<string>();
+	private readonly unallocatedServices = new Map<string, Service>();
+	private readonly unallocatedTasks = new Set<string>();
 	private readonly logged = new Set<string>();
 	private somethingWasFreed = false;
 	/** The trace event that freed resources, used as the cause of retried allocations. */
@@ -71,13 +71,13 @@ class Allocator {
 	}
 
 	private onCommit(changes: readonly Change[]): void {
-		for (const change of changes) this.forgetNetworksOfTasks(change);
+		for (const change of changes) this.invalidateTaskNetworks(change);
 		this.queue.push(...changes);
-		if (this.awake) return;
-		this.awake = true;
+		if (this.isScheduled) return;
+		this.isScheduled = true;
 		// Defer processing until the current commit has finished.
 		this.context.scope.after(0, () => {
-			this.awake = false;
+			this.isScheduled = false;
 			const seen = this.queue;
 			this.queue = [];
 			this.context.store.batch('addresses', (tx) => this.process(tx, seen));
@@ -109,7 +109,7 @@ class Allocator {
 				if (isAfter(task.status.state, 'RUNNING')) continue;
 				const hasAddress = (task.networks ?? []).some(({ addresses }) => addresses.length > 0);
 				if (existingOnly && !hasAddress) continue;
-				if (this.allocateTask(tx, task) === 'failed') this.waitingTasks.add(task.id);
+				if (this.allocateTask(tx, task) === 'failed') this.unallocatedTasks.add(task.id);
 			}
 		}
 	}
@@ -123,7 +123,7 @@ class Allocator {
 		for (const change of changes) {
 			const wasFreed = this.somethingWasFreed;
 			label = this.processOne(tx, change) ?? label;
-			if (!wasFreed && this.somethingWasFreed) this.freedBy = changeOf(trace, change.id);
+			if (!wasFreed && this.somethingWasFreed) this.freedBy = lastChangeOf(trace, change.id);
 		}
 		trace.cause = this.freedBy;
 		const done = this.allocateTasks(tx, this.pendingTasks);
@@ -133,9 +133,9 @@ class Allocator {
 			this.lastRetryMs = now;
 			this.somethingWasFreed = false;
 		}
-		for (const id of this.pendingTasks) this.waitingTasks.add(id);
+		for (const id of this.pendingTasks) this.unallocatedTasks.add(id);
 		this.pendingTasks.clear();
-		return done.length > 0 ? `address ${shortNames(done)}` : label;
+		return done.length > 0 ? `address ${describeTasks(done)}` : label;
 	}
 
 	/** Processes one store change. Returns a label for the Raft entry if anything was written. */
@@ -148,7 +148,7 @@ class Allocator {
 			case 'service': {
 				if (change.op === 'delete') {
 					this.freeService(change.object);
-					this.waitingServices.delete(change.id);
+					this.unallocatedServices.delete(change.id);
 					return undefined;
 				}
 				const service = tx.get('service', change.id);
@@ -187,7 +187,7 @@ class Allocator {
 			this.networks.deallocate(network.id);
 			this.somethingWasFreed = true;
 		}
-		this.waitingNetworks.delete(network.id);
+		this.unallocatedNetworks.delete(network.id);
 	}
 
 	private onService(tx: WriteTx, service: Service): string | undefined {
@@ -210,13 +210,13 @@ class Allocator {
 			}
 			if (task.nodeId && this.settleNode(tx, task.nodeId)) label = 'node address';
 			this.pendingTasks.delete(task.id);
-			this.waitingTasks.delete(task.id);
+			this.unallocatedTasks.delete(task.id);
 			return label;
 		}
 		if (task.nodeId && this.settleNode(tx, task.nodeId)) label = 'node address';
 		if (isAtLeast(task.status.state, 'PENDING')) {
 			this.pendingTasks.delete(task.id);
-			this.waitingTasks.delete(task.id);
+			this.unallocatedTasks.delete(task.id);
 		} else if (!task.serviceId || tx.get('service', task.serviceId)) {
 			this.pendingTasks.add(task.id);
 		}
@@ -230,20 +230,20 @@ class Allocator {
 	}
 
 	private retry(tx: WriteTx): void {
-		for (const id of [...this.waitingNetworks]) {
+		for (const id of [...this.unallocatedNetworks]) {
 			const network = tx.get('network', id);
-			if (!network || this.allocateNetwork(tx, network)) this.waitingNetworks.delete(id);
+			if (!network || this.allocateNetwork(tx, network)) this.unallocatedNetworks.delete(id);
 		}
-		for (const [id, kept] of [...this.waitingServices]) {
+		for (const [id, lastAttempt] of [...this.unallocatedServices]) {
 			const service = tx.get('service', id);
-			this.waitingServices.delete(id);
+			this.unallocatedServices.delete(id);
 			if (!service) continue;
 			// Use the endpoint from the failed attempt. It matches the allocator's state, while the store's copy is outdated.
 			const { endpoint: _, ...rest } = service;
-			const asFarAsItWent = kept.endpoint ? { ...rest, endpoint: kept.endpoint } : rest;
-			if (!this.isServiceAllocated(asFarAsItWent, false)) this.allocateService(tx, asFarAsItWent, false);
+			const partlyAllocated = lastAttempt.endpoint ? { ...rest, endpoint: lastAttempt.endpoint } : rest;
+			if (!this.isServiceAllocated(partlyAllocated, false)) this.allocateService(tx, partlyAllocated, false);
 		}
-		this.allocateTasks(tx, this.waitingTasks);
+		this.allocateTasks(tx, this.unallocatedTasks);
 	}
 
 	// ── Allocation ──
@@ -252,7 +252,7 @@ class Allocator {
 	private allocateNetwork(tx: WriteTx, network: Network): boolean {
 		const allocated = attempt(() => this.networks.allocate(network));
 		if (!allocated) {
-			this.waitingNetworks.add(network.id);
+			this.unallocatedNetworks.add(network.id);
 			return false;
 		}
 		if (!sameSpec(allocated, network)) {
@@ -276,7 +276,7 @@ class Allocator {
 		if (service.spec.endpoint && needsIngress(service)) {
 			const vips = service.endpoint?.virtualIps ?? [];
 			if (this.ingressId === undefined) {
-				this.waitingServices.set(service.id, service);
+				this.unallocatedServices.set(service.id, service);
 				return false;
 			}
 			if (!vips.some(({ networkId }) => networkId === this.ingressId)) {
@@ -288,7 +288,7 @@ class Allocator {
 		}
 		const withPorts = attempt(() => this.ports.allocate(service));
 		if (!withPorts) {
-			this.waitingServices.set(service.id, this.withoutPorts(service));
+			this.unallocatedServices.set(service.id, this.withoutPorts(service));
 			return false;
 		}
 		const allocated = attempt(
@@ -296,10 +296,10 @@ class Allocator {
 			(error) => this.logOnce(service.id, `Failed allocation for service ${service.id}`, error)
 		);
 		if (!allocated) {
-			this.waitingServices.set(service.id, this.ports.deallocate(withPorts));
+			this.unallocatedServices.set(service.id, this.ports.deallocate(withPorts));
 			return false;
 		}
-		this.waitingServices.delete(service.id);
+		this.unallocatedServices.delete(service.id);
 		if (!sameSpec(allocated, stored)) tx.update('service', allocated);
 		return true;
 	}
@@ -356,8 +356,8 @@ class Allocator {
 		if (sameSpec(task, stored)) return 'done';
 		const { trace } = this.context.sim;
 		// For a retried task, the trace cause is the event that freed resources. Otherwise, it's the task's last change.
-		const freedBy = this.waitingTasks.has(task.id) ? trace.cause : 0;
-		trace.because(freedBy || changeOf(trace, task.id), () => tx.update('task', task));
+		const freedBy = this.unallocatedTasks.has(task.id) ? trace.cause : 0;
+		trace.because(freedBy || lastChangeOf(trace, task.id), () => tx.update('task', task));
 		this.networksOfTasks.delete(task.nodeId ?? '');
 		return 'done';
 	}
@@ -428,7 +428,7 @@ class Allocator {
 		return ingressId === undefined || ofTasks.includes(ingressId) ? ofTasks : [...ofTasks, ingressId];
 	}
 
-	private forgetNetworksOfTasks({ kind, object, old }: Change): void {
+	private invalidateTaskNetworks({ kind, object, old }: Change): void {
 		if (kind === 'network') this.networksOfTasks.clear();
 		if (kind !== 'task') return;
 		const isSame =

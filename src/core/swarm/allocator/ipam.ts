@@ -35,7 +35,7 @@ interface Pool {
 	cursor: bigint;
 }
 
-interface SliceStart {
+interface SubnetCursor {
 	/** Index into the address space's list of default pools. */
 	source: number;
 	value: bigint;
@@ -52,7 +52,7 @@ export class Ipam {
 	private readonly pools = new Map<string, Pool>();
 
 	/** Where the search for the next free subnet starts, for each address space. */
-	private readonly starts = new Map<string, SliceStart>();
+	private readonly starts = new Map<string, SubnetCursor>();
 
 	/** @param isSerial true to allocate subnets sequentially instead of reusing released subnets first */
 	constructor(
@@ -78,7 +78,7 @@ export class Ipam {
 		const rangePrefix = range === '' ? undefined : parsePrefix(range);
 		if (range !== '' && !rangePrefix) throw malformed('subpool');
 		const anywhere = !wanted || (wanted.family === 4 && wanted.first === 0n);
-		const prefix = anywhere ? this.nextSlice(space, wanted?.length) : wanted;
+		const prefix = anywhere ? this.nextSubnet(space, wanted?.length) : wanted;
 		const text = formatPrefix(prefix);
 		const id = `${space}/${text}${rangePrefix ? `/${formatPrefix(rangePrefix)}` : ''}`;
 		if (this.pools.has(id)) throw new AllocationError(OVERLAP);
@@ -135,15 +135,19 @@ export class Ipam {
 		return [...this.pools].filter(([id]) => id.startsWith(`${space}/`)).map(([, pool]) => pool.prefix);
 	}
 
-	private nextSlice(space: string, length?: number): Prefix {
+	private nextSubnet(space: string, length?: number): Prefix {
 		const start = this.starts.get(space);
-		const found = (start && this.freeSlice(space, length, start)) ?? this.freeSlice(space, length);
+		const found = (start && this.findFreeSubnet(space, length, start)) ?? this.findFreeSubnet(space, length);
 		if (!found) throw new AllocationError('all predefined address pools have been fully subnetted');
 		if (this.isSerial) this.starts.set(space, { source: found.source, value: found.slice.last + 1n });
 		return found.slice;
 	}
 
-	private freeSlice(space: string, length?: number, start?: SliceStart): { slice: Prefix; source: number } | undefined {
+	private findFreeSubnet(
+		space: string,
+		length?: number,
+		start?: SubnetCursor
+	): { slice: Prefix; source: number } | undefined {
 		const used = this.poolsOf(space);
 		for (const [i, { base, size }] of (this.sources[space] ?? []).entries()) {
 			const source = parsePrefix(base);

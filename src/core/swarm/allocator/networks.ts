@@ -7,7 +7,7 @@ const VXLAN_OPTION = 'com.docker.network.driver.overlay.vxlanid_list';
 /** Network drivers that allocate addresses locally on each node. */
 const NODE_LOCAL: ReadonlySet<string> = new Set(['bridge', 'host', 'ipvlan', 'macvlan', 'null']);
 
-interface Known {
+interface NetworkState {
 	nodeLocal: boolean;
 	ingress: boolean;
 	/** The IPAM pool ID of each of the network's subnets. */
@@ -33,7 +33,7 @@ export interface NetworkDefaults {
  * Source: moby daemon/libnetwork/cnmallocator/networkallocator.go.
  */
 export class NetworkAllocator {
-	private readonly networks = new Map<string, Known>();
+	private readonly networks = new Map<string, NetworkState>();
 	/** Services with virtual IPs. */
 	private readonly services = new Set<string>();
 	private readonly attachments = new Set<string>();
@@ -69,12 +69,12 @@ export class NetworkAllocator {
 			return { ...network, driverState: { name: driver }, ipam: { driver: { name: '' }, configs: [] } };
 		}
 		if (driver !== 'overlay') throw new AllocationError(`plugin "${driver}" not found`);
-		const known: Known = { nodeLocal: false, ingress, pools: [], addresses: new Map(), vxlan: 0 };
-		const ipam = this.allocatePools(network, known);
+		const state: NetworkState = { nodeLocal: false, ingress, pools: [], addresses: new Map(), vxlan: 0 };
+		const ipam = this.allocatePools(network, state);
 		const wanted = network.driverState?.options?.[VXLAN_OPTION] ?? spec.driverConfig?.options?.[VXLAN_OPTION];
-		known.vxlan = this.takeVxlan(Number(wanted ?? 0));
-		this.networks.set(id, known);
-		const options = { ...spec.driverConfig?.options, [VXLAN_OPTION]: String(known.vxlan) };
+		state.vxlan = this.takeVxlan(Number(wanted ?? 0));
+		this.networks.set(id, state);
+		const options = { ...spec.driverConfig?.options, [VXLAN_OPTION]: String(state.vxlan) };
 		const allocated = { ...network, driverState: { name: driver, options }, ipam };
 		// Moby fills in the gateway in place. If the subnet came from the spec, the gateway therefore appears in the spec
 		// too.
@@ -84,14 +84,14 @@ export class NetworkAllocator {
 
 	/** @throws AllocationError if the network isn't allocated */
 	deallocate(networkId: string): void {
-		const known = this.networks.get(networkId);
-		if (!known) throw new AllocationError(`could not get networker state for network ${networkId}`);
-		for (const pool of known.pools) this.ipam.releasePool(pool);
-		this.vxlans.delete(known.vxlan);
+		const state = this.networks.get(networkId);
+		if (!state) throw new AllocationError(`could not get networker state for network ${networkId}`);
+		for (const pool of state.pools) this.ipam.releasePool(pool);
+		this.vxlans.delete(state.vxlan);
 		this.networks.delete(networkId);
 	}
 
-	private allocatePools(network: Network, known: Known): NonNullable<Network['ipam']> {
+	private allocatePools(network: Network, state: NetworkState): NonNullable<Network['ipam']> {
 		const failed = (why: string): AllocationError =>
 			new AllocationError(`failed allocating pools and gateway IP for network ${network.id}: ${why}`);
 		const driver = network.spec.ipam?.driver?.name || 'default';
@@ -100,13 +100,13 @@ export class NetworkAllocator {
 		try {
 			for (const config of this.poolConfigs(network)) {
 				const { id, pool } = this.ipam.requestPool(SPACE, config.subnet, config.range);
-				known.pools.push(id);
+				state.pools.push(id);
 				// By default, the gateway gets the subnet's first host address.
 				const gateway = this.ipam.requestAddress(id, config.gateway || undefined);
 				configs.push({ ...config, subnet: pool, gateway: gateway.slice(0, gateway.indexOf('/')) });
 			}
 		} catch (error) {
-			for (const pool of known.pools) this.ipam.releasePool(pool);
+			for (const pool of state.pools) this.ipam.releasePool(pool);
 			if (error instanceof AllocationError) throw failed(error.message);
 			throw error;
 		}
@@ -117,8 +117,8 @@ export class NetworkAllocator {
 	private poolConfigs(network: Network): IpamConfig[] {
 		const stored = network.ipam?.configs ?? [];
 		if (stored.length > 0) return stored;
-		const asked = network.spec.ipam?.configs ?? [];
-		if (asked.length > 0) return asked;
+		const requested = network.spec.ipam?.configs ?? [];
+		if (requested.length > 0) return requested;
 		const { ingressSubnet } = this.defaults;
 		const first = isIngress(network) && ingressSubnet !== '' && this.isFree(ingressSubnet);
 		return [{ family: 'IPV4', subnet: first ? ingressSubnet : '' }];
@@ -212,17 +212,17 @@ export class NetworkAllocator {
 	}
 
 	private allocateVip(vip: { networkId: string; addr: string }): { networkId: string; addr: string } {
-		const known = this.networks.get(vip.networkId);
-		if (!known) throw new AllocationError('networkallocator: could not find local network state');
-		if (known.nodeLocal || known.addresses.has(vip.addr)) return vip;
-		const addr = this.takeAddress(known, vip.addr);
+		const state = this.networks.get(vip.networkId);
+		if (!state) throw new AllocationError('networkallocator: could not find local network state');
+		if (state.nodeLocal || state.addresses.has(vip.addr)) return vip;
+		const addr = this.takeAddress(state, vip.addr);
 		if (addr === undefined) throw new AllocationError('could not find an available IP while allocating VIP');
 		return { ...vip, addr };
 	}
 
 	private releaseVip({ networkId, addr }: { networkId: string; addr: string }): void {
-		const known = this.networks.get(networkId);
-		if (known) this.releaseAddress(known, addr);
+		const state = this.networks.get(networkId);
+		if (state) this.releaseAddress(state, addr);
 	}
 
 	// ── tasks and nodes ────────────────────────────────────────────────────────────────────────────────────────────
@@ -230,7 +230,7 @@ export class NetworkAllocator {
 	/** Returns true if the task has network attachments and all their addresses are allocated. */
 	isTaskAllocated(task: Task): boolean {
 		const attachments = task.networks ?? [];
-		return attachments.length > 0 && attachments.every((attachment) => this.isKnown(attachment));
+		return attachments.length > 0 && attachments.every((attachment) => this.hasAllocatedAddresses(attachment));
 	}
 
 	/**
@@ -260,7 +260,7 @@ export class NetworkAllocator {
 	}
 
 	isAttachmentAllocated(nodeId: string, attachment: NetworkAttachment): boolean {
-		return this.attachments.has(`${nodeId} ${attachment.networkId}`) && this.isKnown(attachment);
+		return this.attachments.has(`${nodeId} ${attachment.networkId}`) && this.hasAllocatedAddresses(attachment);
 	}
 
 	/**
@@ -277,19 +277,19 @@ export class NetworkAllocator {
 		if (this.attachments.delete(`${nodeId} ${attachment.networkId}`)) this.detach(attachment);
 	}
 
-	private isKnown({ networkId, addresses }: NetworkAttachment): boolean {
-		const known = this.networks.get(networkId);
-		if (known?.nodeLocal) return true;
-		return known !== undefined && addresses.length > 0 && addresses.every((address) => known.addresses.has(address));
+	private hasAllocatedAddresses({ networkId, addresses }: NetworkAttachment): boolean {
+		const state = this.networks.get(networkId);
+		if (state?.nodeLocal) return true;
+		return state !== undefined && addresses.length > 0 && addresses.every((address) => state.addresses.has(address));
 	}
 
 	private attach(attachment: NetworkAttachment): NetworkAttachment {
-		const known = this.networks.get(attachment.networkId);
-		if (!known) throw new AllocationError(`could not find network allocator state for network ${attachment.networkId}`);
-		if (known.nodeLocal) return attachment;
+		const state = this.networks.get(attachment.networkId);
+		if (!state) throw new AllocationError(`could not find network allocator state for network ${attachment.networkId}`);
+		if (state.nodeLocal) return attachment;
 		const wanted = attachment.addresses.length > 0 ? attachment.addresses : [''];
 		const addresses = wanted.map((address) => {
-			const taken = this.takeAddress(known, address);
+			const taken = this.takeAddress(state, address);
 			if (taken === undefined) throw new AllocationError('could not find an available IP');
 			return taken;
 		});
@@ -297,20 +297,20 @@ export class NetworkAllocator {
 	}
 
 	private detach({ networkId, addresses }: NetworkAttachment): void {
-		const known = this.networks.get(networkId);
-		if (known) for (const address of addresses) this.releaseAddress(known, address);
+		const state = this.networks.get(networkId);
+		if (state) for (const address of addresses) this.releaseAddress(state, address);
 	}
 
 	/**
 	 * Allocates an address from any of the network's pools. Returns undefined if no pool can provide it.
 	 * @param wanted an address in CIDR notation, or '' for the next free address
 	 */
-	private takeAddress(known: Known, wanted: string): string | undefined {
+	private takeAddress(state: NetworkState, wanted: string): string | undefined {
 		const address = wanted === '' ? undefined : wanted.split('/')[0];
-		for (const pool of known.pools) {
+		for (const pool of state.pools) {
 			try {
 				const taken = this.ipam.requestAddress(pool, address);
-				known.addresses.set(taken, pool);
+				state.addresses.set(taken, pool);
 				return taken;
 			} catch (error) {
 				if (!(error instanceof AllocationError)) throw error;
@@ -322,10 +322,10 @@ export class NetworkAllocator {
 		return undefined;
 	}
 
-	private releaseAddress(known: Known, address: string): void {
-		const pool = known.addresses.get(address);
+	private releaseAddress(state: NetworkState, address: string): void {
+		const pool = state.addresses.get(address);
 		if (pool === undefined) return;
-		known.addresses.delete(address);
+		state.addresses.delete(address);
 		this.ipam.releaseAddress(pool, address.split('/')[0]);
 	}
 }

@@ -83,7 +83,7 @@ class PortSpace {
 }
 
 /** A service's allocated ports, indexed by name, protocol and target port so that they can be matched with the spec. */
-class Published {
+class AllocatedPorts {
 	private readonly byKey = new Map<string, Map<number, PortConfig>>();
 
 	constructor(ports: readonly PortConfig[]) {
@@ -114,11 +114,11 @@ export function reconcilePorts(service: Service): PortConfig[] {
 	const wanted = service.spec.endpoint?.ports ?? [];
 	const has = service.endpoint?.ports ?? [];
 	if (!service.endpoint || wanted.length !== has.length) return wanted;
-	const published = new Published(has.filter((port) => port.publishMode === 'INGRESS'));
-	const isOpen = (port: PortConfig): boolean => port.publishMode === 'INGRESS' && (port.publishedPort ?? 0) === 0;
-	const fixed = wanted.filter((port) => !isOpen(port));
+	const published = new AllocatedPorts(has.filter((port) => port.publishMode === 'INGRESS'));
+	const isDynamic = (port: PortConfig): boolean => port.publishMode === 'INGRESS' && (port.publishedPort ?? 0) === 0;
+	const fixed = wanted.filter((port) => !isDynamic(port));
 	for (const port of fixed) if (port.publishMode === 'INGRESS') published.take(port);
-	return [...fixed, ...wanted.filter(isOpen).map((port) => published.take(port) ?? port)];
+	return [...fixed, ...wanted.filter(isDynamic).map((port) => published.take(port) ?? port)];
 }
 
 /**
@@ -132,7 +132,7 @@ export function arePortsAllocated(service: Service, onInit: boolean): boolean {
 	const has = endpoint.ports ?? [];
 	const wanted = spec.endpoint.ports ?? [];
 	if (has.length !== wanted.length) return false;
-	const published = new Published(has.filter((port) => port.publishMode === 'INGRESS'));
+	const published = new AllocatedPorts(has.filter((port) => port.publishMode === 'INGRESS'));
 	const hostTargets = new Set(has.filter((port) => port.publishMode === 'HOST').map((port) => port.targetPort));
 	const ingress = wanted.filter((port) => port.publishMode === 'INGRESS');
 	for (const port of ingress) if ((port.publishedPort ?? 0) !== 0 && !published.take(port)) return false;
@@ -144,7 +144,7 @@ export function arePortsAllocated(service: Service, onInit: boolean): boolean {
 
 /** Returns true if a host-mode port in the spec is missing from the endpoint. */
 export function hostPortsNeedUpdate(service: Service): boolean {
-	const published = new Published((service.endpoint?.ports ?? []).filter((port) => port.publishMode === 'HOST'));
+	const published = new AllocatedPorts((service.endpoint?.ports ?? []).filter((port) => port.publishMode === 'HOST'));
 	return (service.spec.endpoint?.ports ?? []).some(
 		(port) => port.publishMode === 'HOST' && (port.publishedPort ?? 0) !== 0 && !published.take(port)
 	);

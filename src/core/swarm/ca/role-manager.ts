@@ -1,4 +1,4 @@
-import { changeOf } from '../causes.ts';
+import { lastChangeOf } from '../causes.ts';
 import type { LeaderContext } from '../component.ts';
 import type { RaftHost } from '../manager/raft-host.ts';
 import type { SwarmNode } from '../objects.ts';
@@ -21,7 +21,7 @@ export function startRoleManager(context: LeaderContext, raft: RaftHost): void {
 
 	/** Use the role change as the trace cause, even if an unrelated node update triggered the reconciliation. */
 	const becauseOfRole = (nodeId: string, act: () => void): void =>
-		trace.because(changeOf(trace, nodeId, 'role') || trace.cause, act);
+		trace.because(lastChangeOf(trace, nodeId, 'role') || trace.cause, act);
 
 	const reconcile = (node: SwarmNode): void => becauseOfRole(node.id, () => follow(node));
 

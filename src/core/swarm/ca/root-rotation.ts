@@ -8,7 +8,7 @@ import { newToken } from './tokens.ts';
 /**
  * Maximum number of nodes that are asked to renew their certificates in each round. Source: swarmkit ca/reconciler.go.
  */
-const BATCH = 30;
+const BATCH_SIZE = 30;
 const ROUND_MS = 3000;
 
 /**
@@ -19,13 +19,13 @@ const ROUND_MS = 3000;
 export function rotatedRoot(
 	cluster: Cluster,
 	spec: Cluster['spec'],
-	dice: Parameters<typeof newRootCertificate>[0],
+	rng: Parameters<typeof newRootCertificate>[0],
 	now: string
 ): Cluster['rootCa'] {
 	const wanted = spec.caConfig.forceRotate ?? 0;
 	const { rootCa } = cluster;
 	if (wanted === (rootCa.lastForcedRotation ?? 0)) return rootCa;
-	const rootRotation = { caCert: newRootCertificate(dice, now), caCertHash: `sha256:${dice.hex(64)}` };
+	const rootRotation = { caCert: newRootCertificate(rng, now), caCertHash: `sha256:${rng.hex(64)}` };
 	return { ...rootCa, rootRotation, lastForcedRotation: wanted };
 }
 
@@ -37,13 +37,13 @@ export function rotatedRoot(
  */
 export function startRootRotation(context: LeaderContext): void {
 	const { store, scope } = context;
-	let isTurning = false;
+	let isRunning = false;
 
-	const turn = (): void => {
-		isTurning = false;
+	const runRound = (): void => {
+		isRunning = false;
 		if (!rotationOf(store.all('cluster')[0])) return;
-		isTurning = true;
-		scope.after(ROUND_MS, turn);
+		isRunning = true;
+		scope.after(ROUND_MS, runRound);
 		store.update('rotate CA', (tx) => {
 			const cluster = tx.all('cluster')[0];
 			const rotation = rotationOf(cluster);
@@ -54,7 +54,7 @@ export function startRootRotation(context: LeaderContext): void {
 				finish(tx, cluster, rotation);
 				return 'new root CA';
 			}
-			for (const node of behind.filter(isTellable).slice(0, BATCH)) {
+			for (const node of behind.filter(canRequestRenewal).slice(0, BATCH_SIZE)) {
 				tx.update('node', { ...node, certificate: { ...node.certificate!, status: 'ROTATE' } });
 			}
 			return undefined;
@@ -80,19 +80,19 @@ export function startRootRotation(context: LeaderContext): void {
 	scope.onEnd(
 		store.watch((changes) => {
 			const isBegun = changes.some(({ kind, object }) => kind === 'cluster' && rotationOf(object));
-			if (isBegun && !isTurning) {
-				isTurning = true;
-				scope.after(0, turn);
+			if (isBegun && !isRunning) {
+				isRunning = true;
+				scope.after(0, runRound);
 			}
 		})
 	);
-	turn();
+	runRound();
 }
 
 function rotationOf(cluster: Cluster | undefined): Cluster['rootCa']['rootRotation'] {
 	return cluster?.rootCa.rootRotation;
 }
 
-function isTellable({ certificate, description }: SwarmNode): boolean {
+function canRequestRenewal({ certificate, description }: SwarmNode): boolean {
 	return certificate !== undefined && description !== undefined && certificate.status !== 'ROTATE';
 }

@@ -33,7 +33,7 @@ const INVALID = 'x509: certificate has expired or is not yet valid: ';
 /** Returns the daemon's error message if the root certificate isn't valid yet, and undefined otherwise. */
 export function rootError(nowMs: number, rootFromMs: number): string | undefined {
 	if (nowMs >= rootFromMs) return undefined;
-	return `error while validating Root CA Certificate: ${INVALID}current time ${seconds(nowMs)} is before ${seconds(rootFromMs)}`;
+	return `error while validating Root CA Certificate: ${INVALID}current time ${formatRfc3339(nowMs)} is before ${formatRfc3339(rootFromMs)}`;
 }
 
 /**
@@ -44,36 +44,36 @@ export function validityError(nowMs: number, nodeId: string, validity: Validity)
 	const { rootFromMs, fromMs, untilMs } = validity;
 	const root = rootError(nowMs, rootFromMs);
 	if (root !== undefined || (nowMs >= fromMs && nowMs <= untilMs)) return root;
-	const limit = nowMs < fromMs ? `before ${dayAndTime(fromMs)}` : `after ${dayAndTime(untilMs)}`;
-	const certificate = `certificate (1 - ${nodeId}) not valid ${limit}, and it is currently ${dayAndTime(nowMs)}`;
+	const limit = nowMs < fromMs ? `before ${formatRfc1123(fromMs)}` : `after ${formatRfc1123(untilMs)}`;
+	const certificate = `certificate (1 - ${nodeId}) not valid ${limit}, and it is currently ${formatRfc1123(nowMs)}`;
 	return `error while loading TLS certificate in /var/lib/docker/swarm/certificates/swarm-node.crt: ${certificate}: ${INVALID}`;
 }
 
 /** Formats a time like '2026-12-24T13:05:59Z'. */
-function seconds(ms: number): string {
+function formatRfc3339(ms: number): string {
 	return `${new Date(ms).toISOString().slice(0, 19)}Z`;
 }
 
 /** Formats a time like 'Wed, 24 Mar 2027 15:03:00 UTC'. */
-function dayAndTime(ms: number): string {
+function formatRfc1123(ms: number): string {
 	return new Date(ms).toUTCString().replace('GMT', 'UTC');
 }
 
 /** Each host's certificate validity period, and the clock that it uses to check its peers' certificates. */
-const papers = new WeakMap<Host, { sim: Sim; validity: Validity }>();
+const hostCertificates = new WeakMap<Host, { sim: Sim; validity: Validity }>();
 
-export function showPapers(host: Host, sim: Sim, validity: Validity | undefined): void {
-	if (validity) papers.set(host, { sim, validity });
-	else papers.delete(host);
+export function setHostCertificate(host: Host, sim: Sim, validity: Validity | undefined): void {
+	if (validity) hostCertificates.set(host, { sim, validity });
+	else hostCertificates.delete(host);
 }
 
 /**
  * Returns true if a TLS handshake between two nodes would succeed. Each node checks the other's certificate against its
  * own clock.
  */
-export function canShakeHands(a: Host, b: Host): boolean {
-	const one = papers.get(a);
-	const other = papers.get(b);
+export function canHandshake(a: Host, b: Host): boolean {
+	const one = hostCertificates.get(a);
+	const other = hostCertificates.get(b);
 	if (!one || !other) return true;
 	return isValid(one.sim.wallMs, other.validity) && isValid(other.sim.wallMs, one.validity);
 }
@@ -83,11 +83,11 @@ export function canShakeHands(a: Host, b: Host): boolean {
  * otherwise.
  */
 export function handshakeError(nowMs: number, host: Host | undefined): string | undefined {
-	const validity = host && papers.get(host)?.validity;
+	const validity = host && hostCertificates.get(host)?.validity;
 	if (!validity || isValid(nowMs, validity)) return undefined;
 	const { fromMs, untilMs } = validity;
-	const limit = nowMs < fromMs ? `before ${seconds(fromMs)}` : `after ${seconds(untilMs)}`;
-	return `authentication handshake failed: ${INVALID}current time ${seconds(nowMs)} is ${limit}`;
+	const limit = nowMs < fromMs ? `before ${formatRfc3339(fromMs)}` : `after ${formatRfc3339(untilMs)}`;
+	return `authentication handshake failed: ${INVALID}current time ${formatRfc3339(nowMs)} is ${limit}`;
 }
 
 function isValid(nowMs: number, { fromMs, untilMs }: Validity): boolean {

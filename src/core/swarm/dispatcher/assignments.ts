@@ -34,7 +34,7 @@ export function nextAssignments(
 		current.add(task.id);
 		const old = sent.tasks.get(task.id);
 		// Skip status-only changes after ASSIGNED, because the agent reported them itself.
-		if (old === task || (old && isAfter(task.status.state, 'ASSIGNED') && isSameButStatus(old, task))) {
+		if (old === task || (old && isAfter(task.status.state, 'ASSIGNED') && equalIgnoringStatus(old, task))) {
 			if (old !== task) sent.tasks.set(task.id, task);
 			continue;
 		}
@@ -69,7 +69,7 @@ const STABLE_KEYS = [
 ] as const;
 
 /** Returns true if two tasks are equal apart from their status and version. Source: swarmkit api/equality. */
-export function isSameButStatus(a: Task, b: Task): boolean {
+export function equalIgnoringStatus(a: Task, b: Task): boolean {
 	return STABLE_KEYS.every((key) => a[key] === b[key] || JSON.stringify(a[key]) === JSON.stringify(b[key]));
 }
 
@@ -95,13 +95,13 @@ function nodeAssignment(store: ReadTx, nodeId: string, sent: SentAssignments): N
 		nodeId,
 		peers,
 		networks: [...networks.values()],
-		secrets: [...secretIds].flatMap((id) => store.get('secret', id) ?? kept(sent.secrets, id)),
-		configs: [...configIds].flatMap((id) => store.get('config', id) ?? kept(sent.configs, id)),
+		secrets: [...secretIds].flatMap((id) => store.get('secret', id) ?? previouslySent(sent.secrets, id)),
+		configs: [...configIds].flatMap((id) => store.get('config', id) ?? previouslySent(sent.configs, id)),
 		attachments: store.get('node', nodeId)?.attachments ?? []
 	};
 }
 
-function kept<T extends { id: string }>(sent: readonly T[] | undefined, id: string): T[] {
+function previouslySent<T extends { id: string }>(sent: readonly T[] | undefined, id: string): T[] {
 	return sent?.filter((object) => object.id === id) ?? [];
 }
 

@@ -3,17 +3,24 @@ import type { Timer } from '../../sim/sim.ts';
 import type { MessageNote } from '../../sim/net.ts';
 import { NetError } from '../../sim/net.ts';
 import { publicKeyOf, tlsInfoOf } from '../ca/tls-info.ts';
-import { changeOf } from '../causes.ts';
+import { lastChangeOf } from '../causes.ts';
 import type { LeaderContext } from '../component.ts';
 import { newId } from '../identity.ts';
 import type { NodeDescription, NodeState, SwarmNode, TaskStatus } from '../objects.ts';
-import { shortNames } from '../orchestrator/task.ts';
+import { describeTasks } from '../orchestrator/task.ts';
 import type { Change, WriteTx } from '../store/store.ts';
 import type { SubscriptionMessage } from '../logbroker/protocol.ts';
 import { SwarmError } from '../swarm.ts';
 import { isAtLeast, isBefore, isAtMost } from '../task-state.ts';
-import { isSameButStatus, nextAssignments, type SentAssignments } from './assignments.ts';
-import type { AgentPush, Beat, ManagerAddress, SessionRequest, StateReport, StatusRequest } from './protocol.ts';
+import { equalIgnoringStatus, nextAssignments, type SentAssignments } from './assignments.ts';
+import type {
+	AgentPush,
+	HeartbeatRequest,
+	ManagerAddress,
+	SessionRequest,
+	TaskStatusUpdate,
+	StatusRequest
+} from './protocol.ts';
 import { machineOf } from '../machine-name.ts';
 
 const BATCH_MS = 100;
@@ -22,8 +29,8 @@ const ASSIGNMENT_WAIT_MS = 100;
 /** Number of pending changes at which assignments are sent without further delay. */
 const ASSIGNMENT_CHANGES_MAX = 100;
 const HEARTBEAT_EPSILON_MS = 500;
-const GRACE = 3;
-const GRACE_UNKNOWN = 6;
+const GRACE_MULTIPLIER = 3;
+const UNKNOWN_GRACE_MULTIPLIER = 6;
 const ORPHAN_AFTER_MS = 24 * 3600_000;
 const REGISTRATIONS_MAX = 3;
 const REGISTRATIONS_WITHIN_MS = 8000;
@@ -46,8 +53,8 @@ export interface DispatcherOptions {
 	 */
 	isConnected(via: string, machine: string): boolean;
 	/** These two methods return the trace event that made a machine unreachable, or reachable again. */
-	whySilent(machine: string): number;
-	whyHeard(machine: string): number;
+	unreachableCause(machine: string): number;
+	reachableCause(machine: string): number;
 	/**
 	 * Sends a message on an agent's session stream.
 	 * @throws NetError
@@ -59,7 +66,7 @@ interface Session {
 	nodeId: string;
 	sessionId: string;
 	request: SessionRequest;
-	over: Deferred<void>;
+	closed: Deferred<void>;
 	sent: SentAssignments;
 	isComplete: boolean;
 	/** Messages waiting to be sent, each with the trace event that caused it. */
@@ -81,11 +88,11 @@ export class Dispatcher {
 	private readonly expiries = new Map<string, Timer>();
 	private readonly registrations = new Map<string, number[]>();
 	private nodeUpdates = new Map<string, { request: SessionRequest; flushed: Deferred<boolean> }>();
-	private taskUpdates = new Map<string, { nodeId: string; report: StateReport }>();
-	private isFlushPlanned = false;
+	private taskUpdates = new Map<string, { nodeId: string; report: TaskStatusUpdate }>();
+	private isFlushScheduled = false;
 	private readonly phase: number;
 	/** The trace event in which this manager became leader. */
-	private readonly ledBy: number;
+	private readonly leadershipCause: number;
 
 	constructor(
 		private readonly context: LeaderContext,
@@ -93,18 +100,18 @@ export class Dispatcher {
 	) {
 		const { store, scope, rng, sim } = context;
 		this.phase = rng.int(BATCH_MS);
-		this.ledBy = sim.trace.cause;
-		scope.onEnd(store.watch((changes) => this.notice(changes)));
+		this.leadershipCause = sim.trace.cause;
+		scope.onEnd(store.watch((changes) => this.onCommit(changes)));
 		scope.onEnd(() => this.stop());
-		this.takeOver();
+		this.markNodesUnknown();
 	}
 
 	/** Marks all nodes that aren't DOWN as UNKNOWN until they register with the new leader. */
-	private takeOver(): void {
+	private markNodesUnknown(): void {
 		const { store } = this.context;
 		for (const node of store.all('node')) {
 			if (node.status.state === 'DOWN') this.orphanLater(node.id);
-			else this.expect(node.id, GRACE_UNKNOWN, FAILURE_UNKNOWN);
+			else this.expectHeartbeat(node.id, UNKNOWN_GRACE_MULTIPLIER, FAILURE_UNKNOWN);
 		}
 		const mark = (tx: WriteTx): void => {
 			for (const node of tx.all('node')) {
@@ -117,7 +124,7 @@ export class Dispatcher {
 
 	private stop(): void {
 		for (const session of this.sessions.values())
-			session.over.reject(new SwarmError('Unavailable', 'dispatcher is stopped'));
+			session.closed.reject(new SwarmError('Unavailable', 'dispatcher is stopped'));
 		for (const { flushed } of this.nodeUpdates.values()) flushed.resolve(false);
 		this.sessions.clear();
 	}
@@ -125,10 +132,10 @@ export class Dispatcher {
 	// ── Sessions ─────────────────────────────────────────────────────────────────────────────────────────────────────
 
 	/** Registers an agent and blocks for the duration of its session. Throws a SwarmError when the session ends. */
-	*session(told: SessionRequest): Process<never> {
+	*session(received: SessionRequest): Process<never> {
 		const { sim, rng, store, where } = this.context;
-		const { nodeId } = told;
-		const request = this.withCertificate(told);
+		const { nodeId } = received;
+		const request = this.withCertificate(received);
 		if (!store.get('node', nodeId))
 			throw new SwarmError('PermissionDenied', 'Permission denied: node is not part of the cluster');
 		this.limitRegistrations(nodeId);
@@ -136,7 +143,7 @@ export class Dispatcher {
 		earlier?.resolve(false);
 		const flushed = new Deferred<boolean>();
 		this.nodeUpdates.set(nodeId, { request, flushed });
-		this.planFlush();
+		this.scheduleFlush();
 		if (!(yield* flushed.wait())) throw new SwarmError('Unavailable', 'dispatcher is stopped');
 
 		this.endSession(nodeId, 'node session is replaced');
@@ -144,7 +151,7 @@ export class Dispatcher {
 			nodeId,
 			sessionId: newId(rng),
 			request,
-			over: new Deferred<void>(),
+			closed: new Deferred<void>(),
 			sent: { tasks: new Map(), node: '' },
 			isComplete: false,
 			outbox: [],
@@ -153,12 +160,12 @@ export class Dispatcher {
 			changes: 0
 		};
 		this.sessions.set(nodeId, session);
-		this.expect(nodeId, GRACE, FAILURE);
+		this.expectHeartbeat(nodeId, GRACE_MULTIPLIER, FAILURE);
 		sim.trace.emit({ type: 'dispatcher.register', where, node: request.machine });
 		this.pushSession(session);
 		this.assign(session);
 		this.options.onSession(nodeId, true);
-		yield* session.over.wait();
+		yield* session.closed.wait();
 		throw new SwarmError('Unavailable', 'session is over');
 	}
 
@@ -182,17 +189,17 @@ export class Dispatcher {
 		this.registrations.set(nodeId, recent);
 	}
 
-	private endSession(nodeId: string, why: string): void {
+	private endSession(nodeId: string, reason: string): void {
 		const session = this.sessions.get(nodeId);
 		if (!session) return;
 		this.sessions.delete(nodeId);
 		session.timer?.cancel();
-		session.over.reject(new SwarmError('Unavailable', why));
+		session.closed.reject(new SwarmError('Unavailable', reason));
 		this.options.onSession(nodeId, false);
 	}
 
 	/** Sends a log subscription message to a node's agent. Returns false if the agent isn't connected. */
-	tellOfLogs(nodeId: string, message: SubscriptionMessage): boolean {
+	sendLogSubscription(nodeId: string, message: SubscriptionMessage): boolean {
 		const session = this.sessions.get(nodeId);
 		if (!session || !this.options.isConnected(session.request.via, session.request.machine)) return false;
 		this.post(session, { type: 'logs', sessionId: session.sessionId, message });
@@ -202,13 +209,13 @@ export class Dispatcher {
 	// ── Heartbeats ───────────────────────────────────────────────────────────────────────────────────────────────────
 
 	/** Handles a heartbeat. Returns the milliseconds until the next heartbeat is due, or 0 if the session is unknown. */
-	beat({ nodeId, sessionId }: Beat): number {
+	heartbeat({ nodeId, sessionId }: HeartbeatRequest): number {
 		const session = this.sessions.get(nodeId);
 		if (!session || session.sessionId !== sessionId) return 0;
-		return this.expect(nodeId, GRACE, FAILURE);
+		return this.expectHeartbeat(nodeId, GRACE_MULTIPLIER, FAILURE);
 	}
 
-	private expect(nodeId: string, grace: number, message: string): number {
+	private expectHeartbeat(nodeId: string, grace: number, message: string): number {
 		const { scope, rng, store, sim, where } = this.context;
 		const period = (store.all('cluster')[0]?.spec.dispatcher.heartbeatPeriod ?? 5e9) / 1e6;
 		const periodMs = Math.round(period + rng.between(-HEARTBEAT_EPSILON_MS, HEARTBEAT_EPSILON_MS));
@@ -225,7 +232,8 @@ export class Dispatcher {
 		const { store, sim } = this.context;
 		// The trace cause is the event that made the node unreachable. If the node is reachable, use its last change
 		// instead.
-		sim.trace.cause = this.options.whySilent(hostname(store.get('node', nodeId))) || changeOf(sim.trace, nodeId);
+		sim.trace.cause =
+			this.options.unreachableCause(hostname(store.get('node', nodeId))) || lastChangeOf(sim.trace, nodeId);
 		this.expiries.delete(nodeId);
 		this.endSession(nodeId, message);
 		store.update(`${hostname(store.get('node', nodeId))} down`, (tx) => {
@@ -241,7 +249,7 @@ export class Dispatcher {
 		this.expiries.get(nodeId)?.cancel();
 		const orphan = (): void => {
 			this.expiries.delete(nodeId);
-			sim.trace.cause = changeOf(sim.trace, nodeId);
+			sim.trace.cause = lastChangeOf(sim.trace, nodeId);
 			store.batch('orphaned', (tx) =>
 				orphanTasks(tx, nodeId, this.context.sim.timestamp(), 'Task belonged to a node that has been down too long')
 			);
@@ -262,12 +270,12 @@ export class Dispatcher {
 			}
 		}
 		for (const report of updates) this.taskUpdates.set(report.taskId, { nodeId, report });
-		this.planFlush();
+		this.scheduleFlush();
 	}
 
-	private planFlush(): void {
-		if (this.isFlushPlanned) return;
-		this.isFlushPlanned = true;
+	private scheduleFlush(): void {
+		if (this.isFlushScheduled) return;
+		this.isFlushScheduled = true;
 		const { sim, scope } = this.context;
 		// Wait for the next batch tick. SwarmKit's timer ticks continuously; we only schedule the ticks that have work.
 		const wait = BATCH_MS - ((sim.now - this.phase + BATCH_MS) % BATCH_MS);
@@ -275,7 +283,7 @@ export class Dispatcher {
 	}
 
 	private flush(): void {
-		this.isFlushPlanned = false;
+		this.isFlushScheduled = false;
 		this.flushNodes();
 		const updates = [...this.taskUpdates];
 		this.taskUpdates = new Map();
@@ -296,7 +304,7 @@ export class Dispatcher {
 					const node = tx.get('node', nodeId);
 					if (node && !isReadyAs(node, request)) {
 						const status = { state: 'READY' as const, addr: request.addr };
-						sim.trace.cause = this.whyReady(nodeId, request.machine);
+						sim.trace.cause = this.readyCause(nodeId, request.machine);
 						tx.update('node', { ...node, description: request.description, status });
 					}
 				}
@@ -311,16 +319,16 @@ export class Dispatcher {
 	 * Returns the trace event that caused a node to become READY: its startup, a network repair or a new leader. If the
 	 * node got through despite an ongoing fault, returns its last change instead.
 	 */
-	private whyReady(nodeId: string, machine: string): number {
+	private readyCause(nodeId: string, machine: string): number {
 		const { store, sim } = this.context;
-		const reason = Math.max(this.options.whyHeard(machine), this.ledBy);
-		const last = changeOf(sim.trace, nodeId);
+		const reason = Math.max(this.options.reachableCause(machine), this.leadershipCause);
+		const last = lastChangeOf(sim.trace, nodeId);
 		// True if the node reconnected although nothing was repaired since it was marked DOWN.
-		const isLucky = store.get('node', nodeId)?.status.state === 'DOWN' && last > reason;
-		return isLucky || this.options.whySilent(machine) > reason ? last : reason;
+		const isUnrepaired = store.get('node', nodeId)?.status.state === 'DOWN' && last > reason;
+		return isUnrepaired || this.options.unreachableCause(machine) > reason ? last : reason;
 	}
 
-	private flushTasks(updates: readonly [string, { nodeId: string; report: StateReport }][]): void {
+	private flushTasks(updates: readonly [string, { nodeId: string; report: TaskStatusUpdate }][]): void {
 		const { store, sim } = this.context;
 		store.batch(reportLabel(updates, store), (tx) => {
 			for (const [taskId, { nodeId, report }] of updates) {
@@ -338,17 +346,17 @@ export class Dispatcher {
 
 	// ── Assignments ──────────────────────────────────────────────────────────────────────────────────────────────────
 
-	private notice(changes: readonly Change[]): void {
+	private onCommit(changes: readonly Change[]): void {
 		let forAll = false;
 		for (const change of changes) {
 			switch (change.kind) {
 				case 'task': {
 					const { object, old } = change;
-					if (object.nodeId) this.touch(object.nodeId, change.op === 'update' ? old : undefined, object);
+					if (object.nodeId) this.onTaskChange(object.nodeId, change.op === 'update' ? old : undefined, object);
 					break;
 				}
 				case 'node':
-					this.noticeNode(change.op === 'delete' ? undefined : change.object, change.old);
+					this.onNodeChange(change.op === 'delete' ? undefined : change.object, change.old);
 					forAll ||= isPeerChange(change.op === 'delete' ? undefined : change.object, change.old);
 					if (change.op === 'update' && change.object.attachments !== change.old?.attachments) {
 						const session = this.sessions.get(change.object.id);
@@ -371,21 +379,21 @@ export class Dispatcher {
 		if (forAll) for (const session of this.sessions.values()) this.assignSoon(session);
 	}
 
-	private touch(
+	private onTaskChange(
 		nodeId: string,
 		old: { status: TaskStatus } | undefined,
-		task: Parameters<typeof isSameButStatus>[0]
+		task: Parameters<typeof equalIgnoringStatus>[0]
 	): void {
 		const session = this.sessions.get(nodeId);
 		if (!session || isBefore(task.status.state, 'ASSIGNED')) return;
 		const sent = session.sent.tasks.get(task.id);
 		// Ignore the agent's own status reports, unless the task has ended and may have released a network or secret.
-		const isOwnReport = old && sent && isAtLeast(task.status.state, 'ACCEPTED') && isSameButStatus(sent, task);
+		const isOwnReport = old && sent && isAtLeast(task.status.state, 'ACCEPTED') && equalIgnoringStatus(sent, task);
 		if (isOwnReport && !isAtLeast(task.status.state, 'COMPLETE')) return;
 		this.assignSoon(session);
 	}
 
-	private noticeNode(node: SwarmNode | undefined, old: SwarmNode | undefined): void {
+	private onNodeChange(node: SwarmNode | undefined, old: SwarmNode | undefined): void {
 		if (!node) {
 			this.expiries.get(old!.id)?.cancel();
 			this.expiries.delete(old!.id);
@@ -427,7 +435,7 @@ export class Dispatcher {
 			sessionId: session.sessionId,
 			complete,
 			tasks: next?.tasks ?? [],
-			causes: (next?.tasks ?? []).map(({ id }) => changeOf(trace, id, 'order')),
+			causes: (next?.tasks ?? []).map(({ id }) => lastChangeOf(trace, id, 'order')),
 			removed: next?.removed ?? [],
 			...(next?.node ? { node: next.node } : {})
 		});
@@ -452,7 +460,7 @@ export class Dispatcher {
 	}
 
 	private *pump(session: Session): Process {
-		while (session.outbox.length > 0 && !session.over.isSettled) {
+		while (session.outbox.length > 0 && !session.closed.isSettled) {
 			const { push, cause } = session.outbox[0]!;
 			const { via, machine } = session.request;
 			this.context.sim.trace.cause = cause;
@@ -515,11 +523,14 @@ function isSameReport(report: TaskStatus, stored: TaskStatus): boolean {
 	);
 }
 
-function reportLabel(updates: readonly [string, { report: StateReport }][], store: LeaderContext['store']): string {
+function reportLabel(
+	updates: readonly [string, { report: TaskStatusUpdate }][],
+	store: LeaderContext['store']
+): string {
 	const [first] = updates;
 	if (updates.length !== 1 || !first) return `${updates.length} states`;
 	const task = store.get('task', first[0]);
-	return `${task ? shortNames([task]) : 'task'} ${first[1].report.status.state.toLowerCase()}`;
+	return `${task ? describeTasks([task]) : 'task'} ${first[1].report.status.state.toLowerCase()}`;
 }
 
 function pushNote(push: AgentPush): MessageNote {

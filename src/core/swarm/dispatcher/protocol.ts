@@ -30,10 +30,10 @@ export interface StatusRequest {
 	op: 'status';
 	nodeId: string;
 	sessionId: string;
-	updates: StateReport[];
+	updates: TaskStatusUpdate[];
 }
 
-export interface StateReport {
+export interface TaskStatusUpdate {
 	taskId: string;
 	status: TaskStatus;
 	/** The trace event that caused this status. */
@@ -63,28 +63,33 @@ export type AgentPush =
 			node?: NodeAssignment;
 	  };
 
-export interface Pushed {
+export interface RelayedPush {
 	/** The agent's machine name. */
 	to: string;
 	push: AgentPush;
 }
 
-export interface Beat {
+export interface HeartbeatRequest {
 	nodeId: string;
 	sessionId: string;
 	/** The agent's machine name. */
 	agent: string;
 }
 
-export interface Beaten {
+export interface HeartbeatResponse {
 	sessionId: string;
 	agent: string;
 	/** Milliseconds until the next heartbeat, or 0 if the dispatcher doesn't recognise the session. */
 	periodMs: number;
 }
 
-export const BEAT_NOTE: MessageNote = { kind: 'D', what: 'heartbeat of an agent', noise: true };
-export const BEATEN_NOTE: MessageNote = { kind: 'D', reply: '+', what: 'heartbeat of an agent', noise: true };
+export const HEARTBEAT_NOTE: MessageNote = { kind: 'D', what: 'heartbeat of an agent', noise: true };
+export const HEARTBEAT_RESPONSE_NOTE: MessageNote = {
+	kind: 'D',
+	reply: '+',
+	what: 'heartbeat of an agent',
+	noise: true
+};
 
 /** An effectively infinite timeout, for calls that last as long as their connection. */
 export const FOREVER_MS = 2 ** 40;

@@ -5,7 +5,7 @@ import { selects, type Delivery, type LogRequest, type SubscriptionMessage } fro
 
 export interface BrokerOptions {
 	/** Sends a subscription message to an agent. Returns false if the agent isn't connected. */
-	tellAgent(nodeId: string, message: SubscriptionMessage): boolean;
+	sendToAgent(nodeId: string, message: SubscriptionMessage): boolean;
 	deliver(subscriber: string, delivery: Delivery): void;
 }
 
@@ -46,7 +46,7 @@ export class LogBroker {
 					if (change.kind !== 'task' || change.op === 'delete' || !change.object.nodeId) continue;
 					for (const subscription of this.subscriptions.values()) {
 						if (subscription.message.options.follow && selects(subscription.message.selector, change.object)) {
-							this.ask(subscription, change.object.nodeId);
+							this.subscribeNode(subscription, change.object.nodeId);
 						}
 					}
 				}
@@ -73,7 +73,7 @@ export class LogBroker {
 	}
 
 	/** Called when a node's session ends. */
-	nodeLeft(nodeId: string): void {
+	nodeDisconnected(nodeId: string): void {
 		for (const subscription of this.subscriptions.values()) {
 			if (subscription.waiting.has(nodeId)) this.done(subscription, nodeId, `node ${nodeId} disconnected unexpectedly`);
 			subscription.nodes.delete(nodeId);
@@ -81,12 +81,12 @@ export class LogBroker {
 	}
 
 	/** Sends a newly connected node the `follow` subscriptions that match its tasks. */
-	nodeCame(nodeId: string): void {
+	nodeConnected(nodeId: string): void {
 		for (const subscription of this.subscriptions.values()) {
 			const { selector, options } = subscription.message;
 			if (!options.follow) continue;
 			const hasWanted = this.context.store.tasksOfNode(nodeId).some((task) => selects(selector, task));
-			if (hasWanted) this.ask(subscription, nodeId);
+			if (hasWanted) this.subscribeNode(subscription, nodeId);
 		}
 	}
 
@@ -101,7 +101,7 @@ export class LogBroker {
 			over: new Deferred<void>()
 		};
 		this.subscriptions.set(id, subscription);
-		for (const nodeId of this.nodesOf(subscription)) this.ask(subscription, nodeId);
+		for (const nodeId of this.nodesOf(subscription)) this.subscribeNode(subscription, nodeId);
 		this.endIfDone(subscription);
 		try {
 			yield* subscription.over.wait();
@@ -120,11 +120,11 @@ export class LogBroker {
 		return new Set(tasks.flatMap((task) => task.nodeId ?? []));
 	}
 
-	private ask(subscription: Subscription, nodeId: string): void {
+	private subscribeNode(subscription: Subscription, nodeId: string): void {
 		if (subscription.nodes.has(nodeId)) return;
 		subscription.nodes.add(nodeId);
 		subscription.waiting.add(nodeId);
-		if (!this.options.tellAgent(nodeId, subscription.message)) {
+		if (!this.options.sendToAgent(nodeId, subscription.message)) {
 			this.done(subscription, nodeId, `node ${nodeId} is not available`);
 			subscription.nodes.delete(nodeId);
 		}
@@ -144,7 +144,7 @@ export class LogBroker {
 		const subscription = this.subscriptions.get(id);
 		if (!subscription) return '';
 		for (const nodeId of subscription.nodes) {
-			this.options.tellAgent(nodeId, { ...subscription.message, close: true });
+			this.options.sendToAgent(nodeId, { ...subscription.message, close: true });
 		}
 		subscription.over.resolve();
 		return '';

@@ -15,25 +15,25 @@ export class LogSubscriber {
 		private readonly where: string,
 		private readonly scope: Scope,
 		/** Sends a request to the leader. `subscribe` requests have no timeout. */
-		private readonly ask: (request: LogRequest) => Process<string>
+		private readonly callLeader: (request: LogRequest) => Process<string>
 	) {}
 
 	*subscribe(selector: LogSelector, options: LogSubscribeOptions): Process<LogSubscription> {
 		const id = `${this.where} ${++this.count}`;
-		const { ask, scope, open } = this;
+		const { callLeader, scope, open } = this;
 		const subscription = new OpenSubscription(() => {
 			if (!open.delete(id)) return;
-			scope.spawn(quietly(ask({ op: 'unsubscribe', id })), { name: 'unsubscribe logs' });
+			scope.spawn(ignoreErrors(callLeader({ op: 'unsubscribe', id })), { name: 'unsubscribe logs' });
 		});
 		open.set(id, subscription);
 		const subscriber = this.where;
 		const run = function* (): Process {
 			try {
-				const missing = yield* ask({ op: 'subscribe', id, subscriber, selector, options });
-				if (missing !== '') subscription.complain(new SwarmError('Unknown', missing).text);
+				const missing = yield* callLeader({ op: 'subscribe', id, subscriber, selector, options });
+				if (missing !== '') subscription.pushError(new SwarmError('Unknown', missing).text);
 			} catch (error) {
 				if (!(error instanceof SwarmError)) throw error;
-				subscription.complain(error.text);
+				subscription.pushError(error.text);
 			}
 			open.delete(id);
 			subscription.end();
@@ -62,7 +62,7 @@ class OpenSubscription implements LogSubscription {
 		this.changed.notifyAll();
 	}
 
-	complain(error: string): void {
+	pushError(error: string): void {
 		if (!this.isOver) this.messages.push({ error });
 		this.changed.notifyAll();
 	}
@@ -88,7 +88,7 @@ class OpenSubscription implements LogSubscription {
 	}
 }
 
-function* quietly(call: Process<string>): Process {
+function* ignoreErrors(call: Process<string>): Process {
 	try {
 		yield* call;
 	} catch (error) {

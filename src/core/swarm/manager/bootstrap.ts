@@ -8,7 +8,7 @@ import { SECOND, type Cluster, type ClusterSpec, type Network, type SwarmNode } 
 import type { WriteTx } from '../store/store.ts';
 
 /** The `swarm init` settings from which the first leader creates the cluster's initial objects. */
-export interface NewSwarm {
+export interface BootstrapOptions {
 	rootDigest: string;
 	availability: SwarmNode['spec']['availability'];
 	autoLockManagers: boolean;
@@ -53,7 +53,7 @@ export function defaultClusterSpec(era: Era): ClusterSpec {
  */
 export function createSwarmObjects(
 	tx: WriteTx,
-	swarm: NewSwarm,
+	swarm: BootstrapOptions,
 	nodeId: string,
 	era: Era,
 	rng: Rng,
@@ -103,7 +103,7 @@ export function lacksPool(clusters: readonly Cluster[], era: Era): boolean {
  * Sets the default address pool if the cluster has none, so that `docker info` shows it. Docker 20.10.24 does this
  * after a daemon restart or a second election.
  */
-export function nameDefaultPool(tx: WriteTx): void {
+export function setDefaultPool(tx: WriteTx): void {
 	for (const cluster of tx.all('cluster').filter(isWithoutPool))
 		tx.update('cluster', { ...cluster, defaultAddressPool: [...DEFAULT_POOLS] });
 }

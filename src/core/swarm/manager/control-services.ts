@@ -22,7 +22,7 @@ export function* createService(
 	const id = newId(rng);
 	const { name } = spec.annotations;
 	return yield* commit(store, `new ${name}`, (tx) => {
-		checkUse(tx, spec, '');
+		validateAgainstStore(tx, spec, '');
 		if (needsIngress({ spec }) && !tx.all('network').some((network) => network.spec.ingress)) {
 			throw new SwarmError('FailedPrecondition', 'service needs ingress network, but no ingress network is present');
 		}
@@ -72,13 +72,13 @@ export function* updateService(store: MemoryStore, timestamp: () => string, upda
 			if (!service.previousSpec) {
 				throw new SwarmError('FailedPrecondition', `service ${id} does not have a previous spec`);
 			}
-			checkTasks(tx, service.previousSpec, id);
+			checkTaskLimit(tx, service.previousSpec, id);
 			next.spec = service.previousSpec;
 			next.previousSpec = old;
 			exchangeVersions(next, service);
 			next.updateStatus = { state: 'ROLLBACK_STARTED', startedAt: timestamp(), message: 'manually requested rollback' };
 		} else {
-			checkUse(tx, spec, id);
+			validateAgainstStore(tx, spec, id);
 			next.spec = spec;
 			next.previousSpec = old;
 			if (service.specVersion) next.previousSpecVersion = service.specVersion;
@@ -117,8 +117,8 @@ function isJob(spec: ServiceSpec): boolean {
 }
 
 /** Validates a service spec against the other objects in the store. */
-function checkUse(tx: ReadTx, spec: ServiceSpec, ownId: string): void {
-	checkTasks(tx, spec, ownId);
+function validateAgainstStore(tx: ReadTx, spec: ServiceSpec, ownId: string): void {
+	checkTaskLimit(tx, spec, ownId);
 	checkNetworks(tx, spec);
 	checkPorts(tx, spec, ownId);
 	checkFiles(tx, 'secret', spec.task.container?.secrets ?? []);
@@ -126,7 +126,7 @@ function checkUse(tx: ReadTx, spec: ServiceSpec, ownId: string): void {
 }
 
 /** Enforces the simulator's limit on the total number of tasks. A real swarm has no such limit. */
-function checkTasks(tx: ReadTx, spec: ServiceSpec, ownId: string): void {
+function checkTaskLimit(tx: ReadTx, spec: ServiceSpec, ownId: string): void {
 	const tasksOf = ({ replicated, replicatedJob }: ServiceSpec): number =>
 		replicated?.replicas ?? replicatedJob?.totalCompletions ?? tx.all('node').length;
 	const others = tx.all('service').filter(({ id }) => id !== ownId);

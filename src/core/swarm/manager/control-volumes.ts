@@ -28,7 +28,7 @@ export function* createVolume(store: MemoryStore, rng: Rng, spec: VolumeSpec): P
 }
 
 /** The volume fields that can't be updated, in the order in which they're checked. */
-const FIXED: readonly (readonly [string, (spec: VolumeSpec) => unknown])[] = [
+const IMMUTABLE_FIELDS: readonly (readonly [string, (spec: VolumeSpec) => unknown])[] = [
 	['Name', (spec) => spec.annotations.name],
 	['Group', (spec) => spec.group],
 	['AccessibilityRequirements', (spec) => spec.accessibilityRequirements],
@@ -45,7 +45,7 @@ export function* updateVolume(store: MemoryStore, id: string, version: number, s
 	return yield* commit(store, `volume ${spec.annotations.name}`, (tx) => {
 		const volume = tx.get('volume', id);
 		if (!volume) throw new SwarmError('NotFound', `volume ${id} not found`);
-		for (const [name, part] of FIXED) {
+		for (const [name, part] of IMMUTABLE_FIELDS) {
 			if (JSON.stringify(part(spec)) !== JSON.stringify(part(volume.spec))) throw invalid(`${name} cannot be updated`);
 		}
 		const { labels } = spec.annotations;

@@ -26,7 +26,7 @@ import { SwarmError, type LeaderApi, type ManagerStatus } from '../swarm.ts';
 import { newUnlockKey, rotatedTokens } from './bootstrap.ts';
 import { serviceControl } from './late.ts';
 import { createVolume, removeVolume, updateVolume } from './control-volumes.ts';
-import { networkUser, servicesUsing } from './references.ts';
+import { networkInUseError, servicesUsing } from './references.ts';
 import type { RaftHost } from './raft-host.ts';
 import { invalid, required, validateConfigSpec, validateSecretSpec } from './validate-name.ts';
 import { validateNetworkSpec } from './validate-network.ts';
@@ -192,7 +192,7 @@ export class ControlServer implements LeaderApi {
 					`network ${name} (${id}) is a swarm predefined network and cannot be removed`
 				);
 			}
-			const problem = networkUser(tx, network);
+			const problem = networkInUseError(tx, network);
 			if (problem) throw new SwarmError('FailedPrecondition', problem);
 			tx.delete('network', id);
 		});

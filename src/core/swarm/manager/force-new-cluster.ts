@@ -9,7 +9,7 @@ import type { MemberEntry, RaftMember, SnapshotData } from './raft-entry.ts';
  *
  * Source: swarmkit manager/state/raft/storage.go, loadAndStart with forceNewCluster; createConfigChangeEnts.
  */
-export function forgetPeers({ raftId, storage: disk }: RaftRecord, { nodeId, advertiseAddr }: NodeRecord): void {
+export function removeOtherMembers({ raftId, storage: disk }: RaftRecord, { nodeId, advertiseAddr }: NodeRecord): void {
 	const storage = new MemoryStorage(disk);
 	const { commit, term } = disk.hardState;
 	disk.entries.length = Math.max(0, Math.min(disk.entries.length, commit - disk.compacted.index));

@@ -21,7 +21,7 @@ export class NotLeader extends Error {
 }
 
 /** Timeout and retry settings for a call to the leader. */
-export interface CallLimits {
+export interface CallOptions {
 	/** Maximum time to wait for the response. */
 	timeoutMs: number;
 	/** Maximum time to wait for a leader to become available. Defaults to `timeoutMs`. */
@@ -59,17 +59,17 @@ export class LeaderProxy {
 		request: unknown,
 		note: MessageNote,
 		local: () => Process<T>,
-		{ timeoutMs, patienceMs = timeoutMs, isStream = false }: CallLimits
+		{ timeoutMs, patienceMs = timeoutMs, isStream = false }: CallOptions
 	): Process<T> {
 		const deadline = this.sim.now + timeoutMs;
-		const patience = this.sim.now + patienceMs;
+		const leaderDeadline = this.sim.now + patienceMs;
 		let isBroken = false;
 		for (;;) {
-			const leader = yield* this.findLeader(patience, isBroken);
+			const leader = yield* this.findLeader(leaderDeadline, isBroken);
 			try {
 				if (leader === this.where) return yield* local();
 				const rest = deadline - this.sim.now;
-				this.raft.leaderLink?.called();
+				this.raft.leaderLink?.recordCall();
 				return (yield* this.net.call(this.where, leader, protocol, request, note, rest)) as T;
 			} catch (error) {
 				if (error instanceof NotLeader) {

@@ -12,25 +12,25 @@ import type { LeaderContext } from '../component.ts';
 import type { RaftRecord } from '../disk.ts';
 import { Dispatcher } from '../dispatcher/dispatcher.ts';
 import {
-	BEATEN_NOTE,
-	BEAT_NOTE,
+	HEARTBEAT_RESPONSE_NOTE,
+	HEARTBEAT_NOTE,
 	FOREVER_MS,
 	type AgentPush,
-	type Beat,
-	type Beaten,
+	type HeartbeatRequest,
+	type HeartbeatResponse,
 	type DispatcherRequest,
 	type ManagerAddress,
-	type Pushed
+	type RelayedPush
 } from '../dispatcher/protocol.ts';
 import { LogBroker } from '../logbroker/broker.ts';
 import type { Delivery, LogRequest } from '../logbroker/protocol.ts';
 import { LogSubscriber } from '../logbroker/subscriber.ts';
 import { MemoryStore } from '../store/store.ts';
 import { SwarmError, type ControlApi } from '../swarm.ts';
-import { createSwarmObjects, lacksPool, nameDefaultPool, type NewSwarm } from './bootstrap.ts';
+import { createSwarmObjects, lacksPool, setDefaultPool, type BootstrapOptions } from './bootstrap.ts';
 import { ControlServer } from './control.ts';
 import { createControlClient, describeRequest, isRead, serveControl, type ControlRequest } from './control-client.ts';
-import { LeaderProxy, NotLeader, type CallLimits } from './leader-proxy.ts';
+import { LeaderProxy, NotLeader, type CallOptions } from './leader-proxy.ts';
 import { LEADER_LOOPS, type LeaderLoop } from './loops.ts';
 import type { RaftMember } from './raft-entry.ts';
 import { serveAttachment, type AttachmentRequest } from './resource-allocator.ts';
@@ -49,7 +49,7 @@ const JOIN_HEALTH_TIMEOUT_MS = 5000;
 export const UNREACHABLE_MEMBER =
 	'could not connect to prospective new cluster member using its advertised address: rpc error: code = DeadlineExceeded desc = context deadline exceeded';
 const JOIN_TIMEOUT_MS = 25_000;
-const BEAT_RETRY_MS = 500;
+const HEARTBEAT_RETRY_MS = 500;
 const LOGS_NOTE: MessageNote = { kind: 'D', what: 'log lines', noise: true };
 
 export interface JoinRaftRequest {
@@ -86,10 +86,10 @@ export interface ManagerOptions {
 	addr: string;
 	record: RaftRecord;
 	/** Only set for the first manager of a new swarm. */
-	newSwarm?: NewSwarm;
+	newSwarm?: BootstrapOptions;
 	joined?: { members: RaftMember[]; removed: string[] };
 	onRemoved(): void;
-	onPanic(why: string): void;
+	onPanic(reason: string): void;
 	logError?(text: string, fields: string): void;
 	/** The components to run while this manager is the leader. Defaults to LEADER_LOOPS. */
 	loops?: readonly LeaderLoop[];
@@ -99,7 +99,7 @@ export interface ManagerOptions {
 interface Leadership {
 	scope: Scope;
 	/** Random number generator for node, attachment and Raft IDs. */
-	identities: Rng;
+	idRng: Rng;
 	control: ControlServer;
 	dispatcher: Dispatcher;
 	logs: LogBroker;
@@ -142,21 +142,21 @@ export class Manager {
 			store: this.store,
 			bootstrap: newSwarm !== undefined,
 			...(joined ? { joined } : {}),
-			onLeading: (isLeading) => (isLeading ? this.becomeLeader() : this.becomeFollower()),
+			onLeadershipChange: (isLeading) => (isLeading ? this.becomeLeader() : this.becomeFollower()),
 			onMembersChange: () => this.leadership?.dispatcher.managersChanged(),
 			onRemoved: () => options.onRemoved(),
-			onPanic: (why) => options.onPanic(why)
+			onPanic: (reason) => options.onPanic(reason)
 		});
 		this.reader = new ControlServer(this.store, this.raft, rng.fork('reader'), () => sim.timestamp());
 		this.proxy = new LeaderProxy(sim, net, this.where, this.raft);
 		this.api = createControlClient(
 			(request) => {
 				const note: MessageNote = { kind: 'C', what: describeRequest(request) };
-				return this.toLeader({ api: 'control', request }, note, { timeoutMs: DAEMON_TIMEOUT_MS });
+				return this.callLeader({ api: 'control', request }, note, { timeoutMs: DAEMON_TIMEOUT_MS });
 			},
 			(selector, options) => this.subscriber.subscribe(selector, options)
 		);
-		this.subscriber = new LogSubscriber(this.where, scope, (request) => this.askBroker(request));
+		this.subscriber = new LogSubscriber(this.where, scope, (request) => this.callLogBroker(request));
 		this.serve();
 	}
 
@@ -164,8 +164,8 @@ export class Manager {
 		this.raft.start();
 	}
 
-	stop(why: string): void {
-		this.raft.stop(why);
+	stop(reason: string): void {
+		this.raft.stop(reason);
 		this.options.scope.end();
 	}
 
@@ -178,19 +178,19 @@ export class Manager {
 	private becomeLeader(): void {
 		const { scope, rng, sim, era, nodeId, newSwarm } = this.options;
 		// Fork by term, so that each period of leadership gets different random numbers.
-		const dice = rng.fork(`term ${this.raft.term}`);
+		const termRng = rng.fork(`term ${this.raft.term}`);
 		const leading = scope.child('leader');
 		if (this.store.all('cluster').length > 0 || !newSwarm) {
-			this.startLoops(leading, dice);
-			if (lacksPool(this.store.all('cluster'), era)) this.store.update('default address pool', nameDefaultPool);
+			this.startLoops(leading, termRng);
+			if (lacksPool(this.store.all('cluster'), era)) this.store.update('default address pool', setDefaultPool);
 			return;
 		}
-		const setUp = dice.fork('swarm');
+		const bootstrapRng = termRng.fork('swarm');
 		this.store.update(
 			'swarm',
-			(tx) => createSwarmObjects(tx, newSwarm, nodeId, era, setUp, sim.timestamp()),
+			(tx) => createSwarmObjects(tx, newSwarm, nodeId, era, bootstrapRng, sim.timestamp()),
 			(error) => {
-				if (!error && !leading.isEnded) this.startLoops(leading, dice);
+				if (!error && !leading.isEnded) this.startLoops(leading, termRng);
 			}
 		);
 	}
@@ -213,16 +213,16 @@ export class Manager {
 		const dispatcher = new Dispatcher(contextFor('dispatcher'), {
 			nodeId,
 			managers: () => this.managers(),
-			onSession: (agentId, isOpen) => (isOpen ? logs.nodeCame(agentId) : logs.nodeLeft(agentId)),
+			onSession: (agentId, isOpen) => (isOpen ? logs.nodeConnected(agentId) : logs.nodeDisconnected(agentId)),
 			isConnected: (via, machine) => this.options.net.canCall(via, machine, 'agent'),
 			// A frozen leader also misses the heartbeats of its local agent.
-			whySilent: (machine) =>
+			unreachableCause: (machine) =>
 				machine === this.where ? this.options.host.silencedBy : this.options.net.whySilent(this.where, machine),
-			whyHeard: (machine) => this.options.net.whyHeard(machine),
+			reachableCause: (machine) => this.options.net.whyHeard(machine),
 			push: (via, to, push, note) => this.push(via, to, push, note)
 		});
 		const logs = new LogBroker(contextFor('log broker'), {
-			tellAgent: (agentId, message) => dispatcher.tellOfLogs(agentId, message),
+			sendToAgent: (agentId, message) => dispatcher.sendLogSubscription(agentId, message),
 			deliver: (subscriber, delivery) => {
 				if (subscriber === this.where) this.subscriber.deliver(delivery);
 				else this.options.net.send(this.where, subscriber, 'logs.deliver', delivery, LOGS_NOTE);
@@ -231,7 +231,7 @@ export class Manager {
 		startRootRotation(contextFor('root rotation'));
 		startRoleManager(contextFor('role manager'), this.raft);
 		const control = new ControlServer(this.store, this.raft, rng.fork('control'), () => sim.timestamp());
-		this.leadership = { scope, identities: rng.fork('identities'), control, dispatcher, logs };
+		this.leadership = { scope, idRng: rng.fork('identities'), control, dispatcher, logs };
 		scope.onEnd(() => (this.leadership = undefined));
 		this.leading.resolve();
 	}
@@ -257,11 +257,11 @@ export class Manager {
 				kind: 'C',
 				what: request.op === 'root' ? 'root certificate' : `${request.op} certificate`
 			};
-			return this.toLeader({ api: 'ca', request }, note, { timeoutMs: AGENT_TIMEOUT_MS });
+			return this.callLeader({ api: 'ca', request }, note, { timeoutMs: AGENT_TIMEOUT_MS });
 		});
 		host.onCall('join', scope, (payload) => {
 			const request = payload as JoinRaftRequest;
-			return this.toLeader(
+			return this.callLeader(
 				{ api: 'join', request },
 				{ kind: 'C', what: `join ${request.machine}` },
 				{ timeoutMs: JOIN_TIMEOUT_MS }
@@ -274,36 +274,38 @@ export class Manager {
 				kind: 'D',
 				what: request.op === 'session' ? `session of ${request.machine}` : 'states'
 			};
-			return this.toLeader({ api: 'dispatcher', request }, note, { timeoutMs, patienceMs: AGENT_TIMEOUT_MS });
+			return this.callLeader({ api: 'dispatcher', request }, note, { timeoutMs, patienceMs: AGENT_TIMEOUT_MS });
 		});
 		host.onCall('attachments', scope, (payload) => {
 			const request = payload as AttachmentRequest;
 			const note: MessageNote = { kind: 'C', what: `${request.op} container` };
-			return this.toLeader({ api: 'attachments', request }, note, { timeoutMs: DAEMON_TIMEOUT_MS });
+			return this.callLeader({ api: 'attachments', request }, note, { timeoutMs: DAEMON_TIMEOUT_MS });
 		});
-		host.onCall('logs', scope, (payload) => this.askBroker(payload as LogRequest));
+		host.onCall('logs', scope, (payload) => this.callLogBroker(payload as LogRequest));
 		host.onMessage('logs.deliver', scope, (payload) => this.subscriber.deliver(payload as Delivery));
 		host.onCall('dispatcher.push', scope, (payload) => {
-			const { to, push } = payload as Pushed;
+			const { to, push } = payload as RelayedPush;
 			return this.pushToAgent(to, push, { kind: 'D', what: push.type });
 		});
-		host.onMessage('dispatcher.beat', scope, (payload, from) => this.takeBeat(payload as Beat, from, 0));
+		host.onMessage('dispatcher.beat', scope, (payload, from) =>
+			this.handleHeartbeat(payload as HeartbeatRequest, from, 0)
+		);
 		host.onMessage('dispatcher.beaten', scope, (payload) => {
-			const beaten = payload as Beaten;
-			this.options.net.send(this.where, beaten.agent, 'agent.beaten', beaten, BEATEN_NOTE);
+			const response = payload as HeartbeatResponse;
+			this.options.net.send(this.where, response.agent, 'agent.beaten', response, HEARTBEAT_RESPONSE_NOTE);
 		});
 	}
 
-	private *toLeader<T>(request: LeaderRequest, note: MessageNote, limits: CallLimits): Process<T> {
+	private *callLeader<T>(request: LeaderRequest, note: MessageNote, limits: CallOptions): Process<T> {
 		const local = (): Process<T> => this.serveAsLeader(request) as Process<T>;
 		return yield* this.proxy.call('leader', request, note, local, limits);
 	}
 
-	private askBroker(request: LogRequest): Process<string> {
+	private callLogBroker(request: LogRequest): Process<string> {
 		const isStream = request.op === 'subscribe';
 		const note: MessageNote = isStream ? { kind: 'C', what: 'subscribe logs' } : LOGS_NOTE;
 		const timeoutMs = isStream ? FOREVER_MS : AGENT_TIMEOUT_MS;
-		return this.toLeader({ api: 'logs', request }, note, { timeoutMs, patienceMs: DAEMON_TIMEOUT_MS, isStream });
+		return this.callLeader({ api: 'logs', request }, note, { timeoutMs, patienceMs: DAEMON_TIMEOUT_MS, isStream });
 	}
 
 	private *serveAsLeader({ api, request }: LeaderRequest): Process<unknown> {
@@ -319,12 +321,12 @@ export class Manager {
 				return yield* serveControl(leadership.control, request);
 			case 'ca': {
 				const { sim, era } = this.options;
-				const rng = leadership.identities;
+				const rng = leadership.idRng;
 				const timestamp = (): string => sim.timestamp();
 				return yield* serveCa(request, { store: this.store, rng, hasTokens: era.capabilities.joinTokens, timestamp });
 			}
 			case 'join':
-				return yield* this.serveJoin(request, leadership.identities);
+				return yield* this.serveJoin(request, leadership.idRng);
 			case 'dispatcher':
 				if (request.op === 'session') return yield* leadership.dispatcher.session(request);
 				leadership.dispatcher.report(request);
@@ -332,7 +334,7 @@ export class Manager {
 			case 'attachments': {
 				const { sim } = this.options;
 				const timestamp = (): string => sim.timestamp();
-				return yield* serveAttachment(request, { store: this.store, rng: leadership.identities, timestamp });
+				return yield* serveAttachment(request, { store: this.store, rng: leadership.idRng, timestamp });
 			}
 			case 'logs':
 				return yield* leadership.logs.serve(request);
@@ -369,7 +371,7 @@ export class Manager {
 
 	private *push(via: string, to: string, push: AgentPush, note: MessageNote): Process<void> {
 		if (via === this.where) return yield* this.pushToAgent(to, push, note);
-		const pushed: Pushed = { to, push };
+		const pushed: RelayedPush = { to, push };
 		yield* this.options.net.call(this.where, via, 'dispatcher.push', pushed, note, 2 * AGENT_TIMEOUT_MS);
 	}
 
@@ -381,30 +383,30 @@ export class Manager {
 	 * Answers an agent's heartbeat, or forwards it to the leader. If there is no leader, retries until the agent's
 	 * timeout.
 	 */
-	private takeBeat(beat: Beat, from: string, waitedMs: number): void {
+	private handleHeartbeat(heartbeat: HeartbeatRequest, from: string, waitedMs: number): void {
 		const { net, scope } = this.options;
 		if (this.leadership) {
-			const beaten: Beaten = {
-				sessionId: beat.sessionId,
-				agent: beat.agent,
-				periodMs: this.leadership.dispatcher.beat(beat)
+			const response: HeartbeatResponse = {
+				sessionId: heartbeat.sessionId,
+				agent: heartbeat.agent,
+				periodMs: this.leadership.dispatcher.heartbeat(heartbeat)
 			};
-			const protocol = from === beat.agent ? 'agent.beaten' : 'dispatcher.beaten';
-			net.send(this.where, from, protocol, beaten, BEATEN_NOTE);
+			const protocol = from === heartbeat.agent ? 'agent.beaten' : 'dispatcher.beaten';
+			net.send(this.where, from, protocol, response, HEARTBEAT_RESPONSE_NOTE);
 			return;
 		}
 		// Drop heartbeats forwarded by a manager that mistakes us for the leader.
-		if (from !== beat.agent) return;
+		if (from !== heartbeat.agent) return;
 		const leader = this.raft.leaderMachine;
 		const wait = (): void => {
-			if (waitedMs + BEAT_RETRY_MS >= AGENT_TIMEOUT_MS) return;
-			scope.after(BEAT_RETRY_MS, () => this.takeBeat(beat, from, waitedMs + BEAT_RETRY_MS));
+			if (waitedMs + HEARTBEAT_RETRY_MS >= AGENT_TIMEOUT_MS) return;
+			scope.after(HEARTBEAT_RETRY_MS, () => this.handleHeartbeat(heartbeat, from, waitedMs + HEARTBEAT_RETRY_MS));
 		};
 		if (leader !== '' && leader !== this.where) {
-			net.send(this.where, leader, 'dispatcher.beat', beat, BEAT_NOTE, wait);
+			net.send(this.where, leader, 'dispatcher.beat', heartbeat, HEARTBEAT_NOTE, wait);
 		} else if (this.raft.hasLostQuorum) {
-			const beaten: Beaten = { sessionId: beat.sessionId, agent: beat.agent, periodMs: 0 };
-			net.send(this.where, beat.agent, 'agent.beaten', beaten, BEATEN_NOTE);
+			const response: HeartbeatResponse = { sessionId: heartbeat.sessionId, agent: heartbeat.agent, periodMs: 0 };
+			net.send(this.where, heartbeat.agent, 'agent.beaten', response, HEARTBEAT_RESPONSE_NOTE);
 		} else wait();
 	}
 }

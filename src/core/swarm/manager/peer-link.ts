@@ -52,12 +52,12 @@ export class PeerLink {
 		return this.clock.now >= this.retryAt;
 	}
 
-	sent(): void {
+	recordSend(): void {
 		if (this.unansweredSince < 0) this.unansweredSince = this.clock.now;
 	}
 
 	/** Records a successful delivery, which resets the backoff and marks the link active. */
-	arrived(): void {
+	recordDelivery(): void {
 		this.unansweredSince = -1;
 		this.lostSince = -1;
 		this.backoffMs = BACKOFF_MS;
@@ -69,7 +69,7 @@ export class PeerLink {
 	}
 
 	/** Records a refused connection, which increases the backoff and marks the link inactive. */
-	refused(): void {
+	recordRefusal(): void {
 		this.unansweredSince = -1;
 		this.lostSince = -1;
 		this.retryAt = this.clock.now + this.backoffMs;
@@ -78,7 +78,7 @@ export class PeerLink {
 	}
 
 	/** Returns true if a pending send has just timed out. Called on every tick. */
-	giveUpSilent(): boolean {
+	checkSendTimeout(): boolean {
 		if (this.isCut()) this.waitForRetransmission();
 		if (this.unansweredSince < 0 || this.clock.now - this.unansweredSince < SEND_TIMEOUT_MS) return false;
 		this.unansweredSince = -1;
@@ -87,7 +87,7 @@ export class PeerLink {
 	}
 
 	/** Records a forwarded RPC. It shares Raft's TCP connection, so losing it also starts the retransmission timer. */
-	called(): void {
+	recordCall(): void {
 		if (this.lostSince < 0 && this.isCut()) this.lostSince = this.clock.now;
 	}
 

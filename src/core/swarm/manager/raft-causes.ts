@@ -22,11 +22,11 @@ export class RaftCauses {
 	/** The trace event of this manager's last role change. */
 	lastChange = 0;
 	/** The trace event in which this manager became leader. */
-	ledBy = 0;
+	leadershipCause = 0;
 	/** The trace event of this manager's first campaign since it lost its leader, or 0 if it hasn't campaigned. */
-	private firstStood = 0;
+	private firstCampaign = 0;
 	/** The trace event that caused this manager's latest campaign. */
-	private stoodBecause = 0;
+	private campaignCause = 0;
 	/** Machine name of the sender of the Raft message being processed. */
 	sender = '';
 
@@ -39,19 +39,19 @@ export class RaftCauses {
 	of(change: RoleChange): number {
 		const { sim, net, where } = this.options;
 		const { cause, latest } = sim.trace;
-		if (change.role === 'leader') return this.repair() || this.lastChange;
+		if (change.role === 'leader') return this.repairCause() || this.lastChange;
 		if (change.role === 'candidate') {
-			this.stoodBecause = (change.why === 'election timeout' ? this.silence() : cause) || this.lastChange;
-			return this.stoodBecause;
+			this.campaignCause = (change.why === 'election timeout' ? this.timeoutCause() : cause) || this.lastChange;
+			return this.campaignCause;
 		}
 		if (change.leader !== '') {
 			// Following requires an elected leader and a working connection, so the cause is whichever event came last.
-			const elected = latest.get(leadership(change.leader, change.term)) ?? cause;
+			const elected = latest.get(leaderKey(change.leader, change.term)) ?? cause;
 			return Math.max(elected, net.whyHeard(change.leader), net.whyHeard(where), this.started);
 		}
-		if (change.why === 'quorum not active') return this.silence() || cause;
+		if (change.why === 'quorum not active') return this.timeoutCause() || cause;
 		// The message only carried the new term. Use the event in which its sender entered that term.
-		if (change.why === 'higher term') return latest.get(membership(this.sender, change.term)) ?? cause;
+		if (change.why === 'higher term') return latest.get(termKey(this.sender, change.term)) ?? cause;
 		return cause || this.lastChange;
 	}
 
@@ -60,18 +60,18 @@ export class RaftCauses {
 	 * fault that broke the quorum, then the last repaired fault. If the fault predates this manager's startup, returns
 	 * the startup event.
 	 */
-	private silence(): number {
+	private timeoutCause(): number {
 		const { net, where } = this.options;
-		const silent = this.silent();
-		const lasting = silent.filter(({ endedBy }) => endedBy === 0);
-		const ofLeader = lasting.find(({ machine }) => machine === this.lastLeader);
+		const outages = this.outages();
+		const ongoing = outages.filter(({ endedBy }) => endedBy === 0);
+		const ofLeader = ongoing.find(({ machine }) => machine === this.lastLeader);
 		const reason =
-			ofLeader?.by ?? (this.lossOfMajority(lasting) || lastEnded(silent) || net.whySilent(where, this.lastLeader));
+			ofLeader?.by ?? (this.lossOfMajority(ongoing) || lastEnded(outages) || net.whySilent(where, this.lastLeader));
 		return reason === 0 ? 0 : Math.max(reason, this.started);
 	}
 
 	/** Returns the managers that are, or have been, unreachable from this machine. */
-	private silent(): (Silence & { machine: string })[] {
+	private outages(): (Silence & { machine: string })[] {
 		const { net, where } = this.options;
 		return this.managers()
 			.map((machine) => ({ ...net.silence(where, machine), machine }))
@@ -79,39 +79,39 @@ export class RaftCauses {
 	}
 
 	/** Returns the repair event that allowed this manager to win an election, or 0 if it would have won anyway. */
-	private repair(): number {
-		const silent = this.silent();
+	private repairCause(): number {
+		const outages = this.outages();
 		// If earlier campaigns failed, find the repair that restored the quorum.
-		const lasting = silent.filter(({ endedBy }) => endedBy === 0).length;
-		const since = this.firstStood || Infinity;
-		const repairs = silent.flatMap(({ endedBy }) => (endedBy > since ? endedBy : [])).sort((a, b) => b - a);
-		const majority = repairs[Math.ceil(this.managers().length / 2) - lasting - 1];
+		const ongoing = outages.filter(({ endedBy }) => endedBy === 0).length;
+		const since = this.firstCampaign || Infinity;
+		const repairs = outages.flatMap(({ endedBy }) => (endedBy > since ? endedBy : [])).sort((a, b) => b - a);
+		const majority = repairs[Math.ceil(this.managers().length / 2) - ongoing - 1];
 		if (majority !== undefined) return majority;
 		// If the old leader stayed reachable, the election was caused by isolated managers returning with a higher term.
-		const back = silent.filter(({ by, endedBy }) => by === this.stoodBecause && endedBy > 0);
+		const back = outages.filter(({ by, endedBy }) => by === this.campaignCause && endedBy > 0);
 		if (back.some(({ machine }) => machine === this.lastLeader)) return 0;
 		return Math.max(0, ...back.map(({ endedBy }) => endedBy));
 	}
 
 	/** Returns the trace event that broke the quorum, or 0 if a quorum is still reachable. */
-	private lossOfMajority(silent: readonly Silence[]): number {
+	private lossOfMajority(outages: readonly Silence[]): number {
 		const enough = Math.ceil(this.managers().length / 2);
-		return silent.map(({ by }) => by).sort((a, b) => a - b)[enough - 1] ?? 0;
+		return outages.map(({ by }) => by).sort((a, b) => a - b)[enough - 1] ?? 0;
 	}
 
 	/** Records a role change that was emitted as trace event `seq`. */
-	note({ role, term, leader }: RoleChange, seq: number): void {
+	record({ role, term, leader }: RoleChange, seq: number): void {
 		const { sim, where } = this.options;
 		this.lastChange = seq;
-		const entry = membership(where, term);
+		const entry = termKey(where, term);
 		if (!sim.trace.latest.has(entry)) sim.trace.latest.set(entry, seq);
 		if (this.started === 0) this.started = seq;
 		if (leader !== '') this.lastLeader = leader;
-		if (leader !== '' || role === 'leader') this.firstStood = 0;
-		else if (role === 'candidate') this.firstStood ||= seq;
+		if (leader !== '' || role === 'leader') this.firstCampaign = 0;
+		else if (role === 'candidate') this.firstCampaign ||= seq;
 		if (role !== 'leader') return;
-		this.ledBy = seq;
-		sim.trace.latest.set(leadership(where, term), seq);
+		this.leadershipCause = seq;
+		sim.trace.latest.set(leaderKey(where, term), seq);
 	}
 }
 
@@ -119,5 +119,5 @@ function lastEnded(silences: readonly Silence[]): number {
 	return silences.reduce((last, silence) => (silence.endedBy > last.endedBy ? silence : last), NO_SILENCE).by;
 }
 
-const membership = (machine: string, term: number): string => `${machine} in term ${term}`;
-const leadership = (machine: string, term: number): string => `${machine} leads term ${term}`;
+const termKey = (machine: string, term: number): string => `${machine} in term ${term}`;
+const leaderKey = (machine: string, term: number): string => `${machine} leads term ${term}`;

@@ -27,7 +27,7 @@ import { messageNote } from './raft-note.ts';
 import { RaftPeers } from './raft-peers.ts';
 import { RaftProposals } from './raft-proposals.ts';
 import { traceRaft } from './raft-trace.ts';
-import { Storyteller } from './storyteller.ts';
+import { StoreTracer } from './storyteller.ts';
 
 const TICK_MS = 1000;
 /** Minimum and maximum duration of a write-ahead log fsync, assuming a fast disk. */
@@ -60,7 +60,7 @@ export interface RaftHostOptions {
 	/**
 	 * Called with true once this manager is the leader and has applied its whole log, and with false when it steps down.
 	 */
-	onLeading(isLeading: boolean): void;
+	onLeadershipChange(isLeading: boolean): void;
 	/** Called when the Raft membership changes. */
 	onMembersChange(): void;
 	/** Called when this manager is removed from the Raft cluster. */
@@ -87,7 +87,7 @@ export interface Envelope {
 export class RaftHost implements Proposer {
 	readonly raft: Raft;
 	readonly peers: RaftPeers;
-	readonly storyteller: Storyteller;
+	readonly storeTracer: StoreTracer;
 	/** Determines the trace causes of role changes. */
 	readonly causes: RaftCauses;
 	private readonly where: string;
@@ -98,7 +98,7 @@ export class RaftHost implements Proposer {
 	private flushing = false;
 	private isStopped = false;
 	/** True once this leader has applied its whole log, notified the manager and started accepting proposals. */
-	private signalled = false;
+	private signalledLeadership = false;
 	private wasLeader = false;
 	private campaignWhenAble = true;
 	private ticksWithoutLeader = 0;
@@ -114,7 +114,7 @@ export class RaftHost implements Proposer {
 		this.where = host.name;
 		this.storage = new MemoryStorage(record.storage);
 		this.peers = new RaftPeers({ sim, net: options.net, where: this.where, id: record.raftId });
-		this.storyteller = new Storyteller(sim, this.where, store);
+		this.storeTracer = new StoreTracer(sim, this.where, store);
 		this.causes = new RaftCauses({ sim, net: options.net, where: this.where }, () =>
 			this.peers.list().map((member) => this.peers.machineOfMember(member))
 		);
@@ -154,7 +154,7 @@ export class RaftHost implements Proposer {
 			where: this.where,
 			scope,
 			raft: this.raft,
-			canPropose: () => this.signalled,
+			canPropose: () => this.signalledLeadership,
 			onProposed: () => this.flush()
 		});
 		host.onMessage('raft', scope, (payload, from) => this.receive(payload as Envelope, from));
@@ -172,7 +172,7 @@ export class RaftHost implements Proposer {
 		const { sim } = this.options;
 		this.flush();
 		if (this.replayUntil > 0 && !this.options.bootstrap) {
-			this.storyteller.tellAll(this.appliedIndex, this.raft.term, 'from disk');
+			this.storeTracer.emitSnapshot(this.appliedIndex, this.raft.term, 'from disk');
 			sim.trace.emit({ type: 'raft.commit', where: this.where, index: this.raft.commitIndex });
 		}
 		this.replayUntil = 0;
@@ -248,7 +248,7 @@ export class RaftHost implements Proposer {
 
 	/** Transfers leadership to the peer that has been reachable the longest. */
 	transferLeadership(done: (isDone: boolean) => void): void {
-		const best = this.peers.steadiest();
+		const best = this.peers.longestActive();
 		if (!best || !this.isRaftLeader) return done(false);
 		const deadline = this.options.sim.now + TRANSFER_TIMEOUT_MS;
 		this.raft.transferLeadership(best.member.raftId);
@@ -279,7 +279,7 @@ export class RaftHost implements Proposer {
 
 	private tick(): void {
 		this.nextTickAt = this.options.sim.now + TICK_MS;
-		for (const raftId of this.peers.givenUp()) this.raft.reportUnreachable(raftId);
+		for (const raftId of this.peers.checkSendTimeouts()) this.raft.reportUnreachable(raftId);
 		this.raft.tick();
 		if (this.raft.lead === NONE) this.ticksWithoutLeader++;
 		else this.ticksWithoutLeader = 0;
@@ -294,7 +294,7 @@ export class RaftHost implements Proposer {
 	/** Handles a Raft message from another manager. */
 	receive({ message, link }: Envelope, from: string): void {
 		if (this.isStopped) return;
-		link?.arrived();
+		link?.recordDelivery();
 		if (message === 'removed') return this.options.onRemoved();
 		if (this.peers.isRemoved(message.from)) {
 			const note: MessageNote = { kind: 'A', reply: '-', what: 'member was removed from the cluster' };
@@ -302,7 +302,7 @@ export class RaftHost implements Proposer {
 			return;
 		}
 		if (message.type === 'MsgProp') return;
-		this.peers.meet(message.from, from);
+		this.peers.resolvePeer(message.from, from);
 		if (message.type === 'MsgVote' && !this.isHealthy(message)) return;
 		this.causes.sender = from;
 		try {
@@ -312,7 +312,7 @@ export class RaftHost implements Proposer {
 			// Drop messages that Raft rejects, such as responses from unknown peers. Invariant violations are bugs, so
 			// rethrow them.
 			if (!(error instanceof Error) || error.name === 'InvariantError') throw error;
-			this.tellIgnored(message, error.message);
+			this.emitIgnored(message, error.message);
 			return;
 		}
 		this.flush();
@@ -325,18 +325,18 @@ export class RaftHost implements Proposer {
 	private isHealthy(message: Message): boolean {
 		const link = this.peers.link(message.from);
 		if (!link || !this.peers.has(message.from)) {
-			this.tellIgnored(message, 'unknown member');
+			this.emitIgnored(message, 'unknown member');
 			return false;
 		}
 		if (!link.canSend) {
-			this.tellIgnored(message, 'health check failed');
+			this.emitIgnored(message, 'health check failed');
 			return false;
 		}
-		link.arrived();
+		link.recordDelivery();
 		return true;
 	}
 
-	private tellIgnored(message: Message, why: string): void {
+	private emitIgnored(message: Message, why: string): void {
 		this.options.sim.trace.emit({
 			type: 'raft.ignored',
 			where: this.where,
@@ -377,11 +377,11 @@ export class RaftHost implements Proposer {
 		if (ready.entries.length > 0) storage.append(ready.entries);
 		for (const message of ready.messages) this.transmit(message);
 		if (ready.softState && ready.softState.role !== 'leader') this.loseLeadership();
-		this.storyteller.isLeader = this.raft.role === 'leader';
+		this.storeTracer.isLeader = this.raft.role === 'leader';
 		if (ready.snapshot) {
 			this.appliedIndex = ready.snapshot.index;
 			this.loadSnapshot(ready.snapshot.data as SnapshotData);
-			if (this.replayUntil === 0) this.storyteller.tellAll(ready.snapshot.index, ready.snapshot.term, 'snapshot');
+			if (this.replayUntil === 0) this.storeTracer.emitSnapshot(ready.snapshot.index, ready.snapshot.term, 'snapshot');
 			this.options.sim.trace.emit({ type: 'raft.snapshot', where: this.where, index: ready.snapshot.index });
 		}
 		const { trace } = this.options.sim;
@@ -393,10 +393,10 @@ export class RaftHost implements Proposer {
 		if (this.raft.role === 'leader') {
 			this.wasLeader = true;
 			// Signal leadership only after the whole log has been applied (swarmkit raft.go, caughtUp).
-			if (!this.signalled && this.appliedIndex >= storage.lastIndex()) {
-				this.signalled = true;
+			if (!this.signalledLeadership && this.appliedIndex >= storage.lastIndex()) {
+				this.signalledLeadership = true;
 				this.options.store.setProposer(this);
-				this.options.sim.trace.because(this.causes.ledBy, () => this.options.onLeading(true));
+				this.options.sim.trace.because(this.causes.leadershipCause, () => this.options.onLeadershipChange(true));
 			}
 		}
 		if (this.isStopped) return;
@@ -407,11 +407,11 @@ export class RaftHost implements Proposer {
 	private loseLeadership(): void {
 		if (!this.wasLeader) return;
 		this.wasLeader = false;
-		const wasSignalled = this.signalled;
-		this.signalled = false;
+		const wasSignalled = this.signalledLeadership;
+		this.signalledLeadership = false;
 		this.options.store.setProposer(undefined);
 		this.proposals.loseLeadership();
-		if (wasSignalled) this.options.onLeading(false);
+		if (wasSignalled) this.options.onLeadershipChange(false);
 	}
 
 	private transmit(message: Message): void {
@@ -423,14 +423,14 @@ export class RaftHost implements Proposer {
 			if (isSnapshot) this.raft.reportSnapshot(message.to, false);
 			return;
 		}
-		link.sent();
+		link.recordSend();
 		const envelope: Envelope = { message, link };
 		const { trace } = this.options.sim;
 		// If the message has no other cause, as with a reply to a stale heartbeat, use this manager's last role change.
 		trace.because((causeOf(message.entries?.[0]) ?? trace.cause) || this.causes.lastChange, () =>
 			net.send(this.where, link.machine, 'raft', envelope, messageNote(message), () => {
 				if (this.isStopped) return;
-				link.refused();
+				link.recordRefusal();
 				trace.remark({ what: 'unsent', where: this.where, peer: link.machine, isRefused: true });
 				this.raft.reportUnreachable(message.to);
 				if (isSnapshot) this.raft.reportSnapshot(message.to, false);
@@ -448,7 +448,7 @@ export class RaftHost implements Proposer {
 		if (entry.type === 'confChange') return this.applyConfChange(entry.data);
 		if (entry.data === null) return;
 		const { requestId, transaction } = entry.data as TransactionEntry;
-		if (this.replayUntil === 0) this.storyteller.applying(entry.index, entry.term, transaction);
+		if (this.replayUntil === 0) this.storeTracer.applying(entry.index, entry.term, transaction);
 		this.options.store.apply(transaction);
 		this.proposals.finish(requestId);
 	}
@@ -461,7 +461,7 @@ export class RaftHost implements Proposer {
 		this.raft.applyConfChange(change);
 		if (change.type === 'removeNode') this.peers.remove(change.nodeId);
 		else if (!this.peers.isRemoved(change.nodeId)) this.peers.add(context.member);
-		this.peers.tell();
+		this.peers.emitMembers();
 		this.options.onMembersChange();
 		this.proposals.finish(context.requestId);
 		if (change.type !== 'removeNode') return;
@@ -502,7 +502,7 @@ export class RaftHost implements Proposer {
 			rows: this.options.store.snapshot(),
 			members: this.peers.list(),
 			removed: this.peers.removedIds(),
-			serviceOrders: this.storyteller.serviceOrders()
+			serviceOrders: this.storeTracer.serviceOrders()
 		};
 		storage.createSnapshot(appliedIndex, { voters: this.raft.voters }, data);
 		const compactTo = appliedIndex - logEntriesForSlowFollowers;
@@ -511,7 +511,7 @@ export class RaftHost implements Proposer {
 	}
 
 	private loadSnapshot(data: SnapshotData): void {
-		this.storyteller.restoreOrders(data.serviceOrders);
+		this.storeTracer.restoreOrders(data.serviceOrders);
 		this.options.store.restore(data.rows);
 		this.peers.restore(data.members, data.removed);
 	}

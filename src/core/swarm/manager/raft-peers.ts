@@ -67,7 +67,7 @@ export class RaftPeers {
 	}
 
 	/** Returns the peer that has been reachable the longest, as the target for a leadership transfer. */
-	steadiest(): PeerLink | undefined {
+	longestActive(): PeerLink | undefined {
 		let best: PeerLink | undefined;
 		for (const link of this.links.values()) {
 			if (!link.isActive || !this.members.has(link.member.raftId)) continue;
@@ -77,9 +77,9 @@ export class RaftPeers {
 	}
 
 	/** Returns the Raft IDs of peers whose pending sends have just timed out. Called on every tick. */
-	givenUp(): string[] {
+	checkSendTimeouts(): string[] {
 		const { sim, where } = this.options;
-		const silent = [...this.links.values()].filter((link) => link.giveUpSilent());
+		const silent = [...this.links.values()].filter((link) => link.checkSendTimeout());
 		for (const { machine } of silent) sim.trace.remark({ what: 'unsent', where, peer: machine, isRefused: false });
 		return silent.map(({ member }) => member.raftId);
 	}
@@ -117,7 +117,7 @@ export class RaftPeers {
 	 * that joined in the meantime. SwarmKit asks another peer for the address (manager/state/raft/transport,
 	 * resolvePeer).
 	 */
-	meet(raftId: string, machine: string): void {
+	resolvePeer(raftId: string, machine: string): void {
 		if (this.links.has(raftId) || raftId === this.options.id) return;
 		this.addLink({ raftId, nodeId: '', addr: '' }, machine);
 	}
@@ -133,7 +133,7 @@ export class RaftPeers {
 		return machineAt(this.options.net, member.addr);
 	}
 
-	tell(): void {
+	emitMembers(): void {
 		const { sim, where } = this.options;
 		const voters = this.list()
 			.map((member) => this.machineOfMember(member))

@@ -3,7 +3,7 @@ import type { Sim } from '../../sim/sim.ts';
 import type { RaftCauses } from './raft-causes.ts';
 
 /** The part of RaftHost that is needed to convert Raft events to trace events. */
-interface Teller {
+interface RaftTraceSource {
 	readonly sim: Sim;
 	readonly name: string;
 	readonly isRaftLeader: boolean;
@@ -16,51 +16,51 @@ interface Teller {
 }
 
 /** Emits the trace event for a Raft event, replacing Raft IDs with machine names. */
-export function traceRaft(event: RaftTrace, teller: Teller): void {
-	const { sim, name: where } = teller;
+export function traceRaft(event: RaftTrace, source: RaftTraceSource): void {
+	const { sim, name: where } = source;
 	const { trace } = sim;
 	switch (event.type) {
 		case 'role': {
-			const leader = event.leader === undefined ? '' : teller.machineOf(event.leader);
+			const leader = event.leader === undefined ? '' : source.machineOf(event.leader);
 			const change = { role: event.role, term: event.term, leader, why: event.why };
-			const around = trace.cause;
-			trace.cause = teller.causes.of(change);
-			teller.causes.note(change, trace.emit({ type: 'raft.role', where, ...change }));
+			const previousCause = trace.cause;
+			trace.cause = source.causes.of(change);
+			source.causes.record(change, trace.emit({ type: 'raft.role', where, ...change }));
 			// Becoming a follower triggers no messages, so restore the previous trace cause.
-			if (event.role === 'follower') trace.cause = around;
+			if (event.role === 'follower') trace.cause = previousCause;
 			return;
 		}
 		case 'timer':
 			// A leader has no election timer. Raft reuses the counter for quorum checks.
-			if (teller.isRaftLeader) return;
+			if (source.isRaftLeader) return;
 			trace.emit({
 				type: 'raft.timer',
 				where,
-				timeoutMs: teller.untilTick(event.randomizedElectionTimeout - event.electionElapsed)
+				timeoutMs: source.untilTick(event.randomizedElectionTimeout - event.electionElapsed)
 			});
 			return;
 		case 'vote':
 			trace.emit({
 				type: 'raft.vote',
 				where,
-				candidate: teller.machineOf(event.candidate),
+				candidate: source.machineOf(event.candidate),
 				term: event.term,
 				granted: event.granted,
-				why: withMachines(event.why, teller)
+				why: withMachines(event.why, source)
 			});
 			return;
 		case 'votes':
 			trace.emit({
 				type: 'raft.votes',
 				where,
-				term: teller.term,
+				term: source.term,
 				granted: event.granted,
 				rejected: event.rejected,
 				needed: event.needed
 			});
 			return;
 		case 'append': {
-			const entries = event.entries.map(({ index, term }) => ({ index, term, label: teller.labelAt(index) }));
+			const entries = event.entries.map(({ index, term }) => ({ index, term, label: source.labelAt(index) }));
 			trace.emit({ type: 'raft.append', where, entries });
 			return;
 		}
@@ -75,7 +75,7 @@ export function traceRaft(event: RaftTrace, teller: Teller): void {
 			trace.emit({
 				type: 'raft.ignored',
 				where,
-				from: teller.machineOf(event.message.from),
+				from: source.machineOf(event.message.from),
 				what: event.message.type,
 				why: event.why
 			});
@@ -88,6 +88,6 @@ export function traceRaft(event: RaftTrace, teller: Teller): void {
 }
 
 /** Replaces the Raft IDs in a message with machine names. They're the only long numbers in these messages. */
-function withMachines(why: string, teller: Teller): string {
-	return why.replace(/\d{8,}/g, (id) => teller.machineOf(id) || id);
+function withMachines(why: string, source: RaftTraceSource): string {
+	return why.replace(/\d{8,}/g, (id) => source.machineOf(id) || id);
 }

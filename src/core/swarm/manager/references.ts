@@ -21,7 +21,7 @@ export function needsIngress(service: Pick<Service, 'spec'>): boolean {
  * Returns the error message for removing a network that is in use, or undefined if it's unused. Source: swarmkit
  * controlapi/network.go.
  */
-export function networkUser(tx: ReadTx, network: Network): string | undefined {
+export function networkInUseError(tx: ReadTx, network: Network): string | undefined {
 	const { id } = network;
 	if (network.spec.ingress) {
 		const service = tx.all('service').find(needsIngress);

@@ -2,7 +2,7 @@ import type { Sim } from '../../sim/sim.ts';
 import type { StoreChange, TaskSummary } from '../../trace-events.ts';
 import { nameOf, type Service, type SwarmNode, type Task } from '../objects.ts';
 import { sameSpec } from '../orchestrator/dirty.ts';
-import { noteChange } from '../causes.ts';
+import { recordChange } from '../causes.ts';
 import { tasksToMove } from '../orchestrator/template.ts';
 import type { Change, MemoryStore, Transaction } from '../store/store.ts';
 import { stateName } from '../task-state.ts';
@@ -13,7 +13,7 @@ import {
 	summariseNode,
 	summariseService,
 	summariseTask,
-	type SummaryFacts
+	type SummaryContext
 } from './summarise.ts';
 import { machineOf } from '../machine-name.ts';
 
@@ -21,7 +21,7 @@ import { machineOf } from '../machine-name.ts';
  * Transactions whose per-object events have been emitted. This prevents duplicates when a new leader applies an entry
  * that the old leader already applied. All managers share the same Transaction objects.
  */
-const told = new WeakSet<Transaction>();
+const emitted = new WeakSet<Transaction>();
 
 /** Caches each transaction's summary across managers, to avoid recomputing it in large clusters. */
 const summaries = new WeakMap<Transaction, readonly StoreChange[]>();
@@ -30,7 +30,7 @@ const summaries = new WeakMap<Transaction, readonly StoreChange[]>();
  * Emits trace events for applied transactions. Every manager emits `store.apply`, and the leader also emits events for
  * the changed nodes, services and tasks. Never modifies the store.
  */
-export class Storyteller implements SummaryFacts {
+export class StoreTracer implements SummaryContext {
 	readonly epochMs: number;
 	private readonly orders = new Map<string, number>();
 	private readonly replacements = new Map<string, string>();
@@ -45,7 +45,7 @@ export class Storyteller implements SummaryFacts {
 	) {
 		this.epochMs = sim.epochMs;
 		// This must be the store's first watcher, so that changes are traced before other components react to them.
-		store.watch((changes) => this.tell(changes));
+		store.watch((changes) => this.onCommit(changes));
 	}
 
 	orderOf(serviceId: string): number {
@@ -75,15 +75,15 @@ export class Storyteller implements SummaryFacts {
 	}
 
 	/** Emits the store's entire contents, after a restart or after receiving a snapshot. */
-	tellAll(index: number, term: number, label: string): void {
+	emitSnapshot(index: number, term: number, label: string): void {
 		const { trace } = this.sim;
 		trace.emit({ type: 'store.reset', where: this.where });
 		const changes = this.store.snapshot().map((row) => summariseChange(row as Change, this));
 		trace.emit({ type: 'store.apply', where: this.where, index, term, label, leader: false, changes });
 	}
 
-	private tell(changes: readonly Change[]): void {
-		for (const change of changes) this.learn(change);
+	private onCommit(changes: readonly Change[]): void {
+		for (const change of changes) this.track(change);
 		if (!this.current) return;
 		const { index, term, transaction } = this.current;
 		this.current = undefined;
@@ -100,15 +100,15 @@ export class Storyteller implements SummaryFacts {
 			leader: this.isLeader,
 			changes: summary
 		});
-		if (!this.isLeader || told.has(transaction)) return;
-		told.add(transaction);
+		if (!this.isLeader || emitted.has(transaction)) return;
+		emitted.add(transaction);
 		// Don't emit events for the built-in networks of a new swarm.
 		const isNewSwarm = changes.some(({ kind, op }) => kind === 'cluster' && op === 'create');
 		for (const [i, change] of changes.entries()) {
 			const before = trace.count;
 			trace.cause = causes?.[change.id] ?? cause;
-			if (!isNewSwarm || change.kind === 'node') this.tellChange(change, summary[i]!);
-			if (trace.count > before) noteChange(trace, change, trace.count);
+			if (!isNewSwarm || change.kind === 'node') this.emitChange(change, summary[i]!);
+			if (trace.count > before) recordChange(trace, change, trace.count);
 		}
 		// Restore the transaction's cause as the default for the other watchers.
 		trace.cause = cause;
@@ -124,16 +124,16 @@ export class Storyteller implements SummaryFacts {
 	}
 
 	/** Updates the derived data that isn't in the store: service creation order and task replacements. */
-	private learn(change: Change): void {
+	private track(change: Change): void {
 		if (change.kind === 'service') {
 			if (change.op === 'create' && !this.orders.has(change.id)) this.orders.set(change.id, this.nextOrder++);
 		} else if (change.kind === 'task') {
 			if (change.op === 'delete') this.replacements.delete(change.id);
-			else if (change.op === 'create') this.learnReplacement(change.object);
+			else if (change.op === 'create') this.trackReplacement(change.object);
 		}
 	}
 
-	private learnReplacement(task: Task): void {
+	private trackReplacement(task: Task): void {
 		if (!task.serviceId) return;
 		let newest: Task | undefined;
 		for (const other of this.store.tasksOfSlot(task.serviceId, task.slot)) {
@@ -144,28 +144,28 @@ export class Storyteller implements SummaryFacts {
 		if (newest) this.replacements.set(task.id, newest.id);
 	}
 
-	private tellChange(change: Change, summary: StoreChange): void {
+	private emitChange(change: Change, summary: StoreChange): void {
 		switch (change.kind) {
 			case 'node':
-				return this.tellNode(change.op === 'delete' ? undefined : change.object, change.old);
+				return this.emitNodeChange(change.op === 'delete' ? undefined : change.object, change.old);
 			case 'service':
-				return this.tellService(change.op === 'delete' ? undefined : change.object, change.old);
+				return this.emitServiceChange(change.op === 'delete' ? undefined : change.object, change.old);
 			case 'task':
 				if (summary.kind === 'task' && summary.op === 'put')
-					return this.tellTask(change.object, change.old, summary.object);
-				return this.tellGone(change.object);
+					return this.emitTaskChange(change.object, change.old, summary.object);
+				return this.emitTaskDeleted(change.object);
 			case 'network':
 			case 'secret':
 			case 'config':
 			case 'volume':
-				return this.tellObject(change);
+				return this.emitObjectChange(change);
 			case 'cluster':
 				return;
 		}
 	}
 
 	/** Emits an `object.change` event, except for internal updates by the allocator or a plugin. */
-	private tellObject(change: Extract<Change, { kind: 'network' | 'secret' | 'config' | 'volume' }>): void {
+	private emitObjectChange(change: Extract<Change, { kind: 'network' | 'secret' | 'config' | 'volume' }>): void {
 		const { kind } = change;
 		// Skip all network updates, because only the allocator makes them.
 		if (change.op === 'update' && (kind === 'network' || sameSpec(change.object.spec, change.old?.spec))) return;
@@ -173,7 +173,7 @@ export class Storyteller implements SummaryFacts {
 		this.sim.trace.emit({ type: 'object.change', where: this.where, kind, name: nameOf(kind, change.object), what });
 	}
 
-	private tellNode(node: SwarmNode | undefined, old: SwarmNode | undefined): void {
+	private emitNodeChange(node: SwarmNode | undefined, old: SwarmNode | undefined): void {
 		const { sim, where } = this;
 		if (!node) {
 			const summary = summariseNode(old!);
@@ -205,7 +205,7 @@ export class Storyteller implements SummaryFacts {
 		return description?.hostname && this.store.all('node').some(isLater) ? { isFormer: true } : {};
 	}
 
-	private tellService(service: Service | undefined, old: Service | undefined): void {
+	private emitServiceChange(service: Service | undefined, old: Service | undefined): void {
 		const { sim, where } = this;
 		if (!service) {
 			const summary = summariseService(old!, this);
@@ -236,7 +236,7 @@ export class Storyteller implements SummaryFacts {
 		}
 	}
 
-	private tellTask(task: Task, old: Task | undefined, summary: TaskSummary): void {
+	private emitTaskChange(task: Task, old: Task | undefined, summary: TaskSummary): void {
 		const changed =
 			!old ||
 			old.status.state !== task.status.state ||
@@ -255,7 +255,7 @@ export class Storyteller implements SummaryFacts {
 		});
 	}
 
-	private tellGone(task: Task): void {
+	private emitTaskDeleted(task: Task): void {
 		this.sim.trace.emit({
 			type: 'task.gone',
 			where: this.where,

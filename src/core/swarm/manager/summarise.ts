@@ -20,14 +20,14 @@ import {
 	type Task,
 	type UpdateConfig
 } from '../objects.ts';
-import { templateOf, templateOfTask } from '../orchestrator/template.ts';
+import { serviceTemplateHash, taskTemplateHash } from '../orchestrator/template.ts';
 import type { Change } from '../store/store.ts';
 import { stateName } from '../task-state.ts';
 import { serviceSettings } from './service-settings.ts';
 import { machineOf } from '../machine-name.ts';
 
 /** Data that summaries need but store objects don't contain. */
-export interface SummaryFacts {
+export interface SummaryContext {
 	/** Unix time in milliseconds at virtual time 0. */
 	readonly epochMs: number;
 	/** Returns a service's zero-based position in creation order. */
@@ -66,7 +66,7 @@ export function serviceMode(service: Service): ServiceSummary['mode'] {
 	return 'replicated';
 }
 
-export function summariseService(service: Service, facts: SummaryFacts): ServiceSummary {
+export function summariseService(service: Service, context: SummaryContext): ServiceSummary {
 	const { spec } = service;
 	const stack = spec.annotations.labels?.['com.docker.stack.namespace'];
 	return {
@@ -78,8 +78,8 @@ export function summariseService(service: Service, facts: SummaryFacts): Service
 		replicas: spec.replicated?.replicas ?? spec.replicatedJob?.totalCompletions ?? 0,
 		ports: (service.endpoint?.ports ?? spec.endpoint?.ports ?? []).map(summarisePort),
 		specVersion: service.specVersion?.index ?? 0,
-		template: templateOf(service),
-		order: facts.orderOf(service.id),
+		template: serviceTemplateHash(service),
+		order: context.orderOf(service.id),
 		updateState: service.updateStatus?.state.toLowerCase() ?? '',
 		updateMessage: service.updateStatus?.message ?? '',
 		...(spec.task.logDriver ? { logDriver: spec.task.logDriver.name } : {}),
@@ -119,7 +119,7 @@ function summarisePace({ parallelism, delay = 0, order }: UpdateConfig): UpdateP
 	};
 }
 
-export function summariseTask(task: Task, facts: SummaryFacts): TaskSummary {
+export function summariseTask(task: Task, context: SummaryContext): TaskSummary {
 	const service = task.serviceAnnotations.name;
 	const networks = (task.networks ?? []).flatMap(({ networkId, addresses: [address] }) =>
 		address ? [{ id: networkId, address: withoutMask(address) }] : []
@@ -136,11 +136,11 @@ export function summariseTask(task: Task, facts: SummaryFacts): TaskSummary {
 		message: task.status.message ?? '',
 		err: task.status.err ?? '',
 		specVersion: task.specVersion?.index ?? 0,
-		template: templateOfTask(task),
-		stateAt: virtualTime(task.status.timestamp, facts),
-		createdAt: virtualTime(task.meta.createdAt, facts),
+		template: taskTemplateHash(task),
+		stateAt: virtualTime(task.status.timestamp, context),
+		createdAt: virtualTime(task.meta.createdAt, context),
 		containerId: task.status.container?.containerId ?? '',
-		replaces: facts.replacedBy(task.id),
+		replaces: context.replacedBy(task.id),
 		...(networks.length > 0 ? { networks } : {}),
 		...(task.spec.attachment ? { connects: task.spec.attachment.containerId } : {})
 	};
@@ -179,20 +179,20 @@ function summariseCluster(cluster: Cluster): ClusterSummary {
  * Converts a timestamp to virtual milliseconds. Sub-millisecond digits are cut off first, so that the result doesn't
  * depend on the JavaScript engine.
  */
-function virtualTime(timestamp: string | undefined, facts: SummaryFacts): number {
+function virtualTime(timestamp: string | undefined, context: SummaryContext): number {
 	if (!timestamp) return 0;
-	return Date.parse(`${timestamp.slice(0, 23).replace('Z', '')}Z`) - facts.epochMs;
+	return Date.parse(`${timestamp.slice(0, 23).replace('Z', '')}Z`) - context.epochMs;
 }
 
-export function summariseChange(change: Change, facts: SummaryFacts): StoreChange {
+export function summariseChange(change: Change, context: SummaryContext): StoreChange {
 	if (change.op === 'delete') return { op: 'delete', kind: change.kind, id: change.id };
 	switch (change.kind) {
 		case 'node':
 			return { op: 'put', kind: 'node', object: summariseNode(change.object) };
 		case 'service':
-			return { op: 'put', kind: 'service', object: summariseService(change.object, facts) };
+			return { op: 'put', kind: 'service', object: summariseService(change.object, context) };
 		case 'task':
-			return { op: 'put', kind: 'task', object: summariseTask(change.object, facts) };
+			return { op: 'put', kind: 'task', object: summariseTask(change.object, context) };
 		case 'network':
 			return { op: 'put', kind: 'network', object: summariseNetwork(change.object) };
 		case 'cluster':
@@ -214,10 +214,10 @@ export function summariseChange(change: Change, facts: SummaryFacts): StoreChang
 }
 
 /** Returns true if a summary cached by another manager can be reused for this change. */
-export function isSummaryOf(summary: StoreChange | undefined, change: Change, facts: SummaryFacts): boolean {
+export function isSummaryOf(summary: StoreChange | undefined, change: Change, context: SummaryContext): boolean {
 	if (!summary || (summary.op === 'delete') !== (change.op === 'delete')) return false;
 	if (('id' in summary ? summary.id : summary.object.id) !== change.id) return false;
 	if (summary.op === 'delete') return true;
-	if (summary.kind === 'task') return summary.object.replaces === facts.replacedBy(change.id);
-	return summary.kind !== 'service' || summary.object.order === facts.orderOf(change.id);
+	if (summary.kind === 'task') return summary.object.replaces === context.replacedBy(change.id);
+	return summary.kind !== 'service' || summary.object.order === context.orderOf(change.id);
 }

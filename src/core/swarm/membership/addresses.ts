@@ -17,26 +17,27 @@ export function badRequest(message: string): SwarmError {
 }
 
 /** Resolves an interface name to its address. IP addresses are returned unchanged. */
-function addressOf(given: string, own: Host): string | undefined {
-	return isIpAddress(given) ? given : new Map(cardsOf(own)).get(given);
+function addressOf(nameOrAddress: string, machine: Host): string | undefined {
+	return isIpAddress(nameOrAddress) ? nameOrAddress : new Map(cardsOf(machine)).get(nameOrAddress);
 }
 
-export const hasAddress = (own: Host, address: string): boolean => cardsOf(own).some(([, one]) => one === address);
+export const hasAddress = (machine: Host, address: string): boolean =>
+	cardsOf(machine).some(([, one]) => one === address);
 
 /**
  * Source: moby daemon/cluster/listen_addr.go.
  * Not modelled: IPv6.
  */
-export function resolveListenAddr(addr: string, own: Host): string {
+export function resolveListenAddr(addr: string, machine: Host): string {
 	const { host, port } = split(addr || '0.0.0.0');
-	const address = addressOf(host, own);
+	const address = addressOf(host, machine);
 	if (address === undefined) throw badRequest(BAD_LISTEN);
 	return `${address}:${port}`;
 }
 
-function ambiguity(own: Host): string {
-	const both = cardsOf(own)
-		.map(([card, address]) => `${address} on ${card}`)
+function ambiguity(machine: Host): string {
+	const both = cardsOf(machine)
+		.map(([name, address]) => `${address} on ${name}`)
 		.join(' and ');
 	return `could not choose an IP address to advertise since this system has multiple addresses on different interfaces (${both})`;
 }
@@ -45,10 +46,10 @@ function ambiguity(own: Host): string {
  * Resolves `--advertise-addr` to host:port. Defaults to the address of the machine's only physical interface, even if
  * its subnet overlaps a Docker network. Source: moby daemon/cluster/listen_addr_linux.go, resolveSystemAddr.
  */
-export function resolveAdvertiseAddr(addr: string, own: Host): string {
-	if (addr === '' && own.publicAddress) throw badRequest(ambiguity(own));
-	const { host, port } = split(addr || own.address);
-	const address = addressOf(host, own);
+export function resolveAdvertiseAddr(addr: string, machine: Host): string {
+	if (addr === '' && machine.publicAddress) throw badRequest(ambiguity(machine));
+	const { host, port } = split(addr || machine.address);
+	const address = addressOf(host, machine);
 	if (address === undefined || address === '0.0.0.0') throw badRequest(BAD_ADVERTISE);
 	return `${address}:${port}`;
 }
@@ -58,18 +59,19 @@ export function resolveAdvertiseAddr(addr: string, own: Host): string {
  * manager would see. Source: moby daemon/cluster/swarm.go, Join.
  * @param remote the manager's address
  */
-export function joiningAddr(addr: string, own: Host, remote = ''): string {
+export function joiningAddr(addr: string, machine: Host, remote = ''): string {
 	try {
-		return resolveAdvertiseAddr(addr, own);
+		return resolveAdvertiseAddr(addr, machine);
 	} catch (error) {
-		if (error instanceof SwarmError) return resolveAdvertiseAddr(isPublicAddress(remote) ? 'eth0' : own.address, own);
+		if (error instanceof SwarmError)
+			return resolveAdvertiseAddr(isPublicAddress(remote) ? 'eth0' : machine.address, machine);
 		throw error;
 	}
 }
 
-export function resolveDataPathAddr(addr: string | undefined, own: Host): { dataPathAddr?: string } {
+export function resolveDataPathAddr(addr: string | undefined, machine: Host): { dataPathAddr?: string } {
 	if (addr === undefined) return {};
-	const dataPathAddr = addressOf(addr, own);
+	const dataPathAddr = addressOf(addr, machine);
 	if (dataPathAddr === undefined || dataPathAddr === '0.0.0.0') throw badRequest(BAD_DATA_PATH);
 	return { dataPathAddr };
 }
@@ -78,11 +80,13 @@ export function resolveDataPathAddr(addr: string | undefined, own: Host): { data
  * Shows the user a note if an address or interface doesn't exist in the simulation, as often happens with copied
  * commands.
  */
-export function noteForeignAddress(addr: string, own: Host, net: Net, purpose?: 'swarm'): void {
+export function noteForeignAddress(addr: string, machine: Host, net: Net, purpose?: 'swarm'): void {
 	const { host } = split(addr);
 	noteUnknownAddress(net, host, purpose);
-	if (/^(eth|en[opsx]|wl|bond)\w+$/.test(host) && addressOf(host, own) === undefined)
-		net.sim.notes.tell(`Swarmlab's machine ${own.name} has no interface ${host}. To list its interfaces, use: ip addr`);
+	if (/^(eth|en[opsx]|wl|bond)\w+$/.test(host) && addressOf(host, machine) === undefined)
+		net.sim.notes.tell(
+			`Swarmlab's machine ${machine.name} has no interface ${host}. To list its interfaces, use: ip addr`
+		);
 }
 
 /** Shows the user a note if `--listen-addr` has a custom port, which isn't simulated. */

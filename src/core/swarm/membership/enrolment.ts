@@ -28,7 +28,7 @@ export class Enrolment {
 	 * Checks the root certificate against the join token's digest, then requests a node certificate. Retries on failure.
 	 * @throws SwarmError from the last attempt
 	 */
-	*firstCertificate(record: NodeRecord): Process<Certificate> {
+	*requestCertificate(record: NodeRecord): Process<Certificate> {
 		let last: SwarmError | undefined;
 		for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
 			const remote = record.joinAddrs[attempt % record.joinAddrs.length]!;
@@ -68,7 +68,7 @@ export class Enrolment {
 	 * Requests a new certificate for the node's current role.
 	 * @throws SwarmError
 	 */
-	*renewedCertificate(remote: string, nodeId: string): Process<Certificate> {
+	*renewCertificate(remote: string, nodeId: string): Process<Certificate> {
 		const request: CaRequest = { op: 'renew', nodeId, machine: this.host.name };
 		return (yield* this.callCa(remote, request, 'renew certificate')) as Certificate;
 	}
@@ -93,7 +93,7 @@ export class Enrolment {
 		const machine = machineAt(this.net, remote, this.host.name);
 		const timeoutMs = protocol === 'join' ? JOIN_TIMEOUT_MS : DIAL_TIMEOUT_MS;
 		try {
-			if (machine === '' || !isSwarmPort(remote)) yield* this.nobody(machine, timeoutMs);
+			if (machine === '' || !isSwarmPort(remote)) yield* this.failToConnect(machine, timeoutMs);
 			return yield* this.net.call(this.host.name, machine, protocol, request, note, timeoutMs);
 		} catch (error) {
 			if (!(error instanceof NetError)) throw error;
@@ -102,7 +102,7 @@ export class Enrolment {
 	}
 
 	/** Simulates a failed connection: a timeout if the address is unreachable, or a refusal if only the port is wrong. */
-	private *nobody(machine: string, timeoutMs: number): Process<never> {
+	private *failToConnect(machine: string, timeoutMs: number): Process<never> {
 		if (machine === '' || !this.net.canReach(this.host.name, machine)) {
 			yield* park(new WaitQueue(), timeoutMs);
 			throw new NetError('timeout');

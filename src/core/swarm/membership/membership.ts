@@ -6,7 +6,7 @@ import { rootValidFrom, validityError, validityOf } from '../ca/validity.ts';
 import type { NodeRecord, SwarmDisk } from '../disk.ts';
 import { newId } from '../identity.ts';
 import { hostOf, withPort } from '../manager/address.ts';
-import { DEFAULT_POOLS, isUnlockKey, newRootDigest, type NewSwarm } from '../manager/bootstrap.ts';
+import { DEFAULT_POOLS, isUnlockKey, newRootDigest, type BootstrapOptions } from '../manager/bootstrap.ts';
 import {
 	SwarmError,
 	type AttachmentApi,
@@ -16,7 +16,7 @@ import {
 	type Swarm,
 	type SwarmInfo
 } from '../swarm.ts';
-import { forgetPeers, membersOf } from '../manager/force-new-cluster.ts';
+import { removeOtherMembers, membersOf } from '../manager/force-new-cluster.ts';
 import {
 	badRequest,
 	hasAddress,
@@ -45,13 +45,13 @@ const START_MS: readonly [number, number] = [300, 900];
 /** Simulated time to generate a new swarm's keys and certificates. A real `swarm init` takes about 0.65 s. */
 const INIT_MS: readonly [number, number] = [400, 550];
 /** Simulated time to stop a manager that has lost its quorum. A real `--force-new-cluster` takes 8.1–8.8 s in total. */
-const STOP_ALONE_MS = 7_600;
+const STOP_WITHOUT_QUORUM_MS = 7_600;
 /** Simulated time to tear down sessions and networks. A real `swarm leave` takes 0.7–1.1 s. */
 const LEAVE_MS: readonly [number, number] = [650, 1050];
 
 /** @param hasEmittedInactive true if the 'inactive' state has already been emitted to the trace */
-export function createSwarm(options: SwarmOptions, hasTold = false): Swarm {
-	return new Membership(options, hasTold ? 'inactive  false' : '');
+export function createSwarm(options: SwarmOptions, hasEmittedInactive = false): Swarm {
+	return new Membership(options, hasEmittedInactive ? 'inactive  false' : '');
 }
 
 /**
@@ -68,9 +68,9 @@ class Membership implements Swarm {
 	/** True during the delay before the node starts, after `swarm init` or a daemon start. */
 	private isStarting = false;
 	/** Timer for starting the node after a daemon start. */
-	private starting: Timer | undefined;
+	private startTimer: Timer | undefined;
 	/** True while a restarted daemon is reconnecting to its swarm. */
-	private isReturning = false;
+	private isRejoining = false;
 	/** True from `swarm init` until the node becomes active. */
 	private isCreating = false;
 	/**
@@ -84,7 +84,7 @@ class Membership implements Swarm {
 	/** @param lastEmitted the state last emitted to the trace, used to skip duplicate events */
 	constructor(
 		private readonly options: SwarmOptions,
-		private told: string
+		private lastEmitted: string
 	) {}
 
 	// ── Lifecycle and status ──
@@ -93,23 +93,23 @@ class Membership implements Swarm {
 		const { disk, scope, rng, sim } = this.options;
 		this.options.diskFiles?.load();
 		if (!disk.node) {
-			this.tell();
+			this.emitState();
 			return;
 		}
-		this.isReturning = true;
+		this.isRejoining = true;
 		if (disk.node.lockKey) {
 			this.isLocked = true;
-			this.tell();
+			this.emitState();
 			return;
 		}
 		this.error = startError(disk, disk.node, sim.wallMs) ?? '';
 		if (this.error !== '') {
-			this.tell();
+			this.emitState();
 			return;
 		}
 		this.isStarting = true;
-		this.tell();
-		this.starting = scope.after(rng.fork(`start ${sim.now}`).between(...START_MS), () => {
+		this.emitState();
+		this.startTimer = scope.after(rng.fork(`start ${sim.now}`).between(...START_MS), () => {
 			this.isStarting = false;
 			this.run();
 		});
@@ -125,33 +125,33 @@ class Membership implements Swarm {
 		return this.options.disk.node;
 	}
 
-	private run(newSwarm?: NewSwarm): NodeRunner {
+	private run(newSwarm?: BootstrapOptions): NodeRunner {
 		const { sim, rng } = this.options;
 		const runner = new NodeRunner({
 			...this.options,
 			rng: rng.fork(`run ${++this.runs} at ${sim.now}`),
 			record: this.record!,
 			...(newSwarm ? { newSwarm } : {}),
-			onChange: () => this.tell()
+			onChange: () => this.emitState()
 		});
 		this.runner = runner;
 		this.error = '';
 		runner.start();
-		this.tell();
+		this.emitState();
 		return runner;
 	}
 
-	private tell(): void {
+	private emitState(): void {
 		const { sim, host } = this.options;
 		this.options.diskFiles?.sync();
 		const nodeId = this.record?.nodeId ?? '';
 		const manager = this.runner?.manager !== undefined;
 		const told = `${this.state} ${nodeId} ${manager}`;
-		if (told === this.told) return;
-		this.told = told;
-		const back = this.isReturning && this.state === 'active';
+		if (told === this.lastEmitted) return;
+		this.lastEmitted = told;
+		const back = this.isRejoining && this.state === 'active';
 		const created = this.isCreating && this.state === 'active';
-		if (back) this.isReturning = false;
+		if (back) this.isRejoining = false;
 		if (created) this.isCreating = false;
 		sim.trace.emit({
 			type: 'engine.swarm',
@@ -225,13 +225,13 @@ class Membership implements Swarm {
 		const { disk, era, rng, sim } = this.options;
 		const addresses = this.checkInit(request);
 		this.options.net.tunnelPort = request.dataPathPort || 4789;
-		const dice = rng.fork(`init at ${sim.now}`);
-		const rootDigest = newRootDigest(dice);
+		const initRng = rng.fork(`init at ${sim.now}`);
+		const rootDigest = newRootDigest(initRng);
 		disk.validity = validityOf(sim.wallMs, DEFAULT_EXPIRY_MS, rootValidFrom(sim.wallMs));
 		disk.tasks = {};
 		delete disk.raft;
 		disk.node = {
-			nodeId: newId(dice),
+			nodeId: newId(initRng),
 			role: 'MANAGER',
 			certificateEndsMs: sim.wallMs + DEFAULT_EXPIRY_MS,
 			rootDigest,
@@ -244,7 +244,7 @@ class Membership implements Swarm {
 		};
 		disk.certificate = nodeCertificate(disk.node.nodeId, 'MANAGER', disk.validity);
 		this.isStarting = this.isCreating = true;
-		yield* sleep(dice.between(...INIT_MS));
+		yield* sleep(initRng.between(...INIT_MS));
 		this.isStarting = false;
 		const runner = this.run({
 			rootDigest,
@@ -272,21 +272,21 @@ class Membership implements Swarm {
 		if (record.role !== 'MANAGER' || this.isStranded || this.isLocked || this.error !== '')
 			throw texts.notAvailable(texts.NO_MANAGER);
 		const { runner } = this;
-		this.starting?.cancel();
+		this.startTimer?.cancel();
 		const wasReady = runner?.ready.isSettled ?? false;
 		runner?.stop('forced to begin a new cluster');
 		this.runner = undefined;
 		this.isStarting = true;
-		this.tell();
-		const dice = rng.fork(`force new cluster at ${sim.now}`);
-		yield* sleep(dice.between(...INIT_MS) + (wasReady ? STOP_ALONE_MS : 0));
+		this.emitState();
+		const initRng = rng.fork(`force new cluster at ${sim.now}`);
+		yield* sleep(initRng.between(...INIT_MS) + (wasReady ? STOP_WITHOUT_QUORUM_MS : 0));
 		this.isStarting = false;
 		const formerAddr = record.advertiseAddr;
 		try {
 			Object.assign(record, { dataPathAddr: undefined }, this.checkInit(request));
 		} catch (error) {
 			this.isStranded = true;
-			this.tell();
+			this.emitState();
 			throw error;
 		}
 		if (record.advertiseAddr !== formerAddr)
@@ -295,7 +295,7 @@ class Membership implements Swarm {
 			);
 		record.availability = request.availability;
 		record.remotes = [];
-		if (disk.raft) forgetPeers(disk.raft, record);
+		if (disk.raft) removeOtherMembers(disk.raft, record);
 		const again = this.run();
 		yield* again.ready.wait(READY_TIMEOUT_MS);
 		return record.nodeId;
@@ -378,16 +378,16 @@ class Membership implements Swarm {
 			remotes: []
 		};
 		const runner = this.run();
-		const outcome = yield* waitForEither(runner, READY_TIMEOUT_MS);
+		const outcome = yield* waitForJoin(runner, READY_TIMEOUT_MS);
 		if (outcome === 'ready') return;
 		// After a timeout, the join continues in the background, and the node's state stays "pending".
 		if (outcome === 'timeout') throw texts.notAvailable(texts.JOIN_TIMEOUT);
-		this.forget(runner);
+		this.clearState(runner);
 		throw outcome;
 	}
 
 	/** Stops the node and erases its swarm state, after a leave or a failed join. */
-	private forget(runner: NodeRunner | undefined): void {
+	private clearState(runner: NodeRunner | undefined): void {
 		const { disk } = this.options;
 		runner?.stop('left');
 		this.runner = undefined;
@@ -398,7 +398,7 @@ class Membership implements Swarm {
 		delete disk.raft;
 		disk.tasks = {};
 		this.options.diskFiles?.clear();
-		this.tell();
+		this.emitState();
 	}
 
 	// ── leave ────────────────────────────────────────────────────────────────────────────────────────────────────────
@@ -409,18 +409,18 @@ class Membership implements Swarm {
 		if (!this.record && !runner) throw texts.notAvailable(texts.NOT_MEMBER);
 		if (!force) {
 			if (this.isLocked) throw texts.notAvailable(texts.LEAVE_LOCKED);
-			const warning = yield* this.whyNotLeave();
+			const warning = yield* this.leaveWarning();
 			if (warning !== undefined) throw texts.notAvailable(warning);
 		}
 		// Cancel any pending start of the node.
-		this.starting?.cancel();
+		this.startTimer?.cancel();
 		runner?.stop('left');
 		yield* sleep(rng.fork(`leave at ${sim.now}`).between(...LEAVE_MS));
 		executor.removeStale(new Set());
-		this.forget(undefined);
+		this.clearState(undefined);
 	}
 
-	private *whyNotLeave(): Process<string | undefined> {
+	private *leaveWarning(): Process<string | undefined> {
 		const { runner } = this;
 		if (this.error !== '') return undefined;
 		if (runner ? !runner.manager && !runner.isManagerPreparing : this.record?.role !== 'MANAGER') return undefined;
@@ -465,7 +465,7 @@ function startError({ validity, raft, isLogDamaged }: SwarmDisk, node: NodeRecor
 	return owner && owner.nodeId !== node.nodeId ? texts.FOREIGN_LOG : undefined;
 }
 
-function* waitForEither(runner: NodeRunner, timeoutMs: number): Process<'ready' | 'timeout' | SwarmError> {
+function* waitForJoin(runner: NodeRunner, timeoutMs: number): Process<'ready' | 'timeout' | SwarmError> {
 	const either = new Deferred<'ready' | SwarmError>();
 	runner.onOutcome((error) => either.resolve(error ?? 'ready'));
 	const outcome = yield* either.wait(timeoutMs);

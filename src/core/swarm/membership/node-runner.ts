@@ -8,12 +8,12 @@ import { Agent } from '../agent/agent.ts';
 import { Remotes } from '../agent/remotes.ts';
 import type { Certificate } from '../ca/ca-server.ts';
 import { nodeCertificate, renewalMinutes } from '../ca/certificates.ts';
-import { showPapers, validityOf } from '../ca/validity.ts';
-import { changeOf } from '../causes.ts';
+import { setHostCertificate, validityOf } from '../ca/validity.ts';
+import { lastChangeOf } from '../causes.ts';
 import type { NodeRecord } from '../disk.ts';
 import type { ManagerAddress } from '../dispatcher/protocol.ts';
 import { machineAt } from '../manager/address.ts';
-import type { NewSwarm } from '../manager/bootstrap.ts';
+import type { BootstrapOptions } from '../manager/bootstrap.ts';
 import { Manager, UNREACHABLE_MEMBER, newRaftId, type JoinRaftResponse } from '../manager/manager.ts';
 import type { Envelope } from '../manager/raft-host.ts';
 import type { AttachmentRequest } from '../manager/resource-allocator.ts';
@@ -37,7 +37,7 @@ const MINUTE_MS = 60_000;
 
 export interface NodeRunnerOptions extends SwarmOptions {
 	record: NodeRecord;
-	newSwarm?: NewSwarm;
+	newSwarm?: BootstrapOptions;
 	onChange(): void;
 }
 
@@ -61,7 +61,7 @@ export class NodeRunner {
 	private renewal: Timer | undefined;
 	private managerRuns = 0;
 	/** Settings for creating a new swarm. Cleared after use, so that a later promotion joins the existing cluster. */
-	private newSwarm: NewSwarm | undefined;
+	private newSwarm: BootstrapOptions | undefined;
 	private outcome: ((error?: SwarmError) => void) | undefined;
 
 	constructor(private readonly options: NodeRunnerOptions) {
@@ -84,13 +84,13 @@ export class NodeRunner {
 	start(): void {
 		const { disk, host, sim } = this.options;
 		host.heardBy = sim.trace.cause;
-		showPapers(host, sim, disk.validity);
+		setHostCertificate(host, sim, disk.validity);
 		this.scope.onEnd(() => (host.silencedBy = sim.trace.cause));
 		this.scope.spawn(this.run(), { name: 'swarm node' });
 	}
 
-	stop(why: string): void {
-		this.manager?.stop(why);
+	stop(reason: string): void {
+		this.manager?.stop(reason);
 		this.manager = undefined;
 		this.scope.end();
 	}
@@ -100,7 +100,7 @@ export class NodeRunner {
 		const isNew = record.nodeId === '';
 		while (record.nodeId === '') {
 			try {
-				this.adopt(yield* this.enrolment.firstCertificate(record));
+				this.installCertificate(yield* this.enrolment.requestCertificate(record));
 			} catch (error) {
 				if (!(error instanceof SwarmError)) throw error;
 				if (this.outcome) {
@@ -109,8 +109,8 @@ export class NodeRunner {
 				}
 			}
 		}
-		this.learnRemotes(record.remotes);
-		if (!isNew) this.renewInTime(Math.max(0, record.certificateEndsMs - sim.wallMs));
+		this.updateRemotes(record.remotes);
+		if (!isNew) this.scheduleRenewal(Math.max(0, record.certificateEndsMs - sim.wallMs));
 		if (isNew && record.role === 'MANAGER') yield* sleep(rng.fork('start').between(...MANAGER_START_MS));
 		try {
 			if (record.role === 'MANAGER') yield* this.startManager();
@@ -126,7 +126,7 @@ export class NodeRunner {
 		return 0;
 	}
 
-	private adopt({ nodeId, role, validForMs, issuedMs, rootFromMs, clusterId, root }: Certificate): void {
+	private installCertificate({ nodeId, role, validForMs, issuedMs, rootFromMs, clusterId, root }: Certificate): void {
 		const { disk, host, record, sim } = this.options;
 		record.nodeId = nodeId;
 		record.role = role;
@@ -134,12 +134,12 @@ export class NodeRunner {
 		disk.validity = validityOf(issuedMs, validForMs, rootFromMs);
 		disk.certificate = nodeCertificate(nodeId, role, disk.validity, clusterId);
 		record.rootCertificate = root;
-		showPapers(host, sim, disk.validity);
-		this.renewInTime(validForMs);
+		setHostCertificate(host, sim, disk.validity);
+		this.scheduleRenewal(validForMs);
 	}
 
 	/** Schedules the certificate's renewal, well before it expires. */
-	private renewInTime(validForMs: number): void {
+	private scheduleRenewal(validForMs: number): void {
 		const { rng, sim } = this.options;
 		const minutes = renewalMinutes(Math.floor(validForMs / MINUTE_MS), rng.fork(`renewal at ${sim.now}`));
 		this.renewal?.cancel();
@@ -150,7 +150,7 @@ export class NodeRunner {
 		});
 	}
 
-	private learnRemotes(managers: readonly ManagerAddress[]): void {
+	private updateRemotes(managers: readonly ManagerAddress[]): void {
 		const { record, net, host } = this.options;
 		record.remotes = [...managers];
 		const addresses = managers.length > 0 ? managers.map(({ addr }) => addr) : record.joinAddrs;
@@ -174,14 +174,14 @@ export class NodeRunner {
 			nodeId: record.nodeId,
 			remotes: this.remotes,
 			hasLocalManager: () => this.manager !== undefined,
-			onSession: (node, managers) => this.takeSession(node, managers)
+			onSession: (node, managers) => this.handleSessionMessage(node, managers)
 		});
 		this.agent.start();
 		yield* this.agent.ready.wait();
 	}
 
-	private takeSession(node: SwarmNode, managers: ManagerAddress[]): void {
-		if (managers.length > 0) this.learnRemotes(managers);
+	private handleSessionMessage(node: SwarmNode, managers: ManagerAddress[]): void {
+		if (managers.length > 0) this.updateRemotes(managers);
 		const { disk, record, sim } = this.options;
 		// The node that created the swarm never requested a certificate, so read the root certificate from its store.
 		const cluster = record.rootCertificate ? undefined : this.manager?.store.all('cluster')[0];
@@ -191,7 +191,7 @@ export class NodeRunner {
 		}
 		if (node.role !== record.role) {
 			// Look up the role change as the trace cause, since it may have happened while the node was disconnected.
-			const cause = changeOf(sim.trace, node.id, 'role') || sim.trace.cause;
+			const cause = lastChangeOf(sim.trace, node.id, 'role') || sim.trace.cause;
 			sim.trace.because(cause, () => this.renew());
 		} else if (node.certificate?.status === 'ROTATE') {
 			this.renew();
@@ -201,14 +201,14 @@ export class NodeRunner {
 	/** Returns an API for network attachments that sends its requests through the agent's session. */
 	attachments(): AttachmentApi {
 		const { nodeId } = this.options.record;
-		const ask = (request: AttachmentRequest): Process<string> => {
+		const send = (request: AttachmentRequest): Process<string> => {
 			if (!this.agent) throw new SwarmError('docker', texts.NOT_MEMBER);
-			return this.agent.ask(request);
+			return this.agent.requestAttachment(request);
 		};
 		return {
-			attach: (target, containerId, addresses) => ask({ op: 'attach', nodeId, target, containerId, addresses }),
+			attach: (target, containerId, addresses) => send({ op: 'attach', nodeId, target, containerId, addresses }),
 			*detach(attachmentId) {
-				yield* ask({ op: 'detach', nodeId, attachmentId });
+				yield* send({ op: 'detach', nodeId, attachmentId });
 			}
 		};
 	}
@@ -227,9 +227,9 @@ export class NodeRunner {
 		for (let backoff = RENEW_BACKOFF_MS; ; backoff = Math.min(RENEW_BACKOFF_MAX_MS, 2 * backoff)) {
 			const remote = this.manager ? host.name : this.remotes.select();
 			try {
-				const certificate = yield* this.enrolment.renewedCertificate(remote, record.nodeId);
+				const certificate = yield* this.enrolment.renewCertificate(remote, record.nodeId);
 				const roleBefore = record.role;
-				this.adopt(certificate);
+				this.installCertificate(certificate);
 				if (certificate.role !== roleBefore) break;
 				// The role is unchanged, so there's no manager to start or stop.
 				this.isRenewing = false;
@@ -252,8 +252,8 @@ export class NodeRunner {
 		return 0;
 	}
 
-	private stopManager(why: string): void {
-		this.manager?.stop(why);
+	private stopManager(reason: string): void {
+		this.manager?.stop(reason);
 		this.manager = undefined;
 		this.isManagerPreparing = false;
 	}
@@ -263,11 +263,11 @@ export class NodeRunner {
 		const { newSwarm } = this;
 		this.newSwarm = undefined;
 		const scope = this.scope.child('manager');
-		const dice = rng.fork(`manager ${++this.managerRuns}`);
+		const managerRng = rng.fork(`manager ${++this.managerRuns}`);
 		let joined: JoinRaftResponse | undefined;
 		const early: { envelope: Envelope; from: string }[] = [];
 		if (newSwarm) {
-			disk.raft = { raftId: newRaftId(dice), storage: emptyDisk() };
+			disk.raft = { raftId: newRaftId(managerRng), storage: emptyDisk() };
 		} else if (!disk.raft || disk.raft.storage.entries.length + disk.raft.storage.snapshot.index === 0) {
 			joined = yield* this.joinRaft(scope, early);
 			disk.raft = { raftId: joined.raftId, storage: emptyDisk() };
@@ -278,7 +278,7 @@ export class NodeRunner {
 			scope,
 			net,
 			host,
-			rng: dice,
+			rng: managerRng,
 			era,
 			nodeId: record.nodeId,
 			addr: record.advertiseAddr,
@@ -287,13 +287,13 @@ export class NodeRunner {
 			...(joined ? { joined } : {}),
 			...(loops ? { loops } : {}),
 			onRemoved: () => this.removedFromRaft(manager),
-			onPanic: (why) => this.panicked(why),
+			onPanic: (reason) => this.panicked(reason),
 			logError: (text, fields) => this.options.logError?.(text, fields)
 		});
 		this.manager = manager;
 		this.isManagerPreparing = false;
 		manager.store.watch((changes) => {
-			this.noteLockKey(manager);
+			this.saveUnlockKey(manager);
 			this.options.onStoreChange?.(changes);
 		});
 		manager.start();
@@ -312,7 +312,7 @@ export class NodeRunner {
 		const { host, record } = this.options;
 		host.onMessage('raft', scope, (payload, from) => {
 			const envelope = payload as Envelope;
-			envelope.link?.arrived();
+			envelope.link?.recordDelivery();
 			early.push({ envelope, from });
 		});
 		host.onCall('health', scope, function* () {
@@ -335,9 +335,9 @@ export class NodeRunner {
 	}
 
 	/** Reports a Raft panic, which crashes the daemon. It's a bug if there is no panic handler. */
-	private panicked(why: string): void {
-		invariant(this.options.onPanic, why);
-		this.options.onPanic(why, `module=raft node.id=${this.options.record.nodeId}`);
+	private panicked(reason: string): void {
+		invariant(this.options.onPanic, reason);
+		this.options.onPanic(reason, `module=raft node.id=${this.options.record.nodeId}`);
 	}
 
 	/**
@@ -350,7 +350,7 @@ export class NodeRunner {
 		this.options.onChange();
 	}
 
-	private noteLockKey(manager: Manager): void {
+	private saveUnlockKey(manager: Manager): void {
 		const { record } = this.options;
 		const key = manager.store.all('cluster')[0]?.unlockKeys?.[0]?.key;
 		if (key) record.lockKey = key;

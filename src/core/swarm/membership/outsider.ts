@@ -9,9 +9,9 @@ import { NO_SWARM, notAvailable } from './texts.ts';
 export const swarmMode = new Late<{ createSwarm: typeof createSwarm }>('swarm mode');
 
 /** A Swarm that reports 'inactive' until swarm mode is needed, and then delegates to a lazily created `Membership`. */
-export class Outsider implements Swarm {
+export class LazySwarm implements Swarm {
 	private membership: Swarm | undefined;
-	private hasTold = false;
+	private hasEmittedInactive = false;
 
 	constructor(private readonly options: SwarmOptions) {}
 
@@ -19,10 +19,10 @@ export class Outsider implements Swarm {
 		const { disk, diskFiles, host, sim } = this.options;
 		diskFiles?.load();
 		if (disk.node) {
-			this.member().start();
+			this.ensureMembership().start();
 			return;
 		}
-		this.hasTold = true;
+		this.hasEmittedInactive = true;
 		sim.trace.emit({ type: 'engine.swarm', where: host.name, state: 'inactive', nodeId: '', manager: false });
 	}
 
@@ -57,26 +57,26 @@ export class Outsider implements Swarm {
 	}
 
 	init(request: InitRequest): Process<string> {
-		return this.member().init(request);
+		return this.ensureMembership().init(request);
 	}
 
 	join(request: JoinRequest): Process<void> {
-		return this.member().join(request);
+		return this.ensureMembership().join(request);
 	}
 
 	leave(force: boolean): Process<void> {
-		return this.member().leave(force);
+		return this.ensureMembership().leave(force);
 	}
 
 	unlock(key: string): Process<void> {
-		return this.member().unlock(key);
+		return this.ensureMembership().unlock(key);
 	}
 
 	unlockKey(): Process<string> {
-		return this.member().unlockKey();
+		return this.ensureMembership().unlockKey();
 	}
 
-	private member(): Swarm {
-		return (this.membership ??= swarmMode.loaded.createSwarm(this.options, this.hasTold));
+	private ensureMembership(): Swarm {
+		return (this.membership ??= swarmMode.loaded.createSwarm(this.options, this.hasEmittedInactive));
 	}
 }

@@ -1,10 +1,10 @@
-import { changeOf } from '../causes.ts';
+import { lastChangeOf } from '../causes.ts';
 import type { LeaderContext } from '../component.ts';
 import { constraintsOf, nodeMatches } from '../constraint.ts';
 import type { Service, SwarmNode, Task } from '../objects.ts';
 import { consume, hasResource } from '../scheduler/generic-resources.ts';
 import { isAfter, isAtLeast, isBefore } from '../task-state.ts';
-import { shortNames } from './task.ts';
+import { describeTasks } from './task.ts';
 
 /**
  * Starts the constraint enforcer, which rejects tasks whose node no longer meets their constraints or reservations. The
@@ -15,7 +15,7 @@ import { shortNames } from './task.ts';
 export function startConstraintEnforcer(context: LeaderContext): void {
 	const { store, scope, sim } = context;
 	const nodes = new Set<string>();
-	let awake = false;
+	let isScheduled = false;
 
 	const enforce = (nodeId: string): void => {
 		store.batch('constraints', (tx) => {
@@ -24,7 +24,7 @@ export function startConstraintEnforcer(context: LeaderContext): void {
 			const rejected = violators(node, tx.tasksOfNode(nodeId), (id) => tx.get('service', id));
 			const { trace } = sim;
 			for (const task of rejected) {
-				trace.cause = Math.max(changeOf(trace, nodeId), changeOf(trace, task.serviceId, 'template'));
+				trace.cause = Math.max(lastChangeOf(trace, nodeId), lastChangeOf(trace, task.serviceId, 'template'));
 				tx.update('task', {
 					...task,
 					// Only change the observed state. The orchestrator owns the desired state.
@@ -37,18 +37,18 @@ export function startConstraintEnforcer(context: LeaderContext): void {
 					}
 				});
 			}
-			return `reject ${shortNames(rejected)}`;
+			return `reject ${describeTasks(rejected)}`;
 		});
 	};
 
 	scope.onEnd(
 		store.watch((changes) => {
 			for (const change of changes) if (change.kind === 'node' && change.op === 'update') nodes.add(change.id);
-			if (nodes.size === 0 || awake) return;
-			awake = true;
+			if (nodes.size === 0 || isScheduled) return;
+			isScheduled = true;
 			// Defer the work until the current commit has finished.
 			scope.after(0, () => {
-				awake = false;
+				isScheduled = false;
 				for (const id of nodes) enforce(id);
 				nodes.clear();
 			});

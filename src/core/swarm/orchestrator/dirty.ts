@@ -23,20 +23,20 @@ export function isTaskDirty(service: Service, task: Task, node: SwarmNode | unde
 	return task.endpoint !== undefined && !sameSpec(service.spec.endpoint, task.endpoint.spec);
 }
 
-function differsInPlacementOnly(wanted: TaskSpec, has: TaskSpec): boolean {
-	if (sameSpec(wanted.placement, has.placement)) return false;
+function differsInPlacementOnly(wanted: TaskSpec, actual: TaskSpec): boolean {
+	if (sameSpec(wanted.placement, actual.placement)) return false;
 	const { placement: _, ...rest } = wanted;
-	return sameSpec(has.placement ? { ...rest, placement: has.placement } : rest, has);
+	return sameSpec(actual.placement ? { ...rest, placement: actual.placement } : rest, actual);
 }
 
 function satisfies(spec: TaskSpec, node: SwarmNode): boolean {
 	return nodeMatches(constraintsOf(spec.placement?.constraints), node);
 }
 
-function withPullOptionsOf(has: TaskSpec, wanted: TaskSpec): TaskSpec {
-	if (!wanted.container || !has.container) return wanted;
+function withPullOptionsOf(actual: TaskSpec, wanted: TaskSpec): TaskSpec {
+	if (!wanted.container || !actual.container) return wanted;
 	const { pullOptions: _, ...container } = wanted.container;
-	const kept = has.container.pullOptions;
+	const kept = actual.container.pullOptions;
 	return { ...wanted, container: kept ? { ...container, pullOptions: kept } : container };
 }
 
@@ -44,9 +44,9 @@ function withPullOptionsOf(has: TaskSpec, wanted: TaskSpec): TaskSpec {
  * Fields that are protobuf maps. An empty map equals a missing map, whereas an empty message differs from a missing
  * message.
  */
-export const MAPS: ReadonlySet<string> = new Set(['labels', 'options', 'driverOpts']);
+export const MAP_FIELDS: ReadonlySet<string> = new Set(['labels', 'options', 'driverOpts']);
 /** Duration fields that are protobuf messages, so that 0 differs from a missing value. */
-const DURATIONS: ReadonlySet<string> = new Set([
+const DURATION_FIELDS: ReadonlySet<string> = new Set([
 	'delay',
 	'window',
 	'stopGracePeriod',
@@ -75,7 +75,7 @@ function same(a: unknown, b: unknown, key: string): boolean {
 	const keys = new Set([...Object.keys(left), ...Object.keys(right)]);
 	for (const name of keys) {
 		// In a map, an entry with an empty value differs from a missing entry.
-		if (MAPS.has(key) ? !sameEntry(left[name], right[name]) : !same(left[name], right[name], name)) return false;
+		if (MAP_FIELDS.has(key) ? !sameEntry(left[name], right[name]) : !same(left[name], right[name], name)) return false;
 	}
 	return true;
 }
@@ -88,8 +88,8 @@ function sameEntry(a: unknown, b: unknown): boolean {
 /** Returns true if protobuf would omit this value when encoding the field `key`. */
 export function isAbsent(value: unknown, key: string): boolean {
 	if (value === undefined || value === null) return true;
-	if (value === 0) return !DURATIONS.has(key);
+	if (value === 0) return !DURATION_FIELDS.has(key);
 	if (value === '' || value === false) return true;
 	if (Array.isArray(value)) return value.length === 0;
-	return typeof value === 'object' && MAPS.has(key) && Object.keys(value).length === 0;
+	return typeof value === 'object' && MAP_FIELDS.has(key) && Object.keys(value).length === 0;
 }

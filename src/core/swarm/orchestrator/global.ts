@@ -1,4 +1,4 @@
-import { changeOf } from '../causes.ts';
+import { lastChangeOf } from '../causes.ts';
 import type { LeaderContext } from '../component.ts';
 import { constraintsOf, nodeMatches } from '../constraint.ts';
 import type { Service, SwarmNode, Task } from '../objects.ts';
@@ -8,7 +8,7 @@ import { isTaskDirty } from './dirty.ts';
 import { RestartSupervisor } from './restart.ts';
 import { removeTasksOfService } from './service-removal.ts';
 import { groupBy, type Slot } from './slot.ts';
-import { defaultCluster, isGlobal, isInvalidNode, newTask, shortNames } from './task.ts';
+import { defaultCluster, isGlobal, isInvalidNode, newTask, describeTasks } from './task.ts';
 import { checkTasks } from './task-init.ts';
 import { UpdateSupervisor } from './update.ts';
 
@@ -24,20 +24,20 @@ export function startGlobalOrchestrator(context: LeaderContext): void {
 
 class GlobalOrchestrator {
 	private readonly restarts: RestartSupervisor;
-	private madeUpdates: UpdateSupervisor | undefined;
+	private updateSupervisor: UpdateSupervisor | undefined;
 	/** IDs of the objects to reconcile on the next tick, in order of arrival. */
 	private readonly services = new Set<string>();
 	private readonly nodes = new Set<string>();
-	private readonly goneNodes = new Set<string>();
+	private readonly deletedNodes = new Set<string>();
 	private readonly tasks = new Set<string>();
-	private awake = false;
+	private isScheduled = false;
 
 	constructor(private readonly context: LeaderContext) {
 		this.restarts = new RestartSupervisor(context);
 	}
 
 	private get updates(): UpdateSupervisor {
-		return (this.madeUpdates ??= new UpdateSupervisor(this.context, this.restarts));
+		return (this.updateSupervisor ??= new UpdateSupervisor(this.context, this.restarts));
 	}
 
 	start(): void {
@@ -71,7 +71,7 @@ class GlobalOrchestrator {
 					}
 					break;
 				case 'node':
-					(change.op === 'delete' ? this.goneNodes : this.nodes).add(change.id);
+					(change.op === 'delete' ? this.deletedNodes : this.nodes).add(change.id);
 					break;
 				case 'task': {
 					if (change.op !== 'update') break;
@@ -84,11 +84,12 @@ class GlobalOrchestrator {
 					break;
 			}
 		}
-		if (this.services.size + this.nodes.size + this.goneNodes.size + this.tasks.size === 0 || this.awake) return;
-		this.awake = true;
+		if (this.services.size + this.nodes.size + this.deletedNodes.size + this.tasks.size === 0 || this.isScheduled)
+			return;
+		this.isScheduled = true;
 		// Defer the tick until the current commit has finished.
 		this.context.scope.after(0, () => {
-			this.awake = false;
+			this.isScheduled = false;
 			this.tick();
 		});
 	}
@@ -102,7 +103,7 @@ class GlobalOrchestrator {
 		};
 		const tasks = take(this.tasks);
 		if (tasks.length > 0) store.batch('restart', (tx) => this.restartTasks(tx, tasks));
-		for (const id of take(this.goneNodes)) store.batch('node gone', (tx) => this.deleteTasksOf(tx, id));
+		for (const id of take(this.deletedNodes)) store.batch('node gone', (tx) => this.deleteTasksOf(tx, id));
 		for (const id of take(this.nodes)) store.batch('node', (tx) => this.reconcileNode(tx, id));
 		for (const id of take(this.services)) this.reconcileService(id);
 	}
@@ -119,12 +120,12 @@ class GlobalOrchestrator {
 			if (node.spec.availability === 'PAUSE' || !matches(service, node)) this.shutDown(tx, [task]);
 			else this.restarts.restart(tx, service, task);
 		}
-		return `restart ${shortNames(restarted)}`;
+		return `restart ${describeTasks(restarted)}`;
 	}
 
 	private deleteTasksOf(tx: WriteTx, nodeId: string): void {
 		const { trace } = this.context.sim;
-		trace.cause = changeOf(trace, nodeId);
+		trace.cause = lastChangeOf(trace, nodeId);
 		for (const task of tx.tasksOfNode(nodeId)) {
 			if (isGlobal(tx.get('service', task.serviceId ?? ''))) tx.delete('task', task.id);
 		}
@@ -132,13 +133,13 @@ class GlobalOrchestrator {
 
 	/** Creates a task on each eligible node that lacks one, and passes the existing tasks to the updater. */
 	private reconcileService(serviceId: string): void {
-		let handOver: { service: Service; slots: Slot[] } | undefined;
+		let pendingUpdate: { service: Service; slots: Slot[] } | undefined;
 		this.context.store.batch(
 			'service',
 			(tx) => {
 				const service = tx.get('service', serviceId);
 				if (!service || !isGlobal(service)) return;
-				const byNode = this.livingByNode(tx.tasksOfService(service.id), service);
+				const byNode = this.updatableByNode(tx.tasksOfService(service.id), service);
 				const slots: Slot[] = [];
 				const created: Task[] = [];
 				for (const node of this.context.rng.shuffle(tx.all('node'))) {
@@ -152,11 +153,11 @@ class GlobalOrchestrator {
 				}
 				// The remaining tasks are on nodes that are drained, down or removed.
 				for (const tasks of byNode.values()) this.shutDown(tx, tasks);
-				if (slots.length > 0) handOver = { service, slots };
-				return created.length > 0 ? shortNames(created) : undefined;
+				if (slots.length > 0) pendingUpdate = { service, slots };
+				return created.length > 0 ? describeTasks(created) : undefined;
 			},
 			(error) => {
-				if (!error && handOver) this.updates.update(handOver.service, handOver.slots);
+				if (!error && pendingUpdate) this.updates.update(pendingUpdate.service, pendingUpdate.slots);
 			}
 		);
 	}
@@ -184,10 +185,10 @@ class GlobalOrchestrator {
 			if (clean.length === 0) created.push(this.addTask(tx, service, node));
 			this.shutDown(tx, [...dirty, ...clean.slice(1)]);
 		}
-		return created.length > 0 ? shortNames(created) : undefined;
+		return created.length > 0 ? describeTasks(created) : undefined;
 	}
 
-	private livingByNode(tasks: readonly Task[], service: Service): Map<string, Slot> {
+	private updatableByNode(tasks: readonly Task[], service: Service): Map<string, Slot> {
 		const living = new Map<string, Slot>();
 		for (const [nodeId, slot] of groupBy(tasks, (task) => task.nodeId ?? '')) {
 			const updatable = this.restarts.updatableTasks(slot, service);
@@ -198,8 +199,8 @@ class GlobalOrchestrator {
 
 	private addTask(tx: WriteTx, service: Service, node: SwarmNode): Task {
 		const { rng, sim } = this.context;
-		const maker = { rng, timestamp: sim.timestamp(), cluster: defaultCluster(tx) };
-		const task = newTask(maker, service, 0, node.id);
+		const taskContext = { rng, timestamp: sim.timestamp(), cluster: defaultCluster(tx) };
+		const task = newTask(taskContext, service, 0, node.id);
 		const { trace } = sim;
 		trace.because(this.lastChange(service.id, node.id), () => tx.create('task', task));
 		return task;
@@ -211,7 +212,7 @@ class GlobalOrchestrator {
 			const task = tx.get('task', id);
 			if (!task || !isBefore(task.desiredState, 'SHUTDOWN')) continue;
 			const isLost = isInvalidNode(tx.get('node', nodeId ?? ''));
-			const cause = isLost ? changeOf(trace, nodeId, 'loss') : this.lastChange(serviceId, nodeId);
+			const cause = isLost ? lastChangeOf(trace, nodeId, 'loss') : this.lastChange(serviceId, nodeId);
 			trace.because(cause, () => tx.update('task', { ...task, desiredState: 'SHUTDOWN' }));
 		}
 	}
@@ -219,7 +220,7 @@ class GlobalOrchestrator {
 	/** Returns the trace event that most recently changed either the service's template or the node. */
 	private lastChange(serviceId: string | undefined, nodeId: string | undefined): number {
 		const { trace } = this.context.sim;
-		return Math.max(changeOf(trace, serviceId, 'template'), changeOf(trace, nodeId));
+		return Math.max(lastChangeOf(trace, serviceId, 'template'), lastChangeOf(trace, nodeId));
 	}
 }
 

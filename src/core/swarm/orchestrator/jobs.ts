@@ -1,5 +1,5 @@
 import type { Trace } from '../../sim/trace.ts';
-import { changeOf } from '../causes.ts';
+import { lastChangeOf } from '../causes.ts';
 import type { LeaderContext } from '../component.ts';
 import { constraintsOf, nodeMatches } from '../constraint.ts';
 import type { Service, SwarmNode, Task } from '../objects.ts';
@@ -7,7 +7,7 @@ import type { Change, WriteTx } from '../store/store.ts';
 import { isAfter, isAtMost, isBefore } from '../task-state.ts';
 import { RestartSupervisor } from './restart.ts';
 import { removeTasksOfService } from './service-removal.ts';
-import { defaultCluster, isGlobalJob, isInvalidNode, isJob, isReplicatedJob, newTask, shortNames } from './task.ts';
+import { defaultCluster, isGlobalJob, isInvalidNode, isJob, isReplicatedJob, newTask, describeTasks } from './task.ts';
 import { checkTasks } from './task-init.ts';
 
 /** The RestartSupervisor methods that the jobs orchestrator uses. */
@@ -29,7 +29,7 @@ export function startJobsOrchestrator(
 	// refills the slots that the first pass shut down. As on a real swarm, a failing job can therefore exceed its restart
 	// limit. Source: swarmkit jobs/orchestrator.go, handleEvent.
 	const events: string[] = [];
-	let awake = false;
+	let isScheduled = false;
 
 	const tick = (): void => {
 		for (const id of events.splice(0)) store.batch('job', (tx) => reconcile(context, tx, restarts, id));
@@ -50,11 +50,11 @@ export function startJobsOrchestrator(
 				if (ended && isJob(store.get('service', serviceId))) events.push(serviceId);
 			}
 		}
-		if (events.length === 0 || awake) return;
-		awake = true;
+		if (events.length === 0 || isScheduled) return;
+		isScheduled = true;
 		// Defer the tick until the current commit has finished.
 		scope.after(0, () => {
-			awake = false;
+			isScheduled = false;
 			tick();
 		});
 	};
@@ -92,33 +92,33 @@ function reconcile(context: LeaderContext, tx: WriteTx, restarts: Restarts, id: 
 		? planReplicatedJob(service, tasks)
 		: planGlobalJob(service, tasks, tx.all('node'));
 	if (!plan) return undefined;
-	const maker = { rng: context.rng, timestamp: context.sim.timestamp(), cluster: defaultCluster(tx) };
+	const taskContext = { rng: context.rng, timestamp: context.sim.timestamp(), cluster: defaultCluster(tx) };
 	const created = plan.create.map(({ slot, nodeId }): Task => ({
-		...newTask(maker, service, slot, nodeId),
+		...newTask(taskContext, service, slot, nodeId),
 		jobIteration: { index: iterationOf(service) },
 		desiredState: 'COMPLETE'
 	}));
 	const { trace } = context.sim;
-	const ofService = changeOf(trace, id);
+	const ofService = lastChangeOf(trace, id);
 	for (const task of created) {
 		// The trace cause is the latest of these events: a service change, another task ending, or a node change.
 		const before = isReplicatedJob(service) ? Math.max(0, ...tasks.map((other) => endOf(trace, other))) : 0;
-		trace.cause = Math.max(ofService, before, changeOf(trace, task.nodeId));
+		trace.cause = Math.max(ofService, before, lastChangeOf(trace, task.nodeId));
 		tx.create('task', task);
 	}
 	for (const task of plan.restart) restarts.restart(tx, service, task);
 	trace.cause = ofService;
 	for (const task of plan.remove) tx.update('task', { ...task, desiredState: 'REMOVE' });
 	for (const task of plan.shutDown) {
-		trace.cause = changeOf(trace, task.nodeId);
+		trace.cause = lastChangeOf(trace, task.nodeId);
 		tx.update('task', { ...task, desiredState: 'SHUTDOWN' });
 	}
-	return created.length > 0 ? shortNames(created) : undefined;
+	return created.length > 0 ? describeTasks(created) : undefined;
 }
 
 /** Returns the trace event in which a task ended, or 0 if it hasn't ended. */
 function endOf(trace: Trace, { id, status }: Task): number {
-	return isAfter(status.state, 'RUNNING') ? changeOf(trace, id) : 0;
+	return isAfter(status.state, 'RUNNING') ? lastChangeOf(trace, id) : 0;
 }
 
 const iterationOf = (service: Service): number => service.jobStatus?.jobIteration.index ?? 0;

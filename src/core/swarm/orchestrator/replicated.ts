@@ -1,4 +1,4 @@
-import { changeOf } from '../causes.ts';
+import { lastChangeOf } from '../causes.ts';
 import type { LeaderContext } from '../component.ts';
 import type { Service, Task } from '../objects.ts';
 import type { Change, WriteTx } from '../store/store.ts';
@@ -6,7 +6,7 @@ import { isAfter, isAtMost } from '../task-state.ts';
 import { RestartSupervisor } from './restart.ts';
 import { removeTasksOfService } from './service-removal.ts';
 import { freeSlots, groupBy, scaleDownOrder, type Slot } from './slot.ts';
-import { defaultCluster, isInvalidNode, isReplicated, newTask, shortNames } from './task.ts';
+import { defaultCluster, isInvalidNode, isReplicated, newTask, describeTasks } from './task.ts';
 import { checkTasks } from './task-init.ts';
 import { UpdateSupervisor } from './update.ts';
 
@@ -21,18 +21,18 @@ export function startReplicatedOrchestrator(context: LeaderContext): void {
 
 class ReplicatedOrchestrator {
 	private readonly restarts: RestartSupervisor;
-	private madeUpdates: UpdateSupervisor | undefined;
+	private updateSupervisor: UpdateSupervisor | undefined;
 	/** The services to reconcile and the tasks to restart on the next tick. */
 	private readonly services = new Set<string>();
 	private readonly tasks = new Set<string>();
-	private awake = false;
+	private isScheduled = false;
 
 	constructor(private readonly context: LeaderContext) {
 		this.restarts = new RestartSupervisor(context);
 	}
 
 	private get updates(): UpdateSupervisor {
-		return (this.madeUpdates ??= new UpdateSupervisor(this.context, this.restarts));
+		return (this.updateSupervisor ??= new UpdateSupervisor(this.context, this.restarts));
 	}
 
 	start(): void {
@@ -41,7 +41,7 @@ class ReplicatedOrchestrator {
 		for (const service of store.all('service')) if (isReplicated(service)) this.services.add(service.id);
 		store.batch(
 			'take over',
-			(tx) => checkTasks(this.context, tx, this.restarts, isReplicated, (task) => this.look(task)),
+			(tx) => checkTasks(this.context, tx, this.restarts, isReplicated, (task) => this.handleTaskChange(task)),
 			() => this.tick()
 		);
 	}
@@ -56,20 +56,20 @@ class ReplicatedOrchestrator {
 					break;
 				case 'task':
 					if (change.op === 'delete') this.onTaskDeleted(change.object);
-					else this.look(change.object);
+					else this.handleTaskChange(change.object);
 					break;
 				case 'node':
-					if (change.op === 'delete' || isInvalidNode(change.object)) this.leaveNode(change.id);
+					if (change.op === 'delete' || isInvalidNode(change.object)) this.restartTasksOnNode(change.id);
 					break;
 				default:
 					break;
 			}
 		}
-		if (this.services.size + this.tasks.size === 0 || this.awake) return;
-		this.awake = true;
+		if (this.services.size + this.tasks.size === 0 || this.isScheduled) return;
+		this.isScheduled = true;
 		// Defer the tick until the current commit has finished.
 		this.context.scope.after(0, () => {
-			this.awake = false;
+			this.isScheduled = false;
 			this.tick();
 		});
 	}
@@ -81,24 +81,24 @@ class ReplicatedOrchestrator {
 	}
 
 	private onTaskDeleted(task: Task): void {
-		if (isAtMost(task.desiredState, 'RUNNING') && this.isOurs(task)) this.services.add(task.serviceId!);
+		if (isAtMost(task.desiredState, 'RUNNING') && this.isReplicatedTask(task)) this.services.add(task.serviceId!);
 		this.restarts.cancel(task.id);
 	}
 
 	/** Queues a task for restart if it should be running but has ended or lost its node. */
-	private look(task: Task): void {
-		if (isAfter(task.desiredState, 'RUNNING') || !this.isOurs(task)) return;
+	private handleTaskChange(task: Task): void {
+		if (isAfter(task.desiredState, 'RUNNING') || !this.isReplicatedTask(task)) return;
 		const ended = isAfter(task.status.state, 'RUNNING');
 		if (ended || (task.nodeId && isInvalidNode(this.context.store.get('node', task.nodeId)))) this.tasks.add(task.id);
 	}
 
-	private leaveNode(nodeId: string): void {
+	private restartTasksOnNode(nodeId: string): void {
 		for (const task of this.context.store.tasksOfNode(nodeId)) {
-			if (isAtMost(task.desiredState, 'RUNNING') && this.isOurs(task)) this.tasks.add(task.id);
+			if (isAtMost(task.desiredState, 'RUNNING') && this.isReplicatedTask(task)) this.tasks.add(task.id);
 		}
 	}
 
-	private isOurs(task: Task): boolean {
+	private isReplicatedTask(task: Task): boolean {
 		return isReplicated(this.context.store.get('service', task.serviceId ?? ''));
 	}
 
@@ -125,34 +125,34 @@ class ReplicatedOrchestrator {
 			this.restarts.restart(tx, service, task);
 			restarted.push(task);
 		}
-		return `restart ${shortNames(restarted)}`;
+		return `restart ${describeTasks(restarted)}`;
 	}
 
 	/** Scales a service to its desired replica count, and passes the remaining slots to the updater. */
 	private reconcile(serviceId: string): void {
 		const { store, rng, sim } = this.context;
-		let handOver: { service: Service; slots: Slot[] } | undefined;
+		let pendingUpdate: { service: Service; slots: Slot[] } | undefined;
 		store.batch(
 			'service',
 			(tx) => {
 				const service = tx.get('service', serviceId);
 				if (!service?.spec.replicated) return;
 				const { trace } = sim;
-				trace.cause = changeOf(trace, serviceId, 'size');
-				const { living, dead } = this.sortSlots(tx, service);
+				trace.cause = lastChangeOf(trace, serviceId, 'size');
+				const { living, dead } = this.partitionSlots(tx, service);
 				const wanted = service.spec.replicated.replicas;
 				if (living.size >= wanted) {
 					const all = [...living.values()];
 					const order = living.size > wanted ? scaleDownOrder(all) : rng.shuffle(all);
-					handOver = { service, slots: order.slice(0, wanted) };
+					pendingUpdate = { service, slots: order.slice(0, wanted) };
 					deleteTasks(tx, [...dead.values()].flat());
 					return removeTasks(tx, order.slice(wanted).flat());
 				}
-				handOver = { service, slots: rng.shuffle([...living.values()]) };
+				pendingUpdate = { service, slots: rng.shuffle([...living.values()]) };
 				const numbers = freeSlots(new Set(living.keys()), wanted - living.size);
-				const maker = { rng, timestamp: this.context.sim.timestamp(), cluster: defaultCluster(tx) };
-				const created = numbers.map((slot) => newTask(maker, service, slot));
-				const remade = Math.max(trace.cause, changeOf(trace, serviceId, 'template'));
+				const taskContext = { rng, timestamp: this.context.sim.timestamp(), cluster: defaultCluster(tx) };
+				const created = numbers.map((slot) => newTask(taskContext, service, slot));
+				const remade = Math.max(trace.cause, lastChangeOf(trace, serviceId, 'template'));
 				for (const task of created) {
 					// Refilling a dead slot may be caused by a template change as well as by scaling.
 					trace.because(dead.has(task.slot) ? remade : trace.cause, () => tx.create('task', task));
@@ -160,16 +160,16 @@ class ReplicatedOrchestrator {
 				// Keep the dead tasks of reused slots as task history.
 				for (const slot of numbers) dead.delete(slot);
 				deleteTasks(tx, [...dead.values()].flat());
-				return created.length === 1 ? `task ${shortNames(created)}` : shortNames(created);
+				return created.length === 1 ? `task ${describeTasks(created)}` : describeTasks(created);
 			},
 			// Start the update after the commit. The slots were shuffled above to imitate Go's map iteration order.
 			(error) => {
-				if (!error && handOver) this.updates.update(handOver.service, handOver.slots);
+				if (!error && pendingUpdate) this.updates.update(pendingUpdate.service, pendingUpdate.slots);
 			}
 		);
 	}
 
-	private sortSlots(tx: WriteTx, service: Service): { living: Map<number, Slot>; dead: Map<number, Slot> } {
+	private partitionSlots(tx: WriteTx, service: Service): { living: Map<number, Slot>; dead: Map<number, Slot> } {
 		const living = new Map<number, Slot>();
 		const dead = new Map<number, Slot>();
 		for (const [number, slot] of groupBy(tx.tasksOfService(service.id), (task) => task.slot)) {
@@ -190,5 +190,5 @@ function removeTasks(tx: WriteTx, tasks: readonly Task[]): string | undefined {
 	for (const task of tasks) {
 		if (isAtMost(task.desiredState, 'REMOVE')) tx.update('task', { ...task, desiredState: 'REMOVE' });
 	}
-	return tasks.length > 0 ? `remove ${shortNames(tasks)}` : undefined;
+	return tasks.length > 0 ? `remove ${describeTasks(tasks)}` : undefined;
 }

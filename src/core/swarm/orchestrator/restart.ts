@@ -1,5 +1,5 @@
 import type { Timer } from '../../sim/sim.ts';
-import { changeOf } from '../causes.ts';
+import { lastChangeOf } from '../causes.ts';
 import type { LeaderContext } from '../component.ts';
 import type { Service, SwarmNode, Task } from '../objects.ts';
 import type { Change, WriteTx } from '../store/store.ts';
@@ -15,7 +15,7 @@ import {
 	isReplicatedJob,
 	newTask,
 	restartDelayMs,
-	shortNames,
+	describeTasks,
 	taskName
 } from './task.ts';
 
@@ -67,14 +67,14 @@ export class RestartSupervisor {
 		const { sim, rng } = this.context;
 		// The trace cause is either the end of the task or the loss of its node.
 		const hasEnded = isAfter(task.status.state, 'RUNNING');
-		sim.trace.cause = hasEnded ? changeOf(sim.trace, task.id) : changeOf(sim.trace, task.nodeId, 'loss');
+		sim.trace.cause = hasEnded ? lastChangeOf(sim.trace, task.id) : lastChangeOf(sim.trace, task.nodeId, 'loss');
 		tx.update('task', { ...task, desiredState: 'SHUTDOWN' });
 		if (!this.shouldRestart(task, service)) return;
 
-		const maker = { rng, timestamp: sim.timestamp(), cluster: defaultCluster(tx) };
+		const taskContext = { rng, timestamp: sim.timestamp(), cluster: defaultCluster(tx) };
 		let replacement: Task;
-		if (isReplicated(service) || isReplicatedJob(service)) replacement = newTask(maker, service, task.slot);
-		else if (isGlobal(service) || isGlobalJob(service)) replacement = newTask(maker, service, 0, task.nodeId);
+		if (isReplicated(service) || isReplicatedJob(service)) replacement = newTask(taskContext, service, task.slot);
+		else if (isGlobal(service) || isGlobalJob(service)) replacement = newTask(taskContext, service, 0, task.nodeId);
 		else return;
 		replacement = { ...replacement, desiredState: 'READY' };
 		if (isJob(service) && service.jobStatus)
@@ -136,7 +136,7 @@ export class RestartSupervisor {
 				'start',
 				(tx) => {
 					const { trace } = this.context.sim;
-					trace.cause = changeOf(trace, newTaskId);
+					trace.cause = lastChangeOf(trace, newTaskId);
 					return startNow(tx, newTaskId);
 				},
 				() => this.finish(newTaskId, delay)
@@ -169,7 +169,7 @@ export class RestartSupervisor {
 			const service = tx.get('service', task?.serviceId ?? '');
 			if (!task || !service || isAfter(task.desiredState, 'RUNNING')) return;
 			this.restart(tx, service, task);
-			return `restart ${shortNames([task])}`;
+			return `restart ${describeTasks([task])}`;
 		});
 	}
 }
@@ -179,13 +179,13 @@ export function startNow(tx: WriteTx, taskId: string): string | undefined {
 	const task = tx.get('task', taskId);
 	if (!task || isAtLeast(task.desiredState, 'RUNNING')) return undefined;
 	tx.update('task', { ...task, desiredState: task.jobIteration ? 'COMPLETE' : 'RUNNING' });
-	return `start ${shortNames([task])}`;
+	return `start ${describeTasks([task])}`;
 }
 
 class Delay implements DelayedStart {
 	done = false;
 	hasWaiter = false;
-	private readonly runs: (() => void)[] = [];
+	private readonly callbacks: (() => void)[] = [];
 	private readonly timers: Timer[] = [];
 	private elapsed = false;
 	private started = false;
@@ -198,11 +198,11 @@ class Delay implements DelayedStart {
 		oldTaskLimitMs: number,
 		private readonly start: () => void
 	) {
-		if (oldTask) this.timers.push(context.scope.after(oldTaskLimitMs, () => this.stoppedOld()));
+		if (oldTask) this.timers.push(context.scope.after(oldTaskLimitMs, () => this.onOldTaskStopped()));
 		this.timers.push(
 			context.scope.after(delayMs, () => {
 				this.elapsed = true;
-				this.go();
+				this.startIfReady();
 			})
 		);
 	}
@@ -220,13 +220,13 @@ class Delay implements DelayedStart {
 				change.kind === 'node' &&
 				change.id === old.nodeId &&
 				(change.op === 'delete' || change.object.status.state === 'DOWN');
-			if (ended || lost) this.stoppedOld();
+			if (ended || lost) this.onOldTaskStopped();
 		}
 	}
 
 	onDone(run: () => void): void {
 		if (this.done) run();
-		else this.runs.push(run);
+		else this.callbacks.push(run);
 	}
 
 	stop(): void {
@@ -237,17 +237,17 @@ class Delay implements DelayedStart {
 	finish(): void {
 		if (this.done) return;
 		this.done = true;
-		for (const run of this.runs.splice(0)) run();
+		for (const run of this.callbacks.splice(0)) run();
 	}
 
-	private stoppedOld(): void {
+	private onOldTaskStopped(): void {
 		if (!this.oldTask) return;
 		this.oldTask = undefined;
 		// Defer the start until the current commit has finished.
-		if (this.elapsed) this.context.scope.after(0, () => this.go());
+		if (this.elapsed) this.context.scope.after(0, () => this.startIfReady());
 	}
 
-	private go(): void {
+	private startIfReady(): void {
 		if (!this.elapsed || this.oldTask || this.started) return;
 		this.stop();
 		this.start();

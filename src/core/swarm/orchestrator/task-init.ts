@@ -1,4 +1,4 @@
-import { changeOf } from '../causes.ts';
+import { lastChangeOf } from '../causes.ts';
 import type { LeaderContext } from '../component.ts';
 import type { Service, Task } from '../objects.ts';
 import type { WriteTx } from '../store/store.ts';
@@ -28,7 +28,7 @@ export function checkTasks(
 		if (!task.serviceId) continue;
 		const service = tx.get('service', task.serviceId);
 		if (!service) {
-			trace.because(changeOf(trace, task.serviceId), () => tx.delete('task', task.id));
+			trace.because(lastChangeOf(trace, task.serviceId), () => tx.delete('task', task.id));
 			continue;
 		}
 		if (!isRelated(service)) continue;
@@ -37,7 +37,7 @@ export function checkTasks(
 		if (task.desiredState !== 'READY' || isAfter(task.status.state, 'COMPLETE')) continue;
 		const left = remainingDelayMs(task, context.sim.wallMs);
 		if (left > 0) restarts.delayStart(undefined, task.id, left, true);
-		else trace.because(changeOf(trace, task.id), () => startNow(tx, task.id));
+		else trace.because(lastChangeOf(trace, task.id), () => startNow(tx, task.id));
 	}
 	const serviceOf = new Map(own.map(({ task, service }) => [task.id, service]));
 	const bySlot = groupBy(

@@ -1,5 +1,5 @@
 import type { Timer } from '../../sim/sim.ts';
-import { changeOf } from '../causes.ts';
+import { lastChangeOf } from '../causes.ts';
 import type { LeaderContext } from '../component.ts';
 import type { Service, Task } from '../objects.ts';
 import type { Change, ReadTx } from '../store/store.ts';
@@ -72,21 +72,21 @@ class TaskReaper {
 		if (this.dirty.size + this.cleanup.size === 0) return;
 		this.context.store.batch('reap', (tx) => {
 			/** Maps each task to delete to the task whose last change is the trace cause. */
-			const doomed = new Map([...this.cleanup].map((id) => [id, id]));
+			const toDelete = new Map([...this.cleanup].map((id) => [id, id]));
 			this.cleanup.clear();
 			const limit = defaultCluster(tx)?.spec.orchestration.taskHistoryRetentionLimit ?? 0;
 			for (const [key, slot] of [...this.dirty]) {
 				const service = tx.get('service', slot.serviceId);
 				const tasks = service ? tasksOf(tx, service, slot) : [];
 				const { ids, staysDirty } = trimHistory(tasks, historyLimit(service, limit));
-				for (const id of ids) doomed.set(id, slot.newest);
+				for (const id of ids) toDelete.set(id, slot.newest);
 				if (!staysDirty) this.dirty.delete(key);
 			}
 			const { trace } = this.context.sim;
 			let count = 0;
-			for (const [id, because] of doomed) {
+			for (const [id, causeTaskId] of toDelete) {
 				if (!tx.get('task', id)) continue;
-				trace.cause = changeOf(trace, because);
+				trace.cause = lastChangeOf(trace, causeTaskId);
 				tx.delete('task', id);
 				count++;
 			}
@@ -111,18 +111,18 @@ export function historyLimit(service: Service | undefined, clusterLimit: number)
 export function trimHistory(tasks: readonly Task[], limit: number): { ids: string[]; staysDirty: boolean } {
 	if (limit < 0 || tasks.length <= limit) return { ids: [], staysDirty: false };
 	const ids: string[] = [];
-	let going = 0;
+	let active = 0;
 	for (const task of [...tasks].sort(byStatusTime)) {
 		const ended = isAfter(task.status.state, 'RUNNING');
 		const neverRuns = isBefore(task.status.state, 'ASSIGNED') && isAfter(task.desiredState, 'RUNNING');
 		if (!ended && !neverRuns) {
-			going++;
+			active++;
 			continue;
 		}
 		ids.push(task.id);
 		if (tasks.length - ids.length <= limit) break;
 	}
-	return { ids, staysDirty: going > 1 };
+	return { ids, staysDirty: active > 1 };
 }
 
 /**

@@ -14,7 +14,7 @@ export const isGlobalJob = (service: Service | undefined): boolean => service?.s
 export const isJob = (service: Service | undefined): boolean => isReplicatedJob(service) || isGlobalJob(service);
 
 /** The inputs other than the service that are needed to create a task. */
-export interface Maker {
+export interface TaskContext {
 	rng: Rng;
 	timestamp: Timestamp;
 	/** Provides the default log driver. */
@@ -25,7 +25,7 @@ export interface Maker {
  * Creates a task in state NEW with desired state RUNNING. Source: swarmkit manager/orchestrator/task.go, NewTask.
  * @param nodeId the preassigned node, for global services and global jobs
  */
-export function newTask({ rng, timestamp, cluster }: Maker, service: Service, slot: number, nodeId = ''): Task {
+export function newTask({ rng, timestamp, cluster }: TaskContext, service: Service, slot: number, nodeId = ''): Task {
 	const logDriver = service.spec.task.logDriver ?? cluster?.spec.taskDefaults.logDriver;
 	return {
 		id: newId(rng),
@@ -61,7 +61,7 @@ export function taskName(task: Task): string {
 }
 
 /** Describes tasks for a transaction label, such as 'web.5' or '3 tasks'. */
-export function shortNames(tasks: readonly Task[]): string {
+export function describeTasks(tasks: readonly Task[]): string {
 	const only = tasks.length === 1 ? tasks[0] : undefined;
 	if (!only) return `${tasks.length} tasks`;
 	const service = only.serviceAnnotations.name || 'task';

@@ -1,5 +1,5 @@
 import type { Timer } from '../../sim/sim.ts';
-import { changeOf } from '../causes.ts';
+import { lastChangeOf } from '../causes.ts';
 import type { LeaderContext } from '../component.ts';
 import type { Service, Task, UpdateConfig } from '../objects.ts';
 import { StoreError, type Change, type WriteTx } from '../store/store.ts';
@@ -7,7 +7,7 @@ import { isAfter, isAtLeast, isBefore } from '../task-state.ts';
 import { isTaskDirty, sameSpec } from './dirty.ts';
 import type { DelayedStart, RestartSupervisor } from './restart.ts';
 import type { Slot } from './slot.ts';
-import { defaultCluster, isGlobal, milliseconds, newTask, shortNames } from './task.ts';
+import { defaultCluster, isGlobal, milliseconds, newTask, describeTasks } from './task.ts';
 import {
 	completed,
 	failureOutcome,
@@ -70,7 +70,7 @@ class Updater {
 	/** Maps each task created by this update to the time it started running, or undefined if it hasn't yet. */
 	private readonly updatedTasks = new Map<string, number | undefined>();
 	private readonly failedTasks = new Set<string>();
-	private readonly unheard: Task[] = [];
+	private readonly deferredFailures: Task[] = [];
 	/** Callbacks of the workers that are waiting for a task to run or end, by task ID. */
 	private readonly waiting = new Map<string, (task: Task) => void>();
 	private readonly timers = new Set<Timer>();
@@ -88,7 +88,7 @@ class Updater {
 	) {
 		this.config = updateConfigOf(service);
 		this.monitorMs = monitorMs(this.config);
-		this.cause = changeOf(context.sim.trace, service.id, 'template');
+		this.cause = lastChangeOf(context.sim.trace, service.id, 'template');
 	}
 
 	/** Runs a store transaction with the service's template change as its trace cause. */
@@ -170,7 +170,7 @@ class Updater {
 		const existing =
 			clean.find((task) => task.desiredState === 'RUNNING') ??
 			clean.findLast((task) => isBefore(task.desiredState, 'RUNNING'));
-		if (existing) this.keepOnly(slot, existing);
+		if (existing) this.useExistingTask(slot, existing);
 		else this.replace(slot);
 	}
 
@@ -188,7 +188,7 @@ class Updater {
 	/**
 	 * Updates a slot that already has an up-to-date task: shuts down the other tasks, and starts `existing` if necessary.
 	 */
-	private keepOnly(slot: Slot, existing: Task): void {
+	private useExistingTask(slot: Slot, existing: Task): void {
 		const others = slot.filter((task) => task !== existing);
 		const start = existing.desiredState !== 'RUNNING';
 		if (others.length === 0 && !start) {
@@ -198,7 +198,7 @@ class Updater {
 		}
 		let delay: DelayedStart | undefined;
 		this.write(
-			`update ${shortNames([existing])}`,
+			`update ${describeTasks([existing])}`,
 			(tx) => {
 				const removed = others.length > 0 ? this.removeOld(tx, others) : undefined;
 				if (start) delay = this.restarts.delayStart(removed, existing.id, 0, true);
@@ -221,16 +221,16 @@ class Updater {
 			'update',
 			(tx) => {
 				if (!tx.get('service', this.service.id)) return;
-				const maker = { rng, timestamp: sim.timestamp(), cluster: defaultCluster(tx) };
+				const taskContext = { rng, timestamp: sim.timestamp(), cluster: defaultCluster(tx) };
 				const nodeId = isGlobal(this.service) ? first.nodeId : undefined;
-				const task: Task = { ...newTask(maker, this.service, first.slot, nodeId), desiredState: 'READY' };
+				const task: Task = { ...newTask(taskContext, this.service, first.slot, nodeId), desiredState: 'READY' };
 				const removed = startFirst ? undefined : this.removeOld(tx, slot);
 				tx.create('task', task);
 				// Track the new task, so that its failure counts against the update.
 				this.updatedTasks.set(task.id, undefined);
 				delay = this.restarts.delayStart(removed, task.id, 0, !startFirst);
 				updated = task;
-				return `update ${shortNames([task])}`;
+				return `update ${describeTasks([task])}`;
 			},
 			() => {
 				if (this.ended) return;
@@ -254,7 +254,7 @@ class Updater {
 			this.after(0, () => {
 				if (!startFirst || task.status.state !== 'RUNNING') return this.workDone();
 				this.write(
-					`update ${shortNames([task])}`,
+					`update ${describeTasks([task])}`,
 					(tx) => void this.removeOld(tx, slot),
 					() => this.workDone()
 				);
@@ -301,7 +301,7 @@ class Updater {
 	private onFailure(task: Task): void {
 		if (this.stopped || this.config.failureAction === 'CONTINUE') return;
 		if (this.queue.length === 0 && this.busyWorkers > 0) {
-			this.unheard.push(task);
+			this.deferredFailures.push(task);
 			return;
 		}
 		if (this.failedTasks.has(task.id) || !this.updatedTasks.has(task.id)) return;
@@ -322,7 +322,7 @@ class Updater {
 		// Defer the status change until the current commit has finished.
 		this.after(0, () => {
 			const { trace } = this.context.sim;
-			trace.cause = changeOf(trace, task.id);
+			trace.cause = lastChangeOf(trace, task.id);
 			this.writeStatus(outcome.action === 'pause' ? 'update paused' : 'roll back', after);
 			if (completes && isMonitoring) this.complete();
 			if (this.stopped && this.busyWorkers === 0) this.end();
@@ -333,7 +333,7 @@ class Updater {
 		if (this.ended) return;
 		this.isMonitoring = true;
 		this.monitorMs = finalMonitorMs(this.config);
-		for (const task of this.unheard.splice(0)) this.onFailure(task);
+		for (const task of this.deferredFailures.splice(0)) this.onFailure(task);
 		if (this.stopped) return;
 		this.wait('monitor', this.monitorMs, () => {
 			this.complete();

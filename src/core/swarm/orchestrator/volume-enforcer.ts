@@ -1,7 +1,7 @@
 import type { LeaderContext } from '../component.ts';
 import type { Volume } from '../objects.ts';
 import { isAfter, isAtLeast } from '../task-state.ts';
-import { shortNames } from './task.ts';
+import { describeTasks } from './task.ts';
 
 /**
  * Starts the volume enforcer, which rejects tasks that use a drained cluster volume. The orchestrator then replaces
@@ -29,7 +29,7 @@ export function startVolumeEnforcer(context: LeaderContext): void {
 					}
 				});
 			}
-			return `reject ${shortNames(users)}`;
+			return `reject ${describeTasks(users)}`;
 		});
 	};
 	const isDraining = ({ spec }: Volume): boolean => spec.availability === 'DRAIN';

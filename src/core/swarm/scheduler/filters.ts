@@ -116,7 +116,7 @@ function platform(): Filter {
 	return {
 		setTask(task) {
 			supported = (task.spec.placement?.platforms ?? []).map(({ architecture = '', os = '' }) => ({
-				architecture: sameArchitecture(architecture),
+				architecture: normaliseArchitecture(architecture),
 				os
 			}));
 			return supported.length > 0;
@@ -124,7 +124,7 @@ function platform(): Filter {
 		check({ node }) {
 			const own = node.description?.platform;
 			if (!own) return false;
-			const ownArchitecture = sameArchitecture(own.architecture ?? '');
+			const ownArchitecture = normaliseArchitecture(own.architecture ?? '');
 			for (const { architecture, os } of supported) {
 				if ((architecture === '' || architecture === ownArchitecture) && (os === '' || os === own.os)) return true;
 			}
@@ -176,7 +176,7 @@ function clusterVolumes(volumes: VolumeSet): Filter {
 }
 
 /** Converts `uname` architecture names to Go's names. */
-function sameArchitecture(name: string): string {
+function normaliseArchitecture(name: string): string {
 	return name === 'x86_64' ? 'amd64' : name === 'aarch64' ? 'arm64' : name;
 }
 

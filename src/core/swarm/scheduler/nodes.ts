@@ -17,7 +17,7 @@ export class NodeInfo {
 	readonly tasks = new Map<string, Task>();
 	activeTasks = 0;
 	/** ID of the task most recently removed from this node. */
-	lastGone = '';
+	lastRemovedTask = '';
 	private readonly activeByService = new Map<string, number>();
 	available: { nanoCpus: number; memoryBytes: number; generic: GenericResource[] };
 	private readonly usedHostPorts = new Set<string>();
@@ -77,7 +77,7 @@ export class NodeInfo {
 		const task = this.tasks.get(id);
 		if (!task) return false;
 		this.tasks.delete(id);
-		this.lastGone = id;
+		this.lastRemovedTask = id;
 		if (isActive(task)) this.count(task.serviceId, -1);
 		for (const port of hostPorts(task)) this.usedHostPorts.delete(portKey(port));
 		const reserved = reservationsOf(task);

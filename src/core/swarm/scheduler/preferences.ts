@@ -3,13 +3,13 @@ import type { Task } from '../objects.ts';
 import type { NodeInfo } from './nodes.ts';
 
 /** A tree that groups nodes by label value, with one level for each placement preference. */
-export interface Branch {
+export interface DecisionTree {
 	/** The label shown in explanations, such as 'node.labels.zone = east'. Empty for the root. */
 	name: string;
 	/** Number of the service's active tasks in this subtree, including those on nodes that fail the filters. */
 	tasks: number;
 	/** Subtrees by label value. Empty for a leaf. */
-	next: Map<string, Branch>;
+	next: Map<string, DecisionTree>;
 	/** In a leaf, all nodes that have its label values. */
 	nodes: NodeInfo[];
 	/** In a leaf, the best nodes that passed the filters. Limited to the number of tasks being scheduled. */
@@ -28,10 +28,10 @@ export interface Branch {
 export function buildTree(
 	task: Task,
 	nodes: readonly NodeInfo[],
-	room: number,
+	maxCandidates: number,
 	passes: (info: NodeInfo) => boolean,
 	less: (a: NodeInfo, b: NodeInfo) => boolean
-): Branch {
+): DecisionTree {
 	const descriptors = (task.spec.placement?.preferences ?? [])
 		.map((preference) => preference.spread.spreadDescriptor)
 		.filter(isLabel);
@@ -48,7 +48,7 @@ export function buildTree(
 			leaf.tasks += own;
 		}
 		leaf.nodes.push(info);
-		offer(leaf.candidates, info, room, passes, less);
+		addCandidate(leaf.candidates, info, maxCandidates, passes, less);
 	}
 	return root;
 }
@@ -61,16 +61,16 @@ export function buildTree(
  * @param place places up to `n` tasks on a leaf and returns the number placed
  * @param order returns the branches in the order to visit them
  */
-export function shareOut(
-	tree: Branch,
+export function scheduleOnSubtree(
+	tree: DecisionTree,
 	n: number,
-	place: (leaf: Branch, n: number) => number,
-	order: (branches: Branch[]) => Branch[]
+	place: (leaf: DecisionTree, n: number) => number,
+	order: (branches: DecisionTree[]) => DecisionTree[]
 ): number {
 	if (tree.next.size === 0) return place(tree, n);
 	let placed = 0;
 	let tasksInUsable = tree.tasks;
-	const full = new Set<Branch>();
+	const full = new Set<DecisionTree>();
 	for (let moving = true; moving && placed !== n && full.size !== tree.next.size;) {
 		moving = false;
 		const usable = tree.next.size - full.size;
@@ -83,7 +83,7 @@ export function shareOut(
 			if (has > desired || (has === desired && remainder === 0)) continue;
 			moving = true;
 			const share = desired - has + (remainder > 0 ? 1 : 0);
-			const taken = shareOut(child, share, place, order);
+			const taken = scheduleOnSubtree(child, share, place, order);
 			// `child.tasks` is deliberately not updated: the next round only distributes the remaining tasks.
 			if (taken < share) {
 				full.add(child);
@@ -97,7 +97,7 @@ export function shareOut(
 	return placed;
 }
 
-function branch(name: string): Branch {
+function branch(name: string): DecisionTree {
 	return { name, tasks: 0, next: new Map(), nodes: [], candidates: [], used: false };
 }
 
@@ -112,18 +112,18 @@ function isLabel(descriptor: string): boolean {
  * Adds a node to the candidates if it's among the best `maxCandidates`. Worse nodes skip the filters, so they don't
  * affect the rejection counts.
  */
-function offer(
+function addCandidate(
 	candidates: NodeInfo[],
 	info: NodeInfo,
-	room: number,
+	maxCandidates: number,
 	passes: (info: NodeInfo) => boolean,
 	less: (a: NodeInfo, b: NodeInfo) => boolean
 ): void {
-	if (candidates.length < room) {
+	if (candidates.length < maxCandidates) {
 		if (passes(info)) candidates.push(info);
 		return;
 	}
 	let worst = 0;
 	for (let i = 1; i < candidates.length; i++) if (less(candidates[worst]!, candidates[i]!)) worst = i;
-	if (room > 0 && less(info, candidates[worst]!) && passes(info)) candidates[worst] = info;
+	if (maxCandidates > 0 && less(info, candidates[worst]!) && passes(info)) candidates[worst] = info;
 }

@@ -1,13 +1,13 @@
 import type { Timer } from '../../sim/sim.ts';
-import { changeOf } from '../causes.ts';
+import { lastChangeOf } from '../causes.ts';
 import type { LeaderContext } from '../component.ts';
 import type { SwarmNode, Task, Volume } from '../objects.ts';
-import { shortNames, taskName } from '../orchestrator/task.ts';
+import { describeTasks, taskName } from '../orchestrator/task.ts';
 import type { Change, WriteTx } from '../store/store.ts';
 import { isAfter, isAtLeast, isBefore } from '../task-state.ts';
 import { isScheduled, NodeInfo } from './nodes.ts';
 import { Pipeline } from './pipeline.ts';
-import { placeGroup } from './spread.ts';
+import { scheduleTaskGroup } from './spread.ts';
 import { VolumeSet } from './volumes.ts';
 
 /** Debounce delay between the last commit and a scheduling pass. */
@@ -34,33 +34,33 @@ class Scheduler {
 	 */
 	private readonly preassigned = new Set<string>();
 	private readonly pendingPreassigned = new Set<string>();
-	private madeVolumes: VolumeSet | undefined;
-	private madePipeline: Pipeline | undefined;
+	private cachedVolumes: VolumeSet | undefined;
+	private cachedPipeline: Pipeline | undefined;
 	private tickNeeded = false;
 	private debounce: { timer: Timer; startedMs: number } | undefined;
 
 	constructor(private readonly context: LeaderContext) {}
 
 	private get volumes(): VolumeSet {
-		return (this.madeVolumes ??= new VolumeSet());
+		return (this.cachedVolumes ??= new VolumeSet());
 	}
 
 	private get pipeline(): Pipeline {
 		const { store } = this.context;
-		return (this.madePipeline ??= new Pipeline((id) => store.get('network', id), this.volumes));
+		return (this.cachedPipeline ??= new Pipeline((id) => store.get('network', id), this.volumes));
 	}
 
 	start(): void {
 		const { store, scope } = this.context;
 		for (const node of store.all('node')) this.nodes.set(node.id, new NodeInfo(node));
-		for (const volume of store.all('volume')) this.volumes.learn(volume);
-		for (const task of store.all('task')) this.learn(task);
+		for (const volume of store.all('volume')) this.volumes.addOrUpdate(volume);
+		for (const task of store.all('task')) this.addTask(task);
 		scope.onEnd(store.watch((changes) => this.onCommit(changes)));
 		this.tickNeeded = true;
 		this.schedule();
 	}
 
-	private learn(task: Task): void {
+	private addTask(task: Task): void {
 		if (!isScheduled(task)) return;
 		if (task.status.state === 'PENDING' && isAfter(task.desiredState, 'COMPLETE')) return;
 		this.tasks.set(task.id, task);
@@ -113,13 +113,13 @@ class Scheduler {
 	}
 
 	private onVolume(op: Change['op'], volume: Volume): void {
-		if (op === 'delete') this.volumes.forget(volume.id);
-		else if (op === 'update' && this.volumes.learn(volume)) this.tickNeeded = true;
+		if (op === 'delete') this.volumes.remove(volume.id);
+		else if (op === 'update' && this.volumes.addOrUpdate(volume)) this.tickNeeded = true;
 	}
 
 	private onTask(op: Change['op'], task: Task): void {
 		if (op === 'delete') {
-			if (this.forget(task)) this.tickNeeded = true;
+			if (this.removeTask(task)) this.tickNeeded = true;
 			return;
 		}
 		if (isBefore(task.status.state, 'PENDING')) return;
@@ -130,7 +130,7 @@ class Scheduler {
 			if (failed && !this.preassigned.has(task.id)) {
 				this.nodes.get(task.nodeId ?? '')?.taskFailed(task, this.context.sim.now);
 			}
-			this.forget(known);
+			this.removeTask(known);
 			this.tickNeeded = true;
 			return;
 		}
@@ -150,7 +150,7 @@ class Scheduler {
 	}
 
 	/** Stops tracking a task. Returns true if it was removed from a node. */
-	private forget(task: Task): boolean {
+	private removeTask(task: Task): boolean {
 		this.tasks.delete(task.id);
 		this.unassigned.delete(task.id);
 		this.preassigned.delete(task.id);
@@ -180,12 +180,12 @@ class Scheduler {
 			}
 			this.pipeline.setTask(task);
 			if (!this.pipeline.process(info)) {
-				this.leaveWaiting(tx, task, this.pipeline.explain());
+				this.setPendingReason(tx, task, this.pipeline.explain());
 				continue;
 			}
 			const chosen = this.volumes.choose(task, info);
 			if (chosen.missing !== undefined) {
-				this.leaveWaiting(tx, task, `cannot find volume to satisfy mount with source ${chosen.missing}`);
+				this.setPendingReason(tx, task, `cannot find volume to satisfy mount with source ${chosen.missing}`);
 				continue;
 			}
 			const generic = info.genericFor(task);
@@ -205,7 +205,7 @@ class Scheduler {
 			this.assign(tx, assigned, info, 'one task of a global service on every node');
 			written.push(assigned);
 		}
-		return `assign ${shortNames(written)}`;
+		return `assign ${describeTasks(written)}`;
 	}
 
 	private tick(tx: WriteTx): string {
@@ -224,7 +224,7 @@ class Scheduler {
 		const written: Task[] = [];
 		const keys = rng.shuffle([...groups.keys()]).sort((a, b) => Number(a.startsWith('~')) - Number(b.startsWith('~')));
 		for (const key of keys) {
-			const { placed, left } = placeGroup(groups.get(key)!, {
+			const { placed, left } = scheduleTaskGroup(groups.get(key)!, {
 				nodes: [...this.nodes.values()],
 				pipeline: this.pipeline,
 				rng,
@@ -238,13 +238,13 @@ class Scheduler {
 			}
 			for (const task of left) this.noSuitableNode(tx, task, explanation);
 		}
-		return written.length > 0 ? `assign ${shortNames(written)}` : 'no node';
+		return written.length > 0 ? `assign ${describeTasks(written)}` : 'no node';
 	}
 
 	private assign(tx: WriteTx, task: Task, info: NodeInfo, why: string): void {
 		const { sim, where } = this.context;
 		const { trace } = sim;
-		trace.cause = this.whyNow(tx.get('task', task.id), info);
+		trace.cause = this.assignmentCause(tx.get('task', task.id), info);
 		trace.cause = trace.emit({
 			type: 'scheduler.assign',
 			where,
@@ -262,14 +262,14 @@ class Scheduler {
 	 * Returns the trace cause of an assignment. This is the task's last change or, if it had to wait, the change that
 	 * made the node suitable.
 	 */
-	private whyNow(task: Task | undefined, info: NodeInfo): number {
+	private assignmentCause(task: Task | undefined, info: NodeInfo): number {
 		const { trace } = this.context.sim;
-		const own = changeOf(trace, task?.id);
+		const own = lastChangeOf(trace, task?.id);
 		const err = task?.status.err ?? '';
 		if (err === '') return own;
 		// Another task's removal only counts if this task was waiting for resources, a port or the replica limit.
-		const roomBy = /resources|port|max replicas/.test(err) ? changeOf(trace, info.lastGone) : 0;
-		return Math.max(own, changeOf(trace, info.id), roomBy);
+		const freedBy = /resources|port|max replicas/.test(err) ? lastChangeOf(trace, info.lastRemovedTask) : 0;
+		return Math.max(own, lastChangeOf(trace, info.id), freedBy);
 	}
 
 	/** Marks the task's cluster volumes for publishing on its node. */
@@ -307,7 +307,7 @@ class Scheduler {
 			if (isAtLeast(task.desiredState, 'SHUTDOWN')) {
 				const { err: _, ...status } = task.status;
 				const { trace } = this.context.sim;
-				trace.cause = changeOf(trace, task.id);
+				trace.cause = lastChangeOf(trace, task.id);
 				tx.update('task', {
 					...task,
 					status: { ...status, timestamp: this.context.sim.timestamp(), state: 'SHUTDOWN' }
@@ -316,16 +316,16 @@ class Scheduler {
 			return;
 		}
 		this.unassigned.add(task.id);
-		this.leaveWaiting(tx, task, explanation === '' ? 'no suitable node' : `no suitable node (${explanation})`);
+		this.setPendingReason(tx, task, explanation === '' ? 'no suitable node' : `no suitable node (${explanation})`);
 	}
 
 	/** Records why a task can't be scheduled, unless the reason is unchanged. */
-	private leaveWaiting(tx: WriteTx, task: Task, err: string): void {
+	private setPendingReason(tx: WriteTx, task: Task, err: string): void {
 		if (task.status.err === err) return;
 		const { sim, where } = this.context;
 		const { trace } = sim;
 		const ids = task.status.err ? [task.id, ...this.nodes.keys()] : [task.id];
-		trace.cause = Math.max(...ids.map((id) => changeOf(trace, id)));
+		trace.cause = Math.max(...ids.map((id) => lastChangeOf(trace, id)));
 		trace.cause = trace.emit({ type: 'scheduler.wait', where, taskId: task.id, task: taskName(task), err });
 		tx.update('task', { ...task, status: { ...task.status, timestamp: sim.timestamp(), err } });
 	}

@@ -2,10 +2,10 @@ import type { Rng } from '../../sim/rng.ts';
 import type { Task, Timestamp } from '../objects.ts';
 import { MAX_FAILURES, type NodeInfo } from './nodes.ts';
 import type { Pipeline } from './pipeline.ts';
-import { buildTree, shareOut, type Branch } from './preferences.ts';
+import { buildTree, scheduleOnSubtree, type DecisionTree } from './preferences.ts';
 
 /** The assignment of one task to a node. */
-export interface Placed {
+export interface SchedulingDecision {
 	/** The task before the assignment. */
 	old: Task;
 	/** The task in state ASSIGNED, with its node set. */
@@ -15,7 +15,7 @@ export interface Placed {
 	why: string;
 }
 
-export interface Surroundings {
+export interface SchedulingContext {
 	nodes: readonly NodeInfo[];
 	pipeline: Pipeline;
 	rng: Rng;
@@ -45,29 +45,32 @@ export function isBetter(a: NodeInfo, b: NodeInfo, task: Task, nowMs: number): b
  * Source: swarmkit manager/scheduler/scheduler.go, scheduleTaskGroup.
  * @returns the placed tasks and the remaining tasks, for which `pipeline.explain()` gives the reason
  */
-export function placeGroup(group: readonly Task[], around: Surroundings): { placed: Placed[]; left: Task[] } {
-	const { pipeline, rng, nowMs } = around;
+export function scheduleTaskGroup(
+	group: readonly Task[],
+	context: SchedulingContext
+): { placed: SchedulingDecision[]; left: Task[] } {
+	const { pipeline, rng, nowMs } = context;
 	const waiting = rng.shuffle(group);
 	const first = waiting[0];
 	if (!first) return { placed: [], left: [] };
-	const placed: Placed[] = [];
+	const placed: SchedulingDecision[] = [];
 	const less = (a: NodeInfo, b: NodeInfo): boolean => isBetter(a, b, first, nowMs);
 	const passes = (info: NodeInfo): boolean => pipeline.process(info);
 	pipeline.setTask(first);
-	const tree = buildTree(first, rng.shuffle(around.nodes), group.length, passes, less);
-	const place = (leaf: Branch, n: number): number => {
+	const tree = buildTree(first, rng.shuffle(context.nodes), group.length, passes, less);
+	const place = (leaf: DecisionTree, n: number): number => {
 		const nodes = orderedNodes(leaf, passes, less);
 		const before = placed.length;
-		placeOnNodes(n, waiting, nodes, leaf, { ...around, less, passes }, placed);
+		scheduleOnNodes(n, waiting, nodes, leaf, { ...context, less, passes }, placed);
 		return placed.length - before;
 	};
-	shareOut(tree, group.length, place, (branches) => rng.shuffle(branches));
+	scheduleOnSubtree(tree, group.length, place, (branches) => rng.shuffle(branches));
 	return { placed, left: waiting };
 }
 
 /** Returns a leaf's candidate nodes, best first. Reapplies the filters if the leaf was visited before. */
 function orderedNodes(
-	leaf: Branch,
+	leaf: DecisionTree,
 	passes: (info: NodeInfo) => boolean,
 	less: (a: NodeInfo, b: NodeInfo) => boolean
 ): NodeInfo[] {
@@ -80,13 +83,13 @@ function orderedNodes(
  * Places up to `n` tasks on the sorted nodes. Fills each node until the next node is strictly better, and uses round
  * robin after reaching the last node. This doesn't always even out an existing imbalance.
  */
-function placeOnNodes(
+function scheduleOnNodes(
 	n: number,
 	waiting: Task[],
 	nodes: readonly NodeInfo[],
-	leaf: Branch,
-	around: Surroundings & { less(a: NodeInfo, b: NodeInfo): boolean; passes(info: NodeInfo): boolean },
-	placed: Placed[]
+	leaf: DecisionTree,
+	context: SchedulingContext & { less(a: NodeInfo, b: NodeInfo): boolean; passes(info: NodeInfo): boolean },
+	placed: SchedulingDecision[]
 ): void {
 	if (nodes.length === 0) return;
 	const refused = new Set<number>();
@@ -95,19 +98,19 @@ function placeOnNodes(
 		const old = waiting.shift();
 		if (!old) return;
 		const info = nodes[at % nodes.length]!;
-		const why = explainChoice(info, old, leaf, around);
-		const task = assigned(old, info, around);
+		const why = explainChoice(info, old, leaf, context);
+		const task = assigned(old, info, context);
 		info.addTask(task);
-		around.pipeline.volumes.reserve(task);
+		context.pipeline.volumes.reserve(task);
 		placed.push({ old, task, info, why });
 		if (count === n) return;
 		if (at + 1 < nodes.length) {
-			if (around.less(nodes[at + 1]!, info)) at++;
+			if (context.less(nodes[at + 1]!, info)) at++;
 		} else {
 			at++;
 		}
 		const from = at;
-		while (refused.has(at % nodes.length) || !around.passes(nodes[at % nodes.length]!)) {
+		while (refused.has(at % nodes.length) || !context.passes(nodes[at % nodes.length]!)) {
 			refused.add(at % nodes.length);
 			at++;
 			if (at - from === nodes.length) return;
@@ -115,7 +118,7 @@ function placeOnNodes(
 	}
 }
 
-function assigned(task: Task, info: NodeInfo, { pipeline, timestamp }: Surroundings): Task {
+function assigned(task: Task, info: NodeInfo, { pipeline, timestamp }: SchedulingContext): Task {
 	const generic = info.genericFor(task);
 	// Ignore mounts that have no available volume. SwarmKit only logs this error.
 	const volumes = pipeline.volumes.choose(task, info).attachments;
@@ -132,9 +135,9 @@ function assigned(task: Task, info: NodeInfo, { pipeline, timestamp }: Surroundi
  * Describes why a node was chosen. Compares it with the other nodes first, because the scheduler doesn't always choose
  * the emptiest node.
  */
-function explainChoice(info: NodeInfo, task: Task, leaf: Branch, around: Surroundings): string {
+function explainChoice(info: NodeInfo, task: Task, leaf: DecisionTree, context: SchedulingContext): string {
 	const branch = leaf.name === '' ? '' : `spread over ${leaf.name}: `;
-	const others = compareWithOthers(info, task, leaf, around);
+	const others = compareWithOthers(info, task, leaf, context);
 	if (others.possible === 0) return `${branch}the only node that can take it`;
 	const service = task.serviceAnnotations.name || 'its service';
 	const own = info.activeTasksOf(task.serviceId);
@@ -157,8 +160,8 @@ function explainChoice(info: NodeInfo, task: Task, leaf: Branch, around: Surroun
 function compareWithOthers(
 	info: NodeInfo,
 	task: Task,
-	leaf: Branch,
-	{ nowMs, pipeline }: Surroundings
+	leaf: DecisionTree,
+	{ nowMs, pipeline }: SchedulingContext
 ): Record<'possible' | 'avoided' | 'withFewerOfService' | 'level' | 'levelWithFewer' | 'equal', number> {
 	const counts = { possible: 0, avoided: 0, withFewerOfService: 0, level: 0, levelWithFewer: 0, equal: 0 };
 	const own = info.activeTasksOf(task.serviceId);

@@ -22,7 +22,7 @@ export class VolumeSet {
 	private readonly known = new Map<string, KnownVolume>();
 
 	/** Adds or updates a volume. Returns false and ignores it if its plugin hasn't created it yet. */
-	learn(volume: Volume): boolean {
+	addOrUpdate(volume: Volume): boolean {
 		if (!volume.volumeInfo?.volumeId) return false;
 		const known = this.known.get(volume.id);
 		if (known) known.volume = volume;
@@ -30,7 +30,7 @@ export class VolumeSet {
 		return true;
 	}
 
-	forget(id: string): void {
+	remove(id: string): void {
 		this.known.delete(id);
 	}
 
@@ -43,8 +43,8 @@ export class VolumeSet {
 		const group = source.startsWith('group:') ? source.slice('group:'.length) : undefined;
 		for (const known of this.known.values()) {
 			const { spec, id } = known.volume;
-			const isMeant = group === undefined ? spec.annotations.name === source : (spec.group ?? '') === group;
-			if (isMeant && fits(known, info, mount.readonly ?? false)) return id;
+			const isMatch = group === undefined ? spec.annotations.name === source : (spec.group ?? '') === group;
+			if (isMatch && fits(known, info, mount.readonly ?? false)) return id;
 		}
 		return undefined;
 	}

@@ -185,37 +185,37 @@ export class MemoryStore implements ReadTx {
 				continue;
 			}
 			const { trace } = this.clock;
-			const causeOfOthers = trace?.cause ?? 0;
+			const previousCause = trace?.cause ?? 0;
 			if (trace) trace.cause = update.cause;
-			const tx = new Overlay(this, proposer.version(), this.clock.timestamp(), trace);
+			const tx = new BufferedWriteTx(this, proposer.version(), this.clock.timestamp(), trace);
 			let label: string | void;
 			try {
 				label = update.change(tx);
 			} catch (error) {
 				if (!(error instanceof StoreError)) throw error;
 				update.done?.(error);
-				if (trace) trace.cause = causeOfOthers;
+				if (trace) trace.cause = previousCause;
 				continue;
 			}
 			const changes = tx.changes();
 			if (changes.length === 0) {
 				update.done?.();
-				if (trace) trace.cause = causeOfOthers;
+				if (trace) trace.cause = previousCause;
 				continue;
 			}
 			this.busy = true;
 			const whole = { label: label ?? update.label, changes, causes: tx.causes() };
-			this.proposeInTurn(proposer, update.isBatch ? partsOf(whole) : [whole], update.cause, (error) => {
+			this.proposeSequentially(proposer, update.isBatch ? splitBatch(whole) : [whole], update.cause, (error) => {
 				// If the proposer changed while this transaction was in flight, `setProposer` has already reset `busy`.
 				if (this.proposer === proposer) this.busy = false;
 				update.done?.(error);
 				this.next();
 			});
-			if (trace) trace.cause = causeOfOthers;
+			if (trace) trace.cause = previousCause;
 		}
 	}
 
-	private proposeInTurn(
+	private proposeSequentially(
 		proposer: Proposer,
 		[first, ...rest]: readonly TransactionPart[],
 		cause: number,
@@ -225,10 +225,10 @@ export class MemoryStore implements ReadTx {
 		proposer.propose({ label, changes, cause, ...(causes ? { causes } : {}) }, (error) => {
 			if (error || rest.length === 0) return done(error);
 			const { trace } = this.clock;
-			const causeOfOthers = trace?.cause ?? 0;
+			const previousCause = trace?.cause ?? 0;
 			if (trace) trace.cause = cause;
-			this.proposeInTurn(proposer, rest, cause, done);
-			if (trace) trace.cause = causeOfOthers;
+			this.proposeSequentially(proposer, rest, cause, done);
+			if (trace) trace.cause = previousCause;
 		});
 	}
 
@@ -305,7 +305,7 @@ export function applyAtOnce(store: MemoryStore): Proposer {
 
 type TransactionPart = Pick<Transaction, 'label' | 'changes'> & { causes: Transaction['causes'] | undefined };
 
-function partsOf({ label, changes, causes }: TransactionPart): TransactionPart[] {
+function splitBatch({ label, changes, causes }: TransactionPart): TransactionPart[] {
 	const count = Math.ceil(changes.length / CHANGES_PER_TRANSACTION);
 	if (count <= 1) return [{ label, changes, causes }];
 	return Array.from({ length: count }, (_, i) => ({
@@ -345,7 +345,7 @@ function move(map: Map<string, Set<string>>, from: string | undefined, to: strin
 }
 
 /** An uncommitted transaction. Buffers writes, and merges them into the results of reads. */
-class Overlay implements WriteTx {
+class BufferedWriteTx implements WriteTx {
 	private readonly written = new Map<
 		string,
 		{ op: 'create' | 'update' | 'delete'; kind: Kind; id: string; object: Tables[Kind] | undefined }
@@ -369,7 +369,7 @@ class Overlay implements WriteTx {
 		return this.ownCauses;
 	}
 
-	private noteCause(id: string): void {
+	private recordCause(id: string): void {
 		if (this.trace && (this.ownCauses || this.trace.cause !== this.cause)) {
 			(this.ownCauses ??= {})[id] = this.trace.cause;
 		}
@@ -427,14 +427,14 @@ class Overlay implements WriteTx {
 
 	delete(kind: Kind, id: string): void {
 		if (!this.get(kind, id)) throw new StoreError('not exist');
-		this.noteCause(id);
+		this.recordCause(id);
 		const key = `${kind} ${id}`;
 		if (this.base.get(kind, id)) this.written.set(key, { op: 'delete', kind, id, object: undefined });
 		else this.written.delete(key);
 	}
 
 	private put(op: 'create' | 'update', kind: Kind, object: Tables[Kind]): void {
-		this.noteCause(object.id);
+		this.recordCause(object.id);
 		const key = `${kind} ${object.id}`;
 		const before = this.written.get(key);
 		const first = before?.op === 'create' ? 'create' : before?.op === 'delete' ? 'update' : op;

@@ -3,7 +3,7 @@
  * Method: every distinct object in the recordings is taken apart into SwarmKit's form and put together again.
  */
 import { beforeAll, describe, expect, test } from 'vitest';
-import { adjustAnswer } from '../../../../src/core/api/adjust.ts';
+import { adjustResponse } from '../../../../src/core/api/adjust.ts';
 import type { Resource } from '../../../../src/core/api/route.ts';
 import type { Node } from '../../../../src/core/api/wire/node.ts';
 import type { Service, ServiceSpec } from '../../../../src/core/api/wire/service.ts';
@@ -28,7 +28,7 @@ beforeAll(() => {
 });
 
 const audience = { version: '1.41', clientVersion: '', era: recordedEra };
-const spoken = (resource: Resource, body: unknown): string => JSON.stringify(adjustAnswer(resource, body, audience));
+const spoken = (resource: Resource, body: unknown): string => JSON.stringify(adjustResponse(resource, body, audience));
 
 function compare(what: string, objects: readonly Record<string, never>[], again: (object: never) => string): void {
 	for (const object of objects) expect(again(object as never)).toBe(JSON.stringify(object));

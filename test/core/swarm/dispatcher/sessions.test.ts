@@ -26,8 +26,8 @@ function setup(): { sim: Sim; dispatcher: Dispatcher; register: () => void; sess
 			managers: () => [],
 			onSession() {},
 			isConnected: () => true,
-			whySilent: () => 0,
-			whyHeard: () => 0,
+			unreachableCause: () => 0,
+			reachableCause: () => 0,
 			*push(_via, _to, push) {
 				if (push.type === 'session') sessionIds.push(push.sessionId);
 			}

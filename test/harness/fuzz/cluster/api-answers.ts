@@ -1,4 +1,4 @@
-import type { Listener } from '../../../../src/core/api/overhear.ts';
+import type { ResponseHook } from '../../../../src/core/api/overhear.ts';
 import type { ApiRequest, ApiResponse } from '../../../../src/core/api/wire/http.ts';
 import { describedVersion, judgeOf } from '../../api-description/judges.ts';
 import { shapeOf } from '../../api-description/shape.ts';
@@ -8,7 +8,7 @@ import type { Findings } from './invariants.ts';
 const judged = new Map<string, string | undefined>();
 
 /** Compares every response of every engine with Docker's description of its API. */
-export function listenToAnswers(findings: Findings): Listener {
+export function listenToAnswers(findings: Findings): ResponseHook {
 	return (request, response, engineVersion) => {
 		const wrong = response.stream || response.status === 0 ? undefined : whatIsWrong(request, response, engineVersion);
 		if (wrong !== undefined)

@@ -1,4 +1,4 @@
-import { overhear } from '../../../../src/core/api/overhear.ts';
+import { setResponseHook } from '../../../../src/core/api/overhear.ts';
 import { isNoise, type TracedEvent } from '../../../../src/core/sim/trace.ts';
 import type { Recording } from '../../../../src/core/world/recording.ts';
 import { World } from '../../../../src/common/eager-world.ts';
@@ -51,7 +51,7 @@ export function watched(world: World, happen: (look: (calmMs: number) => void) =
 	};
 	for (const event of sim.trace.kept) see(event);
 	const unlisten = sim.trace.listen(see);
-	const listenedBefore = overhear(listenToAnswers(findings));
+	const listenedBefore = setResponseHook(listenToAnswers(findings));
 	try {
 		happen((calmMs) => {
 			for (const rule of rules) rule.look?.(calmMs);
@@ -60,7 +60,7 @@ export function watched(world: World, happen: (look: (calmMs: number) => void) =
 	} catch (error) {
 		findings.note(thrown(error));
 	} finally {
-		overhear(listenedBefore);
+		setResponseHook(listenedBefore);
 		unlisten();
 	}
 	return { commits: agreed.index, findings };

@@ -78,8 +78,8 @@ class Rehearsal {
 			managers: () => [],
 			onSession() {},
 			isConnected: () => true,
-			whySilent: () => 0,
-			whyHeard: () => 0,
+			unreachableCause: () => 0,
+			reachableCause: () => 0,
 			*push(_via, _to, push) {
 				rehearsal.sessionId = push.sessionId;
 			}
@@ -120,7 +120,7 @@ class Rehearsal {
 function checkPeriod(seed: number, periodMs: number, expect: TimingVector['expect']): string[] {
 	const rehearsal = new Rehearsal(seed, periodMs, 'READY');
 	rehearsal.register();
-	const next = rehearsal.dispatcher.beat({ nodeId: NODE, sessionId: rehearsal.sessionId, agent: NODE });
+	const next = rehearsal.dispatcher.heartbeat({ nodeId: NODE, sessionId: rehearsal.sessionId, agent: NODE });
 	return [
 		...outside('next heartbeat', next, expect.nextHeartbeatMsRange!),
 		...outside('down', rehearsal.untilDown(), expect.downAfterMsRange!)

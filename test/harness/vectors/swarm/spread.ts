@@ -2,7 +2,7 @@ import { createRng } from '../../../../src/core/sim/rng.ts';
 import type { Task } from '../../../../src/core/swarm/objects.ts';
 import { NodeInfo } from '../../../../src/core/swarm/scheduler/nodes.ts';
 import { Pipeline } from '../../../../src/core/swarm/scheduler/pipeline.ts';
-import { placeGroup } from '../../../../src/core/swarm/scheduler/spread.ts';
+import { scheduleTaskGroup } from '../../../../src/core/swarm/scheduler/spread.ts';
 import { VolumeSet } from '../../../../src/core/swarm/scheduler/volumes.ts';
 import { toNode, toTask } from './normalise.ts';
 import { judge, sameJson, type TopicRunner } from '../vector.ts';
@@ -58,7 +58,7 @@ function place(input: SpreadVector['input'], expect: SpreadVector['expect'], see
 	const nodes = input.nodes.map(nodeInfo);
 	const group = Array.from({ length: input.tasks }, (_, i) => newTask(input, i + 1));
 	const pipeline = new Pipeline(() => undefined, new VolumeSet());
-	const { placed, left } = placeGroup(group, {
+	const { placed, left } = scheduleTaskGroup(group, {
 		nodes,
 		pipeline,
 		rng: createRng(seed),
