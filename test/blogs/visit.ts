@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { setTimeout } from 'node:timers/promises';
 import type { Browser, Frame, Locator, Page } from 'playwright';
-import { WAIT_TIMEOUT_MS } from '../browser/waits.ts';
+import { WAIT_TIMEOUT_MS } from '../browser/support/waits.ts';
 import type { Generator } from './generators.ts';
 import { TITLES, type Post } from './posts.ts';
 import type { Variant } from './recipes.ts';

@@ -1,11 +1,11 @@
-import { WAIT_TIMEOUT_MS } from './waits.ts';
+import { WAIT_TIMEOUT_MS } from './support/waits.ts';
 
 /** A whole lesson. `npm test` runs this file, and `.ci/run` all others. */
-export const MAIN_PATHS = ['test/browser/lesson.test.ts'];
+export const MAIN_PATHS = ['test/browser/course/lesson.test.ts'];
 
 /** Vitest's settings for tests that use a browser. */
 export const IN_BROWSER = {
-	globalSetup: 'test/browser/chromium.ts',
+	globalSetup: 'test/browser/support/chromium.ts',
 	setupFiles: 'test/languages/setup.ts',
 	// Lessons are played side by side, as many as two processors can draw.
 	maxConcurrency: 3,

@@ -7,7 +7,7 @@ import { scormContents } from '../../src/cli/scorm-contents.ts';
 import { writeScormPackage } from '../../src/cli/scorm.ts';
 import { swarmlab } from './swarmlab.ts';
 
-// What a package does in a learning platform: test/browser/scorm.test.ts.
+// What a package does in a learning platform: test/browser/class/scorm.test.ts.
 it("says what's wrong with the lesson or the file", async () => {
 	const folder = mkdtempSync(join(tmpdir(), 'swarmlab-scorm-'));
 	onTestFinished(() => rmSync(folder, { recursive: true }));

@@ -25,7 +25,7 @@ export const GUIDED_IDS = [...new Set(guidedLessons().files.map(({ id }) => id))
 /** Whether `npm test` plays a lesson. */
 export const isQuickLesson = (id: string): boolean => QUICK_CHAPTERS.includes(COURSE.course.defaults.get(id)!.chapter);
 
-/** Gets every check here. For the others, wrong attempts, other solutions and left-out commands are in attempts.long.test.ts. */
+/** Gets every check here. For the others, wrong attempts, other solutions and left-out commands are in goals/attempts.long.test.ts. */
 const IN_FULL = 'first-swarm';
 /** How much each lesson had of everything when this file was last looked at; REWRITE=1 raises it. */
 const FLOOR = 'test/lessons/floor.txt';

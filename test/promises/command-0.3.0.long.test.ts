@@ -1,4 +1,4 @@
-// What 0.3.0 handed out keeps its meaning for the command. browser/promises-0.3.0.test.ts has the page's part.
+// What 0.3.0 handed out keeps its meaning for the command. browser/saved-work/promises-0.3.0.test.ts has the page's part.
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

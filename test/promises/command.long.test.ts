@@ -1,4 +1,4 @@
-// What was written for the command and the package of 0.2.0 keeps working. browser/promises.test.ts has the page's part.
+// What was written for the command and the package of 0.2.0 keeps working. browser/saved-work/promises.test.ts has the page's part.
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,5 +1,5 @@
 import { vi } from 'vitest';
-import { WAIT_TIMEOUT_MS } from '../waits.ts';
+import { WAIT_TIMEOUT_MS } from '../support/waits.ts';
 import type { Visitor } from './visitor.ts';
 
 /** Sends commands of the WebDriver standard to a browser: https://www.w3.org/TR/webdriver2/ */

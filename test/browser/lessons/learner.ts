@@ -1,6 +1,6 @@
 import type { Locator, Page } from 'playwright';
 import type { ExpectStatic } from 'vitest';
-import { screen, tabTo } from '../site.ts';
+import { screen, tabTo } from '../support/site.ts';
 
 const DIAGRAM_KEYS = {
 	replicas: '1',

@@ -1,7 +1,7 @@
 import type { Locator } from 'playwright';
 import { keysOf } from '../../../src/core/shell/keys.ts';
-import { screen } from '../site.ts';
-import { pauseClock, waitForAnimations } from '../waits.ts';
+import { screen } from '../support/site.ts';
+import { pauseClock, waitForAnimations } from '../support/waits.ts';
 import { Learner } from './learner.ts';
 
 /** The page may need a few frames to show something. */

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it, type TestContext } from 'vitest';
 import { load as loadYaml } from 'js-yaml';
 import { checksOf, type Lesson } from '../../../src/core/lesson/lesson-types.ts';
-import { beside, serveSite } from '../site.ts';
+import { beside, serveSite } from '../support/site.ts';
 import { SAMPLES } from '../../tiers.ts';
 import { isChosen } from '../../lessons/chosen.ts';
 import { Learner } from './learner.ts';

@@ -3,7 +3,7 @@ import { applyChange } from '../../../src/core/lesson/files/apply-change.ts';
 import type { FileChange } from '../../../src/core/lesson/files/change.ts';
 import type { Block, Lesson, LessonCommand, Step } from '../../../src/core/lesson/lesson-types.ts';
 import type { Snapshot } from '../../../src/core/lesson/snapshot/snapshot.ts';
-import { screen } from '../site.ts';
+import { screen } from '../support/site.ts';
 import type { Learner } from './learner.ts';
 
 /** What was done with the keyboard, to be counted. */

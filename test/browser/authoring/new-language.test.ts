@@ -1,0 +1,91 @@
+import { execFileSync } from 'node:child_process';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { dump, load } from 'js-yaml';
+import { afterAll, expect, it } from 'vitest';
+import { page as en } from '../../../src/languages/en/page.ts';
+import { hasLesson } from '../../../src/site/find-lessons.ts';
+import { IS_FULL } from '../../tiers.ts';
+import { useSite } from '../support/site.ts';
+
+/** A copy of the project gets a third language, as src/languages/README.md describes it: English in ⟦brackets⟧. */
+const TAG = 'en-XA';
+const project = mkdtempSync(join(tmpdir(), 'swarmlab-language-'));
+afterAll(() => rmSync(project, { recursive: true }));
+
+const MARKED = `export function marked(value) {
+	if (typeof value === 'string') return value && '⟦' + value + '⟧';
+	if (typeof value === 'function') return (...given) => marked(value(...given));
+	if (Array.isArray(value)) return value.map(marked);
+	if (value?.constructor !== Object) return value;
+	return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, marked(one)]));
+}`;
+
+function addLanguage(languages: string): void {
+	const write = (name: string, text: string): void => writeFileSync(join(languages, TAG, name), text);
+	const read = (name: string): string => readFileSync(join(languages, name), 'utf8');
+	mkdirSync(join(languages, TAG));
+	write('marked.js', MARKED);
+	for (const file of readdirSync(join(languages, 'en')).filter((one) => one.endsWith('.ts'))) {
+		const name = /^export (?:const|function) (\w+)/m.exec(read(`en/${file}`))![1]!;
+		const imports = `import { ${name} as en } from '../en/${file}'; import { marked } from './marked.js';`;
+		write(file, `${imports} export const ${name} = marked(en);`);
+	}
+	write('example-post.md', read('en/example-post.md'));
+	write('start.json', read('en/start.json').replace(/: "(.*)"/g, ': "⟦$1⟧"'));
+	const table = join(project, 'src/core/locale/languages.ts');
+	const row = `'${TAG}': { name: '⟦English⟧', short: '⟦EN⟧', lessons: '⟦Lessons⟧' }`;
+	writeFileSync(table, readFileSync(table, 'utf8').replace(/(const \w+ = \{\n[^]*?)\n\};/, `$1, ${row} };`));
+}
+
+/** Much of a build goes into the lessons, and these tests only open the first one. */
+function keepFirstChapter(lessons: string): void {
+	const file = join(lessons, 'course.yaml');
+	const course = load(readFileSync(file, 'utf8')) as { chapters: { lessons: string[] }[] };
+	const first = course.chapters[0]!;
+	writeFileSync(file, dump({ ...course, chapters: [first] }));
+	rmSync(join(lessons, 'class-plans.yaml'));
+	for (const entry of readdirSync(lessons, { withFileTypes: true }))
+		if (entry.isDirectory() && hasLesson(join(lessons, entry.name)) && !first.lessons.includes(entry.name))
+			rmSync(join(lessons, entry.name), { recursive: true });
+}
+
+const site = useSite(() => {
+	for (const name of ['src', 'lessons', 'public', 'package.json', 'vite.config.ts'])
+		cpSync(name, join(project, name), { recursive: true });
+	for (const name of ['node_modules', 'editions', 'LICENSE', 'tsconfig.base.json'])
+		symlinkSync(resolve(name), join(project, name));
+	addLanguage(join(project, 'src/languages'));
+	if (!IS_FULL) keepFirstChapter(join(project, 'lessons'));
+	execFileSync('npx', ['vite', 'build', '--logLevel', 'error', '--sourcemap', 'false'], {
+		cwd: project,
+		env: { ...process.env, NODE_ENV: 'production' }
+	});
+	return join(project, 'dist');
+}).withoutMotion();
+
+it('a browser in the new language gets it everywhere, with English lessons until they are translated', async () => {
+	const page = await site.open('#/lesson/first-swarm', { locale: TAG });
+	expect(await page.locator('html').getAttribute('lang')).toBe(TAG);
+	await expect.poll(() => page.locator('#lesson footer .next').textContent()).toContain('⟦');
+	expect(await page.locator('#lesson h1').textContent()).toMatch(/^[^⟦]+$/);
+	await page.evaluate(() => window.swarmlab.run('docker swarm init'));
+	await expect.poll(() => page.locator('#explanation strong').textContent()).toContain('⟦');
+	expect(await page.locator('[role=tab][data-name=replicas]').textContent()).toContain(
+		`⟦${en.diagramNames.replicas[0]}⟧`
+	);
+	expect(await page.locator('[data-pane=web]').textContent()).toBe(`⟦${en.panes.web}⟧`);
+	await page.goto(`${site.origin}/#/contents`);
+	await expect.poll(() => page.locator('h1').first().textContent()).toContain('⟦');
+	expect(readFileSync(join(project, 'dist/index.html'), 'utf8')).toContain('⟦Your browser is too old');
+});
+
+it('the top bar offers it, and a reload keeps it', async () => {
+	const page = await site.open('#/lesson/first-swarm');
+	expect(await page.locator('header button[lang]').count()).toBe(2);
+	await page.click(`header button[lang="${TAG}"]`);
+	await expect.poll(() => page.locator('#lesson footer .next').textContent()).toContain('⟦');
+	await page.reload();
+	await expect.poll(() => page.locator('#lesson footer .next').textContent()).toContain('⟦');
+});

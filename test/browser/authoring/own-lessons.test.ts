@@ -1,0 +1,128 @@
+import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, it } from 'vitest';
+import { stepFiles } from '../../../src/languages/en/step-files.ts';
+import { page as en } from '../../../src/languages/en/page.ts';
+import { swarmlab } from '../../cli/swarmlab.ts';
+import { prompted, useSite } from '../support/site.ts';
+
+/** A site that an author has made of their own lessons, in a folder of a web server. */
+const root = mkdtempSync(join(tmpdir(), 'swarmlab-own-'));
+afterAll(() => rmSync(root, { recursive: true }));
+
+const lesson = (title: string, text: string): string => `---
+format: 1
+title: ${title}
+summary: What it's about.
+source: https://example.org/
+cluster: { managers: 1, workers: 1 }
+---
+
+## ${title} {#begin}
+
+${text}
+
+\`\`\`console
+mgr1$ docker service create --detach --name shop nginx
+\`\`\`
+
+\`\`\`check
+goal: The shop is open
+that: has(services.shop) && services.shop.running == 1
+\`\`\`
+`;
+
+const site = useSite(async () => {
+	const lessons = join(root, 'lessons');
+	for (const id of ['shop', 'tavern']) mkdirSync(join(lessons, id), { recursive: true });
+	writeFileSync(join(lessons, 'shop/en.md'), lesson('Open a shop', 'A zebra keeps it: ![A small icon](icon.png)'));
+	cpSync('public/favicon-32.png', join(lessons, 'shop/icon.png'));
+	writeFileSync(join(lessons, 'tavern/zh-CN.md'), lesson('开一家酒馆', '还没有英文版。'));
+	cpSync('test/testdata/lessons/with-files', join(lessons, 'with-files'), { recursive: true });
+	const { code, stderr } = await swarmlab('site', lessons, '--out', join(root, 'public/deep/down'));
+	expect(stderr).toBe('');
+	expect(code).toBe(0);
+	return join(root, 'public');
+});
+
+it('shows the lessons and their pictures, also under a path', async () => {
+	const page = await site.open('deep/down/index.html#/lesson/shop');
+	expect(await page.locator('#lesson h1').textContent()).toBe('Open a shop');
+	const picture = page.getByRole('img', { name: 'A small icon' });
+	await expect.poll(() => picture.evaluate((image: HTMLImageElement) => image.naturalWidth)).toBe(32);
+	await prompted(page, 'mgr1');
+	await page.evaluate(() => window.swarmlab.run('docker service create --detach --name shop nginx'));
+	await expect.poll(() => page.locator('.goals li').textContent()).toContain('reached');
+	await site.picture(page, 'own-lesson');
+});
+
+it("requests a lesson's data before any script or style has arrived", async () => {
+	const page = await site.browser.newPage({ locale: 'en-US' });
+	await page.route('**/assets/**', () => {});
+	const data = page.waitForRequest('**/lessons/**');
+	await page.goto(`${site.origin}/deep/down/index.html#/lesson/shop`, { waitUntil: 'commit' });
+	expect(new URL((await data).url()).pathname).toMatch(/^\/deep\/down\/lessons\/shop\/en-\w+\.json$/);
+});
+
+it("applies a step's change to a file, unless the learner's own lines are in the way", async () => {
+	const page = await site.open('deep/down/index.html#/lesson/with-files/scale');
+	await prompted(page, 'mgr1');
+	const run = (line: string): Promise<string> =>
+		page.evaluate((command) => window.swarmlab.run(command).then(({ stdout }) => stdout), line);
+	const card = page.locator('.file-card');
+	const own = await run("sed -i 's/replicas: 2/replicas: 7/; s/^ */&&/' compose.yaml; cat compose.yaml");
+	expect(await card.locator('del').ariaSnapshot()).toContain(stepFiles.removed);
+	expect((await card.locator('del').textContent())?.trim()).toBe('replicas: 2');
+	const head = card.getByRole('button', { name: 'compose.yaml' });
+	await head.click();
+	await expect.poll(() => card.innerText()).toContain(stepFiles.misfit.differs('compose.yaml'));
+	expect(await run('cat compose.yaml')).toBe(own);
+
+	await run("sed -i 's/replicas: 7/replicas: 2/' compose.yaml");
+	await head.click();
+	await expect.poll(() => head.innerText()).toContain(stepFiles.applied);
+	await expect.poll(() => page.locator('#editor .cm-content').innerText()).toMatch(/\n {12}replicas: 3/);
+	await expect.poll(() => page.locator('.goals').innerText()).toContain("you haven't deployed it yet");
+	await site.picture(page, 'own-lesson-file');
+
+	// Skipping makes the changes that the learner has left out.
+	for (const step of ['second', 'one']) {
+		await page.locator('#lesson .stuck').click();
+		await page.getByRole('menuitem').last().click();
+		await page.waitForURL(`**/${step}`);
+	}
+	expect(await run("cat extra/ports.yaml; docker service ls --format '{{.Ports}}'")).toMatch(/6379:6379[^]*6379->6379/);
+
+	// The editor stays for steps that change a file, and makes way in the first one, which doesn't.
+	expect(await page.locator('#editor').isVisible()).toBe(true);
+	for (const step of ['second', 'scale', 'deploy']) {
+		await page.locator('#lesson .back').click();
+		await page.waitForURL(`**/${step}`);
+	}
+	await page.locator('#editor').waitFor({ state: 'hidden' });
+});
+
+it('has a start page, contents, a search and a page for each lesson', async () => {
+	const page = await site.open('deep/down/index.html#/');
+	await page.getByRole('heading', { name: 'Open a shop' }).waitFor();
+	await site.picture(page, 'own-home');
+	await page.getByRole('button', { name: en.search.field }).click();
+	await page.keyboard.type('zebra');
+	await page.locator('dialog a', { hasText: 'Open a shop' }).first().click();
+	await page.waitForSelector('#lesson h1');
+	await page.goto(`${site.origin}/deep/down/tavern.html`);
+	await expect.poll(() => page.locator('#lesson h1').textContent()).toBe('开一家酒馆');
+	await page.evaluate(() => void (location.hash = '#/contents'));
+	await page.getByRole('heading', { name: 'Lessons' }).waitFor();
+	expect(await page.locator('a[href^="#/lesson/"]').count()).toBeGreaterThanOrEqual(2);
+});
+
+it('says which lesson has a mistake, and writes nothing then', async () => {
+	const folder = join(root, 'wrong/one');
+	mkdirSync(folder, { recursive: true });
+	writeFileSync(join(folder, 'en.md'), lesson('One', '![Nothing](missing.png)'));
+	const { code, stderr } = await swarmlab('site', folder, '--out', join(root, 'nothing'));
+	expect(code).toBe(1);
+	expect(stderr).toMatch(/one\/en\.md:11: the picture `missing\.png` doesn't exist/);
+});

@@ -1,0 +1,295 @@
+import { readFileSync } from 'node:fs';
+import type { Page } from 'playwright';
+import { expect, it } from 'vitest';
+import { readPlan, writePlan, type ClassPlan } from '../../../src/classroom/class-plan.ts';
+import { formatAction, solutionOf, type Lesson } from '../../../src/core/lesson/lesson-types.ts';
+import { handedIn, Typist } from '../../harness/typist.ts';
+import { classTexts as t } from '../../../src/languages/en/class.ts';
+import { incident as incidentWords } from '../../../src/languages/en/incident.ts';
+import { page as en } from '../../../src/languages/en/page.ts';
+import { share as shareWords } from '../../../src/languages/en/share.ts';
+import { classTexts as chinese } from '../../../src/languages/zh-CN/class.ts';
+import { findLessons, readLesson } from '../../../src/site/find-lessons.ts';
+import { axe, enterTerminal, shows, textOf, typeLine, useSite } from '../support/site.ts';
+import { waitForPage } from '../support/waits.ts';
+import { chooseLanguage, clusterChip } from '../support/workspace.ts';
+
+/** Assignments: from the teacher's link to the marks. */
+const site = useSite().withoutMotion();
+
+function lessonNamed(id: string): Lesson {
+	const { files, course } = findLessons([`lessons/${id}`]);
+	return readLesson(files[0]!, course);
+}
+
+const LESSON = lessonNamed('first-swarm');
+const INCIDENT = lessonNamed('incident-old-prices');
+const PLAN: ClassPlan = {
+	name: 'Networks',
+	title: 'Week 3',
+	lessons: [LESSON.id],
+	size: 100,
+	due: Date.UTC(2099, 0, 8)
+};
+const STEPS = LESSON.steps.length;
+
+const press = (page: Page, name: string | RegExp): Promise<void> =>
+	page.getByRole('button', { name, exact: true }).click();
+const goTo = (page: Page, hash: string): Promise<unknown> => page.evaluate((to) => (location.hash = to), hash);
+const atStep = (page: Page, index: number): Promise<void> =>
+	expect.poll(() => page.locator('#lesson h1').textContent()).toBe(LESSON.steps[index]!.title);
+const row = (page: Page, name: string) =>
+	page.locator('tbody tr').filter({ has: page.locator('.name', { hasText: name }) });
+const asFile = (name: string, text: string) => ({ name, mimeType: 'application/json', buffer: Buffer.from(text) });
+
+async function join(plan: ClassPlan, name: string): Promise<Page> {
+	const page = await site.open(`#/class/${writePlan(plan)}`);
+	await page.getByLabel(t.join.name).fill(name);
+	await press(page, t.join.start);
+	await page.locator('#assignment').waitFor();
+	return page;
+}
+
+async function openLesson(page: Page, hash: string): Promise<void> {
+	await goTo(page, hash);
+	await page.locator('#lesson h1').waitFor();
+	await waitForPage(page);
+}
+
+async function run(page: Page, machine: string, line: string): Promise<void> {
+	await page.evaluate(() => window.swarmlab.speed(10));
+	await enterTerminal(page, machine);
+	await typeLine(page, line);
+}
+
+async function saved(page: Page, button: string): Promise<string> {
+	const [download] = await Promise.all([page.waitForEvent('download'), press(page, button)]);
+	return textOf(download);
+}
+
+async function handIn(page: Page): Promise<string> {
+	await goTo(page, '#/contents');
+	return saved(page, t.handIn.save);
+}
+
+async function grade(page: Page, files: Readonly<Record<string, string>>, rows: number): Promise<void> {
+	await page
+		.locator('main input[type=file]')
+		.first()
+		.setInputFiles(Object.entries(files).map(([name, text]) => asFile(name, text)));
+	await page.locator('progress').waitFor();
+	await page.locator('progress').waitFor({ state: 'detached' });
+	await expect.poll(() => page.locator('tbody tr').count()).toBe(rows);
+}
+
+const openFile = (page: Page, text: string): Promise<void> =>
+	page.locator('input[type=file]').first().setInputFiles(asFile('file.json', text));
+
+it('a teacher sets an assignment, a learner hands it in, and the class page replays it', async () => {
+	const teacher = await site.open('#/class');
+	await teacher.getByLabel(t.plan.name).fill('Networks');
+	await teacher.getByLabel(t.plan.due).fill('2099-01-08T23:59');
+	await teacher.getByLabel(t.plan.assignmentTitle).fill('Week 3');
+	await teacher.getByText(t.plan.needsLessons).waitFor();
+	for (const { title } of [LESSON, INCIDENT]) await teacher.getByRole('checkbox', { name: title }).click();
+	const link = await teacher.getByRole('textbox', { name: t.plan.link }).inputValue();
+	const plan = readPlan(link.replace(/.*#\/class\//, ''))!;
+	expect(plan).toMatchObject({
+		title: 'Week 3',
+		lessons: [LESSON.id, INCIDENT.id],
+		due: new Date('2099-01-08T23:59').getTime()
+	});
+	await teacher.getByLabel(t.plan.due).scrollIntoViewIfNeeded();
+	await site.picture(teacher, 'assignment/set');
+	await press(teacher, t.plan.title);
+
+	// Ana does the first step, skips the second, restarts the third, and reads the notes of the fourth.
+	const ana = await join(plan, 'Ana Lima');
+	await openLesson(ana, `#/lesson/${LESSON.id}`);
+	expect(await clusterChip(ana)).toContain(String(new Typist(LESSON, plan, 'Ana Lima').lesson.seed));
+	await run(ana, 'mgr1', 'docker swarm init');
+	await press(ana, /^Next: /);
+	await atStep(ana, 1);
+	await press(ana, en.step.stuck.title);
+	await ana.getByRole('menuitem', { name: en.step.nextAnyway }).click();
+	await press(ana, t.cost.play.yes);
+	await atStep(ana, 2);
+	await press(ana, en.step.stuck.title);
+	await ana.getByRole('menuitem', { name: en.step.again }).first().click();
+	await ana.getByText(en.step.kept.title).waitFor();
+	await waitForPage(ana);
+	await run(ana, 'mgr1', 'docker service create --name web -p 8080:80 nginx; curl localhost:8080');
+	await press(ana, /^Next: /);
+	await atStep(ana, 3);
+	await goTo(ana, '#/class');
+	await press(ana, t.lead.title);
+	await ana.locator('select').nth(1).selectOption(LESSON.steps[3]!.id);
+	await ana.getByText(t.lead.counts('Ana Lima')).waitFor();
+	await press(ana, t.lead.show);
+	await press(ana, t.cost.see.yes);
+	await ana.locator('.notes pre').first().waitFor();
+	await openLesson(ana, `#/lesson/${LESSON.id}`);
+	await ana.reload();
+	await waitForPage(ana);
+	await run(ana, 'mgr1', 'docker service scale web=6');
+	await press(ana, /^Next: /);
+
+	// The address can't choose another variant.
+	const { lesson: variant } = new Typist(INCIDENT, plan, 'Ana Lima');
+	await openLesson(ana, `#/lesson/${INCIDENT.id}/7`);
+	await ana.getByText(incidentWords.variant(variant.seed)).waitFor();
+	const deploy = solutionOf(variant.steps[0]!)
+		.map(formatAction)
+		.find((line) => line.includes('stack deploy'))!
+		.replace('mgr1$ ', '');
+	const file = /\S+\.yaml/.exec(deploy)![0];
+	await run(ana, 'mgr1', `sed -i 's/per_node: 1/per_node: 2/; s/1200M/128M/' ${file}; ${deploy}`);
+	await shows(ana, 'mgr1', 'Updating');
+	await press(ana, incidentWords.fixed);
+	await press(ana, 'Every node had cached the old image');
+	await ana.locator('#debrief').waitFor();
+	const anas = await handIn(ana);
+	const card = await ana.locator('section:has(#assignment)').innerText();
+	for (const text of [t.handIn.recorded(3, STEPS, 1), t.handIn.recorded(1, 1, 0), t.handIn.gaps])
+		expect(card).toContain(text);
+	await ana.locator('#assignment').scrollIntoViewIfNeeded();
+	await site.picture(ana, 'assignment/hand-in');
+	expect(await axe(ana)).toEqual([]);
+
+	// Her file takes her recordings to another computer, but not to Ben.
+	const elsewhere = await join(plan, 'ana lima');
+	await openFile(elsewhere, anas);
+	await elsewhere.getByText(t.handIn.recorded(3, STEPS, 1)).waitFor();
+	const ben = await join(plan, 'Ben');
+	await openFile(ben, anas);
+	await press(ben, t.owner.no('Ben'));
+	await ben
+		.locator('.from')
+		.getByText(en.learner.fromOthers(['Ana Lima']))
+		.waitFor();
+	const bens = await handIn(ben);
+	await chooseLanguage(ben, 'zh-CN');
+	await ben.setViewportSize({ width: 390, height: 844 });
+	await ben.getByText(chinese.handIn.save).scrollIntoViewIfNeeded();
+	await site.picture(ben, 'assignment/hand-in-phone');
+	for (const page of [ana, elsewhere, ben]) await page.context().close();
+
+	const cleos = handedIn(plan, 'Cleo', [new Typist(LESSON, plan, 'Cleo').solve(0, 1).kept], { assisted: ['init'] });
+	await grade(
+		teacher,
+		{
+			'ana.json': anas,
+			'again.json': anas,
+			'ben.json': bens,
+			'cleo.json': cleos.replace('"assisted":["init"]', '"assisted":[]'),
+			'dan.json': anas.replace('Ana Lima', 'Dan'),
+			'eva.json': handedIn(plan, 'Eva', []).slice(0, -9),
+			'old.json': readFileSync('test/promises/0.2.0/progress/chinese.json', 'utf8')
+		},
+		6
+	);
+	const { verdicts, findings } = t.marks;
+	const points = 10 + Math.round(2000 / STEPS) / 100;
+	for (const [name, ...texts] of [
+		['Ana Lima', verdicts.verified, `${points} of 20`],
+		['Ben', verdicts.unverified, '0 of 20', t.table.loaded],
+		['Cleo', verdicts.forged, '0 of 20'],
+		['Dan', verdicts.copied, '0 of 20'],
+		['Eva', verdicts.damaged, '0 of 20']
+	])
+		for (const text of texts) expect(await row(teacher, name!).innerText()).toContain(text);
+	expect(await teacher.locator('tbody tr', { hasText: verdicts.unverified }).count()).toBe(2);
+	expect(await saved(teacher, t.saveCsv)).toMatch(
+		new RegExp(`^Ana Lima,.*,Verified,.*,${points},20,[\\d.]+,10\\r$`, 'm')
+	);
+	await site.picture(teacher, 'assignment/marks');
+	expect(await axe(teacher)).toEqual([]);
+
+	await row(teacher, 'Dan').getByRole('button').click();
+	expect(await teacher.locator('dialog').innerText()).toContain(findings.owner(LESSON.title, 'Ana Lima'));
+	await site.picture(teacher, 'assignment/copied');
+	expect(await axe(teacher)).toEqual([]);
+	await teacher.keyboard.press('Escape');
+
+	await row(teacher, 'Ana Lima').getByRole('button').click();
+	await press(teacher, `${t.marks.watch.nth(2)}: ${LESSON.title}`);
+	await teacher.getByText(t.marks.watch.title('Ana Lima')).waitFor();
+	await shows(teacher, 'mgr1', 'docker service scale web=6');
+	await site.picture(teacher, 'assignment/watch');
+	await press(teacher, t.marks.watch.play);
+	await expect.poll(() => teacher.evaluate(() => window.swarmlab.screen('mgr1'))).not.toContain('scale');
+	await teacher.goBack();
+	await row(teacher, 'Ana Lima').getByRole('button').click();
+	await press(teacher, `${t.marks.watch.one}: ${INCIDENT.title}`);
+	await teacher.locator('#debrief').waitFor();
+	await teacher.goBack();
+	await row(teacher, 'Ana Lima').waitFor();
+	await teacher.getByText(t.marks.watch.title('Ana Lima')).waitFor({ state: 'detached' });
+	const ticks = await teacher.evaluate(() =>
+		Object.entries(localStorage).flatMap(([key, text]) =>
+			key.includes('progress.') ? (JSON.parse(text as string) as { done: string[] }).done : []
+		)
+	);
+	expect(ticks).toEqual([]);
+
+	await chooseLanguage(teacher, 'zh-CN');
+	await teacher.emulateMedia({ colorScheme: 'dark' });
+	await row(teacher, 'Dan').getByText(chinese.marks.verdicts.copied).waitFor();
+	await site.picture(teacher, 'assignment/marks-zh-dark');
+	await teacher.setViewportSize({ width: 390, height: 844 });
+	await site.picture(teacher, 'assignment/marks-phone');
+	await row(teacher, 'Ben').getByRole('button').click();
+	await site.picture(teacher, 'assignment/phone-zh-dark');
+	expect(await axe(teacher)).toEqual([]);
+	expect(await teacher.evaluate(() => document.documentElement.scrollWidth <= innerWidth)).toBe(true);
+});
+
+it("a recording that's opened doesn't count for an assignment, even with the learner's own seed", async () => {
+	const ben = await join(PLAN, 'Ben');
+	await openFile(ben, JSON.stringify(new Typist(LESSON, PLAN, 'Ben').solve(0, 2).kept.recording));
+	await ben.getByText(en.learner.notCounted).waitFor();
+	await shows(ben, 'mgr1', 'Swarm initialized');
+	await press(ben, shareWords.back);
+	await atStep(ben, 0);
+	const file = JSON.parse(await handIn(ben)) as { attempts: object; lessons: Record<string, { done: string[] }> };
+	expect([file.attempts, file.lessons[LESSON.id]?.done ?? []]).toEqual([{}, []]);
+});
+
+it("a learner's link opens their machines for anybody", async () => {
+	const ana = await join(PLAN, 'Ana');
+	await openLesson(ana, `#/lesson/${LESSON.id}`);
+	await run(ana, 'mgr1', 'docker swarm init');
+	await shows(ana, 'mgr1', 'Swarm initialized');
+	await ana.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+	await press(ana, en.top.share);
+	await ana.getByRole('button', { name: shareWords.copy }).click();
+	await ana.getByRole('dialog').getByText('Link copied').first().waitFor();
+	const link = await ana.evaluate(() => navigator.clipboard.readText());
+	await ana.keyboard.press('Escape');
+	const helper = await site.open(link.replace(/.*?(?=#)/, ''));
+	await atStep(helper, 0);
+	await shows(helper, 'mgr1', 'Swarm initialized');
+	expect(await clusterChip(helper)).toBe(await clusterChip(ana));
+});
+
+it('files for another assignment can be graded by what they say, and the table can be cleared meanwhile', async () => {
+	const teacher = await site.open('#/class');
+	await teacher.evaluate(
+		(text) => localStorage.setItem('swarmlab.class', JSON.stringify(text)),
+		writePlan({ ...PLAN, title: 'Week 4' })
+	);
+	await teacher.reload();
+	const file = asFile('ana.json', handedIn(PLAN, 'Ana', [new Typist(LESSON, PLAN, 'Ana').solve().kept]));
+	for (const isCleared of [true, false]) {
+		await teacher.locator('main input[type=file]').first().setInputFiles(file);
+		await row(teacher, 'Ana').getByText(t.table.other).waitFor();
+		await press(teacher, t.marks.gradeOther('Week 3'));
+		await teacher.getByText(t.marks.byFiles).waitFor();
+		if (isCleared) await press(teacher, t.clear);
+	}
+	await row(teacher, 'Ana').getByText('10 of 10').waitFor();
+	// The mark is still there after a reload, without another replay.
+	await teacher.addInitScript(() => (Worker.prototype.postMessage = () => {}));
+	await teacher.reload();
+	await row(teacher, 'Ana').getByText('10 of 10').waitFor();
+});

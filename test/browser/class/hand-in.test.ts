@@ -1,0 +1,234 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Page } from 'playwright';
+import { expect, it, onTestFinished } from 'vitest';
+import { writePlan, type ClassPlan } from '../../../src/classroom/class-plan.ts';
+import { classTexts as t } from '../../../src/languages/en/class.ts';
+import { incident } from '../../../src/languages/en/incident.ts';
+import { page as en } from '../../../src/languages/en/page.ts';
+import { classTexts as chinese } from '../../../src/languages/zh-CN/class.ts';
+import { startClass } from '../../cli/class/running.ts';
+import { axe, enterTerminal, prompted, textOf, typeLine, useSite } from '../support/site.ts';
+import { WAIT_TIMEOUT_MS, waitForPage } from '../support/waits.ts';
+import { chooseLanguage } from '../support/workspace.ts';
+
+/** An assignment from the learner's side: what things cost, and handing in. */
+const site = useSite().withoutMotion();
+const PLAN: ClassPlan = {
+	name: 'Networks',
+	title: 'Week 3',
+	lessons: ['first-swarm', 'incident-old-prices'],
+	size: 100,
+	due: Date.UTC(2099, 0, 8)
+};
+const CARD = 'section:has(> div > #assignment)';
+
+const press = (page: Page, name: string | RegExp): Promise<void> =>
+	page.getByRole('button', { name, exact: true }).first().click();
+const says = (page: Page, selector: string, text: string): Promise<void> =>
+	expect.poll(async () => (await page.locator(selector).allTextContents()).join().replace(/\s+/g, ' ')).toContain(text);
+const goTo = (page: Page, hash: string): Promise<unknown> => page.evaluate((to) => (location.hash = to), hash);
+
+async function signIn(page: Page, name: string, number = ''): Promise<Page> {
+	await page.getByLabel(t.join.name).fill(name);
+	await page.getByLabel(t.join.number).fill(number);
+	await site.picture(page, 'hand-in/join');
+	await press(page, t.join.start);
+	await page.locator(CARD).waitFor();
+	return page;
+}
+
+const learner = async (name: string, number = ''): Promise<Page> =>
+	signIn(await site.open(`#/class/${writePlan(PLAN)}`), name, number);
+
+async function doFirstStep(page: Page): Promise<void> {
+	await goTo(page, '#/lesson/first-swarm');
+	await enterTerminal(page, 'mgr1');
+	await prompted(page, 'mgr1');
+	await typeLine(page, 'docker swarm init');
+	await press(page, /^Next: /);
+	await says(page, '#lesson h1', 'Add two machines');
+}
+
+async function stuck(page: Page, name: string): Promise<void> {
+	await press(page, en.step.stuck.title);
+	await page.getByRole('menuitem', { name }).click();
+}
+
+async function answer(page: Page, question: string, button: string): Promise<void> {
+	await says(page, 'dialog[open]', question);
+	await page.locator('dialog[open]').getByRole('button', { name: button }).click();
+}
+
+async function saved(page: Page, button: string): Promise<string> {
+	const [download] = await Promise.all([page.waitForEvent('download'), press(page, button)]);
+	return textOf(download);
+}
+
+it("goes from the teacher's link through a lesson and a live hand-in to the CSV", async () => {
+	const folder = mkdtempSync(join(tmpdir(), 'swarmlab-hand-in-'));
+	const argv = ['lessons/first-swarm', '--file', join(folder, 'class.jsonl')];
+	let server = await startClass(...argv, '--name', 'Networks');
+	onTestFinished(async () => {
+		await server.stop();
+		rmSync(folder, { recursive: true });
+	});
+	const open = async (address: string): Promise<Page> => {
+		const page = await site.browser.newPage({
+			viewport: { width: 1440, height: 900 },
+			locale: 'en-US',
+			serviceWorkers: 'block'
+		});
+		page.setDefaultTimeout(WAIT_TIMEOUT_MS);
+		page.on('pageerror', (error) => site.complaints.push(String(error)));
+		await page.goto(address);
+		return page;
+	};
+	const teacher = await open(server.teacher);
+	await says(teacher, 'h1', 'Networks');
+	await press(teacher, t.plan.title);
+	await teacher.getByRole('checkbox', { name: 'Your first swarm' }).click();
+	await teacher.getByLabel(t.plan.assignmentTitle).fill('Week 3');
+	await teacher.getByLabel(t.plan.due).fill('2099-01-08T23:59');
+	await expect.poll(async () => (await fetch(`${server.base}news`)).text()).toContain('due=');
+
+	const ana = await signIn(await open(await teacher.getByLabel(t.live.link).inputValue()), 'Ana Müller', 's4711');
+	await says(ana, '.only', en.contents.live);
+	await doFirstStep(ana);
+	await press(teacher, t.lead.title);
+	await teacher.locator('.panel select').last().selectOption('back');
+	await teacher.locator('.panel').getByRole('button', { name: en.stepLink.bring }).click();
+	await press(ana, t.live.go);
+	await answer(ana, t.cost.played(4, 6.67), t.cost.play.no);
+	await expect.poll(() => ana.url()).toMatch(/\/join$/);
+	await press(ana, t.live.go);
+	await answer(ana, t.cost.played(4, 6.67), t.cost.play.yes);
+	await says(ana, '#lesson h1', 'Use the machine again');
+	await enterTerminal(ana, 'mgr1');
+	await ana.evaluate(() => window.swarmlab.speed(10));
+	await typeLine(ana, 'fault power on wrk2; sleep 30; docker service scale web=9');
+	for (const text of ['Week 3', '2099', t.handIn.total(3.33, 10), t.handIn.unsent(2)]) await says(ana, CARD, text);
+	await ana.evaluate(() => window.swarmlab.pause());
+
+	await ana.context().route('**/hand-in', (route) => route.abort(), { times: 1 });
+	await press(ana, t.handIn.save);
+	await says(ana, CARD, t.handIn.failed);
+	await press(ana, t.handIn.save);
+	await says(ana, CARD, t.handIn.arrived('').slice(0, -1));
+	await site.picture(ana, 'hand-in/arrived');
+	expect(await axe(ana)).toEqual([]);
+	await ana.close();
+
+	await says(teacher, 'tbody', t.marks.verdicts.verified);
+	await server.stop('SIGKILL');
+	server = await startClass(...argv, '--port', server.port);
+	await teacher.reload();
+	for (const text of [t.marks.verdicts.verified, '3.33 of 10']) await says(teacher, 'tbody', text);
+	expect(await teacher.locator('tbody tr').count()).toBe(1);
+	const csv = await saved(teacher, t.saveCsv);
+	expect(csv).toMatch(/Ana Müller,.*,Verified,.*,3\.33,10,/);
+	expect(csv).toContain(',s4711');
+	await says(teacher, 'tbody', t.table.skippedSome);
+
+	await teacher.locator('tbody button').click();
+	await teacher.getByText(t.marks.edit.title).click();
+	await teacher.getByRole('spinbutton').fill('8');
+	await teacher.keyboard.press('Enter');
+	await teacher.reload();
+	await says(teacher, 'tbody', '8 of 10');
+	expect(await saved(teacher, t.saveCsv)).toContain(`,8,10,3.33,s4711,${t.marks.changes.points(3.33)}`);
+});
+
+it('says what a jump, a solution and a debrief cost, and nothing is lost by saying no', async () => {
+	const ana = await learner('Ana');
+	await goTo(ana, '#/lesson/first-swarm/service');
+	await answer(ana, t.cost.played(2, 3.33), t.cost.play.no);
+	await says(ana, '#lesson h1', 'Create a swarm');
+	await waitForPage(ana);
+	await stuck(ana, en.step.stuck.solution);
+	await ana.locator('dialog[open]').waitFor();
+	await site.picture(ana, 'hand-in/cost');
+	await answer(ana, t.cost.seen(1.67), t.cost.see.no);
+	await press(ana, /^4\. /);
+	await answer(ana, t.cost.played(3, 5), en.step.jumpNo);
+	await doFirstStep(ana);
+	await stuck(ana, en.step.nextAnyway);
+	await answer(ana, t.cost.played(1, 1.67), t.cost.play.yes);
+	await says(ana, '#lesson h1', 'Run a web server');
+	await press(ana, /^1\. /);
+	await stuck(ana, en.step.stuck.solution);
+	await answer(ana, t.cost.seenAfter(1.67), t.cost.see.no);
+
+	await goTo(ana, '#/');
+	await says(ana, CARD, t.handIn.total(1.67, 20));
+	await site.picture(ana, 'hand-in/home');
+	expect(await axe(ana)).toEqual([]);
+	await press(ana, t.handIn.againIn('Your first swarm'));
+	await says(ana, '#lesson h1', 'Create a swarm');
+	await waitForPage(ana);
+	const now = (): Promise<number> => ana.evaluate(() => window.swarmlab.now);
+	await expect.poll(now).toBeGreaterThan((await now()) + 500);
+
+	await goTo(ana, '#/lesson/incident-old-prices');
+	await ana.getByRole('button', { name: incident.fixed }).waitFor();
+	await waitForPage(ana);
+	await stuck(ana, incident.giveUp);
+	await answer(ana, t.cost.seen(10), t.cost.see.yes);
+	await ana.getByRole('button', { name: incident.diagnosis.skip }).click();
+	await ana.locator('#debrief').waitFor();
+	await says(ana, CARD, t.handIn.total(1.67, 20));
+	await chooseLanguage(ana, 'zh-CN');
+	await ana.emulateMedia({ colorScheme: 'dark' });
+	for (const width of [1024, 390]) {
+		await ana.setViewportSize({ width, height: 800 });
+		await says(ana, CARD, chinese.handIn.save);
+		await site.picture(ana, `hand-in/end-${width}`);
+	}
+});
+
+it("reminds of work that isn't handed in, and goes on under the name in a file", async () => {
+	const ana = await learner('Ana Müller', '007');
+	await doFirstStep(ana);
+	await ana.addInitScript(() => {
+		navigator.storage.persist = () => Promise.resolve(document.body.toggleAttribute('data-persists'));
+	});
+	await ana.reload();
+	await says(ana, '.note', t.handIn.reminder);
+	await ana.locator('[data-persists]').waitFor();
+	await goTo(ana, `#/class/${writePlan({ ...PLAN, title: 'Week 4' })}`);
+	await says(ana, 'main', t.join.replaces('Ana Müller'));
+	const file = await saved(ana, t.handIn.save);
+	await says(ana, CARD, t.handIn.saved);
+	const { learner: owner, attempts } = JSON.parse(file) as { learner: object; attempts: object };
+	expect(owner).toMatchObject({ name: 'Ana Müller', number: '007' });
+
+	// A namesake on the same computer has her own work, and can correct her number.
+	await goTo(ana, '#/class/new');
+	await says(ana, 'h1', t.join.newLearner);
+	await signIn(ana, 'Ana Müller', '00');
+	await says(ana, CARD, t.handIn.total(0, 20));
+	await goTo(ana, '#/class/learners');
+	await ana.getByLabel(t.join.numberOf('Ana Müller')).fill('008');
+	for (const number of ['007', '008']) await says(ana, 'main ul', `Ana Müller (${number})`);
+	await ana.context().close();
+
+	for (const hasWork of [false, true]) {
+		const page = await learner('Ana Mueller');
+		if (hasWork) await doFirstStep(page);
+		await page
+			.locator('input[type=file]')
+			.first()
+			.setInputFiles({ name: 'ana.json', mimeType: 'application/json', buffer: Buffer.from(file) });
+		await answer(page, t.owner.title('Ana Müller'), t.owner.yes('Ana Müller'));
+		await page.getByText(en.learner.as('Ana Müller', 'Networks')).waitFor();
+		await says(page, CARD, t.handIn.total(1.67, 20));
+		const again = await saved(page, t.handIn.save);
+		expect(JSON.parse(again)).toMatchObject({ learner: owner, attempts });
+		expect(again).not.toContain('"from"');
+		await goTo(page, '#/class/learners');
+		await says(page, 'h1', t.join.who);
+		expect(await page.getByText(t.join.goOn('Ana Mueller')).count()).toBe(Number(hasWork));
+		await page.context().close();
+	}
+});

@@ -1,0 +1,153 @@
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { chromium, type Page } from 'playwright';
+import { expect, it, onTestFinished } from 'vitest';
+import { NEVER_CHANGES } from '../../../src/common/site-files.ts';
+import { signedFile } from '../../../src/classroom/progress/checksum.ts';
+import { findHeadlessChromium } from '../../harness/install/chromium.ts';
+import { classTexts as t } from '../../../src/languages/en/class.ts';
+import { page as en } from '../../../src/languages/en/page.ts';
+import { playClass } from '../../cli/class/play-class.ts';
+import { startClass } from '../../cli/class/running.ts';
+import { axe, enterTerminal, prompted, shows, typeLine, useSite } from '../support/site.ts';
+import { WAIT_TIMEOUT_MS, waitForPage } from '../support/waits.ts';
+import { TEST_FLAGS } from '../support/chromium.ts';
+
+const site = useSite().withoutMotion();
+const press = (page: Page, name: string): Promise<void> =>
+	page.getByRole('button', { name, exact: true }).first().click();
+const says = (page: Page, selector: string, text: string): Promise<void> =>
+	expect.poll(async () => (await page.locator(selector).allTextContents()).join().replace(/\s+/g, ' ')).toContain(text);
+const votes = (page: Page) => expect.poll(() => page.locator('#answers b').allTextContents());
+
+it('a teacher follows two learners over plain http, brings them to a step, and loses nothing in a crash', async () => {
+	const folder = mkdtempSync(join(tmpdir(), 'swarmlab-live-'));
+	const file = join(folder, 'class.jsonl');
+	const argv = ['lessons/first-swarm', 'lessons/access-mesh', '--file', file, '--address', 'room.test'];
+	// Under this name, loopback is as insecure for the browser as a laptop in the room.
+	const args = [...TEST_FLAGS, '--no-proxy-server', '--host-resolver-rules=MAP room.test 127.0.0.1'];
+	const browser = await chromium.launch({ executablePath: findHeadlessChromium()!, args });
+	let server = await startClass(...argv, '--name', 'Networks');
+	onTestFinished(async () => {
+		await browser.close();
+		await server.stop();
+		rmSync(folder, { recursive: true });
+	});
+	const open = async (address: string, loaded = new Set<string>()): Promise<Page> => {
+		const page = await browser.newPage({
+			reducedMotion: site.reducedMotion,
+			viewport: { width: 1440, height: 900 },
+			locale: 'en-US'
+		});
+		page.setDefaultTimeout(WAIT_TIMEOUT_MS);
+		page.on('pageerror', (error) => site.complaints.push(String(error)));
+		page.on('requestfinished', (request) => loaded.add(new URL(request.url()).pathname.slice(1)));
+		await page.goto(address);
+		return page;
+	};
+
+	const teacher = await open(server.teacher);
+	expect(await teacher.getByLabel(t.live.link).inputValue()).toBe(server.link);
+	expect(teacher.url()).not.toContain(server.secret);
+	const loaded = new Set<string>();
+	const ana = await open(server.link, loaded);
+	const ben = await open(server.link);
+	expect(await ana.evaluate(() => isSecureContext)).toBe(false);
+	await says(ana, 'main', t.live.sent);
+	expect([...loaded].filter((path) => path.endsWith('/work'))).toEqual([]);
+	for (const [page, name] of [
+		[ana, 'Ana'],
+		[ben, '<b>Ben</b>']
+	] as const) {
+		await page.getByLabel(t.join.name).fill(name);
+		await press(page, t.join.start);
+		await says(teacher, '#room', name);
+	}
+	await press(teacher, t.plan.title);
+	await teacher.getByLabel(t.plan.name).pressSequentially('Friday ');
+	await says(ben, '#live', t.live.inside('Friday Networks'));
+
+	// Ana opens her first lesson while the server is gone.
+	const files = Object.keys((await (await fetch(new URL('/files.json', server.base))).json()) as object);
+	await expect.poll(() => files.filter((name) => NEVER_CHANGES.test(name) && !loaded.has(name))).toEqual([]);
+	await server.stop('SIGKILL');
+	await ana.evaluate(() => (location.hash = '#/lesson/first-swarm'));
+	await enterTerminal(ana, 'mgr1');
+	await prompted(ana, 'mgr1');
+	await typeLine(ana, 'docker swarm init # private');
+	await shows(ana, 'mgr1', 'Swarm initialized');
+	await says(ana, '#live', t.live.trouble.lost);
+	await says(teacher, '#room', t.live.stopped);
+	server = await startClass(...argv, '--port', server.port);
+	await says(teacher, '.group:has-text("Create a swarm")', `Ana ${t.legend.done}`);
+	await teacher.reload();
+	await says(teacher, 'h1', 'Friday Networks');
+
+	await press(teacher, t.lead.title);
+	await teacher.locator('.panel select').first().selectOption('first-swarm');
+	await teacher.locator('.panel select').last().selectOption('lose');
+	await press(teacher, en.stepLink.bring);
+	for (const page of [ana, ben]) await says(page, '#live', t.live.offer('Your first swarm', 'Cut the power'));
+	await site.picture(ana, 'live/offer');
+	await press(ana, t.live.go);
+	await says(teacher, '.group:has-text("Cut the power")', 'Ana');
+	await waitForPage(ana);
+	await ana.locator('.choices [role=radio]').nth(1).click();
+	await press(ana, en.predict.keep);
+	await votes(teacher).toEqual(['0', '1', '0']);
+	expect(await ana.locator('#live .note').count()).toBe(0);
+	expect(readFileSync(file, 'utf8')).not.toContain('private');
+	expect(await axe(teacher)).toEqual([]);
+
+	await ben.evaluate(() => (location.hash = '#/class/teacher=guess'));
+	await says(ben, 'main', t.live.needsSecret);
+	expect(await ben.locator('main').textContent()).not.toContain('Ana');
+	await ben.evaluate(() => (location.hash = '#/class/learners'));
+	await press(ben, t.join.leave('Friday Networks'));
+	await says(ben, '#live', t.live.outside('Friday Networks'));
+});
+
+it('200 learners lose nothing when the server is killed, and cannot get at each other', async () => {
+	const outcome = await playClass(await site.browser.newPage(), 200, 2);
+	console.log(outcome);
+	expect(outcome).toMatchObject({ lost: 0, unseen: 0, attempts: 440, breaches: 0 });
+	expect(outcome.changes).toBeGreaterThan(200);
+});
+
+it('without a server, the class page keeps its table, answers and roster, and loads nothing for live classes', async () => {
+	const page = await site.open('#/class');
+	const requests: string[] = [];
+	page.on('request', (request) => requests.push(request.url()));
+	const give = (name: string, buffer: Buffer): Promise<void> =>
+		page.locator('main input[multiple]').setInputFiles({ name, mimeType: 'text/plain', buffer });
+	const progress = {
+		step: 'lose',
+		done: ['lose'],
+		assisted: [],
+		answers: { 'lose/predict': { choice: 2, sure: 'guess' as const } }
+	};
+	await give(
+		'a.json',
+		Buffer.from(
+			signedFile({ 'first-swarm': progress }, { learner: { id: '1', name: 'Jose Lima' }, open: 'first-swarm' })
+		)
+	);
+	await says(page, 'tbody', 'Jose Lima');
+	await give('roster.csv', Buffer.from('Surname;First name\r\nLima;José\r\nMüller;Ben\r\n', 'latin1'));
+	await says(page, '#attendance', 'Ben Müller');
+	expect(await axe(page)).toEqual([]);
+	await page.reload();
+	await says(page, 'tbody', t.table.where('Your first swarm', 5));
+	await says(page, '#attendance', `${t.names.missing(1, 2)} Ben Müller`);
+	// The third choice in the file is shown first.
+	await votes(page).toEqual(['1', '0', '0']);
+	expect(await page.locator('#answers article li').first().textContent()).toContain('None');
+	expect(await page.locator('#answers article').textContent()).not.toMatch(/Expected|Jose/);
+	for (const label of [t.answers.showRight, t.answers.showNames]) await page.getByLabel(label).check();
+	for (const text of [t.answers.right, 'Jose Lima']) await says(page, '#answers article', text);
+	await press(page, t.clear);
+	await page.reload();
+	await says(page, '#attendance', t.names.missing(2, 2));
+	expect(requests.filter((url) => /\/live(\/|-(?!screens))/.test(url))).toEqual([]);
+});

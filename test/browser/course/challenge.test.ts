@@ -1,0 +1,107 @@
+import { expect, it } from 'vitest';
+import { page as words } from '../../../src/languages/en/page.ts';
+import { testing } from '../../../src/languages/en/testing.ts';
+import { axe, useSite } from '../support/site.ts';
+
+const site = useSite().withoutMotion();
+
+const DEPLOY = 'docker stack deploy --prune -c staff/compose.yaml -c staff/compose.prod.yaml staff';
+
+it("tests a challenge on a copy, shows why it has failed, and leaves the learner's cluster alone", async () => {
+	const page = await site.open('#/lesson/ship-changes/staff');
+	const run = async (line: string): Promise<string> =>
+		(await page.evaluate((text) => window.swarmlab.run(text, { node: 'mgr1' }), line)).stdout;
+	const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
+	const goals = page.locator('#goals');
+	const finished = goals.getByText(words.goals.lessonDone);
+	await goals.getByText(testing.later(2)).waitFor();
+	await run(`. staff/.env; export TEA_A TEA_B; ${DEPLOY.replace('prod', 'dev')}`);
+	await run(`${DEPLOY}; docker service rm staff_redis`);
+	await page.evaluate(() => window.swarmlab.speed(10));
+	await goals.getByText('A vote on port 8091 failed').waitFor();
+	await page.evaluate(() => window.swarmlab.speed(1));
+	expect(await finished.count()).toBe(0);
+	await site.picture(page, 'challenge/failed');
+
+	await press(testing.watch);
+	await goals.getByText('curl: (22)').waitFor();
+	await page.locator('#time-status', { hasText: words.live.paused }).waitFor();
+	expect(await page.getByRole('button', { name: /^(Back to|Go on from)/ }).allInnerTexts()).toEqual([testing.back]);
+	expect(await goals.locator('[data-reached]').count()).toBeGreaterThan(0);
+	expect(await axe(page)).toEqual([]);
+	await site.picture(page, 'challenge/copy');
+	const recorded = async (): Promise<string> => JSON.stringify(await page.evaluate(() => window.swarmlab.recording()));
+	await page.reload();
+	await goals.getByText(testing.copy).waitFor();
+	await expect.poll(recorded).toContain('vote=a');
+	await press(testing.back);
+	await page.getByRole('button', { name: testing.watch }).waitFor();
+	expect(await recorded()).not.toContain('vote=a');
+
+	// A test can read files that no goal names, so an edit to any file runs it again.
+	await page.keyboard.press('Alt+o');
+	await page.getByPlaceholder('compose.yaml').fill('notes.txt');
+	await page.keyboard.press('Enter');
+	await page.locator('#editor .cm-content:focus').fill('Try again');
+	await expect.poll(recorded).toMatch(/Try again.*test:begun/);
+
+	await run(DEPLOY);
+	await page.evaluate(() => window.swarmlab.speed(10));
+	await finished.waitFor();
+	await page.reload();
+	await finished.waitFor();
+	await run('docker stack rm staff');
+	await finished.waitFor({ state: 'detached' });
+});
+
+it("doesn't make anybody wait for a lesson's set-up", async () => {
+	const page = await site.open('#/lesson/ship-updates');
+	// At this speed, it would take six minutes.
+	await page.locator('#lesson .command > .body').waitFor();
+	await page.evaluate(() => window.swarmlab.speed(0.1));
+	await page.locator('#lesson .command > .body').click();
+	await page.locator('#lesson .command.typed').waitFor();
+	await page.keyboard.press('Enter');
+	await page.locator('#goals').getByText(words.goals.stepDone).waitFor();
+});
+
+it("gives no tick for a solution that's undone while it's being tested", async () => {
+	const page = await site.open('#/lesson/first-swarm/back');
+	const goals = page.locator('#goals');
+	const finished = goals.getByText(words.goals.lessonDone);
+	await page.getByText('All six').click();
+	await page.evaluate(async () => {
+		await window.swarmlab.fault('power on wrk2');
+		window.swarmlab.speed(10);
+		await window.swarmlab.run('sleep 30', { node: 'mgr1' });
+	});
+	// A script in the page can't be too late, however fast the test is.
+	const undone = page.evaluate(async (running) => {
+		await new Promise<void>((resolve) => {
+			new MutationObserver(() => {
+				if (document.getElementById('test-status')?.textContent.includes(running)) resolve();
+			}).observe(document.body, { subtree: true, childList: true, characterData: true });
+		});
+		document.querySelector<HTMLElement>('[aria-label^="Undo the last"]')!.click();
+	}, testing.running);
+	await page.evaluate(() => window.swarmlab.run('docker service scale -d web=9', { node: 'mgr1' }));
+	await undone;
+	const redo = page.getByRole('button', { name: words.timeMachine.redo, exact: true });
+	await redo.waitFor();
+	await goals.getByText(testing.later(1)).waitFor();
+	await page.waitForTimeout(3000);
+	expect(await finished.count()).toBe(0);
+	await redo.click();
+	await finished.waitFor();
+});
+
+it('says how long a goal still has to wait', async () => {
+	const page = await site.open('#/lesson/ship-database/name');
+	await page.evaluate(async () => {
+		await window.swarmlab.run('docker service update -d --env-add WORDPRESS_DB_HOST=db shop_blog', { node: 'mgr1' });
+	});
+	const waiting = page.locator('#goals').getByText(/you'll reach this goal in [1-5] s/);
+	await waiting.waitFor();
+	await site.picture(page, 'challenge/waiting');
+	await waiting.waitFor({ state: 'detached' });
+});

@@ -1,0 +1,39 @@
+import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { cheatSheet as words } from '../../../src/languages/en/cheat-sheet.ts';
+import { page as en } from '../../../src/languages/en/page.ts';
+import { LANGUAGES } from '../../../src/core/locale/languages.ts';
+import { axe, isFocused, OUTPUT, useSite } from '../support/site.ts';
+
+const site = useSite();
+
+it('is reached from a lesson and through the search, and leads to a step', async () => {
+	const page = await site.open('#/lesson/first-swarm');
+	await page.locator('#lesson .stuck').click();
+	await page.getByRole('menuitem', { name: en.top.cheatSheet }).click();
+	await page.getByRole('heading', { name: words.title }).waitFor();
+	expect(page.url()).toMatch(/#\/cheat-sheet$/);
+	expect(await axe(page)).toEqual([]);
+
+	await page.keyboard.press('/');
+	await page.keyboard.type('swarm unlock-key');
+	await page.locator('dialog a[href^="#/cheat-sheet/"]').first().waitFor();
+	await page.locator('dialog a[href="#/cheat-sheet/docker-swarm-unlock-key"]').press('Enter');
+	const entry = page.locator('[data-entry=docker-swarm-unlock-key]');
+	await expect.poll(() => isFocused(entry)).toBe(true);
+	const title = await entry.locator('.step').textContent();
+	await page.keyboard.press('Enter');
+	await expect.poll(() => page.locator('#lesson h1').textContent()).toBe(title);
+});
+
+it.each(LANGUAGES)('fits a phone, and prints on two pages of A4 and of Letter (%s)', async (locale) => {
+	const page = await site.open('#/cheat-sheet', { locale, viewport: { width: 320, height: 700 }, colorScheme: 'dark' });
+	await page.waitForSelector('[data-entry]');
+	expect(await page.locator('main').evaluate((main) => main.scrollWidth - main.clientWidth)).toBe(0);
+	mkdirSync(OUTPUT, { recursive: true });
+	for (const format of ['A4', 'Letter']) {
+		const pdf = await page.pdf({ format, path: join(OUTPUT, `cheat-sheet-${locale}-${format}.pdf`) });
+		expect(pdf.toString('latin1').match(/\/Type \/Page\b/g), format).toHaveLength(2);
+	}
+});

@@ -1,0 +1,50 @@
+import { buffer } from 'node:stream/consumers';
+import { strFromU8, unzipSync } from 'fflate';
+import { expect, it } from 'vitest';
+import { stepFiles as en } from '../../../src/languages/en/step-files.ts';
+import { stepFiles as zhCN } from '../../../src/languages/zh-CN/step-files.ts';
+import { axe, useSite } from '../support/site.ts';
+import { byTier } from '../../tiers.ts';
+
+const site = useSite().withoutMotion();
+
+const LOOKS = [
+	['en-US', 1440, 'light', en.checklist],
+	['zh-CN', 390, 'dark', zhCN.checklist]
+] as const;
+
+it.each(LOOKS.slice(0, byTier(1, 2)))(
+	'the checklist prints on one page (%s)',
+	async (locale, width, colorScheme, t) => {
+		const page = await site.open('#/lesson/live-running/checklist', {
+			locale,
+			colorScheme,
+			viewport: { width, height: 900 }
+		});
+		await page.getByRole('button', { name: t.print }).waitFor();
+		expect(await page.getByRole('button', { name: t.download }).count()).toBe(0);
+		expect(await axe(page)).toEqual([]);
+		await site.picture(page, `checklist/${locale}`);
+
+		// Without a window, the dialog would close at once.
+		await page.evaluate(() => void (window.print = () => {}));
+		for (const format of ['A4', 'Letter']) {
+			await page.getByRole('button', { name: t.print }).click();
+			const pdf = await page.pdf({ format, path: `test/output/browser/checklist/${locale}.pdf` });
+			expect(pdf.toString('latin1').match(/\/Type \/Page\b/g), format).toHaveLength(1);
+		}
+	}
+);
+
+it("a project's download is one folder, with a README in the learner's language", async () => {
+	const page = await site.open('#/lesson/live-project/checklist', { locale: 'zh-CN' });
+	const button = page.getByRole('button', { name: zhCN.checklist.folder });
+	const [download] = await Promise.all([page.waitForEvent('download'), button.click()]);
+	const files = unzipSync(await buffer(await download.createReadStream()));
+	expect(download.suggestedFilename()).toBe('live-project.zip');
+	expect(strFromU8(files['live-project/README.md']!)).toMatch(/需要修改的地方[^]*影院/);
+	expect(strFromU8(files['live-project/setup.sh']!)).toContain('--token __MANAGER_TOKEN__');
+	expect(strFromU8(files['live-project/files/laptop/stack.yaml']!)).toContain('tickets.__DOMAIN__');
+	expect(await axe(page)).toEqual([]);
+	await site.picture(page, 'checklist/download');
+});

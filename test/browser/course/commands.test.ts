@@ -1,0 +1,221 @@
+import { describe, expect, it } from 'vitest';
+import { page as en } from '../../../src/languages/en/page.ts';
+import { pauseClock } from '../support/waits.ts';
+import { enterTerminal, isFocused, prompted, screen, shows, typeLine, useSite } from '../support/site.ts';
+
+/** Commands of the lesson: the first click types, the second runs; so does Enter. */
+const site = useSite().withoutMotion();
+
+describe('a command of the lesson', () => {
+	it('is typed into the terminal it is for by the first click, and runs at the second', async () => {
+		const page = await site.open('#/lesson/pi-swarm-mode/join');
+		await enterTerminal(page, 'pi6');
+		const command = page.locator('.command .body').filter({ hasText: 'docker swarm join pi6:2377' });
+		await command.click();
+		await shows(page, 'pi1', /root@pi1 \$ docker swarm join pi6:2377$/);
+		expect(await page.locator('[role=tab][data-machine=pi1]').getAttribute('aria-selected')).toBe('true');
+		expect(await screen(page, 'pi6')).not.toContain('join');
+		expect(await command.textContent()).toContain(en.command.again);
+		await command.click();
+		await shows(page, 'pi1', 'This node joined a Swarm as a worker.');
+		await expect.poll(() => command.getAttribute('aria-label')).toMatch(/\. done$/);
+		// The click has moved the focus to that terminal.
+		await typeLine(page, 'hostname');
+		await shows(page, 'pi1', /hostname\npi1\n/);
+	});
+
+	it('is typed and run by Enter without a mouse, and keeps the focus', async () => {
+		const page = await site.open('#/lesson/pi-swarm-mode/version');
+		const command = page.locator('.command .body').first();
+		await command.focus();
+		await page.keyboard.press('Enter');
+		await shows(page, 'pi6', /docker version$/);
+		await page.keyboard.press('Enter');
+		await shows(page, 'pi6', 'OS/Arch:      linux/arm');
+		expect(await isFocused(command)).toBe(true);
+		await expect.poll(() => page.locator('.goals li').textContent()).toContain('reached');
+	});
+
+	it('runs by Enter in the terminal after one click, since the click gives it the focus', async () => {
+		const page = await site.open('#/lesson/pi-swarm-mode/version');
+		await page.locator('.command .body').first().click();
+		await shows(page, 'pi6', /docker version$/);
+		await page.keyboard.press('Enter');
+		await shows(page, 'pi6', 'linux/arm');
+	});
+
+	it('takes the place of what stood in the line', async () => {
+		const page = await site.open('#/lesson/pi-swarm-mode/version');
+		await enterTerminal(page, 'pi6');
+		await page.keyboard.type('rm -rf half a line');
+		await page.locator('.command .body').first().click();
+		await shows(page, 'pi6', /^root@pi6 \$ docker version$/);
+	});
+
+	it('is complete in a terminal that nobody had opened, after its step was skipped', async () => {
+		const page = await site.open('#/lesson/first-swarm/join');
+		await prompted(page, 'mgr1');
+		await page.locator('#lesson .stuck').click();
+		await page.getByRole('menuitem', { name: en.step.nextAnyway }).click();
+		await expect.poll(() => page.locator('#lesson h1').textContent()).not.toBe('Add two machines');
+		const { stdout } = await page.evaluate(() => window.swarmlab.run('docker swarm join-token -q worker'));
+		await page.locator('[role=tab][data-machine=wrk1]').click();
+		const shown = async (): Promise<string> => (await screen(page, 'wrk1')).replaceAll('\n', '');
+		await expect.poll(shown).toContain(`docker swarm join --token ${stdout.trim()} 192.168.1.1:2377This node joined`);
+	});
+
+	it('says which program is waiting for input, offers to quit it, and is typed then', async () => {
+		const page = await site.open('#/lesson/pi-swarm-mode/version');
+		const command = page.locator('.command .body').first();
+		await enterTerminal(page, 'pi6');
+		await typeLine(page, 'cat');
+		await expect.poll(() => command.textContent()).toContain(en.command.held('cat'));
+		await command.click();
+		await page
+			.locator('#lesson')
+			.getByRole('button', { name: en.command.quit('cat') })
+			.click();
+		await shows(page, 'pi6', /docker version$/);
+		expect(await screen(page, 'pi6')).toMatch(/cat\n+\^C/);
+	});
+
+	it("isn't typed later if the learner has taken over the busy terminal", async () => {
+		const page = await site.open('#/lesson/pi-swarm-mode/version');
+		const command = page.locator('.command .body').first();
+		await enterTerminal(page, 'pi6');
+		await typeLine(page, 'ping pi1');
+		await shows(page, 'pi6', '64 bytes');
+		await command.click();
+		await page.locator('#lesson').getByText(en.command.queued.trim()).waitFor();
+		await page.keyboard.press('Control+C');
+		await shows(page, 'pi6', /root@pi6 \$$/);
+		await typeLine(page, 'hostname');
+		await shows(page, 'pi6', /\$ hostname\npi6\nroot@pi6 \$$/);
+	});
+
+	it('says how it failed where it fails, and that is no error of the page', async () => {
+		const page = await site.open('#/lesson/pi-swarm-mode/info');
+		await page.getByRole('button', { name: 'Skip', exact: true }).click();
+		const command = page.locator('.command .body').filter({ hasText: 'docker node ls' });
+		// It only appears after the commands before it.
+		expect(await command.count()).toBe(0);
+		for (const node of ['pi6', 'pi1'])
+			await page.evaluate((on) => window.swarmlab.run('docker info', { node: on }), node);
+		await command.click();
+		await command.click();
+		await expect.poll(() => command.textContent()).toContain('failed, as expected');
+		expect(await command.locator('.exit').count()).toBe(0);
+		await shows(page, 'pi1', /Error response from daemon: .*manager/);
+		// A failure that the step doesn't intend has its exit code.
+		await page.evaluate(() => window.swarmlab.fault('stop pi1'));
+		await page.evaluate(() => window.swarmlab.run('docker info', { node: 'pi1' }));
+		await expect.poll(() => page.locator('.command .exit').allTextContents()).toEqual(['exit 1']);
+	});
+
+	it('types a loop of several words as one line', async () => {
+		const page = await site.open('#/lesson/pi-swarm-mode/five');
+		await page.getByRole('button', { name: 'Skip', exact: true }).click();
+		const command = page.locator('.command .body').filter({ hasText: 'for i in' });
+		await command.click();
+		await command.click();
+		await expect.poll(async () => (await screen(page, 'pi6')).match(/^I'm [0-9a-f]{12}$/gm) ?? []).toHaveLength(5);
+		await expect.poll(() => page.locator('.goals li').textContent()).toContain('reached');
+	});
+});
+
+describe('a learner who has misspelt an image', () => {
+	it('is told why the command hangs, and gets on without losing anything', async () => {
+		const page = await site.open('#/lesson/first-swarm/service');
+		const next = page.locator('#lesson footer .next');
+		const goals = page.locator('#lesson .goals');
+		const news = page.locator('#lesson-news');
+		const title = await page.locator('#lesson h1').textContent();
+		const place = await next.boundingBox();
+		await enterTerminal(page, 'mgr1');
+		await typeLine(page, 'docker service create --name web ngnix');
+		const note = page.locator('#terminal .hanging');
+		await expect.poll(() => note.textContent()).toContain("can't pull the image ngnix:latest");
+		await expect.poll(() => news.textContent()).toContain(en.goals.notYet);
+		await next.click({ force: true });
+		await page.getByRole('status').getByText(en.step.notOver).waitFor();
+		await note.getByRole('button', { name: en.command.stop }).click();
+		await shows(page, 'mgr1', /root@mgr1 \$$/);
+
+		await page.locator('#lesson .stuck').click();
+		await page.getByRole('menuitem', { name: en.step.again }).click();
+		await page.getByRole('button', { name: en.step.kept.back }).click();
+		await shows(page, 'mgr1', 'ngnix');
+		await page.locator('#lesson .stuck').click();
+		await page.getByRole('menuitem', { name: en.step.stuck.undo }).click();
+		await expect.poll(() => screen(page, 'mgr1')).not.toContain('ngnix');
+		// The terminal changes before the undo is over, and its end forgets which card was clicked.
+		await page.getByRole('button', { name: /^Redo/ }).waitFor();
+
+		const command = page.locator('.command .body').first();
+		await command.click();
+		await command.click();
+		await page.locator('.skip-wait').waitFor();
+		// At this speed, the test would give up long before the command has ended by itself.
+		await page.evaluate(() => window.swarmlab.speed(0.1));
+		const skip = async (): Promise<string> => {
+			await page.evaluate(() => document.querySelector<HTMLElement>('.skip-wait')?.click());
+			return screen(page, 'mgr1');
+		};
+		await expect.poll(skip).toContain('converged');
+		await page.evaluate(() => window.swarmlab.speed(1));
+		await page.locator('[role=tab][data-pane=web]').click();
+		await page.locator('.web form .button').click();
+		await expect.poll(() => next.getAttribute('aria-disabled')).toBe('false');
+		expect(await goals.textContent()).toContain(en.goals.stepDone);
+		await expect.poll(() => news.textContent()).toContain(en.goals.stepDone);
+		expect(await next.boundingBox()).toEqual(place);
+		expect(await page.locator('#lesson h1').textContent()).toBe(title);
+	});
+});
+
+describe('Next', () => {
+	it('only passes one step at a double tap, also if the next one is done already', async () => {
+		const page = await site.open('#/lesson/first-swarm/service');
+		for (const step of [2, 1]) {
+			await page.locator('#lesson .back').click();
+			await page.getByText(en.step.of(step, 6)).waitFor();
+		}
+		const next = page.locator('#lesson footer .next');
+		await next.click({ trial: true });
+		// Both taps in the page, so that a slow test can't stretch the time between them.
+		await next.evaluate(async (button: HTMLElement) => {
+			button.click();
+			await new Promise((resolve) => setTimeout(resolve, 250));
+			button.click();
+		});
+		await next.click({ trial: true });
+		expect(await page.locator('#lesson .progress').textContent()).toContain(en.step.of(2, 6));
+	});
+});
+
+describe('the terminals', () => {
+	it('keep what each of them shows while another one is looked at', async () => {
+		const page = await site.open('#/lesson/pi-swarm-mode/version');
+		await enterTerminal(page, 'pi6');
+		await typeLine(page, 'echo six');
+		await enterTerminal(page, 'pi1');
+		await typeLine(page, 'echo one');
+		await shows(page, 'pi1', 'root@pi1 $ echo one\none\nroot@pi1 $');
+		await expect.poll(() => screen(page, 'pi6')).toBe('root@pi6 $ echo six\nsix\nroot@pi6 $');
+	});
+
+	it('tell that a terminal out of sight has printed something', async () => {
+		const page = await site.open('#/lesson/pi-swarm-mode/version');
+		await enterTerminal(page, 'pi6');
+		await prompted(page, 'pi6');
+		// The output must not arrive before the other terminal is open.
+		await pauseClock(page);
+		await typeLine(page, 'sleep 1; echo ready');
+		await enterTerminal(page, 'pi1');
+		await page.evaluate(() => window.swarmlab.play());
+		const tab = page.locator('[role=tab][data-machine=pi6]');
+		await expect.poll(() => tab.getAttribute('aria-label')).toBe('pi6, new output');
+		await tab.click();
+		await expect.poll(() => tab.getAttribute('aria-label')).toBe('pi6');
+	});
+});

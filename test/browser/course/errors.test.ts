@@ -1,0 +1,53 @@
+import { expect, it } from 'vitest';
+import { errors as words } from '../../../src/languages/en/errors.ts';
+import { page as en } from '../../../src/languages/en/page.ts';
+import { axe, enterTerminal, shows, typeLine, useSite } from '../support/site.ts';
+
+const site = useSite().withoutMotion();
+
+it('leads from a pasted error to a cluster with it, where the fix works and other errors are offered', async () => {
+	const page = await site.open('#/');
+	await page.getByRole('link', { name: en.top.errors }).click();
+	await page.waitForURL(/errors\.html$/);
+	await page.getByLabel(words.field).fill('segmentation fault');
+	await page.locator('[data-result=none]').waitFor();
+	await page.getByLabel(words.field).fill(`Creating service a_b\nport '443' is already in use by service 'x_y' (k3j)`);
+	await page.locator('#matches a').first().click();
+	await page.locator('#port-in-use:target').getByRole('link', { name: words.see }).click();
+	await page.locator('#lesson .command').first().waitFor();
+	await shows(page, 'mgr1', "port '80' is already in use");
+	await page.reload();
+	await page.locator('#lesson .command').first().waitFor();
+	await shows(page, 'mgr1', "port '80' is already in use");
+	for (const card of await page.locator('#lesson .command').all()) {
+		await card.locator('button.body').click();
+		await card.and(page.locator('.typed')).waitFor();
+		await page.keyboard.press('Enter');
+		await card.locator('.check').waitFor();
+	}
+	expect(await page.evaluate(() => Object.keys(localStorage).filter((key) => key.includes('progress')))).toEqual([]);
+
+	await enterTerminal(page, 'mgr1');
+	await typeLine(page, 'docker swarm init');
+	const offer = page.getByRole('link', { name: words.offer });
+	expect(await offer.getAttribute('href')).toBe('errors.html#already-in-a-swarm');
+	expect(await axe(page)).toEqual([]);
+	await typeLine(page, 'docker node ls');
+	await offer.waitFor({ state: 'detached' });
+
+	await page.getByRole('button', { name: en.search.title }).click();
+	await page.getByLabel(en.search.field).fill('context deadline exceeded');
+	expect(await page.locator('dialog [data-stop]').first().getAttribute('href')).toBe('errors.html#deadline-exceeded');
+	await page.getByLabel(en.search.field).fill('error: the service has caught fire');
+	await page.locator('dialog .results').getByText(words.notFound).waitFor();
+});
+
+it('can be read on a phone without JavaScript', async () => {
+	const page = await site.browser.newPage({ javaScriptEnabled: false, viewport: { width: 390, height: 800 } });
+	await page.goto(`${site.origin}/errors.zh-CN.html#no-leader`);
+	expect(await page.locator('article:target').innerText()).toMatch(
+		/does not have a leader[^]*常见原因[^]*systemctl start docker/
+	);
+	expect(await page.locator('textarea').isVisible()).toBe(false);
+	expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+});

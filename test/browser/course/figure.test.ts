@@ -1,0 +1,182 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { BrowserContextOptions, Locator, Page } from 'playwright';
+import { afterAll, expect, it } from 'vitest';
+import { figuresOf, type Setting } from '../../../src/core/lesson/figure/figure.ts';
+import { outcomeOf } from '../../../src/core/lesson/figure/outcome.ts';
+import '../../../src/common/eager-world.ts';
+import { playFigure } from '../../../src/core/lesson/figure/play-now.ts';
+import { figure as en } from '../../../src/languages/en/figure.ts';
+import { findLessons, readLesson } from '../../../src/site/find-lessons.ts';
+import { swarmlab } from '../../cli/swarmlab.ts';
+import { axe, shows, textOf, useSite } from '../support/site.ts';
+import { waitForPage } from '../support/waits.ts';
+
+/** Figures as readers use them, here in an author's own lesson. */
+const FOLDER = 'test/testdata/lessons/with-figures';
+const root = mkdtempSync(join(tmpdir(), 'swarmlab-figures-'));
+afterAll(() => rmSync(root, { recursive: true }));
+const site = useSite(async () => {
+	expect(await swarmlab('site', FOLDER, '--out', root)).toMatchObject({ code: 0, stderr: '' });
+	return root;
+});
+const { files, course } = findLessons([FOLDER]);
+const figures = figuresOf(readLesson(files[0]!, course));
+
+function inNode(id: string, setting: Setting, presses: string[] = []): string {
+	const figure = figures.find((one) => one.id === id)!;
+	return outcomeOf(figure, playFigure(figure, setting, presses).facts()).result;
+}
+
+async function open(step: string, options: BrowserContextOptions = {}): Promise<{ page: Page; figure: Locator }> {
+	const page = await site.open(`#/lesson/with-figures/${step}`, { reducedMotion: 'reduce', ...options });
+	return { page, figure: page.locator('#lesson figure[data-state]') };
+}
+
+const reaches = (figure: Locator, state: string): Promise<void> =>
+	expect.poll(() => figure.getAttribute('data-state')).toBe(state);
+const text = async (figure: Locator, part: string): Promise<string> =>
+	(await figure.locator(part).innerText()).replace(/\s+/g, ' ').trim();
+const button = (figure: Locator, name: string): Locator => figure.getByRole('button', { name, exact: true });
+
+it('works with the keyboard, keeps the previous result, and says when the goal is reached', async () => {
+	const { page, figure } = await open('health');
+	const [off, on] = [0, 1].map((health) => inNode('ready', { health }));
+	expect(off).not.toBe(on);
+	expect(await text(figure, '.result')).toBe(off);
+	expect(await axe(page)).toEqual([]);
+	await page.emulateMedia({ reducedMotion: 'reduce' });
+
+	await figure.getByRole('radio', { checked: true }).press('ArrowRight');
+	await reaches(figure, 'ended');
+	expect(await text(figure, '.result')).toBe(on);
+	expect(await text(figure, '.previous')).toBe(`Before (Health check: off) ${off}`);
+	expect(await text(figure, 'mark')).toMatch(/^--health-cmd/);
+	expect(await text(figure, '.results [role=status]')).toContain(`${on} ${en.reached}`);
+
+	await page.keyboard.press('Tab');
+	await page.keyboard.press('Tab');
+	await page.keyboard.press('Space');
+	await figure.getByRole('table').first().waitFor();
+	expect(await text(figure, 'pre')).toContain('mgr1$ docker service update -d --image shop:2 web');
+	expect(await axe(page)).toEqual([]);
+	await site.picture(page, 'figure/lesson');
+});
+
+it('plays once by itself, silently and at one height, and only while it can be seen', async () => {
+	const { page, figure } = await open('health', { reducedMotion: 'no-preference' });
+	const heights = await figure.evaluateHandle((element: HTMLElement) => {
+		const seen = new Set<number>();
+		new ResizeObserver(() => seen.add(element.offsetHeight)).observe(element);
+		return seen;
+	});
+	await reaches(figure, 'playing');
+	await figure.evaluate((element) => (element.style.translate = '0 300vh'));
+	await expect
+		.poll(async () => {
+			const clock = await text(figure, '.clock');
+			await page.waitForTimeout(700);
+			return clock === (await text(figure, '.clock'));
+		})
+		.toBe(true);
+	await figure.evaluate((element) => (element.style.translate = ''));
+	await reaches(figure, 'ended');
+	expect(await text(figure, '.result')).toBe(inNode('ready', { health: 0 }));
+	expect(await heights.evaluate((seen) => [...seen])).toHaveLength(1);
+	expect(await text(figure, '.results [role=status]')).toBe('');
+	expect(await figure.locator('.previous').count()).toBe(0);
+});
+
+it('follows a slider and a button in quick succession, on a phone', async () => {
+	const { page, figure } = await open('spreading', {
+		locale: 'zh-CN',
+		colorScheme: 'dark',
+		viewport: { width: 390, height: 800 }
+	});
+	for (const key of ['Home', 'ArrowRight', 'End']) await figure.getByRole('slider').press(key);
+	await button(figure, "Cut wrk1's power").click();
+	await reaches(figure, 'ended');
+	expect(await text(figure, '.result')).toBe(inNode('spread', { replicas: 3 }, ['cut']));
+	expect(await text(figure, 'ol[translate]')).toContain('--replicas 6 nginx wrk1 断电。');
+	expect(await figure.evaluate((element) => element.scrollWidth - element.clientWidth)).toBe(0);
+	expect(await axe(page)).toEqual([]);
+	await site.picture(page, 'figure/phone');
+});
+
+it('continues a paused moment in the sandbox, with the commands that led there', async () => {
+	const { page, figure } = await open('health');
+	await button(figure, en.play).click();
+	await expect.poll(async () => parseInt(await text(figure, '.clock'))).toBeGreaterThan(1);
+	const [sandbox] = await Promise.all([page.context().waitForEvent('page'), button(figure, en.open).click()]);
+	await reaches(figure, 'paused');
+	await waitForPage(sandbox);
+	await shows(sandbox, 'mgr1', 'docker service update -d --image shop:2 web');
+	const { stdout } = await sandbox.evaluate(() =>
+		window.swarmlab.run("docker service inspect -f '{{.UpdateStatus.State}}' web")
+	);
+	expect(stdout).toBe('updating\n');
+	await sandbox.locator('#diagram .focus .rollout').waitFor();
+	await site.picture(sandbox, 'figure/sandbox');
+});
+
+it('can be saved, embedded and printed without having been played', async () => {
+	const { page, figure } = await open('spreading');
+	const choose = async (name: string): Promise<void> => {
+		await button(figure, en.share).click();
+		await figure.getByRole('menuitem', { name }).click();
+	};
+	const [download] = await Promise.all([page.waitForEvent('download'), choose(en.save('SVG'))]);
+	expect(await textOf(download)).toMatch(/wrk2.*Replicas: 5/s);
+	await choose(en.embed.element);
+	expect(await figure.getByRole('textbox').inputValue()).toContain('figure="with-figures/spread"');
+	expect(await figure.getAttribute('data-state')).toBe('still');
+
+	await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
+	await page.emulateMedia({ media: 'print' });
+	await expect.poll(() => page.locator('figure .still:visible').count()).toBe(figures.length);
+	await site.picture(page, 'figure/paper');
+});
+
+it("says so when its worker can't start, and can be tried again", async () => {
+	const { page, figure } = await open('end');
+	await page.evaluate(() => {
+		const Real = Worker;
+		window.Worker = function () {
+			throw new Error('no more workers');
+		} as unknown as typeof Worker;
+		addEventListener('mended', () => (window.Worker = Real));
+		location.hash = '#/lesson/with-figures/spreading';
+	});
+	await figure.getByRole('slider').press('Home');
+	await reaches(figure, 'failed');
+	expect(await text(figure, '.failure')).toContain(en.failed);
+	await page.evaluate(() => dispatchEvent(new Event('mended')));
+	await button(figure, en.retry).click();
+	await reaches(figure, 'ended');
+	expect(await text(figure, '.result')).toBe(inNode('spread', { replicas: 0 }));
+});
+
+it("is in the lesson's page without scripts", async () => {
+	const page = await (await site.browser.newContext({ javaScriptEnabled: false })).newPage();
+	await page.goto(`${site.origin}/with-figures.html`);
+	const figure = page.getByRole('figure', { name: figures[0]!.caption });
+	expect(await text(figure, '.result')).toBe(inNode('spread', { replicas: 2 }));
+	expect(await figure.locator('[inert]').textContent()).toContain('wrk2');
+	await site.picture(page, 'figure/without-scripts');
+});
+
+it.each([
+	{ locale: 'en-US', viewport: { width: 1440, height: 900 } },
+	{ locale: 'zh-CN', viewport: { width: 390, height: 844 }, hasTouch: true }
+])('keeps its place and size there when the scripts arrive: $locale', async (options) => {
+	const page = await site.browser.newPage({ ...options, reducedMotion: 'reduce' });
+	let release = (): void => {};
+	const held = new Promise<void>((resolve) => (release = resolve));
+	await page.route('**/lessons/**/*.json', (route) => held.then(() => route.continue()));
+	await page.goto(`${site.origin}/with-figures.html`, { waitUntil: 'domcontentloaded' });
+	const before = await page.locator('.first').getByRole('figure').boundingBox();
+	await site.picture(page, `figure/early-${options.locale}`);
+	release();
+	expect(await page.locator('#lesson figure').boundingBox()).toEqual(before);
+});

@@ -1,0 +1,286 @@
+import type { Page } from 'playwright';
+import { describe, expect, it } from 'vitest';
+import { LessonPlay } from '../../../src/cli/lessons/play.ts';
+import { MILESTONES } from '../../../src/core/lesson/incident/incident.ts';
+import { variantOf } from '../../../src/core/lesson/incident/variant.ts';
+import { demo as demoWords } from '../../../src/languages/en/demo.ts';
+import { page as en } from '../../../src/languages/en/page.ts';
+import { page as zhCN } from '../../../src/languages/zh-CN/page.ts';
+import { loadCourse } from '../../../src/site/find-lessons.ts';
+import { incidents } from '../../lessons/incidents/incidents.ts';
+import { axe, isFocused, startSandbox, tabTo, useSite } from '../support/site.ts';
+import { listenTo, waitForAnimations, waitVirtual } from '../support/waits.ts';
+import { clusterChip, openExtra } from '../support/workspace.ts';
+import { widthsFor } from '../support/looks.ts';
+import { byTier } from '../../tiers.ts';
+
+/** The start page and the search. */
+const site = useSite().withoutMotion();
+
+/** The swarm on the start page only plays by itself with this. */
+const MOVING = { reducedMotion: 'no-preference' } as const;
+
+const heading = (page: Page) => expect.poll(() => page.locator('#lesson h1').textContent());
+const results = (page: Page) => page.locator('dialog .results a');
+
+describe('the start page', () => {
+	it('shows a newcomer the route, and leads to the first lesson, the contents and the sandbox', async () => {
+		const page = await site.open('', MOVING);
+		expect(await page.title()).toContain(en.contents.title);
+		const stages = new Set(loadCourse('lessons').chapters.map((chapter) => (chapter.stage ?? chapter).title.en));
+		expect(await page.locator('.route h2').allTextContents()).toEqual([...stages]);
+		expect(await page.locator('[aria-current=step] h2').textContent()).toBe('Your first swarm');
+		expect(await page.getByRole('button', { name: en.contents.resume }).count()).toBe(0);
+		await page.getByRole('link', { name: en.home.sandboxOpen }).click();
+		await page.waitForSelector('.go .button');
+		await page.goBack();
+		await page.getByRole('link', { name: 'Accessing services' }).click();
+		await expect.poll(() => page.evaluate(() => document.activeElement?.textContent)).toContain('Accessing services');
+		await page.locator('header .mark').click();
+		await page.getByRole('link', { name: en.home.begin, exact: true }).click();
+		await heading(page).toBe('Create a swarm');
+		expect(await clusterChip(page)).toContain('Docker 29');
+	});
+
+	it('keeps history folded until somebody asks for it, and credits the articles', async () => {
+		const page = await site.open('');
+		const article = page.locator('.route a[href^="https://blog.hypriot.com/"]');
+		const history = page.locator('.route summary');
+		expect(await history.textContent()).toContain(en.home.optional);
+		expect(await article.isVisible()).toBe(false);
+		await tabTo(page, history);
+		await page.keyboard.press('Enter');
+		await article.waitFor();
+		await page.getByRole('link', { name: 'Classic Swarm (2014)' }).click();
+		await expect.poll(() => page.evaluate(() => document.activeElement?.textContent)).toContain('History');
+	});
+
+	it("doesn't lead from the last lesson of the route into history", async () => {
+		const page = await site.open('#/lesson/access-updates');
+		await page.locator('header .title').click();
+		await page.locator('.row[aria-current=true]').waitFor();
+		expect((await page.locator('header .stage').allTextContents()).slice(-2)).toEqual([
+			'On call',
+			'History · Optional'
+		]);
+		// The route ends with an incident, which only leads on once it's fixed.
+		const last = loadCourse('lessons')
+			.chapters.findLast(({ stage }) => !stage?.optional)!
+			.lessons.at(-1);
+		const play = new LessonPlay(variantOf(incidents((id) => id === last)[0]!.languages[0]!, 1));
+		play.begin();
+		play.attempt(play.lesson.steps[0]!.solutions[0]!);
+		play.world.enterStep(MILESTONES.fixed);
+		play.until(() => false, 1);
+		const buffer = Buffer.from(JSON.stringify(play.world.recording()));
+		await page
+			.locator('header input[type=file]')
+			.setInputFiles({ name: 'fixed.json', mimeType: 'application/json', buffer });
+		await page.locator('#lesson footer').getByRole('link', { name: en.home.title }).click();
+		await page.waitForSelector('.route');
+	});
+
+	it('has the way to the first lesson on the first screen of a phone, and simulates nothing out of view', async () => {
+		for (const locale of ['en-US', 'zh-CN']) {
+			const page = await site.open('', { ...MOVING, locale, viewport: { width: 360, height: 640 }, hasTouch: true });
+			const start = (await page.locator('.route .primary').boundingBox())!;
+			expect(start.y + start.height).toBeLessThan(640);
+			const loaded = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));
+			expect(loaded.join()).not.toContain('DemoDiagram');
+			await page.locator('.demo').scrollIntoViewIfNeeded();
+			await page.waitForSelector('.demo[data-playing=true]');
+			await page.locator('h1').scrollIntoViewIfNeeded();
+			await page.waitForSelector('.demo[data-playing=false]');
+			await page.context().close();
+		}
+	});
+
+	it('takes returning visitors back to their step, and to their sandbox', async () => {
+		const page = await site.open('#/lesson/first-swarm');
+		await page.evaluate(() => window.swarmlab.run('docker swarm init', { node: 'mgr1' }));
+		await page.getByRole('button', { name: /^Next: / }).click();
+		await heading(page).toBe('Add two machines');
+		await page.goto(`${site.origin}/`);
+		await page.reload();
+		expect(await page.locator('main .current').textContent()).toContain('Your first swarm, step 2 of 6');
+		await page.getByRole('button', { name: en.contents.resume }).click();
+		await heading(page).toBe('Add two machines');
+
+		await page.goto(`${site.origin}/#/sandbox`);
+		await startSandbox(page, 1, 1);
+		await page.evaluate(() => window.swarmlab.type('docker service create -d --name kept nginx\r', { node: 'mgr1' }));
+		await expect.poll(() => page.evaluate(() => JSON.stringify(localStorage))).toContain('kept');
+		await page.goto(`${site.origin}/`);
+		await page.getByRole('button', { name: en.home.sandboxResume }).click();
+		await expect
+			.poll(() => page.evaluate(() => window.swarmlab.run('docker service ls', { node: 'mgr1' })))
+			.toMatchObject({ stdout: expect.stringContaining('kept') });
+	});
+
+	it('opens another lesson with its time running', async () => {
+		const page = await site.open('#/lesson/first-swarm');
+		await page.locator('header .mark').click();
+		await page.waitForSelector('.route');
+		await page.evaluate(() => (location.hash = '#/lesson/access-mesh'));
+		await heading(page).toBe('Keep containers off the manager');
+		await openExtra(page, 'timeline');
+		await expect.poll(() => page.locator('#time').getAttribute('data-playing')).toBe('true');
+		await waitVirtual(page, 500);
+	});
+
+	it('still opens every address from before', async () => {
+		const page = await site.open('#/contents');
+		for (const [hash, there] of [
+			['#/lesson/pi-swarm-mode/scale', '#lesson'],
+			['#/contents', '.legend'],
+			['#/sandbox', '.go .button'],
+			['#/lesson', '#lesson'],
+			['#/anything', '#lesson'],
+			['#/', '.route']
+		] as const) {
+			await page.evaluate((to) => (location.hash = to), hash);
+			await page.waitForSelector(there);
+		}
+	});
+
+	it('is opened by its link, even if a lesson turns to another step at that moment', async () => {
+		const page = await site.open('#/lesson/first-swarm/init');
+		await page.evaluate(() => window.swarmlab.run('docker swarm init', { node: 'mgr1' }));
+		await page.getByRole('button', { name: /^Next: / }).click();
+		await heading(page).toBe('Add two machines');
+		await page.getByRole('button', { name: en.step.back, exact: true }).evaluate((back) => {
+			location.hash = '#/';
+			(back as HTMLElement).click();
+		});
+		await page.waitForSelector('.route');
+		expect(new URL(page.url()).hash).toBe('#/');
+	});
+});
+
+describe('the swarm on the start page', () => {
+	const running = (page: Page) => expect.poll(() => page.locator('.demo [data-task][data-state=running]').count());
+
+	it('loses a machine, heals, stops, and can be played again', async () => {
+		const page = await site.open('', MOVING);
+		const said = await listenTo(page, '.demo figcaption');
+		await page.waitForSelector('.demo[data-scene=healed][data-playing=false]');
+		const { unnoticed, replacing, healed } = demoWords;
+		expect(await said()).toEqual([unnoticed, replacing, healed]);
+		await running(page).toBe(6);
+		expect(await page.locator('.demo [data-task][data-state=running][data-machine=wrk2]').count()).toBe(0);
+		await page.getByRole('button', { name: demoWords.again }).click();
+		await page.waitForSelector('.demo[data-scene=healthy][data-playing=true]');
+		await page.getByRole('button', { name: en.time.pause }).click();
+		await page.waitForSelector('.demo[data-playing=false]');
+		expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain('nginx');
+	});
+
+	it('stands still with reduced motion, has a text version, and ends with the page', async () => {
+		const page = await site.open('', { reducedMotion: 'reduce' });
+		await running(page).toBe(6);
+		expect(await page.locator('.demo').getAttribute('data-playing')).toBe('false');
+		await tabTo(page, page.getByRole('button', { name: en.diagram.asText }));
+		await page.keyboard.press('Enter');
+		await expect.poll(() => page.locator('.demo').getByRole('table').first().textContent()).toContain('web.6');
+		expect(await axe(page)).toEqual([]);
+		await page.getByRole('button', { name: en.time.play, exact: true }).click();
+		await page.waitForSelector('.demo[data-scene=unnoticed]');
+		// The other worker is waiting for the first lesson.
+		expect(page.workers()).toHaveLength(2);
+		await page.getByRole('link', { name: en.home.all }).click();
+		await expect.poll(() => page.workers().length).toBe(1);
+	});
+});
+
+describe('the search', () => {
+	it("puts today's Docker before its history", async () => {
+		const page = await site.open('');
+		await page.keyboard.press('/');
+		for (const typed of ['quick start', 'first swarm', 'create a swarm', 'publish a port']) {
+			await page.locator('dialog input').fill(typed);
+			await expect.poll(() => results(page).first().textContent(), { message: typed }).not.toMatch(/201[46]:/);
+		}
+		await page.locator('dialog input').fill('raspberry');
+		await expect.poll(() => results(page).first().textContent()).toContain('2016:');
+	});
+
+	it('opens with a slash, finds a step while one types, and opens it with Enter', async () => {
+		const page = await site.open('');
+		await page.keyboard.press('Alt+/');
+		await page.keyboard.type('leaked token');
+		await expect.poll(() => results(page).first().textContent()).toContain('Replace a leaked token');
+		expect(await results(page).first().locator('mark').first().textContent()).toMatch(/leaked|token/);
+		await site.picture(page, 'search-results');
+		await page.keyboard.press('Enter');
+		await heading(page).toBe('Replace a leaked token');
+		expect(await page.locator('dialog').count()).toBe(0);
+		await expect.poll(() => isFocused(page.locator('#lesson h1'))).toBe(true);
+	});
+
+	it('explains a term and leads to the steps that use it, with the arrow keys alone', async () => {
+		const page = await site.open('#/contents');
+		await page.getByRole('button', { name: en.search.title, exact: true }).click();
+		await page.keyboard.type('quor');
+		const term = page.locator('dialog [data-term=quorum]');
+		await term.waitFor();
+		await page.keyboard.press('ArrowDown');
+		await expect.poll(() => isFocused(term)).toBe(true);
+		await page.keyboard.press('Enter');
+		await expect.poll(() => page.locator('dialog h2').textContent()).toContain('quorum');
+		expect(await page.locator('dialog').textContent()).toContain(en.search.explained);
+		await page.getByRole('button', { name: en.search.back }).click();
+		await expect.poll(() => isFocused(term)).toBe(true);
+		await page.keyboard.press('Escape');
+		await expect.poll(() => page.locator('dialog').count()).toBe(0);
+	});
+
+	it('works in Chinese, and says so when it finds nothing', async () => {
+		const page = await site.open('', { locale: 'zh-CN' });
+		await page.getByRole('button', { name: zhCN.search.field }).click();
+		await page.locator('dialog input').fill('泄露的令牌');
+		await expect.poll(() => results(page).first().textContent()).toContain('更换泄露的令牌');
+		await page.locator('dialog input').fill('钢琴');
+		await expect.poll(() => page.locator('dialog [role=status]').textContent()).toBe(zhCN.search.none('钢琴'));
+	});
+
+	it('loads nothing before somebody searches', async () => {
+		const page = await site.open('');
+		const loaded = () =>
+			page.evaluate(
+				() => performance.getEntriesByType('resource').filter(({ name }) => name.includes('/lessons/search-')).length
+			);
+		expect(await loaded()).toBe(0);
+		await page.keyboard.press('Alt+/');
+		await expect.poll(loaded).toBe(1);
+	});
+});
+
+it('the start page and the search have nothing serious for axe, at any size and in both languages', async () => {
+	let looks = 0;
+	for (const locale of ['en-US', 'zh-CN']) {
+		const page = await site.open('', { locale });
+		for (const colorScheme of ['light', 'dark'] as const) {
+			for (const width of widthsFor([1440, 1024, 390], colorScheme, locale)) {
+				await page.emulateMedia({ colorScheme });
+				await page.setViewportSize({ width, height: 900 });
+				for (const part of ['home', 'search']) {
+					if (part === 'search') {
+						await page.keyboard.press('Alt+/');
+						await page.locator('dialog input').fill(locale === 'en-US' ? 'leader' : '领导者');
+						await results(page).first().waitFor();
+					}
+					await waitForAnimations(page);
+					await site.picture(page, `${part}-${locale}-${colorScheme}-${width}`);
+					expect(await axe(page), `${part} ${locale} ${colorScheme} ${width}`).toEqual([]);
+					expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)).toBe(true);
+					looks++;
+				}
+				await page.keyboard.press('Escape');
+				await expect.poll(() => page.locator('dialog').count()).toBe(0);
+			}
+		}
+		await page.context().close();
+	}
+	console.log(`start page and search: axe looked ${looks} times`);
+	expect(looks).toBe(byTier(12, 24));
+});

@@ -1,0 +1,82 @@
+import { expect, it } from 'vitest';
+import { page as en } from '../../../src/languages/en/page.ts';
+import { practice } from '../../../src/languages/en/practice.ts';
+import { axe, enterTerminal, shows, typeLine, useSite } from '../support/site.ts';
+import { waitForMachines } from '../support/waits.ts';
+
+const site = useSite().withoutMotion();
+
+/** Runs in the page. Playwright's clock would also replace the timers that are running. */
+function skipDay(): void {
+	const now = Date.now.bind(Date);
+	Date.now = () => now() + 25 * 3_600_000;
+}
+
+it('lets a learner try the challenge first, shows the ending, and offers the challenge afresh the next day', async () => {
+	const page = await site.open('#/lesson/first-swarm', { viewport: { width: 1366, height: 768 } });
+	const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
+	const progress = (): Promise<unknown> =>
+		page.evaluate(() => JSON.parse(localStorage.getItem('swarmlab.progress.first-swarm')!) as unknown);
+	const card = page.locator('section:has(#home-practice)');
+	async function goHome(): Promise<void> {
+		await page.evaluate(() => (location.hash = '#/'));
+		await page.locator('#home-go-on').waitFor();
+	}
+	async function solve(replicas: number): Promise<void> {
+		await waitForMachines(page);
+		await enterTerminal(page, 'mgr1');
+		await typeLine(page, `fault power on wrk2; sleep 30; docker service scale web=${replicas}`);
+		await page.evaluate(() => window.swarmlab.speed(100));
+		await page.locator('#ending a').waitFor();
+		await page.evaluate(() => window.swarmlab.speed(1));
+	}
+
+	await press(en.step.challengeFirst);
+	await page.waitForURL(/back$/);
+	await page.getByRole('radio', { name: 'Two, like before' }).click();
+	await press(en.predict.keep);
+	await solve(9);
+	await expect.poll(progress).toMatchObject({ done: ['back'] });
+	const hidden = (): Promise<string[]> =>
+		page.locator('#ending :is(h2, li, a)').evaluateAll((all) => {
+			const view = all[0]!.closest('.scroll')!.getBoundingClientRect();
+			const isHidden = ({ top, bottom }: DOMRect): boolean => top < view.top || bottom > view.bottom;
+			return all.filter((one) => isHidden(one.getBoundingClientRect())).map((one) => one.textContent);
+		});
+	await page.getByRole('heading', { name: practice.missed(1) }).waitFor();
+	await expect.poll(hidden).toEqual([]);
+	expect(await axe(page)).toEqual([]);
+	await page.setViewportSize({ width: 390, height: 760 });
+	await page.locator('.phone #ending a').waitFor();
+	await expect.poll(hidden).toEqual([]);
+	await page.setViewportSize({ width: 1366, height: 768 });
+	await goHome();
+	expect(await card.count()).toBe(0);
+
+	const before = await progress();
+	await page.addInitScript(skipDay);
+	await page.evaluate(skipDay);
+	await page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
+	await card.getByText(practice.why.prediction).waitFor();
+	await card.getByRole('link').click();
+	await page.getByText(practice.note).waitFor();
+	await press(en.predict.skip);
+	await press(en.step.stuck.title);
+	await page.getByRole('menuitem', { name: en.step.stuck.solution }).click();
+	await solve(12);
+	await page.reload();
+	await page.getByText(practice.note).waitFor();
+	await shows(page, 'mgr1', 'web=12');
+	await goHome();
+	expect([await card.count(), await progress()]).toEqual([0, before]);
+
+	await page.evaluate(() => (location.hash = '#/lesson/first-swarm'));
+	await page.locator('#ending').waitFor();
+	await shows(page, 'mgr1', 'web=9');
+	await press(en.step.lessonFirst);
+	await page.waitForURL(/init$/);
+	await press(en.step.kept.back);
+	await page.locator('#ending').waitFor();
+	await goHome();
+	expect(await progress()).toMatchObject({ done: ['back'], assisted: [] });
+});

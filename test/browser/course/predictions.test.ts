@@ -1,0 +1,52 @@
+import { expect, it } from 'vitest';
+import { page as en } from '../../../src/languages/en/page.ts';
+import { Learner } from '../lessons/learner.ts';
+import { axe, isFocused, tabTo, useSite } from '../support/site.ts';
+
+const site = useSite();
+const STEP = '#/lesson/deep-dive-managers/leader';
+
+it('an answer keeps the focus where it was, and the verdict is announced when it has happened', async () => {
+	const page = await site.open(STEP);
+	const learner = new Learner(page, expect);
+	await learner.toLesson();
+	const steps = await page.locator('#lesson article').textContent();
+	expect(steps).not.toContain(en.predict.happened);
+	// Elsewhere, a digit goes to the terminal, so the answers don't show one.
+	expect(await page.locator('.choices .key:visible').count()).toBe(0);
+	await tabTo(page, page.locator('.choices [role=radio]').first());
+	expect(await page.locator('.choices .key:visible').count()).toBe(3);
+	// By keyboard: the second answer, "the manager with the lowest number".
+	await learner.predict(2);
+	const kept = page.locator('#lesson .kept');
+	expect(await isFocused(kept)).toBe(true);
+	expect(await kept.locator('dl').count()).toBe(0);
+	await tabTo(page, page.locator('#lesson button:has(> .chip)'));
+	await page.keyboard.press('Enter');
+	await expect
+		.poll(() => page.locator('#lesson-news').textContent())
+		.toContain(en.command.caused(false, 'power off leader'));
+	await page.evaluate(() => window.swarmlab.speed(25));
+	await expect.poll(() => kept.locator('dl').count()).toBe(1);
+	await expect.poll(() => page.locator('#lesson-news').textContent()).toContain(en.predict.why);
+	// The verdict has moved below the fault, which still has the focus.
+	expect(await page.locator('.block:has(button:focus > .chip) + .block .kept').count()).toBe(1);
+	expect(await axe(page)).toEqual([]);
+});
+
+it('a command that ran too early has no check mark while the step asks for it', async () => {
+	const page = await site.open('#/lesson/deep-dive-lock/restart');
+	await page.locator('#lesson').getByRole('button', { name: en.predict.skip, exact: true }).click();
+	const cards = page.locator('#lesson .command');
+	const run = async (text: string): Promise<void> => {
+		const card = cards.filter({ hasText: text });
+		await card.locator('> .body').click();
+		await card.locator('.again').waitFor();
+		await page.keyboard.press('Enter');
+		await card.locator('.check').waitFor();
+	};
+	await run('docker node ls');
+	await run('service docker restart');
+	await expect.poll(() => page.locator('#lesson').textContent()).toContain('Before you go on');
+	expect(await cards.filter({ hasText: 'docker node ls' }).locator('.check').count()).toBe(0);
+});

@@ -1,0 +1,38 @@
+import type { Page } from 'playwright';
+import { expect, it } from 'vitest';
+import { variantOf } from '../../../src/core/lesson/incident/variant.ts';
+import { page as t } from '../../../src/languages/en/page.ts';
+import { COURSE, courseLesson } from '../../lessons/course.ts';
+import { enterTerminal, shows, typeLine, useSite } from '../support/site.ts';
+
+const site = useSite().withoutMotion();
+
+async function run(page: Page, line: string, printed: string): Promise<void> {
+	await enterTerminal(page, 'mgr1');
+	await typeLine(page, line);
+	await shows(page, 'mgr1', printed);
+}
+
+it("a project keeps its variant and the learner's work, in a new tab and when a step restarts", async () => {
+	const project = courseLesson(COURSE.files.find(({ id }) => id === 'ship-project')!);
+	const folder = variantOf(project, 7).cluster.files![0]!.path.split('/')[2]!;
+	const first = await site.open('#/lesson/ship-project/7');
+	await first.locator('#lesson').getByText(`~/${folder}`).waitFor();
+	await run(first, 'touch early.txt; ls', folder);
+	await first.getByRole('button', { name: t.step.stuck.title }).click();
+	await first.getByRole('menuitem', { name: t.step.nextAnyway }).click();
+	await first.waitForURL(/password$/);
+	await run(first, 'touch late.txt; echo *.txt', 'early.txt late.txt');
+	const address = first.url().replace(/\/password$/, '');
+	await first.goto('about:blank');
+
+	const page = await first.context().newPage();
+	await page.goto(address);
+	await page.waitForURL(/password$/);
+	await run(page, 'echo back: *.txt */', `back: early.txt late.txt ${folder}/`);
+	await page.getByRole('button', { name: t.step.stuck.title }).click();
+	await page.getByRole('menuitem', { name: t.step.again }).click();
+	await page.getByText(t.step.kept.title).first().waitFor();
+	await run(page, 'echo again: *.txt */', `again: early.txt ${folder}/`);
+	expect(await page.locator('#lesson h1').innerText()).toBe('Protect the password');
+});

@@ -1,0 +1,36 @@
+import { expect, it } from 'vitest';
+import { turn as t } from '../../../src/languages/en/turn.ts';
+import { axe, prompted, typeLine, useSite } from '../support/site.ts';
+
+const site = useSite().withoutMotion();
+
+it("asks for commands in words, ticks the learner's own, and reveals the card by keyboard", async () => {
+	const page = await site.open('#/lesson/ship-changes');
+	const turns = page.getByRole('group', { name: t.title });
+	await prompted(page, 'mgr1');
+	await turns
+		.first()
+		.getByRole('button', { name: t.terminal('mgr1') })
+		.click();
+	expect(await page.locator('#lesson').innerHTML()).not.toMatch(/stack deploy|service scale/);
+	await typeLine(page, 'docker stack deploy shop --compose-file compose.yaml');
+	await turns.first().getByText(t.done, { exact: true }).waitFor();
+	expect(await turns.last().getAttribute('data-next')).toBe(t.title);
+
+	await turns.last().getByRole('button', { name: t.show.command }).press('Enter');
+	await page.keyboard.press('Tab');
+	expect(await page.locator(':focus').innerText()).toContain('docker service scale shop_poll=5');
+	expect(await axe(page)).toEqual([]);
+	await site.picture(page, 'turns/revealed');
+
+	// A phone's terminal offers the step's commands, but only those that have been revealed.
+	await page.setViewportSize({ width: 390, height: 844 });
+	await page.locator('nav.bottom button').first().click();
+	await turns
+		.last()
+		.getByRole('button', { name: t.terminal('mgr1') })
+		.click();
+	await turns.last().waitFor({ state: 'hidden' });
+	await page.getByRole('button', { name: /docker service scale shop_poll=5/ }).waitFor();
+	expect(await page.getByRole('button', { name: /deploy -c/ }).count()).toBe(0);
+});

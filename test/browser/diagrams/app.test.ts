@@ -1,0 +1,42 @@
+import { expect, it } from 'vitest';
+import { labelFaults } from '../support/readable.ts';
+import { axe, useSite } from '../support/site.ts';
+import { chooseDiagram } from '../support/workspace.ts';
+
+const site = useSite();
+
+it('shows with the key 6 where requests fail, folds a stack by keyboard, and says the same as text', async () => {
+	const page = await site.open('#/lesson/ship-secrets/repair');
+	await page.locator('#lesson h1').focus();
+	await page.keyboard.press('Alt+6');
+	const app = page.locator('.focus .app');
+	const link = app.locator('[data-link="service shop_blog > service shop_db"]');
+	await expect.poll(() => link.textContent()).toContain('Login refused');
+	expect(await app.locator('[data-box=shop_blog] .setting').allTextContents()).toEqual([
+		expect.stringContaining('db_password_v2')
+	]);
+	await app.locator('.dot.reply').first().waitFor();
+	expect(await labelFaults(page)).toEqual([]);
+	expect(await axe(page)).toEqual([]);
+	await site.picture(page, 'app');
+
+	await page.emulateMedia({ reducedMotion: 'reduce' });
+	await expect.poll(() => app.locator('.dot').count()).toBe(0);
+
+	await app.getByRole('button', { name: 'Stack shop' }).focus();
+	await page.keyboard.press('Enter');
+	await app.locator('[data-box=shop]').waitFor();
+	await page.keyboard.press('Enter');
+	await app.locator('[data-box=shop_db]').waitFor();
+
+	await page.locator('#lesson h1').focus();
+	await page.keyboard.press('Alt+x');
+	expect(await page.locator('.focus .twin').textContent()).toContain('From shop_blog to shop_db: Login refused');
+});
+
+it.each(['app', 'ingress'] as const)('%s goes on counting while all visitors are served', async (name) => {
+	const page = await site.open('#/lesson/first-swarm/scale');
+	await chooseDiagram(page, name);
+	await page.evaluate(() => window.swarmlab.run('visitors 8080'));
+	await expect.poll(() => page.locator('#diagram [role=tabpanel]').textContent()).toMatch(/1\d requests/);
+});

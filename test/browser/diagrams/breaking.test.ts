@@ -1,0 +1,202 @@
+import type { BrowserContextOptions, Locator, Page } from 'playwright';
+import { describe, expect, it } from 'vitest';
+import { breaking as t } from '../../../src/languages/en/cluster/breaking.ts';
+import { page as en } from '../../../src/languages/en/page.ts';
+import { startSandbox, useSite } from '../support/site.ts';
+import { dragFinger } from '../support/touch.ts';
+import { waitForAnimations } from '../support/waits.ts';
+import { chooseDiagram, fromMore } from '../support/workspace.ts';
+
+/** Everything that can be broken by hand, with mouse, keyboard and finger, and repaired again. */
+const site = useSite().withoutMotion();
+
+async function raft(options: BrowserContextOptions = {}): Promise<Page> {
+	const page = await site.open('#/sandbox', options);
+	await startSandbox(page, 3, 2);
+	if (options.hasTouch) {
+		await page.locator('.bottom button', { hasText: 'Diagram' }).tap();
+		await chooseDiagram(page, 'raft');
+	} else await page.locator('[role=tab][data-name=raft]').click();
+	await page.waitForSelector('.focus [data-role=leader]');
+	await waitForAnimations(page);
+	return page;
+}
+
+/** All faults so far, as in the recording. */
+const faults = (page: Page): Promise<string[]> =>
+	page.evaluate(async () =>
+		(await window.swarmlab.recording()).inputs.flatMap((input) => (input.type === 'fault' ? [input.text] : []))
+	);
+
+async function centre(mark: Locator): Promise<{ x: number; y: number }> {
+	const box = (await mark.boundingBox())!;
+	return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+}
+
+const manager = (page: Page, name: string): Locator => page.locator(`.focus [data-mark="manager ${name}"]`);
+
+/** From left to right between the first manager, at the top of the ring, and the two others. */
+async function lineBelowFirst(page: Page): Promise<[{ x: number; y: number }, { x: number; y: number }]> {
+	const top = await centre(manager(page, 'mgr1'));
+	const left = await centre(manager(page, 'mgr3'));
+	const right = await centre(manager(page, 'mgr2'));
+	const y = (top.y + left.y) / 2 + 12;
+	return [
+		{ x: left.x - 20, y },
+		{ x: right.x + 20, y: y + 2 }
+	];
+}
+
+const broken = (page: Page): Locator => page.locator('[data-key=B]');
+
+/** Opens the menu of a machine with its keys, and chooses rows by their texts. */
+async function choose(page: Page, machine: string, ...rows: string[]): Promise<void> {
+	await page.locator(`.focus [data-machine=${machine}]`).first().click();
+	for (const name of rows) await page.getByRole('menuitem', { name, exact: false }).click();
+}
+
+describe('the network', () => {
+	it('is cut by a line drawn with the mouse, once the two sides are confirmed', async () => {
+		const page = await raft();
+		const [from, to] = await lineBelowFirst(page);
+		// A press on mgr3 or its timer's ring doesn't begin a line, so this one begins well clear of them.
+		from.x -= 100;
+		await page.mouse.move(from.x, from.y);
+		await page.mouse.down();
+		await page.mouse.move((from.x + to.x) / 2, to.y, { steps: 4 });
+		await page.waitForSelector('.over .cut');
+		await page.mouse.move(to.x, to.y, { steps: 4 });
+		await page.mouse.up();
+		const dialog = page.getByRole('dialog', { name: t.sides });
+		await dialog.waitFor();
+		await site.picture(page, 'breaking-line');
+		expect(await dialog.locator('dd').allTextContents()).toEqual(['mgr1', 'mgr2, mgr3, wrk1, wrk2']);
+		expect(await faults(page)).toEqual([]);
+		// Not there after all.
+		await page.keyboard.press('Escape');
+		await dialog.waitFor({ state: 'detached' });
+		await fromMore(page, en.fault.cutTool);
+		await page.getByText(t.cutHint).waitFor();
+		await page.mouse.move(from.x, from.y);
+		await page.mouse.down();
+		await page.mouse.move(to.x, to.y, { steps: 4 });
+		await page.mouse.up();
+		await dialog.waitFor();
+		await page.keyboard.press('Enter');
+		await page.waitForSelector('.focus [data-side=B]');
+		expect(await faults(page)).toEqual(['partition mgr1 | mgr2 mgr3 wrk1 wrk2']);
+	});
+
+	it('is cut by sides chosen with the keyboard', async () => {
+		const page = await raft();
+		// The diagram is one stop; arrows lead from mark to mark.
+		await page.locator('.focus [role=graphics-document]').focus();
+		const here = (): Promise<string | null> =>
+			page.evaluate(() => document.activeElement!.getAttribute('data-machine'));
+		for (let i = 0; (await here()) !== 'mgr2'; i++) {
+			expect(i).toBeLessThan(12);
+			await page.keyboard.press(i % 2 === 0 ? 'ArrowDown' : 'ArrowRight');
+		}
+		await page.keyboard.press('Shift+F10');
+		await page.waitForSelector('[role=menu]');
+		await page.keyboard.press('n');
+		const dialog = page.getByRole('dialog', { name: t.choose });
+		await dialog.waitFor();
+		expect(await dialog.getByRole('checkbox', { name: 'mgr2' }).isChecked()).toBe(true);
+		await dialog.getByRole('checkbox', { name: 'wrk1' }).focus();
+		await page.keyboard.press('Space');
+		await dialog.getByRole('button', { name: t.doSplit }).focus();
+		await page.keyboard.press('Enter');
+		await page.waitForSelector('.focus [data-side=B]');
+		expect(await faults(page)).toEqual(['partition mgr2 wrk1 | mgr1 mgr3 wrk2']);
+	});
+
+	it('is cut by a line drawn with a finger', async () => {
+		const page = await raft({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+		await fromMore(page, en.fault.cutTool);
+		await page.getByText(t.cutHint).waitFor();
+		const [from, to] = await lineBelowFirst(page);
+		await dragFinger(page, from, { x: (from.x + to.x) / 2, y: from.y }, to);
+		const dialog = page.getByRole('dialog', { name: t.sides });
+		await dialog.waitFor();
+		await site.picture(page, 'breaking-finger');
+		await dialog.getByRole('button', { name: t.doSplit }).tap();
+		await page.waitForSelector('.focus [data-side=B]');
+		expect(await faults(page)).toEqual(['partition mgr1 | mgr2 mgr3 wrk1 wrk2']);
+	});
+});
+
+it('a click on the connection between two managers offers delay, loss and a cut', async () => {
+	const page = await raft();
+	const link = page.locator('.focus [data-link="mgr1 mgr2"]');
+	const menu = page.getByRole('menu', { name: t.link('mgr1', 'mgr2') });
+	for (const row of [t.delay(200), t.loss(30), t.cut]) {
+		const { x, y } = await centre(link);
+		await page.mouse.click(x, y);
+		await menu.getByRole('menuitem', { name: row }).click();
+		await menu.waitFor({ state: 'detached' });
+	}
+	expect(await faults(page)).toEqual(['delay mgr1-mgr2 200ms', 'drop mgr1-mgr2 30%', 'cut mgr1-mgr2']);
+	await expect.poll(() => link.getAttribute('class')).toContain('cut');
+	await site.picture(page, 'breaking-link');
+	const { x, y } = await centre(link);
+	await page.mouse.click(x, y);
+	// What undoes a fault comes first.
+	expect(await menu.getByRole('menuitem').first().textContent()).toContain(t.healLink);
+	await page.keyboard.press('Enter');
+	await expect.poll(() => link.getAttribute('class')).not.toContain('cut');
+	await expect.poll(() => broken(page).count()).toBe(0);
+});
+
+it('disks, clocks, ports and registries break by the menu of a machine, and are repaired from a list', async () => {
+	const page = await raft();
+	await choose(page, 'wrk1', t.more, t.disk);
+	await page.waitForSelector('.focus [data-mark="worker wrk1"] .trouble');
+	expect(await page.locator('.focus [data-mark="worker wrk1"]').getAttribute('aria-label')).toContain('disk full');
+	await choose(page, 'wrk1', t.more);
+	// The next menu is opened before the simulation has answered this one, and stays open.
+	await page.getByRole('menuitem', { name: t.clockBack }).evaluate(async (row: HTMLElement) => {
+		row.click();
+		for (const type of ['pointerdown', 'click']) {
+			document.querySelector('.focus [data-machine=wrk1]')!.dispatchEvent(new PointerEvent(type, { bubbles: true }));
+			await Promise.resolve();
+		}
+	});
+	await expect.poll(() => broken(page).textContent()).toBe('2');
+	for (const name of [t.more, t.port['7946']]) await page.getByRole('menuitem', { name }).click();
+	await choose(page, 'wrk1', t.more, t.registrySlow);
+	await choose(page, 'mgr1', t.links, 'mgr3', t.loss(80));
+	expect(await faults(page)).toEqual([
+		'fill disk wrk1',
+		'clock wrk1 -2h',
+		'block wrk1 7946',
+		'registry slow',
+		'drop mgr1-mgr3 80%'
+	]);
+	await expect.poll(() => broken(page).textContent()).toBe('5');
+
+	// Each has its undo in the menu, above what else can be broken.
+	await page.locator('.focus [data-machine=wrk1]').first().click();
+	const rows = await page.getByRole('menuitem').allTextContents();
+	const at = (text: string): number => rows.findIndex((row) => row.includes(text));
+	expect(at(t.undo.disk)).toBeGreaterThan(0);
+	expect(at(t.undo.clock)).toBeLessThan(at(en.fault.stop));
+	await site.picture(page, 'breaking-menu');
+	await page.getByRole('menuitem', { name: t.undo.disk }).click();
+	await expect.poll(() => broken(page).textContent()).toBe('4');
+
+	// The list opens with a key, and stands in the text version, too.
+	await page.focus('#diagram');
+	await page.keyboard.press('Alt+b');
+	const list = page.getByRole('dialog', { name: t.broken });
+	await list.getByRole('button', { name: t.repairThis('Port 7946 on wrk1 is blocked') }).click();
+	await expect.poll(() => list.locator('li').count()).toBe(3);
+	await site.picture(page, 'breaking-list');
+	await page.keyboard.press('Escape');
+	await page.focus('#diagram');
+	await page.keyboard.press('Alt+x');
+	await expect.poll(() => page.locator('.focus .broken li').count()).toBe(3);
+	await page.locator('.focus .broken').getByRole('button', { name: t.repairAll }).click();
+	await expect.poll(() => broken(page).count()).toBe(0);
+	expect((await faults(page)).slice(-3)).toEqual(['empty disk wrk1', 'unblock wrk1 7946', 'repair']);
+});

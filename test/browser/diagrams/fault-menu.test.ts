@@ -1,0 +1,239 @@
+import type { BrowserContextOptions, Locator, Page } from 'playwright';
+import { describe, expect, it } from 'vitest';
+import { breaking as t } from '../../../src/languages/en/cluster/breaking.ts';
+import { page as en } from '../../../src/languages/en/page.ts';
+import { breaking as zh } from '../../../src/languages/zh-CN/cluster/breaking.ts';
+import { isFocused, startSandbox, useSite } from '../support/site.ts';
+import { centre, PHONE } from '../support/touch.ts';
+import { waitForAnimations, waitVirtual } from '../support/waits.ts';
+
+/** Every fault from a machine's menu, with the keyboard alone, and values that people choose themselves. */
+const site = useSite().withoutMotion();
+
+async function sandbox(options: BrowserContextOptions = {}): Promise<Page> {
+	const page = await site.open('#/sandbox', options);
+	await startSandbox(page, 3, 1);
+	return page;
+}
+
+async function raft(): Promise<Page> {
+	const page = await sandbox();
+	await page.locator('[role=tab][data-name=raft]').click();
+	await page.waitForSelector('.focus [data-role=leader]');
+	await waitForAnimations(page);
+	return page;
+}
+
+async function hurry(page: Page, ms: number): Promise<void> {
+	await page.evaluate(() => window.swarmlab.speed(25));
+	await waitVirtual(page, ms);
+	await page.evaluate(() => window.swarmlab.speed(1));
+}
+
+const faults = (page: Page): Promise<string[]> =>
+	page.evaluate(async () =>
+		(await window.swarmlab.recording()).inputs.flatMap((input) => (input.type === 'fault' ? [input.text] : []))
+	);
+const broken = (page: Page): Locator => page.locator('[data-key=B]');
+
+/**
+ * Opens a mark's menu and goes from row to row, as somebody without a mouse does.
+ * @param ways arrows that lead to the mark, again and again
+ */
+async function chooseByKeys(
+	page: Page,
+	mark: Locator,
+	ways: readonly string[],
+	rows: readonly string[]
+): Promise<void> {
+	// The diagram is one stop; arrows lead from mark to mark, and it remembers the last one.
+	await page.locator('.focus [role=graphics-document]').focus();
+	for (let i = 0; !(await isFocused(mark)); i++) {
+		expect(i).toBeLessThan(30);
+		await page.keyboard.press(ways[i % ways.length]!);
+	}
+	await page.keyboard.press('Shift+F10');
+	const focused = page.locator('[role=menuitem]:focus');
+	for (const row of rows) {
+		const wanted = page.getByRole('menuitem', { name: row, exact: false });
+		await wanted.waitFor();
+		const count = await page.getByRole('menuitem').count();
+		for (let i = 0; !(await focused.textContent())!.includes(row); i++) {
+			expect(i, row).toBeLessThan(count);
+			await page.keyboard.press('ArrowDown');
+		}
+		await page.keyboard.press('Enter');
+	}
+}
+
+describe('with the keyboard alone', () => {
+	it('a menu causes each fault, and the list of what is broken undoes it', async () => {
+		const page = await raft();
+		const worker = page.locator('.focus [data-mark="worker wrk1"]');
+		/** The rows to choose, and the fault that follows. A dialog is confirmed as it opens. */
+		const ways: readonly (readonly [rows: readonly string[], fault: string, hasDialog?: true])[] = [
+			[[en.fault.stop], 'stop wrk1'],
+			[[t.kill], 'kill wrk1'],
+			[[en.fault.powerOff], 'power off wrk1'],
+			[[en.fault.pause], 'pause wrk1'],
+			[[en.fault.partition], 'partition wrk1'],
+			[[en.fault.offline], 'internet off'],
+			[[t.links, t.lossOf.raft], 'drop raft 50%', true],
+			[[t.links, t.lossOf.call], 'drop call 50%', true],
+			[[t.links, 'mgr1', t.loss(30)], 'drop wrk1-mgr1 30%'],
+			[[t.links, 'mgr1', t.delay(200)], 'delay wrk1-mgr1 200ms'],
+			[[t.links, 'mgr1', t.cut], 'cut wrk1-mgr1'],
+			[[t.more, t.port['443']], 'block wrk1 443'],
+			[[t.more, t.disk], 'fill disk wrk1'],
+			[[t.more, t.otherClock], 'clock wrk1 -6h', true],
+			[[t.more, t.registrySlow], 'registry slow'],
+			[[t.more, t.registryOff], 'registry off']
+		];
+		for (const [rows, fault, hasDialog] of ways) {
+			await chooseByKeys(page, worker, ['ArrowDown', 'ArrowDown', 'ArrowRight'], rows);
+			if (hasDialog) {
+				await page.waitForSelector('dialog[open] input:focus');
+				await page.keyboard.press('Enter');
+			}
+			await expect.poll(async () => (await faults(page)).at(-1)).toBe(fault);
+			await expect.poll(() => broken(page).textContent(), { message: fault }).toBe('1');
+			await page.focus('#diagram');
+			await page.keyboard.press('Alt+b');
+			const repair = page.getByRole('dialog', { name: t.broken }).getByRole('button', { name: t.repair }).first();
+			await repair.focus();
+			await page.keyboard.press('Enter');
+			await expect.poll(() => broken(page).count(), { message: fault }).toBe(0);
+		}
+		expect(await faults(page)).toHaveLength(2 * ways.length);
+	});
+
+	it("a task's menu types the command for its logs, and has its faults behind that, also by their letters", async () => {
+		const page = await sandbox();
+		await page.evaluate(() =>
+			window.swarmlab.run('docker service create --detach --name web --constraint node.hostname==mgr1 nginx', {
+				node: 'mgr1'
+			})
+		);
+		const running = page.locator('#diagram [data-task][aria-label*="web.1"]').first();
+		await running.waitFor();
+		await hurry(page, 10_000);
+		await chooseByKeys(page, running, ['ArrowDown'], [t.look.rows.logs]);
+		await expect
+			.poll(() => page.evaluate(() => window.swarmlab.screen('mgr1')))
+			.toMatch(/docker service logs[^]*web\.1\.\w+@/);
+		await chooseByKeys(page, running, ['ArrowDown'], [t.breakIt, en.fault.killTask]);
+		await expect.poll(() => faults(page)).toEqual(['kill task web.1']);
+		await running.click();
+		await page.waitForSelector('[role=menuitem]:focus');
+		await page.keyboard.press('z');
+		await expect.poll(() => faults(page)).toEqual(['kill task web.1', 'pause mgr1']);
+	});
+});
+
+it('with a finger, a failed request leads to its cause, and a waiting task to its error', async () => {
+	const page = await sandbox(PHONE);
+	const run = (command: string, node = 'mgr1'): Promise<unknown> =>
+		page.evaluate(([line, on]) => window.swarmlab.run(line!, { node: on! }), [command, node]);
+	await run(
+		'docker service create -d --name web -p 80:80 --mount src=site,dst=/usr/share/nginx/html --constraint node.hostname==wrk1 nginx'
+	);
+	await hurry(page, 20_000);
+	await run('echo mine > /var/lib/docker/volumes/site/_data/index.html', 'wrk1');
+	await run('visitors 80 --every 2s --expect mine');
+	await run('docker service update -d --constraint-rm node.hostname==wrk1 --constraint-add node.hostname==mgr2 web');
+	await hurry(page, 30_000);
+	await page.locator('.bottom button', { hasText: 'Diagram' }).tap();
+	// The task has started and visitors have failed since, and neither has taken the line.
+	await expect.poll(() => page.locator('#explanation').textContent()).toContain('web.1 left its data on wrk1');
+	await page.locator('.focus [data-mark^=visit]').last().tap();
+	await expect.poll(() => page.getByRole('menuitem').first().textContent()).toContain('docker service update');
+	await page.getByRole('menuitem', { name: 'left its data' }).waitFor();
+	await page.keyboard.press('Escape');
+
+	await run('docker service create -d --name stuck --constraint node.labels.db==yes nginx');
+	await page.locator('.focus [data-task][data-state=pending]').tap();
+	await page.getByRole('menuitem', { name: t.look.rows.error }).tap();
+	await expect.poll(() => page.evaluate(() => window.swarmlab.screen('mgr1'))).toContain('no suitable node');
+});
+
+it('the network is cut with a finger by picking the sides', async () => {
+	const page = await sandbox(PHONE);
+	await page.locator('.bottom button', { hasText: 'Diagram' }).tap();
+	const worker = page.locator('.focus [data-machine=wrk1]').first();
+	await worker.tap();
+	await worker.tap();
+	await page.getByRole('menuitem', { name: t.split }).tap();
+	const dialog = page.getByRole('dialog', { name: t.choose });
+	await dialog.getByText('mgr3').first().tap();
+	await site.picture(page, 'fault-sides-phone');
+	await dialog.getByRole('button', { name: t.doSplit }).tap();
+	await expect.poll(() => faults(page)).toEqual(['partition mgr3 wrk1 | mgr1 mgr2']);
+	await broken(page).tap();
+	await page.getByRole('dialog', { name: t.broken }).getByRole('button', { name: t.repair }).first().tap();
+	await expect.poll(() => broken(page).count()).toBe(0);
+});
+
+describe('a value of your own', () => {
+	it('is typed for a connection, in milliseconds or seconds', async () => {
+		const page = await raft();
+		const link = page.locator('.focus [data-link="mgr1 mgr2"]');
+		const { x, y } = await centre(link);
+		await page.mouse.click(x, y);
+		await page.getByRole('menuitem', { name: t.otherDelay }).click();
+		const dialog = page.getByRole('dialog', { name: t.value.title.delay });
+		await dialog.getByRole('textbox').fill('350');
+		await site.picture(page, 'fault-delay');
+		expect(await dialog.locator('code').textContent()).toBe('fault delay mgr1-mgr2 350ms');
+		await dialog.getByRole('radio', { name: 's', exact: true }).click();
+		await dialog.getByRole('textbox').fill('3');
+		await page.keyboard.press('Enter');
+		await expect.poll(() => faults(page)).toEqual(['delay mgr1-mgr2 3s']);
+		await dialog.waitFor({ state: 'detached' });
+	});
+
+	it('has the limits of the command, and says so', async () => {
+		const page = await raft();
+		const { x, y } = await centre(page.locator('.focus [data-link="mgr1 mgr2"]'));
+		await page.mouse.click(x, y);
+		await page.getByRole('menuitem', { name: t.otherLoss }).click();
+		const dialog = page.getByRole('dialog', { name: t.value.title.loss });
+		const field = dialog.getByRole('textbox');
+		await field.fill('101');
+		await page.keyboard.press('Enter');
+		expect(await field.getAttribute('aria-invalid')).toBe('true');
+		expect(await dialog.locator('.error').textContent()).toContain(t.value.range(0, 100, true));
+		expect(await faults(page)).toEqual([]);
+		// The slider goes by keys, too.
+		await dialog.getByRole('slider').focus();
+		await page.keyboard.press('Home');
+		await page.keyboard.press('ArrowRight');
+		expect(await field.inputValue()).toBe('1');
+		await field.fill('12,5');
+		await dialog.getByRole('button', { name: t.value.cause }).click();
+		await expect.poll(() => faults(page)).toEqual(['drop mgr1-mgr2 12.5%']);
+	});
+
+	it('is chosen with a finger, in Chinese', async () => {
+		const page = await sandbox({ ...PHONE, locale: 'zh-CN' });
+		await page.locator('.bottom button', { hasText: '图' }).tap();
+		const worker = page.locator('.focus [data-machine=wrk1]').first();
+		// The first tap lets it speak.
+		await worker.tap();
+		await worker.tap();
+		await page.getByRole('menuitem', { name: zh.more }).tap();
+		await page.getByRole('menuitem', { name: zh.registryOther }).tap();
+		const dialog = page.getByRole('dialog', { name: zh.value.title.registry });
+		const slider = (await dialog.getByRole('slider').boundingBox())!;
+		await page.touchscreen.tap(slider.x + slider.width / 4, slider.y + slider.height / 2);
+		await site.picture(page, 'fault-registry-phone');
+		const times = Number(await dialog.getByRole('textbox').inputValue());
+		expect(times).toBeGreaterThan(10);
+		expect(times).toBeLessThan(45);
+		await dialog.getByRole('button', { name: zh.value.cause }).tap();
+		await expect.poll(() => faults(page)).toEqual([`registry slow ${times}x`]);
+		await broken(page).tap();
+		await expect
+			.poll(() => page.getByRole('dialog', { name: zh.broken }).textContent())
+			.toContain(`下载镜像的时间是平时的 ${times} 倍`);
+	});
+});

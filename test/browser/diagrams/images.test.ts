@@ -1,0 +1,24 @@
+// Replicas always shows plain containers, and on request the images on nodes and in registries.
+import { expect, test } from 'vitest';
+import { labelFaults } from '../support/readable.ts';
+import { useSite } from '../support/site.ts';
+import { chooseDiagram, openExtra } from '../support/workspace.ts';
+
+const site = useSite();
+
+test('a pushed image has the same digest on its node and in the registry', async () => {
+	const page = await site.open('#/lesson/ship-images/offer');
+	await page.evaluate(() => window.swarmlab.goto('offer'));
+	await chooseDiagram(page, 'replicas');
+	await openExtra(page, 'images');
+	const digest = await page.locator('.focus [data-images=registry] .digest').textContent();
+	expect(digest).toMatch(/^@[0-9a-f]{7}$/);
+	expect(await page.locator('.focus [data-images=mgr1] .digest').allTextContents()).toContain(digest);
+	await page.evaluate(() =>
+		window.swarmlab.run('docker run -d --name mine 127.0.0.1:5000/shop-web:v1', { node: 'mgr1' })
+	);
+	expect(await page.locator('.focus [data-mark^=container]').getAttribute('aria-label')).toBe(
+		'mine on mgr1, plain container'
+	);
+	expect(await labelFaults(page)).toEqual([]);
+});

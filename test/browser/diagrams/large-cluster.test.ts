@@ -1,0 +1,130 @@
+import type { Page } from 'playwright';
+import { expect, it } from 'vitest';
+import { page as en } from '../../../src/languages/en/page.ts';
+import { sandbox as sandboxWords } from '../../../src/languages/en/sandbox.ts';
+import { axe, inTerminal, startSandbox, tabTo, useSite } from '../support/site.ts';
+import { byTier } from '../../tiers.ts';
+
+/** The largest sandbox with up to 1,000 tasks: it must agree with the terminal, be usable by keyboard, and only draw what changes. */
+const site = useSite().withoutMotion();
+const REPLICAS = byTier(700, 1000);
+
+const run = async (page: Page, command: string): Promise<string> =>
+	(await page.evaluate((line) => window.swarmlab.run(line, { node: 'mgr1' }), command)).stdout;
+
+/** The tasks in the picture that run, by machine. */
+async function drawn(page: Page): Promise<Map<string, number>> {
+	const machines = await page
+		.locator('.focus [data-task][data-state=running]')
+		.evaluateAll((marks) => marks.map((mark) => mark.getAttribute('data-machine') ?? ''));
+	const counts = new Map<string, number>();
+	for (const machine of machines) counts.set(machine, (counts.get(machine) ?? 0) + 1);
+	return counts;
+}
+
+/** The same as `docker service ps` lists them. */
+async function listed(page: Page): Promise<Map<string, number>> {
+	const filter = '--filter desired-state=running --format "{{.Node}} {{.CurrentState}}"';
+	const counts = new Map<string, number>();
+	for (const line of (await run(page, `docker service ps web ${filter}`)).trim().split('\n')) {
+		const [machine = '', state] = line.split(' ');
+		if (state === 'Running') counts.set(machine, (counts.get(machine) ?? 0) + 1);
+	}
+	return counts;
+}
+
+const sorted = (counts: Map<string, number>) => [...counts].sort(([a], [b]) => (a < b ? -1 : 1));
+
+it('says which numbers of workers are possible, and starts nothing else', async () => {
+	const page = await site.open('#/sandbox');
+	await page.click('#sandbox-settings summary');
+	const field = page.locator('#workers');
+	const start = page.locator('.go .button');
+	for (const impossible of ['26', '-1', 'ten', '']) {
+		await field.fill(impossible);
+		await expect.poll(() => page.locator('#workers-text').textContent()).toBe(sandboxWords.start.workersError(25));
+		expect(await start.isDisabled(), impossible).toBe(true);
+	}
+	await field.fill('25');
+	expect(await start.isEnabled()).toBe(true);
+});
+
+it('shows hundreds of tasks on 32 nodes as the terminal lists them, and only draws those again that change', async () => {
+	const page = await site.open('#/sandbox');
+	await startSandbox(page, 7, 25);
+	await run(page, `docker service create --detach --name web --replicas ${REPLICAS} nginx:alpine`);
+	await expect
+		.poll(() => page.locator('.focus [data-task][data-state=running]').count(), { interval: 500 })
+		.toBe(REPLICAS);
+	expect(await run(page, 'docker service ls --format "{{.Replicas}}"')).toBe(`${REPLICAS}/${REPLICAS}\n`);
+	expect(await page.locator('[data-tally=running]').innerText()).toMatch(new RegExp(`^${REPLICAS}\\s+Running$`));
+	expect(sorted(await drawn(page))).toEqual(sorted(await listed(page)));
+	await site.picture(page, 'large-cluster');
+
+	// Every element that a drained node makes the page change, in the large picture and with its animations.
+	await page.emulateMedia({ reducedMotion: 'no-preference' });
+	await page.evaluate(() => {
+		const touched = new Set<Element>();
+		const observer = new MutationObserver((changes) => {
+			for (const { target } of changes) {
+				const task = target instanceof Element && target.closest('[data-task]');
+				if (task) touched.add(task);
+			}
+		});
+		observer.observe(document.querySelector('.focus')!, { subtree: true, childList: true, attributes: true });
+		Object.assign(window, { touched });
+	});
+	const moved = (await drawn(page)).get('wrk1')!;
+	await run(page, 'docker node update --availability drain wrk1');
+	await expect
+		.poll(
+			async () => [
+				(await drawn(page)).get('wrk1') ?? 0,
+				await page.locator('.focus [data-task][data-state=running]').count()
+			],
+			{
+				interval: 500
+			}
+		)
+		.toEqual([0, REPLICAS]);
+	expect(sorted(await drawn(page))).toEqual(sorted(await listed(page)));
+	const touched = await page.evaluate(() => (window as unknown as { touched: Set<Element> }).touched.size);
+	console.log(`${moved} tasks moved, ${touched} of ${REPLICAS} marks changed`);
+	expect(moved).toBeGreaterThan(20);
+	// Each task can be drawn in three places: where it ran, among those that wait, and where it runs now.
+	expect(touched).toBeLessThanOrEqual(3 * moved);
+
+	// All tasks at once. `npm run bench` measures whether the page still reacts while they change.
+	await page.emulateMedia({ reducedMotion: site.reducedMotion });
+	await page.evaluate(() => window.swarmlab.speed(5));
+	await run(page, 'docker service update --detach --force --update-parallelism 0 web');
+	await expect
+		.poll(() => run(page, 'docker service inspect --format "{{.UpdateStatus.State}}" web'), { interval: 500 })
+		.toBe('completed\n');
+	await expect
+		.poll(() => page.locator('.focus [data-task][data-state=running]').count(), { interval: 500 })
+		.toBe(REPLICAS);
+
+	await page.evaluate(() => window.swarmlab.speed(1));
+
+	// By keyboard: into the picture, to a task, its name, its menu, and back.
+	await page.locator('.diagrams [role=tab][aria-selected=true]').focus();
+	await tabTo(page, page.locator('.focus [data-mark]:focus'), 'Tab', 12);
+	await page.keyboard.press('ArrowDown');
+	const task = page.locator('.focus [data-task]:focus');
+	await expect.poll(() => task.count()).toBe(1);
+	const machine = await task.getAttribute('data-machine');
+	expect(await task.getAttribute('aria-label')).toMatch(new RegExp(`^web\\.\\d+ on ${machine}, Running$`));
+	await expect.poll(() => page.locator('.tip').textContent()).toContain(`on ${machine}, started`);
+	await page.keyboard.press('Enter');
+	await page.waitForSelector('[role=menu]');
+	await page.keyboard.press('Escape');
+	await expect.poll(() => task.count()).toBe(1);
+
+	// A machine whose tab is out of sight.
+	await page.getByRole('button', { name: en.terminal.allMachines(32) }).click();
+	await page.locator('[data-menu-machine=wrk25]').click();
+	await inTerminal(page);
+	expect(await page.locator('[role=tab][data-machine=wrk25]').getAttribute('aria-selected')).toBe('true');
+	expect(await axe(page)).toEqual([]);
+});

@@ -1,0 +1,116 @@
+import type { Page } from 'playwright';
+import { expect, it } from 'vitest';
+import { WORDS } from '../../../src/languages/narration/cluster-texts.ts';
+import { labelFaults } from '../support/readable.ts';
+import { useSite } from '../support/site.ts';
+import { pauseClock } from '../support/waits.ts';
+import { chooseLanguage } from '../support/workspace.ts';
+
+/** The Messages diagram: an election and a split network, as arrows, as sentences and as text. */
+const site = useSite();
+const words = WORDS.en.messages;
+
+const ARROWS = '.focus [data-mark^="message "]';
+const labels = (page: Page): Promise<string[]> =>
+	page.locator(ARROWS).evaluateAll((marks) => marks.map((mark) => mark.getAttribute('aria-label') ?? ''));
+const fault = (page: Page, text: string): Promise<void> => page.evaluate((words) => window.swarmlab.fault(words), text);
+
+async function open(hash = '#/lesson/deep-dive-managers', options = {}): Promise<Page> {
+	const page = await site.open(hash, options);
+	await page.locator('#lesson h1').focus();
+	await page.keyboard.press('Alt+4');
+	await page.waitForSelector(ARROWS);
+	return page;
+}
+
+it('shows an election, an arrow for each message, and the same as text', async () => {
+	const page = await open();
+	await expect.poll(() => labels(page)).toContainEqual(expect.stringMatching(/^mgr1 sent mgr2 a heartbeat\. It took/));
+	// Other messages would push the votes out of view within a second.
+	for (const name of [words.topics.entries, words.topics.heartbeats, words.topics.requests])
+		await page.getByRole('button', { name, exact: true }).click();
+	await page.evaluate(() => window.swarmlab.speed(5));
+	await fault(page, 'power off mgr1');
+	const vote = /^mgr\d gave mgr\d its vote in term \d+\. It took/;
+	await expect.poll(() => labels(page)).toContainEqual(expect.stringMatching(vote));
+	await pauseClock(page);
+
+	// Only votes, without answers: the others are gone, and those to mgr1 end in a cross.
+	await page.getByRole('button', { name: words.answers, exact: true }).click();
+	const requests = await labels(page);
+	expect(requests.filter((label) => !/ asked mgr\d for its vote in term/.test(label))).toEqual([]);
+	const lost = page.locator(`${ARROWS}[data-fate=lost]`);
+	expect(await lost.last().getAttribute('aria-label')).toContain('It got lost because the other machine');
+	expect(await lost.last().locator('.head').count()).toBe(0);
+	expect(await labelFaults(page)).toEqual([]);
+	await site.picture(page, 'messages-election');
+
+	// Walk from one to the next: each says its sentence, and the explanation line speaks of it.
+	await lost.last().focus();
+	await page.keyboard.press('Home');
+	const here = (): Promise<string | null> => page.evaluate(() => document.activeElement!.getAttribute('aria-label'));
+	const walked = [await here()];
+	for (const _ of requests.slice(1)) {
+		await page.keyboard.press('ArrowDown');
+		await expect.poll(here).not.toBe(walked.at(-1));
+		walked.push(await here());
+	}
+	expect(walked).toEqual(requests);
+	expect(await page.locator('.focus .foot p').textContent()).toBe(walked.at(-1));
+	const sentence = walked.at(-1)!.replace(/\. .*/, '');
+	await expect.poll(() => page.locator('#explanation').innerText()).toContain(sentence);
+
+	await page.locator('#lesson h1').focus();
+	await page.keyboard.press('Alt+x');
+	const rows = await page.locator('.focus .twin tbody tr').allInnerTexts();
+	expect(rows).toHaveLength(requests.length);
+	for (const row of rows) expect(row).toMatch(/^00:\d\d\.\d{3}\s+mgr\d\s+mgr\d\s+vote request\s+(arrived|lost)/);
+	await site.picture(page, 'messages-text');
+});
+
+it('shows what a split network loses, and zooms with buttons, keys and the wheel', async () => {
+	const page = await open();
+	await fault(page, 'partition mgr1 mgr2 wrk1 | mgr3 mgr4 wrk2');
+	const cut = /^mgr1 sent mgr3 a heartbeat\. It got lost because the network is split between the two\.$/;
+	await expect.poll(() => labels(page)).toContainEqual(expect.stringMatching(cut));
+	await pauseClock(page);
+	await site.picture(page, 'messages-partition');
+
+	/** How far an arrow that arrived goes down. */
+	const slant = (): Promise<number> =>
+		page
+			.locator(`${ARROWS}[data-fate=arrived] .line`)
+			.evaluateAll((lines) => Math.max(...lines.map((line) => (line as SVGPathElement).getBBox().height)));
+	const usual = await slant();
+	await page.getByRole('button', { name: words.zoomIn }).click();
+	await expect.poll(slant).toBeGreaterThan(usual * 2);
+	await page.locator(ARROWS).last().focus();
+	await page.keyboard.press('-');
+	await expect.poll(slant).toBeCloseTo(usual, 0);
+	await page.locator('.focus .scroller').hover();
+	await page.keyboard.down('Control');
+	await page.mouse.wheel(0, 100);
+	await page.keyboard.up('Control');
+	await expect.poll(slant).toBeLessThan(usual / 2);
+});
+
+it('fits narrow windows, speaks Chinese, and only draws what can be seen', async () => {
+	const page = await open('#/lesson/deep-dive-managers', {
+		viewport: { width: 1024, height: 768 },
+		colorScheme: 'dark'
+	});
+	await page.evaluate(() => window.swarmlab.speed(5));
+	const time = (): Promise<string | null> => page.locator('.focus .time').last().textContent();
+	await expect.poll(async () => ((await time()) ?? '') > '01:00').toBe(true);
+	await pauseClock(page);
+	expect(await page.locator(ARROWS).count()).toBeLessThan(200);
+	await site.picture(page, 'messages-1024-dark');
+	await chooseLanguage(page, 'zh-CN');
+	await expect.poll(() => labels(page)).toContainEqual(expect.stringMatching(/ 向 mgr\d 发送了心跳。用时 /));
+	await page.setViewportSize({ width: 390, height: 844 });
+	await page.locator('.bottom button').last().click();
+	await page.waitForSelector(ARROWS);
+	await expect.poll(() => labelFaults(page)).toEqual([]);
+	await site.picture(page, 'messages-phone');
+	expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
+});

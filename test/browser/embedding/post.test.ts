@@ -1,0 +1,292 @@
+import type { Browser, FrameLocator, Locator, Page } from 'playwright';
+import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
+import { byTier } from '../../tiers.ts';
+import { NONCE, serveBlog, serveLab, type Served } from '../blog/blog.ts';
+import { collisions, textPositions } from '../blog/post-layout.ts';
+import { ALL_BROWSERS } from '../engines/browsers.ts';
+import { connectToChromium, LITTLE_MOTION } from '../support/shared-browser.ts';
+import { axe, DIST, isComplaint } from '../support/site.ts';
+
+/** A runnable post, in a blog with another origin and the documented policy. */
+const SCRIPT = '<script async src="LAB/embed.js"></script>';
+const SITE_WIDE = '<script src="LAB/embed.js" data-post></script>';
+const TAG = '<p><swarm-lab post></swarm-lab></p>';
+const code = (text: string, language = 'console'): string =>
+	`<pre tabindex="0"><code class="language-${language}">${text}</code></pre>`;
+const BLOCKS = `<link rel="stylesheet" href="code.css">
+	<div data-swarmlab="setup: echo once >> /tmp/setup"></div>
+	${code('root@alpha:~# docker service create -d --name web nginx\nk3v0q8w1x7m2')}
+	<p>Save this as <code>compose.yaml</code>:</p>
+	<div class="wrapper">${code('services:\n  web:\n    image: nginx', 'yaml')}<button class="copy">Copy</button></div>
+	<p>Then scale it:</p>
+	<pre class="positioned" id="scale" tabindex="0">root@alpha:~# docker service scale -d web=3</pre>
+	<p>There's more to try:</p>
+	<ul><li>This machine doesn't have the set-up: ${code('root@worker1:~# wc -l /tmp/setup')}</li></ul>
+	<details><summary>More</summary>${code('root@alpha:~# hostname')}</details>`;
+const POSTS = {
+	tag: SCRIPT + TAG + BLOCKS,
+	everything: `${SITE_WIDE}${SITE_WIDE}<div id="post">${TAG}${BLOCKS}</div>`,
+	empty: `${SITE_WIDE}<div id="post">${code('print(1)', 'python')}</div>`,
+	app: `${SITE_WIDE}<div id="app">${BLOCKS}</div>`,
+	inline: `<script async nonce="${NONCE}" src="LAB/embed.js"></script><swarm-lab post isolation="inline" />${BLOCKS}`
+};
+
+interface Lab extends HTMLElement {
+	ready: Promise<void>;
+	run(command: string): Promise<{ stdout: string }>;
+}
+
+let lab: Served;
+let blog: Served;
+let browser: Browser;
+let page: Page;
+let complaints: string[];
+beforeAll(async () => {
+	lab = await serveLab(DIST);
+	blog = await serveBlog(lab.origin, POSTS);
+	browser = await connectToChromium(LITTLE_MOTION);
+});
+afterEach(async () => {
+	for (const context of browser.contexts()) await context.close();
+});
+afterAll(async () => {
+	await browser.close();
+	blog.close();
+	lab.close();
+});
+
+async function open(post: keyof typeof POSTS, width = 1440, prepare?: () => Promise<unknown>): Promise<void> {
+	page = await (await browser.newContext({ viewport: { width, height: 800 }, locale: 'en-US' })).newPage();
+	complaints = [];
+	lab.requested.length = 0;
+	page.on('console', (message) => isComplaint(message) && complaints.push(message.text()));
+	page.on('pageerror', ({ message }) => complaints.push(message));
+	await prepare?.();
+	await page.goto(`${blog.origin}/${post}`, { waitUntil: 'domcontentloaded' });
+}
+
+const SLOW = { timeout: 30_000 };
+const bars = (): Locator => page.locator('swarm-lab-run');
+/** Playwright lists what's in shadow roots last, so the file's bar isn't counted here. */
+const commandBars = (): Locator => bars().filter({ hasNotText: /Save|保存/ });
+const button = (index: number): Locator => commandBars().nth(index).locator('.run');
+const status = (index: number): Promise<string | null> => commandBars().nth(index).locator('.status').textContent();
+const panel = (): FrameLocator => page.frameLocator('swarm-lab-dock iframe');
+const boxOf = (element: Locator): Promise<DOMRect> =>
+	element.evaluate((one) => one.getBoundingClientRect().toJSON() as DOMRect);
+const hasFocus = (element: Locator): Promise<boolean> =>
+	element.evaluate((one) => (one.getRootNode() as ShadowRoot).activeElement === one);
+const output = (command: string): Promise<string> =>
+	page.evaluate(async (text) => (await document.querySelector<Lab>('swarm-lab')!.run(text)).stdout, command);
+/** Does what a router does. */
+const navigate = (path: string, html: string): Promise<void> =>
+	page.evaluate(
+		(to) => {
+			history.pushState(null, '', to.path);
+			document.querySelector('#post')!.innerHTML = to.html;
+		},
+		{ path, html }
+	);
+
+it.each([1440, 390])(
+	'adds buttons at %i px without moving or covering anything, and loads no simulation',
+	async (width) => {
+		let release = (): void => {};
+		const released = new Promise<void>((resolve) => (release = resolve));
+		await open('tag', width, () => page.route('**/embed.js', (route) => released.then(() => route.continue())));
+		await expect.poll(() => page.evaluate(() => document.styleSheets.length)).toBe(2);
+		const read = async (): Promise<unknown> => [
+			await page.evaluate(textPositions),
+			await page.innerText('main'),
+			await page.locator('pre').allInnerTexts()
+		];
+		const before = await read();
+		release();
+		await expect.poll(() => bars().count()).toBe(5);
+		expect(await read()).toEqual(before);
+		expect(lab.requested).toEqual(['/embed.js', '/embed-post.js']);
+		expect(await button(3).isVisible()).toBe(false);
+		await page.click('summary');
+		await button(3).waitFor();
+		expect(await bars().evaluateAll(collisions)).toEqual([]);
+		await page.locator('.copy').press('Tab');
+		expect(await hasFocus(page.getByRole('button', { name: 'Save as compose.yaml' }))).toBe(true);
+		await page.locator('#scale').press('Tab');
+		expect(await hasFocus(button(1))).toBe(true);
+		await page.emulateMedia({ media: 'print' });
+		expect(await page.locator('.run:visible').count()).toBe(0);
+		expect(complaints).toEqual([]);
+	}
+);
+
+it('runs a post on one cluster beside the text, for a reader who starts in the middle with the keyboard', async () => {
+	// Like `docusaurus serve`, this server drops the frame's query.
+	await open('everything', 1440, () =>
+		page.route(/embed-live\.html\?/, (route) =>
+			route.fulfill({ status: 301, headers: { location: 'embed-live.html' } })
+		)
+	);
+	await button(1).press('Enter');
+	expect(await page.getByRole('dialog').innerText()).toContain('2 earlier blocks');
+	// Hydration can render the blocks again, which mustn't cost the reader the question or the focus.
+	await navigate('', TAG + BLOCKS);
+	await expect.poll(() => hasFocus(page.getByRole('button', { name: 'Run those first' }))).toBe(true);
+	const before = await boxOf(page.locator('#scale'));
+	await page.keyboard.press('Enter');
+	await expect.poll(() => status(1), SLOW).toBe('Ran on alpha');
+	expect(await page.locator('.announcement').textContent()).toBe('Ran on alpha');
+	expect(await output('docker service inspect -f "{{.Spec.Mode.Replicated.Replicas}}" web; head -1 compose.yaml')).toBe(
+		'3\nservices:\n'
+	);
+	const dock = await boxOf(page.locator('.dock'));
+	const after = await boxOf(page.locator('#scale'));
+	expect(Math.abs(after.bottom - before.bottom)).toBeLessThan(1);
+	expect(after.right).toBeLessThan(dock.left);
+	expect((await boxOf(page.locator('header'))).right).toBe(dock.left);
+	expect((await boxOf(page.locator('.outline:visible'))).top).toBeCloseTo(after.top, 0);
+
+	for (const key of ['Tab', 'Tab', 'Enter']) await page.keyboard.press(key);
+	expect(await hasFocus(page.locator('iframe'))).toBe(true);
+	await panel().getByRole('button', { name: 'Hide' }).press('Enter');
+	await expect.poll(() => hasFocus(button(1))).toBe(true);
+	expect((await boxOf(page.locator('#scale'))).left).toBe(before.left);
+	await page.getByRole('button', { name: 'Show the cluster' }).click();
+
+	await button(2).click();
+	await expect.poll(() => status(2), SLOW).toBe('Failed on worker1');
+	await commandBars().nth(2).getByLabel('Choose a machine').selectOption('alpha');
+	expect(await button(2).textContent()).toBe('Run on alpha');
+	await button(2).click();
+	await expect.poll(() => status(2), SLOW).toBe('Ran on alpha');
+	expect(await button(0).textContent()).toBe('Run again');
+	await button(0).click();
+	await expect.poll(() => status(0), SLOW).toBe('Failed on alpha');
+	expect(complaints).toEqual([]);
+	expect(await axe(page)).toEqual([]);
+
+	// The theme switch renders the post again, and neither that nor a new hash resets anything.
+	await navigate('#more', TAG + BLOCKS);
+	await page.evaluate(() => void Object.assign(document.documentElement, { className: 'dark', lang: 'zh-CN' }));
+	await expect.poll(() => status(1)).toBe('已在 alpha 上执行');
+	await expect.poll(() => panel().locator('html').getAttribute('lang')).toBe('zh-CN');
+	await expect.poll(() => panel().locator('html').getAttribute('data-theme')).toBe('dark');
+	expect(await hasFocus(button(0))).toBe(true);
+	expect(await page.getByRole('dialog').count()).toBe(0);
+	expect(await output('cat /tmp/setup')).toBe('once\n');
+	await page.evaluate(() => document.querySelector<Lab>('swarm-lab')!.ready);
+
+	await page.evaluate('document.querySelector("swarm-lab").reset()');
+	await expect.poll(() => page.locator('swarm-lab-run[data-state=idle]').count()).toBe(5);
+
+	await navigate('/other', TAG + code('root@omega:~# docker node ls'));
+	await expect.poll(() => page.locator('.run').allTextContents()).toEqual(['在 omega 上执行']);
+	expect(await page.locator('swarm-lab-dock').count()).toBe(0);
+	expect((await boxOf(page.locator('header'))).right).toBe(1440);
+	expect(await output('hostname; docker service ls -q')).toBe('omega\n');
+});
+
+it("keeps the page's last block above the sheet, and offers earlier blocks only once", async () => {
+	await open('inline', 390);
+	await page.click('summary');
+	await page.evaluate(() => document.querySelectorAll('details ~ *').forEach((element) => element.remove()));
+	await button(3).click();
+	await page.getByRole('button', { name: 'Only this one' }).click();
+	await expect.poll(() => status(3), SLOW).toBe('Ran on alpha');
+	expect((await boxOf(button(3))).bottom).toBeLessThan((await boxOf(page.locator('.dock'))).top);
+	expect((await boxOf(page.locator('details pre'))).top).toBeGreaterThan(50);
+	await button(1).click();
+	await expect.poll(() => status(1), SLOW).toBe('Failed on alpha');
+	expect(await status(0)).toBe('');
+	expect(await output('cat /tmp/setup')).toBe('once\n');
+	await page.setViewportSize({ width: 1024, height: 800 });
+	await page.locator('swarm-lab-dock[data-mode=side] .dock').waitFor();
+	expect(complaints).toEqual([]);
+});
+
+it("leaves an app's markup alone until it has hydrated, and survives a late highlighter", async () => {
+	await open('app', 1440, () => page.addInitScript('performance.now = () => 0'));
+	await page.getByRole('button', { name: 'Save as' }).waitFor();
+	expect(await page.innerHTML('#app')).not.toContain('swarm-lab-run');
+	await page.evaluate('document.querySelector("#app").__vue_app__ = {}');
+	await expect.poll(() => bars().count()).toBe(5);
+	await page.evaluate(() => {
+		for (const pre of document.querySelectorAll('pre')) {
+			pre.innerHTML = pre.innerHTML.replace('docker', '<b>docker</b>');
+			pre.className = 'positioned';
+		}
+	});
+	await expect.poll(() => page.locator('.run').count()).toBe(5);
+	expect(
+		await bars()
+			.filter({ has: page.locator('.run') })
+			.evaluateAll(collisions)
+	).toEqual([]);
+});
+
+it("gives a block in a tab its button when the tab is chosen, and doesn't offer the other tabs", async () => {
+	await open('empty');
+	const tab = (text: string, state: string): string => `<div class="wrapper" ${state}>${code(text)}</div>`;
+	await navigate('/tabs', `${BLOCKS}${tab('$ docker ps', '')}${tab('$ docker info', 'hidden')}`);
+	const [first, second] = ['docker ps', 'docker info'].map((hasText) => page.locator('.wrapper', { hasText }));
+	await first!.locator('.run').waitFor();
+	for (const one of [first!, second!]) await one.evaluate((element) => element.toggleAttribute('hidden'));
+	await second!.locator('.run').click();
+	expect(await page.getByRole('dialog').innerText()).toContain('5 earlier blocks');
+	await page.keyboard.press('Escape');
+	expect(await hasFocus(second!.locator('.run'))).toBe(true);
+	expect(await page.locator('swarm-lab-dock').count()).toBe(0);
+});
+
+it("says on the page what doesn't work", async () => {
+	await open('empty');
+	const alerts = async (): Promise<string> => (await page.getByRole('alert').allInnerTexts()).join();
+	await navigate('/tag', TAG);
+	await expect.poll(alerts).toContain("can't find any commands");
+	await navigate('/quiet', code('print(1)', 'python'));
+	await expect.poll(alerts).toBe('');
+	await navigate('/selector', `<swarm-lab post=".entry["></swarm-lab>${BLOCKS}`);
+	await expect.poll(alerts).toContain('nothing on this page matches ".entry["');
+	await navigate(
+		'/hint',
+		`<div data-swarmlab="skipp"></div>${code('$ docker ps')}${code('$ docker info')}<swarm-lab for="prev"></swarm-lab>`
+	);
+	await expect.poll(alerts).toContain('skipp');
+	expect(await bars().count()).toBe(1);
+	await page.getByRole('button', { name: 'Close' }).click();
+
+	await page.clock.install();
+	await page.route('**/embed-live.html*', (route) => route.abort());
+	await button(0).click();
+	await expect.poll(() => page.clock.fastForward(30_000).then(alerts)).toContain("hasn't loaded");
+	expect(await status(0)).toBe("Couldn't run");
+	await page.evaluate(() =>
+		document.head.insertAdjacentHTML(
+			'beforeend',
+			`<meta http-equiv="Content-Security-Policy" content="frame-src 'none'">`
+		)
+	);
+	await button(0).click();
+	await expect.poll(alerts).toContain(`add ${lab.origin} to frame-src`);
+
+	await page.route('**/embed-post.js', (route) => route.abort());
+	await page.goto(`${blog.origin}/tag`);
+	await expect.poll(alerts).toContain("Can't load this lab.");
+});
+
+for (const [name, start] of byTier([], ALL_BROWSERS.slice(1)))
+	it(`runs a post in ${name}`, async () => {
+		const visitor = await start();
+		const states = (): Promise<unknown> =>
+			visitor.ask(() => [...document.querySelectorAll('swarm-lab-run')].map((bar) => bar.getAttribute('data-state')));
+		try {
+			await visitor.open(`${blog.origin}/tag`);
+			await expect.poll(states, SLOW).toHaveLength(4);
+			await visitor.ask(() =>
+				document.querySelectorAll('swarm-lab-run')[1]!.shadowRoot!.querySelector('button')!.focus()
+			);
+			await visitor.type('\n\n');
+			await expect.poll(states, SLOW).toEqual(['done', 'done', 'idle', 'idle']);
+		} finally {
+			await visitor.close();
+		}
+	});

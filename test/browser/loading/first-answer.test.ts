@@ -1,0 +1,77 @@
+import type { Page } from 'playwright';
+import { expect, it } from 'vitest';
+import { shows, useSite } from '../support/site.ts';
+
+const site = useSite();
+const DIAGRAM = '#diagram .focus > *';
+
+/** The scripts that the server has been asked for, without their hashes. */
+const requested = (): string[] =>
+	site.served.requested.flatMap((path) => /assets\/(.*)-.{8}\.js/.exec(path)?.[1] ?? []).sort();
+
+/** @returns lets the files through */
+async function hold(page: Page, files: RegExp): Promise<() => void> {
+	let release = (): void => {};
+	const held = new Promise<void>((resolve) => (release = resolve));
+	await page.context().route(files, (route) => held.then(() => route.continue()));
+	return release;
+}
+
+async function blankPage(): Promise<Page> {
+	const page = await site.open('#/class');
+	await page.goto('about:blank');
+	site.served.requested.length = 0;
+	return page;
+}
+
+/** Opens the first lesson, and enters a line before its machines have started. */
+async function enterEarly(page: Page, line: string): Promise<void> {
+	const release = await hold(page, /assets\/index-.*\.js/);
+	await page.goto(`${site.origin}/first-swarm.html`, { waitUntil: 'commit' });
+	await page.locator('.first-screen textarea').focus();
+	await page.keyboard.insertText(line);
+	await page.keyboard.press('Enter');
+	release();
+}
+
+it('requests nothing else while the first command waits for its code', async () => {
+	const page = await blankPage();
+	// However slow the machine is, none of the page's time limits runs out.
+	await page.addInitScript(
+		'{ const set = setTimeout; setTimeout = (run, ms, ...rest) => set(run, ms >= 1000 ? 1e9 : ms, ...rest); }'
+	);
+	const release = await hold(page, /sim-first-api/);
+	await enterEarly(page, 'docker swarm init');
+	await page.locator('.xterm-rows', { hasText: 'docker swarm init' }).waitFor();
+	await expect
+		.poll(requested)
+		.toEqual([
+			'Beyond',
+			'index',
+			'live-screens',
+			'rolldown-runtime',
+			'sim-base',
+			'sim-first-client',
+			'sim-first-parser',
+			'sim-first-swarm',
+			'sim-rolldown-runtime',
+			'spare',
+			'worker'
+		]);
+	release();
+	await shows(page, 'mgr1', 'Swarm initialized');
+	await page.locator(DIAGRAM).first().waitFor();
+});
+
+it.each(['sleep 1000', 'echo "unfinished'])('draws the diagram although `%s` gets no answer', async (line) => {
+	const page = await blankPage();
+	await enterEarly(page, line);
+	await expect.poll(() => page.locator(DIAGRAM).count()).toBeGreaterThan(0);
+});
+
+it('loads the diagram and the other commands for somebody who only reads', async () => {
+	const page = await blankPage();
+	await page.goto(`${site.origin}/first-swarm.html`);
+	await page.locator(DIAGRAM).first().waitFor();
+	await expect.poll(requested).toEqual(expect.arrayContaining(['sim-lists', 'sim-tree', 'sim-catalog']));
+});

@@ -1,0 +1,357 @@
+import type { Page } from 'playwright';
+import { describe, expect, it } from 'vitest';
+import { page as en } from '../../../src/languages/en/page.ts';
+import {
+	enterTerminal,
+	inTerminal,
+	prompted,
+	screen,
+	shows,
+	startSandbox,
+	tabTo,
+	typeLine,
+	useSite
+} from '../support/site.ts';
+import { listenTo } from '../support/waits.ts';
+import { byTier } from '../../tiers.ts';
+
+/** What people need who have a phone, no mouse, a screen reader, a small screen or a projector. */
+const site = useSite().withoutMotion();
+
+const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true } as const;
+const AT = '#/lesson/pi-swarm-mode/version';
+
+/** Types a line without the page's help, and waits for the next prompt. */
+async function run(page: Page, node: string, line: string): Promise<void> {
+	await page.evaluate(([text, machine]) => window.swarmlab.run(text, { node: machine }), [line, node] as const);
+}
+
+/** What can be read in the terminal, wherever it's scrolled to. */
+const view = (page: Page): Promise<string> => page.locator('.xterm-rows').innerText();
+
+/** Moves a finger over the page. */
+async function swipe(page: Page, from: { x: number; y: number }, to: { x: number; y: number }): Promise<void> {
+	const devtools = await page.context().newCDPSession(page);
+	const touch = (type: 'touchStart' | 'touchMove' | 'touchEnd', touchPoints: { x: number; y: number }[]) =>
+		devtools.send('Input.dispatchTouchEvent', { type, touchPoints });
+	await touch('touchStart', [from]);
+	for (let i = 1; i <= 10; i++) {
+		await touch('touchMove', [{ x: from.x + ((to.x - from.x) * i) / 10, y: from.y + ((to.y - from.y) * i) / 10 }]);
+	}
+	await touch('touchEnd', []);
+}
+
+/** The machine's own idea of how wide its terminal is, and the columns that are drawn. */
+async function columns(page: Page, node: string): Promise<{ machine: number; drawn: number }> {
+	const type = (text: string) =>
+		page.evaluate(([line, machine]) => window.swarmlab.type(line, { node: machine }), [text, node] as const);
+	await type('clear\r');
+	// The page learns from what's drawn that no table is there any more.
+	await page.waitForFunction(() => !document.querySelector<HTMLElement>('.terminal > .xterm')!.style.width);
+	await type('clear; stty size\r');
+	await shows(page, node, /^\d+ \d+\n/);
+	const machine = Number(/^\d+ (\d+)\n/.exec(await screen(page, node))![1]);
+	const drawn = await page.evaluate(() => {
+		const cells = document.querySelector('.xterm-screen')!.getBoundingClientRect().width;
+		return Math.round(cells / 7.5);
+	});
+	return { machine, drawn };
+}
+
+describe('on a phone', () => {
+	it('a finger scrolls the terminal up and down', async () => {
+		const page = await site.open(AT, PHONE);
+		await page.locator('nav.bottom button').nth(1).tap();
+		await page.evaluate(() => window.swarmlab.type('seq 1 200\r'));
+		await shows(page, 'pi6', /200\nroot@pi6 \$$/);
+		await expect.poll(() => view(page)).toContain('200');
+		await swipe(page, { x: 150, y: 150 }, { x: 150, y: 380 });
+		await expect.poll(() => view(page)).not.toContain('200');
+		// How far the text goes on after a swipe depends on how fast the browser was, so it may take several to come back.
+		const goBack = async (): Promise<string> => {
+			await swipe(page, { x: 150, y: 380 }, { x: 150, y: 100 });
+			return view(page);
+		};
+		await expect.poll(goBack, { interval: 300 }).toContain('200');
+	});
+
+	it('a command that is tapped shows its output below the lesson', async () => {
+		const page = await site.open(AT, PHONE);
+		await page.locator('.command .body').first().tap();
+		await page.getByRole('button', { name: 'Run', exact: true }).tap();
+		await expect.poll(() => view(page)).toContain('linux/arm');
+		expect(await page.locator('#lesson h1').isVisible()).toBe(true);
+		await site.picture(page, 'everyone-phone-output');
+		await page.getByRole('button', { name: en.terminal.closePeek }).tap();
+		await expect.poll(() => page.locator('.xterm-rows').count()).toBe(0);
+	});
+
+	it('the prompt stays above the on-screen keyboard', async () => {
+		const page = await site.open(AT, PHONE);
+		await page.locator('nav.bottom button').nth(1).tap();
+		await prompted(page, 'pi6');
+		// Chromium has no keyboard here, so the page is told about one of 336 px.
+		await page.evaluate(() => {
+			Object.defineProperty(visualViewport, 'height', { get: () => 844 - 336, configurable: true });
+			visualViewport!.dispatchEvent(new Event('resize'));
+		});
+		const bottom = (selector: string) =>
+			page.locator(selector).evaluate((element) => element.getBoundingClientRect().bottom);
+		await expect.poll(() => bottom('.line input')).toBeLessThanOrEqual(844 - 336);
+		await expect.poll(() => bottom('.xterm-screen')).toBeLessThan(844 - 336);
+		expect(await page.locator('.xterm-rows > div').count()).toBeGreaterThan(7);
+		await site.picture(page, 'everyone-phone-keyboard');
+	});
+
+	it('quotes and hyphens that the phone makes beautiful are put right while one types', async () => {
+		const page = await site.open(AT, PHONE);
+		await page.locator('nav.bottom button').nth(1).tap();
+		const field = page.locator('.line input');
+		await field.tap();
+		await page.keyboard.insertText('docker ps —format “{{.Names}}”');
+		expect(await field.inputValue()).toBe('docker ps --format "{{.Names}}"');
+		for (const [name, value] of [
+			['autocapitalize', 'none'],
+			['autocorrect', 'off'],
+			['spellcheck', 'false']
+		] as const)
+			expect(await field.getAttribute(name), name).toBe(value);
+	});
+});
+
+describe('tables', () => {
+	it.each(byTier([390], [1440, 390]))(
+		'at %i px they are scrolled sideways, and the machine knows how wide its terminal is',
+		async (width) => {
+			const page = await site.open('#/lesson/deep-dive-managers', {
+				viewport: { width, height: 844 },
+				hasTouch: width < 640
+			});
+			if (width < 640) await page.locator('nav.bottom button').nth(1).tap();
+			const node = await page.locator('[role=tab][data-machine][aria-selected=true]').getAttribute('data-machine');
+			await prompted(page, node!);
+			const before = await columns(page, node!);
+			expect(before.machine).toBe(before.drawn);
+			const heading = `ID             NAME      IMAGE${' '.repeat(130)}ERROR     PORTS`;
+			await page.evaluate(([machine, text]) => window.swarmlab.type(`clear; echo '${text}'\r`, { node: machine }), [
+				node!,
+				heading
+			] as const);
+			await shows(page, node!, new RegExp(`^${heading}$`, 'm'));
+			const place = page.locator('.terminal:has(> .xterm)');
+			expect(await place.evaluate((element) => element.scrollWidth > element.clientWidth + 100)).toBe(true);
+			await page.evaluate((machine) => window.swarmlab.type('stty size\r', { node: machine }), node!);
+			await shows(page, node!, new RegExp(`^\\d+ ${heading.length}$`, 'm'));
+			// Without the table the terminal is as wide as before.
+			expect(await columns(page, node!)).toEqual(before);
+		}
+	);
+});
+
+describe('without a mouse', () => {
+	it('one of the first things on the page reads the terminal aloud', async () => {
+		const page = await site.open(AT);
+		await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
+		const presses = await tabTo(page, page.getByRole('button', { name: en.terminal.readAloud }));
+		expect(presses).toBeLessThan(6);
+		await page.keyboard.press('Enter');
+		const command = page.locator('.command .body').first();
+		await command.focus();
+		await page.keyboard.press('Enter');
+		await shows(page, 'pi6', /docker version$/);
+		await page.keyboard.press('Enter');
+		await expect.poll(() => page.locator('#spoken').textContent()).toContain('linux/arm');
+		expect(await page.locator('#spoken').getAttribute('aria-live')).toBe('polite');
+		// xterm's own region would say it twice.
+		expect(await page.locator('.xterm .live-region').getAttribute('aria-live')).toBe('off');
+	});
+
+	it('] and [ keep the focus in the lesson, and it can be seen', async () => {
+		const page = await site.open(AT);
+		await page.locator('.command .body').first().focus();
+		for (const key of ['Alt+]', 'Alt+]', 'Alt+[']) {
+			const title = await page.locator('#lesson h1').textContent();
+			await page.keyboard.press(key);
+			await expect.poll(() => page.locator('#lesson h1').textContent()).not.toBe(title);
+			await expect.poll(() => page.evaluate(() => document.activeElement?.tagName)).toBe('H1');
+		}
+		expect(await page.locator('#lesson h1').evaluate((heading) => getComputedStyle(heading).outlineStyle)).toBe(
+			'solid'
+		);
+	});
+
+	it('a button that is disabled by pressing it leaves the focus next to it', async () => {
+		const page = await site.open(AT);
+		await page
+			.locator('.command .body')
+			.first()
+			.evaluate((button: HTMLButtonElement) => {
+				button.focus();
+				button.disabled = true;
+			});
+		await expect.poll(() => page.evaluate(() => document.activeElement?.closest('#lesson') != null)).toBe(true);
+	});
+
+	it('in forced colours, the focus, the cursor and what is selected can be seen', async () => {
+		const page = await site.open(AT, { forcedColors: 'active' });
+		await enterTerminal(page, 'pi6');
+		await typeLine(page, 'echo one');
+		await prompted(page, 'pi6');
+		await page.keyboard.press('Shift+ArrowUp');
+		await page.waitForSelector('.xterm-selection div');
+		const style = (selector: string, name: 'outlineStyle' | 'backgroundColor') =>
+			page
+				.locator(selector)
+				.first()
+				.evaluate((element, key) => getComputedStyle(element)[key], name);
+		expect(await style('.terminal:has(> .xterm)', 'outlineStyle')).toBe('solid');
+		const ground = await style('body', 'backgroundColor');
+		for (const part of ['.xterm-cursor-block', '.xterm-selection div'])
+			expect([ground, 'rgba(0, 0, 0, 0)'], part).not.toContain(await style(part, 'backgroundColor'));
+		await site.picture(page, 'everyone-forced-colours');
+	});
+
+	it('Shift and arrows select lines, Ctrl+Shift+C copies them, Ctrl+V pastes', async () => {
+		const page = await site.open(AT);
+		await enterTerminal(page, 'pi6');
+		await typeLine(page, 'echo one; echo two; echo three');
+		await prompted(page, 'pi6');
+		await page.keyboard.press('Shift+ArrowUp');
+		await expect.poll(() => page.locator('#spoken').textContent()).toContain('three');
+		await page.keyboard.press('Shift+ArrowUp');
+		const copied = await listenTo(page, '#terminal .copied');
+		await page.keyboard.press('Control+Shift+C');
+		await expect.poll(copied).toContain(en.terminal.copied(2));
+		await page.keyboard.type('echo ');
+		await page.keyboard.press('Control+V');
+		await shows(page, 'pi6', /echo two\nthree$/);
+	});
+
+	it('copies what was selected, even if the keys come right after each other', async () => {
+		const page = await site.open(AT);
+		await enterTerminal(page, 'pi6');
+		await typeLine(page, 'echo one; echo two; echo three');
+		await prompted(page, 'pi6');
+		const copied = await listenTo(page, '#terminal .copied');
+		// A busy browser handles all keys that are waiting before anything else.
+		await page.evaluate(() => {
+			for (const keys of [{ key: 'ArrowUp' }, { key: 'ArrowUp' }, { key: 'C', ctrlKey: true }])
+				document.activeElement!.dispatchEvent(new KeyboardEvent('keydown', { shiftKey: true, ...keys }));
+		});
+		await expect.poll(copied).not.toEqual([]);
+		expect(await copied()).toContain(en.terminal.copied(2));
+	});
+
+	it('over plain http, it copies the last output where nothing is selected', async () => {
+		const page = await site.open(AT);
+		await page.evaluate(() => Object.defineProperty(navigator, 'clipboard', { value: undefined }));
+		await enterTerminal(page, 'pi6');
+		await typeLine(page, 'echo over; echo http');
+		await prompted(page, 'pi6');
+		const copied = await listenTo(page, '#terminal .copied');
+		await page.keyboard.press('Control+Shift+C');
+		await expect.poll(copied).toContain(en.terminal.copied(2));
+		await inTerminal(page);
+		await page.keyboard.press('Control+V');
+		await shows(page, 'pi6', /\$ over\nhttp$/);
+		// A browser that refuses is no reason to keep quiet.
+		await page.evaluate(() => (document.execCommand = () => false));
+		await page.keyboard.press('Control+Shift+C');
+		await expect.poll(copied).toContain(en.terminal.notCopied);
+	});
+
+	it('F2 carries a join command to another machine', async () => {
+		const page = await site.open('#/sandbox');
+		await startSandbox(page, 1, 1);
+		await run(page, 'wrk1', 'docker swarm leave');
+		await page.evaluate(() => window.swarmlab.type('docker swarm join-token worker\r', { node: 'mgr1' }));
+		await shows(page, 'mgr1', /SWMTKN[^]*\$$/);
+		await enterTerminal(page, 'wrk1');
+		await expect.poll(() => page.locator('.insert').textContent()).toContain(en.terminal.insertCommand('mgr1'));
+		await site.picture(page, 'everyone-token');
+		await page.keyboard.press('F2');
+		await shows(page, 'wrk1', /\$ docker swarm join --token SWMTKN-1-\S+\s*\S+:2377$/);
+		await page.keyboard.press('Enter');
+		await shows(page, 'wrk1', 'This node joined a swarm as a worker.');
+		await expect.poll(() => page.locator('.insert').count()).toBe(0);
+	});
+
+	it('Esc doesn’t swallow the next Enter, and an input method keeps its own', async () => {
+		const page = await site.open(AT);
+		await enterTerminal(page, 'pi6');
+		await page.keyboard.type('echo a');
+		await page.keyboard.press('Escape');
+		await page.keyboard.press('Enter');
+		await shows(page, 'pi6', /echo a\na\n/);
+		await page.keyboard.type('echo ');
+		await page.evaluate(() => {
+			for (const init of [{ isComposing: true }, { keyCode: 229 }])
+				document.activeElement!.dispatchEvent(
+					new KeyboardEvent('keydown', { key: 'Escape', bubbles: true, cancelable: true, ...init })
+				);
+		});
+		await page.keyboard.type('dd');
+		await shows(page, 'pi6', /echo dd$/);
+	});
+
+	it('after a click on ^C, letters go to the terminal', async () => {
+		const page = await site.open('#/lesson/deep-dive-logs/options');
+		await page.getByRole('button', { name: 'Skip', exact: true }).click();
+		const block = page.locator('.command').filter({ hasText: '--follow' });
+		const card = block.locator('.line').filter({ hasText: '^C' });
+		const command = block.locator('button.body');
+		await command.click();
+		await command.click();
+		await expect.poll(() => card.isEnabled()).toBe(true);
+		await card.click();
+		await expect.poll(() => card.isEnabled()).toBe(false);
+		await inTerminal(page);
+		await page.keyboard.type('x?');
+		await shows(page, 'mgr1', /\$ x\?$/);
+	});
+});
+
+describe('from one lesson to the next', () => {
+	it('one starts at the top, without the hints of the last one', async () => {
+		// Both have a step called "join".
+		const page = await site.open('#/lesson/pi-swarm-mode/join', { viewport: { width: 1200, height: 640 } });
+		const scrolled = () => page.locator('#lesson .scroll').evaluate((element) => element.scrollTop);
+		await page.getByRole('button', { name: en.step.hint, exact: true }).click();
+		await expect.poll(() => page.locator('.ladder').count()).toBe(1);
+		await page.locator('#lesson .scroll').evaluate((element) => (element.scrollTop = 80));
+		expect(await scrolled()).toBeGreaterThan(0);
+		const title = await page.locator('#lesson h1').textContent();
+		await page.evaluate(() => (location.hash = '#/lesson/quick-start-swarm/join'));
+		await expect.poll(() => page.locator('#lesson h1').textContent()).not.toBe(title);
+		await expect.poll(scrolled).toBe(0);
+		expect(await page.locator('.ladder').count()).toBe(0);
+	});
+});
+
+describe('on any screen', () => {
+	it.each([
+		['1440 × 900', 1440, 900, ''],
+		['1024 × 768', 1024, 768, ''],
+		['a laptop at 150 % zoom', 960, 600, ''],
+		['a projector', 1920, 1080, '?deck'],
+		['a small projector', 1280, 720, '?deck']
+	])('%s: all managers and the quorum can be seen, next to the lesson', async (name, width, height, query) => {
+		const page = await site.open(`${query}#/lesson/deep-dive-managers`, { viewport: { width, height } });
+		await page.locator('[role=tab][data-name=raft]').click();
+		await page.waitForSelector('.focus [data-role]');
+		const hidden = () =>
+			page.evaluate(() => {
+				const frame = document.querySelector('#diagram .place')!.getBoundingClientRect();
+				return [...document.querySelectorAll('.focus [data-role], .focus .gauge')]
+					.filter((mark) => {
+						const { top, bottom, left, right } = mark.getBoundingClientRect();
+						return top < frame.top - 1 || bottom > frame.bottom + 1 || left < frame.left - 1 || right > frame.right + 1;
+					})
+					.map((mark) => mark.getAttribute('data-machine') ?? 'quorum');
+			});
+		await expect.poll(hidden, { message: name }).toEqual([]);
+		expect(await page.locator('.focus [data-role]').count()).toBeGreaterThanOrEqual(3);
+		expect(await page.locator('#lesson h1').isVisible()).toBe(true);
+		await site.picture(page, `everyone-${name.replace(/[^\w]+/g, '-')}`);
+	});
+});

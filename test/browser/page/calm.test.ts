@@ -1,0 +1,77 @@
+import type { Page } from 'playwright';
+import { expect, it } from 'vitest';
+import { page as en } from '../../../src/languages/en/page.ts';
+import { useSite } from '../support/site.ts';
+import { PHONE } from '../support/touch.ts';
+import { waitForPage } from '../support/waits.ts';
+import { openExtra } from '../support/workspace.ts';
+
+/** The page shows what a step needs, and keeps the rest closed. */
+const site = useSite();
+
+const rows = (page: Page): Promise<number> => page.locator('.xterm-rows > div').count();
+const height = async (page: Page, selector: string): Promise<number> =>
+	(await page.locator(selector).boundingBox())?.height ?? 0;
+
+it('gives the terminal its rows, opens extras when asked, and always shows the way back to normal time', async () => {
+	const page = await site.open('#/lesson/first-swarm');
+	expect(await page.locator('#time, .peeks').count()).toBe(0);
+	expect(await height(page, '#diagram')).toBeLessThan(200);
+	expect(await page.locator('header').innerText()).not.toContain('seed');
+
+	await page.evaluate(() => window.swarmlab.run('docker swarm init'));
+	await page.focus('#diagram');
+	await page.keyboard.press('Alt+p');
+	await page.locator('.time-tools').getByRole('button', { name: en.time.play }).click();
+	await page.evaluate(() => window.swarmlab.speed(5));
+	await page.getByRole('button', { name: en.time.normalSpeed }).click();
+	await expect.poll(() => page.locator('.time-tools time').count()).toBe(0);
+	// After a click on these buttons, keys go to the terminal.
+	await page.focus('#diagram');
+	await page.keyboard.press('Alt+,');
+	// There's exactly one.
+	await page.getByRole('button', { name: en.timeMachine.toNow }).click();
+
+	await page.focus('#diagram');
+	await page.keyboard.press('Alt+m');
+	await expect.poll(() => page.evaluate(() => document.activeElement?.id)).toBe('time');
+	await openExtra(page, 'log');
+	await openExtra(page, 'peeks');
+	// An older page stored the terminal's height whenever any pane was resized.
+	await page.evaluate(() => localStorage.setItem('swarmlab.sizes.desk', '{"lesson":420,"terminal":294,"peeks":244}'));
+	await page.reload();
+	await waitForPage(page);
+	await page.waitForSelector('#time[data-playing]');
+	await page.waitForSelector('.peeks');
+	expect((await page.locator('#lesson').boundingBox())!.width).toBe(420);
+	await expect.poll(() => height(page, '#diagram')).toBeGreaterThan(300);
+	await expect.poll(() => rows(page)).toBeGreaterThanOrEqual(18);
+	await page.setViewportSize({ width: 1366, height: 768 });
+	await expect.poll(() => rows(page)).toBeLessThan(18);
+	await expect.poll(() => rows(page)).toBeGreaterThanOrEqual(14);
+});
+
+it('on a phone, shows a fault below the text, and begins every step and lesson with its text', async () => {
+	const page = await site.open('#/lesson/first-swarm/scale', PHONE);
+	const whole = await height(page, '.both');
+	await page.getByRole('button', { name: en.diagram.close }).tap();
+	await page.evaluate(() => window.swarmlab.fault('power off wrk2'));
+	await page.waitForSelector('#diagram [data-machine=wrk2]');
+	expect(await page.locator('#lesson h1').isVisible()).toBe(true);
+	await page.getByRole('button', { name: en.timeMachine.undo }).tap();
+
+	await page.locator('.command .body').first().tap();
+	await page.waitForSelector('.xterm-rows');
+	expect(await height(page, '#lesson')).toBeLessThan(whole);
+	// The next step begins with a question, whose answers need the room.
+	await page.evaluate(() => window.swarmlab.goto(5));
+	await page.waitForSelector('[data-question]');
+	await expect.poll(() => height(page, '#lesson')).toBe(whole);
+
+	await page.locator('nav.bottom button', { hasText: en.pane.terminal }).tap();
+	await page.setViewportSize({ width: 720, height: 450 });
+	await page.locator('#lesson h1').waitFor();
+	await page.setViewportSize(PHONE.viewport);
+	await page.evaluate(() => void (location.hash = '#/lesson/pi-swarm-mode'));
+	await expect.poll(() => page.locator('#lesson h1').textContent()).toBe('Replace the proxy');
+});

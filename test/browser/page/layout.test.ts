@@ -1,0 +1,363 @@
+import type { Page } from 'playwright';
+import { describe, expect, it } from 'vitest';
+import { seenBy } from '../../../src/languages/en/cluster/seen-by.ts';
+import { page as en } from '../../../src/languages/en/page.ts';
+import { waitForPage } from '../support/waits.ts';
+import { axe, enterTerminal, isFocused, screen, startSandbox, tabTo, useSite } from '../support/site.ts';
+import { chooseLanguage, fromMenu, fromMore, openExtra } from '../support/workspace.ts';
+import { widthsFor } from '../support/looks.ts';
+import { byTier } from '../../tiers.ts';
+
+/** Every width, both grounds, both languages: nothing out of reach, with or without a mouse. */
+const site = useSite().withoutMotion();
+
+const WIDTHS = byTier([1024, 800, 320], [1440, 1024, 800, 390, 320]);
+const AT = '#/lesson/pi-swarm-mode/scale';
+
+/** Elements that stick out of the window sideways although nothing lets one scroll to them. */
+function sticksOut(page: Page): Promise<string[]> {
+	return page.evaluate(() => {
+		const scrolls = (element: Element | null): boolean => {
+			for (let at = element; at && at !== document.body; at = at.parentElement) {
+				const { overflowX } = getComputedStyle(at);
+				if (overflowX !== 'visible') return true;
+			}
+			return false;
+		};
+		return [...document.querySelectorAll('body *')]
+			.filter((element) => {
+				const box = element.getBoundingClientRect();
+				return (
+					box.width > 1 &&
+					box.height > 1 &&
+					box.right > innerWidth + 1 &&
+					getComputedStyle(element).clipPath === 'none' &&
+					!scrolls(element.parentElement)
+				);
+			})
+			.slice(0, 5)
+			.map((element) => element.outerHTML.slice(0, 120));
+	});
+}
+
+describe('every width', () => {
+	it('a long step scrolls in its panel, and never the whole page', async () => {
+		const page = await site.open('#/lesson/first-swarm', { viewport: { width: 1440, height: 270 } });
+		const scroller = page.locator('#lesson .scroll');
+		await expect.poll(() => scroller.evaluate((panel) => panel.scrollHeight - panel.clientHeight)).toBeGreaterThan(200);
+		expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(270);
+	});
+
+	it.each(WIDTHS)('%i px: no sideways scroll, every pane can be reached, both languages', async (width) => {
+		const page = await site.open(AT, { viewport: { width, height: width < 640 ? 800 : 900 }, hasTouch: width < 640 });
+		for (const language of ['en', 'zh'] as const) {
+			const phone = width < 640;
+			if (phone) {
+				for (const [pane, holds] of [
+					['terminal', '.xterm-rows'],
+					['diagram', '#diagram svg'],
+					['lesson', '#lesson h1']
+				] as const) {
+					await page.locator('nav.bottom button').nth(['lesson', 'terminal', 'diagram'].indexOf(pane)).click();
+					await expect
+						.poll(() => page.locator(holds).first().isVisible(), { message: `${pane} at ${width}` })
+						.toBe(true);
+					expect(
+						await page.evaluate(() => document.documentElement.scrollWidth),
+						`${pane} at ${width}`
+					).toBeLessThanOrEqual(width);
+					expect(await sticksOut(page), `${pane} at ${width}`).toEqual([]);
+					await site.picture(page, `width-${width}-${language}-${pane}`);
+				}
+			} else {
+				for (const holds of ['#lesson h1', '#diagram svg', '.xterm-rows', '.time-tools', '#explanation']) {
+					await expect.poll(() => page.locator(holds).first().isVisible(), { message: holds }).toBe(true);
+				}
+				await site.picture(page, `width-${width}-${language}`);
+			}
+			expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width);
+			expect(await sticksOut(page)).toEqual([]);
+			if (language === 'en') {
+				await chooseLanguage(page, 'zh-CN');
+				await expect.poll(() => page.locator('#lesson h1').textContent()).toMatch(/\p{Script=Han}/u);
+			}
+		}
+	});
+
+	it('a phone types a command with two taps and shows what it prints', async () => {
+		const page = await site.open('#/lesson/pi-swarm-mode/version', {
+			viewport: { width: 390, height: 844 },
+			hasTouch: true,
+			isMobile: true
+		});
+		await page.locator('.command .body').first().tap();
+		await page.getByRole('button', { name: 'Run', exact: true }).tap();
+		await page.locator('nav.bottom button').nth(1).tap();
+		await expect.poll(() => screen(page, 'pi6')).toContain('linux/arm');
+	});
+});
+
+describe('both grounds', () => {
+	it(
+		'axe finds nothing serious on the lesson, the sandbox and its start, at several widths',
+		{ timeout: 300_000 },
+		async () => {
+			const found: string[] = [];
+			let looks = 0;
+			for (const colorScheme of ['light', 'dark'] as const) {
+				for (const width of widthsFor(byTier([1440, 390], [1440, 800, 390]), colorScheme)) {
+					for (const hash of ['#/sandbox', AT]) {
+						const page = await site.open(hash, { colorScheme, viewport: { width, height: 900 } });
+						found.push(...(await axe(page)).map((what) => `${hash} ${colorScheme} ${width}: ${what}`));
+						looks++;
+						if (hash === '#/sandbox' && width === 1440) {
+							await startSandbox(page, 3, 2);
+							for (const name of ['raft', 'ingress', 'replicas']) {
+								await page.locator(`[role=tab][data-name=${name}]`).click();
+								found.push(...(await axe(page)).map((what) => `${name} ${colorScheme}: ${what}`));
+								looks++;
+							}
+							for (const extra of ['log', 'beliefs', 'peeks', 'timeline'] as const) await openExtra(page, extra);
+							await fromMore(page, /^\s*mgr2/);
+							found.push(...(await axe(page)).map((what) => `everything open ${colorScheme}: ${what}`));
+							looks++;
+							expect(await page.locator('.believes').textContent()).toContain(seenBy.as('mgr2'));
+							await page.getByRole('button', { name: en.diagram.asText }).click();
+							found.push(...(await axe(page)).map((what) => `as text ${colorScheme}: ${what}`));
+							looks++;
+						}
+						await page.context().close();
+					}
+				}
+			}
+			console.log(`axe: ${looks} looks`);
+			expect(found).toEqual([]);
+		}
+	);
+
+	it('the theme can be chosen against the system’s, and is remembered', async () => {
+		const page = await site.open(AT, { colorScheme: 'light' });
+		const ground = () => page.evaluate(() => getComputedStyle(document.documentElement).backgroundColor);
+		const light = await ground();
+		await fromMenu(page, en.top.theme.dark);
+		await expect.poll(ground).not.toBe(light);
+		const dark = await ground();
+		await page.reload();
+		await waitForPage(page);
+		await expect.poll(ground).toBe(dark);
+	});
+});
+
+describe('without a mouse', () => {
+	it('Tab goes lesson, diagram, explanation, time, terminal, separators, and comes out again', async () => {
+		const page = await site.open(AT);
+		await openExtra(page, 'peeks');
+		await openExtra(page, 'timeline');
+		// They're still open after a reload, where Tab begins at the top.
+		await page.reload();
+		await waitForPage(page);
+		await page.waitForSelector('#time[data-playing]');
+		const seen: string[] = [];
+		for (let i = 0; i < 80; i++) {
+			await page.keyboard.press('Tab');
+			const place = await page.evaluate(() => {
+				const at = document.activeElement;
+				if (!at || at === document.body) return 'out';
+				if (at.closest('.xterm')) return 'terminal';
+				if (at.getAttribute('role') === 'separator') return 'separator';
+				for (const [selector, name] of [
+					['.skip', 'skip links'],
+					['header', 'top bar'],
+					['#lesson', 'lesson'],
+					['.diagrams .bar', 'diagram tabs'],
+					['.diagrams .focus', 'diagram'],
+					['.peeks', 'peeks'],
+					['#explanation', 'explanation'],
+					['#time', 'time'],
+					['#terminal', 'terminal tabs']
+				] as const)
+					if (at.closest(selector)) return name;
+				return at.outerHTML.slice(0, 80);
+			});
+			if (place === 'out') break;
+			if (place === 'terminal') for (const key of ['Escape', 'Escape']) await page.keyboard.press(key);
+			if (seen.at(-1) !== place) seen.push(place);
+		}
+		console.log(`focus: ${seen.join(' → ')}`);
+		// Separators lie between the panes they move, and the outermost comes last.
+		expect(seen.filter((place) => place !== 'separator')).toEqual([
+			'skip links',
+			'top bar',
+			'lesson',
+			'diagram tabs',
+			'diagram',
+			'peeks',
+			'explanation',
+			'time',
+			'terminal tabs',
+			'terminal'
+		]);
+		expect(seen.at(-1)).toBe('separator');
+	});
+
+	it('every focus can be seen: a ring of at least 2 px, or the mark’s own', async () => {
+		const page = await site.open(AT);
+		const bare: string[] = [];
+		let stops = 0;
+		for (let i = 0; i < 60; i++) {
+			await page.keyboard.press('Tab');
+			const said = await page.evaluate(() => {
+				const at = document.activeElement;
+				if (!at || at === document.body) return 'out';
+				if (at.closest('.xterm')) return 'terminal';
+				const style = getComputedStyle(at);
+				if (at.closest('svg')) return '';
+				// Of a radio in a card or a separator the ring is drawn by what is around it or on it.
+				const ringed = style.outlineStyle !== 'none' && parseFloat(style.outlineWidth) >= 2;
+				const before = getComputedStyle(at, '::before');
+				return ringed || before.outlineStyle !== 'none' || style.boxShadow !== 'none' ? '' : at.outerHTML.slice(0, 120);
+			});
+			if (said === 'out') break;
+			if (said === 'terminal') for (const key of ['Escape', 'Escape']) await page.keyboard.press(key);
+			else if (said) bare.push(said);
+			stops++;
+		}
+		console.log(`focus rings: ${stops} stops`);
+		expect(stops).toBeGreaterThan(25);
+		expect(bare).toEqual([]);
+	});
+
+	it('the skip links lead to lesson, terminal and diagram', async () => {
+		const page = await site.open(AT);
+		await page.keyboard.press('Tab');
+		await page.keyboard.press('Enter');
+		expect(await page.evaluate(() => document.activeElement?.id)).toBe('lesson');
+		await tabTo(page, page.getByRole('button', { name: en.skip.terminal }), 'Shift+Tab');
+		await page.keyboard.press('Enter');
+		await expect.poll(() => page.evaluate(() => document.activeElement?.closest('.xterm') != null)).toBe(true);
+	});
+
+	it('shortcuts need Alt, and other typing goes to the terminal', async () => {
+		const page = await site.open(AT);
+		await page.locator('#lesson').focus();
+		const selected = () => page.locator('.diagrams [role=tab][aria-selected=true]').getAttribute('data-name');
+		for (const [key, name] of [
+			['2', 'raft'],
+			['3', 'ingress'],
+			['1', 'replicas']
+		] as const) {
+			await page.keyboard.press(`Alt+${key}`);
+			await expect.poll(selected).toBe(name);
+		}
+		await page.keyboard.press('Alt+x');
+		await expect.poll(() => page.locator('.focus table').count()).toBeGreaterThan(0);
+		await page.keyboard.press('Alt+x');
+		await page.keyboard.press('Alt+?');
+		await expect.poll(() => page.locator('dialog[open]').count()).toBe(1);
+		await page.keyboard.press('Escape');
+		await page.locator('#lesson').focus();
+		await page.keyboard.press('Alt+t');
+		await page.keyboard.press('2');
+		await expect.poll(() => page.evaluate(() => document.activeElement?.closest('.xterm') != null)).toBe(true);
+		await page.keyboard.type('2x?');
+		await expect.poll(() => screen(page, 'pi1')).toBe('root@pi1 $ 2x?');
+		expect(await selected()).toBe('replicas');
+		const description = await page.locator('.xterm textarea:focus').getAttribute('aria-describedby');
+		expect(await page.locator(`#${description}`).textContent()).toContain('Esc Esc');
+
+		// A card dismisses the shell's question, and the letters after it aren't shortcuts.
+		await page.locator('#lesson .keep .ghost').click();
+		const card = page.locator('#lesson .command .body').first();
+		const machine = (await card.locator('.node').innerText()).trim();
+		await page.evaluate((node) => window.swarmlab.type('\x15\t\t', { node }), machine);
+		await expect.poll(() => screen(page, machine)).toContain('(y or n)');
+		await card.press('Enter');
+		await card.press('Enter');
+		await card.locator('.check').waitFor();
+		await page.keyboard.type('docker network ls\n');
+		await expect.poll(() => screen(page, machine)).toContain('NETWORK ID');
+		expect(await page.locator('#editor').count()).toBe(0);
+		await card.press('Alt+p');
+		await expect.poll(() => page.locator('#time-status').textContent()).toBe('Time is paused.');
+	});
+
+	it('arrows walk the marks of a diagram, one tab stop in all', async () => {
+		const page = await site.open('#/sandbox');
+		await startSandbox(page, 3, 2);
+		await page.locator('[role=tab][data-name=raft]').click();
+		await page.waitForSelector('.focus [data-role]');
+		await page.keyboard.press('Tab');
+		await tabTo(page, page.locator('.focus [data-mark]:focus'), 'Tab', 8);
+		const first = await page.evaluate(() => document.activeElement?.getAttribute('data-mark'));
+		await page.keyboard.press('ArrowDown');
+		const second = await page.evaluate(() => document.activeElement?.getAttribute('data-mark'));
+		expect(second).not.toBe(first);
+		await page.keyboard.press('Tab');
+		expect(await page.evaluate(() => document.activeElement?.closest('.focus [data-mark]') != null)).toBe(false);
+	});
+
+	it('the explanation line waits for who is in it, and its place keeps the focus when a cause was pressed', async () => {
+		const page = await site.open('#/sandbox');
+		await startSandbox(page, 1, 1);
+		await page.evaluate(() => window.swarmlab.speed(10));
+		const scale = (replicas: number) =>
+			page.evaluate((n) => window.swarmlab.run(`docker service scale web=${n}`, { node: 'mgr1' }), replicas);
+		await page.evaluate(() => window.swarmlab.run('docker service create --name web nginx', { node: 'mgr1' }));
+		const line = page.locator('#explanation');
+		const cause = line.locator('.because .jump').first();
+		await cause.focus();
+		const said = await line.locator('strong').textContent();
+		await scale(3);
+		expect(await isFocused(cause)).toBe(true);
+		expect(await line.locator('strong').textContent()).toBe(said);
+		await page.locator('#diagram').focus();
+		await expect.poll(() => line.locator('strong').textContent()).not.toBe(said);
+		await cause.focus();
+		await page.keyboard.press('Enter');
+		await expect.poll(() => line.getByRole('button', { name: en.timeMachine.toNow }).count()).toBe(1);
+		expect(await page.evaluate(() => document.activeElement?.closest('#explanation') != null)).toBe(true);
+	});
+
+	it('a mark that ends leaves the focus in its diagram', async () => {
+		const page = await site.open('#/sandbox');
+		await startSandbox(page, 1, 1);
+		await page.evaluate(() => window.swarmlab.speed(10));
+		const run = (command: string) => page.evaluate((line) => window.swarmlab.run(line, { node: 'mgr1' }), command);
+		await run('docker service create --name web --replicas 4 nginx');
+		const task = page.locator('.focus [data-task]').first();
+		await task.evaluate((mark: SVGElement) => {
+			mark.tabIndex = -1;
+			mark.focus();
+		});
+		expect(await isFocused(task)).toBe(true);
+		await run('docker service rm web');
+		await expect.poll(() => page.locator('.focus [data-task]').count()).toBe(0);
+		expect(await page.evaluate(() => document.activeElement?.closest('.focus [data-mark]') != null)).toBe(true);
+	});
+});
+
+describe('reduced motion', () => {
+	it('nothing is animated, and nothing blinks', async () => {
+		const page = await site.open('#/sandbox', { reducedMotion: 'reduce' });
+		await startSandbox(page, 3, 2);
+		await page.locator('[role=tab][data-name=raft]').click();
+		await page.evaluate(() => window.swarmlab.fault('stop leader'));
+		await enterTerminal(page, 'mgr2');
+		const seen = new Set<string>();
+		for (let i = 0; i < 60; i++) {
+			const running = await page.evaluate(() =>
+				document
+					.getAnimations()
+					.filter((a) => a.playState === 'running' && Number(a.effect?.getComputedTiming().duration) > 20)
+					.map(
+						(a) =>
+							`${(a.effect as KeyframeEffect).target?.outerHTML.slice(0, 100)} ${String(a.effect?.getComputedTiming().duration)} ms`
+					)
+			);
+			for (const one of running) seen.add(one);
+			await page.waitForTimeout(100);
+		}
+		expect([...seen]).toEqual([]);
+		expect(await page.locator('.xterm-cursor-blink').count()).toBe(0);
+	});
+});

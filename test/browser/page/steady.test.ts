@@ -1,0 +1,38 @@
+import { expect, it } from 'vitest';
+import { page as en } from '../../../src/languages/en/page.ts';
+import { enterTerminal, prompted, shows, typeLine, useSite } from '../support/site.ts';
+import { pauseClock } from '../support/waits.ts';
+import { openExtra } from '../support/workspace.ts';
+
+/** The page doesn't move the keyboard or a button from under the learner. */
+const site = useSite();
+
+it('typing goes to the terminal after the time buttons, a paused command says so, and Undo stays put', async () => {
+	const page = await site.open('#/lesson/first-swarm');
+	await enterTerminal(page, 'mgr1');
+	await typeLine(page, 'sleep 100');
+	await page.locator('#lesson h1').click();
+	const skip = page.locator('.skip-wait');
+	await skip.click();
+	await prompted(page, 'mgr1');
+	await expect.poll(() => skip.getAttribute('aria-disabled')).toBe('true');
+	await skip.click({ force: true });
+
+	await pauseClock(page);
+	await typeLine(page, 'sleep 0.1; echo $((6*7))');
+	const note = page.locator('#terminal .hanging');
+	await expect.poll(() => note.textContent()).toContain('Time is paused');
+	await site.picture(page, 'paused-command');
+	await note.getByRole('button', { name: en.time.play }).click();
+	await shows(page, 'mgr1', '42');
+	await typeLine(page, 'true');
+
+	await page.setViewportSize({ width: 390, height: 844 });
+	await page.waitForSelector('nav.bottom');
+	await openExtra(page, 'timeline');
+	const undo = page.getByRole('button', { name: en.timeMachine.undo });
+	const place = await undo.boundingBox();
+	await undo.click();
+	await page.locator('.redo').waitFor();
+	expect(await undo.boundingBox()).toEqual(place);
+});

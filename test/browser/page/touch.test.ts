@@ -1,0 +1,90 @@
+import type { Page } from 'playwright';
+import { describe, expect, it } from 'vitest';
+import { timeMachine } from '../../../src/languages/en/page/time-machine.ts';
+import { screen, startSandbox, useSite } from '../support/site.ts';
+import { centre, dragFinger, PHONE, TABLET } from '../support/touch.ts';
+import { pauseClock, waitVirtual } from '../support/waits.ts';
+import { openExtra } from '../support/workspace.ts';
+import { byTier } from '../../tiers.ts';
+
+/** Looking back with a finger, on phones and tablets. */
+const site = useSite();
+
+const bar = (page: Page) => page.getByRole('slider', { name: timeMachine.slider });
+const told = (page: Page): Promise<string | null> => bar(page).getAttribute('aria-valuetext');
+const now = (page: Page): Promise<number> => page.evaluate(() => window.swarmlab.now);
+const isPast = (page: Page, wanted: boolean) =>
+	expect.poll(() => page.locator('#time .past').count()).toBe(wanted ? 1 : 0);
+
+/** A sandbox in which a service was created and a worker lost its power. */
+async function busySandbox(page: Page): Promise<void> {
+	await startSandbox(page, 3, 2);
+	await openExtra(page, 'timeline');
+	await page.evaluate(() => window.swarmlab.speed(20));
+	await page.evaluate(() =>
+		window.swarmlab.run('docker service create --detach --name web --replicas 3 nginx', { node: 'mgr1' })
+	);
+	await waitVirtual(page, 15_000);
+	await page.evaluate(() => window.swarmlab.fault('power off wrk1'));
+	await waitVirtual(page, 2000);
+	await page.evaluate(() => window.swarmlab.speed(1));
+}
+
+const DEVICES = Object.entries({ phone: PHONE, ...byTier({}, { tablet: TABLET }) });
+
+describe.each(DEVICES)('the timeline on a %s', (device, options) => {
+	it('follows a finger, and lets go of the past with a tap', async () => {
+		const page = await site.open('#/sandbox', options);
+		await busySandbox(page);
+		const end = await now(page);
+		const box = (await bar(page).boundingBox())!;
+		expect(box.width).toBeGreaterThan(240);
+		const y = box.y + box.height / 2;
+		const at = (share: number) => ({ x: box.x + box.width * share, y });
+		await dragFinger(page, at(0.3), at(0.2), at(0.1), at(0.04));
+		await isPast(page, true);
+		// On phones, it stays where it is, below the finger.
+		if (device === 'phone') expect(await bar(page).boundingBox()).toEqual(box);
+		await expect.poll(() => now(page)).toBeLessThan(end / 2);
+		await expect.poll(() => screen(page, 'mgr1')).not.toContain('service create');
+		await site.picture(page, `fingers-${device}-past`);
+		const early = await now(page);
+		// The other way, and up and down a little, as fingers do.
+		await dragFinger(page, at(0.04), { ...at(0.12), y: y + 4 }, { ...at(0.2), y: y - 4 });
+		await expect.poll(() => now(page)).toBeGreaterThan(early);
+		await page.getByRole('button', { name: timeMachine.toNow }).first().tap();
+		await isPast(page, false);
+		await waitVirtual(page, 300);
+		expect(await now(page)).toBeGreaterThan(end);
+	});
+
+	it('shows the command or the fault that a finger taps, even if it only hits the place beside it', async () => {
+		const page = await site.open('#/sandbox', options);
+		await busySandbox(page);
+		// The marks stand still then.
+		await pauseClock(page);
+		for (const [mark, text] of [
+			['power off', /wrk1/],
+			['service create', /service create/]
+		] as const) {
+			const { x, y } = await centre(page.locator('.timeline path', { hasText: mark }));
+			await page.touchscreen.tap(x + 10, y - 8);
+			await isPast(page, true);
+			await expect.poll(() => told(page)).toMatch(text);
+		}
+		await page.getByRole('button', { name: timeMachine.toNow }).first().tap();
+		await isPast(page, false);
+	});
+
+	it('undoes and redoes a fault with taps', async () => {
+		const page = await site.open('#/sandbox', options);
+		await busySandbox(page);
+		const faults = page.locator('.timeline .fault');
+		await expect.poll(() => faults.count()).toBe(1);
+		await page.getByRole('button', { name: timeMachine.undo }).tap();
+		await expect.poll(() => faults.count()).toBe(0);
+		await site.picture(page, `fingers-${device}-undone`);
+		await page.getByRole('button', { name: timeMachine.redo }).tap();
+		await expect.poll(() => faults.count()).toBe(1);
+	});
+});

@@ -1,0 +1,220 @@
+import type { Page } from 'playwright';
+import { describe, expect, it } from 'vitest';
+import { page as en } from '../../../src/languages/en/page.ts';
+import { enterTerminal, prompted, screen, shows, typeLine, useSite } from '../support/site.ts';
+
+/** The terminal as fingers know it: interrupts, pastes, completion, history, wide characters. */
+const site = useSite().withoutMotion();
+
+async function atPrompt(): Promise<Page> {
+	const page = await site.open('#/lesson/pi-swarm-mode/before');
+	await enterTerminal(page, 'pi6');
+	await prompted(page, 'pi6');
+	return page;
+}
+
+/** Presses Ctrl-C and waits for the next prompt. How long that takes is measured by `npm run bench`. */
+async function interrupt(page: Page): Promise<void> {
+	await page.keyboard.press('Control+c');
+	await expect.poll(() => screen(page, 'pi6')).toMatch(/root@pi6 \$$/);
+}
+
+function paste(page: Page, text: string): Promise<void> {
+	return page.evaluate((pasted) => {
+		const clipboardData = new DataTransfer();
+		clipboardData.setData('text/plain', pasted);
+		document.activeElement!.dispatchEvent(
+			new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true })
+		);
+	}, text);
+}
+
+/** Pixels from the left edge of its row to the cursor, as xterm draws it. */
+function cursorAt(page: Page): Promise<number> {
+	return page.evaluate(() => {
+		const cursor = document.querySelector('.xterm-cursor')!;
+		return cursor.getBoundingClientRect().left - cursor.parentElement!.getBoundingClientRect().left;
+	});
+}
+
+describe('Ctrl-C', () => {
+	it('ends a loop that never waits', async () => {
+		const page = await atPrompt();
+		await typeLine(page, 'while true; do :; done');
+		await page.waitForTimeout(700);
+		await interrupt(page);
+		await typeLine(page, 'echo alive');
+		await shows(page, 'pi6', /^alive$/m);
+	});
+
+	it('ends a flood of output', async () => {
+		const page = await atPrompt();
+		await typeLine(page, 'yes swarm');
+		await expect.poll(() => screen(page, 'pi6')).toMatch(/swarm\nswarm\nswarm/);
+		await page.waitForTimeout(1500);
+		await interrupt(page);
+		await typeLine(page, 'clear');
+		await typeLine(page, 'echo alive');
+		await shows(page, 'pi6', /^alive$/m);
+	});
+
+	it('also at a hundred times the speed', async () => {
+		const page = await atPrompt();
+		await page.evaluate(() => window.swarmlab.speed(100));
+		await typeLine(page, 'yes swarm');
+		await page.waitForTimeout(1000);
+		await interrupt(page);
+	});
+
+	it('leaves a line that was begun, and says 130', async () => {
+		const page = await atPrompt();
+		await page.keyboard.type('docker swarm in');
+		await page.keyboard.press('Control+c');
+		await typeLine(page, 'echo $?');
+		await shows(page, 'pi6', /docker swarm in\^C\nroot@pi6 \$ echo \$\?\n130\n/);
+	});
+});
+
+describe('typing', () => {
+	it('pastes several lines as one piece that runs only at Enter', async () => {
+		const page = await atPrompt();
+		await paste(page, 'for i in 1 2 3\ndo\n  echo line $i\ndone');
+		await shows(page, 'pi6', /for i in 1 2 3\n[^]*done$/);
+		expect(await screen(page, 'pi6')).not.toContain('line 1');
+		await page.keyboard.press('Enter');
+		await shows(page, 'pi6', /line 1\nline 2\nline 3\nroot@pi6 \$$/);
+	});
+
+	it('completes commands, flags and names by Tab', async () => {
+		const page = await atPrompt();
+		await page.keyboard.type('docker swarm ini');
+		await page.keyboard.press('Tab');
+		await shows(page, 'pi6', /docker swarm init$/);
+		await page.keyboard.press('Enter');
+		await shows(page, 'pi6', 'Swarm initialized');
+		await page.keyboard.type('docker service create --na');
+		await page.keyboard.press('Tab');
+		await shows(page, 'pi6', /docker service create --name$/);
+		await page.keyboard.press('Control+u');
+		await page.keyboard.type('docker service c');
+		await page.keyboard.press('Tab');
+		await shows(page, 'pi6', /docker service create$/);
+		await page.keyboard.press('Control+u');
+		await page.keyboard.type('docker node inspect p');
+		await page.keyboard.press('Tab');
+		await shows(page, 'pi6', /docker node inspect pi6$/);
+	});
+
+	it('finds an earlier line by Ctrl-R, and walks the history by arrows', async () => {
+		const page = await atPrompt();
+		for (const line of ['echo first', 'date', 'echo third']) await typeLine(page, line);
+		await shows(page, 'pi6', /^third$/m);
+		await page.keyboard.press('Control+r');
+		await page.keyboard.type('fir');
+		await shows(page, 'pi6', /\(reverse-i-search\)`fir': echo first$/);
+		await page.keyboard.press('Enter');
+		await shows(page, 'pi6', /first\nroot@pi6 \$$/);
+		await page.keyboard.press('ArrowUp');
+		await page.keyboard.press('ArrowUp');
+		await shows(page, 'pi6', /root@pi6 \$ echo third$/);
+	});
+
+	it('keeps the cursor right among wide characters', async () => {
+		const page = await atPrompt();
+		const column = (wanted: number) =>
+			expect.poll(async () => Math.round(((await cursorAt(page)) / cell) * 10) / 10).toBe(wanted);
+		const prompt = 'root@pi6 $ '.length;
+		// The terminal draws its content in the next frame.
+		await page.locator('.xterm-rows > div', { hasText: 'root@pi6 $', has: page.locator('.xterm-cursor') }).waitFor();
+		const cell = (await cursorAt(page)) / prompt;
+		expect(cell).toBeGreaterThan(4);
+		await page.keyboard.type('echo ab');
+		await column(prompt + 7);
+		await page.keyboard.insertText('集群');
+		await column(prompt + 11);
+		await page.keyboard.press('ArrowLeft');
+		await column(prompt + 9);
+		await page.keyboard.press('Backspace');
+		await column(prompt + 7);
+		await page.keyboard.press('Enter');
+		await shows(page, 'pi6', /^ab群$/m);
+		// Left by Tab, which is let go elsewhere, and entered again: what no key brings is taken all the same.
+		for (const key of ['Escape', 'Escape', 'Shift+Tab']) await page.keyboard.press(key);
+		await enterTerminal(page, 'pi6');
+		await page.keyboard.insertText('echo 蜂群');
+		await shows(page, 'pi6', /^root@pi6 \$ echo 蜂群$/m);
+	});
+
+	it('explains a full-width sign from an input method, and replaces it in the whole line', async () => {
+		const page = await atPrompt();
+		const note = page.locator('#terminal .punctuation');
+		await page.keyboard.type('echo web');
+		await page.keyboard.insertText('＝');
+		await expect.poll(() => note.textContent()).toContain('needs = instead of ＝');
+		await page.keyboard.press('Backspace');
+		await note.waitFor({ state: 'detached' });
+		await page.keyboard.insertText('＝');
+		await page.keyboard.type('5');
+		await shows(page, 'pi6', /web＝5$/);
+		await page.keyboard.press('Enter');
+		await prompted(page, 'pi6');
+		await note.getByRole('button', { name: en.terminal.fixPunctuation }).click();
+		await shows(page, 'pi6', /\$ echo web=5$/);
+
+		// The list of shortcuts begins at its top, also where it doesn't fit.
+		await page.setViewportSize({ width: 700, height: 500 });
+		await page.locator('#lesson').press('Alt+?');
+		await page.getByRole('dialog').getByText('Shift+← →').waitFor();
+		const scrolling = await page
+			.getByRole('dialog')
+			.evaluate((it) => [it.scrollTop, it.scrollHeight > it.clientHeight]);
+		expect(scrolling).toEqual([0, true]);
+	});
+
+	it('reads what a pipe, a redirection and a loop make of it', async () => {
+		const page = await atPrompt();
+		await typeLine(page, 'for i in {1..3}; do echo "$i pi"; done > list; sort -r list | head -2');
+		await shows(page, 'pi6', /3 pi\n2 pi\nroot@pi6 \$$/);
+	});
+});
+
+it("a phone's input box gets the shell's history and completion, where they can be changed", async () => {
+	const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
+	const page = await site.open('#/lesson/pi-swarm-mode/before', phone);
+	await page.locator('nav.bottom button').nth(1).tap();
+	const field = page.locator('.line input');
+	const press = (name: string) => page.locator('#terminal').getByRole('button', { name, exact: true }).tap();
+	const holds = (text: string) => expect.poll(() => field.inputValue()).toBe(text);
+	await prompted(page, 'pi6');
+	await field.fill('whoa');
+	await press('Tab');
+	await holds('whoami ');
+	await press(en.terminal.send);
+	await shows(page, 'pi6', /^root$/m);
+	await field.fill('echo web＝5');
+	await press(en.terminal.fixPunctuation);
+	await holds('echo web=5');
+	await press(en.terminal.send);
+	await shows(page, 'pi6', /^web=5\nroot@pi6 \$$/m);
+
+	await press(en.terminal.earlier);
+	await holds('echo web=5');
+	await press(en.terminal.earlier);
+	await holds('whoami ');
+	await press(en.terminal.later);
+	await holds('echo web=5');
+	await field.fill('echo web=6');
+	await press(en.terminal.send);
+	await shows(page, 'pi6', /\$ echo web=6\nweb=6\nroot@pi6 \$$/);
+	await holds('');
+});
+
+it("a phone offers the step's commands with their machine, and with the token filled in", async () => {
+	const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
+	const page = await site.open('#/lesson/first-swarm/join', phone);
+	await page.locator('nav.bottom button').nth(1).tap();
+	await prompted(page, 'mgr1');
+	await page.locator('.chips .chip').getByText('wrk1$').tap();
+	await page.locator('#terminal').getByRole('button', { name: en.terminal.send, exact: true }).tap();
+	await shows(page, 'wrk1', /This node joined/);
+});

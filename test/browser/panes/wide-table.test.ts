@@ -1,0 +1,107 @@
+import type { Page } from 'playwright';
+import { expect, it } from 'vitest';
+import { page as en } from '../../../src/languages/en/page.ts';
+import { axe, enterTerminal, prompted, screen, shows, typeLine, useSite } from '../support/site.ts';
+
+const site = useSite().withoutMotion();
+
+it('a terminal that widens for a table leaves the row whole that is being printed', async () => {
+	const page = await site.open('#/lesson/first-swarm');
+	const line = "printf 'ID       ERROR\\nabc      %0160d' 7; sleep 2; printf '%0110d\\n' 8";
+	await page.evaluate((keys) => window.swarmlab.type(keys, { node: 'mgr1' }), `${line}\r`);
+	await expect.poll(() => screen(page, 'mgr1')).toMatch(/^abc {6}0{159}70{109}8$/m);
+});
+
+const scrolled = (page: Page): Promise<number> => page.locator('.place > .terminal').evaluate((it) => it.scrollLeft);
+
+/** Whether a word of the terminal can be read: all of it is within the pane. */
+const isInView = (page: Page, word: string): Promise<boolean> =>
+	page.locator('.xterm-rows').evaluate((rows, word) => {
+		const place = rows.closest('.terminal:not(.xterm)')!.getBoundingClientRect();
+		const walker = document.createTreeWalker(rows, NodeFilter.SHOW_TEXT);
+		for (let node; (node = walker.nextNode() as Text | null);) {
+			const at = node.data.indexOf(word);
+			if (at < 0) continue;
+			const range = new Range();
+			range.setStart(node, at);
+			range.setEnd(node, at + word.length);
+			const { left, right } = range.getBoundingClientRect();
+			if (left >= place.left && right <= place.right) return true;
+		}
+		return false;
+	}, word);
+
+it('names the hidden columns, and scrolls to them with keys, a click and the wheel', async () => {
+	const page = await site.open('#/lesson/deep-dive-managers', { viewport: { width: 1366, height: 768 } });
+	await enterTerminal(page, 'mgr1');
+	// Six machines have tabs.
+	expect(await page.locator('#terminal .leave').innerText()).toBe(en.terminal.leave);
+	const cue = page.locator('[data-way=right]');
+	expect(await cue.count()).toBe(0);
+	await page.evaluate(() => window.swarmlab.run('docker service create -d --name web ngnix'));
+	await typeLine(page, 'sleep 1; docker service ps --no-trunc web');
+	await expect.poll(() => cue.innerText()).toMatch(/ERROR.*Shift\+→/s);
+	await prompted(page, 'mgr1');
+	expect(await isInView(page, 'PORTS')).toBe(false);
+	expect(await axe(page)).toEqual([]);
+
+	await page.keyboard.press('Shift+ArrowRight');
+	await expect.poll(() => isInView(page, 'ERROR')).toBe(true);
+	await page.keyboard.type('x');
+	await expect.poll(() => scrolled(page)).toBe(0);
+	await shows(page, 'mgr1', /\$ x$/);
+	await page.keyboard.press('Backspace');
+	await cue.click();
+	await expect.poll(() => isInView(page, 'ERROR')).toBe(true);
+	await page.keyboard.press('Shift+ArrowLeft');
+	await expect.poll(() => scrolled(page)).toBe(0);
+	await page.locator('#terminal .place').hover();
+	await page.mouse.wheel(100, 0);
+	await expect.poll(() => scrolled(page)).toBe(100);
+
+	// Beside the editor, the states are shown without scrolling. In a lower pane, the prompt stays in view.
+	await page.locator('[data-files]').click();
+	await page.locator('#editor:focus-within').waitFor();
+	await enterTerminal(page, 'mgr1');
+	await typeLine(page, 'seq 30; docker node ls');
+	await expect.poll(() => isInView(page, 'MANAGER STATUS')).toBe(true);
+	await prompted(page, 'mgr1');
+	for (const height of [640, 900]) {
+		await page.setViewportSize({ width: 1366, height });
+		await expect.poll(() => page.locator('#terminal .xterm-rows > div').last().innerText()).toContain('root@mgr1');
+	}
+});
+
+it("scrolls with a finger in a phone's peek, keeps the names in view, and says how many lines follow", async () => {
+	const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
+	const page = await site.open('#/lesson/first-swarm', phone);
+	const command = page.locator('#lesson .command .body').first();
+	await command.tap();
+	await expect.poll(() => page.locator('.peek .xterm-rows').textContent()).toContain('docker swarm init');
+	await command.tap();
+	await expect.poll(() => page.locator('[data-way=down]').innerText()).toMatch(/^\d+ more lines?$/);
+	expect(await isInView(page, 'Swarm initialized')).toBe(true);
+	await page.locator('[data-way=down]').tap();
+	await page.locator('[data-way=down]').waitFor({ state: 'detached' });
+
+	await page.evaluate(() => window.swarmlab.type('clear; docker node ls\r'));
+	await expect.poll(() => isInView(page, 'Leader')).toBe(true);
+	await page.locator('[data-way=left]').tap();
+	await page.evaluate(() => window.swarmlab.type(' '));
+	await expect.poll(() => page.locator('[data-way=right]').textContent()).toContain('AVAILABILITY');
+	expect(await page.locator('.kept-column').count()).toBe(0);
+	const { y } = (await page.locator('.peek .place').boundingBox())!;
+	const finger = await page.context().newCDPSession(page);
+	await finger.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x: 370, y: y + 20 }] });
+	for (let x = 350; x > 10; x -= 20)
+		await finger.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [{ x, y: y + 20 }] });
+	await finger.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+	const kept = async (): Promise<string[]> =>
+		(await page.locator('.kept-column .cell').allTextContents()).map((text) => text.trim());
+	await expect.poll(kept).toEqual(['HOSTNAME', 'mgr1']);
+
+	// An error wraps even after that table, and a full-width colon is pointed out.
+	await page.evaluate(() => window.swarmlab.type('docker service create -p 7000：7000 nginx\r'));
+	await page.locator('.punctuation').waitFor();
+	await expect.poll(() => page.locator('.place > .terminal').evaluate((it) => it.scrollWidth - it.clientWidth)).toBe(0);
+});

@@ -1,0 +1,59 @@
+// Swarmlab 0.2.0 stored these machines with Docker 19.03. Their lesson has moved to 29 since.
+import type { Page } from 'playwright';
+import { expect, it } from 'vitest';
+import { page as en } from '../../../src/languages/en/page.ts';
+import { EXPECTED, readFixture } from '../../promises/fixtures.ts';
+import { useSite } from '../support/site.ts';
+import { waitForPage } from '../support/waits.ts';
+
+const site = useSite().withoutMotion();
+
+const engineOf = (page: Page): Promise<string> =>
+	page.evaluate(async () => (await window.swarmlab.run('docker info -f {{.ServerVersion}}')).stdout.trim());
+const noteOf = (page: Page) => page.getByText(en.step.otherEra('19.03', '29'));
+
+async function continued(): Promise<Page> {
+	const stored = JSON.parse(readFixture('storage/two-learners.json')) as { localStorage: Record<string, string> };
+	const localStorage = Object.entries(stored.localStorage).map(([name, value]) => ({ name, value }));
+	const storageState = { cookies: [], origins: [{ origin: site.origin, localStorage }] };
+	const page = await site.open(`#/lesson/${EXPECTED.secondLearner.lesson}`, { storageState });
+	await hasOldMachines(page);
+	return page;
+}
+
+async function hasOldMachines(page: Page): Promise<void> {
+	await noteOf(page).waitFor();
+	expect(await engineOf(page)).toBe('19.03.13');
+}
+
+async function chooseWhenStuck(page: Page, name: string): Promise<void> {
+	await page.locator('#lesson .stuck').click();
+	await page.getByRole('menuitem', { name }).click();
+}
+
+it('keeps the old version when a step is restarted, and the work before it as a branch', async () => {
+	const page = await continued();
+	await page.evaluate(() => window.swarmlab.run('echo mine > notes'));
+	await chooseWhenStuck(page, en.step.again);
+	const back = page.getByRole('button', { name: en.step.kept.back });
+	await back.waitFor();
+	await hasOldMachines(page);
+	await back.click();
+	await expect.poll(() => page.evaluate(async () => (await window.swarmlab.run('cat notes')).stdout)).toBe('mine\n');
+	await page.reload();
+	await waitForPage(page);
+	await hasOldMachines(page);
+});
+
+it("starts over on the lesson's version, and offers the way back to the old machines", async () => {
+	const page = await continued();
+	const address = page.url();
+	await chooseWhenStuck(page, en.step.stuck.lesson);
+	const back = page.getByRole('button', { name: en.step.startedOver.back });
+	await back.waitFor();
+	expect(await engineOf(page)).toMatch(/^29\./);
+	expect(await noteOf(page).count()).toBe(0);
+	await back.click();
+	await hasOldMachines(page);
+	expect(page.url()).toBe(address);
+});

@@ -1,0 +1,211 @@
+import type { Page } from 'playwright';
+import { describe, expect, it } from 'vitest';
+import { page as en } from '../../../src/languages/en/page.ts';
+import { readRecording, type Recording } from '../../../src/core/world/recording.ts';
+import { World } from '../../../src/common/eager-world.ts';
+import { writeProgressFile } from '../../../src/classroom/progress/progress-file.ts';
+import { OLD_ENCODINGS, WAYS } from '../../saved-ways.ts';
+import { waitVirtual, pauseClock } from '../support/waits.ts';
+import { enterTerminal, prompted, screen, shows, startSandbox, textOf, typeLine, useSite } from '../support/site.ts';
+import { fromMenu } from '../support/workspace.ts';
+
+/** Recordings as files: what was saved lives again to the byte, and a bad file changes nothing. */
+const site = useSite().withoutMotion();
+
+async function openFile(page: Page, name: string, text: string | Buffer): Promise<void> {
+	await page.setInputFiles('input[type=file]', { name, mimeType: 'application/json', buffer: Buffer.from(text) });
+}
+
+/** Stops the clock, then everything about this moment. */
+async function moment(page: Page): Promise<{ recording: Recording; hash: string }> {
+	await pauseClock(page);
+	const look = () => page.evaluate(() => Promise.all([window.swarmlab.recording(), window.swarmlab.hash()]));
+	for (;;) {
+		const [recording, hash] = await look();
+		await page.waitForTimeout(500);
+		const [later, laterHash] = await look();
+		// A diagram that grows resizes the terminal, and drawing its prompt again takes virtual time.
+		if (later.inputs.slice(recording.inputs.length).some(({ type }) => type === 'size')) continue;
+		expect(laterHash).toBe(hash);
+		return { recording, hash };
+	}
+}
+
+async function sandbox(): Promise<Page> {
+	const page = await site.open('#/sandbox');
+	await startSandbox(page, 3, 2);
+	await enterTerminal(page, 'mgr2');
+	await typeLine(page, 'docker service create --detach --name web --replicas 3 -p 80:80 nginx:alpine');
+	await prompted(page, 'mgr2');
+	return page;
+}
+
+describe('a saved recording', () => {
+	it('lives again in another browser with the same hash, and in Node', async () => {
+		const page = await sandbox();
+		await page.evaluate(() => window.swarmlab.fault('stop leader'));
+		await typeLine(page, 'docker no');
+		await waitVirtual(page, 2500);
+		const { recording, hash } = await moment(page);
+		const [download] = await Promise.all([page.waitForEvent('download'), fromMenu(page, en.top.save)]);
+		const text = await textOf(download);
+		expect(JSON.parse(text)).toEqual(recording);
+		console.log(
+			`saved: ${text.length} characters, ${recording.inputs.length} inputs, ${recording.end} virtual ms, hash ${hash}`
+		);
+
+		const world = new World(readRecording(text));
+		world.sim.runUntil(recording.end);
+		expect(world.sim.trace.hash()).toBe(hash);
+
+		const other = await site.open('#/sandbox');
+		await openFile(other, 'saved.json', text);
+		await shows(other, 'mgr2', 'docker no');
+		// The text is there before the replay has ended, and pausing doesn't stop a replay.
+		await other.locator('.xterm-rows').waitFor();
+		const again = await moment(other);
+		// The other page goes on from there, and its screens may have another size: what it has done is a recording too.
+		expect(again.recording.inputs.slice(0, recording.inputs.length)).toEqual(recording.inputs);
+		expect(again.recording.end).toBeGreaterThanOrEqual(recording.end);
+		const twin = new World(again.recording);
+		twin.sim.runUntil(again.recording.end);
+		expect(again.hash).toBe(twin.sim.trace.hash());
+		expect(await screen(other, 'mgr2')).toContain('docker service create --detach --name web');
+	});
+
+	it('stands still if it was paused before it had caught up', async () => {
+		const page = await sandbox();
+		const { recording } = await moment(page);
+		const other = await site.open('#/sandbox');
+		const paused = other.evaluate(async () => {
+			const isThere = (): boolean => {
+				try {
+					return window.swarmlab.screen('mgr2').includes('service create');
+				} catch {
+					return false;
+				}
+			};
+			while (!isThere()) await new Promise((resolve) => setTimeout(resolve));
+			window.swarmlab.pause();
+		});
+		await openFile(other, 'saved.json', JSON.stringify(recording));
+		await paused;
+		await other.waitForTimeout(1000);
+		expect(await other.locator('#time, .time-tools').first().getAttribute('data-playing')).toBe('false');
+	});
+
+	it('of a lesson comes back with its step and its goals', async () => {
+		const page = await site.open('#/lesson/pi-swarm-mode/version');
+		await enterTerminal(page, 'pi6');
+		await typeLine(page, 'docker version');
+		await expect.poll(() => page.locator('.goals li').textContent()).toContain('reached');
+		const { recording } = await moment(page);
+		const other = await site.open('#/sandbox');
+		await openFile(other, 'lesson.json', JSON.stringify(recording));
+		await expect.poll(() => other.locator('h1').first().textContent()).toBe('Check the Docker version');
+		await expect.poll(() => other.locator('.goals li').textContent()).toContain('reached');
+		await shows(other, 'pi6', 'linux/arm');
+	});
+});
+
+const good = {
+	version: 1,
+	seed: 1,
+	era: '28.2',
+	cluster: { machines: [{ name: 'mgr1', role: 'manager', host: 1 }], formed: true, network: '10.0.0.' },
+	lesson: '',
+	inputs: [],
+	end: 0
+};
+
+describe('a file that another program has saved again', () => {
+	const note = '.page > .note';
+
+	it('opens all the same', async () => {
+		const page = await site.open('#/sandbox');
+		// Every way is read by the same code as in saved-files.long.test.ts. Starting a world for each would take minutes.
+		const progress = writeProgressFile({
+			'deep-dive-logs': { step: 'one', done: ['one'], assisted: [], answers: {} }
+		});
+		for (const [way, saved] of Object.entries(WAYS)) {
+			await openFile(page, 'progress.json', saved(progress));
+			await expect
+				.poll(() => page.locator(note).textContent(), { message: way })
+				.toContain(en.contents.progressRead(1));
+			await page.getByRole('button', { name: 'Dismiss' }).click();
+		}
+		for (const way of ['Notepad', 'UTF-16 BE']) {
+			const inputs = [{ t: 9000, type: 'key', machine: 'mgr1', data: `echo 'Jürgen 你好 ${way}'` }];
+			await openFile(page, 'saved.json', WAYS[way]!(JSON.stringify({ ...good, inputs, end: 9500 }, null, 1)));
+			await shows(page, 'mgr1', `Jürgen 你好 ${way}`);
+			expect(await page.locator(note).count(), way).toBe(0);
+		}
+		console.log(`${Object.keys(WAYS).length} ways to save a progress file, 2 to save a recording`);
+	});
+
+	it('is refused with the reason when its encoding is of an older system', async () => {
+		const page = await site.open('#/sandbox');
+		for (const [encoding, name] of Object.entries(OLD_ENCODINGS)) {
+			const [before, after] = JSON.stringify({ ...good, lesson: '|' }).split('|');
+			await openFile(page, 'old.json', Buffer.concat([Buffer.from(before!), name, Buffer.from(after!)]));
+			await expect
+				.poll(() => page.locator(note).textContent(), { message: encoding })
+				.toContain(en.recording.why.encoding);
+			await page.getByRole('button', { name: 'Dismiss' }).click();
+		}
+	});
+});
+
+describe('a file that is no recording', () => {
+	const bad: [what: string, text: string, says: string][] = [
+		['half a file', JSON.stringify(good).slice(0, 60), en.recording.why.json],
+		['a picture', '\u0089PNG\r\n', en.recording.why.json],
+		['something else', '{"hello":1}', en.recording.why.other],
+		['another version', JSON.stringify({ ...good, version: 9 }), 'version 9'],
+		['an unknown Docker', JSON.stringify({ ...good, era: '99.9' }), 'Docker 99.9'],
+		[
+			'a key to a machine that is not there',
+			JSON.stringify({ ...good, inputs: [{ t: 1, type: 'key', machine: 'mgr7', data: 'x' }], end: 5 }),
+			'inputs[0].machine'
+		],
+		[
+			'time that runs backwards',
+			JSON.stringify({
+				...good,
+				inputs: [
+					{ t: 9, type: 'fault', text: 'heal' },
+					{ t: 3, type: 'fault', text: 'heal' }
+				],
+				end: 9
+			}),
+			'inputs[1].t'
+		],
+		['no machines', JSON.stringify({ ...good, cluster: { ...good.cluster, machines: [] } }), 'cluster.machines']
+	];
+
+	it(`is refused with the reason, and nothing is lost (${bad.length} files)`, async () => {
+		const page = await sandbox();
+		await page.keyboard.type('kept');
+		await shows(page, 'mgr2', /kept$/);
+		const before = await screen(page, 'mgr2');
+		for (const [what, text, says] of bad) {
+			await openFile(page, 'bad.json', text);
+			await expect.poll(() => page.locator('.page > .note').textContent(), { message: what }).toContain(says);
+			expect(await page.locator('.page > .note').textContent(), what).toContain(en.recording.unchanged);
+			await page.getByRole('button', { name: 'Dismiss' }).click();
+		}
+		expect(await screen(page, 'mgr2')).toBe(before);
+		expect(
+			await page
+				.evaluate(() => window.swarmlab.recording())
+				.then(({ inputs }) => inputs.some((input) => input.type === 'key'))
+		).toBe(true);
+	});
+
+	it('is refused in Chinese too', async () => {
+		const page = await site.open('#/lesson/pi-swarm-mode/version', { locale: 'zh-CN' });
+		await openFile(page, 'bad.json', '[]');
+		await expect.poll(() => page.locator('.page > .note').textContent()).toMatch(/bad\.json.*\p{Script=Han}/u);
+		expect(await page.locator('h1').textContent()).toMatch(/\p{Script=Han}/u);
+	});
+});

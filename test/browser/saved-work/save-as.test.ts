@@ -1,0 +1,107 @@
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Page } from 'playwright';
+import { describe, expect, it } from 'vitest';
+import type { DiagramName } from '../../../src/core/lesson/lesson-types.ts';
+import { page as en } from '../../../src/languages/en/page.ts';
+import { share } from '../../../src/languages/en/share.ts';
+import { enterTerminal, OUTPUT, prompted, startSandbox, textOf, typeLine, useSite } from '../support/site.ts';
+import { chooseDiagram } from '../support/workspace.ts';
+
+/** What the Share menu saves besides recordings. */
+const site = useSite();
+
+async function saved(page: Page, name: string): Promise<string> {
+	const [download] = await Promise.all([
+		page.waitForEvent('download'),
+		page.getByRole('button', { name, exact: true }).click()
+	]);
+	return textOf(download);
+}
+
+/** Saves a diagram, and looks at it as other programs do. */
+async function drawing(page: Page, name: DiagramName): Promise<string> {
+	mkdirSync(OUTPUT, { recursive: true });
+	const [diagram] = en.diagramNames[name];
+	await chooseDiagram(page, name);
+	await page.getByRole('button', { name: en.top.share }).click();
+	await page.getByRole('button', { name: share.saveAs.saveAs }).click();
+	const svg = await saved(page, share.saveAs.svg(diagram));
+	writeFileSync(join(OUTPUT, `${diagram}.svg`), svg);
+	expect(svg).not.toMatch(/ opacity="0"|var\(|light-dark|class=|style=|NaN|undefined|foreignObject|color\(/);
+	// As an image, it has nothing but itself, and the browser refuses it if it isn't valid.
+	const other = await page.context().newPage();
+	await other.setContent('<img alt="">');
+	const size = await other.evaluate(async (text) => {
+		const image = document.querySelector('img')!;
+		image.src = `data:image/svg+xml,${encodeURIComponent(text)}`;
+		await image.decode();
+		return { width: image.width, height: image.height };
+	}, svg);
+	expect(size.width, diagram).toBeGreaterThan(300);
+	// A row of machines with one task each is the lowest that there is.
+	expect(size.height, diagram).toBeGreaterThan(80);
+	if (process.env['PICTURES']) await other.screenshot({ path: join(OUTPUT, `${diagram}.png`), fullPage: true });
+	await other.close();
+	await page.keyboard.press('Escape');
+	return svg;
+}
+
+describe('"Save as"', () => {
+	it('saves the session as a script, as Markdown and for asciinema, and the diagram as a drawing', async () => {
+		const page = await site.open('#/sandbox', { colorScheme: 'dark' });
+		await startSandbox(page, 3, 1);
+		await page.evaluate(() => window.swarmlab.speed(10));
+		await enterTerminal(page, 'mgr1');
+		await typeLine(page, 'docker service create --name web --replicas 3 -p 80:80 nginx');
+		await prompted(page, 'mgr1');
+		// At a higher speed, the page draws all the time.
+		await page.evaluate(() => window.swarmlab.speed(1));
+		await page.getByRole('button', { name: en.top.share }).click();
+		await page.getByRole('button', { name: share.saveAs.saveAs }).click();
+
+		const script = await saved(page, share.saveAs.sh);
+		expect(spawnSync('bash', ['-n'], { input: script, encoding: 'utf8' })).toMatchObject({ status: 0, stderr: '' });
+		expect(script).toContain("run mgr1 'docker service create --name web --replicas 3 -p 80:80 nginx'");
+		const markdown = await saved(page, share.saveAs.md);
+		expect(markdown).toContain('3/3: running');
+		const cast = await saved(page, share.saveAs.cast);
+		expect(JSON.parse(cast.split('\n')[0]!)).toMatchObject({ version: 2 });
+		expect(await saved(page, share.saveAs.png(en.diagramNames.replicas[0]))).toMatch(/^.PNG/);
+
+		await page.keyboard.press('Escape');
+		for (const diagram of ['replicas', 'raft', 'ingress', 'messages'] as const)
+			expect(await drawing(page, diagram), diagram).toContain('mgr1</text>');
+		await page.evaluate(async () => {
+			window.swarmlab.speed(10);
+			await window.swarmlab.run('docker service create --quiet --name web2 -p 81:80 nginx');
+			window.swarmlab.speed(1);
+		});
+		for (const diagram of ['app', 'rollout'] as const)
+			expect(await drawing(page, diagram), diagram).toMatch(/<text[^>]*>web/);
+		const networks = await drawing(page, 'networks');
+		for (const text of ['mgr1', 'ingress', '10.0.0.0/24', 'web.3']) expect(networks).toContain(`>${text}</text>`);
+	});
+
+	it("saves a lesson's boxes with their caption", async () => {
+		const page = await site.open('#/lesson/pi-swarm-mode/before');
+		await page.getByRole('button', { name: share.saveAs.picture }).click();
+		const [download] = await Promise.all([
+			page.waitForEvent('download'),
+			page.getByRole('menuitem', { name: 'SVG' }).click()
+		]);
+		const svg = await textOf(download);
+		writeFileSync(join(OUTPUT, 'boxes.svg'), svg);
+		const said = [...svg.matchAll(/>([^<]*)<\/text>/g)].map(([, text]) => text).join(' ');
+		const shown = await page.locator('.lesson figure').locator('.box, figcaption').allTextContents();
+		expect(shown.length).toBeGreaterThan(3);
+		for (const text of shown) expect(said).toContain(text);
+	});
+
+	it("saves the diagrams of 2014's Swarm", async () => {
+		const page = await site.open('#/lesson/classic-swarm/filters');
+		for (const diagram of ['classic', 'schedule', 'discovery'] as const)
+			expect(await drawing(page, diagram), diagram).toMatch(/<text[^>]*>[^<]*(node-1|192\.168)/);
+	});
+});

@@ -1,0 +1,223 @@
+import type { Page } from 'playwright';
+import { describe, expect, it } from 'vitest';
+import { page as en } from '../../../src/languages/en/page.ts';
+import { share } from '../../../src/languages/en/share.ts';
+import { packSession, unpackSession } from '../../../src/app/work/links/link-data.ts';
+import { readLink, writeLink } from '../../../src/app/work/links/link.ts';
+import { enterTerminal, prompted, screen, shows, startSandbox, typeLine, useSite } from '../support/site.ts';
+import { pauseClock } from '../support/waits.ts';
+import { browsers } from '../engines/browsers.ts';
+
+/** Links that carry a session. */
+const site = useSite().withoutMotion();
+const NOTE = '.page > .note';
+const CLIPBOARD = { permissions: ['clipboard-read', 'clipboard-write'] };
+
+const FIFTEEN = [
+	'docker node ls',
+	'docker network create --driver overlay backend',
+	'docker service create --detach --name web --replicas 5 --publish published=8080,target=80 nginx:alpine',
+	'docker service create --detach --name redis --network backend --constraint node.role==worker redis:7',
+	'docker service ls',
+	'docker service ps web --format "{{.Name}} {{.Node}} {{.CurrentState}}"',
+	'curl -s http://mgr2:8080 | grep title',
+	'docker service inspect --pretty web',
+	'docker service update --detach --update-parallelism 2 --update-delay 5s web',
+	'docker node update --availability drain wrk1',
+	'docker service ps web',
+	'docker service scale --detach web=8 redis=2',
+	'docker node promote wrk2',
+	'docker node ls',
+	'docker service ls'
+];
+
+/** Copies the link as a person does. */
+async function copyLink(page: Page, note = ''): Promise<string> {
+	await page.getByRole('button', { name: en.top.share }).click();
+	if (note) await page.getByLabel(share.note).fill(note);
+	await page.getByRole('button', { name: share.copy }).click();
+	await expect.poll(() => page.getByRole('dialog', { name: en.top.share }).textContent()).toContain('Link copied');
+	const link = await page.evaluate(() => navigator.clipboard.readText());
+	await page.keyboard.press('Escape');
+	return link;
+}
+
+async function sandbox(): Promise<Page> {
+	const page = await site.open('#/sandbox', CLIPBOARD);
+	await startSandbox(page, 1, 1);
+	await enterTerminal(page, 'mgr1');
+	await typeLine(page, 'docker service create --detach --name web --replicas 2 nginx:alpine');
+	await prompted(page, 'mgr1');
+	return page;
+}
+
+/** Stops time as soon as there are machines, so that it stands still where the link leads. */
+async function pauseAtArrival(): Promise<string> {
+	for (;;) {
+		try {
+			window.swarmlab.pause();
+			break;
+		} catch {
+			await new Promise((resolve) => setTimeout(resolve));
+		}
+	}
+	await window.swarmlab.ready;
+	return window.swarmlab.hash();
+}
+
+describe('a link to a session', () => {
+	it('has room for fifteen commands in 2 kB, and ends at the same trace in every engine', async () => {
+		const page = await site.open('#/sandbox', CLIPBOARD);
+		await startSandbox(page, 3, 3);
+		await enterTerminal(page, 'mgr1');
+		for (const line of FIFTEEN) {
+			await typeLine(page, line);
+			await prompted(page, 'mgr1');
+		}
+		await enterTerminal(page, 'wrk3');
+		await typeLine(page, 'docker ps');
+		await prompted(page, 'wrk3');
+		await pauseClock(page);
+		const link = await copyLink(page, 'Look at wrk1.');
+		const hash = await page.evaluate(() => window.swarmlab.hash());
+		const terminals = { mgr1: await screen(page, 'mgr1'), wrk3: await screen(page, 'wrk3') };
+		console.log(`${FIFTEEN.length + 1} commands: ${link.length} characters`);
+		expect(link.length).toBeLessThan(2000);
+		expect(link).toMatch(new RegExp(`^${site.origin}/#/session/1/[\\w-]+[^-_]$`));
+
+		for (const [name, start] of browsers('Firefox')) {
+			const visitor = await start();
+			try {
+				await visitor.open(link);
+				expect(await visitor.ask(pauseAtArrival), name).toBe(hash);
+				for (const [machine, text] of Object.entries(terminals)) {
+					const shown = async (): Promise<string[]> => {
+						const now = await visitor.ask((node: string) => window.swarmlab.screen(node), machine);
+						return now.trimEnd().split('\n').slice(-3);
+					};
+					// The terminal gets as wide as its table once it has been drawn.
+					await expect.poll(shown, { message: `${machine} in ${name}` }).toEqual(text.trimEnd().split('\n').slice(-3));
+				}
+				expect(await visitor.ask(() => location.hash)).toMatch(/^#\/sandbox\/run\//);
+				expect(await visitor.ask(() => document.querySelector('.page > .note')?.textContent)).toContain(
+					'Look at wrk1.'
+				);
+			} finally {
+				await visitor.close();
+			}
+		}
+	});
+
+	it('opens a lesson at its step, next to what the visitor has done there', async () => {
+		const page = await site.open('#/lesson/pi-swarm-mode/version', CLIPBOARD);
+		await enterTerminal(page, 'pi6');
+		await typeLine(page, 'docker version');
+		await expect.poll(() => page.locator('.goals li').textContent()).toContain('reached');
+		const note = '<img src=x onerror=alert(1)> & "quotes"';
+		const link = await copyLink(page, note);
+
+		const other = await site.open('#/lesson/pi-swarm-mode/version');
+		await enterTerminal(other, 'pi6');
+		await typeLine(other, 'echo my own work');
+		await prompted(other, 'pi6');
+		await other.evaluate((address) => (location.href = address), link);
+		await shows(other, 'pi6', 'linux/arm');
+		await expect.poll(() => other.locator('.goals li').textContent()).toContain('reached');
+		await expect.poll(() => other.locator(NOTE).textContent()).toContain(note);
+		expect(await other.locator(`${NOTE} img`).count()).toBe(0);
+		await site.picture(other, 'share-opened-lesson');
+		// The visitor hasn't reached these goals.
+		const progress = () => other.evaluate(() => localStorage.getItem('swarmlab.progress.pi-swarm-mode'));
+		expect(JSON.parse((await progress()) ?? '{"done":[]}').done).toEqual([]);
+		// A reload goes on with it, and the visitor's own machines are still there.
+		await other.reload();
+		await shows(other, 'pi6', 'linux/arm');
+		// What the page says about it ends with the lesson.
+		await other.evaluate((address) => (location.href = address), link);
+		await expect.poll(() => other.locator(NOTE).count()).toBe(1);
+		await other.evaluate(() => (location.hash = '#/lesson/first-swarm'));
+		await expect.poll(() => other.locator(NOTE).count()).toBe(0);
+		await other.evaluate((address) => (location.href = address), link);
+		await other.getByRole('button', { name: share.back }).click();
+		await shows(other, 'pi6', 'my own work');
+		expect(await screen(other, 'pi6')).not.toContain('linux/arm');
+	});
+
+	it('that is damaged, newer or made for another lesson changes nothing, and the page says why', async () => {
+		const page = await sandbox();
+		const link = await copyLink(page);
+		const address = await page.evaluate(() => location.hash);
+		const [, data = ''] = link.split('#/session/');
+		const shared = await unpackSession(await readLink(data), () => Promise.resolve(undefined));
+		const recording = { ...shared.recording, lesson: 'gone' };
+		const bad: [what: string, link: string, says: string][] = [
+			['cut off', data.slice(0, -20), share.damaged],
+			['one other letter', data.slice(0, 60) + (data[60] === 'A' ? 'B' : 'A') + data.slice(61), share.damaged],
+			['nothing', '', share.damaged],
+			['too large', await writeLink(' '.repeat(5e6)), share.large(4)],
+			['newer', data.replace('1/', '7/'), share.newer('7')],
+			[
+				'of a lesson that is gone',
+				await writeLink(packSession({ ...shared, recording }, true)),
+				share.lessonGone('gone')
+			]
+		];
+		for (const [what, text, says] of bad) {
+			await page.evaluate((hash) => (location.hash = hash), `#/session/${text}`);
+			await expect.poll(() => page.locator(NOTE).textContent(), { message: what }).toContain(says);
+			expect(await page.locator(NOTE).textContent(), what).toContain(en.recording.unchanged);
+			expect(await page.evaluate(() => location.hash), what).toBe(address);
+			expect(await screen(page, 'mgr1'), what).toContain('--name web');
+			await page.getByRole('button', { name: 'Dismiss' }).click();
+		}
+		// A full stop after the link isn't a part of it, but mail programs may think so.
+		await page.evaluate((hash) => (location.hash = hash), `#/session/${data}.`);
+		await expect.poll(() => page.evaluate(() => location.hash)).not.toBe(address);
+		await shows(page, 'mgr1', '--name web');
+		// It's a sandbox of its own, next to the visitor's.
+		const sandboxes = (): Promise<number> =>
+			page.evaluate(() => Object.keys(localStorage).filter((key) => key.startsWith('swarmlab.world.')).length);
+		await expect.poll(sandboxes).toBe(2);
+
+		const fresh = await site.open(`#/session/${data.slice(0, -20)}`);
+		await expect.poll(() => fresh.locator(NOTE).textContent()).toContain(share.damaged);
+		expect(await fresh.evaluate(() => location.hash)).toBe('#/');
+		await expect.poll(() => fresh.locator('h1').textContent()).toBe(en.contents.title);
+	});
+
+	it('that replays differently says what is different', async () => {
+		const page = await sandbox();
+		const [, data = ''] = (await copyLink(page)).split('#/session/');
+		const shared = await unpackSession(await readLink(data), () => Promise.resolve(undefined));
+		const { nodes } = shared.recording.outcome!;
+		const older = {
+			...shared,
+			hash: '0'.repeat(16),
+			recording: { ...shared.recording, madeBy: '0.1.9', outcome: { nodes, services: { web: '7/7' } } }
+		};
+		const first = await site.open(`#/session/${await writeLink(packSession(older, false))}`);
+		await expect.poll(() => first.locator(NOTE).textContent()).toContain('web was 7/7, now');
+		const details = { ...older, recording: { ...older.recording, outcome: shared.recording.outcome! } };
+		const second = await site.open(`#/session/${await writeLink(packSession(details, false))}`);
+		await expect.poll(() => second.locator(NOTE).textContent()).toContain(share.differs.title);
+		expect(await second.locator(NOTE).textContent()).toContain('0.1.9');
+		await shows(second, 'mgr1', '--name web');
+	});
+
+	it('that would be too long is replaced by a file', async () => {
+		const page = await sandbox();
+		// Nothing can compress this.
+		const noise = Array.from({ length: 6500 }, () => Math.floor(Math.random() * 36).toString(36)).join('');
+		await page.evaluate((text) => window.swarmlab.type(`# ${text}\r`), noise);
+		await prompted(page, 'mgr1');
+		await page.getByRole('button', { name: en.top.share }).click();
+		const menu = page.getByRole('dialog', { name: en.top.share });
+		await expect.poll(() => menu.textContent()).toContain('too long for a link');
+		await site.picture(page, 'share-too-long');
+		const [download] = await Promise.all([
+			page.waitForEvent('download'),
+			menu.getByRole('button', { name: share.file }).click()
+		]);
+		expect(download.suggestedFilename()).toBe(en.recording.fileName);
+	});
+});

@@ -1,0 +1,98 @@
+import type { Page } from 'playwright';
+import { expect, it } from 'vitest';
+import { branches } from '../../../src/languages/en/branches.ts';
+import { timeMachine } from '../../../src/languages/en/page/time-machine.ts';
+import { enterTerminal, prompted, typeLine, useSite } from '../support/site.ts';
+import { pauseClock } from '../support/waits.ts';
+
+/** The two lessons in which learners go back and try something else. */
+const site = useSite().withoutMotion();
+
+async function openStep(lesson: string, step: string): Promise<Page> {
+	const page = await site.open(`#/lesson/${lesson}`);
+	await page.evaluate((id) => window.swarmlab.goto(id), step);
+	await page.waitForFunction((id) => location.hash.endsWith(`/${id}`), step);
+	await page.evaluate(() => window.swarmlab.speed(100));
+	return page;
+}
+
+const title = (page: Page): Promise<string | null> => page.locator('#lesson h1').textContent();
+const reached = (page: Page): Promise<number> => page.locator('#lesson li[data-reached]').count();
+
+/** Clicks a command of the lesson, and presses Enter in the terminal that it's typed into. */
+async function runCommand(page: Page, text: string): Promise<void> {
+	await page.locator('#lesson .command button', { hasText: text }).first().click();
+	await page.waitForFunction(() => document.activeElement?.closest('.xterm') != null);
+	await page.keyboard.press('Enter');
+}
+
+async function answer(page: Page): Promise<void> {
+	const choice = page.locator('#lesson .ask [role=radio]').first();
+	await choice.click();
+	await page.locator('#lesson .ask .keep .primary').click();
+}
+
+it('a rolling update is undone and repeated in larger groups, and both branches can be compared', async () => {
+	const page = await openStep('deep-dive-updates', 'again');
+	const heading = await title(page);
+	await enterTerminal(page, 'mgr1');
+	// So that the new update begins right where the rollback did.
+	await pauseClock(page);
+	await typeLine(page, 'undo');
+	await page.getByRole('button', { name: timeMachine.open(2) }).waitFor();
+	await prompted(page, 'mgr1');
+	expect(await title(page)).toBe(heading);
+	expect(await reached(page)).toBe(0);
+	await runCommand(page, '--update-parallelism 6');
+	await page.evaluate(() => window.swarmlab.play());
+	await expect.poll(() => reached(page)).toBe(1);
+	await page.getByRole('button', { name: timeMachine.open(2) }).click();
+	const dialog = page.getByRole('dialog', { name: branches.title });
+	const row = dialog.getByRole('row', { name: /^uber-svc/ });
+	// It opens at a moment at which six replicas are missing in the new branch.
+	await expect.poll(() => row.innerText()).toMatch(/\t1[12] of 12[^\t]*\t6 of 12/);
+	await site.picture(page, 'going-back-updates');
+	await dialog.getByRole('slider', { name: branches.slider }).press('Home');
+	await expect.poll(() => row.innerText()).toMatch(/\t12 of 12[^\t]*\t12 of 12/);
+	await dialog.getByRole('radio', { name: branches.ends }).click();
+	await expect.poll(() => row.innerText()).toMatch(/\t12 of 12[^\t]*\t[^\t]*$/);
+});
+
+it('a network is split again in another way, and this time the swarm can be changed', async () => {
+	const page = await openStep('deep-dive-managers', 'back');
+	const heading = await title(page);
+	const acts = async (): Promise<string[]> => {
+		const { inputs } = await page.evaluate(() => window.swarmlab.recording());
+		return inputs.flatMap((input) => (input.type === 'fault' ? input.text : input.type === 'run' ? input.command : []));
+	};
+	const splits = (all: readonly string[]): number => all.filter((act) => act.startsWith('partition')).length;
+	let left = await acts();
+	expect(splits(left)).toBe(1);
+	// As the lesson says: "until you've taken it back".
+	while (splits(left) > 0) {
+		await page.getByRole('button', { name: timeMachine.undo }).click();
+		left = left.slice(0, -1);
+		await expect.poll(acts).toEqual(left);
+		await expect.poll(() => page.locator('.clock.past').count()).toBe(0);
+	}
+	expect(await title(page)).toBe(heading);
+	await answer(page);
+	await page.locator('#lesson button', { hasText: 'partition mgr4 wrk2' }).click();
+	const isNoticed = async (): Promise<boolean> => {
+		const { nodes } = (await window.swarmlab.snapshot()) as { nodes: Record<string, { state: string }> };
+		return Object.values(nodes).some(({ state }) => state !== 'ready');
+	};
+	await expect.poll(() => page.evaluate(isNoticed)).toBe(true);
+	await runCommand(page, 'scale web=7');
+	await expect.poll(() => reached(page)).toBe(1);
+	await page.locator('#lesson button', { hasText: /heal/ }).click();
+	await expect.poll(() => reached(page)).toBe(2);
+	await page.locator('#lesson').getByText('the old one is kept').waitFor();
+	// Both splits have been repaired, so the comparison has to look back.
+	await page.getByRole('button', { name: timeMachine.open(2) }).click();
+	const dialog = page.getByRole('dialog', { name: branches.title });
+	const cells = (label: string): Promise<string[]> =>
+		dialog.getByRole('row', { name: label }).getByRole('cell').allInnerTexts();
+	await expect.poll(() => cells(branches.canChange)).toEqual([branches.no, branches.yes, branches.differs]);
+	await site.picture(page, 'going-back-managers');
+});

@@ -1,0 +1,68 @@
+import type { Locator, Page } from 'playwright';
+import type { OptionalPanel } from '../../../src/app/page/state/workspace.svelte.ts';
+import type { DiagramName } from '../../../src/core/lesson/lesson-types.ts';
+import { ABOUT, type Language } from '../../../src/core/locale/languages.ts';
+
+// Ways to what the page keeps closed or in a menu, as a learner takes them. They work in every layout and language.
+
+/** Opens the time bar, the small diagrams, Raft's log or the managers' beliefs, unless it's open. The last two show Raft. */
+export async function openExtra(page: Page, extra: OptionalPanel): Promise<void> {
+	if (extra === 'timeline') {
+		await page.waitForSelector('#time, .time-tools');
+		if ((await page.locator('#time').count()) === 0) await page.locator('.time-tools .opens').click();
+		await page.waitForSelector('#time[data-playing]');
+		return;
+	}
+	const row = (await openMore(page)).locator(`[data-switch=${extra}]`);
+	if ((await row.getAttribute('aria-checked')) === 'true') await page.keyboard.press('Escape');
+	else await row.click();
+}
+
+/** Opens "More" beside the diagrams' tabs. @returns the menu */
+export async function openMore(page: Page): Promise<Locator> {
+	await page.locator('#diagram .bar .more').click();
+	const menu = page.locator('#diagram .bar [role=menu]');
+	await menu.waitFor();
+	return menu;
+}
+
+/** Chooses a row of "More", such as the tool that cuts the network or a manager's point of view. */
+export async function fromMore(page: Page, text: string | RegExp): Promise<void> {
+	await (await openMore(page)).locator('.row').filter({ hasText: text }).first().click();
+}
+
+/** Shows a diagram by its tab, or from "More" if it has none. */
+export async function chooseDiagram(page: Page, name: DiagramName): Promise<void> {
+	await page.waitForSelector('#diagram [role=tab]');
+	const tab = page.locator(`#diagram [role=tab][data-name=${name}]`);
+	if ((await tab.count()) > 0) await tab.click();
+	else await (await openMore(page)).locator(`[data-diagram=${name}]`).click();
+}
+
+/** Opens the top bar's menu. @returns the menu */
+export async function openMenu(page: Page): Promise<Locator> {
+	const menu = page.locator('header .page-menu');
+	if ((await menu.count()) === 0) await page.locator('header [data-menu]').click();
+	return menu;
+}
+
+/** Chooses a row or a theme in the top bar's menu, and leaves the menu closed. */
+export async function fromMenu(page: Page, text: string): Promise<void> {
+	const menu = await openMenu(page);
+	await menu.getByText(text, { exact: true }).first().click();
+	if ((await menu.count()) > 0) await page.keyboard.press('Escape');
+}
+
+/** What the menu says about the cluster: its size, Docker's version and the seed. */
+export async function clusterChip(page: Page): Promise<string> {
+	const text = await (await openMenu(page)).locator('.chip').innerText();
+	await page.keyboard.press('Escape');
+	return text;
+}
+
+/** Chooses another language. On phones, that's in the menu. */
+export async function chooseLanguage(page: Page, language: Language): Promise<void> {
+	const button = page.locator(`header .tools > button[lang=${language}]`);
+	if ((await button.count()) > 0) await button.click();
+	else await fromMenu(page, ABOUT[language].short);
+}

@@ -1,0 +1,335 @@
+import { readFileSync } from 'node:fs';
+import type { Page } from 'playwright';
+import { describe, expect, it } from 'vitest';
+import { page as en } from '../../../src/languages/en/page.ts';
+import { sandbox as sandboxWords } from '../../../src/languages/en/sandbox.ts';
+import { enterTerminal, prompted, screen, shows, startSandbox, tabTo, typeLine, useSite } from '../support/site.ts';
+import { clusterChip, fromMenu, openExtra } from '../support/workspace.ts';
+
+/** The sandbox with three managers and two workers: what breaks, what goes on, and what the page says of it. */
+const site = useSite().withoutMotion();
+
+const SPEED = 5;
+
+async function swarm(speed = SPEED): Promise<Page> {
+	const page = await site.open('#/sandbox');
+	await startSandbox(page, 3, 2);
+	await page.evaluate((factor) => window.swarmlab.speed(factor), speed);
+	return page;
+}
+
+/** Brings a diagram into focus by its tab. */
+async function look(page: Page, name: 'replicas' | 'raft' | 'ingress'): Promise<void> {
+	await page.locator(`[role=tab][data-name=${name}]`).click();
+	await page.waitForSelector(
+		{
+			replicas: '.focus [data-mark^="fold"], .focus [data-mark^="node"]',
+			raft: '.focus [data-role]',
+			ingress: '.focus [data-port]'
+		}[name]
+	);
+}
+
+/** Names of managers with a role, from the picture itself. */
+function withRole(page: Page, role: string): Promise<string[]> {
+	return page
+		.locator(`.focus [data-role=${role}]`)
+		.evaluateAll((marks) => marks.map((mark) => mark.getAttribute('data-machine') ?? ''));
+}
+
+/** Does one thing of a machine's menu by its key. */
+async function byMenu(page: Page, machine: string, key: string): Promise<void> {
+	await page.locator(`.focus [data-machine=${machine}]`).first().click();
+	await page.waitForSelector('[role=menu]');
+	await page.keyboard.press(key);
+	await page.waitForSelector('[role=menu]', { state: 'detached' });
+}
+
+/** The same without a mouse: Tab into the diagram, arrows from mark to mark, Enter. */
+async function byMenuAndKeys(page: Page, machine: string, key: string): Promise<void> {
+	await page.locator('.diagrams [role=tab][aria-selected=true]').focus();
+	await page.keyboard.press('Tab');
+	const here = (): Promise<string | null> => page.evaluate(() => document.activeElement!.getAttribute('data-machine'));
+	await tabTo(page, page.locator('.focus [data-mark]:focus'), 'Tab', 6);
+	const ways = ['ArrowDown', 'ArrowLeft', 'ArrowUp', 'ArrowRight'];
+	for (let i = 0; (await here()) !== machine; i++) {
+		if (i === 24) throw new Error(`the arrows do not lead to ${machine}`);
+		await page.keyboard.press(ways[i % 4]!);
+	}
+	await page.keyboard.press('Enter');
+	await page.waitForSelector('[role=menu]');
+	await page.keyboard.press(key);
+	await page.waitForSelector('[role=menu]', { state: 'detached' });
+	expect(await here()).toBe(machine);
+}
+
+/** Text of the diagram in focus as table and sentence; the picture comes back afterwards. */
+async function twin(page: Page): Promise<string> {
+	const button = page.getByRole('button', { name: en.diagram.asText });
+	await button.click();
+	await page.locator('.focus .twin').waitFor();
+	const text = (await page.locator('.focus').innerText()).replace(/\s+/g, ' ');
+	await button.click();
+	return text;
+}
+
+/**
+ * The first call after a manager has lost the others may hang for 20 s and fail by its deadline, as recorded of a real
+ * swarm; every call after it is told at once that there is no leader.
+ */
+async function saysThatTheQuorumIsLost(page: Page, node: string): Promise<void> {
+	const noLeader =
+		"Error response from daemon: rpc error: code = Unknown desc = The swarm does not have a leader. It's possible that too few managers are online. Make sure more than half of the managers are online.";
+	const deadline = 'Error response from daemon: rpc error: code = DeadlineExceeded desc = context deadline exceeded';
+	// If the first call comes within a second of the stops, the simulated manager lets the second one hang, too.
+	await typeIn(page, node, 'sleep 3; docker node ls');
+	await page.evaluate(() => window.swarmlab.speed(25));
+	await shows(page, node, new RegExp(`${wrapped(noLeader).source}|${wrapped(deadline).source}`));
+	await page.evaluate((factor) => window.swarmlab.speed(factor), SPEED);
+	await typeIn(page, node, 'clear; docker node ls');
+	await shows(page, node, wrapped(noLeader));
+}
+
+describe('a new sandbox', () => {
+	const editor = (page: Page): Promise<string> => page.locator('#editor .cm-content').innerText();
+
+	it('starts five machines with one click, and suggests stacks, whose command it only types', async () => {
+		const page = await site.open('#/sandbox');
+		await page.getByRole('button', { name: sandboxWords.start.go }).click();
+		await prompted(page, 'mgr1');
+		expect(await page.locator('[role=tab][data-machine]').count()).toBe(5);
+		expect(await page.locator('#suggestions').innerText()).toContain('nano');
+		await page.locator('#suggestions [data-example=website]').click();
+		await shows(page, 'mgr1', wrapped('docker stack deploy -c website.yaml website'));
+		await expect.poll(() => editor(page)).toContain('nginx:alpine');
+		expect(await page.locator('#suggestions').count()).toBe(0);
+		expect(await screen(page, 'mgr1')).not.toContain('Creating');
+		await page.keyboard.press('Enter');
+		await shows(page, 'mgr1', 'Creating service website_web');
+	});
+
+	it("starts with the learner's own file however it was saved, but not with one that isn't text", async () => {
+		const page = await site.open('#/sandbox');
+		const choose = async (name: string, buffer: Buffer): Promise<void> => {
+			const dialog = page.waitForEvent('filechooser');
+			await page.getByRole('button', { name: en.sandbox.own }).click();
+			await (await dialog).setFiles({ name, mimeType: 'text/plain', buffer });
+		};
+		await choose('logo.png', readFileSync('public/favicon-32.png'));
+		await page.getByText(en.givenFiles.binary('logo.png')).waitFor();
+		await choose('tea.yml', Buffer.from('\ufeffservices:\r\n  pot:\r\n    image: httpd\r\n', 'utf16le'));
+		await page.waitForSelector('#editor');
+		await shows(page, 'mgr1', wrapped('docker stack deploy -c tea.yml tea'));
+		await expect.poll(() => editor(page)).toContain('image: httpd');
+	});
+});
+
+describe('three managers and two workers', () => {
+	it('are one click from the lesson and answer as Docker does', async () => {
+		const page = await site.open('#/lesson/pi-swarm-mode/before');
+		await fromMenu(page, en.top.sandbox);
+		await startSandbox(page, 3, 2);
+		await enterTerminal(page, 'mgr1');
+		await typeLine(page, 'docker node ls');
+		await prompted(page, 'mgr1');
+		const lines = (await screen(page, 'mgr1')).split('\n').filter((line) => /^[a-z0-9]{25}/.test(line));
+		expect(lines.map((line) => line.split(/\s+/).filter((word) => word !== '*')[1])).toEqual([
+			'mgr1',
+			'mgr2',
+			'mgr3',
+			'wrk1',
+			'wrk2'
+		]);
+		expect(lines.map((line) => /Leader|Reachable/.exec(line)?.[0] ?? '')).toEqual([
+			'Leader',
+			'Reachable',
+			'Reachable',
+			'',
+			''
+		]);
+		await site.picture(page, 'sandbox-3m2w');
+	});
+
+	it('elect another leader when the leader is stopped by its mark, and the service runs on', async () => {
+		const page = await swarm();
+		await enterTerminal(page, 'mgr2');
+		await typeLine(page, 'docker service create --name web --replicas 4 -p 8080:80 nginx:alpine');
+		await shows(page, 'mgr2', /Service \S+ converged/);
+		await look(page, 'raft');
+		const [leader] = await withRole(page, 'leader');
+		expect(leader).toBe('mgr1');
+		const term = Number(await page.locator('.focus [data-role=leader]').getAttribute('data-term'));
+		expect(await twin(page)).toContain(`mgr1 is the leader in term ${term}`);
+		await byMenuAndKeys(page, 'mgr1', 's');
+		await expect
+			.poll(() => page.locator('[role=tab][data-machine=mgr1]').getAttribute('aria-label'))
+			.toBe('mgr1, down');
+		await expect.poll(async () => (await withRole(page, 'leader')).filter((name) => name !== 'mgr1').length).toBe(1);
+		const [next] = await withRole(page, 'leader');
+		const nextTerm = Number(await page.locator('.focus [data-role=leader]').getAttribute('data-term'));
+		expect(nextTerm).toBeGreaterThan(term);
+		expect(await withRole(page, 'stopped')).toEqual(['mgr1']);
+		expect(await twin(page)).toContain(`${next} is the leader in term ${nextTerm}`);
+		// The band of terms in the time bar, and the sentence that says why.
+		await openExtra(page, 'timeline');
+		await expect
+			.poll(() => page.locator('.timeline .reign title').allTextContents())
+			.toEqual([`term ${term}, mgr1`, `term ${nextTerm}, ${next}`]);
+		await site.picture(page, 'sandbox-leader-stopped');
+		await enterTerminal(page, 'wrk1');
+		await typeLine(page, 'curl -s mgr2:8080 | head -1');
+		await shows(page, 'wrk1', '<!DOCTYPE html>');
+	});
+
+	it('elect another leader when the leader is stopped by a typed fault', async () => {
+		const page = await swarm();
+		await look(page, 'raft');
+		await enterTerminal(page, 'wrk2');
+		await typeLine(page, 'fault stop leader');
+		await expect.poll(() => withRole(page, 'stopped')).toEqual(['mgr1']);
+		await expect.poll(() => withRole(page, 'leader')).toEqual([expect.stringMatching(/^mgr[23]$/)]);
+		await enterTerminal(page, 'mgr1');
+		await typeLine(page, 'docker node ls');
+		await shows(page, 'mgr1', 'Cannot connect to the Docker daemon');
+		await typeLine(page, 'fault start mgr1');
+		await expect.poll(() => withRole(page, 'stopped')).toEqual([]);
+	});
+
+	it('say in Docker’s words that the quorum is lost when two of three are stopped, and mend when one is back', async () => {
+		const page = await swarm();
+		await enterTerminal(page, 'mgr3');
+		await typeLine(
+			page,
+			'docker service create --detach --name web --constraint node.role==worker --replicas 2 -p 8080:80 nginx:alpine'
+		);
+		await expect.poll(() => page.locator('.focus [data-task][data-state=running]').count()).toBe(2);
+		await look(page, 'raft');
+		await byMenu(page, 'mgr1', 's');
+		await byMenu(page, 'mgr2', 's');
+		await expect.poll(() => withRole(page, 'leader')).toEqual([]);
+		await saysThatTheQuorumIsLost(page, 'mgr3');
+		expect(await withRole(page, 'leader')).toEqual([]);
+		expect(await twin(page)).toMatch(/There's no leader.*can't be changed until at least 2 of its 3 managers are back/);
+		await expect.poll(() => page.locator('.page ~ [role=alert]').textContent()).toBe(en.live.noLeader);
+		await typeIn(page, 'wrk1', 'curl -s wrk2:8080 | head -1');
+		await shows(page, 'wrk1', '<!DOCTYPE html>');
+		await site.picture(page, 'sandbox-quorum-lost');
+		await byMenu(page, 'mgr2', 's');
+		await expect.poll(() => withRole(page, 'leader')).toHaveLength(1);
+		await typeIn(page, 'mgr3', 'clear; until docker service ls; do sleep 1; done');
+		await shows(page, 'mgr3', /web\s+replicated\s+2\/2/);
+	});
+
+	it('show both sides of a partition, named, and come together again when it heals', async () => {
+		const page = await swarm();
+		await look(page, 'raft');
+		await typeIn(page, 'wrk1', 'fault partition mgr1 \\| mgr2 mgr3 wrk1 wrk2');
+		await page.waitForSelector('.focus [data-side=A]');
+		await page.waitForSelector('.focus [data-side=B]');
+		// The old leader doesn't step down until it has been cut off for a while.
+		await expect.poll(() => withRole(page, 'leader')).toEqual([expect.stringMatching(/^mgr[23]$/)]);
+		await site.picture(page, 'sandbox-partition');
+		expect(await twin(page)).toMatch(/minority/i);
+		await saysThatTheQuorumIsLost(page, 'mgr1');
+		await typeIn(page, 'wrk1', 'fault heal');
+		await page.waitForSelector('.focus [data-side]', { state: 'detached' });
+		await expect.poll(() => withRole(page, 'follower')).toContain('mgr1');
+		// It may follow nobody yet.
+		await typeIn(page, 'mgr1', 'clear; until docker node ls; do sleep 1; done');
+		await shows(page, 'mgr1', /Leader/);
+	});
+
+	it('move tasks off a node that is drained, by new boxes in other columns', async () => {
+		const page = await swarm();
+		await typeIn(page, 'mgr1', 'docker service create --detach --name web --replicas 5 nginx:alpine');
+		const running = () =>
+			page
+				.locator('.focus [data-task][data-state=running]')
+				.evaluateAll((marks) =>
+					marks.map((mark) => [mark.getAttribute('data-task'), mark.getAttribute('data-machine')])
+				);
+		await look(page, 'replicas');
+		await expect.poll(running).toHaveLength(5);
+		const before = await running();
+		const onWorker = before.filter(([, machine]) => machine === 'wrk1').length;
+		expect(onWorker).toBeGreaterThan(0);
+		await typeIn(page, 'mgr1', 'docker node update --availability drain wrk1');
+		await expect.poll(async () => (await running()).filter(([, machine]) => machine === 'wrk1').length).toBe(0);
+		await expect.poll(running).toHaveLength(5);
+		const after = await running();
+		const stayed = after.filter(([id]) => before.some(([old]) => old === id));
+		expect(stayed).toHaveLength(5 - onWorker);
+		for (const [id, machine] of stayed) expect(before).toContainEqual([id, machine]);
+		await site.picture(page, 'sandbox-drained');
+	});
+});
+
+describe('the internet', () => {
+	it('is loaded when somebody looks for something there, and can be cut off from a machine’s menu', async () => {
+		const page = await swarm(20);
+		const api = (command: string) => page.evaluate((line) => window.swarmlab.run(line, { node: 'mgr1' }), command);
+		const loaded = (): Promise<boolean> =>
+			page.evaluate(() => performance.getEntriesByType('resource').some(({ name }) => name.includes('/internet-')));
+		expect(await loaded()).toBe(false);
+		expect(await api('curl -sI https://www.docker.com')).toMatchObject({
+			code: 0,
+			stdout: expect.stringContaining('HTTP/2 200') as string
+		});
+		await look(page, 'replicas');
+		await byMenu(page, 'mgr1', 'I');
+		expect(await api('ping -c 1 docker.com')).toMatchObject({
+			code: 2,
+			stderr: 'ping: docker.com: Temporary failure in name resolution\n'
+		});
+		await byMenu(page, 'mgr1', 'I');
+		expect(await api('ping -c 1 docker.com')).toMatchObject({ code: 0 });
+	});
+});
+
+describe('what is refused', () => {
+	it('is told in Docker’s words, with its exit codes', async () => {
+		const page = await swarm();
+		const api = (command: string) => page.evaluate((line) => window.swarmlab.run(line, { node: 'mgr1' }), command);
+		expect(await api('docker frobnicate')).toMatchObject({
+			code: 1,
+			stderr: expect.stringContaining('docker: unknown command: docker frobnicate') as string
+		});
+		expect(await api('docker node ls --frob')).toMatchObject({
+			code: 125,
+			stderr: expect.stringContaining('unknown flag: --frob') as string
+		});
+		expect(await api('docker service create --detach --name one -p 8080:80 nginx:alpine')).toMatchObject({ code: 0 });
+		expect(await api('docker service create --detach --name two -p 8080:80 nginx:alpine')).toMatchObject({
+			code: 1,
+			stderr: expect.stringContaining("port '8080' is already in use by service 'one'") as string
+		});
+		expect(await api('docker service create --detach --name gone nosuchimage:latest')).toMatchObject({ code: 0 });
+		await expect
+			.poll(async () => (await api('docker service ps --no-trunc gone')).stdout, { interval: 500 })
+			.toMatch(/No such image: nosuchimage:latest/);
+	});
+});
+
+async function typeIn(page: Page, machine: string, line: string): Promise<void> {
+	await enterTerminal(page, machine);
+	await prompted(page, machine);
+	await typeLine(page, line);
+}
+
+/** The text wherever a terminal breaks its lines. */
+function wrapped(text: string): RegExp {
+	const characters = [...text.replace(/\s+/g, '')].map((c) => c.replace(/[\\^$.|?*+()[\]{}]/g, '\\$&'));
+	return new RegExp(characters.join('\\s*'));
+}
+
+describe('the top bar', () => {
+	it('counts the managers and workers that there are now', async () => {
+		const page = await swarm();
+		const chip = expect.poll(() => clusterChip(page));
+		await chip.toMatch(/^3 managers, 2 workers /);
+		await page.evaluate(() => window.swarmlab.run('docker node promote wrk1', { node: 'mgr1' }));
+		await chip.toMatch(/^4 managers, 1 worker /);
+		await page.evaluate(() => window.swarmlab.run('docker swarm leave', { node: 'wrk2' }));
+		await chip.toMatch(/^5 machines /);
+	});
+});

@@ -1,0 +1,160 @@
+// What lessons end with, and the question before each debrief.
+import { expect, test } from 'vitest';
+import { missedPredictions } from '../../../src/app/course/lesson/ending/missed.ts';
+import { answerKey } from '../../../src/classroom/progress/progress.ts';
+import { plain } from '../../../src/cli/lessons/lint.ts';
+import { historyOf } from '../../../src/core/lesson/incident/automatic-actions.ts';
+import { variantOf } from '../../../src/core/lesson/incident/variant.ts';
+import { predictionsOf, type Action, type Lesson, type Step } from '../../../src/core/lesson/lesson-types.ts';
+import { shownOrder } from '../../../src/core/lesson/questions/shown-order.ts';
+import { LANGUAGES } from '../../../src/core/locale/languages.ts';
+import { commandsIn, type UsedCommand } from '../../../src/site/cheat-sheet/commands.ts';
+import { taughtBy } from '../../../src/site/cheat-sheet/taught.ts';
+import { wholeCourse } from '../course.ts';
+
+const { course, lessons } = wholeCourse();
+const all = lessons.map(({ lesson }) => lesson);
+const english = (id: string): Lesson => all.find((one) => one.id === id && one.language === 'en')!;
+const route = course.chapters.flatMap((chapter) => chapter.lessons.map(english)).filter(({ incident }) => !incident);
+
+test('every lesson ends with a short list of what to remember', () => {
+	const guided = all.filter(({ incident }) => !incident);
+	console.log(`${guided.length} endings`);
+	expect(guided).toHaveLength(route.length * LANGUAGES.length);
+	for (const { id, language, steps } of guided) {
+		const list = steps.at(-1)!.blocks.find((block) => block.type === 'remember');
+		expect([3, 4, 5], `${id}/${language}`).toContain(list?.html.match(/<li>/g)?.length);
+	}
+});
+
+const namesOf = (commands: readonly UsedCommand[]): string[] =>
+	commands.flatMap(({ name, flags }) => [
+		name,
+		...(name.startsWith('docker') ? flags.map((flag) => `${name} ${flag.name}`) : [])
+	]);
+
+/** The commands, flags and stack keys that a lesson uses, and whatever else its text shows as code. */
+function shownIn(lesson: Lesson): string[] {
+	const text = lesson.steps.flatMap(({ blocks }) =>
+		blocks.map((block) => ('html' in block && block.type !== 'hint' ? block.html : ''))
+	);
+	const code = [...text.join('').matchAll(/<code>(.*?)<\/code>/g)].map(([, one]) => plain(one!));
+	return [
+		...namesOf(code.filter((one) => one.startsWith('docker ')).flatMap(commandsIn)),
+		...taughtBy(lesson).flatMap(({ commands, keys, keysInUse }) => [
+			...namesOf(commands),
+			...[...keys, ...keysInUse].map(({ path }) => path.join('.'))
+		])
+	];
+}
+
+/** Looking around changes nothing, and hints name those commands. Flags that only shorten the wait or the output are optional. */
+const OPTIONAL = /^tcpdump$|^docker (\w+ )?(ls|ps|inspect|logs|info|version|images|stats)\b| --(detach|quiet)$/;
+
+/** For each fix of a cause: the commands, flags and stack keys that it needs. */
+function needsOf(variant: Lesson): string[][] {
+	const step = variant.steps[0]!;
+	const doing = (actions: Action[]): Step => ({ ...step, blocks: [], solutions: [{ actions, line: 0 }] });
+	const history = doing(
+		historyOf(variant)
+			.flat()
+			.filter(({ type }) => type === 'change')
+	);
+	return step.solutions.map(({ actions }) => {
+		const { commands, keys } = taughtBy({ ...variant, steps: [history, doing(actions)] })[1]!;
+		return [...namesOf(commands), ...keys.map(({ path }) => path.join('.'))].filter((name) => !OPTIONAL.test(name));
+	});
+}
+
+test('every lesson leads to incidents whose causes, and a fix for each, have been taught by then', () => {
+	const taught = new Set<string>();
+	const needs = new Map<string, string[][]>();
+	const problems: string[] = [];
+	for (const lesson of route) {
+		for (const name of [lesson.id, ...(lesson.project ? [] : shownIn(lesson))]) taught.add(name);
+		const ids = course.incidents!.get(lesson.id) ?? [];
+		if (ids.length === 0) problems.push(`${lesson.id} has no incident`);
+		for (const id of ids) {
+			for (const [seed, cause] of english(id).incident!.causes.entries()) {
+				const key = `${id}/${cause.step.id}`;
+				if (!needs.has(key)) needs.set(key, needsOf(variantOf(english(id), seed)));
+				const missing = needs
+					.get(key)!
+					.map((names) => [...new Set([cause.lesson.split('/')[0]!, ...names])].filter((name) => !taught.has(name)));
+				if (missing.every((names) => names.length > 0))
+					problems.push(`after ${lesson.id}, ${key} needs ${missing.join(' or ')}`);
+			}
+		}
+	}
+	console.log(`${route.length} lessons lead to ${needs.size} causes`);
+	expect([...needs.values()].flat(2)).toContain('services.NAME.stop_grace_period');
+	expect(problems).toEqual([]);
+});
+
+test('each prediction that was missed comes back with its answer and a reason', () => {
+	let count = 0;
+	for (const { id, steps } of all) {
+		const missed = (isRight: boolean | undefined): ReturnType<typeof missedPredictions> => {
+			const answers = steps.flatMap((step) =>
+				predictionsOf(step).map(
+					(one) => [answerKey(step, one), { choice: one.choices.findIndex(({ right }) => right === isRight) }] as const
+				)
+			);
+			return missedPredictions(steps, Object.fromEntries(answers), () => undefined);
+		};
+		expect([...missed(true), ...missed(undefined)], id).toEqual([]);
+		expect(
+			missed(false).filter(({ outcome }) => outcome.right && outcome.because),
+			id
+		).toHaveLength(steps.flatMap(predictionsOf).length);
+		count += missed(false).length;
+	}
+	console.log(`${count} predictions`);
+	expect(count).toBeGreaterThan(0);
+});
+
+test("what happened in the learner's own run decides whether a prediction was missed", () => {
+	const step = route[0]!.steps.find((one) => predictionsOf(one).length > 0)!;
+	const prediction = predictionsOf(step)[0]!;
+	const outcomes = (choice: number, came: number[]): unknown[] =>
+		missedPredictions([step], { [answerKey(step, prediction)]: { choice } }, () => ({ came })).map(
+			({ outcome }) => outcome
+		);
+	for (const choice of [0, 1]) {
+		expect(outcomes(choice, [1 - choice])).toEqual([prediction.choices[1 - choice]]);
+		expect([...outcomes(choice, [0, 1]), ...outcomes(choice, [])]).toEqual([]);
+	}
+});
+
+test.each(LANGUAGES)("in %s, neither its length nor its place tells an incident's cause", (language) => {
+	const wins = new Map<string, number>();
+	let causes = 0;
+	for (const { id, incident } of all.filter((one) => one.language === language)) {
+		if (!incident) continue;
+		const choices = incident.diagnoses ?? [];
+		expect(new Set(choices.map(({ html }) => html)).size, id).toBe(4);
+		expect(
+			choices.map((one) => one.id),
+			id
+		).toEqual(english(id).incident!.diagnoses!.map((one) => one.id));
+		const lengths = choices.map(({ html }) => plain(html).length);
+		for (const [seed, { step }] of incident.causes.entries()) {
+			causes++;
+			const right = choices.findIndex((one) => one.id === step.id);
+			const win = (guess: string, share: number): void => void wins.set(guess, (wins.get(guess) ?? 0) + share);
+			const ranks = lengths
+				.toSorted((a, b) => a - b)
+				.flatMap((length, rank) => (length === lengths[right] ? rank : []));
+			for (const rank of ranks) win(`length ${rank}`, 1 / ranks.length);
+			for (let i = 0; i < 10; i++)
+				win(
+					`place ${shownOrder({ choices }, { id, seed: seed + i * incident.causes.length }, 'diagnosis').indexOf(right)}`,
+					0.1
+				);
+		}
+	}
+	const rates = [...wins].map(([guess, count]) => `${guess}: ${Math.round((100 * count) / causes)}%`).sort();
+	console.log(`${causes} causes; ${rates.join(', ')}`);
+	expect(Math.max(...wins.values()) / causes, rates.join()).toBeLessThan(0.36);
+	expect(causes).toBeGreaterThan(0);
+});

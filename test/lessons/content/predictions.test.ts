@@ -1,0 +1,145 @@
+import { describe, expect, it } from 'vitest';
+import { predictionsOf, type Lesson, type Prediction } from '../../../src/core/lesson/lesson-types.ts';
+import { LANGUAGES } from '../../../src/core/locale/languages.ts';
+import { plain } from '../../../src/cli/lessons/lint.ts';
+import { LessonPlay } from '../../../src/cli/lessons/play.ts';
+import { warningsOf } from '../../../src/cli/lessons/warnings.ts';
+import { leaksOf } from './leaks.ts';
+import { guidedLessons } from '../guided.ts';
+import { courseLesson } from '../course.ts';
+
+const { files } = guidedLessons();
+const lessons = files.map(courseLesson);
+
+interface Question {
+	lesson: Lesson;
+	index: number;
+	prediction: Prediction;
+}
+
+const questions: Question[] = lessons.flatMap((lesson) =>
+	lesson.steps.flatMap((step, index) => predictionsOf(step).map((prediction) => ({ lesson, index, prediction })))
+);
+const nameOf = ({ lesson, index, prediction }: Question): string =>
+	`${lesson.id}/${lesson.language} ${lesson.steps[index]!.id}: ${plain(prediction.ask)}`;
+
+// Whether the answers are judged rightly is checked while the lessons are played: CI-13 in ../lessons.test.ts.
+describe('predictions stay open until the learner has answered', () => {
+	it('nothing that can be seen before the experiment contains the answer, or the reason for it', () => {
+		const given = questions.flatMap((question) => {
+			const { lesson, index, prediction } = question;
+			return leaksOf(lesson, index, prediction, 'answered').map(
+				({ of, sentence, common }) => `${nameOf(question)} — the ${of} [${common.join(', ')}] is in "${sentence}"`
+			);
+		});
+		const unhidden = questions.filter(
+			({ lesson, index, prediction }) => leaksOf(lesson, index, prediction, 'over').length > 0
+		);
+		console.log(
+			LANGUAGES.map(
+				(language) => `${language}: ${questions.filter(({ lesson }) => lesson.language === language).length} questions`
+			).join(', '),
+			`in ${new Set(lessons.map(({ id }) => id)).size} lessons; ${given.length} answered beforehand, ${unhidden.length} if the page hid nothing`
+		);
+		expect(given).toEqual([]);
+		// Otherwise the comparison of words sees nothing.
+		expect(unhidden.length).toBeGreaterThan(5);
+	});
+
+	it('no lesson gets a warning, and one without its `after` fences or `show` does', () => {
+		expect(lessons.flatMap(warningsOf)).toEqual([]);
+		const first = lessons.find(({ id, language }) => id === 'pi-swarm-mode' && language === 'en')!;
+		const bare = { ...first, steps: first.steps.map((step) => ({ ...step, gates: [], show: [] })) };
+		expect(warningsOf(bare).filter((text) => text.includes('`leave`'))).toEqual([
+			expect.stringContaining('put an `after` fence'),
+			expect.stringContaining('show="diagram"')
+		]);
+	});
+
+	it('a leak is found in a title, a goal, a text, a command and a note', () => {
+		const question = questions.find(
+			({ lesson, prediction }) =>
+				lesson.id === 'deep-dive-services' && lesson.language === 'en' && prediction.ask.includes('global service run')
+		)!;
+		const { lesson, index, prediction } = question;
+		const told = 'A global service runs six tasks, one on each node';
+		const before = lesson.steps[index - 1]!;
+		const step = lesson.steps[index]!;
+		const withBlock = (block: Lesson['steps'][number]['blocks'][number]): Lesson => ({
+			...lesson,
+			steps: lesson.steps.map((one, i) => (i === index ? { ...step, blocks: [block, ...step.blocks] } : one))
+		});
+		const leaking: Lesson[] = [
+			{ ...lesson, steps: lesson.steps.map((one) => (one === before ? { ...before, title: told } : one)) },
+			withBlock({ type: 'html', html: `<p>${told}.</p>` }),
+			withBlock({ type: 'note', html: `<p>${told}.</p>` }),
+			withBlock({ type: 'command', command: { node: 'mgr1', text: `echo ${told}` }, line: 1 }),
+			withBlock({ type: 'check', check: { goal: told, that: 'true', else: [], withinMs: 0, line: 1 } })
+		];
+		expect(leaksOf(lesson, index, prediction)).toEqual([]);
+		for (const one of leaking) expect(leaksOf(one, index, prediction).map(({ sentence }) => sentence)).toHaveLength(1);
+	});
+
+	it('each question says what shows its answer, and only answers that can come true explain themselves', () => {
+		const idle = questions.filter(
+			({ lesson, index, prediction }) =>
+				prediction.reveal === -1 && !lesson.steps[index]!.blocks.some(({ type }) => type === 'experiment')
+		);
+		expect(idle.map(nameOf)).toEqual([]);
+		const unread = questions.filter(({ prediction }) =>
+			prediction.choices.some(({ right, that, because }) => !right && that === undefined && because !== '')
+		);
+		expect(unread.map(nameOf)).toEqual([]);
+		expect(
+			questions.filter(({ prediction }) => prediction.choices.find(({ right }) => right)!.because === '').map(nameOf)
+		).toEqual([]);
+	});
+});
+
+describe('a learner who goes another way is judged by what happened', () => {
+	/** Plays a lesson up to a step, then this command instead of the step's own. @returns the choices that came true */
+	function cameTrue(id: string, step: string, node: string, text: string): readonly number[] | undefined {
+		const lesson = lessons.find((one) => one.id === id && one.language === 'en')!;
+		const index = lesson.steps.findIndex((one) => one.id === step);
+		const play = new LessonPlay(lesson);
+		for (const [i, { solutions }] of lesson.steps.slice(0, index).entries()) {
+			play.enter(i);
+			play.attempt(solutions[0]!);
+			play.untilDone();
+		}
+		play.enter(index);
+		play.attempt({ actions: [{ type: 'command', node, text }] });
+		play.world.sim.runUntil(play.world.sim.now + 30_000);
+		return play.runner.state.steps[index]!.verdicts[0]?.came;
+	}
+
+	it.each([
+		[
+			'the newest replicas went, and some from each node',
+			'deep-dive-scale',
+			'down',
+			'mgr1',
+			'docker service scale web-fe=5',
+			[0, 2]
+		],
+		[
+			'all replicas were updated at once',
+			'access-updates',
+			'one',
+			'manager',
+			'docker service update --image httpd:2.2.32 --update-parallelism 3 web-update',
+			[0]
+		],
+		[
+			'the command went to the leader, so no follower forwarded it',
+			'deep-dive-managers',
+			'proxy',
+			'mgr1',
+			'docker service create --name web --replicas 4 -p 80:80 nginx',
+			[]
+		],
+		['nobody tried a wrong key', 'deep-dive-lock', 'unlock', 'mgr2', 'docker swarm unlock-key', undefined]
+	] as const)('%s', (_, id, step, node, text, came) => {
+		expect(cameTrue(id, step, node, text)).toEqual(came);
+	});
+});
