@@ -12,7 +12,7 @@ type Texts = typeof Page & typeof Preview & typeof Authoring & typeof Editor & t
 
 const loaded = new Map<Language, Texts>();
 
-/** For Node, which has no reason to do without any language. The page loads only what it shows (app/page/settings/texts.ts). */
+/** Loads the texts of all languages. Only used in Node; the page loads each language on demand. */
 export async function loadLanguages(): Promise<void> {
 	for (const language of LANGUAGES) {
 		const [{ page }, { preview }, { authoring }, { cluster }, { editor }, { incident }, { turn }] = (await Promise.all([

@@ -1,10 +1,10 @@
 /**
- * Translations of the notes in terminals (core/sim/notes.ts), by their English text, as in gettext. A blank such as `{name}` is
- * copied as it is, except that `{what}` is one of the `things`, and `{list}` one of the `lists`.
+ * Translations of Swarmlab's terminal notes, keyed by their English text, as in gettext. Placeholders such as `{name}`
+ * are copied unchanged, but `{what}` is translated with `things`, and `{list}` with `lists`.
  */
 export type NoteTexts = Readonly<Record<'sentences' | 'things' | 'lists', Readonly<Record<string, string>>>>;
 
-/** undefined if there's no translation. */
+/** Translates a terminal note, or returns undefined if there's no translation. */
 export type NoteTranslator = (english: string) => string | undefined;
 
 const BLANK = /\{(\w+)\}/g;
@@ -21,7 +21,7 @@ function translator(
 	nested: Readonly<Record<string, NoteTranslator>>
 ): NoteTranslator {
 	const rows = Object.entries(table)
-		// If several fit, the one with the most text of its own is meant.
+		// Try the patterns with the most literal text first, so that the most specific match wins.
 		.sort(([a], [b]) => b.replace(BLANK, '').length - a.replace(BLANK, '').length)
 		.map(([english, text]) => {
 			const source = english.replace(/[\\^$.*+?()[\]|]/g, '\\$&').replace(BLANK, '(?<$1>.*?)');

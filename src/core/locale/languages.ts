@@ -1,17 +1,17 @@
 import { nearestTag } from './nearest-tag.ts';
 
-/** One row for each language, in the order in which the page offers them. Its texts are in the folder with its tag as name. */
+/** The supported languages, in menu order. Each tag has a folder of texts in src/languages. */
 const ROWS = {
 	en: { name: 'English', short: 'EN', lessons: 'Lessons' },
 	'zh-CN': { name: '简体中文', short: '中文', lessons: '课程' }
 };
 
-/** What has to be known of a language before its texts have been loaded. */
+/** Information about a language that's needed before its texts are loaded. */
 export interface About {
-	/** What it calls itself, in full and for a small button. */
+	/** The language's native name. `short` is an abbreviation for small buttons. */
 	name: string;
 	short: string;
-	/** The title of the chapter for lessons that no course lists. */
+	/** Title of the default chapter, for lessons that aren't listed in a course. */
 	lessons: string;
 }
 
@@ -19,16 +19,16 @@ export type Language = keyof typeof ROWS;
 export const LANGUAGES = Object.keys(ROWS) as readonly Language[];
 export const ABOUT: Readonly<Record<Language, About>> = ROWS;
 
-/** The page always has its texts, and it takes the place of a missing translation. */
+/** The fallback language for missing translations. Its page texts are always loaded. */
 export const SOURCE_LANGUAGE: Language = 'en';
 
 export const isLanguage = (value: unknown): value is Language => LANGUAGES.includes(value as Language);
 
-/** The first of these tags that we speak. */
+/** Returns the best supported language for a list of preferred tags, or the source language if none matches. */
 export const preferredLanguage = (wanted: readonly string[]): Language =>
 	nearestTag(wanted, LANGUAGES) ?? SOURCE_LANGUAGE;
 
-/** Something in a language, or else in the source language, or else in any. */
+/** Returns the value for `language`. Falls back to the source language, and then to any language. */
 export const inLanguage = <T>(all: Readonly<Partial<Record<Language, T>>>, language: Language = SOURCE_LANGUAGE): T =>
 	all[language] ?? all[SOURCE_LANGUAGE] ?? Object.values(all)[0]!;
 

@@ -1,4 +1,7 @@
-/** The first of the wanted tags that's on offer. `zh-TW` gets `zh-CN`, unless it's on offer itself. */
+/**
+ * Returns the offered language tag that best matches the `wanted` list. Falls back to another region, so `zh-TW` can
+ * match `zh-CN`.
+ */
 export function nearestTag<Tag extends string>(wanted: readonly string[], offered: readonly Tag[]): Tag | undefined {
 	for (const tag of wanted) {
 		const own = tag.toLowerCase();

@@ -1,4 +1,5 @@
-// Which of a service's settings explain its trouble. Diagrams show them at the service, with their keys in a stack file.
+// Finds the settings that explain why a service is failing. Diagrams show them next to the service, under their stack
+// file keys.
 import type { ResourceAmount, ServiceSettings, ServiceSummary, TaskSummary } from '../trace-events.ts';
 import type { ClusterView } from './cluster.ts';
 import type { StoreView } from './fold/stores.ts';
@@ -6,7 +7,7 @@ import { isEnded, isWanted } from './task-states.ts';
 
 export interface Setting {
 	key: string;
-	/** '' if it isn't set. */
+	/** The formatted value, or '' if it isn't set. */
 	value: string;
 }
 
@@ -33,7 +34,7 @@ export const SETTINGS = {
 
 export type SettingKey = keyof typeof SETTINGS;
 
-/** Docker's errors, and the setting that each of them is about. */
+/** Maps Docker's error messages to the setting that causes them. */
 const ERRORS: [RegExp, SettingKey][] = [
 	[/scheduling constraints/, 'constraints'],
 	[/max replicas per node/, 'max_replicas_per_node'],
@@ -44,8 +45,9 @@ const ERRORS: [RegExp, SettingKey][] = [
 ];
 
 /**
- * The settings that keep tasks from running. There are none while all tasks are running, or if the settings aren't known.
- * @param tasks all of the service's, oldest first
+ * Returns the settings that prevent a service's tasks from running. Empty if all tasks are running or the settings are
+ * unknown.
+ * @param tasks all of the service's tasks, oldest first
  */
 export function decidingSettings(service: ServiceSummary, tasks: readonly TaskSummary[], view: ClusterView): Setting[] {
 	const settings = service.settings?.value;
@@ -56,11 +58,12 @@ export function decidingSettings(service: ServiceSummary, tasks: readonly TaskSu
 	const abandoned = [...newest.values()].filter(
 		({ state, desired }) => ['complete', 'failed', 'rejected'].includes(state) && desired === 'shutdown'
 	);
-	// An error of an earlier version says nothing about today's settings.
+	// Ignore failures of earlier spec versions, which had different settings.
 	const failed = [...abandoned, ...tasks.filter(({ id }) => replaced.has(id))].filter(
 		({ specVersion }) => specVersion === service.specVersion
 	);
-	// A program that exits cleanly when it's stopped for being unhealthy leaves no error.
+	// Also check the container's health, because a task has no error if it exits cleanly after being stopped as
+	// unhealthy.
 	const errorOf = ({ err, nodeId, containerId }: TaskSummary): string =>
 		containerId &&
 		view.seenBy === '' &&
@@ -83,7 +86,7 @@ export function decidingSettings(service: ServiceSummary, tasks: readonly TaskSu
 	];
 }
 
-/** A network without a free address, and how many of them services, tasks and nodes have. */
+/** A network that has run out of addresses, with the number of addresses used by services, tasks and nodes. */
 export interface FullNetwork {
 	name: string;
 	subnet: string;
@@ -92,7 +95,7 @@ export interface FullNetwork {
 	nodes: number;
 }
 
-/** The first of a service's networks that has no address left for another task. */
+/** Returns the first of a service's networks that has no free address, if any. */
 export function fullNetworkOf({ networks = [] }: ServiceSummary, store: StoreView): FullNetwork | undefined {
 	for (const { id, name, subnet, ingress } of networks.flatMap((one) => store.networks.get(one.id) ?? [])) {
 		const services = [...store.services.values()].filter((one) => one.networks?.some((on) => on.id === id && on.vip));
@@ -100,7 +103,7 @@ export function fullNetworkOf({ networks = [] }: ServiceSummary, store: StoreVie
 			(one) => !isEnded(one.state) && one.networks?.some((on) => on.id === id && on.address)
 		);
 		const nodes = ingress ? store.nodes.size : new Set(tasks.flatMap(({ nodeId }) => nodeId || [])).size;
-		// The network itself, its gateway and broadcasts take three addresses.
+		// Three addresses are reserved: the network address, the gateway and the broadcast address.
 		if (services.length + tasks.length + nodes >= 2 ** (32 - Number(subnet.split('/')[1])) - 3)
 			return { name, subnet, services: services.length, tasks: tasks.length, nodes };
 	}

@@ -5,13 +5,13 @@ const isUp = (view: ClusterView, name: string): boolean => {
 	return machine?.power === 'on' && !machine.paused && machine.daemon === 'up' && machine.swarm === 'active';
 };
 
-/** The machines that are up, on each side of a partition. */
+/** Returns the running swarm members on each side of the partition. Without a partition, there's a single side. */
 export const sidesOf = (view: ClusterView): string[][] =>
 	(view.partition.length > 0 ? view.partition : [[...view.machines.keys()]]).map((side) =>
 		side.filter((name) => isUp(view, name))
 	);
 
-/** The side on which a majority of the managers is up, if there is one. */
+/** Returns the side of the partition on which a majority of the managers is running, if any. */
 export function majorityIn(view: ClusterView): string[] | undefined {
 	const managers = view.managers();
 	return sidesOf(view).find((side) => side.filter((name) => managers.includes(name)).length > managers.length / 2);

@@ -1,19 +1,19 @@
 import type { ServiceSummary } from '../trace-events.ts';
 import { groupBy } from './group-by.ts';
 
-/** Each stack with its services, in the order of their first ones. Services without a stack are under ''. */
+/** Groups services by stack, in order of first appearance. Services without a stack are grouped under ''. */
 export function byStack<Service extends { stack: string }>(
 	services: readonly Service[]
 ): { stack: string; services: Service[] }[] {
 	return [...groupBy(services, ({ stack }) => stack)].map(([stack, own]) => ({ stack, services: own }));
 }
 
-/** 'site_db' is 'db' in the stack 'site'. */
+/** Removes the stack prefix from a service's name, so 'site_db' becomes 'db'. */
 export function withoutStack({ name, stack }: Pick<ServiceSummary, 'name' | 'stack'>): string {
 	return stack && name.startsWith(`${stack}_`) ? name.slice(stack.length + 1) : name;
 }
 
-/** The names of services without those of their stacks, where that still tells them apart. By the service's ID. */
+/** Maps service IDs to names without the stack prefix. Keeps the prefix where the short name would be ambiguous. */
 export function shortNames(services: readonly ServiceSummary[]): Map<string, string> {
 	const namesakes = groupBy(services, withoutStack);
 	return new Map(

@@ -6,7 +6,10 @@ export function isEnded(state: TaskStateName | 'lost' | 'missing'): boolean {
 	return ENDED.has(state as TaskStateName);
 }
 
-/** The orchestrator wants it to live: a job's task is wanted until it is complete. */
+/**
+ * Returns true unless the orchestrator has told the task to stop. The desired state 'complete' is used for jobs that
+ * should run.
+ */
 export function isWanted(task: Pick<TaskSummary, 'desired'>): boolean {
 	return task.desired === 'complete' || !ENDED.has(task.desired);
 }

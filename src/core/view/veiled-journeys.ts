@@ -1,7 +1,7 @@
 import type { Hop } from '../trace-events.ts';
 import type { JourneysView, JourneyView } from './fold/journeys.ts';
 
-/** Requests as their senders see them: which machine they asked, and what came back. */
+/** Reduces requests to what an outside client can observe: the machine that it contacted, and the response. */
 export function veiledJourneys({ ways, recent }: JourneysView): JourneysView {
 	const seen = new Map<string, JourneyView>();
 	for (const journey of [...ways.values()].flatMap(fromOutside)) {

@@ -8,9 +8,9 @@ import { veiledJourneys } from './veiled-journeys.ts';
 import { wiringOf } from './wiring.ts';
 
 /**
- * The cluster as an incident shows it before the debrief: what the managers know, and what visitors see. Errors and settings
- * are left for Docker's commands to tell.
- * @param viewer the manager whose view the learner has chosen
+ * Returns the cluster as shown during an unsolved incident: only what managers and outside clients can observe. Errors
+ * and settings are removed, so that the learner has to find them with Docker commands.
+ * @param viewer the manager whose point of view the learner has selected
  */
 export function veiled(view: ClusterView, viewer?: string): ClusterView {
 	const managers = view.managers();
@@ -33,7 +33,7 @@ export function veiled(view: ClusterView, viewer?: string): ClusterView {
 	});
 }
 
-/** A service keeps the names of its mounts, because it would seem to have lost them otherwise. */
+/** Removes a service's settings. Keeps the names of its mounts, so that its volumes don't seem to have disappeared. */
 function withoutSettings(whole: ServiceSummary): ServiceSummary {
 	const { updateConfig: _, rollbackConfig: __, settings: ___, ...service } = whole;
 	const wiring = wiringOf(whole, []);

@@ -1,6 +1,6 @@
 import type { ServiceSummary, ServiceVersion, TaskSummary } from '../trace-events.ts';
 
-/** Without the digest that Docker pins; official images without their default parts. */
+/** Removes the digest and the default `docker.io/library/` prefix from an image name. */
 export function shortImage(image: string): string {
 	return image
 		.replace(/@sha256:.*/, '')
@@ -14,45 +14,45 @@ export function isUpdating(service: ServiceSummary): boolean {
 	return UPDATING.has(service.updateState);
 }
 
-/** Longer tags don't fit on a task's chip. */
+/** Maximum length of a version label that fits in a task's box. */
 const LONGEST_TAG = 12;
 
 /**
- * The versions of a service's tasks. Only a change that replaces tasks makes a new one, by the rule that SwarmKit's updates
- * follow: scaling or another update delay doesn't. They're shown during an update, and as long as there are several images.
+ * Assigns version labels to a service's tasks. Only changes that make SwarmKit replace tasks create a new version, so
+ * scaling doesn't. Labels are shown during an update, and while tasks have different images.
  */
 export class Versions {
-	/** Whether there are several that have to be told apart. */
+	/** True if the tasks have different versions, so that labels should be shown. */
 	readonly matter: boolean;
 	private readonly labels: ReadonlyMap<string, string>;
 	private readonly wantedKey: string;
 	private readonly toMove: ReadonlySet<string>;
 
 	/**
-	 * @param tasks of the service, with its history
-	 * @param toMove IDs of those that only have to run on another node
+	 * @param tasks the service's tasks, including those that have ended
+	 * @param toMove IDs of the tasks that only need to move to another node
 	 */
 	constructor(service: ServiceSummary, tasks: readonly TaskSummary[], toMove: readonly string[] = []) {
 		this.toMove = new Set(toMove);
 		this.wantedKey = templateKey(service);
-		// A real swarm may have tasks from before we began to look.
+		// Also collect versions from the tasks, because a real swarm may have tasks from before we connected.
 		const all = [...[...tasks].sort((a, b) => a.createdAt - b.createdAt), service];
 		const known = all.reduce((versions, one) => withVersion(versions, one), service.versions ?? []);
 		this.labels = new Map(known.map(({ key, label }) => [key, label]));
 		this.matter = tasks.some((task) => !this.isWanted(task) && (isUpdating(service) || task.image !== service.image));
 	}
 
-	/** '' where versions don't matter. */
+	/** The label of the service's current version, or '' if labels aren't shown. */
 	get wanted(): string {
 		return this.matter ? this.labels.get(this.wantedKey)! : '';
 	}
 
-	/** '' where versions don't matter. */
+	/** Returns a task's version label, or '' if labels aren't shown. */
 	labelOf(task: TaskSummary): string {
 		return this.matter ? (this.labels.get(templateKey(task)) ?? '') : '';
 	}
 
-	/** Those that have to move don't count as done, though they have the wanted version. */
+	/** Returns true if the task has the current version and doesn't need to move to another node. */
 	isWanted(task: TaskSummary): boolean {
 		return templateKey(task) === this.wantedKey && !this.toMove.has(task.id);
 	}
@@ -65,9 +65,9 @@ export function templateKey({ template, image }: Template): string {
 }
 
 /**
- * Adds a version, unless it's known. Its label is its image's tag, and never changes. Further versions with the same tag are
- * numbered: 'v3', 'v3 #2'.
- * @param isInUse whether tasks of a version are still around
+ * Returns `known` with the template's version added, if it's new. The label is the image's tag, numbered if the tag
+ * repeats: 'v3', 'v3 #2'.
+ * @param isInUse returns true if a version still has tasks
  */
 export function withVersion(
 	known: readonly ServiceVersion[],
@@ -80,7 +80,8 @@ export function withVersion(
 	const name = nameOf(image, known[0]?.image ?? image);
 	const namesakes = known.filter(({ label }) => label.replace(/ ?#\d+$/, '') === name);
 	const [first] = namesakes;
-	// Docker 29 pins a new service's image, but not an update's. After v1, v2 and v1 again, it's still called v1.
+	// Docker 29 pins the digest when it creates a service, but not on updates. Reuse the label when an update returns to
+	// the original tag, although the references differ.
 	const hasReturned =
 		namesakes.length === 1 && first !== known.at(-1) && first!.image.startsWith(`${image}@`) && !isInUse(first!.key);
 	const number = new Set(namesakes.map(({ label }) => label)).size + 1;
@@ -88,12 +89,15 @@ export function withVersion(
 	return [...known, { key, image, label }];
 }
 
-/** Its tag, or its name if only that differs from the first image's. '' if it's too long. */
+/**
+ * Returns a label for an image: its tag, or its name if only the name differs from `first`. Returns '' if the label is
+ * too long.
+ */
 function nameOf(image: string, first: string): string {
 	const partsOf = (full: string): string[] => shortImage(full).replace(/.*\//, '').split(':');
 	const [name = '', tag = 'latest'] = partsOf(image);
 	const [firstName, firstTag = 'latest'] = partsOf(first);
-	// A commit's hash is shortened as Git does it.
+	// Shorten a full commit hash to seven characters, as Git does.
 	const label = tag === firstTag && name !== firstName ? name : tag.replace(/^([0-9a-f]{7})[0-9a-f]{33}$/, '$1');
 	return label.length <= LONGEST_TAG ? label : '';
 }

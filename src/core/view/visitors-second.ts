@@ -1,6 +1,9 @@
 import type { ClusterView } from './cluster.ts';
 
-/** Visitors who are served aren't news, so nothing is redrawn. Their strips and counts move on when this changes: once per real second. */
+/**
+ * Returns a value that changes about once per real second while there's simulated traffic. The traffic charts redraw
+ * when it changes, because successful requests don't trigger a redraw.
+ */
 export function visitorsSecond({
 	cluster,
 	now,

@@ -1,50 +1,54 @@
 import type { ClusterView } from './cluster.ts';
 import { MOST_TICKS, visitCounts, type Tick, type VisitCounts, type VisitorsView } from './fold/visitors.ts';
 
-/** 'flaky': some are served between the failures. 'recovering': an outage seems to be ending. */
+/**
+ * The state of a site's traffic. 'flaky' means that only some requests fail, and 'recovering' that an outage seems to
+ * be ending.
+ */
 type VisitorsState = 'stopped' | 'waiting' | 'served' | 'failing' | 'flaky' | 'recovering';
 
-/** So many of the last ticks decide whether an outage is total. */
+/** Number of recent intervals used to decide whether an outage is total or partial. */
 const RECENT_TICKS = 10;
 
 export function visitorsState({ everyMs, tally, inARow, ticks }: VisitorsView): VisitorsState {
 	if (everyMs === 0) return 'stopped';
 	if (!tally.isFailing) return tally.served === 0 ? 'waiting' : 'served';
-	// With one broken replica of several, a few are always served between two failures.
+	// Require a longer streak of successes than before, because short streaks also occur when just one of several
+	// replicas is broken.
 	if (inARow.now > Math.max(2, inARow.most)) return 'recovering';
 	return inARow.most > 0 && ticks.slice(-RECENT_TICKS).some(({ served }) => served > 0) ? 'flaky' : 'failing';
 }
 
-/** The requests of a site's visitors over time. */
+/** View model of the chart that shows a site's simulated requests over time. */
 export interface VisitorsStrip {
 	site: string;
 	state: VisitorsState;
 	counts: VisitCounts;
-	/** How long the outage has lasted; without one, how long nobody has failed. */
+	/** Duration of the current outage or, if there's none, of the current period without failures. */
 	forMs: number;
 	isVeiled?: true;
 	lastFailure: VisitorsView['lastFailure'];
-	/** `place` is from 0 to `MOST_TICKS` - 1. All strips share one time axis, which fills from the left and then moves on. */
+	/** Request counts per interval. `place` is the zero-based position on the time axis, which all sites share. */
 	ticks: (Tick & { place: number; isBeforeStep: boolean })[];
-	/** Oldest first. */
+	/** Runs of intervals with the same outcome, oldest first. */
 	stretches: Stretch[];
 }
 
-/** Ticks in a row in which everybody was served, or in which visitors failed for the same reason. */
+/** Consecutive intervals in which all requests succeeded, or in which requests failed for the same reason. */
 export interface Stretch {
-	/** Places of its first and last tick. */
+	/** Positions of the first and last interval on the time axis. */
 	first: number;
 	last: number;
-	/** Virtual milliseconds. */
+	/** Start and end time, in virtual ms. */
 	from: number;
 	to: number;
 	served: number;
 	failed: number;
-	/** Its first tick's. */
+	/** The failure recorded in the first interval, if any. */
 	failure: Tick['failure'];
 }
 
-/** The strip stays for so long after its visitors have been stopped. */
+/** How long a site's chart stays visible after its traffic has been stopped. */
 const STAYS_MS = 60_000;
 
 export function visitorsStrips({ visitors, now, step }: ClusterView): VisitorsStrip[] {

@@ -4,31 +4,34 @@ import type { ClusterView } from './cluster.ts';
 import { taskOfContainer } from './explain/names.ts';
 import { hasData, usersOf } from './fold/volumes.ts';
 
-/** A volume at the foot of its node. */
+/** The display state of a volume on one machine. */
 export interface VolumeMark {
 	machine: string;
-	/** Of a directory: its path. */
+	/** The volume's name, or the directory's path for a bind mount. */
 	name: string;
 	kind: VolumeKind;
 	content: VolumeContent;
 	hasData: boolean;
-	/** It has never had any data. */
+	/** True if the volume has never contained data. */
 	isNew: boolean;
-	/** It has data, and so has a volume of the same name on another machine, but they don't share it. */
+	/** True if another machine has a separate volume with the same name, and both contain data. */
 	isLocalCopy?: true;
-	/** Names of the tasks and containers that are using it. */
+	/** Names of the tasks and containers that are using the volume. */
 	users: string[];
-	/** The task that has used it last; '' for none. */
+	/** The last task that used the volume, or '' if there's none. */
 	lastUser: string;
-	/** Of that task's service, for hue and pattern; undefined without one. */
+	/** Index of the service that last used the volume, which determines its colour and pattern. */
 	order: number | undefined;
 	seq: number;
 }
 
-/** Those with data come first. Anonymous volumes and directories are left out while they're neither used nor have data. */
+/**
+ * Returns a machine's volumes, those with data first. Omits anonymous volumes and bind mounts that are empty and
+ * unused.
+ */
 export function volumesOn(view: ClusterView, where: string, services: readonly ServiceSummary[]): VolumeMark[] {
 	const machine = view.machines.get(where);
-	// Managers don't know what's on the disks.
+	// A manager's view has no volumes, because managers don't track what's on the nodes' disks.
 	if (!machine || view.seenBy !== '') return [];
 	const marks = [...machine.volumes.values()].map(({ name, kind, content, isNew, user, seq: changed }): VolumeMark => {
 		const lastUser = user?.task ?? '';

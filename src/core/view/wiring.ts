@@ -1,14 +1,17 @@
 import type { ServiceSettings, ServiceSummary, ServiceWiring } from '../trace-events.ts';
 import { withoutStack } from './stacks.ts';
 
-/** Variables with such names hold addresses. Others, such as a user's name, may only look like a service. */
+/**
+ * Matches names of variables that hold addresses. Other values, such as user names, may equal a service's name by
+ * coincidence.
+ */
 const ADDRESS = /(^|_)(PG)?(HOST(NAME)?|ADDR(ESS)?|SERVER|URL|URI|DSN|ENDPOINT|UPSTREAM|BACKEND|BROKER)S?$/i;
 const URL_HOST = /^[a-z][\w+.:-]*:\/\/(?:.*@)?([\w.-]+)(:\d+)?(?:[/?]|$)/i;
 const PLAIN_HOST = /^([\w.-]+)(:\d+)?$/;
 
 /**
- * What a service's settings say about its place in the application. Nobody has seen these links being used.
- * @returns undefined if its settings aren't known
+ * Infers a service's dependencies, mounts and proxies from its settings, not from observed traffic. Returns undefined
+ * if they're unknown.
  */
 export function wiringOf(service: ServiceSummary, all: readonly ServiceSummary[]): ServiceWiring | undefined {
 	const settings = service.settings?.value;
@@ -24,7 +27,7 @@ export function wiringOf(service: ServiceSummary, all: readonly ServiceSummary[]
 	};
 }
 
-/** Only the names and IDs of objects: no path, and no text from a variable or a label. */
+/** Removes paths and all text taken from variables or labels, leaving only the names and IDs of objects. */
 export function withoutValues(wiring: ServiceWiring): ServiceWiring {
 	const bare = ({ id }: { id: string }): ServiceWiring['uses'][number] => ({ id, names: [] });
 	return {
@@ -36,7 +39,10 @@ export function withoutValues(wiring: ServiceWiring): ServiceWiring {
 	};
 }
 
-/** The services that have a name on `client`'s networks. If there's none, the one that was probably meant. */
+/**
+ * Returns the services that `host` refers to for `client`. If there are none, falls back to a service with that short
+ * name in the same stack.
+ */
 function servicesCalled(host: string, client: ServiceSummary, all: readonly ServiceSummary[]): ServiceSummary[] {
 	const name = host.replace(/^tasks\./, '');
 	const others = all.filter(({ id }) => id !== client.id);

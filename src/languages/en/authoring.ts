@@ -29,10 +29,10 @@ const recorded: RecordedTexts = {
 	}
 };
 
-/** What our tools write into lessons, or take out of them. */
+/** Texts for the tools that generate and convert lessons. */
 export const authoring = {
 	recorded,
-	/** For `swarmlab lesson new`. */
+	/** Placeholder texts for `swarmlab lesson new`. */
 	first: {
 		title: 'A new lesson',
 		step: 'The first step',
@@ -40,14 +40,14 @@ export const authoring = {
 		notThere: 'There is no service called `web` yet.',
 		notYet: '`web` is still starting.'
 	},
-	/** For `swarmlab lesson from`. */
+	/** Texts that `swarmlab lesson from` adds when it converts a blog post. */
 	post: {
 		part: (title: string, n: number) => `${title} (part ${n})`,
 		below: (outer: string, inner: string) => `${outer}: ${inner}`,
 		ready: "You don't need to run this here. The machines are ready, and Docker is already installed.",
 		notYet: "Follow this step from the top. If the swarm wasn't ready for a command, run it again."
 	},
-	/** Finds sentences that are only true in a simulation: "They're simulated, so you can't break anything." */
+	/** Matches sentences that are only true in a simulation, such as "They're simulated, so you can't break anything." */
 	simulated: /[^.<>]*\bsimulated\b[^.<>]*\./g
 };
 

@@ -1,4 +1,4 @@
-/** What the cheat sheet says. It's loaded with it. Its entries come from the lessons and from Docker's help. */
+/** Headings and labels of the cheat sheet. The entries themselves come from the lessons and Docker's help. */
 export const cheatSheet = {
 	title: 'Docker Swarm cheat sheet',
 	lead: 'Commands and stack keys from the lessons, with example values.',

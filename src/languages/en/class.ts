@@ -3,7 +3,7 @@ import { markTexts } from './class/marks.ts';
 import { ready } from './class/ready.ts';
 import { list, units } from './page/phrases.ts';
 
-/** What's said about classes and learners. It's loaded with those pages. */
+/** Texts for the class and learner pages. */
 export const classTexts = {
 	marks: markTexts,
 	live: liveTexts,

@@ -16,14 +16,17 @@ import { seenBy } from './cluster/seen-by.ts';
 import { visitors } from './cluster/visitors.ts';
 import { volumes } from './cluster/volumes.ts';
 
-/** What diagrams, their text versions and the explanation line say. State words that Docker prints aren't translated. */
+/**
+ * Texts for the diagrams, their text alternatives and the explanation line. Docker's names for states aren't
+ * translated.
+ */
 export const cluster = {
 	clock,
 	comma: ', ',
 	stop: '.',
-	/** Between two sentences. */
+	/** Separator between sentences. */
 	space: ' ',
-	/** A sentence about what the learner did, if it was somebody else. */
+	/** Rewrites a sentence that addresses the learner ("you …") for an action that the learner didn't perform. */
 	bySomebody: (text: string): string =>
 		text.replace(/^you /, 'somebody ').replace(/\byour (?=request|connection)/, 'a '),
 	machine,
@@ -42,16 +45,16 @@ export const cluster = {
 	breaking,
 	broken: brokenText,
 	events,
-	/** How a cause refers to what its effect has just named (languages/narration/explain.ts). */
+	/** Pronouns and patterns that `explainCause` uses to avoid repeating names. */
 	refers: {
 		it: 'it',
 		previous: 'the previous task',
 		ofIt: /\bit's (?=container|heartbeat|request|disk|clock)/,
 		its: 'its ',
 		program: 'the program in its container ended',
-		/** Finds the number of a Raft term in a sentence. */
+		/** Captures the number of a Raft term in a sentence. */
 		term: /term (\d+)/,
-		/** What a sentence can do without if the term has been named. */
+		/** Matches the phrase to remove if the Raft term has already been mentioned. */
 		inTerm: (term: string): RegExp => new RegExp(` (?:in|for) term ${term}\\b`)
 	}
 };

@@ -1,4 +1,4 @@
-/** What the page of a real swarm says. */
+/** Texts for the page that's connected to a real swarm. */
 export const connect = {
 	title: 'Real swarm',
 	banner: 'This is a real swarm.',

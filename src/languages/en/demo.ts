@@ -1,4 +1,4 @@
-/** The captions of the swarm on the start page. */
+/** Captions for the demo swarm on the start page. */
 export const demo = {
 	title: 'Watch a swarm heal',
 	again: 'Replay',

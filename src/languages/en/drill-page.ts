@@ -9,7 +9,7 @@ const doing: Record<Test['type'], (service: string) => string> = {
 	leader: () => 'stopping the leader'
 };
 
-/** Short enough for a box of the App diagram. */
+/** Labels for the kinds of finding. They must fit in a box of the App diagram. */
 const kinds: Record<Kind, string> = {
 	'invalid-file': 'invalid file',
 	'invalid-hint': 'invalid hint',
@@ -27,7 +27,7 @@ const kinds: Record<Kind, string> = {
 	'ignored-key': 'ignored key'
 };
 
-/** What the fire drill's page says around the report. It's loaded with that page, and with the search. */
+/** Texts for the fire drill's page, apart from the report itself. The site search also uses them. */
 export const drillPage = {
 	title: 'A fire drill for your stack',
 	summary: 'Find out what your visitors would notice when something goes wrong, before you deploy for real.',

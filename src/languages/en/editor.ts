@@ -1,9 +1,9 @@
 import { IGNORED_KEY_ADVICE, RESTART_ADVICE } from '../../core/drill/english/ignored-keys.ts';
 
-/** CodeMirror's own texts, by their English wording. */
+/** Translations of CodeMirror's built-in strings, keyed by their English text. */
 const phrases: Record<string, string> = {};
 
-/** What the editor says. It's loaded with it. */
+/** Texts for the file editor. */
 export const editor = {
 	close: 'Close the editor',
 	openFiles: 'Open files',

@@ -1,17 +1,19 @@
-/** What the page says about lessons from other sites. */
+/** Texts for opening a lesson from another site. */
 export interface ElsewhereTexts {
 	ask: (host: string) => string;
-	/** Below the question. */
+	/** Explanation below the confirmation question. */
 	about: (address: string) => string;
 	open: string;
 	cancel: string;
-	/** The site redirects to another one. Browsers don't tell which before they've contacted it. */
+	/**
+	 * Asks whether to follow a redirect. It can't name the target, because browsers only reveal that after contacting it.
+	 */
 	askOnward: (host: string) => string;
 	aboutOnward: (host: string) => string;
 	follow: string;
-	/** Below the question about the site that has answered instead. */
+	/** Explanation shown after a redirect, when the user has to confirm the new site. */
 	answered: (host: string, address: string) => string;
-	/** At the beginning of the lesson. */
+	/** Attribution shown at the start of the lesson. */
 	source: (link: string) => string;
 	failed: string;
 	unreachable: (host: string) => string;

@@ -1,4 +1,4 @@
-/** What an embedded lesson says besides what the page says, too. */
+/** Additional texts for embedded labs. */
 export const embed = {
 	reset: 'Reset',
 	resetWhat: 'Restart the machines and begin again',
@@ -10,12 +10,12 @@ export const embed = {
 	fullPage: 'Full page',
 	fullPageWhat: 'Open this lab on its own page',
 	sandbox: 'Docker Swarm sandbox',
-	/** Leads back from a run of the fire drill. */
+	/** Label of the link from a fire drill's test run back to the report. */
 	report: 'Report',
 	stopped: 'The simulation has stopped because of an error. Reset it to begin again.',
-	/** In a learning platform. */
+	/** Shown inside a learning platform if it won't record this attempt. */
 	notCounted: "You can try everything here, but your learning platform won't record a result this time.",
-	/** The page around the lab has named terminals that it should offer. */
+	/** Shown if the embedding page requests terminals for machines that don't exist. */
 	noMachine: (unknown: readonly string[], machines: readonly string[]): string =>
 		`There's no machine called ${unknown.join(' or ')}. This lab has ${machines.join(', ')}.`
 };

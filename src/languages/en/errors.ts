@@ -1,4 +1,7 @@
-/** The page of error messages, and what the search and the terminal say about them. The build stores these with the entries. */
+/**
+ * Texts for the error reference, and for links to it in the search and terminal. The build stores them with the error
+ * entries.
+ */
 export const errors = {
 	title: 'Docker Swarm errors',
 	lead: 'Find out what a message means and how to fix it. Then try the fix on a simulated cluster in your browser.',

@@ -1,4 +1,4 @@
-/** The page around an essay. The build writes these into it. */
+/** Texts for an essay's page. They're inserted at build time. */
 export const essay = {
 	size: (minutes: number, figures: number): string => `${minutes} minutes · ${figures} figures`,
 	skip: 'Skip to the text',

@@ -1,4 +1,4 @@
-/** A lesson's experiments. */
+/** Texts for the experiments in lessons. */
 export const experiment = {
 	title: 'Experiment',
 	start: 'Run experiment',

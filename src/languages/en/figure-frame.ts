@@ -1,4 +1,4 @@
-/** What a figure says in another page, if it can't be shown or played. */
+/** Error messages for a figure that's embedded in another page. */
 export const figureFrame = {
 	title: 'Docker Swarm figure',
 	mistakes: (n: number): string => (n === 1 ? 'This figure has a mistake.' : `This figure has ${n} mistakes.`),

@@ -1,4 +1,4 @@
-/** What the page says around a figure. */
+/** Texts for a figure's controls and captions. */
 export const figure = {
 	play: 'Play',
 	pause: 'Pause',
@@ -9,7 +9,7 @@ export const figure = {
 		speed === 1 ? `${seconds} s` : `${seconds} s, at ${speed}× speed`,
 	paused: (seconds: number): string => `Paused at ${seconds} s`,
 	commands: 'Commands',
-	/** Faults and edits, by their first words in a script. `_` is any word. */
+	/** Captions for faults and edits, keyed by the first words of their script line. `_` matches any word. */
 	events: {
 		stop: 'Docker stops on {first}.',
 		start: 'Docker starts on {first}.',

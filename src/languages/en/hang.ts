@@ -1,4 +1,4 @@
-/** Why a command doesn't end. Commands and names stand between backticks. */
+/** Explanations of why a command is still running. Commands and names are in backticks. */
 export const hang = {
 	image: (service: string, image: string): string =>
 		`\`${service}\` can't start, because the nodes can't pull the image \`${image}\`. Check its name and tag.`,
@@ -8,7 +8,7 @@ export const hang = {
 	failing: (service: string, error: string): string => `The tasks of \`${service}\` keep failing: \`${error}\`.`,
 	ending: (service: string): string =>
 		`The containers of \`${service}\` exit soon after they've started, so the swarm keeps replacing them.`,
-	/** This sentence follows each of the five reasons why a service's tasks don't run. */
+	/** Appended to each explanation of why a service's tasks aren't running. */
 	stays: ' Ctrl-C ends the wait, but the service stays until you update or remove it.',
 	leader: (program: string, machine: string): string =>
 		`\`${program}\` is waiting, because ${machine} can't reach a leader that has a majority of the managers behind it.`,

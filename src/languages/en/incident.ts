@@ -1,7 +1,7 @@
 import type { Loss } from '../../core/lesson/incident/keep.ts';
 import type { BuiltInRisk } from '../../core/lesson/incident/remarks.ts';
 
-/** What the page says around an incident. It's loaded with the first one. */
+/** Texts for incidents (troubleshooting exercises). */
 export const incident = {
 	kind: (difficulty: number): string => `Incident, difficulty ${difficulty} of 3`,
 	variant: (seed: number): string => `Variant ${seed}`,

@@ -1,6 +1,6 @@
 import { DIAGRAM_KEYS } from '../../core/lesson/lesson-types.ts';
 
-/** A heading, and rows of keys with what they do. */
+/** A titled group of keyboard shortcuts. */
 type Group = { title: string; rows: [keys: string, does: string][] };
 
 const groups: Group[] = [

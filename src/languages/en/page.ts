@@ -11,7 +11,7 @@ import { stepLinkTexts } from './page/step-link.ts';
 import { terminal } from './page/terminal.ts';
 import { timeMachine } from './page/time-machine.ts';
 
-/** Everything the page says. Docker's own words (Ready, Leader, Running) aren't translated. */
+/** The texts that the page needs at startup. Docker's own terms (Ready, Leader, Running) aren't translated. */
 export const page = {
 	...frame,
 	...lesson,

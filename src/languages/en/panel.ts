@@ -1,4 +1,4 @@
-/** What a post's panel says, and any lab that plays a code block. */
+/** Texts for a blog post's lab panel, and for other labs that run code blocks. */
 export const panel = {
 	title: "This post's cluster",
 	restart: 'Start over',

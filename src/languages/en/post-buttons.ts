@@ -1,4 +1,4 @@
-/** What a runnable post says in the blog's own page. `machines` is a list that `list` has joined. */
+/** Texts for the buttons added to a blog post. Each `machines` parameter is a string formatted by `list`. */
 export const postButtons = {
 	list: (names: readonly string[]): string =>
 		names.length > 3 ? `${names.length} machines` : names.join(', ').replace(/, (?=[^,]*$)/, ' and '),
@@ -6,7 +6,7 @@ export const postButtons = {
 	runAgain: 'Run again',
 	save: (file: string): string => `Save as ${file}`,
 	saveAgain: 'Save again',
-	/** Follows the Save button. */
+	/** Shown after the Save button. */
 	on: (machines: string): string => `on ${machines}`,
 	choose: 'Choose a machine',
 	waiting: 'Waiting…',

@@ -1,4 +1,4 @@
-/** What's said about a hint in a blog post that can't be followed, by the kind of problem. */
+/** Error messages for invalid hints in a blog post, by kind of problem. */
 export const postHints = {
 	unknown: (hint: string): string =>
 		`Swarmlab doesn't know the hint "${hint}". You can use skip, run, fails, on MACHINE, file NAME, machines NAME=ADDRESS, setup and setup: COMMANDS. Separate hints with a semicolon.`,

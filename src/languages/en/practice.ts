@@ -1,4 +1,4 @@
-/** What a lesson's ending and the start page say about practice. */
+/** Texts for the practice suggestions at the end of a lesson and on the start page. */
 export const practice = {
 	remember: 'Remember',
 	missed: (count: number): string =>

@@ -1,6 +1,6 @@
 import { units } from './page/phrases.ts';
 
-/** What the preview of an embedded lesson says, before it's started. */
+/** Texts for the preview that an embedded lab shows before it's started. */
 export const preview = {
 	comma: ', ',
 	steps: (n: number): string => units(n, 'step'),
@@ -8,7 +8,7 @@ export const preview = {
 	machines: (managers: number, workers: number): string =>
 		workers === 0 ? units(managers, 'manager') : `${units(managers, 'manager')}, ${units(workers, 'worker')}`,
 	sandbox: 'Docker Swarm sandbox',
-	/** A lesson from another site, which isn't known yet. */
+	/** Generic title for a lesson from another site, whose real title hasn't been loaded yet. */
 	elsewhere: 'Docker Swarm lesson',
 	machinesLater: "You'll see its machines when you start it.",
 	head: 'A Docker Swarm cluster, right on this page',
@@ -32,7 +32,7 @@ export const preview = {
 	missing: (name: string): string => `There's no lesson called "${name}".`,
 	closest: 'Open the closest match',
 	badge: 'Open in Swarmlab',
-	/** In pixels. */
+	/** Width of the badge, in pixels. */
 	badgeWidth: 150,
 	frame: (title: string): string => `Docker Swarm lab: ${title}`
 };

@@ -1,6 +1,6 @@
 import { units } from './page/phrases.ts';
 
-/** The sandbox's start page. */
+/** Texts for the sandbox's start page. */
 export const sandbox = {
 	start: {
 		title: 'Sandbox',

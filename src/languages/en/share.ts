@@ -1,4 +1,4 @@
-/** What the Share menu says, and what the page says about a link that it was opened with. */
+/** Texts for the Share menu, and for opening a shared link. */
 export const share = {
 	saveAs: {
 		saveAs: 'Save as…',

@@ -1,4 +1,4 @@
-/** Files and changes to them in a step. */
+/** Texts for the files and file edits in a lesson step. */
 export const stepFiles = {
 	show: 'show in the editor',
 	open: 'Open the file',
@@ -8,7 +8,7 @@ export const stepFiles = {
 	removed: 'Remove:',
 	applied: 'applied',
 	created: 'created',
-	/** For screen readers, after a click. */
+	/** Screen reader announcement after a file has been saved. */
 	saved: (file: string, machine: string): string => `${file} is saved on ${machine}.`,
 	checklist: {
 		print: 'Print the checklist',

@@ -1,4 +1,4 @@
-/** What the page says about the tests of a step. It's loaded with the first step that has some. */
+/** Texts for the tests that check a lesson step on a copy of the cluster. */
 export const testing = {
 	later: (count: number): string =>
 		`${count === 1 ? 'The last goal is' : `The last ${count} goals are`} tested on a copy of your cluster once you've reached the rest.`,

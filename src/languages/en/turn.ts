@@ -1,9 +1,9 @@
-/** The box that asks for a command or a change in words. */
+/** Texts for the "Your turn" box, which describes a task without showing the command. */
 export const turn = {
 	title: 'Your turn',
 	done: 'Done',
 	progress: (done: number, all: number): string => `${done} of ${all} done`,
-	/** For screen readers. */
+	/** Screen reader announcement when the task is done. */
 	finished: (task: string): string => `Done: ${task}`,
 	terminal: (machine: string): string => `Open the terminal of ${machine}`,
 	file: (file: string, machine: string): string => `Open ${file} on ${machine}`,

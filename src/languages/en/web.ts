@@ -1,4 +1,4 @@
-/** The Browser tab. */
+/** Texts for the Browser tab. */
 export const web = {
 	address: 'Address',
 	go: 'Open',

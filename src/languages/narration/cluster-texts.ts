@@ -1,5 +1,7 @@
 import type { Words } from '../en/cluster.ts';
 import type { Language } from '../../core/locale/languages.ts';
 
-/** What's said about a cluster, in each language that has been loaded: by languages/all.ts, or in the page by app/page/settings/texts.ts. */
+/**
+ * The cluster texts of each loaded language. `loadLanguages` fills this in Node, and the page adds languages on demand.
+ */
 export const WORDS = {} as Record<Language, Words>;

@@ -13,7 +13,7 @@ import {
 } from './replicas-details.ts';
 import { WORDS } from './cluster-texts.ts';
 
-/** A diagram as text: one sentence and real tables, made from the very object the picture is drawn from. */
+/** A diagram's text alternative: a summary and tables, built from the same view model as the diagram. */
 export interface TextTwin {
 	sentence: string;
 	tables: TwinTable[];
@@ -27,9 +27,9 @@ export interface TwinTable {
 
 export interface TwinRow {
 	key: string;
-	/** Text of each cell; the first names the row. */
+	/** The text of each cell. The first cell is the row's header. */
 	cells: string[];
-	/** What explains the row. */
+	/** Sequence number of the trace event that explains this row. */
 	seq: number | undefined;
 }
 
@@ -100,7 +100,10 @@ export function raftTwin(view: RaftViewModel, language: Language): TextTwin {
 const isLogKnown = (view: RaftViewModel, machine: string): boolean =>
 	view.log.rows.some((row) => row.machine === machine);
 
-/** A row for each entry, newest first, and how it stands with each manager. At one index there may be two. */
+/**
+ * Returns a row for each log entry, newest first, with its state on each manager. Conflicting entries at the same index
+ * get separate rows.
+ */
 function entryRows(view: RaftViewModel, states: Record<'committed' | 'open' | 'overwritten', string>): TwinRow[] {
 	const rows = new Map<string, TwinRow & { index: number; term: number }>();
 	view.log.rows.forEach(({ cells, seq }, i) => {

@@ -17,7 +17,7 @@ import { seenBy } from './cluster/seen-by.ts';
 import { visitors } from './cluster/visitors.ts';
 import { volumes } from './cluster/volumes.ts';
 
-/** Written anew, with Docker's words as they are printed. */
+/** Chinese texts for the diagrams and explanations. Docker's names for states aren't translated. */
 export const cluster: Words = {
 	clock,
 	comma: '，',

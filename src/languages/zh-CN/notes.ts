@@ -6,7 +6,7 @@ const sentences = {
 		'Swarmlab 没有模拟这几项，它们在这里不起作用：{what}。',
 	'[{machine}: no power]': '[{machine}：已断电]',
 
-	// Packages and units
+	// Packages and systemd units
 	"Swarmlab's machines need this repository for Docker: {url} {suite} stable":
 		'Swarmlab 的机器要用这个软件源安装 Docker：{url} {suite} stable',
 	"Swarmlab's machines already have Docker. The package docker.io replaces it with Debian's version, 20.10.":
@@ -26,7 +26,7 @@ const sentences = {
 	"Swarmlab boots without {path}. If a line of /etc/fstab fails on a real machine and doesn't say nofail, the machine stops in emergency mode.":
 		'Swarmlab 跳过 {path} 继续启动。在真实的机器上，如果 /etc/fstab 的某一行挂载失败，又没有写 nofail，机器会停在紧急模式。',
 
-	// Guides that were written for other machines
+	// Commands copied from guides for other machines
 	"Swarmlab has no machine with the address {address}. If it's from a guide, use one of these instead: {choices}":
 		'Swarmlab 里没有地址为 {address} 的机器。如果这个地址来自教程，请换成这里的地址：{choices}',
 	"Swarmlab has no machine with the address {address}. If it's from a guide, use one of these instead: {choices}. To undo this attempt first, use: docker swarm leave --force":
@@ -141,7 +141,7 @@ const sentences = {
 	"Swarmlab's kernel only logs the processes that it kills when memory runs out.":
 		'Swarmlab 的内核日志只记录因内存不足而被杀掉的进程。',
 
-	// What to use instead
+	// Alternatives to tools that aren't simulated
 	"Swarmlab's cluster runs Docker Swarm, not Kubernetes. Try: docker node ls, docker service ls":
 		'Swarmlab 的集群运行的是 Docker Swarm，不是 Kubernetes。试试：docker node ls、docker service ls',
 	"Swarmlab doesn't run cron jobs. To see what one does, run its command yourself.":

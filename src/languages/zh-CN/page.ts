@@ -12,7 +12,7 @@ import { stepLinkTexts } from './page/step-link.ts';
 import { terminal } from './page/terminal.ts';
 import { timeMachine } from './page/time-machine.ts';
 
-/** 页面上的全部中文。命令输出里的词（Ready、Leader、Running）保持 Docker 原文。 */
+/** The Chinese texts that the page needs at startup. Docker's own terms (Ready, Leader, Running) aren't translated. */
 export const page: PageTexts = {
 	...frame,
 	...lesson,

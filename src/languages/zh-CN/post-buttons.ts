@@ -33,7 +33,7 @@ export const postButtons: PostButtonMessages = {
 	close: '关闭'
 };
 
-/** A space follows a machine's name, but not a Chinese word. */
+/** Formats "on MACHINES". Adds a space after a Latin name, but not after a Chinese word. */
 function on(machines: string): string {
 	return `在 ${machines}${/\w$/.test(machines) ? ' ' : ''}上`;
 }

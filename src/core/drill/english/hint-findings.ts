@@ -8,7 +8,7 @@ const VALUES: Readonly<Record<string, string>> = {
 	accept: 'List kinds of findings, such as `[ignored-key]`, or give each one a reason: `ignored-key: your reason`.'
 };
 
-/** Findings about what's under `x-swarmlab`. */
+/** Messages for invalid `x-swarmlab` hints. */
 export const hintFindings: Record<
 	'unknownHint' | 'hintValue' | 'hintPlace' | 'hintVersion',
 	(facts: Facts) => readonly [headline: string, happened: string, advice: string]

@@ -1,4 +1,4 @@
-/** What to do without a key that Swarm ignores. */
+/** Advice for each Compose key that Swarm ignores. The editor shows the same advice as the drill. */
 export const IGNORED_KEY_ADVICE: Readonly<Record<string, string>> = {
 	build: 'Build and push the image first, and name it under image.',
 	depends_on: 'All services start at once, so each has to retry until the others are ready.',

@@ -1,6 +1,6 @@
 import type { Proof } from '../patches/patch.ts';
 
-/** What a test has shown when it was repeated with a patch. */
+/** Describes the result of repeating a test with a patch applied. */
 export function proof({ finding: { kind, service }, before, after }: Proof): string {
 	const { served, failed } = after.visits;
 	const { how, seconds = 0 } = after.outcome ?? {};

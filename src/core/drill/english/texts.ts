@@ -4,7 +4,7 @@ import { hintFindings } from './hint-findings.ts';
 import { proof } from './proof.ts';
 import { IGNORED_KEY_ADVICE, RESTART_ADVICE } from './ignored-keys.ts';
 
-/** A headline, what happened, and what to do about it. */
+/** Formats a finding as a headline, a description and advice. */
 type Told = (facts: Facts) => readonly [headline: string, happened: string, advice: string];
 
 const some = (count: number, what: string): string => `${count} ${what}${count === 1 ? '' : 's'}`;
@@ -269,7 +269,7 @@ const findings: Record<Cause, Told> = {
 	restartUsed: () => ['Swarm only follows part of `restart`.', '', RESTART_ADVICE]
 };
 
-/** These follow a finding's advice. */
+/** Explanations of unmet conditions, which are appended to a finding's advice. */
 const conditions: Record<Condition, string> = {
 	overlap:
 		"That's only safe if an old and a new task can run at once, which often isn't so for programs that migrate a database or schedule work. If they can, allow the patch with `x-swarmlab: {alone: false}`. If not, say `alone: true`.",
@@ -342,7 +342,7 @@ const tests: Record<Test['type'], (service: string) => string> = {
 	leader: () => 'Stopped the leader'
 };
 
-/** What the fire drill says, in the page and in terminals. Names and keys are in backticks. */
+/** English texts of the fire drill's report, for the page and terminals. Names and YAML keys are in backticks. */
 export const ENGLISH = {
 	findings,
 	conditions,

@@ -7,7 +7,7 @@ interface Table {
 	head: string[];
 }
 
-/** What the diagrams of the standalone Swarm say; states and roles are Swarm's own words and stand in no language. */
+/** Texts for the classic Swarm diagrams. Swarm's own names for states and roles aren't translated. */
 export interface ClassicWords {
 	name: { classic: string; schedule: string; discovery: string };
 	stopped: string;
@@ -23,7 +23,7 @@ export interface ClassicWords {
 	nodes: Table;
 	requests: Table;
 	underWay: string;
-	/** @param known so many of the nodes are known to a manager */
+	/** Summarises the diagram. `known` is the number of nodes that a manager has discovered. */
 	sentence(managers: number, nodes: number, known: number, flights: number): string;
 	managerLabel(manager: ClassicManagerMark): string;
 	role(manager: ClassicManagerMark): string;
@@ -38,13 +38,13 @@ export interface ClassicWords {
 		passed: string;
 		stopped: string;
 		weight: string;
-		/** In the place of a score. */
+		/** Shown instead of a score if the node doesn't have enough resources. */
 		noRoom: string;
 		last: string;
 		none: string;
 		softGivenUp: string;
 		moves: string;
-		/** The text may stand behind the command `docker run`. */
+		/** The empty state. `text` follows `command`, if there is one. */
 		empty: { title: string; command: string; text: string };
 		ready(strategy: string, filters: readonly string[]): string;
 		caption(decision: DecisionModel): string;
@@ -62,17 +62,20 @@ export interface ClassicWords {
 		how(reader: DiscoveryPlace['readers'][number]): string;
 		nobodyReads: string;
 		noEntries: string;
-		/** @param read so many of the places have a reader */
+		/** Summarises the diagram. `read` is the number of backends that a manager reads from. */
 		sentence(places: number, entries: number, agents: number, readers: number, read: number): string;
 		summary(place: DiscoveryPlace): string;
-		/** The text may stand behind the command `swarm create`. */
+		/** The empty state. `text` follows `command`, if there is one. */
 		empty: { title: string; command: string; text: string };
 	};
 }
 
 export const passedAll = ({ rows, filters }: DecisionModel): number =>
 	rows.filter(({ passed }) => passed === filters.length).length;
-/** Nodes that the strategy could rank, and how many of them share the best score. Random choice has no scores. */
+/**
+ * Counts the ranked nodes, and those that tie for the best score. `best` is 0 for the random strategy, which has no
+ * scores.
+ */
 export function rankedIn({ rows, strategy }: DecisionModel): { ranked: number; best: number } {
 	const ranked = rows.filter(({ rank }) => rank > 0);
 	const top = ranked.find(({ rank }) => rank === 1)?.weight;
@@ -82,11 +85,11 @@ export function rankedIn({ rows, strategy }: DecisionModel): { ranked: number; b
 	};
 }
 
-/** Its manager still calls it healthy, but its engine doesn't run. */
+/** Returns true if the manager still lists the node as healthy although its engine isn't running. */
 export const isUnnoticed = ({ state, condition }: ClassicNode): boolean => state === 'Healthy' && condition !== 'up';
 
-/** Before managers could have replicas, there was no primary one. */
+/** Returns a manager's role label. Swarm rc1 had no replication, so its role is simply 'manager'. */
 export const roleOf = ({ dialect, role }: ClassicManagerMark): string => (dialect === 'rc1' ? 'manager' : role);
 
-/** With a minus sign as it looks in a picture. */
+/** Formats a number with a typographic minus sign. */
 export const number = (n: number): string => String(n).replace('-', '−');

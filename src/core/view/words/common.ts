@@ -1,13 +1,13 @@
 import type { TaskStateName } from '../../trace-events.ts';
 import type { MachineMark } from '../machine-mark.ts';
 
-/** Between a number and its unit. */
+/** A narrow no-break space, used between a number and its unit. */
 export const THIN = '\u202f';
 
-/** A sentence names so many machines at most. */
+/** Maximum number of machines that a sentence lists by name. */
 export const MOST_NAMES = 6;
 
-/** Virtual milliseconds as mm:ss.d; over an hour h:mm:ss.d. */
+/** Formats virtual time as mm:ss.d, or as h:mm:ss.d from one hour on. */
 export function clock(ms: number, tenths = true): string {
 	const two = (n: number): string => String(n).padStart(2, '0');
 	const all = Math.floor(Math.max(0, ms) / 100);
@@ -17,7 +17,7 @@ export function clock(ms: number, tenths = true): string {
 	return `${head}:${two(seconds % 60)}${tenths ? `.${all % 10}` : ''}`;
 }
 
-/** A length of time in the largest unit that fits it. */
+/** Converts a duration to the largest unit in which it's at least 2, rounding down. */
 export function span(ms: number): { n: number; unit: 's' | 'min' | 'h' | 'd' } {
 	const seconds = Math.max(0, Math.floor(ms / 1000));
 	if (seconds < 120) return { n: seconds, unit: 's' };
@@ -26,7 +26,7 @@ export function span(ms: number): { n: number; unit: 's' | 'min' | 'h' | 'd' } {
 	return { n: Math.floor(seconds / 86_400), unit: 'd' };
 }
 
-/** A task's state as `docker service ps` prints it, in every language. */
+/** Task states as `docker service ps` prints them. They aren't translated. */
 export const STATES: Readonly<Record<TaskStateName, string>> = {
 	new: 'New',
 	pending: 'Pending',
@@ -44,12 +44,12 @@ export const STATES: Readonly<Record<TaskStateName, string>> = {
 	orphaned: 'Orphaned'
 };
 
-/** A node's state as `docker node ls` prints it. */
+/** Formats a node's state as `docker node ls` prints it. */
 export function stateOf({ state }: { state: string }): string {
 	return state.charAt(0).toUpperCase() + state.slice(1);
 }
 
-/** Machines in groups of the same state, in the order of the first of each. */
+/** Groups machines that have the same state, in order of first appearance. */
 export function alike(marks: readonly MachineMark[]): MachineMark[][] {
 	const groups = new Map<string, MachineMark[]>();
 	for (const mark of marks) {

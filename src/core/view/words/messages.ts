@@ -1,39 +1,39 @@
 import type { MessageMark, MessageTopic } from '../messages.ts';
 
-/** What the Messages diagram and its text version say. */
+/** Texts for the Messages diagram and its text alternative. */
 export interface MessagesWords {
 	name: string;
-	/** The text follows the command that makes the first manager. */
+	/** Shown if there's no swarm. `text` follows the command that creates one. */
 	noSwarm: { title: string; text: string };
 	none: { title: string; text: string };
-	/** The filter lets nothing through. */
+	/** Shown if the filter hides all messages. */
 	filtered: { title: string; text(n: number): string };
 	show: string;
 	topics: Readonly<Record<MessageTopic, string>>;
 	answers: string;
-	/** Names the list of machines to choose from, and its first entry. */
+	/** Label of the machine selector. `allMachines` is its first option. */
 	machine: string;
 	allMachines: string;
 	zoomIn: string;
 	zoomOut: string;
-	/** How much time is as high as the bar beside it. */
+	/** Labels the scale bar with the duration that its height represents. */
 	scale(time: string): string;
 	duration(ms: number): string;
-	/** In a gap of the picture. */
+	/** Labels a gap where the time axis skips ahead. */
 	later(time: string): string;
 	latest: string;
 	term(n: number): string;
-	/** Keys that work in the picture. */
+	/** Describes the diagram's keyboard shortcuts. */
 	keys: string;
-	/** What the arrows look like. */
+	/** Explains the arrow styles. */
 	legend: string;
-	/** Drawn as one arrow. */
+	/** Labels an arrow that stands for `n` similar messages. */
 	alike(n: number): string;
-	/** A whole sentence: what became of a message. */
+	/** Describes a message's delivery status in a full sentence. */
 	fate(message: Pick<MessageMark, 'fate' | 'why' | 'to' | 'latencyMs'>): string;
-	/** The same in a few words. */
+	/** Describes a message's delivery status in a few words. */
 	became(message: Pick<MessageMark, 'fate' | 'why' | 'latencyMs'>): string;
-	/** @param sent in the last ten seconds; `leader` '' for none */
+	/** Summarises the messages of the last ten seconds. `leader` is '' if there's no leader. */
 	sentence(sent: number, missed: number, leader: string, seenBy: string): string;
 	table: { caption: string; head: string[] };
 }

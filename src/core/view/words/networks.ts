@@ -1,6 +1,6 @@
 import type { Attached, NetworkMark, NetworkService } from '../networks.ts';
 
-/** Sides are called A, B and so on, as in the Raft diagram. */
+/** Returns the letter for a side of a partition: A, B and so on, as in the Raft diagram. */
 export function letterOf(side: number): string {
 	return String.fromCharCode(65 + side);
 }
@@ -10,13 +10,13 @@ interface Table {
 	head: string[];
 }
 
-/** What the Networks diagram and its text version say. */
+/** Texts for the Networks diagram and its text alternative. */
 export interface NetworksWords {
 	name: string;
 	comma: string;
-	/** The text follows the command that makes the first one. */
+	/** Shown if there's no swarm. `text` follows the command that creates one. */
 	noSwarm: { title: string; text: string };
-	/** Beside networks that nobody has made by hand. The text follows a command. */
+	/** Hint shown until the user creates a network. It follows the command for doing so. */
 	more: string;
 	forPorts: string;
 	encrypted: string;
@@ -27,19 +27,19 @@ export interface NetworksWords {
 	noVip: string;
 	dns: string;
 	noDns: string;
-	/** Behind the names of a service without running tasks. */
+	/** Shown after the DNS names of a service that has no running tasks. */
 	unknown: string;
 	container: string;
 	notRunning: string;
 	connected(n: number): string;
 	moreTasks(n: number): string;
 	moreNodes(n: number): string;
-	/** @param sides names of the machines on each side */
+	/** Describes a partition, given the names of the machines on each side. */
 	split(sides: readonly (readonly string[])[]): string;
 	side(letter: string): string;
-	/** @param seenBy the manager that believes it; '' for what is so */
+	/** States the number of networks. `seenBy` is the manager whose point of view is shown, or ''. */
 	total(networks: number, seenBy: string): string;
-	/** @param nodes names of the nodes with running containers on it */
+	/** Describes a network. `nodes` lists the nodes that run containers attached to it. */
 	network(network: NetworkMark, containers: number, nodes: readonly string[]): string;
 	service(service: NetworkService, isIngress: boolean): string;
 	label(attached: Attached, network: string, state: string): string;
@@ -48,5 +48,5 @@ export interface NetworksWords {
 	addresses: Table;
 }
 
-/** A sentence names so many nodes at most. */
+/** Maximum number of nodes that a sentence lists by name. */
 export const MOST_NODES = 4;

@@ -1,6 +1,6 @@
 import { units } from '../page/phrases.ts';
 
-/** What's said in a class that `swarmlab class` serves. */
+/** Texts for a live class served by `swarmlab class`. */
 export const liveTexts = {
 	sent: "This class is live. Once you join, your teacher's computer receives and keeps your name and student number, the step you're on, your answers, which steps you've finished and when, which ones you've skipped or seen the solution of, how many commands you've run, and whose progress you've loaded. What you type in terminals and files is only sent when you hand in an assignment.",
 	outside: (name: string): string => `You haven't joined ${name}, so your teacher can't see your progress.`,

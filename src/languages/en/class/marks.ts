@@ -1,6 +1,6 @@
 import { list, units } from '../page/phrases.ts';
 
-/** What's said about marks, on the class page and by `swarmlab grade`. */
+/** Texts about grading, used by the class page and `swarmlab grade`. */
 export const markTexts = {
 	verdict: 'Verdict',
 	points: 'Points',

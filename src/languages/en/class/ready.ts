@@ -1,4 +1,4 @@
-/** The page of a ready plan. The plans themselves are in lessons/class-plans.yaml. */
+/** Texts for the page that shows a ready-made class plan. The plans are in lessons/class-plans.yaml. */
 export const ready = {
 	title: 'Start with a ready plan',
 	back: 'Class page',

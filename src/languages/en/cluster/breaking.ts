@@ -1,7 +1,7 @@
-/** Why a command can't be typed for the learner. */
+/** The reason why a menu item can't type its command for the learner. */
 export type Obstacle = { why: 'no manager' | 'never started' } | { why: 'down' | 'busy'; machine: string };
 
-/** What the menus of the marks in diagrams say. */
+/** Texts for the context menus in the diagrams. */
 export const breaking = {
 	back: 'Back',
 	breakIt: 'Break it',

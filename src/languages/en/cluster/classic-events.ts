@@ -2,7 +2,7 @@ import type { ClassicSentences } from '../../narration/explain.ts';
 
 const SERVICES = { hub: "Docker's discovery service", consul: 'Consul', etcd: 'etcd', zookeeper: 'ZooKeeper' };
 
-/** Clauses about the standalone Swarm. */
+/** Descriptions of classic Swarm's trace events. */
 export const classicEvents: ClassicSentences = {
 	'discovery.key'({ where, service, key, op, ttlMs }) {
 		const place = service === 'hub' ? SERVICES.hub : `${SERVICES[service]} on ${where}`;
@@ -44,7 +44,7 @@ export const classicEvents: ClassicSentences = {
 		const last = passes.at(-1);
 		if (node === '') return `Swarm found no node for ${what} (${last?.error ?? ''})`;
 		const passed = (last?.filters.at(-1)?.left ?? nodes).length;
-		// Those that passed may be out of resources.
+		// Prefer the number of ranked nodes, because a node can pass the filters but lack resources.
 		const left = last?.ranking.length || passed;
 		return left === 1
 			? `Swarm put ${what} on ${node}, the only node that ${passed === 1 ? 'passed the filters' : 'had enough resources'}`

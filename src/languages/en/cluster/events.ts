@@ -24,7 +24,7 @@ const list = (names: readonly string[]): string =>
 const duration = (ms: number): string => (ms < 1000 ? `${ms}${THIN}ms` : `${Number((ms / 1000).toFixed(1))}${THIN}s`);
 const percent = (share: number): string => `${Math.round(share * 100)}%`;
 
-/** Who is let in has no name until its engine has told it. */
+/** Placeholder for a joining node that hasn't reported its hostname yet. */
 const NAMELESS = 'a new node';
 const DROPPED = {
 	partition: 'the network is split between them',
@@ -32,7 +32,7 @@ const DROPPED = {
 	down: "one of the two machines isn't running"
 };
 
-/** Faults in the learner's own words: "you cut the power to mgr1". */
+/** Describes a fault as the learner's action, such as "you cut the power to mgr1". */
 function fault(text: string): string {
 	const words = text.trim().split(/\s+/);
 	const [verb, first = '', second = ''] = words;
@@ -76,7 +76,7 @@ function fault(text: string): string {
 	}
 }
 
-/** Behind "is still pending because". */
+/** Clauses that complete "… is still pending because", for each reason that the scheduler gives. */
 const REFUSED: Readonly<Record<Refusal, (nodes: string, isOne: boolean) => string>> = {
 	'not available for new tasks': (nodes, isOne) => `${nodes} ${isOne ? "isn't" : "aren't"} accepting new tasks`,
 	'insufficient resources': (nodes, isOne) => `${nodes} ${isOne ? "doesn't" : "don't"} have enough free resources`,
@@ -121,7 +121,7 @@ function rejected(task: string, node: string, err: string): string {
 	return what.kind === 'other' ? `${node} rejected ${task} with the error “${what.text}”` : `${node} rejected ${task}`;
 }
 
-/** Behind "the scheduler put web.1 on wrk1". */
+/** Returns the scheduler's reason as a suffix for "the scheduler put web.1 on wrk1". */
 function chosen({ kind, service, equal, avoided }: Choice): string {
 	const why = {
 		only: ', the only node that can run it',
@@ -134,7 +134,7 @@ function chosen({ kind, service, equal, avoided }: Choice): string {
 	return avoided === 0 ? why : `${why}, and avoided ${count(avoided, 'node')} where it kept failing`;
 }
 
-/** One part of what the trace says of a changed node, such as 'availability drain'. */
+/** Describes one change to a node, given the trace's text for it, such as 'availability drain'. */
 function nodeChange(name: string, what: string): string {
 	switch (what) {
 		case 'availability drain':
@@ -158,7 +158,7 @@ function nodeChange(name: string, what: string): string {
 	}
 }
 
-/** Why a manager did not give its vote. */
+/** Explains why a manager refused to vote for a candidate. */
 function refusal(why: string): string {
 	if (why.startsWith('own log is newer')) return 'its own log is more up to date';
 	const voted = /^already voted for (\S+)/.exec(why)?.[1];
@@ -167,7 +167,7 @@ function refusal(why: string): string {
 	return follows ? `it was already following ${follows}` : why;
 }
 
-/** Why a manager took no notice of a Raft message, where that can be said in a few words. */
+/** Explains briefly why a manager ignored a Raft message. */
 function ignored(why: string): string {
 	if (why.startsWith('no entry')) return "because it doesn't have the entry before it yet";
 	if (why.startsWith('lower term')) return 'because it came from an earlier term';

@@ -2,7 +2,7 @@ import type { Sentences } from '../../narration/explain.ts';
 import { THIN } from '../../../core/view/words/common.ts';
 import { clockError, clockShift, machinesOf } from '../../../core/view/explain/fault-words.ts';
 
-/** What the learner did, for the faults of a single link, a disk, a clock and the registries; undefined for others. */
+/** Describes a fault that affects a link, disk, clock or registry. Returns undefined for other faults. */
 export function smallFault([verb, first = '', second = '']: readonly string[]): string | undefined {
 	switch (verb) {
 		case 'cut':

@@ -8,7 +8,7 @@ export const images = {
 	title: 'Images',
 	none: 'No images',
 	digest: 'Digest',
-	/** In the place of a digest. */
+	/** Shown instead of a digest for an image that hasn't been pushed. */
 	notPushed: 'not pushed',
 	more: (n: number): string => `and ${n} more`,
 	registry: 'Registry',

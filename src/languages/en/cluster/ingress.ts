@@ -3,7 +3,7 @@ import type { Card, Gate } from '../../../core/view/ingress-access.ts';
 import type { Flight, PublishedPort } from '../../../core/view/ingress.ts';
 import { count } from './phrases.ts';
 
-/** 'web.1 on wrk2' */
+/** Formats a hop's destination, such as 'web.1 on wrk2'. */
 const receiver = ({ to, port, service, name }: Hop): string =>
 	!to ? service || name : to.kind === 'machine' ? `${to.name}:${port}` : `${to.name} on ${to.machine}`;
 

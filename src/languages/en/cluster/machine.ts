@@ -6,22 +6,22 @@ export const machine = {
 	kind: { manager: 'manager', worker: 'worker' },
 	notInSwarm: 'not in a swarm',
 	joining: 'trying to join',
-	/** Of a node whose machine has joined again as another one. */
+	/** Label for a stale node whose machine has rejoined with a new node ID. */
 	former: 'old entry',
 	condition: { up: '', down: 'down', off: 'no power', paused: 'paused', locked: 'locked' },
 	away: { '': '', left: 'has left', cut: 'cut off', other: 'in another swarm', alone: 'in a swarm without managers' },
-	/** At a node whose state in the list isn't true any more. */
+	/** Label for a node whose failure the managers haven't detected yet. */
 	unnoticed: 'not noticed yet',
-	/** By faults, although the machine is running. */
+	/** Labels for faults on a machine that's still running. */
 	broken: { disk: 'disk full', clock: 'clock skewed', port: 'port blocked' },
-	/** Under the name in a column's head, which is narrow. */
+	/** Returns the status line below a machine's name. Keep it short, because the columns are narrow. */
 	head(mark: MachineMark): string {
 		return [machine.state(mark), ...(mark.troubles ?? []).map((trouble) => machine.broken[trouble])].join(', ');
 	},
 	state(mark: MachineMark): string {
 		const problem = machine.condition[mark.condition] || machine.away[mark.away];
 		if (mark.state === 'none') return problem || (mark.instead === 'joining' ? machine.joining : machine.notInSwarm);
-		// What the swarm has not noticed yet is said as it is, and as it is listed.
+		// If the managers haven't detected a problem yet, show both the listed and the actual state.
 		if (isUnnoticed(mark)) return `${stateOf(mark)}, but ${problem}`;
 		const words = [stateOf(mark)];
 		if (mark.manager !== '') words.push(mark.manager);
@@ -35,7 +35,7 @@ export const machine = {
 		const rest = isUnnoticed(mark) ? machine.unnoticed : condition;
 		return `${mark.machine}, ${machine.kind[mark.shape]}, ${machine.head(mark)}${rest && `, ${rest}`}`;
 	},
-	/** What is not as it should be with machines that are in the same state, as a sentence; '' for nothing. */
+	/** Describes what's wrong with a group of machines in the same state. Returns '' if they're healthy. */
 	trouble(marks: readonly MachineMark[]): string {
 		const names = listSome(marks.map(({ machine }) => machine));
 		const { state, condition, availability, away, isFormer } = marks[0]!;

@@ -1,6 +1,6 @@
 import { numberIn, type Sent } from '../../../core/view/explain/messages.ts';
 
-/** A message between two nodes, as in "mgr2 asked mgr3 for its vote in term 4". */
+/** Describes a message between two nodes, such as "mgr2 asked mgr3 for its vote in term 4". */
 export function messageText({ from, to, kind, what, reply }: Sent): string {
 	const n = numberIn(what);
 	const about = what && ` (${what})`;

@@ -7,7 +7,7 @@ export const lasting = (ms: number): string => {
 };
 export const list = (names: readonly string[]): string =>
 	names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
-/** The first of many. */
+/** Joins names into a list. A long list is cut off with "and N more". */
 export const listSome = (names: readonly string[]): string =>
 	names.length <= MOST_NAMES ? list(names) : list([...names.slice(0, 4), `${names.length - 4} more`]);
 export const batch = (n: number): string =>

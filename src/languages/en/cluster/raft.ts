@@ -7,11 +7,11 @@ import { count, list } from './phrases.ts';
 export const raft = {
 	name: 'Raft diagram',
 	none: { title: 'No managers.', text: 'creates the first one.' },
-	/** Instead of that advice, if there has been a swarm. */
+	/** Shown instead of the hint to create a swarm, if there was a swarm earlier. */
 	gone: 'None of these machines is managing a swarm now.',
 	quorum: 'Quorum',
 	rings: "A follower's ring is its election timer. Heartbeats refill it.",
-	/** Beside its name. */
+	/** Returns the label next to a worker's name. */
 	worker(mark: MachineMark): string {
 		const kind = mark.shape === 'manager' ? 'not in Raft' : machine.kind.worker;
 		const state = machine.condition[mark.condition] || machine.state(mark);
@@ -25,7 +25,7 @@ export const raft = {
 			? raft.role[manager.role]
 			: { off: 'No power', paused: 'Paused', locked: 'Locked', down: 'Down' }[condition];
 	},
-	/** Under the role; the term stands in the shape. */
+	/** Returns the line below a manager's role. It omits the term, which is drawn inside the manager's shape. */
 	sub(manager: RaftManager): string {
 		const { granted, needed, of, isPast } = manager.votes;
 		switch (manager.role) {
@@ -55,7 +55,7 @@ export const raft = {
 		C: 'client request',
 		T: 'leadership handover'
 	},
-	/** @param reply '+' or '-' for an answer to a message of this kind */
+	/** Labels a message's type. `reply` is '+' or '-' for a response, and '' for a request. */
 	messageKind: (kind: string, reply: string): string =>
 		`${kind}${reply === '+' ? ' accepted' : reply === '-' ? ' refused' : ''}`,
 	message: (from: string, to: string, kind: string, reply: string, lost: string): string =>
@@ -158,7 +158,7 @@ export const raft = {
 			}
 		}
 	},
-	/** The whole picture in a few sentences. */
+	/** Summarises the Raft diagram in a few sentences. */
 	sentence(view: RaftViewModel): string {
 		const { quorum, leader, term, seenBy, managers } = view;
 		if (managers.length === 0 && view.hadManagers) return `There are no managers. ${raft.gone}`;

@@ -14,7 +14,7 @@ export const replicas = {
 		text: 'Create one, and its tasks will show up here.'
 	},
 	noSwarm: "These machines aren't in a swarm.",
-	/** A swarm whose last manager has left. */
+	/** Describes a swarm whose last manager has left. */
 	abandoned(nodes: ReplicasViewModel['abandoned']): string {
 		const where = nodes.map(({ machine, running }) =>
 			running > 0 ? `${machine} is still running ${count(running, 'container')}.` : `${machine} is still a member.`
@@ -26,13 +26,13 @@ export const replicas = {
 		if (mode !== 'replicated-job') return `${running} of ${wanted} running`;
 		return `${running} running, ${slots.filter(({ state }) => state === 'complete').length} of ${wanted} finished`;
 	},
-	/** The same for one of many. */
+	/** Returns a short replica count, for when many services are shown. */
 	count: (band: ServiceBand): string =>
 		band.mode === 'replicated-job' ? replicas.run(band) : `${band.running} of ${band.wanted}`,
-	/** In front of a stack's name. */
+	/** Label before a stack's name. */
 	stack: 'Stack',
 	ofStack: (name: string): string => `Services of the stack ${name}`,
-	/** Behind it, where the managers haven't noticed yet. */
+	/** Shown after the replica count if the managers haven't yet detected that tasks have stopped. */
 	listed: ({ listed, wanted }: ServiceBand): string => `The managers still list ${listed} of ${wanted} as running.`,
 	counted: ({ counted, wanted }: ServiceBand): string =>
 		`docker service ls says ${counted}/${wanted}: it counts tasks on nodes that are down.`,
@@ -45,7 +45,7 @@ export const replicas = {
 			.join(', '),
 	desired: 'Desired',
 	actual: 'Actual',
-	/** Beside the service's name. */
+	/** Returns the update status shown next to a service's name. */
 	updating(update: UpdateProgress): string {
 		const [name, to] = {
 			updating: ['updating', 'to'],
@@ -64,7 +64,7 @@ export const replicas = {
 	},
 	progress: (update: UpdateProgress, wanted: number): string =>
 		`${update.updated} of ${wanted} updated${update.underWay > 0 ? `, ${update.underWay} in progress` : ''}`,
-	/** Explains a label such as 'v3 #2'. */
+	/** Legend for numbered version labels such as 'v3 #2'. */
 	numbered: '#: changed settings or build',
 	earlier: (n: number): string => count(n, 'older task'),
 	showHistory: 'Show history',
@@ -77,11 +77,11 @@ export const replicas = {
 		lane: (machine: string, seconds: number, missed: number): string =>
 			`${machine}'s last heartbeat arrived ${seconds} s ago${missed > 0 ? `, and it has missed ${missed}` : ''}.`
 	},
-	/** In tables: as `docker service ps` prints it. */
+	/** Task states for tables, as `docker service ps` prints them. */
 	state: { ...STATES, lost: 'Unknown', missing: 'Missing' },
-	/** As `docker ps` prints it. */
+	/** Health states, as `docker ps` prints them. */
 	health: { starting: 'health: starting', healthy: 'healthy', unhealthy: 'unhealthy' },
-	/** Beside a task's name: the first of these that fits. */
+	/** Returns alternative status labels for a task, longest first. The diagram uses the first that fits. */
 	states(task: TaskMark, now: number, isNew: boolean): string[] {
 		if (task.isPlain) return [replicas.line(task, now), task.isPaused ? 'paused' : 'container'];
 		const line = replicas.line(task, now);
@@ -111,7 +111,7 @@ export const replicas = {
 				return [line, task.state];
 		}
 	},
-	/** A task's state and for how long, or why not. */
+	/** Describes a task's state, with its age or the reason for a failure. */
 	line(task: TaskMark, now: number): string {
 		if (task.isPlain) return task.isPaused ? 'paused container' : 'plain container';
 		const age = now - task.since;
@@ -153,15 +153,15 @@ export const replicas = {
 		const where = task.node === '' ? '' : ` on ${task.node}`;
 		return `${task.name}${task.version ? ` ${task.version}` : ''}${where}, ${replicas.line(task, now)}${health}`;
 	},
-	/** The same without its age. */
+	/** Describes a task's name, node and state, without its age. */
 	brief(task: TaskMark): string {
 		const where = task.node === '' ? '' : ` on ${task.node}`;
 		return `${task.name}${where}, ${replicas.tally(task)}`;
 	},
-	/** A state in the legend; while a service is updated, the version too. */
+	/** Returns a task's state for the legend, with its version and health if it has them. */
 	tally: (task: TaskMark): string =>
 		`${task.stopping ? 'stopping' : replicas.state[task.state]}${task.version && ` ${task.version}`}${task.health && ` (${replicas.health[task.health]})`}`,
-	/** At the top of its menu. */
+	/** Returns the status line at the top of a task's menu. */
 	status(task: TaskMark, now: number): string {
 		const age = lasting(now - task.since);
 		if (task.state === 'missing' || task.stopping) return replicas.tally(task);
@@ -184,7 +184,7 @@ export const replicas = {
 			? `replaces the task that was rejected${replaces.node === '' ? '' : ` by ${replaces.node}`}`
 			: `replaces the task${where || ' before it'}`;
 	},
-	/** How an update goes; '' for none. */
+	/** Describes the progress of a service's update, or returns '' if there's no update. */
 	updateSentence({ name, wanted, update }: ServiceBand): string {
 		if (!update) return '';
 		const { state, image, config, updated, underWay } = update;
@@ -237,7 +237,10 @@ export const replicas = {
 		`${machine} has ${names.length === 1 ? "a container that isn't" : "containers that aren't"} part of any service: ${listSome(names)}.`,
 	unhealthySentence: (tasks: readonly string[]): string =>
 		`${listSome(tasks)} failed ${tasks.length === 1 ? 'its health check' : 'their health checks'}.`,
-	/** @param used names of the nodes that run a service's tasks */
+	/**
+	 * Summarises the Replicas diagram.
+	 * @param used returns the names of the nodes that run a service's tasks
+	 */
 	sentence(
 		{ services: bands, inSwarm, abandoned, isOld }: ReplicasViewModel,
 		used: (band: ServiceBand) => readonly string[],

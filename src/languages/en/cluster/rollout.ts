@@ -49,7 +49,7 @@ export const rollout = {
 		}[end.why];
 	},
 	bar: ({ version, machine }: LifeBar): string => (machine ? `${version} on ${machine}`.trim() : version),
-	/** Longest wording first, as in `wait`. */
+	/** Returns alternative labels for how a task ended, longest first. */
 	ending: ({ end, machine, isFailure, isSurplus }: LifeBar): string[] =>
 		({
 			interrupted: ['stopped on its node', 'stopped'],

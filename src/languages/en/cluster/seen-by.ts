@@ -1,4 +1,4 @@
-/** The choice of whose view the diagrams show. */
+/** Texts for the selector that switches the diagrams to one manager's point of view. */
 export const seenBy = {
 	label: 'Point of view',
 	swarm: 'Everything',

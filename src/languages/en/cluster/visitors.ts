@@ -9,7 +9,10 @@ export const visitors = {
 	name: (site: string): string => `Requests of the visitors to ${siteName(site)}`,
 	count: ({ failed, total, isOfStep }: VisitCounts): string =>
 		`${failed === 0 ? `${count(total, 'request')} succeeded` : `${failed} of ${count(total, 'request')} failed`}${isOfStep ? ' in this step' : ''}`,
-	/** Beside the strip. The first part is stressed. The reason is left to the explanation line. */
+	/**
+	 * Returns the status next to the traffic chart: an emphasised prefix, and the rest. The explanation line gives the
+	 * reason for failures.
+	 */
 	status({ state, counts, forMs }: VisitorsStrip): [string, string] {
 		const numbers = visitors.count(counts);
 		if (state === 'stopped') return ['', counts.total > 0 ? `Stopped: ${numbers}` : 'Stopped'];
@@ -20,7 +23,7 @@ export const visitors = {
 	},
 	reason: visitReason,
 	why: 'Why?',
-	/** Of failed requests in a row. */
+	/** Describes a run of consecutive failed requests. */
 	label: ({ from, failed, failure }: Stretch): string =>
 		`${count(failed, 'request')} failed from ${clock(from, false)} on${failure ? ` because ${visitReason(failure.failure)}` : ''}`,
 	sentence: (strip: VisitorsStrip): string =>

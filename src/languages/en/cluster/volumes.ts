@@ -5,7 +5,7 @@ import { count, list } from './phrases.ts';
 
 const UNITS = { files: 'file', tables: 'table', posts: 'post', keys: 'key', documents: 'document' };
 
-/** '3 posts', '2 tables with 5 rows', 'no tables' */
+/** Describes a volume's contents, such as '3 posts', '2 tables with 5 rows' or 'no tables'. */
 function content({ unit, count: n, rows, isOfImage }: VolumeContent): string {
 	if (n === 0) return `no ${unit}`;
 	const more = rows === undefined ? '' : ` with ${rows === 0 ? 'no rows' : count(rows, 'row')}`;
@@ -18,11 +18,11 @@ function called(name: string, kind: VolumeKind): string {
 }
 
 export const volumes = {
-	/** In place of its long ID. */
+	/** Shown instead of an anonymous volume's long ID. */
 	anonymous: 'anonymous',
 	kind: { named: 'volume', anonymous: 'anonymous volume', bind: 'bind mount', shared: 'shared over NFS' },
 	content,
-	/** Beside its name: what's in it, and what else there is to know. */
+	/** Returns the details next to a volume's name: its contents, and flags such as "new" or "not in use". */
 	facts(volume: VolumeMark): string {
 		const isNew = volume.isNew && volume.kind !== 'bind' && volume.kind !== 'shared';
 		const facts = [
@@ -42,7 +42,7 @@ export const volumes = {
 		const use = volume.users.length > 0 ? `is used by ${list(volume.users)}` : "isn't in use";
 		return `${what.charAt(0).toUpperCase()}${what.slice(1)} has ${content(volume.content)}, and ${use}.`;
 	},
-	/** In place of a sentence for each. */
+	/** Summarises the volumes if there are too many to describe individually. */
 	many: (all: number, withData: number): string =>
 		`There are ${all} volumes, and ${withData === 0 ? 'none' : withData} of them ${withData === 1 ? 'has' : 'have'} data.`,
 	table: { caption: 'Volumes', head: ['Volume', 'Node', 'Kind', 'Contents', 'Use'] }

@@ -2,7 +2,7 @@ import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
 import { units } from './phrases.ts';
 
 export const diagrams = {
-	/** The tabs of the diagrams: a name, and a short one for phones. */
+	/** Tab labels for the diagrams: the full name, and a short name for phones. */
 	diagramNames: {
 		replicas: ['Replicas', 'Replicas'],
 		raft: ['Raft', 'Raft'],
@@ -46,7 +46,7 @@ export const diagrams = {
 		mend: 'Fix it',
 		role: { manager: 'manager', worker: 'worker', machine: 'machine' },
 		terminal: 'Open terminal',
-		/** Of a task. */
+		/** Labels for a task's details. */
 		container: 'Container ID',
 		task: 'Task ID',
 		image: 'Image',
@@ -78,10 +78,13 @@ export const diagrams = {
 		skipWait: 'Skip the wait',
 		skipWaitText: 'Run time forward until something happens',
 		normalSpeed: 'Go back to normal speed',
-		/** Of its text twin. */
+		/** Column headings of the timeline's text alternative. */
 		head: ['Time', 'What happened', 'Why'],
 		older: 'Show earlier events',
-		/** @param leader '' if there's none now, undefined if there has never been one */
+		/**
+		 * Summarises the timeline.
+		 * @param leader the leader's name, '' if there's none now, or undefined if there has never been one
+		 */
 		summary: (clock: string, leader: string | undefined, term: number, commands: number, faults: number): string =>
 			`${leader === undefined ? `It's ${clock}` : `At ${clock}, ${leader === '' ? "there's no leader" : `${leader} is the leader in term ${term}`}`}. So far, there have been ${units(commands, 'command')} and ${units(faults, 'fault')}.`,
 		term: (n: number): string => `term ${n}`,

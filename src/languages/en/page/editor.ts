@@ -1,6 +1,6 @@
-/** What the page says about the editor before it's loaded. The rest is in ../editor.ts. */
+/** Editor texts that are needed before the editor loads. The rest are in ../editor.ts. */
 export const editor = {
-	/** On its tab. */
+	/** Label of the editor's tab. */
 	tab: 'Files',
 	name: 'Editor'
 };

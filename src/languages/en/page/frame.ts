@@ -56,7 +56,7 @@ export const frame = {
 	fileMissing: {
 		title: "Part of the page couldn't be loaded.",
 		text: 'Check your internet connection and try again. If that fails, reload the page: Swarmlab may have been updated.',
-		/** In its place, if a reload would end on the browser's error page. */
+		/** Shown instead of the advice to reload if the browser is offline, because reloading would fail. */
 		offline:
 			"You seem to be offline, and your browser hasn't stored all of Swarmlab yet. Keep this page open, and try again when you're back online."
 	},

@@ -1,6 +1,6 @@
-/** What can go wrong when somebody adds files to a machine. */
+/** Error messages for uploading files to a machine. */
 export const givenFiles = {
-	/** What a file that isn't Unicode may have been saved in, the most likely first. */
+	/** Encodings to try for a file that isn't Unicode, most likely first. */
 	encodings: ['windows-1252'],
 	notAdded: (machine: string): string => `The files aren't on ${machine}`,
 	off: (machine: string): string => `${machine} has no power. Switch it on, and then add the files again.`,

@@ -1,6 +1,6 @@
 import { list } from './phrases.ts';
 
-/** What the contents say about the learner. */
+/** Texts about the current learner, shown on the contents page. */
 export const learnerTexts = {
 	as: (name: string, className: string): string => `You're ${name}${className && ` in ${className}`}.`,
 	code: 'Progress code',

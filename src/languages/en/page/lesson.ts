@@ -1,22 +1,22 @@
 export const lesson = {
 	command: {
-		/** Pixels that the longest hint beside a command takes. */
+		/** Width, in pixels, of the longest hint next to a command. */
 		hintWidth: 114,
 		click: 'click to type',
 		tap: 'tap to type',
-		/** ↵ is drawn as a key. */
+		/** The ↵ character is rendered as a key cap. */
 		again: 'click again or press ↵ to run',
 		running: 'running…',
 		done: 'done',
 		failedAsPlanned: 'failed, as expected',
 		exit: (code: number): string => `exit ${code}`,
 		down: (machine: string): string => `${machine} has no power`,
-		/** Another program would take what is typed. */
+		/** Shown if another program is reading from the terminal and would receive the command. */
 		held: (program: string): string => `${program} is waiting for input`,
-		/** In a command, for a value that there isn't yet. */
+		/** Returns the placeholder for a value in a command that isn't available yet, such as a join token. */
 		blank: (name: string, argument: string): string =>
 			argument ? `${argument} ${name === 'node-address' ? 'address' : 'container'}` : name.replace('-', ' '),
-		/** What has to happen before there's a value. */
+		/** Explains what the learner must do before a placeholder can be filled in. */
 		blankNeeds(name: string, argument: string, machine: string): string {
 			if (name === 'node-address') return `type it yourself, with the address of ${argument}`;
 			if (argument) return `${argument} isn't running on ${machine}`;
@@ -31,12 +31,12 @@ export const lesson = {
 		label: (machine: string, command: string): string => `${machine}: ${command}`,
 		fault: 'fault',
 		repair: 'repair',
-		/** Said by screen readers when it has happened. */
+		/** Screen reader announcement after a fault or repair. */
 		caused: (isRepair: boolean, words: string): string => `${isRepair ? 'Repair' : 'Fault'}: ${words}.`,
 		act: 'click to run',
-		/** From here on, commands and names stand between backticks. */
+		/** In this and the following texts, commands and names are in backticks. */
 		busy: (machine: string, program: string): string => `\`${program}\` is still running on ${machine}.`,
-		/** One of these follows. */
+		/** Either `queued` or `notQueued` is appended to the `busy` message. */
 		queued: ' This command will be typed as soon as that one has ended.',
 		notQueued: ' Try this command again when the terminal is free.',
 		stillRunning: 'This command is still running.',
@@ -46,13 +46,13 @@ export const lesson = {
 	goals: {
 		reached: (count: number, all: number): string => `${count} of ${all} ${all === 1 ? 'goal' : 'goals'} reached`,
 		title: 'Goals',
-		/** Said by screen readers before the goal. */
+		/** Prefixes that screen readers announce before each goal. */
 		state: { todo: 'To do:', underWay: 'In progress:', done: 'Goal reached:' },
 		waiting: (seconds: number): string =>
 			`So far, so good. If nothing changes, you'll reach this goal in ${seconds} s.`,
 		notYet: 'Not yet:',
 		progress: (reached: number, wanted: number): string => `${reached} of ${wanted}`,
-		/** What's left besides the goals. Commands stand between backticks. */
+		/** Reminders of what a step still requires apart from its goals. Commands are in backticks. */
 		todo: {
 			question: 'Answer the question, or skip it.',
 			experiment: 'Run the experiment, and wait for its result.',
@@ -72,7 +72,7 @@ export const lesson = {
 		back: 'Back',
 		hint: 'Hint',
 		next: (title: string): string => `Next: ${title}`,
-		/** On the button. `next` and `nextLesson` begin with these words. */
+		/** Short button labels. The texts `next` and `nextLesson` must begin with these words. */
 		onward: 'Next',
 		onwardLesson: 'Next lesson',
 		notOver: 'Finish this step first, or skip it under "Stuck?".',

@@ -8,7 +8,7 @@ export const predictions = {
 		skip: 'Skip',
 		notScored: "You'll find out when you run it. This isn't scored.",
 		kept: 'Your prediction',
-		/** In its place, if there's no answer. */
+		/** Heading shown instead of `kept` if the learner hasn't answered. */
 		question: 'The question',
 		asItHappened: 'you got it',
 		otherWay: 'it turned out differently',

@@ -1,4 +1,4 @@
-/** What's said about links that are shown to a class. */
+/** Texts for sharing a link to a lesson step with a class. */
 export const stepLinkTexts = {
 	copy: 'Copy',
 	copied: 'Copied',

@@ -3,7 +3,6 @@ import { units, list } from './phrases.ts';
 export const terminal = {
 	terminal: {
 		label: (machine: string): string => `${machine} terminal`,
-		/** Esc and Tab are highlighted. */
 		ofCopy: "These are your own commands. The test's are listed below the goals.",
 		leave: 'Esc Esc, then Tab to leave',
 		newOutput: 'new output',
@@ -19,7 +18,7 @@ export const terminal = {
 		later: 'Next command',
 		menu: 'Terminal menu',
 		editorWidth: 'Editor width',
-		/** Buttons that scroll to what's out of view. */
+		/** Labels of the buttons that scroll to hidden output. */
 		beyond: {
 			more: 'More',
 			right: (columns: readonly string[]): string =>
@@ -37,7 +36,7 @@ export const terminal = {
 		},
 		fixPunctuation: 'Fix it',
 		readAloud: 'Read terminal output aloud',
-		/** After output that was read out. */
+		/** Announced by screen readers if they only read part of the output. */
 		more: (lines: number): string => `${units(lines, 'more line')} in the terminal.`,
 		addFiles: 'Add files',
 		copy: 'Copy output',
@@ -55,6 +54,6 @@ export const terminal = {
 		catchingUp: "Your cluster is catching up. What you type runs when it's ready.",
 		replaying: (done: number, commands: number): string => `Replaying commands: ${done} of ${commands}`
 	},
-	/** The tabs beside the terminals. */
+	/** Labels of the tabs next to the terminals. */
 	panes: { web: 'Browser' }
 };

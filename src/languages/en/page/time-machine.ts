@@ -2,7 +2,7 @@ export const timeMachine = {
 	back: 'Previous event',
 	past: 'in the past',
 	undo: 'Undo the last command, fault or edit',
-	/** The same on its button. */
+	/** Short label for the undo button. */
 	undoShort: 'Undo',
 	redo: 'Redo',
 	nothingToUndo: "There's nothing to undo yet.",
@@ -10,12 +10,11 @@ export const timeMachine = {
 	goOn: 'Go on from here',
 	looking: (then: string): string => `You're looking at ${then}.`,
 	branches: 'Change anything here and you start a new branch; this one is kept.',
-	/** Of the time bar, for screen readers. */
 	cause: 'Cause',
 	slider: 'Moment in view',
 	now: (clock: string): string => `${clock}, the present`,
 	then: (clock: string, what: string): string => (what ? `${clock}: ${what}` : clock),
-	/** What opens the tree. */
+	/** Label of the button that opens the tree of branches. */
 	open: (n: number): string => (n > 1 ? `Branches (${n})` : 'Branches')
 };
 

@@ -2,7 +2,7 @@ import type { Broken } from '../../../core/view/broken.ts';
 import { clockError } from '../../../core/view/explain/fault-words.ts';
 import { percent } from '../../../core/view/words/common.ts';
 
-/** What's broken now, as a short sentence without its full stop. */
+/** Describes an active fault in a short sentence without a full stop. */
 export function brokenText(broken: Broken): string {
 	switch (broken.kind) {
 		case 'power':

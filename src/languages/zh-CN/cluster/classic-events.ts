@@ -2,7 +2,7 @@ import type { ClassicSentences } from '../../narration/explain.ts';
 
 const SERVICES = { hub: 'Docker 的发现服务', consul: 'Consul', etcd: 'etcd', zookeeper: 'ZooKeeper' };
 
-/** 关于独立版 Swarm 的句子。 */
+/** Descriptions of classic Swarm's trace events. */
 export const classicEvents: ClassicSentences = {
 	'discovery.key'({ where, service, key, op, ttlMs }) {
 		const place = service === 'hub' ? SERVICES.hub : `${where} 上的 ${SERVICES[service]}`;

@@ -87,7 +87,7 @@ function pending(task: string, err: string): string {
 		: `${task} 仍处于 pending，提示“${errorText(err)}”`;
 }
 
-/** @param on the node with its preposition, or nothing */
+/** Describes a task's failure. `on` is the phrase that names its node, if there is one. */
 function failed(task: string, on: string, err: string): string {
 	const what = failure(err);
 	switch (what.kind) {

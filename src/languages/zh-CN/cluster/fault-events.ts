@@ -1,7 +1,7 @@
 import type { Sentences } from '../../narration/explain.ts';
 import { clockError, clockShift, machinesOf } from '../../../core/view/explain/fault-words.ts';
 
-/** As in en/cluster/fault-events.ts. */
+/** Describes a fault that affects a link, disk, clock or registry. Returns undefined for other faults. */
 export function smallFault([verb, first = '', second = '']: readonly string[]): string | undefined {
 	switch (verb) {
 		case 'cut':

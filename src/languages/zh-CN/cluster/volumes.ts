@@ -4,7 +4,7 @@ import type { VolumeMark } from '../../../core/view/volumes.ts';
 import type { Words } from '../../en/cluster.ts';
 import { list } from './phrases.ts';
 
-/** Each with its measure word. */
+/** The measure word and noun for each kind of content. */
 const UNITS = {
 	files: ['个', '文件'],
 	tables: ['张', '表'],
@@ -19,12 +19,12 @@ function content({ unit, count, rows, isOfImage }: VolumeContent): string {
 	return `${count} ${measure}${isOfImage ? '镜像自带的' : ''}${noun}${rows === undefined ? '' : `、${rows} 行数据`}`;
 }
 
-/** '数据卷 data 里有 3 篇文章' */
+/** Describes what a volume contains, such as '数据卷 data 里有 3 篇文章'. */
 function holds(name: string, kind: VolumeKind, inIt: VolumeContent): string {
 	return `${called(name, kind)}里${inIt.count === 0 ? '' : '有 '}${content(inIt)}`;
 }
 
-/** Before a Chinese word. */
+/** Names a volume for use before a Chinese word, with a trailing space where needed. */
 function called(name: string, kind: VolumeKind): string {
 	if (kind === 'anonymous') return '一个匿名卷';
 	return `${kind === 'shared' ? ' NFS 共享' : ''}${name.startsWith('/') ? '目录' : '数据卷'} ${name} `;
