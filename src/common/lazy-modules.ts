@@ -6,12 +6,12 @@ import { builder } from '../core/engine/build/late.ts';
 import { containerCode, daemonApi } from '../core/engine/daemon/late.ts';
 import { publicImages, registrySession } from '../core/engine/registry/late.ts';
 import { APPLICATIONS } from '../core/images/table.ts';
-import { shellParser } from '../core/shell/parse.ts';
-import { socketPathsModule } from '../core/shell/socket-paths.ts';
-import { jqModule } from '../core/shell/programs/jq/late.ts';
-import { allPrograms } from '../core/shell/programs/table.ts';
-import { toolsModule } from '../core/shell/programs/tools/late.ts';
-import { viewersModule } from '../core/shell/programs/viewers/late.ts';
+import { shellParser } from '../core/shell/interpreter/parse.ts';
+import { socketPathsModule } from '../core/shell/interpreter/socket-paths.ts';
+import { jqModule } from '../core/programs/jq/lazy.ts';
+import { allPrograms } from '../core/programs/table.ts';
+import { toolsModule } from '../core/programs/tools/lazy.ts';
+import { viewersModule } from '../core/programs/viewers/lazy.ts';
 import type { Late } from '../core/sim/late.ts';
 import { serviceControl } from '../core/swarm/manager/late.ts';
 import { swarmMode } from '../core/swarm/membership/outsider.ts';
@@ -43,20 +43,20 @@ export const LAZY_MODULES: ReadonlyMap<Late, () => Promise<object>> = new Map([
 	entry(serviceControl, () => import('../core/swarm/manager/control-services.ts')),
 	entry(containerCode, () => import('../core/engine/container-code.ts')),
 	entry(allCommands, () => import('../core/docker/commands/tree.ts')),
-	entry(allPrograms, () => import('../core/shell/programs/all-programs.ts')),
+	entry(allPrograms, () => import('../core/programs/all-programs.ts')),
 	entry(publicImages, () => import('../core/images/catalog/catalog.ts')),
 	entry(oldClient, () => import('../core/docker/v1.12/main.ts')),
 	entry(classicSoftware, () => import('../core/classic/software.ts')),
 	entry(registrySession, () => import('../core/engine/registry/session.ts')),
 	entry(builder, () => import('../core/engine/build/builder.ts')),
 	entry(composePlugin, () => import('../core/docker/compose-plugin/compose.ts')),
-	entry(toolsModule, () => import('../core/shell/programs/tools/more-tools.ts')),
-	entry(socketPathsModule, () => import('../core/shell/programs/tools/more-tools.ts')),
-	entry(jqModule, () => import('../core/shell/programs/jq/jq.ts')),
+	entry(toolsModule, () => import('../core/programs/tools/more-tools.ts')),
+	entry(socketPathsModule, () => import('../core/programs/tools/more-tools.ts')),
+	entry(jqModule, () => import('../core/programs/jq/jq.ts')),
 	entry(diagnosticsCode, () => import('../core/world/diagnostics/diagnostics.ts')),
 	entry(packageCode, () => import('../core/world/packages/package-programs.ts')),
 	entry(systemdCode, () => import('../core/world/systemd/systemctl.ts')),
-	entry(viewersModule, () => import('../core/shell/programs/viewers/viewers.ts')),
+	entry(viewersModule, () => import('../core/programs/viewers/viewers.ts')),
 	entry(nfsCode, () => import('../core/world/nfs/nfs-programs.ts')),
 	entry(firewallCode, () => import('../core/world/firewall/firewall-programs.ts')),
 	entry(buildPlugin, () => import('../core/docker/build-plugin/build-command.ts')),

@@ -13,7 +13,7 @@ import { solutionOf, type Action, type Lesson, type LessonCommand } from '../../
 import { COMMAND_LIMIT_MS, playActions, playNow, resultOf, type Play } from '../../src/core/lesson/run/player.ts';
 import { entersStep } from '../../src/core/lesson/run/test-marks.ts';
 import { WorldMachines } from '../../src/core/lesson/run/world-machines.ts';
-import { keysOf } from '../../src/core/shell/keys.ts';
+import { keysOf } from '../../src/core/shell/terminal/keys.ts';
 import { createRng, type Rng } from '../../src/core/sim/rng.ts';
 import type { RunResult, World } from '../../src/core/world/world.ts';
 import { SIMULATION_NAME } from '../../src/core/grading/simulation-name.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { WorldTerminals } from '../../src/cli/post/world-terminals.ts';
 import { playNow } from '../../src/core/lesson/run/player.ts';
-import { viMark, viRequestAfter } from '../../src/core/shell/vi-mark.ts';
+import { viMark, viRequestAfter } from '../../src/core/shell/terminal/vi-mark.ts';
 import { readRecording } from '../../src/core/world/recording.ts';
 import { World } from '../../src/common/eager-world.ts';
 import { playAction, type PlayedAction } from '../../src/post/play/play-action.ts';

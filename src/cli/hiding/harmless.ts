@@ -1,5 +1,5 @@
 import { FACTS } from '../../core/images/catalog/facts.ts';
-import { shellPrograms } from '../../core/shell/programs/table.ts';
+import { shellPrograms } from '../../core/programs/table.ts';
 
 const words = (text: string): string[] => text.trim().split(/\s+/);
 

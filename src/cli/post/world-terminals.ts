@@ -1,7 +1,7 @@
 import { screenText } from '../../core/lesson/export/screen-text.ts';
 import type { Play } from '../../core/lesson/run/player.ts';
 import { WorldMachines } from '../../core/lesson/run/world-machines.ts';
-import { BRACKETED_PASTE_ON } from '../../core/shell/line.ts';
+import { BRACKETED_PASTE_ON } from '../../core/shell/line-editor/line-editor.ts';
 import type { ClusterView } from '../../core/view/cluster.ts';
 import { diskOf } from '../../core/world/machine-files.ts';
 import type { World } from '../../core/world/world.ts';

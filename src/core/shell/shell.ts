@@ -4,17 +4,17 @@ import { ProcGroup, self, Signal, type Proc, type Process } from '../sim/process
 import type { Scope } from '../sim/scope.ts';
 import type { ReadEnd, WriteEnd } from '../sim/stream.ts';
 import type { MachineFace } from '../sim/sys.ts';
-import { complete } from './completion.ts';
-import { PacedWriter, EMPTY_READER, OpenFile, type Descriptors } from './descriptors.ts';
-import { expandHistory, History } from './history.ts';
-import { Interpreter, loginEnvironment } from './interpreter.ts';
-import { KeyDecoder } from './keys.ts';
-import { KillRing, LineEditor, type LineResult, type LineSource } from './line.ts';
-import { endOfFileMessage, mayEnd, parseScript, shellParser, type Continuation } from './parse.ts';
-import { processesOf } from './processes.ts';
-import { DEFAULT_PS1, expandPrompt } from './prompt.ts';
-import { Jump } from './shell-error.ts';
-import type { Tty } from './tty.ts';
+import { complete } from './line-editor/completion.ts';
+import { PacedWriter, EMPTY_READER, OpenFile, type Descriptors } from './process/descriptors.ts';
+import { expandHistory, History } from './line-editor/history.ts';
+import { Interpreter, loginEnvironment } from './interpreter/interpreter.ts';
+import { KeyDecoder } from './terminal/keys.ts';
+import { KillRing, LineEditor, type LineResult, type LineSource } from './line-editor/line-editor.ts';
+import { endOfFileMessage, mayEnd, parseScript, shellParser, type Continuation } from './interpreter/parse.ts';
+import { processesOf } from './process/processes.ts';
+import { DEFAULT_PS1, expandPrompt } from './line-editor/prompt.ts';
+import { Jump } from './interpreter/shell-error.ts';
+import type { Tty } from './terminal/tty.ts';
 
 export interface SessionOptions {
 	machine: MachineFace;

@@ -1,4 +1,4 @@
-import { gnuProgram } from '../shell/programs/options.ts';
+import { gnuProgram } from '../programs/common/options.ts';
 import { SHORT_WEEKDAYS } from '../formats/calendar.ts';
 import type { Program } from '../sim/sys.ts';
 import { syslogTime, type Journal } from './journal.ts';

@@ -9,7 +9,7 @@ import { cardsOf, USUAL_MTU } from '../sim/packet.ts';
 import { runningProc, type Process } from '../sim/process.ts';
 import type { Scope } from '../sim/scope.ts';
 import type { Kernel, KernelProcess, MachineFace, NetworkInterface, Socket, Usage } from '../sim/sys.ts';
-import { processesOf } from '../shell/processes.ts';
+import { processesOf } from '../shell/process/processes.ts';
 import { diagnosticsCode } from './diagnostics/late.ts';
 import type { DockerUnit } from './docker-unit.ts';
 

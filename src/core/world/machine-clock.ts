@@ -1,6 +1,6 @@
-import { formatDate } from '../shell/date-format.ts';
-import { canBeSet, parseDate } from '../shell/programs/date.ts';
-import { Failure, gnuProgram } from '../shell/programs/options.ts';
+import { formatDate } from '../shell/format/date-format.ts';
+import { canBeSet, parseDate } from '../programs/system/date.ts';
+import { Failure, gnuProgram } from '../programs/common/options.ts';
 import type { Clock } from '../sim/clock.ts';
 import type { Sim } from '../sim/sim.ts';
 import type { Program } from '../sim/sys.ts';

@@ -1,7 +1,7 @@
-import { keysOf } from '../shell/keys.ts';
+import { keysOf } from '../shell/terminal/keys.ts';
 import { HeadlessShell } from '../shell/shell.ts';
-import { DEFAULT_TERMINAL_SIZE } from '../shell/terminal-size.ts';
-import { Tty } from '../shell/tty.ts';
+import { DEFAULT_TERMINAL_SIZE } from '../shell/terminal/terminal-size.ts';
+import { Tty } from '../shell/terminal/tty.ts';
 import { limitLine } from '../sim/limits.ts';
 import { Signal } from '../sim/process.ts';
 import type { Timer } from '../sim/sim.ts';

@@ -1,6 +1,6 @@
 import { fillCommand } from '../../core/lesson/script/placeholders.ts';
 import type { Play } from '../../core/lesson/run/player.ts';
-import { keysOf } from '../../core/shell/keys.ts';
+import { keysOf } from '../../core/shell/terminal/keys.ts';
 import type { ClusterView, CommandView } from '../../core/view/cluster.ts';
 import { hangOf } from '../../core/view/hangs.ts';
 import { fullPath } from '../../core/world/file-inputs.ts';

@@ -1,5 +1,5 @@
 import type { Locator } from 'playwright';
-import { keysOf } from '../../../src/core/shell/keys.ts';
+import { keysOf } from '../../../src/core/shell/terminal/keys.ts';
 import { screen } from '../support/site.ts';
 import { pauseClock, waitForAnimations } from '../support/waits.ts';
 import { Learner } from './learner.ts';

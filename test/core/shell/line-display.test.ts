@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { cellWidth, graphemes } from '../../../src/core/shell/graphemes.ts';
-import { LineDisplay } from '../../../src/core/shell/line-display.ts';
+import { cellWidth, graphemes } from '../../../src/core/shell/terminal/graphemes.ts';
+import { LineDisplay } from '../../../src/core/shell/line-editor/line-display.ts';
 import { Screen } from './screen-model.ts';
 
 /** Where a terminal puts prompt and text, drawn at once from nothing: what the incremental display has to arrive at. */

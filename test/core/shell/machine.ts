@@ -7,9 +7,9 @@ import { joinBytes } from '../../../src/core/sim/utf8.ts';
 import { Sim } from '../../../src/core/sim/sim.ts';
 import type { MachineFace, Program } from '../../../src/core/sim/sys.ts';
 import { debianTree } from './debian-tree.ts';
-import { shellPrograms } from '../../../src/core/shell/programs/table.ts';
+import { shellPrograms } from '../../../src/core/programs/table.ts';
 import { HeadlessShell, startLoginShell } from '../../../src/core/shell/shell.ts';
-import { Tty } from '../../../src/core/shell/tty.ts';
+import { Tty } from '../../../src/core/shell/terminal/tty.ts';
 
 /** 2026-11-05 10:00:00 UTC */
 export const EPOCH_MS = Date.UTC(2026, 10, 5, 10);

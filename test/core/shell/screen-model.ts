@@ -1,4 +1,4 @@
-import { cellWidth } from '../../../src/core/shell/graphemes.ts';
+import { cellWidth } from '../../../src/core/shell/terminal/graphemes.ts';
 
 /** As much of a terminal as the line editor needs: rows of cells, a cursor, wrapping at the margin as xterm does it. */
 export class Screen {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { resolveUrl } from '../../../src/core/shell/programs/url.ts';
+import { resolveUrl } from '../../../src/core/programs/http/url.ts';
 import type { PageRequest, PageResult } from '../../../src/core/world/outside/page.ts';
-import { parseUrl } from '../../../src/core/shell/programs/url.ts';
+import { parseUrl } from '../../../src/core/programs/http/url.ts';
 import { World } from '../../../src/common/eager-world.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION, readRecording } from '../../../src/core/world/recording.ts';

@@ -1,5 +1,5 @@
 import { HeadlessShell } from '../../../src/core/shell/shell.ts';
-import { Tty } from '../../../src/core/shell/tty.ts';
+import { Tty } from '../../../src/core/shell/terminal/tty.ts';
 import type { WriteEnd } from '../../../src/core/sim/stream.ts';
 import type { World } from '../../../src/core/world/world.ts';
 import { withoutLoginWarning } from '../login-warning.ts';

@@ -1,5 +1,5 @@
 import { HeadlessShell } from '../../../src/core/shell/shell.ts';
-import { Tty } from '../../../src/core/shell/tty.ts';
+import { Tty } from '../../../src/core/shell/terminal/tty.ts';
 import type { Rng } from '../../../src/core/sim/rng.ts';
 import type { Scope } from '../../../src/core/sim/scope.ts';
 import type { WriteEnd } from '../../../src/core/sim/stream.ts';

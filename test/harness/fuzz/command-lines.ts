@@ -4,7 +4,7 @@ import { COMMAND_TREE } from '../../../src/core/docker/commands/tree.ts';
 import { oldTree } from '../../../src/core/docker/v1.12/tree.ts';
 import { eraOf } from '../../../src/core/era/eras.ts';
 import { builtins } from '../../../src/core/shell/builtins/table.ts';
-import { shellPrograms } from '../../../src/core/shell/programs/table.ts';
+import { shellPrograms } from '../../../src/core/programs/table.ts';
 import type { Rng } from '../../../src/core/sim/rng.ts';
 import { largeNumber, oversizedLine, oversizedWord } from './oversized.ts';
 import type { StageEra } from './stage.ts';

@@ -1,6 +1,6 @@
 import type { LessonCommand } from '../../../core/lesson/lesson-types.ts';
 import { COMMAND_LIMIT_MS, type Machines, type Play } from '../../../core/lesson/run/player.ts';
-import { keysOf } from '../../../core/shell/keys.ts';
+import { keysOf } from '../../../core/shell/terminal/keys.ts';
 import type { ClusterView, CommandView } from '../../../core/view/cluster.ts';
 import type { RunResult } from '../../../core/world/run-queue.ts';
 import type { AutoplayTarget } from '../../simulation/session/session.svelte.ts';

@@ -7,7 +7,7 @@
 		showCommand,
 		showRun
 	} from '../../../core/lesson/script/placeholders.ts';
-	import { keysOf } from '../../../core/shell/keys.ts';
+	import { keysOf } from '../../../core/shell/terminal/keys.ts';
 	import type { CommandView } from '../../../core/view/cluster.ts';
 	import { markOfMachine } from '../../../core/view/machine-mark.ts';
 	import { firstClick } from '../../ui/dom/first-click.ts';

@@ -1,5 +1,5 @@
 import type { Terminal } from '@xterm/xterm';
-import type { TerminalSize } from '../../../core/shell/size-mark.ts';
+import type { TerminalSize } from '../../../core/shell/terminal/size-mark.ts';
 import { cursorRow } from './buffer-lines.ts';
 
 /**

@@ -1,6 +1,6 @@
 import { FitAddon } from '@xterm/addon-fit';
 import { Terminal } from '@xterm/xterm';
-import { DEFAULT_TERMINAL_SIZE } from '../../../core/shell/terminal-size.ts';
+import { DEFAULT_TERMINAL_SIZE } from '../../../core/shell/terminal/terminal-size.ts';
 import { copyText } from '../../ui/dom/copy-text.ts';
 import { cursorRow, linesFrom } from './buffer-lines.ts';
 import { findToken } from './carried.ts';

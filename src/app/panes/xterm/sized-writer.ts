@@ -1,5 +1,5 @@
 import type { Terminal } from '@xterm/xterm';
-import { splitAtSizeMarks, type TerminalSize } from '../../../core/shell/size-mark.ts';
+import { splitAtSizeMarks, type TerminalSize } from '../../../core/shell/terminal/size-mark.ts';
 import { resizeWithCursor } from './resize-with-cursor.ts';
 import { writeInParts } from './write-in-parts.ts';
 

@@ -3,7 +3,7 @@ import type { NoteTranslator } from '../../../languages/note-translator.ts';
 import { byLanguage, type Language } from '../../../core/locale/languages.ts';
 import { Lazy } from '../../ui/loading/late.svelte.ts';
 
-/** As core/shell/announcer.ts writes it, or core/world/machine.ts when the power is cut. */
+/** As core/shell/terminal/announcer.ts writes it, or core/world/machine.ts when the power is cut. */
 const NOTE = /(\x1b\[(?:36|0)m)(Swarmlab[^\x1b]{1,400}(?=\x1b\[39m)|\[\S+: no power\])/g;
 
 const FILES = import.meta.glob<NoteTranslator>('../../../languages/*/notes.ts', { import: 'notes' });

@@ -1,4 +1,4 @@
-import { VI_QUIT, viRequestAfter, type ViRequest } from '../../../core/shell/vi-mark.ts';
+import { VI_QUIT, viRequestAfter, type ViRequest } from '../../../core/shell/terminal/vi-mark.ts';
 import { fullPath, isSamePlace, type FilePlace } from '../../../core/world/file-inputs.ts';
 import type { Refusal } from '../../../core/world/machine-files.ts';
 import { OpenFile } from './open-file.svelte.ts';

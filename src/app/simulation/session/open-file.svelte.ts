@@ -1,4 +1,4 @@
-import type { ViRequest } from '../../../core/shell/vi-mark.ts';
+import type { ViRequest } from '../../../core/shell/terminal/vi-mark.ts';
 import type { FilePlace } from '../../../core/world/file-inputs.ts';
 import type { Refusal, SeenFile } from '../../../core/world/machine-files.ts';
 

@@ -1,6 +1,6 @@
 import { addressOf } from '../../../core/world/cluster-shape.ts';
 import { takeSnapshot } from '../../../core/lesson/snapshot/snapshot.ts';
-import { sizeMark, withoutSizeMarks } from '../../../core/shell/size-mark.ts';
+import { sizeMark, withoutSizeMarks } from '../../../core/shell/terminal/size-mark.ts';
 import type { Timer } from '../../../core/sim/sim.ts';
 import { diskOf } from '../../../core/world/machine-files.ts';
 import type { Input, Recording } from '../../../core/world/recording.ts';

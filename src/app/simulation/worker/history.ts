@@ -1,5 +1,5 @@
 import type { LessonState } from '../../../core/lesson/run/runner.ts';
-import { lastSizeMark } from '../../../core/shell/size-mark.ts';
+import { lastSizeMark } from '../../../core/shell/terminal/size-mark.ts';
 import { isNoise } from '../../../core/sim/trace.ts';
 import { isAside, type JourneyReport } from '../../../core/trace-events.ts';
 import { ClusterView, type SeenEvent } from '../../../core/view/cluster.ts';

@@ -4,8 +4,8 @@ import { allCommands, dockerClient, firstLists, oldClient } from '../../../core/
 import { containerCode, daemonApi } from '../../../core/engine/daemon/late.ts';
 import { publicImages } from '../../../core/engine/registry/late.ts';
 import { eraOf } from '../../../core/era/eras.ts';
-import { shellParser } from '../../../core/shell/parse.ts';
-import { allPrograms } from '../../../core/shell/programs/table.ts';
+import { shellParser } from '../../../core/shell/interpreter/parse.ts';
+import { allPrograms } from '../../../core/programs/table.ts';
 import type { Late } from '../../../core/sim/late.ts';
 import { serviceControl } from '../../../core/swarm/manager/late.ts';
 import { swarmMode } from '../../../core/swarm/membership/outsider.ts';

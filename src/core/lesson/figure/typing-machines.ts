@@ -1,5 +1,5 @@
-import { keysOf } from '../../shell/keys.ts';
-import { BRACKETED_PASTE_ON } from '../../shell/line.ts';
+import { keysOf } from '../../shell/terminal/keys.ts';
+import { BRACKETED_PASTE_ON } from '../../shell/line-editor/line-editor.ts';
 import { BEFORE_TYPING_MS } from '../../world/run-queue.ts';
 import type { RunResult, World } from '../../world/world.ts';
 import { screenText } from '../export/screen-text.ts';

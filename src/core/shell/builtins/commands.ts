@@ -1,7 +1,7 @@
 import type { Process } from '../../sim/process.ts';
-import { dispatch } from '../command.ts';
-import type { Interpreter } from '../interpreter.ts';
-import { findCommand } from '../lookup.ts';
+import { dispatch } from '../interpreter/command.ts';
+import type { Interpreter } from '../interpreter/interpreter.ts';
+import { findCommand } from '../interpreter/lookup.ts';
 import { singleQuoted } from '../../formats/shell-quote.ts';
 import { builtins, KEYWORDS, type Builtin } from './table.ts';
 

@@ -2,7 +2,7 @@ import { descriptorAt } from '../../sim/descriptor-path.ts';
 import { FileError, joinPath } from '../../sim/files.ts';
 import type { Process } from '../../sim/process.ts';
 import { readAll } from '../../sim/stream.ts';
-import { Jump } from '../shell-error.ts';
+import { Jump } from '../interpreter/shell-error.ts';
 import type { Builtin } from './table.ts';
 
 export const colon: Builtin = function* () {

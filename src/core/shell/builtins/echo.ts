@@ -1,4 +1,4 @@
-import { unescape } from '../escapes.ts';
+import { unescape } from '../format/escapes.ts';
 import type { Builtin } from './table.ts';
 
 /** Returns the text that `echo` prints for these arguments. */

@@ -1,7 +1,7 @@
 import { isFatal, park, runningProc, Signal, SIGNAL_NUMBER, type Process, type SignalName } from '../../sim/process.ts';
-import type { Interpreter } from '../interpreter.ts';
-import { isFinished, statusOf, type Job } from '../jobs.ts';
-import { parseSignal, processesOf, sendSignal, signalKernelProcess, SIGNALS } from '../processes.ts';
+import type { Interpreter } from '../interpreter/interpreter.ts';
+import { isFinished, statusOf, type Job } from '../interpreter/jobs.ts';
+import { parseSignal, processesOf, sendSignal, signalKernelProcess, SIGNALS } from '../process/processes.ts';
 import type { Builtin } from './table.ts';
 
 export const jobs: Builtin = function* (shell, args) {

@@ -1,6 +1,6 @@
-import { quoteForShell } from '../quote.ts';
-import { parseSignal } from '../processes.ts';
-import { installHandlers } from '../traps.ts';
+import { quoteForShell } from '../format/quote.ts';
+import { parseSignal } from '../process/processes.ts';
+import { installHandlers } from '../interpreter/traps.ts';
 import type { Builtin } from './table.ts';
 
 /** Maps the option letters of `set` to long names. Options that we don't simulate are still stored. */

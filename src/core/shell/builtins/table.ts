@@ -1,5 +1,5 @@
 import type { Process } from '../../sim/process.ts';
-import type { Interpreter } from '../interpreter.ts';
+import type { Interpreter } from '../interpreter/interpreter.ts';
 import { alias, command, hash, type, unalias } from './commands.ts';
 import {
 	breakLoop,

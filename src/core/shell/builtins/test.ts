@@ -1,6 +1,6 @@
 import { nest } from '../../sim/limits.ts';
-import { BINARY_TESTS, testBinary, testUnary, UNARY_TESTS } from '../conditional.ts';
-import type { Interpreter } from '../interpreter.ts';
+import { BINARY_TESTS, testBinary, testUnary, UNARY_TESTS } from '../interpreter/conditional.ts';
+import type { Interpreter } from '../interpreter/interpreter.ts';
 import type { Builtin } from './table.ts';
 
 class TestError extends Error {

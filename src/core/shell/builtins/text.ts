@@ -1,9 +1,9 @@
 import { grown, ITEM_SIZE, needMemory } from '../../sim/limits.ts';
 import { park, spend, type Process } from '../../sim/process.ts';
-import type { OpenFile } from '../descriptors.ts';
-import type { Interpreter } from '../interpreter.ts';
-import { formatPrintf } from '../printf-format.ts';
-import { isName } from '../variables.ts';
+import type { OpenFile } from '../process/descriptors.ts';
+import type { Interpreter } from '../interpreter/interpreter.ts';
+import { formatPrintf } from '../format/printf-format.ts';
+import { isName } from '../interpreter/variables.ts';
 import type { Builtin } from './table.ts';
 
 export const printf: Builtin = function* (shell, args) {

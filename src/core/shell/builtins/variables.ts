@@ -1,9 +1,9 @@
 import type { Process } from '../../sim/process.ts';
-import { evaluateExpanded } from '../expand.ts';
-import { quoteForShell } from '../quote.ts';
-import type { Interpreter } from '../interpreter.ts';
-import { ShellError } from '../shell-error.ts';
-import { isName, ReadonlyError, type Variable } from '../variables.ts';
+import { evaluateExpanded } from '../expansion/expand.ts';
+import { quoteForShell } from '../format/quote.ts';
+import type { Interpreter } from '../interpreter/interpreter.ts';
+import { ShellError } from '../interpreter/shell-error.ts';
+import { isName, ReadonlyError, type Variable } from '../interpreter/variables.ts';
 import type { Builtin } from './table.ts';
 
 /** Quotes a value the way `declare -p` does. */

@@ -1,5 +1,5 @@
 import { isInSubnet, isIpAddress } from '../../sim/ip-address.ts';
-import { Failure } from '../../shell/programs/options.ts';
+import { Failure } from '../../programs/common/options.ts';
 import { entryOf } from '../../sim/table.ts';
 import type { End, Frame } from './capture.ts';
 

@@ -1,6 +1,6 @@
 import { stableHex } from '../../engine/images/reference.ts';
 import type { Options } from '../../formats/getopt.ts';
-import { Failure, parseOptions, plainProgram, type Cli } from '../../shell/programs/options.ts';
+import { Failure, parseOptions, plainProgram, type Cli } from '../../programs/common/options.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
 import { entryOf } from '../../sim/table.ts';

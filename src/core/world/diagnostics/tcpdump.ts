@@ -1,8 +1,8 @@
 import { isInSubnet } from '../../sim/ip-address.ts';
 import type { ContainerFace } from '../../engine/runtime/container-face.ts';
 import type { Options } from '../../formats/getopt.ts';
-import { kernelOf } from '../../shell/programs/kernel.ts';
-import { Failure, gnuProgram, type Cli } from '../../shell/programs/options.ts';
+import { kernelOf } from '../../programs/common/kernel.ts';
+import { Failure, gnuProgram, type Cli } from '../../programs/common/options.ts';
 import type { Tap } from '../../sim/packet.ts';
 import { self, Signal, sleep, type Process } from '../../sim/process.ts';
 import type { NetworkInterface, Program, Sys } from '../../sim/sys.ts';

@@ -1,4 +1,4 @@
-import { readStatus, setStatus } from '../../shell/programs/packages/dpkg-status.ts';
+import { readStatus, setStatus } from '../../programs/packages/dpkg-status.ts';
 import { FileError, joinPath } from '../../sim/files.ts';
 import type { Process } from '../../sim/process.ts';
 import { readAll } from '../../sim/stream.ts';

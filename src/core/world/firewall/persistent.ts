@@ -2,7 +2,7 @@ import type { FirewallMachine } from './late.ts';
 import { Refusal } from './refusal.ts';
 import { restore, save } from './save-restore.ts';
 import type { Table } from './table.ts';
-import { readStatus } from '../../shell/programs/packages/dpkg-status.ts';
+import { readStatus } from '../../programs/packages/dpkg-status.ts';
 
 const RULES = '/etc/iptables/rules.v4';
 

@@ -1,5 +1,5 @@
 import { MountError, NFS_PORT, nfsServers, reachPort } from '../../engine/volumes/nfs-client.ts';
-import { Failure, gnuProgram } from '../../shell/programs/options.ts';
+import { Failure, gnuProgram } from '../../programs/common/options.ts';
 import { absolutePath } from '../../sim/files.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';

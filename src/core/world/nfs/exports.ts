@@ -1,7 +1,7 @@
 import { absolutePath } from '../../sim/files.ts';
 import type { Host } from '../../sim/net.ts';
 import { ipToNumber, isSameSubnet } from '../../sim/ip-address.ts';
-import { matches } from '../../shell/pattern.ts';
+import { matches } from '../../shell/expansion/pattern.ts';
 import { EXPORTS_FILE } from './machine-nfs.ts';
 
 /** A directory exported to a set of clients. Source: exports(5). */

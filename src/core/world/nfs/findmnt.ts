@@ -1,5 +1,5 @@
-import { Failure, gnuProgram } from '../../shell/programs/options.ts';
-import { formatTable } from '../../shell/programs/tools/columns.ts';
+import { Failure, gnuProgram } from '../../programs/common/options.ts';
+import { formatTable } from '../../programs/tools/format-table.ts';
 import { absolutePath } from '../../sim/files.ts';
 import { optionsOf } from '../../sim/mounts.ts';
 import type { Program } from '../../sim/sys.ts';

@@ -1,6 +1,6 @@
 import { MountError, mountNfs } from '../../engine/volumes/nfs-client.ts';
-import { mountList } from '../../shell/programs/mount.ts';
-import { Failure, gnuProgram } from '../../shell/programs/options.ts';
+import { mountList } from '../../programs/files/mount.ts';
+import { Failure, gnuProgram } from '../../programs/common/options.ts';
 import { absolutePath, FileError } from '../../sim/files.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import type { Program } from '../../sim/sys.ts';

@@ -1,5 +1,5 @@
-import { CookieJar } from '../../shell/programs/cookies.ts';
-import { parseUrl } from '../../shell/programs/url.ts';
+import { CookieJar } from '../../programs/http/cookies.ts';
+import { parseUrl } from '../../programs/http/url.ts';
 import type { Net } from '../../sim/net.ts';
 import type { Process } from '../../sim/process.ts';
 import { Computer, noPage } from './computer.ts';

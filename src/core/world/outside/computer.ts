@@ -1,5 +1,5 @@
-import type { CookieJar } from '../../shell/programs/cookies.ts';
-import { resolveUrl, type Url } from '../../shell/programs/url.ts';
+import type { CookieJar } from '../../programs/http/cookies.ts';
+import { resolveUrl, type Url } from '../../programs/http/url.ts';
 import { base64 } from '../../formats/base64.ts';
 import { askHttp, type HttpAnswer } from '../../formats/http/client.ts';
 import { invariant } from '../../sim/invariant.ts';

@@ -1,4 +1,4 @@
-import { parseUrl } from '../../shell/programs/url.ts';
+import { parseUrl } from '../../programs/http/url.ts';
 import type { ContainerLeg, Journey, Leg } from '../../sim/journey.ts';
 import type { Net } from '../../sim/net.ts';
 import type { ServiceSummary, TaskSummary, VisitFailure } from '../../trace-events.ts';

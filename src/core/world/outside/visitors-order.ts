@@ -1,4 +1,4 @@
-import { parseUrl, type Url } from '../../shell/programs/url.ts';
+import { parseUrl, type Url } from '../../programs/http/url.ts';
 import { DurationFault, parseGoDuration } from '../../formats/go-duration.ts';
 
 /** Settings for the simulated traffic to one site. */

@@ -1,5 +1,5 @@
-import { CookieJar } from '../../shell/programs/cookies.ts';
-import { parseUrl, type Url } from '../../shell/programs/url.ts';
+import { CookieJar } from '../../programs/http/cookies.ts';
+import { parseUrl, type Url } from '../../programs/http/url.ts';
 import { Journey } from '../../sim/journey.ts';
 import type { Net } from '../../sim/net.ts';
 import { andThen } from '../../sim/process.ts';

@@ -1,9 +1,9 @@
 import { atLeast, type Era } from '../../era/era.ts';
 import { eraOf, ERAS } from '../../era/eras.ts';
 import { DOCKER_KEY } from '../../internet/docker-downloads.ts';
-import { DEBIAN_PACKAGES } from '../../shell/programs/packages/debian-packages.ts';
-import { isOlder, readStatus, setStatus, type Installed } from '../../shell/programs/packages/dpkg-status.ts';
-import { withDependencies, type Package } from '../../shell/programs/packages/package-table.ts';
+import { DEBIAN_PACKAGES } from '../../programs/packages/debian-packages.ts';
+import { isOlder, readStatus, setStatus, type Installed } from '../../programs/packages/dpkg-status.ts';
+import { withDependencies, type Package } from '../../programs/packages/package-table.ts';
 import type { Machine } from '../machine.ts';
 import { DEBIAN_DOCKER, dockerPackages } from './docker-packages.ts';
 import { Preferences } from './preferences.ts';

@@ -1,5 +1,5 @@
 import type { Era } from '../../era/era.ts';
-import { packageTable, type Package } from '../../shell/programs/packages/package-table.ts';
+import { packageTable, type Package } from '../../programs/packages/package-table.ts';
 import type { Release } from './sources.ts';
 
 /**

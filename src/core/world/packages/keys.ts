@@ -1,5 +1,5 @@
 import { DOCKER_KEY } from '../../internet/docker-downloads.ts';
-import { Failure, gnuProgram, plainProgram } from '../../shell/programs/options.ts';
+import { Failure, gnuProgram, plainProgram } from '../../programs/common/options.ts';
 import { absolutePath, type Files } from '../../sim/files.ts';
 import type { Process } from '../../sim/process.ts';
 import { readAll } from '../../sim/stream.ts';

@@ -1,12 +1,12 @@
-import { Apt } from '../../shell/programs/packages/apt.ts';
-import { withDependencies, type Package } from '../../shell/programs/packages/package-table.ts';
+import { Apt } from '../../programs/packages/apt.ts';
+import { withDependencies, type Package } from '../../programs/packages/package-table.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
 import type { Machine } from '../machine.ts';
 import type { Catalog } from './catalog.ts';
 import { conflictsOf, NEVER_INSTALLED } from './docker-packages.ts';
 import { configureDocker } from './maintainer-scripts.ts';
-import { matches } from '../../shell/pattern.ts';
+import { matches } from '../../shell/expansion/pattern.ts';
 import { fetchLists, readSources } from './sources.ts';
 import { firewallCode } from '../firewall/late.ts';
 

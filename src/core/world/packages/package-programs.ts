@@ -1,4 +1,4 @@
-import { plainProgram } from '../../shell/programs/options.ts';
+import { plainProgram } from '../../programs/common/options.ts';
 import type { Program } from '../../sim/sys.ts';
 import type { Machine } from '../machine.ts';
 import { Catalog } from './catalog.ts';

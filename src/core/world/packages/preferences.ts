@@ -1,6 +1,6 @@
 // Implements package pinning as described in apt_preferences(5). Verified against apt 2.6.1.
-import { matches } from '../../shell/pattern.ts';
-import type { Package } from '../../shell/programs/packages/package-table.ts';
+import { matches } from '../../shell/expansion/pattern.ts';
+import type { Package } from '../../programs/packages/package-table.ts';
 import type { Machine } from '../machine.ts';
 
 const FILE = '/etc/apt/preferences';

@@ -1,10 +1,10 @@
-import { Failure } from '../../shell/programs/options.ts';
-import { setStatus } from '../../shell/programs/packages/dpkg-status.ts';
-import type { Package } from '../../shell/programs/packages/package-table.ts';
-import { refusePackages } from '../../shell/programs/packages/provided.ts';
+import { Failure } from '../../programs/common/options.ts';
+import { setStatus } from '../../programs/packages/dpkg-status.ts';
+import type { Package } from '../../programs/packages/package-table.ts';
+import { refusePackages } from '../../programs/packages/provided.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
-import { matches } from '../../shell/pattern.ts';
+import { matches } from '../../shell/expansion/pattern.ts';
 import type { Catalog } from './catalog.ts';
 
 const FAILED = 100;

@@ -1,5 +1,5 @@
 // Small utilities used in Docker installation guides.
-import { Failure, gnuProgram } from '../../shell/programs/options.ts';
+import { Failure, gnuProgram } from '../../programs/common/options.ts';
 import { absolutePath, parentPath } from '../../sim/files.ts';
 import type { Sys } from '../../sim/sys.ts';
 import { textAt } from '../systemd/settings-files.ts';

@@ -1,5 +1,5 @@
-import { LISTS } from '../../shell/programs/packages/apt.ts';
-import { connectToMirror } from '../../shell/programs/packages/mirror.ts';
+import { LISTS } from '../../programs/packages/apt.ts';
+import { connectToMirror } from '../../programs/packages/mirror.ts';
 import type { Files } from '../../sim/files.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';

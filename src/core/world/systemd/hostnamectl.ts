@@ -1,6 +1,6 @@
 import { cleanHostname } from '../../formats/hostname.ts';
 import type { Options } from '../../formats/getopt.ts';
-import { Failure, gnuProgram, type Cli } from '../../shell/programs/options.ts';
+import { Failure, gnuProgram, type Cli } from '../../programs/common/options.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
 import type { Machine } from '../machine.ts';

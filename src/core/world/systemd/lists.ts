@@ -1,6 +1,6 @@
 import type { Options } from '../../formats/getopt.ts';
-import { matches } from '../../shell/pattern.ts';
-import { formatTable } from '../../shell/programs/tools/columns.ts';
+import { matches } from '../../shell/expansion/pattern.ts';
+import { formatTable } from '../../programs/tools/format-table.ts';
 import type { Manager } from './manager.ts';
 import { propertiesOf } from './status.ts';
 import { UNIT_NAMES } from './unit-files.ts';

@@ -1,4 +1,4 @@
-import { Failure, plainProgram } from '../../shell/programs/options.ts';
+import { Failure, plainProgram } from '../../programs/common/options.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
 import type { Manager } from './manager.ts';

@@ -1,5 +1,5 @@
 import type { Options } from '../../formats/getopt.ts';
-import { Failure, gnuProgram, parseOptions, plainProgram, type Cli } from '../../shell/programs/options.ts';
+import { Failure, gnuProgram, parseOptions, plainProgram, type Cli } from '../../programs/common/options.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
 import { UNIT } from '../docker-unit.ts';

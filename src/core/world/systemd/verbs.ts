@@ -8,7 +8,7 @@ import { changeLinks, enablementOf } from './enablement.ts';
 import type { Manager } from './manager.ts';
 import { propertiesOf, status } from './status.ts';
 import { OWN_FOLDER, type UnitName } from './unit-files.ts';
-import { parseSignal } from '../../shell/processes.ts';
+import { parseSignal } from '../../shell/process/processes.ts';
 
 /** The arguments for running a systemctl command on one of Docker's units. */
 export interface Call {

@@ -5,7 +5,7 @@ import { linesFrom } from '../../../../src/app/panes/xterm/buffer-lines.ts';
 import { SizedWriter } from '../../../../src/app/panes/xterm/sized-writer.ts';
 import { createWorld } from '../../../../src/app/simulation/worker/create-world.ts';
 import { History } from '../../../../src/app/simulation/worker/history.ts';
-import { sizeMark, type TerminalSize } from '../../../../src/core/shell/size-mark.ts';
+import { sizeMark, type TerminalSize } from '../../../../src/core/shell/terminal/size-mark.ts';
 import { ClusterView } from '../../../../src/core/view/cluster.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import '../../../../src/common/eager-world.ts';

@@ -6,7 +6,7 @@ import { loadWorldFactory } from '../../../../src/app/simulation/worker/makers.t
 import type { FromWorker } from '../../../../src/app/simulation/worker/protocol.ts';
 import { fillCommand } from '../../../../src/core/lesson/script/placeholders.ts';
 import type { Lesson } from '../../../../src/core/lesson/lesson-types.ts';
-import { withoutSizeMarks } from '../../../../src/core/shell/size-mark.ts';
+import { withoutSizeMarks } from '../../../../src/core/shell/terminal/size-mark.ts';
 import { createRng, type Rng } from '../../../../src/core/sim/rng.ts';
 import { readLesson } from '../../../../src/site/find-lessons.ts';
 import { LessonPlay } from '../../../../src/cli/lessons/play.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { viRequestAfter } from '../../../../src/core/shell/vi-mark.ts';
+import { viRequestAfter } from '../../../../src/core/shell/terminal/vi-mark.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../../src/core/world/recording.ts';
 import { World } from '../../../../src/common/eager-world.ts';

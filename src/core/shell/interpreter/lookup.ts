@@ -1,0 +1,76 @@
+import { joinPath } from '../../sim/files.ts';
+import { programInFile } from '../../sim/installed-program.ts';
+import { shebangOf } from '../../formats/shebang.ts';
+import type { MachineFace, Program } from '../../sim/sys.ts';
+
+/** Directories that appear to contain the simulated programs, although no files exist for them. */
+const PROGRAM_DIRECTORIES = ['/usr/local/sbin', '/usr/local/bin', '/usr/sbin', '/usr/bin', '/sbin', '/bin'];
+const DEFAULT_PROGRAM_DIRECTORY = '/usr/bin';
+export const DEFAULT_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
+
+export type LookupResult =
+	| { kind: 'program'; program: Program; path: string }
+	| { kind: 'script'; path: string; content: string; interpreter?: { program: Program; words: string[] } }
+	| { kind: 'failure'; code: 126 | 127; text: string };
+
+/** Looks up a command in PATH, like execvp(3). */
+export function findCommand(machine: MachineFace, name: string, cwd: string, path: string | undefined): LookupResult {
+	if (name.includes('/')) return findAtPath(machine, joinPath(cwd, name));
+	let refused: LookupResult | undefined;
+	let program: Program | undefined;
+	for (const directory of (path ?? '').split(':')) {
+		const hasPrograms = PROGRAM_DIRECTORIES.includes(directory.replace(/(?<=.)\/+$/, ''));
+		// After finding a simulated program, keep searching the standard directories, because an installed file overrides
+		// it.
+		if (program && !hasPrograms) break;
+		if (hasPrograms) program ??= machine.program(name);
+		const file = joinPath(cwd, `${directory || '.'}/${name}`);
+		if (kindOf(machine, file) !== 'file') continue;
+		const found = findAtPath(machine, file);
+		if (found.kind !== 'failure') return { ...found, path: `${directory || '.'}/${name}` };
+		refused = found;
+	}
+	if (program) return { kind: 'program', program, path: `${DEFAULT_PROGRAM_DIRECTORY}/${name}` };
+	return refused ?? { kind: 'failure', code: 127, text: 'command not found' };
+}
+
+/**
+ * Resolves an absolute path to a program or script.
+ * @param isInterpreter True if the path came from a `#!` line. Nested `#!` lines aren't followed.
+ */
+function findAtPath(machine: MachineFace, file: string, isInterpreter = false): LookupResult {
+	const slash = file.lastIndexOf('/');
+	const kind = kindOf(machine, file);
+	// Read as root, because the script's interpreter checks the read permission later.
+	const content = kind === 'file' ? machine.files.as({ uid: 0, gid: 0 }).read(file) : '';
+	if (kind !== 'directory' && content === '') {
+		const program = PROGRAM_DIRECTORIES.includes(file.slice(0, slash))
+			? machine.program(file.slice(slash + 1))
+			: undefined;
+		if (program) return { kind: 'program', program, path: file };
+	}
+	if (kind === undefined) return { kind: 'failure', code: 127, text: 'No such file or directory' };
+	if (kind === 'directory') return { kind: 'failure', code: 126, text: 'Is a directory' };
+	if (!machine.files.may(file, 'execute')) return { kind: 'failure', code: 126, text: 'Permission denied' };
+	const installed = machine.program(programInFile(content) ?? '');
+	if (installed) return { kind: 'program', program: installed, path: file };
+	const shebang = isInterpreter ? undefined : shebangOf(content);
+	if (!shebang) return { kind: 'script', path: file, content };
+	const { interpreter, argument } = shebang;
+	// For `#!/usr/bin/env NAME`, run NAME directly.
+	const named = interpreter.endsWith('/env') && argument !== undefined ? machine.program(argument) : undefined;
+	if (named) return { kind: 'script', path: file, content, interpreter: { program: named, words: [argument!] } };
+	const found = findAtPath(machine, joinPath('/', interpreter), true);
+	if (found.kind !== 'program') return { kind: 'failure', code: 127, text: 'cannot execute: required file not found' };
+	const words = argument === undefined ? [interpreter] : [interpreter, argument];
+	return { kind: 'script', path: file, content, interpreter: { program: found.program, words } };
+}
+
+function kindOf(machine: MachineFace, path: string): 'file' | 'directory' | undefined {
+	try {
+		if (!machine.files.exists(path)) return undefined;
+		return machine.files.isDirectory(path) ? 'directory' : 'file';
+	} catch {
+		return undefined;
+	}
+}
