@@ -105,7 +105,7 @@ export default tseslint.config(
 				{
 					selector:
 						'ImportExpression:not(NewExpression[callee.name="Late"] *, CallExpression[callee.name="unprinted"] *)',
-					message: 'Load it as a Late (app/ui/loading/late.svelte.ts), which tries again and says if it fails.'
+					message: 'Load it as a Late (app/ui/loading/lazy.svelte.ts), which tries again and says if it fails.'
 				}
 			]
 		}

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { AddressTranslator } from '../../src/app/api/moved-addresses.ts';
+import { AddressTranslator } from '../../src/app/api/address-translator.ts';
 import { keptEditions, withFormerNetwork } from '../../src/site/editions.ts';
 import { COURSE, courseLesson } from '../lessons/course.ts';
 

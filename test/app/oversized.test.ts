@@ -6,7 +6,7 @@ import { unpackSession } from '../../src/app/work/links/link-data.ts';
 import { readLink, writeLink } from '../../src/app/work/links/link.ts';
 import { codesIn, readCode } from '../../src/classroom/progress/code.ts';
 import { sandboxRecording } from '../../src/app/tools/sandbox/start-shape.ts';
-import { readRecordingFile } from '../../src/app/simulation/session/branched.ts';
+import { readRecordingFile } from '../../src/app/simulation/session/branched-recording.ts';
 import { sha256Hex } from '../../src/core/formats/sha256.ts';
 
 /** Small links, codes and files that would become huge. The tests' time limit and the memory of their process are the caps. */

@@ -4,7 +4,7 @@ import { Search } from '../../src/app/course/search/search.ts';
 import type { AppState } from '../../src/app/page/state/app-state.svelte.ts';
 import { mayOfferErrors } from '../../src/app/panes/terminal/may-offer-errors.ts';
 import { PageStorage } from '../../src/app/work/storage/storage.ts';
-import { WorldStore } from '../../src/app/work/storage/worlds.ts';
+import { WorldStore } from '../../src/app/work/storage/world-store.ts';
 import { LessonPlay } from '../../src/cli/lessons/play.ts';
 import { MILESTONES } from '../../src/core/lesson/incident/incident.ts';
 import { lessonRecording } from '../../src/core/lesson/run/lesson-recording.ts';

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { Driver } from '../../src/app/simulation/worker/driver.ts';
 import { scheduleTimeout } from '../../src/app/simulation/worker/host.ts';
-import { loadWorldFactory } from '../../src/app/simulation/worker/makers.ts';
+import { loadWorldFactory } from '../../src/app/simulation/worker/world-factory.ts';
 import type { FromWorker } from '../../src/app/simulation/worker/protocol.ts';
 import { lessonRecording } from '../../src/core/lesson/run/lesson-recording.ts';
 import { solutionOf } from '../../src/core/lesson/lesson-types.ts';

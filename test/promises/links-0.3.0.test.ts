@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { unpackSession } from '../../src/app/work/links/link-data.ts';
 import { readLink } from '../../src/app/work/links/link.ts';
-import { WorldInstance } from '../../src/app/simulation/worker/life.ts';
-import { loadWorldFactory } from '../../src/app/simulation/worker/makers.ts';
+import { WorldInstance } from '../../src/app/simulation/worker/world-instance.ts';
+import { loadWorldFactory } from '../../src/app/simulation/worker/world-factory.ts';
 import { variantOf } from '../../src/core/lesson/incident/variant.ts';
 import { lessonRecording } from '../../src/core/lesson/run/lesson-recording.ts';
 import type { Lesson } from '../../src/core/lesson/lesson-types.ts';

@@ -1,9 +1,9 @@
 import { tick } from 'svelte';
-import { RECORDINGS } from '../work/saving/parts.ts';
+import { RECORDINGS } from '../work/saving/lazy.ts';
 import type { AppState } from '../page/state/app-state.svelte.ts';
 import type { Session } from '../simulation/session/session.svelte.ts';
-import { reportActivity } from '../ui/dom/attendance.ts';
-import { AddressTranslator } from './moved-addresses.ts';
+import { reportActivity } from '../ui/dom/user-activity.ts';
+import { AddressTranslator } from './address-translator.ts';
 
 export function exposePageApi(app: AppState, ready: Promise<void>): void {
 	const session = (): Session => {

@@ -2,8 +2,8 @@
 import { pointsFor } from '../../core/grading/marks.ts';
 import type { Lesson, Step } from '../../core/lesson/lesson-types.ts';
 import { COURSE_TITLES } from '../course/catalog/site-index.ts';
-import type { AppContext } from '../page/state/common.ts';
-import { showConfirmDialog } from '../ui/widgets/ask.ts';
+import type { AppContext } from '../page/state/app-context.ts';
+import { showConfirmDialog } from '../ui/widgets/confirm-dialog.ts';
 import { ownWork } from './own-work.ts';
 import { classWords, requestWords } from './words.ts';
 

@@ -1,13 +1,13 @@
 import { normalizeName } from '../../core/grading/assignment.ts';
 import { stateOf } from '../../classroom/progress/checksum.ts';
-import { ProgressStore } from '../work/progress/kept-progress.svelte.ts';
+import { ProgressStore } from '../work/progress/progress-store.svelte.ts';
 import { classOf } from '../work/progress/learner.ts';
 import { readProgressFile, signatureIn } from '../../classroom/progress/progress-file.ts';
 import { loadProgressFile } from '../work/saving/load-progress.ts';
 import type { AppState } from '../page/state/app-state.svelte.ts';
 import { storage } from '../work/storage/storage.ts';
-import { WorldStore } from '../work/storage/worlds.ts';
-import { showConfirmDialog } from '../ui/widgets/ask.ts';
+import { WorldStore } from '../work/storage/world-store.ts';
+import { showConfirmDialog } from '../ui/widgets/confirm-dialog.ts';
 import { joinedClass } from './live/joined.ts';
 import { changeLearner, enter, inClass, isSameLearner, knownLearner, randomHex } from './switch-learner.ts';
 import { requestWords } from './words.ts';

@@ -4,7 +4,7 @@ import { pointsFor } from '../../core/grading/marks.ts';
 import { headOf } from '../course/catalog/site-index.ts';
 import type { Learner } from '../work/progress/learner.ts';
 import { recordedSteps } from '../work/saving/attempts.ts';
-import type { AppContext } from '../page/state/common.ts';
+import type { AppContext } from '../page/state/app-context.ts';
 import { joinedClass } from './live/joined.ts';
 
 interface LessonWork {

@@ -1,4 +1,4 @@
-import { Lazy } from '../ui/loading/late.svelte.ts';
+import { Lazy } from '../ui/loading/lazy.svelte.ts';
 
 export const PROGRESS_FILE = new Lazy(() => import('./save-progress.ts'));
 export const CODE_DIALOG = new Lazy(() => import('./CodeDialog.svelte'));

@@ -1,13 +1,13 @@
 import { sha256Hex } from '../../core/formats/sha256.ts';
 import { saveValue, storage } from '../work/storage/storage.ts';
-import { ProgressStore } from '../work/progress/kept-progress.svelte.ts';
+import { ProgressStore } from '../work/progress/progress-store.svelte.ts';
 import { COURSE_TITLES } from '../course/catalog/site-index.ts';
 import type { AppState } from '../page/state/app-state.svelte.ts';
 import { stepIdsOf } from '../course/catalog/step-ids.ts';
 import type { Learner } from '../work/progress/learner.ts';
 import { readAttempt, resultToReport, type Attempt } from './scorm-attempt.ts';
 import { readSuspendData, withAttempt, writeSuspendData } from './suspend-data.ts';
-import { EMBED_TEXTS } from '../page/settings/embed-words.ts';
+import { EMBED_TEXTS } from '../page/settings/embed-texts.ts';
 
 /** What a learning platform gives to a SCORM 1.2 package. Every function returns a text. */
 interface ScormApi {

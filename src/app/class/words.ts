@@ -1,7 +1,7 @@
 import { createContext } from 'svelte';
 import type { ClassTexts } from '../../languages/en/class.ts';
 import { byLanguage, type Language } from '../../core/locale/languages.ts';
-import { Lazy } from '../ui/loading/late.svelte.ts';
+import { Lazy } from '../ui/loading/lazy.svelte.ts';
 
 const CLASS_WORDS = byLanguage(
 	(language) => new Lazy(() => import(`../../languages/${language}/class.ts`) as Promise<{ classTexts: ClassTexts }>)

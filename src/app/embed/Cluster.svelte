@@ -1,7 +1,7 @@
 <!-- @component The cluster in an embed: the diagram, the terminal, or one above the other, and the time bar. -->
 <script lang="ts">
 	import DiagramTabs from '../cluster/views/DiagramTabs.svelte';
-	import type { LayoutProps } from '../page/frame/layouts/panes.ts';
+	import type { LayoutProps } from '../page/frame/layouts/layout-props.ts';
 	import SmallTimeBar from '../page/frame/layouts/SmallTimeBar.svelte';
 	import { fitsEditor } from '../panes/terminal/editor-room.ts';
 	import TerminalPane from '../panes/terminal/TerminalPane.svelte';

@@ -9,11 +9,11 @@
 	import { LESSON_EXTRAS } from '../course/lesson/parts.ts';
 	import { followLearner } from '../page/frame/layouts/follow-learner.svelte.ts';
 	import LessonWithPeek from '../page/frame/layouts/LessonWithPeek.svelte';
-	import { DRILL_PAGE, KEYS_PANEL, KEYS_TEXTS } from '../page/frame/parts.ts';
+	import { DRILL_PAGE, KEYS_PANEL, KEYS_TEXTS } from '../page/frame/lazy.ts';
 	import { shortcutName, shortcuts } from '../page/frame/shortcuts.ts';
 	import Stopped from '../page/frame/Stopped.svelte';
 	import { PLAYING } from '../course/autoplay/parts.ts';
-	import type { Area } from '../work/saving/desk.ts';
+	import type { Area } from '../work/saving/ui-state.ts';
 	import { provideApp } from '../page/state/app-state.svelte.ts';
 	import { SMALL_SCREEN } from '../panes/terminal/parts.ts';
 	import Announcements from './Announcements.svelte';
@@ -25,7 +25,7 @@
 	import Parts from './Parts.svelte';
 	import Panel from './post/Panel.svelte';
 	import TextColumn from './TextColumn.svelte';
-	import { EMBED_TEXTS } from '../page/settings/embed-words.ts';
+	import { EMBED_TEXTS } from '../page/settings/embed-texts.ts';
 
 	let { app, isSeen }: { app: EmbedState; isSeen: () => boolean } = $props();
 	// svelte-ignore state_referenced_locally

@@ -2,12 +2,12 @@
 <script lang="ts">
 	import type { Snippet } from 'svelte';
 	import Icon from '../ui/icons/Icon.svelte';
-	import Mark from '../ui/icons/Mark.svelte';
+	import Logo from '../ui/icons/Logo.svelte';
 	import type { EmbedState } from './embed-state.svelte.ts';
 	import ResetButton from './ResetButton.svelte';
 	import ShareButton from './ShareButton.svelte';
 	import Steps from './Steps.svelte';
-	import { EMBED_TEXTS } from '../page/settings/embed-words.ts';
+	import { EMBED_TEXTS } from '../page/settings/embed-texts.ts';
 
 	let { app, children }: { app: EmbedState; children: Snippet } = $props();
 	let t = $derived(EMBED_TEXTS[app.settings.language]);
@@ -16,7 +16,7 @@
 </script>
 
 <header>
-	<Mark size={20} />
+	<Logo size={20} />
 	<h1>{app.title}</h1>
 	{#if lesson && session}<Steps {lesson} {session} />{/if}
 	<span class="space"></span>

@@ -1,6 +1,6 @@
 <!-- @component Tabs for the parts of an embed that has no room for all of them at once. -->
 <script lang="ts">
-	import type { Area } from '../work/saving/desk.ts';
+	import type { Area } from '../work/saving/ui-state.ts';
 	import { useSettings } from '../page/settings/settings.svelte.ts';
 
 	interface Props {

@@ -4,7 +4,7 @@
 	import { useApp } from '../page/state/app-state.svelte.ts';
 	import Dialog from '../ui/widgets/Dialog.svelte';
 	import type { EmbedState } from './embed-state.svelte.ts';
-	import { EMBED_TEXTS } from '../page/settings/embed-words.ts';
+	import { EMBED_TEXTS } from '../page/settings/embed-texts.ts';
 
 	let { label, question }: { label?: string; question?: string } = $props();
 	const app = useApp() as EmbedState;

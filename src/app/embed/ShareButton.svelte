@@ -5,9 +5,9 @@
 	import Icon from '../ui/icons/Icon.svelte';
 	import { useApp } from '../page/state/app-state.svelte.ts';
 	import type { EmbedState } from './embed-state.svelte.ts';
-	import { LINK_MAKER } from '../work/links/parts.ts';
-	import { SHARE_TEXTS } from '../work/links/words.ts';
-	import { EMBED_TEXTS } from '../page/settings/embed-words.ts';
+	import { LINK_MAKER } from '../work/links/lazy.ts';
+	import { SHARE_TEXTS } from '../work/links/texts.ts';
+	import { EMBED_TEXTS } from '../page/settings/embed-texts.ts';
 
 	const app = useApp() as EmbedState;
 	const { settings, notices } = app;

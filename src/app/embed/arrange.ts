@@ -1,4 +1,4 @@
-import type { Area } from '../work/saving/desk.ts';
+import type { Area } from '../work/saving/ui-state.ts';
 import type { EmbedOptions } from './options.ts';
 
 /** Pixels. A narrower frame has no room for the text beside the cluster. */

@@ -1,7 +1,7 @@
 import { DEFAULT_ERA } from '../../core/era/era.ts';
 import { diagramsOf, type DiagramName } from '../../core/lesson/lesson-types.ts';
 import { stepNamed } from '../course/catalog/step-named.ts';
-import { VIEWS } from '../page/frame/parts.ts';
+import { VIEWS } from '../page/frame/lazy.ts';
 import { Settings } from '../page/settings/settings.svelte.ts';
 import type { Layout } from '../page/settings/layout.ts';
 import { writeRoute } from '../page/routing/route.ts';
@@ -17,7 +17,7 @@ import type { EmbedOptions } from './options.ts';
 import type { Peers } from './peers.svelte.ts';
 import type { News } from './protocol.ts';
 import { sharedSource } from './shared-source.ts';
-import { EMBED_TEXTS } from '../page/settings/embed-words.ts';
+import { EMBED_TEXTS } from '../page/settings/embed-texts.ts';
 
 /** A frame may be as narrow or low as a phone, but only a phone needs keys of its own below the terminal. */
 class FrameSettings extends Settings {

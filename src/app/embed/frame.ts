@@ -3,7 +3,7 @@
  * what it expects from a browser, also where the frame is a sandbox without an origin of its own.
  */
 import { preferredLanguage } from '../../core/locale/languages.ts';
-import { remoteLessonHash, isRemoteLesson } from '../page/routing/elsewhere.ts';
+import { remoteLessonHash, isRemoteLesson } from '../page/routing/remote-lesson.ts';
 import { asked } from './asked.ts';
 import { prepareStill } from './figure/first-paint.ts';
 import { shareWorker } from './one-worker.ts';

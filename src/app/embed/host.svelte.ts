@@ -1,9 +1,9 @@
 import { checksOf } from '../../core/lesson/lesson-types.ts';
-import { isSignificant } from '../simulation/session/story-events.ts';
+import { isSignificant } from '../simulation/session/event-log.ts';
 import { triesOf } from '../simulation/session/tries.ts';
 import { preferredLanguage } from '../../core/locale/languages.ts';
-import { LINK_MAKER } from '../work/links/parts.ts';
-import { Lazy } from '../ui/loading/late.svelte.ts';
+import { LINK_MAKER } from '../work/links/lazy.ts';
+import { Lazy } from '../ui/loading/lazy.svelte.ts';
 import type { EmbedState } from './embed-state.svelte.ts';
 import { machineNamed } from './machine-names.ts';
 import { keepAwake } from './seen.svelte.ts';

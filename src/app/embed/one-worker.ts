@@ -1,5 +1,5 @@
 import type { MaybeShared } from '../simulation/worker-client/source.ts';
-import type { FromShared, ToShared } from '../simulation/worker/shared.ts';
+import type { FromShared, ToShared } from '../simulation/worker/shared-worker.ts';
 
 /** Real milliseconds for the shared worker's first word. */
 const GREETING_MS = 10_000;
@@ -19,7 +19,7 @@ export function stopSharing(): void {
 }
 
 /**
- * From now on, whoever starts a worker in this frame gets a part of the one that all labs of the page share (simulation/worker/shared.ts).
+ * From now on, whoever starts a worker in this frame gets a part of the one that all labs of the page share (simulation/worker/shared-worker.ts).
  * If that isn't possible, or the shared one has been lost, it's a worker of its own.
  * @param page tells this page from others that are open
  */

@@ -1,4 +1,4 @@
-import { reportActivity } from '../ui/dom/attendance.ts';
+import { reportActivity } from '../ui/dom/user-activity.ts';
 
 let isInView = $state(true);
 let isPageShown = $state(!document.hidden);

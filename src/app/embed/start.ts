@@ -1,6 +1,6 @@
 import { mount } from 'svelte';
 import { keepFocus } from '../ui/dom/keep-focus.ts';
-import { reportLoadFailures } from '../page/offline/missing.ts';
+import { reportLoadFailures } from '../page/offline/load-failures.ts';
 import { exposePageApi } from '../api/page-api.ts';
 import { takeWorker } from '../simulation/worker-client/spare.ts';
 import { asked } from './asked.ts';

@@ -4,7 +4,7 @@
 	import type { EssayWords } from '../../languages/en/essay.ts';
 	import { ABOUT } from '../../core/locale/languages.ts';
 	import Icon from '../ui/icons/Icon.svelte';
-	import Mark from '../ui/icons/Mark.svelte';
+	import Logo from '../ui/icons/Logo.svelte';
 	import type { ShownEssay } from './shown-essay.ts';
 
 	let { essay, words, children }: { essay: ShownEssay; words: EssayWords; children: Snippet } = $props();
@@ -12,7 +12,7 @@
 
 <header>
 	<a class="button skip" href="#essay">{words.skip}</a>
-	<a class="home" href="./"><Mark /><span class="outline-word">swarmlab</span></a>
+	<a class="home" href="./"><Logo /><span class="outline-word">swarmlab</span></a>
 	{@render children()}
 	<button type="button" id="deck-start" class="button ghost"><Icon name="expand" />{words.deck.start}</button>
 	<button type="button" id="theme" class="icon-button" aria-label={words.dark} title={words.dark}>

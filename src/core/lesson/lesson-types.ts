@@ -204,7 +204,7 @@ export interface Lesson {
 	isEssay?: true;
 	/**
 	 * The IP prefix that the lesson's machines used in earlier versions. Set by the site build, for
-	 * app/api/moved-addresses.ts.
+	 * app/api/address-translator.ts.
 	 */
 	formerNetwork?: string;
 	misfits?: TranslationMismatch[];

@@ -5,7 +5,7 @@ import { Sim } from '../../../src/core/sim/sim.ts';
 import type { Input, Recording } from '../../../src/core/world/recording.ts';
 import type { RunResult } from '../../../src/app/simulation/worker/protocol.ts';
 import type { MachineInfo } from '../../../src/common/machine-info.ts';
-import type { WorldApi } from '../../../src/app/simulation/worker/world-face.ts';
+import type { WorldApi } from '../../../src/app/simulation/worker/world-api.ts';
 
 /**
  * A world just deep enough to hold the page against: lines are echoed, commands take 300 ms, machines form a swarm, a fault

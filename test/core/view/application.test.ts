@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { headlineAt } from '../../../src/app/simulation/session/headline.ts';
-import { EventFilter } from '../../../src/app/simulation/worker/collapse.ts';
+import { EventFilter } from '../../../src/app/simulation/worker/event-filter.ts';
 import { believedBy } from '../../../src/core/view/believed.ts';
 import { ClusterView, type SeenEvent } from '../../../src/core/view/cluster.ts';
 import { explain } from '../../../src/languages/narration/explain.ts';

@@ -1,6 +1,6 @@
 // Whole journeys, and what Ingress makes of them.
 import { expect, test } from 'vitest';
-import { EventFilter } from '../../../src/app/simulation/worker/collapse.ts';
+import { EventFilter } from '../../../src/app/simulation/worker/event-filter.ts';
 import { ClusterView, type SeenEvent } from '../../../src/core/view/cluster.ts';
 import { ingressView } from '../../../src/core/view/ingress.ts';
 import { veiled } from '../../../src/core/view/veiled.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { EventFilter } from '../../../src/app/simulation/worker/collapse.ts';
+import { EventFilter } from '../../../src/app/simulation/worker/event-filter.ts';
 import { Trace } from '../../../src/core/sim/trace.ts';
 import { believedBy } from '../../../src/core/view/believed.ts';
 import { ClusterView, type SeenEvent } from '../../../src/core/view/cluster.ts';

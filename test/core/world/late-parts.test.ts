@@ -1,6 +1,6 @@
 // The page loads parts of the simulation when they're needed. A run mustn't show that they came late.
 import { expect, test, vi } from 'vitest';
-import { FIRST_COMMAND, modulesOf } from '../../../src/app/simulation/worker/parts.ts';
+import { FIRST_COMMAND, modulesOf } from '../../../src/app/simulation/worker/lazy.ts';
 import type { EraId } from '../../../src/core/era/era.ts';
 import { lessonRecording } from '../../../src/core/lesson/run/lesson-recording.ts';
 import { WorldMachines } from '../../../src/core/lesson/run/world-machines.ts';

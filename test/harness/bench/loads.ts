@@ -33,7 +33,7 @@ const GOALS = {
 	idle: 0.01
 } as const;
 
-/** An idle page rests after 20 seconds (app/simulation/worker/frames.ts), and then V8 collects its garbage for the last time. */
+/** An idle page rests after 20 seconds (app/simulation/worker/frame-sender.ts), and then V8 collects its garbage for the last time. */
 const REST_MS = 32_000;
 /** The system counts each process's time in steps of 10 ms. In a shorter time, these steps would be half of the goal. */
 const IDLE_MS = 40_000;

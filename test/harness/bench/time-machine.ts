@@ -1,7 +1,7 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { Driver } from '../../../src/app/simulation/worker/driver.ts';
-import { loadWorldFactory } from '../../../src/app/simulation/worker/makers.ts';
+import { loadWorldFactory } from '../../../src/app/simulation/worker/world-factory.ts';
 import { packSession } from '../../../src/app/work/links/link-data.ts';
 import { writeLink } from '../../../src/app/work/links/link.ts';
 import { DEFAULT_ERA } from '../../../src/core/era/era.ts';

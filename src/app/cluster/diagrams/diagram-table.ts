@@ -12,7 +12,7 @@ import RaftDiagram from './raft/RaftDiagram.svelte';
 import Replicas from './replicas/Replicas.svelte';
 import ReplicasDiagram from './replicas/ReplicasDiagram.svelte';
 import { ICONS } from '../../ui/icons/icons.ts';
-import { Lazy } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 import type { DiagramProps } from './diagram.ts';
 
 interface DiagramRow {

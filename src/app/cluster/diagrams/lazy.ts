@@ -1,4 +1,4 @@
-import { Lazy } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 
 /** The optional parts of the Raft diagram: the managers' logs, and each manager's view of the cluster. */
 export const RAFT_DETAILS = new Lazy(() => import('./raft/raft-details.ts'));

@@ -2,7 +2,7 @@ import type { ClusterView, SeenEvent } from '../../../core/view/cluster.ts';
 import { currentRequest, failingSite, lastAction } from '../../../core/view/current-request.ts';
 import { reasonsOf } from '../../../core/view/reasons.ts';
 import { visitorsState } from '../../../core/view/visitors.ts';
-import { isSignificant, isUrgent, type EventLog } from '../../simulation/session/story-events.ts';
+import { isSignificant, isUrgent, type EventLog } from '../../simulation/session/event-log.ts';
 
 /** How long a new event takes priority over less important events in the explanation line, in virtual ms. */
 const FRESH_MS = 10_000;

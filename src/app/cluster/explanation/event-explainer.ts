@@ -3,9 +3,9 @@ import { explain, explainCause } from '../../../languages/narration/explain.ts';
 import type { SeenEvent } from '../../../core/view/cluster.ts';
 import { reasonsOf } from '../../../core/view/reasons.ts';
 import type { Language } from '../../../core/locale/languages.ts';
-import { EventLog } from '../../simulation/session/story-events.ts';
+import { EventLog } from '../../simulation/session/event-log.ts';
 
-export { isSignificant, isUrgent } from '../../simulation/session/story-events.ts';
+export { isSignificant, isUrgent } from '../../simulation/session/event-log.ts';
 
 /** A one-sentence explanation of a trace event. */
 export interface Explained {

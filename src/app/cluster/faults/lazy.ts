@@ -1,4 +1,4 @@
-import { Lazy } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 
 /**
  * The fault list, the partition tool and the value dialog. They're loaded on first use, or as soon as a fault is

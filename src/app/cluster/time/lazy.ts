@@ -1,4 +1,4 @@
-import { Lazy } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 
 /** The timeline's text alternative. */
 export const TIMELINE_TEXT = new Lazy(() => import('./TimelineText.svelte'));

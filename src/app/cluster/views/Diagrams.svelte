@@ -11,7 +11,7 @@
 	import { FAULT_TOOLS } from '../faults/lazy.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { INCIDENT } from '../../course/lesson/parts.ts';
-	import { viewerOf } from '../../simulation/session/seen-by.ts';
+	import { viewerOf } from '../../simulation/session/viewpoint.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { MIN_DIAGRAM_HEIGHT } from '../../page/settings/layout.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
@@ -23,7 +23,7 @@
 	import LiveDiagram from './LiveDiagram.svelte';
 	import { VIEWPOINTS } from './lazy.ts';
 	import SideDiagrams from './SideDiagrams.svelte';
-	import { highlightsFor } from '../../simulation/session/pointing.ts';
+	import { highlightsFor } from '../../simulation/session/highlights.ts';
 	import { scrollToMark } from './scroll-to-mark.ts';
 
 	interface Props {

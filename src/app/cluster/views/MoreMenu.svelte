@@ -3,7 +3,7 @@
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
-	import { Lazy } from '../../ui/loading/late.svelte.ts';
+	import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 	import Popover from '../../ui/widgets/Popover.svelte';
 
 	let { session, oncut }: { session: Session; oncut: () => void } = $props();

@@ -7,7 +7,7 @@
 	import { WORDS } from '../../../languages/narration/cluster-texts.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import MachineGlyph from '../../ui/icons/MachineGlyph.svelte';
-	import { viewerOf } from '../../simulation/session/seen-by.ts';
+	import { viewerOf } from '../../simulation/session/viewpoint.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 

@@ -1,5 +1,5 @@
 import type { Language } from '../../../core/locale/languages.ts';
-import { Lazy } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import { LAZY_CLUSTER_TEXTS } from '../../page/settings/texts.ts';
 import { firstCommand } from './first-command.svelte.ts';

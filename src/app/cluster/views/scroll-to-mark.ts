@@ -1,4 +1,4 @@
-import type { Highlights } from '../../simulation/session/pointing.ts';
+import type { Highlights } from '../../simulation/session/highlights.ts';
 
 /** Margin to leave around the element that is scrolled into view, in px. */
 const MARGIN = 24;

@@ -1,4 +1,4 @@
-import { Lazy } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 
 /** What plays commands for the learner. */
 export const PLAYING = new Lazy(() => import('./finish-step.ts'));

@@ -3,7 +3,7 @@ import { isMark, upToMark } from '../../../core/lesson/run/test-marks.ts';
 import type { TestFailure } from '../../../core/lesson/run/test-step.ts';
 import { isFileInput } from '../../../core/world/file-inputs.ts';
 import type { Recording } from '../../../core/world/recording.ts';
-import { uiStateOf } from '../../simulation/session/desk.ts';
+import { uiStateOf } from '../../simulation/session/ui-state.ts';
 import type { StepPreview } from '../../simulation/session/preview.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 

@@ -5,7 +5,7 @@ import type { ClusterView, CommandView } from '../../../core/view/cluster.ts';
 import type { RunResult } from '../../../core/world/run-queue.ts';
 import type { AutoplayTarget } from '../../simulation/session/session.svelte.ts';
 import { awaited, playInRealTime } from '../../../common/real-time.ts';
-import { Lazy } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 
 const CONDITION = new Lazy(() => import('../../../core/lesson/script/condition.ts'));
 

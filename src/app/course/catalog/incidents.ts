@@ -2,7 +2,7 @@ import { variantOf } from '../../../core/lesson/incident/variant.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
 import type { IncidentWords } from '../../../languages/en/incident.ts';
 import { byLanguage, type Language } from '../../../core/locale/languages.ts';
-import { Lazy } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 
 export const INCIDENT_WORDS = byLanguage(
 	(language) =>

@@ -1,8 +1,8 @@
 import type { Chapter } from '../../../core/lesson/course/course.ts';
 import type { Lesson, Term } from '../../../core/lesson/lesson-types.ts';
 import { inLanguage, type Language } from '../../../core/locale/languages.ts';
-import { Lazy } from '../../ui/loading/late.svelte.ts';
-import { withRetry } from '../../ui/loading/retried.ts';
+import { Lazy } from '../../ui/loading/lazy.svelte.ts';
+import { withRetry } from '../../ui/loading/retry.ts';
 import type { CheatSheet } from './cheat-sheet.ts';
 import type { ReadyPlan } from './ready-plan.ts';
 import type { SearchIndex } from './search-index.ts';

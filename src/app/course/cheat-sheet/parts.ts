@@ -1,7 +1,7 @@
 import type { SheetWords } from '../../../languages/en/cheat-sheet.ts';
 import { byLanguage } from '../../../core/locale/languages.ts';
 import { loadCheatSheet } from '../catalog/site-index.ts';
-import { Lazy } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 
 /** The sheet's entries and its words. */
 export const SHEETS = byLanguage(

@@ -3,7 +3,7 @@
 	import LearnerWays from '../../class/LearnerWays.svelte';
 	import { liveClass } from '../../class/live/parts.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import Mark from '../../ui/icons/Mark.svelte';
+	import Logo from '../../ui/icons/Logo.svelte';
 	import Glossary from '../lesson/Glossary.svelte';
 	import Cell from '../lesson/StepCell.svelte';
 	import { deferredFlag } from '../../ui/dom/next-task.svelte.ts';
@@ -114,7 +114,7 @@
 
 <main>
 	<div class="side">
-		<Mark size={60} />
+		<Logo size={60} />
 		<h1>{t.title}</h1>
 		<p class="lead">{t.lead}</p>
 		{#if left}

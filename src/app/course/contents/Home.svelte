@@ -7,7 +7,7 @@
 	import { PRACTICE_STEP, writeRoute } from '../../page/routing/route.ts';
 	import { ESSAYS, headOf } from '../catalog/site-index.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import Mark from '../../ui/icons/Mark.svelte';
+	import Logo from '../../ui/icons/Logo.svelte';
 	import { openSearch } from '../search/open-search.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import { choicesOf } from './choices.ts';
@@ -41,7 +41,7 @@
 
 <main>
 	<header>
-		<Mark size={52} />
+		<Logo size={52} />
 		<div>
 			<h1>{settings.t.contents.title}</h1>
 			<p>{settings.t.contents.lead}</p>

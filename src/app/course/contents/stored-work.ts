@@ -1,7 +1,7 @@
 import type { Progress } from '../../../classroom/progress/progress.ts';
 import { readPractice } from '../../work/progress/practice-log.ts';
-import { readUiState } from '../../work/saving/desk.ts';
-import type { WorldStore } from '../../work/storage/worlds.ts';
+import { readUiState } from '../../work/saving/ui-state.ts';
+import type { WorldStore } from '../../work/storage/world-store.ts';
 import type { CourseEntry } from '../catalog/site-index.ts';
 import type { Work } from './offers.ts';
 

@@ -2,7 +2,7 @@ import type { ErrorEntry } from '../../../core/lesson/errors/entry.ts';
 import { ErrorMatcher } from '../../../core/lesson/errors/matcher.ts';
 import type { ErrorWords } from '../../../languages/en/errors.ts';
 import { byLanguage } from '../../../core/locale/languages.ts';
-import { Lazy } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 import { loadData } from '../catalog/site-index.ts';
 import { errorsFile } from './addresses.ts';
 

@@ -3,7 +3,7 @@ import type { Language } from '../../../core/locale/languages.ts';
 import { DIAGRAMS } from '../../cluster/diagrams/diagram-table.ts';
 import { IMAGES, RAFT_DETAILS, TEXT_VIEW } from '../../cluster/diagrams/lazy.ts';
 import { LAZY_CLUSTER_TEXTS } from '../../page/settings/texts.ts';
-import { Lazy } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 
 /** Loads all that Picture.svelte needs for a figure. */
 export async function loadPicture({ view, show }: Figure, language: Language): Promise<void> {

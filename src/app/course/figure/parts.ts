@@ -1,6 +1,6 @@
 import type { FigureWords } from '../../../languages/en/figure.ts';
 import { byLanguage } from '../../../core/locale/languages.ts';
-import { Lazy } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 
 export const FIGURE_WORDS = byLanguage(
 	(language) =>

@@ -1,7 +1,7 @@
 <!-- @component One goal of a step: an empty cell, a part of it, or a green one; why not yet, once something was tried. -->
 <script lang="ts">
 	import type { CheckState } from '../../../core/lesson/run/runner.ts';
-	import Cell from '../../ui/icons/Cell.svelte';
+	import ProgressCell from '../../ui/icons/ProgressCell.svelte';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 
 	interface Props {
@@ -30,7 +30,7 @@
 </script>
 
 <li {hidden} data-reached={isReached ? '' : undefined}>
-	<span class="cell"><Cell state={isReached ? 'reached' : 'goal'} {share} size={20} /></span>
+	<span class="cell"><ProgressCell state={isReached ? 'reached' : 'goal'} {share} size={20} /></span>
 	<span class="visually-hidden">{isReached ? t.state.done : share > 0 ? t.state.underWay : t.state.todo}</span>
 	<span class="goal">{@html goal}</span>
 	{#if count}

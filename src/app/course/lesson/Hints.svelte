@@ -3,7 +3,7 @@
 	import type { Attempt } from '../../../core/lesson/lesson-types.ts';
 	import { firstClick } from '../../ui/dom/first-click.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import Cell from '../../ui/icons/Cell.svelte';
+	import ProgressCell from '../../ui/icons/ProgressCell.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import Command from './Command.svelte';
@@ -65,7 +65,7 @@
 		<div class="solution">
 			<p class="head">
 				{t.solutionLine(Math.min(lines, commands.length), commands.length)}
-				<span><Cell state="assisted" size={14} />{t.assisted}</span>
+				<span><ProgressCell state="assisted" size={14} />{t.assisted}</span>
 			</p>
 			{#each commands.slice(0, lines) as action, i (i)}
 				<div class="line">

@@ -2,9 +2,9 @@
 <script lang="ts">
 	import { tick, untrack } from 'svelte';
 	import { checksOf, solutionOf } from '../../../core/lesson/lesson-types.ts';
-	import Cell from '../../ui/icons/Cell.svelte';
+	import ProgressCell from '../../ui/icons/ProgressCell.svelte';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { resolveMarkLink } from '../../simulation/session/pointing.ts';
+	import { resolveMarkLink } from '../../simulation/session/highlights.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import { partsFor } from './blocks.ts';
@@ -175,7 +175,9 @@
 		{#if walk.otherEra}<p class="note">
 				<Icon name="question" size={18} />{t.otherEra(walk.otherEra, lesson.era)}
 			</p>{/if}
-		{#if step.challenge && !incident}<p class="challenge"><Cell state="challenge" size={16} />{t.challenge}</p>{/if}
+		{#if step.challenge && !incident}<p class="challenge">
+				<ProgressCell state="challenge" size={16} />{t.challenge}
+			</p>{/if}
 		<h1 bind:this={heading} tabindex="-1">{step.title}</h1>
 		{#if session.notes.skipped[step.id] && !frame?.isWatched}<p class="note">
 				<Icon name="chevron-right" size={18} />{t.skipped}

@@ -3,7 +3,7 @@
 	import { tick, untrack } from 'svelte';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
-	import { isResultRevealed, verdictOf } from '../../page/state/happened.ts';
+	import { isResultRevealed, verdictOf } from '../../page/state/step-activity.ts';
 	import Segmented from '../../ui/widgets/Segmented.svelte';
 	import { answerOfKey } from './answer-keys.ts';
 	import AnswerMark from './AnswerMark.svelte';

@@ -5,8 +5,8 @@ and what links lead to come last. Takes the lesson and the session it was done i
 <script lang="ts">
 	import { checksOf } from '../../../core/lesson/lesson-types.ts';
 	import type { Lesson } from '../../../core/lesson/lesson-types.ts';
-	import Cell from '../../ui/icons/Cell.svelte';
-	import Mark from '../../ui/icons/Mark.svelte';
+	import ProgressCell from '../../ui/icons/ProgressCell.svelte';
+	import Logo from '../../ui/icons/Logo.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import PrintFigure from './PrintFigure.svelte';
@@ -64,7 +64,7 @@ and what links lead to come last. Takes the lesson and the session it was done i
 
 <article class="paper" lang={lesson.language}>
 	<header>
-		<Mark size={28} />
+		<Logo size={28} />
 		<h1>{lesson.title}</h1>
 		<p>{lesson.summary}</p>
 	</header>
@@ -80,7 +80,7 @@ and what links lead to come last. Takes the lesson and the session it was done i
 					{#if Printed}<Printed {session} {step} {block} printed={printed.get(n)} />{/if}
 				{/each}
 				{#each checksOf(step) as check, n (n)}
-					<p class="goal"><Cell state="goal" size={15} /><span>{@html check.goal}</span></p>
+					<p class="goal"><ProgressCell state="goal" size={15} /><span>{@html check.goal}</span></p>
 				{/each}
 				{#if end}<PrintFigure of={end} />{/if}
 			</div>

@@ -5,7 +5,7 @@
 	import type { PictureFormat } from '../../ui/pictures/save-picture.ts';
 	import Popover from '../../ui/widgets/Popover.svelte';
 	import { SHARING } from '../figure/parts.ts';
-	import { SHARE_TEXTS } from '../../work/links/words.ts';
+	import { SHARE_TEXTS } from '../../work/links/texts.ts';
 
 	let {
 		picture,

@@ -1,7 +1,7 @@
 <!-- @component The cell of a step. One that was skipped has an arrow that leads past it. -->
 <script lang="ts">
 	import type { CellView } from '../catalog/overview.ts';
-	import Cell from '../../ui/icons/Cell.svelte';
+	import ProgressCell from '../../ui/icons/ProgressCell.svelte';
 	import { hexagon } from '../../ui/icons/hexagon.ts';
 
 	let { state, size = 17 }: { state: CellView['state']; size?: number } = $props();
@@ -13,7 +13,7 @@
 		<path d="M-3.6-3-.6 0-3.6 3M.6-3 3.6 0 .6 3" />
 	</svg>
 {:else}
-	<Cell {state} {size} />
+	<ProgressCell {state} {size} />
 {/if}
 
 <style>

@@ -1,4 +1,4 @@
-import { Lazy } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 
 /** What only some steps have, and what opens when the learner asks for it. */
 export const LESSON_EXTRAS = new Lazy(() => import('./extras.ts'));

@@ -1,7 +1,7 @@
 import type { Attachment } from 'svelte/attachments';
 import { on } from 'svelte/events';
 import type { Thing } from '../../panes/xterm/mention.ts';
-import { resolveMarkLink } from '../../simulation/session/pointing.ts';
+import { resolveMarkLink } from '../../simulation/session/highlights.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 
 /** Pointing at the name of a service, task or node in a lesson rings it in the diagram. So does the focus on a "Show me". */

@@ -2,7 +2,7 @@ import { keptRecording } from '../../../classroom/progress/unpack.ts';
 import { MILESTONES } from '../../../core/lesson/incident/incident.ts';
 import { variantOf } from '../../../core/lesson/incident/variant.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
-import type { WorldStore } from '../../work/storage/worlds.ts';
+import type { WorldStore } from '../../work/storage/world-store.ts';
 import type { SearchIndex } from '../catalog/search-index.ts';
 import { linesOf } from '../catalog/search-text.ts';
 

@@ -1,5 +1,5 @@
 import { flushSync } from 'svelte';
-import { Lazy } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 import type { AppState } from '../../page/state/app-state.svelte.ts';
 
 const SEARCH = new Lazy(() => import('./Search.svelte'));

@@ -1,6 +1,6 @@
 import type { DrillPageWords } from '../../../languages/en/drill-page.ts';
 import { byLanguage, type Language } from '../../../core/locale/languages.ts';
-import { Lazy } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 import type { Route } from '../../page/routing/route.ts';
 import { stem, wordsOf, type Word } from './words.ts';
 

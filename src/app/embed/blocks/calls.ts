@@ -1,7 +1,7 @@
 // The calls that play code blocks: `block` for a whole post, and `play` for a lab with `for`.
 import type { PlayedAction } from '../../../post/play/play-action.ts';
 import type { ActionResult, PostAction } from '../../../post/post-types.ts';
-import { AddressTranslator } from '../../api/moved-addresses.ts';
+import { AddressTranslator } from '../../api/address-translator.ts';
 import type { Notice } from '../../page/state/notices.svelte.ts';
 import type { EmbedState, Lab } from '../embed-state.svelte.ts';
 import { actionsIn } from './actions-in.ts';

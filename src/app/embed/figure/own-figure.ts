@@ -3,7 +3,7 @@ import type { Outcome } from '../../../core/lesson/figure/figure.ts';
 import type { FigureFrameWords } from '../../../languages/en/figure-frame.ts';
 import type { Language } from '../../../core/locale/languages.ts';
 import { FIGURE_WORDS } from '../../course/figure/parts.ts';
-import { Lazy } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 import { asked } from '../asked.ts';
 import OwnFigure from './OwnFigure.svelte';
 import Problems from './Problems.svelte';

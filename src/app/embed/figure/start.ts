@@ -1,7 +1,7 @@
 /** Starts the frame of one figure (site/figure-frames.ts). */
 import type { Outcome } from '../../../core/lesson/figure/figure.ts';
 import { wake } from '../../essay/wake.ts';
-import { Lazy } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 import { asked } from '../asked.ts';
 import { applyOverrides } from '../overrides.ts';
 import { openPorts } from '../ports.ts';

@@ -14,11 +14,11 @@
 	import { provideApp, type AppState } from '../state/app-state.svelte.ts';
 	import { SMALL_SCREEN } from '../../panes/terminal/parts.ts';
 	import Announcements from './Announcements.svelte';
-	import DeskLayout from './layouts/DeskLayout.svelte';
+	import DeskLayout from './layouts/DesktopLayout.svelte';
 	import { followLearner } from './layouts/follow-learner.svelte.ts';
 	import PhoneLayout from './layouts/PhoneLayout.svelte';
 	import SheetLayout from './layouts/SheetLayout.svelte';
-	import Notes from './Notes.svelte';
+	import NoticeBar from './NoticeBar.svelte';
 	import {
 		CHEAT_SHEET,
 		CLASS_PAGES,
@@ -29,7 +29,7 @@
 		KEYS_TEXTS,
 		MENUS,
 		SANDBOX_START
-	} from './parts.ts';
+	} from './lazy.ts';
 	import { shortcuts } from './shortcuts.ts';
 	import SkipLinks from './SkipLinks.svelte';
 	import Stopped from './Stopped.svelte';
@@ -104,7 +104,7 @@
 <div class="page" class:unprinted={hasLesson && views !== undefined}>
 	<TopBar />
 	<Stopped {app} />
-	<Notes {hasLesson} />
+	<NoticeBar {hasLesson} />
 	{#if router.route.page === 'home' || router.route.page === 'contents'}
 		{@const pages = COURSE_TITLES.now && COURSE_PAGES.now}
 		{#if pages && router.route.page === 'home'}<pages.Home />{:else if pages}<pages.Contents />{/if}

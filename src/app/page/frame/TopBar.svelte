@@ -2,12 +2,12 @@
 <script lang="ts">
 	import { ABOUT, LANGUAGES } from '../../../core/locale/languages.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import Mark from '../../ui/icons/Mark.svelte';
+	import Logo from '../../ui/icons/Logo.svelte';
 	import { openSearch } from '../../course/search/open-search.ts';
 	import Share from '../../work/share/Share.svelte';
 	import { useApp } from '../state/app-state.svelte.ts';
 	import Popover from '../../ui/widgets/Popover.svelte';
-	import { MENUS } from './parts.ts';
+	import { MENUS } from './lazy.ts';
 
 	const app = useApp();
 	const { settings, router, course, walk, sandboxes } = app;
@@ -39,7 +39,7 @@
 
 <header>
 	<a class="mark" href="#/" aria-label="Swarmlab, {settings.t.home.title}"
-		><Mark size={24} />{#if !phone}<span>swarmlab</span>{/if}</a
+		><Logo size={24} />{#if !phone}<span>swarmlab</span>{/if}</a
 	>
 	{#if phone}
 		<strong class="phone-title">{title}</strong>

@@ -1,5 +1,5 @@
 import { isLanguage } from '../../../core/locale/languages.ts';
-import { remoteLessonHash, isRemoteLesson, parseRemoteLessonHash } from './elsewhere.ts';
+import { remoteLessonHash, isRemoteLesson, parseRemoteLessonHash } from './remote-lesson.ts';
 
 /** A location in the app. Routes are stored in the URL fragment, so that the site works on any static host. */
 export type Route =

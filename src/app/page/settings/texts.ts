@@ -2,7 +2,7 @@ import { WORDS } from '../../../languages/narration/cluster-texts.ts';
 import type * as Cluster from '../../../languages/en/cluster.ts';
 import * as source from '../../../languages/en/page.ts';
 import { byLanguage, SOURCE_LANGUAGE, type Language } from '../../../core/locale/languages.ts';
-import { Lazy } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 
 const TRANSLATIONS = import.meta.glob<typeof source>(['../../../languages/*/page.ts', '!**/en/page.ts']);
 

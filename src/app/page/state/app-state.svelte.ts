@@ -2,7 +2,7 @@ import { createContext, tick } from 'svelte';
 import { diagramsOf, type DiagramName } from '../../../core/lesson/lesson-types.ts';
 import type { Recording } from '../../../core/world/recording.ts';
 import type { Language } from '../../../core/locale/languages.ts';
-import { Lazy } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 import { Address } from '../routing/address.ts';
 import type { Route } from '../routing/route.ts';
 import { TERMINAL } from '../../panes/xterm/parts.ts';
@@ -11,7 +11,7 @@ import { provideSettings, Settings, initialLanguage } from '../settings/settings
 import { createLiveSource } from '../../simulation/worker-client/live.ts';
 import type { Source } from '../../simulation/worker-client/source.ts';
 import { beginSpare } from '../../simulation/worker-client/spare.ts';
-import type { AppContext, LazyViews } from './common.ts';
+import type { AppContext, LazyViews } from './app-context.ts';
 import { Course } from './course.svelte.ts';
 import { Lessons } from './lessons.svelte.ts';
 import { Notices } from './notices.svelte.ts';
@@ -19,7 +19,7 @@ import type { OpenOptions } from './replay.ts';
 import { Router } from './router.svelte.ts';
 import { Sandboxes } from './sandboxes.svelte.ts';
 import { Saving } from './saving.svelte.ts';
-import { LessonNavigator } from './walk.svelte.ts';
+import { LessonNavigator } from './lesson-navigator.svelte.ts';
 import { Workspace, type ShownStep } from './workspace.svelte.ts';
 
 const LINKS = new Lazy(() => import('./open-link.ts'));

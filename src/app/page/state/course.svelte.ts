@@ -2,10 +2,10 @@ import { assignedSeed } from '../../../core/grading/assignment.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
 import type { Language } from '../../../core/locale/languages.ts';
 import { COURSE_TITLES, headOf, lessons, type CourseEntry } from '../../course/catalog/site-index.ts';
-import { Lazy } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 import { assignmentOf } from '../../../classroom/class-plan.ts';
 import { classOf, courseOf, currentLearner } from '../../work/progress/learner.ts';
-import { isRemoteLesson } from '../routing/elsewhere.ts';
+import { isRemoteLesson } from '../routing/remote-lesson.ts';
 
 const INCIDENTS = new Lazy(() => import('../../course/catalog/incidents.ts'));
 const REMOTE_LESSONS = new Lazy(() => import('../../course/remote-lessons/load-lesson.ts'));

@@ -1,7 +1,7 @@
 import { untrack } from 'svelte';
 import { hurrySetup } from '../../course/autoplay/hurry-setup.ts';
 import { stepTestOf } from '../../course/autoplay/step-test.svelte.ts';
-import type { LessonNavigator } from './walk.svelte.ts';
+import type { LessonNavigator } from './lesson-navigator.svelte.ts';
 
 /**
  * Runs the current step's tests when they're due, and fast-forwards setup commands. Call this in an effect. It also

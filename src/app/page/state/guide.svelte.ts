@@ -16,7 +16,7 @@ import { LEFT_OVER } from '../../course/autoplay/parts.ts';
 import { answerKey } from '../../../classroom/progress/progress.ts';
 import type { StepPreview } from '../../simulation/session/preview.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
-import { completedActionsOf, stepEntryOf, hasBranched, isResultRevealed, verdictOf } from './happened.ts';
+import { completedActionsOf, stepEntryOf, hasBranched, isResultRevealed, verdictOf } from './step-activity.ts';
 
 /** Something that the learner must still do or wait for in a step, apart from reaching its goals. */
 export type Todo =

@@ -1,7 +1,7 @@
-import type { BranchedRecording } from '../../simulation/session/branched.ts';
-import { RECORDINGS } from '../../work/saving/parts.ts';
+import type { BranchedRecording } from '../../simulation/session/branched-recording.ts';
+import { RECORDINGS } from '../../work/saving/lazy.ts';
 import type { AppState } from './app-state.svelte.ts';
-import { SHARE_TEXTS } from '../../work/links/words.ts';
+import { SHARE_TEXTS } from '../../work/links/texts.ts';
 
 /** Opens a recording or a progress file. Any other file only causes an error notice. */
 export async function openFile(app: AppState, file: File): Promise<void> {

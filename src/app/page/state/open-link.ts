@@ -2,9 +2,9 @@ import { entersStep } from '../../../core/lesson/run/test-marks.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
 import { RecordingError, SWARMLAB_VERSION } from '../../../core/world/recording.ts';
 import { EXAMPLE_LINK } from '../../course/errors/addresses.ts';
-import { Lazy } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 import { whyUnreadable } from '../../work/saving/recording-file.ts';
-import { isRemoteLesson } from '../routing/elsewhere.ts';
+import { isRemoteLesson } from '../routing/remote-lesson.ts';
 import { lessonRecording } from '../../../core/lesson/run/lesson-recording.ts';
 import { replayNote } from '../../work/saving/replay-note.ts';
 import type { AppState } from './app-state.svelte.ts';
@@ -16,7 +16,7 @@ import {
 	type SharedSession
 } from '../../work/links/link-data.ts';
 import { LinkError, MAX_MEGABYTES, readLink } from '../../work/links/link.ts';
-import { SHARE_TEXTS } from '../../work/links/words.ts';
+import { SHARE_TEXTS } from '../../work/links/texts.ts';
 
 const EXAMPLES = new Lazy(() => import('./open-error.ts'));
 

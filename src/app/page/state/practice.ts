@@ -5,11 +5,11 @@ import type { Lesson } from '../../../core/lesson/lesson-types.ts';
 import { keptRecording } from '../../../classroom/progress/unpack.ts';
 import { anySeed } from '../../course/catalog/incidents.ts';
 import { afterRound, dayOf, readPractice, writePractice } from '../../work/progress/practice-log.ts';
-import { readUiState } from '../../work/saving/desk.ts';
-import { RECORDINGS } from '../../work/saving/parts.ts';
+import { readUiState } from '../../work/saving/ui-state.ts';
+import { RECORDINGS } from '../../work/saving/lazy.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import { PRACTICE_STEP } from '../routing/route.ts';
-import type { AppContext } from './common.ts';
+import type { AppContext } from './app-context.ts';
 
 /** The part of `Lessons` that opens sessions. */
 interface Opener {

@@ -1,6 +1,6 @@
 import type { Language } from '../../../core/locale/languages.ts';
 import { download } from '../../ui/dom/download.ts';
-import { serializeRecording } from '../../work/saving/file-of.ts';
+import { serializeRecording } from '../../work/saving/serialize-recording.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import { useTool } from '../../simulation/worker-client/client.ts';
 import type { AppState } from './app-state.svelte.ts';

@@ -1,7 +1,7 @@
 import type { Recording } from '../../../core/world/recording.ts';
-import { RECORDINGS } from '../../work/saving/parts.ts';
+import { RECORDINGS } from '../../work/saving/lazy.ts';
 import type { Session, StartOptions } from '../../simulation/session/session.svelte.ts';
-import type { AppContext } from './common.ts';
+import type { AppContext } from './app-context.ts';
 
 /** Options for opening an existing recording. */
 export interface OpenOptions extends Pick<StartOptions, 'lesson' | 'desk' | 'onReplayed'> {

@@ -1,9 +1,9 @@
 import { diagramsOf } from '../../../core/lesson/lesson-types.ts';
 import type { Recording } from '../../../core/world/recording.ts';
-import { readUiState } from '../../work/saving/desk.ts';
-import { RECORDINGS } from '../../work/saving/parts.ts';
+import { readUiState } from '../../work/saving/ui-state.ts';
+import { RECORDINGS } from '../../work/saving/lazy.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
-import type { AppContext } from './common.ts';
+import type { AppContext } from './app-context.ts';
 import { replay, type OpenOptions } from './replay.ts';
 
 /** Opens new and saved sandboxes. Only one sandbox runs at a time. */

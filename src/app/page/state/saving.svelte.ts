@@ -1,17 +1,17 @@
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
-import { ProgressStore } from '../../work/progress/kept-progress.svelte.ts';
+import { ProgressStore } from '../../work/progress/progress-store.svelte.ts';
 import type { Progress } from '../../../classroom/progress/progress.ts';
-import { Autosaver } from '../../work/saving/keeper.ts';
+import { Autosaver } from '../../work/saving/autosaver.ts';
 import { rememberTab } from '../../work/saving/lesson-worlds.ts';
-import { ATTEMPTS } from '../../work/saving/parts.ts';
+import { ATTEMPTS } from '../../work/saving/lazy.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import { triesOf } from '../../simulation/session/tries.ts';
 import { askToPersist } from '../../work/storage/persist.ts';
 import { storage } from '../../work/storage/storage.ts';
-import { WorldStore } from '../../work/storage/worlds.ts';
+import { WorldStore } from '../../work/storage/world-store.ts';
 import type { Course } from './course.svelte.ts';
 import type { Notices } from './notices.svelte.ts';
-import type { LessonNavigator } from './walk.svelte.ts';
+import type { LessonNavigator } from './lesson-navigator.svelte.ts';
 import type { Workspace } from './workspace.svelte.ts';
 
 /** Saves the learner's progress and sessions automatically, so that closing the page loses nothing. */

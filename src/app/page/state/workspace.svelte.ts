@@ -1,6 +1,6 @@
 import type { Component } from 'svelte';
 import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
-import type { Area } from '../../work/saving/desk.ts';
+import type { Area } from '../../work/saving/ui-state.ts';
 import { saveValue, loadValue } from '../../work/storage/storage.ts';
 
 /** The optional panels, which stay closed until a step or the learner opens them. */

@@ -1,7 +1,7 @@
 import { createContext } from 'svelte';
 import type { EditorWords } from '../../../languages/en/editor.ts';
 import { byLanguage } from '../../../core/locale/languages.ts';
-import { Lazy } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 
 export const EDITOR_WORDS = byLanguage(
 	(language) => new Lazy(() => import(`../../../languages/${language}/editor.ts`) as Promise<{ editor: EditorWords }>)

@@ -1,3 +1,3 @@
-import { Lazy } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 
 export const GIVEN_FILES = new Lazy(() => import('./give-files.ts'));

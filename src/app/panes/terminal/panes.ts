@@ -1,5 +1,5 @@
 import type { Component } from 'svelte';
-import { Lazy } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 import type { PaneName } from '../../simulation/session/pane-names.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 

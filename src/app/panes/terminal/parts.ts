@@ -1,4 +1,4 @@
-import { Lazy } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 
 /** What terminals have below them on phones, and how they show up there while the lesson is in view. */
 export const SMALL_SCREEN = new Lazy(() => import('./small-screen.ts'));

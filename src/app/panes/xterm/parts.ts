@@ -1,4 +1,4 @@
-import { Lazy } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 
 /** xterm, and how terminals look and work. */
 export const TERMINAL = new Lazy(() => import('./live-screens.ts'));

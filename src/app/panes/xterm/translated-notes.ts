@@ -1,7 +1,7 @@
 // The simulation writes its notes in English, so that a replay is the same for everybody. They're translated on their way to the screen.
 import type { NoteTranslator } from '../../../languages/note-translator.ts';
 import { byLanguage, type Language } from '../../../core/locale/languages.ts';
-import { Lazy } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 
 /** As core/shell/terminal/announcer.ts writes it, or core/world/machine.ts when the power is cut. */
 const NOTE = /(\x1b\[(?:36|0)m)(Swarmlab[^\x1b]{1,400}(?=\x1b\[39m)|\[\S+: no power\])/g;

@@ -2,9 +2,9 @@ import type { LessonState } from '../../../core/lesson/run/runner.ts';
 import { isNoise } from '../../../core/sim/trace.ts';
 import { ClusterView, type SeenEvent } from '../../../core/view/cluster.ts';
 import { revived } from '../../../core/view/revive.ts';
-import { RedrawThrottle } from '../../ui/dom/redraws.ts';
+import { RedrawThrottle } from '../../ui/dom/redraw-throttle.ts';
 import type { PastState } from '../worker/protocol.ts';
-import { EventLog } from './story-events.ts';
+import { EventLog } from './event-log.ts';
 import { Timeline, timelineAt } from './timeline.ts';
 
 /** The state that is reduced from the trace up to some time. Both fields are mutated in place. */

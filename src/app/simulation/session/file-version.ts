@@ -1,5 +1,5 @@
 import { BRANCHED_VERSION, versionOf } from '../../../core/world/recording-version.ts';
-import type { BranchedRecording } from './branched.ts';
+import type { BranchedRecording } from './branched-recording.ts';
 
 /** Returns the lowest file format version that can represent the session. */
 export function fileVersionOf({ recording, branches }: BranchedRecording): number {

@@ -1,6 +1,6 @@
 import type { SeenEvent } from '../../../core/view/cluster.ts';
 import { taskOfContainer } from '../../../core/view/explain/names.ts';
-import { isSignificant, EventLog } from './story-events.ts';
+import { isSignificant, EventLog } from './event-log.ts';
 
 /**
  * Chooses the event that the explanation line shows by default. This is the latest significant event, unless an earlier

@@ -3,9 +3,9 @@ import type { SeenEvent } from '../../../core/view/cluster.ts';
 import type { Mention, Thing } from '../../panes/xterm/mention.ts';
 import type { Facts } from './facts.svelte.ts';
 import { Headline, headlineAt } from './headline.ts';
-import { mentionsIn, highlightsFor, lastChangeSeq, NameIndex, type Highlights } from './pointing.ts';
-import type { Viewpoint } from './seen-by.ts';
-import { isUrgent } from './story-events.ts';
+import { mentionsIn, highlightsFor, lastChangeSeq, NameIndex, type Highlights } from './highlights.ts';
+import type { Viewpoint } from './viewpoint.ts';
+import { isUrgent } from './event-log.ts';
 
 /** How long a temporary highlight stays in the diagram. */
 const HIGHLIGHT_MS = 4000;

@@ -3,7 +3,7 @@ import { revived } from '../../../core/view/revive.ts';
 import type { ClusterView, SeenEvent } from '../../../core/view/cluster.ts';
 import type { Input, Recording } from '../../../core/world/recording.ts';
 import { headlineAt } from './headline.ts';
-import { isSignificant } from './story-events.ts';
+import { isSignificant } from './event-log.ts';
 import { recordingBefore, type Suspect } from './suspect.ts';
 import { timelineAt, type TimelineEntry } from './timeline.ts';
 import type { Session } from './session.svelte.ts';

@@ -1,10 +1,10 @@
 import { transfer, wrap } from 'comlink';
 import type { Figures } from '../worker/figures.ts';
 import type { Call, Caller, FromWorker, Ping, ToWorker, WorkerApi } from '../worker/protocol.ts';
-import { Receiver, type UseShortcut } from '../worker/shortcut.ts';
+import { Receiver, type UseShortcut } from '../worker/channel.ts';
 import type { MaybeShared } from './source.ts';
 import { takeWorker } from './spare.ts';
-import type { Tools } from '../worker/tools.ts';
+import type { Tools } from '../worker/tools/tools.ts';
 
 /** The page's connection to one worker. */
 export interface WorkerClient {
@@ -52,7 +52,7 @@ export function startWorker(
 	};
 }
 
-/** Runs a function from worker/tools.ts in a temporary worker. */
+/** Runs a function from worker/tools/tools.ts in a temporary worker. */
 export const useTool: Caller<Tools> = (name, ...args) =>
 	new Promise((resolve, reject) => {
 		const worker = startWorker(

@@ -1,7 +1,7 @@
 import type { Figure, Outcome, Setting } from '../../../core/lesson/figure/figure.ts';
 import { scriptOf } from '../../../core/lesson/figure/settings.ts';
 import type { SeenEvent } from '../../../core/view/cluster.ts';
-import { EventFilter, FILTER_SPEED } from '../worker/collapse.ts';
+import { EventFilter, FILTER_SPEED } from '../worker/event-filter.ts';
 import type { FigureResult, FigureCommand } from '../worker/figures.ts';
 import type { HashedRecording } from '../worker/protocol.ts';
 import { callFigures } from './figure-worker.ts';

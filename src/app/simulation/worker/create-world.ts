@@ -5,7 +5,7 @@ import type { Timer } from '../../../core/sim/sim.ts';
 import { diskOf } from '../../../core/world/machine-files.ts';
 import type { Input, Recording } from '../../../core/world/recording.ts';
 import { World } from '../../../core/world/world.ts';
-import type { WorldApi } from './world-face.ts';
+import type { WorldApi } from './world-api.ts';
 
 /** A world that reports each input before applying it, in case the input hangs or crashes the worker. */
 class AnnouncingWorld extends World {

@@ -10,8 +10,8 @@ import { WorldMachines } from '../../../core/lesson/run/world-machines.ts';
 import type { SeenEvent } from '../../../core/view/cluster.ts';
 import type { Recording } from '../../../core/world/recording.ts';
 import { World } from '../../../core/world/world.ts';
-import { EventFilter } from './collapse.ts';
-import { loadModule, loadModules, modulesOf } from './parts.ts';
+import { EventFilter } from './event-filter.ts';
+import { loadModule, loadModules, modulesOf } from './lazy.ts';
 import type { HashedRecording } from './protocol.ts';
 
 /** How long one figure may run before yielding to other figures and labs, in real ms. */

@@ -1,13 +1,13 @@
 import type { LessonRunner, LessonState } from '../../../core/lesson/run/runner.ts';
 import type { TestActivity } from '../../../core/lesson/run/test-activity.ts';
-import { hasFinishingCommand } from './asked-waits.ts';
-import { FRAME_MS, FrameSender } from './frames.ts';
+import { hasFinishingCommand } from './finishing-commands.ts';
+import { FRAME_MS, FrameSender } from './frame-sender.ts';
 import type { Host } from './host.ts';
 import type { Status, Stopped } from './protocol.ts';
-import { WorldInstance } from './life.ts';
-import { StallDetector } from './stall.ts';
+import { WorldInstance } from './world-instance.ts';
+import { StallDetector } from './stall-detector.ts';
 import { WaitSkip, waitsIn, type Waits } from './waiting.ts';
-import type { WorldFactory, WorldApi } from './world-face.ts';
+import type { WorldFactory, WorldApi } from './world-api.ts';
 
 /** How long the simulation may run before yielding to incoming messages, in real ms. */
 const SLICE_MS = 8;

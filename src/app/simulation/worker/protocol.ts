@@ -5,7 +5,7 @@ import type { ClusterView, SeenEvent } from '../../../core/view/cluster.ts';
 import type { Input, Recording } from '../../../core/world/recording.ts';
 import type { Driver } from './driver.ts';
 import type { Figures } from './figures.ts';
-import type { Tools } from './tools.ts';
+import type { Tools } from './tools/tools.ts';
 import type { Waits } from './waiting.ts';
 
 /**

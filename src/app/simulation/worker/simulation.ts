@@ -1,13 +1,13 @@
 import { expose, type Endpoint } from 'comlink';
-import { withRetry } from '../../ui/loading/retried.ts';
+import { withRetry } from '../../ui/loading/retry.ts';
 import { Driver } from './driver.ts';
 import type { Figures } from './figures.ts';
 import { scheduleTimeout } from './host.ts';
-import { loadWorldFactory } from './makers.ts';
-import { FIRST_COMMAND, loadModules } from './parts.ts';
+import { loadWorldFactory } from './world-factory.ts';
+import { FIRST_COMMAND, loadModules } from './lazy.ts';
 import type { Ping, ToWorker, WorkerApi } from './protocol.ts';
-import { shareSimulations } from './shared.ts';
-import { Sender, type UseShortcut } from './shortcut.ts';
+import { shareSimulations } from './shared-worker.ts';
+import { Sender, type UseShortcut } from './channel.ts';
 
 export function begin(isShared: boolean): void {
 	// Preload the modules that every simulation needs. Errors are ignored, because a command that needs a module retries
@@ -51,7 +51,7 @@ function simulate(endpoint?: Endpoint, after = scheduleTimeout): () => void {
 			return Reflect.apply(figures[name], figures, args) as unknown;
 		},
 		async use(name, args) {
-			const { runTool } = await withRetry(() => import('./tools.ts'));
+			const { runTool } = await withRetry(() => import('./tools/tools.ts'));
 			return runTool(name, args);
 		}
 	};

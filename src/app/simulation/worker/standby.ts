@@ -1,5 +1,5 @@
 import type { Host } from './host.ts';
-import type { WorldInstance } from './life.ts';
+import type { WorldInstance } from './world-instance.ts';
 
 /** The debounce, in real ms, before a standby world starts replaying to the selected time. */
 const SEEK_DEBOUNCE_MS = 150;

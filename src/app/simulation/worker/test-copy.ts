@@ -4,7 +4,7 @@ import type { LessonRunner } from '../../../core/lesson/run/runner.ts';
 import { WorldMachines } from '../../../core/lesson/run/world-machines.ts';
 import { activityAfter, type TestActivity } from '../../../core/lesson/run/test-activity.ts';
 import type { Host } from './host.ts';
-import type { WorldInstance } from './life.ts';
+import type { WorldInstance } from './world-instance.ts';
 import type { Pacer } from './pacer.ts';
 
 export { testFix } from '../../../core/lesson/incident/test-fix.ts';

@@ -2,10 +2,10 @@ import type { Input, Recording } from '../../../core/world/recording.ts';
 import type { History } from './history.ts';
 import type { Host } from './host.ts';
 import type { SeekRequest, PastState } from './protocol.ts';
-import type { WorldInstance } from './life.ts';
+import type { WorldInstance } from './world-instance.ts';
 import { StandbyPool } from './standby.ts';
-import { standbyTargets } from './standby-places.ts';
-import type { WorldApi } from './world-face.ts';
+import { standbyTargets } from './standby-targets.ts';
+import type { WorldApi } from './world-api.ts';
 import { REPLAY_SLICE_MS, type Pacer } from './pacer.ts';
 
 /** When seeking forward by at most this many events, the page receives those events instead of a full snapshot. */

@@ -3,7 +3,7 @@ import type { TaskSummary } from '../../../core/trace-events.ts';
 import type { ClusterView, SeenEvent } from '../../../core/view/cluster.ts';
 import { hangOf, troubleOf, type Hang } from '../../../core/view/hangs.ts';
 import { majorityIn, sidesOf } from '../../../core/view/sides.ts';
-import type { WorldApi } from './world-face.ts';
+import type { WorldApi } from './world-api.ts';
 
 /** Describes the operations that a learner may be waiting for. */
 export interface Waits {

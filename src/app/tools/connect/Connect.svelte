@@ -7,15 +7,15 @@
 	import { viewsFor } from '../../cluster/views/lazy.ts';
 	import { stayAboveKeyboard } from '../../ui/dom/above-keyboard.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import Mark from '../../ui/icons/Mark.svelte';
+	import Logo from '../../ui/icons/Logo.svelte';
 	import Lesson from '../../course/lesson/Lesson.svelte';
-	import Bench from '../../page/frame/layouts/Bench.svelte';
+	import Workbench from '../../page/frame/layouts/Workbench.svelte';
 	import { followLearner } from '../../page/frame/layouts/follow-learner.svelte.ts';
 	import LessonWithPeek from '../../page/frame/layouts/LessonWithPeek.svelte';
 	import { isDesktop } from '../../page/settings/layout.ts';
 	import Segmented from '../../ui/widgets/Segmented.svelte';
 	import Separator from '../../ui/widgets/Separator.svelte';
-	import type { Area } from '../../work/saving/desk.ts';
+	import type { Area } from '../../work/saving/ui-state.ts';
 	import { provideApp } from '../../page/state/app-state.svelte.ts';
 	import TerminalPane from '../../panes/terminal/TerminalPane.svelte';
 	import type { ConnectState } from './connect-state.svelte.ts';
@@ -77,7 +77,7 @@
 
 <div class="connect">
 	<header>
-		<Mark size={22} />
+		<Logo size={22} />
 		<h1>{t.title}</h1>
 		{#if session}<LessonChoice {app} />{/if}
 		<span class="space"></span>
@@ -156,7 +156,7 @@
 						onreset={() => settings.resetSize('lesson')}
 					/>
 				{/if}
-				<Bench {session} {views} real={{ diagram, explanation, terminal }} />
+				<Workbench {session} {views} real={{ diagram, explanation, terminal }} />
 			{:else if pane === 'lesson'}
 				<!--
 					Preview only the terminal next to the lesson. The usual diagram preview needs data that a real swarm doesn't

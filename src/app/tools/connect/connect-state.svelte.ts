@@ -5,15 +5,15 @@ import { SOURCE_LANGUAGE, type Language } from '../../../core/locale/languages.t
 import { CLUSTER_VIEWS } from '../../cluster/views/lazy.ts';
 import { COURSE_TITLES } from '../../course/catalog/site-index.ts';
 import { LESSON_EXTRAS } from '../../course/lesson/parts.ts';
-import { VIEWS } from '../../page/frame/parts.ts';
+import { VIEWS } from '../../page/frame/lazy.ts';
 import type { Route } from '../../page/routing/route.ts';
 import { TERMINAL } from '../../panes/xterm/parts.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
-import { EventLog } from '../../simulation/session/story-events.ts';
+import { EventLog } from '../../simulation/session/event-log.ts';
 import { initialLanguage } from '../../page/settings/settings.svelte.ts';
 import { LAZY_CLUSTER_TEXTS } from '../../page/settings/texts.ts';
 import { AppState } from '../../page/state/app-state.svelte.ts';
-import { LessonNavigator } from '../../page/state/walk.svelte.ts';
+import { LessonNavigator } from '../../page/state/lesson-navigator.svelte.ts';
 import { escapeText } from '../../../core/formats/html.ts';
 import { ServerConnection } from './server-connection.svelte.ts';
 import type { FromServer, Whole } from '../../../common/connect-protocol.ts';

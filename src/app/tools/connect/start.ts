@@ -1,6 +1,6 @@
 import { mount } from 'svelte';
 import { keepFocus } from '../../ui/dom/keep-focus.ts';
-import { reportLoadFailures } from '../../page/offline/missing.ts';
+import { reportLoadFailures } from '../../page/offline/load-failures.ts';
 import { ConnectState } from './connect-state.svelte.ts';
 import Connect from './Connect.svelte';
 

@@ -2,7 +2,7 @@ import type { Run } from '../../../core/drill/report.ts';
 import type { AppViewModel } from '../../../core/view/app.ts';
 import type { RolloutViewModel } from '../../../core/view/rollout.ts';
 import { startWorker, type WorkerClient } from '../../simulation/worker-client/client.ts';
-import { Lazy } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 
 export const PICTURE = new Lazy(() => import('./Picture.svelte'));
 

@@ -2,7 +2,7 @@ import type { DrillPageWords } from '../../../languages/en/drill-page.ts';
 import type { DrillWords } from '../../../core/drill/english/texts.ts';
 import type { EditorWords } from '../../../languages/en/editor.ts';
 import { byLanguage } from '../../../core/locale/languages.ts';
-import { Lazy } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 
 export interface ReportTexts {
 	drill: DrillWords;

@@ -2,7 +2,7 @@
 <script lang="ts">
 	import { tick } from 'svelte';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import type { SavedWorld } from '../../work/storage/worlds.ts';
+	import type { SavedWorld } from '../../work/storage/world-store.ts';
 	import Dialog from '../../ui/widgets/Dialog.svelte';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import { formatClock } from '../../ui/widgets/clock.ts';

@@ -1,4 +1,4 @@
-import { Lazy } from '../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 
 export const EXAMPLE_FILES = new Lazy(() => import('./examples.ts'));
 /** The bar that suggests example stacks in a new sandbox. */

@@ -1,6 +1,6 @@
 import { notesBelow } from './notes-below.ts';
 import { cloneWithStyles, plainValue, svgElement } from './svg-copy.ts';
-import { htmlToSvg } from './traced-html.ts';
+import { htmlToSvg } from './html-to-svg.ts';
 
 const MARGIN = 12;
 

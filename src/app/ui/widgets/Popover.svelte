@@ -5,7 +5,7 @@
 <script lang="ts">
 	import type { Snippet } from 'svelte';
 	import type { Attachment } from 'svelte/attachments';
-	import type { Lazy } from '../loading/late.svelte.ts';
+	import type { Lazy } from '../loading/lazy.svelte.ts';
 
 	interface Props {
 		open: boolean;

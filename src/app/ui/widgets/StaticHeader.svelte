@@ -6,7 +6,7 @@
 	import type { Snippet } from 'svelte';
 	import { ABOUT, LANGUAGES, type Language } from '../../../core/locale/languages.ts';
 	import Icon from '../icons/Icon.svelte';
-	import Mark from '../icons/Mark.svelte';
+	import Logo from '../icons/Logo.svelte';
 
 	interface Props {
 		language: Language;
@@ -20,7 +20,7 @@
 
 <header id="top">
 	{@render children?.()}
-	<a class="home" href="./index.html"><Mark /><span class="outline-word">swarmlab</span></a>
+	<a class="home" href="./index.html"><Logo /><span class="outline-word">swarmlab</span></a>
 	<button type="button" id="theme" class="icon-button" aria-label={dark} title={dark}><Icon name="moon" /></button>
 	{#each LANGUAGES.filter((other) => other !== language) as other (other)}
 		<a class="button ghost" href={pageIn(other)} lang={other} hreflang={other}>{ABOUT[other].name}</a>

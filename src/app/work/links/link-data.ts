@@ -11,10 +11,10 @@ import {
 	type ClusterShape,
 	type StartFile
 } from '../../../core/world/cluster-shape.ts';
-import { readBranches, type BranchedRecording } from '../../simulation/session/branched.ts';
+import { readBranches, type BranchedRecording } from '../../simulation/session/branched-recording.ts';
 import type { SavedBranch, SavedBranches } from '../../simulation/session/branches.svelte.ts';
 import type { TimelineEntry } from '../../simulation/session/timeline.ts';
-import { shortChecksum } from '../storage/short-sum.ts';
+import { shortChecksum } from '../storage/checksum.ts';
 
 /** The decoded contents of a shared link. */
 export interface SharedSession extends BranchedRecording {

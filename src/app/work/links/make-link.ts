@@ -3,12 +3,12 @@ import { siteAddress } from '../../page/routing/site-address.ts';
 import { fileVersionOf } from '../../simulation/session/file-version.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import type { HashedRecording } from '../../simulation/worker/protocol.ts';
-import { mergeSaves } from './fewer-saves.ts';
+import { mergeSaves } from './merge-saves.ts';
 import { packSession, findStartByChecksum, startChecksum, type SharedMoment } from './link-data.ts';
 import { MAX_LINK_LENGTH, writeLink } from './link.ts';
 import { promptsOf, quietTimesOf } from './prompts.ts';
-import { compactBranch } from './short-branches.ts';
-import { mergeKeystrokes } from './typed-lines.ts';
+import { compactBranch } from './compact-branch.ts';
+import { mergeKeystrokes } from './merge-keystrokes.ts';
 
 export { MAX_LINK_LENGTH } from './link.ts';
 

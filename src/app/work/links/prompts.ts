@@ -1,6 +1,6 @@
 import type { ClusterView } from '../../../core/view/cluster.ts';
-import type { IsQuiet } from './fewer-saves.ts';
-import type { IsAtPrompt } from './typed-lines.ts';
+import type { IsQuiet } from './merge-saves.ts';
+import type { IsAtPrompt } from './merge-keystrokes.ts';
 
 /** Returns a predicate that is true if no command was running on a machine during a time range. */
 export function promptsOf({ commands }: Pick<ClusterView, 'commands'>): IsAtPrompt {

@@ -10,7 +10,7 @@ import type { Session } from '../../simulation/session/session.svelte.ts';
 import { packAttempt, unpackAttempts, type KeptAttempt } from '../../../classroom/progress/attempts.ts';
 import { parseStored } from '../storage/storage.ts';
 import { keptRecording } from '../../../classroom/progress/unpack.ts';
-import type { WorldStore } from '../storage/worlds.ts';
+import type { WorldStore } from '../storage/world-store.ts';
 
 /**
  * The maximum virtual time to submit after the last input. It's enough to show that input's effect, without including

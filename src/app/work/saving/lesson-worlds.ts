@@ -1,7 +1,7 @@
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
 import { stepNamed } from '../../course/catalog/step-named.ts';
-import { readUiState } from './desk.ts';
-import type { WorldStore } from '../storage/worlds.ts';
+import { readUiState } from './ui-state.ts';
+import type { WorldStore } from '../storage/world-store.ts';
 
 export const hasVariants = ({ incident, project }: Lesson): boolean => !!(incident ?? project);
 

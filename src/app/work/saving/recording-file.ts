@@ -3,7 +3,7 @@ import { EncodingError, fileText } from '../../../core/formats/file-text.ts';
 import { entersStep } from '../../../core/lesson/run/test-marks.ts';
 import { DAY_MS, FILES_VERSION, LONGEST_MS, RecordingError, type Recording } from '../../../core/world/recording.ts';
 import type { PageTexts } from '../../../languages/en/page.ts';
-import { MAX_BRANCHES, MAX_INPUTS } from '../../simulation/session/branched.ts';
+import { MAX_BRANCHES, MAX_INPUTS } from '../../simulation/session/branched-recording.ts';
 
 /** The maximum size of a recording or progress file. */
 const MAX_BYTES = 4_000_000;

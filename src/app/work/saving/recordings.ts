@@ -1,5 +1,5 @@
 export { beginningOf } from '../../../core/world/recording.ts';
-export { readRecordingFile } from '../../simulation/session/branched.ts';
+export { readRecordingFile } from '../../simulation/session/branched-recording.ts';
 export { loadProgressFile } from './load-progress.ts';
 export { playedSteps, textOfFile, whyUnreadable } from './recording-file.ts';
 export { replayNote } from './replay-note.ts';

@@ -9,7 +9,7 @@
 	import { fittingLink, MAX_LINK_LENGTH } from '../links/make-link.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import { embedCode } from './embed-code.ts';
-	import { SHARE_TEXTS } from '../links/words.ts';
+	import { SHARE_TEXTS } from '../links/texts.ts';
 
 	let { close: _close }: { close: () => void } = $props();
 	const app = useApp();

@@ -7,7 +7,7 @@
 	import { MAX_LINK_LENGTH, WARN_LINK_LENGTH } from '../links/link.ts';
 	import { fittingLink } from '../links/make-link.ts';
 	import { saveRecording } from '../../page/state/recording-files.ts';
-	import { SHARE_TEXTS } from '../links/words.ts';
+	import { SHARE_TEXTS } from '../links/texts.ts';
 
 	let { close }: { close: () => void } = $props();
 	const app = useApp();

@@ -11,7 +11,7 @@
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import { useTool } from '../../simulation/worker-client/client.ts';
 	import { savePicture, type PictureFormat } from '../../ui/pictures/save-picture.ts';
-	import { SHARE_TEXTS } from '../links/words.ts';
+	import { SHARE_TEXTS } from '../links/texts.ts';
 
 	// `close` is unused: the menu stays open, because the user may want several files.
 	let { close: _close }: { close: () => void } = $props();

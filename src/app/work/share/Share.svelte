@@ -2,7 +2,7 @@
 <script lang="ts">
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
-	import { SHARE_MENU } from './parts.ts';
+	import { SHARE_MENU } from './lazy.ts';
 	import Popover from '../../ui/widgets/Popover.svelte';
 
 	const settings = useSettings();

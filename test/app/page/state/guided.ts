@@ -3,7 +3,7 @@ import { answerKey } from '../../../../src/classroom/progress/progress.ts';
 import { Branches } from '../../../../src/app/simulation/session/branches.svelte.ts';
 import { LessonNotes } from '../../../../src/app/simulation/session/notes.svelte.ts';
 import type { Session } from '../../../../src/app/simulation/session/session.svelte.ts';
-import { EventLog } from '../../../../src/app/simulation/session/story-events.ts';
+import { EventLog } from '../../../../src/app/simulation/session/event-log.ts';
 import { timelineAt } from '../../../../src/app/simulation/session/timeline.ts';
 import { Guide } from '../../../../src/app/page/state/guide.svelte.ts';
 import type { LessonPlay } from '../../../../src/cli/lessons/play.ts';

@@ -1,7 +1,7 @@
 import { Driver } from '../../../../src/app/simulation/worker/driver.ts';
-import { loadWorldFactory } from '../../../../src/app/simulation/worker/makers.ts';
+import { loadWorldFactory } from '../../../../src/app/simulation/worker/world-factory.ts';
 import type { FromWorker, StartRequest, Status } from '../../../../src/app/simulation/worker/protocol.ts';
-import type { WorldFactory, WorldApi } from '../../../../src/app/simulation/worker/world-face.ts';
+import type { WorldFactory, WorldApi } from '../../../../src/app/simulation/worker/world-api.ts';
 // Otherwise, parts would still be loading when a test file ends, and would fail for the next ones.
 import '../../../../src/common/eager-world.ts';
 

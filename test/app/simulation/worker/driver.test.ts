@@ -3,9 +3,9 @@ import { Late } from '../../../../src/core/sim/late.ts';
 import { numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import type { Recording } from '../../../../src/core/world/recording.ts';
 import { Driver } from '../../../../src/app/simulation/worker/driver.ts';
-import { loadWorldFactory } from '../../../../src/app/simulation/worker/makers.ts';
+import { loadWorldFactory } from '../../../../src/app/simulation/worker/world-factory.ts';
 import type { FromWorker, StartRequest } from '../../../../src/app/simulation/worker/protocol.ts';
-import type { WorldFactory } from '../../../../src/app/simulation/worker/world-face.ts';
+import type { WorldFactory } from '../../../../src/app/simulation/worker/world-api.ts';
 import { createWorld } from '../../stand-in/world.ts';
 import { Desk } from './desk.ts';
 

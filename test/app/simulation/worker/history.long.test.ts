@@ -1,6 +1,6 @@
 import { afterAll, expect, it } from 'vitest';
 import { Driver } from '../../../../src/app/simulation/worker/driver.ts';
-import { loadWorldFactory } from '../../../../src/app/simulation/worker/makers.ts';
+import { loadWorldFactory } from '../../../../src/app/simulation/worker/world-factory.ts';
 import type { PastState } from '../../../../src/app/simulation/worker/protocol.ts';
 import { fillCommand } from '../../../../src/core/lesson/script/placeholders.ts';
 import type { Lesson } from '../../../../src/core/lesson/lesson-types.ts';

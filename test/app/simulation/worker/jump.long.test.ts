@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { lessonRecording } from '../../../../src/core/lesson/run/lesson-recording.ts';
 import type { Lesson } from '../../../../src/core/lesson/lesson-types.ts';
 import { Driver } from '../../../../src/app/simulation/worker/driver.ts';
-import { loadWorldFactory } from '../../../../src/app/simulation/worker/makers.ts';
+import { loadWorldFactory } from '../../../../src/app/simulation/worker/world-factory.ts';
 import { LessonPlay } from '../../../../src/cli/lessons/play.ts';
 import { chosen } from '../../../lessons/chosen.ts';
 import { guidedLessons } from '../../../lessons/guided.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { Driver } from '../../../../src/app/simulation/worker/driver.ts';
-import { loadWorldFactory } from '../../../../src/app/simulation/worker/makers.ts';
+import { loadWorldFactory } from '../../../../src/app/simulation/worker/world-factory.ts';
 import type { FromWorker } from '../../../../src/app/simulation/worker/protocol.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import type { Input, Recording } from '../../../../src/core/world/recording.ts';

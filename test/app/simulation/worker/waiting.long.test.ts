@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Driver } from '../../../../src/app/simulation/worker/driver.ts';
-import { loadWorldFactory } from '../../../../src/app/simulation/worker/makers.ts';
+import { loadWorldFactory } from '../../../../src/app/simulation/worker/world-factory.ts';
 import type { Status } from '../../../../src/app/simulation/worker/protocol.ts';
 import { WaitSkip, waitsIn } from '../../../../src/app/simulation/worker/waiting.ts';
 import { lessonRecording } from '../../../../src/core/lesson/run/lesson-recording.ts';

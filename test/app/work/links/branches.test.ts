@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { packSession, unpackSession } from '../../../../src/app/work/links/link-data.ts';
 import { promptsOf } from '../../../../src/app/work/links/prompts.ts';
-import { compactBranch } from '../../../../src/app/work/links/short-branches.ts';
-import { mergeKeystrokes } from '../../../../src/app/work/links/typed-lines.ts';
+import { compactBranch } from '../../../../src/app/work/links/compact-branch.ts';
+import { mergeKeystrokes } from '../../../../src/app/work/links/merge-keystrokes.ts';
 import { sandboxRecording } from '../../../../src/app/tools/sandbox/start-shape.ts';
-import { readRecordingFile } from '../../../../src/app/simulation/session/branched.ts';
-import { serializeRecording } from '../../../../src/app/work/saving/file-of.ts';
+import { readRecordingFile } from '../../../../src/app/simulation/session/branched-recording.ts';
+import { serializeRecording } from '../../../../src/app/work/saving/serialize-recording.ts';
 import type { SavedBranch, SavedBranches } from '../../../../src/app/simulation/session/branches.svelte.ts';
 import { readRecording, type Input, type Recording } from '../../../../src/core/world/recording.ts';
 import { World } from '../../../../src/common/eager-world.ts';

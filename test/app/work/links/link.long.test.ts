@@ -13,7 +13,7 @@ import {
 	unpackSession,
 	type SharedSession
 } from '../../../../src/app/work/links/link-data.ts';
-import { mergeKeystrokes } from '../../../../src/app/work/links/typed-lines.ts';
+import { mergeKeystrokes } from '../../../../src/app/work/links/merge-keystrokes.ts';
 import { promptsOf } from '../../../../src/app/work/links/prompts.ts';
 import { fillCommand } from '../../../../src/core/lesson/script/placeholders.ts';
 import { lessonRecording } from '../../../../src/core/lesson/run/lesson-recording.ts';

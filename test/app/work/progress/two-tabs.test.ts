@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { ProgressStore } from '../../../../src/app/work/progress/kept-progress.svelte.ts';
+import { ProgressStore } from '../../../../src/app/work/progress/progress-store.svelte.ts';
 import type { Progress } from '../../../../src/classroom/progress/progress.ts';
 
 const progress = (done: string, answers: Progress['answers']): Progress => ({

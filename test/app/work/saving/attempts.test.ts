@@ -10,7 +10,7 @@ import { attemptsToHandIn, saveAttempt, recordedSteps } from '../../../../src/ap
 import { loadProgress, loadProgressFile } from '../../../../src/app/work/saving/load-progress.ts';
 import { packAttempt } from '../../../../src/classroom/progress/attempts.ts';
 import { PageStorage } from '../../../../src/app/work/storage/storage.ts';
-import { WorldStore } from '../../../../src/app/work/storage/worlds.ts';
+import { WorldStore } from '../../../../src/app/work/storage/world-store.ts';
 import { assignedSeed } from '../../../../src/core/grading/assignment.ts';
 import type { Recording } from '../../../../src/core/world/recording.ts';
 import { TestBox } from '../storage/box.ts';

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { packRecording } from '../../../../src/classroom/progress/pack.ts';
 import { unpackRecording } from '../../../../src/classroom/progress/unpack.ts';
 import { Driver } from '../../../../src/app/simulation/worker/driver.ts';
-import { loadWorldFactory } from '../../../../src/app/simulation/worker/makers.ts';
+import { loadWorldFactory } from '../../../../src/app/simulation/worker/world-factory.ts';
 import type { FromWorker } from '../../../../src/app/simulation/worker/protocol.ts';
 import { fillCommand } from '../../../../src/core/lesson/script/placeholders.ts';
 import type { Lesson } from '../../../../src/core/lesson/lesson-types.ts';

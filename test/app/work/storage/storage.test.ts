@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { PageStorage } from '../../../../src/app/work/storage/storage.ts';
 import { packRecording } from '../../../../src/classroom/progress/pack.ts';
 import { keptRecording, unpackRecording } from '../../../../src/classroom/progress/unpack.ts';
-import { WorldStore, MAX_SANDBOXES } from '../../../../src/app/work/storage/worlds.ts';
+import { WorldStore, MAX_SANDBOXES } from '../../../../src/app/work/storage/world-store.ts';
 import { isProgress } from '../../../../src/classroom/progress/progress.ts';
 import { readRecording, type Recording } from '../../../../src/core/world/recording.ts';
 import { TestBox } from './box.ts';

@@ -1,4 +1,4 @@
-import type { Highlights } from '../../../simulation/session/pointing.ts';
+import type { Highlights } from '../../../simulation/session/highlights.ts';
 
 const SVG = 'http://www.w3.org/2000/svg';
 

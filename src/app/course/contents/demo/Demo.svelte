@@ -5,7 +5,7 @@ still while nobody sees it. With reduced motion it waits for Play.
 <script lang="ts">
 	import { untrack } from 'svelte';
 	import Icon from '../../../ui/icons/Icon.svelte';
-	import { Lazy } from '../../../ui/loading/late.svelte.ts';
+	import { Lazy } from '../../../ui/loading/lazy.svelte.ts';
 	import { useSettings } from '../../../page/settings/settings.svelte.ts';
 	import { LAZY_CLUSTER_TEXTS } from '../../../page/settings/texts.ts';
 	import type { DemoSwarm } from './demo-swarm.svelte.ts';

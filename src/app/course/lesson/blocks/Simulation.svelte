@@ -1,6 +1,6 @@
 <!-- @component A figure in a step. It has a cluster of its own, so nothing that happens in it touches the lesson's. -->
 <script lang="ts">
-	import { isRemoteLesson } from '../../../page/routing/elsewhere.ts';
+	import { isRemoteLesson } from '../../../page/routing/remote-lesson.ts';
 	import { useApp } from '../../../page/state/app-state.svelte.ts';
 	import Figure from '../../figure/Figure.svelte';
 	import { FIGURE_WORDS } from '../../figure/parts.ts';

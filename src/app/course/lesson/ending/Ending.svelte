@@ -5,7 +5,7 @@
 	import { isEmbedded } from '../../../page/routing/address.ts';
 	import { PRACTICE_STEP, writeRoute } from '../../../page/routing/route.ts';
 	import { useApp } from '../../../page/state/app-state.svelte.ts';
-	import { verdictOf } from '../../../page/state/happened.ts';
+	import { verdictOf } from '../../../page/state/step-activity.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
 	import { PRACTICE_WORDS } from '../../catalog/practice-words.ts';
 	import { COURSE_TITLES, lessons } from '../../catalog/site-index.ts';

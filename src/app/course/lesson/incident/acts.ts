@@ -3,7 +3,7 @@ import { solutionOf } from '../../../../core/lesson/lesson-types.ts';
 import { anySeed, openedSeeds } from '../../catalog/incidents.ts';
 import type { Session } from '../../../simulation/session/session.svelte.ts';
 import type { AppState } from '../../../page/state/app-state.svelte.ts';
-import { RECORDINGS } from '../../../work/saving/parts.ts';
+import { RECORDINGS } from '../../../work/saving/lazy.ts';
 import { askCause } from './ask-cause.ts';
 import { wordsIn } from './words.ts';
 

@@ -1,4 +1,4 @@
-import type { ProgressStore } from '../../../work/progress/kept-progress.svelte.ts';
+import type { ProgressStore } from '../../../work/progress/progress-store.svelte.ts';
 import { lessons } from '../../catalog/site-index.ts';
 
 /**

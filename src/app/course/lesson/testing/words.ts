@@ -1,6 +1,6 @@
 import type { TestingWords } from '../../../../languages/en/testing.ts';
 import { byLanguage } from '../../../../core/locale/languages.ts';
-import { Lazy } from '../../../ui/loading/late.svelte.ts';
+import { Lazy } from '../../../ui/loading/lazy.svelte.ts';
 
 export const TESTING_WORDS = byLanguage(
 	(language) =>

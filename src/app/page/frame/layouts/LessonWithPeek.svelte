@@ -6,7 +6,7 @@
 	import CatchUpBar from '../../../panes/terminal/CatchUpBar.svelte';
 	import { SMALL_SCREEN } from '../../../panes/terminal/parts.ts';
 	import { beginsWithDiagram } from './follow-learner.svelte.ts';
-	import type { LayoutProps } from './panes.ts';
+	import type { LayoutProps } from './layout-props.ts';
 	import { watchQuestions, type QuestionFit } from './questions.ts';
 
 	interface Props extends LayoutProps {

@@ -1,11 +1,11 @@
 <!-- @component The layout for phones, with tabs for the lesson, the terminal and the diagram. -->
 <script lang="ts">
 	import Icon from '../../../ui/icons/Icon.svelte';
-	import type { Area } from '../../../work/saving/desk.ts';
+	import type { Area } from '../../../work/saving/ui-state.ts';
 	import { useApp } from '../../state/app-state.svelte.ts';
 	import TerminalPane from '../../../panes/terminal/TerminalPane.svelte';
 	import LessonWithPeek from './LessonWithPeek.svelte';
-	import type { LayoutProps } from './panes.ts';
+	import type { LayoutProps } from './layout-props.ts';
 	import SmallTimeBar from './SmallTimeBar.svelte';
 	import WholeDiagram from './WholeDiagram.svelte';
 

@@ -7,9 +7,9 @@
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import { useApp } from '../../state/app-state.svelte.ts';
 	import TerminalPane from '../../../panes/terminal/TerminalPane.svelte';
-	import Bench from './Bench.svelte';
-	import OneOfTwo from './OneOfTwo.svelte';
-	import type { LayoutProps } from './panes.ts';
+	import Workbench from './Workbench.svelte';
+	import PaneSwitcher from './PaneSwitcher.svelte';
+	import type { LayoutProps } from './layout-props.ts';
 	import SmallTimeBar from './SmallTimeBar.svelte';
 	import WholeDiagram from './WholeDiagram.svelte';
 
@@ -53,7 +53,7 @@
 				>
 			</div>
 		{/if}
-		{#if hasBoth}<Bench {session} {views} />{:else}<OneOfTwo {session} {views} />{/if}
+		{#if hasBoth}<Workbench {session} {views} />{:else}<PaneSwitcher {session} {views} />{/if}
 	</div>
 {/if}
 

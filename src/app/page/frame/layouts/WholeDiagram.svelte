@@ -1,8 +1,8 @@
 <!-- @component The diagram and its explanation, filling a small screen or half of one. -->
 <script lang="ts">
 	import { useApp } from '../../state/app-state.svelte.ts';
-	import AwaitedDiagram from './AwaitedDiagram.svelte';
-	import type { LayoutProps } from './panes.ts';
+	import DiagramPlaceholder from './DiagramPlaceholder.svelte';
+	import type { LayoutProps } from './layout-props.ts';
 
 	let { session, views }: Omit<LayoutProps, 'lesson'> = $props();
 	const { workspace } = useApp();
@@ -12,7 +12,7 @@
 	<views.Diagrams {session} />
 	<div><views.Explanation {session} hasTime={workspace.isOpen('timeline')} /></div>
 {:else}
-	<AwaitedDiagram />
+	<DiagramPlaceholder />
 {/if}
 
 <style>

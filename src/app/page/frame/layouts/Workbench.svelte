@@ -1,0 +1,141 @@
+<!--
+	@component Stacks the diagram, the explanation line, the time bar and the terminal. The terminal takes the remaining
+	height.
+-->
+<script lang="ts">
+	import type { Snippet } from 'svelte';
+	import { deferredFlag } from '../../../ui/dom/next-task.svelte.ts';
+	import { initialDiagramHeight, MIN_DIAGRAM_HEIGHT, minTerminalHeight } from '../../settings/layout.ts';
+	import { useApp } from '../../state/app-state.svelte.ts';
+	import TerminalPane from '../../../panes/terminal/TerminalPane.svelte';
+	import Separator from '../../../ui/widgets/Separator.svelte';
+	import DiagramPlaceholder from './DiagramPlaceholder.svelte';
+	import type { LayoutProps } from './layout-props.ts';
+
+	interface Props extends Omit<LayoutProps, 'lesson'> {
+		/** The panes to render for a real swarm, which has no time bar. `diagram` receives its maximum height in pixels. */
+		real?: { diagram: Snippet<[room: number | undefined]>; explanation: Snippet; terminal: Snippet };
+	}
+
+	let { session, views, real }: Props = $props();
+	const { settings, workspace } = useApp();
+	const timeBar = deferredFlag(() => views !== undefined);
+	let hasTimeline = $derived(!real && workspace.isOpen('timeline'));
+	let compact = $derived(settings.layout === 'sheet');
+
+	/** The heights, in pixels, of the diagram's toolbar, the explanation line (with borders) and the top bar. */
+	const BAR = 40;
+	const LINE = 42;
+	const TOP_BAR = 48;
+	let box = $state.raw<DOMRectReadOnly>();
+	let linesBox = $state.raw<DOMRectReadOnly>();
+	let terminalBox = $state.raw<DOMRectReadOnly>();
+	let height = $derived(box?.height ?? innerHeight - TOP_BAR);
+	/** The height available to the diagram and the terminal together, in pixels. */
+	let shared = $derived(height - (linesBox ? linesBox.height + 1 : LINE * settings.scale));
+	let highest = $derived(shared - (BAR + MIN_DIAGRAM_HEIGHT) * settings.scale);
+	let chosen = $derived(workspace.enlarged ? undefined : settings.terminalHeight);
+	/** Halve the terminal's minimum height during an incident's debrief, where the diagram matters more. */
+	let terminalShare = $derived(session.begun?.lesson?.incident && !session.isVeiled ? 0.5 : 1);
+	/** The diagram's maximum height in pixels, or undefined if it fills the remaining space. */
+	let room = $derived(
+		workspace.enlarged || chosen
+			? undefined
+			: Math.max(BAR * settings.scale, shared - minTerminalHeight(height, settings.scale) * terminalShare)
+	);
+	let guess = $derived(initialDiagramHeight(workspace.focus, session.shape));
+</script>
+
+<div class="bench" bind:contentRect={box}>
+	{#if workspace.enlarged !== 'terminal'}
+		{#if real}
+			{@render real.diagram(room)}
+		{:else if views}
+			<views.Diagrams {session} {room} {guess} />
+		{:else}
+			<DiagramPlaceholder height={room && Math.min(room, (BAR + guess) * settings.scale)} />
+		{/if}
+	{/if}
+	<div class="lines" bind:contentRect={linesBox}>
+		<div class="ruled">
+			{#if real}
+				{@render real.explanation()}
+			{:else if views}
+				<views.Explanation {session} hasTime={hasTimeline}><views.TimeTools {session} /></views.Explanation>
+			{:else}
+				<div class="awaited"></div>
+			{/if}
+		</div>
+		{#if hasTimeline}
+			<div class="ruled">
+				{#if views && timeBar.isDue}
+					<views.Controls {session} {compact} hasSkip={false} />
+				{:else}
+					<div class="awaited time" class:compact class:as-text={settings.asText && !compact} id="time"></div>
+				{/if}
+			</div>
+		{/if}
+	</div>
+	{#if workspace.enlarged !== 'diagram'}
+		{#if workspace.enlarged === 'terminal'}
+			<div class="ruled"></div>
+		{:else}
+			<Separator
+				orientation="horizontal"
+				value={chosen ? Math.min(chosen, highest) : (terminalBox?.height ?? highest)}
+				min={120 * settings.scale}
+				max={highest}
+				after
+				label={settings.t.pane.terminalHeight}
+				onchange={(pixels) => settings.setTerminalHeight(pixels)}
+				onreset={() => settings.setTerminalHeight(undefined)}
+			/>
+		{/if}
+		<div class="terminal" style:flex={chosen && `0 0 ${Math.min(chosen, highest)}px`} bind:contentRect={terminalBox}>
+			{#if real}{@render real.terminal()}{:else}<TerminalPane {session} />{/if}
+		</div>
+	{/if}
+</div>
+
+<style>
+	.bench {
+		display: flex;
+		flex: 1;
+		flex-direction: column;
+		min-width: 0;
+		min-height: 0;
+	}
+
+	.lines {
+		flex: none;
+		background: var(--panel);
+		container-type: inline-size;
+	}
+
+	.ruled {
+		border-top: 1px solid var(--line);
+	}
+
+	.awaited {
+		height: max(2.5rem, var(--hit));
+	}
+
+	.time {
+		height: 4.5rem;
+	}
+
+	.as-text {
+		height: 9rem;
+	}
+
+	.compact {
+		height: 3.25rem;
+	}
+
+	.terminal {
+		display: grid;
+		flex: 1;
+		grid-template: 100% / 100%;
+		min-height: 0;
+	}
+</style>

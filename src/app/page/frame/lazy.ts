@@ -1,0 +1,35 @@
+import type { KeysTexts } from '../../../languages/en/keys.ts';
+import { byLanguage } from '../../../core/locale/languages.ts';
+import { CLUSTER_VIEWS } from '../../cluster/views/lazy.ts';
+import { COURSE_TITLES } from '../../course/catalog/site-index.ts';
+import { partsFor } from '../../course/lesson/blocks.ts';
+import { INCIDENT } from '../../course/lesson/parts.ts';
+import { Lazy } from '../../ui/loading/lazy.svelte.ts';
+import type { LazyViews } from '../state/app-context.ts';
+
+/** The home page and the table of contents. */
+export const COURSE_PAGES = new Lazy(() => import('../../course/contents/course-pages.ts'));
+export const CLASS_PAGES = new Lazy(() => import('../../class/ClassPages.svelte'));
+export const CHEAT_SHEET = new Lazy(() => import('../../course/cheat-sheet/CheatSheet.svelte'));
+export const ERROR_EXAMPLE = new Lazy(() => import('../../errors/Example.svelte'));
+export const DRILL_PAGE = new Lazy(() => import('../../tools/drill/DrillPage.svelte'));
+export const SANDBOX_START = new Lazy(() => import('../../tools/sandbox/Choose.svelte'));
+/** The contents of the top bar's menus. */
+export const MENUS = new Lazy(() => import('./menus.ts'));
+export const KEYS_PANEL = new Lazy(() => import('./KeysPanel.svelte'));
+export const KEYS_TEXTS = byLanguage(
+	(language) => new Lazy(() => import(`../../../languages/${language}/keys.ts`) as Promise<{ keys: KeysTexts }>)
+);
+
+export const VIEWS: LazyViews = {
+	classwork: new Lazy(() => import('../../class/classwork.ts')),
+	ofPage(page) {
+		if (page === 'home' || page === 'contents') return [COURSE_PAGES, COURSE_TITLES];
+		if (page === 'class') return [CLASS_PAGES, COURSE_TITLES];
+		if (page === 'cheat-sheet') return [CHEAT_SHEET];
+		if (page === 'drill') return [DRILL_PAGE];
+		if (page === 'shared') return [];
+		return [page === 'start' ? SANDBOX_START : CLUSTER_VIEWS];
+	},
+	ofLesson: ({ steps, incident }, index) => (incident ? [INCIDENT, ...partsFor(steps)] : partsFor([steps[index]!]))
+};

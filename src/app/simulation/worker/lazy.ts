@@ -1,0 +1,69 @@
+import { LAZY_MODULES } from '../../../common/lazy-modules.ts';
+import { classicSoftware } from '../../../core/classic/late.ts';
+import { allCommands, dockerClient, firstLists, oldClient } from '../../../core/docker/late.ts';
+import { containerCode, daemonApi } from '../../../core/engine/daemon/late.ts';
+import { publicImages } from '../../../core/engine/registry/late.ts';
+import { eraOf } from '../../../core/era/eras.ts';
+import { shellParser } from '../../../core/shell/interpreter/parse.ts';
+import { allPrograms } from '../../../core/programs/table.ts';
+import type { Late } from '../../../core/sim/late.ts';
+import { serviceControl } from '../../../core/swarm/manager/late.ts';
+import { swarmMode } from '../../../core/swarm/membership/outsider.ts';
+import { isHosted } from '../../../core/world/cluster-shape.ts';
+import { firewallCode } from '../../../core/world/firewall/late.ts';
+import { hostingCode } from '../../../core/world/hosting/late.ts';
+import { nfsCode } from '../../../core/world/nfs/late.ts';
+import type { Recording } from '../../../core/world/recording.ts';
+import { drillCode } from '../../../core/world/swarmlab-program.ts';
+import { startsWithUnits, systemdCode } from '../../../core/world/systemd/machine-systemd.ts';
+import { withRetry } from '../../ui/loading/retry.ts';
+
+export const FIRST_COMMAND: readonly Late[] = [shellParser, dockerClient, daemonApi, swarmMode];
+
+async function importAndProvide(module: Late): Promise<void> {
+	// The drill creates its own worlds, which can't pause for a missing module.
+	if (module === drillCode) await loadAllButDrill();
+	// The first command's modules download in parallel and are provided together, so a parsed line can use all of them.
+	const group = FIRST_COMMAND.includes(module) ? FIRST_COMMAND : [module];
+	const imported = await Promise.all(group.map((member) => LAZY_MODULES.get(member)!()));
+	group.forEach((member, index) => member.provide(imported[index]!));
+}
+
+/**
+ * Groups the lazy modules that a recording needs by when they're needed: to create the world (`start`), for the first
+ * command (`first`), for typical next commands (`next`), and possibly later (`rest`).
+ */
+export function modulesOf({
+	era,
+	client = era,
+	cluster
+}: Recording): Record<'start' | 'first' | 'next' | 'rest', readonly Late[]> {
+	const hasClassic = cluster.classic !== undefined || cluster.machines.some(({ services = [] }) => services.length > 0);
+	// Machines read some configuration files at boot, so the modules for those files must be loaded before the world is
+	// created.
+	const hasFile = (pattern: RegExp): boolean => cluster.files?.some(({ path }) => pattern.test(path)) ?? false;
+	return {
+		start: [
+			...(hasClassic ? [classicSoftware] : []),
+			...(isHosted(cluster) ? [hostingCode] : []),
+			...(startsWithUnits(cluster) ? [systemdCode] : []),
+			...(hasFile(/^\/etc\/(exports|fstab)/) ? [nfsCode] : []),
+			...(hasFile(/^\/etc\/(ufw|iptables)\b/) ? [firewallCode] : []),
+			...(cluster.formed ? FIRST_COMMAND : [])
+		],
+		first: [...FIRST_COMMAND, ...(eraOf(client).commandLine === 'mflag' ? [oldClient] : [])],
+		next: [firstLists],
+		rest: [allCommands, containerCode, serviceControl, allPrograms, publicImages]
+	};
+}
+
+export async function loadModule(module: Late): Promise<void> {
+	if (!module.isThere) await withRetry(() => importAndProvide(module));
+}
+
+export async function loadModules(modules: readonly Late[]): Promise<void> {
+	await Promise.all(modules.map(loadModule));
+}
+
+export const loadAllButDrill = (): Promise<void> =>
+	loadModules([...LAZY_MODULES.keys()].filter((module) => module !== drillCode));

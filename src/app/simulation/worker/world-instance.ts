@@ -1,0 +1,62 @@
+import type { LessonRunner } from '../../../core/lesson/run/runner.ts';
+import type { SeenEvent } from '../../../core/view/cluster.ts';
+import type { Input, Recording } from '../../../core/world/recording.ts';
+import { History } from './history.ts';
+import type { WorldFactory, WorldApi } from './world-api.ts';
+
+export interface WorldListener {
+	add(event: SeenEvent): void;
+	print(machine: string, text: string): void;
+	announce(input: Input): void;
+}
+
+/** A simulated world, together with its lesson runner and its history. */
+export class WorldInstance {
+	readonly world: WorldApi;
+	readonly lesson: LessonRunner | undefined;
+	/** Undefined in a background copy, which repeats the main world and needs no history of its own. */
+	history: History | undefined;
+	private hearer: WorldListener | undefined;
+
+	/**
+	 * @param listener receives all events from the start. It can also be set later, with `setListener`.
+	 * @param recording overrides the factory's recording
+	 */
+	constructor(
+		factory: WorldFactory,
+		{
+			hearer,
+			recording,
+			hasHistory = true
+		}: { hearer?: WorldListener; recording?: Recording; hasHistory?: boolean } = {}
+	) {
+		this.hearer = hearer;
+		const world = factory.world(recording);
+		this.world = world;
+		const { sim } = world;
+		if (hasHistory) this.history = new History(world.view);
+		const handleEvent = (event: SeenEvent): void => {
+			const isAction = event.type === 'command' || event.type === 'fault';
+			if (isAction && this.lesson?.isInHistory) event = { ...event, isHistory: true };
+			this.history?.add(event);
+			this.hearer?.add(event);
+		};
+		// Include the events that were traced while the world was being constructed.
+		for (const event of sim.trace.kept) handleEvent(event);
+		sim.trace.listen(handleEvent);
+		for (const { name } of world.machines) {
+			world.terminal(name).onOutput((text) => {
+				this.history?.print(name, sim.now, text);
+				this.hearer?.print(name, text);
+			});
+		}
+		world.onInput((input) => this.hearer?.announce(input));
+		this.lesson = factory.lesson(world, () => {
+			if (this.lesson) this.history?.recordLesson(sim.now, this.lesson.state);
+		});
+	}
+
+	setListener(hearer: WorldListener | undefined): void {
+		this.hearer = hearer;
+	}
+}
