@@ -2,7 +2,7 @@ import { statSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import { DRILL_LIMITS } from '../core/drill/limits.ts';
 import { CannotDrill, emptySwarm, type Order } from '../core/drill/order.ts';
-import { standingOf } from '../core/drill/standing.ts';
+import { finalStateOf } from '../core/drill/standing.ts';
 import { reportText } from '../core/drill/terminal-report.ts';
 import { DEFAULT_ERA } from '../core/era/era.ts';
 import { LessonError } from '../core/lesson/lesson-error.ts';
@@ -90,7 +90,7 @@ async function drillFiles(options: Options): Promise<number> {
 	const line = options.has('json') && !stderr.isTTY ? undefined : new ProgressLine(stderr);
 	const report = await runDrill(orderOf(files, options), (progress) => line?.show(progress)).finally(() => line?.end());
 	if (isFixed && report.patched) writeStackFiles(files, report.patched.sources);
-	const now = standingOf(report, files, isFixed);
+	const now = finalStateOf(report, files, isFixed);
 	if (options.has('json')) printJson(asJson(report, files, now));
 	else {
 		const stream = options.has('sarif') || options.has('diff') ? stderr : stdout;

@@ -1,4 +1,4 @@
-import { WORDS } from './narration/cluster-texts.ts';
+import { CLUSTER_TEXTS } from './narration/cluster-texts.ts';
 import type * as Authoring from './en/authoring.ts';
 import type * as Cluster from './en/cluster.ts';
 import type * as Editor from './en/editor.ts';
@@ -25,7 +25,7 @@ export async function loadLanguages(): Promise<void> {
 			import(`./${language}/turn.ts`)
 		])) as [typeof Page, typeof Preview, typeof Authoring, typeof Cluster, typeof Editor, typeof Incident, typeof Turn];
 		loaded.set(language, { page, preview, authoring, editor, incident, turn });
-		WORDS[language] = cluster;
+		CLUSTER_TEXTS[language] = cluster;
 	}
 }
 

@@ -14,7 +14,7 @@ import { Mistakes } from '../core/lesson/parse/mistakes.ts';
 import { parseLesson, type LessonDefaults } from '../core/lesson/parse/parse.ts';
 import { missingOriginal, originalOf, parseTranslation, type LessonText } from '../core/lesson/translation/read.ts';
 import { EncodingError, fileText } from '../core/formats/file-text.ts';
-import { ABOUT, LANGUAGES, SOURCE_LANGUAGE, type Language } from '../core/locale/languages.ts';
+import { LANGUAGE_INFO, LANGUAGES, SOURCE_LANGUAGE, type Language } from '../core/locale/languages.ts';
 import { InputError } from './input-error.ts';
 import { savedFiles } from './lesson-folder.ts';
 
@@ -123,7 +123,7 @@ function singleFile(path: string): LessonFile {
 export function languageOfText(text: string): Language {
 	const count = (pattern: RegExp): number => text.match(pattern)?.length ?? 0;
 	const isHan = count(/\p{Script=Han}/gu) > count(/[a-z]+/gi) / 3;
-	return LANGUAGES.find((one) => isHan && /\p{Script=Han}/u.test(ABOUT[one].name)) ?? SOURCE_LANGUAGE;
+	return LANGUAGES.find((one) => isHan && /\p{Script=Han}/u.test(LANGUAGE_INFO[one].name)) ?? SOURCE_LANGUAGE;
 }
 
 /** Both courses, one after the other. Where they have the same chapters, lessons or terms, the first one counts. */

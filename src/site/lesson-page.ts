@@ -12,7 +12,7 @@ import { checksOf, diagramsOf, type Block, type Lesson } from '../core/lesson/le
 import { ClusterView } from '../core/view/cluster.ts';
 import type { MachineMark } from '../core/view/machine-mark.ts';
 import { textsIn } from '../languages/all.ts';
-import { SOURCE_LANGUAGE, ABOUT, LANGUAGES, type Language } from '../core/locale/languages.ts';
+import { SOURCE_LANGUAGE, LANGUAGE_INFO, LANGUAGES, type Language } from '../core/locale/languages.ts';
 import { escapeText } from '../core/formats/html.ts';
 import type { FirstScreen } from './first-screen.ts';
 
@@ -99,7 +99,7 @@ function firstView(lesson: Lesson, language: Language, course: Course, screen: F
 	const diagram = initialDiagramHeight(step.view ?? lesson.view[0] ?? diagramsOf(lesson.cluster)[0], lesson.cluster);
 	const cells = lesson.steps.map(({ challenge }, i) => cell(i === 0 ? 'here' : challenge ? 'challenge' : ''));
 	const other = LANGUAGES.filter((one) => one !== language)
-		.map((one) => `<a href="#${one}" lang="${one}">${ABOUT[one].name}</a>`)
+		.map((one) => `<a href="#${one}" lang="${one}">${LANGUAGE_INFO[one].name}</a>`)
 		.join(' ');
 	return `<div class="first" lang="${language}" id="${language}">
 <header class="first-bar outline-bar">${MARK}<span class="outline-word">swarmlab</span><p>${

@@ -1,7 +1,7 @@
 import { relative, resolve } from 'node:path';
 import type { Course } from '../core/lesson/course/course.ts';
 import { LessonError } from '../core/lesson/lesson-error.ts';
-import { byLanguage, ABOUT } from '../core/locale/languages.ts';
+import { byLanguage, LANGUAGE_INFO } from '../core/locale/languages.ts';
 import { fileIn, findLessons, hasLesson, loadCourse, readLesson, readText, LESSON_FILES } from './find-lessons.ts';
 import type { ReadLesson } from './lesson-files.ts';
 
@@ -34,7 +34,7 @@ export function readLessons(paths: readonly string[]): { lessons: ReadLesson[]; 
 function inChapters(course: Course, ids: readonly string[], isFirst: boolean): Course {
 	const lessons = ids.filter((id) => !course.defaults.has(id));
 	if (lessons.length === 0 || ids.length < 2) return course;
-	const chapter = { id: 'lessons', title: byLanguage((language) => ABOUT[language].lessons), lessons };
+	const chapter = { id: 'lessons', title: byLanguage((language) => LANGUAGE_INFO[language].lessons), lessons };
 	const chapters = isFirst ? [chapter, ...course.chapters] : [...course.chapters, chapter];
 	const defaults = lessons.map((id) => [id, { chapter: chapter.id }] as const);
 	return { ...course, chapters, defaults: new Map([...course.defaults, ...defaults]) };

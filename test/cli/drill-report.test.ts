@@ -5,7 +5,7 @@ import { asJson } from '../../src/cli/drill/json.ts';
 import { asSarif } from '../../src/cli/drill/sarif.ts';
 import { lookOf } from '../../src/cli/drill/terminal.ts';
 import { assumption, finding, type Report, type Run } from '../../src/core/drill/report.ts';
-import { standingOf } from '../../src/core/drill/standing.ts';
+import { finalStateOf } from '../../src/core/drill/standing.ts';
 import { reportText } from '../../src/core/drill/terminal-report.ts';
 import { emptySwarm } from '../../src/core/drill/order.ts';
 import { DEFAULT_ERA } from '../../src/core/era/era.ts';
@@ -105,13 +105,13 @@ test.for([undefined, 120])('the same warning for several services is said once, 
 });
 
 test('after --fix, JSON names the keys that have changed', () => {
-	expect(asJson(report, sources, standingOf(report, sources, true))).toHaveProperty('changed', [
+	expect(asJson(report, sources, finalStateOf(report, sources, true))).toHaveProperty('changed', [
 		{ file: 'a.yaml', keys: ['services.web.deploy.replicas'] }
 	]);
 });
 
 test('JSON names the hint of a suggestion, and SARIF doubles its braces', () => {
-	const now = standingOf(stayed, sources);
+	const now = finalStateOf(stayed, sources);
 	expect(asJson(stayed, sources, now)).toHaveProperty('findings.1.suggestion.hints', { rollback: true });
 	const sarif = JSON.stringify(asSarif([{ ...sources[0]!, bytes: new Uint8Array(), path: undefined }], now));
 	expect(sarif).toContain('{{rollback: true}}');

@@ -5,7 +5,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import type { PreviewData } from '../../src/app/embed/loader/preview.ts';
 import { lessonRecording } from '../../src/core/lesson/run/lesson-recording.ts';
 import { replicasView } from '../../src/core/view/replicas.ts';
-import { WORDS } from '../../src/languages/narration/cluster-texts.ts';
+import { CLUSTER_TEXTS } from '../../src/languages/narration/cluster-texts.ts';
 import { World } from '../../src/common/eager-world.ts';
 import { writeEmbedFiles } from '../../src/site/embed-files.ts';
 import { findLessons } from '../../src/site/find-lessons.ts';
@@ -36,7 +36,7 @@ it('previews the machines of each lesson as they are when it begins', () => {
 		const real = replicasView(view, roleOf).columns.map(({ mark }) => ({
 			name: mark.machine,
 			isManager: mark.shape === 'manager',
-			state: mark.state === 'none' ? '' : WORDS.en.machine.head(mark)
+			state: mark.state === 'none' ? '' : CLUSTER_TEXTS.en.machine.head(mark)
 		}));
 		const { nodes, texts } = previewIn(site, lesson.id);
 		expect(nodes, lesson.id).toEqual(real);

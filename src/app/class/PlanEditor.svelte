@@ -1,7 +1,7 @@
 <!-- @component Makes a class link: name, lessons in their order, language, text size. -->
 <script lang="ts">
 	import { groups, sum } from 'd3';
-	import { ABOUT, LANGUAGES, type Language } from '../../core/locale/languages.ts';
+	import { LANGUAGE_INFO, LANGUAGES, type Language } from '../../core/locale/languages.ts';
 	import { headOf, type CourseEntry } from '../course/catalog/site-index.ts';
 	import Icon from '../ui/icons/Icon.svelte';
 	import { useSettings } from '../page/settings/settings.svelte.ts';
@@ -22,7 +22,7 @@
 	let chapters = $derived(groups(course, ({ chapter }) => chapter?.id ?? ''));
 	let languages = $derived([
 		{ value: '' as const, text: t.anyLanguage },
-		...LANGUAGES.map((value) => ({ value, text: ABOUT[value].name, lang: value }))
+		...LANGUAGES.map((value) => ({ value, text: LANGUAGE_INFO[value].name, lang: value }))
 	]);
 
 	const titleOf = ({ languages }: CourseEntry): string => headOf({ languages }, settings.language).title;

@@ -3,12 +3,12 @@
 	import type { Snippet } from 'svelte';
 	import type { ErrorEntry } from '../../core/lesson/errors/entry.ts';
 	import type { LessonCommand } from '../../core/lesson/lesson-types.ts';
-	import type { ErrorWords } from '../../languages/en/errors.ts';
+	import type { ErrorTexts } from '../../languages/en/errors.ts';
 	import Coded from '../ui/widgets/Coded.svelte';
 
 	interface Props {
 		entry: ErrorEntry;
-		words: ErrorWords;
+		words: ErrorTexts;
 		heading: 'h3' | 'h4';
 		/** The index counts from the first command through the lines of the fix to the retry. */
 		command: Snippet<[LessonCommand, index: number]>;

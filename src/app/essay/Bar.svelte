@@ -1,13 +1,13 @@
 <!-- @component The bar above an essay: the way home, the contents, the projector, the theme and the other languages. -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
-	import type { EssayWords } from '../../languages/en/essay.ts';
-	import { ABOUT } from '../../core/locale/languages.ts';
+	import type { EssayTexts } from '../../languages/en/essay.ts';
+	import { LANGUAGE_INFO } from '../../core/locale/languages.ts';
 	import Icon from '../ui/icons/Icon.svelte';
 	import Logo from '../ui/icons/Logo.svelte';
 	import type { ShownEssay } from './shown-essay.ts';
 
-	let { essay, words, children }: { essay: ShownEssay; words: EssayWords; children: Snippet } = $props();
+	let { essay, words, children }: { essay: ShownEssay; words: EssayTexts; children: Snippet } = $props();
 </script>
 
 <header>
@@ -19,7 +19,7 @@
 		<Icon name="moon" />
 	</button>
 	{#each essay.translations as { language, page } (language)}
-		<a class="button ghost" href={page} lang={language} hreflang={language}>{ABOUT[language].name}</a>
+		<a class="button ghost" href={page} lang={language} hreflang={language}>{LANGUAGE_INFO[language].name}</a>
 	{/each}
 </header>
 

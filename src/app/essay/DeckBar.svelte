@@ -1,9 +1,9 @@
 <!-- @component The foot of the screen on a projector, and how the essay looks there: one figure, under the title of its part. -->
 <script lang="ts">
-	import type { EssayWords } from '../../languages/en/essay.ts';
+	import type { EssayTexts } from '../../languages/en/essay.ts';
 	import Icon from '../ui/icons/Icon.svelte';
 
-	let { words }: { words: EssayWords['deck'] } = $props();
+	let { words }: { words: EssayTexts['deck'] } = $props();
 </script>
 
 <nav aria-label={words.label}>

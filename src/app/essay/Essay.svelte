@@ -1,12 +1,12 @@
 <!-- @component An essay's page. Only the build renders it; early/ makes its buttons work, and start.ts its figures. -->
 <script lang="ts">
-	import type { EssayWords } from '../../languages/en/essay.ts';
+	import type { EssayTexts } from '../../languages/en/essay.ts';
 	import Bar from './Bar.svelte';
 	import DeckBar from './DeckBar.svelte';
 	import Parts from './Parts.svelte';
 	import type { ShownEssay } from './shown-essay.ts';
 
-	let { essay, words }: { essay: ShownEssay; words: EssayWords } = $props();
+	let { essay, words }: { essay: ShownEssay; words: EssayTexts } = $props();
 </script>
 
 <!-- eslint-disable svelte/no-at-html-tags -- made from Markdown that allows no HTML -->

@@ -5,7 +5,7 @@ import { differences } from '../../core/drill/patches/differences.ts';
 import { contentOf } from '../../core/drill/patches/edit-yaml.ts';
 import { patchFor, type Patch } from '../../core/drill/patches/patch.ts';
 import { CONDITION_HINTS, isSuggestion } from '../../core/drill/patches/suggestion.ts';
-import type { Standing } from '../../core/drill/standing.ts';
+import type { FinalState } from '../../core/drill/standing.ts';
 import { acceptedOf, type Assumption, type Finding, type Report } from '../../core/drill/report.ts';
 import { drill as words } from '../../languages/en/drill.ts';
 
@@ -48,7 +48,7 @@ export function entryOf(found: Finding, sources: readonly Source[], patches: rea
 }
 
 /** @param sources the files as the drill has read them */
-export function asJson(report: Report, sources: readonly Source[], now: Standing): object {
+export function asJson(report: Report, sources: readonly Source[], now: FinalState): object {
 	const changed = sources.flatMap(({ name, text }, i) => {
 		const after = now.sources[i]!.text;
 		return after === text

@@ -2,7 +2,7 @@ import { availableParallelism } from 'node:os';
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 import { drill } from '../../core/drill/drill.ts';
-import type { Share } from '../../core/drill/examine.ts';
+import type { BatchQueue } from '../../core/drill/examine.ts';
 import { withSources, type Order, type Source } from '../../core/drill/order.ts';
 import type { Progress, Report, Run } from '../../core/drill/report.ts';
 import '../../common/eager-world.ts';
@@ -59,7 +59,7 @@ class Pool {
 		};
 	}
 
-	share(sources: Source[], services: number): Share | undefined {
+	share(sources: Source[], services: number): BatchQueue | undefined {
 		const threads = Math.min(this.processors, Math.floor(services / SERVICES_PER_THREAD));
 		if (threads < 2) return undefined;
 		while (this.workers.length < threads - 1) this.workers.push(this.start());

@@ -1,6 +1,6 @@
 import { pathToFileURL } from 'node:url';
 import type { Kind } from '../../core/drill/report.ts';
-import type { Standing } from '../../core/drill/standing.ts';
+import type { FinalState } from '../../core/drill/standing.ts';
 import { entryOf } from './json.ts';
 import { pathInside, type SavedSource } from './stack-files.ts';
 
@@ -46,7 +46,7 @@ const literal = (text: string): { text: string } => ({ text: text.replace(/[{}]/
  * SARIF 2.1.0. Accepted findings are left out, because `suppressions` isn't in the subset that GitHub reads.
  * Its upload action adds the fingerprints.
  */
-export function asSarif(files: readonly SavedSource[], { findings, sources, patches }: Standing): object {
+export function asSarif(files: readonly SavedSource[], { findings, sources, patches }: FinalState): object {
 	const rules = Object.entries(RULES).map(([id, [title, text]]) => ({
 		id,
 		shortDescription: { text: title },

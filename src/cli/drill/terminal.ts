@@ -1,5 +1,5 @@
 import type { Progress } from '../../core/drill/report.ts';
-import { progressText, type Look } from '../../core/drill/terminal-report.ts';
+import { progressText, type ReportOptions } from '../../core/drill/terminal-report.ts';
 
 type Stream = Pick<NodeJS.WriteStream, 'isTTY' | 'columns' | 'write'>;
 
@@ -9,7 +9,7 @@ const CLEAR_LINE = '\r\x1b[K';
 const isScreen = ({ isTTY }: Stream): boolean => isTTY === true && process.env['TERM'] !== 'dumb';
 
 /** As in Node itself, FORCE_COLOR wins over NO_COLOR. */
-export function lookOf(stream: Stream): Look {
+export function lookOf(stream: Stream): ReportOptions {
 	const { FORCE_COLOR: force, NO_COLOR: no } = process.env;
 	return {
 		width: stream.isTTY ? stream.columns || 80 : undefined,

@@ -1,6 +1,6 @@
 // A thread that takes over some of a drill's tests.
 import { parentPort } from 'node:worker_threads';
-import { examine, hidingFor, noProgress } from '../../core/drill/examine.ts';
+import { runTests, createRedactor, initialProgress } from '../../core/drill/examine.ts';
 import type { Order } from '../../core/drill/order.ts';
 import '../../common/eager-world.ts';
 
@@ -17,7 +17,7 @@ parentPort?.on('message', ({ order: given, files, variables, next }: Job) => {
 	const order: Order = { ...given, read: (path) => files.get(path), variable: (name) => variables.get(name) };
 	let isOver = false;
 	// The main thread hides the user's values in what it gets.
-	const steps = examine(order, noProgress(order), hidingFor(order), () => ({
+	const steps = runTests(order, initialProgress(order), createRedactor(order), () => ({
 		take: () => Atomics.add(next, 0, 1),
 		give: (batch, runs) => parentPort?.postMessage([batch, runs]),
 		finished(isIdle) {

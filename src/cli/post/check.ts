@@ -3,7 +3,7 @@ import { playNow } from '../../core/lesson/run/player.ts';
 import { takeSnapshot } from '../../core/lesson/snapshot/snapshot.ts';
 import type { ServiceSummary } from '../../core/trace-events.ts';
 import type { ClusterView } from '../../core/view/cluster.ts';
-import { troubleOf } from '../../core/view/hangs.ts';
+import { diagnoseService } from '../../core/view/hangs.ts';
 import { World } from '../../common/eager-world.ts';
 import { playAction, type PlayedAction } from '../../post/play/play-action.ts';
 import { isSettled, isUpdating, SETTLING_MS } from '../../post/play/settled.ts';
@@ -93,7 +93,7 @@ const servicesOf = (view: ClusterView): ServiceSummary[] => [...(view.bestStore(
 
 /** Why a service's tasks aren't running, in Docker's words if it has any. */
 function errorOf(view: ClusterView, service: ServiceSummary): string | undefined {
-	const trouble = troubleOf(view, service);
+	const trouble = diagnoseService(view, service);
 	if (trouble && 'error' in trouble) return trouble.error;
 	if (trouble) return 'image' in trouble ? `No such image: ${trouble.image}` : 'its containers keep exiting';
 	const tasks = [...view.bestStore()!.tasks.values()].filter(({ serviceId }) => serviceId === service.id);
@@ -122,7 +122,7 @@ class Deployments {
 			const isRunning = [...this.view.bestStore()!.tasks.values()].some(
 				(task) => task.serviceId === service.id && task.state === 'running'
 			);
-			const isUnplaced = troubleOf(this.view, service)?.kind === 'placement';
+			const isUnplaced = diagnoseService(this.view, service)?.kind === 'placement';
 			const hadRun = isSame === true && known.hasRun;
 			this.services.set(service.id, {
 				service,

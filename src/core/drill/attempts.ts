@@ -1,4 +1,4 @@
-import { Copy, type Steps } from './copy.ts';
+import { SwarmCopy, type Steps } from './copy.ts';
 import { Deployment } from './deploy.ts';
 import { CannotDrill, type Order } from './order.ts';
 import { assumption, type Finding, type Report } from './report.ts';
@@ -6,14 +6,19 @@ import type { Service } from './services.ts';
 import { Setup, type Amendments } from './setup.ts';
 import { sitesNeeding } from './sites.ts';
 import type { StackFile } from './stack-file.ts';
-import type { Stage } from './stage.ts';
+import type { DeployedStack } from './stage.ts';
 
-const MOST_ATTEMPTS = 4;
+const MAX_ATTEMPTS = 4;
 const GIB = 1024 ** 3;
 
 /** Deploys the stack. If a failure may be caused by the drill's own assumptions, adjusts the setup and retries. */
-export function* deploy(order: Order, file: StackFile, services: readonly Service[], report: Report): Steps<Stage> {
-	const empty = yield* Copy.at(order.swarm, '');
+export function* deploy(
+	request: Order,
+	file: StackFile,
+	services: readonly Service[],
+	report: Report
+): Steps<DeployedStack> {
+	const empty = yield* SwarmCopy.fromRecording(request.swarm, '');
 	const store = empty.view.bestStore();
 	if (!store || !empty.view.leader()) throw new CannotDrill('swarm');
 	const nodes = [...store.nodes.values()];
@@ -32,13 +37,13 @@ export function* deploy(order: Order, file: StackFile, services: readonly Servic
 	 */
 	const badRoutes = new Map<string, Finding>();
 	for (let attempt = 1; ; attempt++) {
-		const setup = new Setup(order, file, services, store, amendments);
+		const setup = new Setup(request, file, services, store, amendments);
 		const deployment = new Deployment(setup, file, services);
 		const { run, copy } = yield* deployment.run();
 		const before = size();
 		for (const kind of ['standIns', 'unrouted'] as const)
 			for (const name of deployment.amendments[kind]) amendments[kind].add(name);
-		if (size() > before && attempt < MOST_ATTEMPTS) {
+		if (size() > before && attempt < MAX_ATTEMPTS) {
 			for (const found of run.findings)
 				if (found.cause === 'noRoute' && amendments.unrouted.has(found.service)) badRoutes.set(found.service, found);
 			continue;

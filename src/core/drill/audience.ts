@@ -1,7 +1,7 @@
 import type { VisitFailure } from '../trace-events.ts';
 import { STREAMS_MAX } from '../world/outside/visitors-order.ts';
 import { shellQuote } from '../formats/shell-quote.ts';
-import type { Copy, Steps } from './copy.ts';
+import type { SwarmCopy, Steps } from './copy.ts';
 import type { Visits } from './report.ts';
 import type { Site } from './sites.ts';
 
@@ -12,19 +12,19 @@ export interface Visit {
 	failure: VisitFailure | undefined;
 }
 
-const STRIP = 24;
+const STRIP_INTERVALS = 24;
 const TIMEOUT_MS = 3000;
 /** Number of consecutive successful requests after which a site counts as working. */
-const IN_A_ROW = 3;
+const REQUIRED_SUCCESSES = 3;
 
 /** Sends simulated visitors to sites during one test, and records the results of their requests. */
-export class Audience {
+export class TrafficMonitor {
 	readonly visits: Visit[] = [];
 	private readonly from: number;
 	private readonly stopListening: () => void;
 
 	private constructor(
-		private readonly copy: Copy,
+		private readonly copy: SwarmCopy,
 		readonly sites: readonly Site[]
 	) {
 		this.from = copy.now;
@@ -34,21 +34,21 @@ export class Audience {
 		});
 	}
 
-	static *invite(copy: Copy, wanted: readonly Site[], everyMs: number): Steps<Audience> {
+	static *start(copy: SwarmCopy, wanted: readonly Site[], everyMs: number): Steps<TrafficMonitor> {
 		const sites = wanted.slice(0, STREAMS_MAX);
 		const lines = sites.map(
 			({ address }) => `visitors ${shellQuote(address)} --every ${everyMs}ms --timeout ${TIMEOUT_MS / 1000}s`
 		);
 		if (copy.view.visitors.size > 0 && [...copy.view.visitors.values()].some(({ everyMs }) => everyMs > 0))
 			lines.unshift('visitors off');
-		const audience = new Audience(copy, sites);
+		const traffic = new TrafficMonitor(copy, sites);
 		if (lines.length > 0) yield* copy.run(lines.join('; '));
-		return audience;
+		return traffic;
 	}
 
 	isServed({ address }: Site): boolean {
 		const last = this.lastAt(address);
-		return last.length === IN_A_ROW && last.every(({ failure }) => !failure);
+		return last.length === REQUIRED_SUCCESSES && last.every(({ failure }) => !failure);
 	}
 
 	/** Waits up to `limitMs` for all sites to serve requests again. Returns true if they do. */
@@ -60,7 +60,7 @@ export class Audience {
 	 * Waits for one more request to each site. If a site is behind a proxy, also waits up to `proxyMs` for the proxy to
 	 * pick up changes.
 	 */
-	*lookAgain(proxyMs: number): Steps<void> {
+	*recheck(proxyMs: number): Steps<void> {
 		const { now } = this.copy;
 		const hasCome = ({ address }: Site): boolean =>
 			this.visits.some((visit) => visit.address === address && visit.t >= now);
@@ -73,7 +73,7 @@ export class Audience {
 	}
 
 	private lastAt(address: string): Visit[] {
-		return this.visits.filter((visit) => visit.address === address).slice(-IN_A_ROW);
+		return this.visits.filter((visit) => visit.address === address).slice(-REQUIRED_SUCCESSES);
 	}
 
 	/**
@@ -87,9 +87,9 @@ export class Audience {
 	summary(sites = this.sites): Visits {
 		const visits = this.visits.filter((visit) => sites.some(({ address }) => address === visit.address));
 		const failed = visits.filter(({ failure }) => failure);
-		const length = Math.min(STRIP, visits.length);
-		const stretchMs = (this.copy.now + 1 - this.from) / length;
-		const bad = new Set(failed.map(({ t }) => Math.floor(Math.max(0, t - this.from) / stretchMs)));
+		const length = Math.min(STRIP_INTERVALS, visits.length);
+		const intervalMs = (this.copy.now + 1 - this.from) / length;
+		const bad = new Set(failed.map(({ t }) => Math.floor(Math.max(0, t - this.from) / intervalMs)));
 		const strip = Array.from({ length }, (_, i) => bad.has(i));
 		return { served: visits.length - failed.length, failed: failed.length, strip };
 	}

@@ -1,7 +1,7 @@
 import { capabilitiesToAdd } from '../images/catalog/capabilities.ts';
 import type { TaskSummary } from '../trace-events.ts';
-import type { Copy, Steps } from './copy.ts';
-import { resting } from './resting.ts';
+import type { SwarmCopy, Steps } from './copy.ts';
+import { withAssumptions } from './resting.ts';
 import { finding, type Finding } from './report.ts';
 import type { Service } from './services.ts';
 import type { Setup } from './setup.ts';
@@ -10,8 +10,8 @@ import type { Setup } from './setup.ts';
  * Returns a finding about `cap_drop` if the service drops capabilities that its image needs, and the task's log shows a
  * permission error.
  */
-export function* lackingCapabilities(
-	copy: Copy,
+export function* checkCapabilities(
+	copy: SwarmCopy,
 	setup: Setup,
 	{ name, config, data }: Service,
 	task: TaskSummary | undefined
@@ -30,5 +30,5 @@ export function* lackingCapabilities(
 	const isOurFolder =
 		detail.includes('chown') && !/SET[UG]ID/.test(facts.name) && data.some(({ type }) => type === 'bind');
 	const folders = setup.assumptions.filter(({ guess }) => isOurFolder && guess === 'path');
-	return resting(finding('noCapability', 'error', setup.file.lineOf(name, 'cap_drop'), facts), folders);
+	return withAssumptions(finding('noCapability', 'error', setup.file.lineOf(name, 'cap_drop'), facts), folders);
 }

@@ -9,9 +9,9 @@ import type { World } from '../world/world.ts';
 import { DRILL_LIMITS } from './limits.ts';
 import { CannotDrill, type Source } from './order.ts';
 import { blueprintOf } from './own-swarm.ts';
-import { rememberedDrill, type Drilling } from './remembered.ts';
+import { cachedDrill, type RunningDrill } from './remembered.ts';
 import { hasErrors, type Report } from './report.ts';
-import { standingOf } from './standing.ts';
+import { finalStateOf } from './standing.ts';
 import { reportText } from './terminal-report.ts';
 import { unifiedDiff } from './unified-diff.ts';
 
@@ -35,14 +35,14 @@ const STEPS_PER_MS = 3;
 const CLEAR_LINE = '\r\x1b[K';
 
 /** The result of running `swarmlab drill` on a simulated machine, for the page to display. */
-export interface Drilled extends FilePlace {
+export interface DrillResult extends FilePlace {
 	at: number;
 	source: Source;
 	report: Report;
 }
 
-const lastDrills = new WeakMap<Sim, Drilled>();
-export const lastDrill = (sim: Sim): Drilled | undefined => lastDrills.get(sim);
+const lastDrills = new WeakMap<Sim, DrillResult>();
+export const lastDrill = (sim: Sim): DrillResult | undefined => lastDrills.get(sim);
 
 /** Runs `swarmlab drill` on a simulated machine, and returns its exit code. */
 export function* drillCommand(sys: Sys, world: World): Process<number> {
@@ -67,7 +67,7 @@ export function* drillCommand(sys: Sys, world: World): Process<number> {
 		read: (beside: string) => textAt(absolutePath(parentPath(path), beside)),
 		variable: (variable: string) => sys.env.get(variable)
 	};
-	const report = yield* follow(sys, rememberedDrill(request, yield* blueprintOf(world, text)));
+	const report = yield* runWithProgress(sys, cachedDrill(request, yield* blueprintOf(world, text)));
 	if (report instanceof CannotDrill) return yield* fail(sys, words.cannot[report.why](DRILL_LIMITS));
 	const source = { name, text };
 	lastDrills.set(world.sim, { machine: hostname, path, at: world.sim.now, source, report });
@@ -84,17 +84,17 @@ export function* drillCommand(sys: Sys, world: World): Process<number> {
 		if (refusal) return yield* fail(sys, `can't write ${name}: ${refusal.text}`);
 	}
 	const width = sys.terminal(has('--diff') ? 2 : 1)?.columns;
-	const look = {
+	const options = {
 		width,
 		isColored: width !== undefined && !sys.env.get('NO_COLOR'),
 		isVerbose: has('--verbose'),
 		isFixed
 	};
 	// Replace dim text with grey, because dim has too little contrast in the page's terminal.
-	const printed = reportText(report, [source], look).replaceAll('\x1b[2m', '\x1b[90m');
+	const printed = reportText(report, [source], options).replaceAll('\x1b[2m', '\x1b[90m');
 	yield* (has('--diff') ? sys.stderr : sys.stdout).write(printed);
 	if (has('--diff') && patched) yield* sys.stdout.write(unifiedDiff([source], patched.sources));
-	return hasErrors(standingOf(report, [source], isFixed).findings) ? 1 : 0;
+	return hasErrors(finalStateOf(report, [source], isFixed).findings) ? 1 : 0;
 }
 
 function* fail(sys: Sys, message: string): Process<number> {
@@ -103,14 +103,14 @@ function* fail(sys: Sys, message: string): Process<number> {
 }
 
 /** Runs a drill step by step in virtual time, and shows its progress if stderr is a terminal. */
-function* follow(sys: Sys, drilling: Drilling): Process<Report | CannotDrill> {
+function* runWithProgress(sys: Sys, drilling: RunningDrill): Process<Report | CannotDrill> {
 	const { sim } = sys.machine;
 	const end = sim.now + DRILL_MS;
 	const terminal = sys.terminal(2);
 	for (let count = 0, shown = ''; ; count++) {
 		// Run each step from a timer. Otherwise, the simulations that the drill creates would count against this process's
 		// limits.
-		const next = new Deferred<ReturnType<Drilling['next']>>();
+		const next = new Deferred<ReturnType<RunningDrill['next']>>();
 		const timer = sim.after(count % STEPS_PER_MS === 0 ? 1 : 0, () => next.resolve(drilling.next()));
 		try {
 			const { done, value } = yield* next.wait();

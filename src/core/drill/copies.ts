@@ -1,14 +1,14 @@
 // Checks whether a service's tasks share their data or each have a separate copy.
 import type { TaskSummary } from '../trace-events.ts';
 import { isWanted } from '../view/task-states.ts';
-import type { Copy } from './copy.ts';
+import type { SwarmCopy } from './copy.ts';
 import { lineOfMount, nameOfMount } from './data.ts';
 import { finding, type Finding } from './report.ts';
 import type { DataMount, Service } from './services.ts';
 import type { StackFile } from './stack-file.ts';
 
 /** Returns a key for the storage behind a task's mount. Two tasks get the same key if they see the same files. */
-function placeOf(copy: Copy, service: Service, mount: DataMount, task: TaskSummary): string {
+function storageKey(copy: SwarmCopy, service: Service, mount: DataMount, task: TaskSummary): string {
 	if (mount.type === 'anonymous') return task.id;
 	const owner = mount.isPerTask ? task.name : '';
 	return `${service.shared.includes(mount) ? '' : copy.nodeOf(task)} ${mount.source} ${owner}`;
@@ -22,7 +22,7 @@ const databaseFiles = ({ image, data, shared }: Service): DataMount[] =>
  * Reports services whose replicas have separate copies of their data, and database files that more than one server
  * opens.
  */
-export function checkCopies(copy: Copy, file: StackFile, services: readonly Service[]): Finding[] {
+export function checkDataCopies(copy: SwarmCopy, file: StackFile, services: readonly Service[]): Finding[] {
 	const opened = new Map<string, string>();
 	return services.flatMap((service): Finding[] => {
 		const { name, data, image, mayReplicate } = service;
@@ -33,7 +33,7 @@ export function checkCopies(copy: Copy, file: StackFile, services: readonly Serv
 		const tasks = [...new Map(placed.map((task) => [task.name, task])).values()];
 		for (const mount of databaseFiles(service))
 			for (const task of tasks) {
-				const place = placeOf(copy, service, mount, task);
+				const place = storageKey(copy, service, mount, task);
 				const other = opened.get(`${image.database} ${place}`);
 				opened.set(`${image.database} ${place}`, name);
 				if (other === undefined) continue;
@@ -41,7 +41,7 @@ export function checkCopies(copy: Copy, file: StackFile, services: readonly Serv
 				return [finding('sameFiles', mount.matters ? 'error' : 'warning', lineOfMount(file, service, mount), facts)];
 			}
 		const countOf = (mount: DataMount): number =>
-			new Set(copy.running(name).map((task) => placeOf(copy, service, mount, task))).size;
+			new Set(copy.running(name).map((task) => storageKey(copy, service, mount, task))).size;
 		const split = data.filter((mount) => (mount.matters || (image.database && mount.isCertain)) && countOf(mount) > 1);
 		const mount = split.find(({ isCertain }) => isCertain) ?? split[0];
 		if (!mount) return [];
@@ -56,7 +56,7 @@ export function checkCopies(copy: Copy, file: StackFile, services: readonly Serv
  * Watches for a new database task that starts while the old task still has the same files open.
  * @returns a function that stops watching and returns the findings
  */
-export function watchOverlap(copy: Copy, file: StackFile, service: Service): () => Finding[] {
+export function watchOverlap(copy: SwarmCopy, file: StackFile, service: Service): () => Finding[] {
 	const { name } = service;
 	const mounts = databaseFiles(service);
 	let found: Finding[] = [];
@@ -64,7 +64,7 @@ export function watchOverlap(copy: Copy, file: StackFile, service: Service): () 
 		if (type !== 'container' && type !== 'task.state') return;
 		for (const mount of mounts) {
 			const live = copy.tasks(name).filter((task) => copy.containerOf(task)?.state === 'running');
-			if (new Set(live.map((task) => `${task.name} ${placeOf(copy, service, mount, task)}`)).size === live.length)
+			if (new Set(live.map((task) => `${task.name} ${storageKey(copy, service, mount, task)}`)).size === live.length)
 				continue;
 			// For Redis this is only a warning, because an overlap only loses the most recent writes.
 			const level = mount.matters && service.image.database !== 'redis' ? 'error' : 'warning';

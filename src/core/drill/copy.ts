@@ -13,7 +13,7 @@ export const TICK_MS = 500;
 const COMMAND_MS = 120_000;
 
 /** A disposable copy of the swarm to run tests on. Every action is recorded, so that the test can be replayed. */
-export class Copy {
+export class SwarmCopy {
 	readonly view: ClusterView;
 	/** Name of the machine on which commands run by default. */
 	manager = '';
@@ -26,8 +26,8 @@ export class Copy {
 	}
 
 	/** Creates a swarm by replaying `recording` to its end. */
-	static *at(recording: Recording, stack: string): Steps<Copy> {
-		const copy = new Copy(new World(recording), stack);
+	static *fromRecording(recording: Recording, stack: string): Steps<SwarmCopy> {
+		const copy = new SwarmCopy(new World(recording), stack);
 		yield* copy.wait(recording.end - copy.now);
 		const { view } = copy;
 		copy.manager = view.managers().find((name) => view.rafts.get(name)?.role !== 'stopped') ?? '';

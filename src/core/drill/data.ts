@@ -1,7 +1,7 @@
 import { absolutePath } from '../sim/files.ts';
 import type { TaskSummary } from '../trace-events.ts';
 import { shellQuote } from '../formats/shell-quote.ts';
-import type { Copy, Steps } from './copy.ts';
+import type { SwarmCopy, Steps } from './copy.ts';
 import { finding, type Finding } from './report.ts';
 import { sourcesIn, type DataMount, type Service } from './services.ts';
 import type { StackFile } from './stack-file.ts';
@@ -25,13 +25,13 @@ export function nameOfMount({ config: { volumes = [] }, written }: Service, moun
  * Detects data loss: writes a marker file to each of a service's data mounts, and later looks for it in the replacement
  * tasks.
  */
-export class Marks {
+export class DataMarkers {
 	/** Maps the name of each marked task to its node. */
 	private readonly nodes = new Map<string, string>();
 	private readonly text: string;
 
 	constructor(
-		private readonly copy: Copy,
+		private readonly copy: SwarmCopy,
 		private readonly service: Service
 	) {
 		this.text = `The drill left this here after ${copy.now} ms.\n`;
@@ -81,14 +81,14 @@ export class Marks {
 }
 
 /** Writes sample data to a database, so that the diagrams show where its data is. This doesn't affect the findings. */
-export function* fillDatabase(copy: Copy, service: Service): Steps<void> {
+export function* seedDatabase(copy: SwarmCopy, service: Service): Steps<void> {
 	const [task] = copy.running(service.name);
-	const line = service.data.length > 0 ? fillingOf(service) : undefined;
+	const line = service.data.length > 0 ? seedCommand(service) : undefined;
 	if (task && line !== undefined)
 		yield* copy.run(`docker exec ${task.containerId.slice(0, 12)} sh -c ${shellQuote(line)}`, copy.nodeOf(task));
 }
 
-function fillingOf({ image, config: { environment } }: Service): string | undefined {
+function seedCommand({ image, config: { environment } }: Service): string | undefined {
 	const table = "'create table drill (n int)'";
 	if (image.database === 'redis') return 'redis-cli set drill 1 && redis-cli save';
 	if (image.database === 'postgres') return `psql -U "\${POSTGRES_USER:-postgres}" -d postgres -c ${table}`;

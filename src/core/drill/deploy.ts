@@ -1,13 +1,13 @@
 import type { TaskSummary } from '../trace-events.ts';
 import { visitReason } from '../view/explain/visit-reason.ts';
 import { STREAMS_MAX } from '../world/outside/visitors-order.ts';
-import { Audience } from './audience.ts';
-import { lackingCapabilities } from './capabilities.ts';
-import { checkCopies } from './copies.ts';
-import { Copy, type Steps } from './copy.ts';
-import { fillDatabase } from './data.ts';
-import { doubted, variablesIn } from './doubts.ts';
-import { awayFromHome, sendHome } from './homes.ts';
+import { TrafficMonitor } from './audience.ts';
+import { checkCapabilities } from './capabilities.ts';
+import { checkDataCopies } from './copies.ts';
+import { SwarmCopy, type Steps } from './copy.ts';
+import { seedDatabase } from './data.ts';
+import { attachAssumptions, variablesIn } from './doubts.ts';
+import { checkDataNodes, moveToDataNodes } from './homes.ts';
 import { assumption, finding, outcome, type Assumption, type Cause, type Finding, type Run } from './report.ts';
 import { settingsOf } from './roles.ts';
 import { checkOf, networksOf, type Service } from './services.ts';
@@ -19,7 +19,7 @@ import { MADE_UP, type StackFile } from './stack-file.ts';
 /** How long a task must run to count as up. A program that exits by itself usually does so within this time. */
 const STEADY_MS = 8000;
 /** How long to wait for a site to respond. Must be longer than the 15 seconds between Traefik's polls for services. */
-const ANSWER_MS = 20_000;
+const RESPONSE_TIMEOUT_MS = 20_000;
 const UNREACHABLE = /host|resolve|connect|ENOTFOUND|EAI_AGAIN|getaddrinfo|bad address|error: 50\d/i;
 
 /** The drill's first test: deploys the stack, waits for it to start, and finds the addresses that serve pages. */
@@ -31,7 +31,7 @@ export class Deployment {
 	readonly findings: Finding[] = [];
 	/** Setup changes for the next attempt, for failures that the drill's own assumptions may have caused. */
 	readonly amendments: Amendments = { standIns: new Set(), unrouted: new Set() };
-	private audience: Audience | undefined;
+	private traffic: TrafficMonitor | undefined;
 
 	constructor(
 		private readonly setup: Setup,
@@ -39,28 +39,28 @@ export class Deployment {
 		private readonly services: readonly Service[]
 	) {}
 
-	*run(): Steps<{ run: Run; copy: Copy }> {
+	*run(): Steps<{ run: Run; copy: SwarmCopy }> {
 		const { setup, services, findings } = this;
-		const copy = yield* Copy.at(setup.swarm, setup.stack);
+		const copy = yield* SwarmCopy.fromRecording(setup.swarm, setup.stack);
 		for (const { machine, path, text } of setup.files) copy.world.writeFile(machine || copy.manager, path, text);
 		for (const { machine, line } of setup.commands) yield* copy.run(line, machine || copy.manager);
 		const from = copy.now;
 		const { code, stderr } = yield* copy.run(`cd; ${setup.deploy}`);
 		if (code === 0) {
-			yield* sendHome(copy, services, setup.order.homes);
-			const standings = yield* settle(copy, services, STEADY_MS);
-			this.up = services.filter((service) => standings.get(service) === 'up');
+			yield* moveToDataNodes(copy, services, setup.request.homes);
+			const statuses = yield* settle(copy, services, STEADY_MS);
+			this.up = services.filter((service) => statuses.get(service) === 'up');
 			for (const service of services)
-				if (!['up', 'done'].includes(standings.get(service)!)) findings.push(yield* this.whyNotUp(copy, service));
-			findings.push(...awayFromHome(copy, this.file, this.up, setup.order.homes));
-			findings.push(...checkCopies(copy, this.file, services));
+				if (!['up', 'done'].includes(statuses.get(service)!)) findings.push(yield* this.whyNotUp(copy, service));
+			findings.push(...checkDataNodes(copy, this.file, this.up, setup.request.homes));
+			findings.push(...checkDataCopies(copy, this.file, services));
 		} else findings.push(this.refusal(copy, stderr));
 		const tasks = this.up.flatMap(({ name }) => copy.running(name));
 		const seconds = Math.round((Math.max(from, ...tasks.map(({ stateAt }) => stateAt)) - from) / 1000);
 		if (this.amendments.standIns.size === 0) yield* this.findSites(copy);
-		const visits = this.audience?.summary(this.sites) ?? { served: 0, failed: 0, strip: [] };
-		if (this.audience?.sites.length) yield* copy.run('visitors off');
-		for (const service of this.up) if (!setup.standIns.has(service.name)) yield* fillDatabase(copy, service);
+		const visits = this.traffic?.summary(this.sites) ?? { served: 0, failed: 0, strip: [] };
+		if (this.traffic?.sites.length) yield* copy.run('visitors off');
+		for (const service of this.up) if (!setup.standIns.has(service.name)) yield* seedDatabase(copy, service);
 		const started = findings.some(({ kind }) => kind === 'never-starts')
 			? undefined
 			: outcome('started', { count: tasks.length, seconds });
@@ -71,7 +71,7 @@ export class Deployment {
 				type: 'deploy',
 				service: '',
 				outcome: started,
-				findings: doubted(setup, [...findings, ...setup.averted]),
+				findings: attachAssumptions(setup, [...findings, ...setup.averted]),
 				visits,
 				recording,
 				from
@@ -79,14 +79,14 @@ export class Deployment {
 		};
 	}
 
-	private refusal(copy: Copy, stderr: string): Finding {
+	private refusal(copy: SwarmCopy, stderr: string): Finding {
 		const detail = lastLine(stderr);
 		const name = this.services.find((service) => detail.includes(`service ${copy.nameOf(service.name)}:`))?.name ?? '';
 		const keys = /\bport\b/.test(detail) ? 'ports' : /constraint|key '|value '/.test(detail) ? 'deploy.placement' : '';
 		return finding('refused', 'error', this.file.lineOf(name, keys), { service: name, detail });
 	}
 
-	private *whyNotUp(copy: Copy, service: Service): Steps<Finding> {
+	private *whyNotUp(copy: SwarmCopy, service: Service): Steps<Finding> {
 		const { name, image } = service;
 		const tasks = copy.tasks(name);
 		const count = copy.running(name).length;
@@ -109,10 +109,10 @@ export class Deployment {
 		if (/No such image|pull access|manifest/.test(err)) return found('noImage', 'image', err);
 		const isUnhealthy = copy.isUnhealthy(failed);
 		const output = /non-zero exit|^$/.test(err) ? yield* outputOf(copy, failed, isUnhealthy) : err;
-		const lacking = yield* lackingCapabilities(copy, this.setup, service, failed);
+		const lacking = yield* checkCapabilities(copy, this.setup, service, failed);
 		if (lacking) return lacking;
 		const isKilled = !isUnhealthy && err.includes('(137)');
-		if (!isKilled && this.isOurFault(service, output, isUnhealthy) && !this.setup.standIns.has(name))
+		if (!isKilled && this.mayBeDrillArtifact(service, output, isUnhealthy) && !this.setup.standIns.has(name))
 			this.amendments.standIns.add(name);
 		const command = service.config.command ? 'command' : service.config.entrypoint ? 'entrypoint' : '';
 		if (isUnhealthy) return found('unhealthy', checkOf(service) === '' ? 'image' : 'healthcheck', lastLine(output));
@@ -120,14 +120,14 @@ export class Deployment {
 		if (failed.state === 'complete') return found('ends', command);
 		if (!err.includes('non-zero exit')) return found('rejected', /mount|volume/.test(err) ? 'volumes' : command, err);
 		const keys = image.needs.length > 0 && 'environment' in service.written ? 'environment' : command;
-		return { ...found('exits', keys, telling(output)), count: Number(/\((\d+)\)/.exec(err)?.[1]) };
+		return { ...found('exits', keys, errorLineOf(output)), count: Number(/\((\d+)\)/.exec(err)?.[1]) };
 	}
 
 	/**
 	 * Returns true if the failure may be caused by one of the drill's assumptions, or by a feature that Swarmlab doesn't
 	 * simulate.
 	 */
-	private isOurFault(service: Service, output: string, isUnhealthy: boolean): boolean {
+	private mayBeDrillArtifact(service: Service, output: string, isUnhealthy: boolean): boolean {
 		const { name, image, config } = service;
 		const { madeUp, values } = this.file.variables;
 		if (/does not simulate|doesn't simulate/.test(output)) return true;
@@ -142,7 +142,7 @@ export class Deployment {
 		const lacksSetting = image.needs.some((names) => !names.some((one) => config.environment?.has(one)));
 		const keys = ['image', 'command', 'entrypoint', 'healthcheck.test', 'user', 'environment'];
 		if (!lacksSetting && variablesIn(this.file, name, ...keys).length > 0) return true;
-		if (UNREACHABLE.test(output) && this.lacksOther(service, output)) return true;
+		if (UNREACHABLE.test(output) && this.lacksDependency(service, output)) return true;
 		// A permission error on a bind mount may be the drill's fault, because it copies files without their owners and
 		// modes.
 		const binds = (config.volumes ?? []).filter(({ type }) => type === 'bind');
@@ -157,7 +157,7 @@ export class Deployment {
 	 * Returns true if the service seems to depend on another service that didn't start, was replaced by a stand-in image,
 	 * or is outside the stack.
 	 */
-	private lacksOther(service: Service, output: string): boolean {
+	private lacksDependency(service: Service, output: string): boolean {
 		const settings = settingsOf(service.config);
 		const words = new Set(`${output} ${settings}`.split(/[^\w-]+/));
 		const isLacking = (other: Service): boolean =>
@@ -170,7 +170,7 @@ export class Deployment {
 		);
 	}
 
-	private *findSites(copy: Copy): Steps<void> {
+	private *findSites(copy: SwarmCopy): Steps<void> {
 		const { setup, up } = this;
 		const proxies = up.filter(({ name, image }) => image.isTraefik && !setup.standIns.has(name));
 		const candidates = up.map((service) => {
@@ -184,7 +184,7 @@ export class Deployment {
 		// `[emerg]` counts, since Apache logs permission errors but still works.
 		for (const { service, sites } of candidates) {
 			if (sites.length > 0 || !service.image.isWeb) continue;
-			const lacking = yield* lackingCapabilities(copy, setup, service, copy.running(service.name)[0]);
+			const lacking = yield* checkCapabilities(copy, setup, service, copy.running(service.name)[0]);
 			if (lacking?.detail.includes('[emerg]')) this.findings.push(lacking);
 		}
 		const open = candidates.filter(({ sites }) => sites.length > 0);
@@ -192,28 +192,31 @@ export class Deployment {
 			const batch: typeof open = [];
 			while (open[0] && [...batch, open[0]].flatMap(({ sites }) => sites).length <= STREAMS_MAX)
 				batch.push(open.shift()!);
-			const audience = yield* Audience.invite(
+			const traffic = yield* TrafficMonitor.start(
 				copy,
 				batch.flatMap(({ sites }) => sites),
 				1000
 			);
-			this.audience = audience;
-			yield* copy.until(() => batch.every(({ sites }) => sites.some((site) => audience.isServed(site))), ANSWER_MS);
-			audience.close();
+			this.traffic = traffic;
+			yield* copy.until(
+				() => batch.every(({ sites }) => sites.some((site) => traffic.isServed(site))),
+				RESPONSE_TIMEOUT_MS
+			);
+			traffic.close();
 			for (const { service, sites } of batch) {
-				const site = sites.find((one) => audience.isServed(one));
+				const site = sites.find((one) => traffic.isServed(one));
 				const callsOthers = service.image.knows === 'program' && !setup.standIns.has(service.name);
 				if (site) this.sites.push({ ...site, callsOthers });
 				else {
-					const lacking = yield* lackingCapabilities(copy, setup, service, copy.running(service.name)[0]);
+					const lacking = yield* checkCapabilities(copy, setup, service, copy.running(service.name)[0]);
 					if (lacking) this.findings.push(lacking);
-					else this.noAnswer(service, sites[0]!, audience);
+					else this.noAnswer(service, sites[0]!, traffic);
 				}
 			}
 		}
 	}
 
-	private noAnswer(service: Service, { address, proxy }: Site, { visits }: Audience): void {
+	private noAnswer(service: Service, { address, proxy }: Site, { visits }: TrafficMonitor): void {
 		const { setup, amendments, file } = this;
 		const { name, image } = service;
 		const failure = visits.findLast((visit) => visit.address === address && visit.failure)?.failure;
@@ -251,7 +254,7 @@ export function whyWaiting(message: string, otherwise: Cause): [Cause, keys: str
 }
 
 /** Returns the output of the task's health check if `isUnhealthy`, and otherwise the end of its container's log. */
-export function* outputOf(copy: Copy, task: TaskSummary, isUnhealthy: boolean): Steps<string> {
+export function* outputOf(copy: SwarmCopy, task: TaskSummary, isUnhealthy: boolean): Steps<string> {
 	const id = task.containerId.slice(0, 12);
 	const line = isUnhealthy
 		? `docker inspect --format '{{range .State.Health.Log}}{{println .Output}}{{end}}' ${id}`
@@ -264,5 +267,5 @@ const linesOf = (text: string): string[] => text.split('\n').flatMap((line) => l
 const lastLine = (text: string): string => linesOf(text).at(-1) ?? '';
 
 /** Returns the first log line that looks like an error, or else the last line. */
-const telling = (log: string): string =>
+const errorLineOf = (log: string): string =>
 	linesOf(log).find((line) => /error|fatal|emerg|alert|can't/i.test(line)) ?? lastLine(log);

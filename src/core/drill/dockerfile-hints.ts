@@ -18,7 +18,7 @@ import { valueAt } from './parts.ts';
  * Reads hints from the `HEALTHCHECK`, `EXPOSE` and `VOLUME` instructions of a service's Dockerfile. Returns no hints if
  * the file is missing or invalid; the report then lists the image as unknown.
  */
-export function dockerfileHints(build: Yaml, order: Order): Hints {
+export function dockerfileHints(build: Yaml, request: Order): Hints {
 	const setting = (key: string, otherwise: string): string => {
 		const value = valueAt(build, [key]);
 		return typeof value === 'string' && value !== '' ? value : otherwise;
@@ -26,7 +26,7 @@ export function dockerfileHints(build: Yaml, order: Order): Hints {
 	const context = typeof build === 'string' ? build : setting('context', '.');
 	if (/^(\w+:\/\/|git@)/.test(context)) return {};
 	const name = setting('dockerfile', 'Dockerfile');
-	const text = order.read(name.startsWith('/') ? name : `${context.replace(/\/$/, '')}/${name}`);
+	const text = request.read(name.startsWith('/') ? name : `${context.replace(/\/$/, '')}/${name}`);
 	const dockerfile = text && unlessRefused(() => parseDockerfile(text, { isBuildKit: true, isNew: true }));
 	if (!dockerfile) return {};
 	const images = imagesOf(dockerfile, argsOf(valueAt(build, ['args'])));

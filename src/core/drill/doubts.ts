@@ -1,10 +1,10 @@
-import type { Assumption, Cause, Finding, Guess } from './report.ts';
-import { madeUpIn, resting } from './resting.ts';
+import type { Assumption, Cause, Finding, AssumptionKind } from './report.ts';
+import { madeUpIn, withAssumptions } from './resting.ts';
 import type { Service } from './services.ts';
 import type { Setup } from './setup.ts';
 import type { StackFile } from './stack-file.ts';
 
-const STAND_INS: readonly Guess[] = ['unknownImage', 'unknownJob', 'cannotRun'];
+const STAND_INS: readonly AssumptionKind[] = ['unknownImage', 'unknownJob', 'cannotRun'];
 
 /**
  * Returns the assumptions for the made-up variables used under the given keys of a service. If `service` is '',
@@ -20,14 +20,14 @@ export const standInOf = ({ assumptions }: Setup, name: string): Assumption[] =>
 	assumptions.filter(({ guess, service }) => service === name && STAND_INS.includes(guess));
 
 /** Returns the findings, each annotated with the assumptions that it depends on. */
-export const doubted = (setup: Setup, findings: readonly Finding[]): Finding[] =>
+export const attachAssumptions = (setup: Setup, findings: readonly Finding[]): Finding[] =>
 	findings.map((found) => {
 		const service = setup.services.find(({ name }) => name === found.service);
-		if (service) return resting(found, guessesBehind(found, service, setup));
-		return found.cause === 'refused' ? resting(found, variablesIn(setup.file, '')) : found;
+		if (service) return withAssumptions(found, assumptionsBehind(found, service, setup));
+		return found.cause === 'refused' ? withAssumptions(found, variablesIn(setup.file, '')) : found;
 	});
 
-function guessesBehind(found: Finding, service: Service, setup: Setup): Assumption[] {
+function assumptionsBehind(found: Finding, service: Service, setup: Setup): Assumption[] {
 	const { name, hints, config, image, isGlobal, mayReplicate } = service;
 	const variables = (...keys: string[]): Assumption[] => variablesIn(setup.file, name, ...keys);
 	const standIn = standInOf(setup, name);

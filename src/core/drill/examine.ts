@@ -1,18 +1,18 @@
 import { eraOf } from '../era/eras.ts';
 import { deploy } from './attempts.ts';
 import type { Steps } from './copy.ts';
-import { Hiding } from './hiding.ts';
+import { Redactor } from './hiding.ts';
 import { whyAccepted } from './hints.ts';
 import { CannotDrill, sourcesOf, type Order, type Source } from './order.ts';
-import { openConditions } from './patches/conditions.ts';
+import { unmetConditions } from './patches/conditions.ts';
 import { batchesOf, isStuck } from './plan.ts';
 import type { Assumption, Progress, Run } from './report.ts';
 import { servicesOf } from './services.ts';
 import { readStackFile } from './stack-file.ts';
-import type { Stage } from './stage.ts';
+import type { DeployedStack } from './stage.ts';
 
 /** Distributes batches of tests among threads. Each thread deploys its own copy of the stack. */
-export interface Share {
+export interface BatchQueue {
 	/** Claims the next batch and returns its zero-based index. */
 	take(): number;
 	/** Publishes the results of a finished batch. */
@@ -28,13 +28,13 @@ export interface Share {
  * Starts other threads on a stack and returns their shared queue, or undefined if using threads isn't worth the
  * overhead.
  */
-export type Threads = (sources: Source[], services: number) => Share | undefined;
+export type Threads = (sources: Source[], services: number) => BatchQueue | undefined;
 
 const TESTS_PER_SERVICE = 3;
 
 const isSwarm = ({ guess }: Assumption): boolean => guess === 'swarm';
 
-export const noProgress = ({ swarm: { era } }: Order): Progress => ({
+export const initialProgress = ({ swarm: { era } }: Order): Progress => ({
 	report: {
 		swarm: { managers: 0, workers: 0, cpus: 0, memory: 0, era },
 		runs: [],
@@ -46,9 +46,9 @@ export const noProgress = ({ swarm: { era } }: Order): Progress => ({
 	total: 1
 });
 
-export const hidingFor = (order: Order): Hiding =>
-	new Hiding(
-		sourcesOf(order)
+export const createRedactor = (request: Order): Redactor =>
+	new Redactor(
+		sourcesOf(request)
 			.map(({ text }) => text)
 			.join('\n')
 	);
@@ -58,28 +58,28 @@ export const hidingFor = (order: Order): Hiding =>
  * @returns the deployed stack, or undefined if Docker rejects the file
  * @throws CannotDrill if the stack exceeds a limit or the swarm can't deploy stacks
  */
-export function* examine(
-	order: Order,
+export function* runTests(
+	request: Order,
 	progress: Progress,
-	hiding: Hiding,
+	redactor: Redactor,
 	threads?: Threads
-): Steps<Stage | undefined> {
+): Steps<DeployedStack | undefined> {
 	const { report } = progress;
-	const era = eraOf(order.swarm.client ?? order.swarm.era);
+	const era = eraOf(request.swarm.client ?? request.swarm.era);
 	if (era.commandLine === 'mflag') throw new CannotDrill('swarm');
-	const { file, findings } = readStackFile(order, era, hiding);
+	const { file, findings } = readStackFile(request, era, redactor);
 	report.fileFindings.push(...findings);
 	if (!file) return undefined;
-	const all = servicesOf(file, order.read);
+	const all = servicesOf(file, request.read);
 	progress.total = 2 + TESTS_PER_SERVICE * all.length;
-	const share = threads?.(sourcesOf(order), all.length);
-	const stage = yield* deploy(order, file, all, report);
+	const queue = threads?.(sourcesOf(request), all.length);
+	const stage = yield* deploy(request, file, all, report);
 	const deployment = [...report.runs];
 	const batches = batchesOf(stage);
 	const results = new Map<number, Run[]>();
 
 	const update = (isIdle = false): void => {
-		for (const [batch, runs] of share?.finished(isIdle) ?? []) results.set(batch, runs);
+		for (const [batch, runs] of queue?.finished(isIdle) ?? []) results.set(batch, runs);
 		report.runs = [...deployment, ...batches.flatMap((_, batch) => results.get(batch) ?? [])];
 		const tests = TESTS_PER_SERVICE * stage.services.length - report.runs.filter(isStuck).length;
 		progress.total = batches.length === 0 ? 1 : 2 + tests;
@@ -87,25 +87,25 @@ export function* examine(
 			const reason = whyAccepted(file.hints, found);
 			if (reason !== undefined) found.accepted = reason;
 			const service = all.find(({ name }) => name === found.service);
-			const conditions = service ? openConditions(found.cause, service, stage) : [];
+			const conditions = service ? unmetConditions(found.cause, service, stage) : [];
 			if (conditions.length > 0) found.conditions = conditions;
 			if (found.restsOn?.some(isSwarm) && !report.assumptions.some(isSwarm))
 				report.assumptions.push(...stage.setup.size);
 		}
 	};
 	update();
-	const take = (): number => share?.take() ?? results.size;
+	const take = (): number => queue?.take() ?? results.size;
 	for (let batch = take(); batch < batches.length; batch = take()) {
 		const own: Run[] = [];
 		results.set(batch, own);
 		yield* batches[batch]!({
-			begins: (test) => (progress.test = test),
-			ended(runs) {
+			onStart: (test) => (progress.test = test),
+			onEnd(runs) {
 				own.push(...runs);
 				update();
 			}
 		});
-		share?.give(batch, own);
+		queue?.give(batch, own);
 	}
 	while (results.size < batches.length) {
 		update(true);

@@ -9,7 +9,7 @@ export interface Row {
 	text: string;
 }
 
-const MOST_INNER_LINES = 4;
+const MAX_INNER_LINES = 4;
 
 const isBlank = ({ text }: Row): boolean => /^\s*(#|$)/.test(text);
 /** Returns a line's indentation. A leading dash counts as indentation, because YAML list items needn't be indented. */
@@ -42,10 +42,10 @@ export function excerptOf({ text }: Source, line: number): Row[] {
 	const later = rows.slice(line).filter((row) => !isBlank(row));
 	const end = later.findIndex((row) => depthOf(row) <= depthOf(own));
 	const inner = end < 0 ? later : later.slice(0, end);
-	const isTelling = /^\s*(ports|volumes|placement|constraints|reservations|cap_drop|\w+_(config|policy)):/.test(
+	const showsValue = /^\s*(ports|volumes|placement|constraints|reservations|cap_drop|\w+_(config|policy)):/.test(
 		own.text
 	);
-	return [...withParents(rows), ...(isTelling && inner.length <= MOST_INNER_LINES ? inner : [])];
+	return [...withParents(rows), ...(showsValue && inner.length <= MAX_INNER_LINES ? inner : [])];
 }
 
 /** Returns the diff rows for each file that a patch changes. */

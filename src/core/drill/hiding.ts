@@ -1,13 +1,13 @@
 import { Masks, wordsOf } from './masks.ts';
-import type { Assumption, Cause, Finding, Guess, Report } from './report.ts';
+import type { Assumption, Cause, Finding, AssumptionKind, Report } from './report.ts';
 
-const LONGEST_DETAIL = 240;
+const MAX_DETAIL_LENGTH = 240;
 
 /**
  * Findings and assumptions whose `name` needs no redaction, because it never contains one of the user's values. The
  * next list does the same for `detail`.
  */
-const OUR_NAMES: readonly (Cause | Guess)[] = [
+const SAFE_NAMES: readonly (Cause | AssumptionKind)[] = [
 	'variable',
 	'dotEnv',
 	'noVisitors',
@@ -15,7 +15,7 @@ const OUR_NAMES: readonly (Cause | Guess)[] = [
 	'noCapability',
 	'proxyLags'
 ];
-const OUR_DETAILS: readonly (Cause | Guess)[] = [
+const SAFE_DETAILS: readonly (Cause | AssumptionKind)[] = [
 	'unknownHint',
 	'hintValue',
 	'dotEnv',
@@ -28,7 +28,7 @@ const OUR_DETAILS: readonly (Cause | Guess)[] = [
 	'updateWaits'
 ];
 /** Findings whose `detail` is a log line, which may need to be truncated. */
-const LOGGED: readonly (Cause | Guess)[] = ['refused', 'unhealthy', 'exits', 'noCapability'];
+const LOGGED: readonly (Cause | AssumptionKind)[] = ['refused', 'unhealthy', 'exits', 'noCapability'];
 
 /** Matches an upstream host and port in a proxy's configuration. Addresses with credentials don't match. */
 const UPSTREAM =
@@ -43,7 +43,7 @@ const UPSTREAM_ERROR = 'nginx: [emerg] host not found in upstream /etc/nginx/con
  * Redacts from the report all values that the drill read from outside the stack file, whether or not they look like
  * secrets.
  */
-export class Hiding {
+export class Redactor {
 	/** Names of the variables and files whose values are redacted. */
 	readonly sources = new Set<string>();
 	/**
@@ -98,7 +98,7 @@ export class Hiding {
 		}
 	}
 
-	hide(text: string): string {
+	redact(text: string): string {
 		return this.inDetails.hide(text);
 	}
 
@@ -106,17 +106,17 @@ export class Hiding {
 	 * Redacts a report's new findings and assumptions in place. Recordings are left alone, because replays need the real
 	 * values.
 	 */
-	clean({ runs, fileFindings, assumptions }: Report): void {
+	redactReport({ runs, fileFindings, assumptions }: Report): void {
 		const found = [...runs.flatMap(({ findings }) => findings), ...fileFindings];
 		for (const facts of [...found, ...found.flatMap(({ restsOn = [] }) => restsOn), ...assumptions]) {
 			if (this.cleaned.has(facts)) continue;
 			this.cleaned.add(facts);
 			const what = 'cause' in facts ? facts.cause : facts.guess;
-			if (!OUR_NAMES.includes(what)) facts.name = this.shown(facts.name);
-			if (!OUR_DETAILS.includes(what)) facts.detail = this.hide(facts.detail);
+			if (!SAFE_NAMES.includes(what)) facts.name = this.redactName(facts.name);
+			if (!SAFE_DETAILS.includes(what)) facts.detail = this.redact(facts.detail);
 			// Truncate only after redacting, because a truncated value is harder to recognise.
-			if (LOGGED.includes(what) && facts.detail.length > LONGEST_DETAIL)
-				facts.detail = `${facts.detail.slice(0, LONGEST_DETAIL).trim()}…`;
+			if (LOGGED.includes(what) && facts.detail.length > MAX_DETAIL_LENGTH)
+				facts.detail = `${facts.detail.slice(0, MAX_DETAIL_LENGTH).trim()}…`;
 		}
 	}
 
@@ -124,12 +124,12 @@ export class Hiding {
 	 * Redacts a name unless it appears in the stack file. For example, if the password is `postgres`, masking the image
 	 * name `postgres` would reveal it.
 	 */
-	private shown(name: string): string {
+	private redactName(name: string): string {
 		return this.stackText.includes(name) ? name : this.inNames.hide(name);
 	}
 
 	private source(path: string): string {
-		const shown = this.shown(path);
+		const shown = this.redactName(path);
 		this.sources.add(shown);
 		return shown;
 	}

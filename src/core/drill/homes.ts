@@ -1,5 +1,5 @@
 import { isWanted } from '../view/task-states.ts';
-import type { Copy, Steps } from './copy.ts';
+import type { SwarmCopy, Steps } from './copy.ts';
 import type { Order } from './order.ts';
 import { finding, type Finding } from './report.ts';
 import type { DataMount, Service } from './services.ts';
@@ -15,7 +15,7 @@ const localData = ({ data }: Service): DataMount | undefined =>
  * Returns the nodes that hold a service's data in the user's swarm. Empty unless the service has a single task and
  * local data.
  */
-export function homesOf(service: Service, homes: Order['homes'] = []): readonly string[] {
+export function dataNodesOf(service: Service, homes: Order['homes'] = []): readonly string[] {
 	const isSingle = !service.isGlobal && !service.isJob && (service.config.deploy?.replicas ?? 1) === 1;
 	return isSingle && localData(service) ? (homes.find((one) => one.service === service.name)?.nodes ?? []) : [];
 }
@@ -24,9 +24,9 @@ export function homesOf(service: Service, homes: Order['homes'] = []): readonly 
  * Moves newly deployed services to the nodes that hold their data, if their constraints allow it. Uses a temporary
  * constraint, since Swarm doesn't move a task when a constraint is removed.
  */
-export function* sendHome(copy: Copy, services: readonly Service[], homes: Order['homes']): Steps<void> {
+export function* moveToDataNodes(copy: SwarmCopy, services: readonly Service[], homes: Order['homes']): Steps<void> {
 	for (const service of services) {
-		const [home] = homesOf(service, homes);
+		const [home] = dataNodesOf(service, homes);
 		if (home === undefined) continue;
 		const wanted = () => copy.tasks(service.name).filter(isWanted);
 		yield* copy.until(() => wanted().some((task) => task.nodeId !== '' || isWaiting(task)), PLACED_MS);
@@ -43,15 +43,15 @@ export function* sendHome(copy: Copy, services: readonly Service[], homes: Order
 }
 
 /** Reports the services that the stack file would place on a different node from their existing data. */
-export function awayFromHome(
-	copy: Copy,
+export function checkDataNodes(
+	copy: SwarmCopy,
 	file: StackFile,
 	services: readonly Service[],
 	homes: Order['homes']
 ): Finding[] {
 	return services.flatMap((service) => {
 		const { name, config } = service;
-		const nodes = homesOf(service, homes);
+		const nodes = dataNodesOf(service, homes);
 		const [task] = copy.running(name);
 		if (!task || nodes.length === 0 || nodes.includes(copy.nodeOf(task))) return [];
 		const { type, source } = localData(service)!;

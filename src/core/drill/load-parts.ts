@@ -9,24 +9,24 @@ import { placeOf } from '../docker/compose/place.ts';
 import type { ComposeFile } from '../docker/compose/types.ts';
 import { CliError } from '../docker/errors.ts';
 import { HOME } from '../world/file-inputs.ts';
-import { lineFinder, type Part } from './parts.ts';
+import { lineFinder, type ParsedSource } from './parts.ts';
 import { HINTS_KEY } from './read-hints.ts';
 import { finding, hasErrors, type Finding } from './report.ts';
 
 const PATH = `${HOME}/stack`;
 
 /** Validates each stack file, and then merges them. `loaded` is omitted if Docker would reject the files. */
-export function loadParts(
-	parts: readonly Part[],
-	surroundings: StackSurroundings
+export function loadSources(
+	parts: readonly ParsedSource[],
+	context: StackSurroundings
 ): { loaded?: ComposeFile; findings: Finding[] } {
-	const findings = parts.flatMap((part) => findingsIn(part, surroundings));
+	const findings = parts.flatMap((part) => findingsIn(part, context));
 	if (hasErrors(findings)) return { findings };
-	const load = (some: readonly Part[]): ComposeFile | CliError =>
+	const load = (some: readonly ParsedSource[]): ComposeFile | CliError =>
 		tryLoading(
 			some.map(({ content }) => content),
 			PATH,
-			surroundings
+			context
 		);
 	const loaded = load(parts);
 	if (loaded instanceof CliError) {
@@ -36,7 +36,7 @@ export function loadParts(
 			findings: [...findings, finding('invalid', 'error', lineFinder([odd])(['version']), { detail: loaded.message })]
 		};
 	}
-	for (const error of deployErrors(loaded, surroundings)) {
+	for (const error of deployErrors(loaded, context)) {
 		const place = placeOf(error);
 		const service = place[0] === 'services' ? (place[1] ?? '') : '';
 		findings.push(
@@ -46,8 +46,8 @@ export function loadParts(
 	return hasErrors(findings) ? { findings } : { loaded, findings };
 }
 
-function findingsIn({ text, offset }: Part, surroundings: StackSurroundings): Finding[] {
-	return checkStack(text, PATH, { ...surroundings, isPartial: true }).flatMap(({ service, ...found }) => {
+function findingsIn({ text, offset }: ParsedSource, context: StackSurroundings): Finding[] {
+	return checkStack(text, PATH, { ...context, isPartial: true }).flatMap(({ service, ...found }) => {
 		const line = offset + found.line;
 		if (found.kind === 'unset' || found.kind === 'misread') return [];
 		if (found.kind === 'ignored')

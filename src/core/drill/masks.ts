@@ -2,18 +2,18 @@ import { goQuote } from '../formats/go-quote.ts';
 
 const WORD = /[\p{L}\p{N}]+/gu;
 /** Minimum length for masking a value inside another word or number. Shorter values would match by chance. */
-const DISTINCT = 4;
-const SHORTEST_WORD = 3;
+const MIN_EMBEDDED_LENGTH = 4;
+const MIN_WORD_LENGTH = 3;
 /**
  * A word is masked if it shares this many consecutive characters with a value. This catches values that were truncated
  * or lost their quotes.
  */
-const STRETCH = 8;
+const FRAGMENT_LENGTH = 8;
 
 export const wordsOf = (text: string): string[] => text.toLowerCase().match(WORD) ?? [];
 
-const stretchesOf = (text: string): string[] =>
-	Array.from({ length: text.length - STRETCH + 1 }, (_, i) => text.slice(i, i + STRETCH));
+const fragmentsOf = (text: string): string[] =>
+	Array.from({ length: text.length - FRAGMENT_LENGTH + 1 }, (_, i) => text.slice(i, i + FRAGMENT_LENGTH));
 
 /**
  * Replaces secret values in a text with `${NAME}`. Also matches fragments, because shells and parsers often quote only
@@ -35,15 +35,15 @@ export class Masks {
 		for (const line of [value, ...value.split('\n')].map((text) => text.trim()))
 			for (const form of [line, goQuote(line).slice(1, -1)])
 				if (line.length > 1 && !this.wholes.has(form)) this.wholes.set(form, name);
-		for (const part of [...words, words.join(''), ...stretchesOf(words.join(''))])
-			if (part.length >= SHORTEST_WORD && !this.parts.has(part)) this.parts.set(part, name);
+		for (const part of [...words, words.join(''), ...fragmentsOf(words.join(''))])
+			if (part.length >= MIN_WORD_LENGTH && !this.parts.has(part)) this.parts.set(part, name);
 	}
 
 	hide(text: string): string {
 		const found = [...this.wholesIn(text)];
 		for (const { 0: word, index } of text.matchAll(WORD)) {
 			const [lower, end] = [word.toLowerCase(), index + word.length];
-			const part = [lower, ...stretchesOf(lower)].find((one) => this.parts.has(one));
+			const part = [lower, ...fragmentsOf(lower)].find((one) => this.parts.has(one));
 			if (part !== undefined && !this.open.has(lower)) found.push([index, end, this.parts.get(part)!]);
 		}
 		let [result, done, last] = ['', 0, ''];
@@ -64,7 +64,7 @@ export class Masks {
 				const isInside =
 					/([a-z\d]|\d\.)$/i.test(text.slice(Math.max(0, start - 2), start)) ||
 					/^([a-z\d]|\.\d)/i.test(text.slice(end, end + 2));
-				if (value.length >= DISTINCT || !isInside) yield [start, end, name];
+				if (value.length >= MIN_EMBEDDED_LENGTH || !isInside) yield [start, end, name];
 			}
 	}
 }

@@ -40,8 +40,8 @@ export const sourcesOf = ({ name, text, overrides = [] }: Pick<Order, 'name' | '
 	...overrides
 ];
 
-export const withSources = (order: Order, [first, ...overrides]: readonly Source[]): Order => ({
-	...order,
+export const withSources = (request: Order, [first, ...overrides]: readonly Source[]): Order => ({
+	...request,
 	...first,
 	overrides
 });
@@ -50,9 +50,13 @@ export const withSources = (order: Order, [first, ...overrides]: readonly Source
  * The default cluster: three managers, so that one can fail, and two workers, so that a task can move to another
  * worker.
  */
-export const USUAL_CLUSTER: ClusterShape = { machines: numberedMachines(3, 2), formed: true, network: DEFAULT_NETWORK };
+export const DEFAULT_DRILL_CLUSTER: ClusterShape = {
+	machines: numberedMachines(3, 2),
+	formed: true,
+	network: DEFAULT_NETWORK
+};
 
-export function emptySwarm(era: EraId, cluster = USUAL_CLUSTER, seed = 1): Recording {
+export function emptySwarm(era: EraId, cluster = DEFAULT_DRILL_CLUSTER, seed = 1): Recording {
 	return { version: RECORDING_VERSION, seed, era, cluster, missingImages: [], lesson: '', inputs: [], end: 0 };
 }
 

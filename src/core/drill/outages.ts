@@ -1,16 +1,16 @@
-import { Audience } from './audience.ts';
-import type { Copy, Steps } from './copy.ts';
-import { Marks } from './data.ts';
+import { TrafficMonitor } from './audience.ts';
+import type { SwarmCopy, Steps } from './copy.ts';
+import { DataMarkers } from './data.ts';
 import { whyWaiting } from './deploy.ts';
-import { doubted } from './doubts.ts';
+import { attachAssumptions } from './doubts.ts';
 import { finding, hasErrors, outcome, type Cause, type Finding, type Level, type Run } from './report.ts';
 import type { Service } from './services.ts';
 import { hasFailed, isWaiting, settle } from './settle.ts';
 import { hasOwnSite, sitesNeeding } from './sites.ts';
-import { Gaps, type Stage } from './stage.ts';
+import { DowntimeTracker, type DeployedStack } from './stage.ts';
 
 /** Enough time for the managers to elect a leader and mark an unresponsive node as down. */
-const NOTICED_MS = 60_000;
+const NODE_DOWN_TIMEOUT_MS = 60_000;
 const ELECTION_MS = 40_000;
 const EVERY_MS = 1500;
 const RECOVER_MS = 6000;
@@ -19,7 +19,7 @@ const RECOVER_MS = 6000;
  * Chooses the nodes to power off, and maps each to the services that it tests. Prefers the node with most of a
  * service's tasks, and uses as few nodes as possible.
  */
-export function nodesToCut(copy: Copy, services: readonly Service[]): Map<string, Service[]> {
+export function nodesToCut(copy: SwarmCopy, services: readonly Service[]): Map<string, Service[]> {
 	const cuts = new Map<string, Service[]>();
 	const leader = copy.view.leader()?.machine;
 	const nodesOf = ({ name }: Service): string[] => copy.running(name).map((task) => copy.nodeOf(task));
@@ -40,47 +40,47 @@ export function nodesToCut(copy: Copy, services: readonly Service[]): Map<string
 }
 
 /** Observes how services recover from the failure of a node that runs their tasks. */
-class Loss {
-	private readonly marks: Marks[];
+class NodeOutage {
+	private readonly marks: DataMarkers[];
 	private readonly replicas: number[];
-	private readonly gaps: Gaps;
+	private readonly gaps: DowntimeTracker;
 	private readonly from: number;
 	/** The services whose running tasks are all on the failing node. */
 	private readonly onlyThere: Service[];
 
 	constructor(
-		private readonly stage: Stage,
+		private readonly stage: DeployedStack,
 		private readonly node: string,
 		private readonly victims: readonly Service[]
 	) {
 		const { copy } = stage;
-		this.marks = victims.map((service) => new Marks(copy, service));
+		this.marks = victims.map((service) => new DataMarkers(copy, service));
 		this.replicas = victims.map(({ name }) => copy.running(name).length);
 		this.from = copy.now;
-		this.gaps = new Gaps(copy, victims);
+		this.gaps = new DowntimeTracker(copy, victims);
 		this.onlyThere = stage.services.filter(({ name }) =>
 			copy.running(name).every((task) => copy.nodeOf(task) === node)
 		);
 	}
 
 	/** Waits until Swarm has recovered as far as it can. Returns each affected service's downtime and findings. */
-	*follow(audience: Audience): Steps<{ seconds: number; findings: Finding[] }[]> {
+	*follow(traffic: TrafficMonitor): Steps<{ seconds: number; findings: Finding[] }[]> {
 		const { stage, node, victims, gaps } = this;
 		const { copy, file } = stage;
 		const { nodeId } = copy.view.machine(node);
 		const isDown = (): boolean => copy.view.bestStore()?.nodes.get(nodeId)?.state === 'down';
-		const wasNoticed = victims.length > 0 && (yield* copy.until(isDown, NOTICED_MS));
+		const wasNoticed = victims.length > 0 && (yield* copy.until(isDown, NODE_DOWN_TIMEOUT_MS));
 		if (wasNoticed) {
 			yield* copy.wait(1000);
 			yield* settle(copy, victims);
 		}
-		yield* audience.recover(RECOVER_MS);
+		yield* traffic.recover(RECOVER_MS);
 		gaps.stop();
-		audience.close();
+		traffic.close();
 		return victims.map((service, i) => {
 			const { name } = service;
 			const seconds = gaps.seconds(service);
-			const findings = doubted(stage.setup, this.marks[i]!.lost(file));
+			const findings = attachAssumptions(stage.setup, this.marks[i]!.lost(file));
 			const isBack = copy.running(name).length > 0;
 			// If this service's tasks are failing and another service ran only on the failed node, assume that this service
 			// depends on it.
@@ -94,7 +94,9 @@ class Loss {
 			if (weakness && !hasErrors(findings)) {
 				const [cause, level, keys] = weakness;
 				findings.push(
-					...doubted(stage.setup, [finding(cause, level, file.lineOf(name, keys), { service: name, node, seconds })])
+					...attachAssumptions(stage.setup, [
+						finding(cause, level, file.lineOf(name, keys), { service: name, node, seconds })
+					])
 				);
 			}
 			return { seconds, findings };
@@ -111,12 +113,12 @@ class Loss {
 		const hasData = victims.some(({ data }) => data.some(({ type }) => type !== 'anonymous'));
 		if (copy.view.leader() || !hasData || copy.world.machines.length === 1) return [];
 		copy.world.fault(`power on ${node}`);
-		yield* copy.until(() => copy.view.leader() !== undefined, NOTICED_MS);
+		yield* copy.until(() => copy.view.leader() !== undefined, NODE_DOWN_TIMEOUT_MS);
 		yield* copy.wait(RECOVER_MS);
 		yield* copy.run(`docker node update --availability drain ${node}`);
 		yield* copy.wait(RECOVER_MS);
 		yield* settle(copy, victims);
-		return doubted(
+		return attachAssumptions(
 			setup,
 			this.marks.flatMap((marks) => marks.lost(file))
 		);
@@ -124,16 +126,16 @@ class Loss {
 }
 
 /** Powers off a node, and returns one test run for each of the `victims`. */
-export function* powerCut(stage: Stage, node: string, victims: readonly Service[]): Steps<Run[]> {
+export function* powerCut(stage: DeployedStack, node: string, victims: readonly Service[]): Steps<Run[]> {
 	const { copy, services } = stage;
 	const from = copy.now;
-	const sitesOf = (service: Service): Stage['sites'] => sitesNeeding(service, stage.sites, services);
-	const audience = yield* Audience.invite(copy, [...new Set(victims.flatMap(sitesOf))], EVERY_MS);
-	const loss = new Loss(stage, node, victims);
+	const sitesOf = (service: Service): DeployedStack['sites'] => sitesNeeding(service, stage.sites, services);
+	const traffic = yield* TrafficMonitor.start(copy, [...new Set(victims.flatMap(sitesOf))], EVERY_MS);
+	const loss = new NodeOutage(stage, node, victims);
 	yield* copy.wait(2000);
 	copy.world.fault(`power off ${node}`);
-	const results = yield* loss.follow(audience);
-	const visits = victims.map((service) => audience.summary(sitesOf(service)));
+	const results = yield* loss.follow(traffic);
+	const visits = victims.map((service) => traffic.summary(sitesOf(service)));
 	for (const found of yield* loss.drain())
 		results[victims.findIndex(({ name }) => name === found.service)]!.findings.push(found);
 	const recording = copy.world.recording();
@@ -153,13 +155,13 @@ export function* powerCut(stage: Stage, node: string, victims: readonly Service[
 }
 
 /** Stops Docker on the leader. */
-export function* stopLeader(stage: Stage): Steps<Run> {
+export function* stopLeader(stage: DeployedStack): Steps<Run> {
 	const { copy, sites, services, file } = stage;
 	const from = copy.now;
 	const old = copy.view.leader()?.machine ?? '';
-	const audience = yield* Audience.invite(copy, sites, EVERY_MS);
+	const traffic = yield* TrafficMonitor.start(copy, sites, EVERY_MS);
 	const victims = services.filter(({ name }) => copy.running(name).every((task) => copy.nodeOf(task) === old));
-	const loss = new Loss(stage, old, victims);
+	const loss = new NodeOutage(stage, old, victims);
 	yield* copy.wait(2000);
 	const stopped = copy.now;
 	copy.world.fault('stop leader');
@@ -167,29 +169,29 @@ export function* stopLeader(stage: Stage): Steps<Run> {
 	const hasLeader = yield* copy.until(() => leader() !== old, ELECTION_MS);
 	const seconds = Math.round((copy.now - stopped) / 1000);
 	const findings = hasLeader
-		? (yield* loss.follow(audience)).flatMap((result) => result.findings)
+		? (yield* loss.follow(traffic)).flatMap((result) => result.findings)
 		: [finding('noLeader', 'warning', file.lineOf(''), { node: old })];
 	return {
 		type: 'leader',
 		service: '',
 		outcome: hasLeader ? outcome('tookOver', { node: leader(), seconds }) : undefined,
 		findings,
-		visits: audience.summary(),
+		visits: traffic.summary(),
 		recording: copy.world.recording(),
 		from,
 		stopped: old
 	};
 }
 
-type Weakness = [Cause, Level, keys: string];
+type Diagnosis = [Cause, Level, keys: string];
 
 /** Diagnoses a service's temporary outage. This is at most a warning, because Swarm recovered by itself. */
-function whyDown({ runsAlone }: Service, seconds: number, replicas: number): Weakness | undefined {
+function whyDown({ runsAlone }: Service, seconds: number, replicas: number): Diagnosis | undefined {
 	if (seconds === 0 || runsAlone) return undefined;
 	return replicas === 1 ? ['oneReplica', 'warning', 'deploy.replicas'] : ['oneNode', 'warning', 'deploy.placement'];
 }
 
-function whyNotBack({ copy, sites }: Stage, service: Service, hasLeader: boolean): Weakness {
+function whyNotBack({ copy, sites }: DeployedStack, service: Service, hasLeader: boolean): Diagnosis {
 	const { name, config, data, isTool } = service;
 	const isMissed = !isTool && hasOwnSite(service, sites);
 	if (!hasLeader) return ['noLeader', 'warning', ''];

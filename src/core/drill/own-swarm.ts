@@ -9,7 +9,7 @@ import { withoutStack } from '../view/stacks.ts';
 import { volumesOn } from '../view/volumes.ts';
 import type { Recording } from '../world/recording.ts';
 import type { World } from '../world/world.ts';
-import { Copy, type Steps } from './copy.ts';
+import { SwarmCopy, type Steps } from './copy.ts';
 import { emptySwarm, type Order } from './order.ts';
 import { MADE_UP } from './stack-file.ts';
 
@@ -55,24 +55,24 @@ export function* blueprintOf(world: World, text: string): Process<Blueprint> {
 		swarm: emptySwarm(era, { machines, formed: true, network, ...(images && { images }) }),
 		isOwnSwarm: true,
 		...(stack !== undefined && { stack }),
-		homes: services.map((service) => ({ service: withoutStack(service), nodes: homesOf(service, view) })),
+		homes: services.map((service) => ({ service: withoutStack(service), nodes: dataNodesOf(service, view) })),
 		commands: [
 			...updates,
 			...networks.map(({ name }) => `docker network create -d overlay --attachable ${shellQuote(name)}`),
-			...[...store.secrets.values()].filter(isExternal).map((name) => creating('secret', name, MADE_UP)),
-			...configs.filter(([name]) => isExternal(name)).map(([name, content]) => creating('config', name, content))
+			...[...store.secrets.values()].filter(isExternal).map((name) => createCommand('secret', name, MADE_UP)),
+			...configs.filter(([name]) => isExternal(name)).map(([name, content]) => createCommand('config', name, content))
 		]
 	};
 }
 
 export function* build({ swarm, commands }: Blueprint): Steps<Recording> {
 	if (commands.length === 0) return swarm;
-	const copy = yield* Copy.at(swarm, '');
+	const copy = yield* SwarmCopy.fromRecording(swarm, '');
 	for (const command of commands) yield* copy.run(command);
 	return copy.world.recording();
 }
 
-const creating = (kind: string, name: string, content: string): string =>
+const createCommand = (kind: string, name: string, content: string): string =>
 	`printf %s ${shellQuote(content)} | docker ${kind} create ${shellQuote(name)} -`;
 
 /**
@@ -90,7 +90,7 @@ function deployedFrom(text: string, { services }: StoreView): ServiceSummary[] {
 }
 
 /** Returns the machines that have volumes of the service. Ignores empty volumes, unless all are empty. */
-function homesOf({ name }: ServiceSummary, view: ClusterView): string[] {
+function dataNodesOf({ name }: ServiceSummary, view: ClusterView): string[] {
 	const volumes = [...view.machines.keys()]
 		.flatMap((machine) => volumesOn(view, machine, []))
 		.filter(({ kind, lastUser }) => kind !== 'anonymous' && lastUser.startsWith(`${name}.`))

@@ -11,7 +11,7 @@ import { HOME } from '../world/file-inputs.ts';
 import type { Source } from './order.ts';
 
 /** One of the files that make up a stack. */
-export interface Part extends Source {
+export interface ParsedSource extends Source {
 	/** The parsed file before variable interpolation. `filled` is the result after interpolation. */
 	content: YamlMap;
 	filled: YamlMap;
@@ -26,7 +26,7 @@ export const valueAt = (value: Yaml | undefined, place: Place): Yaml | undefined
 	);
 
 /** Returns the values that the stack files contribute to a path in the merged stack, before variable interpolation. */
-export function writtenAt(parts: readonly Part[], merged: YamlMap, place: Place): Yaml[] {
+export function writtenAt(parts: readonly ParsedSource[], merged: YamlMap, place: Place): Yaml[] {
 	// Match mounts by target instead of index, because merging reorders them.
 	const isMount = parts.length > 1 && place.length === 4 && place[2] === 'volumes';
 	const targetOf = (mount: Yaml | undefined): Yaml | undefined =>
@@ -50,7 +50,7 @@ export function writtenAt(parts: readonly Part[], merged: YamlMap, place: Place)
  * Returns a function that finds a key's line in the last file that sets it. If no file does, it falls back to the
  * nearest parent key.
  */
-export function lineFinder(parts: readonly Part[]): (place: Place, word?: string) => number {
+export function lineFinder(parts: readonly ParsedSource[]): (place: Place, word?: string) => number {
 	const all = parts.map((part) => ({ ...part, lines: new YamlLines(part.text) }));
 	return (place, word) => {
 		const candidates = all.map(({ content, lines, offset }) => {
@@ -69,11 +69,11 @@ export function lineFinder(parts: readonly Part[]): (place: Place, word?: string
  * Builds a single stack file that's equivalent to all `parts` together.
  * @param loaded the result of merging the files with Docker's loader
  */
-export function mergedPart(
-	parts: readonly Part[],
+export function mergeSources(
+	parts: readonly ParsedSource[],
 	loaded: ComposeFile,
 	dialect: ComposeSources['dialect']
-): Pick<Part, 'text' | 'content' | 'filled'> {
+): Pick<ParsedSource, 'text' | 'content' | 'filled'> {
 	const isMount = (place: Place): boolean => place[0] === 'services' && place[2] === 'volumes';
 	// Docker's loader makes bind paths absolute. Remember the relative originals, because they show which paths are on
 	// the user's own computer.

@@ -6,21 +6,21 @@ import { rolloutView, type Rollout, type RolloutViewModel } from '../view/rollou
 import { withoutStack } from '../view/stacks.ts';
 import { World } from '../world/world.ts';
 import { wordsOf } from './masks.ts';
-import { ownValuesIn } from './own-values.ts';
+import { userValuesIn } from './own-values.ts';
 import type { Run } from './report.ts';
 
-type Shown = (text: string) => string;
+type Redact = (text: string) => string;
 
 /** Words that Swarm and the drill add to names, and that never need redacting. */
-const OUR_WORDS = 'stack default latest host udp stand in port';
+const SAFE_WORDS = 'stack default latest host udp stand in port';
 
 /**
  * Returns a function that redacts diagram labels. If the test run used the user's own values, it masks every word that
  * isn't in the stack file.
  */
-function shownOf({ recording }: Run, stackText: string): Shown {
-	if (ownValuesIn(recording) === '') return (text) => text;
-	const open = new Set(wordsOf(`${stackText} ${OUR_WORDS}`));
+function redactorFor({ recording }: Run, stackText: string): Redact {
+	if (userValuesIn(recording) === '') return (text) => text;
+	const open = new Set(wordsOf(`${stackText} ${SAFE_WORDS}`));
 	return (text) =>
 		text
 			.replace(/[\p{L}\p{N}]+/gu, (word) => (open.has(word.toLowerCase()) ? word : '*'))
@@ -39,8 +39,8 @@ function endOf({ recording }: Run): ClusterView {
  */
 export function appPicture(deployment: Run, stackText: string): AppViewModel {
 	const view = appView(endOf(deployment));
-	const shown = shownOf(deployment, stackText);
-	const all = (texts: readonly string[]): string[] => [...new Set(texts.map(shown))];
+	const redact = redactorFor(deployment, stackText);
+	const all = (texts: readonly string[]): string[] => [...new Set(texts.map(redact))];
 	const keys = new Map(view.boxes.map(({ key, kind }, i) => [key, kind === 'outside' ? key : `${kind} ${i}`]));
 	return {
 		inSwarm: view.inSwarm,
@@ -52,8 +52,8 @@ export function appPicture(deployment: Run, stackText: string): AppViewModel {
 			...box,
 			key: keys.get(box.key)!,
 			name: box.short,
-			stack: shown(box.stack),
-			image: box.image.startsWith('stand-in/') ? '' : shown(box.image),
+			stack: redact(box.stack),
+			image: box.image.startsWith('stand-in/') ? '' : redact(box.image),
 			error: '',
 			settings: [],
 			blockedPorts: [],
@@ -63,9 +63,9 @@ export function appPicture(deployment: Run, stackText: string): AppViewModel {
 			networks: all(box.networks),
 			belongings: box.belongings.map(({ volume, isSuspect: _, ...one }) => ({
 				...one,
-				name: shown(one.name),
+				name: redact(one.name),
 				...(volume && {
-					volume: { ...volume, name: shown(volume.name), users: all(volume.users), lastUser: shown(volume.lastUser) }
+					volume: { ...volume, name: redact(volume.name), users: all(volume.users), lastUser: redact(volume.lastUser) }
 				})
 			}))
 		})),
@@ -99,14 +99,14 @@ export function rolloutPicture(run: Run, service: string, stackText: string): Ro
 		services: [],
 		rollout:
 			rollout && isOwn
-				? cleaned(rollout, service, shownOf(run, stackText), ownValuesIn(run.recording) !== '')
+				? redactRollout(rollout, service, redactorFor(run, stackText), userValuesIn(run.recording) !== '')
 				: undefined
 	};
 }
 
-function cleaned(rollout: Rollout, name: string, shown: Shown, hasOwnValues: boolean): Rollout {
+function redactRollout(rollout: Rollout, name: string, redact: Redact, hasOwnValues: boolean): Rollout {
 	const { service, culprit, update, rows, visitors } = rollout;
-	const label = (version: string): string => version.replace(/^[^#]+/, shown);
+	const label = (version: string): string => version.replace(/^[^#]+/, redact);
 	const bar = <Bar extends { version: string; error: string }>(one: Bar): Bar => ({
 		...one,
 		version: label(one.version),
@@ -115,9 +115,9 @@ function cleaned(rollout: Rollout, name: string, shown: Shown, hasOwnValues: boo
 	});
 	const reason = (failure: VisitFailure): VisitFailure => {
 		// A numeric port can't be replaced by `*`, so use a failure reason that doesn't include the port.
-		if ('port' in failure && shown(String(failure.port)) === '*') return { why: 'no page', who: name };
+		if ('port' in failure && redact(String(failure.port)) === '*') return { why: 'no page', who: name };
 		const texts = Object.entries(failure).filter(([key]) => ['who', 'to', 'service', 'text'].includes(key));
-		return { ...failure, ...Object.fromEntries(texts.map(([key, text]) => [key, shown(String(text))])) };
+		return { ...failure, ...Object.fromEntries(texts.map(([key, text]) => [key, redact(String(text))])) };
 	};
 	return {
 		...rollout,
@@ -126,7 +126,7 @@ function cleaned(rollout: Rollout, name: string, shown: Shown, hasOwnValues: boo
 		culprit: culprit && bar(culprit),
 		update: update && { ...update, old: update.old.map(label), wanted: label(update.wanted) },
 		rows: rows.map((row) => ({ ...row, bars: row.bars.map(bar) })),
-		visitors: [...groupBy(visitors, ({ site }) => shown(site))].flatMap(([site, alike]) =>
+		visitors: [...groupBy(visitors, ({ site }) => redact(site))].flatMap(([site, alike]) =>
 			alike.map((row, i) => ({
 				...row,
 				site: alike.length > 1 ? `${site} (${i + 1})` : site,

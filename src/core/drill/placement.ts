@@ -1,6 +1,6 @@
 import { constraintMatches, constraintsOf, NODE_LABEL_PREFIX, type Constraint } from '../swarm/constraint.ts';
 import type { NodeSummary } from '../trace-events.ts';
-import { homesOf } from './homes.ts';
+import { dataNodesOf } from './homes.ts';
 import type { Order } from './order.ts';
 import { assumption, type Assumption } from './report.ts';
 import type { Service } from './services.ts';
@@ -32,13 +32,13 @@ export function placementOf(
 		.sort((a, b) => b.role.localeCompare(a.role) || a.hostname.localeCompare(b.hostname));
 	const hosts = new Map<string, string>();
 	const placement: Placement = { constraints: new Map(), labels: [], assumptions: [], allowed: new Map() };
-	const wishes = new Map<Service, Constraint[]>();
+	const required = new Map<Service, Constraint[]>();
 
 	const givenTo = ({ config }: Service): Constraint[] => constraintsOf(config.deploy?.placement?.constraints);
 	/** Returns the candidate nodes for a hostname or label that all of `users` require. */
 	const suiting = (users: readonly Service[]): NodeSummary[] => {
 		const fitting = nodes.filter((node) =>
-			users.every((user) => fits(node, wishes.get(user) ?? givenTo(user).filter(({ key }) => key === 'node.role')))
+			users.every((user) => fits(node, required.get(user) ?? givenTo(user).filter(({ key }) => key === 'node.role')))
 		);
 		const managers = fitting.filter(({ role }) => role === 'manager');
 		return users.some(({ needsManager }) => needsManager) && managers.length > 0 ? managers : fitting;
@@ -69,26 +69,27 @@ export function placementOf(
 		}
 		return [{ key: 'node.hostname', op, value: hosts.get(value)! }];
 	};
-	for (const service of services) wishes.set(service, givenTo(service).flatMap(adapted));
+	for (const service of services) required.set(service, givenTo(service).flatMap(adapted));
 
 	const labels = new Map(nodes.map((node) => [node, new Map(Object.entries(node.labels?.value ?? {}))]));
 	const has = (node: NodeSummary, label: Constraint): boolean =>
 		constraintMatches(label, [labels.get(node)!.get(nameOf(label)) ?? '']);
 	const meeting = (own: readonly Constraint[]): NodeSummary[] =>
 		nodes.filter((node) => fits(node, own) && own.filter(isLabel).every((label) => has(node, label)));
-	const lacking = [...wishes.values()]
+	const lacking = [...required.values()]
 		.flat()
 		.filter((one) => isLabel(one) && one.op === '==' && meeting([one]).length === 0);
 	const invented = [...new Map(lacking.map((label) => [textOf(label), label])).values()].map((label) => ({
 		label,
-		users: services.filter((user) => wishes.get(user)!.some((one) => textOf(one) === textOf(label)))
+		users: services.filter((user) => required.get(user)!.some((one) => textOf(one) === textOf(label)))
 	}));
 	// Assign labels in rounds, one node per label per round. Labels with the fewest candidate nodes go first.
 	const byChoice = [...invented].sort((a, b) => suiting(a.users).length - suiting(b.users).length);
 	for (let round = 0; round < nodes.length; round++)
 		for (const { label, users } of byChoice.filter(({ users }) => round < nodesFor(users))) {
-			const wanted = users.flatMap((user) => wishes.get(user)!.filter(isLabel));
-			const isHome = ({ hostname }: NodeSummary): boolean => users.some((user) => homesOf(user, homes)[0] === hostname);
+			const wanted = users.flatMap((user) => required.get(user)!.filter(isLabel));
+			const isHome = ({ hostname }: NodeSummary): boolean =>
+				users.some((user) => dataNodesOf(user, homes)[0] === hostname);
 			const rank = (node: NodeSummary): number =>
 				labels.get(node)!.size - 50 * Number(isHome(node)) - 100 * wanted.filter((other) => has(node, other)).length;
 			const [node] = suiting(users)
@@ -103,7 +104,7 @@ export function placementOf(
 	}
 
 	for (const [i, service] of services.entries()) {
-		let own = wishes.get(service)!;
+		let own = required.get(service)!;
 		const ours = own.filter((one) => lacking.includes(one));
 		const spare = suiting([service]);
 		const isPossible = ours.every(({ key, value }) =>

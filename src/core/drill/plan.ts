@@ -1,14 +1,14 @@
-import { Copy, type Steps } from './copy.ts';
+import { SwarmCopy, type Steps } from './copy.ts';
 import { nodesToCut, powerCut, stopLeader } from './outages.ts';
 import { brokenRelease, update } from './releases.ts';
 import type { Run, Test } from './report.ts';
 import type { Service } from './services.ts';
-import type { Stage } from './stage.ts';
+import type { DeployedStack } from './stage.ts';
 
 /** Receives notifications when the tests of a batch start and end. */
 export interface Observer {
-	begins(test: Test): void;
-	ended(runs: readonly Run[]): void;
+	onStart(test: Test): void;
+	onEnd(runs: readonly Run[]): void;
 }
 
 /** A group of tests that's independent of all other groups, so batches can run in any order and on any thread. */
@@ -18,25 +18,25 @@ export type Batch = (observer: Observer) => Steps<void>;
 const SERVICES_PER_BATCH = 5;
 
 /** Plans all tests to run after the deployment, grouped into batches. */
-export function batchesOf(deployed: Stage): Batch[] {
+export function batchesOf(deployed: DeployedStack): Batch[] {
 	const { copy, services, setup } = deployed;
 	if (services.length === 0) return [];
 	const recording = copy.world.recording();
 	const unused = [deployed];
-	function* newStage(): Steps<Stage> {
-		return unused.pop() ?? { ...deployed, copy: yield* Copy.at(recording, setup.stack) };
+	function* newStage(): Steps<DeployedStack> {
+		return unused.pop() ?? { ...deployed, copy: yield* SwarmCopy.fromRecording(recording, setup.stack) };
 	}
 	const batches: Batch[] = [];
 	for (let i = 0; i < services.length; i += SERVICES_PER_BATCH)
 		batches.push((observer) => releases(services.slice(i, i + SERVICES_PER_BATCH), newStage, observer));
 	for (const [node, victims] of nodesToCut(copy, services))
 		batches.push(function* (observer) {
-			observer.begins({ type: 'power', service: victims[0]!.name });
-			observer.ended(yield* powerCut(yield* newStage(), node, victims));
+			observer.onStart({ type: 'power', service: victims[0]!.name });
+			observer.onEnd(yield* powerCut(yield* newStage(), node, victims));
 		});
 	batches.push(function* (observer) {
-		observer.begins({ type: 'leader', service: '' });
-		observer.ended([yield* stopLeader(yield* newStage())]);
+		observer.onStart({ type: 'leader', service: '' });
+		observer.onEnd([yield* stopLeader(yield* newStage())]);
 	});
 	return batches;
 }
@@ -45,20 +45,24 @@ export function batchesOf(deployed: Stage): Batch[] {
  * Runs the update and broken-release tests for each service. Reuses the swarm while it stays healthy, because deploying
  * takes longer than most tests.
  */
-function* releases(services: readonly Service[], newStage: () => Steps<Stage>, observer: Observer): Steps<void> {
-	let spare: Stage | undefined;
+function* releases(
+	services: readonly Service[],
+	newStage: () => Steps<DeployedStack>,
+	observer: Observer
+): Steps<void> {
+	let spare: DeployedStack | undefined;
 	const stuck = new Set<Service>();
 	for (const [type, test] of [
 		['update', update],
 		['release', brokenRelease]
 	] as const)
 		for (const service of services.filter((one) => !stuck.has(one))) {
-			observer.begins({ type, service: service.name });
-			const stage: Stage = spare ?? (yield* newStage());
+			observer.onStart({ type, service: service.name });
+			const stage: DeployedStack = spare ?? (yield* newStage());
 			const { run, isFine } = yield* test(stage, service);
 			spare = isFine ? stage : undefined;
 			if (isStuck(run)) stuck.add(service);
-			observer.ended([run]);
+			observer.onEnd([run]);
 		}
 }
 

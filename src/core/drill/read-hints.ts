@@ -4,12 +4,12 @@ import { DurationFault, parseGoDuration } from '../formats/go-duration.ts';
 import { nearestWord } from '../lesson/lesson-error.ts';
 import { absolutePath } from '../sim/files.ts';
 import type { Hints } from './hints.ts';
-import { lineFinder, valueAt, type Part } from './parts.ts';
+import { lineFinder, valueAt, type ParsedSource } from './parts.ts';
 import { finding, KINDS, type Finding } from './report.ts';
 
 export const HINTS_KEY = 'x-swarmlab';
 /** Maximum value of the `starts` hint. The drill would time out on a service that takes much longer to start. */
-const LONGEST_START_MS = 600_000;
+const MAX_START_MS = 600_000;
 
 /** The parser for each hint. A parser returns undefined if the value is invalid. */
 const READERS: Readonly<Record<string, (value: Yaml | undefined) => Hints | undefined>> = {
@@ -21,7 +21,7 @@ const READERS: Readonly<Record<string, (value: Yaml | undefined) => Hints | unde
 		if (typeof value !== 'string') return undefined;
 		try {
 			const startsMs = Math.round(parseGoDuration(value) / 1e6);
-			return startsMs >= 0 && startsMs <= LONGEST_START_MS ? { startsMs } : undefined;
+			return startsMs >= 0 && startsMs <= MAX_START_MS ? { startsMs } : undefined;
 		} catch (error) {
 			if (error instanceof DurationFault) return undefined;
 			throw error;
@@ -48,7 +48,7 @@ function ifBoolean(value: Yaml | undefined, make: (isOn: boolean) => Hints): Hin
  * @param services the names of the services in all stack files
  * @returns a warning for each invalid hint
  */
-export function readHints(part: Part, services: readonly string[], hints: Map<string, Hints>): Finding[] {
+export function readHints(part: ParsedSource, services: readonly string[], hints: Map<string, Hints>): Finding[] {
 	const reader = new HintReader(part, hints);
 	reader.checkSpelling('', []);
 	for (const key of reader.keysAt('', [HINTS_KEY], ['services', 'accept'])) {
@@ -69,7 +69,7 @@ class HintReader {
 	private readonly lineOf: (place: Place) => number;
 
 	constructor(
-		private readonly part: Part,
+		private readonly part: ParsedSource,
 		private readonly hints: Map<string, Hints>
 	) {
 		this.lineOf = lineFinder([part]);

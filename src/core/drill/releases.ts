@@ -1,19 +1,19 @@
 import { visitReason } from '../view/explain/visit-reason.ts';
 import { isWanted } from '../view/task-states.ts';
 import { shellQuote } from '../formats/shell-quote.ts';
-import { Audience } from './audience.ts';
-import { lackingCapabilities } from './capabilities.ts';
+import { TrafficMonitor } from './audience.ts';
+import { checkCapabilities } from './capabilities.ts';
 import { watchOverlap } from './copies.ts';
 import type { Steps } from './copy.ts';
-import { Marks } from './data.ts';
+import { DataMarkers } from './data.ts';
 import { whyWaiting } from './deploy.ts';
-import { doubted, standInOf } from './doubts.ts';
+import { attachAssumptions, standInOf } from './doubts.ts';
 import { finding, outcome, type Cause, type Finding, type Level, type Run } from './report.ts';
-import { resting } from './resting.ts';
+import { withAssumptions } from './resting.ts';
 import { checkOf, type Service } from './services.ts';
 import { hasFailed, isWaiting, settle } from './settle.ts';
 import { balancerLabel, hasOwnSite, sitesNeeding } from './sites.ts';
-import { Gaps, type Stage } from './stage.ts';
+import { DowntimeTracker, type DeployedStack } from './stage.ts';
 
 /**
  * The result of an update test. `isFine` is true if the stack is still healthy, so that the next test can reuse the
@@ -29,16 +29,16 @@ const LIMIT_MS = 1_800_000;
 const WAITING_MS = 15_000;
 /** How long to wait for sites to recover. Must be longer than the 15 seconds between Traefik's polls for services. */
 const RECOVER_MS = 18_000;
-const USUAL_INTERVAL_NS = 30e9;
+const DEFAULT_INTERVAL_NS = 30e9;
 
 /** Tests a rolling update of the service to a release that works. */
-export function* update(stage: Stage, service: Service): Steps<Result> {
+export function* update(stage: DeployedStack, service: Service): Steps<Result> {
 	const { copy, file } = stage;
 	const { name } = service;
 	const from = copy.now;
-	const audience = yield* invite(stage, service, 500);
-	const marks = new Marks(copy, service);
-	const gaps = new Gaps(copy, [service]);
+	const traffic = yield* startTraffic(stage, service, 500);
+	const marks = new DataMarkers(copy, service);
+	const gaps = new DowntimeTracker(copy, [service]);
 	const overlaps = watchOverlap(copy, file, service);
 	const state = yield* rollOut(stage, service, '--env-add DRILL_RELEASE=2');
 	const seconds = Math.round((Math.max(from, ...copy.running(name).map(({ stateAt }) => stateAt)) - from) / 1000);
@@ -46,26 +46,26 @@ export function* update(stage: Stage, service: Service): Steps<Result> {
 	const overlap = overlaps();
 	let isFine = false;
 	if (state === 'completed') {
-		isFine = yield* recover(stage, audience);
+		isFine = yield* recover(stage, traffic);
 		findings.push(...overlap, ...marks.lost(file));
-		if (audience.summary().failed > 0) findings.push(whyDropped(stage, service, audience, gaps.seconds(service)));
+		if (traffic.summary().failed > 0) findings.push(whyDropped(stage, service, traffic, gaps.seconds(service)));
 		// Don't reuse the swarm after unexplained request failures, because some requests may still be failing.
 		isFine &&= !findings.some(({ cause }) => cause === 'dropsOthers');
 	} else {
-		yield* audience.lookAgain(RECOVER_MS);
-		const lacking = yield* lackingCapabilities(copy, stage.setup, service, copy.tasks(name).findLast(hasFailed));
-		findings.push(lacking ?? whyStuck(stage, service, from, isHarmed(service, audience) ? 'error' : 'warning'));
+		yield* traffic.recheck(RECOVER_MS);
+		const lacking = yield* checkCapabilities(copy, stage.setup, service, copy.tasks(name).findLast(hasFailed));
+		findings.push(lacking ?? whyStuck(stage, service, from, isHarmed(service, traffic) ? 'error' : 'warning'));
 	}
 	gaps.stop();
-	audience.close();
+	traffic.close();
 	const gap = gaps.seconds(service);
 	const facts = { service: name, seconds: gap || seconds };
 	const run: Run = {
 		type: 'update',
 		service: name,
 		outcome: findings.length > 0 ? undefined : outcome(gap > 0 ? 'gap' : 'updated', facts),
-		findings: doubted(stage.setup, findings),
-		visits: audience.summary(),
+		findings: attachAssumptions(stage.setup, findings),
+		visits: traffic.summary(),
 		recording: copy.world.recording(),
 		from
 	};
@@ -76,22 +76,22 @@ export function* update(stage: Stage, service: Service): Steps<Result> {
  * Tests a rolling update to a broken release. If the service has a health check or serves a site, the release starts
  * but never responds. Otherwise it exits, since nothing could detect a hang.
  */
-export function* brokenRelease(stage: Stage, service: Service): Steps<Result> {
+export function* brokenRelease(stage: DeployedStack, service: Service): Steps<Result> {
 	const { copy, file, sites } = stage;
 	const { name } = service;
 	const from = copy.now;
 	const hasCheck = copy.running(name).some((task) => copy.containerOf(task)?.health !== undefined);
 	const replicas = copy.running(name).length;
 	const script = hasCheck || hasOwnSite(service, sites) ? 'exec sleep 86400' : 'sleep 1; exit 1';
-	const audience = yield* invite(stage, service, 1500);
+	const traffic = yield* startTraffic(stage, service, 1500);
 	const state = yield* rollOut(stage, service, `--entrypoint ${shellQuote(`sh -c "${script}"`)}`);
 	const seconds = Math.round((copy.now - from) / 1000);
 	const findings: Finding[] = [];
 	const isBack = state === 'rollback_completed';
-	const isFine = isBack && (yield* recover(stage, audience));
+	const isFine = isBack && (yield* recover(stage, traffic));
 	if (!isBack) {
 		yield* copy.wait(3000);
-		yield* audience.lookAgain(RECOVER_MS);
+		yield* traffic.recheck(RECOVER_MS);
 		const hasNoticed = copy.tasks(name).some((task) => task.createdAt >= from && hasFailed(task));
 		const rollsBack = copy.service(name)?.settings?.value.onFailure === 'rollback';
 		// With this setting, a failed rollback is itself rolled back, and the final state looks like a successful update.
@@ -108,7 +108,7 @@ export function* brokenRelease(stage: Stage, service: Service): Steps<Result> {
 		// data.
 		const mayRollBack = service.hints.rollback ?? service.image.database === undefined;
 		const isManual = !mayRollBack && cause !== 'rollbackFails' && !rollsBack;
-		const level = !service.runsAlone && !isManual && isHarmed(service, audience) ? 'error' : 'warning';
+		const level = !service.runsAlone && !isManual && isHarmed(service, traffic) ? 'error' : 'warning';
 		const good = copy.running(name).filter(({ createdAt }) => createdAt < from).length;
 		const found = finding(isManual ? 'manualRollback' : cause, level, file.lineOf(name, keys), {
 			service: name,
@@ -121,19 +121,19 @@ export function* brokenRelease(stage: Stage, service: Service): Steps<Result> {
 		const mayHaveCheck =
 			service.image.knows === 'nothing' && service.hints.healthcheck === undefined && !service.config.healthcheck;
 		findings.push(
-			resting(
+			withAssumptions(
 				{ ...found, total: Number(mayHaveCheck && losesAll) },
 				cause === 'unnoticed' && mayHaveCheck && !losesAll ? standInOf(stage.setup, name) : []
 			)
 		);
 	}
-	audience.close();
+	traffic.close();
 	const run: Run = {
 		type: 'release',
 		service: name,
 		outcome: isBack ? outcome('rolledBack', { service: name, seconds }) : undefined,
-		findings: doubted(stage.setup, findings),
-		visits: audience.summary(),
+		findings: attachAssumptions(stage.setup, findings),
+		visits: traffic.summary(),
 		recording: copy.world.recording(),
 		from
 	};
@@ -141,25 +141,29 @@ export function* brokenRelease(stage: Stage, service: Service): Steps<Result> {
 }
 
 /** Returns true if requests are still failing. Failures of admin tools don't count. */
-const isHarmed = ({ isTool }: Service, audience: Audience): boolean => !isTool && audience.isFailing();
+const isHarmed = ({ isTool }: Service, traffic: TrafficMonitor): boolean => !isTool && traffic.isFailing();
 
 /**
  * Starts simulated traffic to the sites that depend on a service. Lowers the request rate if the update will take
  * minutes.
  */
-function* invite({ copy, sites, services }: Stage, service: Service, everyMs: number): Steps<Audience> {
+function* startTraffic(
+	{ copy, sites, services }: DeployedStack,
+	service: Service,
+	everyMs: number
+): Steps<TrafficMonitor> {
 	const { healthcheck, deploy } = service.config;
 	const { delay = 0, monitor = 0 } = deploy?.update_config ?? {};
-	const checkNs = checkOf(service) === '' ? 0 : (healthcheck?.interval ?? USUAL_INTERVAL_NS);
+	const checkNs = checkOf(service) === '' ? 0 : (healthcheck?.interval ?? DEFAULT_INTERVAL_NS);
 	const expectedMs = (copy.running(service.name).length * (delay + checkNs) + monitor) / 1e6;
 	const slower = Math.min(10, Math.max(1, Math.round(expectedMs / 60_000)));
-	const audience = yield* Audience.invite(copy, sitesNeeding(service, sites, services), everyMs * slower);
+	const traffic = yield* TrafficMonitor.start(copy, sitesNeeding(service, sites, services), everyMs * slower);
 	yield* copy.wait(1000);
-	return audience;
+	return traffic;
 }
 
 /** Updates a service and waits until the update ends or gets stuck. Returns the final update state. */
-function* rollOut({ copy }: Stage, { name }: Service, flags: string): Steps<string> {
+function* rollOut({ copy }: DeployedStack, { name }: Service, flags: string): Steps<string> {
 	yield* copy.run(`docker service update --detach ${flags} ${shellQuote(copy.nameOf(name))}`);
 	yield* copy.wait(500);
 	const state = (): string => copy.service(name)?.updateState ?? '';
@@ -170,12 +174,12 @@ function* rollOut({ copy }: Stage, { name }: Service, flags: string): Steps<stri
 	return state();
 }
 
-function* recover({ copy, services }: Stage, audience: Audience): Steps<boolean> {
-	const standings = yield* settle(copy, services);
-	return (yield* audience.recover(RECOVER_MS)) && [...standings.values()].every((standing) => standing === 'up');
+function* recover({ copy, services }: DeployedStack, traffic: TrafficMonitor): Steps<boolean> {
+	const statuses = yield* settle(copy, services);
+	return (yield* traffic.recover(RECOVER_MS)) && [...statuses.values()].every((standing) => standing === 'up');
 }
 
-function whyStuck({ copy, file }: Stage, service: Service, from: number, level: Level): Finding {
+function whyStuck({ copy, file }: DeployedStack, service: Service, from: number, level: Level): Finding {
 	const { name } = service;
 	const tasks = copy.tasks(name).filter(({ createdAt }) => createdAt >= from);
 	const order = 'deploy.update_config.order';
@@ -196,19 +200,19 @@ function whyStuck({ copy, file }: Stage, service: Service, from: number, level: 
 }
 
 function whyDropped(
-	{ copy, file, sites, services }: Stage,
+	{ copy, file, sites, services }: DeployedStack,
 	service: Service,
-	audience: Audience,
+	traffic: TrafficMonitor,
 	gap: number
 ): Finding {
 	const { name, config } = service;
-	const failures = audience.visits.flatMap(({ failure }) => failure ?? []);
+	const failures = traffic.visits.flatMap(({ failure }) => failure ?? []);
 	const tasks = copy.running(name);
 	const hasCheck = tasks.some((task) => copy.containerOf(task)?.health !== undefined);
 	// If connections were refused and the failures have since stopped, the new tasks got requests before they were
 	// listening.
-	const wasEarly = !audience.isFailing() && failures.some((failure) => failure.why === 'not listening');
-	const isProxied = audience.sites.some(({ service: behind, proxy }) => behind === name && proxy !== '');
+	const wasEarly = !traffic.isFailing() && failures.some((failure) => failure.why === 'not listening');
+	const isProxied = traffic.sites.some(({ service: behind, proxy }) => behind === name && proxy !== '');
 	const choose = (): [Cause, Level, keys: string] => {
 		if (service.runsAlone) return ['needsDowntime', 'warning', ''];
 		// Host-mode ports make downtime unavoidable, because the old and the new task can't bind the same port.
@@ -224,7 +228,7 @@ function whyDropped(
 		service: name,
 		name: cause === 'proxyLags' ? balancerLabel(service, sites, services) : '',
 		count: failures.length,
-		total: audience.visits.length,
+		total: traffic.visits.length,
 		seconds: gap,
 		detail: visitReason(failures[0]!)
 	});

@@ -6,32 +6,32 @@ import { progressText } from './terminal-report.ts';
 
 type Request = Omit<Order, keyof Blueprint>;
 /** A running drill, which yields progress messages. */
-export type Drilling = Generator<string, Report | CannotDrill, void>;
+export type RunningDrill = Generator<string, Report | CannotDrill, void>;
 
-interface Memory {
+interface CacheEntry {
 	key: string;
 	asked: [ask: 'read' | 'variable', name: string, answer: string | undefined][];
 	steps: string[];
 	result: Report | CannotDrill;
 }
 
-const MOST_REMEMBERED = 24;
-const memories: Memory[] = [];
+const MAX_CACHED = 24;
+const cache: CacheEntry[] = [];
 
 /**
  * Runs a drill, or replays a cached result if the request and all files and variables that it read are unchanged. Undo
  * and seeking rerun the same command, so this saves them from repeating the drill.
  */
-export function* rememberedDrill(request: Request, blueprint: Blueprint): Drilling {
+export function* cachedDrill(request: Request, blueprint: Blueprint): RunningDrill {
 	const key = JSON.stringify([request, blueprint]);
-	const known = memories.find(
+	const known = cache.find(
 		(one) => one.key === key && one.asked.every(([ask, name, was]) => request[ask](name) === was)
 	);
 	if (known) {
 		yield* known.steps;
 		return known.result;
 	}
-	const asked: Memory['asked'] = [];
+	const asked: CacheEntry['asked'] = [];
 	// Read each file and variable only once, so that all patch trials see the same values.
 	const noting = (ask: 'read' | 'variable') => (name: string) => {
 		const earlier = asked.find((one) => one[0] === ask && one[1] === name);
@@ -43,8 +43,8 @@ export function* rememberedDrill(request: Request, blueprint: Blueprint): Drilli
 	for (;;) {
 		const { done, value } = drilling.next();
 		if (done) {
-			memories.unshift({ key, asked, steps, result: value });
-			memories.length = Math.min(memories.length, MOST_REMEMBERED);
+			cache.unshift({ key, asked, steps, result: value });
+			cache.length = Math.min(cache.length, MAX_CACHED);
 			return value;
 		}
 		steps.push(value);
@@ -52,17 +52,17 @@ export function* rememberedDrill(request: Request, blueprint: Blueprint): Drilli
 	}
 }
 
-function* newDrill(request: Request, blueprint: Blueprint): Drilling {
+function* newDrill(request: Request, blueprint: Blueprint): RunningDrill {
 	try {
-		const swarm = yield* telling(build(blueprint), () => 'Copying your swarm');
-		return yield* telling(drill({ ...request, ...blueprint, swarm }), progressText);
+		const swarm = yield* withProgressText(build(blueprint), () => 'Copying your swarm');
+		return yield* withProgressText(drill({ ...request, ...blueprint, swarm }), progressText);
 	} catch (error) {
 		if (error instanceof CannotDrill) return error;
 		throw error;
 	}
 }
 
-function* telling<Step, Result>(
+function* withProgressText<Step, Result>(
 	steps: Generator<Step, Result, void>,
 	textOf: (step: Step) => string
 ): Generator<string, Result, void> {

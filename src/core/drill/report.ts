@@ -84,7 +84,7 @@ export type Cause = keyof typeof CAUSES;
 export const KINDS: readonly Kind[] = [...new Set(Object.values(CAUSES).map(([kind]) => kind))].sort();
 
 /** Values for the report's message templates. Each message uses only some of them. */
-export interface Facts {
+export interface MessageParams {
 	/** The service's name in the stack file, or '' if the message isn't about a service. */
 	service: string;
 	node: string;
@@ -97,7 +97,7 @@ export interface Facts {
 	seconds: number;
 }
 
-export const factsOf = (given: Partial<Facts>): Facts => ({
+export const withDefaultParams = (given: Partial<MessageParams>): MessageParams => ({
 	service: '',
 	node: '',
 	name: '',
@@ -111,7 +111,7 @@ export const factsOf = (given: Partial<Facts>): Facts => ({
 /** Something that the user has to confirm, provide or do before a suggested fix can be applied. */
 export type Condition = 'overlap' | 'rollback' | 'server' | 'check' | 'data' | 'room' | 'version' | 'byHand';
 
-export interface Finding extends Facts {
+export interface Finding extends MessageParams {
 	cause: Cause;
 	kind: Kind;
 	level: Level;
@@ -127,13 +127,13 @@ export interface Finding extends Facts {
 	accepted?: string;
 }
 
-export function finding(cause: Cause, level: Level, line: number, facts: Partial<Facts>): Finding {
+export function finding(cause: Cause, level: Level, line: number, facts: Partial<MessageParams>): Finding {
 	const [kind, place] = CAUSES[cause];
 	const [id = '', step = ''] = place.split('/');
-	return { ...factsOf(facts), cause, kind, level, line, lesson: { id, step } };
+	return { ...withDefaultParams(facts), cause, kind, level, line, lesson: { id, step } };
 }
 
-export type Guess =
+export type AssumptionKind =
 	| 'variable'
 	| 'dotEnv'
 	| 'envFile'
@@ -158,11 +158,14 @@ export type Guess =
 	| 'noVisitors';
 
 /** Something that the drill had to assume, such as the value of an unset variable. */
-export interface Assumption extends Facts {
-	guess: Guess;
+export interface Assumption extends MessageParams {
+	guess: AssumptionKind;
 }
 
-export const assumption = (guess: Guess, facts: Partial<Facts>): Assumption => ({ ...factsOf(facts), guess });
+export const assumption = (guess: AssumptionKind, facts: Partial<MessageParams>): Assumption => ({
+	...withDefaultParams(facts),
+	guess
+});
 
 /** Identifies one of the drill's tests. */
 export interface Test {
@@ -172,11 +175,14 @@ export interface Test {
 }
 
 /** A summary of what happened in a test, such as how long a service took to recover. */
-export interface Outcome extends Facts {
+export interface Outcome extends MessageParams {
 	how: 'started' | 'updated' | 'gap' | 'rolledBack' | 'keptRunning' | 'cameBack' | 'tookOver';
 }
 
-export const outcome = (how: Outcome['how'], facts: Partial<Facts>): Outcome => ({ ...factsOf(facts), how });
+export const outcome = (how: Outcome['how'], facts: Partial<MessageParams>): Outcome => ({
+	...withDefaultParams(facts),
+	how
+});
 
 /** Counts of the simulated requests during a test. */
 export interface Visits {

@@ -1,7 +1,7 @@
 import type { Assumption, Finding } from './report.ts';
 
 /** Attaches assumptions to a finding. If there are any, downgrades the finding to a warning. */
-export const resting = (found: Finding, guesses: readonly Assumption[]): Finding =>
+export const withAssumptions = (found: Finding, guesses: readonly Assumption[]): Finding =>
 	guesses.length === 0
 		? found
 		: { ...found, level: 'warning', restsOn: [...new Set([...(found.restsOn ?? []), ...guesses])] };

@@ -10,7 +10,7 @@ const SETS_UP = word(
 	'init(db|iali[sz]er?)?|setup|bootstrap|provision(er)?|configurator|create\\w*|install(er)?|fixtures|restore|one-?(off|shot)'
 );
 /** Matches client commands that send something to a data store and then exit. */
-const ASKS_ONCE =
+const ONE_SHOT_CLIENTS =
 	/^(\S*sh)?\s*(\S*\/)?(psql|pg_restore|mongo(sh|restore|import)|cqlsh|kafka-topics|(mc )?mb|mc (policy|anonymous))\b/;
 const KEEPS_RUNNING = word('serve|server|runserver|start|worker|[gu]+[nv]icorn|daemon|while|infinity|tail -f');
 const SCHEDULES = word(
@@ -31,11 +31,11 @@ const TOOLS = word(
  * name isn't enough.
  */
 const TOOL_PORTS = [5044, 5601, 9093, 16_686];
-const FOR_STAFF = word('admin|agent|monitor(ing)?|metrics|dev|staging|debug|mock');
+const ADMIN_NAMES = word('admin|agent|monitor(ing)?|metrics|dev|staging|debug|mock');
 const LISTS_SERVICES = word(
 	'caddy-docker-proxy|visualizer|swarm-(cronjob|listener|dashboard|exporter|cd)|shepherd|gantry|swarmpit/swarmpit|portainer/portainer|dockercloud/haproxy'
 );
-const ASKS_MANAGER =
+const USES_MANAGER_API =
 	/providers[._]swarm(?!=false)|swarmmode(?!\W+false)|^\s+swarm:|dockerswarm_sd_configs|\bdocker (service|node|stack) |^(SERVICES|TASKS|NODES)=1$/im;
 const JOINS_OTHERS =
 	/galera|wsrep|repl_?set|replica(tion|of|_set)|slaveof|patroni|repmgr|cluster|seeds?[_=]|\bjoin\b|peer|tasks\.|ZOO_SERVERS|ZOOKEEPER_|quorum|\{\d+\.\.\.\d+\}|\.Task\.Slot/i;
@@ -66,7 +66,7 @@ export function looksLikeJob(name: string, config: ServiceConfig): boolean {
 	if (KEEPS_RUNNING.test(last)) return false;
 	const mayEnd = (config.deploy?.restart_policy?.condition ?? 'any') !== 'any';
 	const texts = `${namesOf(name, config)} ${last}`;
-	if (mayEnd) return MIGRATES.test(texts) || SETS_UP.test(name) || ASKS_ONCE.test(last);
+	if (mayEnd) return MIGRATES.test(texts) || SETS_UP.test(name) || ONE_SHOT_CLIENTS.test(last);
 	return MIGRATES.test(last) || /migrat/i.test(name);
 }
 
@@ -98,7 +98,7 @@ export const worksAlone = (name: string, config: ServiceConfig, settings: string
 
 /** Guesses whether a service is an admin or monitoring tool, rather than something for end users. */
 export const isTool = (name: string, config: ServiceConfig): boolean =>
-	FOR_STAFF.test(name) ||
+	ADMIN_NAMES.test(name) ||
 	TOOLS.test(`${name} ${repositoryOf(config)}`) ||
 	(config.ports ?? []).some(({ target = 0 }) => TOOL_PORTS.includes(target));
 
@@ -106,7 +106,7 @@ export const isTool = (name: string, config: ServiceConfig): boolean =>
 export function needsManager(config: ServiceConfig, settings: string): boolean {
 	const hasSocket = config.volumes?.some(({ source = '' }) => /^(\/var)?\/run(\/docker\.sock|\/)?$/.test(source));
 	if (!hasSocket || /(endpoint|-H|DOCKER_HOST)\W+tcp:|CADDY_DOCKER_MODE=server/i.test(settings)) return false;
-	return LISTS_SERVICES.test(repositoryOf(config)) || ASKS_MANAGER.test(settings);
+	return LISTS_SERVICES.test(repositoryOf(config)) || USES_MANAGER_API.test(settings);
 }
 
 /**

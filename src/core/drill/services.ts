@@ -62,10 +62,10 @@ export interface Service {
 /** Matches system paths, which containers mount to inspect the host rather than to store data. */
 const SYSTEM = /^\/(?:$|(?:bin|boot|dev|etc|lib|proc|run|sbin|sys|tmp|usr|var\/(?:lib\/docker|log|run))(?:\/|$))/;
 const DISPOSABLE = /(^|[/_.-])(cache|caches|tmp|temp|logs?|node_modules|static(files)?|sock(ets?)?)([/_.-]|$)/i;
-const PRECIOUS = /upload|media|attachment|sqlite|acme|letsencrypt/i;
+const DATA_PATH = /upload|media|attachment|sqlite|acme|letsencrypt/i;
 const DATABASE_PATH = /^\/(var\/(lib\/(mysql|postgresql)|opt\/mssql)|data\/db|usr\/share\/elasticsearch\/data)(\/|$)/;
 /** Matches caches, queues and similar images, whose data is usually transient. */
-const PASSING = /redis|valkey|rabbitmq|kafka|zookeeper|mosquitto|consul/;
+const TRANSIENT_STORES = /redis|valkey|rabbitmq|kafka|zookeeper|mosquitto|consul/;
 const SHARED_PATH = /(^|[/_.-])(nfs|gluster|ceph|efs|juicefs|moosefs|seaweed|shared?([/_.-]|$))/i;
 
 export const isSystemPath = (path: string): boolean => SYSTEM.test(path);
@@ -183,14 +183,14 @@ function mountsOf(
 	const own = hints.data === undefined && paths.length > 0 && targets.length > 0 ? targets : paths;
 	const isLoss =
 		hints.data !== undefined ||
-		(image.database !== undefined && image.knows !== 'nothing' && !PASSING.test(config.image ?? ''));
+		(image.database !== undefined && image.knows !== 'nothing' && !TRANSIENT_STORES.test(config.image ?? ''));
 	const mountOf = ({ type, source = '', target = '', read_only }: ServiceVolumeConfig): DataMount[] => {
 		const isOwn = own.some((path) => overlap(path, target));
 		if (read_only || (hints.data && !isOwn)) return [];
 		const matters = hints.data !== undefined || (!DISPOSABLE.test(source) && !DISPOSABLE.test(target));
 		// A path such as `letsencrypt` only implies written data for Traefik and unknown images. Other known images just
 		// read certificates from it.
-		const isCertain = isOwn || (PRECIOUS.test(target) && (image.knows === 'nothing' || image.isTraefik));
+		const isCertain = isOwn || (DATA_PATH.test(target) && (image.knows === 'nothing' || image.isTraefik));
 		const isPerTask = /\{\{.*\.Task\./.test(file.loaded.volumes.get(source)?.name ?? source);
 		const mount = { target, source, matters, isCertain, isPerTask };
 		if (type === 'volume')

@@ -1,10 +1,10 @@
 import type { TaskSummary } from '../trace-events.ts';
 import { isEnded, isWanted } from '../view/task-states.ts';
-import { TICK_MS, type Copy, type Steps } from './copy.ts';
+import { TICK_MS, type SwarmCopy, type Steps } from './copy.ts';
 import type { Service } from './services.ts';
 
 /** A service's startup status. 'done' means that it exited as intended, and 'stuck' that it won't start. */
-export type Standing = 'up' | 'done' | 'starting' | 'stuck';
+export type StartupStatus = 'up' | 'done' | 'starting' | 'stuck';
 
 const LIMIT_MS = 900_000;
 const JOB_MS = 120_000;
@@ -20,19 +20,23 @@ const TIMER_NS = 30e9;
  * is ready, so a failure only counts if the task started after the other services were up.
  * @param steadyMs minimum time that a task must run to count as up
  */
-export function* settle(copy: Copy, services: readonly Service[], steadyMs = 0): Steps<Map<Service, Standing>> {
+export function* settle(
+	copy: SwarmCopy,
+	services: readonly Service[],
+	steadyMs = 0
+): Steps<Map<Service, StartupStatus>> {
 	const end = copy.now + LIMIT_MS;
-	const standings = new Map<Service, Standing>();
+	const statuses = new Map<Service, StartupStatus>();
 	let calmSince = copy.now;
 	for (;;) {
 		for (const service of services) {
-			const standing = standingOf(copy, service, calmSince, steadyMs);
-			const isFirstTry = standing === 'starting' && !copy.tasks(service.name).some(hasFailed);
-			if (isFirstTry || (standing === 'up' && standings.get(service) !== 'up')) calmSince = copy.now;
-			standings.set(service, standing);
+			const status = startupStatusOf(copy, service, calmSince, steadyMs);
+			const isFirstTry = status === 'starting' && !copy.tasks(service.name).some(hasFailed);
+			if (isFirstTry || (status === 'up' && statuses.get(service) !== 'up')) calmSince = copy.now;
+			statuses.set(service, status);
 		}
-		const isOver = services.every((service) => standingOf(copy, service, calmSince, steadyMs) !== 'starting');
-		if (isOver || copy.now >= end) return standings;
+		const isOver = services.every((service) => startupStatusOf(copy, service, calmSince, steadyMs) !== 'starting');
+		if (isOver || copy.now >= end) return statuses;
 		yield* copy.wait(TICK_MS);
 	}
 }
@@ -42,7 +46,7 @@ export const hasFailed = ({ state }: TaskSummary): boolean => ['failed', 'reject
 /** Returns true if the task is pending because the scheduler found no suitable node. */
 export const isWaiting = (task: TaskSummary): boolean => isWanted(task) && task.state === 'pending' && task.err !== '';
 
-function standingOf(copy: Copy, service: Service, calmSince: number, steadyMs: number): Standing {
+function startupStatusOf(copy: SwarmCopy, service: Service, calmSince: number, steadyMs: number): StartupStatus {
 	const { now } = copy;
 	const summary = copy.service(service.name);
 	if (!summary) return 'stuck';

@@ -10,9 +10,9 @@ import { HOME } from '../world/file-inputs.ts';
 import type { Recording } from '../world/recording.ts';
 import { shellQuote } from '../formats/shell-quote.ts';
 import type { Order } from './order.ts';
-import { OWN_VALUES } from './own-values.ts';
+import { USER_VALUES_PATH } from './own-values.ts';
 import { placementOf } from './placement.ts';
-import { assumption, finding, type Assumption, type Facts, type Finding } from './report.ts';
+import { assumption, finding, type Assumption, type MessageParams, type Finding } from './report.ts';
 import {
 	checkOf,
 	isSharedPath,
@@ -74,7 +74,7 @@ export class Setup {
 
 	/** @param store the swarm's state before any setup */
 	constructor(
-		readonly order: Order,
+		readonly request: Order,
 		readonly file: StackFile,
 		readonly services: readonly Service[],
 		private readonly store: StoreView,
@@ -83,23 +83,23 @@ export class Setup {
 		this.adapted = mapTexts(file.content, (text) => text);
 		this.nodes = [...store.nodes.values()].filter(({ state }) => state === 'ready').map(({ hostname }) => hostname);
 		const managers = [...store.nodes.values()].filter(({ role }) => role === 'manager').length;
-		this.size = order.isOwnSwarm ? [] : [assumption('swarm', { count: managers, total: this.nodes.length })];
-		this.count = order.isOwnCount ? [] : this.size;
+		this.size = request.isOwnSwarm ? [] : [assumption('swarm', { count: managers, total: this.nodes.length })];
+		this.count = request.isOwnCount ? [] : this.size;
 		const texts = [JSON.stringify(file.filled), ...file.files.values()];
 		this.addPaths(texts);
-		this.stack = order.stack ?? this.likelyName(texts.join('\n'));
+		this.stack = request.stack ?? this.likelyName(texts.join('\n'));
 		this.addExternals();
 		this.addLabels();
 		this.shareVolumes();
 		for (const service of services) this.adapt(service, amendments, texts.join('\n'));
 
-		const own = /^\w[\w.-]*$/.test(order.name) && order.name !== ADAPTED ? order.name : 'compose.yaml';
+		const own = /^\w[\w.-]*$/.test(request.name) && request.name !== ADAPTED ? request.name : 'compose.yaml';
 		const isChanged = JSON.stringify(this.adapted) !== JSON.stringify(mapTexts(file.content, (text) => text));
 		const written = new Map([...file.files, [`${HOME}/${own}`, file.text]]);
 		if (isChanged) written.set(`${HOME}/${ADAPTED}`, writeYaml(forWriting(this.adapted) as Map<string, YamlOut>));
 		for (const [path, text] of written) this.files.push({ machine: '', path, text });
-		const sources = [...file.hiding.sources].join(', ');
-		if (sources !== '') this.files.unshift({ machine: '', path: OWN_VALUES, text: `${sources}\n` });
+		const sources = [...file.redactor.sources].join(', ');
+		if (sources !== '') this.files.unshift({ machine: '', path: USER_VALUES_PATH, text: `${sources}\n` });
 		const variables = [...file.variables.values].map(([name, value]) => `${shellQuote(`${name}=${value}`)} `).join('');
 		this.deploy = `${variables && `env ${variables}`}docker stack deploy -d -c ${isChanged ? ADAPTED : own} ${shellQuote(this.stack)}`;
 		// Put the user's variable values in a script, because the page displays command lines when it explains a test run.
@@ -107,11 +107,11 @@ export class Setup {
 			this.files.push({ machine: '', path: `${HOME}/${SCRIPT}`, text: `${this.deploy}\n` });
 			this.deploy = `bash ${SCRIPT}`;
 		}
-		const { cluster } = order.swarm;
+		const { cluster } = request.swarm;
 		const images = [...(cluster.images ?? []), ...this.images];
 		const machines = [...cluster.machines, ...(this.storage ? [this.storage] : [])];
 		this.swarm = {
-			...order.swarm,
+			...request.swarm,
 			lesson: '',
 			cluster: { ...cluster, machines, ...(images.length > 0 && { images }) }
 		};
@@ -135,16 +135,21 @@ export class Setup {
 		return mentions.find(([whole, , rest]) => own.includes(rest!) && !taken.includes(whole))?.[1] ?? 'stack';
 	}
 
-	private assume(guess: Assumption['guess'], facts: Partial<Facts>): void {
+	private assume(guess: Assumption['guess'], facts: Partial<MessageParams>): void {
 		this.assumptions.push(assumption(guess, facts));
 	}
 
 	/**
 	 * Queues commands that create a missing resource. On the user's own swarm, also warns that the resource is missing.
 	 */
-	private create(guess: Assumption['guess'], facts: Partial<Facts>, line: number, commands: readonly string[]): void {
+	private create(
+		guess: Assumption['guess'],
+		facts: Partial<MessageParams>,
+		line: number,
+		commands: readonly string[]
+	): void {
 		this.assume(guess, facts);
-		if (this.order.isOwnSwarm) this.findings.push(finding('missing', 'warning', line, { ...facts, detail: guess }));
+		if (this.request.isOwnSwarm) this.findings.push(finding('missing', 'warning', line, { ...facts, detail: guess }));
 		for (const command of commands) this.commands.push({ machine: '', line: command });
 	}
 
@@ -174,7 +179,7 @@ export class Setup {
 		const { constraints, labels, assumptions, allowed } = placementOf(
 			this.services,
 			[...this.store.nodes.values()],
-			this.order
+			this.request
 		);
 		this.assumptions.push(...assumptions);
 		for (const [name, own] of constraints) mapAt(mapAt(this.written(name), 'deploy'), 'placement')['constraints'] = own;
@@ -234,7 +239,7 @@ export class Setup {
 		const lines = new Map<string, string>();
 		const add = (path: string, name: string, user?: string): void => {
 			// Only read relative paths. Absolute paths refer to the servers, not to the user's computer.
-			const text = name.startsWith('.') ? this.order.read(name) : undefined;
+			const text = name.startsWith('.') ? this.request.read(name) : undefined;
 			if (user !== undefined && text === undefined && (!isSystemPath(path) || OWN_SETTINGS.test(path)))
 				this.guessed.add(user);
 			if (lines.has(path)) return;
@@ -251,7 +256,7 @@ export class Setup {
 			lines.set(path, `[ -e ${quoted} ] || ${make}`);
 			if (text === undefined) return;
 			texts.push(text);
-			this.file.hiding.settings(name, text);
+			this.file.redactor.settings(name, text);
 			for (const machine of this.nodes) this.files.push({ machine, path, text });
 		};
 		for (const { name, config, written, data, image } of this.services)
@@ -285,7 +290,7 @@ export class Setup {
 
 	/** Exports a new NFS folder from a storage machine outside the swarm. No test disrupts that machine. */
 	private share(name: string): { address: string; folder: string } {
-		const { machines, network } = this.order.swarm.cluster;
+		const { machines, network } = this.request.swarm.cluster;
 		if (!this.storage) {
 			let host = 200;
 			while (machines.some((machine) => machine.host === host)) host = (host % 250) + 2;

@@ -9,14 +9,14 @@ import { absolutePath, FileError, Files, parentPath } from '../sim/files.ts';
 import { limitIn } from '../sim/limits.ts';
 import { HOME } from '../world/file-inputs.ts';
 import { dockerfileHints } from './dockerfile-hints.ts';
-import { madeUpIn, resting } from './resting.ts';
-import type { Hiding } from './hiding.ts';
+import { madeUpIn, withAssumptions } from './resting.ts';
+import type { Redactor } from './hiding.ts';
 import type { Hints } from './hints.ts';
 import { DRILL_LIMITS } from './limits.ts';
 import { linesOf } from './lines.ts';
-import { loadParts } from './load-parts.ts';
+import { loadSources } from './load-parts.ts';
 import { CannotDrill, sourcesOf, type Order, type Source } from './order.ts';
-import { lineFinder, mergedPart, writtenAt, type Part } from './parts.ts';
+import { lineFinder, mergeSources, writtenAt, type ParsedSource } from './parts.ts';
 import { readHints } from './read-hints.ts';
 import { assumption, finding, type Assumption, type Finding } from './report.ts';
 import { variablesOf, type Variables } from './variables.ts';
@@ -45,7 +45,7 @@ export interface StackFile {
 	/** Hints by service name. The key '' holds the hints for the whole stack. */
 	hints: ReadonlyMap<string, Hints>;
 	/** Redacts the report. Every value read from outside the stack file must be registered here. */
-	hiding: Hiding;
+	redactor: Redactor;
 	/** Contents of the files that the stack file refers to, keyed by their paths on the manager. */
 	files: Map<string, string>;
 	/** Paths of the entries in `files` whose content is made up. */
@@ -63,41 +63,41 @@ export interface StackFile {
  * Docker would reject it.
  * @throws CannotDrill if the stack exceeds a limit
  */
-export function readStackFile(order: Order, era: Era, hiding: Hiding): { file?: StackFile; findings: Finding[] } {
-	const sources = sourcesOf(order);
+export function readStackFile(request: Order, era: Era, redactor: Redactor): { file?: StackFile; findings: Finding[] } {
+	const sources = sourcesOf(request);
 	if (sources.reduce((sum, { text }) => sum + text.length, 0) > DRILL_LIMITS.characters)
 		throw new CannotDrill('characters');
 	const dialect = era.capabilities.compose;
 	const contents = sources.map(({ text }) => orEmpty(() => parseCompose(text, dialect)));
-	const variables = variablesOf(contents, order);
-	for (const [name, value] of variables.values) if (!variables.madeUp.has(name)) hiding.variable(name, value);
+	const variables = variablesOf(contents, request);
+	for (const [name, value] of variables.values) if (!variables.madeUp.has(name)) redactor.variable(name, value);
 	const environment = new Map([['HOME', HOME], ...variables.values]);
-	const parts = contents.map((content, i): Part => ({
+	const parts = contents.map((content, i): ParsedSource => ({
 		...sources[i]!,
 		content,
 		filled: orEmpty(() => interpolate(content, (name) => environment.get(name))),
 		offset: sources.slice(0, i).flatMap(({ text }) => linesOf(text)).length
 	}));
-	const { files, madeUp, assumptions } = filesOf(parts, order, hiding);
-	const surroundings = { era, files: diskWith(files), environment };
-	const { loaded, findings } = loadParts(parts, surroundings);
+	const { files, madeUp, assumptions } = filesOf(parts, request, redactor);
+	const context = { era, files: diskWith(files), environment };
+	const { loaded, findings } = loadSources(parts, context);
 	if (!loaded) {
 		const lines = sources.flatMap(({ text }) => linesOf(text));
 		const guessesIn = ({ cause, detail, line }: Finding): Assumption[] =>
 			cause === 'invalid' && !/Additional property|interpolation format/.test(detail)
 				? madeUpIn(lines[line - 1] ?? '', variables.assumptions)
 				: [];
-		return { findings: findings.map((found) => resting(found, guessesIn(found))) };
+		return { findings: findings.map((found) => withAssumptions(found, guessesIn(found))) };
 	}
 	const services = [...loaded.services.values()];
 	if (services.length === 0) return { findings: [finding('invalid', 'error', 1, {})] };
 	if (services.length > DRILL_LIMITS.services) throw new CannotDrill('services');
 	if (services.reduce((sum, { deploy }) => sum + (deploy?.replicas ?? 1), 0) > DRILL_LIMITS.replicas)
 		throw new CannotDrill('replicas');
-	const { text, content, filled } = parts.length > 1 ? mergedPart(parts, loaded, dialect) : parts[0]!;
+	const { text, content, filled } = parts.length > 1 ? mergeSources(parts, loaded, dialect) : parts[0]!;
 	const hints = new Map<string, Hints>();
 	for (const [name, { build }] of entriesOf(filled['services']))
-		if (build) hints.set(name, dockerfileHints(build, order));
+		if (build) hints.set(name, dockerfileHints(build, request));
 	for (const part of parts) findings.push(...readHints(part, [...loaded.services.keys()], hints));
 	const lineAt = lineFinder(parts);
 	const file: StackFile = {
@@ -109,12 +109,12 @@ export function readStackFile(order: Order, era: Era, hiding: Hiding): { file?: 
 		load(others) {
 			const parsed = others.map((other) => orEmpty(() => parseCompose(other.text, dialect)));
 			if (parsed.some((one) => !isMap(one))) return undefined;
-			const result = tryLoading(parsed, `${HOME}/stack`, surroundings);
+			const result = tryLoading(parsed, `${HOME}/stack`, context);
 			return result instanceof CliError ? undefined : result;
 		},
 		variables,
 		hints,
-		hiding,
+		redactor,
 		files,
 		madeUp,
 		lineOf: (service, keys = '', word) => lineAt(['services', service, ...keys.split('.')], word),
@@ -137,9 +137,9 @@ export const entriesOf = (value: Yaml | undefined): [string, YamlMap][] =>
 	isMap(value) ? Object.entries(value).filter((entry): entry is [string, YamlMap] => isMap(entry[1])) : [];
 
 function filesOf(
-	parts: readonly Part[],
-	order: Order,
-	hiding: Hiding
+	parts: readonly ParsedSource[],
+	request: Order,
+	redactor: Redactor
 ): Pick<StackFile, 'files' | 'madeUp' | 'assumptions'> {
 	const files = new Map<string, string>();
 	const madeUp = new Set<string>();
@@ -148,9 +148,9 @@ function filesOf(
 		if (typeof name !== 'string') return;
 		const path = absolutePath(HOME, name);
 		if (madeUp.has(path)) return;
-		const text = files.get(path) ?? order.read(name);
+		const text = files.get(path) ?? request.read(name);
 		files.set(path, text ?? otherwise);
-		if (text !== undefined) return hiding[kind](name, text, key);
+		if (text !== undefined) return redactor[kind](name, text, key);
 		madeUp.add(path);
 		assumptions.push(assumption(kind === 'envFile' ? kind : 'content', { name }));
 	};

@@ -1,12 +1,12 @@
-import type { Copy } from './copy.ts';
+import type { SwarmCopy } from './copy.ts';
 import type { Service } from './services.ts';
 import type { Setup } from './setup.ts';
 import type { Site } from './sites.ts';
 import type { StackFile } from './stack-file.ts';
 
 /** A swarm on which the stack is running, ready for a test. */
-export interface Stage {
-	copy: Copy;
+export interface DeployedStack {
+	copy: SwarmCopy;
 	file: StackFile;
 	setup: Setup;
 	/** The services that have started. */
@@ -15,13 +15,13 @@ export interface Stage {
 }
 
 /** Measures each service's downtime: the time during which it has no running task. */
-export class Gaps {
+export class DowntimeTracker {
 	private readonly since = new Map<string, number>();
 	private readonly ended = new Map<string, number>();
 	readonly stop: () => void;
 
 	constructor(
-		private readonly copy: Copy,
+		private readonly copy: SwarmCopy,
 		services: readonly Service[]
 	) {
 		this.stop = copy.world.sim.trace.listen(({ type }) => {

@@ -3,7 +3,7 @@ import type { Patch } from './patches/patch.ts';
 import { findingsOf, type Finding, type Report } from './report.ts';
 
 /** The state of the stack files and their findings when the drill command exits. */
-export interface Standing {
+export interface FinalState {
 	/** The stack files, including any patches that `--fix` has applied. */
 	sources: readonly Source[];
 	findings: Finding[];
@@ -16,7 +16,7 @@ export interface Standing {
  * Returns the files and findings that remain after a drill.
  * @param isFixed true if the report's patches have been written to the files
  */
-export function standingOf(report: Report, sources: readonly Source[], isFixed = false): Standing {
+export function finalStateOf(report: Report, sources: readonly Source[], isFixed = false): FinalState {
 	const { patches, patched } = report;
 	if (!isFixed || !patched) return { sources, findings: findingsOf(report), patches, fixed: [] };
 	const findings = patched.findings.filter(({ accepted }) => accepted === undefined);

@@ -1,5 +1,5 @@
 import { ENGLISH as words } from './english/texts.ts';
-import { markOf, messageOf, outcomeOf, sentencesOf } from './describe.ts';
+import { runStatusOf, messageOf, outcomeOf, sentencesOf } from './describe.ts';
 import { changedRows, excerptOf, type Row } from './excerpts.ts';
 import { placeOfLine } from './lines.ts';
 import type { Source } from './order.ts';
@@ -7,9 +7,9 @@ import { patchFor, type Patch } from './patches/patch.ts';
 import { isSuggestion } from './patches/suggestion.ts';
 import { acceptedOf, findingsOf, hasErrors, type Finding, type Progress, type Report, type Run } from './report.ts';
 import { grouped, warningKey, type Group } from './same-warnings.ts';
-import { standingOf } from './standing.ts';
+import { finalStateOf } from './standing.ts';
 
-export interface Look {
+export interface ReportOptions {
 	/** Terminal width in columns. If undefined, each finding's message stays on one line, for editors and `grep`. */
 	width?: number | undefined;
 	isColored?: boolean;
@@ -25,19 +25,19 @@ type Style = keyof typeof STYLES;
 type Span = string | readonly [style: Style, text: string];
 const ROW_STYLES: Readonly<Record<Row['sign'], Style>> = { ' ': 'dim', '>': 'plain', '+': 'green', '-': 'red' };
 /** Maximum line width in columns, for readability. */
-const WIDEST = 120;
+const MAX_WIDTH = 120;
 
-const some = (count: number, one: string, many = `${one}s`): string => `${count} ${count === 1 ? one : many}`;
+const plural = (count: number, one: string, many = `${one}s`): string => `${count} ${count === 1 ? one : many}`;
 /** Replaces control characters, which text from stack files and logs may contain. */
 const plain = (text: string): string => text.replace(/\p{Cc}+/gu, ' ');
 
 function countsOf(findings: readonly Finding[]): string {
 	const errors = findings.filter(({ level }) => level === 'error').length;
-	return `${some(errors, 'error')} and ${some(findings.length - errors, 'warning')}`;
+	return `${plural(errors, 'error')} and ${plural(findings.length - errors, 'warning')}`;
 }
 
 /** Returns a key that's equal for findings with the same cause and advice. */
-const gistOf = (found: Finding): string => JSON.stringify([found.cause, sentencesOf(found, words)[2]]);
+const adviceKey = (found: Finding): string => JSON.stringify([found.cause, sentencesOf(found, words)[2]]);
 
 const isSaidOnce = (found: Finding): boolean => warningKey(found) !== found;
 
@@ -52,20 +52,20 @@ export function progressText({ report, test, total, trial }: Progress): string {
  * Formats the report for a terminal or CI log.
  * @param sources the stack files, with the names to display
  */
-export function reportText(report: Report, sources: readonly Source[], look: Look = {}): string {
-	const printer = new Printer(report, sources, report.patches, look);
-	const now = standingOf(report, sources, look.isFixed);
-	const current = new Printer(report, now.sources, now.patches, look);
+export function reportText(report: Report, sources: readonly Source[], options: ReportOptions = {}): string {
+	const printer = new Printer(report, sources, report.patches, options);
+	const now = finalStateOf(report, sources, options.isFixed);
+	const current = new Printer(report, now.sources, now.patches, options);
 	const isMinor = ({ cause }: Finding): boolean => cause === 'ignored';
 	const explained = grouped(
 		now.findings.filter((found) => !isMinor(found)),
 		(found) =>
-			found.level === 'error' || look.isVerbose ? found : isSaidOnce(found) ? warningKey(found) : gistOf(found)
+			found.level === 'error' || options.isVerbose ? found : isSaidOnce(found) ? warningKey(found) : adviceKey(found)
 	);
-	const minor = grouped(now.findings.filter(isMinor), (found) => (look.isVerbose ? found : found.name));
+	const minor = grouped(now.findings.filter(isMinor), (found) => (options.isVerbose ? found : found.name));
 	const improved = findingsOf(report).filter(
 		(found) =>
-			look.isFixed &&
+			options.isFixed &&
 			patchFor(report.patches, found) &&
 			!now.fixed.some(({ service, kind }) => service === found.service && kind === found.kind)
 	);
@@ -80,7 +80,7 @@ export function reportText(report: Report, sources: readonly Source[], look: Loo
 					: others.map((found) => current.repeated(found, first)).join(''))
 		),
 		minor.map((group) => current.briefly(group)).join(''),
-		...(look.isVerbose && report.runs.length > 0 ? printer.details() : []),
+		...(options.isVerbose && report.runs.length > 0 ? printer.details() : []),
 		printer.summary()
 	];
 	return blocks.filter((block) => block !== '').join('\n');
@@ -95,9 +95,9 @@ class Printer {
 		private readonly report: Report,
 		private readonly sources: readonly Source[],
 		private readonly patches: readonly Patch[],
-		private readonly look: Look
+		private readonly options: ReportOptions
 	) {
-		this.width = look.width ? Math.min(look.width, WIDEST) : Infinity;
+		this.width = options.width ? Math.min(options.width, MAX_WIDTH) : Infinity;
 	}
 
 	finding(found: Finding): string {
@@ -105,7 +105,7 @@ class Printer {
 		const { source, line } = placeOfLine(this.sources, found.line);
 		const body = words.sentences(rest);
 		return [
-			this.look.width ? this.head(found, headline) + this.paragraph([body], '  ') : this.head(found, headline, body),
+			this.options.width ? this.head(found, headline) + this.paragraph([body], '  ') : this.head(found, headline, body),
 			this.rows(excerptOf(source, line)),
 			this.assumed(found),
 			this.patch(found)
@@ -123,13 +123,13 @@ class Printer {
 	/** Formats a warning in short form, because the same advice was just printed for `first`. */
 	repeated(found: Finding, first: Finding): string {
 		const [headline, happened, advice] = sentencesOf(found, words);
-		const body = this.look.width ? happened : words.sentences([happened, advice]);
+		const body = this.options.width ? happened : words.sentences([happened, advice]);
 		return this.head(found, headline, body) + this.assumed(found, first) + this.patch(found);
 	}
 
 	/** Lists the other services that have the same warning as `first`, with their advice if it differs. */
 	likewise(others: readonly Finding[], first: Finding): string {
-		const groups = grouped([first, ...others], gistOf).map((group) => group.filter((found) => found !== first));
+		const groups = grouped([first, ...others], adviceKey).map((group) => group.filter((found) => found !== first));
 		const blocks = groups.map((group, i) => {
 			if (!group[0]) return '';
 			const services = group.map((found) => `\`${found.service}\` (${this.place(found).slice(0, -1)})`).join(', ');
@@ -164,7 +164,7 @@ class Printer {
 	}
 
 	summary(): string {
-		const { report, look } = this;
+		const { report, options } = this;
 		const { runs, patches, patched, assumptions } = report;
 		const findings = findingsOf(report);
 		const accepted = acceptedOf(report).length;
@@ -174,22 +174,22 @@ class Printer {
 				? `${words.refused}: ${countsOf(findings)}.`
 				: findings.length + accepted === 0
 					? `${words.verdict(runs.length, runs.length)}.`
-					: `The drill ran ${some(runs.length, 'test')} and found ${countsOf(findings)}.`;
+					: `The drill ran ${plural(runs.length, 'test')} and found ${countsOf(findings)}.`;
 		const lines: Span[][] = [
-			[[style, verdict], accepted > 0 ? `You've accepted ${some(accepted, 'other finding')}.` : '']
+			[[style, verdict], accepted > 0 ? `You've accepted ${plural(accepted, 'other finding')}.` : '']
 		];
 		if (patched) {
-			const count = some(patches.length, 'tested patch', 'tested patches');
-			const left = countsOf(standingOf(report, this.sources, true).findings);
-			lines.push([`${look.isFixed ? 'Applied' : '--fix applies'} ${count}. That leaves ${left}.`]);
+			const count = plural(patches.length, 'tested patch', 'tested patches');
+			const left = countsOf(finalStateOf(report, this.sources, true).findings);
+			lines.push([`${options.isFixed ? 'Applied' : '--fix applies'} ${count}. That leaves ${left}.`]);
 		}
-		const now = standingOf(report, this.sources, look.isFixed);
+		const now = finalStateOf(report, this.sources, options.isFixed);
 		const suggestions = now.findings.filter((found) => isSuggestion(found, now.patches)).length;
 		if (suggestions > 0)
-			lines.push([`--fix leaves ${some(suggestions, 'suggestion')} to you. The findings say what to check first.`]);
+			lines.push([`--fix leaves ${plural(suggestions, 'suggestion')} to you. The findings say what to check first.`]);
 		// Add one to the count for the assumption about the swarm itself.
-		if (!look.isVerbose && runs.length > 0)
-			lines.push([['dim', `--verbose lists the tests and ${some(assumptions.length + 1, 'assumption')}.`]]);
+		if (!options.isVerbose && runs.length > 0)
+			lines.push([['dim', `--verbose lists the tests and ${plural(assumptions.length + 1, 'assumption')}.`]]);
 		return lines.map((spans) => this.paragraph(spans)).join('');
 	}
 
@@ -229,7 +229,7 @@ class Printer {
 	}
 
 	private test(run: Run): string {
-		const mark = markOf(run);
+		const mark = runStatusOf(run);
 		const kinds = [...new Set(run.findings.map(({ kind }) => kind))].join(', ');
 		const label = mark === 'passed' && kinds !== '' ? 'Accepted' : words.marks[mark];
 		const lead = label.padEnd(9);
@@ -242,7 +242,7 @@ class Printer {
 		const lines = rows.map(({ sign, number = '', text }) => {
 			const line = plain(`  ${sign} ${String(number).padStart(4)} | ${text}`).trimEnd();
 			// Never truncate added lines, because users copy them.
-			const most = sign === '+' ? Infinity : Math.min(this.width, WIDEST);
+			const most = sign === '+' ? Infinity : Math.min(this.width, MAX_WIDTH);
 			return `${this.paint(ROW_STYLES[sign], line.length > most ? `${line.slice(0, most - 1)}…` : line)}\n`;
 		});
 		return lines.join('');
@@ -267,6 +267,8 @@ class Printer {
 
 	/** Colours each line separately, because pagers and CI logs reset the colour at every line end. */
 	private paint(style: Style, text: string): string {
-		return this.look.isColored && style !== 'plain' ? text.replace(/\S.*/g, `\x1b[${STYLES[style]}m$&\x1b[0m`) : text;
+		return this.options.isColored && style !== 'plain'
+			? text.replace(/\S.*/g, `\x1b[${STYLES[style]}m$&\x1b[0m`)
+			: text;
 	}
 }

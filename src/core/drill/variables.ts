@@ -10,7 +10,7 @@ const VARIABLE = /\$(?:\$|([a-z_]\w*)(:?[-?])?|\{([a-z_]\w*)(:?[-?])?[^}]*\})/gi
 const FIRST_PORT = 8000;
 
 /** Plausible values for an unset variable, by the YAML path where it's used. The first match wins. */
-const FITTING: readonly (readonly [keys: RegExp, value: string])[] = [
+const PLAUSIBLE_VALUES: readonly (readonly [keys: RegExp, value: string])[] = [
 	[/\.replicas$/, '2'],
 	[/\.(parallelism|retries|max_attempts|max_replicas_per_node|max-file)$/, '1'],
 	[/\.(delay|monitor|window|interval|timeout|start_period|start_interval|stop_grace_period)$/, '10s'],
@@ -38,14 +38,14 @@ export interface Variables {
  * Resolves the stack's variables from the environment or `.env`. Makes up a value for any that are unset and have no
  * default.
  */
-export function variablesOf(contents: readonly YamlMap[], order: Order): Variables {
-	const dotEnv = dotEnvOf(order);
+export function variablesOf(contents: readonly YamlMap[], request: Order): Variables {
+	const dotEnv = dotEnvOf(request);
 	const values = new Map<string, string>();
 	const madeUp = new Set<string>();
 	const fromFile: string[] = [];
 	const take = (name: string): boolean => {
-		const value = order.variable(name) ?? dotEnv.get(name);
-		if (value !== undefined && order.variable(name) === undefined && !values.has(name)) fromFile.push(name);
+		const value = request.variable(name) ?? dotEnv.get(name);
+		if (value !== undefined && request.variable(name) === undefined && !values.has(name)) fromFile.push(name);
 		if (value !== undefined) values.set(name, value);
 		return values.has(name);
 	};
@@ -65,12 +65,15 @@ export function variablesOf(contents: readonly YamlMap[], order: Order): Variabl
 				)) {
 					const name = bare ?? braced;
 					if (name === undefined || take(name) || sign?.endsWith('-')) continue;
-					makeUp(name, fitting(name, place, text.slice(0, index), text.slice(index + whole.length), madeUp.size));
+					makeUp(
+						name,
+						plausibleValue(name, place, text.slice(0, index), text.slice(index + whole.length), madeUp.size)
+					);
 				}
 				return text;
 			});
-	for (const name of contents.flatMap(passedOn)) if (!take(name)) makeUp(name, plainValue(name));
-	const fileNames = envFilesOf(order).map((path) => path.split(/[\\/]/).at(-1));
+	for (const name of contents.flatMap(inheritedVariables)) if (!take(name)) makeUp(name, plainValue(name));
+	const fileNames = envFilesOf(request).map((path) => path.split(/[\\/]/).at(-1));
 	const assumptions = [
 		...(fromFile.length > 0 ? [assumption('dotEnv', { name: fromFile.join(', '), detail: fileNames.join(', ') })] : []),
 		...[...madeUp].map((name) => assumption('variable', { name, detail: values.get(name)! }))
@@ -79,7 +82,7 @@ export function variablesOf(contents: readonly YamlMap[], order: Order): Variabl
 }
 
 /** Returns the names listed under `environment` without a value. Docker takes their values from the shell. */
-function passedOn(content: YamlMap): string[] {
+function inheritedVariables(content: YamlMap): string[] {
 	const services = Object.values((content['services'] ?? {}) as Record<string, { environment?: unknown } | null>);
 	return services
 		.flatMap((service): unknown[] => {
@@ -90,7 +93,7 @@ function passedOn(content: YamlMap): string[] {
 		.filter((name): name is string => typeof name === 'string' && /^[a-z_]\w*$/i.test(name));
 }
 
-function fitting(name: string, place: Place, before: string, after: string, count: number): string {
+function plausibleValue(name: string, place: Place, before: string, after: string, count: number): string {
 	const keys = place.join('.');
 	const key = place[0] === 'services' ? place[2] : undefined;
 	if (key === 'image') {
@@ -102,7 +105,7 @@ function fitting(name: string, place: Place, before: string, after: string, coun
 	if (key === 'ports') return /(IP|ADDR|ADDRESS|HOST)$/i.test(name) ? '0.0.0.0' : String(FIRST_PORT + count);
 	if (key === 'volumes' && before === '' && !keys.endsWith('.target')) return `/srv/${plainValue(name)}`;
 	if (key === 'environment') return plainValue(name);
-	return FITTING.find(([pattern]) => pattern.test(keys))?.[1] ?? plainValue(name);
+	return PLAUSIBLE_VALUES.find(([pattern]) => pattern.test(keys))?.[1] ?? plainValue(name);
 }
 
 function plainValue(name: string): string {
@@ -118,12 +121,12 @@ function plainValue(name: string): string {
 const envFilesOf = ({ envFiles = [] }: Order): readonly string[] => (envFiles.length > 0 ? envFiles : ['.env']);
 
 /** Parses the env files like Compose, but skips invalid lines, because a file may be written for a shell. */
-function dotEnvOf(order: Order): Map<string, string> {
+function dotEnvOf(request: Order): Map<string, string> {
 	const found = new Map<string, string>();
 	try {
-		for (const path of envFilesOf(order)) {
-			const text = (order.read(path) ?? '').replace(/\r\n?/g, '\n');
-			readDotenv(path, text, found, { lookup: (name) => order.variable(name), warn() {} }, 'skip');
+		for (const path of envFilesOf(request)) {
+			const text = (request.read(path) ?? '').replace(/\r\n?/g, '\n');
+			readDotenv(path, text, found, { lookup: (name) => request.variable(name), warn() {} }, 'skip');
 		}
 	} catch (error) {
 		// Stop reading if an expanded value exceeds a size limit. The remaining variables are then made up and reported as

@@ -7,7 +7,7 @@ const ROWS = {
 };
 
 /** Information about a language that's needed before its texts are loaded. */
-export interface About {
+export interface LanguageInfo {
 	/** The language's native name. `short` is an abbreviation for small buttons. */
 	name: string;
 	short: string;
@@ -17,7 +17,7 @@ export interface About {
 
 export type Language = keyof typeof ROWS;
 export const LANGUAGES = Object.keys(ROWS) as readonly Language[];
-export const ABOUT: Readonly<Record<Language, About>> = ROWS;
+export const LANGUAGE_INFO: Readonly<Record<Language, LanguageInfo>> = ROWS;
 
 /** The fallback language for missing translations. Its page texts are always loaded. */
 export const SOURCE_LANGUAGE: Language = 'en';

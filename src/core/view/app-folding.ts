@@ -4,7 +4,7 @@ import { groupBy } from './group-by.ts';
 /**
  * Collapses each of `stacks` into a single box. Links within a stack are dropped, and links to or from it are merged.
  */
-export function withFolded(view: AppViewModel, stacks: readonly string[]): AppViewModel {
+export function collapseStacks(view: AppViewModel, stacks: readonly string[]): AppViewModel {
 	if (stacks.length === 0) return view;
 	const keys = new Map(view.boxes.map(({ key, stack }) => [key, stacks.includes(stack) ? `stack ${stack}` : key]));
 	const moved = view.links.map((link) => ({ ...link, from: keys.get(link.from)!, to: keys.get(link.to) ?? '' }));

@@ -32,13 +32,13 @@ export interface AppFailure {
 }
 
 /** A request's path through the App diagram, as a list of links. */
-export interface Trip {
+export interface RequestPath {
 	seq: number;
 	legs: (Pick<AppLink, 'key' | 'from' | 'to'> & { isAnswered: boolean })[];
 }
 
 /** A request's hop between two boxes of the App diagram. Intermediate machines and the routing mesh are omitted. */
-interface Passage {
+interface BoxHop {
 	from: string;
 	to: string;
 	name: string;
@@ -55,13 +55,13 @@ const IP_ADDRESS = /^[\d.]+$/;
  * Adds the current lesson step's request counts to `links`. Also adds any links and standalone containers that are only
  * known from requests.
  */
-export function addTraffic(view: ClusterView, boxes: Map<string, AppBox>, links: Map<string, AppLink>): Trip[] {
+export function addTraffic(view: ClusterView, boxes: Map<string, AppBox>, links: Map<string, AppLink>): RequestPath[] {
 	const routes = [...links.values()].filter(({ basis }) => basis === 'label').map((link) => ({ ...link }));
 	const journeys = [...view.journeys.ways.values()]
 		.filter((one) => !isOldTypo(one, view))
 		.sort((a, b) => a.seq - b.seq);
 	const latest = new Map(journeys.map((journey) => [sourceOf(journey), journey]));
-	const linkOf = ({ from, to, name }: Passage, { t, site }: JourneyView): AppLink => {
+	const linkOf = ({ from, to, name }: BoxHop, { t, site }: JourneyView): AppLink => {
 		const fresh = emptyLink(from, to, name);
 		const link = links.get(fresh.key) ?? fresh;
 		links.set(link.key, link);
@@ -79,21 +79,21 @@ export function addTraffic(view: ClusterView, boxes: Map<string, AppBox>, links:
 	// Include connections from earlier lesson steps, because they may still be open.
 	for (const journey of view.journeys.links.values())
 		if (journey.failedAt === undefined && view.bestStore()?.tasks.get(journey.from.taskId)?.state === 'running')
-			passagesOf(journey, view, boxes, routes)
+			boxHopsOf(journey, view, boxes, routes)
 				.filter(({ to }) => to !== '')
-				.forEach((passage) => linkOf(passage, journey));
+				.forEach((boxHop) => linkOf(boxHop, journey));
 
 	const sources = groupBy(journeys, sourceOf);
 	const failuresByReason = new Map<string, number>();
 	return journeys.map((journey) => {
-		const taken = new Map<AppLink, Passage>();
-		for (const passage of passagesOf(journey, view, boxes, routes)) {
-			const link = linkOf(passage, journey);
+		const taken = new Map<AppLink, BoxHop>();
+		for (const boxHop of boxHopsOf(journey, view, boxes, routes)) {
+			const link = linkOf(boxHop, journey);
 			// Count a request once per link. Use its last attempt, unless an earlier attempt caused the request to fail.
-			if (journey.failedAt === undefined || !taken.get(link)?.failure) taken.set(link, passage);
+			if (journey.failedAt === undefined || !taken.get(link)?.failure) taken.set(link, boxHop);
 		}
-		for (const [link, passage] of taken) {
-			const { failure: why, hop } = passage;
+		for (const [link, boxHop] of taken) {
+			const { failure: why, hop } = boxHop;
 			// A 401 response to the learner's own request isn't a failure: the site is just asking for a login.
 			const asksForLogin = why === 'status' && hop.status === 401 && journey.site === '';
 			link[why && !asksForLogin ? 'failed' : 'passed'] += journey.count;
@@ -101,7 +101,7 @@ export function addTraffic(view: ClusterView, boxes: Map<string, AppBox>, links:
 			const reason = `${sourceOf(journey)} ${link.key} ${why} ${why === 'status' ? hop.status : ''}`;
 			const alike = (failuresByReason.get(reason) ?? 0) + journey.count;
 			failuresByReason.set(reason, alike);
-			const isFailing = isCurrent(passage, journey, latest.get(sourceOf(journey))!, view, boxes);
+			const isFailing = isCurrent(boxHop, journey, latest.get(sourceOf(journey))!, view, boxes);
 			// Don't replace a current failure with an outdated one, or a failure of the simulated visitors with a single
 			// request's.
 			if (link.isFailing && (!isFailing || (link.failure?.seq !== undefined && journey.site === ''))) continue;
@@ -110,7 +110,7 @@ export function addTraffic(view: ClusterView, boxes: Map<string, AppBox>, links:
 			link.isFailing = isFailing;
 			link.failure = {
 				why,
-				name: passage.to === '' ? passage.name : hop.name,
+				name: boxHop.to === '' ? boxHop.name : hop.name,
 				port: hop.port,
 				machine: hop.to?.machine ?? '',
 				network: why === 'no route' ? foreignNetwork(hop.name, boxes.get(link.from)!, view) : '',
@@ -163,7 +163,7 @@ function sourceOf({ site, from, host, hops }: JourneyView): string {
 }
 
 function isCurrent(
-	{ from, to, failure }: Passage,
+	{ from, to, failure }: BoxHop,
 	journey: JourneyView,
 	latest: JourneyView,
 	view: ClusterView,
@@ -183,13 +183,13 @@ function isCurrent(
  * Converts a request's hops to hops between diagram boxes.
  * @param routes the links that proxy labels define
  */
-function passagesOf(
+function boxHopsOf(
 	{ hops, host }: JourneyView,
 	view: ClusterView,
 	boxes: Map<string, AppBox>,
 	routes: readonly AppLink[]
-): Passage[] {
-	return hops.flatMap((hop, i): Passage[] => {
+): BoxHop[] {
+	return hops.flatMap((hop, i): BoxHop[] => {
 		const isToMachine = hop.to?.kind === 'machine';
 		if (isToMachine && hops[i + 1]?.rule) return [];
 		const first = (hop.rule && hops.slice(0, i).findLast(({ to }) => to?.kind === 'machine')) || hop;

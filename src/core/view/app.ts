@@ -1,12 +1,12 @@
 import type { ServiceSummary, TaskSummary } from '../trace-events.ts';
 import { addLinkSettings } from './app-settings.ts';
-import { addTraffic, type AppFailure, type Trip } from './app-traffic.ts';
+import { addTraffic, type AppFailure, type RequestPath } from './app-traffic.ts';
 import { byName } from './by-name.ts';
 import type { ClusterView } from './cluster.ts';
 import { blockedFromOutside } from './firewall.ts';
 import { groupBy } from './group-by.ts';
 import { isRunning, runningTasks } from './running.ts';
-import { decidingSettings, type Setting } from './settings.ts';
+import { blockingSettings, type Setting } from './settings.ts';
 import { withoutStack } from './stacks.ts';
 import { isEnded } from './task-states.ts';
 import { shortImage } from './versions.ts';
@@ -23,9 +23,9 @@ export interface AppViewModel {
 	/** Stack names. Stacks with failed requests come first, then the most recently changed. */
 	stacks: string[];
 	/** Secrets and configs that no service uses. */
-	unused: Belonging[];
+	unused: AppResource[];
 	/** The latest request on each distinct path, oldest first. */
-	trips: Trip[];
+	trips: RequestPath[];
 }
 
 export interface AppBox {
@@ -62,7 +62,7 @@ export interface AppBox {
 	partlyBlocked: { port: string; machines: string[] }[];
 	/** Names of the attached networks. Excludes ingress, which has no service discovery. */
 	networks: string[];
-	belongings: Belonging[];
+	belongings: AppResource[];
 	/** Number of services in a collapsed stack. `hidesFailure` is true if requests between them are failing. */
 	members: number;
 	hidesFailure: boolean;
@@ -71,7 +71,7 @@ export interface AppBox {
 	seq: number | undefined;
 }
 
-export interface Belonging {
+export interface AppResource {
 	kind: 'secret' | 'config' | 'volume';
 	name: string;
 	/** The machines that have this volume. Empty for secrets and configs, or if unknown. */
@@ -121,7 +121,7 @@ export function appView(view: ClusterView): AppViewModel {
 		const box = {
 			...boxOf(service, view),
 			...tasksOf(service, tasks.get(service.id) ?? [], view.seenBy === '' ? running : undefined),
-			settings: decidingSettings(service, tasks.get(service.id) ?? [], view),
+			settings: blockingSettings(service, tasks.get(service.id) ?? [], view),
 			belongings: [...named('secret', secrets), ...named('config', configs), ...volumesOf(service, mounts, volumes)]
 		};
 		boxes.set(box.key, box);
@@ -274,12 +274,12 @@ function tasksOf(
 	};
 }
 
-function named(kind: Belonging['kind'], names: readonly string[]): Belonging[] {
+function named(kind: AppResource['kind'], names: readonly string[]): AppResource[] {
 	return [...new Set(names)].sort(byName).map((name) => ({ kind, name, machines: [] }));
 }
 
 /** Returns the volumes that a service is using, has left data in, or only declares in its spec. */
-function volumesOf({ name }: ServiceSummary, mounts: readonly string[], all: readonly VolumeMark[]): Belonging[] {
+function volumesOf({ name }: ServiceSummary, mounts: readonly string[], all: readonly VolumeMark[]): AppResource[] {
 	const isOwn = (task: string): boolean => task.replace(/\.[^.]*$/, '') === name;
 	const own = all
 		.filter(({ users, lastUser, hasData }) => users.some(isOwn) || (hasData && isOwn(lastUser)))
@@ -288,7 +288,7 @@ function volumesOf({ name }: ServiceSummary, mounts: readonly string[], all: rea
 		JSON.stringify([one.kind === 'anonymous' ? '' : one.name, one.content, one.users.length > 0])
 	);
 	return [
-		...[...alike.values()].map((same): Belonging => {
+		...[...alike.values()].map((same): AppResource => {
 			const volume = same[0]!;
 			return { kind: 'volume', name: volume.name, machines: [...new Set(same.map(({ machine }) => machine))], volume };
 		}),

@@ -10,7 +10,7 @@ import type { StoreView } from './fold/stores.ts';
  * that manager has detected them. Requests are unchanged, because clients observe those.
  * @param name the manager's machine; for any other machine, `view` is returned as is
  */
-export function believedBy(view: ClusterView, name: string): ClusterView {
+export function managerView(view: ClusterView, name: string): ClusterView {
 	const own = view.rafts.get(name);
 	if (!own) return view;
 	const store = view.stores.get(name);

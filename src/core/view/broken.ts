@@ -1,25 +1,25 @@
 import type { ClusterView } from './cluster.ts';
-import type { LinkTrouble } from './fold/faults.ts';
+import type { LinkFault } from './fold/faults.ts';
 import { conditionOf } from './machine-mark.ts';
 
 /** An active fault. `undo` holds the arguments of the `fault` command that repairs it. */
-export type Broken = { undo: string } &
+export type ActiveFault = { undo: string } &
 	/** 'swarm' means that Docker is running, but found its swarm certificates invalid at startup. */
 	(
 		| { kind: 'power' | 'daemon' | 'paused' | 'disk' | 'swarm'; machine: string }
 		| { kind: 'clock'; machine: string; aheadMs: number }
 		| { kind: 'port'; machine: string; port: string }
 		| { kind: 'partition'; sides: string[][] }
-		| ({ kind: 'link' } & LinkTrouble)
+		| ({ kind: 'link' } & LinkFault)
 		| { kind: 'loss'; of: 'raft' | 'call'; loss: number }
 		| { kind: 'registry'; state: 'slow' | 'down'; slowness: number | undefined }
 		| { kind: 'internet' }
 	);
 
 /** Lists all active faults: network faults first, then those of each machine. */
-export function brokenNow(view: ClusterView): Broken[] {
+export function activeFaults(view: ClusterView): ActiveFault[] {
 	const { faults } = view;
-	const broken: Broken[] = [];
+	const broken: ActiveFault[] = [];
 	if (view.partition.length > 0) broken.push({ kind: 'partition', sides: view.partition, undo: 'heal partition' });
 	for (const link of faults.links) broken.push({ kind: 'link', ...link, undo: `heal ${link.a}-${link.b}` });
 	for (const of of ['raft', 'call'] as const) {
@@ -29,14 +29,14 @@ export function brokenNow(view: ClusterView): Broken[] {
 	if (!view.isOnline) broken.push({ kind: 'internet', undo: 'internet on' });
 	if (faults.registry !== 'up')
 		broken.push({ kind: 'registry', state: faults.registry, slowness: faults.slowness, undo: 'registry on' });
-	for (const machine of view.machines.keys()) broken.push(...brokenOn(view, machine));
+	for (const machine of view.machines.keys()) broken.push(...activeFaultsOn(view, machine));
 	return broken;
 }
 
 /** Lists the active faults of one machine. */
-export function brokenOn(view: ClusterView, machine: string): Broken[] {
+export function activeFaultsOn(view: ClusterView, machine: string): ActiveFault[] {
 	const { faults } = view;
-	const broken: Broken[] = [];
+	const broken: ActiveFault[] = [];
 	const condition = conditionOf(view, machine);
 	if (condition === 'off') broken.push({ kind: 'power', machine, undo: `power on ${machine}` });
 	else {

@@ -5,7 +5,7 @@ import type { SeenEvent } from './cluster.ts';
  * Event types that are worth showing in an explanation. The others, such as messages, API calls and vote counts, are
  * intermediate steps.
  */
-const STORY: ReadonlySet<TraceEvent['type']> = new Set([
+const SIGNIFICANT_TYPES: ReadonlySet<TraceEvent['type']> = new Set([
 	'machine',
 	'fault',
 	'net.partition',
@@ -50,25 +50,25 @@ const STORY: ReadonlySet<TraceEvent['type']> = new Set([
 
 export function isStory(event: TraceEvent): boolean {
 	if (event.type === 'task.state') return event.was !== event.task.state || event.wasDesired !== event.task.desired;
-	return STORY.has(event.type);
+	return SIGNIFICANT_TYPES.has(event.type);
 }
 
 /** Maximum number of events in a chain of causes, to keep it readable. */
-const LINKS = 40;
+const MAX_CHAIN_LENGTH = 40;
 
 /**
  * Returns the chain from an event's root cause to its last consequence, as sequence numbers. Includes only significant
  * events and the event `seq` itself.
  * @param events the retained trace, sorted by `seq`
  */
-export function chain(events: readonly SeenEvent[], seq: number): number[] {
+export function causeChain(events: readonly SeenEvent[], seq: number): number[] {
 	const event = find(events, seq);
 	if (!event) return [];
 	const line = ancestors(events, event);
 	// Find the latest significant event that `seq` caused, directly or indirectly.
 	const reached = new Set([seq]);
 	let last: SeenEvent | undefined;
-	for (let i = place(events, seq) + 1; i < events.length; i++) {
+	for (let i = lowerBound(events, seq) + 1; i < events.length; i++) {
 		const later = events[i]!;
 		if (!reached.has(later.cause)) continue;
 		reached.add(later.seq);
@@ -77,7 +77,7 @@ export function chain(events: readonly SeenEvent[], seq: number): number[] {
 	const after = last ? ancestors(events, last).filter((number) => number > seq) : [];
 	const [first = seq, ...rest] = [...line, ...after];
 	// Always keep the root cause when truncating the chain.
-	return [first, ...rest.slice(1 - LINKS)];
+	return [first, ...rest.slice(1 - MAX_CHAIN_LENGTH)];
 }
 
 function ancestors(events: readonly SeenEvent[], event: SeenEvent): number[] {
@@ -89,12 +89,12 @@ function ancestors(events: readonly SeenEvent[], event: SeenEvent): number[] {
 }
 
 function find(events: readonly SeenEvent[], seq: number): SeenEvent | undefined {
-	const event = events[place(events, seq)];
+	const event = events[lowerBound(events, seq)];
 	return event?.seq === seq ? event : undefined;
 }
 
 /** Returns the index of the first event whose sequence number is at least `seq`. */
-function place(events: readonly SeenEvent[], seq: number): number {
+function lowerBound(events: readonly SeenEvent[], seq: number): number {
 	let low = 0;
 	let high = events.length;
 	while (low < high) {

@@ -10,7 +10,7 @@ export interface ClassicViewModel {
 	clients: string[];
 	managers: ClassicManagerMark[];
 	nodes: ClassicNode[];
-	flights: ClassicFlight[];
+	flights: InFlightRequest[];
 	/** The last request of the current lesson step, even if it has completed. */
 	last: ClassicRequestLine | undefined;
 }
@@ -44,7 +44,7 @@ export interface ClassicNode {
 }
 
 /** A request in flight, with the path that it has taken so far. */
-export interface ClassicFlight extends ClassicRequestLine {
+export interface InFlightRequest extends ClassicRequestLine {
 	/** The legs so far, in order: client to manager, manager to nodes, and the response. */
 	legs: { from: string; to: string; leg: 'request' | 'forward' | 'answer' }[];
 	/** The machine that the manager runs on. */
@@ -93,7 +93,7 @@ export function classicViewModel(cluster: ClusterView, now: number): ClassicView
 		flights: requests
 			.filter(({ answeredAt }) => answeredAt === 0 || now - answeredAt <= SHOWN_MS)
 			.slice(-SHOWN)
-			.map(flightOf),
+			.map(inFlightRequestOf),
 		last: (requests.at(-1)?.n ?? 0) > cluster.step.seq ? lineOf(requests.at(-1)!) : undefined
 	};
 }
@@ -118,8 +118,8 @@ function clientsOf({ classic, machines }: ClusterView): string[] {
 
 function nodesOf(cluster: ClusterView, leading: ClassicManager | undefined, agents: Set<string>): ClassicNode[] {
 	const engines = [...(leading?.engines.values() ?? [])];
-	const strangers = [...cluster.classic.hosts].filter((host) => !engines.some(({ machine }) => machine === host));
-	const speaks = (address: string): boolean => agents.has(address);
+	const undiscovered = [...cluster.classic.hosts].filter((host) => !engines.some(({ machine }) => machine === host));
+	const hasAgentFor = (address: string): boolean => agents.has(address);
 	return [
 		...engines.map(({ address, name, machine, state, seq }) => ({
 			address,
@@ -129,7 +129,7 @@ function nodesOf(cluster: ClusterView, leading: ClassicManager | undefined, agen
 			state,
 			seq
 		})),
-		...strangers.map((machine) => ({
+		...undiscovered.map((machine) => ({
 			address: cluster.machines.get(machine)?.address ?? '',
 			name: machine,
 			machine,
@@ -140,7 +140,7 @@ function nodesOf(cluster: ClusterView, leading: ClassicManager | undefined, agen
 		.map((node) => ({
 			...node,
 			condition: conditionOf(cluster, node.machine),
-			hasAgent: speaks(node.address) || [...agents].some((agent) => agent.startsWith(`${node.address}:`)),
+			hasAgent: hasAgentFor(node.address) || [...agents].some((agent) => agent.startsWith(`${node.address}:`)),
 			containers: [...(cluster.machines.get(node.machine)?.containers.values() ?? [])].map(({ name, state }) => ({
 				name,
 				isRunning: state === 'running'
@@ -151,7 +151,7 @@ function nodesOf(cluster: ClusterView, leading: ClassicManager | undefined, agen
 
 const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 
-function flightOf(request: ClassicRequest): ClassicFlight {
+function inFlightRequestOf(request: ClassicRequest): InFlightRequest {
 	const { from, machine, hops, answeredAt } = request;
 	return {
 		...lineOf(request),

@@ -7,10 +7,10 @@ export type DiscoveryKind = 'token' | 'consul' | 'etcd' | 'zk' | 'file' | 'nodes
  * writers.
  */
 export interface DiscoveryViewModel {
-	places: DiscoveryPlace[];
+	places: DiscoveryBackend[];
 }
 
-export interface DiscoveryPlace {
+export interface DiscoveryBackend {
 	/** Unique key, made from the backend's kind and machine. */
 	key: string;
 	kind: DiscoveryKind;
@@ -52,8 +52,8 @@ const HOW: Readonly<Record<DiscoveryKind, 'watch' | 'poll' | 'once'>> = {
 };
 
 export function discoveryViewModel({ keys, agents, managers }: ClassicView, now: number): DiscoveryViewModel {
-	const places = new Map<string, DiscoveryPlace>();
-	const place = (kind: DiscoveryKind, where: string): DiscoveryPlace => {
+	const places = new Map<string, DiscoveryBackend>();
+	const place = (kind: DiscoveryKind, where: string): DiscoveryBackend => {
 		const key = `${kind} ${where}`;
 		let found = places.get(key);
 		if (!found) places.set(key, (found = { key, kind, where, entries: [], readers: [], writers: [] }));
@@ -73,7 +73,7 @@ export function discoveryViewModel({ keys, agents, managers }: ClassicView, now:
 			seq
 		});
 	}
-	const named = (url: string): DiscoveryPlace => {
+	const named = (url: string): DiscoveryBackend => {
 		const kind = kindOf(url);
 		const known = [...places.values()].find((one) => one.kind === kind);
 		return known ?? place(kind, kind === 'token' ? 'hub' : '');

@@ -65,8 +65,8 @@ export interface ClassicRequest {
 	answeredAt: number;
 }
 
-const REQUESTS_KEPT = 50;
-const DECISIONS_KEPT = 100;
+const MAX_REQUESTS = 50;
+const MAX_DECISIONS = 100;
 
 /** The state of a classic (standalone) Swarm, derived from trace events. */
 export class ClassicView {
@@ -125,7 +125,7 @@ export class ClassicView {
 					status: 0,
 					answeredAt: 0
 				});
-				if (this.requests.length > REQUESTS_KEPT) this.requests.shift();
+				if (this.requests.length > MAX_REQUESTS) this.requests.shift();
 				return;
 			}
 			case 'classic.schedule': {
@@ -133,7 +133,7 @@ export class ClassicView {
 				const decision = { manager, n, container, image, asks, strategy, nodes, passes, node, at, seq };
 				this.decisions.push(decision);
 				this.decisionCount++;
-				if (this.decisions.length > DECISIONS_KEPT) this.decisions.shift();
+				if (this.decisions.length > MAX_DECISIONS) this.decisions.shift();
 				const request = this.requests.find((candidate) => candidate.n === n);
 				if (request) request.decision = decision;
 				return;

@@ -1,19 +1,19 @@
 import { isAside, type Stamp, type TaskSummary, type TraceEvent } from '../trace-events.ts';
 import { ClassicView } from './classic.ts';
-import { foldFault, noFaults, type FaultsView } from './fold/faults.ts';
-import { foldJourney, noJourneys, type JourneysView } from './fold/journeys.ts';
-import { foldImages, noImages } from './fold/images.ts';
-import { foldLife, type Lifelines } from './fold/lifelines.ts';
+import { reduceFaults, noFaults, type FaultsView } from './fold/faults.ts';
+import { reduceJourneys, noJourneys, type JourneysView } from './fold/journeys.ts';
+import { reduceImages, noImages } from './fold/images.ts';
+import { reduceLifelines, type Lifelines } from './fold/lifelines.ts';
 import { machineIn, newMachine, type MachineView } from './fold/machines.ts';
 import { markOf, type MarkKey } from './fold/marks.ts';
-import { foldMessage, type MessageView } from './fold/messages.ts';
-import { foldRaft, stopRaft, type RaftState } from './fold/rafts.ts';
-import { foldRequest, giveUp, type RequestView } from './fold/requests.ts';
-import { foldRollouts, noRollouts, type Rollouts } from './fold/rollouts.ts';
-import { foldChange, storeOf, type StoreView } from './fold/stores.ts';
-import { foldVersions, type KnownVersions } from './fold/versions.ts';
-import { foldVisit, type VisitorsView } from './fold/visitors.ts';
-import { foldVolume, noteUser } from './fold/volumes.ts';
+import { reduceMessages, type MessageView } from './fold/messages.ts';
+import { reduceRaft, stopRaft, type RaftState } from './fold/rafts.ts';
+import { reduceRequests, timeOutRequests, type RequestView } from './fold/requests.ts';
+import { reduceRollouts, noRollouts, type Rollouts } from './fold/rollouts.ts';
+import { applyStoreChange, storeOf, type StoreView } from './fold/stores.ts';
+import { reduceVersions, type KnownVersions } from './fold/versions.ts';
+import { reduceVisits, type VisitorsView } from './fold/visitors.ts';
+import { reduceVolume, recordVolumeUser } from './fold/volumes.ts';
 
 /**
  * A trace event. `isHistory` marks commands, faults and requests that came from a lesson's test or an incident's setup,
@@ -102,11 +102,11 @@ export class ClusterView {
 	version = 0;
 
 	apply(event: SeenEvent): void {
-		if (this.rollouts) foldRollouts(this.rollouts, event, this);
+		if (this.rollouts) reduceRollouts(this.rollouts, event, this);
 		if (event.type === 'life') return;
 		this.version++;
-		foldImages(this.images, event);
-		if (event.type === 'journey') foldJourney(this.journeys, event);
+		reduceImages(this.images, event);
+		if (event.type === 'journey') reduceJourneys(this.journeys, event);
 		if (event.type === 'net.access') {
 			const { where, publicAddress, isOutside, ports } = event;
 			Object.assign(this.machine(where), { publicAddress, isOutside });
@@ -118,13 +118,13 @@ export class ClusterView {
 		const mark = markOf(event);
 		if (mark) this.lastSeq.set(mark, event.seq);
 		this.classic.apply(event);
-		this.faults = foldFault(this.faults, event);
-		foldLife(this.lifelines, event);
+		this.faults = reduceFaults(this.faults, event);
+		reduceLifelines(this.lifelines, event);
 		switch (event.type) {
 			case 'net.send':
 			case 'net.recv':
 			case 'net.drop':
-				this.messages = foldMessage(this.messages, event);
+				this.messages = reduceMessages(this.messages, event);
 				return;
 			case 'machine': {
 				const machine = this.machines.get(event.where);
@@ -162,11 +162,11 @@ export class ClusterView {
 				return;
 			case 'ingress.request':
 				this.requestCount = Math.max(this.requestCount, event.n);
-				this.requests = foldRequest(this.requests, event, this.machines);
+				this.requests = reduceRequests(this.requests, event, this.machines);
 				return;
 			case 'visitors':
 			case 'visit':
-				foldVisit(this.visitors, event);
+				reduceVisits(this.visitors, event);
 				return;
 			case 'lesson.step':
 				if (event.number !== this.step.number) for (const site of this.visitors.values()) site.beforeStep = site.tally;
@@ -208,7 +208,7 @@ export class ClusterView {
 				if (command) {
 					command.code = event.code;
 					command.endedAt = event.t;
-					giveUp(this.requests, event.where, event.t);
+					timeOutRequests(this.requests, event.where, event.t);
 				}
 				return;
 			}
@@ -219,7 +219,7 @@ export class ClusterView {
 					const { id, name, image, state, exitCode, taskId, mounts } = event;
 					const facts = { id, name, image, state, exitCode, taskId, ...(mounts && { mounts }) };
 					machine.containers.set(id, { ...machine.containers.get(id), ...facts });
-					if (mounts) noteUser(machine, facts);
+					if (mounts) recordVolumeUser(machine, facts);
 				}
 				return;
 			}
@@ -229,7 +229,7 @@ export class ClusterView {
 				return;
 			}
 			case 'volume':
-				foldVolume(this.machine(event.where), event);
+				reduceVolume(this.machine(event.where), event);
 				return;
 			case 'store.reset':
 				this.stores.delete(event.where);
@@ -237,13 +237,14 @@ export class ClusterView {
 			case 'raft.load':
 				// A commit index of 0 means an empty disk: the manager is new, or its files were deleted.
 				if (event.commit === 0) this.stores.delete(event.where);
-				foldRaft(this.rafts, event);
+				reduceRaft(this.rafts, event);
 				return;
 			case 'store.apply': {
 				const store = storeOf(this.stores, event.where);
 				store.index = event.index;
 				store.term = event.term;
-				for (const change of event.changes) foldChange(store, foldVersions(this.versions, store, change), this.gone);
+				for (const change of event.changes)
+					applyStoreChange(store, reduceVersions(this.versions, store, change), this.gone);
 				return;
 			}
 			case 'restart':
@@ -266,8 +267,8 @@ export class ClusterView {
 				});
 				return;
 			default:
-				if (event.type.startsWith('raft.')) foldRaft(this.rafts, event);
-				else if (event.type.startsWith('ingress.')) this.requests = foldRequest(this.requests, event, this.machines);
+				if (event.type.startsWith('raft.')) reduceRaft(this.rafts, event);
+				else if (event.type.startsWith('ingress.')) this.requests = reduceRequests(this.requests, event, this.machines);
 		}
 	}
 

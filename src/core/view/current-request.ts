@@ -1,11 +1,11 @@
 import type { ClusterView, CommandView, SeenEvent } from './cluster.ts';
 import type { VisitorsView } from './fold/visitors.ts';
 import type { JourneyView } from './fold/journeys.ts';
-import { asJourney, isPast } from './request-journey.ts';
+import { asJourney, isOutdated } from './request-journey.ts';
 import { visitorsState } from './visitors.ts';
 
 /** Matches commands that neither change anything nor send a request to a service. */
-const LOOKS =
+const READ_ONLY_COMMAND =
 	/^\s*(sudo )?(docker( \w+)? (ls|ps|services|inspect|logs|info|images|version)|cat|ls|cd|pwd|clear|grep|head|tail|wc|sort|jq|sleep|journalctl|ufw status|iptables -[nv]*[SL]\w*|visitors\s*$)(\s[^>]*)?$/;
 /** Matches Docker commands with which the learner runs a program inside a container. */
 const ENTERS_CONTAINER = /\bdocker\b.*\b(exec|run|attach)\b/;
@@ -19,7 +19,7 @@ export const lastAction = ({ commands }: ClusterView): CommandView | undefined =
 			!line
 				.replaceAll('2>&1', '')
 				.split(/[;&|\n]+/)
-				.every((part) => LOOKS.test(part))
+				.every((part) => READ_ONLY_COMMAND.test(part))
 	);
 
 /** Returns the learner's last request, or undefined if a later action or change has made it outdated. */
@@ -43,7 +43,11 @@ export function currentRequest(view: ClusterView): Extract<SeenEvent, { type: 'j
 	const request = [...view.journeys.recent.filter(isOwn), ...(unfollowed ? [asJourney(unfollowed)] : [])]
 		.sort((a, b) => begunAt(a) - begunAt(b))
 		.at(-1);
-	if (!request || request.seq < Math.max(view.step.seq, view.lastFaultSeq, action?.seq ?? 0) || isPast(request, view))
+	if (
+		!request ||
+		request.seq < Math.max(view.step.seq, view.lastFaultSeq, action?.seq ?? 0) ||
+		isOutdated(request, view)
+	)
 		return undefined;
 	const isOvertaken = [...view.visitors.values()].some((site) => {
 		const state = visitorsState(site);

@@ -4,25 +4,25 @@ import { runningContainers } from './running.ts';
 import { majorityIn } from './sides.ts';
 
 /** The reason why a service's tasks aren't running. */
-type Trouble =
+type ServiceProblem =
 	| { kind: 'image' | 'registry'; service: string; image: string }
 	| { kind: 'placement' | 'failing'; service: string; error: string }
 	| { kind: 'ending'; service: string };
 
 /** The reason why a command hasn't finished. 'slow' means that it's taking long for no known reason. */
-export type Hang = Trouble | { kind: 'leader' | 'frozen' | 'endless' | 'attached' | 'input' | 'slow' };
+export type Hang = ServiceProblem | { kind: 'leader' | 'frozen' | 'endless' | 'attached' | 'input' | 'slow' };
 
 /**
  * Delay, in virtual ms, before we explain why a command is still running. Until then, the learner is probably reading
  * its output.
  */
-const PATIENCE_MS = 3000;
+const EXPLAIN_AFTER_MS = 3000;
 const SLOW_MS = 30_000;
 /** Once a replacement task has run for this long, its predecessor's failure is ignored. */
 const STABLE_MS = 5000;
 
 const WAITS_FOR_TASKS = /\bdocker\b.*\b(?:service (?:create|update|scale|rollback)|stack (?:deploy|up))\b/;
-const ASKS_MANAGERS = /\bdocker (?:service|node|stack|secret|config|network|swarm (?:update|join-token|ca))\b/;
+const NEEDS_MANAGER = /\bdocker (?:service|node|stack|secret|config|network|swarm (?:update|join-token|ca))\b/;
 const ATTACHES = /\bdocker\b.* (?:run|attach|start|up)\b/;
 const ENDLESS = [
 	/\b(?:logs|tail|journalctl)\b.* (?:-[a-z]*f[a-z]*|--follow)\b/i,
@@ -38,21 +38,21 @@ const READS_SILENTLY = /^(?:cat|grep|sort|wc|head|tail|tee|sed|awk|jq|tr|cut|uni
  * Diagnoses why a command is still running. Returns undefined if there's nothing to report.
  * @param isRead true if a program on the machine is waiting for input
  */
-export function hangOf(view: ClusterView, command: CommandView, now: number, isRead: boolean): Hang | undefined {
+export function diagnoseHang(view: ClusterView, command: CommandView, now: number, isRead: boolean): Hang | undefined {
 	const line = command.line.trim().replace(/^sudo\s+/, '');
 	const machine = view.machine(command.machine);
-	if (now - command.at < PATIENCE_MS) return undefined;
+	if (now - command.at < EXPLAIN_AFTER_MS) return undefined;
 	if (machine.paused) return { kind: 'frozen' };
 	// Ignore a service's arguments: in `docker service create alpine ping HOST`, ping runs in the task and doesn't block
 	// the command.
 	const own = line.replace(/\bservice (?:create|update)\b(?:"[^"]*"|'[^']*'|[^;&|])*/g, '');
 	if (ENDLESS.some((endless) => endless.test(own))) return { kind: 'endless' };
 	if (isRead) return READS_SILENTLY.test(line) ? { kind: 'input' } : undefined;
-	if (machine.manager && ASKS_MANAGERS.test(line) && !hasLeader(view, machine.name)) return { kind: 'leader' };
+	if (machine.manager && NEEDS_MANAGER.test(line) && !hasLeader(view, machine.name)) return { kind: 'leader' };
 	if (WAITS_FOR_TASKS.test(line)) {
-		return servicesOf(view, command).flatMap((service) => troubleOf(view, service) ?? [])[0];
+		return servicesOf(view, command).flatMap((service) => diagnoseService(view, service) ?? [])[0];
 	}
-	if (ATTACHES.test(line) && now - command.at >= 2 * PATIENCE_MS) {
+	if (ATTACHES.test(line) && now - command.at >= 2 * EXPLAIN_AFTER_MS) {
 		const words = line.split(/\s+/);
 		const isOwn = (image: string): boolean => words.some((word) => image === word || image.startsWith(`${word}:`));
 		if (runningContainers(machine).some(({ image, name, taskId }) => !taskId && (isOwn(image) || words.includes(name))))
@@ -76,7 +76,7 @@ function servicesOf(view: ClusterView, { line, at }: CommandView): ServiceSummar
 }
 
 /** Diagnoses why a service's tasks aren't running. Returns undefined if they're running or starting normally. */
-export function troubleOf(view: ClusterView, service: ServiceSummary): Trouble | undefined {
+export function diagnoseService(view: ClusterView, service: ServiceSummary): ServiceProblem | undefined {
 	const isCurrent = (task: TaskSummary): boolean =>
 		task.serviceId === service.id && task.template === service.template && task.image === service.image;
 	const tasks = [...(view.bestStore()?.tasks.values() ?? [])].filter(isCurrent);
@@ -85,7 +85,7 @@ export function troubleOf(view: ClusterView, service: ServiceSummary): Trouble |
 	if (unplaced) return { kind: 'placement', service: name, error: unplaced.err };
 	const image = service.image.replace(/@.*/, '');
 	const isCutOff = !view.isOnline || view.faults.registry === 'down';
-	if (isCutOff && tasks.some(({ state, stateAt }) => state === 'preparing' && view.now - stateAt > PATIENCE_MS))
+	if (isCutOff && tasks.some(({ state, stateAt }) => state === 'preparing' && view.now - stateAt > EXPLAIN_AFTER_MS))
 		return { kind: 'registry', service: name, image };
 	if (service.mode.endsWith('job')) return undefined;
 	const hasEnded = ({ state }: TaskSummary): boolean => ['rejected', 'failed', 'complete'].includes(state);

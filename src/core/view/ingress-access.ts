@@ -5,7 +5,7 @@ import { groupBy } from './group-by.ts';
 import type { MachineMark } from './machine-mark.ts';
 
 /** A machine's network interface, with the ports that its firewall allows and blocks. */
-export interface Card {
+export interface InterfaceAccess {
 	/** The network that the interface is on. 'local' is used if no machine has a public address. */
 	network: 'public' | 'private' | 'local';
 	name: string;
@@ -25,11 +25,11 @@ export interface MachineAccess {
 	isOutside: boolean;
 	/** Node labels, such as 'zone=a'. Only set for servers with a public address. */
 	labels: string[];
-	cards: Card[];
+	cards: InterfaceAccess[];
 }
 
 /** What a firewall does with outside requests to one port. */
-export interface Gate {
+export interface FirewallGate {
 	/** 'ufw' or the name of an iptables chain. '' for an unblocked port that Docker didn't publish. */
 	chain: string;
 	action: 'pass' | 'drop' | 'reject';
@@ -75,7 +75,7 @@ export function accessOf(
 		const ports = (view.faults.access?.[machine] ?? []).filter(({ protocol }) => needsEsp || protocol !== 'esp');
 		const isFiltering = ports.some(({ outside, neighbours }) => outside ?? neighbours);
 		if (!isRented && !isFiltering) continue;
-		const card = (network: Card['network'], name: string, own: string): Card => {
+		const card = (network: InterfaceAccess['network'], name: string, own: string): InterfaceAccess => {
 			const side = network === 'public' ? 'outside' : 'neighbours';
 			const isUfwOnly =
 				isBypassHidden && network === 'public' && ports.some(({ published }) => published?.bypasses === 'ufw');
@@ -103,14 +103,14 @@ function portNames(ports: readonly PortAccess[], isWanted: (port: PortAccess) =>
 }
 
 /** Returns each machine's firewall verdict for a port. Empty if no firewall affects outside requests. */
-export function gatesOf(port: number, machines: readonly string[], view: ClusterView): Map<string, Gate> {
+export function gatesOf(port: number, machines: readonly string[], view: ClusterView): Map<string, FirewallGate> {
 	const hasSay = (machine: string): boolean => {
 		const access = accessTo(view, machine, port);
 		if (!access || access.outside || access.published?.bypasses) return access !== undefined;
 		const isPublic = view.machine(machine).publicAddress !== undefined;
 		return isPublic && view.faults.access![machine]!.some(({ outside }) => outside);
 	};
-	const gates = new Map<string, Gate>();
+	const gates = new Map<string, FirewallGate>();
 	if (!machines.some(hasSay)) return gates;
 	for (const machine of machines) {
 		const access = accessTo(view, machine, port);

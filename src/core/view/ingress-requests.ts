@@ -2,7 +2,7 @@ import type { Hop, HopFailure } from '../trace-events.ts';
 import type { ClusterView } from './cluster.ts';
 import type { JourneyView } from './fold/journeys.ts';
 import { groupBy } from './group-by.ts';
-import { asJourney, isPast } from './request-journey.ts';
+import { asJourney, isOutdated } from './request-journey.ts';
 
 /** The requests sent to machines' ports during the current lesson step. */
 export interface PortRequests {
@@ -65,7 +65,7 @@ function typicalVisit(ways: readonly JourneyView[], everyMs: number, view: Clust
 	const shapeOf = (one: JourneyView): string =>
 		one.hops.map(({ service, failure, rule }) => [service, failure, rule]).join();
 	const alike = ways.filter(
-		(one) => last.t - one.t <= STEADY_VISITS * everyMs && shapeOf(one) === shapeOf(model) && !isPast(one, view)
+		(one) => last.t - one.t <= STEADY_VISITS * everyMs && shapeOf(one) === shapeOf(model) && !isOutdated(one, view)
 	);
 	return alike.sort((a, b) => (a.way < b.way ? -1 : 1))[0] ?? model;
 }

@@ -4,9 +4,9 @@ import { currentRequest, lastAction } from './current-request.ts';
 import { blockedFromOutside } from './firewall.ts';
 import type { JourneyView } from './fold/journeys.ts';
 import { groupBy } from './group-by.ts';
-import { accessOf, gatesOf, hidesBypass, type Gate, type MachineAccess } from './ingress-access.ts';
+import { accessOf, gatesOf, hidesBypass, type FirewallGate, type MachineAccess } from './ingress-access.ts';
 import { failureOf, pathOf, portRequests } from './ingress-requests.ts';
-import { isPast } from './request-journey.ts';
+import { isOutdated } from './request-journey.ts';
 import type { MachineMark, ShapeOf } from './machine-mark.ts';
 import { replicasView, type NodeColumn, type TaskMark } from './replicas.ts';
 import { isWanted } from './task-states.ts';
@@ -20,7 +20,7 @@ export interface IngressViewModel {
 	/** Every port that a service publishes. */
 	ports: PublishedPort[];
 	/** The request that the diagram is showing. */
-	flight: Flight | undefined;
+	flight: IngressRequest | undefined;
 	/**
 	 * The diagram's columns: one per hop of the request, with all possible targets of that hop. Without a request, they
 	 * show a port and its tasks.
@@ -29,7 +29,7 @@ export interface IngressViewModel {
 	/** Counts of successful requests between adjacent columns. `from` and `to` are `Stop` keys. */
 	traffic: { from: string; to: string; count: number }[];
 	/** The requests that the user can select: one simulated visitor per site, then recent requests, newest first. */
-	last: Flight[];
+	last: IngressRequest[];
 	requests: number;
 	failures: number;
 }
@@ -47,10 +47,10 @@ export interface PublishedPort {
 	service: string;
 	mode: 'ingress' | 'host';
 	/** The port's state on each machine, in the order of `rows`. Excludes computers outside the cluster. */
-	nodes: { machine: string; state: PortState; tasks: TaskMark[]; gate: Gate | undefined }[];
+	nodes: { machine: string; state: PortState; tasks: TaskMark[]; gate: FirewallGate | undefined }[];
 }
 
-export interface Flight extends Pick<JourneyView, 'by' | 'from' | 'site' | 'status' | 'text' | 'ms' | 't'> {
+export interface IngressRequest extends Pick<JourneyView, 'by' | 'from' | 'site' | 'status' | 'text' | 'ms' | 't'> {
 	key: string;
 	/** The trace event used to describe this request. */
 	event: SeenEvent;
@@ -97,7 +97,7 @@ export interface Stop {
 	/** Number of requests served. A task's count includes its predecessors in the same slot. */
 	count: number;
 	task?: TaskMark;
-	gate?: Gate | undefined;
+	gate?: FirewallGate | undefined;
 }
 
 /** Matches the client programs that are commonly used to send requests. */
@@ -112,7 +112,7 @@ export const isOpen = (state: PortState): boolean => state === 'open' || state =
 export function ingressView(view: ClusterView, shapeOf: ShapeOf, wanted?: string): IngressViewModel {
 	const { services, columns } = replicasView(view, shapeOf);
 	const { ways, recent, visits } = portRequests(view);
-	const last = [...visits, ...recent].map((journey) => flightOf(journey, view));
+	const last = [...visits, ...recent].map((journey) => ingressRequestOf(journey, view));
 	const current = currentRequest(view);
 	const usual =
 		last.find(({ key }) => key === `request ${current?.seq}`) ??
@@ -180,7 +180,7 @@ export function ingressView(view: ClusterView, shapeOf: ShapeOf, wanted?: string
  * Returns true if a request's failure may have been fixed since. For a closed port, any later command counts, because
  * the ports of standalone containers aren't tracked.
  */
-const isOldFailure = (flight: Flight, view: ClusterView): boolean =>
+const isOldFailure = (flight: IngressRequest, view: ClusterView): boolean =>
 	flight.by !== 'visitor' &&
 	flight.failure !== undefined &&
 	(flight.isPast || (flight.failure === 'closed' && (lastAction(view)?.at ?? 0) > flight.t));
@@ -191,7 +191,7 @@ const isShown = (task: TaskMark): boolean => isWanted(task) && (task.lost === ''
  * Returns one column per machine to show. A machine that left and rejoined the swarm has two nodes, so this picks the
  * current one.
  */
-function nodesOf(columns: readonly NodeColumn[], flight: Flight | undefined, view: ClusterView): NodeColumn[] {
+function nodesOf(columns: readonly NodeColumn[], flight: IngressRequest | undefined, view: ClusterView): NodeColumn[] {
 	const touched = new Set(flight?.path.flatMap(({ from, to }) => [from.machine, to?.machine]));
 	const shown = columns.filter(
 		({ mark }) => mark.nodeId !== '' || touched.has(mark.machine) || view.machines.get(mark.machine)?.publicAddress
@@ -208,7 +208,7 @@ function stateOf({ port, service, mode }: Omit<PublishedPort, 'nodes'>, name: st
 	return mode === 'host' ? 'host-elsewhere' : 'none';
 }
 
-function flightOf(journey: JourneyView, view: ClusterView): Flight {
+function ingressRequestOf(journey: JourneyView, view: ClusterView): IngressRequest {
 	const { by, from, site, host, status, text, ms, t, seq, count } = journey;
 	const taskOf = (id: string) => view.bestStore()?.tasks.get(id) ?? view.gone.get(id);
 	// Name a global service's task after the service, because its own name ends in a long node ID.
@@ -238,7 +238,7 @@ function flightOf(journey: JourneyView, view: ClusterView): Flight {
 		path,
 		failure,
 		isWaiting: count === 0,
-		isPast: isPast(journey, view),
+		isPast: isOutdated(journey, view),
 		hadReplica: mesh?.order?.some((id) => view.machineOfNode(taskOf(id)?.nodeId ?? '') === mesh.from.machine) ?? false,
 		status,
 		text,
@@ -277,7 +277,7 @@ function idleStages(port: PublishedPort | undefined, nodes: readonly NodeColumn[
 }
 
 function stagesOf(
-	{ from, path, address }: Flight,
+	{ from, path, address }: IngressRequest,
 	ports: readonly PublishedPort[],
 	nodes: readonly NodeColumn[],
 	view: ClusterView

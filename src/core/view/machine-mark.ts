@@ -29,10 +29,10 @@ export interface MachineMark {
 	/** Sequence number of the last event that changed the machine or its node. */
 	seq: number | undefined;
 	/** Faults that affect the machine without stopping it. Omitted if there are none. */
-	troubles?: Trouble[];
+	troubles?: MachineFault[];
 }
 
-export type Trouble = 'disk' | 'clock' | 'port';
+export type MachineFault = 'disk' | 'clock' | 'port';
 
 /** Returns the shape to draw for a machine that isn't in a swarm. */
 export type ShapeOf = (machine: string) => 'manager' | 'worker';
@@ -73,7 +73,7 @@ export function markMachine(
 		address: node?.address || (machine?.address ?? ''),
 		seq: newest(view.seqOf(`machine ${name}`), view.seqOf(`raft ${name}`), node && view.seqOf(`node ${node.id}`)),
 		...(condition === 'up' && insteadOf(view, name)),
-		...troublesOf(view, name)
+		...faultsOf(view, name)
 	};
 }
 
@@ -91,12 +91,12 @@ function insteadOf(view: ClusterView, name: string): Pick<MachineMark, 'instead'
 	return machine?.swarm === 'active' && view.leader() ? { instead: 'other' } : {};
 }
 
-function troublesOf(view: ClusterView, name: string): Pick<MachineMark, 'troubles'> {
+function faultsOf(view: ClusterView, name: string): Pick<MachineMark, 'troubles'> {
 	const { faults } = view;
 	const isClosed = faults.firewalls?.[name]?.closed.some(
 		(port) => port !== '2377/tcp' || view.managers().includes(name)
 	);
-	const troubles: Trouble[] = [
+	const troubles: MachineFault[] = [
 		...(faults.fullDisks.includes(name) ? (['disk'] as const) : []),
 		...(faults.clocks.some(({ machine }) => machine === name) ? (['clock'] as const) : []),
 		...(isClosed || faults.ports.some(({ machine }) => machine === name) ? (['port'] as const) : [])

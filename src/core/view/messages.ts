@@ -1,5 +1,5 @@
 import type { ClusterView } from './cluster.ts';
-import type { Life } from './fold/lifelines.ts';
+import type { LifelineSegment } from './fold/lifelines.ts';
 import type { MessageView } from './fold/messages.ts';
 import { markMachine, type MachineMark, type ShapeOf } from './machine-mark.ts';
 import { nodeNamed } from './raft.ts';
@@ -23,7 +23,7 @@ export interface MessageMachine {
 	name: string;
 	mark: MachineMark;
 	/** The manager's states over time, oldest first. */
-	lives: readonly Life[];
+	lives: readonly LifelineSegment[];
 }
 
 export interface MessageMark extends Pick<
@@ -73,7 +73,7 @@ export function messagesView(view: ClusterView, shapeOf: ShapeOf, filter = ALL_M
 			(filter.answers || reply === '') &&
 			(filter.machine === '' || from === filter.machine || to === filter.machine)
 	);
-	const recent = marks.filter(({ sentAt }) => now - sentAt <= LATELY_MS);
+	const recent = marks.filter(({ sentAt }) => now - sentAt <= RECENT_MS);
 	const store = view.bestStore();
 	return {
 		now,
@@ -86,22 +86,22 @@ export function messagesView(view: ClusterView, shapeOf: ShapeOf, filter = ALL_M
 			})),
 		messages: passing,
 		filtered: known.length - passing.length,
-		lately: { sent: recent.length, missed: recent.filter(hasMissed).length },
+		lately: { sent: recent.length, missed: recent.filter(isUndelivered).length },
 		seenBy
 	};
 }
 
-const LATELY_MS = 10_000;
+const RECENT_MS = 10_000;
 
 /** Returns true if the message was lost or refused. */
-export function hasMissed({ fate }: Pick<MessageMark, 'fate'>): boolean {
+export function isUndelivered({ fate }: Pick<MessageMark, 'fate'>): boolean {
 	return fate === 'lost' || fate === 'refused';
 }
 
 /** Cache for delivered and lost messages, which are numerous and no longer change. */
 const ended = new WeakMap<MessageView, MessageMark>();
 
-function markOf(message: MessageView, now: number, receiver: readonly Life[]): MessageMark {
+function markOf(message: MessageView, now: number, receiver: readonly LifelineSegment[]): MessageMark {
 	const known = ended.get(message);
 	if (known) return known;
 	const mark = markMessage(message, now, receiver);
@@ -109,15 +109,15 @@ function markOf(message: MessageView, now: number, receiver: readonly Life[]): M
 	return mark;
 }
 
-function markMessage(message: MessageView, now: number, receiver: readonly Life[]): MessageMark {
+function markMessage(message: MessageView, now: number, receiver: readonly LifelineSegment[]): MessageMark {
 	const { id, from, to, kind, reply, what, sentAt, latencyMs, seq, state } = message;
 	const endsAt = state === 'flying' ? sentAt + latencyMs : message.endedAt;
 	// Assume delivery once the latency has passed, because arrival events are omitted at high speed and in replays.
 	const hasArrived = state === 'arrived' || (state === 'flying' && endsAt < now);
-	const life = receiver.findLast(({ from }) => from <= endsAt);
+	const segment = receiver.findLast(({ from }) => from <= endsAt);
 	// A message to a paused machine stays in flight until the machine resumes.
-	const isWaiting = life?.isPaused === true && life === receiver.at(-1);
-	const isRefused = life?.state === 'off' && !life.isPaused;
+	const isWaiting = segment?.isPaused === true && segment === receiver.at(-1);
+	const isRefused = segment?.state === 'off' && !segment.isPaused;
 	return {
 		id,
 		from,

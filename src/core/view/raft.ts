@@ -1,6 +1,6 @@
 import { byName } from './by-name.ts';
 import type { ClusterView } from './cluster.ts';
-import type { LinkTrouble } from './fold/faults.ts';
+import type { LinkFault } from './fold/faults.ts';
 import type { MessageView } from './fold/messages.ts';
 import type { RaftState } from './fold/rafts.ts';
 import type { StoreView } from './fold/stores.ts';
@@ -28,9 +28,9 @@ export interface RaftViewModel {
 	quorum: Quorum;
 	/** The current network partition, or undefined if there's none. */
 	partition: { at: number; sides: Side[]; seq: number | undefined } | undefined;
-	beliefs: Belief[];
+	beliefs: ManagerSummary[];
 	/** Faults on individual links between machines. */
-	troubles: LinkTrouble[];
+	troubles: LinkFault[];
 }
 
 export interface RaftManager {
@@ -118,7 +118,7 @@ export interface Quorum {
 }
 
 /** A summary of the swarm according to one manager's Raft state and store. */
-export interface Belief {
+export interface ManagerSummary {
 	machine: string;
 	role: RaftManager['role'];
 	term: number;
@@ -205,7 +205,7 @@ export function raftView(view: ClusterView, shapeOf: ShapeOf, window: LogWindow 
 	});
 	const reachable = managers.filter((manager) => manager.reachable).length;
 	const beliefs = names.map((name) =>
-		beliefOf(
+		managerSummaryOf(
 			view,
 			managers.find((m) => m.machine === name)!,
 			needed
@@ -335,7 +335,7 @@ function logOf(view: ClusterView, names: string[], window: LogWindow): RaftLog {
 	return { indices, first: newest === 0 ? 0 : oldest, last: newest, rows };
 }
 
-function beliefOf(view: ClusterView, manager: RaftManager, needed: number): Belief {
+function managerSummaryOf(view: ClusterView, manager: RaftManager, needed: number): ManagerSummary {
 	const { machine, role } = manager;
 	const store = view.stores.get(machine);
 	const nodes = [...(store?.nodes.values() ?? [])].filter((node) => node.hostname !== '');
@@ -343,7 +343,7 @@ function beliefOf(view: ClusterView, manager: RaftManager, needed: number): Beli
 	const side = view.partition.find((machines) => machines.includes(machine));
 	const reached = peers.filter((name) => !side || side.includes(name)).length;
 	const follows = manager.follows;
-	const can: Belief['can'] = {
+	const can: ManagerSummary['can'] = {
 		kind:
 			role === 'stopped'
 				? 'stopped'
@@ -380,17 +380,17 @@ function beliefOf(view: ClusterView, manager: RaftManager, needed: number): Beli
 }
 
 /** Caches each store's task counts until its index changes, because the view is rebuilt on every heartbeat. */
-const counted = new WeakMap<StoreView, { index: number; services: Belief['services'] }>();
+const countCache = new WeakMap<StoreView, { index: number; services: ManagerSummary['services'] }>();
 
-function servicesIn(store: StoreView): Belief['services'] {
-	const last = counted.get(store);
+function servicesIn(store: StoreView): ManagerSummary['services'] {
+	const last = countCache.get(store);
 	if (last?.index === store.index) return last.services;
 	const services = countServices(store);
-	counted.set(store, { index: store.index, services });
+	countCache.set(store, { index: store.index, services });
 	return services;
 }
 
-function countServices(store: StoreView): Belief['services'] {
+function countServices(store: StoreView): ManagerSummary['services'] {
 	const counts = new Map([...store.services.keys()].map((id) => [id, { running: 0, wanted: 0 }]));
 	for (const task of store.tasks.values()) {
 		const count = counts.get(task.serviceId);
@@ -404,7 +404,7 @@ function countServices(store: StoreView): Belief['services'] {
 	});
 }
 
-function compare(belief: Belief, reference: Belief): void {
+function compare(belief: ManagerSummary, reference: ManagerSummary): void {
 	const same = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 	belief.differs = {
 		leader: belief.leader !== reference.leader || belief.term !== reference.term,

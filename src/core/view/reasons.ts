@@ -5,24 +5,24 @@ type Type = TraceEvent['type'];
 type Find = (seq: number) => SeenEvent | undefined;
 
 /** Event types for the learner's own actions, which need no further explanation. */
-const DEEDS: readonly Type[] = ['command', 'fault'];
+const ACTIONS: readonly Type[] = ['command', 'fault'];
 
 /**
  * For each event type, the types of earlier event that may be given as its reason. The default is the learner's
  * actions. This skips the many low-level steps in the trace's chain of causes.
  */
 const REASONS: Partial<Record<Type, readonly Type[]>> = {
-	'node.state': [...DEEDS, 'raft.role'],
-	'service.change': [...DEEDS, 'task.state'],
+	'node.state': [...ACTIONS, 'raft.role'],
+	'service.change': [...ACTIONS, 'task.state'],
 	'service.pause': ['task.state'],
-	'task.state': [...DEEDS, 'service.change', 'node.spec', 'node.state', 'task.state', 'container'],
-	'volume.empty': [...DEEDS, 'service.change', 'node.spec', 'node.state', 'task.state'],
-	'task.gone': [...DEEDS, 'service.change', 'node.state', 'task.state'],
-	restart: [...DEEDS, 'node.spec', 'node.state', 'task.state'],
-	'raft.role': [...DEEDS, 'node.spec', 'raft.role'],
-	'classic.manager': [...DEEDS, 'discovery.key'],
-	'classic.engine': [...DEEDS, 'classic.manager'],
-	'discovery.key': [...DEEDS, 'classic.agent'],
+	'task.state': [...ACTIONS, 'service.change', 'node.spec', 'node.state', 'task.state', 'container'],
+	'volume.empty': [...ACTIONS, 'service.change', 'node.spec', 'node.state', 'task.state'],
+	'task.gone': [...ACTIONS, 'service.change', 'node.state', 'task.state'],
+	restart: [...ACTIONS, 'node.spec', 'node.state', 'task.state'],
+	'raft.role': [...ACTIONS, 'node.spec', 'raft.role'],
+	'classic.manager': [...ACTIONS, 'discovery.key'],
+	'classic.engine': [...ACTIONS, 'classic.manager'],
+	'discovery.key': [...ACTIONS, 'classic.agent'],
 	// These events need no reason, because their descriptions already include one.
 	fault: [],
 	'command.end': [],
@@ -57,11 +57,11 @@ const REASONS: Partial<Record<Type, readonly Type[]>> = {
 };
 
 /** Maximum number of causes to follow when searching for a reason. */
-const HOPS = 2000;
+const MAX_HOPS = 2000;
 /**
  * Maximum number of intermediate reasons between an event and the learner's action for the explanation to mention both.
  */
-const STEPS = 5;
+const MAX_STEPS = 5;
 
 /**
  * Returns an event's nearest reason, followed by the learner's action that led to it, if any.
@@ -70,17 +70,17 @@ const STEPS = 5;
 export function reasonsOf(event: SeenEvent, find: Find): SeenEvent[] {
 	const nearest = reasonOf(event, find);
 	if (!nearest) return [];
-	const deed = isDeed(nearest) ? undefined : rootDeedOf(nearest, find);
-	return deed ? [nearest, deed] : [nearest];
+	const action = isAction(nearest) ? undefined : rootActionOf(nearest, find);
+	return action ? [nearest, action] : [nearest];
 }
 
 /**
  * Follows an event's reasons back to an action of the learner. Returns undefined if there's none within a few steps.
  */
-function rootDeedOf(event: SeenEvent, find: Find): SeenEvent | undefined {
+function rootActionOf(event: SeenEvent, find: Find): SeenEvent | undefined {
 	let reason = reasonOf(event, find);
-	for (let steps = 1; reason && !isDeed(reason) && steps < STEPS; steps++) reason = reasonOf(reason, find);
-	return reason && isDeed(reason) ? reason : undefined;
+	for (let steps = 1; reason && !isAction(reason) && steps < MAX_STEPS; steps++) reason = reasonOf(reason, find);
+	return reason && isAction(reason) ? reason : undefined;
 }
 
 /** Returns true if an event should get no reason, because its description already has one or a reason would mislead. */
@@ -101,12 +101,12 @@ function isSelfExplaining(event: SeenEvent, find: Find): boolean {
 
 function reasonOf(event: SeenEvent, find: Find): SeenEvent | undefined {
 	if (isSelfExplaining(event, find)) return undefined;
-	const types = REASONS[event.type] ?? DEEDS;
+	const types = REASONS[event.type] ?? ACTIONS;
 	let cause = find(event.cause);
-	for (let hops = 0; cause && hops < HOPS; hops++) {
-		if (isLucky(event, cause)) return undefined;
+	for (let hops = 0; cause && hops < MAX_HOPS; hops++) {
+		if (recoveredByChance(event, cause)) return undefined;
 		if (types.includes(cause.type) && isReason(cause, event, find)) {
-			return (isCarriedOut(cause, find) ? deedOf(cause, find) : undefined) ?? cause;
+			return (isCarriedOut(cause, find) ? actionOf(cause, find) : undefined) ?? cause;
 		}
 		cause = find(cause.cause);
 	}
@@ -114,18 +114,18 @@ function reasonOf(event: SeenEvent, find: Find): SeenEvent | undefined {
 }
 
 /** Returns true if a node recovered without any repair, just because one of its messages got through. */
-function isLucky(event: SeenEvent, cause: SeenEvent): boolean {
+function recoveredByChance(event: SeenEvent, cause: SeenEvent): boolean {
 	return event.type === 'node.state' && cause.type === 'node.state' && cause.node.state === 'down' && !event.gone;
 }
 
 /** Returns the event's direct reason if that's an action of the learner. */
-function deedOf(event: SeenEvent, find: Find): SeenEvent | undefined {
+function actionOf(event: SeenEvent, find: Find): SeenEvent | undefined {
 	const reason = reasonOf(event, find);
-	return reason && isDeed(reason) ? reason : undefined;
+	return reason && isAction(reason) ? reason : undefined;
 }
 
-function isDeed({ type }: SeenEvent): boolean {
-	return DEEDS.includes(type);
+function isAction({ type }: SeenEvent): boolean {
+	return ACTIONS.includes(type);
 }
 
 /** Returns true if the event merely carries out a command, so that the command is the better explanation. */
@@ -170,12 +170,12 @@ function isReason(cause: SeenEvent, event: SeenEvent, find: Find): boolean {
 function endedByItself(event: Extract<SeenEvent, { type: 'container' }>, find: Find): boolean {
 	if (event.state !== 'exited') return false;
 	let cause = find(event.cause);
-	while (cause && !isDeed(cause) && cause.type !== 'container' && cause.type !== 'task.state') {
+	while (cause && !isAction(cause) && cause.type !== 'container' && cause.type !== 'task.state') {
 		if (cause.type === 'api.request' && cause.seq === event.cause && /containers.*\/start$/.test(cause.path))
 			return true;
 		cause = find(cause.cause);
 	}
-	return cause !== undefined && !isDeed(cause);
+	return cause !== undefined && !isAction(cause);
 }
 
 function hasEnded({ task, was }: Extract<SeenEvent, { type: 'task.state' }>): boolean {

@@ -8,7 +8,7 @@ import { groupBy } from './group-by.ts';
 import type { ImagesView } from './images.ts';
 import { conditionOf, isUnnoticed, markMachine, type MachineMark, type ShapeOf } from './machine-mark.ts';
 import { isRunning, runningContainers, runningTasks } from './running.ts';
-import { decidingSettings, fullNetworkOf, type FullNetwork, type Setting } from './settings.ts';
+import { blockingSettings, fullNetworkOf, type FullNetwork, type Setting } from './settings.ts';
 import { shortNames } from './stacks.ts';
 import { isEnded, isWanted } from './task-states.ts';
 import { isUpdating, shortImage, Versions } from './versions.ts';
@@ -194,14 +194,14 @@ const FAILURES_SHOWN = 2;
  * Caches each cluster's latest view model. Several diagrams need it after every event, and it's slow to build for large
  * clusters.
  */
-const made = new WeakMap<ClusterView, { version: number; now: number; shapeOf: ShapeOf; model: ReplicasViewModel }>();
+const cache = new WeakMap<ClusterView, { version: number; now: number; shapeOf: ShapeOf; model: ReplicasViewModel }>();
 
 export function replicasView(view: ClusterView, shapeOf: ShapeOf): ReplicasViewModel {
 	const { version, now } = view;
-	const last = made.get(view);
+	const last = cache.get(view);
 	if (last?.version === version && last.now === now && last.shapeOf === shapeOf) return last.model;
 	const model = makeView(view, shapeOf);
-	made.set(view, { version, now, shapeOf, model });
+	cache.set(view, { version, now, shapeOf, model });
 	return model;
 }
 
@@ -211,7 +211,7 @@ function makeView(view: ClusterView, shapeOf: ShapeOf): ReplicasViewModel {
 	const tasks = [...(store?.tasks.values() ?? [])].filter((task) => task.serviceId !== '');
 	const index = indexOf(view, store, services, tasks);
 	const marks = tasks.map((task) => markTask(view, store, task, index));
-	const done = doneForGood(services, tasks);
+	const done = completedTasks(services, tasks);
 	const bands = services.map((service) => bandOf(view, service, index, marks, done));
 	const failed = new Set(marks.filter(hasFailed).map(({ id }) => id));
 	const failures = services.flatMap((service) =>
@@ -222,7 +222,7 @@ function makeView(view: ClusterView, shapeOf: ShapeOf): ReplicasViewModel {
 	const waiting = marks.filter((mark) => mark.node === '' && !isEnded(mark.state) && !hasNode(store, mark.id));
 	for (const band of bands) {
 		for (const cell of band.slots) {
-			if (cell.state === 'missing') waiting.push(ghost(band, cell, view.changedAt.get(band.id) ?? 0));
+			if (cell.state === 'missing') waiting.push(missingTask(band, cell, view.changedAt.get(band.id) ?? 0));
 		}
 	}
 	return {
@@ -306,7 +306,7 @@ function hasNode(store: StoreView | undefined, taskId: string): boolean {
  * Returns the IDs of the tasks that completed successfully and weren't replaced, as with the `on-failure` restart
  * policy.
  */
-function doneForGood(services: ServiceSummary[], tasks: TaskSummary[]): ReadonlySet<string> {
+function completedTasks(services: ServiceSummary[], tasks: TaskSummary[]): ReadonlySet<string> {
 	const newest = new Map<string, TaskSummary>();
 	const modes = new Map(services.map(({ id, mode }) => [id, mode]));
 	for (const task of tasks) {
@@ -328,7 +328,7 @@ function columnsOf(
 	services: ServiceSummary[],
 	marks: TaskMark[],
 	shapeOf: ShapeOf,
-	open: Unfolded
+	open: VisibleEndedTasks
 ): NodeColumn[] {
 	const columns: NodeColumn[] = [];
 	const places = new Map([...view.machines.keys()].map((name, i) => [name, i]));
@@ -347,7 +347,7 @@ function columnsOf(
 			mark,
 			volumes: mark.isFormer ? [] : volumesOn(view, mark.machine, services),
 			containers: node === lastOf.get(node.hostname) ? containersOn(view, mark.machine) : [],
-			...fold(marksOf.get(node.id) ?? [], open)
+			...splitHistory(marksOf.get(node.id) ?? [], open)
 		});
 	}
 	const known = new Set(nodes.map((node) => node.hostname));
@@ -393,12 +393,15 @@ function hasFailed({ state, health }: TaskMark): boolean {
 }
 
 /** IDs of the ended tasks that stay visible instead of moving to the collapsed history. */
-interface Unfolded {
+interface VisibleEndedTasks {
 	done: ReadonlySet<string>;
 	failures: ReadonlySet<string>;
 }
 
-function fold(marks: TaskMark[], { done, failures }: Unfolded): { tasks: TaskMark[]; history: TaskMark[] } {
+function splitHistory(
+	marks: TaskMark[],
+	{ done, failures }: VisibleEndedTasks
+): { tasks: TaskMark[]; history: TaskMark[] } {
 	const isCurrent = (mark: TaskMark): boolean => !isEnded(mark.state) || done.has(mark.id);
 	const current = marks.filter(isCurrent);
 	const ended = marks.filter((mark) => !isCurrent(mark)).sort((a, b) => b.since - a.since || (a.id < b.id ? -1 : 1));
@@ -538,7 +541,7 @@ function bandOf(
 		listed: listed.length,
 		isUnnoticed: listed.some(({ lost }) => lost === 'unnoticed'),
 		counted: countsDownNodes && isReplicated && listed.length < Math.min(counted, service.replicas) ? counted : 0,
-		settings: decidingSettings(service, all, view),
+		settings: blockingSettings(service, all, view),
 		fullNetwork:
 			service.settings && own.some(({ state }) => state === 'new')
 				? fullNetworkOf(service, view.bestStore()!)
@@ -590,7 +593,7 @@ const BLANK = {
  * Creates a placeholder for a slot that has no task.
  * @param since the time of the service's last change
  */
-function ghost(band: ServiceBand, cell: SlotCell, since: number): TaskMark {
+function missingTask(band: ServiceBand, cell: SlotCell, since: number): TaskMark {
 	return {
 		...BLANK,
 		id: `ghost ${band.id} ${cell.key}`,

@@ -3,7 +3,7 @@
 import type { Hop, JourneyReport, Party, VisitFailure } from '../trace-events.ts';
 import { withoutId } from './explain/names.ts';
 
-export interface RequestAccount {
+export interface RequestSummary {
 	/**
 	 * 'answered' includes HTTP errors with no known underlying cause. 'connected' means that a non-HTTP connection was
 	 * opened.
@@ -25,7 +25,7 @@ export interface RequestAccount {
 	passed: Hop['firewall'];
 }
 
-export function accountOf(journey: JourneyReport): RequestAccount {
+export function summarizeRequest(journey: JourneyReport): RequestSummary {
 	const { hops, status, count, failedAt, url, by, from } = journey;
 	const first = hops[0]!;
 	// The Browser tab connects to IP addresses but displays machine names, so use the name here too.

@@ -8,7 +8,7 @@ import type { RequestView } from './fold/requests.ts';
  * Returns true if a service or machine on the request's path has changed, so that the same request might now end
  * differently.
  */
-export function isPast({ hops, t }: JourneyView, view: ClusterView): boolean {
+export function isOutdated({ hops, t }: JourneyView, view: ClusterView): boolean {
 	const services = [...(view.bestStore()?.services.values() ?? [])];
 	const tasks = [...(view.bestStore()?.tasks.values() ?? [])];
 	return hops.some(({ to, service, port, failure, isAnswered }) => {

@@ -1,6 +1,6 @@
 import type { ServiceSummary } from '../trace-events.ts';
-import { silentSince, type Rollouts, type ServiceLife } from './fold/rollouts.ts';
-import { hasStarted, phaseOf, waitOf, type TaskLife, type Wait } from './fold/task-life.ts';
+import { silentSince, type Rollouts, type ServiceHistory } from './fold/rollouts.ts';
+import { hasStarted, phaseOf, waitOf, type TaskHistory, type Wait } from './fold/task-life.ts';
 import { isWanted } from './task-states.ts';
 
 /** A period in which a service's tasks kept changing. `to` is in the future while a timer is running. */
@@ -15,12 +15,12 @@ const WEIGHT = { routine: 0, update: 1, trouble: 2 } as const;
 /** A gap of this length without changes ends an episode. */
 const QUIET_MS = 12_000;
 /** Maximum time for which a task that's still starting extends an episode. */
-const PATIENCE_MS = 120_000;
+const MAX_STARTING_MS = 120_000;
 /** Allowance for network latency before a heartbeat counts as missed. */
 const LATE_MS = 1000;
 
 /** Returns true if the task ended unexpectedly. A job's successful exit doesn't count. */
-export function hasDied({ end, task }: TaskLife): boolean {
+export function hasDied({ end, task }: TaskHistory): boolean {
 	if (end?.why === 'dropped') return task.state === 'rejected' || task.state === 'failed';
 	if (end?.why === 'exited') return end.code !== 0 || task.desired !== 'complete';
 	return end?.why === 'unhealthy' || end?.why === 'memory' || end?.why === 'interrupted';
@@ -30,55 +30,56 @@ export function hasDied({ end, task }: TaskLife): boolean {
  * Returns true if the service's tasks are expected to listen on a port. This can't be detected on a real swarm, which
  * reports no listening or routing events.
  */
-export function isServer({ ports }: ServiceSummary, lives: readonly TaskLife[]): boolean {
+export function isServer({ ports }: ServiceSummary, histories: readonly TaskHistory[]): boolean {
 	const isPublished = ports.some(({ protocol }) => protocol === 'tcp');
-	return lives.some(
+	return histories.some(
 		({ phases, routed, nextCheck }) =>
 			phases.some(({ phase }) => phase === 'listening') || (isPublished && (routed.length > 0 || nextCheck))
 	);
 }
 
 /** Returns a task's past and running timers. The next health check is omitted once the task is healthy. */
-export function waitsOf(rollouts: Rollouts, life: TaskLife, now: number): Wait[] {
-	const waits = [...life.waits];
-	const { nextCheck, checks, end } = life;
-	const since = silentSince(rollouts, life);
-	const until = rollouts.heartbeats.get(life.task.nodeId)?.until ?? 0;
+export function waitsOf(rollouts: Rollouts, history: TaskHistory, now: number): Wait[] {
+	const waits = [...history.waits];
+	const { nextCheck, checks, end } = history;
+	const since = silentSince(rollouts, history);
+	const until = rollouts.heartbeats.get(history.task.nodeId)?.until ?? 0;
 	if (until > now && since + (end?.why === 'power' ? 0 : LATE_MS) <= now)
 		waits.push(waitOf('unnoticed', since, until - since));
-	const isChecked = !end && life.fate !== 'unhealthy' && phaseOf(life) !== 'stopping';
+	const isChecked = !end && history.fate !== 'unhealthy' && phaseOf(history) !== 'stopping';
 	if (nextCheck && nextCheck.to > now && isChecked && checks.at(-1)?.result !== 'passed') waits.push(nextCheck);
 	return waits;
 }
 
-export const isByHand = ({ updateMessage }: ServiceSummary): boolean => updateMessage.startsWith('manually');
+export const isManualRollback = ({ updateMessage }: ServiceSummary): boolean => updateMessage.startsWith('manually');
 
 /**
  * Splits a service's history into episodes, oldest first. A new episode starts after a quiet period, with each update,
  * and with a power cut that doesn't interrupt an update or outage.
  */
-export function episodesOf(rollouts: Rollouts, known: ServiceLife, service: ServiceSummary, now: number): Episode[] {
+export function episodesOf(rollouts: Rollouts, known: ServiceHistory, service: ServiceSummary, now: number): Episode[] {
 	const spans: (Episode & { role?: 'update' | 'completion' | 'power cut' })[] = [];
 	const add = (from: number, to: number, weight: number = WEIGHT.routine): void =>
 		void spans.push({ from, to, weight });
 	for (const { t, service: then } of known.milestones) {
-		const isAskedFor = then.updateState === 'updating' || (then.updateState === 'rollback_started' && isByHand(then));
+		const isAskedFor =
+			then.updateState === 'updating' || (then.updateState === 'rollback_started' && isManualRollback(then));
 		const role = isAskedFor ? 'update' : then.updateState.endsWith('completed') && 'completion';
 		spans.push({ from: t, to: t, weight: WEIGHT.update, ...(role && { role }) });
 	}
 	for (const { from, to } of known.waits) add(from, to);
 	const listens = isServer(service, [...known.slots.values()].flat());
 	for (const slot of known.slots.values()) {
-		for (const [i, life] of slot.entries()) {
-			const { phases, checks, end } = life;
+		for (const [i, history] of slot.entries()) {
+			const { phases, checks, end } = history;
 			const born = phases[0]!.t;
 			if (end?.why === 'power') spans.push({ from: end.t, to: end.t, weight: WEIGHT.trouble, role: 'power cut' });
-			else if (end && hasDied(life)) add(i > 0 && hasDied(slot[i - 1]!) ? born : end.t, end.t, WEIGHT.trouble);
+			else if (end && hasDied(history)) add(i > 0 && hasDied(slot[i - 1]!) ? born : end.t, end.t, WEIGHT.trouble);
 			else if (end) add(end.t, end.t);
-			else if (!hasStarted(life) && life.task.err !== '') add(born, born, WEIGHT.trouble);
+			else if (!hasStarted(history) && history.task.err !== '') add(born, born, WEIGHT.trouble);
 			for (const [n, { t, phase }] of phases.entries()) {
 				const isBusy = phase === 'pulling' || (phase === 'started' && listens);
-				const until = phases[n + 1]?.t ?? end?.t ?? Math.min(now, t + PATIENCE_MS);
+				const until = phases[n + 1]?.t ?? end?.t ?? Math.min(now, t + MAX_STARTING_MS);
 				add(t, isBusy ? until : t);
 			}
 			for (const [n, { t, result }] of checks.entries()) {
@@ -89,9 +90,9 @@ export function episodesOf(rollouts: Rollouts, known: ServiceLife, service: Serv
 					result === 'failed' ? WEIGHT.update : WEIGHT.routine
 				);
 			}
-			for (const { from, to, kind } of waitsOf(rollouts, life, now))
+			for (const { from, to, kind } of waitsOf(rollouts, history, now))
 				add(from, to, kind === 'unnoticed' ? WEIGHT.trouble : WEIGHT.routine);
-			for (const { to } of life.routed) if (to <= now) add(to, to);
+			for (const { to } of history.routed) if (to <= now) add(to, to);
 		}
 	}
 	const episodes: Episode[] = [];
@@ -107,10 +108,10 @@ export function episodesOf(rollouts: Rollouts, known: ServiceLife, service: Serv
 }
 
 /** Returns true if a replica's last task has died and the managers won't replace it. */
-export function isGivenUp({ slots }: ServiceLife, { mode, replicas }: ServiceSummary): boolean {
+export function isGivenUp({ slots }: ServiceHistory, { mode, replicas }: ServiceSummary): boolean {
 	const empty = [...slots.values()].filter((slot) => !slot.some(({ task }) => isWanted(task)));
-	const isLast = (life: TaskLife): boolean =>
-		life.task.desired === 'shutdown' && (hasDied(life) || life.end?.why === 'power');
+	const isLast = (history: TaskHistory): boolean =>
+		history.task.desired === 'shutdown' && (hasDied(history) || history.end?.why === 'power');
 	return mode === 'replicated' && slots.size - empty.length < replicas && empty.some((slot) => isLast(slot.at(-1)!));
 }
 
@@ -128,7 +129,7 @@ const TOGETHER_MS = 5000;
  * Picks the service to show by default from those that changed recently. Prefers failures, then updates, then the
  * newest change, then the most tasks.
  */
-export function mostTelling<One extends { episode: Episode; size: number; isGivenUp: boolean }>(
+export function mostRelevant<One extends { episode: Episode; size: number; isGivenUp: boolean }>(
 	all: One[],
 	stepAt: number
 ): One | undefined {

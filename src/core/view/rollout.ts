@@ -2,16 +2,16 @@ import type { ServiceSummary, UpdatePace } from '../trace-events.ts';
 import { byName } from './by-name.ts';
 import { changedSettings } from './changed-settings.ts';
 import type { ClusterView } from './cluster.ts';
-import type { Rollouts, ServiceLife } from './fold/rollouts.ts';
-import type { Ending, TaskLife, Wait } from './fold/task-life.ts';
+import type { Rollouts, ServiceHistory } from './fold/rollouts.ts';
+import type { Ending, TaskHistory, Wait } from './fold/task-life.ts';
 import type { VisitLog } from './fold/visit-log.ts';
 import {
 	episodesOf,
 	hasDied,
-	isByHand,
+	isManualRollback,
 	isGivenUp,
 	isServer,
-	mostTelling,
+	mostRelevant,
 	waitsOf,
 	type Episode
 } from './rollout-episodes.ts';
@@ -42,12 +42,12 @@ export interface Rollout {
 	/** The nodes that were lost or, if there are none, the nodes that were drained. */
 	nodes: string[];
 	/** The task that best illustrates what went wrong, if anything did. */
-	culprit: LifeBar | undefined;
+	culprit: TaskBar | undefined;
 	update: Update | undefined;
 	flags: { t: number; state: UpdateState }[];
 	/** The update's delay and monitor timers. */
 	waits: Wait[];
-	rows: { key: string; name: string; bars: LifeBar[] }[];
+	rows: { key: string; name: string; bars: TaskBar[] }[];
 	/** Number of rows omitted because the service has too many. */
 	leftOut: number;
 	visitors: VisitorsRow[];
@@ -73,7 +73,7 @@ export interface Update extends UpdatePace {
  */
 export type Phase = 'waiting' | 'pulling' | 'starting' | 'listening' | 'running' | 'stopping';
 
-export interface LifeBar {
+export interface TaskBar {
 	id: string;
 	name: string;
 	machine: string;
@@ -83,7 +83,7 @@ export interface LifeBar {
 	isOld: boolean;
 	phases: { phase: Phase; from: number; to: number }[];
 	routed: { from: number; to: number }[];
-	checks: TaskLife['checks'];
+	checks: TaskHistory['checks'];
 	waits: Wait[];
 	end: Ending | undefined;
 	/** True if the task crashed, was killed or lost power. */
@@ -115,15 +115,15 @@ export interface RolloutChoice {
 /** Padding before and after an episode: a fraction of its length, rounded to a multiple of `ms`. */
 const MARGIN = { share: 0.14, ms: 4000 } as const;
 /** Maximum number of tasks shown per slot during a restart loop. */
-const MOST_ROUNDS = 7;
+const MAX_ROUNDS = 7;
 /** Events less than this far apart are treated as simultaneous. */
 export const MOMENT_MS = 1000;
-const MOST_ROWS = 60;
+const MAX_ROWS = 60;
 const DEFAULT_PACE: UpdatePace = { parallelism: 1, delayMs: 0, order: 'stop-first' };
 
 interface Candidate {
 	service: ServiceSummary;
-	known: ServiceLife;
+	known: ServiceHistory;
 	episodes: Episode[];
 	episode: Episode;
 	size: number;
@@ -153,7 +153,7 @@ export function rolloutView(cluster: ClusterView, clock = 0, choice: RolloutChoi
 			}
 		];
 	});
-	const chosen = all.find(({ service }) => service.name === choice.service) ?? mostTelling(all, cluster.step.at);
+	const chosen = all.find(({ service }) => service.name === choice.service) ?? mostRelevant(all, cluster.step.at);
 	const picked = chosen?.episodes.findLast(({ from }) => from <= (choice.at ?? now));
 	return {
 		isHidden: false,
@@ -162,14 +162,14 @@ export function rolloutView(cluster: ClusterView, clock = 0, choice: RolloutChoi
 	};
 }
 
-const bornAt = ({ phases }: TaskLife): number => phases[0]!.t;
+const createdAt = ({ phases }: TaskHistory): number => phases[0]!.t;
 
 /**
  * Returns true for a task that was cancelled right after its creation. It's hidden, because it would only add an empty
  * lane.
  */
-const isFleeting = (life: TaskLife): boolean =>
-	life.end?.why === 'dropped' && !hasDied(life) && life.end.t - bornAt(life) < MOMENT_MS;
+const wasCancelledEarly = (history: TaskHistory): boolean =>
+	history.end?.why === 'dropped' && !hasDied(history) && history.end.t - createdAt(history) < MOMENT_MS;
 
 /**
  * Returns the time range to display. It stops growing shortly after the last change, so that the episode stays
@@ -178,8 +178,8 @@ const isFleeting = (life: TaskLife): boolean =>
 function windowOf({ known, episodes, episode }: Candidate, now: number) {
 	const index = episodes.indexOf(episode);
 	const later = episodes[index + 1]?.from;
-	const slots = [...known.slots.values()].map((slot) => slot.map(bornAt).filter((t) => t <= episode.to));
-	const first = Math.max(episode.from, ...slots.map((births) => births.at(-MOST_ROUNDS) ?? 0));
+	const slots = [...known.slots.values()].map((slot) => slot.map(createdAt).filter((t) => t <= episode.to));
+	const first = Math.max(episode.from, ...slots.map((births) => births.at(-MAX_ROUNDS) ?? 0));
 	const margin = Math.max(1, Math.round(((episode.to - first) * MARGIN.share) / MARGIN.ms)) * MARGIN.ms;
 	const to = Math.min(now, episode.to + margin, (later ?? Infinity) - 1);
 	const from = first > episode.from ? first : Math.max(episodes[0]!.from, first - margin);
@@ -190,14 +190,14 @@ function rolloutOf(cluster: ClusterView, rollouts: Rollouts, candidate: Candidat
 	const { service, known } = candidate;
 	const window = windowOf(candidate, now);
 	const { start, from, to } = window;
-	const isShown = (life: TaskLife): boolean =>
-		!isFleeting(life) && bornAt(life) <= to && (life.end?.t ?? Infinity) >= Math.max(from, start);
+	const isShown = (history: TaskHistory): boolean =>
+		!wasCancelledEarly(history) && createdAt(history) <= to && (history.end?.t ?? Infinity) >= Math.max(from, start);
 	const all = [...known.slots.values()].flat();
-	const lives = all.filter(isShown).sort((a, b) => bornAt(a) - bornAt(b));
+	const histories = all.filter(isShown).sort((a, b) => createdAt(a) - createdAt(b));
 	const milestones = known.milestones.filter(({ t }) => t >= start && t <= to);
 	const aim = milestones[0]?.service;
-	const wanted = templateKey(aim ?? lives.at(-1)?.task ?? service);
-	const labelOf = labelsOf(service, lives);
+	const wanted = templateKey(aim ?? histories.at(-1)?.task ?? service);
+	const labelOf = labelsOf(service, histories);
 	const started = isServer(service, all) ? 'starting' : 'running';
 	const inView = <Span extends { from: number; to: number }>(spans: readonly Span[]): Span[] =>
 		spans.filter((span) => span.to >= from && span.from <= to).map((span) => ({ ...span }));
@@ -205,16 +205,16 @@ function rolloutOf(cluster: ClusterView, rollouts: Rollouts, candidate: Candidat
 		inView(spans).map((span) => ({ ...span, from: Math.max(from, span.from), to: Math.min(to, span.to) }));
 	const shortName = service.stack ? service.name.replace(`${service.stack}_`, '') : service.name;
 
-	const barOf = (life: TaskLife): LifeBar => {
-		const { task, machine, phases } = life;
-		const end = life.end && life.end.t <= to ? life.end : undefined;
-		const pending = !end && life.pending && life.pending.to > to ? life.pending.why : '';
-		const isRefused = end?.why === 'dropped' && hasDied(life);
+	const barOf = (history: TaskHistory): TaskBar => {
+		const { task, machine, phases } = history;
+		const end = history.end && history.end.t <= to ? history.end : undefined;
+		const pending = !end && history.pending && history.pending.to > to ? history.pending.why : '';
+		const isRefused = end?.why === 'dropped' && hasDied(history);
 		return {
 			id: task.id,
 			name: task.slot > 0 ? `${shortName}.${task.slot}` : shortName,
 			machine: pending && task.slot > 0 ? '' : machine,
-			version: labelOf(life),
+			version: labelOf(history),
 			isOld: templateKey(task) !== wanted,
 			phases: clipped(
 				phases.map(({ t, phase }, i) => ({
@@ -223,13 +223,13 @@ function rolloutOf(cluster: ClusterView, rollouts: Rollouts, candidate: Candidat
 					to: phases[i + 1]?.t ?? end?.t ?? to
 				}))
 			),
-			routed: clipped(life.routed),
-			checks: life.checks.filter(({ t }) => t >= from && t <= to),
-			waits: inView(waitsOf(rollouts, life, now)),
+			routed: clipped(history.routed),
+			checks: history.checks.filter(({ t }) => t >= from && t <= to),
+			waits: inView(waitsOf(rollouts, history, now)),
 			end,
-			isFailure: end !== undefined && (hasDied(life) || end.why === 'power' || end.why === 'killed'),
-			isSurplus: end?.why === 'stopped' && life.isSurplus === true,
-			error: isRefused ? task.err : end?.why === 'unhealthy' ? (life.output ?? '') : pending,
+			isFailure: end !== undefined && (hasDied(history) || end.why === 'power' || end.why === 'killed'),
+			isSurplus: end?.why === 'stopped' && history.isSurplus === true,
+			error: isRefused ? task.err : end?.why === 'unhealthy' ? (history.output ?? '') : pending,
 			seq: cluster.seqOf(`task ${task.id}`)
 		};
 	};
@@ -240,7 +240,7 @@ function rolloutOf(cluster: ClusterView, rollouts: Rollouts, candidate: Candidat
 		.sort((a, b) => byName(a.name, b.name));
 	const bars = rows.flatMap((row) => row.bars);
 	const changedAt = (row: (typeof rows)[number]): number => row.bars.at(-1)!.end?.t ?? row.bars.at(-1)!.phases[0]!.from;
-	const kept = new Set([...rows].sort((a, b) => changedAt(b) - changedAt(a)).slice(0, MOST_ROWS));
+	const kept = new Set([...rows].sort((a, b) => changedAt(b) - changedAt(a)).slice(0, MAX_ROWS));
 	const flags = milestones.map(({ t, service: then }) => ({ t, state: then.updateState as UpdateState }));
 	const culprit = culpritOf(bars);
 	// Check the service's current state, because a later change that replaces no tasks clears a paused update.
@@ -251,16 +251,16 @@ function rolloutOf(cluster: ClusterView, rollouts: Rollouts, candidate: Candidat
 		? !isOvertaken
 		: window.later !== undefined || state === service.updateState;
 	const isLeftDead = candidate.isGivenUp && window.later === undefined;
-	const lost = bars.filter((bar) => bar.end?.why === 'power' || isUnheard(bar));
-	const troubled = lost.length > 0 ? lost : lives.filter(({ isEvicted }) => isEvicted);
+	const lost = bars.filter((bar) => bar.end?.why === 'power' || isOnSilentNode(bar));
+	const troubled = lost.length > 0 ? lost : histories.filter(({ isEvicted }) => isEvicted);
 	return {
 		...window,
 		service: { id: service.id, name: service.name, seq: cluster.seqOf(`service ${service.id}`) },
-		status: state && holds ? state : isLeftDead ? 'given up' : statusOf(rows, culprit, lives),
+		status: state && holds ? state : isLeftDead ? 'given up' : statusOf(rows, culprit, histories),
 		running: bars.filter(isUp).length,
 		nodes: [...new Set(troubled.map(({ machine }) => machine))].sort(byName),
 		culprit,
-		update: milestones[0] && updateOf(milestones[0], bars, lives),
+		update: milestones[0] && updateOf(milestones[0], bars, histories),
 		flags: flags.filter(({ t }) => t >= from),
 		waits: inView(known.waits.filter((wait) => wait.from >= start && wait.to > wait.from)),
 		rows: rows.filter((row) => kept.has(row)),
@@ -289,60 +289,64 @@ function rolloutOf(cluster: ClusterView, rollouts: Rollouts, candidate: Candidat
 	};
 }
 
-function cutBy(failures: VisitLog['failures'], bars: readonly LifeBar[]): string | undefined {
+function cutBy(failures: VisitLog['failures'], bars: readonly TaskBar[]): string | undefined {
 	const failedAt = (end: Ending): number =>
 		failures.filter(({ t, ms }) => ms > MOMENT_MS && Math.abs(t - end.t) < MOMENT_MS / 2).length;
 	const cutters = bars.filter(({ end }) => end && failedAt(end) > 0);
 	return cutters.reduce((sum, { end }) => sum + failedAt(end!), 0) > failures.length / 2 ? cutters[0]!.name : undefined;
 }
 
-function labelsOf(service: ServiceSummary, lives: readonly TaskLife[]): (life: TaskLife) => string {
+function labelsOf(service: ServiceSummary, histories: readonly TaskHistory[]): (history: TaskHistory) => string {
 	// Pretend that the update is still running, so that a finished update keeps its version labels.
 	const versions = new Versions(
 		{ ...service, updateState: 'updating' },
-		lives.map(({ task }) => task)
+		histories.map(({ task }) => task)
 	);
 	return ({ task }) => versions.labelOf(task);
 }
 
-const isUp = ({ end, phases }: LifeBar): boolean => !end && ['listening', 'running'].includes(phases.at(-1)!.phase);
+const isUp = ({ end, phases }: TaskBar): boolean => !end && ['listening', 'running'].includes(phases.at(-1)!.phase);
 
-export const isUnheard = ({ waits }: LifeBar): boolean => waits.some(({ kind }) => kind === 'unnoticed');
+export const isOnSilentNode = ({ waits }: TaskBar): boolean => waits.some(({ kind }) => kind === 'unnoticed');
 
-function culpritOf(bars: readonly LifeBar[]): LifeBar | undefined {
+function culpritOf(bars: readonly TaskBar[]): TaskBar | undefined {
 	const failures = bars.filter(({ isFailure }) => isFailure).sort((a, b) => b.end!.t - a.end!.t);
 	return (
 		bars.find(({ end, error }) => !end && error !== '') ??
 		failures.find(({ end, isOld }) => end!.why === 'power' || (end!.why !== 'killed' && !isOld)) ??
-		bars.find(isUnheard) ??
+		bars.find(isOnSilentNode) ??
 		failures.find(({ end }) => end!.why === 'killed')
 	);
 }
 
-function statusOf(rows: Rollout['rows'], culprit: LifeBar | undefined, lives: readonly TaskLife[]): Rollout['status'] {
+function statusOf(
+	rows: Rollout['rows'],
+	culprit: TaskBar | undefined,
+	histories: readonly TaskHistory[]
+): Rollout['status'] {
 	const deaths = rows.map(({ bars }) => bars.filter(({ isFailure, end }) => isFailure && end?.why !== 'killed').length);
-	if (culprit && (culprit.end?.why === 'power' || isUnheard(culprit))) return 'node lost';
+	if (culprit && (culprit.end?.why === 'power' || isOnSilentNode(culprit))) return 'node lost';
 	if (culprit && !culprit.end) return 'pending';
 	if (deaths.some((count) => count > 0)) return deaths.some((count) => count > 1) ? 'looping' : 'died';
 	const bars = rows.flatMap((row) => row.bars);
 	const isLeaving = (id: string): boolean => bars.some((bar) => bar.id === id && !isUp(bar));
-	if (lives.some(({ isEvicted, task }) => isEvicted && isLeaving(task.id))) return 'drained';
+	if (histories.some(({ isEvicted, task }) => isEvicted && isLeaving(task.id))) return 'drained';
 	return bars.every((bar) => bar.end || isUp(bar)) ? 'steady' : 'changing';
 }
 
 function updateOf(
-	{ service: aim, before }: ServiceLife['milestones'][number],
-	bars: readonly LifeBar[],
-	lives: readonly TaskLife[]
+	{ service: aim, before }: ServiceHistory['milestones'][number],
+	bars: readonly TaskBar[],
+	histories: readonly TaskHistory[]
 ): Update {
-	const isChecked = lives.some(({ task, nextCheck }) => nextCheck && templateKey(task) === templateKey(aim));
+	const isChecked = histories.some(({ task, nextCheck }) => nextCheck && templateKey(task) === templateKey(aim));
 	return {
 		...((aim.updateState.startsWith('rollback') ? aim.rollbackConfig : aim.updateConfig) ?? DEFAULT_PACE),
 		old: [...new Set(bars.filter(({ isOld }) => isOld).map(({ version }) => version))],
 		wanted: bars.find(({ isOld }) => !isOld)?.version ?? '',
 		changed: changedSettings(before, aim),
 		hasCheck: isChecked || Boolean(aim.settings?.value.healthcheck),
-		isByHand: isByHand(aim)
+		isByHand: isManualRollback(aim)
 	};
 }
 

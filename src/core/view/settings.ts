@@ -49,7 +49,7 @@ const ERRORS: [RegExp, SettingKey][] = [
  * unknown.
  * @param tasks all of the service's tasks, oldest first
  */
-export function decidingSettings(service: ServiceSummary, tasks: readonly TaskSummary[], view: ClusterView): Setting[] {
+export function blockingSettings(service: ServiceSummary, tasks: readonly TaskSummary[], view: ClusterView): Setting[] {
 	const settings = service.settings?.value;
 	if (!settings) return [];
 	const waiting = tasks.filter((task) => isWanted(task) && task.state !== 'running' && task.state !== 'complete');

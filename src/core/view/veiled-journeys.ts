@@ -2,7 +2,7 @@ import type { Hop } from '../trace-events.ts';
 import type { JourneysView, JourneyView } from './fold/journeys.ts';
 
 /** Reduces requests to what an outside client can observe: the machine that it contacted, and the response. */
-export function veiledJourneys({ ways, recent }: JourneysView): JourneysView {
+export function incidentJourneys({ ways, recent }: JourneysView): JourneysView {
 	const seen = new Map<string, JourneyView>();
 	for (const journey of [...ways.values()].flatMap(fromOutside)) {
 		const count = journey.count + (seen.get(journey.way)?.count ?? 0);

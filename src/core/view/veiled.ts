@@ -1,10 +1,10 @@
 import type { ServiceSummary, VisitFailure } from '../trace-events.ts';
-import { believedBy } from './believed.ts';
+import { managerView } from './believed.ts';
 import type { ClusterView } from './cluster.ts';
 import { noFaults } from './fold/faults.ts';
 import { noImages } from './fold/images.ts';
 import type { VisitorsView } from './fold/visitors.ts';
-import { veiledJourneys } from './veiled-journeys.ts';
+import { incidentJourneys } from './veiled-journeys.ts';
 import { wiringOf } from './wiring.ts';
 
 /**
@@ -12,10 +12,10 @@ import { wiringOf } from './wiring.ts';
  * and settings are removed, so that the learner has to find them with Docker commands.
  * @param viewer the manager whose point of view the learner has selected
  */
-export function veiled(view: ClusterView, viewer?: string): ClusterView {
+export function incidentView(view: ClusterView, viewer?: string): ClusterView {
 	const managers = view.managers();
 	const running = managers.find((name) => view.rafts.get(name)?.role !== 'stopped');
-	const believed = believedBy(view, viewer ?? view.leader()?.machine ?? running ?? managers[0] ?? '');
+	const believed = managerView(view, viewer ?? view.leader()?.machine ?? running ?? managers[0] ?? '');
 	const stores = mapped(believed.stores, (store) => ({
 		...store,
 		secrets: new Map(),
@@ -28,7 +28,7 @@ export function veiled(view: ClusterView, viewer?: string): ClusterView {
 		faults: noFaults(),
 		images: noImages(),
 		stores,
-		journeys: veiledJourneys(view.journeys),
+		journeys: incidentJourneys(view.journeys),
 		visitors: mapped(view.visitors, fromOutside)
 	});
 }

@@ -15,7 +15,7 @@ export function isUpdating(service: ServiceSummary): boolean {
 }
 
 /** Maximum length of a version label that fits in a task's box. */
-const LONGEST_TAG = 12;
+const MAX_LABEL_LENGTH = 12;
 
 /**
  * Assigns version labels to a service's tasks. Only changes that make SwarmKit replace tasks create a new version, so
@@ -99,5 +99,5 @@ function nameOf(image: string, first: string): string {
 	const [firstName, firstTag = 'latest'] = partsOf(first);
 	// Shorten a full commit hash to seven characters, as Git does.
 	const label = tag === firstTag && name !== firstName ? name : tag.replace(/^([0-9a-f]{7})[0-9a-f]{33}$/, '$1');
-	return label.length <= LONGEST_TAG ? label : '';
+	return label.length <= MAX_LABEL_LENGTH ? label : '';
 }

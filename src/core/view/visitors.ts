@@ -1,5 +1,5 @@
 import type { ClusterView } from './cluster.ts';
-import { MOST_TICKS, visitCounts, type Tick, type VisitCounts, type VisitorsView } from './fold/visitors.ts';
+import { MAX_TICKS, visitCounts, type Tick, type VisitCounts, type VisitorsView } from './fold/visitors.ts';
 
 /**
  * The state of a site's traffic. 'flaky' means that only some requests fail, and 'recovering' that an outage seems to
@@ -31,11 +31,11 @@ export interface VisitorsStrip {
 	/** Request counts per interval. `place` is the zero-based position on the time axis, which all sites share. */
 	ticks: (Tick & { place: number; isBeforeStep: boolean })[];
 	/** Runs of intervals with the same outcome, oldest first. */
-	stretches: Stretch[];
+	stretches: TickRange[];
 }
 
 /** Consecutive intervals in which all requests succeeded, or in which requests failed for the same reason. */
-export interface Stretch {
+export interface TickRange {
 	/** Positions of the first and last interval on the time axis. */
 	first: number;
 	last: number;
@@ -55,7 +55,7 @@ export function visitorsStrips({ visitors, now, step }: ClusterView): VisitorsSt
 	const sites = [...visitors.values()].filter(({ everyMs, toldAt }) => everyMs > 0 || now - toldAt < STAYS_MS);
 	const placeMs = Math.min(...sites.map(({ tickMs }) => tickMs));
 	const times = sites.flatMap(({ ticks, tickMs }) => ticks.map(({ n }) => n * tickMs));
-	const start = Math.max(Math.min(...times), Math.max(...times) - (MOST_TICKS - 1) * placeMs);
+	const start = Math.max(Math.min(...times), Math.max(...times) - (MAX_TICKS - 1) * placeMs);
 	return sites.map((site) => stripOf(site, (t) => Math.round((t - start) / placeMs), step.at));
 }
 
@@ -64,7 +64,7 @@ function stripOf(visitors: VisitorsView, placeOf: (t: number) => number, stepAt:
 	const ticks = visitors.ticks
 		.map((tick) => ({ ...tick, place: placeOf(tick.n * tickMs), isBeforeStep: (tick.n + 1) * tickMs <= stepAt }))
 		.filter(({ place }) => place >= 0);
-	const stretches: Stretch[] = [];
+	const stretches: TickRange[] = [];
 	for (const { n, place, served, failed, failure } of ticks) {
 		const stretch = stretches.at(-1);
 		const end = { last: place, to: (n + 1) * tickMs };

@@ -57,4 +57,4 @@ export const branches = {
 	gap: ' '
 };
 
-export type BranchWords = typeof branches;
+export type BranchTexts = typeof branches;

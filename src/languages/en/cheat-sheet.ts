@@ -25,4 +25,4 @@ export const cheatSheet = {
 	empty: "These lessons don't have any commands for today's Docker."
 };
 
-export type SheetWords = typeof cheatSheet;
+export type SheetTexts = typeof cheatSheet;

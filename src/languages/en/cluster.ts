@@ -59,4 +59,4 @@ export const cluster = {
 	}
 };
 
-export type Words = typeof cluster;
+export type ClusterTexts = typeof cluster;

@@ -8,4 +8,4 @@ export const demo = {
 	healed: 'All six replicas are running again, and nobody had to type a command.'
 };
 
-export type DemoWords = typeof demo;
+export type DemoTexts = typeof demo;

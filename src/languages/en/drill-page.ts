@@ -124,4 +124,4 @@ export const drillPage = {
 	back: 'Back to the report'
 };
 
-export type DrillPageWords = typeof drillPage;
+export type DrillPageTexts = typeof drillPage;

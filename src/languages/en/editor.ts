@@ -90,4 +90,4 @@ export const editor = {
 	phrases
 };
 
-export type EditorWords = typeof editor;
+export type EditorTexts = typeof editor;

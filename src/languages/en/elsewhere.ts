@@ -1,5 +1,5 @@
 /** Texts for opening a lesson from another site. */
-export interface ElsewhereTexts {
+export interface RemoteLessonTexts {
 	ask: (host: string) => string;
 	/** Explanation below the confirmation question. */
 	about: (address: string) => string;
@@ -24,7 +24,7 @@ export interface ElsewhereTexts {
 
 const host = (address: string): string => new URL(address).host;
 
-export const elsewhere: ElsewhereTexts = {
+export const elsewhere: RemoteLessonTexts = {
 	ask: (host) => `Open a lesson from ${host}?`,
 	about: (address) =>
 		`This lesson isn't part of this site. To show it, your browser has to load ${address}, so ${host(address)} will see your IP address. The lesson can't run scripts. It can only load its own pictures and files, from the same site.`,

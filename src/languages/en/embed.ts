@@ -20,4 +20,4 @@ export const embed = {
 		`There's no machine called ${unknown.join(' or ')}. This lab has ${machines.join(', ')}.`
 };
 
-export type EmbedMessages = typeof embed;
+export type EmbedTexts = typeof embed;

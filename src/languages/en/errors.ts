@@ -48,4 +48,4 @@ export const errors = {
 	failed: "The example couldn't be started. Reload the page to try again."
 };
 
-export type ErrorWords = typeof errors;
+export type ErrorTexts = typeof errors;

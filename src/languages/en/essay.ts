@@ -20,4 +20,4 @@ export const essay = {
 	sandbox: 'Open the sandbox'
 };
 
-export type EssayWords = typeof essay;
+export type EssayTexts = typeof essay;

@@ -42,4 +42,4 @@ export const experiment = {
 	}
 };
 
-export type ExperimentWords = typeof experiment;
+export type ExperimentTexts = typeof experiment;

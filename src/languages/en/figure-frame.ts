@@ -10,4 +10,4 @@ export const figureFrame = {
 	notLoaded: "This figure can't play, because a part of it didn't load. Reload the page to try again."
 };
 
-export type FigureFrameWords = typeof figureFrame;
+export type FigureFrameTexts = typeof figureFrame;

@@ -70,4 +70,4 @@ export const figure = {
 	retry: 'Try again'
 };
 
-export type FigureWords = typeof figure;
+export type FigureTexts = typeof figure;

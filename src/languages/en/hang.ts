@@ -24,4 +24,4 @@ export const hang = {
 	close: 'Hide this note'
 };
 
-export type HangWords = typeof hang;
+export type HangTexts = typeof hang;

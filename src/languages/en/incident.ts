@@ -95,4 +95,4 @@ export const incident = {
 	learn: 'Learn more in'
 };
 
-export type IncidentWords = typeof incident;
+export type IncidentTexts = typeof incident;

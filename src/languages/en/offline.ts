@@ -12,4 +12,4 @@ export const offline = {
 	interrupted: 'The connection was lost while your browser was storing a copy. It will try again later.'
 };
 
-export type OfflineWords = typeof offline;
+export type OfflineTexts = typeof offline;

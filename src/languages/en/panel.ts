@@ -20,4 +20,4 @@ export const panel = {
 	seeTerminal: (machine: string): string => `The terminal of ${machine} shows why.`
 };
 
-export type PanelMessages = typeof panel;
+export type PanelTexts = typeof panel;

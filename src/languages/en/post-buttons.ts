@@ -40,4 +40,4 @@ export const postButtons = {
 	close: 'Close'
 };
 
-export type PostButtonMessages = typeof postButtons;
+export type PostButtonTexts = typeof postButtons;

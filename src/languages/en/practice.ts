@@ -26,4 +26,4 @@ export const practice = {
 	}
 };
 
-export type PracticeWords = typeof practice;
+export type PracticeTexts = typeof practice;

@@ -37,4 +37,4 @@ export const preview = {
 	frame: (title: string): string => `Docker Swarm lab: ${title}`
 };
 
-export type PreviewMessages = typeof preview;
+export type PreviewTexts = typeof preview;

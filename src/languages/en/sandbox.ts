@@ -45,4 +45,4 @@ export const sandbox = {
 	}
 };
 
-export type SandboxWords = typeof sandbox;
+export type SandboxTexts = typeof sandbox;

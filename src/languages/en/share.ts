@@ -56,4 +56,4 @@ export const share = {
 	}
 };
 
-export type ShareWords = typeof share;
+export type ShareTexts = typeof share;

@@ -31,4 +31,4 @@ export const stepFiles = {
 	newFile: 'new file'
 };
 
-export type StepFileWords = typeof stepFiles;
+export type StepFileTexts = typeof stepFiles;

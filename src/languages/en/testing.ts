@@ -25,4 +25,4 @@ export const testing = {
 	untested: "A real swarm can't be copied, so this isn't tested:"
 };
 
-export type TestingWords = typeof testing;
+export type TestingTexts = typeof testing;

@@ -11,4 +11,4 @@ export const turn = {
 	hide: { command: 'Hide the command', commands: 'Hide the commands', change: 'Hide the change' }
 };
 
-export type TurnWords = typeof turn;
+export type TurnTexts = typeof turn;

@@ -42,4 +42,4 @@ export const web = {
 	}
 };
 
-export type WebWords = typeof web;
+export type WebTexts = typeof web;

@@ -5,12 +5,12 @@ import {
 	type AppBox,
 	type AppLink,
 	type AppViewModel,
-	type Belonging
+	type AppResource
 } from '../../core/view/app.ts';
 import { groupBy } from '../../core/view/group-by.ts';
 import { settingText } from '../../core/view/settings.ts';
-import type { TextTwin, TwinTable } from './text-alternative.ts';
-import { WORDS } from './cluster-texts.ts';
+import type { TextAlternative, TextTable } from './text-alternative.ts';
+import { CLUSTER_TEXTS } from './cluster-texts.ts';
 
 /** A sentence in the App diagram's text alternative. */
 export interface AppNote {
@@ -19,27 +19,27 @@ export interface AppNote {
 	isCaption: boolean;
 }
 
-const MOST_NOTES = 6;
+const MAX_NOTES = 6;
 
 /** Builds the text alternative of the App diagram. */
-export function appTwin(view: AppViewModel, language: Language): TextTwin {
-	const { app: words, comma } = WORDS[language];
-	const tables: TwinTable[] = [
+export function appText(view: AppViewModel, language: Language): TextAlternative {
+	const { app: texts, comma } = CLUSTER_TEXTS[language];
+	const tables: TextTable[] = [
 		{
-			...words.services,
+			...texts.services,
 			rows: view.boxes
 				.filter(({ kind }) => kind === 'service')
 				.map((box) => ({ key: box.id, cells: boxCells(box, language), seq: box.seq }))
 		},
 		{
-			...words.links,
+			...texts.links,
 			rows: view.links.map((link) => ({
 				key: link.key,
 				cells: [
-					calledIn(view, link.from, language),
-					calledIn(view, link.to, language),
+					boxName(view, link.from, language),
+					boxName(view, link.to, language),
 					link.names.join(comma),
-					words.basis[link.basis],
+					texts.basis[link.basis],
 					String(link.passed + link.failed),
 					failureOf(link, view, language)
 				],
@@ -54,16 +54,16 @@ export function appTwin(view: AppViewModel, language: Language): TextTwin {
 }
 
 export function appSentence(view: AppViewModel, notes: readonly AppNote[], language: Language): string {
-	const { app, networks, stop, space } = WORDS[language];
+	const { app, networks, stop, space } = CLUSTER_TEXTS[language];
 	const services = view.boxes.filter(({ kind }) => kind === 'service').length;
 	const total = view.inSwarm ? app.total(services, view.stacks.length) : `${networks.noSwarm.title}${stop}`;
-	return [total, ...notes.slice(0, MOST_NOTES).map(({ text }) => text)].join(space);
+	return [total, ...notes.slice(0, MAX_NOTES).map(({ text }) => text)].join(space);
 }
 
 /** Returns the cells of a box's row in the services table. */
 export function boxCells(box: AppBox, language: Language): string[] {
-	const { app, volumes, comma } = WORDS[language];
-	const told = ({ kind, name, machines, volume }: Belonging): string => {
+	const { app, volumes, comma } = CLUSTER_TEXTS[language];
+	const describe = ({ kind, name, machines, volume }: AppResource): string => {
 		const called = `${app.kinds[kind]} ${volume?.kind === 'anonymous' ? volumes.anonymous : name}`;
 		return volume ? `${called} (${app.stored(machines, volumes.facts(volume))})` : called;
 	};
@@ -72,15 +72,15 @@ export function boxCells(box: AppBox, language: Language): string[] {
 		if (some) return app.partlyBlocked(port, some.machines);
 		return box.blockedPorts.includes(port) ? `${port} (${app.blocked})` : port;
 	});
-	const lists = [ports, box.networks, box.belongings.map(told)].map((all) => all.join(comma));
+	const lists = [ports, box.networks, box.belongings.map(describe)].map((all) => all.join(comma));
 	const name = [box.name, ...box.settings.map(settingText), ...(box.findings ?? []).map(({ text }) => text)].join(
 		comma
 	);
 	return [name, box.image, box.kind === 'container' ? '' : `${box.running}/${box.wanted}`, ...lists];
 }
 
-export function calledIn({ boxes, hasVisitors }: AppViewModel, key: string, language: Language): string {
-	const { app } = WORDS[language];
+export function boxName({ boxes, hasVisitors }: AppViewModel, key: string, language: Language): string {
+	const { app } = CLUSTER_TEXTS[language];
 	const box = boxes.find((one) => one.key === key);
 	return box?.kind === 'outside' ? app.outside(hasVisitors) : (box?.name ?? app.nobody);
 }
@@ -88,16 +88,16 @@ export function calledIn({ boxes, hasVisitors }: AppViewModel, key: string, lang
 /** Describes a link's failure, or returns '' if no request has failed on it. */
 function failureOf({ failure, failed, isFailing, from, to }: AppLink, view: AppViewModel, language: Language): string {
 	if (!failure) return '';
-	const { app, space } = WORDS[language];
-	const receiver = to === '' ? failure.name : calledIn(view, to, language);
+	const { app, space } = CLUSTER_TEXTS[language];
+	const receiver = to === '' ? failure.name : boxName(view, to, language);
 	if (!isFailing) return app.earlier(failure, failed, receiver);
 	const why = [app.reason(failure), failure.network].filter(Boolean).join(space);
-	return app.failure(app.link(calledIn(view, from, language), receiver), why, app.failed(failure));
+	return app.failure(app.link(boxName(view, from, language), receiver), why, app.failed(failure));
 }
 
 /** Returns notes about the application, most important first. */
 export function appNotes(view: AppViewModel, language: Language): AppNote[] {
-	const words = WORDS[language].app;
+	const texts = CLUSTER_TEXTS[language].app;
 	const services = view.boxes.filter(({ kind }) => kind === 'service');
 	const serviceOf = (key: string): AppBox | undefined => services.find((box) => box.key === key);
 	// List failures between services first, because a failure of outside requests is often only their symptom.
@@ -106,11 +106,11 @@ export function appNotes(view: AppViewModel, language: Language): AppNote[] {
 		.sort((a, b) => Number(a.from === OUTSIDE) - Number(b.from === OUTSIDE));
 	const failures = [
 		...failing.map((link) => failureOf(link, view, language)),
-		...services.filter(({ error }) => error !== '').map(words.short)
+		...services.filter(({ error }) => error !== '').map(texts.short)
 	];
 	const apart = view.links.flatMap(({ from, to, basis, passed, isFailing }) => {
 		const [a, b] = [serviceOf(from), serviceOf(to)];
-		return a && b && basis !== 'requests' && passed === 0 && !isFailing && !shareNetwork(a, b) ? words.apart(a, b) : [];
+		return a && b && basis !== 'requests' && passed === 0 && !isFailing && !shareNetwork(a, b) ? texts.apart(a, b) : [];
 	});
 	const earlier = view.links
 		.filter(({ failure, isFailing }) => failure && !isFailing)
@@ -129,14 +129,14 @@ export function appNotes(view: AppViewModel, language: Language): AppNote[] {
 	const isUnlinked = ({ key }: AppBox): boolean => !view.links.some(({ from, to }) => from === key || to === key);
 	const others = [
 		...apart,
-		...services.flatMap(({ name, updateState }) => words.update[updateState]?.(name) ?? []),
+		...services.flatMap(({ name, updateState }) => texts.update[updateState]?.(name) ?? []),
 		...(view.unused.length > 0
-			? [words.unused(view.unused.map(({ kind, name }) => `${words.kinds[kind]} ${name}`))]
+			? [texts.unused(view.unused.map(({ kind, name }) => `${texts.kinds[kind]} ${name}`))]
 			: []),
 		...earlier,
-		...(view.links.some(isGuess) ? [words.dotted] : []),
+		...(view.links.some(isGuess) ? [texts.dotted] : []),
 		...(view.stacks.length <= 1 && failures.length === 0 && services.some(isUnlinked)
-			? neighbourhoods(services, language)
+			? networkSentences(services, language)
 			: [])
 	];
 	return [...new Set([...failures.slice(0, 1), ...causes.slice(0, 1), ...failures, ...causes, ...others])].map(
@@ -145,7 +145,7 @@ export function appNotes(view: AppViewModel, language: Language): AppNote[] {
 }
 
 function secretsOf(boxes: readonly AppBox[], language: Language): string[] {
-	const { app, space } = WORDS[language];
+	const { app, space } = CLUSTER_TEXTS[language];
 	const sentences = boxes.flatMap(({ name, belongings }) => {
 		const secrets = belongings.flatMap((one) => (one.kind === 'secret' ? one.name : []));
 		return secrets.length > 0 ? app.hasSecrets(name, secrets) : [];
@@ -158,11 +158,11 @@ function ambiguous(view: AppViewModel, language: Language): string[] {
 	const asked = view.links.flatMap(({ from, to, names, passed, failed }) =>
 		to !== '' && passed + failed > 0 ? names.map((name) => ({ from, to, name })) : []
 	);
-	const called = (key: string): string => calledIn(view, key, language);
+	const called = (key: string): string => boxName(view, key, language);
 	return [...groupBy(asked, ({ from, name }) => `${from} ${name}`).values()]
 		.filter((same) => same.length > 1)
 		.map((same) =>
-			WORDS[language].app.ambiguous(
+			CLUSTER_TEXTS[language].app.ambiguous(
 				called(same[0]!.from),
 				same[0]!.name,
 				same.map(({ to }) => called(to))
@@ -171,8 +171,8 @@ function ambiguous(view: AppViewModel, language: Language): string[] {
 }
 
 /** Describes which services share a network, and can therefore reach each other by name. */
-function neighbourhoods(services: readonly AppBox[], language: Language): string[] {
-	const words = WORDS[language].app;
+function networkSentences(services: readonly AppBox[], language: Language): string[] {
+	const texts = CLUSTER_TEXTS[language].app;
 	const on = services.flatMap(({ name, networks }) => networks.map((network) => ({ name, network })));
 	const shared = [...groupBy(on, ({ network }) => network)].filter(
 		([network, all]) => all.length > 1 && network !== 'host' && network !== 'bridge'
@@ -180,11 +180,11 @@ function neighbourhoods(services: readonly AppBox[], language: Language): string
 	const alone = services.filter(({ networks }) => networks.length === 0).map(({ name }) => name);
 	return [
 		...shared.map(([network, all]) =>
-			words.together(
+			texts.together(
 				all.map(({ name }) => name),
 				network
 			)
 		),
-		...(alone.length > 0 && services.length > 1 ? [words.alone(alone)] : [])
+		...(alone.length > 0 && services.length > 1 ? [texts.alone(alone)] : [])
 	];
 }

@@ -1,37 +1,37 @@
 import type { Language } from '../../core/locale/languages.ts';
 import type { ClassicViewModel } from '../../core/view/classic-diagram.ts';
-import type { DiscoveryPlace, DiscoveryViewModel } from '../../core/view/classic-discovery.ts';
+import type { DiscoveryBackend, DiscoveryViewModel } from '../../core/view/classic-discovery.ts';
 import type { DecisionModel, ScheduleViewModel } from '../../core/view/classic-schedule.ts';
-import type { TextTwin, TwinTable } from './text-alternative.ts';
+import type { TextAlternative, TextTable } from './text-alternative.ts';
 import { number } from '../../core/view/words/classic.ts';
-import { WORDS } from './cluster-texts.ts';
+import { CLUSTER_TEXTS } from './cluster-texts.ts';
 
 /** Builds the text alternative of classic Swarm's architecture diagram. */
-export function classicTwin(model: ClassicViewModel, language: Language): TextTwin {
-	const words = WORDS[language].classic;
+export function classicText(model: ClassicViewModel, language: Language): TextAlternative {
+	const texts = CLUSTER_TEXTS[language].classic;
 	const running = model.managers.filter(({ isRunning }) => isRunning);
-	const tables: TwinTable[] = [];
+	const tables: TextTable[] = [];
 	if (model.managers.length > 0) {
 		tables.push({
-			...words.managers,
+			...texts.managers,
 			rows: model.managers.map((manager) => ({
 				key: manager.address,
-				cells: [manager.address, manager.machine, words.role(manager), manager.strategy, manager.discovery],
+				cells: [manager.address, manager.machine, texts.role(manager), manager.strategy, manager.discovery],
 				seq: manager.seq
 			}))
 		});
 	}
 	tables.push({
-		...words.nodes,
+		...texts.nodes,
 		rows: model.nodes.map((node) => ({
 			key: node.address,
 			cells: [
-				node.name || words.unnamed,
+				node.name || texts.unnamed,
 				node.address,
-				words.nodeState(node),
-				node.condition === 'up' ? words.yes : words.no,
-				node.hasAgent ? words.yes : words.no,
-				node.containers.map(({ name, isRunning }) => (isRunning ? name : `${name} (${words.stopped})`)).join(', ')
+				texts.nodeState(node),
+				node.condition === 'up' ? texts.yes : texts.no,
+				node.hasAgent ? texts.yes : texts.no,
+				node.containers.map(({ name, isRunning }) => (isRunning ? name : `${name} (${texts.stopped})`)).join(', ')
 			],
 			seq: node.seq
 		}))
@@ -42,7 +42,7 @@ export function classicTwin(model: ClassicViewModel, language: Language): TextTw
 	}
 	if (lines.length > 0) {
 		tables.push({
-			...words.requests,
+			...texts.requests,
 			rows: lines.map((line) => ({
 				key: String(line.n),
 				cells: [
@@ -51,47 +51,47 @@ export function classicTwin(model: ClassicViewModel, language: Language): TextTw
 					line.from,
 					line.manager,
 					line.nodes.join(', '),
-					line.status === 0 ? words.underWay : String(line.status)
+					line.status === 0 ? texts.underWay : String(line.status)
 				],
 				seq: line.n
 			}))
 		});
 	}
 	const known = model.nodes.filter(({ state }) => state !== 'unknown').length;
-	return { sentence: words.sentence(running.length, model.nodes.length, known, model.flights.length), tables };
+	return { sentence: texts.sentence(running.length, model.nodes.length, known, model.flights.length), tables };
 }
 
 /** Builds the text alternative of classic Swarm's scheduler diagram. */
-export function scheduleTwin(model: ScheduleViewModel, language: Language): TextTwin {
-	const words = WORDS[language].classic.schedule;
+export function scheduleText(model: ScheduleViewModel, language: Language): TextAlternative {
+	const texts = CLUSTER_TEXTS[language].classic.schedule;
 	const { decision, manager, last } = model;
-	const tables: TwinTable[] = decision ? [decisionTable(decision, language)] : [];
+	const tables: TextTable[] = decision ? [decisionTable(decision, language)] : [];
 	if (last.length > 0) {
 		tables.push({
-			...words.listed,
+			...texts.listed,
 			rows: last.map(({ seq, number: n, container, node }) => ({
 				key: String(seq),
-				cells: [String(n), container, node || words.none],
+				cells: [String(n), container, node || texts.none],
 				seq
 			}))
 		});
 	}
-	const ready = manager ? words.ready(manager.strategy, manager.filters) : '';
-	return { sentence: decision ? words.caption(decision) : ready || words.empty.title, tables };
+	const ready = manager ? texts.ready(manager.strategy, manager.filters) : '';
+	return { sentence: decision ? texts.caption(decision) : ready || texts.empty.title, tables };
 }
 
-function decisionTable(decision: DecisionModel, language: Language): TwinTable {
-	const { schedule: words, colon } = WORDS[language].classic;
+function decisionTable(decision: DecisionModel, language: Language): TextTable {
+	const { schedule: texts, colon } = CLUSTER_TEXTS[language].classic;
 	const { filters } = decision;
 	return {
-		caption: `${decision.container || decision.image}${colon}${decision.asks.join(' ') || words.asksNothing}`,
-		head: [words.node, ...filters, `${words.weight} (${decision.strategy})`, words.rank],
+		caption: `${decision.container || decision.image}${colon}${decision.asks.join(' ') || texts.asksNothing}`,
+		head: [texts.node, ...filters, `${texts.weight} (${decision.strategy})`, texts.rank],
 		rows: decision.rows.map(({ node, passed, weight, rank, isChosen }) => ({
 			key: node,
 			cells: [
 				isChosen ? `${node} ←` : node,
-				...filters.map((_, i) => (i < passed ? words.passed : i === passed ? words.stopped : '')),
-				weight === undefined ? (passed === filters.length ? words.noRoom : '') : number(weight),
+				...filters.map((_, i) => (i < passed ? texts.passed : i === passed ? texts.stopped : '')),
+				weight === undefined ? (passed === filters.length ? texts.noRoom : '') : number(weight),
 				rank === 0 ? '' : String(rank)
 			],
 			seq: decision.seq
@@ -100,29 +100,29 @@ function decisionTable(decision: DecisionModel, language: Language): TwinTable {
 }
 
 /** Builds the text alternative of the discovery diagram, with tables of each backend's entries, writers and readers. */
-export function discoveryTwin({ places }: DiscoveryViewModel, language: Language): TextTwin {
-	const { discovery: words, comma, colon } = WORDS[language].classic;
-	const count = (of: (place: DiscoveryPlace) => readonly unknown[]): number =>
+export function discoveryText({ places }: DiscoveryViewModel, language: Language): TextAlternative {
+	const { discovery: texts, comma, colon } = CLUSTER_TEXTS[language].classic;
+	const count = (of: (place: DiscoveryBackend) => readonly unknown[]): number =>
 		places.reduce((sum, place) => sum + of(place).length, 0);
-	const tables = places.flatMap((place): TwinTable[] => {
-		const name = words.place[place.kind] + comma + words.where(place);
-		const all: TwinTable[] = [
+	const tables = places.flatMap((place): TextTable[] => {
+		const name = texts.place[place.kind] + comma + texts.where(place);
+		const all: TextTable[] = [
 			{
-				caption: `${name}${colon}${words.entry.caption}`,
-				head: words.entry.head,
+				caption: `${name}${colon}${texts.entry.caption}`,
+				head: texts.entry.head,
 				rows: place.entries.map((entry) => ({
 					key: `${entry.key} ${entry.value}`,
 					cells: [
 						entry.key || entry.value,
-						entry.isLock ? `${entry.value} (${words.lock})` : entry.value,
-						words.left(entry)
+						entry.isLock ? `${entry.value} (${texts.lock})` : entry.value,
+						texts.left(entry)
 					],
 					seq: entry.seq
 				}))
 			},
 			{
-				caption: `${name}${colon}${words.writers.caption}`,
-				head: words.writers.head,
+				caption: `${name}${colon}${texts.writers.caption}`,
+				head: texts.writers.head,
 				rows: place.writers.map(({ machine, address, url }) => ({
 					key: `${machine} ${address}`,
 					cells: [machine, address, url],
@@ -130,11 +130,11 @@ export function discoveryTwin({ places }: DiscoveryViewModel, language: Language
 				}))
 			},
 			{
-				caption: `${name}${colon}${words.readers.caption}`,
-				head: words.readers.head,
+				caption: `${name}${colon}${texts.readers.caption}`,
+				head: texts.readers.head,
 				rows: place.readers.map((reader) => ({
 					key: reader.manager,
-					cells: [reader.manager, reader.machine, words.how(reader)],
+					cells: [reader.manager, reader.machine, texts.how(reader)],
 					seq: undefined
 				}))
 			}
@@ -143,8 +143,8 @@ export function discoveryTwin({ places }: DiscoveryViewModel, language: Language
 	});
 	const sentence =
 		places.length === 0
-			? words.empty.title
-			: words.sentence(
+			? texts.empty.title
+			: texts.sentence(
 					places.length,
 					count(({ entries }) => entries),
 					count(({ writers }) => writers),

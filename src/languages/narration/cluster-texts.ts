@@ -1,7 +1,7 @@
-import type { Words } from '../en/cluster.ts';
+import type { ClusterTexts } from '../en/cluster.ts';
 import type { Language } from '../../core/locale/languages.ts';
 
 /**
  * The cluster texts of each loaded language. `loadLanguages` fills this in Node, and the page adds languages on demand.
  */
-export const WORDS = {} as Record<Language, Words>;
+export const CLUSTER_TEXTS = {} as Record<Language, ClusterTexts>;

@@ -2,7 +2,7 @@ import type { Language } from '../../core/locale/languages.ts';
 import type { TraceEvent } from '../../core/trace-events.ts';
 import type { SeenEvent } from '../../core/view/cluster.ts';
 import { taskName } from '../../core/view/explain/names.ts';
-import { WORDS } from './cluster-texts.ts';
+import { CLUSTER_TEXTS } from './cluster-texts.ts';
 
 /** For each type of trace event, a function that describes the event. */
 export type Sentences = { [T in TraceEvent['type']]: (event: Extract<TraceEvent, { type: T }>) => string };
@@ -24,8 +24,8 @@ export function explain(event: SeenEvent, language: Language): string {
 const OPENER = /^(?=(?:your?|somebody|the|an?|container|request|visitors) )./;
 
 function clause(event: SeenEvent, language: Language): string {
-	const text = (WORDS[language].events[event.type] as (event: TraceEvent) => string)(event);
-	return event.isHistory ? WORDS[language].bySomebody(text) : text;
+	const text = (CLUSTER_TEXTS[language].events[event.type] as (event: TraceEvent) => string)(event);
+	return event.isHistory ? CLUSTER_TEXTS[language].bySomebody(text) : text;
 }
 
 /** Matches the name at the start of a sentence. */
@@ -38,21 +38,21 @@ const SUBJECT = /^[\w.-]+(?='s | )/;
 export function explainCause(cause: SeenEvent, effect: SeenEvent, language: Language): string {
 	const text = clause(cause, language);
 	if (cause.type === 'command') return text;
-	const words = WORDS[language].refers;
-	if (cause.type === 'container' && effect.type === 'task.state') return words.program;
+	const texts = CLUSTER_TEXTS[language].refers;
+	if (cause.type === 'container' && effect.type === 'task.state') return texts.program;
 	const before = clause(effect, language);
-	const term = words.term.exec(before)?.[1];
-	const short = term === undefined ? text : text.replace(words.inTerm(term), '');
+	const term = texts.term.exec(before)?.[1];
+	const short = term === undefined ? text : text.replace(texts.inTerm(term), '');
 	if (
 		cause.type === 'task.state' &&
 		effect.type === 'task.state' &&
 		cause.task.id !== effect.task.id &&
 		cause.task.name === effect.task.name
 	)
-		return refer(short, taskName(cause.task, cause.service), words.previous);
+		return refer(short, taskName(cause.task, cause.service), texts.previous);
 	const subject = before.search(OPENER) === 0 ? undefined : SUBJECT.exec(before)?.[0];
 	if (subject === undefined || cause.type === 'net.partition') return short;
-	return refer(short, subject, words.it).replace(words.ofIt, words.its);
+	return refer(short, subject, texts.it).replace(texts.ofIt, texts.its);
 }
 
 /** Replaces `name` with `word`. For languages written without spaces, also removes the spaces around the name. */

@@ -1,24 +1,24 @@
 import type { Language } from '../../core/locale/languages.ts';
 import { explain } from './explain.ts';
 import type { MessageMark, MessagesViewModel } from '../../core/view/messages.ts';
-import type { TextTwin } from './text-alternative.ts';
+import type { TextAlternative } from './text-alternative.ts';
 import { clock } from '../../core/view/words/common.ts';
-import { WORDS } from './cluster-texts.ts';
+import { CLUSTER_TEXTS } from './cluster-texts.ts';
 
 const ROWS = 60;
 
 /** Builds the text alternative of the Messages diagram. */
-export function messagesTwin(view: MessagesViewModel, language: Language): TextTwin {
-	const words = WORDS[language].messages;
-	const { kind, messageKind } = WORDS[language].raft;
-	const { stop, space } = WORDS[language];
-	if (view.machines.length === 0) return { sentence: `${words.noSwarm.title}${stop}`, tables: [] };
+export function messagesText(view: MessagesViewModel, language: Language): TextAlternative {
+	const texts = CLUSTER_TEXTS[language].messages;
+	const { kind, messageKind } = CLUSTER_TEXTS[language].raft;
+	const { stop, space } = CLUSTER_TEXTS[language];
+	if (view.machines.length === 0) return { sentence: `${texts.noSwarm.title}${stop}`, tables: [] };
 	if (view.messages.length === 0 && view.filtered > 0)
 		return {
-			sentence: `${words.filtered.title}${stop}${space}${words.filtered.text(view.filtered)}`,
+			sentence: `${texts.filtered.title}${stop}${space}${texts.filtered.text(view.filtered)}`,
 			tables: []
 		};
-	if (view.messages.length === 0) return { sentence: words.none.text, tables: [] };
+	if (view.messages.length === 0) return { sentence: texts.none.text, tables: [] };
 	const rows = view.messages
 		.slice(-ROWS)
 		.reverse()
@@ -29,23 +29,23 @@ export function messagesTwin(view: MessagesViewModel, language: Language): TextT
 				message.from,
 				message.to,
 				messageKind(kind[message.kind], message.reply),
-				words.became(message)
+				texts.became(message)
 			],
 			seq: message.seq
 		}));
-	return { sentence: lately(view, language), tables: [{ ...words.table, rows }] };
+	return { sentence: describeRecent(view, language), tables: [{ ...texts.table, rows }] };
 }
 
 /** Summarises the messages of the last few seconds, for screen readers. */
-export function lately(view: MessagesViewModel, language: Language): string {
+export function describeRecent(view: MessagesViewModel, language: Language): string {
 	const leader = view.machines.find(({ mark }) => mark.leader)?.name ?? '';
-	return WORDS[language].messages.sentence(view.lately.sent, view.lately.missed, leader, view.seenBy);
+	return CLUSTER_TEXTS[language].messages.sentence(view.lately.sent, view.lately.missed, leader, view.seenBy);
 }
 
 /** Describes a message and its delivery: "mgr1 sent mgr2 a heartbeat. It took 1 ms." */
-export function tellMessage(message: MessageMark, language: Language): string {
+export function describeMessage(message: MessageMark, language: Language): string {
 	const said = explain({ type: 'net.send', ...sentOf(message) }, language);
-	return `${said}${WORDS[language].stop}${WORDS[language].space}${WORDS[language].messages.fate(message)}`;
+	return `${said}${CLUSTER_TEXTS[language].stop}${CLUSTER_TEXTS[language].space}${CLUSTER_TEXTS[language].messages.fate(message)}`;
 }
 
 function sentOf({ id, from, to, kind, what, latencyMs, reply, seq, sentAt }: MessageMark) {

@@ -1,24 +1,24 @@
 import type { Language } from '../../core/locale/languages.ts';
 import type { Attached, NetworkMark, NetworksViewModel } from '../../core/view/networks.ts';
-import type { TextTwin, TwinTable } from './text-alternative.ts';
-import { alike } from '../../core/view/words/common.ts';
-import { WORDS } from './cluster-texts.ts';
+import type { TextAlternative, TextTable } from './text-alternative.ts';
+import { groupByState } from '../../core/view/words/common.ts';
+import { CLUSTER_TEXTS } from './cluster-texts.ts';
 
 /** Builds the text alternative of the Networks diagram. */
-export function networksTwin(view: NetworksViewModel, language: Language): TextTwin {
-	const words = WORDS[language].networks;
-	const { machine, replicas } = WORDS[language];
-	if (!view.inSwarm) return { sentence: `${words.noSwarm.title}${WORDS[language].stop}`, tables: [] };
-	const tables: TwinTable[] = [
+export function networksText(view: NetworksViewModel, language: Language): TextAlternative {
+	const texts = CLUSTER_TEXTS[language].networks;
+	const { machine, replicas } = CLUSTER_TEXTS[language];
+	if (!view.inSwarm) return { sentence: `${texts.noSwarm.title}${CLUSTER_TEXTS[language].stop}`, tables: [] };
+	const tables: TextTable[] = [
 		{
-			...words.networks,
+			...texts.networks,
 			rows: view.networks.map((network) => ({
 				key: network.id,
 				cells: [
 					network.name,
 					network.subnet,
-					optionsOf(network, language).join(words.comma),
-					network.services.map(({ name }) => name).join(words.comma)
+					optionsOf(network, language).join(texts.comma),
+					network.services.map(({ name }) => name).join(texts.comma)
 				],
 				seq: network.services.at(-1)?.seq
 			}))
@@ -30,13 +30,13 @@ export function networksTwin(view: NetworksViewModel, language: Language): TextT
 			cells: [
 				name,
 				network.name,
-				vip || words.noVip,
-				network.isIngress ? words.noDns : `${names.join(words.comma)}${isRunning ? '' : ` (${words.unknown})`}`
+				vip || texts.noVip,
+				network.isIngress ? texts.noDns : `${names.join(texts.comma)}${isRunning ? '' : ` (${texts.unknown})`}`
 			],
 			seq
 		}))
 	);
-	if (services.length > 0) tables.push({ ...words.services, rows: services });
+	if (services.length > 0) tables.push({ ...texts.services, rows: services });
 	const addresses = view.networks.flatMap((network) =>
 		attachedTo(network).map((one) => ({
 			key: `${network.id} ${one.id}`,
@@ -44,18 +44,18 @@ export function networksTwin(view: NetworksViewModel, language: Language): TextT
 			seq: one.seq
 		}))
 	);
-	if (addresses.length > 0) tables.push({ ...words.addresses, rows: addresses });
+	if (addresses.length > 0) tables.push({ ...texts.addresses, rows: addresses });
 	const sentences = [
 		view.isOld ? replicas.old : '',
-		words.total(view.networks.length, view.seenBy),
+		texts.total(view.networks.length, view.seenBy),
 		...view.networks.map((network) => {
 			const running = attachedTo(network).filter(({ isRunning }) => isRunning);
-			return words.network(network, running.length, [...new Set(running.map(({ node }) => node))]);
+			return texts.network(network, running.length, [...new Set(running.map(({ node }) => node))]);
 		}),
-		view.sides.length > 0 ? words.split(view.sides) : '',
-		...alike(view.nodes.map(({ mark }) => mark)).map((marks) => machine.trouble(marks))
+		view.sides.length > 0 ? texts.split(view.sides) : '',
+		...groupByState(view.nodes.map(({ mark }) => mark)).map((marks) => machine.trouble(marks))
 	];
-	return { sentence: sentences.filter((text) => text !== '').join(WORDS[language].space), tables };
+	return { sentence: sentences.filter((text) => text !== '').join(CLUSTER_TEXTS[language].space), tables };
 }
 
 /** Returns all tasks and containers on a network, in node order. */
@@ -65,17 +65,17 @@ export function attachedTo({ attached }: NetworkMark): Attached[] {
 
 /** Returns labels for a network's options, such as encrypted or attachable. */
 export function optionsOf(network: NetworkMark, language: Language): string[] {
-	const words = WORDS[language].networks;
+	const texts = CLUSTER_TEXTS[language].networks;
 	return [
-		network.isIngress ? words.forPorts : '',
-		network.encrypted ? words.encrypted : '',
-		network.attachable ? words.attachable : '',
-		network.internal ? words.internal : ''
+		network.isIngress ? texts.forPorts : '',
+		network.encrypted ? texts.encrypted : '',
+		network.attachable ? texts.attachable : '',
+		network.internal ? texts.internal : ''
 	].filter((text) => text !== '');
 }
 
 export function stateOf({ task, isRunning }: Attached, language: Language): string {
-	const { state } = WORDS[language].replicas;
+	const { state } = CLUSTER_TEXTS[language].replicas;
 	if (task) return task.lost === 'runs' ? state.running : state[task.state];
-	return isRunning ? state.running : WORDS[language].networks.notRunning;
+	return isRunning ? state.running : CLUSTER_TEXTS[language].networks.notRunning;
 }

@@ -1,44 +1,48 @@
-import type { Words } from '../en/cluster.ts';
+import type { ClusterTexts } from '../en/cluster.ts';
 import { imageName, shortDigest } from '../../core/view/explain/names.ts';
 import type { ReplicasViewModel } from '../../core/view/replicas.ts';
 import { byStack } from '../../core/view/stacks.ts';
-import type { TwinTable } from './text-alternative.ts';
+import type { TextTable } from './text-alternative.ts';
 import type { VolumeMark } from '../../core/view/volumes.ts';
 
 /** Maximum number of volumes to describe individually. Above this, the text only gives a count. */
-const MOST_VOLUMES = 4;
+const MAX_VOLUMES = 4;
 
 /** Returns the sentences about stacks, health, volumes and traffic for the Replicas diagram's text alternative. */
-export function applicationSentences(view: ReplicasViewModel, volumes: readonly VolumeMark[], words: Words): string[] {
+export function applicationSentences(
+	view: ReplicasViewModel,
+	volumes: readonly VolumeMark[],
+	texts: ClusterTexts
+): string[] {
 	const stacks = byStack(view.services).filter(({ stack }) => stack !== '');
 	const unhealthy = view.columns.flatMap(({ tasks }) => tasks.filter(({ health }) => health === 'unhealthy'));
 	return [
 		...stacks.map(({ stack, services }) =>
-			words.replicas.stackSentence(
+			texts.replicas.stackSentence(
 				stack,
 				services.map(({ name }) => name)
 			)
 		),
 		...(unhealthy.length > 0
-			? [words.replicas.unhealthySentence([...new Set(unhealthy.map(({ name }) => name))])]
+			? [texts.replicas.unhealthySentence([...new Set(unhealthy.map(({ name }) => name))])]
 			: []),
 		...view.columns
 			.filter(({ containers }) => containers.length > 0)
 			.map(({ mark, containers }) =>
-				words.replicas.containerSentence(
+				texts.replicas.containerSentence(
 					mark.machine,
 					containers.map(({ name }) => name)
 				)
 			),
-		...(volumes.length > MOST_VOLUMES
-			? [words.volumes.many(volumes.length, volumes.filter(({ hasData }) => hasData).length)]
-			: volumes.map(words.volumes.label)),
-		...(view.images?.registries.flatMap(({ behind }) => behind.map(words.images.behind)) ?? []),
-		...view.visitors.map(words.visitors.sentence)
+		...(volumes.length > MAX_VOLUMES
+			? [texts.volumes.many(volumes.length, volumes.filter(({ hasData }) => hasData).length)]
+			: volumes.map(texts.volumes.label)),
+		...(view.images?.registries.flatMap(({ behind }) => behind.map(texts.images.behind)) ?? []),
+		...view.visitors.map(texts.visitors.sentence)
 	];
 }
 
-export function stackTables({ services }: ReplicasViewModel, { replicas }: Words): TwinTable[] {
+export function stackTables({ services }: ReplicasViewModel, { replicas }: ClusterTexts): TextTable[] {
 	if (services.every(({ stack }) => stack === '')) return [];
 	const rows = byStack(services)
 		.flatMap((group) => group.services)
@@ -50,14 +54,14 @@ export function stackTables({ services }: ReplicasViewModel, { replicas }: Words
 	return [{ caption: replicas.table.services, head: replicas.table.serviceHead, rows }];
 }
 
-export function containerTables({ columns }: ReplicasViewModel, { replicas }: Words): TwinTable[] {
+export function containerTables({ columns }: ReplicasViewModel, { replicas }: ClusterTexts): TextTable[] {
 	const rows = columns
 		.flatMap(({ containers }) => containers)
 		.map(({ id, name, node, image, seq }) => ({ key: id, cells: [name, node, image], seq }));
 	return rows.length > 0 ? [{ caption: replicas.table.containers, head: replicas.table.containerHead, rows }] : [];
 }
 
-export function imageTables({ images }: ReplicasViewModel, { images: t, comma }: Words): TwinTable[] {
+export function imageTables({ images }: ReplicasViewModel, { images: t, comma }: ClusterTexts): TextTable[] {
 	if (!images) return [];
 	const registries = images.registries.map((one) => [`${t.registry}${comma}${t.where(one)}`, one.images] as const);
 	const rows = [...registries, ...images.machines].flatMap(([where, names], place) =>
@@ -70,7 +74,7 @@ export function imageTables({ images }: ReplicasViewModel, { images: t, comma }:
 	return rows.length > 0 ? [{ caption: t.title, head: t.head, rows }] : [];
 }
 
-export function volumeTables(volumes: readonly VolumeMark[], { volumes: t }: Words): TwinTable[] {
+export function volumeTables(volumes: readonly VolumeMark[], { volumes: t }: ClusterTexts): TextTable[] {
 	const rows = volumes.map((volume) => ({
 		key: `${volume.machine} ${volume.name}`,
 		cells: [
@@ -86,7 +90,7 @@ export function volumeTables(volumes: readonly VolumeMark[], { volumes: t }: Wor
 }
 
 /** Builds a table of request results for each site, with one row per time interval, newest first. */
-export function visitorTables({ visitors }: ReplicasViewModel, { visitors: t, clock }: Words): TwinTable[] {
+export function visitorTables({ visitors }: ReplicasViewModel, { visitors: t, clock }: ClusterTexts): TextTable[] {
 	return visitors.map(({ site, stretches }) => ({
 		caption: t.table.caption(site),
 		head: t.table.head,

@@ -11,21 +11,21 @@ import {
 	visitorTables,
 	volumeTables
 } from './replicas-details.ts';
-import { WORDS } from './cluster-texts.ts';
+import { CLUSTER_TEXTS } from './cluster-texts.ts';
 
 /** A diagram's text alternative: a summary and tables, built from the same view model as the diagram. */
-export interface TextTwin {
+export interface TextAlternative {
 	sentence: string;
-	tables: TwinTable[];
+	tables: TextTable[];
 }
 
-export interface TwinTable {
+export interface TextTable {
 	caption: string;
 	head: string[];
-	rows: TwinRow[];
+	rows: TextRow[];
 }
 
-export interface TwinRow {
+export interface TextRow {
 	key: string;
 	/** The text of each cell. The first cell is the row's header. */
 	cells: string[];
@@ -33,10 +33,10 @@ export interface TwinRow {
 	seq: number | undefined;
 }
 
-export function raftTwin(view: RaftViewModel, language: Language): TextTwin {
-	const words = WORDS[language].raft;
-	const { table } = words;
-	const tables: TwinTable[] = [];
+export function raftText(view: RaftViewModel, language: Language): TextAlternative {
+	const texts = CLUSTER_TEXTS[language].raft;
+	const { table } = texts;
+	const tables: TextTable[] = [];
 	if (view.managers.length > 0) {
 		tables.push({
 			caption: table.caption,
@@ -45,7 +45,7 @@ export function raftTwin(view: RaftViewModel, language: Language): TextTwin {
 				key: manager.machine,
 				cells: [
 					manager.machine,
-					words.roleOf(manager),
+					texts.roleOf(manager),
 					manager.role === 'unknown' ? '' : String(manager.term),
 					...(isLogKnown(view, manager.machine) ? [String(manager.lastIndex), String(manager.commit)] : ['', '']),
 					manager.reachable ? table.yes : table.no,
@@ -66,7 +66,7 @@ export function raftTwin(view: RaftViewModel, language: Language): TextTwin {
 			head: table.workerHead,
 			rows: view.workers.map(({ mark }) => ({
 				key: mark.machine,
-				cells: [mark.machine, WORDS[language].machine.head(mark)],
+				cells: [mark.machine, CLUSTER_TEXTS[language].machine.head(mark)],
 				seq: mark.seq
 			}))
 		});
@@ -77,7 +77,7 @@ export function raftTwin(view: RaftViewModel, language: Language): TextTwin {
 			head: table.outsiderHead,
 			rows: view.outsiders.map(({ mark }) => ({
 				key: mark.machine,
-				cells: [mark.machine, words.outsider(mark)],
+				cells: [mark.machine, texts.outsider(mark)],
 				seq: mark.seq
 			}))
 		});
@@ -89,12 +89,12 @@ export function raftTwin(view: RaftViewModel, language: Language): TextTwin {
 			head: table.messageHead,
 			rows: flying.map(({ id, from, to, kind, reply, what, seq }) => ({
 				key: String(id),
-				cells: [from, to, words.messageKind(words.kind[kind], reply), what],
+				cells: [from, to, texts.messageKind(texts.kind[kind], reply), what],
 				seq
 			}))
 		});
 	}
-	return { sentence: words.sentence(view), tables };
+	return { sentence: texts.sentence(view), tables };
 }
 
 const isLogKnown = (view: RaftViewModel, machine: string): boolean =>
@@ -104,8 +104,8 @@ const isLogKnown = (view: RaftViewModel, machine: string): boolean =>
  * Returns a row for each log entry, newest first, with its state on each manager. Conflicting entries at the same index
  * get separate rows.
  */
-function entryRows(view: RaftViewModel, states: Record<'committed' | 'open' | 'overwritten', string>): TwinRow[] {
-	const rows = new Map<string, TwinRow & { index: number; term: number }>();
+function entryRows(view: RaftViewModel, states: Record<'committed' | 'open' | 'overwritten', string>): TextRow[] {
+	const rows = new Map<string, TextRow & { index: number; term: number }>();
 	view.log.rows.forEach(({ cells, seq }, i) => {
 		for (const { index, term, label, state } of cells) {
 			const key = `${index} ${term} ${label}`;
@@ -120,9 +120,9 @@ function entryRows(view: RaftViewModel, states: Record<'committed' | 'open' | 'o
 		.map(({ key, cells, seq }) => ({ key, cells, seq }));
 }
 
-export function replicasTwin(view: ReplicasViewModel, language: Language): TextTwin {
-	const words = WORDS[language];
-	const { table } = words.replicas;
+export function replicasText(view: ReplicasViewModel, language: Language): TextAlternative {
+	const texts = CLUSTER_TEXTS[language];
+	const { table } = texts.replicas;
 	const tasks = [...view.columns.flatMap((column) => [...column.tasks, ...column.history]), ...view.waiting];
 	tasks.sort((a, b) => a.order - b.order || a.slot - b.slot || b.since - a.since || (a.id < b.id ? -1 : 1));
 	const nodes = view.columns.filter(({ mark }) => mark.nodeId !== '');
@@ -132,7 +132,7 @@ export function replicasTwin(view: ReplicasViewModel, language: Language): TextT
 				column.tasks.some((task) => task.service === band.name && task.state === 'running' && isWanted(task))
 			)
 			.map(({ mark }) => mark.machine);
-	const tables: TwinTable[] = [];
+	const tables: TextTable[] = [];
 	if (tasks.length > 0) {
 		tables.push({
 			caption: table.caption,
@@ -142,10 +142,10 @@ export function replicasTwin(view: ReplicasViewModel, language: Language): TextT
 				cells: [
 					`${task.name}${task.version ? ` ${task.version}` : ''}`,
 					task.node,
-					`${words.replicas.state[task.listed]}${task.health && ` (${words.replicas.health[task.health]})`}`,
-					words.replicas.state[task.desired],
-					task.state === 'missing' ? '' : words.clock(task.since),
-					words.replicas.why(task)
+					`${texts.replicas.state[task.listed]}${task.health && ` (${texts.replicas.health[task.health]})`}`,
+					texts.replicas.state[task.desired],
+					task.state === 'missing' ? '' : texts.clock(task.since),
+					texts.replicas.why(task)
 				],
 				seq: task.seq
 			}))
@@ -156,28 +156,28 @@ export function replicasTwin(view: ReplicasViewModel, language: Language): TextT
 		head: table.nodeHead,
 		rows: view.columns.map(({ key, mark }) => ({
 			key,
-			cells: [mark.machine, words.machine.head(mark), mark.address],
+			cells: [mark.machine, texts.machine.head(mark), mark.address],
 			seq: mark.seq
 		}))
 	});
 	const volumes = view.columns.flatMap((column) => column.volumes);
 	tables.push(
-		...stackTables(view, words),
-		...containerTables(view, words),
-		...imageTables(view, words),
-		...volumeTables(volumes, words),
-		...visitorTables(view, words)
+		...stackTables(view, texts),
+		...containerTables(view, texts),
+		...imageTables(view, texts),
+		...volumeTables(volumes, texts),
+		...visitorTables(view, texts)
 	);
 	const marks = nodes.map(({ mark }) => mark);
 	const causes = view.services.flatMap((band) => [
-		...band.settings.map((setting) => `${band.name}${words.comma}${settingText(setting)}${words.stop}`),
-		...(band.fullNetwork ? [`${words.replicas.full(band.fullNetwork)}${words.stop}`] : []),
-		...(band.counted ? [words.replicas.counted(band)] : [])
+		...band.settings.map((setting) => `${band.name}${texts.comma}${settingText(setting)}${texts.stop}`),
+		...(band.fullNetwork ? [`${texts.replicas.full(band.fullNetwork)}${texts.stop}`] : []),
+		...(band.counted ? [texts.replicas.counted(band)] : [])
 	]);
 	const sentences = [
-		words.replicas.sentence(view, used, marks),
+		texts.replicas.sentence(view, used, marks),
 		...causes,
-		...applicationSentences(view, volumes, words)
+		...applicationSentences(view, volumes, texts)
 	];
-	return { sentence: sentences.join(words.space), tables };
+	return { sentence: sentences.join(texts.space), tables };
 }

@@ -1,6 +1,6 @@
-import type { BranchWords } from '../en/branches.ts';
+import type { BranchTexts } from '../en/branches.ts';
 
-export const branches: BranchWords = {
+export const branches: BranchTexts = {
 	title: '分支',
 	about: '时间从上往下走。所有分支都随这次操作一起保存。',
 	close: '关闭',

@@ -1,6 +1,6 @@
-import type { SheetWords } from '../en/cheat-sheet.ts';
+import type { SheetTexts } from '../en/cheat-sheet.ts';
 
-export const cheatSheet: SheetWords = {
+export const cheatSheet: SheetTexts = {
 	title: 'Docker Swarm 速查表',
 	lead: '课程里讲过的命令和 stack 配置项，附带示例值。英文说明来自 Docker 的帮助。',
 	links: '点击任意一项，可以打开讲解它的步骤。',

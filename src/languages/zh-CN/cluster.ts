@@ -1,5 +1,5 @@
 import { clock } from '../../core/view/words/common.ts';
-import type { Words } from '../en/cluster.ts';
+import type { ClusterTexts } from '../en/cluster.ts';
 import { app } from './cluster/app.ts';
 import { breaking } from './cluster/breaking.ts';
 import { brokenText } from './cluster/broken.ts';
@@ -18,7 +18,7 @@ import { visitors } from './cluster/visitors.ts';
 import { volumes } from './cluster/volumes.ts';
 
 /** Chinese texts for the diagrams and explanations. Docker's names for states aren't translated. */
-export const cluster: Words = {
+export const cluster: ClusterTexts = {
 	clock,
 	comma: '，',
 	stop: '。',

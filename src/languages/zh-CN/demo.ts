@@ -1,6 +1,6 @@
-import type { DemoWords } from '../en/demo.ts';
+import type { DemoTexts } from '../en/demo.ts';
 
-export const demo: DemoWords = {
+export const demo: DemoTexts = {
 	title: '看集群自动恢复',
 	again: '重播',
 	healthy: '三台机器上运行着 Web 服务器的 6 个副本。接下来切断 wrk2 的电源。',

@@ -1,6 +1,6 @@
-import type { DrillPageWords } from '../en/drill-page.ts';
+import type { DrillPageTexts } from '../en/drill-page.ts';
 
-export const drillPage: DrillPageWords = {
+export const drillPage: DrillPageTexts = {
 	title: '给你的 stack 做一次故障演练',
 	summary: '在正式部署之前，先看看出故障时访客会遇到什么。',
 	keywords: '演练 演习 校验 试运行 流水线 drill dry lint ci',

@@ -1,19 +1,19 @@
-import type { Facts } from '../../core/drill/report.ts';
-import type { DrillWords } from '../../core/drill/english/texts.ts';
+import type { MessageParams } from '../../core/drill/report.ts';
+import type { DrillReportTexts } from '../../core/drill/english/texts.ts';
 import { hintFindings } from './drill-hints.ts';
 import { proof } from './drill-proof.ts';
 import { editor } from './editor.ts';
 
 const quoted = (lead: string, detail: string): string => (detail === '' ? '' : `${lead}：“${detail}”。`);
-const notUp = ({ service, count, total }: Facts): string =>
+const notUp = ({ service, count, total }: MessageParams): string =>
 	count === 0 ? `\`${service}\` 一直没能启动。` : `\`${service}\` 的 ${total} 个任务只启动了 ${count} 个。`;
-const dropped = ({ count, total }: Facts): string => `${total} 个请求中有 ${count} 个失败。`;
+const dropped = ({ count, total }: MessageParams): string => `${total} 个请求中有 ${count} 个失败。`;
 const likewise = (count: number): string => (count === 0 ? '' : `另有 ${count} 个路径也是这样。`);
 const LEFT = '数据没有跟过来。';
 const STAYED = '有问题的版本留在了线上。';
 const THINGS: Readonly<Record<string, string>> = { network: '网络', secret: '机密', config: '配置', label: '标签' };
 
-export const drill: DrillWords = {
+export const drill: DrillReportTexts = {
 	findings: {
 		...hintFindings,
 		invalid: ({ detail }) =>

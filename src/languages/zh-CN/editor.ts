@@ -1,6 +1,6 @@
-import type { EditorWords } from '../en/editor.ts';
+import type { EditorTexts } from '../en/editor.ts';
 
-export const editor: EditorWords = {
+export const editor: EditorTexts = {
 	close: '关闭编辑器',
 	openFiles: '已打开的文件',
 	another: '打开其他文件',

@@ -1,8 +1,8 @@
-import type { ElsewhereTexts } from '../en/elsewhere.ts';
+import type { RemoteLessonTexts } from '../en/elsewhere.ts';
 
 const host = (address: string): string => new URL(address).host;
 
-export const elsewhere: ElsewhereTexts = {
+export const elsewhere: RemoteLessonTexts = {
 	ask: (host) => `打开来自 ${host} 的课程？`,
 	about: (address) =>
 		`这个课程不属于本站。浏览器需要从 ${address} 加载它，因此 ${host(address)} 会知道你的 IP 地址。课程不能运行脚本，只能从同一个网站加载自己的图片和文件。`,

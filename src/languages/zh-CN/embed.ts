@@ -1,6 +1,6 @@
-import type { EmbedMessages } from '../en/embed.ts';
+import type { EmbedTexts } from '../en/embed.ts';
 
-export const embed: EmbedMessages = {
+export const embed: EmbedTexts = {
 	reset: '重置',
 	resetWhat: '重启所有机器，从头开始',
 	resetTitle: '要重置这个实验吗？',

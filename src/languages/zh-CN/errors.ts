@@ -1,6 +1,6 @@
-import type { ErrorWords } from '../en/errors.ts';
+import type { ErrorTexts } from '../en/errors.ts';
 
-export const errors: ErrorWords = {
+export const errors: ErrorTexts = {
 	title: 'Docker Swarm 常见报错',
 	lead: '查一查报错是什么意思、该怎么解决，再到浏览器里的模拟集群上动手试一遍。',
 	field: '粘贴报错，或其中的一段',

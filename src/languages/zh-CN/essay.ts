@@ -1,6 +1,6 @@
-import type { EssayWords } from '../en/essay.ts';
+import type { EssayTexts } from '../en/essay.ts';
 
-export const essay: EssayWords = {
+export const essay: EssayTexts = {
 	size: (minutes, figures) => `约 ${minutes} 分钟 · ${figures} 张图`,
 	skip: '跳到正文',
 	contents: '目录',

@@ -1,6 +1,6 @@
-import type { ExperimentWords } from '../en/experiment.ts';
+import type { ExperimentTexts } from '../en/experiment.ts';
 
-export const experiment: ExperimentWords = {
+export const experiment: ExperimentTexts = {
 	title: '实验',
 	start: '开始实验',
 	again: '重新实验',

@@ -1,6 +1,6 @@
-import type { FigureFrameWords } from '../en/figure-frame.ts';
+import type { FigureFrameTexts } from '../en/figure-frame.ts';
 
-export const figureFrame: FigureFrameWords = {
+export const figureFrame: FigureFrameTexts = {
 	title: 'Docker Swarm 交互图',
 	mistakes: (n) => `这张图有 ${n} 处错误。`,
 	line: (line, problem) => `第 ${line} 行：${problem}`,

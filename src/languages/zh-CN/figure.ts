@@ -1,6 +1,6 @@
-import type { FigureWords } from '../en/figure.ts';
+import type { FigureTexts } from '../en/figure.ts';
 
-export const figure: FigureWords = {
+export const figure: FigureTexts = {
 	play: '播放',
 	pause: '暂停',
 	resume: '继续',

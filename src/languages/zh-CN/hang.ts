@@ -1,6 +1,6 @@
-import type { HangWords } from '../en/hang.ts';
+import type { HangTexts } from '../en/hang.ts';
 
-export const hang: HangWords = {
+export const hang: HangTexts = {
 	image: (service, image) => `节点拉取不到镜像 \`${image}\`，所以 \`${service}\` 无法启动。检查一下镜像名和标签。`,
 	registry: (service, image) => `节点连不上镜像仓库，拉取不到 \`${image}\`，所以 \`${service}\` 无法启动。`,
 	placement: (service, error) => `没有节点能运行 \`${service}\` 的任务：\`${error}\`。`,

@@ -1,6 +1,6 @@
-import type { IncidentWords } from '../en/incident.ts';
+import type { IncidentTexts } from '../en/incident.ts';
 
-export const incident: IncidentWords = {
+export const incident: IncidentTexts = {
 	kind: (difficulty) => `故障，难度 ${difficulty}/3`,
 	variant: (seed) => `变体 ${seed}`,
 	surprise: '随机故障',

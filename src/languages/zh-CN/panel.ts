@@ -1,6 +1,6 @@
-import type { PanelMessages } from '../en/panel.ts';
+import type { PanelTexts } from '../en/panel.ts';
 
-export const panel: PanelMessages = {
+export const panel: PanelTexts = {
 	title: '本文的集群',
 	restart: '重新开始',
 	restartTitle: '要换一批新机器重新开始吗？',

@@ -1,6 +1,6 @@
-import type { PostButtonMessages } from '../en/post-buttons.ts';
+import type { PostButtonTexts } from '../en/post-buttons.ts';
 
-export const postButtons: PostButtonMessages = {
+export const postButtons: PostButtonTexts = {
 	list: (names) => (names.length > 3 ? `${names.length} 台机器` : names.join('、')),
 	run: (machines) => `${on(machines)}执行`,
 	runAgain: '再次执行',

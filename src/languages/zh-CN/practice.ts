@@ -1,6 +1,6 @@
-import type { PracticeWords } from '../en/practice.ts';
+import type { PracticeTexts } from '../en/practice.ts';
 
-export const practice: PracticeWords = {
+export const practice: PracticeTexts = {
 	remember: '要点',
 	missed: (count) => `你没猜中的 ${count} 个预测`,
 	canSolve: '现在你能排查这个故障了：',

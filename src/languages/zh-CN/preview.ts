@@ -1,6 +1,6 @@
-import type { PreviewMessages } from '../en/preview.ts';
+import type { PreviewTexts } from '../en/preview.ts';
 
-export const preview: PreviewMessages = {
+export const preview: PreviewTexts = {
 	comma: '，',
 	steps: (n) => `${n} 步`,
 	minutes: (n) => `${n} 分钟`,

@@ -1,6 +1,6 @@
-import type { SandboxWords } from '../en/sandbox.ts';
+import type { SandboxTexts } from '../en/sandbox.ts';
 
-export const sandbox: SandboxWords = {
+export const sandbox: SandboxTexts = {
 	start: {
 		title: '沙盒',
 		lead: '启动一个属于你自己的集群，想试什么都可以。',

@@ -1,6 +1,6 @@
-import type { ShareWords } from '../en/share.ts';
+import type { ShareTexts } from '../en/share.ts';
 
-export const share: ShareWords = {
+export const share: ShareTexts = {
 	saveAs: {
 		saveAs: '另存为…',
 		sh: '在真实机器上执行的脚本（.sh）',

@@ -1,6 +1,6 @@
-import type { StepFileWords } from '../en/step-files.ts';
+import type { StepFileTexts } from '../en/step-files.ts';
 
-export const stepFiles: StepFileWords = {
+export const stepFiles: StepFileTexts = {
 	show: '在编辑器中查看',
 	open: '打开文件',
 	apply: '点击应用修改',

@@ -1,6 +1,6 @@
-import type { TestingWords } from '../en/testing.ts';
+import type { TestingTexts } from '../en/testing.ts';
 
-export const testing: TestingWords = {
+export const testing: TestingTexts = {
 	later: (count) => `其他目标达成后，会把你的集群复制一份，用来测试最后 ${count} 个目标。`,
 	running: '正在复制出的集群上测试……',
 	activities: {

@@ -1,6 +1,6 @@
-import type { TurnWords } from '../en/turn.ts';
+import type { TurnTexts } from '../en/turn.ts';
 
-export const turn: TurnWords = {
+export const turn: TurnTexts = {
 	title: '轮到你了',
 	done: '已完成',
 	progress: (done, all) => `已完成 ${done}/${all}`,

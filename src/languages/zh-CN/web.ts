@@ -1,6 +1,6 @@
-import type { WebWords } from '../en/web.ts';
+import type { WebTexts } from '../en/web.ts';
 
-export const web: WebWords = {
+export const web: WebTexts = {
 	address: '地址',
 	go: '打开',
 	reload: '重新加载',

@@ -2,7 +2,7 @@ import { fillCommand } from '../../core/lesson/script/placeholders.ts';
 import type { Play } from '../../core/lesson/run/player.ts';
 import { keysOf } from '../../core/shell/terminal/keys.ts';
 import type { ClusterView, CommandView } from '../../core/view/cluster.ts';
-import { hangOf } from '../../core/view/hangs.ts';
+import { diagnoseHang } from '../../core/view/hangs.ts';
 import { fullPath } from '../../core/world/file-inputs.ts';
 import type { ActionResult, PostAction, PostCommand, PostFile } from '../post-types.ts';
 import { isSettled, SETTLING_MS } from './settled.ts';
@@ -175,7 +175,7 @@ function stateOf(machine: string, waited: number, terminals: PostTerminals): key
 	const command = runningOn(machine, cluster);
 	if (!command) return undefined;
 	const line = command.line.replaceAll('\\\n', ' ');
-	const hang = hangOf(cluster, { ...command, line }, command.at + waited, false);
+	const hang = diagnoseHang(cluster, { ...command, line }, command.at + waited, false);
 	if (hang && 'service' in hang) return 'stuck';
 	if (hang?.kind === 'endless') return 'endless';
 	if (terminals.isRead(machine)) return 'input';

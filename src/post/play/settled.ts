@@ -1,6 +1,6 @@
 import type { NodeSummary, ServiceSummary } from '../../core/trace-events.ts';
 import type { ClusterView } from '../../core/view/cluster.ts';
-import { troubleOf } from '../../core/view/hangs.ts';
+import { diagnoseService } from '../../core/view/hangs.ts';
 import { majorityIn, sidesOf } from '../../core/view/sides.ts';
 
 /** Virtual ms after which a task or a node that still isn't ready no longer holds up the post. */
@@ -27,7 +27,7 @@ export function isSettled(view: ClusterView): boolean {
 	);
 	// Posts look at a rolling update while it's under way.
 	const isExcused = (service: ServiceSummary | undefined): boolean =>
-		service !== undefined && (isUpdating(service) || troubleOf(view, service) !== undefined);
+		service !== undefined && (isUpdating(service) || diagnoseService(view, service) !== undefined);
 	const services = [...new Set(changing.map(({ serviceId }) => store.services.get(serviceId)))];
 	return ![...store.nodes.values()].some(isMisjudged) && services.every(isExcused);
 }

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
-import { WORDS } from '../../../src/languages/narration/cluster-texts.ts';
+import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
 import { labelFaults } from '../support/readable.ts';
 import { useSite } from '../support/site.ts';
 import { pauseClock } from '../support/waits.ts';
@@ -8,7 +8,7 @@ import { chooseLanguage } from '../support/workspace.ts';
 
 /** The Messages diagram: an election and a split network, as arrows, as sentences and as text. */
 const site = useSite();
-const words = WORDS.en.messages;
+const words = CLUSTER_TEXTS.en.messages;
 
 const ARROWS = '.focus [data-mark^="message "]';
 const labels = (page: Page): Promise<string[]> =>

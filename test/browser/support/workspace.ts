@@ -1,7 +1,7 @@
 import type { Locator, Page } from 'playwright';
 import type { OptionalPanel } from '../../../src/app/page/state/workspace.svelte.ts';
 import type { DiagramName } from '../../../src/core/lesson/lesson-types.ts';
-import { ABOUT, type Language } from '../../../src/core/locale/languages.ts';
+import { LANGUAGE_INFO, type Language } from '../../../src/core/locale/languages.ts';
 
 // Ways to what the page keeps closed or in a menu, as a learner takes them. They work in every layout and language.
 
@@ -64,5 +64,5 @@ export async function clusterChip(page: Page): Promise<string> {
 export async function chooseLanguage(page: Page, language: Language): Promise<void> {
 	const button = page.locator(`header .tools > button[lang=${language}]`);
 	if ((await button.count()) > 0) await button.click();
-	else await fromMenu(page, ABOUT[language].short);
+	else await fromMenu(page, LANGUAGE_INFO[language].short);
 }

@@ -5,8 +5,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import type { ClusterView } from '../../../src/core/view/cluster.ts';
 import { replicasView } from '../../../src/core/view/replicas.ts';
-import { revived } from '../../../src/core/view/revive.ts';
-import { replicasTwin } from '../../../src/languages/narration/text-alternative.ts';
+import { reviveView } from '../../../src/core/view/revive.ts';
+import { replicasText } from '../../../src/languages/narration/text-alternative.ts';
 import { showSwarm } from '../../../src/cli/connect/command.ts';
 import { connect } from '../../../src/cli/real/connect.ts';
 import { Lab } from '../../../src/cli/real/lab.ts';
@@ -37,7 +37,7 @@ function clusterOf(tab: TestTab): ClusterView {
 	const from = tab.heard.findLastIndex(({ type }) => type === 'whole');
 	const whole = tab.heard[from];
 	if (whole?.type !== 'whole') throw new Error('the page has heard nothing');
-	const cluster = revived(structuredClone(whole.view));
+	const cluster = reviveView(structuredClone(whole.view));
 	for (const message of tab.heard.slice(from))
 		if (message.type === 'frame') for (const event of message.events) cluster.apply(event);
 	return cluster;
@@ -45,7 +45,7 @@ function clusterOf(tab: TestTab): ClusterView {
 
 /** A table of the text version. */
 function table(tab: TestTab, caption: string): Rows {
-	const { tables } = replicasTwin(
+	const { tables } = replicasText(
 		replicasView(clusterOf(tab), () => 'worker'),
 		'en'
 	);

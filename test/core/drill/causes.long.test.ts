@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { messageOf } from '../../../src/core/drill/describe.ts';
 import { drill } from '../../../src/core/drill/drill.ts';
-import { emptySwarm, USUAL_CLUSTER, type Order } from '../../../src/core/drill/order.ts';
+import { emptySwarm, DEFAULT_DRILL_CLUSTER, type Order } from '../../../src/core/drill/order.ts';
 import {
 	CAUSES,
 	findingsOf,
 	type Cause,
 	type Finding,
-	type Guess,
+	type AssumptionKind,
 	type Level
 } from '../../../src/core/drill/report.ts';
 import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
@@ -33,7 +33,7 @@ const routed = (name: string): string =>
 const GREEDY = stack(`${WEB}, deploy: {resources: {reservations: {memory: 64G}}}`);
 const HOST_PORTS = stack('image: nginx, ports: [{target: 80, published: 80, mode: host}], deploy: {replicas: 6}');
 const OWN_SWARM = { isOwnSwarm: true };
-const ONE_MANAGER = { swarm: emptySwarm('29', { ...USUAL_CLUSTER, machines: numberedMachines(1, 2) }) };
+const ONE_MANAGER = { swarm: emptySwarm('29', { ...DEFAULT_DRILL_CLUSTER, machines: numberedMachines(1, 2) }) };
 
 /** Stops as soon as it's found. */
 function findingIn(text: string, cause: Cause, more: Partial<Order> = {}): Finding {
@@ -155,7 +155,7 @@ test.for(Object.keys(CAUSES) as Cause[])('%s has its level and its advice', (cau
 	expect(messageOf(found, words)).toContain(advice);
 });
 
-test.for<[Cause, Guess, string]>([
+test.for<[Cause, AssumptionKind, string]>([
 	['invalid', 'variable', stack('image: nginx, ports: ["80:80/$PROTOCOL"]')],
 	['noRoom', 'swarm', GREEDY],
 	['rejected', 'swarm', stack(`${WEB}, deploy: {resources: {limits: {cpus: '4'}}}`)],

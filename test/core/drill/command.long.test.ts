@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { lastDrill } from '../../../src/core/drill/command.ts';
-import { emptySwarm, USUAL_CLUSTER } from '../../../src/core/drill/order.ts';
+import { emptySwarm, DEFAULT_DRILL_CLUSTER } from '../../../src/core/drill/order.ts';
 import { appPicture, rolloutPicture } from '../../../src/core/drill/pictures.ts';
 import { findingsOf } from '../../../src/core/drill/report.ts';
 import { DEFAULT_ERA } from '../../../src/core/era/era.ts';
@@ -11,7 +11,9 @@ const redis = (constraint = ''): string =>
 	`services:\n  db:\n    image: redis:8-alpine\n    volumes: [data:/data]\n    deploy: {placement: {constraints: [${constraint}]}}\nvolumes: {data: }\n`;
 
 function swarm(formed = true) {
-	const world = new World(emptySwarm(DEFAULT_ERA, { ...USUAL_CLUSTER, formed, machines: numberedMachines(1, 2) }));
+	const world = new World(
+		emptySwarm(DEFAULT_ERA, { ...DEFAULT_DRILL_CLUSTER, formed, machines: numberedMachines(1, 2) })
+	);
 	function run(line: string, stack?: string): RunResult {
 		let result: RunResult | undefined;
 		if (stack !== undefined) world.writeFile('mgr1', 'c.yaml', stack);

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { createWorld, replay } from '../../../src/cli/create-world.ts';
 import { messageOf } from '../../../src/core/drill/describe.ts';
 import { drill } from '../../../src/core/drill/drill.ts';
-import { CannotDrill, emptySwarm, USUAL_CLUSTER } from '../../../src/core/drill/order.ts';
+import { CannotDrill, emptySwarm, DEFAULT_DRILL_CLUSTER } from '../../../src/core/drill/order.ts';
 import { CAUSES, finding, type Cause } from '../../../src/core/drill/report.ts';
 import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { outcomeOf } from '../../../src/core/world/outcome.ts';
@@ -36,7 +36,7 @@ test('it tells its progress in small steps', () => {
 });
 
 test("what a swarm with one manager can't avoid is no error", () => {
-	const swarm = emptySwarm('28.2', { ...USUAL_CLUSTER, machines: numberedMachines(1, 0) });
+	const swarm = emptySwarm('28.2', { ...DEFAULT_DRILL_CLUSTER, machines: numberedMachines(1, 0) });
 	const report = drilled(stackText('update-drops-requests.repaired.yaml'), { swarm });
 	expect(found(report)).toEqual(['1 warning single-point-of-failure']);
 });

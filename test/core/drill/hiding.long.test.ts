@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { messageOf } from '../../../src/core/drill/describe.ts';
-import { ownValuesIn } from '../../../src/core/drill/own-values.ts';
+import { userValuesIn } from '../../../src/core/drill/own-values.ts';
 import { findingsOf, type Report } from '../../../src/core/drill/report.ts';
 import { reportText } from '../../../src/core/drill/terminal-report.ts';
 import { readRecording } from '../../../src/core/world/recording.ts';
@@ -97,7 +97,7 @@ test("the command that deploys the stack doesn't show values", () => {
 });
 
 test('a saved run still knows which values it has', () => {
-	const saved = (report: Report): string => ownValuesIn(readRecording(JSON.stringify(report.runs[0]!.recording)));
+	const saved = (report: Report): string => userValuesIn(readRecording(JSON.stringify(report.runs[0]!.recording)));
 	expect(saved(withFiles(SECRET, { './f': 'hunter2' }))).toBe('./f');
 	expect(saved(withFiles(USES[1]!, { '.env': 'V=hunter2\nUNUSED=1' }))).toBe('V');
 	expect(saved(withFiles(SECRET, {}))).toBe('');

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { messageOf } from '../../../src/core/drill/describe.ts';
 import { variablesIn } from '../../../src/core/drill/doubts.ts';
-import { Hiding } from '../../../src/core/drill/hiding.ts';
+import { Redactor } from '../../../src/core/drill/hiding.ts';
 import { placeOfLine } from '../../../src/core/drill/lines.ts';
 import type { Order } from '../../../src/core/drill/order.ts';
 import { readStackFile } from '../../../src/core/drill/stack-file.ts';
@@ -13,7 +13,7 @@ import { drill as zh } from '../../../src/languages/zh-CN/drill.ts';
 import { orderOf } from './drilled.ts';
 
 const read = (text: string, more: Partial<Order> = {}): ReturnType<typeof readStackFile> =>
-	readStackFile(orderOf(text, more), eraOf(DEFAULT_ERA), new Hiding(text));
+	readStackFile(orderOf(text, more), eraOf(DEFAULT_ERA), new Redactor(text));
 const beside = (files: Record<string, string>): Partial<Order> => ({ read: (path) => files[path] });
 const APP = 'services:\n  app:\n    image: me/app\n';
 

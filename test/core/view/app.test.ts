@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { appTwin } from '../../../src/languages/narration/app-text.ts';
+import { appText } from '../../../src/languages/narration/app-text.ts';
 import { appView, type AppLink } from '../../../src/core/view/app.ts';
-import { believedBy } from '../../../src/core/view/believed.ts';
-import { veiled } from '../../../src/core/view/veiled.ts';
+import { managerView } from '../../../src/core/view/believed.ts';
+import { incidentView } from '../../../src/core/view/veiled.ts';
 import { Story } from './story.ts';
 
 const linksOf = ({ world }: Story): AppLink[] => appView(world.view).links;
@@ -27,7 +27,7 @@ const ROTATE = '--secret-rm pw_v1 --secret-add src=pw_v2,target=pw';
 describe('the App diagram', () => {
 	it('tells an inferred link from one that requests have taken', () => {
 		const story = blog();
-		const row = (): string[] => appTwin(appView(story.world.view), 'en').tables[1]!.rows[1]!.cells;
+		const row = (): string[] => appText(appView(story.world.view), 'en').tables[1]!.rows[1]!.cells;
 		expect(row()).toEqual(['blog', 'db', 'db', 'inferred from a variable', '0', '']);
 		expect(appView(story.world.view).unused.map(({ name }) => name)).toEqual(['pw_v2']);
 		story.do('curl 10.0.0.1; curl 10.0.0.1');
@@ -75,15 +75,15 @@ describe('the App diagram', () => {
 	it('names the machines that block a port, unless all of them do', () => {
 		const drop = 'iptables -I DOCKER-USER -i eth0 -j DROP';
 		const story = Story.swarm(1, 1).do('docker service create -d --name web -p 80:80 nginx').do(drop, 1);
-		const ports = (view = story.world.view): unknown => appTwin(appView(view), 'en').tables[0]!.rows[0]!.cells[3];
-		expect([ports(), ports(veiled(story.world.view))]).toEqual(['80 (only blocked on mgr1)', '80']);
+		const ports = (view = story.world.view): unknown => appText(appView(view), 'en').tables[0]!.rows[0]!.cells[3];
+		expect([ports(), ports(incidentView(story.world.view))]).toEqual(['80 (only blocked on mgr1)', '80']);
 		story.do(`ssh wrk1 ${drop}`, 2);
 		expect(ports()).toBe('80 (Blocked by a firewall)');
 	});
 
 	it("doesn't blame the latest reason for earlier failures", () => {
 		const story = Story.swarm(1, 0).do('docker service create -d --name web --replicas 0 -p 80:80 nginx', 5);
-		const sentence = (): string => appTwin(appView(story.world.view), 'en').sentence;
+		const sentence = (): string => appText(appView(story.world.view), 'en').sentence;
 		story.do('for i in 1 2 3; do curl 10.0.0.1; done', 5);
 		expect(sentence()).toContain('(3 failed)');
 		story.do('docker service scale -d web=1').do('curl 10.0.0.1/a; curl 10.0.0.1/a', 2);
@@ -102,12 +102,12 @@ describe('the App diagram', () => {
 
 	it("keeps an incident's secret, and what managers can't know", () => {
 		const { view } = blog().do(`docker service update -d ${ROTATE} blog`).do('visitors 80', 5).world;
-		expect(appTwin(appView(view), 'en').sentence).toContain('blog has the secret pw_v2. db has the secret pw_v1.');
-		const hidden = appView(veiled(view));
+		expect(appText(appView(view), 'en').sentence).toContain('blog has the secret pw_v2. db has the secret pw_v1.');
+		const hidden = appView(incidentView(view));
 		expect(JSON.stringify(hidden)).not.toMatch(/pw_v|login|3306/);
 		expect(hidden.links.map(({ key, failure }) => [key, failure?.status])).toEqual([['outside > service blog', 500]]);
 		const volumes = (seen: typeof view): unknown[] =>
 			appView(seen).boxes.flatMap(({ belongings }) => belongings.flatMap(({ volume }) => volume ?? []));
-		expect([volumes(view).length, volumes(believedBy(view, 'mgr1')).length]).toEqual([1, 0]);
+		expect([volumes(view).length, volumes(managerView(view, 'mgr1')).length]).toEqual([1, 0]);
 	});
 });

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { headlineAt } from '../../../src/app/simulation/session/headline.ts';
 import { EventFilter } from '../../../src/app/simulation/worker/event-filter.ts';
-import { believedBy } from '../../../src/core/view/believed.ts';
+import { managerView } from '../../../src/core/view/believed.ts';
 import { ClusterView, type SeenEvent } from '../../../src/core/view/cluster.ts';
 import { explain } from '../../../src/languages/narration/explain.ts';
-import { MOST_TICKS } from '../../../src/core/view/fold/visitors.ts';
+import { MAX_TICKS } from '../../../src/core/view/fold/visitors.ts';
 import { replicasView, type ReplicasViewModel } from '../../../src/core/view/replicas.ts';
 import { byStack } from '../../../src/core/view/stacks.ts';
-import { replicasTwin } from '../../../src/languages/narration/text-alternative.ts';
+import { replicasText } from '../../../src/languages/narration/text-alternative.ts';
 import { visitorsStrips } from '../../../src/core/view/visitors.ts';
-import { WORDS } from '../../../src/languages/narration/cluster-texts.ts';
+import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
 import { Story } from './story.ts';
 
 /** What the Replicas diagram shows of an application: its stacks, health, volumes and visitors. */
@@ -22,7 +22,7 @@ const nodeOf = (story: Story, task: string): string =>
 const volumesOf = (view: ClusterView): string[] =>
 	replicasView(view, shapeOf).columns.flatMap(({ volumes }) =>
 		volumes.map(
-			(one) => `${one.machine} ${one.kind} ${one.hasData ? 'filled' : 'hollow'}: ${WORDS.en.volumes.facts(one)}`
+			(one) => `${one.machine} ${one.kind} ${one.hasData ? 'filled' : 'hollow'}: ${CLUSTER_TEXTS.en.volumes.facts(one)}`
 		)
 	);
 const leftBehind = (story: Story): string[] => story.lines().filter((line) => line.includes('left its data'));
@@ -79,7 +79,7 @@ describe('volumes', () => {
 		const past = new ClusterView();
 		for (const event of kept) if (event.t < before) past.apply(event);
 		expect(volumesOf(past)).toEqual([`${first} named filled: 1 table with 3 rows`]);
-		expect(volumesOf(believedBy(story.world.view, 'mgr1'))).toEqual([]);
+		expect(volumesOf(managerView(story.world.view, 'mgr1'))).toEqual([]);
 	});
 
 	it.each([
@@ -203,7 +203,7 @@ it("a blog is shown with its stack and its posts, and a visitor who misses them 
 	expect(chain[0]).toContain('cut the power');
 	expect(chain.at(-2)).toContain('site_db.1 left its data');
 
-	const [en, zh] = [replicasTwin(modelOf(story), 'en'), replicasTwin(modelOf(story), 'zh-CN')];
+	const [en, zh] = [replicasText(modelOf(story), 'en'), replicasText(modelOf(story), 'zh-CN')];
 	expect(en.sentence).toMatch(/The site stack has the services site_\w+ and site_\w+\./);
 	expect(en.sentence).toContain(`The site_data volume on ${first} has 1 post, and isn't in use.`);
 	expect(en.sentence).toMatch(/Visitors to \/\. Failing for .*: \d+ of \d+ requests failed/);
@@ -228,11 +228,11 @@ it('a task shows its health in words: starting, healthy, and unhealthy when that
 		modelOf(story)
 			.columns.flatMap(({ tasks, history }) => [...tasks, ...history])
 			.filter(({ health }) => health !== '')
-			.map((task) => WORDS.en.replicas.states(task, 0, false)[0]!);
+			.map((task) => CLUSTER_TEXTS.en.replicas.states(task, 0, false)[0]!);
 	expect(said()).toEqual(['starting, not healthy yet']);
 	story.do('true', 20);
 	expect(said()).toEqual(['healthy']);
-	expect(replicasTwin(modelOf(story), 'en').tables[0]!.rows[0]!.cells[2]).toBe('Running (healthy)');
+	expect(replicasText(modelOf(story), 'en').tables[0]!.rows[0]!.cells[2]).toBe('Running (healthy)');
 	story.do('docker exec $(docker ps -q) touch /sick', 30);
 	expect(said()).toEqual(['stopped, unhealthy']);
 	expect(story.world.sim.trace.kept.map((event) => explain(event, 'en'))).toContain(
@@ -257,7 +257,7 @@ describe('the strip of visitors', () => {
 		const reasons = stretches.map(({ failure }) => failure?.failure.why ?? 'served');
 		expect([reasons[0], reasons.at(-1)]).toEqual(['served', 'served']);
 		expect(reasons).toContain('no task');
-		expect(WORDS.en.visitors.status(strip!).join('')).toBe(
+		expect(CLUSTER_TEXTS.en.visitors.status(strip!).join('')).toBe(
 			`Working again: ${counts.failed} of ${counts.total} requests failed`
 		);
 	});
@@ -274,8 +274,8 @@ describe('the strip of visitors', () => {
 	it('keeps a bounded number of ticks, and goes away a minute after the visitors', () => {
 		const { story } = outage();
 		story.do('true', 60);
-		expect(story.world.view.visitors.get('80')!.ticks).toHaveLength(MOST_TICKS);
-		expect(modelOf(story).visitors[0]!.ticks.at(-1)!.place).toBe(MOST_TICKS - 1);
+		expect(story.world.view.visitors.get('80')!.ticks).toHaveLength(MAX_TICKS);
+		expect(modelOf(story).visitors[0]!.ticks.at(-1)!.place).toBe(MAX_TICKS - 1);
 		expect(modelOf(story.do('visitors off', 30)).visitors).toMatchObject([{ state: 'stopped' }]);
 		expect(modelOf(story.do('true', 40).do('true', 1)).visitors).toEqual([]);
 	});

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { believedBy } from '../../../src/core/view/believed.ts';
+import { managerView } from '../../../src/core/view/believed.ts';
 import { ingressView } from '../../../src/core/view/ingress.ts';
 import { raftView } from '../../../src/core/view/raft.ts';
 import { replicasView } from '../../../src/core/view/replicas.ts';
-import { raftTwin } from '../../../src/languages/narration/text-alternative.ts';
+import { raftText } from '../../../src/languages/narration/text-alternative.ts';
 import { CASES, viewOf } from '../../cases/cases.ts';
 
 // The learner chooses "Seen by mgr1": the diagrams show what this manager believes, and nothing it has no way to know.
@@ -14,7 +14,7 @@ describe('a cut network: mgr1 alone, mgr3 leads the majority in term 5', () => {
 	const view = facts('partition');
 
 	it('who is alone sees no cut and no leader, only that it hears nobody', () => {
-		const { managers, partition, quorum, leader } = raftView(believedBy(view, 'mgr1'), shape);
+		const { managers, partition, quorum, leader } = raftView(managerView(view, 'mgr1'), shape);
 		expect(partition).toBeUndefined();
 		expect(leader).toBe('');
 		expect(managers.map(({ machine, role }) => [machine, role])).toEqual([
@@ -26,14 +26,14 @@ describe('a cut network: mgr1 alone, mgr3 leads the majority in term 5', () => {
 	});
 
 	it('a follower of the majority sees the leader it hears', () => {
-		const { managers, leader } = raftView(believedBy(view, 'mgr2'), shape);
+		const { managers, leader } = raftView(managerView(view, 'mgr2'), shape);
 		expect(leader).toBe('mgr3');
 		expect(managers.find(({ machine }) => machine === 'mgr3')).toMatchObject({ role: 'leader', term: 5 });
 	});
 
 	it('each knows its own log only, and messages it sent or got', () => {
 		for (const name of ['mgr1', 'mgr2', 'mgr3']) {
-			const { log, messages } = raftView(believedBy(view, name), shape);
+			const { log, messages } = raftView(managerView(view, name), shape);
 			expect(log.rows.map(({ machine }) => machine)).toEqual([name]);
 			for (const { from, to } of messages) expect([from, to]).toContain(name);
 		}
@@ -41,14 +41,14 @@ describe('a cut network: mgr1 alone, mgr3 leads the majority in term 5', () => {
 
 	it('nodes are as its own copy of the store has them: all Ready here, two Down there', () => {
 		const states = (name: string) =>
-			replicasView(believedBy(view, name), shape).columns.map(({ mark }) => `${mark.machine} ${mark.state}`);
+			replicasView(managerView(view, name), shape).columns.map(({ mark }) => `${mark.machine} ${mark.state}`);
 		expect(states('mgr1').filter((text) => text.endsWith('down'))).toEqual([]);
 		expect(states('mgr3').filter((text) => text.endsWith('down'))).toEqual(['mgr1 down', 'wrk1 down']);
 	});
 
 	it('a port is open on every node that it holds for Ready', () => {
 		const open = (name: string) =>
-			ingressView(believedBy(view, name), shape)
+			ingressView(managerView(view, name), shape)
 				.ports[0]!.nodes.filter(({ state }) => state === 'open')
 				.map(({ machine }) => machine);
 		expect(open('mgr1')).toContain('mgr3');
@@ -56,10 +56,10 @@ describe('a cut network: mgr1 alone, mgr3 leads the majority in term 5', () => {
 	});
 
 	it('the text twin says whose belief it is, in both languages', () => {
-		const seen = raftView(believedBy(view, 'mgr1'), shape);
-		expect(raftTwin(seen, 'en').sentence).toMatch(/^As far as mgr1 knows, there's no leader at the moment\./);
-		expect(raftTwin(seen, 'zh-CN').sentence).toMatch(/^据 mgr1 所知，目前没有领导者。/);
-		expect(raftTwin(seen, 'en').tables[0]!.rows.map(({ cells }) => cells.slice(1, 5))).toEqual([
+		const seen = raftView(managerView(view, 'mgr1'), shape);
+		expect(raftText(seen, 'en').sentence).toMatch(/^As far as mgr1 knows, there's no leader at the moment\./);
+		expect(raftText(seen, 'zh-CN').sentence).toMatch(/^据 mgr1 所知，目前没有领导者。/);
+		expect(raftText(seen, 'en').tables[0]!.rows.map(({ cells }) => cells.slice(1, 5))).toEqual([
 			['Candidate', '7', expect.stringMatching(/^\d+$/), expect.stringMatching(/^\d+$/)],
 			['Unknown', '', '', ''],
 			['Unknown', '', '', '']
@@ -68,9 +68,9 @@ describe('a cut network: mgr1 alone, mgr3 leads the majority in term 5', () => {
 
 	it('leaves the facts as they are', () => {
 		const before = JSON.stringify(raftView(view, shape));
-		believedBy(view, 'mgr1');
+		managerView(view, 'mgr1');
 		expect(JSON.stringify(raftView(view, shape))).toBe(before);
-		expect(believedBy(view, 'wrk1')).toBe(view);
+		expect(managerView(view, 'wrk1')).toBe(view);
 	});
 });
 
@@ -79,7 +79,7 @@ it('every case can be seen by every manager of it', () => {
 	for (const one of CASES) {
 		const view = viewOf(one.build());
 		for (const name of view.managers()) {
-			const believed = believedBy(view, name);
+			const believed = managerView(view, name);
 			const text = JSON.stringify(
 				[raftView(believed, shape), replicasView(believed, shape), ingressView(believed, shape)].map((model) => ({
 					...model

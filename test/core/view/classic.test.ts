@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { classicViewModel } from '../../../src/core/view/classic-diagram.ts';
 import { discoveryViewModel } from '../../../src/core/view/classic-discovery.ts';
 import { scheduleViewModel } from '../../../src/core/view/classic-schedule.ts';
-import { classicTwin, discoveryTwin, scheduleTwin } from '../../../src/languages/narration/classic-text.ts';
+import { classicText, discoveryText, scheduleText } from '../../../src/languages/narration/classic-text.ts';
 import { conditionOf } from '../../../src/core/view/machine-mark.ts';
 import { ClassicWorld } from '../../harness/vectors/classic/world.ts';
 
@@ -101,7 +101,7 @@ describe('the pictures of classic Swarm', () => {
 		expect(bench.text('laptop', 'docker info')).toContain('(unknown): 192.168.0.43:2375');
 		const model = classicViewModel(bench.world.view, bench.world.sim.now);
 		for (const language of ['en', 'zh-CN'] as const) {
-			const { rows } = classicTwin(model, language).tables[1]!;
+			const { rows } = classicText(model, language).tables[1]!;
 			expect(rows.map(({ cells }) => cells.slice(0, 3))).toEqual([
 				['node-0', '192.168.0.42:2375', 'Healthy'],
 				['node-1', '192.168.0.43:2375', 'Pending'],
@@ -112,9 +112,9 @@ describe('the pictures of classic Swarm', () => {
 
 	test.each(['en', 'zh-CN'] as const)('as text (%s) they say the same', (language) => {
 		const twins = [
-			classicTwin(classicViewModel(cluster, now()), language),
-			scheduleTwin(scheduleViewModel(classic), language),
-			discoveryTwin(discoveryViewModel(classic, now()), language)
+			classicText(classicViewModel(cluster, now()), language),
+			scheduleText(scheduleViewModel(classic), language),
+			discoveryText(discoveryViewModel(classic, now()), language)
 		];
 		const cells = twins.flatMap(({ tables }) => tables.flatMap(({ rows }) => rows.map((row) => row.cells.join(' '))));
 		for (const { sentence } of twins) expect(sentence).not.toBe('');

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { chain, isStory } from '../../../src/core/view/cause-chain.ts';
+import { causeChain, isStory } from '../../../src/core/view/cause-chain.ts';
 import { explain } from '../../../src/languages/narration/explain.ts';
 import { events as EXPLAIN_EN } from '../../../src/languages/en/cluster/events.ts';
 import { events as EXPLAIN_ZH_CN } from '../../../src/languages/zh-CN/cluster/events.ts';
@@ -117,17 +117,17 @@ describe('chain', () => {
 	);
 
 	it('goes from the command over the event to the last consequence, and leaves out the means', () => {
-		expect(chain(story.events, waits)).toEqual([command, waits, assigned, started]);
-		expect(chain(story.events, started)).toEqual([command, waits, assigned, started]);
-		expect(chain(story.events, command)).toEqual([command, waits, assigned, started]);
+		expect(causeChain(story.events, waits)).toEqual([command, waits, assigned, started]);
+		expect(causeChain(story.events, started)).toEqual([command, waits, assigned, started]);
+		expect(causeChain(story.events, command)).toEqual([command, waits, assigned, started]);
 	});
 
 	it('keeps the event asked for even when it is only a means', () => {
 		expect(isStory(story.events[request - 1]!)).toBe(false);
-		expect(chain(story.events, request)).toContain(request);
+		expect(causeChain(story.events, request)).toContain(request);
 	});
 
 	it('is empty for a number that no kept event has', () => {
-		expect(chain(story.events, 999)).toEqual([]);
+		expect(causeChain(story.events, 999)).toEqual([]);
 	});
 });

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { EventFilter } from '../../../src/app/simulation/worker/event-filter.ts';
 import { ClusterView, type SeenEvent } from '../../../src/core/view/cluster.ts';
 import { ingressView } from '../../../src/core/view/ingress.ts';
-import { veiled } from '../../../src/core/view/veiled.ts';
+import { incidentView } from '../../../src/core/view/veiled.ts';
 import { Story } from './story.ts';
 
 const ingress = (view: ClusterView) => ingressView(view, () => 'worker');
@@ -76,7 +76,7 @@ test('a refused login is why visitors fail, and an incident keeps that to itself
 		.do('visitors on blog.test', 3);
 	expect(lastWay(story)).toMatch(/^visitors > \w+ > blog.1 > db.1 \(refused login\)$/);
 	expect(story.lines('A visitor')[0]).toContain('because db.1 refused the login from blog.1');
-	const hidden = veiled(story.world.view);
+	const hidden = incidentView(story.world.view);
 	expect(JSON.stringify([...hidden.journeys.ways, ...hidden.visitors, ingress(hidden)])).not.toMatch(/login|db\.1/);
 	expect(ingress(hidden).failures).toBe(ingress(story.world.view).failures);
 });

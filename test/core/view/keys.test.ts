@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { ingressTwin } from '../../../src/languages/narration/ingress-text.ts';
+import { ingressText } from '../../../src/languages/narration/ingress-text.ts';
 import { ingressView } from '../../../src/core/view/ingress.ts';
 import { raftView } from '../../../src/core/view/raft.ts';
 import { replicasView } from '../../../src/core/view/replicas.ts';
-import { raftTwin, replicasTwin, type TextTwin } from '../../../src/languages/narration/text-alternative.ts';
+import { raftText, replicasText, type TextAlternative } from '../../../src/languages/narration/text-alternative.ts';
 import { readLesson } from '../../../src/site/find-lessons.ts';
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
 import { guidedLessons } from '../../lessons/guided.ts';
@@ -55,7 +55,7 @@ it('every mark and every row has a key of its own, all through a lesson in which
 			...raft.managers.map(({ machine }) => machine),
 			...raft.workers.map(({ mark }) => mark.machine)
 		]);
-		const twins: TextTwin[] = [replicasTwin(replicas, 'en'), ingressTwin(ingress, 'en'), raftTwin(raft, 'en')];
+		const twins: TextAlternative[] = [replicasText(replicas, 'en'), ingressText(ingress, 'en'), raftText(raft, 'en')];
 		for (const { caption, rows } of twins.flatMap(({ tables }) => tables))
 			unique(
 				`${step.id}: ${caption}`,

@@ -1,7 +1,7 @@
 // Messages between managers, as the Messages diagram and its text version have them. Each in a small world of its own.
 import { expect, test } from 'vitest';
-import { believedBy } from '../../../src/core/view/believed.ts';
-import { messagesTwin, tellMessage } from '../../../src/languages/narration/messages-text.ts';
+import { managerView } from '../../../src/core/view/believed.ts';
+import { messagesText, describeMessage } from '../../../src/languages/narration/messages-text.ts';
 import { ALL_MESSAGES, messagesView, type MessagesViewModel } from '../../../src/core/view/messages.ts';
 import { Story } from './story.ts';
 
@@ -29,10 +29,10 @@ test('an election: who asked whom for a vote, and what became of it', () => {
 	expect(leader.lives.at(-1)).toMatchObject({ state: 'leader' });
 	expect(model.machines[0]!.lives.at(-1)).toMatchObject({ state: 'off', from: since });
 	const lost = model.messages.findLast(({ fate }) => fate === 'lost')!;
-	expect(tellMessage(lost, 'en')).toMatch(
+	expect(describeMessage(lost, 'en')).toMatch(
 		/^mgr\d asked mgr1 for its vote in term \d+\. It got lost because the other machine/
 	);
-	expect(tellMessage(lost, 'zh-CN')).toMatch(/mgr1 在任期 \d+ 投票.*。消息丢失了，因为对方机器没有运行。$/);
+	expect(describeMessage(lost, 'zh-CN')).toMatch(/mgr1 在任期 \d+ 投票.*。消息丢失了，因为对方机器没有运行。$/);
 });
 
 test('a split network loses messages, and a slow one delays them', () => {
@@ -68,14 +68,14 @@ test('the filter chooses by topic, answers and machine', () => {
 	expect(mine.messages.filter(({ from, to }) => from !== 'mgr2' && to !== 'mgr2')).toEqual([]);
 	expect(ways(view(story, only('requests')))).toContain('mgr2 mgr1 C arrived');
 	// One manager alone only knows its own.
-	const believed = messagesView(believedBy(story.world.view, 'mgr2'), () => 'manager');
+	const believed = messagesView(managerView(story.world.view, 'mgr2'), () => 'manager');
 	expect(believed.messages).toHaveLength(mine.messages.length);
-	expect(messagesTwin(believed, 'en').sentence).toContain('mgr2 sent and received');
+	expect(messagesText(believed, 'en').sentence).toContain('mgr2 sent and received');
 });
 
 test('the text version lists them, newest first', () => {
 	const story = Story.swarm(3, 0).do('docker service create -d --name web nginx', 5);
-	const twin = messagesTwin(view(story, only('entries')), 'en');
+	const twin = messagesText(view(story, only('entries')), 'en');
 	expect(twin.sentence).toMatch(
 		/^mgr1 is the leader\. In the last ten seconds, the managers sent each other \d+ messages\.$/
 	);
@@ -88,6 +88,6 @@ test('the text version lists them, newest first', () => {
 			.reverse()
 	);
 	expect(rows.at(-1)!.slice(1, 4)).toHaveLength(3);
-	expect(messagesTwin(view(Story.swarm(1, 1)), 'en').sentence).toMatch(/^Managers send each other messages/);
-	expect(messagesTwin(view(Story.swarm(1, 0, false)), 'zh-CN').sentence).toBe('还没有管理节点。');
+	expect(messagesText(view(Story.swarm(1, 1)), 'en').sentence).toMatch(/^Managers send each other messages/);
+	expect(messagesText(view(Story.swarm(1, 0, false)), 'zh-CN').sentence).toBe('还没有管理节点。');
 });

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { byName } from '../../../src/core/view/by-name.ts';
-import { ingressTwin, storyOf } from '../../../src/languages/narration/ingress-text.ts';
+import { ingressText, describeRequest } from '../../../src/languages/narration/ingress-text.ts';
 import { ingressView } from '../../../src/core/view/ingress.ts';
 import { raftView } from '../../../src/core/view/raft.ts';
 import { replicasView } from '../../../src/core/view/replicas.ts';
-import { raftTwin, replicasTwin } from '../../../src/languages/narration/text-alternative.ts';
-import { WORDS } from '../../../src/languages/narration/cluster-texts.ts';
+import { raftText, replicasText } from '../../../src/languages/narration/text-alternative.ts';
+import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
 import { CASES, viewOf } from '../../cases/cases.ts';
 import { Story } from '../../cases/story.ts';
 
@@ -72,11 +72,11 @@ describe('Raft', () => {
 	it('says that nothing can be changed when two of three are gone', () => {
 		const view = raft('lost-quorum');
 		expect(view.quorum).toMatchObject({ needed: 2, reachable: 1, holds: false });
-		expect(WORDS.en.raft.gauge(view.quorum)).toBe("2 managers needed, 1 reachable: the swarm can't be changed");
-		expect(raftTwin(view, 'en').sentence).toBe(
+		expect(CLUSTER_TEXTS.en.raft.gauge(view.quorum)).toBe("2 managers needed, 1 reachable: the swarm can't be changed");
+		expect(raftText(view, 'en').sentence).toBe(
 			"There's no leader at the moment. mgr1 and mgr2 can't be reached, and the swarm can't be changed until at least 2 of its 3 managers are back."
 		);
-		expect(raftTwin(view, 'zh-CN').sentence).toContain('3 个管理节点中至少要有 2 个正常工作，才能修改集群');
+		expect(raftText(view, 'zh-CN').sentence).toContain('3 个管理节点中至少要有 2 个正常工作，才能修改集群');
 	});
 
 	it('a candidate votes for itself, and a vote of an older term is not shown', () => {
@@ -116,7 +116,7 @@ describe('replicas', () => {
 			'1.27'
 		]);
 		expect(earlier).toBe(4);
-		expect(WORDS.en.replicas.progress(update!, 6)).toBe('2 of 6 updated, 2 in progress');
+		expect(CLUSTER_TEXTS.en.replicas.progress(update!, 6)).toBe('2 of 6 updated, 2 in progress');
 	});
 
 	it('does not call a scaled service a new version', () => {
@@ -155,23 +155,25 @@ describe('ingress', () => {
 		expect(flight.path.map(({ to }) => to?.name)).toEqual(['mgr1', 'web-fe.4']);
 		expect(flight.isWaiting).toBe(true);
 		const answered = ingress('ingress-answered').flight!;
-		expect(storyOf(answered, 'en').headline).toBe(
+		expect(describeRequest(answered, 'en').headline).toBe(
 			'web-fe.4 on wrk3 answered your request to mgr1:8080 through the routing mesh.'
 		);
-		expect(storyOf(answered, 'zh-CN').headline).toBe('wrk3 上的 web-fe.4 通过路由网格响应了你对 mgr1:8080 的请求。');
+		expect(describeRequest(answered, 'zh-CN').headline).toBe(
+			'wrk3 上的 web-fe.4 通过路由网格响应了你对 mgr1:8080 的请求。'
+		);
 	});
 
 	it('says whose turn it was', () => {
-		expect(storyOf(ingress('ingress-flight').flight!, 'en').details[0]).toContain(
+		expect(describeRequest(ingress('ingress-flight').flight!, 'en').details[0]).toContain(
 			'on mgr1 picked web-fe.4 (4 of 5 in its rotation)'
 		);
 	});
 
 	it('says why a request failed', () => {
-		expect(storyOf(ingress('refused').flight!, 'en').headline).toBe(
+		expect(describeRequest(ingress('refused').flight!, 'en').headline).toBe(
 			'Your connection to mgr3:9090 failed because port 9090 was closed on mgr3.'
 		);
-		expect(storyOf(ingress('timed-out').flight!, 'en').headline).toBe('Your connection to wrk2:8080 failed.');
+		expect(describeRequest(ingress('timed-out').flight!, 'en').headline).toBe('Your connection to wrk2:8080 failed.');
 	});
 
 	it('in host mode the port is open only where a task is', () => {
@@ -200,10 +202,10 @@ describe('words', () => {
 		const story = new Story(3, 22).at(1000).form('mgr1');
 		for (const name of story.workers) story.setNode(name, { availability: 'drain' }, ['mgr1']);
 		const view = replicasView(viewOf({ events: story.events, now: 9000 }), () => 'worker');
-		expect(replicasTwin(view, 'en').sentence).toContain(
+		expect(replicasText(view, 'en').sentence).toContain(
 			'wrk1, wrk2, wrk3, wrk4 and 18 more are drained, so no tasks run there.'
 		);
-		expect(replicasTwin(view, 'zh-CN').sentence).toContain(
+		expect(replicasText(view, 'zh-CN').sentence).toContain(
 			'wrk1、wrk2、wrk3、wrk4 等 22 台机器都处于 Drain 状态，不运行任何任务。'
 		);
 	});
@@ -213,15 +215,15 @@ describe('words', () => {
 		for (const one of CASES) {
 			const view = viewOf(one.build());
 			const twins = (['en', 'zh-CN'] as const).map((language) => [
-				raftTwin(
+				raftText(
 					raftView(view, () => 'manager'),
 					language
 				),
-				replicasTwin(
+				replicasText(
 					replicasView(view, () => 'worker'),
 					language
 				),
-				ingressTwin(
+				ingressText(
 					ingressView(view, () => 'worker'),
 					language
 				)

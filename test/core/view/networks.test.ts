@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { believedBy } from '../../../src/core/view/believed.ts';
+import { managerView } from '../../../src/core/view/believed.ts';
 import { networksView, type NetworkMark, type NetworksViewModel } from '../../../src/core/view/networks.ts';
-import { attachedTo, networksTwin } from '../../../src/languages/narration/networks-text.ts';
+import { attachedTo, networksText } from '../../../src/languages/narration/networks-text.ts';
 import { Story } from './story.ts';
 
 /** What the Networks diagram shows of a real swarm is what Docker prints there. */
@@ -37,7 +37,7 @@ describe('the networks of a swarm', () => {
 		]);
 		const none = view(Story.swarm(1, 1, false).do('true'));
 		expect(none).toMatchObject({ inSwarm: false, networks: [] });
-		expect(networksTwin(none, 'en')).toEqual({ sentence: 'No swarm yet.', tables: [] });
+		expect(networksText(none, 'en')).toEqual({ sentence: 'No swarm yet.', tables: [] });
 	});
 
 	it('lists overlay networks with their options, ingress first', () => {
@@ -101,11 +101,11 @@ describe('the networks of a swarm', () => {
 	});
 
 	it('says in the text version what the picture shows', () => {
-		const { sentence, tables } = networksTwin(view(shop), 'en');
+		const { sentence, tables } = networksText(view(shop), 'en');
 		expect(sentence).toMatch(/^The swarm has 3 overlay networks\. 1 container on \w+ is connected to ingress\./);
 		expect(tables.map(({ rows }) => rows.length)).toEqual([3, 5, 7]);
 		expect(tables[0]!.rows[1]!.cells).toEqual(['shop', '10.0.1.0/24', 'encrypted, attachable', 'api, db, web']);
-		const chinese = networksTwin(view(shop), 'zh-CN');
+		const chinese = networksText(view(shop), 'zh-CN');
 		expect(chinese.sentence).toMatch(/^集群有 3 个覆盖网络。/);
 		expect(chinese.tables.map(({ rows }) => rows.length)).toEqual([3, 5, 7]);
 	});
@@ -123,15 +123,15 @@ describe('while the network is split', () => {
 		expect(seen.sides).toEqual([['mgr1', 'mgr2', 'mgr3', 'wrk1'], ['wrk2']]);
 		const lost = attachedTo(named(seen, 'shop')).find(({ node }) => node === 'wrk2')!;
 		expect(lost).toMatchObject({ isRunning: true, task: { lost: 'runs' } });
-		expect(networksTwin(seen, 'en').sentence).toContain("Containers on different sides can't reach each other");
+		expect(networksText(seen, 'en').sentence).toContain("Containers on different sides can't reach each other");
 	});
 
 	it("shows what a manager believes when that's chosen: a node that's down, and no split", () => {
-		const believed = networksView(believedBy(split.world.view, 'mgr1'), shapeOf);
+		const believed = networksView(managerView(split.world.view, 'mgr1'), shapeOf);
 		expect(believed).toMatchObject({ seenBy: 'mgr1', sides: [] });
 		const lost = attachedTo(named(believed, 'shop')).find(({ node }) => node === 'wrk2')!;
 		expect(lost.isRunning).toBe(false);
-		expect(networksTwin(believed, 'en').sentence).toMatch(/^As far as mgr1 knows, the swarm has 2 overlay networks\./);
+		expect(networksText(believed, 'en').sentence).toMatch(/^As far as mgr1 knows, the swarm has 2 overlay networks\./);
 	});
 
 	it('heals', () => {

@@ -2,14 +2,14 @@
 import { expect, test } from 'vitest';
 import { headlineAt } from '../../../src/app/simulation/session/headline.ts';
 import { Trace } from '../../../src/core/sim/trace.ts';
-import { believedBy } from '../../../src/core/view/believed.ts';
+import { managerView } from '../../../src/core/view/believed.ts';
 import { explain } from '../../../src/languages/narration/explain.ts';
 import { imageName } from '../../../src/core/view/explain/names.ts';
 import { imagesView } from '../../../src/core/view/images.ts';
 import { raftView } from '../../../src/core/view/raft.ts';
 import { replicasView, type ReplicasViewModel } from '../../../src/core/view/replicas.ts';
-import { veiled } from '../../../src/core/view/veiled.ts';
-import { WORDS } from '../../../src/languages/narration/cluster-texts.ts';
+import { incidentView } from '../../../src/core/view/veiled.ts';
+import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
 import { Story } from './story.ts';
 
 const shapeOf = (): 'worker' => 'worker';
@@ -18,7 +18,7 @@ const headline = ({ world }: Story): string => explain(headlineAt(world.sim.trac
 
 test('plain containers and images are shown, but not in an incident or in what a manager knows', () => {
 	const { world } = Story.swarm(1, 1).do('docker run -d --name mine nginx');
-	const counts = [world.view, veiled(world.view), believedBy(world.view, 'mgr1')].map((cluster) => [
+	const counts = [world.view, incidentView(world.view), managerView(world.view, 'mgr1')].map((cluster) => [
 		replicasView(cluster, shapeOf).columns[0]!.containers.length,
 		imagesView(cluster).machines.size
 	]);
@@ -70,8 +70,8 @@ test('a machine that has made its own swarm is no worker', () => {
 	const story = Story.swarm(1, 2).do('wrk1$ docker swarm leave').do('wrk1$ docker swarm init');
 	const { workers, outsiders } = raftView(story.world.view, shapeOf);
 	expect(workers.map(({ mark }) => mark.machine)).toEqual(['wrk2']);
-	expect(outsiders.map(({ mark }) => WORDS.en.raft.outsider(mark))).toEqual(['in another swarm']);
-	expect(WORDS.en.machine.head(view(story).columns[1]!.mark)).toBe('Down, in another swarm');
+	expect(outsiders.map(({ mark }) => CLUSTER_TEXTS.en.raft.outsider(mark))).toEqual(['in another swarm']);
+	expect(CLUSTER_TEXTS.en.machine.head(view(story).columns[1]!.mark)).toBe('Down, in another swarm');
 });
 
 test('strips share their time axis, and say at once that requests succeed again', () => {
@@ -80,7 +80,7 @@ test('strips share their time axis, and say at once that requests succeed again'
 	expect(second).toBe(first);
 	story.do('docker service create -d --name web -p 8080:80 nginx', 0);
 	const said = Array.from({ length: 80 }, () =>
-		WORDS.en.visitors.status(view(story.do('', 0.5)).visitors[0]!).join('')
+		CLUSTER_TEXTS.en.visitors.status(view(story.do('', 0.5)).visitors[0]!).join('')
 	);
 	expect(said[0]).toMatch(/^Failing for/);
 	const [, failed, total] = /Working again: (\d+) of (\d+)/.exec(said.join())!;

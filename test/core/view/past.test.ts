@@ -1,15 +1,15 @@
 // What has changed since: replaced tasks, machines that came back, earlier requests. Each in a small world of its own.
 import { expect, test } from 'vitest';
-import { storyOf } from '../../../src/languages/narration/ingress-text.ts';
+import { describeRequest } from '../../../src/languages/narration/ingress-text.ts';
 import { ingressView } from '../../../src/core/view/ingress.ts';
 import { raftView } from '../../../src/core/view/raft.ts';
 import { replicasView } from '../../../src/core/view/replicas.ts';
-import { replicasTwin } from '../../../src/languages/narration/text-alternative.ts';
+import { replicasText } from '../../../src/languages/narration/text-alternative.ts';
 import { Story } from './story.ts';
 
 const shapeOf = (): 'worker' => 'worker';
 const twin = ({ world }: Story, language: 'en' | 'zh-CN' = 'en') =>
-	replicasTwin(replicasView(world.view, shapeOf), language);
+	replicasText(replicasView(world.view, shapeOf), language);
 const ingress = ({ world }: Story) => ingressView(world.view, shapeOf);
 
 test('a slot that was scaled away and back replaces nothing', () => {
@@ -42,7 +42,7 @@ test('an earlier request is told as the past once other tasks could answer', () 
 	story.do('docker service scale -d web=1', 20);
 	const after = ingress(story).flight!;
 	expect(after.isPast).toBe(true);
-	const { headline, details } = storyOf(after, 'en');
+	const { headline, details } = describeRequest(after, 'en');
 	expect(headline).toMatch(/^web\.\d on \w+ answered your request/);
 	expect(details.join(' ')).toMatch(/of 6 in its rotation.* has changed since/);
 });

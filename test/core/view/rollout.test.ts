@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
 import { EventFilter } from '../../../src/app/simulation/worker/event-filter.ts';
 import { Trace } from '../../../src/core/sim/trace.ts';
-import { believedBy } from '../../../src/core/view/believed.ts';
+import { managerView } from '../../../src/core/view/believed.ts';
 import { ClusterView, type SeenEvent } from '../../../src/core/view/cluster.ts';
-import { revived } from '../../../src/core/view/revive.ts';
-import { rolloutTwin } from '../../../src/languages/narration/rollout-text.ts';
+import { reviveView } from '../../../src/core/view/revive.ts';
+import { rolloutText } from '../../../src/languages/narration/rollout-text.ts';
 import { rolloutView, type RolloutChoice } from '../../../src/core/view/rollout.ts';
-import { veiled } from '../../../src/core/view/veiled.ts';
+import { incidentView } from '../../../src/core/view/veiled.ts';
 import { Story } from './story.ts';
 
 const WEB = 'docker service create -d --name web -p 8080:80 --replicas 3 nginx:alpine';
 const SICK = `docker service update -d --health-cmd 'echo no database; false' --health-interval 2s`;
 const web = (): Story => Story.swarm(1, 2).do(WEB, 40);
 const viewOf = ({ world }: Story, choice?: RolloutChoice) => rolloutView(world.view, world.sim.now, choice);
-const said = (story: Story): string => rolloutTwin(viewOf(story), 'en').sentence.replaceAll('\u202f', ' ');
+const said = (story: Story): string => rolloutText(viewOf(story), 'en').sentence.replaceAll('\u202f', ' ');
 
 describe('the Rollout diagram', () => {
 	it('counts down the delay and the monitoring of an update, and then stays as it is', () => {
@@ -44,7 +44,7 @@ describe('the Rollout diagram', () => {
 	it('says which failed requests it counts when the first rounds of a restart loop are out of view', () => {
 		const story = Story.swarm(1, 0).do('docker service create -d --name loop -p 8080:80 alpine false', 1);
 		const after = (line: string, seconds: number): string =>
-			JSON.stringify(rolloutTwin(viewOf(story.do(line, seconds)), 'en'));
+			JSON.stringify(rolloutText(viewOf(story.do(line, seconds)), 'en'));
 		expect(after('visitors 8080', 15)).toContain('requests failed"');
 		expect(after('true', 120)).toContain('requests failed in the time shown');
 	});
@@ -100,12 +100,12 @@ describe('the Rollout diagram', () => {
 		for (const event of new EventFilter().thin(events)) fast.apply(event);
 		expect(said(story)).toContain('Update failed and was rolled back');
 		expect(viewOf(story).rollout!.visitors[0]!.failed).toBeGreaterThan(0);
-		for (const other of [fast, revived(structuredClone(view))])
+		for (const other of [fast, reviveView(structuredClone(view))])
 			expect(rolloutView(other, sim.now)).toEqual(viewOf(story));
-		for (const other of [veiled(view), veiled(view, 'wrk1'), believedBy(view, 'mgr1')])
+		for (const other of [incidentView(view), incidentView(view, 'wrk1'), managerView(view, 'mgr1')])
 			expect(rolloutView(other)).toEqual({ isHidden: true, services: [], rollout: undefined });
 		for (const language of ['en', 'zh-CN'] as const)
-			expect(JSON.stringify(rolloutTwin(viewOf(story), language))).not.toMatch(/undefined|NaN/);
+			expect(JSON.stringify(rolloutText(viewOf(story), language))).not.toMatch(/undefined|NaN/);
 	});
 
 	it("changes neither a trace's hash and numbers, nor the time that goals see", () => {

@@ -9,8 +9,8 @@ import type { ClusterView } from '../../../src/core/view/cluster.ts';
 import { heartbeatLanes } from '../../../src/core/view/heartbeats.ts';
 import { awaitedBy, replicasView } from '../../../src/core/view/replicas.ts';
 import { settingText } from '../../../src/core/view/settings.ts';
-import { replicasTwin } from '../../../src/languages/narration/text-alternative.ts';
-import { veiled } from '../../../src/core/view/veiled.ts';
+import { replicasText } from '../../../src/languages/narration/text-alternative.ts';
+import { incidentView } from '../../../src/core/view/veiled.ts';
 import { Story } from './story.ts';
 
 const CREATE = 'docker service create -d --name web';
@@ -30,8 +30,8 @@ test.each([
 ])('%s shows %s', (flags, text) => {
 	const { view } = Story.swarm(1, 0).do(`${CREATE} ${flags}`).world;
 	expect(shown(view)).toEqual([text, text]);
-	expect(replicasTwin(replicas(view), 'en').sentence).toContain(text);
-	expect(shown(veiled(view))).toEqual([]);
+	expect(replicasText(replicas(view), 'en').sentence).toContain(text);
+	expect(shown(incidentView(view))).toEqual([]);
 });
 
 test('a setting goes when it stops being the trouble', () => {
@@ -43,7 +43,7 @@ test("tasks on a full network wait for an address, which an open incident doesn'
 	const { view } = Story.swarm(1, 0).do(
 		`docker network create -d overlay --subnet 10.9.0.0/29 tiny; ${CREATE} --network tiny nginx; sleep 5; docker service scale -d web=5`
 	).world;
-	const models = [view, veiled(view)].map(replicas);
+	const models = [view, incidentView(view)].map(replicas);
 	expect(models.map((model) => awaitedBy(model.waiting, model))).toEqual(['address', 'unknown']);
 	expect(models[0]!.services[0]!.fullNetwork).toMatchObject({ subnet: '10.9.0.0/29', services: 1, tasks: 3, nodes: 1 });
 });
@@ -55,8 +55,8 @@ test('a dead node misses three heartbeats, and docker service ls still counts it
 	expect(alive).toMatchObject({ missed: [], downAt: undefined });
 	expect(dead!.missed).toHaveLength(3);
 	expect(dead!.downAt! - dead!.missed[2]!).toBeLessThan(100);
-	expect(replicasTwin(replicas(veiled(view)), 'en').sentence).toContain('docker service ls says 1/1');
-	expect(appView(veiled(view)).boxes[0]!.belongings).toMatchObject([{ kind: 'volume', name: 'data' }]);
+	expect(replicasText(replicas(incidentView(view)), 'en').sentence).toContain('docker service ls says 1/1');
+	expect(appView(incidentView(view)).boxes[0]!.belongings).toMatchObject([{ kind: 'volume', name: 'data' }]);
 });
 
 test('a port looks blocked once every machine blocks it', () => {

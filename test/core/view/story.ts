@@ -3,7 +3,7 @@ import type { Language } from '../../../src/core/locale/languages.ts';
 import { page as zhCN } from '../../../src/languages/zh-CN/page.ts';
 import { fillCommand } from '../../../src/core/lesson/script/placeholders.ts';
 import type { SeenEvent } from '../../../src/core/view/cluster.ts';
-import { chain } from '../../../src/core/view/cause-chain.ts';
+import { causeChain } from '../../../src/core/view/cause-chain.ts';
 import { explain, explainCause } from '../../../src/languages/narration/explain.ts';
 import { reasonsOf } from '../../../src/core/view/reasons.ts';
 import { DEFAULT_NETWORK, numberedMachines, type ClusterShape } from '../../../src/core/world/cluster-shape.ts';
@@ -36,7 +36,7 @@ export class Story {
 	chain(start: string): string[] {
 		const { kept } = this.world.sim.trace;
 		const last = kept.findLast((event) => explain(event, 'en').startsWith(start));
-		const links = new Set(last ? chain(kept, last.seq) : []);
+		const links = new Set(last ? causeChain(kept, last.seq) : []);
 		return kept.filter(({ seq }) => links.has(seq)).map((event) => explain(event, 'en'));
 	}
 

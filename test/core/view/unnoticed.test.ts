@@ -1,19 +1,19 @@
 // What the diagrams show while the managers don't know it yet, or can't know it: each in a small world of its own.
 import { expect, test } from 'vitest';
-import { believedBy } from '../../../src/core/view/believed.ts';
-import { ingressTwin } from '../../../src/languages/narration/ingress-text.ts';
+import { managerView } from '../../../src/core/view/believed.ts';
+import { ingressText } from '../../../src/languages/narration/ingress-text.ts';
 import { ingressView } from '../../../src/core/view/ingress.ts';
 import { raftView } from '../../../src/core/view/raft.ts';
 import { replicasView } from '../../../src/core/view/replicas.ts';
-import { raftTwin, replicasTwin } from '../../../src/languages/narration/text-alternative.ts';
-import { WORDS } from '../../../src/languages/narration/cluster-texts.ts';
+import { raftText, replicasText } from '../../../src/languages/narration/text-alternative.ts';
+import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
 import { Story } from './story.ts';
 
 const shapeOf = (): 'worker' => 'worker';
 const replicas = ({ world }: Story) => replicasView(world.view, shapeOf);
 const headOf = (story: Story, machine: string): string => {
 	const { mark } = replicas(story).columns.findLast((column) => column.mark.machine === machine)!;
-	return WORDS.en.machine.head(mark);
+	return CLUSTER_TEXTS.en.machine.head(mark);
 };
 
 test('a node that has left is listed as Ready for a while, and the diagram says that nobody has noticed', () => {
@@ -24,12 +24,12 @@ test('a node that has left is listed as Ready for a while, and the diagram says 
 	expect(view.services[0]).toMatchObject({ running: 2, listed: 3, wanted: 3, isUnnoticed: true });
 	const lost = view.columns.flatMap(({ tasks }) => tasks).filter((task) => task.state === 'lost');
 	expect(lost.map(({ node, lost: why, listed }) => [node, why, listed])).toEqual([['wrk1', 'unnoticed', 'running']]);
-	expect(replicasTwin(view, 'en').sentence).toContain(
+	expect(replicasText(view, 'en').sentence).toContain(
 		"The managers still list 3 of 3 as running. wrk1 has left the swarm, but the swarm hasn't noticed yet."
 	);
-	expect(replicasTwin(view, 'zh-CN').sentence).toContain('wrk1 已离开集群，但集群还没有发现。');
+	expect(replicasText(view, 'zh-CN').sentence).toContain('wrk1 已离开集群，但集群还没有发现。');
 	// The manager itself sees nothing unusual.
-	const believed = replicasView(believedBy(story.world.view, 'mgr1'), shapeOf);
+	const believed = replicasView(managerView(story.world.view, 'mgr1'), shapeOf);
 	expect(believed.services[0]).toMatchObject({ running: 3, isUnnoticed: false });
 	story.do('', 30);
 	expect(headOf(story, 'wrk1')).toBe('Down');
@@ -45,7 +45,7 @@ test('tasks on a node that is cut off go on running, and the diagram shows it', 
 	const there = replicas(story).columns.find(({ mark }) => mark.machine === 'wrk1')!;
 	const all = [...there.tasks, ...there.history];
 	expect(all.map(({ lost }) => lost)).toContain('runs');
-	expect(all.map((task) => WORDS.en.replicas.line(task, story.world.view.now))).toContain('still running');
+	expect(all.map((task) => CLUSTER_TEXTS.en.replicas.line(task, story.world.view.now))).toContain('still running');
 });
 
 test('a manager is a manager whatever address it advertises, and there is no swarm once its files are deleted', () => {
@@ -60,7 +60,7 @@ test('a manager is a manager whatever address it advertises, and there is no swa
 	expect(managers()).toEqual([]);
 	story.do('service docker start', 5);
 	expect(managers()).toEqual([]);
-	expect(raftTwin(raftView(story.world.view, shapeOf), 'en').sentence).toMatch(
+	expect(raftText(raftView(story.world.view, shapeOf), 'en').sentence).toMatch(
 		/^There are no managers\. None of these machines is managing a swarm now/
 	);
 });
@@ -72,17 +72,17 @@ test('a request that nobody answered is shown as such as soon as its client give
 	story.do('fault block wrk1 4789', 1).do('curl -m 3 http://10.0.0.1', 3.2);
 	const view = ingressView(story.world.view, shapeOf);
 	expect(view.flight).toMatchObject({ isWaiting: false, failure: 'unreachable' });
-	expect(ingressTwin(view, 'en').sentence).toContain(
+	expect(ingressText(view, 'en').sentence).toContain(
 		'Your request to 10.0.0.1 failed because the firewall on wrk1 (INPUT) drops port 4789/udp.'
 	);
-	expect(ingressTwin(view, 'en').sentence).not.toMatch(/answered/);
+	expect(ingressText(view, 'en').sentence).not.toMatch(/answered/);
 });
 
 test('a task that waits out the restart delay says when it starts', () => {
 	const story = Story.swarm(1, 0).do('docker service create -d --name web --restart-delay 20s nginx');
 	story.do('fault kill task web.1', 5);
 	const task = replicas(story).columns[0]!.tasks.find(({ state }) => state === 'ready');
-	expect(WORDS.en.replicas.line(task!, story.world.view.now)).toMatch(/^starts in (1\d|20)\u202fs$/);
+	expect(CLUSTER_TEXTS.en.replicas.line(task!, story.world.view.now)).toMatch(/^starts in (1\d|20)\u202fs$/);
 });
 
 test('a job says how many of its tasks have finished', () => {
@@ -90,5 +90,5 @@ test('a job says how many of its tasks have finished', () => {
 		'docker service create -d --name job --mode replicated-job --replicas 3 --max-concurrent 1 busybox sleep 4',
 		12
 	);
-	expect(WORDS.en.replicas.run(replicas(story).services[0]!)).toMatch(/^1 running, [12] of 3 finished$/);
+	expect(CLUSTER_TEXTS.en.replicas.run(replicas(story).services[0]!)).toMatch(/^1 running, [12] of 3 finished$/);
 });

@@ -2,18 +2,19 @@
 import { expect, test } from 'vitest';
 import type { SeenEvent } from '../../../src/core/view/cluster.ts';
 import { explain } from '../../../src/languages/narration/explain.ts';
-import { storyOf } from '../../../src/languages/narration/ingress-text.ts';
+import { describeRequest } from '../../../src/languages/narration/ingress-text.ts';
 import { ingressView } from '../../../src/core/view/ingress.ts';
 import { raftView } from '../../../src/core/view/raft.ts';
 import { reasonsOf } from '../../../src/core/view/reasons.ts';
 import { replicasView, type ServiceBand } from '../../../src/core/view/replicas.ts';
-import { replicasTwin } from '../../../src/languages/narration/text-alternative.ts';
-import { WORDS } from '../../../src/languages/narration/cluster-texts.ts';
+import { replicasText } from '../../../src/languages/narration/text-alternative.ts';
+import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
 import { Story } from './story.ts';
 
 const shapeOf = (): 'worker' => 'worker';
 const bandIn = ({ world }: Story): ServiceBand => replicasView(world.view, shapeOf).services[0]!;
-const headline = (story: Story): string => WORDS.en.replicas.updating(bandIn(story).update!).replace(/\s/g, ' ');
+const headline = (story: Story): string =>
+	CLUSTER_TEXTS.en.replicas.updating(bandIn(story).update!).replace(/\s/g, ' ');
 
 test('an update names the image only if it changes it, and a rollback has its own pace', () => {
 	const story = Story.swarm(1, 2).do(
@@ -24,8 +25,8 @@ test('an update names the image only if it changes it, and a rollback has its ow
 	story.do('', 60);
 	story.do('docker service update -d --publish-add 80:80 web', 5);
 	expect(headline(story)).toBe('updating, 2 tasks at a time, 10 s apart, old task stops first');
-	expect(replicasTwin(replicasView(story.world.view, shapeOf), 'en').sentence).toContain('web is being updated, 2');
-	expect(replicasTwin(replicasView(story.world.view, shapeOf), 'zh-CN').sentence).toContain('服务 web 正在更新，');
+	expect(replicasText(replicasView(story.world.view, shapeOf), 'en').sentence).toContain('web is being updated, 2');
+	expect(replicasText(replicasView(story.world.view, shapeOf), 'zh-CN').sentence).toContain('服务 web 正在更新，');
 	// Not all of them, though all have this image already.
 	expect(bandIn(story).update!.updated).toBeLessThan(4);
 	story.do('', 60);
@@ -39,27 +40,27 @@ test('the leader has the votes of its election only as long as there are as many
 	const story = Story.swarm(1, 0).do('');
 	const under = (): string => {
 		const { managers } = raftView(story.world.view, shapeOf);
-		return WORDS.en.raft.sub(managers.find(({ role }) => role === 'leader')!);
+		return CLUSTER_TEXTS.en.raft.sub(managers.find(({ role }) => role === 'leader')!);
 	};
 	expect(under()).toBe('1 of 1 vote');
 	const grown = Story.swarm(3, 0).do('');
 	const { managers } = raftView(grown.world.view, shapeOf);
 	expect(managers).toHaveLength(3);
 	for (const language of ['en', 'zh-CN'] as const)
-		expect(WORDS[language].raft.sub(managers.find(({ role }) => role === 'leader')!)).toBe('');
+		expect(CLUSTER_TEXTS[language].raft.sub(managers.find(({ role }) => role === 'leader')!)).toBe('');
 	grown.do('fault stop leader');
 	const elected = raftView(grown.world.view, shapeOf).managers.find(({ role }) => role === 'leader')!;
-	expect(WORDS.en.raft.sub(elected)).toMatch(/^[23] of 3 votes$/);
+	expect(CLUSTER_TEXTS.en.raft.sub(elected)).toMatch(/^[23] of 3 votes$/);
 });
 
 test('a swarm whose last manager has left still has nodes, which go on running their containers', () => {
 	const story = Story.swarm(1, 1).do('docker service create -d --name web --replicas 4 nginx');
 	story.do('docker swarm leave --force', 20);
 	const view = replicasView(story.world.view, shapeOf);
-	expect(replicasTwin(view, 'en').sentence).toBe(
+	expect(replicasText(view, 'en').sentence).toBe(
 		'The last manager has left the swarm. wrk1 is still running 2 containers.'
 	);
-	expect(replicasTwin(view, 'zh-CN').sentence).toBe('最后一个管理节点已离开集群。wrk1 上还有 2 个容器在运行。');
+	expect(replicasText(view, 'zh-CN').sentence).toBe('最后一个管理节点已离开集群。wrk1 上还有 2 个容器在运行。');
 	story.do('wrk1$ docker swarm leave', 20);
 	expect(replicasView(story.world.view, shapeOf).abandoned).toEqual([]);
 });
@@ -96,7 +97,7 @@ test('a request that a firewall drops on the way never reached the task', () => 
 	expect(flight()).toMatchObject({ status: 200, failure: undefined });
 	story.do('fault block wrk1 4789', 1);
 	expect(flight()).toMatchObject({ failure: 'unreachable' });
-	expect(storyOf(flight(), 'en').headline).toBe(
+	expect(describeRequest(flight(), 'en').headline).toBe(
 		'Your request to localhost failed because the firewall on wrk1 (INPUT) drops port 4789/udp.'
 	);
 });
@@ -131,7 +132,7 @@ test('a published port that leads to the wrong port of the container says so', (
 	]);
 	const flight = ingressView(story.world.view, shapeOf).flight!;
 	expect(flight.path.map(({ failure }) => failure)).toEqual([undefined, 'not listening']);
-	expect(storyOf(flight, 'en').headline).toBe(
+	expect(describeRequest(flight, 'en').headline).toBe(
 		"Your request to localhost failed because web.1 wasn't listening on port 8080."
 	);
 });
@@ -139,13 +140,15 @@ test('a published port that leads to the wrong port of the container says so', (
 test('managers that are running but have no leader can’t change the swarm yet', () => {
 	const story = Story.swarm(3, 0).do('');
 	expect(raftView(story.world.view, shapeOf).quorum).toMatchObject({ holds: true, hasLeader: true });
-	expect(WORDS.en.raft.tolerate(raftView(story.world.view, shapeOf).quorum)).toBe('With 3 managers, you can lose 1');
+	expect(CLUSTER_TEXTS.en.raft.tolerate(raftView(story.world.view, shapeOf).quorum)).toBe(
+		'With 3 managers, you can lose 1'
+	);
 	story.do('fault stop mgr1', 20);
-	expect(WORDS.en.raft.tolerate(raftView(story.world.view, shapeOf).quorum)).toBe("You can't lose another one");
+	expect(CLUSTER_TEXTS.en.raft.tolerate(raftView(story.world.view, shapeOf).quorum)).toBe("You can't lose another one");
 	story.do('fault start mgr1', 20).do('fault partition mgr1 | mgr2 | mgr3', 120).do('fault heal', 1);
 	const { quorum } = raftView(story.world.view, shapeOf);
 	expect(quorum).toMatchObject({ holds: true, hasLeader: false });
-	expect(WORDS.en.raft.gauge(quorum)).toBe('2 managers needed, 3 running, but no leader yet');
+	expect(CLUSTER_TEXTS.en.raft.gauge(quorum)).toBe('2 managers needed, 3 running, but no leader yet');
 });
 
 test('who loses an election loses it to the votes, not to a fault that has been repaired', () => {

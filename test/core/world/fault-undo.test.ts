@@ -1,8 +1,8 @@
 // Every fault is as easy to undo as it was to cause, and the list of what's broken knows both.
 import { expect, test } from 'vitest';
 import { fillCommand } from '../../../src/core/lesson/script/placeholders.ts';
-import { brokenNow } from '../../../src/core/view/broken.ts';
-import { WORDS } from '../../../src/languages/narration/cluster-texts.ts';
+import { activeFaults } from '../../../src/core/view/broken.ts';
+import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
 import { parseFault } from '../../../src/core/world/fault.ts';
 import { Story } from '../view/story.ts';
 
@@ -32,14 +32,14 @@ const plain = (text: string): string => text.replaceAll('\u202f', ' ');
 
 test('each fault can be undone by itself, and the same list says so in Chinese', () => {
 	const { world } = Story.swarm(3, 1);
-	const list = (): string[] => brokenNow(world.view).map((broken) => plain(WORDS.en.broken(broken)));
+	const list = (): string[] => activeFaults(world.view).map((broken) => plain(CLUSTER_TEXTS.en.broken(broken)));
 	const pass = (): void => void world.sim.runUntil(world.sim.now + 4000);
 	for (const [fault, text, undo] of FAULTS) {
 		expect(world.fault(fault), fault).toEqual({});
 		pass();
 		expect(list(), fault).toEqual([text]);
-		const [broken] = brokenNow(world.view);
-		expect(WORDS['zh-CN'].broken(broken!)).toMatch(/\p{Script=Han}/u);
+		const [broken] = activeFaults(world.view);
+		expect(CLUSTER_TEXTS['zh-CN'].broken(broken!)).toMatch(/\p{Script=Han}/u);
 		expect(broken!.undo).toBe(undo);
 		world.fault(undo);
 		pass();
@@ -55,13 +55,13 @@ test('undoing one fault leaves the others, and one word repairs them all', () =>
 	);
 	for (const [fault] of wrong) world.fault(fault);
 	world.sim.runUntil(world.sim.now + 4000);
-	expect(brokenNow(world.view)).toHaveLength(wrong.length);
+	expect(activeFaults(world.view)).toHaveLength(wrong.length);
 	world.fault('heal partition');
 	world.sim.runUntil(world.sim.now + 100);
-	expect(brokenNow(world.view)).toHaveLength(wrong.length - 1);
+	expect(activeFaults(world.view)).toHaveLength(wrong.length - 1);
 	world.fault('repair');
 	world.sim.runUntil(world.sim.now + 60_000);
-	expect(brokenNow(world.view)).toEqual([]);
+	expect(activeFaults(world.view)).toEqual([]);
 	expect(world.view.leader()).toBeDefined();
 });
 
@@ -71,7 +71,7 @@ test('a connection has two troubles at once, and "leader" is one of its ends', (
 	const other = ['mgr1', 'mgr2', 'mgr3'].find((name) => name !== leader)!;
 	for (const fault of [`delay leader-${other} 200ms`, `drop ${other}-${leader} 30%`]) world.fault(fault);
 	world.sim.runUntil(world.sim.now + 100);
-	const [first, ...rest] = brokenNow(world.view);
+	const [first, ...rest] = activeFaults(world.view);
 	expect(rest).toEqual([]);
 	expect(first).toMatchObject({ kind: 'link', delayMs: 200, loss: 0.3, isCut: false });
 });

@@ -3,7 +3,7 @@ import { createWorld, replay } from '../../../src/cli/create-world.ts';
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
 import { parseLesson } from '../../../src/core/lesson/parse/parse.ts';
 import type { SeenEvent } from '../../../src/core/view/cluster.ts';
-import { chain } from '../../../src/core/view/cause-chain.ts';
+import { causeChain } from '../../../src/core/view/cause-chain.ts';
 import { explain } from '../../../src/languages/narration/explain.ts';
 import { readRecording } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/common/eager-world.ts';
@@ -33,7 +33,7 @@ function failuresOf(world: Cluster): { says: string; story: string[] }[] {
 		.map((event) => {
 			expect(event.cause).toBeGreaterThan(0);
 			expect(explain(event, 'zh-CN')).toMatch(/^有访客访问.* 失败，因为 |^访客访问.* 返回了状态码/);
-			return { says: sentence(event.seq), story: chain(events, event.seq).map(sentence) };
+			return { says: sentence(event.seq), story: causeChain(events, event.seq).map(sentence) };
 		});
 }
 

@@ -4,9 +4,9 @@ import { Headline } from '../../../src/app/simulation/session/headline.ts';
 import { appView } from '../../../src/core/view/app.ts';
 import type { SeenEvent } from '../../../src/core/view/cluster.ts';
 import { visitCounts } from '../../../src/core/view/fold/visitors.ts';
-import { ingressView, type Flight } from '../../../src/core/view/ingress.ts';
+import { ingressView, type IngressRequest } from '../../../src/core/view/ingress.ts';
 import { visitorsStrips } from '../../../src/core/view/visitors.ts';
-import { WORDS } from '../../../src/languages/narration/cluster-texts.ts';
+import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
 import type { World } from '../../../src/core/world/world.ts';
 
 /** What the page says about requests, in English. */
@@ -15,7 +15,7 @@ export interface Screen {
 	line: string;
 	event: SeenEvent | undefined;
 	/** The request in the Ingress diagram. */
-	flight: Flight | undefined;
+	flight: IngressRequest | undefined;
 	/** The text beside each site's strip. */
 	strips: Map<string, string>;
 	/** The Browser tab's count; '' without visitors. */
@@ -28,7 +28,7 @@ export interface Screen {
 export function watchScreen({ sim, view }: World): () => Screen {
 	const past = new EventExplainer(sim.trace.kept);
 	const headline = new Headline();
-	const words = WORDS.en;
+	const words = CLUSTER_TEXTS.en;
 	let taken = 0;
 	return () => {
 		for (; taken < past.events.length; taken++) headline.apply(past.events[taken]!, past);

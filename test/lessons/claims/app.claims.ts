@@ -5,12 +5,12 @@ import { overlap } from '../../../src/app/cluster/diagrams/layout/boxes.ts';
 import { Manager } from '../../../src/core/swarm/manager/manager.ts';
 import type { Service } from '../../../src/core/swarm/objects.ts';
 import type { VisitFailure } from '../../../src/core/trace-events.ts';
-import { appView, OUTSIDE, type Belonging } from '../../../src/core/view/app.ts';
-import { WORDS } from '../../../src/languages/narration/cluster-texts.ts';
+import { appView, OUTSIDE, type AppResource } from '../../../src/core/view/app.ts';
+import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
 import type { Claims } from './claims.ts';
 
 const sorted = <T>(all: readonly T[]): T[] => [...new Set(all)].sort();
-const namesOf = (all: readonly Belonging[], kind: string): string[] =>
+const namesOf = (all: readonly AppResource[], kind: string): string[] =>
 	sorted(all.flatMap((one) => (one.kind === kind ? one.name : [])));
 const networksOf = ({ spec }: Service): string[] =>
 	[...(spec.task.networks ?? []), ...(spec.networks ?? [])].map(({ target }) => target);
@@ -135,7 +135,9 @@ export const claims: Claims = (world, compare) => {
 		const structure = [...view.boxes, ...view.links].map(({ key }) => key).join();
 		if (structure === drawn) return;
 		drawn = structure;
-		const placed = [...arrange(view, { width: 960, height: 260, isPhone: false }, new Map(), WORDS.en).boxes.values()];
+		const placed = [
+			...arrange(view, { width: 960, height: 260, isPhone: false }, new Map(), CLUSTER_TEXTS.en).boxes.values()
+		];
 		compare(
 			'layouts',
 			'boxes that overlap',

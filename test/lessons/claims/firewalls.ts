@@ -3,7 +3,7 @@ import type { Host } from '../../../src/core/sim/net.ts';
 import { cardsOf } from '../../../src/core/sim/packet.ts';
 import { blockedFromOutside } from '../../../src/core/view/firewall.ts';
 import { ingressView, isOpen } from '../../../src/core/view/ingress.ts';
-import { veiled } from '../../../src/core/view/veiled.ts';
+import { incidentView } from '../../../src/core/view/veiled.ts';
 import type { Claims } from './claims.ts';
 
 export const firewallClaims: Claims = (world, compare) => () => {
@@ -54,6 +54,6 @@ export const firewallClaims: Claims = (world, compare) => () => {
 			compare('gates', `${machine}:${port}`, [action !== 'pass', isListed], [isStopped, isStopped]);
 		}
 	}
-	const hidden = JSON.stringify(ingressView(veiled(view), () => 'worker'));
+	const hidden = JSON.stringify(ingressView(incidentView(view), () => 'worker'));
 	compare('veiled pictures', 'rules in an open incident', /"(gate|firewall)":|"closed":\["/.test(hidden), false);
 };

@@ -1,7 +1,7 @@
 // The images that Replicas shows are those on the engines' disks, and the tags those in the registries' files.
 import { Storage } from '../../../src/core/images/registry/storage.ts';
 import { imagesView } from '../../../src/core/view/images.ts';
-import { veiled } from '../../../src/core/view/veiled.ts';
+import { incidentView } from '../../../src/core/view/veiled.ts';
 import type { Claims } from './claims.ts';
 
 const short = (names: string[]): string[] =>
@@ -30,5 +30,5 @@ export const claims: Claims = (world, compare) => () => {
 			compare('registries', name, images, actual);
 		}
 	}
-	compare('veils', 'an incident', imagesView(veiled(world.view)), { machines: new Map(), registries: [] });
+	compare('veils', 'an incident', imagesView(incidentView(world.view)), { machines: new Map(), registries: [] });
 };

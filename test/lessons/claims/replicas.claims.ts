@@ -1,7 +1,7 @@
 // What Replicas says about containers, new tasks, failures, versions and visitors.
 import { isNewTask } from '../../../src/app/cluster/diagrams/glyphs/task-style.ts';
 import { replicasView, type TaskMark } from '../../../src/core/view/replicas.ts';
-import { WORDS } from '../../../src/languages/narration/cluster-texts.ts';
+import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
 import type { Claims } from './claims.ts';
 
 const SKIPPING_SPEED = 1000;
@@ -63,7 +63,7 @@ export const claims: Claims = (world, compare) => {
 			}
 		}
 		for (const strip of visitors.filter(({ state }) => state !== 'stopped')) {
-			const shown = /(\d+) of \d+ requests? failed/.exec(WORDS.en.visitors.status(strip).join(''))?.[1] ?? 0;
+			const shown = /(\d+) of \d+ requests? failed/.exec(CLUSTER_TEXTS.en.visitors.status(strip).join(''))?.[1] ?? 0;
 			compare('counts of failed visits', strip.site, Number(shown), failedVisits.get(strip.site) ?? 0);
 		}
 	};

@@ -1,4 +1,4 @@
-import { rolloutView, type LifeBar, type Rollout } from '../../../src/core/view/rollout.ts';
+import { rolloutView, type TaskBar, type Rollout } from '../../../src/core/view/rollout.ts';
 import type { World } from '../../../src/core/world/world.ts';
 import type { Claims, Compare } from './claims.ts';
 
@@ -73,7 +73,7 @@ export const claims: Claims = (world, compare) => {
 };
 
 /** A picture at rest says that nothing has changed since, so its right edge has to be true now, too. */
-function checkBar(world: World, compare: Compare, { to, isLive }: Rollout, bar: LifeBar): void {
+function checkBar(world: World, compare: Compare, { to, isLive }: Rollout, bar: TaskBar): void {
 	const machine = world.machines.find(({ hostname }) => hostname === bar.machine);
 	if (!machine) return;
 	const what = `${bar.name} ${bar.id}`;

@@ -2,7 +2,7 @@
 // The diagrams say the same as if it had watched it all. app/simulation/worker/history.long.test.ts does this through the worker, and reloads.
 import { EventFilter } from '../../../src/app/simulation/worker/event-filter.ts';
 import type { SeenEvent } from '../../../src/core/view/cluster.ts';
-import { revived } from '../../../src/core/view/revive.ts';
+import { reviveView } from '../../../src/core/view/revive.ts';
 import type { Claims } from './claims.ts';
 import { twinsOf } from './twins.ts';
 
@@ -11,7 +11,7 @@ const SKIP_MS = 15_000;
 export const claims: Claims = ({ sim, view }, compare) => {
 	const collapse = new EventFilter();
 	const events: SeenEvent[] = [];
-	const page = revived(structuredClone(view));
+	const page = reviveView(structuredClone(view));
 	sim.trace.listen((event) => events.push(event));
 	return () => {
 		if (view.now - page.now < SKIP_MS) return;
@@ -19,7 +19,7 @@ export const claims: Claims = ({ sim, view }, compare) => {
 		// The last event may have been a heartbeat.
 		page.now = view.now;
 		const watched = twinsOf(view, sim.now);
-		for (const [kind, other] of Object.entries({ skips: page, undos: revived(structuredClone(view)) })) {
+		for (const [kind, other] of Object.entries({ skips: page, undos: reviveView(structuredClone(view)) })) {
 			const shown = twinsOf(other, sim.now);
 			const at = watched.findIndex((line, i) => line !== shown[i]);
 			compare(kind, kind, [shown.length, shown[at]], [watched.length, watched[at]]);

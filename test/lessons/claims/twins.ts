@@ -1,24 +1,24 @@
-import { appTwin } from '../../../src/languages/narration/app-text.ts';
+import { appText } from '../../../src/languages/narration/app-text.ts';
 import { appView } from '../../../src/core/view/app.ts';
 import type { ClusterView } from '../../../src/core/view/cluster.ts';
-import { ingressTwin } from '../../../src/languages/narration/ingress-text.ts';
+import { ingressText } from '../../../src/languages/narration/ingress-text.ts';
 import { ingressView } from '../../../src/core/view/ingress.ts';
 import { raftView } from '../../../src/core/view/raft.ts';
 import { replicasView } from '../../../src/core/view/replicas.ts';
-import { rolloutTwin } from '../../../src/languages/narration/rollout-text.ts';
+import { rolloutText } from '../../../src/languages/narration/rollout-text.ts';
 import { rolloutView } from '../../../src/core/view/rollout.ts';
-import { raftTwin, replicasTwin } from '../../../src/languages/narration/text-alternative.ts';
+import { raftText, replicasText } from '../../../src/languages/narration/text-alternative.ts';
 
 const shapeOf = (): 'worker' => 'worker';
 
 /** What the diagrams say as text, a line for each sentence and row. */
 export function twinsOf(view: ClusterView, now: number): string[] {
 	const twins = {
-		replicas: replicasTwin(replicasView(view, shapeOf), 'en'),
-		raft: raftTwin(raftView(view, shapeOf), 'en'),
-		ingress: ingressTwin(ingressView(view, shapeOf), 'en'),
-		app: appTwin(appView(view), 'en'),
-		rollout: rolloutTwin(rolloutView(view, now), 'en')
+		replicas: replicasText(replicasView(view, shapeOf), 'en'),
+		raft: raftText(raftView(view, shapeOf), 'en'),
+		ingress: ingressText(ingressView(view, shapeOf), 'en'),
+		app: appText(appView(view), 'en'),
+		rollout: rolloutText(rolloutView(view, now), 'en')
 	};
 	return Object.entries(twins).flatMap(([name, { sentence, tables }]) =>
 		[sentence, ...tables.flatMap(({ rows }) => rows)].map((line) => `${name}: ${JSON.stringify(line)}`)

@@ -8,7 +8,7 @@ import { variantOf } from '../../../src/core/lesson/incident/variant.ts';
 import { checksOf, formatAction, solutionOf, type Lesson } from '../../../src/core/lesson/lesson-types.ts';
 import { parseLesson } from '../../../src/core/lesson/parse/parse.ts';
 import { replicasView } from '../../../src/core/view/replicas.ts';
-import { veiled } from '../../../src/core/view/veiled.ts';
+import { incidentView } from '../../../src/core/view/veiled.ts';
 
 const fence = (name: string, ...lines: string[]): string => ['```' + name, ...lines, '```\n'].join('\n');
 const SOURCE = [
@@ -134,7 +134,7 @@ describe('a learner who has arrived', () => {
 	test('sees neither errors nor why visitors fail', () => {
 		const drawn = (view = play.world.view): string => JSON.stringify(replicasView(view, () => 'worker'));
 		expect(drawn()).toMatch(/no suitable node.*"no task"|"no task".*no suitable node/);
-		expect(drawn(veiled(play.world.view))).not.toMatch(/no suitable node|"no task"/);
+		expect(drawn(incidentView(play.world.view))).not.toMatch(/no suitable node|"no task"/);
 	});
 
 	test('is only done when a test has passed, and a replay knows', () => {

@@ -7,7 +7,7 @@ import { LessonPlay } from '../../../src/cli/lessons/play.ts';
 import { singleQuoted } from '../../../src/core/formats/shell-quote.ts';
 import { lessonRecording } from '../../../src/core/lesson/run/lesson-recording.ts';
 import { commandsOf, solutionOf } from '../../../src/core/lesson/lesson-types.ts';
-import { ingressTwin } from '../../../src/languages/narration/ingress-text.ts';
+import { ingressText } from '../../../src/languages/narration/ingress-text.ts';
 import { ingressView } from '../../../src/core/view/ingress.ts';
 import { startMachines } from '../../core/world/started-machines.ts';
 import { LINKS, readFixture } from '../../promises/fixtures-9d972808.ts';
@@ -60,7 +60,7 @@ test("the firewall lesson doesn't give the open database away, and its votes sho
 	const play = new LessonPlay(lesson);
 	const ingress = (): string =>
 		JSON.stringify(
-			ingressTwin(
+			ingressText(
 				ingressView(play.world.view, () => 'manager'),
 				'en'
 			)

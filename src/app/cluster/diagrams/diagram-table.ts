@@ -4,7 +4,7 @@ import type { ClusterView } from '../../../core/view/cluster.ts';
 import type { ShapeOf } from '../../../core/view/machine-mark.ts';
 import { raftView } from '../../../core/view/raft.ts';
 import { replicasView } from '../../../core/view/replicas.ts';
-import { raftTwin, replicasTwin, type TextTwin } from '../../../languages/narration/text-alternative.ts';
+import { raftText, replicasText, type TextAlternative } from '../../../languages/narration/text-alternative.ts';
 import type { Language } from '../../../core/locale/languages.ts';
 import type { DrawingProps } from './diagram-props.ts';
 import Raft from './raft/Raft.svelte';
@@ -34,7 +34,7 @@ export interface Printable<View = unknown> {
 	view(cluster: ClusterView, shapeOf: ShapeOf): View;
 	/** Returns true if the view model has anything to draw. */
 	hasContent(view: View): boolean;
-	textAlternative(view: View, language: Language): TextTwin;
+	textAlternative(view: View, language: Language): TextAlternative;
 	Drawing: Component<DrawingProps<View>>;
 }
 
@@ -65,7 +65,7 @@ export const DIAGRAMS: Readonly<Record<DiagramName, DiagramRow>> = {
 			paper: asPrintable({
 				view: replicasView,
 				hasContent: ({ inSwarm }) => inSwarm,
-				textAlternative: replicasTwin,
+				textAlternative: replicasText,
 				Drawing: ReplicasDiagram
 			})
 		}
@@ -77,7 +77,7 @@ export const DIAGRAMS: Readonly<Record<DiagramName, DiagramRow>> = {
 			paper: asPrintable({
 				view: raftView,
 				hasContent: ({ managers }) => managers.length > 0,
-				textAlternative: raftTwin,
+				textAlternative: raftText,
 				Drawing: RaftDiagram
 			})
 		}

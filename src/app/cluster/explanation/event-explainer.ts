@@ -1,4 +1,4 @@
-import { chain, isStory } from '../../../core/view/cause-chain.ts';
+import { causeChain, isStory } from '../../../core/view/cause-chain.ts';
 import { explain, explainCause } from '../../../languages/narration/explain.ts';
 import type { SeenEvent } from '../../../core/view/cluster.ts';
 import { reasonsOf } from '../../../core/view/reasons.ts';
@@ -76,7 +76,7 @@ export class EventExplainer extends EventLog {
 	 * each event.
 	 */
 	chain(event: SeenEvent, language: Language): { event: SeenEvent; text: string }[] {
-		return chain(this.events, event.seq).flatMap((seq) => {
+		return causeChain(this.events, event.seq).flatMap((seq) => {
 			const link = this.find(seq);
 			return link ? [{ event: link, text: explain(this.attributed(this.narrowed(link, event)), language) }] : [];
 		});

@@ -1,7 +1,7 @@
 <!-- @component A toolbar button that shows the number of active faults, and opens a list of them. -->
 <script lang="ts">
-	import { brokenNow } from '../../../core/view/broken.ts';
-	import { WORDS } from '../../../languages/narration/cluster-texts.ts';
+	import { activeFaults } from '../../../core/view/broken.ts';
+	import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import Popover from '../../ui/widgets/Popover.svelte';
@@ -10,16 +10,16 @@
 
 	let { session }: { session: Session } = $props();
 	const settings = useSettings();
-	let t = $derived(WORDS[settings.language].breaking);
+	let t = $derived(CLUSTER_TEXTS[settings.language].breaking);
 	let open = $state(false);
 	let broken = $derived.by(() => {
 		void session.facts.version;
-		return brokenNow(session.facts.cluster);
+		return activeFaults(session.facts.cluster);
 	});
 	let count = $derived(broken.length);
 	/** Maximum length of the fault summary in the toolbar, in characters. A Chinese character counts as two. */
 	const MAX_SUMMARY_LENGTH = 40;
-	let words = $derived(WORDS[settings.language]);
+	let words = $derived(CLUSTER_TEXTS[settings.language]);
 	let what = $derived(broken.map(words.broken).join(words.comma));
 	let fits = $derived(what.replace(/\p{Script=Han}/gu, '..').length <= MAX_SUMMARY_LENGTH);
 </script>

@@ -1,16 +1,16 @@
 <!-- @component Lists the active faults, with buttons to repair them individually or all at once. -->
 <script lang="ts">
-	import { brokenNow } from '../../../core/view/broken.ts';
-	import { WORDS } from '../../../languages/narration/cluster-texts.ts';
+	import { activeFaults } from '../../../core/view/broken.ts';
+	import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 
 	let { session, onrepaired = () => {} }: { session: Session; onrepaired?: () => void } = $props();
 	const settings = useSettings();
-	let t = $derived(WORDS[settings.language].breaking);
+	let t = $derived(CLUSTER_TEXTS[settings.language].breaking);
 	let broken = $derived.by(() => {
 		void session.facts.version;
-		return brokenNow(session.facts.cluster);
+		return activeFaults(session.facts.cluster);
 	});
 	let error = $state('');
 
@@ -24,7 +24,7 @@
 <h2>{t.broken}</h2>
 <ul>
 	{#each broken as one (one.undo)}
-		{@const text = WORDS[settings.language].broken(one)}
+		{@const text = CLUSTER_TEXTS[settings.language].broken(one)}
 		<li>
 			<span>{text}</span>
 			<button class="button small" aria-label={t.repairThis(text)} onclick={() => void repair(one.undo)}

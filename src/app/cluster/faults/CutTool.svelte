@@ -2,7 +2,7 @@
 	@component An overlay that lets the user partition the network by dragging a line between the machines of a diagram.
 -->
 <script lang="ts">
-	import { WORDS } from '../../../languages/narration/cluster-texts.ts';
+	import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import { machinePositions, sidesOfLine, extendLine, type Line, type Point } from './sides.ts';
@@ -19,7 +19,7 @@
 
 	let { session, drawing, start, onclose }: Props = $props();
 	const settings = useSettings();
-	let t = $derived(WORDS[settings.language].breaking);
+	let t = $derived(CLUSTER_TEXTS[settings.language].breaking);
 	// svelte-ignore state_referenced_locally
 	const box = drawing.getBoundingClientRect();
 	// svelte-ignore state_referenced_locally

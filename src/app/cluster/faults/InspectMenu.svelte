@@ -3,7 +3,7 @@
 	footer previews the command.
 -->
 <script lang="ts">
-	import { WORDS } from '../../../languages/narration/cluster-texts.ts';
+	import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
 	import type { Snippet } from 'svelte';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { IconName } from '../../ui/icons/icons.ts';
@@ -51,7 +51,7 @@
 	}: Props = $props();
 	const uid = $props.id();
 	const app = useApp();
-	let t = $derived(WORDS[app.settings.language].breaking.look);
+	let t = $derived(CLUSTER_TEXTS[app.settings.language].breaking.look);
 	const isOffered = useOfferedTerminals();
 	let inspections = $derived(
 		session.machines.some(({ name }) => isOffered(name))

@@ -3,7 +3,7 @@
 	shows the equivalent `fault` command.
 -->
 <script lang="ts">
-	import { WORDS } from '../../../languages/narration/cluster-texts.ts';
+	import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
 	import { onMount } from 'svelte';
 	import { markOfMachine } from '../../../core/view/machine-mark.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
@@ -29,7 +29,7 @@
 	const app = useApp();
 	const { settings } = app;
 	let t = $derived(settings.t.fault);
-	let own = $derived(WORDS[settings.language].breaking);
+	let own = $derived(CLUSTER_TEXTS[settings.language].breaking);
 	let isOpen = true;
 	let error = $state('');
 	let isSplitting = $state(false);

@@ -1,6 +1,6 @@
 <!-- @component A dialog for choosing and confirming the two sides of a network partition. -->
 <script lang="ts">
-	import { WORDS } from '../../../languages/narration/cluster-texts.ts';
+	import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
 	import { markOfMachine } from '../../../core/view/machine-mark.ts';
 	import MachineGlyph from '../../ui/icons/MachineGlyph.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
@@ -19,7 +19,7 @@
 
 	let { session, side, isChosen = false, at, onclose }: Props = $props();
 	const settings = useSettings();
-	let t = $derived(WORDS[settings.language].breaking);
+	let t = $derived(CLUSTER_TEXTS[settings.language].breaking);
 	let dialog: HTMLDialogElement;
 	let splitButton: HTMLButtonElement;
 	let error = $state('');

@@ -5,7 +5,7 @@
 <script lang="ts">
 	import { shortId } from '../../../core/view/explain/names.ts';
 	import { replicasView, type TaskMark } from '../../../core/view/replicas.ts';
-	import { WORDS } from '../../../languages/narration/cluster-texts.ts';
+	import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import InspectMenu from './InspectMenu.svelte';
@@ -19,8 +19,8 @@
 	const settings = useSettings();
 	const isOffered = useOfferedTerminals();
 	let t = $derived(settings.t.fault);
-	let own = $derived(WORDS[settings.language].breaking);
-	let words = $derived(WORDS[settings.language].replicas);
+	let own = $derived(CLUSTER_TEXTS[settings.language].breaking);
+	let words = $derived(CLUSTER_TEXTS[settings.language].replicas);
 	// svelte-ignore state_referenced_locally
 	const id = mark.getAttribute('data-task');
 	/** The task's last known state, in case the managers delete the task while its menu is open. */

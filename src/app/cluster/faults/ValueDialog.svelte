@@ -3,7 +3,7 @@
 	command.
 -->
 <script lang="ts">
-	import { WORDS } from '../../../languages/narration/cluster-texts.ts';
+	import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import Segmented from '../../ui/widgets/Segmented.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
@@ -11,7 +11,7 @@
 
 	let { session, fault, onclose }: { session: Session; fault: ValueFault; onclose: () => void } = $props();
 	const settings = useSettings();
-	let t = $derived(WORDS[settings.language].breaking.value);
+	let t = $derived(CLUSTER_TEXTS[settings.language].breaking.value);
 	let dialog: HTMLDialogElement;
 	let field: HTMLInputElement;
 	// svelte-ignore state_referenced_locally
@@ -89,7 +89,7 @@
 		{#if error}<p class="error" role="alert">{error}</p>{/if}
 		<div class="buttons">
 			<button type="button" class="button" onclick={() => dialog.close()}
-				>{WORDS[settings.language].breaking.cancel}</button
+				>{CLUSTER_TEXTS[settings.language].breaking.cancel}</button
 			>
 			<button class="button primary">{t.cause}</button>
 		</div>

@@ -1,6 +1,6 @@
 <!-- @component Lists the chain of events that made a simulated request fail. Clicking an event seeks to its time. -->
 <script lang="ts">
-	import { chain } from '../../../core/view/cause-chain.ts';
+	import { causeChain } from '../../../core/view/cause-chain.ts';
 	import { explain } from '../../../languages/narration/explain.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import { formatClock } from '../../ui/widgets/clock.ts';
@@ -15,7 +15,7 @@
 	let title = $derived(settings.t.explanation.chainTitle);
 	// svelte-ignore state_referenced_locally
 	const [{ past }, seq] = [session.facts, Number(mark.getAttribute('data-seq'))];
-	const links = chain(past.events, seq)
+	const links = causeChain(past.events, seq)
 		.flatMap((link) => past.find(link) ?? [])
 		.filter((event) => event.type !== 'task.state' || !STEPS.includes(event.task.state));
 </script>

@@ -2,7 +2,7 @@
 <script lang="ts">
 	import { shortId } from '../../../core/view/explain/names.ts';
 	import { volumesOn } from '../../../core/view/volumes.ts';
-	import { WORDS } from '../../../languages/narration/cluster-texts.ts';
+	import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import InspectMenu from './InspectMenu.svelte';
 	import type { MenuProps } from './menu-props.ts';
@@ -10,7 +10,7 @@
 
 	let { session, mark, onclose }: Omit<MenuProps, 'machine' | 'canBreak'> = $props();
 	const settings = useSettings();
-	let words = $derived(WORDS[settings.language].volumes);
+	let words = $derived(CLUSTER_TEXTS[settings.language].volumes);
 	// svelte-ignore state_referenced_locally
 	const [, machine = '', name] = /^volume (\S+) (.*)$/s.exec(mark.getAttribute('data-mark') ?? '') ?? [];
 	let volume = $derived.by(() => {

@@ -1,4 +1,4 @@
-import { brokenOn, type Broken } from '../../../core/view/broken.ts';
+import { activeFaultsOn, type ActiveFault } from '../../../core/view/broken.ts';
 import type { ClusterView } from '../../../core/view/cluster.ts';
 import type { IconName } from '../../ui/icons/icons.ts';
 import { machineActions, type MachineAction } from './machine-actions.ts';
@@ -50,7 +50,7 @@ export function machineRows(
 		text: textOf(action.textKey)
 	}));
 	const repairs: MenuRow[] = actions.filter((action) => action.isRepair);
-	for (const broken of brokenOn(cluster, machine)) {
+	for (const broken of activeFaultsOn(cluster, machine)) {
 		const text = undoText(broken, t);
 		if (text !== undefined) repairs.push({ icon: 'check', text, fault: broken.undo });
 	}
@@ -71,7 +71,7 @@ export function machineRows(
 }
 
 /** Returns the label for repairing a fault, or undefined if `machineActions` already has an item for that repair. */
-function undoText(broken: Broken, t: BreakingTexts): string | undefined {
+function undoText(broken: ActiveFault, t: BreakingTexts): string | undefined {
 	if (broken.kind === 'port') return t.undo.port(broken.port);
 	return broken.kind === 'disk' || broken.kind === 'clock' ? t.undo[broken.kind] : undefined;
 }

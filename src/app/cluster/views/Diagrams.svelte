@@ -68,8 +68,9 @@
 	let drawn = $derived.by<DisplayedCluster | undefined>(() => {
 		const { cluster, version, beats } = session.facts;
 		if (session.machines.length === 0) return undefined;
-		if (session.isVeiled) return VIEWPOINTS.now && { cluster: VIEWPOINTS.now.veiled(cluster, viewer), version, beats };
-		return { cluster: (viewer && VIEWPOINTS.loaded?.believedBy(cluster, viewer)) || cluster, version, beats };
+		if (session.isVeiled)
+			return VIEWPOINTS.now && { cluster: VIEWPOINTS.now.incidentView(cluster, viewer), version, beats };
+		return { cluster: (viewer && VIEWPOINTS.loaded?.managerView(cluster, viewer)) || cluster, version, beats };
 	});
 
 	// Render the diagram one browser task after a new lesson step, because rendering both at once would delay keyboard

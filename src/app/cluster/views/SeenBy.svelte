@@ -4,7 +4,7 @@
 <script lang="ts">
 	import { markOfMachine } from '../../../core/view/machine-mark.ts';
 	import { raftView } from '../../../core/view/raft.ts';
-	import { WORDS } from '../../../languages/narration/cluster-texts.ts';
+	import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import MachineGlyph from '../../ui/icons/MachineGlyph.svelte';
 	import { viewerOf } from '../../simulation/session/viewpoint.ts';
@@ -13,11 +13,11 @@
 
 	let { session }: { session: Session } = $props();
 	const settings = useSettings();
-	let t = $derived(WORDS[settings.language].seenBy);
+	let t = $derived(CLUSTER_TEXTS[settings.language].seenBy);
 	let viewer = $derived(viewerOf(session.selection.seenBy, session.facts.cluster));
 	let rows = $derived.by(() => {
 		void session.facts.version;
-		const words = WORDS[settings.language].raft.belief;
+		const words = CLUSTER_TEXTS[settings.language].raft.belief;
 		const { beliefs } = raftView(session.facts.cluster, (machine) => session.shapeOf(machine));
 		return beliefs.map((belief) => ({
 			machine: belief.machine,

@@ -3,14 +3,14 @@
 	actual state.
 -->
 <script lang="ts">
-	import { WORDS } from '../../../languages/narration/cluster-texts.ts';
+	import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 
 	let { session, viewer }: { session: Session; viewer: string } = $props();
 	const settings = useSettings();
-	let t = $derived(WORDS[settings.language].seenBy);
+	let t = $derived(CLUSTER_TEXTS[settings.language].seenBy);
 	let isStopped = $derived.by(() => {
 		void session.facts.version;
 		return session.facts.cluster.rafts.get(viewer)?.role === 'stopped';

@@ -1,4 +1,4 @@
-export { believedBy } from '../../../core/view/believed.ts';
+export { managerView } from '../../../core/view/believed.ts';
 export { default as SeenBy } from './SeenBy.svelte';
-export { veiled } from '../../../core/view/veiled.ts';
+export { incidentView } from '../../../core/view/veiled.ts';
 export { default as ViewerNote } from './ViewerNote.svelte';

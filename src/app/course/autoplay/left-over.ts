@@ -3,7 +3,7 @@ import { isReadOnlyCommand } from '../../../core/lesson/script/read-only-command
 import type { LessonState, StepState } from '../../../core/lesson/run/runner.ts';
 import { lostGoals } from '../../../core/lesson/run/step-state.ts';
 import { isTurnTaken } from '../../../core/lesson/turn/turn.ts';
-import { brokenNow, type Broken } from '../../../core/view/broken.ts';
+import { activeFaults, type ActiveFault } from '../../../core/view/broken.ts';
 import type { ClusterView, CommandView } from '../../../core/view/cluster.ts';
 import { isRepair } from '../../../core/view/explain/fault-words.ts';
 import type { Timeline } from '../../simulation/session/timeline.ts';
@@ -102,7 +102,7 @@ function undoneGoals({ checks }: StepState, own: readonly Deed[], deeds: readonl
 }
 
 /** How the faults begin that cause each kind of trouble. */
-const CAUSES: Readonly<Record<Broken['kind'], RegExp>> = {
+const CAUSES: Readonly<Record<ActiveFault['kind'], RegExp>> = {
 	power: /^power off/,
 	daemon: /^(?:stop|kill)\b/,
 	paused: /^pause/,
@@ -119,7 +119,7 @@ const CAUSES: Readonly<Record<Broken['kind'], RegExp>> = {
 
 /** The step's own repairs, and those for what the learner has broken besides. */
 function repairsFor(lesson: Lesson, index: number, cluster: ClusterView, deeds: readonly Deed[]): string[] {
-	const broken = brokenNow(cluster);
+	const broken = activeFaults(cluster);
 	if (broken.length === 0) return [];
 	const faults = deeds.filter(({ command }) => !command);
 	const inStep = (at: number): Deed[] => faults.filter(({ step }) => step === at);

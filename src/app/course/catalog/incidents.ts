@@ -1,12 +1,12 @@
 import { variantOf } from '../../../core/lesson/incident/variant.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
-import type { IncidentWords } from '../../../languages/en/incident.ts';
+import type { IncidentTexts } from '../../../languages/en/incident.ts';
 import { byLanguage, type Language } from '../../../core/locale/languages.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 
 export const INCIDENT_WORDS = byLanguage(
 	(language) =>
-		new Lazy(() => import(`../../../languages/${language}/incident.ts`) as Promise<{ incident: IncidentWords }>)
+		new Lazy(() => import(`../../../languages/${language}/incident.ts`) as Promise<{ incident: IncidentTexts }>)
 );
 
 /** Short enough to tell somebody. */

@@ -1,6 +1,6 @@
-import type { PracticeWords } from '../../../languages/en/practice.ts';
+import type { PracticeTexts } from '../../../languages/en/practice.ts';
 import { byLanguage } from '../../../core/locale/languages.ts';
 
-const FILES = import.meta.glob<PracticeWords>('../../../languages/*/practice.ts', { eager: true, import: 'practice' });
+const FILES = import.meta.glob<PracticeTexts>('../../../languages/*/practice.ts', { eager: true, import: 'practice' });
 
 export const PRACTICE_WORDS = byLanguage((language) => FILES[`../../../languages/${language}/practice.ts`]!);

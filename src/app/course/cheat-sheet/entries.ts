@@ -1,4 +1,4 @@
-import type { SheetWords } from '../../../languages/en/cheat-sheet.ts';
+import type { SheetTexts } from '../../../languages/en/cheat-sheet.ts';
 import type { CheatSheet, SheetCommand, SheetFlag, SheetStep } from '../catalog/cheat-sheet.ts';
 import { writeRoute } from '../../page/routing/route.ts';
 
@@ -23,7 +23,7 @@ export const idOfTopic = (topic: string): string => `topic-${topic}`;
 export const linkTo = ({ lesson, step }: SheetStep): string => writeRoute({ page: 'lesson', lesson, step });
 
 /** What the search looks through. */
-export function entriesOf({ topics, keys }: CheatSheet, words: SheetWords): SheetEntry[] {
+export function entriesOf({ topics, keys }: CheatSheet, words: SheetTexts): SheetEntry[] {
 	const heading = (id: string, name: string, text: string): SheetEntry => ({
 		id,
 		name,

@@ -1,6 +1,6 @@
 import type { ErrorEntry } from '../../../core/lesson/errors/entry.ts';
 import { ErrorMatcher } from '../../../core/lesson/errors/matcher.ts';
-import type { ErrorWords } from '../../../languages/en/errors.ts';
+import type { ErrorTexts } from '../../../languages/en/errors.ts';
 import { byLanguage } from '../../../core/locale/languages.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 import { loadData } from '../catalog/site-index.ts';
@@ -8,7 +8,7 @@ import { errorsFile } from './addresses.ts';
 
 export interface ErrorData {
 	entries: ErrorEntry[];
-	words: ErrorWords;
+	words: ErrorTexts;
 }
 
 export const ERRORS = byLanguage(

@@ -1,11 +1,11 @@
 <!-- @component The commands behind a figure. What its controls have put into them is marked. -->
 <script lang="ts">
-	import type { FigureWords } from '../../../languages/en/figure.ts';
+	import type { FigureTexts } from '../../../languages/en/figure.ts';
 	import CodeWords from '../../ui/widgets/CodeWords.svelte';
 	import { commandLines } from './command-lines.ts';
 	import type { Player } from './player.svelte.ts';
 
-	let { player, words }: { player: Player; words: FigureWords } = $props();
+	let { player, words }: { player: Player; words: FigureTexts } = $props();
 	let lines = $derived(commandLines(player.figure, player, words));
 </script>
 

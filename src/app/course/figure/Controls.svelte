@@ -1,12 +1,12 @@
 <!-- @component A figure's switches, sliders and buttons, and the button that plays it. -->
 <script lang="ts">
-	import type { FigureWords } from '../../../languages/en/figure.ts';
+	import type { FigureTexts } from '../../../languages/en/figure.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import Segmented from '../../ui/widgets/Segmented.svelte';
 	import type { Player } from './player.svelte.ts';
 	import Slider from './Slider.svelte';
 
-	let { player, words }: { player: Player; words: FigureWords } = $props();
+	let { player, words }: { player: Player; words: FigureTexts } = $props();
 	const TOGGLES = {
 		still: { icon: 'play', word: 'play' },
 		playing: { icon: 'pause', word: 'pause' },

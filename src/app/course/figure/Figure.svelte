@@ -5,7 +5,7 @@ language, make a new one.
 <script lang="ts">
 	import { onMount } from 'svelte';
 	import type { Figure, Outcome } from '../../../core/lesson/figure/figure.ts';
-	import type { FigureWords } from '../../../languages/en/figure.ts';
+	import type { FigureTexts } from '../../../languages/en/figure.ts';
 	import type { Language } from '../../../core/locale/languages.ts';
 	import Commands from './Commands.svelte';
 	import Controls from './Controls.svelte';
@@ -21,7 +21,7 @@ language, make a new one.
 	interface Props {
 		figure: Figure;
 		language: Language;
-		words: FigureWords;
+		words: FigureTexts;
 		/** Without one, the browser works it out. */
 		still?: Still | undefined;
 		/** What other pages embed it by, if they can. */

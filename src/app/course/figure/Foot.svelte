@@ -1,7 +1,7 @@
 <!-- @component The ways out of a figure: into the sandbox, into another page, or into a file. -->
 <script lang="ts">
 	import { tick, type Snippet } from 'svelte';
-	import type { FigureWords } from '../../../languages/en/figure.ts';
+	import type { FigureTexts } from '../../../languages/en/figure.ts';
 	import { copyText } from '../../ui/dom/copy-text.ts';
 	import { firstClick } from '../../ui/dom/first-click.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
@@ -13,7 +13,7 @@
 
 	interface Props {
 		player: Player;
-		words: FigureWords;
+		words: FigureTexts;
 		name: string | undefined;
 		drawing: HTMLElement | undefined;
 		/** What's at the other end of the row. */

@@ -2,7 +2,7 @@
 <script lang="ts">
 	import type { ClusterView } from '../../../core/view/cluster.ts';
 	import { heartbeatLanes } from '../../../core/view/heartbeats.ts';
-	import { WORDS } from '../../../languages/narration/cluster-texts.ts';
+	import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
 	import type { Language } from '../../../core/locale/languages.ts';
 
 	interface Props {
@@ -17,7 +17,7 @@
 	const SECONDS = 40;
 	const ROW = 20;
 	const MARGIN = 14;
-	let words = $derived(WORDS[language].replicas.heartbeats);
+	let words = $derived(CLUSTER_TEXTS[language].replicas.heartbeats);
 	let lanes = $derived(heartbeatLanes(cluster, now));
 	let left = $derived(MARGIN + 10 + 7.3 * Math.max(0, ...lanes.map(({ machine }) => machine.length)));
 	/** There's room for "Down" behind the present. */
@@ -27,7 +27,7 @@
 			.map(({ machine, received, missed }) =>
 				words.lane(machine, Math.round((now - received.at(-1)!) / 1000), missed.length)
 			)
-			.join(WORDS[language].space)
+			.join(CLUSTER_TEXTS[language].space)
 	);
 	let height = $derived((lanes.length + 1) * ROW + 6);
 	const xOf = (t: number): number => Math.round(right - ((now - t) / 1000 / SECONDS) * (right - left));

@@ -1,12 +1,12 @@
 <!-- @component A figure's goal, and its result beside the previous one. While it plays, the clock takes the result's place. -->
 <script lang="ts">
-	import type { FigureWords } from '../../../languages/en/figure.ts';
+	import type { FigureTexts } from '../../../languages/en/figure.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import Coded from '../../ui/widgets/Coded.svelte';
 	import { describe } from './choices.ts';
 	import type { Player } from './player.svelte.ts';
 
-	let { player, words }: { player: Player; words: FigureWords } = $props();
+	let { player, words }: { player: Player; words: FigureTexts } = $props();
 	let { figure, result, previous, run } = $derived(player);
 	let isShown = $derived(player.isAtEnd && result !== undefined);
 	let isReached = $derived((isShown || !player.isTouched) && result?.isReached === true);

@@ -1,11 +1,11 @@
 <!-- @component A figure's diagram as text, with what its commands have printed. It opens without scripts, too. -->
 <script lang="ts">
-	import type { FigureWords } from '../../../languages/en/figure.ts';
+	import type { FigureTexts } from '../../../languages/en/figure.ts';
 	import { STILL_WIDTHS } from '../../cluster/diagrams/frame/still.ts';
 	import type { Player } from './player.svelte.ts';
 	import RunPicture from './RunPicture.svelte';
 
-	let { player, words, still }: { player: Player; words: FigureWords; still: string | undefined } = $props();
+	let { player, words, still }: { player: Player; words: FigureTexts; still: string | undefined } = $props();
 	let open = $state(false);
 	// Text shouldn't change while it's being read, unless the reader has asked for that.
 	let run = $derived(still === undefined || player.isTouched || player.isAtEnd ? player.run : undefined);

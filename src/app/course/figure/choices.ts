@@ -1,5 +1,5 @@
 import type { Figure, Outcome, Setting } from '../../../core/lesson/figure/figure.ts';
-import type { FigureWords } from '../../../languages/en/figure.ts';
+import type { FigureTexts } from '../../../languages/en/figure.ts';
 
 /** What the reader has done with the controls. */
 export interface Choices {
@@ -15,7 +15,7 @@ export const isSame = (one: Choices, other: Choices): boolean =>
 	Object.entries(one.setting).every(([name, at]) => other.setting[name] === at);
 
 /** Such as "Health check: off, Cut the power". */
-export function describe({ controls }: Figure, { setting, presses }: Choices, words: FigureWords): string {
+export function describe({ controls }: Figure, { setting, presses }: Choices, words: FigureTexts): string {
 	return words.list(
 		controls.flatMap((control) => {
 			if (control.kind !== 'button')

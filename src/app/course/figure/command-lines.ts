@@ -1,6 +1,6 @@
 import type { Figure } from '../../../core/lesson/figure/figure.ts';
 import { valueControls, shownLines, type Piece } from '../../../core/lesson/figure/settings.ts';
-import type { FigureWords } from '../../../languages/en/figure.ts';
+import type { FigureTexts } from '../../../languages/en/figure.ts';
 import type { Choices } from './choices.ts';
 import { eventInWords } from './event-words.ts';
 
@@ -15,7 +15,7 @@ interface CommandLine {
 }
 
 /** What a figure shows of its script: the part of the setup that controls change, what's played, and the last button's lines. */
-export function commandLines(figure: Figure, { setting, presses }: Choices, words: FigureWords): CommandLine[] {
+export function commandLines(figure: Figure, { setting, presses }: Choices, words: FigureTexts): CommandLine[] {
 	const dials = valueControls(figure).map(({ name }) => name);
 	const hasDial = (line: string): boolean =>
 		[...line.matchAll(/\{\{ *(\w+) *\}\}/g)].some(([, name]) => dials.includes(name!));
@@ -29,7 +29,7 @@ export function commandLines(figure: Figure, { setting, presses }: Choices, word
 	return shownLines(joined(texts.join('\n')), figure, setting).map((pieces) => lineOf(pieces, words));
 }
 
-function lineOf(pieces: Piece[], words: FigureWords): CommandLine {
+function lineOf(pieces: Piece[], words: FigureTexts): CommandLine {
 	const whole = pieces.map(({ text }) => text).join('');
 	const event = eventInWords(whole, words);
 	if (event)
@@ -53,7 +53,7 @@ function lineOf(pieces: Piece[], words: FigureWords): CommandLine {
 }
 
 /** Placeholders are written as in a manual. Go templates stay. */
-const readable = (text: string, words: FigureWords): string =>
+const readable = (text: string, words: FigureTexts): string =>
 	text
 		.replace(/\{\{node ([\w.-]+)\}\}/g, (_, service: string) => `<${words.nodeOf(service)}>`)
 		.replace(/\{\{(\w+-token|unlock-key|(?:node-address|task|container) [\w.-]+)\}\}/g, '<$1>');

@@ -1,8 +1,8 @@
 import { machinesOf } from '../../../core/view/explain/fault-words.ts';
-import type { FigureWords } from '../../../languages/en/figure.ts';
+import type { FigureTexts } from '../../../languages/en/figure.ts';
 
 /** Describes a line of a script that isn't a command: `# fault power off wrk2` becomes "wrk2 loses power." */
-export function eventInWords(line: string, words: FigureWords): string | undefined {
+export function eventInWords(line: string, words: FigureTexts): string | undefined {
 	const [, text] = /^# (?:fault +)?(.*)/.exec(line.trim()) ?? [];
 	const [verb = '', ...rest] = text?.match(/\{\{.*?\}\}|\||[^\s|]+/g) ?? [];
 	const named = rest.map((word) =>

@@ -1,7 +1,7 @@
-import type { ExperimentWords } from '../../../languages/en/experiment.ts';
+import type { ExperimentTexts } from '../../../languages/en/experiment.ts';
 import { byLanguage } from '../../../core/locale/languages.ts';
 
-const FILES = import.meta.glob<ExperimentWords>('../../../languages/*/experiment.ts', {
+const FILES = import.meta.glob<ExperimentTexts>('../../../languages/*/experiment.ts', {
 	eager: true,
 	import: 'experiment'
 });

@@ -1,7 +1,7 @@
-import type { StepFileWords } from '../../../languages/en/step-files.ts';
+import type { StepFileTexts } from '../../../languages/en/step-files.ts';
 import { byLanguage } from '../../../core/locale/languages.ts';
 
-const FILES = import.meta.glob<StepFileWords>('../../../languages/*/step-files.ts', {
+const FILES = import.meta.glob<StepFileTexts>('../../../languages/*/step-files.ts', {
 	eager: true,
 	import: 'stepFiles'
 });

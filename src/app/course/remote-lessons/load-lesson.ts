@@ -2,8 +2,14 @@ import type { Glossary } from '../../../core/lesson/course/glossary.ts';
 import { LessonError } from '../../../core/lesson/lesson-error.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
 import { EncodingError, fileText } from '../../../core/formats/file-text.ts';
-import type { ElsewhereTexts } from '../../../languages/en/elsewhere.ts';
-import { ABOUT, SOURCE_LANGUAGE, byLanguage, LANGUAGES, type Language } from '../../../core/locale/languages.ts';
+import type { RemoteLessonTexts } from '../../../languages/en/elsewhere.ts';
+import {
+	LANGUAGE_INFO,
+	SOURCE_LANGUAGE,
+	byLanguage,
+	LANGUAGES,
+	type Language
+} from '../../../core/locale/languages.ts';
 import { translationUrl } from '../../page/routing/remote-lesson.ts';
 import { showConfirmDialog } from '../../ui/widgets/confirm-dialog.ts';
 import { saveValue, loadValue } from '../../work/storage/storage.ts';
@@ -13,11 +19,11 @@ import { parseFrom } from './parse-from.ts';
 import { withPictures } from './pictures.ts';
 import { withFilesFrom } from './start-files.ts';
 
-const TEXTS = import.meta.glob<ElsewhereTexts>('../../../languages/*/elsewhere.ts', {
+const TEXTS = import.meta.glob<RemoteLessonTexts>('../../../languages/*/elsewhere.ts', {
 	eager: true,
 	import: 'elsewhere'
 });
-const wordsIn = (language: Language): ElsewhereTexts => TEXTS[`../../../languages/${language}/elsewhere.ts`]!;
+const wordsIn = (language: Language): RemoteLessonTexts => TEXTS[`../../../languages/${language}/elsewhere.ts`]!;
 
 /** Lessons are a hundred times smaller. */
 const LARGEST_BYTES = 2_000_000;
@@ -93,7 +99,7 @@ async function load(lesson: string, language: Language): Promise<Lesson> {
 async function beside(
 	name: string,
 	lesson: string,
-	t: ElsewhereTexts
+	t: RemoteLessonTexts
 ): Promise<{ text: string; file: string } | undefined> {
 	const { href, origin } = new URL(name, lesson);
 	const answer = await fetchElsewhere(href, origin).catch(() => undefined);
@@ -109,7 +115,7 @@ async function beside(
 }
 
 /** Loads a file. If its site redirects to another one, the learner is asked before that's contacted, and told which one it is. */
-async function request(address: string, lesson: string, t: ElsewhereTexts): Promise<Answer> {
+async function request(address: string, lesson: string, t: RemoteLessonTexts): Promise<Answer> {
 	const { host, origin, protocol } = new URL(address);
 	const unreachable = (): never => {
 		throw new FromError(t.unreachable(host));
@@ -137,7 +143,7 @@ const agreed = (): string[] => loadValue('from', isAddresses) ?? [];
 let asked = Promise.resolve(false);
 
 /** Asks once for each of them. */
-function isAgreed(what: string, title: string, text: string, t: ElsewhereTexts): Promise<boolean> {
+function isAgreed(what: string, title: string, text: string, t: RemoteLessonTexts): Promise<boolean> {
 	return (asked = asked.then(async () => {
 		if (agreed().includes(what)) return true;
 		const isWanted = await showConfirmDialog({ title, text, yes: t.open, no: t.cancel });
@@ -160,7 +166,7 @@ function linkTo(address: string): string {
 function languageOf(text: string): Language {
 	const title = /^title:(.*)/m.exec(text)?.[1] ?? '';
 	const script = SCRIPTS.find((one) => one.test(title));
-	return LANGUAGES.find((one) => script?.test(ABOUT[one].name)) ?? SOURCE_LANGUAGE;
+	return LANGUAGES.find((one) => script?.test(LANGUAGE_INFO[one].name)) ?? SOURCE_LANGUAGE;
 }
 
 /** The words that this site's own lessons explain. */

@@ -1,4 +1,4 @@
-import type { DrillPageWords } from '../../../languages/en/drill-page.ts';
+import type { DrillPageTexts } from '../../../languages/en/drill-page.ts';
 import { byLanguage, type Language } from '../../../core/locale/languages.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 import type { Route } from '../../page/routing/route.ts';
@@ -15,7 +15,7 @@ export interface OtherPage {
 
 const DRILL_WORDS = byLanguage(
 	(language) =>
-		new Lazy(() => import(`../../../languages/${language}/drill-page.ts`) as Promise<{ drillPage: DrillPageWords }>)
+		new Lazy(() => import(`../../../languages/${language}/drill-page.ts`) as Promise<{ drillPage: DrillPageTexts }>)
 );
 
 export async function otherPages(language: Language): Promise<OtherPage[]> {

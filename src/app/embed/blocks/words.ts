@@ -1,6 +1,6 @@
-import type { PanelMessages } from '../../../languages/en/panel.ts';
+import type { PanelTexts } from '../../../languages/en/panel.ts';
 import { byLanguage } from '../../../core/locale/languages.ts';
 
-const FILES = import.meta.glob<PanelMessages>('../../../languages/*/panel.ts', { eager: true, import: 'panel' });
+const FILES = import.meta.glob<PanelTexts>('../../../languages/*/panel.ts', { eager: true, import: 'panel' });
 
 export const PANEL_WORDS = byLanguage((language) => FILES[`../../../languages/${language}/panel.ts`]!);

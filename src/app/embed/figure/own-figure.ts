@@ -1,6 +1,6 @@
 import { mount } from 'svelte';
 import type { Outcome } from '../../../core/lesson/figure/figure.ts';
-import type { FigureFrameWords } from '../../../languages/en/figure-frame.ts';
+import type { FigureFrameTexts } from '../../../languages/en/figure-frame.ts';
 import type { Language } from '../../../core/locale/languages.ts';
 import { FIGURE_WORDS } from '../../course/figure/parts.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
@@ -11,7 +11,7 @@ import { readOwn, refusalOf, type Refusal } from './read-own.ts';
 
 const language = document.documentElement.lang as Language;
 const WORDS = new Lazy(
-	() => import(`../../../languages/${language}/figure-frame.ts`) as Promise<{ figureFrame: FigureFrameWords }>
+	() => import(`../../../languages/${language}/figure-frame.ts`) as Promise<{ figureFrame: FigureFrameTexts }>
 );
 
 /**

@@ -1,7 +1,7 @@
 import type { Figure } from '../../../core/lesson/figure/figure.ts';
 import { parseFigure } from '../../../core/lesson/figure/standalone-figure.ts';
 import { LessonError, nearestWord } from '../../../core/lesson/lesson-error.ts';
-import type { FigureFrameWords } from '../../../languages/en/figure-frame.ts';
+import type { FigureFrameTexts } from '../../../languages/en/figure-frame.ts';
 
 interface Own {
 	figure: Figure;
@@ -18,7 +18,7 @@ export interface Refusal {
  * Reads a blogger's figure from the address of its frame (loader/figure.ts). If that has a name instead, the site doesn't know it.
  * @param known the names of the site's figures
  */
-export function readOwn(address: URL, known: readonly string[], t: FigureFrameWords): Own | Refusal {
+export function readOwn(address: URL, known: readonly string[], t: FigureFrameTexts): Own | Refusal {
 	const name = address.searchParams.get('figure')?.trim();
 	const text = new URLSearchParams(address.hash.slice(1)).get('text') ?? '';
 	// Authors count from the first line that they've written.
@@ -30,7 +30,7 @@ export function readOwn(address: URL, known: readonly string[], t: FigureFrameWo
 	};
 }
 
-function parsed(text: string, t: FigureFrameWords): Own | Refusal {
+function parsed(text: string, t: FigureFrameTexts): Own | Refusal {
 	const found: LessonError[] = [];
 	try {
 		const figure = parseFigure(text, 'swarm-lab', found);
@@ -45,7 +45,7 @@ function parsed(text: string, t: FigureFrameWords): Own | Refusal {
 export function refusalOf(
 	found: readonly { line: number; problem: string }[],
 	text: string,
-	t: FigureFrameWords
+	t: FigureFrameTexts
 ): Refusal {
 	const lines = text.split('\n');
 	const problems = found

@@ -7,7 +7,7 @@
 	import { markOfMachine } from '../../../core/view/machine-mark.ts';
 	import { homepage } from '../../../../package.json';
 	import { SWARMLAB_VERSION } from '../../../core/world/recording-version.ts';
-	import { ABOUT, LANGUAGES } from '../../../core/locale/languages.ts';
+	import { LANGUAGE_INFO, LANGUAGES } from '../../../core/locale/languages.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useApp } from '../state/app-state.svelte.ts';
 	import OwnValues from '../../work/share/OwnValues.svelte';
@@ -27,7 +27,7 @@
 	const { settings, workspace, router, walk, sandboxes } = app;
 	let t = $derived(settings.t.top);
 	let page = $derived(router.route.page);
-	let languages = $derived(LANGUAGES.map((value) => ({ value, text: ABOUT[value].short, lang: value })));
+	let languages = $derived(LANGUAGES.map((value) => ({ value, text: LANGUAGE_INFO[value].short, lang: value })));
 	let themes = $derived((['system', 'light', 'dark'] as const).map((value) => ({ value, text: t.theme[value] })));
 	let chip = $derived.by(() => {
 		const { session } = app;

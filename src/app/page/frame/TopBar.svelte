@@ -1,6 +1,6 @@
 <!-- @component The top bar: logo, page title, search, share, language and the main menu. -->
 <script lang="ts">
-	import { ABOUT, LANGUAGES } from '../../../core/locale/languages.ts';
+	import { LANGUAGE_INFO, LANGUAGES } from '../../../core/locale/languages.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import Logo from '../../ui/icons/Logo.svelte';
 	import { openSearch } from '../../course/search/open-search.ts';
@@ -78,7 +78,7 @@
 			<!-- Keyed by index, so that the button keeps the focus when the language changes. -->
 			{#each others as language, i (i)}
 				<button class="button ghost" lang={language} title={t.language} onclick={() => void app.setLanguage(language)}
-					>{ABOUT[language].name}</button
+					>{LANGUAGE_INFO[language].name}</button
 				>
 			{/each}
 		{/if}

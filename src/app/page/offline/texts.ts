@@ -1,6 +1,6 @@
-import type { OfflineWords } from '../../../languages/en/offline.ts';
+import type { OfflineTexts } from '../../../languages/en/offline.ts';
 import { byLanguage } from '../../../core/locale/languages.ts';
 
-const FILES = import.meta.glob<OfflineWords>('../../../languages/*/offline.ts', { eager: true, import: 'offline' });
+const FILES = import.meta.glob<OfflineTexts>('../../../languages/*/offline.ts', { eager: true, import: 'offline' });
 
 export const OFFLINE_TEXTS = byLanguage((language) => FILES[`../../../languages/${language}/offline.ts`]!);

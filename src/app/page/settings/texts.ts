@@ -1,4 +1,4 @@
-import { WORDS } from '../../../languages/narration/cluster-texts.ts';
+import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
 import type * as Cluster from '../../../languages/en/cluster.ts';
 import * as source from '../../../languages/en/page.ts';
 import { byLanguage, SOURCE_LANGUAGE, type Language } from '../../../core/locale/languages.ts';
@@ -16,7 +16,7 @@ export const LAZY_CLUSTER_TEXTS = byLanguage(
 	(language) =>
 		new Lazy(async () => {
 			const { cluster } = (await import(`../../../languages/${language}/cluster.ts`)) as typeof Cluster;
-			return (WORDS[language] = cluster);
+			return (CLUSTER_TEXTS[language] = cluster);
 		})
 );
 

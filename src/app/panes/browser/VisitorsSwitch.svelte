@@ -2,7 +2,7 @@
 <script lang="ts">
 	import { quoteArguments } from '../../../core/formats/shell-quote.ts';
 	import { visitCounts } from '../../../core/view/fold/visitors.ts';
-	import { WORDS } from '../../../languages/narration/cluster-texts.ts';
+	import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
 	import { visitorsSecond } from '../../../core/view/visitors-second.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { LAZY_CLUSTER_TEXTS } from '../../page/settings/texts.ts';
@@ -43,7 +43,8 @@
 </script>
 
 <span class="visitors">
-	{#if counts && LAZY_CLUSTER_TEXTS[settings.language].now}<span>{WORDS[settings.language].visitors.count(counts)}</span
+	{#if counts && LAZY_CLUSTER_TEXTS[settings.language].now}<span
+			>{CLUSTER_TEXTS[settings.language].visitors.count(counts)}</span
 		>{/if}
 	<button class="button small" onclick={toggle}>{coming.length > 0 ? t.stop : t.send}</button>
 </span>

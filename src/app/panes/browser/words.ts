@@ -1,6 +1,6 @@
-import type { WebWords } from '../../../languages/en/web.ts';
+import type { WebTexts } from '../../../languages/en/web.ts';
 import { byLanguage } from '../../../core/locale/languages.ts';
 
-const FILES = import.meta.glob<WebWords>('../../../languages/*/web.ts', { eager: true, import: 'web' });
+const FILES = import.meta.glob<WebTexts>('../../../languages/*/web.ts', { eager: true, import: 'web' });
 
 export const WEB_WORDS = byLanguage((language) => FILES[`../../../languages/${language}/web.ts`]!);

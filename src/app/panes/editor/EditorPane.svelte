@@ -1,6 +1,6 @@
 <!-- @component The editor for the machines' files. It fills its place. -->
 <script lang="ts">
-	import type { EditorWords } from '../../../languages/en/editor.ts';
+	import type { EditorTexts } from '../../../languages/en/editor.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import Editor from './Editor.svelte';
@@ -15,7 +15,7 @@
 	let { session, isAlone = false }: Props = $props();
 	const settings = useSettings();
 	/** Those of the language before stay until the new ones are there. */
-	let last: EditorWords | undefined;
+	let last: EditorTexts | undefined;
 	let words = $derived.by(() => (last = EDITOR_WORDS[settings.language].now?.editor ?? last));
 	provideWords(() => words!);
 </script>

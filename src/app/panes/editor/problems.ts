@@ -1,5 +1,5 @@
 import type { Finding } from '../../../core/docker/compose/check.ts';
-import type { EditorWords } from '../../../languages/en/editor.ts';
+import type { EditorTexts } from '../../../languages/en/editor.ts';
 import type { OddCharacter } from './odd-characters.ts';
 
 /** What the editor says about a line. */
@@ -23,7 +23,7 @@ export function problemsOf(
 	odd: readonly OddCharacter[],
 	findings: readonly Finding[],
 	machine: string,
-	t: EditorWords
+	t: EditorTexts
 ): Problem[] {
 	const causes = [...new Set(odd.map(({ cause }) => cause))].map((cause): Problem => {
 		const all = odd.filter((one) => one.cause === cause);
@@ -39,7 +39,7 @@ export function problemsOf(
 	];
 }
 
-function problemOf(finding: Finding, machine: string, t: EditorWords): Problem {
+function problemOf(finding: Finding, machine: string, t: EditorTexts): Problem {
 	const { line } = finding;
 	if (finding.kind === 'unset') return { line, level: 'note', docker: '', text: t.unset(finding.variable, machine) };
 	if (finding.kind === 'misread') {

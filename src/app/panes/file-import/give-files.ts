@@ -1,5 +1,5 @@
 import { fullPath } from '../../../core/world/file-inputs.ts';
-import type { GivenFilesWords } from '../../../languages/en/page/given-files.ts';
+import type { FileImportTexts } from '../../../languages/en/page/given-files.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import { stackCommand, stackFiles } from './stack-command.ts';
 import type { Given } from './pick-files.ts';
@@ -25,7 +25,7 @@ export async function giveFiles(
 	session: Session,
 	machine: string,
 	files: Given,
-	t: GivenFilesWords
+	t: FileImportTexts
 ): Promise<Notice | undefined> {
 	const fail = (text: string): Notice => ({ tone: 'bad', title: t.notAdded(machine), text });
 	const given = await readGiven(files, t);

@@ -1,5 +1,5 @@
 import { NotTextError, textIn } from '../../../common/text-in.ts';
-import type { GivenFilesWords } from '../../../languages/en/page/given-files.ts';
+import type { FileImportTexts } from '../../../languages/en/page/given-files.ts';
 import { filesOf } from '../../ui/dom/folders.ts';
 import type { Given } from './pick-files.ts';
 
@@ -21,7 +21,7 @@ export interface GivenFile {
  */
 export async function readGiven(
 	given: Given,
-	t: GivenFilesWords
+	t: FileImportTexts
 ): Promise<{ files: GivenFile[]; leftOut: string[] } | { problem: string }> {
 	const files: GivenFile[] = [];
 	const leftOut = new Set<string>();
@@ -52,7 +52,7 @@ export async function readGiven(
 	return { files, leftOut: [...leftOut].sort() };
 }
 
-async function textOf(file: File, t: GivenFilesWords): Promise<string | { problem: string }> {
+async function textOf(file: File, t: FileImportTexts): Promise<string | { problem: string }> {
 	if (file.size > MOST_BYTES) return { problem: t.large(file.name) };
 	try {
 		return textIn(new Uint8Array(await file.arrayBuffer()), t.encodings);

@@ -1,6 +1,6 @@
-import type { HangWords } from '../../../languages/en/hang.ts';
+import type { HangTexts } from '../../../languages/en/hang.ts';
 import { byLanguage } from '../../../core/locale/languages.ts';
 
-const FILES = import.meta.glob<HangWords>('../../../languages/*/hang.ts', { eager: true, import: 'hang' });
+const FILES = import.meta.glob<HangTexts>('../../../languages/*/hang.ts', { eager: true, import: 'hang' });
 
 export const HANG_WORDS = byLanguage((language) => FILES[`../../../languages/${language}/hang.ts`]!);

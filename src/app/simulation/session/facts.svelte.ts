@@ -1,7 +1,7 @@
 import type { LessonState } from '../../../core/lesson/run/runner.ts';
 import { isNoise } from '../../../core/sim/trace.ts';
 import { ClusterView, type SeenEvent } from '../../../core/view/cluster.ts';
-import { revived } from '../../../core/view/revive.ts';
+import { reviveView } from '../../../core/view/revive.ts';
 import { RedrawThrottle } from '../../ui/dom/redraw-throttle.ts';
 import type { PastState } from '../worker/protocol.ts';
 import { EventLog } from './event-log.ts';
@@ -123,7 +123,7 @@ export class Facts {
 	/** Makes a past state the present, and discards all later events. */
 	adopt({ t, seq = Infinity, view, lesson }: PastState): void {
 		this.past = new EventLog(this.past.events.filter((event) => event.t <= t && event.seq <= seq));
-		this.present = { cluster: revived(view!), timeline: timelineAt(this.past.events, t) };
+		this.present = { cluster: reviveView(view!), timeline: timelineAt(this.past.events, t) };
 		this.presentLesson = lesson;
 	}
 

@@ -1,5 +1,5 @@
 import { isNoise } from '../../../core/sim/trace.ts';
-import { revived } from '../../../core/view/revive.ts';
+import { reviveView } from '../../../core/view/revive.ts';
 import type { ClusterView, SeenEvent } from '../../../core/view/cluster.ts';
 import type { Input, Recording } from '../../../core/world/recording.ts';
 import { headlineAt } from './headline.ts';
@@ -127,7 +127,7 @@ export class TimeMachine {
 		session.facts.lookAt({
 			t: past.t,
 			seq: headline?.seq ?? 0,
-			cluster: past.view ? revived(past.view) : before,
+			cluster: past.view ? reviveView(past.view) : before,
 			timeline: moment && past.events ? moment.timeline : timelineAt(events, past.t),
 			lesson: past.lesson
 		});
@@ -321,7 +321,7 @@ export class TimeMachine {
 		const past = isPresent
 			? await this.source.call('look', { at, machines: [] })
 			: await this.source.call('beside', recordingBefore(branch.recording, branch.stopsAt ?? Infinity), at);
-		return { t: past.t, cluster: revived(past.view!) };
+		return { t: past.t, cluster: reviveView(past.view!) };
 	}
 
 	/** Resumes the simulation, which was paused for comparing branches. */

@@ -1,5 +1,5 @@
 import type { Finding } from '../../../core/docker/compose/check.ts';
-import type { Drilled } from '../../../core/drill/command.ts';
+import type { DrillResult } from '../../../core/drill/command.ts';
 import { MILESTONES } from '../../../core/lesson/incident/incident.ts';
 import type { FixReport } from '../../../core/lesson/incident/test-fix.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
@@ -210,7 +210,7 @@ export class Driver {
 	}
 
 	/** Returns the result of the last finished `swarmlab drill` command. */
-	async lastDrill(): Promise<Drilled | undefined> {
+	async lastDrill(): Promise<DrillResult | undefined> {
 		const { lastDrill } = await withRetry(() => import('../../../core/drill/command.ts'));
 		return lastDrill(this.pacer.requireWorld().sim);
 	}

@@ -1,4 +1,4 @@
-import { hangOf } from '../../../core/view/hangs.ts';
+import { diagnoseHang } from '../../../core/view/hangs.ts';
 import type { WorldApi } from './world-api.ts';
 
 /**
@@ -25,7 +25,7 @@ export function hasFinishingCommand(world: WorldApi, isAwaited: boolean): boolea
 		const age = sim.now - command.at;
 		const named = explicitWaitMs(command.line);
 		const isRead = !isAwaited && world.terminal(command.machine).isRead();
-		const hang = hangOf(view, command, sim.now, isRead);
+		const hang = diagnoseHang(view, command, sim.now, isRead);
 		const hasTimeout = /\btimeout +\d/.test(command.line);
 		const mayEnd = hasTimeout || (hang ? hang.kind === 'slow' || hang.kind === 'leader' : !isRead);
 		const isInTime = age < named + MAX_RUNTIME_MS;

@@ -3,7 +3,7 @@ import { lastSizeMark } from '../../../core/shell/terminal/size-mark.ts';
 import { isNoise } from '../../../core/sim/trace.ts';
 import { isAside, type JourneyReport } from '../../../core/trace-events.ts';
 import { ClusterView, type SeenEvent } from '../../../core/view/cluster.ts';
-import { revived } from '../../../core/view/revive.ts';
+import { reviveView } from '../../../core/view/revive.ts';
 
 /**
  * The minimum number of events between snapshots, both in total and per task. Copying a large cluster costs more than
@@ -182,7 +182,7 @@ export class History {
 const isOneOff = (event: SeenEvent): boolean =>
 	event.type === 'life' && !['heartbeat', 'check', 'next check'].includes(event.what);
 
-const copyOf = (view: ClusterView): ClusterView => revived(structuredClone(view));
+const copyOf = (view: ClusterView): ClusterView => reviveView(structuredClone(view));
 
 /** Returns true if the alternate screen is active after a chunk of output. */
 function endsInAltScreen({ text, isAltScreen }: Chunk): boolean {

@@ -1,7 +1,7 @@
 import type { LessonState } from '../../../core/lesson/run/runner.ts';
 import type { TaskSummary } from '../../../core/trace-events.ts';
 import type { ClusterView, SeenEvent } from '../../../core/view/cluster.ts';
-import { hangOf, troubleOf, type Hang } from '../../../core/view/hangs.ts';
+import { diagnoseHang, diagnoseService, type Hang } from '../../../core/view/hangs.ts';
 import { majorityIn, sidesOf } from '../../../core/view/sides.ts';
 import type { WorldApi } from './world-api.ts';
 
@@ -30,7 +30,7 @@ export function waitsIn(
 	for (const command of view.commands) {
 		if (command.code !== undefined || sim.now - command.at < SKIPPABLE_AFTER_MS) continue;
 		const isRead = world.terminal(command.machine).isRead();
-		const hang = hangOf(view, command, sim.now, isRead);
+		const hang = diagnoseHang(view, command, sim.now, isRead);
 		if (hang) waits.hangs[command.machine] = hang;
 		// A command that waits for a leader also finishes on its own, because Docker times out.
 		waits.isUnderWay ||= hang ? hang.kind === 'leader' || hang.kind === 'slow' : !isRead;
@@ -72,7 +72,7 @@ function isSettling({ view, sim }: Pick<WorldApi, 'view' | 'sim'>): boolean {
 	return [...store.services.values()].some((service) => {
 		const isUpdating = ['updating', 'rollback_started'].includes(service.updateState);
 		if (!isUpdating && !starting.has(service.id) && !hasNewImage) return false;
-		const problem = troubleOf(view, service)?.kind;
+		const problem = diagnoseService(view, service)?.kind;
 		// An update makes progress when tasks fail, but waits forever for a task that can't be scheduled.
 		if (isUpdating) return problem !== 'placement';
 		return problem ? problem === 'image' && hasNewImage : starting.has(service.id);
@@ -130,7 +130,7 @@ export class WaitSkip {
 		this.results = this.resultsNow();
 		this.leader = world.view.leader()?.machine;
 		const services = [...(world.view.bestStore()?.services.values() ?? [])];
-		this.failing = services.filter((service) => troubleOf(world.view, service)).map(({ id }) => id);
+		this.failing = services.filter((service) => diagnoseService(world.view, service)).map(({ id }) => id);
 	}
 
 	isOver(): boolean {

@@ -3,7 +3,7 @@
 	lesson.
 -->
 <script lang="ts">
-	import { LANGUAGES, ABOUT } from '../../../core/locale/languages.ts';
+	import { LANGUAGES, LANGUAGE_INFO } from '../../../core/locale/languages.ts';
 	import { viewsFor } from '../../cluster/views/lazy.ts';
 	import { stayAboveKeyboard } from '../../ui/dom/above-keyboard.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
@@ -56,7 +56,7 @@
 		if (session) app.link.send({ type: 'input', machine: session.terminals.shown, text: '' });
 	});
 
-	const languages = LANGUAGES.map((value) => ({ value, text: ABOUT[value].short, lang: value }));
+	const languages = LANGUAGES.map((value) => ({ value, text: LANGUAGE_INFO[value].short, lang: value }));
 </script>
 
 {#snippet lesson()}

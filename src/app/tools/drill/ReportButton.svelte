@@ -3,7 +3,7 @@
 	dialog, which applies patches to the file on that machine.
 -->
 <script lang="ts">
-	import type { Drilled } from '../../../core/drill/command.ts';
+	import type { DrillResult } from '../../../core/drill/command.ts';
 	import type { Run } from '../../../core/drill/report.ts';
 	import type { CommandView } from '../../../core/view/cluster.ts';
 	import { isEmbedded } from '../../page/routing/address.ts';
@@ -18,7 +18,7 @@
 	const app = useApp();
 	const titleId = $props.id();
 	let words = $derived(REPORT_TEXTS[app.settings.language].now);
-	let drilled = $state.raw<Drilled>();
+	let drilled = $state.raw<DrillResult>();
 	/** The stack file's current content, or undefined while the dialog is closed. */
 	let text = $state<string>();
 	let dialog = $state<HTMLDialogElement>();

@@ -1,6 +1,6 @@
 <!-- @component Lists the fire drill's completed tests and their outcomes. -->
 <script lang="ts">
-	import { markOf, outcomeOf } from '../../../core/drill/describe.ts';
+	import { runStatusOf, outcomeOf } from '../../../core/drill/describe.ts';
 	import TextWithCode from './TextWithCode.svelte';
 	import type { ShownReport } from './shown-report.ts';
 	import TestMark from './TestMark.svelte';
@@ -20,7 +20,7 @@
 		{@const { served, failed, strip } = run.visits}
 		{@const headlines = new Set(run.findings.map((found) => drill.findings[found.cause](found)[0]))}
 		<li class="row-of" data-test="{run.type} {run.service}">
-			<TestMark mark={markOf(run)} label={drill.marks[markOf(run)]} />
+			<TestMark mark={runStatusOf(run)} label={drill.marks[runStatusOf(run)]} />
 			<p class="did"><TextWithCode text={drill.tests[run.type](run.service)} /></p>
 			<p class="happened"><TextWithCode text={drill.sentences([outcomeOf(run, drill), ...headlines])} /></p>
 			<div class="visits">

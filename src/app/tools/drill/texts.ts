@@ -1,13 +1,13 @@
-import type { DrillPageWords } from '../../../languages/en/drill-page.ts';
-import type { DrillWords } from '../../../core/drill/english/texts.ts';
-import type { EditorWords } from '../../../languages/en/editor.ts';
+import type { DrillPageTexts } from '../../../languages/en/drill-page.ts';
+import type { DrillReportTexts } from '../../../core/drill/english/texts.ts';
+import type { EditorTexts } from '../../../languages/en/editor.ts';
 import { byLanguage } from '../../../core/locale/languages.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 
 export interface ReportTexts {
-	drill: DrillWords;
-	drillPage: DrillPageWords;
-	editor: EditorWords;
+	drill: DrillReportTexts;
+	drillPage: DrillPageTexts;
+	editor: EditorTexts;
 }
 
 export const REPORT_TEXTS = byLanguage(

@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
-	import { ABOUT, LANGUAGES, type Language } from '../../../core/locale/languages.ts';
+	import { LANGUAGE_INFO, LANGUAGES, type Language } from '../../../core/locale/languages.ts';
 	import Icon from '../icons/Icon.svelte';
 	import Logo from '../icons/Logo.svelte';
 
@@ -23,7 +23,7 @@
 	<a class="home" href="./index.html"><Logo /><span class="outline-word">swarmlab</span></a>
 	<button type="button" id="theme" class="icon-button" aria-label={dark} title={dark}><Icon name="moon" /></button>
 	{#each LANGUAGES.filter((other) => other !== language) as other (other)}
-		<a class="button ghost" href={pageIn(other)} lang={other} hreflang={other}>{ABOUT[other].name}</a>
+		<a class="button ghost" href={pageIn(other)} lang={other} hreflang={other}>{LANGUAGE_INFO[other].name}</a>
 	{/each}
 </header>
 

@@ -3,13 +3,13 @@
 	passwords.
 -->
 <script lang="ts">
-	import { ownValuesIn } from '../../../core/drill/own-values.ts';
+	import { userValuesIn } from '../../../core/drill/own-values.ts';
 	import type { AppState } from '../../page/state/app-state.svelte.ts';
 
 	let { app }: { app: AppState } = $props();
 	let t = $derived(app.settings.t.recording);
 	let recording = $derived(app.session?.begun?.recording);
-	let names = $derived(recording ? ownValuesIn(recording) : '');
+	let names = $derived(recording ? userValuesIn(recording) : '');
 </script>
 
 {#if names}<p role="alert"><strong>{t.mayHavePasswords}</strong> {t.ownValues(names)}</p>{/if}

@@ -1,4 +1,4 @@
-import type { Facts } from '../report.ts';
+import type { MessageParams } from '../report.ts';
 
 const listed = (names: string): string => `\`${names.replaceAll(' ', '`, `')}\``;
 const SKIPPED = 'It went on without this hint.';
@@ -11,7 +11,7 @@ const VALUES: Readonly<Record<string, string>> = {
 /** Messages for invalid `x-swarmlab` hints. */
 export const hintFindings: Record<
 	'unknownHint' | 'hintValue' | 'hintPlace' | 'hintVersion',
-	(facts: Facts) => readonly [headline: string, happened: string, advice: string]
+	(facts: MessageParams) => readonly [headline: string, happened: string, advice: string]
 > = {
 	unknownHint: ({ name, detail }) => [
 		`The drill doesn't know \`${name}\`.`,

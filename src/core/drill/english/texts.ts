@@ -1,22 +1,22 @@
 import type { DrillLimits } from '../limits.ts';
-import type { Cause, Condition, Facts, Guess, Outcome, Report, Test, Visits } from '../report.ts';
+import type { Cause, Condition, MessageParams, AssumptionKind, Outcome, Report, Test, Visits } from '../report.ts';
 import { hintFindings } from './hint-findings.ts';
 import { proof } from './proof.ts';
 import { IGNORED_KEY_ADVICE, RESTART_ADVICE } from './ignored-keys.ts';
 
 /** Formats a finding as a headline, a description and advice. */
-type Told = (facts: Facts) => readonly [headline: string, happened: string, advice: string];
+type FindingText = (facts: MessageParams) => readonly [headline: string, happened: string, advice: string];
 
-const some = (count: number, what: string): string => `${count} ${what}${count === 1 ? '' : 's'}`;
+const plural = (count: number, what: string): string => `${count} ${what}${count === 1 ? '' : 's'}`;
 const quoted = (lead: string, detail: string): string => (detail === '' ? '' : `${lead}: “${detail}”`);
-const notUp = ({ service, count, total }: Facts): string =>
+const notUp = ({ service, count, total }: MessageParams): string =>
 	count === 0 ? `\`${service}\` never started.` : `Only ${count} of the ${total} tasks of \`${service}\` started.`;
-const dropped = ({ count, total }: Facts): string => `${count} of ${total} requests failed.`;
-const likewise = (count: number): string => (count === 0 ? '' : ` The same goes for ${some(count, 'other path')}.`);
+const dropped = ({ count, total }: MessageParams): string => `${count} of ${total} requests failed.`;
+const likewise = (count: number): string => (count === 0 ? '' : ` The same goes for ${plural(count, 'other path')}.`);
 const LEFT = 'The data was left behind.';
 const STAYED = 'The broken release stayed.';
 
-const findings: Record<Cause, Told> = {
+const findings: Record<Cause, FindingText> = {
 	...hintFindings,
 	invalid: ({ detail }) =>
 		detail === ''
@@ -200,7 +200,7 @@ const findings: Record<Cause, Told> = {
 	],
 	noRollback: ({ service, count }) => [
 		STAYED,
-		`Swarm noticed that it failed, but didn't roll \`${service}\` back. ${count === 0 ? 'No good task was left.' : `${some(count, 'old task')} kept running.`}`,
+		`Swarm noticed that it failed, but didn't roll \`${service}\` back. ${count === 0 ? 'No good task was left.' : `${plural(count, 'old task')} kept running.`}`,
 		'Set `update_config.failure_action` to `rollback`.'
 	],
 	unnoticed: ({ service, total }) => [
@@ -286,7 +286,7 @@ const conditions: Record<Condition, string> = {
 		"You'll have to make this change yourself, because the drill can't do it without touching a variable or other parts of the file."
 };
 
-const assumptions: Record<Guess, (facts: Facts) => string> = {
+const assumptions: Record<AssumptionKind, (facts: MessageParams) => string> = {
 	variable: ({ name, detail }) => `\`${name}\` isn't set, so the drill used \`${detail}\`. You can set it in \`.env\`.`,
 	dotEnv: ({ name, detail }) =>
 		`You export the values from \`${detail}\` before you deploy (${name}). \`docker stack deploy\` doesn't read that file.`,
@@ -302,7 +302,7 @@ const assumptions: Record<Guess, (facts: Facts) => string> = {
 	host: ({ name, node }) => `${node} stands for your node \`${name}\`.`,
 	constraint: ({ name }) => `All nodes meet \`${name}\`.`,
 	swarm: ({ count, total }) =>
-		`Your swarm is like the drill's, which has ${some(count, 'manager')} and ${some(total - count, 'worker')}. To test yours, use \`--cluster\` or \`--from\`.`,
+		`Your swarm is like the drill's, which has ${plural(count, 'manager')} and ${plural(total - count, 'worker')}. To test yours, use \`--cluster\` or \`--from\`.`,
 	onManager: ({ service }) => `The drill kept \`${service}\` on a manager, so that it could test the rest.`,
 	shared: ({ name, node }) =>
 		`\`${name}\` is shared storage that never fails. The drill used NFS on the extra machine ${node}.`,
@@ -321,7 +321,7 @@ const assumptions: Record<Guess, (facts: Facts) => string> = {
 	noVisitors: ({ name }) => `No visitors reach ${name}, so the drill only watched the tasks there.`
 };
 
-const outcomes: Record<Outcome['how'], (facts: Facts) => string> = {
+const outcomes: Record<Outcome['how'], (facts: MessageParams) => string> = {
 	started: ({ count, seconds }) =>
 		count === 0
 			? 'Nothing failed, and nothing is meant to keep running.'
@@ -357,11 +357,11 @@ export const ENGLISH = {
 	verdict: (passed: number, total: number): string =>
 		passed === total && total > 1
 			? `Your stack got through all ${total} tests`
-			: `Your stack got through ${passed} of ${some(total, 'test')}`,
+			: `Your stack got through ${passed} of ${plural(total, 'test')}`,
 	refused: "This file can't be deployed",
 	assumed: 'What the drill assumed',
 	swarm: ({ managers, workers, cpus, memory, era }: Report['swarm']): string =>
-		`The swarm has ${some(managers, 'manager')} and ${some(workers, 'worker')} with Docker ${era}. A node has up to ${some(cpus, 'CPU')} and ${memory} GiB of memory.`,
+		`The swarm has ${plural(managers, 'manager')} and ${plural(workers, 'worker')} with Docker ${era}. A node has up to ${plural(cpus, 'CPU')} and ${memory} GiB of memory.`,
 	cannot: {
 		characters: ({ characters }: DrillLimits): string =>
 			`The drill takes stack files of up to ${characters.toLocaleString('en')} characters.`,
@@ -372,4 +372,4 @@ export const ENGLISH = {
 	}
 };
 
-export type DrillWords = typeof ENGLISH;
+export type DrillReportTexts = typeof ENGLISH;

@@ -2,10 +2,10 @@ import type { Place } from '../../docker/compose/place.ts';
 import type { Source } from '../order.ts';
 import type { StackFile } from '../stack-file.ts';
 import { differences } from './differences.ts';
-import { edited, type Edit } from './edits.ts';
+import { applyEdits, type Edit } from './edits.ts';
 
 /** Returns the YAML paths that an edit is allowed to change. Adding a label may only change that label's key. */
-function placesOf(service: string, edit: Edit): Place[] {
+function allowedPaths(service: string, edit: Edit): Place[] {
 	const place = ['services', service, ...edit.keys.split('.')];
 	const isLabel = 'add' in edit && place.at(-1) === 'labels';
 	const own = isLabel ? edit.add.map((label) => [...place, label.split('=')[0]!]) : [place];
@@ -24,7 +24,7 @@ export function changesOnly(
 ): boolean {
 	const [before, after] = versions.map((sources) => file.load(sources));
 	if (!before || !after) return false;
-	const named = edits.flatMap((edit) => placesOf(service, edit));
+	const named = edits.flatMap((edit) => allowedPaths(service, edit));
 	return differences(before, after).every((place) => named.some((keys) => keys.every((key, i) => place[i] === key)));
 }
 
@@ -35,6 +35,6 @@ export function checkedEdits(
 	service: string,
 	edits: readonly Edit[]
 ): Source[] | undefined {
-	const after = edited(sources, service, edits);
+	const after = applyEdits(sources, service, edits);
 	return after && changesOnly(file, [sources, after], service, edits) ? after : undefined;
 }

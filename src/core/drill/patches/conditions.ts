@@ -4,37 +4,37 @@
 import type { Cause, Condition } from '../report.ts';
 import { checkOf, type Service } from '../services.ts';
 import { hasOwnSite } from '../sites.ts';
-import type { Stage } from '../stage.ts';
+import type { DeployedStack } from '../stage.ts';
 import { builtInCheck } from '../stand-ins.ts';
 import { healthCheckFor, servingImage } from './health-check.ts';
 import { hasLocalData, isKnownSafe, writableMounts } from './known-safe.ts';
-import { fitsOneNode, hasRoom, MOST_EXTRA_TASKS } from './room.ts';
+import { fitsOneNode, hasCapacity, MAX_EXTRA_TASKS } from './room.ts';
 import { CONDITION_HINTS } from './suggestion.ts';
 
 /** Returns the preconditions of a fix, and whether each is met. */
-type Needs = (service: Service, stage: Stage) => Partial<Record<Condition, boolean>>;
+type Preconditions = (service: Service, stage: DeployedStack) => Partial<Record<Condition, boolean>>;
 
-const mayOverlap = (service: Service, { setup }: Stage): boolean =>
+const mayOverlap = (service: Service, { setup }: DeployedStack): boolean =>
 	service.hints.alone === false || isKnownSafe(service, setup);
 
-const getsCheck = (service: Service, stage: Stage): boolean =>
+const getsCheck = (service: Service, stage: DeployedStack): boolean =>
 	checkOf(service) !== '' || builtInCheck(service) !== undefined || healthCheckFor(service, stage).length > 0;
 
 /**
  * Returns false for a stand-in image that serves requests without a health check. Whether extra tasks avoid downtime
  * would then depend on a guessed startup time.
  */
-const showsReadiness = (service: Service, stage: Stage): boolean =>
+const showsReadiness = (service: Service, stage: DeployedStack): boolean =>
 	!stage.setup.standIns.has(service.name) || !hasOwnSite(service, stage.sites) || getsCheck(service, stage);
 
-const startFirst: Needs = (service, stage) => ({
+const startFirst: Preconditions = (service, stage) => ({
 	overlap: mayOverlap(service, stage),
 	check: showsReadiness(service, stage),
 	data: !hasLocalData(service),
-	room: hasRoom(service, stage.setup, 1)
+	room: hasCapacity(service, stage.setup, 1)
 });
 
-const rollBack: Needs = (service, stage) => {
+const rollBack: Preconditions = (service, stage) => {
 	const { config, hints } = service;
 	const isSafe = isKnownSafe(service, stage.setup);
 	const mayEnd = (config.deploy?.restart_policy?.condition ?? 'any') !== 'any';
@@ -44,11 +44,11 @@ const rollBack: Needs = (service, stage) => {
 		// Require evidence that the service is a server. Swarm treats an exiting task as a failed update, so it would roll
 		// back a one-off job.
 		server: isServer || !mayEnd,
-		room: config.deploy?.rollback_config?.order !== 'start-first' || hasRoom(service, stage.setup, 1)
+		room: config.deploy?.rollback_config?.order !== 'start-first' || hasCapacity(service, stage.setup, 1)
 	};
 };
 
-const NEEDS: Partial<Record<Cause, Needs>> = {
+const PRECONDITIONS: Partial<Record<Cause, Preconditions>> = {
 	stopsFirst: startFirst,
 	dropsOthers: (service, stage) =>
 		service.config.deploy?.update_config?.order === 'start-first' ? {} : startFirst(service, stage),
@@ -66,7 +66,7 @@ const NEEDS: Partial<Record<Cause, Needs>> = {
 			overlap: service.hints.alone === false || (onlyServes && mayOverlap(service, stage)),
 			check: showsReadiness(service, stage),
 			data: !hasLocalData(service),
-			room: hasRoom(service, stage.setup, MOST_EXTRA_TASKS)
+			room: hasCapacity(service, stage.setup, MAX_EXTRA_TASKS)
 		};
 	},
 	noRollback: rollBack,
@@ -79,8 +79,8 @@ const NEEDS: Partial<Record<Cause, Needs>> = {
 };
 
 /** Returns the conditions that the user still has to confirm or meet before a finding's advice is safe to follow. */
-export function openConditions(cause: Cause, service: Service, stage: Stage): Condition[] {
-	const needs = Object.entries(NEEDS[cause]?.(service, stage) ?? {}) as [Condition, boolean][];
+export function unmetConditions(cause: Cause, service: Service, stage: DeployedStack): Condition[] {
+	const needs = Object.entries(PRECONDITIONS[cause]?.(service, stage) ?? {}) as [Condition, boolean][];
 	const open = needs.flatMap(([condition, isMet]) => (isMet ? [] : [condition]));
 	const refusesHints = /^3\.[0-6]$/.test(stage.file.loaded.version);
 	return refusesHints && open.some((condition) => condition in CONDITION_HINTS) ? [...open, 'version'] : open;

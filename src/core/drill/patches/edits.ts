@@ -10,7 +10,7 @@ export type Edit = {
 } & ({ set: Value } | { add: readonly string[] });
 
 /** Applies edits to a service and returns the new stack files, or undefined if an edit can't be made safely. */
-export function edited(sources: readonly Source[], service: string, edits: readonly Edit[]): Source[] | undefined {
+export function applyEdits(sources: readonly Source[], service: string, edits: readonly Edit[]): Source[] | undefined {
 	let texts = sources.map(({ text }) => text);
 	for (const edit of edits) {
 		const path = ['services', service, ...edit.keys.split('.')];

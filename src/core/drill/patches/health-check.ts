@@ -1,6 +1,6 @@
 import type { Service } from '../services.ts';
 import { likelyPort } from '../sites.ts';
-import type { Stage } from '../stage.ts';
+import type { DeployedStack } from '../stage.ts';
 import type { Edit } from './edits.ts';
 
 // Images that are known to include curl and to have no health check of their own. The list is explicit because a check
@@ -13,14 +13,14 @@ const HAS_WGET = /^((nginx|httpd):.*alpine|caddy(:|$))/;
  * Returns the service's image name without Docker Hub's prefixes. Returns '' unless the image's own simulated program
  * served requests in the drill.
  */
-export function servingImage({ name, image, config }: Service, { setup, sites }: Stage): string {
+export function servingImage({ name, image, config }: Service, { setup, sites }: DeployedStack): string {
 	const isReal = image.knows === 'program' && !setup.standIns.has(name) && !setup.guessed.has(name);
 	const isVisited = sites.some(({ service }) => service === name);
 	return isReal && isVisited ? (config.image ?? '').replace(/^(docker\.io\/)?(library\/)?/, '') : '';
 }
 
 /** Returns an edit that adds a health check, if the service has none and its image includes curl or wget. */
-export function healthCheckFor(service: Service, stage: Stage): Edit[] {
+export function healthCheckFor(service: Service, stage: DeployedStack): Edit[] {
 	const { volumes, configs, environment, healthcheck } = service.config;
 	if (healthcheck) return [];
 	const image = servingImage(service, stage);

@@ -1,7 +1,7 @@
 import { findingsOf, type Cause, type Finding, type Report } from '../report.ts';
 import type { Service } from '../services.ts';
 import { balancerLabel } from '../sites.ts';
-import type { Stage } from '../stage.ts';
+import type { DeployedStack } from '../stage.ts';
 import type { Edit } from './edits.ts';
 import { healthCheckFor } from './health-check.ts';
 import { hasLocalData } from './known-safe.ts';
@@ -15,7 +15,7 @@ export interface Remedy {
 
 interface Case {
 	service: Service;
-	stage: Stage;
+	stage: DeployedStack;
 	finding: Finding;
 	/** Edits that add a health check. Empty if the service already has a check, or no reliable check is known. */
 	check: Edit[];
@@ -47,7 +47,7 @@ const REMEDIES: Partial<Record<Cause, (it: Case) => Edit[]>> = {
 };
 
 /** Returns a proposed fix for each finding that can be fixed safely. */
-export const remediesFor = (report: Report, stage: Stage): Remedy[] =>
+export const remediesFor = (report: Report, stage: DeployedStack): Remedy[] =>
 	findingsOf(report).flatMap((finding) => {
 		if (finding.conditions) return [];
 		const service = stage.setup.services.find(({ name }) => name === finding.service);

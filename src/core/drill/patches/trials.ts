@@ -1,7 +1,7 @@
 import type { Steps } from '../copy.ts';
 import { CannotDrill, type Source } from '../order.ts';
 import { findingsOf, hasErrors, type Finding, type Report, type Run } from '../report.ts';
-import type { Stage } from '../stage.ts';
+import type { DeployedStack } from '../stage.ts';
 import { checkedEdits } from './checked-edits.ts';
 import type { Patch, Proof } from './patch.ts';
 import { remediesFor, type Remedy } from './remedies.ts';
@@ -10,14 +10,14 @@ import { remediesFor, type Remedy } from './remedies.ts';
 export interface Trial {
 	sources: Source[];
 	report: Report;
-	stage: Stage | undefined;
+	stage: DeployedStack | undefined;
 }
 
 type TryOut = (sources: Source[]) => Steps<Trial>;
 
 /** Maximum number of trials per search. Each trial is expensive, because it reruns all tests. */
-const MOST_TRIALS = 6;
-const MOST_SEARCHES = 3;
+const MAX_TRIALS = 6;
+const MAX_SEARCHES = 3;
 
 /**
  * Finds the fixes that resolve findings without causing new ones. All fixes are tested together, so most stacks need
@@ -28,7 +28,7 @@ export function* findPatches(original: Trial, tryOut: TryOut): Steps<Pick<Report
 	let best = original;
 	// Search again if a fix was dropped, because another fix may have caused the problem. Otherwise, a second drill would
 	// find patches that this one missed.
-	for (let i = 0; i < MOST_SEARCHES; i++) {
+	for (let i = 0; i < MAX_SEARCHES; i++) {
 		const found = yield* search(best, tryOut);
 		if (!found) break;
 		remedies.push(...found.remedies);
@@ -68,7 +68,7 @@ function* search(
 		return found;
 	}
 	let remedies = newRemedies(base);
-	for (let i = 0; i < MOST_TRIALS && remedies.length > 0; i++) {
+	for (let i = 0; i < MAX_TRIALS && remedies.length > 0; i++) {
 		let trial: Trial;
 		try {
 			trial = yield* tryOut(applied(base, remedies));
@@ -116,11 +116,11 @@ function proofOf(finding: Finding, was: Report, now: Report): Proof | undefined 
 		after.visits.served > 0 &&
 		after.visits.failed === 0 &&
 		!after.findings.some(({ restsOn }) => restsOn);
-	return isGone || (isLowered(finding, now) ? isHarmless : isBetter) ? { finding, before, after } : undefined;
+	return isGone || (isDowngraded(finding, now) ? isHarmless : isBetter) ? { finding, before, after } : undefined;
 }
 
 /** Returns true if an error has been downgraded to a warning in the report `now`. */
-function isLowered(finding: Finding, now: Report): boolean {
+function isDowngraded(finding: Finding, now: Report): boolean {
 	const left = findingsOf(now).filter((one) => isAlike(one, finding));
 	return finding.level === 'error' && left.length > 0 && !hasErrors(left);
 }
@@ -133,7 +133,7 @@ function harmful(remedies: readonly Remedy[], was: Report, now: Report): Remedy[
 	const old = findingsOf(was);
 	const lastFor = ({ service }: Finding): Remedy[] =>
 		remedies.filter((one) => one.finding.service === service).slice(-1);
-	const news = findingsOf(now).filter((found) => {
+	const regressions = findingsOf(now).filter((found) => {
 		if (old.some((one) => isAlike(one, found) && (one.level === 'error' || found.level === 'warning'))) return false;
 		if (found.level === 'error') return true;
 		// Ignore this warning for unpatched services: adding tasks changes where the scheduler places the others.
@@ -145,8 +145,8 @@ function harmful(remedies: readonly Remedy[], was: Report, now: Report): Remedy[
 		return !old.some(({ service, kind }) => service === found.service && /never-starts|update-stuck/.test(kind));
 	});
 	// Reject fixes that merely downgrade an error to a warning, because CI would pass while the problem remains.
-	news.push(...old.filter((found) => isLowered(found, now) && !proofOf(found, was, now)));
-	if (news.length === 0) return [];
-	const suspects = news.flatMap(lastFor);
+	regressions.push(...old.filter((found) => isDowngraded(found, now) && !proofOf(found, was, now)));
+	if (regressions.length === 0) return [];
+	const suspects = regressions.flatMap(lastFor);
 	return suspects.length > 0 ? suspects : remedies.slice(Math.floor(remedies.length / 2));
 }

@@ -1,7 +1,7 @@
 // Reads the current values of an incident's clues from the cluster. The lesson itself only names the settings.
 import type { ServiceSummary } from '../../trace-events.ts';
 import type { StoreView } from '../../view/fold/stores.ts';
-import { decidingSettings, SETTINGS, type Setting, type SettingKey } from '../../view/settings.ts';
+import { blockingSettings, SETTINGS, type Setting, type SettingKey } from '../../view/settings.ts';
 import type { Machines, Play } from '../run/player.ts';
 import type { Clue } from './incident.ts';
 import { playAutomatic } from './automatic-actions.ts';
@@ -24,7 +24,7 @@ export function* readClueValues(
 	// If all clues are about nodes, don't add service settings, because the services' errors are only symptoms.
 	const isAboutMachines = clues.length > 0 && clues.every(({ kind }) => kind === 'node');
 	const inferred = (store && !isAboutMachines ? [...store.services.values()] : []).flatMap((service) =>
-		decidingSettings(
+		blockingSettings(
 			service,
 			tasks.filter(({ serviceId }) => serviceId === service.id),
 			machines.cluster

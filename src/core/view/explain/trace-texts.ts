@@ -30,7 +30,7 @@ export type Failure =
 	| { kind: 'other'; text: string };
 
 /** Parses a task's error, such as 'task: non-zero exit (1)' or 'No such image: nginx:nosuch'. */
-export function failure(err: string): Failure {
+export function parseTaskError(err: string): Failure {
 	const code = /non-zero exit \((-?\d+)\)/.exec(err)?.[1];
 	if (code !== undefined) return { kind: 'exit', code };
 	const port = / [\d.]+:(\d+)\S* (?:bind: )?address already in use/.exec(err)?.[1];
@@ -59,7 +59,7 @@ export function serviceDetail(detail: string): { replicas: { from: number; to: n
 }
 
 /** SwarmKit's reasons for not scheduling a task on a node. */
-export type Refusal =
+export type SchedulerRefusal =
 	| 'not available for new tasks'
 	| 'insufficient resources'
 	| 'missing plugin'
@@ -69,7 +69,7 @@ export type Refusal =
 	| 'max replicas per node limit exceed'
 	| 'cannot fulfill requested CSI volume mounts';
 
-const REFUSALS: readonly Refusal[] = [
+const REFUSALS: readonly SchedulerRefusal[] = [
 	'not available for new tasks',
 	'insufficient resources',
 	'missing plugin',
@@ -83,7 +83,7 @@ const REFUSALS: readonly Refusal[] = [
 /**
  * Parses a scheduler error such as 'no suitable node (insufficient resources on 2 nodes)' into reasons and node counts.
  */
-export function refusals(err: string): { why: Refusal; nodes: number }[] {
+export function parseRefusals(err: string): { why: SchedulerRefusal; nodes: number }[] {
 	return err.split(';').flatMap((part) => {
 		const why = REFUSALS.find((text) => part.includes(text));
 		return why ? [{ why, nodes: Number(/(\d+) nodes?\b/.exec(part)?.[1] ?? 0) }] : [];
@@ -91,7 +91,7 @@ export function refusals(err: string): { why: Refusal; nodes: number }[] {
 }
 
 /** Why the scheduler chose a node. */
-export interface Choice {
+export interface SchedulerChoice {
 	kind: 'only' | 'global' | 'turn' | 'fewest' | 'random' | 'other';
 	/** The service whose tasks were counted. */
 	service: string;
@@ -102,7 +102,7 @@ export interface Choice {
 }
 
 /** Parses the scheduler's reason, such as 'fewest tasks of web (0), fewest in all (1), drawn from 3 equal nodes'. */
-export function choice(why: string): Choice {
+export function parseChoice(why: string): SchedulerChoice {
 	const avoided = /(one|\d+) nodes? avoided/.exec(why)?.[1] ?? '0';
 	const equal = Number(/drawn from (\d+)/.exec(why)?.[1] ?? 0);
 	const service = /fewest tasks of (\S+)/.exec(why)?.[1] ?? '';

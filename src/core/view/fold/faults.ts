@@ -3,7 +3,7 @@ import type { SeenEvent } from '../cluster.ts';
 import { machinesOf } from '../explain/fault-words.ts';
 
 /** The faults on the network link between two machines. */
-export interface LinkTrouble {
+export interface LinkFault {
 	a: string;
 	b: string;
 	delayMs: number;
@@ -17,7 +17,7 @@ export interface LinkTrouble {
  * `ClusterView`.
  */
 export interface FaultsView {
-	links: LinkTrouble[];
+	links: LinkFault[];
 	/** Fraction of messages lost: `raft` for messages between managers, and `call` for all requests between nodes. */
 	loss: { raft: number; call: number };
 	ports: { machine: string; port: string }[];
@@ -38,7 +38,7 @@ export function noFaults(): FaultsView {
 }
 
 /** Applies an event to the fault state. Returns the same object if the event is irrelevant. */
-export function foldFault(faults: FaultsView, event: SeenEvent): FaultsView {
+export function reduceFaults(faults: FaultsView, event: SeenEvent): FaultsView {
 	switch (event.type) {
 		case 'net.heal':
 			return event.only ? faults : { ...faults, links: [], loss: { raft: 0, call: 0 }, ports: [] };
@@ -60,7 +60,7 @@ export function foldFault(faults: FaultsView, event: SeenEvent): FaultsView {
 		}
 		case 'fault': {
 			const text = event.leader === undefined ? event.text : event.text.replace(/\bleader\b/g, event.leader);
-			return foldWords(faults, text.trim().split(/\s+/));
+			return applyFaultCommand(faults, text.trim().split(/\s+/));
 		}
 		default:
 			return faults;
@@ -68,7 +68,7 @@ export function foldFault(faults: FaultsView, event: SeenEvent): FaultsView {
 }
 
 /** Applies the arguments of a `fault` command, for faults that no other trace event fully describes. */
-function foldWords(faults: FaultsView, [verb, what = '', value = '']: readonly string[]): FaultsView {
+function applyFaultCommand(faults: FaultsView, [verb, what = '', value = '']: readonly string[]): FaultsView {
 	switch (verb) {
 		case 'drop': {
 			const loss = Number.parseFloat(value) / 100;
@@ -92,7 +92,7 @@ function foldWords(faults: FaultsView, [verb, what = '', value = '']: readonly s
 	}
 }
 
-function withLink(faults: FaultsView, pair: string, change: Partial<LinkTrouble>): FaultsView {
+function withLink(faults: FaultsView, pair: string, change: Partial<LinkFault>): FaultsView {
 	const [a, b] = machinesOf(pair).sort();
 	const before = faults.links.find((link) => link.a === a && link.b === b);
 	const link = { a, b, delayMs: 0, loss: 0, isCut: false, ...before, ...change };

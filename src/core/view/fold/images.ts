@@ -12,7 +12,7 @@ export interface ImageFacts {
 
 export const noImages = (): ImageFacts => ({ machines: new Map(), registries: new Map(), outside: new Map() });
 
-export function foldImages({ machines, registries, outside }: ImageFacts, event: TraceEvent): void {
+export function reduceImages({ machines, registries, outside }: ImageFacts, event: TraceEvent): void {
 	if (event.type === 'image.list') machines.set(event.where, event.images);
 	else if (event.type === 'image.registry') registries.set(event.container, event.images);
 	else if (event.type === 'container' && event.state === 'removed') registries.delete(event.id);

@@ -22,19 +22,19 @@ export interface JourneysView {
 	links: Map<string, JourneyView>;
 }
 
-const WAYS_KEPT = 600;
-const RECENT_KEPT = 20;
-const LINKS_KEPT = 100;
+const MAX_PATHS = 600;
+const MAX_RECENT = 20;
+const MAX_LINKS = 100;
 
 export const noJourneys = (): JourneysView => ({ ways: new Map(), recent: [], links: new Map() });
 
-export function foldJourney(journeys: JourneysView, event: Extract<SeenEvent, { type: 'journey' }>): void {
+export function reduceJourneys(journeys: JourneysView, event: Extract<SeenEvent, { type: 'journey' }>): void {
 	const { by, from, host, url, t, ms } = event;
-	if (event.count > 0) setLast(journeys.ways, event.way, event, WAYS_KEPT);
-	if (by === 'program') setLast(journeys.links, `${from.machine} ${from.name} ${host}`, event, LINKS_KEPT);
+	if (event.count > 0) setLast(journeys.ways, event.way, event, MAX_PATHS);
+	if (by === 'program') setLast(journeys.links, `${from.machine} ${from.name} ${host}`, event, MAX_LINKS);
 	else if (!isRoutine(event)) {
 		const isSame = (one: JourneyView): boolean => one.count === 0 && one.url === url && one.t - one.ms === t - ms;
-		journeys.recent = [...journeys.recent.filter((one) => !isSame(one)), event].slice(-RECENT_KEPT);
+		journeys.recent = [...journeys.recent.filter((one) => !isSame(one)), event].slice(-MAX_RECENT);
 	}
 }
 

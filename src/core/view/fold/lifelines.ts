@@ -4,7 +4,7 @@ import type { SeenEvent } from '../cluster.ts';
  * A period in which a manager's state didn't change. The Messages diagram draws it as one segment of the manager's
  * lifeline.
  */
-export interface Life {
+export interface LifelineSegment {
 	from: number;
 	/** 'off' means that the manager can't receive messages, because Docker or the machine is stopped or paused. */
 	state: 'leader' | 'member' | 'off';
@@ -15,11 +15,11 @@ export interface Life {
 }
 
 /** Each machine's lifeline segments, oldest first. */
-export type Lifelines = Map<string, Life[]>;
+export type Lifelines = Map<string, LifelineSegment[]>;
 
-const LIVES_KEPT = 100;
+const MAX_SEGMENTS = 100;
 
-export function foldLife(lifelines: Lifelines, event: SeenEvent): void {
+export function reduceLifelines(lifelines: Lifelines, event: SeenEvent): void {
 	const { t: from } = event;
 	switch (event.type) {
 		case 'raft.role': {
@@ -29,10 +29,10 @@ export function foldLife(lifelines: Lifelines, event: SeenEvent): void {
 		case 'raft.stop':
 			return begin(lifelines, event.where, { from, state: 'off', term: 0 });
 		case 'machine': {
-			const lives = lifelines.get(event.where);
-			if (!lives) return;
+			const segments = lifelines.get(event.where);
+			if (!segments) return;
 			if (event.paused) return begin(lifelines, event.where, { from, state: 'off', term: 0, isPaused: true });
-			const [before, last] = lives.slice(-2);
+			const [before, last] = segments.slice(-2);
 			if (last?.isPaused && before) begin(lifelines, event.where, { ...before, from });
 			return;
 		}
@@ -40,10 +40,10 @@ export function foldLife(lifelines: Lifelines, event: SeenEvent): void {
 	}
 }
 
-function begin(lifelines: Lifelines, machine: string, life: Life): void {
-	const lives = lifelines.get(machine) ?? [];
-	const last = lives.at(-1);
-	if (last?.state === life.state && last.term === life.term) return;
-	lives.push(life);
-	lifelines.set(machine, lives.length > LIVES_KEPT ? lives.slice(-LIVES_KEPT / 2) : lives);
+function begin(lifelines: Lifelines, machine: string, segment: LifelineSegment): void {
+	const segments = lifelines.get(machine) ?? [];
+	const last = segments.at(-1);
+	if (last?.state === segment.state && last.term === segment.term) return;
+	segments.push(segment);
+	lifelines.set(machine, segments.length > MAX_SEGMENTS ? segments.slice(-MAX_SEGMENTS / 2) : segments);
 }

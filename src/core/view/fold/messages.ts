@@ -29,13 +29,13 @@ export type MessageKind = 'V' | 'A' | 'H' | 'S' | 'T' | 'C';
  * Maximum number of messages to retain, about a minute or two of heartbeats. It's small because the history holds many
  * copies of this list.
  */
-const MESSAGES_KEPT = 500;
+const MAX_MESSAGES = 500;
 
 /**
  * Applies a network event to the list of messages between managers, and returns the new list. Dispatcher messages ('D')
  * are ignored.
  */
-export function foldMessage(
+export function reduceMessages(
 	messages: MessageView[],
 	event: Extract<SeenEvent, { type: 'net.send' | 'net.recv' | 'net.drop' }>
 ): MessageView[] {
@@ -55,7 +55,7 @@ export function foldMessage(
 			why: '',
 			seq: event.seq
 		});
-		return messages.length > MESSAGES_KEPT ? messages.slice(-MESSAGES_KEPT * 0.8) : messages;
+		return messages.length > MAX_MESSAGES ? messages.slice(-MAX_MESSAGES * 0.8) : messages;
 	}
 	let i = messages.length - 1;
 	// Search backwards. Messages are sorted by ID, so the search ends quickly even for a recent message that isn't in the

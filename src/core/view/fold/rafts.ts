@@ -45,10 +45,10 @@ export interface RaftState {
 /** The Raft state of each manager, by machine name. */
 export type Rafts = Map<string, RaftState>;
 
-const LOG_KEPT = 500;
-const OVERWRITTEN_KEPT = 10;
+const MAX_LOG_ENTRIES = 500;
+const MAX_OVERWRITTEN = 10;
 
-export function foldRaft(rafts: Rafts, event: SeenEvent): void {
+export function reduceRaft(rafts: Rafts, event: SeenEvent): void {
 	switch (event.type) {
 		case 'raft.role': {
 			const raft = raftOf(rafts, event.where, event.t);
@@ -88,12 +88,12 @@ export function foldRaft(rafts: Rafts, event: SeenEvent): void {
 		case 'raft.append': {
 			const raft = raftOf(rafts, event.where, event.t);
 			raft.log.push(...event.entries);
-			if (raft.log.length > LOG_KEPT) raft.log.splice(0, raft.log.length - LOG_KEPT);
+			if (raft.log.length > MAX_LOG_ENTRIES) raft.log.splice(0, raft.log.length - MAX_LOG_ENTRIES);
 			return;
 		}
 		case 'raft.load': {
 			const raft = raftOf(rafts, event.where, event.t);
-			raft.log = event.entries.slice(-LOG_KEPT);
+			raft.log = event.entries.slice(-MAX_LOG_ENTRIES);
 			raft.overwritten = [];
 			raft.inactivePeers.clear();
 			raft.metPeers.clear();
@@ -104,7 +104,7 @@ export function foldRaft(rafts: Rafts, event: SeenEvent): void {
 		case 'raft.truncate': {
 			const raft = raftOf(rafts, event.where, event.t);
 			const lost = raft.log.filter((cell) => cell.index >= event.fromIndex).map((cell) => ({ ...cell, at: event.t }));
-			raft.overwritten = [...raft.overwritten, ...lost].slice(-OVERWRITTEN_KEPT);
+			raft.overwritten = [...raft.overwritten, ...lost].slice(-MAX_OVERWRITTEN);
 			raft.log = raft.log.filter((cell) => cell.index < event.fromIndex);
 			return;
 		}

@@ -35,17 +35,17 @@ export interface RequestView {
 	seqs: number[];
 }
 
-const REQUESTS_KEPT = 200;
+const MAX_REQUESTS = 200;
 /** Ports of the Docker API. Connections from `docker -H` don't count as requests to a service. */
 const ENGINE_PORTS: readonly number[] = [2375, 2376];
 
 /** Applies an ingress event to the list of requests, and returns the new list. */
-export function foldRequest(requests: RequestView[], event: SeenEvent, machines: Machines): RequestView[] {
+export function reduceRequests(requests: RequestView[], event: SeenEvent, machines: Machines): RequestView[] {
 	if (event.type === 'ingress.request' && ENGINE_PORTS.includes(event.port)) return requests;
-	if (event.type === 'ingress.request') return [...withRoom(requests), asked(event)];
+	if (event.type === 'ingress.request') return [...evictIfFull(requests), newRequest(event)];
 	if (!('n' in event)) return requests;
 	const request = requests.findLast((r) => r.n === event.n);
-	if (request) follow(request, event, machines);
+	if (request) updateRequest(request, event, machines);
 	return requests;
 }
 
@@ -53,7 +53,7 @@ export function foldRequest(requests: RequestView[], event: SeenEvent, machines:
 const ANSWERED_MS = 500;
 
 /** Marks a client's unanswered requests as timed out. Called when its command exits. */
-export function giveUp(requests: readonly RequestView[], client: string, t: number): void {
+export function timeOutRequests(requests: readonly RequestView[], client: string, t: number): void {
 	for (const request of requests) {
 		const isOpen = request.stage !== 'answered' && request.stage !== 'failed';
 		if (!isOpen || request.client !== client || t - request.at < ANSWERED_MS) continue;
@@ -66,8 +66,8 @@ export function giveUp(requests: readonly RequestView[], client: string, t: numb
  * Evicts one request if the list is full. Unanswered requests go first, because a load balancer's health checks create
  * many of them.
  */
-function withRoom(requests: RequestView[]): RequestView[] {
-	if (requests.length < REQUESTS_KEPT) return requests;
+function evictIfFull(requests: RequestView[]): RequestView[] {
+	if (requests.length < MAX_REQUESTS) return requests;
 	const first = Math.max(
 		0,
 		requests.findIndex(({ stage }) => stage !== 'answered')
@@ -75,7 +75,7 @@ function withRoom(requests: RequestView[]): RequestView[] {
 	return requests.filter((_, i) => i !== first);
 }
 
-function asked(event: Extract<SeenEvent, { type: 'ingress.request' }>): RequestView {
+function newRequest(event: Extract<SeenEvent, { type: 'ingress.request' }>): RequestView {
 	return {
 		n: event.n,
 		at: event.t,
@@ -103,7 +103,7 @@ function asked(event: Extract<SeenEvent, { type: 'ingress.request' }>): RequestV
 	};
 }
 
-function follow(request: RequestView, event: SeenEvent, machines: Machines): void {
+function updateRequest(request: RequestView, event: SeenEvent, machines: Machines): void {
 	request.seqs.push(event.seq);
 	switch (event.type) {
 		case 'ingress.accept':

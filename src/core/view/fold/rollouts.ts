@@ -3,15 +3,15 @@ import type { ClusterView, SeenEvent } from '../cluster.ts';
 import { isEnded, isWanted } from '../task-states.ts';
 import {
 	append,
-	endLife,
+	endTask,
 	enter,
 	exit,
-	foldDetail,
+	reduceDetail,
 	hasStarted,
 	start,
 	unroute,
 	waitOf,
-	type TaskLife,
+	type TaskHistory,
 	type Wait
 } from './task-life.ts';
 import { logVisit, type VisitLog } from './visit-log.ts';
@@ -20,9 +20,9 @@ import { logVisit, type VisitLog } from './visit-log.ts';
 export interface Rollouts {
 	/** Time of the latest event. It can be later than `ClusterView.now`, which ignores diagram-only events. */
 	now: number;
-	services: Map<string, ServiceLife>;
+	services: Map<string, ServiceHistory>;
 	/** Task histories, keyed by both task ID and container ID. */
-	lives: Map<string, TaskLife>;
+	lives: Map<string, TaskHistory>;
 	/**
 	 * Heartbeat timers by node ID. The leader `where` expects the next heartbeat at `due`, and marks the node down at
 	 * `until`.
@@ -33,9 +33,9 @@ export interface Rollouts {
 	visits: Map<string, VisitLog>;
 }
 
-export interface ServiceLife {
+export interface ServiceHistory {
 	/** Task histories, oldest first. Keyed by slot, or by node ID for a global service. */
-	slots: Map<number | string, TaskLife[]>;
+	slots: Map<number | string, TaskHistory[]>;
 	updateState: string;
 	/** The current service. `before` is the service before its last spec change. */
 	latest?: ServiceSummary;
@@ -46,8 +46,8 @@ export interface ServiceLife {
 	waits: (Wait & { where: string })[];
 }
 
-const MOST_PER_SLOT = 16;
-const MOST_WAITS = 200;
+const MAX_PER_SLOT = 16;
+const MAX_WAITS = 200;
 
 type EventOf<Type> = Extract<SeenEvent, { type: Type }>;
 
@@ -64,46 +64,46 @@ export const noRollouts = (): Rollouts => ({
  * Applies an event to the rollout history.
  * @param before the cluster's state before the event
  */
-export function foldRollouts(rollouts: Rollouts, event: SeenEvent, before: ClusterView): void {
+export function reduceRollouts(rollouts: Rollouts, event: SeenEvent, before: ClusterView): void {
 	const { t } = event;
 	const { lives, services } = rollouts;
 	rollouts.now = t;
 	switch (event.type) {
 		case 'life':
-			return foldLifeEvent(rollouts, event);
+			return reduceLifecycleEvent(rollouts, event);
 		case 'visit':
 			return logVisit(rollouts.visits, event);
 		case 'task.state':
 		case 'task.gone':
-			return foldTask(rollouts, event, before);
+			return reduceTask(rollouts, event, before);
 		case 'container': {
-			const life = lives.get(event.taskId);
-			if (!life) return;
-			life.container = event.id;
-			lives.set(event.id, life);
-			if (event.state === 'running') start(life, t);
-			else if (event.state === 'exited') exit(life, t, event.exitCode);
-			else if (event.state === 'removed') endLife(life, t, hasStarted(life) ? 'stopped' : 'dropped');
+			const history = lives.get(event.taskId);
+			if (!history) return;
+			history.container = event.id;
+			lives.set(event.id, history);
+			if (event.state === 'running') start(history, t);
+			else if (event.state === 'exited') exit(history, t, event.exitCode);
+			else if (event.state === 'removed') endTask(history, t, hasStarted(history) ? 'stopped' : 'dropped');
 			return;
 		}
 		case 'health': {
-			const life = lives.get(event.taskId);
+			const history = lives.get(event.taskId);
 			// Ignore failed health checks of a task that's shutting down, because they're expected.
-			if (!life || event.status !== 'unhealthy' || !isWanted(life.task)) return;
-			life.fate = 'unhealthy';
-			life.output = event.output?.value ?? '';
+			if (!history || event.status !== 'unhealthy' || !isWanted(history.task)) return;
+			history.fate = 'unhealthy';
+			history.output = event.output?.value ?? '';
 			return;
 		}
 		case 'restart': {
-			const life = lives.get(event.taskId);
-			if (life && event.why === 'node drained') life.isEvicted = true;
+			const history = lives.get(event.taskId);
+			if (history && event.why === 'node drained') history.isEvicted = true;
 			return;
 		}
 		case 'store.apply':
 			if (!event.leader) return;
 			for (const change of event.changes) {
 				if (change.kind !== 'service') continue;
-				if (change.op === 'put') foldService(serviceIn(rollouts, change.object.id), change.object, t);
+				if (change.op === 'put') reduceService(serviceIn(rollouts, change.object.id), change.object, t);
 				else {
 					for (const slot of services.get(change.id)?.slots.values() ?? []) forget(rollouts, slot);
 					services.delete(change.id);
@@ -112,11 +112,11 @@ export function foldRollouts(rollouts: Rollouts, event: SeenEvent, before: Clust
 			return;
 		case 'node.state':
 			if (event.node.state !== 'down' || event.was === 'down') return;
-			for (const life of new Set(lives.values())) {
-				if (life.task.nodeId !== event.node.id) continue;
-				unrouteLost(life, t, () => true);
-				const from = silentSince(rollouts, life);
-				if (from < t) append(life.waits, waitOf('unnoticed', from, t - from));
+			for (const history of new Set(lives.values())) {
+				if (history.task.nodeId !== event.node.id) continue;
+				unrouteLost(history, t, () => true);
+				const from = silentSince(rollouts, history);
+				if (from < t) append(history.waits, waitOf('unnoticed', from, t - from));
 			}
 			rollouts.heartbeats.delete(event.node.id);
 			return;
@@ -136,19 +136,19 @@ export function foldRollouts(rollouts: Rollouts, event: SeenEvent, before: Clust
  * Returns when a task's node went silent: the time of its power cut, or when its next heartbeat was due. For a healthy
  * node, this is in the future.
  */
-export function silentSince({ heartbeats }: Rollouts, { task, end, phases }: TaskLife): number {
+export function silentSince({ heartbeats }: Rollouts, { task, end, phases }: TaskHistory): number {
 	if (!isWanted(task) || isEnded(task.state)) return Infinity;
 	return end?.why === 'power' ? end.t : Math.max(phases[0]!.t, heartbeats.get(task.nodeId)?.due ?? Infinity);
 }
 
-function serviceIn({ services }: Rollouts, id: string): ServiceLife {
+function serviceIn({ services }: Rollouts, id: string): ServiceHistory {
 	if (!services.has(id)) services.set(id, { slots: new Map(), updateState: '', milestones: [], waits: [] });
 	return services.get(id)!;
 }
 
-const isPaused = ({ updateState }: ServiceLife): boolean => updateState.endsWith('paused');
+const isPaused = ({ updateState }: ServiceHistory): boolean => updateState.endsWith('paused');
 
-function foldService(known: ServiceLife, service: ServiceSummary, t: number): void {
+function reduceService(known: ServiceHistory, service: ServiceSummary, t: number): void {
 	const { latest } = known;
 	const hasNewSpec = latest !== undefined && latest.specVersion !== service.specVersion;
 	if (hasNewSpec) known.before = latest;
@@ -162,32 +162,32 @@ function foldService(known: ServiceLife, service: ServiceSummary, t: number): vo
 	if (isPaused(known)) for (const wait of known.waits) wait.to = Math.min(wait.to, t);
 }
 
-function forget({ lives }: Rollouts, old: readonly TaskLife[]): void {
+function forget({ lives }: Rollouts, old: readonly TaskHistory[]): void {
 	for (const { task, container } of old) for (const id of [task.id, container]) lives.delete(id);
 }
 
-function foldTask(rollouts: Rollouts, event: EventOf<'task.state' | 'task.gone'>, cluster: ClusterView): void {
+function reduceTask(rollouts: Rollouts, event: EventOf<'task.state' | 'task.gone'>, cluster: ClusterView): void {
 	const { task, t } = event;
-	const life = rollouts.lives.get(task.id) ?? (event.type === 'task.state' && begin(rollouts, event, cluster));
-	if (!life) return;
-	if (task.desired === 'remove' && isWanted(life.task)) life.isSurplus = true;
-	life.task = task;
-	life.machine = event.node || life.machine;
-	if (task.state === 'pending' && task.err !== '') life.pending = { why: task.err, to: Infinity };
-	else if (life.pending) life.pending.to = Math.min(life.pending.to, t);
+	const history = rollouts.lives.get(task.id) ?? (event.type === 'task.state' && begin(rollouts, event, cluster));
+	if (!history) return;
+	if (task.desired === 'remove' && isWanted(history.task)) history.isSurplus = true;
+	history.task = task;
+	history.machine = event.node || history.machine;
+	if (task.state === 'pending' && task.err !== '') history.pending = { why: task.err, to: Infinity };
+	else if (history.pending) history.pending.to = Math.min(history.pending.to, t);
 	// Also derive the phase from the task state, because a real swarm may not provide container events.
-	if (task.state === 'running' && !hasStarted(life)) enter(life, 'started', t);
+	if (task.state === 'running' && !hasStarted(history)) enter(history, 'started', t);
 	const isOver = isEnded(task.state) || event.type === 'task.gone';
-	if (!hasStarted(life) && (isOver || !isWanted(task))) endLife(life, t, 'dropped');
-	else if (isOver && life.container === '') endLife(life, t, 'stopped');
+	if (!hasStarted(history) && (isOver || !isWanted(task))) endTask(history, t, 'dropped');
+	else if (isOver && history.container === '') endTask(history, t, 'stopped');
 	if (task.desired !== 'ready')
-		for (const wait of life.waits) if (wait.kind === 'restart') wait.to = Math.min(wait.to, t);
+		for (const wait of history.waits) if (wait.kind === 'restart') wait.to = Math.min(wait.to, t);
 }
 
-function begin(rollouts: Rollouts, { task, t }: EventOf<'task.state'>, cluster: ClusterView): TaskLife | undefined {
+function begin(rollouts: Rollouts, { task, t }: EventOf<'task.state'>, cluster: ClusterView): TaskHistory | undefined {
 	if (task.serviceId === '' || !isWanted(task) || isEnded(task.state)) return undefined;
 	const startsAt = cluster.startsAt.get(task.id) ?? 0;
-	const life: TaskLife = {
+	const history: TaskHistory = {
 		task,
 		machine: '',
 		container: '',
@@ -200,19 +200,19 @@ function begin(rollouts: Rollouts, { task, t }: EventOf<'task.state'>, cluster: 
 	};
 	const { slots } = serviceIn(rollouts, task.serviceId);
 	const key = task.slot || task.nodeId;
-	const slot = [...(slots.get(key) ?? []), life];
+	const slot = [...(slots.get(key) ?? []), history];
 	const oldest = slot.findIndex(({ end }) => end);
-	if (slot.length > MOST_PER_SLOT) forget(rollouts, slot.splice(Math.max(0, oldest), 1));
+	if (slot.length > MAX_PER_SLOT) forget(rollouts, slot.splice(Math.max(0, oldest), 1));
 	slots.set(key, slot);
-	rollouts.lives.set(task.id, life);
-	return life;
+	rollouts.lives.set(task.id, history);
+	return history;
 }
 
-function foldLifeEvent(rollouts: Rollouts, event: EventOf<'life'>): void {
+function reduceLifecycleEvent(rollouts: Rollouts, event: EventOf<'life'>): void {
 	const { t } = event;
 	if ('taskId' in event || 'container' in event) {
-		const life = rollouts.lives.get('taskId' in event ? event.taskId : event.container);
-		if (life) foldDetail(life, event, t);
+		const history = rollouts.lives.get('taskId' in event ? event.taskId : event.container);
+		if (history) reduceDetail(history, event, t);
 		return;
 	}
 	const { where } = event;
@@ -225,17 +225,17 @@ function foldLifeEvent(rollouts: Rollouts, event: EventOf<'life'>): void {
 	if (event.what === 'heartbeat')
 		rollouts.heartbeats.set(event.nodeId, { where, due: t + event.dueMs, until: t + event.ms });
 	else if (event.what === 'peer dropped') {
-		for (const life of rollouts.lives.values())
-			if (life.machine === event.machine) unrouteLost(life, t, (sender) => sender === where);
+		for (const history of rollouts.lives.values())
+			if (history.machine === event.machine) unrouteLost(history, t, (sender) => sender === where);
 	} else {
 		const known = rollouts.services.get(event.serviceId);
 		if (!known || isPaused(known)) return;
 		if (event.what === 'update over') cutShort(known.waits, where, t);
-		else append(known.waits, { ...waitOf(event.what, t, event.ms), where }, MOST_WAITS);
+		else append(known.waits, { ...waitOf(event.what, t, event.ms), where }, MAX_WAITS);
 	}
 }
 
-function cutShort(waits: ServiceLife['waits'], where: string, t: number): void {
+function cutShort(waits: ServiceHistory['waits'], where: string, t: number): void {
 	for (const wait of waits) if (wait.where === where) wait.to = Math.min(wait.to, t);
 }
 
@@ -251,16 +251,16 @@ function losePower({ lives }: Rollouts, { where, t }: EventOf<'machine'>, { mach
 		.filter(({ power, paused, daemon, swarm }) => power === 'on' && !paused && daemon === 'up' && swarm === 'active')
 		.map(({ name }) => name)
 		.filter((name) => side?.includes(name) ?? true);
-	for (const life of lives.values()) {
-		if (life.machine === where && !life.end) {
+	for (const history of lives.values()) {
+		if (history.machine === where && !history.end) {
 			// Don't end a task that hasn't started yet. It can still start if its machine comes back in time.
-			if (!hasStarted(life)) enter(life, 'waiting', t);
+			if (!hasStarted(history)) enter(history, 'waiting', t);
 			else {
-				life.senders = senders;
-				endLife(life, t, 'power');
+				history.senders = senders;
+				endTask(history, t, 'power');
 			}
 		}
-		unrouteLost(life, t, (sender) => sender === where);
+		unrouteLost(history, t, (sender) => sender === where);
 	}
 }
 
@@ -268,8 +268,8 @@ function losePower({ lives }: Rollouts, { where, t }: EventOf<'machine'>, { mach
  * Records that some machines have stopped sending requests to a powered-off task. The task leaves load balancing once
  * all of them have stopped.
  */
-function unrouteLost(life: TaskLife, t: number, hasStopped: (sender: string) => boolean): void {
-	if (life.senders.length === 0) return;
-	life.senders = life.senders.filter((sender) => !hasStopped(sender));
-	if (life.senders.length === 0) unroute(life, t);
+function unrouteLost(history: TaskHistory, t: number, hasStopped: (sender: string) => boolean): void {
+	if (history.senders.length === 0) return;
+	history.senders = history.senders.filter((sender) => !hasStopped(sender));
+	if (history.senders.length === 0) unroute(history, t);
 }

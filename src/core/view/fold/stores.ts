@@ -41,7 +41,7 @@ export function storeOf(stores: Map<string, StoreView>, where: string): StoreVie
 }
 
 /** Applies a change to a store. Deleted tasks are added to `gone`. */
-export function foldChange(store: StoreView, change: StoreChange, gone: Map<string, TaskSummary>): void {
+export function applyStoreChange(store: StoreView, change: StoreChange, gone: Map<string, TaskSummary>): void {
 	if (change.op === 'delete') {
 		if (change.kind === 'node') store.nodes.delete(change.id);
 		else if (change.kind === 'service') store.services.delete(change.id);

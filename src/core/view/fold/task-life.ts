@@ -2,7 +2,7 @@ import type { LifeDetail, TaskSummary } from '../../trace-events.ts';
 import { isWanted } from '../task-states.ts';
 
 /** A phase of a task's lifecycle. 'started' means that the container is running but not listening on any port. */
-export type LifePhase = 'waiting' | 'pulling' | 'started' | 'listening' | 'stopping';
+export type TaskPhase = 'waiting' | 'pulling' | 'started' | 'listening' | 'stopping';
 
 /** The interval of a timer. `to` is earlier than `from + ms` if the timer was cancelled. */
 export interface Wait {
@@ -25,13 +25,13 @@ export interface Ending {
 }
 
 /** A task's actual history, including events that the managers haven't seen. */
-export interface TaskLife {
+export interface TaskHistory {
 	/** The task's latest state in the managers' store. */
 	task: TaskSummary;
 	machine: string;
 	container: string;
 	/** The task's phases in order. Each lasts until the next one starts or the task ends. */
-	phases: { t: number; phase: LifePhase }[];
+	phases: { t: number; phase: TaskPhase }[];
 	ports: number;
 	/** The intervals in which the task was in the load balancer. `to` is Infinity for an ongoing interval. */
 	routed: { from: number; to: number }[];
@@ -54,94 +54,96 @@ export interface TaskLife {
 	end?: Ending;
 }
 
-const MOST_KEPT = 24;
+const MAX_ENTRIES = 24;
 const SIGKILL_CODE = 137;
 
 /**
  * Appends to a bounded list. When it's full, drops the second entry, so that the first and the newest entries remain.
  */
-export function append<Item>(list: Item[], item: Item, most = MOST_KEPT): void {
+export function append<Item>(list: Item[], item: Item, most = MAX_ENTRIES): void {
 	if (list.push(item) > most) list.splice(1, 1);
 }
 
 export const waitOf = (kind: Wait['kind'], from: number, ms: number): Wait => ({ kind, from, to: from + ms, ms });
 
-export const phaseOf = ({ phases }: TaskLife): LifePhase => phases.at(-1)!.phase;
+export const phaseOf = ({ phases }: TaskHistory): TaskPhase => phases.at(-1)!.phase;
 
-export const hasStarted = (life: TaskLife): boolean => phaseOf(life) !== 'waiting' && phaseOf(life) !== 'pulling';
+export const hasStarted = (history: TaskHistory): boolean =>
+	phaseOf(history) !== 'waiting' && phaseOf(history) !== 'pulling';
 
-export function enter(life: TaskLife, phase: LifePhase, t: number): void {
-	if (!life.end && phaseOf(life) !== phase && phaseOf(life) !== 'stopping') append(life.phases, { t, phase });
+export function enter(history: TaskHistory, phase: TaskPhase, t: number): void {
+	if (!history.end && phaseOf(history) !== phase && phaseOf(history) !== 'stopping')
+		append(history.phases, { t, phase });
 }
 
 /**
  * Records that a task's container has started. This can happen after the task ended, if its node missed the update or
  * the user started the container manually.
  */
-export function start(life: TaskLife, t: number): void {
-	if (life.end) {
-		append(life.phases, { t: life.end.t, phase: 'waiting' });
-		life.ports = 0;
-		delete life.end;
-		delete life.fate;
+export function start(history: TaskHistory, t: number): void {
+	if (history.end) {
+		append(history.phases, { t: history.end.t, phase: 'waiting' });
+		history.ports = 0;
+		delete history.end;
+		delete history.fate;
 	}
-	enter(life, life.ports > 0 ? 'listening' : 'started', t);
+	enter(history, history.ports > 0 ? 'listening' : 'started', t);
 }
 
-export function unroute({ routed }: TaskLife, t: number): void {
+export function unroute({ routed }: TaskHistory, t: number): void {
 	const last = routed.at(-1);
 	if (last) last.to = Math.min(last.to, t);
 }
 
-export function endLife(life: TaskLife, t: number, why: Ending['why'], code = 0): void {
-	if (life.end) return;
-	life.end = { t, why, code };
-	for (const wait of life.waits) if (wait.kind === 'grace') wait.to = Math.min(wait.to, t);
-	if (life.senders.length === 0) unroute(life, t);
+export function endTask(history: TaskHistory, t: number, why: Ending['why'], code = 0): void {
+	if (history.end) return;
+	history.end = { t, why, code };
+	for (const wait of history.waits) if (wait.kind === 'grace') wait.to = Math.min(wait.to, t);
+	if (history.senders.length === 0) unroute(history, t);
 }
 
-export function exit(life: TaskLife, t: number, code: number): void {
+export function exit(history: TaskHistory, t: number, code: number): void {
 	// Only blame an OOM kill or a stop timeout if the exit code shows SIGKILL. A container can survive when one of its
 	// processes is killed.
-	const fate = life.fate === 'unhealthy' || code === SIGKILL_CODE ? life.fate : undefined;
-	const stop = isWanted(life.task) ? 'interrupted' : 'stopped';
-	endLife(life, t, fate ?? (phaseOf(life) === 'stopping' ? stop : 'exited'), code);
+	const fate = history.fate === 'unhealthy' || code === SIGKILL_CODE ? history.fate : undefined;
+	const stop = isWanted(history.task) ? 'interrupted' : 'stopped';
+	endTask(history, t, fate ?? (phaseOf(history) === 'stopping' ? stop : 'exited'), code);
 }
 
-export function foldDetail(
-	life: TaskLife,
+export function reduceDetail(
+	history: TaskHistory,
 	detail: Extract<LifeDetail, { taskId: string } | { container: string }>,
 	t: number
 ): void {
-	if (life.end) return;
+	if (history.end) return;
 	switch (detail.what) {
 		case 'pulling':
-			return enter(life, 'pulling', t);
+			return enter(history, 'pulling', t);
 		case 'pulled':
-			return enter(life, 'waiting', t);
+			return enter(history, 'waiting', t);
 		case 'routed':
-			if (life.routed.at(-1)?.to !== Infinity) append(life.routed, { from: t, to: Infinity });
+			if (history.routed.at(-1)?.to !== Infinity) append(history.routed, { from: t, to: Infinity });
 			return;
 		case 'unrouted':
-			return unroute(life, t);
+			return unroute(history, t);
 		case 'listening':
-			life.ports = detail.ports;
-			return enter(life, detail.ports > 0 ? 'listening' : 'started', t);
+			history.ports = detail.ports;
+			return enter(history, detail.ports > 0 ? 'listening' : 'started', t);
 		case 'next check':
-			life.nextCheck = waitOf('check', t, detail.ms);
+			history.nextCheck = waitOf('check', t, detail.ms);
 			return;
 		case 'check':
-			if (phaseOf(life) === 'stopping') return;
-			if (detail.result !== 'passed' || life.checks.at(-1)?.result !== 'passed')
-				append(life.checks, { t, result: detail.result });
+			if (phaseOf(history) === 'stopping') return;
+			if (detail.result !== 'passed' || history.checks.at(-1)?.result !== 'passed')
+				append(history.checks, { t, result: detail.result });
 			return;
 		case 'grace':
-			if (detail.ms > 0 && phaseOf(life) !== 'stopping') append(life.waits, waitOf('grace', t, detail.ms));
-			return enter(life, 'stopping', t);
+			if (detail.ms > 0 && phaseOf(history) !== 'stopping') append(history.waits, waitOf('grace', t, detail.ms));
+			return enter(history, 'stopping', t);
 		case 'grace over':
-			if (life.fate !== 'unhealthy') life.fate = 'killed';
+			if (history.fate !== 'unhealthy') history.fate = 'killed';
 			return;
 		case 'out of memory':
-			life.fate = 'memory';
+			history.fate = 'memory';
 	}
 }

@@ -13,7 +13,7 @@ export type KnownVersions = Map<string, readonly ServiceVersion[]>;
  * Records a service's version, and returns the change with the service's version history attached. Other changes are
  * returned as is.
  */
-export function foldVersions(known: KnownVersions, store: StoreView, change: StoreChange): StoreChange {
+export function reduceVersions(known: KnownVersions, store: StoreView, change: StoreChange): StoreChange {
 	if (change.op !== 'put' || change.kind !== 'service') return change;
 	const service = change.object;
 	const isInUse = (key: string): boolean =>

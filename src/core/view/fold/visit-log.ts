@@ -14,7 +14,7 @@ export interface VisitLog {
 	isServing: boolean;
 }
 
-const MOST_KEPT = 2000;
+const MAX_ENTRIES = 2000;
 
 export function logVisit(logs: Map<string, VisitLog>, event: Extract<SeenEvent, { type: 'visit' }>): void {
 	const { site, t, ms, seq, tally, failure } = event;
@@ -25,5 +25,5 @@ export function logVisit(logs: Map<string, VisitLog>, event: Extract<SeenEvent, 
 	else if (log.isServing && !isFirst) log.served.at(-1)!.to = t;
 	else log.served.push({ from: t, to: t });
 	log.isServing = !failure;
-	for (const list of [log.failures, log.served]) if (list.length > MOST_KEPT) list.shift();
+	for (const list of [log.failures, log.served]) if (list.length > MAX_ENTRIES) list.shift();
 }

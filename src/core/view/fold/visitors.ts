@@ -47,11 +47,11 @@ export interface Tick {
 	failure?: VisitorsView['lastFailure'];
 }
 
-export const MOST_TICKS = 90;
-const SHORTEST_TICK_MS = 1000;
+export const MAX_TICKS = 90;
+const MIN_TICK_MS = 1000;
 
 /** Applies a traffic event to `sites`, which is keyed by site address. */
-export function foldVisit(
+export function reduceVisits(
 	sites: Map<string, VisitorsView>,
 	event: Extract<SeenEvent, { type: 'visitors' | 'visit' }>
 ): void {
@@ -66,7 +66,7 @@ export function foldVisit(
 			tally,
 			beforeStep: tally,
 			inARow: { now: 0, most: 0 },
-			tickMs: Math.max(SHORTEST_TICK_MS, everyMs),
+			tickMs: Math.max(MIN_TICK_MS, everyMs),
 			ticks: [],
 			toldAt: t
 		});
@@ -74,13 +74,13 @@ export function foldVisit(
 		known.everyMs = 0;
 		known.toldAt = t;
 	} else if (known && event.type === 'visit') {
-		addUntold(known, event.tally.served - known.tally.served - (event.failure ? 0 : 1), t);
+		addSkippedVisits(known, event.tally.served - known.tally.served - (event.failure ? 0 : 1), t);
 		const tick = tickAt(known, t);
 		known.inARow.now += event.tally.served - known.tally.served;
 		if (event.failure) {
 			known.inARow = { now: 0, most: known.tally.isFailing ? Math.max(known.inARow.now, known.inARow.most) : 0 };
 			known.recordedFailure = event.failure;
-			noteTypical(known, event);
+			updateTypicalFailure(known, event);
 			tick.failed++;
 			tick.failure = known.lastFailure = { t, seq, status: event.status, failure: shownReason(event)! };
 		} else tick.served++;
@@ -121,7 +121,7 @@ export function visitCounts(sites: readonly VisitorsView[]): VisitCounts {
  * Updates the representative failure. It only changes after several different failures, so that the explanation doesn't
  * flicker between replicas.
  */
-function noteTypical(visitors: VisitorsView, visit: Visit): void {
+function updateTypicalFailure(visitors: VisitorsView, visit: Visit): void {
 	const typical = visitors.tally.isFailing ? visitors.typicalFailure : undefined;
 	const [before, now] = [typical && shownReason(typical.visit), shownReason(visit)];
 	if (typical && JSON.stringify(before) === JSON.stringify(now)) typical.unlike = 0;
@@ -133,16 +133,16 @@ function noteTypical(visitors: VisitorsView, visit: Visit): void {
  * Adds successful requests whose events were skipped at high speed. Spreads them evenly over the time since the last
  * event.
  */
-function addUntold(visitors: VisitorsView, count: number, until: number): void {
+function addSkippedVisits(visitors: VisitorsView, count: number, until: number): void {
 	const { toldAt, tickMs } = visitors;
 	const apart = (until - toldAt) / (count + 1);
-	const inView = Math.min(count, Math.ceil((MOST_TICKS * tickMs) / apart));
+	const inView = Math.min(count, Math.ceil((MAX_TICKS * tickMs) / apart));
 	for (let before = inView; before > 0; before--) tickAt(visitors, until - before * apart).served++;
 }
 
 function tickAt({ ticks, tickMs }: VisitorsView, t: number): Tick {
 	const n = Math.floor(t / tickMs);
 	if (ticks.at(-1)?.n !== n) ticks.push({ n, served: 0, failed: 0 });
-	if (ticks.length > MOST_TICKS) ticks.shift();
+	if (ticks.length > MAX_TICKS) ticks.shift();
 	return ticks.at(-1)!;
 }

@@ -21,7 +21,7 @@ export function hasData({ count, isOfImage }: VolumeContent): boolean {
 	return count > 0 && !isOfImage;
 }
 
-export function foldVolume(machine: MachineView, event: Extract<SeenEvent, { type: 'volume' }>): void {
+export function reduceVolume(machine: MachineView, event: Extract<SeenEvent, { type: 'volume' }>): void {
 	const { name, kind, content, seq } = event;
 	if (!content) {
 		machine.volumes.delete(name);
@@ -32,11 +32,11 @@ export function foldVolume(machine: MachineView, event: Extract<SeenEvent, { typ
 	machine.volumes.set(name, { name, kind, content, isNew, user: known?.user, seq });
 	// Look for containers that already use the volume, because an anonymous volume is only reported once it contains a
 	// database.
-	if (!known) for (const container of machine.containers.values()) noteUser(machine, container);
+	if (!known) for (const container of machine.containers.values()) recordVolumeUser(machine, container);
 }
 
 /** Records a container's task as the latest user of each volume that it mounts. */
-export function noteUser({ volumes }: MachineView, container: ContainerView): void {
+export function recordVolumeUser({ volumes }: MachineView, container: ContainerView): void {
 	const task = taskOfContainer(container);
 	for (const { name, target } of task === '' ? [] : (container.mounts ?? [])) {
 		const volume = volumes.get(name);

@@ -1,5 +1,5 @@
 import type { ClassicManagerMark, ClassicNode, ClassicRequestLine } from '../classic-diagram.ts';
-import type { DiscoveryEntry, DiscoveryKind, DiscoveryPlace } from '../classic-discovery.ts';
+import type { DiscoveryEntry, DiscoveryKind, DiscoveryBackend } from '../classic-discovery.ts';
 import type { DecisionModel } from '../classic-schedule.ts';
 
 interface Table {
@@ -8,7 +8,7 @@ interface Table {
 }
 
 /** Texts for the classic Swarm diagrams. Swarm's own names for states and roles aren't translated. */
-export interface ClassicWords {
+export interface ClassicTexts {
 	name: { classic: string; schedule: string; discovery: string };
 	stopped: string;
 	yes: string;
@@ -53,18 +53,18 @@ export interface ClassicWords {
 	};
 	discovery: {
 		place: Readonly<Record<DiscoveryKind, string>>;
-		where(place: DiscoveryPlace): string;
+		where(place: DiscoveryBackend): string;
 		entry: Table;
 		readers: Table;
 		writers: Table;
 		left(entry: DiscoveryEntry): string;
 		lock: string;
-		how(reader: DiscoveryPlace['readers'][number]): string;
+		how(reader: DiscoveryBackend['readers'][number]): string;
 		nobodyReads: string;
 		noEntries: string;
 		/** Summarises the diagram. `read` is the number of backends that a manager reads from. */
 		sentence(places: number, entries: number, agents: number, readers: number, read: number): string;
-		summary(place: DiscoveryPlace): string;
+		summary(place: DiscoveryBackend): string;
 		/** The empty state. `text` follows `command`, if there is one. */
 		empty: { title: string; command: string; text: string };
 	};

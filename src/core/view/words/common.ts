@@ -2,10 +2,10 @@ import type { TaskStateName } from '../../trace-events.ts';
 import type { MachineMark } from '../machine-mark.ts';
 
 /** A narrow no-break space, used between a number and its unit. */
-export const THIN = '\u202f';
+export const THIN_SPACE = '\u202f';
 
 /** Maximum number of machines that a sentence lists by name. */
-export const MOST_NAMES = 6;
+export const MAX_NAMES = 6;
 
 /** Formats virtual time as mm:ss.d, or as h:mm:ss.d from one hour on. */
 export function clock(ms: number, tenths = true): string {
@@ -50,7 +50,7 @@ export function stateOf({ state }: { state: string }): string {
 }
 
 /** Groups machines that have the same state, in order of first appearance. */
-export function alike(marks: readonly MachineMark[]): MachineMark[][] {
+export function groupByState(marks: readonly MachineMark[]): MachineMark[][] {
 	const groups = new Map<string, MachineMark[]>();
 	for (const mark of marks) {
 		const key = `${mark.state} ${mark.condition} ${mark.availability} ${mark.away} ${mark.isFormer}`;

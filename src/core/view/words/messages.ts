@@ -1,7 +1,7 @@
 import type { MessageMark, MessageTopic } from '../messages.ts';
 
 /** Texts for the Messages diagram and its text alternative. */
-export interface MessagesWords {
+export interface MessagesTexts {
 	name: string;
 	/** Shown if there's no swarm. `text` follows the command that creates one. */
 	noSwarm: { title: string; text: string };

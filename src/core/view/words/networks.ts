@@ -11,7 +11,7 @@ interface Table {
 }
 
 /** Texts for the Networks diagram and its text alternative. */
-export interface NetworksWords {
+export interface NetworksTexts {
 	name: string;
 	comma: string;
 	/** Shown if there's no swarm. `text` follows the command that creates one. */
@@ -49,4 +49,4 @@ export interface NetworksWords {
 }
 
 /** Maximum number of nodes that a sentence lists by name. */
-export const MOST_NODES = 4;
+export const MAX_NODES = 4;

@@ -1,9 +1,9 @@
-import type { Broken } from '../../../core/view/broken.ts';
+import type { ActiveFault } from '../../../core/view/broken.ts';
 import { clockError } from '../../../core/view/explain/fault-words.ts';
-import { percent, THIN } from '../../../core/view/words/common.ts';
+import { percent, THIN_SPACE } from '../../../core/view/words/common.ts';
 
 /** Describes an active fault in a short sentence without a full stop. */
-export function brokenText(broken: Broken): string {
+export function brokenText(broken: ActiveFault): string {
 	switch (broken.kind) {
 		case 'power':
 			return `${broken.machine} has no power`;
@@ -17,7 +17,7 @@ export function brokenText(broken: Broken): string {
 			return `Docker on ${broken.machine} has to be restarted to return to the swarm`;
 		case 'clock': {
 			const { n, unit } = clockError(broken.aheadMs);
-			const length = unit === 'd' ? `${n} ${n === 1 ? 'day' : 'days'}` : `${n}${THIN}${unit}`;
+			const length = unit === 'd' ? `${n} ${n === 1 ? 'day' : 'days'}` : `${n}${THIN_SPACE}${unit}`;
 			return `${broken.machine}'s clock is ${length} ${broken.aheadMs < 0 ? 'behind' : 'ahead'}`;
 		}
 		case 'port':
@@ -28,7 +28,7 @@ export function brokenText(broken: Broken): string {
 			const { a, b, delayMs, loss, isCut } = broken;
 			if (isCut) return `${a} and ${b} can't reach each other`;
 			const parts = [
-				...(delayMs > 0 ? [`is ${delayMs}${THIN}ms slower`] : []),
+				...(delayMs > 0 ? [`is ${delayMs}${THIN_SPACE}ms slower`] : []),
 				...(loss > 0 ? [`loses ${percent(loss)} of its messages`] : [])
 			];
 			return `The connection between ${a} and ${b} ${parts.join(' and ')}`;

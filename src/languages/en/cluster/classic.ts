@@ -4,11 +4,11 @@ import {
 	passedAll,
 	rankedIn,
 	roleOf,
-	type ClassicWords
+	type ClassicTexts
 } from '../../../core/view/words/classic.ts';
 import { count, list } from './phrases.ts';
 
-export const classic: ClassicWords = {
+export const classic: ClassicTexts = {
 	name: { classic: 'Swarm diagram', schedule: 'Scheduling diagram', discovery: 'Discovery' },
 	stopped: 'stopped',
 	yes: 'yes',

@@ -1,6 +1,6 @@
 import type { Sentences } from '../../narration/explain.ts';
 import { messageText } from './message-events.ts';
-import { THIN } from '../../../core/view/words/common.ts';
+import { THIN_SPACE } from '../../../core/view/words/common.ts';
 import { classicEvents } from './classic-events.ts';
 import { faultEvents, smallFault } from './fault-events.ts';
 import { imageEvents } from './images.ts';
@@ -8,20 +8,21 @@ import { visitEvents } from './visit-events.ts';
 import { volumeEvents } from './volumes.ts';
 import { shortId, taskName, taskOfContainer, withoutId } from '../../../core/view/explain/names.ts';
 import {
-	choice,
+	parseChoice,
 	commandText,
 	errorText,
-	failure,
-	refusals,
+	parseTaskError,
+	parseRefusals,
 	serviceDetail,
-	type Choice,
-	type Refusal
+	type SchedulerChoice,
+	type SchedulerRefusal
 } from '../../../core/view/explain/trace-texts.ts';
 
 const count = (n: number, one: string, many = `${one}s`): string => `${n} ${n === 1 ? one : many}`;
 const list = (names: readonly string[]): string =>
 	names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
-const duration = (ms: number): string => (ms < 1000 ? `${ms}${THIN}ms` : `${Number((ms / 1000).toFixed(1))}${THIN}s`);
+const duration = (ms: number): string =>
+	ms < 1000 ? `${ms}${THIN_SPACE}ms` : `${Number((ms / 1000).toFixed(1))}${THIN_SPACE}s`;
 const percent = (share: number): string => `${Math.round(share * 100)}%`;
 
 /** Placeholder for a joining node that hasn't reported its hostname yet. */
@@ -66,7 +67,7 @@ function fault(text: string): string {
 					? `you made the network lose ${second} of all requests between nodes`
 					: `you made the link between ${first.replace('-', ' and ')} lose ${second} of its messages`;
 		case 'delay':
-			return `you slowed down the link between ${first.replace('-', ' and ')} by ${second.replace(/^(\d+)/, `$1${THIN}`)}`;
+			return `you slowed down the link between ${first.replace('-', ' and ')} by ${second.replace(/^(\d+)/, `$1${THIN_SPACE}`)}`;
 		case 'block':
 			return `you blocked port ${second} on ${first}`;
 		case 'unblock':
@@ -77,7 +78,7 @@ function fault(text: string): string {
 }
 
 /** Clauses that complete "… is still pending because", for each reason that the scheduler gives. */
-const REFUSED: Readonly<Record<Refusal, (nodes: string, isOne: boolean) => string>> = {
+const REFUSED: Readonly<Record<SchedulerRefusal, (nodes: string, isOne: boolean) => string>> = {
 	'not available for new tasks': (nodes, isOne) => `${nodes} ${isOne ? "isn't" : "aren't"} accepting new tasks`,
 	'insufficient resources': (nodes, isOne) => `${nodes} ${isOne ? "doesn't" : "don't"} have enough free resources`,
 	'missing plugin': (nodes, isOne) => `${nodes} ${isOne ? "doesn't" : "don't"} have the plugin it needs`,
@@ -92,13 +93,13 @@ const REFUSED: Readonly<Record<Refusal, (nodes: string, isOne: boolean) => strin
 };
 
 function pending(task: string, err: string): string {
-	const reasons = refusals(err).map(({ why, nodes }) => REFUSED[why](count(nodes, 'node'), nodes === 1));
+	const reasons = parseRefusals(err).map(({ why, nodes }) => REFUSED[why](count(nodes, 'node'), nodes === 1));
 	if (reasons.length > 0) return `${task} is still pending because ${list(reasons)}`;
 	return `${task} is still pending ${err === '' || err === 'no suitable node' ? 'because no node is suitable' : `with the message “${errorText(err)}”`}`;
 }
 
 function failed(task: string, on: string, err: string): string {
-	const what = failure(err);
+	const what = parseTaskError(err);
 	switch (what.kind) {
 		case 'exit':
 			return `${task} failed${on} with exit code ${what.code}`;
@@ -116,13 +117,13 @@ function failed(task: string, on: string, err: string): string {
 }
 
 function rejected(task: string, node: string, err: string): string {
-	const what = failure(err);
+	const what = parseTaskError(err);
 	if (what.kind === 'no image') return `${node} rejected ${task} after failing to pull the image ${what.image}`;
 	return what.kind === 'other' ? `${node} rejected ${task} with the error “${what.text}”` : `${node} rejected ${task}`;
 }
 
 /** Returns the scheduler's reason as a suffix for "the scheduler put web.1 on wrk1". */
-function chosen({ kind, service, equal, avoided }: Choice): string {
+function chosen({ kind, service, equal, avoided }: SchedulerChoice): string {
 	const why = {
 		only: ', the only node that can run it',
 		global: ', since a global service runs on every node',
@@ -356,7 +357,8 @@ export const events: Sentences = {
 	},
 	'task.gone': ({ task, service, node }) =>
 		`${taskName(task, service)}${node ? ` on ${node}` : ''} was removed from the task history`,
-	'scheduler.assign': ({ task, node, why }) => `the scheduler put ${withoutId(task)} on ${node}${chosen(choice(why))}`,
+	'scheduler.assign': ({ task, node, why }) =>
+		`the scheduler put ${withoutId(task)} on ${node}${chosen(parseChoice(why))}`,
 	'scheduler.wait': ({ task, err }) => pending(withoutId(task), err),
 	restart: ({ task, delayMs }) =>
 		delayMs > 0

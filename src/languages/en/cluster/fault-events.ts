@@ -1,5 +1,5 @@
 import type { Sentences } from '../../narration/explain.ts';
-import { THIN } from '../../../core/view/words/common.ts';
+import { THIN_SPACE } from '../../../core/view/words/common.ts';
 import { clockError, clockShift, machinesOf } from '../../../core/view/explain/fault-words.ts';
 
 /** Describes a fault that affects a link, disk, clock or registry. Returns undefined for other faults. */
@@ -35,7 +35,7 @@ export function smallFault([verb, first = '', second = '']: readonly string[]): 
 
 function length(ms: number): string {
 	const { n, unit } = clockError(ms);
-	return unit === 'd' ? `${n} ${n === 1 ? 'day' : 'days'}` : `${n}${THIN}${unit}`;
+	return unit === 'd' ? `${n} ${n === 1 ? 'day' : 'days'}` : `${n}${THIN_SPACE}${unit}`;
 }
 
 const REGISTRIES = {

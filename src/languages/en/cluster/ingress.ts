@@ -1,6 +1,6 @@
 import type { Hop, HopFailure } from '../../../core/trace-events.ts';
-import type { Card, Gate } from '../../../core/view/ingress-access.ts';
-import type { Flight, PublishedPort } from '../../../core/view/ingress.ts';
+import type { InterfaceAccess, FirewallGate } from '../../../core/view/ingress-access.ts';
+import type { IngressRequest, PublishedPort } from '../../../core/view/ingress.ts';
 import { count } from './phrases.ts';
 
 /** Formats a hop's destination, such as 'web.1 on wrk2'. */
@@ -38,12 +38,12 @@ const access = {
 		`${isUfwOnly ? 'ufw allows' : 'open'}: ${ports.join(' ') || 'none'}`,
 	closed: (ports: readonly string[]): string => `blocked: ${ports.join(' ') || 'none'}`,
 	swarmOpen: 'swarm ports open',
-	rules: ({ open, closed, isUfwOnly }: Card): string =>
+	rules: ({ open, closed, isUfwOnly }: InterfaceAccess): string =>
 		open.length + closed.length > 0 ? `${access.open(open, isUfwOnly)}; ${access.closed(closed)}` : 'no firewall',
-	verdict: (action: Gate['action'], port: number | string): string =>
+	verdict: (action: FirewallGate['action'], port: number | string): string =>
 		action === 'pass' ? `lets ${port} through` : `${action}s ${port}`,
 	bypasses: (chain: string): string => `this port skips ${chain}`,
-	gate: ({ chain, action, port, bypasses }: Gate): string =>
+	gate: ({ chain, action, port, bypasses }: FirewallGate): string =>
 		`${chain || 'The firewall'} ${access.verdict(action, port)} from outside${bypasses ? `, bypassing ${bypasses}` : ''}`,
 	blockedOn: (machines: readonly string[]): string => `A firewall blocks it from outside on ${machines.join(', ')}.`,
 	caption: 'Networks and firewalls',
@@ -76,7 +76,7 @@ export const ingress = {
 	under: 'waiting',
 	hasChanged: 'The swarm has changed since this request.',
 	receiver,
-	client({ by, from, program }: Flight): string {
+	client({ by, from, program }: IngressRequest): string {
 		if (by === 'visitor' || by === 'browser') return by;
 		return from.kind === 'container' ? from.name : program || 'client';
 	},
@@ -98,11 +98,11 @@ export const ingress = {
 		const way = to!.machine === from.machine ? '' : ` and sent the request to ${to!.machine} over the ingress network`;
 		return `The virtual server on ${from.name} picked ${to!.name}${turn}${way}.`;
 	},
-	answerOf({ path, failure, isWaiting }: Flight): string {
+	answerOf({ path, failure, isWaiting }: IngressRequest): string {
 		if (failure) return REASONS[failure];
 		return isWaiting ? ingress.under : receiver(path.findLast(({ status }) => status > 0) ?? path.at(-1)!);
 	},
-	rule({ path, hadReplica }: Flight): string {
+	rule({ path, hadReplica }: IngressRequest): string {
 		const rule = path.findLast((hop) => hop.rule)?.rule;
 		if (rule === 'ingress') return `published in the routing mesh${hadReplica ? '' : ', no task here'}`;
 		return rule === 'host' ? 'published on this node' : rule ? 'port of a container' : '';

@@ -1,5 +1,5 @@
-import { THIN } from '../../../core/view/words/common.ts';
-import { seconds, type MessagesWords } from '../../../core/view/words/messages.ts';
+import { THIN_SPACE } from '../../../core/view/words/common.ts';
+import { seconds, type MessagesTexts } from '../../../core/view/words/messages.ts';
 
 const WHY_LOST = {
 	partition: 'the network is split between the two',
@@ -8,7 +8,7 @@ const WHY_LOST = {
 	'': 'the connection is unreliable'
 };
 
-export const messages: MessagesWords = {
+export const messages: MessagesTexts = {
 	name: 'Messages diagram',
 	noSwarm: { title: 'No managers yet', text: 'creates the first one.' },
 	none: {
@@ -28,7 +28,8 @@ export const messages: MessagesWords = {
 	zoomIn: 'Zoom in',
 	zoomOut: 'Zoom out',
 	scale: (time) => `The bar is ${time} high`,
-	duration: (ms) => (ms < 1 ? `less than 1${THIN}ms` : ms < 1000 ? `${ms}${THIN}ms` : `${seconds(ms)}${THIN}s`),
+	duration: (ms) =>
+		ms < 1 ? `less than 1${THIN_SPACE}ms` : ms < 1000 ? `${ms}${THIN_SPACE}ms` : `${seconds(ms)}${THIN_SPACE}s`,
 	later: (time) => `${time} later`,
 	latest: 'Latest messages',
 	term: (n) => `leader, term ${n}`,

@@ -1,10 +1,10 @@
-import { letterOf, MOST_NODES, type NetworksWords } from '../../../core/view/words/networks.ts';
+import { letterOf, MAX_NODES, type NetworksTexts } from '../../../core/view/words/networks.ts';
 import { count, list } from './phrases.ts';
 
 const listSome = (names: readonly string[]): string =>
-	names.length > MOST_NODES ? count(names.length, 'machine') : list(names);
+	names.length > MAX_NODES ? count(names.length, 'machine') : list(names);
 
-export const networks: NetworksWords = {
+export const networks: NetworksTexts = {
 	name: 'Networks diagram',
 	comma: ', ',
 	noSwarm: { title: 'No swarm yet', text: 'creates one, and its first overlay network.' },
@@ -33,7 +33,7 @@ export const networks: NetworksWords = {
 	},
 	network({ name }, containers, nodes) {
 		if (containers === 0) return `No containers are connected to ${name}.`;
-		const where = nodes.length > MOST_NODES ? count(nodes.length, 'node') : list(nodes);
+		const where = nodes.length > MAX_NODES ? count(nodes.length, 'node') : list(nodes);
 		return `${count(containers, 'container')} on ${where} ${containers === 1 ? 'is' : 'are'} connected to ${name}.`;
 	},
 	service: ({ name, vip, names }, isIngress) =>

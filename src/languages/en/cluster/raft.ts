@@ -1,6 +1,6 @@
 import type { MachineMark } from '../../../core/view/machine-mark.ts';
-import type { Belief, Quorum, RaftManager, RaftViewModel, Side } from '../../../core/view/raft.ts';
-import { clock, THIN } from '../../../core/view/words/common.ts';
+import type { ManagerSummary, Quorum, RaftManager, RaftViewModel, Side } from '../../../core/view/raft.ts';
+import { clock, THIN_SPACE } from '../../../core/view/words/common.ts';
 import { machine } from './machine.ts';
 import { count, list } from './phrases.ts';
 
@@ -41,7 +41,7 @@ export const raft = {
 		}
 	},
 	term: (n: number): string => `term ${n}`,
-	remaining: (ms: number): string => `${(Math.max(0, ms) / 1000).toFixed(1)}${THIN}s`,
+	remaining: (ms: number): string => `${(Math.max(0, ms) / 1000).toFixed(1)}${THIN_SPACE}s`,
 	label(manager: RaftManager): string {
 		const sub = raft.sub(manager);
 		const term = manager.role === 'unknown' ? '' : `, term ${manager.term}`;
@@ -112,7 +112,7 @@ export const raft = {
 	nobody: 'no leader yet',
 	cannot: "the swarm can't be changed",
 	belief: {
-		head(belief: Belief): string {
+		head(belief: ManagerSummary): string {
 			if (belief.role === 'stopped') return 'is down';
 			if (belief.role === 'leader') return `thinks it's the leader in term ${belief.term}`;
 			return belief.leader === ''
@@ -120,12 +120,12 @@ export const raft = {
 				: `thinks ${belief.leader} is the leader in term ${belief.term}`;
 		},
 		columns: { manager: 'As seen by', leader: 'Leader', nodes: 'Nodes', change: 'Can make changes' },
-		leader(belief: Belief, now: number): [string, string] {
+		leader(belief: ManagerSummary, now: number): [string, string] {
 			if (belief.role === 'leader') return ['itself', `since ${clock(belief.since)}`];
 			if (belief.leader === '') return ['none', belief.role === 'candidate' ? 'seeking votes' : 'waiting for one'];
-			return [belief.leader, `heard ${(Math.max(0, now - belief.heardAt) / 1000).toFixed(1)}${THIN}s ago`];
+			return [belief.leader, `heard ${(Math.max(0, now - belief.heardAt) / 1000).toFixed(1)}${THIN_SPACE}s ago`];
 		},
-		nodes: (belief: Belief): [string, string] => [
+		nodes: (belief: ManagerSummary): [string, string] => [
 			`${belief.readyNodes} Ready`,
 			belief.otherNodes.length === 0
 				? ''
@@ -143,7 +143,7 @@ export const raft = {
 			`${running} of ${wanted} running`,
 			isBehind ? `only up to entry ${index}` : `up to entry ${index}`
 		],
-		change({ kind, to, have, needed }: Belief['can']): [string, string] {
+		change({ kind, to, have, needed }: ManagerSummary['can']): [string, string] {
 			switch (kind) {
 				case 'leads':
 					return ['yes', `reaches ${have}, needs ${needed}`];

@@ -3,7 +3,7 @@ import type { MachineMark } from '../../../core/view/machine-mark.ts';
 import type { ReplicasViewModel, ServiceBand, TaskMark, UpdateProgress } from '../../../core/view/replicas.ts';
 import type { FullNetwork } from '../../../core/view/settings.ts';
 import { isEnded } from '../../../core/view/task-states.ts';
-import { alike, STATES } from '../../../core/view/words/common.ts';
+import { groupByState, STATES } from '../../../core/view/words/common.ts';
 import { machine } from './machine.ts';
 import { batch, count, lasting, list, listSome } from './phrases.ts';
 
@@ -248,7 +248,7 @@ export const replicas = {
 	): string {
 		if (abandoned.length > 0) return replicas.abandoned(abandoned);
 		if (!inSwarm) return "There's no swarm yet. Run docker swarm init to create a swarm.";
-		const trouble = alike(nodes).map((marks) => machine.trouble(marks));
+		const trouble = groupByState(nodes).map((marks) => machine.trouble(marks));
 		const services =
 			bands.length === 0
 				? [`The swarm has ${count(nodes.length, 'node')}, but no services yet.`]

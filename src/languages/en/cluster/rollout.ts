@@ -1,9 +1,9 @@
 import type { Wait } from '../../../core/view/fold/task-life.ts';
-import type { LifeBar, Rollout, Update, VisitorsRow } from '../../../core/view/rollout.ts';
-import { THIN } from '../../../core/view/words/common.ts';
+import type { TaskBar, Rollout, Update, VisitorsRow } from '../../../core/view/rollout.ts';
+import { THIN_SPACE } from '../../../core/view/words/common.ts';
 import { batch, count, listSome } from './phrases.ts';
 
-const seconds = (ms: number): string => `${Number((ms / 1000).toFixed(ms < 1000 ? 1 : 0))}${THIN}s`;
+const seconds = (ms: number): string => `${Number((ms / 1000).toFixed(ms < 1000 ? 1 : 0))}${THIN_SPACE}s`;
 
 export const rollout = {
 	name: 'Rollout diagram',
@@ -33,7 +33,7 @@ export const rollout = {
 		})[status],
 	update: ({ old, wanted, changed, parallelism, delayMs, order, hasCheck }: Update): string =>
 		`${wanted && old.length > 0 ? `${old.join(', ')} → ${wanted}, ` : ''}${changed.length > 0 ? `changes ${listSome(changed)}, ` : ''}${batch(parallelism)}, ${delayMs > 0 ? `delay ${seconds(delayMs)}, ` : ''}${order}, ${hasCheck ? 'with a' : 'no'} health check`,
-	cause({ name, version, machine, end, error, isFailure }: LifeBar): string {
+	cause({ name, version, machine, end, error, isFailure }: TaskBar): string {
 		const who = version ? `${name} (${version})` : name;
 		if (!end && error) return `${who} can't be scheduled: ${error}`;
 		if (!end || !isFailure) return `The managers stopped getting heartbeats from ${machine}`;
@@ -48,9 +48,9 @@ export const rollout = {
 			stopped: ''
 		}[end.why];
 	},
-	bar: ({ version, machine }: LifeBar): string => (machine ? `${version} on ${machine}`.trim() : version),
+	bar: ({ version, machine }: TaskBar): string => (machine ? `${version} on ${machine}`.trim() : version),
 	/** Returns alternative labels for how a task ended, longest first. */
-	ending: ({ end, machine, isFailure, isSurplus }: LifeBar): string[] =>
+	ending: ({ end, machine, isFailure, isSurplus }: TaskBar): string[] =>
 		({
 			interrupted: ['stopped on its node', 'stopped'],
 			stopped: isSurplus ? ['stopped by scaling down', 'scaled down'] : ['stopped'],
@@ -82,7 +82,7 @@ export const rollout = {
 				unnoticed: `Marking ${machine} Down`,
 				check: 'Next health check'
 			}[kind]
-		} in ${left}${THIN}s`,
+		} in ${left}${THIN_SPACE}s`,
 	flags: {
 		updating: 'Started',
 		paused: 'Paused',
@@ -110,7 +110,7 @@ export const rollout = {
 	updateRow: 'Update',
 	now: 'now',
 	settled: 'no later changes',
-	tick: (ms: number, inMinutes: boolean): string => (inMinutes ? `${ms / 60_000}${THIN}min` : seconds(ms)),
+	tick: (ms: number, inMinutes: boolean): string => (inMinutes ? `${ms / 60_000}${THIN_SPACE}min` : seconds(ms)),
 	failed: ({ failed, isPartial, isFailingNow }: VisitorsRow): string =>
 		`${failed === 0 ? 'No requests' : count(failed, 'request')} failed${isPartial ? ' in the time shown' : ''}${isFailingNow ? (failed > 0 ? ', and more later' : ', but they do now') : ''}`,
 	leftOut: (rows: number): string => `${count(rows, "more replica isn't", "more replicas aren't")} shown`,

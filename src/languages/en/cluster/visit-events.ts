@@ -1,11 +1,11 @@
 import type { Sentences } from '../../narration/explain.ts';
 import { siteName, visitReason } from '../../../core/view/explain/visit-reason.ts';
 import { shownReason } from '../../../core/view/fold/visitors.ts';
-import { accountOf } from '../../../core/view/request-account.ts';
+import { summarizeRequest } from '../../../core/view/request-account.ts';
 
 export const visitEvents: Pick<Sentences, 'visitors' | 'visit' | 'journey'> = {
 	journey(journey) {
-		const { outcome, sender, address, status, receiver, via, reason, passed } = accountOf(journey);
+		const { outcome, sender, address, status, receiver, via, reason, passed } = summarizeRequest(journey);
 		const { by, url } = journey;
 		const kind = url === '' && status === 0 ? 'connection' : 'request';
 		const request = sender

@@ -1,6 +1,6 @@
 import { siteName, visitReason } from '../../../core/view/explain/visit-reason.ts';
 import type { VisitCounts } from '../../../core/view/fold/visitors.ts';
-import type { Stretch, VisitorsStrip } from '../../../core/view/visitors.ts';
+import type { TickRange, VisitorsStrip } from '../../../core/view/visitors.ts';
 import { clock } from '../../../core/view/words/common.ts';
 import { count, lasting } from './phrases.ts';
 
@@ -24,7 +24,7 @@ export const visitors = {
 	reason: visitReason,
 	why: 'Why?',
 	/** Describes a run of consecutive failed requests. */
-	label: ({ from, failed, failure }: Stretch): string =>
+	label: ({ from, failed, failure }: TickRange): string =>
 		`${count(failed, 'request')} failed from ${clock(from, false)} on${failure ? ` because ${visitReason(failure.failure)}` : ''}`,
 	sentence: (strip: VisitorsStrip): string =>
 		`Visitors to ${siteName(strip.site)}. ${visitors.status(strip).join('')}.`,

@@ -16,4 +16,4 @@ export const givenFiles = {
 	notSimulated: 'Swarmlab can only add files to simulated machines. For real ones, use scp.'
 };
 
-export type GivenFilesWords = typeof givenFiles;
+export type FileImportTexts = typeof givenFiles;

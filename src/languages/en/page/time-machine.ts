@@ -18,4 +18,4 @@ export const timeMachine = {
 	open: (n: number): string => (n > 1 ? `Branches (${n})` : 'Branches')
 };
 
-export type TimeMachineWords = typeof timeMachine;
+export type TimeMachineTexts = typeof timeMachine;

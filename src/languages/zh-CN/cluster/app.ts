@@ -1,6 +1,6 @@
 import type { HopFailure } from '../../../core/trace-events.ts';
 import type { AppFailure } from '../../../core/view/app-traffic.ts';
-import type { Words } from '../../en/cluster.ts';
+import type { ClusterTexts } from '../../en/cluster.ts';
 import { list, listSome } from './phrases.ts';
 
 const REASONS: Record<HopFailure, string> = {
@@ -26,7 +26,7 @@ const REASONS: Record<HopFailure, string> = {
 const reason = ({ why, status, network }: AppFailure): string =>
 	network ? '用错了网络' : why === 'status' ? `${REASONS.status} ${status}` : REASONS[why];
 
-export const app: Words['app'] = {
+export const app: ClusterTexts['app'] = {
 	name: '应用图',
 	empty: { title: '还没有服务', text: '可以启动一个应用的所有服务。' },
 	outside: (hasVisitors) => (hasVisitors ? '访客' : '客户端'),

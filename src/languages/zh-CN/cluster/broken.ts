@@ -1,9 +1,9 @@
-import type { Broken } from '../../../core/view/broken.ts';
+import type { ActiveFault } from '../../../core/view/broken.ts';
 import { clockError } from '../../../core/view/explain/fault-words.ts';
 import { percent } from '../../../core/view/words/common.ts';
 
 /** Describes an active fault in a short sentence without a full stop. */
-export function brokenText(broken: Broken): string {
+export function brokenText(broken: ActiveFault): string {
 	switch (broken.kind) {
 		case 'power':
 			return `${broken.machine} 断电了`;

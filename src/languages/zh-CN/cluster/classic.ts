@@ -4,10 +4,10 @@ import {
 	passedAll,
 	rankedIn,
 	roleOf,
-	type ClassicWords
+	type ClassicTexts
 } from '../../../core/view/words/classic.ts';
 
-export const classic: ClassicWords = {
+export const classic: ClassicTexts = {
 	name: { classic: 'Swarm 架构图', schedule: '调度图', discovery: '发现服务' },
 	stopped: '已停止',
 	yes: '是',

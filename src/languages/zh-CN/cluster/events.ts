@@ -7,14 +7,14 @@ import { visitEvents } from './visit-events.ts';
 import { volumeEvents } from './volumes.ts';
 import { shortId, taskName, taskOfContainer, withoutId } from '../../../core/view/explain/names.ts';
 import {
-	choice,
+	parseChoice,
 	commandText,
 	errorText,
-	failure,
-	refusals,
+	parseTaskError,
+	parseRefusals,
 	serviceDetail,
-	type Choice,
-	type Refusal
+	type SchedulerChoice,
+	type SchedulerRefusal
 } from '../../../core/view/explain/trace-texts.ts';
 
 const list = (names: readonly string[]): string =>
@@ -68,7 +68,7 @@ function fault(text: string): string {
 	}
 }
 
-const REFUSED: Readonly<Record<Refusal, (nodes: number) => string>> = {
+const REFUSED: Readonly<Record<SchedulerRefusal, (nodes: number) => string>> = {
 	'not available for new tasks': (nodes) => `有 ${nodes} 个节点不接受新任务`,
 	'insufficient resources': (nodes) => `有 ${nodes} 个节点资源不足`,
 	'missing plugin': (nodes) => `有 ${nodes} 个节点缺少它需要的插件`,
@@ -80,7 +80,7 @@ const REFUSED: Readonly<Record<Refusal, (nodes: number) => string>> = {
 };
 
 function pending(task: string, err: string): string {
-	const reasons = refusals(err).map(({ why, nodes }) => REFUSED[why](nodes));
+	const reasons = parseRefusals(err).map(({ why, nodes }) => REFUSED[why](nodes));
 	if (reasons.length > 0) return `${task} 仍处于 pending，因为${reasons.join('，')}`;
 	return err === '' || err === 'no suitable node'
 		? `${task} 仍处于 pending，因为没有合适的节点`
@@ -89,7 +89,7 @@ function pending(task: string, err: string): string {
 
 /** Describes a task's failure. `on` is the phrase that names its node, if there is one. */
 function failed(task: string, on: string, err: string): string {
-	const what = failure(err);
+	const what = parseTaskError(err);
 	switch (what.kind) {
 		case 'exit':
 			return `${task}${on}运行失败，退出码为 ${what.code}`;
@@ -107,12 +107,12 @@ function failed(task: string, on: string, err: string): string {
 }
 
 function rejected(task: string, node: string, err: string): string {
-	const what = failure(err);
+	const what = parseTaskError(err);
 	if (what.kind === 'no image') return `${node} 拉取不到镜像 ${what.image}，拒绝运行 ${task}`;
 	return what.kind === 'other' ? `${node} 拒绝运行 ${task}，报错“${what.text}”` : `${node} 拒绝运行 ${task}`;
 }
 
-function chosen({ kind, service, equal, avoided }: Choice): string {
+function chosen({ kind, service, equal, avoided }: SchedulerChoice): string {
 	const why = {
 		only: '，只有这个节点能运行它',
 		global: '，全局服务在每个节点上都运行一个任务',
@@ -349,7 +349,7 @@ export const events: Sentences = {
 	},
 	'task.gone': ({ task, service, node }) =>
 		`${node ? `${node} 上的 ` : ''}${taskName(task, service)} 已从任务历史中清除`,
-	'scheduler.assign': ({ task, node, why }) => `调度器把 ${withoutId(task)} 分配给 ${node}${chosen(choice(why))}`,
+	'scheduler.assign': ({ task, node, why }) => `调度器把 ${withoutId(task)} 分配给 ${node}${chosen(parseChoice(why))}`,
 	'scheduler.wait': ({ task, err }) => pending(withoutId(task), err),
 	restart: ({ task, delayMs }) =>
 		delayMs > 0 ? `${withoutId(task)} 将在 ${duration(delayMs)}后由新任务接替` : `${withoutId(task)} 正由新任务接替`,

@@ -2,9 +2,9 @@ import { imageName, shortDigest } from '../../../core/view/explain/names.ts';
 import type { ImageName } from '../../../core/trace-events.ts';
 import type { Sentences } from '../../narration/explain.ts';
 import type { RegistryMark } from '../../../core/view/images.ts';
-import type { Words } from '../../en/cluster.ts';
+import type { ClusterTexts } from '../../en/cluster.ts';
 
-export const images: Words['images'] = {
+export const images: ClusterTexts['images'] = {
 	title: '镜像',
 	none: '没有镜像',
 	digest: '摘要',

@@ -1,10 +1,10 @@
 import type { Hop } from '../../../core/trace-events.ts';
-import type { Words } from '../../en/cluster.ts';
+import type { ClusterTexts } from '../../en/cluster.ts';
 
 const receiver = ({ to, port, service, name }: Hop): string =>
 	!to ? service || name : to.kind === 'machine' ? `${to.name}:${port}` : `${to.machine} 上的 ${to.name}`;
 
-const access: Words['ingress']['access'] = {
+const access: ClusterTexts['ingress']['access'] = {
 	firewall: '防火墙',
 	onInternet: '在互联网上',
 	fromOutside: '来自外部',
@@ -25,7 +25,7 @@ const access: Words['ingress']['access'] = {
 	head: ['机器', '网络', '网卡', '端口']
 };
 
-export const ingress: Words['ingress'] = {
+export const ingress: ClusterTexts['ingress'] = {
 	access,
 	name: '路由网格图',
 	noTask: '没有任务',

@@ -1,9 +1,9 @@
 import { isUnnoticed, type MachineMark } from '../../../core/view/machine-mark.ts';
-import type { Words } from '../../en/cluster.ts';
+import type { ClusterTexts } from '../../en/cluster.ts';
 import { stateOf } from '../../../core/view/words/common.ts';
 import { listSome } from './phrases.ts';
 
-export const machine: Words['machine'] = {
+export const machine: ClusterTexts['machine'] = {
 	kind: { manager: '管理节点', worker: '工作节点' },
 	notInSwarm: '不在集群中',
 	joining: '正在尝试加入',

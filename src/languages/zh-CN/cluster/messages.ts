@@ -1,4 +1,4 @@
-import { seconds, type MessagesWords } from '../../../core/view/words/messages.ts';
+import { seconds, type MessagesTexts } from '../../../core/view/words/messages.ts';
 
 const WHY_LOST = {
 	partition: '两台机器之间的网络已断开',
@@ -7,7 +7,7 @@ const WHY_LOST = {
 	'': '链路不稳定'
 };
 
-export const messages: MessagesWords = {
+export const messages: MessagesTexts = {
 	name: '消息图',
 	noSwarm: { title: '还没有管理节点', text: '会创建第一个管理节点。' },
 	none: { title: '还没有消息', text: '至少有两个管理节点时，它们之间才会互相发送消息。' },

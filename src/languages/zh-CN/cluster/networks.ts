@@ -1,7 +1,7 @@
-import { letterOf, MOST_NODES, type NetworksWords } from '../../../core/view/words/networks.ts';
+import { letterOf, MAX_NODES, type NetworksTexts } from '../../../core/view/words/networks.ts';
 import { list } from './phrases.ts';
 
-export const networks: NetworksWords = {
+export const networks: NetworksTexts = {
 	name: '网络图',
 	comma: '，',
 	noSwarm: { title: '还没有集群', text: '会创建集群和第一个覆盖网络。' },
@@ -22,12 +22,12 @@ export const networks: NetworksWords = {
 	moreTasks: (n) => `另有 ${n} 个`,
 	moreNodes: (n) => `另有 ${n} 个节点`,
 	split: (sides) =>
-		`网络已断开。${sides.map((names, i) => `${letterOf(i)} 侧：${names.length > MOST_NODES ? `${names.length} 台机器` : list(names)}。`).join('')}不在同一侧的容器，即使接入了同一个覆盖网络，也无法互相访问。`,
+		`网络已断开。${sides.map((names, i) => `${letterOf(i)} 侧：${names.length > MAX_NODES ? `${names.length} 台机器` : list(names)}。`).join('')}不在同一侧的容器，即使接入了同一个覆盖网络，也无法互相访问。`,
 	side: (letter) => `${letter} 侧`,
 	total: (networks, seenBy) => `${seenBy === '' ? '' : `据 ${seenBy} 所知，`}集群有 ${networks} 个覆盖网络。`,
 	network({ name }, containers, nodes) {
 		if (containers === 0) return `没有容器接入 ${name}。`;
-		const where = nodes.length > MOST_NODES ? `${nodes.length} 个节点` : `${list(nodes)} `;
+		const where = nodes.length > MAX_NODES ? `${nodes.length} 个节点` : `${list(nodes)} `;
 		return `${where}上有 ${containers} 个容器接入了 ${name}。`;
 	},
 	service: ({ name, vip, names }, isIngress) =>

@@ -1,4 +1,4 @@
-import { MOST_NAMES, span } from '../../../core/view/words/common.ts';
+import { MAX_NAMES, span } from '../../../core/view/words/common.ts';
 
 /** Chinese numerals in the form used before a measure word. */
 export const HAN: Readonly<Record<number, string>> = { 2: '两', 3: '三', 4: '四', 5: '五' };
@@ -11,7 +11,7 @@ export const list = (names: readonly string[]): string =>
 	names.length < 2 ? names.join('') : `${names.slice(0, -1).join('、')} 和 ${names.at(-1)}`;
 /** Joins names for use before a Chinese word. Adds a trailing space if the result ends in a Latin name. */
 export const listSome = (names: readonly string[]): string =>
-	names.length <= MOST_NAMES ? `${list(names)} ` : `${names.slice(0, 4).join('、')} 等 ${names.length} 台机器`;
+	names.length <= MAX_NAMES ? `${list(names)} ` : `${names.slice(0, 4).join('、')} 等 ${names.length} 台机器`;
 export const seconds = (ms: number): string => `${(Math.max(0, ms) / 1000).toFixed(1)} 秒`;
 export const batch = (n: number, doing: string): string =>
 	n === 0 ? `所有任务同时${doing}` : `每次${doing} ${n} 个任务`;

@@ -1,11 +1,11 @@
 import type { MachineMark } from '../../../core/view/machine-mark.ts';
-import type { Belief, Quorum, RaftManager, RaftViewModel, Side } from '../../../core/view/raft.ts';
-import type { Words } from '../../en/cluster.ts';
+import type { ManagerSummary, Quorum, RaftManager, RaftViewModel, Side } from '../../../core/view/raft.ts';
+import type { ClusterTexts } from '../../en/cluster.ts';
 import { clock } from '../../../core/view/words/common.ts';
 import { machine } from './machine.ts';
 import { HAN, list, seconds } from './phrases.ts';
 
-export const raft: Words['raft'] = {
+export const raft: ClusterTexts['raft'] = {
 	name: 'Raft 图',
 	none: { title: '没有管理节点。', text: '可以创建第一个管理节点。' },
 	gone: '这些机器现在都没有在管理集群。',
@@ -104,7 +104,7 @@ export const raft: Words['raft'] = {
 	nobody: '还没有领导者',
 	cannot: '无法修改集群',
 	belief: {
-		head(belief: Belief): string {
+		head(belief: ManagerSummary): string {
 			if (belief.role === 'stopped') return '已停止';
 			if (belief.role === 'leader') return `认为自己是任期 ${belief.term} 的领导者`;
 			return belief.leader === ''
@@ -112,12 +112,12 @@ export const raft: Words['raft'] = {
 				: `认为任期 ${belief.term} 的领导者是 ${belief.leader}`;
 		},
 		columns: { manager: '视角', leader: '领导者', nodes: '节点', change: '能否修改集群' },
-		leader(belief: Belief, now: number): [string, string] {
+		leader(belief: ManagerSummary, now: number): [string, string] {
 			if (belief.role === 'leader') return ['自己', `从 ${clock(belief.since)} 开始`];
 			if (belief.leader === '') return ['没有', belief.role === 'candidate' ? '正在请求投票' : '正在等待选举'];
 			return [belief.leader, `${seconds(Math.max(0, now - belief.heardAt))}前有消息`];
 		},
-		nodes: (belief: Belief): [string, string] => [
+		nodes: (belief: ManagerSummary): [string, string] => [
 			`${belief.readyNodes} 个 Ready`,
 			[...new Set(belief.otherNodes.map(({ state }) => state))]
 				.map(
@@ -133,7 +133,7 @@ export const raft: Words['raft'] = {
 			`${running}/${wanted} 运行中`,
 			isBehind ? `数据落后，只到条目 ${index}` : `数据到条目 ${index}`
 		],
-		change({ kind, to, have, needed }: Belief['can']): [string, string] {
+		change({ kind, to, have, needed }: ManagerSummary['can']): [string, string] {
 			switch (kind) {
 				case 'leads':
 					return ['能', `需要 ${needed} 个，能联系到 ${have} 个`];

@@ -2,12 +2,12 @@ import { errorText } from '../../../core/view/explain/trace-texts.ts';
 import type { MachineMark } from '../../../core/view/machine-mark.ts';
 import type { ReplicasViewModel, ServiceBand, TaskMark, UpdateProgress } from '../../../core/view/replicas.ts';
 import { isEnded } from '../../../core/view/task-states.ts';
-import type { Words } from '../../en/cluster.ts';
-import { alike, MOST_NAMES, STATES } from '../../../core/view/words/common.ts';
+import type { ClusterTexts } from '../../en/cluster.ts';
+import { groupByState, MAX_NAMES, STATES } from '../../../core/view/words/common.ts';
 import { machine } from './machine.ts';
 import { batch, lasting, list, listSome, pad } from './phrases.ts';
 
-export const replicas: Words['replicas'] = {
+export const replicas: ClusterTexts['replicas'] = {
 	name: '副本图',
 	noServices: { title: '还没有服务', text: '创建服务后，它的任务会显示在这里。' },
 	noSwarm: '这些机器不在集群中。',
@@ -213,9 +213,9 @@ export const replicas: Words['replicas'] = {
 	gridContainers: (machines) => `${listSome(machines)}上还有普通容器，详见文字版。`,
 	gridImages: '节点或任务太多时，镜像只列在文字版里。',
 	containerSentence: (machine: string, names: readonly string[]): string =>
-		`${machine} 上有 ${names.length} 个不属于任何服务的容器${names.length <= MOST_NAMES ? `：${list(names)}` : ''}。`,
+		`${machine} 上有 ${names.length} 个不属于任何服务的容器${names.length <= MAX_NAMES ? `：${list(names)}` : ''}。`,
 	unhealthySentence: (tasks: readonly string[]): string =>
-		`${tasks.length <= MOST_NAMES ? `${list(tasks)} ` : `有 ${tasks.length} 个任务`}没有通过健康检查。`,
+		`${tasks.length <= MAX_NAMES ? `${list(tasks)} ` : `有 ${tasks.length} 个任务`}没有通过健康检查。`,
 	sentence(
 		{ services: bands, inSwarm, abandoned, isOld }: ReplicasViewModel,
 		used: (band: ServiceBand) => readonly string[],
@@ -231,7 +231,7 @@ export const replicas: Words['replicas'] = {
 						band.isUnnoticed ? replicas.listed(band) : '',
 						replicas.updateSentence(band)
 					]);
-		const trouble = alike(nodes).map((marks) => machine.trouble(marks));
+		const trouble = groupByState(nodes).map((marks) => machine.trouble(marks));
 		return [isOld ? replicas.old : '', ...services, ...trouble].join('');
 	},
 	table: {

@@ -1,9 +1,9 @@
-import type { Words } from '../../en/cluster.ts';
+import type { ClusterTexts } from '../../en/cluster.ts';
 import { batch, listSome } from './phrases.ts';
 
 const seconds = (ms: number): string => `${Number((ms / 1000).toFixed(ms < 1000 ? 1 : 0))} 秒`;
 
-export const rollout: Words['rollout'] = {
+export const rollout: ClusterTexts['rollout'] = {
 	name: '发布过程图',
 	empty: { title: '还没有任务', text: '创建一个服务，就能看到它的任务何时启动、何时停止。' },
 	hidden: {

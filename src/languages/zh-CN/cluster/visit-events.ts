@@ -1,7 +1,7 @@
 import type { FirewallVerdict, VisitFailure } from '../../../core/trace-events.ts';
 import type { Sentences } from '../../narration/explain.ts';
 import { shownReason } from '../../../core/view/fold/visitors.ts';
-import { accountOf } from '../../../core/view/request-account.ts';
+import { summarizeRequest } from '../../../core/view/request-account.ts';
 
 function firewallReason({ machine, action, chain, protocol, port }: FirewallVerdict): string {
 	const what =
@@ -54,7 +54,7 @@ export function reason(failure: VisitFailure): string {
 
 export const visitEvents: Pick<Sentences, 'visitors' | 'visit' | 'journey'> = {
 	journey(journey) {
-		const { outcome, sender, address, status, receiver, via, reason: failure, passed } = accountOf(journey);
+		const { outcome, sender, address, status, receiver, via, reason: failure, passed } = summarizeRequest(journey);
 		const { by, url } = journey;
 		const from = sender ? `${sender} ` : by === 'visitor' ? '访客' : '你';
 		const request = `${from}对 ${address} 的${url === '' && status === 0 ? '连接' : '请求'}`;

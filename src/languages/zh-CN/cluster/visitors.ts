@@ -1,10 +1,10 @@
-import type { Stretch, VisitorsStrip } from '../../../core/view/visitors.ts';
+import type { TickRange, VisitorsStrip } from '../../../core/view/visitors.ts';
 import { clock } from '../../../core/view/words/common.ts';
-import type { Words } from '../../en/cluster.ts';
+import type { ClusterTexts } from '../../en/cluster.ts';
 import { lasting } from './phrases.ts';
 import { reason, siteName } from './visit-events.ts';
 
-export const visitors: Words['visitors'] = {
+export const visitors: ClusterTexts['visitors'] = {
 	title: '访客',
 	name: (site: string): string => `访客对${siteName(site)} 的请求`,
 	count: ({ failed, total, isOfStep }) =>
@@ -19,7 +19,7 @@ export const visitors: Words['visitors'] = {
 	},
 	reason,
 	why: '查看原因',
-	label: ({ from, failed, failure }: Stretch): string =>
+	label: ({ from, failed, failure }: TickRange): string =>
 		`从 ${clock(from, false)} 起有 ${failed} 个请求失败${failure ? `，因为 ${reason(failure.failure)}` : ''}`,
 	sentence: (strip) => `${visitors.name(strip.site)}。${visitors.status(strip).join('')}。`,
 	table: { caption: (site: string): string => `${site} 的访客`, head: ['时间', '成功', '失败', '原因'] }

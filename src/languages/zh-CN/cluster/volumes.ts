@@ -1,7 +1,7 @@
 import type { VolumeContent, VolumeKind } from '../../../core/trace-events.ts';
 import type { Sentences } from '../../narration/explain.ts';
 import type { VolumeMark } from '../../../core/view/volumes.ts';
-import type { Words } from '../../en/cluster.ts';
+import type { ClusterTexts } from '../../en/cluster.ts';
 import { list } from './phrases.ts';
 
 /** The measure word and noun for each kind of content. */
@@ -30,7 +30,7 @@ function called(name: string, kind: VolumeKind): string {
 	return `${kind === 'shared' ? ' NFS 共享' : ''}${name.startsWith('/') ? '目录' : '数据卷'} ${name} `;
 }
 
-export const volumes: Words['volumes'] = {
+export const volumes: ClusterTexts['volumes'] = {
 	anonymous: '匿名卷',
 	kind: { named: '数据卷', anonymous: '匿名卷', bind: '绑定挂载', shared: 'NFS 共享' },
 	content,

@@ -1,6 +1,6 @@
-import type { GivenFilesWords } from '../../en/page/given-files.ts';
+import type { FileImportTexts } from '../../en/page/given-files.ts';
 
-export const givenFiles: GivenFilesWords = {
+export const givenFiles: FileImportTexts = {
 	encodings: ['gb18030', 'windows-1252'],
 	notAdded: (machine) => `文件没有放到 ${machine} 上`,
 	off: (machine) => `${machine} 已断电。先给它通电，再重新添加文件。`,

@@ -1,6 +1,6 @@
-import type { TimeMachineWords } from '../../en/page/time-machine.ts';
+import type { TimeMachineTexts } from '../../en/page/time-machine.ts';
 
-export const timeMachine: TimeMachineWords = {
+export const timeMachine: TimeMachineTexts = {
 	back: '上一个事件',
 	past: '正在回看',
 	undo: '撤销上一条命令、故障或编辑',

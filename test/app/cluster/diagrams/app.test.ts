@@ -5,7 +5,7 @@ import AppDiagram from '../../../../src/app/cluster/diagrams/app/AppDiagram.svel
 import { arrange } from '../../../../src/app/cluster/diagrams/app/arrange.ts';
 import { overlap, type Box } from '../../../../src/app/cluster/diagrams/layout/boxes.ts';
 import { emptyBox, emptyLink, OUTSIDE, type AppViewModel } from '../../../../src/core/view/app.ts';
-import { WORDS } from '../../../../src/languages/narration/cluster-texts.ts';
+import { CLUSTER_TEXTS } from '../../../../src/languages/narration/cluster-texts.ts';
 
 const service = fc.record({
 	stack: fc.constantFrom('', 'shop', 'poll', 'a-stack-with-a-very-long-name'),
@@ -43,7 +43,7 @@ it(`lays out ${numRuns} random applications without overlaps, also with links in
 					boxes,
 					stacks,
 					paths: ways
-				} = arrange(view, { width, height: 2000, isPhone: width < 480 }, new Map(), WORDS.en);
+				} = arrange(view, { width, height: 2000, isPhone: width < 480 }, new Map(), CLUSTER_TEXTS.en);
 				const loose = [...boxes].flatMap(([key, box]) => (view.boxes.find((one) => one.key === key)?.stack ? [] : box));
 				expect(overlapping([...boxes.values()])).toEqual([]);
 				expect(overlapping([...stacks, ...loose])).toEqual([]);

@@ -6,7 +6,7 @@ import ScheduleDiagram from '../../../../src/app/cluster/diagrams/classic/Schedu
 import { classicViewModel } from '../../../../src/core/view/classic-diagram.ts';
 import { discoveryViewModel } from '../../../../src/core/view/classic-discovery.ts';
 import { scheduleViewModel } from '../../../../src/core/view/classic-schedule.ts';
-import { classicTwin, discoveryTwin, scheduleTwin } from '../../../../src/languages/narration/classic-text.ts';
+import { classicText, discoveryText, scheduleText } from '../../../../src/languages/narration/classic-text.ts';
 import { ClassicWorld } from '../../../harness/vectors/classic/world.ts';
 
 /** Pictures of classic Swarm against their text twins, mark by mark, while a cluster grows from nothing. */
@@ -69,12 +69,12 @@ describe.each(LANGUAGES)('in %s', (language) => {
 				}
 				expect(all(bodies[0], 'data-state'), name).toEqual(swarm.nodes.map(({ state }) => state));
 				expect(all(bodies[0], 'data-role'), name).toEqual(
-					classicTwin(swarm, language).tables.length > 1 && swarm.managers.length > 0
-						? classicTwin(swarm, language).tables[0]!.rows.map(({ cells }) => cells[2])
+					classicText(swarm, language).tables.length > 1 && swarm.managers.length > 0
+						? classicText(swarm, language).tables[0]!.rows.map(({ cells }) => cells[2])
 						: []
 				);
 				expect(all(bodies[0], 'data-flight'), name).toEqual(swarm.flights.map(({ number }) => String(number)));
-				const twins = [classicTwin(swarm, language), scheduleTwin(schedule, language)];
+				const twins = [classicText(swarm, language), scheduleText(schedule, language)];
 				expect(unescape(bodies[0]), name).toContain(twins[0]!.sentence);
 				if (schedule.decision) {
 					expect(unescape(bodies[1]), name).toContain(twins[1]!.sentence);
@@ -88,7 +88,7 @@ describe.each(LANGUAGES)('in %s', (language) => {
 				if (size !== 'peek') {
 					const keys = discovery.places.flatMap(({ entries }) => entries.map(({ key, value }) => key || value));
 					expect(all(bodies[2], 'data-key'), name).toEqual(keys);
-					if (keys.length > 0) expect(bodies[2], name).toContain(discoveryTwin(discovery, language).sentence);
+					if (keys.length > 0) expect(bodies[2], name).toContain(discoveryText(discovery, language).sentence);
 				}
 				marks += bodies.reduce((sum, body) => sum + all(body, 'data-mark').length, 0);
 			}

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { laneLayout } from '../../../../src/app/cluster/diagrams/ingress/lanes.ts';
 import { thumbnailLayout, verticalLayout } from '../../../../src/app/cluster/diagrams/ingress/rail.ts';
 import { overlap } from '../../../../src/app/cluster/diagrams/layout/boxes.ts';
-import { ingressTwin } from '../../../../src/languages/narration/ingress-text.ts';
+import { ingressText } from '../../../../src/languages/narration/ingress-text.ts';
 import { ingressView, type IngressViewModel } from '../../../../src/core/view/ingress.ts';
 import { ingress as words } from '../../../../src/languages/en/cluster/ingress.ts';
 import { viewOf } from '../../../cases/cases.ts';
@@ -61,7 +61,7 @@ test('a request ends at the firewall that drops it, and passes the one that Dock
 	const tryPort = (width: number) => {
 		run('curl -m 1 203.0.113.1:8080', 'laptop');
 		const model = ingressView(view, () => 'manager');
-		const text = JSON.stringify(ingressTwin(model, 'en'));
+		const text = JSON.stringify(ingressText(model, 'en'));
 		return { ...laneLayout(model, model.rows, { width, height: 230 }, words)!, text };
 	};
 	run('docker service create --name web -p 8080:80 nginx');

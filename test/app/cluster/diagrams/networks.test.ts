@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import NetworksDiagram from '../../../../src/app/cluster/diagrams/networks/NetworksDiagram.svelte';
 import { diagramOfKey, diagramsOf } from '../../../../src/core/lesson/lesson-types.ts';
 import { networksView } from '../../../../src/core/view/networks.ts';
-import { attachedTo, networksTwin } from '../../../../src/languages/narration/networks-text.ts';
+import { attachedTo, networksText } from '../../../../src/languages/narration/networks-text.ts';
 import { textsIn } from '../../../../src/languages/all.ts';
 import { Story } from '../../../core/view/story.ts';
 
@@ -23,7 +23,7 @@ describe.each(['en', 'zh-CN'] as const)('the Networks diagram in %s', (language)
 		['whole', whole],
 		['split', split]
 	])('has a box with its address for each row of the text version (%s)', (_name, view) => {
-		const twin = networksTwin(view, language);
+		const twin = networksText(view, language);
 		for (const size of ['focus', 'phone'] as const) {
 			const { body } = render(NetworksDiagram, { props: { ...given, view, size, language } });
 			expect(all(body, 'data-network')).toEqual(twin.tables[0]!.rows.map(({ cells }) => cells[0]));

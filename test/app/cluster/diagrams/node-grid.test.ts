@@ -4,7 +4,7 @@ import { needsGrid } from '../../../../src/app/cluster/diagrams/replicas/needs-g
 import { nodeGrid, oldestFirst, cellPosition } from '../../../../src/app/cluster/diagrams/replicas/node-grid.ts';
 import { tallyTasks } from '../../../../src/app/cluster/diagrams/replicas/task-tally.ts';
 import { replicasView, type ReplicasViewModel } from '../../../../src/core/view/replicas.ts';
-import { replicasTwin } from '../../../../src/languages/narration/text-alternative.ts';
+import { replicasText } from '../../../../src/languages/narration/text-alternative.ts';
 import { viewOf } from '../../../cases/cases.ts';
 import { LARGE_CASES } from '../../../cases/large.ts';
 import { Story } from '../../../cases/story.ts';
@@ -106,7 +106,7 @@ describe('the legend', () => {
 		for (const { name, build } of LARGE_CASES) {
 			const view = replicasView(viewOf(build()), () => 'worker');
 			const states = new Map<string, number>();
-			for (const { cells } of replicasTwin(view, 'en').tables[0]!.rows)
+			for (const { cells } of replicasText(view, 'en').tables[0]!.rows)
 				states.set(cells[2]!, (states.get(cells[2]!) ?? 0) + 1);
 			const tallies = tallyTasks(view);
 			expect(tallies.length, name).toBe(states.size);

@@ -5,7 +5,7 @@ import { entryLines } from '../../../../src/app/cluster/diagrams/raft/raft-log.t
 import { raftLayout, type RaftLayout } from '../../../../src/app/cluster/diagrams/raft/raft-layout.ts';
 import { textWidth } from '../../../../src/app/cluster/diagrams/layout/text.ts';
 import { raftView, type RaftViewModel } from '../../../../src/core/view/raft.ts';
-import { WORDS } from '../../../../src/languages/narration/cluster-texts.ts';
+import { CLUSTER_TEXTS } from '../../../../src/languages/narration/cluster-texts.ts';
 import { LANGUAGES } from '../../../../src/core/locale/languages.ts';
 import { viewOf } from '../../../cases/cases.ts';
 import { Story } from '../../../cases/story.ts';
@@ -18,7 +18,7 @@ const PANES = [
 	{ size: 'phone', width: 320, height: 235 },
 	{ size: 'peek', width: 244, height: 130 }
 ] as const;
-const words = WORDS.en;
+const words = CLUSTER_TEXTS.en;
 
 /** @param first so many managers are on one side of a cut; 0: the network is whole */
 function swarm(managers: number, workers: number, first = 0): RaftViewModel {
@@ -95,7 +95,7 @@ it("the lessons' swarms fit into the height of their place, and don't take more 
 	for (const language of LANGUAGES) {
 		for (const [i, view] of swarms.entries()) {
 			for (const place of places) {
-				const { height } = raftLayout(view, 'focus', { ...place, words: WORDS[language] });
+				const { height } = raftLayout(view, 'focus', { ...place, words: CLUSTER_TEXTS[language] });
 				expect(height, `swarm ${i} in ${place.width} × ${place.height}`).toBeLessThanOrEqual(place.height);
 			}
 		}

@@ -4,11 +4,11 @@ import IngressDiagram from '../../../../src/app/cluster/diagrams/ingress/Ingress
 import RaftDiagram from '../../../../src/app/cluster/diagrams/raft/RaftDiagram.svelte';
 import ReplicasDiagram from '../../../../src/app/cluster/diagrams/replicas/ReplicasDiagram.svelte';
 import { GRID, RAFT_DETAILS } from '../../../../src/app/cluster/diagrams/lazy.ts';
-import { ingressTwin } from '../../../../src/languages/narration/ingress-text.ts';
+import { ingressText } from '../../../../src/languages/narration/ingress-text.ts';
 import { ingressView } from '../../../../src/core/view/ingress.ts';
 import { raftView } from '../../../../src/core/view/raft.ts';
 import { replicasView } from '../../../../src/core/view/replicas.ts';
-import { raftTwin, replicasTwin } from '../../../../src/languages/narration/text-alternative.ts';
+import { raftText, replicasText } from '../../../../src/languages/narration/text-alternative.ts';
 import { CASES, viewOf } from '../../../cases/cases.ts';
 import { LARGE_CASES } from '../../../cases/large.ts';
 
@@ -34,7 +34,7 @@ describe.each(LANGUAGES)('in %s', (language) => {
 			const cluster = viewOf(one.build());
 			// There's always room for three entries.
 			const view = raftView(cluster, () => 'manager', { count: 3 });
-			const twin = raftTwin(view, language);
+			const twin = raftText(view, language);
 			const { body } = render(RaftDiagram, {
 				props: { ...given, view, now: cluster.now, size: 'focus', language, log: true }
 			});
@@ -74,7 +74,7 @@ describe.each(LANGUAGES)('in %s', (language) => {
 		for (const one of examples) {
 			const cluster = viewOf(one.build());
 			const view = replicasView(cluster, () => 'worker');
-			const twin = replicasTwin(view, language);
+			const twin = replicasText(view, language);
 			for (const size of SIZES) {
 				const { body } = render(ReplicasDiagram, { props: { ...given, view, now: cluster.now, size, language } });
 				const folded = new Set(view.columns.flatMap(({ history }) => history.map(({ id }) => id)));
@@ -102,7 +102,7 @@ describe.each(LANGUAGES)('in %s', (language) => {
 		for (const one of cases('ingress')) {
 			const cluster = viewOf(one.build());
 			const view = ingressView(cluster, () => 'worker');
-			const twin = ingressTwin(view, language);
+			const twin = ingressText(view, language);
 			const { body } = render(IngressDiagram, { props: { ...given, view, now: cluster.now, size: 'focus', language } });
 			if (view.ports.length === 0) {
 				expect(body).not.toContain('data-port');

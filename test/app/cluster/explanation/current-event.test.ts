@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { suggestedAddresses } from '../../../../src/app/panes/browser/address.ts';
 import { visitorsOf } from '../../../../src/app/course/lesson/incident/account.ts';
 import { appView } from '../../../../src/core/view/app.ts';
-import { veiled } from '../../../../src/core/view/veiled.ts';
+import { incidentView } from '../../../../src/core/view/veiled.ts';
 import { visitorsStrips } from '../../../../src/core/view/visitors.ts';
-import { WORDS } from '../../../../src/languages/narration/cluster-texts.ts';
+import { CLUSTER_TEXTS } from '../../../../src/languages/narration/cluster-texts.ts';
 import { Story } from '../../../core/view/story.ts';
 import { watchScreen } from '../../../lessons/checkers/screen.ts';
 
@@ -59,12 +59,12 @@ test("an incident's strip says that only some visitors fail, but not why", () =>
 	const { after, world } = withWeb();
 	after('docker exec $(docker ps -q) rm /usr/share/nginx/html/index.html');
 	expect(after('visitors 80', 10)).toMatch(/^web\.\d answered a visitor's request to port 80 with status 40\d$/);
-	const [strip] = visitorsStrips(veiled(world.view));
-	const { failure } = appView(veiled(world.view)).links.find(({ isFailing }) => isFailing)!;
+	const [strip] = visitorsStrips(incidentView(world.view));
+	const { failure } = appView(incidentView(world.view)).links.find(({ isFailing }) => isFailing)!;
 	const counts = { failed: failure!.count, total: failure!.total };
 	expect([strip!.counts, ...visitorsOf(world.view)]).toMatchObject([counts, counts]);
-	expect(WORDS.en.visitors.reason(strip!.lastFailure!.failure)).toMatch(/^port 80 answered with status/);
-	expect(WORDS.en.visitors.sentence(strip!)).toMatch(
+	expect(CLUSTER_TEXTS.en.visitors.reason(strip!.lastFailure!.failure)).toMatch(/^port 80 answered with status/);
+	expect(CLUSTER_TEXTS.en.visitors.sentence(strip!)).toMatch(
 		/^Visitors to port 80\. Failing now and then: \d+ of 20 requests failed\.$/
 	);
 });

@@ -6,7 +6,7 @@ import { fillCommand } from '../../../../src/core/lesson/script/placeholders.ts'
 import type { Lesson } from '../../../../src/core/lesson/lesson-types.ts';
 import { createRng, type Rng } from '../../../../src/core/sim/rng.ts';
 import { ClusterView, type SeenEvent } from '../../../../src/core/view/cluster.ts';
-import { revived } from '../../../../src/core/view/revive.ts';
+import { reviveView } from '../../../../src/core/view/revive.ts';
 import { readLesson } from '../../../../src/site/find-lessons.ts';
 import { LessonPlay } from '../../../../src/cli/lessons/play.ts';
 import { twinsOf } from '../../../lessons/claims/twins.ts';
@@ -124,7 +124,7 @@ it.each(LIVES)(`%s: shows ${MOMENTS} random moments as they were, and goes back 
 		const where = `at ${moment.t} ms, seed ${SEED}`;
 		const past = driver.look({ at: moment.t, machines, ...(shown && { since: shown.t }) });
 		expect(past.t).toBe(moment.t);
-		if (past.view) shown = { t: past.t, view: revived(past.view) };
+		if (past.view) shown = { t: past.t, view: reviveView(past.view) };
 		else {
 			shown!.t = past.t;
 			past.events!.forEach((event: SeenEvent) => shown!.view.apply(event));
@@ -136,7 +136,7 @@ it.each(LIVES)(`%s: shows ${MOMENTS} random moments as they were, and goes back 
 	for (const moment of later) {
 		const past = await driver.branch(moment.t);
 		expect(driver.hash()).toBe(moment.hash);
-		compare(past, revived(past.view!), moment, `branch at ${moment.t} ms, seed ${SEED}`);
+		compare(past, reviveView(past.view!), moment, `branch at ${moment.t} ms, seed ${SEED}`);
 		branches++;
 	}
 });

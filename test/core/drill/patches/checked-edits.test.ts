@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { FAILSAFE_SCHEMA, load, mergeTag } from 'js-yaml';
 import { expect, test } from 'vitest';
 import { changedRows } from '../../../../src/core/drill/excerpts.ts';
-import { Hiding } from '../../../../src/core/drill/hiding.ts';
+import { Redactor } from '../../../../src/core/drill/hiding.ts';
 import type { Source } from '../../../../src/core/drill/order.ts';
 import { changesOnly, checkedEdits } from '../../../../src/core/drill/patches/checked-edits.ts';
 import type { Edit } from '../../../../src/core/drill/patches/edits.ts';
@@ -15,7 +15,7 @@ const sourcesOf = (...texts: string[]): Source[] => texts.map((text) => ({ name:
 
 function fileOf([first, ...overrides]: Source[]): StackFile {
 	const order = orderOf(first!.text, { overrides });
-	return readStackFile(order, eraOf(order.swarm.era), new Hiding('')).file!;
+	return readStackFile(order, eraOf(order.swarm.era), new Redactor('')).file!;
 }
 
 /** Each scalar with its keys, as text. This uses another YAML library than the editor does. */

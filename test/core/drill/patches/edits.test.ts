@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parseCompose } from '../../../../src/core/docker/compose/load.ts';
-import { edited, type Edit } from '../../../../src/core/drill/patches/edits.ts';
+import { applyEdits, type Edit } from '../../../../src/core/drill/patches/edits.ts';
 import { DEFAULT_ERA } from '../../../../src/core/era/era.ts';
 import { eraOf } from '../../../../src/core/era/eras.ts';
 import { STACKS, stackText } from '../drilled.ts';
@@ -11,7 +11,7 @@ const REPLICAS: Edit = { keys: 'deploy.replicas', set: 2 };
 const LABEL: Edit = { keys: 'deploy.labels', add: ['a.b=true'] };
 
 const textsAfter = (texts: string[], edit: Edit, service = 'web'): string[] | undefined =>
-	edited(
+	applyEdits(
 		texts.map((text) => ({ name: 'compose.yaml', text })),
 		service,
 		[edit]

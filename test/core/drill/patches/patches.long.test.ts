@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { runDrill } from '../../../../src/cli/drill/run.ts';
-import { emptySwarm, USUAL_CLUSTER } from '../../../../src/core/drill/order.ts';
+import { emptySwarm, DEFAULT_DRILL_CLUSTER } from '../../../../src/core/drill/order.ts';
 import { changesOf } from '../../../../src/core/drill/patches/diff.ts';
 import { findingsOf, hasErrors, type Report } from '../../../../src/core/drill/report.ts';
 import { numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
@@ -113,7 +113,7 @@ test.for([1, 2, 3])('a patch holds on a single node that takes %i tasks', (most)
 	const text = stackOf(...WEB, `deploy: {placement: {max_replicas_per_node: ${most}}}`);
 	const patched = withPatches(text).patched!.sources[0]!.text;
 	expect([patched.includes('start-first'), patched.includes('replicas: 2')]).toEqual([most > 1, most > 2]);
-	const swarm = emptySwarm('29', { ...USUAL_CLUSTER, machines: numberedMachines(1, 0) });
+	const swarm = emptySwarm('29', { ...DEFAULT_DRILL_CLUSTER, machines: numberedMachines(1, 0) });
 	expect(
 		findingsOf(drilled(patched, { swarm }))
 			.map(({ kind }) => kind)

@@ -6,7 +6,7 @@
 <script lang="ts">
 	import { boxCells } from '../../../../languages/narration/app-text.ts';
 	import type { AppBox, AppViewModel } from '../../../../core/view/app.ts';
-	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
+	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { Language } from '../../../../core/locale/languages.ts';
 	import Cylinder from '../glyphs/Cylinder.svelte';
 	import { serviceStyle } from '../glyphs/service-style.ts';
@@ -22,7 +22,7 @@
 		directory: 'M-6-4.5h4l1.5 2h6.5v7.5h-12z'
 	};
 
-	let words = $derived(WORDS[language].app);
+	let words = $derived(CLUSTER_TEXTS[language].app);
 	let { card, width, height } = $derived(place);
 	let label = $derived(
 		boxCells(box, language)

@@ -6,14 +6,14 @@
 	import { sort } from 'd3';
 	import { appNotes, appSentence } from '../../../../languages/narration/app-text.ts';
 	import type { AppBox, AppViewModel } from '../../../../core/view/app.ts';
-	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
+	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { DrawingProps } from '../diagram-props.ts';
 	import Empty from '../frame/Empty.svelte';
 	import SmallList from '../frame/SmallList.svelte';
 	import AppMap from './AppMap.svelte';
 
 	let { view, size, speed, playing, language, onfocus }: DrawingProps<AppViewModel> = $props();
-	let words = $derived(WORDS[language]);
+	let words = $derived(CLUSTER_TEXTS[language]);
 	let notes = $derived(appNotes(view, language));
 	let sentence = $derived(appSentence(view, notes, language));
 	let inside = $derived(view.boxes.filter(({ kind }) => kind !== 'outside'));

@@ -4,9 +4,9 @@
 -->
 <script lang="ts">
 	import { symbol, symbolTimes } from 'd3';
-	import { calledIn } from '../../../../languages/narration/app-text.ts';
+	import { boxName } from '../../../../languages/narration/app-text.ts';
 	import { isBlocked, type AppLink, type AppViewModel } from '../../../../core/view/app.ts';
-	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
+	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { Language } from '../../../../core/locale/languages.ts';
 	import { translate } from '../motion.ts';
 	import type { LinkLabel } from './labels.ts';
@@ -25,9 +25,9 @@
 	let all = $derived(link.passed + link.failed);
 	let hasWall = $derived(isBlocked(link, view));
 	let name = $derived.by(() => {
-		const { app, comma } = WORDS[language];
+		const { app, comma } = CLUSTER_TEXTS[language];
 		return [
-			app.link(calledIn(view, link.from, language), calledIn(view, link.to, language)),
+			app.link(boxName(view, link.from, language), boxName(view, link.to, language)),
 			...link.names,
 			...(hasWall ? [app.blocked] : []),
 			all > 0 ? app.requests(all) : app.basis[link.basis],

@@ -6,10 +6,10 @@
 	import { max } from 'd3';
 	import { untrack } from 'svelte';
 	import { SvelteMap } from 'svelte/reactivity';
-	import { withFolded } from '../../../../core/view/app-folding.ts';
+	import { collapseStacks } from '../../../../core/view/app-folding.ts';
 	import type { AppNote } from '../../../../languages/narration/app-text.ts';
 	import type { AppViewModel } from '../../../../core/view/app.ts';
-	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
+	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { DrawingProps } from '../diagram-props.ts';
 	import Drawing from '../frame/Drawing.svelte';
 	import { availableSpace } from '../frame/size.svelte.ts';
@@ -37,7 +37,7 @@
 	const stage = new MotionState();
 	const chosen = new SvelteMap<string, boolean>();
 
-	let words = $derived(WORDS[language]);
+	let words = $derived(CLUSTER_TEXTS[language]);
 	let isPhone = $derived(size === 'phone' || room.width < 480);
 	let noteLines = $derived(room.width < 700 ? 3 : 2);
 	let mapHeight = $derived(room.height - NOTE.line - 10);
@@ -53,7 +53,7 @@
 			words
 		);
 	});
-	let shown = $derived(withFolded(whole, places.folded));
+	let shown = $derived(collapseStacks(whole, places.folded));
 	let labels = $derived(linkLabels(shown, places, words));
 	let bottom = $derived(Math.max(places.height, max([...labels.values()].flat(), ({ y }) => y + 3) ?? 0));
 	let caption = $derived(captionOf(notes, room.width - 2 * NOTE.margin, isPhone ? 5 : noteLines, words));

@@ -1,6 +1,6 @@
 <!-- @component Builds the App diagram's view model from the cluster state, and renders it as a drawing or as text. -->
 <script lang="ts">
-	import { appTwin } from '../../../../languages/narration/app-text.ts';
+	import { appText } from '../../../../languages/narration/app-text.ts';
 	import { appView } from '../../../../core/view/app.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import DrawingOrText from '../frame/DrawingOrText.svelte';
@@ -13,7 +13,7 @@
 	});
 </script>
 
-<DrawingOrText {form} {narrow} {onpick} textAlternative={() => appTwin(view, language)}>
+<DrawingOrText {form} {narrow} {onpick} textAlternative={() => appText(view, language)}>
 	{#snippet drawn(size)}
 		<AppDiagram {view} {now} {speed} {playing} {size} {language} onfocus={onpick} {onmenu} />
 	{/snippet}

@@ -3,7 +3,7 @@
 	of a collapsed stack. Both states use the same element, so toggling doesn't lose the focus.
 -->
 <script lang="ts">
-	import type { Words } from '../../../../languages/en/cluster.ts';
+	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 	import { translate } from '../motion.ts';
 	import { titleWidth } from './arrange.ts';
 	import { STACK, type AppLayout } from './app-layout.ts';
@@ -11,7 +11,7 @@
 	interface Props {
 		name: string;
 		places: AppLayout;
-		words: Words;
+		words: ClusterTexts;
 		ontoggle: (isOpen: boolean) => void;
 	}
 

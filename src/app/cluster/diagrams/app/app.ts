@@ -1,4 +1,4 @@
-import { appTwin } from '../../../../languages/narration/app-text.ts';
+import { appText } from '../../../../languages/narration/app-text.ts';
 import { appView, type AppViewModel } from '../../../../core/view/app.ts';
 import type { Printable } from '../diagram-table.ts';
 import AppDiagram from './AppDiagram.svelte';
@@ -8,6 +8,6 @@ export { default as Page } from './AppPage.svelte';
 export const print: Printable<AppViewModel> = {
 	view: appView,
 	hasContent: ({ boxes }) => boxes.length > 0,
-	textAlternative: appTwin,
+	textAlternative: appText,
 	Drawing: AppDiagram
 };

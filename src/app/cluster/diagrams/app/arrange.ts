@@ -1,6 +1,6 @@
-import { withFolded } from '../../../../core/view/app-folding.ts';
+import { collapseStacks } from '../../../../core/view/app-folding.ts';
 import type { AppViewModel } from '../../../../core/view/app.ts';
-import type { Words } from '../../../../languages/en/cluster.ts';
+import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import type { Extent } from '../layout/boxes.ts';
 import { textWidth } from '../layout/text.ts';
 import { cardOf, type Card, type Detail } from './cards.ts';
@@ -27,12 +27,12 @@ export function arrange(
 	view: AppViewModel,
 	room: Extent & { isPhone: boolean },
 	chosen: ReadonlyMap<string, boolean>,
-	words: Words
+	words: ClusterTexts
 ): Arrangement {
 	const attempt = (detail: Detail, open: number): Arrangement => {
 		const foldable = view.stacks.filter((name) => view.boxes.filter(({ stack }) => stack === name).length > 1);
 		const folded = view.stacks.filter((name) => !(chosen.get(name) ?? foldable.indexOf(name) < open));
-		const shown = withFolded(view, folded);
+		const shown = collapseStacks(view, folded);
 		const cards = (widest: number): Map<string, Card> =>
 			new Map(
 				shown.boxes.map((box) => {
@@ -71,7 +71,7 @@ export function arrange(
 }
 
 /** Returns the width of a stack's title, in px. */
-export const titleWidth = (stack: string, words: Words): number =>
+export const titleWidth = (stack: string, words: ClusterTexts): number =>
 	textWidth(`${words.app.stack} `, 11) + textWidth(stack, 11.5, 'mono') + 4;
 
 /**

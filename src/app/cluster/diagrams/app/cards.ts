@@ -1,8 +1,8 @@
 import { max } from 'd3';
-import type { AppBox, Belonging } from '../../../../core/view/app.ts';
+import type { AppBox, AppResource } from '../../../../core/view/app.ts';
 import { errorText } from '../../../../core/view/explain/trace-texts.ts';
 import { settingText } from '../../../../core/view/settings.ts';
-import type { Words } from '../../../../languages/en/cluster.ts';
+import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import type { Extent } from '../layout/boxes.ts';
 import { textWidth, wrap, wrapName } from '../layout/text.ts';
 
@@ -22,7 +22,7 @@ export interface Card extends Extent {
 		look: 'setting' | 'name' | 'image' | 'belonging' | 'facts' | 'error' | 'warning';
 	}[];
 	networks: { name: string; lines: string[]; x: number; y: number; width: number; height: number }[];
-	icons: { of: Belonging; y: number }[];
+	icons: { of: AppResource; y: number }[];
 	/** The tab at the side of the box that lists the published ports. */
 	tab: Extent & { lines: string[] };
 }
@@ -36,11 +36,11 @@ const ICON = 20;
 const MAX_MOUNTS = 5;
 const MAX_PORTS = 3;
 
-export function cardOf(box: AppBox, detail: Detail, widest: number, words: Words): Card {
+export function cardOf(box: AppBox, detail: Detail, widest: number, words: ClusterTexts): Card {
 	const card: Card = { width: 0, height: 5, lines: [], networks: [], icons: [], tab: tabOf(box) };
 	if (box.kind === 'outside') return { ...card, width: 68, height: 30 };
 	const inner = widest - 2 * PAD;
-	const write = (lines: string[], look: Card['lines'][number]['look'], of?: Belonging): void => {
+	const write = (lines: string[], look: Card['lines'][number]['look'], of?: AppResource): void => {
 		for (const text of lines) {
 			const x = PAD + (of ? ICON : 0);
 			const width = textWidth(

@@ -1,7 +1,7 @@
 import { max, sort } from 'd3';
 import type { AppNote } from '../../../../languages/narration/app-text.ts';
 import { isBlocked, type AppLink, type AppViewModel } from '../../../../core/view/app.ts';
-import type { Words } from '../../../../languages/en/cluster.ts';
+import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import { boxAround, takeSpot, type Box } from '../layout/boxes.ts';
 import { textWidth, wrap, wrapName } from '../layout/text.ts';
 import { titleWidth } from './arrange.ts';
@@ -25,7 +25,7 @@ const SHIFTS = [0, 5, 12];
  * Positions the labels of all links: names above the line, and failures or request counts below it. Failures are placed
  * first, and labels that don't fit are omitted.
  */
-export function linkLabels(view: AppViewModel, places: AppLayout, words: Words): Map<string, LinkLabel[]> {
+export function linkLabels(view: AppViewModel, places: AppLayout, words: ClusterTexts): Map<string, LinkLabel[]> {
 	const { links } = view;
 	const labels = new Map(links.map(({ key }): [string, LinkLabel[]] => [key, []]));
 	const taken: Box[] = [
@@ -96,7 +96,7 @@ function middleOf({ label: { left, right }, end, heading }: LinkPath, width: num
 }
 
 /** Returns the caption's lines: as many complete notes as fit within the line limit, but at least one. */
-export function captionOf(notes: readonly AppNote[], width: number, maxLines: number, words: Words): string[] {
+export function captionOf(notes: readonly AppNote[], width: number, maxLines: number, words: ClusterTexts): string[] {
 	const strings = notes.flatMap(({ text, isCaption }) => (isCaption ? text : []));
 	const linesOf = (count: number): string[] => wrap(strings.slice(0, count).join(words.space), width, 12);
 	let count = 1;

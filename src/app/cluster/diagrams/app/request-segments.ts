@@ -1,4 +1,4 @@
-import type { Trip } from '../../../../core/view/app-traffic.ts';
+import type { RequestPath } from '../../../../core/view/app-traffic.ts';
 import type { AppBox } from '../../../../core/view/app.ts';
 import type { Arrangement } from './arrange.ts';
 
@@ -13,7 +13,7 @@ export interface PathSegment {
  * reply comes before the second call.
  */
 export function requestSegments(
-	{ legs }: Trip,
+	{ legs }: RequestPath,
 	boxes: readonly AppBox[],
 	{ paths: ways, folded }: Arrangement
 ): PathSegment[] {
@@ -22,11 +22,11 @@ export function requestSegments(
 		return folded.includes(stack) ? `stack ${stack}` : key;
 	};
 	const segments: PathSegment[] = [];
-	const go = ({ key, from, to, isAnswered }: Trip['legs'][number], isReply: boolean): void => {
+	const go = ({ key, from, to, isAnswered }: RequestPath['legs'][number], isReply: boolean): void => {
 		const way = ways.get(to === '' ? key : `${drawnAs(from)} > ${drawnAs(to)}`);
 		if (way && (isAnswered || !isReply)) segments.push({ d: way.d, isReply });
 	};
-	const open: Trip['legs'] = [];
+	const open: RequestPath['legs'] = [];
 	for (const leg of legs) {
 		while (open.length > 0 && open.at(-1)!.to !== leg.from) go(open.pop()!, true);
 		go(leg, false);

@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
 	import { classicViewModel } from '../../../../core/view/classic-diagram.ts';
-	import { classicTwin } from '../../../../languages/narration/classic-text.ts';
+	import { classicText } from '../../../../languages/narration/classic-text.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import { coarseTime } from '../diagram-props.ts';
 	import ClassicDiagram from './ClassicDiagram.svelte';
@@ -19,7 +19,7 @@
 	});
 </script>
 
-<DrawingOrText {form} {narrow} {onpick} textAlternative={() => classicTwin(view, language)}>
+<DrawingOrText {form} {narrow} {onpick} textAlternative={() => classicText(view, language)}>
 	{#snippet drawn(size)}
 		<ClassicDiagram {view} {now} {speed} {playing} {size} {language} onfocus={onpick} {onmenu} />
 	{/snippet}

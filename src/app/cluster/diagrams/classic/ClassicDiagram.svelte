@@ -4,8 +4,8 @@
 -->
 <script lang="ts">
 	import type { ClassicViewModel } from '../../../../core/view/classic-diagram.ts';
-	import { classicTwin } from '../../../../languages/narration/classic-text.ts';
-	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
+	import { classicText } from '../../../../languages/narration/classic-text.ts';
+	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { DrawingProps } from '../diagram-props.ts';
 	import Drawing from '../frame/Drawing.svelte';
 	import RequestLine from './RequestLine.svelte';
@@ -34,10 +34,10 @@
 	// svelte-ignore state_referenced_locally
 	const room = availableSpace(size, 1040, 400);
 	let { width, height } = $derived(room);
-	let words = $derived(WORDS[language].classic);
+	let words = $derived(CLUSTER_TEXTS[language].classic);
 	let peek = $derived(size === 'peek');
 	let moves = $derived(stage.canAnimate(speed));
-	let sentence = $derived(classicTwin(view, language).sentence);
+	let sentence = $derived(classicText(view, language).sentence);
 	let places = $derived(
 		classicLayout(view, size, {
 			width: Math.max(peek ? 120 : 300, width),

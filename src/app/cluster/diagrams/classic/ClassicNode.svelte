@@ -1,7 +1,7 @@
 <!-- @component Draws a node of standalone Swarm as a row, with its name, status, agent and containers. -->
 <script lang="ts">
 	import type { ClassicNode } from '../../../../core/view/classic-diagram.ts';
-	import type { ClassicWords } from '../../../../core/view/words/classic.ts';
+	import type { ClassicTexts } from '../../../../core/view/words/classic.ts';
 	import type { DiagramSize } from '../diagram-props.ts';
 	import Machine from '../glyphs/Machine.svelte';
 	import type { NodeStyle } from '../glyphs/node-style.ts';
@@ -16,7 +16,7 @@
 		node: ClassicNode;
 		place: Box;
 		size: DiagramSize;
-		words: ClassicWords;
+		words: ClassicTexts;
 		moves: boolean;
 		reduced: boolean;
 	}

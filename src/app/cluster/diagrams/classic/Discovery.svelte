@@ -3,7 +3,7 @@
 -->
 <script lang="ts">
 	import { discoveryViewModel } from '../../../../core/view/classic-discovery.ts';
-	import { discoveryTwin } from '../../../../languages/narration/classic-text.ts';
+	import { discoveryText } from '../../../../languages/narration/classic-text.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import { coarseTime } from '../diagram-props.ts';
 	import DiscoveryPane from './DiscoveryPane.svelte';
@@ -18,7 +18,7 @@
 	});
 </script>
 
-<DrawingOrText {form} {narrow} {onpick} textAlternative={() => discoveryTwin(view, language)}>
+<DrawingOrText {form} {narrow} {onpick} textAlternative={() => discoveryText(view, language)}>
 	{#snippet drawn(size)}
 		<DiscoveryPane {view} {size} {language} onfocus={onpick} />
 	{/snippet}

@@ -4,8 +4,8 @@
 -->
 <script lang="ts">
 	import type { DiscoveryEntry, DiscoveryViewModel } from '../../../../core/view/classic-discovery.ts';
-	import { discoveryTwin } from '../../../../languages/narration/classic-text.ts';
-	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
+	import { discoveryText } from '../../../../languages/narration/classic-text.ts';
+	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { Language } from '../../../../core/locale/languages.ts';
 	import type { DiagramSize } from '../diagram-props.ts';
 	import Empty from '../frame/Empty.svelte';
@@ -20,10 +20,10 @@
 	}
 
 	let { view, size, language, onfocus }: Props = $props();
-	let all = $derived(WORDS[language].classic);
+	let all = $derived(CLUSTER_TEXTS[language].classic);
 	let words = $derived(all.discovery);
 	let peek = $derived(size === 'peek');
-	let sentence = $derived(discoveryTwin(view, language).sentence);
+	let sentence = $derived(discoveryText(view, language).sentence);
 	const nameOf = (entry: DiscoveryEntry): string => entry.key || entry.value;
 </script>
 

@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
 	import { scheduleViewModel } from '../../../../core/view/classic-schedule.ts';
-	import { scheduleTwin } from '../../../../languages/narration/classic-text.ts';
+	import { scheduleText } from '../../../../languages/narration/classic-text.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import ScheduleDiagram from './ScheduleDiagram.svelte';
 	import DrawingOrText from '../frame/DrawingOrText.svelte';
@@ -21,7 +21,7 @@
 	});
 </script>
 
-<DrawingOrText {form} {narrow} {onpick} textAlternative={() => scheduleTwin(view, language)}>
+<DrawingOrText {form} {narrow} {onpick} textAlternative={() => scheduleText(view, language)}>
 	{#snippet drawn(size)}
 		<ScheduleDiagram
 			{view}

@@ -4,8 +4,8 @@
 -->
 <script lang="ts">
 	import type { ScheduleViewModel } from '../../../../core/view/classic-schedule.ts';
-	import { scheduleTwin } from '../../../../languages/narration/classic-text.ts';
-	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
+	import { scheduleText } from '../../../../languages/narration/classic-text.ts';
+	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { DrawingProps } from '../diagram-props.ts';
 	import Drawing from '../frame/Drawing.svelte';
 	import Empty from '../frame/Empty.svelte';
@@ -36,11 +36,11 @@
 	// svelte-ignore state_referenced_locally
 	const room = availableSpace(size, 1040, 400);
 	let { width, height } = $derived(room);
-	let all = $derived(WORDS[language].classic);
+	let all = $derived(CLUSTER_TEXTS[language].classic);
 	let words = $derived(all.schedule);
 	let peek = $derived(size === 'peek');
 	let moves = $derived(stage.canAnimate(speed));
-	let sentence = $derived(scheduleTwin(view, language).sentence);
+	let sentence = $derived(scheduleText(view, language).sentence);
 	let decision = $derived(view.decision);
 	/** Width of the list of decisions, or 0 if the list isn't shown beside the drawing. */
 	let listWidth = $derived(peek || width < 760 ? 0 : 200);

@@ -1,5 +1,5 @@
 import { scalePoint } from 'd3';
-import type { ClassicFlight, ClassicViewModel } from '../../../../core/view/classic-diagram.ts';
+import type { InFlightRequest, ClassicViewModel } from '../../../../core/view/classic-diagram.ts';
 import type { DiagramSize } from '../diagram-props.ts';
 import type { Point } from '../motion.ts';
 import { between, boxAround, takeSpot, type Box, type Extent } from '../layout/boxes.ts';
@@ -118,7 +118,7 @@ export function labelledHops(hops: readonly HopPath[]): HopPath[] {
  * @param order the request's index, used to offset the lines of concurrent requests
  */
 export function hopPaths(
-	flight: ClassicFlight,
+	flight: InFlightRequest,
 	places: ClassicLayout,
 	view: Pick<ClassicViewModel, 'nodes' | 'managers'>,
 	order: number
@@ -149,7 +149,7 @@ export function hopPaths(
 	}
 	return hops;
 
-	function lineOf(leg: ClassicFlight['legs'][number]['leg'], to: string): [Point, Point] | undefined {
+	function lineOf(leg: InFlightRequest['legs'][number]['leg'], to: string): [Point, Point] | undefined {
 		const clientY = client!.y + client!.height / 2;
 		const edge = client!.x + client!.width + 3;
 		if (leg === 'request')

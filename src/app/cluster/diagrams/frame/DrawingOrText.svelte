@@ -1,7 +1,7 @@
 <!-- @component Renders either a diagram's drawing at the appropriate size, or its text alternative. -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
-	import type { TextTwin as Twin } from '../../../../languages/narration/text-alternative.ts';
+	import type { TextAlternative as Twin } from '../../../../languages/narration/text-alternative.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import { TEXT_VIEW } from '../lazy.ts';
 	import type { DiagramSize } from '../diagram-props.ts';

@@ -1,10 +1,10 @@
 <!-- @component Renders the rows of a table in a diagram's text alternative, a few rows per frame. -->
 <script lang="ts">
-	import type { TextTwin } from '../../../../languages/narration/text-alternative.ts';
+	import type { TextAlternative } from '../../../../languages/narration/text-alternative.ts';
 	import { inBatches } from './in-batches.svelte.ts';
 
 	interface Props {
-		rows: TextTwin['tables'][number]['rows'];
+		rows: TextAlternative['tables'][number]['rows'];
 		onfocus: (seq: number | undefined) => void;
 	}
 

@@ -1,9 +1,9 @@
 <!-- @component Renders a diagram's text alternative as a summary sentence and HTML tables. -->
 <script lang="ts">
-	import type { TextTwin } from '../../../../languages/narration/text-alternative.ts';
+	import type { TextAlternative } from '../../../../languages/narration/text-alternative.ts';
 	import TextRows from './TextRows.svelte';
 
-	let { twin, onfocus }: { twin: TextTwin; onfocus: (seq: number | undefined) => void } = $props();
+	let { twin, onfocus }: { twin: TextAlternative; onfocus: (seq: number | undefined) => void } = $props();
 </script>
 
 <div class="twin page-sized">

@@ -2,7 +2,7 @@
 	@component Builds the Ingress diagram's view model from the cluster state, and renders it as a drawing or as text.
 -->
 <script lang="ts">
-	import { ingressTwin } from '../../../../languages/narration/ingress-text.ts';
+	import { ingressText } from '../../../../languages/narration/ingress-text.ts';
 	import { ingressView } from '../../../../core/view/ingress.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import DrawingOrText from '../frame/DrawingOrText.svelte';
@@ -23,7 +23,7 @@
 	});
 </script>
 
-<DrawingOrText {form} {narrow} {onpick} textAlternative={() => ingressTwin(view, language)}>
+<DrawingOrText {form} {narrow} {onpick} textAlternative={() => ingressText(view, language)}>
 	{#snippet drawn(size)}
 		<IngressDiagram
 			{view}

@@ -1,7 +1,7 @@
 <!-- @component Lets the learner choose which request or port the Ingress diagram shows. -->
 <script lang="ts">
 	import type { IngressViewModel, PublishedPort } from '../../../../core/view/ingress.ts';
-	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
+	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { Language } from '../../../../core/locale/languages.ts';
 
 	interface Props {
@@ -13,7 +13,7 @@
 	}
 
 	let { view, language, namesPorts, onshow }: Props = $props();
-	let { ingress: t, comma, clock } = $derived(WORDS[language]);
+	let { ingress: t, comma, clock } = $derived(CLUSTER_TEXTS[language]);
 	let { flight, ports, stages, last } = $derived(view);
 	let portAt = $derived(
 		ports.findIndex(({ port, service }) => port === stages[0]?.port && service === stages[1]?.name)

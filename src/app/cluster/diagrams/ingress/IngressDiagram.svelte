@@ -4,9 +4,9 @@
 -->
 <script lang="ts">
 	import { groupBy } from '../../../../core/view/group-by.ts';
-	import { ingressTwin } from '../../../../languages/narration/ingress-text.ts';
+	import { ingressText } from '../../../../languages/narration/ingress-text.ts';
 	import type { IngressViewModel } from '../../../../core/view/ingress.ts';
-	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
+	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { DrawingProps } from '../diagram-props.ts';
 	import Drawing from '../frame/Drawing.svelte';
 	import Empty from '../frame/Empty.svelte';
@@ -33,7 +33,7 @@
 	// svelte-ignore state_referenced_locally
 	const room = availableSpace(size, 1040, 400);
 	let { width, height } = $derived(room);
-	let words = $derived(WORDS[language]);
+	let words = $derived(CLUSTER_TEXTS[language]);
 	let t = $derived(words.ingress);
 	let peek = $derived(size === 'peek');
 	let { flight } = $derived(view);
@@ -66,7 +66,7 @@
 		<div class="picture">
 			<Drawing
 				name={t.name}
-				sentence={ingressTwin(view, language).sentence}
+				sentence={ingressText(view, language).sentence}
 				width={places.width}
 				height={places.height}
 				{peek}

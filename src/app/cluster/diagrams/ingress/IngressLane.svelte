@@ -1,7 +1,7 @@
 <!-- @component Draws a machine as a horizontal lane across the Ingress diagram. -->
 <script lang="ts">
 	import type { MachineAccess } from '../../../../core/view/ingress-access.ts';
-	import type { Words } from '../../../../languages/en/cluster.ts';
+	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 	import Machine from '../glyphs/Machine.svelte';
 	import { nodeStyle } from '../glyphs/node-style.ts';
 	import NodeSheet from '../glyphs/NodeSheet.svelte';
@@ -13,7 +13,7 @@
 		lane,
 		access,
 		words
-	}: { lane: IngressLayout['lanes'][number]; access: MachineAccess | undefined; words: Words } = $props();
+	}: { lane: IngressLayout['lanes'][number]; access: MachineAccess | undefined; words: ClusterTexts } = $props();
 	let { mark, texts: content, x, y, width, height, farX } = $derived(lane);
 	let t = $derived(words.ingress.access);
 	let details = $derived([

@@ -4,12 +4,12 @@
 <script lang="ts">
 	import { easeLinear, easeSinInOut } from 'd3';
 	import { untrack } from 'svelte';
-	import type { Flight } from '../../../../core/view/ingress.ts';
+	import type { IngressRequest } from '../../../../core/view/ingress.ts';
 	import { TIMES, translate } from '../motion.ts';
 	import { tween } from '../tween.ts';
 	import type { PlacedHop } from './ingress-layout.ts';
 
-	let { flight, hops, moves }: { flight: Flight; hops: readonly PlacedHop[]; moves: boolean } = $props();
+	let { flight, hops, moves }: { flight: IngressRequest; hops: readonly PlacedHop[]; moves: boolean } = $props();
 	let root: SVGGElement;
 	let dot = $state.raw<{ x: number; y: number; isReply: boolean } | undefined>();
 	let stop: (() => void) | undefined;

@@ -3,8 +3,8 @@
 	it. A task also shows how many requests it has answered.
 -->
 <script lang="ts">
-	import type { Flight } from '../../../../core/view/ingress.ts';
-	import type { Words } from '../../../../languages/en/cluster.ts';
+	import type { IngressRequest } from '../../../../core/view/ingress.ts';
+	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 	import { serviceStyle } from '../glyphs/service-style.ts';
 	import StateIcon from '../glyphs/StateIcon.svelte';
 	import { taskStyle } from '../glyphs/task-style.ts';
@@ -12,10 +12,10 @@
 
 	interface Props {
 		place: PlacedStop;
-		flight: Flight | undefined;
+		flight: IngressRequest | undefined;
 		/** True if the machine is drawn as a lane. If false, the box of its port represents the machine. */
 		hasLane: boolean;
-		words: Words;
+		words: ClusterTexts;
 	}
 
 	let { place, flight, hasLane, words }: Props = $props();

@@ -1,8 +1,8 @@
 import { max, scaleLinear } from 'd3';
-import { isBlocked, type Gate } from '../../../../core/view/ingress-access.ts';
-import type { Flight, IngressViewModel, Stage, Stop } from '../../../../core/view/ingress.ts';
+import { isBlocked, type FirewallGate } from '../../../../core/view/ingress-access.ts';
+import type { IngressRequest, IngressViewModel, Stage, Stop } from '../../../../core/view/ingress.ts';
 import type { MachineMark } from '../../../../core/view/machine-mark.ts';
-import type { Words } from '../../../../languages/en/cluster.ts';
+import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import type { Box, Extent } from '../layout/boxes.ts';
 import { textWidth } from '../layout/text.ts';
 import type { Point } from '../motion.ts';
@@ -36,7 +36,7 @@ export interface PlacedStop extends Box {
 }
 
 export interface PlacedGate extends Box {
-	gate: Gate;
+	gate: FirewallGate;
 	lines: [chain: string, verdict: string];
 }
 
@@ -75,12 +75,12 @@ export function barScale({ stops }: Stage, width: number): (count: number) => nu
 }
 
 /** Returns the client's name and the response's HTTP status, such as 'curl ← 200'. */
-export function clientLabel(flight: Flight, words: Words['ingress']): string {
+export function clientLabel(flight: IngressRequest, words: ClusterTexts['ingress']): string {
 	return `${words.client(flight)}${flight.status > 0 ? ` ← ${flight.status}` : ''}`;
 }
 
 /** Returns a short reason for a request's failure, such as 'port closed' or 'srv2: ufw drops 4789'. */
-export function reasonOf({ path, failure }: Flight, words: Words['ingress']): string {
+export function reasonOf({ path, failure }: IngressRequest, words: ClusterTexts['ingress']): string {
 	const hop = path.at(-1)!;
 	if (!isBlocked(hop)) return failure ? words.reasons[failure] : '';
 	const { machine, chain, action, protocol, port } = hop.firewall!;
@@ -95,7 +95,7 @@ export function endsAtGate({ flight, stages }: IngressViewModel, stage: number):
 }
 
 /** Returns the title and subtitle of a stage's column. */
-export function headOf(stage: Stage, words: Words['ingress']): [title: string, note: string] {
+export function headOf(stage: Stage, words: ClusterTexts['ingress']): [title: string, note: string] {
 	const { kind, name, port, rule, image } = stage;
 	if (kind === 'client') return [words.heads.client, name];
 	if (kind === 'port') return [words.heads.port, words.rules[rule]];

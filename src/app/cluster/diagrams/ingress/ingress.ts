@@ -1,4 +1,4 @@
-import { ingressTwin } from '../../../../languages/narration/ingress-text.ts';
+import { ingressText } from '../../../../languages/narration/ingress-text.ts';
 import { ingressView, type IngressViewModel } from '../../../../core/view/ingress.ts';
 import type { Printable } from '../diagram-table.ts';
 import IngressDiagram from './IngressDiagram.svelte';
@@ -8,6 +8,6 @@ export { default as Page } from './Ingress.svelte';
 export const print: Printable<IngressViewModel> = {
 	view: ingressView,
 	hasContent: ({ stages }) => stages.length > 0,
-	textAlternative: ingressTwin,
+	textAlternative: ingressText,
 	Drawing: IngressDiagram
 };

@@ -1,7 +1,7 @@
 import { max } from 'd3';
-import type { Card, MachineAccess } from '../../../../core/view/ingress-access.ts';
+import type { InterfaceAccess, MachineAccess } from '../../../../core/view/ingress-access.ts';
 import type { MachineMark } from '../../../../core/view/machine-mark.ts';
-import type { Words } from '../../../../languages/en/cluster.ts';
+import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import { firstThatFits, textWidth, wrap } from '../layout/text.ts';
 
 export interface LaneLine {
@@ -30,11 +30,11 @@ export function laneTexts(
 	mark: MachineMark,
 	access: MachineAccess | undefined,
 	hasFarEnd: boolean,
-	words: Words['ingress']['access']
+	words: ClusterTexts['ingress']['access']
 ): LaneTexts {
 	const lines = (text: string, kind: LaneLine['kind']): LaneLine[] =>
 		wrap(text, MAX_WIDTH, 11).map((line) => ({ text: line, kind }));
-	const linesOf = (card: Card): LaneLine[] => {
+	const linesOf = (card: InterfaceAccess): LaneLine[] => {
 		const own = card.network === 'local' ? [] : lines(`${card.name} ${card.address}`, 'address');
 		const ports = portsLine(card, words);
 		return ports ? [...own, ...lines(ports.text, ports.kind)] : own;
@@ -59,8 +59,8 @@ export const linesWidth = (lines: readonly LaneLine[]): number =>
  * private interface.
  */
 export function portsLine(
-	{ network, open, closed, isUfwOnly }: Card,
-	words: Words['ingress']['access']
+	{ network, open, closed, isUfwOnly }: InterfaceAccess,
+	words: ClusterTexts['ingress']['access']
 ): LaneLine | undefined {
 	if (open.length + closed.length === 0) return undefined;
 	if (network === 'public') return { text: words.open(open, isUfwOnly), kind: 'open' };

@@ -1,6 +1,6 @@
 import { curveBumpX, line, linkHorizontal, max, scaleLinear, sum } from 'd3';
 import { groupBy } from '../../../../core/view/group-by.ts';
-import type { Gate } from '../../../../core/view/ingress-access.ts';
+import type { FirewallGate } from '../../../../core/view/ingress-access.ts';
 import {
 	isOpen,
 	type IngressViewModel,
@@ -9,7 +9,7 @@ import {
 	type Stop
 } from '../../../../core/view/ingress.ts';
 import type { MachineMark } from '../../../../core/view/machine-mark.ts';
-import type { Words } from '../../../../languages/en/cluster.ts';
+import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import type { Extent } from '../layout/boxes.ts';
 import { textWidth, wrap } from '../layout/text.ts';
 import { LANE_LINE, laneTexts, linesWidth } from './lane-texts.ts';
@@ -87,7 +87,7 @@ export function laneLayout(
 	view: IngressViewModel,
 	rows: readonly MachineMark[],
 	room: Extent,
-	words: Words['ingress']
+	words: ClusterTexts['ingress']
 ): IngressLayout | undefined {
 	const hasAccess = Object.keys(view.access).length > 0;
 	return (
@@ -104,7 +104,7 @@ function tryLaneLayout(
 	view: IngressViewModel,
 	rows: readonly MachineMark[],
 	room: Extent,
-	words: Words['ingress'],
+	words: ClusterTexts['ingress'],
 	hasFarEnd: boolean
 ): IngressLayout | undefined {
 	const known = new Set(view.rows.map(({ machine }) => machine));
@@ -264,17 +264,17 @@ function placeHead([title, note]: Column['head'], x: number, { labels }: Ingress
 	labels.push({ text: title, kind: 'head', x, y: 15 }, { text: note, kind: 'note', x, y: 16 + LINE });
 }
 
-const gateLines = ({ chain, action, port }: Gate, { access }: Words['ingress']): PlacedGate['lines'] => [
+const gateLines = ({ chain, action, port }: FirewallGate, { access }: ClusterTexts['ingress']): PlacedGate['lines'] => [
 	chain || 'INPUT',
 	access.verdict(action, port)
 ];
 
-function gateWidth(gate: Gate, words: Words['ingress']): number {
+function gateWidth(gate: FirewallGate, words: ClusterTexts['ingress']): number {
 	const [chain, verdict] = gateLines(gate, words);
 	return Math.ceil(Math.max(80, textWidth(chain, 11, 'mono'), textWidth(verdict, NOTE_PX, 'sans', 600))) + 14;
 }
 
-function otherPort({ key, port, service, target, mode, nodes }: PublishedPort, words: Words['ingress']): Column {
+function otherPort({ key, port, service, target, mode, nodes }: PublishedPort, words: ClusterTexts['ingress']): Column {
 	const name = String(port);
 	const stops = nodes.map(({ machine, state, gate }): Stop => ({
 		key: `${key} ${machine}`,
@@ -308,7 +308,7 @@ function placeColumn(
 	x: number,
 	lines: number,
 	places: IngressLayout,
-	words: Words['ingress'],
+	words: ClusterTexts['ingress'],
 	isOutside: (mark: MachineMark | undefined) => boolean
 ): void {
 	const { stage, head, box, across, inner, lead } = column;

@@ -1,7 +1,7 @@
 import { linkVertical, max, pairs, scalePoint } from 'd3';
 import { groupBy } from '../../../../core/view/group-by.ts';
-import type { Flight, IngressViewModel, Stop } from '../../../../core/view/ingress.ts';
-import type { Words } from '../../../../languages/en/cluster.ts';
+import type { IngressRequest, IngressViewModel, Stop } from '../../../../core/view/ingress.ts';
+import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import type { Extent } from '../layout/boxes.ts';
 import { firstThatFits, wrapName } from '../layout/text.ts';
 import { portsLine } from './lane-texts.ts';
@@ -29,7 +29,7 @@ const MAX_STOPS = 6;
  * Lays out the Ingress diagram for narrow screens. The stages run from top to bottom, and the request is a vertical
  * line to their left.
  */
-export function verticalLayout(view: IngressViewModel, width: number, words: Words['ingress']): IngressLayout {
+export function verticalLayout(view: IngressViewModel, width: number, words: ClusterTexts['ingress']): IngressLayout {
 	const { stages, flight, ports, access } = view;
 	const free = width - LEFT - MARGIN;
 	const hasHiddenPorts = ports.some(
@@ -118,7 +118,7 @@ export function verticalLayout(view: IngressViewModel, width: number, words: Wor
 export function thumbnailLayout(
 	{ flight, ports }: IngressViewModel,
 	room: Extent,
-	words: Words['ingress']
+	words: ClusterTexts['ingress']
 ): IngressLayout {
 	const x = flight ? LEFT : 12;
 	const all = flight
@@ -157,7 +157,7 @@ export function thumbnailLayout(
 	};
 }
 
-function hopsBetween(ys: readonly number[], { path }: Flight): PlacedHop[] {
+function hopsBetween(ys: readonly number[], { path }: IngressRequest): PlacedHop[] {
 	return pairs(ys.slice(0, path.length + 1)).map(([from, to], i) => {
 		const at = (x: number): string => linkVertical()({ source: [x, from + 4], target: [x, to + 4] })!;
 		return {

@@ -3,14 +3,14 @@
 	destination.
 -->
 <script lang="ts">
-	import { hasMissed } from '../../../../core/view/messages.ts';
+	import { isUndelivered } from '../../../../core/view/messages.ts';
 	import { straight } from '../layout/paths.ts';
 	import { translate } from '../motion.ts';
 	import type { Arrow } from './arrows.ts';
 
 	let { arrow, label, peek }: { arrow: Arrow; label: string; peek: boolean } = $props();
 	let { message, from, to } = $derived(arrow);
-	let missed = $derived(hasMissed(message));
+	let missed = $derived(isUndelivered(message));
 	let line = $derived(straight([from, to]));
 	let turn = $derived((Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI);
 </script>

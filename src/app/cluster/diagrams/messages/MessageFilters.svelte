@@ -1,7 +1,7 @@
 <!-- @component Controls that filter Raft messages by topic and by machine, and show or hide responses. -->
 <script lang="ts">
 	import { MESSAGE_TOPICS, type MessageFilter, type MessageTopic } from '../../../../core/view/messages.ts';
-	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
+	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { Language } from '../../../../core/locale/languages.ts';
 	import Message from '../glyphs/Message.svelte';
 
@@ -13,7 +13,7 @@
 	}
 
 	let { filter, language, machines, onchange }: Props = $props();
-	let words = $derived(WORDS[language].messages);
+	let words = $derived(CLUSTER_TEXTS[language].messages);
 	const KIND = { votes: 'V', entries: 'A', heartbeats: 'H', requests: 'C' } as const;
 
 	function toggle(topic: MessageTopic): void {

@@ -2,7 +2,7 @@
 	@component Shows the Raft messages between managers as a sequence diagram or as text, below the filter controls.
 -->
 <script lang="ts">
-	import { messagesTwin } from '../../../../languages/narration/messages-text.ts';
+	import { messagesText } from '../../../../languages/narration/messages-text.ts';
 	import { ALL_MESSAGES, messagesView, type MessageFilter } from '../../../../core/view/messages.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import { shapesOf } from '../shapes.ts';
@@ -38,7 +38,7 @@
 			/>
 		{/if}
 		{#if form === 'text'}
-			<TextView twin={messagesTwin(view, language)} onfocus={onpick} />
+			<TextView twin={messagesText(view, language)} onfocus={onpick} />
 		{:else}
 			<MessagesDiagram {view} {language} size={narrow ? 'phone' : 'focus'} onfocus={onpick} {onmenu} />
 		{/if}

@@ -5,9 +5,9 @@
 -->
 <script lang="ts">
 	import { onDestroy, onMount, tick, untrack } from 'svelte';
-	import { exactClock, lately, tellMessage } from '../../../../languages/narration/messages-text.ts';
-	import { hasMissed, type MessagesViewModel } from '../../../../core/view/messages.ts';
-	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
+	import { exactClock, describeRecent, describeMessage } from '../../../../languages/narration/messages-text.ts';
+	import { isUndelivered, type MessagesViewModel } from '../../../../core/view/messages.ts';
+	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import MachineGlyph from '../../../ui/icons/MachineGlyph.svelte';
 	import { afterFrame } from '../frame/after-frame.ts';
@@ -36,7 +36,7 @@
 	const HEAD = 30;
 
 	let peek = $derived(size === 'peek');
-	let words = $derived(WORDS[language].messages);
+	let words = $derived(CLUSTER_TEXTS[language].messages);
 	let zoom = $state(DEFAULT_ZOOM);
 	const room = measuredSize(600, 300);
 	let { width, height } = $derived(room);
@@ -111,8 +111,8 @@
 	let pickedArrow = $derived(picked === undefined ? undefined : arrows.find(({ message }) => message.seq === picked));
 
 	function describeArrow(arrow: Arrow): string {
-		const more = arrow.more > 0 ? `${WORDS[language].space}${words.alike(arrow.more)}` : '';
-		return `${tellMessage(arrow.message, language)}${more}`;
+		const more = arrow.more > 0 ? `${CLUSTER_TEXTS[language].space}${words.alike(arrow.more)}` : '';
+		return `${describeMessage(arrow.message, language)}${more}`;
 	}
 
 	/** Returns the visible segments of a machine's vertical line, one for each state that the machine was in. */
@@ -278,7 +278,7 @@
 			{#each terms as { text, x, y }, i (i)}<text class="term" {x} y={y + 10}>{text}</text>{/each}
 			<g class="letters" aria-hidden="true">
 				{#each shown as { letter, message } (message.id)}
-					{@const missed = hasMissed(message)}
+					{@const missed = isUndelivered(message)}
 					{#if letter && (missed || !peek)}
 						<g transform={translate(letter)}><Message {message} lost={missed} r={peek ? 6 : 9.5} /></g>
 					{/if}
@@ -304,7 +304,7 @@
 		onfocusin={focusin}
 		onfocusout={focusout}
 	>
-		<p class="visually-hidden" id="{uid}-sentence">{lately(view, language)}</p>
+		<p class="visually-hidden" id="{uid}-sentence">{describeRecent(view, language)}</p>
 		<p class="visually-hidden" id="{uid}-keys">{words.keys}</p>
 		<div class="heads" style:padding-left="{gutter}px">
 			{#each view.machines as { name, mark } (name)}
@@ -314,7 +314,7 @@
 					data-seq={mark.seq}
 					tabindex="-1"
 					role="group"
-					aria-label={WORDS[language].machine.label(mark)}
+					aria-label={CLUSTER_TEXTS[language].machine.label(mark)}
 				>
 					<MachineGlyph {mark} size={15} />{name}
 				</div>

@@ -2,10 +2,10 @@
 	@component Builds the Networks diagram's view model from the cluster state, and renders it as a drawing or as text.
 -->
 <script lang="ts">
-	import { networksTwin } from '../../../../languages/narration/networks-text.ts';
+	import { networksText } from '../../../../languages/narration/networks-text.ts';
 	import { networksView } from '../../../../core/view/networks.ts';
 	import { visitorsStrips } from '../../../../core/view/visitors.ts';
-	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
+	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import { availableSpace } from '../frame/size.svelte.ts';
 	import ReplicasVisitors from '../replicas/ReplicasVisitors.svelte';
 	import { visitorsSecond } from '../../../../core/view/visitors-second.ts';
@@ -31,11 +31,17 @@
 	});
 </script>
 
-<DrawingOrText {form} {narrow} {onpick} textAlternative={() => networksTwin(view, language)}>
+<DrawingOrText {form} {narrow} {onpick} textAlternative={() => networksText(view, language)}>
 	{#snippet drawn(size)}
 		{#if size !== 'peek' && visitors.length > 0}
 			<div use:room.observe>
-				<ReplicasVisitors view={{ visitors }} room={room.width} words={WORDS[language]} onfocus={onpick} {onmenu} />
+				<ReplicasVisitors
+					view={{ visitors }}
+					room={room.width}
+					words={CLUSTER_TEXTS[language]}
+					onfocus={onpick}
+					{onmenu}
+				/>
 			</div>
 		{/if}
 		<NetworksDiagram {view} {now} {speed} {playing} {size} {language} onfocus={onpick} {onmenu} />

@@ -5,9 +5,9 @@
 <script lang="ts">
 	import type { Attached, NetworkMark, NetworksViewModel } from '../../../../core/view/networks.ts';
 	import { letterOf } from '../../../../core/view/words/networks.ts';
-	import { attachedTo, networksTwin, optionsOf, stateOf } from '../../../../languages/narration/networks-text.ts';
+	import { attachedTo, networksText, optionsOf, stateOf } from '../../../../languages/narration/networks-text.ts';
 	import { isUnnoticed } from '../../../../core/view/machine-mark.ts';
-	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
+	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import MachineGlyph from '../../../ui/icons/MachineGlyph.svelte';
 	import type { DrawingProps } from '../diagram-props.ts';
 	import Empty from '../frame/Empty.svelte';
@@ -25,9 +25,9 @@
 	const MAX_TASKS = 6;
 	const MAX_ROWS = 12;
 
-	let words = $derived(WORDS[language].networks);
-	let machineTexts = $derived(WORDS[language].machine);
-	let sentence = $derived(networksTwin(view, language).sentence);
+	let words = $derived(CLUSTER_TEXTS[language].networks);
+	let machineTexts = $derived(CLUSTER_TEXTS[language].machine);
+	let sentence = $derived(networksText(view, language).sentence);
 	let inRows = $derived(size === 'phone' || view.nodes.length > MAX_COLUMNS);
 	let lines = $derived([...(view.sides.length > 0 ? view.sides : [[]]).keys()]);
 	let hasOwn = $derived(view.networks.some(({ isIngress }) => !isIngress));
@@ -98,7 +98,7 @@
 		use:roving={{ onfocus, onmenu, stop: true }}
 	>
 		<p class="visually-hidden" id="{uid}-sentence">{sentence}</p>
-		{#if view.isOld}<p class="notice">{WORDS[language].replicas.old}</p>{/if}
+		{#if view.isOld}<p class="notice">{CLUSTER_TEXTS[language].replicas.old}</p>{/if}
 		{#if view.sides.length > 0}<p class="notice">{words.split(view.sides)}</p>{/if}
 		{#if !inRows}
 			<div class="columns heads">

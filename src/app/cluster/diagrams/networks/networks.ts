@@ -1,4 +1,4 @@
-import { networksTwin } from '../../../../languages/narration/networks-text.ts';
+import { networksText } from '../../../../languages/narration/networks-text.ts';
 import { networksView, type NetworksViewModel } from '../../../../core/view/networks.ts';
 import type { Printable } from '../diagram-table.ts';
 import NetworksDiagram from './NetworksDiagram.svelte';
@@ -8,6 +8,6 @@ export { default as Page } from './Networks.svelte';
 export const print: Printable<NetworksViewModel> = {
 	view: networksView,
 	hasContent: ({ inSwarm }) => inSwarm,
-	textAlternative: networksTwin,
+	textAlternative: networksText,
 	Drawing: NetworksDiagram
 };

@@ -1,7 +1,7 @@
 <!-- @component Builds the Raft diagram's view model from the cluster state, and renders it as a drawing or as text. -->
 <script lang="ts">
 	import { raftView } from '../../../../core/view/raft.ts';
-	import { raftTwin } from '../../../../languages/narration/text-alternative.ts';
+	import { raftText } from '../../../../languages/narration/text-alternative.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import { shapesOf } from '../shapes.ts';
 	import RaftDiagram from './RaftDiagram.svelte';
@@ -33,7 +33,7 @@
 	});
 </script>
 
-<DrawingOrText {form} {narrow} {onpick} textAlternative={() => raftTwin(view, language)}>
+<DrawingOrText {form} {narrow} {onpick} textAlternative={() => raftText(view, language)}>
 	{#snippet drawn(size)}
 		<RaftDiagram
 			{view}

@@ -1,10 +1,10 @@
 <!-- @component A table with each manager's own view of the cluster. Values that differ from the leader's are bold. -->
 <script lang="ts">
 	import type { RaftViewModel } from '../../../../core/view/raft.ts';
-	import type { Words } from '../../../../languages/en/cluster.ts';
+	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 	import Machine from '../glyphs/Machine.svelte';
 
-	let { view, words, now }: { view: RaftViewModel; words: Words; now: number } = $props();
+	let { view, words, now }: { view: RaftViewModel; words: ClusterTexts; now: number } = $props();
 	const MAX_SERVICES = 3;
 	let b = $derived(words.raft.belief);
 	let newest = $derived(Math.max(0, ...view.beliefs.map(({ storeIndex }) => storeIndex)));

@@ -4,8 +4,8 @@
 -->
 <script lang="ts">
 	import type { RaftViewModel } from '../../../../core/view/raft.ts';
-	import { raftTwin } from '../../../../languages/narration/text-alternative.ts';
-	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
+	import { raftText } from '../../../../languages/narration/text-alternative.ts';
+	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import { RAFT_DETAILS } from '../lazy.ts';
 	import { coarseTime, type DrawingProps } from '../diagram-props.ts';
 	import Drawing from '../frame/Drawing.svelte';
@@ -51,12 +51,12 @@
 	// svelte-ignore state_referenced_locally
 	const room = availableSpace(size, 1050, 350);
 	let { width, height } = $derived(room);
-	let words = $derived(WORDS[language]);
+	let words = $derived(CLUSTER_TEXTS[language]);
 	let t = $derived(words.raft);
 	let moves = $derived(stage.canAnimate(speed));
 	let peek = $derived(size === 'peek');
 	let details = $derived(!peek && (log || beliefs) ? RAFT_DETAILS.now : undefined);
-	let sentence = $derived(raftTwin(view, language).sentence);
+	let sentence = $derived(raftText(view, language).sentence);
 	let hasBeliefs = $derived(!peek && beliefs && view.managers.length > 0 && view.seenBy === '');
 	let places = $derived(
 		raftLayout(view, size, {

@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
 	import type { RaftViewModel } from '../../../../core/view/raft.ts';
-	import type { Words } from '../../../../languages/en/cluster.ts';
+	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 	import Machine from '../glyphs/Machine.svelte';
 	import { entryLines, LOG_HEAD, type LogLayout } from './raft-log.ts';
 	import { firstThatFits, textWidth, wrapName } from '../layout/text.ts';
@@ -15,7 +15,7 @@
 		view: RaftViewModel;
 		place: LogLayout;
 		moves: boolean;
-		words: Words;
+		words: ClusterTexts;
 		/** True to enlarge the buttons for touch screens. */
 		touch: boolean;
 		/**

@@ -1,7 +1,7 @@
 <!-- @component Draws one manager with its name, term, role and election timer. -->
 <script lang="ts">
 	import type { RaftManager } from '../../../../core/view/raft.ts';
-	import type { Words } from '../../../../languages/en/cluster.ts';
+	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 	import { hexagon } from '../../../ui/icons/hexagon.ts';
 	import type { DiagramSize } from '../diagram-props.ts';
 	import Machine from '../glyphs/Machine.svelte';
@@ -12,7 +12,7 @@
 		manager: RaftManager;
 		radius: number;
 		size: DiagramSize;
-		words: Words;
+		words: ClusterTexts;
 		/** The current virtual time in ms, updated at most 30 times per second. */
 		now: number;
 		reduced: boolean;

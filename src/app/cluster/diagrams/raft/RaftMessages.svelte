@@ -6,7 +6,7 @@
 <script lang="ts">
 	import { SvelteSet } from 'svelte/reactivity';
 	import type { MessageView } from '../../../../core/view/fold/messages.ts';
-	import type { Words } from '../../../../languages/en/cluster.ts';
+	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 	import Message from '../glyphs/Message.svelte';
 	import { between, type Box } from '../layout/boxes.ts';
 	import { messagePath, stationaryPosition } from './raft-links.ts';
@@ -25,7 +25,7 @@
 		moves: boolean;
 		reduced: boolean;
 		peek: boolean;
-		words: Words;
+		words: ClusterTexts;
 	}
 
 	let { messages, places, taken, now, speed, playing, moves, reduced, peek, words }: Props = $props();

@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
 	import type { MachineMark } from '../../../../core/view/machine-mark.ts';
-	import type { Words } from '../../../../languages/en/cluster.ts';
+	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 	import Machine from '../glyphs/Machine.svelte';
 	import { nodeStyle } from '../glyphs/node-style.ts';
 	import NodeSheet from '../glyphs/NodeSheet.svelte';
@@ -12,7 +12,8 @@
 	import { glide, translate } from '../motion.ts';
 	import { STUB, type StubLayout } from './raft-stubs.ts';
 
-	let { mark, place, words, moves }: { mark: MachineMark; place: StubLayout; words: Words; moves: boolean } = $props();
+	let { mark, place, words, moves }: { mark: MachineMark; place: StubLayout; words: ClusterTexts; moves: boolean } =
+		$props();
 	let isOutside = $derived(mark.state === 'none');
 </script>
 

@@ -1,5 +1,5 @@
 import type { RaftViewModel, Side } from '../../../../core/view/raft.ts';
-import type { Words } from '../../../../languages/en/cluster.ts';
+import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import type { DiagramSize } from '../diagram-props.ts';
 import type { Point } from '../motion.ts';
 import type { Box, Extent } from '../layout/boxes.ts';
@@ -44,7 +44,7 @@ export interface GaugeLayout extends Point {
 }
 
 interface LayoutOptions extends Extent {
-	words: Words;
+	words: ClusterTexts;
 	hasLog: boolean;
 }
 
@@ -188,7 +188,7 @@ function addSides(
 	sides: readonly Side[],
 	ring: RingSize,
 	isPeek: boolean,
-	words: Words
+	words: ClusterTexts
 ): void {
 	const margin = isPeek ? 4 : MARGIN;
 	const gap = isPeek || places.width < 600 ? 12 : 26;
@@ -237,7 +237,7 @@ function headOf(
 	{ x, y, width }: Box,
 	view: RaftViewModel,
 	isPeek: boolean,
-	{ raft }: Words
+	{ raft }: ClusterTexts
 ): Pick<SideLayout, 'tag' | 'lines'> {
 	const wordings = [raft.side(side), raft.sideShort(side), side.letter];
 	if (isPeek) return { tag: firstThatFits(wordings, width - 10, 11, 'sans', 600), lines: [] };

@@ -1,5 +1,5 @@
 import { ticks } from 'd3';
-import type { LinkTrouble } from '../../../../core/view/fold/faults.ts';
+import type { LinkFault } from '../../../../core/view/fold/faults.ts';
 import type { RaftManager, RaftViewModel } from '../../../../core/view/raft.ts';
 import type { Point } from '../motion.ts';
 import { between, boxAround, takeSpot, type Box } from '../layout/boxes.ts';
@@ -51,7 +51,7 @@ export function raftLinks(view: RaftViewModel, places: RaftLayout, isPeek: boole
 }
 
 function placeFault(
-	{ isCut, delayMs, loss }: LinkTrouble,
+	{ isCut, delayMs, loss }: LinkFault,
 	{ from, to }: Pick<Link, 'from' | 'to'>,
 	taken: Box[],
 	isPeek: boolean

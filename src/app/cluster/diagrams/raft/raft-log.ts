@@ -1,5 +1,5 @@
 import type { LogMark, RaftViewModel } from '../../../../core/view/raft.ts';
-import type { Words } from '../../../../languages/en/cluster.ts';
+import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import type { Box, Extent } from '../layout/boxes.ts';
 import { textWidth, wrap } from '../layout/text.ts';
 
@@ -46,7 +46,12 @@ export function logWidthBeside(view: RaftViewModel, width: number): number {
 	return widths.find((log) => width - log >= RING_WIDTH.least) ?? 0;
 }
 
-export function logLayout(view: RaftViewModel, area: Omit<Box, 'height'>, isBeside: boolean, words: Words): LogLayout {
+export function logLayout(
+	view: RaftViewModel,
+	area: Omit<Box, 'height'>,
+	isBeside: boolean,
+	words: ClusterTexts
+): LogLayout {
 	const names = namesWidth(view);
 	const shown = Math.max(1, Math.min(MAX_SHOWN, Math.floor((area.width - names) / PITCH.least)));
 	const pitch = Math.min(PITCH.most, (area.width - names) / shown);
@@ -59,7 +64,7 @@ export function logLayout(view: RaftViewModel, area: Omit<Box, 'height'>, isBesi
 }
 
 /** Returns the notes below the log, which explain the commit marker and name the managers that are lagging. */
-function notesOn(view: RaftViewModel, { raft }: Words): string[] {
+function notesOn(view: RaftViewModel, { raft }: ClusterTexts): string[] {
 	if (view.seenBy !== '') return [raft.logRule, raft.logOnly(view.seenBy)];
 	const leader = view.managers.find(({ machine }) => machine === view.leader);
 	if (!leader) return [raft.logRule];

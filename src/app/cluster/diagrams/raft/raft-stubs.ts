@@ -1,6 +1,6 @@
 import { sum } from 'd3';
 import type { RaftViewModel } from '../../../../core/view/raft.ts';
-import type { Words } from '../../../../languages/en/cluster.ts';
+import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import type { Box } from '../layout/boxes.ts';
 import { textWidth } from '../layout/text.ts';
 import type { Point } from '../motion.ts';
@@ -27,7 +27,7 @@ export const STUB = { row: 26, height: 22, shape: 12, name: 11, space: 6, gap: 6
 const MAX_ROWS = 3;
 const NAMELESS = 11;
 
-export function stubsOf({ workers, outsiders }: RaftViewModel, { raft }: Words): Stub[] {
+export function stubsOf({ workers, outsiders }: RaftViewModel, { raft }: ClusterTexts): Stub[] {
 	return [
 		...workers.map(({ mark }) => ({ name: mark.machine, note: raft.worker(mark) })),
 		...outsiders.map(({ mark }) => ({ name: mark.machine, note: raft.outsider(mark) }))

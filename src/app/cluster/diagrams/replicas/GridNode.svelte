@@ -1,7 +1,7 @@
 <!-- @component Draws a node and its tasks in the grid for large clusters, with the top left corner at the origin. -->
 <script lang="ts">
 	import type { NodeColumn } from '../../../../core/view/replicas.ts';
-	import type { Words } from '../../../../languages/en/cluster.ts';
+	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 	import Cylinder from '../glyphs/Cylinder.svelte';
 	import Machine from '../glyphs/Machine.svelte';
 	import { nodeStyle } from '../glyphs/node-style.ts';
@@ -20,7 +20,7 @@
 		head: number;
 		pad: number;
 		cells: readonly Cell[];
-		words: Words;
+		words: ClusterTexts;
 		/** ID prefix of the diagram's SVG patterns (see Patterns.svelte). */
 		patterns: string;
 		reduced: boolean;

@@ -1,13 +1,13 @@
 <!-- @component Draws rows of task cells: either a node's tasks, or the tasks that aren't assigned yet. -->
 <script lang="ts">
-	import type { Words } from '../../../../languages/en/cluster.ts';
+	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 	import TaskCell from '../glyphs/TaskCell.svelte';
 	import type { Cell } from './grid-cells.ts';
 	import { translate } from '../motion.ts';
 
 	interface Props {
 		cells: readonly Cell[];
-		words: Words;
+		words: ClusterTexts;
 		/** ID prefix of the diagram's SVG patterns (see Patterns.svelte). */
 		patterns: string;
 	}

@@ -1,13 +1,13 @@
 <!-- @component A tooltip with the name and state of the hovered or focused node or task inside `picture`. -->
 <script lang="ts">
 	import type { ReplicasViewModel } from '../../../../core/view/replicas.ts';
-	import type { Words } from '../../../../languages/en/cluster.ts';
+	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 	import { nodeLabel } from './task-tally.ts';
 
 	interface Props {
 		picture: HTMLElement;
 		view: ReplicasViewModel;
-		words: Words;
+		words: ClusterTexts;
 		now: number;
 	}
 

@@ -3,7 +3,7 @@
 -->
 <script lang="ts">
 	import { replicasView } from '../../../../core/view/replicas.ts';
-	import { replicasTwin } from '../../../../languages/narration/text-alternative.ts';
+	import { replicasText } from '../../../../languages/narration/text-alternative.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import ReplicasDiagram from './ReplicasDiagram.svelte';
 	import { shapesOf } from '../shapes.ts';
@@ -39,7 +39,7 @@
 	});
 </script>
 
-<DrawingOrText {form} {narrow} {onpick} textAlternative={() => replicasTwin(view, language)}>
+<DrawingOrText {form} {narrow} {onpick} textAlternative={() => replicasText(view, language)}>
 	{#snippet drawn(size)}
 		<ReplicasDiagram
 			{view}

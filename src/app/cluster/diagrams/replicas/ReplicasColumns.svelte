@@ -5,8 +5,8 @@
 <script lang="ts">
 	import { SvelteSet } from 'svelte/reactivity';
 	import type { ReplicasViewModel, TaskMark } from '../../../../core/view/replicas.ts';
-	import { replicasTwin } from '../../../../languages/narration/text-alternative.ts';
-	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
+	import { replicasText } from '../../../../languages/narration/text-alternative.ts';
+	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import { coarseTime, type DrawingProps } from '../diagram-props.ts';
 	import Drawing from '../frame/Drawing.svelte';
 	import Patterns from '../glyphs/Patterns.svelte';
@@ -42,10 +42,10 @@
 	const room = availableSpace(size, size === 'phone' ? 390 : 1050, 340);
 	const bands = measuredSize(0, 38);
 	const open = new SvelteSet<string>();
-	let words = $derived(WORDS[language]);
+	let words = $derived(CLUSTER_TEXTS[language]);
 	let t = $derived(words.replicas);
 	let moves = $derived(stage.canAnimate(speed));
-	let sentence = $derived(replicasTwin(view, language).sentence);
+	let sentence = $derived(replicasText(view, language).sentence);
 	let textNow = $derived(coarseTime(now, speed));
 	let form = $derived<ColumnForm>(isLow ? 'low' : room.width < COLUMNS_FROM ? 'rows' : 'columns');
 	let shown = $derived.by(() => {

@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
 	import type { ReplicasViewModel } from '../../../../core/view/replicas.ts';
-	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
+	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { DrawingProps } from '../diagram-props.ts';
 	import Empty from '../frame/Empty.svelte';
 	import { needsGrid } from './needs-grid.ts';
@@ -28,7 +28,7 @@
 </script>
 
 {#if view.columns.length === 0}
-	<Empty {...WORDS[language].replicas.noServices} peek={size === 'peek'} />
+	<Empty {...CLUSTER_TEXTS[language].replicas.noServices} peek={size === 'peek'} />
 {:else if isLarge && !isMissing}
 	{#if Grid}<Grid {view} {now} {speed} {playing} {size} {language} {onfocus} {onmenu} />{/if}
 {:else if size === 'peek' && !isLow}

@@ -5,8 +5,8 @@
 <script lang="ts">
 	import { groupBy } from '../../../../core/view/group-by.ts';
 	import { awaitedBy, type ReplicasViewModel } from '../../../../core/view/replicas.ts';
-	import { replicasTwin } from '../../../../languages/narration/text-alternative.ts';
-	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
+	import { replicasText } from '../../../../languages/narration/text-alternative.ts';
+	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import { coarseTime, type DrawingProps } from '../diagram-props.ts';
 	import Drawing from '../frame/Drawing.svelte';
 	import Patterns from '../glyphs/Patterns.svelte';
@@ -36,10 +36,10 @@
 	let picture = $state<HTMLElement>();
 	let last: ReplicasViewModel | undefined;
 	let shown = $derived((last = reuseUnchanged(last, oldestFirst(view))));
-	let words = $derived(WORDS[language]);
+	let words = $derived(CLUSTER_TEXTS[language]);
 	let t = $derived(words.replicas);
 	let peek = $derived(size === 'peek');
-	let sentence = $derived(replicasTwin(view, language).sentence);
+	let sentence = $derived(replicasText(view, language).sentence);
 	let withContainers = $derived(
 		view.columns.flatMap(({ mark, containers }) => (containers.length > 0 ? mark.machine : []))
 	);

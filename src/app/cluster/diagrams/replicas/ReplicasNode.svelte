@@ -3,7 +3,7 @@
 -->
 <script lang="ts">
 	import type { MachineMark } from '../../../../core/view/machine-mark.ts';
-	import type { Words } from '../../../../languages/en/cluster.ts';
+	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 	import Machine from '../glyphs/Machine.svelte';
 	import { nodeStyle } from '../glyphs/node-style.ts';
 	import NodeSheet from '../glyphs/NodeSheet.svelte';
@@ -14,7 +14,7 @@
 		/** The node to draw, or undefined for the box that holds unassigned tasks. */
 		node: { key: string; mark: MachineMark } | undefined;
 		place: PlacedColumn;
-		words: Words;
+		words: ClusterTexts;
 		reduced: boolean;
 	}
 

@@ -4,14 +4,14 @@
 <script lang="ts">
 	import type { ReplicasViewModel } from '../../../../core/view/replicas.ts';
 	import { byStack, withoutStack } from '../../../../core/view/stacks.ts';
-	import type { Words } from '../../../../languages/en/cluster.ts';
+	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 	import ServiceBand from './ServiceBand.svelte';
 	import ServiceUpdate from './ServiceUpdate.svelte';
 	import { titleWithoutServices } from '../frame/without-services.ts';
 
 	interface Props {
 		view: ReplicasViewModel;
-		words: Words;
+		words: ClusterTexts;
 		/** The level of detail. 'least' only shows the names and replica counts of the first few services. */
 		detail: 'most' | 'less' | 'least';
 		/** ID prefix of the diagram's SVG patterns (see Patterns.svelte). */

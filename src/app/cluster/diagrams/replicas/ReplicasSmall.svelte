@@ -1,8 +1,8 @@
 <!-- @component The thumbnail of the Replicas diagram, which shows each node with one bar per task. -->
 <script lang="ts">
 	import type { ReplicasViewModel } from '../../../../core/view/replicas.ts';
-	import { replicasTwin } from '../../../../languages/narration/text-alternative.ts';
-	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
+	import { replicasText } from '../../../../languages/narration/text-alternative.ts';
+	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { DrawingProps } from '../diagram-props.ts';
 	import Drawing from '../frame/Drawing.svelte';
 	import Machine from '../glyphs/Machine.svelte';
@@ -18,8 +18,8 @@
 	let { view, language, onfocus }: Pick<DrawingProps<ReplicasViewModel>, 'view' | 'language' | 'onfocus'> = $props();
 	const room = availableSpace('peek', 244, 170);
 	const bands = measuredSize(0, 22);
-	let words = $derived(WORDS[language]);
-	let sentence = $derived(replicasTwin(view, language).sentence);
+	let words = $derived(CLUSTER_TEXTS[language]);
+	let sentence = $derived(replicasText(view, language).sentence);
 	let places = $derived(smallLayout(view, { width: room.width, height: room.height - bands.height }));
 </script>
 

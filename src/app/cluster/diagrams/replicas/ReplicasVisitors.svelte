@@ -1,14 +1,14 @@
 <!-- @component Shows one request timeline for each site that has simulated visitors. -->
 <script lang="ts">
 	import type { ReplicasViewModel } from '../../../../core/view/replicas.ts';
-	import type { Words } from '../../../../languages/en/cluster.ts';
+	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 	import type { DrawingProps } from '../diagram-props.ts';
 	import VisitorsStrip from './VisitorsStrip.svelte';
 
 	interface Props extends Pick<DrawingProps<Pick<ReplicasViewModel, 'visitors'>>, 'view' | 'onfocus' | 'onmenu'> {
 		/** The diagram's width. */
 		room: number;
-		words: Words;
+		words: ClusterTexts;
 	}
 
 	let { view, room, words, onfocus, onmenu }: Props = $props();

@@ -1,12 +1,12 @@
 <!-- @component Draws the volumes at the bottom of a node, each with its name and a summary of its contents. -->
 <script lang="ts">
-	import type { Words } from '../../../../languages/en/cluster.ts';
+	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 	import Cylinder from '../glyphs/Cylinder.svelte';
 	import type { PlacedColumn } from './columns.ts';
 	import type { PlacedVolume } from './volume-rows.ts';
 	import { translate } from '../motion.ts';
 
-	let { foot, words }: { foot: PlacedColumn['foot']; words: Words } = $props();
+	let { foot, words }: { foot: PlacedColumn['foot']; words: ClusterTexts } = $props();
 </script>
 
 {#snippet labelList(labels: PlacedVolume['labels'])}

@@ -5,14 +5,14 @@
 <script lang="ts">
 	import type { ServiceBand } from '../../../../core/view/replicas.ts';
 	import { settingText } from '../../../../core/view/settings.ts';
-	import type { Words } from '../../../../languages/en/cluster.ts';
+	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 	import { serviceStyle } from '../glyphs/service-style.ts';
 
 	interface Props {
 		band: ServiceBand;
 		/** The name to display, without the stack prefix if the service is listed under its stack. */
 		name: string;
-		words: Words;
+		words: ClusterTexts;
 		/** ID prefix of the diagram's SVG patterns (see Patterns.svelte). */
 		patterns: string;
 		/** True to show only the service's name and its number of running tasks. */

@@ -4,13 +4,13 @@
 -->
 <script lang="ts">
 	import type { ServiceBand, UpdateProgress } from '../../../../core/view/replicas.ts';
-	import type { Words } from '../../../../languages/en/cluster.ts';
+	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 	import { serviceStyle } from '../glyphs/service-style.ts';
 
 	interface Props {
 		band: ServiceBand;
 		update: UpdateProgress;
-		words: Words;
+		words: ClusterTexts;
 		/** True to omit the update's settings and the replicas' versions, to save space. */
 		brief: boolean;
 		/** True to show the service's name, which is only needed if there are several services. */

@@ -4,13 +4,13 @@
 -->
 <script lang="ts">
 	import type { ReplicasViewModel } from '../../../../core/view/replicas.ts';
-	import type { Words } from '../../../../languages/en/cluster.ts';
+	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 	import TaskCell from '../glyphs/TaskCell.svelte';
 	import { tallyTasks } from './task-tally.ts';
 
 	interface Props {
 		shown: ReplicasViewModel;
-		words: Words;
+		words: ClusterTexts;
 		/** ID prefix of the diagram's SVG patterns (see Patterns.svelte). */
 		patterns: string;
 		/** Called with the key of the legend entry that the user clicked. */

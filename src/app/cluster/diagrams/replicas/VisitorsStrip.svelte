@@ -4,9 +4,9 @@
 -->
 <script lang="ts">
 	import { pathRound, scaleLinear } from 'd3';
-	import { MOST_TICKS } from '../../../../core/view/fold/visitors.ts';
+	import { MAX_TICKS } from '../../../../core/view/fold/visitors.ts';
 	import type { VisitorsStrip } from '../../../../core/view/visitors.ts';
-	import type { Words } from '../../../../languages/en/cluster.ts';
+	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 	import type { DrawingProps } from '../diagram-props.ts';
 	import { roving } from '../frame/roving.ts';
 
@@ -18,7 +18,7 @@
 		isNamed: boolean;
 		/** Length of the longest site name, in characters. Used to align the timelines of all sites. */
 		nameLength?: number;
-		words: Words;
+		words: ClusterTexts;
 	}
 
 	const HEIGHT = 26;
@@ -32,9 +32,9 @@
 	 * Width per bar, in px. On narrow screens, the status text moves below the timeline, so the bars can use more of the
 	 * width.
 	 */
-	let step = $derived(Math.max(2, Math.min(5, Math.floor((room < 640 ? room - 100 : room / 2) / MOST_TICKS))));
-	let width = $derived(MOST_TICKS * step);
-	let x = $derived(scaleLinear([0, MOST_TICKS], [0, width]));
+	let step = $derived(Math.max(2, Math.min(5, Math.floor((room < 640 ? room - 100 : room / 2) / MAX_TICKS))));
+	let width = $derived(MAX_TICKS * step);
+	let x = $derived(scaleLinear([0, MAX_TICKS], [0, width]));
 	let failures = $derived(strip.stretches.filter(({ failure }) => failure !== undefined));
 	let [stressed, status] = $derived(t.status(strip));
 

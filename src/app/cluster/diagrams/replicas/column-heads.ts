@@ -1,6 +1,6 @@
 import { isUnnoticed, type MachineMark } from '../../../../core/view/machine-mark.ts';
 import type { NodeColumn } from '../../../../core/view/replicas.ts';
-import type { Words } from '../../../../languages/en/cluster.ts';
+import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import { textWidth, wrap, wrapName } from '../layout/text.ts';
 
 /** The texts at the top of a node. */
@@ -40,7 +40,7 @@ export function headsOf(
 	columns: readonly NodeColumn[],
 	width: number,
 	form: 'columns' | 'rows' | 'low',
-	words: Words
+	words: ClusterTexts
 ): Map<string, Head> {
 	const marks = columns.map(({ mark }) => mark);
 	const spaceBeside = (mark: MachineMark): number => width - HEAD.inset - nameEnd(mark) - SPACE;

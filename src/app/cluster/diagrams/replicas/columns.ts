@@ -8,7 +8,7 @@ import {
 } from '../../../../core/view/replicas.ts';
 import { errorText } from '../../../../core/view/explain/trace-texts.ts';
 import { groupBy } from '../../../../core/view/group-by.ts';
-import type { Words } from '../../../../languages/en/cluster.ts';
+import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import { HEAD, headsOf, headWidth, waitingHead, type Head } from './column-heads.ts';
 import type { ImagePlacer, ImageRows } from './image-rows.ts';
 import { desiredTaskCount } from './needs-grid.ts';
@@ -57,7 +57,7 @@ interface LayoutOptions {
 	height: number;
 	/** Keys of the columns whose list of ended tasks is expanded. */
 	open: ReadonlySet<string>;
-	words: Words;
+	words: ClusterTexts;
 	images?: ImagePlacer | undefined;
 }
 

@@ -1,7 +1,7 @@
 import type { ImageName } from '../../../../core/trace-events.ts';
 import { imageName, shortDigest } from '../../../../core/view/explain/names.ts';
 import type { ImagesView, RegistryMark } from '../../../../core/view/images.ts';
-import type { Words } from '../../../../languages/en/cluster.ts';
+import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import type { Box, Extent } from '../layout/boxes.ts';
 import { firstThatFits, textWidth, wrap, wrapName } from '../layout/text.ts';
 
@@ -29,7 +29,7 @@ const SHEET = { x: 9, y: 6, between: 22 };
 /** Maximum number of images drawn per node and per registry. The diagram's text alternative lists all images. */
 const MAX_IMAGES = { node: 5, registry: 12 };
 
-export function imagePlacer({ machines, registries }: ImagesView, { images: t }: Words): ImagePlacer {
+export function imagePlacer({ machines, registries }: ImagesView, { images: t }: ClusterTexts): ImagePlacer {
 	return {
 		onNode: (machine, width) => nodeRows(machine, machines.get(machine) ?? [], width, t),
 		registries: (width) => registries.map((registry) => registryRows(registry, width, t))
@@ -41,7 +41,7 @@ const firstOf = (all: ImageName[], most: number): ImageName[] => (all.length > m
 const monoWidth = (text: string): number => textWidth(text, ROW.px, 'mono');
 
 /** Lays out a node's images as a vertical list under a heading. */
-function nodeRows(machine: string, all: ImageName[], width: number, t: Words['images']): ImageRows {
+function nodeRows(machine: string, all: ImageName[], width: number, t: ClusterTexts['images']): ImageRows {
 	const room = width - 2 * ROW.inset;
 	const labels = [note(all.length === 0 ? t.none : t.title, ROW.inset, ROW.inset)];
 	const digest = firstThatFits([t.digest], room - textWidth(t.title, ROW.px) - ROW.space, ROW.px);
@@ -60,7 +60,7 @@ function nodeRows(machine: string, all: ImageName[], width: number, t: Words['im
 }
 
 /** Lays out a registry's name and images from left to right, wrapping onto new lines as needed. */
-function registryRows(registry: RegistryMark, width: number, t: Words['images']): ImageRows {
+function registryRows(registry: RegistryMark, width: number, t: ClusterTexts['images']): ImageRows {
 	const room = width - 2 * SHEET.x;
 	const next = { x: SHEET.x, y: SHEET.y };
 	let bottom = SHEET.y;
@@ -97,7 +97,7 @@ function imageRow(
 	image: ImageName,
 	where: string,
 	width: number,
-	t: Words['images']
+	t: ClusterTexts['images']
 ): Omit<ImageRows['images'][number], 'x' | 'y'> {
 	const names = wrapName(imageName(image), width, ROW.px);
 	const isPushed = image.digest !== '';

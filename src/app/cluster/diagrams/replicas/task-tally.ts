@@ -1,5 +1,5 @@
 import type { NodeColumn, ReplicasViewModel, TaskMark } from '../../../../core/view/replicas.ts';
-import type { Words } from '../../../../languages/en/cluster.ts';
+import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 
 /** An entry in the grid's legend, which counts the tasks in one state. */
 export interface Tally {
@@ -51,7 +51,7 @@ export function tallyKey({ state, stopping, version, health }: TaskMark): string
 /**
  * Describes a node for tooltips and screen readers, including its task count, first three volumes and plain containers.
  */
-export function nodeLabel({ mark, tasks, containers, volumes }: NodeColumn, words: Words): string {
+export function nodeLabel({ mark, tasks, containers, volumes }: NodeColumn, words: ClusterTexts): string {
 	const node = `${words.machine.label(mark)}${words.comma}${words.replicas.tasks(tasks.length)}`;
 	const more = volumes.slice(0, 3).map(words.volumes.label);
 	if (containers.length > 0)

@@ -1,5 +1,5 @@
 import type { VolumeMark } from '../../../../core/view/volumes.ts';
-import type { Words } from '../../../../languages/en/cluster.ts';
+import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import { textWidth, wrap, wrapName } from '../layout/text.ts';
 
 /** The layout of one row in a node's list of volumes. Labels are positioned relative to the row's top left corner. */
@@ -23,7 +23,7 @@ export function volumeRows(
 	volumes: readonly VolumeMark[],
 	width: number,
 	isLow: boolean,
-	words: Words
+	words: ClusterTexts
 ): PlacedVolume[] {
 	const shown = volumes.length > MAX_ROWS ? volumes.slice(0, MAX_ROWS - 1) : volumes;
 	const rows: PlacedVolume[] = [];

@@ -4,9 +4,9 @@
 -->
 <script lang="ts">
 	import { untrack } from 'svelte';
-	import { rolloutTwin } from '../../../../languages/narration/rollout-text.ts';
+	import { rolloutText } from '../../../../languages/narration/rollout-text.ts';
 	import { rolloutView, type RolloutChoice, type RolloutViewModel } from '../../../../core/view/rollout.ts';
-	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
+	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import type { DiagramProps } from '../diagram.ts';
 	import { reuseIfEqual } from '../frame/reuse-unchanged.ts';
@@ -16,7 +16,7 @@
 
 	let { cluster, version, now, speed, playing, form, narrow, language, onpick, onlook, presentStep }: DiagramProps =
 		$props();
-	let words = $derived(WORDS[language].rollout.choose);
+	let words = $derived(CLUSTER_TEXTS[language].rollout.choose);
 	let picked = $state.raw<RolloutChoice & { step: number }>();
 	let step = $derived.by(() => {
 		void version;
@@ -90,7 +90,7 @@
 
 <div class="page">
 	{#if !isBelow}{@render choices()}{/if}
-	<DrawingOrText {form} {narrow} {onpick} textAlternative={() => rolloutTwin(view, language)}>
+	<DrawingOrText {form} {narrow} {onpick} textAlternative={() => rolloutText(view, language)}>
 		{#snippet drawn(size)}
 			<RolloutDiagram
 				{view}

@@ -4,10 +4,10 @@
 -->
 <script lang="ts">
 	import { pointer } from 'd3';
-	import { lifeStory, rolloutSentence, whyFailed } from '../../../../languages/narration/rollout-text.ts';
+	import { describeTaskHistory, rolloutSentence, whyFailed } from '../../../../languages/narration/rollout-text.ts';
 	import type { Rollout } from '../../../../core/view/rollout.ts';
 	import { clock } from '../../../../core/view/words/common.ts';
-	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
+	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { DrawingProps } from '../diagram-props.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import Drawing from '../frame/Drawing.svelte';
@@ -28,7 +28,7 @@
 	const patterns = $props.id();
 	/** Distance from the vertical centre of a text line to its baseline, in px. */
 	const BASELINE_OFFSET = 4;
-	let words = $derived(WORDS[language].rollout);
+	let words = $derived(CLUSTER_TEXTS[language].rollout);
 	let places = $derived(new RolloutLayout(rollout, room, language));
 	let { top, bottom } = $derived(places);
 	let left = $derived(places.x(rollout.from));
@@ -123,7 +123,7 @@
 					{place}
 					{role}
 					{patterns}
-					label={words.about(`${bar.name} ${words.bar(bar)}`, lifeStory(bar, rollout, language))}
+					label={words.about(`${bar.name} ${words.bar(bar)}`, describeTaskHistory(bar, rollout, language))}
 				/>
 			{/each}
 			{#each places.strips as { row, y, served, failed, waited } (row.site)}

@@ -1,7 +1,7 @@
 <!-- @component Draws the Rollout chart in the available space, or a placeholder if there's no rollout to show. -->
 <script lang="ts">
 	import type { RolloutViewModel } from '../../../../core/view/rollout.ts';
-	import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
+	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { DrawingProps } from '../diagram-props.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import Empty from '../frame/Empty.svelte';
@@ -26,6 +26,6 @@
 	{#if view.rollout}
 		<RolloutChart rollout={view.rollout} {room} {language} {onfocus} onlook={size === 'peek' ? undefined : onlook} />
 	{:else}
-		<Empty {...WORDS[language].rollout[view.isHidden ? 'hidden' : 'empty']} peek={size === 'peek'} />
+		<Empty {...CLUSTER_TEXTS[language].rollout[view.isHidden ? 'hidden' : 'empty']} peek={size === 'peek'} />
 	{/if}
 </div>

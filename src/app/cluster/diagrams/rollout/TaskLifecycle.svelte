@@ -3,14 +3,14 @@
 	requests are routed to the task.
 -->
 <script lang="ts">
-	import type { LifeBar } from '../../../../core/view/rollout.ts';
+	import type { TaskBar } from '../../../../core/view/rollout.ts';
 	import CheckMark from './CheckMark.svelte';
 	import type { BarLayout } from './lanes.ts';
 	import PhaseBox from './PhaseBox.svelte';
 	import WaitBracket from './WaitBracket.svelte';
 
 	interface Props {
-		bar: LifeBar;
+		bar: TaskBar;
 		place: BarLayout;
 		label: string;
 		role: 'button' | 'img';

@@ -1,5 +1,5 @@
 import type { Wait } from '../../../../core/view/fold/task-life.ts';
-import { nextWait, type LifeBar, type Phase, type Rollout } from '../../../../core/view/rollout.ts';
+import { nextWait, type TaskBar, type Phase, type Rollout } from '../../../../core/view/rollout.ts';
 
 /** The start and end of a horizontal range, in px. */
 export type Span = readonly [number, number];
@@ -23,7 +23,7 @@ export interface BarLayout {
 	span: Span;
 	phases: { phase: Phase; span: Span }[];
 	routed: Span[];
-	checks: { x: number; result: LifeBar['checks'][number]['result'] }[];
+	checks: { x: number; result: TaskBar['checks'][number]['result'] }[];
 	brackets: Bracket[];
 }
 
@@ -34,7 +34,7 @@ export const PITCH = { most: 28, labelled: 17, single: 15, least: 3 } as const;
  * Assigns a lane to each task of a slot. Consecutive tasks never share a lane, which leaves space after each bar to say
  * why the task ended.
  */
-export function lanesOf(bars: readonly LifeBar[]): number[] {
+export function lanesOf(bars: readonly TaskBar[]): number[] {
 	const ends: number[] = [];
 	let before = -1;
 	return bars.map(({ phases, end }) => {
@@ -63,7 +63,7 @@ const isBeforeStart = (phase: Phase): boolean => phase === 'waiting' || phase ==
  * time aren't drawn.
  */
 export function placeBar(
-	bar: LifeBar,
+	bar: TaskBar,
 	rollout: Rollout,
 	x: (t: number) => number,
 	y: number,

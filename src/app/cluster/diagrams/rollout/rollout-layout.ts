@@ -2,23 +2,23 @@ import { max, range, scaleLinear, sum, tickStep, ticks, type ScaleLinear } from 
 import type { Wait } from '../../../../core/view/fold/task-life.ts';
 import { countdown, countdowns, whyFailed } from '../../../../languages/narration/rollout-text.ts';
 import {
-	isUnheard,
+	isOnSilentNode,
 	MOMENT_MS,
 	nextWait,
-	type LifeBar,
+	type TaskBar,
 	type Rollout,
 	type UpdateState,
 	type VisitorsRow
 } from '../../../../core/view/rollout.ts';
-import { WORDS } from '../../../../languages/narration/cluster-texts.ts';
-import type { Words } from '../../../../languages/en/cluster.ts';
+import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
+import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import type { Language } from '../../../../core/locale/languages.ts';
 import type { DiagramSize } from '../diagram-props.ts';
 import { textWidth, wrap } from '../layout/text.ts';
 import { Labels, LINE, PX, widthOf, type Label } from './labels.ts';
 import { bracketOf, isIdle, lanesOf, PITCH, placeBar, type BarLayout, type Bracket, type Span } from './lanes.ts';
 
-export type LegendKey = keyof Words['rollout']['legend'];
+export type LegendKey = keyof ClusterTexts['rollout']['legend'];
 
 export interface RolloutSpace {
 	width: number;
@@ -48,7 +48,7 @@ export class RolloutLayout {
 	readonly title: { text: string; y: number }[] = [];
 	readonly flags: { t: number; state: UpdateState; x: number; y: number; tag: Span | undefined }[] = [];
 	readonly brackets: Bracket[] = [];
-	readonly bars: { bar: LifeBar; place: BarLayout }[] = [];
+	readonly bars: { bar: TaskBar; place: BarLayout }[] = [];
 	readonly strips: { row: VisitorsRow; y: number; served: Span[]; failed: Span[]; waited: Span[] }[] = [];
 	readonly legend: { key: LegendKey; x: number; y: number }[] = [];
 	/** The horizontal ranges during which the update was paused or rolling back. */
@@ -59,7 +59,7 @@ export class RolloutLayout {
 	readonly bottom: number;
 	/** Total height in px. During layout, it's also the y coordinate of the next line. */
 	height = 8;
-	private readonly words: Words['rollout'];
+	private readonly words: ClusterTexts['rollout'];
 	private readonly edge: number;
 	private readonly hasNotes: boolean;
 
@@ -69,11 +69,11 @@ export class RolloutLayout {
 		private readonly language: Language
 	) {
 		const { width, size } = room;
-		this.words = WORDS[language].rollout;
+		this.words = CLUSTER_TEXTS[language].rollout;
 		this.edge = width - PAD;
 		this.hasNotes = size === 'focus' && width >= 560;
 		const names = [this.words.updateRow, ...rollout.rows.map(({ name }) => name)];
-		if (rollout.visitors.length > 0) names.push(WORDS[language].visitors.title);
+		if (rollout.visitors.length > 0) names.push(CLUSTER_TEXTS[language].visitors.title);
 		if (rollout.visitors.length > 1) names.push(...rollout.visitors.map(({ site }) => site));
 		const left =
 			PAD +
@@ -228,7 +228,7 @@ export class RolloutLayout {
 	 * Places the labels inside and after a task's bar.
 	 * @param limit the x coordinate at which the next task in the same lane starts
 	 */
-	private labelBar(bar: LifeBar, { phases, span, y, brackets }: BarLayout, limit: number): void {
+	private labelBar(bar: TaskBar, { phases, span, y, brackets }: BarLayout, limit: number): void {
 		const { words, labels, x } = this;
 		const names = [words.bar(bar), bar.version || bar.machine];
 		const inside = ([from, to]: Span): Span => [from + 5, Math.min(to, limit) - 4];
@@ -248,7 +248,7 @@ export class RolloutLayout {
 				labels.put([words.legend[one.phase]], inside(one.span), y, 'quiet', true);
 		if (nextWait(bar.waits, this.rollout)?.kind === 'unnoticed') return;
 		if (!bar.end && bar.error) labels.put([words.pending], [after, limit], y, 'bad');
-		else if (isUnheard(bar)) labels.put([words.markedDown(bar.machine), 'Down'], [after, limit - 4], y, 'bad');
+		else if (isOnSilentNode(bar)) labels.put([words.markedDown(bar.machine), 'Down'], [after, limit - 4], y, 'bad');
 		else if (bar.isFailure || bar.isSurplus || bar.end?.why === 'exited')
 			labels.put(words.ending(bar), [after, limit - 4], y, bar.isFailure ? 'bad' : 'quiet');
 	}
@@ -269,7 +269,7 @@ export class RolloutLayout {
 		this.strips.push(strip);
 		if (this.room.size === 'peek') return;
 		const isAlone = rollout.visitors.length === 1;
-		const isNamed = this.rowName([isAlone ? WORDS[this.language].visitors.title : row.site], y);
+		const isNamed = this.rowName([isAlone ? CLUSTER_TEXTS[this.language].visitors.title : row.site], y);
 		const tone = row.failed > 0 || row.isFailingNow ? 'bad' : 'ok';
 		const count = isNamed ? words.failed(row) : words.about(row.site, words.failed(row));
 		const why = whyFailed(row, this.language);

@@ -1,4 +1,4 @@
-import { rolloutTwin } from '../../../../languages/narration/rollout-text.ts';
+import { rolloutText } from '../../../../languages/narration/rollout-text.ts';
 import { rolloutView, type RolloutViewModel } from '../../../../core/view/rollout.ts';
 import type { Printable } from '../diagram-table.ts';
 import RolloutDiagram from './RolloutDiagram.svelte';
@@ -8,6 +8,6 @@ export { default as Page } from './Rollout.svelte';
 export const print: Printable<RolloutViewModel> = {
 	view: (cluster) => rolloutView(cluster),
 	hasContent: ({ rollout }) => rollout !== undefined,
-	textAlternative: rolloutTwin,
+	textAlternative: rolloutText,
 	Drawing: RolloutDiagram
 };

@@ -2,7 +2,7 @@
 	@component A dialog that shows the tree of a session's history branches, and compares two branches side by side.
 -->
 <script lang="ts">
-	import type { BranchWords } from '../../../../languages/en/branches.ts';
+	import type { BranchTexts } from '../../../../languages/en/branches.ts';
 	import { untrack } from 'svelte';
 	import type { ClusterView } from '../../../../core/view/cluster.ts';
 	import { factsOf } from '../../../../core/view/compare.ts';
@@ -20,7 +20,7 @@
 
 	let { session, onclose }: { session: Session; onclose: () => void } = $props();
 	const { settings, workspace } = useApp();
-	const TEXTS = import.meta.glob<BranchWords>('../../../../languages/*/branches.ts', {
+	const TEXTS = import.meta.glob<BranchTexts>('../../../../languages/*/branches.ts', {
 		eager: true,
 		import: 'branches'
 	});

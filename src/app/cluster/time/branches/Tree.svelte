@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
 	import { hexagon } from '../../../ui/icons/hexagon.ts';
-	import type { BranchWords } from '../../../../languages/en/branches.ts';
+	import type { BranchTexts } from '../../../../languages/en/branches.ts';
 	import { formatClock } from '../../../ui/widgets/clock.ts';
 	import { nameLines, type TreeLine } from './tree.ts';
 
@@ -14,7 +14,7 @@
 		chosen: readonly number[];
 		/** ID of the session's active branch. */
 		current: number;
-		words: BranchWords;
+		words: BranchTexts;
 		onchoose: (id: number) => void;
 	}
 

@@ -1,7 +1,7 @@
 import { factsOf, type ClusterFacts } from '../../../../core/view/compare.ts';
 import type { ClusterView } from '../../../../core/view/cluster.ts';
 import type { ShapeOf } from '../../../../core/view/machine-mark.ts';
-import type { BranchWords } from '../../../../languages/en/branches.ts';
+import type { BranchTexts } from '../../../../languages/en/branches.ts';
 
 export interface ComparedRow {
 	label: string;
@@ -20,7 +20,7 @@ export function compare(
 	views: readonly [ClusterView, ClusterView],
 	letters: readonly [string, string],
 	shapeOf: ShapeOf,
-	words: BranchWords
+	words: BranchTexts
 ): ComparedRow[] {
 	const facts = views.map((view) => factsOf(view, shapeOf)) as [ClusterFacts, ClusterFacts];
 	const rows: ComparedRow[] = [];
@@ -65,7 +65,7 @@ export function compare(
 }
 
 /** Summarises the most important differences in one or two sentences. */
-export function summarize(rows: readonly ComparedRow[], words: BranchWords): string {
+export function summarize(rows: readonly ComparedRow[], words: BranchTexts): string {
 	const sentences = rows.flatMap(({ sentence }) => sentence || []).slice(0, 2);
 	if (sentences.length > 0) return sentences.join(words.gap);
 	return rows.every(({ isSame }) => isSame) ? words.same : words.onlyDetails;

@@ -1,8 +1,8 @@
-import type { TestingWords } from '../../../../languages/en/testing.ts';
+import type { TestingTexts } from '../../../../languages/en/testing.ts';
 import { byLanguage } from '../../../../core/locale/languages.ts';
 import { Lazy } from '../../../ui/loading/lazy.svelte.ts';
 
 export const TESTING_WORDS = byLanguage(
 	(language) =>
-		new Lazy(() => import(`../../../../languages/${language}/testing.ts`) as Promise<{ testing: TestingWords }>)
+		new Lazy(() => import(`../../../../languages/${language}/testing.ts`) as Promise<{ testing: TestingTexts }>)
 );

@@ -1,6 +1,6 @@
-import type { TurnWords } from '../../../../languages/en/turn.ts';
+import type { TurnTexts } from '../../../../languages/en/turn.ts';
 import { byLanguage } from '../../../../core/locale/languages.ts';
 
-const FILES = import.meta.glob<TurnWords>('../../../../languages/*/turn.ts', { eager: true, import: 'turn' });
+const FILES = import.meta.glob<TurnTexts>('../../../../languages/*/turn.ts', { eager: true, import: 'turn' });
 
 export const TURN_WORDS = byLanguage((language) => FILES[`../../../../languages/${language}/turn.ts`]!);

@@ -1,9 +1,9 @@
-import type { PostButtonMessages } from '../../../../languages/en/post-buttons.ts';
+import type { PostButtonTexts } from '../../../../languages/en/post-buttons.ts';
 import { preferredLanguage, type Language } from '../../../../core/locale/languages.ts';
 import { OVERRIDES } from '../look.ts';
 import { languageAt, themeAt } from '../surroundings.ts';
 
-const WORDS = import.meta.glob<PostButtonMessages>('../../../../languages/*/post-buttons.ts', {
+const WORDS = import.meta.glob<PostButtonTexts>('../../../../languages/*/post-buttons.ts', {
 	eager: true,
 	import: 'postButtons'
 });
@@ -11,7 +11,7 @@ const WORDS = import.meta.glob<PostButtonMessages>('../../../../languages/*/post
 /** The language, theme and colours of everything that we add to a post. */
 export interface Appearance {
 	language: Language;
-	words: PostButtonMessages;
+	words: PostButtonTexts;
 	theme: 'light' | 'dark';
 	/** The values of `--swarm-paper` and so on. */
 	properties: [name: string, value: string][];

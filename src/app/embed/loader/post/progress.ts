@@ -1,5 +1,5 @@
 // What a block's button does, and what it says about the last run.
-import type { PostButtonMessages } from '../../../../languages/en/post-buttons.ts';
+import type { PostButtonTexts } from '../../../../languages/en/post-buttons.ts';
 import type { ActionResult, PostAction } from '../../../../post/post-types.ts';
 
 export interface Run {
@@ -18,7 +18,7 @@ export const machinesOf = (actions: readonly PostAction[]): string[] => [
 export const fileOf = (actions: readonly PostAction[]): string | undefined =>
 	actions.every((action) => action.type === 'file') ? actions[0]?.name : undefined;
 
-export function describeRun(run: Run | undefined, mayFail: boolean, words: PostButtonMessages): [RunState, string] {
+export function describeRun(run: Run | undefined, mayFail: boolean, words: PostButtonTexts): [RunState, string] {
 	if (!run) return ['idle', ''];
 	const { actions, outcome } = run;
 	const where = (some: PostAction[]): string => words.list(machinesOf(some));

@@ -1,6 +1,6 @@
 import { drill } from '../../../../core/drill/drill.ts';
-import { hidingFor } from '../../../../core/drill/examine.ts';
-import { CannotDrill, emptySwarm, USUAL_CLUSTER, type Order } from '../../../../core/drill/order.ts';
+import { createRedactor } from '../../../../core/drill/examine.ts';
+import { CannotDrill, emptySwarm, DEFAULT_DRILL_CLUSTER, type Order } from '../../../../core/drill/order.ts';
 import type { Progress, Report } from '../../../../core/drill/report.ts';
 import { readStackFile } from '../../../../core/drill/stack-file.ts';
 import { eraOf } from '../../../../core/era/eras.ts';
@@ -43,12 +43,12 @@ function begin({ name, text, beside, managers, workers }: DrillRequest): ReturnT
 		text,
 		read: (path) => void named.add(plain(path)),
 		variable: () => undefined,
-		swarm: emptySwarm(DEFAULT_ERA, { ...USUAL_CLUSTER, machines: numberedMachines(managers, workers) }),
+		swarm: emptySwarm(DEFAULT_ERA, { ...DEFAULT_DRILL_CLUSTER, machines: numberedMachines(managers, workers) }),
 		isOwnSwarm: false,
 		// Only treat the machine count as the user's choice if it differs from the default.
-		isOwnCount: managers + workers !== USUAL_CLUSTER.machines.length
+		isOwnCount: managers + workers !== DEFAULT_DRILL_CLUSTER.machines.length
 	};
-	readStackFile(order, eraOf(DEFAULT_ERA), hidingFor(order));
+	readStackFile(order, eraOf(DEFAULT_ERA), createRedactor(order));
 	// Ignore .env, which the drill tries to read for every stack file.
 	named.delete('.env');
 	const isShared = (path: string): boolean => [...named].filter((one) => nameOf(one) === nameOf(path)).length > 1;
