@@ -13,8 +13,8 @@ import { allPrograms } from '../core/programs/table.ts';
 import { toolsModule } from '../core/programs/tools/lazy.ts';
 import { viewersModule } from '../core/programs/viewers/lazy.ts';
 import type { Late } from '../core/sim/late.ts';
-import { serviceControl } from '../core/swarm/manager/late.ts';
-import { swarmMode } from '../core/swarm/membership/outsider.ts';
+import { serviceControl } from '../core/swarm/manager/controlapi/lazy.ts';
+import { swarmMode } from '../core/swarm/membership/lazy-swarm.ts';
 import { diagnosticsCode } from '../core/world/diagnostics/late.ts';
 import { firewallCode } from '../core/world/firewall/late.ts';
 import { hostingCode } from '../core/world/hosting/late.ts';
@@ -40,7 +40,7 @@ export const LAZY_MODULES: ReadonlyMap<Late, () => Promise<object>> = new Map([
 	entry(swarmMode, () => import('../core/swarm/membership/membership.ts')),
 	entry(daemonApi, () => import('../core/engine/daemon/api.ts')),
 	entry(firstLists, () => import('../core/docker/commands/first-lists.ts')),
-	entry(serviceControl, () => import('../core/swarm/manager/control-services.ts')),
+	entry(serviceControl, () => import('../core/swarm/manager/controlapi/control-services.ts')),
 	entry(containerCode, () => import('../core/engine/container-code.ts')),
 	entry(allCommands, () => import('../core/docker/commands/tree.ts')),
 	entry(allPrograms, () => import('../core/programs/all-programs.ts')),

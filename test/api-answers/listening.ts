@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ResponseHook } from '../../src/core/api/overhear.ts';
+import type { ResponseHook } from '../../src/core/api/response-hook.ts';
 import type { ApiRequest, ApiResponse, ApiStream } from '../../src/core/api/wire/http.ts';
 import type { KeptAnswer } from './global.ts';
 import { shapeOf } from '../harness/api-description/shape.ts';

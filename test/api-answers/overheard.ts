@@ -1,7 +1,7 @@
 // `swarmlab` with an ear at the API of its engines, for tests that run it in a process of its own. What it hears goes to
 // the folder $API_ANSWERS.
 import { main } from '../../src/cli/main.ts';
-import { setResponseHook } from '../../src/core/api/overhear.ts';
+import { setResponseHook } from '../../src/core/api/response-hook.ts';
 import { Listening } from './listening.ts';
 
 const words = process.argv.slice(2);

@@ -1,7 +1,7 @@
 // Every answer that a simulated engine gives to whatever test is looked at: each shape of answer is kept once, and all
 // of them are held against Docker's description of its API when the tests have run (global.ts).
 import { afterAll, expect, inject } from 'vitest';
-import { setResponseHook } from '../../src/core/api/overhear.ts';
+import { setResponseHook } from '../../src/core/api/response-hook.ts';
 import { Listening } from './listening.ts';
 
 const listening = new Listening();

@@ -7,7 +7,7 @@ import type { Swarm } from '../../core/api/wire/swarm.ts';
 import type { Task } from '../../core/api/wire/task.ts';
 import { serviceSpecFromApi } from '../../core/engine/cluster/convert/service.ts';
 import { Unwritten } from '../../core/sim/unwritten.ts';
-import { serviceSettings } from '../../core/swarm/manager/service-settings.ts';
+import { serviceSettings } from '../../core/swarm/manager/trace/service-settings.ts';
 import type {
 	ClusterSummary,
 	NetworkSummary,

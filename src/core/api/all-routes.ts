@@ -2,7 +2,7 @@ import type { Route } from './route.ts';
 import { archiveRoutes } from './routes/archives.ts';
 import { containerRoutes } from './routes/containers.ts';
 import { distributionRoutes } from './routes/distribution.ts';
-import { secretAndConfigRoutes } from './routes/files.ts';
+import { secretAndConfigRoutes } from './routes/secrets-configs.ts';
 import { imageRoutes } from './routes/images.ts';
 import { networkRoutes } from './routes/networks.ts';
 import { nodeRoutes } from './routes/nodes.ts';

@@ -9,7 +9,7 @@ import type { Backend } from './backend.ts';
 import { copyJson } from './compact.ts';
 import { readBody } from './bodies/read.ts';
 import { ApiError } from './error.ts';
-import { applyResponseHook } from './overhear.ts';
+import { applyResponseHook } from './response-hook.ts';
 import { POLL_HEADER } from './wire/poll.ts';
 import { Query } from './query.ts';
 import { relay } from './relay.ts';

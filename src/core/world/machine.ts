@@ -27,7 +27,7 @@ import { sleep } from '../sim/process.ts';
 import type { MachineFace, Program } from '../sim/sys.ts';
 import { DiskFiles } from '../swarm/disk-files.ts';
 import { createSwarmDisk } from '../swarm/disk.ts';
-import { LazySwarm } from '../swarm/membership/outsider.ts';
+import { LazySwarm } from '../swarm/membership/lazy-swarm.ts';
 import { adviceAbout, MISSING_ON_MACHINES } from './dead-ends.ts';
 import { tcpdumpOn } from './diagnostics/late.ts';
 import { diskTree } from './disk-tree.ts';

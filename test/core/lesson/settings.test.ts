@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { createWorld, type World } from '../../../src/cli/create-world.ts';
-import { summariseService } from '../../../src/core/swarm/manager/summarise.ts';
+import { summariseService } from '../../../src/core/swarm/manager/trace/summarise.ts';
 import { serviceSpecFromApi } from '../../../src/core/engine/cluster/convert/service.ts';
 import type { Service } from '../../../src/core/swarm/objects.ts';
 

@@ -2,7 +2,7 @@ import { matchExact, matchLabels } from '../../api/filters.ts';
 import { ApiError } from '../../api/error.ts';
 import type { Filters } from '../../api/wire/filters.ts';
 import { nameOf, type Config, type Secret, type Service, type SwarmNode, type Task } from '../../swarm/objects.ts';
-import { serviceMode } from '../../swarm/manager/summarise.ts';
+import { serviceMode } from '../../swarm/manager/trace/summarise.ts';
 import { TASK_STATES } from '../../swarm/task-state.ts';
 import { nameOrHostname, taskName } from './lookup.ts';
 

@@ -2,7 +2,7 @@ import { compact } from '../../api/compact.ts';
 import { ApiError } from '../../api/error.ts';
 import type * as api from '../../api/wire/swarm.ts';
 import type { Process } from '../../sim/process.ts';
-import { validateClusterFields } from '../../swarm/manager/control.ts';
+import { validateClusterFields } from '../../swarm/manager/controlapi/control.ts';
 import type { ClusterSpec, NodeSpec } from '../../swarm/objects.ts';
 import { SwarmError, type InitRequest, type JoinRequest } from '../../swarm/swarm.ts';
 import { availabilityFromApi } from './convert/node.ts';

@@ -1,6 +1,6 @@
 import { lastChangeOf } from '../causes.ts';
 import type { LeaderContext } from '../component.ts';
-import type { RaftHost } from '../manager/raft-host.ts';
+import type { RaftHost } from '../manager/raft/raft-host.ts';
 import type { SwarmNode } from '../objects.ts';
 import { machineOf } from '../machine-name.ts';
 

@@ -2,7 +2,7 @@ import { NetError, type MessageNote, type Net } from '../../sim/net.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import type { Sim } from '../../sim/sim.ts';
 import { SwarmError } from '../swarm.ts';
-import type { RaftHost } from './raft-host.ts';
+import type { RaftHost } from './raft/raft-host.ts';
 
 const POLL_MS = 1000;
 /** Interval for polling for a healthy leader after the connection to the leader has failed. */

@@ -28,13 +28,19 @@ import { LogSubscriber } from '../logbroker/subscriber.ts';
 import { MemoryStore } from '../store/store.ts';
 import { SwarmError, type ControlApi } from '../swarm.ts';
 import { createSwarmObjects, lacksPool, setDefaultPool, type BootstrapOptions } from './bootstrap.ts';
-import { ControlServer } from './control.ts';
-import { createControlClient, describeRequest, isRead, serveControl, type ControlRequest } from './control-client.ts';
+import { ControlServer } from './controlapi/control.ts';
+import {
+	createControlClient,
+	describeRequest,
+	isRead,
+	serveControl,
+	type ControlRequest
+} from './controlapi/control-client.ts';
 import { LeaderProxy, NotLeader, type CallOptions } from './leader-proxy.ts';
 import { LEADER_LOOPS, type LeaderLoop } from './loops.ts';
-import type { RaftMember } from './raft-entry.ts';
+import type { RaftMember } from './raft/raft-entry.ts';
 import { serveAttachment, type AttachmentRequest } from './resource-allocator.ts';
-import { RaftHost } from './raft-host.ts';
+import { RaftHost } from './raft/raft-host.ts';
 import { openPorts } from '../open-ports.ts';
 
 /** Timeout for the daemon's requests. Source: moby daemon/cluster/cluster.go, swarmRequestTimeout. */

@@ -16,7 +16,7 @@ import {
 	type Swarm,
 	type SwarmInfo
 } from '../swarm.ts';
-import { removeOtherMembers, membersOf } from '../manager/force-new-cluster.ts';
+import { removeOtherMembers, membersOf } from '../manager/raft/force-new-cluster.ts';
 import {
 	badRequest,
 	hasAddress,

@@ -15,7 +15,7 @@ import type { ManagerAddress } from '../dispatcher/protocol.ts';
 import { machineAt } from '../manager/address.ts';
 import type { BootstrapOptions } from '../manager/bootstrap.ts';
 import { Manager, UNREACHABLE_MEMBER, newRaftId, type JoinRaftResponse } from '../manager/manager.ts';
-import type { Envelope } from '../manager/raft-host.ts';
+import type { Envelope } from '../manager/raft/raft-host.ts';
 import type { AttachmentRequest } from '../manager/resource-allocator.ts';
 import type { SwarmNode } from '../objects.ts';
 import { SwarmError, type AttachmentApi } from '../swarm.ts';

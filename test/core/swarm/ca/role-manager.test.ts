@@ -3,7 +3,7 @@ import { v28_2 } from '../../../../src/core/era/v28.2.ts';
 import { createRng } from '../../../../src/core/sim/rng.ts';
 import { Sim } from '../../../../src/core/sim/sim.ts';
 import { startRoleManager } from '../../../../src/core/swarm/ca/role-manager.ts';
-import type { RaftHost } from '../../../../src/core/swarm/manager/raft-host.ts';
+import type { RaftHost } from '../../../../src/core/swarm/manager/raft/raft-host.ts';
 import { applyAtOnce, MemoryStore } from '../../../../src/core/swarm/store/store.ts';
 import { toNode } from '../../../harness/vectors/swarm/normalise.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Raft } from '../../../../src/core/raft/raft.ts';
 import { Sim } from '../../../../src/core/sim/sim.ts';
-import { RaftProposals } from '../../../../src/core/swarm/manager/raft-proposals.ts';
+import { RaftProposals } from '../../../../src/core/swarm/manager/raft/raft-proposals.ts';
 import type { Transaction } from '../../../../src/core/swarm/store/store.ts';
 
 test('a transaction of more than 1.5 MiB is refused', () => {

@@ -1,5 +1,5 @@
 import { KINDS, type Kind, type Tables } from '../../../../src/core/swarm/objects.ts';
-import type { SnapshotData, TransactionEntry } from '../../../../src/core/swarm/manager/raft-entry.ts';
+import type { SnapshotData, TransactionEntry } from '../../../../src/core/swarm/manager/raft/raft-entry.ts';
 import type { Transaction } from '../../../../src/core/swarm/store/store.ts';
 import type { TracedEvent } from '../../../../src/core/sim/trace.ts';
 import type { World } from '../../../../src/core/world/world.ts';

@@ -1,4 +1,4 @@
-import type { ResponseHook } from '../../../../src/core/api/overhear.ts';
+import type { ResponseHook } from '../../../../src/core/api/response-hook.ts';
 import type { ApiRequest, ApiResponse } from '../../../../src/core/api/wire/http.ts';
 import { describedVersion, judgeOf } from '../../api-description/judges.ts';
 import { shapeOf } from '../../api-description/shape.ts';

@@ -1,4 +1,4 @@
-import { setResponseHook } from '../../../../src/core/api/overhear.ts';
+import { setResponseHook } from '../../../../src/core/api/response-hook.ts';
 import { isNoise, type TracedEvent } from '../../../../src/core/sim/trace.ts';
 import type { Recording } from '../../../../src/core/world/recording.ts';
 import { World } from '../../../../src/common/eager-world.ts';

@@ -1,5 +1,5 @@
 import { Sim } from '../../../../src/core/sim/sim.ts';
-import { updateService } from '../../../../src/core/swarm/manager/control-services.ts';
+import { updateService } from '../../../../src/core/swarm/manager/controlapi/control-services.ts';
 import { applyAtOnce, MemoryStore } from '../../../../src/core/swarm/store/store.ts';
 import type { UpdateConfig, UpdateStatus, Service } from '../../../../src/core/swarm/objects.ts';
 import { isTaskDirty } from '../../../../src/core/swarm/orchestrator/dirty.ts';

@@ -1,4 +1,4 @@
-import { canRemoveMember } from '../../../../src/core/swarm/manager/raft-peers.ts';
+import { canRemoveMember } from '../../../../src/core/swarm/manager/raft/raft-peers.ts';
 import { isLastManager, removalLosesQuorum } from '../../../../src/core/swarm/membership/texts.ts';
 import { each } from '../vector.ts';
 

@@ -1,13 +1,13 @@
 import '../../../../src/common/eager-world.ts';
-import { validateClusterSpec } from '../../../../src/core/swarm/manager/control.ts';
+import { validateClusterSpec } from '../../../../src/core/swarm/manager/controlapi/control.ts';
 import {
 	validateAnnotations,
 	validateConfigSpec,
 	validateFileAnnotations,
 	validateSecretSpec
-} from '../../../../src/core/swarm/manager/validate-name.ts';
-import { validateIpamConfiguration } from '../../../../src/core/swarm/manager/validate-network.ts';
-import * as service from '../../../../src/core/swarm/manager/validate-service.ts';
+} from '../../../../src/core/swarm/manager/controlapi/validate-name.ts';
+import { validateIpamConfiguration } from '../../../../src/core/swarm/manager/controlapi/validate-network.ts';
+import * as service from '../../../../src/core/swarm/manager/controlapi/validate-service.ts';
 import { SwarmError } from '../../../../src/core/swarm/swarm.ts';
 import { fromVector } from './spec-objects.ts';
 import { each } from '../vector.ts';

@@ -1,4 +1,4 @@
-import { Unwritten } from '../../sim/unwritten.ts';
+import { Unwritten } from '../../../sim/unwritten.ts';
 import type {
 	ClusterSummary,
 	NodeSummary,
@@ -8,7 +8,7 @@ import type {
 	StoreChange,
 	TaskSummary,
 	UpdatePace
-} from '../../trace-events.ts';
+} from '../../../trace-events.ts';
 import {
 	MILLISECOND,
 	nameOf,
@@ -19,12 +19,12 @@ import {
 	type SwarmNode,
 	type Task,
 	type UpdateConfig
-} from '../objects.ts';
-import { serviceTemplateHash, taskTemplateHash } from '../orchestrator/template.ts';
-import type { Change } from '../store/store.ts';
-import { stateName } from '../task-state.ts';
+} from '../../objects.ts';
+import { serviceTemplateHash, taskTemplateHash } from '../../orchestrator/template-hash.ts';
+import type { Change } from '../../store/store.ts';
+import { stateName } from '../../task-state.ts';
 import { serviceSettings } from './service-settings.ts';
-import { machineOf } from '../machine-name.ts';
+import { machineOf } from '../../machine-name.ts';
 
 /** Data that summaries need but store objects don't contain. */
 export interface SummaryContext {

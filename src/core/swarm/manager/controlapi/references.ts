@@ -1,6 +1,6 @@
-import type { Network, Service } from '../objects.ts';
-import type { ReadTx } from '../store/store.ts';
-import { isAtMost } from '../task-state.ts';
+import type { Network, Service } from '../../objects.ts';
+import type { ReadTx } from '../../store/store.ts';
+import { isAtMost } from '../../task-state.ts';
 
 /** Returns the services that reference a secret or config. SwarmKit doesn't specify their order. */
 export function servicesUsing(tx: ReadTx, kind: 'secret' | 'config', id: string): Service[] {

@@ -1,11 +1,11 @@
-import type { Sim } from '../../sim/sim.ts';
-import type { StoreChange, TaskSummary } from '../../trace-events.ts';
-import { nameOf, type Service, type SwarmNode, type Task } from '../objects.ts';
-import { sameSpec } from '../orchestrator/dirty.ts';
-import { recordChange } from '../causes.ts';
-import { tasksToMove } from '../orchestrator/template.ts';
-import type { Change, MemoryStore, Transaction } from '../store/store.ts';
-import { stateName } from '../task-state.ts';
+import type { Sim } from '../../../sim/sim.ts';
+import type { StoreChange, TaskSummary } from '../../../trace-events.ts';
+import { nameOf, type Service, type SwarmNode, type Task } from '../../objects.ts';
+import { sameSpec } from '../../orchestrator/dirty.ts';
+import { recordChange } from '../../causes.ts';
+import { tasksToMove } from '../../orchestrator/template-hash.ts';
+import type { Change, MemoryStore, Transaction } from '../../store/store.ts';
+import { stateName } from '../../task-state.ts';
 import {
 	isSummaryOf,
 	serviceMode,
@@ -15,7 +15,7 @@ import {
 	summariseTask,
 	type SummaryContext
 } from './summarise.ts';
-import { machineOf } from '../machine-name.ts';
+import { machineOf } from '../../machine-name.ts';
 
 /**
  * Transactions whose per-object events have been emitted. This prevents duplicates when a new leader applies an entry

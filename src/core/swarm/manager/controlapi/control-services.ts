@@ -1,13 +1,13 @@
-import { limitLine, LIMITS } from '../../sim/limits.ts';
-import type { Process } from '../../sim/process.ts';
-import type { Rng } from '../../sim/rng.ts';
-import { commit } from '../commit.ts';
-import { newId } from '../identity.ts';
-import { NO_META, type FileReference, type PortConfig, type Service, type ServiceSpec } from '../objects.ts';
-import { StoreError, type MemoryStore, type ReadTx } from '../store/store.ts';
-import { SwarmError } from '../swarm.ts';
+import { limitLine, LIMITS } from '../../../sim/limits.ts';
+import type { Process } from '../../../sim/process.ts';
+import type { Rng } from '../../../sim/rng.ts';
+import { commit } from '../../commit.ts';
+import { newId } from '../../identity.ts';
+import { NO_META, type FileReference, type PortConfig, type Service, type ServiceSpec } from '../../objects.ts';
+import { StoreError, type MemoryStore, type ReadTx } from '../../store/store.ts';
+import { SwarmError } from '../../swarm.ts';
 import { needsIngress } from './references.ts';
-import { serviceMode } from './summarise.ts';
+import { serviceMode } from '../trace/summarise.ts';
 import { invalid, required } from './validate-name.ts';
 import { validateServiceSpec } from './validate-service.ts';
 

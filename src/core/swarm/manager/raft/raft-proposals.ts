@@ -1,8 +1,8 @@
-import { ProposalDropped } from '../../raft/errors.ts';
-import type { ConfChange } from '../../raft/message.ts';
-import type { Raft } from '../../raft/raft.ts';
-import type { Scope } from '../../sim/scope.ts';
-import { StoreError, type Transaction } from '../store/store.ts';
+import { ProposalDropped } from '../../../raft/errors.ts';
+import type { ConfChange } from '../../../raft/message.ts';
+import type { Raft } from '../../../raft/raft.ts';
+import type { Scope } from '../../../sim/scope.ts';
+import { StoreError, type Transaction } from '../../store/store.ts';
 import { bytesOf, type MemberEntry, type RaftMember, type TransactionEntry } from './raft-entry.ts';
 
 /** Maximum size of a transaction. Source: swarmkit manager/state/store/memory.go, MaxTransactionBytes. */

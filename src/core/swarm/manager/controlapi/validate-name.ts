@@ -1,5 +1,5 @@
-import type { Annotations } from '../objects.ts';
-import { SwarmError } from '../swarm.ts';
+import type { Annotations } from '../../objects.ts';
+import { SwarmError } from '../../swarm.ts';
 
 const NAME = /^[a-zA-Z0-9](?:[-\w]*[A-Za-z0-9])?$/;
 const NAME_LENGTH_MAX = 63;

@@ -1,10 +1,10 @@
-import type { Process } from '../../sim/process.ts';
-import type { Rng } from '../../sim/rng.ts';
-import { commit } from '../commit.ts';
-import { newId } from '../identity.ts';
-import { NO_META, type Volume, type VolumeSpec } from '../objects.ts';
-import type { MemoryStore } from '../store/store.ts';
-import { SwarmError } from '../swarm.ts';
+import type { Process } from '../../../sim/process.ts';
+import type { Rng } from '../../../sim/rng.ts';
+import { commit } from '../../commit.ts';
+import { newId } from '../../identity.ts';
+import { NO_META, type Volume, type VolumeSpec } from '../../objects.ts';
+import type { MemoryStore } from '../../store/store.ts';
+import { SwarmError } from '../../swarm.ts';
 import { invalid } from './validate-name.ts';
 
 /** Creates a cluster (CSI) volume. Source: swarmkit controlapi/volume.go. */

@@ -1,6 +1,6 @@
-import type { Message } from '../../raft/message.ts';
-import type { MessageNote } from '../../sim/net.ts';
-import { labelOf } from './raft-entry.ts';
+import type { Message } from '../../../raft/message.ts';
+import type { MessageNote } from '../../../sim/net.ts';
+import { labelOf } from '../raft/raft-entry.ts';
 
 const HEARTBEAT: MessageNote = { kind: 'H', what: 'heartbeat', noise: true };
 const HEARTBEAT_REPLY: MessageNote = { kind: 'H', reply: '+', what: 'heartbeat', noise: true };

@@ -1,7 +1,7 @@
-import { NONE } from '../../raft/message.ts';
-import type { Net } from '../../sim/net.ts';
-import type { Sim } from '../../sim/sim.ts';
-import { machineAt } from './address.ts';
+import { NONE } from '../../../raft/message.ts';
+import type { Net } from '../../../sim/net.ts';
+import type { Sim } from '../../../sim/sim.ts';
+import { machineAt } from '../address.ts';
 import { PeerLink } from './peer-link.ts';
 import type { RaftMember } from './raft-entry.ts';
 

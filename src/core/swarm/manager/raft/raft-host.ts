@@ -1,17 +1,17 @@
-import { NONE, type ConfChange, type Entry, type Message } from '../../raft/message.ts';
-import { Raft } from '../../raft/raft.ts';
-import { LogLost } from '../../raft/errors.ts';
-import type { Ready } from '../../raft/ready.ts';
-import { MemoryStorage } from '../../raft/storage.ts';
-import { invariant } from '../../sim/invariant.ts';
-import type { Host, MessageNote, Net } from '../../sim/net.ts';
-import { Deferred, type Process } from '../../sim/process.ts';
-import type { Rng } from '../../sim/rng.ts';
-import type { Scope } from '../../sim/scope.ts';
-import type { Sim } from '../../sim/sim.ts';
-import type { RaftRecord } from '../disk.ts';
-import { SwarmError } from '../swarm.ts';
-import type { MemoryStore, Proposer, StoreError, Transaction } from '../store/store.ts';
+import { NONE, type ConfChange, type Entry, type Message } from '../../../raft/message.ts';
+import { Raft } from '../../../raft/raft.ts';
+import { LogLost } from '../../../raft/errors.ts';
+import type { Ready } from '../../../raft/ready.ts';
+import { MemoryStorage } from '../../../raft/storage.ts';
+import { invariant } from '../../../sim/invariant.ts';
+import type { Host, MessageNote, Net } from '../../../sim/net.ts';
+import { Deferred, type Process } from '../../../sim/process.ts';
+import type { Rng } from '../../../sim/rng.ts';
+import type { Scope } from '../../../sim/scope.ts';
+import type { Sim } from '../../../sim/sim.ts';
+import type { RaftRecord } from '../../disk.ts';
+import { SwarmError } from '../../swarm.ts';
+import type { MemoryStore, Proposer, StoreError, Transaction } from '../../store/store.ts';
 import type { PeerLink } from './peer-link.ts';
 import {
 	bytesOf,
@@ -22,12 +22,12 @@ import {
 	type SnapshotData,
 	type TransactionEntry
 } from './raft-entry.ts';
-import { RaftCauses } from './raft-causes.ts';
-import { messageNote } from './raft-note.ts';
+import { RaftCauses } from '../trace/raft-causes.ts';
+import { messageNote } from '../trace/raft-note.ts';
 import { RaftPeers } from './raft-peers.ts';
 import { RaftProposals } from './raft-proposals.ts';
-import { traceRaft } from './raft-trace.ts';
-import { StoreTracer } from './storyteller.ts';
+import { traceRaft } from '../trace/raft-trace.ts';
+import { StoreTracer } from '../trace/store-tracer.ts';
 
 const TICK_MS = 1000;
 /** Minimum and maximum duration of a write-ahead log fsync, assuming a fast disk. */

@@ -1,5 +1,5 @@
-import type { ResourceAmount, ServiceSettings } from '../../trace-events.ts';
-import { MILLISECOND, type HealthConfig, type Mount, type Resources, type ServiceSpec } from '../objects.ts';
+import type { ResourceAmount, ServiceSettings } from '../../../trace-events.ts';
+import { MILLISECOND, type HealthConfig, type Mount, type Resources, type ServiceSpec } from '../../objects.ts';
 
 const SECOND = 1000 * MILLISECOND;
 const RESTARTS = { ANY: 'any', ON_FAILURE: 'on-failure', NONE: 'none' } as const;

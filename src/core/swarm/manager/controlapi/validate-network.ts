@@ -1,5 +1,5 @@
-import { contains, parseAddress, parsePrefix } from '../allocator/address.ts';
-import type { IpamConfig, Network } from '../objects.ts';
+import { contains, parseAddress, parsePrefix } from '../../allocator/address.ts';
+import type { IpamConfig, Network } from '../../objects.ts';
 import { invalid, validateAnnotations } from './validate-name.ts';
 
 /**

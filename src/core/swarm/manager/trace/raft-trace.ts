@@ -1,5 +1,5 @@
-import type { RaftTrace } from '../../raft/trace.ts';
-import type { Sim } from '../../sim/sim.ts';
+import type { RaftTrace } from '../../../raft/trace.ts';
+import type { Sim } from '../../../sim/sim.ts';
 import type { RaftCauses } from './raft-causes.ts';
 
 /** The part of RaftHost that is needed to convert Raft events to trace events. */

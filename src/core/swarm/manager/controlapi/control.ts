@@ -1,10 +1,10 @@
-import type { Process } from '../../sim/process.ts';
-import type { Rng } from '../../sim/rng.ts';
-import { MINIMUM_EXPIRY_MS } from '../ca/certificates.ts';
-import { rotatedRoot } from '../ca/root-rotation.ts';
-import { commit } from '../commit.ts';
-import { orphanTasks } from '../dispatcher/dispatcher.ts';
-import { newId } from '../identity.ts';
+import type { Process } from '../../../sim/process.ts';
+import type { Rng } from '../../../sim/rng.ts';
+import { MINIMUM_EXPIRY_MS } from '../../ca/certificates.ts';
+import { rotatedRoot } from '../../ca/root-rotation.ts';
+import { commit } from '../../commit.ts';
+import { orphanTasks } from '../../dispatcher/dispatcher.ts';
+import { newId } from '../../identity.ts';
 import {
 	NO_META,
 	type Cluster,
@@ -20,17 +20,17 @@ import {
 	type Tables,
 	type Volume,
 	type VolumeSpec
-} from '../objects.ts';
-import { StoreError, type MemoryStore, type WriteTx } from '../store/store.ts';
-import { SwarmError, type LeaderApi, type ManagerStatus } from '../swarm.ts';
-import { newUnlockKey, rotatedTokens } from './bootstrap.ts';
-import { serviceControl } from './late.ts';
+} from '../../objects.ts';
+import { StoreError, type MemoryStore, type WriteTx } from '../../store/store.ts';
+import { SwarmError, type LeaderApi, type ManagerStatus } from '../../swarm.ts';
+import { newUnlockKey, rotatedTokens } from '../bootstrap.ts';
+import { serviceControl } from './lazy.ts';
 import { createVolume, removeVolume, updateVolume } from './control-volumes.ts';
 import { networkInUseError, servicesUsing } from './references.ts';
-import type { RaftHost } from './raft-host.ts';
+import type { RaftHost } from '../raft/raft-host.ts';
 import { invalid, required, validateConfigSpec, validateSecretSpec } from './validate-name.ts';
 import { validateNetworkSpec } from './validate-network.ts';
-import { machineOf } from '../machine-name.ts';
+import { machineOf } from '../../machine-name.ts';
 
 /**
  * Implements SwarmKit's control API on the leader. Each write is validated and then committed as one transaction.

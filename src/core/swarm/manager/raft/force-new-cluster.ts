@@ -1,6 +1,6 @@
-import type { ConfChange, Entry } from '../../raft/message.ts';
-import { MemoryStorage } from '../../raft/storage.ts';
-import type { NodeRecord, RaftRecord } from '../disk.ts';
+import type { ConfChange, Entry } from '../../../raft/message.ts';
+import { MemoryStorage } from '../../../raft/storage.ts';
+import type { NodeRecord, RaftRecord } from '../../disk.ts';
 import type { MemberEntry, RaftMember, SnapshotData } from './raft-entry.ts';
 
 /**

@@ -1,5 +1,5 @@
-import type { Process } from '../../sim/process.ts';
-import type { ControlApi, LeaderApi } from '../swarm.ts';
+import type { Process } from '../../../sim/process.ts';
+import type { ControlApi, LeaderApi } from '../../swarm.ts';
 
 /** A control API call in a form that can be forwarded to the leader. */
 export interface ControlRequest {

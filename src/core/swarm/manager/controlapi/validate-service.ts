@@ -1,5 +1,5 @@
-import { limitLine, LIMITS } from '../../sim/limits.ts';
-import { ConstraintError, parseConstraints } from '../constraint.ts';
+import { limitLine, LIMITS } from '../../../sim/limits.ts';
+import { ConstraintError, parseConstraints } from '../../constraint.ts';
 import type {
 	ContainerSpec,
 	EndpointSpec,
@@ -10,9 +10,9 @@ import type {
 	ServiceSpec,
 	TaskSpec,
 	UpdateConfig
-} from '../objects.ts';
-import { checkPlaceholders, hasPlaceholders, PlaceholderError } from '../placeholders.ts';
-import { SwarmError } from '../swarm.ts';
+} from '../../objects.ts';
+import { checkPlaceholders, hasPlaceholders, PlaceholderError } from '../../placeholders.ts';
+import { SwarmError } from '../../swarm.ts';
 import { isImageReference } from './image-reference.ts';
 import { invalid, required, validateAnnotations } from './validate-name.ts';
 

@@ -1,7 +1,7 @@
-import type { Net } from '../../sim/net.ts';
-import { NO_SILENCE, type Silence } from '../../sim/silence.ts';
-import type { Sim } from '../../sim/sim.ts';
-import type { RaftRole } from '../../trace-events.ts';
+import type { Net } from '../../../sim/net.ts';
+import { NO_SILENCE, type Silence } from '../../../sim/silence.ts';
+import type { Sim } from '../../../sim/sim.ts';
+import type { RaftRole } from '../../../trace-events.ts';
 
 export interface RoleChange {
 	role: RaftRole;

@@ -1,4 +1,4 @@
-import { Late } from '../../sim/late.ts';
+import { Late } from '../../../sim/late.ts';
 import type * as code from './control-services.ts';
 
 /** The code that validates and changes services. It's loaded lazily, because forming a swarm doesn't need it. */

@@ -1,5 +1,5 @@
-import type { Entry } from '../../raft/message.ts';
-import type { Transaction } from '../store/store.ts';
+import type { Entry } from '../../../raft/message.ts';
+import type { Transaction } from '../../store/store.ts';
 
 /** A member of the Raft cluster. Its Raft ID is independent of its swarm node ID. */
 export interface RaftMember {
