@@ -6,7 +6,7 @@ import { LessonError } from '../core/lesson/lesson-error.ts';
 import { isAside } from '../core/trace-events.ts';
 import type { ClusterShape } from '../core/world/cluster-shape.ts';
 import { RECORDING_VERSION, type Recording } from '../core/world/recording.ts';
-import { MAKE_WAY_MS, type RunResult } from '../core/world/run-queue.ts';
+import { PREEMPT_AFTER_MS, type RunResult } from '../core/world/run-queue.ts';
 import { World } from '../common/eager-world.ts';
 import { InputError } from '../site/input-error.ts';
 import { parseOptions, type OptionRow } from './arguments.ts';
@@ -152,7 +152,7 @@ class Script {
 		const { code, stdout } = result;
 		const stderr =
 			code === TIMED_OUT
-				? `swarmlab: still running after ${COMMAND_LIMIT_MS / 1000} virtual seconds. The next command on ${machine} waits for it, and stops it after ${MAKE_WAY_MS / 1000}.\n`
+				? `swarmlab: still running after ${COMMAND_LIMIT_MS / 1000} virtual seconds. The next command on ${machine} waits for it, and stops it after ${PREEMPT_AFTER_MS / 1000}.\n`
 				: result.stderr;
 		if (this.options.json) {
 			process.stdout.write(`${JSON.stringify({ machine, command, code, stdout, stderr, t })}\n`);

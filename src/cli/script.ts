@@ -15,7 +15,7 @@ import {
 	WORKERS_MAX,
 	type ClusterShape
 } from '../core/world/cluster-shape.ts';
-import { DAY_MS, LONGEST_MS } from '../core/world/recording.ts';
+import { DAY_MS, MAX_RECORDING_MS } from '../core/world/recording.ts';
 import { UsageError } from './usage-error.ts';
 
 type Parsed =
@@ -55,7 +55,8 @@ export function parseScript(text: string): ScriptStep[] {
 function stepOf(line: ScriptLine): Parsed | undefined {
 	if (line.type === 'setting') return parseSetting(line.name, line.words);
 	if (line.type === 'near miss') return { type: 'warning', text: ignoredComment(line.meant) };
-	if (line.type === 'wait' && line.ms > LONGEST_MS) return tooLong(line.source.split(/\s+/).findLast(parseDuration)!);
+	if (line.type === 'wait' && line.ms > MAX_RECORDING_MS)
+		return tooLong(line.source.split(/\s+/).findLast(parseDuration)!);
 	if (line.type !== 'change' || line.diff.length > 0) return line;
 	if (!nearMiss(line.source)) return undefined;
 	return {
@@ -67,7 +68,7 @@ function stepOf(line: ScriptLine): Parsed | undefined {
 function tooLong(duration: string): Parsed {
 	return {
 		type: 'problem',
-		text: `\`${duration}\` is too long. The simulation runs for ${LONGEST_MS / DAY_MS} days at most.`
+		text: `\`${duration}\` is too long. The simulation runs for ${MAX_RECORDING_MS / DAY_MS} days at most.`
 	};
 }
 
@@ -92,7 +93,7 @@ function parseSetting(name: string, words: string): Parsed {
 			const [duration = '', ...rest] = words.split(' ');
 			const ms = parseDuration(duration);
 			if (ms === undefined) return { type: 'problem', text: notADuration(duration) };
-			if (ms > LONGEST_MS) return tooLong(duration);
+			if (ms > MAX_RECORDING_MS) return tooLong(duration);
 			return name === 'keys' ? keys(ms, rest.join(' ')) : { type: 'interrupt', ms };
 		}
 	}

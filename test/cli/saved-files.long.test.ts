@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { readProgressFile, writeProgressFile } from '../../src/classroom/progress/progress-file.ts';
 import { EncodingError, fileText } from '../../src/core/formats/file-text.ts';
-import { DAY_MS, LONGEST_MS, readRecording, RecordingError } from '../../src/core/world/recording.ts';
+import { DAY_MS, MAX_RECORDING_MS, readRecording, RecordingError } from '../../src/core/world/recording.ts';
 import { findLessons, readLesson } from '../../src/site/find-lessons.ts';
 import { newLesson } from '../../src/cli/lessons/new.ts';
 import { OLD_ENCODINGS, WAYS } from '../saved-ways.ts';
@@ -135,7 +135,7 @@ const recordingUntil = (end: number): object => ({
 });
 
 test('a recording that ends in sixty days opens, and one that ends years from now is refused at once', async () => {
-	expect(readRecording(JSON.stringify(recordingUntil(LONGEST_MS))).end).toBe(60 * DAY_MS);
+	expect(readRecording(JSON.stringify(recordingUntil(MAX_RECORDING_MS))).end).toBe(60 * DAY_MS);
 	const endless = JSON.stringify(recordingUntil(Date.UTC(2026, 0)));
 	expect(() => readRecording(endless)).toThrow(RecordingError);
 	expect(await swarmlab('lesson', 'record', file('endless.json', endless))).toMatchObject({

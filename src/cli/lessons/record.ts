@@ -4,7 +4,7 @@ import { LessonError } from '../../core/lesson/lesson-error.ts';
 import {
 	DAY_MS,
 	FILES_VERSION,
-	LONGEST_MS,
+	MAX_RECORDING_MS,
 	readRecording,
 	RecordingError,
 	RECORDING_VERSION,
@@ -42,7 +42,7 @@ function savedRecording(text: string, file: string): Recording {
 			'not json': "isn't valid JSON, so it can't be a recording",
 			'not a recording': 'isn\'t a Swarmlab recording. In the sandbox, "Save recording" creates one',
 			'other version': `is a version ${detail} recording, but this version of Swarmlab only reads versions up to ${FILES_VERSION}`,
-			'too long': `ends after ${detail} days, but a recording can't be longer than ${LONGEST_MS / DAY_MS}`,
+			'too long': `ends after ${detail} days, but a recording can't be longer than ${MAX_RECORDING_MS / DAY_MS}`,
 			broken: `is a damaged recording; this part can't be read: ${detail}`
 		};
 		throw new InputError(`${file} ${problems[kind]}.`);

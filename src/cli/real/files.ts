@@ -4,7 +4,7 @@ import { shortPath } from '../../core/lesson/files/file-names.ts';
 import type { Disks } from '../../core/lesson/files/file-watch.ts';
 import { usesFiles } from '../../core/lesson/files/start-files.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
-import { isSamePlace, placeKey, type FilePlace } from '../../core/world/file-inputs.ts';
+import { isSameLocation, locationKey, type FileLocation } from '../../core/world/file-inputs.ts';
 import { InputError } from '../../site/input-error.ts';
 import { singleQuoted } from '../../core/formats/shell-quote.ts';
 import type { RealSwarm } from './connect.ts';
@@ -12,7 +12,7 @@ import { environmentFor, type Ended } from './shell.ts';
 
 const PATIENCE_MS = 20_000;
 
-function writtenBy({ cluster, steps }: Lesson): FilePlace[] {
+function writtenBy({ cluster, steps }: Lesson): FileLocation[] {
 	const actions = steps.flatMap(({ solutions }) => solutions.flatMap((solution) => solution.actions));
 	return [...(cluster.files ?? []), ...actions.filter((action) => action.type === 'change')];
 }
@@ -30,14 +30,14 @@ export class RealFiles implements Disks {
 	) {}
 
 	readFile(machine: string, path: string): string | undefined {
-		return this.texts.get(placeKey({ machine, path }));
+		return this.texts.get(locationKey({ machine, path }));
 	}
 
 	onFileChange(_: string, listener: () => void): void {
 		this.listeners.push(listener);
 	}
 
-	pathOn({ machine, path }: FilePlace): string {
+	pathOn({ machine, path }: FileLocation): string {
 		const short = shortPath(path);
 		return short === path ? path : `${this.homes.get(machine) ?? ''}/${short}`;
 	}
@@ -56,7 +56,7 @@ export class RealFiles implements Disks {
 		const created = writtenBy(this.lesson).filter((place) => 'isNew' in place);
 		for (const place of [...files, ...created]) {
 			const text = await this.read(place);
-			if (text === undefined || text === files.find((file) => isSamePlace(file, place))?.text) continue;
+			if (text === undefined || text === files.find((file) => isSameLocation(file, place))?.text) continue;
 			const path = this.pathOn(place);
 			if (!reset)
 				throw new InputError(
@@ -71,20 +71,20 @@ export class RealFiles implements Disks {
 		await this.look();
 	}
 
-	async read(place: FilePlace): Promise<string | undefined> {
+	async read(place: FileLocation): Promise<string | undefined> {
 		const { code, stdout } = await this.script(place.machine, `cat ${singleQuoted(this.pathOn(place))}`);
 		return code === 0 ? stdout : undefined;
 	}
 
 	/** @returns why it can't be saved, if it can't */
-	async write(place: FilePlace, text: string): Promise<string | undefined> {
+	async write(place: FileLocation, text: string): Promise<string | undefined> {
 		const { code, stderr } = await this.script(place.machine, this.writing(place), text);
 		return code === 0 ? undefined : stderr.trim() || `exit code ${code}`;
 	}
 
 	/** Reads the files that goals read again. */
 	async look(): Promise<void> {
-		const places = new Map((this.lesson.goalFiles ?? []).map(([, place]) => [placeKey(place), place]));
+		const places = new Map((this.lesson.goalFiles ?? []).map(([, place]) => [locationKey(place), place]));
 		for (const [key, place] of places) {
 			// The disk of a machine without power keeps its files.
 			if (this.swarm.view.machines.get(place.machine)?.power !== 'off') this.texts.set(key, await this.read(place));
@@ -92,12 +92,12 @@ export class RealFiles implements Disks {
 		for (const listener of this.listeners) listener();
 	}
 
-	private writing(place: FilePlace): string {
+	private writing(place: FileLocation): string {
 		const path = this.pathOn(place);
 		return `mkdir -p ${singleQuoted(dirname(path))} && cat > ${singleQuoted(path)}`;
 	}
 
-	private async need(place: FilePlace, script: string, input?: string): Promise<void> {
+	private async need(place: FileLocation, script: string, input?: string): Promise<void> {
 		const { code, stderr } = await this.script(place.machine, script, input);
 		if (code !== 0) throw new InputError(`can't save ${this.pathOn(place)} on ${place.machine}: ${stderr.trim()}`);
 	}

@@ -1,8 +1,8 @@
 import { spawn, type ChildProcessWithoutNullStreams } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import type { VisitFailure } from '../../core/trace-events.ts';
-import { VisitCount } from '../../core/world/outside/visit-count.ts';
-import { ANY_MACHINE, type Order, type Stream } from '../../core/world/outside/visitors-order.ts';
+import { VisitCounter } from '../../core/world/outside/visit-count.ts';
+import { ANY_MACHINE, type VisitorsRequest, type VisitorStream } from '../../core/world/outside/visitors-order.ts';
 import { singleQuoted } from '../../core/formats/shell-quote.ts';
 import type { RealSwarm } from './connect.ts';
 import { environmentFor } from './shell.ts';
@@ -19,16 +19,16 @@ export class RealVisitors {
 
 	constructor(private readonly swarm: Pick<RealSwarm, 'sim' | 'view' | 'shell' | 'tell'>) {}
 
-	follow(order: Order): void {
+	follow(order: VisitorsRequest): void {
 		for (const [site, stop] of this.stops) if (site === (order.site ?? site)) stop();
 		if (order.type === 'on') this.start(order);
 	}
 
-	private start(stream: Stream): void {
+	private start(stream: VisitorStream): void {
 		const { swarm } = this;
 		const { site, everyMs } = stream;
 		swarm.tell({ type: 'visitors', site, everyMs });
-		const count = new VisitCount(swarm.sim.now);
+		const count = new VisitCounter(swarm.sim.now);
 		const tell = (line: string): void => {
 			if (this.stops.get(site) !== stop) return;
 			const visit = visitOf(line, stream);
@@ -65,7 +65,7 @@ export class RealVisitors {
 }
 
 /** Opens the page once for each machine that it reads, and prints a line about each visit. */
-function scriptFor({ url, timeoutMs, expect }: Stream): string {
+function scriptFor({ url, timeoutMs, expect }: VisitorStream): string {
 	const [before = '', after] = url.text.split(`//${ANY_MACHINE}`);
 	const target =
 		after === undefined ? singleQuoted(before) : `${singleQuoted(before)}"//$address"${singleQuoted(after)}`;
@@ -80,7 +80,7 @@ function scriptFor({ url, timeoutMs, expect }: Stream): string {
 
 function visitOf(
 	line: string,
-	{ url, expect }: Stream
+	{ url, expect }: VisitorStream
 ): { via: string; status: number; ms: number; failure?: VisitFailure } {
 	const [via = '', ...numbers] = line.split(' ');
 	const [code = 0, lacksText = 0, status = 0, seconds = 0] = numbers.map(Number);

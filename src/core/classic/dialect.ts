@@ -4,7 +4,7 @@
  */
 export type Dialect = 'rc1' | '1.2.5';
 
-interface DialectFacts {
+interface DialectInfo {
 	/** The version printed by `swarm -v`. */
 	version: string;
 	/** The version reported by GET /version. */
@@ -20,7 +20,7 @@ interface DialectFacts {
 	heartbeatMs: number;
 }
 
-export const FACTS: Readonly<Record<Dialect, DialectFacts>> = {
+export const DIALECTS: Readonly<Record<Dialect, DialectInfo>> = {
 	rc1: {
 		version: '0.0.1',
 		serverVersion: 'swarm/0.0.1',

@@ -3,8 +3,8 @@ import { absolutePath, parentPath } from '../sim/files.ts';
 import { Deferred, sleep, type Process } from '../sim/process.ts';
 import type { Sim } from '../sim/sim.ts';
 import type { Sys } from '../sim/sys.ts';
-import type { FilePlace } from '../world/file-inputs.ts';
-import { saveFile, seeFile } from '../world/machine-files.ts';
+import type { FileLocation } from '../world/file-inputs.ts';
+import { saveFile, peekFile } from '../world/machine-files.ts';
 import type { World } from '../world/world.ts';
 import { DRILL_LIMITS } from './limits.ts';
 import { CannotDrill, type Source } from './order.ts';
@@ -35,7 +35,7 @@ const STEPS_PER_MS = 3;
 const CLEAR_LINE = '\r\x1b[K';
 
 /** The result of running `swarmlab drill` on a simulated machine, for the page to display. */
-export interface DrillResult extends FilePlace {
+export interface DrillResult extends FileLocation {
 	at: number;
 	source: Source;
 	report: Report;
@@ -55,7 +55,7 @@ export function* drillCommand(sys: Sys, world: World): Process<number> {
 	const { files, hostname } = sys.machine;
 	const path = absolutePath(sys.cwd, name);
 	const textAt = (place: string): string | undefined => {
-		const file = seeFile(files, place);
+		const file = peekFile(files, place);
 		return file.kind === 'text' ? file.text : undefined;
 	};
 	const saved = textAt(path);

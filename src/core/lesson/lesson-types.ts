@@ -9,8 +9,8 @@ import type { KeptObject } from './incident/keep.ts';
 import type { TurnCondition } from './turn/turn.ts';
 import type { EraId } from '../era/era.ts';
 import type { ClusterShape } from '../world/cluster-shape.ts';
-import type { FilePlace } from '../world/file-inputs.ts';
-import type { Order } from '../world/outside/visitors-order.ts';
+import type { FileLocation } from '../world/file-inputs.ts';
+import type { VisitorsRequest } from '../world/outside/visitors-order.ts';
 
 /**
  * The swarm mode diagrams in tab order, with their keyboard shortcuts. Key 4 is reserved for messages. Each diagram
@@ -143,7 +143,7 @@ export interface Step {
 	/** IDs, such as D17, of the facts from the source article that this step teaches. */
 	covers: string[];
 	/** Simulated traffic to start or stop when the step is first entered. */
-	visitors?: Order[];
+	visitors?: VisitorsRequest[];
 	blocks: Block[];
 	/** Conditions that hide later parts of the step until they're met, in source order. */
 	gates?: Gate[];
@@ -190,7 +190,7 @@ export interface Lesson {
 	/** The glossary terms that the text links to, in order of appearance. */
 	terms: Term[];
 	/** The files that goals read, each with the name used for it in expressions. */
-	goalFiles?: [name: string, place: FilePlace][];
+	goalFiles?: [name: string, place: FileLocation][];
 	/**
 	 * The contents of the lesson's `files` folder, as listed by the author. Needed because folders can't be listed over
 	 * HTTP.

@@ -1,8 +1,8 @@
 import type { Era } from '../era/era.ts';
 
-interface DeadEnd {
+interface CommandAdvice {
 	/** Matches the start of the command line. */
-	begins: RegExp;
+	pattern: RegExp;
 	advice: string;
 }
 
@@ -22,88 +22,88 @@ export const MISSING_ON_MACHINES: ReadonlySet<string> = new Set(
 const COMPOSE = /^docker(-| )compose\b/;
 
 /** Suggested alternatives for unsupported commands that learners often try. */
-const DEAD_ENDS: readonly DeadEnd[] = [
+const COMMAND_ADVICE: readonly CommandAdvice[] = [
 	{
-		begins: /^(kubectl|helm|k9s|k3s|minikube|kubeadm|oc)( |$)/,
+		pattern: /^(kubectl|helm|k9s|k3s|minikube|kubeadm|oc)( |$)/,
 		advice: "Swarmlab's cluster runs Docker Swarm, not Kubernetes. Try: docker node ls, docker service ls"
 	},
 	{
-		begins: /^(vim?|nvim|emacs|pico|joe|micro|mcedit|ed|code|gedit)( |$)/,
+		pattern: /^(vim?|nvim|emacs|pico|joe|micro|mcedit|ed|code|gedit)( |$)/,
 		advice: 'Swarmlab has two editors. In the terminal, use: nano FILE. On the page, open the Files tab.'
 	},
-	{ begins: /^(more|most|bat|batcat)( |$)/, advice: 'Swarmlab has one pager. To read a file, use: less FILE' },
-	{ begins: /^(htop|btop)( |$)/, advice: "Swarmlab can show you what's running with: ps aux, docker stats" },
+	{ pattern: /^(more|most|bat|batcat)( |$)/, advice: 'Swarmlab has one pager. To read a file, use: less FILE' },
+	{ pattern: /^(htop|btop)( |$)/, advice: "Swarmlab can show you what's running with: ps aux, docker stats" },
 	{
-		begins: /^((git|gh)( .*)? (clone|pull|fetch|checkout|submodule)|apt\S* .*install( .*)? git)( |$)/,
+		pattern: /^((git|gh)( .*)? (clone|pull|fetch|checkout|submodule)|apt\S* .*install( .*)? git)( |$)/,
 		advice:
 			"Swarmlab has no git, and can't reach the real internet. Clone the repository on your computer, and drop its folder on this terminal."
 	},
 	{
-		begins: /^(man|info)( |$)/,
+		pattern: /^(man|info)( |$)/,
 		advice: 'Swarmlab has no manual pages. Add --help to a command instead, for example: docker service --help'
 	},
 	{
-		begins: /^(ip6tables|ipset|nft|firewall-cmd|(systemctl .*|service) firewalld\S*)( |$)/,
+		pattern: /^(ip6tables|ipset|nft|firewall-cmd|(systemctl .*|service) firewalld\S*)( |$)/,
 		advice: "Swarmlab's machines have a firewall for IPv4. Try: ufw status, iptables -S"
 	},
 	{
-		begins:
+		pattern:
 			/^(\/etc\/init\.d\/\S+|invoke-rc\.d|update-rc\.d|rc-service|rc-update|chkconfig|initctl|runlevel|dockerd)( |$)/,
 		advice: "Swarmlab's machines run Docker with systemd. Use systemctl, for example: systemctl restart docker"
 	},
 	{
-		begins: /^nmap( |$)/,
+		pattern: /^nmap( |$)/,
 		advice:
 			"Swarmlab has no nmap. List a machine's ports with ss -tuln, and try them from another one with: nc -zv -w 1 ADDRESS PORT…"
 	},
 	{
-		begins: /^(tracepath6?|traceroute6?|tcptraceroute|mtr)( |$)/,
+		pattern: /^(tracepath6?|traceroute6?|tcptraceroute|mtr)( |$)/,
 		advice:
 			"Swarmlab can't trace routes. To see the next hop, use: ip route get ADDRESS. To try a packet size, use: ping -M do -s BYTES HOST"
 	},
 	{
-		begins: /^(ethtool|brctl|bridge)( |$)/,
+		pattern: /^(ethtool|brctl|bridge)( |$)/,
 		advice: "Swarmlab's machines show their interfaces and bridges with: ip link, docker network ls"
 	},
-	{ begins: /^(lsof|fuser)( |$)/, advice: "Swarmlab's machines show which program has which port with: ss -tulnp" },
-	{ begins: /^(ncat|socat|iperf3?)( |$)/, advice: 'Swarmlab can test a connection with: nc -zv HOST PORT, ping HOST' },
+	{ pattern: /^(lsof|fuser)( |$)/, advice: "Swarmlab's machines show which program has which port with: ss -tulnp" },
+	{ pattern: /^(ncat|socat|iperf3?)( |$)/, advice: 'Swarmlab can test a connection with: nc -zv HOST PORT, ping HOST' },
 	{
-		begins: /^(arp|conntrack|tshark|ipvsadm)( |$)/,
+		pattern: /^(arp|conntrack|tshark|ipvsadm)( |$)/,
 		advice: 'Swarmlab can show you where packets go with: tcpdump -ni any'
 	},
-	{ begins: /^(ab|hey|wrk)( |$)/, advice: 'Swarmlab can send a stream of requests with: visitors PORT' },
+	{ pattern: /^(ab|hey|wrk)( |$)/, advice: 'Swarmlab can send a stream of requests with: visitors PORT' },
 	{
-		begins: /^(iostat|vmstat|lsblk|lscpu|pstree)( |$)/,
+		pattern: /^(iostat|vmstat|lsblk|lscpu|pstree)( |$)/,
 		advice: "Swarmlab's machines show their resources with: df -h, free -m, nproc, ps aux, docker stats"
 	},
 	{
-		begins: /^(chronyc|ntpdate|ntpq|hwclock)( |$)/,
+		pattern: /^(chronyc|ntpdate|ntpq|hwclock)( |$)/,
 		advice: "Swarmlab's machines show and set their clocks with: timedatectl, date"
 	},
 	{
-		begins: /^ssh-(add|agent|copy-id|keygen|keyscan)( |$)/,
+		pattern: /^ssh-(add|agent|copy-id|keygen|keyscan)( |$)/,
 		advice: "Swarmlab's machines already have each other's keys. Try: ssh MACHINE"
 	},
 	{
-		begins: /^(docker-machine|vagrant|multipass|terraform|az|doctl|gcloud|hcloud)( |$)/,
+		pattern: /^(docker-machine|vagrant|multipass|terraform|az|doctl|gcloud|hcloud)( |$)/,
 		advice:
 			"Swarmlab's machines already exist, so skip creating them. To log in to one, use: ssh MACHINE. For its address, use: hostname -I"
 	},
 	{
-		begins: /^(yum|yum-config-manager|dnf|rpm|amazon-linux-extras|[gs]etenforce)( |$)/,
+		pattern: /^(yum|yum-config-manager|dnf|rpm|amazon-linux-extras|[gs]etenforce)( |$)/,
 		advice:
 			"Swarmlab doesn't have Red Hat's tools or SELinux. If docker version works, skip this step. Otherwise, follow the steps for Debian."
 	},
 	{
-		begins: /^(newgrp|gpasswd|groupadd|useradd|adduser|su)( |$)/,
+		pattern: /^(newgrp|gpasswd|groupadd|useradd|adduser|su)( |$)/,
 		advice: "Swarmlab's machines only have the user root, who can already use Docker."
 	},
 	{
-		begins: /^(ifconfig|route)( |$)/,
+		pattern: /^(ifconfig|route)( |$)/,
 		advice: "Swarmlab's machines show their addresses and routes with: ip addr, ip route"
 	},
 	{
-		begins: /^(aptitude|zypper|pacman|brew|snap|pip3?|npm)( |$)/,
+		pattern: /^(aptitude|zypper|pacman|brew|snap|pip3?|npm)( |$)/,
 		advice:
 			"Swarmlab can only install programs that it simulates. On the machines, they're already there: curl, jq, openssl and many others."
 	}
@@ -125,7 +125,7 @@ export function adviceAbout(
 ): string | undefined {
 	if (code === 0) return words.length === 1 && words[0] === 'help' ? HELP : undefined;
 	const line = words.slice(words[0] === 'sudo' ? 1 : 0).join(' ');
-	if (!COMPOSE.test(line)) return DEAD_ENDS.find(({ begins }) => begins.test(line))?.advice;
+	if (!COMPOSE.test(line)) return COMMAND_ADVICE.find(({ pattern: begins }) => begins.test(line))?.advice;
 	if (capabilities.composePlugin) return undefined;
 	const instead =
 		capabilities.compose.newest > 0

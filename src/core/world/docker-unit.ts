@@ -11,8 +11,8 @@ const DESCRIPTION = 'Docker Application Container Engine';
 
 /** `Restart=always`, `RestartSec=2`, `StartLimitBurst=3`, `StartLimitInterval=60s`. Source: Docker's docker.service. */
 const RESTART_MS = 2_000;
-const BURST = 3;
-const INTERVAL_MS = 60_000;
+const START_LIMIT_BURST = 3;
+const START_LIMIT_INTERVAL_MS = 60_000;
 
 /** Parameters for one attempt to start dockerd. */
 export interface Launch {
@@ -32,7 +32,7 @@ interface UnitSettings {
 }
 
 /** The interface through which docker.service controls the daemon. */
-export interface DaemonFace {
+export interface DaemonControl {
 	readonly isUp: boolean;
 	readonly isStopping: boolean;
 	/** True once the daemon has signalled readiness. `systemctl start` waits for this. */
@@ -47,7 +47,7 @@ export interface DaemonFace {
 	/** Writes /run/docker.pid, or removes that file if `pid` is 0. */
 	setPidFile(pid: number): void;
 	/** Called after every start attempt, whether or not it succeeded. */
-	tried(): void;
+	onStartAttempt(): void;
 }
 
 /**
@@ -63,30 +63,30 @@ export class DockerUnit {
 	/** True if the last start failed or the daemon crashed. */
 	isFailed = false;
 	/** True while an automatic restart is scheduled. */
-	isWaiting = false;
+	isRestartPending = false;
 	sinceMs = 0;
 	private readonly failures: number[] = [];
 	private restarts = 0;
 	/** Incremented by each explicit start or stop, which cancels any scheduled restart. */
-	private wishes = 0;
-	private signalledAt = -1;
+	private jobId = 0;
+	private signalledJobId = -1;
 	private pids = 600;
 
 	constructor(
 		private readonly sim: Sim,
 		private readonly scope: () => Scope,
-		readonly daemon: DaemonFace,
+		readonly daemon: DaemonControl,
 		readonly journal: Journal,
 		readonly style: SystemdStyle,
-		private readonly usualLine: string
+		private readonly defaultCommandLine: string
 	) {}
 
 	/** Resets the unit's state when the machine boots. */
 	boot(): void {
-		this.settings = { launch: () => ({ line: this.usualLine }), restartMs: RESTART_MS };
+		this.settings = { launch: () => ({ line: this.defaultCommandLine }), restartMs: RESTART_MS };
 		this.pid = this.sinceMs = 0;
 		this.daemon.setPidFile(0);
-		this.isWaiting = false;
+		this.isRestartPending = false;
 		this.resetFailed();
 	}
 
@@ -105,13 +105,13 @@ export class DockerUnit {
 
 	/** Logs a non-fatal dockerd error. */
 	logError(text: string, fields: string): void {
-		this.dockerd(text, 'error', ` ${fields}`);
+		this.logDockerd(text, 'error', ` ${fields}`);
 	}
 
 	/** Starts the daemon if necessary, and returns true if it's running. */
 	start(): boolean {
 		if (this.daemon.isUp) return true;
-		this.wishes++;
+		this.jobId++;
 		const isUp = this.tryToStart();
 		if (isUp) {
 			this.failures.length = 0;
@@ -121,12 +121,12 @@ export class DockerUnit {
 	}
 
 	stop(): void {
-		this.wishes++;
-		this.isWaiting = false;
+		this.jobId++;
+		this.isRestartPending = false;
 		this.isFailed = false;
 		this.restarts = 0;
 		if (!this.daemon.isUp) return;
-		this.say(`Stopping ${this.name}...`);
+		this.logSystemd(`Stopping ${this.name}...`);
 		this.daemon.stop();
 	}
 
@@ -134,27 +134,27 @@ export class DockerUnit {
 	signal(name: SignalName): boolean {
 		if (!/HUP|KILL|TERM|INT/.test(name)) return false;
 		if (name === 'SIGHUP') {
-			this.dockerd('Got signal to reload configuration, reloading from: /etc/docker/daemon.json');
-			const fault = this.daemon.reload();
-			if (fault !== undefined) this.logError(fault.replace(/^unable to configure .*?: /, ''), '');
+			this.logDockerd('Got signal to reload configuration, reloading from: /etc/docker/daemon.json');
+			const error = this.daemon.reload();
+			if (error !== undefined) this.logError(error.replace(/^unable to configure .*?: /, ''), '');
 		} else if (name === 'SIGKILL') {
-			this.say(`${UNIT}: Main process exited, code=killed, status=9/KILL`, 4);
+			this.logSystemd(`${UNIT}: Main process exited, code=killed, status=9/KILL`, 4);
 			this.daemon.kill();
-			this.planRestart();
+			this.scheduleRestart();
 		} else if (this.daemon.isUp) {
-			this.signalledAt = this.wishes;
+			this.signalledJobId = this.jobId;
 			this.daemon.stop();
 		}
 		return true;
 	}
 
 	/** Called when the daemon has shut down cleanly. */
-	stopped(): void {
+	onStopped(): void {
 		this.daemon.setPidFile(0);
 		this.sinceMs = this.sim.wallMs;
-		this.say(`${UNIT}: ${this.style.namesUnit ? 'Deactivated successfully' : 'Succeeded'}.`);
-		if (this.signalledAt === this.wishes) this.planRestart();
-		else this.say(`Stopped ${this.name}.`);
+		this.logSystemd(`${UNIT}: ${this.style.namesUnit ? 'Deactivated successfully' : 'Succeeded'}.`);
+		if (this.signalledJobId === this.jobId) this.scheduleRestart();
+		else this.logSystemd(`Stopped ${this.name}.`);
 	}
 
 	/** Clears the failed state and the start limit, like `systemctl reset-failed`. */
@@ -170,36 +170,36 @@ export class DockerUnit {
 
 	private tryToStart(): boolean {
 		const launch = this.settings.launch();
-		this.isWaiting = false;
+		this.isRestartPending = false;
 		if (!launch) return false;
 		const now = this.sim.now;
-		const isTooOften = this.failures.filter((at) => at > now - INTERVAL_MS).length >= BURST;
+		const isTooOften = this.failures.filter((at) => at > now - START_LIMIT_INTERVAL_MS).length >= START_LIMIT_BURST;
 		if (isTooOften) {
-			this.say(`${UNIT}: Start request repeated too quickly.`, 4);
+			this.logSystemd(`${UNIT}: Start request repeated too quickly.`, 4);
 			this.fail();
-			this.say(`Failed to start ${this.name}.`, 3);
+			this.logSystemd(`Failed to start ${this.name}.`, 3);
 			return false;
 		}
 		this.pid = this.pids += 37;
-		this.say(`Starting ${this.name}...`);
+		this.logSystemd(`Starting ${this.name}...`);
 		this.commandLine = launch.line;
-		const fault = launch.fault ?? this.daemon.start(launch.command);
-		this.daemon.tried();
-		if (fault === undefined) {
+		const error = launch.fault ?? this.daemon.start(launch.command);
+		this.daemon.onStartAttempt();
+		if (error === undefined) {
 			this.sinceMs = this.sim.wallMs;
 			this.isFailed = false;
 			this.daemon.setPidFile(this.pid);
-			this.dockerd('API listen on /run/docker.sock');
-			this.say(`Started ${this.name}.`);
+			this.logDockerd('API listen on /run/docker.sock');
+			this.logSystemd(`Started ${this.name}.`);
 			return true;
 		}
-		this.journal.write({ severity: 6, identifier: 'dockerd', pid: this.pid, unit: UNIT, message: fault });
-		this.sim.trace.error(this.journal.hostname, fault);
+		this.journal.write({ severity: 6, identifier: 'dockerd', pid: this.pid, unit: UNIT, message: error });
+		this.sim.trace.error(this.journal.hostname, error);
 		this.exited(launch.status ?? '1/FAILURE');
 		this.failures.push(now);
 		this.fail();
-		this.say(`Failed to start ${this.name}.`, 3);
-		this.planRestart();
+		this.logSystemd(`Failed to start ${this.name}.`, 3);
+		this.scheduleRestart();
 		return false;
 	}
 
@@ -208,47 +208,47 @@ export class DockerUnit {
 	 * @param why the panic message
 	 * @param fields log fields to append to the message
 	 */
-	panicked(why: string, fields: string): void {
-		this.dockerd(why, 'panic', ` ${fields}`);
+	onPanic(why: string, fields: string): void {
+		this.logDockerd(why, 'panic', ` ${fields}`);
 		this.exited('2/INVALIDARGUMENT');
 		this.daemon.kill();
 		this.failures.push(this.sim.now);
 		this.fail();
-		this.planRestart();
+		this.scheduleRestart();
 	}
 
 	private exited(status: string): void {
 		this.exitStatus = status;
-		this.say(`${UNIT}: Main process exited, code=exited, status=${status}`, 5);
+		this.logSystemd(`${UNIT}: Main process exited, code=exited, status=${status}`, 5);
 	}
 
 	private fail(): void {
 		this.isFailed = true;
-		this.isWaiting = false;
+		this.isRestartPending = false;
 		this.sinceMs = this.sim.wallMs;
-		this.say(`${UNIT}: Failed with result 'exit-code'.`, 4);
+		this.logSystemd(`${UNIT}: Failed with result 'exit-code'.`, 4);
 	}
 
-	private planRestart(): void {
+	private scheduleRestart(): void {
 		const { restartMs } = this.settings;
 		if (restartMs === undefined) return;
-		const wish = this.wishes;
-		this.isWaiting = true;
+		const jobId = this.jobId;
+		this.isRestartPending = true;
 		this.scope().after(restartMs, () => {
-			if (wish !== this.wishes || this.daemon.isUp) return;
-			this.say(`${UNIT}: Scheduled restart job, restart counter is at ${++this.restarts}.`);
-			this.say(`Stopped ${this.name}.`);
+			if (jobId !== this.jobId || this.daemon.isUp) return;
+			this.logSystemd(`${UNIT}: Scheduled restart job, restart counter is at ${++this.restarts}.`);
+			this.logSystemd(`Stopped ${this.name}.`);
 			this.tryToStart();
 		});
 	}
 
 	/** Writes a dockerd message to the journal in logrus format. */
-	private dockerd(text: string, level = 'info', fields = ''): void {
+	private logDockerd(text: string, level = 'info', fields = ''): void {
 		const message = `time="${daemonTime(this.nowMs)}" level=${level} msg=${JSON.stringify(text)}${fields}`;
 		this.journal.write({ severity: 6, identifier: 'dockerd', pid: this.pid, unit: UNIT, message });
 	}
 
-	say(message: string, severity = 6): void {
+	logSystemd(message: string, severity = 6): void {
 		this.journal.write({ severity, identifier: 'systemd', pid: 1, unit: UNIT, message });
 	}
 }

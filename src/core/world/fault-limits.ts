@@ -8,4 +8,4 @@ export const FAULT_LIMITS = {
 } as const;
 
 /** Slowdown factor used if `fault registry slow` doesn't specify one. */
-export const USUAL_SLOWNESS = 10;
+export const DEFAULT_SLOWNESS = 10;

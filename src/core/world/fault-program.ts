@@ -6,7 +6,7 @@ import { FAULT_PORTS, FAULT_USAGE } from './fault.ts';
  * Creates the `fault` command, which is available on every machine.
  * @param inject injects a fault and returns an error message, or '' on success
  */
-export function faultProgram(befall: (text: string) => string): Program {
+export function faultProgram(inject: (text: string) => string): Program {
 	return {
 		name: 'fault',
 		*run(sys): Process<number> {
@@ -15,7 +15,7 @@ export function faultProgram(befall: (text: string) => string): Program {
 				yield* sys.stdout.write(`${FAULT_USAGE.join('\n')}\n`);
 				return words.length === 0 ? 2 : 0;
 			}
-			const message = befall(words.join(' '));
+			const message = inject(words.join(' '));
 			if (message === '') return 0;
 			yield* sys.stderr.write(`${message}\n`);
 			return 1;

@@ -4,10 +4,10 @@ import type { Input, InputAction } from './recording.ts';
 
 export const HOME = '/root';
 /** Maximum size of a file that the UI will read, in characters. */
-export const LARGEST_FILE = 1_000_000;
+export const MAX_FILE_LENGTH = 1_000_000;
 
 /** A file on a machine. The path is absolute. */
-export interface FilePlace {
+export interface FileLocation {
 	machine: string;
 	path: string;
 }
@@ -17,9 +17,10 @@ export type FileAction = Extract<InputAction, { type: 'file' | 'edit' }>;
 export const isFileInput = <Action extends InputAction>(input: Action): input is Action & FileAction =>
 	input.type === 'file' || input.type === 'edit';
 
-export const isSamePlace = (a: FilePlace, b: FilePlace): boolean => a.machine === b.machine && a.path === b.path;
+export const isSameLocation = (a: FileLocation, b: FileLocation): boolean =>
+	a.machine === b.machine && a.path === b.path;
 
-export const placeKey = ({ machine, path }: FilePlace): string => `${machine}:${path}`;
+export const locationKey = ({ machine, path }: FileLocation): string => `${machine}:${path}`;
 
 /** Resolves a path against `folder` and expands a leading `~`. */
 export const fullPath = (path: string, folder = HOME): string => absolutePath(folder, path.replace(/^~(?=\/|$)/, HOME));
@@ -38,37 +39,37 @@ export function changeBetween(before: string, after: string): { at: number; remo
  * Tracks the last text saved to each file from outside the simulation. Edits are applied to this text rather than to
  * the file on disk, so the saved contents depend only on the recorded inputs.
  */
-export class GivenTexts {
+export class SavedFileContents {
 	private readonly texts = new Map<string, string>();
 
 	constructor({ files = [] }: ClusterShape) {
-		for (const file of files) this.texts.set(placeKey(file), file.text);
+		for (const file of files) this.texts.set(locationKey(file), file.text);
 	}
 
 	/** Applies a file input and returns the resulting text. */
-	take(input: FileAction): string {
-		const before = this.texts.get(placeKey(input)) ?? '';
+	apply(input: FileAction): string {
+		const before = this.texts.get(locationKey(input)) ?? '';
 		const text =
 			input.type === 'file'
 				? input.text
 				: before.slice(0, input.at) + input.insert + before.slice(input.at + input.remove);
-		this.texts.set(placeKey(input), text);
+		this.texts.set(locationKey(input), text);
 		return text;
 	}
 
 	/** Returns an input that saves `text`, as an incremental edit if that's shorter. */
-	inputFor({ machine, path }: FilePlace, text: string): FileAction {
-		const change = changeBetween(this.texts.get(placeKey({ machine, path })) ?? '', text);
+	inputFor({ machine, path }: FileLocation, text: string): FileAction {
+		const change = changeBetween(this.texts.get(locationKey({ machine, path })) ?? '', text);
 		return change.insert === text ? { type: 'file', machine, path, text } : { type: 'edit', machine, path, ...change };
 	}
 }
 
 /** Replaces each `edit` input with a `file` input that contains the full text. */
 export function withWholeFiles(inputs: readonly Input[], cluster: ClusterShape): Exclude<Input, { type: 'edit' }>[] {
-	const texts = new GivenTexts(cluster);
+	const texts = new SavedFileContents(cluster);
 	return inputs.map((input) =>
 		isFileInput(input)
-			? { t: input.t, type: 'file', machine: input.machine, path: input.path, text: texts.take(input) }
+			? { t: input.t, type: 'file', machine: input.machine, path: input.path, text: texts.apply(input) }
 			: input
 	);
 }

@@ -5,7 +5,7 @@ import type { World } from './world.ts';
  * Checks Raft's safety invariants against the trace: each term has at most one leader, and all managers apply the same
  * change at each index.
  */
-export class InvariantWatch {
+export class InvariantChecker {
 	/** A timestamped message for each violation found. */
 	readonly violations: string[] = [];
 	commits = 0;
@@ -21,14 +21,14 @@ export class InvariantWatch {
 	private readonly swarmOf = new Map<string, number>();
 	private swarms = 0;
 	/** Managers whose store has been reset and is about to be restored from a snapshot or from disk. */
-	private readonly whole = new Set<string>();
+	private readonly restoring = new Set<string>();
 
 	constructor(private readonly world: World) {
-		for (const event of world.sim.trace.kept) this.see(event);
-		world.sim.trace.listen((event) => this.see(event));
+		for (const event of world.sim.trace.kept) this.check(event);
+		world.sim.trace.listen((event) => this.check(event));
 	}
 
-	private see(event: TracedEvent): void {
+	private check(event: TracedEvent): void {
 		if (event.type === 'raft.stop' && event.why === 'left') this.swarmOf.delete(event.where);
 		if (event.type === 'raft.members' && !this.swarmOf.has(event.where)) {
 			const other = event.voters.find((voter) => this.swarmOf.has(voter));
@@ -40,23 +40,23 @@ export class InvariantWatch {
 			if (other === undefined) this.leaders++;
 			this.leaderOf.set(term, event.where);
 			if (other !== undefined && other !== event.where) {
-				this.note(`two leaders in term ${event.term}: ${other} and ${event.where}`);
+				this.reportViolation(`two leaders in term ${event.term}: ${other} and ${event.where}`);
 			}
 		}
-		if (event.type === 'store.reset') this.whole.add(event.where);
+		if (event.type === 'store.reset') this.restoring.add(event.where);
 		// Skip the first apply after a reset, because it contains the whole store rather than one log entry.
-		if (event.type === 'store.apply' && !this.whole.delete(event.where)) {
+		if (event.type === 'store.apply' && !this.restoring.delete(event.where)) {
 			const changes = `${event.term} ${JSON.stringify(event.changes)}`;
 			const index = `${this.swarmOf.get(event.where) ?? 0} ${event.index}`;
 			const other = this.changesAt.get(index);
 			if (other === undefined) {
 				this.commits++;
 				this.changesAt.set(index, changes);
-			} else if (other !== changes) this.note(`${event.where} applied something else at ${event.index}`);
+			} else if (other !== changes) this.reportViolation(`${event.where} applied something else at ${event.index}`);
 		}
 	}
 
-	private note(what: string): void {
+	private reportViolation(what: string): void {
 		this.violations.push(`${(this.world.sim.now / 1000).toFixed(1)} s: ${what}`);
 	}
 }

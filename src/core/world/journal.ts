@@ -26,7 +26,7 @@ export interface JournalEntry {
 export const KERNEL_PID = -1;
 
 /** Number of journal lines to retain. Older lines are discarded. */
-export const LINES_KEPT = 5_000;
+export const MAX_JOURNAL_LINES = 5_000;
 
 /**
  * A machine's systemd journal, which persists across reboots. On systems with rsyslog, entries are also appended to the
@@ -63,16 +63,16 @@ export class Journal {
 
 	write(entry: Omit<JournalEntry, 'ms' | 't' | 'after' | 'fields'> & { fields?: JournalEntry['fields'] }): void {
 		const { wallMs: ms, now: t, trace } = this.sim;
-		const kept: JournalEntry = {
+		const stored: JournalEntry = {
 			fields: {},
 			...entry,
 			ms,
 			t,
 			after: trace.dropped + trace.kept.length + trace.remarks.length
 		};
-		this.entries.push(kept);
-		if (this.entries.length > LINES_KEPT * 1.25) this.entries = this.entries.slice(-LINES_KEPT);
-		if (this.style.syslogFile !== undefined) this.files.append(this.style.syslogFile, `${this.line(kept)}\n`);
+		this.entries.push(stored);
+		if (this.entries.length > MAX_JOURNAL_LINES * 1.25) this.entries = this.entries.slice(-MAX_JOURNAL_LINES);
+		if (this.style.syslogFile !== undefined) this.files.append(this.style.syslogFile, `${this.line(stored)}\n`);
 	}
 
 	/** Formats an entry like syslog, e.g. 'Nov 20 09:00:00 mgr1 dockerd[712]: …'. */

@@ -19,7 +19,7 @@ const MODULES: readonly (readonly [name: string, size: number, users: number])[]
  * Creates `lsmod` and `modprobe` (kmod 24). All modules are already loaded, except those in `lacks`, which don't exist.
  */
 export function modulePrograms(kernel: string, lacks: readonly string[]): Program[] {
-	const isThere = (name: string): boolean =>
+	const isAvailable = (name: string): boolean =>
 		!lacks.some(
 			(missing) => name === missing || name.startsWith(`${missing}_`) || name === `xt_${missing.replace('_', '')}`
 		);
@@ -30,7 +30,7 @@ export function modulePrograms(kernel: string, lacks: readonly string[]): Progra
 				yield* sys.stderr.write(`Usage: ${sys.argv[0] ?? 'lsmod'}\n`);
 				return 1;
 			}
-			const rows = MODULES.filter(([name]) => isThere(name)).map(
+			const rows = MODULES.filter(([name]) => isAvailable(name)).map(
 				([name, size, users]) => `${name.padEnd(19)} ${String(size).padStart(8)}  ${users}\n`
 			);
 			yield* sys.stdout.write(`Module                  Size  Used by\n${rows.join('')}`);
@@ -45,7 +45,7 @@ export function modulePrograms(kernel: string, lacks: readonly string[]): Progra
 				yield* sys.stderr.write('modprobe: ERROR: missing parameters. See -h.\n');
 				return 1;
 			}
-			if (MODULES.some(([known]) => known === name) && isThere(name)) return 0;
+			if (MODULES.some(([known]) => known === name) && isAvailable(name)) return 0;
 			yield* sys.stderr.write(`modprobe: FATAL: Module ${name} not found in directory /lib/modules/${kernel}\n`);
 			return 1;
 		}

@@ -14,7 +14,7 @@ import { diagnosticsCode } from './diagnostics/late.ts';
 import type { DockerUnit } from './docker-unit.ts';
 
 /** The machine state that the kernel and the diagnostic tools need. */
-export interface KernelParts extends MachineFace {
+export interface KernelMachine extends MachineFace {
 	readonly unit: DockerUnit;
 	readonly hasDaemon: boolean;
 	readonly era: Era;
@@ -36,7 +36,7 @@ export class MachineKernel implements Kernel {
 	/** The owning process of each port that was opened from a shell. */
 	private readonly owners = new Map<string, [name: string, pid: number]>();
 
-	constructor(private readonly machine: KernelParts) {}
+	constructor(private readonly machine: KernelMachine) {}
 
 	get cpus(): number {
 		return this.machine.era.hardware.cpus;
@@ -84,13 +84,13 @@ export class MachineKernel implements Kernel {
 			const port = Number(key.slice(4));
 			const handler = host.listeners.get(key)?.handler;
 			const inside = typeof handler === 'object' ? handler.inside?.() : undefined;
-			const life = [...engine.runtime.lives.values()].find(
+			const run = [...engine.runtime.lives.values()].find(
 				(one) => handler && one.spec.hostNetwork && !one.isOver && one.portOwners.has(port)
 			);
 			const program = this.owners.get(key);
 			if (key === 'tcp/22') add(key, [4, 6], 'sshd', PIDS.sshd);
 			else if (program) add(key, [4], ...program);
-			else if (life) add(key, [4], life.portOwners.get(port)!, life.pid);
+			else if (run) add(key, [4], run.portOwners.get(port)!, run.pid);
 			else if (inside?.port) add(key, [4, 6], 'docker-proxy', PIDS.tcp + port, inside.boundTo);
 			// VXLAN and NFS sockets belong to the kernel, so they have no owning process.
 			else if (!inside && (port === this.machine.net.tunnelPort || port === 2049)) add(key, [4], '', 0);
@@ -148,10 +148,14 @@ export class MachineKernel implements Kernel {
 		);
 	}
 
-	listenUdp(port: number, program: string, hear: (packet: Datagram, from: string) => void): (() => void) | string {
+	listenUdp(
+		port: number,
+		program: string,
+		onDatagram: (packet: Datagram, from: string) => void
+	): (() => void) | string {
 		const { host, runningScope } = this.machine;
 		return this.open(`udp/${port}`, program, (key) =>
-			host.onMessage(key, runningScope, (packet, from) => hear(packet as Datagram, from))
+			host.onMessage(key, runningScope, (packet, from) => onDatagram(packet as Datagram, from))
 		);
 	}
 

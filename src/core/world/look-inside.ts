@@ -9,7 +9,7 @@ import type { World } from './world.ts';
 export type { Life };
 
 /** Minimum uptime for a container to count as stable rather than crash-looping. */
-const STEADY_MS = 2000;
+const STABLE_MS = 2000;
 
 /**
  * Returns the containers of the service `name`, or the standalone containers with that name. Includes stopped
@@ -27,12 +27,12 @@ export function containersOf(world: World, name: string): (ContainerView & { mac
  * Returns the matching containers that have been running for at least STABLE_MS.
  * @param isTask true to select only tasks, or false to select only standalone containers
  */
-export function livesOf(world: World, name: string, isTask?: boolean): Life[] {
+export function stableRunsOf(world: World, name: string, isTask?: boolean): Life[] {
 	return containersOf(world, name).flatMap(({ id, state, taskId, machine }) => {
-		const life = machine.isOn && state === 'running' ? machine.engine.runtime.lives.get(id) : undefined;
-		if (!life || isTask === !taskId) return [];
+		const run = machine.isOn && state === 'running' ? machine.engine.runtime.lives.get(id) : undefined;
+		if (!run || isTask === !taskId) return [];
 		// Use the absolute difference, because the machine's clock may have been set back.
-		return Math.abs(machine.sim.wallMs - life.startedMs) >= STEADY_MS ? life : [];
+		return Math.abs(machine.sim.wallMs - run.startedMs) >= STABLE_MS ? run : [];
 	});
 }
 

@@ -8,7 +8,7 @@ import type { Program } from '../sim/sys.ts';
 /** Delay before systemd-timesyncd corrects a clock that was set manually. */
 const RESYNC_MS = 500;
 /** A manually set time within this tolerance counts as exact, since a user can't copy the time more precisely. */
-const NEAR_MS = 2000;
+const TOLERANCE_MS = 2000;
 
 /** A machine's clock offset and NTP setting. Both persist across reboots. */
 export class MachineClock implements Clock {
@@ -24,21 +24,21 @@ export class MachineClock implements Clock {
 	/** Offsets the clock for a fault, and disables NTP so that it stays wrong. An offset of 0 enables NTP again. */
 	skew(aheadMs: number): void {
 		this.usesNtp = aheadMs === 0;
-		this.move(aheadMs);
+		this.setOffset(aheadMs);
 	}
 
 	set(wallMs: number): void {
 		const aheadMs = Math.round(wallMs - this.sim.wallMs);
-		this.move(Math.abs(aheadMs) < NEAR_MS ? 0 : aheadMs);
+		this.setOffset(Math.abs(aheadMs) < TOLERANCE_MS ? 0 : aheadMs);
 		this.sim.after(RESYNC_MS, () => this.useNtp(this.usesNtp));
 	}
 
 	useNtp(isOn: boolean): void {
 		this.usesNtp = isOn;
-		if (isOn) this.move(0);
+		if (isOn) this.setOffset(0);
 	}
 
-	private move(aheadMs: number): void {
+	private setOffset(aheadMs: number): void {
 		if (this.aheadMs === aheadMs) return;
 		this.aheadMs = aheadMs;
 		this.sim.trace.emit({ type: 'machine.clock', where: this.hostname, aheadMs });

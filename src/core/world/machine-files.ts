@@ -1,11 +1,11 @@
 import type { Era } from '../era/era.ts';
 import { FileError, joinPath, parentPath, type FileErrorCode, type Files } from '../sim/files.ts';
 import { isReadOnly } from '../sim/mounts.ts';
-import { HOME, LARGEST_FILE } from './file-inputs.ts';
+import { HOME, MAX_FILE_LENGTH } from './file-inputs.ts';
 import type { Machine } from './machine.ts';
 
 /** The reason a file couldn't be saved: a file system error, or 'off' if the machine is powered off. */
-export interface Refusal {
+export interface SaveFailure {
 	code: FileErrorCode | 'off';
 	/** The error message, e.g. 'No space left on device'. */
 	text: string;
@@ -23,18 +23,18 @@ export interface Disk {
 	/** The version of the docker client. */
 	era: Era;
 	/** Returns the error that `saveFile` would report, without writing anything. */
-	refusal(path: string, text: string): Refusal | undefined;
+	refusal(path: string, text: string): SaveFailure | undefined;
 }
 
 /** The result of reading a file from outside the simulation. */
-export type SeenFile =
+export type FileContent =
 	| { kind: 'text'; text: string }
 	| { kind: 'missing' | 'folder' | 'binary' | 'large' }
 	| { kind: 'unreadable'; why: string };
 
 /** Maximum number of paths that `filesIn` returns. */
-const MOST_LISTED = 200;
-const DEEPEST_LISTED = 3;
+const MAX_LISTED_FILES = 200;
+const MAX_LIST_DEPTH = 3;
 
 export const diskOf = (machine: Machine): Disk => ({
 	files: machine.files,
@@ -42,13 +42,13 @@ export const diskOf = (machine: Machine): Disk => ({
 	environment: machine.shell?.variables.environment() ?? new Map<string, string>(),
 	isAtPrompt: machine.isOn && machine.tty.isAtPrompt,
 	era: machine.clientEra,
-	refusal: (path, text) => refusalOf(machine, () => needWritable(machine.files, path, text))
+	refusal: (path, text) => tryWrite(machine, () => checkWritable(machine.files, path, text))
 });
 
 /** Writes a file as root, creating parent directories as needed. */
-export function saveFile(machine: Machine, path: string, text: string): Refusal | undefined {
+export function saveFile(machine: Machine, path: string, text: string): SaveFailure | undefined {
 	const { files } = machine;
-	return refusalOf(machine, () => {
+	return tryWrite(machine, () => {
 		files.needRoom(path, text);
 		files.mkdir(parentPath(path), { parents: true });
 		files.write(path, text);
@@ -56,7 +56,7 @@ export function saveFile(machine: Machine, path: string, text: string): Refusal 
 }
 
 /** @throws FileError */
-function needWritable(files: Files, path: string, text: string): void {
+function checkWritable(files: Files, path: string, text: string): void {
 	// `stat` also throws if the name is too long or a parent isn't a directory.
 	try {
 		if (files.stat(path).kind === 'directory') throw new FileError('EISDIR', path);
@@ -74,7 +74,7 @@ function needWritable(files: Files, path: string, text: string): void {
 	files.needRoom(nearest, text);
 }
 
-function refusalOf(machine: Machine, write: () => void): Refusal | undefined {
+function tryWrite(machine: Machine, write: () => void): SaveFailure | undefined {
 	if (!machine.isOn) return { code: 'off', text: `${machine.hostname} has no power` };
 	try {
 		write();
@@ -86,12 +86,12 @@ function refusalOf(machine: Machine, write: () => void): Refusal | undefined {
 }
 
 /** Reads a file without side effects. Works even if the machine is powered off. */
-export function seeFile(files: Files, path: string): SeenFile {
+export function peekFile(files: Files, path: string): FileContent {
 	try {
 		const { kind } = files.stat(path);
 		if (kind !== 'file') return { kind: kind === 'directory' ? 'folder' : 'binary' };
 		const text = files.read(path);
-		if (text.length > LARGEST_FILE) return { kind: 'large' };
+		if (text.length > MAX_FILE_LENGTH) return { kind: 'large' };
 		// Treat NUL and invalid UTF-8 bytes (stored as U+DC80 to U+DCFF) as binary data.
 		return /[\0\udc80-\udcff]/u.test(text) ? { kind: 'binary' } : { kind: 'text', text };
 	} catch (error) {
@@ -103,15 +103,15 @@ export function seeFile(files: Files, path: string): SeenFile {
 /** Lists the files under `top` breadth-first, to a limited depth. Skips hidden directories and shell history files. */
 export function filesIn(files: Files, top: string): string[] {
 	const found: string[] = [];
-	const folders = [{ path: top, depth: top === '/' ? DEEPEST_LISTED : 1 }];
+	const folders = [{ path: top, depth: top === '/' ? MAX_LIST_DEPTH : 1 }];
 	for (const { path: folder, depth } of folders) {
-		if (found.length >= MOST_LISTED || !files.isDirectory(folder) || !files.may(folder, 'read')) continue;
+		if (found.length >= MAX_LISTED_FILES || !files.isDirectory(folder) || !files.may(folder, 'read')) continue;
 		for (const name of files.list(folder)) {
 			const path = joinPath(folder, name);
 			if (!files.isDirectory(path)) {
 				if (!name.endsWith('_history') && files.exists(path) && files.stat(path).kind === 'file') found.push(path);
-			} else if (depth < DEEPEST_LISTED && !name.startsWith('.')) folders.push({ path, depth: depth + 1 });
+			} else if (depth < MAX_LIST_DEPTH && !name.startsWith('.')) folders.push({ path, depth: depth + 1 });
 		}
 	}
-	return found.slice(0, MOST_LISTED);
+	return found.slice(0, MAX_LISTED_FILES);
 }

@@ -33,18 +33,18 @@ import { tcpdumpOn } from './diagnostics/late.ts';
 import { diskTree } from './disk-tree.ts';
 import type { MachineShape, StartFile } from './cluster-shape.ts';
 import { SYSTEMS, type System } from './systems.ts';
-import { DockerUnit, type DaemonFace } from './docker-unit.ts';
+import { DockerUnit, type DaemonControl } from './docker-unit.ts';
 import { Journal } from './journal.ts';
 import { MachineKernel } from './kernel.ts';
 import { MachineClock } from './machine-clock.ts';
-import { saveFile, seeFile } from './machine-files.ts';
+import { saveFile, peekFile } from './machine-files.ts';
 import { machineTools } from './machine-tools.ts';
 import { MachineNfs } from './nfs/machine-nfs.ts';
 import { packageTools } from './packages/late.ts';
-import type { PowerFace } from './power-programs.ts';
+import type { PowerControl } from './power-programs.ts';
 import { dialSsh, listenForSsh } from './ssh.ts';
 import { MachineSystemd } from './systemd/machine-systemd.ts';
-import { usualCommand } from './systemd/unit-files.ts';
+import { defaultExecStart } from './systemd/unit-files.ts';
 import { systemdStyle } from './systemd-style.ts';
 import { reportAccess } from '../sim/access.ts';
 import { bootFirewall, firewallPrograms } from './firewall/late.ts';
@@ -119,16 +119,16 @@ export class Machine implements MachineFace {
 	readonly unit: DockerUnit;
 	readonly nfs = new MachineNfs(this);
 	/** True if a start was requested while Docker was stopping. Like systemd, we start it once the stop has finished. */
-	private startsAgain = false;
+	private isStartQueued = false;
 	private size = DEFAULT_TERMINAL_SIZE;
-	private starts = 0;
+	private bootCount = 0;
 	private readonly engineDisk = createEngineDisk();
 	/** The daemon's persistent swarm state. */
 	readonly swarmDisk = createSwarmDisk();
 	private readonly swarmFiles: DiskFiles;
 	private readonly programs = new Map<string, Program>();
 	private readonly services: readonly DiscoveryService[];
-	private readonly lacks: readonly string[];
+	private readonly missingModules: readonly string[];
 
 	constructor(private readonly options: MachineOptions) {
 		const { net, shape, address } = options;
@@ -145,7 +145,7 @@ export class Machine implements MachineFace {
 		this.net = net;
 		const { cpus = era.hardware.cpus, memoryBytes = era.hardware.memoryBytes } = shape;
 		const system: System | undefined = shape.system && SYSTEMS[shape.system];
-		this.lacks = system?.lacks ?? [];
+		this.missingModules = system?.missingModules ?? [];
 		this.era = { ...era, hardware: { ...era.hardware, ...system?.hardware, cpus, memoryBytes } };
 		this.rng = sim.rng.fork(shape.name);
 		this.host = net.attach(shape.name, address);
@@ -165,11 +165,11 @@ export class Machine implements MachineFace {
 			this.programs.set(program.name, program);
 		const style = systemdStyle(this.era.hardware.operatingSystem);
 		const journal = new Journal(sim, this.files, shape.name, style);
-		this.unit = new DockerUnit(sim, () => this.scope, this.daemonFace(), journal, style, usualCommand(shape));
+		this.unit = new DockerUnit(sim, () => this.scope, this.daemonControl(), journal, style, defaultExecStart(shape));
 		const managers = installersOf(this);
-		const { systemd, nfs, clock, lacks } = this;
+		const { systemd, nfs, clock, missingModules: lacks } = this;
 		const { kernel } = this.era.hardware;
-		const tools = machineTools({ systemd, nfs, clock, journal, style, power: this.powerFace(), kernel, lacks });
+		const tools = machineTools({ systemd, nfs, clock, journal, style, power: this.powerControl(), kernel, lacks });
 		for (const program of [redisCliProgram, this.tcpdump, ...managers, ...tools, ...firewallPrograms(this)])
 			this.programs.set(program.name, program);
 		this.useClient(options.clientEra ?? era);
@@ -190,7 +190,7 @@ export class Machine implements MachineFace {
 	useEngine(era: Era | undefined): void {
 		this.hasDaemon = era !== undefined;
 		if (era) this.era = { ...era, hardware: this.era.hardware };
-		else this.tell();
+		else this.traceState();
 	}
 
 	/** Installs the given version of the docker client, or uninstalls it if `era` is undefined. */
@@ -221,7 +221,7 @@ export class Machine implements MachineFace {
 	private readonly tcpdump: Program = tcpdumpOn(this);
 
 	/** The docker client used inside containers. It reaches the engine through the mounted Docker socket. */
-	private readonly dockerInside: Program = {
+	private readonly containerClient: Program = {
 		name: 'docker',
 		run: (sys) => dockerProgram({ ...this.docker, handler: dialSocket(sys.machine.files, SOCKET) }).run(sys)
 	};
@@ -250,7 +250,7 @@ export class Machine implements MachineFace {
 
 	/** The hostname in /etc/hostname, which is applied at boot, or '' if none is set. */
 	get staticHostname(): string {
-		const file = seeFile(this.files, '/etc/hostname');
+		const file = peekFile(this.files, '/etc/hostname');
 		const name = file.kind === 'text' ? hostnameIn(file.text) : '';
 		// Like older systemd versions, allow underscores in the original hostname, because machines from blog posts may
 		// have them.
@@ -303,7 +303,7 @@ export class Machine implements MachineFace {
 		if (!this.isOn || !this.engine.isUp || this.isStopping) return;
 		this.isStopping = true;
 		this.host.silencedBy = this.sim.trace.cause;
-		this.startsAgain = false;
+		this.isStartQueued = false;
 		const engine = this.engine;
 		const machine = this;
 		this.scope.spawn(
@@ -316,9 +316,9 @@ export class Machine implements MachineFace {
 				onExit: () => {
 					machine.isStopping = false;
 					if (!machine.isOn) return;
-					machine.unit.stopped();
-					machine.tell();
-					if (machine.startsAgain) machine.startDocker();
+					machine.unit.onStopped();
+					machine.traceState();
+					if (machine.isStartQueued) machine.startDocker();
 				}
 			}
 		);
@@ -328,27 +328,27 @@ export class Machine implements MachineFace {
 		if (!this.isOn || !this.engine.isUp) return;
 		this.host.silencedBy = this.sim.trace.cause;
 		this.engine.kill();
-		this.tell();
+		this.traceState();
 	}
 
 	/** Handles a daemon panic. Containers keep running until the restarted daemon cleans them up. */
-	private panicked(why: string, fields: string): void {
+	private onPanic(why: string, fields: string): void {
 		const { engine } = this;
 		// Defer killing the daemon, because its code is still on the call stack.
 		this.scope.after(0, () => {
 			if (!this.isOn || !engine.isUp || engine !== this.engine) return;
-			this.unit.panicked(why, fields);
+			this.unit.onPanic(why, fields);
 		});
 	}
 
 	startDocker(): void {
 		if (!this.isOn || !this.hasDaemon) return;
-		this.startsAgain = this.isStopping;
+		this.isStartQueued = this.isStopping;
 		if (this.engine.isUp || this.isStopping) return;
 		this.unit.start();
 	}
 
-	private daemonFace(): DaemonFace {
+	private daemonControl(): DaemonControl {
 		const machine = this;
 		return {
 			get isUp() {
@@ -369,13 +369,13 @@ export class Machine implements MachineFace {
 			reload: () => machine.engine.reload(),
 			setPidFile(pid) {
 				if (pid) saveFile(machine, PID_FILE, String(pid));
-				else if (seeFile(machine.files, PID_FILE).kind === 'text') machine.files.unlink(PID_FILE);
+				else if (peekFile(machine.files, PID_FILE).kind === 'text') machine.files.unlink(PID_FILE);
 			},
-			tried: () => machine.tell()
+			onStartAttempt: () => machine.traceState()
 		};
 	}
 
-	private powerFace(): PowerFace {
+	private powerControl(): PowerControl {
 		const machine = this;
 		const cut = (restarts: boolean): void => {
 			// Defer the power cut so that the calling program can exit first.
@@ -413,7 +413,7 @@ export class Machine implements MachineFace {
 		this.scope.end();
 		this.isStopping = false;
 		this.options.onOutput(`${LEAVE_SCREEN}\r\n\x1b[0m[${this.hostname}: no power]\r\n`);
-		this.tell();
+		this.traceState();
 	}
 
 	switchOn(): void {
@@ -429,7 +429,7 @@ export class Machine implements MachineFace {
 		this.paused = true;
 		this.host.silencedBy = this.sim.trace.cause;
 		this.scope.freeze();
-		this.tell();
+		this.traceState();
 	}
 
 	resume(): void {
@@ -437,7 +437,7 @@ export class Machine implements MachineFace {
 		this.paused = false;
 		this.host.heardBy = this.sim.trace.cause;
 		this.scope.thaw();
-		this.tell();
+		this.traceState();
 	}
 
 	/** Marks the disk as full or frees it again, without creating or deleting any files. */
@@ -472,7 +472,7 @@ export class Machine implements MachineFace {
 
 	private boot(): void {
 		const { sim, net, era } = this;
-		this.scope = sim.root.child(`${this.hostname} ${++this.starts}`, sim);
+		this.scope = sim.root.child(`${this.hostname} ${++this.bootCount}`, sim);
 		this.unit.journal.boots.push({ ms: sim.wallMs, t: sim.now });
 		this.rename(this.staticHostname || this.hostname);
 		const scope = this.scope;
@@ -497,12 +497,12 @@ export class Machine implements MachineFace {
 			labels: this.options.shape.labels ?? [],
 			hostLog: this.unit.hostLog,
 			isInSwarm: () => this.swarmDisk.node !== undefined,
-			hasIpvs: !this.lacks.includes('ip_vs'),
+			hasIpvs: !this.missingModules.includes('ip_vs'),
 			...(this.options.shape.tcp === undefined ? {} : { tcpPort: this.options.shape.tcp }),
 			disk: this.engineDisk,
 			commands: {
 				program: (name, userland) => {
-					if (name === 'docker') return this.dockerInside;
+					if (name === 'docker') return this.containerClient;
 					const program = variants[userland]?.get(name) ?? table.get(name);
 					if (userland === 'missing') return program ?? new MissingProgram(name);
 					return program ?? (userland === 'installed' ? variants['busybox']!.get(name) : undefined);
@@ -524,7 +524,7 @@ export class Machine implements MachineFace {
 					executor: parts.executor,
 					addressInHosts: (name) => addressInHosts(this.files, name),
 					onStoreChange: parts.onStoreChange,
-					onPanic: (why, fields) => this.panicked(why, fields),
+					onPanic: (why, fields) => this.onPanic(why, fields),
 					logError: (text, fields) => this.unit.logError(text, fields),
 					disk: this.swarmDisk,
 					diskFiles: this.swarmFiles,
@@ -536,12 +536,12 @@ export class Machine implements MachineFace {
 		this.tty = new Tty(scope, this.size, this.options.onOutput);
 		startLoginShell({ machine: this, scope, tty: this.tty, onShell: (shell) => (this.shell = shell) });
 		this.nfs.boot();
-		this.systemd.boot(this.starts === 1);
+		this.systemd.boot(this.bootCount === 1);
 		for (const service of this.services) service.listen(this.host, scope);
-		if (this.unit.pid === 0) this.tell();
+		if (this.unit.pid === 0) this.traceState();
 	}
 
-	private tell(): void {
+	private traceState(): void {
 		const logDriver = this.isOn ? this.engine.config?.logDriver : undefined;
 		this.sim.trace.emit({
 			type: 'machine',

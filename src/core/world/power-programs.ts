@@ -5,7 +5,7 @@ import type { Program, Sys } from '../sim/sys.ts';
 import { dayTime } from './journalctl.ts';
 
 /** Lets programs power off or reboot their machine. */
-export interface PowerFace {
+export interface PowerControl {
 	/** The scope that ends when the machine is powered off. */
 	readonly scope: Scope;
 	/** Stops Docker gracefully, and then powers off or reboots. */
@@ -20,7 +20,7 @@ const MINUTE_MS = 60_000;
  * Creates `poweroff`, `halt`, `reboot` and `shutdown`. Source: systemd's systemctl-compat-shutdown.c and
  * systemctl-compat-halt.c.
  */
-export function powerPrograms(power: PowerFace): Program[] {
+export function powerPrograms(power: PowerControl): Program[] {
 	let planned: Timer | undefined;
 	const atOnce = (name: string, restarts: boolean): Program => ({
 		name,

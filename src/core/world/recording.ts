@@ -77,9 +77,9 @@ export const DAY_MS = 86_400_000;
  * Maximum length of a recording in virtual time. Even a night at full speed stays below this, so a longer recording is
  * corrupt or uses the wrong time unit.
  */
-export const LONGEST_MS = 60 * DAY_MS;
+export const MAX_RECORDING_MS = 60 * DAY_MS;
 /** Maximum number of terminal columns or rows. The kernel stores each in 16 bits. */
-const MOST_CELLS = 65_535;
+const MAX_TERMINAL_SIZE = 65_535;
 
 /** Thrown if a file isn't a valid recording or has an unsupported version. */
 export class RecordingError extends Error {
@@ -149,8 +149,8 @@ export function readRecording(text: string): Recording {
 					t,
 					type: 'size',
 					machine: machine(),
-					columns: number(input['columns'], `${at}.columns`, MOST_CELLS),
-					rows: number(input['rows'], `${at}.rows`, MOST_CELLS)
+					columns: number(input['columns'], `${at}.columns`, MAX_TERMINAL_SIZE),
+					rows: number(input['rows'], `${at}.rows`, MAX_TERMINAL_SIZE)
 				};
 			case 'fault':
 				return { t, type: 'fault', text: string(input['text'], `${at}.text`) };
@@ -200,7 +200,7 @@ export function readRecording(text: string): Recording {
 	});
 	const end = number(record['end'], 'end');
 	if (end < last) throw new RecordingError('broken', `end: ${end} < ${last}`);
-	if (end > LONGEST_MS) throw new RecordingError('too long', String(Math.round(end / DAY_MS)));
+	if (end > MAX_RECORDING_MS) throw new RecordingError('too long', String(Math.round(end / DAY_MS)));
 	const shape: ClusterShape = {
 		machines,
 		formed: cluster['formed'] === true,

@@ -6,7 +6,7 @@ import type { ClusterView } from '../view/cluster.ts';
 import { memoized } from '../sim/memo.ts';
 
 /** Ports of the Docker API and NFS. Traffic to them isn't reported as an application request. */
-const OTHER_PORTS = /^tcp\/(2375|2376|2049|111)$/;
+const IGNORED_PORTS = /^tcp\/(2375|2376|2049|111)$/;
 const HOPS_MAX = 16;
 const TEXT_MAX = 60;
 const URL_MAX = 200;
@@ -24,7 +24,7 @@ export function reportJourney(journey: Journey, net: Net, view: ClusterView): vo
 		if (firewall) hop.firewall = firewall;
 		// A published port only forwards the request, so attribute any failure to the next hop.
 		const isPassedOn = leg.kind === 'machine' && legs[i + 1]?.rule !== undefined;
-		const failure = isOver && !isPassedOn ? obstacleOn(leg, hop, net, view) : undefined;
+		const failure = isOver && !isPassedOn ? failureOfLeg(leg, hop, net, view) : undefined;
 		return failure ? { ...hop, failure } : hop;
 	});
 	const hops: Hop[] = [];
@@ -48,7 +48,7 @@ export function reportJourney(journey: Journey, net: Net, view: ClusterView): vo
 	let failedAt: number | undefined;
 	if (isOver && !(visit?.isServed ?? isFine)) {
 		const cut = all.findLast((_, i) => i < HOPS_MAX && 'isCut' in legs[i]!);
-		failedAt = blame(hops, cut && keyOf(cut));
+		failedAt = markFailedHop(hops, cut && keyOf(cut));
 		// Recompute the keys, because they include the failure that was just marked.
 		keys = hops.map(keyOf);
 	}
@@ -72,7 +72,7 @@ export function reportJourney(journey: Journey, net: Net, view: ClusterView): vo
 	const idle = failedAt !== undefined && idleServiceAt(hops[failedAt]!, view);
 	if (idle) event.idleService = idle;
 	event.status = status;
-	event.text = status > 0 ? gistOf(answer) : '';
+	event.text = status > 0 ? summarizeResponse(answer) : '';
 	event.ms = net.sim.now - journey.begunAt;
 	journey.report = event;
 	net.sim.trace.emit(event);
@@ -104,11 +104,11 @@ function isLeftToLogs({ from, failure }: Hop, status: number, { step, commands }
 
 /** Returns the connections to report. If a simulated visitor was redirected, only the final request is included. */
 function legsOf({ legs, by, publicNames }: Journey): Leg[] {
-	if (OTHER_PORTS.test(legs[0]?.key ?? '')) return [];
+	if (IGNORED_PORTS.test(legs[0]?.key ?? '')) return [];
 	const start = by === 'visitor' ? legs.findLastIndex(({ from }) => from === legs[0]!.from) : 0;
 	return legs
 		.slice(start)
-		.filter((leg) => (leg.kind === 'unknown name' ? !publicNames.includes(leg.name) : !OTHER_PORTS.test(leg.key)));
+		.filter((leg) => (leg.kind === 'unknown name' ? !publicNames.includes(leg.name) : !IGNORED_PORTS.test(leg.key)));
 }
 
 const shownUrl = memoized((url: string): string => url.replace(/\/\/[^/]*@/, '//').slice(0, URL_MAX));
@@ -121,11 +121,11 @@ const keyOf = ({ from, to, service, name, port, status, failure }: Hop): string 
 	`${idOf(from)} ${to ? idOf(to) : service} ${name} ${port} ${status} ${failure ?? ''}`;
 
 /** Returns the title of the page in an HTTP response, or its first line if it has no title. */
-function gistOf(answer: string): string {
-	return gistIn(answer.slice(answer.indexOf('\r\n\r\n') + 4, 2000));
+function summarizeResponse(answer: string): string {
+	return summarizeBody(answer.slice(answer.indexOf('\r\n\r\n') + 4, 2000));
 }
 
-const gistIn = memoized((body: string): string =>
+const summarizeBody = memoized((body: string): string =>
 	((/<(?:title|h1)>([^<]+)/i.exec(body) ?? /(\S.*)/.exec(body))?.[1] ?? '').trim().slice(0, TEXT_MAX)
 );
 
@@ -134,7 +134,7 @@ function hopOf(leg: Leg, view: ClusterView): Hop {
 	const to = 'state' in leg ? partyOf(leg.kind === 'container' ? leg : leg.machine, view) : undefined;
 	const from = partyOf(leg.sender ?? leg.from, view);
 	const hop = (to ? { from, to } : { from }) as Hop;
-	hop.service = to?.service ?? (leg.kind === 'no task' ? leg.service : (meantBy(leg, from, view)?.name ?? ''));
+	hop.service = to?.service ?? (leg.kind === 'no task' ? leg.service : (targetService(leg, from, view)?.name ?? ''));
 	if (rule) hop.rule = rule;
 	hop.name = rule ? '' : (leg.asked ?? to?.name ?? '');
 	hop.port = lastNumberIn(leg.key);
@@ -159,7 +159,7 @@ function partyOf(who: Destination | string, view: ClusterView): Party {
  * Finds the service that a failed connection was addressed to. If several stacks use the same name, prefers the
  * sender's stack.
  */
-function meantBy(leg: Leg, from: Party, view: ClusterView): ServiceSummary | undefined {
+function targetService(leg: Leg, from: Party, view: ClusterView): ServiceSummary | undefined {
 	const store = view.bestStore();
 	if (!store) return undefined;
 	const services = [...store.services.values()];
@@ -209,11 +209,11 @@ function verdictOn({ flow, stoppedBy, state }: ConnectionLeg, by: Journey['by'])
 	return undefined;
 }
 
-function obstacleOn(leg: Leg, hop: Hop, net: Net, view: ClusterView): HopFailure | undefined {
+function failureOfLeg(leg: Leg, hop: Hop, net: Net, view: ClusterView): HopFailure | undefined {
 	if (hop.firewall && hop.firewall.action !== 'pass') return 'unreachable';
-	if ('state' in leg) return obstacleAt(leg, net, view);
+	if ('state' in leg) return failureOfConnection(leg, net, view);
 	if (leg.kind === 'no route' && leg.isOverlap) return 'overlap';
-	const meant = leg.kind === 'no task' ? undefined : meantBy(leg, hop.from, view);
+	const meant = leg.kind === 'no task' ? undefined : targetService(leg, hop.from, view);
 	if (!meant) return leg.kind;
 	const shared = (meant.networks ?? []).filter(({ id }) => leg.networks?.includes(id));
 	if (shared.length === 0) return 'no common network';
@@ -221,7 +221,7 @@ function obstacleOn(leg: Leg, hop: Hop, net: Net, view: ClusterView): HopFailure
 	return tasks.some(({ serviceId, state }) => serviceId === meant.id && state === 'running') ? leg.kind : 'no task';
 }
 
-function obstacleAt(leg: ConnectionLeg, net: Net, view: ClusterView): HopFailure | undefined {
+function failureOfConnection(leg: ConnectionLeg, net: Net, view: ClusterView): HopFailure | undefined {
 	const { from, machine, key, state, refusal } = leg;
 	if (leg.isTooLarge) return 'too large';
 	if (refusal || state === 'answered') return refusal;
@@ -242,7 +242,7 @@ function obstacleAt(leg: ConnectionLeg, net: Net, view: ClusterView): HopFailure
  * only a symptom.
  * @param cut the key of the last hop whose receiver closed the connection
  */
-function blame(hops: Hop[], cut: string | undefined): number {
+function markFailedHop(hops: Hop[], cut: string | undefined): number {
 	const obstacle = hops.findLastIndex(({ failure }) => failure);
 	if (obstacle >= 0) return obstacle;
 	const { status } = hops[0]!;

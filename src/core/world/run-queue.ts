@@ -19,28 +19,28 @@ export interface RunResult {
 	stderr: string;
 }
 
-interface Waiting {
+interface QueuedCommand {
 	command: string;
 	done: (result: RunResult) => void;
 	typed: readonly string[];
 }
 
 /** Delay before each line is typed into an interactive program, to imitate a user reading its output. */
-export const BEFORE_TYPING_MS = 2300;
+export const TYPING_DELAY_MS = 2300;
 const DRAINING_MS = 10;
 /** Maximum number of characters captured from each of stdout and stderr. Further writes raise SIGPIPE. */
-const MOST_CHARACTERS = 64_000_000;
+const MAX_OUTPUT_LENGTH = 64_000_000;
 
 /**
  * A command is killed after running this long if another command is queued, since there is no terminal to press Ctrl-C
  * in.
  */
-export const MAKE_WAY_MS = 900_000;
+export const PREEMPT_AFTER_MS = 900_000;
 
 /** Runs commands on a machine one at a time, in a shared shell that is separate from the terminal. */
 export class RunQueue {
 	private shell: HeadlessShell | undefined;
-	private readonly waiting: Waiting[] = [];
+	private readonly waiting: QueuedCommand[] = [];
 	/** The command that is currently running. */
 	private running: { since: number; stop(why: string): void; timer?: Timer } | undefined;
 
@@ -52,7 +52,7 @@ export class RunQueue {
 	}
 
 	private next(): void {
-		if (this.running) return this.makeWay();
+		if (this.running) return this.schedulePreemption();
 		const line = this.waiting.shift();
 		if (!line) return;
 		const { machine } = this;
@@ -66,7 +66,7 @@ export class RunQueue {
 		const texts = { stdout: '', stderr: '' };
 		const collect = (key: 'stdout' | 'stderr'): WriteEnd => ({
 			*write(text) {
-				if (texts[key].length >= MOST_CHARACTERS) throw new Signal('SIGPIPE');
+				if (texts[key].length >= MAX_OUTPUT_LENGTH) throw new Signal('SIGPIPE');
 				texts[key] += text;
 			},
 			close: () => {}
@@ -77,7 +77,7 @@ export class RunQueue {
 			line.typed.length > 0 ? new Tty(scope, DEFAULT_TERMINAL_SIZE, (text) => (texts.stdout += text)) : undefined;
 		if (terminal) {
 			line.typed.forEach((text, i) => {
-				scope.after((i + 1) * BEFORE_TYPING_MS, () => {
+				scope.after((i + 1) * TYPING_DELAY_MS, () => {
 					if (isRunning) terminal.input(keysOf(text));
 				});
 			});
@@ -102,14 +102,16 @@ export class RunQueue {
 		};
 		this.running = { since: scope.sim.now, stop };
 		const started = this.shell.start(line.command, io, onExit, () => stop(limitLine('steps')));
-		this.makeWay();
+		this.schedulePreemption();
 	}
 
-	private makeWay(): void {
+	private schedulePreemption(): void {
 		const { running, machine } = this;
 		if (!running || this.waiting.length === 0) return;
-		running.timer ??= machine.runningScope.after(running.since + MAKE_WAY_MS - machine.sim.now, () =>
-			running.stop(`swarmlab: stopped after ${MAKE_WAY_MS / 1000} virtual seconds, because the next command is waiting`)
+		running.timer ??= machine.runningScope.after(running.since + PREEMPT_AFTER_MS - machine.sim.now, () =>
+			running.stop(
+				`swarmlab: stopped after ${PREEMPT_AFTER_MS / 1000} virtual seconds, because the next command is waiting`
+			)
 		);
 	}
 }

@@ -10,7 +10,7 @@ export interface SystemdStyle {
 	 * True if failed units are marked with × and inactive units with ○ (systemd 246 and later). Older versions always use
 	 * ●.
 	 */
-	readonly marks: boolean;
+	readonly hasStateSymbols: boolean;
 	/** The journalctl command that systemd suggests after a job fails. */
 	readonly hint: string;
 	readonly preset: string;
@@ -20,7 +20,7 @@ const OLD: SystemdStyle = {
 	syslogFile: '/var/log/syslog',
 	namesUnit: false,
 	isWide: false,
-	marks: false,
+	hasStateSymbols: false,
 	hint: 'journalctl -xe',
 	preset: '; vendor preset: enabled'
 };
@@ -37,7 +37,7 @@ const STYLES: readonly (readonly [RegExp, SystemdStyle])[] = [
 			syslogFile: undefined,
 			namesUnit: true,
 			isWide: true,
-			marks: true,
+			hasStateSymbols: true,
 			hint: 'journalctl -xeu docker.service',
 			preset: '; preset: enabled'
 		}

@@ -4,7 +4,7 @@ import type { Hardware } from '../era/era.ts';
 export interface System {
 	hardware: Pick<Hardware, 'kernel' | 'operatingSystem'>;
 	/** Kernel modules that this system doesn't install. */
-	lacks: readonly string[];
+	missingModules: readonly string[];
 }
 
 /**
@@ -14,9 +14,12 @@ export interface System {
 export const SYSTEMS = {
 	suse: {
 		hardware: { kernel: '3.12.49-11-default', operatingSystem: 'SUSE Linux Enterprise Server 12 SP1' },
-		lacks: ['ip_vs']
+		missingModules: ['ip_vs']
 	},
-	centos: { hardware: { kernel: '3.10.0-327.36.3.el7.x86_64', operatingSystem: 'CentOS Linux 7 (Core)' }, lacks: [] }
+	centos: {
+		hardware: { kernel: '3.10.0-327.36.3.el7.x86_64', operatingSystem: 'CentOS Linux 7 (Core)' },
+		missingModules: []
+	}
 } as const satisfies Readonly<Record<string, System>>;
 
 export type SystemName = keyof typeof SYSTEMS;

@@ -8,7 +8,7 @@ const USAGE = `undo: goes back to just before the last command, fault or edit. E
  * Creates the `undo` command. The simulation can't rewind itself, so the command calls `requestUndo` and leaves the
  * rewind to the host application.
  */
-export function undoProgram(hasActed: () => boolean, wish: (machine: string) => void): Program {
+export function undoProgram(canUndo: () => boolean, requestUndo: (machine: string) => void): Program {
 	return {
 		name: 'undo',
 		*run(sys): Process<number> {
@@ -16,8 +16,8 @@ export function undoProgram(hasActed: () => boolean, wish: (machine: string) => 
 				yield* sys.stdout.write(USAGE);
 				return sys.argv[1] === '--help' ? 0 : 2;
 			}
-			if (hasActed()) {
-				wish(sys.machine.hostname);
+			if (canUndo()) {
+				requestUndo(sys.machine.hostname);
 				return 0;
 			}
 			yield* sys.stderr.write("undo: there's nothing to undo yet\n");

@@ -17,18 +17,18 @@ import { addressOf, isHosted, OUTSIDE_NETWORK, joinsAtStart } from './cluster-sh
 import { hostingCode } from './hosting/late.ts';
 import { formSwarm } from './form-swarm.ts';
 import { FaultError, parseFault, type Fault } from './fault.ts';
-import { USUAL_SLOWNESS } from './fault-limits.ts';
+import { DEFAULT_SLOWNESS } from './fault-limits.ts';
 import { faultProgram } from './fault-program.ts';
-import { fullPath, GivenTexts, isFileInput } from './file-inputs.ts';
-import { saveFile, seeFile, type Refusal } from './machine-files.ts';
+import { fullPath, SavedFileContents, isFileInput } from './file-inputs.ts';
+import { saveFile, peekFile, type SaveFailure } from './machine-files.ts';
 import { reportJourney } from './report-journey.ts';
 import { RunQueue, type RunResult } from './run-queue.ts';
 import { watchForDataLeftBehind } from './left-behind.ts';
 import { Machine } from './machine.ts';
 import { outsideCode } from './outside/late.ts';
-import type { Outside } from './outside/outside.ts';
+import type { ExternalClients } from './outside/outside.ts';
 import type { PageRequest, PageResult } from './outside/page.ts';
-import type { Order } from './outside/visitors-order.ts';
+import type { VisitorsRequest } from './outside/visitors-order.ts';
 import { swarmlabProgram } from './swarmlab-program.ts';
 import { undoProgram } from './undo-program.ts';
 import { outcomeOf } from './outcome.ts';
@@ -59,18 +59,18 @@ export class World {
 	readonly inputs: Input[] = [];
 	/** Inputs that are scheduled but not yet applied. */
 	private readonly planned = new Map<Timer, Input>();
-	private readonly givenTexts: GivenTexts;
-	private readonly saves = new WeakMap<Input, (refusal: Refusal | undefined) => void>();
+	private readonly savedTexts: SavedFileContents;
+	private readonly saveCallbacks = new WeakMap<Input, (refusal: SaveFailure | undefined) => void>();
 	private readonly outputs = new Map<string, Set<(text: string) => void>>();
 	/**
 	 * Terminal output produced during construction, such as the first prompt. It's buffered until a listener subscribes.
 	 */
-	private readonly early = new Map<string, string>();
-	private isMade = false;
+	private readonly earlyOutput = new Map<string, string>();
+	private isConstructed = false;
 	private readonly stepListeners: ((step: string) => void)[] = [];
-	private readonly runs = new Map<number, (result: RunResult) => void>();
-	private outside: Outside | undefined;
-	private readonly pages = new Map<number, (result: PageResult) => void>();
+	private readonly runCallbacks = new Map<number, (result: RunResult) => void>();
+	private outside: ExternalClients | undefined;
+	private readonly pageCallbacks = new Map<number, (result: PageResult) => void>();
 	private pageCount = 0;
 	private readonly shells = new Map<string, RunQueue>();
 	private runCount = 0;
@@ -96,7 +96,7 @@ export class World {
 		this.net.onChange.add(() => {
 			for (const { host } of this.byName.values()) reportAccess(this.net, host);
 		});
-		this.givenTexts = new GivenTexts(from.cluster);
+		this.savedTexts = new SavedFileContents(from.cluster);
 		// A world with a custom set of images has no internet access.
 		if (!images) this.net.uplink = new Uplink(createInternet(this.sim.notes));
 		const registry = new Registry(images ?? IMAGES, undefined, images === undefined, era.epochMs);
@@ -137,7 +137,7 @@ export class World {
 				commandsTakeTimeFrom: from.commandsTakeTimeFrom ?? 0,
 				nextRequest: () => ++this.requests,
 				onOutput: (text) => {
-					if (!this.isMade) this.early.set(shape.name, (this.early.get(shape.name) ?? '') + text);
+					if (!this.isConstructed) this.earlyOutput.set(shape.name, (this.earlyOutput.get(shape.name) ?? '') + text);
 					this.outputs.get(shape.name)!.forEach((listener) => listener(text));
 				}
 			});
@@ -148,7 +148,7 @@ export class World {
 		const engines = this.machines.filter((_, i) => joinsAtStart(from.cluster.machines[i]!));
 		if (from.cluster.formed) formSwarm(this.sim, engines);
 		for (const input of from.inputs) this.plan(input);
-		this.isMade = true;
+		this.isConstructed = true;
 	}
 
 	machine(name: string): Machine {
@@ -172,9 +172,9 @@ export class World {
 			resize: (columns, rows) => this.input({ type: 'size', machine: name, columns, rows }),
 			onOutput: (listener) => {
 				this.outputs.get(name)!.add(listener);
-				const early = this.early.get(name);
+				const early = this.earlyOutput.get(name);
 				if (early !== undefined) listener(early);
-				this.early.delete(name);
+				this.earlyOutput.delete(name);
 				return () => this.outputs.get(name)!.delete(listener);
 			}
 		};
@@ -188,7 +188,7 @@ export class World {
 	run(machine: string, command: string, done: (result: RunResult) => void, typed: readonly string[] = []): void {
 		this.machine(machine);
 		const n = this.runCount + 1;
-		this.runs.set(n, done);
+		this.runCallbacks.set(n, done);
 		this.input({ type: 'run', machine, command, ...(typed.length > 0 ? { typed: [...typed] } : {}), n });
 	}
 
@@ -196,27 +196,27 @@ export class World {
 	 * Saves a file. Like all inputs, this takes effect at the end of the current virtual millisecond.
 	 * @param path an absolute path, or a path relative to the home directory
 	 */
-	writeFile(machine: string, path: string, text: string, done?: (refusal: Refusal | undefined) => void): void {
+	writeFile(machine: string, path: string, text: string, done?: (refusal: SaveFailure | undefined) => void): void {
 		this.machine(machine);
 		const place = { machine, path: fullPath(path) };
 		// Record the full text if another save is pending, because an edit would be based on outdated text.
 		const isQueued = [...this.planned.values()].some(isFileInput);
-		const action = isQueued ? { type: 'file' as const, ...place, text } : this.givenTexts.inputFor(place, text);
+		const action = isQueued ? { type: 'file' as const, ...place, text } : this.savedTexts.inputFor(place, text);
 		const input = { t: this.sim.now, ...action };
-		if (done) this.saves.set(input, done);
+		if (done) this.saveCallbacks.set(input, done);
 		this.plan(input);
 	}
 
 	/** Returns a text file's contents, or undefined if it can't be read as text. Has no side effects. */
 	readFile(machine: string, path: string): string | undefined {
-		const file = seeFile(this.machine(machine).files, fullPath(path));
+		const file = peekFile(this.machine(machine).files, fullPath(path));
 		return file.kind === 'text' ? file.text : undefined;
 	}
 
 	/** Loads a page in the simulated browser. */
 	browse(request: PageRequest, done: (result: PageResult) => void): void {
 		const n = this.pageCount + 1;
-		this.pages.set(n, done);
+		this.pageCallbacks.set(n, done);
 		this.input({ type: 'browse', ...request, n });
 	}
 
@@ -224,9 +224,9 @@ export class World {
 	 * Starts or stops simulated visitors without recording an input. Only lesson steps may call this, since entering a
 	 * step is already recorded.
 	 */
-	sendVisitors(order: Order): void {
+	sendVisitors(request: VisitorsRequest): void {
 		this.fromOutside('visitors', function* ({ visitors }) {
-			visitors.follow(order);
+			visitors.apply(request);
 		});
 	}
 
@@ -313,14 +313,14 @@ export class World {
 				this.faultNow(input.text);
 				return;
 			case 'run': {
-				const done = this.runs.get(input.n) ?? (() => {});
-				this.runs.delete(input.n);
+				const done = this.runCallbacks.get(input.n) ?? (() => {});
+				this.runCallbacks.delete(input.n);
 				this.shellOf(input.machine).run(input.command, done, input.typed ?? []);
 				return;
 			}
 			case 'browse': {
-				const done = this.pages.get(input.n) ?? (() => {});
-				this.pages.delete(input.n);
+				const done = this.pageCallbacks.get(input.n) ?? (() => {});
+				this.pageCallbacks.delete(input.n);
 				this.fromOutside('browser', function* ({ browser }) {
 					done(yield* browser.open(input));
 				});
@@ -328,8 +328,8 @@ export class World {
 			}
 			case 'file':
 			case 'edit': {
-				const refusal = saveFile(this.machine(input.machine), input.path, this.givenTexts.take(input));
-				this.saves.get(input)?.(refusal);
+				const refusal = saveFile(this.machine(input.machine), input.path, this.savedTexts.apply(input));
+				this.saveCallbacks.get(input)?.(refusal);
 				return;
 			}
 			case 'step':
@@ -340,17 +340,17 @@ export class World {
 		}
 	}
 
-	private *loadOutside(): Process<Outside> {
+	private *loadOutside(): Process<ExternalClients> {
 		const code = yield* outsideCode.load();
 		const { machines, network } = this.from.cluster;
-		return (this.outside ??= new code.Outside(
+		return (this.outside ??= new code.ExternalClients(
 			this.net,
 			machines.some((one) => one.public) ? OUTSIDE_NETWORK : network,
 			this.view
 		));
 	}
 
-	private fromOutside(name: string, act: (outside: Outside) => Process<void>): void {
+	private fromOutside(name: string, act: (outside: ExternalClients) => Process<void>): void {
 		const loading = this.loadOutside();
 		const run = function* (): Process {
 			yield* act(yield* loading);
@@ -401,7 +401,7 @@ export class World {
 		}
 		const leader = /\bleader\b/.test(text) ? this.view.leader()?.machine : undefined;
 		this.sim.trace.emit({ type: 'fault', text, ...(leader === undefined ? {} : { leader }) });
-		return this.befall(fault);
+		return this.applyFault(fault);
 	}
 
 	private healNetwork(): void {
@@ -409,7 +409,7 @@ export class World {
 		this.setRegistries('up');
 	}
 
-	private setRegistries(state: Registry['state'], slowness = USUAL_SLOWNESS): void {
+	private setRegistries(state: Registry['state'], slowness = DEFAULT_SLOWNESS): void {
 		const { registry } = this;
 		if (registry.state === state && (state !== 'slow' || registry.slowedBy === slowness)) return;
 		registry.state = state;
@@ -417,11 +417,11 @@ export class World {
 		registry.stateBecause = this.sim.trace.emit({
 			type: 'net.registry',
 			state,
-			...(slowness !== USUAL_SLOWNESS && { slowness })
+			...(slowness !== DEFAULT_SLOWNESS && { slowness })
 		});
 	}
 
-	private befall(fault: Fault): string {
+	private applyFault(fault: Fault): string {
 		switch (fault.type) {
 			case 'stop':
 				this.machine(fault.machine).stopDocker();

@@ -2,7 +2,7 @@ import { applyChange } from '../../core/lesson/files/apply-change.ts';
 import { shortPath } from '../../core/lesson/files/file-names.ts';
 import { keyOf, parseLine } from '../../core/lesson/files/find-lines.ts';
 import { commandsOf, solutionOf, type Lesson, type Step } from '../../core/lesson/lesson-types.ts';
-import type { FilePlace } from '../../core/world/file-inputs.ts';
+import type { FileLocation } from '../../core/world/file-inputs.ts';
 import { commandsIn, type UsedCommand } from './commands.ts';
 import { readShell } from './shell-commands.ts';
 import { keysIn, type UsedKey } from './stack-keys.ts';
@@ -35,7 +35,7 @@ interface Edits {
 
 const pathOf = ({ path }: UsedKey): string => path.join('.');
 
-const nameOf = ({ machine, path }: FilePlace): string => `${machine}:${path}`;
+const nameOf = ({ machine, path }: FileLocation): string => `${machine}:${path}`;
 const isScript = (name: string, text: string): boolean => name.endsWith('.sh') || /^#!.*\b(ba)?sh\b/.test(text);
 
 /** @param files the texts before the step. It changes them as its solution does */

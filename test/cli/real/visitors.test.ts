@@ -6,7 +6,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import type { RealSwarm } from '../../../src/cli/real/connect.ts';
 import { RealVisitors } from '../../../src/cli/real/visitors.ts';
 import type { TraceEvent } from '../../../src/core/trace-events.ts';
-import { parseOrder } from '../../../src/core/world/outside/visitors-order.ts';
+import { parseVisitorsArgs } from '../../../src/core/world/outside/visitors-order.ts';
 
 test.each(['PORT/menu', 'http://shop.test:PORT/menu'])('visitors of %s tell what they get', async (site) => {
 	let answer = { status: 200, body: "Today's oolong" };
@@ -32,7 +32,9 @@ test.each(['PORT/menu', 'http://shop.test:PORT/menu'])('visitors of %s tell what
 	const last = (visit: object): Promise<void> =>
 		expect.poll(() => events.at(-1), { timeout: 10_000 }).toMatchObject(visit);
 
-	visitors.follow(parseOrder([site.replace('PORT', String(port)), '--every', '100ms', '--expect', "y's oolong"]));
+	visitors.follow(
+		parseVisitorsArgs([site.replace('PORT', String(port)), '--every', '100ms', '--expect', "y's oolong"])
+	);
 	await last({ type: 'visit', via: 'mgr1', status: 200, tally: { failed: 0, isFailing: false } });
 	expect([...asked]).toEqual([`${site.includes('shop') ? 'shop.test' : '127.0.0.1'}:${port}/menu`]);
 	answer = { status: 200, body: 'Jasmine' };

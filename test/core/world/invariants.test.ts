@@ -1,11 +1,11 @@
 // What always holds in a swarm, in clusters that something unusual happens to.
 import { expect, test } from 'vitest';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
-import { InvariantWatch } from '../../../src/core/world/invariants.ts';
+import { InvariantChecker } from '../../../src/core/world/invariants.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/common/eager-world.ts';
 
-function smallWorld(managers: number): { world: World; watch: InvariantWatch; run: (line: string) => void } {
+function smallWorld(managers: number): { world: World; watch: InvariantChecker; run: (line: string) => void } {
 	const cluster = { machines: numberedMachines(managers, 0), formed: true, network: DEFAULT_NETWORK };
 	const world = new World({
 		version: RECORDING_VERSION,
@@ -20,7 +20,7 @@ function smallWorld(managers: number): { world: World; watch: InvariantWatch; ru
 		world.run('mgr1', line, () => {});
 		world.sim.runUntil(world.sim.now + 5000);
 	};
-	return { world, watch: new InvariantWatch(world), run };
+	return { world, watch: new InvariantChecker(world), run };
 }
 
 test.each([1, 3])('of %i managers one that leaves and begins a swarm of its own breaks no rule', (managers) => {

@@ -1,7 +1,7 @@
 import { eraOf } from '../../../src/core/era/eras.ts';
 import { createRng, type Rng } from '../../../src/core/sim/rng.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
-import { InvariantWatch } from '../../../src/core/world/invariants.ts';
+import { InvariantChecker } from '../../../src/core/world/invariants.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/common/eager-world.ts';
 import { pick } from './words.ts';
@@ -9,7 +9,7 @@ import { pick } from './words.ts';
 /** A running swarm that has one of everything, for random commands and requests. */
 export interface Stage {
 	readonly world: World;
-	readonly watch: InvariantWatch;
+	readonly watch: InvariantChecker;
 	readonly names: readonly string[];
 	readonly era: StageEra;
 }
@@ -71,7 +71,7 @@ export function createStage(seed: string, era: StageEra): Stage {
 		inputs: [],
 		end: 0
 	});
-	const watch = new InvariantWatch(world);
+	const watch = new InvariantChecker(world);
 	const before = eraOf(era).commandLine === 'mflag' ? BEFORE_OF_FIRST_SWARMS : BEFORE;
 	for (const line of before) world.run('mgr1', line, () => {});
 	world.sim.runUntil(world.sim.now + SETTLE_MS);

@@ -1,7 +1,7 @@
 <!-- @component The editor's open files, and the button that opens another one. -->
 <script lang="ts">
 	import type { Attachment } from 'svelte/attachments';
-	import { placeKey } from '../../../core/world/file-inputs.ts';
+	import { locationKey } from '../../../core/world/file-inputs.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { OpenFiles } from '../../simulation/session/files.svelte.ts';
 	import type { OpenFile } from '../../simulation/session/open-file.svelte.ts';
@@ -41,10 +41,10 @@
 
 {#if files.tabs.length > 0}
 	<ul aria-label={t.openFiles}>
-		{#each files.tabs as tab (placeKey(tab))}
+		{#each files.tabs as tab (locationKey(tab))}
 			{@const isShown = tab === files.shown}
 			<li class:shown={isShown} {@attach isShown && inView}>
-				<button type="button" class="name" title={placeKey(tab)} aria-current={isShown} onclick={() => show(tab)}>
+				<button type="button" class="name" title={locationKey(tab)} aria-current={isShown} onclick={() => show(tab)}>
 					{labelOf(tab)}{#if tab.draft !== undefined && tab.refusal}<span class="unsaved">{t.notSaved}</span>{/if}
 				</button>
 				{#if isShown}

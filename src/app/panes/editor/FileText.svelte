@@ -14,7 +14,7 @@
 <script lang="ts">
 	import { onMount, tick, untrack } from 'svelte';
 	import { eraOf } from '../../../core/era/eras.ts';
-	import { LARGEST_FILE } from '../../../core/world/file-inputs.ts';
+	import { MAX_FILE_LENGTH } from '../../../core/world/file-inputs.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import { stackCompletion } from './completion.ts';
@@ -79,7 +79,7 @@
 			phrases: t.phrases,
 			completion: stackCompletion(file.path, eraOf(client).capabilities.compose.newest, t.ignoredShort),
 			vim: vimKeys,
-			allows: (length) => length <= LARGEST_FILE || (ontoolong(), false),
+			allows: (length) => length <= MAX_FILE_LENGTH || (ontoolong(), false),
 			onType: (typed) => session.files.type(file, vim?.withLastNewline(typed) ?? typed),
 			onSave: () => session.files.saveNow()
 		});

@@ -1,6 +1,6 @@
 import { VI_QUIT, viRequestAfter, type ViRequest } from '../../../core/shell/terminal/vi-mark.ts';
-import { fullPath, isSamePlace, type FilePlace } from '../../../core/world/file-inputs.ts';
-import type { Refusal } from '../../../core/world/machine-files.ts';
+import { fullPath, isSameLocation, type FileLocation } from '../../../core/world/file-inputs.ts';
+import type { SaveFailure } from '../../../core/world/machine-files.ts';
 import { OpenFile } from './open-file.svelte.ts';
 import type { Session } from './session.svelte.ts';
 
@@ -15,7 +15,7 @@ export interface SavedEditorState {
 	 * The open tabs. `vi` is stored so that a draft in vi isn't autosaved after a reload, before the terminal's output
 	 * has arrived.
 	 */
-	tabs: (FilePlace & { draft?: string; vi?: ViRequest | undefined })[];
+	tabs: (FileLocation & { draft?: string; vi?: ViRequest | undefined })[];
 	shown: number;
 	isOpen: boolean;
 }
@@ -50,7 +50,7 @@ export class OpenFiles {
 
 	constructor(
 		private readonly session: Session,
-		private readonly writeFile: (place: FilePlace, text: string) => Promise<Refusal | undefined>
+		private readonly writeFile: (place: FileLocation, text: string) => Promise<SaveFailure | undefined>
 	) {}
 
 	/**
@@ -70,7 +70,7 @@ export class OpenFiles {
 	 * Writes a file.
 	 * @returns the reason for a failure, or undefined on success
 	 */
-	async write(machine: string, path: string, text: string): Promise<Refusal | undefined> {
+	async write(machine: string, path: string, text: string): Promise<SaveFailure | undefined> {
 		const place = { machine, path: fullPath(path) };
 		const replaced = this.tabOf(place)?.draft;
 		await this.save();
@@ -222,7 +222,7 @@ export class OpenFiles {
 
 	/** Restores the editor's saved state. Call this after the machines have started. */
 	deserialize(saved: SavedEditorState | undefined): void {
-		const isThere = ({ machine }: FilePlace): boolean => this.session.machines.some(({ name }) => name === machine);
+		const isThere = ({ machine }: FileLocation): boolean => this.session.machines.some(({ name }) => name === machine);
 		this.tabs = (saved?.tabs ?? []).filter(isThere).map((tab) => new OpenFile(tab, tab.draft, tab.vi));
 		this.shown = this.tabs[saved?.shown ?? 0];
 		this.isOpen = saved?.isOpen ?? false;
@@ -246,8 +246,8 @@ export class OpenFiles {
 		this.wantsFocus = true;
 	}
 
-	private tabOf(place: FilePlace): OpenFile | undefined {
-		return this.tabs.find((tab) => isSamePlace(tab, place));
+	private tabOf(place: FileLocation): OpenFile | undefined {
+		return this.tabs.find((tab) => isSameLocation(tab, place));
 	}
 
 	private reveal(): void {
@@ -270,7 +270,7 @@ export class OpenFiles {
 		}
 	}
 
-	private async put({ machine, path }: FilePlace, text: string): Promise<Refusal | undefined> {
+	private async put({ machine, path }: FileLocation, text: string): Promise<SaveFailure | undefined> {
 		this.writes++;
 		const refusal = await this.writeFile({ machine, path }, text);
 		this.writes++;

@@ -2,8 +2,8 @@ import type { Lesson } from '../../../core/lesson/lesson-types.ts';
 import { isNoise } from '../../../core/sim/trace.ts';
 import type { ClusterView } from '../../../core/view/cluster.ts';
 import type { ClusterShape } from '../../../core/world/cluster-shape.ts';
-import { isFileInput, type FilePlace } from '../../../core/world/file-inputs.ts';
-import type { Refusal } from '../../../core/world/machine-files.ts';
+import { isFileInput, type FileLocation } from '../../../core/world/file-inputs.ts';
+import type { SaveFailure } from '../../../core/world/machine-files.ts';
 import { outcomeOf } from '../../../core/world/outcome.ts';
 import type { Recording } from '../../../core/world/recording.ts';
 import type { ScreenLook } from '../../panes/xterm/screens.ts';
@@ -386,7 +386,7 @@ export class Session {
 		return this.runAction(() => this.call('run', machine, command));
 	}
 
-	private writeFile({ machine, path }: FilePlace, text: string): Promise<Refusal | undefined> {
+	private writeFile({ machine, path }: FileLocation, text: string): Promise<SaveFailure | undefined> {
 		return this.runActionNow(async () => {
 			const { recorded } = this;
 			const refusal = await this.call('writeFile', machine, path, text);

@@ -7,8 +7,8 @@ import { TEST_MARKS } from '../../../core/lesson/run/test-marks.ts';
 import type { TestFailure } from '../../../core/lesson/run/test-step.ts';
 import type { PageRequest, PageResult } from '../../../core/world/world.ts';
 import type { Input, Recording } from '../../../core/world/recording.ts';
-import { HOME, type FilePlace } from '../../../core/world/file-inputs.ts';
-import { filesIn, seeFile, type Refusal, type SeenFile } from '../../../core/world/machine-files.ts';
+import { HOME, type FileLocation } from '../../../core/world/file-inputs.ts';
+import { filesIn, peekFile, type SaveFailure, type FileContent } from '../../../core/world/machine-files.ts';
 import { withRetry } from '../../ui/loading/retry.ts';
 import type { Host } from './host.ts';
 import { lastUndoableAction, type UndoableAction } from './undoable-action.ts';
@@ -159,7 +159,7 @@ export class Driver {
 	 * Writes a file on a machine.
 	 * @returns the reason for a failure, or undefined on success
 	 */
-	writeFile(machine: string, path: string, text: string): Promise<Refusal | undefined> {
+	writeFile(machine: string, path: string, text: string): Promise<SaveFailure | undefined> {
 		return this.request((world, resolve) => {
 			// Check first, so that the editor's retries of a failing write don't fill up the recording.
 			const refusal = world.disk(machine).refusal(path, text);
@@ -190,12 +190,12 @@ export class Driver {
 	 * @param draft the text to use for the write check
 	 */
 	async readFile(
-		{ machine, path }: FilePlace,
+		{ machine, path }: FileLocation,
 		at?: number,
 		draft = '\n'
-	): Promise<{ file: SeenFile; refusal: Refusal | undefined }> {
+	): Promise<{ file: FileContent; refusal: SaveFailure | undefined }> {
 		const disk = (await this.timeTravel.worldAt(at)).disk(machine);
-		return { file: seeFile(disk.files, path), refusal: disk.refusal(path, draft) };
+		return { file: peekFile(disk.files, path), refusal: disk.refusal(path, draft) };
 	}
 
 	/** Returns the terminal's working directory, and the files in that directory and the home directory. */
@@ -219,7 +219,7 @@ export class Driver {
 	 * Validates a stack file as `docker stack deploy` would. Returns undefined if the machine's Docker version doesn't
 	 * support stacks.
 	 */
-	async checkStack({ machine, path }: FilePlace, text: string, at?: number): Promise<Finding[] | undefined> {
+	async checkStack({ machine, path }: FileLocation, text: string, at?: number): Promise<Finding[] | undefined> {
 		const { checkStack } = await withRetry(() => import('../../../core/docker/compose/check.ts'));
 		const disk = (await this.timeTravel.worldAt(at)).disk(machine);
 		return disk.era.capabilities.compose.newest > 0 ? checkStack(text, path, disk) : undefined;

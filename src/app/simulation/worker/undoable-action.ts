@@ -1,7 +1,7 @@
 import type { CommandView } from '../../../core/view/cluster.ts';
 import { learnerStartIndex } from '../../../core/lesson/incident/incident.ts';
 import { isMark } from '../../../core/lesson/run/test-marks.ts';
-import { isFileInput, isSamePlace } from '../../../core/world/file-inputs.ts';
+import { isFileInput, isSameLocation } from '../../../core/world/file-inputs.ts';
 import type { Input, Recording } from '../../../core/world/recording.ts';
 
 /** A user action that can be undone. */
@@ -51,7 +51,7 @@ function firstOfChanges(inputs: readonly Input[], index: number): number {
 	const last = inputs[index];
 	if (!last || !isFileInput(last)) return index;
 	const isPart = (input: Input): boolean =>
-		isFileInput(input) ? isSamePlace(input, last) : input.type === 'size' || isMark(input, 'begun');
+		isFileInput(input) ? isSameLocation(input, last) : input.type === 'size' || isMark(input, 'begun');
 	const from = inputs.slice(0, index).findLastIndex((input) => !isPart(input)) + 1;
 	return inputs.findIndex((input, i) => i >= from && isFileInput(input));
 }

@@ -3,9 +3,9 @@ import type { ClusterView } from '../../../core/view/cluster.ts';
 import type { Late } from '../../../core/sim/late.ts';
 import type { Sim } from '../../../core/sim/sim.ts';
 import type { LessonRunner } from '../../../core/lesson/run/runner.ts';
-import type { Order } from '../../../core/world/outside/visitors-order.ts';
+import type { VisitorsRequest } from '../../../core/world/outside/visitors-order.ts';
 import type { PageRequest, PageResult, World } from '../../../core/world/world.ts';
-import type { Disk, Refusal } from '../../../core/world/machine-files.ts';
+import type { Disk, SaveFailure } from '../../../core/world/machine-files.ts';
 import type { RunResult } from './protocol.ts';
 
 /** The interface through which the worker uses a simulated world (see core/world). */
@@ -28,11 +28,11 @@ export interface WorldApi {
 	run(machine: string, command: string, done: (result: RunResult) => void, typed?: readonly string[]): void;
 	/** Sends an HTTP request from the learner's simulated browser. */
 	browse(request: PageRequest, done: (result: PageResult) => void): void;
-	writeFile(machine: string, path: string, text: string, done?: (refusal: Refusal | undefined) => void): void;
+	writeFile(machine: string, path: string, text: string, done?: (refusal: SaveFailure | undefined) => void): void;
 	readFile(machine: string, path: string): string | undefined;
 	/** Returns a machine's disk, which must only be read. */
 	disk(machine: string): Disk;
-	sendVisitors(order: Order): void;
+	sendVisitors(order: VisitorsRequest): void;
 	fault(text: string): { error?: string };
 	/**
 	 * Records that the learner has entered a step. `onStep` listeners are called when this input takes effect, including

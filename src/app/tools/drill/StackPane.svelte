@@ -3,7 +3,7 @@
 	import { onMount, untrack } from 'svelte';
 	import { DEFAULT_ERA } from '../../../core/era/era.ts';
 	import { eraOf } from '../../../core/era/eras.ts';
-	import { LARGEST_FILE } from '../../../core/world/file-inputs.ts';
+	import { MAX_FILE_LENGTH } from '../../../core/world/file-inputs.ts';
 	import { firstClick } from '../../ui/dom/first-click.ts';
 	import { stackCompletion } from '../../panes/editor/completion.ts';
 	import { oddCharacters } from '../../panes/editor/odd-characters.ts';
@@ -57,7 +57,7 @@
 				eraOf(DEFAULT_ERA).capabilities.compose.newest,
 				editorTexts.ignoredShort
 			),
-			allows: (length) => length <= LARGEST_FILE || (notices.show(editorTexts.tooLong), false),
+			allows: (length) => length <= MAX_FILE_LENGTH || (notices.show(editorTexts.tooLong), false),
 			onType: (typed) => drillState.edit(typed),
 			onSave: () => {}
 		});
@@ -77,7 +77,7 @@
 		const problem =
 			'problem' in uploaded
 				? uploaded.problem
-				: uploaded.files.some((file) => file.text.length > LARGEST_FILE) && words.editor.tooLong;
+				: uploaded.files.some((file) => file.text.length > MAX_FILE_LENGTH) && words.editor.tooLong;
 		if (problem) notices.note = { tone: 'bad', title: t.notOpened, text: problem };
 		if (problem || !('files' in uploaded)) return;
 		if (path !== undefined) return uploaded.files[0] && drillState.addExtraFile({ ...uploaded.files[0], name: path });

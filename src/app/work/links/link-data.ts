@@ -1,6 +1,6 @@
 import { ERA_IDS } from '../../../core/era/era.ts';
 import { diagramsOf, type DiagramName } from '../../../core/lesson/lesson-types.ts';
-import { isFileInput, isSamePlace, type FilePlace } from '../../../core/world/file-inputs.ts';
+import { isFileInput, isSameLocation, type FileLocation } from '../../../core/world/file-inputs.ts';
 import type { Outcome } from '../../../core/world/outcome.ts';
 import { readRecording, RecordingError, type Input, type Recording } from '../../../core/world/recording.ts';
 import {
@@ -220,14 +220,14 @@ function unpackBranches([current, ...packed]: NonNullable<LinkData['b']>, record
 function packInputs(inputs: readonly Input[], names: readonly string[]): PackedInput[] {
 	const packed: PackedInput[] = [];
 	let last = 0;
-	let file: FilePlace | undefined;
+	let file: FileLocation | undefined;
 	for (const { t, ...input } of inputs) {
 		const since = t - last;
 		last = t;
 		const before = packed.at(-1);
 		if (input.type === 'step') packed.push([since, input.step]);
 		else if (input.type === 'size') packed.push([since, names.indexOf(input.machine), input.columns, input.rows]);
-		else if (input.type === 'edit' && file && isSamePlace(file, input))
+		else if (input.type === 'edit' && file && isSameLocation(file, input))
 			packed.push([since, [input.at, input.remove, input.insert]]);
 		else if (input.type !== 'key') packed.push([since, input]);
 		else if (input.data === '\r' && before?.length === 3 && names[before[1]] === input.machine)
@@ -241,7 +241,7 @@ function packInputs(inputs: readonly Input[], names: readonly string[]): PackedI
 /** Decodes inputs without validating them. The caller validates them with `readRecording`. */
 function unpackInputs(packed: readonly PackedInput[], names: readonly string[]): Input[] {
 	let t = 0;
-	let file: FilePlace | undefined;
+	let file: FileLocation | undefined;
 	return packed.flatMap((input): Input[] => {
 		t += input[0];
 		if (input.length === 2) {

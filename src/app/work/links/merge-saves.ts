@@ -1,4 +1,4 @@
-import { isFileInput, isSamePlace, type FileAction } from '../../../core/world/file-inputs.ts';
+import { isFileInput, isSameLocation, type FileAction } from '../../../core/world/file-inputs.ts';
 import type { Input } from '../../../core/world/recording.ts';
 
 /** Returns true if nothing can have read a file on `machine` between the virtual times `from` and `to`. */
@@ -24,7 +24,7 @@ export function mergeSaves(inputs: readonly Input[], isQuiet: IsQuiet): Input[] 
 			continue;
 		}
 		const last = run.at(-1);
-		if (last && !(isSamePlace(last, input) && isQuiet(input.machine, last.t, input.t))) endRun();
+		if (last && !(isSameLocation(last, input) && isQuiet(input.machine, last.t, input.t))) endRun();
 		const both = run.length > 0 && joined(last!, input);
 		if (both) run.pop();
 		run.push(both || input);

@@ -1,7 +1,13 @@
 import { isWholeLine } from '../../../core/grading/own-steps.ts';
 import { EncodingError, fileText } from '../../../core/formats/file-text.ts';
 import { entersStep } from '../../../core/lesson/run/test-marks.ts';
-import { DAY_MS, FILES_VERSION, LONGEST_MS, RecordingError, type Recording } from '../../../core/world/recording.ts';
+import {
+	DAY_MS,
+	FILES_VERSION,
+	MAX_RECORDING_MS,
+	RecordingError,
+	type Recording
+} from '../../../core/world/recording.ts';
 import type { PageTexts } from '../../../languages/en/page.ts';
 import { MAX_BRANCHES, MAX_INPUTS } from '../../simulation/session/branched-recording.ts';
 
@@ -22,7 +28,7 @@ export function whyUnreadable(error: unknown, why: PageTexts['recording']['why']
 	if (!(error instanceof RecordingError) || error.kind === 'not json') return why.json;
 	if (error.detail === 'size') return why.size;
 	if (error.detail === 'many branches') return why.branches(MAX_BRANCHES, MAX_INPUTS);
-	if (error.kind === 'too long') return why.long(Number(error.detail), LONGEST_MS / DAY_MS);
+	if (error.kind === 'too long') return why.long(Number(error.detail), MAX_RECORDING_MS / DAY_MS);
 	if (error.kind === 'other version') return why.version(Number(error.detail), FILES_VERSION);
 	if (error.kind === 'not a recording') return why.other;
 	const era = /^era (\S+)/.exec(error.detail)?.[1];

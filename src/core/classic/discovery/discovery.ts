@@ -33,7 +33,7 @@ export interface Discovery {
 	/** @throws SwarmError */
 	register(address: string): Process<void>;
 	/** Calls `onChange` with the current addresses, and again after every change. Errors are passed to `onError`. */
-	watch(told: (addresses: string[]) => void, failed: (message: string) => void): Process<void>;
+	watch(onChange: (addresses: string[]) => void, onError: (message: string) => void): Process<void>;
 	/** The store and key used for leader election, or undefined if the backend doesn't support locks. */
 	readonly lock: { store: KeyStoreClient; key: string } | undefined;
 }
@@ -71,8 +71,8 @@ function nodesDiscovery(addresses: string[]): Discovery {
 		*register() {
 			throw new SwarmError(NOT_IMPLEMENTED);
 		},
-		*watch(told) {
-			told(addresses);
+		*watch(onChange) {
+			onChange(addresses);
 		}
 	};
 }
@@ -96,15 +96,15 @@ function fileDiscovery(path: string, options: DiscoveryOptions): Discovery {
 		*register() {
 			throw new SwarmError(NOT_IMPLEMENTED);
 		},
-		watch: (told, failed) => poll(fetch, heartbeatMs, told, failed)
+		watch: (onChange, onError) => poll(fetch, heartbeatMs, onChange, onError)
 	};
 }
 
 function tokenDiscovery({ url, token }: { url: string; token: string }, options: DiscoveryOptions): Discovery {
 	const { dialect, heartbeatMs, ttlMs } = options;
-	const ask = hubClient(url, options);
+	const send = hubClient(url, options);
 	function* fetch(): Process<string[]> {
-		const response = yield* ask({ method: 'GET', path: `/clusters/${token}` });
+		const response = yield* send({ method: 'GET', path: `/clusters/${token}` });
 		if (response.status !== 200) {
 			if (dialect === 'rc1') return [];
 			throw new SwarmError(`Failed to fetch entries, Discovery service returned ${response.status} HTTP status code`);
@@ -116,9 +116,9 @@ function tokenDiscovery({ url, token }: { url: string; token: string }, options:
 		fetch,
 		*register(address) {
 			const query = ttlMs === undefined ? '' : `?ttl=${Math.floor(ttlMs / 1000)}`;
-			yield* ask({ method: 'POST', path: `/clusters/${token}${query}`, body: address });
+			yield* send({ method: 'POST', path: `/clusters/${token}${query}`, body: address });
 		},
-		watch: (told, failed) => poll(fetch, heartbeatMs, told, failed)
+		watch: (onChange, onError) => poll(fetch, heartbeatMs, onChange, onError)
 	};
 }
 
@@ -155,15 +155,15 @@ function hubClient(
 function* poll(
 	fetch: () => Process<string[]>,
 	everyMs: number,
-	told: (addresses: string[]) => void,
-	failed: (message: string) => void
+	onChange: (addresses: string[]) => void,
+	onError: (message: string) => void
 ): Process<void> {
 	for (;;) {
 		try {
-			told(yield* fetch());
+			onChange(yield* fetch());
 		} catch (error) {
 			if (!(error instanceof SwarmError)) throw error;
-			failed(error.message);
+			onError(error.message);
 		}
 		yield* sleep(everyMs);
 	}
@@ -186,16 +186,16 @@ function keyDiscovery(
 			const ttl = dialect === 'rc1' ? (store.kind === 'etcd' ? Math.floor((heartbeatMs * 3) / 2) : undefined) : ttlMs;
 			yield* store.put(`${prefix}${address}`, address, ttl);
 		},
-		*watch(told, failed) {
+		*watch(onChange, onError) {
 			let since: number | undefined;
 			for (;;) {
 				try {
 					const { values, index } = yield* store.list(prefix, since);
 					since = index;
-					told(values);
+					onChange(values);
 				} catch (error) {
 					if (!(error instanceof SwarmError)) throw error;
-					failed(since === undefined ? error.message : 'Unexpected watch error');
+					onError(since === undefined ? error.message : 'Unexpected watch error');
 					since = undefined;
 					yield* sleep(heartbeatMs);
 				}

@@ -53,7 +53,7 @@ export function diffEntries(
 /**
  * Expands the first inclusive range in a pattern such as `10.0.0.[10:13]:2375`. A malformed range is left unchanged.
  */
-export function generate(pattern: string): string[] {
+export function expandRange(pattern: string): string[] {
 	const match = /^([^[]*)\[(.*?)\](.*)$/s.exec(pattern);
 	const range = /^(\d+):(\d+)$/.exec(match?.[2] ?? '');
 	if (!match || !range) return [pattern];
@@ -62,7 +62,7 @@ export function generate(pattern: string): string[] {
 }
 
 export function parseNodes(uri: string): Entry[] {
-	return createEntries(uri.split(',').flatMap((item) => generate(item.trim())));
+	return createEntries(uri.split(',').flatMap((item) => expandRange(item.trim())));
 }
 
 /** Returns the addresses in a discovery file, with comments removed and ranges expanded. */
@@ -71,5 +71,5 @@ export function parseFile(content: string): string[] {
 		.split('\n')
 		.map((line) => line.replace(/#.*$/, '').trim())
 		.filter((line) => line !== '')
-		.flatMap(generate);
+		.flatMap(expandRange);
 }

@@ -33,15 +33,15 @@ interface StoreOptions {
 
 const PORT: Readonly<Record<KeyStore, number>> = { consul: 8500, etcd: 2379, zk: 2181 };
 
-type Ask = (request: ApiRequest) => Process<ApiResponse>;
+type SendRequest = (request: ApiRequest) => Process<ApiResponse>;
 
 export function openStore(kind: KeyStore, endpoints: readonly string[], options: StoreOptions): KeyStoreClient {
-	const ask = askAny(kind, endpoints, options);
-	return { consul: consulClient, etcd: etcdClient, zk: zookeeperClient }[kind](ask, options.from);
+	const send = withFailover(kind, endpoints, options);
+	return { consul: consulClient, etcd: etcdClient, zk: zookeeperClient }[kind](send, options.from);
 }
 
 /** Returns a request function that tries each endpoint in order until it gets a response. */
-function askAny(kind: KeyStore, endpoints: readonly string[], { net, from }: StoreOptions): Ask {
+function withFailover(kind: KeyStore, endpoints: readonly string[], { net, from }: StoreOptions): SendRequest {
 	const dials: ApiHandler[] = endpoints.flatMap((endpoint) => {
 		const address = parseAddress(endpoint, PORT[kind]);
 		return address ? [dialTcp({ net, from, address, timeoutMs: 10_000 })] : [];
@@ -65,7 +65,7 @@ function indexOf(response: ApiResponse, header: string): number {
 	return Number(Object.entries(response.headers).find(([name]) => name.toLowerCase() === header)?.[1] ?? 0);
 }
 
-function consulClient(ask: Ask): KeyStoreClient {
+function consulClient(send: SendRequest): KeyStoreClient {
 	const sessions = new Map<string, string>();
 	/**
 	 * Returns the Consul session for an expiring key. Renews the existing session, or creates a new one if it has
@@ -74,51 +74,51 @@ function consulClient(ask: Ask): KeyStoreClient {
 	function* session(key: string, ttlMs: number): Process<string> {
 		const old = sessions.get(key);
 		if (old !== undefined) {
-			const renewed = yield* ask({ method: 'PUT', path: `/v1/session/renew/${old}` });
+			const renewed = yield* send({ method: 'PUT', path: `/v1/session/renew/${old}` });
 			if (renewed.status === 200) return old;
 		}
 		const body = JSON.stringify({ Behavior: 'delete', TTL: `${Math.max(1, Math.round(ttlMs / 2000))}s` });
-		const made = (yield* ask({ method: 'PUT', path: '/v1/session/create', body })).body as { ID: string };
-		sessions.set(key, made.ID);
-		return made.ID;
+		const created = (yield* send({ method: 'PUT', path: '/v1/session/create', body })).body as { ID: string };
+		sessions.set(key, created.ID);
+		return created.ID;
 	}
 	return {
 		kind: 'consul',
 		*list(folder, since) {
 			const wait = since === undefined ? '' : `&index=${since}&wait=60s`;
-			const response = yield* ask({ method: 'GET', path: `/v1/kv/${folder}?recurse${wait}` });
+			const response = yield* send({ method: 'GET', path: `/v1/kv/${folder}?recurse${wait}` });
 			const pairs = response.status === 200 ? (response.body as { Value: string }[]) : [];
 			return { values: pairs.map(consulValue), index: indexOf(response, 'x-consul-index') };
 		},
 		*put(key, value, ttlMs) {
 			const hold = ttlMs === undefined ? '' : `?acquire=${yield* session(key, ttlMs)}`;
-			yield* ask({ method: 'PUT', path: `/v1/kv/${key}${hold}`, body: value });
+			yield* send({ method: 'PUT', path: `/v1/kv/${key}${hold}`, body: value });
 		},
 		*acquire(key, value, ttlMs) {
 			const held = yield* this.get(key);
 			const id = yield* session(key, ttlMs);
 			if (held === value) return true;
-			return (yield* ask({ method: 'PUT', path: `/v1/kv/${key}?acquire=${id}`, body: value })).body === true;
+			return (yield* send({ method: 'PUT', path: `/v1/kv/${key}?acquire=${id}`, body: value })).body === true;
 		},
 		*get(key) {
-			const response = yield* ask({ method: 'GET', path: `/v1/kv/${key}` });
+			const response = yield* send({ method: 'GET', path: `/v1/kv/${key}` });
 			return response.status === 200 ? consulValue((response.body as { Value: string }[])[0]!) : undefined;
 		}
 	};
 }
 
-interface EtcdAnswer {
+interface EtcdResponse {
 	node?: { value?: string; nodes?: { value?: string }[] };
 }
 
-function etcdClient(ask: Ask): KeyStoreClient {
+function etcdClient(send: SendRequest): KeyStoreClient {
 	const path = (key: string): string => `/v2/keys/${key.replace(/^\/+|\/+$/g, '')}`;
 	const form = (fields: Record<string, string>): string =>
 		Object.entries(fields)
 			.map(([name, value]) => `${name}=${encodeURIComponent(value)}`)
 			.join('&');
 	const put = (key: string, fields: Record<string, string>): Process<ApiResponse> =>
-		ask({
+		send({
 			method: 'PUT',
 			path: path(key),
 			headers: { 'Content-Type': 'application/x-www-form-urlencoded' },
@@ -128,10 +128,10 @@ function etcdClient(ask: Ask): KeyStoreClient {
 		kind: 'etcd',
 		*list(folder, since) {
 			if (since !== undefined) {
-				yield* ask({ method: 'GET', path: `${path(folder)}?wait=true&recursive=true&waitIndex=${since + 1}` });
+				yield* send({ method: 'GET', path: `${path(folder)}?wait=true&recursive=true&waitIndex=${since + 1}` });
 			}
-			const response = yield* ask({ method: 'GET', path: `${path(folder)}?recursive=true` });
-			const nodes = (response.body as EtcdAnswer | undefined)?.node?.nodes ?? [];
+			const response = yield* send({ method: 'GET', path: `${path(folder)}?recursive=true` });
+			const nodes = (response.body as EtcdResponse | undefined)?.node?.nodes ?? [];
 			return { values: nodes.flatMap(({ value }) => value ?? []), index: indexOf(response, 'x-etcd-index') };
 		},
 		*put(key, value, ttlMs) {
@@ -139,30 +139,30 @@ function etcdClient(ask: Ask): KeyStoreClient {
 		},
 		*acquire(key, value, ttlMs) {
 			const ttl = String(Math.max(1, Math.floor(ttlMs / 1000)));
-			const kept = yield* put(key, { value, ttl, prevValue: value });
-			if (kept.status < 300) return true;
+			const renewed = yield* put(key, { value, ttl, prevValue: value });
+			if (renewed.status < 300) return true;
 			return (yield* put(key, { value, ttl, prevExist: 'false' })).status < 300;
 		},
 		*get(key) {
-			const response = yield* ask({ method: 'GET', path: path(key) });
-			return response.status === 200 ? (response.body as EtcdAnswer).node?.value : undefined;
+			const response = yield* send({ method: 'GET', path: path(key) });
+			return response.status === 200 ? (response.body as EtcdResponse).node?.value : undefined;
 		}
 	};
 }
 
-function zookeeperClient(ask: Ask, from: string): KeyStoreClient {
+function zookeeperClient(send: SendRequest, from: string): KeyStoreClient {
 	const path = (key: string): string => `/${key.replace(/^\/+|\/+$/g, '')}`;
 	const session = (ttlMs: number): string => `session=${from}&timeout=${Math.max(1, Math.round(ttlMs / 1000))}`;
 	return {
 		kind: 'zk',
 		*list(folder, since) {
 			const wait = since === undefined ? '' : `?since=${since}`;
-			const response = yield* ask({ method: 'GET', path: `${path(folder)}${wait}` });
+			const response = yield* send({ method: 'GET', path: `${path(folder)}${wait}` });
 			const children = (response.body as { children?: string[] } | undefined)?.children ?? [];
 			return { values: children, index: indexOf(response, 'x-zxid') };
 		},
 		*put(key, value, ttlMs) {
-			yield* ask({
+			yield* send({
 				method: 'PUT',
 				path: `${path(key)}${ttlMs === undefined ? '' : `?${session(ttlMs)}`}`,
 				body: value
@@ -170,10 +170,10 @@ function zookeeperClient(ask: Ask, from: string): KeyStoreClient {
 		},
 		*acquire(key, value, ttlMs) {
 			const query = `create=1&session=${encodeURIComponent(value)}&timeout=${Math.max(1, Math.round(ttlMs / 1000))}`;
-			return (yield* ask({ method: 'PUT', path: `${path(key)}?${query}`, body: value })).status === 200;
+			return (yield* send({ method: 'PUT', path: `${path(key)}?${query}`, body: value })).status === 200;
 		},
 		*get(key) {
-			const response = yield* ask({ method: 'GET', path: path(key) });
+			const response = yield* send({ method: 'GET', path: path(key) });
 			return response.status === 200 ? (response.body as { data?: string }).data : undefined;
 		}
 	};

@@ -1,4 +1,4 @@
-import { FACTS, type Dialect } from '../dialect.ts';
+import { DIALECTS, type Dialect } from '../dialect.ts';
 import { GoPanic, SwarmError } from '../error.ts';
 
 export interface DiscoveryUrl {
@@ -38,7 +38,7 @@ export function tokenTarget(uri: string, dialect: Dialect): { url: string; token
 	const slash = uri.lastIndexOf('/');
 	const token = uri.slice(slash + 1);
 	if (token === '') throw new SwarmError('token is empty');
-	return { url: slash < 0 ? FACTS[dialect].hub : `https://${uri.slice(0, slash)}`, token };
+	return { url: slash < 0 ? DIALECTS[dialect].hub : `https://${uri.slice(0, slash)}`, token };
 }
 
 export interface KeyTarget {

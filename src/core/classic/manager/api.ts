@@ -2,14 +2,14 @@ import type { ApiHandler, ApiRequest, ApiResponse } from '../../api/wire/http.ts
 import type { Process } from '../../sim/process.ts';
 import type { Dialect } from '../dialect.ts';
 import { SwarmError } from '../error.ts';
-import { target, textAnswer } from '../services/http.ts';
+import { parseTarget, textResponse } from '../services/http.ts';
 import type { Cluster } from './cluster.ts';
 import type { Leadership } from './info.ts';
 import type { Query } from './query.ts';
 import { ROUTES } from './routes.ts';
 
 /** Context passed to a route handler for one API request. */
-export interface Call {
+export interface RequestContext {
 	cluster: Cluster;
 	request: ApiRequest;
 	/** Number of the request's `classic.request` trace event. */
@@ -29,7 +29,7 @@ export interface Route {
 	/** Matches the request path without its version prefix. Capture groups become `params`. */
 	path: RegExp;
 	dialects?: readonly Dialect[];
-	run(call: Call): Process<ApiResponse>;
+	run(call: RequestContext): Process<ApiResponse>;
 }
 
 export interface ApiOptions {
@@ -50,7 +50,7 @@ function corsHeaders(dialect: Dialect): Record<string, string> {
 	};
 }
 /** Paths that a replica handles itself instead of forwarding them to the primary. */
-const LOCAL = /^\/(_ping|info|debug)/;
+const LOCAL_PATHS = /^\/(_ping|info|debug)/;
 
 /**
  * Creates the manager's Docker API. The returned function takes the client's machine name and returns a request
@@ -58,14 +58,15 @@ const LOCAL = /^\/(_ping|info|debug)/;
  */
 export function managerApi(options: ApiOptions): (from: string) => ApiHandler {
 	const { cluster, leadership, primary, cors } = options;
-	const { dialect, sim, machine, listens, log } = cluster.parts;
+	const { dialect, sim, machine, listenAddress: listens, log } = cluster.context;
 	const routes = ROUTES.filter((route) => route.dialects?.includes(dialect) ?? true);
 	const execs = new Map<string, string>();
-	const answer = function* (request: ApiRequest, from: string, n: number): Process<ApiResponse> {
-		const { path: full, query } = target(request);
+	const handle = function* (request: ApiRequest, from: string, n: number): Process<ApiResponse> {
+		const { path: full, query } = parseTarget(request);
 		const path = full.replace(/^\/v[\d.]+(?=\/)/, '');
 		const led = leadership();
-		if (led && !led.isPrimary && !LOCAL.test(path)) return yield* toPrimary(request, primary(), led.primary);
+		if (led && !led.isPrimary && !LOCAL_PATHS.test(path))
+			return yield* forwardToPrimary(request, primary(), led.primary);
 		for (const route of routes) {
 			if (!route.methods.split(' ').includes(request.method)) continue;
 			const match = route.path.exec(path);
@@ -74,7 +75,7 @@ export function managerApi(options: ApiOptions): (from: string) => ApiHandler {
 			const params = match.slice(1).map((part) => part ?? '');
 			return yield* route.run({ cluster, request, n, from, params, query, leadership: led, execs });
 		}
-		return textAnswer(404, '404 page not found\n');
+		return textResponse(404, '404 page not found\n');
 	};
 	return (from) =>
 		function* (request) {
@@ -84,10 +85,10 @@ export function managerApi(options: ApiOptions): (from: string) => ApiHandler {
 			const n = isPing ? 0 : sim.trace.emit({ type: 'classic.request', ...event, from });
 			let response: ApiResponse;
 			try {
-				response = yield* answer(request, from, n);
+				response = yield* handle(request, from, n);
 			} catch (error) {
 				if (!(error instanceof SwarmError)) throw error;
-				response = textAnswer(error.status, `${error.message}\n`);
+				response = textResponse(error.status, `${error.message}\n`);
 				// Source: httpError in api/api.go (rc1), api/utils.go (1.2.5).
 				if (dialect === 'rc1') log('error', error.message);
 				else log('error', `HTTP error: ${error.message}`, { status: String(error.status) });
@@ -98,7 +99,7 @@ export function managerApi(options: ApiOptions): (from: string) => ApiHandler {
 }
 
 /** Source: api/replica.go (1.2). */
-function* toPrimary(request: ApiRequest, dial: ApiHandler | undefined, address: string): Process<ApiResponse> {
+function* forwardToPrimary(request: ApiRequest, dial: ApiHandler | undefined, address: string): Process<ApiResponse> {
 	if (!dial) throw new SwarmError('No elected primary cluster manager');
 	const response = yield* dial(request);
 	if (response.status !== 0) return response;

@@ -54,7 +54,7 @@ export function naturalCompare(a: string, b: string): number {
 export interface Labels {
 	labels: Record<string, string>;
 	/** Warning messages. `WHO` is a placeholder for the engine's ID and address. */
-	problems: string[];
+	warnings: string[];
 	/** The first label that isn't formatted as `key=value`. Swarm 1.2 rejects an engine with such a label. */
 	invalid: string | undefined;
 }
@@ -85,7 +85,7 @@ export function labelsOf(
 	const problems: string[] = [];
 	for (const label of engineLabels) {
 		const at = label.indexOf('=');
-		if (at < 0) return { labels, problems, invalid: label };
+		if (at < 0) return { labels, warnings: problems, invalid: label };
 		const [key, value] = [label.slice(0, at), label.slice(at + 1)];
 		if (key === 'node') {
 			problems.push(`Engine WHO contains a label (${label}) with key of "node" which cannot be used in Swarm.`);
@@ -96,5 +96,5 @@ export function labelsOf(
 			);
 		} else labels[key] = value;
 	}
-	return { labels, problems, invalid: undefined };
+	return { labels, warnings: problems, invalid: undefined };
 }

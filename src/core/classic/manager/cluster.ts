@@ -1,65 +1,65 @@
 import type { EventMessage } from '../../api/wire/system.ts';
 import { SwarmError } from '../error.ts';
-import { NO_WISH } from '../scheduler/node.ts';
+import { NO_REQUIREMENTS } from '../scheduler/node.ts';
 import { naturalCompare } from './arithmetic.ts';
-import type { KnownContainer } from './engine-reading.ts';
+import type { CachedContainer } from './engine-reading.ts';
 import type { ManagedEngine } from './engine.ts';
 import { findContainer, findContainerRc1, matchesImage } from './lookup.ts';
-import { Making } from './making.ts';
-import type { ManagerParts } from './parts.ts';
-import { Roster, type EngineEvent } from './roster.ts';
+import { ContainerCreator } from './making.ts';
+import type { ManagerContext } from './parts.ts';
+import { EnginePool, type EngineEvent } from './roster.ts';
 
 type Listener = (engine: ManagedEngine, message: EventMessage | EngineEvent) => void;
 
 /** Presents all engines of a manager as a single cluster. */
 export class Cluster {
-	readonly making: Making;
-	private readonly roster: Roster;
+	readonly creator: ContainerCreator;
+	private readonly pool: EnginePool;
 	private readonly eventListeners = new Set<Listener>();
 	/** Number of clients subscribed to /events. */
 	eventStreams = 0;
 	/** Callback for the primary's watchdog. It runs after all other listeners. */
 	onEngine: ((engine: ManagedEngine, event: EngineEvent) => void) | undefined;
 
-	constructor(readonly parts: ManagerParts) {
-		this.roster = new Roster(parts, {
+	constructor(readonly context: ManagerContext) {
+		this.pool = new EnginePool(context, {
 			event: (engine, message) => this.broadcast(engine, message),
 			state: (engine, event) => {
 				this.broadcast(engine, event);
 				this.onEngine?.(engine, event);
 			}
 		});
-		this.making = new Making(this);
+		this.creator = new ContainerCreator(this);
 	}
 
 	/** Updates the set of engines to match the addresses from discovery. */
 	update(addresses: readonly string[]): void {
-		this.roster.update(addresses);
+		this.pool.update(addresses);
 	}
 
 	/** Returns the validated engines, excluding those still pending. */
 	members(): ManagedEngine[] {
-		return this.roster.members();
+		return this.pool.members();
 	}
 
 	at(address: string): ManagedEngine | undefined {
-		return this.roster.engines.get(address);
+		return this.pool.engines.get(address);
 	}
 
 	/** Returns all engines in the order that `docker info` lists them. */
 	listedEngines(): ManagedEngine[] {
-		const all = [...this.roster.engines.values()];
+		const all = [...this.pool.engines.values()];
 		// rc1 iterates over a Go map, so its order is random.
-		if (this.parts.dialect === 'rc1') return this.parts.rng.fork(`order at ${this.parts.sim.now}`).shuffle(all);
-		return all.sort((a, b) => naturalCompare(shownName(a), shownName(b)) || naturalCompare(a.address, b.address));
+		if (this.context.dialect === 'rc1') return this.context.rng.fork(`order at ${this.context.sim.now}`).shuffle(all);
+		return all.sort((a, b) => naturalCompare(displayName(a), displayName(b)) || naturalCompare(a.address, b.address));
 	}
 
-	containers(): KnownContainer[] {
+	containers(): CachedContainer[] {
 		return this.members().flatMap((engine) => [...engine.containers.values()]);
 	}
 
-	find(term: string): KnownContainer | undefined {
-		return (this.parts.dialect === 'rc1' ? findContainerRc1 : findContainer)(this.containers(), term);
+	find(term: string): CachedContainer | undefined {
+		return (this.context.dialect === 'rc1' ? findContainerRc1 : findContainer)(this.containers(), term);
 	}
 
 	enginesWithImage(name: string, matchTag = true): ManagedEngine[] {
@@ -74,7 +74,7 @@ export class Cluster {
 	 * @throws SwarmError
 	 */
 	anyEngine(constraints: readonly string[] = []): ManagedEngine {
-		const { dialect, scheduler, rng } = this.parts;
+		const { dialect, scheduler, rng } = this.context;
 		const members = this.members();
 		if (dialect === 'rc1') {
 			const healthy = members.filter((engine) => engine.isHealthy);
@@ -83,7 +83,7 @@ export class Cluster {
 		}
 		const { ranked, error } = scheduler.select(
 			members.map((engine) => engine.node([])),
-			{ ...NO_WISH, constraints },
+			{ ...NO_REQUIREMENTS, constraints },
 			rng
 		);
 		const engine = members.find(({ id }) => id === ranked[0]?.id);
@@ -101,6 +101,6 @@ export class Cluster {
 	}
 }
 
-export function shownName(engine: ManagedEngine): string {
+export function displayName(engine: ManagedEngine): string {
 	return engine.name === '' ? '(unknown)' : engine.name;
 }

@@ -1,7 +1,7 @@
 import { SwarmError } from '../error.ts';
 import type { Dialect } from '../dialect.ts';
 import type { ContainerCreateRequest } from '../../api/wire/container.ts';
-import { NO_WISH, type HostPort, type Wish } from '../scheduler/node.ts';
+import { NO_REQUIREMENTS, type HostPort, type Requirements } from '../scheduler/node.ts';
 
 export const SWARM_ID_LABEL = 'com.docker.swarm.id';
 const LABEL = {
@@ -16,7 +16,7 @@ type Kind = keyof typeof LABEL;
  * Moves scheduling expressions such as `-e constraint:…` from the environment into labels. Source: cluster/config.go,
  * BuildContainerConfig.
  */
-export function extractWishes(
+export function moveExpressionsToLabels(
 	env: readonly string[],
 	labels: Readonly<Record<string, string>>
 ): { env: string[]; labels: Record<string, string> } {
@@ -50,7 +50,7 @@ function listOf(labels: Readonly<Record<string, string>>, kind: Kind): string[] 
 
 export function expressionsIn(
 	labels: Readonly<Record<string, string>>
-): Pick<Wish, 'affinities' | 'constraints' | 'whitelists'> {
+): Pick<Requirements, 'affinities' | 'constraints' | 'whitelists'> {
 	return {
 		affinities: listOf(labels, 'affinity'),
 		constraints: listOf(labels, 'constraint'),
@@ -75,17 +75,17 @@ export function reschedulePolicy(labels: Readonly<Record<string, string>>): 'off
 }
 
 /** Extracts the scheduling requirements from the body of POST /containers/create. */
-export function wishOf(request: ContainerCreateRequest, dialect: Dialect): Wish {
+export function requirementsOf(request: ContainerCreateRequest, dialect: Dialect): Requirements {
 	const host = request.HostConfig ?? {};
 	const mode = host.NetworkMode ?? '';
 	const texts =
 		dialect === 'rc1'
 			? {
-					...NO_WISH,
+					...NO_REQUIREMENTS,
 					constraints: valuesOf(request.Env, 'constraint'),
 					affinities: valuesOf(request.Env, 'affinity')
 				}
-			: { ...NO_WISH, ...expressionsIn(request.Labels ?? {}) };
+			: { ...NO_REQUIREMENTS, ...expressionsIn(request.Labels ?? {}) };
 	return {
 		...texts,
 		ports: Object.values(host.PortBindings ?? {}).flatMap((bindings) => (bindings ?? []).map(hostPortOf)),

@@ -2,12 +2,21 @@ import type { ContainerCreateRequest } from '../../api/wire/container.ts';
 import type { ApiRequest, ApiResponse } from '../../api/wire/http.ts';
 import type { Process } from '../../sim/process.ts';
 import { SwarmError } from '../error.ts';
-import { bodyText, jsonAnswer } from '../services/http.ts';
-import type { Call, Route } from './api.ts';
-import { extractWishes } from './container-config.ts';
+import { bodyText, jsonResponse } from '../services/http.ts';
+import type { RequestContext, Route } from './api.ts';
+import { moveExpressionsToLabels } from './container-config.ts';
 import { messageOf } from './engine-errors.ts';
 import { listContainers } from './listings.ts';
-import { demand, forward, need, needHealthy, refreshQuietly, renamed, toContainer, traceForward } from './proxy.ts';
+import {
+	requestOrThrow,
+	forward,
+	requireContainer,
+	requireHealthyEngine,
+	refreshQuietly,
+	withContainerId,
+	proxyToContainer,
+	traceForward
+} from './proxy.ts';
 import { isTrue } from './query.ts';
 
 /** API routes for containers. Source: api/api.go (rc1), api/primary.go and api/handlers.go (1.2.5). */
@@ -16,24 +25,24 @@ export const CONTAINER_ROUTES: readonly Route[] = [
 		methods: 'GET',
 		path: /^\/containers\/(?:ps|json)$/,
 		*run({ cluster, query }) {
-			return jsonAnswer(200, listContainers(cluster, query));
+			return jsonResponse(200, listContainers(cluster, query));
 		}
 	},
 	{ methods: 'POST', path: /^\/containers\/create$/, run: create },
 	{ methods: 'GET', path: /^\/containers\/(.+)\/json$/, run: inspect },
-	{ methods: 'POST', path: /^\/containers\/(.+)\/start$/, dialects: ['rc1'], run: toContainer },
+	{ methods: 'POST', path: /^\/containers\/(.+)\/start$/, dialects: ['rc1'], run: proxyToContainer },
 	{ methods: 'POST', path: /^\/containers\/(.+)\/start$/, dialects: ['1.2.5'], run: start },
 	{ methods: 'POST', path: /^\/containers\/(.+)\/rename$/, dialects: ['1.2.5'], run: rename },
 	{ methods: 'POST', path: /^\/containers\/(.+)\/exec$/, run: createExec },
 	{
 		methods: 'POST',
 		path: /^\/containers\/(.+)\/(?:kill|pause|unpause|restart|stop|wait|resize|attach|copy)$/,
-		run: toContainer
+		run: proxyToContainer
 	},
-	{ methods: 'GET', path: /^\/containers\/(.+)\/(?:top|logs|export|changes)$/, run: toContainer },
-	{ methods: 'GET', path: /^\/containers\/(.+)\/(?:stats|attach\/ws)$/, dialects: ['1.2.5'], run: toContainer },
-	{ methods: 'POST', path: /^\/containers\/(.+)\/update$/, dialects: ['1.2.5'], run: toContainer },
-	{ methods: 'GET PUT HEAD', path: /^\/containers\/(.+)\/archive$/, dialects: ['1.2.5'], run: toContainer },
+	{ methods: 'GET', path: /^\/containers\/(.+)\/(?:top|logs|export|changes)$/, run: proxyToContainer },
+	{ methods: 'GET', path: /^\/containers\/(.+)\/(?:stats|attach\/ws)$/, dialects: ['1.2.5'], run: proxyToContainer },
+	{ methods: 'POST', path: /^\/containers\/(.+)\/update$/, dialects: ['1.2.5'], run: proxyToContainer },
+	{ methods: 'GET PUT HEAD', path: /^\/containers\/(.+)\/archive$/, dialects: ['1.2.5'], run: proxyToContainer },
 	{ methods: 'DELETE', path: /^\/containers\/(.+)$/, run: remove },
 	{ methods: 'POST', path: /^\/commit$/, dialects: ['1.2.5'], run: commit },
 	{ methods: 'POST', path: /^\/build$/, dialects: ['1.2.5'], run: build },
@@ -41,7 +50,7 @@ export const CONTAINER_ROUTES: readonly Route[] = [
 	{ methods: 'POST', path: /^\/exec\/([^/]+)\/(?:start|resize)$/, run: useExec }
 ];
 
-function* create(call: Call): Process<ApiResponse> {
+function* create(call: RequestContext): Process<ApiResponse> {
 	const { cluster, request, query, n } = call;
 	let config: ContainerCreateRequest;
 	try {
@@ -49,14 +58,14 @@ function* create(call: Call): Process<ApiResponse> {
 	} catch (error) {
 		throw new SwarmError((error as Error).message, 400);
 	}
-	const container = yield* cluster.making.create(config, query.get('name') ?? '', n);
+	const container = yield* cluster.creator.create(config, query.get('name') ?? '', n);
 	traceForward(call, container.engine, { method: 'POST', path: '/containers/create' });
-	return jsonAnswer(cluster.parts.dialect === 'rc1' ? 200 : 201, { Id: container.id });
+	return jsonResponse(cluster.context.dialect === 'rc1' ? 200 : 201, { Id: container.id });
 }
 
-function* inspect(call: Call): Process<ApiResponse> {
+function* inspect(call: RequestContext): Process<ApiResponse> {
 	const { cluster, params } = call;
-	const isRc1 = cluster.parts.dialect === 'rc1';
+	const isRc1 = cluster.context.dialect === 'rc1';
 	const container = cluster.find(params[0]!);
 	if (!container) {
 		// rc1 responds with 200 and an empty body if the container doesn't exist.
@@ -64,7 +73,7 @@ function* inspect(call: Call): Process<ApiResponse> {
 		throw new SwarmError(`No such container ${params[0]!}`, 404);
 	}
 	const { engine } = container;
-	if (!isRc1) needHealthy(container, params[0]!);
+	if (!isRc1) requireHealthyEngine(container, params[0]!);
 	const response = yield* forward(call, engine, { method: 'GET', path: `/containers/${container.id}/json` });
 	if (response.status !== 200) return response;
 	const node = {
@@ -79,49 +88,49 @@ function* inspect(call: Call): Process<ApiResponse> {
 	};
 	// Like the real Swarm, insert the node's address by replacing text in the JSON.
 	const text = JSON.stringify(response.body).replaceAll('"HostIp":"0.0.0.0"', `"HostIp":"${engine.ip}"`);
-	return jsonAnswer(200, { ...(JSON.parse(text) as object), Node: node });
+	return jsonResponse(200, { ...(JSON.parse(text) as object), Node: node });
 }
 
-function* start(call: Call): Process<ApiResponse> {
-	const container = need(call, call.params[0]!, 'No such container NAME');
+function* start(call: RequestContext): Process<ApiResponse> {
+	const container = requireContainer(call, call.params[0]!, 'No such container NAME');
 	const { request } = call;
-	yield* demand(call, container.engine, { ...request, path: `/containers/${container.id}/start` });
+	yield* requestOrThrow(call, container.engine, { ...request, path: `/containers/${container.id}/start` });
 	yield* refreshQuietly(container);
 	return { status: 204, headers: {} };
 }
 
-function* rename(call: Call): Process<ApiResponse> {
+function* rename(call: RequestContext): Process<ApiResponse> {
 	const { cluster, params, query } = call;
-	const container = need(call, params[0]!, 'No such container: NAME');
-	needHealthy(container, params[0]!);
+	const container = requireContainer(call, params[0]!, 'No such container: NAME');
+	requireHealthyEngine(container, params[0]!);
 	const name = query.get('name') ?? '';
-	cluster.making.checkName(name);
+	cluster.creator.checkName(name);
 	const path = `/containers/${container.id}/rename?name=${encodeURIComponent(name)}`;
-	yield* demand(call, container.engine, { method: 'POST', path });
+	yield* requestOrThrow(call, container.engine, { method: 'POST', path });
 	yield* refreshQuietly(container);
 	return { status: 204, headers: {} };
 }
 
 /** Removes a container. rc1 ignores the `v` parameter, so it never removes volumes. */
-function* remove(call: Call): Process<ApiResponse> {
+function* remove(call: RequestContext): Process<ApiResponse> {
 	const { cluster, params, query } = call;
-	const isRc1 = cluster.parts.dialect === 'rc1';
-	const container = need(call, params[0]!, 'Container NAME not found');
+	const isRc1 = cluster.context.dialect === 'rc1';
+	const container = requireContainer(call, params[0]!, 'Container NAME not found');
 	const { engine, id } = container;
 	const isForced = isRc1 ? query.get('force') === '1' : isTrue(query.get('force'));
 	const flags = [isForced ? 'force=1' : '', !isRc1 && isTrue(query.get('v')) ? 'v=1' : ''].filter((one) => one !== '');
 	const path = `/containers/${id}${flags.length > 0 ? `?${flags.join('&')}` : ''}`;
-	yield* cluster.making.inTurn(demand(call, engine, { method: 'DELETE', path }));
+	yield* cluster.creator.withLock(requestOrThrow(call, engine, { method: 'DELETE', path }));
 	engine.containers.delete(id);
 	return { status: isRc1 ? 200 : 204, headers: {} };
 }
 
 /** Forwards a commit request to the container's engine. */
-function* commit(call: Call): Process<ApiResponse> {
+function* commit(call: RequestContext): Process<ApiResponse> {
 	const { query, request } = call;
 	const name = query.get('container') ?? '';
-	const container = need(call, name, 'No such container: NAME');
-	needHealthy(container, name);
+	const container = requireContainer(call, name, 'No such container: NAME');
+	requireHealthyEngine(container, name);
 	const path = request.path.replace(/([?&]container=)[^&]*/, `$1${container.id}`);
 	const response = yield* forward(call, container.engine, { ...request, path });
 	if (response.status === 201) yield* container.engine.refreshImages();
@@ -129,7 +138,7 @@ function* commit(call: Call): Process<ApiResponse> {
 }
 
 /** Builds an image on a single engine, which can be selected with `--build-arg constraint:…`. */
-function* build(call: Call): Process<ApiResponse> {
+function* build(call: RequestContext): Process<ApiResponse> {
 	const { cluster, query, request } = call;
 	let args: Record<string, string> = {};
 	try {
@@ -137,25 +146,25 @@ function* build(call: Call): Process<ApiResponse> {
 	} catch {
 		// Like the real Swarm, ignore malformed build arguments.
 	}
-	const wished = Object.entries(args).map(([key, value]) => `${key}=${value}`);
-	const { labels } = extractWishes(wished, {});
+	const env = Object.entries(args).map(([key, value]) => `${key}=${value}`);
+	const { labels } = moveExpressionsToLabels(env, {});
 	const constraints = JSON.parse(labels['com.docker.swarm.constraints'] ?? '[]') as string[];
 	return yield* forward(call, cluster.anyEngine(constraints), request);
 }
 
-function* createExec(call: Call): Process<ApiResponse> {
+function* createExec(call: RequestContext): Process<ApiResponse> {
 	const { cluster, params, request, execs } = call;
-	const isRc1 = cluster.parts.dialect === 'rc1';
-	const container = need(call, params[0]!, 'No such container NAME');
+	const isRc1 = cluster.context.dialect === 'rc1';
+	const container = requireContainer(call, params[0]!, 'No such container NAME');
 	const byId: ApiRequest = { ...request, path: `/containers/${container.id}/exec` };
-	const response = yield* forward(call, container.engine, isRc1 ? renamed(call, container) : byId);
+	const response = yield* forward(call, container.engine, isRc1 ? withContainerId(call, container) : byId);
 	if (!isRc1 && response.status >= 400) throw new SwarmError(messageOf(response.body));
 	const { Id } = (response.body ?? {}) as { Id?: string };
 	if (Id !== undefined) execs.set(Id, container.engine.address);
 	return response;
 }
 
-function* useExec(call: Call): Process<ApiResponse> {
+function* useExec(call: RequestContext): Process<ApiResponse> {
 	const id = call.params[0]!;
 	const engine = call.cluster.at(call.execs.get(id) ?? '');
 	if (!engine) throw new SwarmError(`Exec ${id} not found`, 404);

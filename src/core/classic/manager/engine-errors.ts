@@ -14,8 +14,8 @@ type Method = ApiRequest['method'];
 function goError(dialect: Dialect, method: Method, url: string, { body }: ApiResponse): string {
 	const [, host = ''] = /^http:\/\/([^/]+)/.exec(url) ?? [];
 	const call = dialect === 'rc1' ? '' : 'getsockopt: ';
-	const told = typeof body === 'string' ? body : `dial tcp ${host}: connect: connection refused`;
-	return `${method.charAt(0)}${method.slice(1).toLowerCase()} ${url}: ${told.replace(/(?<=: )connect: /, call)}`;
+	const reason = typeof body === 'string' ? body : `dial tcp ${host}: connect: connection refused`;
+	return `${method.charAt(0)}${method.slice(1).toLowerCase()} ${url}: ${reason.replace(/(?<=: )connect: /, call)}`;
 }
 
 /** True if the connection was refused, which `dialTcp` reports as a response without a body. */
@@ -26,48 +26,48 @@ function isRefused({ body }: ApiResponse): boolean {
 /**
  * A connection error, and whether it counts towards marking the engine unhealthy. Source: CheckConnectionErr (1.2.5).
  */
-export interface Unreached {
+export interface ConnectionFailure {
 	error: SwarmError;
-	counts: boolean;
+	countsAsFailure: boolean;
 }
 
 /**
  * Builds the connection error for a request that the manager itself sent. Source: dockerclient (rc1),
  * engine-api/client/request.go (1.2.5).
  */
-export function unreachedByManager(
+export function clientFailure(
 	dialect: Dialect,
 	address: string,
 	{ method, path }: ApiRequest,
 	response: ApiResponse
-): Unreached {
+): ConnectionFailure {
 	if (dialect === 'rc1') {
 		const text = goError(dialect, method, `http://${address}/v1.15${path}`, response);
 		const hint = isRefused(response) ? '' : '. Are you trying to connect to a TLS-enabled daemon without TLS?';
-		return { error: new SwarmError(text + hint), counts: false };
+		return { error: new SwarmError(text + hint), countsAsFailure: false };
 	}
 	const isTimeout = String(response.body ?? '').endsWith('i/o timeout');
-	if (isRefused(response) || isTimeout) return { error: new SwarmError(NO_DAEMON), counts: true };
+	if (isRefused(response) || isTimeout) return { error: new SwarmError(NO_DAEMON), countsAsFailure: true };
 	const text = goError(dialect, method, `http://${address}/v1.24${path}`, response);
-	return { error: new SwarmError(`An error occurred trying to connect: ${text}`), counts: false };
+	return { error: new SwarmError(`An error occurred trying to connect: ${text}`), countsAsFailure: false };
 }
 
 /** Builds the connection error for a proxied request. */
-export function unreachedByProxy(
+export function proxyFailure(
 	dialect: Dialect,
 	address: string,
 	{ method, path }: ApiRequest,
 	response: ApiResponse
-): Unreached {
+): ConnectionFailure {
 	const error = new SwarmError(goError(dialect, method, `http://${address}${path}`, response));
-	return { error, counts: dialect !== 'rc1' && isRefused(response) };
+	return { error, countsAsFailure: dialect !== 'rc1' && isRefused(response) };
 }
 
 /** Converts an engine's error response to the error that Swarm's client library would return. */
-export function refusedByEngine(dialect: Dialect, { status, body }: ApiResponse): SwarmError {
-	const said = messageOf(body);
-	if (dialect !== 'rc1') return new SwarmError(`Error response from daemon: ${said.trim()}`);
-	return new SwarmError(status === 404 ? 'Not found' : `${status} ${STATUS[status] ?? ''}: ${said}`);
+export function engineError(dialect: Dialect, { status, body }: ApiResponse): SwarmError {
+	const message = messageOf(body);
+	if (dialect !== 'rc1') return new SwarmError(`Error response from daemon: ${message.trim()}`);
+	return new SwarmError(status === 404 ? 'Not found' : `${status} ${STATUS[status] ?? ''}: ${message}`);
 }
 
 const STATUS: Readonly<Record<number, string>> = {

@@ -1,9 +1,9 @@
 import { sleep, type Process } from '../../sim/process.ts';
 import { SwarmError } from '../error.ts';
-import type { ManagerParts } from './parts.ts';
+import type { ManagerContext } from './parts.ts';
 
 /** The subset of an engine that `refreshLoop` uses. */
-export interface Refreshed {
+export interface RefreshableEngine {
 	readonly id: string;
 	readonly name: string;
 	/** Name of the machine that runs the engine. */
@@ -20,7 +20,7 @@ export interface Refreshed {
 }
 
 /** Periodically refreshes an engine's cached state. Source: refreshLoop in cluster/node.go (rc1), engine.go (1.2.5). */
-export function* refreshLoop(engine: Refreshed, { sim, net, machine, dialect, log }: ManagerParts): Process {
+export function* refreshLoop(engine: RefreshableEngine, { sim, net, machine, dialect, log }: ManagerContext): Process {
 	const isRc1 = dialect === 'rc1';
 	for (;;) {
 		yield* sleep(engine.refreshMs());
@@ -46,7 +46,7 @@ export function* refreshLoop(engine: Refreshed, { sim, net, machine, dialect, lo
 }
 
 /** @throws SwarmError */
-function* updateSpecs(engine: Refreshed, log: ManagerParts['log']): Process<void> {
+function* updateSpecs(engine: RefreshableEngine, log: ManagerContext['log']): Process<void> {
 	try {
 		yield* engine.readSpecs();
 	} catch (error) {

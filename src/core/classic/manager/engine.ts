@@ -21,18 +21,18 @@ import {
 	type EngineState
 } from './arithmetic.ts';
 import { monitorEvents } from './engine-events.ts';
-import { refusedByEngine, unreachedByManager, unreachedByProxy, type Unreached } from './engine-errors.ts';
+import { engineError, clientFailure, proxyFailure, type ConnectionFailure } from './engine-errors.ts';
 import {
 	readContainer,
 	readContainers,
 	readNetworks,
 	readSpecs,
 	readVolumes,
-	type KnownContainer
+	type CachedContainer
 } from './engine-reading.ts';
 import { refreshLoop } from './engine-refresh.ts';
 import { nodeContainer } from './node-view.ts';
-import type { ManagerParts } from './parts.ts';
+import type { ManagerContext } from './parts.ts';
 
 /** API version that the manager uses for requests to engines. */
 const API = '/v1.24';
@@ -59,7 +59,7 @@ export class ManagedEngine {
 	cpus = 0;
 	memory = 0;
 	updatedAtMs: number;
-	containers = new Map<string, KnownContainer>();
+	containers = new Map<string, CachedContainer>();
 	images: ImageSummary[] = [];
 	/** Always empty in rc1, which doesn't support networks. */
 	networks: Network[] = [];
@@ -72,25 +72,25 @@ export class ManagedEngine {
 
 	constructor(
 		readonly address: string,
-		private readonly parts: ManagerParts,
-		private readonly told: {
+		private readonly context: ManagerContext,
+		private readonly listener: {
 			event: (engine: ManagedEngine, message: EventMessage) => void;
 			state: (engine: ManagedEngine, event: 'connect' | 'disconnect' | 'reconnect' | 'changed') => void;
 		}
 	) {
-		const { net, machine, scope, sim } = parts;
+		const { net, machine, scope, sim } = context;
 		const target = parseAddress(address) ?? { host: address, port: 2375 };
 		const host = net.find(target.host, machine);
 		this.ip = host?.address ?? target.host;
 		this.machine = host?.name ?? '';
-		this.rng = parts.rng.fork(`engine ${address}`);
+		this.rng = context.rng.fork(`engine ${address}`);
 		this.scope = scope.child(`engine ${address}`);
 		this.updatedAtMs = sim.wallMs;
 		this.dial = dialTcp({
 			net,
 			from: machine,
 			address: target,
-			timeoutMs: REQUEST_MS[parts.dialect],
+			timeoutMs: REQUEST_MS[context.dialect],
 			keepIn: this.scope
 		});
 	}
@@ -100,16 +100,16 @@ export class ManagedEngine {
 	}
 
 	get health(): number {
-		if (this.parts.dialect === 'rc1') return this.isHealthy ? 100 : 0;
-		return healthIndicator(this.state, this.failures, this.parts.failureRetry);
+		if (this.context.dialect === 'rc1') return this.isHealthy ? 100 : 0;
+		return healthIndicator(this.state, this.failures, this.context.failureRetry);
 	}
 
 	get totalMemory(): number {
-		return withOvercommit(this.memory, this.parts.overcommit);
+		return withOvercommit(this.memory, this.context.overcommit);
 	}
 
 	get totalCpus(): number {
-		return withOvercommit(this.cpus, this.parts.overcommit);
+		return withOvercommit(this.cpus, this.context.overcommit);
 	}
 
 	get usedMemory(): number {
@@ -117,11 +117,11 @@ export class ManagedEngine {
 	}
 
 	get usedCpus(): number {
-		const back = this.parts.dialect === 'rc1' ? cpusOfRc1 : cpusOf;
+		const back = this.context.dialect === 'rc1' ? cpusOfRc1 : cpusOf;
 		return this.sum(({ info }) => back(Number(info.HostConfig['CpuShares'] ?? 0), this.cpus));
 	}
 
-	private sum(of: (container: KnownContainer) => number): number {
+	private sum(of: (container: CachedContainer) => number): number {
 		return [...this.containers.values()].reduce((total, container) => total + of(container), 0);
 	}
 
@@ -158,9 +158,9 @@ export class ManagedEngine {
 	}
 
 	/** Source: setErrMsg. */
-	complain(error: string): void {
+	setError(error: string): void {
 		this.error = error;
-		this.updatedAtMs = this.parts.sim.wallMs;
+		this.updatedAtMs = this.context.sim.wallMs;
 	}
 
 	/**
@@ -168,25 +168,25 @@ export class ManagedEngine {
 	 * and added again. Source: updateSpecs in cluster/engine.go (1.2.5).
 	 * @throws SwarmError
 	 */
-	keepsItsId(id: string): void {
+	checkId(id: string): void {
 		if (this.id === '') this.id = id;
 		if (this.id === id) return;
 		const error = `Engine (ID: ${this.id}, Addr: ${this.address}) shows up with another ID:${id}. Please remove it from cluster, it can be added back.`;
 		this.error = error;
 		if (this.state !== 'Pending') {
 			this.state = 'Pending';
-			this.told.state(this, 'changed');
+			this.listener.state(this, 'changed');
 		}
 		throw new SwarmError(error);
 	}
 
 	/** Starts the refresh loop and the event monitor. */
-	follow(): void {
-		this.scope.spawn(refreshLoop(this, this.parts), { name: `refresh ${this.name}` });
+	startMonitoring(): void {
+		this.scope.spawn(refreshLoop(this, this.context), { name: `refresh ${this.name}` });
 		this.listenAgain();
 	}
 
-	forget(): void {
+	disconnect(): void {
 		this.state = 'Disconnected';
 		this.scope.end();
 	}
@@ -195,19 +195,19 @@ export class ManagedEngine {
 	 * Sends a request to the engine through Swarm's own client.
 	 * @throws SwarmError if the engine is unreachable
 	 */
-	*ask(request: ApiRequest): Process<ApiResponse> {
+	*request(request: ApiRequest): Process<ApiResponse> {
 		const response = yield* this.send(request);
 		if (response.status === 0) {
-			throw this.failed(unreachedByManager(this.parts.dialect, this.address, request, response));
+			throw this.failed(clientFailure(this.context.dialect, this.address, request, response));
 		}
-		this.answered();
+		this.recordSuccess();
 		return response;
 	}
 
 	/** Like `request`, but also throws a SwarmError if the engine responds with an error status. */
-	*demand(request: ApiRequest): Process<ApiResponse> {
-		const response = yield* this.ask(request);
-		if (response.status >= 400) throw refusedByEngine(this.parts.dialect, response);
+	*requestOrThrow(request: ApiRequest): Process<ApiResponse> {
+		const response = yield* this.request(request);
+		if (response.status >= 400) throw engineError(this.context.dialect, response);
 		return response;
 	}
 
@@ -224,9 +224,9 @@ export class ManagedEngine {
 	*forward(request: ApiRequest): Process<ApiResponse> {
 		const response = yield* this.dial(request);
 		if (response.status === 0) {
-			throw this.failed(unreachedByProxy(this.parts.dialect, this.address, request, response));
+			throw this.failed(proxyFailure(this.context.dialect, this.address, request, response));
 		}
-		this.answered();
+		this.recordSuccess();
 		return response;
 	}
 
@@ -236,12 +236,12 @@ export class ManagedEngine {
 
 	/** How long to wait for the next refresh. Source: refreshLoop. */
 	refreshMs(): number {
-		const { dialect, failureRetry } = this.parts;
+		const { dialect, failureRetry } = this.context;
 		return dialect === 'rc1' ? REFRESH_RC1_MS : this.refreshDelay(this.failures - failureRetry);
 	}
 
 	get areSpecsOld(): boolean {
-		return this.parts.sim.now - this.specsAt > SPECS_MS;
+		return this.context.sim.now - this.specsAt > SPECS_MS;
 	}
 
 	listenAgain(): void {
@@ -252,7 +252,7 @@ export class ManagedEngine {
 	giveUp(): void {
 		const wasHealthy = this.isHealthy;
 		this.state = 'Unhealthy';
-		if (wasHealthy) this.told.state(this, 'disconnect');
+		if (wasHealthy) this.listener.state(this, 'disconnect');
 	}
 
 	/**
@@ -260,12 +260,12 @@ export class ManagedEngine {
 	 * cluster/engine.go, StartMonitorEvents.
 	 */
 	reconnectMs(): number {
-		return this.parts.dialect === 'rc1' ? RECONNECT_RC1_MS : this.refreshDelay(this.failures);
+		return this.context.dialect === 'rc1' ? RECONNECT_RC1_MS : this.refreshDelay(this.failures);
 	}
 
 	*takeEvent(message: EventMessage): Process<void> {
 		if (message.Type === 'image') yield* this.refreshImages();
-		if (this.parts.dialect !== 'rc1') {
+		if (this.context.dialect !== 'rc1') {
 			if (message.Type === 'network') yield* this.refreshNetworks();
 			if (message.Type === 'volume') yield* this.refreshVolumes();
 		}
@@ -273,19 +273,19 @@ export class ManagedEngine {
 			if (message.Action === 'destroy') this.containers.delete(message.Actor.ID);
 			else yield* this.refreshContainer(message.Actor.ID);
 		}
-		this.told.event(this, message);
+		this.listener.event(this, message);
 	}
 
 	*refreshAll(): Process<void> {
 		yield* this.refreshContainers();
 		yield* this.refreshImages();
-		if (this.parts.dialect === 'rc1') return;
+		if (this.context.dialect === 'rc1') return;
 		yield* this.refreshVolumes();
 		yield* this.refreshNetworks();
 	}
 
 	*refreshImages(): Process<void> {
-		this.images = (yield* this.ask({ method: 'GET', path: '/images/json' })).body as ImageSummary[];
+		this.images = (yield* this.request({ method: 'GET', path: '/images/json' })).body as ImageSummary[];
 	}
 
 	*refreshNetworks(): Process<void> {
@@ -301,7 +301,7 @@ export class ManagedEngine {
 	}
 
 	/** Updates the cache entry of a single container. */
-	*refreshContainer(id: string): Process<KnownContainer | undefined> {
+	*refreshContainer(id: string): Process<CachedContainer | undefined> {
 		const container = yield* readContainer(this, id);
 		if (container) this.containers.set(id, container);
 		else this.containers.delete(id);
@@ -313,12 +313,12 @@ export class ManagedEngine {
 	 * @throws SwarmError
 	 */
 	*readSpecs(): Process<void> {
-		Object.assign(this, yield* readSpecs(this, this.parts));
-		this.specsAt = this.parts.sim.now;
+		Object.assign(this, yield* readSpecs(this, this.context));
+		this.specsAt = this.context.sim.now;
 	}
 
 	private refreshDelay(backoff: number): number {
-		const [min, max] = this.parts.refreshMs;
+		const [min, max] = this.context.refreshMs;
 		return Math.round(min * (1 + Math.min(1000, Math.max(0, backoff))) + this.rng.float() * (max - min));
 	}
 
@@ -326,15 +326,15 @@ export class ManagedEngine {
 	 * Marks the engine as healthy after any response. rc1 skips this and waits for a full refresh. Source:
 	 * CheckConnectionErr.
 	 */
-	private answered(): void {
-		if (this.parts.dialect === 'rc1') return;
-		this.complain('');
+	private recordSuccess(): void {
+		if (this.context.dialect === 'rc1') return;
+		this.setError('');
 		if (this.state === 'Unhealthy') this.comeBack();
 		this.failures = 0;
 	}
 
 	comeBack(): void {
-		const { log, dialect } = this.parts;
+		const { log, dialect } = this.context;
 		if (dialect === 'rc1') log('info', `[${this.id}/${this.name}] Node came back to life. Hooray!`);
 		else {
 			log('info', `Engine came back to life after ${this.failures} retries. Hooray!`, {
@@ -344,10 +344,10 @@ export class ManagedEngine {
 		}
 		this.state = 'Healthy';
 		this.error = '';
-		this.told.state(this, 'reconnect');
+		this.listener.state(this, 'reconnect');
 	}
 
-	private failed({ error, counts }: Unreached): SwarmError {
+	private failed({ error, countsAsFailure: counts }: ConnectionFailure): SwarmError {
 		if (counts) this.countFailure(error.message);
 		return error;
 	}
@@ -356,14 +356,14 @@ export class ManagedEngine {
 	private countFailure(why: string): void {
 		if (this.state === 'Disconnected') return;
 		this.failures++;
-		this.complain(why);
-		const state = stateAfterFailures(this.state, this.failures, this.parts.failureRetry);
+		this.setError(why);
+		const state = stateAfterFailures(this.state, this.failures, this.context.failureRetry);
 		if (state === this.state) return;
 		this.state = state;
-		this.parts.log('error', `Flagging engine as unhealthy. Connect failed ${this.failures} times`, {
+		this.context.log('error', `Flagging engine as unhealthy. Connect failed ${this.failures} times`, {
 			id: this.id,
 			name: this.name
 		});
-		this.told.state(this, 'disconnect');
+		this.listener.state(this, 'disconnect');
 	}
 }

@@ -6,7 +6,7 @@ import type { EngineEvent } from './roster.ts';
 
 /** Merges the events of all engines and of Swarm itself into one stream. Each event is tagged with its node. */
 export function eventStream(cluster: Cluster, untilMs?: number): LineStream {
-	const { dialect, sim, scope } = cluster.parts;
+	const { dialect, sim, scope } = cluster.context;
 	cluster.eventStreams++;
 	const stream = lineStream(() => {
 		cluster.eventStreams--;

@@ -3,8 +3,8 @@ import type { ApiResponse } from '../../api/wire/http.ts';
 import type { ImageDeleteItem, ImageSummary } from '../../api/wire/image.ts';
 import type { Process } from '../../sim/process.ts';
 import { SwarmError } from '../error.ts';
-import { jsonAnswer } from '../services/http.ts';
-import type { Call } from './api.ts';
+import { jsonResponse } from '../services/http.ts';
+import type { RequestContext } from './api.ts';
 import type { Cluster } from './cluster.ts';
 import type { ManagedEngine } from './engine.ts';
 import { lineStream } from './line-stream.ts';
@@ -20,9 +20,9 @@ export function listImages(cluster: Cluster, query: Query): ImageSummary[] {
 	const nodes = filters['node'];
 	const engines = cluster.members().filter(({ name, id }) => !nodes || nodes.includes(name) || nodes.includes(id));
 	const all = engines.flatMap(({ images }) => images);
-	if (cluster.parts.dialect === 'rc1') return all;
+	if (cluster.context.dialect === 'rc1') return all;
 	const merged = new Map<string, ImageSummary>();
-	for (const image of all.filter((one) => isWanted(one, query, filters['label'] ?? []))) {
+	for (const image of all.filter((one) => matchesFilters(one, query, filters['label'] ?? []))) {
 		const known = merged.get(image.Id);
 		if (!known) merged.set(image.Id, image);
 		else {
@@ -36,7 +36,11 @@ export function listImages(cluster: Cluster, query: Query): ImageSummary[] {
 }
 
 /** Source: Images.Filter in cluster/image.go (1.2.5). */
-function isWanted({ RepoTags, RepoDigests, Labels }: ImageSummary, query: Query, labels: readonly string[]): boolean {
+function matchesFilters(
+	{ RepoTags, RepoDigests, Labels }: ImageSummary,
+	query: Query,
+	labels: readonly string[]
+): boolean {
 	const name = query.get('filter') ?? '';
 	const isNamed =
 		(RepoTags?.length && RepoTags[0] !== '<none>:<none>') ||
@@ -53,11 +57,11 @@ function isWanted({ RepoTags, RepoDigests, Labels }: ImageSummary, query: Query,
 /** Returns the image count for `docker info`. An image is counted once per engine that has it. */
 export function imageCount(cluster: Cluster): number {
 	const none: Query = new Map();
-	return cluster.members().flatMap(({ images }) => images.filter((image) => isWanted(image, none, []))).length;
+	return cluster.members().flatMap(({ images }) => images.filter((image) => matchesFilters(image, none, []))).length;
 }
 
 /** Pulls an image on every engine, and reports progress by engine name. Source: postImagesCreate (1.2.5). */
-export function pullEverywhere({ cluster, query, request }: Call): ApiResponse {
+export function pullEverywhere({ cluster, query, request }: RequestContext): ApiResponse {
 	const from = query.get('fromImage') ?? '';
 	const tag = query.get('tag') ?? '';
 	const image = tag === '' ? from : `${from}${tag.includes(':') ? '@' : ':'}${tag}`;
@@ -65,47 +69,47 @@ export function pullEverywhere({ cluster, query, request }: Call): ApiResponse {
 	const engines = cluster.members();
 	let left = engines.length;
 	let failure: string | undefined;
-	const tell = (engine: ManagedEngine, how: string): void =>
+	const report = (engine: ManagedEngine, how: string): void =>
 		stream.push({ id: engine.name, status: `Pulling ${image}...${how}`, progressDetail: {} });
 	const finish = (): void => {
 		if (failure !== undefined) stream.push({ error: failure, errorDetail: { code: 1, message: failure } });
 		stream.end();
 	};
 	const pull = function* (engine: ManagedEngine): Process {
-		tell(engine, '');
+		report(engine, '');
 		const error = yield* pullOn(engine, image, headerOf(request.headers ?? {}, 'x-registry-auth'));
 		failure = error ?? failure;
-		tell(engine, error === undefined ? ' : downloaded' : ` : ${error}`);
+		report(engine, error === undefined ? ' : downloaded' : ` : ${error}`);
 		if (--left === 0) finish();
 		return 0;
 	};
-	for (const engine of engines) cluster.parts.scope.spawn(pull(engine), { name: `pull on ${engine.name}` });
+	for (const engine of engines) cluster.context.scope.spawn(pull(engine), { name: `pull on ${engine.name}` });
 	if (left === 0) finish();
 	return { status: 200, headers: { 'Content-Type': 'application/json' }, stream };
 }
 
 /** Removes an image from every engine that has it. Source: RemoveImages (1.2.5). */
-export function* removeEverywhere({ cluster, params, query }: Call): Process<ApiResponse> {
+export function* removeEverywhere({ cluster, params, query }: RequestContext): Process<ApiResponse> {
 	const name = params[0]!;
 	const items: ImageDeleteItem[] = [];
 	const force = isTrue(query.get('force')) ? '?force=1' : '';
-	yield* onEach(cluster.enginesWithImage(name), function* (engine) {
-		const { body } = yield* engine.demand({ method: 'DELETE', path: `/images/${name}${force}` });
+	yield* forEachEngine(cluster.enginesWithImage(name), function* (engine) {
+		const { body } = yield* engine.requestOrThrow({ method: 'DELETE', path: `/images/${name}${force}` });
 		items.push(...(body as ImageDeleteItem[]));
 		yield* engine.refreshImages();
 	});
 	if (items.length === 0) throw new SwarmError(`No such image ${name}`, 404);
-	return jsonAnswer(200, items);
+	return jsonResponse(200, items);
 }
 
 /** Tags an image on every engine that has it. Source: TagImage (1.2.5). */
-export function* tagEverywhere({ cluster, params, query }: Call): Process<ApiResponse> {
+export function* tagEverywhere({ cluster, params, query }: RequestContext): Process<ApiResponse> {
 	const name = params[0]!;
 	const engines = cluster.enginesWithImage(name);
 	if (engines.length === 0) throw new SwarmError(`No such image: ${name}`, 404);
 	const target = `repo=${encodeURIComponent(query.get('repo') ?? '')}&tag=${encodeURIComponent(query.get('tag') ?? '')}`;
-	yield* onEach(engines, function* (engine) {
-		yield* engine.demand({ method: 'POST', path: `/images/${name}/tag?${target}` });
+	yield* forEachEngine(engines, function* (engine) {
+		yield* engine.requestOrThrow({ method: 'POST', path: `/images/${name}/tag?${target}` });
 		yield* engine.refreshImages();
 	});
 	return { status: 201, headers: {} };
@@ -115,7 +119,7 @@ export function* tagEverywhere({ cluster, params, query }: Call): Process<ApiRes
  * Runs `work` on each engine in turn, continuing after errors.
  * @throws SwarmError listing all errors, each prefixed with its engine's name
  */
-export function* onEach(
+export function* forEachEngine(
 	engines: readonly ManagedEngine[],
 	work: (engine: ManagedEngine) => Process<void>
 ): Process<void> {

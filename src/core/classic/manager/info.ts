@@ -1,7 +1,7 @@
 import { bytesSize } from '../../formats/go-units.ts';
-import { FACTS } from '../dialect.ts';
+import { DIALECTS } from '../dialect.ts';
 import { rfc3339 } from '../program/log.ts';
-import { shownName, type Cluster } from './cluster.ts';
+import { displayName, type Cluster } from './cluster.ts';
 import type { ManagedEngine } from './engine.ts';
 import { imageCount } from './images.ts';
 
@@ -19,7 +19,7 @@ export interface Leadership {
  * DriverStatus instead.
  */
 export function infoOf(cluster: Cluster, leadership: Leadership | undefined, hasSystemStatus: boolean): unknown {
-	const { parts } = cluster;
+	const { context: parts } = cluster;
 	const engines = cluster.listedEngines();
 	const members = cluster.members();
 	const total = (of: (engine: ManagedEngine) => number): number => members.reduce((sum, engine) => sum + of(engine), 0);
@@ -65,12 +65,12 @@ export function infoOf(cluster: Cluster, leadership: Leadership | undefined, has
 		MemTotal: total((engine) => engine.totalMemory),
 		Name: parts.machine,
 		Labels: null,
-		ServerVersion: FACTS[parts.dialect].serverVersion
+		ServerVersion: DIALECTS[parts.dialect].serverVersion
 	};
 }
 
 function statusRows(cluster: Cluster, engines: readonly ManagedEngine[], leadership: Leadership | undefined): Row[] {
-	const { scheduler, strategyName } = cluster.parts;
+	const { scheduler, strategyName } = cluster.context;
 	const rows: Row[] = [['Role', leadership && !leadership.isPrimary ? 'replica' : 'primary']];
 	if (leadership && !leadership.isPrimary) rows.push(['Primary', leadership.primary]);
 	rows.push(
@@ -91,7 +91,7 @@ function engineRows(engine: ManagedEngine): Row[] {
 		.sort()
 		.map((key) => `${key}=${engine.labels[key]!}`);
 	return [
-		[` ${shownName(engine)}`, engine.address],
+		[` ${displayName(engine)}`, engine.address],
 		['  └ ID', engine.id],
 		['  └ Status', engine.state],
 		['  └ Containers', `${states.length}${engine.isHealthy ? parts : ''}`],

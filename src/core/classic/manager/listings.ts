@@ -3,7 +3,7 @@ import { humanDuration } from '../../formats/go-units.ts';
 import { regexIfValid } from '../../formats/regex/regex.ts';
 import { SwarmError } from '../error.ts';
 import type { Cluster } from './cluster.ts';
-import type { KnownContainer } from './engine-reading.ts';
+import type { CachedContainer } from './engine-reading.ts';
 import { filtersOf, isTrue, type Query } from './query.ts';
 
 /** Handles GET /containers/json. Lists the containers of all engines, newest first. */
@@ -11,24 +11,24 @@ export function listContainers(cluster: Cluster, query: Query): ContainerSummary
 	const all = cluster
 		.containers()
 		.sort((a, b) => b.summary.Created - a.summary.Created || (a.info.Created < b.info.Created ? 1 : -1));
-	return cluster.parts.dialect === 'rc1' ? listRc1(all, query) : list(cluster, all, query);
+	return cluster.context.dialect === 'rc1' ? listRc1(all, query) : list(cluster, all, query);
 }
 
 /**
  * Lists containers like rc1, which only supports the `all` parameter and includes containers on dead engines. Source:
  * api/api.go (rc1).
  */
-function listRc1(all: readonly KnownContainer[], query: Query): ContainerSummary[] {
+function listRc1(all: readonly CachedContainer[], query: Query): ContainerSummary[] {
 	return all
 		.filter(({ summary }) => query.get('all') === '1' || summary.Status.includes('Up'))
 		.map((container) => ({
-			...namedAndPlaced(container),
+			...withNodeNameAndIp(container),
 			Status: container.engine.isHealthy ? container.summary.Status : 'Pending'
 		}));
 }
 
 /** Source: getContainersJSON in api/handlers.go (1.2.5). */
-function list(cluster: Cluster, known: readonly KnownContainer[], query: Query): ContainerSummary[] {
+function list(cluster: Cluster, known: readonly CachedContainer[], query: Query): ContainerSummary[] {
 	const filters = filtersOf(query);
 	const limit = Number(query.get('limit') ?? 0) || 0;
 	const before = query.get('before') ?? '';
@@ -39,18 +39,18 @@ function list(cluster: Cluster, known: readonly KnownContainer[], query: Query):
 		// By default, list only running containers on healthy engines, and hide Swarm's own containers.
 		.filter(({ info, engine }) => isAll || last || limit > 0 || (info.State.Running && engine.isHealthy))
 		.filter(({ summary }) => isAll || summary.Image.split(':')[0] !== 'swarm')
-		.filter((container) => Object.entries(filters).every(([key, values]) => fits(container, key, values)));
+		.filter((container) => Object.entries(filters).every(([key, values]) => matchesFilter(container, key, values)));
 	if (limit > 0) found = found.slice(0, limit);
 	if (last) found = found.slice(found.findIndex(({ id }) => id === last.id) + 1);
 	return found.map((container) => ({
-		...namedAndPlaced(container),
+		...withNodeNameAndIp(container),
 		Labels: container.info.Config.Labels ?? {},
 		State: container.info.State.Status,
-		Status: container.engine.isHealthy ? statusText(container.info.State, cluster.parts.sim.wallMs) : 'Host Down'
+		Status: container.engine.isHealthy ? statusText(container.info.State, cluster.context.sim.wallMs) : 'Host Down'
 	}));
 }
 
-function fits(container: KnownContainer, key: string, values: readonly string[]): boolean {
+function matchesFilter(container: CachedContainer, key: string, values: readonly string[]): boolean {
 	const { id, info, names, engineName, summary } = container;
 	switch (key) {
 		case 'name':
@@ -84,7 +84,7 @@ function matches(values: readonly string[], text: string): boolean {
 }
 
 /** Prefixes the container's names with its node's name, and replaces 0.0.0.0 in its ports with the node's address. */
-function namedAndPlaced({ engine, engineName, names, summary }: KnownContainer): ContainerSummary {
+function withNodeNameAndIp({ engine, engineName, names, summary }: CachedContainer): ContainerSummary {
 	return {
 		...summary,
 		Names: names.map((name) => `/${engineName}/${name}`),
@@ -94,7 +94,7 @@ function namedAndPlaced({ engine, engineName, names, summary }: KnownContainer):
 	};
 }
 
-function statusText(state: KnownContainer['info']['State'], nowMs: number): string {
+function statusText(state: CachedContainer['info']['State'], nowMs: number): string {
 	const since = (time: string): string => humanDuration(nowMs - Date.parse(time), false);
 	switch (state.Status) {
 		case 'running':

@@ -2,14 +2,21 @@ import type { ContainerCreateRequest } from '../../api/wire/container.ts';
 import type { ApiResponse } from '../../api/wire/http.ts';
 import { park, WaitQueue, type Process } from '../../sim/process.ts';
 import { SwarmError } from '../error.ts';
-import type { NodeContainer, Wish } from '../scheduler/node.ts';
+import type { NodeContainer, Requirements } from '../scheduler/node.ts';
 import type { Decision } from '../scheduler/scheduler.ts';
 import { sharesOf, sharesOfRc1 } from './arithmetic.ts';
-import { asksOf } from './asks.ts';
+import { describeRequirements } from './asks.ts';
 import type { Cluster } from './cluster.ts';
-import { extractWishes, hostPortOf, isPinned, reschedulePolicy, SWARM_ID_LABEL, wishOf } from './container-config.ts';
-import { messageOf, refusedByEngine } from './engine-errors.ts';
-import type { KnownContainer } from './engine-reading.ts';
+import {
+	moveExpressionsToLabels,
+	hostPortOf,
+	isPinned,
+	reschedulePolicy,
+	SWARM_ID_LABEL,
+	requirementsOf
+} from './container-config.ts';
+import { messageOf, engineError } from './engine-errors.ts';
+import type { CachedContainer } from './engine-reading.ts';
 import type { ManagedEngine } from './engine.ts';
 import { pullOn } from './pulling.ts';
 
@@ -26,9 +33,9 @@ interface PendingContainer {
  * Creates containers: checks the name, picks a node and pulls the image if needed. Source: CreateContainer in
  * cluster/swarm/cluster.go.
  */
-export class Making {
+export class ContainerCreator {
 	private readonly pending = new Set<PendingContainer>();
-	private readonly turns = new WaitQueue();
+	private readonly lockWaiters = new WaitQueue();
 	private isBusy = false;
 
 	constructor(private readonly cluster: Cluster) {}
@@ -37,15 +44,15 @@ export class Making {
 	 * Runs `work` under the scheduler lock. Only rc1 holds this lock while it creates or removes a container, including
 	 * any image pull.
 	 */
-	*inTurn<R>(work: Process<R>): Process<R> {
-		if (this.cluster.parts.dialect !== 'rc1') return yield* work;
-		while (this.isBusy) yield* park(this.turns);
+	*withLock<R>(work: Process<R>): Process<R> {
+		if (this.cluster.context.dialect !== 'rc1') return yield* work;
+		while (this.isBusy) yield* park(this.lockWaiters);
 		this.isBusy = true;
 		try {
 			return yield* work;
 		} finally {
 			this.isBusy = false;
-			this.turns.notifyAll();
+			this.lockWaiters.notifyAll();
 		}
 	}
 
@@ -53,7 +60,7 @@ export class Making {
 	checkName(name: string): void {
 		if (name === '') return;
 		const { cluster } = this;
-		if (cluster.parts.dialect === 'rc1') {
+		if (cluster.context.dialect === 'rc1') {
 			// rc1 uses its normal container lookup here, so a name that matches an ID prefix also conflicts.
 			const holder = cluster.find(name);
 			if (!holder) return;
@@ -74,12 +81,12 @@ export class Making {
 	 * Picks an engine and creates the container on it.
 	 * @throws SwarmError
 	 */
-	*create(given: ContainerCreateRequest, name: string, request: number): Process<KnownContainer> {
-		const { parts } = this.cluster;
+	*create(given: ContainerCreateRequest, name: string, request: number): Process<CachedContainer> {
+		const { context: parts } = this.cluster;
 		const { dialect, createRetry, log } = parts;
 		if (dialect === 'rc1') {
 			this.checkName(name);
-			return yield* this.inTurn(this.createOnce(given, name, request));
+			return yield* this.withLock(this.createOnce(given, name, request));
 		}
 		const config = withLabels(given, parts.rng.hex(64));
 		reschedulePolicy(config.Labels ?? {});
@@ -94,7 +101,8 @@ export class Making {
 		// If the image couldn't be pulled, retry on an engine that already has it.
 		const isMissing = /image \S* not found|No such image/.test(failure.message);
 		const canMove = isMissing && !isPinned(config.Labels ?? {});
-		let next = canMove && this.cluster.enginesWithImage(config.Image ?? '').length > 0 ? nearImage(config) : undefined;
+		let next =
+			canMove && this.cluster.enginesWithImage(config.Image ?? '').length > 0 ? withImageAffinity(config) : undefined;
 		while (next !== undefined || retries < createRetry) {
 			if (next === undefined)
 				log('warning', `Failed to create container: ${failure.message}, retrying`, { Name: 'Swarm' });
@@ -110,17 +118,22 @@ export class Making {
 		throw failure;
 	}
 
-	private *createOnce(config: ContainerCreateRequest, name: string, request: number): Process<KnownContainer> {
-		const { dialect, scheduler, rng, log } = this.cluster.parts;
+	private *createOnce(config: ContainerCreateRequest, name: string, request: number): Process<CachedContainer> {
+		const { dialect, scheduler, rng, log } = this.cluster.context;
 		if (dialect !== 'rc1') this.checkName(name);
-		const wish = wishOf(config, dialect);
+		const requirements = requirementsOf(config, dialect);
 		const members = this.cluster.members();
 		const nodes = members.map((engine) => engine.node([...this.pending].filter((one) => one.engine === engine)));
-		const decision = scheduler.select(nodes, wish, rng);
+		const decision = scheduler.select(nodes, requirements, rng);
 		const engine = members.find(({ id }) => id === decision.ranked[0]?.id);
-		this.trace(decision, engine, { name, image: config.Image ?? '', request, asks: asksOf(wish) });
+		this.trace(decision, engine, {
+			name,
+			image: config.Image ?? '',
+			request,
+			asks: describeRequirements(requirements)
+		});
 		if (!engine) throw decision.error ?? new SwarmError('No nodes available in the cluster');
-		const pending = pendingOf(engine, config, name, wish);
+		const pending = pendingOf(engine, config, name, requirements);
 		this.pending.add(pending);
 		try {
 			return yield* this.createOn(engine, config, name);
@@ -136,21 +149,21 @@ export class Making {
 	}
 
 	/** Creates the container on the given engine, silently pulling the image if it's missing. */
-	private *createOn(engine: ManagedEngine, config: ContainerCreateRequest, name: string): Process<KnownContainer> {
-		const { dialect } = this.cluster.parts;
+	private *createOn(engine: ManagedEngine, config: ContainerCreateRequest, name: string): Process<CachedContainer> {
+		const { dialect } = this.cluster.context;
 		const cpus = Number(config.HostConfig?.['CpuShares'] ?? 0);
 		const shares = dialect === 'rc1' ? sharesOfRc1 : sharesOf;
 		const body =
 			cpus > 0 ? { ...config, HostConfig: { ...config.HostConfig, CpuShares: shares(cpus, engine.cpus) } } : config;
 		const path = `/containers/create${name === '' ? '' : `?name=${encodeURIComponent(name)}`}`;
 		const request = { method: 'POST' as const, path, body, headers: { 'Content-Type': 'application/json' } };
-		let response = yield* engine.ask(request);
+		let response = yield* engine.request(request);
 		if (lacksImage(response, dialect === 'rc1')) {
 			const error = yield* pullOn(engine, config.Image ?? '');
 			if (error !== undefined) throw new SwarmError(error);
-			response = yield* engine.ask(request);
+			response = yield* engine.request(request);
 		}
-		if (response.status >= 400) throw refusedByEngine(dialect, response);
+		if (response.status >= 400) throw engineError(dialect, response);
 		const { Id } = response.body as { Id: string };
 		const container = yield* engine.refreshContainer(Id);
 		if (!container) throw new SwarmError("Container created but refresh didn't report it back");
@@ -162,7 +175,7 @@ export class Making {
 		engine: ManagedEngine | undefined,
 		{ name, image, request, asks }: { name: string; image: string; request: number; asks: string[] }
 	): void {
-		const { sim, machine, listens, strategyName } = this.cluster.parts;
+		const { sim, machine, listenAddress: listens, strategyName } = this.cluster.context;
 		sim.trace.emit({
 			type: 'classic.schedule',
 			where: machine,
@@ -189,30 +202,35 @@ function lacksImage({ status, body }: ApiResponse, isRc1: boolean): boolean {
 	return status === 404 && (isRc1 || messageOf(body).includes('No such image'));
 }
 
-function pendingOf(engine: ManagedEngine, config: ContainerCreateRequest, name: string, wish: Wish): PendingContainer {
+function pendingOf(
+	engine: ManagedEngine,
+	config: ContainerCreateRequest,
+	name: string,
+	requirements: Requirements
+): PendingContainer {
 	return {
 		name,
 		engine,
-		memory: wish.memory,
-		cpus: wish.cpus,
+		memory: requirements.memory,
+		cpus: requirements.cpus,
 		container: {
 			id: '',
 			names: name === '' ? [] : [name],
 			labels: config.Labels ?? {},
 			ports: Object.values(config.HostConfig?.PortBindings ?? {}).flatMap((all) => (all ?? []).map(hostPortOf)),
-			isOnHostNetwork: wish.isOnHostNetwork,
-			exposed: wish.exposed
+			isOnHostNetwork: requirements.isOnHostNetwork,
+			exposed: requirements.exposed
 		}
 	};
 }
 
 function withLabels(config: ContainerCreateRequest, swarmId: string): ContainerCreateRequest {
-	const { env, labels } = extractWishes(config.Env ?? [], config.Labels ?? {});
+	const { env, labels } = moveExpressionsToLabels(config.Env ?? [], config.Labels ?? {});
 	return { ...config, Env: env, Labels: { ...labels, [SWARM_ID_LABEL]: labels[SWARM_ID_LABEL] ?? swarmId } };
 }
 
 /** Adds an affinity for nodes that already have the image. */
-function nearImage(config: ContainerCreateRequest): ContainerCreateRequest {
-	const { labels } = extractWishes([`affinity:image==${config.Image ?? ''}`], config.Labels ?? {});
+function withImageAffinity(config: ContainerCreateRequest): ContainerCreateRequest {
+	const { labels } = moveExpressionsToLabels([`affinity:image==${config.Image ?? ''}`], config.Labels ?? {});
 	return { ...config, Labels: labels };
 }

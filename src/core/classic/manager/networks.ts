@@ -2,26 +2,26 @@ import type { ApiResponse } from '../../api/wire/http.ts';
 import type { Network, NetworkCreateResponse } from '../../api/wire/network.ts';
 import type { Process } from '../../sim/process.ts';
 import { SwarmError } from '../error.ts';
-import { bodyText, jsonAnswer } from '../services/http.ts';
-import type { Call } from './api.ts';
+import { bodyText, jsonResponse } from '../services/http.ts';
+import type { RequestContext } from './api.ts';
 import type { Cluster } from './cluster.ts';
 import type { ManagedEngine } from './engine.ts';
 import { forward, traceForward } from './proxy.ts';
 import { filtersOf, type Query } from './query.ts';
 
 /** A network and the engine that reported it. Source: cluster/network.go, api/handlers.go (1.2). */
-interface KnownNetwork {
+interface EngineNetwork {
 	network: Network;
 	engine: ManagedEngine;
 }
 
-function allNetworks(cluster: Cluster): KnownNetwork[] {
+function allNetworks(cluster: Cluster): EngineNetwork[] {
 	return cluster.members().flatMap((engine) => engine.networks.map((network) => ({ network, engine })));
 }
 
 /** Merges networks that have the same ID on several engines. */
-function uniq(all: readonly KnownNetwork[]): KnownNetwork[] {
-	const byId = new Map<string, KnownNetwork>();
+function uniq(all: readonly EngineNetwork[]): EngineNetwork[] {
+	const byId = new Map<string, EngineNetwork>();
 	for (const one of all) {
 		const first = byId.get(one.network.Id);
 		if (!first) byId.set(one.network.Id, { ...one, network: { ...one.network } });
@@ -31,7 +31,7 @@ function uniq(all: readonly KnownNetwork[]): KnownNetwork[] {
 }
 
 /** Finds a network by ID, ID prefix, name or `node/name`. Returns undefined if the term is ambiguous. */
-function find(all: readonly KnownNetwork[], term: string): KnownNetwork | undefined {
+function find(all: readonly EngineNetwork[], term: string): EngineNetwork | undefined {
 	if (term === '') return undefined;
 	const exact = all.find(({ network: { Id } }) => Id === term || Id.slice(0, 12) === term);
 	if (exact) return exact;
@@ -50,8 +50,8 @@ export function listNetworks(cluster: Cluster, query: Query): Network[] {
 		if (one !== 'custom' && one !== 'builtin') throw new SwarmError(`Invalid filter: 'type'='${one}'`, 400);
 	}
 	const all = allNetworks(cluster);
-	const asked = [...name, ...id];
-	const found = asked.length === 0 ? uniq(all) : asked.flatMap((term) => (find(all, term) ? [find(all, term)!] : []));
+	const terms = [...name, ...id];
+	const found = terms.length === 0 ? uniq(all) : terms.flatMap((term) => (find(all, term) ? [find(all, term)!] : []));
 	return found
 		.filter(({ network: { Name } }) => {
 			const isBuiltIn = ['none', 'host', 'bridge'].includes(Name);
@@ -63,46 +63,46 @@ export function listNetworks(cluster: Cluster, query: Query): Network[] {
 }
 
 /** @throws SwarmError */
-function need(cluster: Cluster, term: string, colon: ':' | ''): KnownNetwork {
+function requireNetwork(cluster: Cluster, term: string, colon: ':' | ''): EngineNetwork {
 	const found = find(uniq(allNetworks(cluster)), term);
 	if (!found) throw new SwarmError(`No such network${colon} ${term}`, 404);
 	return found;
 }
 
 export function inspectNetwork(cluster: Cluster, term: string): Network {
-	return need(cluster, term, ':').network;
+	return requireNetwork(cluster, term, ':').network;
 }
 
 /** Creates a network, using the overlay driver by default. A name such as `node-1/foo` selects the engine. */
-export function* createNetwork(call: Call): Process<ApiResponse> {
+export function* createNetwork(call: RequestContext): Process<ApiResponse> {
 	const { cluster, request } = call;
 	const body = JSON.parse(bodyText(request) || '{}') as { Name?: string; Driver?: string };
 	const [, node, name] = /^([^/]*)\/(.*)$/s.exec(body.Name ?? '') ?? [undefined, undefined, body.Name ?? ''];
 	const engine = cluster.anyEngine(node === undefined ? [] : [`node==${node}`]);
 	const wanted = { ...body, Name: name, Driver: body.Driver || 'overlay' };
 	traceForward(call, engine, { method: 'POST', path: '/networks/create' });
-	const answer = yield* engine.demand({
+	const response = yield* engine.requestOrThrow({
 		method: 'POST',
 		path: '/networks/create',
 		body: wanted,
 		headers: { 'Content-Type': 'application/json' }
 	});
 	yield* engine.refreshNetworks();
-	const { Id } = answer.body as NetworkCreateResponse;
-	const made = engine.networks.find((network) => network.Id === Id);
-	if (made && made.Scope !== 'local') {
+	const { Id } = response.body as NetworkCreateResponse;
+	const created = engine.networks.find((network) => network.Id === Id);
+	if (created && created.Scope !== 'local') {
 		for (const other of cluster.members()) {
-			if (other !== engine && !other.networks.some((network) => network.Id === Id)) other.networks.push(made);
+			if (other !== engine && !other.networks.some((network) => network.Id === Id)) other.networks.push(created);
 		}
 	}
-	return jsonAnswer(201, answer.body);
+	return jsonResponse(201, response.body);
 }
 
-export function* removeNetwork(call: Call): Process<ApiResponse> {
+export function* removeNetwork(call: RequestContext): Process<ApiResponse> {
 	const { cluster, params } = call;
-	const { network, engine } = need(cluster, params[0]!, '');
+	const { network, engine } = requireNetwork(cluster, params[0]!, '');
 	traceForward(call, engine, { method: 'DELETE', path: `/networks/${network.Id}` });
-	yield* engine.demand({ method: 'DELETE', path: `/networks/${network.Id}` });
+	yield* engine.requestOrThrow({ method: 'DELETE', path: `/networks/${network.Id}` });
 	for (const one of network.Scope === 'local' ? [engine] : cluster.members()) {
 		one.networks = one.networks.filter(({ Id }) => Id !== network.Id);
 	}
@@ -113,9 +113,9 @@ export function* removeNetwork(call: Call): Process<ApiResponse> {
  * Forwards a network connect or disconnect request to the container's engine.
  * @throws SwarmError
  */
-export function* connectNetwork(call: Call): Process<ApiResponse> {
+export function* connectNetwork(call: RequestContext): Process<ApiResponse> {
 	const { cluster, request, params } = call;
-	const { network } = need(cluster, params[0]!, ':');
+	const { network } = requireNetwork(cluster, params[0]!, ':');
 	const isDisconnect = /\/disconnect(\?|$)/.test(request.path);
 	const body = JSON.parse(bodyText(request) || '{}') as { Container?: string; Force?: boolean };
 	let engine: ManagedEngine;

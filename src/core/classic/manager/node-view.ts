@@ -1,9 +1,9 @@
 import type { NodeContainer } from '../scheduler/node.ts';
 import { hostPortOf } from './container-config.ts';
-import type { KnownContainer } from './engine-reading.ts';
+import type { CachedContainer } from './engine-reading.ts';
 
 /** Converts a container to the scheduler's representation. Stopped containers still reserve their ports. */
-export function nodeContainer({ id, names, info }: KnownContainer): NodeContainer {
+export function nodeContainer({ id, names, info }: CachedContainer): NodeContainer {
 	const asked = Object.values(info.HostConfig.PortBindings ?? {}).flatMap((bindings) =>
 		(bindings ?? []).map(hostPortOf)
 	);

@@ -6,7 +6,7 @@ import type { Dialect } from '../dialect.ts';
 import type { Scheduler } from '../scheduler/scheduler.ts';
 
 /** Configuration and services shared by the components of a running manager. */
-export interface ManagerParts {
+export interface ManagerContext {
 	dialect: Dialect;
 	sim: Sim;
 	net: Net;
@@ -20,7 +20,7 @@ export interface ManagerParts {
 	/** The machine's architecture as a GOARCH value, such as 'amd64'. */
 	architecture: string;
 	/** The manager's advertised or listen address, which identifies it in the trace. */
-	listens: string;
+	listenAddress: string;
 	scheduler: Scheduler;
 	strategyName: string;
 	overcommit: number;
@@ -39,11 +39,11 @@ export interface ManagerParts {
 }
 
 /** Emits a trace event with the manager's state and role. */
-export function tellManager(
-	parts: ManagerParts,
+export function traceManagerState(
+	context: ManagerContext,
 	is: { state: 'running' | 'stopped'; role: 'primary' | 'replica'; primary: string }
 ): void {
-	const { sim, machine, listens, dialect, strategyName, scheduler, discovery, heartbeatMs } = parts;
+	const { sim, machine, listenAddress: listens, dialect, strategyName, scheduler, discovery, heartbeatMs } = context;
 	const seq = sim.trace.emit({
 		type: 'classic.manager',
 		where: machine,

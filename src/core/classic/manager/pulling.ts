@@ -25,7 +25,7 @@ export function* pullOn(engine: ManagedEngine, image: string, auth?: string): Pr
 	const path = `/images/create?fromImage=${encodeURIComponent(repository)}&tag=${encodeURIComponent(tag || 'latest')}`;
 	try {
 		const headers = auth === undefined ? {} : { 'X-Registry-Auth': auth };
-		const response = yield* engine.demand({ method: 'POST', path, headers });
+		const response = yield* engine.requestOrThrow({ method: 'POST', path, headers });
 		const error = response.stream ? yield* lastError(response.stream) : lastErrorIn(messageOf(response.body));
 		if (error === undefined) yield* engine.refreshImages();
 		return error;

@@ -2,7 +2,7 @@ import { sleep, type Process } from '../../sim/process.ts';
 import type { EventMessage } from '../../api/wire/system.ts';
 import { SwarmError } from '../error.ts';
 import { ManagedEngine } from './engine.ts';
-import type { ManagerParts } from './parts.ts';
+import type { ManagerContext } from './parts.ts';
 
 export type EngineEvent = 'connect' | 'disconnect' | 'reconnect';
 
@@ -10,24 +10,24 @@ export type EngineEvent = 'connect' | 'disconnect' | 'reconnect';
 const PENDING_MS = 10_000;
 const PENDING_WAIT_MS = 30_000;
 
-export interface RosterTold {
+export interface EnginePoolListener {
 	/** Called for each Docker event from an engine. */
 	event: (engine: ManagedEngine, message: EventMessage) => void;
 	state: (engine: ManagedEngine, event: EngineEvent) => void;
 }
 
 /** Tracks the engines found through discovery. Each engine is pending until it has been validated. */
-export class Roster {
+export class EnginePool {
 	/** All engines, keyed by address. */
 	readonly engines = new Map<string, ManagedEngine>();
 	/** Addresses whose first connection attempt is in progress. */
-	private readonly trying = new Set<string>();
+	private readonly connecting = new Set<string>();
 
 	constructor(
-		private readonly parts: ManagerParts,
-		private readonly told: RosterTold
+		private readonly context: ManagerContext,
+		private readonly listener: EnginePoolListener
 	) {
-		if (parts.dialect !== 'rc1') parts.scope.spawn(this.pendingLoop(), { name: 'pending engines' });
+		if (context.dialect !== 'rc1') context.scope.spawn(this.pendingLoop(), { name: 'pending engines' });
 	}
 
 	members(): ManagedEngine[] {
@@ -36,26 +36,26 @@ export class Roster {
 
 	/** Removes engines that are no longer in `addresses`, then adds new ones. rc1 never removes engines. */
 	update(addresses: readonly string[]): void {
-		const { dialect, scope } = this.parts;
+		const { dialect, scope } = this.context;
 		if (dialect !== 'rc1') {
 			for (const engine of [...this.engines.values()]) if (!addresses.includes(engine.address)) this.remove(engine);
 		}
 		for (const address of addresses) {
-			if (this.engines.has(address) || this.trying.has(address)) continue;
-			this.trying.add(address);
-			const engine = new ManagedEngine(address, this.parts, {
-				event: this.told.event,
+			if (this.engines.has(address) || this.connecting.has(address)) continue;
+			this.connecting.add(address);
+			const engine = new ManagedEngine(address, this.context, {
+				event: this.listener.event,
 				state: (from, event) => {
 					this.trace(from, event);
-					if (event !== 'changed') this.told.state(from, event);
+					if (event !== 'changed') this.listener.state(from, event);
 				}
 			});
-			scope.spawn(this.add(engine), { name: `add ${address}`, onExit: () => this.trying.delete(address) });
+			scope.spawn(this.add(engine), { name: `add ${address}`, onExit: () => this.connecting.delete(address) });
 		}
 	}
 
 	private *add(engine: ManagedEngine): Process {
-		const { dialect, log } = this.parts;
+		const { dialect, log } = this.context;
 		// rc1 doesn't list pending engines. It retries an unreachable engine on the next discovery update.
 		if (dialect !== 'rc1' && !this.engines.has(engine.address)) {
 			this.engines.set(engine.address, engine);
@@ -74,49 +74,49 @@ export class Roster {
 	}
 
 	private accept(engine: ManagedEngine): void {
-		const { dialect, log } = this.parts;
+		const { dialect, log } = this.context;
 		if (engine.state === 'Disconnected') return;
-		const twin = this.members().find((other) => other !== engine && other.id === engine.id);
-		if (twin) {
-			this.refuse(engine, twin);
+		const existing = this.members().find((other) => other !== engine && other.id === engine.id);
+		if (existing) {
+			this.rejectDuplicate(engine, existing);
 			return;
 		}
 		this.engines.set(engine.address, engine);
 		engine.join();
 		if (dialect !== 'rc1') log('info', `Registered Engine ${engine.name} at ${engine.address}`);
-		engine.follow();
+		engine.startMonitoring();
 		this.trace(engine, 'connect');
-		this.told.state(engine, 'connect');
+		this.listener.state(engine, 'connect');
 	}
 
 	/**
 	 * Rejects an engine whose ID is already in use, which happens with cloned machines. Source: AddNode (rc1),
 	 * validatePendingEngine (1.2.5).
 	 */
-	private refuse(engine: ManagedEngine, twin: ManagedEngine): void {
-		const { dialect, log } = this.parts;
+	private rejectDuplicate(engine: ManagedEngine, existing: ManagedEngine): void {
+		const { dialect, log } = this.context;
 		const shared = `ID duplicated. ${engine.id} shared by`;
 		if (dialect === 'rc1') {
-			if (engine.ip !== twin.ip) log('error', `${shared} ${twin.ip} and ${engine.ip}`);
+			if (engine.ip !== existing.ip) log('error', `${shared} ${existing.ip} and ${engine.ip}`);
 			log('error', 'node was already added to the cluster');
 			return;
 		}
-		log('error', `${shared} ${twin.address} and ${engine.address}`);
+		log('error', `${shared} ${existing.address} and ${engine.address}`);
 		// The engine stays pending, so it's retried in case the conflict gets fixed.
-		engine.complain(`${shared} this node ${engine.address} and another node ${twin.address}`);
+		engine.setError(`${shared} this node ${engine.address} and another node ${existing.address}`);
 	}
 
 	private remove(engine: ManagedEngine): void {
 		this.engines.delete(engine.address);
-		engine.forget();
-		this.parts.log('info', `Removed Engine ${engine.name}`);
+		engine.disconnect();
+		this.context.log('info', `Removed Engine ${engine.name}`);
 		this.trace(engine, 'removed');
-		this.told.state(engine, 'disconnect');
+		this.listener.state(engine, 'disconnect');
 	}
 
 	/** Source: monitorPendingEngines and TimeToValidate. */
 	private *pendingLoop(): Process {
-		const { sim, net, scope } = this.parts;
+		const { sim, net, scope } = this.context;
 		for (;;) {
 			yield* sleep(PENDING_MS);
 			for (const engine of this.engines.values()) {
@@ -131,7 +131,7 @@ export class Roster {
 	}
 
 	private trace(engine: ManagedEngine, event: 'found' | 'removed' | 'changed' | EngineEvent): void {
-		const { sim, machine, listens } = this.parts;
+		const { sim, machine, listenAddress: listens } = this.context;
 		sim.trace.emit({
 			type: 'classic.engine',
 			where: machine,

@@ -1,9 +1,9 @@
 import type { ApiResponse } from '../../api/wire/http.ts';
 import type { Process } from '../../sim/process.ts';
-import { FACTS, type Dialect } from '../dialect.ts';
+import { DIALECTS, type Dialect } from '../dialect.ts';
 import { SwarmError } from '../error.ts';
-import { jsonAnswer, textAnswer } from '../services/http.ts';
-import type { Call, Route } from './api.ts';
+import { jsonResponse, textResponse } from '../services/http.ts';
+import type { RequestContext, Route } from './api.ts';
 import { CONTAINER_ROUTES } from './container-routes.ts';
 import { eventStream } from './event-stream.ts';
 import { listImages, pullEverywhere, removeEverywhere, tagEverywhere } from './images.ts';
@@ -13,7 +13,7 @@ import { forward } from './proxy.ts';
 import { createVolume, inspectVolume, listVolumes, removeVolumes } from './volumes.ts';
 
 const RC1: readonly Dialect[] = ['rc1'];
-const LATER: readonly Dialect[] = ['1.2.5'];
+const AFTER_RC1: readonly Dialect[] = ['1.2.5'];
 
 function* notSupported(): Process<ApiResponse> {
 	throw new SwarmError('Not supported in clustering mode.', 501);
@@ -25,7 +25,7 @@ export const ROUTES: readonly Route[] = [
 		methods: 'GET',
 		path: /^\/_ping$/,
 		*run() {
-			return textAnswer(200, 'OK');
+			return textResponse(200, 'OK');
 		}
 	},
 	{
@@ -33,22 +33,22 @@ export const ROUTES: readonly Route[] = [
 		path: /^\/info$/,
 		*run({ cluster, request, leadership }) {
 			const version = /^\/v1\.(\d+)\//.exec(request.path)?.[1];
-			return jsonAnswer(200, infoOf(cluster, leadership, version === undefined || Number(version) >= 22));
+			return jsonResponse(200, infoOf(cluster, leadership, version === undefined || Number(version) >= 22));
 		}
 	},
 	{
 		methods: 'GET',
 		path: /^\/version$/,
 		*run({ cluster }) {
-			const facts = FACTS[cluster.parts.dialect];
-			return jsonAnswer(200, {
+			const facts = DIALECTS[cluster.context.dialect];
+			return jsonResponse(200, {
 				Version: facts.serverVersion,
 				ApiVersion: facts.apiVersion,
 				GitCommit: facts.gitCommit,
 				GoVersion: facts.goVersion,
 				Os: 'linux',
-				Arch: cluster.parts.architecture,
-				...(cluster.parts.dialect === 'rc1' ? {} : { BuildTime: 'Thu Aug 18 23:10:29 UTC 2016' })
+				Arch: cluster.context.architecture,
+				...(cluster.context.dialect === 'rc1' ? {} : { BuildTime: 'Thu Aug 18 23:10:29 UTC 2016' })
 			});
 		}
 	},
@@ -57,7 +57,7 @@ export const ROUTES: readonly Route[] = [
 		path: /^\/events$/,
 		*run({ cluster, query }) {
 			const until = query.get('until') ?? '';
-			if (cluster.parts.dialect === 'rc1' || until === '') return streamOf(cluster);
+			if (cluster.context.dialect === 'rc1' || until === '') return streamOf(cluster);
 			if (!/^-?\d+$/.test(until))
 				throw new SwarmError(`strconv.ParseInt: parsing ${JSON.stringify(until)}: invalid syntax`, 400);
 			return streamOf(cluster, Number(until) * 1000);
@@ -68,11 +68,11 @@ export const ROUTES: readonly Route[] = [
 		methods: 'GET',
 		path: /^\/images\/json$/,
 		*run({ cluster, query }) {
-			return jsonAnswer(200, listImages(cluster, query));
+			return jsonResponse(200, listImages(cluster, query));
 		}
 	},
-	{ methods: 'GET', path: /^\/images\/search$/, run: anywhere },
-	{ methods: 'POST', path: /^\/auth$/, run: anywhere },
+	{ methods: 'GET', path: /^\/images\/search$/, run: proxyToAnyEngine },
+	{ methods: 'POST', path: /^\/auth$/, run: proxyToAnyEngine },
 	...notSupportedRc1([
 		['GET', /^\/images\/.+\/(get|history|json)$/],
 		['GET', /^\/images\/get$/],
@@ -82,28 +82,28 @@ export const ROUTES: readonly Route[] = [
 		['POST', /^\/images\/.+\/(push|tag)$/],
 		['DELETE', /^\/images\/.+$/]
 	]),
-	...later([
+	...routesAfterRc1([
 		['POST', /^\/images\/create$/, importOrPull],
 		['GET', /^\/images\/get$/, saveImages],
-		['GET', /^\/images\/(.+)\/get$/, (call) => toImage(call, !/:[^/]*$/.test(call.params[0]!))],
-		['GET', /^\/images\/(.+)\/(?:json|history)$/, (call) => toImage(call, false)],
+		['GET', /^\/images\/(.+)\/get$/, (call) => proxyToImage(call, !/:[^/]*$/.test(call.params[0]!))],
+		['GET', /^\/images\/(.+)\/(?:json|history)$/, (call) => proxyToImage(call, false)],
 		['POST', /^\/images\/(.+)\/push$/, pushImage],
 		['POST', /^\/images\/(.+)\/tag$/, tagEverywhere],
 		['DELETE', /^\/images\/(.+)$/, removeEverywhere]
 	]),
 	...CONTAINER_ROUTES,
-	...later([
-		['GET', /^\/networks$/, answer(({ cluster, query }) => jsonAnswer(200, listNetworks(cluster, query)))],
+	...routesAfterRc1([
+		['GET', /^\/networks$/, fromCache(({ cluster, query }) => jsonResponse(200, listNetworks(cluster, query)))],
 		[
 			'GET',
 			/^\/networks\/(.+)$/,
-			answer(({ cluster, params }) => jsonAnswer(200, inspectNetwork(cluster, params[0]!)))
+			fromCache(({ cluster, params }) => jsonResponse(200, inspectNetwork(cluster, params[0]!)))
 		],
 		['POST', /^\/networks\/create$/, createNetwork],
 		['POST', /^\/networks\/(.+)\/(?:connect|disconnect)$/, connectNetwork],
 		['DELETE', /^\/networks\/(.+)$/, removeNetwork],
-		['GET', /^\/volumes$/, answer(({ cluster }) => listVolumes(cluster))],
-		['GET', /^\/volumes\/(.+)$/, answer(({ cluster, params }) => inspectVolume(cluster, params[0]!))],
+		['GET', /^\/volumes$/, fromCache(({ cluster }) => listVolumes(cluster))],
+		['GET', /^\/volumes\/(.+)$/, fromCache(({ cluster, params }) => inspectVolume(cluster, params[0]!))],
 		['POST', /^\/volumes\/create$/, createVolume],
 		['DELETE', /^\/volumes\/(.+)$/, removeVolumes]
 	])
@@ -113,44 +113,44 @@ function notSupportedRc1(rows: readonly (readonly [string, RegExp])[]): Route[] 
 	return rows.map(([methods, path]) => ({ methods, path, dialects: RC1, run: notSupported }));
 }
 
-function later(rows: readonly (readonly [string, RegExp, Route['run']])[]): Route[] {
-	return rows.map(([methods, path, run]) => ({ methods, path, dialects: LATER, run }));
+function routesAfterRc1(rows: readonly (readonly [string, RegExp, Route['run']])[]): Route[] {
+	return rows.map(([methods, path, run]) => ({ methods, path, dialects: AFTER_RC1, run }));
 }
 
 /** Wraps a synchronous handler that responds from cached state, without contacting an engine. */
-function answer(of: (call: Call) => ApiResponse): Route['run'] {
+function fromCache(of: (call: RequestContext) => ApiResponse): Route['run'] {
 	return function* (call) {
 		return of(call);
 	};
 }
 
-function streamOf(cluster: Call['cluster'], untilMs?: number): ApiResponse {
+function streamOf(cluster: RequestContext['cluster'], untilMs?: number): ApiResponse {
 	return { status: 200, headers: { 'Content-Type': 'application/json' }, stream: eventStream(cluster, untilMs) };
 }
 
-function* anywhere(call: Call): Process<ApiResponse> {
+function* proxyToAnyEngine(call: RequestContext): Process<ApiResponse> {
 	return yield* forward(call, call.cluster.anyEngine());
 }
 
-function* importOrPull(call: Call): Process<ApiResponse> {
-	if (!call.query.get('fromImage')) return textAnswer(404, '404 page not found\n');
+function* importOrPull(call: RequestContext): Process<ApiResponse> {
+	if (!call.query.get('fromImage')) return textResponse(404, '404 page not found\n');
 	return pullEverywhere(call);
 }
 
 /** Proxies a request to an engine that has the image. If `anyTag` is true, only the repository has to match. */
-function* toImage(call: Call, anyTag: boolean, name = call.params[0]!): Process<ApiResponse> {
+function* proxyToImage(call: RequestContext, anyTag: boolean, name = call.params[0]!): Process<ApiResponse> {
 	const [engine] = call.cluster.enginesWithImage(name, !anyTag);
 	if (!engine) throw new SwarmError(`No such image: ${name}`, 404);
 	return yield* forward(call, engine);
 }
 
-function pushImage(call: Call): Process<ApiResponse> {
+function pushImage(call: RequestContext): Process<ApiResponse> {
 	const tag = call.query.get('tag') ?? '';
-	return toImage(call, tag === '', tag === '' ? call.params[0]! : `${call.params[0]!}:${tag}`);
+	return proxyToImage(call, tag === '', tag === '' ? call.params[0]! : `${call.params[0]!}:${tag}`);
 }
 
 /** Proxies `docker save` to an engine that has all of the requested images. */
-function* saveImages(call: Call): Process<ApiResponse> {
+function* saveImages(call: RequestContext): Process<ApiResponse> {
 	const { cluster, request } = call;
 	const names = [...request.path.matchAll(/[?&]names=([^&]*)/g)].map((match) => decodeURIComponent(match[1]!));
 	const holders = names.map((name) => cluster.enginesWithImage(name, /:[^/]*$/.test(name)));

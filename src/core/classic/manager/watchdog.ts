@@ -3,7 +3,7 @@ import type { Process } from '../../sim/process.ts';
 import { SwarmError } from '../error.ts';
 import type { Cluster } from './cluster.ts';
 import { reschedulePolicy } from './container-config.ts';
-import type { KnownContainer } from './engine-reading.ts';
+import type { CachedContainer } from './engine-reading.ts';
 import type { ManagedEngine } from './engine.ts';
 
 /**
@@ -11,7 +11,7 @@ import type { ManagedEngine } from './engine.ts';
  * stops it. Source: cluster/watchdog.go (1.2).
  */
 export function startWatchdog(cluster: Cluster): () => void {
-	const { scope, log } = cluster.parts;
+	const { scope, log } = cluster.context;
 	log('debug', 'Watchdog enabled');
 	cluster.onEngine = (engine, event) => {
 		if (event === 'disconnect') scope.spawn(reschedule(cluster, engine), { name: `reschedule ${engine.name}` });
@@ -21,7 +21,7 @@ export function startWatchdog(cluster: Cluster): () => void {
 }
 
 function* reschedule(cluster: Cluster, engine: ManagedEngine): Process {
-	const { log } = cluster.parts;
+	const { log } = cluster.context;
 	log('debug', `Node ${engine.id} failed - rescheduling containers`);
 	for (const container of [...engine.containers.values()]) {
 		if (!isEligible(container)) {
@@ -31,30 +31,33 @@ function* reschedule(cluster: Cluster, engine: ManagedEngine): Process {
 		// Remove the old container from the cache so that its name can be reused.
 		engine.containers.delete(container.id);
 		const name = container.names[0] ?? '';
-		let made: KnownContainer;
+		let replacement: CachedContainer;
 		try {
-			made = yield* cluster.making.create(configOf(container), name, 0);
+			replacement = yield* cluster.creator.create(configOf(container), name, 0);
 		} catch (error) {
 			if (!(error instanceof SwarmError)) throw error;
 			log('error', `Failed to reschedule container ${container.id}: ${error.message}`);
 			engine.containers.set(container.id, container);
 			continue;
 		}
-		log('info', `Rescheduled container ${container.id} from ${engine.name} to ${made.engineName} as ${made.id}`);
+		log(
+			'info',
+			`Rescheduled container ${container.id} from ${engine.name} to ${replacement.engineName} as ${replacement.id}`
+		);
 		if (!container.info.State.Running) continue;
-		log('info', `Container ${container.id} was running, starting container ${made.id}`);
+		log('info', `Container ${container.id} was running, starting container ${replacement.id}`);
 		try {
-			yield* made.engine.ask({ method: 'POST', path: `/containers/${made.id}/start` });
-			yield* made.engine.refreshContainer(made.id);
+			yield* replacement.engine.request({ method: 'POST', path: `/containers/${replacement.id}/start` });
+			yield* replacement.engine.refreshContainer(replacement.id);
 		} catch (error) {
 			if (!(error instanceof SwarmError)) throw error;
-			log('error', `Failed to start rescheduled container ${made.id}: ${error.message}`);
+			log('error', `Failed to start rescheduled container ${replacement.id}: ${error.message}`);
 		}
 	}
 	return 0;
 }
 
-function isEligible({ info }: KnownContainer): boolean {
+function isEligible({ info }: CachedContainer): boolean {
 	try {
 		return reschedulePolicy(info.Config.Labels ?? {}) === 'on-node-failure';
 	} catch (error) {
@@ -64,7 +67,7 @@ function isEligible({ info }: KnownContainer): boolean {
 }
 
 /** Builds a request that recreates the container with the same configuration and Swarm ID. */
-function configOf({ info, engine }: KnownContainer): ContainerCreateRequest {
+function configOf({ info, engine }: CachedContainer): ContainerCreateRequest {
 	const shares = Number(info.HostConfig['CpuShares'] ?? 0);
 	return {
 		...info.Config,
@@ -77,7 +80,7 @@ function configOf({ info, engine }: KnownContainer): ContainerCreateRequest {
 
 /** Removes containers from a reconnected engine if they were rescheduled while it was down. */
 function* removeDuplicates(cluster: Cluster, engine: ManagedEngine): Process {
-	const { log } = cluster.parts;
+	const { log } = cluster.context;
 	log('debug', `removing duplicate containers from Node ${engine.id}`);
 	try {
 		yield* engine.refreshContainers();
@@ -90,7 +93,7 @@ function* removeDuplicates(cluster: Cluster, engine: ManagedEngine): Process {
 		if (!other) continue;
 		log('debug', `container ${container.id} was rescheduled on node ${other.engineName}, removing it`);
 		try {
-			yield* engine.ask({ method: 'DELETE', path: `/containers/${container.id}?force=1&v=1` });
+			yield* engine.request({ method: 'DELETE', path: `/containers/${container.id}?force=1&v=1` });
 			engine.containers.delete(container.id);
 		} catch (error) {
 			if (!(error instanceof SwarmError)) throw error;

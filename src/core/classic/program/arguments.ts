@@ -1,13 +1,13 @@
 import type { FlagRow } from './flags.ts';
 
 /** An invalid command-line flag. Messages match Go's flag package. */
-export class FlagFault extends Error {
+export class FlagError extends Error {
 	override name = 'FlagFault';
 }
 
 export class Arguments {
-	private readonly given = new Map<string, string[]>();
-	readonly words: readonly string[];
+	private readonly values = new Map<string, string[]>();
+	readonly positionals: readonly string[];
 
 	/**
 	 * Parses arguments like Go's flag package, which accepts one or two dashes and stops at the first positional
@@ -25,7 +25,7 @@ export class Arguments {
 			firstFlag > 0 && (terminator < 0 || firstFlag < terminator)
 				? [...line.slice(firstFlag), ...line.slice(0, firstFlag)]
 				: [...line];
-		this.words = this.parse(reordered);
+		this.positionals = this.parse(reordered);
 	}
 
 	private parse(line: string[]): string[] {
@@ -35,46 +35,46 @@ export class Arguments {
 			line.shift();
 			if (word === '--') break;
 			const match = /^--?([^=-][^=]*)(?:=(.*))?$/s.exec(word);
-			if (!match) throw new FlagFault(`bad flag syntax: ${word}`);
+			if (!match) throw new FlagError(`bad flag syntax: ${word}`);
 			const name = match[1]!;
 			let value = match[2];
 			const row = this.rows.find(({ names }) => names.includes(name));
 			if (!row)
-				throw new FlagFault(
+				throw new FlagError(
 					name === 'help' || name === 'h' ? 'help requested' : `flag provided but not defined: -${name}`
 				);
 			if (row.type === 'bool') value ??= 'true';
 			else value ??= line.shift();
-			if (value === undefined) throw new FlagFault(`flag needs an argument: -${name}`);
+			if (value === undefined) throw new FlagError(`flag needs an argument: -${name}`);
 			if (row.type === 'int' && !/^[+-]?\d+$/.test(value)) {
-				throw new FlagFault(
+				throw new FlagError(
 					`invalid value "${value}" for flag -${name}: strconv.ParseInt: parsing "${value}": invalid syntax`
 				);
 			}
 			const key = row.names[0]!;
-			if (row.type === 'list') this.given.set(key, [...(this.given.get(key) ?? []), value]);
-			else this.given.set(key, [value]);
+			if (row.type === 'list') this.values.set(key, [...(this.values.get(key) ?? []), value]);
+			else this.values.set(key, [value]);
 		}
 		return line;
 	}
 
 	isSet(name: string): boolean {
-		return this.given.has(name);
+		return this.values.has(name);
 	}
 
 	text(name: string): string {
 		const row = this.rows.find(({ names }) => names.includes(name));
 		const fromEnv = row?.env === undefined ? undefined : this.env.get(row.env);
-		return this.given.get(name)?.at(-1) ?? (fromEnv || (row?.def ?? ''));
+		return this.values.get(name)?.at(-1) ?? (fromEnv || (row?.def ?? ''));
 	}
 
 	list(name: string): readonly string[] {
 		const row = this.rows.find(({ names }) => names.includes(name));
 		const fromEnv = row?.env === undefined ? undefined : this.env.get(row.env);
-		return this.given.get(name) ?? (fromEnv ? fromEnv.split(',') : []);
+		return this.values.get(name) ?? (fromEnv ? fromEnv.split(',') : []);
 	}
 
 	bool(name: string): boolean {
-		return this.given.get(name)?.at(-1) === 'true';
+		return this.values.get(name)?.at(-1) === 'true';
 	}
 }

@@ -1,22 +1,22 @@
 import { openDiscovery, type Discovery } from '../discovery/discovery.ts';
 import { SwarmError } from '../error.ts';
-import type { Run } from './swarm.ts';
+import type { CommandContext } from './swarm.ts';
 import { clusterOption, parseDuration } from './values.ts';
 
 /**
  * Returns the discovery URL, or '' if none is set. rc1 reads `--discovery`, and Swarm 1.2 reads the positional argument
  * or $SWARM_DISCOVERY.
  */
-export function discoveryOf({ args, dialect, sys }: Run): string {
+export function discoveryOf({ args, dialect, sys }: CommandContext): string {
 	if (dialect === 'rc1') return args.text('discovery');
-	return args.words.length === 1 ? args.words[0]! : (sys.env.get('SWARM_DISCOVERY') ?? '');
+	return args.positionals.length === 1 ? args.positionals[0]! : (sys.env.get('SWARM_DISCOVERY') ?? '');
 }
 
 /**
  * Parses a duration flag into milliseconds.
  * @throws SwarmError if the value is invalid
  */
-export function durationFlag({ args }: Run, name: string): number {
+export function durationFlag({ args }: CommandContext, name: string): number {
 	try {
 		return parseDuration(args.text(name));
 	} catch (error) {
@@ -26,8 +26,8 @@ export function durationFlag({ args }: Run, name: string): number {
 }
 
 /** @throws SwarmError */
-export function open(
-	{ sys, dialect, args }: Run,
+export function openDiscoveryFromFlags(
+	{ sys, dialect, args }: CommandContext,
 	url: string,
 	times: { heartbeatMs: number; ttlMs?: number | undefined }
 ): Discovery {

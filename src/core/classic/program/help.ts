@@ -1,4 +1,4 @@
-import { FACTS, type Dialect } from '../dialect.ts';
+import { DIALECTS, type Dialect } from '../dialect.ts';
 import { COMMANDS, GLOBAL_FLAGS, type CommandRow, type FlagRow } from './flags.ts';
 import { alignTabs } from './tabwriter.ts';
 
@@ -13,7 +13,7 @@ export function appHelp(dialect: Dialect): string {
 			[
 				'NAME:\n   swarm - docker clustering\n',
 				'USAGE:\n   swarm [global options] command [command options] [arguments...]\n',
-				`VERSION:\n   ${FACTS.rc1.version}\n`,
+				`VERSION:\n   ${DIALECTS.rc1.version}\n`,
 				`COMMANDS:\n${commands.join('\n')}\n   help, h\t${HELP_TEXT}\n   `,
 				`GLOBAL OPTIONS:\n${flags.map((line) => `   ${line}`).join('\n')}\n   \n`
 			].join('\n')
@@ -23,7 +23,7 @@ export function appHelp(dialect: Dialect): string {
 	return alignTabs(
 		[
 			'Usage: swarm [OPTIONS] COMMAND [arg...]\n\nA Docker-native clustering system\n',
-			`Version: ${FACTS[dialect].version}\n`,
+			`Version: ${DIALECTS[dialect].version}\n`,
 			`Options:\n${flags.map((line) => `  ${line}`).join('\n')}\n  `,
 			`Commands:\n${commands.join('\n')}\n  help\t${HELP_TEXT}\n  `,
 			"Run 'swarm COMMAND --help' for more information on a command.\n"

@@ -1,16 +1,16 @@
 import { sleep, type Process } from '../../sim/process.ts';
 import { SwarmError } from '../error.ts';
 import { formatDuration } from '../../formats/go-duration.ts';
-import { discoveryOf, durationFlag, open } from './common.ts';
-import type { Run } from './swarm.ts';
+import { discoveryOf, durationFlag, openDiscoveryFromFlags } from './common.ts';
+import type { CommandContext } from './swarm.ts';
 import { isAddress } from './values.ts';
 
 /** Implements `swarm join`, which registers an engine's address with the discovery service on every heartbeat. */
-export function* join(run: Run): Process<number> {
+export function* join(run: CommandContext): Process<number> {
 	const { sys, dialect } = run;
 	const { sim, hostname } = sys.machine;
 	const url = discoveryOf(run);
-	const told = (address: string, state: 'registering' | 'stopped'): void => {
+	const traceState = (address: string, state: 'registering' | 'stopped'): void => {
 		const seq = sim.trace.emit({ type: 'classic.agent', where: hostname, address, discovery: url, state });
 		if (state === 'stopped') sim.trace.latest.set(`${address} stopped`, seq);
 	};
@@ -19,15 +19,15 @@ export function* join(run: Run): Process<number> {
 		if (dialect === 'rc1') {
 			if (url === '') throw new SwarmError('--discovery required to join a cluster');
 			const heartbeatMs = Number(run.args.text('heartbeat')) * 1000;
-			const discovery = open(run, url, { heartbeatMs });
+			const discovery = openDiscoveryFromFlags(run, url, { heartbeatMs });
 			const addr = run.args.text('addr');
 			if (!isAddress(addr, dialect)) throw new SwarmError('--addr should be of the form ip:port or hostname:port');
 			yield* discovery.register(addr);
 			address = addr;
-			told(address, 'registering');
+			traceState(address, 'registering');
 			for (;;) {
 				yield* sleep(heartbeatMs);
-				yield* logged(run, discovery.register(address));
+				yield* logErrors(run, discovery.register(address));
 			}
 		}
 		if (url === '') throw new SwarmError("discovery required to join a cluster. See 'swarm join --help'.");
@@ -40,7 +40,7 @@ export function* join(run: Run): Process<number> {
 		if (heartbeatMs < 1000) throw new SwarmError('--heartbeat should be at least one second');
 		const ttlMs = durationFlag(run, 'ttl');
 		if (ttlMs <= heartbeatMs) throw new SwarmError('--ttl must be strictly superior to the heartbeat value');
-		const discovery = open(run, url, { heartbeatMs, ttlMs });
+		const discovery = openDiscoveryFromFlags(run, url, { heartbeatMs, ttlMs });
 		if (delayMs > 0) {
 			const wait = sys.machine.rng.fork(`join delay at ${sim.now}`).int(delayMs);
 			yield* run.log.write(
@@ -50,7 +50,7 @@ export function* join(run: Run): Process<number> {
 			yield* sleep(wait);
 		}
 		address = addr;
-		told(address, 'registering');
+		traceState(address, 'registering');
 		for (;;) {
 			const fields = { addr, discovery: url };
 			yield* run.log.write(
@@ -58,17 +58,17 @@ export function* join(run: Run): Process<number> {
 				`Registering on the discovery service every ${formatDuration(heartbeatMs * 1e6)}...`,
 				fields
 			);
-			yield* logged(run, discovery.register(addr));
+			yield* logErrors(run, discovery.register(addr));
 			yield* sleep(heartbeatMs);
 			sim.trace.cause = 0;
 		}
 	} finally {
-		if (address !== '') told(address, 'stopped');
+		if (address !== '') traceState(address, 'stopped');
 	}
 }
 
 /** Runs a registration and logs any error, so that the agent can retry on the next heartbeat. */
-function* logged(run: Run, register: Process<void>): Process<void> {
+function* logErrors(run: CommandContext, register: Process<void>): Process<void> {
 	try {
 		yield* register;
 	} catch (error) {

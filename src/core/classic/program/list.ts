@@ -1,21 +1,21 @@
 import { Deferred, self, type Process } from '../../sim/process.ts';
 import { SwarmError } from '../error.ts';
-import { discoveryOf, durationFlag, open } from './common.ts';
-import type { Run } from './swarm.ts';
+import { discoveryOf, durationFlag, openDiscoveryFromFlags } from './common.ts';
+import type { CommandContext } from './swarm.ts';
 
 /** Implements `swarm list`, which prints the registered addresses without contacting the engines. */
-export function* list(run: Run): Process<number> {
+export function* list(run: CommandContext): Process<number> {
 	const { sys, dialect } = run;
 	const url = discoveryOf(run);
 	let addresses: string[];
 	if (dialect === 'rc1') {
 		if (url === '') throw new SwarmError('--discovery required to list a cluster');
-		addresses = yield* open(run, url, { heartbeatMs: 0 }).fetch();
+		addresses = yield* openDiscoveryFromFlags(run, url, { heartbeatMs: 0 }).fetch();
 	} else {
 		if (url === '') throw new SwarmError("discovery required to list a cluster. See 'swarm list --help'.");
 		const timeout = durationFlag(run, 'timeout');
 		if (timeout <= 0) throw new SwarmError('--timeout should be a positive number');
-		addresses = yield* firstAnswer(run, url, timeout);
+		addresses = yield* firstWatchResult(run, url, timeout);
 	}
 	for (const address of addresses) yield* sys.stdout.write(`${address}\n`);
 	return 0;
@@ -25,8 +25,8 @@ export function* list(run: Run): Process<number> {
  * Watches the discovery service and returns the first list of addresses.
  * @throws SwarmError
  */
-function* firstAnswer(run: Run, url: string, timeoutMs: number): Process<string[]> {
-	const discovery = open(run, url, { heartbeatMs: timeoutMs });
+function* firstWatchResult(run: CommandContext, url: string, timeoutMs: number): Process<string[]> {
+	const discovery = openDiscoveryFromFlags(run, url, { heartbeatMs: timeoutMs });
 	const scope = (yield* self()).scope.child('swarm list');
 	const first = new Deferred<string[] | SwarmError>();
 	try {

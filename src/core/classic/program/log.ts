@@ -21,14 +21,14 @@ export class Log {
 	private readonly startedAt: number;
 
 	/** Messages below this level are dropped. */
-	least: Level = 'info';
+	minLevel: Level = 'info';
 
 	constructor(private readonly sys: Sys) {
 		this.startedAt = sys.machine.sim.now;
 	}
 
-	writes(level: Level): boolean {
-		return ORDER.indexOf(level) >= ORDER.indexOf(this.least);
+	isEnabled(level: Level): boolean {
+		return ORDER.indexOf(level) >= ORDER.indexOf(this.minLevel);
 	}
 
 	line(level: Level, message: string, fields: Readonly<Record<string, string>> = {}): string {
@@ -50,7 +50,7 @@ export class Log {
 	}
 
 	*write(level: Level, message: string, fields: Readonly<Record<string, string>> = {}): Process<void> {
-		if (this.writes(level)) yield* this.sys.stderr.write(this.line(level, message, fields));
+		if (this.isEnabled(level)) yield* this.sys.stderr.write(this.line(level, message, fields));
 	}
 }
 

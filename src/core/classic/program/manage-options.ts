@@ -1,8 +1,8 @@
-import { FACTS } from '../dialect.ts';
+import { DIALECTS } from '../dialect.ts';
 import { SwarmError } from '../error.ts';
 import { filtersNamed, strategyNamed } from '../scheduler/scheduler.ts';
-import { open, discoveryOf, durationFlag } from './common.ts';
-import type { Run } from './swarm.ts';
+import { openDiscoveryFromFlags, discoveryOf, durationFlag } from './common.ts';
+import type { CommandContext } from './swarm.ts';
 import { clusterOption, isAddress, numberOption, parseDuration } from './values.ts';
 
 export interface ManageOptions {
@@ -26,7 +26,7 @@ const DEFAULT_HOST = 'tcp://127.0.0.1:2375';
  * Parses and validates the flags of `swarm manage`. The order of the checks determines which error is reported.
  * @throws SwarmError
  */
-export function readManageOptions(run: Run): ManageOptions {
+export function readManageOptions(run: CommandContext): ManageOptions {
 	const { args, dialect } = run;
 	const isRc1 = dialect === 'rc1';
 	checkTls(run);
@@ -40,11 +40,11 @@ export function readManageOptions(run: Run): ManageOptions {
 		);
 	}
 	const strategy = args.text('strategy');
-	if (!isRc1) open(run, url, { heartbeatMs: heartbeat(run) });
+	if (!isRc1) openDiscoveryFromFlags(run, url, { heartbeatMs: heartbeat(run) });
 	strategyNamed(strategy, dialect);
 	const given = args.list('filter');
 	// When filters are given, rc1 only drops three of its four defaults, so `port` always remains.
-	const filters = given.length === 0 ? FACTS[dialect].filters : isRc1 ? ['port', ...given] : given;
+	const filters = given.length === 0 ? DIALECTS[dialect].filters : isRc1 ? ['port', ...given] : given;
 	filtersNamed(filters);
 	const options = isRc1 ? [] : args.list('cluster-opt');
 	const driver = isRc1 ? 'swarm' : args.text('cluster-driver');
@@ -67,14 +67,14 @@ export function readManageOptions(run: Run): ManageOptions {
 	};
 }
 
-export function heartbeat(run: Run): number {
+export function heartbeat(run: CommandContext): number {
 	if (run.dialect === 'rc1') return Number(run.args.text('heartbeat')) * 1000;
 	const ms = durationFlag(run, 'heartbeat');
 	if (ms < 1000) throw new SwarmError('--heartbeat should be at least one second');
 	return ms;
 }
 
-function checkTls({ args }: Run): void {
+function checkTls({ args }: CommandContext): void {
 	const set = (name: string): boolean => args.isSet(name);
 	if (args.bool('tls') || args.bool('tlsverify')) {
 		if (!set('tlscert') || !set('tlskey')) {
@@ -90,7 +90,7 @@ function checkTls({ args }: Run): void {
 	}
 }
 
-function refreshInterval({ args }: Run): readonly [number, number] {
+function refreshInterval({ args }: CommandContext): readonly [number, number] {
 	const min = parseDuration(args.text('engine-refresh-min-interval'));
 	const max = parseDuration(args.text('engine-refresh-max-interval'));
 	if (min <= 0) throw new SwarmError('min refresh interval should be a positive number');
@@ -111,7 +111,7 @@ function overcommitOf(options: readonly string[]): number {
 	return value;
 }
 
-function replicationOf(run: Run): Pick<ManageOptions, 'replication' | 'replicationTtlMs' | 'advertise'> {
+function replicationOf(run: CommandContext): Pick<ManageOptions, 'replication' | 'replicationTtlMs' | 'advertise'> {
 	const { args, dialect } = run;
 	if (dialect === 'rc1' || !args.bool('replication')) {
 		return { replication: false, replicationTtlMs: 0, advertise: dialect === 'rc1' ? '' : args.text('advertise') };

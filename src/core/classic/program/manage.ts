@@ -6,18 +6,18 @@ import type { Discovery } from '../discovery/discovery.ts';
 import { SwarmError } from '../error.ts';
 import { managerApi } from '../manager/api.ts';
 import { Cluster } from '../manager/cluster.ts';
-import { tellManager, type ManagerParts } from '../manager/parts.ts';
+import { traceManagerState, type ManagerContext } from '../manager/parts.ts';
 import { Replication } from '../manager/replication.ts';
 import { startWatchdog } from '../manager/watchdog.ts';
 import { filtersNamed, Scheduler, strategyNamed } from '../scheduler/scheduler.ts';
-import { discoveryOf, open } from './common.ts';
+import { discoveryOf, openDiscoveryFromFlags } from './common.ts';
 import { heartbeat, readManageOptions, type ManageOptions } from './manage-options.ts';
-import type { Run } from './swarm.ts';
+import type { CommandContext } from './swarm.ts';
 
 /** Implements `swarm manage`, which serves the cluster's API until it's stopped. */
-export function* manage(run: Run): Process<number> {
+export function* manage(run: CommandContext): Process<number> {
 	const options = readManageOptions(run);
-	const discovery = open(run, discoveryOf(run), { heartbeatMs: heartbeat(run) });
+	const discovery = openDiscoveryFromFlags(run, discoveryOf(run), { heartbeatMs: heartbeat(run) });
 	const scope = (yield* self()).scope.child('swarm manage');
 	try {
 		return yield* new Manager(run, options, discovery, scope).run();
@@ -29,20 +29,20 @@ export function* manage(run: Run): Process<number> {
 class Manager {
 	private readonly lines: string[] = [];
 	private readonly written = new WaitQueue();
-	private readonly parts: ManagerParts;
+	private readonly context: ManagerContext;
 	private readonly cluster: Cluster;
 	private fatal: SwarmError | undefined;
 
 	constructor(
-		private readonly runOf: Run,
+		private readonly command: CommandContext,
 		private readonly options: ManageOptions,
 		private readonly discovery: Discovery,
 		private readonly scope: Scope
 	) {
-		const { sys, dialect } = runOf;
+		const { sys, dialect } = command;
 		const { machine } = sys;
 		const scheduler = new Scheduler(dialect, filtersNamed(options.filters), strategyNamed(options.strategy, dialect));
-		this.parts = {
+		this.context = {
 			dialect,
 			sim: machine.sim,
 			net: machine.net,
@@ -51,27 +51,27 @@ class Manager {
 			machine: machine.hostname,
 			kernel: machine.files.read('/proc/sys/kernel/osrelease').trim(),
 			architecture: goArchitecture(machine.files.read('/proc/sys/kernel/arch').trim()),
-			listens: options.advertise || options.hosts[0]!.replace(/^tcp:\/\//, ''),
+			listenAddress: options.advertise || options.hosts[0]!.replace(/^tcp:\/\//, ''),
 			scheduler,
 			strategyName: options.strategy,
 			overcommit: options.overcommit,
 			createRetry: options.createRetry,
 			failureRetry: options.failureRetry,
 			refreshMs: options.refreshMs,
-			discovery: discoveryOf(runOf),
-			heartbeatMs: heartbeat(runOf),
+			discovery: discoveryOf(command),
+			heartbeatMs: heartbeat(command),
 			log: (level, message, fields) => {
-				if (!runOf.log.writes(level)) return;
-				this.lines.push(runOf.log.line(level, message, fields));
+				if (!command.log.isEnabled(level)) return;
+				this.lines.push(command.log.line(level, message, fields));
 				this.written.notifyAll();
 			}
 		};
-		this.cluster = new Cluster(this.parts);
+		this.cluster = new Cluster(this.context);
 	}
 
 	*run(): Process<number> {
-		const { options, cluster, scope, parts } = this;
-		const { sys } = this.runOf;
+		const { options, cluster, scope, context: parts } = this;
+		const { sys } = this.command;
 		if (parts.dialect === 'rc1') this.logEvents();
 		scope.spawn(this.watchDiscovery(), { name: 'discovery' });
 		const replication = options.replication && this.replicate();
@@ -97,7 +97,7 @@ class Manager {
 				parts.dialect === 'rc1' ? {} : { addr: address, proto: 'tcp' }
 			);
 		}
-		this.tell('running');
+		this.traceState('running');
 		try {
 			for (;;) {
 				const line = this.lines.shift();
@@ -106,12 +106,12 @@ class Manager {
 				else yield* park(this.written);
 			}
 		} finally {
-			this.tell('stopped');
+			this.traceState('stopped');
 		}
 	}
 
 	private replicate(): Replication {
-		const { options, parts, discovery } = this;
+		const { options, context: parts, discovery } = this;
 		if (!discovery.lock) {
 			throw new SwarmError('Leader election is only supported with consul, etcd and zookeeper discovery.');
 		}
@@ -123,7 +123,7 @@ class Manager {
 	}
 
 	private *watchDiscovery(): Process {
-		const { discovery, cluster, parts } = this;
+		const { discovery, cluster, context: parts } = this;
 		if (parts.dialect === 'rc1') {
 			try {
 				cluster.update(yield* discovery.fetch());
@@ -144,7 +144,7 @@ class Manager {
 
 	/** Logs all container and node events, as rc1 does. */
 	private logEvents(): void {
-		const { log } = this.parts;
+		const { log } = this.context;
 		this.cluster.listen((engine, message) => {
 			const [status, from, id] =
 				typeof message === 'string'
@@ -155,7 +155,7 @@ class Manager {
 		});
 	}
 
-	private tell(state: 'running' | 'stopped'): void {
-		tellManager(this.parts, { state, role: this.options.replication ? 'replica' : 'primary', primary: '' });
+	private traceState(state: 'running' | 'stopped'): void {
+		traceManagerState(this.context, { state, role: this.options.replication ? 'replica' : 'primary', primary: '' });
 	}
 }

@@ -1,9 +1,9 @@
 import type { Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
-import { FACTS, type Dialect } from '../dialect.ts';
+import { DIALECTS, type Dialect } from '../dialect.ts';
 import { createCluster } from '../discovery/discovery.ts';
 import { GoPanic, SwarmError } from '../error.ts';
-import { Arguments, FlagFault } from './arguments.ts';
+import { Arguments, FlagError } from './arguments.ts';
 import { COMMANDS, GLOBAL_FLAGS, type CommandRow } from './flags.ts';
 import { appHelp, commandHelp } from './help.ts';
 import { join } from './join.ts';
@@ -12,7 +12,7 @@ import { levelNamed, Log, stdlogDate } from './log.ts';
 import { manage } from './manage.ts';
 
 /** Context passed to each `swarm` subcommand. */
-export interface Run {
+export interface CommandContext {
 	sys: Sys;
 	dialect: Dialect;
 	args: Arguments;
@@ -48,13 +48,13 @@ function* run(sys: Sys, dialect: Dialect): Process<number> {
 		globals = new Arguments(GLOBAL_FLAGS[dialect], at < 0 ? words : words.slice(0, at), sys.env);
 		words.splice(0, at < 0 ? words.length : at);
 	} catch (error) {
-		if (!(error instanceof FlagFault)) throw error;
+		if (!(error instanceof FlagError)) throw error;
 		yield* sys.stdout.write(`Incorrect Usage.\n\n${appHelp(dialect)}\n`);
 		yield* log.write('fatal', error.message);
 		return 1;
 	}
 	if (globals.bool('version')) {
-		yield* sys.stdout.write(`swarm version ${FACTS[dialect].version}\n`);
+		yield* sys.stdout.write(`swarm version ${DIALECTS[dialect].version}\n`);
 		return 0;
 	}
 	const wanted = dialect === 'rc1' ? '' : globals.text('log-level');
@@ -64,7 +64,7 @@ function* run(sys: Sys, dialect: Dialect): Process<number> {
 		return 1;
 	}
 	// `--log-level` takes precedence over `--debug`. Source: cli/cli.go.
-	log.least = globals.bool('debug') && !globals.isSet('log-level') ? 'debug' : level;
+	log.minLevel = globals.bool('debug') && !globals.isSet('log-level') ? 'debug' : level;
 	const [name, ...rest] = words;
 	if (globals.bool('help') || name === undefined) {
 		yield* sys.stdout.write(appHelp(dialect));
@@ -111,7 +111,7 @@ function* runCommand(sys: Sys, dialect: Dialect, command: CommandRow, words: str
 			yield* sys.stderr.write(`panic: ${error.message}\n`);
 			return 2;
 		}
-		if (error instanceof FlagFault) yield* sys.stdout.write(`Incorrect Usage.\n\n${commandHelp(command, dialect)}\n`);
+		if (error instanceof FlagError) yield* sys.stdout.write(`Incorrect Usage.\n\n${commandHelp(command, dialect)}\n`);
 		else if (!(error instanceof SwarmError)) throw error;
 		// In Swarm 1.2, `list` and `create` use Go's standard logger. All other commands use logrus.
 		const isPlain = dialect !== 'rc1' && (command.name === 'list' || command.name === 'create');
@@ -121,12 +121,12 @@ function* runCommand(sys: Sys, dialect: Dialect, command: CommandRow, words: str
 	}
 }
 
-function* create({ sys, dialect, args }: Run): Process<number> {
-	if (dialect !== 'rc1' && args.words.length > 0) {
+function* create({ sys, dialect, args }: CommandContext): Process<number> {
+	if (dialect !== 'rc1' && args.positionals.length > 0) {
 		throw new SwarmError("the `create` command takes no arguments. See 'swarm create --help'.");
 	}
 	const { net, hostname } = sys.machine;
-	const token = yield* createCluster(FACTS[dialect].hub, { net, from: hostname });
+	const token = yield* createCluster(DIALECTS[dialect].hub, { net, from: hostname });
 	yield* sys.stdout.write(`${token}\n`);
 	return 0;
 }

@@ -28,26 +28,26 @@ function satisfying(
 /** Filters nodes by engine label. The special key `node` matches the node's name or ID. */
 export const constraint: Filter = {
 	name: 'constraint',
-	accept: (wish, nodes, context) =>
-		satisfying(wish.constraints, nodes, context, (expression, node, dialect) => {
+	accept: (requirements, nodes, context) =>
+		satisfying(requirements.constraints, nodes, context, (expression, node, dialect) => {
 			if (expression.key === 'node') return matches(expression, [node.id, node.name]);
 			const label = node.labels[expression.key];
 			// In rc1, a node without the label never matches, even for `!=`.
 			if (label === undefined && dialect === 'rc1') return false;
 			return matches(expression, [label ?? '']);
 		}),
-	conditions: (wish) => wish.constraints.map((text) => formatExpression(parseExpression(text, '1.2.5')))
+	conditions: (requirements) => requirements.constraints.map((text) => formatExpression(parseExpression(text, '1.2.5')))
 };
 
 /** Filters nodes by the containers, images or container labels that they have. */
 export const affinity: Filter = {
 	name: 'affinity',
-	accept: (wish, nodes, context) =>
-		satisfying(wish.affinities, nodes, context, (expression, node, dialect) => {
-			if (dialect === 'rc1') return isNearRc1(expression, node);
+	accept: (requirements, nodes, context) =>
+		satisfying(requirements.affinities, nodes, context, (expression, node, dialect) => {
+			if (dialect === 'rc1') return hasAffinityRc1(expression, node);
 			return matches(expression, candidates(expression.key, node));
 		}),
-	conditions: (wish) => wish.affinities.map(conditionOf)
+	conditions: (requirements) => requirements.affinities.map(conditionOf)
 };
 
 function candidates(key: string, node: SchedulerNode): string[] {
@@ -62,7 +62,7 @@ function candidates(key: string, node: SchedulerNode): string[] {
  * Evaluates an affinity like rc1, which tests each container separately. So an empty node never matches, and `!=`
  * matches if any container differs.
  */
-function isNearRc1(expression: Expression, node: SchedulerNode): boolean {
+function hasAffinityRc1(expression: Expression, node: SchedulerNode): boolean {
 	if (expression.key === 'container') {
 		return node.containers.some(({ id, names }) => matches(expression, [id, ...names]));
 	}
@@ -73,9 +73,11 @@ function isNearRc1(expression: Expression, node: SchedulerNode): boolean {
 /** Filters nodes by a `|`-separated list of names, ignoring the expression's key and operator. Added in Swarm 1.2.6. */
 export const whitelist: Filter = {
 	name: 'whitelist',
-	accept: (wish, nodes, context) =>
-		satisfying(wish.whitelists, nodes, context, (expression, node) => expression.value.split('|').includes(node.name)),
-	conditions: (wish) => wish.whitelists.map(conditionOf)
+	accept: (requirements, nodes, context) =>
+		satisfying(requirements.whitelists, nodes, context, (expression, node) =>
+			expression.value.split('|').includes(node.name)
+		),
+	conditions: (requirements) => requirements.whitelists.map(conditionOf)
 };
 
 function conditionOf(text: string): string {

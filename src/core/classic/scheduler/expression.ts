@@ -37,11 +37,11 @@ export function parseExpression(text: string, dialect: Dialect): Expression {
 /** True if any candidate matches the expression's value. The result is inverted for `!=`. */
 export function matches(
 	{ operator, value }: Pick<Expression, 'operator' | 'value'>,
-	whats: readonly string[]
+	candidates: readonly string[]
 ): boolean {
 	const pattern = patternOf(value);
 	if (!pattern) return false;
-	return whats.some((what) => pattern.test(what)) === (operator === '==');
+	return candidates.some((candidate) => pattern.test(candidate)) === (operator === '==');
 }
 
 /**

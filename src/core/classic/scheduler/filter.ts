@@ -1,5 +1,5 @@
 import type { Dialect } from '../dialect.ts';
-import type { SchedulerNode, Wish } from './node.ts';
+import type { SchedulerNode, Requirements } from './node.ts';
 
 export interface FilterContext {
 	dialect: Dialect;
@@ -14,10 +14,10 @@ export interface Filter {
 	 * Returns the nodes that pass the filter.
 	 * @throws SwarmError if no node passes or an expression is invalid
 	 */
-	accept(wish: Wish, nodes: readonly SchedulerNode[], context: FilterContext): SchedulerNode[];
+	accept(requirements: Requirements, nodes: readonly SchedulerNode[], context: FilterContext): SchedulerNode[];
 	/**
 	 * Returns the conditions that this filter checks, for use in error messages.
 	 * @throws SwarmError if an expression is invalid
 	 */
-	conditions(wish: Wish): string[];
+	conditions(requirements: Requirements): string[];
 }

@@ -41,7 +41,7 @@ export interface HostPort {
 }
 
 /** The scheduling requirements of a new container. */
-export interface Wish {
+export interface Requirements {
 	constraints: readonly string[];
 	affinities: readonly string[];
 	whitelists: readonly string[];
@@ -57,7 +57,7 @@ export interface Wish {
 	cpus: number;
 }
 
-export const NO_WISH: Wish = {
+export const NO_REQUIREMENTS: Requirements = {
 	constraints: [],
 	affinities: [],
 	whitelists: [],

@@ -4,7 +4,7 @@ import type { HostPort, NodeContainer, SchedulerNode } from './node.ts';
 
 export const health: Filter = {
 	name: 'health',
-	accept(_wish, nodes) {
+	accept(_requirements, nodes) {
 		const healthy = nodes.filter((node) => node.health > 0);
 		if (healthy.length === 0) throw new SwarmError('No healthy node available in the cluster');
 		return healthy;
@@ -15,10 +15,10 @@ export const health: Filter = {
 /** Rejects nodes where a requested host port is already in use, even by a stopped container. */
 export const port: Filter = {
 	name: 'port',
-	accept(wish, nodes) {
+	accept(requirements, nodes) {
 		let left = [...nodes];
-		if (wish.isOnHostNetwork) {
-			for (const exposed of wish.exposed) {
+		if (requirements.isOnHostNetwork) {
+			for (const exposed of requirements.exposed) {
 				left = left.filter((node) => !node.containers.some((c) => c.isOnHostNetwork && c.exposed.includes(exposed)));
 				if (left.length === 0) {
 					throw new SwarmError(
@@ -28,35 +28,35 @@ export const port: Filter = {
 			}
 			return left;
 		}
-		for (const wanted of wish.ports) {
-			left = left.filter((node) => !node.containers.some((container) => holds(container, wanted)));
+		for (const wanted of requirements.ports) {
+			left = left.filter((node) => !node.containers.some((container) => usesPort(container, wanted)));
 			if (left.length === 0) throw new SwarmError(`unable to find a node with port ${wanted.hostPort} available`);
 		}
 		return left;
 	},
-	conditions: (wish) =>
-		wish.isOnHostNetwork
-			? wish.exposed.map((exposed) => `port ${exposed} (Host mode)`)
-			: wish.ports.map(({ hostPort }) => `port ${hostPort} (Bridge mode)`)
+	conditions: (requirements) =>
+		requirements.isOnHostNetwork
+			? requirements.exposed.map((exposed) => `port ${exposed} (Host mode)`)
+			: requirements.ports.map(({ hostPort }) => `port ${hostPort} (Bridge mode)`)
 };
 
-function holds(container: NodeContainer, wanted: HostPort): boolean {
+function usesPort(container: NodeContainer, wanted: HostPort): boolean {
 	return container.ports.some(
 		({ hostIp, hostPort }) =>
 			hostPort !== '' &&
 			hostPort === wanted.hostPort &&
-			(isEverywhere(hostIp) || isEverywhere(wanted.hostIp) || hostIp === wanted.hostIp)
+			(isWildcard(hostIp) || isWildcard(wanted.hostIp) || hostIp === wanted.hostIp)
 	);
 }
 
-function isEverywhere(ip: string): boolean {
+function isWildcard(ip: string): boolean {
 	return ip === '' || ip === '0.0.0.0' || ip === '::';
 }
 
 /** Rejects nodes that have reached the limit in their `containerslots=N` label. Stopped containers count too. */
 export const containerslots: Filter = {
 	name: 'containerslots',
-	accept(_wish, nodes) {
+	accept(_requirements, nodes) {
 		const open = nodes.filter((node) => {
 			const slots = node.labels['containerslots'] ?? '';
 			return !/^[+-]?\d+$/.test(slots) || node.containers.length < Number(slots);
@@ -70,21 +70,23 @@ export const containerslots: Filter = {
 /** Requires the node to have every container referenced by `--volumes-from`, `--link` or `--net=container:`. */
 export const dependency: Filter = {
 	name: 'dependency',
-	accept(wish, nodes) {
+	accept(requirements, nodes) {
 		const needed = [
-			...wish.volumesFrom.map(nameBefore),
-			...wish.links.map(nameBefore),
-			...(wish.networkMode.startsWith('container:') ? [wish.networkMode.slice('container:'.length)] : [])
+			...requirements.volumesFrom.map(nameBefore),
+			...requirements.links.map(nameBefore),
+			...(requirements.networkMode.startsWith('container:')
+				? [requirements.networkMode.slice('container:'.length)]
+				: [])
 		];
 		const left = nodes.filter((node) => needed.every((name) => has(node, name)));
 		if (left.length === 0) throw new SwarmError('Unable to find a node fulfilling all dependencies');
 		return left;
 	},
-	conditions: (wish) => {
+	conditions: (requirements) => {
 		const all = [
-			...wish.volumesFrom.map((name) => `--volumes-from=${name}`),
-			...wish.links.map((link) => `--link=${link}`),
-			...(wish.networkMode.startsWith('container:') ? [`--net=${wish.networkMode}`] : [])
+			...requirements.volumesFrom.map((name) => `--volumes-from=${name}`),
+			...requirements.links.map((link) => `--link=${link}`),
+			...(requirements.networkMode.startsWith('container:') ? [`--net=${requirements.networkMode}`] : [])
 		];
 		return all;
 	}

@@ -1,9 +1,9 @@
-import { FACTS, type Dialect } from '../dialect.ts';
+import { DIALECTS, type Dialect } from '../dialect.ts';
 import { SwarmError } from '../error.ts';
 import type { Rng } from '../../sim/rng.ts';
 import { affinity, constraint, whitelist } from './expression-filters.ts';
 import type { Filter } from './filter.ts';
-import type { SchedulerNode, Wish } from './node.ts';
+import type { SchedulerNode, Requirements } from './node.ts';
 import { containerslots, dependency, health, port } from './resource-filters.ts';
 import { STRATEGIES, type Ranked, type Strategy } from './strategies.ts';
 
@@ -37,7 +37,7 @@ export function filtersNamed(names: readonly string[]): Filter[] {
 
 /** @throws SwarmError */
 export function strategyNamed(name: string, dialect: Dialect): Strategy {
-	if (!FACTS[dialect].strategies.includes(name)) throw new SwarmError('strategy not supported');
+	if (!DIALECTS[dialect].strategies.includes(name)) throw new SwarmError('strategy not supported');
 	if (dialect === 'rc1') return name === 'random' ? STRATEGIES['random rc1'] : STRATEGIES['binpacking rc1'];
 	return name === 'spread' ? STRATEGIES.spread : name === 'random' ? STRATEGIES.random : STRATEGIES.binpack;
 }
@@ -52,14 +52,18 @@ export class Scheduler {
 		readonly namesBadExpressions = false
 	) {}
 
-	select(nodes: readonly SchedulerNode[], wish: Wish, rng: Rng): Decision {
+	select(nodes: readonly SchedulerNode[], requirements: Requirements, rng: Rng): Decision {
 		const passes: Pass[] = [];
 		let error: SwarmError | undefined;
 		for (const soft of this.dialect === 'rc1' ? [true] : [true, false]) {
 			const pass: Pass = { soft, filters: [], ranking: [], error: '' };
 			passes.push(pass);
 			try {
-				return { passes, ranked: this.once(nodes, wish, soft, rng, pass).map(({ node }) => node), error: undefined };
+				return {
+					passes,
+					ranked: this.runPass(nodes, requirements, soft, rng, pass).map(({ node }) => node),
+					error: undefined
+				};
 			} catch (caught) {
 				if (!(caught instanceof SwarmError)) throw caught;
 				error = caught;
@@ -69,26 +73,32 @@ export class Scheduler {
 		return { passes, ranked: [], error };
 	}
 
-	private once(nodes: readonly SchedulerNode[], wish: Wish, soft: boolean, rng: Rng, pass: Pass): Ranked[] {
-		const left = this.filter(nodes, wish, soft, pass);
+	private runPass(
+		nodes: readonly SchedulerNode[],
+		requirements: Requirements,
+		soft: boolean,
+		rng: Rng,
+		pass: Pass
+	): Ranked[] {
+		const left = this.filter(nodes, requirements, soft, pass);
 		if (left.length === 0 && this.dialect !== 'rc1') throw new SwarmError('No nodes available in the cluster');
-		const ranked = this.strategy(wish, left, rng);
+		const ranked = this.strategy(requirements, left, rng);
 		pass.ranking = ranked.map(({ node, weight }) => ({ name: node.name, weight }));
 		return ranked;
 	}
 
 	/** @throws SwarmError */
-	filter(nodes: readonly SchedulerNode[], wish: Wish, soft: boolean, pass?: Pass): SchedulerNode[] {
+	filter(nodes: readonly SchedulerNode[], requirements: Requirements, soft: boolean, pass?: Pass): SchedulerNode[] {
 		let left = [...nodes];
 		for (const filter of this.filters) {
 			try {
-				left = filter.accept(wish, left, { dialect: this.dialect, soft });
+				left = filter.accept(requirements, left, { dialect: this.dialect, soft });
 			} catch (error) {
 				if (!(error instanceof SwarmError)) throw error;
 				pass?.filters.push({ name: filter.name, left: [] });
 				if (this.dialect === 'rc1' || filter.name === 'health') throw error;
 				throw new SwarmError(
-					`Unable to find a node that satisfies the following conditions ${this.conditionsUpTo(filter, wish)}`
+					`Unable to find a node that satisfies the following conditions ${this.conditionsUpTo(filter, requirements)}`
 				);
 			}
 			pass?.filters.push({ name: filter.name, left: left.map(({ name }) => name) });
@@ -97,11 +107,11 @@ export class Scheduler {
 	}
 
 	/** Lists the conditions of each filter up to and including `last`, one filter per line. */
-	private conditionsUpTo(last: Filter, wish: Wish): string {
+	private conditionsUpTo(last: Filter, requirements: Requirements): string {
 		let text = '';
 		for (const filter of this.filters) {
 			try {
-				const conditions = filter.conditions(wish);
+				const conditions = filter.conditions(requirements);
 				if (conditions.length > 0) text += `\n[${conditions.join(' ')}]`;
 			} catch (error) {
 				if (!(error instanceof SwarmError)) throw error;

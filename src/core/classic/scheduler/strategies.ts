@@ -1,6 +1,6 @@
 import { SwarmError } from '../error.ts';
 import type { Rng } from '../../sim/rng.ts';
-import type { SchedulerNode, Wish } from './node.ts';
+import type { SchedulerNode, Requirements } from './node.ts';
 
 export interface Ranked {
 	node: SchedulerNode;
@@ -12,18 +12,19 @@ export interface Ranked {
  * Ranks nodes, best first.
  * @throws SwarmError if no node has enough resources
  */
-export type Strategy = (wish: Wish, nodes: readonly SchedulerNode[], rng: Rng) => Ranked[];
+export type Strategy = (requirements: Requirements, nodes: readonly SchedulerNode[], rng: Rng) => Ranked[];
 
 /** Source: scheduler/strategy/weighted_node.go. @throws SwarmError */
 function weigh(
-	wish: Wish,
+	requirements: Requirements,
 	nodes: readonly SchedulerNode[],
 	healthFactor: number
 ): { node: SchedulerNode; weight: number }[] {
 	const weighted = nodes.flatMap((node) => {
-		if (node.totalMemory < wish.memory || node.totalCpus < wish.cpus) return [];
-		const cpu = wish.cpus > 0 ? Math.trunc(((node.usedCpus + wish.cpus) * 100) / node.totalCpus) : 100;
-		const memory = wish.memory > 0 ? Math.trunc(((node.usedMemory + wish.memory) * 100) / node.totalMemory) : 100;
+		if (node.totalMemory < requirements.memory || node.totalCpus < requirements.cpus) return [];
+		const cpu = requirements.cpus > 0 ? Math.trunc(((node.usedCpus + requirements.cpus) * 100) / node.totalCpus) : 100;
+		const memory =
+			requirements.memory > 0 ? Math.trunc(((node.usedMemory + requirements.memory) * 100) / node.totalMemory) : 100;
 		if (cpu > 100 || memory > 100) return [];
 		return [{ node, weight: cpu + memory + healthFactor * node.health }];
 	});
@@ -36,18 +37,19 @@ const shuffled = <T>(rng: Rng, items: readonly T[]): T[] => rng.shuffle(items);
 
 export const STRATEGIES: Readonly<Record<'spread' | 'binpack' | 'binpacking rc1' | 'random' | 'random rc1', Strategy>> =
 	{
-		spread: (wish, nodes, rng) =>
-			weigh(wish, shuffled(rng, nodes), -10).sort(
+		spread: (requirements, nodes, rng) =>
+			weigh(requirements, shuffled(rng, nodes), -10).sort(
 				(a, b) => a.weight - b.weight || a.node.containers.length - b.node.containers.length
 			),
-		binpack: (wish, nodes, rng) =>
-			weigh(wish, shuffled(rng, nodes), 10).sort(
+		binpack: (requirements, nodes, rng) =>
+			weigh(requirements, shuffled(rng, nodes), 10).sort(
 				(a, b) => b.weight - a.weight || b.node.containers.length - a.node.containers.length
 			),
 		// rc1 ignores health and has no tie-breaker, so it picks a random node unless -m or -c is given.
-		'binpacking rc1': (wish, nodes, rng) => weigh(wish, shuffled(rng, nodes), 0).sort((a, b) => b.weight - a.weight),
-		random: (_wish, nodes, rng) => shuffled(rng, nodes).map((node) => ({ node, weight: undefined })),
-		'random rc1': (_wish, nodes, rng) => {
+		'binpacking rc1': (requirements, nodes, rng) =>
+			weigh(requirements, shuffled(rng, nodes), 0).sort((a, b) => b.weight - a.weight),
+		random: (_requirements, nodes, rng) => shuffled(rng, nodes).map((node) => ({ node, weight: undefined })),
+		'random rc1': (_requirements, nodes, rng) => {
 			if (nodes.length === 0) throw new SwarmError('No nodes running in the cluster');
 			return shuffled(rng, nodes).map((node) => ({ node, weight: undefined }));
 		}

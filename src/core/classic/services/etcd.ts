@@ -1,7 +1,7 @@
 import type { ApiHandler, ApiRequest, ApiResponse } from '../../api/wire/http.ts';
 import { park, type Process } from '../../sim/process.ts';
 import type { Sim } from '../../sim/sim.ts';
-import { bodyText, formFields, jsonAnswer, target, textAnswer } from './http.ts';
+import { bodyText, formFields, jsonResponse, parseTarget, textResponse } from './http.ts';
 import type { KeyEntry, KeyTree } from './key-tree.ts';
 
 const WAIT_MS = 300_000;
@@ -20,25 +20,25 @@ interface Node {
 /** Implements etcd's v2 keys API, in which keys are paths with an optional TTL. */
 export function etcdApi(sim: Sim, keys: KeyTree): ApiHandler {
 	return function* (request) {
-		const { path, query } = target(request);
-		if (path === '/version') return textAnswer(200, 'etcd 2.0.0');
-		if (!path.startsWith('/v2/keys')) return textAnswer(404, '404 page not found\n');
+		const { path, query } = parseTarget(request);
+		if (path === '/version') return textResponse(200, 'etcd 2.0.0');
+		if (!path.startsWith('/v2/keys')) return textResponse(404, '404 page not found\n');
 		const key = path.slice('/v2/keys'.length).replace(/\/$/, '');
 		if (request.method === 'PUT') return put(sim, keys, key, request);
 		if (request.method === 'DELETE') {
-			const found = query.has('recursive') ? keys.below(`${key}/`) : [];
+			const found = query.has('recursive') ? keys.withPrefix(`${key}/`) : [];
 			const gone = [key, ...found.map(([name]) => name)].filter((name) => keys.delete(name));
 			return gone.length > 0
-				? answer(keys, 200, { action: 'delete', node: { key, modifiedIndex: keys.index, createdIndex: keys.index } })
+				? respond(keys, 200, { action: 'delete', node: { key, modifiedIndex: keys.index, createdIndex: keys.index } })
 				: notFound(keys, key);
 		}
-		if (query.has('wait')) yield* change(sim, keys, Number(query.get('waitIndex') ?? keys.index + 1));
+		if (query.has('wait')) yield* waitForChange(sim, keys, Number(query.get('waitIndex') ?? keys.index + 1));
 		const node = nodeAt(sim, keys, key, query.get('recursive') === 'true');
-		return node ? answer(keys, 200, { action: 'get', node }) : notFound(keys, key);
+		return node ? respond(keys, 200, { action: 'get', node }) : notFound(keys, key);
 	};
 }
 
-function* change(sim: Sim, keys: KeyTree, from: number): Process<void> {
+function* waitForChange(sim: Sim, keys: KeyTree, from: number): Process<void> {
 	const until = sim.now + WAIT_MS;
 	while (keys.index < from && sim.now < until) yield* park(keys.changed, until - sim.now);
 }
@@ -47,7 +47,7 @@ function put(sim: Sim, keys: KeyTree, key: string, request: ApiRequest): ApiResp
 	const fields = formFields(bodyText(request));
 	const old = keys.get(key);
 	const failed = (errorCode: number, message: string, cause: string): ApiResponse =>
-		answer(keys, errorCode === 105 || errorCode === 101 ? 412 : 404, { errorCode, message, cause, index: keys.index });
+		respond(keys, errorCode === 105 || errorCode === 101 ? 412 : 404, { errorCode, message, cause, index: keys.index });
 	if (fields.get('prevExist') === 'false' && old) return failed(105, 'Key already exists', key);
 	if (fields.get('prevExist') === 'true' && !old) return failed(100, 'Key not found', key);
 	const previous = fields.get('prevValue');
@@ -57,7 +57,7 @@ function put(sim: Sim, keys: KeyTree, key: string, request: ApiRequest): ApiResp
 	}
 	const ttl = Number(fields.get('ttl') ?? 0);
 	const entry = keys.set(key, fields.get('value') ?? '', ttl > 0 ? { ttlMs: ttl * 1000 } : {});
-	return answer(keys, old ? 200 : 201, {
+	return respond(keys, old ? 200 : 201, {
 		action: 'set',
 		node: leaf(sim, key, entry),
 		...(old ? { prevNode: leaf(sim, key, old) } : {})
@@ -68,7 +68,7 @@ function put(sim: Sim, keys: KeyTree, key: string, request: ApiRequest): ApiResp
 function nodeAt(sim: Sim, keys: KeyTree, key: string, recursive: boolean): Node | undefined {
 	const entry = keys.get(key);
 	if (entry) return leaf(sim, key, entry);
-	const below = keys.below(`${key}/`);
+	const below = keys.withPrefix(`${key}/`);
 	if (below.length === 0) return undefined;
 	const children = [...new Set(below.map(([name]) => `${key}/${name.slice(key.length + 1).split('/')[0]!}`))];
 	const created = Math.min(...below.map(([, found]) => found.created));
@@ -93,10 +93,10 @@ function leaf(sim: Sim, key: string, { value, created, modified, expiresAt }: Ke
 	return { key, value, ...ends, modifiedIndex: modified, createdIndex: created };
 }
 
-function answer(keys: KeyTree, status: number, body: unknown): ApiResponse {
-	return jsonAnswer(status, body, { 'X-Etcd-Index': String(keys.index) });
+function respond(keys: KeyTree, status: number, body: unknown): ApiResponse {
+	return jsonResponse(status, body, { 'X-Etcd-Index': String(keys.index) });
 }
 
 function notFound(keys: KeyTree, key: string): ApiResponse {
-	return answer(keys, 404, { errorCode: 100, message: 'Key not found', cause: key || '/', index: keys.index });
+	return respond(keys, 404, { errorCode: 100, message: 'Key not found', cause: key || '/', index: keys.index });
 }

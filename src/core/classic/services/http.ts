@@ -1,7 +1,7 @@
 import type { ApiRequest, ApiResponse } from '../../api/wire/http.ts';
 
 /** Splits a request's target into its decoded path and query parameters. */
-export function target(request: ApiRequest): { path: string; query: ReadonlyMap<string, string> } {
+export function parseTarget(request: ApiRequest): { path: string; query: ReadonlyMap<string, string> } {
 	const [path = '', text = ''] = request.path.split('?', 2) as [string, string?];
 	return { path: decode(path), query: formFields(text ?? '') };
 }
@@ -25,11 +25,11 @@ function decode(text: string): string {
 	}
 }
 
-export function jsonAnswer(status: number, body: unknown, headers: Record<string, string> = {}): ApiResponse {
+export function jsonResponse(status: number, body: unknown, headers: Record<string, string> = {}): ApiResponse {
 	return { status, headers: { 'Content-Type': 'application/json', ...headers }, body };
 }
 
-export function textAnswer(status: number, body: string): ApiResponse {
+export function textResponse(status: number, body: string): ApiResponse {
 	return { status, headers: { 'Content-Type': 'text/plain; charset=utf-8' }, body };
 }
 

@@ -1,6 +1,6 @@
 import type { ApiHandler } from '../../api/wire/http.ts';
 import type { Rng } from '../../sim/rng.ts';
-import { bodyText, jsonAnswer, target, textAnswer } from './http.ts';
+import { bodyText, jsonResponse, parseTarget, textResponse } from './http.ts';
 import type { KeyTree } from './key-tree.ts';
 
 /** Hostnames of Docker's hosted discovery service. rc1 uses the first, and Swarm 1.2 the second. */
@@ -12,31 +12,31 @@ export const HUB_NAMES = ['discovery-stage.hub.docker.com', 'discovery.hub.docke
  */
 export function hubApi(keys: KeyTree, rng: Rng): ApiHandler {
 	return function* (request) {
-		const { path, query } = target(request);
+		const { path, query } = parseTarget(request);
 		const match = /^\/v1\/clusters(?:\/([^/]+))?\/?$/.exec(path);
-		if (!match) return textAnswer(404, '404 page not found\n');
+		if (!match) return textResponse(404, '404 page not found\n');
 		const token = match[1];
 		if (token === undefined) {
-			if (request.method !== 'POST') return textAnswer(405, 'Method Not Allowed\n');
+			if (request.method !== 'POST') return textResponse(405, 'Method Not Allowed\n');
 			const made = rng.hex(32);
 			keys.set(`${made}/`, '');
-			return textAnswer(200, made);
+			return textResponse(200, made);
 		}
 		const folder = `${token}/`;
-		const known = keys.below(folder);
+		const known = keys.withPrefix(folder);
 		switch (request.method) {
 			case 'POST': {
 				const ttl = Number(query.get('ttl') ?? 0);
 				const address = bodyText(request).trim();
 				keys.set(`${folder}${address}`, address, ttl > 0 ? { ttlMs: ttl * 1000 } : {});
-				return textAnswer(200, '');
+				return textResponse(200, '');
 			}
 			case 'DELETE':
 				for (const [key] of known) keys.delete(key);
-				return textAnswer(200, '');
+				return textResponse(200, '');
 			default:
-				if (known.length === 0) return textAnswer(404, 'Not Found\n');
-				return jsonAnswer(
+				if (known.length === 0) return textResponse(404, 'Not Found\n');
+				return jsonResponse(
 					200,
 					known.flatMap(([, { value }]) => (value === '' ? [] : [value]))
 				);

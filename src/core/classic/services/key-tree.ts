@@ -33,7 +33,7 @@ export class KeyTree {
 	}
 
 	/** Returns the entries whose keys start with `prefix`, sorted by key. */
-	below(prefix: string): [string, KeyEntry][] {
+	withPrefix(prefix: string): [string, KeyEntry][] {
 		return [...this.entries].filter(([key]) => key.startsWith(prefix)).sort(([a], [b]) => (a < b ? -1 : 1));
 	}
 
@@ -49,17 +49,17 @@ export class KeyTree {
 			session: options.session ?? ''
 		};
 		this.entries.set(key, entry);
-		this.expire(key, entry);
-		this.tell(key, value, old ? 'refreshed' : 'created', options.ttlMs);
+		this.scheduleExpiry(key, entry);
+		this.notifyChange(key, value, old ? 'refreshed' : 'created', options.ttlMs);
 		return entry;
 	}
 
 	/** Extends a key's TTL without notifying watchers, like a session heartbeat. */
-	keep(key: string, ttlMs: number): void {
+	renew(key: string, ttlMs: number): void {
 		const entry = this.entries.get(key);
 		if (!entry) return;
 		entry.expiresAt = this.sim.now + ttlMs;
-		this.expire(key, entry);
+		this.scheduleExpiry(key, entry);
 		this.emit(key, entry.value, 'refreshed', ttlMs);
 	}
 
@@ -68,11 +68,11 @@ export class KeyTree {
 		if (!entry) return false;
 		this.entries.delete(key);
 		this.index++;
-		this.tell(key, entry.value, why, undefined);
+		this.notifyChange(key, entry.value, why, undefined);
 		return true;
 	}
 
-	private expire(key: string, entry: KeyEntry): void {
+	private scheduleExpiry(key: string, entry: KeyEntry): void {
 		if (entry.expiresAt === undefined) return;
 		this.sim.after(entry.expiresAt - this.sim.now, () => {
 			const current = this.entries.get(key);
@@ -85,7 +85,12 @@ export class KeyTree {
 		});
 	}
 
-	private tell(key: string, value: string, op: 'created' | 'refreshed' | 'deleted' | 'expired', ttlMs?: number): void {
+	private notifyChange(
+		key: string,
+		value: string,
+		op: 'created' | 'refreshed' | 'deleted' | 'expired',
+		ttlMs?: number
+	): void {
 		this.emit(key, value, op, ttlMs);
 		const { trace } = this.sim;
 		if (op !== 'refreshed') trace.latest.set(`key ${key.replace(/^\/+/, '')}`, trace.cause);

@@ -1,4 +1,4 @@
-import { isSamePlace, withWholeFiles } from '../../world/file-inputs.ts';
+import { isSameLocation, withWholeFiles } from '../../world/file-inputs.ts';
 import type { Recording } from '../../world/recording.ts';
 import type { World } from '../../world/world.ts';
 import { shellQuote } from '../../formats/shell-quote.ts';
@@ -81,7 +81,7 @@ export function recordedLesson(recording: Recording, world: World, texts: Record
 		if (!world.machine(machine).isOn) continue;
 		// Merge consecutive saves of the same file, because the editor autosaves about once a second.
 		const last = recorded.at(-1)?.edit;
-		const earlier = last && isSamePlace(last, input) ? recorded.pop() : undefined;
+		const earlier = last && isSameLocation(last, input) ? recorded.pop() : undefined;
 		const edit = { machine, path, text, before: earlier ? last?.before : world.readFile(machine, path) };
 		if (edit.text !== edit.before) recorded.push({ ...recordAction(actionOf(edit)), at: earlier?.at ?? sim.now, edit });
 	}

@@ -1,4 +1,4 @@
-import { isSamePlace } from '../../world/file-inputs.ts';
+import { isSameLocation } from '../../world/file-inputs.ts';
 import type { FileChange } from '../files/change.ts';
 import { shortPath } from '../files/file-names.ts';
 import type { ProgramFacts } from '../snapshot/programs.ts';
@@ -118,7 +118,7 @@ export function suggestRuns(commands: readonly (readonly ProgramFacts[])[], text
 /** Suggests goals for a step that only creates or edits files. */
 export function suggestFiles(changes: readonly FileChange[], texts: GoalTexts): Suggestion[] {
 	return changes
-		.filter((change) => changes.find((one) => isSamePlace(one, change)) === change)
+		.filter((change) => changes.find((one) => isSameLocation(one, change)) === change)
 		.map(({ machine, path, isNew }) => {
 			const name = literal(`${machine}:${shortPath(path)}`);
 			return {

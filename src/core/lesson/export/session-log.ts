@@ -1,6 +1,6 @@
 import { TEST_MARKS } from '../run/test-marks.ts';
 import type { ClusterView } from '../../view/cluster.ts';
-import { isSamePlace, withWholeFiles } from '../../world/file-inputs.ts';
+import { isSameLocation, withWholeFiles } from '../../world/file-inputs.ts';
 import type { Recording } from '../../world/recording.ts';
 import type { World } from '../../world/world.ts';
 import { changeOf, type Edit } from '../files/describe-edit.ts';
@@ -225,7 +225,7 @@ export function sessionLog(recording: Recording, create: (beginning: Recording) 
 					// Merge consecutive saves of the same file, because the editor autosaves about once a second.
 					const last = log.entries.at(-1);
 					const earlier =
-						last?.type === 'file' && inEditor.has(last) && isSamePlace(last.edit, input) ? last : undefined;
+						last?.type === 'file' && inEditor.has(last) && isSameLocation(last.edit, input) ? last : undefined;
 					if (earlier) log.entries.pop();
 					const entry = saved({ machine, path, text, before: earlier ? earlier.edit.before : before });
 					inEditor.add(entry);

@@ -1,6 +1,6 @@
 import { keysOf } from '../../shell/terminal/keys.ts';
 import { BRACKETED_PASTE_ON } from '../../shell/line-editor/line-editor.ts';
-import { BEFORE_TYPING_MS } from '../../world/run-queue.ts';
+import { TYPING_DELAY_MS } from '../../world/run-queue.ts';
 import type { RunResult, World } from '../../world/world.ts';
 import { screenText } from '../export/screen-text.ts';
 import type { LessonCommand } from '../lesson-types.ts';
@@ -40,7 +40,7 @@ export class TypingMachines extends WorldMachines {
 		terminal.input('\r');
 		yield* this.wait(0);
 		const isOver = (): boolean => isReady() || shown.length > MAX_OUTPUT_LENGTH;
-		for (const line of typed) if (!(yield* this.stepUntil(isOver, BEFORE_TYPING_MS))) terminal.input(keysOf(line));
+		for (const line of typed) if (!(yield* this.stepUntil(isOver, TYPING_DELAY_MS))) terminal.input(keysOf(line));
 		yield* this.stepUntil(isOver, COMMAND_LIMIT_MS);
 		stopListening();
 		if (isReady()) {

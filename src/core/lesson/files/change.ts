@@ -1,7 +1,7 @@
-import type { FilePlace } from '../../world/file-inputs.ts';
+import type { FileLocation } from '../../world/file-inputs.ts';
 
 /** An excerpt of a file, shown in a step. */
-export interface FileExcerpt extends FilePlace {
+export interface FileExcerpt extends FileLocation {
 	lines: string[];
 }
 
@@ -47,5 +47,5 @@ const CONFLICT_MESSAGES: Readonly<Record<ChangeConflict, string>> = {
 };
 
 /** Returns the error message that tells a lesson's author why a change can't be applied. */
-export const conflictMessage = ({ machine, path }: FilePlace, conflict: ChangeConflict): string =>
+export const conflictMessage = ({ machine, path }: FileLocation, conflict: ChangeConflict): string =>
 	`can't change ${machine}:${path}: ${CONFLICT_MESSAGES[conflict]}`;

@@ -1,5 +1,5 @@
 import { changesBetween } from '../../formats/line-changes.ts';
-import type { FilePlace } from '../../world/file-inputs.ts';
+import type { FileLocation } from '../../world/file-inputs.ts';
 import { LESSON_LIMITS } from '../lesson-limits.ts';
 import { playNow } from '../run/player.ts';
 import { applyChange } from './apply-change.ts';
@@ -7,7 +7,7 @@ import { HUNK_SEPARATOR, type FileChange } from './change.ts';
 import { parseLine } from './find-lines.ts';
 
 /** A file's content before and after it was saved. */
-export interface Edit extends FilePlace {
+export interface Edit extends FileLocation {
 	/** The previous content, or undefined for a new file. */
 	before: string | undefined;
 	text: string;

@@ -3,7 +3,7 @@ import { unknownWord } from '../lesson-error.ts';
 import { LESSON_LIMITS, describeLimit } from '../lesson-limits.ts';
 import type { Fail } from '../yaml/yaml-block.ts';
 import { HUNK_SEPARATOR, hunksOf, type FileChange } from './change.ts';
-import type { FilePlace } from '../../world/file-inputs.ts';
+import type { FileLocation } from '../../world/file-inputs.ts';
 
 const FILE = /(?:^|\s)file=(?:"([^"]*)"|'([^']*)'|(\S*))/;
 
@@ -39,7 +39,7 @@ export const isDiffLine = (line: string): boolean => /^([ +-]|@@|$)/.test(line);
  * Parses a diff. Also accepts the output of `git diff`, ignoring its header and line numbers.
  * @param line the number of the source line just above the diff
  */
-export function readDiff(place: FilePlace, content: readonly string[], line: number, fail: Fail): FileChange {
+export function readDiff(place: FileLocation, content: readonly string[], line: number, fail: Fail): FileChange {
 	const firstHunk = content.findIndex((text) => text.startsWith('@@'));
 	const hasHead = content[firstHunk - 1]?.startsWith('+++ ') === true;
 	const lines: string[] = [];

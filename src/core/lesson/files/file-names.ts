@@ -1,4 +1,4 @@
-import { HOME, type FilePlace } from '../../world/file-inputs.ts';
+import { HOME, type FileLocation } from '../../world/file-inputs.ts';
 import { unknownWord } from '../lesson-error.ts';
 
 /** Makes a path relative to the home folder, if it's inside that folder. */
@@ -13,7 +13,7 @@ export function parseFileReference(
 	machines: readonly string[],
 	fail: (problem: string) => never,
 	owner = 'lesson'
-): FilePlace {
+): FileLocation {
 	const [, machine = machines[0]!, given = ''] = /^(?:([^:/]+):)?(?:~\/|\.\/)?([^]*)$/.exec(name)!;
 	if (!machines.includes(machine))
 		fail(unknownWord(`there's no machine \`${machine}\` in this ${owner}`, machine, machines));

@@ -6,7 +6,7 @@ import type { Lesson } from '../lesson-types.ts';
 import { dockerCommand } from '../snapshot/programs.ts';
 import { readYaml } from '../yaml/read-yaml.ts';
 import type { FileFacts } from '../snapshot/snapshot.ts';
-import type { FilePlace } from '../../world/file-inputs.ts';
+import type { FileLocation } from '../../world/file-inputs.ts';
 
 /** Read access to the files of simulated or real machines. */
 export interface Disks {
@@ -14,12 +14,12 @@ export interface Disks {
 	/** Calls the listener whenever a file on the machine may have changed. */
 	onFileChange(machine: string, listener: () => void): void;
 	/** Maps a lesson's path to the actual path, for machines whose home folder isn't /root. */
-	pathOn?(place: FilePlace): string;
+	pathOn?(place: FileLocation): string;
 }
 
 type Content = Omit<FileFacts, 'deployed'>;
 
-interface Watched extends FilePlace {
+interface Watched extends FileLocation {
 	/** The current content, or undefined if the file doesn't exist. */
 	content: Content | undefined;
 	deployed: Content | undefined;

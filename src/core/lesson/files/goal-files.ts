@@ -1,5 +1,5 @@
 // Finds the files that goal expressions refer to, so that only those files are watched.
-import type { FilePlace } from '../../world/file-inputs.ts';
+import type { FileLocation } from '../../world/file-inputs.ts';
 import { awaitedResultsOf, checksOf, predictionsOf, type Lesson } from '../lesson-types.ts';
 import type { Fail } from '../yaml/yaml-block.ts';
 import { parseFileReference } from './file-names.ts';
@@ -15,9 +15,9 @@ const USE = new RegExp(
 );
 
 /** Returns the files that the lesson's expressions read, keyed by the name used in the expression. */
-export function filesOfGoals({ steps, cluster, incident }: Lesson, fail: Fail): Map<string, FilePlace> {
+export function filesOfGoals({ steps, cluster, incident }: Lesson, fail: Fail): Map<string, FileLocation> {
 	const machines = cluster.machines.map(({ name }) => name);
-	const places = new Map<string, FilePlace>();
+	const places = new Map<string, FileLocation>();
 	const read = (line: number, expressions: readonly unknown[]): void => {
 		for (const use of expressions.flatMap((one) => (typeof one === 'string' ? [...one.matchAll(USE)] : []))) {
 			if (use[5]) fail(line, "write the name of the file out: `files['compose.yaml']` or `'compose.yaml' in files`.");

@@ -1,5 +1,5 @@
 import type { StartFile } from '../../world/cluster-shape.ts';
-import { isSamePlace, type FilePlace } from '../../world/file-inputs.ts';
+import { isSameLocation, type FileLocation } from '../../world/file-inputs.ts';
 import { EncodingError, fileText } from '../../formats/file-text.ts';
 import { LessonError, unknownWord } from '../lesson-error.ts';
 import { LESSON_LIMITS, describeLimit } from '../lesson-limits.ts';
@@ -24,7 +24,7 @@ export interface SavedFile {
 }
 
 /** Returns the path in the lesson's `files` folder that corresponds to a file on a machine. */
-export function savedName({ machine, path }: FilePlace): string {
+export function savedName({ machine, path }: FileLocation): string {
 	return `${machine}/${shortPath(path).replace(/^\//, '@')}`;
 }
 
@@ -68,7 +68,7 @@ export function withStartFiles(lesson: Lesson, saved: readonly SavedFile[]): Les
 		const text = textOf(file.bytes, fail);
 		for (const machine of isForAll(file) ? machines : [folder]) {
 			const place = parseFileReference(`${machine}:${rest.join('/').replace(/^@/, '/')}`, machines, fail);
-			if (!files.some((one) => isSamePlace(one, place)))
+			if (!files.some((one) => isSameLocation(one, place)))
 				files.push({ ...place, text, ...(text.startsWith('#!') && { executable: true }) });
 		}
 		if (files.length > LESSON_LIMITS.files) fail(`this lesson has too many files. ${describeLimit('files', 'files')}`);

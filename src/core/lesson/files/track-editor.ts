@@ -1,4 +1,4 @@
-import { fullPath, isFileInput, isSamePlace, type FilePlace } from '../../world/file-inputs.ts';
+import { fullPath, isFileInput, isSameLocation, type FileLocation } from '../../world/file-inputs.ts';
 import { diskOf } from '../../world/machine-files.ts';
 import type { World } from '../../world/world.ts';
 import type { Edit } from './describe-edit.ts';
@@ -18,7 +18,7 @@ export function trackEditor(
 ): ((done: (edit: Edit | undefined) => void) => void) | undefined {
 	const name = IN_EDITOR.exec(line)?.[1];
 	if (name === undefined) return undefined;
-	const place: FilePlace = { machine, path: fullPath(name, diskOf(world.machine(machine)).folder) };
+	const place: FileLocation = { machine, path: fullPath(name, diskOf(world.machine(machine)).folder) };
 	// Defer the read, so that it doesn't count against the running shell's limits.
 	const read = (then: (text: string | undefined) => void): void =>
 		void world.sim.after(0, () => then(world.readFile(machine, place.path)));
@@ -27,7 +27,7 @@ export function trackEditor(
 	const inputs = world.inputs.length;
 	const isSavedByPage = (): boolean =>
 		!/\bnano /.test(line) &&
-		world.inputs.slice(inputs).some((input) => isFileInput(input) && isSamePlace(input, place));
+		world.inputs.slice(inputs).some((input) => isFileInput(input) && isSameLocation(input, place));
 	return (done) =>
 		read((text) =>
 			done(text === undefined || text === before || isSavedByPage() ? undefined : { ...place, before, text })

@@ -1,4 +1,4 @@
-import { containersOf, livesOf, mountedRecords, recordsOn, type Life } from '../../world/look-inside.ts';
+import { containersOf, stableRunsOf, mountedRecords, recordsOn, type Life } from '../../world/look-inside.ts';
 import type { World } from '../../world/world.ts';
 import { checksOf } from '../lesson-types.ts';
 import type { LessonRunner } from '../run/runner.ts';
@@ -84,7 +84,7 @@ const program: BaselineRecorder = ({ kind, name, replicas = 1, runs, visited }, 
 	const image = isService ? before.services[name]?.image : containersOf(world, name)[0]?.image;
 	if (image === undefined) return undefined;
 	const commandOf = ({ spec }: Life): string => [spec.image.name, ...spec.argv].join(' ');
-	const commands = livesOf(world, name, isService).map(commandOf);
+	const commands = stableRunsOf(world, name, isService).map(commandOf);
 	return (now) => {
 		if (isService && !now.services[name]) return 'gone';
 		const programs = runs === 'anything' ? undefined : world.registry.programsOf(runs ?? image);
@@ -94,7 +94,7 @@ const program: BaselineRecorder = ({ kind, name, replicas = 1, runs, visited }, 
 			if (programs.length === 0) return commands.length === 0 || commands.includes(commandOf(run));
 			return programs.some((one) => run.isRunning(one));
 		};
-		const containerRuns = livesOf(world, name, isService);
+		const containerRuns = stableRunsOf(world, name, isService);
 		const working = containerRuns.filter(isAtWork);
 		if (working.length < replicas) return working.length < containerRuns.length ? 'program' : 'stopped';
 		return visited && !working.some(({ isVisited }) => isVisited) ? 'bypassed' : undefined;
@@ -137,7 +137,7 @@ const RECORDERS: Readonly<Record<KeptObject['kind'], BaselineRecorder>> = {
 		];
 		if (records.length === 0) return undefined;
 		return () => {
-			const containerRuns = livesOf(world, name);
+			const containerRuns = stableRunsOf(world, name);
 			if (containerRuns.length === 0) return 'stopped';
 			return containerRuns.every((run) => hasAll(mountedRecords(run), records)) ? undefined : 'data';
 		};

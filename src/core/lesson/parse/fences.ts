@@ -1,4 +1,4 @@
-import { OrderError, parseOrder } from '../../world/outside/visitors-order.ts';
+import { VisitorsError, parseVisitorsArgs } from '../../world/outside/visitors-order.ts';
 import { BLOCKS } from './blocks.ts';
 import type { Fence } from './fence.ts';
 import { figuresOf } from '../figure/figure.ts';
@@ -71,9 +71,9 @@ export const FENCES: Readonly<Record<string, (fence: Fence) => void>> = {
 		for (const [i, text] of content.entries()) {
 			const words = [...text.matchAll(WORD)].map(([word]) => word.replace(/"([^"]*)"|'([^']*)'/g, '$1$2'));
 			try {
-				if (words.length > 0) (step.visitors ??= []).push(parseOrder(words));
+				if (words.length > 0) (step.visitors ??= []).push(parseVisitorsArgs(words));
 			} catch (error) {
-				if (!(error instanceof OrderError)) throw error;
+				if (!(error instanceof VisitorsError)) throw error;
 				fail(line + 1 + i, `${error.message}.`);
 			}
 		}

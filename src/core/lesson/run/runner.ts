@@ -1,6 +1,6 @@
 import type { ClusterView, SeenEvent } from '../../view/cluster.ts';
 import type { Sim } from '../../sim/sim.ts';
-import type { Order } from '../../world/outside/visitors-order.ts';
+import type { VisitorsRequest } from '../../world/outside/visitors-order.ts';
 import { evaluateCheck, holds as isTrue, type CheckResult } from '../expressions/evaluate.ts';
 import { snapshotAtStart } from '../expressions/earlier-steps.ts';
 import { Evidence } from '../snapshot/evidence.ts';
@@ -126,7 +126,7 @@ export class LessonRunner {
 		readonly view: ClusterView,
 		private readonly onChange: () => void = () => {},
 		/** Starts or stops simulated visitors. Does nothing by default. */
-		private readonly sendVisitors: (order: Order) => void = () => {},
+		private readonly sendVisitors: (order: VisitorsRequest) => void = () => {},
 		/** Watches the files that goals read. Can be omitted if there are none. */
 		files?: FileWatch
 	) {

@@ -1,7 +1,7 @@
 import { parse as parseShell } from 'unbash';
 import { LIMITS } from '../../sim/limits.ts';
 import { FAULT_VERBS } from '../../world/fault.ts';
-import { isSamePlace, type FilePlace } from '../../world/file-inputs.ts';
+import { isSameLocation, type FileLocation } from '../../world/file-inputs.ts';
 import type { Definitions } from '../expressions/definitions.ts';
 import type { FileChange } from '../files/change.ts';
 import { readDiff } from '../files/file-fences.ts';
@@ -162,14 +162,14 @@ export class ScriptFences {
 		return condition?.(source, line) ?? checkedCondition(source, (problem) => this.fail(line, problem), definitions);
 	}
 
-	place(name: string, line: number): FilePlace {
+	place(name: string, line: number): FileLocation {
 		const machines = [...(this.machines ?? name.split(':'))];
 		return parseFileReference(name, machines, (problem) => this.fail(line, problem), this.options.owner);
 	}
 
 	/** Removes and returns the first change in `shown` that applies to the given file. */
-	private takeShown(place: FilePlace, line: number, shown: FileChange[]): FileChange {
-		const at = shown.findIndex((change) => isSamePlace(change, place));
+	private takeShown(place: FileLocation, line: number, shown: FileChange[]): FileChange {
+		const at = shown.findIndex((change) => isSameLocation(change, place));
 		if (at < 0)
 			this.fail(line, "the step shows no more changes to this file above. Write the change's lines below this one.");
 		return shown.splice(at, 1)[0]!;

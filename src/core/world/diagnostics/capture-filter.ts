@@ -1,7 +1,7 @@
 import { isInSubnet, isIpAddress } from '../../sim/ip-address.ts';
 import { Failure } from '../../programs/common/options.ts';
 import { entryOf } from '../../sim/table.ts';
-import type { End, Frame } from './capture.ts';
+import type { Endpoint, Frame } from './capture.ts';
 
 type Test = (frame: Frame) => boolean;
 
@@ -12,7 +12,7 @@ export const SERVICES: Readonly<Record<string, number>> = {
 };
 const PROTOCOLS: Readonly<Record<string, string>> = { 1: 'icmp', 6: 'tcp', 17: 'udp', 50: 'esp' };
 const UNSIMULATED = /\[|^(ether|vlan|gateway|less|greater|len|broadcast|multicast|inbound|outbound|mask|sctp|vrrp)$/;
-const MOST_WORDS = 500;
+const MAX_TOKENS = 500;
 
 const syntaxError = (): Failure => new Failure("can't parse filter expression: syntax error", 1);
 
@@ -24,9 +24,9 @@ const syntaxError = (): Failure => new Failure("can't parse filter expression: s
 export function captureFilter(text: string, resolve: (name: string) => string[]): Test {
 	const words: string[] = text.match(/&&|\|\||[^\s()!&|]+|\S/g) ?? [];
 	if (words.length === 0) return () => true;
-	const odd = words.find((word) => UNSIMULATED.test(word));
-	if (odd !== undefined || words.length > MOST_WORDS)
-		throw new Failure(`swarmlab does not simulate ${odd ?? 'so many words'} in a filter`, 1);
+	const unsupported = words.find((word) => UNSIMULATED.test(word));
+	if (unsupported !== undefined || words.length > MAX_TOKENS)
+		throw new Failure(`swarmlab does not simulate ${unsupported ?? 'so many words'} in a filter`, 1);
 	const take = (...wanted: string[]): string | undefined =>
 		wanted.includes(words[0] ?? '') ? words.shift() : undefined;
 	let last: ((value: string) => Test) | undefined;
@@ -55,7 +55,7 @@ export function captureFilter(text: string, resolve: (name: string) => string[])
 		const [side, kind] = [take('src', 'dst'), take('host', 'net', 'port', 'portrange', 'proto')];
 		if (side ?? kind) {
 			last = (value) => {
-				const fits = testOfEnd(kind ?? 'host', value, resolve);
+				const fits = endpointTest(kind ?? 'host', value, resolve);
 				return (frame) =>
 					isOf(frame) &&
 					((side !== 'dst' && fits(frame.source, frame)) || (side !== 'src' && fits(frame.destination, frame)));
@@ -72,11 +72,11 @@ export function captureFilter(text: string, resolve: (name: string) => string[])
 	return test;
 }
 
-function testOfEnd(
+function endpointTest(
 	kind: string,
 	value: string,
 	resolve: (name: string) => string[]
-): (end: End, frame: Frame) => boolean {
+): (end: Endpoint, frame: Frame) => boolean {
 	if (kind === 'proto') return (_, { protocol }) => protocol === (entryOf(PROTOCOLS, value) ?? value.replace('\\', ''));
 	if (kind === 'host') {
 		const addresses = isIpAddress(value) ? [value] : value === 'localhost' ? ['127.0.0.1'] : resolve(value);

@@ -2,7 +2,7 @@ import { isInSubnet } from '../../sim/ip-address.ts';
 import { endsOf, filter, type Flow, type Packet } from '../../sim/packet.ts';
 import type { NetworkInterface } from '../../sim/sys.ts';
 
-export interface End {
+export interface Endpoint {
 	address: string;
 	port: number;
 }
@@ -12,32 +12,33 @@ export interface Frame {
 	card: string;
 	direction: 'in' | 'out';
 	protocol: Flow['protocol'];
-	source: End;
-	destination: End;
+	source: Endpoint;
+	destination: Endpoint;
 	packet: Packet;
 	/** The encapsulated frame, if this is a tunnel packet. */
 	inner?: Frame;
 }
 
 /** The network namespace in which packets are captured. */
-export interface Viewpoint {
-	cards: readonly NetworkInterface[];
+export interface CapturePoint {
+	interfaces: readonly NetworkInterface[];
 	/** ID of the container that owns the namespace, or undefined for the host namespace. */
 	namespace: string | undefined;
 	addressOf(machine: string): string;
 }
 
 /** Returns one frame for each interface in the namespace that the packet passes through. */
-export function framesOf(packet: Packet, direction: 'in' | 'out', view: Viewpoint): Frame[] {
+export function framesOf(packet: Packet, direction: 'in' | 'out', view: CapturePoint): Frame[] {
 	const { flow, isReply = false } = packet;
 	const { client, server, origin } = flow;
 	const [, wire, address = '', port = ''] = /^(vxlan|bridge|lo)\/(.*):(.*)$/.exec(flow.key) ?? [];
 	const protocol = !wire ? flow.protocol : port === 'icmp' ? 'icmp' : port.startsWith('udp') ? 'udp' : 'tcp';
 	const target = wire ? { address, port: Number(/\d*$/.exec(port)) } : server;
 	const sender = view.addressOf(flow.seenAs ?? client.address);
-	const cardFor = (to: string): NetworkInterface | undefined => view.cards.find(({ subnet }) => isInSubnet(to, subnet));
+	const cardFor = (to: string): NetworkInterface | undefined =>
+		view.interfaces.find(({ subnet }) => isInSubnet(to, subnet));
 	/** @param isLeaving true if requests leave through this interface */
-	const frame = (card: string, from: string, to: End, isLeaving: boolean): Frame => {
+	const frame = (card: string, from: string, to: Endpoint, isLeaving: boolean): Frame => {
 		const own = { address: from, port: client.port };
 		const [source, destination] = isReply ? [to, own] : [own, to];
 		return {
@@ -56,8 +57,9 @@ export function framesOf(packet: Packet, direction: 'in' | 'out', view: Viewpoin
 		const dialled = { address: origin?.dialled ?? '', port: target.port };
 		if (wire === 'lo') return address === view.namespace ? [frame('lo', dialled.address, dialled, false)] : [];
 		const leaves =
-			origin?.namespace === view.namespace && (cardFor(dialled.address) ?? view.cards.find(({ gateway }) => gateway));
-		const arrives = view.cards.find((card) => card.address === address);
+			origin?.namespace === view.namespace &&
+			(cardFor(dialled.address) ?? view.interfaces.find(({ gateway }) => gateway));
+		const arrives = view.interfaces.find((card) => card.address === address);
 		return [
 			...(leaves ? [frame(leaves.name, leaves.address, dialled, true)] : []),
 			...(arrives ? [frame(arrives.name, sender, target, false)] : [])

@@ -3,7 +3,7 @@ import type { EraId } from '../../era/era.ts';
 import { eraOf } from '../../era/eras.ts';
 import type { Sim } from '../../sim/sim.ts';
 import type { TraceEvent } from '../../trace-events.ts';
-import { daemonTime, LINES_KEPT, type Journal, type JournalEntry } from '../journal.ts';
+import { daemonTime, MAX_JOURNAL_LINES, type Journal, type JournalEntry } from '../journal.ts';
 import { EngineLines } from './engine-lines.ts';
 import { GossipLines, PROBE_MS } from './gossip-lines.ts';
 import { logLine, type Fields, type Level, type LogTopic, type LogWriter } from './log-writer.ts';
@@ -19,8 +19,8 @@ export class DaemonLog implements LogWriter {
 	isRecent = false;
 	private lines: JournalEntry[] = [];
 	/** Number of trace events processed so far. */
-	private events = 0;
-	private remarks = 0;
+	private eventsRead = 0;
+	private remarksRead = 0;
 	/** PID of dockerd, or 0 if it isn't running. */
 	private pid = 0;
 	private aheadMs = 0;
@@ -44,16 +44,16 @@ export class DaemonLog implements LogWriter {
 	readTrace(): void {
 		const { kept, dropped, remarks } = this.sim.trace;
 		for (;;) {
-			const [event, next] = [kept[this.events - dropped], remarks[this.remarks]];
-			if (next && next.after <= this.events) {
-				this.passTime(next.t);
-				this.remarks++;
+			const [event, next] = [kept[this.eventsRead - dropped], remarks[this.remarksRead]];
+			if (next && next.after <= this.eventsRead) {
+				this.advanceTo(next.t);
+				this.remarksRead++;
 				if ('nodeId' in next.remark) this.nodeIds.set(next.remark.where, next.remark.nodeId);
 				for (const topic of this.topics) topic.remark(next.remark);
 			} else if (event) {
-				this.passTime(event.t);
-				this.events++;
-				this.follow(event);
+				this.advanceTo(event.t);
+				this.eventsRead++;
+				this.trackState(event);
 				for (const topic of this.topics) topic.event(event);
 			} else break;
 		}
@@ -62,22 +62,22 @@ export class DaemonLog implements LogWriter {
 	/** Returns dockerd's log lines merged with the other journal entries, in chronological order. */
 	entries(since: number): JournalEntry[] {
 		this.readTrace();
-		this.passTime(this.sim.now);
+		this.advanceTo(this.sim.now);
 		const recent = (all: JournalEntry[]): JournalEntry[] => all.slice(all.findLastIndex(({ t }) => t < since) + 1);
-		return [...recent(this.lines).slice(-LINES_KEPT), ...recent(this.journal.entries)].sort(
+		return [...recent(this.lines).slice(-MAX_JOURNAL_LINES), ...recent(this.journal.entries)].sort(
 			(a, b) => a.t - b.t || a.after - b.after
 		);
 	}
 
-	say(level: Level, text: string, fields: Fields = {}): void {
+	write(level: Level, text: string, fields: Fields = {}): void {
 		const { pid, now: t } = this;
 		if (pid === 0) return;
 		const ms = this.sim.epochMs + t + this.aheadMs;
 		const message = logLine(daemonTime(ms), level, text, fields);
 		// journald gives all of a service's output the same priority.
 		const origin = { severity: 6, identifier: 'dockerd', pid, unit: 'docker.service', fields: {} };
-		this.lines.push({ ...origin, ms, t, after: this.events + this.remarks, message });
-		if (this.lines.length > 2 * LINES_KEPT) this.lines = this.lines.slice(-LINES_KEPT);
+		this.lines.push({ ...origin, ms, t, after: this.eventsRead + this.remarksRead, message });
+		if (this.lines.length > 2 * MAX_JOURNAL_LINES) this.lines = this.lines.slice(-MAX_JOURNAL_LINES);
 	}
 
 	addressOf(machine: string): string {
@@ -88,7 +88,7 @@ export class DaemonLog implements LogWriter {
 		return this.nodeIds.get(machine) ?? '';
 	}
 
-	private passTime(until: number): void {
+	private advanceTo(until: number): void {
 		for (let at = (Math.floor(this.now / PROBE_MS) + 1) * PROBE_MS; at <= until; at += PROBE_MS) {
 			this.now = at;
 			if (!this.gossip.probe()) break;
@@ -96,7 +96,7 @@ export class DaemonLog implements LogWriter {
 		this.now = until;
 	}
 
-	private follow(event: TraceEvent): void {
+	private trackState(event: TraceEvent): void {
 		if (event.type === 'engine.swarm' && event.nodeId) this.nodeIds.set(event.where, event.nodeId);
 		if (event.type === 'node.state' && /^[1-9]/.test(event.node.address) && !event.isFormer)
 			this.addresses.set(event.node.hostname, event.node.address);
@@ -106,7 +106,7 @@ export class DaemonLog implements LogWriter {
 		if (event.where !== this.where) return;
 		this.isRecent = isOlder('1.41', eraOf(event.era as EraId).engine.apiVersion);
 		const isOwn = ({ identifier, after }: JournalEntry): boolean =>
-			identifier === 'dockerd' && after >= this.events + this.remarks;
+			identifier === 'dockerd' && after >= this.eventsRead + this.remarksRead;
 		this.pid =
 			event.daemon === 'up' ? this.pid || (this.journal.entries.find(isOwn) ?? this.journal.entries.at(-1))!.pid : 0;
 	}

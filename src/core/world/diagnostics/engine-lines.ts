@@ -29,13 +29,13 @@ export class EngineLines implements LogTopic {
 		this.previous = event;
 		if (!('where' in event) || event.where !== log.where) return;
 		if (event.type === 'machine') {
-			if (event.daemon === 'up' && !this.isUp) for (const line of START) log.say('info', line);
+			if (event.daemon === 'up' && !this.isUp) for (const line of START) log.write('info', line);
 			this.isUp = event.daemon === 'up';
 		} else if (event.type === 'container' && event.state === 'exited') {
 			const fields = { module: 'libcontainerd', namespace: 'moby', topic: '/tasks/delete', type: '*events.TaskDelete' };
-			log.say('info', 'ignoring event', { container: event.id, ...fields });
+			log.write('info', 'ignoring event', { container: event.id, ...fields });
 		} else if (event.type === 'error' && previous?.type === 'api.response' && previous.status >= 500) {
-			log.say(
+			log.write(
 				'error',
 				`Handler for ${previous.method} ${previous.path.split('?')[0]!} returned error: ${event.text.value}`
 			);
@@ -43,7 +43,7 @@ export class EngineLines implements LogTopic {
 			event.type === 'error' &&
 			(previous?.type === 'engine.swarm' || isRefusedJoin(previous, event.text.value))
 		) {
-			log.say('error', `cluster exited with error: ${event.text.value}`);
+			log.write('error', `cluster exited with error: ${event.text.value}`);
 		}
 	}
 
@@ -52,17 +52,17 @@ export class EngineLines implements LogTopic {
 		if ('task' in remark) {
 			const { what, task, why } = remark;
 			if (task.nodeId !== log.nodeIdOf(log.where)) return;
-			log.say('error', what === 'pull failed' ? 'pulling image failed' : 'fatal task error', {
+			log.write('error', what === 'pull failed' ? 'pulling image failed' : 'fatal task error', {
 				...inModule(log, 'node/agent/taskmanager'),
 				error: why,
 				'service.id': task.serviceId ?? '',
 				'task.id': task.id
 			});
 		} else if (remark.where === log.where) {
-			if (remark.what === 'stopping') log.say('info', "Processing signal 'terminated'");
-			if (remark.what === 'stopped') log.say('info', 'Daemon shutdown complete');
+			if (remark.what === 'stopping') log.write('info', "Processing signal 'terminated'");
+			if (remark.what === 'stopped') log.write('info', 'Daemon shutdown complete');
 			if (remark.what === 'no image' && !log.isRecent)
-				log.say('info', `Attempting next endpoint for pull after error: ${remark.why}`);
+				log.write('info', `Attempting next endpoint for pull after error: ${remark.why}`);
 		}
 	}
 }

@@ -1,7 +1,7 @@
 import { stableHex } from '../../engine/images/reference.ts';
 import { isVxlan } from '../../sim/packet.ts';
 import { SERVICES } from './capture-filter.ts';
-import type { End, Frame } from './capture.ts';
+import type { Endpoint, Frame } from './capture.ts';
 
 interface FrameStyle {
 	/** Print less protocol information (-q). */
@@ -18,27 +18,27 @@ interface FrameStyle {
  * Payload sizes for simulated messages that have no size. The TCP and UDP values are from a real heartbeat and a real
  * gossip probe.
  */
-const USUAL_BYTES = { tcp: 87, udp: 110, icmp: 56, esp: 0 };
+const DEFAULT_PAYLOAD_BYTES = { tcp: 87, udp: 110, icmp: 56, esp: 0 };
 const HEADER_BYTES = { tcp: 32, udp: 8, icmp: 8, esp: 0 };
 /** Combined size of the VXLAN, Ethernet and IP headers of an encapsulated packet. */
 const TUNNEL_BYTES = 42;
-const MOST_FLOWS = 10_000;
+const MAX_FLOWS = 10_000;
 
 const numberFor = (text: string): number => parseInt(stableHex(text).slice(0, 8), 16);
-const flowOf = (card: string, from: End, to: End): string =>
+const flowOf = (card: string, from: Endpoint, to: Endpoint): string =>
 	`${card} ${from.address}.${from.port} ${to.address}.${to.port}`;
 
 function payloadOf({ packet: { bytes, flags }, protocol }: Frame): number {
-	return bytes ?? (protocol === 'tcp' && flags !== 'P.' ? 0 : USUAL_BYTES[protocol]);
+	return bytes ?? (protocol === 'tcp' && flags !== 'P.' ? 0 : DEFAULT_PAYLOAD_BYTES[protocol]);
 }
 
 /** Formats frames like tcpdump, tracking the sequence numbers of each flow. */
-export class FrameText {
+export class FrameFormatter {
 	private readonly sequence = new Map<string, number>();
 
 	constructor(private readonly style: FrameStyle) {}
 
-	of(frame: Frame, now: number): string {
+	format(frame: Frame, now: number): string {
 		const { nameOf } = this.style;
 		const [from, to] = [frame.source, frame.destination].map(({ address, port }) => {
 			const service = nameOf && Object.keys(SERVICES).find((name) => SERVICES[name] === port);
@@ -60,7 +60,7 @@ export class FrameText {
 		if (protocol === 'tcp') return this.style.isBrief ? `tcp ${length}` : this.segment(frame, length, now);
 		if (this.style.isBrief || destination.port !== 4789) return `UDP, length ${length}`;
 		if (!inner) return 'VXLAN (invalid)';
-		return `VXLAN, flags [I] (0x08), vni ${this.style.vniOf(inner.destination.address)}\n${this.of(inner, now)}`;
+		return `VXLAN, flags [I] (0x08), vni ${this.style.vniOf(inner.destination.address)}\n${this.format(inner, now)}`;
 	}
 
 	private segment({ card, source, destination, packet }: Frame, length: number, now: number): string {
@@ -74,7 +74,7 @@ export class FrameText {
 			return first + this.advance(flowOf(card, from!, to!), i > 0 ? 0 : length + Number(flags === 'F.'));
 		}) as [number, number];
 		if (flags === 'R.') return `Flags [R.], seq 0, ack ${other}, win 0, length 0`;
-		const clock = ({ address }: End): number => (numberFor(address) + Math.floor(now)) % 2 ** 32;
+		const clock = ({ address }: Endpoint): number => (numberFor(address) + Math.floor(now)) % 2 ** 32;
 		const stamps = `TS val ${clock(source)} ecr ${flags === 'S' ? 0 : clock(destination)}`;
 		const options = isOpening
 			? `mss ${isVxlan(packet.flow.key) ? 1410 : 1460},sackOK,${stamps},nop,wscale 7`
@@ -86,7 +86,7 @@ export class FrameText {
 
 	/** Advances a flow's sequence number and returns its previous value. Sequence numbers start at 1. */
 	private advance(flow: string, by: number): number {
-		if (this.sequence.size > MOST_FLOWS) this.sequence.clear();
+		if (this.sequence.size > MAX_FLOWS) this.sequence.clear();
 		const before = this.sequence.get(flow) ?? 1;
 		this.sequence.set(flow, before + by);
 		return before;

@@ -9,8 +9,8 @@ export const PROBE_MS = 1000;
  * Seconds without a response before a member is marked as suspect, and then as failed. Measured on a real four-node
  * swarm.
  */
-const SUSPECT = 2;
-const FAILED = 6;
+const SUSPECT_SECONDS = 2;
+const FAILED_SECONDS = 6;
 
 /** Returns a machine's gossip name, as shown under Peers in `docker network inspect`. */
 const nameOf = (machine: string): string => stableHex(`engine of ${machine}`).slice(0, 12);
@@ -40,20 +40,20 @@ export class GossipLines implements LogTopic {
 			this.running.add(remark.where);
 			if (remark.where === log.where) this.view = remark;
 			for (const machine of this.view ? [log.where, ...this.view.peers] : []) {
-				if (this.members.has(machine) || !this.answers(machine)) continue;
+				if (this.members.has(machine) || !this.isReachable(machine)) continue;
 				this.members.set(machine, 0);
-				this.sayOf(machine, 'joined gossip cluster');
-				this.sayOf(machine, 'added to nodes list');
+				this.logNode(machine, 'joined gossip cluster');
+				this.logNode(machine, 'added to nodes list');
 			}
 		} else if (remark.what === 'gossip left') {
 			const { where } = remark;
-			if (this.answers(where) && this.members.delete(where)) {
-				this.sayChange(where, 'Active', 'Left');
-				log.say(
+			if (this.isReachable(where) && this.members.delete(where)) {
+				this.logStateChange(where, 'Active', 'Left');
+				log.write(
 					'info',
 					`${log.where}(${nameOf(log.where)}): Node leave event for ${nameOf(where)}/${log.addressOf(where)}`
 				);
-				this.sayOf(where, 'left gossip cluster');
+				this.logNode(where, 'left gossip cluster');
 			}
 			this.end(where);
 		}
@@ -67,26 +67,27 @@ export class GossipLines implements LogTopic {
 		const { log, view, members } = this;
 		if (!view || this.paused.has(log.where)) return false;
 		for (const [machine, seconds] of members) {
-			const silent = this.answers(machine) ? 0 : seconds + 1;
+			const silent = this.isReachable(machine) ? 0 : seconds + 1;
 			members.set(machine, silent);
-			if (silent === SUSPECT) log.say('info', `memberlist: Suspect ${nameOf(machine)} has failed, no acks received`);
-			if (silent === FAILED) this.sayFailed(machine);
-			if (silent > 0 || seconds < FAILED) continue;
-			this.sayOf(machine, 'joined gossip cluster');
-			this.sayChange(machine, 'Failed', 'Active');
+			if (silent === SUSPECT_SECONDS)
+				log.write('info', `memberlist: Suspect ${nameOf(machine)} has failed, no acks received`);
+			if (silent === FAILED_SECONDS) this.logFailure(machine);
+			if (silent > 0 || seconds < FAILED_SECONDS) continue;
+			this.logNode(machine, 'joined gossip cluster');
+			this.logStateChange(machine, 'Failed', 'Active');
 		}
 		const probed = view.peers[(log.now / PROBE_MS) % view.peers.length] ?? '';
-		if (view.tcpOnly.includes(probed) && this.answers(probed)) {
+		if (view.tcpOnly.includes(probed) && this.isReachable(probed)) {
 			const how = log.isRecent ? 'over TCP but UDP' : 'but other';
-			log.say(
+			log.write(
 				'warning',
 				`memberlist: Was able to connect to ${nameOf(probed)} ${how} probes failed, network may be misconfigured`
 			);
 		}
-		return view.tcpOnly.length > 0 || [...members.values()].some((seconds) => seconds > 0 && seconds < FAILED);
+		return view.tcpOnly.length > 0 || [...members.values()].some((seconds) => seconds > 0 && seconds < FAILED_SECONDS);
 	}
 
-	private answers(machine: string): boolean {
+	private isReachable(machine: string): boolean {
 		return this.running.has(machine) && !this.paused.has(machine) && !this.view?.silent.includes(machine);
 	}
 
@@ -97,22 +98,22 @@ export class GossipLines implements LogTopic {
 		this.members.clear();
 	}
 
-	private sayFailed(machine: string): void {
-		const others = Math.min(2, this.view!.peers.filter((peer) => this.answers(peer)).length);
-		this.log.say(
+	private logFailure(machine: string): void {
+		const others = Math.min(2, this.view!.peers.filter((peer) => this.isReachable(peer)).length);
+		this.log.write(
 			'info',
 			`memberlist: Marking ${nameOf(machine)} as failed, suspect timeout reached (${others} peer confirmations)`
 		);
-		this.sayOf(machine, 'left gossip cluster');
-		this.sayChange(machine, 'Active', 'Failed');
-		this.sayOf(machine, 'added to failed nodes list');
+		this.logNode(machine, 'left gossip cluster');
+		this.logStateChange(machine, 'Active', 'Failed');
+		this.logNode(machine, 'added to failed nodes list');
 	}
 
-	private sayOf(machine: string, text: string): void {
-		this.log.say('info', `Node ${nameOf(machine)}/${this.log.addressOf(machine)}, ${text}`);
+	private logNode(machine: string, text: string): void {
+		this.log.write('info', `Node ${nameOf(machine)}/${this.log.addressOf(machine)}, ${text}`);
 	}
 
-	private sayChange(machine: string, from: string, to: string): void {
-		this.log.say('info', `Node ${nameOf(machine)} change state Node${from} --> Node${to}`);
+	private logStateChange(machine: string, from: string, to: string): void {
+		this.log.write('info', `Node ${nameOf(machine)} change state Node${from} --> Node${to}`);
 	}
 }

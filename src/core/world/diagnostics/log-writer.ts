@@ -12,7 +12,7 @@ export interface LogWriter {
 	readonly now: number;
 	/** True if the engine is newer than Docker 20.10, the version that our log messages were recorded from. */
 	readonly isRecent: boolean;
-	say(level: Level, message: string, fields?: Fields): void;
+	write(level: Level, message: string, fields?: Fields): void;
 	addressOf(machine: string): string;
 	nodeIdOf(machine: string): string;
 }

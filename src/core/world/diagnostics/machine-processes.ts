@@ -1,7 +1,7 @@
 import { isOlder } from '../../era/api-version.ts';
 import type { SignalName } from '../../sim/process.ts';
 import type { KernelProcess, Socket } from '../../sim/sys.ts';
-import type { KernelParts } from '../kernel.ts';
+import type { KernelMachine } from '../kernel.ts';
 
 const CONTAINERD_PID = 398;
 /** Process states and memory sizes, measured on an idle real machine. */
@@ -11,7 +11,7 @@ const SHIM = { state: 'Sl', rss: 12_884, vsz: 1_463_280 };
 
 /** Lists a machine's processes, except for shells: system daemons, containers, docker-proxy and sshd. */
 export function machineProcesses(
-	{ unit, engine, era, host, hasDaemon }: KernelParts,
+	{ unit, engine, era, host, hasDaemon }: KernelMachine,
 	sockets: readonly Socket[]
 ): KernelProcess[] {
 	const rows: KernelProcess[] = [{ pid: 1, parent: 0, name: 'systemd', command: '/sbin/init' }];
@@ -21,11 +21,11 @@ export function machineProcesses(
 		rows.push({ ...DOCKERD, pid: unit.pid, command: unit.commandLine, startedMs: unit.sinceMs, signal });
 	}
 	const shim = isOlder(era.engine.apiVersion, '1.41') ? 'containerd-shim' : '/usr/bin/containerd-shim-runc-v2';
-	for (const life of engine.runtime.lives.values()) {
-		if (life.isOver) continue;
-		const own = life.kernelProcesses(false);
-		const command = `${shim} -namespace moby -id ${life.spec.id} -address /run/containerd/containerd.sock`;
-		rows.push({ ...SHIM, pid: own[0]!.parent!, command, startedMs: life.startedMs }, ...own);
+	for (const run of engine.runtime.lives.values()) {
+		if (run.isOver) continue;
+		const own = run.kernelProcesses(false);
+		const command = `${shim} -namespace moby -id ${run.spec.id} -address /run/containerd/containerd.sock`;
+		rows.push({ ...SHIM, pid: own[0]!.parent!, command, startedMs: run.startedMs }, ...own);
 	}
 	for (const { owner, protocol, port, address = '0.0.0.0', family } of sockets) {
 		if (!owner || family === 6) continue;

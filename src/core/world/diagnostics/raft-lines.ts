@@ -8,12 +8,12 @@ type RoleChange = Extract<TraceEvent, { type: 'raft.role' }>;
 export class RaftLines implements LogTopic {
 	/** Maps each machine to its Raft ID in hexadecimal. */
 	private readonly ids = new Map<string, string>();
-	private readonly ends = new Map<string, { index: number; term: number }>();
+	private readonly lastEntries = new Map<string, { index: number; term: number }>();
 	private voters: readonly string[] = [];
 	private state: { role?: RaftRole; term: number; leader: string } = { term: 0, leader: '' };
 	private votedFor = '';
 	/** Vote responses that were sent to this candidate but haven't been counted yet. */
-	private answers: { from: string; granted: boolean }[] = [];
+	private pendingVotes: { from: string; granted: boolean }[] = [];
 	private isStopping = false;
 
 	constructor(private readonly log: LogWriter) {}
@@ -24,44 +24,44 @@ export class RaftLines implements LogTopic {
 		if (!('where' in remark) || remark.where !== log.where) return;
 		if (remark.what === 'stopping') this.isStopping = true;
 		if (remark.what === 'unsent')
-			log.say('error', 'error sending message to peer', {
+			log.write('error', 'error sending message to peer', {
 				error: remark.isRefused ? refusedBy(log, remark.peer) : DEADLINE
 			});
 		if (remark.what !== 'raft id') return;
 		this.state = { term: 0, leader: '' };
 		this.isStopping = false;
-		log.say('info', 'Listening for connections', { ...inModule(log, 'node'), addr: '[::]:2377', proto: 'tcp' });
+		log.write('info', 'Listening for connections', { ...inModule(log, 'node'), addr: '[::]:2377', proto: 'tcp' });
 	}
 
 	event(event: TraceEvent): void {
 		const { log } = this;
-		if (event.type === 'raft.load') this.ends.set(event.where, { index: event.snapshot, term: 0 });
+		if (event.type === 'raft.load') this.lastEntries.set(event.where, { index: event.snapshot, term: 0 });
 		if ((event.type === 'raft.load' || event.type === 'raft.append') && event.entries.length > 0)
-			this.ends.set(event.where, event.entries.at(-1)!);
+			this.lastEntries.set(event.where, event.entries.at(-1)!);
 		if (!('where' in event)) return;
 		if (event.where !== log.where) {
 			if (event.type === 'raft.vote' && event.candidate === log.where)
-				this.answers.push({ from: event.where, granted: event.granted });
+				this.pendingVotes.push({ from: event.where, granted: event.granted });
 			return;
 		}
 		if (event.type === 'raft.members') this.voters = event.voters;
 		else if (event.type === 'raft.role') this.changeRole(event);
 		else if (event.type === 'raft.vote' && event.candidate !== log.where) {
 			const { candidate, granted, term } = event;
-			const own = `[${this.endOf(log.where)}, vote: ${this.idOf(this.votedFor)}]`;
-			this.say(
-				`${own} ${granted ? 'cast MsgVote for' : 'rejected MsgVote from'} ${this.idOf(candidate)} [${this.endOf(candidate)}] at term ${term}`
+			const own = `[${this.lastEntryOf(log.where)}, vote: ${this.idOf(this.votedFor)}]`;
+			this.logRaft(
+				`${own} ${granted ? 'cast MsgVote for' : 'rejected MsgVote from'} ${this.idOf(candidate)} [${this.lastEntryOf(candidate)}] at term ${term}`
 			);
 			if (granted) this.votedFor = candidate;
-		} else if (event.type === 'raft.votes' && this.answers.length > 0) {
-			const { from, granted } = this.answers.shift()!;
-			this.say(`received MsgVoteResp ${granted ? '' : 'rejection '}from ${this.idOf(from)} at term ${event.term}`);
+		} else if (event.type === 'raft.votes' && this.pendingVotes.length > 0) {
+			const { from, granted } = this.pendingVotes.shift()!;
+			this.logRaft(`received MsgVoteResp ${granted ? '' : 'rejection '}from ${this.idOf(from)} at term ${event.term}`);
 			const quorum = log.isRecent ? '' : `[quorum:${event.needed}] `;
-			this.say(`${quorum}has received ${event.granted} MsgVoteResp votes and ${event.rejected} vote rejections`);
+			this.logRaft(`${quorum}has received ${event.granted} MsgVoteResp votes and ${event.rejected} vote rejections`);
 		} else if (event.type === 'raft.stop' && (this.isStopping || event.why !== 'daemon stopped')) {
-			log.say('info', 'Stopping manager', inModule(log, 'node'));
+			log.write('info', 'Stopping manager', inModule(log, 'node'));
 			if (this.state.role === 'leader') this.stopDispatcher();
-			log.say('info', 'Manager shut down', inModule(log, 'node'));
+			log.write('info', 'Manager shut down', inModule(log, 'node'));
 		}
 	}
 
@@ -72,9 +72,9 @@ export class RaftLines implements LogTopic {
 		this.state = change;
 		if (term !== was.term) this.votedFor = '';
 		if (why === 'quorum not active')
-			log.say('warning', `${id} stepped down to follower since quorum is not active`, inModule(log, 'raft'));
-		if (role === 'candidate') this.stand(term);
-		else if (role !== was.role || term !== was.term) this.say(`became ${role} at term ${term}`);
+			log.write('warning', `${id} stepped down to follower since quorum is not active`, inModule(log, 'raft'));
+		if (role === 'candidate') this.logElection(term);
+		else if (role !== was.role || term !== was.term) this.logRaft(`became ${role} at term ${term}`);
 		if (leader !== was.leader) {
 			const [before, after] = [this.idOf(was.leader), this.idOf(leader)];
 			const what = !leader
@@ -82,47 +82,50 @@ export class RaftLines implements LogTopic {
 				: was.leader
 					? `changed leader from ${before} to ${after}`
 					: `elected leader ${after}`;
-			log.say('info', `raft.node: ${id} ${what} at term ${term}`, inModule(log, 'raft'));
+			log.write('info', `raft.node: ${id} ${what} at term ${term}`, inModule(log, 'raft'));
 		}
 		if ((role === 'leader') === (was.role === 'leader')) return;
 		if (role !== 'leader') {
-			log.say('error', 'soft state changed, node no longer a leader, resetting and cancelling all waits', {
+			log.write('error', 'soft state changed, node no longer a leader, resetting and cancelling all waits', {
 				raft_id: id
 			});
 			this.stopDispatcher();
 		}
 		// The real daemon also always logs the previous leader as "not yet part of a raft cluster".
 		const now = log.nodeIdOf(leader) || 'no cluster leader';
-		log.say('info', `leadership changed from not yet part of a raft cluster to ${now}`, inModule(log, 'node'));
-		if (role === 'leader') log.say('info', 'dispatcher starting', inModule(log, 'dispatcher'));
+		log.write('info', `leadership changed from not yet part of a raft cluster to ${now}`, inModule(log, 'node'));
+		if (role === 'leader') log.write('info', 'dispatcher starting', inModule(log, 'dispatcher'));
 	}
 
-	private stand(term: number): void {
+	private logElection(term: number): void {
 		const { where } = this.log;
-		this.answers = [];
+		this.pendingVotes = [];
 		this.votedFor = where;
-		this.say(`is starting a new election at term ${term - 1}`);
-		this.say(`became candidate at term ${term}`);
-		this.say(`received MsgVoteResp from ${this.idOf(where)} at term ${term}`);
+		this.logRaft(`is starting a new election at term ${term - 1}`);
+		this.logRaft(`became candidate at term ${term}`);
+		this.logRaft(`received MsgVoteResp from ${this.idOf(where)} at term ${term}`);
 		for (const voter of this.voters)
 			if (voter !== where)
-				this.say(`[${this.endOf(where)}] sent MsgVote request to ${this.idOf(voter)} at term ${term}`);
+				this.logRaft(`[${this.lastEntryOf(where)}] sent MsgVote request to ${this.idOf(voter)} at term ${term}`);
 	}
 
 	private stopDispatcher(): void {
-		this.log.say('info', 'dispatcher stopping', { ...inModule(this.log, 'dispatcher'), method: '(*Dispatcher).Stop' });
+		this.log.write('info', 'dispatcher stopping', {
+			...inModule(this.log, 'dispatcher'),
+			method: '(*Dispatcher).Stop'
+		});
 	}
 
-	private say(text: string): void {
-		this.log.say('info', `${this.idOf(this.log.where)} ${text}`, inModule(this.log, 'raft'));
+	private logRaft(text: string): void {
+		this.log.write('info', `${this.idOf(this.log.where)} ${text}`, inModule(this.log, 'raft'));
 	}
 
 	private idOf(machine: string): string {
 		return this.ids.get(machine) ?? '0';
 	}
 
-	private endOf(machine: string): string {
-		const { term = 0, index = 0 } = this.ends.get(machine) ?? {};
+	private lastEntryOf(machine: string): string {
+		const { term = 0, index = 0 } = this.lastEntries.get(machine) ?? {};
 		return `logterm: ${term}, index: ${index}`;
 	}
 }

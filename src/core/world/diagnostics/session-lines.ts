@@ -16,13 +16,13 @@ export class SessionLines implements LogTopic {
 		const { log } = this;
 		if (!('where' in event) || event.where !== log.where) return;
 		if (event.type === 'dispatcher.register')
-			log.say('info', `worker ${log.nodeIdOf(event.node)} was successfully registered`, {
+			log.write('info', `worker ${log.nodeIdOf(event.node)} was successfully registered`, {
 				method: '(*Dispatcher).register'
 			});
 		if (event.type === 'node.state' && event.was === 'unknown' && event.node.state === 'down') {
 			const node = event.node.id;
 			const fields = { ...inModule(log, 'dispatcher'), method: '(*Dispatcher).markNodesUnknown', node };
-			log.say('info', `heartbeat expiration for node ${node} in state "unknown"`, fields);
+			log.write('info', `heartbeat expiration for node ${node} in state "unknown"`, fields);
 		}
 	}
 
@@ -32,16 +32,20 @@ export class SessionLines implements LogTopic {
 		const fields = inModule(log, 'node/agent');
 		if (remark.what === 'session') {
 			this.manager = remark.manager;
-			log.say('info', `manager selected by agent for new session: ${this.peer}`, fields);
+			log.write('info', `manager selected by agent for new session: ${this.peer}`, fields);
 		} else if (remark.what === 'session failed') {
 			const error = this.errorOf(remark.why);
 			if (remark.why === 'heartbeat')
-				log.say('error', `heartbeat to manager ${this.peer} failed`, {
+				log.write('error', `heartbeat to manager ${this.peer} failed`, {
 					...fields,
 					error,
 					method: '(*session).heartbeat'
 				});
-			log.say('error', 'agent: session failed', { ...fields, error, backoff: formatDuration(remark.backoffMs * 1e6) });
+			log.write('error', 'agent: session failed', {
+				...fields,
+				error,
+				backoff: formatDuration(remark.backoffMs * 1e6)
+			});
 		}
 	}
 

@@ -8,8 +8,8 @@ import { self, Signal, sleep, type Process } from '../../sim/process.ts';
 import type { NetworkInterface, Program, Sys } from '../../sim/sys.ts';
 import type { Machine } from '../machine.ts';
 import { captureFilter } from './capture-filter.ts';
-import { framesOf, type Frame, type Viewpoint } from './capture.ts';
-import { FrameText } from './frame-text.ts';
+import { framesOf, type Frame, type CapturePoint } from './capture.ts';
+import { FrameFormatter } from './frame-text.ts';
 import { PROBE_MS } from './gossip-lines.ts';
 
 const USAGE = 'Usage: tcpdump [-DlnpqSt] [ -c count ] [ -i interface ] [ -Q in|out|inout ] [ expression ]';
@@ -62,8 +62,8 @@ export function tcpdump(machine: Machine): Program {
 				(options.has('v') ? '' : 'verbose output suppressed, use -v[v]... for full protocol decode\n') +
 				`listening on ${card}, link-type ${link}, snapshot length ${Number(options.value('s')) || 262144} bytes\n`
 		);
-		const view: Viewpoint = {
-			cards,
+		const view: CapturePoint = {
+			interfaces: cards,
 			namespace: container?.spec.hostNetwork ? undefined : container?.network.spec.id,
 			addressOf: (name) => machine.net.find(name)?.address ?? name
 		};
@@ -86,7 +86,7 @@ function devicesOf(cards: readonly NetworkInterface[]): (readonly [name: string,
 type Captured = Frame & { ms: number };
 
 interface Capture {
-	view: Viewpoint;
+	view: CapturePoint;
 	isWanted: (frame: Frame) => boolean;
 	print: (frames: Captured[]) => Process<string>;
 	count: number;
@@ -157,7 +157,7 @@ function printer({ engine, net }: Machine, options: Options, isAny: boolean): Ca
 		address === '127.0.0.1'
 			? 'localhost'
 			: (net.all().find((host) => host.address === address && !host.isOutside)?.name ?? address);
-	const text = new FrameText({
+	const text = new FrameFormatter({
 		isBrief: options.has('q'),
 		isAbsolute: options.has('S'),
 		nameOf: options.has('n') ? undefined : nameOf,
@@ -178,7 +178,7 @@ function printer({ engine, net }: Machine, options: Options, isAny: boolean): Ca
 			const times = [stamp(ms, 11), '', `${(ms / 1000).toFixed(6)} `, ` ${stamp(ms - previous, 11)}`, stamp(ms, 0)];
 			previous = ms;
 			const where = isAny ? `${frame.card.padEnd(5)} ${frame.direction === 'in' ? 'In ' : 'Out'} ` : '';
-			return `${times[options.values('t').length] ?? ` ${stamp(ms - first, 11)}`}${where}${text.of(frame, ms)}\n`;
+			return `${times[options.values('t').length] ?? ` ${stamp(ms - first, 11)}`}${where}${text.format(frame, ms)}\n`;
 		});
 		return lines.join('');
 	};

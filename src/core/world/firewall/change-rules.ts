@@ -2,16 +2,16 @@ import { reportAccess } from '../../sim/access.ts';
 import type { Scope } from '../../sim/scope.ts';
 import { dockerChains } from './docker-chains.ts';
 import type { FirewallMachine } from './late.ts';
-import { closedPorts, closesTheRest, exposedPorts, trackConnections } from './swarm-ports.ts';
-import { Table } from './table.ts';
+import { closedPorts, deniesByDefault, exposedPorts, trackConnections } from './swarm-ports.ts';
+import { FilterTable } from './table.ts';
 
 /** Filter tables, keyed by the machine's running scope so that each boot gets a new table. */
-const tables = new WeakMap<Scope, Table>();
+const tables = new WeakMap<Scope, FilterTable>();
 
-export function tableOf(machine: FirewallMachine): Table {
+export function tableOf(machine: FirewallMachine): FilterTable {
 	let table = tables.get(machine.runningScope);
 	if (!table) {
-		tables.set(machine.runningScope, (table = new Table(machine)));
+		tables.set(machine.runningScope, (table = new FilterTable(machine)));
 		machine.host.firewall.isUsed = true;
 		machine.host.firewall.refresh = dockerChains(table);
 	}
@@ -19,7 +19,7 @@ export function tableOf(machine: FirewallMachine): Table {
 }
 
 /** Runs `work`, and emits a `net.firewall` trace event if it changed the rules. */
-export function changeRules<T>(table: Table, work: () => T, isBoot = false): T {
+export function changeRules<T>(table: FilterTable, work: () => T, isBoot = false): T {
 	const { machine } = table;
 	const { host, net, sim } = machine;
 	if (!isBoot) {
@@ -33,7 +33,7 @@ export function changeRules<T>(table: Table, work: () => T, isBoot = false): T {
 	const seq = sim.trace.emit({
 		type: 'net.firewall',
 		where: host.name,
-		isOn: closesTheRest(machine),
+		isOn: deniesByDefault(machine),
 		exposed: exposedPorts(machine),
 		closed,
 		blocked

@@ -3,15 +3,15 @@ import { separatesContainers } from '../../engine/networks/network-options.ts';
 import type { Networks } from '../../engine/networks/networks.ts';
 import type { FirewallMachine } from './late.ts';
 import { ruleText } from './print-rules.ts';
-import type { Table } from './table.ts';
+import type { FilterTable } from './table.ts';
 
-const ANSWERS = '-m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT';
+const ACCEPT_ESTABLISHED = '-m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT';
 
 /**
  * Returns a function that syncs Docker's iptables rules with its bridges and published ports. Like Docker, it only
  * rewrites a chain on startup or when the chain's rules change, so a flushed chain stays empty until then.
  */
-export function dockerChains(table: Table): () => void {
+export function dockerChains(table: FilterTable): () => void {
 	const { machine } = table;
 	/** Used to detect daemon restarts, since each run creates a new `Networks` object. */
 	let known: Networks | undefined;
@@ -21,14 +21,14 @@ export function dockerChains(table: Table): () => void {
 		if (!networks) return;
 		// Docker sets the FORWARD policy to DROP when it first enables IP forwarding.
 		if (!known) table.setPolicy('FORWARD', 'DROP');
-		const wanted = wantedChains(machine, networks);
+		const wanted = desiredChains(machine, networks);
 		for (const [name, lines] of Object.entries(wanted)) {
 			if (networks === known && lines.join() === written[name]?.join()) continue;
 			if (name !== 'FORWARD' && name !== 'DOCKER-USER') {
-				table.fill(name, lines);
+				table.setChain(name, lines);
 				continue;
 			}
-			if (!table.chains.has(name)) table.fill(name);
+			if (!table.chains.has(name)) table.setChain(name);
 			const chain = table.chain(name);
 			const own = table.read([...lines, ...(written[name] ?? [])]).map(ruleText);
 			chain.rules = chain.rules.filter((rule) => !own.includes(ruleText(rule)));
@@ -44,7 +44,7 @@ export function dockerChains(table: Table): () => void {
  * Returns Docker's rules for each chain. Sources: a real Docker 20.10.24, and moby's
  * integration/network/bridge/iptablesdoc for Docker 28.
  */
-function wantedChains({ host, era }: FirewallMachine, networks: Networks): Record<string, string[]> {
+function desiredChains({ host, era }: FirewallMachine, networks: Networks): Record<string, string[]> {
 	const { userChain, forwardChain, namesFirewall } = era.capabilities;
 	const bridges = networks.everything().filter(({ driver, internal }) => driver === 'bridge' && !internal);
 	const each = (rules: (card: string, separates: boolean) => string | string[]): string[] =>
@@ -56,7 +56,8 @@ function wantedChains({ host, era }: FirewallMachine, networks: Networks): Recor
 		if (!inside) continue;
 		const { address, card, port } = inside;
 		if (port) published.push(`-d ${address} ! -i ${card} -o ${card} -p tcp --dport ${port} -j ACCEPT`);
-		else mesh.unshift(`-p tcp --dport ${key.slice(4)} -j ACCEPT`, `-p tcp --sport ${key.slice(4)} ${ANSWERS}`);
+		else
+			mesh.unshift(`-p tcp --dport ${key.slice(4)} -j ACCEPT`, `-p tcp --sport ${key.slice(4)} ${ACCEPT_ESTABLISHED}`);
 	}
 	const ingress = mesh.length > 0 || host.firewall.chains.has('DOCKER-INGRESS') ? ['-j DOCKER-INGRESS'] : [];
 	const end = forwardChain ? [] : ['-j RETURN'];
@@ -77,7 +78,7 @@ function wantedChains({ host, era }: FirewallMachine, networks: Networks): Recor
 		`-i ${card} -o ${card} -j ${separates ? 'DROP' : 'ACCEPT'}`;
 	if (!forwardChain) {
 		const ofBridges = each((card, separates) => [
-			`-o ${card} ${ANSWERS}`,
+			`-o ${card} ${ACCEPT_ESTABLISHED}`,
 			`-o ${card} -j DOCKER`,
 			outward(card),
 			within(card, separates)
@@ -92,7 +93,7 @@ function wantedChains({ host, era }: FirewallMachine, networks: Networks): Recor
 		...common,
 		DOCKER: [...published, ...each((card) => `! -i ${card} -o ${card} -j DROP`)],
 		'DOCKER-BRIDGE': each((card) => `-o ${card} -j DOCKER`),
-		'DOCKER-CT': each((card) => `-o ${card} ${ANSWERS}`),
+		'DOCKER-CT': each((card) => `-o ${card} ${ACCEPT_ESTABLISHED}`),
 		'DOCKER-FORWARD': [
 			...ingress,
 			'-j DOCKER-CT',

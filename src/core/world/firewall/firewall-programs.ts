@@ -4,12 +4,12 @@ import type { Process } from '../../sim/process.ts';
 import { readAll } from '../../sim/stream.ts';
 import type { Sys } from '../../sim/sys.ts';
 import { changeRules, tableOf } from './change-rules.ts';
-import { iptables, needFilter } from './iptables.ts';
+import { iptables, requireFilterTable } from './iptables.ts';
 import type { FirewallMachine, FirewallProgram } from './late.ts';
 import { isPersistent, netfilterPersistent } from './persistent.ts';
-import { Refusal, unsimulated } from './refusal.ts';
+import { FirewallError, unsimulated } from './refusal.ts';
 import { restore, save } from './save-restore.ts';
-import type { Table } from './table.ts';
+import type { FilterTable } from './table.ts';
 import { isActive } from './ufw-chains.ts';
 import { Ufw } from './ufw.ts';
 import { controlUnit, startsAtBoot, UNITS, type UnitName } from './units.ts';
@@ -18,7 +18,7 @@ import { controlUnit, startsAtBoot, UNITS, type UnitName } from './units.ts';
  * A firewall command. It first reads any input, and then returns a synchronous function that changes the rules and
  * returns the output lines.
  */
-type Main = (table: Table, args: readonly string[], sys: Sys) => Process<() => string[]>;
+type Main = (table: FilterTable, args: readonly string[], sys: Sys) => Process<() => string[]>;
 
 const removedUfw = new WeakSet<FirewallMachine>();
 
@@ -27,7 +27,7 @@ const PROGRAMS: Readonly<Record<FirewallProgram, Main>> = {
 		return () => iptables(table, args);
 	},
 	*'iptables-save'(table, [option, value = '', ...rest], { cwd }) {
-		if (option === '-t' || option === '--table') needFilter(value);
+		if (option === '-t' || option === '--table') requireFilterTable(value);
 		else if (rest.length > 0 || (option !== undefined && option !== '-f'))
 			throw unsimulated(rest[0] ?? option!, 'iptables-save');
 		return () => {
@@ -47,14 +47,14 @@ const PROGRAMS: Readonly<Record<FirewallProgram, Main>> = {
 		};
 	},
 	*'netfilter-persistent'(table, [verb = '']) {
-		if (!isPersistent(table.machine)) throw new Refusal('bash: netfilter-persistent: command not found', 127);
+		if (!isPersistent(table.machine)) throw new FirewallError('bash: netfilter-persistent: command not found', 127);
 		return () => netfilterPersistent(table, verb);
 	},
 	*ufw(table, args, { env, stdin, stdout }) {
-		needUfw(table.machine);
+		requireUfw(table.machine);
 		const ufw = new Ufw(table);
 		if (args[0] === '--force' || args[0] === '-f') return () => ufw.run(args.slice(1));
-		const question = ufw.question(args, env.has('SSH_CONNECTION'));
+		const question = ufw.confirmationPrompt(args, env.has('SSH_CONNECTION'));
 		if (question !== undefined) {
 			yield* stdout.write(question);
 			if (!/^ *y(es)? *(\r?\n|$)/i.test((yield* stdin.read()) ?? '')) return () => ['Aborted'];
@@ -64,7 +64,7 @@ const PROGRAMS: Readonly<Record<FirewallProgram, Main>> = {
 };
 
 export function run(machine: FirewallMachine, name: FirewallProgram, sys: Sys): Process<number> {
-	return printing(sys, function* () {
+	return printResult(sys, function* () {
 		const table = tableOf(machine);
 		return [changeRules(table, yield* PROGRAMS[name](table, sys.argv.slice(1), sys)), 0];
 	});
@@ -72,7 +72,7 @@ export function run(machine: FirewallMachine, name: FirewallProgram, sys: Sys): 
 
 /** Runs a `systemctl` command on one of the firewall's units. */
 export function control(machine: FirewallMachine, name: UnitName, sys: Sys, verb: string): Process<number> {
-	return printing(sys, function* () {
+	return printResult(sys, function* () {
 		const table = tableOf(machine);
 		return changeRules(table, () => controlUnit(table, name, verb, sys.argv.includes('--now')));
 	});
@@ -99,21 +99,21 @@ export function configure(machine: FirewallMachine, name: string): void {
  * Throws a FirewallError if ufw has been uninstalled. ufw is preinstalled, but it's only added to dpkg's database on
  * first use.
  */
-function needUfw(machine: FirewallMachine): void {
+function requireUfw(machine: FirewallMachine): void {
 	if (readStatus(machine.files).has('ufw')) return;
-	if (removedUfw.has(machine) || isPersistent(machine)) throw new Refusal('bash: ufw: command not found', 127);
+	if (removedUfw.has(machine) || isPersistent(machine)) throw new FirewallError('bash: ufw: command not found', 127);
 	setStatus(machine.files, 'ufw', { version: '0.36.2-1', isHeld: false });
 }
 
-function* printing(sys: Sys, main: () => Process<[lines: string[], code: number]>): Process<number> {
+function* printResult(sys: Sys, main: () => Process<[lines: string[], code: number]>): Process<number> {
 	try {
 		const [lines, code] = yield* main();
 		yield* sys.stdout.write(lines.map((line) => `${line}\n`).join(''));
 		return code;
 	} catch (error) {
-		if (!(error instanceof Refusal || error instanceof FileError)) throw error;
-		yield* sys.stderr.write(`${error instanceof Refusal ? '' : `${sys.argv[0]}: `}${error.message}\n`);
-		return error instanceof Refusal ? error.code : 1;
+		if (!(error instanceof FirewallError || error instanceof FileError)) throw error;
+		yield* sys.stderr.write(`${error instanceof FirewallError ? '' : `${sys.argv[0]}: `}${error.message}\n`);
+		return error instanceof FirewallError ? error.code : 1;
 	}
 }
 
@@ -133,7 +133,7 @@ export function boot(machine: FirewallMachine): void {
 				table.stopped.delete(name);
 			} catch (error) {
 				// If the unit fails, continue booting without its rules.
-				if (!(error instanceof Refusal || error instanceof FileError)) throw error;
+				if (!(error instanceof FirewallError || error instanceof FileError)) throw error;
 			}
 		}
 		machine.host.firewall.refresh!();

@@ -1,9 +1,9 @@
 import { entryOf } from '../../sim/table.ts';
-import type { WrittenRule } from './modules.ts';
+import type { ParsedRule } from './modules.ts';
 import { appendLines, chainNames, listChain, references, ruleText } from './print-rules.ts';
 import { readRule } from './read-rule.ts';
-import { badUsage, Refusal, unsimulated, VERSION } from './refusal.ts';
-import type { Table } from './table.ts';
+import { badUsage, FirewallError, unsimulated, VERSION } from './refusal.ts';
+import type { FilterTable } from './table.ts';
 
 // prettier-ignore
 const LONG: Readonly<Record<string, string>> = {
@@ -19,7 +19,7 @@ const HELP = `Usage: iptables -[ACD] chain rule-specification [options]
        iptables -[FZ] [chain] [options]
        iptables -[NX] chain
        iptables -P chain target [options]`;
-const OWN_TARGETS = /^(ACCEPT|DROP|REJECT|RETURN|LOG|)$/;
+const BUILTIN_TARGETS = /^(ACCEPT|DROP|REJECT|RETURN|LOG|)$/;
 
 interface Command {
 	/** The command's option letter, e.g. 'A' for --append. */
@@ -34,7 +34,7 @@ interface Command {
  * Implements iptables 1.8.9 for the filter table, and returns the output lines.
  * @throws FirewallError
  */
-export function iptables(table: Table, args: readonly string[]): string[] {
+export function iptables(table: FilterTable, args: readonly string[]): string[] {
 	const command = readCommand(args);
 	const { verb, operands } = command;
 	const [name, second] = operands;
@@ -59,22 +59,23 @@ export function iptables(table: Table, args: readonly string[]): string[] {
 				for (const rule of policy ? [policy, ...rules] : rules) rule.packets = rule.bytes = 0;
 			break;
 		case 'N':
-			if (chains.has(name!)) throw new Refusal('iptables: Chain already exists.');
-			if (OWN_TARGETS.test(name!)) throw badUsage('chain name may not clash with target name');
-			table.atomically(() => table.fill(name!));
+			if (chains.has(name!)) throw new FirewallError('iptables: Chain already exists.');
+			if (BUILTIN_TARGETS.test(name!)) throw badUsage('chain name may not clash with target name');
+			table.atomically(() => table.setChain(name!));
 			break;
 		case 'X': {
 			const own = names.filter((one) => !table.chain(one).policy);
 			const busy = own.find((one) => table.chain(one).rules.length + references(chains, one) > 0);
-			if (busy) throw new Refusal(`iptables ${VERSION}:  CHAIN_DEL failed (Device or resource busy): chain ${busy}`, 4);
+			if (busy)
+				throw new FirewallError(`iptables ${VERSION}:  CHAIN_DEL failed (Device or resource busy): chain ${busy}`, 4);
 			for (const one of own) chains.delete(one);
 			break;
 		}
 		case 'P':
 			if (second === undefined) throw badUsage('-P requires a chain and a policy');
-			if (!chains.get(name!)?.policy) throw new Refusal('iptables: Bad built-in chain name.');
+			if (!chains.get(name!)?.policy) throw new FirewallError('iptables: Bad built-in chain name.');
 			if (!/^(ACCEPT|DROP)$/.test(second))
-				throw new Refusal("iptables: Bad policy name. Run `dmesg' for more information.");
+				throw new FirewallError("iptables: Bad policy name. Run `dmesg' for more information.");
 			table.setPolicy(name!, second);
 			break;
 		default:
@@ -99,7 +100,7 @@ function readCommand(args: readonly string[]): Command {
 		for (const flag of flags) command.flags.add(flag);
 		if (attached) words.unshift(attached);
 		if (letters === 'w' && /^\d+$/.test(words[0] ?? '')) words.shift();
-		if (verb === 't') needFilter(words.shift() ?? '');
+		if (verb === 't') requireFilterTable(words.shift() ?? '');
 		else if (verb !== '') {
 			if (command.verb !== '') throw badUsage(`Cannot use -${verb} with -${command.verb}`);
 			command.verb = verb;
@@ -112,7 +113,7 @@ function readCommand(args: readonly string[]): Command {
 }
 
 /** Throws a FirewallError for any table other than `filter`. */
-export function needFilter(name: string): void {
+export function requireFilterTable(name: string): void {
 	if (name !== 'filter') throw unsimulated(`the table ${name}, only filter`);
 }
 
@@ -121,9 +122,15 @@ function readNumber(text: string): number {
 	return Number(text);
 }
 
-function list({ chains }: Table, names: readonly string[], { verb, flags, operands: [, number] }: Command): string[] {
+function list(
+	{ chains }: FilterTable,
+	names: readonly string[],
+	{ verb, flags, operands: [, number] }: Command
+): string[] {
 	if (!chains.has(names[0]!))
-		throw new Refusal(`iptables ${VERSION}: chain \`${names[0]}' in table \`filter' is incompatible, use 'nft' tool.`);
+		throw new FirewallError(
+			`iptables ${VERSION}: chain \`${names[0]}' in table \`filter' is incompatible, use 'nft' tool.`
+		);
 	const style = {
 		isNumeric: flags.has('n'),
 		isVerbose: flags.has('v'),
@@ -141,36 +148,38 @@ function list({ chains }: Table, names: readonly string[], { verb, flags, operan
 	return number === undefined ? lines : lines.splice(readNumber(number) + Number(verb === 'L'), 1);
 }
 
-function editRules(table: Table, { verb, operands: [name = '', number], rule }: Command): string[] {
+function editRules(table: FilterTable, { verb, operands: [name = '', number], rule }: Command): string[] {
 	const at = readNumber(number ?? '1') - 1;
 	const given = readRule(rule, table);
-	checkPlace(table, name, given[0]!);
+	checkRuleInChain(table, name, given[0]!);
 	const { rules } = table.chain(name);
 	if (verb === 'R' && number === undefined) throw badUsage('-R requires a rule number');
 	if (verb === 'A') rules.push(...given);
 	else if (verb === 'I' || number !== undefined) {
 		const removed = Number(verb !== 'I');
 		if (at + removed > rules.length)
-			throw new Refusal(`iptables: Index of ${{ I: 'insertion', R: 'replacement' }[verb] ?? 'deletion'} too big.`);
+			throw new FirewallError(
+				`iptables: Index of ${{ I: 'insertion', R: 'replacement' }[verb] ?? 'deletion'} too big.`
+			);
 		rules.splice(at, removed, ...(verb === 'D' ? [] : given.reverse()));
 	} else {
 		for (const text of given.map(ruleText)) {
 			const found = rules.findIndex((other) => ruleText(other) === text);
-			if (found < 0) throw new Refusal('iptables: Bad rule (does a matching rule exist in that chain?).');
+			if (found < 0) throw new FirewallError('iptables: Bad rule (does a matching rule exist in that chain?).');
 			if (verb === 'D') rules.splice(found, 1);
 		}
 	}
 	return [];
 }
 
-function checkPlace({ chains, machine }: Table, name: string, { match, target }: WrittenRule): void {
+function checkRuleInChain({ chains, machine }: FilterTable, name: string, { match, target }: ParsedRule): void {
 	if (name === 'INPUT' ? match.out : name === 'OUTPUT' && match.in)
 		throw badUsage(`Can't use -${name === 'INPUT' ? 'o' : 'i'} with ${name}\n`);
 	if (target === 'LOG') machine.sim.notes.ignored("a firewall's log");
-	if (OWN_TARGETS.test(target)) return;
+	if (BUILTIN_TARGETS.test(target)) return;
 	if (!chains.has(target)) throw badUsage(`Chain '${target}' does not exist`);
 	const reached = new Set([target]);
 	for (const one of reached) for (const next of chains.get(one)?.rules ?? []) reached.add(next.target);
 	const why = chains.get(target)!.policy ? 'Operation not supported' : reached.has(name) && 'Too many links';
-	if (why) throw new Refusal(`iptables ${VERSION}:  RULE_APPEND failed (${why}): rule in chain ${name}`, 4);
+	if (why) throw new FirewallError(`iptables ${VERSION}:  RULE_APPEND failed (${why}): rule in chain ${name}`, 4);
 }

@@ -11,7 +11,7 @@ export interface Module {
 }
 
 /** A firewall rule plus the parsed options needed to print it again. */
-export interface WrittenRule extends Rule {
+export interface ParsedRule extends Rule {
 	modules?: Module[];
 	targetOptions?: Record<string, string>;
 }

@@ -1,7 +1,7 @@
 import type { FirewallMachine } from './late.ts';
-import { Refusal } from './refusal.ts';
+import { FirewallError } from './refusal.ts';
 import { restore, save } from './save-restore.ts';
-import type { Table } from './table.ts';
+import type { FilterTable } from './table.ts';
 import { readStatus } from '../../programs/packages/dpkg-status.ts';
 
 const RULES = '/etc/iptables/rules.v4';
@@ -13,7 +13,7 @@ export const isPersistent = ({ files }: FirewallMachine): boolean => readStatus(
  * Loads the rules saved by iptables-persistent, if any.
  * @throws FirewallError
  */
-export function loadSaved(table: Table): void {
+export function loadSaved(table: FilterTable): void {
 	const { files } = table.machine;
 	if (files.exists(RULES)) restore(table, files.read(RULES), false);
 }
@@ -22,7 +22,7 @@ export function loadSaved(table: Table): void {
  * Implements `netfilter-persistent`, and returns the output lines.
  * @throws FirewallError
  */
-export function netfilterPersistent(table: Table, verb: string): string[] {
+export function netfilterPersistent(table: FilterTable, verb: string): string[] {
 	const { files } = table.machine;
 	const action = /^(restart|(force-)?reload)$/.test(verb) ? 'start' : verb;
 	if (action === 'save') {
@@ -31,7 +31,7 @@ export function netfilterPersistent(table: Table, verb: string): string[] {
 	} else if (action === 'start') loadSaved(table);
 	else if (action === 'flush') table.clear();
 	else if (action === 'stop') return ["Automatic flush disabled; use '/usr/sbin/netfilter-persistent flush'"];
-	else throw new Refusal('Usage: /usr/sbin/netfilter-persistent (start|stop|restart|reload|flush|save)');
+	else throw new FirewallError('Usage: /usr/sbin/netfilter-persistent (start|stop|restart|reload|flush|save)');
 	return ['15-ip4tables', '25-ip6tables'].map(
 		(plugin) => `run-parts: executing /usr/share/netfilter-persistent/plugins.d/${plugin} ${action}`
 	);

@@ -1,6 +1,6 @@
 import type { Chain } from '../../sim/firewall.ts';
 import { entryOf } from '../../sim/table.ts';
-import { MODULES, PROTOCOLS, type Module, type ModuleOption, type WrittenRule } from './modules.ts';
+import { MODULES, PROTOCOLS, type Module, type ModuleOption, type ParsedRule } from './modules.ts';
 import { FIELDS } from './read-rule.ts';
 
 export interface ListStyle {
@@ -26,7 +26,7 @@ export function references(chains: Chains, name: string): number {
 }
 
 /** Returns a rule's match extensions. For rules created by `fault block`, they are inferred from the match fields. */
-function modulesOf({ modules, match }: WrittenRule): Module[] {
+function modulesOf({ modules, match }: ParsedRule): Module[] {
 	const implied = [match.protocol ?? '', 'conntrack'].map((name) => ({ name, options: match }));
 	return modules ?? implied.filter((module) => optionsOf(module).length > 0);
 }
@@ -39,10 +39,10 @@ function optionsOf({ name, options }: Module): (ModuleOption & { key: string; no
 	});
 }
 
-const targetOf = ({ target, targetOptions = {} }: WrittenRule): Module => ({ name: target, options: targetOptions });
+const targetOf = ({ target, targetOptions = {} }: ParsedRule): Module => ({ name: target, options: targetOptions });
 
 /** Formats a rule like `iptables -S`, without the `-A CHAIN` prefix. The result is also used to compare rules. */
-export function ruleText(rule: WrittenRule): string {
+export function ruleText(rule: ParsedRule): string {
 	const written = (module: Module): string[] =>
 		optionsOf(module).flatMap(({ key, not, value, isText }) => [
 			not,

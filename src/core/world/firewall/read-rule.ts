@@ -1,13 +1,13 @@
 import type { Header, Match } from '../../sim/firewall.ts';
 import { entryOf } from '../../sim/table.ts';
-import { MODULES, PROTOCOLS, readNetwork, SYN, type Module, type WrittenRule } from './modules.ts';
-import { badUsage, Refusal, TRY_HELP, unsimulated } from './refusal.ts';
+import { MODULES, PROTOCOLS, readNetwork, SYN, type Module, type ParsedRule } from './modules.ts';
+import { badUsage, FirewallError, TRY_HELP, unsimulated } from './refusal.ts';
 
 /** Machine state that is needed to parse rules. */
 export interface RuleContext {
 	addressOf(name: string): string | undefined;
 	/** Creates the stateful packet predicate for a `-m recent` match. */
-	recent(options: Module['options']): NonNullable<WrittenRule['when']>;
+	recent(options: Module['options']): NonNullable<ParsedRule['when']>;
 }
 
 const SYNONYMS: Readonly<Record<string, string>> = {
@@ -36,7 +36,7 @@ const ADDRESSES_MAX = 64;
  * Parses a rule specification. Returns one rule for each combination of source and destination address.
  * @throws FirewallError
  */
-export function readRule(args: readonly string[], context: RuleContext): WrittenRule[] {
+export function readRule(args: readonly string[], context: RuleContext): ParsedRule[] {
 	const words = args.flatMap((word) => (word === '--syn' ? ['--tcp-flags', ...SYN.split(' ')] : [word]));
 	const match: Match = {};
 	const modules: Module[] = [];
@@ -61,7 +61,7 @@ export function readRule(args: readonly string[], context: RuleContext): Written
 			const name = take();
 			if (!entryOf(MODULES, name)) throw unsimulated(`the match ${name}`);
 			modules.push({ name, options: {} });
-		} else if (!word.startsWith('-')) throw new Refusal(`Bad argument \`${word}'\n${TRY_HELP}`, 2);
+		} else if (!word.startsWith('-')) throw new FirewallError(`Bad argument \`${word}'\n${TRY_HELP}`, 2);
 		else {
 			const isList = modules.at(-1)?.name === 'multiport' && /^--[sd]port$/.test(word);
 			const key = word.slice(2) + (isList ? 's' : '');
@@ -119,7 +119,7 @@ function networks(text: string | undefined, context: RuleContext): string[] {
 }
 
 /** Returns a predicate for match options that can't be checked by comparing a single header field. */
-function conditionOf({ name, options }: Module, context: RuleContext): WrittenRule['when'] {
+function conditionOf({ name, options }: Module, context: RuleContext): ParsedRule['when'] {
 	if (name === 'recent') return context.recent(options);
 	const { 'tcp-flags': flags, 'icmp-type': type } = options;
 	if (flags) return ({ ctstate }) => (ctstate === 'NEW') !== flags.startsWith('!');

@@ -2,7 +2,7 @@ export const VERSION = 'v1.8.9 (nf_tables)';
 export const TRY_HELP = "Try `iptables -h' or 'iptables --help' for more information.";
 
 /** A fatal error of a firewall command, with its complete error output and exit code. */
-export class Refusal extends Error {
+export class FirewallError extends Error {
 	override name = 'Refusal';
 	constructor(
 		message: string,
@@ -12,7 +12,8 @@ export class Refusal extends Error {
 	}
 }
 
-export const badUsage = (problem: string): Refusal => new Refusal(`iptables ${VERSION}: ${problem}\n${TRY_HELP}`, 2);
-export const ufwError = (problem: string): Refusal => new Refusal(`ERROR: ${problem}`);
-export const unsimulated = (what: string, program = 'iptables'): Refusal =>
-	new Refusal(`${program}: swarmlab does not simulate ${what}`, 2);
+export const badUsage = (problem: string): FirewallError =>
+	new FirewallError(`iptables ${VERSION}: ${problem}\n${TRY_HELP}`, 2);
+export const ufwError = (problem: string): FirewallError => new FirewallError(`ERROR: ${problem}`);
+export const unsimulated = (what: string, program = 'iptables'): FirewallError =>
+	new FirewallError(`${program}: swarmlab does not simulate ${what}`, 2);

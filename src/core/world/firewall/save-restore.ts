@@ -1,10 +1,10 @@
-import { iptables, needFilter } from './iptables.ts';
+import { iptables, requireFilterTable } from './iptables.ts';
 import { appendLines, chainNames } from './print-rules.ts';
-import { Refusal, TRY_HELP, unsimulated, VERSION } from './refusal.ts';
-import { RULES_MAX, wordsOf, type Table } from './table.ts';
+import { FirewallError, TRY_HELP, unsimulated, VERSION } from './refusal.ts';
+import { RULES_MAX, wordsOf, type FilterTable } from './table.ts';
 
 /** Returns the output lines of iptables-save. */
-export function save({ chains, machine }: Table): string[] {
+export function save({ chains, machine }: FilterTable): string[] {
 	const [weekday, day, month, year, time] = new Date(machine.sim.wallMs).toUTCString().split(/,? /);
 	const date = `${weekday} ${month} ${day!.replace(/^0/, ' ')} ${time} ${year}`;
 	const names = chainNames(chains);
@@ -26,20 +26,20 @@ export function save({ chains, machine }: Table): string[] {
  * @param noFlush if true, only the user-defined chains declared in `text` are flushed
  * @throws FirewallError
  */
-export function restore(table: Table, text: string, keepsRest: boolean): void {
+export function restore(table: FilterTable, text: string, noFlush: boolean): void {
 	const lines = text.replace(/\n$/, '').split('\n');
 	if (lines.length > 2 * RULES_MAX) throw unsimulated(`more than ${RULES_MAX} rules`, 'iptables-restore');
 	let isOpen = false;
 	const take = ([first = '#', ...rest]: string[]): void => {
 		if (first.startsWith('#')) return;
-		if (first.startsWith('*') === isOpen) throw new Refusal('');
+		if (first.startsWith('*') === isOpen) throw new FirewallError('');
 		if (!isOpen) {
-			needFilter(first.slice(1));
-			if (!keepsRest) table.clear();
+			requireFilterTable(first.slice(1));
+			if (!noFlush) table.clear();
 			isOpen = true;
 		} else if (first === 'COMMIT') isOpen = false;
 		else if (!first.startsWith(':')) iptables(table, first.startsWith('[') ? rest : [first, ...rest]);
-		else if (!table.chains.get(first.slice(1))?.policy) table.fill(first.slice(1));
+		else if (!table.chains.get(first.slice(1))?.policy) table.setChain(first.slice(1));
 		else if (rest[0] !== '-') iptables(table, ['-P', first.slice(1), rest[0] ?? '']);
 	};
 	table.atomically(() => {
@@ -47,12 +47,12 @@ export function restore(table: Table, text: string, keepsRest: boolean): void {
 			try {
 				take(wordsOf(line));
 			} catch (error) {
-				if (!(error instanceof Refusal)) throw error;
-				if (error.code !== 2) throw new Refusal(`iptables-restore: line ${i + 1} failed`);
+				if (!(error instanceof FirewallError)) throw error;
+				if (error.code !== 2) throw new FirewallError(`iptables-restore: line ${i + 1} failed`);
 				const message = error.message.replace(TRY_HELP, `Error occurred at line: ${i + 1}\n${TRY_HELP}`);
-				throw new Refusal(message.replaceAll('iptables', 'iptables-restore'), 2);
+				throw new FirewallError(message.replaceAll('iptables', 'iptables-restore'), 2);
 			}
 		}
-		if (isOpen) throw new Refusal(`iptables-restore: COMMIT expected at line ${lines.length + 1}`);
+		if (isOpen) throw new FirewallError(`iptables-restore: COMMIT expected at line ${lines.length + 1}`);
 	});
 }

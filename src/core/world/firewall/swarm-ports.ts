@@ -18,20 +18,20 @@ const membership = (host: Host): object | undefined => host.listenersBehind.get(
 export function trackConnections({ host, net, sim }: FirewallMachine): void {
 	const { firewall, name } = host;
 	const own = membership(host);
-	const standing = new Map<string, () => boolean>();
+	const established = new Map<string, () => boolean>();
 	for (const peer of net.all()) {
 		const theirs = membership(peer);
 		if (!own || !theirs) continue;
 		for (const port of [2377, 7946]) {
-			const stands = (): boolean =>
+			const isEstablished = (): boolean =>
 				membership(host) === own &&
 				membership(peer) === theirs &&
 				(port === 7946 || isManager(peer) || sim.now - net.lastSent(peer.name, name) < SESSION_MS);
-			if (stands() && (firewall.isConnected?.(peer.name, port) || !net.obstacle(peer.name, name, `tcp/${port}`)))
-				standing.set(`${peer.name} ${port}`, stands);
+			if (isEstablished() && (firewall.isConnected?.(peer.name, port) || !net.obstacle(peer.name, name, `tcp/${port}`)))
+				established.set(`${peer.name} ${port}`, isEstablished);
 		}
 	}
-	firewall.isConnected = (peer, port) => standing.get(`${peer} ${port}`)?.() ?? false;
+	firewall.isConnected = (peer, port) => established.get(`${peer} ${port}`)?.() ?? false;
 }
 
 /**
@@ -42,22 +42,22 @@ export function closedPorts({ host, net }: FirewallMachine): string[] {
 	const network = host.address.replace(/\d+$/, '');
 	const peers = net.all().filter((peer) => peer !== host && !peer.isOutside && peer.address.startsWith(network));
 	return swarmPorts(net).filter((port) =>
-		peers.some(({ address }) => stops(host, cardsOf(host).at(-1)!, address, port))
+		peers.some(({ address }) => blocks(host, cardsOf(host).at(-1)!, address, port))
 	);
 }
 
 /** Returns the swarm ports that an unknown host can reach on the machine's first interface. */
 export const exposedPorts = ({ host, net }: FirewallMachine): string[] =>
-	swarmPorts(net).filter((port) => !stops(host, cardsOf(host)[0]!, STRANGER, port));
+	swarmPorts(net).filter((port) => !blocks(host, cardsOf(host)[0]!, STRANGER, port));
 
 /**
  * True if the firewall blocks incoming traffic by default. This is tested with an arbitrary port and an unknown source
  * address.
  */
-export const closesTheRest = ({ host }: FirewallMachine): boolean =>
-	stops(host, cardsOf(host)[0]!, STRANGER, '61999/tcp');
+export const deniesByDefault = ({ host }: FirewallMachine): boolean =>
+	blocks(host, cardsOf(host)[0]!, STRANGER, '61999/tcp');
 
-function stops({ firewall }: Host, [card, destination]: [string, string], source: string, port: string): boolean {
+function blocks({ firewall }: Host, [card, destination]: [string, string], source: string, port: string): boolean {
 	const dport = Number.parseInt(port);
 	const rule = firewall.judge('INPUT', {
 		protocol: port.slice(-3),

@@ -1,9 +1,9 @@
 import type { Chain } from '../../sim/firewall.ts';
 import type { FirewallMachine } from './late.ts';
-import type { Module, WrittenRule } from './modules.ts';
+import type { Module, ParsedRule } from './modules.ts';
 import { ruleText } from './print-rules.ts';
 import { readRule, type RuleContext } from './read-rule.ts';
-import { Refusal, unsimulated } from './refusal.ts';
+import { FirewallError, unsimulated } from './refusal.ts';
 
 /** Maximum number of rules and chains per machine, which limits the cost of filtering a packet. */
 export const RULES_MAX = 1000;
@@ -18,7 +18,7 @@ export function wordsOf(line: string): string[] {
 }
 
 /** A machine's iptables filter table. A new instance is created for each boot. */
-export class Table implements RuleContext {
+export class FilterTable implements RuleContext {
 	readonly chains: Map<string, Chain>;
 	/** Names of the firewall's systemd units that are inactive. */
 	readonly stopped = new Set<string>();
@@ -31,16 +31,16 @@ export class Table implements RuleContext {
 	/** @throws FirewallError if the chain doesn't exist */
 	chain(name: string): Chain {
 		const chain = this.chains.get(name);
-		if (!chain) throw new Refusal('iptables: No chain/target/match by that name.');
+		if (!chain) throw new FirewallError('iptables: No chain/target/match by that name.');
 		return chain;
 	}
 
 	/** Creates a chain, or replaces its rules if it exists. */
-	fill(name: string, lines: readonly string[] = []): void {
+	setChain(name: string, lines: readonly string[] = []): void {
 		this.chains.set(name, { ...this.chains.get(name), rules: this.read(lines) });
 	}
 
-	read(lines: readonly string[]): WrittenRule[] {
+	read(lines: readonly string[]): ParsedRule[] {
 		return lines.flatMap((line) => readRule(wordsOf(line), this));
 	}
 
@@ -50,7 +50,7 @@ export class Table implements RuleContext {
 	}
 
 	/** Deletes all user-defined chains, resets the policies, and removes all rules except those that `keeps` accepts. */
-	clear(keeps: (rule: WrittenRule) => boolean = () => false): void {
+	clear(keeps: (rule: ParsedRule) => boolean = () => false): void {
 		for (const [name, chain] of this.chains) {
 			chain.rules = chain.rules.filter(keeps);
 			if (chain.policy) this.setPolicy(name, 'ACCEPT');
@@ -100,7 +100,7 @@ export class Table implements RuleContext {
 		name = 'DEFAULT',
 		seconds = 'Infinity',
 		hitcount = '1'
-	}: Module['options']): NonNullable<WrittenRule['when']> {
+	}: Module['options']): NonNullable<ParsedRule['when']> {
 		return ({ source }, isSent) => {
 			const { now } = this.machine.sim;
 			const times = this.seen.get(`${name} ${source}`) ?? [];

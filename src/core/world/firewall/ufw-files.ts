@@ -7,11 +7,11 @@ export const RULE_FILES = ['user', 'before', 'after', 'user6', 'before6', 'after
 	(name) => `/etc/ufw/${name}.rules`
 );
 const [CONFIG, DEFAULTS] = ['/etc/ufw/ufw.conf', '/etc/default/ufw'];
-const ANSWERS = '-m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT';
+const ACCEPT_ESTABLISHED = '-m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT';
 const BEFORE = [
 	'-A ufw-before-input -i lo -j ACCEPT',
 	'-A ufw-before-output -o lo -j ACCEPT',
-	...DIRECTIONS.map((direction) => `-A ufw-before-${direction} ${ANSWERS}`),
+	...DIRECTIONS.map((direction) => `-A ufw-before-${direction} ${ACCEPT_ESTABLISHED}`),
 	'-A ufw-before-input -m conntrack --ctstate INVALID -j DROP',
 	'-A ufw-before-input -p icmp --icmp-type echo-request -j ACCEPT',
 	'-A ufw-before-forward -p icmp --icmp-type echo-request -j ACCEPT'

@@ -1,9 +1,9 @@
 import { parsePort } from '../../formats/port-names.ts';
 import { readNetwork } from './modules.ts';
-import { Refusal, ufwError, unsimulated } from './refusal.ts';
+import { FirewallError, ufwError, unsimulated } from './refusal.ts';
 
 /** The source or destination of a ufw rule. An empty string matches any address or port. */
-export interface UfwEnd {
+export interface UfwEndpoint {
 	address: string;
 	port: string;
 }
@@ -15,8 +15,8 @@ export interface UfwRule {
 	in: string;
 	out: string;
 	protocol: string;
-	from: UfwEnd;
-	to: UfwEnd;
+	from: UfwEndpoint;
+	to: UfwEndpoint;
 	/** Name of the application profile that defines the port, or '' if there is none. */
 	app: string;
 	comment: string;
@@ -40,7 +40,7 @@ export const USAGE = `Usage: ufw COMMAND
 Commands: enable, disable, reload, reset, default, logging, allow, deny, reject, limit, delete, insert, prepend, route,
           status [numbered|verbose], show added, app list, version`;
 
-export const invalidSyntax = (): Refusal => ufwError(`Invalid syntax\n\n${USAGE}`);
+export const invalidSyntax = (): FirewallError => ufwError(`Invalid syntax\n\n${USAGE}`);
 
 /**
  * Parses a ufw rule, such as `allow 80/tcp` or `route deny in on eth0 from 10.0.0.0/8`.
@@ -109,7 +109,7 @@ function readPorts(rule: UfwRule, text: string, problem: string): string {
 }
 
 function readClauses(rule: UfwRule, words: string[]): void {
-	let end: UfwEnd | undefined;
+	let end: UfwEndpoint | undefined;
 	while (words.length > 0) {
 		const [key, value] = words.splice(0, 2) as [string, string];
 		if (key === 'from' || key === 'to') {
@@ -131,7 +131,7 @@ function readAddress(text: string, what: string): string {
 	try {
 		return text === 'any' ? '' : readNetwork(text).replace(/^0\.0\.0\.0\/0$|\/32$/, '');
 	} catch (error) {
-		throw error instanceof Refusal ? ufwError(`Bad ${what} address`) : error;
+		throw error instanceof FirewallError ? ufwError(`Bad ${what} address`) : error;
 	}
 }
 

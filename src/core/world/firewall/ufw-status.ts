@@ -1,5 +1,5 @@
 import { DIRECTIONS, type UfwFiles } from './ufw-files.ts';
-import type { UfwEnd, UfwRule } from './ufw-rule.ts';
+import type { UfwEndpoint, UfwRule } from './ufw-rule.ts';
 
 export const POLICIES: ReadonlyMap<string, string> = new Map([
 	['allow', 'ACCEPT'],
@@ -51,7 +51,7 @@ function row(rule: UfwRule, isV6: boolean, style: string): string {
 	const { from, to, chain, comment } = rule;
 	const protocol = rule.protocol && `/${rule.protocol}`;
 	const six = isV6 ? ' (v6)' : '';
-	const place = ({ address, port }: UfwEnd, card: string, app = ''): string => {
+	const place = ({ address, port }: UfwEndpoint, card: string, app = ''): string => {
 		const namesProtocol = !(from.port + to.port) && (address || from.address === to.address);
 		const profile = style === 'verbose' ? `${port}${protocol} (${app}${six})` : app + six;
 		const text = port

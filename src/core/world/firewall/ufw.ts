@@ -1,5 +1,5 @@
 import { ufwError, unsimulated } from './refusal.ts';
-import type { Table } from './table.ts';
+import type { FilterTable } from './table.ts';
 import { isActive, loadRules, startUfw, stopUfw } from './ufw-chains.ts';
 import { DIRECTIONS, RULE_FILES, UfwFiles } from './ufw-files.ts';
 import { APPS, invalidSyntax, readUfwRule, ufwCommand, USAGE, type UfwRule } from './ufw-rule.ts';
@@ -13,13 +13,13 @@ const UFW_RULES_MAX = 150;
 export class Ufw {
 	private readonly files: UfwFiles;
 
-	constructor(private readonly table: Table) {
+	constructor(private readonly table: FilterTable) {
 		this.files = new UfwFiles(table.machine.files);
 		this.files.install();
 	}
 
 	/** Returns the confirmation prompt for a command, or undefined if it needs no confirmation. */
-	question([verb, what = '']: readonly string[], isOverSsh: boolean): string | undefined {
+	confirmationPrompt([verb, what = '']: readonly string[], isOverSsh: boolean): string | undefined {
 		if (verb === 'enable' && isOverSsh) return `Command may disrupt existing ssh connections. ${PROCEED}`;
 		if (verb === 'reset')
 			return `Resetting all rules to installed defaults. ${isOverSsh ? 'This may disrupt existing ssh\nconnections. ' : ''}${PROCEED}`;

@@ -1,14 +1,14 @@
 import { isPersistent, loadSaved } from './persistent.ts';
-import { Refusal } from './refusal.ts';
-import type { Table } from './table.ts';
+import { FirewallError } from './refusal.ts';
+import type { FilterTable } from './table.ts';
 import { startUfw, stopUfw } from './ufw-chains.ts';
 import { UfwFiles } from './ufw-files.ts';
 
 interface FirewallUnit {
 	description: string;
 	/** @throws FirewallError or FileError if the rules can't be loaded */
-	start(table: Table): void;
-	stop?(table: Table): void;
+	start(table: FilterTable): void;
+	stop?(table: FilterTable): void;
 }
 
 /** The firewall's systemd units, in boot order. */
@@ -28,7 +28,7 @@ export type UnitName = keyof typeof UNITS;
 /** The disabled firewall units of each machine. */
 const disabled = new WeakMap<object, Set<UnitName>>();
 
-export function startsAtBoot({ machine }: Table, name: UnitName): boolean {
+export function startsAtBoot({ machine }: FilterTable, name: UnitName): boolean {
 	return (name === 'ufw' || isPersistent(machine)) && !disabled.get(machine)?.has(name);
 }
 
@@ -37,9 +37,9 @@ export function startsAtBoot({ machine }: Table, name: UnitName): boolean {
  * @returns the output lines and the exit code
  * @throws FirewallError
  */
-export function controlUnit(table: Table, name: UnitName, verb: string, isNow: boolean): [string[], number] {
+export function controlUnit(table: FilterTable, name: UnitName, verb: string, isNow: boolean): [string[], number] {
 	const { machine, stopped } = table;
-	if (name !== 'ufw' && !isPersistent(machine)) throw new Refusal(`Unit ${name}.service could not be found.`, 4);
+	if (name !== 'ufw' && !isPersistent(machine)) throw new FirewallError(`Unit ${name}.service could not be found.`, 4);
 	const unit: FirewallUnit = UNITS[name];
 	const off = disabled.get(machine) ?? new Set();
 	disabled.set(machine, off);
@@ -55,7 +55,7 @@ export function controlUnit(table: Table, name: UnitName, verb: string, isNow: b
 		return [lines, isActive ? 0 : 3];
 	}
 	if (verb === 'reload')
-		throw new Refusal(
+		throw new FirewallError(
 			`Failed to reload ${name}.service: Job type reload is not applicable for unit ${name}.service.`,
 			3
 		);

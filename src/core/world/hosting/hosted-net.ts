@@ -10,7 +10,7 @@ import { hostOf } from '../../swarm/manager/address.ts';
 import type { ClusterView } from '../../view/cluster.ts';
 import type { ClusterShape, MachineShape } from '../cluster-shape.ts';
 import type { Machine } from '../machine.ts';
-import { fits, type Sizes } from './packet-size.ts';
+import { fitsMtu, type Mtus } from './packet-size.ts';
 import { Zone } from './zone.ts';
 
 /**
@@ -22,13 +22,13 @@ import { Zone } from './zone.ts';
 export class HostedNet extends Net {
 	override readonly isHosted = true;
 	private readonly shapes: ReadonlyMap<string, MachineShape>;
-	private readonly publicCards = new Map<string, Host>();
+	private readonly publicHosts = new Map<string, Host>();
 	private readonly zone: Zone;
-	private readonly sizes: Sizes = {
+	private readonly mtus: Mtus = {
 		ofLink: (machine) => this.shapes.get(machine)?.mtu ?? USUAL_MTU,
 		ofContainer: (machine, address) =>
 			[...(this.machines.get(machine)?.engine.runtime.lives.values() ?? [])]
-				.flatMap((life) => (life.isOver ? [] : life.interfaces()))
+				.flatMap((run) => (run.isOver ? [] : run.interfaces()))
 				.find((card) => card.address === address)?.mtu
 	};
 
@@ -41,26 +41,26 @@ export class HostedNet extends Net {
 		super(sim);
 		this.shapes = new Map(cluster.machines.map((shape) => [shape.name, shape]));
 		this.zone = new Zone(cluster.machines);
-		this.fits = (packet) => fits(packet, this.sizes) || this.lose(packet);
+		this.fits = (packet) => fitsMtu(packet, this.mtus) || this.dropOversized(packet);
 	}
 
 	override attach(name: string, address: string, options?: { isOutside?: boolean }): Host {
 		const { outside, public: value } = this.shapes.get(name) ?? {};
 		const host = super.attach(name, address, outside ? { isOutside: true } : options);
 		host.publicAddress = value;
-		if (value) this.publicCards.set(value, Object.create(host, { name: { value }, address: { value } }) as Host);
+		if (value) this.publicHosts.set(value, Object.create(host, { name: { value }, address: { value } }) as Host);
 		return host;
 	}
 
 	override find(name: string, from?: string): Host | undefined {
-		const card = this.publicCards.get(this.zone.addressesOf(name)?.[0] ?? name);
+		const card = this.publicHosts.get(this.zone.addressesOf(name)?.[0] ?? name);
 		if (card) return card;
 		const host = super.find(name, from);
 		if (from === undefined || !this.isOnInternet(from) || host?.isOutside) return host;
 		// Private addresses are unreachable from the internet, so return a detached host that never responds.
 		if (isIpAddress(name)) return isPublicAddress(name) ? undefined : new Host(name, name);
 		// The simulated browser's links use machine names, so resolve those to public addresses.
-		return this.shapes.has(from) ? undefined : this.publicCards.get(host?.publicAddress ?? '');
+		return this.shapes.has(from) ? undefined : this.publicHosts.get(host?.publicAddress ?? '');
 	}
 
 	override resolve(name: string, from?: string): string[] {
@@ -78,7 +78,7 @@ export class HostedNet extends Net {
 
 	override canReach(from: string, to: string): boolean {
 		const isCut = this.uplink?.isUp === false && this.isOnInternet(from) !== this.isOnInternet(to);
-		return !isCut && super.canReach(this.dial(from)[0], this.dial(to)[0]);
+		return !isCut && super.canReach(this.resolveTarget(from)[0], this.resolveTarget(to)[0]);
 	}
 
 	protected override carries({ from, to }: Link): boolean {
@@ -86,21 +86,21 @@ export class HostedNet extends Net {
 	}
 
 	override canConnect(from: string, to: string, key: string): boolean {
-		const [machine, passage] = this.dial(to);
+		const [machine, route] = this.resolveTarget(to);
 		const listener = super.find(machine)?.listeners.get(key);
 		if (!listener || listener.scope.isFrozen || !this.canReach(from, machine)) return false;
-		return !this.deadEnd(from, machine, key, passage) && !this.obstacle(from, to, key);
+		return !this.addressFailure(from, machine, key, route) && !this.obstacle(from, to, key);
 	}
 
 	override obstacle(from: string, to: string, key: string, given?: Passage): ReturnType<Net['obstacle']> {
-		const [machine, passage] = this.dial(to, given);
-		return super.obstacle(from, machine, key, passage);
+		const [machine, route] = this.resolveTarget(to, given);
+		return super.obstacle(from, machine, key, route);
 	}
 
 	override *connect(from: string, to: string, key: string, timeoutMs = 130_000, given?: Passage): Process<Connection> {
-		const [machine, passage] = this.dial(to, given);
-		yield* this.getThere(this.deadEnd(from, machine, key, passage), timeoutMs);
-		return yield* super.connect(from, machine, key, timeoutMs, passage);
+		const [machine, route] = this.resolveTarget(to, given);
+		yield* this.throwOnFailure(this.addressFailure(from, machine, key, route), timeoutMs);
+		return yield* super.connect(from, machine, key, timeoutMs, route);
 	}
 
 	override *call(
@@ -111,49 +111,43 @@ export class HostedNet extends Net {
 		note: MessageNote,
 		timeoutMs: number
 	): Process<unknown> {
-		const [machine, passage] = this.dial(to);
+		const [machine, route] = this.resolveTarget(to);
 		// Skip the address check for calls to an agent, because they reuse the connection that the agent opened.
 		if (from !== to && !key.startsWith('agent'))
-			yield* this.getThere(this.deadEnd(from, machine, key, passage), timeoutMs);
+			yield* this.throwOnFailure(this.addressFailure(from, machine, key, route), timeoutMs);
 		return yield* super.call(from, machine, key, payload, note, timeoutMs);
 	}
 
 	override send(...message: Parameters<Net['send']>): void {
 		const [from, to, key] = message;
-		if (from === to || key.startsWith('agent') || !this.deadEnd(from, to, key, {})) super.send(...message);
+		if (from === to || key.startsWith('agent') || !this.addressFailure(from, to, key, {})) super.send(...message);
 	}
 
 	override datagram(...[from, to, key, text, onAnswer, given]: Parameters<Net['datagram']>): void {
-		const [machine, passage] = this.dial(to, given);
-		const end = this.deadEnd(from, machine, key, passage);
+		const [machine, route] = this.resolveTarget(to, given);
+		const end = this.addressFailure(from, machine, key, route);
 		if (end === 'refused') this.sim.after(1, () => onAnswer());
-		else if (!end) super.datagram(from, machine, key, text, onAnswer, passage);
+		else if (!end) super.datagram(from, machine, key, text, onAnswer, route);
 	}
 
 	override *ping(from: string, to: string, timeoutMs: number, key = 'icmp', given?: Passage): ReturnType<Net['ping']> {
-		const [machine, passage] = this.dial(to, given);
-		const flow = this.flow(from, machine, key, passage);
-		const isSmall = [false, true].every((isReply) => fits({ flow, isReply, bytes: passage.bytes ?? 0 }, this.sizes));
-		if (isSmall && !this.deadEnd(from, machine, key, passage))
-			return yield* super.ping(from, machine, timeoutMs, key, passage);
+		const [machine, route] = this.resolveTarget(to, given);
+		const flow = this.flow(from, machine, key, route);
+		const isSmall = [false, true].every((isReply) => fitsMtu({ flow, isReply, bytes: route.bytes ?? 0 }, this.mtus));
+		if (isSmall && !this.addressFailure(from, machine, key, route))
+			return yield* super.ping(from, machine, timeoutMs, key, route);
 		yield* sleep(timeoutMs);
 		return undefined;
 	}
 
-	protected override flow(from: string, to: string, key: string, passage: Passage = {}, serial?: number): Flow {
-		return super.flow(
-			from,
-			to,
-			key,
-			{ ...passage, address: passage.address ?? this.swarmAddress(from, to, key) },
-			serial
-		);
+	protected override flow(from: string, to: string, key: string, route: Passage = {}, serial?: number): Flow {
+		return super.flow(from, to, key, { ...route, address: route.address ?? this.swarmAddress(from, to, key) }, serial);
 	}
 
 	/** If `to` is an IP address, resolves it to a machine name and records the address in the route. */
-	private dial(to: string, passage: Passage = {}): [string, Passage] {
+	private resolveTarget(to: string, route: Passage = {}): [string, Passage] {
 		const machine = isIpAddress(to) ? this.find(to)?.machine : undefined;
-		return machine ? [machine, { ...passage, address: to }] : [to, passage];
+		return machine ? [machine, { ...route, address: to }] : [to, route];
 	}
 
 	private isOnInternet(name: string): boolean {
@@ -179,27 +173,27 @@ export class HostedNet extends Net {
 	}
 
 	/** Returns the error caused by an unreachable or unbound address, or undefined if the addresses are fine. */
-	private deadEnd(from: string, to: string, key: string, passage: Passage): 'timeout' | 'refused' | undefined {
+	private addressFailure(from: string, to: string, key: string, route: Passage): 'timeout' | 'refused' | undefined {
 		if (from === to) return undefined;
-		const { client, server } = this.flow(from, to, key, passage);
+		const { client, server } = this.flow(from, to, key, route);
 		if (this.isOnInternet(from) && !isPublicAddress(server.address)) return 'timeout';
 		const node = this.nodeOf(to);
 		if (!node) return undefined;
 		// VXLAN traffic is lost if a node's data path address doesn't belong to that node.
-		const isAstray = (machine: string): boolean =>
+		const hasWrongDataPath = (machine: string): boolean =>
 			this.find(this.nodeOf(machine)?.dataPathAddr ?? machine)?.machine !== machine;
-		if (isVxlan(key)) return isAstray(from) || isAstray(to) ? 'timeout' : undefined;
+		if (isVxlan(key)) return hasWrongDataPath(from) || hasWrongDataPath(to) ? 'timeout' : undefined;
 		const [, port] = portOf(key);
-		if (port !== 2377 && port !== 7946) return this.isMistakenForTask(client.address, port) ? 'timeout' : undefined;
+		if (port !== 2377 && port !== 7946) return this.overlapsIngress(client.address, port) ? 'timeout' : undefined;
 		const isBound = ['0.0.0.0', server.address].includes(hostOf(node.listenAddr));
-		return isBound || !this.canReach(from, to) || this.obstacle(from, to, key, passage) ? undefined : 'refused';
+		return isBound || !this.canReach(from, to) || this.obstacle(from, to, key, route) ? undefined : 'refused';
 	}
 
 	/**
 	 * True if a client connects to a routing mesh port from an address inside the ingress subnet. Replies are then routed
 	 * into the ingress network and lost.
 	 */
-	private isMistakenForTask(client: string, port: number): boolean {
+	private overlapsIngress(client: string, port: number): boolean {
 		const store = isPublicAddress(client) || isOwnAddress(client) ? undefined : this.view.bestStore();
 		return (
 			store !== undefined &&
@@ -212,14 +206,14 @@ export class HostedNet extends Net {
 		);
 	}
 
-	private *getThere(deadEnd: 'timeout' | 'refused' | undefined, timeoutMs: number): Process<void> {
-		if (!deadEnd) return;
-		yield* sleep(deadEnd === 'timeout' ? Math.min(timeoutMs, 130_000) : 1);
-		throw new NetError(deadEnd);
+	private *throwOnFailure(failure: 'timeout' | 'refused' | undefined, timeoutMs: number): Process<void> {
+		if (!failure) return;
+		yield* sleep(failure === 'timeout' ? Math.min(timeoutMs, 130_000) : 1);
+		throw new NetError(failure);
 	}
 
 	/** Records in the request's path that a packet was dropped for exceeding the MTU. */
-	private lose({ flow }: Packet): false {
+	private dropOversized({ flow }: Packet): false {
 		const leg = journeyOf(this.sim.trace)?.legs.findLast(({ key }) => key === flow.key);
 		if (leg?.kind === 'container') leg.isTooLarge = true;
 		return false;

@@ -4,7 +4,7 @@ import { absolutePath } from '../../sim/files.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
 import type { Options } from '../../formats/getopt.ts';
-import { choice, inOrder, mistakeIn, valueOf, type Export } from './exports.ts';
+import { choice, byPrecedence, optionError, valueOf, type Export } from './exports.ts';
 import type { NfsMachine } from './machine-nfs.ts';
 import { NfsService } from './service.ts';
 
@@ -27,9 +27,9 @@ function* add(sys: Sys, service: NfsService, options: Options): Process<number> 
 	const isAll = options.has('a') || options.has('r');
 	const file = isAll ? service.readFile() : { exports: [], messages: [], isWrong: false };
 	const given = options.values('o').flatMap((list) => list.split(','));
-	const mistake = mistakeIn(given);
-	if (mistake !== undefined) throw new Failure(`command line:1: ${mistake}`, 1);
-	const added = inOrder([...file.exports, ...options.operands.map((text) => operandOf(text, given))]);
+	const error = optionError(given);
+	if (error !== undefined) throw new Failure(`command line:1: ${error}`, 1);
+	const added = byPrecedence([...file.exports, ...options.operands.map((text) => operandOf(text, given))]);
 	const missing = added.filter(({ path }) => !sys.machine.files.exists(path));
 	const messages = [
 		...file.messages,

@@ -34,9 +34,9 @@ export function parseExports(text: string): ExportsFile {
 		for (const word of words.length > 0 ? words : ['']) {
 			const [, client, list] = /^([^(]*)(?:\(([^)]*)\))?$/.exec(word) ?? [];
 			const options = [...defaults, ...(list?.split(',') ?? [])].filter((option) => option !== '');
-			const mistake = client === undefined ? 'syntax error: bad option list' : mistakeIn(options);
-			if (client === undefined || mistake !== undefined) {
-				file.messages.push(`${EXPORTS_FILE}:${index + 1}: ${mistake}`);
+			const error = client === undefined ? 'syntax error: bad option list' : optionError(options);
+			if (client === undefined || error !== undefined) {
+				file.messages.push(`${EXPORTS_FILE}:${index + 1}: ${error}`);
 				return { ...file, isWrong: true };
 			}
 			if (list === undefined && defaults.length === 0)
@@ -52,7 +52,7 @@ export function parseExports(text: string): ExportsFile {
 	return file;
 }
 
-export function mistakeIn(options: readonly string[]): string | undefined {
+export function optionError(options: readonly string[]): string | undefined {
 	const unknown = options.find((option) => !KEYWORD.test(option));
 	return unknown && `unknown keyword "${unknown}"\n`;
 }
@@ -73,13 +73,13 @@ export function valueOf({ options }: Export, name: string): string | undefined {
 }
 
 /** Sorts exports by precedence: single hosts, then networks, then wildcards, then '*'. */
-export function inOrder(exports: readonly Export[]): Export[] {
+export function byPrecedence(exports: readonly Export[]): Export[] {
 	const rank = ({ client }: Export): number =>
 		client === '*' ? 3 : /[*?]/.test(client) ? 2 : client.includes('/') ? 1 : 0;
 	return [...exports].sort((a, b) => rank(a) - rank(b));
 }
 
-export function isFor({ client }: Export, { name, address }: Host): boolean {
+export function matchesClient({ client }: Export, { name, address }: Host): boolean {
 	const [, network, mask] = /^(\d+\.\d+\.\d+\.\d+)\/([\d.]+)$/.exec(client) ?? [];
 	if (network === undefined || mask === undefined) return client === address || matches(name, client);
 	const prefix = mask.includes('.')

@@ -4,7 +4,7 @@ import { absolutePath } from '../../sim/files.ts';
 import { optionsOf } from '../../sim/mounts.ts';
 import type { Program } from '../../sim/sys.ts';
 import type { NfsMachine } from './machine-nfs.ts';
-import { readFstab, type Entry } from './mount.ts';
+import { readFstab, type FstabEntry } from './mount.ts';
 
 const COLUMNS = ['TARGET', 'SOURCE', 'FSTYPE', 'OPTIONS'];
 
@@ -25,7 +25,7 @@ export function findmntProgram(machine: NfsMachine): Program {
 			const mounted = files
 				.mountTable()
 				.filter(([, mount]) => target === undefined || (files.exists(target) && files.mountOf(target) === mount))
-				.map(([place, mount]): Entry => ({ ...mount, place, options: [optionsOf(mount)] }));
+				.map(([place, mount]): FstabEntry => ({ ...mount, place, options: [optionsOf(mount)] }));
 			const shown = (options.value('o')?.toUpperCase().split(',') ?? COLUMNS).map((name) => COLUMNS.indexOf(name));
 			if (shown.includes(-1)) throw new Failure(`swarmlab only simulates the columns ${COLUMNS.join(',')}`, 1);
 			const rows = (options.has('s') ? readFstab(machine) : mounted)

@@ -3,7 +3,7 @@ import { FileError } from '../../sim/files.ts';
 import { Deferred, type Process } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
 import type { NfsMachine } from './machine-nfs.ts';
-import { mount, pendingEntries, readFstab, type Entry } from './mount.ts';
+import { mount, pendingEntries, readFstab, type FstabEntry } from './mount.ts';
 
 /** Mount jobs in progress, keyed by the machine's running scope and then by mount point. */
 const jobs = new WeakMap<Scope, Map<string, Deferred<boolean>>>();
@@ -28,7 +28,7 @@ export function* mountFor(machine: NfsMachine, path: string): Process<boolean> {
 /**
  * Starts or joins the mount job for an entry, and waits for its result. The job continues even if the caller is killed.
  */
-function* start(machine: NfsMachine, entry: Entry): Process<boolean> {
+function* start(machine: NfsMachine, entry: FstabEntry): Process<boolean> {
 	const { files, runningScope } = machine;
 	if (files.mountTable().some(([path]) => path === entry.place)) return true;
 	const running = jobs.get(runningScope) ?? new Map<string, Deferred<boolean>>();
@@ -46,13 +46,13 @@ function* start(machine: NfsMachine, entry: Entry): Process<boolean> {
 	return yield* job.wait();
 }
 
-function* mountAndLog(machine: NfsMachine, entry: Entry): Process<boolean> {
+function* mountAndLog(machine: NfsMachine, entry: FstabEntry): Process<boolean> {
 	const { files } = machine;
 	const unit = `${entry.place.slice(1).replaceAll('-', '\\x2d').replaceAll('/', '-')}.mount`;
 	const title = `${unit} - ${entry.place}`;
-	const say = (message: string, severity = 6, identifier = 'systemd'): void =>
+	const log = (message: string, severity = 6, identifier = 'systemd'): void =>
 		machine.unit.journal.write({ severity, identifier, pid: identifier === 'mount' ? 412 : 1, unit, message });
-	say(`Mounting ${title}...`);
+	log(`Mounting ${title}...`);
 	try {
 		files.mkdir(entry.place, { parents: true });
 	} catch (error) {
@@ -61,12 +61,12 @@ function* mountAndLog(machine: NfsMachine, entry: Entry): Process<boolean> {
 	}
 	const problem = yield* mount(machine, entry);
 	if (problem === undefined) {
-		say(`Mounted ${title}.`);
+		log(`Mounted ${title}.`);
 		return true;
 	}
-	say(problem, 6, 'mount');
-	say(`${unit}: Mount process exited, code=exited, status=32/n/a`, 5);
-	say(`${unit}: Failed with result 'exit-code'.`, 4);
-	say(`Failed to mount ${title}.`, 3);
+	log(problem, 6, 'mount');
+	log(`${unit}: Mount process exited, code=exited, status=32/n/a`, 5);
+	log(`${unit}: Failed with result 'exit-code'.`, 4);
+	log(`Failed to mount ${title}.`, 3);
 	return false;
 }

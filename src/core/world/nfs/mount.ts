@@ -8,7 +8,7 @@ import { createTmpfs, MOUNT_FLAGS } from '../../sim/tmpfs.ts';
 import { FSTAB, type NfsMachine } from './machine-nfs.ts';
 
 /** A parsed line of /etc/fstab. */
-export interface Entry {
+export interface FstabEntry {
 	device: string;
 	place: string;
 	type: string;
@@ -16,11 +16,11 @@ export interface Entry {
 }
 
 /** Directories used by Docker or the system. Mounting over them isn't simulated. */
-const SYSTEM_PLACES = /^\/(var(\/lib)?|(etc|run|proc|dev|var\/log|var\/lib\/docker)(\/.*)?)?$/;
+const SYSTEM_PATHS = /^\/(var(\/lib)?|(etc|run|proc|dev|var\/log|var\/lib\/docker)(\/.*)?)?$/;
 /** Exit code of mount(8) for a failed mount. */
 const FAILED = 32;
 /** Options that mount(8) or systemd handle without passing them to the kernel. */
-const OWN_OPTIONS = /^(_netdev|nofail|(no)?auto|(no)?users?|owner|x-.*|comment=.*)$/;
+const USERSPACE_OPTIONS = /^(_netdev|nofail|(no)?auto|(no)?users?|owner|x-.*|comment=.*)$/;
 /** How long mount.nfs retries an unreachable server by default. Source: `retry` in nfs(5). */
 const RETRY_MINUTES = 2;
 const RETRY_MS = 10_000;
@@ -92,14 +92,14 @@ export function umountProgram({ files }: NfsMachine): Program {
 }
 
 /** Returns the fstab entries that `mount -a` would mount. */
-export function pendingEntries(machine: NfsMachine): Entry[] {
+export function pendingEntries(machine: NfsMachine): FstabEntry[] {
 	const mounted = machine.files.mountTable().map(([path]) => path);
-	const isWanted = ({ place, type, options }: Entry): boolean =>
+	const isWanted = ({ place, type, options }: FstabEntry): boolean =>
 		type !== 'swap' && !options.includes('noauto') && !mounted.includes(place);
 	return readFstab(machine).filter(isWanted);
 }
 
-export function readFstab({ files }: NfsMachine): Entry[] {
+export function readFstab({ files }: NfsMachine): FstabEntry[] {
 	const lines = files.exists(FSTAB) && !files.isDirectory(FSTAB) ? files.read(FSTAB).split('\n') : [];
 	return lines.flatMap((line) => {
 		const [device = '#', place, type = 'auto', options = 'defaults'] = line.match(/\S+/g) ?? [];
@@ -112,16 +112,16 @@ export function readFstab({ files }: NfsMachine): Entry[] {
  * Mounts a file system until the machine is powered off.
  * @returns an error message, or undefined on success
  */
-export function* mount(machine: NfsMachine, entry: Entry): Process<string | undefined> {
+export function* mount(machine: NfsMachine, entry: FstabEntry): Process<string | undefined> {
 	const { files, runningScope } = machine;
 	const { device, place, type } = entry;
-	const options = entry.options.filter((option) => !OWN_OPTIONS.test(option));
+	const options = entry.options.filter((option) => !USERSPACE_OPTIONS.test(option));
 	const isNfs = /^nfs4?$/.test(type) || (type === 'auto' && device.includes(':'));
 	const helper = `mount.${type === 'nfs4' ? type : 'nfs'}`;
 	if (!files.exists(place))
 		return isNfs ? `${helper}: mount point ${place} does not exist` : `mount: ${place}: mount point does not exist.`;
 	const realPlace = files.realPath(place);
-	if (SYSTEM_PLACES.test(realPlace)) return `mount: swarmlab does not simulate mounting on ${realPlace}`;
+	if (SYSTEM_PATHS.test(realPlace)) return `mount: swarmlab does not simulate mounting on ${realPlace}`;
 	const problem = isNfs
 		? yield* mountRemote(machine, { ...entry, options })
 		: mountLocal(machine, { ...entry, options });
@@ -130,7 +130,7 @@ export function* mount(machine: NfsMachine, entry: Entry): Process<string | unde
 	return undefined;
 }
 
-function mountLocal({ files, sim }: NfsMachine, { device, place, type, options }: Entry): string | undefined {
+function mountLocal({ files, sim }: NfsMachine, { device, place, type, options }: FstabEntry): string | undefined {
 	const isBind = options.includes('bind');
 	if (!isBind && type !== 'tmpfs') return 'swarmlab only simulates NFS, tmpfs and bind mounts';
 	const source = isBind ? files : createTmpfs(sim, options.join(','));
@@ -146,7 +146,7 @@ function mountLocal({ files, sim }: NfsMachine, { device, place, type, options }
 }
 
 /** Mounts an NFS share. Like mount.nfs, it tries NFSv4 and then NFSv3 unless a version is specified. */
-function* mountRemote(machine: NfsMachine, { device, place, type, options }: Entry): Process<string | undefined> {
+function* mountRemote(machine: NfsMachine, { device, place, type, options }: FstabEntry): Process<string | undefined> {
 	const { net, hostname, sim } = machine;
 	if (!device.includes(':')) return "remote share not in 'host:dir' format";
 	const name = device.slice(0, device.indexOf(':'));

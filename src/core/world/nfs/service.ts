@@ -4,7 +4,15 @@ import type { Host } from '../../sim/net.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
 import type { Sys } from '../../sim/sys.ts';
-import { choice, inOrder, isFor, parseExports, valueOf, type Export, type ExportsFile } from './exports.ts';
+import {
+	choice,
+	byPrecedence,
+	matchesClient,
+	parseExports,
+	valueOf,
+	type Export,
+	type ExportsFile
+} from './exports.ts';
 import { EXPORTS_FILE, type NfsMachine } from './machine-nfs.ts';
 
 const NOBODY = 65534;
@@ -31,7 +39,7 @@ export class NfsService implements NfsServer {
 
 	setExports(exports: readonly Export[]): void {
 		const { host, runningScope, sim } = this.machine;
-		this.table = inOrder(exports);
+		this.table = byPrecedence(exports);
 		for (const { options } of exports) {
 			const other = options.find((option) => /^(sec=.*krb|refer=|replicas=|mp|mountpoint)/.test(option));
 			if (other !== undefined) sim.notes.ignored(`the export option ${other}`);
@@ -52,7 +60,7 @@ export class NfsService implements NfsServer {
 	}
 
 	share(asked: string, client: Host, version: number): Share | undefined {
-		const allowed = this.table.filter((entry) => isFor(entry, client));
+		const allowed = this.table.filter((entry) => matchesClient(entry, client));
 		// In NFSv4, paths are relative to the export with fsid=0, if there is one.
 		const root = version === 4 ? allowed.find((entry) => /^(0|root)$/.test(valueOf(entry, 'fsid') ?? '')) : undefined;
 		const path = absolutePath('/', (root?.path ?? '') + absolutePath('/', asked));

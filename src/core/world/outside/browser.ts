@@ -2,11 +2,11 @@ import { CookieJar } from '../../programs/http/cookies.ts';
 import { parseUrl } from '../../programs/http/url.ts';
 import type { Net } from '../../sim/net.ts';
 import type { Process } from '../../sim/process.ts';
-import { Computer, noPage } from './computer.ts';
+import { WebClient, failedPage } from './computer.ts';
 import type { PageRequest, PageResult } from './page.ts';
 
 /** Reserved domains (RFC 2606, 6761 and 8375) and domains commonly used on home networks. */
-const OWN_NAMES = /\.(test|example|localhost|local|lan|internal|home\.arpa)$|(^|\.)example\.(com|net|org)$/;
+const LOCAL_DOMAINS = /\.(test|example|localhost|local|lan|internal|home\.arpa)$|(^|\.)example\.(com|net|org)$/;
 
 /**
  * The learner's simulated web browser. Names such as `blog.test` resolve to the cluster, as if they were in the hosts
@@ -15,25 +15,25 @@ const OWN_NAMES = /\.(test|example|localhost|local|lan|internal|home\.arpa)$|(^|
  * It doesn't run scripts, load images or cache responses.
  */
 export class Browser {
-	private readonly computer: Computer;
+	private readonly client: WebClient;
 	private readonly cookies: CookieJar;
 	private readonly logins = new Map<string, string>();
 
 	constructor(net: Net, network: string) {
 		this.cookies = new CookieJar(net.sim);
 		// The diagrams identify this host by the name 'browser'.
-		this.computer = new Computer(net, network, 'browser');
+		this.client = new WebClient(net, network, 'browser');
 	}
 
 	*open({ url: text, method, body }: PageRequest): Process<PageResult> {
-		const { computer, cookies, logins } = this;
+		const { client: computer, cookies, logins } = this;
 		const url = parseUrl(text.trim());
-		if (!url) return noPage(text, 'no address', 0);
+		if (!url) return failedPage(text, 'no address', 0);
 		if (url.user !== undefined) logins.set(url.origin, url.user);
 		return yield* computer.load(url, method === 'POST' ? body : undefined, {
 			cookies,
 			logins,
-			machineOf: ({ host, port }) => (OWN_NAMES.test(host) ? computer.entrance(port, 0) : undefined)
+			machineOf: ({ host, port }) => (LOCAL_DOMAINS.test(host) ? computer.pickEntryNode(port, 0) : undefined)
 		});
 	}
 }

@@ -16,12 +16,13 @@ import { memoized } from '../../sim/memo.ts';
 
 /** The same redirect limit as in Chromium. */
 const REDIRECTS_MAX = 20;
-const AGENT = 'Mozilla/5.0 (X11; Linux x86_64) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/137.0.0.0 Safari/537.36';
+const USER_AGENT =
+	'Mozilla/5.0 (X11; Linux x86_64) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/137.0.0.0 Safari/537.36';
 
 const keyOf = memoized((port: number): string => `tcp/${port}`);
 
 /** Per-user state and settings for loading a page. */
-export interface Habits {
+export interface ClientOptions {
 	cookies: CookieJar;
 	/** Basic auth credentials ('name:password'), keyed by origin. */
 	logins?: ReadonlyMap<string, string>;
@@ -35,7 +36,7 @@ export interface Habits {
  * An HTTP client outside the cluster, which isn't affected by partitions or other faults. It takes the highest free
  * address in its network.
  */
-export class Computer {
+export class WebClient {
 	constructor(
 		private readonly net: Net,
 		network: string,
@@ -54,7 +55,7 @@ export class Computer {
 	 * @param turn the round-robin counter
 	 * @param site a public DNS name, which restricts the choice to its addresses
 	 */
-	entrance(port: number, turn: number, site = ''): Host {
+	pickEntryNode(port: number, turn: number, site = ''): Host {
 		const { net } = this;
 		const listed = net.resolve(site, this.name);
 		const found =
@@ -71,20 +72,20 @@ export class Computer {
 	 * Loads a page, following redirects.
 	 * @param form URL-encoded form data to POST, or undefined for a GET request
 	 */
-	*load(first: Url, form: string | undefined, habits: Habits): Process<PageResult> {
+	*load(first: Url, form: string | undefined, options: ClientOptions): Process<PageResult> {
 		const { sim } = this.net;
 		const begun = sim.now;
 		let [url, body] = [first, form];
-		const failed = (failure: PageFailure): PageResult => noPage(url.text, failure, sim.now - begun);
+		const failed = (failure: PageFailure): PageResult => failedPage(url.text, failure, sim.now - begun);
 		for (let redirects = 0; redirects <= REDIRECTS_MAX; redirects++) {
-			const exchange = this.exchange(url, body, habits);
+			const exchange = this.exchange(url, body, options);
 			const isVisitor = journeyOf(sim.trace)?.by === 'visitor';
-			const answer = yield* isVisitor ? exchange : asJourney(this.net, 'browser', url.text, exchange);
-			if (typeof answer === 'string') return failed(answer);
-			const { status, headers, distrust } = answer;
+			const response = yield* isVisitor ? exchange : asJourney(this.net, 'browser', url.text, exchange);
+			if (typeof response === 'string') return failed(response);
+			const { status, headers, distrust } = response;
 			if (headerOf(headers, 'set-cookie') !== undefined)
 				for (const [name, value] of headers)
-					if (name.toLowerCase() === 'set-cookie') habits.cookies.setCookie(value, url);
+					if (name.toLowerCase() === 'set-cookie') options.cookies.setCookie(value, url);
 			const location = status >= 300 && status < 400 ? headerOf(headers, 'location') : undefined;
 			const next: Url | undefined = location === undefined ? undefined : resolveUrl(url, location);
 			if (!next) {
@@ -93,7 +94,7 @@ export class Computer {
 					url: url.text,
 					status,
 					contentType,
-					body: answer.body,
+					body: response.body,
 					ms: sim.now - begun,
 					...(status === 401 && /^basic\b/i.test(headerOf(headers, 'www-authenticate') ?? '') && { wantsLogin: true }),
 					...(distrust && { distrust })
@@ -108,13 +109,13 @@ export class Computer {
 	private *exchange(
 		url: Url,
 		form: string | undefined,
-		{ cookies, logins, machineOf, turn = 0 }: Habits
+		{ cookies, logins, machineOf, turn = 0 }: ClientOptions
 	): Process<(HttpAnswer & Pick<PageResult, 'distrust'>) | PageFailure> {
 		const { net } = this;
 		if (url.scheme !== 'http' && url.scheme !== 'https') return 'no address';
 		const machine =
 			net.resolve(url.host).length > 1
-				? this.entrance(url.port, turn, url.host)
+				? this.pickEntryNode(url.port, turn, url.host)
 				: (net.find(url.host, this.name) ??
 					(isIpAddress(url.host) || (net.isHosted && mayBePublic(url.host)) ? undefined : machineOf(url)));
 		if (!machine) {
@@ -134,7 +135,7 @@ export class Computer {
 			const pairs = cookies.pairsFor(url);
 			const headers: Header[] = [
 				['Host', url.hostHeader],
-				['User-Agent', AGENT],
+				['User-Agent', USER_AGENT],
 				['Accept', 'text/html,*/*;q=0.8']
 			];
 			const login = logins?.get(url.origin);
@@ -142,9 +143,9 @@ export class Computer {
 			if (pairs.length > 0) headers.push(['Cookie', pairs.join('; ')]);
 			if (form !== undefined) headers.push(['Content-Type', 'application/x-www-form-urlencoded']);
 			const method = form === undefined ? 'GET' : 'POST';
-			const answer = yield* askHttp(connection, { method, target: url.path, headers, body: form ?? '' });
-			if (typeof answer === 'string') return answer === 'short' ? 'reset' : 'empty';
-			return trust === 'trusted' ? answer : { ...answer, distrust: trust };
+			const response = yield* askHttp(connection, { method, target: url.path, headers, body: form ?? '' });
+			if (typeof response === 'string') return response === 'short' ? 'reset' : 'empty';
+			return trust === 'trusted' ? response : { ...response, distrust: trust };
 		} catch (error) {
 			if (!(error instanceof NetError)) throw error;
 			return error.kind === 'no network' ? 'unreachable' : error.kind;
@@ -154,6 +155,6 @@ export class Computer {
 	}
 }
 
-export function noPage(url: string, failure: PageFailure, ms: number): PageResult {
+export function failedPage(url: string, failure: PageFailure, ms: number): PageResult {
 	return { url, status: 0, contentType: '', body: '', ms, failure };
 }

@@ -7,7 +7,7 @@ import { isRunning, runningTasks } from '../../view/running.ts';
 import type { PageResult } from './page.ts';
 
 /** The information needed to diagnose a simulated visitor's failed request. */
-export interface Visit {
+export interface FailedVisit {
 	net: Net;
 	view: ClusterView;
 	journey: Journey;
@@ -38,35 +38,37 @@ export function servicesOn({ legs }: Journey, view: ClusterView): string[] {
 /**
  * Finds the root cause of a failed request. Checks the deepest backend first, since a proxy's 502 is only a symptom.
  */
-export function diagnose(visit: Visit): Finding {
+export function diagnose(visit: FailedVisit): Finding {
 	const { legs } = visit.journey;
 	const containers = legs.filter((leg) => leg.kind === 'container');
 	// Check for oversized packets first, because they make healthy containers look unresponsive.
 	const lossy = containers.findLast(({ isTooLarge }) => isTooLarge);
-	if (lossy) return obstacleAt(lossy, visit)!;
+	if (lossy) return diagnoseContainer(lossy, visit)!;
 	for (const [i, leg] of [...legs.entries()].reverse()) {
 		const sender = legs
 			.slice(0, i)
 			.findLast((one): one is ContainerLeg => one.kind === 'container' && isConnected(one));
-		const found = obstacleOn(leg, sender, visit);
+		const found = diagnoseLeg(leg, sender, visit);
 		if (found) return found;
 	}
-	return missingService(visit) ?? (containers.length === 0 ? atEntrance(visit) : wrongAnswer(containers, visit));
+	return (
+		missingService(visit) ?? (containers.length === 0 ? diagnoseEntryNode(visit) : diagnoseResponse(containers, visit))
+	);
 }
 
 const isConnected = ({ state }: ContainerLeg): boolean => state === 'connected' || state === 'answered';
 
 /** @param sender the last container that the request reached before this hop */
-function obstacleOn(leg: Leg, sender: ContainerLeg | undefined, visit: Visit): Finding | undefined {
+function diagnoseLeg(leg: Leg, sender: ContainerLeg | undefined, visit: FailedVisit): Finding | undefined {
 	if (leg.kind === 'machine') return undefined;
-	if (leg.kind === 'container') return obstacleAt(leg, visit);
+	if (leg.kind === 'container') return diagnoseContainer(leg, visit);
 	const services = servicesOf(visit.view);
 	const { who, cause } = { who: sender?.name ?? visit.via, cause: sender ? lastChange(sender, visit) : 0 };
 	if (leg.kind === 'no task') {
 		const service = services.find(({ name }) => name === leg.service);
 		return {
 			failure: { why: 'no task', service: leg.service },
-			cause: service ? whyWithoutTasks(service.id, visit) : cause
+			cause: service ? causeOfNoTasks(service.id, visit) : cause
 		};
 	}
 	if (leg.kind === 'no route' && leg.isOverlap) return { failure: { why: 'overlap', who, to: leg.address }, cause };
@@ -75,24 +77,24 @@ function obstacleOn(leg: Leg, sender: ContainerLeg | undefined, visit: Visit): F
 		({ name, networks = [] }) => name === to || networks.some(({ vip, aliases }) => vip === to || aliases.includes(to))
 	);
 	const empty = meant.find(({ id }) => !hasRunningTask(id, visit.view));
-	if (empty) return { failure: { why: 'no task', service: empty.name }, cause: whyWithoutTasks(empty.id, visit) };
+	if (empty) return { failure: { why: 'no task', service: empty.name }, cause: causeOfNoTasks(empty.id, visit) };
 	// A proxy may still be using the address of a task that has ended.
 	const former = tasksOf(visit.view).findLast(({ networks = [] }) => networks.some(({ address }) => address === to));
-	const found = former && whatBecameOf(former, visit);
+	const found = former && diagnoseTask(former, visit);
 	// An update to either service may have removed their shared network, so blame the most recent change.
 	const changes = [former?.serviceId, ...meant.map(({ id }) => id)].map((id) => visit.view.seqOf(`service ${id}`) ?? 0);
 	return found ?? missingService(visit) ?? { failure: { why: leg.kind, who, to }, cause: Math.max(cause, ...changes) };
 }
 
-function obstacleAt(leg: ContainerLeg, visit: Visit): Finding | undefined {
+function diagnoseContainer(leg: ContainerLeg, visit: FailedVisit): Finding | undefined {
 	if (leg.isTooLarge)
 		return { failure: { why: 'too large', from: leg.from, machine: leg.machine }, cause: lastChange(leg, visit) };
 	if (leg.state === 'answered' && visit.page.failure === undefined) return undefined;
 	const { net, view } = visit;
 	const { name: who, machine, from, key } = leg;
 	const blocked = net.obstacle(from, machine, key)?.by;
-	if (blocked !== undefined || isAway(machine, from, visit))
-		return { failure: { why: 'unreachable', machine }, cause: blocked ?? whyAway(machine, from, visit) };
+	if (blocked !== undefined || isUnreachable(machine, from, visit))
+		return { failure: { why: 'unreachable', machine }, cause: blocked ?? causeOfUnreachable(machine, from, visit) };
 	const cause = lastChange(leg, visit);
 	const container = [...view.machine(machine).containers.values()].find(({ taskId, name }) =>
 		leg.taskId === '' ? name === who : taskId === leg.taskId
@@ -107,7 +109,7 @@ function obstacleAt(leg: ContainerLeg, visit: Visit): Finding | undefined {
  * Finds a previously used service that has no running tasks. Proxies don't contact such a service, so it doesn't appear
  * in the request's path.
  */
-function missingService(visit: Visit): Finding | undefined {
+function missingService(visit: FailedVisit): Finding | undefined {
 	const { view } = visit;
 	const id = visit.services.findLast((one) => !hasRunningTask(one, view));
 	if (id === undefined) return undefined;
@@ -115,22 +117,22 @@ function missingService(visit: Visit): Finding | undefined {
 	const service = view.bestStore()?.services.get(id)?.name ?? task?.name.replace(/\.[^.]*$/, '') ?? id;
 	// Ignore the service if it has been recreated under the same name.
 	if (servicesOf(view).some((other) => other.name === service && other.id !== id)) return undefined;
-	return { failure: { why: 'no task', service }, cause: whyWithoutTasks(id, visit) };
+	return { failure: { why: 'no task', service }, cause: causeOfNoTasks(id, visit) };
 }
 
 /** Diagnoses a request that never reached a container. */
-function atEntrance(visit: Visit): Finding {
+function diagnoseEntryNode(visit: FailedVisit): Finding {
 	const { view, via, page } = visit;
 	const { port, host } = parseUrl(page.url)!;
-	if (isAway(via, via, visit))
-		return { failure: { why: 'unreachable', machine: via }, cause: whyAway(via, via, visit) };
+	if (isUnreachable(via, via, visit))
+		return { failure: { why: 'unreachable', machine: via }, cause: causeOfUnreachable(via, via, visit) };
 	if (page.failure === 'unreachable' || !visit.net.canReach('visitors', via))
 		return { failure: { why: 'unreachable', machine: host }, cause: 0 };
 	const rule = visit.net.obstacle('visitors', via, `tcp/${port}`);
 	if (rule && !rule.fault) return { failure: { why: 'unreachable', machine: via }, cause: rule.by };
 	const service = servicesOf(view).find(({ ports }) => ports.some(({ published }) => published === port));
 	if (service && !hasRunningTask(service.id, view))
-		return { failure: { why: 'no task', service: service.name }, cause: whyWithoutTasks(service.id, visit) };
+		return { failure: { why: 'no task', service: service.name }, cause: causeOfNoTasks(service.id, visit) };
 	const changes = [service?.id, ...visit.services].map((id) => view.seqOf(`service ${id}`) ?? 0);
 	return { failure: { why: 'closed', port }, cause: Math.max(...changes) };
 }
@@ -139,7 +141,7 @@ function atEntrance(visit: Visit): Finding {
  * Diagnoses a bad response when all containers on the path are running. The most recent container start is taken as the
  * cause.
  */
-function wrongAnswer(legs: readonly ContainerLeg[], visit: Visit): Finding {
+function diagnoseResponse(legs: readonly ContainerLeg[], visit: FailedVisit): Finding {
 	const { status, failure } = visit.page;
 	const emptied = legs.map(({ taskId }) => visit.net.sim.trace.latest.get(`${taskId} volume`) ?? 0);
 	const cause = Math.max(...legs.map((leg) => lastChange(leg, visit)), ...emptied);
@@ -157,36 +159,36 @@ function wrongAnswer(legs: readonly ContainerLeg[], visit: Visit): Finding {
 	};
 }
 
-function whatBecameOf(task: TaskSummary, visit: Visit): Finding | undefined {
+function diagnoseTask(task: TaskSummary, visit: FailedVisit): Finding | undefined {
 	const machine = visit.view.machineOfNode(task.nodeId);
-	if (isAway(machine, visit.via, visit))
-		return { failure: { why: 'unreachable', machine }, cause: whyAway(machine, visit.via, visit) };
+	if (isUnreachable(machine, visit.via, visit))
+		return { failure: { why: 'unreachable', machine }, cause: causeOfUnreachable(machine, visit.via, visit) };
 	if (runningTasks(visit.view).has(task.id)) return undefined;
 	return { failure: { why: 'ended', who: task.name }, cause: lastChange({ taskId: task.id }, visit) };
 }
 
 /** Returns the trace event that left a service without tasks: its latest task exit or service update. */
-function whyWithoutTasks(serviceId: string, visit: Visit): number {
+function causeOfNoTasks(serviceId: string, visit: FailedVisit): number {
 	const { view } = visit;
 	const causes = [...(view.bestStore()?.tasks.values() ?? [])]
 		.filter((task) => task.serviceId === serviceId)
 		.map((task) => {
 			if (ENDED.includes(task.state)) return view.seqOf(`task ${task.id}`) ?? 0;
-			return task.state === 'running' ? (whatBecameOf(task, visit)?.cause ?? 0) : 0;
+			return task.state === 'running' ? (diagnoseTask(task, visit)?.cause ?? 0) : 0;
 		});
 	return causes.reduce((a, b) => Math.max(a, b), view.seqOf(`service ${serviceId}`) ?? 0);
 }
 
 /** Returns the trace event in which a task's container last started or exited. */
-function lastChange({ taskId }: Pick<ContainerLeg, 'taskId'>, { net }: Visit): number {
+function lastChange({ taskId }: Pick<ContainerLeg, 'taskId'>, { net }: FailedVisit): number {
 	return net.sim.trace.latest.get(`${taskId} container`) ?? 0;
 }
 
-function isAway(machine: string, from: string, { net, view }: Visit): boolean {
+function isUnreachable(machine: string, from: string, { net, view }: FailedVisit): boolean {
 	return view.machines.has(machine) && (!net.canReach(from, machine) || view.machine(machine).paused);
 }
 
-function whyAway(machine: string, from: string, { net }: Visit): number {
+function causeOfUnreachable(machine: string, from: string, { net }: FailedVisit): number {
 	const host = net.find(machine)!;
 	return machine === from || !host.isUp ? host.silencedBy : net.whySilent(from, machine);
 }

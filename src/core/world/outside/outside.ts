@@ -9,7 +9,7 @@ export { visitorsCommand } from './visitors-command.ts';
  * The cluster's external clients: the learner's browser and simulated visitors. Each is attached to the network on
  * first use.
  */
-export class Outside {
+export class ExternalClients {
 	private ownBrowser: Browser | undefined;
 	readonly visitors: Visitors;
 

@@ -7,7 +7,7 @@ import type { VisitTally } from '../../trace-events.ts';
 const SERVED_TO_RECOVER = 10;
 
 /** Counts a site's successful and failed visits, and detects when an outage starts and ends. */
-export class VisitCount {
+export class VisitCounter {
 	private tally: VisitTally;
 	private servedInARow = 0;
 	private lastFailureMs = 0;

@@ -3,7 +3,7 @@ import type { Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
 import { visitReason } from '../../view/explain/visit-reason.ts';
 import type { VisitorsView } from '../../view/fold/visitors.ts';
-import { OrderError, parseOrder } from './visitors-order.ts';
+import { VisitorsError, parseVisitorsArgs } from './visitors-order.ts';
 import type { Visitors } from './visitors.ts';
 
 const USAGE = `visitors SITE         send simulated users to a site: 8080, 8080/shop, blog.test, https://blog.test
@@ -27,16 +27,16 @@ export function* visitorsCommand({ argv, stdout, stderr, machine }: Sys, visitor
 		return 0;
 	}
 	try {
-		const order = parseOrder(words);
-		const problem = visitors.follow(order);
-		if (problem !== undefined) throw new OrderError(problem);
-		if (order.type === 'on')
+		const request = parseVisitorsArgs(words);
+		const problem = visitors.apply(request);
+		if (problem !== undefined) throw new VisitorsError(problem);
+		if (request.type === 'on')
 			yield* stdout.write(
-				`A visitor now comes to ${order.site} every ${time(order.everyMs)}. To see how it's going, run: visitors\n`
+				`A visitor now comes to ${request.site} every ${time(request.everyMs)}. To see how it's going, run: visitors\n`
 			);
 		return 0;
 	} catch (error) {
-		if (!(error instanceof OrderError)) throw error;
+		if (!(error instanceof VisitorsError)) throw error;
 		yield* stderr.write(`visitors: ${error.message}\n`);
 		return 1;
 	}

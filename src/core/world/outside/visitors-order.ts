@@ -2,7 +2,7 @@ import { parseUrl, type Url } from '../../programs/http/url.ts';
 import { DurationFault, parseGoDuration } from '../../formats/go-duration.ts';
 
 /** Settings for the simulated traffic to one site. */
-export interface Stream {
+export interface VisitorStream {
 	/** The site as the user typed it, e.g. '8080' or 'blog.test/shop'. Also identifies the stream. */
 	site: string;
 	/** The URL to request. The host is `ANY_MACHINE` if the user didn't specify one. */
@@ -15,7 +15,7 @@ export interface Stream {
 }
 
 /** The parsed arguments of the `visitors` command. 'off' without a site stops all traffic. */
-export type Order = ({ type: 'on' } & Stream) | { type: 'off'; site: string | undefined };
+export type VisitorsRequest = ({ type: 'on' } & VisitorStream) | { type: 'off'; site: string | undefined };
 
 export const ANY_MACHINE = '*';
 export const STREAMS_MAX = 10;
@@ -25,12 +25,12 @@ const TIMES = {
 } as const;
 
 /** A usage error of the `visitors` command. The message is shown to the user. */
-export class OrderError extends Error {
+export class VisitorsError extends Error {
 	override name = 'OrderError';
 }
 
 /** @throws VisitorsError if the arguments are invalid */
-export function parseOrder(words: readonly string[]): Order {
+export function parseVisitorsArgs(words: readonly string[]): VisitorsRequest {
 	const options = new Map<string, string>();
 	const operands: string[] = [];
 	for (let i = 0; i < words.length; i++) {
@@ -41,14 +41,14 @@ export function parseOrder(words: readonly string[]): Order {
 		}
 		const [name = '', ...attached] = word.split('=');
 		if (!['--every', '--timeout', '--expect'].includes(name))
-			throw new OrderError(`unknown option ${name}. Allowed: --every, --timeout, --expect`);
+			throw new VisitorsError(`unknown option ${name}. Allowed: --every, --timeout, --expect`);
 		const value = attached.length > 0 ? attached.join('=') : words[++i];
-		if (value === undefined) throw new OrderError(`${name} needs a value`);
+		if (value === undefined) throw new VisitorsError(`${name} needs a value`);
 		options.set(name, value);
 	}
 	const isOff = operands[0] === 'off';
 	const [site, unexpected] = operands.slice(isOff || operands[0] === 'on' ? 1 : 0);
-	if (unexpected !== undefined) throw new OrderError(`unexpected word: ${unexpected}`);
+	if (unexpected !== undefined) throw new VisitorsError(`unexpected word: ${unexpected}`);
 	if (isOff) return { type: 'off', site };
 	const time = (name: keyof typeof TIMES): number => timeOf(name, options.get(name));
 	const url = urlOf(site ?? '');
@@ -66,7 +66,9 @@ function urlOf(site: string): Url {
 	const hasNoHost = /^(:?\d+(\/|$)|\/)/.test(site);
 	const url = parseUrl(hasNoHost ? ANY_MACHINE + site.replace(/^(?=\d)/, ':') : site);
 	if (!url || url.port === 0 || !['http', 'https'].includes(url.scheme))
-		throw new OrderError('name a port, a host or a path, for example: 8080, blog.test, 8080/shop or https://blog.test');
+		throw new VisitorsError(
+			'name a port, a host or a path, for example: 8080, blog.test, 8080/shop or https://blog.test'
+		);
 	// Treat localhost as the cluster, since the command is typed on a cluster machine.
 	return /^(localhost|127\.[\d.]+)$/.test(url.host) ? parseUrl(url.text.replace(url.host, ANY_MACHINE))! : url;
 }
@@ -80,5 +82,5 @@ function timeOf(name: keyof typeof TIMES, text: string | undefined): number {
 	} catch (error) {
 		if (!(error instanceof DurationFault)) throw error;
 	}
-	throw new OrderError(`${name} takes a time from ${range}, for example: ${name} 2s`);
+	throw new VisitorsError(`${name} takes a time from ${range}, for example: ${name} 2s`);
 }

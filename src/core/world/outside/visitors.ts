@@ -7,21 +7,21 @@ import type { Scope } from '../../sim/scope.ts';
 import { Unwritten } from '../../sim/unwritten.ts';
 import { reasonOfVisit } from '../../view/request-account.ts';
 import type { ClusterView } from '../../view/cluster.ts';
-import { Computer, noPage } from './computer.ts';
+import { WebClient, failedPage } from './computer.ts';
 import { diagnose, servicesOn } from './diagnose.ts';
 import type { PageResult } from './page.ts';
-import { VisitCount } from './visit-count.ts';
-import { ANY_MACHINE, STREAMS_MAX, type Order, type Stream } from './visitors-order.ts';
+import { VisitCounter } from './visit-count.ts';
+import { ANY_MACHINE, STREAMS_MAX, type VisitorsRequest, type VisitorStream } from './visitors-order.ts';
 import { memoized } from '../../sim/memo.ts';
 
-interface Running extends Stream {
+interface RunningStream extends VisitorStream {
 	readonly scope: Scope;
 	/** The trace event that started this stream. */
 	readonly begun: number;
 	/** Returns the URL to request from the machine with the given address. */
 	readonly urlAt: (address: string) => Url;
 	turn: number;
-	readonly count: VisitCount;
+	readonly count: VisitCounter;
 	/** IDs of the services that handled the last successful request. */
 	services: string[];
 }
@@ -30,8 +30,8 @@ interface Running extends Stream {
  * Simulates users who request a page at regular intervals. Each request uses a new connection and an empty cookie jar.
  */
 export class Visitors {
-	private readonly streams = new Map<string, Running>();
-	private computer: Computer | undefined;
+	private readonly streams = new Map<string, RunningStream>();
+	private client: WebClient | undefined;
 
 	constructor(
 		private readonly net: Net,
@@ -40,17 +40,17 @@ export class Visitors {
 	) {}
 
 	/** Starts or stops traffic. Returns an error message, or undefined on success. */
-	follow(order: Order): string | undefined {
+	apply(request: VisitorsRequest): string | undefined {
 		const sites = [...this.streams.keys()];
-		if (order.type === 'on') {
-			if (!sites.includes(order.site) && sites.length >= STREAMS_MAX)
+		if (request.type === 'on') {
+			if (!sites.includes(request.site) && sites.length >= STREAMS_MAX)
 				return `up to ${STREAMS_MAX} sites can have visitors at the same time`;
-			this.start(order);
+			this.start(request);
 			return undefined;
 		}
-		if (order.site !== undefined && !sites.includes(order.site))
-			return `nobody is visiting ${order.site}. Sites with visitors: ${sites.join(', ') || 'none'}`;
-		for (const site of order.site === undefined ? sites : [order.site]) {
+		if (request.site !== undefined && !sites.includes(request.site))
+			return `nobody is visiting ${request.site}. Sites with visitors: ${sites.join(', ') || 'none'}`;
+		for (const site of request.site === undefined ? sites : [request.site]) {
 			this.streams.get(site)!.scope.end();
 			this.streams.delete(site);
 			this.net.sim.trace.emit({ type: 'visitors', site, everyMs: 0 });
@@ -58,25 +58,25 @@ export class Visitors {
 		return undefined;
 	}
 
-	private start(stream: Stream): void {
+	private start(stream: VisitorStream): void {
 		const { sim } = this.net;
 		const { site, everyMs } = stream;
 		this.streams.get(site)?.scope.end();
-		const running: Running = {
+		const running: RunningStream = {
 			...stream,
 			scope: sim.root.child(`visitors of ${site}`),
 			begun: sim.trace.emit({ type: 'visitors', site, everyMs }),
 			urlAt: memoized((address: string) => parseUrl(stream.url.text.replace(`//${ANY_MACHINE}`, `//${address}`))!),
 			turn: 0,
-			count: new VisitCount(sim.now),
+			count: new VisitCounter(sim.now),
 			services: []
 		};
 		this.streams.set(site, running);
-		const computer = (this.computer ??= new Computer(this.net, this.network, 'visitors'));
-		running.scope.every(everyMs, () => this.visit(computer, running), 0);
+		const client = (this.client ??= new WebClient(this.net, this.network, 'visitors'));
+		running.scope.every(everyMs, () => this.visit(client, running), 0);
 	}
 
-	private visit(computer: Computer, stream: Running): void {
+	private visit(client: WebClient, stream: RunningStream): void {
 		const { net } = this;
 		const { trace } = net.sim;
 		const { scope, timeoutMs } = stream;
@@ -84,31 +84,31 @@ export class Visitors {
 		const { host, port } = stream.url;
 		const via =
 			(net.resolve(host).length === 1 ? net.find(host) : undefined) ??
-			computer.entrance(port, turn, net.find(host) && host);
+			client.pickEntryNode(port, turn, net.find(host) && host);
 		const url = stream.urlAt(via.address);
 		const journey = new Journey(net.sim, 'visitor', url.text);
 		const end = (page: PageResult): void => {
-			patience.cancel();
+			timeout.cancel();
 			this.count(stream, page, journey, via.machine);
 		};
-		const habits = {
+		const options = {
 			cookies: new CookieJar(net.sim),
 			turn,
-			machineOf: ({ port }: { port: number }) => computer.entrance(port, turn)
+			machineOf: ({ port }: { port: number }) => client.pickEntryNode(port, turn)
 		};
 		trace.journey = journey;
 		const loading = scope.spawn(
-			andThen(() => computer.load(url, undefined, habits), end),
+			andThen(() => client.load(url, undefined, options), end),
 			{ name: 'visitor' }
 		);
 		trace.journey = undefined;
-		const patience = scope.after(timeoutMs, () => {
-			end(noPage(url.text, 'timeout', timeoutMs));
+		const timeout = scope.after(timeoutMs, () => {
+			end(failedPage(url.text, 'timeout', timeoutMs));
 			loading.kill('SIGTERM');
 		});
 	}
 
-	private count(stream: Running, page: PageResult, journey: Journey, via: string): void {
+	private count(stream: RunningStream, page: PageResult, journey: Journey, via: string): void {
 		const { net, view } = this;
 		const { trace, now } = net.sim;
 		const { site, expect } = stream;
@@ -117,7 +117,7 @@ export class Visitors {
 		journey.end();
 		if (isServed) stream.services = servicesOn(journey, view);
 		const counted = stream.count.add(isServed, now, page.ms);
-		const blame = (services: Running['services']): ReturnType<typeof diagnose> =>
+		const blame = (services: RunningStream['services']): ReturnType<typeof diagnose> =>
 			diagnose({ net, view, journey, page, via, expect, services });
 		const found = isServed ? undefined : blame(stream.services);
 		// If the response was a 200 with the wrong content, report the container that sent it rather than a missing

@@ -20,7 +20,7 @@ export class Catalog {
 	readonly release: Release;
 	readonly preferences: Preferences;
 	/** The packages in Docker's repository, newest first, up to the cluster's Docker version. */
-	readonly ofDocker: readonly Package[];
+	readonly dockerRepository: readonly Package[];
 
 	constructor(private readonly machine: Machine) {
 		const { newestEra } = machine;
@@ -29,8 +29,10 @@ export class Catalog {
 		const isOffered = ({ id }: Era): boolean =>
 			id === newestEra.id ? id !== DEBIAN_ERA.id : atLeast(id, '28.2') && atLeast(newestEra.id, id);
 		const eras = ERAS.filter(isOffered).reverse();
-		this.ofDocker = (eras.length > 0 ? eras : [eraOf('28.2')]).flatMap((era) => dockerPackages(era, this.release));
-		if (!described.has(machine) && machine.hasDaemon) this.describeInstalled();
+		this.dockerRepository = (eras.length > 0 ? eras : [eraOf('28.2')]).flatMap((era) =>
+			dockerPackages(era, this.release)
+		);
+		if (!described.has(machine) && machine.hasDaemon) this.recordPreinstalled();
 		described.add(machine);
 	}
 
@@ -40,7 +42,7 @@ export class Catalog {
 
 	/** True for Docker's packages and their installation prerequisites. */
 	isForDocker(name: string): boolean {
-		return DEBIAN_DOCKER.has(name) || this.ofDocker.some((entry) => entry.name === name);
+		return DEBIAN_DOCKER.has(name) || this.dockerRepository.some((entry) => entry.name === name);
 	}
 
 	/** Returns the installable versions of a package, newest first. */
@@ -49,7 +51,9 @@ export class Catalog {
 		if (debian) return [debian];
 		if (!this.machine.files.exists(DOCKER_LIST)) return [];
 		return [
-			...new Map(this.ofDocker.filter((entry) => entry.name === name).map((entry) => [entry.version, entry])).values()
+			...new Map(
+				this.dockerRepository.filter((entry) => entry.name === name).map((entry) => [entry.version, entry])
+			).values()
 		];
 	}
 
@@ -81,7 +85,7 @@ export class Catalog {
 	/** Returns the installation candidate of every package, keyed by name. */
 	candidates(): Map<string, Package> {
 		const { installed } = this;
-		const all = [...DEBIAN_PACKAGES.values(), ...DEBIAN_DOCKER.values(), ...this.ofDocker];
+		const all = [...DEBIAN_PACKAGES.values(), ...DEBIAN_DOCKER.values(), ...this.dockerRepository];
 		return new Map(
 			all.flatMap(({ name }) => this.candidate(name, installed)?.entry ?? []).map((entry) => [entry.name, entry])
 		);
@@ -111,7 +115,7 @@ export class Catalog {
 	}
 
 	/** Creates the dpkg entries, repository file and signing key for a preinstalled Docker. */
-	private describeInstalled(): void {
+	private recordPreinstalled(): void {
 		const { files, era } = this.machine;
 		const isDebians = era.id === DEBIAN_ERA.id;
 		const packages = isDebians

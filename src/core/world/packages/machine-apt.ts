@@ -21,8 +21,8 @@ export class MachineApt extends Apt {
 	}
 
 	override *run(): Process<number> {
-		if (this.catalog.preferences.mistake && /install|remove|purge|upgrade/.test(this.command))
-			return yield* this.fail(this.catalog.preferences.mistake);
+		if (this.catalog.preferences.error && /install|remove|purge|upgrade/.test(this.command))
+			return yield* this.fail(this.catalog.preferences.error);
 		const { mistake } = readSources(this.machine.files);
 		return mistake === undefined
 			? yield* super.run()
@@ -39,7 +39,7 @@ export class MachineApt extends Apt {
 		return (
 			this.catalog.versions(name)[0] ??
 			NEVER_INSTALLED.get(name) ??
-			this.catalog.ofDocker.find((entry) => entry.name === name)
+			this.catalog.dockerRepository.find((entry) => entry.name === name)
 		);
 	}
 

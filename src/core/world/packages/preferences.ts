@@ -19,7 +19,7 @@ interface Pin {
 /** A machine's apt pins, which determine the version that apt installs. */
 export class Preferences {
 	/** The error message for the first invalid record, if any. */
-	mistake: string | undefined;
+	error: string | undefined;
 	private readonly pins: Pin[] = [];
 
 	constructor(private readonly machine: Machine) {
@@ -54,8 +54,8 @@ export class Preferences {
 		const priority = Number.parseInt(field('Pin-Priority')[0] ?? '');
 		const isGeneral = packages.join() === '*';
 		const hasRegex = [pattern, ...packages].some((word) => word.startsWith('/'));
-		if (packages.length === 0) this.mistake ??= `Invalid record in the preferences file ${path}, no Package header`;
-		else if (type && !priority) this.mistake ??= 'No priority (or zero) specified for pin';
+		if (packages.length === 0) this.error ??= `Invalid record in the preferences file ${path}, no Package header`;
+		else if (type && !priority) this.error ??= 'No priority (or zero) specified for pin';
 		else if (!hasRegex && (type === 'origin' || (type === 'version' && !isGeneral)))
 			this.pins.push({ packages: isGeneral ? undefined : packages, type, pattern, priority });
 		else

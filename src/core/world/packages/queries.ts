@@ -29,7 +29,7 @@ export function* aptCache(sys: Sys, catalog: Catalog): Process<number> {
 			for (const entry of versions)
 				yield* sys.stdout.write(`${name.padStart(10)} | ${entry.version.padStart(10)} | ${indexOf(entry)}\n`);
 	}
-	const { mistake } = catalog.preferences;
+	const { error: mistake } = catalog.preferences;
 	if (mistake) yield* sys.stderr.write(`E: ${mistake}\n`);
 	return mistake ? FAILED : 0;
 }

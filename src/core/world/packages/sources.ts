@@ -51,7 +51,7 @@ export function readSources(files: Files): { sources: Source[]; mistake?: string
 			if (type === undefined || type === 'deb-src') continue;
 			if (type !== 'deb')
 				return { sources, mistake: `Type '${type}' is not known on line ${i + 1} in source list ${path}` };
-			const lacks = lacking(uri, suite, components);
+			const lacks = missingField(uri, suite, components);
 			if (lacks) return { sources, mistake: `Malformed entry ${i + 1} in list file ${path} (${lacks})` };
 			add(uri!, suite!, components, /signed-by=([^\s\]]+)/.exec(line)?.[1]);
 		}
@@ -61,7 +61,7 @@ export function readSources(files: Files): { sources: Source[]; mistake?: string
 			const field = (name: string): string[] =>
 				new RegExp(`^${name}:(.*)`, 'im').exec(stanza)?.[1]!.match(/\S+/g) ?? [];
 			if (!field('Types').includes('deb') || field('Enabled')[0] === 'no') continue;
-			const lacks = lacking(field('URIs')[0], field('Suites')[0], field('Components'));
+			const lacks = missingField(field('URIs')[0], field('Suites')[0], field('Components'));
 			if (lacks) return { sources, mistake: `Malformed entry ${i + 1} in sources file ${path} (${lacks})` };
 			add(field('URIs')[0]!, field('Suites')[0]!, field('Components'), field('Signed-By')[0]);
 		}
@@ -69,7 +69,7 @@ export function readSources(files: Files): { sources: Source[]; mistake?: string
 	return { sources };
 }
 
-function lacking(
+function missingField(
 	uri: string | undefined,
 	suite: string | undefined,
 	components: readonly string[]

@@ -1,6 +1,6 @@
 import type { Files } from '../../sim/files.ts';
 import { pathsIn, textAt } from './settings-files.ts';
-import { OWN_FOLDER, UNIT_FOLDER } from './unit-files.ts';
+import { ADMIN_FOLDER, UNIT_FOLDER } from './unit-files.ts';
 
 export interface UnitFile {
 	path: string;
@@ -10,29 +10,29 @@ export interface UnitFile {
 /**
  * A parsed unit, including its drop-ins. Source: systemd.unit(5), systemd.syntax(7), and `systemd-analyze verify` 252.
  */
-export interface Definition {
+export interface UnitDefinition {
 	state: 'loaded' | 'not-found' | 'masked' | 'bad-setting';
 	/** The unit's file, then its drop-ins. */
 	files: readonly UnitFile[];
 	/** The values assigned to each key. An empty assignment resets the list. */
 	settings: ReadonlyMap<string, readonly string[]>;
 	/** Problems found while parsing, to be written to the journal. */
-	complaints: readonly string[];
+	warnings: readonly string[];
 }
 
 /** The unit settings that we simulate, by section. */
-export const READ_KEYS = {
+export const SUPPORTED_KEYS = {
 	Unit: ['Description', 'Documentation', 'Requires', 'RequiresMountsFor'],
 	Service: ['Environment', 'EnvironmentFile', 'ExecStart', 'Restart', 'RestartSec']
 };
 
 /** Returns a unit's file followed by its drop-ins. Files in /etc override files with the same name in /lib. */
 export function filesOf(files: Files, name: string): UnitFile[] {
-	const main = [OWN_FOLDER, UNIT_FOLDER]
+	const main = [ADMIN_FOLDER, UNIT_FOLDER]
 		.map((folder) => `${folder}/${name}`)
 		.find((path) => files.exists(path) && !files.isDirectory(path));
 	if (main === undefined) return [];
-	const paths = [UNIT_FOLDER, OWN_FOLDER].flatMap((folder) => pathsIn(files, `${folder}/${name}.d`, '.conf'));
+	const paths = [UNIT_FOLDER, ADMIN_FOLDER].flatMap((folder) => pathsIn(files, `${folder}/${name}.d`, '.conf'));
 	const byName = new Map(paths.map((path) => [path.slice(path.lastIndexOf('/')), path]));
 	return [main, ...[...byName.keys()].sort().map((each) => byName.get(each)!)].map((path) => ({
 		path,
@@ -40,15 +40,15 @@ export function filesOf(files: Files, name: string): UnitFile[] {
 	}));
 }
 
-export function define(name: string, files: readonly UnitFile[]): Definition {
+export function parseUnit(name: string, files: readonly UnitFile[]): UnitDefinition {
 	const settings = new Map<string, string[]>();
-	if (!files[0]?.text) return { state: files[0] ? 'masked' : 'not-found', files, settings, complaints: [] };
+	if (!files[0]?.text) return { state: files[0] ? 'masked' : 'not-found', files, settings, warnings: [] };
 	const isService = name.endsWith('.service');
-	const complaints = files.flatMap((file) =>
+	const warnings = files.flatMap((file) =>
 		readInto(settings, file, ['Unit', isService ? 'Service' : 'Socket', 'Install'])
 	);
 	const commands = settings.get('ExecStart')?.length ?? 0;
-	if (!isService || commands === 1) return { state: 'loaded', files, settings, complaints };
+	if (!isService || commands === 1) return { state: 'loaded', files, settings, warnings };
 	const fault =
 		commands === 0
 			? 'no ExecStart=, ExecStop=, or SuccessAction='
@@ -57,25 +57,25 @@ export function define(name: string, files: readonly UnitFile[]): Definition {
 		state: 'bad-setting',
 		files,
 		settings,
-		complaints: [...complaints, `${name}: Service has ${fault}. Refusing.`]
+		warnings: [...warnings, `${name}: Service has ${fault}. Refusing.`]
 	};
 }
 
 /** Parses a unit file into `settings`, and returns any warnings. */
 function readInto(settings: Map<string, string[]>, { path, text }: UnitFile, sections: readonly string[]): string[] {
-	const complaints: string[] = [];
+	const warnings: string[] = [];
 	let section: string | undefined;
 	for (const [number, line] of logicalLines(text)) {
-		const complain = (what: string): void => void complaints.push(`${path}:${number}: ${what}`);
+		const warn = (what: string): void => void warnings.push(`${path}:${number}: ${what}`);
 		const equals = line.indexOf('=');
 		const [key, value] = [line.slice(0, equals).trim(), line.slice(equals + 1).trim()];
 		if (/^\[.*\]$/.test(line)) {
 			section = line.slice(1, -1);
-			if (!sections.includes(section)) complain(`Unknown section '${section}'. Ignoring.`);
-		} else if (section === undefined) complain('Assignment outside of section. Ignoring.');
+			if (!sections.includes(section)) warn(`Unknown section '${section}'. Ignoring.`);
+		} else if (section === undefined) warn('Assignment outside of section. Ignoring.');
 		else if (!sections.includes(section)) continue;
-		else if (equals < 0) complain("Missing '=', ignoring line.");
-		else if (isMisplaced(key, section)) complain(`Unknown key '${key}' in section [${section}], ignoring.`);
+		else if (equals < 0) warn("Missing '=', ignoring line.");
+		else if (isMisplaced(key, section)) warn(`Unknown key '${key}' in section [${section}], ignoring.`);
 		else if (value !== '')
 			settings
 				.set(key, settings.get(key) ?? [])
@@ -84,12 +84,12 @@ function readInto(settings: Map<string, string[]>, { path, text }: UnitFile, sec
 		// An empty assignment resets a setting, except for dependencies, which systemd doesn't allow to be reset.
 		else if (!key.startsWith('Requires')) settings.delete(key);
 	}
-	return complaints;
+	return warnings;
 }
 
 /** True if a supported key is in the wrong section or has the wrong case. */
 function isMisplaced(key: string, section: string): boolean {
-	return Object.entries(READ_KEYS).some(([home, keys]) =>
+	return Object.entries(SUPPORTED_KEYS).some(([home, keys]) =>
 		keys.some((each) => each.toLowerCase() === key.toLowerCase() && (each !== key || home !== section))
 	);
 }
@@ -111,6 +111,6 @@ export function wordsOf(text: string): string[] {
 }
 
 /** Returns the items of a space-separated list setting. */
-export function listOf({ settings }: Definition, key: string): string[] {
+export function listOf({ settings }: UnitDefinition, key: string): string[] {
 	return (settings.get(key) ?? []).flatMap(wordsOf);
 }

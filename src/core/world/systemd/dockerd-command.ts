@@ -5,7 +5,7 @@ import type { EraId } from '../../era/era.ts';
 import { entryOf } from '../../sim/table.ts';
 import type { Launch } from '../docker-unit.ts';
 import type { Machine } from '../machine.ts';
-import { listOf, wordsOf, type Definition } from './definition.ts';
+import { listOf, wordsOf, type UnitDefinition } from './definition.ts';
 import { textAt } from './settings-files.ts';
 
 const SHORT: Readonly<Record<string, string>> = {
@@ -22,7 +22,7 @@ const SHORT: Readonly<Record<string, string>> = {
  * Builds dockerd's command line from ExecStart. Environment files are reread on every start. Source:
  * systemd.service(5), "Command lines".
  */
-export function launchOf(definition: Definition, { files, sim, era }: Machine): Launch {
+export function launchOf(definition: UnitDefinition, { files, sim, era }: Machine): Launch {
 	const written = definition.settings.get('ExecStart')![0]!;
 	const variables = new Map(listOf(definition, 'Environment').map(pairOf));
 	for (const path of definition.settings.get('EnvironmentFile') ?? []) {
@@ -87,7 +87,7 @@ function parseFlags(args: string[], era: EraId): DaemonCommand | string {
 		if (type === undefined) return `Status: unknown flag: --${flag}`;
 		const value = attached?.replace(/^=/, '') ?? (type === 'bool' ? 'true' : args.shift());
 		if (value === undefined) return `Status: flag needs an argument: ${long ? word : `'${letter}' in ${word}`}`;
-		const fault = faultOf(flag, type, value);
+		const fault = flagError(flag, type, value);
 		if (fault)
 			return `Status: invalid argument "${value}" for "${flag === 'host' ? '-H, ' : ''}--${flag}" flag: ${fault}`;
 		flags.set(flag, [...(flags.get(flag) ?? []), value]);
@@ -97,7 +97,7 @@ function parseFlags(args: string[], era: EraId): DaemonCommand | string {
 	return { flags, settings };
 }
 
-function faultOf(flag: string, type: string, value: string): string | undefined {
+function flagError(flag: string, type: string, value: string): string | undefined {
 	if (flag === 'host' && /^(?!(tcp|unix|fd):)\w+:\/\//.test(value)) return `Invalid bind address format: ${value}`;
 	if (flag === 'label' && !value.includes('=')) return `bad attribute format: ${value}`;
 	if (type === 'bool' && !/^(true|false|[tf01])$/i.test(value))

@@ -2,9 +2,9 @@ import { parentPath } from '../../sim/files.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
 import { filesOf } from './definition.ts';
-import type { Manager } from './manager.ts';
+import type { UnitManager } from './manager.ts';
 import { textAt } from './settings-files.ts';
-import { OWN_FOLDER } from './unit-files.ts';
+import { ADMIN_FOLDER } from './unit-files.ts';
 
 const BEGIN = '### Anything between here and the comment below will become the new contents of the file';
 const END = '### Lines below this comment will be discarded';
@@ -13,7 +13,7 @@ const END = '### Lines below this comment will be discarded';
  * Implements `systemctl edit`. Opens a temporary file in nano, and saves the result as a drop-in, or as the whole unit
  * with --full.
  */
-export function* edit(sys: Sys, manager: Manager, name: string, isFull: boolean): Process<number> {
+export function* edit(sys: Sys, manager: UnitManager, name: string, isFull: boolean): Process<number> {
 	const { files } = manager.machine;
 	const all = filesOf(files, name);
 	if (!sys.terminal(1) || !all[0]?.text) {
@@ -21,7 +21,7 @@ export function* edit(sys: Sys, manager: Manager, name: string, isFull: boolean)
 		yield* sys.stderr.write(`${sys.terminal(1) ? why : 'Cannot edit units if not on a tty'}.\n`);
 		return 1;
 	}
-	const path = `${OWN_FOLDER}/${name}${isFull ? '' : '.d/override.conf'}`;
+	const path = `${ADMIN_FOLDER}/${name}${isFull ? '' : '.d/override.conf'}`;
 	const copy = path.replace(/[^/]+$/, '.#$&');
 	const others = all
 		.filter((file) => file.path !== path)

@@ -1,6 +1,6 @@
 import { parentPath, type Files } from '../../sim/files.ts';
 import { filesOf } from './definition.ts';
-import { linkOf, OWN_FOLDER } from './unit-files.ts';
+import { linkOf, ADMIN_FOLDER } from './unit-files.ts';
 
 export function enablementOf(files: Files, name: string): 'enabled' | 'disabled' | 'masked' | undefined {
 	const [main] = filesOf(files, name);
@@ -11,7 +11,7 @@ export function enablementOf(files: Files, name: string): 'enabled' | 'disabled'
 /** Creates or removes the symlinks for `enable`, `disable`, `mask` and `unmask`. Source: systemctl 252. */
 export function changeLinks(files: Files, name: string, verb: string): { text: string; code: number } {
 	const state = enablementOf(files, name);
-	const own = `${OWN_FOLDER}/${name}`;
+	const own = `${ADMIN_FOLDER}/${name}`;
 	const fail = (why: string): { text: string; code: number } => ({
 		text: `Failed to ${verb} unit: ${why}.\n`,
 		code: 1

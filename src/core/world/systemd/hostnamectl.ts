@@ -4,7 +4,7 @@ import { Failure, gnuProgram, type Cli } from '../../programs/common/options.ts'
 import type { Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
 import type { Machine } from '../machine.ts';
-import type { Manager } from './manager.ts';
+import type { UnitManager } from './manager.ts';
 import { textAt } from './settings-files.ts';
 
 const CLI: Cli = {
@@ -16,14 +16,14 @@ const CLI: Cli = {
 const MACHINE_INFO = '/etc/machine-info';
 
 /** Source: hostnamectl(1) of systemd 252. */
-export function hostnamectl({ machine }: Manager): Program {
+export function hostnamectl({ machine }: UnitManager): Program {
 	return gnuProgram(CLI, function* (sys, options) {
 		const [verb = 'status', ...names] = options.operands;
 		if (/^(set-)?(icon-name|chassis|deployment|location)$/.test(verb))
 			throw new Failure(`swarmlab does not simulate ${verb}`, 1);
-		const mistake = mistakeIn(verb, names.length);
-		if (mistake) {
-			yield* sys.stderr.write(`${mistake}\n`);
+		const error = usageError(verb, names.length);
+		if (error) {
+			yield* sys.stderr.write(`${error}\n`);
 			return 1;
 		}
 		if (names[0] !== undefined) return yield* setName(sys, machine, options, names[0]);
@@ -34,7 +34,7 @@ export function hostnamectl({ machine }: Manager): Program {
 	});
 }
 
-function mistakeIn(verb: string, operands: number): string | undefined {
+function usageError(verb: string, operands: number): string | undefined {
 	if (!/^(status|(set-)?hostname)$/.test(verb)) return `Unknown command verb ${verb}.`;
 	if (operands > (verb === 'status' ? 0 : 1)) return 'Too many arguments.';
 	return verb === 'set-hostname' && operands === 0 ? 'Too few arguments.' : undefined;

@@ -1,12 +1,12 @@
 import type { Options } from '../../formats/getopt.ts';
 import { matches } from '../../shell/expansion/pattern.ts';
 import { formatTable } from '../../programs/tools/format-table.ts';
-import type { Manager } from './manager.ts';
+import type { UnitManager } from './manager.ts';
 import { propertiesOf } from './status.ts';
 import { UNIT_NAMES } from './unit-files.ts';
 
 /** Implements `systemctl list-units` and `systemctl list-unit-files`. */
-export function unitList(manager: Manager, options: Options): string {
+export function unitList(manager: UnitManager, options: Options): string {
 	manager.machine.sim.notes.tell("Swarmlab's systemctl only lists Docker's units.");
 	const [verb, ...patterns] = options.operands;
 	const isOfFiles = verb === 'list-unit-files';

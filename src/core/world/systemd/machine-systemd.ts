@@ -3,9 +3,9 @@ import type { Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
 import type { ClusterShape } from '../cluster-shape.ts';
 import type { Machine } from '../machine.ts';
-import type { Manager } from './manager.ts';
+import type { UnitManager } from './manager.ts';
 import type * as Code from './systemctl.ts';
-import { linkOf, OWN_FOLDER, UNIT_FOLDER, unitFiles } from './unit-files.ts';
+import { linkOf, ADMIN_FOLDER, UNIT_FOLDER, unitFiles } from './unit-files.ts';
 
 export const systemdCode = new Late<typeof Code>('systemd');
 
@@ -24,7 +24,7 @@ export const startsWithUnits = ({ files = [] }: ClusterShape): boolean =>
  */
 export class MachineSystemd {
 	readonly programs: readonly Program[];
-	private manager: Manager | undefined;
+	private manager: UnitManager | undefined;
 
 	constructor(private readonly machine: Machine) {
 		this.programs = NAMES.map((name) => ({
@@ -47,9 +47,9 @@ export class MachineSystemd {
 		this.manager = undefined;
 		unit.boot();
 		if (!hasDaemon) return;
-		if (this.isAsInstalled()) unit.start();
+		if (this.hasDefaultUnits()) unit.start();
 		else if (isFirst) this.loaded().boot();
-		else runningScope.spawn(this.bootLate(), { name: 'systemd' });
+		else runningScope.spawn(this.loadAndBoot(), { name: 'systemd' });
 	}
 
 	/** Performs socket activation. Called when a client connects to Docker's socket. */
@@ -57,21 +57,21 @@ export class MachineSystemd {
 		if (this.manager) yield* this.manager.activate();
 	}
 
-	private *bootLate(): Process<number> {
+	private *loadAndBoot(): Process<number> {
 		yield* systemdCode.load();
 		this.loaded().boot();
 		return 0;
 	}
 
-	private loaded(): Manager {
-		return (this.manager ??= new systemdCode.loaded.Manager(this.machine));
+	private loaded(): UnitManager {
+		return (this.manager ??= new systemdCode.loaded.UnitManager(this.machine));
 	}
 
-	private isAsInstalled(): boolean {
+	private hasDefaultUnits(): boolean {
 		const { files, shape } = this.machine;
 		return Object.entries(unitFiles(shape)).every(([name, text]) => {
 			const path = `${UNIT_FOLDER}/${name}`;
-			const isChanged = [`${path}.d`, `${OWN_FOLDER}/${name}`, `${OWN_FOLDER}/${name}.d`].some((each) =>
+			const isChanged = [`${path}.d`, `${ADMIN_FOLDER}/${name}`, `${ADMIN_FOLDER}/${name}.d`].some((each) =>
 				files.exists(each)
 			);
 			return (

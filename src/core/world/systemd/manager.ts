@@ -1,7 +1,7 @@
 import { sleep, type Process } from '../../sim/process.ts';
 import { UNIT } from '../docker-unit.ts';
 import type { Machine } from '../machine.ts';
-import { define, filesOf, listOf, READ_KEYS, type Definition } from './definition.ts';
+import { parseUnit, filesOf, listOf, SUPPORTED_KEYS, type UnitDefinition } from './definition.ts';
 import { launchOf } from './dockerd-command.ts';
 import { enablementOf } from './enablement.ts';
 import { UNIT_FOLDER, UNIT_NAMES, unitFiles, type UnitName } from './unit-files.ts';
@@ -17,16 +17,16 @@ export interface JobFailure {
 const SOCKET = 'docker.socket';
 const CONTAINERD = 'containerd.service';
 /** Polling interval while waiting for the daemon to start or stop, in virtual ms. */
-const LOOK_MS = 20;
+const POLL_MS = 20;
 const READY_LIMIT_MS = 20_000;
 /**
  * Settings from Docker's real units that have no visible effect in the simulation. They are ignored without a warning.
  */
-const INVISIBLE = /^(Delegate|KillMode|Limit\w+|OOMScoreAdjust|TasksMax|Timeout\w*Sec)$/;
+const NO_EFFECT_KEYS = /^(Delegate|KillMode|Limit\w+|OOMScoreAdjust|TasksMax|Timeout\w*Sec)$/;
 
 /** systemd's unit manager for one boot of a machine. Changes to unit files only take effect after `readUnits`. */
-export class Manager {
-	private readonly definitions = new Map<UnitName, Definition>();
+export class UnitManager {
+	private readonly definitions = new Map<UnitName, UnitDefinition>();
 	/** True if docker.socket is listening while dockerd is stopped. The next connection then starts the daemon. */
 	private isListening = false;
 	/** The PID of the last dockerd that was stopped while docker.socket was active. */
@@ -36,10 +36,10 @@ export class Manager {
 	constructor(readonly machine: Machine) {
 		this.hasContainerd = machine.hasDaemon;
 		for (const name of UNIT_NAMES)
-			this.definitions.set(name, machine.hasDaemon ? this.asInstalled(name) : define(name, []));
+			this.definitions.set(name, machine.hasDaemon ? this.defaultDefinition(name) : parseUnit(name, []));
 	}
 
-	definition(name: UnitName): Definition {
+	definition(name: UnitName): UnitDefinition {
 		return this.definitions.get(name)!;
 	}
 
@@ -51,8 +51,8 @@ export class Manager {
 	readUnits(): void {
 		const { files, unit } = this.machine;
 		for (const name of UNIT_NAMES) {
-			this.definitions.set(name, define(name, filesOf(files, name)));
-			for (const message of this.definition(name).complaints)
+			this.definitions.set(name, parseUnit(name, filesOf(files, name)));
+			for (const message of this.definition(name).warnings)
 				unit.journal.write({
 					severity: message.endsWith('Refusing.') ? 3 : 4,
 					identifier: 'systemd',
@@ -60,12 +60,12 @@ export class Manager {
 					unit: name,
 					message
 				});
-			this.noteUnread(name);
+			this.noteUnsupported(name);
 		}
 		const docker = this.definition(UNIT);
 		const last = (key: string): string => docker.settings.get(key)?.at(-1) ?? '';
 		unit.settings = {
-			launch: () => (this.refusal(UNIT) ? undefined : launchOf(docker, this.machine)),
+			launch: () => (this.loadFailure(UNIT) ? undefined : launchOf(docker, this.machine)),
 			restartMs: /^(always|on-failure)$/.test(last('Restart')) ? spanMs(last('RestartSec')) : undefined
 		};
 	}
@@ -73,7 +73,7 @@ export class Manager {
 	boot(): void {
 		const { files, unit, runningScope } = this.machine;
 		this.readUnits();
-		const isWanted = (name: UnitName): boolean => enablementOf(files, name) === 'enabled' && !this.refusal(name);
+		const isWanted = (name: UnitName): boolean => enablementOf(files, name) === 'enabled' && !this.loadFailure(name);
 		this.isListening = isWanted(SOCKET) && !isWanted(UNIT);
 		this.hasContainerd = isWanted(CONTAINERD) || isWanted(UNIT);
 		if (!isWanted(UNIT)) return;
@@ -92,7 +92,7 @@ export class Manager {
 	 * need Docker to stay stopped.
 	 */
 	get wouldListen(): boolean {
-		return this.stoppedPid === this.machine.unit.pid && this.state(SOCKET) === 'inactive' && !this.refusal(UNIT);
+		return this.stoppedPid === this.machine.unit.pid && this.state(SOCKET) === 'inactive' && !this.loadFailure(UNIT);
 	}
 
 	noteSocket(): void {
@@ -107,7 +107,7 @@ export class Manager {
 	}
 
 	state(name: UnitName): ActiveState {
-		const { daemon, isWaiting, isFailed } = this.machine.unit;
+		const { daemon, isRestartPending: isWaiting, isFailed } = this.machine.unit;
 		if (name === CONTAINERD) return this.hasContainerd ? 'active' : 'inactive';
 		if (daemon.isUp) return 'active';
 		if (name === SOCKET) return this.isListening || isWaiting ? 'active' : isFailed ? 'failed' : 'inactive';
@@ -116,11 +116,11 @@ export class Manager {
 	}
 
 	/** Returns an error if a unit can't be started because it's missing, masked or invalid. */
-	refusal(name: UnitName): JobFailure | undefined {
+	loadFailure(name: UnitName): JobFailure | undefined {
 		const { state } = this.definition(name);
 		if (state === 'loaded')
 			return name === UNIT && listOf(this.definition(name), 'Requires').includes(SOCKET)
-				? this.refusal(SOCKET)
+				? this.loadFailure(SOCKET)
 				: undefined;
 		const why = { 'not-found': 'not found', masked: 'is masked', 'bad-setting': 'has a bad unit file setting' }[state];
 		const hint = state === 'bad-setting' ? `\nSee system logs and 'systemctl status ${name}' for details.` : '';
@@ -134,13 +134,13 @@ export class Manager {
 	*start(name: UnitName): Process<JobFailure | undefined> {
 		const { unit, nfs } = this.machine;
 		if (name === SOCKET) this.isListening = !unit.daemon.isUp;
-		else this.hasContainerd = !this.refusal(CONTAINERD);
+		else this.hasContainerd = !this.loadFailure(CONTAINERD);
 		if (name !== UNIT) return undefined;
 		this.isListening = false;
 		for (const path of this.requiredMounts()) {
 			if (yield* nfs.mountFor(path)) continue;
-			unit.say(`Dependency failed for ${unit.name}.`, 4);
-			unit.say(`${UNIT}: Job ${UNIT}/start failed with result 'dependency'.`, 5);
+			unit.logSystemd(`Dependency failed for ${unit.name}.`, 4);
+			unit.logSystemd(`${UNIT}: Job ${UNIT}/start failed with result 'dependency'.`, 5);
 			return { text: `A dependency job for ${UNIT} failed. See 'journalctl -xe' for details.`, code: 1 };
 		}
 		// The same message is used when the start limit is hit. Source: systemd src/shared/bus-wait-for-jobs.c.
@@ -149,7 +149,7 @@ export class Manager {
 				text: `Job for ${UNIT} failed because the control process exited with error code.\nSee "systemctl status ${UNIT}" and "${unit.style.hint}" for details.`,
 				code: 1
 			};
-		for (let waited = 0; !unit.daemon.isReady && waited < READY_LIMIT_MS; waited += LOOK_MS) yield* sleep(LOOK_MS);
+		for (let waited = 0; !unit.daemon.isReady && waited < READY_LIMIT_MS; waited += POLL_MS) yield* sleep(POLL_MS);
 		return undefined;
 	}
 
@@ -161,11 +161,11 @@ export class Manager {
 		else if (this.state(SOCKET) === 'active') this.stoppedPid = unit.pid;
 		this.isListening = false;
 		unit.stop();
-		while (unit.daemon.isStopping) yield* sleep(LOOK_MS);
+		while (unit.daemon.isStopping) yield* sleep(POLL_MS);
 	}
 
-	private asInstalled(name: UnitName): Definition {
-		return define(name, [{ path: `${UNIT_FOLDER}/${name}`, text: unitFiles(this.machine.shape)[name] }]);
+	private defaultDefinition(name: UnitName): UnitDefinition {
+		return parseUnit(name, [{ path: `${UNIT_FOLDER}/${name}`, text: unitFiles(this.machine.shape)[name] }]);
 	}
 
 	private requiredMounts(): string[] {
@@ -179,14 +179,14 @@ export class Manager {
 		return [...listOf(docker, 'RequiresMountsFor'), ...units.map(pathOf)];
 	}
 
-	private noteUnread(name: UnitName): void {
-		const usual = this.asInstalled(name);
+	private noteUnsupported(name: UnitName): void {
+		const usual = this.defaultDefinition(name);
 		const definition = this.definition(name);
 		for (const key of definition.settings.keys()) {
-			const isRead = name === UNIT && key !== 'Requires' && Object.values(READ_KEYS).flat().includes(key);
+			const isRead = name === UNIT && key !== 'Requires' && Object.values(SUPPORTED_KEYS).flat().includes(key);
 			const isKnown = (word: string): boolean =>
 				listOf(usual, key).includes(word) || (word.endsWith('.mount') && listOf(definition, 'Requires').includes(word));
-			if (!isRead && !INVISIBLE.test(key) && !listOf(definition, key).every(isKnown))
+			if (!isRead && !NO_EFFECT_KEYS.test(key) && !listOf(definition, key).every(isKnown))
 				this.machine.sim.notes.ignored(`the unit's setting ${key}`);
 		}
 	}

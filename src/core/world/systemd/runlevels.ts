@@ -1,7 +1,7 @@
 import { Failure, plainProgram } from '../../programs/common/options.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
-import type { Manager } from './manager.ts';
+import type { UnitManager } from './manager.ts';
 
 /** Starts a shutdown target such as `reboot.target`. Returns undefined for any other unit. */
 export function powerTarget(sys: Sys, unit: string): Process<number> | undefined {
@@ -11,7 +11,7 @@ export function powerTarget(sys: Sys, unit: string): Process<number> | undefined
 }
 
 /** Implements `telinit`, and `init` when run as a command. Source: telinit(8) of systemd 252. */
-export function telinit(manager: Manager, name: string): Program {
+export function telinit(manager: UnitManager, name: string): Program {
 	return plainProgram(name, function* (sys) {
 		const levels = sys.argv.slice(1).filter((word) => word !== '--no-wall');
 		const [level = ''] = levels;

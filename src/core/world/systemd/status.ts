@@ -4,7 +4,7 @@ import { UNIT } from '../docker-unit.ts';
 import { dayTime } from '../journalctl.ts';
 import { listOf } from './definition.ts';
 import { enablementOf } from './enablement.ts';
-import type { Manager } from './manager.ts';
+import type { UnitManager } from './manager.ts';
 import type { UnitName } from './unit-files.ts';
 
 type Row = [name: string, value: string];
@@ -18,7 +18,7 @@ const SUB_STATES = {
 };
 
 /** Returns the unit properties that `systemctl show` prints. */
-export function propertiesOf(manager: Manager, name: UnitName): Record<string, string> {
+export function propertiesOf(manager: UnitManager, name: UnitName): Record<string, string> {
 	const { unit, files } = manager.machine;
 	const definition = manager.definition(name);
 	const state = manager.state(name);
@@ -47,12 +47,12 @@ export function propertiesOf(manager: Manager, name: UnitName): Record<string, s
 }
 
 /** Returns the output of `systemctl status`: the unit's state and its latest log lines. */
-export function* status(manager: Manager, name: UnitName, lineCount: number): Process<string> {
+export function* status(manager: UnitManager, name: UnitName, lineCount: number): Process<string> {
 	const { style, journal, sinceMs, nowMs } = manager.machine.unit;
 	const { Description, SubState, FragmentPath, UnitFileState } = propertiesOf(manager, name);
 	const definition = manager.definition(name);
 	const state = manager.state(name);
-	const mark = !style.marks ? '●' : state === 'failed' ? '×' : state === 'inactive' ? '○' : '●';
+	const mark = !style.hasStateSymbols ? '●' : state === 'failed' ? '×' : state === 'inactive' ? '○' : '●';
 	const width = style.isWide ? 11 : 8;
 	const result =
 		state === 'failed' || state === 'activating'
@@ -62,7 +62,7 @@ export function* status(manager: Manager, name: UnitName, lineCount: number): Pr
 	const loaded =
 		definition.state === 'loaded'
 			? `${FragmentPath}; ${UnitFileState}${style.preset}`
-			: `Reason: ${manager.refusal(name)!.text.split('\n')[0]}`;
+			: `Reason: ${manager.loadFailure(name)!.text.split('\n')[0]}`;
 	const rows: Row[] = [
 		['Loaded', `${definition.state} (${loaded})`],
 		['Drop-In', dropInLines(definition.files.slice(1).map(({ path }) => path)).join(`\n${' '.repeat(width + 2)}`)],
@@ -88,7 +88,7 @@ function dropInLines(paths: readonly string[]): string[] {
 	});
 }
 
-function processRows({ machine }: Manager, width: number): Row[] {
+function processRows({ machine }: UnitManager, width: number): Row[] {
 	const { pid, daemon, isFailed, commandLine, exitStatus } = machine.unit;
 	if (pid === 0) return [];
 	if (daemon.isUp)

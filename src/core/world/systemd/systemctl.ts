@@ -5,14 +5,14 @@ import type { Program, Sys } from '../../sim/sys.ts';
 import { UNIT } from '../docker-unit.ts';
 import { filesOf } from './definition.ts';
 import { unitList } from './lists.ts';
-import type { Manager } from './manager.ts';
+import type { UnitManager } from './manager.ts';
 import { OTHER_UNITS, OTHER_VERBS, UNSIMULATED_UNITS } from './other-units.ts';
 import { UNIT_NAMES } from './unit-files.ts';
 import { VERBS } from './verbs.ts';
 import { powerTarget } from './runlevels.ts';
 
 export { hostnamectl } from './hostnamectl.ts';
-export { Manager } from './manager.ts';
+export { UnitManager } from './manager.ts';
 export { telinit as init, telinit } from './runlevels.ts';
 
 const ALL_VERBS = [
@@ -48,7 +48,7 @@ export function completions(words: readonly string[]): string[] {
 	return [['docker'], SERVICE_VERBS][words.length - 1] ?? [];
 }
 
-export function systemctl(manager: Manager): Program {
+export function systemctl(manager: UnitManager): Program {
 	return gnuProgram(CLI, function* (sys, options) {
 		const [verb = 'list-units', ...names] = options.operands;
 		const shutdown = powerTarget(sys, /^(start|isolate)$/.test(verb) ? (names[0] ?? '') : `${verb}.target`);
@@ -68,7 +68,7 @@ export function systemctl(manager: Manager): Program {
 }
 
 /** `service docker restart` is the same as `systemctl restart docker`. */
-export function service(manager: Manager): Program {
+export function service(manager: UnitManager): Program {
 	return plainProgram('service', function* (sys) {
 		const [name = '-', verb = ''] = sys.argv.slice(1);
 		if (name === '--status-all') throw new Failure(`swarmlab does not simulate ${name}`, 1);
@@ -87,7 +87,7 @@ export function service(manager: Manager): Program {
 
 function* forUnits(
 	sys: Sys,
-	manager: Manager,
+	manager: UnitManager,
 	options: Options,
 	verb: string,
 	words: readonly string[]

@@ -3,7 +3,7 @@ import type { MachineShape } from '../cluster-shape.ts';
 
 /** Directory of the units installed by packages. Files in ADMIN_FOLDER override them. */
 export const UNIT_FOLDER = '/lib/systemd/system';
-export const OWN_FOLDER = '/etc/systemd/system';
+export const ADMIN_FOLDER = '/etc/systemd/system';
 
 export const UNIT_NAMES = ['containerd.service', 'docker.service', 'docker.socket'] as const;
 export type UnitName = (typeof UNIT_NAMES)[number];
@@ -11,9 +11,9 @@ export type UnitName = (typeof UNIT_NAMES)[number];
 const targetOf = (name: string): string => (name.endsWith('.socket') ? 'sockets.target' : 'multi-user.target');
 
 /** Returns the path of the symlink that enables a unit. */
-export const linkOf = (name: string): string => `${OWN_FOLDER}/${targetOf(name)}.wants/${name}`;
+export const linkOf = (name: string): string => `${ADMIN_FOLDER}/${targetOf(name)}.wants/${name}`;
 
-export function usualCommand({ tcp, labels = [] }: MachineShape): string {
+export function defaultExecStart({ tcp, labels = [] }: MachineShape): string {
 	const more = labels.map((label) => ` --label ${JSON.stringify(label)}`).join('');
 	return `/usr/bin/dockerd -H fd://${tcp ? ` -H tcp://0.0.0.0:${tcp}` : ''} --containerd=/run/containerd/containerd.sock${more}`;
 }
@@ -36,7 +36,7 @@ StartLimitIntervalSec=60
 
 [Service]
 Type=notify
-ExecStart=${usualCommand(shape)}
+ExecStart=${defaultExecStart(shape)}
 ExecReload=/bin/kill -s HUP $MAINPID
 RestartSec=2
 Restart=always`

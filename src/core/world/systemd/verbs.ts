@@ -5,21 +5,21 @@ import { UNIT } from '../docker-unit.ts';
 import { filesOf } from './definition.ts';
 import { edit } from './edit.ts';
 import { changeLinks, enablementOf } from './enablement.ts';
-import type { Manager } from './manager.ts';
+import type { UnitManager } from './manager.ts';
 import { propertiesOf, status } from './status.ts';
-import { OWN_FOLDER, type UnitName } from './unit-files.ts';
+import { ADMIN_FOLDER, type UnitName } from './unit-files.ts';
 import { parseSignal } from '../../shell/process/processes.ts';
 
 /** The arguments for running a systemctl command on one of Docker's units. */
-export interface Call {
+export interface VerbContext {
 	sys: Sys;
-	manager: Manager;
+	manager: UnitManager;
 	options: Options;
 	verb: string;
 	name: UnitName;
 }
 
-export const VERBS: Readonly<Record<string, (call: Call) => Process<number>>> = {
+export const VERBS: Readonly<Record<string, (call: VerbContext) => Process<number>>> = {
 	start: job,
 	stop: job,
 	restart: job,
@@ -33,9 +33,9 @@ export const VERBS: Readonly<Record<string, (call: Call) => Process<number>>> = 
 	reenable: relink,
 	mask: relink,
 	unmask: relink,
-	'is-active': (call) => answer(call, call.manager.state(call.name), 3),
-	'is-failed': (call) => answer(call, call.manager.state(call.name), 1),
-	'is-enabled': (call) => answer(call, enablementOf(call.sys.machine.files, call.name) ?? 'not-found', 1),
+	'is-active': (call) => reportState(call, call.manager.state(call.name), 3),
+	'is-failed': (call) => reportState(call, call.manager.state(call.name), 1),
+	'is-enabled': (call) => reportState(call, enablementOf(call.sys.machine.files, call.name) ?? 'not-found', 1),
 	edit: ({ sys, manager, name, options }) => edit(sys, manager, name, options.has('l')),
 	*status(call) {
 		const { sys, manager, name, options } = call;
@@ -73,9 +73,9 @@ export const VERBS: Readonly<Record<string, (call: Call) => Process<number>>> = 
 	},
 	*revert({ sys, manager, name }) {
 		const { files } = sys.machine;
-		const folder = `${OWN_FOLDER}/${name}.d`;
+		const folder = `${ADMIN_FOLDER}/${name}.d`;
 		const dropIns = files.isDirectory(folder) ? files.list(folder).map((each) => `${folder}/${each}`) : [];
-		for (const path of [...dropIns, folder, `${OWN_FOLDER}/${name}`].filter((each) => files.exists(each))) {
+		for (const path of [...dropIns, folder, `${ADMIN_FOLDER}/${name}`].filter((each) => files.exists(each))) {
 			files.removeTree(path);
 			yield* sys.stderr.write(`Removed "${path}".\n`);
 		}
@@ -84,13 +84,17 @@ export const VERBS: Readonly<Record<string, (call: Call) => Process<number>>> = 
 	}
 };
 
-function* answer({ sys, manager, name, options, verb }: Call, state: string, otherwise: number): Process<number> {
+function* reportState(
+	{ sys, manager, name, options, verb }: VerbContext,
+	state: string,
+	otherwise: number
+): Process<number> {
 	if (name === 'docker.socket' && manager.wouldListen) manager.noteSocket();
 	if (!options.has('q')) yield* sys.stdout.write(`${state}\n`);
 	return verb === `is-${state}` ? 0 : otherwise;
 }
 
-function* warnIfChanged({ sys, manager, name }: Call): Process<void> {
+function* warnIfChanged({ sys, manager, name }: VerbContext): Process<void> {
 	if (manager.needsReload(name))
 		yield* sys.stderr.write(
 			`Warning: The unit file, source configuration file or drop-ins of ${name} changed on disk. Run 'systemctl daemon-reload' to reload units.\n`
@@ -101,9 +105,9 @@ function* warnIfChanged({ sys, manager, name }: Call): Process<void> {
  * Starts, stops or restarts a unit, and waits for completion. If the unit file is invalid, a restart fails without
  * stopping the unit.
  */
-function* job(call: Call): Process<number> {
+function* job(call: VerbContext): Process<number> {
 	const { sys, manager, name, verb } = call;
-	const refusal = verb === 'stop' ? undefined : manager.refusal(name);
+	const refusal = verb === 'stop' ? undefined : manager.loadFailure(name);
 	if (refusal) {
 		yield* sys.stderr.write(`Failed to ${verb} ${name}: ${refusal.text}\n`);
 		return refusal.code;
@@ -118,7 +122,7 @@ function* job(call: Call): Process<number> {
 }
 
 /** Reloads Docker by sending SIGHUP. The command succeeds even if daemon.json is invalid. */
-function* reload(call: Call): Process<number> {
+function* reload(call: VerbContext): Process<number> {
 	const { sys, manager, name } = call;
 	const { unit } = manager.machine;
 	if (name !== UNIT || !unit.daemon.isUp) {
@@ -130,14 +134,14 @@ function* reload(call: Call): Process<number> {
 		return name === UNIT ? 1 : 3;
 	}
 	yield* warnIfChanged(call);
-	unit.say(`Reloading ${unit.name}...`);
+	unit.logSystemd(`Reloading ${unit.name}...`);
 	unit.signal('SIGHUP');
-	unit.say(`Reloaded ${unit.name}.`);
+	unit.logSystemd(`Reloaded ${unit.name}.`);
 	return 0;
 }
 
 /** Signals the unit's main process. */
-function* kill({ sys, manager, name, options }: Call): Process<number> {
+function* kill({ sys, manager, name, options }: VerbContext): Process<number> {
 	const text = options.value('s') ?? 'TERM';
 	const signal = parseSignal(text);
 	if (!signal) {
@@ -149,7 +153,7 @@ function* kill({ sys, manager, name, options }: Call): Process<number> {
 	return 0;
 }
 
-function* relink(call: Call): Process<number> {
+function* relink(call: VerbContext): Process<number> {
 	const { sys, manager, name, verb, options } = call;
 	const { text, code } = changeLinks(sys.machine.files, name, verb);
 	if (text !== '' && (code !== 0 || !options.has('q'))) yield* sys.stderr.write(text);

@@ -2,7 +2,7 @@ import {
 	createEntries,
 	diffEntries,
 	formatEntry,
-	generate,
+	expandRange,
 	parseEntry,
 	parseFile,
 	parseNodes
@@ -26,7 +26,7 @@ import {
 	withOvercommit,
 	type EngineState
 } from '../../../../src/core/classic/manager/arithmetic.ts';
-import { extractWishes, isPinned } from '../../../../src/core/classic/manager/container-config.ts';
+import { moveExpressionsToLabels, isPinned } from '../../../../src/core/classic/manager/container-config.ts';
 import { findContainer, matchesImage } from '../../../../src/core/classic/manager/lookup.ts';
 import { numberOption } from '../../../../src/core/classic/program/values.ts';
 import { judge, type TopicRunner, type Vector } from '../vector.ts';
@@ -70,7 +70,7 @@ export const discovery = kinds({
 	},
 	entries: ({ addrs }) => ({ entries: createEntries(texts(addrs)).map(formatEntry) }),
 	diff: ({ current, next }) => diffEntries(texts(current), texts(next)),
-	generate: ({ pattern }) => ({ result: generate(text(pattern)) }),
+	generate: ({ pattern }) => ({ result: expandRange(text(pattern)) }),
 	nodes: ({ uri }) => ({ entries: parseNodes(text(uri)).map(formatEntry) }),
 	file: ({ content }) => ({ entries: createEntries(parseFile(text(content))).map(formatEntry) }),
 	kv: ({ uri }) => keyTarget(text(uri)),
@@ -119,10 +119,10 @@ export const cluster = kinds({
 		return { labels, ...(expect['lacks'] ? { lacks } : {}) };
 	},
 	config: ({ env, labels }) => {
-		const found = extractWishes(texts(env), (labels ?? {}) as Record<string, string>);
+		const found = moveExpressionsToLabels(texts(env), (labels ?? {}) as Record<string, string>);
 		return { env: found.env, labelKeys: Object.keys(found.labels).sort() };
 	},
-	haveNode: ({ env }) => ({ value: isPinned(extractWishes(texts(env), {}).labels) }),
+	haveNode: ({ env }) => ({ value: isPinned(moveExpressionsToLabels(texts(env), {}).labels) }),
 	imageMatch: ({ id, tags, query, matchTag }) => ({
 		match: matchesImage(text(id), texts(tags), text(query), matchTag === true)
 	}),

@@ -1,12 +1,12 @@
 import type { Dialect } from '../../../../src/core/classic/dialect.ts';
 import { SwarmError } from '../../../../src/core/classic/error.ts';
-import { expressionsIn, extractWishes } from '../../../../src/core/classic/manager/container-config.ts';
+import { expressionsIn, moveExpressionsToLabels } from '../../../../src/core/classic/manager/container-config.ts';
 import { matches, parseExpression } from '../../../../src/core/classic/scheduler/expression.ts';
 import {
-	NO_WISH,
+	NO_REQUIREMENTS,
 	type NodeContainer,
 	type SchedulerNode,
-	type Wish
+	type Requirements
 } from '../../../../src/core/classic/scheduler/node.ts';
 import { filtersNamed, Scheduler, strategyNamed } from '../../../../src/core/classic/scheduler/scheduler.ts';
 import { createRng } from '../../../../src/core/sim/rng.ts';
@@ -183,11 +183,11 @@ const RC1_AFFINITY: FixtureNode[] = [
 	{ id: 'n2' }
 ];
 
-function wishOf(input: FilterInput, dialect: Dialect): Wish {
-	const { labels } = extractWishes(input.env ?? [], input.labels ?? {});
+function wishOf(input: FilterInput, dialect: Dialect): Requirements {
+	const { labels } = moveExpressionsToLabels(input.env ?? [], input.labels ?? {});
 	const texts = expressionsIn(labels);
 	return {
-		...NO_WISH,
+		...NO_REQUIREMENTS,
 		...(dialect === 'rc1' ? { ...texts, whitelists: [] } : texts),
 		ports: (input.request ?? []).map(({ hostIp, hostPort }) => ({ hostIp, hostPort })),
 		isOnHostNetwork: input.mode === 'host',

@@ -1,5 +1,9 @@
 import { SwarmError } from '../../../../src/core/classic/error.ts';
-import { NO_WISH, type NodeContainer, type SchedulerNode } from '../../../../src/core/classic/scheduler/node.ts';
+import {
+	NO_REQUIREMENTS,
+	type NodeContainer,
+	type SchedulerNode
+} from '../../../../src/core/classic/scheduler/node.ts';
 import { strategyNamed } from '../../../../src/core/classic/scheduler/scheduler.ts';
 import { createRng } from '../../../../src/core/sim/rng.ts';
 import { judge, type TopicRunner, type Vector } from '../vector.ts';
@@ -125,7 +129,7 @@ class Steps {
 
 	private choose(step: StepInput): string | undefined {
 		try {
-			const wish = { ...NO_WISH, memory: (step.memGiB ?? 0) * GIB, cpus: step.cpus ?? 0 };
+			const wish = { ...NO_REQUIREMENTS, memory: (step.memGiB ?? 0) * GIB, cpus: step.cpus ?? 0 };
 			return this.strategy(wish, this.nodes, this.rng)[0]?.node.id;
 		} catch (error) {
 			if (error instanceof SwarmError) return undefined;

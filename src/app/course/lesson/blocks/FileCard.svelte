@@ -1,14 +1,14 @@
 <!-- @component A file in a step: its name, what a click does, and lines of it. -->
 <script lang="ts">
 	import { shortPath } from '../../../../core/lesson/files/file-names.ts';
-	import type { FilePlace } from '../../../../core/world/file-inputs.ts';
+	import type { FileLocation } from '../../../../core/world/file-inputs.ts';
 	import { firstClick } from '../../../ui/dom/first-click.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import FileLines from './FileLines.svelte';
 	import type { ShownLine } from './shown-lines.ts';
 
 	interface Props {
-		place: FilePlace;
+		place: FileLocation;
 		lines: readonly ShownLine[];
 		hint: string;
 		isDone?: boolean;

@@ -3,7 +3,7 @@
 	import { applyChange } from '../../../../core/lesson/files/apply-change.ts';
 	import { shortPath } from '../../../../core/lesson/files/file-names.ts';
 	import { solutionOf, type BlockOf, type Lesson } from '../../../../core/lesson/lesson-types.ts';
-	import { isSamePlace } from '../../../../core/world/file-inputs.ts';
+	import { isSameLocation } from '../../../../core/world/file-inputs.ts';
 	import { useApp } from '../../../page/state/app-state.svelte.ts';
 	import FileLines from '../blocks/FileLines.svelte';
 	import { linesOfChange, linesOfPart } from '../blocks/shown-lines.ts';
@@ -21,10 +21,10 @@
 
 	/** With the changes of the steps before this one. */
 	function textAtStep({ cluster, steps }: Lesson): string | undefined {
-		let text = cluster.files?.find((file) => isSamePlace(file, place))?.text;
+		let text = cluster.files?.find((file) => isSameLocation(file, place))?.text;
 		const before = steps.filter(({ line }) => line < block.line).slice(0, -1);
 		for (const action of before.flatMap(solutionOf)) {
-			const applied = action.type === 'change' && isSamePlace(action, place) ? applyChange(action, text) : undefined;
+			const applied = action.type === 'change' && isSameLocation(action, place) ? applyChange(action, text) : undefined;
 			if (applied?.is === 'new') ({ text } = applied);
 		}
 		return text;

@@ -2,13 +2,13 @@ import { forEachChild, parse, type SyntaxNode } from 'unbash';
 import type { Inode } from '../../../sim/filesystem.ts';
 import type { ObservedShell } from '../../../sim/observer.ts';
 import { absolutePath, segments } from '../../../sim/paths.ts';
-import { HOME, isFileInput, type FilePlace } from '../../../world/file-inputs.ts';
+import { HOME, isFileInput, type FileLocation } from '../../../world/file-inputs.ts';
 import type { Recording } from '../../../world/recording.ts';
 import type { World } from '../../../world/world.ts';
 import { programFacts, type ProgramFacts } from '../../snapshot/programs.ts';
 import { splitCommandValues, type CommandPart } from '../real-values.ts';
 
-export interface FileVersion extends FilePlace {
+export interface FileVersion extends FileLocation {
 	/** The file's content, or undefined if the file was deleted. */
 	text: string | undefined;
 	/** Permission bits. */
@@ -51,7 +51,7 @@ const PRIVATE = /\/(\.docker|\.ssh|\.\w+_history|acme\.json[^/]*)(\/|$)/;
 
 /** Returns true if the path is in a folder for users' files, such as /home or /opt. */
 export const isWorkFile = (path: string): boolean => WORK_FOLDERS.some((folder) => path.startsWith(`${folder}/`));
-export const keyOf = ({ machine, path }: FilePlace): string => `${machine}:${path}`;
+export const keyOf = ({ machine, path }: FileLocation): string => `${machine}:${path}`;
 
 /**
  * Replays a recording in a fresh world, and returns the commands that the learner typed and the files that they saved.
@@ -63,7 +63,7 @@ export function historyOf(recording: Recording, world: World): History {
 	const running: TypedCommand[] = [];
 	let known = workFiles(world);
 
-	const save = (place: FilePlace): void => {
+	const save = (place: FileLocation): void => {
 		for (const file of filesAt(world, place)) {
 			if (isWorkFile(file.path)) known.set(keyOf(file), file);
 			history.push({ type: 'saved', file });
@@ -177,7 +177,7 @@ function workFiles(world: World): Map<string, FileVersion> {
  * Returns the files at or below a path. Reads inodes directly, because `Files` counts against the running process's
  * limits and would change the replay.
  */
-function filesAt(world: World, { machine, path: top }: FilePlace): FileVersion[] {
+function filesAt(world: World, { machine, path: top }: FileLocation): FileVersion[] {
 	const below = (inode: Inode | undefined, path: string): FileVersion[] => {
 		if (PRIVATE.test(path)) return [];
 		if (inode?.kind === 'file') return [{ machine, path, text: inode.content, mode: inode.mode & 0o777 }];
