@@ -12,6 +12,7 @@ const CORE = {
 	classic: ['sim', 'formats', 'api', 'era'],
 	docker: ['sim', 'formats', 'template', 'api', 'era'],
 	shell: ['sim', 'formats'],
+	programs: ['sim', 'formats', 'shell'],
 	internet: ['sim', 'formats'],
 	world: [
 		'sim',
@@ -25,6 +26,7 @@ const CORE = {
 		'classic',
 		'docker',
 		'shell',
+		'programs',
 		'internet',
 		'view'
 	],

@@ -29,7 +29,7 @@ const FILES = [
 ];
 
 test.each(FILES)('the programs in $name print what Debian’s do, byte for byte', ({ name, prepare }) => {
-	const file = new URL(`../../testdata/shell/${name}`, import.meta.url);
+	const file = new URL(`../../testdata/programs/${name}`, import.meta.url);
 	if (process.env['REWRITE']) record(file, prepare);
 	const lines = cases(readFileSync(file, 'utf8'));
 	const found = differences(lines, prepare);
