@@ -1,7 +1,7 @@
 import { statSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import { DRILL_LIMITS } from '../core/drill/limits.ts';
-import { CannotDrill, emptySwarm, type Order } from '../core/drill/order.ts';
+import { CannotDrill, emptySwarm, type DrillInput } from '../core/drill/order.ts';
 import { finalStateOf } from '../core/drill/standing.ts';
 import { reportText } from '../core/drill/terminal-report.ts';
 import { DEFAULT_ERA } from '../core/era/era.ts';
@@ -109,7 +109,7 @@ function printJson(value: object): void {
 	process.stdout.write(`${JSON.stringify(value, undefined, 2)}\n`);
 }
 
-function orderOf(files: readonly SavedSource[], options: Options): Order {
+function orderOf(files: readonly SavedSource[], options: Options): DrillInput {
 	const isOwnSwarm = options.has('from');
 	const other = ['cluster', 'era', 'seed'].find((option) => options.has(option));
 	if (isOwnSwarm && other !== undefined)

@@ -3,7 +3,7 @@ import { setImmediate, setTimeout } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 import { drill } from '../../core/drill/drill.ts';
 import type { BatchQueue } from '../../core/drill/examine.ts';
-import { withSources, type Order, type Source } from '../../core/drill/order.ts';
+import { withSources, type DrillInput, type Source } from '../../core/drill/order.ts';
 import type { Progress, Report, Run } from '../../core/drill/report.ts';
 import '../../common/eager-world.ts';
 import type { Job } from './thread.ts';
@@ -17,7 +17,7 @@ const WAIT_MS = 20;
  * @throws CannotDrill
  */
 export async function runDrill(
-	order: Order,
+	order: DrillInput,
 	onProgress: (progress: Progress) => void,
 	processors = availableParallelism()
 ): Promise<Report> {
@@ -38,7 +38,7 @@ export async function runDrill(
 /** The threads that help this one. */
 class Pool {
 	/** It reads each file and variable once, so that all threads and trials see the same. */
-	readonly order: Order;
+	readonly order: DrillInput;
 	/** This thread has no batch left. */
 	private isWaiting = false;
 	private readonly files: Job['files'] = new Map();
@@ -48,7 +48,7 @@ class Pool {
 	private failure: Error | undefined;
 
 	constructor(
-		order: Order,
+		order: DrillInput,
 		private readonly processors: number
 	) {
 		const { files, variables } = this;

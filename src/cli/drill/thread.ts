@@ -1,12 +1,12 @@
 // A thread that takes over some of a drill's tests.
 import { parentPort } from 'node:worker_threads';
 import { runTests, createRedactor, initialProgress } from '../../core/drill/examine.ts';
-import type { Order } from '../../core/drill/order.ts';
+import type { DrillInput } from '../../core/drill/order.ts';
 import '../../common/eager-world.ts';
 
 /** A stack to help with. */
 export interface Job {
-	order: Omit<Order, 'read' | 'variable'>;
+	order: Omit<DrillInput, 'read' | 'variable'>;
 	files: Map<string, string | undefined>;
 	variables: Map<string, string | undefined>;
 	/** The number of the next batch, in memory that all threads share. */
@@ -14,7 +14,7 @@ export interface Job {
 }
 
 parentPort?.on('message', ({ order: given, files, variables, next }: Job) => {
-	const order: Order = { ...given, read: (path) => files.get(path), variable: (name) => variables.get(name) };
+	const order: DrillInput = { ...given, read: (path) => files.get(path), variable: (name) => variables.get(name) };
 	let isOver = false;
 	// The main thread hides the user's values in what it gets.
 	const steps = runTests(order, initialProgress(order), createRedactor(order), () => ({

@@ -1,6 +1,6 @@
 import { SwarmCopy, type Steps } from './copy.ts';
 import { Deployment } from './deploy.ts';
-import { CannotDrill, type Order } from './order.ts';
+import { CannotDrill, type DrillInput } from './order.ts';
 import { assumption, type Finding, type Report } from './report.ts';
 import type { Service } from './services.ts';
 import { Setup, type Amendments } from './setup.ts';
@@ -13,7 +13,7 @@ const GIB = 1024 ** 3;
 
 /** Deploys the stack. If a failure may be caused by the drill's own assumptions, adjusts the setup and retries. */
 export function* deploy(
-	request: Order,
+	request: DrillInput,
 	file: StackFile,
 	services: readonly Service[],
 	report: Report

@@ -11,14 +11,14 @@ import { DEFAULT_ERA } from '../era/era.ts';
 import { absolutePath } from '../sim/files.ts';
 import type { Hints } from './hints.ts';
 import { traitsOf } from './image-traits.ts';
-import type { Order } from './order.ts';
+import type { DrillInput } from './order.ts';
 import { valueAt } from './parts.ts';
 
 /**
  * Reads hints from the `HEALTHCHECK`, `EXPOSE` and `VOLUME` instructions of a service's Dockerfile. Returns no hints if
  * the file is missing or invalid; the report then lists the image as unknown.
  */
-export function dockerfileHints(build: Yaml, request: Order): Hints {
+export function dockerfileHints(build: Yaml, request: DrillInput): Hints {
 	const setting = (key: string, otherwise: string): string => {
 		const value = valueAt(build, [key]);
 		return typeof value === 'string' && value !== '' ? value : otherwise;

@@ -1,7 +1,7 @@
 import type { Steps } from './copy.ts';
-import { runTests, createRedactor, initialProgress, type Threads } from './examine.ts';
+import { runTests, createRedactor, initialProgress, type StartThreads } from './examine.ts';
 import type { Redactor } from './hiding.ts';
-import { sourcesOf, withSources, type Order, type Source } from './order.ts';
+import { sourcesOf, withSources, type DrillInput, type Source } from './order.ts';
 import { findPatches, type Trial } from './patches/trials.ts';
 import type { Progress, Report } from './report.ts';
 
@@ -11,7 +11,7 @@ import type { Progress, Report } from './report.ts';
  * loaded.
  * @throws CannotDrill if the stack exceeds a limit or the swarm can't deploy stacks
  */
-export function* drill(request: Order, threads?: Threads): Generator<Progress, Report, void> {
+export function* drill(request: DrillInput, threads?: StartThreads): Generator<Progress, Report, void> {
 	const progress = initialProgress(request);
 	const redactor = createRedactor(request);
 	const steps = testAndPatch(request, progress, redactor, threads);
@@ -29,7 +29,12 @@ export function* drill(request: Order, threads?: Threads): Generator<Progress, R
 	}
 }
 
-function* testAndPatch(request: Order, progress: Progress, redactor: Redactor, threads?: Threads): Steps<void> {
+function* testAndPatch(
+	request: DrillInput,
+	progress: Progress,
+	redactor: Redactor,
+	threads?: StartThreads
+): Steps<void> {
 	const { report } = progress;
 	const stage = yield* runTests(request, progress, redactor, threads);
 	if (request.skipsPatches) return;

@@ -3,7 +3,7 @@ import { deploy } from './attempts.ts';
 import type { Steps } from './copy.ts';
 import { Redactor } from './hiding.ts';
 import { whyAccepted } from './hints.ts';
-import { CannotDrill, sourcesOf, type Order, type Source } from './order.ts';
+import { CannotDrill, sourcesOf, type DrillInput, type Source } from './order.ts';
 import { unmetConditions } from './patches/conditions.ts';
 import { batchesOf, isStuck } from './plan.ts';
 import type { Assumption, Progress, Run } from './report.ts';
@@ -28,13 +28,13 @@ export interface BatchQueue {
  * Starts other threads on a stack and returns their shared queue, or undefined if using threads isn't worth the
  * overhead.
  */
-export type Threads = (sources: Source[], services: number) => BatchQueue | undefined;
+export type StartThreads = (sources: Source[], services: number) => BatchQueue | undefined;
 
 const TESTS_PER_SERVICE = 3;
 
 const isSwarm = ({ guess }: Assumption): boolean => guess === 'swarm';
 
-export const initialProgress = ({ swarm: { era } }: Order): Progress => ({
+export const initialProgress = ({ swarm: { era } }: DrillInput): Progress => ({
 	report: {
 		swarm: { managers: 0, workers: 0, cpus: 0, memory: 0, era },
 		runs: [],
@@ -46,7 +46,7 @@ export const initialProgress = ({ swarm: { era } }: Order): Progress => ({
 	total: 1
 });
 
-export const createRedactor = (request: Order): Redactor =>
+export const createRedactor = (request: DrillInput): Redactor =>
 	new Redactor(
 		sourcesOf(request)
 			.map(({ text }) => text)
@@ -59,10 +59,10 @@ export const createRedactor = (request: Order): Redactor =>
  * @throws CannotDrill if the stack exceeds a limit or the swarm can't deploy stacks
  */
 export function* runTests(
-	request: Order,
+	request: DrillInput,
 	progress: Progress,
 	redactor: Redactor,
-	threads?: Threads
+	threads?: StartThreads
 ): Steps<DeployedStack | undefined> {
 	const { report } = progress;
 	const era = eraOf(request.swarm.client ?? request.swarm.era);

@@ -1,6 +1,6 @@
 import { isWanted } from '../view/task-states.ts';
 import type { SwarmCopy, Steps } from './copy.ts';
-import type { Order } from './order.ts';
+import type { DrillInput } from './order.ts';
 import { finding, type Finding } from './report.ts';
 import type { DataMount, Service } from './services.ts';
 import { hasFailed, isWaiting } from './settle.ts';
@@ -15,7 +15,7 @@ const localData = ({ data }: Service): DataMount | undefined =>
  * Returns the nodes that hold a service's data in the user's swarm. Empty unless the service has a single task and
  * local data.
  */
-export function dataNodesOf(service: Service, homes: Order['homes'] = []): readonly string[] {
+export function dataNodesOf(service: Service, homes: DrillInput['homes'] = []): readonly string[] {
 	const isSingle = !service.isGlobal && !service.isJob && (service.config.deploy?.replicas ?? 1) === 1;
 	return isSingle && localData(service) ? (homes.find((one) => one.service === service.name)?.nodes ?? []) : [];
 }
@@ -24,7 +24,11 @@ export function dataNodesOf(service: Service, homes: Order['homes'] = []): reado
  * Moves newly deployed services to the nodes that hold their data, if their constraints allow it. Uses a temporary
  * constraint, since Swarm doesn't move a task when a constraint is removed.
  */
-export function* moveToDataNodes(copy: SwarmCopy, services: readonly Service[], homes: Order['homes']): Steps<void> {
+export function* moveToDataNodes(
+	copy: SwarmCopy,
+	services: readonly Service[],
+	homes: DrillInput['homes']
+): Steps<void> {
 	for (const service of services) {
 		const [home] = dataNodesOf(service, homes);
 		if (home === undefined) continue;
@@ -47,7 +51,7 @@ export function checkDataNodes(
 	copy: SwarmCopy,
 	file: StackFile,
 	services: readonly Service[],
-	homes: Order['homes']
+	homes: DrillInput['homes']
 ): Finding[] {
 	return services.flatMap((service) => {
 		const { name, config } = service;

@@ -10,7 +10,7 @@ export interface Source {
 }
 
 /** The input of a drill: the stack files, and the swarm to test them on. */
-export interface Order {
+export interface DrillInput {
 	/** Name of the stack file, without its folder. */
 	name: string;
 	text: string;
@@ -35,12 +35,13 @@ export interface Order {
 	skipsPatches?: boolean;
 }
 
-export const sourcesOf = ({ name, text, overrides = [] }: Pick<Order, 'name' | 'text' | 'overrides'>): Source[] => [
-	{ name, text },
-	...overrides
-];
+export const sourcesOf = ({
+	name,
+	text,
+	overrides = []
+}: Pick<DrillInput, 'name' | 'text' | 'overrides'>): Source[] => [{ name, text }, ...overrides];
 
-export const withSources = (request: Order, [first, ...overrides]: readonly Source[]): Order => ({
+export const withSources = (request: DrillInput, [first, ...overrides]: readonly Source[]): DrillInput => ({
 	...request,
 	...first,
 	overrides

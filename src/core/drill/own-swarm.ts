@@ -10,14 +10,14 @@ import { volumesOn } from '../view/volumes.ts';
 import type { Recording } from '../world/recording.ts';
 import type { World } from '../world/world.ts';
 import { SwarmCopy, type Steps } from './copy.ts';
-import { emptySwarm, type Order } from './order.ts';
+import { emptySwarm, type DrillInput } from './order.ts';
 import { MADE_UP } from './stack-file.ts';
 
 /**
  * Instructions for building a swarm like the learner's. Replaying the learner's session instead would get slower as the
  * session grows.
  */
-export interface Blueprint extends Pick<Order, 'swarm' | 'isOwnSwarm' | 'stack' | 'homes'> {
+export interface Blueprint extends Pick<DrillInput, 'swarm' | 'isOwnSwarm' | 'stack' | 'homes'> {
 	/** Setup commands to run on a manager. */
 	commands: string[];
 }

@@ -1,7 +1,7 @@
 import { constraintMatches, constraintsOf, NODE_LABEL_PREFIX, type Constraint } from '../swarm/constraint.ts';
 import type { NodeSummary } from '../trace-events.ts';
 import { dataNodesOf } from './homes.ts';
-import type { Order } from './order.ts';
+import type { DrillInput } from './order.ts';
 import { assumption, type Assumption } from './report.ts';
 import type { Service } from './services.ts';
 
@@ -24,7 +24,7 @@ const MACHINE_KEYS = ['node.hostname', 'node.id', 'node.ip'];
 export function placementOf(
 	services: readonly Service[],
 	all: readonly NodeSummary[],
-	{ isOwnSwarm, homes }: Order
+	{ isOwnSwarm, homes }: DrillInput
 ): Placement {
 	// Prefer workers, because users usually keep their data on workers.
 	const nodes = all

@@ -1,10 +1,10 @@
 import { drill } from './drill.ts';
-import { CannotDrill, type Order } from './order.ts';
+import { CannotDrill, type DrillInput } from './order.ts';
 import { build, type Blueprint } from './own-swarm.ts';
 import type { Report } from './report.ts';
 import { progressText } from './terminal-report.ts';
 
-type Request = Omit<Order, keyof Blueprint>;
+type Request = Omit<DrillInput, keyof Blueprint>;
 /** A running drill, which yields progress messages. */
 export type RunningDrill = Generator<string, Report | CannotDrill, void>;
 

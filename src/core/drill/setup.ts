@@ -9,7 +9,7 @@ import type { MachineShape, ScriptedImage } from '../world/cluster-shape.ts';
 import { HOME } from '../world/file-inputs.ts';
 import type { Recording } from '../world/recording.ts';
 import { shellQuote } from '../formats/shell-quote.ts';
-import type { Order } from './order.ts';
+import type { DrillInput } from './order.ts';
 import { USER_VALUES_PATH } from './own-values.ts';
 import { placementOf } from './placement.ts';
 import { assumption, finding, type Assumption, type MessageParams, type Finding } from './report.ts';
@@ -74,7 +74,7 @@ export class Setup {
 
 	/** @param store the swarm's state before any setup */
 	constructor(
-		readonly request: Order,
+		readonly request: DrillInput,
 		readonly file: StackFile,
 		readonly services: readonly Service[],
 		private readonly store: StoreView,

@@ -15,7 +15,7 @@ import type { Hints } from './hints.ts';
 import { DRILL_LIMITS } from './limits.ts';
 import { linesOf } from './lines.ts';
 import { loadSources } from './load-parts.ts';
-import { CannotDrill, sourcesOf, type Order, type Source } from './order.ts';
+import { CannotDrill, sourcesOf, type DrillInput, type Source } from './order.ts';
 import { lineFinder, mergeSources, writtenAt, type ParsedSource } from './parts.ts';
 import { readHints } from './read-hints.ts';
 import { assumption, finding, type Assumption, type Finding } from './report.ts';
@@ -63,7 +63,11 @@ export interface StackFile {
  * Docker would reject it.
  * @throws CannotDrill if the stack exceeds a limit
  */
-export function readStackFile(request: Order, era: Era, redactor: Redactor): { file?: StackFile; findings: Finding[] } {
+export function readStackFile(
+	request: DrillInput,
+	era: Era,
+	redactor: Redactor
+): { file?: StackFile; findings: Finding[] } {
 	const sources = sourcesOf(request);
 	if (sources.reduce((sum, { text }) => sum + text.length, 0) > DRILL_LIMITS.characters)
 		throw new CannotDrill('characters');
@@ -138,7 +142,7 @@ export const entriesOf = (value: Yaml | undefined): [string, YamlMap][] =>
 
 function filesOf(
 	parts: readonly ParsedSource[],
-	request: Order,
+	request: DrillInput,
 	redactor: Redactor
 ): Pick<StackFile, 'files' | 'madeUp' | 'assumptions'> {
 	const files = new Map<string, string>();

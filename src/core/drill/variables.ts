@@ -3,7 +3,7 @@ import type { Place } from '../docker/compose/place.ts';
 import type { YamlMap } from '../docker/compose/yaml/read.ts';
 import { readDotenv } from '../docker/compose-plugin/project/dotenv.ts';
 import { limitIn } from '../sim/limits.ts';
-import type { Order } from './order.ts';
+import type { DrillInput } from './order.ts';
 import { assumption, type Assumption } from './report.ts';
 
 const VARIABLE = /\$(?:\$|([a-z_]\w*)(:?[-?])?|\{([a-z_]\w*)(:?[-?])?[^}]*\})/gi;
@@ -38,7 +38,7 @@ export interface Variables {
  * Resolves the stack's variables from the environment or `.env`. Makes up a value for any that are unset and have no
  * default.
  */
-export function variablesOf(contents: readonly YamlMap[], request: Order): Variables {
+export function variablesOf(contents: readonly YamlMap[], request: DrillInput): Variables {
 	const dotEnv = dotEnvOf(request);
 	const values = new Map<string, string>();
 	const madeUp = new Set<string>();
@@ -118,10 +118,10 @@ function plainValue(name: string): string {
 	return /DOMAIN|HOSTNAME|FQDN/i.test(name) ? `${word}.test` : word;
 }
 
-const envFilesOf = ({ envFiles = [] }: Order): readonly string[] => (envFiles.length > 0 ? envFiles : ['.env']);
+const envFilesOf = ({ envFiles = [] }: DrillInput): readonly string[] => (envFiles.length > 0 ? envFiles : ['.env']);
 
 /** Parses the env files like Compose, but skips invalid lines, because a file may be written for a shell. */
-function dotEnvOf(request: Order): Map<string, string> {
+function dotEnvOf(request: DrillInput): Map<string, string> {
 	const found = new Map<string, string>();
 	try {
 		for (const path of envFilesOf(request)) {

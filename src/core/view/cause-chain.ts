@@ -5,7 +5,7 @@ import type { SeenEvent } from './cluster.ts';
  * Event types that are worth showing in an explanation. The others, such as messages, API calls and vote counts, are
  * intermediate steps.
  */
-const SIGNIFICANT_TYPES: ReadonlySet<TraceEvent['type']> = new Set([
+const EXPLANATORY_TYPES: ReadonlySet<TraceEvent['type']> = new Set([
 	'machine',
 	'fault',
 	'net.partition',
@@ -48,9 +48,9 @@ const SIGNIFICANT_TYPES: ReadonlySet<TraceEvent['type']> = new Set([
 	'classic.schedule'
 ]);
 
-export function isStory(event: TraceEvent): boolean {
+export function isExplanatory(event: TraceEvent): boolean {
 	if (event.type === 'task.state') return event.was !== event.task.state || event.wasDesired !== event.task.desired;
-	return SIGNIFICANT_TYPES.has(event.type);
+	return EXPLANATORY_TYPES.has(event.type);
 }
 
 /** Maximum number of events in a chain of causes, to keep it readable. */
@@ -72,7 +72,7 @@ export function causeChain(events: readonly SeenEvent[], seq: number): number[] 
 		const later = events[i]!;
 		if (!reached.has(later.cause)) continue;
 		reached.add(later.seq);
-		if (isStory(later)) last = later;
+		if (isExplanatory(later)) last = later;
 	}
 	const after = last ? ancestors(events, last).filter((number) => number > seq) : [];
 	const [first = seq, ...rest] = [...line, ...after];
@@ -83,7 +83,7 @@ export function causeChain(events: readonly SeenEvent[], seq: number): number[] 
 function ancestors(events: readonly SeenEvent[], event: SeenEvent): number[] {
 	const line = [event.seq];
 	for (let next = find(events, event.cause); next; next = find(events, next.cause)) {
-		if (isStory(next)) line.push(next.seq);
+		if (isExplanatory(next)) line.push(next.seq);
 	}
 	return line.reverse();
 }

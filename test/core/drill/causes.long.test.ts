@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { messageOf } from '../../../src/core/drill/describe.ts';
 import { drill } from '../../../src/core/drill/drill.ts';
-import { emptySwarm, DEFAULT_DRILL_CLUSTER, type Order } from '../../../src/core/drill/order.ts';
+import { emptySwarm, DEFAULT_DRILL_CLUSTER, type DrillInput } from '../../../src/core/drill/order.ts';
 import {
 	CAUSES,
 	findingsOf,
@@ -36,7 +36,7 @@ const OWN_SWARM = { isOwnSwarm: true };
 const ONE_MANAGER = { swarm: emptySwarm('29', { ...DEFAULT_DRILL_CLUSTER, machines: numberedMachines(1, 2) }) };
 
 /** Stops as soon as it's found. */
-function findingIn(text: string, cause: Cause, more: Partial<Order> = {}): Finding {
+function findingIn(text: string, cause: Cause, more: Partial<DrillInput> = {}): Finding {
 	const steps = drill(orderOf(text, more));
 	for (;;) {
 		const { done, value } = steps.next();
@@ -47,7 +47,7 @@ function findingIn(text: string, cause: Cause, more: Partial<Order> = {}): Findi
 	}
 }
 
-const CASES: Record<Cause, [Level, advice: string, text: string, more?: Partial<Order>]> = {
+const CASES: Record<Cause, [Level, advice: string, text: string, more?: Partial<DrillInput>]> = {
 	invalid: ['error', 'under `services`', 'services: {}'],
 	unknownHint: ['warning', '`job`', stack(`${WEB}, x-swarmlab: {jbo: true}`)],
 	hintValue: ['warning', '`40s`', stack(`${WEB}, x-swarmlab: {starts: soon}`)],

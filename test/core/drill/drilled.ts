@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { drill } from '../../../src/core/drill/drill.ts';
-import { emptySwarm, type Order } from '../../../src/core/drill/order.ts';
+import { emptySwarm, type DrillInput } from '../../../src/core/drill/order.ts';
 import { findingsOf, type Report } from '../../../src/core/drill/report.ts';
 import { DEFAULT_ERA } from '../../../src/core/era/era.ts';
 import '../../../src/common/eager-world.ts';
@@ -8,7 +8,7 @@ import '../../../src/common/eager-world.ts';
 export const STACKS = 'test/testdata/drill';
 export const stackText = (name: string): string => readFileSync(`${STACKS}/${name}`, 'utf8');
 
-export const orderOf = (text: string, more: Partial<Order> = {}): Order => ({
+export const orderOf = (text: string, more: Partial<DrillInput> = {}): DrillInput => ({
 	name: 'compose.yaml',
 	text,
 	read: () => undefined,
@@ -20,7 +20,7 @@ export const orderOf = (text: string, more: Partial<Order> = {}): Order => ({
 });
 
 /** @param runs stops after so many */
-export function drilled(text: string, more: Partial<Order> = {}, runs = Infinity): Report {
+export function drilled(text: string, more: Partial<DrillInput> = {}, runs = Infinity): Report {
 	const steps = drill(orderOf(text, more));
 	for (;;) {
 		const { done, value } = steps.next();

@@ -4,7 +4,7 @@ import { messageOf } from '../../../src/core/drill/describe.ts';
 import { variablesIn } from '../../../src/core/drill/doubts.ts';
 import { Redactor } from '../../../src/core/drill/hiding.ts';
 import { placeOfLine } from '../../../src/core/drill/lines.ts';
-import type { Order } from '../../../src/core/drill/order.ts';
+import type { DrillInput } from '../../../src/core/drill/order.ts';
 import { readStackFile } from '../../../src/core/drill/stack-file.ts';
 import { DEFAULT_ERA } from '../../../src/core/era/era.ts';
 import { eraOf } from '../../../src/core/era/eras.ts';
@@ -12,9 +12,9 @@ import { drill as en } from '../../../src/languages/en/drill.ts';
 import { drill as zh } from '../../../src/languages/zh-CN/drill.ts';
 import { orderOf } from './drilled.ts';
 
-const read = (text: string, more: Partial<Order> = {}): ReturnType<typeof readStackFile> =>
+const read = (text: string, more: Partial<DrillInput> = {}): ReturnType<typeof readStackFile> =>
 	readStackFile(orderOf(text, more), eraOf(DEFAULT_ERA), new Redactor(text));
-const beside = (files: Record<string, string>): Partial<Order> => ({ read: (path) => files[path] });
+const beside = (files: Record<string, string>): Partial<DrillInput> => ({ read: (path) => files[path] });
 const APP = 'services:\n  app:\n    image: me/app\n';
 
 describe('hints', () => {
@@ -112,7 +112,7 @@ test.for<[string, object]>([
 });
 
 describe('variables', () => {
-	const valueOf = (more: Partial<Order>): string | undefined =>
+	const valueOf = (more: Partial<DrillInput>): string | undefined =>
 		read(`${APP}    environment: [V]`, more).file!.variables.values.get('V');
 
 	test.for([

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { causeChain, isStory } from '../../../src/core/view/cause-chain.ts';
+import { causeChain, isExplanatory } from '../../../src/core/view/cause-chain.ts';
 import { explain } from '../../../src/languages/narration/explain.ts';
 import { events as EXPLAIN_EN } from '../../../src/languages/en/cluster/events.ts';
 import { events as EXPLAIN_ZH_CN } from '../../../src/languages/zh-CN/cluster/events.ts';
@@ -123,7 +123,7 @@ describe('chain', () => {
 	});
 
 	it('keeps the event asked for even when it is only a means', () => {
-		expect(isStory(story.events[request - 1]!)).toBe(false);
+		expect(isExplanatory(story.events[request - 1]!)).toBe(false);
 		expect(causeChain(story.events, request)).toContain(request);
 	});
 

@@ -1,4 +1,4 @@
-import { causeChain, isStory } from '../../../core/view/cause-chain.ts';
+import { causeChain, isExplanatory } from '../../../core/view/cause-chain.ts';
 import { explain, explainCause } from '../../../languages/narration/explain.ts';
 import type { SeenEvent } from '../../../core/view/cluster.ts';
 import { reasonsOf } from '../../../core/view/reasons.ts';
@@ -67,7 +67,7 @@ export class EventExplainer extends EventLog {
 
 	private hasCauseChain(event: SeenEvent): boolean {
 		let cause = this.find(event.cause);
-		while (cause && !isStory(cause)) cause = this.find(cause.cause);
+		while (cause && !isExplanatory(cause)) cause = this.find(cause.cause);
 		return cause !== undefined;
 	}
 

@@ -1,6 +1,6 @@
 import { drill } from '../../../../core/drill/drill.ts';
 import { createRedactor } from '../../../../core/drill/examine.ts';
-import { CannotDrill, emptySwarm, DEFAULT_DRILL_CLUSTER, type Order } from '../../../../core/drill/order.ts';
+import { CannotDrill, emptySwarm, DEFAULT_DRILL_CLUSTER, type DrillInput } from '../../../../core/drill/order.ts';
 import type { Progress, Report } from '../../../../core/drill/report.ts';
 import { readStackFile } from '../../../../core/drill/stack-file.ts';
 import { eraOf } from '../../../../core/era/eras.ts';
@@ -38,7 +38,7 @@ const plain = (path: string): string => path.replace(/^(\.\/)+/, '');
 function begin({ name, text, beside, managers, workers }: DrillRequest): ReturnType<typeof drill> {
 	const files = new Map(beside);
 	const named = new Set<string>();
-	const order: Order = {
+	const order: DrillInput = {
 		name,
 		text,
 		read: (path) => void named.add(plain(path)),
