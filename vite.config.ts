@@ -60,7 +60,7 @@ export default defineConfig({
 					// `docker swarm init` doesn't wait for this one.
 					lists: /commands\/first-lists\.ts/,
 					// These come in the background. What applications share with them then costs no request of its own.
-					containers: /engine\/container-code\.ts|manager\/control-services\.ts/,
+					containers: /engine\/container-code\.ts|controlapi\/control-services\.ts/,
 					'all-programs': /programs\/all-programs\.ts/,
 					catalog: /catalog\/catalog\.ts/,
 					// The client of 1.12 only needs these.

@@ -18,7 +18,7 @@ export interface SeededBug {
 export const SEEDED_BUGS: readonly SeededBug[] = [
 	{
 		name: "a vote isn't written to the disk",
-		file: 'swarm/manager/raft-host.ts',
+		file: 'swarm/manager/raft/raft-host.ts',
 		right: 'storage.setHardState(ready.hardState)',
 		wrong: "storage.setHardState({ ...ready.hardState, vote: '0' })",
 		breaks: ['what a manager says it has is on its disk'],
@@ -66,7 +66,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
 	},
 	{
 		name: "a client is told of success before it's committed",
-		file: 'swarm/manager/raft-proposals.ts',
+		file: 'swarm/manager/raft/raft-proposals.ts',
 		right: 'this.options.onProposed()',
 		wrong: '(this.finish(requestId), this.options.onProposed())',
 		breaks: ['what a client was told stays true'],
@@ -74,7 +74,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
 	},
 	{
 		name: "a service isn't removed",
-		file: 'swarm/manager/control-services.ts',
+		file: 'swarm/manager/controlapi/control-services.ts',
 		right: "tx.delete('service', id)",
 		wrong: 'undefined',
 		breaks: ['what a client was told stays true'],
