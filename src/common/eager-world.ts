@@ -1,7 +1,7 @@
 // Generated from lazy-modules.ts by `npm run lazy-modules`. Don't edit this file.
 // Exports World with all lazy modules loaded, for the CLI, the package and tests.
 // The imports are static, because require() can't load a package that uses top-level await.
-import { classicSoftware } from '../core/classic/late.ts';
+import { classicSoftware } from '../core/classic/lazy.ts';
 import { buildPlugin } from '../core/docker/build-plugin/late.ts';
 import { composePlugin } from '../core/docker/compose-plugin/late.ts';
 import { allCommands, dockerClient, firstLists, oldClient } from '../core/docker/late.ts';
@@ -17,14 +17,14 @@ import { toolsModule } from '../core/programs/tools/lazy.ts';
 import { viewersModule } from '../core/programs/viewers/lazy.ts';
 import { serviceControl } from '../core/swarm/manager/controlapi/lazy.ts';
 import { swarmMode } from '../core/swarm/membership/lazy-swarm.ts';
-import { diagnosticsCode } from '../core/world/diagnostics/late.ts';
-import { firewallCode } from '../core/world/firewall/late.ts';
-import { hostingCode } from '../core/world/hosting/late.ts';
-import { nfsCode } from '../core/world/nfs/late.ts';
-import { outsideCode } from '../core/world/outside/late.ts';
-import { packageCode } from '../core/world/packages/late.ts';
+import { diagnosticsCode } from '../core/linux/diagnostics/lazy.ts';
+import { firewallCode } from '../core/linux/firewall/lazy.ts';
+import { hostingCode } from '../core/world/hosting/lazy.ts';
+import { nfsCode } from '../core/linux/nfs/lazy.ts';
+import { outsideCode } from '../core/world/outside/lazy.ts';
+import { packageCode } from '../core/linux/packages/lazy.ts';
 import { drillCode } from '../core/world/swarmlab-program.ts';
-import { systemdCode } from '../core/world/systemd/machine-systemd.ts';
+import { systemdCode } from '../core/linux/systemd/machine-systemd.ts';
 import * as module0 from 'unbash';
 import * as module1 from '../core/docker/main.ts';
 import * as module2 from '../core/swarm/membership/membership.ts';
@@ -43,12 +43,12 @@ import * as module14 from '../core/docker/compose-plugin/compose.ts';
 import * as module15 from '../core/programs/tools/more-tools.ts';
 import * as module16 from '../core/programs/tools/more-tools.ts';
 import * as module17 from '../core/programs/jq/jq.ts';
-import * as module18 from '../core/world/diagnostics/diagnostics.ts';
-import * as module19 from '../core/world/packages/package-programs.ts';
-import * as module20 from '../core/world/systemd/systemctl.ts';
+import * as module18 from '../core/linux/diagnostics/diagnostics.ts';
+import * as module19 from '../core/linux/packages/package-programs.ts';
+import * as module20 from '../core/linux/systemd/systemctl.ts';
 import * as module21 from '../core/programs/viewers/viewers.ts';
-import * as module22 from '../core/world/nfs/nfs-programs.ts';
-import * as module23 from '../core/world/firewall/firewall-programs.ts';
+import * as module22 from '../core/linux/nfs/nfs-programs.ts';
+import * as module23 from '../core/linux/firewall/firewall-programs.ts';
 import * as module24 from '../core/docker/build-plugin/build-command.ts';
 import * as module25 from '../core/world/hosting/hosted-net.ts';
 import * as module26 from '../core/world/outside/outside.ts';

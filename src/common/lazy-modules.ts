@@ -1,4 +1,4 @@
-import { classicSoftware } from '../core/classic/late.ts';
+import { classicSoftware } from '../core/classic/lazy.ts';
 import { buildPlugin } from '../core/docker/build-plugin/late.ts';
 import { composePlugin } from '../core/docker/compose-plugin/late.ts';
 import { allCommands, dockerClient, firstLists, oldClient } from '../core/docker/late.ts';
@@ -15,14 +15,14 @@ import { viewersModule } from '../core/programs/viewers/lazy.ts';
 import type { Late } from '../core/sim/late.ts';
 import { serviceControl } from '../core/swarm/manager/controlapi/lazy.ts';
 import { swarmMode } from '../core/swarm/membership/lazy-swarm.ts';
-import { diagnosticsCode } from '../core/world/diagnostics/late.ts';
-import { firewallCode } from '../core/world/firewall/late.ts';
-import { hostingCode } from '../core/world/hosting/late.ts';
-import { nfsCode } from '../core/world/nfs/late.ts';
-import { outsideCode } from '../core/world/outside/late.ts';
-import { packageCode } from '../core/world/packages/late.ts';
+import { diagnosticsCode } from '../core/linux/diagnostics/lazy.ts';
+import { firewallCode } from '../core/linux/firewall/lazy.ts';
+import { hostingCode } from '../core/world/hosting/lazy.ts';
+import { nfsCode } from '../core/linux/nfs/lazy.ts';
+import { outsideCode } from '../core/world/outside/lazy.ts';
+import { packageCode } from '../core/linux/packages/lazy.ts';
 import { drillCode } from '../core/world/swarmlab-program.ts';
-import { systemdCode } from '../core/world/systemd/machine-systemd.ts';
+import { systemdCode } from '../core/linux/systemd/machine-systemd.ts';
 
 /** Pairs a lazy module with its import, so that the compiler checks that their types match. */
 const entry = <Exports extends object>(
@@ -53,12 +53,12 @@ export const LAZY_MODULES: ReadonlyMap<Late, () => Promise<object>> = new Map([
 	entry(toolsModule, () => import('../core/programs/tools/more-tools.ts')),
 	entry(socketPathsModule, () => import('../core/programs/tools/more-tools.ts')),
 	entry(jqModule, () => import('../core/programs/jq/jq.ts')),
-	entry(diagnosticsCode, () => import('../core/world/diagnostics/diagnostics.ts')),
-	entry(packageCode, () => import('../core/world/packages/package-programs.ts')),
-	entry(systemdCode, () => import('../core/world/systemd/systemctl.ts')),
+	entry(diagnosticsCode, () => import('../core/linux/diagnostics/diagnostics.ts')),
+	entry(packageCode, () => import('../core/linux/packages/package-programs.ts')),
+	entry(systemdCode, () => import('../core/linux/systemd/systemctl.ts')),
 	entry(viewersModule, () => import('../core/programs/viewers/viewers.ts')),
-	entry(nfsCode, () => import('../core/world/nfs/nfs-programs.ts')),
-	entry(firewallCode, () => import('../core/world/firewall/firewall-programs.ts')),
+	entry(nfsCode, () => import('../core/linux/nfs/nfs-programs.ts')),
+	entry(firewallCode, () => import('../core/linux/firewall/firewall-programs.ts')),
 	entry(buildPlugin, () => import('../core/docker/build-plugin/build-command.ts')),
 	entry(hostingCode, () => import('../core/world/hosting/hosted-net.ts')),
 	entry(outsideCode, () => import('../core/world/outside/outside.ts')),

@@ -1,5 +1,5 @@
 // Whether a line without a prompt is a command or output.
-import { MISSING_ON_MACHINES } from '../core/world/dead-ends.ts';
+import { MISSING_ON_MACHINES } from '../core/linux/missing-commands.ts';
 import { lineStart } from './post-limits.ts';
 
 const PROGRAMS: ReadonlySet<string> = new Set(

@@ -1,8 +1,8 @@
 import { spawn, type ChildProcessWithoutNullStreams } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import type { VisitFailure } from '../../core/trace-events.ts';
-import { VisitCounter } from '../../core/world/outside/visit-count.ts';
-import { ANY_MACHINE, type VisitorsRequest, type VisitorStream } from '../../core/world/outside/visitors-order.ts';
+import { VisitCounter } from '../../core/world/outside/visit-counter.ts';
+import { ANY_MACHINE, type VisitorsRequest, type VisitorStream } from '../../core/world/outside/visitors-args.ts';
 import { singleQuoted } from '../../core/formats/shell-quote.ts';
 import type { RealSwarm } from './connect.ts';
 import { environmentFor } from './shell.ts';

@@ -1,5 +1,5 @@
 import type { VisitFailure } from '../trace-events.ts';
-import { STREAMS_MAX } from '../world/outside/visitors-order.ts';
+import { STREAMS_MAX } from '../world/outside/visitors-args.ts';
 import { shellQuote } from '../formats/shell-quote.ts';
 import type { SwarmCopy, Steps } from './copy.ts';
 import type { Visits } from './report.ts';

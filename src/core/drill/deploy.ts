@@ -1,6 +1,6 @@
 import type { TaskSummary } from '../trace-events.ts';
 import { visitReason } from '../view/explain/visit-reason.ts';
-import { STREAMS_MAX } from '../world/outside/visitors-order.ts';
+import { STREAMS_MAX } from '../world/outside/visitors-args.ts';
 import { TrafficMonitor } from './audience.ts';
 import { checkCapabilities } from './capabilities.ts';
 import { checkDataCopies } from './copies.ts';

@@ -10,7 +10,7 @@ import type { TurnCondition } from './turn/turn.ts';
 import type { EraId } from '../era/era.ts';
 import type { ClusterShape } from '../world/cluster-shape.ts';
 import type { FileLocation } from '../world/file-inputs.ts';
-import type { VisitorsRequest } from '../world/outside/visitors-order.ts';
+import type { VisitorsRequest } from '../world/outside/visitors-args.ts';
 
 /**
  * The swarm mode diagrams in tab order, with their keyboard shortcuts. Key 4 is reserved for messages. Each diagram

@@ -2,7 +2,7 @@ import { stableHex } from '../engine/images/reference.ts';
 import type { Era } from '../era/era.ts';
 import type { FileTree } from '../sim/files.ts';
 import { routerAddress, type MachineShape } from './cluster-shape.ts';
-import { unitTree } from './systemd/unit-files.ts';
+import { unitTree } from '../linux/systemd/unit-files.ts';
 
 /** GID of the docker group, which may access the engine's socket. The value varies between real machines. */
 const DOCKER_GROUP = 996;

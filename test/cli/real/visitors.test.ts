@@ -6,7 +6,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import type { RealSwarm } from '../../../src/cli/real/connect.ts';
 import { RealVisitors } from '../../../src/cli/real/visitors.ts';
 import type { TraceEvent } from '../../../src/core/trace-events.ts';
-import { parseVisitorsArgs } from '../../../src/core/world/outside/visitors-order.ts';
+import { parseVisitorsArgs } from '../../../src/core/world/outside/visitors-args.ts';
 
 test.each(['PORT/menu', 'http://shop.test:PORT/menu'])('visitors of %s tell what they get', async (site) => {
 	let answer = { status: 200, body: "Today's oolong" };

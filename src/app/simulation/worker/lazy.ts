@@ -1,5 +1,5 @@
 import { LAZY_MODULES } from '../../../common/lazy-modules.ts';
-import { classicSoftware } from '../../../core/classic/late.ts';
+import { classicSoftware } from '../../../core/classic/lazy.ts';
 import { allCommands, dockerClient, firstLists, oldClient } from '../../../core/docker/late.ts';
 import { containerCode, daemonApi } from '../../../core/engine/daemon/late.ts';
 import { publicImages } from '../../../core/engine/registry/late.ts';
@@ -10,12 +10,12 @@ import type { Late } from '../../../core/sim/late.ts';
 import { serviceControl } from '../../../core/swarm/manager/controlapi/lazy.ts';
 import { swarmMode } from '../../../core/swarm/membership/lazy-swarm.ts';
 import { isHosted } from '../../../core/world/cluster-shape.ts';
-import { firewallCode } from '../../../core/world/firewall/late.ts';
-import { hostingCode } from '../../../core/world/hosting/late.ts';
-import { nfsCode } from '../../../core/world/nfs/late.ts';
+import { firewallCode } from '../../../core/linux/firewall/lazy.ts';
+import { hostingCode } from '../../../core/world/hosting/lazy.ts';
+import { nfsCode } from '../../../core/linux/nfs/lazy.ts';
 import type { Recording } from '../../../core/world/recording.ts';
 import { drillCode } from '../../../core/world/swarmlab-program.ts';
-import { startsWithUnits, systemdCode } from '../../../core/world/systemd/machine-systemd.ts';
+import { startsWithUnits, systemdCode } from '../../../core/linux/systemd/machine-systemd.ts';
 import { withRetry } from '../../ui/loading/retry.ts';
 
 export const FIRST_COMMAND: readonly Late[] = [shellParser, dockerClient, daemonApi, swarmMode];

@@ -3,7 +3,7 @@ import type { ClusterView } from '../../../core/view/cluster.ts';
 import type { Late } from '../../../core/sim/late.ts';
 import type { Sim } from '../../../core/sim/sim.ts';
 import type { LessonRunner } from '../../../core/lesson/run/runner.ts';
-import type { VisitorsRequest } from '../../../core/world/outside/visitors-order.ts';
+import type { VisitorsRequest } from '../../../core/world/outside/visitors-args.ts';
 import type { PageRequest, PageResult, World } from '../../../core/world/world.ts';
 import type { Disk, SaveFailure } from '../../../core/world/machine-files.ts';
 import type { RunResult } from './protocol.ts';

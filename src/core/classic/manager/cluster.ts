@@ -5,9 +5,9 @@ import { naturalCompare } from './arithmetic.ts';
 import type { CachedContainer } from './engine-reading.ts';
 import type { ManagedEngine } from './engine.ts';
 import { findContainer, findContainerRc1, matchesImage } from './lookup.ts';
-import { ContainerCreator } from './making.ts';
-import type { ManagerContext } from './parts.ts';
-import { EnginePool, type EngineEvent } from './roster.ts';
+import { ContainerCreator } from './container-creator.ts';
+import type { ManagerContext } from './context.ts';
+import { EnginePool, type EngineEvent } from './engine-pool.ts';
 
 type Listener = (engine: ManagedEngine, message: EventMessage | EngineEvent) => void;
 

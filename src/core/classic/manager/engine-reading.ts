@@ -7,7 +7,7 @@ import { SwarmError } from '../error.ts';
 import { labelsOf } from './arithmetic.ts';
 import { SWARM_ID_LABEL } from './container-config.ts';
 import type { ManagedEngine } from './engine.ts';
-import type { ManagerContext } from './parts.ts';
+import type { ManagerContext } from './context.ts';
 
 /** The last known state of a container. */
 export interface CachedContainer {

@@ -1,6 +1,6 @@
 import { sleep, type Process } from '../../sim/process.ts';
 import { SwarmError } from '../error.ts';
-import type { ManagerContext } from './parts.ts';
+import type { ManagerContext } from './context.ts';
 
 /** The subset of an engine that `refreshLoop` uses. */
 export interface RefreshableEngine {

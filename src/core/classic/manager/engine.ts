@@ -32,7 +32,7 @@ import {
 } from './engine-reading.ts';
 import { refreshLoop } from './engine-refresh.ts';
 import { nodeContainer } from './node-view.ts';
-import type { ManagerContext } from './parts.ts';
+import type { ManagerContext } from './context.ts';
 
 /** API version that the manager uses for requests to engines. */
 const API = '/v1.24';

@@ -2,7 +2,7 @@ import type { EventMessage } from '../../api/wire/system.ts';
 import type { Cluster } from './cluster.ts';
 import type { ManagedEngine } from './engine.ts';
 import { lineStream, type LineStream } from './line-stream.ts';
-import type { EngineEvent } from './roster.ts';
+import type { EngineEvent } from './engine-pool.ts';
 
 /** Merges the events of all engines and of Swarm itself into one stream. Each event is tagged with its node. */
 export function eventStream(cluster: Cluster, untilMs?: number): LineStream {

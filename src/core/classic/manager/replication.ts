@@ -5,7 +5,7 @@ import { sleep, type Process } from '../../sim/process.ts';
 import type { KeyStoreClient } from '../discovery/stores.ts';
 import { SwarmError } from '../error.ts';
 import type { Leadership } from './info.ts';
-import { traceManagerState, type ManagerContext } from './parts.ts';
+import { traceManagerState, type ManagerContext } from './context.ts';
 
 /** Delay before a candidate retries after an error from the key-value store. */
 const RETRY_DELAY_MS = 10_000;

@@ -6,7 +6,7 @@ import type { Discovery } from '../discovery/discovery.ts';
 import { SwarmError } from '../error.ts';
 import { managerApi } from '../manager/api.ts';
 import { Cluster } from '../manager/cluster.ts';
-import { traceManagerState, type ManagerContext } from '../manager/parts.ts';
+import { traceManagerState, type ManagerContext } from '../manager/context.ts';
 import { Replication } from '../manager/replication.ts';
 import { startWatchdog } from '../manager/watchdog.ts';
 import { filtersNamed, Scheduler, strategyNamed } from '../scheduler/scheduler.ts';

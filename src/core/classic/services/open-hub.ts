@@ -1,7 +1,7 @@
 import type { Net } from '../../sim/net.ts';
 import type { Sim } from '../../sim/sim.ts';
 import { HUB_NAMES } from './hub.ts';
-import { DiscoveryService } from './table.ts';
+import { DiscoveryService } from './discovery-service.ts';
 
 /** Documentation addresses from RFC 5737, since the real service no longer exists. */
 const HUB_ADDRESSES = ['203.0.113.10', '203.0.113.11'];

@@ -1,4 +1,4 @@
-import { containersOf, stableRunsOf, mountedRecords, recordsOn, type Life } from '../../world/look-inside.ts';
+import { containersOf, stableRunsOf, mountedRecords, recordsOn, type Life } from '../../world/inspect-containers.ts';
 import type { World } from '../../world/world.ts';
 import { checksOf } from '../lesson-types.ts';
 import type { LessonRunner } from '../run/runner.ts';

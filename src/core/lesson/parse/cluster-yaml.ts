@@ -8,7 +8,7 @@ import {
 	type ClusterShape,
 	type MachineShape
 } from '../../world/cluster-shape.ts';
-import { SYSTEM_NAMES } from '../../world/systems.ts';
+import { SYSTEM_NAMES } from '../../linux/systems.ts';
 import { unknownKey } from '../lesson-error.ts';
 
 /** Describes the valid values of each machine setting, for error messages. */

@@ -1,4 +1,4 @@
-import { VisitorsError, parseVisitorsArgs } from '../../world/outside/visitors-order.ts';
+import { VisitorsError, parseVisitorsArgs } from '../../world/outside/visitors-args.ts';
 import { BLOCKS } from './blocks.ts';
 import type { Fence } from './fence.ts';
 import { figuresOf } from '../figure/figure.ts';

@@ -1,6 +1,6 @@
 import type { ClusterView, SeenEvent } from '../../view/cluster.ts';
 import type { Sim } from '../../sim/sim.ts';
-import type { VisitorsRequest } from '../../world/outside/visitors-order.ts';
+import type { VisitorsRequest } from '../../world/outside/visitors-args.ts';
 import { evaluateCheck, holds as isTrue, type CheckResult } from '../expressions/evaluate.ts';
 import { snapshotAtStart } from '../expressions/earlier-steps.ts';
 import { Evidence } from '../snapshot/evidence.ts';

@@ -2,7 +2,7 @@ import { CookieJar } from '../../programs/http/cookies.ts';
 import { parseUrl } from '../../programs/http/url.ts';
 import type { Net } from '../../sim/net.ts';
 import type { Process } from '../../sim/process.ts';
-import { WebClient, failedPage } from './computer.ts';
+import { WebClient, failedPage } from './web-client.ts';
 import type { PageRequest, PageResult } from './page.ts';
 
 /** Reserved domains (RFC 2606, 6761 and 8375) and domains commonly used on home networks. */

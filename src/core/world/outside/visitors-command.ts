@@ -3,7 +3,7 @@ import type { Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
 import { visitReason } from '../../view/explain/visit-reason.ts';
 import type { VisitorsView } from '../../view/fold/visitors.ts';
-import { VisitorsError, parseVisitorsArgs } from './visitors-order.ts';
+import { VisitorsError, parseVisitorsArgs } from './visitors-args.ts';
 import type { Visitors } from './visitors.ts';
 
 const USAGE = `visitors SITE         send simulated users to a site: 8080, 8080/shop, blog.test, https://blog.test

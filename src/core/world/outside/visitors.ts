@@ -7,11 +7,11 @@ import type { Scope } from '../../sim/scope.ts';
 import { Unwritten } from '../../sim/unwritten.ts';
 import { reasonOfVisit } from '../../view/request-account.ts';
 import type { ClusterView } from '../../view/cluster.ts';
-import { WebClient, failedPage } from './computer.ts';
+import { WebClient, failedPage } from './web-client.ts';
 import { diagnose, servicesOn } from './diagnose.ts';
 import type { PageResult } from './page.ts';
-import { VisitCounter } from './visit-count.ts';
-import { ANY_MACHINE, STREAMS_MAX, type VisitorsRequest, type VisitorStream } from './visitors-order.ts';
+import { VisitCounter } from './visit-counter.ts';
+import { ANY_MACHINE, STREAMS_MAX, type VisitorsRequest, type VisitorStream } from './visitors-args.ts';
 import { memoized } from '../../sim/memo.ts';
 
 interface RunningStream extends VisitorStream {

@@ -7,7 +7,7 @@ import { Driver } from '../../../../src/app/simulation/worker/driver.ts';
 import { loadWorldFactory } from '../../../../src/app/simulation/worker/world-factory.ts';
 import { loadModule } from '../../../../src/app/simulation/worker/lazy.ts';
 import type { FromWorker } from '../../../../src/app/simulation/worker/protocol.ts';
-import { outsideCode } from '../../../../src/core/world/outside/late.ts';
+import { outsideCode } from '../../../../src/core/world/outside/lazy.ts';
 import { readRecording, type Input, type Recording } from '../../../../src/core/world/recording.ts';
 
 const EMPTY = sandboxRecording({ managers: 1, workers: 1, formed: true, era: '28.2', seed: 7 });

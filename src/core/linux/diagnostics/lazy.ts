@@ -1,0 +1,16 @@
+import { Late } from '../../sim/late.ts';
+import type { Program } from '../../sim/sys.ts';
+import type { Machine } from '../../world/machine.ts';
+import type * as Code from './diagnostics.ts';
+
+export const diagnosticsCode = new Late<typeof Code>("a machine's journal, processes and packets");
+
+/** Creates the lazily loaded `tcpdump` program for a machine and its containers. */
+export function tcpdumpOn(machine: Machine): Program {
+	return {
+		name: 'tcpdump',
+		*run(sys) {
+			return yield* (yield* diagnosticsCode.load()).tcpdump(machine).run(sys);
+		}
+	};
+}

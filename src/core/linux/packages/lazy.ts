@@ -1,0 +1,20 @@
+import { Late } from '../../sim/late.ts';
+import type { Program } from '../../sim/sys.ts';
+import type { Machine } from '../../world/machine.ts';
+import type * as Code from './package-programs.ts';
+
+export const packageCode = new Late<typeof Code>("a machine's packages");
+
+// prettier-ignore
+const NAMES = ['add-apt-repository', 'apt', 'apt-cache', 'apt-get', 'apt-key', 'apt-mark', 'dpkg', 'gpg', 'install', 'lsb_release', 'usermod'] as const;
+export type PackageProgramName = (typeof NAMES)[number];
+
+/** Creates apt and the other lazily loaded programs needed to install Docker. */
+export function packageTools(machine: Machine): Program[] {
+	return NAMES.map((name) => ({
+		name,
+		*run(sys) {
+			return yield* (yield* packageCode.load()).packageProgram(machine, name).run(sys);
+		}
+	}));
+}

@@ -1,0 +1,45 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
+import { RECORDING_VERSION } from '../../../../src/core/world/recording.ts';
+import { World } from '../../../../src/common/eager-world.ts';
+import { run } from '../../../harness/replay/play.ts';
+
+// Goal: blocks of commands print what they print on a real swarm, though nobody waits between them.
+// Method: testdata/pasted has what a real swarm printed. The same commands run here, with several seeds.
+const SEEDS = [1, 2, 3];
+
+test.each([
+	{ file: 'existing-swarm', machine: 'mgr1', formed: true },
+	{ file: 'new-swarm', machine: 'wrk3', formed: false }
+])('$file: a block of commands prints what a real swarm printed', ({ file, machine, formed }) => {
+	const recorded = readFileSync(new URL(`../../../testdata/pasted/${file}.txt`, import.meta.url), 'utf8');
+	const blocks = recorded.split(/^\$ /m).slice(1);
+	for (const seed of SEEDS) {
+		const cluster = { machines: numberedMachines(3, 3), formed, network: '10.0.0.' };
+		const versions = { era: '20.10', client: '28.2' } as const;
+		const world = new World({
+			version: RECORDING_VERSION,
+			seed,
+			...versions,
+			cluster,
+			lesson: '',
+			inputs: [],
+			end: 0
+		});
+		// The real machines had all images.
+		run(world, machine, 'docker pull -q alpine');
+		const printed = blocks.map((block) => {
+			const command = block.split('\n', 1)[0]!;
+			const { code, stdout, stderr } = run(world, machine, command);
+			return `${command}\n${stdout}${stderr}${code === 0 ? '' : `# exit ${code}\n`}`;
+		});
+		expect(printed.map(withoutIds), `seed ${seed}`).toEqual(blocks.map(withoutIds));
+	}
+	console.log(`${file}: ${blocks.length} commands with ${SEEDS.length} seeds`);
+	expect(blocks.length).toBeGreaterThan(8);
+});
+
+function withoutIds(text: string): string {
+	return text.replace(/\b[0-9a-z]{25}\b/g, 'ID');
+}
