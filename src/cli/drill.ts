@@ -1,9 +1,9 @@
 import { statSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import { DRILL_LIMITS } from '../core/drill/limits.ts';
-import { CannotDrill, emptySwarm, type DrillInput } from '../core/drill/order.ts';
-import { finalStateOf } from '../core/drill/standing.ts';
-import { reportText } from '../core/drill/terminal-report.ts';
+import { CannotDrill, emptySwarm, type DrillInput } from '../core/drill/input.ts';
+import { finalStateOf } from '../core/drill/output/final-state.ts';
+import { reportText } from '../core/drill/output/terminal-report.ts';
 import { DEFAULT_ERA } from '../core/era/era.ts';
 import { LessonError } from '../core/lesson/lesson-error.ts';
 import { drill as words } from '../languages/en/drill.ts';

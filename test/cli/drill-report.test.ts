@@ -5,9 +5,9 @@ import { asJson } from '../../src/cli/drill/json.ts';
 import { asSarif } from '../../src/cli/drill/sarif.ts';
 import { lookOf } from '../../src/cli/drill/terminal.ts';
 import { assumption, finding, type Report, type Run } from '../../src/core/drill/report.ts';
-import { finalStateOf } from '../../src/core/drill/standing.ts';
-import { reportText } from '../../src/core/drill/terminal-report.ts';
-import { emptySwarm } from '../../src/core/drill/order.ts';
+import { finalStateOf } from '../../src/core/drill/output/final-state.ts';
+import { reportText } from '../../src/core/drill/output/terminal-report.ts';
+import { emptySwarm } from '../../src/core/drill/input.ts';
 import { DEFAULT_ERA } from '../../src/core/era/era.ts';
 
 afterEach(() => vi.unstubAllEnvs());

@@ -4,9 +4,9 @@
 import { afterAll, expect, test } from 'vitest';
 import { formatAction } from '../../src/core/lesson/lesson-types.ts';
 import { isUnnoticed } from '../../src/core/view/machine-mark.ts';
-import { raftView } from '../../src/core/view/raft.ts';
-import { replicasView } from '../../src/core/view/replicas.ts';
-import { STATES, stateOf } from '../../src/core/view/words/common.ts';
+import { raftView } from '../../src/core/view/raft/raft.ts';
+import { replicasView } from '../../src/core/view/replicas/replicas.ts';
+import { STATES, stateOf } from '../../src/core/view/text/common.ts';
 import type { World } from '../../src/core/world/world.ts';
 import { LessonPlay } from '../../src/cli/lessons/play.ts';
 import { randomWorld } from './random-world.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import type { PreviewData } from '../../src/app/embed/loader/preview.ts';
 import { lessonRecording } from '../../src/core/lesson/run/lesson-recording.ts';
-import { replicasView } from '../../src/core/view/replicas.ts';
+import { replicasView } from '../../src/core/view/replicas/replicas.ts';
 import { CLUSTER_TEXTS } from '../../src/languages/narration/cluster-texts.ts';
 import { World } from '../../src/common/eager-world.ts';
 import { writeEmbedFiles } from '../../src/site/embed-files.ts';

@@ -1,11 +1,11 @@
-import { messageOf } from '../../core/drill/describe.ts';
-import { placeOfLine } from '../../core/drill/lines.ts';
-import type { Source } from '../../core/drill/order.ts';
+import { messageOf } from '../../core/drill/output/describe.ts';
+import { placeOfLine } from '../../core/drill/output/lines.ts';
+import type { Source } from '../../core/drill/input.ts';
 import { differences } from '../../core/drill/patches/differences.ts';
 import { contentOf } from '../../core/drill/patches/edit-yaml.ts';
 import { patchFor, type Patch } from '../../core/drill/patches/patch.ts';
 import { CONDITION_HINTS, isSuggestion } from '../../core/drill/patches/suggestion.ts';
-import type { FinalState } from '../../core/drill/standing.ts';
+import type { FinalState } from '../../core/drill/output/final-state.ts';
 import { acceptedOf, type Assumption, type Finding, type Report } from '../../core/drill/report.ts';
 import { drill as words } from '../../languages/en/drill.ts';
 

@@ -1,6 +1,6 @@
 import { pathToFileURL } from 'node:url';
 import type { Kind } from '../../core/drill/report.ts';
-import type { FinalState } from '../../core/drill/standing.ts';
+import type { FinalState } from '../../core/drill/output/final-state.ts';
 import { entryOf } from './json.ts';
 import { pathInside, type SavedSource } from './stack-files.ts';
 

@@ -1,8 +1,8 @@
 import { closeSync, ftruncateSync, openSync, realpathSync, statSync, writeSync } from 'node:fs';
 import { dirname, isAbsolute, relative, sep } from 'node:path';
 import { diffArrays } from 'diff';
-import type { Source } from '../../core/drill/order.ts';
-import { unifiedDiff } from '../../core/drill/unified-diff.ts';
+import type { Source } from '../../core/drill/input.ts';
+import { unifiedDiff } from '../../core/drill/output/unified-diff.ts';
 import { exactText, upperByteOf } from '../../core/formats/file-text.ts';
 import { InputError } from '../../site/input-error.ts';
 import { fileError, readWithBytes } from '../read-input.ts';

@@ -1,5 +1,5 @@
 import type { Progress } from '../../core/drill/report.ts';
-import { progressText, type ReportOptions } from '../../core/drill/terminal-report.ts';
+import { progressText, type ReportOptions } from '../../core/drill/output/terminal-report.ts';
 
 type Stream = Pick<NodeJS.WriteStream, 'isTTY' | 'columns' | 'write'>;
 

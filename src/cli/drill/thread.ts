@@ -1,7 +1,7 @@
 // A thread that takes over some of a drill's tests.
 import { parentPort } from 'node:worker_threads';
-import { runTests, createRedactor, initialProgress } from '../../core/drill/examine.ts';
-import type { DrillInput } from '../../core/drill/order.ts';
+import { runTests, createRedactor, initialProgress } from '../../core/drill/run-tests.ts';
+import type { DrillInput } from '../../core/drill/input.ts';
 import '../../common/eager-world.ts';
 
 /** A stack to help with. */

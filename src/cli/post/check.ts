@@ -3,7 +3,7 @@ import { playNow } from '../../core/lesson/run/player.ts';
 import { takeSnapshot } from '../../core/lesson/snapshot/snapshot.ts';
 import type { ServiceSummary } from '../../core/trace-events.ts';
 import type { ClusterView } from '../../core/view/cluster.ts';
-import { diagnoseService } from '../../core/view/hangs.ts';
+import { diagnoseService } from '../../core/view/diagnosis/hangs.ts';
 import { World } from '../../common/eager-world.ts';
 import { playAction, type PlayedAction } from '../../post/play/play-action.ts';
 import { isSettled, isUpdating, SETTLING_MS } from '../../post/play/settled.ts';

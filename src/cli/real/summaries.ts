@@ -17,7 +17,7 @@ import type {
 	TaskSummary,
 	UpdatePace
 } from '../../core/trace-events.ts';
-import { wiringOf, withoutValues } from '../../core/view/wiring.ts';
+import { wiringOf, withoutValues } from '../../core/view/app/wiring.ts';
 
 /** What a manager's API says of the swarm. */
 export interface SwarmObjects {

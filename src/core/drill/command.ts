@@ -7,13 +7,13 @@ import type { FileLocation } from '../world/file-inputs.ts';
 import { saveFile, peekFile } from '../world/machine-files.ts';
 import type { World } from '../world/world.ts';
 import { DRILL_LIMITS } from './limits.ts';
-import { CannotDrill, type Source } from './order.ts';
+import { CannotDrill, type Source } from './input.ts';
 import { blueprintOf } from './own-swarm.ts';
-import { cachedDrill, type RunningDrill } from './remembered.ts';
+import { cachedDrill, type RunningDrill } from './cache.ts';
 import { hasErrors, type Report } from './report.ts';
-import { finalStateOf } from './standing.ts';
-import { reportText } from './terminal-report.ts';
-import { unifiedDiff } from './unified-diff.ts';
+import { finalStateOf } from './output/final-state.ts';
+import { reportText } from './output/terminal-report.ts';
+import { unifiedDiff } from './output/unified-diff.ts';
 
 const USAGE = `Usage: swarmlab drill [OPTIONS] FILE
 

@@ -1,7 +1,7 @@
-import type { Steps } from './copy.ts';
-import { runTests, createRedactor, initialProgress, type StartThreads } from './examine.ts';
-import type { Redactor } from './hiding.ts';
-import { sourcesOf, withSources, type DrillInput, type Source } from './order.ts';
+import type { Steps } from './checks/swarm-copy.ts';
+import { runTests, createRedactor, initialProgress, type StartThreads } from './run-tests.ts';
+import type { Redactor } from './redaction/redactor.ts';
+import { sourcesOf, withSources, type DrillInput, type Source } from './input.ts';
 import { findPatches, type Trial } from './patches/trials.ts';
 import type { Progress, Report } from './report.ts';
 

@@ -3,15 +3,15 @@ import { shellQuote } from '../formats/shell-quote.ts';
 import type { Process } from '../sim/process.ts';
 import type { ServiceSummary } from '../trace-events.ts';
 import type { ClusterView } from '../view/cluster.ts';
-import type { StoreView } from '../view/fold/stores.ts';
+import type { StoreView } from '../view/reducers/stores.ts';
 import { groupBy } from '../view/group-by.ts';
 import { withoutStack } from '../view/stacks.ts';
-import { volumesOn } from '../view/volumes.ts';
+import { volumesOn } from '../view/replicas/volumes.ts';
 import type { Recording } from '../world/recording.ts';
 import type { World } from '../world/world.ts';
-import { SwarmCopy, type Steps } from './copy.ts';
-import { emptySwarm, type DrillInput } from './order.ts';
-import { MADE_UP } from './stack-file.ts';
+import { SwarmCopy, type Steps } from './checks/swarm-copy.ts';
+import { emptySwarm, type DrillInput } from './input.ts';
+import { MADE_UP } from './stack/stack-file.ts';
 
 /**
  * Instructions for building a swarm like the learner's. Replaying the learner's session instead would get slower as the

@@ -1,5 +1,5 @@
 import type { Recording } from '../world/recording.ts';
-import type { Source } from './order.ts';
+import type { Source } from './input.ts';
 import type { Patch } from './patches/patch.ts';
 
 export type Kind =

@@ -1,19 +1,19 @@
 import { isAside, type Stamp, type TaskSummary, type TraceEvent } from '../trace-events.ts';
-import { ClassicView } from './classic.ts';
-import { reduceFaults, noFaults, type FaultsView } from './fold/faults.ts';
-import { reduceJourneys, noJourneys, type JourneysView } from './fold/journeys.ts';
-import { reduceImages, noImages } from './fold/images.ts';
-import { reduceLifelines, type Lifelines } from './fold/lifelines.ts';
-import { machineIn, newMachine, type MachineView } from './fold/machines.ts';
-import { markOf, type MarkKey } from './fold/marks.ts';
-import { reduceMessages, type MessageView } from './fold/messages.ts';
-import { reduceRaft, stopRaft, type RaftState } from './fold/rafts.ts';
-import { reduceRequests, timeOutRequests, type RequestView } from './fold/requests.ts';
-import { reduceRollouts, noRollouts, type Rollouts } from './fold/rollouts.ts';
-import { applyStoreChange, storeOf, type StoreView } from './fold/stores.ts';
-import { reduceVersions, type KnownVersions } from './fold/versions.ts';
-import { reduceVisits, type VisitorsView } from './fold/visitors.ts';
-import { reduceVolume, recordVolumeUser } from './fold/volumes.ts';
+import { ClassicView } from './classic/classic.ts';
+import { reduceFaults, noFaults, type FaultsView } from './reducers/faults.ts';
+import { reduceJourneys, noJourneys, type JourneysView } from './reducers/journeys.ts';
+import { reduceImages, noImages } from './reducers/images.ts';
+import { reduceLifelines, type Lifelines } from './reducers/lifelines.ts';
+import { machineIn, newMachine, type MachineView } from './reducers/machines.ts';
+import { markOf, type MarkKey } from './reducers/marks.ts';
+import { reduceMessages, type MessageView } from './reducers/messages.ts';
+import { reduceRaft, stopRaft, type RaftState } from './reducers/rafts.ts';
+import { reduceRequests, timeOutRequests, type RequestView } from './reducers/requests.ts';
+import { reduceRollouts, noRollouts, type Rollouts } from './reducers/rollouts.ts';
+import { applyStoreChange, storeOf, type StoreView } from './reducers/stores.ts';
+import { reduceVersions, type KnownVersions } from './reducers/versions.ts';
+import { reduceVisits, type VisitorsView } from './reducers/visitors.ts';
+import { reduceVolume, recordVolumeUser } from './reducers/volumes.ts';
 
 /**
  * A trace event. `isHistory` marks commands, faults and requests that came from a lesson's test or an incident's setup,

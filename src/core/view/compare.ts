@@ -1,7 +1,7 @@
 import type { ClusterView } from './cluster.ts';
 import { conditionOf, type MachineMark, type ShapeOf } from './machine-mark.ts';
-import { raftView } from './raft.ts';
-import { replicasView } from './replicas.ts';
+import { raftView } from './raft/raft.ts';
+import { replicasView } from './replicas/replicas.ts';
 
 /** A summary of a cluster's state, for comparing two clusters. */
 export interface ClusterFacts {

@@ -1,10 +1,10 @@
 import { byName } from './by-name.ts';
 import type { ClusterView } from './cluster.ts';
-import { shortId } from './explain/names.ts';
-import type { StoreView } from './fold/stores.ts';
+import { shortId } from './text/names.ts';
+import type { StoreView } from './reducers/stores.ts';
 import type { MachineMark, ShapeOf } from './machine-mark.ts';
-import { sidesOf } from './raft.ts';
-import { replicasView, type NodeColumn, type TaskMark } from './replicas.ts';
+import { sidesOf } from './raft/raft.ts';
+import { replicasView, type NodeColumn, type TaskMark } from './replicas/replicas.ts';
 import { isEnded } from './task-states.ts';
 import { runningContainers } from './running.ts';
 import type { NetworkSummary, ServiceSummary, TaskSummary } from '../trace-events.ts';

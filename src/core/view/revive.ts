@@ -1,4 +1,4 @@
-import { ClassicView } from './classic.ts';
+import { ClassicView } from './classic/classic.ts';
 import { ClusterView } from './cluster.ts';
 
 /** Restores the methods of a `ClusterView` that lost its prototype when it was cloned or sent between threads. */

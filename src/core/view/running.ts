@@ -1,6 +1,6 @@
 import type { TaskSummary } from '../trace-events.ts';
 import type { ClusterView } from './cluster.ts';
-import type { ContainerView, MachineView } from './fold/machines.ts';
+import type { ContainerView, MachineView } from './reducers/machines.ts';
 
 /** Returns a machine's running containers, or [] if the machine is powered off or paused. */
 export function runningContainers(machine: MachineView): ContainerView[] {

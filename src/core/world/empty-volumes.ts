@@ -1,8 +1,8 @@
 import type { Sim } from '../sim/sim.ts';
 import type { VolumeMount } from '../trace-events.ts';
 import type { ClusterView } from '../view/cluster.ts';
-import { taskOfContainer } from '../view/explain/names.ts';
-import { hasData, usersOf, type VolumeView } from '../view/fold/volumes.ts';
+import { taskOfContainer } from '../view/text/names.ts';
+import { hasData, usersOf, type VolumeView } from '../view/reducers/volumes.ts';
 
 /**
  * Emits a `volume.empty` trace event when a task starts with an empty volume while its data is in another volume.

@@ -2,7 +2,7 @@
 import type { Life } from '../engine/runtime/life.ts';
 import { inodeAt, recordsOf } from '../engine/volumes/content.ts';
 import { dataPath } from '../engine/volumes/volumes.ts';
-import type { ContainerView } from '../view/fold/machines.ts';
+import type { ContainerView } from '../view/reducers/machines.ts';
 import type { Machine } from './machine.ts';
 import type { World } from './world.ts';
 

@@ -1,4 +1,4 @@
-import { clock } from '../../core/view/words/common.ts';
+import { clock } from '../../core/view/text/common.ts';
 import { app } from './cluster/app.ts';
 import { breaking } from './cluster/breaking.ts';
 import { brokenText } from './cluster/broken.ts';

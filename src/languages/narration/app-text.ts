@@ -6,9 +6,9 @@ import {
 	type AppLink,
 	type AppViewModel,
 	type AppResource
-} from '../../core/view/app.ts';
+} from '../../core/view/app/app.ts';
 import { groupBy } from '../../core/view/group-by.ts';
-import { settingText } from '../../core/view/settings.ts';
+import { settingText } from '../../core/view/diagnosis/settings.ts';
 import type { TextAlternative, TextTable } from './text-alternative.ts';
 import { CLUSTER_TEXTS } from './cluster-texts.ts';
 

@@ -1,9 +1,9 @@
 import type { Language } from '../../core/locale/languages.ts';
-import type { ClassicViewModel } from '../../core/view/classic-diagram.ts';
-import type { DiscoveryBackend, DiscoveryViewModel } from '../../core/view/classic-discovery.ts';
-import type { DecisionModel, ScheduleViewModel } from '../../core/view/classic-schedule.ts';
+import type { ClassicViewModel } from '../../core/view/classic/architecture.ts';
+import type { DiscoveryBackend, DiscoveryViewModel } from '../../core/view/classic/discovery.ts';
+import type { DecisionModel, ScheduleViewModel } from '../../core/view/classic/schedule.ts';
 import type { TextAlternative, TextTable } from './text-alternative.ts';
-import { number } from '../../core/view/words/classic.ts';
+import { number } from '../../core/view/text/classic.ts';
 import { CLUSTER_TEXTS } from './cluster-texts.ts';
 
 /** Builds the text alternative of classic Swarm's architecture diagram. */

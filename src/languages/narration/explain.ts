@@ -1,7 +1,7 @@
 import type { Language } from '../../core/locale/languages.ts';
 import type { TraceEvent } from '../../core/trace-events.ts';
 import type { SeenEvent } from '../../core/view/cluster.ts';
-import { taskName } from '../../core/view/explain/names.ts';
+import { taskName } from '../../core/view/text/names.ts';
 import { CLUSTER_TEXTS } from './cluster-texts.ts';
 
 /** For each type of trace event, a function that describes the event. */

@@ -1,6 +1,6 @@
 import type { Language } from '../../core/locale/languages.ts';
 import { explain } from './explain.ts';
-import { isOpen, type IngressRequest, type IngressViewModel } from '../../core/view/ingress.ts';
+import { isOpen, type IngressRequest, type IngressViewModel } from '../../core/view/ingress/ingress.ts';
 import type { TextAlternative, TextTable } from './text-alternative.ts';
 import { CLUSTER_TEXTS } from './cluster-texts.ts';
 

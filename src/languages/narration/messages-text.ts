@@ -1,8 +1,8 @@
 import type { Language } from '../../core/locale/languages.ts';
 import { explain } from './explain.ts';
-import type { MessageMark, MessagesViewModel } from '../../core/view/messages.ts';
+import type { MessageMark, MessagesViewModel } from '../../core/view/raft/messages.ts';
 import type { TextAlternative } from './text-alternative.ts';
-import { clock } from '../../core/view/words/common.ts';
+import { clock } from '../../core/view/text/common.ts';
 import { CLUSTER_TEXTS } from './cluster-texts.ts';
 
 const ROWS = 60;

@@ -1,7 +1,7 @@
 import type { Language } from '../../core/locale/languages.ts';
 import type { Attached, NetworkMark, NetworksViewModel } from '../../core/view/networks.ts';
 import type { TextAlternative, TextTable } from './text-alternative.ts';
-import { groupByState } from '../../core/view/words/common.ts';
+import { groupByState } from '../../core/view/text/common.ts';
 import { CLUSTER_TEXTS } from './cluster-texts.ts';
 
 /** Builds the text alternative of the Networks diagram. */

@@ -1,9 +1,9 @@
 import type { ClusterTexts } from '../en/cluster.ts';
-import { imageName, shortDigest } from '../../core/view/explain/names.ts';
-import type { ReplicasViewModel } from '../../core/view/replicas.ts';
+import { imageName, shortDigest } from '../../core/view/text/names.ts';
+import type { ReplicasViewModel } from '../../core/view/replicas/replicas.ts';
 import { byStack } from '../../core/view/stacks.ts';
 import type { TextTable } from './text-alternative.ts';
-import type { VolumeMark } from '../../core/view/volumes.ts';
+import type { VolumeMark } from '../../core/view/replicas/volumes.ts';
 
 /** Maximum number of volumes to describe individually. Above this, the text only gives a count. */
 const MAX_VOLUMES = 4;

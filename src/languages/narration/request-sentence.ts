@@ -1,6 +1,6 @@
 import type { Language } from '../../core/locale/languages.ts';
 import type { ClusterView } from '../../core/view/cluster.ts';
-import { currentRequest, failingSite } from '../../core/view/current-request.ts';
+import { currentRequest, failingSite } from '../../core/view/requests/current-request.ts';
 import { explain } from './explain.ts';
 
 /**

@@ -1,14 +1,14 @@
 import type { Language } from '../../core/locale/languages.ts';
-import type { Wait } from '../../core/view/fold/task-life.ts';
+import type { Wait } from '../../core/view/reducers/task-history.ts';
 import {
 	nextWait,
 	type TaskBar,
 	type Rollout,
 	type RolloutViewModel,
 	type VisitorsRow
-} from '../../core/view/rollout.ts';
+} from '../../core/view/rollout/rollout.ts';
 import type { TextAlternative, TextTable } from './text-alternative.ts';
-import { clock } from '../../core/view/words/common.ts';
+import { clock } from '../../core/view/text/common.ts';
 import { CLUSTER_TEXTS } from './cluster-texts.ts';
 
 const MAX_COUNTDOWNS = 3;

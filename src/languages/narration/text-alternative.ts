@@ -1,7 +1,7 @@
 import type { Language } from '../../core/locale/languages.ts';
-import type { RaftViewModel } from '../../core/view/raft.ts';
-import type { ReplicasViewModel, ServiceBand } from '../../core/view/replicas.ts';
-import { settingText } from '../../core/view/settings.ts';
+import type { RaftViewModel } from '../../core/view/raft/raft.ts';
+import type { ReplicasViewModel, ServiceBand } from '../../core/view/replicas/replicas.ts';
+import { settingText } from '../../core/view/diagnosis/settings.ts';
 import { isWanted } from '../../core/view/task-states.ts';
 import {
 	applicationSentences,

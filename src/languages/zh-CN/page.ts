@@ -3,7 +3,7 @@ import { contents } from './page/contents.ts';
 import { diagrams } from './page/diagrams.ts';
 import { editor } from './page/editor.ts';
 import { frame } from './page/frame.ts';
-import { givenFiles } from './page/given-files.ts';
+import { givenFiles } from './page/file-import.ts';
 import { learnerTexts } from './page/learner.ts';
 import { lesson } from './page/lesson.ts';
 import { predictions } from './page/predictions.ts';

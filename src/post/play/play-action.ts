@@ -2,7 +2,7 @@ import { fillCommand } from '../../core/lesson/script/placeholders.ts';
 import type { Play } from '../../core/lesson/run/player.ts';
 import { keysOf } from '../../core/shell/terminal/keys.ts';
 import type { ClusterView, CommandView } from '../../core/view/cluster.ts';
-import { diagnoseHang } from '../../core/view/hangs.ts';
+import { diagnoseHang } from '../../core/view/diagnosis/hangs.ts';
 import { fullPath } from '../../core/world/file-inputs.ts';
 import type { ActionResult, PostAction, PostCommand, PostFile } from '../post-types.ts';
 import { isSettled, SETTLING_MS } from './settled.ts';

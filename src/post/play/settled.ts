@@ -1,6 +1,6 @@
 import type { NodeSummary, ServiceSummary } from '../../core/trace-events.ts';
 import type { ClusterView } from '../../core/view/cluster.ts';
-import { diagnoseService } from '../../core/view/hangs.ts';
+import { diagnoseService } from '../../core/view/diagnosis/hangs.ts';
 import { majorityIn, sidesOf } from '../../core/view/sides.ts';
 
 /** Virtual ms after which a task or a node that still isn't ready no longer holds up the post. */

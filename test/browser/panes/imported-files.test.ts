@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import type { Page } from 'playwright';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
-import { givenFiles } from '../../../src/languages/en/page/given-files.ts';
+import { givenFiles } from '../../../src/languages/en/page/file-import.ts';
 import { enterTerminal, prompted, startSandbox, typeLine, useSite } from '../support/site.ts';
 
 /** Files that people drop onto a terminal, or choose. */

@@ -3,7 +3,7 @@ import { toText } from '../../../src/common/connect-protocol.ts';
 import { Summaries, type SwarmObjects } from '../../../src/cli/real/summaries.ts';
 import { runToEnd } from '../../../src/cli/run-to-end.ts';
 import type { ServiceSummary } from '../../../src/core/trace-events.ts';
-import { appView } from '../../../src/core/view/app.ts';
+import { appView } from '../../../src/core/view/app/app.ts';
 import { Story } from '../../core/view/story.ts';
 
 test('the page learns the links of a real swarm, but no variable, label or path', () => {

@@ -4,7 +4,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import type { ClusterView } from '../../../src/core/view/cluster.ts';
-import { replicasView } from '../../../src/core/view/replicas.ts';
+import { replicasView } from '../../../src/core/view/replicas/replicas.ts';
 import { reviveView } from '../../../src/core/view/revive.ts';
 import { replicasText } from '../../../src/languages/narration/text-alternative.ts';
 import { showSwarm } from '../../../src/cli/connect/command.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { messageOf } from '../../../src/core/drill/describe.ts';
+import { messageOf } from '../../../src/core/drill/output/describe.ts';
 import { drill } from '../../../src/core/drill/drill.ts';
-import { emptySwarm, DEFAULT_DRILL_CLUSTER, type DrillInput } from '../../../src/core/drill/order.ts';
+import { emptySwarm, DEFAULT_DRILL_CLUSTER, type DrillInput } from '../../../src/core/drill/input.ts';
 import {
 	CAUSES,
 	findingsOf,

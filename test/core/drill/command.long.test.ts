@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { lastDrill } from '../../../src/core/drill/command.ts';
-import { emptySwarm, DEFAULT_DRILL_CLUSTER } from '../../../src/core/drill/order.ts';
-import { appPicture, rolloutPicture } from '../../../src/core/drill/pictures.ts';
+import { emptySwarm, DEFAULT_DRILL_CLUSTER } from '../../../src/core/drill/input.ts';
+import { appPicture, rolloutPicture } from '../../../src/core/drill/output/pictures.ts';
 import { findingsOf } from '../../../src/core/drill/report.ts';
 import { DEFAULT_ERA } from '../../../src/core/era/era.ts';
 import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';

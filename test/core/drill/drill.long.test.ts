@@ -1,9 +1,9 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { createWorld, replay } from '../../../src/cli/create-world.ts';
-import { messageOf } from '../../../src/core/drill/describe.ts';
+import { messageOf } from '../../../src/core/drill/output/describe.ts';
 import { drill } from '../../../src/core/drill/drill.ts';
-import { CannotDrill, emptySwarm, DEFAULT_DRILL_CLUSTER } from '../../../src/core/drill/order.ts';
+import { CannotDrill, emptySwarm, DEFAULT_DRILL_CLUSTER } from '../../../src/core/drill/input.ts';
 import { CAUSES, finding, type Cause } from '../../../src/core/drill/report.ts';
 import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { outcomeOf } from '../../../src/core/world/outcome.ts';

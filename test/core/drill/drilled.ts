@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { drill } from '../../../src/core/drill/drill.ts';
-import { emptySwarm, type DrillInput } from '../../../src/core/drill/order.ts';
+import { emptySwarm, type DrillInput } from '../../../src/core/drill/input.ts';
 import { findingsOf, type Report } from '../../../src/core/drill/report.ts';
 import { DEFAULT_ERA } from '../../../src/core/era/era.ts';
 import '../../../src/common/eager-world.ts';

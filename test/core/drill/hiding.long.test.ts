@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { messageOf } from '../../../src/core/drill/describe.ts';
-import { userValuesIn } from '../../../src/core/drill/own-values.ts';
+import { messageOf } from '../../../src/core/drill/output/describe.ts';
+import { userValuesIn } from '../../../src/core/drill/redaction/user-values.ts';
 import { findingsOf, type Report } from '../../../src/core/drill/report.ts';
-import { reportText } from '../../../src/core/drill/terminal-report.ts';
+import { reportText } from '../../../src/core/drill/output/terminal-report.ts';
 import { readRecording } from '../../../src/core/world/recording.ts';
 import { drill as en } from '../../../src/languages/en/drill.ts';
 import { drill as zh } from '../../../src/languages/zh-CN/drill.ts';

@@ -1,7 +1,7 @@
 // The images of public stack files, each with a port and no settings. Many can't start like that, and the drill has to say why.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { messageOf } from '../../../src/core/drill/describe.ts';
+import { messageOf } from '../../../src/core/drill/output/describe.ts';
 import { findingsOf } from '../../../src/core/drill/report.ts';
 import { drill as words } from '../../../src/languages/en/drill.ts';
 import { drilled } from './drilled.ts';

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { emptySwarm } from '../../../src/core/drill/order.ts';
+import { emptySwarm } from '../../../src/core/drill/input.ts';
 import { CAUSES, findingsOf, hasErrors } from '../../../src/core/drill/report.ts';
 import { drilled, expected, found, STACKS, stackText } from './drilled.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { Redactor } from '../../../src/core/drill/hiding.ts';
-import { servicesOf, type Service } from '../../../src/core/drill/services.ts';
-import { readStackFile } from '../../../src/core/drill/stack-file.ts';
+import { Redactor } from '../../../src/core/drill/redaction/redactor.ts';
+import { servicesOf, type Service } from '../../../src/core/drill/stack/services.ts';
+import { readStackFile } from '../../../src/core/drill/stack/stack-file.ts';
 import { eraOf } from '../../../src/core/era/eras.ts';
 import { orderOf } from './drilled.ts';
 

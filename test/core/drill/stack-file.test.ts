@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { messageOf } from '../../../src/core/drill/describe.ts';
-import { variablesIn } from '../../../src/core/drill/doubts.ts';
-import { Redactor } from '../../../src/core/drill/hiding.ts';
-import { placeOfLine } from '../../../src/core/drill/lines.ts';
-import type { DrillInput } from '../../../src/core/drill/order.ts';
-import { readStackFile } from '../../../src/core/drill/stack-file.ts';
+import { messageOf } from '../../../src/core/drill/output/describe.ts';
+import { variablesIn } from '../../../src/core/drill/checks/attach-assumptions.ts';
+import { Redactor } from '../../../src/core/drill/redaction/redactor.ts';
+import { placeOfLine } from '../../../src/core/drill/output/lines.ts';
+import type { DrillInput } from '../../../src/core/drill/input.ts';
+import { readStackFile } from '../../../src/core/drill/stack/stack-file.ts';
 import { DEFAULT_ERA } from '../../../src/core/era/era.ts';
 import { eraOf } from '../../../src/core/era/eras.ts';
 import { drill as en } from '../../../src/languages/en/drill.ts';

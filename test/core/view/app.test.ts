@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { appText } from '../../../src/languages/narration/app-text.ts';
-import { appView, type AppLink } from '../../../src/core/view/app.ts';
-import { managerView } from '../../../src/core/view/believed.ts';
-import { incidentView } from '../../../src/core/view/veiled.ts';
+import { appView, type AppLink } from '../../../src/core/view/app/app.ts';
+import { managerView } from '../../../src/core/view/perspectives/manager-view.ts';
+import { incidentView } from '../../../src/core/view/perspectives/incident-view.ts';
 import { Story } from './story.ts';
 
 const linksOf = ({ world }: Story): AppLink[] => appView(world.view).links;

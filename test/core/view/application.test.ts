@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { headlineAt } from '../../../src/app/simulation/session/headline.ts';
 import { EventFilter } from '../../../src/app/simulation/worker/event-filter.ts';
-import { managerView } from '../../../src/core/view/believed.ts';
+import { managerView } from '../../../src/core/view/perspectives/manager-view.ts';
 import { ClusterView, type SeenEvent } from '../../../src/core/view/cluster.ts';
 import { explain } from '../../../src/languages/narration/explain.ts';
-import { MAX_TICKS } from '../../../src/core/view/fold/visitors.ts';
-import { replicasView, type ReplicasViewModel } from '../../../src/core/view/replicas.ts';
+import { MAX_TICKS } from '../../../src/core/view/reducers/visitors.ts';
+import { replicasView, type ReplicasViewModel } from '../../../src/core/view/replicas/replicas.ts';
 import { byStack } from '../../../src/core/view/stacks.ts';
 import { replicasText } from '../../../src/languages/narration/text-alternative.ts';
-import { visitorsStrips } from '../../../src/core/view/visitors.ts';
+import { visitorsStrips } from '../../../src/core/view/requests/visitors.ts';
 import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
 import { Story } from './story.ts';
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { managerView } from '../../../src/core/view/believed.ts';
-import { ingressView } from '../../../src/core/view/ingress.ts';
-import { raftView } from '../../../src/core/view/raft.ts';
-import { replicasView } from '../../../src/core/view/replicas.ts';
+import { managerView } from '../../../src/core/view/perspectives/manager-view.ts';
+import { ingressView } from '../../../src/core/view/ingress/ingress.ts';
+import { raftView } from '../../../src/core/view/raft/raft.ts';
+import { replicasView } from '../../../src/core/view/replicas/replicas.ts';
 import { raftText } from '../../../src/languages/narration/text-alternative.ts';
 import { CASES, viewOf } from '../../cases/cases.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { classicViewModel } from '../../../src/core/view/classic-diagram.ts';
-import { discoveryViewModel } from '../../../src/core/view/classic-discovery.ts';
-import { scheduleViewModel } from '../../../src/core/view/classic-schedule.ts';
+import { classicViewModel } from '../../../src/core/view/classic/architecture.ts';
+import { discoveryViewModel } from '../../../src/core/view/classic/discovery.ts';
+import { scheduleViewModel } from '../../../src/core/view/classic/schedule.ts';
 import { classicText, discoveryText, scheduleText } from '../../../src/languages/narration/classic-text.ts';
 import { conditionOf } from '../../../src/core/view/machine-mark.ts';
 import { ClassicWorld } from '../../harness/vectors/classic/world.ts';

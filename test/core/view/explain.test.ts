@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { causeChain, isExplanatory } from '../../../src/core/view/cause-chain.ts';
+import { causeChain, isExplanatory } from '../../../src/core/view/diagnosis/cause-chain.ts';
 import { explain } from '../../../src/languages/narration/explain.ts';
 import { events as EXPLAIN_EN } from '../../../src/languages/en/cluster/events.ts';
 import { events as EXPLAIN_ZH_CN } from '../../../src/languages/zh-CN/cluster/events.ts';

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { EventFilter } from '../../../src/app/simulation/worker/event-filter.ts';
 import { ClusterView, type SeenEvent } from '../../../src/core/view/cluster.ts';
-import { ingressView } from '../../../src/core/view/ingress.ts';
-import { incidentView } from '../../../src/core/view/veiled.ts';
+import { ingressView } from '../../../src/core/view/ingress/ingress.ts';
+import { incidentView } from '../../../src/core/view/perspectives/incident-view.ts';
 import { Story } from './story.ts';
 
 const ingress = (view: ClusterView) => ingressView(view, () => 'worker');

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { ingressText } from '../../../src/languages/narration/ingress-text.ts';
-import { ingressView } from '../../../src/core/view/ingress.ts';
-import { raftView } from '../../../src/core/view/raft.ts';
-import { replicasView } from '../../../src/core/view/replicas.ts';
+import { ingressView } from '../../../src/core/view/ingress/ingress.ts';
+import { raftView } from '../../../src/core/view/raft/raft.ts';
+import { replicasView } from '../../../src/core/view/replicas/replicas.ts';
 import { raftText, replicasText, type TextAlternative } from '../../../src/languages/narration/text-alternative.ts';
 import { readLesson } from '../../../src/site/find-lessons.ts';
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { ingressView } from '../../../src/core/view/ingress.ts';
-import { raftView } from '../../../src/core/view/raft.ts';
-import { replicasView } from '../../../src/core/view/replicas.ts';
+import { ingressView } from '../../../src/core/view/ingress/ingress.ts';
+import { raftView } from '../../../src/core/view/raft/raft.ts';
+import { replicasView } from '../../../src/core/view/replicas/replicas.ts';
 import { explain } from '../../../src/languages/narration/explain.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';

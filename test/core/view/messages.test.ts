@@ -1,8 +1,8 @@
 // Messages between managers, as the Messages diagram and its text version have them. Each in a small world of its own.
 import { expect, test } from 'vitest';
-import { managerView } from '../../../src/core/view/believed.ts';
+import { managerView } from '../../../src/core/view/perspectives/manager-view.ts';
 import { messagesText, describeMessage } from '../../../src/languages/narration/messages-text.ts';
-import { ALL_MESSAGES, messagesView, type MessagesViewModel } from '../../../src/core/view/messages.ts';
+import { ALL_MESSAGES, messagesView, type MessagesViewModel } from '../../../src/core/view/raft/messages.ts';
 import { Story } from './story.ts';
 
 const view = ({ world }: Story, filter = ALL_MESSAGES): MessagesViewModel =>

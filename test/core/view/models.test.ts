@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { byName } from '../../../src/core/view/by-name.ts';
 import { ingressText, describeRequest } from '../../../src/languages/narration/ingress-text.ts';
-import { ingressView } from '../../../src/core/view/ingress.ts';
-import { raftView } from '../../../src/core/view/raft.ts';
-import { replicasView } from '../../../src/core/view/replicas.ts';
+import { ingressView } from '../../../src/core/view/ingress/ingress.ts';
+import { raftView } from '../../../src/core/view/raft/raft.ts';
+import { replicasView } from '../../../src/core/view/replicas/replicas.ts';
 import { raftText, replicasText } from '../../../src/languages/narration/text-alternative.ts';
 import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
 import { CASES, viewOf } from '../../cases/cases.ts';

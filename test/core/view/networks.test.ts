@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { managerView } from '../../../src/core/view/believed.ts';
+import { managerView } from '../../../src/core/view/perspectives/manager-view.ts';
 import { networksView, type NetworkMark, type NetworksViewModel } from '../../../src/core/view/networks.ts';
 import { attachedTo, networksText } from '../../../src/languages/narration/networks-text.ts';
 import { Story } from './story.ts';

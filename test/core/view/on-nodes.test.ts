@@ -2,13 +2,13 @@
 import { expect, test } from 'vitest';
 import { headlineAt } from '../../../src/app/simulation/session/headline.ts';
 import { Trace } from '../../../src/core/sim/trace.ts';
-import { managerView } from '../../../src/core/view/believed.ts';
+import { managerView } from '../../../src/core/view/perspectives/manager-view.ts';
 import { explain } from '../../../src/languages/narration/explain.ts';
-import { imageName } from '../../../src/core/view/explain/names.ts';
-import { imagesView } from '../../../src/core/view/images.ts';
-import { raftView } from '../../../src/core/view/raft.ts';
-import { replicasView, type ReplicasViewModel } from '../../../src/core/view/replicas.ts';
-import { incidentView } from '../../../src/core/view/veiled.ts';
+import { imageName } from '../../../src/core/view/text/names.ts';
+import { imagesView } from '../../../src/core/view/replicas/images.ts';
+import { raftView } from '../../../src/core/view/raft/raft.ts';
+import { replicasView, type ReplicasViewModel } from '../../../src/core/view/replicas/replicas.ts';
+import { incidentView } from '../../../src/core/view/perspectives/incident-view.ts';
 import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
 import { Story } from './story.ts';
 

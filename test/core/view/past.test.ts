@@ -1,9 +1,9 @@
 // What has changed since: replaced tasks, machines that came back, earlier requests. Each in a small world of its own.
 import { expect, test } from 'vitest';
 import { describeRequest } from '../../../src/languages/narration/ingress-text.ts';
-import { ingressView } from '../../../src/core/view/ingress.ts';
-import { raftView } from '../../../src/core/view/raft.ts';
-import { replicasView } from '../../../src/core/view/replicas.ts';
+import { ingressView } from '../../../src/core/view/ingress/ingress.ts';
+import { raftView } from '../../../src/core/view/raft/raft.ts';
+import { replicasView } from '../../../src/core/view/replicas/replicas.ts';
 import { replicasText } from '../../../src/languages/narration/text-alternative.ts';
 import { Story } from './story.ts';
 

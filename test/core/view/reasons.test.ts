@@ -1,6 +1,6 @@
 // The explanation line as a learner reads it: what happened, because of what, and because of what that.
 import { describe, expect, test } from 'vitest';
-import { reasonsOf } from '../../../src/core/view/reasons.ts';
+import { reasonsOf } from '../../../src/core/view/diagnosis/reasons.ts';
 import { Story } from './story.ts';
 
 /** Commands and faults in a swarm of three managers and a worker. */

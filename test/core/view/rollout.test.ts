@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { EventFilter } from '../../../src/app/simulation/worker/event-filter.ts';
 import { Trace } from '../../../src/core/sim/trace.ts';
-import { managerView } from '../../../src/core/view/believed.ts';
+import { managerView } from '../../../src/core/view/perspectives/manager-view.ts';
 import { ClusterView, type SeenEvent } from '../../../src/core/view/cluster.ts';
 import { reviveView } from '../../../src/core/view/revive.ts';
 import { rolloutText } from '../../../src/languages/narration/rollout-text.ts';
-import { rolloutView, type RolloutChoice } from '../../../src/core/view/rollout.ts';
-import { incidentView } from '../../../src/core/view/veiled.ts';
+import { rolloutView, type RolloutChoice } from '../../../src/core/view/rollout/rollout.ts';
+import { incidentView } from '../../../src/core/view/perspectives/incident-view.ts';
 import { Story } from './story.ts';
 
 const WEB = 'docker service create -d --name web -p 8080:80 --replicas 3 nginx:alpine';

@@ -4,13 +4,13 @@ import { readClueValues } from '../../../src/core/lesson/incident/clues.ts';
 import type { Clue } from '../../../src/core/lesson/incident/incident.ts';
 import { playNow } from '../../../src/core/lesson/run/player.ts';
 import { WorldMachines } from '../../../src/core/lesson/run/world-machines.ts';
-import { appView, isBlocked } from '../../../src/core/view/app.ts';
+import { appView, isBlocked } from '../../../src/core/view/app/app.ts';
 import type { ClusterView } from '../../../src/core/view/cluster.ts';
-import { heartbeatLanes } from '../../../src/core/view/heartbeats.ts';
-import { awaitedBy, replicasView } from '../../../src/core/view/replicas.ts';
-import { settingText } from '../../../src/core/view/settings.ts';
+import { heartbeatLanes } from '../../../src/core/view/raft/heartbeats.ts';
+import { awaitedBy, replicasView } from '../../../src/core/view/replicas/replicas.ts';
+import { settingText } from '../../../src/core/view/diagnosis/settings.ts';
 import { replicasText } from '../../../src/languages/narration/text-alternative.ts';
-import { incidentView } from '../../../src/core/view/veiled.ts';
+import { incidentView } from '../../../src/core/view/perspectives/incident-view.ts';
 import { Story } from './story.ts';
 
 const CREATE = 'docker service create -d --name web';

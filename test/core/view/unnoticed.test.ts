@@ -1,10 +1,10 @@
 // What the diagrams show while the managers don't know it yet, or can't know it: each in a small world of its own.
 import { expect, test } from 'vitest';
-import { managerView } from '../../../src/core/view/believed.ts';
+import { managerView } from '../../../src/core/view/perspectives/manager-view.ts';
 import { ingressText } from '../../../src/languages/narration/ingress-text.ts';
-import { ingressView } from '../../../src/core/view/ingress.ts';
-import { raftView } from '../../../src/core/view/raft.ts';
-import { replicasView } from '../../../src/core/view/replicas.ts';
+import { ingressView } from '../../../src/core/view/ingress/ingress.ts';
+import { raftView } from '../../../src/core/view/raft/raft.ts';
+import { replicasView } from '../../../src/core/view/replicas/replicas.ts';
 import { raftText, replicasText } from '../../../src/languages/narration/text-alternative.ts';
 import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
 import { Story } from './story.ts';

@@ -1,6 +1,6 @@
 // Versions of a service's tasks: only what makes an update replace tasks makes a new one. Each in a small world of its own.
 import { expect, test } from 'vitest';
-import { replicasView, type ReplicasViewModel } from '../../../src/core/view/replicas.ts';
+import { replicasView, type ReplicasViewModel } from '../../../src/core/view/replicas/replicas.ts';
 import { Story } from './story.ts';
 
 const view = ({ world }: Story): ReplicasViewModel => replicasView(world.view, () => 'worker');

@@ -1,7 +1,7 @@
 // Every fault is as easy to undo as it was to cause, and the list of what's broken knows both.
 import { expect, test } from 'vitest';
 import { fillCommand } from '../../../src/core/lesson/script/placeholders.ts';
-import { activeFaults } from '../../../src/core/view/broken.ts';
+import { activeFaults } from '../../../src/core/view/diagnosis/active-faults.ts';
 import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
 import { parseFault } from '../../../src/core/world/fault.ts';
 import { Story } from '../view/story.ts';

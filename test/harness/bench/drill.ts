@@ -2,7 +2,7 @@
 // the swarm can be used twice.
 import { readFileSync } from 'node:fs';
 import { runDrill } from '../../../src/cli/drill/run.ts';
-import { emptySwarm } from '../../../src/core/drill/order.ts';
+import { emptySwarm } from '../../../src/core/drill/input.ts';
 import { DEFAULT_ERA } from '../../../src/core/era/era.ts';
 
 const isLarge = process.argv.includes('fifty');

@@ -3,7 +3,7 @@
 import { afterAll, expect } from 'vitest';
 import type { TracedEvent } from '../../../src/core/sim/trace.ts';
 import { explain } from '../../../src/languages/narration/explain.ts';
-import { reasonsOf } from '../../../src/core/view/reasons.ts';
+import { reasonsOf } from '../../../src/core/view/diagnosis/reasons.ts';
 import type { World } from '../../../src/core/world/world.ts';
 import type { Checker } from './checked-play.ts';
 

@@ -1,11 +1,11 @@
 import { currentEvent } from '../../../src/app/cluster/explanation/current-event.ts';
 import { EventExplainer } from '../../../src/app/cluster/explanation/event-explainer.ts';
 import { Headline } from '../../../src/app/simulation/session/headline.ts';
-import { appView } from '../../../src/core/view/app.ts';
+import { appView } from '../../../src/core/view/app/app.ts';
 import type { SeenEvent } from '../../../src/core/view/cluster.ts';
-import { visitCounts } from '../../../src/core/view/fold/visitors.ts';
-import { ingressView, type IngressRequest } from '../../../src/core/view/ingress.ts';
-import { visitorsStrips } from '../../../src/core/view/visitors.ts';
+import { visitCounts } from '../../../src/core/view/reducers/visitors.ts';
+import { ingressView, type IngressRequest } from '../../../src/core/view/ingress/ingress.ts';
+import { visitorsStrips } from '../../../src/core/view/requests/visitors.ts';
 import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
 import type { World } from '../../../src/core/world/world.ts';
 

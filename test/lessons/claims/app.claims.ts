@@ -5,7 +5,7 @@ import { overlap } from '../../../src/app/cluster/diagrams/layout/boxes.ts';
 import { Manager } from '../../../src/core/swarm/manager/manager.ts';
 import type { Service } from '../../../src/core/swarm/objects.ts';
 import type { VisitFailure } from '../../../src/core/trace-events.ts';
-import { appView, OUTSIDE, type AppResource } from '../../../src/core/view/app.ts';
+import { appView, OUTSIDE, type AppResource } from '../../../src/core/view/app/app.ts';
 import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
 import type { Claims } from './claims.ts';
 

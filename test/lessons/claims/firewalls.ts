@@ -1,9 +1,9 @@
 // The firewalls in Ingress against the way that the network takes for real connections between the world's machines.
 import type { Host } from '../../../src/core/sim/net.ts';
 import { cardsOf } from '../../../src/core/sim/packet.ts';
-import { blockedFromOutside } from '../../../src/core/view/firewall.ts';
-import { ingressView, isOpen } from '../../../src/core/view/ingress.ts';
-import { incidentView } from '../../../src/core/view/veiled.ts';
+import { blockedFromOutside } from '../../../src/core/view/ingress/firewall.ts';
+import { ingressView, isOpen } from '../../../src/core/view/ingress/ingress.ts';
+import { incidentView } from '../../../src/core/view/perspectives/incident-view.ts';
 import type { Claims } from './claims.ts';
 
 export const firewallClaims: Claims = (world, compare) => () => {

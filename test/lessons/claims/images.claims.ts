@@ -1,7 +1,7 @@
 // The images that Replicas shows are those on the engines' disks, and the tags those in the registries' files.
 import { Storage } from '../../../src/core/images/registry/storage.ts';
-import { imagesView } from '../../../src/core/view/images.ts';
-import { incidentView } from '../../../src/core/view/veiled.ts';
+import { imagesView } from '../../../src/core/view/replicas/images.ts';
+import { incidentView } from '../../../src/core/view/perspectives/incident-view.ts';
 import type { Claims } from './claims.ts';
 
 const short = (names: string[]): string[] =>

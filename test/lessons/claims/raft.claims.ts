@@ -1,5 +1,5 @@
 // Whoever Raft draws as a worker is a member of the managers' swarm, as its own engine has it.
-import { raftView } from '../../../src/core/view/raft.ts';
+import { raftView } from '../../../src/core/view/raft/raft.ts';
 import type { Claims } from './claims.ts';
 
 export const claims: Claims = (world, compare) => () => {

@@ -1,6 +1,6 @@
 // What Replicas says about containers, new tasks, failures, versions and visitors.
 import { isNewTask } from '../../../src/app/cluster/diagrams/glyphs/task-style.ts';
-import { replicasView, type TaskMark } from '../../../src/core/view/replicas.ts';
+import { replicasView, type TaskMark } from '../../../src/core/view/replicas/replicas.ts';
 import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
 import type { Claims } from './claims.ts';
 

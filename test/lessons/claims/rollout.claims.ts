@@ -1,4 +1,4 @@
-import { rolloutView, type TaskBar, type Rollout } from '../../../src/core/view/rollout.ts';
+import { rolloutView, type TaskBar, type Rollout } from '../../../src/core/view/rollout/rollout.ts';
 import type { World } from '../../../src/core/world/world.ts';
 import type { Claims, Compare } from './claims.ts';
 

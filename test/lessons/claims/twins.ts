@@ -1,12 +1,12 @@
 import { appText } from '../../../src/languages/narration/app-text.ts';
-import { appView } from '../../../src/core/view/app.ts';
+import { appView } from '../../../src/core/view/app/app.ts';
 import type { ClusterView } from '../../../src/core/view/cluster.ts';
 import { ingressText } from '../../../src/languages/narration/ingress-text.ts';
-import { ingressView } from '../../../src/core/view/ingress.ts';
-import { raftView } from '../../../src/core/view/raft.ts';
-import { replicasView } from '../../../src/core/view/replicas.ts';
+import { ingressView } from '../../../src/core/view/ingress/ingress.ts';
+import { raftView } from '../../../src/core/view/raft/raft.ts';
+import { replicasView } from '../../../src/core/view/replicas/replicas.ts';
 import { rolloutText } from '../../../src/languages/narration/rollout-text.ts';
-import { rolloutView } from '../../../src/core/view/rollout.ts';
+import { rolloutView } from '../../../src/core/view/rollout/rollout.ts';
 import { raftText, replicasText } from '../../../src/languages/narration/text-alternative.ts';
 
 const shapeOf = (): 'worker' => 'worker';

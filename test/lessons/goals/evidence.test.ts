@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { emptySwarm } from '../../../src/core/drill/order.ts';
+import { emptySwarm } from '../../../src/core/drill/input.ts';
 import { DEFAULT_ERA } from '../../../src/core/era/era.ts';
 import { Evidence } from '../../../src/core/lesson/snapshot/evidence.ts';
 import { World } from '../../../src/common/eager-world.ts';

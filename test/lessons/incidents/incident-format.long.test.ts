@@ -7,8 +7,8 @@ import { MILESTONES } from '../../../src/core/lesson/incident/incident.ts';
 import { variantOf } from '../../../src/core/lesson/incident/variant.ts';
 import { checksOf, formatAction, solutionOf, type Lesson } from '../../../src/core/lesson/lesson-types.ts';
 import { parseLesson } from '../../../src/core/lesson/parse/parse.ts';
-import { replicasView } from '../../../src/core/view/replicas.ts';
-import { incidentView } from '../../../src/core/view/veiled.ts';
+import { replicasView } from '../../../src/core/view/replicas/replicas.ts';
+import { incidentView } from '../../../src/core/view/perspectives/incident-view.ts';
 
 const fence = (name: string, ...lines: string[]): string => ['```' + name, ...lines, '```\n'].join('\n');
 const SOURCE = [

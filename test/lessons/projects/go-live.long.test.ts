@@ -8,7 +8,7 @@ import { singleQuoted } from '../../../src/core/formats/shell-quote.ts';
 import { lessonRecording } from '../../../src/core/lesson/run/lesson-recording.ts';
 import { commandsOf, solutionOf } from '../../../src/core/lesson/lesson-types.ts';
 import { ingressText } from '../../../src/languages/narration/ingress-text.ts';
-import { ingressView } from '../../../src/core/view/ingress.ts';
+import { ingressView } from '../../../src/core/view/ingress/ingress.ts';
 import { startMachines } from '../../core/world/started-machines.ts';
 import { LINKS, readFixture } from '../../promises/fixtures-9d972808.ts';
 import { COURSE, courseLesson } from '../course.ts';

@@ -1,7 +1,7 @@
 import type { ClusterView, SeenEvent } from '../../../core/view/cluster.ts';
-import { currentRequest, failingSite, lastAction } from '../../../core/view/current-request.ts';
-import { reasonsOf } from '../../../core/view/reasons.ts';
-import { visitorsState } from '../../../core/view/visitors.ts';
+import { currentRequest, failingSite, lastAction } from '../../../core/view/requests/current-request.ts';
+import { reasonsOf } from '../../../core/view/diagnosis/reasons.ts';
+import { visitorsState } from '../../../core/view/requests/visitors.ts';
 import { isSignificant, isUrgent, type EventLog } from '../../simulation/session/event-log.ts';
 
 /** How long a new event takes priority over less important events in the explanation line, in virtual ms. */

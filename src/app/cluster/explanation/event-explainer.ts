@@ -1,7 +1,7 @@
-import { causeChain, isExplanatory } from '../../../core/view/cause-chain.ts';
+import { causeChain, isExplanatory } from '../../../core/view/diagnosis/cause-chain.ts';
 import { explain, explainCause } from '../../../languages/narration/explain.ts';
 import type { SeenEvent } from '../../../core/view/cluster.ts';
-import { reasonsOf } from '../../../core/view/reasons.ts';
+import { reasonsOf } from '../../../core/view/diagnosis/reasons.ts';
 import type { Language } from '../../../core/locale/languages.ts';
 import { EventLog } from '../../simulation/session/event-log.ts';
 

@@ -1,6 +1,6 @@
 <!-- @component A toolbar button that shows the number of active faults, and opens a list of them. -->
 <script lang="ts">
-	import { activeFaults } from '../../../core/view/broken.ts';
+	import { activeFaults } from '../../../core/view/diagnosis/active-faults.ts';
 	import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';

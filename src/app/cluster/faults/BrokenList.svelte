@@ -1,6 +1,6 @@
 <!-- @component Lists the active faults, with buttons to repair them individually or all at once. -->
 <script lang="ts">
-	import { activeFaults } from '../../../core/view/broken.ts';
+	import { activeFaults } from '../../../core/view/diagnosis/active-faults.ts';
 	import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';

@@ -3,8 +3,8 @@
 	faults.
 -->
 <script lang="ts">
-	import { shortId } from '../../../core/view/explain/names.ts';
-	import { replicasView, type TaskMark } from '../../../core/view/replicas.ts';
+	import { shortId } from '../../../core/view/text/names.ts';
+	import { replicasView, type TaskMark } from '../../../core/view/replicas/replicas.ts';
 	import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';

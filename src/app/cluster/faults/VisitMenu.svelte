@@ -1,6 +1,6 @@
 <!-- @component Lists the chain of events that made a simulated request fail. Clicking an event seeks to its time. -->
 <script lang="ts">
-	import { causeChain } from '../../../core/view/cause-chain.ts';
+	import { causeChain } from '../../../core/view/diagnosis/cause-chain.ts';
 	import { explain } from '../../../languages/narration/explain.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import { formatClock } from '../../ui/widgets/clock.ts';

@@ -1,7 +1,7 @@
 <!-- @component The menu of a volume. It shows the volume's contents and users, and offers commands to inspect it. -->
 <script lang="ts">
-	import { shortId } from '../../../core/view/explain/names.ts';
-	import { volumesOn } from '../../../core/view/volumes.ts';
+	import { shortId } from '../../../core/view/text/names.ts';
+	import { volumesOn } from '../../../core/view/replicas/volumes.ts';
 	import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import InspectMenu from './InspectMenu.svelte';

@@ -1,4 +1,4 @@
-import { activeFaultsOn, type ActiveFault } from '../../../core/view/broken.ts';
+import { activeFaultsOn, type ActiveFault } from '../../../core/view/diagnosis/active-faults.ts';
 import type { ClusterView } from '../../../core/view/cluster.ts';
 import type { IconName } from '../../ui/icons/icons.ts';
 import { machineActions, type MachineAction } from './machine-actions.ts';

@@ -1,9 +1,9 @@
 import { isOlder } from '../../../core/era/api-version.ts';
 import type { ClusterView } from '../../../core/view/cluster.ts';
-import { shortId } from '../../../core/view/explain/names.ts';
+import { shortId } from '../../../core/view/text/names.ts';
 import { conditionOf, markOfMachine } from '../../../core/view/machine-mark.ts';
-import type { TaskMark } from '../../../core/view/replicas.ts';
-import type { VolumeMark } from '../../../core/view/volumes.ts';
+import type { TaskMark } from '../../../core/view/replicas/replicas.ts';
+import type { VolumeMark } from '../../../core/view/replicas/volumes.ts';
 import type { Obstacle } from '../../../languages/en/cluster/breaking.ts';
 import { quoteArguments } from '../../../core/formats/shell-quote.ts';
 

@@ -3,7 +3,7 @@
 -->
 <script lang="ts">
 	import { markOfMachine } from '../../../core/view/machine-mark.ts';
-	import { raftView } from '../../../core/view/raft.ts';
+	import { raftView } from '../../../core/view/raft/raft.ts';
 	import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import MachineGlyph from '../../ui/icons/MachineGlyph.svelte';

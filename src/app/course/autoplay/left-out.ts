@@ -1,7 +1,7 @@
 import { isSameCommand } from '../../../core/lesson/script/placeholders.ts';
 import { solutionOf, type Action, type Lesson, type Step } from '../../../core/lesson/lesson-types.ts';
 import type { CommandView } from '../../../core/view/cluster.ts';
-import { isRepair } from '../../../core/view/explain/fault-words.ts';
+import { isRepair } from '../../../core/view/text/faults.ts';
 
 /** What has happened since the learner came to the step. */
 export interface Evidence {

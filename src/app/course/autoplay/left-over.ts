@@ -3,9 +3,9 @@ import { isReadOnlyCommand } from '../../../core/lesson/script/read-only-command
 import type { LessonState, StepState } from '../../../core/lesson/run/runner.ts';
 import { lostGoals } from '../../../core/lesson/run/step-state.ts';
 import { isTurnTaken } from '../../../core/lesson/turn/turn.ts';
-import { activeFaults, type ActiveFault } from '../../../core/view/broken.ts';
+import { activeFaults, type ActiveFault } from '../../../core/view/diagnosis/active-faults.ts';
 import type { ClusterView, CommandView } from '../../../core/view/cluster.ts';
-import { isRepair } from '../../../core/view/explain/fault-words.ts';
+import { isRepair } from '../../../core/view/text/faults.ts';
 import type { Timeline } from '../../simulation/session/timeline.ts';
 import { compare, deedsIn, faultOf, isDeedOf, type Deed } from './deeds.ts';
 import { ENVIRONMENT, missingRepairs } from './left-out.ts';

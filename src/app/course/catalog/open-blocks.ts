@@ -1,6 +1,6 @@
 import type { GateCondition, Gate } from '../../../core/lesson/parse/gates.ts';
 import { checksOf, predictionsOf, type Block, type Prediction, type Step } from '../../../core/lesson/lesson-types.ts';
-import { isRepair } from '../../../core/view/explain/fault-words.ts';
+import { isRepair } from '../../../core/view/text/faults.ts';
 import { answerKey } from '../../../classroom/progress/progress.ts';
 
 /** By `answerKey`. */

@@ -1,7 +1,7 @@
 <!-- @component Above a figure's diagram: the heartbeats that have reached the leader, on one line for each node. -->
 <script lang="ts">
 	import type { ClusterView } from '../../../core/view/cluster.ts';
-	import { heartbeatLanes } from '../../../core/view/heartbeats.ts';
+	import { heartbeatLanes } from '../../../core/view/raft/heartbeats.ts';
 	import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
 	import type { Language } from '../../../core/locale/languages.ts';
 

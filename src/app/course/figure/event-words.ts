@@ -1,4 +1,4 @@
-import { machinesOf } from '../../../core/view/explain/fault-words.ts';
+import { machinesOf } from '../../../core/view/text/faults.ts';
 import type { FigureTexts } from '../../../languages/en/figure.ts';
 
 /** Describes a line of a script that isn't a command: `# fault power off wrk2` becomes "wrk2 loses power." */

@@ -1,6 +1,6 @@
 <!-- @component A fault of the lesson: pressing it makes it happen. -->
 <script lang="ts">
-	import { isRepair } from '../../../core/view/explain/fault-words.ts';
+	import { isRepair } from '../../../core/view/text/faults.ts';
 	import type { TimelineEntry } from '../../simulation/session/timeline.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { firstClick } from '../../ui/dom/first-click.ts';

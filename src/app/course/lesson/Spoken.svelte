@@ -2,7 +2,7 @@
 <script lang="ts">
 	import { untrack } from 'svelte';
 	import { checksOf } from '../../../core/lesson/lesson-types.ts';
-	import { isRepair } from '../../../core/view/explain/fault-words.ts';
+	import { isRepair } from '../../../core/view/text/faults.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import { reasonFor } from './reason.ts';

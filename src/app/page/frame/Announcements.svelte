@@ -1,6 +1,6 @@
 <!-- @component Live regions that announce cluster and terminal events to screen readers. -->
 <script lang="ts">
-	import { isRepair } from '../../../core/view/explain/fault-words.ts';
+	import { isRepair } from '../../../core/view/text/faults.ts';
 	import { useApp } from '../state/app-state.svelte.ts';
 
 	const app = useApp();

@@ -1,9 +1,9 @@
 <!-- @component Sends visitors to the page in the Browser tab, stops them, and counts them. -->
 <script lang="ts">
 	import { quoteArguments } from '../../../core/formats/shell-quote.ts';
-	import { visitCounts } from '../../../core/view/fold/visitors.ts';
+	import { visitCounts } from '../../../core/view/reducers/visitors.ts';
 	import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
-	import { visitorsSecond } from '../../../core/view/visitors-second.ts';
+	import { visitorsSecond } from '../../../core/view/requests/redraw-key.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { LAZY_CLUSTER_TEXTS } from '../../page/settings/texts.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';

@@ -1,5 +1,5 @@
 import { fullPath } from '../../../core/world/file-inputs.ts';
-import type { FileImportTexts } from '../../../languages/en/page/given-files.ts';
+import type { FileImportTexts } from '../../../languages/en/page/file-import.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import { stackCommand, stackFiles } from './stack-command.ts';
 import type { Given } from './pick-files.ts';

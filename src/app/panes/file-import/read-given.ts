@@ -1,5 +1,5 @@
 import { NotTextError, textIn } from '../../../common/text-in.ts';
-import type { FileImportTexts } from '../../../languages/en/page/given-files.ts';
+import type { FileImportTexts } from '../../../languages/en/page/file-import.ts';
 import { filesOf } from '../../ui/dom/folders.ts';
 import type { Given } from './pick-files.ts';
 

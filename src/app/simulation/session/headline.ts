@@ -1,5 +1,5 @@
 import type { SeenEvent } from '../../../core/view/cluster.ts';
-import { taskOfContainer } from '../../../core/view/explain/names.ts';
+import { taskOfContainer } from '../../../core/view/text/names.ts';
 import { isSignificant, EventLog } from './event-log.ts';
 
 /**

@@ -1,4 +1,4 @@
-import { diagnoseHang } from '../../../core/view/hangs.ts';
+import { diagnoseHang } from '../../../core/view/diagnosis/hangs.ts';
 import type { WorldApi } from './world-api.ts';
 
 /**

@@ -1,7 +1,7 @@
 import type { LessonState } from '../../../core/lesson/run/runner.ts';
 import type { TaskSummary } from '../../../core/trace-events.ts';
 import type { ClusterView, SeenEvent } from '../../../core/view/cluster.ts';
-import { diagnoseHang, diagnoseService, type Hang } from '../../../core/view/hangs.ts';
+import { diagnoseHang, diagnoseService, type Hang } from '../../../core/view/diagnosis/hangs.ts';
 import { majorityIn, sidesOf } from '../../../core/view/sides.ts';
 import type { WorldApi } from './world-api.ts';
 

@@ -4,8 +4,8 @@
 -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
-	import { sentencesOf } from '../../../core/drill/describe.ts';
-	import { excerptOf } from '../../../core/drill/excerpts.ts';
+	import { sentencesOf } from '../../../core/drill/output/describe.ts';
+	import { excerptOf } from '../../../core/drill/output/excerpts.ts';
 	import { patchFor } from '../../../core/drill/patches/patch.ts';
 	import { isSuggestion } from '../../../core/drill/patches/suggestion.ts';
 	import type { Finding } from '../../../core/drill/report.ts';

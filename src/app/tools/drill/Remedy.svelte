@@ -1,6 +1,6 @@
 <!-- @component Shows the patch for a finding, and the test results before and after applying it. -->
 <script lang="ts">
-	import { changedRows } from '../../../core/drill/excerpts.ts';
+	import { changedRows } from '../../../core/drill/output/excerpts.ts';
 	import type { Patch, Proof } from '../../../core/drill/patches/patch.ts';
 	import ApplyButton from './ApplyButton.svelte';
 	import Figure from './Figure.svelte';

@@ -5,7 +5,7 @@
 <script lang="ts">
 	import { patchFor } from '../../../core/drill/patches/patch.ts';
 	import { acceptedOf, findingsOf, type Finding } from '../../../core/drill/report.ts';
-	import { grouped, warningKey } from '../../../core/drill/same-warnings.ts';
+	import { grouped, warningKey } from '../../../core/drill/output/same-warnings.ts';
 	import ApplyButton from './ApplyButton.svelte';
 	import Collapsible from './Collapsible.svelte';
 	import FindingItem from './FindingItem.svelte';

@@ -1,6 +1,6 @@
 <!-- @component Shows numbered lines of the stack file, either as an excerpt or as a diff. -->
 <script lang="ts">
-	import type { Row } from '../../../core/drill/excerpts.ts';
+	import type { Row } from '../../../core/drill/output/excerpts.ts';
 	import CodeWords from '../../ui/widgets/CodeWords.svelte';
 
 	let { rows }: { rows: readonly Row[] } = $props();

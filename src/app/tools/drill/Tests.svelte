@@ -1,6 +1,6 @@
 <!-- @component Lists the fire drill's completed tests and their outcomes. -->
 <script lang="ts">
-	import { runStatusOf, outcomeOf } from '../../../core/drill/describe.ts';
+	import { runStatusOf, outcomeOf } from '../../../core/drill/output/describe.ts';
 	import TextWithCode from './TextWithCode.svelte';
 	import type { ShownReport } from './shown-report.ts';
 	import TestMark from './TestMark.svelte';

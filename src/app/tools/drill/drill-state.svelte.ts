@@ -1,4 +1,4 @@
-import type { CannotDrill } from '../../../core/drill/order.ts';
+import type { CannotDrill } from '../../../core/drill/input.ts';
 import type { Progress, Report } from '../../../core/drill/report.ts';
 import type { GivenFile } from '../../panes/file-import/read-given.ts';
 import { stackFiles } from '../../panes/file-import/stack-command.ts';

@@ -1,4 +1,4 @@
-import type { Source } from '../../../core/drill/order.ts';
+import type { Source } from '../../../core/drill/input.ts';
 import { changesOf } from '../../../core/drill/patches/diff.ts';
 
 /**

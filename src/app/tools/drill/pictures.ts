@@ -1,6 +1,6 @@
 import type { Run } from '../../../core/drill/report.ts';
-import type { AppViewModel } from '../../../core/view/app.ts';
-import type { RolloutViewModel } from '../../../core/view/rollout.ts';
+import type { AppViewModel } from '../../../core/view/app/app.ts';
+import type { RolloutViewModel } from '../../../core/view/rollout/rollout.ts';
 import { startWorker, type WorkerClient } from '../../simulation/worker-client/client.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 

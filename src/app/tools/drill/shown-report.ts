@@ -1,4 +1,4 @@
-import type { Source } from '../../../core/drill/order.ts';
+import type { Source } from '../../../core/drill/input.ts';
 import type { Report, Run } from '../../../core/drill/report.ts';
 import type { ReportTexts } from './texts.ts';
 

@@ -3,7 +3,7 @@
 	passwords.
 -->
 <script lang="ts">
-	import { userValuesIn } from '../../../core/drill/own-values.ts';
+	import { userValuesIn } from '../../../core/drill/redaction/user-values.ts';
 	import type { AppState } from '../../page/state/app-state.svelte.ts';
 
 	let { app }: { app: AppState } = $props();

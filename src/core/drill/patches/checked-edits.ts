@@ -1,6 +1,6 @@
 import type { Place } from '../../docker/compose/place.ts';
-import type { Source } from '../order.ts';
-import type { StackFile } from '../stack-file.ts';
+import type { Source } from '../input.ts';
+import type { StackFile } from '../stack/stack-file.ts';
 import { differences } from './differences.ts';
 import { applyEdits, type Edit } from './edits.ts';
 

@@ -2,13 +2,13 @@
 // run alone. So overlapping tasks, extra replicas and automatic rollbacks are only suggested, unless the image is known
 // to be safe or the user provides a hint.
 import type { Cause, Condition } from '../report.ts';
-import { checkOf, type Service } from '../services.ts';
-import { hasOwnSite } from '../sites.ts';
-import type { DeployedStack } from '../stage.ts';
-import { builtInCheck } from '../stand-ins.ts';
+import { checkOf, type Service } from '../stack/services.ts';
+import { hasOwnSite } from '../stack/sites.ts';
+import type { DeployedStack } from '../checks/deployed-stack.ts';
+import { builtInCheck } from '../setup/stand-ins.ts';
 import { healthCheckFor, servingImage } from './health-check.ts';
 import { hasLocalData, isKnownSafe, writableMounts } from './known-safe.ts';
-import { fitsOneNode, hasCapacity, MAX_EXTRA_TASKS } from './room.ts';
+import { fitsOneNode, hasCapacity, MAX_EXTRA_TASKS } from './capacity.ts';
 import { CONDITION_HINTS } from './suggestion.ts';
 
 /** Returns the preconditions of a fix, and whether each is met. */

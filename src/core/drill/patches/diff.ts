@@ -1,6 +1,6 @@
 import { structuredPatch, type StructuredPatchHunk } from 'diff';
-import { linesOf } from '../lines.ts';
-import type { Source } from '../order.ts';
+import { linesOf } from '../output/lines.ts';
+import type { Source } from '../input.ts';
 
 /** Normalises line endings and adds a final newline, so that neither shows up as a change in the diff. */
 const withLineEnds = (text: string): string =>

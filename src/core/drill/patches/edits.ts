@@ -1,4 +1,4 @@
-import type { Source } from '../order.ts';
+import type { Source } from '../input.ts';
 import { contentOf, setValue, valueAt, type Value } from './edit-yaml.ts';
 
 /** A change to a service: it sets a value, or adds entries to a list. Labels are given as `key=value`. */

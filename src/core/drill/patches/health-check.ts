@@ -1,6 +1,6 @@
-import type { Service } from '../services.ts';
-import { likelyPort } from '../sites.ts';
-import type { DeployedStack } from '../stage.ts';
+import type { Service } from '../stack/services.ts';
+import { likelyPort } from '../stack/sites.ts';
+import type { DeployedStack } from '../checks/deployed-stack.ts';
 import type { Edit } from './edits.ts';
 
 // Images that are known to include curl and to have no health check of their own. The list is explicit because a check

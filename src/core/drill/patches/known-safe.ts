@@ -1,6 +1,6 @@
-import { runsUsualProgram } from '../roles.ts';
-import { isSystemPath, looksLikeFile, type Service } from '../services.ts';
-import type { Setup } from '../setup.ts';
+import { runsUsualProgram } from '../stack/roles.ts';
+import { isSystemPath, looksLikeFile, type Service } from '../stack/services.ts';
+import type { Setup } from '../setup/setup.ts';
 
 /** Web servers and proxies that have no database to migrate, no scheduled work and no sessions. */
 const STATELESS =

@@ -1,4 +1,4 @@
-import type { Source } from '../order.ts';
+import type { Source } from '../input.ts';
 import type { Finding, Run } from '../report.ts';
 
 /** Evidence that a patch fixes a finding: the results of the same test before and after the patch. */

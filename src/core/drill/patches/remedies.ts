@@ -1,11 +1,11 @@
 import { findingsOf, type Cause, type Finding, type Report } from '../report.ts';
-import type { Service } from '../services.ts';
-import { balancerLabel } from '../sites.ts';
-import type { DeployedStack } from '../stage.ts';
+import type { Service } from '../stack/services.ts';
+import { balancerLabel } from '../stack/sites.ts';
+import type { DeployedStack } from '../checks/deployed-stack.ts';
 import type { Edit } from './edits.ts';
 import { healthCheckFor } from './health-check.ts';
 import { hasLocalData } from './known-safe.ts';
-import { usesHostPorts } from './room.ts';
+import { usesHostPorts } from './capacity.ts';
 
 /** Proposed edits for a finding, which haven't been tested yet. */
 export interface Remedy {

@@ -1,7 +1,7 @@
-import type { Steps } from '../copy.ts';
-import { CannotDrill, type Source } from '../order.ts';
+import type { Steps } from '../checks/swarm-copy.ts';
+import { CannotDrill, type Source } from '../input.ts';
 import { findingsOf, hasErrors, type Finding, type Report, type Run } from '../report.ts';
-import type { DeployedStack } from '../stage.ts';
+import type { DeployedStack } from '../checks/deployed-stack.ts';
 import { checkedEdits } from './checked-edits.ts';
 import type { Patch, Proof } from './patch.ts';
 import { remediesFor, type Remedy } from './remedies.ts';

@@ -1,7 +1,7 @@
 // Reads the current values of an incident's clues from the cluster. The lesson itself only names the settings.
 import type { ServiceSummary } from '../../trace-events.ts';
-import type { StoreView } from '../../view/fold/stores.ts';
-import { blockingSettings, SETTINGS, type Setting, type SettingKey } from '../../view/settings.ts';
+import type { StoreView } from '../../view/reducers/stores.ts';
+import { blockingSettings, SETTINGS, type Setting, type SettingKey } from '../../view/diagnosis/settings.ts';
 import type { Machines, Play } from '../run/player.ts';
 import type { Clue } from './incident.ts';
 import { playAutomatic } from './automatic-actions.ts';

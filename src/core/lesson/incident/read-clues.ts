@@ -1,4 +1,4 @@
-import { SETTINGS } from '../../view/settings.ts';
+import { SETTINGS } from '../../view/diagnosis/settings.ts';
 import { unknownKey } from '../lesson-error.ts';
 import { isMap } from '../yaml/read-yaml.ts';
 import type { YamlBlock } from '../yaml/yaml-block.ts';

@@ -1,5 +1,5 @@
 import type { ClusterView } from '../../view/cluster.ts';
-import type { MachineView } from '../../view/fold/machines.ts';
+import type { MachineView } from '../../view/reducers/machines.ts';
 import type { Evidence } from './evidence.ts';
 
 /**

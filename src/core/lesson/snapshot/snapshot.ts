@@ -1,7 +1,7 @@
 import type { ServiceSettings } from '../../trace-events.ts';
-import type { ClassicView } from '../../view/classic.ts';
+import type { ClassicView } from '../../view/classic/classic.ts';
 import type { ClusterView } from '../../view/cluster.ts';
-import type { MachineView } from '../../view/fold/machines.ts';
+import type { MachineView } from '../../view/reducers/machines.ts';
 import { isRunning, runningContainers, runningTasks } from '../../view/running.ts';
 import { Versions } from '../../view/versions.ts';
 import type { Evidence } from './evidence.ts';

@@ -1,5 +1,5 @@
 import type { ClusterView } from '../../view/cluster.ts';
-import type { VisitorsView } from '../../view/fold/visitors.ts';
+import type { VisitorsView } from '../../view/reducers/visitors.ts';
 import type { Evidence } from './evidence.ts';
 
 /** Statistics about simulated visitors. */

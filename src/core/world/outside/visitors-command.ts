@@ -1,8 +1,8 @@
 import { formatDuration } from '../../formats/go-duration.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
-import { visitReason } from '../../view/explain/visit-reason.ts';
-import type { VisitorsView } from '../../view/fold/visitors.ts';
+import { visitReason } from '../../view/text/visit-reason.ts';
+import type { VisitorsView } from '../../view/reducers/visitors.ts';
 import { VisitorsError, parseVisitorsArgs } from './visitors-args.ts';
 import type { Visitors } from './visitors.ts';
 

@@ -5,7 +5,7 @@ import type { Net } from '../../sim/net.ts';
 import { andThen } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
 import { Unwritten } from '../../sim/unwritten.ts';
-import { reasonOfVisit } from '../../view/request-account.ts';
+import { reasonOfVisit } from '../../view/requests/request-summary.ts';
 import type { ClusterView } from '../../view/cluster.ts';
 import { WebClient, failedPage } from './web-client.ts';
 import { diagnose, servicesOn } from './diagnose.ts';

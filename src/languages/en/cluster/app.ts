@@ -1,6 +1,6 @@
 import type { HopFailure } from '../../../core/trace-events.ts';
-import type { AppFailure } from '../../../core/view/app-traffic.ts';
-import type { AppBox } from '../../../core/view/app.ts';
+import type { AppFailure } from '../../../core/view/app/traffic.ts';
+import type { AppBox } from '../../../core/view/app/app.ts';
 import { count, list, listSome } from './phrases.ts';
 
 const REASONS: Record<HopFailure, string> = {

@@ -1,6 +1,6 @@
-import type { ActiveFault } from '../../../core/view/broken.ts';
-import { clockError } from '../../../core/view/explain/fault-words.ts';
-import { percent, THIN_SPACE } from '../../../core/view/words/common.ts';
+import type { ActiveFault } from '../../../core/view/diagnosis/active-faults.ts';
+import { clockError } from '../../../core/view/text/faults.ts';
+import { percent, THIN_SPACE } from '../../../core/view/text/common.ts';
 
 /** Describes an active fault in a short sentence without a full stop. */
 export function brokenText(broken: ActiveFault): string {

@@ -5,7 +5,7 @@ import {
 	rankedIn,
 	roleOf,
 	type ClassicTexts
-} from '../../../core/view/words/classic.ts';
+} from '../../../core/view/text/classic.ts';
 import { count, list } from './phrases.ts';
 
 export const classic: ClassicTexts = {

@@ -1,12 +1,12 @@
 import type { Sentences } from '../../narration/explain.ts';
 import { messageText } from './message-events.ts';
-import { THIN_SPACE } from '../../../core/view/words/common.ts';
+import { THIN_SPACE } from '../../../core/view/text/common.ts';
 import { classicEvents } from './classic-events.ts';
 import { faultEvents, smallFault } from './fault-events.ts';
 import { imageEvents } from './images.ts';
 import { visitEvents } from './visit-events.ts';
 import { volumeEvents } from './volumes.ts';
-import { shortId, taskName, taskOfContainer, withoutId } from '../../../core/view/explain/names.ts';
+import { shortId, taskName, taskOfContainer, withoutId } from '../../../core/view/text/names.ts';
 import {
 	parseChoice,
 	commandText,
@@ -16,7 +16,7 @@ import {
 	serviceDetail,
 	type SchedulerChoice,
 	type SchedulerRefusal
-} from '../../../core/view/explain/trace-texts.ts';
+} from '../../../core/view/text/trace-texts.ts';
 
 const count = (n: number, one: string, many = `${one}s`): string => `${n} ${n === 1 ? one : many}`;
 const list = (names: readonly string[]): string =>

@@ -1,6 +1,6 @@
 import type { Sentences } from '../../narration/explain.ts';
-import { THIN_SPACE } from '../../../core/view/words/common.ts';
-import { clockError, clockShift, machinesOf } from '../../../core/view/explain/fault-words.ts';
+import { THIN_SPACE } from '../../../core/view/text/common.ts';
+import { clockError, clockShift, machinesOf } from '../../../core/view/text/faults.ts';
 
 /** Describes a fault that affects a link, disk, clock or registry. Returns undefined for other faults. */
 export function smallFault([verb, first = '', second = '']: readonly string[]): string | undefined {

@@ -1,6 +1,6 @@
 import type { Hop, HopFailure } from '../../../core/trace-events.ts';
-import type { InterfaceAccess, FirewallGate } from '../../../core/view/ingress-access.ts';
-import type { IngressRequest, PublishedPort } from '../../../core/view/ingress.ts';
+import type { InterfaceAccess, FirewallGate } from '../../../core/view/ingress/access.ts';
+import type { IngressRequest, PublishedPort } from '../../../core/view/ingress/ingress.ts';
 import { count } from './phrases.ts';
 
 /** Formats a hop's destination, such as 'web.1 on wrk2'. */

@@ -1,5 +1,5 @@
 import { isUnnoticed, type MachineMark } from '../../../core/view/machine-mark.ts';
-import { stateOf } from '../../../core/view/words/common.ts';
+import { stateOf } from '../../../core/view/text/common.ts';
 import { listSome } from './phrases.ts';
 
 export const machine = {

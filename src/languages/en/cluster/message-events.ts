@@ -1,4 +1,4 @@
-import { numberIn, type Sent } from '../../../core/view/explain/messages.ts';
+import { numberIn, type Sent } from '../../../core/view/text/sent-messages.ts';
 
 /** Describes a message between two nodes, such as "mgr2 asked mgr3 for its vote in term 4". */
 export function messageText({ from, to, kind, what, reply }: Sent): string {

@@ -1,5 +1,5 @@
-import { THIN_SPACE } from '../../../core/view/words/common.ts';
-import { seconds, type MessagesTexts } from '../../../core/view/words/messages.ts';
+import { THIN_SPACE } from '../../../core/view/text/common.ts';
+import { seconds, type MessagesTexts } from '../../../core/view/text/messages.ts';
 
 const WHY_LOST = {
 	partition: 'the network is split between the two',

@@ -1,4 +1,4 @@
-import { letterOf, MAX_NODES, type NetworksTexts } from '../../../core/view/words/networks.ts';
+import { letterOf, MAX_NODES, type NetworksTexts } from '../../../core/view/text/networks.ts';
 import { count, list } from './phrases.ts';
 
 const listSome = (names: readonly string[]): string =>

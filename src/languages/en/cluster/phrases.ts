@@ -1,4 +1,4 @@
-import { MAX_NAMES, span, THIN_SPACE } from '../../../core/view/words/common.ts';
+import { MAX_NAMES, span, THIN_SPACE } from '../../../core/view/text/common.ts';
 
 export const count = (n: number, one: string, many = `${one}s`): string => `${n} ${n === 1 ? one : many}`;
 export const lasting = (ms: number): string => {

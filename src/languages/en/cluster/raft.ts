@@ -1,6 +1,6 @@
 import type { MachineMark } from '../../../core/view/machine-mark.ts';
-import type { ManagerSummary, Quorum, RaftManager, RaftViewModel, Side } from '../../../core/view/raft.ts';
-import { clock, THIN_SPACE } from '../../../core/view/words/common.ts';
+import type { ManagerSummary, Quorum, RaftManager, RaftViewModel, Side } from '../../../core/view/raft/raft.ts';
+import { clock, THIN_SPACE } from '../../../core/view/text/common.ts';
 import { machine } from './machine.ts';
 import { count, list } from './phrases.ts';
 

@@ -1,6 +1,6 @@
-import type { Wait } from '../../../core/view/fold/task-life.ts';
-import type { TaskBar, Rollout, Update, VisitorsRow } from '../../../core/view/rollout.ts';
-import { THIN_SPACE } from '../../../core/view/words/common.ts';
+import type { Wait } from '../../../core/view/reducers/task-history.ts';
+import type { TaskBar, Rollout, Update, VisitorsRow } from '../../../core/view/rollout/rollout.ts';
+import { THIN_SPACE } from '../../../core/view/text/common.ts';
 import { batch, count, listSome } from './phrases.ts';
 
 const seconds = (ms: number): string => `${Number((ms / 1000).toFixed(ms < 1000 ? 1 : 0))}${THIN_SPACE}s`;

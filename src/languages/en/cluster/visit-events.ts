@@ -1,7 +1,7 @@
 import type { Sentences } from '../../narration/explain.ts';
-import { siteName, visitReason } from '../../../core/view/explain/visit-reason.ts';
-import { shownReason } from '../../../core/view/fold/visitors.ts';
-import { summarizeRequest } from '../../../core/view/request-account.ts';
+import { siteName, visitReason } from '../../../core/view/text/visit-reason.ts';
+import { shownReason } from '../../../core/view/reducers/visitors.ts';
+import { summarizeRequest } from '../../../core/view/requests/request-summary.ts';
 
 export const visitEvents: Pick<Sentences, 'visitors' | 'visit' | 'journey'> = {
 	journey(journey) {

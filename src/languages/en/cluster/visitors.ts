@@ -1,7 +1,7 @@
-import { siteName, visitReason } from '../../../core/view/explain/visit-reason.ts';
-import type { VisitCounts } from '../../../core/view/fold/visitors.ts';
-import type { TickRange, VisitorsStrip } from '../../../core/view/visitors.ts';
-import { clock } from '../../../core/view/words/common.ts';
+import { siteName, visitReason } from '../../../core/view/text/visit-reason.ts';
+import type { VisitCounts } from '../../../core/view/reducers/visitors.ts';
+import type { TickRange, VisitorsStrip } from '../../../core/view/requests/visitors.ts';
+import { clock } from '../../../core/view/text/common.ts';
 import { count, lasting } from './phrases.ts';
 
 export const visitors = {

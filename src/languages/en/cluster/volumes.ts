@@ -1,6 +1,6 @@
 import type { VolumeContent, VolumeKind } from '../../../core/trace-events.ts';
 import type { Sentences } from '../../narration/explain.ts';
-import type { VolumeMark } from '../../../core/view/volumes.ts';
+import type { VolumeMark } from '../../../core/view/replicas/volumes.ts';
 import { count, list } from './phrases.ts';
 
 const UNITS = { files: 'file', tables: 'table', posts: 'post', keys: 'key', documents: 'document' };

@@ -1,5 +1,5 @@
 import type { HopFailure } from '../../../core/trace-events.ts';
-import type { AppFailure } from '../../../core/view/app-traffic.ts';
+import type { AppFailure } from '../../../core/view/app/traffic.ts';
 import type { ClusterTexts } from '../../en/cluster.ts';
 import { list, listSome } from './phrases.ts';
 

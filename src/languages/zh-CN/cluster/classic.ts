@@ -5,7 +5,7 @@ import {
 	rankedIn,
 	roleOf,
 	type ClassicTexts
-} from '../../../core/view/words/classic.ts';
+} from '../../../core/view/text/classic.ts';
 
 export const classic: ClassicTexts = {
 	name: { classic: 'Swarm 架构图', schedule: '调度图', discovery: '发现服务' },

@@ -5,7 +5,7 @@ import { faultEvents, smallFault } from './fault-events.ts';
 import { imageEvents } from './images.ts';
 import { visitEvents } from './visit-events.ts';
 import { volumeEvents } from './volumes.ts';
-import { shortId, taskName, taskOfContainer, withoutId } from '../../../core/view/explain/names.ts';
+import { shortId, taskName, taskOfContainer, withoutId } from '../../../core/view/text/names.ts';
 import {
 	parseChoice,
 	commandText,
@@ -15,7 +15,7 @@ import {
 	serviceDetail,
 	type SchedulerChoice,
 	type SchedulerRefusal
-} from '../../../core/view/explain/trace-texts.ts';
+} from '../../../core/view/text/trace-texts.ts';
 
 const list = (names: readonly string[]): string =>
 	names.length < 2 ? names.join('') : `${names.slice(0, -1).join('、')} 和 ${names.at(-1)}`;

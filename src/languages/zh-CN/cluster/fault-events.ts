@@ -1,5 +1,5 @@
 import type { Sentences } from '../../narration/explain.ts';
-import { clockError, clockShift, machinesOf } from '../../../core/view/explain/fault-words.ts';
+import { clockError, clockShift, machinesOf } from '../../../core/view/text/faults.ts';
 
 /** Describes a fault that affects a link, disk, clock or registry. Returns undefined for other faults. */
 export function smallFault([verb, first = '', second = '']: readonly string[]): string | undefined {

@@ -1,7 +1,7 @@
-import { imageName, shortDigest } from '../../../core/view/explain/names.ts';
+import { imageName, shortDigest } from '../../../core/view/text/names.ts';
 import type { ImageName } from '../../../core/trace-events.ts';
 import type { Sentences } from '../../narration/explain.ts';
-import type { RegistryMark } from '../../../core/view/images.ts';
+import type { RegistryMark } from '../../../core/view/replicas/images.ts';
 import type { ClusterTexts } from '../../en/cluster.ts';
 
 export const images: ClusterTexts['images'] = {

@@ -1,6 +1,6 @@
 import { isUnnoticed, type MachineMark } from '../../../core/view/machine-mark.ts';
 import type { ClusterTexts } from '../../en/cluster.ts';
-import { stateOf } from '../../../core/view/words/common.ts';
+import { stateOf } from '../../../core/view/text/common.ts';
 import { listSome } from './phrases.ts';
 
 export const machine: ClusterTexts['machine'] = {

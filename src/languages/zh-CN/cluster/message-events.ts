@@ -1,4 +1,4 @@
-import { numberIn, type Sent } from '../../../core/view/explain/messages.ts';
+import { numberIn, type Sent } from '../../../core/view/text/sent-messages.ts';
 
 export function messageText({ from, to, kind, what, reply }: Sent): string {
 	const n = numberIn(what);

@@ -1,4 +1,4 @@
-import { seconds, type MessagesTexts } from '../../../core/view/words/messages.ts';
+import { seconds, type MessagesTexts } from '../../../core/view/text/messages.ts';
 
 const WHY_LOST = {
 	partition: '两台机器之间的网络已断开',

@@ -1,4 +1,4 @@
-import { letterOf, MAX_NODES, type NetworksTexts } from '../../../core/view/words/networks.ts';
+import { letterOf, MAX_NODES, type NetworksTexts } from '../../../core/view/text/networks.ts';
 import { list } from './phrases.ts';
 
 export const networks: NetworksTexts = {

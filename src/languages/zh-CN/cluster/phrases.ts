@@ -1,4 +1,4 @@
-import { MAX_NAMES, span } from '../../../core/view/words/common.ts';
+import { MAX_NAMES, span } from '../../../core/view/text/common.ts';
 
 /** Chinese numerals in the form used before a measure word. */
 export const HAN: Readonly<Record<number, string>> = { 2: '两', 3: '三', 4: '四', 5: '五' };

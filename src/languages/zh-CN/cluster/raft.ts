@@ -1,7 +1,7 @@
 import type { MachineMark } from '../../../core/view/machine-mark.ts';
-import type { ManagerSummary, Quorum, RaftManager, RaftViewModel, Side } from '../../../core/view/raft.ts';
+import type { ManagerSummary, Quorum, RaftManager, RaftViewModel, Side } from '../../../core/view/raft/raft.ts';
 import type { ClusterTexts } from '../../en/cluster.ts';
-import { clock } from '../../../core/view/words/common.ts';
+import { clock } from '../../../core/view/text/common.ts';
 import { machine } from './machine.ts';
 import { HAN, list, seconds } from './phrases.ts';
 

@@ -1,9 +1,9 @@
-import { errorText } from '../../../core/view/explain/trace-texts.ts';
+import { errorText } from '../../../core/view/text/trace-texts.ts';
 import type { MachineMark } from '../../../core/view/machine-mark.ts';
-import type { ReplicasViewModel, ServiceBand, TaskMark, UpdateProgress } from '../../../core/view/replicas.ts';
+import type { ReplicasViewModel, ServiceBand, TaskMark, UpdateProgress } from '../../../core/view/replicas/replicas.ts';
 import { isEnded } from '../../../core/view/task-states.ts';
 import type { ClusterTexts } from '../../en/cluster.ts';
-import { groupByState, MAX_NAMES, STATES } from '../../../core/view/words/common.ts';
+import { groupByState, MAX_NAMES, STATES } from '../../../core/view/text/common.ts';
 import { machine } from './machine.ts';
 import { batch, lasting, list, listSome, pad } from './phrases.ts';
 

@@ -1,7 +1,7 @@
 import type { FirewallVerdict, VisitFailure } from '../../../core/trace-events.ts';
 import type { Sentences } from '../../narration/explain.ts';
-import { shownReason } from '../../../core/view/fold/visitors.ts';
-import { summarizeRequest } from '../../../core/view/request-account.ts';
+import { shownReason } from '../../../core/view/reducers/visitors.ts';
+import { summarizeRequest } from '../../../core/view/requests/request-summary.ts';
 
 function firewallReason({ machine, action, chain, protocol, port }: FirewallVerdict): string {
 	const what =

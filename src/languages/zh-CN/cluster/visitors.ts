@@ -1,5 +1,5 @@
-import type { TickRange, VisitorsStrip } from '../../../core/view/visitors.ts';
-import { clock } from '../../../core/view/words/common.ts';
+import type { TickRange, VisitorsStrip } from '../../../core/view/requests/visitors.ts';
+import { clock } from '../../../core/view/text/common.ts';
 import type { ClusterTexts } from '../../en/cluster.ts';
 import { lasting } from './phrases.ts';
 import { reason, siteName } from './visit-events.ts';

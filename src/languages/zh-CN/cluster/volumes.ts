@@ -1,6 +1,6 @@
 import type { VolumeContent, VolumeKind } from '../../../core/trace-events.ts';
 import type { Sentences } from '../../narration/explain.ts';
-import type { VolumeMark } from '../../../core/view/volumes.ts';
+import type { VolumeMark } from '../../../core/view/replicas/volumes.ts';
 import type { ClusterTexts } from '../../en/cluster.ts';
 import { list } from './phrases.ts';
 

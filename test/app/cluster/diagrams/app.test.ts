@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import AppDiagram from '../../../../src/app/cluster/diagrams/app/AppDiagram.svelte';
 import { arrange } from '../../../../src/app/cluster/diagrams/app/arrange.ts';
 import { overlap, type Box } from '../../../../src/app/cluster/diagrams/layout/boxes.ts';
-import { emptyBox, emptyLink, OUTSIDE, type AppViewModel } from '../../../../src/core/view/app.ts';
+import { emptyBox, emptyLink, OUTSIDE, type AppViewModel } from '../../../../src/core/view/app/app.ts';
 import { CLUSTER_TEXTS } from '../../../../src/languages/narration/cluster-texts.ts';
 
 const service = fc.record({

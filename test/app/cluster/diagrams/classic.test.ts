@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest';
 import ClassicDiagram from '../../../../src/app/cluster/diagrams/classic/ClassicDiagram.svelte';
 import DiscoveryPane from '../../../../src/app/cluster/diagrams/classic/DiscoveryPane.svelte';
 import ScheduleDiagram from '../../../../src/app/cluster/diagrams/classic/ScheduleDiagram.svelte';
-import { classicViewModel } from '../../../../src/core/view/classic-diagram.ts';
-import { discoveryViewModel } from '../../../../src/core/view/classic-discovery.ts';
-import { scheduleViewModel } from '../../../../src/core/view/classic-schedule.ts';
+import { classicViewModel } from '../../../../src/core/view/classic/architecture.ts';
+import { discoveryViewModel } from '../../../../src/core/view/classic/discovery.ts';
+import { scheduleViewModel } from '../../../../src/core/view/classic/schedule.ts';
 import { classicText, discoveryText, scheduleText } from '../../../../src/languages/narration/classic-text.ts';
 import { ClassicWorld } from '../../../harness/vectors/classic/world.ts';
 

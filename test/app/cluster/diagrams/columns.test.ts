@@ -3,7 +3,7 @@ import { columnLayout, type Box, type ColumnForm } from '../../../../src/app/clu
 import { smallLayout } from '../../../../src/app/cluster/diagrams/replicas/small-columns.ts';
 import { BOX, tagWidth } from '../../../../src/app/cluster/diagrams/replicas/task-boxes.ts';
 import { textWidth } from '../../../../src/app/cluster/diagrams/layout/text.ts';
-import { replicasView, type ReplicasViewModel } from '../../../../src/core/view/replicas.ts';
+import { replicasView, type ReplicasViewModel } from '../../../../src/core/view/replicas/replicas.ts';
 import { CLUSTER_TEXTS } from '../../../../src/languages/narration/cluster-texts.ts';
 import { CASES, viewOf } from '../../../cases/cases.ts';
 import { Story } from '../../../cases/story.ts';

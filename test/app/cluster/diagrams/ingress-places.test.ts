@@ -3,7 +3,7 @@ import { laneLayout } from '../../../../src/app/cluster/diagrams/ingress/lanes.t
 import { thumbnailLayout, verticalLayout } from '../../../../src/app/cluster/diagrams/ingress/rail.ts';
 import { overlap } from '../../../../src/app/cluster/diagrams/layout/boxes.ts';
 import { ingressText } from '../../../../src/languages/narration/ingress-text.ts';
-import { ingressView, type IngressViewModel } from '../../../../src/core/view/ingress.ts';
+import { ingressView, type IngressViewModel } from '../../../../src/core/view/ingress/ingress.ts';
 import { ingress as words } from '../../../../src/languages/en/cluster/ingress.ts';
 import { viewOf } from '../../../cases/cases.ts';
 import { Story } from '../../../cases/story.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { arrowsOf, withLetters } from '../../../../src/app/cluster/diagrams/messages/arrows.ts';
 import { scaleBar, ticksOf, timeScale, ZOOMS } from '../../../../src/app/cluster/diagrams/messages/time-scale.ts';
-import type { MessageMark } from '../../../../src/core/view/messages.ts';
+import type { MessageMark } from '../../../../src/core/view/raft/messages.ts';
 
 const xOf = (machine: string): number => ({ mgr1: 100, mgr2: 300, mgr3: 500 })[machine] ?? 0;
 let id = 0;

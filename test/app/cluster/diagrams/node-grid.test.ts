@@ -3,7 +3,7 @@ import { reuseUnchanged } from '../../../../src/app/cluster/diagrams/frame/reuse
 import { needsGrid } from '../../../../src/app/cluster/diagrams/replicas/needs-grid.ts';
 import { nodeGrid, oldestFirst, cellPosition } from '../../../../src/app/cluster/diagrams/replicas/node-grid.ts';
 import { tallyTasks } from '../../../../src/app/cluster/diagrams/replicas/task-tally.ts';
-import { replicasView, type ReplicasViewModel } from '../../../../src/core/view/replicas.ts';
+import { replicasView, type ReplicasViewModel } from '../../../../src/core/view/replicas/replicas.ts';
 import { replicasText } from '../../../../src/languages/narration/text-alternative.ts';
 import { viewOf } from '../../../cases/cases.ts';
 import { LARGE_CASES } from '../../../cases/large.ts';

@@ -4,7 +4,7 @@ import { messagePath, raftLinks, stationaryPosition } from '../../../../src/app/
 import { entryLines } from '../../../../src/app/cluster/diagrams/raft/raft-log.ts';
 import { raftLayout, type RaftLayout } from '../../../../src/app/cluster/diagrams/raft/raft-layout.ts';
 import { textWidth } from '../../../../src/app/cluster/diagrams/layout/text.ts';
-import { raftView, type RaftViewModel } from '../../../../src/core/view/raft.ts';
+import { raftView, type RaftViewModel } from '../../../../src/core/view/raft/raft.ts';
 import { CLUSTER_TEXTS } from '../../../../src/languages/narration/cluster-texts.ts';
 import { LANGUAGES } from '../../../../src/core/locale/languages.ts';
 import { viewOf } from '../../../cases/cases.ts';

@@ -5,9 +5,9 @@ import RaftDiagram from '../../../../src/app/cluster/diagrams/raft/RaftDiagram.s
 import ReplicasDiagram from '../../../../src/app/cluster/diagrams/replicas/ReplicasDiagram.svelte';
 import { GRID, RAFT_DETAILS } from '../../../../src/app/cluster/diagrams/lazy.ts';
 import { ingressText } from '../../../../src/languages/narration/ingress-text.ts';
-import { ingressView } from '../../../../src/core/view/ingress.ts';
-import { raftView } from '../../../../src/core/view/raft.ts';
-import { replicasView } from '../../../../src/core/view/replicas.ts';
+import { ingressView } from '../../../../src/core/view/ingress/ingress.ts';
+import { raftView } from '../../../../src/core/view/raft/raft.ts';
+import { replicasView } from '../../../../src/core/view/replicas/replicas.ts';
 import { raftText, replicasText } from '../../../../src/languages/narration/text-alternative.ts';
 import { CASES, viewOf } from '../../../cases/cases.ts';
 import { LARGE_CASES } from '../../../cases/large.ts';

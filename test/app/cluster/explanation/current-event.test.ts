@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { suggestedAddresses } from '../../../../src/app/panes/browser/address.ts';
 import { visitorsOf } from '../../../../src/app/course/lesson/incident/account.ts';
-import { appView } from '../../../../src/core/view/app.ts';
-import { incidentView } from '../../../../src/core/view/veiled.ts';
-import { visitorsStrips } from '../../../../src/core/view/visitors.ts';
+import { appView } from '../../../../src/core/view/app/app.ts';
+import { incidentView } from '../../../../src/core/view/perspectives/incident-view.ts';
+import { visitorsStrips } from '../../../../src/core/view/requests/visitors.ts';
 import { CLUSTER_TEXTS } from '../../../../src/languages/narration/cluster-texts.ts';
 import { Story } from '../../../core/view/story.ts';
 import { watchScreen } from '../../../lessons/checkers/screen.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { isUrgent, EventExplainer as Sentences } from '../../../../src/app/cluster/explanation/event-explainer.ts';
-import { commandText } from '../../../../src/core/view/explain/trace-texts.ts';
+import { commandText } from '../../../../src/core/view/text/trace-texts.ts';
 import { Story } from '../../../core/view/story.ts';
 
 test('a command of several lines is quoted whole, as in the history of bash', () => {

@@ -5,7 +5,7 @@ import {
 	volumeInspections,
 	type Inspection
 } from '../../../../src/app/cluster/faults/task-commands.ts';
-import { replicasView, type TaskMark } from '../../../../src/core/view/replicas.ts';
+import { replicasView, type TaskMark } from '../../../../src/core/view/replicas/replicas.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../../src/core/world/recording.ts';
 import { World } from '../../../../src/common/eager-world.ts';

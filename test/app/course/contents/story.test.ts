@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { BEGINNING, FAULT, FAULT_AT, sceneOf, type Scene } from '../../../../src/app/course/contents/demo/story.ts';
-import { replicasView, type ReplicasViewModel } from '../../../../src/core/view/replicas.ts';
+import { replicasView, type ReplicasViewModel } from '../../../../src/core/view/replicas/replicas.ts';
 import { World } from '../../../../src/common/eager-world.ts';
 
 test("the start page's swarm does what its captions say", () => {

@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { FAILSAFE_SCHEMA, load, mergeTag } from 'js-yaml';
 import { expect, test } from 'vitest';
-import { changedRows } from '../../../../src/core/drill/excerpts.ts';
-import { Redactor } from '../../../../src/core/drill/hiding.ts';
-import type { Source } from '../../../../src/core/drill/order.ts';
+import { changedRows } from '../../../../src/core/drill/output/excerpts.ts';
+import { Redactor } from '../../../../src/core/drill/redaction/redactor.ts';
+import type { Source } from '../../../../src/core/drill/input.ts';
 import { changesOnly, checkedEdits } from '../../../../src/core/drill/patches/checked-edits.ts';
 import type { Edit } from '../../../../src/core/drill/patches/edits.ts';
-import { readStackFile, type StackFile } from '../../../../src/core/drill/stack-file.ts';
+import { readStackFile, type StackFile } from '../../../../src/core/drill/stack/stack-file.ts';
 import { eraOf } from '../../../../src/core/era/eras.ts';
 import { orderOf } from '../drilled.ts';
 import { randomStack } from './random-stacks.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { runDrill } from '../../../../src/cli/drill/run.ts';
-import { emptySwarm, DEFAULT_DRILL_CLUSTER } from '../../../../src/core/drill/order.ts';
+import { emptySwarm, DEFAULT_DRILL_CLUSTER } from '../../../../src/core/drill/input.ts';
 import { changesOf } from '../../../../src/core/drill/patches/diff.ts';
 import { findingsOf, hasErrors, type Report } from '../../../../src/core/drill/report.ts';
 import { numberedMachines } from '../../../../src/core/world/cluster-shape.ts';

@@ -2,7 +2,7 @@
 import { BlockList } from 'node:net';
 import { expect, test } from 'vitest';
 import { createRng, type Rng } from '../../../../src/core/sim/rng.ts';
-import { accessTo } from '../../../../src/core/view/firewall.ts';
+import { accessTo } from '../../../../src/core/view/ingress/firewall.ts';
 import { startMachines } from '../../world/started-machines.ts';
 
 const PORTS = [22, 2377, 7946, 8080, 8081, 8082, 9000, 9001];

@@ -3,7 +3,7 @@ import { createWorld, replay } from '../../../../src/cli/create-world.ts';
 import { LessonPlay } from '../../../../src/cli/lessons/play.ts';
 import { parseLesson } from '../../../../src/core/lesson/parse/parse.ts';
 import type { SeenEvent } from '../../../../src/core/view/cluster.ts';
-import { causeChain } from '../../../../src/core/view/cause-chain.ts';
+import { causeChain } from '../../../../src/core/view/diagnosis/cause-chain.ts';
 import { explain } from '../../../../src/languages/narration/explain.ts';
 import { readRecording } from '../../../../src/core/world/recording.ts';
 import { World } from '../../../../src/common/eager-world.ts';

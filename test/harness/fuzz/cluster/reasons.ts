@@ -1,6 +1,6 @@
 import type { TracedEvent } from '../../../../src/core/sim/trace.ts';
 import { explain } from '../../../../src/languages/narration/explain.ts';
-import { reasonsOf } from '../../../../src/core/view/reasons.ts';
+import { reasonsOf } from '../../../../src/core/view/diagnosis/reasons.ts';
 import type { CreateRule } from './rule.ts';
 
 /** Changes that the page gives a reason for. */

@@ -1,6 +1,6 @@
 import type { NodeSummary, ServiceSummary, TaskSummary } from '../../../../src/core/trace-events.ts';
-import type { MachineView } from '../../../../src/core/view/fold/machines.ts';
-import type { StoreView } from '../../../../src/core/view/fold/stores.ts';
+import type { MachineView } from '../../../../src/core/view/reducers/machines.ts';
+import type { StoreView } from '../../../../src/core/view/reducers/stores.ts';
 import type { World } from '../../../../src/core/world/world.ts';
 import type { CreateRule } from './rule.ts';
 

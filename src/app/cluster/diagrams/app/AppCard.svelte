@@ -5,7 +5,7 @@
 -->
 <script lang="ts">
 	import { boxCells } from '../../../../languages/narration/app-text.ts';
-	import type { AppBox, AppViewModel } from '../../../../core/view/app.ts';
+	import type { AppBox, AppViewModel } from '../../../../core/view/app/app.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { Language } from '../../../../core/locale/languages.ts';
 	import Cylinder from '../glyphs/Cylinder.svelte';

@@ -5,7 +5,7 @@
 <script lang="ts">
 	import { sort } from 'd3';
 	import { appNotes, appSentence } from '../../../../languages/narration/app-text.ts';
-	import type { AppBox, AppViewModel } from '../../../../core/view/app.ts';
+	import type { AppBox, AppViewModel } from '../../../../core/view/app/app.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { DrawingProps } from '../diagram-props.ts';
 	import Empty from '../frame/Empty.svelte';

@@ -2,7 +2,7 @@
 <script lang="ts">
 	import { create, easeLinear } from 'd3';
 	import { untrack } from 'svelte';
-	import type { AppViewModel } from '../../../../core/view/app.ts';
+	import type { AppViewModel } from '../../../../core/view/app/app.ts';
 	import { TIMES, translate } from '../motion.ts';
 	import { tween } from '../tween.ts';
 	import type { Arrangement } from './arrange.ts';

@@ -5,7 +5,7 @@
 <script lang="ts">
 	import { symbol, symbolTimes } from 'd3';
 	import { boxName } from '../../../../languages/narration/app-text.ts';
-	import { isBlocked, type AppLink, type AppViewModel } from '../../../../core/view/app.ts';
+	import { isBlocked, type AppLink, type AppViewModel } from '../../../../core/view/app/app.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { Language } from '../../../../core/locale/languages.ts';
 	import { translate } from '../motion.ts';

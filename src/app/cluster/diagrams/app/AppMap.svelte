@@ -6,9 +6,9 @@
 	import { max } from 'd3';
 	import { untrack } from 'svelte';
 	import { SvelteMap } from 'svelte/reactivity';
-	import { collapseStacks } from '../../../../core/view/app-folding.ts';
+	import { collapseStacks } from '../../../../core/view/app/collapse-stacks.ts';
 	import type { AppNote } from '../../../../languages/narration/app-text.ts';
-	import type { AppViewModel } from '../../../../core/view/app.ts';
+	import type { AppViewModel } from '../../../../core/view/app/app.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { DrawingProps } from '../diagram-props.ts';
 	import Drawing from '../frame/Drawing.svelte';

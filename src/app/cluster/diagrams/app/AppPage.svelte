@@ -1,7 +1,7 @@
 <!-- @component Builds the App diagram's view model from the cluster state, and renders it as a drawing or as text. -->
 <script lang="ts">
 	import { appText } from '../../../../languages/narration/app-text.ts';
-	import { appView } from '../../../../core/view/app.ts';
+	import { appView } from '../../../../core/view/app/app.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import DrawingOrText from '../frame/DrawingOrText.svelte';
 	import AppDiagram from './AppDiagram.svelte';

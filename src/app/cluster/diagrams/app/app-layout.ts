@@ -1,5 +1,5 @@
 import { group, max, min } from 'd3';
-import type { AppBox } from '../../../../core/view/app.ts';
+import type { AppBox } from '../../../../core/view/app/app.ts';
 import type { Box, Extent } from '../layout/boxes.ts';
 import type { Point } from '../motion.ts';
 import type { Card } from './cards.ts';

@@ -1,5 +1,5 @@
 import { appText } from '../../../../languages/narration/app-text.ts';
-import { appView, type AppViewModel } from '../../../../core/view/app.ts';
+import { appView, type AppViewModel } from '../../../../core/view/app/app.ts';
 import type { Printable } from '../diagram-table.ts';
 import AppDiagram from './AppDiagram.svelte';
 

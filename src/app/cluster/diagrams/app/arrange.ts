@@ -1,5 +1,5 @@
-import { collapseStacks } from '../../../../core/view/app-folding.ts';
-import type { AppViewModel } from '../../../../core/view/app.ts';
+import { collapseStacks } from '../../../../core/view/app/collapse-stacks.ts';
+import type { AppViewModel } from '../../../../core/view/app/app.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import type { Extent } from '../layout/boxes.ts';
 import { textWidth } from '../layout/text.ts';

@@ -1,7 +1,7 @@
 import { max } from 'd3';
-import type { AppBox, AppResource } from '../../../../core/view/app.ts';
-import { errorText } from '../../../../core/view/explain/trace-texts.ts';
-import { settingText } from '../../../../core/view/settings.ts';
+import type { AppBox, AppResource } from '../../../../core/view/app/app.ts';
+import { errorText } from '../../../../core/view/text/trace-texts.ts';
+import { settingText } from '../../../../core/view/diagnosis/settings.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import type { Extent } from '../layout/boxes.ts';
 import { textWidth, wrap, wrapName } from '../layout/text.ts';

@@ -1,5 +1,5 @@
 import { cumsum, curveBumpX, group, line, max, min, range, scalePoint, sort, sum } from 'd3';
-import { OUTSIDE, type AppLink, type AppViewModel } from '../../../../core/view/app.ts';
+import { OUTSIDE, type AppLink, type AppViewModel } from '../../../../core/view/app/app.ts';
 import type { Point } from '../motion.ts';
 import type { Card } from './cards.ts';
 import { MARGIN, stackOutlines, STACK, type PlacedBox, type AppLayout, type LinkPath } from './app-layout.ts';

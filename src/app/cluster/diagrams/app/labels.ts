@@ -1,6 +1,6 @@
 import { max, sort } from 'd3';
 import type { AppNote } from '../../../../languages/narration/app-text.ts';
-import { isBlocked, type AppLink, type AppViewModel } from '../../../../core/view/app.ts';
+import { isBlocked, type AppLink, type AppViewModel } from '../../../../core/view/app/app.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import { boxAround, takeSpot, type Box } from '../layout/boxes.ts';
 import { textWidth, wrap, wrapName } from '../layout/text.ts';

@@ -1,6 +1,6 @@
 import { Graph, layout, type EdgeLabel, type GraphLabel, type NodeLabel } from '@dagrejs/dagre';
 import { group, least, sort } from 'd3';
-import type { AppBox, AppViewModel } from '../../../../core/view/app.ts';
+import type { AppBox, AppViewModel } from '../../../../core/view/app/app.ts';
 import type { Card } from './cards.ts';
 
 interface RankPosition {

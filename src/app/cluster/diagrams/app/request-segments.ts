@@ -1,5 +1,5 @@
-import type { RequestPath } from '../../../../core/view/app-traffic.ts';
-import type { AppBox } from '../../../../core/view/app.ts';
+import type { RequestPath } from '../../../../core/view/app/traffic.ts';
+import type { AppBox } from '../../../../core/view/app/app.ts';
 import type { Arrangement } from './arrange.ts';
 
 /** The part of a request's animation that follows one link. */

@@ -1,5 +1,5 @@
 import { curveStepBefore, group, line, max, scalePoint } from 'd3';
-import { OUTSIDE, type AppBox, type AppViewModel } from '../../../../core/view/app.ts';
+import { OUTSIDE, type AppBox, type AppViewModel } from '../../../../core/view/app/app.ts';
 import type { Point } from '../motion.ts';
 import type { Card } from './cards.ts';
 import { MARGIN, stackOutlines, STACK, type PlacedBox, type AppLayout, type LinkPath } from './app-layout.ts';

@@ -3,7 +3,7 @@
 	text.
 -->
 <script lang="ts">
-	import { classicViewModel } from '../../../../core/view/classic-diagram.ts';
+	import { classicViewModel } from '../../../../core/view/classic/architecture.ts';
 	import { classicText } from '../../../../languages/narration/classic-text.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import { coarseTime } from '../diagram-props.ts';

@@ -3,7 +3,7 @@
 	right and back. Nodes that no manager has discovered have a dashed outline.
 -->
 <script lang="ts">
-	import type { ClassicViewModel } from '../../../../core/view/classic-diagram.ts';
+	import type { ClassicViewModel } from '../../../../core/view/classic/architecture.ts';
 	import { classicText } from '../../../../languages/narration/classic-text.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { DrawingProps } from '../diagram-props.ts';

@@ -1,7 +1,7 @@
 <!-- @component Draws a node of standalone Swarm as a row, with its name, status, agent and containers. -->
 <script lang="ts">
-	import type { ClassicNode } from '../../../../core/view/classic-diagram.ts';
-	import type { ClassicTexts } from '../../../../core/view/words/classic.ts';
+	import type { ClassicNode } from '../../../../core/view/classic/architecture.ts';
+	import type { ClassicTexts } from '../../../../core/view/text/classic.ts';
 	import type { DiagramSize } from '../diagram-props.ts';
 	import Machine from '../glyphs/Machine.svelte';
 	import type { NodeStyle } from '../glyphs/node-style.ts';

@@ -2,7 +2,7 @@
 	@component Builds the Discovery diagram's view model from the cluster state, and renders it as a drawing or as text.
 -->
 <script lang="ts">
-	import { discoveryViewModel } from '../../../../core/view/classic-discovery.ts';
+	import { discoveryViewModel } from '../../../../core/view/classic/discovery.ts';
 	import { discoveryText } from '../../../../languages/narration/classic-text.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import { coarseTime } from '../diagram-props.ts';

@@ -3,7 +3,7 @@
 	TTLs, the agents that write to it, and the managers that read it.
 -->
 <script lang="ts">
-	import type { DiscoveryEntry, DiscoveryViewModel } from '../../../../core/view/classic-discovery.ts';
+	import type { DiscoveryEntry, DiscoveryViewModel } from '../../../../core/view/classic/discovery.ts';
 	import { discoveryText } from '../../../../languages/narration/classic-text.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { Language } from '../../../../core/locale/languages.ts';

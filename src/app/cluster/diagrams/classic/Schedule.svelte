@@ -3,7 +3,7 @@
 	or as text.
 -->
 <script lang="ts">
-	import { scheduleViewModel } from '../../../../core/view/classic-schedule.ts';
+	import { scheduleViewModel } from '../../../../core/view/classic/schedule.ts';
 	import { scheduleText } from '../../../../languages/narration/classic-text.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import ScheduleDiagram from './ScheduleDiagram.svelte';

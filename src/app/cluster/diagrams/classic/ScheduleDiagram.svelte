@@ -3,7 +3,7 @@
 	that ends at the filter that rejected it. Recent decisions are listed beside the drawing.
 -->
 <script lang="ts">
-	import type { ScheduleViewModel } from '../../../../core/view/classic-schedule.ts';
+	import type { ScheduleViewModel } from '../../../../core/view/classic/schedule.ts';
 	import { scheduleText } from '../../../../languages/narration/classic-text.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { DrawingProps } from '../diagram-props.ts';

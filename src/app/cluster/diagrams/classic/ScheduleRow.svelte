@@ -3,8 +3,8 @@
 	its score, or by a cross if it was rejected.
 -->
 <script lang="ts">
-	import type { DecisionRow } from '../../../../core/view/classic-schedule.ts';
-	import { number } from '../../../../core/view/words/classic.ts';
+	import type { DecisionRow } from '../../../../core/view/classic/schedule.ts';
+	import { number } from '../../../../core/view/text/classic.ts';
 	import type { ScheduleLayout } from './schedule-layout.ts';
 	import { curved } from '../layout/paths.ts';
 	import { firstThatFits } from '../layout/text.ts';

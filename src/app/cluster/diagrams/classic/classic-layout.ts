@@ -1,5 +1,5 @@
 import { scalePoint } from 'd3';
-import type { InFlightRequest, ClassicViewModel } from '../../../../core/view/classic-diagram.ts';
+import type { InFlightRequest, ClassicViewModel } from '../../../../core/view/classic/architecture.ts';
 import type { DiagramSize } from '../diagram-props.ts';
 import type { Point } from '../motion.ts';
 import { between, boxAround, takeSpot, type Box, type Extent } from '../layout/boxes.ts';

@@ -1,4 +1,4 @@
-import type { DecisionModel } from '../../../../core/view/classic-schedule.ts';
+import type { DecisionModel } from '../../../../core/view/classic/schedule.ts';
 import type { DiagramSize } from '../diagram-props.ts';
 import type { Box, Extent } from '../layout/boxes.ts';
 import { textWidth, wrapName } from '../layout/text.ts';

@@ -1,4 +1,4 @@
-import type { NodeColumn, ReplicasViewModel, TaskMark } from '../../../../core/view/replicas.ts';
+import type { NodeColumn, ReplicasViewModel, TaskMark } from '../../../../core/view/replicas/replicas.ts';
 
 /**
  * Returns a copy of `view` that reuses the objects of `before` for unchanged tasks and columns. Svelte compares objects

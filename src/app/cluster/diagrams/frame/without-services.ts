@@ -1,4 +1,4 @@
-import type { ReplicasViewModel } from '../../../../core/view/replicas.ts';
+import type { ReplicasViewModel } from '../../../../core/view/replicas/replicas.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 
 /** Returns the title that the Replicas diagram shows when there are no services. */

@@ -3,7 +3,7 @@
 	the origin.
 -->
 <script lang="ts">
-	import type { VolumeMark } from '../../../../core/view/volumes.ts';
+	import type { VolumeMark } from '../../../../core/view/replicas/volumes.ts';
 	import { serviceStyle } from './service-style.ts';
 
 	let { volume }: { volume: Pick<VolumeMark, 'hasData' | 'order'> } = $props();

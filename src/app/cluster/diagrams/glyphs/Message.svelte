@@ -3,7 +3,7 @@
 	are hollow with + or −, and lost messages are crossed out.
 -->
 <script lang="ts">
-	import type { MessageView } from '../../../../core/view/fold/messages.ts';
+	import type { MessageView } from '../../../../core/view/reducers/messages.ts';
 
 	let {
 		message,

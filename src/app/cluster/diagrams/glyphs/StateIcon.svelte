@@ -16,7 +16,7 @@
 </script>
 
 <script lang="ts">
-	import type { TaskMark } from '../../../../core/view/replicas.ts';
+	import type { TaskMark } from '../../../../core/view/replicas/replicas.ts';
 
 	let { state, health = '' }: { state: TaskMark['state']; health?: TaskMark['health'] } = $props();
 </script>

@@ -4,7 +4,7 @@
 	fixed set of SVG elements.
 -->
 <script lang="ts">
-	import type { TaskMark } from '../../../../core/view/replicas.ts';
+	import type { TaskMark } from '../../../../core/view/replicas/replicas.ts';
 	import type { CellLayout } from '../replicas/node-grid.ts';
 	import { cellShape } from './task-cell.ts';
 

@@ -1,4 +1,4 @@
-import type { TaskMark } from '../../../../core/view/replicas.ts';
+import type { TaskMark } from '../../../../core/view/replicas/replicas.ts';
 import type { CellLayout } from '../replicas/node-grid.ts';
 import { firstThatFits } from '../layout/text.ts';
 import { serviceStyle } from './service-style.ts';

@@ -1,4 +1,4 @@
-import type { TaskMark } from '../../../../core/view/replicas.ts';
+import type { TaskMark } from '../../../../core/view/replicas/replicas.ts';
 import { isEnded } from '../../../../core/view/task-states.ts';
 
 /** The style of a task's box, which depends on the task's state. */

@@ -3,7 +3,7 @@
 -->
 <script lang="ts">
 	import { ingressText } from '../../../../languages/narration/ingress-text.ts';
-	import { ingressView } from '../../../../core/view/ingress.ts';
+	import { ingressView } from '../../../../core/view/ingress/ingress.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import DrawingOrText from '../frame/DrawingOrText.svelte';
 	import { shapesOf } from '../shapes.ts';

@@ -1,6 +1,6 @@
 <!-- @component Lets the learner choose which request or port the Ingress diagram shows. -->
 <script lang="ts">
-	import type { IngressViewModel, PublishedPort } from '../../../../core/view/ingress.ts';
+	import type { IngressViewModel, PublishedPort } from '../../../../core/view/ingress/ingress.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { Language } from '../../../../core/locale/languages.ts';
 

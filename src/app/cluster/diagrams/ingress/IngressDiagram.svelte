@@ -5,7 +5,7 @@
 <script lang="ts">
 	import { groupBy } from '../../../../core/view/group-by.ts';
 	import { ingressText } from '../../../../languages/narration/ingress-text.ts';
-	import type { IngressViewModel } from '../../../../core/view/ingress.ts';
+	import type { IngressViewModel } from '../../../../core/view/ingress/ingress.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { DrawingProps } from '../diagram-props.ts';
 	import Drawing from '../frame/Drawing.svelte';

@@ -1,6 +1,6 @@
 <!-- @component Draws a machine as a horizontal lane across the Ingress diagram. -->
 <script lang="ts">
-	import type { MachineAccess } from '../../../../core/view/ingress-access.ts';
+	import type { MachineAccess } from '../../../../core/view/ingress/access.ts';
 	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 	import Machine from '../glyphs/Machine.svelte';
 	import { nodeStyle } from '../glyphs/node-style.ts';

@@ -4,7 +4,7 @@
 <script lang="ts">
 	import { easeLinear, easeSinInOut } from 'd3';
 	import { untrack } from 'svelte';
-	import type { IngressRequest } from '../../../../core/view/ingress.ts';
+	import type { IngressRequest } from '../../../../core/view/ingress/ingress.ts';
 	import { TIMES, translate } from '../motion.ts';
 	import { tween } from '../tween.ts';
 	import type { PlacedHop } from './ingress-layout.ts';

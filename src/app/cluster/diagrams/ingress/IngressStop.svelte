@@ -3,7 +3,7 @@
 	it. A task also shows how many requests it has answered.
 -->
 <script lang="ts">
-	import type { IngressRequest } from '../../../../core/view/ingress.ts';
+	import type { IngressRequest } from '../../../../core/view/ingress/ingress.ts';
 	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 	import { serviceStyle } from '../glyphs/service-style.ts';
 	import StateIcon from '../glyphs/StateIcon.svelte';

@@ -1,6 +1,6 @@
 import { max, scaleLinear } from 'd3';
-import { isBlocked, type FirewallGate } from '../../../../core/view/ingress-access.ts';
-import type { IngressRequest, IngressViewModel, Stage, Stop } from '../../../../core/view/ingress.ts';
+import { isBlocked, type FirewallGate } from '../../../../core/view/ingress/access.ts';
+import type { IngressRequest, IngressViewModel, Stage, Stop } from '../../../../core/view/ingress/ingress.ts';
 import type { MachineMark } from '../../../../core/view/machine-mark.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import type { Box, Extent } from '../layout/boxes.ts';

@@ -1,5 +1,5 @@
 import { ingressText } from '../../../../languages/narration/ingress-text.ts';
-import { ingressView, type IngressViewModel } from '../../../../core/view/ingress.ts';
+import { ingressView, type IngressViewModel } from '../../../../core/view/ingress/ingress.ts';
 import type { Printable } from '../diagram-table.ts';
 import IngressDiagram from './IngressDiagram.svelte';
 

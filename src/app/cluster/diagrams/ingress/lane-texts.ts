@@ -1,5 +1,5 @@
 import { max } from 'd3';
-import type { InterfaceAccess, MachineAccess } from '../../../../core/view/ingress-access.ts';
+import type { InterfaceAccess, MachineAccess } from '../../../../core/view/ingress/access.ts';
 import type { MachineMark } from '../../../../core/view/machine-mark.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import { firstThatFits, textWidth, wrap } from '../layout/text.ts';

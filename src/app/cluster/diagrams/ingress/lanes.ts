@@ -1,13 +1,13 @@
 import { curveBumpX, line, linkHorizontal, max, scaleLinear, sum } from 'd3';
 import { groupBy } from '../../../../core/view/group-by.ts';
-import type { FirewallGate } from '../../../../core/view/ingress-access.ts';
+import type { FirewallGate } from '../../../../core/view/ingress/access.ts';
 import {
 	isOpen,
 	type IngressViewModel,
 	type PublishedPort,
 	type Stage,
 	type Stop
-} from '../../../../core/view/ingress.ts';
+} from '../../../../core/view/ingress/ingress.ts';
 import type { MachineMark } from '../../../../core/view/machine-mark.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import type { Extent } from '../layout/boxes.ts';

@@ -1,6 +1,6 @@
 import { linkVertical, max, pairs, scalePoint } from 'd3';
 import { groupBy } from '../../../../core/view/group-by.ts';
-import type { IngressRequest, IngressViewModel, Stop } from '../../../../core/view/ingress.ts';
+import type { IngressRequest, IngressViewModel, Stop } from '../../../../core/view/ingress/ingress.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import type { Extent } from '../layout/boxes.ts';
 import { firstThatFits, wrapName } from '../layout/text.ts';

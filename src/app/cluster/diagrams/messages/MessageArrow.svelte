@@ -3,7 +3,7 @@
 	destination.
 -->
 <script lang="ts">
-	import { isUndelivered } from '../../../../core/view/messages.ts';
+	import { isUndelivered } from '../../../../core/view/raft/messages.ts';
 	import { straight } from '../layout/paths.ts';
 	import { translate } from '../motion.ts';
 	import type { Arrow } from './arrows.ts';

@@ -1,6 +1,6 @@
 <!-- @component Controls that filter Raft messages by topic and by machine, and show or hide responses. -->
 <script lang="ts">
-	import { MESSAGE_TOPICS, type MessageFilter, type MessageTopic } from '../../../../core/view/messages.ts';
+	import { MESSAGE_TOPICS, type MessageFilter, type MessageTopic } from '../../../../core/view/raft/messages.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { Language } from '../../../../core/locale/languages.ts';
 	import Message from '../glyphs/Message.svelte';

@@ -3,7 +3,7 @@
 -->
 <script lang="ts">
 	import { messagesText } from '../../../../languages/narration/messages-text.ts';
-	import { ALL_MESSAGES, messagesView, type MessageFilter } from '../../../../core/view/messages.ts';
+	import { ALL_MESSAGES, messagesView, type MessageFilter } from '../../../../core/view/raft/messages.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import { shapesOf } from '../shapes.ts';
 	import TextView from '../frame/TextView.svelte';

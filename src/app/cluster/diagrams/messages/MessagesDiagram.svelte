@@ -6,7 +6,7 @@
 <script lang="ts">
 	import { onDestroy, onMount, tick, untrack } from 'svelte';
 	import { exactClock, describeRecent, describeMessage } from '../../../../languages/narration/messages-text.ts';
-	import { isUndelivered, type MessagesViewModel } from '../../../../core/view/messages.ts';
+	import { isUndelivered, type MessagesViewModel } from '../../../../core/view/raft/messages.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import MachineGlyph from '../../../ui/icons/MachineGlyph.svelte';

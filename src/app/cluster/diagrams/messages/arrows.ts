@@ -1,4 +1,4 @@
-import type { MessageMark } from '../../../../core/view/messages.ts';
+import type { MessageMark } from '../../../../core/view/raft/messages.ts';
 import { between, takeSpot, type Box } from '../layout/boxes.ts';
 import type { Point } from '../motion.ts';
 import type { TimeScale } from './time-scale.ts';

@@ -4,11 +4,11 @@
 <script lang="ts">
 	import { networksText } from '../../../../languages/narration/networks-text.ts';
 	import { networksView } from '../../../../core/view/networks.ts';
-	import { visitorsStrips } from '../../../../core/view/visitors.ts';
+	import { visitorsStrips } from '../../../../core/view/requests/visitors.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import { availableSpace } from '../frame/size.svelte.ts';
 	import ReplicasVisitors from '../replicas/ReplicasVisitors.svelte';
-	import { visitorsSecond } from '../../../../core/view/visitors-second.ts';
+	import { visitorsSecond } from '../../../../core/view/requests/redraw-key.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import { shapesOf } from '../shapes.ts';
 	import DrawingOrText from '../frame/DrawingOrText.svelte';

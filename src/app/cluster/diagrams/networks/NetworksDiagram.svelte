@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
 	import type { Attached, NetworkMark, NetworksViewModel } from '../../../../core/view/networks.ts';
-	import { letterOf } from '../../../../core/view/words/networks.ts';
+	import { letterOf } from '../../../../core/view/text/networks.ts';
 	import { attachedTo, networksText, optionsOf, stateOf } from '../../../../languages/narration/networks-text.ts';
 	import { isUnnoticed } from '../../../../core/view/machine-mark.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';

@@ -3,7 +3,7 @@
 	needed for a quorum.
 -->
 <script lang="ts">
-	import type { Quorum } from '../../../../core/view/raft.ts';
+	import type { Quorum } from '../../../../core/view/raft/raft.ts';
 	import { hexagon } from '../../../ui/icons/hexagon.ts';
 	import type { GaugeLayout } from './raft-layout.ts';
 	import { translate } from '../motion.ts';

@@ -1,6 +1,6 @@
 <!-- @component Builds the Raft diagram's view model from the cluster state, and renders it as a drawing or as text. -->
 <script lang="ts">
-	import { raftView } from '../../../../core/view/raft.ts';
+	import { raftView } from '../../../../core/view/raft/raft.ts';
 	import { raftText } from '../../../../languages/narration/text-alternative.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import { shapesOf } from '../shapes.ts';

@@ -1,6 +1,6 @@
 <!-- @component A table with each manager's own view of the cluster. Values that differ from the leader's are bold. -->
 <script lang="ts">
-	import type { RaftViewModel } from '../../../../core/view/raft.ts';
+	import type { RaftViewModel } from '../../../../core/view/raft/raft.ts';
 	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 	import Machine from '../glyphs/Machine.svelte';
 

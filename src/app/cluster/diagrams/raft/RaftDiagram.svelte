@@ -3,7 +3,7 @@
 	network partition, each side gets its own frame. Can also show each manager's log and its view of the cluster.
 -->
 <script lang="ts">
-	import type { RaftViewModel } from '../../../../core/view/raft.ts';
+	import type { RaftViewModel } from '../../../../core/view/raft/raft.ts';
 	import { raftText } from '../../../../languages/narration/text-alternative.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import { RAFT_DETAILS } from '../lazy.ts';

@@ -3,7 +3,7 @@
 	dashed, and overwritten entries are struck through. A thick line marks the commit index.
 -->
 <script lang="ts">
-	import type { RaftViewModel } from '../../../../core/view/raft.ts';
+	import type { RaftViewModel } from '../../../../core/view/raft/raft.ts';
 	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 	import Machine from '../glyphs/Machine.svelte';
 	import { entryLines, LOG_HEAD, type LogLayout } from './raft-log.ts';

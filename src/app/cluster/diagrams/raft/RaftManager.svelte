@@ -1,6 +1,6 @@
 <!-- @component Draws one manager with its name, term, role and election timer. -->
 <script lang="ts">
-	import type { RaftManager } from '../../../../core/view/raft.ts';
+	import type { RaftManager } from '../../../../core/view/raft/raft.ts';
 	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 	import { hexagon } from '../../../ui/icons/hexagon.ts';
 	import type { DiagramSize } from '../diagram-props.ts';

@@ -5,7 +5,7 @@
 -->
 <script lang="ts">
 	import { SvelteSet } from 'svelte/reactivity';
-	import type { MessageView } from '../../../../core/view/fold/messages.ts';
+	import type { MessageView } from '../../../../core/view/reducers/messages.ts';
 	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 	import Message from '../glyphs/Message.svelte';
 	import { between, type Box } from '../layout/boxes.ts';

@@ -1,4 +1,4 @@
-import type { RaftViewModel, Side } from '../../../../core/view/raft.ts';
+import type { RaftViewModel, Side } from '../../../../core/view/raft/raft.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import type { DiagramSize } from '../diagram-props.ts';
 import type { Point } from '../motion.ts';

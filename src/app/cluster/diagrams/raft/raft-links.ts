@@ -1,6 +1,6 @@
 import { ticks } from 'd3';
-import type { LinkFault } from '../../../../core/view/fold/faults.ts';
-import type { RaftManager, RaftViewModel } from '../../../../core/view/raft.ts';
+import type { LinkFault } from '../../../../core/view/reducers/faults.ts';
+import type { RaftManager, RaftViewModel } from '../../../../core/view/raft/raft.ts';
 import type { Point } from '../motion.ts';
 import { between, boxAround, takeSpot, type Box } from '../layout/boxes.ts';
 import type { RaftLayout } from './raft-layout.ts';

@@ -1,4 +1,4 @@
-import type { LogMark, RaftViewModel } from '../../../../core/view/raft.ts';
+import type { LogMark, RaftViewModel } from '../../../../core/view/raft/raft.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import type { Box, Extent } from '../layout/boxes.ts';
 import { textWidth, wrap } from '../layout/text.ts';

@@ -1,5 +1,5 @@
 import { sum } from 'd3';
-import type { RaftViewModel } from '../../../../core/view/raft.ts';
+import type { RaftViewModel } from '../../../../core/view/raft/raft.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import type { Box } from '../layout/boxes.ts';
 import { textWidth } from '../layout/text.ts';

@@ -1,6 +1,6 @@
 <!-- @component Draws a node and its tasks in the grid for large clusters, with the top left corner at the origin. -->
 <script lang="ts">
-	import type { NodeColumn } from '../../../../core/view/replicas.ts';
+	import type { NodeColumn } from '../../../../core/view/replicas/replicas.ts';
 	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 	import Cylinder from '../glyphs/Cylinder.svelte';
 	import Machine from '../glyphs/Machine.svelte';

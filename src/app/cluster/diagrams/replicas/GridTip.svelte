@@ -1,6 +1,6 @@
 <!-- @component A tooltip with the name and state of the hovered or focused node or task inside `picture`. -->
 <script lang="ts">
-	import type { ReplicasViewModel } from '../../../../core/view/replicas.ts';
+	import type { ReplicasViewModel } from '../../../../core/view/replicas/replicas.ts';
 	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 	import { nodeLabel } from './task-tally.ts';
 

@@ -2,13 +2,13 @@
 	@component Builds the Replicas diagram's view model from the cluster state, and renders it as a drawing or as text.
 -->
 <script lang="ts">
-	import { replicasView } from '../../../../core/view/replicas.ts';
+	import { replicasView } from '../../../../core/view/replicas/replicas.ts';
 	import { replicasText } from '../../../../languages/narration/text-alternative.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import ReplicasDiagram from './ReplicasDiagram.svelte';
 	import { shapesOf } from '../shapes.ts';
 	import { IMAGES } from '../lazy.ts';
-	import { visitorsSecond } from '../../../../core/view/visitors-second.ts';
+	import { visitorsSecond } from '../../../../core/view/requests/redraw-key.ts';
 	import DrawingOrText from '../frame/DrawingOrText.svelte';
 
 	let {

@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
 	import { SvelteSet } from 'svelte/reactivity';
-	import type { ReplicasViewModel, TaskMark } from '../../../../core/view/replicas.ts';
+	import type { ReplicasViewModel, TaskMark } from '../../../../core/view/replicas/replicas.ts';
 	import { replicasText } from '../../../../languages/narration/text-alternative.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import { coarseTime, type DrawingProps } from '../diagram-props.ts';

@@ -3,7 +3,7 @@
 	thumbnail.
 -->
 <script lang="ts">
-	import type { ReplicasViewModel } from '../../../../core/view/replicas.ts';
+	import type { ReplicasViewModel } from '../../../../core/view/replicas/replicas.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { DrawingProps } from '../diagram-props.ts';
 	import Empty from '../frame/Empty.svelte';

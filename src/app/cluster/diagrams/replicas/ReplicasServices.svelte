@@ -2,7 +2,7 @@
 	@component Lists the services above the nodes, grouped by stack. Shows fewer details when there are many services.
 -->
 <script lang="ts">
-	import type { ReplicasViewModel } from '../../../../core/view/replicas.ts';
+	import type { ReplicasViewModel } from '../../../../core/view/replicas/replicas.ts';
 	import { byStack, withoutStack } from '../../../../core/view/stacks.ts';
 	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 	import ServiceBand from './ServiceBand.svelte';

@@ -1,6 +1,6 @@
 <!-- @component The thumbnail of the Replicas diagram, which shows each node with one bar per task. -->
 <script lang="ts">
-	import type { ReplicasViewModel } from '../../../../core/view/replicas.ts';
+	import type { ReplicasViewModel } from '../../../../core/view/replicas/replicas.ts';
 	import { replicasText } from '../../../../languages/narration/text-alternative.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { DrawingProps } from '../diagram-props.ts';

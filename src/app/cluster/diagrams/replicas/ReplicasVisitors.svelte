@@ -1,6 +1,6 @@
 <!-- @component Shows one request timeline for each site that has simulated visitors. -->
 <script lang="ts">
-	import type { ReplicasViewModel } from '../../../../core/view/replicas.ts';
+	import type { ReplicasViewModel } from '../../../../core/view/replicas/replicas.ts';
 	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 	import type { DrawingProps } from '../diagram-props.ts';
 	import VisitorsStrip from './VisitorsStrip.svelte';

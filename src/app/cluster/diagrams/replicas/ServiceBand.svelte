@@ -3,8 +3,8 @@
 	filled while its task is running.
 -->
 <script lang="ts">
-	import type { ServiceBand } from '../../../../core/view/replicas.ts';
-	import { settingText } from '../../../../core/view/settings.ts';
+	import type { ServiceBand } from '../../../../core/view/replicas/replicas.ts';
+	import { settingText } from '../../../../core/view/diagnosis/settings.ts';
 	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 	import { serviceStyle } from '../glyphs/service-style.ts';
 

@@ -3,7 +3,7 @@
 	mark the replicas that are being updated.
 -->
 <script lang="ts">
-	import type { ServiceBand, UpdateProgress } from '../../../../core/view/replicas.ts';
+	import type { ServiceBand, UpdateProgress } from '../../../../core/view/replicas/replicas.ts';
 	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 	import { serviceStyle } from '../glyphs/service-style.ts';
 

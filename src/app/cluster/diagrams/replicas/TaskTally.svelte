@@ -3,7 +3,7 @@
 	that state.
 -->
 <script lang="ts">
-	import type { ReplicasViewModel } from '../../../../core/view/replicas.ts';
+	import type { ReplicasViewModel } from '../../../../core/view/replicas/replicas.ts';
 	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 	import TaskCell from '../glyphs/TaskCell.svelte';
 	import { tallyTasks } from './task-tally.ts';

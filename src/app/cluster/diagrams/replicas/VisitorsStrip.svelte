@@ -4,8 +4,8 @@
 -->
 <script lang="ts">
 	import { pathRound, scaleLinear } from 'd3';
-	import { MAX_TICKS } from '../../../../core/view/fold/visitors.ts';
-	import type { VisitorsStrip } from '../../../../core/view/visitors.ts';
+	import { MAX_TICKS } from '../../../../core/view/reducers/visitors.ts';
+	import type { VisitorsStrip } from '../../../../core/view/requests/visitors.ts';
 	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 	import type { DrawingProps } from '../diagram-props.ts';
 	import { roving } from '../frame/roving.ts';

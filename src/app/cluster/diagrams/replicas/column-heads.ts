@@ -1,5 +1,5 @@
 import { isUnnoticed, type MachineMark } from '../../../../core/view/machine-mark.ts';
-import type { NodeColumn } from '../../../../core/view/replicas.ts';
+import type { NodeColumn } from '../../../../core/view/replicas/replicas.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import { textWidth, wrap, wrapName } from '../layout/text.ts';
 

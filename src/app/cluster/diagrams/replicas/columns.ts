@@ -5,8 +5,8 @@ import {
 	type NodeColumn,
 	type ReplicasViewModel,
 	type TaskMark
-} from '../../../../core/view/replicas.ts';
-import { errorText } from '../../../../core/view/explain/trace-texts.ts';
+} from '../../../../core/view/replicas/replicas.ts';
+import { errorText } from '../../../../core/view/text/trace-texts.ts';
 import { groupBy } from '../../../../core/view/group-by.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import { HEAD, headsOf, headWidth, waitingHead, type Head } from './column-heads.ts';

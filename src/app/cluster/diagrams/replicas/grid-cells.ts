@@ -1,4 +1,4 @@
-import type { ReplicasViewModel, TaskMark } from '../../../../core/view/replicas.ts';
+import type { ReplicasViewModel, TaskMark } from '../../../../core/view/replicas/replicas.ts';
 import { cellPosition, type CellLayout } from './node-grid.ts';
 
 /** A task in the grid, with its position inside its node. */

@@ -1,6 +1,6 @@
 import type { ImageName } from '../../../../core/trace-events.ts';
-import { imageName, shortDigest } from '../../../../core/view/explain/names.ts';
-import type { ImagesView, RegistryMark } from '../../../../core/view/images.ts';
+import { imageName, shortDigest } from '../../../../core/view/text/names.ts';
+import type { ImagesView, RegistryMark } from '../../../../core/view/replicas/images.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import type { Box, Extent } from '../layout/boxes.ts';
 import { firstThatFits, textWidth, wrap, wrapName } from '../layout/text.ts';

@@ -1,4 +1,4 @@
-import type { ReplicasViewModel } from '../../../../core/view/replicas.ts';
+import type { ReplicasViewModel } from '../../../../core/view/replicas/replicas.ts';
 
 type Sized = Pick<ReplicasViewModel, 'columns' | 'services'>;
 

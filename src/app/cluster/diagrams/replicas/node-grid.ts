@@ -1,4 +1,4 @@
-import type { ReplicasViewModel } from '../../../../core/view/replicas.ts';
+import type { ReplicasViewModel } from '../../../../core/view/replicas/replicas.ts';
 import type { DiagramSize } from '../diagram-props.ts';
 import { desiredTaskCount } from './needs-grid.ts';
 import { textWidth } from '../layout/text.ts';

@@ -1,4 +1,4 @@
-import { boxesOf, type ReplicasViewModel, type TaskMark } from '../../../../core/view/replicas.ts';
+import { boxesOf, type ReplicasViewModel, type TaskMark } from '../../../../core/view/replicas/replicas.ts';
 import type { Box } from './columns.ts';
 import { textWidth } from '../layout/text.ts';
 

@@ -1,4 +1,4 @@
-import type { TaskMark } from '../../../../core/view/replicas.ts';
+import type { TaskMark } from '../../../../core/view/replicas/replicas.ts';
 import { textWidth, wrapName } from '../layout/text.ts';
 
 /** The size and format of task boxes, shared by all nodes. */

@@ -1,4 +1,4 @@
-import type { NodeColumn, ReplicasViewModel, TaskMark } from '../../../../core/view/replicas.ts';
+import type { NodeColumn, ReplicasViewModel, TaskMark } from '../../../../core/view/replicas/replicas.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 
 /** An entry in the grid's legend, which counts the tasks in one state. */

@@ -1,4 +1,4 @@
-import type { VolumeMark } from '../../../../core/view/volumes.ts';
+import type { VolumeMark } from '../../../../core/view/replicas/volumes.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import { textWidth, wrap, wrapName } from '../layout/text.ts';
 

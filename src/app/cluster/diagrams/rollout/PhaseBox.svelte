@@ -1,6 +1,6 @@
 <!-- @component Draws one phase of a task's lifecycle. Phases differ in pattern or outline as well as in colour. -->
 <script lang="ts">
-	import type { Phase } from '../../../../core/view/rollout.ts';
+	import type { Phase } from '../../../../core/view/rollout/rollout.ts';
 	import type { Span } from './lanes.ts';
 
 	interface Props {

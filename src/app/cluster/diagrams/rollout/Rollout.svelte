@@ -5,7 +5,7 @@
 <script lang="ts">
 	import { untrack } from 'svelte';
 	import { rolloutText } from '../../../../languages/narration/rollout-text.ts';
-	import { rolloutView, type RolloutChoice, type RolloutViewModel } from '../../../../core/view/rollout.ts';
+	import { rolloutView, type RolloutChoice, type RolloutViewModel } from '../../../../core/view/rollout/rollout.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import type { DiagramProps } from '../diagram.ts';

@@ -5,8 +5,8 @@
 <script lang="ts">
 	import { pointer } from 'd3';
 	import { describeTaskHistory, rolloutSentence, whyFailed } from '../../../../languages/narration/rollout-text.ts';
-	import type { Rollout } from '../../../../core/view/rollout.ts';
-	import { clock } from '../../../../core/view/words/common.ts';
+	import type { Rollout } from '../../../../core/view/rollout/rollout.ts';
+	import { clock } from '../../../../core/view/text/common.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { DrawingProps } from '../diagram-props.ts';
 	import type { DiagramProps } from '../diagram.ts';

@@ -1,6 +1,6 @@
 <!-- @component Draws the Rollout chart in the available space, or a placeholder if there's no rollout to show. -->
 <script lang="ts">
-	import type { RolloutViewModel } from '../../../../core/view/rollout.ts';
+	import type { RolloutViewModel } from '../../../../core/view/rollout/rollout.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { DrawingProps } from '../diagram-props.ts';
 	import type { DiagramProps } from '../diagram.ts';

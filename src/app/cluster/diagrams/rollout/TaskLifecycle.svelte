@@ -3,7 +3,7 @@
 	requests are routed to the task.
 -->
 <script lang="ts">
-	import type { TaskBar } from '../../../../core/view/rollout.ts';
+	import type { TaskBar } from '../../../../core/view/rollout/rollout.ts';
 	import CheckMark from './CheckMark.svelte';
 	import type { BarLayout } from './lanes.ts';
 	import PhaseBox from './PhaseBox.svelte';

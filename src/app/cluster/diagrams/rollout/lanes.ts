@@ -1,5 +1,5 @@
-import type { Wait } from '../../../../core/view/fold/task-life.ts';
-import { nextWait, type TaskBar, type Phase, type Rollout } from '../../../../core/view/rollout.ts';
+import type { Wait } from '../../../../core/view/reducers/task-history.ts';
+import { nextWait, type TaskBar, type Phase, type Rollout } from '../../../../core/view/rollout/rollout.ts';
 
 /** The start and end of a horizontal range, in px. */
 export type Span = readonly [number, number];

@@ -1,5 +1,5 @@
 import { max, range, scaleLinear, sum, tickStep, ticks, type ScaleLinear } from 'd3';
-import type { Wait } from '../../../../core/view/fold/task-life.ts';
+import type { Wait } from '../../../../core/view/reducers/task-history.ts';
 import { countdown, countdowns, whyFailed } from '../../../../languages/narration/rollout-text.ts';
 import {
 	isOnSilentNode,
@@ -9,7 +9,7 @@ import {
 	type Rollout,
 	type UpdateState,
 	type VisitorsRow
-} from '../../../../core/view/rollout.ts';
+} from '../../../../core/view/rollout/rollout.ts';
 import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import type { Language } from '../../../../core/locale/languages.ts';

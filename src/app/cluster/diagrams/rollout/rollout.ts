@@ -1,5 +1,5 @@
 import { rolloutText } from '../../../../languages/narration/rollout-text.ts';
-import { rolloutView, type RolloutViewModel } from '../../../../core/view/rollout.ts';
+import { rolloutView, type RolloutViewModel } from '../../../../core/view/rollout/rollout.ts';
 import type { Printable } from '../diagram-table.ts';
 import RolloutDiagram from './RolloutDiagram.svelte';
 

@@ -1,4 +1,4 @@
-import { replicasView } from '../../../../core/view/replicas.ts';
+import { replicasView } from '../../../../core/view/replicas/replicas.ts';
 import { shapesOf } from '../../../cluster/diagrams/shapes.ts';
 import { Facts } from '../../../simulation/session/facts.svelte.ts';
 import { createLiveSource } from '../../../simulation/worker-client/live.ts';

@@ -1,4 +1,4 @@
-import type { ReplicasViewModel } from '../../../../core/view/replicas.ts';
+import type { ReplicasViewModel } from '../../../../core/view/replicas/replicas.ts';
 import type { Recording } from '../../../../core/world/recording.ts';
 import { sandboxRecording } from '../../../tools/sandbox/start-shape.ts';
 

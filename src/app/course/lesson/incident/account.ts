@@ -4,7 +4,7 @@ import { learnerStartIndex } from '../../../../core/lesson/incident/incident.ts'
 import { typable } from '../../../../core/lesson/incident/typable.ts';
 import type { Action, Lesson } from '../../../../core/lesson/lesson-types.ts';
 import type { ClusterView, SeenEvent } from '../../../../core/view/cluster.ts';
-import { visitCounts } from '../../../../core/view/fold/visitors.ts';
+import { visitCounts } from '../../../../core/view/reducers/visitors.ts';
 import { isFileInput } from '../../../../core/world/file-inputs.ts';
 import type { Input } from '../../../../core/world/recording.ts';
 

@@ -1,5 +1,5 @@
 import type { SeenEvent } from '../../../../core/view/cluster.ts';
-import { taskName, withoutId } from '../../../../core/view/explain/names.ts';
+import { taskName, withoutId } from '../../../../core/view/text/names.ts';
 import { groupBy } from '../../../../core/view/group-by.ts';
 
 /** An error in Docker's or a program's own words. */

@@ -1,5 +1,5 @@
 import type { ClueValue } from '../../../../core/lesson/incident/clues.ts';
-import type { Setting } from '../../../../core/view/settings.ts';
+import type { Setting } from '../../../../core/view/diagnosis/settings.ts';
 import type { ReportedError } from './errors.ts';
 
 /** All that a debrief attaches to one object of its diagram. */

@@ -1,8 +1,8 @@
 import { drill } from '../../../../core/drill/drill.ts';
-import { createRedactor } from '../../../../core/drill/examine.ts';
-import { CannotDrill, emptySwarm, DEFAULT_DRILL_CLUSTER, type DrillInput } from '../../../../core/drill/order.ts';
+import { createRedactor } from '../../../../core/drill/run-tests.ts';
+import { CannotDrill, emptySwarm, DEFAULT_DRILL_CLUSTER, type DrillInput } from '../../../../core/drill/input.ts';
 import type { Progress, Report } from '../../../../core/drill/report.ts';
-import { readStackFile } from '../../../../core/drill/stack-file.ts';
+import { readStackFile } from '../../../../core/drill/stack/stack-file.ts';
 import { eraOf } from '../../../../core/era/eras.ts';
 import { DEFAULT_ERA } from '../../../../core/era/era.ts';
 import { numberedMachines } from '../../../../core/world/cluster-shape.ts';

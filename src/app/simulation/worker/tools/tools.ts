@@ -23,7 +23,7 @@ import { continueReplay } from './grading.ts';
 import { unpackRecording } from '../../../../classroom/progress/unpack.ts';
 import { loadAllButDrill, loadModule } from '../lazy.ts';
 
-const drillPictures = () => withRetry(() => import('../../../../core/drill/pictures.ts'));
+const drillPictures = () => withRetry(() => import('../../../../core/drill/output/pictures.ts'));
 
 /**
  * Worker functions that don't use the running simulation. They create their own worlds, so the page runs them in a

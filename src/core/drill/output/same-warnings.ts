@@ -1,0 +1,19 @@
+import { groupBy } from '../../view/group-by.ts';
+import type { Finding } from '../report.ts';
+
+export type Group = [first: Finding, ...others: Finding[]];
+
+export const grouped = (findings: readonly Finding[], keyOf: (found: Finding) => unknown): Group[] =>
+	[...groupBy(findings, keyOf).values()] as Group[];
+
+/**
+ * Returns a key for grouping warnings that differ only in service, node and numbers. The report explains each group
+ * once.
+ */
+export function warningKey(found: Finding): unknown {
+	const { level, kind, cause, name, service } = found;
+	if (level === 'error' || service === '') return found;
+	if (kind === 'bad-release-stays') return kind;
+	const isGeneral = ['single-point-of-failure', 'update-drops-requests', 'needs-manager', 'ignored-key'].includes(kind);
+	return isGeneral || cause === 'localImage' ? `${cause} ${name}` : found;
+}

@@ -1,0 +1,136 @@
+import { Masks, wordsOf } from './masks.ts';
+import type { Assumption, Cause, Finding, AssumptionKind, Report } from '../report.ts';
+
+const MAX_DETAIL_LENGTH = 240;
+
+/**
+ * Findings and assumptions whose `name` needs no redaction, because it never contains one of the user's values. The
+ * next list does the same for `detail`.
+ */
+const SAFE_NAMES: readonly (Cause | AssumptionKind)[] = [
+	'variable',
+	'dotEnv',
+	'noVisitors',
+	'ignored',
+	'noCapability',
+	'proxyLags'
+];
+const SAFE_DETAILS: readonly (Cause | AssumptionKind)[] = [
+	'unknownHint',
+	'hintValue',
+	'dotEnv',
+	'variable',
+	'missing',
+	'volumeStays',
+	'folderStays',
+	'sameFiles',
+	'noNode',
+	'updateWaits'
+];
+/** Findings whose `detail` is a log line, which may need to be truncated. */
+const LOGGED: readonly (Cause | AssumptionKind)[] = ['refused', 'unhealthy', 'exits', 'noCapability'];
+
+/** Matches an upstream host and port in a proxy's configuration. Addresses with credentials don't match. */
+const UPSTREAM =
+	/(?:^|[{;])\s*(?:(?:proxy|fastcgi|uwsgi|scgi|grpc|memcached)_pass|server|reverse_proxy)\s+(?:\w+:\/\/)?(?!\S*@)([\w.-]+(?::\d+)?)(?=[\s/;$]|$)/g;
+/**
+ * nginx's error for an unknown upstream. Its words are exempt from redaction, because they also occur in most nginx
+ * configurations, as in `Host $host`.
+ */
+const UPSTREAM_ERROR = 'nginx: [emerg] host not found in upstream /etc/nginx/conf.d/default.conf';
+
+/**
+ * Redacts from the report all values that the drill read from outside the stack file, whether or not they look like
+ * secrets.
+ */
+export class Redactor {
+	/** Names of the variables and files whose values are redacted. */
+	readonly sources = new Set<string>();
+	/**
+	 * Masks for the names of images, volumes and so on. These only cover variables, because file contents can't end up in
+	 * a name.
+	 */
+	private readonly inNames: Masks;
+	private readonly inDetails: Masks;
+	/** Words that aren't redacted on their own, even if they're part of a secret value. */
+	private readonly open: Set<string>;
+	private readonly cleaned = new WeakSet<Finding | Assumption>();
+
+	constructor(private readonly stackText: string) {
+		this.open = new Set(wordsOf(stackText));
+		this.inNames = new Masks(new Set(this.open));
+		this.inDetails = new Masks(this.open);
+	}
+
+	variable(name: string, value: string): void {
+		if (value !== '') this.sources.add(name);
+		this.inNames.add(name, value);
+		this.inDetails.add(name, value);
+	}
+
+	envFile(path: string, text: string): void {
+		const file = this.source(path);
+		for (const line of text.split('\n').filter((one) => !/^\s*#/.test(one))) {
+			// Treat a malformed line as a value too, because Docker quotes it in its error message.
+			const [, name = file, value = line] = /^\s*(?:export\s+)?([\w.-]+)=([^]*)/.exec(line) ?? [];
+			this.inDetails.add(name, value);
+		}
+	}
+
+	secret(path: string, text: string, name: string): void {
+		this.source(path);
+		this.inDetails.add(name, text);
+	}
+
+	/**
+	 * Registers a config or bind-mounted file for redaction. Its keywords and the ordinary words in its comments stay
+	 * visible, so that errors remain readable.
+	 */
+	settings(path: string, text: string): void {
+		const file = this.source(path);
+		for (const line of text.split('\n')) {
+			for (const [, host] of line.matchAll(UPSTREAM))
+				for (const word of wordsOf(`${host!} ${UPSTREAM_ERROR}`)) this.open.add(word);
+			const values = /^\s*#/.test(line)
+				? line.replace(/\b[A-Z]?[a-z]+\b/g, '')
+				: line.replace(/^\s*[a-z_-]+[ \t=]/, '');
+			this.inDetails.add(file, line, wordsOf(values));
+		}
+	}
+
+	redact(text: string): string {
+		return this.inDetails.hide(text);
+	}
+
+	/**
+	 * Redacts a report's new findings and assumptions in place. Recordings are left alone, because replays need the real
+	 * values.
+	 */
+	redactReport({ runs, fileFindings, assumptions }: Report): void {
+		const found = [...runs.flatMap(({ findings }) => findings), ...fileFindings];
+		for (const facts of [...found, ...found.flatMap(({ restsOn = [] }) => restsOn), ...assumptions]) {
+			if (this.cleaned.has(facts)) continue;
+			this.cleaned.add(facts);
+			const what = 'cause' in facts ? facts.cause : facts.guess;
+			if (!SAFE_NAMES.includes(what)) facts.name = this.redactName(facts.name);
+			if (!SAFE_DETAILS.includes(what)) facts.detail = this.redact(facts.detail);
+			// Truncate only after redacting, because a truncated value is harder to recognise.
+			if (LOGGED.includes(what) && facts.detail.length > MAX_DETAIL_LENGTH)
+				facts.detail = `${facts.detail.slice(0, MAX_DETAIL_LENGTH).trim()}…`;
+		}
+	}
+
+	/**
+	 * Redacts a name unless it appears in the stack file. For example, if the password is `postgres`, masking the image
+	 * name `postgres` would reveal it.
+	 */
+	private redactName(name: string): string {
+		return this.stackText.includes(name) ? name : this.inNames.hide(name);
+	}
+
+	private source(path: string): string {
+		const shown = this.redactName(path);
+		this.sources.add(shown);
+		return shown;
+	}
+}

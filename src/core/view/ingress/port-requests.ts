@@ -1,0 +1,82 @@
+import type { Hop, HopFailure } from '../../trace-events.ts';
+import type { ClusterView } from '../cluster.ts';
+import type { JourneyView } from '../reducers/journeys.ts';
+import { groupBy } from '../group-by.ts';
+import { asJourney, isOutdated } from '../requests/request-journey.ts';
+
+/** The requests sent to machines' ports during the current lesson step. */
+export interface PortRequests {
+	/** The latest request for each distinct path, with that path's total count. */
+	ways: JourneyView[];
+	/** Recent requests, newest first, excluding simulated visitors. */
+	recent: JourneyView[];
+	/** One representative simulated request for each site. Failures come first. */
+	visits: JourneyView[];
+}
+
+const RECENT_SHOWN = 20;
+/** A site keeps showing a failed request until this many more requests have been sent. */
+const FAILURE_VISITS = 8;
+/** The diagram keeps showing the same path if it was used within this many requests. */
+const STEADY_VISITS = 40;
+
+export function portRequests(view: ClusterView): PortRequests {
+	const services = [...(view.bestStore()?.services.values() ?? [])];
+	// Ignore requests to an earlier service that had the same name or port.
+	const isCurrent = ({ service, port, failure }: Hop, t: number): boolean => {
+		if (service === '' && failure !== 'closed') return true;
+		const meant = services.find(({ name, ports }) =>
+			service ? name === service : ports.some(({ published }) => published === port)
+		);
+		return meant ? (view.createdAt.get(meant.id) ?? 0) <= t : service === '';
+	};
+	const counts = ({ by, hops, t }: JourneyView): boolean =>
+		by !== 'program' && hops[0]!.to?.kind === 'machine' && hops.every((hop) => isCurrent(hop, t));
+	const others = view.requests.filter(({ isFollowed, seqs }) => !isFollowed && seqs[0]! > view.step.seq).map(asJourney);
+	const ways = [...view.journeys.ways.values(), ...others].filter(counts);
+	const sites = groupBy(
+		ways.filter(({ by }) => by === 'visitor'),
+		({ site }) => site
+	);
+	return {
+		ways,
+		recent: [...view.journeys.recent, ...others]
+			.filter(counts)
+			.sort((a, b) => b.seq - a.seq)
+			.slice(0, RECENT_SHOWN),
+		visits: [...view.visitors.values()]
+			.filter(({ everyMs }, _, all) => everyMs > 0 || all.every((one) => one.everyMs === 0))
+			.reverse()
+			.flatMap(({ site, everyMs }) => (sites.has(site) ? typicalVisit(sites.get(site)!, everyMs, view) : []))
+			.sort((a, b) => Number(failureOf(b) !== undefined) - Number(failureOf(a) !== undefined))
+	};
+}
+
+export const failureOf = ({ hops, failedAt }: JourneyView): HopFailure | undefined => hops[failedAt ?? -1]?.failure;
+
+/**
+ * Picks a representative request for a site. Load balancing changes the path every time, so this makes a stable choice
+ * among paths with the same outcome.
+ */
+function typicalVisit(ways: readonly JourneyView[], everyMs: number, view: ClusterView): JourneyView {
+	const last = ways.at(-1)!;
+	const failed = ways.findLast((one) => failureOf(one) && last.t - one.t <= FAILURE_VISITS * everyMs);
+	const model = failed ?? last;
+	const shapeOf = (one: JourneyView): string =>
+		one.hops.map(({ service, failure, rule }) => [service, failure, rule]).join();
+	const alike = ways.filter(
+		(one) => last.t - one.t <= STEADY_VISITS * everyMs && shapeOf(one) === shapeOf(model) && !isOutdated(one, view)
+	);
+	return alike.sort((a, b) => (a.way < b.way ? -1 : 1))[0] ?? model;
+}
+
+/** Returns the hops from the sender to the point of failure or, on success, to the last destination. */
+export function pathOf({ hops, failedAt }: JourneyView): Hop[] {
+	const path: Hop[] = [];
+	for (let at = failedAt ?? hops.findLastIndex(({ failure }) => !failure); at > 0;) {
+		const { from } = hops[at]!;
+		path.unshift(hops[at]!);
+		at = hops.slice(0, at).findLastIndex(({ to }) => to?.name === from.name && to.machine === from.machine);
+	}
+	return [hops[0]!, ...path];
+}

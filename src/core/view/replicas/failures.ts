@@ -1,0 +1,43 @@
+import type { ServiceSummary, TaskSummary } from '../../trace-events.ts';
+import { groupBy } from '../group-by.ts';
+import { templateKey } from '../versions.ts';
+
+/** How long a task failure stays visible if the service has recovered. */
+const STAYS_MS = 60_000;
+
+/**
+ * Returns the failed tasks that are still relevant to a service. A failure is dropped when:
+ * - a newer version is deployed, unless that's a rollback,
+ * - a replacement starts on the same node, or
+ * - it's over a minute old and a replacement has started on another node.
+ */
+export function currentFailures(
+	service: ServiceSummary,
+	tasks: readonly TaskSummary[],
+	hasFailed: (task: TaskSummary) => boolean,
+	now: number
+): TaskSummary[] {
+	const failed = new Set(tasks.filter(hasFailed));
+	if (failed.size === 0) return [];
+	const wanted = templateKey(service);
+	const lastOther = tasks
+		.filter((task) => templateKey(task) !== wanted)
+		.sort((a, b) => a.createdAt - b.createdAt)
+		.at(-1);
+	const rolledBack = lastOther && service.updateState.startsWith('rollback') ? templateKey(lastOther) : undefined;
+	const slotOf = ({ slot, nodeId }: TaskSummary): string => (slot > 0 ? String(slot) : nodeId);
+	const slots = groupBy(tasks, slotOf);
+	return [...failed].filter((task) => {
+		const isRecent = now - task.stateAt <= STAYS_MS;
+		if (templateKey(task) !== wanted) return isRecent && templateKey(task) === rolledBack;
+		if (lastOther && lastOther.createdAt > task.stateAt) return false;
+		const later = slots
+			.get(slotOf(task))!
+			.filter(
+				(other) =>
+					other.createdAt > task.createdAt &&
+					(failed.has(other) || ['running', 'complete', 'shutdown'].includes(other.state))
+			);
+		return later.length === 0 || (isRecent && later.every(({ nodeId }) => nodeId !== task.nodeId));
+	});
+}

@@ -1,0 +1,63 @@
+import type { ClusterView, CommandView, SeenEvent } from '../cluster.ts';
+import type { VisitorsView } from '../reducers/visitors.ts';
+import type { JourneyView } from '../reducers/journeys.ts';
+import { asJourney, isOutdated } from './request-journey.ts';
+import { visitorsState } from './visitors.ts';
+
+/** Matches commands that neither change anything nor send a request to a service. */
+const READ_ONLY_COMMAND =
+	/^\s*(sudo )?(docker( \w+)? (ls|ps|services|inspect|logs|info|images|version)|cat|ls|cd|pwd|clear|grep|head|tail|wc|sort|jq|sleep|journalctl|ufw status|iptables -[nv]*[SL]\w*|visitors\s*$)(\s[^>]*)?$/;
+/** Matches Docker commands with which the learner runs a program inside a container. */
+const ENTERS_CONTAINER = /\bdocker\b.*\b(exec|run|attach)\b/;
+/** How long, in virtual ms, the learner's own request takes priority over simulated traffic in the display. */
+const OWN_FIRST_MS = 30_000;
+
+/** Returns the learner's last command that wasn't read-only. */
+export const lastAction = ({ commands }: ClusterView): CommandView | undefined =>
+	commands.findLast(
+		({ line }) =>
+			!line
+				.replaceAll('2>&1', '')
+				.split(/[;&|\n]+/)
+				.every((part) => READ_ONLY_COMMAND.test(part))
+	);
+
+/** Returns the learner's last request, or undefined if a later action or change has made it outdated. */
+export function currentRequest(view: ClusterView): Extract<SeenEvent, { type: 'journey' }> | undefined {
+	const action = lastAction(view);
+	const line = action?.line ?? '';
+	const begunAt = ({ t, ms }: JourneyView): number => t - ms;
+	const isDuring = (t: number): boolean => action !== undefined && (action.code === undefined || t <= action.endedAt);
+	// Filter out requests from health checks, certificate authorities and Docker itself.
+	const isOwn = (one: JourneyView): boolean =>
+		one.by === 'browser' ||
+		one.from.kind === 'machine' ||
+		(one.from.kind === 'container' &&
+			ENTERS_CONTAINER.test(line) &&
+			isDuring(begunAt(one)) &&
+			(line.includes(one.host) || !/^(localhost|127\.)/.test(one.host)));
+	const unfollowed = view.requests.findLast(
+		({ isFollowed, client, at }) =>
+			!isFollowed && client === action?.machine && isDuring(at) && !/\bdocker\b|\.sh\b/.test(line)
+	);
+	const request = [...view.journeys.recent.filter(isOwn), ...(unfollowed ? [asJourney(unfollowed)] : [])]
+		.sort((a, b) => begunAt(a) - begunAt(b))
+		.at(-1);
+	if (
+		!request ||
+		request.seq < Math.max(view.step.seq, view.lastFaultSeq, action?.seq ?? 0) ||
+		isOutdated(request, view)
+	)
+		return undefined;
+	const isOvertaken = [...view.visitors.values()].some((site) => {
+		const state = visitorsState(site);
+		if (state === 'stopped') return false;
+		const hasTurned = site.tally.since > request.t && (state === 'served') !== (request.failedAt === undefined);
+		return hasTurned || (request.count > 0 && site.toldAt - request.t >= OWN_FIRST_MS);
+	});
+	return isOvertaken ? undefined : { cause: 0, ...request, type: 'journey' };
+}
+
+/** Returns a site whose simulated requests are currently failing, if any. */
+export const failingSite = ({ visitors }: ClusterView): VisitorsView | undefined =>
+	[...visitors.values()].findLast((site) => ['failing', 'flaky'].includes(visitorsState(site)));
