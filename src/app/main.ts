@@ -73,7 +73,7 @@ function startApp(): AppState {
 
 	const applyEdit = (lesson: Lesson): void => {
 		app.course.applyEdit(lesson);
-		void app.course.load(lesson.id, lesson.language).then((loaded) => app.walk.applyEdit(loaded!));
+		void app.course.load(lesson.id, lesson.language).then((loaded) => app.lessonNav.applyEdit(loaded!));
 	};
 	// In development, show a lesson's edits without reloading the page. The event comes from build/lessons.ts.
 	import.meta.hot?.on('swarmlab:lesson', (lesson: Lesson) => applyEdit(lesson));

@@ -37,8 +37,11 @@ it('offers no entry before a prediction has turned out, in an open incident, or 
 	const lesson = parseLesson(LESSON, 'ask', 'en', 'en.md', { chapter: '' });
 	const learner = new Guided(new LessonPlay(lesson));
 	learner.play.enter(0);
-	const mayOffer = ({ isVeiled, assignedSeed }: { isVeiled?: boolean; assignedSeed?: number } = {}): boolean => {
-		const session = Object.assign(learner.session, { isVeiled });
+	const mayOffer = ({
+		isCauseHidden,
+		assignedSeed
+	}: { isCauseHidden?: boolean; assignedSeed?: number } = {}): boolean => {
+		const session = Object.assign(learner.session, { isCauseHidden });
 		const walk = { session, lesson, guide: learner.guide, isSimulated: true };
 		return mayOfferErrors({ walk, course: { seedOf: () => assignedSeed } } as unknown as AppState, session);
 	};
@@ -47,7 +50,7 @@ it('offers no entry before a prediction has turned out, in an open incident, or 
 	expect(mayOffer()).toBe(false);
 	learner.type('wrk1', 'docker node ls');
 	expect(mayOffer()).toBe(true);
-	expect(mayOffer({ isVeiled: true })).toBe(false);
+	expect(mayOffer({ isCauseHidden: true })).toBe(false);
 	expect(mayOffer({ assignedSeed: 0 })).toBe(false);
 });
 

@@ -73,16 +73,16 @@ export function exposePageApi(app: AppState, ready: Promise<void>): void {
 		speed: (factor) => runInWorld(() => session().playback.setSpeed(factor)),
 		async goto(step) {
 			await inWorld(() => {});
-			const steps = app.walk.lesson?.steps ?? [];
+			const steps = app.lessonNav.lesson?.steps ?? [];
 			const index = typeof step === 'number' ? step - 1 : steps.findIndex(({ id }) => id === step);
 			if (app.router.route.page !== 'lesson' || !steps[index]) {
 				throw new Error(`swarmlab: there's no step ${step}. Available steps: ${steps.map(({ id }) => id).join(', ')}`);
 			}
-			await app.walk.playTo(index);
+			await app.lessonNav.playTo(index);
 		},
 		async reset() {
 			await inWorld(() => {});
-			if (app.router.route.page === 'lesson') await app.walk.playTo(0);
+			if (app.router.route.page === 'lesson') await app.lessonNav.playTo(0);
 			else {
 				const begun = session().begun?.recording;
 				if (begun) await session().start((await RECORDINGS.request()).beginningOf(begun));

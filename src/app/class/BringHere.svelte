@@ -8,19 +8,19 @@
 
 	// The menu stays open: somebody copies the link, and everybody scans the code.
 	let { close: _close }: { close: () => void } = $props();
-	const { settings, walk } = useApp();
+	const { settings, lessonNav } = useApp();
 	let t = $derived(settings.t.stepLink);
-	let step = $derived(walk.lesson?.steps[walk.step]);
+	let step = $derived(lessonNav.lesson?.steps[lessonNav.step]);
 	let isOpen = $state(false);
 	let live = $derived(LIVE.loaded);
 </script>
 
 <button class="row" aria-expanded={isOpen} onclick={() => (isOpen = !isOpen)}><Icon name="flag" />{t.bring}</button>
-{#if isOpen && walk.lesson && step}
+{#if isOpen && lessonNav.lesson && step}
 	<div>
-		{#if live?.teaching.secret}<live.Bring lesson={walk.lesson.id} step={step.id} isPressed />{/if}
+		{#if live?.teaching.secret}<live.Bring lesson={lessonNav.lesson.id} step={step.id} isPressed />{/if}
 		<p>{t.bringLead}</p>
-		<ClassLink link={stepAddress(walk.lesson.id, step.id)} label={t.bring} />
+		<ClassLink link={stepAddress(lessonNav.lesson.id, step.id)} label={t.bring} />
 	</div>
 {/if}
 

@@ -12,7 +12,7 @@
 
 	let { isBrief = false }: { /** At the end of a lesson, there's little room. */ isBrief?: boolean } = $props();
 	const app = useApp();
-	const { course, lessons, notices, saving, settings, walk } = app;
+	const { course, lessons, notices, saving, settings, lessonNav } = app;
 	let t = $derived(classWords(settings.language)?.handIn);
 	let assignment = $derived(course.assignment);
 	let rows = $derived(ownWork(app));
@@ -41,7 +41,7 @@
 
 	function again(id: string): void {
 		// What's done in somebody else's session is never recorded.
-		if (saving.lessonAutosaver?.isShared) walk.lesson = undefined;
+		if (saving.lessonAutosaver?.isShared) lessonNav.lesson = undefined;
 		void lessons.startOver(id);
 	}
 </script>

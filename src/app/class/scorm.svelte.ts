@@ -42,7 +42,7 @@ export async function connectScorm(id: string): Promise<(app: AppState) => void>
 		data.startsWith('swarmlab-') ? stepIdsOf((await COURSE_TITLES.request()).course) : new Map()
 	);
 	const known = new ProgressStore([id], () => []);
-	if (stored) known.takeAll({ [id]: stored });
+	if (stored) known.importAll({ [id]: stored });
 	const step = stored?.step || attempt.step || known.of(id)?.step || '';
 	if (location.hash === '') history.replaceState(null, '', `#/lesson/${id}${step && `/${encodeURIComponent(step)}`}`);
 	return (app) => new ScormReport(api, id, learner, attempt).follow(app);
@@ -107,7 +107,7 @@ class ScormReport {
 		});
 	}
 
-	private report({ walk: { lesson }, saving: { progress } }: AppState): void {
+	private report({ lessonNav: { lesson }, saving: { progress } }: AppState): void {
 		if (lesson?.id !== this.lesson) return;
 		const ids = lesson.steps.map(({ id }) => id);
 		const done = ids.filter((id) => progress?.done.includes(id));

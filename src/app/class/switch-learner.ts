@@ -82,12 +82,12 @@ export async function enter(key: string, plan: ClassPlan | undefined, app: AppSt
 		location.reload();
 		return;
 	}
-	const seedOf = (): number | undefined => app.walk.lesson && app.course.seedOf(app.walk.lesson.id);
+	const seedOf = (): number | undefined => app.lessonNav.lesson && app.course.seedOf(app.lessonNav.lesson.id);
 	const before = seedOf();
 	app.saving.lessonAutosaver?.saveNow();
 	app.course.learner = currentLearner();
 	// The lesson that's open has to begin anew, with the machines of the assignment.
-	if (seedOf() !== before) app.walk.lesson = undefined;
+	if (seedOf() !== before) app.lessonNav.lesson = undefined;
 	if (plan?.language && plan.language !== app.settings.language) await app.setLanguage(plan.language);
 	app.go({ page: 'contents' });
 }

@@ -36,7 +36,7 @@
 		{#if shown === 'diagram' || (shown === 'both' && !isEditing)}
 			<div class="bar"><DiagramTabs names={app.panels} /></div>
 			{#if views && box}<views.Diagrams {session} {room} hasBar={false} onmachine={app.onmachine} />{/if}
-			{#if views && !session.isVeiled}
+			{#if views && !session.isCauseHidden}
 				{@const { cluster, version, traffic } = session.facts}
 				<views.RequestSentence {cluster} version={version + traffic} language={app.settings.language} />
 			{/if}

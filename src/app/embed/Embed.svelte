@@ -120,7 +120,7 @@
 {#snippet lab()}
 	<Header {app}>
 		{#if session && views && !hasTimeBar}<views.SkipWait {session} />
-			{#if session.facts.lookedAt && !session.facts.isCopy}
+			{#if session.facts.pastView && !session.facts.isCopy}
 				<button class="button small" onclick={() => void session.time.toNow()}>{settings.t.timeMachine.toNow}</button>
 			{/if}{/if}
 		{#if !isNarrow}{@render tabs()}{/if}

@@ -15,13 +15,13 @@
 
 	async function copy(): Promise<void> {
 		const session = app.session!;
-		const { linkTo, MAX_LINK_LENGTH: LONGEST_LINK } = await LINK_MAKER.request();
+		const { linkTo, MAX_LINK_LENGTH } = await LINK_MAKER.request();
 		const words = SHARE_TEXTS[settings.language];
 		const number = new Intl.NumberFormat(settings.language);
 		const moment = await session.call('moment');
 		const link = await linkTo(session, moment, '');
-		if (link.length > LONGEST_LINK) {
-			const text = words.tooLong(number.format(link.length), number.format(LONGEST_LINK));
+		if (link.length > MAX_LINK_LENGTH) {
+			const text = words.tooLong(number.format(link.length), number.format(MAX_LINK_LENGTH));
 			notices.note = { tone: 'bad', title: '', text };
 			return;
 		}

@@ -8,7 +8,7 @@
 
 	let { lesson, session }: { lesson: Lesson; session: Session } = $props();
 	const app = useApp() as EmbedState;
-	const { settings, walk } = app;
+	const { settings, lessonNav } = app;
 	let t = $derived(settings.t.step);
 
 	let cells = $derived.by(() => {
@@ -19,7 +19,7 @@
 			const index = first + i;
 			const isDone = lessonState?.steps[index]?.done && !notes.played[id];
 			const state =
-				index === walk.step
+				index === lessonNav.step
 					? ('here' as const)
 					: isDone
 						? notes.isAssisted(id)
@@ -43,7 +43,7 @@
 					aria-label={`${index + 1}. ${title}, ${t.state[state]}`}
 					{title}
 					aria-current={state === 'here' ? 'step' : undefined}
-					onclick={() => void walk.goToStep(index)}><StepCell {state} size={17} /></button
+					onclick={() => void lessonNav.goToStep(index)}><StepCell {state} size={17} /></button
 				>
 			</li>
 		{/each}

@@ -36,10 +36,10 @@ export interface Lab {
 /** The state of an embedded lesson or sandbox: that of the page, with one lesson, some of its steps, and fewer layouts. */
 export class EmbedState extends AppState {
 	/** undefined in a sandbox. */
-	readonly lesson = $derived(this.router.route.page === 'lesson' ? this.walk.lesson : undefined);
+	readonly lesson = $derived(this.router.route.page === 'lesson' ? this.lessonNav.lesson : undefined);
 	/** Index of the first and the last step to show. */
 	readonly range = $derived.by(() => {
-		const { lesson } = this.walk;
+		const { lesson } = this.lessonNav;
 		if (!lesson) return { first: 0, last: 0 };
 		const { first, last } = this.options.steps;
 		const from = stepNamed(lesson, first).index;
@@ -110,7 +110,7 @@ export class EmbedState extends AppState {
 
 	private async lookAt(at: string): Promise<void> {
 		const { session } = this;
-		const { lesson } = this.walk;
+		const { lesson } = this.lessonNav;
 		const event = session?.facts.past.find(Number(at));
 		const number = (lesson?.steps.findIndex(({ id }) => id === at) ?? -1) + 1;
 		const entry = session?.facts.timeline.moments.find(({ kind, text }) => kind === 'step' && text === String(number));
@@ -136,7 +136,7 @@ export class EmbedState extends AppState {
 
 	/** The same machines, as the reader has found them. */
 	async reset(): Promise<void> {
-		if (this.router.route.page === 'lesson') await this.walk.playTo(this.range.first);
+		if (this.router.route.page === 'lesson') await this.lessonNav.playTo(this.range.first);
 		else if (this.options.drill) await this.showDrill();
 		else if (this.options.state) await this.reopen();
 		else await this.openSandbox();
@@ -161,9 +161,9 @@ export class EmbedState extends AppState {
 
 	/** Where all of this can be had on a page of its own. */
 	get fullPage(): string {
-		const { lesson } = this.walk;
+		const { lesson } = this.lessonNav;
 		if (!lesson) return `./${writeRoute({ page: this.options.drill ? 'drill' : 'start' })}`;
-		const step = lesson.incident ? String(lesson.seed) : (lesson.steps[this.walk.step]?.id ?? '');
+		const step = lesson.incident ? String(lesson.seed) : (lesson.steps[this.lessonNav.step]?.id ?? '');
 		return `./${writeRoute({ page: 'lesson', lesson: lesson.id, step })}`;
 	}
 

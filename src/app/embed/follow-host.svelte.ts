@@ -32,7 +32,7 @@ export function restUnseen(app: EmbedState, isSeen: () => boolean): void {
 	$effect(() => {
 		const { session } = app;
 		if (session?.phase !== 'live' || app.isGuest) return;
-		if (session.facts.lookedAt) {
+		if (session.facts.pastView) {
 			// The past stands still anyway, and whoever comes back finds the same moment.
 			if (!isAwake) session.time.pause();
 		} else if (!isAwake) {

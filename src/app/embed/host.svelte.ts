@@ -18,8 +18,8 @@ export function talkToHost(app: EmbedState, ready: Promise<void>): void {
 	if (parent === window) return;
 	const readyNews = (): News => ({
 		type: 'ready',
-		lesson: app.walk.lesson?.id ?? '',
-		steps: app.walk.lesson?.steps.slice(app.range.first, app.range.last + 1).map(({ id }) => id) ?? [],
+		lesson: app.lessonNav.lesson?.id ?? '',
+		steps: app.lessonNav.lesson?.steps.slice(app.range.first, app.range.last + 1).map(({ id }) => id) ?? [],
 		machines: app.session?.machines.map(({ name }) => name) ?? []
 	});
 	const tell = openPorts(
@@ -50,14 +50,14 @@ export function talkToHost(app: EmbedState, ready: Promise<void>): void {
 
 function reportProgress(app: EmbedState, tell: (news: News) => void): void {
 	$effect(() => {
-		const { lesson } = app.walk;
-		const step = lesson?.steps[app.walk.step];
+		const { lesson } = app.lessonNav;
+		const step = lesson?.steps[app.lessonNav.step];
 		if (lesson && step) tell({ type: 'step', lesson: lesson.id, step: step.id });
 	});
 
 	const told = new Set<string>();
 	$effect(() => {
-		const { lesson, session } = app.walk;
+		const { lesson, session } = app.lessonNav;
 		const state = session?.facts.lessonState;
 		if (!lesson || state?.lesson !== lesson.id) return;
 		const { first, last } = app.range;
@@ -165,9 +165,9 @@ function act(app: EmbedState, call: Call): unknown {
 /** From the event in view, or to the present. */
 function seek(app: EmbedState, by: number): Promise<void> {
 	const { time, facts, selection } = app.session!;
-	const { past, lookedAt } = facts;
+	const { past, pastView } = facts;
 	const events = past.events.filter(isSignificant);
-	const seq = (lookedAt ? lookedAt.seq : selection.latest?.seq) ?? 0;
+	const seq = (pastView ? pastView.seq : selection.latest?.seq) ?? 0;
 	const wanted = events.findLastIndex((event) => event.seq <= seq) + Math.trunc(by);
 	const event = events[Math.max(0, wanted)];
 	return by && event ? time.seekToEvent(event) : time.toNow();

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 
 /** The chunks for the start page and a lesson's first commands. */
 const USED =
-	/^assets\/(index|spare|worker|course-pages|keep-site|live-screens|addon|cluster-views|texts-en-cluster|extras|sim-(first|lists|tree|services|containers|all-programs|catalog|more-tools))-/;
+	/^assets\/(index|spare|worker|course-pages|cache-site|live-screens|addon|cluster-views|texts-en-cluster|extras|sim-(first|lists|tree|services|containers|all-programs|catalog|more-tools))-/;
 const withoutHash = (name: string): string => name.replace(/-[\w-]{8}\.\w+$/, '');
 
 /** Takes most assets out of a site's files.json, so that browsers store it quickly. They can still be loaded from the server. */

@@ -6,7 +6,7 @@ import type {} from '../../../src/app/api/window-swarmlab.ts';
 import type { Lesson } from '../../../src/core/lesson/lesson-types.ts';
 
 /** What the page requests in order to store the whole site. That's not a part of a lesson. */
-export const FOR_OFFLINE = /keep-site-|files\.json$/;
+export const FOR_OFFLINE = /cache-site-|files\.json$/;
 
 /** Keeps a page from storing the whole site, which it does once it's idle. */
 export async function withoutOffline(page: Page): Promise<void> {

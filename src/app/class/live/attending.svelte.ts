@@ -31,10 +31,10 @@ export class Attending {
 
 	/** The step in this tab. Lessons from other sites are the learner's own business. */
 	get step(): Step | null {
-		const { router, walk, course } = this.app;
-		const { lesson } = walk;
+		const { router, lessonNav, course } = this.app;
+		const { lesson } = lessonNav;
 		if (router.route.page !== 'lesson' || !lesson || !course.lessons.some(({ id }) => id === lesson.id)) return null;
-		return { lesson: lesson.id, step: lesson.steps[walk.step]?.id ?? '' };
+		return { lesson: lesson.id, step: lesson.steps[lessonNav.step]?.id ?? '' };
 	}
 
 	closeOffer(): void {

@@ -52,10 +52,10 @@
 			facts,
 			selection: { pinned: held, latest }
 		} = session;
-		if (session.isVeiled || (session.phase === 'starting' && session.preview)) return undefined;
+		if (session.isCauseHidden || (session.phase === 'starting' && session.preview)) return undefined;
 		if (held) return held;
-		if (facts.lookedAt && latest?.t === facts.lookedAt.t) return latest;
-		if (isInUse && shown && !facts.lookedAt) return shown;
+		if (facts.pastView && latest?.t === facts.pastView.t) return latest;
+		if (isInUse && shown && !facts.pastView) return shown;
 		void [facts.version, facts.beats];
 		const current = currentEvent(latest, facts.cluster, facts.past);
 		// Reuse the previous object if the event is unchanged, so that the sentence isn't measured again on every
@@ -88,7 +88,7 @@
 	>
 		{#if explained}
 			<Sentence {explained} {hasTime} oncause={(cause) => void session.time.seekToEvent(cause)} />
-			{#if session.selection.pinned && !session.selection.isHoverPin && !session.facts.lookedAt}
+			{#if session.selection.pinned && !session.selection.isHoverPin && !session.facts.pastView}
 				<button class="button ghost small" onclick={() => session.selection.followLatest()}>{t.latest}</button>
 			{/if}
 			{#if explained.hasCauseChain && hasChain}
@@ -120,8 +120,8 @@
 					</div>
 				</Popover>
 			{/if}
-		{:else if session.isVeiled || !session.selection.latest}
-			<p class="nothing">{session.isVeiled ? t.veiled : t.nothing}</p>
+		{:else if session.isCauseHidden || !session.selection.latest}
+			<p class="nothing">{session.isCauseHidden ? t.veiled : t.nothing}</p>
 		{/if}
 	</div>
 	{@render children?.()}

@@ -80,7 +80,7 @@
 		name={task.name}
 		status={words.status(task, session.now)}
 		facts={factsOf(task)}
-		note={session.isVeiled ? '' : words.why(task)}
+		note={session.isCauseHidden ? '' : words.why(task)}
 		{inspections}
 		onkey={key}
 		{onclose}

@@ -22,12 +22,12 @@
 
 <MenuFrame {mark} label={title} {onclose}>
 	<p class="title">{title}</p>
-	{#if session.isVeiled}
+	{#if session.isCauseHidden}
 		<button class="row" role="menuitem" tabindex="-1" onclick={() => onclose(true)}
 			>{settings.t.explanation.veiled}</button
 		>
 	{/if}
-	{#each session.isVeiled ? [] : links as event (event.seq)}
+	{#each session.isCauseHidden ? [] : links as event (event.seq)}
 		<button
 			class="row"
 			class:last={event.seq === seq}

@@ -29,7 +29,7 @@
 	let t = $derived(settings.t.time);
 	let words = $derived(settings.t.timeMachine);
 	let playing = $derived(session.playback.isRunning);
-	let isPast = $derived(session.facts.lookedAt !== undefined);
+	let isPast = $derived(session.facts.pastView !== undefined);
 	let idle = $derived(session.phase !== 'live' || session.stopped !== undefined);
 </script>
 

@@ -10,7 +10,7 @@
 	let { session }: { session: Session } = $props();
 	const settings = useSettings();
 	let t = $derived(settings.t.time);
-	let isOffered = $derived(session.playback.isAwaiting && !session.facts.lookedAt);
+	let isOffered = $derived(session.playback.isAwaiting && !session.facts.pastView);
 	// Keep the button visible while it's hovered or focused, so that a second press doesn't hit another control.
 	let isHovered = $state(false);
 	let hasFocus = $state(false);

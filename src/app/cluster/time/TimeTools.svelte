@@ -18,7 +18,7 @@
 	let isOpen = $derived(workspace.isOpen('timeline'));
 	let playing = $derived(session.playback.isRunning);
 	let speed = $derived(session.playback.status.speed);
-	let isPast = $derived(session.facts.lookedAt !== undefined);
+	let isPast = $derived(session.facts.pastView !== undefined);
 	let idle = $derived(session.phase !== 'live' || session.stopped !== undefined);
 
 	/** Delay before "paused" is shown, in ms. It hides the brief pauses that occur during startup and undo. */
@@ -66,7 +66,7 @@
 	<button
 		class="button ghost small opens"
 		aria-expanded={isOpen}
-		disabled={session.isVeiled}
+		disabled={session.isCauseHidden}
 		aria-label={t.timeline}
 		title={`${t.timeline} (Alt+M)`}
 		onclick={() => workspace.setOpen('timeline', !isOpen)}

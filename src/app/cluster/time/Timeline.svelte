@@ -164,14 +164,14 @@
 
 	/** The explanation of the displayed past event, for screen readers. It's '' while the present is shown. */
 	let explanation = $derived(
-		session.facts.lookedAt && session.selection.latest
+		session.facts.pastView && session.selection.latest
 			? explainerFor(session.facts.past).explain(session.selection.latest, settings.language).text
 			: ''
 	);
 	let valueText = $derived.by(() => {
 		void drawn;
 		const clock = formatClock(session.now);
-		return session.facts.lookedAt ? words.then(clock, explanation) : words.now(clock);
+		return session.facts.pastView ? words.then(clock, explanation) : words.now(clock);
 	});
 
 	/**
@@ -265,7 +265,7 @@
 				{#if !compact}<text x="4" y="28">{words.cause}</text>{/if}
 			</g>
 		{/if}
-		{#if session.facts.lookedAt}
+		{#if session.facts.pastView}
 			<path class="present" d="M{picture.now} {compact ? 2 : 6}V{compact ? 44 : 64}" />
 		{/if}
 		<g class="now" transform="translate({picture.shown} 0)">

@@ -18,13 +18,13 @@
 	}
 
 	let { session, oncut, children }: Props = $props();
-	const { settings, workspace, walk, router } = useApp();
+	const { settings, workspace, lessonNav, router } = useApp();
 	let t = $derived(settings.t.diagram);
 
 	/** A diagram from the "More" menu also gets a tab while it's displayed, or if the lesson features it. */
 	let tabs = $derived.by(() => {
-		const lesson = router.route.page === 'lesson' && !settings.touch ? walk.lesson : undefined;
-		const wanted = [workspace.focus, lesson?.steps[walk.step]?.view, lesson?.view[0]];
+		const lesson = router.route.page === 'lesson' && !settings.touch ? lessonNav.lesson : undefined;
+		const wanted = [workspace.focus, lesson?.steps[lessonNav.step]?.view, lesson?.view[0]];
 		return diagramsOf(session.shape).filter((name, i) => i < FIXED_TAB_COUNT || wanted.includes(name));
 	});
 	let managers = $derived.by(() => {

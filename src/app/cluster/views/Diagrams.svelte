@@ -38,14 +38,14 @@
 	}
 
 	let { session, room, guess = MIN_DIAGRAM_HEIGHT, hasBar = true, onmachine }: Props = $props();
-	const { settings, workspace, walk } = useApp();
+	const { settings, workspace, lessonNav } = useApp();
 	let hasPeeks = $derived(settings.sizes.peeks > 0 && workspace.isOpen('peeks'));
 	let hasFaults = $derived.by(() => {
 		void session.facts.version;
-		return !session.isVeiled && isBroken(session.facts.cluster);
+		return !session.isCauseHidden && isBroken(session.facts.cluster);
 	});
 	let isDebrief = $derived(
-		session.phase === 'live' && session.begun?.lesson?.incident !== undefined && !session.isVeiled
+		session.phase === 'live' && session.begun?.lesson?.incident !== undefined && !session.isCauseHidden
 	);
 
 	let menu = $state.raw<{ machine: string; mark: Element } | undefined>();
@@ -68,17 +68,17 @@
 	let drawn = $derived.by<DisplayedCluster | undefined>(() => {
 		const { cluster, version, beats } = session.facts;
 		if (session.machines.length === 0) return undefined;
-		if (session.isVeiled)
+		if (session.isCauseHidden)
 			return VIEWPOINTS.now && { cluster: VIEWPOINTS.now.incidentView(cluster, viewer), version, beats };
 		return { cluster: (viewer && VIEWPOINTS.loaded?.managerView(cluster, viewer)) || cluster, version, beats };
 	});
 
 	// Render the diagram one browser task after a new lesson step, because rendering both at once would delay keyboard
 	// input.
-	const stepDrawn = deferredValue(() => walk.step);
+	const stepDrawn = deferredValue(() => lessonNav.step);
 	let before: DiagramName | undefined;
 	/** The name of the main diagram. It's undefined during the first render, which only creates the toolbar. */
-	let large = $derived((before = stepDrawn.current === walk.step ? workspace.focus : before));
+	let large = $derived((before = stepDrawn.current === lessonNav.step ? workspace.focus : before));
 
 	const place = new Size();
 	providePanelSizes(() => place);
@@ -89,7 +89,7 @@
 	const foot = new Size();
 
 	/** Ignore the diagram's height during startup, and while lesson steps are being played automatically. */
-	let isSettled = $derived(session.phase === 'live' && !walk.isSkipping);
+	let isSettled = $derived(session.phase === 'live' && !lessonNav.isSkipping);
 	/**
 	 * The panel may only shrink when this key changes, which happens on a new lesson step or a change of the page layout.
 	 */
@@ -144,7 +144,7 @@
 	let fault = $derived.by(() => {
 		void session.facts.version;
 		const last = session.facts.timeline.moments.at(-1);
-		return last?.kind === 'fault' && !session.isVeiled ? last : undefined;
+		return last?.kind === 'fault' && !session.isCauseHidden ? last : undefined;
 	});
 	/** How long to wait for a newly opened diagram to finish its layout, in ms. */
 	const DRAWN_MS = 400;

@@ -17,7 +17,7 @@
 		void session.facts.version;
 		return session.facts.cluster.managers().length > 1 ? VIEWPOINTS.now : undefined;
 	});
-	let extras = $derived((['images', 'log', 'beliefs'] as const).slice(workspace.step()?.isVeiled ? 1 : 0));
+	let extras = $derived((['images', 'log', 'beliefs'] as const).slice(workspace.step()?.isCauseHidden ? 1 : 0));
 	let isEnlarged = $derived(workspace.enlarged === 'diagram');
 
 	function switchExtra(extra: (typeof extras)[number], on: boolean): void {

@@ -8,7 +8,7 @@ import { leftOver } from './left-over.ts';
 import { playInTerminals } from './terminal-machines.ts';
 
 /** What it takes to finish a step; a test has no page. */
-export type Walked = Pick<Session, 'stopped' | 'hurry'> & {
+export type Walked = Pick<Session, 'stopped' | 'fastForward'> & {
 	readonly facts: Pick<Session['facts'], 'lessonState' | 'timeline' | 'cluster'>;
 	readonly notes: Pick<LessonNotes, 'played' | 'skipped'>;
 };
@@ -35,7 +35,7 @@ export async function finishStep(session: Walked, lesson: Lesson, index: number)
 	notes.played[step.id] = true;
 	notes.skipped[step.id] = true;
 	const missing = missingActions(step, { commands: cluster.commands.filter(({ at }) => at >= since), faults });
-	await session.hurry((stage) =>
+	await session.fastForward((stage) =>
 		playInTerminals(stage, function* (machines) {
 			yield* playActions(missing.length > 0 ? missing : repairs, machines);
 			if (yield* waitForGoals(step, isDone, machines)) return;
@@ -55,7 +55,7 @@ export function bringEnvironment(session: Session, lesson: Lesson, index: number
 }
 
 /** Does these things for the learner, as fast as it goes. */
-export async function typeActions(session: Pick<Walked, 'hurry'>, actions: readonly Action[]): Promise<void> {
+export async function typeActions(session: Pick<Walked, 'fastForward'>, actions: readonly Action[]): Promise<void> {
 	if (actions.length > 0)
-		await session.hurry((stage) => playInTerminals(stage, (machines) => playActions(actions, machines)));
+		await session.fastForward((stage) => playInTerminals(stage, (machines) => playActions(actions, machines)));
 }

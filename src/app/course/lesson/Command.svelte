@@ -146,7 +146,7 @@
 		isEarly = false;
 		if (!isQueued) return;
 		delete session.notes.queued[node];
-		if (!untrack(() => session.facts.lookedAt)) untrack(send);
+		if (!untrack(() => session.facts.pastView)) untrack(send);
 	});
 
 	// Once something has run on the machine, nothing typed waits there any more.

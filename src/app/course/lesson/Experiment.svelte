@@ -17,11 +17,11 @@
 	let { measure, caption } = $derived(block);
 	let picture = $state<HTMLElement>();
 
-	const { settings, walk } = useApp();
+	const { settings, lessonNav } = useApp();
 	// A block of a step stays what it is.
 	// svelte-ignore state_referenced_locally
-	const key = `${walk.lesson?.steps[walk.step]?.id ?? ''}/${measure}`;
-	const notes = walk.session?.notes;
+	const key = `${lessonNav.lesson?.steps[lessonNav.step]?.id ?? ''}/${measure}`;
+	const notes = lessonNav.session?.notes;
 	const before = notes?.experiments[key];
 	// svelte-ignore state_referenced_locally
 	let parameter = $state(before?.parameter ?? EXPERIMENTS[measure].parameter.initial);

@@ -17,13 +17,13 @@
 	}
 
 	let { session, compact = false }: Props = $props();
-	const { settings, walk } = useApp();
-	const { guide } = walk;
+	const { settings, lessonNav } = useApp();
+	const { guide } = lessonNav;
 	let t = $derived(settings.t.goals);
 	let checks = $derived(checksOf(guide.step));
 	/** At the moment in view. */
-	let states = $derived(session.facts.lessonState?.steps[walk.step]?.checks);
-	let isLast = $derived(walk.step === (walk.lesson?.steps.length ?? 0) - 1);
+	let states = $derived(session.facts.lessonState?.steps[lessonNav.step]?.checks);
+	let isLast = $derived(lessonNav.step === (lessonNav.lesson?.steps.length ?? 0) - 1);
 
 	let isCopy = $derived(session.facts.isCopy);
 	let testing = $derived(guide.hasTests || isCopy ? TESTING.now : undefined);
@@ -97,7 +97,9 @@
 							goal={checks[index]!.goal}
 							check={isCopy ? undefined : states?.[index]}
 							isReached={isReached(index)}
-							say={tried && !isCopy && index === firstOpen ? reasonFor(session, walk.lesson!, walk.step, index) : ''}
+							say={tried && !isCopy && index === firstOpen
+								? reasonFor(session, lessonNav.lesson!, lessonNav.step, index)
+								: ''}
 							hidden={!shown.includes(index)}
 						/>
 					{/each}

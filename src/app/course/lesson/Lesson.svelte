@@ -23,20 +23,24 @@
 	import { Voice } from './voice.svelte.ts';
 
 	let { session, frame }: { session: Session; frame?: Frame } = $props();
-	const { settings, workspace, walk, saving, lessons, course, views } = useApp();
-	const { guide } = walk;
+	const { settings, workspace, lessonNav, saving, lessons, course, views } = useApp();
+	const { guide } = lessonNav;
 	const voice = new Voice();
 	let t = $derived(settings.t.step);
-	let lesson = $derived(walk.lesson!);
+	let lesson = $derived(lessonNav.lesson!);
 	let step = $derived(guide.step);
 	let incident = $derived(lesson.incident && INCIDENT.now);
 	let classwork = $derived(
-		!frame && !walk.isPractice && walk.isSimulated && course.seedOf(lesson.id) !== undefined && views.classwork.now
+		!frame &&
+			!lessonNav.isPractice &&
+			lessonNav.isSimulated &&
+			course.seedOf(lesson.id) !== undefined &&
+			views.classwork.now
 	);
-	let ending = $derived((walk.isPractice || (!lesson.incident && step === lesson.steps.at(-1))) && ENDING.now);
+	let ending = $derived((lessonNav.isPractice || (!lesson.incident && step === lesson.steps.at(-1))) && ENDING.now);
 	let lastWords = $derived(ending ? ending.lastWordsOf(step) : []);
 	let isAtEnd = $derived(
-		incident ? session.phase === 'live' && !session.isVeiled : step === lesson.steps.at(-1) && guide.isDone
+		incident ? session.phase === 'live' && !session.isCauseHidden : step === lesson.steps.at(-1) && guide.isDone
 	);
 	// Both elements are null once the learner has left, which can happen during any `await`.
 	let pane: HTMLElement | null;
@@ -51,7 +55,7 @@
 
 	async function turn(index: number, isForward = false): Promise<void> {
 		lessons.resumeAt = undefined;
-		await walk.goToStep(index);
+		await lessonNav.goToStep(index);
 		await tick();
 		if (isForward) heading?.focus({ preventScroll: true });
 	}
@@ -127,7 +131,7 @@
 	}
 
 	function showBrowser(address: string): void {
-		if (!walk.isSimulated) return;
+		if (!lessonNav.isSimulated) return;
 		session.web.draft = address || undefined;
 		session.web.wantsFocus = true;
 		session.terminals.showPane('web');
@@ -145,7 +149,7 @@
 
 	let nothingThere = $state(false);
 	$effect(() => {
-		void [walk.step, session.facts.version];
+		void [lessonNav.step, session.facts.version];
 		nothingThere = false;
 	});
 
@@ -166,14 +170,18 @@
 >
 	<Spoken {session} {voice} />
 	<StepScroller {session} here={`${lesson.id}/${step.id}`} onclick={pressed}>
-		{#if ending && walk.isPractice}<ending.PracticeNote />{/if}
+		{#if ending && lessonNav.isPractice}<ending.PracticeNote />{/if}
 		{#if incident}<incident.Head />
-		{:else if !frame && !walk.isPractice}<StepProgress {session} {lesson} onturn={(index) => void turn(index)} />{/if}
+		{:else if !frame && !lessonNav.isPractice}<StepProgress
+				{session}
+				{lesson}
+				onturn={(index) => void turn(index)}
+			/>{/if}
 		{#if lesson.language !== settings.language}<p class="note">
 				<Icon name="question" size={18} />{t.notTranslated}
 			</p>{/if}
-		{#if walk.otherEra}<p class="note">
-				<Icon name="question" size={18} />{t.otherEra(walk.otherEra, lesson.era)}
+		{#if lessonNav.otherEra}<p class="note">
+				<Icon name="question" size={18} />{t.otherEra(lessonNav.otherEra, lesson.era)}
 			</p>{/if}
 		{#if step.challenge && !incident}<p class="challenge">
 				<ProgressCell state="challenge" size={16} />{t.challenge}
@@ -183,7 +191,7 @@
 				<Icon name="chevron-right" size={18} />{t.skipped}
 			</p>{/if}
 		<article lang={lesson.language}>
-			{#if walk.step === 0 && lesson.intro}<Prose html={lesson.intro} />{/if}
+			{#if lessonNav.step === 0 && lesson.intro}<Prose html={lesson.intro} />{/if}
 			<StepBlocks
 				{session}
 				{voice}

@@ -21,16 +21,18 @@
 
 	let { session, frame, onturn, onhint, onsolution }: Props = $props();
 	const app = useApp();
-	const { settings, walk } = app;
-	const { guide } = walk;
+	const { settings, lessonNav } = app;
+	const { guide } = lessonNav;
 	let t = $derived(settings.t.step);
-	let first = $derived(walk.isPractice ? walk.step : (frame?.first ?? 0));
-	let next = $derived(walk.isPractice || walk.step === frame?.last ? undefined : walk.lesson?.steps[walk.step + 1]);
-	let incident = $derived(walk.lesson?.incident && INCIDENT.loaded);
+	let first = $derived(lessonNav.isPractice ? lessonNav.step : (frame?.first ?? 0));
+	let next = $derived(
+		lessonNav.isPractice || lessonNav.step === frame?.last ? undefined : lessonNav.lesson?.steps[lessonNav.step + 1]
+	);
+	let incident = $derived(lessonNav.lesson?.incident && INCIDENT.loaded);
 	let nextLesson = $derived.by(() => {
 		const titles = lessons.map((lesson) => ({ ...lesson, title: lesson.title[settings.language], chapter: null }));
 		const course = courseOf(titles, classOf(app.course.learner));
-		const at = course.findIndex(({ id }) => id === walk.lesson?.id);
+		const at = course.findIndex(({ id }) => id === lessonNav.lesson?.id);
 		// Only a class's plan leads from the route into an optional stage.
 		const staysOnRoute = course === titles && !course[at]?.optional;
 		const from = incident && staysOnRoute ? incident.placeOnRoute(at, app.saving.allProgress) : at;
@@ -39,8 +41,8 @@
 	let hasHints = $derived(guide.step.blocks.some(({ type }) => type === 'hint') && (!incident || session.isUnsolved));
 	/** The step that's offered in place of Back: the challenge at a lesson's beginning, and the beginning after that jump. */
 	let jump = $derived.by(() => {
-		const { lesson, step } = walk;
-		if (!lesson || lesson.project || frame || !walk.isSimulated) return -1;
+		const { lesson, step } = lessonNav;
+		if (!lesson || lesson.project || frame || !lessonNav.isSimulated) return -1;
 		const challenge = lesson.steps.findLastIndex((one) => one.challenge);
 		if (step === 0) return challenge || -1;
 		const { id } = lesson.steps[step - 1] ?? guide.step;
@@ -56,11 +58,11 @@
 	/** Milliseconds for which Next rests after it was pressed. Not every browser counts the taps of a double tap. */
 	const RESTS_MS = 700;
 	let isResting = $state(false);
-	let isBusy = $derived(isResting || walk.isSkipping || session.time.isChanging);
+	let isBusy = $derived(isResting || lessonNav.isSkipping || session.time.isChanging);
 	let isReady = $derived((guide.isOver || frame?.isWatched === true) && !isBusy);
 	/** The step in which Next was pressed too early. */
 	let refusedIn = $state<string>();
-	let isRefused = $derived(refusedIn === guide.step.id && !guide.isOver && !walk.isSkipping);
+	let isRefused = $derived(refusedIn === guide.step.id && !guide.isOver && !lessonNav.isSkipping);
 	const REFUSAL_MS = 6000;
 	let refusal: ReturnType<typeof setTimeout> | undefined;
 
@@ -74,17 +76,17 @@
 		}
 		isResting = true;
 		setTimeout(() => (isResting = false), RESTS_MS);
-		if (next) onturn(walk.step + 1, true);
+		if (next) onturn(lessonNav.step + 1, true);
 		else if (nextLesson) app.go({ page: 'lesson', lesson: nextLesson.id, step: '' });
 	}
 	let why = $derived(next ? t.notOver : t.notOverLast);
 </script>
 
 <div role="status">
-	{#if walk.isSkipping || isRefused}<p class="why">{walk.isSkipping ? t.skipping : why}</p>{/if}
+	{#if lessonNav.isSkipping || isRefused}<p class="why">{lessonNav.isSkipping ? t.skipping : why}</p>{/if}
 </div>
 <footer>
-	{#if walk.isPractice}
+	{#if lessonNav.isPractice}
 		<!-- A practice session has only one step. -->
 	{:else if jump >= 0}
 		<button
@@ -93,14 +95,16 @@
 			>{jump > 0 ? t.challengeFirst : t.lessonFirst}</button
 		>
 	{:else if !incident}
-		<button class="button ghost back" disabled={walk.step <= first} onclick={() => onturn(walk.step - 1, false)}
-			><Icon name="chevron-left" /><span>{t.back}</span></button
+		<button
+			class="button ghost back"
+			disabled={lessonNav.step <= first}
+			onclick={() => onturn(lessonNav.step - 1, false)}><Icon name="chevron-left" /><span>{t.back}</span></button
 		>
 	{/if}
 	{#if !frame?.isWatched}
 		{#if hasHints}
 			<button class="button ghost" disabled={guide.isAsked} onclick={firstClick(onhint)}>{t.hint}</button>
-		{:else if incident && guide.isDone && !session.isVeiled}
+		{:else if incident && guide.isDone && !session.isCauseHidden}
 			<incident.FixButton {session} isRepeat />
 		{/if}
 		<Popover bind:open={isStuckOpen} label={t.stuck.title} side="above" part={LESSON_EXTRAS}>
@@ -114,7 +118,7 @@
 					{session}
 					{first}
 					{onsolution}
-					onskip={next && (() => onturn(walk.step + 1, true))}
+					onskip={next && (() => onturn(lessonNav.step + 1, true))}
 					onchoose={() => (isStuckOpen = false)}
 				/>
 			{/if}
@@ -124,7 +128,7 @@
 		<incident.FixButton {session} />
 	{:else if frame && !next}
 		<span class="onward">{@render frame.onward()}</span>
-	{:else if !walk.isPractice && (next ?? nextLesson)}
+	{:else if !lessonNav.isPractice && (next ?? nextLesson)}
 		{@const name = next ? t.next(next.title) : t.nextLesson(nextLesson!.title)}
 		<button
 			class="button next"

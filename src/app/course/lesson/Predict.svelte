@@ -15,7 +15,7 @@
 
 	let { session, step, block, id }: BlockProps<'predict'> = $props();
 	let { ask, choices } = $derived(block);
-	const { settings, walk } = useApp();
+	const { settings, lessonNav } = useApp();
 	let key = $derived(answerKey(step, block));
 	let order = $derived(shownOrder(block, session.begun?.lesson, key));
 	let answer = $derived(session.notes.answers[key]);
@@ -70,7 +70,7 @@
 	$effect(() => {
 		const isJudged = verdict !== undefined;
 		if (isJudged && isAwaited) {
-			const lastAct = untrack(() => walk.guide.lastAct);
+			const lastAct = untrack(() => lessonNav.guide.lastAct);
 			if (lastAct > step.blocks.indexOf(block)) session.notes.verdictsBelow[id] = lastAct;
 			else bringIntoView(box);
 		}

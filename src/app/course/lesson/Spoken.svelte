@@ -10,16 +10,16 @@
 	import { wordsOf, type Voice } from './voice.svelte.ts';
 
 	let { session, voice }: { session: Session; voice: Voice } = $props();
-	const { settings, walk } = useApp();
-	const { guide } = walk;
+	const { settings, lessonNav } = useApp();
+	const { guide } = lessonNav;
 	let t = $derived(settings.t);
 	let checks = $derived(checksOf(guide.step));
 
 	/** Milliseconds for which a reason has to stay the same before it's worth saying. */
 	const STEADY_MS = 1500;
 
-	let here = $derived(`${walk.lesson?.id}/${walk.lesson?.language}/${guide.step.id}`);
-	let isReady = $derived(session.phase === 'live' && guide.state?.visited === true && !walk.isSkipping);
+	let here = $derived(`${lessonNav.lesson?.id}/${lessonNav.lesson?.language}/${guide.step.id}`);
+	let isReady = $derived(session.phase === 'live' && guide.state?.visited === true && !lessonNav.isSkipping);
 	$effect.pre(() => {
 		void here;
 		voice.forget();
@@ -43,7 +43,7 @@
 		const reached = checks.flatMap(({ goal }, i) =>
 			guide.state?.checks[i]?.passed && !guide.undone.includes(i) ? [[i, t.live.goal(wordsOf(goal))] as const] : []
 		);
-		const isLast = walk.step === (walk.lesson?.steps.length ?? 0) - 1;
+		const isLast = lessonNav.step === (lessonNav.lesson?.steps.length ?? 0) - 1;
 		const isOver = guide.isOver && (checks.length > 0 || isLast);
 		return { ...Object.fromEntries(reached), ...(isOver && { over: isLast ? t.goals.lessonDone : t.goals.stepDone }) };
 	});
@@ -53,7 +53,8 @@
 		const open = guide.goals.find((i) => !guide.state?.checks[i]?.passed || guide.undone.includes(i));
 		if (open === undefined)
 			return guide.todo?.kind === 'run' ? todoText(guide.todo, t.goals, guide.askedFor).replaceAll('`', '') : '';
-		const reason = guide.isTried && !session.facts.lookedAt ? reasonFor(session, walk.lesson!, walk.step, open) : '';
+		const reason =
+			guide.isTried && !session.facts.pastView ? reasonFor(session, lessonNav.lesson!, lessonNav.step, open) : '';
 		return reason && `${t.goals.notYet} ${wordsOf(reason)}`;
 	});
 	let lastMissing = '';

@@ -17,7 +17,7 @@
 	}
 
 	let { session, open, voice }: Props = $props();
-	const { guide } = useApp().walk;
+	const { guide } = useApp().lessonNav;
 	let { step, since } = $derived(guide);
 
 	/** At the moment in view. */

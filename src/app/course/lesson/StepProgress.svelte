@@ -17,14 +17,14 @@
 
 	let { session, lesson, onturn }: Props = $props();
 	const app = useApp();
-	const { settings, walk, saving } = app;
+	const { settings, lessonNav, saving } = app;
 	let t = $derived(settings.t.step);
 	let open = $state(false);
 	/** Index of a step that needs new machines, while the learner is asked about it. */
 	let jump = $state<number | undefined>();
 
 	function cellOf(index: number): CellView['state'] {
-		if (index === walk.step) return 'here';
+		if (index === lessonNav.step) return 'here';
 		const { id, challenge } = lesson.steps[index]!;
 		const { notes } = session;
 		const { lessonState } = session.facts;
@@ -43,7 +43,7 @@
 
 	function choose(index: number): void {
 		open = false;
-		if (index === walk.step) return;
+		if (index === lessonNav.step) return;
 		if (reachable(index)) onturn(index);
 		else jump = index;
 	}
@@ -53,7 +53,11 @@
 	{#if settings.touch}
 		<Popover bind:open label={t.list}>
 			{#snippet trigger(opens)}
-				<button class="steps" aria-label={`${t.of(walk.step + 1, lesson.steps.length)}. ${t.list}`} {@attach opens}>
+				<button
+					class="steps"
+					aria-label={`${t.of(lessonNav.step + 1, lesson.steps.length)}. ${t.list}`}
+					{@attach opens}
+				>
 					{#each lesson.steps as { id }, i (id)}<Cell state={cellOf(i)} size={15} />{/each}
 					<Icon name="chevron-down" size={14} />
 				</button>
@@ -62,7 +66,7 @@
 				<button
 					class="row"
 					role="menuitem"
-					aria-current={i === walk.step ? 'step' : undefined}
+					aria-current={i === lessonNav.step ? 'step' : undefined}
 					onclick={() => choose(i)}><Cell state={cellOf(i)} size={17} />{title}</button
 				>
 			{/each}
@@ -75,14 +79,14 @@
 					<button
 						aria-label={`${i + 1}. ${title}, ${t.state[cell]}`}
 						{title}
-						aria-current={i === walk.step ? 'step' : undefined}
+						aria-current={i === lessonNav.step ? 'step' : undefined}
 						onclick={() => choose(i)}><Cell state={cell} size={17} /></button
 					>
 				</li>
 			{/each}
 		</ol>
 	{/if}
-	<span>{t.of(walk.step + 1, lesson.steps.length)}</span>
+	<span>{t.of(lessonNav.step + 1, lesson.steps.length)}</span>
 </nav>
 {#if jump !== undefined}
 	{@const index = jump}

@@ -23,12 +23,12 @@
 
 	let { session, first, onsolution, onskip, onchoose }: Props = $props();
 	const app = useApp();
-	const { settings, walk } = app;
+	const { settings, lessonNav } = app;
 	let t = $derived(settings.t.step);
-	let incident = $derived(walk.lesson?.incident && wordsIn(settings));
+	let incident = $derived(lessonNav.lesson?.incident && wordsIn(settings));
 	/** In a class, the lesson can still become an assignment. */
 	const costOf = (usual: string): string =>
-		walk.isPractice ? '' : app.course.learner?.plan ? t.stuck.noPoints : usual;
+		lessonNav.isPractice ? '' : app.course.learner?.plan ? t.stuck.noPoints : usual;
 	/** What Undo would take back. It leaves the earlier steps alone. */
 	let last = $derived.by(() => {
 		void session.facts.version;
@@ -55,14 +55,16 @@
 	</button>
 {/snippet}
 
-{#if walk.isSimulated}
+{#if lessonNav.isSimulated}
 	{@render row('undo', t.stuck.undo, last?.text ?? t.stuck.nothingDone, last && (() => session.time.undo()))}
-	{@render row('again', incident?.again ?? t.again, t.stuck.kept, () => restartAt(app, walk.step))}
-	{#if !incident && !walk.isPractice}{@render row('step-back', t.stuck.lesson, '', () => restartAt(app, first))}{/if}
+	{@render row('again', incident?.again ?? t.again, t.stuck.kept, () => restartAt(app, lessonNav.step))}
+	{#if !incident && !lessonNav.isPractice}{@render row('step-back', t.stuck.lesson, '', () =>
+			restartAt(app, first)
+		)}{/if}
 {/if}
 {#if !isEmbedded}{@render row('sheet', settings.t.top.cheatSheet, '', () => app.go({ page: 'cheat-sheet' }))}{/if}
 {#if incident}
-	{#if app.course.canVary(walk.lesson!.id) && !walk.isPractice}{@render row(
+	{#if app.course.canVary(lessonNav.lesson!.id) && !lessonNav.isPractice}{@render row(
 			'branch',
 			incident.another,
 			incident.anotherText,
@@ -73,7 +75,12 @@
 		)}{/if}
 {:else}
 	{@render row('eye', t.stuck.solution, onsolution ? costOf(t.stuck.assisted) : t.stuck.noSolution, onsolution)}
-	{@render row('step-forward', t.nextAnyway, onskip ? (walk.isSimulated ? t.stuck.played : '') : t.stuck.last, onskip)}
+	{@render row(
+		'step-forward',
+		t.nextAnyway,
+		onskip ? (lessonNav.isSimulated ? t.stuck.played : '') : t.stuck.last,
+		onskip
+	)}
 {/if}
 
 <style>

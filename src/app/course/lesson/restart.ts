@@ -2,11 +2,11 @@ import type { AppState } from '../../page/state/app-state.svelte.ts';
 
 /** Starts the machines anew at a step, and offers the way back. */
 export async function restartAt(app: AppState, index: number): Promise<void> {
-	const { walk, notices, settings } = app;
-	if (index === 0 && walk.otherEra) return startOver(app);
-	const goBack = await (walk.lesson?.project && index > 0 && index === walk.step
+	const { lessonNav, notices, settings } = app;
+	if (index === 0 && lessonNav.otherEra) return startOver(app);
+	const goBack = await (lessonNav.lesson?.project && index > 0 && index === lessonNav.step
 		? rewindStep(app)
-		: walk.restart(index));
+		: lessonNav.restart(index));
 	if (!goBack) return;
 	const { back, ...words } = settings.t.step.kept;
 	const run = (): void => {
@@ -20,7 +20,7 @@ export async function restartAt(app: AppState, index: number): Promise<void> {
  * Goes back to the moment at which the learner last entered the step. Playing a project's earlier steps would replace their design.
  * @returns what takes them back to the present
  */
-async function rewindStep({ walk: { session, step } }: AppState): Promise<(() => Promise<void>) | undefined> {
+async function rewindStep({ lessonNav: { session, step } }: AppState): Promise<(() => Promise<void>) | undefined> {
 	const state = session?.facts.presentLesson?.steps[step];
 	if (!session || !state) return undefined;
 	const { time } = session;
@@ -34,28 +34,31 @@ async function rewindStep({ walk: { session, step } }: AppState): Promise<(() =>
 
 /** Goes to the challenge, or from there to the lesson's beginning. In an assignment, it first says what that costs. */
 export async function jumpTo(app: AppState, index: number): Promise<void> {
-	const { lessons, saving, walk } = app;
-	const { lesson } = walk;
-	if (!lesson || walk.session?.phase === 'starting') return;
-	if ((await lessons.confirmAutoplay(lesson, lesson.steps.slice(0, index))) === false || walk.lesson?.id !== lesson.id)
+	const { lessons, saving, lessonNav } = app;
+	const { lesson } = lessonNav;
+	if (!lesson || lessonNav.session?.phase === 'starting') return;
+	if (
+		(await lessons.confirmAutoplay(lesson, lesson.steps.slice(0, index))) === false ||
+		lessonNav.lesson?.id !== lesson.id
+	)
 		return;
 	lessons.resumeAt = undefined;
 	await restartAt(app, index);
-	if (walk.lesson?.id !== lesson.id) return;
+	if (lessonNav.lesson?.id !== lesson.id) return;
 	saving.saveProgress();
 	document.querySelector<HTMLElement>('#lesson h1')?.focus({ preventScroll: true });
 }
 
 /** Begins on the lesson's own version of Docker. Machines of another one can't be a branch of that, so they stay stored. */
-async function startOver({ lessons, notices, saving, settings, walk }: AppState): Promise<void> {
-	const { lesson, session } = walk;
+async function startOver({ lessons, notices, saving, settings, lessonNav }: AppState): Promise<void> {
+	const { lesson, session } = lessonNav;
 	if (!lesson || !session) return;
 	const left = saving.lessonAutosaver;
 	if (left) {
 		saving.leave(left);
 		saving.autosaveLesson(lesson, session);
 	}
-	await walk.playTo(0);
+	await lessonNav.playTo(0);
 	if (!left || !saving.worlds.get(left.id)) return;
 	const { title, text, back } = settings.t.step.startedOver;
 	const action = { text: back, run: () => lessons.switchTo(left.id) };

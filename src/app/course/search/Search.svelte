@@ -29,7 +29,7 @@
 	}
 
 	let { typed }: Props = $props();
-	const { settings, workspace, router, course, saving, walk } = useApp();
+	const { settings, workspace, router, course, saving, lessonNav } = useApp();
 	let t = $derived(settings.t.search);
 	let dialog: HTMLDialogElement;
 	let field = $state<HTMLInputElement>();
@@ -127,7 +127,10 @@
 		dialog.close();
 		const stop = $effect.root(() => {
 			$effect(() => {
-				if (router.route.page !== 'lesson' || `${walk.lesson?.id}/${walk.lesson?.steps[walk.step]?.id}` !== place)
+				if (
+					router.route.page !== 'lesson' ||
+					`${lessonNav.lesson?.id}/${lessonNav.lesson?.steps[lessonNav.step]?.id}` !== place
+				)
 					return;
 				void tick().then(() => document.querySelector<HTMLElement>('#lesson h1')?.focus());
 				stop();

@@ -28,7 +28,7 @@
 
 	/** Escape first belongs to programs, fields, menus and the tool that cuts the network, and leads back from the past. */
 	function foldOnEscape({ key, target, isComposing }: KeyboardEvent): void {
-		if (key !== 'Escape' || isComposing || session?.facts.lookedAt) return;
+		if (key !== 'Escape' || isComposing || session?.facts.pastView) return;
 		if ((target as Element).closest('.xterm, .cm-editor, input, select')) return;
 		if (!document.querySelector('dialog[open], [role=menu], [role=dialog], .picture > .over')) fold();
 	}
@@ -61,7 +61,7 @@
 				{#if layout === 'tabs'}<div class="bar"><DiagramTabs names={app.panels} /></div>{/if}
 				<views.Diagrams {session} {room} hasBar={false} onmachine={app.onmachine} />
 				<views.Explanation {session} hasTime={false} hasChain={false}>
-					{#if layout === 'tabs' && session.facts.lookedAt}
+					{#if layout === 'tabs' && session.facts.pastView}
 						<button class="button small" onclick={() => void session.time.toNow()}
 							>{settings.t.timeMachine.toNow}</button
 						>

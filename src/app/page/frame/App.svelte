@@ -14,7 +14,7 @@
 	import { provideApp, type AppState } from '../state/app-state.svelte.ts';
 	import { SMALL_SCREEN } from '../../panes/terminal/parts.ts';
 	import Announcements from './Announcements.svelte';
-	import DeskLayout from './layouts/DesktopLayout.svelte';
+	import DesktopLayout from './layouts/DesktopLayout.svelte';
 	import { followLearner } from './layouts/follow-learner.svelte.ts';
 	import PhoneLayout from './layouts/PhoneLayout.svelte';
 	import SheetLayout from './layouts/SheetLayout.svelte';
@@ -39,12 +39,12 @@
 	// svelte-ignore state_referenced_locally
 	provideApp(app);
 	// svelte-ignore state_referenced_locally
-	const { settings, workspace, router, walk } = app;
+	const { settings, workspace, router, lessonNav } = app;
 	// svelte-ignore state_referenced_locally
 	const onkey = shortcuts(app);
 	let t = $derived(settings.t);
 	let session = $derived(app.session);
-	let hasLesson = $derived(router.route.page === 'lesson' && walk.lesson !== undefined);
+	let hasLesson = $derived(router.route.page === 'lesson' && lessonNav.lesson !== undefined);
 	let views = $derived(viewsFor(session, settings.language));
 	let start = $derived(router.route.page === 'start' ? SANDBOX_START.now : undefined);
 	// Rendering is spread over several tasks, in this order: top bar, terminal pane, lesson, diagrams, time bar.
@@ -55,21 +55,21 @@
 	// After navigation from another page, the diagrams render one task later.
 	const pageBefore = deferredValue(() => router.route.page);
 	let drawnViews = $derived(drawings.isDue && pageBefore.current === router.route.page ? views : undefined);
-	let desk = $derived(isDesktop(settings.layout));
-	let Layout = $derived(desk ? DeskLayout : settings.layout === 'phone' ? PhoneLayout : SheetLayout);
+	let desktop = $derived(isDesktop(settings.layout));
+	let Layout = $derived(desktop ? DesktopLayout : settings.layout === 'phone' ? PhoneLayout : SheetLayout);
 	// svelte-ignore state_referenced_locally
 	followLearner(app);
 
 	// Preload the modules that the learner is likely to need next.
 	$effect(() => {
 		if (views) void MENUS.now;
-		if (views && !desk) SMALL_SCREEN.request().catch(() => {});
+		if (views && !desktop) SMALL_SCREEN.request().catch(() => {});
 	});
 
 	$effect(() => {
 		const { page } = router.route;
 		const names = {
-			lesson: walk.lesson?.title ?? '',
+			lesson: lessonNav.lesson?.title ?? '',
 			contents: t.top.contents,
 			class: t.top.class,
 			drill: t.top.drill,
@@ -129,9 +129,9 @@
 	{/if}
 </div>
 
-{#if printing && walk.lesson && session && hasLesson && views}
+{#if printing && lessonNav.lesson && session && hasLesson && views}
 	{@const paper = PRINT.now}
-	{#if paper}<paper.PrintLesson lesson={walk.lesson} {session} />{/if}
+	{#if paper}<paper.PrintLesson lesson={lessonNav.lesson} {session} />{/if}
 {/if}
 {#if workspace.keysOpen}
 	{@const keys = KEYS_PANEL.now}

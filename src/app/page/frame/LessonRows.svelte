@@ -6,7 +6,7 @@
 
 	let { role }: { role?: 'menuitem' } = $props();
 	const app = useApp();
-	const { settings, course, router, walk } = app;
+	const { settings, course, router, lessonNav } = app;
 	let t = $derived(settings.t.top);
 	let progress = $derived(app.saving.allProgress.all());
 	let stages = $derived(
@@ -19,7 +19,7 @@
 
 {#each course.entries as lesson, i (lesson.id)}
 	{@const head = headOf(lesson, settings.language)}
-	{@const isHere = router.route.page === 'lesson' && lesson.id === walk.lesson?.id}
+	{@const isHere = router.route.page === 'lesson' && lesson.id === lessonNav.lesson?.id}
 	{#if stages[i] !== stages[i - 1]}<p class="stage">{stages[i]}</p>{/if}
 	{#if head}
 		{@const isDone = head.steps.every(({ id }) => progress[lesson.id]?.done.includes(id))}

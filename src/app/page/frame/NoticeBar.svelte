@@ -5,10 +5,10 @@
 	import { useApp } from '../state/app-state.svelte.ts';
 
 	let { hasLesson }: { hasLesson: boolean } = $props();
-	const { settings, notices, lessons, walk, course, views } = useApp();
+	const { settings, notices, lessons, lessonNav, course, views } = useApp();
 	let t = $derived(settings.t);
 	let live = $derived(liveClass && LIVE.now);
-	let classwork = $derived(course.assignment && walk.isSimulated && views.classwork.now);
+	let classwork = $derived(course.assignment && lessonNav.isSimulated && views.classwork.now);
 </script>
 
 {#if live}<live.LiveNotes />{/if}
@@ -24,10 +24,10 @@
 		<button class="button small" onclick={() => (notices.note = undefined)}>{t.recording.dismiss}</button>
 	</div>
 {/if}
-{#if hasLesson && lessons.resumeAt !== undefined && walk.lesson}
+{#if hasLesson && lessons.resumeAt !== undefined && lessonNav.lesson}
 	<div class="note" role="status">
 		<Icon name="flag" size={18} />
-		<p>{t.resume.left(walk.lesson.steps[lessons.resumeAt]!.title)}</p>
+		<p>{t.resume.left(lessonNav.lesson.steps[lessons.resumeAt]!.title)}</p>
 		<button class="button small" onclick={() => void lessons.acceptResume()}>{t.resume.goOn}</button>
 		<button class="icon-button" aria-label={t.recording.dismiss} onclick={() => (lessons.resumeAt = undefined)}
 			><Icon name="cross" size={14} /></button

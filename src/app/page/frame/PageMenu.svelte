@@ -24,7 +24,7 @@
 
 	let { hasLanguage, onopen }: Props = $props();
 	const app = useApp();
-	const { settings, workspace, router, walk, sandboxes } = app;
+	const { settings, workspace, router, lessonNav, sandboxes } = app;
 	let t = $derived(settings.t.top);
 	let page = $derived(router.route.page);
 	let languages = $derived(LANGUAGES.map((value) => ({ value, text: LANGUAGE_INFO[value].short, lang: value })));
@@ -60,8 +60,8 @@
 		>
 	{/if}
 	<button class="row" onclick={() => app.go({ page: 'drill' })}><Icon name="bolt" />{t.drill}</button>
-	{#if page !== 'lesson' && walk.lesson}
-		{@const lesson = walk.lesson.id}
+	{#if page !== 'lesson' && lessonNav.lesson}
+		{@const lesson = lessonNav.lesson.id}
 		<button class="row" onclick={() => app.go({ page: 'lesson', lesson, step: '' })}
 			><Icon name="lesson" />{t.backToLesson}</button
 		>

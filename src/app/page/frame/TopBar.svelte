@@ -10,20 +10,20 @@
 	import { MENUS } from './lazy.ts';
 
 	const app = useApp();
-	const { settings, router, course, walk, sandboxes } = app;
+	const { settings, router, course, lessonNav, sandboxes } = app;
 	let t = $derived(settings.t.top);
 	let phone = $derived(settings.touch);
 	let titleOpen = $state(false);
 	let menuOpen = $state(false);
 	let file: HTMLInputElement;
 
-	let chapter = $derived(course.lessons.find(({ id }) => id === walk.lesson?.id)?.chapter);
+	let chapter = $derived(course.lessons.find(({ id }) => id === lessonNav.lesson?.id)?.chapter);
 	let title = $derived.by(() => {
 		const { page } = router.route;
 		if (page === 'home') return settings.t.home.title;
 		if (page === 'contents' || page === 'class' || page === 'drill') return t[page];
 		if (page === 'cheat-sheet') return t.cheatSheet;
-		return page === 'start' || page === 'sandbox' ? t.sandbox : (walk.lesson?.title ?? '');
+		return page === 'start' || page === 'sandbox' ? t.sandbox : (lessonNav.lesson?.title ?? '');
 	});
 	/** The maximum number of language buttons in the top bar. With more languages, the selector moves into the menu. */
 	const MAX_LANGUAGE_BUTTONS = 2;

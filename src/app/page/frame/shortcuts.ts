@@ -90,13 +90,13 @@ export function shortcuts(app: AppState, hasTerminal = (): boolean => true): (ev
 				return session !== undefined;
 			case 'End':
 			case 'Escape':
-				if (!session?.facts.lookedAt) return false;
+				if (!session?.facts.pastView) return false;
 				void session.time.toNow();
 				return true;
 			case '[':
 			case ']':
 				if (app.router.route.page !== 'lesson') return false;
-				void app.walk.goToStep(app.walk.step + (key === ']' ? 1 : -1));
+				void app.lessonNav.goToStep(app.lessonNav.step + (key === ']' ? 1 : -1));
 				// Focus the heading, because the focused element may disappear with the old step. This also announces the new
 				// step.
 				void tick().then(() => document.querySelector<HTMLElement>('#lesson h1')?.focus({ preventScroll: true }));

@@ -13,7 +13,7 @@ export function replaceSkeleton(container: Element, app: AppState, mount: () => 
 	/** Returns true once the app has rendered content below the top bar. */
 	const isDrawn = (): boolean => container.querySelector(':scope > .page > :not(:first-child, [aria-busy])') !== null;
 	const replace = (): void => {
-		for (const element of skeleton) if (!app.walk.session || !keepEarlyTerminal(element)) element.remove();
+		for (const element of skeleton) if (!app.lessonNav.session || !keepEarlyTerminal(element)) element.remove();
 		restoreScroll(scrolled(), app);
 	};
 	if (isDrawn() || !skeleton.some((element) => element.matches('.first'))) return replace();
@@ -41,7 +41,7 @@ function trackScroll(container: Element): () => number {
 }
 
 /** Restores the scroll position of the prerendered text in the mounted lesson. */
-function restoreScroll(top: number, { walk: { session } }: AppState): void {
+function restoreScroll(top: number, { lessonNav: { session } }: AppState): void {
 	const scroller = document.querySelector('#lesson .scroll');
 	if (top === 0 || !scroller || !session) return;
 	scroller.scrollTop = top;

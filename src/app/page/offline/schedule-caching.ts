@@ -15,7 +15,7 @@ export function scheduleCaching(app: AppState): void {
 	setTimeout(() => {
 		if (import.meta.env.DEV || isGuest || !('serviceWorker' in navigator)) return preloadLessonModules(app);
 		CACHE_SITE.request().then(
-			({ cacheSite: keepSite }) => keepSite(app, () => preloadLessonModules(app)),
+			({ cacheSite }) => cacheSite(app, () => preloadLessonModules(app)),
 			() => preloadLessonModules(app)
 		);
 	}, CACHE_DELAY_MS);
@@ -25,8 +25,8 @@ export function scheduleCaching(app: AppState): void {
  * Preloads the lesson's remaining lazy modules. Printing can't wait for a module, and the first popover should open
  * without delay.
  */
-function preloadLessonModules({ router, walk }: AppState): void {
+function preloadLessonModules({ router, lessonNav }: AppState): void {
 	if (router.route.page !== 'lesson') return;
-	for (const module of [LESSON_EXTRAS, PLAYING, PRINT, ...partsFor(walk.lesson?.steps ?? [])])
+	for (const module of [LESSON_EXTRAS, PLAYING, PRINT, ...partsFor(lessonNav.lesson?.steps ?? [])])
 		module.request().catch(() => {});
 }

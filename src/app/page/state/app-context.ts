@@ -38,7 +38,7 @@ export interface AppContext {
 	readonly workspace: Workspace;
 	readonly router: Router;
 	readonly course: Course;
-	readonly walk: LessonNavigator;
+	readonly lessonNav: LessonNavigator;
 	readonly saving: Saving;
 	newSession(): Session;
 	closeSession(session: Session): void;

@@ -31,7 +31,7 @@ const RENDER_MS = 300;
 /** Overrides for embedded labs and for the page that shows a real swarm. */
 interface AppOverrides {
 	settings?: Settings;
-	createWalk?(...usual: ConstructorParameters<typeof LessonNavigator>): LessonNavigator;
+	createNavigator?(...usual: ConstructorParameters<typeof LessonNavigator>): LessonNavigator;
 }
 
 /** The root of the page's state. Connects the other state objects, and opens the page for each route. */
@@ -41,7 +41,7 @@ export class AppState implements AppContext {
 	readonly workspace: Workspace = new Workspace(() => this.shownStep);
 	readonly router = new Router(new Address(), (route, isCurrent) => this.show(route, isCurrent));
 	readonly course: Course;
-	readonly walk: LessonNavigator;
+	readonly lessonNav: LessonNavigator;
 	readonly saving: Saving;
 	readonly lessons = new Lessons(this);
 	readonly sandboxes = new Sandboxes(this);
@@ -50,39 +50,39 @@ export class AppState implements AppContext {
 	/** The displayed session, or undefined on pages without a cluster. */
 	readonly session = $derived.by<Session | undefined>(() => {
 		const { page } = this.router.route;
-		return page === 'lesson' ? this.walk.session : page === 'sandbox' ? this.sandboxes.session : undefined;
+		return page === 'lesson' ? this.lessonNav.session : page === 'sandbox' ? this.sandboxes.session : undefined;
 	});
 	private readonly shownStep = $derived.by<ShownStep | undefined>(() => {
-		const { lesson, step: index } = this.walk;
+		const { lesson, step: index } = this.lessonNav;
 		const step = lesson?.steps[index];
 		if (!lesson || !step || this.router.route.page !== 'lesson') return undefined;
-		const isVeiled = this.walk.session?.isVeiled ?? false;
-		const cause = isVeiled ? undefined : lesson.incident?.causes[0]?.step;
+		const isCauseHidden = this.lessonNav.session?.isCauseHidden ?? false;
+		const cause = isCauseHidden ? undefined : lesson.incident?.causes[0]?.step;
 		const show = lesson.incident ? ['timeline', ...(cause?.show ?? [])] : (step.show ?? []);
-		return { key: `${lesson.id}/${step.id}`, show, isVeiled };
+		return { key: `${lesson.id}/${step.id}`, show, isCauseHidden };
 	});
 	/** The available diagrams, with those listed by the lesson first. */
 	readonly diagrams = $derived.by<DiagramName[]>(() => {
-		const wanted = this.router.route.page === 'lesson' ? (this.walk.lesson?.view ?? []) : [];
+		const wanted = this.router.route.page === 'lesson' ? (this.lessonNav.lesson?.view ?? []) : [];
 		return [...new Set([...wanted, ...diagramsOf(this.session?.shape)])];
 	});
 
 	constructor(
 		readonly views: LazyViews,
-		{ settings = new Settings(), createWalk = (...usual) => new LessonNavigator(...usual) }: AppOverrides = {}
+		{ settings = new Settings(), createNavigator = (...usual) => new LessonNavigator(...usual) }: AppOverrides = {}
 	) {
 		this.settings = settings;
 		this.notices = new Notices(settings);
 		settings.onChange = () => {
 			for (const { terminals } of this.sessions) terminals.screens.setLook(settings.screenOptions);
-			this.notices.noticeRefusal();
+			this.notices.reportStorageError();
 		};
 		this.course = new Course((id, problem) => {
 			if (problem) this.notices.note = { tone: 'bad', ...problem };
 			// Fall back to the home page, unless the lesson is already open and only a translation failed to load.
-			if (this.walk.lesson?.id !== id) this.go({ page: 'home' });
+			if (this.lessonNav.lesson?.id !== id) this.go({ page: 'home' });
 		});
-		this.walk = createWalk(this.router, this.workspace, {
+		this.lessonNav = createNavigator(this.router, this.workspace, {
 			leaves: () => this.notices.leaveStep(),
 			skips: (lesson, steps) =>
 				this.saving.lessonAutosaver?.isShared ? undefined : this.lessons.confirmAutoplay(lesson, steps),
@@ -90,13 +90,14 @@ export class AppState implements AppContext {
 			reopened: ({ id }, steps) => this.saving.allProgress.clearAnswers(id, steps),
 			restarted: () => this.notices.show(settings.t.step.restarted, true)
 		});
-		this.saving = new Saving(this.course, this.walk, this.workspace, this.notices);
+		this.saving = new Saving(this.course, this.lessonNav, this.workspace, this.notices);
 		this.saving.onLessonSaved = () => this.lessons.offerOtherTab();
 		this.saving.watchPage();
 		$effect.root(() => {
 			$effect(() => {
-				const { walk } = this;
-				if (walk.lesson && (walk.guide.hasTests || walk.guide.step.isSetup)) FOLLOW_STEP.now?.followStep(walk);
+				const { lessonNav } = this;
+				if (lessonNav.lesson && (lessonNav.guide.hasTests || lessonNav.guide.step.isSetup))
+					FOLLOW_STEP.now?.followStep(lessonNav);
 			});
 		});
 	}
@@ -124,9 +125,9 @@ export class AppState implements AppContext {
 	/** Switches the UI and the open lesson to `language`, and saves the choice. */
 	async setLanguage(language: Language): Promise<void> {
 		if (!(await this.tryLoadLanguage(language))) return;
-		const { walk } = this;
-		const lesson = walk.lesson && (await this.course.load(walk.lesson.id, language, walk.lesson.seed));
-		if (lesson && lesson.id === walk.lesson?.id) walk.lesson = lesson;
+		const { lessonNav } = this;
+		const lesson = lessonNav.lesson && (await this.course.load(lessonNav.lesson.id, language, lessonNav.lesson.seed));
+		if (lesson && lesson.id === lessonNav.lesson?.id) lessonNav.lesson = lesson;
 		this.settings.setLanguage(language, true);
 	}
 
@@ -187,7 +188,7 @@ export class AppState implements AppContext {
 		const { router } = this;
 		if (route.page === 'lesson') return this.lessons.follow(route.lesson, route.step, isCurrent);
 		if (route.page === 'shared') return this.followLink(route.link, isCurrent);
-		this.walk.session?.leave();
+		this.lessonNav.session?.leave();
 		if (route.page === 'sandbox') {
 			if (await this.sandboxes.follow(route.world, isCurrent)) return;
 			if (route.world !== undefined) this.notices.show(this.settings.t.sandbox.gone);

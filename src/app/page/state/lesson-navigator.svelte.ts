@@ -75,7 +75,7 @@ export class LessonNavigator {
 		try {
 			// Before finishing a step, wait for any pending Undo and return to the present.
 			if (session.time.isChanging) await session.time.branchIfInPast();
-			if (session.facts.lookedAt) await session.time.toNow();
+			if (session.facts.pastView) await session.time.toNow();
 			let agreed = this.step;
 			while (isOpen() && this.step !== this.targetStep) {
 				const confirmation =

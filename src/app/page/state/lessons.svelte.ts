@@ -36,7 +36,7 @@ export class Lessons {
 
 	/** Opens the lesson and step named in a URL, or the closest matches if they don't exist. */
 	async follow(name: string, stepName: string, isCurrent: () => boolean): Promise<void> {
-		const { course, notices, router, saving, settings, views, walk } = this.app;
+		const { course, notices, router, saving, settings, views, lessonNav } = this.app;
 		const ids = course.lessons.map(({ id }) => id);
 		const asked = name || (this.last() ?? '');
 		const id =
@@ -46,8 +46,9 @@ export class Lessons {
 		saveValue('lesson', id);
 		// For an incident or project, a number in place of the step ID is the seed of a variant.
 		const seed = /^\d{1,10}$/.test(stepName) && course.canVary(id) ? Number(stepName) : undefined;
-		const isOther = walk.lesson && hasVariants(walk.lesson) && seed !== undefined && seed !== walk.lesson.seed;
-		const known = walk.lesson?.id === id && !isOther && !walk.isPractice ? walk.lesson : undefined;
+		const isOther =
+			lessonNav.lesson && hasVariants(lessonNav.lesson) && seed !== undefined && seed !== lessonNav.lesson.seed;
+		const known = lessonNav.lesson?.id === id && !isOther && !lessonNav.isPractice ? lessonNav.lesson : undefined;
 		// If the lesson has saved sessions, load the recording parser in parallel, in case one is resumed.
 		const recordings = !known && saving.worlds.of(id).length > 0 && RECORDINGS.request().catch(() => {});
 		const lesson = known ?? (await course.load(id, settings.language, seed));
@@ -62,14 +63,16 @@ export class Lessons {
 		if (confirmation && !(await confirmation) && isCurrent()) return this.follow(id, '', isCurrent);
 		if (!isCurrent()) return;
 		// Dismiss any informational notice about the previous lesson.
-		if (walk.lesson && !known && notices.note?.tone === 'plain') notices.note = undefined;
+		if (lessonNav.lesson && !known && notices.note?.tone === 'plain') notices.note = undefined;
 		router.route = { page: 'lesson', lesson: id, step: stepName };
 		this.app.leaveSandbox();
 		if (name && id !== name) notices.show(settings.t.step.lessonGone(name, lesson.title));
 		else if (stepName && !isNamed && !lesson.incident && !(lesson.project && seed))
 			notices.show(settings.t.step.gone(stepName, lesson.steps[index]!.title));
 		const wanted = stepName === '' || (lesson.project && seed) ? undefined : index;
-		await (known && walk.session ? this.returnTo(walk.session, wanted) : this.begin(lesson, wanted, isCurrent, seed));
+		await (known && lessonNav.session
+			? this.returnTo(lessonNav.session, wanted)
+			: this.begin(lesson, wanted, isCurrent, seed));
 	}
 
 	/**
@@ -91,7 +94,7 @@ export class Lessons {
 	 */
 	async maySee(lesson: string, step: string): Promise<boolean> {
 		const { app } = this;
-		if (app.course.seedOf(lesson) === undefined || app.walk.isPractice) return true;
+		if (app.course.seedOf(lesson) === undefined || app.lessonNav.isPractice) return true;
 		return app.views.classwork
 			.request()
 			.then((module) => module.maySee(app, lesson, step))
@@ -100,11 +103,11 @@ export class Lessons {
 
 	/** Opens a lesson at the step where the learner left off. */
 	resume(id: string): void {
-		const { router, saving, walk } = this.app;
-		if (walk.lesson?.id === id && saving.lessonAutosaver?.isShared) return this.leaveShared();
+		const { router, saving, lessonNav } = this.app;
+		if (lessonNav.lesson?.id === id && saving.lessonAutosaver?.isShared) return this.leaveShared();
 		const step = saving.allProgress.of(id)?.step ?? '';
 		// If the lesson is still open, prefer its current step to the saved one.
-		const here = walk.lesson?.id === id ? walk.lesson.steps[walk.step]?.id : undefined;
+		const here = lessonNav.lesson?.id === id ? lessonNav.lesson.steps[lessonNav.step]?.id : undefined;
 		router.go({ page: 'lesson', lesson: id, step: here ?? step });
 	}
 
@@ -113,42 +116,42 @@ export class Lessons {
 	 * steps.
 	 */
 	async acceptResume(): Promise<void> {
-		const { router, saving, walk } = this.app;
+		const { router, saving, lessonNav } = this.app;
 		const at = this.resumeAt;
 		this.resumeAt = undefined;
-		const { lesson } = walk;
+		const { lesson } = lessonNav;
 		if (at === undefined || !lesson) return;
 		const isCurrent = router.cancelPending();
 		const world = worldOfLesson(lesson, at, saving.worlds);
 		if (world) await RECORDINGS.request().catch(() => {});
 		else if ((await this.confirmAutoplay(lesson, lesson.steps.slice(0, at))) === false) return;
 		if (!isCurrent()) return;
-		if (!world || !(await this.continue(lesson, world, isCurrent))) await walk.playTo(at);
+		if (!world || !(await this.continue(lesson, world, isCurrent))) await lessonNav.playTo(at);
 		saving.saveProgress();
 	}
 
 	/** Restarts a lesson from its first step. Completed steps stay marked as done. */
 	async startOver(id: string): Promise<void> {
-		const { course, router, saving, walk } = this.app;
-		const isOpen = walk.lesson?.id === id && walk.session !== undefined && !walk.isPractice;
+		const { course, router, saving, lessonNav } = this.app;
+		const isOpen = lessonNav.lesson?.id === id && lessonNav.session !== undefined && !lessonNav.isPractice;
 		const steps = course.stepsOf(id).map((step) => step.id);
 		if (!isOpen) {
 			for (const world of saving.worlds.of(id)) saving.worlds.remove(world.id);
 			saving.allProgress.clearAnswers(id, steps);
 		}
 		router.go({ page: 'lesson', lesson: id, step: steps[0] ?? '' });
-		if (isOpen) await walk.playTo(0);
+		if (isOpen) await lessonNav.playTo(0);
 	}
 
 	/** Opens a recording of a lesson, at its last step. */
 	async openRecorded(lesson: Lesson, recording: Recording, opening: OpenOptions): Promise<void> {
-		const { router, walk, workspace } = this.app;
+		const { router, lessonNav, workspace } = this.app;
 		router.cancelPending();
 		const session = this.open(lesson, opening.isShared);
 		for (const step of opening.played ?? []) session.notes.played[step] = true;
 		const last = recording.inputs.findLast(entersStep);
-		walk.step = last ? stepNamed(lesson, last.step).index : 0;
-		const step = lesson.steps[walk.step]!;
+		lessonNav.step = last ? stepNamed(lesson, last.step).index : 0;
+		const step = lesson.steps[lessonNav.step]!;
 		if (step.view) workspace.focus = step.view;
 		router.go({ page: 'lesson', lesson: lesson.id, step: step.id });
 		await replay(session, recording, opening, this.app);
@@ -166,7 +169,7 @@ export class Lessons {
 		// Pick the least recently used session, so that repeated switching cycles through all of them.
 		const otherSession =
 			id === undefined || id === this.otherTabOfferedFor ? undefined : saving.worlds.concurrentWith(id).at(-1);
-		if (!otherSession || notices.note || this.app.walk.lesson?.incident) return;
+		if (!otherSession || notices.note || this.app.lessonNav.lesson?.incident) return;
 		this.otherTabOfferedFor = id;
 		const { open, ...texts } = settings.t.otherTab.lesson;
 		notices.note = { tone: 'plain', ...texts, action: { text: open, run: () => this.switchTo(otherSession.id) } };
@@ -177,24 +180,24 @@ export class Lessons {
 	 * @param world the session's ID, or '' for the learner's most recent one
 	 */
 	switchTo(world: string): void {
-		const { notices, router, saving, walk } = this.app;
-		const { lesson } = walk;
+		const { notices, router, saving, lessonNav } = this.app;
+		const { lesson } = lessonNav;
 		if (!lesson) return;
 		saving.lessonAutosaver?.saveNow();
 		rememberTab(lesson.id, world);
-		walk.lesson = notices.note = undefined;
+		lessonNav.lesson = notices.note = undefined;
 		router.go({ page: 'lesson', lesson: lesson.id, step: '' });
 	}
 
 	/** Returns to a lesson whose session is still running, optionally at another step. */
 	private async returnTo(session: Session, index: number | undefined): Promise<void> {
-		const { walk } = this.app;
+		const { lessonNav } = this.app;
 		session.playback.comeBack();
-		if (index === undefined || index === walk.step) return;
+		if (index === undefined || index === lessonNav.step) return;
 		// An unvisited step may need earlier steps to be autoplayed. A visited step is shown with the cluster as it is.
-		if (!session.facts.lessonState?.steps[index]?.visited) return walk.goToStep(index);
-		walk.targetStep = index;
-		walk.showStep(index);
+		if (!session.facts.lessonState?.steps[index]?.visited) return lessonNav.goToStep(index);
+		lessonNav.targetStep = index;
+		lessonNav.showStep(index);
 	}
 
 	/**
@@ -207,29 +210,29 @@ export class Lessons {
 		isCurrent: () => boolean,
 		seed?: number
 	): Promise<void> {
-		const { course, saving, settings, walk } = this.app;
+		const { course, saving, settings, lessonNav } = this.app;
 		const world = worldOfLesson(lesson, index, saving.worlds);
 		const saved = world && hasVariants(lesson) && RECORDINGS.loaded?.keptRecording(saving.worlds, world);
 		if (saved && course.canVary(lesson.id))
 			lesson = (await course.load(lesson.id, settings.language, seed ?? saved.seed)) ?? lesson;
 		const session = this.open(lesson);
 		if (world && (await this.continue(lesson, world, isCurrent, index))) return;
-		if (walk.lesson !== lesson) return;
+		if (lessonNav.lesson !== lesson) return;
 		const left = stepNamed(lesson, saving.progress?.step ?? '').index;
 		this.resumeAt = index === undefined && left > 0 ? left : undefined;
 		session.notes.restoreAnswers(saving.progress?.answers ?? {});
-		await walk.startAt(lesson, session, index ?? 0);
+		await lessonNav.startAt(lesson, session, index ?? 0);
 	}
 
 	/** Makes `lesson` the open lesson, without starting its simulation. */
 	open(lesson: Lesson, isShared?: boolean): Session {
-		const { saving, walk, workspace } = this.app;
+		const { saving, lessonNav, workspace } = this.app;
 		saving.leave(saving.lessonAutosaver);
-		walk.lesson = lesson;
+		lessonNav.lesson = lesson;
 		this.resumeAt = this.otherTabOfferedFor = undefined;
 		workspace.focus = lesson.view[0] ?? diagramsOf(lesson.cluster)[0]!;
 		saving.readProgress();
-		const session = (walk.session ??= this.app.newSession());
+		const session = (lessonNav.session ??= this.app.newSession());
 		// The session is reused, and may still be paused from when the learner left the previous lesson.
 		session.playback.comeBack();
 		session.notes.clear();
@@ -242,21 +245,21 @@ export class Lessons {
 	 * @returns false if the recording is unreadable or no longer matches the lesson's machines
 	 */
 	async continue(lesson: Lesson, world: string, isCurrent: () => boolean, index?: number): Promise<boolean> {
-		const { saving, walk, workspace } = this.app;
+		const { saving, lessonNav, workspace } = this.app;
 		const recordings = RECORDINGS.loaded;
 		const recording = recordings?.keptRecording(saving.worlds, world);
-		const { session } = walk;
+		const { session } = lessonNav;
 		if (!recording || !session || !recordings?.isOfLesson(recording, lesson)) return false;
 		const desk = readUiState(saving.worlds.uiState(world));
 		saving.autosaveLesson(lesson, session, world);
 		session.notes.deserialize(desk.notes ?? {});
-		walk.step = stepNamed(lesson, desk.step ?? '').index;
-		walk.targetStep = index ?? walk.step;
+		lessonNav.step = stepNamed(lesson, desk.step ?? '').index;
+		lessonNav.targetStep = index ?? lessonNav.step;
 		if (desk.focus) workspace.focus = desk.focus;
 		await session.start(recording, { lesson, desk, crashedAfter: saving.worlds.risk(world) });
 		this.offerOtherTab();
-		if (isCurrent()) walk.showStep(walk.step, 'replace');
-		if (walk.targetStep !== walk.step) await walk.goToStep(walk.targetStep);
+		if (isCurrent()) lessonNav.showStep(lessonNav.step, 'replace');
+		if (lessonNav.targetStep !== lessonNav.step) await lessonNav.goToStep(lessonNav.targetStep);
 		return true;
 	}
 }

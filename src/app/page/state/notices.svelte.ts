@@ -27,7 +27,7 @@ export class Notices {
 	}
 
 	/** Shows a notice if the browser's storage is full or blocked, at most once per page load. */
-	noticeRefusal(): void {
+	reportStorageError(): void {
 		const { refusal } = storage;
 		const { t } = this.settings;
 		if (!refusal || this.isStorageErrorShown) return;

@@ -24,17 +24,17 @@ export async function openPractice(
 	id: string,
 	isWanted: () => boolean
 ): Promise<void> {
-	const { course, notices, router, saving, settings, views, walk } = app;
+	const { course, notices, router, saving, settings, views, lessonNav } = app;
 	const { worlds } = saving;
 	const route = { page: 'lesson', lesson: id, step: PRACTICE_STEP } as const;
-	const isReload = router.route.page === 'lesson' && !walk.lesson;
+	const isReload = router.route.page === 'lesson' && !lessonNav.lesson;
 	const isCurrent = (since = 0): boolean => isReload || dayOf(since) === dayOf(Date.now());
 	const sinceOf = (world: string): number | undefined => readUiState(worlds.uiState(world)).notes?.practice?.since;
-	if (walk.lesson?.id === id && isCurrent(walk.session?.notes.practice.since)) {
+	if (lessonNav.lesson?.id === id && isCurrent(lessonNav.session?.notes.practice.since)) {
 		if (!isWanted()) return;
 		router.route = route;
 		app.leaveSandbox();
-		return walk.session?.playback.comeBack();
+		return lessonNav.session?.playback.comeBack();
 	}
 
 	const stored = worlds.of(id).find((world) => sinceOf(world.id) && isCurrent(sinceOf(world.id)));
@@ -66,11 +66,11 @@ export async function openPractice(
 	saving.onPractice = () => logRound(app);
 	if (stored && (await opener.continue(lesson, stored.id, isWanted))) return;
 	for (const world of worlds.of(id)) if (sinceOf(world.id)) worlds.remove(world.id);
-	await walk.startAt(lesson, session, index);
+	await lessonNav.startAt(lesson, session, index);
 }
 
 /** Logs the practice round once the learner has passed it, or has given up on an incident. */
-function logRound({ course, saving, walk: { lesson, session, guide } }: AppContext): void {
+function logRound({ course, saving, lessonNav: { lesson, session, guide } }: AppContext): void {
 	if (!lesson || session?.phase !== 'live' || !guide.step.challenge) return;
 	const { notes } = session;
 	const { id } = guide.step;

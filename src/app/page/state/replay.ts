@@ -34,12 +34,12 @@ export async function replay(
 export async function recoverSession(
 	session: Session,
 	how: 'before' | 'again',
-	{ walk }: Pick<AppContext, 'walk'>
+	{ lessonNav }: Pick<AppContext, 'lessonNav'>
 ): Promise<void> {
 	const { stopped } = session;
 	if (!stopped) return;
 	if (how === 'before' && stopped.suspect) await session.time.resumeBefore(stopped.recording, stopped.suspect);
 	else await session.recover();
 	// Keep the learner on the step that they're reading.
-	if (session === walk.session && !session.stopped) session.enterStep(walk.step);
+	if (session === lessonNav.session && !session.stopped) session.enterStep(lessonNav.step);
 }

@@ -70,7 +70,7 @@ export class Sandboxes {
 		if (savedId === undefined) await replay(session, recording, opening, app);
 		else await session.start(recording, { desk, crashedAfter: saving.worlds.risk(savedId) });
 		autosaver.changed();
-		app.notices.noticeRefusal();
+		app.notices.reportStorageError();
 	}
 
 	remove(id: string): void {

@@ -32,13 +32,13 @@ export class Saving {
 
 	constructor(
 		private readonly course: Pick<Course, 'lessons' | 'stepsOf' | 'seedOf'>,
-		private readonly walk: Pick<LessonNavigator, 'lesson' | 'session' | 'step' | 'guide' | 'isPractice'>,
+		private readonly lessonNav: Pick<LessonNavigator, 'lesson' | 'session' | 'step' | 'guide' | 'isPractice'>,
 		private readonly workspace: Pick<Workspace, 'focus'>,
-		private readonly notices: Pick<Notices, 'noticeRefusal'>
+		private readonly notices: Pick<Notices, 'reportStorageError'>
 	) {
 		this.allProgress = new ProgressStore(
 			course.lessons.map(({ id }) => id),
-			(id) => (walk.lesson?.id === id ? walk.lesson.steps : course.stepsOf(id))
+			(id) => (lessonNav.lesson?.id === id ? lessonNav.lesson.steps : course.stepsOf(id))
 		);
 	}
 
@@ -73,16 +73,16 @@ export class Saving {
 	}
 
 	readProgress(): void {
-		if (this.walk.lesson) this.progress = this.allProgress.of(this.walk.lesson.id);
+		if (this.lessonNav.lesson) this.progress = this.allProgress.of(this.lessonNav.lesson.id);
 	}
 
 	/** Saves the current step, the completed steps and the answers. Does nothing for a real swarm. */
 	saveProgress(): void {
-		const { session } = this.walk;
+		const { session } = this.lessonNav;
 		if (!session || !this.lessonAutosaver) return;
 		this.writeProgress();
 		session.changed();
-		this.notices.noticeRefusal();
+		this.notices.reportStorageError();
 	}
 
 	/**
@@ -92,10 +92,10 @@ export class Saving {
 	autosaveLesson(lesson: Lesson, session: Session, savedId?: string, isShared?: boolean): void {
 		if (this.course.seedOf(lesson.id) !== undefined) ATTEMPTS.request().catch(() => {});
 		this.lessonAutosaver = this.createAutosaver(session, savedId, isShared, (id) => {
-			if (this.walk.isPractice) return this.writeProgress();
+			if (this.lessonNav.isPractice) return this.writeProgress();
 			rememberTab(lesson.id, id);
 			// Update the progress on every save, so that teachers also see the attempts at an unfinished step.
-			if (this.walk.lesson?.id === lesson.id && !isShared) this.writeProgress();
+			if (this.lessonNav.lesson?.id === lesson.id && !isShared) this.writeProgress();
 			this.onLessonSaved();
 		});
 	}
@@ -110,16 +110,16 @@ export class Saving {
 		isShared: boolean | undefined,
 		onSave: (id: string) => void
 	): Autosaver {
-		const { walk, workspace } = this;
+		const { lessonNav, workspace } = this;
 		const state = () => {
 			const own = session.serialize();
-			const step = session === walk.session ? (walk.lesson?.steps[walk.step]?.id ?? '') : '';
+			const step = session === lessonNav.session ? (lessonNav.lesson?.steps[lessonNav.step]?.id ?? '') : '';
 			// All lessons share one Session object, so a previous lesson's autosaver must not save the current lesson's
 			// state.
 			if (!own || (step && autosaver !== this.lessonAutosaver)) return undefined;
 			const preview = {
 				...own.desk.preview,
-				...(step && session.phase === 'live' && { step: walk.guide.toPreview() })
+				...(step && session.phase === 'live' && { step: lessonNav.guide.toPreview() })
 			};
 			return {
 				...own,
@@ -135,10 +135,10 @@ export class Saving {
 	}
 
 	private writeProgress(): void {
-		const { lesson, session, step } = this.walk;
+		const { lesson, session, step } = this.lessonNav;
 		// Activity on a test copy of the cluster doesn't count as progress or as an attempt.
 		if (!lesson || !session || session.facts.isCopy) return;
-		if (this.walk.isPractice) return this.onPractice?.();
+		if (this.lessonNav.isPractice) return this.onPractice?.();
 		const { notes, facts } = session;
 		const ids = lesson.steps.map(({ id }) => id);
 		const own = this.lessonAutosaver?.isShared ? this.progress : undefined;

@@ -12,7 +12,7 @@ export interface ShownStep {
 	key: string;
 	show: readonly string[];
 	/** True if the timeline and image panels must stay closed, because they would reveal an incident's cause. */
-	isVeiled?: boolean;
+	isCauseHidden?: boolean;
 }
 
 const isList = (value: unknown): value is readonly unknown[] => Array.isArray(value);
@@ -44,7 +44,7 @@ export class Workspace {
 
 	isOpen(extra: OptionalPanel): boolean {
 		const step = this.step();
-		if (!this.hasExtras || ((extra === 'timeline' || extra === 'images') && step?.isVeiled)) return false;
+		if (!this.hasExtras || ((extra === 'timeline' || extra === 'images') && step?.isCauseHidden)) return false;
 		const isAsked = step !== undefined && step.show.includes(extra) && this.closedIn[extra] !== step.key;
 		return isAsked || this.chosen.includes(extra);
 	}

@@ -49,7 +49,7 @@
 
 	let status = $derived.by(() => {
 		if (!file || text === undefined || (file.refusal && draft !== undefined)) return '';
-		if (session.facts.lookedAt) return file.seen?.kind === 'missing' ? t.notThereYet : t.asItWas;
+		if (session.facts.pastView) return file.seen?.kind === 'missing' ? t.notThereYet : t.asItWas;
 		if (file.vi && (draft !== undefined || file.seen?.kind === 'missing')) return t.notWritten;
 		if (draft !== undefined) return t.saving;
 		const { machine } = file;
@@ -57,7 +57,7 @@
 		return isNarrow ? t.savedShort : t.saved(machine);
 	});
 	let refusal = $derived.by(() => {
-		if (!file?.refusal || text === undefined || session.facts.lookedAt) return '';
+		if (!file?.refusal || text === undefined || session.facts.pastView) return '';
 		const { code, text: why } = file.refusal;
 		return code === 'off' ? t.off(file.machine) : t.refused(file.machine, why, code === 'ENOSPC');
 	});

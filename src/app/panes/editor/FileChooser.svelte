@@ -33,7 +33,7 @@
 	$effect(() => {
 		void session.files.version;
 		const asked = machine;
-		session.call('listFiles', asked, session.facts.lookedAt?.t).then(
+		session.call('listFiles', asked, session.facts.pastView?.t).then(
 			(found) => asked === machine && (listed = { machine, ...found }),
 			// The simulation has stopped, and the page says so.
 			() => {}

@@ -118,7 +118,7 @@
 		const findings =
 			isChecked && isStackFile(path, seen)
 				? // If the simulation has stopped or a part is missing, the page says so.
-					await session.call('checkStack', { machine, path }, seen, session.facts.lookedAt?.t).catch(() => undefined)
+					await session.call('checkStack', { machine, path }, seen, session.facts.pastView?.t).catch(() => undefined)
 				: undefined;
 		if (seen !== text) return;
 		const problems = problemsOf(seen, isChecked ? oddCharacters(seen, kind) : [], findings ?? [], machine, t);

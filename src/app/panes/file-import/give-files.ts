@@ -33,7 +33,7 @@ export async function giveFiles(
 	const [first] = given.files;
 	if (!first) return files.length > 0 ? fail(t.noTexts) : undefined;
 	try {
-		const { folder } = await session.call('listFiles', machine, session.facts.lookedAt?.t);
+		const { folder } = await session.call('listFiles', machine, session.facts.pastView?.t);
 		for (const { name, text } of given.files) {
 			const refusal = await session.files.write(machine, fullPath(`./${name}`, folder), text);
 			if (refusal) return fail(refusal.code === 'off' ? t.off(machine) : `${name}: ${refusal.text}`);

@@ -16,7 +16,12 @@
 	let printed = $derived.by(() => {
 		void session.facts.version;
 		const last = session.facts.cluster.commands.findLast((command) => command.machine === machine);
-		if (!last || (isScorm && session === app.walk.session) || !mayOfferErrors(app, session) || !mayPrintErrors(last))
+		if (
+			!last ||
+			(isScorm && session === app.lessonNav.session) ||
+			!mayOfferErrors(app, session) ||
+			!mayPrintErrors(last)
+		)
 			return '';
 		const output = session.terminals.lastPrinted[machine];
 		if (last.code !== undefined) return output?.id === last.id ? output.text : '';

@@ -4,10 +4,10 @@
 	import { WAITING_NOTES } from './parts.ts';
 
 	let { session, machine }: { session: Session; machine: string } = $props();
-	let hang = $derived(session.facts.lookedAt ? undefined : session.playback.status.waits?.hangs[machine]);
+	let hang = $derived(session.facts.pastView ? undefined : session.playback.status.waits?.hangs[machine]);
 	let paused = $derived.by(() => {
 		void session.facts.version;
-		const isStill = !session.playback.isRunning && !session.facts.lookedAt && !session.stopped;
+		const isStill = !session.playback.isRunning && !session.facts.pastView && !session.stopped;
 		return isStill ? session.terminals.running(machine)?.line : undefined;
 	});
 	let notes = $derived(hang || paused ? WAITING_NOTES.now : undefined);

@@ -12,7 +12,7 @@
 	import { tokenOffer } from './token-offer.ts';
 
 	let { session }: { session: Session } = $props();
-	const { settings, router, walk } = useApp();
+	const { settings, router, lessonNav } = useApp();
 	let t = $derived(settings.t.terminal);
 	let terminals = $derived(session.terminals);
 	let machine = $derived(terminals.shown);
@@ -34,13 +34,13 @@
 	});
 
 	let chips = $derived.by(() => {
-		const step = router.route.page === 'lesson' ? walk.lesson?.steps[walk.step] : undefined;
+		const step = router.route.page === 'lesson' ? lessonNav.lesson?.steps[lessonNav.step] : undefined;
 		if (!step || step.challenge) return [];
 		void session.facts.version;
 		const { cluster } = session.facts;
 		const turnAbove = (index: number): number =>
 			step.blocks.slice(0, index).findLastIndex(({ type }) => type === 'turn');
-		return walk.guide.open
+		return lessonNav.guide.open
 			.filter((block) => !block.turn || session.notes.revealed[`${step.id}/${turnAbove(step.blocks.indexOf(block))}`])
 			.flatMap((block) => (block.type === 'command' ? [block.command] : []))
 			.filter(({ node, text }) => !firstUnfilledPlaceholder(text, node, cluster))

@@ -39,7 +39,7 @@
 </script>
 
 {#if isActive && session.facts.isCopy}<div class="note">{t.ofCopy}</div>
-{:else if isActive && session.facts.lookedAt}<PastNote {session} />{/if}
+{:else if isActive && session.facts.pastView}<PastNote {session} />{/if}
 <PunctuationNote {session} {machine} />
 <Hanging {session} {machine} />
 {#if trouble}

@@ -33,13 +33,13 @@
 
 	let { session, isEmbedded = false, offered = [], panes = PANE_NAMES, hasFiles = true }: Props = $props();
 	const app = useApp();
-	const { settings, walk, router } = app;
+	const { settings, lessonNav, router } = app;
 	let t = $derived(settings.t);
 	let touch = $derived(settings.touch);
 	let terminals = $derived(session.terminals);
 
 	$effect(() => {
-		if (session.stopped || session !== walk.session) dropEarlyPage();
+		if (session.stopped || session !== lessonNav.session) dropEarlyPage();
 	});
 	/**
 	 * What a new sandbox was started from, until its live terminal takes the keys. All of them begin with the same prompt. In
@@ -103,7 +103,7 @@
 			<TerminalTabs {session} {offered} {columns} {panes} {editor} />
 			{#if !isEmbedded}<TerminalMenu {session} takesFiles={hasFiles} />{/if}
 		</div>
-		{#if session.facts.lookedAt && terminals.pane && editor !== 'instead'}<PastNote {session} />{/if}
+		{#if session.facts.pastView && terminals.pane && editor !== 'instead'}<PastNote {session} />{/if}
 		<!-- svelte-ignore a11y_click_events_have_key_events, a11y_interactive_supports_focus -->
 		<div class="screen" role="tabpanel" aria-label={label} onclick={leadToInput}>
 			{#if session.phase === 'starting' && !early}

@@ -4,11 +4,14 @@ import { verdictOf } from '../../page/state/step-activity.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 
 /** Whether the page may explain errors. It doesn't where learners are meant to work something out themselves. */
-export function mayOfferErrors({ walk, course }: Pick<AppState, 'walk' | 'course'>, session: Session): boolean {
+export function mayOfferErrors(
+	{ lessonNav, course }: Pick<AppState, 'lessonNav' | 'course'>,
+	session: Session
+): boolean {
 	// The entries are about swarm mode, and the page of a real swarm comes without them.
-	if (!walk.isSimulated || session.shape?.classic || session.facts.lookedAt || session.facts.isCopy) return false;
-	if (session !== walk.session || !walk.lesson) return true;
-	if (session.isVeiled || course.seedOf(walk.lesson.id) !== undefined) return false;
-	const { step, question } = walk.guide;
+	if (!lessonNav.isSimulated || session.shape?.classic || session.facts.pastView || session.facts.isCopy) return false;
+	if (session !== lessonNav.session || !lessonNav.lesson) return true;
+	if (session.isCauseHidden || course.seedOf(lessonNav.lesson.id) !== undefined) return false;
+	const { step, question } = lessonNav.guide;
 	return !question && predictionsOf(step).every((prediction) => verdictOf(session, step, prediction));
 }

@@ -38,7 +38,7 @@ export class Facts {
 	/** Incremented when simulated requests have finished. Most successful requests don't increment `version`. */
 	traffic = $state(0);
 	/** The past state that is displayed, or undefined if the present is displayed. */
-	lookedAt = $state.raw<PastView | undefined>();
+	pastView = $state.raw<PastView | undefined>();
 	/** The latest state, even while the past is displayed. */
 	present = empty();
 	presentLesson = $state.raw<LessonState | undefined>();
@@ -67,15 +67,15 @@ export class Facts {
 
 	/** The cluster at the displayed time. */
 	get cluster(): ClusterView {
-		return (this.lookedAt ?? this.present).cluster;
+		return (this.pastView ?? this.present).cluster;
 	}
 
 	get timeline(): Timeline {
-		return (this.lookedAt ?? this.present).timeline;
+		return (this.pastView ?? this.present).timeline;
 	}
 
 	get lessonState(): LessonState | undefined {
-		return this.lookedAt ? this.lookedAt.lesson : this.presentLesson;
+		return this.pastView ? this.pastView.lesson : this.presentLesson;
 	}
 
 	apply(events: readonly SeenEvent[], lesson: LessonState | undefined): void {
@@ -116,7 +116,7 @@ export class Facts {
 	}
 
 	lookAt(moment: PastView | undefined): void {
-		this.lookedAt = moment;
+		this.pastView = moment;
 		this.version++;
 	}
 

@@ -62,7 +62,7 @@ export class OpenFiles {
 		const tab = this.tabOf(place);
 		const draft = tab && this.draftOf(tab);
 		if (draft !== undefined) return draft;
-		const { file } = await call('readFile', place, facts.lookedAt?.t);
+		const { file } = await call('readFile', place, facts.pastView?.t);
 		return file.kind === 'text' ? file.text : undefined;
 	}
 
@@ -137,7 +137,7 @@ export class OpenFiles {
 	 */
 	async close(tab: OpenFile): Promise<boolean> {
 		this.quitVi(tab);
-		if (!this.session.facts.lookedAt) await this.save();
+		if (!this.session.facts.pastView) await this.save();
 		if (tab.draft !== undefined) return false;
 		const at = this.tabs.indexOf(tab);
 		this.tabs = this.tabs.filter((other) => other !== tab);
@@ -148,7 +148,7 @@ export class OpenFiles {
 
 	/** Returns a tab's unsaved text. While history is displayed, a draft that was typed in the present is hidden. */
 	draftOf(tab: OpenFile): string | undefined {
-		return tab.isBranching || !this.session.facts.lookedAt ? tab.draft : undefined;
+		return tab.isBranching || !this.session.facts.pastView ? tab.draft : undefined;
 	}
 
 	/** Handles an edit by updating the draft and scheduling an autosave. Editing in the past starts a new branch. */
@@ -162,7 +162,7 @@ export class OpenFiles {
 			this.saveTimer = undefined;
 			this.saveNow();
 		}, SAVE_MS);
-		if (!session.facts.lookedAt || tab.isBranching) return;
+		if (!session.facts.pastView || tab.isBranching) return;
 		tab.isBranching = true;
 		const branching = tab.vi ? session.time.branchIfInPast().catch(() => {}) : this.save();
 		void branching?.then(() => (tab.isBranching = false));
@@ -195,7 +195,7 @@ export class OpenFiles {
 	async refresh(tab: OpenFile): Promise<void> {
 		const { session, writes } = this;
 		const { machine, path } = tab;
-		const { file, refusal } = await session.call('readFile', { machine, path }, session.facts.lookedAt?.t, tab.draft);
+		const { file, refusal } = await session.call('readFile', { machine, path }, session.facts.pastView?.t, tab.draft);
 		if (writes !== this.writes || session.phase !== 'live') return;
 		if (JSON.stringify(file) !== JSON.stringify(tab.seen)) tab.seen = file;
 		if (refusal?.code !== tab.refusal?.code) tab.refusal = refusal;

@@ -149,7 +149,7 @@ export class Playback {
 	}
 
 	/** Runs the simulation at maximum speed until `during` settles, then restores the previous speed and play state. */
-	async hurry<T>(during: () => Promise<T>, isOver: () => boolean): Promise<T> {
+	async fastForward<T>(during: () => Promise<T>, isOver: () => boolean): Promise<T> {
 		const { speed, isPlaying } = this;
 		this.isFast = true;
 		void this.call('setSpeed', FAST);

@@ -115,7 +115,7 @@ export class Session {
 		return this.begun?.lesson?.incident !== undefined && (fixed ?? debrief) === undefined;
 	});
 	/** True while the UI must not reveal an incident's cause. */
-	readonly isVeiled = $derived.by(() => this.isUnsolved || Object.values(this.notes.diagnosis).includes('asked'));
+	readonly isCauseHidden = $derived.by(() => this.isUnsolved || Object.values(this.notes.diagnosis).includes('asked'));
 	/** The virtual time at which the learner takes over in an incident, or 0 in other lessons. */
 	readonly arrival = $derived(this.begun?.lesson?.incident ? (this.facts.presentLesson?.steps[0]?.enteredAt ?? 0) : 0);
 	/** True once the learner has done anything in this session. */
@@ -147,7 +147,7 @@ export class Session {
 		const { facts, selection } = this;
 		this.call = source.call;
 		this.time = new TimeMachine(this, source);
-		this.playback = new Playback(source.call, () => (facts.lookedAt ? this.time : undefined));
+		this.playback = new Playback(source.call, () => (facts.pastView ? this.time : undefined));
 		this.terminals = new Terminals(
 			facts,
 			{
@@ -189,7 +189,7 @@ export class Session {
 
 	/** The displayed virtual time, in ms. */
 	get now(): number {
-		return this.facts.lookedAt?.t ?? this.playback.status.now;
+		return this.facts.pastView?.t ?? this.playback.status.now;
 	}
 
 	get risk(): CrashRisk | undefined {
@@ -409,14 +409,14 @@ export class Session {
 
 	enterStep(index: number): void {
 		// Steps can only be changed in the present.
-		if (this.facts.lookedAt) void this.time.toNow();
+		if (this.facts.pastView) void this.time.toNow();
 		this.step = index;
 		void this.call('enterStep', index);
 		this.changed(false);
 	}
 
 	/** Runs `play` with the simulation at maximum speed, then restores the previous speed. */
-	hurry<T>(play: (stage: AutoplayTarget) => Promise<T>): Promise<T> {
+	fastForward<T>(play: (stage: AutoplayTarget) => Promise<T>): Promise<T> {
 		const { generation, playback } = this;
 		const isOver = (): boolean => generation !== this.generation || this.stopped !== undefined;
 		const stage: AutoplayTarget = {
@@ -428,7 +428,7 @@ export class Session {
 			isOver
 		};
 		reportActivity();
-		return playback.hurry(() => play(stage), isOver);
+		return playback.fastForward(() => play(stage), isOver);
 	}
 
 	/** Pauses the session when the learner navigates to another page. */
@@ -492,7 +492,7 @@ export class Session {
 	private resize(machine: string, columns: number, rows: number): void {
 		// Ignore resizes from the previous simulation's terminals, which stay on the page while the next one starts.
 		if (this.phase === 'starting' || !this.shape?.machines.some(({ name }) => name === machine)) return;
-		if (this.facts.lookedAt) {
+		if (this.facts.pastView) {
 			this.hasOtherSizes = true;
 			return;
 		}

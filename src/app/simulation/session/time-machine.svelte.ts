@@ -50,8 +50,8 @@ export class TimeMachine {
 	private seekNow(t: number, seq?: number): Promise<void> {
 		// A session that stopped without history may no longer have a worker.
 		if (this.session.stopped && !this.session.stopped.hasPast) return Promise.resolve();
-		const { isVeiled, arrival } = this.session;
-		if (isVeiled && t < arrival) [t, seq] = [arrival, undefined];
+		const { isCauseHidden, arrival } = this.session;
+		if (isCauseHidden && t < arrival) [t, seq] = [arrival, undefined];
 		this.seekTarget = { t: Math.max(0, Math.round(t)), ...(seq !== undefined && { seq }) };
 		this.showing ??= this.runSeeks().finally(() => (this.showing = undefined));
 		return this.showing;
@@ -66,7 +66,7 @@ export class TimeMachine {
 	step(direction: -1 | 1): Promise<void> {
 		const { session } = this;
 		const { events } = session.facts.past;
-		const at = session.facts.lookedAt?.seq ?? session.selection.latest?.seq ?? Infinity;
+		const at = session.facts.pastView?.seq ?? session.selection.latest?.seq ?? Infinity;
 		const isNext = (event: SeenEvent): boolean =>
 			isSignificant(event) && (direction < 0 ? event.seq < at : event.seq > at);
 		const next = direction < 0 ? events.findLast(isNext) : events.find(isNext);
@@ -87,7 +87,7 @@ export class TimeMachine {
 			const now = performance.now();
 			await this.seekBy((now - last) * this.session.playback.status.speed);
 			last = now;
-			if (this.isPlaying && this.session.facts.lookedAt) this.timer = setTimeout(() => void next(), FRAME_MS);
+			if (this.isPlaying && this.session.facts.pastView) this.timer = setTimeout(() => void next(), FRAME_MS);
 			else this.pause();
 		};
 		this.timer = setTimeout(() => void next(), FRAME_MS);
@@ -106,17 +106,17 @@ export class TimeMachine {
 		while (this.seekTarget) {
 			const { t, seq } = this.seekTarget;
 			if (t < this.session.playback.status.now) await this.show(t, seq);
-			else if (this.session.facts.lookedAt) await this.leave();
+			else if (this.session.facts.pastView) await this.leave();
 			if (this.seekTarget?.t === t) this.seekTarget = undefined;
 		}
 	}
 
 	private async show(t: number, seq: number | undefined): Promise<void> {
 		const { session } = this;
-		const { lookedAt: moment, cluster: before } = session.facts;
+		const { pastView: moment, cluster: before } = session.facts;
 		const { machines } = session.terminals.columns;
 		const past = await this.source.call('look', { at: t, machines, ...(moment && { since: moment.t }) });
-		if (session.facts.lookedAt !== moment || session.phase !== 'live') return;
+		if (session.facts.pastView !== moment || session.phase !== 'live') return;
 		const { events } = session.facts.past;
 		for (const event of past.events ?? []) {
 			before.apply(event);
@@ -137,11 +137,11 @@ export class TimeMachine {
 
 	/** Loads the historical output for terminals that have just become visible. */
 	async showTerminals(): Promise<void> {
-		const { lookedAt: moment } = this.session.facts;
+		const { pastView: moment } = this.session.facts;
 		const machines = this.session.terminals.columns.machines.filter((machine) => !this.texts.has(machine));
 		if (!moment || machines.length === 0) return;
 		const past = await this.source.call('look', { at: moment.t, machines });
-		if (this.session.facts.lookedAt?.t === past.t) this.showTexts(past.output);
+		if (this.session.facts.pastView?.t === past.t) this.showTexts(past.output);
 	}
 
 	private showTexts(output: Readonly<Record<string, string>>): void {
@@ -168,13 +168,13 @@ export class TimeMachine {
 	 * input.
 	 */
 	async branchIfInPast(): Promise<void> {
-		if (!this.changing && this.session.facts.lookedAt) await this.enqueue(() => this.branch());
+		if (!this.changing && this.session.facts.pastView) await this.enqueue(() => this.branch());
 		else await this.changing;
 	}
 
 	/** True while the past is displayed or an undo or redo is pending. Input must then wait for `branchIfInPast`. */
 	get isInPast(): boolean {
-		return this.session.facts.lookedAt !== undefined || this.changing !== undefined;
+		return this.session.facts.pastView !== undefined || this.changing !== undefined;
 	}
 
 	/** True while an undo, redo or branch switch is in progress. */
@@ -280,9 +280,9 @@ export class TimeMachine {
 	}
 
 	private async branch(): Promise<void> {
-		const { lookedAt } = this.session.facts;
-		if (!lookedAt) return;
-		await this.branchAt(Math.max(lookedAt.t, this.session.arrival));
+		const { pastView } = this.session.facts;
+		if (!pastView) return;
+		await this.branchAt(Math.max(pastView.t, this.session.arrival));
 		this.clearRedo();
 	}
 
@@ -326,7 +326,7 @@ export class TimeMachine {
 
 	/** Resumes the simulation, which was paused for comparing branches. */
 	stopComparing(): void {
-		if (!this.session.facts.lookedAt) this.session.showPresent();
+		if (!this.session.facts.pastView) this.session.showPresent();
 	}
 
 	/** Resets the state for a new simulation. The branches are preserved during a branch switch. */

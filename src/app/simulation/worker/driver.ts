@@ -66,8 +66,8 @@ export class Driver {
 		if (generation !== this.pacer.generation) return [];
 		const opened = this.pacer.guard(() => {
 			this.pacer.factory = factory;
-			const instance = this.pacer.createInstance({ hearer: this.pacer.frames });
-			this.pacer.life = instance;
+			const instance = this.pacer.createInstance({ listener: this.pacer.frames });
+			this.pacer.instance = instance;
 			return instance.world.machines.map(({ name, address, role }): MachineInfo => ({ name, address, role }));
 		});
 		if (!opened) return [];

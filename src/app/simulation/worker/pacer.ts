@@ -36,7 +36,7 @@ export const SPEEDS = { least: 0.1, most: 100 } as const;
  */
 export class Pacer {
 	/** The main world, which the page displays. */
-	life: WorldInstance | undefined;
+	instance: WorldInstance | undefined;
 	factory: WorldFactory | undefined;
 	playing = false;
 	speed = 1;
@@ -76,17 +76,17 @@ export class Pacer {
 	}
 
 	get world(): WorldApi | undefined {
-		return this.life?.world;
+		return this.instance?.world;
 	}
 
 	get lesson(): LessonRunner | undefined {
-		return this.life?.lesson;
+		return this.instance?.lesson;
 	}
 
 	/** Disconnects the current world from the page. */
 	detach(): void {
-		this.life?.setListener(undefined);
-		this.life = this.skip = this.waits = undefined;
+		this.instance?.setListener(undefined);
+		this.instance = this.skip = this.waits = undefined;
 		this.pendingResults = 0;
 	}
 
@@ -298,8 +298,8 @@ export class Pacer {
 	}
 
 	requireInstance(): WorldInstance {
-		if (!this.life) throw new Error('no world has been started');
-		return this.life;
+		if (!this.instance) throw new Error('no world has been started');
+		return this.instance;
 	}
 
 	requireWorld(): WorldApi {
@@ -345,7 +345,7 @@ export class Pacer {
 	fail(error: unknown, cause: Stopped['cause'] = 'error'): undefined {
 		this.playing = false;
 		const message = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
-		this.stopped = { at: this.world?.sim.now ?? 0, message, cause, hasPast: this.life !== undefined };
+		this.stopped = { at: this.world?.sim.now ?? 0, message, cause, hasPast: this.instance !== undefined };
 		this.frames.flush(true);
 		this.host.post({ type: 'stopped', stopped: this.stopped });
 		return undefined;

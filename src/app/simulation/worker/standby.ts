@@ -17,12 +17,12 @@ const BATCH_STEPS = 500;
 const MAX_WORLDS = 4;
 
 interface StandbyWorld {
-	life: WorldInstance;
+	instance: WorldInstance;
 	/** The number of the main world's inputs that have been scheduled in this world. */
-	given: number;
+	inputCount: number;
 }
 
-const timeOf = ({ life }: StandbyWorld): number => life.world.sim.now;
+const timeOf = ({ instance }: StandbyWorld): number => instance.world.sim.now;
 
 /**
  * A pool of standby worlds that makes Undo, branching and tests fast. A simulation can't be rewound or copied, so these
@@ -48,7 +48,7 @@ export class StandbyPool {
 	 */
 	constructor(
 		private readonly mainWorld: () => WorldInstance | undefined,
-		private readonly begin: () => WorldInstance,
+		private readonly createWorld: () => WorldInstance,
 		private readonly targets: () => readonly number[] | undefined,
 		private readonly host: Host
 	) {}
@@ -72,7 +72,7 @@ export class StandbyPool {
 
 	/** Returns the virtual time of the latest standby world that hasn't passed `t`, or 0 if there is none. */
 	reached(t: number): number {
-		return this.before(t)?.life.world.sim.now ?? 0;
+		return this.before(t)?.instance.world.sim.now ?? 0;
 	}
 
 	/**
@@ -93,7 +93,7 @@ export class StandbyPool {
 		const t = this.seekTime ?? fallbackTime;
 		// Wait for the debounce. Otherwise, dragging the timeline backwards would create a new world at every position.
 		if (this.seekTime !== undefined && this.cancel && !this.before(t)) return undefined;
-		return this.advance(t, SLICE_MS) ? this.before(t)?.life : undefined;
+		return this.advance(t, SLICE_MS) ? this.before(t)?.instance : undefined;
 	}
 
 	/**
@@ -104,15 +104,15 @@ export class StandbyPool {
 		this.stop();
 		const taken = this.before(t);
 		if (!taken) return undefined;
-		const { world } = taken.life;
+		const { world } = taken.instance;
 		world.dropPlanned(t);
 		this.worlds = this.worlds.filter((one) => one !== taken && timeOf(one) <= t);
 		for (const standby of this.worlds) {
-			standby.life.world.dropPlanned(t);
-			standby.given = Math.min(standby.given, world.inputs.length);
+			standby.instance.world.dropPlanned(t);
+			standby.inputCount = Math.min(standby.inputCount, world.inputs.length);
 		}
 		this.seekTime = this.placedAt = undefined;
-		return taken.life;
+		return taken.instance;
 	}
 
 	/**
@@ -124,7 +124,7 @@ export class StandbyPool {
 		this.scheduleInputs(copy, Infinity);
 		this.worlds = this.worlds.filter((one) => one !== copy);
 		this.placedAt = undefined;
-		return copy.life;
+		return copy.instance;
 	}
 
 	/** Discards all standby worlds. */
@@ -190,7 +190,7 @@ export class StandbyPool {
 	}
 
 	private add(): StandbyWorld {
-		const standby = { life: this.begin(), given: 0 };
+		const standby = { instance: this.createWorld(), inputCount: 0 };
 		this.begunAt = timeOf(standby);
 		this.worlds = [...this.worlds.slice(0, MAX_WORLDS - 1), standby];
 		return standby;
@@ -198,13 +198,13 @@ export class StandbyPool {
 
 	private scheduleInputs(standby: StandbyWorld, upTo: number): void {
 		const inputs = this.mainWorld()?.world.inputs ?? [];
-		while (standby.given < inputs.length && inputs[standby.given]!.t <= upTo)
-			standby.life.world.plan(inputs[standby.given++]!);
+		while (standby.inputCount < inputs.length && inputs[standby.inputCount]!.t <= upTo)
+			standby.instance.world.plan(inputs[standby.inputCount++]!);
 	}
 
 	/** Runs a standby world for up to `ms` of real time, and returns true if it has reached `t`. */
 	private run(standby: StandbyWorld, t: number, ms: number): boolean {
-		const { sim } = standby.life.world;
+		const { sim } = standby.instance.world;
 		const begun = this.host.clock();
 		this.scheduleInputs(standby, t);
 		const hasArrived = sim.now > t || sim.runUntil(t, () => this.host.clock() - begun >= ms);

@@ -14,7 +14,7 @@ const MAX_DELTA_EVENTS = 2000;
 /** The worker's side of viewing history, branching and comparing branches. */
 export class TimeTravel {
 	/** Caches the worlds of the two other branches that were compared most recently. */
-	private others: { life: WorldInstance; of: number }[] = [];
+	private others: { instance: WorldInstance; of: number }[] = [];
 	private readonly standby: StandbyPool;
 
 	constructor(
@@ -22,7 +22,7 @@ export class TimeTravel {
 		private readonly host: Host
 	) {
 		this.standby = new StandbyPool(
-			() => pacer.life,
+			() => pacer.instance,
 			() => this.createFresh(false),
 			() => this.targets(),
 			host
@@ -96,7 +96,7 @@ export class TimeTravel {
 		this.others = [];
 		this.pacer.frames.clear(world.inputs.length);
 		instance.setListener(this.pacer.frames);
-		this.pacer.life = instance;
+		this.pacer.instance = instance;
 		this.pacer.anchor();
 		this.follow();
 		return {
@@ -115,18 +115,18 @@ export class TimeTravel {
 	/** Returns another branch's state at time `at`. The branch is replayed once and then cached. */
 	async stateOfBranch(recording: Recording, at: number): Promise<PastState> {
 		let other = this.others.find(
-			({ life: instance, of }) => of === recording.end && isSameRun(instance.world.recording(), recording)
+			({ instance, of }) => of === recording.end && isSameRun(instance.world.recording(), recording)
 		);
 		if (!other) {
 			const instance = this.pacer.createInstance({ recording });
-			other = { life: instance, of: recording.end };
+			other = { instance, of: recording.end };
 			while (!this.runSlice(instance, recording.end)) {
 				const { awaited } = instance.world.sim;
 				await (awaited ? this.pacer.factory!.load(awaited) : this.pacer.yieldToEventLoop());
 			}
 		}
 		this.others = [other, ...this.others.filter((one) => one !== other)].slice(0, 2);
-		const { life: instance } = other;
+		const { instance } = other;
 		const history = historyOf(instance);
 		const t = Math.min(at, instance.world.sim.now);
 		return { t, view: history.at(t), lesson: history.lessonAt(t), output: {} };

@@ -16,7 +16,7 @@ export class WorldInstance {
 	readonly lesson: LessonRunner | undefined;
 	/** Undefined in a background copy, which repeats the main world and needs no history of its own. */
 	history: History | undefined;
-	private hearer: WorldListener | undefined;
+	private listener: WorldListener | undefined;
 
 	/**
 	 * @param listener receives all events from the start. It can also be set later, with `setListener`.
@@ -25,12 +25,12 @@ export class WorldInstance {
 	constructor(
 		factory: WorldFactory,
 		{
-			hearer,
+			listener,
 			recording,
 			hasHistory = true
-		}: { hearer?: WorldListener; recording?: Recording; hasHistory?: boolean } = {}
+		}: { listener?: WorldListener; recording?: Recording; hasHistory?: boolean } = {}
 	) {
-		this.hearer = hearer;
+		this.listener = listener;
 		const world = factory.world(recording);
 		this.world = world;
 		const { sim } = world;
@@ -39,7 +39,7 @@ export class WorldInstance {
 			const isAction = event.type === 'command' || event.type === 'fault';
 			if (isAction && this.lesson?.isInHistory) event = { ...event, isHistory: true };
 			this.history?.add(event);
-			this.hearer?.add(event);
+			this.listener?.add(event);
 		};
 		// Include the events that were traced while the world was being constructed.
 		for (const event of sim.trace.kept) handleEvent(event);
@@ -47,16 +47,16 @@ export class WorldInstance {
 		for (const { name } of world.machines) {
 			world.terminal(name).onOutput((text) => {
 				this.history?.print(name, sim.now, text);
-				this.hearer?.print(name, text);
+				this.listener?.print(name, text);
 			});
 		}
-		world.onInput((input) => this.hearer?.announce(input));
+		world.onInput((input) => this.listener?.announce(input));
 		this.lesson = factory.lesson(world, () => {
 			if (this.lesson) this.history?.recordLesson(sim.now, this.lesson.state);
 		});
 	}
 
-	setListener(hearer: WorldListener | undefined): void {
-		this.hearer = hearer;
+	setListener(listener: WorldListener | undefined): void {
+		this.listener = listener;
 	}
 }

@@ -28,14 +28,14 @@
 	// svelte-ignore state_referenced_locally
 	provideApp(app);
 	// svelte-ignore state_referenced_locally
-	const { settings, notices, workspace, walk } = app;
+	const { settings, notices, workspace, lessonNav } = app;
 	// svelte-ignore state_referenced_locally
 	followLearner(app);
 	let t = $derived(textsIn(settings.language));
 	let session = $derived(app.session);
 	let views = $derived(viewsFor(session, settings.language));
 	let isWide = $derived(isDesktop(settings.layout));
-	let panes = $derived<Area[]>(walk.lesson ? ['lesson', 'terminal', 'diagram'] : ['terminal', 'diagram']);
+	let panes = $derived<Area[]>(lessonNav.lesson ? ['lesson', 'terminal', 'diagram'] : ['terminal', 'diagram']);
 	let pane = $derived<Area>(panes.includes(workspace.area) ? workspace.area : 'terminal');
 
 	/** Names of the connected machines whose Docker engine isn't responding. */
@@ -144,7 +144,7 @@
 		{/if}
 		<main>
 			{#if isWide}
-				{#if walk.lesson}
+				{#if lessonNav.lesson}
 					<div class="lesson" style:width="{settings.sizes.lesson}px">{@render lesson()}</div>
 					<Separator
 						orientation="vertical"

@@ -40,7 +40,7 @@
 <label title={hasMissing ? t.needsHelp : undefined}>
 	<Icon name="lesson" />
 	<span class="visually-hidden">{t.lesson}</span>
-	<select value={app.walk.lesson?.id ?? ''} onchange={(event) => app.choose(event.currentTarget.value)}>
+	<select value={app.lessonNav.lesson?.id ?? ''} onchange={(event) => app.choose(event.currentTarget.value)}>
 		<option value="">{t.noLesson}</option>
 		{#each chapters as { title, lessons } (title)}
 			<optgroup label={title}>

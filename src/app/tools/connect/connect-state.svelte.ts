@@ -61,12 +61,12 @@ export class ConnectState extends AppState {
 	private current = 0;
 	private source: RealSource | undefined;
 
-	declare readonly walk: RealWalk;
+	declare readonly lessonNav: RealWalk;
 
 	constructor() {
-		super(VIEWS, { createWalk: (...usual) => new RealWalk(...usual) });
+		super(VIEWS, { createNavigator: (...usual) => new RealWalk(...usual) });
 		this.workspace.hasExtras = false;
-		this.walk.onStepChange = (index) => this.link.send({ type: 'step', index });
+		this.lessonNav.onStepChange = (index) => this.link.send({ type: 'step', index });
 		this.course.adapt = (lesson, language) => this.adapted(lesson, language);
 	}
 
@@ -81,10 +81,10 @@ export class ConnectState extends AppState {
 	}
 
 	private async handleMessage(message: FromServer): Promise<void> {
-		const { session } = this.walk;
+		const { session } = this.lessonNav;
 		if (message.type === 'frame' && message.lesson && message.lesson.current !== this.current) {
 			// Another browser tab has changed the lesson step, so follow it.
-			this.walk.step = this.current = message.lesson.current;
+			this.lessonNav.step = this.current = message.lesson.current;
 		}
 		if (message.type === 'whole' || message.type === 'gaps') this.gaps = message.gaps;
 		if (message.type === 'whole') await this.applySnapshot(message);
@@ -120,7 +120,7 @@ export class ConnectState extends AppState {
 			inputs: [],
 			end: 0
 		};
-		let session = this.walk.session;
+		let session = this.lessonNav.session;
 		if (!session) {
 			this.source = new RealSource(this.link, machines, recording);
 			session = this.newSession(this.source);
@@ -133,24 +133,24 @@ export class ConnectState extends AppState {
 		session.adopt({ t: now, view, lesson, output }, recording);
 		session.playback.status = statusAt(now);
 		// The lesson and the sandbox share one session, because there's only one real swarm.
-		this.walk.session = this.sandboxes.session = session;
-		this.walk.step = this.current = lesson?.current ?? 0;
+		this.lessonNav.session = this.sandboxes.session = session;
+		this.lessonNav.step = this.current = lesson?.current ?? 0;
 	}
 
 	private async showLesson(session: Session, id: string): Promise<void> {
-		if (this.walk.lesson?.id !== id) session.notes.clear();
+		if (this.lessonNav.lesson?.id !== id) session.notes.clear();
 		const lesson = id === '' ? undefined : await this.course.load(id, this.settings.language);
 		if (lesson) {
 			await LESSON_EXTRAS.request();
 			// Also load the lesson in the source language, because the server's goal results refer to that version.
 			this.sourceLesson = await this.course.loadAsWritten(id, SOURCE_LANGUAGE);
 			session.begun = { ...session.begun!, ...(this.sourceLesson && { lesson: this.sourceLesson }) };
-			if (this.walk.lesson?.id !== id) {
+			if (this.lessonNav.lesson?.id !== id) {
 				this.workspace.area = 'lesson';
 				this.workspace.focus = DIAGRAMS.find((name) => lesson.view.includes(name)) ?? this.workspace.focus;
 			}
 		} else this.sourceLesson = undefined;
-		this.walk.lesson = lesson;
+		this.lessonNav.lesson = lesson;
 		this.router.route = lesson ? { page: 'lesson', lesson: id, step: '' } : { page: 'sandbox' };
 	}
 

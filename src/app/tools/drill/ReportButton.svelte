@@ -58,7 +58,7 @@
 	}
 </script>
 
-{#if words && drilled && !session.facts.lookedAt}
+{#if words && drilled && !session.facts.pastView}
 	{@const t = words.drillPage}
 	<button class="button small primary open" aria-haspopup="dialog" onclick={async () => (text = await read())}
 		>{t.openReport}</button

@@ -20,9 +20,9 @@ export function linkTo(
 	session: Session,
 	moment: HashedRecording,
 	note: string,
-	lookedAt?: SharedMoment
+	openAt?: SharedMoment
 ): Promise<string> {
-	return addressOf(session, moment, { note, lookedAt, hasBranches: true });
+	return addressOf(session, moment, { note, openAt, hasBranches: true });
 }
 
 /**
@@ -33,12 +33,12 @@ export async function fittingLink(
 	session: Session,
 	moment: HashedRecording,
 	note: string,
-	lookedAt?: SharedMoment
+	openAt?: SharedMoment
 ): Promise<{ link: string; leftOut: number }> {
-	const link = await linkTo(session, moment, note, lookedAt);
+	const link = await linkTo(session, moment, note, openAt);
 	const leftOut = link.length > MAX_LINK_LENGTH ? session.time.branches.others.length : 0;
 	return {
-		link: leftOut > 0 ? await addressOf(session, moment, { note, lookedAt, hasBranches: false }) : link,
+		link: leftOut > 0 ? await addressOf(session, moment, { note, openAt, hasBranches: false }) : link,
 		leftOut
 	};
 }
@@ -46,7 +46,7 @@ export async function fittingLink(
 async function addressOf(
 	session: Session,
 	{ hash, recording }: HashedRecording,
-	{ note, lookedAt, hasBranches }: { note: string; lookedAt: SharedMoment | undefined; hasBranches: boolean }
+	{ note, openAt, hasBranches }: { note: string; openAt: SharedMoment | undefined; hasBranches: boolean }
 ): Promise<string> {
 	const { terminals } = session;
 	const lesson = session.begun?.lesson;
@@ -69,7 +69,7 @@ async function addressOf(
 			note: note.trim(),
 			// Omit fractional sequence numbers, which belong to display-only events and can change between versions. The page
 			// then picks an event itself.
-			...(lookedAt && { moment: { t: lookedAt.t, seq: Number.isInteger(lookedAt.seq) ? lookedAt.seq : 0 } }),
+			...(openAt && { moment: { t: openAt.t, seq: Number.isInteger(openAt.seq) ? openAt.seq : 0 } }),
 			terminals: [terminals.shown, ...terminals.columns.machines.filter((name) => name !== terminals.shown)]
 		},
 		lesson !== undefined && findStartByChecksum(lessonRecording(lesson), startChecksum(recording)) !== undefined

@@ -101,7 +101,7 @@ export class ProgressStore {
 	 * Merges progress from another browser, without losing completed steps.
 	 * @returns the IDs of the imported lessons
 	 */
-	takeAll(read: Readonly<Record<string, Progress>>): string[] {
+	importAll(read: Readonly<Record<string, Progress>>): string[] {
 		const known = Object.entries(read).filter(([lesson]) => this.lessons.includes(lesson));
 		for (const [lesson, progress] of known) this.add(lesson, progress);
 		this.refresh();

@@ -25,7 +25,7 @@ export interface ImportResult {
 export function loadProgress(
 	read: Readonly<Record<string, Progress>>,
 	owner: string | undefined,
-	store: Pick<ProgressStore, 'of' | 'takeAll'>,
+	store: Pick<ProgressStore, 'of' | 'importAll'>,
 	learner: Learner | undefined
 ): ImportResult {
 	const isOthers = owner !== undefined && !isOwn(owner, learner);
@@ -38,7 +38,10 @@ export function loadProgress(
 	});
 	const lessons = Object.fromEntries(marked);
 	// Don't report other owners to an unnamed learner, who may be importing their own file.
-	return { lessons: store.takeAll(lessons).length, others: learner ? loadedFrom({ name: learner.name, lessons }) : [] };
+	return {
+		lessons: store.importAll(lessons).length,
+		others: learner ? loadedFrom({ name: learner.name, lessons }) : []
+	};
 }
 
 const isOwn = (owner: string, learner: Learner | undefined): boolean =>
@@ -50,7 +53,7 @@ const isOwn = (owner: string, learner: Learner | undefined): boolean =>
  */
 export function loadProgressFile(
 	text: string,
-	{ allProgress, worlds }: { allProgress: Pick<ProgressStore, 'of' | 'takeAll'>; worlds: WorldStore },
+	{ allProgress, worlds }: { allProgress: Pick<ProgressStore, 'of' | 'importAll'>; worlds: WorldStore },
 	learner: Learner | undefined
 ): ImportResult | undefined {
 	const read = readProgressFile(text);

@@ -13,10 +13,10 @@
 
 	let { close: _close }: { close: () => void } = $props();
 	const app = useApp();
-	const { settings, router, walk } = app;
+	const { settings, router, lessonNav } = app;
 	let t = $derived(SHARE_TEXTS[settings.language].copyEmbed);
 	const { session } = app;
-	const lesson = router.route.page === 'lesson' ? walk.lesson?.id : undefined;
+	const lesson = router.route.page === 'lesson' ? lessonNav.lesson?.id : undefined;
 	let code = $state('');
 	/** The part of the sandbox that didn't fit into the embed code, if any. */
 	let lack = $state<'branches' | 'session' | undefined>();

@@ -18,7 +18,7 @@
 
 	/** The link captures the session as it was when the menu opened. */
 	const moment = session.call('moment');
-	const { lookedAt } = session.facts;
+	const { pastView } = session.facts;
 	let at = $state(0);
 	let note = $state('');
 	let link = $state('');
@@ -38,9 +38,9 @@
 	async function make(text: string): Promise<void> {
 		try {
 			const { recording, hash } = await moment;
-			const fitting = await fittingLink(session, { recording, hash }, text, lookedAt);
+			const fitting = await fittingLink(session, { recording, hash }, text, pastView);
 			if (text !== note) return;
-			at = lookedAt?.t ?? recording.end;
+			at = pastView?.t ?? recording.end;
 			({ link, leftOut } = fitting);
 		} catch {
 			hasFailed = true;

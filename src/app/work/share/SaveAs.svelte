@@ -50,7 +50,7 @@
 	/** Exports the session by replaying it in a separate worker, and returns the file's name. */
 	async function written(form: ExportFormat): Promise<string> {
 		const recording = await session.recording();
-		const end = session.facts.lookedAt?.t ?? recording.end;
+		const end = session.facts.pastView?.t ?? recording.end;
 		const inView = { ...recording, inputs: recording.inputs.filter((input) => input.t <= end), end };
 		const lesson = session.begun?.lesson;
 		const titles = lesson ? titlesOf(lesson, plain) : { title: 'Swarmlab', summary: '', steps: {} };

@@ -17,6 +17,6 @@ interface ShareRow {
 export const SHARE_ROWS: readonly ShareRow[] = [
 	{ isOffered: (app) => app.session !== undefined, Row: CopyLink },
 	{ isOffered: (app) => app.session !== undefined, Row: SaveAs },
-	{ isOffered: (app) => app.router.route.page === 'lesson' && app.walk.lesson !== undefined, Row: BringHere },
+	{ isOffered: (app) => app.router.route.page === 'lesson' && app.lessonNav.lesson !== undefined, Row: BringHere },
 	{ isOffered: () => true, Row: CopyEmbed }
 ];

@@ -67,7 +67,7 @@ class Learner {
 			facts: { lessonState: play.runner.state, timeline, cluster: view },
 			stopped: undefined,
 			notes: { played: {}, skipped: {} },
-			hurry: (run) => run(this.stage)
+			fastForward: (run) => run(this.stage)
 		};
 	}
 

@@ -48,7 +48,7 @@ it('after a hurry, time goes as the learner had chosen', async () => {
 	playback.setSpeed(4);
 	playback.pause();
 	calls.length = 0;
-	await playback.hurry(
+	await playback.fastForward(
 		() => Promise.resolve(),
 		() => false
 	);

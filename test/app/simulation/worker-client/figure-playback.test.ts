@@ -10,7 +10,7 @@ import { World } from '../../../../src/common/eager-world.ts';
 
 let worker: Figures;
 vi.mock('../../../../src/app/simulation/worker-client/figure-worker.ts', () => ({
-	askFigures: async (name: keyof Figures, ...given: unknown[]): Promise<unknown> =>
+	callFigures: async (name: keyof Figures, ...given: unknown[]): Promise<unknown> =>
 		structuredClone((await Reflect.apply(worker[name], worker, structuredClone(given))) as unknown)
 }));
 

@@ -41,7 +41,7 @@ function browser(box = new TestBox()) {
 	const all: Record<string, Progress> = {};
 	const allProgress = {
 		of: (lesson: string) => all[lesson],
-		takeAll: (read: Readonly<Record<string, Progress>>) =>
+		importAll: (read: Readonly<Record<string, Progress>>) =>
 			Object.entries(read).map(([lesson, progress]) => ((all[lesson] = mergeProgress(all[lesson], progress)), lesson))
 	};
 	return { storage, worlds: new WorldStore(storage), all, allProgress };
@@ -154,6 +154,6 @@ it('the mark goes on through files and codes, also by way of a browser without a
 
 it("a classmate's progress that adds nothing leaves no mark", () => {
 	const { allProgress } = browser();
-	allProgress.takeAll(ticks('a', 'b'));
+	allProgress.importAll(ticks('a', 'b'));
 	expect(loadProgress(ticks('a'), 'Ana', allProgress, learner('Ben')).others).toEqual([]);
 });

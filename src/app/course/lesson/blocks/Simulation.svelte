@@ -7,12 +7,12 @@
 	import type { FigureBlock } from '../../figure/still.ts';
 
 	let { block }: { block: FigureBlock } = $props();
-	const { settings, walk, course } = useApp();
+	const { settings, lessonNav, course } = useApp();
 	let { figure, still } = $derived(block);
 	let { language } = $derived(settings);
 	let words = $derived(FIGURE_WORDS[language].now);
 	/** Only the site's own lessons have frames for their figures. */
-	let lesson = $derived(course.lessons.find(({ id }) => id === walk.lesson?.id && !isRemoteLesson(id)));
+	let lesson = $derived(course.lessons.find(({ id }) => id === lessonNav.lesson?.id && !isRemoteLesson(id)));
 </script>
 
 {#if words}

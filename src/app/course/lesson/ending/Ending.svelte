@@ -17,7 +17,7 @@
 	import { missedPredictions } from './missed.ts';
 
 	let { session, lesson, voice }: { session: Session; lesson: Lesson; voice: Voice } = $props();
-	const { settings, saving, walk, workspace } = useApp();
+	const { settings, saving, lessonNav, workspace } = useApp();
 	let t = $derived(PRACTICE_WORDS[settings.language]);
 	let remember = $derived(
 		lesson.steps
@@ -32,13 +32,13 @@
 	);
 	const isSolved = (id: string): boolean => (saving.allProgress.of(id)?.done.length ?? 0) > 0;
 	let incident = $derived.by(() => {
-		if (isEmbedded || !walk.isSimulated) return undefined;
+		if (isEmbedded || !lessonNav.isSimulated) return undefined;
 		const ids = COURSE_TITLES.now?.course.find(({ id }) => id === lesson.id)?.incidents ?? [];
 		const chosen = ids.find((id) => !isSolved(id)) ?? ids[0];
 		return lessons.find(({ id }) => id === chosen);
 	});
 
-	let { step } = $derived(walk.guide);
+	let { step } = $derived(lessonNav.guide);
 	let lastWords = $derived(lastWordsOf(step));
 	/** Nothing above the ending is still unread. A step without goals is done as soon as it opens. */
 	let isNext = $derived(

@@ -21,9 +21,9 @@
 
 	let { session }: { session: Session } = $props();
 	const app = useApp();
-	const { settings, walk, workspace } = app;
+	const { settings, lessonNav, workspace } = app;
 	let t = $derived(wordsIn(settings));
-	let lesson = $derived(walk.lesson!);
+	let lesson = $derived(lessonNav.lesson!);
 	let cause = $derived(lesson.incident!.causes[0]!);
 	let named = $derived(lesson.incident!.diagnoses?.[Number(session.notes.diagnosis[lesson.steps[0]!.id])]);
 	let test = $derived(fixTestOf(session));
@@ -55,14 +55,14 @@
 	}
 
 	// Any sooner, the choice of diagram would be a hint.
-	let view = $derived(session.isVeiled || session.phase !== 'live' ? undefined : cause.step.view);
+	let view = $derived(session.isCauseHidden || session.phase !== 'live' ? undefined : cause.step.view);
 	$effect(() => {
 		if (view) workspace.focus = view;
 	});
 
 	/** It only takes the focus if the learner has just asked for it. */
 	let wasVeiled = false;
-	$effect(() => void (wasVeiled ||= session.phase === 'live' && session.isVeiled));
+	$effect(() => void (wasVeiled ||= session.phase === 'live' && session.isCauseHidden));
 	function appear(heading: HTMLElement): void {
 		if (wasVeiled) heading.focus({ preventScroll: true });
 		requestAnimationFrame(() => {
@@ -74,7 +74,7 @@
 
 {#if session.isUnsolved || session.phase !== 'live'}
 	<p class="veil">{t.veil}</p>
-{:else if session.isVeiled}
+{:else if session.isCauseHidden}
 	<Diagnosis {session} {lesson} />
 {:else}
 	<section aria-labelledby="debrief">
@@ -128,7 +128,7 @@
 		{#if taught && !isEmbedded}
 			<p>{t.learn} <a href="#/lesson/{cause.lesson}">{taught.title[settings.language]}</a></p>
 		{/if}
-		{#if app.course.canVary(lesson.id) && !walk.isPractice}
+		{#if app.course.canVary(lesson.id) && !lessonNav.isPractice}
 			<p>
 				<button class="button small" onclick={() => void tryAnother(app)}
 					><Icon name="again" size={14} />{t.another}</button

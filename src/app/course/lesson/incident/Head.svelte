@@ -3,12 +3,12 @@
 	import { useApp } from '../../../page/state/app-state.svelte.ts';
 	import { wordsIn } from './words.ts';
 
-	const { settings, walk } = useApp();
+	const { settings, lessonNav } = useApp();
 	let t = $derived(wordsIn(settings));
 </script>
 
-{#if walk.lesson?.incident}
-	<p><span>{t.kind(walk.lesson.incident.difficulty)}</span><span>{t.variant(walk.lesson.seed)}</span></p>
+{#if lessonNav.lesson?.incident}
+	<p><span>{t.kind(lessonNav.lesson.incident.difficulty)}</span><span>{t.variant(lessonNav.lesson.seed)}</span></p>
 {/if}
 
 <style>

@@ -12,8 +12,8 @@
 	import { wordsIn } from './words.ts';
 
 	let { session }: { session: Session } = $props();
-	const { settings, walk } = useApp();
-	const { guide } = walk;
+	const { settings, lessonNav } = useApp();
+	const { guide } = lessonNav;
 	let t = $derived(wordsIn(settings));
 	let checks = $derived(checksOf(guide.step));
 	let test = $derived(fixTestOf(session));
@@ -38,7 +38,7 @@
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div class="goals" id="goals" role="group" aria-label={settings.t.goals.title} tabindex="0" aria-live="polite">
 	<!-- The debrief needs the room. -->
-	<ul hidden={guide.isDone ? !failure : session.isVeiled && !session.isUnsolved} {@attach showFailure}>
+	<ul hidden={guide.isDone ? !failure : session.isCauseHidden && !session.isUnsolved} {@attach showFailure}>
 		{#each checks as { goal }, index (index)}
 			<Goal
 				goal={failure && index > failure.passed ? `${goal} <small>${t.untested}</small>` : goal}

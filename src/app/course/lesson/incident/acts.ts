@@ -8,9 +8,9 @@ import { askCause } from './ask-cause.ts';
 import { wordsIn } from './words.ts';
 
 /** Opens the debrief. It has the short route, so that counts as a solution seen. */
-export async function giveUp({ walk, saving, lessons }: AppState, session: Session): Promise<void> {
-	const { step } = walk.guide;
-	if (!(await lessons.maySee(walk.lesson!.id, step.id))) return;
+export async function giveUp({ lessonNav, saving, lessons }: AppState, session: Session): Promise<void> {
+	const { step } = lessonNav.guide;
+	if (!(await lessons.maySee(lessonNav.lesson!.id, step.id))) return;
 	session.notes.lines[step.id] = solutionOf(step).length;
 	askCause(session);
 	await session.time.toNow();
@@ -18,10 +18,10 @@ export async function giveUp({ walk, saving, lessons }: AppState, session: Sessi
 	saving.saveProgress();
 }
 
-export async function tryAnother({ walk, saving, lessons, notices, router, settings }: AppState): Promise<void> {
+export async function tryAnother({ lessonNav, saving, lessons, notices, router, settings }: AppState): Promise<void> {
 	const left = saving.lessonAutosaver;
 	left?.saveNow();
-	const lesson = walk.lesson!;
+	const lesson = lessonNav.lesson!;
 	// It's loaded whenever an incident has variants from earlier visits.
 	const stored = saving.worlds
 		.of(lesson.id)

@@ -10,12 +10,12 @@
 	import { FILE_WORDS } from '../file-words.ts';
 
 	let { block }: { block: BlockOf<'file' | 'change'> } = $props();
-	const { settings, walk } = useApp();
+	const { settings, lessonNav } = useApp();
 	let place = $derived(block.type === 'file' ? block.file : block.change);
 	let lines = $derived.by(() => {
 		if (block.type === 'change') return linesOfChange(block.change);
 		// Paper has no editor, so a fence without lines gets the whole file.
-		const whole = place.lines.length === 0 && walk.lesson ? textAtStep(walk.lesson) : undefined;
+		const whole = place.lines.length === 0 && lessonNav.lesson ? textAtStep(lessonNav.lesson) : undefined;
 		return linesOfPart(whole ? { ...place, lines: whole.trimEnd().split('\n') } : place);
 	});
 

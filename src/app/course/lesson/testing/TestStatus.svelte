@@ -10,15 +10,15 @@
 	import { TESTING_WORDS } from './words.ts';
 
 	let { session, isFolded }: { session: Session; isFolded: boolean } = $props();
-	const { settings, walk, workspace } = useApp();
-	const { guide } = walk;
+	const { settings, lessonNav, workspace } = useApp();
+	const { guide } = lessonNav;
 	let t = $derived(TESTING_WORDS[settings.language].now?.testing);
 	let test = $derived(stepTestOf(session));
 	let checks = $derived(checksOf(guide.step));
 	let tested = $derived(checks.filter((check) => check.test));
 	let isCopy = $derived(session.facts.isCopy);
 	let failure = $derived(isCopy ? test.watched : typeof test.result === 'object' ? test.result : undefined);
-	let say = $derived(failure ? reasonFor(session, walk.lesson!, walk.step, failure.goal, failure.say) : '');
+	let say = $derived(failure ? reasonFor(session, lessonNav.lesson!, lessonNav.step, failure.goal, failure.say) : '');
 	let element: HTMLElement;
 
 	/** Characters at the end of a command's output. */
@@ -61,7 +61,7 @@
 				<pre>{transcript}</pre>
 			</details>
 		{/if}
-	{:else if t && !walk.isSimulated}
+	{:else if t && !lessonNav.isSimulated}
 		<p>{t.untested}</p>
 		<ul>
 			{#each tested as { goal }, index (index)}<li>{@html goal}</li>{/each}

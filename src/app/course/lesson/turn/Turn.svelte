@@ -12,8 +12,8 @@
 
 	let { session, step, block, id, placedBlock }: BlockProps<'turn'> = $props();
 	const app = useApp();
-	const { settings, walk } = app;
-	const { guide } = walk;
+	const { settings, lessonNav } = app;
+	const { guide } = lessonNav;
 	let t = $derived(TURN_WORDS[settings.language]);
 	let isRevealed = $derived(session.notes.revealed[id] === true);
 	let first = $derived(step.blocks.indexOf(block) + 1);
@@ -27,7 +27,7 @@
 	);
 
 	/** At the moment in view. */
-	let stepState = $derived(session.facts.lessonState?.steps[walk.step]);
+	let stepState = $derived(session.facts.lessonState?.steps[lessonNav.step]);
 	let doneCommands = $derived(
 		commands.filter(
 			(card) =>

@@ -19,7 +19,7 @@
 
 	let { session, lesson, views, share = 0.36, onmachine }: Props = $props();
 	const app = useApp();
-	const { settings, workspace, walk } = app;
+	const { settings, workspace, lessonNav } = app;
 	let t = $derived(settings.t.diagram);
 	let peek = $derived(session.phase === 'live' ? workspace.companion : undefined);
 	const close = (): void => void (workspace.companion = undefined);
@@ -53,7 +53,8 @@
 	function makeRoom(question: QuestionFit): void {
 		if (lastAction && lastAction.seq !== seenSeq) return;
 		// Don't shrink the preview while a command is typed or running, because the learner wants to watch it.
-		if (!peek || session.notes.typed || [...walk.guide.runs.values()].some(({ code }) => code === undefined)) return;
+		if (!peek || session.notes.typed || [...lessonNav.guide.runs.values()].some(({ code }) => code === undefined))
+			return;
 		if (peek === 'diagram' ? question.isWhole() : question.fits()) return;
 		if (peek === 'terminal' && !isShrunk) isShrunk = true;
 		else close();

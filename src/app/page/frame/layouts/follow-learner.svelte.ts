@@ -26,15 +26,15 @@ const TALL_PHONE = 740;
  * Returns true if the current step should open with the diagram visible. On a short phone, the diagram only appears
  * after the first command or fault.
  */
-export function beginsWithDiagram({ workspace, settings, walk }: AppState): boolean {
+export function beginsWithDiagram({ workspace, settings, lessonNav }: AppState): boolean {
 	if (!workspace.step()?.show.includes('diagram')) return false;
 	const hasRoom = settings.layout !== 'phone' || innerHeight >= TALL_PHONE * settings.scale;
-	return hasRoom || !walk.guide.step.blocks.some(({ type }) => type === 'command' || type === 'fault');
+	return hasRoom || !lessonNav.guide.step.blocks.some(({ type }) => type === 'command' || type === 'fault');
 }
 
 /** Shows the lesson text when a step begins, and also the diagram if the step requests it. */
 function followSteps(app: AppState): void {
-	const { workspace, settings, walk } = app;
+	const { workspace, settings, lessonNav } = app;
 	const key = $derived(workspace.step()?.key);
 	const hasDesktopLayout = $derived(isDesktop(settings.layout));
 	let lesson: string | undefined;
@@ -43,7 +43,7 @@ function followSteps(app: AppState): void {
 		untrack(() => {
 			const step = workspace.step();
 			const before = lesson;
-			lesson = step && walk.lesson?.id;
+			lesson = step && lessonNav.lesson?.id;
 			workspace.companion = undefined;
 			if (!step) return;
 			if (!hasDesktopLayout || lesson !== before) workspace.showLesson();
@@ -57,7 +57,7 @@ function followSteps(app: AppState): void {
  * command prints only progress.
  */
 function followCommands(app: AppState): void {
-	const { workspace, walk } = app;
+	const { workspace, lessonNav } = app;
 	/** The tapped command that is being tracked. `index` is the position that it will have in the session's commands. */
 	let tracked: { index: number; step: string | undefined; hasBegun: boolean; wasStuck?: boolean } | undefined;
 
@@ -66,7 +66,7 @@ function followCommands(app: AppState): void {
 		const typed = session?.notes.typed;
 		if (!typed) return;
 		untrack(() => {
-			const step = walk.lesson?.steps[walk.step];
+			const step = lessonNav.lesson?.steps[lessonNav.step];
 			session.terminals.screens.showFrom(typed.machine, step ? quotesOf(step) : []);
 			tracked = { index: session.facts.cluster.commands.length, step: workspace.step()?.key, hasBegun: false };
 			workspace.companion = 'terminal';
@@ -108,9 +108,9 @@ function closeUnusedEditor(app: AppState): void {
 	$effect(() => {
 		if (key === undefined) return;
 		untrack(() => {
-			const { session, walk } = app;
-			if (session?.phase !== 'live' || !session.files.isOpen || walk.lesson?.incident) return;
-			const { step } = walk.guide;
+			const { session, lessonNav } = app;
+			if (session?.phase !== 'live' || !session.files.isOpen || lessonNav.lesson?.incident) return;
+			const { step } = lessonNav.guide;
 			const isNeeded = [...step.blocks, ...solutionOf(step)].some(({ type }) => type === 'change');
 			const isInUse = session.files.tabs.some(({ vi, draft, refusal }) => vi ?? (draft !== undefined && refusal));
 			if (!isNeeded && !isInUse) session.files.hide();
@@ -120,12 +120,12 @@ function closeUnusedEditor(app: AppState): void {
 
 /** Shows the diagram after the learner injects a fault, because faults print nothing in the terminal. */
 function followFaults(app: AppState): void {
-	const { workspace, walk } = app;
+	const { workspace, lessonNav } = app;
 	let seen = Infinity;
 	$effect(() => {
 		const { session } = app;
 		void session?.facts.version;
-		const isLearners = session?.phase === 'live' && !walk.isSkipping;
+		const isLearners = session?.phase === 'live' && !lessonNav.isSkipping;
 		const faults = isLearners ? session.facts.present.timeline.faults : Infinity;
 		if (isLearners && faults > seen) workspace.companion = 'diagram';
 		seen = faults;
