@@ -14,6 +14,7 @@ const CORE = {
 	shell: ['sim', 'formats'],
 	programs: ['sim', 'formats', 'shell'],
 	internet: ['sim', 'formats'],
+	linux: ['sim', 'formats', 'era', 'api', 'engine', 'shell', 'programs', 'internet'],
 	world: [
 		'sim',
 		'formats',
@@ -28,11 +29,12 @@ const CORE = {
 		'shell',
 		'programs',
 		'internet',
+		'linux',
 		'view'
 	],
 	view: [],
 	locale: [],
-	lesson: ['locale', 'sim', 'formats', 'shell', 'world', 'api', 'view', 'era'],
+	lesson: ['locale', 'sim', 'formats', 'shell', 'linux', 'world', 'api', 'view', 'era'],
 	grading: ['sim', 'formats', 'world', 'lesson'],
 	drill: ['sim', 'formats', 'era', 'api', 'swarm', 'engine', 'images', 'docker', 'view', 'world', 'lesson']
 };

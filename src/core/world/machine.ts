@@ -24,7 +24,7 @@ import type { Rng } from '../sim/rng.ts';
 import type { Scope } from '../sim/scope.ts';
 import type { Sim } from '../sim/sim.ts';
 import { sleep } from '../sim/process.ts';
-import type { MachineFace, Program } from '../sim/sys.ts';
+import type { Program } from '../sim/sys.ts';
 import { DiskFiles } from '../swarm/disk-files.ts';
 import { createSwarmDisk } from '../swarm/disk.ts';
 import { LazySwarm } from '../swarm/membership/lazy-swarm.ts';
@@ -36,6 +36,7 @@ import { SYSTEMS, type System } from '../linux/systems.ts';
 import { DockerUnit, type DaemonControl } from '../linux/systemd/docker-unit.ts';
 import { Journal } from '../linux/journal.ts';
 import { MachineKernel } from '../linux/kernel.ts';
+import type { LinuxMachine } from '../linux/linux-machine.ts';
 import { MachineClock } from '../linux/machine-clock.ts';
 import { saveFile, peekFile } from './machine-files.ts';
 import { machineTools } from '../linux/machine-tools.ts';
@@ -88,7 +89,7 @@ const REBOOT_MS = 30_000;
  * A simulated computer with a disk, a network interface, a Docker engine and a terminal. The disk survives a power cut.
  * All processes belong to a scope that ends when the power goes off.
  */
-export class Machine implements MachineFace {
+export class Machine implements LinuxMachine {
 	readonly hostname: string;
 	readonly address: string;
 	readonly role: MachineShape['role'];
@@ -103,7 +104,7 @@ export class Machine implements MachineFace {
 	/** Whether dockerd is installed. */
 	hasDaemon: boolean;
 	readonly shape: MachineShape;
-	readonly systemd = new MachineSystemd(this);
+	readonly systemd: MachineSystemd = new MachineSystemd(this);
 	readonly host: Host;
 	readonly kernel: MachineKernel = new MachineKernel(this);
 	engine!: Engine;

@@ -1,12 +1,12 @@
 import { Late } from '../../sim/late.ts';
 import type { Program } from '../../sim/sys.ts';
-import type { Machine } from '../../world/machine.ts';
+import type { KernelMachine } from '../kernel.ts';
 import type * as Code from './diagnostics.ts';
 
 export const diagnosticsCode = new Late<typeof Code>("a machine's journal, processes and packets");
 
 /** Creates the lazily loaded `tcpdump` program for a machine and its containers. */
-export function tcpdumpOn(machine: Machine): Program {
+export function tcpdumpOn(machine: KernelMachine): Program {
 	return {
 		name: 'tcpdump',
 		*run(sys) {

@@ -6,7 +6,7 @@ import { Failure, gnuProgram, type Cli } from '../../programs/common/options.ts'
 import type { Tap } from '../../sim/packet.ts';
 import { self, Signal, sleep, type Process } from '../../sim/process.ts';
 import type { NetworkInterface, Program, Sys } from '../../sim/sys.ts';
-import type { Machine } from '../../world/machine.ts';
+import type { KernelMachine } from '../kernel.ts';
 import { captureFilter } from './capture-filter.ts';
 import { framesOf, type Frame, type CapturePoint } from './capture.ts';
 import { FrameFormatter } from './frame-formatter.ts';
@@ -27,7 +27,7 @@ const CLI: Cli = {
 const PRINT_MS = 100;
 const BUFFER = 2000;
 
-export function tcpdump(machine: Machine): Program {
+export function tcpdump(machine: KernelMachine): Program {
 	return gnuProgram(CLI, function* (sys, options) {
 		const { notes } = machine.sim;
 		const container = (sys.machine as Partial<ContainerFace>).life;
@@ -92,7 +92,7 @@ interface Capture {
 	count: number;
 }
 
-function* capture(machine: Machine, sys: Sys, { view, isWanted, print, count }: Capture): Process<number> {
+function* capture(machine: KernelMachine, sys: Sys, { view, isWanted, print, count }: Capture): Process<number> {
 	const waiting: Captured[] = [];
 	let [captured, received, dropped] = [0, 0, 0];
 	const tap: Tap = (packet, direction) => {
@@ -135,7 +135,7 @@ function* capture(machine: Machine, sys: Sys, { view, isWanted, print, count }: 
  * Triggers gossip probes between this machine and one peer. Real engines probe constantly, but for performance we only
  * do so while tcpdump is running.
  */
-function probe({ sim, net, hostname }: Machine, round: number): void {
+function probe({ sim, net, hostname }: KernelMachine, round: number): void {
 	const last = sim.trace.remarks.findLast(
 		({ remark }) => remark.what === 'gossip' && remark.where === hostname
 	)?.remark;
@@ -150,7 +150,7 @@ function probe({ sim, net, hostname }: Machine, round: number): void {
 	}
 }
 
-function printer({ engine, net }: Machine, options: Options, isAny: boolean): Capture['print'] {
+function printer({ engine, net }: KernelMachine, options: Options, isAny: boolean): Capture['print'] {
 	const vnis = new Map<string, string>();
 	const vniOf = (address: string): string => [...vnis].find(([subnet]) => isInSubnet(address, subnet))?.[1] ?? '0';
 	const nameOf = (address: string): string =>

@@ -4,7 +4,7 @@ import { DOCKER_KEY } from '../../internet/docker-downloads.ts';
 import { DEBIAN_PACKAGES } from '../../programs/packages/debian-packages.ts';
 import { isOlder, readStatus, setStatus, type Installed } from '../../programs/packages/dpkg-status.ts';
 import { withDependencies, type Package } from '../../programs/packages/package-table.ts';
-import type { Machine } from '../../world/machine.ts';
+import type { LinuxMachine } from '../linux-machine.ts';
 import { DEBIAN_DOCKER, dockerPackages } from './docker-packages.ts';
 import { Preferences } from './preferences.ts';
 import { DOCKER_LIST, readSources, releaseOf, SOURCES, type Release } from './sources.ts';
@@ -13,7 +13,7 @@ import { DOCKER_LIST, readSources, releaseOf, SOURCES, type Release } from './so
 const DEBIAN_ERA = eraOf('20.10');
 /** Minimum pin priority at which apt will downgrade a package. */
 const DOWNGRADE_PRIORITY = 1000;
-const described = new WeakSet<Machine>();
+const described = new WeakSet<LinuxMachine>();
 
 /** The installed and available packages of a machine. */
 export class Catalog {
@@ -22,7 +22,7 @@ export class Catalog {
 	/** The packages in Docker's repository, newest first, up to the cluster's Docker version. */
 	readonly dockerRepository: readonly Package[];
 
-	constructor(private readonly machine: Machine) {
+	constructor(private readonly machine: LinuxMachine) {
 		const { newestEra } = machine;
 		this.preferences = new Preferences(machine);
 		this.release = releaseOf(machine.era.hardware.operatingSystem);

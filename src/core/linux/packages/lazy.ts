@@ -1,6 +1,6 @@
 import { Late } from '../../sim/late.ts';
 import type { Program } from '../../sim/sys.ts';
-import type { Machine } from '../../world/machine.ts';
+import type { LinuxMachine } from '../linux-machine.ts';
 import type * as Code from './package-programs.ts';
 
 export const packageCode = new Late<typeof Code>("a machine's packages");
@@ -10,7 +10,7 @@ const NAMES = ['add-apt-repository', 'apt', 'apt-cache', 'apt-get', 'apt-key', '
 export type PackageProgramName = (typeof NAMES)[number];
 
 /** Creates apt and the other lazily loaded programs needed to install Docker. */
-export function packageTools(machine: Machine): Program[] {
+export function packageTools(machine: LinuxMachine): Program[] {
 	return NAMES.map((name) => ({
 		name,
 		*run(sys) {

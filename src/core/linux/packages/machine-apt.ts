@@ -2,7 +2,7 @@ import { Apt } from '../../programs/packages/apt.ts';
 import { withDependencies, type Package } from '../../programs/packages/package-table.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
-import type { Machine } from '../../world/machine.ts';
+import type { LinuxMachine } from '../linux-machine.ts';
 import type { Catalog } from './catalog.ts';
 import { conflictsOf, NEVER_INSTALLED } from './docker-packages.ts';
 import { configureDocker } from './maintainer-scripts.ts';
@@ -14,7 +14,7 @@ import { firewallCode } from '../firewall/lazy.ts';
 export class MachineApt extends Apt {
 	constructor(
 		sys: Sys,
-		private readonly machine: Machine,
+		private readonly machine: LinuxMachine,
 		private readonly catalog: Catalog
 	) {
 		super(sys);

@@ -1,12 +1,12 @@
 import type { Era } from '../../era/era.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
-import type { Machine } from '../../world/machine.ts';
+import type { LinuxMachine } from '../linux-machine.ts';
 import { UNIT_FOLDER, unitFiles } from '../systemd/unit-files.ts';
 import type { Catalog } from './catalog.ts';
 
 /** Simulates the maintainer scripts that run when a Docker package is installed, upgraded or removed. */
-export function* configureDocker(sys: Sys, machine: Machine, name: string, catalog: Catalog): Process<void> {
+export function* configureDocker(sys: Sys, machine: LinuxMachine, name: string, catalog: Catalog): Process<void> {
 	const era = catalog.eraIn(name);
 	if (name === 'docker-ce-cli' || name === 'docker.io') machine.useClient(era);
 	if (name !== 'docker-ce' && name !== 'docker.io') return;

@@ -1,6 +1,6 @@
 import { plainProgram } from '../../programs/common/options.ts';
 import type { Program } from '../../sim/sys.ts';
-import type { Machine } from '../../world/machine.ts';
+import type { LinuxMachine } from '../linux-machine.ts';
 import { Catalog } from './catalog.ts';
 import { aptKey, gpg } from './keys.ts';
 import type { PackageProgramName } from './lazy.ts';
@@ -8,7 +8,7 @@ import { MachineApt } from './machine-apt.ts';
 import { aptCache, aptList, aptMark, dpkg } from './queries.ts';
 import { addAptRepository, install, lsbRelease, usermod } from './setup-tools.ts';
 
-export function packageProgram(machine: Machine, name: PackageProgramName): Program {
+export function packageProgram(machine: LinuxMachine, name: PackageProgramName): Program {
 	return plainProgram(name, function* (sys) {
 		const simple = [addAptRepository, aptKey, gpg, install, lsbRelease, usermod].find((each) => each.name === name);
 		if (simple) return yield* simple.run(sys);

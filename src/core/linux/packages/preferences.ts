@@ -1,7 +1,7 @@
 // Implements package pinning as described in apt_preferences(5). Verified against apt 2.6.1.
 import { matches } from '../../shell/expansion/pattern.ts';
 import type { Package } from '../../programs/packages/package-table.ts';
-import type { Machine } from '../../world/machine.ts';
+import type { LinuxMachine } from '../linux-machine.ts';
 
 const FILE = '/etc/apt/preferences';
 const FOLDER = `${FILE}.d`;
@@ -22,7 +22,7 @@ export class Preferences {
 	error: string | undefined;
 	private readonly pins: Pin[] = [];
 
-	constructor(private readonly machine: Machine) {
+	constructor(private readonly machine: LinuxMachine) {
 		const { files, sim } = machine;
 		const names = files.isDirectory(FOLDER) ? [...files.list(FOLDER)].sort() : [];
 		for (const path of [FILE, ...names.map((name) => `${FOLDER}/${name}`)]) {

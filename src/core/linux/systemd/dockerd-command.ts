@@ -4,7 +4,7 @@ import { unreadSettings } from '../../engine/daemon/unread-settings.ts';
 import type { EraId } from '../../era/era.ts';
 import { entryOf } from '../../sim/table.ts';
 import type { Launch } from './docker-unit.ts';
-import type { Machine } from '../../world/machine.ts';
+import type { LinuxMachine } from '../linux-machine.ts';
 import { listOf, wordsOf, type UnitDefinition } from './definition.ts';
 import { textAt } from './settings-files.ts';
 
@@ -22,7 +22,7 @@ const SHORT: Readonly<Record<string, string>> = {
  * Builds dockerd's command line from ExecStart. Environment files are reread on every start. Source:
  * systemd.service(5), "Command lines".
  */
-export function launchOf(definition: UnitDefinition, { files, sim, era }: Machine): Launch {
+export function launchOf(definition: UnitDefinition, { files, sim, era }: LinuxMachine): Launch {
 	const written = definition.settings.get('ExecStart')![0]!;
 	const variables = new Map(listOf(definition, 'Environment').map(pairOf));
 	for (const path of definition.settings.get('EnvironmentFile') ?? []) {

@@ -3,7 +3,7 @@ import type { Options } from '../../formats/getopt.ts';
 import { Failure, gnuProgram, type Cli } from '../../programs/common/options.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
-import type { Machine } from '../../world/machine.ts';
+import type { LinuxMachine } from '../linux-machine.ts';
 import type { UnitManager } from './manager.ts';
 import { textAt } from './settings-files.ts';
 
@@ -44,7 +44,7 @@ function usageError(verb: string, operands: number): string | undefined {
  * Sets the hostname. By default, a name like "Node 1" becomes the pretty hostname, and a sanitized version becomes the
  * static and transient hostnames.
  */
-function* setName(sys: Sys, machine: Machine, options: Options, given: string): Process<number> {
+function* setName(sys: Sys, machine: LinuxMachine, options: Options, given: string): Process<number> {
 	const sets = (kind: string): boolean => options.has(kind) || !options.last('stp');
 	const name = cleanHostname(given);
 	if (sets('p')) {
@@ -65,10 +65,10 @@ function* setName(sys: Sys, machine: Machine, options: Options, given: string): 
 	return 0;
 }
 
-const prettyName = ({ files }: Machine): string =>
+const prettyName = ({ files }: LinuxMachine): string =>
 	/^PRETTY_HOSTNAME="?(.*?)"?$/m.exec(textAt(files, MACHINE_INFO) ?? '')?.[1] ?? '';
 
-function status(machine: Machine): string {
+function status(machine: LinuxMachine): string {
 	const { staticHostname, currentHostname, files, era } = machine;
 	const rows = Object.entries({
 		'Static hostname': staticHostname || '(unset)',

@@ -1,8 +1,7 @@
 import { Late } from '../../sim/late.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
-import type { ClusterShape } from '../../world/cluster-shape.ts';
-import type { Machine } from '../../world/machine.ts';
+import type { LinuxMachine } from '../linux-machine.ts';
 import type { UnitManager } from './manager.ts';
 import type * as Code from './systemctl.ts';
 import { linkOf, ADMIN_FOLDER, UNIT_FOLDER, unitFiles } from './unit-files.ts';
@@ -15,7 +14,7 @@ const NAMES = ['hostnamectl', 'init', 'service', 'systemctl', 'telinit'] as cons
  * True if a cluster's initial files include systemd units. If so, `systemdCode` must be loaded before the cluster is
  * created.
  */
-export const startsWithUnits = ({ files = [] }: ClusterShape): boolean =>
+export const startsWithUnits = ({ files = [] }: { files?: readonly { path: string }[] }): boolean =>
 	files.some(({ path }) => path.includes('/systemd/'));
 
 /**
@@ -26,7 +25,7 @@ export class MachineSystemd {
 	readonly programs: readonly Program[];
 	private manager: UnitManager | undefined;
 
-	constructor(private readonly machine: Machine) {
+	constructor(private readonly machine: LinuxMachine) {
 		this.programs = NAMES.map((name) => ({
 			name,
 			run: (sys) => this.run(sys, name),

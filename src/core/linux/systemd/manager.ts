@@ -1,6 +1,6 @@
 import { sleep, type Process } from '../../sim/process.ts';
 import { UNIT } from './docker-unit.ts';
-import type { Machine } from '../../world/machine.ts';
+import type { LinuxMachine } from '../linux-machine.ts';
 import { parseUnit, filesOf, listOf, SUPPORTED_KEYS, type UnitDefinition } from './definition.ts';
 import { launchOf } from './dockerd-command.ts';
 import { enablementOf } from './enablement.ts';
@@ -33,7 +33,7 @@ export class UnitManager {
 	private stoppedPid: number | undefined;
 	private hasContainerd: boolean;
 
-	constructor(readonly machine: Machine) {
+	constructor(readonly machine: LinuxMachine) {
 		this.hasContainerd = machine.hasDaemon;
 		for (const name of UNIT_NAMES)
 			this.definitions.set(name, machine.hasDaemon ? this.defaultDefinition(name) : parseUnit(name, []));

@@ -1,12 +1,12 @@
 import type { Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
-import type { Machine } from '../../world/machine.ts';
+import type { LinuxMachine } from '../linux-machine.ts';
 import { firewallCode } from '../firewall/lazy.ts';
 
 /** A unit that has no unit file and implements the systemctl commands in `OTHER_VERBS` itself. */
 interface OtherUnit {
 	names: readonly string[];
-	control(machine: Machine, sys: Sys, verb: string): Process<number>;
+	control(machine: LinuxMachine, sys: Sys, verb: string): Process<number>;
 }
 
 export const OTHER_VERBS = /^(start|stop|restart|reload|status|is-active|reset-failed|enable|disable|is-enabled)$/;

@@ -1,5 +1,4 @@
 import type { FileTree } from '../../sim/files.ts';
-import type { MachineShape } from '../../world/cluster-shape.ts';
 
 /** Directory of the units installed by packages. Files in ADMIN_FOLDER override them. */
 export const UNIT_FOLDER = '/lib/systemd/system';
@@ -13,13 +12,20 @@ const targetOf = (name: string): string => (name.endsWith('.socket') ? 'sockets.
 /** Returns the path of the symlink that enables a unit. */
 export const linkOf = (name: string): string => `${ADMIN_FOLDER}/${targetOf(name)}.wants/${name}`;
 
-export function defaultExecStart({ tcp, labels = [] }: MachineShape): string {
+/** Additional dockerd flags in a machine's default docker.service. */
+export interface DockerdFlags {
+	/** TCP port on which the engine serves its API. */
+	readonly tcp?: number;
+	readonly labels?: readonly string[];
+}
+
+export function defaultExecStart({ tcp, labels = [] }: DockerdFlags): string {
 	const more = labels.map((label) => ` --label ${JSON.stringify(label)}`).join('');
 	return `/usr/bin/dockerd -H fd://${tcp ? ` -H tcp://0.0.0.0:${tcp}` : ''} --containerd=/run/containerd/containerd.sock${more}`;
 }
 
 /** Returns the contents of Docker's unit files, omitting the settings for resource limits and cgroups. */
-export function unitFiles(shape: MachineShape): Record<UnitName, string> {
+export function unitFiles(shape: DockerdFlags): Record<UnitName, string> {
 	const unit = (kind: string, text: string): string =>
 		`[Unit]\nDescription=${text}\n\n[Install]\nWantedBy=${targetOf(kind)}\n`;
 	return {
@@ -46,7 +52,7 @@ Restart=always`
 }
 
 /** Returns Docker's unit files and the symlinks that enable them. */
-export function unitTree(shape: MachineShape): FileTree {
+export function unitTree(shape: DockerdFlags): FileTree {
 	return Object.fromEntries(
 		Object.entries(unitFiles(shape)).flatMap(([name, content]): [string, FileTree[string]][] => [
 			[`${UNIT_FOLDER}/${name}`, content],
