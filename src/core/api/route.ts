@@ -40,9 +40,9 @@ export interface Route {
 	/** True if the route exists in Docker but isn't simulated. It responds with status 501. */
 	leftOut?: true;
 	/** Resource type of the response body, which selects the version adjustments in adjust.ts. */
-	answers?: Resource;
+	responseType?: Resource;
 	/** Resource type of the request body, which selects the version adjustments in adjust.ts. */
-	takes?: Resource;
+	requestType?: Resource;
 	/** The Go struct that the body is read into. */
 	body?: BodyName;
 	handler(call: RouteContext): Process<ApiResponse>;

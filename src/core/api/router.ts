@@ -167,12 +167,13 @@ function* handle(
 		query: new Query(query, era),
 		header: (name) => headerOf(request, name),
 		text: () => (typeof request.body === 'string' ? request.body : ''),
-		json: <T>() => adjustRequest(route.takes, readBody(request.body, contentType, route.body, era), versions) as T
+		json: <T>() => adjustRequest(route.requestType, readBody(request.body, contentType, route.body, era), versions) as T
 	};
 	try {
 		const response = yield* route.handler(call);
 		const result: ApiResponse = { ...response, headers: { ...headers, ...response.headers } };
-		if (response.body !== undefined) result.body = adjustResponse(route.answers, copyJson(response.body), versions);
+		if (response.body !== undefined)
+			result.body = adjustResponse(route.responseType, copyJson(response.body), versions);
 		if (request.method === 'HEAD') delete result.body;
 		return result;
 	} catch (error) {

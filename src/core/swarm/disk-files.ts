@@ -19,7 +19,7 @@ interface StateFile {
 	 * Restores state from the file's content when the daemon starts. `text` is '' if the file is missing.
 	 * @throws Error if the content is corrupt
 	 */
-	take?(disk: SwarmDisk, text: string): void;
+	restore?(disk: SwarmDisk, text: string): void;
 }
 
 /**
@@ -45,7 +45,7 @@ const STATE_FILES: readonly StateFile[] = [
 				DataPathPort: 0,
 				JoinInProgress: node!.nodeId === ''
 			}),
-		take(disk, text) {
+		restore(disk, text) {
 			if (text === '') delete disk.node;
 		}
 	},
@@ -60,7 +60,7 @@ const STATE_FILES: readonly StateFile[] = [
 		mode: 0o644,
 		shouldExist: hasCertificate,
 		text: ({ certificate }) => certificate ?? '',
-		take(disk, text) {
+		restore(disk, text) {
 			if (text !== '') disk.certificate = text;
 		}
 	},
@@ -69,7 +69,7 @@ const STATE_FILES: readonly StateFile[] = [
 		mode: 0o600,
 		shouldExist: hasCertificate,
 		text: ({ node }) => pem(node!.lockKey === undefined ? 'PRIVATE KEY' : 'ENCRYPTED PRIVATE KEY', pack(node)),
-		take(disk, text) {
+		restore(disk, text) {
 			if (text === '') delete disk.node;
 			else disk.node = unpack(unpem(text)) as NonNullable<SwarmDisk['node']>;
 		}
@@ -85,7 +85,7 @@ const STATE_FILES: readonly StateFile[] = [
 		mode: 0o600,
 		shouldExist: ({ raft }) => raft !== undefined,
 		text: ({ raft }) => pack(raft),
-		take(disk, text) {
+		restore(disk, text) {
 			if (text === '') delete disk.raft;
 			else disk.raft = unpack(text) as NonNullable<SwarmDisk['raft']>;
 		}
@@ -95,7 +95,7 @@ const STATE_FILES: readonly StateFile[] = [
 		mode: 0o644,
 		shouldExist: hasCertificate,
 		text: ({ tasks }) => pack(tasks),
-		take(disk, text) {
+		restore(disk, text) {
 			disk.tasks = text === '' ? {} : (unpack(text) as SwarmDisk['tasks']);
 		}
 	}
@@ -142,10 +142,10 @@ export class DiskFiles {
 			if (inode) this.files.setContent(inode, inode.content);
 			this.live.delete(path);
 			try {
-				stateFile.take?.(this.disk, found?.content ?? '');
+				stateFile.restore?.(this.disk, found?.content ?? '');
 			} catch {
 				// Treat a corrupt file as missing. A corrupt Raft log also prevents the manager from starting.
-				stateFile.take?.(this.disk, '');
+				stateFile.restore?.(this.disk, '');
 				if (path.endsWith('.wal')) this.disk.isLogDamaged = true;
 			}
 		}

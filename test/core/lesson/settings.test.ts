@@ -98,7 +98,7 @@ test("what a service leaves out has Docker's default", () => {
 test("a service's variables aren't in the JSON of its events", () => {
 	const TaskTemplate = { ContainerSpec: { Image: 'nginx', Env: ['PASSWORD=hunter2'] }, ForceUpdate: 0 };
 	const spec = serviceSpecFromApi({ Name: 'web', Labels: {}, TaskTemplate, Mode: { Global: {} } });
-	const facts = { epochMs: 0, orderOf: () => 0, replacedBy: () => '' };
+	const facts = { epochMs: 0, orderOf: () => 0, predecessorOf: () => '' };
 	const summary = summariseService({ id: 'a', spec } as Service, facts);
 	expect(summary.settings?.value.env).toEqual({ PASSWORD: 'hunter2' });
 	expect(JSON.stringify(summary)).not.toMatch(/hunter2|settings/);

@@ -14,7 +14,7 @@ export const containerRoutes: readonly Route[] = [
 	{
 		method: 'GET',
 		path: '/containers/json',
-		answers: 'containerSummary',
+		responseType: 'containerSummary',
 		*handler({ backend, query }) {
 			const limit = query.integer('limit');
 			return json(
@@ -48,7 +48,7 @@ export const containerRoutes: readonly Route[] = [
 	{
 		method: 'GET',
 		path: '/containers/:id*/json',
-		answers: 'container',
+		responseType: 'container',
 		*handler({ backend, params, query }) {
 			return json(200, yield* backend.containers.inspect(params['id']!, { size: query.flag('size') }));
 		}

@@ -13,7 +13,7 @@ export const imageRoutes: readonly Route[] = [
 	{
 		method: 'GET',
 		path: '/images/json',
-		answers: 'imageSummary',
+		responseType: 'imageSummary',
 		*handler({ backend, query, version }) {
 			const manifests = !isOlder(version, '1.47') && query.flag('manifests');
 			const options = { all: query.flag('all'), digests: query.flag('digests'), filters: query.filters(), manifests };
@@ -91,7 +91,7 @@ export const imageRoutes: readonly Route[] = [
 	{
 		method: 'GET',
 		path: '/images/:name*/json',
-		answers: 'image',
+		responseType: 'image',
 		*handler({ backend, params, query, version }) {
 			const platform = isOlder(version, '1.49') ? '' : query.get('platform');
 			return json(200, yield* backend.images.inspect(params['name']!, platform));

@@ -19,7 +19,7 @@ export const networkRoutes: readonly Route[] = [
 	{
 		method: 'GET',
 		path: '/networks',
-		answers: 'network',
+		responseType: 'network',
 		*handler({ backend, era, query, version }) {
 			const filters = query.filters();
 			validateFilters(era, filters, ACCEPTED_FILTERS);
@@ -39,7 +39,7 @@ export const networkRoutes: readonly Route[] = [
 	{
 		method: 'GET',
 		path: '/networks/:id*',
-		answers: 'network',
+		responseType: 'network',
 		*handler({ backend, params, query, version }) {
 			const isVerbose = query.strictFlag('verbose', true);
 			const network = yield* findNetwork(backend, params['id']!, query.get('scope'));

@@ -5,7 +5,7 @@ export const nodeRoutes: readonly Route[] = [
 	{
 		method: 'GET',
 		path: '/nodes',
-		answers: 'node',
+		responseType: 'node',
 		*handler({ backend, query }) {
 			return json(200, yield* backend.swarm.nodes(query.filters()));
 		}
@@ -13,7 +13,7 @@ export const nodeRoutes: readonly Route[] = [
 	{
 		method: 'GET',
 		path: '/nodes/:id',
-		answers: 'node',
+		responseType: 'node',
 		*handler({ backend, params }) {
 			return json(200, yield* backend.swarm.node(params['id']!));
 		}

@@ -8,7 +8,7 @@ export const serviceRoutes: readonly Route[] = [
 	{
 		method: 'GET',
 		path: '/services',
-		answers: 'service',
+		responseType: 'service',
 		*handler({ backend, query, version }) {
 			const status = query.flag('status') && !isOlder(version, '1.41');
 			return json(200, yield* backend.swarm.services({ filters: query.filters('invalid'), status }));
@@ -18,8 +18,8 @@ export const serviceRoutes: readonly Route[] = [
 		method: 'POST',
 		path: '/services/create',
 		body: 'ServiceSpec',
-		takes: 'serviceSpec',
-		answers: 'serviceCreated',
+		requestType: 'serviceSpec',
+		responseType: 'serviceCreated',
 		*handler(call) {
 			const { backend, json: body } = call;
 			return json(201, yield* backend.swarm.createService(body(), registryOptions(call)));
@@ -28,7 +28,7 @@ export const serviceRoutes: readonly Route[] = [
 	{
 		method: 'GET',
 		path: '/services/:id',
-		answers: 'service',
+		responseType: 'service',
 		*handler({ backend, params, query }) {
 			const insertDefaults = query.strictFlag('insertDefaults', true);
 			return json(200, yield* backend.swarm.service(params['id']!, { insertDefaults }));
@@ -38,7 +38,7 @@ export const serviceRoutes: readonly Route[] = [
 		method: 'POST',
 		path: '/services/:id/update',
 		body: 'ServiceSpec',
-		takes: 'serviceSpec',
+		requestType: 'serviceSpec',
 		*handler(call) {
 			const { backend, params, query, json: body } = call;
 			const spec = body<Parameters<typeof backend.swarm.updateService>[1]>();

@@ -6,7 +6,7 @@ export const swarmRoutes: readonly Route[] = [
 		method: 'POST',
 		path: '/swarm/init',
 		body: 'InitRequest',
-		takes: 'swarmInit',
+		requestType: 'swarmInit',
 		*handler({ backend, json: body }) {
 			return json(200, yield* backend.swarm.init(body()));
 		}
@@ -31,7 +31,7 @@ export const swarmRoutes: readonly Route[] = [
 	{
 		method: 'GET',
 		path: '/swarm',
-		answers: 'swarm',
+		responseType: 'swarm',
 		*handler({ backend }) {
 			return json(200, yield* backend.swarm.inspect());
 		}

@@ -13,7 +13,7 @@ export const systemRoutes: readonly Route[] = [
 	{
 		method: 'GET',
 		path: '/version',
-		answers: 'version',
+		responseType: 'version',
 		*handler({ backend }) {
 			return json(200, yield* backend.system.version());
 		}
@@ -21,7 +21,7 @@ export const systemRoutes: readonly Route[] = [
 	{
 		method: 'GET',
 		path: '/info',
-		answers: 'info',
+		responseType: 'info',
 		*handler({ backend }) {
 			const info = yield* backend.system.info();
 			return json(200, withSwarm(info, yield* backend.swarm.info()));
@@ -53,7 +53,7 @@ export const systemRoutes: readonly Route[] = [
 		method: 'GET',
 		path: '/system/df',
 		since: '1.25',
-		answers: 'diskUsage',
+		responseType: 'diskUsage',
 		*handler({ backend, query, version }) {
 			const usage = yield* backend.system.diskUsage();
 			if (isOlder(version, '1.52')) return json(200, usage);

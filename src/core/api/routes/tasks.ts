@@ -5,7 +5,7 @@ export const taskRoutes: readonly Route[] = [
 	{
 		method: 'GET',
 		path: '/tasks',
-		answers: 'task',
+		responseType: 'task',
 		*handler({ backend, query }) {
 			return json(200, yield* backend.swarm.tasks(query.filters()));
 		}
@@ -13,7 +13,7 @@ export const taskRoutes: readonly Route[] = [
 	{
 		method: 'GET',
 		path: '/tasks/:id',
-		answers: 'task',
+		responseType: 'task',
 		*handler({ backend, params }) {
 			return json(200, yield* backend.swarm.task(params['id']!));
 		}

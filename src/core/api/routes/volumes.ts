@@ -21,7 +21,7 @@ export const volumeRoutes: readonly Route[] = [
 	{
 		method: 'GET',
 		path: '/volumes/:name*',
-		answers: 'volume',
+		responseType: 'volume',
 		*handler(call) {
 			const { backend, params } = call;
 			const name = params['name']!;
@@ -36,7 +36,7 @@ export const volumeRoutes: readonly Route[] = [
 	{
 		method: 'POST',
 		path: '/volumes/create',
-		answers: 'volume',
+		responseType: 'volume',
 		body: 'VolumeCreateBody',
 		*handler({ backend, version, json: body }) {
 			const request = body<VolumeCreateRequest>();

@@ -19,7 +19,7 @@ export interface DialOptions {
 	/** Timeout for establishing the connection. */
 	timeoutMs?: number;
 	/** If set, idle connections are reused until this scope ends, like in Go's http.Transport. */
-	keepIn?: Scope;
+	keepAliveScope?: Scope;
 }
 
 const CONNECT_TIMEOUT_MS = 30_000;
@@ -30,8 +30,8 @@ const NO_RESPONSE: ApiResponse = { status: 0, headers: {}, body: 'EOF' };
  * may contain Go's error message.
  */
 export function dialTcp(options: DialOptions): ApiHandler {
-	const { net, from, address, nameServer, timeoutMs = CONNECT_TIMEOUT_MS, keepIn } = options;
-	const idle = new IdleConnections(keepIn);
+	const { net, from, address, nameServer, timeoutMs = CONNECT_TIMEOUT_MS, keepAliveScope } = options;
+	const idle = new IdleConnections(keepAliveScope);
 	return function* (request) {
 		const host = net.find(address.host, from);
 		if (!host || !net.canConnect(from, host.name, `tcp/${address.port}`)) idle.close();
@@ -59,7 +59,7 @@ export function dialTcp(options: DialOptions): ApiHandler {
 	function* exchange(connection: Connection, request: ApiRequest): Process<ApiResponse | undefined> {
 		let isOpen = false;
 		try {
-			yield* connection.write(requestText(request, `${address.host}:${address.port}`, keepIn !== undefined));
+			yield* connection.write(requestText(request, `${address.host}:${address.port}`, keepAliveScope !== undefined));
 			const response = yield* readResponse(request, new MessageReader(connection), connection);
 			isOpen = response?.stream !== undefined || (response !== undefined && idle.keep(connection));
 			return response;

@@ -91,7 +91,7 @@ export class ManagedEngine {
 			from: machine,
 			address: target,
 			timeoutMs: REQUEST_MS[context.dialect],
-			keepIn: this.scope
+			keepAliveScope: this.scope
 		});
 	}
 

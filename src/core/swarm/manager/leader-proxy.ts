@@ -25,7 +25,7 @@ export interface CallOptions {
 	/** Maximum time to wait for the response. */
 	timeoutMs: number;
 	/** Maximum time to wait for a leader to become available. Defaults to `timeoutMs`. */
-	patienceMs?: number;
+	leaderWaitMs?: number;
 	/**
 	 * True for streaming calls. They aren't retried after a connection failure, because that would duplicate their
 	 * output.
@@ -59,10 +59,10 @@ export class LeaderProxy {
 		request: unknown,
 		note: MessageNote,
 		local: () => Process<T>,
-		{ timeoutMs, patienceMs = timeoutMs, isStream = false }: CallOptions
+		{ timeoutMs, leaderWaitMs = timeoutMs, isStream = false }: CallOptions
 	): Process<T> {
 		const deadline = this.sim.now + timeoutMs;
-		const leaderDeadline = this.sim.now + patienceMs;
+		const leaderDeadline = this.sim.now + leaderWaitMs;
 		let isBroken = false;
 		for (;;) {
 			const leader = yield* this.findLeader(leaderDeadline, isBroken);

@@ -280,7 +280,7 @@ export class Manager {
 				kind: 'D',
 				what: request.op === 'session' ? `session of ${request.machine}` : 'states'
 			};
-			return this.callLeader({ api: 'dispatcher', request }, note, { timeoutMs, patienceMs: AGENT_TIMEOUT_MS });
+			return this.callLeader({ api: 'dispatcher', request }, note, { timeoutMs, leaderWaitMs: AGENT_TIMEOUT_MS });
 		});
 		host.onCall('attachments', scope, (payload) => {
 			const request = payload as AttachmentRequest;
@@ -311,7 +311,7 @@ export class Manager {
 		const isStream = request.op === 'subscribe';
 		const note: MessageNote = isStream ? { kind: 'C', what: 'subscribe logs' } : LOGS_NOTE;
 		const timeoutMs = isStream ? FOREVER_MS : AGENT_TIMEOUT_MS;
-		return this.callLeader({ api: 'logs', request }, note, { timeoutMs, patienceMs: DAEMON_TIMEOUT_MS, isStream });
+		return this.callLeader({ api: 'logs', request }, note, { timeoutMs, leaderWaitMs: DAEMON_TIMEOUT_MS, isStream });
 	}
 
 	private *serveAsLeader({ api, request }: LeaderRequest): Process<unknown> {

@@ -146,9 +146,9 @@ class Membership implements Swarm {
 		this.options.diskFiles?.sync();
 		const nodeId = this.record?.nodeId ?? '';
 		const manager = this.runner?.manager !== undefined;
-		const told = `${this.state} ${nodeId} ${manager}`;
-		if (told === this.lastEmitted) return;
-		this.lastEmitted = told;
+		const summary = `${this.state} ${nodeId} ${manager}`;
+		if (summary === this.lastEmitted) return;
+		this.lastEmitted = summary;
 		const back = this.isRejoining && this.state === 'active';
 		const created = this.isCreating && this.state === 'active';
 		if (back) this.isRejoining = false;

@@ -52,7 +52,7 @@ export class StoreTracer implements SummaryContext {
 		return this.orders.get(serviceId) ?? 0;
 	}
 
-	replacedBy(taskId: string): string {
+	predecessorOf(taskId: string): string {
 		return this.replacements.get(taskId) ?? '';
 	}
 

@@ -33,7 +33,7 @@ export interface SummaryContext {
 	/** Returns a service's zero-based position in creation order. */
 	orderOf(serviceId: string): number;
 	/** Returns the ID of the task that `taskId` replaces, or '' if there is none. */
-	replacedBy(taskId: string): string;
+	predecessorOf(taskId: string): string;
 }
 
 export function summariseNode(node: SwarmNode): NodeSummary {
@@ -140,7 +140,7 @@ export function summariseTask(task: Task, context: SummaryContext): TaskSummary 
 		stateAt: virtualTime(task.status.timestamp, context),
 		createdAt: virtualTime(task.meta.createdAt, context),
 		containerId: task.status.container?.containerId ?? '',
-		replaces: context.replacedBy(task.id),
+		replaces: context.predecessorOf(task.id),
 		...(networks.length > 0 ? { networks } : {}),
 		...(task.spec.attachment ? { connects: task.spec.attachment.containerId } : {})
 	};
@@ -218,6 +218,6 @@ export function isSummaryOf(summary: StoreChange | undefined, change: Change, co
 	if (!summary || (summary.op === 'delete') !== (change.op === 'delete')) return false;
 	if (('id' in summary ? summary.id : summary.object.id) !== change.id) return false;
 	if (summary.op === 'delete') return true;
-	if (summary.kind === 'task') return summary.object.replaces === context.replacedBy(change.id);
+	if (summary.kind === 'task') return summary.object.replaces === context.predecessorOf(change.id);
 	return summary.kind !== 'service' || summary.object.order === context.orderOf(change.id);
 }
