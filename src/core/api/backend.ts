@@ -39,9 +39,8 @@ export interface SystemBackend {
 	version(): Process<system.VersionResponse>;
 	/**
 	 * Streams events as JSON lines. The stream ends at `until`, if set. Times are Unix timestamps in seconds, and may be
-	 * fractional.
+	 * fractional. If `isLean` is true, events omit the `status`, `id` and `from` fields.
 	 */
-	/** If `isLean` is true, events omit the `status`, `id` and `from` fields. */
 	events(options: { since?: number; until?: number; filters: Filters; isLean?: boolean }): Process<ApiStream>;
 	diskUsage(): Process<system.DiskUsage>;
 	/**

@@ -294,7 +294,7 @@ export interface Task {
 	jobIteration?: Version;
 }
 
-// ── other objects ──
+// ── other objects ────────────────────────────────────────────────────────────────────────────────────────────────────
 
 export interface IpamConfig {
 	family?: 'IPV4' | 'IPV6';

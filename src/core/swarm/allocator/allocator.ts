@@ -84,7 +84,7 @@ class Allocator {
 		});
 	}
 
-	// ── Initialisation ──
+	// ── Initialisation ─────────────────────────────────────────────────────────────────────────────────────────────────
 
 	/**
 	 * Rebuilds the allocator's state from the store. Existing addresses are reserved first, so that they aren't allocated
@@ -114,7 +114,7 @@ class Allocator {
 		}
 	}
 
-	// ── Store changes ──
+	// ── Store changes ──────────────────────────────────────────────────────────────────────────────────────────────────
 
 	private process(tx: WriteTx, changes: readonly Change[]): string | undefined {
 		let label: string | undefined;
@@ -246,7 +246,7 @@ class Allocator {
 		this.allocateTasks(tx, this.unallocatedTasks);
 	}
 
-	// ── Allocation ──
+	// ── Allocation ─────────────────────────────────────────────────────────────────────────────────────────────────────
 
 	/** Allocates a network's subnets. On failure, queues the network for a retry and returns false. */
 	private allocateNetwork(tx: WriteTx, network: Network): boolean {

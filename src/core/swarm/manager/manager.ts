@@ -247,7 +247,7 @@ export class Manager {
 		this.leadership = undefined;
 	}
 
-	// ── Request handlers ──
+	// ── Request handlers ───────────────────────────────────────────────────────────────────────────────────────────────
 
 	private serve(): void {
 		const { host, scope } = this.options;

@@ -87,7 +87,7 @@ class Membership implements Swarm {
 		private lastEmitted: string
 	) {}
 
-	// ── Lifecycle and status ──
+	// ── Lifecycle and status ───────────────────────────────────────────────────────────────────────────────────────────
 
 	start(): void {
 		const { disk, scope, rng, sim } = this.options;
@@ -250,7 +250,7 @@ class Membership implements Swarm {
 			rootDigest,
 			availability: request.availability,
 			autoLockManagers: request.autoLockManagers,
-			// Use the daemon's default only if the field is missing. The Docker CLI sends an empty list instead.
+			// Use the daemon's default only if the field is missing. Newer Docker clients send an empty list instead.
 			defaultAddressPool: request.defaultAddressPool ?? (era.capabilities.addressPools ? [...DEFAULT_POOLS] : []),
 			subnetSize: request.subnetSize || 24,
 			dataPathPort: request.dataPathPort || 4789,

@@ -290,7 +290,7 @@ class Updater {
 		return isTaskDirty(this.service, task, this.context.store.get('node', task.nodeId ?? ''));
 	}
 
-	// ── failures and completion ──
+	// ── failures and completion ────────────────────────────────────────────────────────────────────────────────────────
 
 	/**
 	 * Counts a new task as failed if it ended, even successfully, before its monitoring period was over. Applies the

@@ -2,10 +2,7 @@ import { contains, parseAddress, parsePrefix } from '../../allocator/address.ts'
 import type { IpamConfig, Network } from '../../objects.ts';
 import { invalid, validateAnnotations } from './validate-name.ts';
 
-/**
- * The built-in network drivers. The misleading error message for other drivers matches SwarmKit's (test case
- * control-api/015).
- */
+/** The built-in network drivers. The misleading error message for other drivers matches SwarmKit's. */
 const DRIVERS: ReadonlySet<string> = new Set(['overlay', 'bridge', 'host', 'macvlan', 'ipvlan', 'null']);
 
 /** Source: swarmkit controlapi/network.go, validateNetworkSpec. */

@@ -198,7 +198,7 @@ export class RaftHost implements Proposer {
 		this.options.sim.trace.emit({ type: 'raft.stop', where: this.where, why });
 	}
 
-	// ── Status and membership ──
+	// ── Status and membership ──────────────────────────────────────────────────────────────────────────────────────────
 
 	/** True if Raft's role is leader, even if the log hasn't been fully applied yet. */
 	get isRaftLeader(): boolean {
