@@ -171,7 +171,7 @@ export function readLesson(
 	const saved = savedFiles(folder, shown);
 	const names = saved.map(({ name }) => name).join(', ');
 	if (parsed.listedFiles && parsed.listedFiles.join(', ') !== names)
-		mistakes.tell(
+		mistakes.report(
 			lineOfKey(text, 'files'),
 			`this isn't what the folder ${FILES_FOLDER} has. Write \`files: [${names}]\`, or remove the list.`
 		);

@@ -19,7 +19,7 @@ export async function loadWorldFactory({ recording, lesson, step = 0 }: StartReq
 		.then(() => loadModules(next))
 		.catch(() => {});
 	const watch = lesson?.goalFiles && (await withRetry(() => import('../../../core/lesson/files/file-watch.ts')));
-	const belongings =
+	const keepTracker =
 		lesson?.incident && (await withRetry(() => import('../../../core/lesson/incident/keep-tracker.ts')));
 	await needed;
 	return {
@@ -42,7 +42,7 @@ export async function loadWorldFactory({ recording, lesson, step = 0 }: StartReq
 				watch?.watchFiles(lesson, world, (machine) => world.disk(machine).files)
 			);
 			world.onStep((id) => runner.follow(id));
-			belongings?.trackKeptObjects(world.inside!, runner);
+			keepTracker?.trackKeptObjects(world.inside!, runner);
 			return runner;
 		},
 		load: loadModule

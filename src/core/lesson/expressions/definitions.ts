@@ -13,24 +13,24 @@ const HEAD = /^([a-zA-Z]\w*)(?:\(([a-zA-Z]\w*(?:, *[a-zA-Z]\w*)*)\))?$/;
 const EXAMPLE = 'such as `isUp: services.web.running > 0` or `isOn(node): services.web.on[node] > 0`';
 
 /** Parses the `define` setting. Each definition can use the definitions above it. */
-export function readDefinitions(yaml: unknown, tell: (key: string, problem: string) => void): Definitions {
+export function readDefinitions(yaml: unknown, report: (key: string, problem: string) => void): Definitions {
 	const definitions = new Map<string, { parameters: string[]; expression: string }>();
-	if (yaml !== undefined && !isMap(yaml)) tell('define', `\`define\` takes names with expressions, ${EXAMPLE}.`);
+	if (yaml !== undefined && !isMap(yaml)) report('define', `\`define\` takes names with expressions, ${EXAMPLE}.`);
 	for (const [key, source] of Object.entries(isMap(yaml) ? yaml : {})) {
 		const [, name, list] = HEAD.exec(key) ?? [];
 		const parameters = list?.split(/, */) ?? [];
-		if (!name || typeof source !== 'string') tell(key, `\`${key}\` must be a name with an expression, ${EXAMPLE}.`);
+		if (!name || typeof source !== 'string') report(key, `\`${key}\` must be a name with an expression, ${EXAMPLE}.`);
 		else if (EXPRESSION_VARIABLES.some((one) => one === name))
-			tell(key, `\`${name}\` is a field. Choose another name.`);
+			report(key, `\`${name}\` is a field. Choose another name.`);
 		else {
 			try {
 				const expression = expandDefinitions(source, definitions);
 				compileExpression(substituteParameters(expression, parameters, () => 'time'));
 				const problem = unknownField(expression);
-				if (problem) tell(key, problem);
+				if (problem) report(key, problem);
 				definitions.set(name, { parameters, expression });
 			} catch (error) {
-				tell(key, `there's a mistake in \`${key}\`: ${(error as Error).message}`);
+				report(key, `there's a mistake in \`${key}\`: ${(error as Error).message}`);
 				definitions.set(name, { parameters, expression: 'time' });
 			}
 		}

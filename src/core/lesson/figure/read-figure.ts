@@ -44,7 +44,7 @@ class FigureYaml extends YamlBlock {
 		const field = /(?<![\w.])(files|test)[.[]/.exec(
 			expression.replace(new RegExp(STRING_LITERAL.source, 'g'), '')
 		)?.[1];
-		if (field) this.mistakes.tell(line, `a figure can't read \`${field}\`. Run a command, and read its \`output\`.`);
+		if (field) this.mistakes.report(line, `a figure can't read \`${field}\`. Run a command, and read its \`output\`.`);
 		return expression;
 	}
 }
@@ -85,23 +85,23 @@ export function readFigure(
 	// Report only one error per line, because the commands are parsed again for every setting of the controls.
 	const unique = found.filter((one, i) => found.findIndex((other) => other.line === one.line) === i);
 	const last = figure ? undefined : unique.pop();
-	for (const one of unique) mistakes.tell(one.line, one.problem);
+	for (const one of unique) mistakes.report(one.line, one.problem);
 	return figure ?? mistakes.fail(last!.line, last!.problem);
 }
 
 function figureIn(yaml: YamlBlock, lesson: FigureDefaults, mistakes: Mistakes, taken: readonly string[]): Figure {
-	const tell = (key: string, problem: string): void => mistakes.tell(yaml.lineOf(key), problem);
+	const report = (key: string, problem: string): void => mistakes.report(yaml.lineOf(key), problem);
 	const id = String(yaml.get('id') ?? `figure-${taken.length + 1}`);
-	if (!/^[a-z0-9-]+$/.test(id)) tell('id', `\`${id}\` can't be an ID. Use lowercase letters, digits and hyphens.`);
-	if (taken.includes(id)) tell('id', `another figure already has the ID \`${id}\`.`);
+	if (!/^[a-z0-9-]+$/.test(id)) report('id', `\`${id}\` can't be an ID. Use lowercase letters, digits and hyphens.`);
+	if (taken.includes(id)) report('id', `another figure already has the ID \`${id}\`.`);
 	const caption = yaml.need('caption', 'say what the figure shows').trim();
 	const era = String(yaml.get('era') ?? lesson.era);
-	if (!hasEra(era)) tell('era', unknownEra(era));
+	if (!hasEra(era)) report('era', unknownEra(era));
 	const seed = Number(yaml.get('seed') ?? lesson.seed);
-	if (!Number.isSafeInteger(seed) || seed < 0) tell('seed', '`seed` must be a whole number.');
+	if (!Number.isSafeInteger(seed) || seed < 0) report('seed', '`seed` must be a whole number.');
 	const speed = yaml.get('speed') === undefined ? undefined : Number(yaml.get('speed'));
 	if (speed !== undefined && !(speed >= 0.01 && speed <= 1000))
-		tell('speed', '`speed` must be a number from 0.01 to 1000: the virtual seconds for each real one.');
+		report('speed', '`speed` must be a number from 0.01 to 1000: the virtual seconds for each real one.');
 	const lines = {
 		controls: readControls(yaml, mistakes.fail),
 		setup: linesIn(yaml, 'setup'),
@@ -112,13 +112,13 @@ function figureIn(yaml: YamlBlock, lesson: FigureDefaults, mistakes: Mistakes, t
 	yaml.names = namesOf(lines);
 	const scripts = allSettings(lines).map((one) => new SettingReader(yaml, lines, one, mistakes).read(lesson.cluster));
 	for (const name of unusedControls(lines, yaml))
-		mistakes.tell(
+		mistakes.report(
 			yaml.lineWith('controls', `${name}:`),
 			`this control changes nothing. Write \`{{${name}}}\` where its value belongs.`
 		);
 	const diagrams = diagramsOf(scripts[0]!.cluster);
 	const among = <Word extends string>(key: string, word: string, allowed: readonly Word[]): Word => {
-		if (!allowed.includes(word as Word)) tell(key, unknownWord(`\`${key}\` can't be \`${word}\``, word, allowed));
+		if (!allowed.includes(word as Word)) report(key, unknownWord(`\`${key}\` can't be \`${word}\``, word, allowed));
 		return word as Word;
 	};
 	return {
@@ -162,23 +162,23 @@ function imagesIn(yaml: YamlBlock): ReturnType<typeof parseImages> {
 	}
 }
 
-function outcomesIn(yaml: YamlBlock, { tell }: Mistakes): Pick<Figure, 'results' | 'goal' | 'claims'> {
+function outcomesIn(yaml: YamlBlock, { report }: Mistakes): Pick<Figure, 'results' | 'goal' | 'claims'> {
 	/** Parses a list whose items are either a plain value, or a map with the key `main` and an optional `when`. */
 	const items = (key: string, main: string): { when?: string; value: unknown; line: number }[] =>
 		[yaml.get(key) ?? []].flat().map((item: unknown, i) => {
 			const line = yaml.list(key) ? yaml.lineOfItem(key, i) : yaml.lineOf(key);
 			const { when, [main]: value, ...others } = isMap(item) ? item : { [main]: item };
-			for (const other of Object.keys(others)) tell(line, unknownKey(other, ['when', main]));
+			for (const other of Object.keys(others)) report(line, unknownKey(other, ['when', main]));
 			return { ...(when !== undefined && { when: yaml.expression(when, 'when', line) }), value, line };
 		});
 	const results = items('result', 'say').map(({ value, line, ...rest }) => {
 		if (typeof value !== 'string')
-			tell(line, 'a result is a text in quotes, or a list of items with `when` and `say`.');
+			report(line, 'a result is a text in quotes, or a list of items with `when` and `say`.');
 		const parts = String(value)
 			.trim()
 			.split(/\{\{([^]*?)\}\}/);
 		if (parts.some((part) => part.includes('{{')))
-			tell(line, 'this `{{` is never closed. End the expression with `}}`.');
+			report(line, 'this `{{` is never closed. End the expression with `}}`.');
 		return {
 			...rest,
 			line,

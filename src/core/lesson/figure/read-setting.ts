@@ -87,7 +87,7 @@ export class SettingReader {
 		const actions = read.map(({ action, line }) => ({ ...action, line }));
 		for (const one of actions) if (one.type === 'fault') this.checkFault(one.text, [...machines], one.line);
 		if (actions.reduce((sum, one) => sum + ('ms' in one ? one.ms : 0), 0) > LESSON_LIMITS.figureMinutes * 60_000)
-			mistakes.tell(first, `these lines wait for too long. ${describeLimit('figureMinutes', 'minutes')}`);
+			mistakes.report(first, `these lines wait for too long. ${describeLimit('figureMinutes', 'minutes')}`);
 		return actions;
 	}
 
@@ -97,7 +97,7 @@ export class SettingReader {
 			if (!/\{\{|\bleader\b/.test(text)) parseFault(text, machines, '');
 		} catch (error) {
 			if (!(error instanceof FaultError)) throw error;
-			this.mistakes.tell(line, error.message);
+			this.mistakes.report(line, error.message);
 		}
 	}
 }

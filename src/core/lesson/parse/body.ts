@@ -49,26 +49,26 @@ export class BodyParser {
 			else if (!this.mistakes.recover(() => this.readFence(part))) this.stepsWithErrors.add(this.step);
 		}
 		for (const [id, line] of this.formerIds) {
-			if (this.ids.has(id)) this.mistakes.tell(line, `\`was\` names \`${id}\`, but a step still has this ID.`);
+			if (this.ids.has(id)) this.mistakes.report(line, `\`was\` names \`${id}\`, but a step still has this ID.`);
 		}
 		for (const step of this.lesson.steps.slice(isIncident ? 1 : 0)) this.complete(step);
 	}
 
 	private openStep(head: string, line: number): void {
 		const { title, attributes, id } = splitHeading(head);
-		if (!id) this.mistakes.tell(line, 'this step has no ID. Add one to the heading: `## Title {#my-step}`.');
-		else if (this.ids.has(id)) this.mistakes.tell(line, `another step already has the ID \`${id}\`.`);
+		if (!id) this.mistakes.report(line, 'this step has no ID. Add one to the heading: `## Title {#my-step}`.');
+		else if (this.ids.has(id)) this.mistakes.report(line, `another step already has the ID \`${id}\`.`);
 		this.ids.add(id);
 		const rest = attributes.replace(/#[a-z0-9-]+|\.(?:challenge|setup)\b|(?:covers|show|view|was)="[^"]*"/g, '').trim();
 		if (rest)
-			this.mistakes.tell(
+			this.mistakes.report(
 				line,
 				`unknown attribute \`${rest}\` in a heading. Allowed: #id, .challenge, .setup, covers="…", show="…", view="…", was="…".`
 			);
 		const view = /view="([^"]*)"/.exec(attributes)?.[1];
 		const named = this.lesson.view.find((name) => name === view);
 		if (view !== undefined && !named) {
-			this.mistakes.tell(
+			this.mistakes.report(
 				line,
 				`this lesson has no diagram called \`${view}\`. Allowed: ${this.lesson.view.join(', ')}.`
 			);
@@ -98,7 +98,7 @@ export class BodyParser {
 		const words = (/show="([^"]*)"/.exec(attributes)?.[1] ?? '').split(/\s+/).filter(Boolean);
 		return words.filter((word): word is Showable => {
 			const isKnown = SHOWABLE.some((name) => name === word);
-			if (!isKnown) this.mistakes.tell(line, unknownWord(`a step can't show \`${word}\``, word, SHOWABLE));
+			if (!isKnown) this.mistakes.report(line, unknownWord(`a step can't show \`${word}\``, word, SHOWABLE));
 			return isKnown;
 		});
 	}
@@ -107,15 +107,15 @@ export class BodyParser {
 		const was = /was="([^"]*)"/.exec(attributes)?.[1];
 		const ids = was?.split(/\s+/).filter(Boolean) ?? [];
 		if (was !== undefined && ids.length === 0)
-			this.mistakes.tell(line, '`was` is empty. Write the earlier ID of the step: `was="my-old-step"`.');
+			this.mistakes.report(line, '`was` is empty. Write the earlier ID of the step: `was="my-old-step"`.');
 		for (const id of ids) {
 			if (!/^[a-z0-9-]+$/.test(id))
-				this.mistakes.tell(
+				this.mistakes.report(
 					line,
 					`\`${id}\` in \`was\` can't be the ID of a step. Write it without \`#\`, as in \`was="my-old-step"\`.`
 				);
 			if (this.formerIds.has(id))
-				this.mistakes.tell(line, `two steps say that they were called \`${id}\`. Only one can have its ticks.`);
+				this.mistakes.report(line, `two steps say that they were called \`${id}\`. Only one can have its ticks.`);
 			this.formerIds.set(id, line);
 		}
 		return ids;
@@ -155,24 +155,24 @@ export class BodyParser {
 		if (this.stepsWithErrors.has(step)) return;
 		const checks = step.blocks.filter((b) => b.type === 'check').length;
 		if (checks > 0 && step.solutions.length === 0)
-			this.mistakes.tell(
+			this.mistakes.report(
 				step.line,
 				`step \`${step.id}\` has a \`check\`, but no commands that reach it. Add a \`console\` or \`solution\` fence.`
 			);
 		if (checks > 0 && checksOf(step).every(({ test }) => test))
-			this.mistakes.tell(
+			this.mistakes.report(
 				step.line,
 				`step \`${step.id}\` also needs a goal without a \`test\`. The tests begin when that one is reached.`
 			);
 		for (const { test, that, else: reasons, line } of checksOf(step)) {
 			if (!test && USES_TEST.test([that, ...reasons.map(({ when }) => when)].join()))
-				this.mistakes.tell(line, 'this goal reads `test`, but has none. Write `test: |`, and the commands below it.');
+				this.mistakes.report(line, 'this goal reads `test`, but has none. Write `test: |`, and the commands below it.');
 		}
 		checkTurns(step, this.mistakes);
 		const problem = gateProblem(step, checks);
-		if (problem) this.mistakes.tell(step.line, `step \`${step.id}\` ${problem}.`);
+		if (problem) this.mistakes.report(step.line, `step \`${step.id}\` ${problem}.`);
 		if (step.challenge && !step.ownSolution)
-			this.mistakes.tell(
+			this.mistakes.report(
 				step.line,
 				`the challenge \`${step.id}\` needs a \`solution\` fence, so that it can be tested.`
 			);

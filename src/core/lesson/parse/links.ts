@@ -18,25 +18,25 @@ export function readLinks(
 	firstLine: number,
 	lesson: Lesson,
 	glossary: Glossary,
-	tell: (line: number, problem: string) => void
+	report: (line: number, problem: string) => void
 ): void {
 	body.split('\n').forEach((text, i) => {
 		for (const [, scheme, target = ''] of text.matchAll(/\]\((term|mark):([^)\s]{0,200})\)/g)) {
 			const line = firstLine + i;
 			if (scheme === 'term') {
 				const term = termIn(glossary, target, lesson.language);
-				if (!term) tell(line, unknownWord(`the glossary has no term \`${target}\``, target, [...glossary.keys()]));
+				if (!term) report(line, unknownWord(`the glossary has no term \`${target}\``, target, [...glossary.keys()]));
 				else if (!lesson.terms.some(({ id }) => id === target)) lesson.terms.push(term);
 			} else {
 				const parts = target.split('/');
 				if (parts.length > 2 || parts.some((part) => part === ''))
-					tell(
+					report(
 						line,
 						`can't read the link \`mark:${target}\`. Write \`mark:name\` or \`mark:diagram/name\`, such as \`mark:raft/mgr1\`.`
 					);
 				const diagrams: readonly string[] = diagramsOf(lesson.cluster);
 				if (parts.length === 2 && !diagrams.includes(parts[0]!))
-					tell(line, unknownWord(`there's no diagram \`${parts[0]!}\``, parts[0]!, diagrams));
+					report(line, unknownWord(`there's no diagram \`${parts[0]!}\``, parts[0]!, diagrams));
 			}
 		}
 	});

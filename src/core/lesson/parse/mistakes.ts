@@ -23,7 +23,7 @@ export class Mistakes {
 	};
 
 	/** Reports an error, and returns normally if errors are being collected. */
-	readonly tell = (line: number, problem: string): void => {
+	readonly report = (line: number, problem: string): void => {
 		this.recover(() => this.fail(line, problem));
 	};
 

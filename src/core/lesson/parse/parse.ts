@@ -74,10 +74,10 @@ const isRepository = (name: unknown): name is string =>
 type SplitLesson = ReturnType<typeof splitFrontMatter> & { text: string; parts: Part[] };
 
 /** Splits a lesson's source into front matter, headings, fences and prose. */
-export function splitLesson(text: string, { file, tell }: Mistakes): SplitLesson {
+export function splitLesson(text: string, { file, report }: Mistakes): SplitLesson {
 	// Strip single trailing spaces. Keep double spaces, which are a line break in Markdown.
 	const split = splitFrontMatter(text.replace(/(?<=\S)[ \t]$/gm, ''), file);
-	return { ...split, text, parts: splitParts(split.body, split.bodyLine, tell) };
+	return { ...split, text, parts: splitParts(split.body, split.bodyLine, report) };
 }
 
 /** Builds a lesson from the result of `splitLesson`. */
@@ -89,25 +89,25 @@ export function buildLesson(
 	defaults: LessonDefaults,
 	glossary: Glossary
 ): Lesson {
-	const { fail, tell } = mistakes;
+	const { fail, report } = mistakes;
 	// Check the format first, because a newer format may have unknown keys.
 	const formatOf = (): Lesson['format'] =>
 		readFormat(front['format'], (problem) => fail(lineOfKey(text, 'format'), problem));
 	const format = Number(front['format']) > LATEST_FORMAT ? formatOf() : (mistakes.recover(formatOf) ?? LATEST_FORMAT);
 	for (const key of Object.keys(front)) {
-		if (!(FRONT_KEYS as readonly string[]).includes(key)) tell(lineOfKey(text, key), unknownKey(key, FRONT_KEYS));
+		if (!(FRONT_KEYS as readonly string[]).includes(key)) report(lineOfKey(text, key), unknownKey(key, FRONT_KEYS));
 	}
 	const need = (key: string): string => {
 		const value = front[key];
 		if (typeof value === 'string' && value !== '') return value;
-		tell(lineOfKey(text, key), `\`${key}\` is missing at the top of the file.`);
+		report(lineOfKey(text, key), `\`${key}\` is missing at the top of the file.`);
 		return key;
 	};
 	const era = String(front['era'] ?? defaults.era ?? DEFAULT_ERA);
-	if (!hasEra(era)) tell(lineOfKey(text, 'era'), unknownEra(era));
+	if (!hasEra(era)) report(lineOfKey(text, 'era'), unknownEra(era));
 	const clusterYaml = (front['cluster'] ?? defaults.cluster ?? { managers: 3, workers: 2 }) as Record<string, unknown>;
 	for (const key of Object.keys(clusterYaml)) {
-		if (!(CLUSTER_KEYS as readonly string[]).includes(key)) tell(lineOfKey(text, key), unknownKey(key, CLUSTER_KEYS));
+		if (!(CLUSTER_KEYS as readonly string[]).includes(key)) report(lineOfKey(text, key), unknownKey(key, CLUSTER_KEYS));
 	}
 	const shape = mistakes.recover(() =>
 		clusterShape(clusterYaml, (problem) => fail(lineOfKey(text, 'cluster'), problem))
@@ -118,7 +118,7 @@ export function buildLesson(
 	const view = [front['view'] ?? diagrams].flat() as DiagramName[];
 	for (const name of view)
 		if (!diagrams.includes(name))
-			tell(lineOfKey(text, 'view'), unknownWord(`there's no diagram \`${name}\``, name, diagrams));
+			report(lineOfKey(text, 'view'), unknownWord(`there's no diagram \`${name}\``, name, diagrams));
 
 	const lesson: Lesson = {
 		format,
@@ -141,12 +141,12 @@ export function buildLesson(
 	if (front['kind'] === 'essay') lesson.isEssay = true;
 	else if (front['kind'] === 'project') lesson.project = { variants: [] };
 	else if ((front['kind'] ?? 'lesson') !== 'lesson')
-		tell(lineOfKey(text, 'kind'), '`kind` must be lesson, project or essay.');
+		report(lineOfKey(text, 'kind'), '`kind` must be lesson, project or essay.');
 	if (front['missing'] !== undefined) {
 		const names = [front['missing']].flat();
 		if (names.every(isRepository)) lesson.missingImages = names;
 		else
-			tell(
+			report(
 				lineOfKey(text, 'missing'),
 				'`missing` takes names of images without tags: `missing: [acme/shop, other/*]`.'
 			);
@@ -154,14 +154,14 @@ export function buildLesson(
 	const isClusterKnown = shape && Object.keys(clusterYaml).every((key) => CLUSTER_KEYS.some((one) => one === key));
 	// If the cluster is invalid, don't validate machine names, or every prompt would be reported too.
 	const machines = isClusterKnown ? new Set(cluster.machines.map((m) => m.name)) : undefined;
-	for (const part of parts) readLinks(part.text, part.line + (part.type === 'fence' ? 1 : 0), lesson, glossary, tell);
+	for (const part of parts) readLinks(part.text, part.line + (part.type === 'fence' ? 1 : 0), lesson, glossary, report);
 	const advised: AdviceResolver = (item, failItem) => {
 		const reason = expandAdvice(item, defaults.advice ?? new Map(), language, failItem);
 		readLinks(reason.say, 0, lesson, glossary, (_, problem) => failItem(problem));
 		return reason;
 	};
-	checkEmphasis(body, bodyLine, tell);
-	const definitions = readDefinitions(front['define'], (key, problem) => tell(lineOfKey(text, key), problem));
+	checkEmphasis(body, bodyLine, report);
+	const definitions = readDefinitions(front['define'], (key, problem) => report(lineOfKey(text, key), problem));
 	const before = mistakes.count;
 	new BodyParser(lesson, mistakes, machines, advised, definitions).parse(parts, front['difficulty'] !== undefined);
 	if (lesson.steps.length === 0)

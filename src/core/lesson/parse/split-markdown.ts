@@ -1,12 +1,13 @@
 /** A piece of a lesson's Markdown, with the line where it begins. */
 export type Part = { line: number; text: string } & (
-	{ type: 'heading' | 'prose' } | { type: 'fence'; /** The text after the opening backticks. */ info: string; content: string[] }
+	| { type: 'heading' | 'prose' }
+	| { type: 'fence'; /** The text after the opening backticks. */ info: string; content: string[] }
 );
 
 export type FencePart = Extract<Part, { type: 'fence' }>;
 
 /** Splits the text after the front matter into the headings of steps, fences, and the prose between them. */
-export function splitParts(body: string, firstLine: number, tell: (line: number, problem: string) => void): Part[] {
+export function splitParts(body: string, firstLine: number, report: (line: number, problem: string) => void): Part[] {
 	const parts: Part[] = [];
 	const lines = body.split('\n');
 	for (let i = 0; i < lines.length; i++) {
@@ -19,7 +20,7 @@ export function splitParts(body: string, firstLine: number, tell: (line: number,
 		else if (ticks) {
 			const content: string[] = [];
 			while (++i < lines.length && lines[i]!.trim() !== ticks) content.push(lines[i]!.trimEnd());
-			if (i >= lines.length) tell(line, `this fence is never closed. End it with a line ${ticks}.`);
+			if (i >= lines.length) report(line, `this fence is never closed. End it with a line ${ticks}.`);
 			else parts.push({ type: 'fence', info: info.trim(), content, text: content.join('\n'), line });
 		} else if (last?.type === 'prose') last.text += `\n${text}`;
 		else if (text.trim()) parts.push({ type: 'prose', text, line });

@@ -48,7 +48,7 @@ export class YamlFences {
 		if (!Array.isArray(reasons) || reasons.includes(null))
 			return yaml.fail('else', '`else` must be a list; each item has a `say` and, except for the last, a `when`.');
 		const within = yaml.get('within') === undefined ? 60_000 : parseDuration(String(yaml.get('within')));
-		if (within === undefined) this.mistakes.tell(yaml.lineOf('within'), notADuration(String(yaml.get('within'))));
+		if (within === undefined) this.mistakes.report(yaml.lineOf('within'), notADuration(String(yaml.get('within'))));
 		const check: Check = {
 			goal: this.markdown.renderInline(goal),
 			that: yaml.expression(yaml.get('that'), 'that'),
@@ -105,7 +105,7 @@ export class YamlFences {
 		if (rows.length < 2) this.mistakes.fail(line + 1, '`choices` must be a list of at least two answers.');
 		const choices = rows.map((row) => this.choice(row, yaml));
 		if (choices.filter((c) => c.right).length !== 1)
-			this.mistakes.tell(line + 1, 'mark exactly one choice as the right answer: start it with `[x]`.');
+			this.mistakes.report(line + 1, 'mark exactly one choice as the right answer: start it with `[x]`.');
 		const reveal = this.reveal(yaml);
 		const after = yaml.get('after') === undefined ? 0 : parseDuration(String(yaml.get('after')));
 		if (after === undefined) return yaml.fail('after', notADuration(String(yaml.get('after'))));

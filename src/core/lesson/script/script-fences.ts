@@ -144,7 +144,7 @@ export class ScriptFences {
 			case 'near miss': {
 				const word = /^# ([a-z]\S*)/.exec(source)?.[1];
 				if (word !== undefined && nearestWord(word, DIRECTIVES, 2))
-					mistakes.tell(line, unknownWord(`a line can't begin with \`# ${word}\``, word, DIRECTIVES));
+					mistakes.report(line, unknownWord(`a line can't begin with \`# ${word}\``, word, DIRECTIVES));
 				else mistakes.warn(line, ignoredComment(content.meant));
 				return [];
 			}
@@ -152,7 +152,7 @@ export class ScriptFences {
 				mistakes.warn(line, content.text);
 				return [];
 			case 'problem':
-				mistakes.tell(line, content.text);
+				mistakes.report(line, content.text);
 				return [];
 		}
 	}
@@ -186,7 +186,7 @@ export class ScriptFences {
 		const { owner = 'lesson', hasLeader } = this.options;
 		const known = [...(this.machines ?? [name]), ...(hasLeader ? ['leader'] : [])];
 		if (!known.includes(name))
-			this.mistakes.tell(
+			this.mistakes.report(
 				line,
 				`there's no machine \`${name}\` in this ${owner}. Available machines: ${known.join(', ')}.`
 			);
@@ -213,6 +213,6 @@ export class ScriptFences {
 	checkFault(text: string, line: number): void {
 		const verb = text.split(/\s+/)[0]!;
 		if (!FAULT_VERBS.includes(verb))
-			this.mistakes.tell(line, unknownWord(`unknown fault \`${verb}\``, verb, FAULT_VERBS));
+			this.mistakes.report(line, unknownWord(`unknown fault \`${verb}\``, verb, FAULT_VERBS));
 	}
 }

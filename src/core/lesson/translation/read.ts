@@ -63,7 +63,7 @@ export function parseTranslation(
 	if (!original.isChecked) buildLesson(theirs, id, original.language, new Mistakes(original.file), defaults, glossary);
 	const own = splitLesson(text, mistakes);
 	for (const key of Object.keys(own.front).filter((one) => !KEYS.includes(one)))
-		mistakes.tell(
+		mistakes.report(
 			lineOfKey(text, key),
 			unknownWord(`a translation takes its settings from ${name}, so it can't have \`${key}\``, key, KEYS)
 		);

@@ -47,8 +47,8 @@ function equivalentAt(blocks: readonly Block[], index: number): string {
 export function checkTurns(step: Step, mistakes: Mistakes): void {
 	for (const { cards, done, line } of step.blocks.filter((block) => block.type === 'turn')) {
 		if (cards === 0)
-			mistakes.tell(line, 'a `turn` needs its answer directly below it: a `console` fence, a `diff` or a new file.');
+			mistakes.report(line, 'a `turn` needs its answer directly below it: a `console` fence, a `diff` or a new file.');
 		if (done.goal !== undefined && !checksOf(step)[done.goal])
-			mistakes.tell(line, `this \`turn\` names goal ${done.goal + 1}, which the step doesn't have.`);
+			mistakes.report(line, `this \`turn\` names goal ${done.goal + 1}, which the step doesn't have.`);
 	}
 }

@@ -61,7 +61,7 @@ export class YamlBlock {
 	need(key: string, what = ''): string {
 		const value = this.values[key];
 		if (typeof value === 'string') return value;
-		this.mistakes.tell(this.line + 1, `\`${key}\` is missing${what && `: ${what}`}.`);
+		this.mistakes.report(this.line + 1, `\`${key}\` is missing${what && `: ${what}`}.`);
 		return '';
 	}
 
@@ -96,7 +96,7 @@ export class YamlBlock {
 		if (!isMap(values))
 			return this.mistakes.fail(this.line + 1, `this fence needs one or more of these keys: ${allowed.join(', ')}.`);
 		for (const key of Object.keys(values).filter((one) => !allowed.includes(one))) {
-			this.mistakes.tell(this.lineOf(key), unknownKey(key, allowed));
+			this.mistakes.report(this.lineOf(key), unknownKey(key, allowed));
 			// A mistyped key shouldn't be reported as missing, too.
 			values[nearestWord(key, allowed, 2) ?? key] ??= values[key];
 		}

@@ -21,7 +21,7 @@ While a debrief's diagram shows the problem: the settings that decide it and the
 	let t = $derived(wordsIn(settings));
 
 	let readings = $state.raw<ClueValue[] | 'failed'>();
-	untrack(async () => useTool('takeReadings', session.begun!.lesson!, await session.recording())).then(
+	untrack(async () => useTool('readClueValues', session.begun!.lesson!, await session.recording())).then(
 		(found) => (readings = found),
 		() => (readings = 'failed')
 	);

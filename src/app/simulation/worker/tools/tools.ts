@@ -47,7 +47,7 @@ const TOOLS = {
 		return playNow(findRisks(runner, new WorldMachines(world)));
 	},
 	/** Reads the settings that caused an incident, as they were when the learner took over. */
-	takeReadings(lesson: Lesson, recording: Recording): ClueValue[] {
+	readClueValues(lesson: Lesson, recording: Recording): ClueValue[] {
 		const arrival = learnerStartIndex(recording.inputs);
 		const world = new World({ ...recording, inputs: recording.inputs.slice(0, arrival) });
 		const machines = new WorldMachines(world);
