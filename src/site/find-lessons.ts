@@ -5,7 +5,7 @@ import { parseCourse, type Course } from '../core/lesson/course/course.ts';
 import type { ScriptedImage } from '../core/images/scripted/scripted-image.ts';
 import { withFigureAssets } from '../core/lesson/figure/assets.ts';
 import { FILES_FOLDER, withStartFiles } from '../core/lesson/files/start-files.ts';
-import { lineOfKey, splitFrontMatter } from '../core/lesson/parse/front-matter.ts';
+import { splitFrontMatter } from '../core/lesson/parse/front-matter.ts';
 import { LessonError } from '../core/lesson/lesson-error.ts';
 import { parseGlossary } from '../core/lesson/course/glossary.ts';
 import { parseImages } from '../core/lesson/course/images.ts';
@@ -172,7 +172,7 @@ export function readLesson(
 	const names = saved.map(({ name }) => name).join(', ');
 	if (parsed.listedFiles && parsed.listedFiles.join(', ') !== names)
 		mistakes.report(
-			lineOfKey(text, 'files'),
+			splitFrontMatter(text, mistakes.file).lineOf('files'),
 			`this isn't what the folder ${FILES_FOLDER} has. Write \`files: [${names}]\`, or remove the list.`
 		);
 	const lesson = mistakes.recover(() => withStartFiles(parsed, saved)) ?? parsed;

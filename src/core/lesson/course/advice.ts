@@ -1,8 +1,8 @@
 import { inLanguage, LANGUAGES, type Language } from '../../locale/languages.ts';
 import { unknownKey, unknownWord } from '../lesson-error.ts';
 import { LESSON_LIMITS, describeLimit } from '../lesson-limits.ts';
-import { Mistakes } from '../parse/mistakes.ts';
-import { isMap, readYaml } from '../yaml/read-yaml.ts';
+import { isMap } from '../yaml/read-yaml.ts';
+import { YamlNode } from '../yaml/yaml-node.ts';
 
 /** Paths of the advice files, relative to a lesson's folder. Entries in the second file override those in the first. */
 export const ADVICE_FILES = ['../advice.yaml', 'advice.yaml'] as const;
@@ -24,15 +24,15 @@ export const mayUseAdvice = (lesson: string): boolean => /\badvice["']? *:/.test
  * @throws LessonError if the file is invalid
  */
 export function parseAdvice(text: string, file: string): Advice {
-	const { fail } = new Mistakes(file);
-	const yaml = readYaml(text, fail) ?? {};
-	if (!isMap(yaml)) return fail(1, 'each piece of advice needs a name, such as `not-deployed:`, with its text below.');
-	for (const [name, entry] of Object.entries(yaml)) {
-		const problem = problemOf(entry);
-		if (problem)
-			fail(text.split('\n').findIndex((line) => line.startsWith(`${name}:`)) + 1 || 1, `\`${name}\`: ${problem}`);
-	}
-	return new Map(Object.entries(yaml as Record<string, Entry>));
+	const root = YamlNode.parse(text, file);
+	if (root.isGiven && !root.isMap)
+		root.fail('each piece of advice needs a name, such as `not-deployed:`, with its text below.');
+	return new Map(
+		root.entries().map(([name, entry]) => {
+			const problem = problemOf(entry.value);
+			return problem ? entry.fail(`\`${name}\`: ${problem}`) : [name, entry.value as Entry];
+		})
+	);
 }
 
 function problemOf(entry: unknown): string | undefined {

@@ -1,9 +1,7 @@
 import type { Language } from '../../locale/languages.ts';
 import type { Glossary } from './glossary.ts';
-import { lineOfKey } from '../parse/front-matter.ts';
-import { LessonError, unknownKey } from '../lesson-error.ts';
 import type { LessonDefaults } from '../parse/parse.ts';
-import { readYaml } from '../yaml/read-yaml.ts';
+import { YamlNode } from '../yaml/yaml-node.ts';
 
 /** A group of chapters in a course. */
 export interface Stage {
@@ -43,93 +41,74 @@ const CHAPTER_KEYS = ['id', 'title', 'summary', 'stage', 'source', 'lessons', 'd
 const STAGE_KEYS = ['title', 'summary', 'optional'];
 const SOURCE_KEYS = ['title', 'url'];
 
-type Fields = Record<string, unknown>;
-/** Throws an error that points at the first line with the given key and, optionally, value. */
-type Fail = (problem: string, key: string, value?: string) => never;
-
 /**
  * Parses course.yaml, which lists the chapters, their stages and their lessons' default settings.
  * @throws LessonError if the file is invalid
  */
 export function parseCourse(text: string, file: string): Course {
-	const yaml = readYaml(text, (line, problem) => {
-		throw new LessonError(file, line, problem);
-	});
-	const fail: Fail = (problem, key, value) => {
-		const line = text.split('\n').findIndex((one) => one.trim() === `${key}: ${value}`) + 1;
-		throw new LessonError(file, line || lineOfKey(text, key), problem);
-	};
-	const chapters = (yaml as Fields | undefined)?.['chapters'];
-	if (!Array.isArray(chapters))
-		throw new LessonError(
-			file,
-			1,
-			'`chapters` is missing. It must be a list, and each chapter needs an `id` and `lessons`.'
-		);
+	const root = YamlNode.parse(text, file);
+	const chapters = root.get('chapters');
+	if (!Array.isArray(chapters.value))
+		chapters.fail('`chapters` is missing. It must be a list, and each chapter needs an `id` and `lessons`.');
 	const course: Course = { chapters: [], defaults: new Map(), glossary: new Map() };
-	const stages = readStages((yaml as Fields)['stages'] ?? {}, fail);
-	for (const chapter of chapters as Fields[]) {
-		checkKeys(chapter, CHAPTER_KEYS, fail);
-		const lessons = (chapter['lessons'] ?? []) as string[];
-		const id = String(chapter['id']);
-		const summary = chapter['summary'] as Chapter['summary'];
+	const stages = readStages(root.get('stages', {}));
+	for (const chapter of chapters.items()) {
+		chapter.map(CHAPTER_KEYS);
+		const lessons = chapter.get('lessons', []).value as string[];
+		const id = String(chapter.get('id').value);
+		const { title, summary } = chapter.value as Chapter;
 		course.chapters.push({
 			id,
-			title: chapter['title'] as Chapter['title'],
+			title,
 			...(summary && { summary }),
-			...('stage' in chapter && { stage: stageNamed(String(chapter['stage']), stages, fail) }),
-			...('source' in chapter && { source: readSource(chapter['source'], fail) }),
+			...(chapter.has('stage') && { stage: findStage(chapter.get('stage'), stages) }),
+			...(chapter.has('source') && { source: readSource(chapter.get('source')) }),
 			lessons
 		});
-		for (const lesson of lessons) course.defaults.set(lesson, { ...(chapter['defaults'] ?? {}), chapter: id });
+		for (const lesson of lessons)
+			course.defaults.set(lesson, { ...(chapter.get('defaults').value ?? {}), chapter: id });
 	}
-	const incidents = (yaml as Fields)['incidents'];
-	return incidents === undefined ? course : { ...course, incidents: readIncidents(incidents, fail) };
+	return root.has('incidents') ? { ...course, incidents: readIncidents(root.get('incidents')) } : course;
 }
 
-function readIncidents(given: unknown, fail: Fail): Map<string, string[]> {
+function readIncidents(incidents: YamlNode): Map<string, string[]> {
 	const problem = '`incidents` must give each lesson a list of incidents, such as `my-lesson: [my-incident]`.';
-	if (!isMap(given)) return fail(problem, 'incidents');
+	if (!incidents.isMap) incidents.fail(problem);
 	return new Map(
-		Object.entries(given).map(([lesson, ids]) => [lesson, Array.isArray(ids) ? ids.map(String) : fail(problem, lesson)])
+		incidents
+			.entries()
+			.map(([lesson, ids]) => [lesson, Array.isArray(ids.value) ? ids.value.map(String) : ids.fail(problem)])
 	);
 }
 
-function readStages(given: unknown, fail: Fail): Stage[] {
+function readStages(stages: YamlNode): Stage[] {
 	const problem = '`stages` must map the name of each stage to its settings, with at least a `title`.';
-	if (!isMap(given)) return fail(problem, 'stages');
-	return Object.entries(given).map(([id, stage]) => {
-		if (!isMap(stage)) return fail(problem, id);
-		checkKeys(stage, STAGE_KEYS, fail);
-		const { title, summary, optional = false } = stage as Partial<Stage>;
-		if (!title) return fail(problem, id);
-		if (typeof optional !== 'boolean') return fail('`optional` must be `true` or `false`.', 'optional', optional);
+	if (!stages.isMap) stages.fail(problem);
+	return stages.entries().map(([id, stage]) => {
+		if (!stage.isMap) stage.fail(problem);
+		const { title, summary, optional = false } = stage.checkKeys(STAGE_KEYS).value as Partial<Stage>;
+		if (!title) return stage.fail(problem);
+		if (typeof optional !== 'boolean') stage.get('optional').fail('`optional` must be `true` or `false`.');
 		return { id, title, ...(summary && { summary }), optional };
 	});
 }
 
-function stageNamed(name: string, stages: readonly Stage[], fail: Fail): Stage {
+function findStage(reference: YamlNode, stages: readonly Stage[]): Stage {
+	const name = String(reference.value);
 	const others = stages.length > 0 ? `, or use one of these: ${stages.map(({ id }) => id).join(', ')}` : '';
 	return (
 		stages.find(({ id }) => id === name) ??
-		fail(`there's no stage \`${name}\`. Add it to \`stages\`${others}.`, 'stage', name)
+		reference.fail(`there's no stage \`${name}\`. Add it to \`stages\`${others}.`)
 	);
 }
 
-function readSource(given: unknown, fail: Fail): Credit {
+function readSource(source: YamlNode): Credit {
 	const problem = '`source` needs a `title`, and can have a `url`.';
-	if (!isMap(given)) return fail(problem, 'source', String(given));
-	checkKeys(given, SOURCE_KEYS, fail);
-	const { title, url } = given as Partial<Credit>;
-	if (!title) return fail(problem, 'source');
+	if (!source.isMap) source.fail(problem);
+	const { title, url } = source.checkKeys(SOURCE_KEYS).value as Partial<Credit>;
+	if (!title) return source.fail(problem);
 	if (url === undefined) return { title };
-	return /^https?:\/\//.test(url) ? { title, url } : fail('`url` must begin with https:// or http://.', 'url', url);
-}
-
-function checkKeys(fields: Fields, allowed: readonly string[], fail: Fail): void {
-	for (const key of Object.keys(fields)) if (!allowed.includes(key)) fail(unknownKey(key, allowed), key);
-}
-
-function isMap(value: unknown): value is Fields {
-	return typeof value === 'object' && value !== null && !Array.isArray(value);
+	return /^https?:\/\//.test(url)
+		? { title, url }
+		: source.get('url').fail('`url` must begin with https:// or http://.');
 }

@@ -1,7 +1,6 @@
 import { inLanguage, LANGUAGES, type Language } from '../../locale/languages.ts';
-import { LessonError, unknownKey } from '../lesson-error.ts';
 import type { Term } from '../lesson-types.ts';
-import { readYaml } from '../yaml/read-yaml.ts';
+import { YamlNode } from '../yaml/yaml-node.ts';
 
 type Entry = Partial<Record<Language, { name: string; text: string }>>;
 
@@ -15,43 +14,26 @@ const TERM_KEYS = ['name', 'text'] as const;
  * @throws LessonError if the file is invalid
  */
 export function parseGlossary(text: string, file: string): Glossary {
-	const yaml = readYaml(text, (line, problem) => {
-		throw new LessonError(file, line, problem);
-	});
-	const glossary = new Map<string, Entry>();
-	for (const [id, languages] of Object.entries((yaml ?? {}) as Record<string, unknown>)) {
-		const line = lineOf(text, id);
-		if (typeof languages !== 'object' || languages === null || Object.keys(languages).length === 0) {
-			throw new LessonError(
-				file,
-				line,
-				`the term \`${id}\` needs one of the keys ${LANGUAGES.join(', ')}, or several, each with ${TERM_KEYS.join(' and ')}.`
-			);
-		}
-		for (const key of Object.keys(languages)) {
-			if (!(LANGUAGES as readonly string[]).includes(key))
-				throw new LessonError(file, line, unknownKey(key, LANGUAGES));
-		}
-		const entry: Entry = {};
-		for (const language of LANGUAGES.filter((one) => one in languages)) {
-			const said = (languages as Record<string, unknown>)[language];
-			for (const key of Object.keys(said ?? {})) {
-				if (!(TERM_KEYS as readonly string[]).includes(key))
-					throw new LessonError(file, line, unknownKey(key, TERM_KEYS));
-			}
-			const { name, text: sentence } = (said ?? {}) as { name?: unknown; text?: unknown };
-			if (typeof name !== 'string' || typeof sentence !== 'string') {
-				throw new LessonError(
-					file,
-					line,
-					`the term \`${id}\` has no \`${typeof name === 'string' ? 'text' : 'name'}\` for ${language}.`
-				);
-			}
-			entry[language] = { name, text: sentence };
-		}
-		glossary.set(id, entry);
+	const root = YamlNode.parse(text, file);
+	return new Map(root.keys().map((id) => [id, readTerm(id, root.get(id))]));
+}
+
+function readTerm(id: string, term: YamlNode): Entry {
+	if (!term.isMap || term.keys().length === 0)
+		term.fail(
+			`the term \`${id}\` needs one of the keys ${LANGUAGES.join(', ')}, or several, each with ${TERM_KEYS.join(' and ')}.`
+		);
+	term.checkKeys(LANGUAGES);
+	const entry: Entry = {};
+	for (const language of LANGUAGES.filter((one) => term.has(one))) {
+		const texts = term.get(language).checkKeys(TERM_KEYS);
+		const need = (key: string): string => {
+			const { value } = texts.get(key);
+			return typeof value === 'string' ? value : texts.fail(`the term \`${id}\` has no \`${key}\` for ${language}.`);
+		};
+		entry[language] = { name: need('name'), text: need('text') };
 	}
-	return glossary;
+	return entry;
 }
 
 /** Looks up a glossary term in the given language. */
@@ -61,9 +43,4 @@ export function termIn(glossary: Glossary, id: string, language: Language): Term
 	const other = LANGUAGES.find((candidate) => candidate !== language)!;
 	const { name, text } = inLanguage(entry, language);
 	return { id, name, text, other: entry[other]?.name ?? '' };
-}
-
-function lineOf(text: string, id: string): number {
-	const at = text.split('\n').findIndex((line) => line.startsWith(`${id}:`));
-	return at < 0 ? 1 : at + 1;
 }

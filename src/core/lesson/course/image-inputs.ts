@@ -1,5 +1,5 @@
 import type { ScriptedImage } from '../../world/cluster-shape.ts';
-import type { Entry } from '../yaml/yaml-node.ts';
+import type { YamlNode } from '../yaml/yaml-node.ts';
 
 type Inputs = Pick<ScriptedImage, 'settings' | 'files' | 'calls'>;
 type Setting = NonNullable<Inputs['settings']>[number];
@@ -22,8 +22,8 @@ const TRIES_MAX = 1_000_000;
 const EVERY_MS_MIN = 100;
 
 /** Parses an HTTP response, given either as its body or as a map with `status`, `type`, `body` and `takes`. */
-export function readReply(given: Entry, status: number): Reply {
-	const reply = typeof given.value === 'string' ? given.orOnly('body') : given.map(REPLY_KEYS);
+export function readReply(given: YamlNode, status: number): Reply {
+	const reply = typeof given.value === 'string' ? given.shorthandFor('body') : given.map(REPLY_KEYS);
 	const body = reply.get('body', '').string();
 	const takes = reply.get('takes');
 	return {
@@ -35,9 +35,9 @@ export function readReply(given: Entry, status: number): Reply {
 }
 
 /** Parses an image's dependencies: the settings and files that it reads, and the services that it calls. */
-export function readInputs(image: Entry): Inputs {
+export function readInputs(image: YamlNode): Inputs {
 	const taken = [...BUILT_IN];
-	const named = (key: keyof Inputs): [string, Entry][] =>
+	const named = (key: keyof Inputs): [string, YamlNode][] =>
 		image
 			.get(key)
 			.entries()
@@ -59,20 +59,20 @@ export function readInputs(image: Entry): Inputs {
 	};
 }
 
-function readSetting(name: string, given: Entry): Setting {
-	const setting = given.orOnly('default').map(SETTING_KEYS);
+function readSetting(name: string, given: YamlNode): Setting {
+	const setting = given.shorthandFor('default').map(SETTING_KEYS);
 	return { ...readInput(name, setting), hasFileForm: setting.get('file', false).boolean() };
 }
 
-function readFile(name: string, given: Entry, paths: readonly string[], known: readonly { name: string }[]): File {
-	const file = given.orOnly('path').map(FILE_KEYS);
+function readFile(name: string, given: YamlNode, paths: readonly string[], known: readonly { name: string }[]): File {
+	const file = given.shorthandFor('path').map(FILE_KEYS);
 	const path = file.get('path');
 	if (!/^[/{]/.test(String(path.value))) path.fail('a file needs a `path` that starts with /, or with a setting.');
 	return { ...readRepeatable(name, file, 'start', paths), path: withKnownNames(path, known) };
 }
 
-function readCall(name: string, given: Entry, paths: readonly string[], known: readonly { name: string }[]): Call {
-	const call = given.orOnly('to').map(CALL_KEYS);
+function readCall(name: string, given: YamlNode, paths: readonly string[], known: readonly { name: string }[]): Call {
+	const call = given.shorthandFor('to').map(CALL_KEYS);
 	const to = call.get('to');
 	if (!ADDRESS.test(String(to.value)))
 		to.fail('a call needs a `to`, such as `http://api:8080/prices` for a request or `db:5432` for a connection.');
@@ -88,13 +88,13 @@ function readCall(name: string, given: Entry, paths: readonly string[], known: r
 	};
 }
 
-function readTries(tries: Entry): number {
+function readTries(tries: YamlNode): number {
 	return typeof tries.value === 'number'
 		? tries.wholeNumber(1, TRIES_MAX)
 		: tries.fail('write a number, or `forever`.');
 }
 
-function readInput(name: string, input: Entry): Omit<Setting, 'hasFileForm'> {
+function readInput(name: string, input: YamlNode): Omit<Setting, 'hasFileForm'> {
 	const value = input.get('default');
 	// Accept numbers and booleans too, so that authors don't have to quote them.
 	const isPlain = ['number', 'boolean'].includes(typeof value.value);
@@ -108,7 +108,7 @@ function readInput(name: string, input: Entry): Omit<Setting, 'hasFileForm'> {
 
 function readRepeatable(
 	name: string,
-	input: Entry,
+	input: YamlNode,
 	usual: File['when'],
 	replies: readonly string[]
 ): Omit<File, 'path'> {
@@ -128,7 +128,7 @@ function readRepeatable(
 }
 
 /** Returns a path or address after checking that it only uses known placeholders. */
-function withKnownNames(entry: Entry, known: readonly { name: string }[]): string {
+function withKnownNames(entry: YamlNode, known: readonly { name: string }[]): string {
 	const allowed = [...known.map(({ name }) => name), 'container', 'version', 'path'];
 	const text = entry.string();
 	for (const [, name = ''] of text.matchAll(/\{([\w.-]+)\}/g))

@@ -1,8 +1,6 @@
 import type { ScriptedImage } from '../../world/cluster-shape.ts';
-import { Entry } from '../yaml/yaml-node.ts';
+import { YamlNode } from '../yaml/yaml-node.ts';
 import { readInputs, readReply } from './image-inputs.ts';
-import { LessonError } from '../lesson-error.ts';
-import { readYaml } from '../yaml/read-yaml.ts';
 
 /** The settings of an image; docs/lessons/images.md explains them. */
 export const IMAGE_KEYS = [
@@ -36,14 +34,15 @@ const MEMORY_MB_MAX = 1_000_000;
  * @throws LessonError if the file is invalid
  */
 export function parseImages(text: string, file: string): ScriptedImage[] {
-	const yaml = readYaml(text, (line, problem) => {
-		throw new LessonError(file, line, problem);
-	});
-	return new Entry({ file, lines: text.split('\n') }, yaml).entries().map(([key, entry]) => readImage(key, entry));
+	return readImages(YamlNode.parse(text, file));
+}
+
+export function readImages(images: YamlNode): ScriptedImage[] {
+	return images.entries().map(([key, image]) => readImage(key, image));
 }
 
 /** Parses one image. Don't reorder the returned fields, because the image ID depends on their order. */
-function readImage(key: string, image: Entry): ScriptedImage {
+function readImage(key: string, image: YamlNode): ScriptedImage {
 	const match = /^([^\s:]+(?::\d+\/[^\s:]+)?):([\w.-]+(?:,[\w.-]+)*)$/.exec(key);
 	if (!match)
 		return image.fail(
@@ -64,19 +63,19 @@ function readImage(key: string, image: Entry): ScriptedImage {
 		log: image.get('log', []).strings(),
 		replies: readReplies(image.get('replies')),
 		access: image.get('access', '').string(),
-		stops: stops.orOnly('code').get('code', 0).number(),
+		stops: stops.shorthandFor('code').get('code', 0).number(),
 		...(needs.isGiven && { needs: readNeeds(needs.map(NEEDS_KEYS)) }),
 		...(ends.isGiven && { ends: readEnds(ends.map(ENDS_KEYS)) }),
 		...(health.isGiven && { health: readHealth(health.map(HEALTH_KEYS)) }),
 		...readInputs(image),
-		...(memory.isGiven && { memory: readMemory(memory.orOnly('start').map(MEMORY_KEYS)) }),
+		...(memory.isGiven && { memory: readMemory(memory.shorthandFor('start').map(MEMORY_KEYS)) }),
 		...(stops.isMap && { stopping: readStopping(stops.map(STOPS_KEYS)) })
 	};
 }
 
 type Part<Key extends keyof ScriptedImage> = NonNullable<ScriptedImage[Key]>;
 
-function readReplies(replies: Entry): Part<'replies'> {
+function readReplies(replies: YamlNode): Part<'replies'> {
 	return Object.fromEntries(
 		replies.entries().map(([path, reply]) => {
 			if (path !== '*' && !path.startsWith('/'))
@@ -86,7 +85,7 @@ function readReplies(replies: Entry): Part<'replies'> {
 	);
 }
 
-function readNeeds(needs: Entry): Part<'needs'> {
+function readNeeds(needs: YamlNode): Part<'needs'> {
 	return {
 		names: needs.get('names', []).strings(),
 		says: needs.get('says', '{name} is not known').string(),
@@ -94,7 +93,7 @@ function readNeeds(needs: Entry): Part<'needs'> {
 	};
 }
 
-function readEnds(ends: Entry): Part<'ends'> {
+function readEnds(ends: YamlNode): Part<'ends'> {
 	return {
 		afterMs: ends.get('after', '0s').duration(),
 		says: ends.get('says', '').string(),
@@ -102,7 +101,7 @@ function readEnds(ends: Entry): Part<'ends'> {
 	};
 }
 
-function readHealth(health: Entry): Part<'health'> {
+function readHealth(health: YamlNode): Part<'health'> {
 	return {
 		Test: ['CMD-SHELL', health.get('command', 'true').string()],
 		Interval: health.get('interval', '5s').duration() * NANOSECONDS,
@@ -112,7 +111,7 @@ function readHealth(health: Entry): Part<'health'> {
 	};
 }
 
-function readMemory(memory: Entry): Part<'memory'> {
+function readMemory(memory: YamlNode): Part<'memory'> {
 	const megabytes = (key: string): number => {
 		const entry = memory.get(key, 0);
 		return typeof entry.value === 'number' && entry.value >= 0 && entry.value <= MEMORY_MB_MAX
@@ -122,7 +121,7 @@ function readMemory(memory: Entry): Part<'memory'> {
 	return { startMb: megabytes('start'), minuteMb: megabytes('minute'), requestMb: megabytes('request') };
 }
 
-function readStopping(stops: Entry): Part<'stopping'> {
+function readStopping(stops: YamlNode): Part<'stopping'> {
 	return {
 		signals: stops
 			.get('signals', ['SIGTERM', 'SIGINT'])

@@ -1,7 +1,6 @@
 import { LANGUAGES, SOURCE_LANGUAGE, type Language } from '../../locale/languages.ts';
 import type { ClusterShape } from '../../world/cluster-shape.ts';
 import { CLUSTER_KEYS, clusterShape } from '../parse/cluster-yaml.ts';
-import { unknownKey } from '../lesson-error.ts';
 import type { Action, LessonCommand } from '../lesson-types.ts';
 import { Mistakes } from '../parse/mistakes.ts';
 import { isMap } from '../yaml/read-yaml.ts';
@@ -58,10 +57,10 @@ class EntryBlock extends YamlBlock {
 
 	private messages(): string[] {
 		const messages = this.need('messages', "Docker's words, with one wording on each line").trim().split('\n');
-		const short = messages.find((message) => wordsOfMessage(message).length < 2);
-		if (short !== undefined)
+		const short = messages.findIndex((message) => wordsOfMessage(message).length < 2);
+		if (short >= 0)
 			this.mistakes.fail(
-				this.lineWith('messages', short),
+				this.node('messages').textLine + short,
 				'a message needs at least two words besides its placeholders.'
 			);
 		return messages;
@@ -87,18 +86,14 @@ class EntryBlock extends YamlBlock {
 	private cluster(): ClusterShape {
 		const cluster = this.get('cluster') ?? { managers: 1, workers: 0 };
 		if (!isMap(cluster)) this.fail('cluster', '`cluster` needs its machines, such as `{ managers: 1, workers: 1 }`.');
-		this.checkKeys(
-			'cluster',
-			cluster,
-			CLUSTER_KEYS.filter((key) => key !== 'seed' && key !== 'classic')
-		);
+		this.node('cluster').checkKeys(CLUSTER_KEYS.filter((key) => key !== 'seed' && key !== 'classic'));
 		return clusterShape({ network: '192.168.1.', ...cluster }, (problem) => this.fail('cluster', problem));
 	}
 
 	private actions(key: string): Action[] {
 		if (this.get(key) === undefined) return [];
 		const lines = this.need(key, 'lines such as `mgr1$ docker node ls`').trim().split('\n');
-		const first = this.lineWith(key, lines[0]!);
+		const first = this.node(key).textLine;
 		const fences = new ScriptFences(new Set(this.cluster().machines.map(({ name }) => name)), this.mistakes);
 		return fences.actions(lines, (i) => first + i).map(({ action }) => action);
 	}
@@ -113,12 +108,9 @@ class EntryBlock extends YamlBlock {
 	private texts(language: Language): ErrorEntry['text'] {
 		const texts = this.get(language);
 		if (!isMap(texts)) this.fail(language, `\`${language}\` needs the keys ${TEXT_KEYS.join(', ')}.`);
-		this.checkKeys(language, texts, TEXT_KEYS);
+		const node = this.node(language).checkKeys(TEXT_KEYS);
 		const fail = (key: string, what: string): never =>
-			this.mistakes.fail(
-				key in texts ? this.lineWith(language, `${key}:`) : this.lineOf(language),
-				`\`${key}\` of \`${language}\` must be ${what}. Put text with a colon in quotes.`
-			);
+			node.get(key).fail(`\`${key}\` of \`${language}\` must be ${what}. Put text with a colon in quotes.`);
 		const text = (key: string, value = texts[key]): string =>
 			typeof value === 'string' && value ? value : fail(key, 'text');
 		const { causes } = texts;
@@ -129,10 +121,5 @@ class EntryBlock extends YamlBlock {
 			first: text('first'),
 			fix: text('fix')
 		};
-	}
-
-	private checkKeys(parent: string, map: object, allowed: readonly string[]): void {
-		const key = Object.keys(map).find((one) => !allowed.includes(one));
-		if (key !== undefined) this.mistakes.fail(this.lineWith(parent, `${key}:`), unknownKey(key, allowed));
 	}
 }

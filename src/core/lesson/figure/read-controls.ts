@@ -2,7 +2,7 @@ import { EXPRESSION_VARIABLES, compileExpression } from '../expressions/compile.
 import { unknownKey, unknownWord } from '../lesson-error.ts';
 import { LESSON_LIMITS, describeLimit } from '../lesson-limits.ts';
 import { isMap } from '../yaml/read-yaml.ts';
-import type { Fail, YamlBlock } from '../yaml/yaml-block.ts';
+import type { YamlBlock } from '../yaml/yaml-block.ts';
 import type { Control, Position } from './figure.ts';
 import { FIGURE_NAMES } from './outcome.ts';
 import { valueControls } from './settings.ts';
@@ -21,13 +21,13 @@ const RESERVED_NAMES: readonly string[] = [...EXPRESSION_VARIABLES, ...FIGURE_NA
 type Yaml = Record<string, unknown>;
 type FailHere = (problem: string) => never;
 
-export function readControls(yaml: YamlBlock, fail: Fail): Control[] {
+export function readControls(yaml: YamlBlock): Control[] {
 	const written = yaml.get('controls') ?? {};
 	if (!isMap(written)) return yaml.fail('controls', `\`controls\` needs a name for each control, ${EXAMPLE}.`);
 	if (Object.keys(written).length > LESSON_LIMITS.figureControls)
 		yaml.fail('controls', `this figure has too many controls. ${describeLimit('figureControls', 'controls')}`);
 	const controls = Object.entries(written).map(([name, control]) =>
-		readControl(name, control, (problem) => fail(yaml.lineWith('controls', `${name}:`), problem))
+		readControl(name, control, (problem) => yaml.node('controls').get(name).fail(problem))
 	);
 	const settings = valueControls({ controls }).reduce((count, { positions }) => count * positions.length, 1);
 	return settings > LESSON_LIMITS.figureSettings ? yaml.fail('controls', TOO_MANY) : controls;

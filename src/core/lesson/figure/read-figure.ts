@@ -1,10 +1,9 @@
-import { dump } from 'js-yaml';
 import type { EraId } from '../../era/era.ts';
 import { hasEra, unknownEra } from '../../era/eras.ts';
 import { STRING_LITERAL } from '../expressions/limits.ts';
 import type { Definitions } from '../expressions/definitions.ts';
-import { parseImages } from '../course/images.ts';
-import { LessonError, nearestWord, unknownKey, unknownWord } from '../lesson-error.ts';
+import { readImages } from '../course/images.ts';
+import { type LessonError, nearestWord, unknownKey, unknownWord } from '../lesson-error.ts';
 import { diagramsOf, SHOWABLE, type Lesson } from '../lesson-types.ts';
 import { Mistakes } from '../parse/mistakes.ts';
 import { isMap, readYaml } from '../yaml/read-yaml.ts';
@@ -103,7 +102,7 @@ function figureIn(yaml: YamlBlock, lesson: FigureDefaults, mistakes: Mistakes, t
 	if (speed !== undefined && !(speed >= 0.01 && speed <= 1000))
 		report('speed', '`speed` must be a number from 0.01 to 1000: the virtual seconds for each real one.');
 	const lines = {
-		controls: readControls(yaml, mistakes.fail),
+		controls: readControls(yaml),
 		setup: linesIn(yaml, 'setup'),
 		play: linesIn(yaml, 'play')
 	};
@@ -113,7 +112,7 @@ function figureIn(yaml: YamlBlock, lesson: FigureDefaults, mistakes: Mistakes, t
 	const scripts = allSettings(lines).map((one) => new SettingReader(yaml, lines, one, mistakes).read(lesson.cluster));
 	for (const name of unusedControls(lines, yaml))
 		mistakes.report(
-			yaml.lineWith('controls', `${name}:`),
+			yaml.node('controls').get(name).line,
 			`this control changes nothing. Write \`{{${name}}}\` where its value belongs.`
 		);
 	const diagrams = diagramsOf(scripts[0]!.cluster);
@@ -131,7 +130,7 @@ function figureIn(yaml: YamlBlock, lesson: FigureDefaults, mistakes: Mistakes, t
 		era: era as EraId,
 		seed,
 		...(lesson.missingImages && { missingImages: lesson.missingImages }),
-		...(yaml.get('images') !== undefined && { supplies: { images: imagesIn(yaml) } }),
+		...(yaml.get('images') !== undefined && { supplies: { images: readImages(yaml.node('images')) } }),
 		...lines,
 		scripts,
 		...(speed !== undefined && { speed }),
@@ -153,20 +152,11 @@ function unusedControls(lines: Pick<Figure, 'controls' | 'setup' | 'play'>, yaml
 	return valueControls(lines).flatMap(({ name }) => (used.has(name) ? [] : [name]));
 }
 
-function imagesIn(yaml: YamlBlock): ReturnType<typeof parseImages> {
-	try {
-		return parseImages(dump(yaml.get('images')), '');
-	} catch (error) {
-		if (!(error instanceof LessonError)) throw error;
-		return yaml.fail('images', error.problem);
-	}
-}
-
 function outcomesIn(yaml: YamlBlock, { report }: Mistakes): Pick<Figure, 'results' | 'goal' | 'claims'> {
 	/** Parses a list whose items are either a plain value, or a map with the key `main` and an optional `when`. */
 	const items = (key: string, main: string): { when?: string; value: unknown; line: number }[] =>
 		[yaml.get(key) ?? []].flat().map((item: unknown, i) => {
-			const line = yaml.list(key) ? yaml.lineOfItem(key, i) : yaml.lineOf(key);
+			const { line } = yaml.node(key).get(i);
 			const { when, [main]: value, ...others } = isMap(item) ? item : { [main]: item };
 			for (const other of Object.keys(others)) report(line, unknownKey(other, ['when', main]));
 			return { ...(when !== undefined && { when: yaml.expression(when, 'when', line) }), value, line };

@@ -31,7 +31,9 @@ export class SettingReader {
 			cluster,
 			setup: this.actions(setup, 'setup', machines),
 			play: this.actions(play, 'play', machines),
-			buttons: Object.fromEntries(buttons.map(({ name, text }) => [name, this.actions(text, 'controls', machines)]))
+			buttons: Object.fromEntries(
+				buttons.map(({ name, text }) => [name, this.actions(text, 'controls', machines, name)])
+			)
 		};
 	}
 
@@ -62,14 +64,15 @@ export class SettingReader {
 		return clusterShape(written, fail);
 	}
 
-	private actions(text: string, key: string, machines: ReadonlySet<string>): FigureAction[] {
+	private actions(text: string, key: string, machines: ReadonlySet<string>, button?: string): FigureAction[] {
 		const { yaml, mistakes } = this;
 		const size = piecesOf(text, this.figure, this.setting).reduce((sum, piece) => sum + piece.text.length, 0);
 		if (size > LESSON_LIMITS.figureCharacters)
 			yaml.fail(key, `these lines are too long. ${describeLimit('figureCharacters', 'characters')}`);
 		const written = text.trim().split('\n');
-		const first = yaml.lineWith(key, written[0]!);
-		const isOneLine = yaml.lineWith(key, `${written[0]!}\\n`) === first && key === 'controls';
+		const node = button === undefined ? yaml.node(key) : yaml.node(key).get(button).get('button');
+		const first = node.textLine;
+		const isOneLine = button !== undefined && first === node.line;
 		// Split again after substitution, because a control's text can contain several lines.
 		const lines = written.flatMap((one, i) => {
 			const line = isOneLine ? first : first + i;

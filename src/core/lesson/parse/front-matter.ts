@@ -1,14 +1,19 @@
 import { LessonError } from '../lesson-error.ts';
-import { readYaml } from '../yaml/read-yaml.ts';
+import { YamlNode } from '../yaml/yaml-node.ts';
+
+interface FrontMatter {
+	front: Record<string, unknown>;
+	/** Returns the line of a setting, or of a key nested in it. Returns 1 if the setting is missing. */
+	lineOf: (key: string, nestedKey?: string) => number;
+	body: string;
+	bodyLine: number;
+}
 
 /**
  * Splits a lesson into its front matter and body.
  * @throws LessonError if the front matter is missing or invalid
  */
-export function splitFrontMatter(
-	text: string,
-	file: string
-): { front: Record<string, unknown>; body: string; bodyLine: number } {
+export function splitFrontMatter(text: string, file: string): FrontMatter {
 	const match = /^\s*---[ \t]*\n([\s\S]*?)\n---[ \t]*(?:\n|$)/.exec(text);
 	if (!match)
 		throw new LessonError(
@@ -16,26 +21,12 @@ export function splitFrontMatter(
 			1,
 			'a lesson must start with its settings (`format`, `title`, …) between two lines of `---`.'
 		);
-	const fail = (line: number, problem: string): never => {
-		throw new LessonError(file, text.slice(0, text.indexOf('---')).split('\n').length + line, problem);
-	};
-	const front = readYaml(match[1]!, fail, "the settings at the top aren't valid YAML");
+	const firstLine = text.slice(0, text.indexOf('---')).split('\n').length + 1;
+	const root = YamlNode.parse(match[1]!, file, firstLine, "the settings at the top aren't valid YAML");
 	return {
-		front: (front ?? {}) as Record<string, unknown>,
+		front: (root.value ?? {}) as Record<string, unknown>,
+		lineOf: (key, nestedKey = '') => (root.has(key) ? root.get(key).get(nestedKey).line : 1),
 		body: text.slice(match[0].length),
 		bodyLine: match[0].split('\n').length
 	};
-}
-
-/** Returns the 1-based number of the first line that contains the key, or 1 if there is none. */
-export function lineOfKey(text: string, key: string): number {
-	const hasKey = (line: string): boolean =>
-		line
-			.split(':')
-			.slice(0, -1)
-			.some((part) => {
-				const before = part.trimEnd().replace(/["']$/, '');
-				return before.endsWith(key) && /^$|[{,\s"']/.test(before.charAt(before.length - key.length - 1));
-			});
-	return text.split('\n').findIndex(hasKey) + 1 || 1;
 }

@@ -9,7 +9,7 @@ import { checkEmphasis } from './emphasis.ts';
 import { filesOfGoals } from '../files/goal-files.ts';
 import { readListed } from '../files/start-files.ts';
 import { LATEST_FORMAT, readFormat } from './format.ts';
-import { lineOfKey, splitFrontMatter } from './front-matter.ts';
+import { splitFrontMatter } from './front-matter.ts';
 import type { Glossary } from '../course/glossary.ts';
 import { readIncident } from '../incident/read-incident.ts';
 import { unknownKey, unknownWord, type LessonError } from '../lesson-error.ts';
@@ -71,18 +71,18 @@ export function parseLesson(
 const isRepository = (name: unknown): name is string =>
 	typeof name === 'string' && /^[a-z\d][a-z\d_./-]*\*?$/.test(name);
 
-type SplitLesson = ReturnType<typeof splitFrontMatter> & { text: string; parts: Part[] };
+type SplitLesson = ReturnType<typeof splitFrontMatter> & { parts: Part[] };
 
 /** Splits a lesson's source into front matter, headings, fences and prose. */
 export function splitLesson(text: string, { file, report }: Mistakes): SplitLesson {
 	// Strip single trailing spaces. Keep double spaces, which are a line break in Markdown.
 	const split = splitFrontMatter(text.replace(/(?<=\S)[ \t]$/gm, ''), file);
-	return { ...split, text, parts: splitParts(split.body, split.bodyLine, report) };
+	return { ...split, parts: splitParts(split.body, split.bodyLine, report) };
 }
 
 /** Builds a lesson from the result of `splitLesson`. */
 export function buildLesson(
-	{ text, front, body, bodyLine, parts }: SplitLesson,
+	{ front, lineOf, body, bodyLine, parts }: SplitLesson,
 	id: string,
 	language: Language,
 	mistakes: Mistakes,
@@ -91,34 +91,31 @@ export function buildLesson(
 ): Lesson {
 	const { fail, report } = mistakes;
 	// Check the format first, because a newer format may have unknown keys.
-	const formatOf = (): Lesson['format'] =>
-		readFormat(front['format'], (problem) => fail(lineOfKey(text, 'format'), problem));
+	const formatOf = (): Lesson['format'] => readFormat(front['format'], (problem) => fail(lineOf('format'), problem));
 	const format = Number(front['format']) > LATEST_FORMAT ? formatOf() : (mistakes.recover(formatOf) ?? LATEST_FORMAT);
 	for (const key of Object.keys(front)) {
-		if (!(FRONT_KEYS as readonly string[]).includes(key)) report(lineOfKey(text, key), unknownKey(key, FRONT_KEYS));
+		if (!(FRONT_KEYS as readonly string[]).includes(key)) report(lineOf(key), unknownKey(key, FRONT_KEYS));
 	}
 	const need = (key: string): string => {
 		const value = front[key];
 		if (typeof value === 'string' && value !== '') return value;
-		report(lineOfKey(text, key), `\`${key}\` is missing at the top of the file.`);
+		report(lineOf(key), `\`${key}\` is missing at the top of the file.`);
 		return key;
 	};
 	const era = String(front['era'] ?? defaults.era ?? DEFAULT_ERA);
-	if (!hasEra(era)) report(lineOfKey(text, 'era'), unknownEra(era));
+	if (!hasEra(era)) report(lineOf('era'), unknownEra(era));
 	const clusterYaml = (front['cluster'] ?? defaults.cluster ?? { managers: 3, workers: 2 }) as Record<string, unknown>;
 	for (const key of Object.keys(clusterYaml)) {
-		if (!(CLUSTER_KEYS as readonly string[]).includes(key)) report(lineOfKey(text, key), unknownKey(key, CLUSTER_KEYS));
+		if (!(CLUSTER_KEYS as readonly string[]).includes(key))
+			report(lineOf('cluster', key), unknownKey(key, CLUSTER_KEYS));
 	}
-	const shape = mistakes.recover(() =>
-		clusterShape(clusterYaml, (problem) => fail(lineOfKey(text, 'cluster'), problem))
-	);
+	const shape = mistakes.recover(() => clusterShape(clusterYaml, (problem) => fail(lineOf('cluster'), problem)));
 	const cluster = shape ?? { machines: [], formed: false, network: '' };
 	const seed = clusterYaml['seed'] ?? front['seed'] ?? 1;
 	const diagrams = diagramsOf(cluster);
 	const view = [front['view'] ?? diagrams].flat() as DiagramName[];
 	for (const name of view)
-		if (!diagrams.includes(name))
-			report(lineOfKey(text, 'view'), unknownWord(`there's no diagram \`${name}\``, name, diagrams));
+		if (!diagrams.includes(name)) report(lineOf('view'), unknownWord(`there's no diagram \`${name}\``, name, diagrams));
 
 	const lesson: Lesson = {
 		format,
@@ -140,16 +137,11 @@ export function buildLesson(
 	};
 	if (front['kind'] === 'essay') lesson.isEssay = true;
 	else if (front['kind'] === 'project') lesson.project = { variants: [] };
-	else if ((front['kind'] ?? 'lesson') !== 'lesson')
-		report(lineOfKey(text, 'kind'), '`kind` must be lesson, project or essay.');
+	else if ((front['kind'] ?? 'lesson') !== 'lesson') report(lineOf('kind'), '`kind` must be lesson, project or essay.');
 	if (front['missing'] !== undefined) {
 		const names = [front['missing']].flat();
 		if (names.every(isRepository)) lesson.missingImages = names;
-		else
-			report(
-				lineOfKey(text, 'missing'),
-				'`missing` takes names of images without tags: `missing: [acme/shop, other/*]`.'
-			);
+		else report(lineOf('missing'), '`missing` takes names of images without tags: `missing: [acme/shop, other/*]`.');
 	}
 	const isClusterKnown = shape && Object.keys(clusterYaml).every((key) => CLUSTER_KEYS.some((one) => one === key));
 	// If the cluster is invalid, don't validate machine names, or every prompt would be reported too.
@@ -161,19 +153,19 @@ export function buildLesson(
 		return reason;
 	};
 	checkEmphasis(body, bodyLine, report);
-	const definitions = readDefinitions(front['define'], (key, problem) => report(lineOfKey(text, key), problem));
+	const definitions = readDefinitions(front['define'], (key, problem) => report(lineOf('define', key), problem));
 	const before = mistakes.count;
 	new BodyParser(lesson, mistakes, machines, advised, definitions).parse(parts, front['difficulty'] !== undefined);
 	if (lesson.steps.length === 0)
 		fail(bodyLine, 'this lesson has no steps. Start one with a heading: `## Title {#my-step}`.');
 	// Skip the incident's validation after parse errors, which would be reported again as missing fences.
 	if (mistakes.count === before || front['difficulty'] === undefined)
-		mistakes.recover(() => readIncident(lesson, front, (key) => lineOfKey(text, key), fail));
+		mistakes.recover(() => readIncident(lesson, front, lineOf, fail));
 	const goalFiles = machines && mistakes.recover(() => [...filesOfGoals(lesson, fail)]);
 	if (goalFiles?.length) lesson.goalFiles = goalFiles;
 	if (front['files'] !== undefined)
 		mistakes.recover(() => {
-			lesson.listedFiles = readListed(front['files'], (problem) => fail(lineOfKey(text, 'files'), problem));
+			lesson.listedFiles = readListed(front['files'], (problem) => fail(lineOf('files'), problem));
 		});
 	if (mistakes.warnings.size > 0)
 		lesson.warnings = [...mistakes.warnings].map(([line, problem]) => ({ line, problem }));

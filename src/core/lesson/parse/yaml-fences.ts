@@ -11,6 +11,7 @@ import type { lessonMarkdown } from './links.ts';
 import type { Mistakes } from './mistakes.ts';
 import { questionId } from '../questions/question-id.ts';
 import { YamlBlock } from '../yaml/yaml-block.ts';
+import type { YamlNode } from '../yaml/yaml-node.ts';
 
 const CHECK_KEYS = ['goal', 'that', 'while', 'else', 'within', 'progress', 'holds', 'test'] as const;
 const ELSE_KEYS = ['when', 'say', 'advice'] as const;
@@ -56,11 +57,17 @@ export class YamlFences {
 				const row =
 					item['advice'] === undefined ? item : this.advised(item, (problem) => yaml.failItem('else', i, problem));
 				for (const key of Object.keys(row))
-					if (!(ELSE_KEYS as readonly string[]).includes(key)) yaml.fail('else', unknownKey(key, ELSE_KEYS));
+					if (!(ELSE_KEYS as readonly string[]).includes(key)) yaml.failItem('else', i, unknownKey(key, ELSE_KEYS));
 				if (typeof row['say'] !== 'string')
-					return yaml.fail('else', "each item of `else` needs a `say`: the reason why the goal isn't reached yet.");
+					return yaml.failItem(
+						'else',
+						i,
+						"each item of `else` needs a `say`: the reason why the goal isn't reached yet."
+					);
 				const say = this.markdown.renderInline(row['say']);
-				return row['when'] === undefined ? { say } : { when: yaml.expression(row['when'], 'else'), say };
+				return row['when'] === undefined
+					? { say }
+					: { when: yaml.expression(row['when'], 'else', yaml.node('else').get(i).get('when').line), say };
 			}),
 			withinMs: within ?? 0,
 			line
@@ -103,7 +110,10 @@ export class YamlFences {
 		const ask = yaml.need('ask');
 		const rows = yaml.list('choices') ?? [];
 		if (rows.length < 2) this.mistakes.fail(line + 1, '`choices` must be a list of at least two answers.');
-		const choices = rows.map((row) => this.choice(row, yaml));
+		const choices = yaml
+			.node('choices')
+			.items()
+			.map((item) => this.choice(item, yaml));
 		if (choices.filter((c) => c.right).length !== 1)
 			this.mistakes.report(line + 1, 'mark exactly one choice as the right answer: start it with `[x]`.');
 		const reveal = this.reveal(yaml);
@@ -121,20 +131,20 @@ export class YamlFences {
 		};
 	}
 
-	private choice(row: unknown, yaml: YamlBlock): Choice {
+	private choice(item: YamlNode, yaml: YamlBlock): Choice {
+		const row = item.value;
 		const { say, that, ...others } = (typeof row === 'object' && row !== null ? row : { say: row }) as Record<
 			string,
 			unknown
 		>;
-		for (const key of Object.keys(others)) yaml.fail('choices', unknownKey(key, CHOICE_KEYS));
-		if (typeof say !== 'string')
-			return yaml.fail('choices', 'each choice must be text. Put it in quotes if it contains a colon.');
+		for (const key of Object.keys(others)) item.get(key).fail(unknownKey(key, CHOICE_KEYS));
+		if (typeof say !== 'string') return item.fail('each choice must be text. Put it in quotes if it contains a colon.');
 		const { right, say: answer, because } = splitChoice(say);
 		return {
 			html: this.markdown.renderInline(answer),
 			right,
 			because: this.markdown.renderInline(because),
-			...(that !== undefined && { that: yaml.expression(that, 'choices') })
+			...(that !== undefined && { that: yaml.expression(that, 'choices', item.get('that').line) })
 		};
 	}
 

@@ -53,10 +53,10 @@ export function translateFigure(figure: Yaml, own: FencePart, there: string, mis
 	if (!isMap(given)) return yaml.fail('controls', '`controls` needs the name of each control, with its label.');
 	const names = controlsIn(figure).map(([name]) => name);
 	for (const name of Object.keys(given).filter((one) => !names.includes(one)))
-		mistakes.fail(yaml.lineWith('controls', `${name}:`), unknownWord(`there's no control \`${name}\``, name, names));
+		mistakes.fail(yaml.node('controls').get(name).line, unknownWord(`there's no control \`${name}\``, name, names));
 	merged['controls'] = Object.fromEntries(
 		controlsIn(figure).map(([name, control]) => {
-			const line = yaml.lineWith('controls', `${name}:`);
+			const line = yaml.node('controls').get(name).line;
 			const [label, ...labels] = texts(name, given[name], [labelsOf(control).length, 1], line);
 			return [
 				name,

@@ -1,5 +1,5 @@
 import { LANGUAGES, type Language } from '../../locale/languages.ts';
-import { lineOfKey, splitFrontMatter } from '../parse/front-matter.ts';
+import { splitFrontMatter } from '../parse/front-matter.ts';
 import type { Glossary } from '../course/glossary.ts';
 import { unknownWord, type LessonError } from '../lesson-error.ts';
 import type { Lesson } from '../lesson-types.ts';
@@ -27,7 +27,7 @@ export function originalOf({ text, language, file }: LessonText): Language | und
 	return (
 		others.find((one) => original === `${one}.md`) ??
 		new Mistakes(file).fail(
-			lineOfKey(text, 'original'),
+			splitFrontMatter(text, file).lineOf('original'),
 			`\`original\` must name this lesson's file in another language. Allowed: ${others.map((one) => `${one}.md`).join(', ')}.`
 		)
 	);
@@ -36,7 +36,7 @@ export function originalOf({ text, language, file }: LessonText): Language | und
 /** Throws the error for a translation whose original file doesn't exist. */
 export function missingOriginal({ text, file }: LessonText, original: Language): never {
 	return new Mistakes(file).fail(
-		lineOfKey(text, 'original'),
+		splitFrontMatter(text, file).lineOf('original'),
 		`this translation takes its commands and goals from ${original}.md, but there's no such file next to it.`
 	);
 }
@@ -58,13 +58,16 @@ export function parseTranslation(
 	const mistakes = new Mistakes(file, found);
 	const theirs = splitLesson(original.text, new Mistakes(original.file));
 	if (theirs.front['original'] !== undefined)
-		mistakes.fail(lineOfKey(text, 'original'), `${name} is a translation, too. Name the file that has the commands.`);
+		mistakes.fail(
+			splitFrontMatter(text, file).lineOf('original'),
+			`${name} is a translation, too. Name the file that has the commands.`
+		);
 	// Parse the original first, so that its errors are reported with its own file and line numbers.
 	if (!original.isChecked) buildLesson(theirs, id, original.language, new Mistakes(original.file), defaults, glossary);
 	const own = splitLesson(text, mistakes);
 	for (const key of Object.keys(own.front).filter((one) => !KEYS.includes(one)))
 		mistakes.report(
-			lineOfKey(text, key),
+			own.lineOf(key),
 			unknownWord(`a translation takes its settings from ${name}, so it can't have \`${key}\``, key, KEYS)
 		);
 	const { parts, misfits } = merge(theirs.parts, own.parts, name);

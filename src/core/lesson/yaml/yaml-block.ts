@@ -2,75 +2,72 @@ import type { Definitions } from '../expressions/definitions.ts';
 import { nearestWord, unknownKey } from '../lesson-error.ts';
 import type { Mistakes } from '../parse/mistakes.ts';
 import { checkedExpression } from '../expressions/read-expression.ts';
-import { isMap, readYaml } from './read-yaml.ts';
+import { isMap } from './read-yaml.ts';
+import { YamlNode } from './yaml-node.ts';
 
 export type Fail = (line: number, problem: string) => never;
 
-/** The YAML in a fence. It knows the line of each key, for error messages. */
+/** The YAML map in a code fence. Wraps a `YamlNode`, adding CEL expressions and recovery from errors. */
 export class YamlBlock {
-	/** What its expressions can use besides the snapshot. */
+	/** Additional variables that the fence's expressions may use. */
 	names: readonly string[] = [];
-	private readonly values: Readonly<Record<string, unknown>>;
+	private readonly root: YamlNode;
 
 	constructor(
-		private readonly text: string,
-		/** Line of the fence. */
+		text: string,
+		/** The line number of the opening fence. */
 		readonly line: number,
 		allowed: readonly string[],
 		protected readonly mistakes: Mistakes,
 		private readonly definitions: Definitions = new Map()
 	) {
-		this.values = this.read(allowed);
+		this.root = YamlNode.parse(text, mistakes.file, line + 1);
+		const values = this.root.value;
+		if (!isMap(values)) this.root.fail(`this fence needs one or more of these keys: ${allowed.join(', ')}.`);
+		for (const key of Object.keys(values).filter((one) => !allowed.includes(one))) {
+			mistakes.report(this.lineOf(key), unknownKey(key, allowed));
+			// Copy the value to the intended key, so that a typo isn't also reported as a missing key.
+			values[nearestWord(key, allowed, 2) ?? key] ??= values[key];
+		}
 	}
 
-	fail(key: string, problem: string): never {
-		return this.mistakes.fail(this.lineOf(key), problem);
-	}
-
-	/** For an item of a list, from 0. */
-	failItem(key: string, index: number, problem: string): never {
-		return this.mistakes.fail(this.lineOfItem(key, index), problem);
-	}
-
-	lineOfItem(key: string, index: number): number {
-		const lines = this.text.split('\n');
-		const start = lines.findIndex((line) => line.startsWith(`${key}:`));
-		const items = lines.flatMap((line, i) => (i > start && /^\s*- /.test(line) ? [i] : []));
-		const at = items[index];
-		return at === undefined ? this.lineOf(key) : this.line + 1 + at;
-	}
-
-	/** The first line that has this text, from a key's line on. */
-	lineWith(key: string, text: string): number {
-		const first = this.lineOf(key);
-		const lines = this.text.split('\n').slice(first - this.line - 1);
-		return (
-			first +
-			Math.max(
-				0,
-				lines.findIndex((line) => line.includes(text))
-			)
-		);
+	node(key: string): YamlNode {
+		return this.root.get(key);
 	}
 
 	get(key: string): unknown {
-		return this.values[key];
+		return this.node(key).value;
 	}
 
-	/** The text of a required key. @param what what to write there, for the message */
+	lineOf(key: string): number {
+		return this.node(key).line;
+	}
+
+	fail(key: string, problem: string): never {
+		return this.node(key).fail(problem);
+	}
+
+	failItem(key: string, index: number, problem: string): never {
+		return this.node(key).get(index).fail(problem);
+	}
+
+	/**
+	 * Returns a required string. If it's missing, reports an error and returns an empty string.
+	 * @param what advice to append to the error message
+	 */
 	need(key: string, what = ''): string {
-		const value = this.values[key];
+		const value = this.get(key);
 		if (typeof value === 'string') return value;
 		this.mistakes.report(this.line + 1, `\`${key}\` is missing${what && `: ${what}`}.`);
 		return '';
 	}
 
 	list(key: string): unknown[] | undefined {
-		const value = this.values[key];
+		const value = this.get(key);
 		return Array.isArray(value) ? value : undefined;
 	}
 
-	/** An expression in a check (CEL). */
+	/** Validates a CEL expression and expands its definitions. If it's invalid, reports an error and returns 'false'. */
 	expression(source: unknown, key: string, line = this.lineOf(key)): string {
 		return this.mistakes.recover(() => this.checked(source, key, line)) ?? 'false';
 	}
@@ -84,22 +81,5 @@ export class YamlBlock {
 			this.definitions,
 			this.names
 		);
-	}
-
-	lineOf(key: string): number {
-		const at = this.text.split('\n').findIndex((line) => line.startsWith(`${key}:`));
-		return this.line + 1 + Math.max(0, at);
-	}
-
-	private read(allowed: readonly string[]): Record<string, unknown> {
-		const values = readYaml(this.text, (line, problem) => this.mistakes.fail(this.line + line, problem));
-		if (!isMap(values))
-			return this.mistakes.fail(this.line + 1, `this fence needs one or more of these keys: ${allowed.join(', ')}.`);
-		for (const key of Object.keys(values).filter((one) => !allowed.includes(one))) {
-			this.mistakes.report(this.lineOf(key), unknownKey(key, allowed));
-			// A mistyped key shouldn't be reported as missing, too.
-			values[nearestWord(key, allowed, 2) ?? key] ??= values[key];
-		}
-		return values;
 	}
 }

@@ -1,47 +1,100 @@
 import { notADuration, parseDuration } from '../parse/duration.ts';
 import { LessonError, unknownKey, unknownWord } from '../lesson-error.ts';
+import { readPositions, type Position } from './positions.ts';
+import { isMap, readYaml } from './read-yaml.ts';
 
-/** A value in images.yaml that knows its line, for messages about mistakes. */
-export class Entry {
-	constructor(
-		private readonly source: { file: string; lines: readonly string[] },
+/** A YAML value with its source location. Its validation methods throw a `LessonError` that points at the value's line. */
+export class YamlNode {
+	private constructor(
 		readonly value: unknown,
-		/** From 1; 0 for the whole file. */
-		private readonly line = 0
+		/** The value's key, for error messages. List items have their list's key. */
+		readonly name: string,
+		private readonly file: string,
+		private readonly position: Position
 	) {}
+
+	/**
+	 * Parses a YAML document and returns its root.
+	 * @param firstLine the line number at which `text` starts in `file`
+	 * @param invalid the prefix for syntax error messages
+	 */
+	static parse(text: string, file: string, firstLine = 1, invalid?: string): YamlNode {
+		const fail = (line: number, problem: string): never => {
+			throw new LessonError(file, firstLine + line - 1, problem);
+		};
+		return new YamlNode(readYaml(text, fail, invalid), file, file, readPositions(text, firstLine));
+	}
+
+	get line(): number {
+		return this.position.line;
+	}
+
+	/** The line on which a string's text starts. For `key: |`, this is below the key. */
+	get textLine(): number {
+		return this.position.textLine ?? this.line;
+	}
 
 	get isGiven(): boolean {
 		return this.value !== undefined && this.value !== null;
 	}
 
 	get isMap(): boolean {
-		return typeof this.value === 'object' && this.value !== null && !Array.isArray(this.value);
+		return isMap(this.value);
 	}
 
-	/** Checks that it has keys with values, and no others than those that are allowed. */
+	has(key: string | number): boolean {
+		return typeof this.value === 'object' && this.value !== null && Object.hasOwn(this.value, key);
+	}
+
+	/**
+	 * Returns a child by key or list index. A missing child has its parent's line.
+	 * @param fallback the value to use if the child is missing or null
+	 */
+	get(key: string | number, fallback?: unknown): YamlNode {
+		const value = this.has(key) ? (this.value as Record<string, unknown>)[key] : undefined;
+		const position = this.position.children?.get(String(key)) ?? { line: this.line };
+		const name = typeof key === 'string' ? key : this.name;
+		return new YamlNode(fallback === undefined ? value : (value ?? fallback), name, this.file, position);
+	}
+
+	/** Like `get`, but fails if the key is missing. */
+	need(key: string): YamlNode {
+		return this.has(key) ? this.get(key) : this.fail(`\`${key}\` is missing.`);
+	}
+
+	keys(): string[] {
+		return Object.keys(this.value ?? {});
+	}
+
+	/** Fails at the first key that isn't allowed. */
+	checkKeys(allowed: readonly string[]): this {
+		for (const key of this.keys()) if (!allowed.includes(key)) this.get(key).fail(unknownKey(key, allowed));
+		return this;
+	}
+
+	/** Checks that the value is a map and, if `allowed` is given, that it has no other keys. */
 	map(allowed?: readonly string[]): this {
 		if (!this.isMap)
 			this.fail(
 				allowed ? `this needs one or more of these keys: ${allowed.join(', ')}.` : 'this needs keys with values.'
 			);
-		for (const key of Object.keys(this.value as object))
-			if (allowed && !allowed.includes(key)) this.get(key).fail(unknownKey(key, allowed));
-		return this;
+		return allowed ? this.checkKeys(allowed) : this;
 	}
 
-	entries(): [key: string, entry: Entry][] {
-		return this.isGiven ? Object.keys(this.map().value as object).map((key) => [key, this.get(key)]) : [];
+	/** Returns a map's entries. A missing value counts as an empty map. */
+	entries(): [key: string, node: YamlNode][] {
+		return this.isGiven
+			? this.map()
+					.keys()
+					.map((key) => [key, this.get(key)])
+			: [];
 	}
 
-	/** @param otherwise its value if the key is missing or empty */
-	get(key: string, otherwise?: unknown): Entry {
-		const value = this.isMap ? (this.value as Record<string, unknown>)[key] : undefined;
-		return new Entry(this.source, value ?? otherwise, value === undefined ? this.line : this.lineOf(key));
-	}
-
-	/** A short form: a value that isn't a map stands for a map with only this key. */
-	orOnly(key: string): Entry {
-		return this.isMap ? this : new Entry(this.source, this.isGiven ? { [key]: this.value } : {}, this.line);
+	/** Expands a short form: any value other than a map becomes `{ [key]: value }`. */
+	shorthandFor(key: string): YamlNode {
+		return this.isMap
+			? this
+			: new YamlNode(this.isGiven ? { [key]: this.value } : {}, this.name, this.file, this.position);
 	}
 
 	string(): string {
@@ -50,17 +103,21 @@ export class Entry {
 			: this.fail('this must be text. Put it in quotes if YAML reads it as something else.');
 	}
 
-	/** The items of a list. Any other value is a list of one. */
-	items(): Entry[] {
-		const list: unknown[] = Array.isArray(this.value) ? this.value : [this.value];
-		return list.map((item) => new Entry(this.source, item, this.line));
+	/** Returns a list's items. Any other value is treated as a list with one item. */
+	items(): YamlNode[] {
+		return Array.isArray(this.value) ? this.value.map((_, i) => this.get(i)) : [this];
+	}
+
+	/** Like `items`, but fails if the value isn't a list. */
+	list(): YamlNode[] {
+		return Array.isArray(this.value) ? this.items() : this.fail(`\`${this.name}\` needs a list here.`);
 	}
 
 	strings(): string[] {
 		return this.items().map((item) => item.string());
 	}
 
-	/** @param what such as 'a signal' */
+	/** @param what describes the expected value in the error message, such as 'a signal' */
 	oneOf<Word extends string>(what: string, allowed: readonly Word[]): Word {
 		const word = String(this.value) as Word;
 		return allowed.includes(word) ? word : this.fail(unknownWord(`\`${word}\` isn't ${what}`, word, allowed));
@@ -71,41 +128,23 @@ export class Entry {
 		return typeof value === 'number' && value >= 0 ? value : this.fail('this must be a number, 0 or higher.');
 	}
 
-	wholeNumber(least: number, most: number): number {
+	wholeNumber(min: number, max: number): number {
 		const { value } = this;
-		return typeof value === 'number' && Number.isInteger(value) && value >= least && value <= most
+		return typeof value === 'number' && Number.isInteger(value) && value >= min && value <= max
 			? value
-			: this.fail(`this must be a whole number from ${least} to ${most}.`);
+			: this.fail(`this must be a whole number from ${min} to ${max}.`);
 	}
 
 	boolean(): boolean {
 		return typeof this.value === 'boolean' ? this.value : this.fail('this must be true or false.');
 	}
 
-	/** In milliseconds. */
+	/** Parses a duration such as `30s`, and returns it in milliseconds. */
 	duration(): number {
 		return parseDuration(String(this.value)) ?? this.fail(notADuration(String(this.value)));
 	}
 
 	fail(problem: string): never {
-		throw new LessonError(this.source.file, Math.max(1, this.line), problem);
-	}
-
-	/** Looks at the lines that are indented directly under this one. A key in braces is on the line of its map. */
-	private lineOf(key: string): number {
-		const { lines } = this.source;
-		const depthOf = (line: string): number => line.search(/\S/);
-		const own = this.line === 0 ? -1 : depthOf(lines[this.line - 1]!);
-		let inner: number | undefined;
-		for (let i = this.line; i < lines.length; i++) {
-			const line = lines[i]!;
-			if (/^\s*(#|$|---)/.test(line)) continue;
-			if (depthOf(line) <= own) break;
-			inner ??= depthOf(line);
-			const text = line.trimStart().replace(/^['"]/, '');
-			if (depthOf(line) === inner && text.startsWith(key) && /^['"]?\s*:(\s|$)/.test(text.slice(key.length)))
-				return i + 1;
-		}
-		return Math.max(1, this.line);
+		throw new LessonError(this.file, this.line, problem);
 	}
 }
