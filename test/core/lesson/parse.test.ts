@@ -206,12 +206,12 @@ describe('the glossary', () => {
 		[
 			'a language has no name',
 			'manager:\n  en: { name: manager, text: It decides. }\n  zh-CN: { text: 它做决定。 }\n',
-			'lessons/glossary.yaml:1: the term `manager` has no `name` for zh-CN.'
+			'lessons/glossary.yaml:3: the term `manager` has no `name` for zh-CN.'
 		],
 		[
 			'a key is unknown',
 			'# words\nnode:\n  en: { name: node, txt: A machine. }\n',
-			'lessons/glossary.yaml:2: unknown key `txt`. Did you mean `text`? Allowed: name, text.'
+			'lessons/glossary.yaml:3: unknown key `txt`. Did you mean `text`? Allowed: name, text.'
 		]
 	])('%s', (_name, text, message) => {
 		expect(() => parseGlossary(text, 'lessons/glossary.yaml')).toThrow(message);
