@@ -2,7 +2,7 @@ import type { FlagRow } from './flags.ts';
 
 /** An invalid command-line flag. Messages match Go's flag package. */
 export class FlagError extends Error {
-	override name = 'FlagFault';
+	override name = 'FlagError';
 }
 
 export class Arguments {

@@ -3,7 +3,7 @@ export const TRY_HELP = "Try `iptables -h' or 'iptables --help' for more informa
 
 /** A fatal error of a firewall command, with its complete error output and exit code. */
 export class FirewallError extends Error {
-	override name = 'Refusal';
+	override name = 'FirewallError';
 	constructor(
 		message: string,
 		readonly code = 1

@@ -26,7 +26,7 @@ const TIMES = {
 
 /** A usage error of the `visitors` command. The message is shown to the user. */
 export class VisitorsError extends Error {
-	override name = 'OrderError';
+	override name = 'VisitorsError';
 }
 
 /** @throws VisitorsError if the arguments are invalid */
