@@ -89,7 +89,7 @@ export default defineConfig({
 					// The sandbox's form and the swarm on the start page share it.
 					shapes: /sandbox\/start-shape\.ts/,
 					// Helpers that all languages use. In the diagrams' file, one failed request could keep the texts from ever loading.
-					phrases: /core\/view\/(words\/|explain\/)|narration\/cluster-texts\.ts/,
+					phrases: /core\/view\/text\/|narration\/cluster-texts\.ts/,
 					'cluster-views': /views\/cluster-views\.ts/,
 					// Vim's keys use CodeMirror, too, which would otherwise get a file without a name of its own.
 					'text-editor': /editor\/text-editor\.ts/,
