@@ -1,4 +1,4 @@
-import { ENGLISH as words } from './english/texts.ts';
+import { ENGLISH as texts } from './english/texts.ts';
 import { absolutePath, parentPath } from '../sim/files.ts';
 import { Deferred, sleep, type Process } from '../sim/process.ts';
 import type { Sim } from '../sim/sim.ts';
@@ -68,7 +68,7 @@ export function* drillCommand(sys: Sys, world: World): Process<number> {
 		variable: (variable: string) => sys.env.get(variable)
 	};
 	const report = yield* runWithProgress(sys, cachedDrill(request, yield* blueprintOf(world, text)));
-	if (report instanceof CannotDrill) return yield* fail(sys, words.cannot[report.why](DRILL_LIMITS));
+	if (report instanceof CannotDrill) return yield* fail(sys, texts.cannot[report.why](DRILL_LIMITS));
 	const source = { name, text };
 	lastDrills.set(world.sim, { machine: hostname, path, at: world.sim.now, source, report });
 

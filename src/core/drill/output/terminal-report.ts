@@ -1,4 +1,4 @@
-import { ENGLISH as words } from '../english/texts.ts';
+import { ENGLISH as texts } from '../english/texts.ts';
 import { runStatusOf, messageOf, outcomeOf, sentencesOf } from './describe.ts';
 import { changedRows, excerptOf, type Row } from './excerpts.ts';
 import { placeOfLine } from './lines.ts';
@@ -37,7 +37,7 @@ function countsOf(findings: readonly Finding[]): string {
 }
 
 /** Returns a key that's equal for findings with the same cause and advice. */
-const adviceKey = (found: Finding): string => JSON.stringify([found.cause, sentencesOf(found, words)[2]]);
+const adviceKey = (found: Finding): string => JSON.stringify([found.cause, sentencesOf(found, texts)[2]]);
 
 const isSaidOnce = (found: Finding): boolean => warningKey(found) !== found;
 
@@ -101,9 +101,9 @@ class Printer {
 	}
 
 	finding(found: Finding): string {
-		const [headline, ...rest] = sentencesOf(found, words);
+		const [headline, ...rest] = sentencesOf(found, texts);
 		const { source, line } = placeOfLine(this.sources, found.line);
-		const body = words.sentences(rest);
+		const body = texts.sentences(rest);
 		return [
 			this.options.width ? this.head(found, headline) + this.paragraph([body], '  ') : this.head(found, headline, body),
 			this.rows(excerptOf(source, line)),
@@ -113,7 +113,7 @@ class Printer {
 	}
 
 	changed(found: Finding, how: 'fixed' | 'improved'): string {
-		const [headline] = sentencesOf(found, words);
+		const [headline] = sentencesOf(found, texts);
 		return (
 			this.paragraph([this.place(found), ['green', `${how}:`], headline, ['dim', `[${found.kind}]`]]) +
 			this.patch(found)
@@ -122,8 +122,8 @@ class Printer {
 
 	/** Formats a warning in short form, because the same advice was just printed for `first`. */
 	repeated(found: Finding, first: Finding): string {
-		const [headline, happened, advice] = sentencesOf(found, words);
-		const body = this.options.width ? happened : words.sentences([happened, advice]);
+		const [headline, happened, advice] = sentencesOf(found, texts);
+		const body = this.options.width ? happened : texts.sentences([happened, advice]);
 		return this.head(found, headline, body) + this.assumed(found, first) + this.patch(found);
 	}
 
@@ -133,7 +133,7 @@ class Printer {
 		const blocks = groups.map((group, i) => {
 			if (!group[0]) return '';
 			const services = group.map((found) => `\`${found.service}\` (${this.place(found).slice(0, -1)})`).join(', ');
-			const advice = i === 0 ? '' : sentencesOf(group[0], words)[2];
+			const advice = i === 0 ? '' : sentencesOf(group[0], texts)[2];
 			const details = group.map((found) => this.assumed(found, first) + this.patch(found));
 			return this.paragraph([['bold', 'Also for'], `${services}.`, advice], '  ') + details.join('');
 		});
@@ -143,23 +143,23 @@ class Printer {
 	/** Formats a group of findings as one message and a list of locations, without an excerpt. */
 	briefly(group: Group): string {
 		const [first, ...others] = group;
-		const [headline, ...rest] = words.findings[first.cause](first);
+		const [headline, ...rest] = texts.findings[first.cause](first);
 		const places = others.map((found) => this.place(found).slice(0, -1)).join(', ');
 		const more = others.length > 0 ? this.paragraph([['dim', `And ${others.length} more: ${places}`]], '  ') : '';
-		return this.head(first, headline, words.sentences(rest)) + more + group.map((found) => this.patch(found)).join('');
+		return this.head(first, headline, texts.sentences(rest)) + more + group.map((found) => this.patch(found)).join('');
 	}
 
 	details(): string[] {
 		const { report } = this;
 		const accepted = acceptedOf(report).map((found) => {
 			const reason = found.accepted ? `Your reason: ${found.accepted}` : '';
-			return this.paragraph([this.place(found), 'accepted:', messageOf(found, words), `[${found.kind}]`, reason]);
+			return this.paragraph([this.place(found), 'accepted:', messageOf(found, texts), `[${found.kind}]`, reason]);
 		});
-		const assumed = [words.swarm(report.swarm), ...report.assumptions.map((one) => words.assumptions[one.guess](one))];
+		const assumed = [texts.swarm(report.swarm), ...report.assumptions.map((one) => texts.assumptions[one.guess](one))];
 		return [
 			accepted.join(''),
 			this.paragraph([['bold', 'What the drill tested']]) + report.runs.map((run) => this.test(run)).join(''),
-			this.paragraph([['bold', words.assumed]]) + assumed.map((text) => this.paragraph([text], '- ')).join('')
+			this.paragraph([['bold', texts.assumed]]) + assumed.map((text) => this.paragraph([text], '- ')).join('')
 		];
 	}
 
@@ -171,9 +171,9 @@ class Printer {
 		const style = hasErrors(findings) ? 'error' : findings.length > 0 ? 'warning' : 'green';
 		const verdict =
 			runs.length === 0
-				? `${words.refused}: ${countsOf(findings)}.`
+				? `${texts.refused}: ${countsOf(findings)}.`
 				: findings.length + accepted === 0
-					? `${words.verdict(runs.length, runs.length)}.`
+					? `${texts.verdict(runs.length, runs.length)}.`
 					: `The drill ran ${plural(runs.length, 'test')} and found ${countsOf(findings)}.`;
 		const lines: Span[][] = [
 			[[style, verdict], accepted > 0 ? `You've accepted ${plural(accepted, 'other finding')}.` : '']
@@ -207,7 +207,7 @@ class Printer {
 	/** Formats a finding's assumptions, except those already printed for the finding `above`. */
 	private assumed(found: Finding, above?: Finding): string {
 		const [own = [], said = []] = [found, above].map((one) =>
-			one?.restsOn?.map((facts) => words.assumptions[facts.guess](facts))
+			one?.restsOn?.map((facts) => texts.assumptions[facts.guess](facts))
 		);
 		return own
 			.filter((text) => !said.includes(text))
@@ -218,7 +218,7 @@ class Printer {
 	private patch(found: Finding): string {
 		const { patch, proof } = patchFor(this.patches, found) ?? {};
 		if (!patch || !proof) return '';
-		const told = (title: string): string => this.paragraph([['green', title], words.proof(proof)], '  ');
+		const told = (title: string): string => this.paragraph([['green', title], texts.proof(proof)], '  ');
 		if (this.shown.has(patch)) return told(`The patch for \`${patch.service}\` above also covers this.`);
 		this.shown.add(patch);
 		const changes = changedRows(this.sources, patch.sources).map(
@@ -231,9 +231,9 @@ class Printer {
 	private test(run: Run): string {
 		const mark = runStatusOf(run);
 		const kinds = [...new Set(run.findings.map(({ kind }) => kind))].join(', ');
-		const label = mark === 'passed' && kinds !== '' ? 'Accepted' : words.marks[mark];
+		const label = mark === 'passed' && kinds !== '' ? 'Accepted' : texts.marks[mark];
 		const lead = label.padEnd(9);
-		const text = `${words.tests[run.type](run.service)}: ${kinds || outcomeOf(run, words)}`;
+		const text = `${texts.tests[run.type](run.service)}: ${kinds || outcomeOf(run, texts)}`;
 		const lines = this.paragraph([text], lead, ' '.repeat(lead.length));
 		return this.paint(mark === 'passed' ? 'green' : mark, label) + lines.slice(label.length);
 	}
