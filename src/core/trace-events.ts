@@ -1,6 +1,6 @@
 /**
  * The types of all trace events. Any folder may import this file. In every event, `where` is a machine's name. The
- * explanations that learners see are in core/view/explain.
+ * explanations that learners see are in src/languages.
  */
 
 /** The metadata that the trace adds to every event. */

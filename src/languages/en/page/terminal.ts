@@ -4,6 +4,7 @@ export const terminal = {
 	terminal: {
 		label: (machine: string): string => `${machine} terminal`,
 		ofCopy: "These are your own commands. The test's are listed below the goals.",
+		/** The words "Esc" and "Tab" are rendered as key caps. */
 		leave: 'Esc Esc, then Tab to leave',
 		newOutput: 'new output',
 		down: 'down',

@@ -11,6 +11,7 @@ export const timeMachine = {
 	looking: (then: string): string => `You're looking at ${then}.`,
 	branches: 'Change anything here and you start a new branch; this one is kept.',
 	cause: 'Cause',
+	/** Accessible name of the timeline slider. */
 	slider: 'Moment in view',
 	now: (clock: string): string => `${clock}, the present`,
 	then: (clock: string, what: string): string => (what ? `${clock}: ${what}` : clock),
