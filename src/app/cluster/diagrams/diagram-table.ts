@@ -26,7 +26,7 @@ export interface DiagramModule {
 	/** The component that renders the diagram on the page, at any size or as text. */
 	Page: Component<DiagramProps>;
 	/** How to print the diagram, or undefined if it can't be printed. */
-	paper: Printable | undefined;
+	printable: Printable | undefined;
 }
 
 /** The functions and the component that are needed to print a snapshot of a diagram with a one-sentence summary. */
@@ -42,7 +42,7 @@ export interface Printable<View = unknown> {
 export const asPrintable = <View>(parts: Printable<View>): Printable => parts as unknown as Printable;
 
 const screenOnly = (load: () => Promise<{ default: DiagramModule['Page'] }>): Lazy<DiagramModule> =>
-	new Lazy(async () => ({ Page: (await load()).default, paper: undefined }));
+	new Lazy(async () => ({ Page: (await load()).default, printable: undefined }));
 
 /**
  * The lazily loaded Ingress diagram. It's exported because any lesson's printout may need it for steps that send
@@ -50,7 +50,7 @@ const screenOnly = (load: () => Promise<{ default: DiagramModule['Page'] }>): La
  */
 export const INGRESS = new Lazy<DiagramModule>(async () => {
 	const { Page, print } = await import('./ingress/ingress.ts');
-	return { Page, paper: asPrintable(print) };
+	return { Page, printable: asPrintable(print) };
 });
 
 /**
@@ -62,7 +62,7 @@ export const DIAGRAMS: Readonly<Record<DiagramName, DiagramRow>> = {
 		icon: ICONS.replicas,
 		parts: {
 			Page: Replicas,
-			paper: asPrintable({
+			printable: asPrintable({
 				view: replicasView,
 				hasContent: ({ inSwarm }) => inSwarm,
 				textAlternative: replicasText,
@@ -74,7 +74,7 @@ export const DIAGRAMS: Readonly<Record<DiagramName, DiagramRow>> = {
 		icon: 'M8 1.5 10.2 2.75v2.5L8 6.5 5.8 5.25v-2.5zM4 8.75 6.2 10v2.5L4 13.75 1.8 12.5V10zM12 8.75 14.2 10v2.5L12 13.75 9.8 12.5V10z',
 		parts: {
 			Page: Raft,
-			paper: asPrintable({
+			printable: asPrintable({
 				view: raftView,
 				hasContent: ({ managers }) => managers.length > 0,
 				textAlternative: raftText,
@@ -90,7 +90,7 @@ export const DIAGRAMS: Readonly<Record<DiagramName, DiagramRow>> = {
 		icon: 'M1.5 6h4v4h-4zM10.5 2h4v4h-4zM10.5 10h4v4h-4zM5.5 8C8.5 8 7.5 4 10.5 4M5.5 8c3 0 2 4 5 4',
 		parts: new Lazy(async () => {
 			const { Page, print } = await import('./app/app.ts');
-			return { Page, paper: asPrintable(print) };
+			return { Page, printable: asPrintable(print) };
 		})
 	},
 	messages: {
@@ -101,14 +101,14 @@ export const DIAGRAMS: Readonly<Record<DiagramName, DiagramRow>> = {
 		icon: 'M1.5 8h13M4.5 8V5.25M11.5 8V5.25M8 8v2.75M2.75 2h3.5v3.25h-3.5zM9.75 2h3.5v3.25h-3.5zM6.25 10.75h3.5V14h-3.5z',
 		parts: new Lazy(async () => {
 			const { Page, print } = await import('./networks/networks.ts');
-			return { Page, paper: asPrintable(print) };
+			return { Page, printable: asPrintable(print) };
 		})
 	},
 	rollout: {
 		icon: 'M1.75 2.5h7v3h-7zM6.25 7.5h8v3h-8zM1.75 13.5h12.5',
 		parts: new Lazy(async () => {
 			const { Page, print } = await import('./rollout/rollout.ts');
-			return { Page, paper: asPrintable(print) };
+			return { Page, printable: asPrintable(print) };
 		})
 	},
 	classic: {

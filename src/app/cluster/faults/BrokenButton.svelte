@@ -19,8 +19,8 @@
 	let count = $derived(broken.length);
 	/** Maximum length of the fault summary in the toolbar, in characters. A Chinese character counts as two. */
 	const MAX_SUMMARY_LENGTH = 40;
-	let words = $derived(CLUSTER_TEXTS[settings.language]);
-	let what = $derived(broken.map(words.broken).join(words.comma));
+	let texts = $derived(CLUSTER_TEXTS[settings.language]);
+	let what = $derived(broken.map(texts.broken).join(texts.comma));
 	let fits = $derived(what.replace(/\p{Script=Han}/gu, '..').length <= MAX_SUMMARY_LENGTH);
 </script>
 

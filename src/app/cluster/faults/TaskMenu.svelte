@@ -20,7 +20,7 @@
 	const isOffered = useOfferedTerminals();
 	let t = $derived(settings.t.fault);
 	let own = $derived(CLUSTER_TEXTS[settings.language].breaking);
-	let words = $derived(CLUSTER_TEXTS[settings.language].replicas);
+	let texts = $derived(CLUSTER_TEXTS[settings.language].replicas);
 	// svelte-ignore state_referenced_locally
 	const id = mark.getAttribute('data-task');
 	/** The task's last known state, in case the managers delete the task while its menu is open. */
@@ -78,9 +78,9 @@
 		{session}
 		{mark}
 		name={task.name}
-		status={words.status(task, session.now)}
+		status={texts.status(task, session.now)}
 		facts={factsOf(task)}
-		note={session.isCauseHidden ? '' : words.why(task)}
+		note={session.isCauseHidden ? '' : texts.why(task)}
 		{inspections}
 		onkey={key}
 		{onclose}

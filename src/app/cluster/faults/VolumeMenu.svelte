@@ -10,7 +10,7 @@
 
 	let { session, mark, onclose }: Omit<MenuProps, 'machine' | 'canBreak'> = $props();
 	const settings = useSettings();
-	let words = $derived(CLUSTER_TEXTS[settings.language].volumes);
+	let texts = $derived(CLUSTER_TEXTS[settings.language].volumes);
 	// svelte-ignore state_referenced_locally
 	const [, machine = '', name] = /^volume (\S+) (.*)$/s.exec(mark.getAttribute('data-mark') ?? '') ?? [];
 	let volume = $derived.by(() => {
@@ -24,9 +24,9 @@
 		{session}
 		{mark}
 		name={volume.kind === 'anonymous' ? shortId(volume.name) : volume.name}
-		status={words.kind[volume.kind]}
+		status={texts.kind[volume.kind]}
 		facts={[]}
-		note={words.label(volume)}
+		note={texts.label(volume)}
 		inspections={volumeInspections(session.facts.cluster, volume)}
 		{onclose}
 	/>

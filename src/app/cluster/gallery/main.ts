@@ -2,5 +2,5 @@ import { mount } from 'svelte';
 import { LAZY_CLUSTER_TEXTS } from '../../page/settings/texts.ts';
 import Gallery from './Gallery.svelte';
 
-await Promise.all(Object.values(LAZY_CLUSTER_TEXTS).map((words) => words.request()));
+await Promise.all(Object.values(LAZY_CLUSTER_TEXTS).map((texts) => texts.request()));
 mount(Gallery, { target: document.getElementById('gallery')! });

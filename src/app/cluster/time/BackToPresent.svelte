@@ -9,14 +9,14 @@
 
 	let { session }: { session: Session } = $props();
 	const settings = useSettings();
-	let words = $derived(settings.t.timeMachine);
+	let texts = $derived(settings.t.timeMachine);
 </script>
 
 {#if !session.facts.isCopy}<button
 		class="button small"
 		{@attach keepTypingFocus(session, settings)}
-		title={`${words.toNow} (End)`}
-		onclick={() => void session.time.toNow()}>{words.toNow}</button
+		title={`${texts.toNow} (End)`}
+		onclick={() => void session.time.toNow()}>{texts.toNow}</button
 	>{/if}
 
 <style>

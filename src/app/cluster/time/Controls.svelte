@@ -27,7 +27,7 @@
 	let { session, compact = false, hasSkip = true, onclose }: Props = $props();
 	const settings = useSettings();
 	let t = $derived(settings.t.time);
-	let words = $derived(settings.t.timeMachine);
+	let texts = $derived(settings.t.timeMachine);
 	let playing = $derived(session.playback.isRunning);
 	let isPast = $derived(session.facts.pastView !== undefined);
 	let idle = $derived(session.phase !== 'live' || session.stopped !== undefined);
@@ -37,8 +37,8 @@
 	<button
 		class="icon-button"
 		disabled={idle}
-		aria-label={words.back}
-		title={`${words.back} (Alt+,)`}
+		aria-label={texts.back}
+		title={`${texts.back} (Alt+,)`}
 		onclick={() => void session.time.step(-1)}><Icon name="step-back" /></button
 	>
 {/snippet}
@@ -66,7 +66,7 @@
 	{#if !compact}
 		<div class="clock" class:past={isPast}>
 			<time>{formatClock(session.now)}</time>
-			<span>{isPast ? words.past : session.playback.status.waiting ? t.waiting : playing ? t.virtual : t.paused}</span>
+			<span>{isPast ? texts.past : session.playback.status.waiting ? t.waiting : playing ? t.virtual : t.paused}</span>
 		</div>
 	{/if}
 	<div class="buttons">

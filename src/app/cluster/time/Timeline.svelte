@@ -15,7 +15,7 @@
 	let { session, compact = false }: { session: Session; compact?: boolean } = $props();
 	const settings = useSettings();
 	let t = $derived(settings.t.time);
-	let words = $derived(settings.t.timeMachine);
+	let texts = $derived(settings.t.timeMachine);
 	const size = new Size(600);
 	let width = $derived(size.width);
 	/** Minimum interval between redraws of the timeline, in ms. */
@@ -171,7 +171,7 @@
 	let valueText = $derived.by(() => {
 		void drawn;
 		const clock = formatClock(session.now);
-		return session.facts.pastView ? words.then(clock, explanation) : words.now(clock);
+		return session.facts.pastView ? texts.then(clock, explanation) : texts.now(clock);
 	});
 
 	/**
@@ -205,7 +205,7 @@
 		height={compact ? 46 : 70}
 		role="slider"
 		tabindex={session.phase === 'live' ? 0 : -1}
-		aria-label={words.slider}
+		aria-label={texts.slider}
 		aria-describedby="timeline-summary"
 		aria-valuemin={0}
 		aria-valuemax={Math.round(session.playback.status.now)}
@@ -262,7 +262,7 @@
 		{#if picture.cause !== undefined}
 			<g class="cause" transform="translate({picture.cause} {picture.base})">
 				<path d="M0 -14V{compact ? 14 : 28}" />
-				{#if !compact}<text x="4" y="28">{words.cause}</text>{/if}
+				{#if !compact}<text x="4" y="28">{texts.cause}</text>{/if}
 			</g>
 		{/if}
 		{#if session.facts.pastView}

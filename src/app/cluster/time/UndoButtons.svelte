@@ -18,7 +18,7 @@
 
 	let { session, idle, isInLine = false }: Props = $props();
 	const settings = useSettings();
-	let words = $derived(settings.t.timeMachine);
+	let texts = $derived(settings.t.timeMachine);
 	let canUndo = $derived.by(() => {
 		void session.facts.version;
 		const { commands, faults, moments } = session.facts.present.timeline;
@@ -36,8 +36,8 @@
 			class="icon-button redo"
 			{@attach keepTypingFocus(session, settings)}
 			disabled={idle}
-			aria-label={words.redo}
-			title={`${words.redo} (Ctrl+Shift+Z)`}
+			aria-label={texts.redo}
+			title={`${texts.redo} (Ctrl+Shift+Z)`}
 			onclick={() => void session.time.redo()}><Icon name="redo" /></button
 		>
 	{/if}
@@ -48,8 +48,8 @@
 		<button
 			class="icon-button branches"
 			disabled={idle}
-			aria-label={words.open(others + 1)}
-			title={words.open(others + 1)}
+			aria-label={texts.open(others + 1)}
+			title={texts.open(others + 1)}
 			onclick={() => (isOpen = true)}><Icon name="branch" /></button
 		>
 	{/if}
@@ -67,9 +67,9 @@
 			class="button ghost small undo"
 			{@attach keepTypingFocus(session, settings)}
 			disabled={idle || !canUndo}
-			aria-label={words.undo}
-			title={`${words.undo} (Ctrl+Z)`}
-			onclick={() => void session.time.undo()}><Icon name="undo" size={14} /><span>{words.undoShort}</span></button
+			aria-label={texts.undo}
+			title={`${texts.undo} (Ctrl+Z)`}
+			onclick={() => void session.time.undo()}><Icon name="undo" size={14} /><span>{texts.undoShort}</span></button
 		>
 	{/if}
 {:else}
@@ -77,8 +77,8 @@
 		class="icon-button"
 		{@attach keepTypingFocus(session, settings)}
 		disabled={idle || !canUndo}
-		aria-label={words.undo}
-		title={`${words.undo} (Ctrl+Z)`}
+		aria-label={texts.undo}
+		title={`${texts.undo} (Ctrl+Z)`}
 		onclick={() => void session.time.undo()}><Icon name="undo" /></button
 	>
 	{@render redo()}

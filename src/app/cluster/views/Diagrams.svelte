@@ -5,7 +5,7 @@
 	import { highlightMarks } from '../diagrams/frame/highlight-marks.ts';
 	import { providePanelSizes, Size } from '../diagrams/frame/size.svelte.ts';
 	import { isBroken } from '../faults/is-broken.ts';
-	import NodeMenu from '../faults/LazyMarkMenu.svelte';
+	import LazyMarkMenu from '../faults/LazyMarkMenu.svelte';
 	import { lineStart } from '../faults/line-start.ts';
 	import { longPress } from '../faults/long-press.ts';
 	import { FAULT_TOOLS } from '../faults/lazy.ts';
@@ -235,7 +235,7 @@
 	</div>
 </section>
 {#if menu}
-	<NodeMenu
+	<LazyMarkMenu
 		{session}
 		machine={menu.machine}
 		mark={menu.mark}

@@ -17,12 +17,12 @@
 	let viewer = $derived(viewerOf(session.selection.seenBy, session.facts.cluster));
 	let rows = $derived.by(() => {
 		void session.facts.version;
-		const words = CLUSTER_TEXTS[settings.language].raft.belief;
+		const texts = CLUSTER_TEXTS[settings.language].raft.belief;
 		const { beliefs } = raftView(session.facts.cluster, (machine) => session.shapeOf(machine));
 		return beliefs.map((belief) => ({
 			machine: belief.machine,
 			mark: markOfMachine(session.facts.cluster, belief.machine, 'manager'),
-			believes: words.head(belief)
+			believes: texts.head(belief)
 		}));
 	});
 </script>

@@ -27,7 +27,7 @@ export function stepEnds(
 		// Where requests were sent, their way is shown.
 		const isAsked = shown.requestCount > requests && diagrams.includes('ingress');
 		const name = steps[step - 1]?.view ?? (isAsked ? 'ingress' : diagrams[0]);
-		const paper = diagramModule(name ?? 'replicas')?.paper ?? diagramModule(diagrams[0] ?? 'replicas')?.paper;
+		const paper = diagramModule(name ?? 'replicas')?.printable ?? diagramModule(diagrams[0] ?? 'replicas')?.printable;
 		const view = paper?.view(shown, (machine) => session.shapeOf(machine));
 		if (step > 0 && paper?.hasContent(view)) ends.set(step, { paper, now: shown.now, view });
 	};

@@ -6,7 +6,7 @@
 	import type { ShownReport } from './shown-report.ts';
 
 	let { patches, shown }: { patches: readonly Patch[]; shown: ShownReport } = $props();
-	let t = $derived(shown.words.drillPage);
+	let t = $derived(shown.texts.drillPage);
 	let offer = $derived(patchAction(patches, shown.text, shown.source.text, shown.report));
 	let isAll = $derived(patches.length > 1);
 	let label = $derived(offer?.isApplied ? (isAll ? t.undoAll : t.undo) : isAll ? t.applyAll : t.apply);

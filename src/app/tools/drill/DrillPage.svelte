@@ -21,17 +21,17 @@
 	 * lose its undo history.
 	 */
 	let last: ReportTexts | undefined;
-	let words = $derived((last = REPORT_TEXTS[settings.language].now ?? last));
+	let texts = $derived((last = REPORT_TEXTS[settings.language].now ?? last));
 	let { state: now, report, progress } = $derived(drillState);
 	let trial = $derived(progress?.trial);
 
 	let [title, lead] = $derived.by(() => {
-		if (!words) return ['', ''];
-		const { drill, drillPage: t } = words;
+		if (!texts) return ['', ''];
+		const { drill, drillPage: t } = texts;
 		const done = report?.runs.length ?? 0;
 		if (trial && report && (now === 'running' || now === 'stopped'))
 			return [
-				verdictOf(report, words)[0],
+				verdictOf(report, texts)[0],
 				now === 'running' ? t.trying(trial.number, trial.ended, trial.total) : t.notTried
 			];
 		if (now === 'running')
@@ -43,7 +43,7 @@
 		if (now === 'failed') return [t.failed, t.ourFault(drillState.failure)];
 		if (now === 'refused') return [t.refused, drill.cannot[drillState.refusal](DRILL_LIMITS)];
 		if (now === 'idle' || !report) return [t.title, t.summary];
-		return verdictOf(report, words);
+		return verdictOf(report, texts);
 	});
 
 	async function start(): Promise<void> {
@@ -59,10 +59,10 @@
 	}
 </script>
 
-{#if words}
-	{@const t = words.drillPage}
+{#if texts}
+	{@const t = texts.drillPage}
 	<main data-state={now}>
-		<StackPane bind:this={pane} {words} onstart={() => void start()} />
+		<StackPane bind:this={pane} {texts} onstart={() => void start()} />
 		<div class="report">
 			<div role="status" bind:this={heading} tabindex="-1">
 				<h1>{title}</h1>
@@ -79,13 +79,13 @@
 				<Results
 					shown={{
 						report,
-						words,
+						texts,
 						source: drillState.drilled,
 						text: drillState.file.text,
 						isRunning: now === 'running',
 						showLine: (line) => pane?.showLine(line),
 						write: (text) => pane?.write(text),
-						watch: (run) => void watch(run, app, words)
+						watch: (run) => void watch(run, app, texts)
 					}}
 				/>
 			{:else if now === 'idle'}

@@ -10,12 +10,12 @@
 		name: 'app' | 'rollout';
 		title: string;
 		view: Promise<unknown>;
-		words: ReportTexts;
+		texts: ReportTexts;
 		/** Additional buttons for the figure's header. */
 		children?: Snippet;
 	}
 
-	let { name, title, view, words, children }: Props = $props();
+	let { name, title, view, texts, children }: Props = $props();
 	const settings = useSettings();
 	const titleId = $props.id();
 	let asText = $derived(settings.asText);
@@ -32,11 +32,11 @@
 	</div>
 	<div class="picture">
 		{#await view}
-			<p>{words.drillPage.drawing}</p>
+			<p>{texts.drillPage.drawing}</p>
 		{:then ready}
 			{#if picture}<picture.default {name} view={ready} {asText} />{/if}
 		{:catch}
-			<p>{words.drillPage.notDrawn}</p>
+			<p>{texts.drillPage.notDrawn}</p>
 		{/await}
 	</div>
 </figure>

@@ -22,8 +22,8 @@
 
 	let { found, shown, children }: { found: Finding; shown: ShownReport; children?: Snippet } = $props();
 	const { course, settings } = useApp();
-	let { report, source, words } = $derived(shown);
-	let { drill, drillPage: t } = $derived(words);
+	let { report, source, texts } = $derived(shown);
+	let { drill, drillPage: t } = $derived(texts);
 	let [headline, happened, advice] = $derived(sentencesOf(found, drill));
 	let rows = $derived(excerptOf(source, found.line));
 	let run = $derived(report.runs.find(({ findings }) => findings.includes(found)));

@@ -8,19 +8,19 @@
 	let { name, view, asText }: { name: 'app' | 'rollout'; view: unknown; asText: boolean } = $props();
 	const settings = useSettings();
 	let language = $derived(settings.language);
-	let paper = $derived(diagramModule(name)?.paper);
+	let printable = $derived(diagramModule(name)?.printable);
 	const ignore = (): void => {};
 </script>
 
-{#if paper && LAZY_CLUSTER_TEXTS[language].now}
+{#if printable && LAZY_CLUSTER_TEXTS[language].now}
 	<DrawingOrText
 		form={asText ? 'text' : 'full'}
 		narrow={settings.layout === 'phone'}
 		onpick={ignore}
-		textAlternative={() => paper.textAlternative(view, language)}
+		textAlternative={() => printable.textAlternative(view, language)}
 	>
 		{#snippet drawn(size)}
-			<paper.Drawing {view} {size} {language} now={0} speed={1} playing={false} onfocus={ignore} onmenu={ignore} />
+			<printable.Drawing {view} {size} {language} now={0} speed={1} playing={false} onfocus={ignore} onmenu={ignore} />
 		{/snippet}
 	</DrawingOrText>
 {/if}

@@ -12,8 +12,8 @@
 	import WatchButton from './WatchButton.svelte';
 
 	let { patch, proof, shown }: { patch: Patch; proof: Proof; shown: ShownReport } = $props();
-	let { report, source, words } = $derived(shown);
-	let t = $derived(words.drillPage);
+	let { report, source, texts } = $derived(shown);
+	let t = $derived(texts.drillPage);
 	/** One patch can fix several findings. Its diff is only shown with the first of them. */
 	let isFirst = $derived(patch.proofs[0] === proof);
 	let service = $derived(patch.service);
@@ -22,7 +22,7 @@
 <div class="remedy" data-patch={isFirst ? service : undefined}>
 	<p>
 		<strong><TextWithCode text={isFirst ? t.patch(service) : t.samePatch(service)} /></strong>
-		<TextWithCode text={words.drill.proof(proof)} />
+		<TextWithCode text={texts.drill.proof(proof)} />
 	</p>
 	{#if isFirst}
 		{#each changedRows([source], patch.sources) as { name, rows } (name)}<Rows {rows} />{/each}
@@ -37,7 +37,7 @@
 		<div class="pair">
 			{#each ['before', 'after'] as const as when (when)}
 				{@const run = proof[when]}
-				<Figure name="rollout" title={t[when]} view={rolloutOf(run, service, source.text)} {words}
+				<Figure name="rollout" title={t[when]} view={rolloutOf(run, service, source.text)} {texts}
 					><WatchButton {run} {shown} /></Figure
 				>
 			{/each}

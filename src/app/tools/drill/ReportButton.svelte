@@ -17,7 +17,7 @@
 	let { session, command }: { session: Session; command: CommandView } = $props();
 	const app = useApp();
 	const titleId = $props.id();
-	let words = $derived(REPORT_TEXTS[app.settings.language].now);
+	let texts = $derived(REPORT_TEXTS[app.settings.language].now);
 	let drilled = $state.raw<DrillResult>();
 	/** The stack file's current content, or undefined while the dialog is closed. */
 	let text = $state<string>();
@@ -40,7 +40,7 @@
 		const refusal = (await read()) === text && (await session.files.write(machine, path, wanted));
 		if (refusal) {
 			dialog?.close();
-			app.notices.note = { tone: 'bad', title: words!.drillPage.notApplied, text: `${path}: ${refusal.text}` };
+			app.notices.note = { tone: 'bad', title: texts!.drillPage.notApplied, text: `${path}: ${refusal.text}` };
 		}
 		const now = await read();
 		if (dialog?.open) text = now;
@@ -54,17 +54,17 @@
 
 	function watchRun(run: Run): void {
 		dialog?.close();
-		void watch(run, app, words!);
+		void watch(run, app, texts!);
 	}
 </script>
 
-{#if words && drilled && !session.facts.pastView}
-	{@const t = words.drillPage}
+{#if texts && drilled && !session.facts.pastView}
+	{@const t = texts.drillPage}
 	<button class="button small primary open" aria-haspopup="dialog" onclick={async () => (text = await read())}
 		>{t.openReport}</button
 	>
 	{#if text !== undefined}
-		{@const [title, lead] = verdictOf(drilled.report, words)}
+		{@const [title, lead] = verdictOf(drilled.report, texts)}
 		<!-- Stop key events from propagating, so that shortcuts such as Ctrl+Z don't affect the page behind the dialog. -->
 		<dialog
 			bind:this={dialog}
@@ -81,7 +81,7 @@
 				shown={{
 					...drilled,
 					text,
-					words,
+					texts,
 					isRunning: false,
 					showLine,
 					write: (wanted) => void write(wanted),

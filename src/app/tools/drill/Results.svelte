@@ -16,8 +16,8 @@
 	import { countsOf } from './verdict.ts';
 
 	let { shown }: { shown: ShownReport } = $props();
-	let { report, source, words } = $derived(shown);
-	let { drill, drillPage: t } = $derived(words);
+	let { report, source, texts } = $derived(shown);
+	let { drill, drillPage: t } = $derived(texts);
 	let { runs, patches, patched, assumptions } = $derived(report);
 	let findings = $derived(findingsOf(report));
 	let accepted = $derived(acceptedOf(report));

@@ -6,10 +6,10 @@
 	import type { ShownReport } from './shown-report.ts';
 
 	let { shown, findings }: { shown: ShownReport; findings: readonly Finding[] } = $props();
-	let { report, source, words } = $derived(shown);
+	let { report, source, texts } = $derived(shown);
 	let deployed = $derived(appOf(report.runs[0]!, source.text));
 	let view = $derived.by(async () => {
-		const { drill, drillPage: t } = words;
+		const { drill, drillPage: t } = texts;
 		const all = findings.map(({ service, level, kind }) => ({
 			service,
 			isError: level === 'error',
@@ -25,4 +25,4 @@
 	});
 </script>
 
-<Figure name="app" title={words.drillPage.yourStack} {view} {words} />
+<Figure name="app" title={texts.drillPage.yourStack} {view} {texts} />

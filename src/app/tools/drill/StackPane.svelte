@@ -18,18 +18,18 @@
 	import { drillState, SWARM_SIZES } from './drill-state.svelte.ts';
 	import type { ReportTexts } from './texts.ts';
 
-	let { words, onstart }: { words: ReportTexts; onstart: () => void } = $props();
+	let { texts, onstart }: { texts: ReportTexts; onstart: () => void } = $props();
 	const { settings, notices } = useApp();
 	const hintId = $props.id();
-	provideWords(() => words.editor);
-	let t = $derived(words.drillPage);
+	provideWords(() => texts.editor);
+	let t = $derived(texts.drillPage);
 	let place: HTMLElement;
 	let editor = $state.raw<TextEditor>();
 	let text = $derived(drillState.file.text);
 	let isRunning = $derived(drillState.state === 'running');
 	let isEmpty = $derived(text.trim() === '');
 	// Check for invisible and lookalike characters, which are common in YAML copied from web pages.
-	let odd = $derived(problemsOf(text, text.length <= 200_000 ? oddCharacters(text, 'yaml') : [], [], '', words.editor));
+	let odd = $derived(problemsOf(text, text.length <= 200_000 ? oddCharacters(text, 'yaml') : [], [], '', texts.editor));
 
 	export function showLine(line: number): void {
 		editor?.mark([line]);
@@ -45,7 +45,7 @@
 	});
 
 	$effect(() => {
-		const { editor: editorTexts } = words;
+		const { editor: editorTexts } = texts;
 		editor?.configure({
 			kind: 'yaml',
 			label: t.stackFile,
@@ -77,7 +77,7 @@
 		const problem =
 			'problem' in uploaded
 				? uploaded.problem
-				: uploaded.files.some((file) => file.text.length > MAX_FILE_LENGTH) && words.editor.tooLong;
+				: uploaded.files.some((file) => file.text.length > MAX_FILE_LENGTH) && texts.editor.tooLong;
 		if (problem) notices.note = { tone: 'bad', title: t.notOpened, text: problem };
 		if (problem || !('files' in uploaded)) return;
 		if (path !== undefined) return uploaded.files[0] && drillState.addExtraFile({ ...uploaded.files[0], name: path });
@@ -114,7 +114,7 @@
 		>
 	</div>
 	<div class="text" bind:this={place}></div>
-	<p class="visually-hidden" id={hintId}>{words.editor.leave}</p>
+	<p class="visually-hidden" id={hintId}>{texts.editor.leave}</p>
 	<ProblemList
 		problems={odd}
 		isStack={false}

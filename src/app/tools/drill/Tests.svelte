@@ -8,7 +8,7 @@
 	import WatchButton from './WatchButton.svelte';
 
 	let { shown }: { shown: ShownReport } = $props();
-	let { drill, drillPage: t } = $derived(shown.words);
+	let { drill, drillPage: t } = $derived(shown.texts);
 </script>
 
 <p>{t.sameFinding}</p>

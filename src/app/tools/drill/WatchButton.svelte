@@ -5,7 +5,7 @@
 	import type { ShownReport } from './shown-report.ts';
 
 	let { run, shown }: { run: Run; shown: ShownReport } = $props();
-	let { drill, drillPage: t } = $derived(shown.words);
+	let { drill, drillPage: t } = $derived(shown.texts);
 </script>
 
 {#if shown.watch}

@@ -9,7 +9,7 @@ export interface ShownReport {
 	source: Source;
 	text: string;
 	isRunning: boolean;
-	words: ReportTexts;
+	texts: ReportTexts;
 	/** Shows a line in the editor. The line number refers to the current `text`. */
 	showLine(line: number): void;
 	write(text: string): void;

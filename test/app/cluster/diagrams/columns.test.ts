@@ -33,7 +33,7 @@ function withVolumes(view: ReplicasViewModel): ReplicasViewModel {
 }
 
 const placesOf = (view: ReplicasViewModel, width: number, height: number, form: ColumnForm = 'columns') =>
-	columnLayout(view, { form, width, height, open: new Set(), words: CLUSTER_TEXTS.en });
+	columnLayout(view, { form, width, height, open: new Set(), texts: CLUSTER_TEXTS.en });
 const boxesOf = (places: ReturnType<typeof columnLayout>) => [...places.columns.values()].flatMap(({ tasks }) => tasks);
 const isWithin = (a: Box, b: Box): boolean =>
 	a.x >= b.x && a.y >= b.y && a.x + a.width <= b.x + b.width + 0.01 && a.y + a.height <= b.y + b.height + 0.01;
@@ -64,10 +64,10 @@ it('has whole names, in boxes that are inside their nodes and clear of each othe
 	let checked = 0;
 	for (const [i, view] of views.entries())
 		for (const [form, width] of panes)
-			for (const [language, words] of Object.entries(CLUSTER_TEXTS)) {
+			for (const [language, texts] of Object.entries(CLUSTER_TEXTS)) {
 				const where = `view ${i}, ${form}, ${width} px, ${language}`;
 				const open = new Set(view.columns.map(({ key }) => key));
-				const places = columnLayout(view, { form, width, height: 300, open, words });
+				const places = columnLayout(view, { form, width, height: 300, open, texts });
 				const sheets = [...places.columns.values(), ...places.waiting.values()];
 				expect(overlaps(sheets), where).toBe(false);
 				for (const sheet of sheets) {

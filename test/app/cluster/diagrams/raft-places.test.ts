@@ -18,7 +18,7 @@ const PANES = [
 	{ size: 'phone', width: 320, height: 235 },
 	{ size: 'peek', width: 244, height: 130 }
 ] as const;
-const words = CLUSTER_TEXTS.en;
+const texts = CLUSTER_TEXTS.en;
 
 /** @param first so many managers are on one side of a cut; 0: the network is whole */
 function swarm(managers: number, workers: number, first = 0): RaftViewModel {
@@ -63,7 +63,7 @@ it('nothing overlaps or sticks out, from one manager to the largest sandbox, how
 				for (const { size, width, height } of PANES) {
 					for (const hasLog of [false, true]) {
 						const where = `${first} of ${managers} managers, ${workers} workers, ${width} × ${height}, log ${hasLog}`;
-						const places = raftLayout(view, size, { width, height, words, hasLog });
+						const places = raftLayout(view, size, { width, height, texts, hasLog });
 						const boxes = boxesOf(places);
 						expect(places.managers.size, where).toBe(managers);
 						expect(places.workers.size, where).toBe(size === 'peek' ? 0 : workers);
@@ -95,13 +95,13 @@ it("the lessons' swarms fit into the height of their place, and don't take more 
 	for (const language of LANGUAGES) {
 		for (const [i, view] of swarms.entries()) {
 			for (const place of places) {
-				const { height } = raftLayout(view, 'focus', { ...place, words: CLUSTER_TEXTS[language] });
+				const { height } = raftLayout(view, 'focus', { ...place, texts: CLUSTER_TEXTS[language] });
 				expect(height, `swarm ${i} in ${place.width} × ${place.height}`).toBeLessThanOrEqual(place.height);
 			}
 		}
 	}
 	const heightOf = (view: RaftViewModel): number =>
-		raftLayout(view, 'focus', { width: 1047, height: 500, words, hasLog: false }).height;
+		raftLayout(view, 'focus', { width: 1047, height: 500, texts, hasLog: false }).height;
 	expect(heightOf(swarm(1, 2))).toBeLessThan(170);
 	expect(heightOf(swarm(3, 3))).toBeLessThan(260);
 });
@@ -113,7 +113,7 @@ it("messages don't come to rest on a name, on the delay of a link, or on each ot
 		{ a: 'mgr1', b: 'mgr3', ...slow },
 		{ a: 'mgr2', b: 'mgr4', ...slow }
 	];
-	const places = raftLayout(view, 'focus', { width: 1047, height: 376, words, hasLog: false });
+	const places = raftLayout(view, 'focus', { width: 1047, height: 376, texts, hasLog: false });
 	const { links, taken } = raftLinks(view, places, false);
 	const tags = links.flatMap(({ trouble }) => (trouble ? [trouble] : []));
 	expect(tags.map(({ text }) => text)).toEqual(['+200 ms', '+200 ms']);

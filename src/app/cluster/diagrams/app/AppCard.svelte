@@ -22,11 +22,11 @@
 		directory: 'M-6-4.5h4l1.5 2h6.5v7.5h-12z'
 	};
 
-	let words = $derived(CLUSTER_TEXTS[language].app);
+	let texts = $derived(CLUSTER_TEXTS[language].app);
 	let { card, width, height } = $derived(place);
 	let label = $derived(
 		boxCells(box, language)
-			.flatMap((cell, i) => (cell === '' ? [] : i === 0 ? cell : `${words.services.head[i]}: ${cell}`))
+			.flatMap((cell, i) => (cell === '' ? [] : i === 0 ? cell : `${texts.services.head[i]}: ${cell}`))
 			.join('; ')
 	);
 	let hasCells = $derived(
@@ -43,7 +43,7 @@
 {#if box.kind === 'outside'}
 	<g transform={translate(place)}>
 		<rect class="body" {width} {height} rx={height / 2} />
-		<text class="outside" x={width / 2} y={height / 2 + 4}>{words.outside(view.hasVisitors)}</text>
+		<text class="outside" x={width / 2} y={height / 2 + 4}>{texts.outside(view.hasVisitors)}</text>
 	</g>
 {:else}
 	<g
@@ -82,7 +82,7 @@
 					transform={translate({ x: width - PAD + 3 - (box.tasks.length - i) * CELL_PITCH, y: 8 })}
 					data-mark="task {id}"
 					role="img"
-					aria-label="{name}: {words.task[state]}"
+					aria-label="{name}: {texts.task[state]}"
 				>
 					<rect
 						class="task {state}"

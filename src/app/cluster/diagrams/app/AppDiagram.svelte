@@ -13,7 +13,7 @@
 	import AppMap from './AppMap.svelte';
 
 	let { view, size, speed, playing, language, onfocus }: DrawingProps<AppViewModel> = $props();
-	let words = $derived(CLUSTER_TEXTS[language]);
+	let texts = $derived(CLUSTER_TEXTS[language]);
 	let notes = $derived(appNotes(view, language));
 	let sentence = $derived(appSentence(view, notes, language));
 	let inside = $derived(view.boxes.filter(({ kind }) => kind !== 'outside'));
@@ -25,9 +25,9 @@
 
 {#if inside.length === 0 && (peek || notes.length === 0)}
 	{#if view.inSwarm}
-		<Empty {...words.app.empty} command="docker stack deploy" {peek} />
+		<Empty {...texts.app.empty} command="docker stack deploy" {peek} />
 	{:else}
-		<Empty {...words.networks.noSwarm} command="docker swarm init" {peek} />
+		<Empty {...texts.networks.noSwarm} command="docker swarm init" {peek} />
 	{/if}
 {:else if peek}
 	<SmallList
@@ -39,7 +39,7 @@
 			{@const failure = failureAt(box)}
 			<strong>{box.name}</strong>
 			{#if failure}
-				<span class="failure">{words.app.reason(failure)}</span>
+				<span class="failure">{texts.app.reason(failure)}</span>
 			{:else if box.kind === 'service'}
 				<span>{box.running}/{box.wanted}</span>
 			{/if}

@@ -15,7 +15,7 @@
 		segments: PathSegment[];
 	}
 
-	let { view, places }: { view: AppViewModel; places: Arrangement } = $props();
+	let { view, layout }: { view: AppViewModel; layout: Arrangement } = $props();
 	const MAX_DOTS = 16;
 	const MAX_DOTS_PER_ROUTE = 2;
 	let requests = $state.raw<AnimatedRequest[]>([]);
@@ -32,7 +32,7 @@
 			const route = trip.legs.map(({ key }) => key).join();
 			const most = requests.length < MAX_DOTS / 4 ? MAX_DOTS_PER_ROUTE : 1;
 			if (requests.length >= MAX_DOTS || requests.filter((one) => one.route === route).length >= most) continue;
-			const segments = requestSegments(trip, view.boxes, places);
+			const segments = requestSegments(trip, view.boxes, layout);
 			if (segments.length > 0) requests = [...requests, { seq: trip.seq, route, segments }];
 		}
 		seen = newest;

@@ -29,58 +29,58 @@
 
 	let { view, notes, sentence, size, speed, playing, language, onfocus }: Props = $props();
 	const NOTE = { line: 16, margin: 14 };
-	const room = availableSpace(
+	const space = availableSpace(
 		untrack(() => size),
 		960,
 		420
 	);
-	const stage = new MotionState();
+	const motion = new MotionState();
 	const chosen = new SvelteMap<string, boolean>();
 
-	let words = $derived(CLUSTER_TEXTS[language]);
-	let isPhone = $derived(size === 'phone' || room.width < 480);
-	let noteLines = $derived(room.width < 700 ? 3 : 2);
-	let mapHeight = $derived(room.height - NOTE.line - 10);
+	let texts = $derived(CLUSTER_TEXTS[language]);
+	let isPhone = $derived(size === 'phone' || space.width < 480);
+	let noteLines = $derived(space.width < 700 ? 3 : 2);
+	let mapHeight = $derived(space.height - NOTE.line - 10);
 	// A link without a target is only drawn while its requests are failing.
 	let whole = $derived({ ...view, links: view.links.filter(({ to, isFailing }) => to !== '' || isFailing) });
 	let structure = $derived(layoutKey(whole));
-	let places = $derived.by(() => {
+	let layout = $derived.by(() => {
 		void structure;
 		return arrange(
 			untrack(() => whole),
-			{ width: room.width, height: mapHeight, isPhone },
+			{ width: space.width, height: mapHeight, isPhone },
 			chosen,
-			words
+			texts
 		);
 	});
-	let shown = $derived(collapseStacks(whole, places.folded));
-	let labels = $derived(linkLabels(shown, places, words));
-	let bottom = $derived(Math.max(places.height, max([...labels.values()].flat(), ({ y }) => y + 3) ?? 0));
-	let caption = $derived(captionOf(notes, room.width - 2 * NOTE.margin, isPhone ? 5 : noteLines, words));
+	let shown = $derived(collapseStacks(whole, layout.folded));
+	let labels = $derived(linkLabels(shown, layout, texts));
+	let bottom = $derived(Math.max(layout.height, max([...labels.values()].flat(), ({ y }) => y + 3) ?? 0));
+	let caption = $derived(captionOf(notes, space.width - 2 * NOTE.margin, isPhone ? 5 : noteLines, texts));
 	/** If the diagram has to scroll, put the caption above it instead of below. */
 	let above = $derived(
-		places.height > room.height && caption.length > 0 ? Math.max(2, caption.length) * NOTE.line + 4 : 0
+		layout.height > space.height && caption.length > 0 ? Math.max(2, caption.length) * NOTE.line + 4 : 0
 	);
 	let height = $derived(bottom + (above || caption.length * NOTE.line + 2) + 7);
 </script>
 
-<div class="app" use:room.observe use:stage.observe>
-	<Drawing name={words.app.name} {sentence} width={Math.max(room.width, places.width)} {height} peek={false} {onfocus}>
+<div class="app" use:space.observe use:motion.observe>
+	<Drawing name={texts.app.name} {sentence} width={Math.max(space.width, layout.width)} {height} peek={false} {onfocus}>
 		<g transform={translate({ x: 0, y: above })}>
-			{#each places.stacks as { name, x, y, width, height } (name)}
+			{#each layout.stacks as { name, x, y, width, height } (name)}
 				<rect class="stack" {x} {y} {width} {height} rx="9" />
 			{/each}
 			{#each shown.links as link (link.key)}
-				<AppLine {link} view={shown} way={places.paths.get(link.key)!} labels={labels.get(link.key)!} {language} />
+				<AppLine {link} view={shown} way={layout.paths.get(link.key)!} labels={labels.get(link.key)!} {language} />
 			{/each}
-			{#if playing && stage.canAnimate(speed)}
-				{#key places}<AppDots {view} {places} />{/key}
+			{#if playing && motion.canAnimate(speed)}
+				{#key layout}<AppDots {view} {layout} />{/key}
 			{/if}
 			{#each shown.boxes as box (box.key)}
-				<AppCard {box} view={shown} place={places.boxes.get(box.key)!} {language} />
+				<AppCard {box} view={shown} place={layout.boxes.get(box.key)!} {language} />
 			{/each}
 			{#each view.stacks.toSorted() as name (name)}
-				<AppStack {name} {places} {words} ontoggle={(isOpen) => chosen.set(name, isOpen)} />
+				<AppStack {name} {layout} {texts} ontoggle={(isOpen) => chosen.set(name, isOpen)} />
 			{/each}
 		</g>
 		{#each caption as text, i (i)}

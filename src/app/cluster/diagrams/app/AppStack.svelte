@@ -10,17 +10,17 @@
 
 	interface Props {
 		name: string;
-		places: AppLayout;
-		words: ClusterTexts;
+		layout: AppLayout;
+		texts: ClusterTexts;
 		ontoggle: (isOpen: boolean) => void;
 	}
 
-	let { name, places, words, ontoggle }: Props = $props();
-	let outline = $derived(places.stacks.find((stack) => stack.name === name));
+	let { name, layout, texts, ontoggle }: Props = $props();
+	let outline = $derived(layout.stacks.find((stack) => stack.name === name));
 	let area = $derived(
 		outline
-			? { ...outline, width: titleWidth(name, words) + 2 * STACK.side, height: STACK.top }
-			: places.boxes.get(`stack ${name}`)!
+			? { ...outline, width: titleWidth(name, texts) + 2 * STACK.side, height: STACK.top }
+			: layout.boxes.get(`stack ${name}`)!
 	);
 
 	function onkeydown(event: KeyboardEvent): void {
@@ -36,14 +36,14 @@
 	data-mark="stack {name}"
 	role="button"
 	tabindex="-1"
-	aria-label="{words.app.stack} {name}"
+	aria-label="{texts.app.stack} {name}"
 	aria-expanded={outline !== undefined}
 	onclick={() => ontoggle(!outline)}
 	{onkeydown}
 >
 	<rect class="area" width={area.width} height={area.height} />
 	{#if outline}
-		<text x={STACK.side + 2} y="14">{words.app.stack} <tspan>{name}</tspan></text>
+		<text x={STACK.side + 2} y="14">{texts.app.stack} <tspan>{name}</tspan></text>
 	{:else}
 		<path d="M{area.width - 12} 9l4 4-4 4" />
 	{/if}

@@ -25,9 +25,9 @@ const PREFERRED_GAP = 84;
  */
 export function arrange(
 	view: AppViewModel,
-	room: Extent & { isPhone: boolean },
+	space: Extent & { isPhone: boolean },
 	chosen: ReadonlyMap<string, boolean>,
-	words: ClusterTexts
+	texts: ClusterTexts
 ): Arrangement {
 	const attempt = (detail: Detail, open: number): Arrangement => {
 		const foldable = view.stacks.filter((name) => view.boxes.filter(({ stack }) => stack === name).length > 1);
@@ -36,18 +36,18 @@ export function arrange(
 		const cards = (widest: number): Map<string, Card> =>
 			new Map(
 				shown.boxes.map((box) => {
-					const card = cardOf(box, detail, widest, words);
-					const title = box.stack ? titleWidth(box.stack, words) : 0;
+					const card = cardOf(box, detail, widest, texts);
+					const title = box.stack ? titleWidth(box.stack, texts) : 0;
 					return [box.key, { ...card, width: Math.max(card.width, title) }];
 				})
 			);
-		if (room.isPhone)
-			return { ...layOutRows(shown, cards(room.width * (1 - GUTTER) - MARGIN - STACK.side - 1), room.width), folded };
-		const wide = layOutColumns(shown, cards(220), room.width);
-		return { ...(wide.gap >= PREFERRED_GAP ? wide : layOutColumns(shown, cards(150), room.width)), folded };
+		if (space.isPhone)
+			return { ...layOutRows(shown, cards(space.width * (1 - GUTTER) - MARGIN - STACK.side - 1), space.width), folded };
+		const wide = layOutColumns(shown, cards(220), space.width);
+		return { ...(wide.gap >= PREFERRED_GAP ? wide : layOutColumns(shown, cards(150), space.width)), folded };
 	};
 	const isLarge = view.boxes.length > LARGE_BOX_COUNT;
-	if (room.isPhone) return attempt('networks', isLarge ? 1 : Infinity);
+	if (space.isPhone) return attempt('networks', isLarge ? 1 : Infinity);
 	const choices: [Detail, open: number][] = isLarge
 		? [
 				['networks', 1],
@@ -65,14 +65,14 @@ export function arrange(
 	let tried: Arrangement | undefined;
 	for (const choice of choices) {
 		tried = attempt(...choice);
-		if (tried.height <= room.height) break;
+		if (tried.height <= space.height) break;
 	}
 	return tried!;
 }
 
 /** Returns the width of a stack's title, in px. */
-export const titleWidth = (stack: string, words: ClusterTexts): number =>
-	textWidth(`${words.app.stack} `, 11) + textWidth(stack, 11.5, 'mono') + 4;
+export const titleWidth = (stack: string, texts: ClusterTexts): number =>
+	textWidth(`${texts.app.stack} `, 11) + textWidth(stack, 11.5, 'mono') + 4;
 
 /**
  * Returns a cache key that changes whenever the layout must be recomputed. Request counts and task states don't affect

@@ -36,7 +36,7 @@ const ICON = 20;
 const MAX_MOUNTS = 5;
 const MAX_PORTS = 3;
 
-export function cardOf(box: AppBox, detail: Detail, widest: number, words: ClusterTexts): Card {
+export function cardOf(box: AppBox, detail: Detail, widest: number, texts: ClusterTexts): Card {
 	const card: Card = { width: 0, height: 5, lines: [], networks: [], icons: [], tab: tabOf(box) };
 	if (box.kind === 'outside') return { ...card, width: 68, height: 30 };
 	const inner = widest - 2 * PAD;
@@ -57,21 +57,21 @@ export function cardOf(box: AppBox, detail: Detail, widest: number, words: Clust
 	const tasks = tasksWidth(box);
 	write(wrapName(box.short, Math.max(inner - tasks, 84), 12.5), 'name');
 	card.width += tasks;
-	if (detail !== 'name' && box.kind === 'stack') write([words.app.folded(box.members)], 'facts');
-	if (box.kind === 'container') write(wrap(words.app.container(box.machine), inner, 11), 'facts');
+	if (detail !== 'name' && box.kind === 'stack') write([texts.app.folded(box.members)], 'facts');
+	if (box.kind === 'container') write(wrap(texts.app.container(box.machine), inner, 11), 'facts');
 	if (detail === 'image' && box.image) write(wrapName(box.image.replace(/.*\//, ''), inner, 11), 'image');
 	if (detail === 'image' || detail === 'networks') addNetworks(card, box.networks, inner);
 	if (detail !== 'name') {
 		for (const one of box.belongings.slice(0, MAX_MOUNTS)) {
 			card.height += 2;
 			card.icons.push({ of: one, y: card.height + LINE / 2 });
-			const name = one.volume?.kind === 'anonymous' ? words.volumes.anonymous : one.name;
+			const name = one.volume?.kind === 'anonymous' ? texts.volumes.anonymous : one.name;
 			write(wrapName(name, inner - ICON, 11), one.isSuspect ? 'setting' : 'belonging', one);
 			if (one.volume)
-				write(wrap(words.app.stored(one.machines, words.volumes.facts(one.volume)), inner - ICON, 11), 'facts', one);
+				write(wrap(texts.app.stored(one.machines, texts.volumes.facts(one.volume)), inner - ICON, 11), 'facts', one);
 		}
 		const more = box.belongings.length - MAX_MOUNTS;
-		if (more > 0) write([words.volumes.more(more)], 'facts');
+		if (more > 0) write([texts.volumes.more(more)], 'facts');
 	}
 	for (const setting of box.settings) {
 		card.height += 3;
@@ -83,7 +83,7 @@ export function cardOf(box: AppBox, detail: Detail, widest: number, words: Clust
 		);
 	}
 	for (const { port, machines } of box.partlyBlocked)
-		write(wrap(words.app.partlyBlocked(port, machines), inner, 11), 'warning');
+		write(wrap(texts.app.partlyBlocked(port, machines), inner, 11), 'warning');
 	// Show only the first part of a long error. The diagram's text alternative has the full message.
 	if (box.error) write(wrap(errorText(box.error).replace(/^(.{14,}?)(: | \(\D| ").*/, '$1'), inner, 11), 'error');
 	for (const { text, isError } of box.findings ?? []) {

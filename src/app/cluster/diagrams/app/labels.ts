@@ -25,26 +25,26 @@ const SHIFTS = [0, 5, 12];
  * Positions the labels of all links: names above the line, and failures or request counts below it. Failures are placed
  * first, and labels that don't fit are omitted.
  */
-export function linkLabels(view: AppViewModel, places: AppLayout, words: ClusterTexts): Map<string, LinkLabel[]> {
+export function linkLabels(view: AppViewModel, layout: AppLayout, texts: ClusterTexts): Map<string, LinkLabel[]> {
 	const { links } = view;
 	const labels = new Map(links.map(({ key }): [string, LinkLabel[]] => [key, []]));
 	const taken: Box[] = [
-		...[...places.boxes.values()].flatMap((box) => [
+		...[...layout.boxes.values()].flatMap((box) => [
 			box,
 			boxAround({ x: box.x - box.card.tab.width / 2, y: box.y + box.tabY }, box.card.tab)
 		]),
-		...places.stacks.map(({ x, y, name }) => ({
+		...layout.stacks.map(({ x, y, name }) => ({
 			x,
 			y,
-			width: STACK.side + titleWidth(name, words),
+			width: STACK.side + titleWidth(name, texts),
 			height: STACK.top
 		})),
-		...[...places.paths.values()].map(({ end, heading }) =>
+		...[...layout.paths.values()].map(({ end, heading }) =>
 			boxAround({ x: end.x - heading * 14, y: end.y }, { width: 28, height: 2 })
 		)
 	];
 	const put = (link: AppLink, sides: number[], linesIn: (width: number) => Line[]): boolean => {
-		const way = places.paths.get(link.key)!;
+		const way = layout.paths.get(link.key)!;
 		const lines = linesIn(way.label.right - way.label.left - 8);
 		const extent = { width: max(lines, widthOf) ?? 0, height: lines.length * LINE };
 		const clear = extent.height / 2 + (isBlocked(link, view) ? 9 : link.isFailing ? 7 : 4);
@@ -68,10 +68,10 @@ export function linkLabels(view: AppViewModel, places: AppLayout, words: Cluster
 
 	for (const link of links) {
 		const { failure, isFailing } = link;
-		if (isBlocked(link, view)) put(link, [1, -1], (width) => wrapped('reason', words.app.blocked, width - 12));
+		if (isBlocked(link, view)) put(link, [1, -1], (width) => wrapped('reason', texts.app.blocked, width - 12));
 		if (!failure || !isFailing || isBlocked(link, view)) continue;
-		const reason = (width: number): Line[] => wrapped('reason', words.app.reason(failure), width);
-		const count = words.app.failed(failure);
+		const reason = (width: number): Line[] => wrapped('reason', texts.app.reason(failure), width);
+		const count = texts.app.failed(failure);
 		if (!put(link, [1], (width) => [...reason(width), ...wrapped('count', count, width)])) put(link, [1, -1], reason);
 	}
 	for (const link of sort(links, ({ isFailing }) => !isFailing)) {
@@ -81,8 +81,8 @@ export function linkLabels(view: AppViewModel, places: AppLayout, words: Cluster
 	}
 	for (const link of links) {
 		const all = link.passed + link.failed;
-		const sides = places.paths.get(link.key)!.isRising && link.names.length === 0 ? [-1, 1] : [1];
-		if (!link.isFailing && all > 0) put(link, sides, (width) => wrapped('count', words.app.requests(all), width));
+		const sides = layout.paths.get(link.key)!.isRising && link.names.length === 0 ? [-1, 1] : [1];
+		if (!link.isFailing && all > 0) put(link, sides, (width) => wrapped('count', texts.app.requests(all), width));
 	}
 	return labels;
 }
@@ -96,9 +96,9 @@ function middleOf({ label: { left, right }, end, heading }: LinkPath, width: num
 }
 
 /** Returns the caption's lines: as many complete notes as fit within the line limit, but at least one. */
-export function captionOf(notes: readonly AppNote[], width: number, maxLines: number, words: ClusterTexts): string[] {
+export function captionOf(notes: readonly AppNote[], width: number, maxLines: number, texts: ClusterTexts): string[] {
 	const strings = notes.flatMap(({ text, isCaption }) => (isCaption ? text : []));
-	const linesOf = (count: number): string[] => wrap(strings.slice(0, count).join(words.space), width, 12);
+	const linesOf = (count: number): string[] => wrap(strings.slice(0, count).join(texts.space), width, 12);
 	let count = 1;
 	while (count < strings.length && linesOf(count + 1).length <= maxLines) count++;
 	return linesOf(count);

@@ -28,42 +28,42 @@
 		onmenu
 	}: DrawingProps<ClassicViewModel> = $props();
 	const uid = $props.id();
-	const stage = new MotionState();
+	const motion = new MotionState();
 	/** Height, in px, reserved for the line that describes the latest request. */
 	const LAST_REQUEST_HEIGHT = 38;
 	// svelte-ignore state_referenced_locally
-	const room = availableSpace(size, 1040, 400);
-	let { width, height } = $derived(room);
-	let words = $derived(CLUSTER_TEXTS[language].classic);
+	const space = availableSpace(size, 1040, 400);
+	let { width, height } = $derived(space);
+	let texts = $derived(CLUSTER_TEXTS[language].classic);
 	let peek = $derived(size === 'peek');
-	let moves = $derived(stage.canAnimate(speed));
+	let moves = $derived(motion.canAnimate(speed));
 	let sentence = $derived(classicText(view, language).sentence);
-	let places = $derived(
+	let layout = $derived(
 		classicLayout(view, size, {
 			width: Math.max(peek ? 120 : 300, width),
 			height: peek ? height : height - LAST_REQUEST_HEIGHT
 		})
 	);
 	let noManagerWidth = $derived(size === 'phone' ? 128 : 180);
-	let noManagerLines = $derived(wrap(words.noManager.text, noManagerWidth - 8, 11.5));
+	let noManagerLines = $derived(wrap(texts.noManager.text, noManagerWidth - 8, 11.5));
 	const shortOf = (address: string): string => (size === 'phone' ? (address.split(':')[0] ?? address) : address);
 </script>
 
-<div class="classic {size}" use:room.observe use:stage.observe>
-	<Drawing name={words.name.classic} {sentence} width={places.width} height={places.height} {peek} {onfocus} {onmenu}>
+<div class="classic {size}" use:space.observe use:motion.observe>
+	<Drawing name={texts.name.classic} {sentence} width={layout.width} height={layout.height} {peek} {onfocus} {onmenu}>
 		{#if !peek}
-			<text class="head" x={places.heads.client} y={places.headY}>{words.columns.client}</text>
-			<text class="head" x={places.heads.swarm} y={places.headY}>{words.columns.swarm}</text>
-			<text class="head" x={places.heads.nodes} y={places.headY}>{words.columns.nodes}</text>
+			<text class="head" x={layout.heads.client} y={layout.headY}>{texts.columns.client}</text>
+			<text class="head" x={layout.heads.swarm} y={layout.headY}>{texts.columns.swarm}</text>
+			<text class="head" x={layout.heads.nodes} y={layout.headY}>{texts.columns.nodes}</text>
 		{/if}
 		{#each view.clients as name (name)}
-			{@const box = places.clients.get(name)!}
+			{@const box = layout.clients.get(name)!}
 			<g
 				class="client"
 				data-mark={peek ? undefined : `client ${name}`}
 				data-machine={name}
 				role="graphics-symbol"
-				aria-label="{words.columns.client} {name}"
+				aria-label="{texts.columns.client} {name}"
 			>
 				<rect class="body" x={box.x} y={box.y} width={box.width} height={box.height} rx={peek ? 11 : 6} />
 				{#if !peek}<text x={box.x + box.width / 2} y={box.y + box.height / 2 + 4.5}
@@ -73,9 +73,9 @@
 			</g>
 		{/each}
 		{#each view.managers as manager (manager.address)}
-			{@const at = places.managers.get(manager.address)!}
+			{@const at = layout.managers.get(manager.address)!}
 			{@const leads = manager.isRunning && manager.role === 'primary'}
-			{@const nameSize = [13, 11].find((px) => textWidth(manager.machine, px, 'mono') <= 1.73 * places.r - 4)}
+			{@const nameSize = [13, 11].find((px) => textWidth(manager.machine, px, 'mono') <= 1.73 * layout.r - 4)}
 			<g
 				class="manager"
 				class:stopped={!manager.isRunning}
@@ -83,16 +83,16 @@
 				data-mark={peek ? undefined : `manager ${manager.address}`}
 				data-machine={manager.machine}
 				data-seq={manager.seq}
-				data-role={words.role(manager)}
+				data-role={texts.role(manager)}
 				role="graphics-symbol"
-				aria-label={words.managerLabel(manager)}
+				aria-label={texts.managerLabel(manager)}
 				use:appear={{ moves }}
 				out:leave={{ moves }}
 			>
-				<g use:outlineChange={{ key: `${manager.isRunning} ${manager.role}`, reduced: stage.reduced }}>
+				<g use:outlineChange={{ key: `${manager.isRunning} ${manager.role}`, reduced: motion.reduced }}>
 					<Machine
 						mark={{ shape: 'manager', leader: leads, condition: manager.isRunning ? 'up' : 'down' }}
-						r={places.r}
+						r={layout.r}
 						ring
 					/>
 				</g>
@@ -100,16 +100,16 @@
 					{#if manager.isRunning}{#if nameSize}<text class="inside" class:leads y="-2" style:font-size="{nameSize}px"
 								>{manager.machine}</text
 							>{/if}
-						<text class="inside small" class:leads y="11">{words.role(manager)}</text>{/if}
-					<text class="under" y={places.r + 19}>{shortOf(manager.address)}</text>
-					<text class="under" y={places.r + 33}
-						>{manager.isRunning ? manager.strategy : `${manager.machine}${words.comma}${words.stopped}`}</text
+						<text class="inside small" class:leads y="11">{texts.role(manager)}</text>{/if}
+					<text class="under" y={layout.r + 19}>{shortOf(manager.address)}</text>
+					<text class="under" y={layout.r + 33}
+						>{manager.isRunning ? manager.strategy : `${manager.machine}${texts.comma}${texts.stopped}`}</text
 					>
 				{/if}
 			</g>
 		{:else}
 			{#if !peek}
-				<g class="none" transform="translate({places.heads.swarm} {places.height / 2 + 6})">
+				<g class="none" transform="translate({layout.heads.swarm} {layout.height / 2 + 6})">
 					<rect
 						x={-noManagerWidth / 2}
 						y="-26"
@@ -117,32 +117,32 @@
 						height={38 + 14 * noManagerLines.length}
 						rx="6"
 					/>
-					<text class="strong" y="-4">{words.noManager.title}</text>
+					<text class="strong" y="-4">{texts.noManager.title}</text>
 					{#each noManagerLines as line, i (i)}<text y={14 + 14 * i}>{line}</text>{/each}
 				</g>
 			{/if}
 		{/each}
 		{#each view.nodes as node (node.address)}
-			<ClassicNode {node} place={places.nodes.get(node.address)!} {size} {words} {moves} reduced={stage.reduced} />
+			<ClassicNode {node} place={layout.nodes.get(node.address)!} {size} {texts} {moves} reduced={motion.reduced} />
 		{/each}
 		{#each view.flights as flight, order (flight.n)}
 			<RequestLine
-				ways={hopPaths(flight, places, view, order)}
+				ways={hopPaths(flight, layout, view, order)}
 				number={flight.number}
 				failed={flight.status >= 400}
 				isPlain={order < view.flights.length - 1}
 				{moves}
-				reduced={stage.reduced}
+				reduced={motion.reduced}
 				{peek}
 				uid="{uid}-{flight.n}"
-				label="{flight.label}{words.comma}{words.request(flight)}"
+				label="{flight.label}{texts.comma}{texts.request(flight)}"
 				marks={{ flight: flight.number, status: flight.status, seq: flight.n }}
 			/>
 		{/each}
 	</Drawing>
 	{#if !peek && view.last}
 		<p class="last page-sized" class:failed={view.last.status >= 400} data-request={view.last.number}>
-			<span class="count">{view.last.number}</span><code>{view.last.label}</code><span>{words.request(view.last)}</span>
+			<span class="count">{view.last.number}</span><code>{view.last.label}</code><span>{texts.request(view.last)}</span>
 		</p>
 	{/if}
 </div>

@@ -16,21 +16,21 @@
 		node: ClassicNode;
 		place: Box;
 		size: DiagramSize;
-		words: ClassicTexts;
+		texts: ClassicTexts;
 		moves: boolean;
 		reduced: boolean;
 	}
 
 	const PLAIN = { isPlain: true, lost: '', health: '', order: 0, version: '', isNewVersion: true } as const;
 
-	let { node, place, size, words, moves, reduced }: Props = $props();
+	let { node, place, size, texts, moves, reduced }: Props = $props();
 	let peek = $derived(size === 'peek');
 	let look = $derived.by((): NodeStyle => {
 		if (node.state === 'Unhealthy') return 'failed';
 		if (node.condition !== 'up') return 'far';
 		return node.state === 'unknown' || node.state === 'Pending' ? 'apart' : 'usual';
 	});
-	let shown = $derived(node.name || words.unnamed);
+	let shown = $derived(node.name || texts.unnamed);
 	let nameWidth = $derived(textWidth(shown, 13, 'mono'));
 	/**
 	 * True if the row is tall enough to show the address on its own line. Otherwise the address follows the name, if it
@@ -43,13 +43,13 @@
 		size === 'phone' ? place.width : Math.min(place.width, Math.max(124, nameWidth + (isAddressBeside ? 136 : 0)) + 44)
 	);
 	let bars = $derived.by(() => {
-		const room = place.width - head - 22;
+		const space = place.width - head - 22;
 		const shown: { name: string; isRunning: boolean; x: number; width: number }[] = [];
-		if (size !== 'focus' || room < 30) return { shown, left: 0 };
+		if (size !== 'focus' || space < 30) return { shown, left: 0 };
 		let x = 0;
 		for (const { name, isRunning } of node.containers) {
 			const width = BOX.name + textWidth(name, BOX.namePx, 'mono') + BOX.end;
-			if (x + width > room - (shown.length + 1 < node.containers.length ? 30 : 0)) break;
+			if (x + width > space - (shown.length + 1 < node.containers.length ? 30 : 0)) break;
 			shown.push({ name, isRunning, x, width });
 			x += width + 6;
 		}
@@ -68,7 +68,7 @@
 	data-seq={node.seq}
 	data-state={node.state}
 	role="graphics-symbol"
-	aria-label={words.nodeLabel(node)}
+	aria-label={texts.nodeLabel(node)}
 	use:appear={{ moves }}
 	out:leave={{ moves }}
 	use:outlineChange={{ key: `${node.state} ${node.condition}`, reduced }}
@@ -83,7 +83,7 @@
 	{:else}
 		<text class="name" x={place.x + 36} y={place.y + 19.5}>{firstThatFits([shown], head - 42, 13, 'mono')}</text>
 		<text class="state" x={place.x + 12} y={place.y + 37}
-			>{firstThatFits([words.nodeState(node), node.state], head - 16, 12)}</text
+			>{firstThatFits([texts.nodeState(node), node.state], head - 16, 12)}</text
 		>
 		{#if isHigh}
 			<text class="address" x={place.x + 12} y={place.y + 53}
@@ -119,7 +119,7 @@
 				/>
 			</g>
 		{/each}
-		{#if bars.left > 0}<text class="more" x={place.x + head + barsEnd} y={middle + 4}>{words.more(bars.left)}</text
+		{#if bars.left > 0}<text class="more" x={place.x + head + barsEnd} y={middle + 4}>{texts.more(bars.left)}</text
 			>{/if}
 	{/if}
 </g>

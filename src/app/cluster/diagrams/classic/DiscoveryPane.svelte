@@ -21,17 +21,17 @@
 
 	let { view, size, language, onfocus }: Props = $props();
 	let all = $derived(CLUSTER_TEXTS[language].classic);
-	let words = $derived(all.discovery);
+	let texts = $derived(all.discovery);
 	let peek = $derived(size === 'peek');
 	let sentence = $derived(discoveryText(view, language).sentence);
 	const nameOf = (entry: DiscoveryEntry): string => entry.key || entry.value;
 </script>
 
 {#if view.places.length === 0}
-	<Empty title={words.empty.title} command={words.empty.command} text={words.empty.text} {peek} />
+	<Empty title={texts.empty.title} command={texts.empty.command} text={texts.empty.text} {peek} />
 {:else if peek}
 	<SmallList items={view.places} itemHeight={38} label={sentence}>
-		{#snippet item(place)}<strong>{words.place[place.kind]}</strong><span class="summary">{words.summary(place)}</span
+		{#snippet item(place)}<strong>{texts.place[place.kind]}</strong><span class="summary">{texts.summary(place)}</span
 			>{/snippet}
 	</SmallList>
 {:else}
@@ -43,8 +43,8 @@
 	>
 		<p class="sentence">{sentence}</p>
 		{#each view.places as place (place.key)}
-			<section aria-label="{words.place[place.kind]}{all.comma}{words.where(place)}" data-place={place.key}>
-				<h2>{words.place[place.kind]} <span>{words.where(place)}</span></h2>
+			<section aria-label="{texts.place[place.kind]}{all.comma}{texts.where(place)}" data-place={place.key}>
+				<h2>{texts.place[place.kind]} <span>{texts.where(place)}</span></h2>
 				<ul class="entries">
 					{#each place.entries as entry (`${entry.key} ${entry.value}`)}
 						<li
@@ -55,26 +55,26 @@
 							tabindex="-1"
 							role="group"
 							aria-label="{nameOf(entry)}{all.comma}{entry.value}{all.comma}{entry.isLock
-								? words.lock + all.comma
-								: ''}{words.left(entry)}"
+								? texts.lock + all.comma
+								: ''}{texts.left(entry)}"
 						>
 							<code class="entry">{nameOf(entry)}</code>
 							{#if !nameOf(entry).endsWith(entry.value)}<code class="value">{entry.value}</code>{/if}
-							{#if entry.isLock}<span class="tag">{words.lock}</span>{/if}
+							{#if entry.isLock}<span class="tag">{texts.lock}</span>{/if}
 							<span class="life">
 								{#if entry.share !== undefined}<span class="bar" aria-hidden="true"
 										><span style:width="{Math.round(entry.share * 100)}%"></span></span
 									>{/if}
-								<span class="left">{words.left(entry)}</span>
+								<span class="left">{texts.left(entry)}</span>
 							</span>
 						</li>
 					{:else}
-						<li class="none">{words.noEntries}</li>
+						<li class="none">{texts.noEntries}</li>
 					{/each}
 				</ul>
 				<div class="people">
 					<div>
-						<h3>{words.writers.caption}</h3>
+						<h3>{texts.writers.caption}</h3>
 						{#each place.writers as writer (`${writer.machine} ${writer.address}`)}
 							<p data-mark="agent {writer.machine} {writer.address}" tabindex="-1" role="group">
 								<code>swarm join</code>
@@ -83,13 +83,13 @@
 						{:else}<p class="none">–</p>{/each}
 					</div>
 					<div>
-						<h3>{words.readers.caption}</h3>
+						<h3>{texts.readers.caption}</h3>
 						{#each place.readers as reader (reader.manager)}
 							<p data-mark="reader {reader.manager}" tabindex="-1" role="group">
 								<code>{reader.manager}</code>
-								{words.how(reader)}
+								{texts.how(reader)}
 							</p>
-						{:else}<p class="none">{words.nobodyReads}</p>{/each}
+						{:else}<p class="none">{texts.nobodyReads}</p>{/each}
 					</div>
 				</div>
 			</section>

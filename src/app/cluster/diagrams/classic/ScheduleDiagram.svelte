@@ -30,21 +30,21 @@
 		onmenu: _onmenu,
 		onshow = () => {}
 	}: Props = $props();
-	const stage = new MotionState();
+	const motion = new MotionState();
 	/** Total height, in px, of the text above and below the drawing. */
 	const TEXT_HEIGHT = 92;
 	// svelte-ignore state_referenced_locally
-	const room = availableSpace(size, 1040, 400);
-	let { width, height } = $derived(room);
+	const space = availableSpace(size, 1040, 400);
+	let { width, height } = $derived(space);
 	let all = $derived(CLUSTER_TEXTS[language].classic);
-	let words = $derived(all.schedule);
+	let texts = $derived(all.schedule);
 	let peek = $derived(size === 'peek');
-	let moves = $derived(stage.canAnimate(speed));
+	let moves = $derived(motion.canAnimate(speed));
 	let sentence = $derived(scheduleText(view, language).sentence);
 	let decision = $derived(view.decision);
 	/** Width of the list of decisions, or 0 if the list isn't shown beside the drawing. */
 	let listWidth = $derived(peek || width < 760 ? 0 : 200);
-	let places = $derived(
+	let layout = $derived(
 		decision &&
 			scheduleLayout(decision, size, {
 				width: Math.max(peek ? 120 : 300, width - listWidth),
@@ -53,12 +53,12 @@
 	);
 </script>
 
-{#if !decision || !places}
+{#if !decision || !layout}
 	<Empty
-		title={words.empty.title}
-		command={words.empty.command}
-		text="{words.empty.text}{view.manager && !peek
-			? ' ' + words.ready(view.manager.strategy, view.manager.filters)
+		title={texts.empty.title}
+		command={texts.empty.command}
+		text="{texts.empty.text}{view.manager && !peek
+			? ' ' + texts.ready(view.manager.strategy, view.manager.filters)
 			: ''}"
 		{peek}
 	/>
@@ -67,46 +67,46 @@
 		class="schedule {size}"
 		class:wide={listWidth > 0}
 		style:--list="{listWidth}px"
-		use:room.observe
-		use:stage.observe
+		use:space.observe
+		use:motion.observe
 	>
 		<div>
 			{#if !peek}
 				<p class="asks page-sized">
 					<strong>{decision.container || decision.image}</strong>
-					{#each decision.asks as ask (ask)}<code>{ask}</code>{:else}<span>{words.asksNothing}</span>{/each}
-					{#if decision.isMove}<span>{words.moves}</span>{/if}
-					{#if decision.isSecondPass}<span>{words.softGivenUp}</span>{/if}
+					{#each decision.asks as ask (ask)}<code>{ask}</code>{:else}<span>{texts.asksNothing}</span>{/each}
+					{#if decision.isMove}<span>{texts.moves}</span>{/if}
+					{#if decision.isSecondPass}<span>{texts.softGivenUp}</span>{/if}
 				</p>
 			{/if}
-			<Drawing name={all.name.schedule} {sentence} width={places.width} height={places.height} {peek} {onfocus}>
+			<Drawing name={all.name.schedule} {sentence} width={layout.width} height={layout.height} {peek} {onfocus}>
 				{#each decision.filters as filter, i (filter)}
-					{@const x = places.filters[i]!}
+					{@const x = layout.filters[i]!}
 					<rect
 						class="column"
-						x={x - places.column / 2 + 3}
-						y={places.headY + 6}
-						width={Math.max(1, places.column - 6)}
-						height={places.bottom - places.headY - 6}
+						x={x - layout.column / 2 + 3}
+						y={layout.headY + 6}
+						width={Math.max(1, layout.column - 6)}
+						height={layout.bottom - layout.headY - 6}
 						rx="4"
 					/>
 					{#if !peek}
-						{@const isRaised = places.heads === 'staggered' && (decision.filters.length - i) % 2 === 1}
+						{@const isRaised = layout.heads === 'staggered' && (decision.filters.length - i) % 2 === 1}
 						<text
 							class="head"
-							class:upright={places.heads === 'upright'}
-							transform={places.heads === 'upright'
-								? `translate(${x + 4} ${places.headY + 2}) rotate(-90)`
-								: `translate(${x} ${places.headY - (isRaised ? 15 : 0)})`}>{filter}</text
+							class:upright={layout.heads === 'upright'}
+							transform={layout.heads === 'upright'
+								? `translate(${x + 4} ${layout.headY + 2}) rotate(-90)`
+								: `translate(${x} ${layout.headY - (isRaised ? 15 : 0)})`}>{filter}</text
 						>
 					{/if}
 				{/each}
 				{#if !peek}
-					<text class="head" x={places.score.x + places.score.width / 2} y={places.headY}>{decision.strategy}</text>
-					<text class="head" x={places.node.x + places.node.width / 2} y={places.headY}>{words.node}</text>
+					<text class="head" x={layout.score.x + layout.score.width / 2} y={layout.headY}>{decision.strategy}</text>
+					<text class="head" x={layout.node.x + layout.node.width / 2} y={layout.headY}>{texts.node}</text>
 				{/if}
-				{#if places.request}
-					{@const box = places.request}
+				{#if layout.request}
+					{@const box = layout.request}
 					<g class="request">
 						<rect x={box.x} y={box.y} width={box.width} height={box.height} rx="6" />
 						{#each [...box.name, ...box.image] as line, i (i)}
@@ -117,9 +117,9 @@
 				{#each decision.rows as row (row.node)}
 					<ScheduleRow
 						{row}
-						{places}
+						{layout}
 						filters={decision.filters}
-						label={words.rowLabel(decision, row)}
+						label={texts.rowLabel(decision, row)}
 						seq={decision.seq}
 						{moves}
 						{peek}
@@ -127,18 +127,18 @@
 				{/each}
 			</Drawing>
 			{#if !peek}<p class="caption page-sized" class:refused={decision.chosen === ''}>
-					{words.caption(decision)}
+					{texts.caption(decision)}
 				</p>{/if}
 		</div>
 		{#if !peek}
 			<div class="list page-sized">
-				<p>{words.last}</p>
+				<p>{texts.last}</p>
 				<ul>
 					{#each view.last as one (one.seq)}
 						<li>
 							<button aria-pressed={one.seq === decision.seq} data-decision={one.number} onclick={() => onshow(one.seq)}
 								><span class="n">{one.number}</span><span class="what">{one.container}</span><span
-									class:refused={one.node === ''}>{one.node || words.none}</span
+									class:refused={one.node === ''}>{one.node || texts.none}</span
 								></button
 							>
 						</li>

@@ -12,7 +12,7 @@
 
 	interface Props {
 		row: DecisionRow;
-		places: ScheduleLayout;
+		layout: ScheduleLayout;
 		filters: readonly string[];
 		label: string;
 		seq: number;
@@ -20,22 +20,22 @@
 		peek: boolean;
 	}
 
-	let { row, places, filters, label, seq, moves, peek }: Props = $props();
-	let y = $derived(places.rows.get(row.node)!);
+	let { row, layout, filters, label, seq, moves, peek }: Props = $props();
+	let y = $derived(layout.rows.get(row.node)!);
 	let through = $derived(row.passed === filters.length);
 	let weighed = $derived(through && row.rank > 0);
 	let end = $derived(
 		weighed
-			? places.node.x - 4
+			? layout.node.x - 4
 			: through
-				? places.score.x + places.score.width / 2
-				: (places.filters[row.passed] ?? places.start)
+				? layout.score.x + layout.score.width / 2
+				: (layout.filters[row.passed] ?? layout.start)
 	);
 	let r = $derived(peek ? 4.5 : 8);
-	let begin = $derived(places.request ? places.request.x + places.request.width + 2 : places.start - 4);
-	let from = $derived(places.request ? places.request.y + places.request.height / 2 : y);
+	let begin = $derived(layout.request ? layout.request.x + layout.request.width + 2 : layout.start - 4);
+	let from = $derived(layout.request ? layout.request.y + layout.request.height / 2 : y);
 	let score = $derived(number(row.weight ?? 0));
-	let boxHeight = $derived(Math.max(12, places.rowHeight));
+	let boxHeight = $derived(Math.max(12, layout.rowHeight));
 </script>
 
 <g
@@ -53,30 +53,30 @@
 		pathLength="1"
 		d={curved([
 			{ x: begin, y: from },
-			{ x: places.start, y },
+			{ x: layout.start, y },
 			{ x: end, y }
 		])}
 		use:draw={{ moves, ms: TIMES.max }}
 	/>
 	{#each filters as filter, i (filter)}
 		{#if i < row.passed}
-			<g class="passed" transform="translate({places.filters[i]} {y})"
+			<g class="passed" transform="translate({layout.filters[i]} {y})"
 				><circle {r} />{#if !peek}<path d="M-3.5.3l2.4 2.6 4.6-5.2" />{/if}</g
 			>
 		{:else if i === row.passed}
-			<g class="stopped" transform="translate({places.filters[i]} {y})"
+			<g class="stopped" transform="translate({layout.filters[i]} {y})"
 				><circle {r} /><path d={peek ? 'M-2-2l4 4M2-2l-4 4' : 'M-3.2-3.2l6.4 6.4M3.2-3.2l-6.4 6.4'} /></g
 			>
 		{/if}
 	{/each}
 	{#if through}
 		{#if weighed && !peek}
-			<rect class="score" x={places.score.x} y={y - 12} width={places.score.width} height="24" rx="4" />
-			<text class="weight" x={places.score.x + places.score.width / 2} y={y + 4.3}
-				>{firstThatFits([`${score} · #${row.rank}`, score, `#${row.rank}`], places.score.width - 4, 12)}</text
+			<rect class="score" x={layout.score.x} y={y - 12} width={layout.score.width} height="24" rx="4" />
+			<text class="weight" x={layout.score.x + layout.score.width / 2} y={y + 4.3}
+				>{firstThatFits([`${score} · #${row.rank}`, score, `#${row.rank}`], layout.score.width - 4, 12)}</text
 			>
 		{:else if !weighed}
-			<g class="stopped" transform="translate({places.score.x + places.score.width / 2} {y})"
+			<g class="stopped" transform="translate({layout.score.x + layout.score.width / 2} {y})"
 				><circle {r} /><path d={peek ? 'M-2-2l4 4M2-2l-4 4' : 'M-3.2-3.2l6.4 6.4M3.2-3.2l-6.4 6.4'} /></g
 			>
 		{/if}
@@ -84,17 +84,17 @@
 	{#if row.isChosen}
 		<rect
 			class="honey-outline"
-			x={places.node.x - 4.6}
+			x={layout.node.x - 4.6}
 			y={y - boxHeight / 2 - 4.6}
-			width={places.node.width + 9.2}
+			width={layout.node.width + 9.2}
 			height={boxHeight + 9.2}
 			rx="8"
 		/>
 		<rect
 			class="honey"
-			x={places.node.x - 3}
+			x={layout.node.x - 3}
 			y={y - boxHeight / 2 - 3}
-			width={places.node.width + 6}
+			width={layout.node.width + 6}
 			height={boxHeight + 6}
 			rx="7"
 		/>
@@ -102,20 +102,20 @@
 	<rect
 		class="node"
 		class:out={!weighed}
-		x={places.node.x}
+		x={layout.node.x}
 		y={y - boxHeight / 2}
-		width={places.node.width}
+		width={layout.node.width}
 		height={boxHeight}
 		rx={peek ? 3 : 5}
 	/>
-	<text class="name" class:small={peek} x={places.node.x + places.node.width / 2} y={y + 4.3}
-		>{firstThatFits([row.node], places.node.width - 6, peek ? 11 : 12.5, 'mono')}</text
+	<text class="name" class:small={peek} x={layout.node.x + layout.node.width / 2} y={y + 4.3}
+		>{firstThatFits([row.node], layout.node.width - 6, peek ? 11 : 12.5, 'mono')}</text
 	>
 	<rect
 		class="ring"
-		x={places.start - 4}
+		x={layout.start - 4}
 		y={y - boxHeight / 2 - 6}
-		width={places.node.x + places.node.width - places.start + 8}
+		width={layout.node.x + layout.node.width - layout.start + 8}
 		height={boxHeight + 12}
 		rx="8"
 	/>

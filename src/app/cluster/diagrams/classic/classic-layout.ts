@@ -36,16 +36,16 @@ const MANAGER_LABEL_HEIGHT = 40;
 export function classicLayout(
 	view: Pick<ClassicViewModel, 'clients' | 'managers' | 'nodes'>,
 	size: DiagramSize,
-	room: Extent
+	space: Extent
 ): ClassicLayout {
 	const peek = size === 'peek';
-	const { width } = room;
+	const { width } = space;
 	const top = peek ? 6 : 28;
 	const count = Math.max(1, view.nodes.length);
 	const { least, most, gap } = ROW[size];
-	const pitch = Math.min(most, Math.max(least, Math.floor((room.height - top) / count)));
+	const pitch = Math.min(most, Math.max(least, Math.floor((space.height - top) / count)));
 	const managers = view.managers.length;
-	const isRoomy = size === 'focus' && top + managers * (2 * 34 + MANAGER_LABEL_HEIGHT + 6) <= room.height;
+	const isRoomy = size === 'focus' && top + managers * (2 * 34 + MANAGER_LABEL_HEIGHT + 6) <= space.height;
 	const r = peek ? 13 : isRoomy ? 34 : 29;
 	const managerPitch = 2 * r + (peek ? 8 : MANAGER_LABEL_HEIGHT + 6);
 	const clientHeight = peek ? 22 : 36;
@@ -119,15 +119,15 @@ export function labelledHops(hops: readonly HopPath[]): HopPath[] {
  */
 export function hopPaths(
 	flight: InFlightRequest,
-	places: ClassicLayout,
+	layout: ClassicLayout,
 	view: Pick<ClassicViewModel, 'nodes' | 'managers'>,
 	order: number
 ): HopPath[] {
-	const manager = places.managers.get(flight.manager);
-	const client = places.clients.get(flight.from);
+	const manager = layout.managers.get(flight.manager);
+	const client = layout.clients.get(flight.from);
 	if (!manager || !client) return [];
 	const aside = order * 9;
-	const inner = places.r * 0.87 + 3;
+	const inner = layout.r * 0.87 + 3;
 	const hops: HopPath[] = [];
 	for (const [i, { leg, to }] of flight.legs.entries()) {
 		const line = lineOf(leg, to);
@@ -163,7 +163,7 @@ export function hopPaths(
 				{ x: edge, y: clientY + 8 + aside }
 			];
 		const node = view.nodes.find(({ machine }) => machine === to);
-		const box = node && places.nodes.get(node.address);
+		const box = node && layout.nodes.get(node.address);
 		if (box)
 			return [
 				{ x: manager!.x + inner, y: manager!.y + aside },

@@ -39,11 +39,11 @@ export interface ScheduleLayout {
 export function scheduleLayout(
 	decision: Pick<DecisionModel, 'filters' | 'rows' | 'container' | 'image'>,
 	size: DiagramSize,
-	room: Extent
+	space: Extent
 ): ScheduleLayout {
 	const peek = size === 'peek';
 	const phone = size === 'phone';
-	const { width } = room;
+	const { width } = space;
 	const margin = peek ? 9 : phone ? 8 : 18;
 	const tight = width < 660;
 	const requestWidth = peek || phone ? 0 : tight ? 92 : 118;
@@ -62,7 +62,7 @@ export function scheduleLayout(
 	const heads = fitsEvery(1) ? 'level' : fitsEvery(2) ? 'staggered' : 'upright';
 	const top = peek ? 6 : { level: 30, staggered: 45, upright: 18 + Math.max(0, ...names) }[heads];
 	const rows = Math.max(1, decision.rows.length);
-	const pitch = Math.min(peek ? 26 : 48, Math.max(peek ? 16 : 34, (room.height - top - 8) / rows));
+	const pitch = Math.min(peek ? 26 : 48, Math.max(peek ? 16 : 34, (space.height - top - 8) / rows));
 	const y = (i: number): number => top + pitch * (i + 0.5);
 	const name = requestWidth > 0 ? wrapName(decision.container, requestWidth - 8, 12) : [];
 	const image = requestWidth > 0 ? wrapName(decision.image, requestWidth - 8, 12) : [];

@@ -1,14 +1,14 @@
 <!-- @component Renders either a diagram's drawing at the appropriate size, or its text alternative. -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
-	import type { TextAlternative as Twin } from '../../../../languages/narration/text-alternative.ts';
+	import type { TextAlternative } from '../../../../languages/narration/text-alternative.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import { TEXT_VIEW } from '../lazy.ts';
 	import type { DiagramSize } from '../diagram-props.ts';
 
 	interface Props extends Pick<DiagramProps, 'form' | 'narrow' | 'onpick'> {
 		/** Builds the diagram's text alternative. It's only called while the text is shown. */
-		textAlternative: () => Twin;
+		textAlternative: () => TextAlternative;
 		drawn: Snippet<[size: DiagramSize]>;
 	}
 
@@ -17,7 +17,7 @@
 
 {#if form === 'text'}
 	{@const text = TEXT_VIEW.now}
-	{#if text}<text.default twin={textAlternative()} onfocus={onpick} />{/if}
+	{#if text}<text.default content={textAlternative()} onfocus={onpick} />{/if}
 {:else}
 	{@render drawn(form === 'peek' || form === 'low' ? 'peek' : narrow ? 'phone' : 'focus')}
 {/if}

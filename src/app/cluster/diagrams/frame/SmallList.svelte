@@ -16,15 +16,17 @@
 
 	let { items, itemHeight, label, item }: Props = $props();
 	const LINE = 17;
-	const room = availableSpace('peek', 244, 165);
+	const space = availableSpace('peek', 244, 165);
 	/** In a narrow panel, allow one extra line per item, because the text may wrap. */
-	let pitch = $derived(itemHeight + (room.width < 240 ? LINE : 0));
+	let pitch = $derived(itemHeight + (space.width < 240 ? LINE : 0));
 	let shown = $derived(
-		items.length * pitch <= room.height ? items : items.slice(0, Math.max(1, Math.floor((room.height - LINE) / pitch)))
+		items.length * pitch <= space.height
+			? items
+			: items.slice(0, Math.max(1, Math.floor((space.height - LINE) / pitch)))
 	);
 </script>
 
-<ul class="page-sized" aria-label={label} use:room.observe>
+<ul class="page-sized" aria-label={label} use:space.observe>
 	{#each shown as one, i (i)}<li>{@render item(one)}</li>{/each}
 	{#if shown.length < items.length}<li>+{items.length - shown.length}</li>{/if}
 </ul>

@@ -3,12 +3,12 @@
 	import type { TextAlternative } from '../../../../languages/narration/text-alternative.ts';
 	import TextRows from './TextRows.svelte';
 
-	let { twin, onfocus }: { twin: TextAlternative; onfocus: (seq: number | undefined) => void } = $props();
+	let { content, onfocus }: { content: TextAlternative; onfocus: (seq: number | undefined) => void } = $props();
 </script>
 
 <div class="twin page-sized">
-	<p class="sentence">{twin.sentence}</p>
-	{#each twin.tables as table (table.caption)}
+	<p class="sentence">{content.sentence}</p>
+	{#each content.tables as table (table.caption)}
 		<!-- The wrapper is focusable so that keyboard users can scroll a wide table sideways. -->
 		<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 		<div class="table" role="region" aria-label={table.caption} tabindex="0">

@@ -10,19 +10,19 @@
 
 	interface Props {
 		task: TaskMark;
-		places: Omit<CellLayout, 'perRow'>;
+		layout: Omit<CellLayout, 'perRow'>;
 		/** ID prefix of the diagram's SVG patterns (see Patterns.svelte). */
 		patterns: string;
 	}
 
-	let { task, places, patterns }: Props = $props();
-	let cell = $derived(cellShape(task, places));
+	let { task, layout, patterns }: Props = $props();
+	let cell = $derived(cellShape(task, layout));
 </script>
 
 <path
 	class="body {cell.look}"
 	class:empty={cell.isEmpty}
-	class:small={places.height <= 6}
+	class:small={layout.height <= 6}
 	d={cell.body}
 	style:fill={cell.background}
 />
@@ -34,7 +34,7 @@
 	transform={cell.signTransform}
 	style:stroke={cell.look === 'old' ? cell.fill : ''}
 />
-<text class={cell.look} x={places.width - 4} y={places.height / 2 + 4}>{cell.label}</text>
+<text class={cell.look} x={layout.width - 4} y={layout.height / 2 + 4}>{cell.label}</text>
 
 <style>
 	.body {

@@ -29,17 +29,17 @@
 	const MAX_LANES = 8;
 
 	let { view, speed, playing, size, language, onfocus, onmenu, onshow }: Props = $props();
-	const stage = new MotionState();
+	const motion = new MotionState();
 	// svelte-ignore state_referenced_locally
-	const room = availableSpace(size, 1040, 400);
-	let { width, height } = $derived(room);
-	let words = $derived(CLUSTER_TEXTS[language]);
-	let t = $derived(words.ingress);
+	const space = availableSpace(size, 1040, 400);
+	let { width, height } = $derived(space);
+	let texts = $derived(CLUSTER_TEXTS[language]);
+	let t = $derived(texts.ingress);
 	let peek = $derived(size === 'peek');
 	let { flight } = $derived(view);
 	/** True if the user has chosen to show all nodes of a large cluster. */
 	let all = $state(false);
-	let places = $derived.by(() => {
+	let layout = $derived.by(() => {
 		if (peek) return thumbnailLayout(view, { width, height }, t);
 		const touched = new Set(flight?.path.flatMap(({ from, to }) => [from.machine, to?.machine]));
 		const rows = all ? view.rows : limitItems(view.rows, MAX_LANES, ({ machine }) => touched.has(machine));
@@ -49,8 +49,8 @@
 	});
 	/** Group ports and tasks by machine, so that screen readers announce them together. */
 	let groups = $derived.by(() => {
-		const lanes = new Map(places.lanes.map((lane) => [lane.mark?.machine ?? t.outside, lane]));
-		const stops = groupBy(places.stops, ({ stop }) => stop.machine || t.outside);
+		const lanes = new Map(layout.lanes.map((lane) => [lane.mark?.machine ?? t.outside, lane]));
+		const stops = groupBy(layout.stops, ({ stop }) => stop.machine || t.outside);
 		return [...new Set([...lanes.keys(), ...stops.keys()])].map((name) => ({
 			name,
 			lane: lanes.get(name),
@@ -62,52 +62,52 @@
 {#if view.stages.length === 0}
 	<Empty {...view.rows.length === 0 ? t.noSwarm : t.noService} {peek} />
 {:else}
-	<div class="ingress {size}" use:room.observe use:stage.observe>
+	<div class="ingress {size}" use:space.observe use:motion.observe>
 		<div class="picture">
 			<Drawing
 				name={t.name}
 				sentence={ingressText(view, language).sentence}
-				width={places.width}
-				height={places.height}
+				width={layout.width}
+				height={layout.height}
 				{peek}
 				{onfocus}
 				{onmenu}
 			>
 				{#each groups as { name, lane, stops } (name)}
 					<g role="group" aria-label={name}>
-						{#if lane}<IngressLane {lane} access={view.access[name]} {words} />{/if}
+						{#if lane}<IngressLane {lane} access={view.access[name]} {texts} />{/if}
 						{#each stops as place (place.stop.key)}<IngressStop
 								{place}
 								{flight}
 								hasLane={lane !== undefined}
-								{words}
+								{texts}
 							/>{/each}
 					</g>
 				{/each}
-				{#if places.wire}<path class="wire" d={places.wire} />{/if}
-				{#each places.traffic as link, i (i)}<path class="traffic" d={link.d} stroke-width={link.width} />{/each}
+				{#if layout.wire}<path class="wire" d={layout.wire} />{/if}
+				{#each layout.traffic as link, i (i)}<path class="traffic" d={link.d} stroke-width={link.width} />{/each}
 				<!--
 					Hide the column headings from screen readers, because each element's own label has the same information.
 				-->
-				<g aria-hidden={places.lanes.length > 0}>
-					{#each places.labels as { text, kind, x, y }, i (i)}<text class={kind} class:past={flight?.isPast} {x} {y}
+				<g aria-hidden={layout.lanes.length > 0}>
+					{#each layout.labels as { text, kind, x, y }, i (i)}<text class={kind} class:past={flight?.isPast} {x} {y}
 							>{text}</text
 						>{/each}
 				</g>
 				{#if flight}<IngressRequest
 						{flight}
-						hops={places.hops}
-						moves={stage.canAnimate(speed) && playing && !peek}
+						hops={layout.hops}
+						moves={motion.canAnimate(speed) && playing && !peek}
 					/>{/if}
-				{#each places.gates as place, i (i)}<IngressGate {place} />{/each}
+				{#each layout.gates as place, i (i)}<IngressGate {place} />{/each}
 			</Drawing>
 		</div>
-		{#if places.lanes.length > 0 && view.rows.length > MAX_LANES}
+		{#if layout.lanes.length > 0 && view.rows.length > MAX_LANES}
 			<button class="button small page-sized" onclick={() => (all = !all)}
 				>{all ? t.fewerNodes : t.allNodes(view.rows.length)}</button
 			>
 		{/if}
-		{#if !peek}<IngressChoice {view} {language} namesPorts={places.hasHiddenPorts} {onshow} />{/if}
+		{#if !peek}<IngressChoice {view} {language} namesPorts={layout.hasHiddenPorts} {onshow} />{/if}
 	</div>
 {/if}
 

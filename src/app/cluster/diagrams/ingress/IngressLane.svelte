@@ -12,10 +12,10 @@
 	let {
 		lane,
 		access,
-		words
-	}: { lane: IngressLayout['lanes'][number]; access: MachineAccess | undefined; words: ClusterTexts } = $props();
+		texts
+	}: { lane: IngressLayout['lanes'][number]; access: MachineAccess | undefined; texts: ClusterTexts } = $props();
 	let { mark, texts: content, x, y, width, height, farX } = $derived(lane);
-	let t = $derived(words.ingress.access);
+	let t = $derived(texts.ingress.access);
 	let details = $derived([
 		...(access?.labels ?? []),
 		...(access?.cards ?? []).flatMap((card) => [
@@ -34,7 +34,7 @@
 		data-machine={mark.machine}
 		data-seq={mark.seq}
 		role="img"
-		aria-label={[words.machine.label(mark), ...details].join(words.comma)}
+		aria-label={[texts.machine.label(mark), ...details].join(texts.comma)}
 	>
 		<NodeSheet {width} {height} look={nodeStyle(mark)} />
 		<g transform="translate({NAME_X / 2} {height / 2})"><Machine {mark} r={7} /></g>
@@ -53,7 +53,7 @@
 		</g>
 	</g>
 {:else}
-	<text aria-hidden="true" x={x + NAME_X} y={y + height / 2 + 4}>{words.ingress.outside}</text>
+	<text aria-hidden="true" x={x + NAME_X} y={y + height / 2 + 4}>{texts.ingress.outside}</text>
 {/if}
 
 <style>

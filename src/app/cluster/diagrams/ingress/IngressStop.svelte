@@ -15,14 +15,14 @@
 		flight: IngressRequest | undefined;
 		/** True if the machine is drawn as a lane. If false, the box of its port represents the machine. */
 		hasLane: boolean;
-		words: ClusterTexts;
+		texts: ClusterTexts;
 	}
 
-	let { place, flight, hasLane, words }: Props = $props();
+	let { place, flight, hasLane, texts }: Props = $props();
 	let { stop, kind, label, x, y, width, height, bar } = $derived(place);
 	let { task, machine, isAbsent, gate } = $derived(stop);
 	let isBlocked = $derived(gate !== undefined && gate.action !== 'pass');
-	let t = $derived(words.ingress);
+	let t = $derived(texts.ingress);
 	let look = $derived(task && serviceStyle(task.order));
 	let mark = $derived.by(() => {
 		if (task) return `task ${task.id}`;
@@ -36,7 +36,7 @@
 				`${machine}:${stop.name}`,
 				gate && (isBlocked || !isAbsent) ? t.access.gate(gate) : t.table.portState[isAbsent ? 'none' : 'open']
 			];
-		return [stop.name, machine, task && words.replicas.state[task.state], stop.count > 0 && t.answers(stop.count)];
+		return [stop.name, machine, task && texts.replicas.state[task.state], stop.count > 0 && t.answers(stop.count)];
 	});
 </script>
 
@@ -53,7 +53,7 @@
 	data-machine={kind === 'client' ? undefined : machine}
 	data-seq={kind === 'client' ? flight?.seq : task?.seq}
 	role="img"
-	aria-label={labelParts.filter(Boolean).join(words.comma)}
+	aria-label={labelParts.filter(Boolean).join(texts.comma)}
 >
 	{#if stop.isChosen && kind !== 'client' && !flight?.isPast && !isBlocked}
 		<rect class="chosen" x="-2" y="-2" width={width + 4} height={height + 4} rx="5.5" />

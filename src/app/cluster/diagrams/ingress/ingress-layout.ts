@@ -75,16 +75,16 @@ export function barScale({ stops }: Stage, width: number): (count: number) => nu
 }
 
 /** Returns the client's name and the response's HTTP status, such as 'curl ← 200'. */
-export function clientLabel(flight: IngressRequest, words: ClusterTexts['ingress']): string {
-	return `${words.client(flight)}${flight.status > 0 ? ` ← ${flight.status}` : ''}`;
+export function clientLabel(flight: IngressRequest, texts: ClusterTexts['ingress']): string {
+	return `${texts.client(flight)}${flight.status > 0 ? ` ← ${flight.status}` : ''}`;
 }
 
 /** Returns a short reason for a request's failure, such as 'port closed' or 'srv2: ufw drops 4789'. */
-export function reasonOf({ path, failure }: IngressRequest, words: ClusterTexts['ingress']): string {
+export function reasonOf({ path, failure }: IngressRequest, texts: ClusterTexts['ingress']): string {
 	const hop = path.at(-1)!;
-	if (!isBlocked(hop)) return failure ? words.reasons[failure] : '';
+	if (!isBlocked(hop)) return failure ? texts.reasons[failure] : '';
 	const { machine, chain, action, protocol, port } = hop.firewall!;
-	return `${machine}: ${chain} ${words.access.verdict(action, protocol === 'esp' ? 'ESP' : port)}`;
+	return `${machine}: ${chain} ${texts.access.verdict(action, protocol === 'esp' ? 'ESP' : port)}`;
 }
 
 /** Returns true if the displayed request was blocked by the firewall in front of the given stage. */
@@ -95,11 +95,11 @@ export function endsAtGate({ flight, stages }: IngressViewModel, stage: number):
 }
 
 /** Returns the title and subtitle of a stage's column. */
-export function headOf(stage: Stage, words: ClusterTexts['ingress']): [title: string, note: string] {
+export function headOf(stage: Stage, texts: ClusterTexts['ingress']): [title: string, note: string] {
 	const { kind, name, port, rule, image } = stage;
-	if (kind === 'client') return [words.heads.client, name];
-	if (kind === 'port') return [words.heads.port, words.rules[rule]];
-	return [name, image ? words.container(image) : port > 0 ? words.onPort(port) : ''];
+	if (kind === 'client') return [texts.heads.client, name];
+	if (kind === 'port') return [texts.heads.port, texts.rules[rule]];
+	return [name, image ? texts.container(image) : port > 0 ? texts.onPort(port) : ''];
 }
 
 /**

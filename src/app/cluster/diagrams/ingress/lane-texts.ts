@@ -30,19 +30,19 @@ export function laneTexts(
 	mark: MachineMark,
 	access: MachineAccess | undefined,
 	hasFarEnd: boolean,
-	words: ClusterTexts['ingress']['access']
+	texts: ClusterTexts['ingress']['access']
 ): LaneTexts {
 	const lines = (text: string, kind: LaneLine['kind']): LaneLine[] =>
 		wrap(text, MAX_WIDTH, 11).map((line) => ({ text: line, kind }));
 	const linesOf = (card: InterfaceAccess): LaneLine[] => {
 		const own = card.network === 'local' ? [] : lines(`${card.name} ${card.address}`, 'address');
-		const ports = portsLine(card, words);
+		const ports = portsLine(card, texts);
 		return ports ? [...own, ...lines(ports.text, ports.kind)] : own;
 	};
 	const { cards = [], labels = [], isOutside } = access ?? {};
 	const near = cards.filter(({ network }) => network === 'public').flatMap(linesOf);
 	const far = cards.filter(({ network }) => network !== 'public').flatMap(linesOf);
-	if (isOutside) near.push({ text: words.onInternet, kind: 'open' });
+	if (isOutside) near.push({ text: texts.onInternet, kind: 'open' });
 	else if (cards.every(({ network }) => network === 'local')) near.push({ text: mark.address, kind: 'address' });
 	return {
 		labels: firstThatFits([labels.join(' '), `${labels[0]} …`, '…'], MAX_WIDTH - 40, 11, 'mono'),
@@ -60,9 +60,9 @@ export const linesWidth = (lines: readonly LaneLine[]): number =>
  */
 export function portsLine(
 	{ network, open, closed, isUfwOnly }: InterfaceAccess,
-	words: ClusterTexts['ingress']['access']
+	texts: ClusterTexts['ingress']['access']
 ): LaneLine | undefined {
 	if (open.length + closed.length === 0) return undefined;
-	if (network === 'public') return { text: words.open(open, isUfwOnly), kind: 'open' };
-	return closed.length > 0 ? { text: words.closed(closed), kind: 'closed' } : { text: words.swarmOpen, kind: 'open' };
+	if (network === 'public') return { text: texts.open(open, isUfwOnly), kind: 'open' };
+	return closed.length > 0 ? { text: texts.closed(closed), kind: 'closed' } : { text: texts.swarmOpen, kind: 'open' };
 }

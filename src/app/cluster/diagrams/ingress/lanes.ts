@@ -86,13 +86,13 @@ interface Column {
 export function laneLayout(
 	view: IngressViewModel,
 	rows: readonly MachineMark[],
-	room: Extent,
-	words: ClusterTexts['ingress']
+	space: Extent,
+	texts: ClusterTexts['ingress']
 ): IngressLayout | undefined {
 	const hasAccess = Object.keys(view.access).length > 0;
 	return (
-		tryLaneLayout(view, rows, room, words, true) ??
-		(hasAccess ? tryLaneLayout(view, rows, room, words, false) : undefined)
+		tryLaneLayout(view, rows, space, texts, true) ??
+		(hasAccess ? tryLaneLayout(view, rows, space, texts, false) : undefined)
 	);
 }
 
@@ -103,8 +103,8 @@ export function laneLayout(
 function tryLaneLayout(
 	view: IngressViewModel,
 	rows: readonly MachineMark[],
-	room: Extent,
-	words: ClusterTexts['ingress'],
+	space: Extent,
+	texts: ClusterTexts['ingress'],
 	hasFarEnd: boolean
 ): IngressLayout | undefined {
 	const known = new Set(view.rows.map(({ machine }) => machine));
@@ -116,7 +116,7 @@ function tryLaneLayout(
 		...rows.filter(isOutside),
 		...rows.filter((mark) => !isOutside(mark))
 	];
-	const contents = marks.map((mark) => mark && laneTexts(mark, view.access[mark.machine], hasFarEnd, words.access));
+	const contents = marks.map((mark) => mark && laneTexts(mark, view.access[mark.machine], hasFarEnd, texts.access));
 	const names = max(
 		contents,
 		(own, i) =>
@@ -124,12 +124,12 @@ function tryLaneLayout(
 	);
 	const isRented = Object.values(view.access).some(({ cards }) => cards[0]?.network === 'public');
 	const farHead: Column['head'] = [
-		isRented ? words.access.networks.private : words.access.firewall,
-		words.access.betweenNodes
+		isRented ? texts.access.networks.private : texts.access.firewall,
+		texts.access.betweenNodes
 	];
 	const farLines = contents.flatMap((own) => own?.far ?? []);
 	const far = farLines.length > 0 ? Math.ceil(Math.max(linesWidth(farLines), headWidth(farHead))) : 0;
-	const farX = room.width - MARGIN - 8 - far;
+	const farX = space.width - MARGIN - 8 - far;
 	const left = MARGIN + NAME_X + (names ?? 50) + 18;
 	const free = farX - left - (far > 0 ? 26 : 0);
 	const grouped = view.stages.map(({ stops }) => groupBy(stops, laneOf));
@@ -144,14 +144,14 @@ function tryLaneLayout(
 	const heightsFor = (lines: number): number[] =>
 		fullest.map((n, i) => Math.max(lowest[i]!, Math.min(n, lines) * PITCH + 3));
 	const spareFor = (lines: number): number =>
-		room.height - HEADS - sum(heightsFor(lines)) - marks.length * GAP.lanes - 4;
+		space.height - HEADS - sum(heightsFor(lines)) - marks.length * GAP.lanes - 4;
 	let lines = MAX_LINES;
 	while (lines > 1 && spareFor(lines) < 0) lines--;
 
 	const columnsFor = (naming: Naming, mostAcross: number): Column[] =>
 		view.stages.map((stage, i) => {
 			const { flight } = view;
-			const labelOf = stage.kind === 'client' ? () => clientLabel(flight!, words) : naming;
+			const labelOf = stage.kind === 'client' ? () => clientLabel(flight!, texts) : naming;
 			const byLane = grouped[i]!;
 			const needed = Math.ceil((max(marks, (mark) => byLane.get(mark?.machine ?? '')?.length) ?? 1) / lines);
 			const across = Math.min(needed, mostAcross);
@@ -159,9 +159,9 @@ function tryLaneLayout(
 			const inner = across * (box + STOP.gap) - STOP.gap + (across < needed ? MORE_WIDTH : 0);
 			const reason =
 				flight?.failure && i === flight.path.length && !endsAtGate(view, i)
-					? wrap(reasonOf(flight, words), REASON_WIDTH, 12, 'sans', 600)
+					? wrap(reasonOf(flight, texts), REASON_WIDTH, 12, 'sans', 600)
 					: [];
-			const head = headOf(stage, words);
+			const head = headOf(stage, texts);
 			// A column heading may extend into the gap to its right.
 			const overhang = i < view.stages.length - 1 ? GAP.least - 10 : 0;
 			const beside = max(reason, (text) => textWidth(text, 12, 'sans', 600) + 10) ?? 0;
@@ -174,7 +174,7 @@ function tryLaneLayout(
 				across,
 				inner,
 				reason,
-				lead: max(stage.stops, ({ gate }) => gate && gateWidth(gate, words) + GATE.gap) ?? 0,
+				lead: max(stage.stops, ({ gate }) => gate && gateWidth(gate, texts) + GATE.gap) ?? 0,
 				width: Math.max(inner + beside, headWidth(head) - overhang)
 			};
 		});
@@ -188,13 +188,13 @@ function tryLaneLayout(
 			({ port }) =>
 				!view.stages.some((stage) => stage.kind === 'port' && stage.rule !== 'container' && stage.port === port)
 		)
-		.map((port) => otherPort(port, words));
+		.map((port) => otherPort(port, texts));
 	let spare = free - widthOf(columns);
 	const beside = others.filter(({ width }) => width + GAP.other <= spare && (spare -= width + GAP.other) >= 0);
 	const gap = Math.min(GAP.most, GAP.least + spare / columns.length);
 
-	const places: IngressLayout = {
-		width: room.width,
+	const layout: IngressLayout = {
+		width: space.width,
 		height: HEADS,
 		lanes: [],
 		gates: [],
@@ -207,40 +207,40 @@ function tryLaneLayout(
 	const padding = Math.max(0, Math.floor(spareFor(lines) / marks.length));
 	for (const [i, least] of heightsFor(lines).entries()) {
 		const height = isOutside(marks[i]) ? least : Math.min(least + padding, Math.max(LANE.most, least + 6));
-		places.lanes.push({
+		layout.lanes.push({
 			mark: marks[i],
 			texts: contents[i],
 			farX,
 			x: MARGIN,
-			y: places.height,
-			width: room.width - 2 * MARGIN,
+			y: layout.height,
+			width: space.width - 2 * MARGIN,
 			height
 		});
-		places.height += height + GAP.lanes;
+		layout.height += height + GAP.lanes;
 	}
-	places.height += 4;
-	if (far > 0) placeHead(farHead, farX, places);
+	layout.height += 4;
+	if (far > 0) placeHead(farHead, farX, layout);
 	if (isRented) {
-		const { networks, fromOutside, bothCards } = words.access;
-		placeHead(hasFarEnd ? [networks.public, fromOutside] : bothCards, MARGIN + NAME_X, places);
-		const ys = places.lanes.filter((lane) => lane.texts?.far.length).map(({ y, height }) => y + height / 2);
-		places.wire = ys.map((y) => `M${farX - 16} ${ys[0]}V${y}h10`).join('');
+		const { networks, fromOutside, bothCards } = texts.access;
+		placeHead(hasFarEnd ? [networks.public, fromOutside] : bothCards, MARGIN + NAME_X, layout);
+		const ys = layout.lanes.filter((lane) => lane.texts?.far.length).map(({ y, height }) => y + height / 2);
+		layout.wire = ys.map((y) => `M${farX - 16} ${ys[0]}V${y}h10`).join('');
 	}
 	const xs = columns.map((column, i) =>
 		Math.round(left + column.lead + sum(columns.slice(0, i), ({ lead, width }) => lead + width + gap))
 	);
-	for (const [i, column] of columns.entries()) placeColumn(column, xs[i]!, lines, places, words, isOutside);
+	for (const [i, column] of columns.entries()) placeColumn(column, xs[i]!, lines, layout, texts, isOutside);
 	for (const [i, column] of beside.entries())
 		placeColumn(
 			column,
 			left + free + GAP.other - sum(beside.slice(i), ({ width }) => width + GAP.other),
 			1,
-			places,
-			words,
+			layout,
+			texts,
 			isOutside
 		);
-	placeLinks(view, columns, xs, places);
-	return places;
+	placeLinks(view, columns, xs, layout);
+	return layout;
 }
 
 /** Returns the most detailed set of columns that fits. Tries shorter task names before it omits any tasks. */
@@ -269,12 +269,12 @@ const gateLines = ({ chain, action, port }: FirewallGate, { access }: ClusterTex
 	access.verdict(action, port)
 ];
 
-function gateWidth(gate: FirewallGate, words: ClusterTexts['ingress']): number {
-	const [chain, verdict] = gateLines(gate, words);
+function gateWidth(gate: FirewallGate, texts: ClusterTexts['ingress']): number {
+	const [chain, verdict] = gateLines(gate, texts);
 	return Math.ceil(Math.max(80, textWidth(chain, 11, 'mono'), textWidth(verdict, NOTE_PX, 'sans', 600))) + 14;
 }
 
-function otherPort({ key, port, service, target, mode, nodes }: PublishedPort, words: ClusterTexts['ingress']): Column {
+function otherPort({ key, port, service, target, mode, nodes }: PublishedPort, texts: ClusterTexts['ingress']): Column {
 	const name = String(port);
 	const stops = nodes.map(({ machine, state, gate }): Stop => ({
 		key: `${key} ${machine}`,
@@ -286,7 +286,7 @@ function otherPort({ key, port, service, target, mode, nodes }: PublishedPort, w
 		count: 0
 	}));
 	const stage: Stage = { kind: 'port', name: '', port, rule: mode, isService: false, stops };
-	const head: Column['head'] = [words.heads.other, `→ ${service}:${target}`];
+	const head: Column['head'] = [texts.heads.other, `→ ${service}:${target}`];
 	const box = max(stops, (stop) => stopWidth(stage, stop, name)) ?? 0;
 	const byLane = groupBy(stops, ({ machine }) => machine);
 	return {
@@ -307,31 +307,31 @@ function placeColumn(
 	column: Column,
 	x: number,
 	lines: number,
-	places: IngressLayout,
-	words: ClusterTexts['ingress'],
+	layout: IngressLayout,
+	texts: ClusterTexts['ingress'],
 	isOutside: (mark: MachineMark | undefined) => boolean
 ): void {
 	const { stage, head, box, across, inner, lead } = column;
-	const { labels } = places;
-	placeHead(head, x, places);
+	const { labels } = layout;
+	placeHead(head, x, layout);
 	if (lead > 0) {
 		const bypassed = stage.stops.find(({ gate }) => gate?.bypasses)?.gate?.bypasses;
-		placeHead([words.access.firewall, bypassed ? words.access.bypasses(bypassed) : 'eth0'], x - lead, places);
+		placeHead([texts.access.firewall, bypassed ? texts.access.bypasses(bypassed) : 'eth0'], x - lead, layout);
 	}
 	const barOf = barScale(stage, box);
-	for (const { mark, y, height } of places.lanes) {
+	for (const { mark, y, height } of layout.lanes) {
 		const all = column.byLane.get(mark?.machine ?? '') ?? [];
 		const shown = limitItems(all, lines * across, ({ isChosen }) => isChosen);
 		const middle = y + height / 2;
 		const gate = lead > 0 ? all[0]?.gate : undefined;
 		if (gate) {
 			const at = { x: x - lead, y: Math.round(middle - GATE.height / 2) };
-			places.gates.push({ gate, lines: gateLines(gate, words), ...at, width: lead - GATE.gap, height: GATE.height });
+			layout.gates.push({ gate, lines: gateLines(gate, texts), ...at, width: lead - GATE.gap, height: GATE.height });
 		}
 		const top = Math.round(middle - (Math.min(lines, shown.length) * PITCH - STOP.gap) / 2);
 		for (const [i, stop] of shown.entries()) {
 			const at = { x: x + Math.floor(i / lines) * (box + STOP.gap), y: top + (i % lines) * PITCH };
-			places.stops.push({
+			layout.stops.push({
 				stop,
 				kind: stage.kind,
 				label: column.labelOf(stop),
@@ -349,16 +349,16 @@ function placeColumn(
 				y: middle + 4
 			});
 		if (all.length === 0 && !isOutside(mark) && stage.isService)
-			labels.push({ text: words.noTask, kind: 'note', x: x + 2, y: middle + 4 });
+			labels.push({ text: texts.noTask, kind: 'note', x: x + 2, y: middle + 4 });
 	}
 }
 
-function placeLinks(view: IngressViewModel, columns: Column[], xs: number[], places: IngressLayout): void {
+function placeLinks(view: IngressViewModel, columns: Column[], xs: number[], layout: IngressLayout): void {
 	const { flight, traffic } = view;
-	const placed = new Map(places.stops.map((one) => [one.stop.key, one]));
+	const placed = new Map(layout.stops.map((one) => [one.stop.key, one]));
 	const middle = ({ y, height }: PlacedStop): number => y + height / 2;
 	const isInRow = (one: PlacedStop, side: 1 | -1): boolean =>
-		places.stops.some(({ x, y }) => y === one.y && x === one.x + side * (one.width + STOP.gap));
+		layout.stops.some(({ x, y }) => y === one.y && x === one.x + side * (one.width + STOP.gap));
 	const widthOf = scaleLinear([0, max(traffic, ({ count }) => count) ?? 1], [0, 4]);
 	if (traffic.length <= MAX_TRAFFIC_LINKS && columns.every(({ across }) => across === 1)) {
 		for (const link of traffic) {
@@ -367,7 +367,7 @@ function placeLinks(view: IngressViewModel, columns: Column[], xs: number[], pla
 			if (to.stop.gate && to.stop.gate.action !== 'pass') continue;
 			const { lead } = columns.find(({ stage }) => stage.stops.includes(to.stop))!;
 			const d = linkHorizontal()({ source: [from.x + from.width, middle(from)], target: [to.x - lead, middle(to)] })!;
-			places.traffic.push({ d: lead > 0 ? `${d}h${lead}` : d, width: widthOf(link.count) });
+			layout.traffic.push({ d: lead > 0 ? `${d}h${lead}` : d, width: widthOf(link.count) });
 		}
 	}
 	const ends = columns.map(({ stage }) => {
@@ -375,7 +375,7 @@ function placeLinks(view: IngressViewModel, columns: Column[], xs: number[], pla
 		return stops.find(({ stop }) => stop.isChosen) ?? stops[0];
 	});
 	const curve = line().curve(curveBumpX);
-	places.hops = (flight?.path ?? []).flatMap(({ isAnswered }, i): PlacedHop[] => {
+	layout.hops = (flight?.path ?? []).flatMap(({ isAnswered }, i): PlacedHop[] => {
 		const [from, to] = [ends[i], ends[i + 1]];
 		if (!from) return [];
 		// If another box is in the way, route the link below that row of boxes.
@@ -398,7 +398,7 @@ function placeLinks(view: IngressViewModel, columns: Column[], xs: number[], pla
 		const [endX, endY] = points.at(-1)!;
 		const { reason, inner } = columns[i + 1]!;
 		for (const [n, text] of reason.entries())
-			places.labels.push({
+			layout.labels.push({
 				text,
 				kind: 'reason',
 				x: x + inner + 10,

@@ -29,13 +29,13 @@ const MAX_STOPS = 6;
  * Lays out the Ingress diagram for narrow screens. The stages run from top to bottom, and the request is a vertical
  * line to their left.
  */
-export function verticalLayout(view: IngressViewModel, width: number, words: ClusterTexts['ingress']): IngressLayout {
+export function verticalLayout(view: IngressViewModel, width: number, texts: ClusterTexts['ingress']): IngressLayout {
 	const { stages, flight, ports, access } = view;
 	const free = width - LEFT - MARGIN;
 	const hasHiddenPorts = ports.some(
 		({ port }) => !stages.some((stage) => stage.kind === 'port' && stage.port === port)
 	);
-	const places: IngressLayout = {
+	const layout: IngressLayout = {
 		width,
 		height: 4,
 		lanes: [],
@@ -48,20 +48,20 @@ export function verticalLayout(view: IngressViewModel, width: number, words: Clu
 	};
 	const write = (whole: string, kind: Label['kind']): void => {
 		for (const text of wrapName(whole, free, 12, 'sans', 600))
-			places.labels.push({ text, kind, x: LEFT, y: (places.height += LINE + 1) });
+			layout.labels.push({ text, kind, x: LEFT, y: (layout.height += LINE + 1) });
 	};
 	const ys = stages.map((stage, i) => {
-		const y = places.height + LINE - 3;
+		const y = layout.height + LINE - 3;
 		write(
-			headOf(stage, words)
+			headOf(stage, texts)
 				.filter(Boolean)
 				.join(stage.kind === 'client' ? ' ' : ' · '),
 			'head'
 		);
-		if (flight?.failure && i === flight.path.length && !endsAtGate(view, i)) write(reasonOf(flight, words), 'reason');
+		if (flight?.failure && i === flight.path.length && !endsAtGate(view, i)) write(reasonOf(flight, texts), 'reason');
 		const labelOf = ({ name, machine, task }: Stop): string => {
 			const own =
-				stage.kind === 'client' ? clientLabel(flight!, words) : task ? (task.slot > 0 ? `#${task.slot}` : '') : name;
+				stage.kind === 'client' ? clientLabel(flight!, texts) : task ? (task.slot > 0 ? `#${task.slot}` : '') : name;
 			const whole = stage.kind === 'port' ? `${machine}:${name}` : `${machine} ${own}`.trim();
 			return firstThatFits([whole, own, machine], free - 70, STOP.px, 'mono');
 		};
@@ -71,8 +71,8 @@ export function verticalLayout(view: IngressViewModel, width: number, words: Clu
 		const [dx, dy] = [box + STOP.gap, STOP.height + STOP.gap];
 		const across = Math.max(1, Math.floor((free + STOP.gap) / dx));
 		for (const [n, stop] of shown.entries()) {
-			const at = { x: LEFT + (n % across) * dx, y: places.height + 8 + Math.floor(n / across) * dy };
-			places.stops.push({
+			const at = { x: LEFT + (n % across) * dx, y: layout.height + 8 + Math.floor(n / across) * dy };
+			layout.stops.push({
 				stop,
 				kind: stage.kind,
 				label: labelOf(stop),
@@ -82,33 +82,33 @@ export function verticalLayout(view: IngressViewModel, width: number, words: Clu
 				bar: barOf(stop.count)
 			});
 		}
-		places.height += Math.ceil(shown.length / across) * dy + 6;
-		if (shown.length === 0) write(words.noTask, 'note');
+		layout.height += Math.ceil(shown.length / across) * dy + 6;
+		if (shown.length === 0) write(texts.noTask, 'note');
 		else if (shown.length < stage.stops.length) write(`+${stage.stops.length - shown.length}`, 'note');
 		const gated = stage.stops.filter(({ gate }) => gate);
-		for (const [text, same] of groupBy(gated, ({ gate }) => words.access.gate(gate!)))
+		for (const [text, same] of groupBy(gated, ({ gate }) => texts.access.gate(gate!)))
 			write(
 				`${same.map(({ machine }) => machine).join(' ')}: ${text}`,
 				same[0]!.gate!.action === 'pass' ? 'note' : 'blocked'
 			);
-		if (gated.length > 0) places.height += 6;
+		if (gated.length > 0) layout.height += 6;
 		return y;
 	});
 	const cards = Object.entries(access).flatMap(([machine, { cards: own, labels }]) =>
 		own.map((card, i) => ({ ...card, owner: [machine, ...(i === 0 ? labels : [])].join(' ') }))
 	);
-	for (const [title, same] of groupBy(cards, ({ network }) => words.access.networks[network])) {
-		places.height += 4;
+	for (const [title, same] of groupBy(cards, ({ network }) => texts.access.networks[network])) {
+		layout.height += 4;
 		write(title, 'head');
 		for (const card of same) {
-			const line = portsLine(card, words.access);
+			const line = portsLine(card, texts.access);
 			write(
 				[card.owner, card.address, line?.text ?? []].flat().join(' · '),
 				line?.kind === 'closed' ? 'blocked' : 'note'
 			);
 		}
 	}
-	return { ...places, height: places.height + 6, hops: flight ? hopsBetween(ys, flight) : [] };
+	return { ...layout, height: layout.height + 6, hops: flight ? hopsBetween(ys, flight) : [] };
 }
 
 /**
@@ -117,35 +117,35 @@ export function verticalLayout(view: IngressViewModel, width: number, words: Clu
  */
 export function thumbnailLayout(
 	{ flight, ports }: IngressViewModel,
-	room: Extent,
-	words: ClusterTexts['ingress']
+	space: Extent,
+	texts: ClusterTexts['ingress']
 ): IngressLayout {
 	const x = flight ? LEFT : 12;
 	const all = flight
 		? [
-				[clientLabel(flight, words)],
-				...flight.path.map((hop) => [words.receiver(hop), hop.to?.name ?? '', hop.to?.machine ?? '']),
-				...(flight.failure ? [[reasonOf(flight, words)]] : [])
+				[clientLabel(flight, texts)],
+				...flight.path.map((hop) => [texts.receiver(hop), hop.to?.name ?? '', hop.to?.machine ?? '']),
+				...(flight.failure ? [[reasonOf(flight, texts)]] : [])
 			]
 		: ports.map(({ port, service, target }) => [
 				`${port} → ${service}:${target}`,
 				`${port} → ${service}`,
 				String(port)
 			]);
-	const most = Math.max(2, Math.floor((room.height - 6) / (LINE + 2)));
+	const most = Math.max(2, Math.floor((space.height - 6) / (LINE + 2)));
 	const lines = all.length > most ? [...all.slice(0, most - 1), [`+${all.length - most + 1}`]] : all;
-	const height = Math.min(room.height - 4, lines.length * 28);
+	const height = Math.min(space.height - 4, lines.length * 28);
 	const yOf = scalePoint(lines.keys(), [0, height]).padding(0.5);
 	const ys = lines.map((_, i) => yOf(i)!);
 	const labels = lines.map((wordings, i): Label => ({
-		text: firstThatFits(wordings, room.width - x - 4, 12, 'sans', 600),
+		text: firstThatFits(wordings, space.width - x - 4, 12, 'sans', 600),
 		kind: flight && i > flight.path.length ? 'reason' : 'head',
 		x,
 		y: ys[i]! + 4
 	}));
 	const hops = flight ? hopsBetween(ys, flight) : [];
 	return {
-		width: room.width,
+		width: space.width,
 		height,
 		lanes: [],
 		gates: [],

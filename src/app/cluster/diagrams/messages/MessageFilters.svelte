@@ -13,7 +13,7 @@
 	}
 
 	let { filter, language, machines, onchange }: Props = $props();
-	let words = $derived(CLUSTER_TEXTS[language].messages);
+	let texts = $derived(CLUSTER_TEXTS[language].messages);
 	const KIND = { votes: 'V', entries: 'A', heartbeats: 'H', requests: 'C' } as const;
 
 	function toggle(topic: MessageTopic): void {
@@ -27,21 +27,21 @@
 	<svg width="20" height="20" viewBox="-10.5 -10.5 21 21" aria-hidden="true"><Message message={{ kind, reply }} /></svg>
 {/snippet}
 
-<div class="filters page-sized" role="group" aria-label={words.show}>
+<div class="filters page-sized" role="group" aria-label={texts.show}>
 	{#each MESSAGE_TOPICS as topic (topic)}
 		<button aria-pressed={filter.topics.has(topic)} onclick={() => toggle(topic)}
-			>{@render glyph(KIND[topic], '')}{words.topics[topic]}</button
+			>{@render glyph(KIND[topic], '')}{texts.topics[topic]}</button
 		>
 	{/each}
 	<button aria-pressed={filter.answers} onclick={() => onchange({ ...filter, answers: !filter.answers })}
-		>{@render glyph('H', '+')}{words.answers}</button
+		>{@render glyph('H', '+')}{texts.answers}</button
 	>
 	<select
-		aria-label={words.machine}
+		aria-label={texts.machine}
 		value={filter.machine}
 		onchange={(event) => onchange({ ...filter, machine: event.currentTarget.value })}
 	>
-		<option value="">{words.allMachines}</option>
+		<option value="">{texts.allMachines}</option>
 		{#each machines as machine (machine)}<option value={machine}>{machine}</option>{/each}
 	</select>
 </div>

@@ -38,7 +38,7 @@
 			/>
 		{/if}
 		{#if form === 'text'}
-			<TextView twin={messagesText(view, language)} onfocus={onpick} />
+			<TextView content={messagesText(view, language)} onfocus={onpick} />
 		{:else}
 			<MessagesDiagram {view} {language} size={narrow ? 'phone' : 'focus'} onfocus={onpick} {onmenu} />
 		{/if}

@@ -36,10 +36,10 @@
 	const HEAD = 30;
 
 	let peek = $derived(size === 'peek');
-	let words = $derived(CLUSTER_TEXTS[language].messages);
+	let texts = $derived(CLUSTER_TEXTS[language].messages);
 	let zoom = $state(DEFAULT_ZOOM);
-	const room = measuredSize(600, 300);
-	let { width, height } = $derived(room);
+	const space = measuredSize(600, 300);
+	let { width, height } = $derived(space);
 	/**
 	 * False until the first frame has been painted. Before then, the width is only an estimate, and scrolling would force
 	 * a layout.
@@ -79,7 +79,7 @@
 		if (size !== 'focus') return placed;
 		for (const machine of view.machines) {
 			for (const { state, term, begins } of linesOf(machine)) {
-				const text = state === 'leader' && isVisible(begins) ? firstThatFits([words.term(term)], lane - 12, 11) : '';
+				const text = state === 'leader' && isVisible(begins) ? firstThatFits([texts.term(term)], lane - 12, 11) : '';
 				const label = { text, x: xOf(machine.name) + 8, y: begins - 15, width: textWidth(text, 11), height: 13 };
 				const fits = label.x + label.width <= width && label.y >= 0;
 				if (text !== '' && fits && !placed.some((other) => overlap(other, label))) placed.push(label);
@@ -111,7 +111,7 @@
 	let pickedArrow = $derived(picked === undefined ? undefined : arrows.find(({ message }) => message.seq === picked));
 
 	function describeArrow(arrow: Arrow): string {
-		const more = arrow.more > 0 ? `${CLUSTER_TEXTS[language].space}${words.alike(arrow.more)}` : '';
+		const more = arrow.more > 0 ? `${CLUSTER_TEXTS[language].space}${texts.alike(arrow.more)}` : '';
 		return `${describeMessage(arrow.message, language)}${more}`;
 	}
 
@@ -259,7 +259,7 @@
 				{#if isVisible(gap.y, gap.y + gap.height)}
 					<rect class="gap" x="0" y={gap.y + 6} {width} height={gap.height - 12} />
 					{#if !peek}<text class="later" x="8" y={gap.y + gap.height / 2 + 4}
-							>{words.later(words.duration(gap.ms))}</text
+							>{texts.later(texts.duration(gap.ms))}</text
 						>{/if}
 				{/if}
 			{/each}
@@ -289,15 +289,15 @@
 {/snippet}
 
 {#if view.machines.length === 0}
-	<Empty title={words.noSwarm.title} command="docker swarm init" text={words.noSwarm.text} {peek} />
+	<Empty title={texts.noSwarm.title} command="docker swarm init" text={texts.noSwarm.text} {peek} />
 {:else if peek}
-	<div class="small" use:room.observe>{@render picture()}</div>
+	<div class="small" use:space.observe>{@render picture()}</div>
 {:else}
 	<div
 		class="picture"
 		class:filled={view.messages.length > 0 && scale.height > 130}
 		role="group"
-		aria-label={words.name}
+		aria-label={texts.name}
 		aria-describedby="{uid}-sentence {uid}-keys"
 		use:roving={{ onfocus: pick, onmenu, stop: true }}
 		onkeydowncapture={keys}
@@ -305,7 +305,7 @@
 		onfocusout={focusout}
 	>
 		<p class="visually-hidden" id="{uid}-sentence">{describeRecent(view, language)}</p>
-		<p class="visually-hidden" id="{uid}-keys">{words.keys}</p>
+		<p class="visually-hidden" id="{uid}-keys">{texts.keys}</p>
 		<div class="heads" style:padding-left="{gutter}px">
 			{#each view.machines as { name, mark } (name)}
 				<div
@@ -322,38 +322,38 @@
 		</div>
 		{#if view.messages.length === 0}
 			{@const said =
-				view.filtered > 0 ? { title: words.filtered.title, text: words.filtered.text(view.filtered) } : words.none}
+				view.filtered > 0 ? { title: texts.filtered.title, text: texts.filtered.text(view.filtered) } : texts.none}
 			<Empty title={said.title} text={said.text} />
 		{/if}
 		<div class="over" style:--all="{view.messages.length > 0 ? scale.height : 0}px">
-			<div class="scroller" bind:this={scroller} use:room.observe onscroll={scrolled} use:zooms>
+			<div class="scroller" bind:this={scroller} use:space.observe onscroll={scrolled} use:zooms>
 				{#if view.messages.length > 0}{@render picture()}{/if}
 			</div>
 			{#if !follows && view.messages.length > 0}
 				<button class="button small latest page-sized" onclick={toLatest}
-					><Icon name="chevron-down" size={14} />{words.latest}</button
+					><Icon name="chevron-down" size={14} />{texts.latest}</button
 				>
 			{/if}
 		</div>
 	</div>
 	<div class="foot page-sized" class:phone={size === 'phone'}>
-		<p class:legend={!pickedArrow}>{pickedArrow ? describeArrow(pickedArrow) : words.legend}</p>
-		<div class="zoom" role="group" aria-label={words.scale(words.duration(bar.ms))}>
+		<p class:legend={!pickedArrow}>{pickedArrow ? describeArrow(pickedArrow) : texts.legend}</p>
+		<div class="zoom" role="group" aria-label={texts.scale(texts.duration(bar.ms))}>
 			<svg width="8" height={bar.height + 2} aria-hidden="true"
 				><path d="M0 1H8M4 1V{bar.height + 1}M0 {bar.height + 1}H8" /></svg
 			>
-			<span aria-hidden="true">{words.duration(bar.ms)}</span>
+			<span aria-hidden="true">{texts.duration(bar.ms)}</span>
 			<button
 				class="icon-button"
-				aria-label={words.zoomOut}
-				title="{words.zoomOut} (−)"
+				aria-label={texts.zoomOut}
+				title="{texts.zoomOut} (−)"
 				disabled={zoom === 0}
 				onclick={() => zoomBy(-1)}>−</button
 			>
 			<button
 				class="icon-button"
-				aria-label={words.zoomIn}
-				title="{words.zoomIn} (+)"
+				aria-label={texts.zoomIn}
+				title="{texts.zoomIn} (+)"
 				disabled={zoom === ZOOMS.length - 1}
 				onclick={() => zoomBy(1)}>+</button
 			>

@@ -20,7 +20,7 @@
 		void version;
 		return networksView(cluster, shapesOf(machines));
 	});
-	const room = availableSpace('focus', 390, 0);
+	const space = availableSpace('focus', 390, 0);
 	let second = $derived.by(() => {
 		void version;
 		return visitorsSecond({ cluster, now, speed, playing });
@@ -34,11 +34,11 @@
 <DrawingOrText {form} {narrow} {onpick} textAlternative={() => networksText(view, language)}>
 	{#snippet drawn(size)}
 		{#if size !== 'peek' && visitors.length > 0}
-			<div use:room.observe>
+			<div use:space.observe>
 				<ReplicasVisitors
 					view={{ visitors }}
-					room={room.width}
-					words={CLUSTER_TEXTS[language]}
+					space={space.width}
+					texts={CLUSTER_TEXTS[language]}
 					onfocus={onpick}
 					{onmenu}
 				/>

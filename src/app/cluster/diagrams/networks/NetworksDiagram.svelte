@@ -25,7 +25,7 @@
 	const MAX_TASKS = 6;
 	const MAX_ROWS = 12;
 
-	let words = $derived(CLUSTER_TEXTS[language].networks);
+	let texts = $derived(CLUSTER_TEXTS[language].networks);
 	let machineTexts = $derived(CLUSTER_TEXTS[language].machine);
 	let sentence = $derived(networksText(view, language).sentence);
 	let inRows = $derived(size === 'phone' || view.nodes.length > MAX_COLUMNS);
@@ -64,22 +64,22 @@
 		data-machine={one.node}
 		tabindex="-1"
 		role="group"
-		aria-label={words.label(one, network.name, state)}
+		aria-label={texts.label(one, network.name, state)}
 	>
 		<strong>{one.name}</strong>
 		<span>{one.address}</span>
-		{#if !one.task}<small>{words.container}</small>{/if}
+		{#if !one.task}<small>{texts.container}</small>{/if}
 		{#if !one.isRunning}<small>{state}</small>{/if}
 	</div>
 {/snippet}
 
 {#if !view.inSwarm}
-	<Empty title={words.noSwarm.title} command="docker swarm init" text={words.noSwarm.text} peek={size === 'peek'} />
+	<Empty title={texts.noSwarm.title} command="docker swarm init" text={texts.noSwarm.text} peek={size === 'peek'} />
 {:else if size === 'peek'}
 	<SmallList items={view.networks} itemHeight={36} label={sentence}>
 		{#snippet item(network)}
 			<strong class="network">{network.name}</strong>
-			<span class="connected">{words.connected(attachedTo(network).filter(({ isRunning }) => isRunning).length)}</span>
+			<span class="connected">{texts.connected(attachedTo(network).filter(({ isRunning }) => isRunning).length)}</span>
 			<div class="nodes" aria-hidden="true">
 				{#each view.nodes as { key } (key)}
 					<i class:uses={(network.attached[key] ?? []).some(({ isRunning }) => isRunning)}></i>
@@ -93,13 +93,13 @@
 		class:rows={inRows}
 		style:--nodes={view.nodes.length}
 		role="group"
-		aria-label={words.name}
+		aria-label={texts.name}
 		aria-describedby="{uid}-sentence"
 		use:roving={{ onfocus, onmenu, stop: true }}
 	>
 		<p class="visually-hidden" id="{uid}-sentence">{sentence}</p>
 		{#if view.isOld}<p class="notice">{CLUSTER_TEXTS[language].replicas.old}</p>{/if}
-		{#if view.sides.length > 0}<p class="notice">{words.split(view.sides)}</p>{/if}
+		{#if view.sides.length > 0}<p class="notice">{texts.split(view.sides)}</p>{/if}
 		{#if !inRows}
 			<div class="columns heads">
 				{#each view.nodes as { key, mark } (key)}
@@ -115,7 +115,7 @@
 					>
 						<p><MachineGlyph {mark} /><strong>{mark.machine}</strong></p>
 						<p>{machineTexts.head(mark)}</p>
-						{#if view.sides.length > 0}<p>{words.side(letterOf(lineOf(view, mark.machine)))}</p>{/if}
+						{#if view.sides.length > 0}<p>{texts.side(letterOf(lineOf(view, mark.machine)))}</p>{/if}
 					</div>
 				{/each}
 			</div>
@@ -135,22 +135,22 @@
 							data-seq={service.seq}
 							tabindex="-1"
 							role="group"
-							aria-label={words.service(service, network.isIngress)}
+							aria-label={texts.service(service, network.isIngress)}
 						>
 							<strong>{service.name}</strong>
-							{#if service.vip}<span>{words.vip} <code>{service.vip}</code></span>{:else}<span>{words.noVip}</span>{/if}
+							{#if service.vip}<span>{texts.vip} <code>{service.vip}</code></span>{:else}<span>{texts.noVip}</span>{/if}
 							{#if network.isIngress}
-								<span>{words.noDns}</span>
+								<span>{texts.noDns}</span>
 							{:else}
 								<span
-									>{words.dns}
-									{#each service.names as name, i (i)}{i > 0 ? words.comma : ''}<code>{name}</code>{/each}</span
+									>{texts.dns}
+									{#each service.names as name, i (i)}{i > 0 ? texts.comma : ''}<code>{name}</code>{/each}</span
 								>
-								{#if !service.isRunning}<span>{words.unknown}</span>{/if}
+								{#if !service.isRunning}<span>{texts.unknown}</span>{/if}
 							{/if}
 						</p>
 					{:else}
-						{#if attachedTo(network).length === 0}<p class="none">{words.empty}</p>{/if}
+						{#if attachedTo(network).length === 0}<p class="none">{texts.empty}</p>{/if}
 					{/each}
 				</div>
 				{#if used.length > 0 && attachedTo(network).length > 0}
@@ -160,21 +160,21 @@
 							<div class="on" role="group" aria-label={mark.machine}>
 								{#if inRows}<p class="name">
 										<MachineGlyph {mark} /><strong>{mark.machine}</strong>{#if view.sides.length > 0}<span
-												>{words.side(letterOf(lineOf(view, mark.machine)))}</span
+												>{texts.side(letterOf(lineOf(view, mark.machine)))}</span
 											>{/if}
 									</p>{:else}{@render wires(mark.machine, attached)}{/if}
 								{#each attached.slice(0, MAX_TASKS) as one (one.id)}{@render box(one, network)}{/each}
 								{#if attached.length > MAX_TASKS}<p class="none">
-										{words.moreTasks(attached.length - MAX_TASKS)}
+										{texts.moreTasks(attached.length - MAX_TASKS)}
 									</p>{/if}
 							</div>
 						{/each}
-						{#if inRows && used.length > MAX_ROWS}<p class="none">{words.moreNodes(used.length - MAX_ROWS)}</p>{/if}
+						{#if inRows && used.length > MAX_ROWS}<p class="none">{texts.moreNodes(used.length - MAX_ROWS)}</p>{/if}
 					</div>
 				{/if}
 			</section>
 		{/each}
-		{#if !hasOwn}<p class="notice"><code>docker network create -d overlay my-net</code> {words.more}</p>{/if}
+		{#if !hasOwn}<p class="notice"><code>docker network create -d overlay my-net</code> {texts.more}</p>{/if}
 	</div>
 {/if}
 

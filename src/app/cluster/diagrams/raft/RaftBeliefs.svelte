@@ -4,9 +4,9 @@
 	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 	import Machine from '../glyphs/Machine.svelte';
 
-	let { view, words, now }: { view: RaftViewModel; words: ClusterTexts; now: number } = $props();
+	let { view, texts, now }: { view: RaftViewModel; texts: ClusterTexts; now: number } = $props();
 	const MAX_SERVICES = 3;
-	let b = $derived(words.raft.belief);
+	let b = $derived(texts.raft.belief);
 	let newest = $derived(Math.max(0, ...view.beliefs.map(({ storeIndex }) => storeIndex)));
 	let services = $derived(
 		[...new Set(view.beliefs.flatMap(({ services }) => services.map(({ name }) => name)))].slice(0, MAX_SERVICES)
@@ -18,7 +18,7 @@
 {/snippet}
 
 <div class="beliefs page-sized">
-	<table aria-label={words.raft.seenBy}>
+	<table aria-label={texts.raft.seenBy}>
 		<thead>
 			<tr>
 				{#each [b.columns.manager, b.columns.leader, b.columns.nodes, ...services, b.columns.change] as head, i (i)}

@@ -47,22 +47,22 @@
 	/** Height of a row in the `RaftBeliefs` table, in px. */
 	const BELIEF_ROW_HEIGHT = 25;
 	const uid = $props.id();
-	const stage = new MotionState();
+	const motion = new MotionState();
 	// svelte-ignore state_referenced_locally
-	const room = availableSpace(size, 1050, 350);
-	let { width, height } = $derived(room);
-	let words = $derived(CLUSTER_TEXTS[language]);
-	let t = $derived(words.raft);
-	let moves = $derived(stage.canAnimate(speed));
+	const space = availableSpace(size, 1050, 350);
+	let { width, height } = $derived(space);
+	let texts = $derived(CLUSTER_TEXTS[language]);
+	let t = $derived(texts.raft);
+	let moves = $derived(motion.canAnimate(speed));
 	let peek = $derived(size === 'peek');
 	let details = $derived(!peek && (log || beliefs) ? RAFT_DETAILS.now : undefined);
 	let sentence = $derived(raftText(view, language).sentence);
 	let hasBeliefs = $derived(!peek && beliefs && view.managers.length > 0 && view.seenBy === '');
-	let places = $derived(
+	let layout = $derived(
 		raftLayout(view, size, {
 			width: Math.max(peek ? 120 : 300, width),
 			height: hasBeliefs ? height - (view.beliefs.length + 1) * BELIEF_ROW_HEIGHT : height,
-			words,
+			texts,
 			hasLog: log
 		})
 	);
@@ -70,13 +70,13 @@
 	let grain = $derived(33 * Math.max(speed, 0.1));
 	let timerNow = $derived(Math.floor(now / grain) * grain);
 	let textNow = $derived(coarseTime(now, speed));
-	let { links, taken } = $derived(raftLinks(view, places, peek));
+	let { links, taken } = $derived(raftLinks(view, layout, peek));
 	let leader = $derived(view.managers.find(({ role }) => role === 'leader'));
 	let footWordings = $derived.by(() => {
 		if (size !== 'peek') return [t.gauge(view.quorum), view.quorum.holds ? t.nobody : t.cannot];
 		if (!leader) return view.quorum.holds ? [t.nobody] : [t.cannot, t.nobody];
 		const leads = `${leader.machine} ${t.role.leader}`;
-		return [t.sub(leader) ? `${leads}${words.comma}${t.sub(leader)}` : leads, leads, leader.machine];
+		return [t.sub(leader) ? `${leads}${texts.comma}${t.sub(leader)}` : leads, leads, leader.machine];
 	});
 	let cutTag = $derived(view.partition ? t.cut(view.partition.at) : '');
 	/**
@@ -91,10 +91,10 @@
 		<Empty title={t.none.title} text={t.none.text} command="docker swarm init" {peek} />{/if}
 {/if}
 {#if view.managers.length > 0 || (view.hadManagers && !peek)}
-	<div class="raft" use:room.observe use:stage.observe>
-		<Drawing name={t.name} {sentence} width={places.width} height={places.height} {peek} {onfocus} {onmenu}>
+	<div class="raft" use:space.observe use:motion.observe>
+		<Drawing name={t.name} {sentence} width={layout.width} height={layout.height} {peek} {onfocus} {onmenu}>
 			<Patterns id={uid} />
-			{#each places.sides as { side, x, y, width, height, tag, lines } (side.letter)}
+			{#each layout.sides as { side, x, y, width, height, tag, lines } (side.letter)}
 				<g class="side" class:minority={!side.isMajority} data-side={side.letter} use:appear={{ moves }}>
 					<rect {x} {y} {width} {height} rx="6" fill={side.isMajority ? 'none' : `url(#${uid}-hatch)`} />
 					{#if peek}
@@ -114,12 +114,12 @@
 			{#each links as link (link.name)}
 				<RaftLink {link} {peek} onmenu={(mark) => onmenu(link.machine, mark)} />
 			{/each}
-			{#each places.cuts as cut (cut.x)}
+			{#each layout.cuts as cut (cut.x)}
 				<path class="cut-outline" d="M{cut.x} {cut.y1}V{cut.y2}" />
 				<path class="cut" d="M{cut.x} {cut.y1}V{cut.y2}" use:drawDown={{ moves, ...cut }} />
 			{/each}
 			{#each view.managers as manager (manager.machine)}
-				{@const place = places.managers.get(manager.machine)!}
+				{@const place = layout.managers.get(manager.machine)!}
 				<g
 					class="place"
 					transform={translate(place)}
@@ -135,38 +135,38 @@
 				>
 					<RaftManager
 						{manager}
-						radius={places.radius}
+						radius={layout.radius}
 						{size}
-						{words}
+						{texts}
 						now={timerNow}
-						reduced={stage.reduced}
+						reduced={motion.reduced}
 						hatch="url(#{uid}-hatch)"
 						label={{ y: place.label.y - place.y, width: place.label.width }}
 					/>
 				</g>
 			{/each}
 			{#each [...view.workers, ...view.outsiders] as { mark } (mark.machine)}
-				{@const place = places.workers.get(mark.machine)}
-				{#if place}<RaftStub {mark} {place} {words} {moves} />{/if}
+				{@const place = layout.workers.get(mark.machine)}
+				{#if place}<RaftStub {mark} {place} {texts} {moves} />{/if}
 			{/each}
 			<RaftMessages
 				messages={view.messages}
-				{places}
+				{layout}
 				{taken}
 				{now}
 				{speed}
 				{playing}
 				{moves}
-				reduced={stage.reduced}
+				reduced={motion.reduced}
 				{peek}
-				{words}
+				{texts}
 			/>
 			{#each links as { name, trouble } (name)}
 				{#if trouble}<RaftLinkFault {trouble} {peek} />{/if}
 			{/each}
 			{#if view.partition && !peek}
 				{@const tagWidth = textWidth(cutTag, 12.5, 'sans', 600) + 20}
-				{#each places.cuts.slice(0, 1) as cut (cut.x)}
+				{#each layout.cuts.slice(0, 1) as cut (cut.x)}
 					<g
 						class="cut-tag"
 						transform="translate({cut.x - tagWidth / 2} {cut.y2 - 22})"
@@ -183,17 +183,17 @@
 					</g>
 				{/each}
 			{/if}
-			{#if places.gauge}<QuorumGauge quorum={view.quorum} place={places.gauge} />{/if}
-			{#if details && places.log}
-				<details.RaftLog {view} place={places.log} {moves} {words} touch={size === 'phone'} {onlog} />
+			{#if layout.gauge}<QuorumGauge quorum={view.quorum} place={layout.gauge} />{/if}
+			{#if details && layout.log}
+				<details.RaftLog {view} place={layout.log} {moves} {texts} touch={size === 'phone'} {onlog} />
 			{/if}
-			{#if places.foot}
-				<text class="leads" class:nobody={!leader} x={places.foot.x} y={places.foot.y}
-					>{firstThatFits(footWordings, places.width - 8, 11.5, 'sans', 600)}</text
+			{#if layout.foot}
+				<text class="leads" class:nobody={!leader} x={layout.foot.x} y={layout.foot.y}
+					>{firstThatFits(footWordings, layout.width - 8, 11.5, 'sans', 600)}</text
 				>
 			{/if}
 		</Drawing>
-		{#if details && hasBeliefs}<details.RaftBeliefs {view} {words} now={textNow} />{/if}
+		{#if details && hasBeliefs}<details.RaftBeliefs {view} {texts} now={textNow} />{/if}
 	</div>
 {/if}
 

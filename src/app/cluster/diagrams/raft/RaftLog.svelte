@@ -15,7 +15,7 @@
 		view: RaftViewModel;
 		place: LogLayout;
 		moves: boolean;
-		words: ClusterTexts;
+		texts: ClusterTexts;
 		/** True to enlarge the buttons for touch screens. */
 		touch: boolean;
 		/**
@@ -25,7 +25,7 @@
 		onlog?: ((to: number | undefined) => void) | undefined;
 	}
 
-	let { view, place, moves, words, touch, onlog }: Props = $props();
+	let { view, place, moves, texts, touch, onlog }: Props = $props();
 	let log = $derived.by(() => {
 		const indices = view.log.indices.slice(-place.shown);
 		const from = indices[0] ?? 1;
@@ -48,21 +48,21 @@
 		() => place.pitch,
 		(by) => scroll(by)
 	);
-	let part = $derived(words.raft.logPart(first, last, view.log.last));
+	let part = $derived(texts.raft.logPart(first, last, view.log.last));
 	let buttons = $derived(touch ? { width: 44, height: 40, y: -22 } : { width: 26, height: 24, y: -15 });
 	let partWidth = $derived(textWidth(part, 12) + 16);
 	let navWidth = $derived(isWhole || !onlog ? 0 : partWidth + 2 * buttons.width);
-	let legend = $derived(firstThatFits([words.raft.logLegend], place.width - 50 - navWidth, 12));
+	let legend = $derived(firstThatFits([texts.raft.logLegend], place.width - 50 - navWidth, 12));
 	/** Returns the y coordinate of a row's top edge. */
 	const y = (row: number): number => place.y + LOG_HEAD + row * place.rowPitch;
 </script>
 
 <g class="log">
 	{#if place.isBeside}<path class="divider" d="M{place.x - 12} {place.y}V{place.y + place.height - 8}" />{/if}
-	<text class="title" x={place.x} y={place.y + 14}>{words.raft.log}<tspan class="legend" dx="14">{legend}</tspan></text>
+	<text class="title" x={place.x} y={place.y + 14}>{texts.raft.log}<tspan class="legend" dx="14">{legend}</tspan></text>
 	{#if navWidth > 0}
 		<g class="nav" transform="translate({place.x + place.width - navWidth} {place.y + 14})">
-			{#each [{ way: -1, name: 'older', text: words.raft.logOlder, x: 0, off: first <= view.log.first }, { way: 1, name: 'newer', text: words.raft.logNewer, x: buttons.width + partWidth, off: last >= view.log.last }] as one (one.way)}
+			{#each [{ way: -1, name: 'older', text: texts.raft.logOlder, x: 0, off: first <= view.log.first }, { way: 1, name: 'newer', text: texts.raft.logNewer, x: buttons.width + partWidth, off: last >= view.log.last }] as one (one.way)}
 				<g
 					class="button"
 					class:off={one.off}
@@ -123,7 +123,7 @@
 			</g>
 			{#if row.snapshotTo >= first && log.indices.length > 0}
 				{@const width = (Math.min(row.snapshotTo, last) - first + 1) * place.pitch - 6}
-				{@const wordings = [words.raft.snapshotTo(row.snapshotTo), words.raft.kind.S]}
+				{@const wordings = [texts.raft.snapshotTo(row.snapshotTo), texts.raft.kind.S]}
 				<g transform={translate({ x: x(first), y: y(i) })} class="snapshot">
 					<rect {width} height={cell.height} rx="3" />
 					<text x="6" y={cell.height / 2 + 4}>{firstThatFits(wordings, width - 12, 12)}</text>
@@ -137,7 +137,7 @@
 					data-mark="entry {row.machine} {entry.index} {entry.state}"
 					data-seq={row.seq}
 					role="graphics-symbol"
-					aria-label={words.raft.cell(row.machine, entry.index, entry.term, entry.label, entry.state)}
+					aria-label={texts.raft.cell(row.machine, entry.index, entry.term, entry.label, entry.state)}
 					use:appear={{ moves }}
 				>
 					<rect width={cell.width} height={cell.height} rx="3" />
@@ -150,7 +150,7 @@
 				</g>
 			{/each}
 			{#if row.cells.length === 0 && row.lastIndex < first && log.indices.length > 0}
-				<text class="ends" x={x(first) + 8} y={y(i) + 4 + cell.height / 2}>{words.raft.logEnds(row.lastIndex)}</text>
+				<text class="ends" x={x(first) + 8} y={y(i) + 4 + cell.height / 2}>{texts.raft.logEnds(row.lastIndex)}</text>
 			{/if}
 			{#if log.indices.length > 0 && row.commit >= first - 1 && row.commit <= last}
 				{@const at = Math.max(first - 1, Math.min(row.commit, last))}

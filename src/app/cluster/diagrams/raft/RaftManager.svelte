@@ -12,7 +12,7 @@
 		manager: RaftManager;
 		radius: number;
 		size: DiagramSize;
-		words: ClusterTexts;
+		texts: ClusterTexts;
 		/** The current virtual time in ms, updated at most 30 times per second. */
 		now: number;
 		reduced: boolean;
@@ -21,7 +21,7 @@
 		label: { y: number; width: number };
 	}
 
-	let { manager, radius: r, size, words, now, reduced, hatch, label }: Props = $props();
+	let { manager, radius: r, size, texts, now, reduced, hatch, label }: Props = $props();
 	let peek = $derived(size === 'peek');
 	let far = $derived(manager.role === 'stopped');
 	let left = $derived(manager.timer ? Math.max(0, manager.timer.from + manager.timer.ms - now) : 0);
@@ -29,9 +29,9 @@
 	/** Always draw a hexagon, and use the manager's own Raft role to decide whether it's shown as the leader. */
 	let mark = $derived({ ...manager.mark, shape: 'manager' as const, leader: manager.role === 'leader' });
 	let sub = $derived.by(() => {
-		const text = words.raft.sub(manager);
+		const text = texts.raft.sub(manager);
 		if (!reduced || !manager.timer) return text;
-		const rest = words.raft.remaining(Math.ceil(left / 500) * 500);
+		const rest = texts.raft.remaining(Math.ceil(left / 500) * 500);
 		return text ? `${text}, ${rest}` : rest;
 	});
 	/** The largest font size at which the name fits inside the hexagon, or undefined if it doesn't fit at all. */
@@ -43,7 +43,7 @@
 	 * the name and role instead.
 	 */
 	let line = $derived.by(() => {
-		const role = words.raft.roleOf(manager);
+		const role = texts.raft.roleOf(manager);
 		const [strong, plain] = nameSize ? [role, sub] : [manager.machine, role];
 		const px = [12.5, 12, 11].find((one) => textWidth(strong, one, 'sans', 600) <= label.width);
 		if (peek || !px) return undefined;
@@ -75,7 +75,7 @@
 		<text class="name" y={far ? r * 0.44 : peek ? 4.4 : -1} style:font-size="{nameSize}px">{manager.machine}</text>
 	{/if}
 	{#if !far && !peek && manager.role !== 'unknown'}
-		<text class="of-term" y={nameSize ? 13 : 4}>{words.raft.term(manager.term)}</text>
+		<text class="of-term" y={nameSize ? 13 : 4}>{texts.raft.term(manager.term)}</text>
 	{/if}
 	{#if line}
 		<text class="role" y={label.y + 13} style:font-size="{line.px}px"

@@ -16,7 +16,7 @@
 
 	interface Props {
 		messages: MessageView[];
-		places: RaftLayout;
+		layout: RaftLayout;
 		/** Areas that stationary messages must not cover. */
 		taken: readonly Box[];
 		now: number;
@@ -25,10 +25,10 @@
 		moves: boolean;
 		reduced: boolean;
 		peek: boolean;
-		words: ClusterTexts;
+		texts: ClusterTexts;
 	}
 
-	let { messages, places, taken, now, speed, playing, moves, reduced, peek, words }: Props = $props();
+	let { messages, layout, taken, now, speed, playing, moves, reduced, peek, texts }: Props = $props();
 	const LOST_MS = 400;
 	/**
 	 * Maximum number of append messages to animate in one batch. Older messages are skipped, because a larger batch would
@@ -54,10 +54,10 @@
 			? []
 			: messages.flatMap((message): MessagePath[] => {
 					if (message.kind === 'H' && !heartbeats) return [];
-					const from = places.managers.get(message.from);
-					const to = places.managers.get(message.to);
+					const from = layout.managers.get(message.from);
+					const to = layout.managers.get(message.to);
 					if (!from || !to) return [];
-					const way = messagePath(from, to, places.radius + (peek ? 5 : 12), peek ? 4 : 6);
+					const way = messagePath(from, to, layout.radius + (peek ? 5 : 12), peek ? 4 : 6);
 					return [{ message, ...way, end: between(way.from, way.to, lossAt(message, way)) }];
 				})
 	);
@@ -82,7 +82,7 @@
 	 */
 	function lossAt(message: MessageView, { from, to }: { from: Point; to: Point }): number {
 		if (message.why === 'down') return 1;
-		const cut = places.cuts.find(({ x }) => from.x < x !== to.x < x);
+		const cut = layout.cuts.find(({ x }) => from.x < x !== to.x < x);
 		return cut && to.x !== from.x ? (cut.x - from.x) / (to.x - from.x) : 0.5;
 	}
 
@@ -161,10 +161,10 @@
 	const tailOf = ({ latencyMs }: MessageView, come: number): number =>
 		latencyMs < 60 ? 0 : Math.min(44, latencyMs / 6, come);
 	const label = (message: MessageView): string =>
-		words.raft.message(
+		texts.raft.message(
 			message.from,
 			message.to,
-			words.raft.kind[message.kind],
+			texts.raft.kind[message.kind],
 			message.reply,
 			message.state === 'lost' ? 'lost' : ''
 		);

@@ -12,7 +12,7 @@
 	import { glide, translate } from '../motion.ts';
 	import { STUB, type StubLayout } from './raft-stubs.ts';
 
-	let { mark, place, words, moves }: { mark: MachineMark; place: StubLayout; words: ClusterTexts; moves: boolean } =
+	let { mark, place, texts, moves }: { mark: MachineMark; place: StubLayout; texts: ClusterTexts; moves: boolean } =
 		$props();
 	let isOutside = $derived(mark.state === 'none');
 </script>
@@ -24,7 +24,7 @@
 	data-machine={mark.machine}
 	data-seq={mark.seq}
 	role="graphics-symbol"
-	aria-label={isOutside ? `${mark.machine}${words.comma}${words.raft.outsider(mark)}` : words.machine.label(mark)}
+	aria-label={isOutside ? `${mark.machine}${texts.comma}${texts.raft.outsider(mark)}` : texts.machine.label(mark)}
 	use:glide={{ x: place.x, y: place.y, moves }}
 >
 	{#if place.hasName}

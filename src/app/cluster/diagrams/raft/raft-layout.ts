@@ -44,23 +44,23 @@ export interface GaugeLayout extends Point {
 }
 
 interface LayoutOptions extends Extent {
-	words: ClusterTexts;
+	texts: ClusterTexts;
 	hasLog: boolean;
 }
 
 /** Candidate sizes for the ring of managers, largest first. The first size that fits is used. */
 const SIZES: readonly RingSize[] = [
-	{ radius: 36, depth: 76, air: 26 },
-	{ radius: 32, depth: 56, air: 22 },
-	{ radius: 29, depth: 42, air: 8 }
+	{ radius: 36, depth: 76, minGap: 26 },
+	{ radius: 32, depth: 56, minGap: 22 },
+	{ radius: 29, depth: 42, minGap: 8 }
 ];
 /** The most compact ring size, used on phones when the quorum gauge doesn't fit. */
-const LOWEST: RingSize = { radius: 27, depth: 36, air: 4 };
-const ENLARGED = { from: 560, size: { radius: 46, depth: 170, air: 60 } };
+const LOWEST: RingSize = { radius: 27, depth: 36, minGap: 4 };
+const ENLARGED = { from: 560, size: { radius: 46, depth: 170, minGap: 60 } };
 const SMALL_SIZES: readonly RingSize[] = [30, 26, 22, 18, 14, 10, 7].map((radius) => ({
 	radius,
 	depth: radius * 1.6,
-	air: radius / 3
+	minGap: radius / 3
 }));
 
 const MARGIN = 8;
@@ -78,21 +78,21 @@ export function raftLayout(view: RaftViewModel, size: DiagramSize, options: Layo
 	const isPeek = size === 'peek';
 	const hasLog = options.hasLog && !isPeek && view.managers.length > 0;
 	const beside = hasLog ? logWidthBeside(view, options.width) : 0;
-	let places!: RaftLayout;
+	let layout!: RaftLayout;
 	for (const ring of isPeek ? SMALL_SIZES : sizesFor(view, options.width - beside, options.height)) {
-		places = placeMachines(view, ring, isPeek, { ...options, width: options.width - beside });
-		if (places.height <= options.height) break;
+		layout = placeMachines(view, ring, isPeek, { ...options, width: options.width - beside });
+		if (layout.height <= options.height) break;
 	}
-	if (view.partition && places.height > options.height && heightOfSides(places) <= options.height) {
+	if (view.partition && layout.height > options.height && heightOfSides(layout) <= options.height) {
 		// Drop the quorum gauge to save height, because the partition's labels also show which side has a quorum.
-		places = { ...places, gauge: undefined, height: heightOfSides(places) };
-	} else if (size === 'phone' && !view.partition && !hasLog && places.gauge && places.gauge.y + LINE > options.height) {
-		places = placeMachines(view, LOWEST, false, options, true);
+		layout = { ...layout, gauge: undefined, height: heightOfSides(layout) };
+	} else if (size === 'phone' && !view.partition && !hasLog && layout.gauge && layout.gauge.y + LINE > options.height) {
+		layout = placeMachines(view, LOWEST, false, options, true);
 	}
-	if (!hasLog) return places;
-	const at = beside > 0 ? { x: places.width + 12, y: MARGIN } : { x: 12, y: places.height + MARGIN };
-	const log = logLayout(view, { ...at, width: (beside || options.width) - 24 }, beside > 0, options.words);
-	return { ...places, log, width: places.width + beside, height: Math.max(places.height, log.y + log.height) };
+	if (!hasLog) return layout;
+	const at = beside > 0 ? { x: layout.width + 12, y: MARGIN } : { x: 12, y: layout.height + MARGIN };
+	const log = logLayout(view, { ...at, width: (beside || options.width) - 24 }, beside > 0, options.texts);
+	return { ...layout, log, width: layout.width + beside, height: Math.max(layout.height, log.y + log.height) };
 }
 
 const heightOfSides = ({ cuts, height }: RaftLayout): number => (cuts[0] ? cuts[0].y2 + 2 : height);
@@ -109,7 +109,7 @@ function placeMachines(
 	options: LayoutOptions,
 	isBrief = isPeek
 ): RaftLayout {
-	const places: RaftLayout = {
+	const layout: RaftLayout = {
 		width: options.width,
 		height: isPeek ? 4 : MARGIN,
 		radius: ring.radius,
@@ -123,34 +123,34 @@ function placeMachines(
 	};
 	if (view.managers.length === 0) {
 		const area = { x: MARGIN, y: 0, width: options.width - 2 * MARGIN };
-		places.height += addStubs(places.workers, stubsOf(view, options.words), area);
-		return places;
+		layout.height += addStubs(layout.workers, stubsOf(view, options.texts), area);
+		return layout;
 	}
-	if (view.partition) addSides(places, view, view.partition.sides, ring, isPeek, options.words);
+	if (view.partition) addSides(layout, view, view.partition.sides, ring, isPeek, options.texts);
 	else {
 		const names = view.managers.map(({ machine }) => machine);
-		places.height += addRing(places, names, { x: 0, y: places.height, width: options.width }, ring, isPeek);
+		layout.height += addRing(layout, names, { x: 0, y: layout.height, width: options.width }, ring, isPeek);
 	}
-	if (!isBrief) addFoot(places, view, options);
+	if (!isBrief) addFoot(layout, view, options);
 	else if (!view.partition) {
-		places.height += 22;
-		places.foot = { x: options.width / 2, y: places.height - 6 };
-		const area = { x: MARGIN, y: places.height, width: options.width - 2 * MARGIN };
-		if (!isPeek) places.height += addStubs(places.workers, stubsOf(view, options.words), area);
+		layout.height += 22;
+		layout.foot = { x: options.width / 2, y: layout.height - 6 };
+		const area = { x: MARGIN, y: layout.height, width: options.width - 2 * MARGIN };
+		if (!isPeek) layout.height += addStubs(layout.workers, stubsOf(view, options.texts), area);
 	}
-	return places;
+	return layout;
 }
 
 /** Adds a ring of managers to the layout, and returns the ring's height. */
 function addRing(
-	places: RaftLayout,
+	layout: RaftLayout,
 	names: readonly string[],
 	area: Omit<Box, 'height'>,
 	ring: RingSize,
 	isPeek: boolean
 ): number {
 	const { managers, height } = placeRing(names.length, area, ring, !isPeek);
-	names.forEach((name, i) => places.managers.set(name, managers[i]!));
+	names.forEach((name, i) => layout.managers.set(name, managers[i]!));
 	return height;
 }
 
@@ -158,78 +158,78 @@ function addRing(
  * Adds the quorum gauge to the layout, with the workers beside or below it. During a partition, `addSides` places the
  * workers instead.
  */
-function addFoot(places: RaftLayout, view: RaftViewModel, { width, words, hasLog }: LayoutOptions): void {
-	const workers = view.partition ? [] : stubsOf(view, words);
+function addFoot(layout: RaftLayout, view: RaftViewModel, { width, texts, hasLog }: LayoutOptions): void {
+	const workers = view.partition ? [] : stubsOf(view, texts);
 	const workersWidth = rowWidth(workers);
 	const isShared = GAUGE_WIDTH + workersWidth <= width;
-	const title = words.raft.quorum;
+	const title = texts.raft.quorum;
 	const cellsX = Math.ceil(textWidth(title, 12)) + 8;
 	const textX = cellsX + view.quorum.of * 19 + 21;
-	const room = (isShared ? width - workersWidth : width) - textX - 24;
-	const lines = wrap(words.raft.gauge(view.quorum), room, 13, 'sans', 600);
-	const rings = view.managers.length > 1 ? words.raft.rings : '';
-	const notes = wrap(hasLog ? words.raft.tolerate(view.quorum) : rings, room, 12);
+	const space = (isShared ? width - workersWidth : width) - textX - 24;
+	const lines = wrap(texts.raft.gauge(view.quorum), space, 13, 'sans', 600);
+	const rings = view.managers.length > 1 ? texts.raft.rings : '';
+	const notes = wrap(hasLog ? texts.raft.tolerate(view.quorum) : rings, space, 12);
 	const height = Math.max(2, lines.length + notes.length) * LINE + MARGIN;
-	const y = places.height + height / 2;
-	places.gauge = { x: 16, y, textX, cellsX, title, lines, notes };
-	places.height += height;
+	const y = layout.height + height / 2;
+	layout.gauge = { x: 16, y, textX, cellsX, title, lines, notes };
+	layout.height += height;
 	if (isShared)
-		addStubs(places.workers, workers, { x: width - workersWidth - 8, y: y - STUB.row / 2, width: workersWidth });
+		addStubs(layout.workers, workers, { x: width - workersWidth - 8, y: y - STUB.row / 2, width: workersWidth });
 	else
-		places.height += addStubs(places.workers, workers, { x: MARGIN, y: places.height, width: width - 2 * MARGIN }) + 4;
+		layout.height += addStubs(layout.workers, workers, { x: MARGIN, y: layout.height, width: width - 2 * MARGIN }) + 4;
 }
 
 /**
  * Adds one frame for each side of a network partition, from left to right, and places that side's machines inside it.
  */
 function addSides(
-	places: RaftLayout,
+	layout: RaftLayout,
 	view: RaftViewModel,
 	sides: readonly Side[],
 	ring: RingSize,
 	isPeek: boolean,
-	words: ClusterTexts
+	texts: ClusterTexts
 ): void {
 	const margin = isPeek ? 4 : MARGIN;
-	const gap = isPeek || places.width < 600 ? 12 : 26;
-	const widths = sideWidths(sides, places.width - 2 * margin - gap * (sides.length - 1), isPeek ? 24 : 130);
+	const gap = isPeek || layout.width < 600 ? 12 : 26;
+	const widths = sideWidths(sides, layout.width - 2 * margin - gap * (sides.length - 1), isPeek ? 24 : 130);
 	let x = margin;
 	for (const [i, side] of sides.entries()) {
 		const box = { x, y: margin, width: widths[i]!, height: 0 };
-		places.sides.push({ ...box, side, ...headOf(side, box, view, isPeek, words) });
+		layout.sides.push({ ...box, side, ...headOf(side, box, view, isPeek, texts) });
 		x += box.width + gap;
 	}
 	const top = Math.max(
 		margin + (isPeek ? 18 : 32),
-		...places.sides.flatMap(({ lines }) => lines.map(({ y }) => y + 6))
+		...layout.sides.flatMap(({ lines }) => lines.map(({ y }) => y + 6))
 	);
-	const rings = places.sides.map(({ side, x, width }) =>
-		addRing(places, side.managers, { x, y: top, width }, ring, isPeek)
+	const rings = layout.sides.map(({ side, x, width }) =>
+		addRing(layout, side.managers, { x, y: top, width }, ring, isPeek)
 	);
 	const below = top + Math.max(...rings);
-	const rows = places.sides.map(({ side, x, width }) => {
-		const workers = stubsOf(view, words).filter(({ name }) => side.machines.includes(name));
-		return isPeek ? 0 : addStubs(places.workers, workers, { x, y: below, width });
+	const rows = layout.sides.map(({ side, x, width }) => {
+		const workers = stubsOf(view, texts).filter(({ name }) => side.machines.includes(name));
+		return isPeek ? 0 : addStubs(layout.workers, workers, { x, y: below, width });
 	});
 	const bottom = below + Math.max(...rows) + (isPeek ? 4 : 6);
-	for (const side of places.sides) side.height = bottom - side.y;
+	for (const side of layout.sides) side.height = bottom - side.y;
 	// Leave space below the frames for the partition's label.
-	places.height = bottom + (isPeek ? margin : 18);
-	places.width = Math.max(places.width, Math.floor(x - gap + margin));
-	places.cuts = places.sides.slice(1).map((side) => ({ x: side.x - gap / 2, y1: 2, y2: places.height - 2 }));
+	layout.height = bottom + (isPeek ? margin : 18);
+	layout.width = Math.max(layout.width, Math.floor(x - gap + margin));
+	layout.cuts = layout.sides.slice(1).map((side) => ({ x: side.x - gap / 2, y1: 2, y2: layout.height - 2 }));
 }
 
 /**
  * Divides the available width among the sides of a partition. Each side gets the same base width, and the remainder is
  * weighted by the number of managers.
  */
-function sideWidths(sides: readonly Side[], room: number, least: number): number[] {
+function sideWidths(sides: readonly Side[], space: number, least: number): number[] {
 	const weights = sides.map(({ managers }) => Math.max(0.5, managers.length - 0.5));
 	const all = weights.reduce((sum, weight) => sum + weight, 0);
-	const share = room / sides.length;
+	const share = space / sides.length;
 	const wanted = share >= ONE_LINE_SIDE ? ONE_LINE_SIDE : Math.min(least, share);
 	const even = Math.max(wanted, 0.8 * least, 0.6 * share);
-	return weights.map((weight) => even + (Math.max(0, room - even * sides.length) * weight) / all);
+	return weights.map((weight) => even + (Math.max(0, space - even * sides.length) * weight) / all);
 }
 
 function headOf(

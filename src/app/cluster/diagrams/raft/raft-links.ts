@@ -27,15 +27,15 @@ const MARKER_POSITIONS = [0.5, 0.35, 0.65, 0.2, 0.8];
  * Returns the links between all managers that aren't separated by a partition. `taken` lists the areas that messages
  * must not cover.
  */
-export function raftLinks(view: RaftViewModel, places: RaftLayout, isPeek: boolean): { links: Link[]; taken: Box[] } {
-	const shape = { width: 1.74 * places.radius, height: 1.5 * places.radius };
-	const taken = [...places.managers.values()].flatMap((place) => [boxAround(place, shape), place.label]);
+export function raftLinks(view: RaftViewModel, layout: RaftLayout, isPeek: boolean): { links: Link[]; taken: Box[] } {
+	const shape = { width: 1.74 * layout.radius, height: 1.5 * layout.radius };
+	const taken = [...layout.managers.values()].flatMap((place) => [boxAround(place, shape), place.label]);
 	const links = view.managers.flatMap((a, i) =>
 		view.managers
 			.slice(i + 1)
 			.filter(({ side }) => side === a.side)
 			.map((b): Link => {
-				const way = messagePath(places.managers.get(a.machine)!, places.managers.get(b.machine)!, places.radius, 0);
+				const way = messagePath(layout.managers.get(a.machine)!, layout.managers.get(b.machine)!, layout.radius, 0);
 				const pair = [a.machine, b.machine];
 				const trouble = view.troubles.find((link) => pair.includes(link.a) && pair.includes(link.b));
 				return {

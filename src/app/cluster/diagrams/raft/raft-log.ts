@@ -50,12 +50,12 @@ export function logLayout(
 	view: RaftViewModel,
 	area: Omit<Box, 'height'>,
 	isBeside: boolean,
-	words: ClusterTexts
+	texts: ClusterTexts
 ): LogLayout {
 	const names = namesWidth(view);
 	const shown = Math.max(1, Math.min(MAX_SHOWN, Math.floor((area.width - names) / PITCH.least)));
 	const pitch = Math.min(PITCH.most, (area.width - names) / shown);
-	const notes = wrap(notesOn(view, words).join(words.space), area.width, 12);
+	const notes = wrap(notesOn(view, texts).join(texts.space), area.width, 12);
 	// Reserve at least two lines for the notes. Otherwise, the diagram's height would jump each time an entry is
 	// replicated.
 	const height = LOG_HEAD + view.log.rows.length * ROW_PITCH + Math.max(2, notes.length) * 16 + 6;

@@ -11,7 +11,7 @@ export interface RingSize {
 	 */
 	depth: number;
 	/** Minimum gap between two managers. */
-	air: number;
+	minGap: number;
 }
 
 export interface ManagerPosition extends Point {
@@ -75,7 +75,7 @@ function onEllipse(count: number, width: number, size: RingSize, rim: number, ha
 	for (let depth = size.depth; depth <= count * 2 * rim + size.depth; depth += 2) {
 		const yOf = scaleLinear(heights, [0, count === 2 ? 0 : depth]);
 		const spots = circle.map(([x, y]) => ({ x: xOf(x), y: yOf(y), isUpper: count > 2 && y < 0.01 }));
-		if (areApart(spots, rim, size.air)) return spots;
+		if (areApart(spots, rim, size.minGap)) return spots;
 	}
 	return undefined;
 }

@@ -46,7 +46,7 @@ export const rowWidth = (stubs: readonly Stub[]): number => sum(stubs, (stub) =>
  * Arranges the labels of non-managers in rows, and returns their total height. If they don't fit, it drops their
  * descriptions, then their names, and finally the excess machines.
  */
-export function addStubs(places: Map<string, StubLayout>, stubs: readonly Stub[], area: Omit<Box, 'height'>): number {
+export function addStubs(layout: Map<string, StubLayout>, stubs: readonly Stub[], area: Omit<Box, 'height'>): number {
 	const plain = stubs.map(({ name }) => ({ name, note: '' }));
 	const fits = (stub: Stub): boolean => rowWidth([stub]) <= area.width;
 	const named = [stubs.map((stub, i) => (fits(stub) ? stub : plain[i]!)), plain]
@@ -59,7 +59,7 @@ export function addStubs(places: Map<string, StubLayout>, stubs: readonly Stub[]
 		for (const stub of row) {
 			const width = measure(stub);
 			const at = { x: x + (named ? STUB.shape : width / 2), y: area.y + (i + 0.5) * STUB.row };
-			places.set(stub.name, { ...at, hasName: named !== undefined, note: stub.note, width });
+			layout.set(stub.name, { ...at, hasName: named !== undefined, note: stub.note, width });
 			x += width + STUB.gap;
 		}
 	}

@@ -20,13 +20,13 @@
 		head: number;
 		pad: number;
 		cells: readonly Cell[];
-		words: ClusterTexts;
+		texts: ClusterTexts;
 		/** ID prefix of the diagram's SVG patterns (see Patterns.svelte). */
 		patterns: string;
 		reduced: boolean;
 	}
 
-	let { column, width, height, head, pad, cells, words, patterns, reduced }: Props = $props();
+	let { column, width, height, head, pad, cells, texts, patterns, reduced }: Props = $props();
 	let mark = $derived(column.mark);
 	let count = $derived(String(column.tasks.length));
 	let sign = $derived(
@@ -48,7 +48,7 @@
 	data-machine={mark.machine}
 	data-seq={mark.seq}
 	role="graphics-symbol"
-	aria-label={nodeLabel(column, words)}
+	aria-label={nodeLabel(column, texts)}
 	use:outlineChange={{
 		key: `${mark.state} ${mark.manager} ${mark.availability} ${mark.condition}${mark.away}`,
 		reduced
@@ -68,7 +68,7 @@
 	{/if}
 </g>
 <g role="group" aria-label={mark.machine} transform="translate({pad} {head + pad})">
-	<GridTasks {cells} {words} {patterns} />
+	<GridTasks {cells} {texts} {patterns} />
 </g>
 
 <style>

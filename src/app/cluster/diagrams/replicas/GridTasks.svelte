@@ -7,16 +7,16 @@
 
 	interface Props {
 		cells: readonly Cell[];
-		words: ClusterTexts;
+		texts: ClusterTexts;
 		/** ID prefix of the diagram's SVG patterns (see Patterns.svelte). */
 		patterns: string;
 	}
 
-	let { cells, words, patterns }: Props = $props();
+	let { cells, texts, patterns }: Props = $props();
 </script>
 
 {#each cells as cell (cell.task.id)}
-	{@const { task, places, at } = cell}
+	{@const { task, layout, at } = cell}
 	<g
 		class="cell"
 		transform={translate(at)}
@@ -26,7 +26,7 @@
 		data-seq={task.seq}
 		data-machine={task.node || undefined}
 		role="graphics-symbol"
-		aria-label={words.replicas.brief(task)}><TaskCell {task} {places} {patterns} /></g
+		aria-label={texts.replicas.brief(task)}><TaskCell {task} {layout} {patterns} /></g
 	>
 {/each}
 

@@ -7,22 +7,22 @@
 	interface Props {
 		picture: HTMLElement;
 		view: ReplicasViewModel;
-		words: ClusterTexts;
+		texts: ClusterTexts;
 		now: number;
 	}
 
-	let { picture, view, words, now }: Props = $props();
+	let { picture, view, texts, now }: Props = $props();
 	let at = $state.raw<{ key: string; x: number; top: number; bottom: number; focused: boolean } | undefined>();
 	let text = $derived.by(() => {
 		if (!at) return '';
 		const [kind, key] = at.key.split(/ (.*)/s);
 		if (kind === 'node') {
 			const column = view.columns.find((one) => one.key === key);
-			return column ? nodeLabel(column, words) : '';
+			return column ? nodeLabel(column, texts) : '';
 		}
 		const tasks = [...view.columns.flatMap((column) => column.tasks), ...view.waiting];
 		const task = tasks.find(({ id }) => id === key);
-		return task ? words.replicas.label(task, now) : '';
+		return task ? texts.replicas.label(task, now) : '';
 	});
 
 	function follow({ type, target }: Event): void {

@@ -37,26 +37,26 @@
 
 	let { view, now, speed, playing, size, isLow, language, onfocus, onmenu }: Props = $props();
 	const uid = $props.id();
-	const stage = new MotionState();
+	const motion = new MotionState();
 	// svelte-ignore state_referenced_locally
-	const room = availableSpace(size, size === 'phone' ? 390 : 1050, 340);
+	const space = availableSpace(size, size === 'phone' ? 390 : 1050, 340);
 	const bands = measuredSize(0, 38);
 	const open = new SvelteSet<string>();
-	let words = $derived(CLUSTER_TEXTS[language]);
-	let t = $derived(words.replicas);
-	let moves = $derived(stage.canAnimate(speed));
+	let texts = $derived(CLUSTER_TEXTS[language]);
+	let t = $derived(texts.replicas);
+	let moves = $derived(motion.canAnimate(speed));
 	let sentence = $derived(replicasText(view, language).sentence);
 	let textNow = $derived(coarseTime(now, speed));
-	let form = $derived<ColumnForm>(isLow ? 'low' : room.width < COLUMNS_FROM ? 'rows' : 'columns');
+	let form = $derived<ColumnForm>(isLow ? 'low' : space.width < COLUMNS_FROM ? 'rows' : 'columns');
 	let shown = $derived.by(() => {
 		if (view.waiting.length === 0 || !playing || speed < 1) return view;
 		const waiting = view.waiting.filter(({ err, createdAt }) => err !== '' || textNow - createdAt >= NOTICEABLE_MS);
 		return { ...view, waiting };
 	});
 	let details = $derived(IMAGES.loaded);
-	let images = $derived(view.images && details?.imagePlacer(view.images, words));
-	let places = $derived(
-		columnLayout(shown, { form, width: room.width, height: room.height - bands.height, open, words, images })
+	let images = $derived(view.images && details?.imagePlacer(view.images, texts));
+	let layout = $derived(
+		columnLayout(shown, { form, width: space.width, height: space.height - bands.height, open, texts, images })
 	);
 	let folded = $derived(view.columns.filter(({ key, history }) => history.length > 0 && !open.has(key)));
 
@@ -100,7 +100,7 @@
 			>
 				<g
 					use:appear={{ moves }}
-					use:outlineChange={{ key: `${task.state} ${task.desired} ${task.health}`, reduced: stage.reduced }}
+					use:outlineChange={{ key: `${task.state} ${task.desired} ${task.health}`, reduced: motion.reduced }}
 				>
 					<TaskBox {place} states={statesOf(task, isNew)} {isNew} patterns={uid} />
 					<rect class="change" x="-2" y="-2" width={width + 4} height={height + 4} rx="6" />
@@ -111,11 +111,11 @@
 	</g>
 {/snippet}
 
-<div class="replicas" class:low={isLow} use:room.observe use:stage.observe>
+<div class="replicas" class:low={isLow} use:space.observe use:motion.observe>
 	<div use:bands.observe>
-		<ReplicasVisitors {view} room={room.width} {words} {onfocus} {onmenu} />
+		<ReplicasVisitors {view} space={space.width} {texts} {onfocus} {onmenu} />
 		<div class="bands">
-			<ReplicasServices {view} {words} patterns={uid} detail={form === 'columns' && !view.images ? 'most' : 'less'} />
+			<ReplicasServices {view} {texts} patterns={uid} detail={form === 'columns' && !view.images ? 'most' : 'less'} />
 			{#if view.earlier > 0 && form === 'columns'}
 				<button class="button ghost small page-sized" onclick={toggleAll}
 					>{folded.length > 0 ? t.showHistory : t.hideHistory}</button
@@ -123,13 +123,13 @@
 			{/if}
 		</div>
 	</div>
-	<Drawing name={t.name} {sentence} width={places.width} height={places.height} peek={false} {onfocus} {onmenu}>
+	<Drawing name={t.name} {sentence} width={layout.width} height={layout.height} peek={false} {onfocus} {onmenu}>
 		<Patterns id={uid} />
 		{#each view.columns as column (column.key)}
 			{@const { key, mark, history } = column}
-			{@const place = places.columns.get(key)!}
+			{@const place = layout.columns.get(key)!}
 			<g class="column" use:appear={{ moves }}>
-				<ReplicasNode node={column} {place} {words} reduced={stage.reduced} />
+				<ReplicasNode node={column} {place} {texts} reduced={motion.reduced} />
 				{#if place.fold}
 					{@const { width, height, text } = place.fold}
 					<g
@@ -155,15 +155,15 @@
 					</g>
 				{/if}
 				{@render boxes(place, mark.machine)}
-				<ReplicasVolumes foot={place.foot} {words} />
+				<ReplicasVolumes foot={place.foot} {texts} />
 				{#if details && place.images}<details.ImageList rows={place.images} />{/if}
 			</g>
 		{/each}
-		{#each places.waiting as [reason, place] (reason)}
-			<ReplicasNode node={undefined} {place} {words} reduced={stage.reduced} />
+		{#each layout.waiting as [reason, place] (reason)}
+			<ReplicasNode node={undefined} {place} {texts} reduced={motion.reduced} />
 			{@render boxes(place, place.head.labels[0]!.text)}
 		{/each}
-		{#each places.registries as rows (rows.key)}
+		{#each layout.registries as rows (rows.key)}
 			{#if details}<details.ImageList {rows} isRegistry />{/if}
 		{/each}
 	</Drawing>

@@ -28,16 +28,16 @@
 
 	let { view, now, speed, size, language, onfocus, onmenu }: DrawingProps<ReplicasViewModel> = $props();
 	const uid = $props.id();
-	const stage = new MotionState();
+	const motion = new MotionState();
 	// svelte-ignore state_referenced_locally
-	const room = availableSpace(size, 1050, 340);
-	let { width, height } = $derived(room);
+	const space = availableSpace(size, 1050, 340);
+	let { width, height } = $derived(space);
 	const bands = measuredSize(0, 60);
 	let picture = $state<HTMLElement>();
 	let last: ReplicasViewModel | undefined;
 	let shown = $derived((last = reuseUnchanged(last, oldestFirst(view))));
-	let words = $derived(CLUSTER_TEXTS[language]);
-	let t = $derived(words.replicas);
+	let texts = $derived(CLUSTER_TEXTS[language]);
+	let t = $derived(texts.replicas);
 	let peek = $derived(size === 'peek');
 	let sentence = $derived(replicasText(view, language).sentence);
 	let withContainers = $derived(
@@ -47,10 +47,10 @@
 	let grid = $derived(nodeGrid(shown, size, { width, height: Math.max(60, height - bands.height) }));
 	/** Reuse the previous cell layout if it's unchanged, because a new object would re-render every task. */
 	let lastLayout: CellLayout | undefined;
-	let places = $derived((lastLayout = reuseIfEqual(lastLayout, grid.task)));
+	let layout = $derived((lastLayout = reuseIfEqual(lastLayout, grid.task)));
 	const placeOf = (key: string) => grid.nodes.get(key)!;
 	const CELLS_PER_FRAME = 50;
-	const drawn = inBatches(() => gridCells(shown, places, grid.waiting?.perRow ?? 1), CELLS_PER_FRAME);
+	const drawn = inBatches(() => gridCells(shown, layout, grid.waiting?.perRow ?? 1), CELLS_PER_FRAME);
 	let cells = $derived(groupBy(drawn.current.values(), ({ column }) => column));
 
 	/** If there are more replacement tasks than this, none of them are highlighted. */
@@ -61,7 +61,7 @@
 		const found = shown.columns.flatMap(({ key, tasks }) =>
 			tasks.flatMap((task, i) => {
 				if (!task.replaces || !isNewTask(task, textNow, speed)) return [];
-				const [node, place] = [placeOf(key), cellPosition(i, places)];
+				const [node, place] = [placeOf(key), cellPosition(i, layout)];
 				return [{ id: task.id, x: node.x + grid.pad + place.x, y: node.y + grid.head + grid.pad + place.y }];
 			})
 		);
@@ -83,17 +83,17 @@
 	let lastFound = '';
 </script>
 
-<div class="replicas {size}" use:room.observe use:stage.observe>
+<div class="replicas {size}" use:space.observe use:motion.observe>
 	<div use:bands.observe>
-		{#if !peek}<ReplicasVisitors {view} room={width} {words} {onfocus} {onmenu} />{/if}
+		{#if !peek}<ReplicasVisitors {view} space={width} {texts} {onfocus} {onmenu} />{/if}
 		<div class="bands">
 			<ReplicasServices
 				view={shown}
-				{words}
+				{texts}
 				patterns={uid}
 				detail={peek ? 'least' : size === 'phone' ? 'less' : 'most'}
 			/>
-			{#if !peek}<TaskTally {shown} {words} patterns={uid} onfind={findNext} />{/if}
+			{#if !peek}<TaskTally {shown} {texts} patterns={uid} onfind={findNext} />{/if}
 		</div>
 		{#if !peek && withContainers.length > 0}<p>{t.gridContainers(withContainers)}</p>{/if}
 		{#if !peek && view.images}<p>{t.gridImages}</p>{/if}
@@ -110,9 +110,9 @@
 						head={grid.head}
 						pad={grid.pad}
 						cells={cells.get(column.key) ?? []}
-						{words}
+						{texts}
 						patterns={uid}
-						reduced={stage.reduced}
+						reduced={motion.reduced}
 					/>
 				</g>
 			{/each}
@@ -120,16 +120,16 @@
 				{@const title = t.waiting[awaitedBy(shown.waiting, shown)]}
 				<text x={grid.waiting.x} y={grid.waiting.y - 8}>{title}</text>
 				<g role="group" aria-label={title} transform={translate(grid.waiting)}>
-					<GridTasks cells={cells.get(undefined) ?? []} {words} patterns={uid} />
+					<GridTasks cells={cells.get(undefined) ?? []} {texts} patterns={uid} />
 				</g>
 			{/if}
 			{#each fresh as { id, x, y } (id)}
 				{#each ['new-outline', 'new'] as kind (kind)}
-					<rect class={kind} x={x - 2} y={y - 2} width={places.width + 4} height={places.height + 4} rx="4" />
+					<rect class={kind} x={x - 2} y={y - 2} width={layout.width + 4} height={layout.height + 4} rx="4" />
 				{/each}
 			{/each}
 		</Drawing>
-		{#if picture && !peek}<GridTip {picture} view={shown} {words} now={textNow} />{/if}
+		{#if picture && !peek}<GridTip {picture} view={shown} {texts} now={textNow} />{/if}
 	</div>
 </div>
 

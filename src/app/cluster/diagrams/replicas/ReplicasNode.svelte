@@ -14,11 +14,11 @@
 		/** The node to draw, or undefined for the box that holds unassigned tasks. */
 		node: { key: string; mark: MachineMark } | undefined;
 		place: PlacedColumn;
-		words: ClusterTexts;
+		texts: ClusterTexts;
 		reduced: boolean;
 	}
 
-	let { node, place, words, reduced }: Props = $props();
+	let { node, place, texts, reduced }: Props = $props();
 	let { width, height } = $derived(place);
 </script>
 
@@ -38,7 +38,7 @@
 		data-machine={mark.machine}
 		data-seq={mark.seq}
 		role="graphics-symbol"
-		aria-label={words.machine.label(mark)}
+		aria-label={texts.machine.label(mark)}
 		use:outlineChange={{
 			key: `${mark.state} ${mark.manager} ${mark.availability} ${mark.condition}${mark.away}`,
 			reduced

@@ -11,7 +11,7 @@
 
 	interface Props {
 		view: ReplicasViewModel;
-		words: ClusterTexts;
+		texts: ClusterTexts;
 		/** The level of detail. 'least' only shows the names and replica counts of the first few services. */
 		detail: 'most' | 'less' | 'least';
 		/** ID prefix of the diagram's SVG patterns (see Patterns.svelte). */
@@ -24,8 +24,8 @@
 	 */
 	const FEW = { most: 3, less: 1, least: 2 };
 
-	let { view, words, detail, patterns = '' }: Props = $props();
-	let t = $derived(words.replicas);
+	let { view, texts, detail, patterns = '' }: Props = $props();
+	let t = $derived(texts.replicas);
 	let peek = $derived(detail === 'least');
 	let isFew = $derived(view.services.length <= FEW[detail]);
 	let updated = $derived(peek ? [] : view.services.filter(({ update }) => update));
@@ -41,7 +41,7 @@
 				<ServiceBand
 					{band}
 					name={peek ? band.shortName : withoutStack(band)}
-					{words}
+					{texts}
 					{patterns}
 					brief={!isFew}
 					{peek}
@@ -62,7 +62,7 @@
 		<ServiceUpdate
 			{band}
 			update={band.update!}
-			{words}
+			{texts}
 			brief={updated.length > 2 || (!isFew && detail !== 'most')}
 			isNamed={view.services.length > 1}
 		/>

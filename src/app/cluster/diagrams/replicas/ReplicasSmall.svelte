@@ -16,18 +16,18 @@
 	import { measuredSize, availableSpace } from '../frame/size.svelte.ts';
 
 	let { view, language, onfocus }: Pick<DrawingProps<ReplicasViewModel>, 'view' | 'language' | 'onfocus'> = $props();
-	const room = availableSpace('peek', 244, 170);
+	const space = availableSpace('peek', 244, 170);
 	const bands = measuredSize(0, 22);
-	let words = $derived(CLUSTER_TEXTS[language]);
+	let texts = $derived(CLUSTER_TEXTS[language]);
 	let sentence = $derived(replicasText(view, language).sentence);
-	let places = $derived(smallLayout(view, { width: room.width, height: room.height - bands.height }));
+	let layout = $derived(smallLayout(view, { width: space.width, height: space.height - bands.height }));
 </script>
 
-<div class="replicas peek" use:room.observe>
-	<div class="bands" use:bands.observe><ReplicasServices {view} {words} detail="least" /></div>
-	<Drawing name={words.replicas.name} {sentence} width={room.width} height={places.height} peek {onfocus}>
+<div class="replicas peek" use:space.observe>
+	<div class="bands" use:bands.observe><ReplicasServices {view} {texts} detail="least" /></div>
+	<Drawing name={texts.replicas.name} {sentence} width={space.width} height={layout.height} peek {onfocus}>
 		{#each view.columns as { key, mark } (key)}
-			{@const place = places.columns.get(key)!}
+			{@const place = layout.columns.get(key)!}
 			<g transform={translate(place)} data-mark="node {key}" data-machine={mark.machine}>
 				<NodeSheet width={place.width} height={place.height} rx={5} look={nodeStyle(mark)} />
 				<g transform="translate({place.width / 2} 12)"><Machine {mark} r={6.5} /></g>

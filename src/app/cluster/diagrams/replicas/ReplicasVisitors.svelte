@@ -7,14 +7,14 @@
 
 	interface Props extends Pick<DrawingProps<Pick<ReplicasViewModel, 'visitors'>>, 'view' | 'onfocus' | 'onmenu'> {
 		/** The diagram's width. */
-		room: number;
-		words: ClusterTexts;
+		space: number;
+		texts: ClusterTexts;
 	}
 
-	let { view, room, words, onfocus, onmenu }: Props = $props();
+	let { view, space, texts, onfocus, onmenu }: Props = $props();
 	let nameLength = $derived(Math.max(...view.visitors.map(({ site }) => site.length)));
 </script>
 
 {#each view.visitors as strip (strip.site)}
-	<VisitorsStrip {strip} {room} {nameLength} isNamed={view.visitors.length > 1} {words} {onfocus} {onmenu} />
+	<VisitorsStrip {strip} {space} {nameLength} isNamed={view.visitors.length > 1} {texts} {onfocus} {onmenu} />
 {/each}

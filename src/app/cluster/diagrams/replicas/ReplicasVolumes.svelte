@@ -6,7 +6,7 @@
 	import type { PlacedVolume } from './volume-rows.ts';
 	import { translate } from '../motion.ts';
 
-	let { foot, words }: { foot: PlacedColumn['foot']; words: ClusterTexts } = $props();
+	let { foot, texts }: { foot: PlacedColumn['foot']; texts: ClusterTexts } = $props();
 </script>
 
 {#snippet labelList(labels: PlacedVolume['labels'])}
@@ -23,7 +23,7 @@
 			data-menu="volume"
 			data-seq={volume.seq}
 			role="graphics-symbol"
-			aria-label={words.volumes.label(volume)}
+			aria-label={texts.volumes.label(volume)}
 		>
 			<rect class="hit" width={foot.width} {height} rx="4" />
 			<g transform="translate(10 11)"><Cylinder {volume} /></g>

@@ -12,7 +12,7 @@
 		band: ServiceBand;
 		/** The name to display, without the stack prefix if the service is listed under its stack. */
 		name: string;
-		words: ClusterTexts;
+		texts: ClusterTexts;
 		/** ID prefix of the diagram's SVG patterns (see Patterns.svelte). */
 		patterns: string;
 		/** True to show only the service's name and its number of running tasks. */
@@ -23,9 +23,9 @@
 	/** A service with more replicas than this gets a progress bar instead of individual cells. */
 	const MAX_CELLS = 60;
 
-	let { band, name, words, patterns, brief, peek }: Props = $props();
+	let { band, name, texts, patterns, brief, peek }: Props = $props();
 	let look = $derived(serviceStyle(band.order));
-	let t = $derived(words.replicas);
+	let t = $derived(texts.replicas);
 	let cell = $derived(band.slots.length > 24 ? 8 : 11);
 	let pitch = $derived(cell + 2.5);
 	let cellsWidth = $derived(Math.max(1, band.slots.length * pitch));
@@ -71,7 +71,7 @@
 				{/each}
 			</svg>
 		{/if}
-		<span class="what">{facts.filter((fact) => fact !== '').join(words.comma)}</span>
+		<span class="what">{facts.filter((fact) => fact !== '').join(texts.comma)}</span>
 		{#if !peek}
 			{#each band.settings as setting (setting.key)}<mark>{settingText(setting)}</mark>{/each}
 			{#if band.isUnnoticed || band.counted}<span>{(band.counted ? t.counted : t.listed)(band)}</span>{/if}

@@ -10,7 +10,7 @@
 	interface Props {
 		band: ServiceBand;
 		update: UpdateProgress;
-		words: ClusterTexts;
+		texts: ClusterTexts;
 		/** True to omit the update's settings and the replicas' versions, to save space. */
 		brief: boolean;
 		/** True to show the service's name, which is only needed if there are several services. */
@@ -20,8 +20,8 @@
 	/** Maximum number of replicas for which individual version tags are shown. */
 	const MAX_VERSIONS = 24;
 
-	let { band, update, words, brief, isNamed }: Props = $props();
-	let t = $derived(words.replicas);
+	let { band, update, texts, brief, isNamed }: Props = $props();
+	let t = $derived(texts.replicas);
 	let versioned = $derived(
 		!brief && band.slots.length <= MAX_VERSIONS && band.slots.some(({ version }) => version !== '')
 	);

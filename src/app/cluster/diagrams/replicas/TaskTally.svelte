@@ -10,7 +10,7 @@
 
 	interface Props {
 		shown: ReplicasViewModel;
-		words: ClusterTexts;
+		texts: ClusterTexts;
 		/** ID prefix of the diagram's SVG patterns (see Patterns.svelte). */
 		patterns: string;
 		/** Called with the key of the legend entry that the user clicked. */
@@ -18,9 +18,9 @@
 	}
 
 	const CELL_LAYOUT = { kind: 'cell', width: 12, height: 12, gap: 0 } as const;
-	let { shown, words, patterns, onfind }: Props = $props();
+	let { shown, texts, patterns, onfind }: Props = $props();
 	let tallies = $derived(tallyTasks(shown));
-	let t = $derived(words.replicas);
+	let t = $derived(texts.replicas);
 </script>
 
 {#if tallies.length > 0}
@@ -29,7 +29,7 @@
 			<li>
 				<button title={t.findNext} data-tally={key} onclick={() => onfind(key)}>
 					<svg width="14" height="14" viewBox="-1 -1 14 14" aria-hidden="true"
-						><TaskCell {task} places={CELL_LAYOUT} {patterns} /></svg
+						><TaskCell {task} layout={CELL_LAYOUT} {patterns} /></svg
 					>
 					<span>{count}</span>
 					{t.tally(task)}

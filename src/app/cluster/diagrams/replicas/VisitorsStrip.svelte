@@ -13,12 +13,12 @@
 	interface Props extends Pick<DrawingProps<unknown>, 'onfocus' | 'onmenu'> {
 		strip: VisitorsStrip;
 		/** The diagram's width, in px. */
-		room: number;
+		space: number;
 		/** True to show the site's name, which is only needed if several sites have visitors. */
 		isNamed: boolean;
 		/** Length of the longest site name, in characters. Used to align the timelines of all sites. */
 		nameLength?: number;
-		words: ClusterTexts;
+		texts: ClusterTexts;
 	}
 
 	const HEIGHT = 26;
@@ -26,13 +26,13 @@
 	/** Extra click area on each side of a failure, in px, because a single bar is too narrow to hit. */
 	const REACH = 4;
 
-	let { strip, room, isNamed, nameLength = 0, words, onfocus, onmenu }: Props = $props();
-	let t = $derived(words.visitors);
+	let { strip, space, isNamed, nameLength = 0, texts, onfocus, onmenu }: Props = $props();
+	let t = $derived(texts.visitors);
 	/**
 	 * Width per bar, in px. On narrow screens, the status text moves below the timeline, so the bars can use more of the
 	 * width.
 	 */
-	let step = $derived(Math.max(2, Math.min(5, Math.floor((room < 640 ? room - 100 : room / 2) / MAX_TICKS))));
+	let step = $derived(Math.max(2, Math.min(5, Math.floor((space < 640 ? space - 100 : space / 2) / MAX_TICKS))));
 	let width = $derived(MAX_TICKS * step);
 	let x = $derived(scaleLinear([0, MAX_TICKS], [0, width]));
 	let failures = $derived(strip.stretches.filter(({ failure }) => failure !== undefined));

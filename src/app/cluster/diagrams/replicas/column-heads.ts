@@ -40,7 +40,7 @@ export function headsOf(
 	columns: readonly NodeColumn[],
 	width: number,
 	form: 'columns' | 'rows' | 'low',
-	words: ClusterTexts
+	texts: ClusterTexts
 ): Map<string, Head> {
 	const marks = columns.map(({ mark }) => mark);
 	const spaceBeside = (mark: MachineMark): number => width - HEAD.inset - nameEnd(mark) - SPACE;
@@ -48,9 +48,9 @@ export function headsOf(
 	const addressFits = (mark: MachineMark, status: string): boolean =>
 		rest(mark, status) >= textWidth(mark.address, ADDRESS_PX, 'mono') + SPACE;
 	const usual = marks.filter(isHealthy);
-	const isBrief = usual.some((mark) => rest(mark, words.machine.head(mark)) < 0);
+	const isBrief = usual.some((mark) => rest(mark, texts.machine.head(mark)) < 0);
 	const statusOf = (mark: MachineMark): string =>
-		(isBrief && isHealthy(mark) && mark.manager) || words.machine.head(mark);
+		(isBrief && isHealthy(mark) && mark.manager) || texts.machine.head(mark);
 	const hasAddresses = !isBrief && usual.every((mark) => addressFits(mark, statusOf(mark)));
 	const isBelow = form === 'rows' || usual.some((mark) => rest(mark, statusOf(mark)) < 0);
 
@@ -64,7 +64,7 @@ export function headsOf(
 		if (!isBelow && (hasAddress ? addressFits(mark, status) : rest(mark, status) >= 0))
 			beside.push(atRight(status, width));
 		else if (form !== 'low' || !isHealthy(mark)) lines.push(...wrapped('status', status, width));
-		if (isUnnoticed(mark) && form !== 'low') lines.push(...wrapped('unnoticed', words.machine.unnoticed, width));
+		if (isUnnoticed(mark) && form !== 'low') lines.push(...wrapped('unnoticed', texts.machine.unnoticed, width));
 		return stacked(lines, beside);
 	};
 	return new Map(columns.map(({ key, mark }) => [key, headOf(mark)]));

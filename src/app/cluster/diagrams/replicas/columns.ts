@@ -57,7 +57,7 @@ interface LayoutOptions {
 	height: number;
 	/** Keys of the columns whose list of ended tasks is expanded. */
 	open: ReadonlySet<string>;
-	words: ClusterTexts;
+	texts: ClusterTexts;
 	images?: ImagePlacer | undefined;
 }
 
@@ -69,15 +69,15 @@ const COLUMN = { least: 104, wrapsFrom: 250 };
 const ROW_HEAD = { least: 108, share: 0.42 };
 
 /** Returns the most detailed column layout that fits the available height, or the shortest layout if none fits. */
-export function columnLayout(view: ReplicasViewModel, given: LayoutOptions): ColumnLayout {
-	const shown = view.columns.flatMap((column) => [...boxesOf(column), ...unfolded(column, given)]);
-	const frame = given.form === 'rows' ? rowFrame(view, given) : columnFrame(view, shown, given);
+export function columnLayout(view: ReplicasViewModel, options: LayoutOptions): ColumnLayout {
+	const shown = view.columns.flatMap((column) => [...boxesOf(column), ...unfolded(column, options)]);
+	const frame = options.form === 'rows' ? rowFrame(view, options) : columnFrame(view, shown, options);
 	const most = Math.max(tasksPerNode(view), ...view.columns.map((column) => boxesOf(column).length));
 	const candidates = arrangements(shown, frame.body.width, most).map((arrangement) =>
-		place(view, frame, arrangement, given)
+		place(view, frame, arrangement, options)
 	);
 	const lowest = candidates.reduce((best, option) => (option.height < best.height ? option : best));
-	return candidates.find(({ height }) => height <= given.height) ?? lowest;
+	return candidates.find(({ height }) => height <= options.height) ?? lowest;
 }
 
 /** The dimensions that are shared by all nodes' columns. */
@@ -91,20 +91,20 @@ interface Frame {
 }
 
 /** Chooses the column width, putting as many nodes side by side as their names and task names allow. */
-function columnFrame({ columns }: ReplicasViewModel, shown: TaskMark[], { form, width, words }: LayoutOptions): Frame {
-	const room = width - 2 * MARGIN + GAP;
+function columnFrame({ columns }: ReplicasViewModel, shown: TaskMark[], { form, width, texts }: LayoutOptions): Frame {
+	const space = width - 2 * MARGIN + GAP;
 	const names = Math.max(headWidth(columns), minTaskWidth(shown) + 2 * PAD);
 	const least = Math.min(COLUMN.wrapsFrom, Math.max(form === 'low' ? 0 : COLUMN.least, names));
-	const lines = Math.ceil(columns.length / Math.max(1, Math.floor(room / (least + GAP))));
+	const lines = Math.ceil(columns.length / Math.max(1, Math.floor(space / (least + GAP))));
 	const perLine = Math.ceil(columns.length / lines);
-	const each = Math.floor(room / perLine) - GAP;
-	return { perLine, width: each, heads: headsOf(columns, each, form, words), body: { x: PAD, width: each - 2 * PAD } };
+	const each = Math.floor(space / perLine) - GAP;
+	return { perLine, width: each, heads: headsOf(columns, each, form, texts), body: { x: PAD, width: each - 2 * PAD } };
 }
 
-function rowFrame({ columns }: ReplicasViewModel, { width, words }: LayoutOptions): Frame {
+function rowFrame({ columns }: ReplicasViewModel, { width, texts }: LayoutOptions): Frame {
 	const each = width - 2 * MARGIN;
 	const head = Math.min(each * ROW_HEAD.share, Math.max(ROW_HEAD.least, headWidth(columns)));
-	const heads = headsOf(columns, head, 'rows', words);
+	const heads = headsOf(columns, head, 'rows', texts);
 	return { perLine: 1, width: each, heads, body: { x: head, width: each - head - PAD } };
 }
 
@@ -120,9 +120,9 @@ function tasksPerNode({ columns, services, waiting }: ReplicasViewModel): number
 
 const unfolded = ({ key, history }: NodeColumn, { open }: LayoutOptions): TaskMark[] => (open.has(key) ? history : []);
 
-function place(view: ReplicasViewModel, frame: Frame, arrangement: Arrangement, given: LayoutOptions): ColumnLayout {
+function place(view: ReplicasViewModel, frame: Frame, arrangement: Arrangement, options: LayoutOptions): ColumnLayout {
 	const columns = new Map<string, PlacedColumn>();
-	const isRows = given.form === 'rows';
+	const isRows = options.form === 'rows';
 	const reserved = isRows ? 0 : Math.ceil(tasksPerNode(view) / arrangement.perRow) * (arrangement.height + BOX.gap);
 	let y = 2;
 	for (let from = 0; from < view.columns.length; from += frame.perLine) {
@@ -132,7 +132,7 @@ function place(view: ReplicasViewModel, frame: Frame, arrangement: Arrangement, 
 		const least = reserved && Math.min(...line.map(({ key }) => topOf(key))) + reserved + PAD - BOX.gap;
 		const placed = line.map((column, i) => {
 			const corner = { x: MARGIN + i * (frame.width + GAP), y };
-			return placeColumn(column, corner, topOf(column.key), frame, arrangement, given);
+			return placeColumn(column, corner, topOf(column.key), frame, arrangement, options);
 		});
 		const height = Math.max(heads, least, ...placed.map((one) => one.height));
 		line.forEach(({ key }, i) => {
@@ -148,22 +148,22 @@ function place(view: ReplicasViewModel, frame: Frame, arrangement: Arrangement, 
 		y += height + (isRows ? BOX.gap + 1 : GAP);
 	}
 	const waiting = new Map<string, PlacedColumn>();
-	const words = given.words.replicas;
+	const texts = options.texts.replicas;
 	const reasonOf = (task: TaskMark): string => {
 		const network = fullNetworkFor(task, view.services);
-		return network ? words.full(network) : errorText(task.err);
+		return network ? texts.full(network) : errorText(task.err);
 	};
 	for (const [reason, tasks] of groupBy(view.waiting, reasonOf)) {
-		const placed = placeWaiting(tasks, words.waiting[awaitedBy(tasks, view)], reason, y, given);
+		const placed = placeWaiting(tasks, texts.waiting[awaitedBy(tasks, view)], reason, y, options);
 		waiting.set(reason, placed);
 		y += placed.height + GAP;
 	}
-	const registries = (given.images?.registries(given.width - 2 * MARGIN) ?? []).map((rows) => {
+	const registries = (options.images?.registries(options.width - 2 * MARGIN) ?? []).map((rows) => {
 		const placed = { ...rows, x: MARGIN, y };
 		y += rows.height + GAP;
 		return placed;
 	});
-	return { width: given.width, height: y + (given.form === 'low' ? -2 : 2), columns, waiting, registries };
+	return { width: options.width, height: y + (options.form === 'low' ? -2 : 2), columns, waiting, registries };
 }
 
 /**
@@ -176,21 +176,21 @@ function placeColumn(
 	top: number,
 	frame: Frame,
 	arrangement: Arrangement,
-	given: LayoutOptions
+	options: LayoutOptions
 ): PlacedColumn {
 	const x = corner.x + frame.body.x;
 	const current = placeTasks(boxesOf(column), arrangement, { x, y: corner.y + top });
 	let { bottom } = current;
 	let fold: PlacedColumn['fold'];
-	if (column.history.length > 0 && given.form !== 'low') {
-		const text = given.words.replicas.earlier(column.history.length);
+	if (column.history.length > 0 && options.form !== 'low') {
+		const text = options.texts.replicas.earlier(column.history.length);
 		const fits = textWidth(text, 12) + 20 <= frame.body.width;
 		const said = fits ? text : `+${column.history.length}`;
 		fold = { x, y: bottom - 1, width: textWidth(said, 12) + 22, height: FOLD - 2, text: said };
 		bottom += FOLD;
 	}
-	const older = placeTasks(unfolded(column, given), arrangement, { x, y: bottom });
-	const rows = volumeRows(column.volumes, frame.body.width, given.form === 'low', given.words);
+	const older = placeTasks(unfolded(column, options), arrangement, { x, y: bottom });
+	const rows = volumeRows(column.volumes, frame.body.width, options.form === 'low', options.texts);
 	const foot = {
 		x,
 		y: older.bottom,
@@ -198,7 +198,7 @@ function placeColumn(
 		height: rows.reduce((sum, { height }) => sum + height, 0),
 		rows
 	};
-	const images = column.mark.isFormer ? undefined : given.images?.onNode(column.mark.machine, frame.body.width);
+	const images = column.mark.isFormer ? undefined : options.images?.onNode(column.mark.machine, frame.body.width);
 	const filled = older.bottom + foot.height + (images?.height ?? 0) - corner.y;
 	return {
 		...corner,
@@ -212,8 +212,14 @@ function placeColumn(
 	};
 }
 
-function placeWaiting(tasks: TaskMark[], title: string, reason: string, y: number, given: LayoutOptions): PlacedColumn {
-	const width = given.width - 2 * MARGIN;
+function placeWaiting(
+	tasks: TaskMark[],
+	title: string,
+	reason: string,
+	y: number,
+	options: LayoutOptions
+): PlacedColumn {
+	const width = options.width - 2 * MARGIN;
 	const head = waitingHead(title, reason, width);
 	const arrangement = arrangements(tasks, width - 2 * PAD, Infinity)[0]!;
 	const { placed, bottom } = placeTasks(tasks, arrangement, {

@@ -6,7 +6,7 @@ export interface Cell {
 	/** Column key of the task's node, or undefined if the task isn't assigned yet. */
 	column: string | undefined;
 	task: TaskMark;
-	places: CellLayout;
+	layout: CellLayout;
 	at: { x: number; y: number };
 }
 
@@ -14,13 +14,13 @@ export interface Cell {
  * Returns the cells of all tasks, indexed by task ID.
  * @param waitingPerRow the number of unassigned tasks per row
  */
-export function gridCells(view: ReplicasViewModel, places: CellLayout, waitingPerRow: number): Map<string, Cell> {
+export function gridCells(view: ReplicasViewModel, layout: CellLayout, waitingPerRow: number): Map<string, Cell> {
 	const cells = new Map<string, Cell>();
 	const add = (column: string | undefined, tasks: readonly TaskMark[], perRow: number): void => {
-		const rows = { ...places, perRow };
-		tasks.forEach((task, i) => cells.set(task.id, { column, task, places, at: cellPosition(i, rows) }));
+		const rows = { ...layout, perRow };
+		tasks.forEach((task, i) => cells.set(task.id, { column, task, layout, at: cellPosition(i, rows) }));
 	};
-	for (const { key, tasks } of view.columns) add(key, tasks, places.perRow);
+	for (const { key, tasks } of view.columns) add(key, tasks, layout.perRow);
 	add(undefined, view.waiting, waitingPerRow);
 	return cells;
 }

@@ -42,13 +42,13 @@ const monoWidth = (text: string): number => textWidth(text, ROW.px, 'mono');
 
 /** Lays out a node's images as a vertical list under a heading. */
 function nodeRows(machine: string, all: ImageName[], width: number, t: ClusterTexts['images']): ImageRows {
-	const room = width - 2 * ROW.inset;
+	const space = width - 2 * ROW.inset;
 	const labels = [note(all.length === 0 ? t.none : t.title, ROW.inset, ROW.inset)];
-	const digest = firstThatFits([t.digest], room - textWidth(t.title, ROW.px) - ROW.space, ROW.px);
+	const digest = firstThatFits([t.digest], space - textWidth(t.title, ROW.px) - ROW.space, ROW.px);
 	if (all.length > 0) labels.push(note(digest, width - ROW.inset - textWidth(digest, ROW.px), ROW.inset));
 	let y = ROW.inset + ROW.height;
 	const images = firstOf(all, MAX_IMAGES.node).map((image) => {
-		const row = { ...imageRow(image, machine, room, t), x: ROW.inset, y };
+		const row = { ...imageRow(image, machine, space, t), x: ROW.inset, y };
 		y += row.height;
 		return row;
 	});
@@ -61,11 +61,11 @@ function nodeRows(machine: string, all: ImageName[], width: number, t: ClusterTe
 
 /** Lays out a registry's name and images from left to right, wrapping onto new lines as needed. */
 function registryRows(registry: RegistryMark, width: number, t: ClusterTexts['images']): ImageRows {
-	const room = width - 2 * SHEET.x;
+	const space = width - 2 * SHEET.x;
 	const next = { x: SHEET.x, y: SHEET.y };
 	let bottom = SHEET.y;
 	const take = (needed: number, height: number, gap: number): { x: number; y: number } => {
-		if (next.x + needed > SHEET.x + room) Object.assign(next, { x: SHEET.x, y: bottom });
+		if (next.x + needed > SHEET.x + space) Object.assign(next, { x: SHEET.x, y: bottom });
 		const at = { ...next };
 		next.x += needed + gap;
 		bottom = Math.max(bottom, at.y + height);
@@ -78,16 +78,16 @@ function registryRows(registry: RegistryMark, width: number, t: ClusterTexts['im
 	const where = t.where(registry);
 	const labels: ImageLabel[] = [
 		{ ...say(t.registry, ROW.space), kind: 'title' },
-		say(firstThatFits([where, registry.machine], room, ROW.px), SHEET.between)
+		say(firstThatFits([where, registry.machine], space, ROW.px), SHEET.between)
 	];
 	const images = firstOf(registry.images, MAX_IMAGES.registry).map((image) => {
 		const needed = Math.ceil(monoWidth(`${imageName(image)}@${shortDigest(image)}`)) + ROW.space + 1;
-		const row = imageRow(image, where, Math.min(room, needed), t);
+		const row = imageRow(image, where, Math.min(space, needed), t);
 		return { ...row, ...take(row.width, row.height, SHEET.between) };
 	});
 	const left = registry.images.length - images.length;
 	if (images.length === 0 || left > 0) labels.push(say(left > 0 ? t.more(left) : t.none, SHEET.between));
-	for (const line of registry.behind.flatMap((one) => wrap(t.behind(one), room, ROW.px, 'sans', 600)))
+	for (const line of registry.behind.flatMap((one) => wrap(t.behind(one), space, ROW.px, 'sans', 600)))
 		labels.push({ ...say(line, ROW.space), kind: 'title' });
 	return { key: registry.key, width, height: bottom + SHEET.y, labels, images };
 }

@@ -100,8 +100,8 @@ function chooseShape(view: Sized, size: DiagramSize, available: { width: number;
 	const kinds = kindsOf(view, size).filter(({ kind, width }) => kind === 'cell' || width <= widest);
 	const shapes = kinds.map((kind) => lowestShape(view, size, available.width, kind));
 	// Always reserve one row for unassigned tasks, so that the layout doesn't change when the first such task appears.
-	const room = available.height - (size === 'peek' ? 0 : WAITING.line);
-	return shapes.find(({ height }) => height <= room) ?? shapes.at(-1)!;
+	const space = available.height - (size === 'peek' ? 0 : WAITING.line);
+	return shapes.find(({ height }) => height <= space) ?? shapes.at(-1)!;
 }
 
 function kindsOf({ services }: Sized, size: DiagramSize): TaskKind[] {
@@ -124,14 +124,14 @@ function kindsOf({ services }: Sized, size: DiagramSize): TaskKind[] {
 /** Tries each possible number of nodes per row, and returns the grid with the smallest height. */
 function lowestShape(view: Sized, size: DiagramSize, width: number, kind: TaskKind): Shape {
 	const { side, gap, pad } = MARGINS[size];
-	const room = width - 2 * side;
+	const space = width - 2 * side;
 	const nodes = Math.max(1, view.columns.length);
 	const even = Math.max(1, Math.ceil(desiredTaskCount(view) / nodes));
 	const least = Math.max(minNodeWidth(view, size), kind.width + 2 * pad);
-	const mostPerLine = Math.max(1, Math.min(nodes, Math.floor((room + gap) / (least + gap))));
+	const mostPerLine = Math.max(1, Math.min(nodes, Math.floor((space + gap) / (least + gap))));
 	const shapes = Array.from({ length: mostPerLine }, (_, i): Shape => {
 		const perLine = i + 1;
-		const nodeWidth = Math.floor((room - gap * i) / perLine);
+		const nodeWidth = Math.floor((space - gap * i) / perLine);
 		const inner = nodeWidth - 2 * pad + kind.gap;
 		const perRow = Math.max(1, Math.floor(inner / (kind.width + kind.gap)));
 		const wide =

@@ -31,10 +31,10 @@ export function smallLayout(
  * @param nameWidth the width to reserve for node names, or 0 to hide them
  */
 function place({ columns }: ReplicasViewModel, available: { width: number; height: number }, nameWidth: number) {
-	const room = available.width - 2 * MARGIN + GAP;
-	const lines = Math.ceil(columns.length / Math.max(1, Math.floor(room / (Math.max(20, nameWidth) + GAP))));
+	const space = available.width - 2 * MARGIN + GAP;
+	const lines = Math.ceil(columns.length / Math.max(1, Math.floor(space / (Math.max(20, nameWidth) + GAP))));
 	const perLine = Math.ceil(columns.length / lines);
-	const width = Math.min(Math.max(WIDEST, nameWidth), room / perLine - GAP);
+	const width = Math.min(Math.max(WIDEST, nameWidth), space / perLine - GAP);
 	const head = nameWidth > 0 ? HEAD.named : HEAD.bare;
 	const most = Math.max(1, ...columns.map((column) => boxesOf(column).length));
 	const step = Math.max(STEP.least, Math.min(STEP.most, (available.height / lines - head - 2 * GAP) / most));

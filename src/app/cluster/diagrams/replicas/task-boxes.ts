@@ -67,10 +67,10 @@ export function minTaskWidth(tasks: readonly TaskMark[], hasStacks = false): num
  * Returns the possible formats for task boxes in the available width, from most detailed to most compact.
  * @param maxTasks the largest number of tasks on any node
  */
-export function arrangements(tasks: readonly TaskMark[], room: number, maxTasks: number): Arrangement[] {
-	const fitting = (width: number): number => Math.floor((room + BOX.gap) / (width + BOX.gap));
+export function arrangements(tasks: readonly TaskMark[], space: number, maxTasks: number): Arrangement[] {
+	const fitting = (width: number): number => Math.floor((space + BOX.gap) / (width + BOX.gap));
 	const tag = Math.max(0, ...tasks.map(spaceForTag));
-	const fewest = Math.ceil(room / WIDEST);
+	const fewest = Math.ceil(space / WIDEST);
 	const ways = (state: Arrangement['state'], needs: (names: number) => number): Arrangement[] => {
 		const mostPerRow = fitting(needs(minTaskWidth(tasks)));
 		if (mostPerRow === 0 && state !== 'below') return [];
@@ -78,7 +78,7 @@ export function arrangements(tasks: readonly TaskMark[], room: number, maxTasks:
 		const first = Math.min(last, Math.max(fewest, Math.ceil(maxTasks / FEW_ROWS)));
 		return Array.from({ length: last - first + 1 }, (_, i) => {
 			const perRow = first + i;
-			const width = (room + BOX.gap) / perRow - BOX.gap;
+			const width = (space + BOX.gap) / perRow - BOX.gap;
 			const height = BOX.height + (state === 'below' ? BOX.line : 0);
 			return { perRow, width, height, state, hasStacks: needs(minTaskWidth(tasks, true)) <= width };
 		});
@@ -100,8 +100,8 @@ export function placeTasks(
 	let { y } = corner;
 	for (let from = 0; from < tasks.length; from += perRow) {
 		const row = tasks.slice(from, from + perRow).map((task, i) => {
-			const room = width - BOX.name - BOX.end;
-			const name = wrapName(hasStacks ? task.name : task.shortName, room + 0.5, BOX.namePx);
+			const space = width - BOX.name - BOX.end;
+			const name = wrapName(hasStacks ? task.name : task.shortName, space + 0.5, BOX.namePx);
 			return { task, name, state, width, x: corner.x + i * (width + BOX.gap), y };
 		});
 		const rowHeight = height + (Math.max(...row.map(({ name }) => name.length)) - 1) * BOX.line;

@@ -51,15 +51,15 @@ export function tallyKey({ state, stopping, version, health }: TaskMark): string
 /**
  * Describes a node for tooltips and screen readers, including its task count, first three volumes and plain containers.
  */
-export function nodeLabel({ mark, tasks, containers, volumes }: NodeColumn, words: ClusterTexts): string {
-	const node = `${words.machine.label(mark)}${words.comma}${words.replicas.tasks(tasks.length)}`;
-	const more = volumes.slice(0, 3).map(words.volumes.label);
+export function nodeLabel({ mark, tasks, containers, volumes }: NodeColumn, texts: ClusterTexts): string {
+	const node = `${texts.machine.label(mark)}${texts.comma}${texts.replicas.tasks(tasks.length)}`;
+	const more = volumes.slice(0, 3).map(texts.volumes.label);
 	if (containers.length > 0)
 		more.push(
-			words.replicas.containerSentence(
+			texts.replicas.containerSentence(
 				mark.machine,
 				containers.map(({ name }) => name)
 			)
 		);
-	return more.length === 0 ? node : [node + words.stop, ...more].join(words.space);
+	return more.length === 0 ? node : [node + texts.stop, ...more].join(texts.space);
 }

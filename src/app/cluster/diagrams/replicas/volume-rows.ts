@@ -23,20 +23,20 @@ export function volumeRows(
 	volumes: readonly VolumeMark[],
 	width: number,
 	isLow: boolean,
-	words: ClusterTexts
+	texts: ClusterTexts
 ): PlacedVolume[] {
 	const shown = volumes.length > MAX_ROWS ? volumes.slice(0, MAX_ROWS - 1) : volumes;
 	const rows: PlacedVolume[] = [];
 	let y = 0;
 	for (const volume of shown) {
-		const name = volume.kind === 'anonymous' ? words.volumes.anonymous : volume.name;
-		const facts = words.volumes.facts(volume);
-		const room = width - ROW.name - ROW.end;
+		const name = volume.kind === 'anonymous' ? texts.volumes.anonymous : volume.name;
+		const facts = texts.volumes.facts(volume);
+		const space = width - ROW.name - ROW.end;
 		const factsWidth = textWidth(facts, ROW.px);
-		const isBeside = textWidth(name, ROW.px, 'mono') + ROW.space + factsWidth <= room;
+		const isBeside = textWidth(name, ROW.px, 'mono') + ROW.space + factsWidth <= space;
 		const lines = [
-			...wrapName(name, room, ROW.px).map((text) => ({ kind: 'name' as const, text })),
-			...(isBeside || isLow ? [] : wrap(facts, room, ROW.px)).map((text) => ({ kind: 'facts' as const, text }))
+			...wrapName(name, space, ROW.px).map((text) => ({ kind: 'name' as const, text })),
+			...(isBeside || isLow ? [] : wrap(facts, space, ROW.px)).map((text) => ({ kind: 'facts' as const, text }))
 		];
 		const labels = lines.map((line, i) => ({ ...line, x: ROW.name, y: ROW.baseline + i * ROW.line }));
 		if (isBeside) labels.push({ kind: 'facts', text: facts, x: width - ROW.end - factsWidth, y: ROW.baseline });
@@ -45,7 +45,7 @@ export function volumeRows(
 		y += height;
 	}
 	if (shown.length < volumes.length) {
-		const text = words.volumes.more(volumes.length - shown.length);
+		const text = texts.volumes.more(volumes.length - shown.length);
 		const labels = [{ kind: 'facts' as const, text, x: ROW.name, y: ROW.baseline }];
 		rows.push({ volume: undefined, y, height: ROW.height, labels });
 	}

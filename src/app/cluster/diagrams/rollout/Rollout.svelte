@@ -16,7 +16,7 @@
 
 	let { cluster, version, now, speed, playing, form, narrow, language, onpick, onlook, presentStep }: DiagramProps =
 		$props();
-	let words = $derived(CLUSTER_TEXTS[language].rollout.choose);
+	let texts = $derived(CLUSTER_TEXTS[language].rollout.choose);
 	let picked = $state.raw<RolloutChoice & { step: number }>();
 	let step = $derived.by(() => {
 		void version;
@@ -63,11 +63,11 @@
 		<div class="episodes" class:beside={isBeside} use:controls.observe>
 			{#if services.length > 1}
 				<select
-					aria-label={words.service}
+					aria-label={texts.service}
 					value={services.find((name) => name === choice.service) ?? ''}
 					onchange={({ currentTarget }) => (picked = { step, service: currentTarget.value })}
 				>
-					<option value="">{words.automatic}</option>
+					<option value="">{texts.automatic}</option>
 					{#each services as name (name)}<option value={name}>{name}</option>{/each}
 				</select>
 			{/if}
@@ -75,8 +75,8 @@
 				{#each ['earlier', 'later'] as const as way (way)}
 					<button
 						type="button"
-						title={words[way]}
-						aria-label={words[way]}
+						title={texts[way]}
+						aria-label={texts[way]}
 						aria-disabled={rollout?.[way] === undefined}
 						onclick={() => turnTo(rollout?.[way])}
 					>

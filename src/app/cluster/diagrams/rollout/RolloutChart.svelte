@@ -21,18 +21,18 @@
 
 	interface Props extends Pick<DrawingProps<unknown>, 'language' | 'onfocus'>, Pick<DiagramProps, 'onlook'> {
 		rollout: Rollout;
-		room: RolloutSpace;
+		space: RolloutSpace;
 	}
 
-	let { rollout, room, language, onfocus, onlook }: Props = $props();
+	let { rollout, space, language, onfocus, onlook }: Props = $props();
 	const patterns = $props.id();
 	/** Distance from the vertical centre of a text line to its baseline, in px. */
 	const BASELINE_OFFSET = 4;
-	let words = $derived(CLUSTER_TEXTS[language].rollout);
-	let places = $derived(new RolloutLayout(rollout, room, language));
-	let { top, bottom } = $derived(places);
-	let left = $derived(places.x(rollout.from));
-	let right = $derived(places.x(rollout.to));
+	let texts = $derived(CLUSTER_TEXTS[language].rollout);
+	let layout = $derived(new RolloutLayout(rollout, space, language));
+	let { top, bottom } = $derived(layout);
+	let left = $derived(layout.x(rollout.from));
+	let right = $derived(layout.x(rollout.to));
 	let role = $derived<'button' | 'img'>(onlook ? 'button' : 'img');
 	/** The virtual time at the pointer's position, or undefined if the pointer is outside the chart. */
 	let hoveredTime = $state<number>();
@@ -48,7 +48,7 @@
 		const mark = (event.target as Element).closest<SVGElement>('[data-moment]');
 		const isPointed = event.type === 'pointermove' || event.detail > 0;
 		if (mark && (!isPointed || mark.classList.contains('flag'))) return Number(mark.dataset['moment']);
-		return Math.min(rollout.to, places.scale.invert(pointer(event, event.currentTarget)[0]));
+		return Math.min(rollout.to, layout.scale.invert(pointer(event, event.currentTarget)[0]));
 	}
 
 	function seek(event: MouseEvent | KeyboardEvent): void {
@@ -61,11 +61,11 @@
 </script>
 
 <Drawing
-	name={words.name}
+	name={texts.name}
 	sentence={rolloutSentence(rollout, language)}
-	width={room.width}
-	height={places.height}
-	peek={room.size === 'peek'}
+	width={space.width}
+	height={layout.height}
+	peek={space.size === 'peek'}
 	{onfocus}
 >
 	<defs>
@@ -87,17 +87,17 @@
 			data-mark="service {rollout.service.id}"
 			data-seq={rollout.service.seq}
 			role="img"
-			aria-label={words.about(rollout.service.name, words.status(rollout))}
+			aria-label={texts.about(rollout.service.name, texts.status(rollout))}
 		>
-			{#each places.title as { text, y }, i (i)}
+			{#each layout.title as { text, y }, i (i)}
 				<text class="strong" x={PAD} y={y + BASELINE_OFFSET} font-size={TITLE_PX}>{text}</text>
 			{/each}
 			<rect
 				class="ring"
 				x={PAD - 5}
 				y="7"
-				width={Math.max(0, room.width - room.reserved - 2 * PAD + 10)}
-				height={places.title.length * 20 + 1}
+				width={Math.max(0, space.width - space.reserved - 2 * PAD + 10)}
+				height={layout.title.length * 20 + 1}
 				rx="4"
 			/>
 		</g>
@@ -109,30 +109,30 @@
 			onpointermove={(event) => (hoveredTime = onlook && timeOf(event))}
 			onpointerleave={() => (hoveredTime = undefined)}
 		>
-			{#if hoveredTime !== undefined}<title>{words.look(clock(hoveredTime))}</title>{/if}
+			{#if hoveredTime !== undefined}<title>{texts.look(clock(hoveredTime))}</title>{/if}
 			<rect class="plot" x={left} y={top} width={right - left} height={bottom - top} />
-			<path class="band" d={cells(places.bands, (top + bottom) / 2, bottom - top)} />
-			<path class="grid" d={places.grid.map((x) => `M${x} ${top}V${bottom}`).join('')} />
-			{#each places.brackets as bracket, i (i)}<WaitBracket {bracket} />{/each}
-			{#each places.flags as { x, y, state }, i (i)}
-				<path class="pole" class:alarm={isAlarm(state)} d={places.labels.lineAt(x, y - 9, bottom)} />
+			<path class="band" d={cells(layout.bands, (top + bottom) / 2, bottom - top)} />
+			<path class="grid" d={layout.grid.map((x) => `M${x} ${top}V${bottom}`).join('')} />
+			{#each layout.brackets as bracket, i (i)}<WaitBracket {bracket} />{/each}
+			{#each layout.flags as { x, y, state }, i (i)}
+				<path class="pole" class:alarm={isAlarm(state)} d={layout.labels.lineAt(x, y - 9, bottom)} />
 			{/each}
-			{#each places.bars as { bar, place } (bar.id)}
+			{#each layout.bars as { bar, place } (bar.id)}
 				<TaskLifecycle
 					{bar}
 					{place}
 					{role}
 					{patterns}
-					label={words.about(`${bar.name} ${words.bar(bar)}`, describeTaskHistory(bar, rollout, language))}
+					label={texts.about(`${bar.name} ${texts.bar(bar)}`, describeTaskHistory(bar, rollout, language))}
 				/>
 			{/each}
-			{#each places.strips as { row, y, served, failed, waited } (row.site)}
+			{#each layout.strips as { row, y, served, failed, waited } (row.site)}
 				<g
 					data-mark="visitors {row.site}"
 					data-seq={row.failures.at(-1)?.seq}
 					data-moment={row.failures[0]?.t ?? rollout.start}
 					{role}
-					aria-label={words.about(row.site, `${words.failed(row)} ${whyFailed(row, language)}`)}
+					aria-label={texts.about(row.site, `${texts.failed(row)} ${whyFailed(row, language)}`)}
 				>
 					<path class="failed" d={cells(waited, y + 6, 2)} />
 					<path class="served" d={cells(served, y, 6)} />
@@ -140,8 +140,8 @@
 					<rect class="ring" x={left - 3} y={y - 9} width={right - left + 6} height="18" rx="4" />
 				</g>
 			{/each}
-			{#if rollout.isLive}<path class="now" d={places.labels.lineAt(right, top, bottom + 2)} />{/if}
-			{#each places.flags as { t, state, y, tag } (`${t} ${state}`)}
+			{#if rollout.isLive}<path class="now" d={layout.labels.lineAt(right, top, bottom + 2)} />{/if}
+			{#each layout.flags as { t, state, y, tag } (`${t} ${state}`)}
 				{#if tag}
 					<g
 						class="flag"
@@ -149,11 +149,11 @@
 						data-mark="flag {state}"
 						data-moment={t}
 						{role}
-						aria-label={words.about(words.flags[state], onlook ? words.look(clock(t)) : clock(t))}
+						aria-label={texts.about(texts.flags[state], onlook ? texts.look(clock(t)) : clock(t))}
 					>
 						<rect class="tag" x={tag[0]} y={y - 9} width={tag[1] - tag[0]} height="18" rx="3" />
 						<text class={isAlarm(state) ? 'inverse' : 'strong'} x={tag[0] + 7} y={y + BASELINE_OFFSET}
-							>{words.flags[state]}</text
+							>{texts.flags[state]}</text
 						>
 						<rect class="ring" x={tag[0] - 3} y={y - 12} width={tag[1] - tag[0] + 6} height="24" rx="5" />
 					</g>
@@ -163,10 +163,10 @@
 		<g class="labels" aria-hidden="true">
 			{#if hoveredTime !== undefined}<path
 					class="pole"
-					d="M{places.x(hoveredTime)} {top}V{bottom}"
+					d="M{layout.x(hoveredTime)} {top}V{bottom}"
 					stroke-dasharray="3 3"
 				/>{/if}
-			{#each places.legend as { key, x, y } (key)}
+			{#each layout.legend as { key, x, y } (key)}
 				{#if key === 'routed'}
 					<path class="routed" d="M{x} {y}h17" />
 				{:else if key === 'passed' || key === 'failed' || key === 'ignored'}
@@ -182,7 +182,7 @@
 					/>
 				{/if}
 			{/each}
-			{#each places.labels.placed as { text, x, y, tone, plate }, i (i)}
+			{#each layout.labels.placed as { text, x, y, tone, plate }, i (i)}
 				{#if plate}<rect class="plate" x={x - 2} y={y - 5.5} width={plate + 4} height="11" rx="2" />{/if}
 				<text class={tone} x={x + (plate ?? 0) / 2} y={y + BASELINE_OFFSET} text-anchor={plate ? 'middle' : undefined}
 					>{text}</text

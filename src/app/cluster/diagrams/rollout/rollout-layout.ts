@@ -59,20 +59,20 @@ export class RolloutLayout {
 	readonly bottom: number;
 	/** Total height in px. During layout, it's also the y coordinate of the next line. */
 	height = 8;
-	private readonly words: ClusterTexts['rollout'];
+	private readonly texts: ClusterTexts['rollout'];
 	private readonly edge: number;
 	private readonly hasNotes: boolean;
 
 	constructor(
 		private readonly rollout: Rollout,
-		private readonly room: RolloutSpace,
+		private readonly space: RolloutSpace,
 		private readonly language: Language
 	) {
-		const { width, size } = room;
-		this.words = CLUSTER_TEXTS[language].rollout;
+		const { width, size } = space;
+		this.texts = CLUSTER_TEXTS[language].rollout;
 		this.edge = width - PAD;
 		this.hasNotes = size === 'focus' && width >= 560;
-		const names = [this.words.updateRow, ...rollout.rows.map(({ name }) => name)];
+		const names = [this.texts.updateRow, ...rollout.rows.map(({ name }) => name)];
 		if (rollout.visitors.length > 0) names.push(CLUSTER_TEXTS[language].visitors.title);
 		if (rollout.visitors.length > 1) names.push(...rollout.visitors.map(({ site }) => site));
 		const left =
@@ -96,7 +96,7 @@ export class RolloutLayout {
 		const legend = size === 'peek' ? [] : this.legendLines();
 		const below =
 			size === 'peek' ? rollout.visitors.length * LINE : AXIS + rollout.visitors.length * (this.hasNotes ? 32 : 48);
-		this.placeRows(room.height - this.height - below - legend.length * (LINE + 2) - 8);
+		this.placeRows(space.height - this.height - below - legend.length * (LINE + 2) - 8);
 		for (const row of rollout.visitors) this.placeVisitors(row);
 		this.bottom = this.height;
 		if (size !== 'peek') this.placeAxis();
@@ -130,33 +130,33 @@ export class RolloutLayout {
 	}
 
 	private placeHead(): void {
-		const { rollout, words, room } = this;
-		const right = this.edge - room.reserved;
+		const { rollout, texts, space } = this;
+		const right = this.edge - space.reserved;
 		for (const text of wrap(
-			words.about(rollout.service.name, words.status(rollout)),
+			texts.about(rollout.service.name, texts.status(rollout)),
 			right - PAD,
 			TITLE_PX,
 			'sans',
 			600
 		))
 			this.title.push({ text, y: this.nextLine(20) });
-		if (room.size === 'peek') return;
+		if (space.size === 'peek') return;
 		const { text, y } = this.title.at(-1)!;
-		const settings = rollout.update ? words.update(rollout.update) : '';
+		const settings = rollout.update ? texts.update(rollout.update) : '';
 		const beside = PAD + textWidth(text, TITLE_PX, 'sans', 600) + 14;
 		if (!this.labels.put([settings], [beside, right], y, 'quiet')) this.paragraph(settings, 'quiet');
-		if (rollout.culprit) this.paragraph(words.cause(rollout.culprit), 'bad');
-		if (rollout.leftOut > 0) this.paragraph(words.leftOut(rollout.leftOut), 'quiet');
+		if (rollout.culprit) this.paragraph(texts.cause(rollout.culprit), 'bad');
+		if (rollout.leftOut > 0) this.paragraph(texts.leftOut(rollout.leftOut), 'quiet');
 		this.height += 5;
 	}
 
 	private placeUpdate(): void {
-		const { rollout, words, labels, x } = this;
+		const { rollout, texts, labels, x } = this;
 		const y = this.nextLine(UPDATE_ROW) - 2;
-		this.rowName([words.updateRow], y);
+		this.rowName([texts.updateRow], y);
 		// Place the labels of pauses and rollbacks first. Each label goes on whichever side of its marker is free.
 		for (const { t, state } of [...rollout.flags].sort((a, b) => Number(isAlarm(b.state)) - Number(isAlarm(a.state)))) {
-			const width = widthOf(words.flags[state]) + 14;
+			const width = widthOf(texts.flags[state]) + 14;
 			const isFree = (from: number): boolean =>
 				from >= x(0) &&
 				from + width <= this.edge + PAD &&
@@ -172,7 +172,7 @@ export class RolloutLayout {
 		for (const wait of shown) {
 			const bracket = bracketOf(wait, rollout, x, y);
 			this.brackets.push(bracket);
-			labels.put(words.wait(wait), [bracket.from + 4, bracket.to - 4], y, 'quiet', true);
+			labels.put(texts.wait(wait), [bracket.from + 4, bracket.to - 4], y, 'quiet', true);
 		}
 		const after = Math.max(x(rollout.to), this.brackets.at(-1)?.to ?? 0) + 8;
 		if (this.hasNotes) labels.put([countdown(rollout.waits, rollout, this.language)], [after, this.edge], y, 'strong');
@@ -182,18 +182,18 @@ export class RolloutLayout {
 	 * Lays out one row per slot. A slot's tasks get separate lanes if there's enough height, and otherwise share one
 	 * lane.
 	 */
-	private placeRows(room: number): void {
+	private placeRows(space: number): void {
 		const { rollout, labels, x } = this;
 		const { rows } = rollout;
 		const lanes = rows.map(({ bars }) => lanesOf(bars));
 		const counts = lanes.map((row) => max(row)! + 1);
 		// During an update, reserve a second lane per slot for the replacement task.
 		const needed = sum(counts, (count) => Math.max(count, rollout.status === 'updating' ? 2 : 1));
-		const roomy = (room - rows.length * 3) / needed;
-		const isSmall = this.room.size === 'peek';
+		const roomy = (space - rows.length * 3) / needed;
+		const isSmall = this.space.size === 'peek';
 		const isShared = roomy < PITCH.labelled && (isSmall || needed > 4);
 		const least = isSmall ? 1 : !isShared ? PITCH.labelled : rows.length <= 6 ? PITCH.single : PITCH.least;
-		const pitch = Math.max(least, Math.min(PITCH.most, isShared ? room / rows.length : roomy));
+		const pitch = Math.max(least, Math.min(PITCH.most, isShared ? space / rows.length : roomy));
 		const height = pitch >= PITCH.single ? Math.max(12, pitch - 8) : pitch * 0.7;
 		for (const [r, { name, key, bars }] of rows.entries()) {
 			const top = this.height + height / 2 + 1;
@@ -229,14 +229,14 @@ export class RolloutLayout {
 	 * @param limit the x coordinate at which the next task in the same lane starts
 	 */
 	private labelBar(bar: TaskBar, { phases, span, y, brackets }: BarLayout, limit: number): void {
-		const { words, labels, x } = this;
-		const names = [words.bar(bar), bar.version || bar.machine];
+		const { texts, labels, x } = this;
+		const names = [texts.bar(bar), bar.version || bar.machine];
 		const inside = ([from, to]: Span): Span => [from + 5, Math.min(to, limit) - 4];
 		for (const wait of bar.waits) {
 			if (wait.kind === 'check') continue;
 			const to = isIdle(wait) && this.rollout.isLive ? wait.to : Math.min(wait.to, this.rollout.to);
 			const pulled = wait.kind === 'restart' ? (phases.find(({ phase }) => phase === 'pulling')?.span[1] ?? 0) : 0;
-			const wordings = isIdle(wait) ? words.wait(wait) : words.wait(wait).slice(0, -1);
+			const wordings = isIdle(wait) ? texts.wait(wait) : texts.wait(wait).slice(0, -1);
 			labels.put(wordings, inside([Math.max(pulled, x(wait.from)), x(to)]), y, 'quiet', true);
 		}
 		const isSolid = ({ phase }: (typeof phases)[number]): boolean => phase === 'listening' || phase === 'running';
@@ -245,16 +245,16 @@ export class RolloutLayout {
 		const after = Math.max(span[1], ...brackets.map(({ to }) => to)) + 9;
 		for (const one of phases)
 			if (one.phase === 'pulling' || one.phase === 'starting')
-				labels.put([words.legend[one.phase]], inside(one.span), y, 'quiet', true);
+				labels.put([texts.legend[one.phase]], inside(one.span), y, 'quiet', true);
 		if (nextWait(bar.waits, this.rollout)?.kind === 'unnoticed') return;
-		if (!bar.end && bar.error) labels.put([words.pending], [after, limit], y, 'bad');
-		else if (isOnSilentNode(bar)) labels.put([words.markedDown(bar.machine), 'Down'], [after, limit - 4], y, 'bad');
+		if (!bar.end && bar.error) labels.put([texts.pending], [after, limit], y, 'bad');
+		else if (isOnSilentNode(bar)) labels.put([texts.markedDown(bar.machine), 'Down'], [after, limit - 4], y, 'bad');
 		else if (bar.isFailure || bar.isSurplus || bar.end?.why === 'exited')
-			labels.put(words.ending(bar), [after, limit - 4], y, bar.isFailure ? 'bad' : 'quiet');
+			labels.put(texts.ending(bar), [after, limit - 4], y, bar.isFailure ? 'bad' : 'quiet');
 	}
 
 	private placeVisitors(row: VisitorsRow): void {
-		const { rollout, words, labels, x } = this;
+		const { rollout, texts, labels, x } = this;
 		const y = this.nextLine(LINE) + 1;
 		const [from = 0, to = 0] = this.scale.domain();
 		const step = Math.max(1000, tickStep(from, to, (x(to) - x(from)) / 8));
@@ -267,15 +267,15 @@ export class RolloutLayout {
 			else if (row.served.some((served) => served.from < t + step && served.to >= t)) strip.served.push(cell);
 		}
 		this.strips.push(strip);
-		if (this.room.size === 'peek') return;
+		if (this.space.size === 'peek') return;
 		const isAlone = rollout.visitors.length === 1;
 		const isNamed = this.rowName([isAlone ? CLUSTER_TEXTS[this.language].visitors.title : row.site], y);
 		const tone = row.failed > 0 || row.isFailingNow ? 'bad' : 'ok';
-		const count = isNamed ? words.failed(row) : words.about(row.site, words.failed(row));
+		const count = isNamed ? texts.failed(row) : texts.about(row.site, texts.failed(row));
 		const why = whyFailed(row, this.language);
 		this.height += 2;
 		if (!this.hasNotes || !labels.put([count], [x(rollout.to) + 8, this.edge], y, tone))
-			this.paragraph(why ? words.about(count, why) : count, tone);
+			this.paragraph(why ? texts.about(count, why) : count, tone);
 		else if (why) {
 			const left = Math.max(PAD, Math.min(strip.failed[0]![0], this.edge - widthOf(why)));
 			labels.put([why], [left, this.edge], this.nextLine(LINE), 'bad');
@@ -283,18 +283,18 @@ export class RolloutLayout {
 	}
 
 	private placeAxis(): void {
-		const { rollout, words, labels, x } = this;
+		const { rollout, texts, labels, x } = this;
 		const y = this.nextLine(AXIS);
 		const centred = (text: string, at: number, tone: Label['tone']): boolean =>
 			labels.putAt(text, Math.min(at - widthOf(text) / 2, this.edge - widthOf(text)), y, tone);
-		if (rollout.isLive) centred(words.now, x(rollout.to), 'strong');
-		else if (rollout.later === undefined) labels.put([words.settled], [x(rollout.to) + 8, this.edge], y, 'quiet');
+		if (rollout.isLive) centred(texts.now, x(rollout.to), 'strong');
+		else if (rollout.later === undefined) labels.put([texts.settled], [x(rollout.to) + 8, this.edge], y, 'quiet');
 		const [from = 0, to = 0] = this.scale.domain().map((t) => Math.max(0, t - rollout.start));
 		const unit = to - from > 300_000 ? 60_000 : 1000;
 		for (const n of ticks(from / unit, to / unit, Math.max(3, (x(Infinity) - x(0)) / 100)).filter(Number.isInteger)) {
 			const at = x(rollout.start + n * unit);
 			this.grid.push(at);
-			centred(words.tick(n * unit, unit > 1000), at, 'quiet');
+			centred(texts.tick(n * unit, unit > 1000), at, 'quiet');
 		}
 	}
 
@@ -310,7 +310,7 @@ export class RolloutLayout {
 		}
 		const lines: { key: LegendKey; text: string; x: number }[][] = [];
 		let x = Infinity;
-		for (const [key, text] of Object.entries(this.words.legend) as [LegendKey, string][]) {
+		for (const [key, text] of Object.entries(this.texts.legend) as [LegendKey, string][]) {
 			if (!used.has(key)) continue;
 			if (x + 22 + widthOf(text) > this.edge) {
 				lines.push([]);

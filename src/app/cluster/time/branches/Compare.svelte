@@ -150,7 +150,7 @@
 	<aside>
 		<h2 id="branches-title">{t.title}</h2>
 		<p>{branches.length > 1 ? t.about : t.only}</p>
-		<Tree {lines} {chosen} current={time.branches.current.id} words={t} onchoose={choose} />
+		<Tree {lines} {chosen} current={time.branches.current.id} texts={t} onchoose={choose} />
 	</aside>
 	<section>
 		<header>

@@ -14,11 +14,11 @@
 		chosen: readonly number[];
 		/** ID of the session's active branch. */
 		current: number;
-		words: BranchTexts;
+		texts: BranchTexts;
 		onchoose: (id: number) => void;
 	}
 
-	let { lines, chosen, current, words, onchoose }: Props = $props();
+	let { lines, chosen, current, texts, onchoose }: Props = $props();
 
 	const TOP = 14;
 	const HEIGHT = 420;
@@ -55,11 +55,11 @@
 	}
 	const foot = (line: TreeLine): number =>
 		line.parent === undefined ? y(line.to) : Math.max(y(line.to), y(line.from) + BEND);
-	const nameOf = (line: TreeLine): string => line.name || words.start;
+	const nameOf = (line: TreeLine): string => line.name || texts.start;
 </script>
 
 <div class="tree">
-	<svg {width} height={HEIGHT + TOP + 100} role="group" aria-label={words.title}>
+	<svg {width} height={HEIGHT + TOP + 100} role="group" aria-label={texts.title}>
 		{#each lines.toReversed() as line (line.id)}
 			<path class="line" class:chosen={chosen.includes(line.id)} d={path(line)} />
 		{/each}
@@ -84,7 +84,7 @@
 				transform="translate({x(line.column)} {foot(line)})"
 				role="checkbox"
 				aria-checked={chosen.includes(line.id)}
-				aria-label={words.choose(line.letter, nameOf(line))}
+				aria-label={texts.choose(line.letter, nameOf(line))}
 				tabindex="0"
 				onclick={() => onchoose(line.id)}
 				onkeydown={(event) => {

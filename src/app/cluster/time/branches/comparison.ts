@@ -20,7 +20,7 @@ export function compare(
 	views: readonly [ClusterView, ClusterView],
 	letters: readonly [string, string],
 	shapeOf: ShapeOf,
-	words: BranchTexts
+	texts: BranchTexts
 ): ComparedRow[] {
 	const facts = views.map((view) => factsOf(view, shapeOf)) as [ClusterFacts, ClusterFacts];
 	const rows: ComparedRow[] = [];
@@ -32,41 +32,41 @@ export function compare(
 			label,
 			cells,
 			isSame,
-			sentence: there === here ? '' : words.differ(letters[0], there, letters[1], here)
+			sentence: there === here ? '' : texts.differ(letters[0], there, letters[1], here)
 		});
 	};
 	add(
-		words.canChange,
-		(one) => (one.canChange ? words.yes : words.no),
-		(one) => words.changes(one.canChange)
+		texts.canChange,
+		(one) => (one.canChange ? texts.yes : texts.no),
+		(one) => texts.changes(one.canChange)
 	);
 	add(
-		words.leader,
-		(one) => words.leaderOf(one.leader, one.term),
-		(one) => words.leads(one.leader)
+		texts.leader,
+		(one) => texts.leaderOf(one.leader, one.term),
+		(one) => texts.leads(one.leader)
 	);
-	add(words.managers, ({ managers }) => words.ofAll(managers.reachable, managers.of));
-	add(words.network, ({ sides }) => sides.map((machines) => machines.join(' ')).join(' | ') || words.whole);
+	add(texts.managers, ({ managers }) => texts.ofAll(managers.reachable, managers.of));
+	add(texts.network, ({ sides }) => sides.map((machines) => machines.join(' ')).join(' | ') || texts.whole);
 	const nodeOf = ({ name, state, condition }: ClusterFacts['troubled'][number]): string =>
-		`${name} (${condition === 'up' ? state : words.conditions[condition]})`;
-	add(words.nodes, ({ troubled }) => troubled.map(nodeOf).join(', ') || words.none);
+		`${name} (${condition === 'up' ? state : texts.conditions[condition]})`;
+	add(texts.nodes, ({ troubled }) => troubled.map(nodeOf).join(', ') || texts.none);
 	for (const name of new Set(facts.flatMap(({ services }) => services.map((service) => service.name)))) {
 		const of = ({ services }: ClusterFacts) => services.find((service) => service.name === name);
 		add(
 			name,
-			(one) => words.service(of(one)),
-			(one) => words.runs(name, of(one))
+			(one) => texts.service(of(one)),
+			(one) => texts.runs(name, of(one))
 		);
 	}
-	add(words.ports, ({ ports }) => ports.join(', ') || words.none);
-	add(words.committed, ({ committed }) => String(committed));
-	add(words.lastCommand, ({ lastCommand }) => lastCommand || words.none);
+	add(texts.ports, ({ ports }) => ports.join(', ') || texts.none);
+	add(texts.committed, ({ committed }) => String(committed));
+	add(texts.lastCommand, ({ lastCommand }) => lastCommand || texts.none);
 	return rows;
 }
 
 /** Summarises the most important differences in one or two sentences. */
-export function summarize(rows: readonly ComparedRow[], words: BranchTexts): string {
+export function summarize(rows: readonly ComparedRow[], texts: BranchTexts): string {
 	const sentences = rows.flatMap(({ sentence }) => sentence || []).slice(0, 2);
-	if (sentences.length > 0) return sentences.join(words.gap);
-	return rows.every(({ isSame }) => isSame) ? words.same : words.onlyDetails;
+	if (sentences.length > 0) return sentences.join(texts.gap);
+	return rows.every(({ isSame }) => isSame) ? texts.same : texts.onlyDetails;
 }
