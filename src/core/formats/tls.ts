@@ -1,5 +1,5 @@
 import { isIpAddress } from '../sim/ip-address.ts';
-import type { Connection } from '../sim/net.ts';
+import type { Connection } from '../sim/net/connection.ts';
 import type { Process } from '../sim/process.ts';
 
 /** The simulated TLS handshake is one line of text in each direction. The data that follows isn't encrypted. */

@@ -1,5 +1,5 @@
 import { serveHttp } from '../formats/http/server.ts';
-import type { Connection } from '../sim/net.ts';
+import type { Connection } from '../sim/net/connection.ts';
 import type { Notes } from '../sim/notes.ts';
 import type { Process } from '../sim/process.ts';
 import { answerTls, PUBLIC_ISSUER, type Certificate } from '../formats/tls.ts';

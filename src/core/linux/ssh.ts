@@ -1,7 +1,7 @@
 import { dialThrough } from '../api/tcp/client.ts';
 import type { ApiHandler } from '../api/wire/http.ts';
 import { toolsModule } from '../programs/tools/lazy.ts';
-import type { Host } from '../sim/net.ts';
+import type { Host } from '../sim/net/host.ts';
 import type { Scope } from '../sim/scope.ts';
 import type { MachineFace } from '../sim/sys.ts';
 

@@ -1,5 +1,6 @@
 import type { PortAccess, PortBlock } from '../trace-events.ts';
-import { Host, type Net } from './net.ts';
+import type { Net } from './net.ts';
+import { Host } from './net/host.ts';
 import { cardsOf, filter, type Flow, type Inside } from './packet.ts';
 
 /**

@@ -1,7 +1,8 @@
 import type { Hop, JourneyReport } from '../trace-events.ts';
 import type { Rule } from './firewall.ts';
 import type { Flow } from './packet.ts';
-import type { Connection, Net, NetError } from './net.ts';
+import type { Net } from './net.ts';
+import type { Connection, NetError } from './net/connection.ts';
 import type { Process } from './process.ts';
 import type { Sim } from './sim.ts';
 import type { Trace } from './trace.ts';

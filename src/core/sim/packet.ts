@@ -1,5 +1,5 @@
 import type { Header, Rule } from './firewall.ts';
-import type { Host } from './net.ts';
+import type { Host } from './net/host.ts';
 import { memoized } from './memo.ts';
 
 /** A container behind one of a machine's bridges. The machine forwards its packets with NAT. */

@@ -1,6 +1,8 @@
 import type { ProgramEnded } from './observer.ts';
 import type { Files } from './files.ts';
-import type { Connection, Datagram, Net } from './net.ts';
+import type { Net } from './net.ts';
+import type { Connection } from './net/connection.ts';
+import type { Datagram } from './net/udp.ts';
 import type { Proc, ProcGroup, Process, SignalName } from './process.ts';
 import type { Rng } from './rng.ts';
 import type { Sim } from './sim.ts';

@@ -1,5 +1,5 @@
 import { FileError, type Files } from './files.ts';
-import type { Connection } from './net.ts';
+import type { Connection } from './net/connection.ts';
 import { self, type Process } from './process.ts';
 import type { Scope } from './scope.ts';
 import { Pipe } from './stream.ts';

@@ -1,5 +1,5 @@
 import { isDottedQuad } from './ip-address.ts';
-import type { Connection } from './net.ts';
+import type { Connection } from './net/connection.ts';
 import type { Process } from './process.ts';
 
 /** A simulated host on the internet. */

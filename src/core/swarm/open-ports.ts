@@ -1,4 +1,4 @@
-import type { Host } from '../sim/net.ts';
+import type { Host } from '../sim/net/host.ts';
 import type { Scope } from '../sim/scope.ts';
 
 /** Makes the swarm's ports appear open to other programs. They accept traffic but never respond. */

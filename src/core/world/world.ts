@@ -93,7 +93,7 @@ export class World {
 			? new hostingCode.loaded.HostedNet(this.sim, from.cluster, this.byName, this.view)
 			: new Net(this.sim);
 		this.sim.trace.reportJourney = (journey) => reportJourney(journey, this.net, this.view);
-		this.net.onChange.add(() => {
+		this.net.faults.onChange.add(() => {
 			for (const { host } of this.byName.values()) reportAccess(this.net, host);
 		});
 		this.savedTexts = new SavedFileContents(from.cluster);
@@ -405,7 +405,7 @@ export class World {
 	}
 
 	private healNetwork(): void {
-		this.net.heal();
+		this.net.faults.heal();
 		this.setRegistries('up');
 	}
 
@@ -448,31 +448,31 @@ export class World {
 				this.machine(fault.machine).resume();
 				return '';
 			case 'partition':
-				this.net.partition(fault.sides);
+				this.net.faults.partition(fault.sides);
 				return '';
 			case 'heal':
-				if (fault.what === 'partition') this.net.joinSides();
-				else if (fault.what) this.net.healLink(fault.what.a, fault.what.b);
+				if (fault.what === 'partition') this.net.faults.joinSides();
+				else if (fault.what) this.net.faults.healLink(fault.what.a, fault.what.b);
 				else this.healNetwork();
 				return '';
 			case 'internet':
-				this.net.setUplink(fault.isUp);
+				this.net.faults.setUplink(fault.isUp);
 				return '';
 			case 'drop':
-				if (typeof fault.what === 'string') this.net.setKindLoss(fault.what, fault.loss);
-				else this.net.setLink(fault.what.a, fault.what.b, { loss: fault.loss });
+				if (typeof fault.what === 'string') this.net.faults.setKindLoss(fault.what, fault.loss);
+				else this.net.faults.setLink(fault.what.a, fault.what.b, { loss: fault.loss });
 				return '';
 			case 'block':
-				this.net.block(fault.machine, fault.port);
+				this.net.faults.block(fault.machine, fault.port);
 				return '';
 			case 'unblock':
-				this.net.unblock(fault.machine, fault.port);
+				this.net.faults.unblock(fault.machine, fault.port);
 				return '';
 			case 'delay':
-				this.net.setLink(fault.a, fault.b, { delayMs: fault.ms });
+				this.net.faults.setLink(fault.a, fault.b, { delayMs: fault.ms });
 				return '';
 			case 'cut':
-				this.net.setLink(fault.a, fault.b, { isCut: true });
+				this.net.faults.setLink(fault.a, fault.b, { isCut: true });
 				return '';
 			case 'fill disk':
 			case 'empty disk':

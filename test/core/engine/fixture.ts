@@ -7,7 +7,8 @@ import type { ContainerProgram } from '../../../src/core/engine/runtime/program.
 import { Registry } from '../../../src/core/engine/registry/registry.ts';
 import type { ImageSource } from '../../../src/core/engine/images/source.ts';
 import { Files } from '../../../src/core/sim/files.ts';
-import { Net, type Host } from '../../../src/core/sim/net.ts';
+import { Net } from '../../../src/core/sim/net.ts';
+import type { Host } from '../../../src/core/sim/net/host.ts';
 import { sleep, type Process } from '../../../src/core/sim/process.ts';
 import type { Scope } from '../../../src/core/sim/scope.ts';
 import { Sim } from '../../../src/core/sim/sim.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Connection } from '../../../src/core/sim/net.ts';
+import type { Connection } from '../../../src/core/sim/net/connection.ts';
 import { Net } from '../../../src/core/sim/net.ts';
 import { sleep, type Process } from '../../../src/core/sim/process.ts';
 import { Sim } from '../../../src/core/sim/sim.ts';

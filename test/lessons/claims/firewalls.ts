@@ -1,5 +1,5 @@
 // The firewalls in Ingress against the way that the network takes for real connections between the world's machines.
-import type { Host } from '../../../src/core/sim/net.ts';
+import type { Host } from '../../../src/core/sim/net/host.ts';
 import { cardsOf } from '../../../src/core/sim/packet.ts';
 import { blockedFromOutside } from '../../../src/core/view/ingress/firewall.ts';
 import { ingressView, isOpen } from '../../../src/core/view/ingress/ingress.ts';

@@ -1,5 +1,5 @@
 // Ingress against the wires: every connection that the network opens is noted here, without the journeys.
-import type { Connection } from '../../../src/core/sim/net.ts';
+import type { Connection } from '../../../src/core/sim/net/connection.ts';
 import type { Process } from '../../../src/core/sim/process.ts';
 import { ingressView, isOpen } from '../../../src/core/view/ingress/ingress.ts';
 import type { World } from '../../../src/core/world/world.ts';

@@ -1,5 +1,6 @@
 import { byteLength, FileError, type Files } from '../../sim/files.ts';
-import { NetError, type Connection, type Net } from '../../sim/net.ts';
+import type { Net } from '../../sim/net.ts';
+import { NetError, type Connection } from '../../sim/net/connection.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
 import { connectToSocket } from '../../sim/unix-socket.ts';

@@ -1,5 +1,6 @@
 import { byteLength, type Files } from '../../sim/files.ts';
-import type { Connection, Host } from '../../sim/net.ts';
+import type { Connection } from '../../sim/net/connection.ts';
+import type { Host } from '../../sim/net/host.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
 import { listenOnSocket } from '../../sim/unix-socket.ts';

@@ -1,6 +1,6 @@
 import { serveTcp } from '../../api/tcp/server.ts';
 import type { ApiHandler } from '../../api/wire/http.ts';
-import type { Host } from '../../sim/net.ts';
+import type { Host } from '../../sim/net/host.ts';
 import type { Rng } from '../../sim/rng.ts';
 import type { Scope } from '../../sim/scope.ts';
 import type { Sim } from '../../sim/sim.ts';

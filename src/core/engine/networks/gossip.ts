@@ -1,4 +1,5 @@
-import type { Host, Net } from '../../sim/net.ts';
+import type { Net } from '../../sim/net.ts';
+import type { Host } from '../../sim/net/host.ts';
 import type { Scope } from '../../sim/scope.ts';
 import type { Sim } from '../../sim/sim.ts';
 
@@ -81,7 +82,7 @@ export class Gossip {
 	) {
 		this.ownTable = { owner: host.name, version: [sim.now, 0], records: [], published: [] };
 		host.onMessage(PROTOCOL, scope, (payload, from) => this.receive(payload as Message, from));
-		scope.onEnd(() => net.onChange.delete(this.remark));
+		scope.onEnd(() => net.faults.onChange.delete(this.remark));
 	}
 
 	/**
@@ -93,7 +94,7 @@ export class Gossip {
 		const added = wanted.filter((machine) => !this.peers.includes(machine));
 		this.peers = wanted;
 		// A machine that has just started may have other firewall rules than before.
-		if (this.remarked === '') for (const tell of this.net.onChange.add(this.remark)) tell();
+		if (this.remarked === '') for (const tell of this.net.faults.onChange.add(this.remark)) tell();
 		else if (added.length > 0) this.remark();
 		let changed = false;
 		for (const machine of [...this.others.keys()]) {
@@ -152,7 +153,8 @@ export class Gossip {
 		for (const taskId of this.own.keys()) this.sim.trace.emit({ type: 'life', what: 'unrouted', taskId });
 		this.own.clear();
 		if (hadOwn) this.broadcast();
-		if (this.net.onChange.delete(this.remark)) this.sim.trace.remark({ what: 'gossip left', where: this.host.name });
+		if (this.net.faults.onChange.delete(this.remark))
+			this.sim.trace.remark({ what: 'gossip left', where: this.host.name });
 		this.remarked = '';
 		this.peers = [];
 		this.others.clear();

@@ -1,6 +1,7 @@
 import { reportAccess } from '../../sim/access.ts';
 import { journeyOf, travel, type Destination } from '../../sim/journey.ts';
-import { NetError, type Connection, type Opening } from '../../sim/net.ts';
+import { NetError, type Connection } from '../../sim/net/connection.ts';
+import type { Opening } from '../../sim/net/host.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Rng } from '../../sim/rng.ts';
 import type { Scope } from '../../sim/scope.ts';

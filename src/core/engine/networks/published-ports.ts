@@ -1,5 +1,6 @@
 import { travel } from '../../sim/journey.ts';
-import { NetError, type Connection, type Opening } from '../../sim/net.ts';
+import { NetError, type Connection } from '../../sim/net/connection.ts';
+import type { Opening } from '../../sim/net/host.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
 import type { EngineContext } from '../engine-context.ts';

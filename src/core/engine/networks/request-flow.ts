@@ -1,5 +1,5 @@
 import { journeyOf } from '../../sim/journey.ts';
-import type { Connection } from '../../sim/net.ts';
+import type { Connection } from '../../sim/net/connection.ts';
 import { Signal, waitFor, type Process } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
 import type { Sim } from '../../sim/sim.ts';

@@ -3,7 +3,7 @@ import { readCertificates } from '../../formats/certificate.ts';
 import { byteLength } from '../../sim/files.ts';
 import { askHttp, dial, type HttpAnswer } from '../../formats/http/client.ts';
 import { jsonFault } from '../../formats/json-syntax.ts';
-import { NetError, NO_ROUTE_MS, type Connection } from '../../sim/net.ts';
+import { NetError, NO_ROUTE_MS, type Connection } from '../../sim/net/connection.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import { goCertificateError, startTls, type Certificate } from '../../formats/tls.ts';
 import { isInSubnet, isIpAddress } from '../../sim/ip-address.ts';

@@ -1,6 +1,7 @@
 import type { ProgramEnded } from '../../sim/observer.ts';
 import type { Files } from '../../sim/files.ts';
-import type { Datagram, Net } from '../../sim/net.ts';
+import type { Net } from '../../sim/net.ts';
+import type { Datagram } from '../../sim/net/udp.ts';
 import type { Proc, SignalName } from '../../sim/process.ts';
 import type { Rng } from '../../sim/rng.ts';
 import type { Sim } from '../../sim/sim.ts';

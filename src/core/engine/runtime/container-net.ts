@@ -1,6 +1,8 @@
 import { isDottedQuad, isOwnAddress } from '../../sim/ip-address.ts';
 import { Journey, journeyOf, travel, type Departure, type Leg, type Destination } from '../../sim/journey.ts';
-import { Host, Net, NetError, NO_ROUTE_MS, type Connection, type Passage } from '../../sim/net.ts';
+import { Net } from '../../sim/net.ts';
+import { NetError, NO_ROUTE_MS, type Connection, type Passage } from '../../sim/net/connection.ts';
+import { Host } from '../../sim/net/host.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
 import { mayBePublic, type Lookup } from '../../sim/uplink.ts';

@@ -1,4 +1,4 @@
-import type { Connection } from '../../sim/net.ts';
+import type { Connection } from '../../sim/net/connection.ts';
 import type { Notes } from '../../sim/notes.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 

@@ -2,7 +2,8 @@ import { appendOutput } from '../../sim/observer.ts';
 import { Budget } from '../../sim/budget.ts';
 import type { Files } from '../../sim/files.ts';
 import { LIMITS } from '../../sim/limits.ts';
-import type { Connection, Net } from '../../sim/net.ts';
+import type { Net } from '../../sim/net.ts';
+import type { Connection } from '../../sim/net/connection.ts';
 import {
 	isFatal,
 	park,

@@ -1,4 +1,4 @@
-import type { Connection } from '../../sim/net.ts';
+import type { Connection } from '../../sim/net/connection.ts';
 import type { Process, SignalName } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
 

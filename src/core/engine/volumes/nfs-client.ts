@@ -1,6 +1,8 @@
 import { FileError, type Files } from '../../sim/files.ts';
 import type { Credentials, Remote } from '../../sim/mounts.ts';
-import { NetError, type Host, type Net } from '../../sim/net.ts';
+import type { Net } from '../../sim/net.ts';
+import { NetError } from '../../sim/net/connection.ts';
+import type { Host } from '../../sim/net/host.ts';
 import { runningProc, sleep, type Process } from '../../sim/process.ts';
 
 /** Why mount(2) has failed. */

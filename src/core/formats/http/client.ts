@@ -1,7 +1,7 @@
 import { byteLength } from '../../sim/files.ts';
 import { readResponse } from './response.ts';
 import { grown } from '../../sim/limits.ts';
-import { NetError, type Connection } from '../../sim/net.ts';
+import { NetError, type Connection } from '../../sim/net/connection.ts';
 import type { Process } from '../../sim/process.ts';
 import type { MachineFace } from '../../sim/sys.ts';
 import { parseHeader, type Header } from './message.ts';

@@ -1,4 +1,4 @@
-import type { Connection } from '../../sim/net.ts';
+import type { Connection } from '../../sim/net/connection.ts';
 import { Signal, sleep, type Process } from '../../sim/process.ts';
 import type { ContainerProgram, ContainerWorld } from '../../engine/runtime/program.ts';
 import { serveHttp } from '../../formats/http/server.ts';

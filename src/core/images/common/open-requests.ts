@@ -1,4 +1,4 @@
-import type { Connection } from '../../sim/net.ts';
+import type { Connection } from '../../sim/net/connection.ts';
 import { park, Signal, sleep, WaitQueue, type Process } from '../../sim/process.ts';
 import { serveHttp, type HttpRequest, type HttpResponse } from '../../formats/http/server.ts';
 

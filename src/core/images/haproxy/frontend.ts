@@ -1,6 +1,6 @@
 import { byteLength } from '../../sim/files.ts';
 import { noteRefusal } from '../../sim/journey.ts';
-import type { Connection } from '../../sim/net.ts';
+import type { Connection } from '../../sim/net/connection.ts';
 import { self, type Process } from '../../sim/process.ts';
 import type { Certificate } from '../../formats/tls.ts';
 import { fromBase64 } from '../../formats/base64.ts';

@@ -1,7 +1,7 @@
 import type { Files } from '../../sim/files.ts';
 import { noteRefusal } from '../../sim/journey.ts';
 import { limitIn } from '../../sim/limits.ts';
-import type { Connection } from '../../sim/net.ts';
+import type { Connection } from '../../sim/net/connection.ts';
 import type { Process } from '../../sim/process.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
 import { answering } from '../common/databases/wire.ts';

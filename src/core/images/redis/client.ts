@@ -1,5 +1,5 @@
 import { asConnection } from '../../sim/journey.ts';
-import { NetError, type Connection } from '../../sim/net.ts';
+import { NetError, type Connection } from '../../sim/net/connection.ts';
 import type { Process } from '../../sim/process.ts';
 import { inLines, readAll } from '../../sim/stream.ts';
 import type { Sys } from '../../sim/sys.ts';

@@ -3,7 +3,7 @@ import { SHORT_MONTHS } from '../../formats/calendar.ts';
 import { FileError } from '../../sim/files.ts';
 import { noteRefusal } from '../../sim/journey.ts';
 import { grown } from '../../sim/limits.ts';
-import type { Connection } from '../../sim/net.ts';
+import type { Connection } from '../../sim/net/connection.ts';
 import { park, Signal, WaitQueue, type Process } from '../../sim/process.ts';
 import type { Sim } from '../../sim/sim.ts';
 import { inLines } from '../../sim/stream.ts';

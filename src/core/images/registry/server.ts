@@ -1,7 +1,7 @@
 import { isKeyOf, readCertificate, readPrivateKey } from '../../formats/certificate.ts';
 import { absolutePath, FileError } from '../../sim/files.ts';
 import { goQuote } from '../../formats/go-quote.ts';
-import type { Connection } from '../../sim/net.ts';
+import type { Connection } from '../../sim/net/connection.ts';
 import { bcrypt } from '../../formats/password-hash.ts';
 import type { Process } from '../../sim/process.ts';
 import { answerTls, type Certificate } from '../../formats/tls.ts';

@@ -1,6 +1,6 @@
 import { FileError, joinPath } from '../../sim/files.ts';
 import { askHttp, dial } from '../../formats/http/client.ts';
-import { NetError, type Connection } from '../../sim/net.ts';
+import { NetError, type Connection } from '../../sim/net/connection.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
 import { within } from '../common/within.ts';

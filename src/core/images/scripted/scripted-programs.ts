@@ -1,4 +1,4 @@
-import type { Connection } from '../../sim/net.ts';
+import type { Connection } from '../../sim/net/connection.ts';
 import { self, Signal, sleep, type Process } from '../../sim/process.ts';
 import { entryOf } from '../../sim/table.ts';
 import { escapeHtml } from '../../formats/html.ts';

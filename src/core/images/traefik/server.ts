@@ -1,6 +1,6 @@
 import { byteLength } from '../../sim/files.ts';
 import { noteRefusal } from '../../sim/journey.ts';
-import type { Connection } from '../../sim/net.ts';
+import type { Connection } from '../../sim/net/connection.ts';
 import { sleep, type Proc, type Process } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
 import { withinLimits } from '../../sim/within-limits.ts';

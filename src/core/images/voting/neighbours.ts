@@ -1,5 +1,5 @@
 import { dial } from '../../formats/http/client.ts';
-import type { Connection } from '../../sim/net.ts';
+import type { Connection } from '../../sim/net/connection.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import { PostgresLink } from '../postgres/connection.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';

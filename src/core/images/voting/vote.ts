@@ -1,5 +1,5 @@
 import { byteLength } from '../../sim/files.ts';
-import { NetError } from '../../sim/net.ts';
+import { NetError } from '../../sim/net/connection.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import { escapeHtml } from '../../formats/html.ts';
 import { logDate, reason, type HttpRequest, type HttpResponse } from '../../formats/http/server.ts';

@@ -1,4 +1,4 @@
-import { NetError } from '../../sim/net.ts';
+import { NetError } from '../../sim/net/connection.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import type { PostgresLink } from '../postgres/connection.ts';
 import { quoted } from '../common/sql/tokens.ts';

@@ -30,17 +30,17 @@ export class ExperimentSwarm {
 	setDelay(ms: number): void {
 		const { managers, world } = this;
 		managers.forEach((a, i) => {
-			managers.slice(i + 1).forEach((b, gap) => world.net.setLink(a, b, { delayMs: ms * (gap + 1) }));
+			managers.slice(i + 1).forEach((b, gap) => world.net.faults.setLink(a, b, { delayMs: ms * (gap + 1) }));
 		});
 	}
 
 	/** Drops this fraction (0 to 1) of the Raft messages between managers. */
 	setLoss(loss: number): void {
-		this.world.net.setKindLoss('raft', loss);
+		this.world.net.faults.setKindLoss('raft', loss);
 	}
 
 	partition(left: number): void {
-		this.world.net.partition([this.managers.slice(0, left), this.managers.slice(left)]);
+		this.world.net.faults.partition([this.managers.slice(0, left), this.managers.slice(left)]);
 	}
 
 	wait(ms: number): void {

@@ -45,7 +45,8 @@ export function changeRules<T>(table: FilterTable, work: () => T, isBoot = false
 		// drops.
 		if (policy && (isWorse || policy.by === 0)) policy.by = seq;
 	}
-	if (isWorse || closed.length + blocked.length < wasClosed.length + wasBlocked.length) net.noteRules(seq, isWorse);
+	if (isWorse || closed.length + blocked.length < wasClosed.length + wasBlocked.length)
+		net.faults.noteRules(seq, isWorse);
 	reportAccess(net, host);
 	return result;
 }

@@ -1,7 +1,7 @@
 import type { Engine } from '../../engine/engine.ts';
 import type { Era } from '../../era/era.ts';
 import { Late } from '../../sim/late.ts';
-import type { Host } from '../../sim/net.ts';
+import type { Host } from '../../sim/net/host.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
 import type { MachineFace, Program } from '../../sim/sys.ts';

@@ -1,5 +1,6 @@
 import { STRANGER } from '../../sim/access.ts';
-import type { Host, Net } from '../../sim/net.ts';
+import type { Net } from '../../sim/net.ts';
+import type { Host } from '../../sim/net/host.ts';
 import type { FirewallMachine } from './lazy.ts';
 import { cardsOf } from '../../sim/packet.ts';
 

@@ -1,5 +1,5 @@
 import { absolutePath } from '../../sim/files.ts';
-import type { Host } from '../../sim/net.ts';
+import type { Host } from '../../sim/net/host.ts';
 import { ipToNumber, isSameSubnet } from '../../sim/ip-address.ts';
 import { matches } from '../../shell/expansion/pattern.ts';
 import { EXPORTS_FILE } from './machine-nfs.ts';

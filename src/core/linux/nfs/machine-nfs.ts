@@ -1,5 +1,5 @@
 import { optionsOf } from '../../sim/mounts.ts';
-import type { Host } from '../../sim/net.ts';
+import type { Host } from '../../sim/net/host.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
 import type { MachineFace, Program, Sys } from '../../sim/sys.ts';

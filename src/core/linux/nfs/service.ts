@@ -1,6 +1,6 @@
 import { NFS_PORT, nfsServers, type NfsServer, type Share } from '../../engine/volumes/nfs-client.ts';
 import { absolutePath } from '../../sim/files.ts';
-import type { Host } from '../../sim/net.ts';
+import type { Host } from '../../sim/net/host.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
 import type { Sys } from '../../sim/sys.ts';

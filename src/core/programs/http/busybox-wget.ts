@@ -1,6 +1,6 @@
 import { byteLength } from '../../sim/files.ts';
 import { asJourney } from '../../sim/journey.ts';
-import { NetError } from '../../sim/net.ts';
+import { NetError } from '../../sim/net/connection.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
 import { judgeCertificate } from '../../formats/tls.ts';

@@ -1,5 +1,5 @@
 import { isIpAddress } from '../../sim/ip-address.ts';
-import type { Connection } from '../../sim/net.ts';
+import type { Connection } from '../../sim/net/connection.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
 import { commonNameOf, distrustOf, matchingName, startTls, type Certificate } from '../../formats/tls.ts';

@@ -2,7 +2,7 @@ import { base64 } from '../../formats/base64.ts';
 import { byteLength, FileError, joinPath } from '../../sim/files.ts';
 import { isIpAddress } from '../../sim/ip-address.ts';
 import { asJourney } from '../../sim/journey.ts';
-import { NetError, NO_ROUTE_MS, type Connection } from '../../sim/net.ts';
+import { NetError, NO_ROUTE_MS, type Connection } from '../../sim/net/connection.ts';
 import { park, Signal, sleep, WaitQueue, type Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
 import { entryOf } from '../../sim/table.ts';

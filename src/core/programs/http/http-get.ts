@@ -1,7 +1,7 @@
 import { base64 } from '../../formats/base64.ts';
 import { byteLength } from '../../sim/files.ts';
 import { grown } from '../../sim/limits.ts';
-import { NetError, NO_ROUTE_MS, type Connection } from '../../sim/net.ts';
+import { NetError, NO_ROUTE_MS, type Connection } from '../../sim/net/connection.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import { readAll } from '../../sim/stream.ts';
 import type { Sys } from '../../sim/sys.ts';

@@ -1,7 +1,7 @@
 import { isDottedQuad } from '../../sim/ip-address.ts';
 import { byteLength } from '../../sim/files.ts';
 import { asJourney } from '../../sim/journey.ts';
-import { NetError } from '../../sim/net.ts';
+import { NetError } from '../../sim/net/connection.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
 import { distrustOf, matchingName, type Certificate } from '../../formats/tls.ts';

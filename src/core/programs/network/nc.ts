@@ -1,5 +1,5 @@
 import { asConnection } from '../../sim/journey.ts';
-import { NetError, type Connection } from '../../sim/net.ts';
+import { NetError, type Connection } from '../../sim/net/connection.ts';
 import { Deferred, park, sleep, waitFor, WaitQueue, type Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
 import type { Options } from '../../formats/getopt.ts';

@@ -1,4 +1,5 @@
-import { NetError, type Net } from '../../sim/net.ts';
+import type { Net } from '../../sim/net.ts';
+import { NetError } from '../../sim/net/connection.ts';
 import { Signal, sleep, type Process } from '../../sim/process.ts';
 import { hostnameOf, type Program, type Sys } from '../../sim/sys.ts';
 import { kernelOf } from '../common/kernel.ts';

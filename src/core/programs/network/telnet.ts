@@ -1,5 +1,5 @@
 import { asConnection } from '../../sim/journey.ts';
-import { NetError, type Connection } from '../../sim/net.ts';
+import { NetError, type Connection } from '../../sim/net/connection.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
 import { CONNECT_ERRORS } from '../http/http-get.ts';

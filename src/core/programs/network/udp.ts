@@ -1,4 +1,4 @@
-import type { Connection } from '../../sim/net.ts';
+import type { Connection } from '../../sim/net/connection.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import { Pipe } from '../../sim/stream.ts';
 import type { Sys } from '../../sim/sys.ts';

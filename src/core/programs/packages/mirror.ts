@@ -1,4 +1,4 @@
-import { NetError } from '../../sim/net.ts';
+import { NetError } from '../../sim/net/connection.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
 import { CONNECT_ERRORS, openConnection } from '../http/http-get.ts';

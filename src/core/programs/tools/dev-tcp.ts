@@ -1,5 +1,5 @@
 import { parsePort } from '../../formats/port-names.ts';
-import { NetError } from '../../sim/net.ts';
+import { NetError } from '../../sim/net/connection.ts';
 import type { Process } from '../../sim/process.ts';
 import { OpenFile } from '../../shell/process/descriptors.ts';
 import type { SocketFailure } from '../../shell/interpreter/socket-paths.ts';

@@ -1,5 +1,5 @@
 import { FileError, absolutePath } from '../../sim/files.ts';
-import type { Connection } from '../../sim/net.ts';
+import type { Connection } from '../../sim/net/connection.ts';
 import { park, ProcGroup, self, waitFor, WaitQueue, type Process } from '../../sim/process.ts';
 import { Pipe, readAll } from '../../sim/stream.ts';
 import type { Sys } from '../../sim/sys.ts';

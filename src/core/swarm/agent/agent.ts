@@ -1,5 +1,8 @@
 import { Deferred, sleep, type Process } from '../../sim/process.ts';
-import { NetError, type Host, type MessageNote, type Net } from '../../sim/net.ts';
+import type { Net } from '../../sim/net.ts';
+import { NetError } from '../../sim/net/connection.ts';
+import type { Host } from '../../sim/net/host.ts';
+import type { MessageNote } from '../../sim/net/rpc.ts';
 import type { Rng } from '../../sim/rng.ts';
 import type { Scope } from '../../sim/scope.ts';
 import type { Sim, Timer } from '../../sim/sim.ts';

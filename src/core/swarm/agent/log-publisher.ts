@@ -1,4 +1,4 @@
-import { NetError } from '../../sim/net.ts';
+import { NetError } from '../../sim/net/connection.ts';
 import { waitFor, type Proc, type Process } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
 import { selects, type LogRequest, type SubscriptionMessage } from '../logbroker/protocol.ts';

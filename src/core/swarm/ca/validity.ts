@@ -1,4 +1,4 @@
-import type { Host } from '../../sim/net.ts';
+import type { Host } from '../../sim/net/host.ts';
 import type { Sim } from '../../sim/sim.ts';
 
 const MINUTE_MS = 60_000;

@@ -1,7 +1,7 @@
 import { Deferred, type Process } from '../../sim/process.ts';
 import type { Timer } from '../../sim/sim.ts';
-import type { MessageNote } from '../../sim/net.ts';
-import { NetError } from '../../sim/net.ts';
+import type { MessageNote } from '../../sim/net/rpc.ts';
+import { NetError } from '../../sim/net/connection.ts';
 import { publicKeyOf, tlsInfoOf } from '../ca/tls-info.ts';
 import { lastChangeOf } from '../causes.ts';
 import type { LeaderContext } from '../component.ts';

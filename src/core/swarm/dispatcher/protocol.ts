@@ -1,4 +1,4 @@
-import type { MessageNote } from '../../sim/net.ts';
+import type { MessageNote } from '../../sim/net/rpc.ts';
 import type { NodeAssignment } from '../agent/controller.ts';
 import type { SubscriptionMessage } from '../logbroker/protocol.ts';
 import type { NodeDescription, SwarmNode, Task, TaskStatus } from '../objects.ts';

@@ -1,4 +1,6 @@
-import { NetError, type MessageNote, type Net } from '../../sim/net.ts';
+import type { Net } from '../../sim/net.ts';
+import { NetError } from '../../sim/net/connection.ts';
+import type { MessageNote } from '../../sim/net/rpc.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import type { Sim } from '../../sim/sim.ts';
 import { SwarmError } from '../swarm.ts';

@@ -1,6 +1,8 @@
 import type { Era } from '../../era/era.ts';
-import type { Host, MessageNote, Net } from '../../sim/net.ts';
-import { NetError } from '../../sim/net.ts';
+import type { Net } from '../../sim/net.ts';
+import type { Host } from '../../sim/net/host.ts';
+import type { MessageNote } from '../../sim/net/rpc.ts';
+import { NetError } from '../../sim/net/connection.ts';
 import { Deferred, type Process } from '../../sim/process.ts';
 import type { Rng } from '../../sim/rng.ts';
 import type { Scope } from '../../sim/scope.ts';
@@ -223,8 +225,8 @@ export class Manager {
 			isConnected: (via, machine) => this.options.net.canCall(via, machine, 'agent'),
 			// A frozen leader also misses the heartbeats of its local agent.
 			unreachableCause: (machine) =>
-				machine === this.where ? this.options.host.silencedBy : this.options.net.whySilent(this.where, machine),
-			reachableCause: (machine) => this.options.net.whyHeard(machine),
+				machine === this.where ? this.options.host.silencedBy : this.options.net.faults.whySilent(this.where, machine),
+			reachableCause: (machine) => this.options.net.faults.whyHeard(machine),
 			push: (via, to, push, note) => this.push(via, to, push, note)
 		});
 		const logs = new LogBroker(contextFor('log broker'), {

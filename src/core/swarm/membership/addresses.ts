@@ -1,5 +1,6 @@
 import { isIpAddress } from '../../sim/ip-address.ts';
-import type { Host, Net } from '../../sim/net.ts';
+import type { Net } from '../../sim/net.ts';
+import type { Host } from '../../sim/net/host.ts';
 import { cardsOf } from '../../sim/packet.ts';
 import { isPublicAddress } from '../../sim/uplink.ts';
 import { hostOf, SWARM_PORT } from '../manager/address.ts';

@@ -4,7 +4,10 @@ import { handshakeError, rootError } from '../ca/validity.ts';
 import type { NodeRecord } from '../disk.ts';
 import { hostOf, machineAt, withPort } from '../manager/address.ts';
 import type { JoinRaftRequest, JoinRaftResponse } from '../manager/manager.ts';
-import { NetError, type Host, type MessageNote, type Net } from '../../sim/net.ts';
+import type { Net } from '../../sim/net.ts';
+import { NetError } from '../../sim/net/connection.ts';
+import type { Host } from '../../sim/net/host.ts';
+import type { MessageNote } from '../../sim/net/rpc.ts';
 import { park, sleep, WaitQueue, type Process } from '../../sim/process.ts';
 import { SwarmError } from '../swarm.ts';
 

@@ -1,5 +1,5 @@
 import { invariant } from '../../sim/invariant.ts';
-import { NetError } from '../../sim/net.ts';
+import { NetError } from '../../sim/net/connection.ts';
 import { Deferred, sleep, type Process } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
 import type { Timer } from '../../sim/sim.ts';

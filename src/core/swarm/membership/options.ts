@@ -1,5 +1,6 @@
 import type { Era } from '../../era/era.ts';
-import type { Host, Net } from '../../sim/net.ts';
+import type { Net } from '../../sim/net.ts';
+import type { Host } from '../../sim/net/host.ts';
 import type { Rng } from '../../sim/rng.ts';
 import type { Scope } from '../../sim/scope.ts';
 import type { Sim } from '../../sim/sim.ts';

@@ -1,6 +1,9 @@
 import { isInSubnet, isIpAddress, isOwnAddress } from '../../sim/ip-address.ts';
 import { journeyOf } from '../../sim/journey.ts';
-import { Host, Net, NetError, type Connection, type Link, type MessageNote, type Passage } from '../../sim/net.ts';
+import { Net, type Link } from '../../sim/net.ts';
+import { NetError, type Connection, type Passage } from '../../sim/net/connection.ts';
+import { Host } from '../../sim/net/host.ts';
+import type { MessageNote } from '../../sim/net/rpc.ts';
 import { isVxlan, portOf, USUAL_MTU, type Flow, type Packet } from '../../sim/packet.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import type { Sim } from '../../sim/sim.ts';
@@ -81,7 +84,7 @@ export class HostedNet extends Net {
 		return !isCut && super.canReach(this.resolveTarget(from)[0], this.resolveTarget(to)[0]);
 	}
 
-	protected override carries({ from, to }: Link): boolean {
+	override carries({ from, to }: Link): boolean {
 		return this.canReach(from, to);
 	}
 
@@ -140,7 +143,7 @@ export class HostedNet extends Net {
 		return undefined;
 	}
 
-	protected override flow(from: string, to: string, key: string, route: Passage = {}, serial?: number): Flow {
+	override flow(from: string, to: string, key: string, route: Passage = {}, serial?: number): Flow {
 		return super.flow(from, to, key, { ...route, address: route.address ?? this.swarmAddress(from, to, key) }, serial);
 	}
 

@@ -190,7 +190,7 @@ function isUnreachable(machine: string, from: string, { net, view }: FailedVisit
 
 function causeOfUnreachable(machine: string, from: string, { net }: FailedVisit): number {
 	const host = net.find(machine)!;
-	return machine === from || !host.isUp ? host.silencedBy : net.whySilent(from, machine);
+	return machine === from || !host.isUp ? host.silencedBy : net.faults.whySilent(from, machine);
 }
 
 function hasRunningTask(serviceId: string, view: ClusterView): boolean {

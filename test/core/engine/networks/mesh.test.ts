@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { NetError } from '../../../../src/core/sim/net.ts';
+import { NetError } from '../../../../src/core/sim/net/connection.ts';
 import type { Process } from '../../../../src/core/sim/process.ts';
 import { Lab, task, type TestMachine } from '../fixture.ts';
 
@@ -185,12 +185,12 @@ describe('the routing mesh on three machines', () => {
 		lab.join();
 		publish(lab, 2, 'hypriot/rpi-whoami', 8000, 80, [lab.machine('wrk1'), lab.machine('wrk2')]);
 		lab.wait(100);
-		lab.net.partition([['mgr1', 'wrk1'], ['wrk2']]);
+		lab.net.faults.partition([['mgr1', 'wrk1'], ['wrk2']]);
 		const hangs = [0, 1].map(() => lab.do(outcome(lab.get('mgr1', 'mgr1', 80, 1000))));
 		expect(hangs.filter((text) => text === 'timeout').length).toBe(1);
 		lab.wait(10_000);
 		for (let i = 0; i < 6; i++) expect(lab.do(outcome(lab.get('mgr1', 'mgr1', 80, 1000)))).toMatch(/^I'm/);
-		lab.net.heal();
+		lab.net.faults.heal();
 		lab.wait(6_000);
 		const seen = new Set(Array.from({ length: 6 }, () => lab.do(outcome(lab.get('mgr1', 'mgr1', 80)))));
 		expect(seen.size).toBe(2);

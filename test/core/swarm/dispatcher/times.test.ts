@@ -207,7 +207,7 @@ test('a partition: the majority goes on, the minority has no leader, and healing
 		const [friend, cutOff] = MANAGERS.filter((name) => name !== leader);
 		cluster.createService(leader, 'web', 6);
 		cluster.pass(3000);
-		cluster.net.partition([
+		cluster.net.faults.partition([
 			[leader, friend!],
 			[cutOff!, 'wrk1', 'wrk2', 'wrk3']
 		]);
@@ -228,7 +228,7 @@ test('a partition: the majority goes on, the minority has no leader, and healing
 		cluster.pass(20_000);
 		expect(cluster.fails(cluster.control(cutOff!).list('node')).text).toBe(NO_LEADER);
 
-		cluster.net.heal();
+		cluster.net.faults.heal();
 		const healed = cluster.sim.now;
 		const steppedDown = (): boolean =>
 			events(cluster, 'raft.role', healed).some((event) => event.where === leader && event.role === 'follower');

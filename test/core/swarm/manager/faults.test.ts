@@ -44,10 +44,10 @@ function trouble(cluster: SmallCluster): string[] {
 		() => (repair(), 'repair'),
 		() => {
 			const names = rng.shuffle(NAMES);
-			cluster.net.partition([names.slice(0, 3), names.slice(3)]);
+			cluster.net.faults.partition([names.slice(0, 3), names.slice(3)]);
 			return `partition ${names.slice(0, 3).join(' ')}`;
 		},
-		() => (cluster.net.heal(), 'heal'),
+		() => (cluster.net.faults.heal(), 'heal'),
 		() => {
 			const asked = NAMES[rng.int(3)]!;
 			if (!off.has(asked)) rescale(cluster, asked, 1 + rng.int(9));
@@ -58,7 +58,7 @@ function trouble(cluster: SmallCluster): string[] {
 		story.push(faults[rng.int(faults.length)]!());
 		cluster.pass(rng.int(20_000));
 	}
-	cluster.net.heal();
+	cluster.net.faults.heal();
 	repair();
 	return story;
 }

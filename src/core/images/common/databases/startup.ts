@@ -1,6 +1,6 @@
 import { FileError, joinPath, type Files } from '../../../sim/files.ts';
 import type { FileInode } from '../../../sim/filesystem.ts';
-import type { Connection } from '../../../sim/net.ts';
+import type { Connection } from '../../../sim/net/connection.ts';
 import { self, type Process, type SignalName } from '../../../sim/process.ts';
 import type { ContainerWorld } from '../../../engine/runtime/program.ts';
 import { filesOfAccount, handOver } from '../service-account.ts';

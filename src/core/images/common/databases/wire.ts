@@ -1,5 +1,5 @@
 import { FileError } from '../../../sim/files.ts';
-import { NetError, type Connection } from '../../../sim/net.ts';
+import { NetError, type Connection } from '../../../sim/net/connection.ts';
 import type { Process } from '../../../sim/process.ts';
 import { inLines } from '../../../sim/stream.ts';
 import type { ContainerWorld } from '../../../engine/runtime/program.ts';

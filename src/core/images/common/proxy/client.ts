@@ -1,4 +1,4 @@
-import type { Connection } from '../../../sim/net.ts';
+import type { Connection } from '../../../sim/net/connection.ts';
 import { park, WaitQueue, type Process } from '../../../sim/process.ts';
 import { answerTls, type Certificate } from '../../../formats/tls.ts';
 

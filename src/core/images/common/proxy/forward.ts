@@ -1,6 +1,6 @@
 import { askHttp, type HttpAnswer, type HttpQuestion } from '../../../formats/http/client.ts';
 import { limitIn } from '../../../sim/limits.ts';
-import { NetError, type Connection } from '../../../sim/net.ts';
+import { NetError, type Connection } from '../../../sim/net/connection.ts';
 import { Deferred, self, type Process } from '../../../sim/process.ts';
 import { startTls, type Certificate } from '../../../formats/tls.ts';
 import type { ContainerWorld } from '../../../engine/runtime/program.ts';

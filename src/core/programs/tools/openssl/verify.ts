@@ -1,6 +1,6 @@
 import { certificateOf, readCertificates, type Name } from '../../../formats/certificate.ts';
 import { pemOf } from '../../../formats/der.ts';
-import { NetError } from '../../../sim/net.ts';
+import { NetError } from '../../../sim/net/connection.ts';
 import type { Process } from '../../../sim/process.ts';
 import type { Sys } from '../../../sim/sys.ts';
 import { distrustOf, startTls, type Certificate } from '../../../formats/tls.ts';

@@ -1,5 +1,5 @@
 import { grown } from '../../../sim/limits.ts';
-import type { Connection } from '../../../sim/net.ts';
+import type { Connection } from '../../../sim/net/connection.ts';
 import type { Process } from '../../../sim/process.ts';
 import type { Item, Problem } from './transfer.ts';
 

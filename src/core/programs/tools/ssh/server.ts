@@ -1,6 +1,6 @@
 import { Budget } from '../../../sim/budget.ts';
 import { FileError } from '../../../sim/files.ts';
-import type { Connection } from '../../../sim/net.ts';
+import type { Connection } from '../../../sim/net/connection.ts';
 import { Deferred, ProcGroup, self, waitFor, type Process } from '../../../sim/process.ts';
 import type { Scope } from '../../../sim/scope.ts';
 import { Pipe, readAll, type WriteEnd } from '../../../sim/stream.ts';

@@ -47,7 +47,7 @@ export class RaftCauses {
 		if (change.leader !== '') {
 			// Following requires an elected leader and a working connection, so the cause is whichever event came last.
 			const elected = latest.get(leaderKey(change.leader, change.term)) ?? cause;
-			return Math.max(elected, net.whyHeard(change.leader), net.whyHeard(where), this.started);
+			return Math.max(elected, net.faults.whyHeard(change.leader), net.faults.whyHeard(where), this.started);
 		}
 		if (change.why === 'quorum not active') return this.timeoutCause() || cause;
 		// The message only carried the new term. Use the event in which its sender entered that term.
@@ -66,7 +66,8 @@ export class RaftCauses {
 		const ongoing = outages.filter(({ endedBy }) => endedBy === 0);
 		const ofLeader = ongoing.find(({ machine }) => machine === this.lastLeader);
 		const reason =
-			ofLeader?.by ?? (this.lossOfMajority(ongoing) || lastEnded(outages) || net.whySilent(where, this.lastLeader));
+			ofLeader?.by ??
+			(this.lossOfMajority(ongoing) || lastEnded(outages) || net.faults.whySilent(where, this.lastLeader));
 		return reason === 0 ? 0 : Math.max(reason, this.started);
 	}
 
@@ -74,7 +75,7 @@ export class RaftCauses {
 	private outages(): (Silence & { machine: string })[] {
 		const { net, where } = this.options;
 		return this.managers()
-			.map((machine) => ({ ...net.silence(where, machine), machine }))
+			.map((machine) => ({ ...net.faults.silence(where, machine), machine }))
 			.filter(({ by }) => by > 0);
 	}
 

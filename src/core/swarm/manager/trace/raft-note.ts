@@ -1,5 +1,5 @@
 import type { Message } from '../../../raft/message.ts';
-import type { MessageNote } from '../../../sim/net.ts';
+import type { MessageNote } from '../../../sim/net/rpc.ts';
 import { labelOf } from '../raft/raft-entry.ts';
 
 const HEARTBEAT: MessageNote = { kind: 'H', what: 'heartbeat', noise: true };
