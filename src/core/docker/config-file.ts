@@ -1,4 +1,5 @@
-import { absolutePath, FileError, type Files } from '../sim/files.ts';
+import { FileError, type Files } from '../sim/files.ts';
+import { absolutePath } from '../sim/paths.ts';
 import { base64, fromBase64 } from '../formats/base64.ts';
 import { jsonFault } from '../formats/json-syntax.ts';
 

@@ -1,4 +1,5 @@
-import { absolutePath, type Files } from '../sim/files.ts';
+import type { Files } from '../sim/files.ts';
+import { absolutePath } from '../sim/paths.ts';
 import { CliError } from './errors.ts';
 import { goQuote } from '../formats/go-quote.ts';
 import { sha256Hex } from '../formats/sha256.ts';

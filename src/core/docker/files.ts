@@ -1,5 +1,6 @@
 import { readerAt } from '../sim/descriptor-path.ts';
-import { absolutePath, FileError, type Files } from '../sim/files.ts';
+import { FileError, type Files } from '../sim/files.ts';
+import { absolutePath } from '../sim/paths.ts';
 import { grown } from '../sim/limits.ts';
 import type { Process } from '../sim/process.ts';
 import { pause, Signal } from '../sim/process.ts';

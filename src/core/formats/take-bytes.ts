@@ -1,4 +1,4 @@
-import { byteLength } from '../sim/files.ts';
+import { byteLength } from '../sim/utf8.ts';
 
 /** Truncates text to at most `count` UTF-8 bytes, without splitting a character. */
 export function takeBytes(text: string, count: number): string {

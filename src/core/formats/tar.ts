@@ -1,6 +1,6 @@
-import { byteLength, FileError, type Files } from '../sim/files.ts';
+import { FileError, type Files } from '../sim/files.ts';
 import type { Owner } from '../sim/filesystem.ts';
-import { bytesOf, textOf } from '../sim/utf8.ts';
+import { byteLength, bytesOf, textOf } from '../sim/utf8.ts';
 
 export interface TarEntry {
 	/** The path, without a leading slash. Directory paths end with a slash. */

@@ -13,6 +13,7 @@ import {
 import { isAllowed, isInGroup, isReadOnly, MountTree, type Credentials, type Mount } from './mounts.ts';
 import { spend, type WaitQueue } from './process.ts';
 import { normalPath, parentPath, segments } from './paths.ts';
+import { byteLength } from './utf8.ts';
 
 /** The strerror(3) message for each file error code. */
 const FILE_ERROR_TEXT = {
@@ -590,31 +591,6 @@ function isSpecial({ kind }: Inode): boolean {
 	return kind === 'device' || kind === 'socket';
 }
 
-export { absolutePath, joinPath, parentPath } from './paths.ts';
-
 function byCodeUnit(a: string, b: string): number {
 	return a < b ? -1 : a > b ? 1 : 0;
-}
-
-const BEYOND_ASCII = /[^\0-\x7f]/;
-
-/** Returns a string's length in UTF-8 bytes. The surrogate escapes U+DC80 to U+DCFF count as one byte each. */
-export function byteLength(text: string): number {
-	if (!BEYOND_ASCII.test(text)) return text.length;
-	let bytes = 0;
-	for (let i = 0; i < text.length; i++) {
-		const code = text.charCodeAt(i);
-		if (code < 0x80) bytes += 1;
-		else if (code < 0x800) bytes += 2;
-		else if (code >= 0xd800 && code < 0xdc00 && isTrail(text.charCodeAt(i + 1))) {
-			bytes += 4;
-			i++;
-		} else if (code >= 0xdc80 && code <= 0xdcff) bytes += 1;
-		else bytes += 3;
-	}
-	return bytes;
-}
-
-function isTrail(code: number): boolean {
-	return code >= 0xdc00 && code < 0xe000;
 }

@@ -61,3 +61,26 @@ function lengthOf(bytes: ArrayLike<number>, at: number): number {
 	}
 	return length;
 }
+
+const BEYOND_ASCII = /[^\0-\x7f]/;
+
+/** Returns a string's length in UTF-8 bytes. The surrogate escapes U+DC80 to U+DCFF count as one byte each. */
+export function byteLength(text: string): number {
+	if (!BEYOND_ASCII.test(text)) return text.length;
+	let bytes = 0;
+	for (let i = 0; i < text.length; i++) {
+		const code = text.charCodeAt(i);
+		if (code < 0x80) bytes += 1;
+		else if (code < 0x800) bytes += 2;
+		else if (code >= 0xd800 && code < 0xdc00 && isTrail(text.charCodeAt(i + 1))) {
+			bytes += 4;
+			i++;
+		} else if (code >= 0xdc80 && code <= 0xdcff) bytes += 1;
+		else bytes += 3;
+	}
+	return bytes;
+}
+
+function isTrail(code: number): boolean {
+	return code >= 0xdc00 && code < 0xe000;
+}

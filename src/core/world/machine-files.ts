@@ -1,5 +1,6 @@
 import type { Era } from '../era/era.ts';
-import { FileError, joinPath, parentPath, type FileErrorCode, type Files } from '../sim/files.ts';
+import { FileError, type FileErrorCode, type Files } from '../sim/files.ts';
+import { joinPath, parentPath } from '../sim/paths.ts';
 import { isReadOnly } from '../sim/mounts.ts';
 import { HOME, MAX_FILE_LENGTH } from './file-inputs.ts';
 import type { Machine } from './machine.ts';

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
-import { absolutePath, byteLength, FileError, Files } from '../../../src/core/sim/files.ts';
+import { FileError, Files } from '../../../src/core/sim/files.ts';
+import { absolutePath } from '../../../src/core/sim/paths.ts';
+import { byteLength } from '../../../src/core/sim/utf8.ts';
 
 const clock = { wallMs: 1000 };
 const create = (): Files =>

@@ -1,4 +1,5 @@
-import { byteLength, FileError, type Files } from '../../sim/files.ts';
+import { FileError, type Files } from '../../sim/files.ts';
+import { byteLength } from '../../sim/utf8.ts';
 import type { Net } from '../../sim/net.ts';
 import { NetError, type Connection } from '../../sim/net/connection.ts';
 import type { Process } from '../../sim/process.ts';

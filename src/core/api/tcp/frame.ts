@@ -1,4 +1,4 @@
-import { byteLength } from '../../sim/files.ts';
+import { byteLength } from '../../sim/utf8.ts';
 import type { StreamChunk } from '../wire/http.ts';
 
 const KIND: Readonly<Record<Exclude<StreamChunk['kind'], 'raw'>, number>> = { stdout: 1, stderr: 2, error: 3 };

@@ -1,4 +1,5 @@
-import { byteLength, type Files } from '../../sim/files.ts';
+import type { Files } from '../../sim/files.ts';
+import { byteLength } from '../../sim/utf8.ts';
 import type { Connection } from '../../sim/net/connection.ts';
 import type { Host } from '../../sim/net/host.ts';
 import type { Process } from '../../sim/process.ts';

@@ -1,6 +1,8 @@
 import { goArchitecture } from '../../api/wire/platform-names.ts';
 import type { BuildMessage, BuildPruneResponse } from '../../api/wire/build.ts';
-import { absolutePath, byteLength, FileError } from '../../sim/files.ts';
+import { FileError } from '../../sim/files.ts';
+import { absolutePath } from '../../sim/paths.ts';
+import { byteLength } from '../../sim/utf8.ts';
 import { humanSize } from '../../formats/go-units.ts';
 import type { Process } from '../../sim/process.ts';
 import { readTar, writeTar } from '../../formats/tar.ts';

@@ -1,7 +1,7 @@
 import { ADDED_DOCKERFILE, type BuildMessage } from '../../api/wire/build.ts';
 import type { ApiStream } from '../../api/wire/http.ts';
 import { base64 } from '../../formats/base64.ts';
-import { absolutePath } from '../../sim/files.ts';
+import { absolutePath } from '../../sim/paths.ts';
 import { noteRemoteBuild } from '../../sim/remote-build.ts';
 import type { Process } from '../../sim/process.ts';
 import { writeTar } from '../../formats/tar.ts';

@@ -1,6 +1,6 @@
 import type { ContainerConfig } from '../../api/wire/container.ts';
 import type { JsonMessage } from '../../api/wire/image.ts';
-import { absolutePath } from '../../sim/files.ts';
+import { absolutePath } from '../../sim/paths.ts';
 import type { Process } from '../../sim/process.ts';
 import { noteRemoteBuild } from '../../sim/remote-build.ts';
 import { buildImage } from '../build-plugin/build-image.ts';

@@ -1,5 +1,6 @@
 import type { Era } from '../../era/era.ts';
-import { parentPath, type Files } from '../../sim/files.ts';
+import type { Files } from '../../sim/files.ts';
+import { parentPath } from '../../sim/paths.ts';
 import { limitIn } from '../../sim/limits.ts';
 import type { Process } from '../../sim/process.ts';
 import { pairsIn } from '../commands/env-file.ts';

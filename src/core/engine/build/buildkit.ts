@@ -1,6 +1,6 @@
 import { sortKeys } from '../../api/compact.ts';
 import { ApiError } from '../../api/error.ts';
-import { byteLength } from '../../sim/files.ts';
+import { byteLength } from '../../sim/utf8.ts';
 import { goQuote } from '../../formats/go-quote.ts';
 import { pause, sleep, type Process } from '../../sim/process.ts';
 import { sha256Hex } from '../../formats/sha256.ts';

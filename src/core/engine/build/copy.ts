@@ -1,5 +1,6 @@
 import { ApiError } from '../../api/error.ts';
-import { absolutePath, type Files } from '../../sim/files.ts';
+import type { Files } from '../../sim/files.ts';
+import { absolutePath } from '../../sim/paths.ts';
 import { noteRemoteBuild } from '../../sim/remote-build.ts';
 import { pathPattern } from '../../formats/go-path.ts';
 import { sha256Hex } from '../../formats/sha256.ts';

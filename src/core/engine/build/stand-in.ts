@@ -1,4 +1,5 @@
-import { absolutePath, type Files } from '../../sim/files.ts';
+import type { Files } from '../../sim/files.ts';
+import { absolutePath } from '../../sim/paths.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Program } from '../../sim/sys.ts';
 import { unpackTree, type TarEntry } from '../../formats/tar.ts';

@@ -1,6 +1,7 @@
 import { ApiError } from '../../api/error.ts';
 import type { MountPoint } from '../../api/wire/container.ts';
-import { absolutePath, FileError, Files, parentPath } from '../../sim/files.ts';
+import { FileError, Files } from '../../sim/files.ts';
+import { absolutePath, parentPath } from '../../sim/paths.ts';
 import type { Filesystem } from '../../sim/filesystem.ts';
 import type { Mount } from '../../sim/mounts.ts';
 import type { Process } from '../../sim/process.ts';

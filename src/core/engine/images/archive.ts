@@ -2,7 +2,7 @@ import { ApiError } from '../../api/error.ts';
 import { capabilitiesOf } from '../../era/capabilities.ts';
 import type { EraId } from '../../era/era.ts';
 import { sha256Hex } from '../../formats/sha256.ts';
-import { byteLength } from '../../sim/files.ts';
+import { byteLength } from '../../sim/utf8.ts';
 import { writeTar, type TarEntry } from '../../formats/tar.ts';
 import { diffIdsOf, layerArchive, type ImageContent } from './content.ts';
 import type { StoredImage } from './images.ts';

@@ -2,7 +2,7 @@ import { ApiError } from '../../api/error.ts';
 import type { JsonMessage } from '../../api/wire/image.ts';
 import { jsonFault } from '../../formats/json-syntax.ts';
 import { sha256Hex } from '../../formats/sha256.ts';
-import { byteLength } from '../../sim/files.ts';
+import { byteLength } from '../../sim/utf8.ts';
 import { readTar, type TarEntry } from '../../formats/tar.ts';
 import type { EngineContext } from '../engine-context.ts';
 import type { ManifestItem } from './archive.ts';

@@ -1,4 +1,4 @@
-import { byteLength } from '../../sim/files.ts';
+import { byteLength } from '../../sim/utf8.ts';
 import type { ImageContent } from '../images/content.ts';
 import type { ImageSource } from '../images/source.ts';
 

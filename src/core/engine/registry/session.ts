@@ -1,6 +1,6 @@
 import { base64 } from '../../formats/base64.ts';
 import { readCertificates } from '../../formats/certificate.ts';
-import { byteLength } from '../../sim/files.ts';
+import { byteLength } from '../../sim/utf8.ts';
 import { askHttp, dial, type HttpAnswer } from '../../formats/http/client.ts';
 import { jsonFault } from '../../formats/json-syntax.ts';
 import { NetError, NO_ROUTE_MS, type Connection } from '../../sim/net/connection.ts';

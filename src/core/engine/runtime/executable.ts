@@ -1,4 +1,5 @@
-import { joinPath, type Files } from '../../sim/files.ts';
+import type { Files } from '../../sim/files.ts';
+import { joinPath } from '../../sim/paths.ts';
 import { programInFile } from '../../sim/installed-program.ts';
 import { shebangOf } from '../../formats/shebang.ts';
 import type { ContainerProgram } from './program.ts';

@@ -1,5 +1,6 @@
 import type { MountPoint } from '../../api/wire/container.ts';
-import { absolutePath, type Files } from '../../sim/files.ts';
+import type { Files } from '../../sim/files.ts';
+import { absolutePath } from '../../sim/paths.ts';
 import type { Filesystem, Inode } from '../../sim/filesystem.ts';
 import type { Sim } from '../../sim/sim.ts';
 import type { VolumeKind, VolumeMount } from '../../trace-events.ts';

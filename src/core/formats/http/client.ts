@@ -1,4 +1,4 @@
-import { byteLength } from '../../sim/files.ts';
+import { byteLength } from '../../sim/utf8.ts';
 import { readResponse } from './response.ts';
 import { grown } from '../../sim/limits.ts';
 import { NetError, type Connection } from '../../sim/net/connection.ts';

@@ -1,7 +1,6 @@
-import { byteLength } from '../../sim/files.ts';
 import { grown } from '../../sim/limits.ts';
 import type { Process } from '../../sim/process.ts';
-import { joinBytes, splitBytes } from '../../sim/utf8.ts';
+import { byteLength, joinBytes, splitBytes } from '../../sim/utf8.ts';
 import { takeBytes } from '../take-bytes.ts';
 import { memoized } from '../../sim/memo.ts';
 

@@ -1,7 +1,7 @@
 import { SHORT_MONTHS, SHORT_WEEKDAYS } from '../calendar.ts';
 import type { Connection } from '../../sim/net/connection.ts';
 import type { Process } from '../../sim/process.ts';
-import { byteLength } from '../../sim/files.ts';
+import { byteLength } from '../../sim/utf8.ts';
 import { headerOf, isChunked, lengthOf, MessageReader, type Head } from './message.ts';
 import { memoized } from '../../sim/memo.ts';
 

@@ -1,4 +1,5 @@
-import { joinPath, type Files } from '../../sim/files.ts';
+import type { Files } from '../../sim/files.ts';
+import { joinPath } from '../../sim/paths.ts';
 import type { Owner } from '../../sim/filesystem.ts';
 
 /** The files as a server sees them that gives up root for its own account. Started by another user, it stays that user. */

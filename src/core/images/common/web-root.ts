@@ -1,4 +1,5 @@
-import { byteLength, FileError, type Files } from '../../sim/files.ts';
+import { FileError, type Files } from '../../sim/files.ts';
+import { byteLength } from '../../sim/utf8.ts';
 
 const TYPES: Readonly<Record<string, string>> = {
 	html: 'text/html',

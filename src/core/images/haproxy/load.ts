@@ -1,5 +1,6 @@
 import { isKeyOf, readCertificate, readPrivateKey } from '../../formats/certificate.ts';
-import { absolutePath, FileError } from '../../sim/files.ts';
+import { FileError } from '../../sim/files.ts';
+import { absolutePath } from '../../sim/paths.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Certificate } from '../../formats/tls.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';

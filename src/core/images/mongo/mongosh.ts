@@ -1,4 +1,5 @@
-import { FileError, joinPath } from '../../sim/files.ts';
+import { FileError } from '../../sim/files.ts';
+import { joinPath } from '../../sim/paths.ts';
 import type { Process } from '../../sim/process.ts';
 import { inLines } from '../../sim/stream.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';

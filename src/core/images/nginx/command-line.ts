@@ -1,4 +1,4 @@
-import { absolutePath } from '../../sim/files.ts';
+import { absolutePath } from '../../sim/paths.ts';
 import type { SignalName } from '../../sim/process.ts';
 import { PREFIX } from './config.ts';
 

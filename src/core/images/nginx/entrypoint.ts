@@ -1,4 +1,5 @@
-import { absolutePath, FileError, type Files } from '../../sim/files.ts';
+import { FileError, type Files } from '../../sim/files.ts';
+import { absolutePath } from '../../sim/paths.ts';
 import { needMemory } from '../../sim/limits.ts';
 import { spend, waitFor, type Process } from '../../sim/process.ts';
 import { regexIfValid } from '../../formats/regex/regex.ts';

@@ -1,4 +1,5 @@
-import { absolutePath, FileError } from '../../sim/files.ts';
+import { FileError } from '../../sim/files.ts';
+import { absolutePath } from '../../sim/paths.ts';
 import type { Connection } from '../../sim/net/connection.ts';
 import { Deferred, SIGNAL_NUMBER, sleep, type Process, type SignalName } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';

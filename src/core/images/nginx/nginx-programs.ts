@@ -1,4 +1,5 @@
-import { absolutePath, FileError } from '../../sim/files.ts';
+import { FileError } from '../../sim/files.ts';
+import { absolutePath } from '../../sim/paths.ts';
 import { self, Signal, type Process } from '../../sim/process.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
 import { configFileOf, parseOptions, SIGNALS, USAGE } from './command-line.ts';

@@ -1,4 +1,6 @@
-import { absolutePath, byteLength, FileError } from '../../sim/files.ts';
+import { FileError } from '../../sim/files.ts';
+import { absolutePath } from '../../sim/paths.ts';
+import { byteLength } from '../../sim/utf8.ts';
 import type { Process } from '../../sim/process.ts';
 import { isInSubnet } from '../../sim/ip-address.ts';
 import { httpDate, reason, splitTarget, type HttpResponse } from '../../formats/http/server.ts';

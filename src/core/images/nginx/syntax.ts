@@ -1,4 +1,5 @@
-import { absolutePath, FileError, type Files } from '../../sim/files.ts';
+import { FileError, type Files } from '../../sim/files.ts';
+import { absolutePath } from '../../sim/paths.ts';
 import { nest } from '../../sim/limits.ts';
 import { spend } from '../../sim/process.ts';
 import { regexOf } from '../../formats/regex/regex.ts';

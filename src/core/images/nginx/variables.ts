@@ -1,4 +1,4 @@
-import { byteLength } from '../../sim/files.ts';
+import { byteLength } from '../../sim/utf8.ts';
 import { needMemory, nest } from '../../sim/limits.ts';
 import { sha256Hex } from '../../formats/sha256.ts';
 import { entryOf } from '../../sim/table.ts';

@@ -3,7 +3,7 @@ import { NetError, type Connection } from '../../sim/net/connection.ts';
 import type { Process } from '../../sim/process.ts';
 import { inLines, readAll } from '../../sim/stream.ts';
 import type { Sys } from '../../sim/sys.ts';
-import { byteLength } from '../../sim/files.ts';
+import { byteLength } from '../../sim/utf8.ts';
 import type { Reply } from './commands.ts';
 import { encodeCommand, parseReply, splitWords } from './protocol.ts';
 

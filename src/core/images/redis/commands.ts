@@ -1,4 +1,4 @@
-import { byteLength } from '../../sim/files.ts';
+import { byteLength } from '../../sim/utf8.ts';
 import { regexOf, type Regex } from '../../formats/regex/regex.ts';
 
 export type Reply =

@@ -1,4 +1,5 @@
-import { joinPath, type Files } from '../../sim/files.ts';
+import type { Files } from '../../sim/files.ts';
+import { joinPath } from '../../sim/paths.ts';
 import { noteIgnored, unknownVariables } from '../common/ignored.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
 

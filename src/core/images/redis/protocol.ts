@@ -1,4 +1,4 @@
-import { byteLength } from '../../sim/files.ts';
+import { byteLength } from '../../sim/utf8.ts';
 import type { Reply } from './commands.ts';
 
 /** RESP, and inline commands as telnet and nc send them. */

@@ -1,4 +1,4 @@
-import { byteLength } from '../../sim/files.ts';
+import { byteLength } from '../../sim/utf8.ts';
 import { jsonFault } from '../../formats/json-syntax.ts';
 import type { Rng } from '../../sim/rng.ts';
 import { sha256Hex } from '../../formats/sha256.ts';

@@ -1,4 +1,4 @@
-import { byteLength } from '../../sim/files.ts';
+import { byteLength } from '../../sim/utf8.ts';
 import { goQuote } from '../../formats/go-quote.ts';
 import type { Process } from '../../sim/process.ts';
 import { rfc3339Nano } from '../../sim/sim.ts';

@@ -1,5 +1,6 @@
 import { isKeyOf, readCertificate, readPrivateKey } from '../../formats/certificate.ts';
-import { absolutePath, FileError } from '../../sim/files.ts';
+import { FileError } from '../../sim/files.ts';
+import { absolutePath } from '../../sim/paths.ts';
 import { goQuote } from '../../formats/go-quote.ts';
 import type { Connection } from '../../sim/net/connection.ts';
 import { bcrypt } from '../../formats/password-hash.ts';

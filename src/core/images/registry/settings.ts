@@ -1,5 +1,6 @@
 import { load } from 'js-yaml';
-import { absolutePath, FileError } from '../../sim/files.ts';
+import { FileError } from '../../sim/files.ts';
+import { absolutePath } from '../../sim/paths.ts';
 import { needMemory, nest } from '../../sim/limits.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
 

@@ -1,4 +1,5 @@
-import { FileError, joinPath } from '../../sim/files.ts';
+import { FileError } from '../../sim/files.ts';
+import { joinPath } from '../../sim/paths.ts';
 import { askHttp, dial } from '../../formats/http/client.ts';
 import { NetError, type Connection } from '../../sim/net/connection.ts';
 import { sleep, type Process } from '../../sim/process.ts';

@@ -1,4 +1,4 @@
-import { byteLength } from '../../sim/files.ts';
+import { byteLength } from '../../sim/utf8.ts';
 import { noteRefusal } from '../../sim/journey.ts';
 import type { Connection } from '../../sim/net/connection.ts';
 import { sleep, type Proc, type Process } from '../../sim/process.ts';

@@ -1,4 +1,5 @@
-import { byteLength, type Files } from '../../sim/files.ts';
+import type { Files } from '../../sim/files.ts';
+import { byteLength } from '../../sim/utf8.ts';
 import { Signal, sleep, type Process } from '../../sim/process.ts';
 import { escapeHtml } from '../../formats/html.ts';
 import { httpDate, logDate, reason, type HttpRequest, type HttpResponse } from '../../formats/http/server.ts';

@@ -1,5 +1,6 @@
 import { CORE_SCHEMA, mergeTag } from 'js-yaml';
-import { absolutePath, type Files } from '../../sim/files.ts';
+import type { Files } from '../../sim/files.ts';
+import { absolutePath } from '../../sim/paths.ts';
 import type { StartedProgram } from '../../sim/observer.ts';
 import type { Sim } from '../../sim/sim.ts';
 import type { Lesson } from '../lesson-types.ts';

@@ -1,4 +1,4 @@
-import { absolutePath } from '../../sim/files.ts';
+import { absolutePath } from '../../sim/paths.ts';
 import type { Host } from '../../sim/net/host.ts';
 import { ipToNumber, isSameSubnet } from '../../sim/ip-address.ts';
 import { matches } from '../../shell/expansion/pattern.ts';

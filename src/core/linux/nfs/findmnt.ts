@@ -1,6 +1,6 @@
 import { Failure, gnuProgram } from '../../programs/common/options.ts';
 import { formatTable } from '../../programs/tools/format-table.ts';
-import { absolutePath } from '../../sim/files.ts';
+import { absolutePath } from '../../sim/paths.ts';
 import { optionsOf } from '../../sim/mounts.ts';
 import type { Program } from '../../sim/sys.ts';
 import type { NfsMachine } from './machine-nfs.ts';

@@ -1,7 +1,8 @@
 import { MountError, mountNfs } from '../../engine/volumes/nfs-client.ts';
 import { mountList } from '../../programs/files/mount.ts';
 import { Failure, gnuProgram } from '../../programs/common/options.ts';
-import { absolutePath, FileError } from '../../sim/files.ts';
+import { FileError } from '../../sim/files.ts';
+import { absolutePath } from '../../sim/paths.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import type { Program } from '../../sim/sys.ts';
 import { createTmpfs, MOUNT_FLAGS } from '../../sim/tmpfs.ts';

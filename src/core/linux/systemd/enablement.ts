@@ -1,4 +1,5 @@
-import { parentPath, type Files } from '../../sim/files.ts';
+import type { Files } from '../../sim/files.ts';
+import { parentPath } from '../../sim/paths.ts';
 import { filesOf } from './definition.ts';
 import { linkOf, ADMIN_FOLDER } from './unit-files.ts';
 

@@ -1,5 +1,6 @@
 import { descriptorAt, readerAt } from '../../sim/descriptor-path.ts';
-import { FileError, joinPath } from '../../sim/files.ts';
+import { FileError } from '../../sim/files.ts';
+import { joinPath } from '../../sim/paths.ts';
 import { grown, ITEM_SIZE, LIMITS, needMemory } from '../../sim/limits.ts';
 import { spend, work, type Process } from '../../sim/process.ts';
 import { inLines, readAll, type ReadEnd, type WriteEnd } from '../../sim/stream.ts';

@@ -1,4 +1,5 @@
-import { absolutePath, FileError } from '../../sim/files.ts';
+import { FileError } from '../../sim/files.ts';
+import { absolutePath } from '../../sim/paths.ts';
 import { absolute } from '../common/input.ts';
 import { Failure, gnuProgram, quoteName } from '../common/options.ts';
 

@@ -1,6 +1,7 @@
 import type { Options } from '../../formats/getopt.ts';
 import type { Sys } from '../../sim/sys.ts';
-import { absolutePath, FileError, type Files } from '../../sim/files.ts';
+import { FileError, type Files } from '../../sim/files.ts';
+import { absolutePath } from '../../sim/paths.ts';
 import { absolute } from '../common/input.ts';
 import { Failure, gnuProgram, quoteName } from '../common/options.ts';
 

@@ -1,5 +1,7 @@
 import { accountNames, type AccountKind } from '../../formats/accounts.ts';
-import { byteLength, FileError, joinPath } from '../../sim/files.ts';
+import { FileError } from '../../sim/files.ts';
+import { joinPath } from '../../sim/paths.ts';
+import { byteLength } from '../../sim/utf8.ts';
 import type { Process } from '../../sim/process.ts';
 import { readAll } from '../../sim/stream.ts';
 import type { Program, Sys } from '../../sim/sys.ts';

@@ -1,4 +1,4 @@
-import { byteLength } from '../../sim/files.ts';
+import { byteLength } from '../../sim/utf8.ts';
 import { asJourney } from '../../sim/journey.ts';
 import { NetError } from '../../sim/net/connection.ts';
 import type { Process } from '../../sim/process.ts';

@@ -1,5 +1,7 @@
 import { base64 } from '../../formats/base64.ts';
-import { byteLength, FileError, joinPath } from '../../sim/files.ts';
+import { FileError } from '../../sim/files.ts';
+import { joinPath } from '../../sim/paths.ts';
+import { byteLength } from '../../sim/utf8.ts';
 import { isIpAddress } from '../../sim/ip-address.ts';
 import { asJourney } from '../../sim/journey.ts';
 import { NetError, NO_ROUTE_MS, type Connection } from '../../sim/net/connection.ts';

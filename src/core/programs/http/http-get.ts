@@ -1,5 +1,5 @@
 import { base64 } from '../../formats/base64.ts';
-import { byteLength } from '../../sim/files.ts';
+import { byteLength } from '../../sim/utf8.ts';
 import { grown } from '../../sim/limits.ts';
 import { NetError, NO_ROUTE_MS, type Connection } from '../../sim/net/connection.ts';
 import { sleep, type Process } from '../../sim/process.ts';

@@ -1,5 +1,5 @@
 import { isDottedQuad } from '../../sim/ip-address.ts';
-import { byteLength } from '../../sim/files.ts';
+import { byteLength } from '../../sim/utf8.ts';
 import { asJourney } from '../../sim/journey.ts';
 import { NetError } from '../../sim/net/connection.ts';
 import type { Process } from '../../sim/process.ts';

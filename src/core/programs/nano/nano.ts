@@ -1,4 +1,5 @@
-import { FileError, joinPath } from '../../sim/files.ts';
+import { FileError } from '../../sim/files.ts';
+import { joinPath } from '../../sim/paths.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Program, Sys, TerminalControl } from '../../sim/sys.ts';
 import { KeyDecoder, type Key } from '../../shell/terminal/keys.ts';

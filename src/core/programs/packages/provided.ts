@@ -1,4 +1,4 @@
-import { byteLength } from '../../sim/files.ts';
+import { byteLength } from '../../sim/utf8.ts';
 import { installedProgram } from '../../sim/installed-program.ts';
 import type { Process } from '../../sim/process.ts';
 import type { MachineFace, Sys } from '../../sim/sys.ts';

@@ -1,8 +1,8 @@
-import { byteLength, FileError } from '../../sim/files.ts';
+import { FileError } from '../../sim/files.ts';
 import type { Process } from '../../sim/process.ts';
 import { readAll, type ReadEnd } from '../../sim/stream.ts';
 import type { Sys } from '../../sim/sys.ts';
-import { joinBytes, splitBytes } from '../../sim/utf8.ts';
+import { byteLength, joinBytes, splitBytes } from '../../sim/utf8.ts';
 import { LineReader, openInput, wholeLinesOf } from '../common/input.ts';
 import { Failure, gnuProgram, quoteName } from '../common/options.ts';
 

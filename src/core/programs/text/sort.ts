@@ -1,5 +1,6 @@
 import { SHORT_MONTHS } from '../../formats/calendar.ts';
-import { FileError, joinPath } from '../../sim/files.ts';
+import { FileError } from '../../sim/files.ts';
+import { joinPath } from '../../sim/paths.ts';
 import { grown } from '../../sim/limits.ts';
 import { readAll } from '../../sim/stream.ts';
 import type { Options } from '../../formats/getopt.ts';

@@ -1,10 +1,10 @@
-import { byteLength, FileError } from '../../sim/files.ts';
+import { FileError } from '../../sim/files.ts';
 import type { FileInode } from '../../sim/filesystem.ts';
 import { grown } from '../../sim/limits.ts';
 import { park, self, sleep, type Process } from '../../sim/process.ts';
 import { readAll, type ReadEnd } from '../../sim/stream.ts';
 import type { Sys } from '../../sim/sys.ts';
-import { joinBytes, splitBytes } from '../../sim/utf8.ts';
+import { byteLength, joinBytes, splitBytes } from '../../sim/utf8.ts';
 import type { Options } from '../../formats/getopt.ts';
 import { absolute, openInput, wholeLinesOf } from '../common/input.ts';
 import { Failure, gnuProgram, quoteName } from '../common/options.ts';

@@ -1,4 +1,5 @@
-import { FileError, joinPath } from '../../sim/files.ts';
+import { FileError } from '../../sim/files.ts';
+import { joinPath } from '../../sim/paths.ts';
 import { LineReader, openInput } from '../common/input.ts';
 import { Failure, gnuProgram } from '../common/options.ts';
 

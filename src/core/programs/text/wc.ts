@@ -1,4 +1,5 @@
-import { byteLength, FileError } from '../../sim/files.ts';
+import { FileError } from '../../sim/files.ts';
+import { byteLength } from '../../sim/utf8.ts';
 import { work } from '../../sim/process.ts';
 import { absolute, printFileError, openInput } from '../common/input.ts';
 import { gnuProgram } from '../common/options.ts';

@@ -1,4 +1,5 @@
-import { absolutePath, FileError } from '../../sim/files.ts';
+import { FileError } from '../../sim/files.ts';
+import { absolutePath } from '../../sim/paths.ts';
 import type { Builtin } from './table.ts';
 
 export const cd: Builtin = function* (shell, args) {

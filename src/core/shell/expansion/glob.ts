@@ -1,4 +1,5 @@
-import { joinPath, type Files } from '../../sim/files.ts';
+import type { Files } from '../../sim/files.ts';
+import { joinPath } from '../../sim/paths.ts';
 import { StepCounter } from '../../sim/within-limits.ts';
 import { isPattern, matches, unquotePattern } from './pattern.ts';
 

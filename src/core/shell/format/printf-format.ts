@@ -1,7 +1,6 @@
-import { byteLength } from '../../sim/files.ts';
 import { needMemory } from '../../sim/limits.ts';
 import { spend } from '../../sim/process.ts';
-import { joinBytes } from '../../sim/utf8.ts';
+import { byteLength, joinBytes } from '../../sim/utf8.ts';
 import { formatDate } from './date-format.ts';
 import { unescape, unescapeFormat } from './escapes.ts';
 import { quoteForShell } from './quote.ts';

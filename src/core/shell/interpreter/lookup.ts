@@ -1,4 +1,4 @@
-import { joinPath } from '../../sim/files.ts';
+import { joinPath } from '../../sim/paths.ts';
 import { programInFile } from '../../sim/installed-program.ts';
 import { shebangOf } from '../../formats/shebang.ts';
 import type { MachineFace, Program } from '../../sim/sys.ts';

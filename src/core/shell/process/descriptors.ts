@@ -1,4 +1,5 @@
-import { FileError, joinPath, type Files } from '../../sim/files.ts';
+import { FileError, type Files } from '../../sim/files.ts';
+import { joinPath } from '../../sim/paths.ts';
 import type { FileInode } from '../../sim/filesystem.ts';
 import { LIMITS } from '../../sim/limits.ts';
 import { CHARACTERS_PER_STEP, Pipe, type ReadEnd, type WriteEnd } from '../../sim/stream.ts';

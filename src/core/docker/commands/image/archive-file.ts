@@ -1,6 +1,7 @@
 import type { CommandContext } from '../../context.ts';
 import { ConnectionError, CliError } from '../../errors.ts';
-import { absolutePath, FileError } from '../../../sim/files.ts';
+import { FileError } from '../../../sim/files.ts';
+import { absolutePath } from '../../../sim/paths.ts';
 import type { Process } from '../../../sim/process.ts';
 
 /**

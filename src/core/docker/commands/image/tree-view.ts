@@ -1,7 +1,7 @@
 import type { CommandContext } from '../../context.ts';
 import { humanSize, shortId } from '../../format/units.ts';
 import type { ImageSummary, ManifestSummary } from '../../../api/wire/image.ts';
-import { byteLength } from '../../../sim/files.ts';
+import { byteLength } from '../../../sim/utf8.ts';
 import type { Process } from '../../../sim/process.ts';
 import { infoHead } from '../note.ts';
 

@@ -1,4 +1,4 @@
-import { absolutePath } from '../../../sim/files.ts';
+import { absolutePath } from '../../../sim/paths.ts';
 import { goQuote } from '../../../formats/go-quote.ts';
 import { LimitError, LIMITS } from '../../../sim/limits.ts';
 import { goString } from '../../compose/values.ts';

@@ -1,4 +1,4 @@
-import { absolutePath } from '../../../sim/files.ts';
+import { absolutePath } from '../../../sim/paths.ts';
 import { goQuote } from '../../../formats/go-quote.ts';
 import { nest } from '../../../sim/limits.ts';
 import { emptyMap, ForeignMap, isMap, readYaml, YamlError, type Yaml, type YamlMap } from '../../compose/yaml/read.ts';

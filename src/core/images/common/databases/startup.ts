@@ -1,4 +1,5 @@
-import { FileError, joinPath, type Files } from '../../../sim/files.ts';
+import { FileError, type Files } from '../../../sim/files.ts';
+import { joinPath } from '../../../sim/paths.ts';
 import type { FileInode } from '../../../sim/filesystem.ts';
 import type { Connection } from '../../../sim/net/connection.ts';
 import { self, type Process, type SignalName } from '../../../sim/process.ts';

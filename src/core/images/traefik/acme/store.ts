@@ -1,5 +1,6 @@
 import { jsonFault } from '../../../formats/json-syntax.ts';
-import { absolutePath, FileError } from '../../../sim/files.ts';
+import { FileError } from '../../../sim/files.ts';
+import { absolutePath } from '../../../sim/paths.ts';
 import type { ContainerWorld } from '../../../engine/runtime/program.ts';
 import { TraefikError, type Domain } from '../configuration.ts';
 import { read } from '../static-configuration.ts';

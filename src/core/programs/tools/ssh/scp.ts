@@ -1,4 +1,4 @@
-import { byteLength } from '../../../sim/files.ts';
+import { byteLength } from '../../../sim/utf8.ts';
 import { self, type Process } from '../../../sim/process.ts';
 import type { Sys } from '../../../sim/sys.ts';
 import { gnuProgram } from '../../common/options.ts';

@@ -1,4 +1,5 @@
-import { FileError, joinPath, type Files } from '../../../sim/files.ts';
+import { FileError, type Files } from '../../../sim/files.ts';
+import { joinPath } from '../../../sim/paths.ts';
 import { needMemory, nest } from '../../../sim/limits.ts';
 import { isPattern, matches } from '../../../shell/expansion/pattern.ts';
 
