@@ -42,8 +42,8 @@ it('offers no entry before a prediction has turned out, in an open incident, or 
 		assignedSeed
 	}: { isCauseHidden?: boolean; assignedSeed?: number } = {}): boolean => {
 		const session = Object.assign(learner.session, { isCauseHidden });
-		const walk = { session, lesson, guide: learner.guide, isSimulated: true };
-		return mayOfferErrors({ walk, course: { seedOf: () => assignedSeed } } as unknown as AppState, session);
+		const lessonNav = { session, lesson, guide: learner.guide, isSimulated: true };
+		return mayOfferErrors({ lessonNav, course: { seedOf: () => assignedSeed } } as unknown as AppState, session);
 	};
 	expect(mayOffer()).toBe(false);
 	learner.answer();
