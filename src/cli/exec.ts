@@ -3,7 +3,7 @@ import { COMMAND_LIMIT_MS, TIMED_OUT } from '../core/lesson/run/player.ts';
 import { ERAS } from '../core/era/eras.ts';
 import { DEFAULT_ERA, type EraId } from '../core/era/era.ts';
 import { LessonError } from '../core/lesson/lesson-error.ts';
-import { isAside } from '../core/trace-events.ts';
+import { isAuxiliary } from '../core/trace-events.ts';
 import type { ClusterShape } from '../core/world/cluster-shape.ts';
 import { RECORDING_VERSION, type Recording } from '../core/world/recording.ts';
 import { PREEMPT_AFTER_MS, type RunResult } from '../core/world/run-queue.ts';
@@ -107,7 +107,7 @@ class Script {
 		if (!recording) return;
 		this.world = new World(recording);
 		this.world.sim.runUntil(recording.end);
-		this.traced = this.world.sim.trace.kept.length;
+		this.traced = this.world.sim.trace.retained.length;
 	}
 
 	run(): boolean {
@@ -173,10 +173,10 @@ class Script {
 
 	private printTrace(): void {
 		if (!this.options.trace) return;
-		const kept = this.theWorld().sim.trace.kept;
+		const kept = this.theWorld().sim.trace.retained;
 		for (; this.traced < kept.length; this.traced++) {
 			const event = kept[this.traced]!;
-			if (isAside(event)) continue;
+			if (isAuxiliary(event)) continue;
 			const { t, seq, cause, type, ...rest } = event;
 			process.stdout.write(
 				`#   ${String(t).padStart(8)} ${seq}${cause ? `<${cause}` : ''} ${type} ${JSON.stringify(rest)}\n`

@@ -1,5 +1,5 @@
 import { closeSync, openSync, readSync } from 'node:fs';
-import { EncodingError, fileText } from '../core/formats/file-text.ts';
+import { EncodingError, decodeTextFile } from '../core/formats/file-text.ts';
 import { InputError } from '../site/input-error.ts';
 
 const MOST_MEGABYTES = 50;
@@ -21,7 +21,7 @@ export function readWithBytes(file: string | 0): { text: string; bytes: Uint8Arr
 	const name = file === 0 ? 'standard input' : file;
 	try {
 		const bytes = bytesOf(file, name);
-		return { text: fileText(bytes), bytes };
+		return { text: decodeTextFile(bytes), bytes };
 	} catch (error) {
 		if (error instanceof InputError) throw error;
 		if (error instanceof EncodingError) throw new InputError(`${name}:${error.line}: ${error.message}`);

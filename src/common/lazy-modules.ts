@@ -12,7 +12,7 @@ import { jqModule } from '../core/programs/jq/lazy.ts';
 import { allPrograms } from '../core/programs/table.ts';
 import { toolsModule } from '../core/programs/tools/lazy.ts';
 import { viewersModule } from '../core/programs/viewers/lazy.ts';
-import type { Late } from '../core/sim/late.ts';
+import type { LazyModule } from '../core/sim/late.ts';
 import { serviceControl } from '../core/swarm/manager/controlapi/lazy.ts';
 import { swarmMode } from '../core/swarm/membership/lazy-swarm.ts';
 import { diagnosticsCode } from '../core/linux/diagnostics/lazy.ts';
@@ -26,15 +26,15 @@ import { systemdCode } from '../core/linux/systemd/machine-systemd.ts';
 
 /** Pairs a lazy module with its import, so that the compiler checks that their types match. */
 const entry = <Exports extends object>(
-	module: Late<Exports>,
+	module: LazyModule<Exports>,
 	load: () => Promise<Exports>
-): [Late, () => Promise<object>] => [module, load];
+): [LazyModule, () => Promise<object>] => [module, load];
 
 /**
  * All lazy modules of the simulation, each with the function that imports it. The worker loads them on demand.
  * After changing this list, run `npm run lazy-modules` to regenerate eager-world.ts, which imports them statically.
  */
-export const LAZY_MODULES: ReadonlyMap<Late, () => Promise<object>> = new Map([
+export const LAZY_MODULES: ReadonlyMap<LazyModule, () => Promise<object>> = new Map([
 	entry(shellParser, () => import('unbash').then(({ parse, forEachChild }) => ({ parse, forEachChild }))),
 	entry(dockerClient, () => import('../core/docker/main.ts')),
 	entry(swarmMode, () => import('../core/swarm/membership/membership.ts')),

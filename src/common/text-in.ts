@@ -1,4 +1,4 @@
-import { EncodingError, fileText } from '../core/formats/file-text.ts';
+import { EncodingError, decodeTextFile } from '../core/formats/file-text.ts';
 
 const WESTERN = 'windows-1252';
 
@@ -21,7 +21,7 @@ export function textIn(bytes: Uint8Array, encodings: readonly string[]): string 
 
 function decoded(bytes: Uint8Array, encodings: readonly string[]): string {
 	try {
-		return fileText(bytes);
+		return decodeTextFile(bytes);
 	} catch (error) {
 		if (!(error instanceof EncodingError)) throw error;
 	}

@@ -426,7 +426,7 @@ export interface VisitTally {
 }
 
 /** Fine-grained lifecycle events between task state changes. For events that start a timer, `ms` is its duration. */
-export type LifeDetail =
+export type LifecycleDetail =
 	/** Progress of a task. 'routed' means that it was added to its service's DNS records and load balancer. */
 	| { what: 'pulling' | 'pulled' | 'routed' | 'unrouted'; taskId: string }
 	/** The number of ports that a container listens on has changed. */
@@ -522,7 +522,14 @@ export type TraceEvent =
 	| { type: 'net.heal'; only?: 'partition' }
 	/** The cluster loses its connection to the internet, or gets it back. */
 	| { type: 'net.uplink'; isUp: boolean }
-	| { type: 'net.link'; a: string; b: string; delayMs: number; /** probability, from 0 to 1 */ loss: number; isCut?: true }
+	| {
+			type: 'net.link';
+			a: string;
+			b: string;
+			delayMs: number;
+			/** probability, from 0 to 1 */ loss: number;
+			isCut?: true;
+	  }
 	/** The image registries became slow, went down or recovered. */
 	| {
 			type: 'net.registry';
@@ -713,7 +720,7 @@ export type TraceEvent =
 	 * ''.
 	 */
 	| { type: 'error'; where: string; task: string; text: NotInJson<string> }
-	| ({ type: 'life' } & LifeDetail)
+	| ({ type: 'life' } & LifecycleDetail)
 	/** A volume was created or its content changed. If `content` is omitted, the volume was removed. */
 	| { type: 'volume'; where: string; name: string; kind: VolumeKind; content?: VolumeContent }
 	/**
@@ -928,7 +935,7 @@ export type TraceEvent =
 export const isRoutine = ({ by, from, count }: JourneyReport): boolean =>
 	by === 'visitor' || (from.kind === 'container' && count > (by === 'command' ? 20 : 1));
 
-const ASIDES: ReadonlySet<TraceEvent['type']> = new Set([
+const AUXILIARY_EVENTS: ReadonlySet<TraceEvent['type']> = new Set([
 	'life',
 	'error',
 	'command.part',
@@ -944,4 +951,4 @@ const ASIDES: ReadonlySet<TraceEvent['type']> = new Set([
  * Returns true for events that only diagrams and explanations need. They get fractional sequence numbers, never cause
  * other events and aren't hashed, so adding them doesn't break saved links.
  */
-export const isAside = (event: TraceEvent): boolean => ASIDES.has(event.type);
+export const isAuxiliary = (event: TraceEvent): boolean => AUXILIARY_EVENTS.has(event.type);

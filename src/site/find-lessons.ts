@@ -13,7 +13,7 @@ import type { Lesson } from '../core/lesson/lesson-types.ts';
 import { Mistakes } from '../core/lesson/parse/mistakes.ts';
 import { parseLesson, type LessonDefaults } from '../core/lesson/parse/parse.ts';
 import { missingOriginal, originalOf, parseTranslation, type LessonText } from '../core/lesson/translation/read.ts';
-import { EncodingError, fileText } from '../core/formats/file-text.ts';
+import { EncodingError, decodeTextFile } from '../core/formats/file-text.ts';
 import { LANGUAGE_INFO, LANGUAGES, SOURCE_LANGUAGE, type Language } from '../core/locale/languages.ts';
 import { InputError } from './input-error.ts';
 import { savedFiles } from './lesson-folder.ts';
@@ -231,7 +231,7 @@ export function hasLesson(folder: string): boolean {
 /** The text of a lesson or of one of the YAML files, in any form that editors save it in. @throws LessonError */
 export function readText(path: string): string {
 	try {
-		return fileText(readFileSync(path));
+		return decodeTextFile(readFileSync(path));
 	} catch (error) {
 		if (!(error instanceof EncodingError)) throw error;
 		throw new LessonError(shown(path), error.line, error.message);

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { readProgressFile, writeProgressFile } from '../../src/classroom/progress/progress-file.ts';
-import { EncodingError, fileText } from '../../src/core/formats/file-text.ts';
+import { EncodingError, decodeTextFile } from '../../src/core/formats/file-text.ts';
 import { DAY_MS, MAX_RECORDING_MS, readRecording, RecordingError } from '../../src/core/world/recording.ts';
 import { findLessons, readLesson } from '../../src/site/find-lessons.ts';
 import { newLesson } from '../../src/cli/lessons/new.ts';
@@ -87,15 +87,15 @@ test('recordings and progress files open, however they were saved', () => {
 		}
 	});
 	for (const [name, way] of Object.entries(WAYS)) {
-		expect(readRecording(fileText(way(recording))), name).toEqual(readRecording(recording));
-		expect(readProgressFile(fileText(way(progress))), name).toEqual(readProgressFile(progress));
+		expect(readRecording(decodeTextFile(way(recording))), name).toEqual(readRecording(recording));
+		expect(readProgressFile(decodeTextFile(way(progress))), name).toEqual(readProgressFile(progress));
 	}
 });
 
 test('a file in an old encoding is refused with the line and the reason', async () => {
 	for (const [encoding, name] of Object.entries(OLD_ENCODINGS)) {
 		const old = Buffer.concat([Buffer.from('# first\n# '), name, Buffer.from('\n')]);
-		expect(() => fileText(old), encoding).toThrow(EncodingError);
+		expect(() => decodeTextFile(old), encoding).toThrow(EncodingError);
 		expect(await swarmlab('exec', file('old.txt', old)), encoding).toMatchObject({
 			code: 1,
 			stderr: expect.stringMatching(/old\.txt:2: .*UTF-8/) as string

@@ -58,7 +58,7 @@ describe("a post's cluster", () => {
 		const recording = readRecording(JSON.stringify(world.recording()));
 		const replay = new World(recording);
 		replay.sim.runUntil(recording.end);
-		expect(JSON.stringify(replay.sim.trace.kept)).toBe(JSON.stringify(world.sim.trace.kept));
+		expect(JSON.stringify(replay.sim.trace.retained)).toBe(JSON.stringify(world.sim.trace.retained));
 	});
 
 	test('says which addresses no machine can have', () => {

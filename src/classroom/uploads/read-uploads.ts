@@ -1,6 +1,6 @@
 // From files and archives to reports, for the class page and for `swarmlab grade`.
 import { FAILSAFE_SCHEMA, load } from 'js-yaml';
-import { fileText } from '../../core/formats/file-text.ts';
+import { decodeTextFile } from '../../core/formats/file-text.ts';
 import type { Steps } from '../progress/code.ts';
 import { accountKey, candidatesIn, gradescopeAccount } from './accounts.ts';
 import { filesInArchive, type Allowance } from './archives.ts';
@@ -68,7 +68,7 @@ export class Uploads {
 
 	private readMetadata({ path, bytes }: GivenFile): void {
 		// Without Ruby's tags, and with only text for values, so that a student number such as 007 stays as it is.
-		const text = fileText(bytes).replace(/ !(ruby\/\S+|binary)/g, '');
+		const text = decodeTextFile(bytes).replace(/ !(ruby\/\S+|binary)/g, '');
 		const all = load(text, { schema: FAILSAFE_SCHEMA }) as Record<string, Record<string, unknown> | null>;
 		for (const [name, submission] of Object.entries(all))
 			this.submitters.set(`${METADATA.exec(path)![1] ?? ''}${name}`, submission?.[':submitters']);

@@ -1,6 +1,6 @@
 import type { Assignment } from '../../core/grading/assignment.ts';
 import type { Submission } from '../../core/grading/submission.ts';
-import { EncodingError, fileText } from '../../core/formats/file-text.ts';
+import { EncodingError, decodeTextFile } from '../../core/formats/file-text.ts';
 import { assignmentOf, readPlan } from '../class-plan.ts';
 import { attemptsIn, PROGRESS_VERSION, progressIn, signatureIn } from '../progress/progress-file.ts';
 import type { Progress } from '../progress/progress.ts';
@@ -82,7 +82,7 @@ export function readReportFile(
 	if (bytes.length > MOST_BYTES) throw new ReportError('size');
 	let text: string;
 	try {
-		text = fileText(bytes);
+		text = decodeTextFile(bytes);
 	} catch (error) {
 		throw error instanceof EncodingError ? new ReportError('encoding') : error;
 	}

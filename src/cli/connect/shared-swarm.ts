@@ -64,7 +64,7 @@ export class SharedSwarm {
 		swarm.listen((event) => {
 			this.events.push(event);
 			this.gathering ??= setTimeout(() => this.tellEvents(), GATHERING_MS);
-			const { kept } = swarm.sim.trace;
+			const { retained: kept } = swarm.sim.trace;
 			if (kept.length > MOST_EVENTS) kept.splice(0, MOST_EVENTS / 2);
 		});
 		this.ticking = setInterval(() => this.tellEvents(), TICK_MS);
@@ -151,7 +151,7 @@ export class SharedSwarm {
 
 	private whole(): Whole {
 		const { swarm, runner, mayBreak } = this;
-		const { kept } = swarm.sim.trace;
+		const { retained: kept } = swarm.sim.trace;
 		const last = kept.length - LAST_EVENTS;
 		return {
 			now: swarm.sim.now,

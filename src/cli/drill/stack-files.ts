@@ -3,7 +3,7 @@ import { dirname, isAbsolute, relative, sep } from 'node:path';
 import { diffArrays } from 'diff';
 import type { Source } from '../../core/drill/input.ts';
 import { unifiedDiff } from '../../core/drill/output/unified-diff.ts';
-import { exactText, upperByteOf } from '../../core/formats/file-text.ts';
+import { decodeVerbatim, upperByteOf } from '../../core/formats/file-text.ts';
 import { InputError } from '../../site/input-error.ts';
 import { fileError, readWithBytes } from '../read-input.ts';
 import { inEncodingOf } from '../same-encoding.ts';
@@ -32,7 +32,7 @@ export function readStackFiles(names: readonly string[]): SavedSource[] {
 
 /** Gives a changed text the file's byte order mark and line ends. A new line ends like the one before it. */
 function inFormOf({ bytes, text }: SavedSource, changed: string): string {
-	const exact = exactText(bytes);
+	const exact = decodeVerbatim(bytes);
 	const ends: readonly string[] = exact.match(/\r*\n|\r/g) ?? [];
 	const pieces = [exact.startsWith('\ufeff') ? '\ufeff' : ''];
 	let [next, end] = [0, ends[0] ?? '\n'];
@@ -65,7 +65,7 @@ export function diffOf(files: readonly SavedSource[], after: readonly Source[]):
 	const diff = unifiedDiff(
 		files.map(({ name, path, bytes }) => ({
 			name: (path && pathInside(folder, path)) ?? name,
-			text: exactText(bytes)
+			text: decodeVerbatim(bytes)
 		})),
 		files.map((file, i) => ({ name: file.name, text: inFormOf(file, after[i]!.text) }))
 	);

@@ -1,7 +1,7 @@
 // Adds a lesson to course.yaml by inserting text, so that the author's comments, quotes and layout stay.
 import { isDeepStrictEqual } from 'node:util';
 import { isMap, isScalar, isSeq, parseDocument, stringify, type Node, type YAMLMap } from 'yaml';
-import { exactText, fileText } from '../../core/formats/file-text.ts';
+import { decodeVerbatim, decodeTextFile } from '../../core/formats/file-text.ts';
 import { Mistakes } from '../../core/lesson/parse/mistakes.ts';
 import { readYaml } from '../../core/lesson/yaml/read-yaml.ts';
 import { inEncodingOf } from '../same-encoding.ts';
@@ -18,7 +18,7 @@ interface Edit {
  * @returns undefined if that would change anything else, as when two chapters share a list
  */
 export function withLesson(course: Uint8Array, chapter: number, id: string): Uint8Array | undefined {
-	const text = exactText(course);
+	const text = decodeVerbatim(course);
 	// The parser doesn't know a lone CR as a line end. The replacement keeps all offsets.
 	const source = text.replace(/\r(?!\n)/g, '\n');
 	const node = parseDocument(source).getIn(['chapters', chapter], true);
@@ -64,6 +64,6 @@ function editOf(chapter: YAMLMap<Node, Node | null>, source: string, id: string)
 function dataOf(course: Uint8Array): { chapters: { lessons?: string[] | null }[] } | undefined {
 	const mistakes = new Mistakes('', []);
 	return mistakes.recover(
-		() => JSON.parse(JSON.stringify(readYaml(fileText(course), mistakes.fail))) as ReturnType<typeof dataOf>
+		() => JSON.parse(JSON.stringify(readYaml(decodeTextFile(course), mistakes.fail))) as ReturnType<typeof dataOf>
 	);
 }

@@ -6,7 +6,7 @@ import type { PortConfig, Service, TaskSpec, UpdateConfig } from '../../core/api
 import type { Swarm } from '../../core/api/wire/swarm.ts';
 import type { Task } from '../../core/api/wire/task.ts';
 import { serviceSpecFromApi } from '../../core/engine/cluster/convert/service.ts';
-import { Unwritten } from '../../core/sim/unwritten.ts';
+import { JsonOmitted } from '../../core/sim/unwritten.ts';
 import { serviceSettings } from '../../core/swarm/manager/trace/service-settings.ts';
 import type {
 	ClusterSummary,
@@ -84,7 +84,7 @@ export class Summaries {
 			state: Status.State ?? 'unknown',
 			message: Status.Message ?? '',
 			address: Status.Addr ?? '',
-			labels: new Unwritten({ ...Spec.Labels })
+			labels: new JsonOmitted({ ...Spec.Labels })
 		};
 	}
 
@@ -219,7 +219,7 @@ function summariseNetworksOf({ Spec, Endpoint }: Service): Pick<ServiceSummary, 
 
 function summariseSettings({ Spec }: Service): Pick<ServiceSummary, 'settings'> {
 	try {
-		return { settings: new Unwritten(serviceSettings(serviceSpecFromApi(Spec))) };
+		return { settings: new JsonOmitted(serviceSettings(serviceSpecFromApi(Spec))) };
 	} catch {
 		// A newer engine accepts specs that ours refuses. Goals about such a service's settings stay open.
 		return {};
@@ -248,7 +248,7 @@ function summariseNetwork({ Id, Name, IPAM, Ingress, Driver, Attachable, Interna
 		...(Attachable ? { attachable: true as const } : {}),
 		...(Internal ? { internal: true as const } : {}),
 		...('encrypted' in (Options ?? {}) ? { encrypted: true as const } : {}),
-		...(mtu > 0 && { mtu: new Unwritten(mtu) })
+		...(mtu > 0 && { mtu: new JsonOmitted(mtu) })
 	};
 }
 

@@ -6,7 +6,7 @@
  * docs/api/version-history.md; for Docker 1.12, engine-api's types of June 2016.
  */
 import type { Era } from '../era/era.ts';
-import { isIn, reworded, type Dates, type Message } from '../era/rows.ts';
+import { isInEra, rewriteError, type VersionRange, type ErrorRewrite } from '../era/rows.ts';
 import { ApiError } from './error.ts';
 import type { Resource } from './route.ts';
 import { isUserDefinedNetwork } from './wire/predefined-networks.ts';
@@ -23,7 +23,7 @@ export interface VersionContext {
 type Json = Record<string, unknown>;
 
 /** A version-dependent change to a request or response body. `since` and `until` are engine versions. */
-interface Adjustment extends Dates {
+interface Adjustment extends VersionRange {
 	resource: Resource;
 	/** Returns true if the adjustment applies to this client. By default, it applies to all clients. */
 	when?(context: VersionContext): boolean;
@@ -52,7 +52,7 @@ const GRPC_CODES: Readonly<Record<string, number>> = {
  * Error messages that differ between Docker versions. Sources for 1.12: moby issues 27208 and 29087, swarmkit's
  * validateEndpointSpec, and moby api/server/middleware/version.go.
  */
-const ERRORS: readonly Message[] = [
+const ERRORS: readonly ErrorRewrite[] = [
 	{
 		until: '1.12.3',
 		today: /rpc error: code = (\w+)/,
@@ -81,7 +81,7 @@ const ERRORS: readonly Message[] = [
 
 /** Rewrites an error message to match the given Docker version. */
 export function adjustError({ kind, message }: ApiError, era: Era): ApiError {
-	return new ApiError(kind, reworded(era.id, message, ERRORS));
+	return new ApiError(kind, rewriteError(era.id, message, ERRORS));
 }
 
 export function adjustRequest(resource: Resource | undefined, body: unknown, context: VersionContext): unknown {
@@ -97,7 +97,7 @@ function adjust(
 ): unknown {
 	if (resource === undefined) return body;
 	for (const row of rows) {
-		if (row.resource !== resource || !isIn(context.era.id, row) || row.when?.(context) === false) continue;
+		if (row.resource !== resource || !isInEra(context.era.id, row) || row.when?.(context) === false) continue;
 		for (const item of Array.isArray(body) ? body : [body]) if (isObject(item)) row.change(item, context);
 	}
 	return body;

@@ -1,5 +1,5 @@
 import type { Era } from '../era/era.ts';
-import { jsonFault } from '../formats/json-syntax.ts';
+import { jsonSyntaxError } from '../formats/json-syntax.ts';
 import { compareBytes } from './compact.ts';
 import { ApiError } from './error.ts';
 import type { Filters } from './wire/filters.ts';
@@ -104,7 +104,7 @@ export class Query {
 		if (text === '') return {};
 		const bad = (message: string): ApiError =>
 			this.capabilities.strictQueries ? new ApiError('invalid', 'invalid filter') : new ApiError(kind, message);
-		const fault = jsonFault(text);
+		const fault = jsonSyntaxError(text);
 		if (fault !== undefined) throw bad(fault);
 		const parsed = JSON.parse(text) as unknown;
 		if (parsed === null && !this.capabilities.strictQueries) return {};

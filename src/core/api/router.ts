@@ -1,5 +1,5 @@
 import type { Era } from '../era/era.ts';
-import type { Late } from '../sim/late.ts';
+import type { LazyModule } from '../sim/late.ts';
 import { LimitError } from '../sim/limits.ts';
 import { andThen, Deferred, type Process } from '../sim/process.ts';
 import type { Scope } from '../sim/scope.ts';
@@ -33,7 +33,7 @@ export interface ApiOptions {
 	 */
 	readonly scope?: Scope;
 	/** The lazy module with the complete route table (all-routes.ts) and the backend code for those routes. */
-	readonly all: Pick<Late<{ ROUTES: readonly Route[] }>, 'load'>;
+	readonly all: Pick<LazyModule<{ ROUTES: readonly Route[] }>, 'load'>;
 }
 
 /** Returned when the daemon isn't running. Status 0 means that no HTTP response arrived. */

@@ -1,5 +1,5 @@
-import { Late } from '../sim/late.ts';
+import { LazyModule } from '../sim/late.ts';
 import type * as Software from './software.ts';
 
 /** Loaded only if the cluster uses standalone Swarm or a discovery service. */
-export const classicSoftware = new Late<typeof Software>('the standalone Swarm');
+export const classicSoftware = new LazyModule<typeof Software>('the standalone Swarm');

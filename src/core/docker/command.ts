@@ -1,6 +1,6 @@
-import type { Dated } from '../era/rows.ts';
+import type { Versioned } from '../era/rows.ts';
 import type { Process } from '../sim/process.ts';
-import type { Described } from '../template/value.ts';
+import type { Stringer } from '../template/value.ts';
 import type { CommandContext } from './context.ts';
 
 /**
@@ -46,7 +46,7 @@ export type FlagType =
 	| 'ulimit'
 	| 'value';
 
-export interface Flag extends Dated<Flag> {
+export interface Flag extends Versioned<Flag> {
 	readonly name: string;
 	readonly short?: string;
 	readonly type: FlagType;
@@ -90,7 +90,7 @@ export function minArgs(count: number): Arity {
 export type Completes = 'node' | 'service' | 'container' | 'network' | 'image' | 'secret' | 'config' | 'volume';
 
 /** One command, as data. `docker service scale` is the row with path 'service scale'. */
-export interface Command extends Dated<Command> {
+export interface Command extends Versioned<Command> {
 	/** Words after `docker`. */
 	readonly path: string;
 	/** The same command under another path with its own help screen ('ps' for 'container ls'). */
@@ -117,7 +117,7 @@ export interface Command extends Dated<Command> {
 }
 
 /** A word before commands: `docker service`. */
-export interface Group extends Dated<Group> {
+export interface Group extends Versioned<Group> {
 	readonly path: string;
 	readonly short: string;
 	/** Section of the top help screen. */
@@ -131,12 +131,12 @@ export interface Group extends Dated<Group> {
 }
 
 /** One column of a table. */
-export interface Column<T> extends Dated<Column<T>> {
+export interface Column<T> extends Versioned<Column<T>> {
 	/** Name in Go templates ({{.Name}}). */
 	readonly name: string;
 	/** Absent: it has none, and a table's head says so. */
 	readonly header?: string;
 	readonly value: (
 		row: T
-	) => string | Described | number | boolean | null | readonly object[] | ((argument: string) => string);
+	) => string | Stringer | number | boolean | null | readonly object[] | ((argument: string) => string);
 }

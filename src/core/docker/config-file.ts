@@ -1,7 +1,7 @@
 import { FileError, type Files } from '../sim/files.ts';
 import { absolutePath } from '../sim/paths.ts';
 import { base64, fromBase64 } from '../formats/base64.ts';
-import { jsonFault } from '../formats/json-syntax.ts';
+import { jsonSyntaxError } from '../formats/json-syntax.ts';
 
 /** What is known of one registry. */
 export interface AuthConfig {
@@ -68,7 +68,7 @@ export class ConfigFile {
 			if (!(error instanceof FileError)) throw error;
 		}
 		if (text === '') return;
-		const fault = jsonFault(text) ?? this.take(JSON.parse(text) as Record<string, unknown>);
+		const fault = jsonSyntaxError(text) ?? this.take(JSON.parse(text) as Record<string, unknown>);
 		if (fault === undefined) return;
 		this.fault = `WARNING: Error parsing config file (${this.path}): ${fault}`;
 	}

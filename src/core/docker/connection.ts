@@ -2,7 +2,7 @@ import type { ApiHandler } from '../api/wire/http.ts';
 import type { Era } from '../era/era.ts';
 import { absolutePath } from '../sim/paths.ts';
 import type { Process } from '../sim/process.ts';
-import type { MachineFace, Sys } from '../sim/sys.ts';
+import type { MachineApi, Sys } from '../sim/sys.ts';
 import type { Command } from './command.ts';
 import { ConfigFile } from './config-file.ts';
 import { CommandContext } from './context.ts';
@@ -18,7 +18,7 @@ export interface DockerOptions {
 	/** Of the client; the engine may be of another one. */
 	readonly era: Era;
 	/** Engines elsewhere, for -H tcp://… and DOCKER_HOST. */
-	readonly dial?: (machine: MachineFace, host: string) => ApiHandler | undefined;
+	readonly dial?: (machine: MachineApi, host: string) => ApiHandler | undefined;
 	/** Commands that start at this virtual time or later take time (own-time.ts). If it's missing, none do. */
 	readonly takesTimeFrom?: number;
 }

@@ -1,5 +1,5 @@
 import type { Era } from '../era/era.ts';
-import { reworded } from '../era/rows.ts';
+import { rewriteError } from '../era/rows.ts';
 import type { Process } from '../sim/process.ts';
 import type { Sys } from '../sim/sys.ts';
 import type { Command } from './command.ts';
@@ -110,7 +110,7 @@ export class CommandContext implements CommandParts {
 				errors.push(error);
 			}
 		}
-		for (const error of errors) yield* this.warn(reworded(this.era.id, error.message, MESSAGES));
+		for (const error of errors) yield* this.warn(rewriteError(this.era.id, error.message, MESSAGES));
 		return errors.length > 0 ? 1 : 0;
 	}
 }

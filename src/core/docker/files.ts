@@ -1,7 +1,7 @@
 import { readerAt } from '../sim/descriptor-path.ts';
 import { FileError, type Files } from '../sim/files.ts';
 import { absolutePath } from '../sim/paths.ts';
-import { grown } from '../sim/limits.ts';
+import { appendChecked } from '../sim/limits.ts';
 import type { Process } from '../sim/process.ts';
 import { pause, Signal } from '../sim/process.ts';
 import type { ReadEnd } from '../sim/stream.ts';
@@ -37,7 +37,7 @@ function* readToEnd(context: CommandContext, from: ReadEnd): Process<string> {
 	for (;;) {
 		const chunk = yield* context.patience.through(() => from.read());
 		if (chunk === undefined) break;
-		text = grown(text, chunk);
+		text = appendChecked(text, chunk);
 	}
 	// What was interrupted while it read does nothing with it.
 	if (context.patience.isTried) throw new Signal('SIGINT');

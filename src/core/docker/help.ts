@@ -1,5 +1,5 @@
 import type { Era } from '../era/era.ts';
-import type { Dates } from '../era/rows.ts';
+import type { VersionRange } from '../era/rows.ts';
 import type { Command, Flag, Group } from './command.ts';
 
 /** Renders help screens from rows. Layout: the clients 28.2.2 and 20.10.24. */
@@ -18,7 +18,7 @@ export interface CommandTree {
 	readonly listed: readonly Listed[];
 }
 
-interface Listed extends Dates {
+interface Listed extends VersionRange {
 	readonly path: string;
 	readonly short: string;
 	readonly section: 'management' | 'commands';

@@ -1,4 +1,4 @@
-import { Late } from '../sim/late.ts';
+import { LazyModule } from '../sim/late.ts';
 import type { Program, Sys } from '../sim/sys.ts';
 import type { Command } from './command.ts';
 import type { DockerOptions } from './connection.ts';
@@ -9,13 +9,13 @@ interface Client {
 }
 
 /** The client since 1.13, with its first commands: main.ts. */
-export const dockerClient = new Late<Client>('the docker client');
+export const dockerClient = new LazyModule<Client>('the docker client');
 /** The clients of 1.12: v1.12/main.ts. */
-export const oldClient = new Late<Client>('the docker client of 1.12');
+export const oldClient = new LazyModule<Client>('the docker client of 1.12');
 /** `node ls` and `service ls`: commands/first-lists.ts. */
-export const firstLists = new Late<{ FIRST_LISTS: readonly Command[] }>("docker's first lists");
+export const firstLists = new LazyModule<{ FIRST_LISTS: readonly Command[] }>("docker's first lists");
 /** All commands: commands/tree.ts. */
-export const allCommands = new Late<{ COMMAND_TREE: CommandTree }>("docker's commands");
+export const allCommands = new LazyModule<{ COMMAND_TREE: CommandTree }>("docker's commands");
 
 /** The `docker` program of one machine. */
 export function dockerProgram(options: DockerOptions): Program {

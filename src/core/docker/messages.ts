@@ -1,10 +1,10 @@
-import type { Message } from '../era/rows.ts';
+import type { ErrorRewrite } from '../era/rows.ts';
 
 /**
  * What other clients say of a mistake, where 28.2 says something else. Source: the clients 29.5.2, 20.10.24, 19.03.13 and
  * 1.12.3, with the same command lines (test/conformance).
  */
-export const MESSAGES: readonly Message[] = [
+export const MESSAGES: readonly ErrorRewrite[] = [
 	{
 		since: '29',
 		today:

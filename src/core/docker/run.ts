@@ -1,4 +1,4 @@
-import { reworded } from '../era/rows.ts';
+import { rewriteError } from '../era/rows.ts';
 import { sleep, spend, type Process } from '../sim/process.ts';
 import type { Sys } from '../sim/sys.ts';
 import type { DockerOptions } from './connection.ts';
@@ -37,7 +37,7 @@ function* printingErrors(
 			return 1;
 		}
 		if (!(error instanceof CliError)) throw error;
-		yield* sys.stderr.write(reworded(options.era.id, error.message, MESSAGES) + '\n');
+		yield* sys.stderr.write(rewriteError(options.era.id, error.message, MESSAGES) + '\n');
 		return error.exitCode;
 	}
 }

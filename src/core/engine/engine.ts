@@ -264,14 +264,14 @@ export class Engine {
 		daemon.tcp.end();
 		daemon.isEnding = true;
 		const { sim, where } = daemon.context;
-		sim.trace.remark({ what: 'stopping', where });
+		sim.trace.logDaemonEvent({ what: 'stopping', where });
 		daemon.swarm.stop();
 		yield* stopContainers(daemon.containers);
 		for (const record of daemon.containers.all()) if (taskOf(record) !== '') daemon.containers.discard(record);
 		daemon.gossip.clear();
 		yield* sleep(Math.round(daemon.context.rng.between(...SHUTDOWN_MS)));
 		if (this.daemon !== daemon) return;
-		sim.trace.remark({ what: 'stopped', where });
+		sim.trace.logDaemonEvent({ what: 'stopped', where });
 		this.daemon = undefined;
 		this.kernelScope.end();
 		daemon.context.scope.end();

@@ -2,7 +2,7 @@ import { ApiError } from '../api/error.ts';
 import { matchLabels } from '../api/filters.ts';
 import type { Filters } from '../api/wire/filters.ts';
 import type { Era } from '../era/era.ts';
-import { DurationFault, parseGoDuration } from '../formats/go-duration.ts';
+import { DurationError, parseGoDuration } from '../formats/go-duration.ts';
 
 /**
  * What `prune --filter` leaves alone: what is younger than until=, what has not the labels or has those of label!=.
@@ -34,7 +34,7 @@ function momentMs(text: string, nowMs: number): number | undefined {
 	try {
 		return Math.floor((nowMs - parseGoDuration(text) / 1e6) / 1000) * 1000;
 	} catch (error) {
-		if (!(error instanceof DurationFault)) throw error;
+		if (!(error instanceof DurationError)) throw error;
 	}
 	const date = /^(\d{4}-\d\d-\d\d)(?:T(\d\d)(:\d\d)?(:\d\d(?:\.\d+)?)?)?(Z|[-+]\d\d:\d\d)?$/.exec(text);
 	if (!date) return undefined;

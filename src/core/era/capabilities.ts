@@ -1,7 +1,7 @@
 import { ERA_IDS, type EraId } from './era.ts';
-import { asOf, type Dated } from './rows.ts';
+import { rowForEra, type Versioned } from './rows.ts';
 
-interface Capability extends Dated<Capability> {
+interface Capability extends Versioned<Capability> {
 	/** The capability's value. Omitted for boolean capabilities. */
 	readonly value?: unknown;
 }
@@ -10,7 +10,7 @@ interface Capability extends Dated<Capability> {
  * Defines a capability that has a value instead of being on or off.
  * @param was earlier values, keyed by the last Docker version that had each value
  */
-function valued<Value>(value: Value, was: Readonly<Partial<Record<EraId, Value>>> = {}) {
+function withValue<Value>(value: Value, was: Readonly<Partial<Record<EraId, Value>>> = {}) {
 	return { value, was: Object.fromEntries(Object.entries(was).map(([last, then]) => [last, { value: then }])) };
 }
 
@@ -56,7 +56,7 @@ const CAPABILITIES = {
 	 * How the engine classifies an unparsable value: as a client error ('invalid'), or up to 20.10 as a server error
 	 * ('system').
 	 */
-	badValue: valued<'invalid' | 'system'>('invalid', { '20.10': 'system' }),
+	badValue: withValue<'invalid' | 'system'>('invalid', { '20.10': 'system' }),
 	/** Error messages start with a lowercase letter. */
 	lowerCaseErrors: { since: '28.2' },
 	/** Error messages list all problems and the valid values. Earlier versions only report the first problem. */
@@ -71,7 +71,7 @@ const CAPABILITIES = {
 	 * How `network ls --filter name=` matches swarm networks that don't exist locally: by substring, whole name or
 	 * prefix.
 	 */
-	swarmNetworkNames: valued<'part' | 'whole' | 'start'>('start', { '20.10': 'whole', '1.12.3': 'part' }),
+	swarmNetworkNames: withValue<'part' | 'whole' | 'start'>('start', { '20.10': 'whole', '1.12.3': 'part' }),
 
 	// Builds
 
@@ -92,7 +92,7 @@ const CAPABILITIES = {
 	/** Non-root users in a container can bind ports below 1024 (since 20.10). */
 	lowPorts: { since: '20.10' },
 	/** A container's exit code when the kernel refuses to execute its command (changed in runc 1.2). */
-	refusedExecCode: valued(255, { '20.10': 1 }),
+	refusedExecCode: withValue(255, { '20.10': 1 }),
 	/** Errors from mounting a volume's device mention populating the volume, and mask the password (since 25.0). */
 	namesPopulating: { since: '28.2' },
 	/** Anonymous volumes can be read-only. */
@@ -107,7 +107,7 @@ const CAPABILITIES = {
 	 * How Docker's DNS server handles unknown names on internal networks. It returns a failure since 26.0, and didn't
 	 * respond before.
 	 */
-	internalLookup: valued<'failure' | 'no answer'>('failure', { '20.10': 'no answer' }),
+	internalLookup: withValue<'failure' | 'no answer'>('failure', { '20.10': 'no answer' }),
 	/** The memory that the kernel uses for a container can be limited (until 20.10). */
 	kernelMemory: { until: '20.10' },
 	/** The `die` event includes how long the container ran. */
@@ -145,7 +145,7 @@ const CAPABILITIES = {
 	/** Network lists omit the `Containers` field (since 29.0). */
 	leanNetworks: { since: '29' },
 	/** The component that binds published ports. This determines the error message for a port that is in use. */
-	portBinder: valued<'proxy' | 'driver' | 'allocator'>('allocator', { '28.2': 'driver', '20.10': 'proxy' }),
+	portBinder: withValue<'proxy' | 'driver' | 'allocator'>('allocator', { '28.2': 'driver', '20.10': 'proxy' }),
 	/** IPv6 subnets are allocated automatically if none is specified. */
 	ipv6Pools: { since: '28.2' },
 
@@ -156,7 +156,7 @@ const CAPABILITIES = {
 	/** daemon.json is checked together with the daemon's flags. */
 	mergedConfig: { since: '28.2' },
 	/** The cgroup version of the Linux distribution that this Docker version runs on. */
-	cgroups: valued<1 | 2>(2, { '19.03': 1 }),
+	cgroups: withValue<1 | 2>(2, { '19.03': 1 }),
 	/** The engine can send logs to Logentries. */
 	logentries: { until: '20.10' },
 	/** `docker info` lists IPv6's loopback address among the insecure registries. */
@@ -184,7 +184,7 @@ const CAPABILITIES = {
 	 * Compose file support. `newest` is the highest supported minor version of format 3.x. If `versionless` is true, the
 	 * `version` key is optional and `stack deploy` validates image names (since 25.0).
 	 */
-	compose: valued(
+	compose: withValue(
 		{ newest: 13, versionless: true },
 		{
 			'20.10': { newest: 9, versionless: false },
@@ -281,13 +281,13 @@ const CAPABILITIES = {
 	/** `docker version` shows the client's context, and `docker info` shows the cgroup version. */
 	namesContext: { since: '20.10' },
 	/** The value of `Experimental` in `docker version`, or undefined if the line is omitted. */
-	experimental: valued<boolean | undefined>(undefined, { '20.10': true, '19.03': false }),
+	experimental: withValue<boolean | undefined>(undefined, { '20.10': true, '19.03': false }),
 	/**
 	 * `docker info` omits empty fields, prints security options in full, and reports engine errors without wrapping them.
 	 */
 	terseInfo: { since: '28.2' },
 	/** Minimum width of a table column, in characters. */
-	tableWidth: valued<10 | 20>(10, { '19.03': 20 }),
+	tableWidth: withValue<10 | 20>(10, { '19.03': 20 }),
 	/** Sizes have a space before the unit ('4.3 MB'), and one second is printed as '1 seconds' (until 1.12). */
 	spacedUnits: { until: '1.12.3' },
 	/** `docker images` shows disk usage and content size for each name, and hides untagged images (since 29.0). */
@@ -295,7 +295,7 @@ const CAPABILITIES = {
 	/**
 	 * The prefix of the "did you mean" hint for mistakes such as `docker images ls`, or undefined if no hint is printed.
 	 */
-	verbHint: valued<string | undefined>('', { '28.2': '\n', '20.10': undefined }),
+	verbHint: withValue<string | undefined>('', { '28.2': '\n', '20.10': undefined }),
 	/** The client omits the `status`, `id` and `from` fields from events (since 29.0). */
 	leanEvents: { since: '29' },
 	/**
@@ -320,16 +320,16 @@ export type Capabilities = {
 	readonly [Name in keyof Rows]: Rows[Name] extends { readonly value: infer Value } ? Value : boolean;
 };
 
-const OF_ERA = new Map(ERA_IDS.map((era) => [era, allOf(era)]));
+const CAPABILITIES_BY_ERA = new Map(ERA_IDS.map((era) => [era, resolveCapabilities(era)]));
 
-function allOf(era: EraId): Capabilities {
+function resolveCapabilities(era: EraId): Capabilities {
 	const values = Object.entries<Capability>(CAPABILITIES).map(([name, capability]) => {
-		const row = asOf(era, capability);
+		const row = rowForEra(era, capability);
 		return [name, row && 'value' in row ? row.value : row !== undefined];
 	});
 	return Object.fromEntries(values) as Capabilities;
 }
 
 export function capabilitiesOf(era: EraId): Capabilities {
-	return OF_ERA.get(era)!;
+	return CAPABILITIES_BY_ERA.get(era)!;
 }

@@ -21,6 +21,6 @@ export function hasEra(id: string): boolean {
 }
 
 /** Returns the error message for an unsupported Docker version. */
-export function unknownEra(id: string): string {
+export function unknownEraMessage(id: string): string {
 	return `Swarmlab can't simulate Docker \`${id}\`. Available versions: ${ERAS.map((era) => era.id).join(', ')}.`;
 }

@@ -2,7 +2,7 @@ import { isOlder, type ApiVersion } from './api-version.ts';
 import { API_VERSIONS, atLeast, ERA_IDS, type EraId } from './era.ts';
 
 /** The inclusive range of Docker versions that have a feature. An omitted bound means no limit. */
-export interface Dates {
+export interface VersionRange {
 	readonly since?: EraId;
 	readonly until?: EraId;
 	/** The API version that introduced the feature. Docker versions with an older API don't have it. */
@@ -10,7 +10,7 @@ export interface Dates {
 }
 
 /** A table row, such as a command or flag, whose availability and fields depend on the Docker version. */
-export interface Dated<Row> extends Dates {
+export interface Versioned<Row> extends VersionRange {
 	/**
 	 * Field overrides for older Docker versions. Each entry applies to its version and all earlier ones. If entries
 	 * conflict, the oldest applicable entry wins.
@@ -21,7 +21,7 @@ export interface Dated<Row> extends Dates {
 const NEWEST_FIRST = [...ERA_IDS].reverse();
 
 /** Returns true if Docker version `era` is within the range. */
-export function isIn(era: EraId, { since, until, api }: Dates): boolean {
+export function isInEra(era: EraId, { since, until, api }: VersionRange): boolean {
 	if (api !== undefined && isOlder(API_VERSIONS[era], api)) return false;
 	return (since === undefined || atLeast(era, since)) && (until === undefined || atLeast(until, era));
 }
@@ -30,23 +30,23 @@ export function isIn(era: EraId, { since, until, api }: Dates): boolean {
  * Returns the row with the overrides for Docker version `era` applied, or undefined if that version doesn't have the
  * row.
  */
-export function asOf<Row extends Dated<Row>>(era: EraId, row: Row): Row | undefined {
-	if (!isIn(era, row)) return undefined;
+export function rowForEra<Row extends Versioned<Row>>(era: EraId, row: Row): Row | undefined {
+	if (!isInEra(era, row)) return undefined;
 	const { was } = row;
 	if (!was) return row;
 	return NEWEST_FIRST.reduce((known, last) => (atLeast(last, era) ? { ...known, ...was[last] } : known), row);
 }
 
 /** Returns the rows that exist in Docker version `era`, with that version's overrides applied. */
-export function rowsOf<Row extends Dated<Row>>(era: EraId, rows: readonly Row[]): Row[] {
-	return rows.map((row) => asOf(era, row)).filter((row) => row !== undefined);
+export function rowsForEra<Row extends Versioned<Row>>(era: EraId, rows: readonly Row[]): Row[] {
+	return rows.map((row) => rowForEra(era, row)).filter((row) => row !== undefined);
 }
 
 /**
  * A rule that rewrites an error message for a range of Docker versions. `today` matches the default version's wording,
  * and `then` is the replacement.
  */
-export interface Message extends Dates {
+export interface ErrorRewrite extends VersionRange {
 	readonly today: RegExp;
 	readonly then: string | ((found: string, group: string) => string);
 }
@@ -55,8 +55,8 @@ export interface Message extends Dates {
  * Rewrites an error message for Docker version `era`. Rules are applied in sequence, so list those for newer versions
  * first.
  */
-export function reworded(era: EraId, text: string, messages: readonly Message[]): string {
+export function rewriteError(era: EraId, text: string, messages: readonly ErrorRewrite[]): string {
 	return messages
-		.filter((message) => isIn(era, message))
-		.reduce((said, { today, then }) => said.replace(today, then as string), text);
+		.filter((message) => isInEra(era, message))
+		.reduce((result, { today, then }) => result.replace(today, then as string), text);
 }

@@ -5,7 +5,7 @@ export type AccountKind = 'passwd' | 'group';
 /** Parses /etc/passwd or /etc/group into rows of fields. Field 0 is the name, and field 2 is the numeric ID. */
 export function accountRows(files: Files, kind: AccountKind): string[][] {
 	const path = `/etc/${kind}`;
-	if (!files.may(path, 'read') || files.isDirectory(path)) return [];
+	if (!files.canAccess(path, 'read') || files.isDirectory(path)) return [];
 	return files
 		.read(path)
 		.split('\n')

@@ -9,7 +9,7 @@ import {
 	pemBlocks,
 	pemOf,
 	TAG,
-	unlessDamaged,
+	tryParseDer,
 	type Bytes,
 	type Element
 } from './der.ts';
@@ -92,7 +92,7 @@ export function readCertificate(text: string): Certificate | undefined {
 export function readCertificates(text: string): Certificate[] {
 	return pemBlocks(text)
 		.filter(({ label }) => label === 'CERTIFICATE')
-		.flatMap(({ bytes }) => unlessDamaged(() => certificateOf(bytes)) ?? []);
+		.flatMap(({ bytes }) => tryParseDer(() => parseCertificate(bytes)) ?? []);
 }
 
 /** Parses the first private key in a PEM file. */
@@ -100,7 +100,7 @@ export function readPrivateKey(text: string): PrivateKey | 'encrypted' | undefin
 	const block = pemBlocks(text).find(({ label }) => /^(RSA |EC |ENCRYPTED )?PRIVATE KEY$/.test(label));
 	if (!block) return undefined;
 	if (block.isEncrypted || block.label.startsWith('ENCRYPTED')) return 'encrypted';
-	return unlessDamaged(() => {
+	return tryParseDer(() => {
 		if (block.label.startsWith('RSA')) return privateKeyOf({ algorithm: OID.rsa }, block.bytes);
 		if (block.label.startsWith('EC')) return privateKeyOf({ algorithm: OID.ec }, block.bytes);
 		const [, algorithm, key] = membersOf(elementsOf(block.bytes)[0]);
@@ -122,12 +122,12 @@ export function keyIdOf({ bits }: PublicKey): string {
  * Returns the marker that simulated signatures contain instead of real cryptography. It identifies the signing key, and
  * distinguishes simulated signatures from real ones.
  */
-export function markOf(keyId: string): string {
+export function signatureMarker(keyId: string): string {
 	return keyId + sha256Hex(keyId).slice(0, 16);
 }
 
 /** Parses the fields of a DER-encoded certificate. @throws DerError */
-export function fieldsOf(bytes: Bytes): CertificateFields {
+export function parseCertificateFields(bytes: Bytes): CertificateFields {
 	const [signed, algorithm, signature] = membersOf(elementsOf(bytes)[0]);
 	const fields = membersOf(signed);
 	const version = fields[0]?.tag === TAG.field ? (fields.shift()!.content[2] ?? 0) + 1 : 1;
@@ -137,8 +137,8 @@ export function fieldsOf(bytes: Bytes): CertificateFields {
 	return {
 		version,
 		serial: contentOf(serial, TAG.integer),
-		issuer: nameOf(issuer),
-		subject: nameOf(subject),
+		issuer: parseDistinguishedName(issuer),
+		subject: parseDistinguishedName(subject),
 		from: timeOf(from),
 		until: timeOf(until),
 		publicKey: publicKeyOf(publicKey),
@@ -149,7 +149,7 @@ export function fieldsOf(bytes: Bytes): CertificateFields {
 }
 
 /** Parses a distinguished name. @throws DerError */
-export function nameOf(element: Element | undefined): Name {
+export function parseDistinguishedName(element: Element | undefined): Name {
 	return membersOf(element)
 		.flatMap((set) => membersOf(set, TAG.set))
 		.map((pair) => {
@@ -173,8 +173,8 @@ export function extensionsOf(list: Element | undefined): Extension[] {
 }
 
 /** Parses a DER-encoded certificate into the form used in simulated TLS handshakes. @throws DerError */
-export function certificateOf(bytes: Bytes): Certificate {
-	const { subject, issuer, from, until, publicKey, extensions, signature, version } = fieldsOf(bytes);
+export function parseCertificate(bytes: Bytes): Certificate {
+	const { subject, issuer, from, until, publicKey, extensions, signature, version } = parseCertificateFields(bytes);
 	const members = (oid: string): Element[] => {
 		const found = extensions.find((extension) => extension.oid === oid);
 		return found ? membersOf(elementsOf(found.value)[0]) : [];
@@ -194,7 +194,7 @@ export function certificateOf(bytes: Bytes): Certificate {
 			version === 1 ? joined(subject) === joined(issuer) : members(OID.basicConstraints)[0]?.content[0] === 0xff,
 		keyAlgorithm: publicKey.algorithm,
 		keyId: keyIdOf(publicKey),
-		...(mark === markOf(mark.slice(0, 16)) && { signerKeyId: mark.slice(0, 16) }),
+		...(mark === signatureMarker(mark.slice(0, 16)) && { signerKeyId: mark.slice(0, 16) }),
 		pem: pemOf('CERTIFICATE', bytes)
 	};
 }

@@ -61,7 +61,7 @@ export function membersOf(element: Element | undefined, tag: number = TAG.sequen
 }
 
 /** Returns the result of `read`, or undefined if it throws a DerError. */
-export function unlessDamaged<T>(read: () => T): T | undefined {
+export function tryParseDer<T>(read: () => T): T | undefined {
 	try {
 		return read();
 	} catch (error) {

@@ -12,8 +12,8 @@ export class EncodingError extends Error {
  * Decodes a UTF-8 or UTF-16 text file. Strips any byte order mark, and normalizes line endings to \n.
  * @throws EncodingError
  */
-export function fileText(bytes: Uint8Array): string {
-	const lines = exactText(bytes)
+export function decodeTextFile(bytes: Uint8Array): string {
+	const lines = decodeVerbatim(bytes)
 		.replace(/^\ufeff/, '')
 		.replace(/\r+\n|\r/g, '\n');
 	const broken = lines.search(/[\udc80-\udcff]/u);
@@ -22,7 +22,7 @@ export function fileText(bytes: Uint8Array): string {
 }
 
 /** Decodes a UTF-8 or UTF-16 text file, preserving its byte order mark and line endings. */
-export function exactText(bytes: Uint8Array): string {
+export function decodeVerbatim(bytes: Uint8Array): string {
 	const upper = upperByteOf(bytes);
 	return upper === undefined ? textOf(bytes) : fromUtf16(bytes, upper);
 }

@@ -18,7 +18,7 @@ export interface OptionTable {
 	abbreviates?: (typed: string) => boolean;
 }
 
-interface Mistake {
+interface OptionError {
 	kind: 'unknown' | 'needs value' | 'takes no value';
 	/** The invalid option, such as '-x' or '--name'. Unknown long options include any '=value' suffix. */
 	option: string;
@@ -31,11 +31,11 @@ export class Options {
 	readonly operands: string[] = [];
 	/** For each operand before `--`, the number of options that precede it. */
 	readonly givenBefore: number[] = [];
-	readonly mistakes: Mistake[] = [];
+	readonly errors: OptionError[] = [];
 
 	/** The first unknown option, if any. */
 	get unknown(): string | undefined {
-		return this.mistakes.find(({ kind }) => kind === 'unknown')?.option;
+		return this.errors.find(({ kind }) => kind === 'unknown')?.option;
 	}
 
 	has(letter: string): boolean {
@@ -79,9 +79,9 @@ export function getopt(args: readonly string[], table: OptionTable): Options {
 	return options;
 }
 
-type Words = Iterator<string, undefined>;
+type ArgIterator = Iterator<string, undefined>;
 
-function readLong(word: string, rest: Words, table: OptionTable, { given, mistakes }: Options): void {
+function readLong(word: string, rest: ArgIterator, table: OptionTable, { given, errors: mistakes }: Options): void {
 	const { long = {}, abbreviates } = table;
 	const [typed = '', inline] = word.slice(2).split(/=(.*)/s);
 	const name = Object.hasOwn(long, typed)
@@ -96,7 +96,7 @@ function readLong(word: string, rest: Words, table: OptionTable, { given, mistak
 	given.push({ letter, value: value ?? '', hasEquals: inline !== undefined });
 }
 
-function readLetters(word: string, rest: Words, table: OptionTable, { given, mistakes }: Options): void {
+function readLetters(word: string, rest: ArgIterator, table: OptionTable, { given, errors: mistakes }: Options): void {
 	for (let at = 1; at < word.length; at++) {
 		const letter = word[at]!;
 		if (/[:?]/.test(letter) || !table.short?.includes(letter))

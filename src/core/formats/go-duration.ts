@@ -13,31 +13,31 @@ const UNIT_NS: Readonly<Record<string, number>> = {
 };
 
 /** An invalid duration. The message matches Go's time.ParseDuration. */
-export class DurationFault extends Error {
+export class DurationError extends Error {
 	override name = 'DurationFault';
 }
 
 /** Parses a duration such as '1m30s' into nanoseconds, like Go's time.ParseDuration. @throws DurationError */
 export function parseGoDuration(text: string): number {
-	const fault = (what: string): DurationFault => new DurationFault(`time: ${what}duration ${goQuote(text)}`);
+	const error = (what: string): DurationError => new DurationError(`time: ${what}duration ${goQuote(text)}`);
 	const sign = text[0] === '-' ? -1 : 1;
 	const body = text.replace(/^[-+]/, '');
 	if (body === '0') return 0;
-	if (body === '') throw fault('invalid ');
+	if (body === '') throw error('invalid ');
 	let total = 0;
 	for (let rest = body; rest !== '';) {
 		const number = /^(\d+\.?\d*|\.\d+)/.exec(rest)?.[0];
-		if (number === undefined) throw fault('invalid ');
+		if (number === undefined) throw error('invalid ');
 		rest = rest.slice(number.length);
 		const unit = /^[^\d.]*/.exec(rest)![0];
-		if (unit === '') throw fault('missing unit in ');
+		if (unit === '') throw error('missing unit in ');
 		const ns = entryOf(UNIT_NS, unit);
-		if (ns === undefined) throw fault(`unknown unit ${goQuote(unit)} in `);
+		if (ns === undefined) throw error(`unknown unit ${goQuote(unit)} in `);
 		rest = rest.slice(unit.length);
 		total += Number(number) * ns;
 	}
 	// Go stores durations as int64 nanoseconds, which overflow at about 292 years.
-	if (total >= 2 ** 63) throw fault('invalid ');
+	if (total >= 2 ** 63) throw error('invalid ');
 	return sign * Math.round(total);
 }
 

@@ -1,10 +1,10 @@
-import { limitLine, LIMITS } from '../sim/limits.ts';
+import { limitMessage, LIMITS } from '../sim/limits.ts';
 
 /**
  * Returns the syntax error that Go would report for this text, or undefined if it is valid JSON. Source: Go
  * encoding/json/scanner.go.
  */
-export function jsonFault(text: string): string | undefined {
+export function jsonSyntaxError(text: string): string | undefined {
 	const first = firstJson(text);
 	return first.fault ?? first.after;
 }
@@ -25,13 +25,13 @@ export function firstJson(text: string): { fault?: string; end: number; after?: 
 		if (at < text.length) bad('after top-level value');
 		return { end };
 	} catch (error) {
-		if (!(error instanceof Fault)) throw error;
+		if (!(error instanceof ScanError)) throw error;
 		return end > 0 ? { end, after: error.message } : { end, fault: error.message };
 	}
 
 	function value(context: string): void {
 		const char = text[at];
-		if (char === undefined) throw new Fault('unexpected end of JSON input');
+		if (char === undefined) throw new ScanError('unexpected end of JSON input');
 		if (char === '{') inside(object);
 		else if (char === '[') inside(array);
 		else if (char === '"') string();
@@ -43,7 +43,7 @@ export function firstJson(text: string): { fault?: string; end: number; after?: 
 	}
 
 	function inside(read: () => void): void {
-		if (++depth > LIMITS.nesting) throw new Fault(depthFault(text));
+		if (++depth > LIMITS.nesting) throw new ScanError(depthError(text));
 		read();
 		depth--;
 	}
@@ -137,13 +137,13 @@ export function firstJson(text: string): { fault?: string; end: number; after?: 
 
 	function bad(context: string): never {
 		const char = text[at];
-		if (char === undefined) throw new Fault('unexpected end of JSON input');
+		if (char === undefined) throw new ScanError('unexpected end of JSON input');
 		const shown = char === "'" ? `'\\''` : char === '"' ? `'"'` : `'${JSON.stringify(char).slice(1, -1)}'`;
-		throw new Fault(`invalid character ${shown} ${context}`);
+		throw new ScanError(`invalid character ${shown} ${context}`);
 	}
 }
 
-class Fault extends Error {}
+class ScanError extends Error {}
 
 function isDigit(char: string | undefined): boolean {
 	return char !== undefined && char >= '0' && char <= '9';
@@ -152,12 +152,12 @@ function isDigit(char: string | undefined): boolean {
 /** The maximum nesting depth in Go's encoding/json. */
 const GO_DEPTH_MAX = 10_000;
 
-function depthFault(text: string): string {
+function depthError(text: string): string {
 	let depth = 0;
 	for (const [token] of text.matchAll(/"[^"\\]*(?:\\.[^"\\]*)*"|[[\]{}]/g)) {
 		if (token === '[' || token === '{') depth++;
 		else if (token.length === 1) depth--;
 		if (depth > GO_DEPTH_MAX) return `invalid character '${token}' exceeded max depth`;
 	}
-	return limitLine('nesting');
+	return limitMessage('nesting');
 }

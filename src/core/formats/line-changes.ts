@@ -1,4 +1,4 @@
-import { needMemory } from '../sim/limits.ts';
+import { requireMemory } from '../sim/limits.ts';
 import { work, type Process } from '../sim/process.ts';
 
 /**
@@ -11,13 +11,13 @@ export interface Change {
 }
 
 /** Computes a line diff. Skips the common prefix and suffix, and finds the longest common subsequence of the rest. */
-export function* changesBetween(a: readonly string[], b: readonly string[]): Process<Change[]> {
+export function* diffLines(a: readonly string[], b: readonly string[]): Process<Change[]> {
 	let start = 0;
 	while (start < a.length && a[start] === b[start]) start++;
 	let [endA, endB] = [a.length, b.length];
 	while (endA > start && endB > start && a[endA - 1] === b[endB - 1]) [endA, endB] = [endA - 1, endB - 1];
 	const width = endB - start + 1;
-	needMemory(4 * width * (endA - start + 1));
+	requireMemory(4 * width * (endA - start + 1));
 	const common = new Uint32Array(width * (endA - start + 1));
 	const cell = (i: number, j: number): number => (i - start) * width + j - start;
 	for (let i = endA - 1; i >= start; i--) {

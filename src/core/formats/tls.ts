@@ -37,7 +37,7 @@ export interface Certificate {
 }
 
 /** A reason why certificate verification fails, other than a hostname mismatch. */
-export type Distrust = 'self-signed' | 'self-signed in chain' | 'unknown issuer' | 'expired' | 'not yet valid';
+export type ChainError = 'self-signed' | 'self-signed in chain' | 'unknown issuer' | 'expired' | 'not yet valid';
 
 export interface TlsSession {
 	/** The negotiated application protocol, such as 'http/1.1'. */
@@ -61,7 +61,7 @@ export function* startTls(
  * Performs the server side of the handshake. Returns the negotiated protocol, or undefined if the client doesn't speak
  * TLS.
  */
-export function* answerTls(
+export function* acceptTls(
 	connection: Connection,
 	known: readonly string[],
 	certificateOf: (host: string, protocol: string) => Certificate
@@ -79,24 +79,24 @@ export function* answerTls(
  * Verifies a server certificate's chain, validity period and hostname.
  * @param authorities trusted CA certificates, in addition to the public CA
  */
-export function judgeCertificate(
+export function verifyCertificate(
 	certificate: Certificate,
 	host: string,
 	nowMs: number,
 	authorities: readonly Certificate[] = []
-): Distrust | 'wrong name' | 'trusted' {
-	return distrustOf(certificate, nowMs, authorities) ?? (matchingName(certificate, host) ? 'trusted' : 'wrong name');
+): ChainError | 'wrong name' | 'trusted' {
+	return verifyChain(certificate, nowMs, authorities) ?? (matchingName(certificate, host) ? 'trusted' : 'wrong name');
 }
 
 /**
  * Checks that the certificate chains to a trusted CA and is currently valid. Returns the reason for failure, or
  * undefined on success.
  */
-export function distrustOf(
+export function verifyChain(
 	certificate: Certificate,
 	nowMs: number,
 	authorities: readonly Certificate[]
-): Distrust | undefined {
+): ChainError | undefined {
 	const path = [certificate];
 	for (let last = certificate; !isPublic(last) && !authorities.some(({ pem }) => pem === last.pem);) {
 		if (hasSigned(last, last)) return last === certificate ? 'self-signed' : 'self-signed in chain';
@@ -142,7 +142,7 @@ export function goCertificateError(
 	}
 	const valid = isIpAddress(host) ? addresses : names;
 	if (valid.some((name) => covers(name, host)))
-		return distrustOf(certificate, nowMs, authorities) && 'x509: certificate signed by unknown authority';
+		return verifyChain(certificate, nowMs, authorities) && 'x509: certificate signed by unknown authority';
 	if (valid.length > 0) return `x509: certificate is valid for ${valid.join(', ')}, not ${host}`;
 	if (isIpAddress(host)) return `x509: cannot validate certificate for ${host} because it doesn't contain any IP SANs`;
 	if (matchingName(certificate, host)) return 'x509: certificate relies on legacy Common Name field, use SANs instead';

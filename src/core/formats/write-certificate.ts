@@ -2,7 +2,7 @@ import type { Rng } from '../sim/rng.ts';
 import { bytesOf } from '../sim/utf8.ts';
 import {
 	keyIdOf,
-	markOf,
+	signatureMarker,
 	NAME_PARTS,
 	OID,
 	type CertificateFields,
@@ -53,7 +53,7 @@ export function encodeCertificate(
 export function signed(rng: Rng, digest: string, signer: PublicKey, fields: (algorithm: Bytes) => Bytes[]): Bytes {
 	const kind = SIGNATURES.find((each) => each.key === signer.algorithm && each.digest === digest)!;
 	const algorithm = encode(TAG.sequence, encodeOid(kind.oid), signer.algorithm === OID.rsa ? encode(TAG.null) : []);
-	const mark = bytesOfHex(markOf(keyIdOf(signer)));
+	const mark = bytesOfHex(signatureMarker(keyIdOf(signer)));
 	const size = (rsaNumbers(signer)?.[0]?.length ?? 72) - 1;
 	const signature = [...randomBytes(rng, size - mark.length), ...mark];
 	return encode(TAG.sequence, encode(TAG.sequence, ...fields(algorithm)), algorithm, encode(TAG.bits, [0], signature));

@@ -1,6 +1,6 @@
 import type { Rng } from '../sim/rng.ts';
 import { OID, type PrivateKey, type PublicKey } from './certificate.ts';
-import { elementsOf, encode, encodeOid, membersOf, pemOf, TAG, unlessDamaged, type Bytes } from './der.ts';
+import { elementsOf, encode, encodeOid, membersOf, pemOf, TAG, tryParseDer, type Bytes } from './der.ts';
 
 /** Generated keys have the structure of real keys, but contain random numbers. They can't encrypt or sign anything. */
 export const CURVES = [
@@ -56,8 +56,6 @@ function encodeAlgorithm({ algorithm, curve }: PublicKey): Bytes {
 /** Returns an RSA key's modulus (with its leading zero byte) and exponent, or undefined if it isn't a valid RSA key. */
 export function rsaNumbers({ algorithm, bits }: PublicKey): Bytes[] | undefined {
 	const numbers =
-		algorithm === OID.rsa
-			? unlessDamaged(() => membersOf(elementsOf(bits)[0]).map(({ content }) => content))
-			: undefined;
+		algorithm === OID.rsa ? tryParseDer(() => membersOf(elementsOf(bits)[0]).map(({ content }) => content)) : undefined;
 	return numbers?.length === 2 ? numbers : undefined;
 }

@@ -53,9 +53,9 @@ export class ReplayWorlds {
 	 */
 	trimTraces(): void {
 		for (const { sim, machines } of this.worlds) {
-			if (sim.trace.kept.length < MAX_TRACE_EVENTS) continue;
+			if (sim.trace.retained.length < MAX_TRACE_EVENTS) continue;
 			for (const { unit } of machines) unit.journal.catchUp();
-			sim.trace.dropKept();
+			sim.trace.dropEvents();
 		}
 	}
 }

@@ -1,11 +1,11 @@
 import type { ImageSource } from '../engine/images/source.ts';
-import type { Late } from '../sim/late.ts';
+import type { LazyModule } from '../sim/late.ts';
 import type { Service } from './catalog/server.ts';
 
 /** A row of table.ts. It's loaded with every world, so it only names its programs. */
 export interface Application<Code extends object = object> {
 	/** What NAME/NAME-programs.ts exports. It's loaded when one of the programs first runs. */
-	readonly code: Late<Code>;
+	readonly code: LazyModule<Code>;
 	/** Its images that every world has. */
 	readonly images?: readonly ImageSource[];
 	/** Its images in catalog/facts.json. */

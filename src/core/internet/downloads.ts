@@ -16,11 +16,11 @@ const NAME_MAX = 80;
 export function download(host: string, target: string, notes: Notes): string | undefined {
 	if (target === '/' && !INSTALLERS.test(host)) return undefined;
 	if (COMPOSE.test(host + target)) {
-		notes.tell('Swarmlab only has one version of Compose, so this download is a script that runs: docker compose');
+		notes.show('Swarmlab only has one version of Compose, so this download is a script that runs: docker compose');
 		return '#!/bin/sh\nexec docker compose "$@"\n';
 	}
 	const name = /([^/]+)\/*$/.exec(target.split('?')[0]!.slice(-NAME_MAX))?.[1] ?? host;
-	notes.tell(
+	notes.show(
 		`Swarmlab can't reach the real internet, so you got a placeholder instead of ${name}. Download it on your computer, and drop the file or its folder on this terminal.`
 	);
 	return undefined;

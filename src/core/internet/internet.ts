@@ -2,7 +2,7 @@ import { serveHttp } from '../formats/http/server.ts';
 import type { Connection } from '../sim/net/connection.ts';
 import type { Notes } from '../sim/notes.ts';
 import type { Process } from '../sim/process.ts';
-import { answerTls, PUBLIC_ISSUER, type Certificate } from '../formats/tls.ts';
+import { acceptTls, PUBLIC_ISSUER, type Certificate } from '../formats/tls.ts';
 import type { Internet } from '../sim/uplink.ts';
 import { addressesOf, distanceOf, nameOf } from './addresses.ts';
 import { respond } from './web-sites.ts';
@@ -34,7 +34,7 @@ function serveWebsite(
 }
 
 function* serveSecurely(connection: Connection, address: string, nowMs: () => number, notes: Notes): Process<number> {
-	const protocol = yield* answerTls(connection, ['h2', 'http/1.1'], (host) => certificateFor(host, nowMs()));
+	const protocol = yield* acceptTls(connection, ['h2', 'http/1.1'], (host) => certificateFor(host, nowMs()));
 	if (protocol === undefined) {
 		yield* connection.write('HTTP/1.1 400 Bad Request\r\nContent-Length: 0\r\nConnection: close\r\n\r\n');
 		return 0;

@@ -68,7 +68,7 @@ export class Journal {
 			...entry,
 			ms,
 			t,
-			after: trace.dropped + trace.kept.length + trace.remarks.length
+			after: trace.dropped + trace.retained.length + trace.daemonLog.length
 		};
 		this.entries.push(stored);
 		if (this.entries.length > MAX_JOURNAL_LINES * 1.25) this.entries = this.entries.slice(-MAX_JOURNAL_LINES);
@@ -82,7 +82,7 @@ export class Journal {
 
 	/** Returns the kernel messages since the last boot, and warns the user that only OOM kills are logged. */
 	kernelLog(): JournalEntry[] {
-		this.sim.notes.tell("Swarmlab's kernel only logs the processes that it kills when memory runs out.");
+		this.sim.notes.show("Swarmlab's kernel only logs the processes that it kills when memory runs out.");
 		return this.entries.filter(({ pid, ms }) => pid === KERNEL_PID && ms >= this.bootMs);
 	}
 }

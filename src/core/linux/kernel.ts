@@ -8,16 +8,16 @@ import type { Net } from '../sim/net.ts';
 import type { Connection } from '../sim/net/connection.ts';
 import type { Host } from '../sim/net/host.ts';
 import type { Datagram } from '../sim/net/udp.ts';
-import { cardsOf, USUAL_MTU } from '../sim/packet.ts';
+import { hostInterfaces, DEFAULT_MTU } from '../sim/packet.ts';
 import { runningProc, type Process } from '../sim/process.ts';
 import type { Scope } from '../sim/scope.ts';
-import type { Kernel, KernelProcess, MachineFace, NetworkInterface, Socket, Usage } from '../sim/sys.ts';
+import type { Kernel, KernelProcess, MachineApi, NetworkInterface, Socket, Usage } from '../sim/sys.ts';
 import { processesOf } from '../shell/process/processes.ts';
 import { diagnosticsCode } from './diagnostics/lazy.ts';
 import type { DockerUnit } from './systemd/docker-unit.ts';
 
 /** The machine state that the kernel and the diagnostic tools need. */
-export interface KernelMachine extends MachineFace {
+export interface KernelMachine extends MachineApi {
 	readonly unit: DockerUnit;
 	readonly hasDaemon: boolean;
 	readonly era: Era;
@@ -47,11 +47,11 @@ export class MachineKernel implements Kernel {
 
 	*interfaces(): Process<NetworkInterface[]> {
 		const { engine, host } = this.machine;
-		const all = cardsOf(host).map(([name, address], i): NetworkInterface => ({
+		const all = hostInterfaces(host).map(([name, address], i): NetworkInterface => ({
 			...link(i + 2, name, address, 24),
 			kind: 'card',
 			gateway: i === 0 ? (host.router ?? '') : '',
-			mtu: host.mtus.get(name) ?? USUAL_MTU
+			mtu: host.mtus.get(name) ?? DEFAULT_MTU
 		}));
 		const networks = engine.backend?.networks;
 		for (const { Id, Driver, Options, IPAM } of networks ? yield* networks.list() : []) {
@@ -188,7 +188,7 @@ function link(index: number, name: string, address: string, prefix: number): Net
 		subnet,
 		broadcast: numberToIp(last),
 		mac: macOf(address),
-		mtu: USUAL_MTU,
+		mtu: DEFAULT_MTU,
 		gateway: ''
 	};
 }

@@ -11,7 +11,7 @@ export class MissingProgram implements Program {
 
 	*run(sys: Sys): Process<number> {
 		if (!isStderrVisible(sys))
-			sys.machine.sim.notes.tell(`Swarmlab doesn't have ${this.name}, so whatever runs it gets exit code 127.`);
+			sys.machine.sim.notes.show(`Swarmlab doesn't have ${this.name}, so whatever runs it gets exit code 127.`);
 		yield* sys.stderr.write(`${this.name}: swarmlab does not simulate this command\n`);
 		return 127;
 	}

@@ -1,4 +1,4 @@
-import { Late } from '../sim/late.ts';
+import { LazyModule } from '../sim/late.ts';
 import type { Program } from '../sim/sys.ts';
 import { jqModule } from './jq/lazy.ts';
 import { toolsModule } from './tools/lazy.ts';
@@ -38,7 +38,7 @@ export type ToolTable = { readonly [K in ToolKind]: Readonly<Record<(typeof TOOL
 type Kind = keyof typeof NAMES;
 export type ProgramTable = { readonly [K in Kind]: Readonly<Record<(typeof NAMES)[K][number], Program>> };
 
-export const allPrograms = new Late<{ PROGRAMS: ProgramTable }>('programs');
+export const allPrograms = new LazyModule<{ PROGRAMS: ProgramTable }>('programs');
 
 const jq: Program = {
 	name: 'jq',

@@ -49,7 +49,7 @@ export function restoreMembers(voters: readonly PeerId[], newProgress: () => Pro
  * Creates the progress of a new member. It starts as recently active, so that CheckQuorum doesn't make the leader step
  * down before the member can respond.
  */
-export function progressOfNewcomer(lastIndex: number, maxInflight: number): Progress {
+export function initialProgress(lastIndex: number, maxInflight: number): Progress {
 	const progress = new Progress(0, Math.max(lastIndex, 1), maxInflight);
 	progress.recentActive = true;
 	return progress;

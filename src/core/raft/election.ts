@@ -5,9 +5,9 @@ import type { Raft } from './raft.ts';
 
 /** Starts an election, if this member is eligible to campaign. */
 export function hup(raft: Raft, why: string): void {
-	const obstacle = whyNotStand(raft);
-	if (obstacle !== undefined) {
-		raft.ignore({ type: 'MsgHup', from: raft.id, to: raft.id, term: 0 }, obstacle);
+	const reason = whyNotCampaign(raft);
+	if (reason !== undefined) {
+		raft.ignore({ type: 'MsgHup', from: raft.id, to: raft.id, term: 0 }, reason);
 		return;
 	}
 	raft.becomeCandidate(why);
@@ -24,7 +24,7 @@ export function hup(raft: Raft, why: string): void {
 	}
 }
 
-function whyNotStand(raft: Raft): string | undefined {
+function whyNotCampaign(raft: Raft): string | undefined {
 	if (raft.role === 'leader') return 'already leader';
 	if (!raft.members.progress.has(raft.id)) return 'not a member';
 	if (raft.log.unstable.snapshot) return 'snapshot not written yet';
@@ -60,8 +60,8 @@ export function handleVoteRequest(raft: Raft, message: Message): void {
 		granted: why === undefined,
 		why: why ?? 'log is up to date'
 	});
-	const answer: Message = { type: 'MsgVoteResp', from: raft.id, to: from, term: raft.term };
-	raft.send(why === undefined ? answer : { ...answer, reject: true });
+	const response: Message = { type: 'MsgVoteResp', from: raft.id, to: from, term: raft.term };
+	raft.send(why === undefined ? response : { ...response, reject: true });
 }
 
 function whyNotGrant(raft: Raft, { from, logTerm = 0, index = 0 }: Message): string | undefined {

@@ -1,5 +1,5 @@
 /** Handles a message in the follower role. */
-import { progressOfNewcomer, restoreMembers } from './confchange.ts';
+import { initialProgress, restoreMembers } from './confchange.ts';
 import { ProposalDropped } from './errors.ts';
 import { switchToConfig } from './membership.ts';
 import { NONE } from './message.ts';
@@ -12,13 +12,13 @@ export function stepFollower(raft: Raft, message: Message): void {
 			if (raft.lead === NONE) throw new ProposalDropped('no leader');
 			return raft.send({ ...message, to: raft.lead });
 		case 'MsgApp':
-			hearLeader(raft, message);
+			recordLeaderContact(raft, message);
 			return handleAppend(raft, message);
 		case 'MsgHeartbeat':
-			hearLeader(raft, message);
+			recordLeaderContact(raft, message);
 			return handleHeartbeat(raft, message);
 		case 'MsgSnap':
-			hearLeader(raft, message);
+			recordLeaderContact(raft, message);
 			return handleSnapshot(raft, message);
 		case 'MsgTransferLeader':
 			if (raft.lead === NONE) return raft.ignore(message, 'no leader');
@@ -32,7 +32,7 @@ export function stepFollower(raft: Raft, message: Message): void {
 	}
 }
 
-function hearLeader(raft: Raft, message: Message): void {
+function recordLeaderContact(raft: Raft, message: Message): void {
 	raft.resetElectionTimer();
 	if (raft.lead !== message.from) raft.follow(message.from, 'heard from the leader');
 }
@@ -41,22 +41,22 @@ function hearLeader(raft: Raft, message: Message): void {
 export function handleAppend(raft: Raft, message: Message): void {
 	const { from, logTerm = 0, index = 0, entries = [], commit = 0 } = message;
 	const { log } = raft;
-	const answer: Message = { type: 'MsgAppResp', from: raft.id, to: from, term: raft.term };
+	const response: Message = { type: 'MsgAppResp', from: raft.id, to: from, term: raft.term };
 	if (index < log.committed) {
 		// This append is stale. Respond with our commit index, because committed entries always match the leader's log.
-		raft.send({ ...answer, index: log.committed });
+		raft.send({ ...response, index: log.committed });
 		return;
 	}
 	const fresh = log.maybeAppend({ term: logTerm, index }, entries, commit);
 	if (fresh) {
 		raft.traceAppend(from, fresh);
-		raft.send({ ...answer, index: index + entries.length });
+		raft.send({ ...response, index: index + entries.length });
 		return;
 	}
 	// Reject the append with a hint, so that the leader can skip indexes that can't match: those beyond our log, and
 	// those where our term is greater than `logTerm`.
 	const hint = log.findConflictByTerm(Math.min(index, log.lastIndex()), logTerm);
-	raft.send({ ...answer, index, logTerm: hint.term, reject: true, rejectHint: hint.index });
+	raft.send({ ...response, index, logTerm: hint.term, reject: true, rejectHint: hint.index });
 	raft.ignore(message, `no entry ${logTerm}/${index} in own log`);
 }
 
@@ -92,7 +92,7 @@ function restore(raft: Raft, snapshot: Snapshot, { from }: Message): string | un
 	raft.config.trace?.({ type: 'commit', index });
 	switchToConfig(
 		raft,
-		restoreMembers(confState.voters, () => progressOfNewcomer(index, raft.config.maxInflight))
+		restoreMembers(confState.voters, () => initialProgress(index, raft.config.maxInflight))
 	);
 	return undefined;
 }

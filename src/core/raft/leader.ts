@@ -22,7 +22,7 @@ export function stepLeader(raft: Raft, message: Message): void {
 	switch (message.type) {
 		case 'MsgAppResp':
 			progress.recentActive = true;
-			if (message.reject) return handleAppendRefused(raft, message, progress);
+			if (message.reject) return handleAppendRejected(raft, message, progress);
 			return handleAppendAcknowledged(raft, message, progress);
 		case 'MsgHeartbeatResp':
 			return handleHeartbeatResponse(raft, message, progress);
@@ -43,7 +43,7 @@ export function stepLeader(raft: Raft, message: Message): void {
 
 /** Steps down if a majority of the members hasn't been active since the last check (Raft thesis, §6.2). */
 function checkQuorum(raft: Raft): void {
-	if (raft.members.isQuorumActive(raft.id)) raft.members.expectActivity(raft.id);
+	if (raft.members.isQuorumActive(raft.id)) raft.members.resetActivity(raft.id);
 	else raft.becomeFollower(raft.term, NONE, 'quorum not active');
 }
 
@@ -64,7 +64,7 @@ function handleProposal(raft: Raft, { entries = [] }: Message): void {
 	bcastAppend(raft);
 }
 
-function handleAppendRefused(raft: Raft, message: Message, progress: Progress): void {
+function handleAppendRejected(raft: Raft, message: Message, progress: Progress): void {
 	const { from, index = 0, logTerm = 0, rejectHint = 0 } = message;
 	// Starting at the follower's hint, skip back over our entries whose term is greater than `logTerm`, because they
 	// can't match.

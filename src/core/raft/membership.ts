@@ -1,5 +1,5 @@
 /** Applies membership changes to a running cluster, one at a time (Raft thesis, §4). */
-import { changeMembers, progressOfNewcomer } from './confchange.ts';
+import { changeMembers, initialProgress } from './confchange.ts';
 import type { Configuration } from './confchange.ts';
 import { NONE } from './message.ts';
 import type { ConfChange, ConfState } from './message.ts';
@@ -12,7 +12,7 @@ import { bcastAppend, maybeSendAppend } from './replicate.ts';
  */
 export function applyConfChange(raft: Raft, change: ConfChange): ConfState {
 	const { voters, progress } = raft.members;
-	const newProgress = () => progressOfNewcomer(raft.log.lastIndex(), raft.config.maxInflight);
+	const newProgress = () => initialProgress(raft.log.lastIndex(), raft.config.maxInflight);
 	return switchToConfig(raft, changeMembers({ voters, progress }, [change], newProgress));
 }
 

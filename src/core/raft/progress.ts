@@ -78,7 +78,7 @@ export class Progress {
 		this.pendingSnapshot = 0;
 		this.appendPaused = false;
 		this.inflight.length = 0;
-		if (state === 'probe') this.forgetCommitsBeyondNext();
+		if (state === 'probe') this.clampSentCommit();
 	}
 
 	/** Records that an append with `count` entries, starting at `next`, has been sent. */
@@ -131,7 +131,7 @@ export class Progress {
 			this.next = Math.max(Math.min(rejected, hint + 1), this.match + 1);
 			this.appendPaused = false;
 		}
-		this.forgetCommitsBeyondNext();
+		this.clampSentCommit();
 		return true;
 	}
 
@@ -145,7 +145,7 @@ export class Progress {
 	/**
 	 * Lowers `sentCommit` after `next` was rewound, because the messages with a higher commit index may have been lost.
 	 */
-	private forgetCommitsBeyondNext(): void {
+	private clampSentCommit(): void {
 		this.sentCommit = Math.min(this.sentCommit, this.next - 1);
 	}
 }
@@ -179,7 +179,7 @@ export class Members {
 		return active >= majority(this.voters.length);
 	}
 
-	expectActivity(self: PeerId): void {
+	resetActivity(self: PeerId): void {
 		for (const [id, progress] of this.progress) if (id !== self) progress.recentActive = false;
 	}
 

@@ -6,7 +6,7 @@ export function majority(members: number): number {
 }
 
 /** The commit index of an empty configuration. It is effectively infinite, so that it never blocks a commit. */
-export const EVERYTHING = Number.MAX_SAFE_INTEGER;
+export const MAX_INDEX = Number.MAX_SAFE_INTEGER;
 
 /**
  * Returns the highest index that a majority has acknowledged. Voters that haven't responded count as index 0.
@@ -14,7 +14,7 @@ export const EVERYTHING = Number.MAX_SAFE_INTEGER;
  * Source: etcd/raft quorum/majority.go, CommittedIndex.
  */
 export function committedIndex(voters: readonly PeerId[], acked: (voter: PeerId) => number | undefined): number {
-	if (voters.length === 0) return EVERYTHING;
+	if (voters.length === 0) return MAX_INDEX;
 	const indexes = voters.map((voter) => acked(voter) ?? 0).sort((a, b) => b - a);
 	// The indexes are in descending order, so the nth index has been reached by at least n voters.
 	return indexes[majority(voters.length) - 1]!;

@@ -1,5 +1,5 @@
 import { stepCandidate } from './candidate.ts';
-import { restoreMembers, progressOfNewcomer } from './confchange.ts';
+import { restoreMembers, initialProgress } from './confchange.ts';
 import { StepLocalMessage, StepPeerNotFound } from './errors.ts';
 import { handleVoteRequest, hup } from './election.ts';
 import { stepFollower } from './follower.ts';
@@ -109,7 +109,7 @@ export class Raft {
 		this.log = new RaftLog(config.storage, config.sizeOf ?? sizeOfEntry, config.trace);
 		const { hardState, confState } = config.storage.initialState();
 		const { voters, progress } = restoreMembers(confState.voters, () =>
-			progressOfNewcomer(this.log.lastIndex(), config.maxInflight)
+			initialProgress(this.log.lastIndex(), config.maxInflight)
 		);
 		this.members.voters = voters;
 		this.members.progress = progress;

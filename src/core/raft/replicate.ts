@@ -4,7 +4,7 @@ import type { Entry, Message, PeerId } from './message.ts';
 import type { Progress } from './progress.ts';
 import type { Raft } from './raft.ts';
 
-const NOTHING: readonly Entry[] = [];
+const NO_ENTRIES: readonly Entry[] = [];
 
 export function bcastAppend(raft: Raft): void {
 	for (const id of raft.members.voters) if (id !== raft.id) sendAppend(raft, id);
@@ -40,7 +40,7 @@ export function maybeSendAppend(raft: Raft, to: PeerId, evenIfEmpty: boolean): b
 	// If the in-flight window is full, send an empty append. Its response frees the window, which would otherwise stay
 	// full forever if all in-flight messages were lost.
 	const isFull = progress.state === 'replicate' && progress.isInflightFull;
-	const entries = isFull ? NOTHING : log.entries(progress.next, raft.config.maxSizePerMsg);
+	const entries = isFull ? NO_ENTRIES : log.entries(progress.next, raft.config.maxSizePerMsg);
 	if (entries === undefined) return maybeSendSnapshot(raft, to, progress);
 	if (entries.length === 0 && !evenIfEmpty) return false;
 

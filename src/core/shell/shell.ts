@@ -1,9 +1,9 @@
 import { Budget } from '../sim/budget.ts';
-import { limitIn, SLOWED_LINE } from '../sim/limits.ts';
+import { asLimitError, THROTTLED_MESSAGE } from '../sim/limits.ts';
 import { ProcGroup, self, Signal, type Proc, type Process } from '../sim/process.ts';
 import type { Scope } from '../sim/scope.ts';
 import type { ReadEnd, WriteEnd } from '../sim/stream.ts';
-import type { MachineFace } from '../sim/sys.ts';
+import type { MachineApi } from '../sim/sys.ts';
 import { complete } from './line-editor/completion.ts';
 import { PacedWriter, EMPTY_READER, OpenFile, type Descriptors } from './process/descriptors.ts';
 import { expandHistory, History } from './line-editor/history.ts';
@@ -17,7 +17,7 @@ import { Jump } from './interpreter/shell-error.ts';
 import type { Tty } from './terminal/tty.ts';
 
 export interface SessionOptions {
-	machine: MachineFace;
+	machine: MachineApi;
 	scope: Scope;
 	tty: Tty;
 	environment?: ReadonlyMap<string, string>;
@@ -216,7 +216,7 @@ class Session {
 		const { shell, tty } = this;
 		const proc = yield* self();
 		const outer = proc.budget;
-		proc.budget = new Budget(shell.machine.sim, { onSpent: () => tty.show(`${SLOWED_LINE}\n`) });
+		proc.budget = new Budget(shell.machine.sim, { onSpent: () => tty.show(`${THROTTLED_MESSAGE}\n`) });
 		try {
 			shell.lastStatus = yield* shell.withinLimits(() => shell.runText(text));
 		} finally {
@@ -233,7 +233,7 @@ function continuationOf(text: string): Continuation | undefined {
 		return found.status === 'incomplete' ? found.until : undefined;
 	} catch (error) {
 		// Treat the text as complete, so that running it reports the exceeded limit.
-		if (limitIn(error)) return undefined;
+		if (asLimitError(error)) return undefined;
 		throw error;
 	}
 }
@@ -274,7 +274,7 @@ export class HeadlessShell {
 	private readonly group = new ProcGroup();
 
 	constructor(
-		readonly machine: MachineFace,
+		readonly machine: MachineApi,
 		readonly scope: Scope,
 		private readonly options: { isTraced?: boolean } = {}
 	) {

@@ -1,13 +1,13 @@
 import type { PortAccess, PortBlock } from '../trace-events.ts';
 import type { Net } from './net.ts';
 import { Host } from './net/host.ts';
-import { cardsOf, filter, type Flow, type Inside } from './packet.ts';
+import { hostInterfaces, filterPacket, type Flow, type BridgedEndpoint } from './packet.ts';
 
 /**
  * Represents an arbitrary host on the internet. The address is reserved for documentation (RFC 5737), so firewall rules
  * are unlikely to single it out.
  */
-export const STRANGER = '192.0.2.1';
+export const EXTERNAL_ADDRESS = '192.0.2.1';
 
 const lastReports = new WeakMap<Host, string>();
 
@@ -27,18 +27,22 @@ export function reportAccess(net: Net, host: Host): void {
  * counters or captures.
  */
 function probePorts(net: Net, host: Host): PortAccess[] {
-	const cards = cardsOf(host);
+	const cards = hostInterfaces(host);
 	const neighbours = net.all().filter((peer) => peer !== host && !peer.isOutside);
 	const nodes = neighbours.filter((peer) => peer.isBound('tcp/7946'));
-	const visitor = host.publicAddress ? STRANGER : host.address.replace(/\d+$/, '254');
-	const targets = new Map<string, Inside | undefined>();
+	const visitor = host.publicAddress ? EXTERNAL_ADDRESS : host.address.replace(/\d+$/, '254');
+	const targets = new Map<string, BridgedEndpoint | undefined>();
 	for (const key of ['tcp/22', 'tcp/2377', `udp/${net.tunnelPort}`, 'tcp/7946', 'udp/7946', 'esp/0'])
 		targets.set(key, undefined);
 	for (const [key, { handler }] of host.listeners)
 		if (typeof handler === 'object' && handler.inside) targets.set(key, handler.inside());
 	return [...targets].map(([key, inside]) => {
 		const [protocol, port] = [key.slice(0, 3) as Flow['protocol'], Number(key.slice(4))];
-		const probe = (source: string, [card, address]: [string, string], behind?: Inside): PortBlock | undefined => {
+		const probe = (
+			source: string,
+			[card, address]: [string, string],
+			behind?: BridgedEndpoint
+		): PortBlock | undefined => {
 			const flow: Flow = {
 				protocol,
 				key,
@@ -51,7 +55,7 @@ function probePorts(net: Net, host: Host): PortAccess[] {
 					inside: (behind?.boundTo ?? address) === address ? behind : undefined
 				}
 			};
-			const rule = filter({ flow, isNew: true }, false) ?? filter({ flow, isReply: true }, false);
+			const rule = filterPacket({ flow, isNew: true }, false) ?? filterPacket({ flow, isReply: true }, false);
 			return rule && { by: host.firewall.chainOf(rule)!, rejects: rule.target === 'REJECT', seq: rule.by };
 		};
 		return {

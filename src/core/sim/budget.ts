@@ -6,7 +6,7 @@ import type { Proc } from './process.ts';
  */
 const REFILL_PER_MS = 0.5;
 /** The largest possible overdraft, in steps. It limits a process's wait to one virtual minute. */
-const MOST_DEBT = 60_000 * REFILL_PER_MS;
+const MAX_DEBT = 60_000 * REFILL_PER_MS;
 
 export interface BudgetOptions {
 	/** The size of the budget. Defaults to `LIMITS.steps`. */
@@ -54,7 +54,7 @@ export class Budget {
 			this.countedUntil = now;
 		}
 		if (steps > this.left) this.shared?.take(steps - this.left);
-		this.left = Math.max(this.shared ? 0 : -MOST_DEBT, this.left - steps);
+		this.left = Math.max(this.shared ? 0 : -MAX_DEBT, this.left - steps);
 	}
 
 	/** Returns how long a process must wait before its next step, in virtual ms. */

@@ -83,7 +83,7 @@ export interface Stat extends Owner {
 }
 
 /** One resolved component of a path. */
-interface Step {
+interface PathStep {
 	inode: Inode | undefined;
 	/** The mount that contains the file, or would contain it if it existed. */
 	mount: Mount;
@@ -92,10 +92,10 @@ interface Step {
 }
 
 /** The result of resolving a path. `inode` is undefined if the file doesn't exist. */
-interface Place extends Step {
+interface ResolvedPath extends PathStep {
 	/** The components of the absolute path, with symbolic links resolved. */
 	names: string[];
-	parent: Step & { inode: DirectoryInode };
+	parent: PathStep & { inode: DirectoryInode };
 }
 
 const LINKS_MAX = 40;
@@ -210,23 +210,23 @@ export class Files {
 
 	/** Returns true if the path exists and the user may traverse its parent directories. */
 	exists(path: string): boolean {
-		return this.ask(path)?.inode !== undefined;
+		return this.tryWalk(path)?.inode !== undefined;
 	}
 
 	isDirectory(path: string): boolean {
-		return this.ask(path)?.inode?.kind === 'directory';
+		return this.tryWalk(path)?.inode?.kind === 'directory';
 	}
 
 	/** Returns the file's type without following a final symbolic link, or undefined on any error. */
 	kindOf(path: string): Inode['kind'] | undefined {
-		return this.ask(path, path.endsWith('/'))?.inode?.kind;
+		return this.tryWalk(path, path.endsWith('/'))?.inode?.kind;
 	}
 
 	/** Returns true if the user has the given permission on the file, like access(2). */
-	may(path: string, access: 'read' | 'write' | 'execute'): boolean {
-		const place = this.ask(path);
-		if (!place?.inode) return false;
-		const { inode, mount } = place;
+	canAccess(path: string, access: 'read' | 'write' | 'execute'): boolean {
+		const resolved = this.tryWalk(path);
+		if (!resolved?.inode) return false;
+		const { inode, mount } = resolved;
 		if (access === 'write' && isReadOnly(mount) && !isSpecial(inode)) return false;
 		if (access === 'execute' && mount.isNoExec && inode.kind === 'file') return false;
 		return isAllowed(this.userIn(mount), inode, access);
@@ -234,8 +234,8 @@ export class Files {
 
 	/** Returns true if both paths resolve to the same inode. */
 	isSame(path: string, other: string): boolean {
-		const inode = this.ask(path)?.inode;
-		return inode !== undefined && inode === this.ask(other)?.inode;
+		const inode = this.tryWalk(path)?.inode;
+		return inode !== undefined && inode === this.tryWalk(other)?.inode;
 	}
 
 	/** Returns a file's metadata. Follows symbolic links unless `follow` is false. */
@@ -252,10 +252,10 @@ export class Files {
 
 	/** Returns the names in a directory, sorted by code unit, without '.' and '..'. */
 	list(path: string): string[] {
-		const place = this.find(path, true);
-		if (place.inode.kind !== 'directory') throw new FileError('ENOTDIR', path);
-		this.need(place, 'read', path);
-		return [...place.inode.entries.keys()].sort(byCodeUnit);
+		const resolved = this.find(path, true);
+		if (resolved.inode.kind !== 'directory') throw new FileError('ENOTDIR', path);
+		this.requireAccess(resolved, 'read', path);
+		return [...resolved.inode.entries.keys()].sort(byCodeUnit);
 	}
 
 	read(path: string): string {
@@ -271,19 +271,19 @@ export class Files {
 
 	/** Like `write`, but throws ENOSPC if the disk is full. */
 	save(path: string, content: string, mode?: number): void {
-		this.needRoom(path, content);
+		this.requireSpace(path, content);
 		this.write(path, content, mode);
 	}
 
 	/** Throws ENOSPC if the filesystem at `path` has no space for `content`. */
-	needRoom(path: string, content: string): void {
-		const { filesystem } = this.ask(path)?.mount.root ?? this;
-		if (content !== '' && !filesystem.hasRoom(content.length)) throw new FileError('ENOSPC', path);
+	requireSpace(path: string, content: string): void {
+		const { filesystem } = this.tryWalk(path)?.mount.root ?? this;
+		if (content !== '' && !filesystem.hasSpace(content.length)) throw new FileError('ENOSPC', path);
 	}
 
 	/** Returns true if another file can be created at this path without exceeding `LIMITS.disk`. */
 	fits(path: string): boolean {
-		return (this.ask(path)?.mount.root ?? this).filesystem.fits(INODE_SIZE);
+		return (this.tryWalk(path)?.mount.root ?? this).filesystem.fits(INODE_SIZE);
 	}
 
 	/**
@@ -316,18 +316,18 @@ export class Files {
 	 * @param options set `create` to open the file for writing instead of reading
 	 */
 	open(path: string, options: { create?: boolean; mode?: number } = {}): FileInode {
-		const place = this.walk(path, true);
-		const { inode } = place;
+		const resolved = this.walk(path, true);
+		const { inode } = resolved;
 		if (!inode) {
 			if (!options.create) throw new FileError('ENOENT', path);
 			// A path with a trailing slash names a directory, so it can't be created as a file.
 			if (path.endsWith('/')) throw new FileError('EISDIR', path);
-			const head = this.newInode(place, options.mode ?? 0o644, path);
-			return this.put(place, { kind: 'file', content: '', ...head });
+			const head = this.newInode(resolved, options.mode ?? 0o644, path);
+			return this.put(resolved, { kind: 'file', content: '', ...head });
 		}
 		if (inode.kind === 'directory') throw new FileError('EISDIR', path);
-		if (options.create && inode.kind === 'file') needWritable(place, path);
-		this.need(place, options.create ? 'write' : 'read', path);
+		if (options.create && inode.kind === 'file') requireWritable(resolved, path);
+		this.requireAccess(resolved, options.create ? 'write' : 'read', path);
 		if (inode.kind === 'socket') throw new FileError('ENXIO', path);
 		if (inode.kind === 'file') return inode;
 		return { ...inode, filesystem: new Filesystem(this.filesystem.clock), kind: 'file', content: '' };
@@ -342,34 +342,34 @@ export class Files {
 
 	mkdir(path: string, options: { parents?: boolean; mode?: number } = {}): void {
 		if (path.length >= PATH_MAX) throw new FileError('ENAMETOOLONG', path);
-		const make = (place: Place, at: string): void => {
-			const inherited = place.parent.inode.mode & SET_GROUP;
-			const head = this.newInode(place, (options.mode ?? 0o755) | inherited, at);
-			this.put(place, { kind: 'directory', entries: new Map<string, Inode>(), ...head });
+		const make = (resolved: ResolvedPath, at: string): void => {
+			const inherited = resolved.parent.inode.mode & SET_GROUP;
+			const head = this.newInode(resolved, (options.mode ?? 0o755) | inherited, at);
+			this.put(resolved, { kind: 'directory', entries: new Map<string, Inode>(), ...head });
 		};
-		if (!options.parents) return make(this.vacant(path), path);
+		if (!options.parents) return make(this.resolveNew(path), path);
 		let made = '';
 		for (const name of segments(normalPath(path))) {
 			made += `/${name}`;
-			const place = this.walk(made, true);
-			if (!place.inode) make(place, made);
-			else if (place.inode.kind !== 'directory') throw new FileError('ENOTDIR', path);
+			const resolved = this.walk(made, true);
+			if (!resolved.inode) make(resolved, made);
+			else if (resolved.inode.kind !== 'directory') throw new FileError('ENOTDIR', path);
 		}
 	}
 
 	rmdir(path: string): void {
-		const place = this.find(path, false);
-		if (place.inode.kind !== 'directory') throw new FileError('ENOTDIR', path);
-		this.needRemovable(place, path);
-		if (place.inode.entries.size > 0) throw new FileError('ENOTEMPTY', path);
-		this.remove(place);
+		const resolved = this.find(path, false);
+		if (resolved.inode.kind !== 'directory') throw new FileError('ENOTDIR', path);
+		this.requireRemovable(resolved, path);
+		if (resolved.inode.entries.size > 0) throw new FileError('ENOTEMPTY', path);
+		this.remove(resolved);
 	}
 
 	unlink(path: string): void {
-		const place = this.find(path, false);
-		if (place.inode.kind === 'directory') throw new FileError('EISDIR', path);
-		this.needRemovable(place, path);
-		this.remove(place);
+		const resolved = this.find(path, false);
+		if (resolved.inode.kind === 'directory') throw new FileError('EISDIR', path);
+		this.requireRemovable(resolved, path);
+		this.remove(resolved);
 	}
 
 	/** Removes a file, or a directory and all its contents. */
@@ -384,31 +384,31 @@ export class Files {
 		const source = this.find(from, false);
 		const target = this.walk(to, to.endsWith('/'));
 		const { inode } = source;
-		const there = target.inode;
-		if (there === inode) return;
+		const existing = target.inode;
+		if (existing === inode) return;
 		if (source.parent.mount !== target.parent.mount) throw new FileError('EXDEV', to);
 		if (inode.kind === 'directory' && `${normalPath(to)}/`.startsWith(`${normalPath(from)}/`))
 			throw new FileError('EINVAL', to);
-		this.needRemovable(source, from);
-		if (there) {
-			if (there.kind === 'directory') {
+		this.requireRemovable(source, from);
+		if (existing) {
+			if (existing.kind === 'directory') {
 				if (inode.kind !== 'directory') throw new FileError('EISDIR', to);
-				if (there.entries.size > 0) throw new FileError('ENOTEMPTY', to);
+				if (existing.entries.size > 0) throw new FileError('ENOTEMPTY', to);
 			} else if (inode.kind === 'directory') throw new FileError('ENOTDIR', to);
-			this.needRemovable({ ...target, inode: there }, to);
-		} else this.need(target.parent, 'write', to);
+			this.requireRemovable({ ...target, inode: existing }, to);
+		} else this.requireAccess(target.parent, 'write', to);
 		this.put(target, inode);
 		this.remove(source);
 	}
 
 	symlink(target: string, path: string): void {
-		const place = this.vacant(path);
-		this.put(place, { ...this.newInode(place, 0o777, path), kind: 'symlink', target });
+		const resolved = this.resolveNew(path);
+		this.put(resolved, { ...this.newInode(resolved, 0o777, path), kind: 'symlink', target });
 	}
 
 	makeSpecial(path: string, kind: 'device' | 'socket', mode: number): void {
-		const place = this.vacant(path);
-		this.put(place, { ...this.newInode(place, mode, path), kind });
+		const resolved = this.resolveNew(path);
+		this.put(resolved, { ...this.newInode(resolved, mode, path), kind });
 	}
 
 	/**
@@ -416,23 +416,23 @@ export class Files {
 	 * across mounts.
 	 */
 	socketAt(path: string): object {
-		const place = this.find(path, true);
-		this.need(place, 'write', path);
-		if (place.inode.kind !== 'socket') throw new FileError('ECONNREFUSED', path);
-		return place.inode;
+		const resolved = this.find(path, true);
+		this.requireAccess(resolved, 'write', path);
+		if (resolved.inode.kind !== 'socket') throw new FileError('ECONNREFUSED', path);
+		return resolved.inode;
 	}
 
 	chmod(path: string, mode: number): void {
-		const place = this.find(path, true);
-		this.needOwnership(place, path);
-		place.inode.mode = mode & 0o7777;
+		const resolved = this.find(path, true);
+		this.requireOwnership(resolved, path);
+		resolved.inode.mode = mode & 0o7777;
 	}
 
 	/** Changes a file's owner or group. Omitted IDs are left unchanged. Only root can change the owner. */
 	chown(path: string, owner: Partial<Owner>, options: { follow?: boolean } = {}): void {
-		const place = this.find(path, options.follow ?? true);
-		this.needOwnership(place, path);
-		const { inode, mount } = place;
+		const resolved = this.find(path, options.follow ?? true);
+		this.requireOwnership(resolved, path);
+		const { inode, mount } = resolved;
 		const { uid = inode.uid, gid = inode.gid } = owner;
 		const user = this.userIn(mount);
 		if (user.uid !== 0 && (uid !== inode.uid || (gid !== inode.gid && !isInGroup(user, gid))))
@@ -442,10 +442,10 @@ export class Files {
 
 	/** Sets the modification time (default: now). */
 	touch(path: string, mtimeMs?: number): void {
-		const place = this.find(path, true);
-		if (!isSpecial(place.inode)) needWritable(place, path);
-		if (this.userIn(place.mount).uid !== place.inode.uid) this.need(place, 'write', path);
-		this.touchInode(place.inode, mtimeMs);
+		const resolved = this.find(path, true);
+		if (!isSpecial(resolved.inode)) requireWritable(resolved, path);
+		if (this.userIn(resolved.mount).uid !== resolved.inode.uid) this.requireAccess(resolved, 'write', path);
+		this.touchInode(resolved.inode, mtimeMs);
 	}
 
 	/** Returns the path with all symbolic links resolved. */
@@ -461,18 +461,18 @@ export class Files {
 		return remote ? remote.userFor(this.user) : this.user;
 	}
 
-	private need({ inode, mount }: Step, access: 'read' | 'write' | 'execute', path: string): void {
+	private requireAccess({ inode, mount }: PathStep, access: 'read' | 'write' | 'execute', path: string): void {
 		if (inode && !isAllowed(this.userIn(mount), inode, access)) throw new FileError('EACCES', path);
 	}
 
-	private needOwnership(place: Step & { inode: Inode }, path: string): void {
-		needWritable(place, path);
-		if (![0, place.inode.uid].includes(this.userIn(place.mount).uid)) throw new FileError('EPERM', path);
+	private requireOwnership(resolved: PathStep & { inode: Inode }, path: string): void {
+		requireWritable(resolved, path);
+		if (![0, resolved.inode.uid].includes(this.userIn(resolved.mount).uid)) throw new FileError('EPERM', path);
 	}
 
-	private needRemovable({ inode, parent, mounts }: Place & { inode: Inode }, path: string): void {
-		needWritable(parent, path);
-		this.need(parent, 'write', path);
+	private requireRemovable({ inode, parent, mounts }: ResolvedPath & { inode: Inode }, path: string): void {
+		requireWritable(parent, path);
+		this.requireAccess(parent, 'write', path);
 		const { uid } = this.userIn(parent.mount);
 		if (parent.inode.mode & STICKY && ![0, inode.uid, parent.inode.uid].includes(uid))
 			throw new FileError('EPERM', path);
@@ -480,9 +480,9 @@ export class Files {
 	}
 
 	/** Checks that the user may create a file in the parent directory, and allocates its inode. */
-	private newInode({ parent }: Place, mode: number, path: string): InodeHead {
-		needWritable(parent, path);
-		this.need(parent, 'write', path);
+	private newInode({ parent }: ResolvedPath, mode: number, path: string): InodeHead {
+		requireWritable(parent, path);
+		this.requireAccess(parent, 'write', path);
 		const { uid, gid } = this.userIn(parent.mount);
 		const { inode } = parent;
 		return inode.filesystem.newInode(mode, { uid, gid: inode.mode & SET_GROUP ? inode.gid : gid });
@@ -494,20 +494,20 @@ export class Files {
 		inode.filesystem.changed.notifyAll();
 	}
 
-	private find(path: string, follow: boolean): Place & { inode: Inode } {
-		const place = this.walk(path, follow || path.endsWith('/'));
-		if (!place.inode) throw new FileError('ENOENT', path);
-		return place as Place & { inode: Inode };
+	private find(path: string, follow: boolean): ResolvedPath & { inode: Inode } {
+		const resolved = this.walk(path, follow || path.endsWith('/'));
+		if (!resolved.inode) throw new FileError('ENOENT', path);
+		return resolved as ResolvedPath & { inode: Inode };
 	}
 
-	private vacant(path: string): Place {
-		const place = this.walk(path, path.endsWith('/'));
-		if (place.inode) throw new FileError('EEXIST', path);
-		return place;
+	private resolveNew(path: string): ResolvedPath {
+		const resolved = this.walk(path, path.endsWith('/'));
+		if (resolved.inode) throw new FileError('EEXIST', path);
+		return resolved;
 	}
 
 	/** Like `walk`, but returns undefined instead of throwing a FileError. */
-	private ask(path: string, follow = true): Place | undefined {
+	private tryWalk(path: string, follow = true): ResolvedPath | undefined {
 		try {
 			return this.walk(path, follow, true);
 		} catch (error) {
@@ -520,7 +520,7 @@ export class Files {
 	 * Resolves a path, crossing mounts and checking permissions.
 	 * @param allowsMissingParent if true, a missing parent directory doesn't throw. This avoids the cost of an exception.
 	 */
-	private walk(path: string, follow: boolean, isAsking = false): Place {
+	private walk(path: string, follow: boolean, allowsMissingParent = false): ResolvedPath {
 		if (path.length >= PATH_MAX) throw new FileError('ENAMETOOLONG', path);
 		spend(1 + path.length / 16);
 		const top = this.mounts.mount!;
@@ -531,7 +531,7 @@ export class Files {
 		/** The index of the next path component to resolve. */
 		let next = 0;
 		let names: string[] = [];
-		let directories: Place['parent'][] = [root];
+		let directories: ResolvedPath['parent'][] = [root];
 		while (next < ahead.length) {
 			const name = ahead[next++]!;
 			const isLast = next === ahead.length;
@@ -561,7 +561,7 @@ export class Files {
 			names.push(name);
 			if (isLast && path[path.length - 1] === '/' && inode && inode.kind !== 'directory')
 				throw new FileError('ENOTDIR', path);
-			if (isLast || (!inode && isAsking)) return { inode, mount, mounts, names, parent };
+			if (isLast || (!inode && allowsMissingParent)) return { inode, mount, mounts, names, parent };
 			if (!inode) throw new FileError('ENOENT', path);
 			if (inode.kind !== 'directory') throw new FileError('ENOTDIR', path);
 			directories.push({ inode, mount, mounts });
@@ -569,21 +569,21 @@ export class Files {
 		return { ...directories.at(-1)!, names, parent: directories.at(-2) ?? root };
 	}
 
-	private put<T extends Inode>({ parent, names }: Place, inode: T): T {
+	private put<T extends Inode>({ parent, names }: ResolvedPath, inode: T): T {
 		parent.inode.entries.set(names.at(-1)!, inode);
 		this.touchInode(parent.inode);
 		return inode;
 	}
 
-	private remove({ inode, parent, names }: Place): void {
+	private remove({ inode, parent, names }: ResolvedPath): void {
 		parent.inode.entries.delete(names.at(-1)!);
-		parent.inode.filesystem.forgetCount();
+		parent.inode.filesystem.invalidateCount();
 		this.touchInode(parent.inode);
 		if (inode?.kind === 'file') inode.onRemoved?.();
 	}
 }
 
-function needWritable({ mount }: Step, path: string): void {
+function requireWritable({ mount }: PathStep, path: string): void {
 	if (isReadOnly(mount)) throw new FileError('EROFS', path);
 }
 

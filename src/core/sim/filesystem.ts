@@ -95,7 +95,7 @@ export class Filesystem {
 		return this.counted.characters;
 	}
 
-	hasRoom(characters: number): boolean {
+	hasSpace(characters: number): boolean {
 		if (this.size !== undefined && this.used + characters > this.size) return false;
 		return this.space.filledBy === undefined && this.fits(characters);
 	}
@@ -117,7 +117,7 @@ export class Filesystem {
 	}
 
 	/** Marks the usage count as stale after a file was removed. */
-	forgetCount(): void {
+	invalidateCount(): void {
 		this.countedAt = NaN;
 	}
 
@@ -144,7 +144,7 @@ export function snapshotOf(inode: Inode): FilesSnapshot {
 	return uid === 0 && gid === 0 ? [kind, mode, mtimeMs, content] : [kind, mode, mtimeMs, content, { uid, gid }];
 }
 
-interface Copying {
+interface CopyContext {
 	filesystem: Filesystem;
 	madeAt: number | undefined;
 	copiedAt: number;
@@ -154,7 +154,7 @@ interface Copying {
  * A directory restored from a snapshot. Its entries are created on first access, because every container gets a copy of
  * its image's tree and opens very little of it.
  */
-class CopiedDirectory implements DirectoryInode {
+class LazyDirectory implements DirectoryInode {
 	readonly kind = 'directory';
 	readonly filesystem: Filesystem;
 	readonly number: number;
@@ -167,7 +167,7 @@ class CopiedDirectory implements DirectoryInode {
 	constructor(
 		head: InodeHead,
 		private readonly content: readonly [string, FilesSnapshot][],
-		private readonly copying: Copying
+		private readonly copying: CopyContext
 	) {
 		this.filesystem = head.filesystem;
 		this.number = head.number;
@@ -194,12 +194,12 @@ class CopiedDirectory implements DirectoryInode {
  * Creates an inode from a snapshot.
  * @param number the inode number. Descendants get the numbers that follow.
  */
-function copyOf([kind, mode, changedAt, content, owner]: FilesSnapshot, number: number, copying: Copying): Inode {
+function copyOf([kind, mode, changedAt, content, owner]: FilesSnapshot, number: number, copying: CopyContext): Inode {
 	const mtimeMs = changedAt === copying.madeAt ? copying.copiedAt : changedAt;
 	const head = { filesystem: copying.filesystem, number, mode, mtimeMs, uid: owner?.uid ?? 0, gid: owner?.gid ?? 0 };
 	if (kind === 'directory') {
 		invariant(Array.isArray(content), 'a directory without entries in a snapshot');
-		return new CopiedDirectory(head, content, copying);
+		return new LazyDirectory(head, content, copying);
 	}
 	invariant(typeof content === 'string', 'a file without content in a snapshot');
 	if (kind === 'symlink') return { ...head, kind, target: content };

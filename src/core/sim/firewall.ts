@@ -57,7 +57,7 @@ export class Firewall {
 	 * @param bytes the payload size. If omitted, the rule counters aren't updated.
 	 * @returns the rule or policy that blocks the packet, or undefined if it is accepted
 	 */
-	judge(chain: string, header: Header, bytes?: number): Rule | undefined {
+	evaluate(chain: string, header: Header, bytes?: number): Rule | undefined {
 		if (!this.isUsed) return undefined;
 		if (chain === 'FORWARD') this.refresh?.();
 		const hits = (rule: Rule): boolean => {

@@ -6,9 +6,7 @@ export class InvariantError extends Error {
 }
 
 /** Throws an InvariantError if `condition` is falsy. Extra arguments are appended to the message as JSON. */
-export function invariant(condition: unknown, message: string, ...numbers: readonly unknown[]): asserts condition {
+export function invariant(condition: unknown, message: string, ...values: readonly unknown[]): asserts condition {
 	if (condition) return;
-	throw new InvariantError(
-		numbers.length ? `${message}: ${numbers.map((n) => JSON.stringify(n)).join(', ')}` : message
-	);
+	throw new InvariantError(values.length ? `${message}: ${values.map((n) => JSON.stringify(n)).join(', ')}` : message);
 }

@@ -8,7 +8,7 @@ export function isIpAddress(text: string): boolean {
  * Returns true for localhost, 127.0.0.0/8 and 0.0.0.0. Linux treats a connection to 0.0.0.0 as a connection to
  * 127.0.0.1.
  */
-export function isOwnAddress(name: string): boolean {
+export function isLoopback(name: string): boolean {
 	return name === 'localhost' || name.startsWith('127.') || name === '0.0.0.0';
 }
 

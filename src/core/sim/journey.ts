@@ -8,7 +8,7 @@ import type { Sim } from './sim.ts';
 import type { Trace } from './trace.ts';
 
 /** The container at one end of a connection. */
-export interface Destination {
+export interface ContainerEndpoint {
 	/** The ID of the container's task, or '' if it doesn't belong to a service. */
 	taskId: string;
 	/** The task's name, such as 'web.1', or the name of a standalone container. */
@@ -17,10 +17,10 @@ export interface Destination {
 }
 
 /** The sending side of one leg (one connection) of a request's journey. */
-export interface Departure extends Pick<Hop, 'rule' | 'order'> {
+export interface LegSource extends Pick<Hop, 'rule' | 'order'> {
 	/** The sending machine. If a container on it opens the connection, `sender` is set too. */
 	from: string;
-	sender?: Destination | undefined;
+	sender?: ContainerEndpoint | undefined;
 	/** The IDs of the sender's networks, excluding the ingress network. */
 	networks?: string[];
 	/** The hostname or address that the sender dialled. */
@@ -29,7 +29,7 @@ export interface Departure extends Pick<Hop, 'rule' | 'order'> {
 	key: string;
 }
 
-interface Progress {
+interface LegProgress {
 	state: 'connecting' | 'refused' | 'connected' | 'answered';
 	/** The HTTP status of the response, or 0 if there is no HTTP response. */
 	status: number;
@@ -52,14 +52,14 @@ interface Progress {
 	refusal?: 'refused login' | 'no proxy route' | 'no server';
 }
 
-type Target = ({ kind: 'container' } & Destination) | { kind: 'machine'; machine: string };
+type Target = ({ kind: 'container' } & ContainerEndpoint) | { kind: 'machine'; machine: string };
 
-export type ConnectionLeg = Departure & Target & Progress;
+export type ConnectionLeg = LegSource & Target & LegProgress;
 export type ContainerLeg = Extract<ConnectionLeg, { kind: 'container' }>;
 
 export type Leg =
 	| ConnectionLeg
-	| (Departure &
+	| (LegSource &
 			(
 				| { kind: 'no task'; service: string }
 				| { kind: 'unknown name'; name: string }
@@ -132,22 +132,22 @@ export function asConnection(net: Net, connecting: Process<Connection>): Process
 }
 
 /** Records the firewall verdict for a connection's first packet in the current journey. */
-export function noteFirstPacket({ trace }: Sim, flow: Flow, stoppedBy: Rule | undefined): void {
+export function recordFirstPacket({ trace }: Sim, flow: Flow, stoppedBy: Rule | undefined): void {
 	const leg = journeyOf(trace)?.legs.findLast(({ key }) => key === flow.key);
 	if (leg && 'state' in leg && !leg.flow) Object.assign(leg, { flow, stoppedBy });
 }
 
 /** Records in the current journey that the server application rejected the request. */
-export function noteRefusal({ trace }: Sim, refusal: NonNullable<Progress['refusal']>): void {
+export function recordRefusal({ trace }: Sim, refusal: NonNullable<LegProgress['refusal']>): void {
 	const leg = journeyOf(trace)?.legs.at(-1);
 	if (leg && 'state' in leg && leg.question !== undefined) leg.refusal = refusal;
 }
 
 /** Returns true for TLS handshake messages, which don't count as a request or response. */
-const isGreeting = (text: string): boolean => text[0] === '\x16';
+const isTlsHandshake = (text: string): boolean => text[0] === '\x16';
 
-function* readThrough<R>(connection: Connection, hear: (text: string | undefined) => R): Process<R> {
-	return hear(yield* connection.read());
+function* readThrough<R>(connection: Connection, onData: (text: string | undefined) => R): Process<R> {
+	return onData(yield* connection.read());
 }
 
 /**
@@ -155,7 +155,11 @@ function* readThrough<R>(connection: Connection, hear: (text: string | undefined
  * @param to the leg's endpoints. This object is mutated, so it must not be shared.
  * @throws NetError
  */
-export function* travel(trace: Trace, to: Departure & Target, connecting: Process<Connection>): Process<Connection> {
+export function* trackConnection(
+	trace: Trace,
+	to: LegSource & Target,
+	connecting: Process<Connection>
+): Process<Connection> {
 	const journey = journeyOf(trace);
 	if (!journey) return yield* connecting;
 	const leg = to as ConnectionLeg;
@@ -175,13 +179,13 @@ export function* travel(trace: Trace, to: Departure & Target, connecting: Proces
 	}
 	leg.state = 'connected';
 	let isClosed = false;
-	const hearOrEnd = (text: string | undefined): string | undefined => {
+	const onRead = (text: string | undefined): string | undefined => {
 		if (text === undefined && leg.state === 'connected' && !isClosed) leg.isCut = true;
-		return hear(text);
+		return onData(text);
 	};
-	const hear = (text: string | undefined): string | undefined => {
-		if (text && isGreeting(text) && journey.url !== '') leg.hasCertificate = true;
-		if (!text || journey.isOver || leg.status > 0 || isGreeting(text)) return text;
+	const onData = (text: string | undefined): string | undefined => {
+		if (text && isTlsHandshake(text) && journey.url !== '') leg.hasCertificate = true;
+		if (!text || journey.isOver || leg.status > 0 || isTlsHandshake(text)) return text;
 		leg.state = 'answered';
 		leg.answer ??= text;
 		leg.status = Number(/^HTTP\/[\d.]+ (\d{3})/.exec(text)?.[1] ?? 0);
@@ -192,11 +196,11 @@ export function* travel(trace: Trace, to: Departure & Target, connecting: Proces
 		local: connection.local,
 		remote: connection.remote,
 		write(text) {
-			if (!isGreeting(text)) leg.question ??= text;
+			if (!isTlsHandshake(text)) leg.question ??= text;
 			return connection.write(text);
 		},
-		read: () => readThrough(connection, hearOrEnd),
-		poll: () => hear(connection.poll()),
+		read: () => readThrough(connection, onRead),
+		poll: () => onData(connection.poll()),
 		close() {
 			isClosed = true;
 			connection.close();

@@ -5,20 +5,20 @@ import type { Process } from './process.ts';
  * Simulation code that the page loads on demand, because the first commands don't need it. All worlds share the loaded
  * module. In Node, every module is provided at startup.
  */
-export class Late<Part extends object = object> {
+export class LazyModule<Part extends object = object> {
 	/** True if a process needed this module before it was loaded. */
 	wasMissed = false;
-	private part: Part | undefined;
+	private module: Part | undefined;
 
 	/** @param name the module's name in error messages */
 	constructor(readonly name: string) {}
 
 	get isThere(): boolean {
-		return this.part !== undefined;
+		return this.module !== undefined;
 	}
 
-	provide(part: Part): void {
-		this.part = part;
+	provide(module: Part): void {
+		this.module = module;
 	}
 
 	/**
@@ -33,7 +33,7 @@ export class Late<Part extends object = object> {
 
 	/** The loaded module, for code that can't wait. Throws if it hasn't been loaded yet. */
 	get loaded(): Part {
-		invariant(this.part, 'a part that nobody has loaded; import World from common/eager-world.ts', this.name);
-		return this.part;
+		invariant(this.module, 'a part that nobody has loaded; import World from common/eager-world.ts', this.name);
+		return this.module;
 	}
 }

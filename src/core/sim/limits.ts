@@ -32,25 +32,25 @@ export const ITEM_SIZE = 32;
 export const WORD_SIZE = 128;
 
 /** Formats a number with thousands separators, such as '20,000'. */
-const figure = (n: number): string => String(n).replace(/\B(?=(\d{3})+$)/g, ',');
+const formatNumber = (n: number): string => String(n).replace(/\B(?=(\d{3})+$)/g, ',');
 
-const LINES = {
+const MESSAGES = {
 	memory: `a process can use ${LIMITS.memory >> 20} MB of memory here, and this one needed more`,
-	line: `a line at the prompt can have ${figure(LIMITS.line)} characters here`,
-	steps: `a command can take ${figure(LIMITS.steps)} steps here, and this one needed more`,
-	processes: `a command can have ${figure(LIMITS.processes)} processes at once here, and this one needed more`,
+	line: `a line at the prompt can have ${formatNumber(LIMITS.line)} characters here`,
+	steps: `a command can take ${formatNumber(LIMITS.steps)} steps here, and this one needed more`,
+	processes: `a command can have ${formatNumber(LIMITS.processes)} processes at once here, and this one needed more`,
 	nesting: `this is nested too deeply; the limit is ${LIMITS.nesting} levels`,
-	patternSteps: `this pattern takes too long; the limit is ${figure(LIMITS.patternSteps)} steps per search`,
-	patternSize: `this pattern is too large; the limit is ${figure(LIMITS.patternSize)} parts, including repetitions`,
-	tasks: `a swarm can have ${figure(LIMITS.tasks)} tasks here, counting the replicas of all its services`,
-	ports: `a service or container can publish ${figure(LIMITS.ports)} ports here`
+	patternSteps: `this pattern takes too long; the limit is ${formatNumber(LIMITS.patternSteps)} steps per search`,
+	patternSize: `this pattern is too large; the limit is ${formatNumber(LIMITS.patternSize)} parts, including repetitions`,
+	tasks: `a swarm can have ${formatNumber(LIMITS.tasks)} tasks here, counting the replicas of all its services`,
+	ports: `a service or container can publish ${formatNumber(LIMITS.ports)} ports here`
 } as const;
 
 /** Returns the error message for an exceeded limit. */
-export const limitLine = (limit: keyof typeof LINES): string => `swarmlab: ${LINES[limit]}`;
+export const limitMessage = (limit: keyof typeof MESSAGES): string => `swarmlab: ${MESSAGES[limit]}`;
 
 /** The warning for an interactive command that has spent its CPU budget. The command is throttled instead of killed. */
-export const SLOWED_LINE = `swarmlab: this command has taken ${figure(LIMITS.steps)} steps, so it runs more slowly from now on`;
+export const THROTTLED_MESSAGE = `swarmlab: this command has taken ${formatNumber(LIMITS.steps)} steps, so it runs more slowly from now on`;
 
 /** Thrown when a process exceeds a limit. It only ends that process. */
 export class LimitError extends Error {
@@ -58,8 +58,8 @@ export class LimitError extends Error {
 	/** True if the process is killed, and false if its input is rejected as invalid. */
 	readonly kills: boolean;
 
-	constructor(limit: keyof typeof LINES) {
-		super(limitLine(limit));
+	constructor(limit: keyof typeof MESSAGES) {
+		super(limitMessage(limit));
 		this.kills = limit === 'memory' || limit === 'steps' || limit === 'processes';
 	}
 
@@ -72,7 +72,7 @@ export class LimitError extends Error {
  * Returns the error as a LimitError, or undefined if it isn't caused by a limit. JavaScript stack overflows and
  * out-of-memory errors are converted too, as a fallback for cases that our own checks miss.
  */
-export function limitIn(error: unknown): LimitError | undefined {
+export function asLimitError(error: unknown): LimitError | undefined {
 	if (error instanceof LimitError) return error;
 	if (!(error instanceof Error) || !['RangeError', 'InternalError'].includes(error.name)) return undefined;
 	if (/call stack|too much recursion/.test(error.message)) return new LimitError('nesting');
@@ -81,23 +81,23 @@ export function limitIn(error: unknown): LimitError | undefined {
 }
 
 /** Allocations below this number of characters aren't tracked. */
-const NOTICEABLE = 1 << 20;
+const MIN_TRACKED_SIZE = 1 << 20;
 
 /**
  * Checks the memory limits before a process allocates this many characters. In a container, the allocation counts
  * toward `--memory`. @throws LimitError
  */
-export function needMemory(characters: number): void {
-	if (characters < NOTICEABLE) return;
+export function requireMemory(characters: number): void {
+	if (characters < MIN_TRACKED_SIZE) return;
 	const proc = runningProc();
-	proc?.scope.supervisor?.needs(proc, characters);
+	proc?.scope.supervisor?.requireMemory(proc, characters);
 	if (characters <= LIMITS.memory) return;
-	throw proc?.scope.supervisor?.outgrows(proc) ? new Signal('SIGKILL') : new LimitError('memory');
+	throw proc?.scope.supervisor?.onMemoryExceeded(proc) ? new Signal('SIGKILL') : new LimitError('memory');
 }
 
 /** Returns `text + more` after checking the memory limit. Use it for strings of unbounded length. @throws LimitError */
-export function grown(text: string, more: string): string {
-	needMemory(text.length + more.length);
+export function appendChecked(text: string, more: string): string {
+	requireMemory(text.length + more.length);
 	return text + more;
 }
 

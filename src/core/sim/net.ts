@@ -1,21 +1,21 @@
 import type { Rule } from './firewall.ts';
 import { invariant } from './invariant.ts';
-import { isOwnAddress } from './ip-address.ts';
-import type { Connection, Passage } from './net/connection.ts';
+import { isLoopback } from './ip-address.ts';
+import type { Connection, RouteOptions } from './net/connection.ts';
 import { lookupAddress, lookupName } from './net/dns.ts';
 import { NetworkFaults } from './net/faults.ts';
 import { filterNewConnection } from './net/filtering.ts';
 import { createFlow } from './net/flow.ts';
 import { Host } from './net/host.ts';
 import { sendPing } from './net/ping.ts';
-import { callProcedure, sendMessage, type MessageNote } from './net/rpc.ts';
+import { callProcedure, sendMessage, type MessageInfo } from './net/rpc.ts';
 import { connectTcp } from './net/tcp.ts';
 import { sendDatagram } from './net/udp.ts';
 import type { Flow, Packet } from './packet.ts';
 import type { Process } from './process.ts';
 import type { Rng } from './rng.ts';
 import type { Sim } from './sim.ts';
-import { isPublicAddress, type Lookup, type Uplink } from './uplink.ts';
+import { isPublicAddress, type LookupResult, type Uplink } from './uplink.ts';
 
 /** One direction of the path between two hosts. Connections hold on to their links, to avoid a lookup per packet. */
 export interface Link {
@@ -53,7 +53,7 @@ export class Net {
 	/** The VXLAN port of overlay networks: the `--data-path-port` of the most recent swarm. */
 	tunnelPort = 4789;
 	/** Returns false if a packet exceeds the path's MTU, which makes its connection hang. */
-	fits: ((packet: Packet) => boolean) | undefined;
+	fitsMtu: ((packet: Packet) => boolean) | undefined;
 
 	constructor(readonly sim: Sim) {
 		this.rng = sim.rng.fork('net');
@@ -74,7 +74,7 @@ export class Net {
 
 	/** Finds a host by name or address. Loopback names and addresses refer to the host `from`. */
 	find(nameOrAddress: string, from?: string): Host | undefined {
-		if (from !== undefined && isOwnAddress(nameOrAddress)) return this.hosts.get(from);
+		if (from !== undefined && isLoopback(nameOrAddress)) return this.hosts.get(from);
 		const named = this.hosts.get(nameOrAddress);
 		if (named) return named;
 		const lowered = nameOrAddress.toLowerCase();
@@ -95,7 +95,7 @@ export class Net {
 	}
 
 	/** Returns true if a packet to this address would leave the cluster. */
-	leadsOut(address: string): boolean {
+	isExternal(address: string): boolean {
 		if (!this.uplink || !isPublicAddress(address)) return false;
 		const host = this.find(address);
 		return !host || host.distant !== undefined;
@@ -108,15 +108,15 @@ export class Net {
 
 	/** Returns true if a packet can currently get from one machine to the other, ignoring firewalls. */
 	canReach(from: string, to: string): boolean {
-		return this.joins(this.hosts.get(from), this.hosts.get(to));
+		return this.areConnected(this.hosts.get(from), this.hosts.get(to));
 	}
 
 	/** Like `canReach`, but for an existing link. */
-	carries({ sender, receiver }: Link): boolean {
-		return this.joins(sender, receiver);
+	isLinkUp({ sender, receiver }: Link): boolean {
+		return this.areConnected(sender, receiver);
 	}
 
-	private joins(a: Host | undefined, b: Host | undefined): boolean {
+	private areConnected(a: Host | undefined, b: Host | undefined): boolean {
 		if (!a?.isUp || !b?.isUp) return false;
 		if (a.distant || b.distant) return this.uplink!.isUp;
 		return !this.faults.separates(a, b);
@@ -136,11 +136,11 @@ export class Net {
 	canConnect(from: string, to: string, port: string): boolean {
 		const listener = this.hosts.get(to)?.listeners.get(port);
 		if (!listener || listener.scope.isFrozen) return false;
-		return this.canReach(from, to) && !this.obstacle(from, to, port);
+		return this.canReach(from, to) && !this.blockingRule(from, to, port);
 	}
 
 	/** Resolves a name within the cluster, and falls back to public DNS. */
-	lookup(name: string, from: string): Process<Lookup> {
+	lookup(name: string, from: string): Process<LookupResult> {
 		return lookupName(this, name, from);
 	}
 
@@ -153,29 +153,29 @@ export class Net {
 	 * Works out the addresses, interfaces and ports for traffic from one host to another.
 	 * @param serial the connection's serial number, which determines the client's port
 	 */
-	flow(from: string, to: string, key: string, passage: Passage = {}, serial = 0): Flow {
-		return createFlow(this, from, to, key, passage, serial);
+	flow(from: string, to: string, key: string, route: RouteOptions = {}, serial = 0): Flow {
+		return createFlow(this, from, to, key, route, serial);
 	}
 
 	/**
 	 * Returns the firewall rule that would block a new connection in either direction, if any. `to` may be an internet
 	 * address.
 	 */
-	obstacle(from: string, to: string, key: string, passage?: Passage): Rule | undefined {
-		return filterNewConnection(this, from, to, key, passage);
+	blockingRule(from: string, to: string, key: string, route?: RouteOptions): Rule | undefined {
+		return filterNewConnection(this, from, to, key, route);
 	}
 
 	/** Returns the firewall rule that blocks a machine's outgoing HTTPS connections, if any. */
-	obstacleToWeb(from: string): Rule | undefined {
-		return this.obstacle(from, '192.0.2.1', 'tcp/443');
+	ruleBlockingWeb(from: string): Rule | undefined {
+		return this.blockingRule(from, '192.0.2.1', 'tcp/443');
 	}
 
 	/**
 	 * Sends a one-way message. If the receiver has no handler for the protocol, `onRefused` is called after a round trip.
 	 * The sender isn't notified of lost messages.
 	 */
-	send(from: string, to: string, protocol: string, payload: unknown, note: MessageNote, onRefused?: () => void): void {
-		sendMessage(this, from, to, protocol, payload, note, onRefused);
+	send(from: string, to: string, protocol: string, payload: unknown, info: MessageInfo, onRefused?: () => void): void {
+		sendMessage(this, from, to, protocol, payload, info, onRefused);
 	}
 
 	/**
@@ -188,18 +188,18 @@ export class Net {
 		to: string,
 		protocol: string,
 		payload: unknown,
-		note: MessageNote,
+		info: MessageInfo,
 		timeoutMs: number
 	): Process<unknown> {
-		return callProcedure(this, from, to, protocol, payload, note, timeoutMs);
+		return callProcedure(this, from, to, protocol, payload, info, timeoutMs);
 	}
 
 	/**
 	 * Opens a TCP connection to a port such as 'tcp/80'.
 	 * @throws NetError if the host is unknown, refuses the connection or doesn't respond in time
 	 */
-	connect(from: string, to: string, port: string, timeoutMs = 130_000, passage: Passage = {}): Process<Connection> {
-		return connectTcp(this, from, to, port, timeoutMs, passage);
+	connect(from: string, to: string, port: string, timeoutMs = 130_000, route: RouteOptions = {}): Process<Connection> {
+		return connectTcp(this, from, to, port, timeoutMs, route);
 	}
 
 	/**
@@ -212,9 +212,9 @@ export class Net {
 		key: string,
 		text: string,
 		onAnswer: (text?: string) => void,
-		passage?: Passage
+		route?: RouteOptions
 	): void {
-		sendDatagram(this, from, to, key, text, onAnswer, passage);
+		sendDatagram(this, from, to, key, text, onAnswer, route);
 	}
 
 	/**
@@ -228,16 +228,16 @@ export class Net {
 		to: string,
 		timeoutMs: number,
 		key = 'icmp',
-		passage?: Passage
+		route?: RouteOptions
 	): Process<number | 'nobody' | undefined> {
-		return sendPing(this, from, to, timeoutMs, key, passage);
+		return sendPing(this, from, to, timeoutMs, key, route);
 	}
 
 	// The remaining methods are only meant for the protocol implementations in this folder.
 
 	/** Creates the host for an internet address when it is first used. */
-	discover(address: string): void {
-		if (this.hosts.has(address) || !this.uplink || !this.leadsOut(address)) return;
+	ensureInternetHost(address: string): void {
+		if (this.hosts.has(address) || !this.uplink || !this.isExternal(address)) return;
 		const { sim } = this;
 		const { ports, ...distant } = this.uplink.internet.hostAt(address, () => sim.wallMs);
 		const host = new Host(address, address, true, distant);
@@ -246,7 +246,7 @@ export class Net {
 	}
 
 	/** Sends a packet without tracing or retransmitting it. It is lost if the receiver is unreachable. */
-	quietly(from: string, to: string, deliver: () => void): void {
+	sendUntraced(from: string, to: string, deliver: () => void): void {
 		if (!this.canReach(from, to)) return;
 		this.sim.at(this.arrival(this.link(from, to)), () => {
 			if (this.canReach(from, to)) deliver();

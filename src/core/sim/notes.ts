@@ -10,18 +10,18 @@ export const inNoteColour = (text: string): string => `\x1b[36m${text}\x1b[39m`;
  * machine appear in the learner's current terminal. Each new note needs a translation in every language's notes.ts.
  */
 export class Notes {
-	private readonly told = new Set<string>();
+	private readonly shown = new Set<string>();
 	private readonly listeners = new Set<(text: string) => void>();
 
 	/**
 	 * Shows a note, unless the same text has already been shown.
 	 * @param text complete sentences, starting with "Swarmlab"
 	 */
-	tell(text: string): void {
+	show(text: string): void {
 		// Truncate the text and strip control characters, because it can quote user input and is printed to a terminal.
 		const plain = text.slice(0, LENGTH_MAX).replace(/\p{Cc}+/gu, ' ') + (text.length > LENGTH_MAX ? '…' : '');
-		if (this.told.has(plain) || this.told.size >= NOTES_MAX) return;
-		this.told.add(plain);
+		if (this.shown.has(plain) || this.shown.size >= NOTES_MAX) return;
+		this.shown.add(plain);
 		for (const listener of this.listeners) listener(plain);
 	}
 
@@ -30,12 +30,12 @@ export class Notes {
 	 * @param what the feature, such as "nginx's directive limit_req"
 	 */
 	ignored(what: string): void {
-		this.tell(`Swarmlab doesn't simulate ${what}, so it has no effect here.`);
+		this.show(`Swarmlab doesn't simulate ${what}, so it has no effect here.`);
 	}
 
 	/** Returns all notes so far, oldest first. */
 	all(): string[] {
-		return [...this.told];
+		return [...this.shown];
 	}
 
 	listen(listener: (text: string) => void): void {

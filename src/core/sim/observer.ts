@@ -33,8 +33,8 @@ export interface StartedProgram {
 /** Called with a program's exit code and the tail of its output. The output is unavailable on real machines. */
 export type ProgramEnded = (code: number, output?: string) => void;
 
-const OUTPUT_KEPT = 20_000;
+const OUTPUT_TAIL_LENGTH = 20_000;
 
 /** Appends to a program's captured output, keeping only the tail if it gets too long. */
 export const appendOutput = (output: string, text: string): string =>
-	output.length + text.length > 2 * OUTPUT_KEPT ? (output + text).slice(-OUTPUT_KEPT) : output + text;
+	output.length + text.length > 2 * OUTPUT_TAIL_LENGTH ? (output + text).slice(-OUTPUT_TAIL_LENGTH) : output + text;

@@ -3,7 +3,7 @@ import type { Host } from './net/host.ts';
 import { memoized } from './memo.ts';
 
 /** A container behind one of a machine's bridges. The machine forwards its packets with NAT. */
-export interface Inside {
+export interface BridgedEndpoint {
 	card: string;
 	address: string;
 	/** The container's port. Omitted for the routing mesh, which keeps the machine's port number. */
@@ -18,7 +18,7 @@ export interface FlowEnd {
 	card: string;
 	address: string;
 	port: number;
-	inside?: Inside | undefined;
+	inside?: BridgedEndpoint | undefined;
 }
 
 /** The protocol and endpoints that the packets of one connection have on the wire. */
@@ -55,9 +55,9 @@ export interface Packet {
 export type Tap = (packet: Packet, direction: 'in' | 'out') => void;
 
 /** The default Ethernet MTU, in bytes. */
-export const USUAL_MTU = 1500;
+export const DEFAULT_MTU = 1500;
 
-export const cardsOf = ({ publicAddress, address }: Host): [name: string, address: string][] =>
+export const hostInterfaces = ({ publicAddress, address }: Host): [name: string, address: string][] =>
 	(publicAddress ? [publicAddress, address] : [address]).map((one, i) => [`eth${i}`, one]);
 
 export const isVxlan = (key: string): boolean => key.startsWith('vxlan/');
@@ -98,9 +98,9 @@ export function endsOf({ flow: { client, server, key }, isReply }: Packet): [Flo
  * @param isSent false for a dry run, which doesn't affect counters or captures
  * @returns the rule that blocks the packet, if any
  */
-export function filter(packet: Packet, isSent: boolean): Rule | undefined {
+export function filterPacket(packet: Packet, isSent: boolean): Rule | undefined {
 	const { protocol, key, client, server } = packet.flow;
-	if (!client.host.isWatching && !server.host.isWatching) return undefined;
+	if (!client.host.inspectsPackets && !server.host.inspectsPackets) return undefined;
 	const [from, to] = endsOf(packet);
 	const isLocal = from.host === to.host;
 	const isReply = packet.isReply && !isVxlan(key);
@@ -117,11 +117,11 @@ export function filter(packet: Packet, isSent: boolean): Rule | undefined {
 		ctorigdst: (isReply ? from : to).address,
 		ctorigdstport: server.port
 	};
-	const judge = ({ host }: FlowEnd, chain: string, own: Partial<Header>): Rule | undefined => {
+	const evaluate = ({ host }: FlowEnd, chain: string, own: Partial<Header>): Rule | undefined => {
 		// Traffic between containers on the same machine isn't filtered.
 		if (isLocal && key.includes(':')) return undefined;
 		const pass = (more?: Partial<Header>): Rule | undefined =>
-			host.firewall.judge(chain, { ...header, ...own, ...more }, isSent ? (packet.bytes ?? 0) : undefined);
+			host.firewall.evaluate(chain, { ...header, ...own, ...more }, isSent ? (packet.bytes ?? 0) : undefined);
 		// An ESP packet passes through the firewall a second time, as unencrypted UDP.
 		return pass() ?? (protocol === 'esp' ? pass({ protocol: 'udp' }) : undefined);
 	};
@@ -130,13 +130,13 @@ export function filter(packet: Packet, isSent: boolean): Rule | undefined {
 	const behindReceiver = target && { out: target.card, destination: target.address, dport: target.port ?? to.port };
 	const [leaving, arriving] = [source ? 'FORWARD' : 'OUTPUT', target ? 'FORWARD' : 'INPUT'];
 	const isBridged = isLocal && (source ?? target);
-	const kept = isBridged
-		? judge(from, source ? arriving : leaving, { ...behindSender, ...behindReceiver })
-		: judge(from, leaving, { out: from.card, ...behindSender });
-	if (kept) return kept;
+	const blockedBy = isBridged
+		? evaluate(from, source ? arriving : leaving, { ...behindSender, ...behindReceiver })
+		: evaluate(from, leaving, { out: from.card, ...behindSender });
+	if (blockedBy) return blockedBy;
 	if (isSent) {
 		if (!isLocal) for (const tap of from.host.taps) tap(packet, 'out');
 		for (const tap of to.host.taps) tap(packet, 'in');
 	}
-	return isBridged ? undefined : judge(to, arriving, { in: to.card, ...behindReceiver });
+	return isBridged ? undefined : evaluate(to, arriving, { in: to.card, ...behindReceiver });
 }

@@ -1,7 +1,7 @@
 import type { Budget } from './budget.ts';
 import { CallStack } from './call-stack.ts';
 import { InvariantError } from './invariant.ts';
-import type { Late } from './late.ts';
+import type { LazyModule } from './late.ts';
 import type { Scope } from './scope.ts';
 import type { Timer } from './sim.ts';
 
@@ -16,7 +16,7 @@ export type Syscall =
 	| { call: 'park'; on: WaitQueue; timeoutMs: number | undefined; isAnswer: boolean }
 	| { call: 'pause' }
 	| { call: 'self' }
-	| { call: 'await'; part: Late }
+	| { call: 'await'; part: LazyModule }
 	| { call: 'nest'; process: Process<unknown> };
 
 /** Linux signal numbers on x86 and ARM. Source: signal(7). */
@@ -48,7 +48,7 @@ const PAUSES_PER_MS = 100;
 const STEPS_PER_MS = 20_000;
 
 /** The interval at which a stalled process checks whether it can continue. */
-const STALLED_LOOK_MS = 1_000;
+const STALL_POLL_MS = 1_000;
 
 /** The system calls that `Proc` handles. `CallStack` handles 'nest'. */
 type Call = Exclude<Syscall, { call: 'nest' }>;
@@ -66,11 +66,11 @@ export function* sleep(ms: number): Process<void> {
  * cause, instead of inheriting the notifier's.
  */
 export function* park(on: WaitQueue, timeoutMs?: number, isAnswer = false): Process<boolean> {
-	return (yield parking(on, timeoutMs, isAnswer)) as boolean;
+	return (yield parkSyscall(on, timeoutMs, isAnswer)) as boolean;
 }
 
 /** Returns the system call that `park` yields. Hot code yields it directly, to avoid allocating a generator. */
-export function parking(on: WaitQueue, timeoutMs?: number, isAnswer = false): Syscall {
+export function parkSyscall(on: WaitQueue, timeoutMs?: number, isAnswer = false): Syscall {
 	return { call: 'park', on, timeoutMs, isAnswer };
 }
 
@@ -187,7 +187,7 @@ export class Proc {
 	/** The trace cause to restore on wake-up, if the process is waiting for a response. */
 	private ownCause: number | undefined;
 	/** The result of the pending system call, which is passed to the generator when it resumes. */
-	private answer: unknown;
+	private syscallResult: unknown;
 	private running = false;
 	private pending: Signal[] = [];
 	/** True if the process received SIGKILL while it was executing. */
@@ -304,13 +304,13 @@ export class Proc {
 	}
 
 	private sleepFor(ms: number, value: unknown): void {
-		this.answer = value;
+		this.syscallResult = value;
 		this.timer = this.scope.after(ms, this.takeTurn);
 	}
 
 	private readonly takeTurn = (): void => {
 		this.timer = undefined;
-		this.run(this.answer);
+		this.run(this.syscallResult);
 	};
 
 	/**
@@ -318,15 +318,15 @@ export class Proc {
 	 * @param wasSuspended true when resuming after a lazy module has loaded. Pending signals then wait for the next
 	 * system call, so that loading doesn't affect the outcome.
 	 */
-	private run(value: unknown, hasStoodStill = false): void {
+	private run(value: unknown, wasSuspended = false): void {
 		if (this.isOver) return;
 		this.running = true;
 		const outer = running;
 		running = this;
 		try {
 			for (;;) {
-				const signal = hasStoodStill || this.pending.length === 0 ? undefined : this.pending.shift();
-				hasStoodStill = false;
+				const signal = wasSuspended || this.pending.length === 0 ? undefined : this.pending.shift();
+				wasSuspended = false;
 				if (signal?.signal === 'SIGKILL') {
 					this.running = false;
 					this.finish(this.close(137));
@@ -340,7 +340,7 @@ export class Proc {
 				}
 				if (this.stalled && !this.stalled.isOver()) {
 					this.stalled.result = result;
-					this.sleepFor(STALLED_LOOK_MS, undefined);
+					this.sleepFor(STALL_POLL_MS, undefined);
 					break;
 				}
 				this.stalled = undefined;
@@ -374,7 +374,7 @@ export class Proc {
 			if (error instanceof Signal) {
 				this.signal = error.signal;
 				this.finish(128 + SIGNAL_NUMBER[error.signal]);
-			} else if (this.scope.supervisor?.forgives(error)) {
+			} else if (this.scope.supervisor?.isExpectedError(error)) {
 				this.finish(1);
 			} else {
 				this.finish(70);
@@ -436,14 +436,14 @@ function describe(error: unknown): string {
 }
 
 /** Returns a process that runs `work`, passes the result to the callback, and exits with 0. */
-export function* andThen<R>(work: () => Process<R>, take: (result: R) => void): Process {
-	take(yield* work());
+export function* andThen<R>(work: () => Process<R>, onResult: (result: R) => void): Process {
+	onResult(yield* work());
 	return 0;
 }
 
 /** Waits for a process to exit, and returns its exit code. */
 export function* waitFor(proc: Proc): Process<number> {
-	while (proc.code === undefined) yield parking(proc.exited);
+	while (proc.code === undefined) yield parkSyscall(proc.exited);
 	return proc.code;
 }
 
@@ -476,7 +476,7 @@ export class Deferred<T> {
 	wait(timeoutMs: number): Process<T | undefined>;
 	*wait(timeoutMs?: number): Process<T | undefined> {
 		if (!this.outcome) {
-			const notified = yield parking(this.queue, timeoutMs, true);
+			const notified = yield parkSyscall(this.queue, timeoutMs, true);
 			if (!notified) return undefined;
 		}
 		if ('error' in this.outcome!) throw this.outcome.error;

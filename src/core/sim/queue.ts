@@ -1,14 +1,14 @@
 import type { Journey } from './journey.ts';
 import type { Scope } from './scope.ts';
 
-export class Item {
+export class QueueItem {
 	/** The next item in the queue's list of immediately due items. */
-	next: Item | undefined;
+	next: QueueItem | undefined;
 
 	constructor(
 		readonly at: number,
 		/** True if the item runs after all ordinary items of the same millisecond. */
-		readonly late: boolean,
+		readonly runsLast: boolean,
 		readonly seq: number,
 		private run: (() => void) | undefined,
 		private readonly scope: Scope | undefined,
@@ -40,14 +40,14 @@ const SWEEP_MIN = 64;
  * A priority queue of scheduled callbacks, ordered by time and then by insertion. About half of all items are due
  * immediately, so those use a linked list instead of the heap.
  */
-export class Queue {
-	private heap: Item[] = [];
+export class EventQueue {
+	private heap: QueueItem[] = [];
 	private sweepAt = SWEEP_MIN;
-	private head: Item | undefined;
-	private tail: Item | undefined;
+	private head: QueueItem | undefined;
+	private tail: QueueItem | undefined;
 
-	add(item: Item, now: number): void {
-		if (item.at === now && !item.late) {
+	add(item: QueueItem, now: number): void {
+		if (item.at === now && !item.runsLast) {
 			if (this.tail) this.tail.next = item;
 			else this.head = item;
 			this.tail = item;
@@ -58,7 +58,7 @@ export class Queue {
 	}
 
 	/** Returns the earliest item that hasn't been cancelled. */
-	first(): Item | undefined {
+	first(): QueueItem | undefined {
 		for (;;) {
 			const { head, heap } = this;
 			const item = heap.length === 0 || (head && before(head, heap[0]!)) ? head : heap[0];
@@ -68,7 +68,7 @@ export class Queue {
 	}
 
 	/** Removes the earliest item. `item` must be the latest result of `first`. */
-	remove(item: Item): void {
+	remove(item: QueueItem): void {
 		if (item !== this.head) return this.pop();
 		this.head = item.next;
 		item.next = undefined;
@@ -83,7 +83,7 @@ export class Queue {
 		this.sweepAt = SWEEP_MIN + 2 * this.heap.length;
 	}
 
-	private push(item: Item): void {
+	private push(item: QueueItem): void {
 		const heap = this.heap;
 		let i = heap.push(item) - 1;
 		while (i > 0) {
@@ -114,8 +114,8 @@ export class Queue {
 	}
 }
 
-function before(a: Item, b: Item): boolean {
+function before(a: QueueItem, b: QueueItem): boolean {
 	if (a.at !== b.at) return a.at < b.at;
-	if (a.late !== b.late) return b.late;
+	if (a.runsLast !== b.runsLast) return b.runsLast;
 	return a.seq < b.seq;
 }

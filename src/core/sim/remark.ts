@@ -2,7 +2,7 @@
  * An event that is only needed for a daemon's log, and isn't part of the trace. It is formatted when the journal is
  * read. `where` is the machine's name.
  */
-export type Remark =
+export type DaemonLogEvent =
 	| { what: 'stopping' | 'stopped' | 'gossip left'; where: string }
 	| { what: 'raft id'; where: string; nodeId: string; id: string }
 	| { what: 'no image'; where: string; why: string }

@@ -4,14 +4,14 @@ import { Proc, type Process, type SpawnOptions } from './process.ts';
 /** Enforces a container's memory limit, and handles its processes' uncaught errors. */
 export interface Supervisor {
 	/** Reports that the running process needs at least this much memory. */
-	needs(proc: Proc, bytes: number): void;
+	requireMemory(proc: Proc, bytes: number): void;
 	/**
 	 * Called when a process exceeds Swarmlab's own memory limit. Returns true if it is killed for exceeding its
 	 * container's limit instead.
 	 */
-	outgrows(proc: Proc): boolean;
+	onMemoryExceeded(proc: Proc): boolean;
 	/** Returns true if an uncaught error should just end the process, instead of being reported as a bug. */
-	forgives(error: unknown): boolean;
+	isExpectedError(error: unknown): boolean;
 }
 
 /**
@@ -26,7 +26,7 @@ export class Scope {
 	/** The running processes, oldest first. An array is efficient, because the newest process usually exits first. */
 	private readonly procs: Proc[] = [];
 	private readonly children = new Set<Scope>();
-	private readonly endings: (() => void)[] = [];
+	private readonly endCallbacks: (() => void)[] = [];
 	private ended = false;
 	private frozen = false;
 	private held: (() => void)[] = [];
@@ -99,9 +99,9 @@ export class Scope {
 	}
 
 	/** Runs the callback when the scope ends, or immediately if it has already ended. */
-	onEnd(ending: () => void): void {
-		if (this.ended) ending();
-		else this.endings.push(ending);
+	onEnd(callback: () => void): void {
+		if (this.ended) callback();
+		else this.endCallbacks.push(callback);
 	}
 
 	/**
@@ -115,7 +115,7 @@ export class Scope {
 		for (const proc of this.procs.splice(0)) proc.destroy();
 		this.held = [];
 		this.parent?.children.delete(this);
-		for (const ending of this.endings.splice(0).reverse()) ending();
+		for (const callback of this.endCallbacks.splice(0).reverse()) callback();
 	}
 
 	/** Pauses the scope. Timers and processes that become due are deferred until `thaw`. */

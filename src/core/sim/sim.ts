@@ -1,9 +1,9 @@
 import { Budget } from './budget.ts';
 import { invariant } from './invariant.ts';
-import type { Late } from './late.ts';
+import type { LazyModule } from './late.ts';
 import { Notes } from './notes.ts';
 import type { Observer } from './observer.ts';
-import { Item, Queue } from './queue.ts';
+import { QueueItem, EventQueue } from './queue.ts';
 import { createRng, type Rng } from './rng.ts';
 import { Scope } from './scope.ts';
 import { Trace } from './trace.ts';
@@ -33,7 +33,7 @@ export class Sim {
 	canWait = false;
 	/** The number of queue items that have run so far. */
 	steps = 0;
-	private readonly queue = new Queue();
+	private readonly queue = new EventQueue();
 	private inserted = 0;
 	/** Caches the last formatted timestamp, because thousands of tasks may need it in the same millisecond. */
 	private stamp = { wallMs: NaN, text: '' };
@@ -41,7 +41,7 @@ export class Sim {
 	 * Set while the simulation is waiting for a lazy module. `rest` resumes the interrupted step before anything else
 	 * runs.
 	 */
-	private standing: { part: Late; rest: Item } | undefined;
+	private suspended: { part: LazyModule; rest: QueueItem } | undefined;
 
 	constructor(
 		readonly seed: number | string,
@@ -77,10 +77,10 @@ export class Sim {
 		return this.insert(time, true, run);
 	}
 
-	private insert(time: number, late: boolean, run: () => void, scope?: Scope): Timer {
+	private insert(time: number, runsLast: boolean, run: () => void, scope?: Scope): Timer {
 		invariant(time >= this.now, 'a timer in the past', time, this.now);
 		const { cause, journey } = this.trace;
-		const item = new Item(Math.ceil(time), late, ++this.inserted, run, scope, cause, journey);
+		const item = new QueueItem(Math.ceil(time), runsLast, ++this.inserted, run, scope, cause, journey);
 		this.queue.add(item, this.now);
 		return item;
 	}
@@ -94,21 +94,24 @@ export class Sim {
 	}
 
 	/** The lazy module that the simulation is waiting for, if any. */
-	get awaited(): Late | undefined {
-		return this.standing?.part.isThere ? undefined : this.standing?.part;
+	get pendingModule(): LazyModule | undefined {
+		return this.suspended?.part.isThere ? undefined : this.suspended?.part;
 	}
 
 	/**
 	 * @internal Suspends the simulation in the middle of a step. `resume` finishes the step once the module is loaded.
 	 */
-	standStill(part: Late, goOn: () => void): void {
+	standStill(part: LazyModule, resume: () => void): void {
 		invariant(this.canWait, 'a part that nobody has loaded; import World from common/eager-world.ts', part.name);
-		this.standing = { part, rest: new Item(this.now, false, 0, goOn, undefined, this.trace.cause, this.trace.journey) };
+		this.suspended = {
+			part,
+			rest: new QueueItem(this.now, false, 0, resume, undefined, this.trace.cause, this.trace.journey)
+		};
 	}
 
 	/** Returns the time of the next event, or undefined if the queue is empty or a lazy module is still loading. */
 	nextAt(): number | undefined {
-		if (this.standing) return this.awaited ? undefined : this.now;
+		if (this.suspended) return this.pendingModule ? undefined : this.now;
 		return this.queue.first()?.at;
 	}
 
@@ -118,11 +121,11 @@ export class Sim {
 	}
 
 	private stepUpTo(time: number): boolean {
-		if (this.standing) {
-			if (this.awaited || this.now > time) return false;
-			const { rest } = this.standing;
-			this.standing = undefined;
-			this.turn(rest);
+		if (this.suspended) {
+			if (this.pendingModule || this.now > time) return false;
+			const { rest } = this.suspended;
+			this.suspended = undefined;
+			this.runItem(rest);
 			return true;
 		}
 		const item = this.queue.first();
@@ -130,11 +133,11 @@ export class Sim {
 		this.queue.remove(item);
 		this.now = item.at;
 		this.steps++;
-		this.turn(item);
+		this.runItem(item);
 		return true;
 	}
 
-	private turn(item: Item): void {
+	private runItem(item: QueueItem): void {
 		const { trace } = this;
 		trace.cause = item.cause;
 		trace.journey = item.journey;
@@ -148,10 +151,10 @@ export class Sim {
 	 * @param shouldStop checked every 64 steps. Return true to stop early.
 	 * @returns true if `time` was reached
 	 */
-	runUntil(time: number, enough?: () => boolean): boolean {
+	runUntil(time: number, shouldStop?: () => boolean): boolean {
 		let counter = 0;
-		while (this.stepUpTo(time)) if (enough && (++counter & 63) === 0 && enough()) return false;
-		if (this.awaited) return false;
+		while (this.stepUpTo(time)) if (shouldStop && (++counter & 63) === 0 && shouldStop()) return false;
+		if (this.pendingModule) return false;
 		if (time > this.now) this.now = time;
 		return true;
 	}

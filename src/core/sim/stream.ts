@@ -1,6 +1,6 @@
-import { grown } from './limits.ts';
+import { appendChecked } from './limits.ts';
 import { joinBytes } from './utf8.ts';
-import { parking, Signal, WaitQueue, work, type Process } from './process.ts';
+import { parkSyscall, Signal, WaitQueue, work, type Process } from './process.ts';
 
 /**
  * The read end of a stream. Chunks are strings, in which bytes that aren't valid UTF-8 are escaped as U+DC80 to U+DCFF.
@@ -71,7 +71,7 @@ export class Pipe {
 	*read(): Process<string | undefined> {
 		while (this.buffer === '') {
 			if (!this.hasWriter) return undefined;
-			yield parking(this.changed);
+			yield parkSyscall(this.changed);
 		}
 		const text = this.buffer;
 		this.buffer = '';
@@ -85,13 +85,13 @@ export class Pipe {
 		let rest = text;
 		while (rest !== '') {
 			if (!this.hasReader) throw new Signal('SIGPIPE');
-			const room = this.capacity - this.buffer.length;
-			if (room <= 0) {
-				yield parking(this.changed);
+			const space = this.capacity - this.buffer.length;
+			if (space <= 0) {
+				yield parkSyscall(this.changed);
 				continue;
 			}
-			this.buffer += rest.slice(0, room);
-			rest = rest.slice(room);
+			this.buffer += rest.slice(0, space);
+			rest = rest.slice(space);
 			this.changed.notifyAll();
 		}
 	}
@@ -103,7 +103,7 @@ export function* readAll(from: ReadEnd): Process<string> {
 	for (;;) {
 		const chunk = yield* from.read();
 		if (chunk === undefined) return joinBytes(text);
-		text = grown(text, chunk);
+		text = appendChecked(text, chunk);
 	}
 }
 
@@ -111,7 +111,7 @@ export function* readAll(from: ReadEnd): Process<string> {
  * Wraps a stream so that each read continues until it has a newline or the stream ends. This saves line-based programs
  * from rescanning a long line for every chunk. `read` can throw LimitError.
  */
-export function inLines(from: Pick<ReadEnd, 'read'>): Pick<ReadEnd, 'read'> {
+export function lineBuffered(from: Pick<ReadEnd, 'read'>): Pick<ReadEnd, 'read'> {
 	let isOver = false;
 	return {
 		*read() {
@@ -119,7 +119,7 @@ export function inLines(from: Pick<ReadEnd, 'read'>): Pick<ReadEnd, 'read'> {
 			while (!isOver) {
 				const chunk = yield* from.read();
 				isOver = chunk === undefined;
-				text = grown(text, chunk ?? '');
+				text = appendChecked(text, chunk ?? '');
 				if (chunk?.includes('\n')) break;
 			}
 			return text === '' ? undefined : text;

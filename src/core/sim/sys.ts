@@ -91,7 +91,7 @@ export interface Kernel {
 	disk(): Process<Usage>;
 	/** Listens on a TCP port. Returns a function that closes the port, or an error message. */
 	listen(port: number, program: string, serve: (connection: Connection) => Process<number>): (() => void) | string;
-	listenUdp(port: number, program: string, hear: (packet: Datagram, from: string) => void): (() => void) | string;
+	listenUdp(port: number, program: string, onPacket: (packet: Datagram, from: string) => void): (() => void) | string;
 }
 
 /** The user that a process runs as. */
@@ -114,7 +114,7 @@ export interface ListedProcess {
 }
 
 /** The interface through which programs access their machine or container. */
-export interface MachineFace {
+export interface MachineApi {
 	/**
 	 * The machine's permanent name on the network and in the trace. To display the current hostname, use `hostnameOf`.
 	 */
@@ -157,11 +157,11 @@ export interface MachineFace {
 }
 
 /** The name that gethostname(2) returns. */
-export const hostnameOf = (machine: MachineFace): string => machine.currentHostname ?? machine.hostname;
+export const hostnameOf = (machine: MachineApi): string => machine.currentHostname ?? machine.hostname;
 
 /** The context of a running program: its arguments, environment, working directory and file descriptors. */
 export interface Sys {
-	readonly machine: MachineFace;
+	readonly machine: MachineApi;
 	/** argv[0] is the program's name. */
 	readonly argv: readonly string[];
 	readonly env: ReadonlyMap<string, string>;
@@ -190,5 +190,5 @@ export interface Program {
 	 * Returns completions for `word`, the word at the cursor. `words` are the preceding words, starting with the
 	 * program's name.
 	 */
-	complete?(machine: MachineFace, words: readonly string[], word: string): Process<string[]>;
+	complete?(machine: MachineApi, words: readonly string[], word: string): Process<string[]>;
 }

@@ -1,7 +1,7 @@
-import { isAside, isRoutine, type TraceEvent, type Stamp } from '../trace-events.ts';
+import { isAuxiliary, isRoutine, type TraceEvent, type Stamp } from '../trace-events.ts';
 import type { Journey } from './journey.ts';
-import type { Remark } from './remark.ts';
-import { Unwritten } from './unwritten.ts';
+import type { DaemonLogEvent } from './remark.ts';
+import { JsonOmitted } from './unwritten.ts';
 
 export type TracedEvent = TraceEvent & Stamp;
 export type TraceListener = (event: TracedEvent) => void;
@@ -20,8 +20,8 @@ export function isNoise(event: TraceEvent): boolean {
 }
 
 /** The fractional increment of `seq` for each auxiliary event (see `isAuxiliary`). */
-const ASIDE_STEP = 2 ** -20;
-const LONGEST_ERROR = 300;
+const AUXILIARY_SEQ_STEP = 2 ** -20;
+const MAX_ERROR_LENGTH = 300;
 
 /**
  * Event types that only report a result, so emitting them doesn't change `Trace.cause`. Other retained events become
@@ -89,18 +89,18 @@ export class Trace {
 	 */
 	readonly latest = new Map<string, number>();
 	/** The retained events, in order. High-frequency events (see `isNoise`) are excluded. */
-	readonly kept: TracedEvent[] = [];
+	readonly retained: TracedEvent[] = [];
 	/** The number of events that `dropEvents` has discarded. */
 	dropped = 0;
 	/** Events for the daemons' logs. `after` is the number of retained trace events that preceded each entry. */
-	readonly remarks: { remark: Remark; t: number; after: number }[] = [];
+	readonly daemonLog: { remark: DaemonLogEvent; t: number; after: number }[] = [];
 	/** The number of events emitted so far, excluding auxiliary events. */
 	count = 0;
 	private lastSeq = 0;
 	private readonly listeners: TraceListener[] = [];
 	private readonly noise = new Digest();
 	/** The hash of the first `digested` retained events. `hash()` adds the rest on demand. */
-	private readonly events = new Digest();
+	private readonly eventDigest = new Digest();
 	private digested = 0;
 	private shared = 0;
 
@@ -112,47 +112,47 @@ export class Trace {
 	 * @param event a new object, because high-frequency events are modified in place
 	 */
 	emit(event: TraceEvent): number {
-		const isCounted = !isAside(event);
-		const seq = (this.lastSeq = isCounted ? ++this.count : this.lastSeq + ASIDE_STEP);
-		const isKept = !isNoise(event);
-		const traced = (isKept ? Object.assign({}, event) : event) as TracedEvent;
+		const isCounted = !isAuxiliary(event);
+		const seq = (this.lastSeq = isCounted ? ++this.count : this.lastSeq + AUXILIARY_SEQ_STEP);
+		const isRetained = !isNoise(event);
+		const traced = (isRetained ? Object.assign({}, event) : event) as TracedEvent;
 		traced.seq = seq;
 		traced.t = this.clock.now;
 		traced.cause = this.cause;
-		if (!isKept) {
+		if (!isRetained) {
 			if (isCounted) this.digestNoise(traced);
 		} else {
-			this.kept.push(traced);
+			this.retained.push(traced);
 			if (isCounted && !REPORTS.has(event.type)) this.cause = seq;
 		}
 		for (const listener of this.listeners) listener(traced);
 		return seq;
 	}
 
-	remark(remark: Remark): void {
-		this.remarks.push({ remark, t: this.clock.now, after: this.dropped + this.kept.length });
+	logDaemonEvent(remark: DaemonLogEvent): void {
+		this.daemonLog.push({ remark, t: this.clock.now, after: this.dropped + this.retained.length });
 	}
 
 	/** Discards the retained events to save memory. `hash` and `share` must not be used afterwards. */
-	dropKept(): void {
-		this.dropped += this.kept.length;
-		this.kept.length = 0;
+	dropEvents(): void {
+		this.dropped += this.retained.length;
+		this.retained.length = 0;
 	}
 
 	/** Records an error message, so that an incident's debrief can quote it. */
 	error(where: string, text: string, task = ''): void {
-		const short = text.length > LONGEST_ERROR ? `${text.slice(0, LONGEST_ERROR)}…` : text;
-		if (text !== '') this.emit({ type: 'error', where, task, text: new Unwritten(short) });
+		const short = text.length > MAX_ERROR_LENGTH ? `${text.slice(0, MAX_ERROR_LENGTH)}…` : text;
+		if (text !== '') this.emit({ type: 'error', where, task, text: new JsonOmitted(short) });
 	}
 
 	/** Runs a callback with `cause` as the current cause, and then restores the previous cause. */
 	because<T>(cause: number, run: () => T): T {
-		const around = this.cause;
+		const previous = this.cause;
 		this.cause = cause;
 		try {
 			return run();
 		} finally {
-			this.cause = around;
+			this.cause = previous;
 		}
 	}
 
@@ -168,9 +168,9 @@ export class Trace {
 	 * Replaces this trace's events with the identical events from another replay of the same recording, so that they are
 	 * in memory only once.
 	 */
-	share({ kept }: Trace): void {
-		const end = Math.min(this.kept.length, kept.length);
-		for (; this.shared < end; this.shared++) this.kept[this.shared] = kept[this.shared]!;
+	share({ retained: kept }: Trace): void {
+		const end = Math.min(this.retained.length, kept.length);
+		for (; this.shared < end; this.shared++) this.retained[this.shared] = kept[this.shared]!;
 	}
 
 	/**
@@ -178,11 +178,11 @@ export class Trace {
 	 * identical.
 	 */
 	hash(): string {
-		for (; this.digested < this.kept.length; this.digested++) {
-			const event = this.kept[this.digested]!;
-			if (!isAside(event)) this.events.addText(JSON.stringify(event));
+		for (; this.digested < this.retained.length; this.digested++) {
+			const event = this.retained[this.digested]!;
+			if (!isAuxiliary(event)) this.eventDigest.addText(JSON.stringify(event));
 		}
-		return this.events.with(this.noise);
+		return this.eventDigest.with(this.noise);
 	}
 
 	/**

@@ -22,7 +22,7 @@ export function listenOnSocket(files: Files, path: string, scope: Scope, serve: 
 }
 
 /** Returns the listener of a Unix socket. @throws FileError ENOENT, EACCES or ECONNREFUSED */
-export function reachSocket(files: Files, path: string): Listener {
+export function socketListener(files: Files, path: string): Listener {
 	const listener = listeners.get(files.socketAt(path));
 	if (!listener || listener.scope.isEnded) throw new FileError('ECONNREFUSED', path);
 	return listener;
@@ -30,7 +30,7 @@ export function reachSocket(files: Files, path: string): Listener {
 
 /** Connects to a Unix socket. The connection closes automatically when the calling process exits. @throws FileError */
 export function* connectToSocket(files: Files, path: string): Process<Connection> {
-	const { scope, serve } = reachSocket(files, path);
+	const { scope, serve } = socketListener(files, path);
 	const [there, back] = [new Pipe(), new Pipe()];
 	const far = endOf(there, back);
 	const near = endOf(back, there);

@@ -3,7 +3,7 @@
  * passwords, or that must not affect the hashes in saved links. The value survives structured cloning, so the page
  * still receives it.
  */
-export class Unwritten<T> {
+export class JsonOmitted<T> {
 	constructor(readonly value: T) {}
 
 	toJSON(): undefined {

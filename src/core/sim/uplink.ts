@@ -3,7 +3,7 @@ import type { Connection } from './net/connection.ts';
 import type { Process } from './process.ts';
 
 /** A simulated host on the internet. */
-export interface DistantHost {
+export interface InternetHost {
 	/** The one-way latency from the cluster's router, in virtual milliseconds. */
 	distanceMs: number;
 	/** The number of routers on the return path. Each of them decrements a packet's TTL. */
@@ -22,11 +22,11 @@ export interface Internet {
 	 * Creates the host at a public address.
 	 * @param nowMs returns the current time in Unix milliseconds
 	 */
-	hostAt(address: string, nowMs: () => number): DistantHost;
+	hostAt(address: string, nowMs: () => number): InternetHost;
 }
 
 /** The result of a DNS lookup: the addresses (empty for NXDOMAIN), a server failure, or a timeout. */
-export type Lookup = readonly string[] | 'failure' | 'no answer';
+export type LookupResult = readonly string[] | 'failure' | 'no answer';
 
 /** The cluster's connection to the internet. */
 export class Uplink {

@@ -1,21 +1,21 @@
 import { FileError } from './files.ts';
-import { LimitError, limitIn, LIMITS } from './limits.ts';
+import { LimitError, asLimitError, LIMITS } from './limits.ts';
 import { runningProc, Signal, spend, work, type Process } from './process.ts';
 
 /**
  * Runs a user program. If it exceeds a limit or throws an unhandled FileError, prints the error and ends the program.
  */
-export function* withinLimits(program: Process<number>, tell: (text: string) => Process<void>): Process<number> {
+export function* withinLimits(program: Process<number>, printError: (text: string) => Process<void>): Process<number> {
 	try {
 		return yield* program;
 	} catch (error) {
-		const limit = limitIn(error);
-		const line = limit?.message ?? fileErrorLine(error);
+		const limit = asLimitError(error);
+		const line = limit?.message ?? fileErrorMessage(error);
 		if (line === undefined) throw error;
 		try {
 			// Let an already killed process exit here without a message, because the reason has been reported.
 			yield* work(0);
-			yield* tell(`${line}\n`);
+			yield* printError(`${line}\n`);
 		} catch (again) {
 			// Ignore file errors, because stderr may be redirected to a full disk.
 			if (!(again instanceof FileError)) throw again;
@@ -26,19 +26,19 @@ export function* withinLimits(program: Process<number>, tell: (text: string) => 
 }
 
 /** Returns a generic message for an unhandled FileError, or undefined for other errors. */
-export function fileErrorLine(error: unknown): string | undefined {
+export function fileErrorMessage(error: unknown): string | undefined {
 	return error instanceof FileError ? `swarmlab: this program can't go on: ${error.message}` : undefined;
 }
 
 /** The cost of starting a process, in budget steps. */
-const STEPS_OF_FORK = 80;
+const FORK_STEPS = 80;
 
 /**
  * Checks the process limit before a process is started. If it is reached, all processes of the command line are killed,
  * to stop fork bombs. @throws LimitError
  */
-export function needProcess(): void {
-	spend(STEPS_OF_FORK);
+export function checkProcessLimit(): void {
+	spend(FORK_STEPS);
 	const running = runningProc();
 	const processes = running?.budget?.processes;
 	if (!processes || processes.size < LIMITS.processes) return;

@@ -9,7 +9,7 @@ export function openPorts(host: Host, scope: Scope, keys: readonly string[]): vo
 			host.listenBehind(key, scope, function* (connection) {
 				const text = yield* connection.read();
 				if (key === 'tcp/2377' && text?.startsWith('\x16'))
-					scope.sim.notes.tell(
+					scope.sim.notes.show(
 						"Swarmlab doesn't simulate TLS for other clients on port 2377. A real manager shows this certificate: /var/lib/docker/swarm/certificates/swarm-node.crt"
 					);
 				return 0;

@@ -60,7 +60,7 @@ export function lessThan(a: Value, b: Value): boolean {
 }
 
 /** Returns true if `{{if}}` treats the value as true. Source: Go text/template/exec.go, isTrue. */
-export function truth(value: Value): boolean {
+export function isTruthy(value: Value): boolean {
 	const kind = valueKind(value);
 	if (kind === 'invalid' || value.v === null || value.v === undefined) return false;
 	if (kind === 'pointer') return !indirect(value).isNil;

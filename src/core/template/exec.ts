@@ -1,6 +1,6 @@
-import { grown, needMemory } from '../sim/limits.ts';
+import { appendChecked, requireMemory } from '../sim/limits.ts';
 import { StepCounter } from '../sim/within-limits.ts';
-import { truth } from './compare.ts';
+import { isTruthy } from './compare.ts';
 import { FunctionError } from './function-error.ts';
 import type { Func } from './functions.ts';
 import { methodOf } from './methods.ts';
@@ -103,11 +103,11 @@ class Run {
 		this.steps.take();
 		switch (node.type) {
 			case 'text':
-				this.out.text = grown(this.out.text, node.text);
+				this.out.text = appendChecked(this.out.text, node.text);
 				return;
 			case 'action': {
 				const value = this.pipeline(dot, node.pipe);
-				if (node.pipe.declares.length === 0) this.out.text = grown(this.out.text, this.shown(node, value));
+				if (node.pipe.declares.length === 0) this.out.text = appendChecked(this.out.text, this.shown(node, value));
 				return;
 			}
 			case 'break':
@@ -117,7 +117,7 @@ class Run {
 			case 'with': {
 				const mark = this.variables.length;
 				const value = this.pipeline(dot, node.pipe);
-				if (truth(value)) this.list(node.type === 'with' ? value : dot, node.body);
+				if (isTruthy(value)) this.list(node.type === 'with' ? value : dot, node.body);
 				else if (node.otherwise) this.list(dot, node.otherwise);
 				this.variables.length = mark;
 				return;
@@ -404,7 +404,7 @@ class Run {
 			let value = INVALID;
 			for (const operand of operands) {
 				value = this.argument(dot, 'any', operand);
-				if (truth(value) === (name === 'or')) return value;
+				if (isTruthy(value) === (name === 'or')) return value;
 			}
 			return final ?? value;
 		}
@@ -413,7 +413,7 @@ class Run {
 		try {
 			if (name === 'call') throw new FunctionError(notAFunction(values[0]!, operands[0]));
 			const size = values.reduce((sum, { v }) => sum + (typeof v === 'string' ? v.length : 0), 0);
-			needMemory(size);
+			requireMemory(size);
 			this.steps.take(1 + size / 1024);
 			return func.run(values);
 		} catch (error) {

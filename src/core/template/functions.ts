@@ -1,4 +1,4 @@
-import { equal, lessThan, truth } from './compare.ts';
+import { equal, lessThan, isTruthy } from './compare.ts';
 import { FunctionError } from './function-error.ts';
 import { sprintf } from './printf.ts';
 import { isUnprintable } from './quote.ts';
@@ -32,7 +32,7 @@ export const FUNCTIONS: ReadonlyMap<string, Func> = new Map(
 		html: func('...any', (...values) => text(htmlEscape(argumentText(values)))),
 		js: func('...any', (...values) => text(jsEscape(argumentText(values)))),
 		urlquery: func('...any', (...values) => text(queryEscape(argumentText(values)))),
-		not: func('any', (value) => bool(!truth(value))),
+		not: func('any', (value) => bool(!isTruthy(value))),
 		len: func('any', (value) => ({ type: 'int', v: lengthOf(value) })),
 		index: func('any, ...any', (value, ...keys) => index(value, keys)),
 		slice: func('any, ...any', (value, ...at) => slice(value, at)),

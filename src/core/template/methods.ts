@@ -40,7 +40,7 @@ export interface Method {
 
 type Getter = readonly [type: string, get: (date: Date, text: string) => unknown];
 
-const OF_TIME: Readonly<Record<string, Getter>> = {
+const TIME_METHODS: Readonly<Record<string, Getter>> = {
 	Year: ['int', (date) => date.getUTCFullYear()],
 	Month: ['string', (date) => MONTHS[date.getUTCMonth()]],
 	Day: ['int', (date) => date.getUTCDate()],
@@ -58,7 +58,7 @@ const OF_TIME: Readonly<Record<string, Getter>> = {
 	IsZero: ['bool', (_date, text) => text.startsWith('0001-01-01T00:00:00')]
 };
 
-const OF_DURATION: Readonly<Record<string, readonly [type: string, ns: number]>> = {
+const DURATION_METHODS: Readonly<Record<string, readonly [type: string, ns: number]>> = {
 	Hours: ['float64', 3.6e12],
 	Minutes: ['float64', 6e10],
 	Seconds: ['float64', 1e9],
@@ -78,12 +78,12 @@ export function methodOf(value: Value, name: string): Method | undefined {
 				run: ([layout]) => ({ type: 'string', v: formatLayout(text, String(layout!.v)) })
 			};
 		}
-		const getter = Object.hasOwn(OF_TIME, name) ? OF_TIME[name]! : undefined;
+		const getter = Object.hasOwn(TIME_METHODS, name) ? TIME_METHODS[name]! : undefined;
 		const date = new Date(parseTime(text.replace(/(\.\d{3})\d*/, '$1')));
 		return getter && { parameters: [], run: () => ({ type: getter[0], v: getter[1](date, text) }) };
 	}
-	if (type === 'time.Duration' && Object.hasOwn(OF_DURATION, name)) {
-		const [result, ns] = OF_DURATION[name]!;
+	if (type === 'time.Duration' && Object.hasOwn(DURATION_METHODS, name)) {
+		const [result, ns] = DURATION_METHODS[name]!;
 		const amount = Number(v) / ns;
 		return { parameters: [], run: () => ({ type: result, v: result === 'int64' ? Math.trunc(amount) : amount }) };
 	}

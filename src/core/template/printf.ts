@@ -30,11 +30,11 @@ export function sprintf(format: string, values: readonly Value[]): string {
 		}
 		if (spec.minus) spec.zero = false;
 		let goodIndex = argumentIndex();
-		let trouble = '';
+		let errors = '';
 		if (format[at] === '*') {
 			at++;
 			const width = starValue();
-			if (width === undefined) trouble += '%!(BADWIDTH)';
+			if (width === undefined) errors += '%!(BADWIDTH)';
 			else {
 				if (width < 0) {
 					spec.minus = true;
@@ -49,18 +49,18 @@ export function sprintf(format: string, values: readonly Value[]): string {
 			if (format[at] === '*') {
 				at++;
 				const precision = starValue();
-				if (precision === undefined || precision < 0) trouble += '%!(BADPREC)';
+				if (precision === undefined || precision < 0) errors += '%!(BADPREC)';
 				else spec.precision = precision;
 			} else spec.precision = digits() ?? 0;
 		}
 		goodIndex = argumentIndex() && goodIndex;
-		if (at >= format.length) return `${trouble}%!(NOVERB)`;
+		if (at >= format.length) return `${errors}%!(NOVERB)`;
 		spec.verb = String.fromCodePoint(format.codePointAt(at)!);
 		at += spec.verb.length;
-		if (spec.verb === '%') return `${trouble}%`;
-		if (!goodIndex) return `${trouble}%!${spec.verb}(BADINDEX)`;
-		if (next >= values.length) return `${trouble}%!${spec.verb}(MISSING)`;
-		return trouble + formatValue(values[next++]!, spec);
+		if (spec.verb === '%') return `${errors}%`;
+		if (!goodIndex) return `${errors}%!${spec.verb}(BADINDEX)`;
+		if (next >= values.length) return `${errors}%!${spec.verb}(MISSING)`;
+		return errors + formatValue(values[next++]!, spec);
 	}
 
 	function digits(): number | undefined {

@@ -47,24 +47,24 @@ export function describeTypes(text: string): Types {
 }
 
 /** The types of the template that is currently executing. */
-let known = describeTypes('');
+let currentTypes = describeTypes('');
 
 /**
  * Runs a callback with `types` as the current types. A global is safe here, because templates execute synchronously.
  */
 export function withTypes<Result>(types: Types, run: () => Result): Result {
-	const before = known;
-	known = types;
+	const before = currentTypes;
+	currentTypes = types;
 	try {
 		return run();
 	} finally {
-		known = before;
+		currentTypes = before;
 	}
 }
 
 export function fieldsOf(struct: string): readonly Field[] {
-	let fields = known.fields.get(struct);
-	if (!fields) known.fields.set(struct, (fields = (known.structs.get(struct) ?? []).map(fieldOf)));
+	let fields = currentTypes.fields.get(struct);
+	if (!fields) currentTypes.fields.set(struct, (fields = (currentTypes.structs.get(struct) ?? []).map(fieldOf)));
 	return fields;
 }
 
@@ -88,7 +88,7 @@ export function fieldNamed(struct: string, name: string): Field | undefined {
 
 /** Returns a named type's underlying type, such as 'string' for 'swarm.NodeRole'. */
 export function underlying(type: string): string {
-	return known.names.get(type) ?? type;
+	return currentTypes.names.get(type) ?? type;
 }
 
 export function kindOf(type: string): Kind {
@@ -144,5 +144,5 @@ export function isAssignable(type: string, to: string): boolean {
 }
 
 function isNamed(type: string): boolean {
-	return known.names.has(type) || !/^[*[]|^map\[/.test(type);
+	return currentTypes.names.has(type) || !/^[*[]|^map\[/.test(type);
 }

@@ -20,7 +20,7 @@ export class JsonNumber {
 }
 
 /** A Go struct with a String method. Templates print `text`, while JSON encodes `fields`. */
-export class Described {
+export class Stringer {
 	constructor(
 		readonly text: string,
 		private readonly fields: object
@@ -57,7 +57,7 @@ export function dynamic(v: unknown): Value {
 	if (typeof v === 'boolean') return { type: 'bool', v };
 	if (typeof v === 'number') return { type: Number.isInteger(v) ? 'int' : 'float64', v };
 	if (v instanceof JsonNumber) return { type: 'json.Number', v: v.text };
-	if (v instanceof Described) return { type: 'string', v: v.text };
+	if (v instanceof Stringer) return { type: 'string', v: v.text };
 	if (v instanceof Row) return { type: v.typeName || '*formatter.SubContext', v };
 	return { type: Array.isArray(v) ? '[]interface {}' : 'map[string]interface {}', v };
 }

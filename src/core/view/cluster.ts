@@ -1,4 +1,4 @@
-import { isAside, type Stamp, type TaskSummary, type TraceEvent } from '../trace-events.ts';
+import { isAuxiliary, type Stamp, type TaskSummary, type TraceEvent } from '../trace-events.ts';
 import { ClassicView } from './classic/classic.ts';
 import { reduceFaults, noFaults, type FaultsView } from './reducers/faults.ts';
 import { reduceJourneys, noJourneys, type JourneysView } from './reducers/journeys.ts';
@@ -113,7 +113,7 @@ export class ClusterView {
 			this.faults = { ...this.faults, access: { ...this.faults.access, [where]: ports } };
 		}
 		// Stop here for diagram-only events. They must not advance `now`, because lesson goals read it.
-		if (isAside(event)) return;
+		if (isAuxiliary(event)) return;
 		this.now = event.t;
 		const mark = markOf(event);
 		if (mark) this.lastSeq.set(mark, event.seq);

@@ -24,7 +24,7 @@ export class InvariantChecker {
 	private readonly restoring = new Set<string>();
 
 	constructor(private readonly world: World) {
-		for (const event of world.sim.trace.kept) this.check(event);
+		for (const event of world.sim.trace.retained) this.check(event);
 		world.sim.trace.listen((event) => this.check(event));
 	}
 

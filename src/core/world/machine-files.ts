@@ -50,7 +50,7 @@ export const diskOf = (machine: Machine): Disk => ({
 export function saveFile(machine: Machine, path: string, text: string): SaveFailure | undefined {
 	const { files } = machine;
 	return tryWrite(machine, () => {
-		files.needRoom(path, text);
+		files.requireSpace(path, text);
 		files.mkdir(parentPath(path), { parents: true });
 		files.write(path, text);
 	});
@@ -71,8 +71,9 @@ function checkWritable(files: Files, path: string, text: string): void {
 		if (files.isDirectory(folder) && files.list(folder).includes(nearest.slice(folder.length).replace(/\/$/, '')))
 			throw new FileError('ENOENT', path);
 	}
-	if (!files.may(nearest, 'write')) throw new FileError(isReadOnly(files.mountOf(nearest)) ? 'EROFS' : 'EACCES', path);
-	files.needRoom(nearest, text);
+	if (!files.canAccess(nearest, 'write'))
+		throw new FileError(isReadOnly(files.mountOf(nearest)) ? 'EROFS' : 'EACCES', path);
+	files.requireSpace(nearest, text);
 }
 
 function tryWrite(machine: Machine, write: () => void): SaveFailure | undefined {
@@ -106,7 +107,7 @@ export function filesIn(files: Files, top: string): string[] {
 	const found: string[] = [];
 	const folders = [{ path: top, depth: top === '/' ? MAX_LIST_DEPTH : 1 }];
 	for (const { path: folder, depth } of folders) {
-		if (found.length >= MAX_LISTED_FILES || !files.isDirectory(folder) || !files.may(folder, 'read')) continue;
+		if (found.length >= MAX_LISTED_FILES || !files.isDirectory(folder) || !files.canAccess(folder, 'read')) continue;
 		for (const name of files.list(folder)) {
 			const path = joinPath(folder, name);
 			if (!files.isDirectory(path)) {

@@ -235,7 +235,7 @@ export class Machine implements LinuxMachine {
 	started(argv: readonly string[], cwd: string): ProgramEnded | undefined {
 		// Show the note when the program starts, because commands like `tail -f` never exit.
 		if (argv.some((word) => /^\/var\/log\/(syslog|messages|daemon\.log)/.test(word)))
-			this.sim.notes.tell(
+			this.sim.notes.show(
 				"Swarmlab only keeps Docker's whole log in the journal. To read it, use: journalctl -u docker"
 			);
 		return this.sim.observer?.started({ machine: this.hostname, container: '', argv, cwd });
@@ -243,7 +243,7 @@ export class Machine implements LinuxMachine {
 
 	advise(words: readonly string[], code: number): void {
 		const advice = adviceAbout(words, code, (this.options.clientEra ?? this.options.era).capabilities);
-		if (advice !== undefined) this.sim.notes.tell(advice);
+		if (advice !== undefined) this.sim.notes.show(advice);
 	}
 
 	get currentHostname(): string {
@@ -264,7 +264,7 @@ export class Machine implements LinuxMachine {
 		this.host.hostname = name;
 		this.host.onDescriptionChange?.();
 		if (name !== this.hostname)
-			this.sim.notes.tell(
+			this.sim.notes.show(
 				`Swarmlab's tabs, diagrams and faults still call this machine ${this.hostname}. Docker will call it ${name}.`
 			);
 	}
@@ -365,7 +365,7 @@ export class Machine implements LinuxMachine {
 			stop: () => machine.stopDaemon(),
 			kill: () => machine.killDocker(),
 			start: (command) => {
-				machine.host.heardBy = machine.sim.trace.cause;
+				machine.host.restoredBy = machine.sim.trace.cause;
 				return machine.engine.start(command, machine.era);
 			},
 			reload: () => machine.engine.reload(),
@@ -437,7 +437,7 @@ export class Machine implements LinuxMachine {
 	resume(): void {
 		if (!this.paused) return;
 		this.paused = false;
-		this.host.heardBy = this.sim.trace.cause;
+		this.host.restoredBy = this.sim.trace.cause;
 		this.scope.thaw();
 		this.traceState();
 	}

@@ -1,6 +1,6 @@
-import type { ConnectionLeg, Destination, Journey, Leg } from '../sim/journey.ts';
+import type { ConnectionLeg, ContainerEndpoint, Journey, Leg } from '../sim/journey.ts';
 import type { Net } from '../sim/net.ts';
-import { filter, lastNumberIn } from '../sim/packet.ts';
+import { filterPacket, lastNumberIn } from '../sim/packet.ts';
 import type { FirewallVerdict, Hop, HopFailure, Party, ServiceSummary, TraceEvent } from '../trace-events.ts';
 import type { ClusterView } from '../view/cluster.ts';
 import { memoized } from '../sim/memo.ts';
@@ -144,7 +144,7 @@ function hopOf(leg: Leg, view: ClusterView): Hop {
 	return hop;
 }
 
-function partyOf(who: Destination | string, view: ClusterView): Party {
+function partyOf(who: ContainerEndpoint | string, view: ClusterView): Party {
 	if (typeof who === 'string') {
 		const isInside = view.machines.has(who);
 		return { kind: isInside ? 'machine' : 'outside', name: who, machine: isInside ? who : '', taskId: '', service: '' };
@@ -183,7 +183,9 @@ function verdictOn({ flow, stoppedBy, state }: ConnectionLeg, by: Journey['by'])
 	if (!flow) return undefined;
 	const { client, server, protocol } = flow;
 	const rule =
-		state === 'answered' ? undefined : (stoppedBy ?? filter({ flow }, false) ?? filter({ flow, isReply: true }, false));
+		state === 'answered'
+			? undefined
+			: (stoppedBy ?? filterPacket({ flow }, false) ?? filterPacket({ flow, isReply: true }, false));
 	const verdict = (
 		{ host, card }: typeof server,
 		action: FirewallVerdict['action'],
@@ -227,7 +229,7 @@ function failureOfConnection(leg: ConnectionLeg, net: Net, view: ClusterView): H
 	if (refusal || state === 'answered') return refusal;
 	if (leg.hasCertificate && leg.question === undefined && !leg.isCut) return 'certificate';
 	const there = view.machines.get(machine);
-	if (!net.canReach(from, machine) || there?.paused || (!leg.flow && net.obstacle(from, machine, key)))
+	if (!net.canReach(from, machine) || there?.paused || (!leg.flow && net.blockingRule(from, machine, key)))
 		return 'unreachable';
 	if (leg.kind === 'machine') return state === 'refused' ? 'closed' : undefined;
 	const container = [...(there?.containers.values() ?? [])].find(

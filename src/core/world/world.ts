@@ -104,7 +104,7 @@ export class World {
 		registry.missing = from.missingImages ?? MISSING_UP_TO_0_3_0;
 		// Pulling an image needs internet access and an open outbound HTTPS port.
 		registry.isOnline = () => this.net.uplink?.isUp ?? true;
-		registry.isReachable = (machine) => !this.net.obstacleToWeb(machine);
+		registry.isReachable = (machine) => !this.net.ruleBlockingWeb(machine);
 		for (const image of from.cluster.images ?? []) registry.add(scriptedImage(image, era.epochMs - IMAGE_AGE_MS));
 		const neighbours = from.cluster.machines.map((shape) => ({ ...shape, address: addressOf(from.cluster, shape) }));
 		if (from.cluster.classic !== undefined) classicSoftware.loaded.openHub(this.sim, this.net);
@@ -451,7 +451,7 @@ export class World {
 				this.net.faults.partition(fault.sides);
 				return '';
 			case 'heal':
-				if (fault.what === 'partition') this.net.faults.joinSides();
+				if (fault.what === 'partition') this.net.faults.healPartition();
 				else if (fault.what) this.net.faults.healLink(fault.what.a, fault.what.b);
 				else this.healNetwork();
 				return '';

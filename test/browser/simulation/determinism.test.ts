@@ -81,7 +81,7 @@ function liveInNode(recording: Recording, followed: Lesson | undefined): Life {
 	world.onStep((id) => runner?.follow(id));
 	// The page gets copies, whose JSON also has the parts that only goals read (src/core/sim/unwritten.ts).
 	const asPosted = (event: TracedEvent): string => JSON.stringify(structuredClone(event));
-	const told: string[] = world.sim.trace.kept.map(asPosted);
+	const told: string[] = world.sim.trace.retained.map(asPosted);
 	world.sim.trace.listen((event: TracedEvent) => {
 		if (!isNoise(event)) told.push(asPosted(event));
 	});

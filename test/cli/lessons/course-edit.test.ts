@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { withLesson } from '../../../src/cli/lessons/course-edit.ts';
-import { fileText } from '../../../src/core/formats/file-text.ts';
+import { decodeTextFile } from '../../../src/core/formats/file-text.ts';
 import { parseCourse } from '../../../src/core/lesson/course/course.ts';
 
 /** Ways to write a chapter. `ID` stands for its ID, and `¶` for a place where a comment can be. */
@@ -46,9 +46,9 @@ test('`lesson new` only inserts its lesson, however the course is written', () =
 			const chapter = choice % chapters.length;
 			const after = Buffer.from(withLesson(before, chapter, id)!);
 
-			const expected = parseCourse(fileText(before), '').chapters;
+			const expected = parseCourse(decodeTextFile(before), '').chapters;
 			expected[chapter]!.lessons.push(id);
-			expect(parseCourse(fileText(after), '').chapters).toEqual(expected);
+			expect(parseCourse(decodeTextFile(after), '').chapters).toEqual(expected);
 			const at = after.findIndex((byte, i) => byte !== before[i]);
 			expect(after.subarray(at + after.length - before.length).equals(before.subarray(at))).toBe(true);
 			expect(

@@ -3,7 +3,7 @@ import type { Era } from '../../../src/core/era/era.ts';
 import type { Backend } from '../../../src/core/api/backend.ts';
 import { ApiError } from '../../../src/core/api/error.ts';
 import * as routes from '../../../src/core/api/all-routes.ts';
-import { Late } from '../../../src/core/sim/late.ts';
+import { LazyModule } from '../../../src/core/sim/late.ts';
 import { createApi } from '../../../src/core/api/router.ts';
 import type { ApiHandler, ApiRequest, ApiResponse } from '../../../src/core/api/wire/http.ts';
 import type { Network } from '../../../src/core/api/wire/network.ts';
@@ -191,7 +191,7 @@ export function bench(options: { era?: Era; scope?: (sim: Sim) => Scope; backend
 		...options.backend
 	} as unknown as Backend;
 	const scope = options.scope?.(sim);
-	const all = new Late<typeof routes>('routes');
+	const all = new LazyModule<typeof routes>('routes');
 	all.provide(routes);
 	const api = createApi({ all, backend, era, sim, where: 'mgr1', ...(scope && { scope }) });
 	const ask: Bench['ask'] = (request) => {

@@ -173,7 +173,7 @@ describe('the trace', () => {
 		ask({ method: 'HEAD', path: '/_ping' });
 		call('GET /services', undefined, { 'X-Swarmlab-Poll': '1' });
 		call('GET /services/nosuch');
-		expect(sim.trace.kept.map(({ type, seq, t, cause, ...rest }) => ({ type, ...rest }))).toEqual([
+		expect(sim.trace.retained.map(({ type, seq, t, cause, ...rest }) => ({ type, ...rest }))).toEqual([
 			{ type: 'api.request', where: 'mgr1', id: 3, method: 'GET', path: '/v1.50/services/nosuch' },
 			{ type: 'api.response', where: 'mgr1', id: 3, status: 404, method: 'GET', path: '/v1.50/services/nosuch' }
 		]);

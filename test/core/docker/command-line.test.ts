@@ -10,7 +10,7 @@ import { v28_2 } from '../../../src/core/era/v28.2.ts';
 import { ERA_IDS, type Era } from '../../../src/core/era/era.ts';
 import { sleep } from '../../../src/core/sim/process.ts';
 import { Sim } from '../../../src/core/sim/sim.ts';
-import type { MachineFace } from '../../../src/core/sim/sys.ts';
+import type { MachineApi } from '../../../src/core/sim/sys.ts';
 import { runDocker } from './replay.ts';
 
 /** An engine with two nodes, two services and a container; the service never gets its second task. */
@@ -176,7 +176,7 @@ describe('completion', () => {
 		let found: string[] = [];
 		const program = dockerProgram({ handler: engine(), era });
 		const body = function* () {
-			found = yield* program.complete!({ sim } as MachineFace, words, word);
+			found = yield* program.complete!({ sim } as MachineApi, words, word);
 			return 0;
 		};
 		sim.root.spawn(body(), { name: 'complete' });

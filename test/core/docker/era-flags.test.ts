@@ -5,7 +5,7 @@ import { treeOf } from '../../../src/core/docker/commands/outline.ts';
 import { COMMAND_TREE } from '../../../src/core/docker/commands/tree.ts';
 import { oldTree } from '../../../src/core/docker/v1.12/tree.ts';
 import type { EraId } from '../../../src/core/era/era.ts';
-import { isIn } from '../../../src/core/era/rows.ts';
+import { isInEra } from '../../../src/core/era/rows.ts';
 
 /**
  * Goal: a client of an era knows the flags that the real one knew, and no others. Method: era-flags.txt has the flags
@@ -20,7 +20,7 @@ const LEFT_OUT = /^((image )?build$|builder |context (create|export|update)$|dep
 
 const rowOf = (era: EraId, path: string): Command | undefined => {
 	if (era !== '19.03')
-		return oldTree(era, COMMAND_TREE.commands).commands.find((row) => row.path === path && isIn(era, row));
+		return oldTree(era, COMMAND_TREE.commands).commands.find((row) => row.path === path && isInEra(era, row));
 	return treeOf(COMMAND_TREE.commands, era).commands.find((one) => one.path === path || one.also?.includes(path));
 };
 
@@ -34,7 +34,7 @@ test.each(SECTIONS.map((text): [EraId, string[]] => [text.split('\n')[0] as EraI
 			if (LEFT_OUT.test(path)) continue;
 			count++;
 			const ours = (rowOf(era, path)?.flags ?? [])
-				.filter((flag) => isIn(era, flag) && !flag.hidden && flag.name !== 'help')
+				.filter((flag) => isInEra(era, flag) && !flag.hidden && flag.name !== 'help')
 				.map(({ name, short }) => (short ? `${name}/${short}` : name))
 				.sort();
 			if (!rowOf(era, path)) different.push(`${path}: no such command`);

@@ -22,7 +22,7 @@ test('a run is a recording in which the finding happens again, and the same file
 	const world = new World(readRecording(JSON.stringify(recording)));
 	world.sim.runUntil(recording.end);
 	expect(outcomeOf(world.view)).toEqual(recording.outcome);
-	const emptied = world.sim.trace.kept.filter((event) => event.type === 'volume.empty' && event.t > from);
+	const emptied = world.sim.trace.retained.filter((event) => event.type === 'volume.empty' && event.t > from);
 	expect(emptied).toMatchObject([{ where: findings[0]!.node, left: { where: findings[0]!.detail } }]);
 	expect(JSON.stringify(drilled(text))).toBe(JSON.stringify(report));
 });

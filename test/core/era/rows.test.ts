@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
 import { capabilitiesOf } from '../../../src/core/era/capabilities.ts';
 import { ERA_IDS } from '../../../src/core/era/era.ts';
-import { asOf, isIn, reworded, rowsOf, type Dated } from '../../../src/core/era/rows.ts';
+import { rowForEra, isInEra, rewriteError, rowsForEra, type Versioned } from '../../../src/core/era/rows.ts';
 
-interface Row extends Dated<Row> {
+interface Row extends Versioned<Row> {
 	text: string;
 	short?: string;
 }
 
 test('a row is there from its first version to its last, and no earlier than its API version', () => {
-	const having = (row: Omit<Row, 'text'>): string[] => ERA_IDS.filter((era) => isIn(era, row));
+	const having = (row: Omit<Row, 'text'>): string[] => ERA_IDS.filter((era) => isInEra(era, row));
 	expect(having({})).toEqual(ERA_IDS);
 	expect(having({ since: '19.03', until: '20.10' })).toEqual(['19.03', '20.10']);
 	expect(having({ api: '1.41' })).toEqual(['20.10', '28.2', '29']);
@@ -18,10 +18,10 @@ test('a row is there from its first version to its last, and no earlier than its
 
 test('a row has what its era had, and older eras add to it', () => {
 	const row: Row = { text: 'new', short: 'n', was: { '20.10': { text: 'old' }, '1.12.3': { short: '' } } };
-	const found = ERA_IDS.map((era) => asOf(era, row));
+	const found = ERA_IDS.map((era) => rowForEra(era, row));
 	expect(found.map((one) => one?.text)).toEqual(['old', 'old', 'old', 'old', 'new', 'new']);
 	expect(found.map((one) => one?.short)).toEqual(['', '', 'n', 'n', 'n', 'n']);
-	expect(rowsOf('20.10', [row, { text: 'later', since: '28.2' }]).map(({ text }) => text)).toEqual(['old']);
+	expect(rowsForEra('20.10', [row, { text: 'later', since: '28.2' }]).map(({ text }) => text)).toEqual(['old']);
 });
 
 test('older messages are made of newer ones', () => {
@@ -29,9 +29,9 @@ test('older messages are made of newer ones', () => {
 		{ until: '20.10', today: /^give /, then: 'Please give ' },
 		{ until: '19.03', today: /^Please give a (\w+)/, then: 'Where is the $1' }
 	] as const;
-	expect(reworded('28.2', 'give a name', messages)).toBe('give a name');
-	expect(reworded('20.10', 'give a name', messages)).toBe('Please give a name');
-	expect(reworded('1.12.3', 'give a name', messages)).toBe('Where is the name');
+	expect(rewriteError('28.2', 'give a name', messages)).toBe('give a name');
+	expect(rewriteError('20.10', 'give a name', messages)).toBe('Please give a name');
+	expect(rewriteError('1.12.3', 'give a name', messages)).toBe('Where is the name');
 });
 
 test('a capability is a value or an answer', () => {

@@ -245,8 +245,8 @@ describe('the limit of work', () => {
 			.solve(2);
 		const { done, worlds } = watched([typist.kept]);
 		expect(done).toEqual(ALL);
-		expect(typist.world.sim.trace.kept.length).toBeGreaterThan(MAX_TRACE_EVENTS);
-		expect(worlds[0]!.sim.trace.kept.length).toBeLessThan(MAX_TRACE_EVENTS);
+		expect(typist.world.sim.trace.retained.length).toBeGreaterThan(MAX_TRACE_EVENTS);
+		expect(worlds[0]!.sim.trace.retained.length).toBeLessThan(MAX_TRACE_EVENTS);
 		const log = typist.world.readFile('mgr1', '/root/log');
 		expect(log).toContain('non-zero exit');
 		expect(worlds[0]!.readFile('mgr1', '/root/log')).toBe(log);

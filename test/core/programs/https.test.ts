@@ -2,7 +2,7 @@ import { X509Certificate } from 'node:crypto';
 import { rootCertificates } from 'node:tls';
 import { expect, test } from 'vitest';
 import { isKeyOf, readCertificate, readPrivateKey } from '../../../src/core/formats/certificate.ts';
-import { answerTls, commonNameOf } from '../../../src/core/formats/tls.ts';
+import { acceptTls, commonNameOf } from '../../../src/core/formats/tls.ts';
 import { Runner } from '../shell/machine.ts';
 
 /** The expected texts are those of curl 7.88.1 and wget 1.21.3, against a real server with the same kinds of certificates. */
@@ -24,7 +24,7 @@ function servers(): Runner {
 	for (const [name, port] of [...Object.entries(PORTS), ['', 80] as const]) {
 		net.find(hostname)!.listen(`tcp/${port}`, scope, function* (connection) {
 			if (name !== '')
-				yield* answerTls(connection, ['http/1.1'], () => readCertificate(files.read(`/root/${name}.crt`))!);
+				yield* acceptTls(connection, ['http/1.1'], () => readCertificate(files.read(`/root/${name}.crt`))!);
 			const request = (yield* connection.read()) ?? '';
 			const path = request.split(' ')[1];
 			const head =

@@ -219,7 +219,7 @@ test('the same keys give the same bytes, twice in a row', () => {
 test('commands are traced with their line, code and duration', () => {
 	const terminal = new Terminal();
 	terminal.type('sleep 2; false\r', 3000);
-	const events = terminal.machine.sim.trace.kept.filter((event) => event.type.startsWith('command'));
+	const events = terminal.machine.sim.trace.retained.filter((event) => event.type.startsWith('command'));
 	expect(events).toMatchObject([
 		{ type: 'command', where: 'pi6', line: 'sleep 2; false' },
 		{ type: 'command.part', line: 'sleep 2' },

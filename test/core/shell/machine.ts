@@ -5,7 +5,7 @@ import type { Rng } from '../../../src/core/sim/rng.ts';
 import type { Scope } from '../../../src/core/sim/scope.ts';
 import { joinBytes } from '../../../src/core/sim/utf8.ts';
 import { Sim } from '../../../src/core/sim/sim.ts';
-import type { MachineFace, Program } from '../../../src/core/sim/sys.ts';
+import type { MachineApi, Program } from '../../../src/core/sim/sys.ts';
 import { debianTree } from './debian-tree.ts';
 import { shellPrograms } from '../../../src/core/programs/table.ts';
 import { HeadlessShell, startLoginShell } from '../../../src/core/shell/shell.ts';
@@ -15,7 +15,7 @@ import { Tty } from '../../../src/core/shell/terminal/tty.ts';
 export const EPOCH_MS = Date.UTC(2026, 10, 5, 10);
 
 /** A machine with nothing but a disk, a shell and a network card. */
-export class TestMachine implements MachineFace {
+export class TestMachine implements MachineApi {
 	readonly files: Files;
 	readonly rng: Rng;
 	readonly scope: Scope;

@@ -245,7 +245,7 @@ export class SmallCluster {
 	leader(): string {
 		let leader = '';
 		let term = 0;
-		for (const event of this.sim.trace.kept) {
+		for (const event of this.sim.trace.retained) {
 			if (event.type !== 'raft.role' || event.role !== 'leader') continue;
 			if (event.term >= term && this.at(event.where).host.isUp && !this.at(event.where).daemon.isEnded) {
 				leader = event.where;

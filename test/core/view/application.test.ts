@@ -71,7 +71,7 @@ describe('volumes', () => {
 		);
 
 		// "db.1 is running" comes later, but mustn't take its place until the learner goes on.
-		const { kept } = story.world.sim.trace;
+		const { retained: kept } = story.world.sim.trace;
 		expect(headlineAt(kept).event?.type).toBe('volume.empty');
 		story.do('docker service scale -d db=0');
 		expect(headlineAt(kept).event?.type).toBe('task.state');
@@ -235,7 +235,7 @@ it('a task shows its health in words: starting, healthy, and unhealthy when that
 	expect(replicasText(modelOf(story), 'en').tables[0]!.rows[0]!.cells[2]).toBe('Running (healthy)');
 	story.do('docker exec $(docker ps -q) touch /sick', 30);
 	expect(said()).toEqual(['stopped, unhealthy']);
-	expect(story.world.sim.trace.kept.map((event) => explain(event, 'en'))).toContain(
+	expect(story.world.sim.trace.retained.map((event) => explain(event, 'en'))).toContain(
 		'web.1 on mgr1 failed its health check too often'
 	);
 });
@@ -243,7 +243,7 @@ it('a task shows its health in words: starting, healthy, and unhealthy when that
 describe('the strip of visitors', () => {
 	function outage(): { story: Story; events: SeenEvent[] } {
 		const story = Story.swarm(1, 0).do('docker service create -d --name web -p 80:80 nginx', 60);
-		const events = [...story.world.sim.trace.kept];
+		const events = [...story.world.sim.trace.retained];
 		story.world.sim.trace.listen((event) => events.push(event));
 		story.do('visitors 80', 20).do('docker service scale -d web=0', 20).do('docker service scale -d web=1', 20);
 		return { story, events };

@@ -120,7 +120,7 @@ test('a replica of the old Swarm takes over because the lock expired', () => {
 
 test('a container that belongs to no service is told of', () => {
 	const { world } = new Story(classicShape('rc1')).do('node-1$ docker run -d --name web nginx', 60);
-	const told = world.sim.trace.kept.filter((event) => isSignificant(event));
+	const told = world.sim.trace.retained.filter((event) => isSignificant(event));
 	expect(told.map(({ type }) => type)).toEqual(['image.transfer', 'container']);
 });
 

@@ -21,7 +21,7 @@ const AFTERMATH_S = 200;
 test('after an old split was repaired, losing messages and power is told as the reason', () => {
 	const story = Story.swarm(4, 0);
 	story.do('fault partition mgr1 | mgr2 mgr3 mgr4', 40).do('fault heal', 120);
-	const since = story.world.sim.trace.kept.length;
+	const since = story.world.sim.trace.retained.length;
 	const reasons = (): string[] =>
 		story
 			.lines()
@@ -35,7 +35,7 @@ test('after an old split was repaired, losing messages and power is told as the 
 test('without a majority, nobody hears from a leader because of the machine that was lost last', () => {
 	const story = Story.swarm(3, 1).do('fault partition mgr1 | mgr2 mgr3', 5).do('fault heal', 60);
 	story.do('docker node promote wrk1', 20);
-	const since = story.world.sim.trace.kept.length;
+	const since = story.world.sim.trace.retained.length;
 	story.do('fault power off mgr2', 8).do('fault power off mgr3', 40);
 	const lines = story
 		.lines()
@@ -62,9 +62,9 @@ test(`in random worlds ${FIRST}-${LAST}, no election is put down to a fault that
 				text.replace('MANAGER', manager).replace('OTHERS', managers.filter((name) => name !== manager).join(' '));
 			story.do(`fault ${fill(fault)}`, 15 + rng.int(30)).do(`fault ${fill(repair)}`, AFTERMATH_S);
 		}
-		const events = new Map(trace.kept.map((event) => [event.seq, event]));
+		const events = new Map(trace.retained.map((event) => [event.seq, event]));
 		let newest: TracedEvent | undefined;
-		for (const event of trace.kept) {
+		for (const event of trace.retained) {
 			if (event.type === 'fault' && !REPAIRS.test(event.text)) newest = event;
 			if (event.type !== 'raft.role') continue;
 			let root: TracedEvent = event;

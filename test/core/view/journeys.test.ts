@@ -84,13 +84,13 @@ test('a refused login is why visitors fail, and an incident keeps that to itself
 test('what a program connects to by itself is reported too', () => {
 	const story = Story.swarm(1, 0).do(`${CREATE} --name worker dockersamples/examplevotingapp_worker`, 60);
 	expect(lastWay(story)).toBe('worker.1 > db (unknown name)');
-	expect(story.world.sim.trace.kept.filter(({ type }) => type === 'journey')).toHaveLength(1);
+	expect(story.world.sim.trace.retained.filter(({ type }) => type === 'journey')).toHaveLength(1);
 });
 
 test('counts are exact at high speed, go on in a slot, and begin anew with a step', () => {
 	const story = Story.swarm(1, 1);
 	const { view, sim } = story.world;
-	const events: SeenEvent[] = [...sim.trace.kept];
+	const events: SeenEvent[] = [...sim.trace.retained];
 	sim.trace.listen((event) => events.push(event));
 	story.do(`${CREATE} --name web --replicas 2 -p 80:80 traefik/whoami`).do('visitors on shop.test', 10);
 	story.do('docker service update -d --force web');

@@ -6,7 +6,7 @@ import { Story } from './story.ts';
 /** What the explanation line says of its own accord. */
 function told(story: Story, since: number): string[] {
 	const lines = story.lines();
-	return story.world.sim.trace.kept
+	return story.world.sim.trace.retained
 		.map((event, i) => ({ event, line: lines[i]! }))
 		.slice(since)
 		.filter(({ event }) => isSignificant(event))
@@ -21,7 +21,7 @@ test.each([
 	['docker volume create data', 'docker volume rm data', 'The data volume was', ' on mgr1']
 ])('%s', (create, remove, start, on) => {
 	const story = Story.swarm(3, 0);
-	const since = story.world.sim.trace.kept.length;
+	const since = story.world.sim.trace.retained.length;
 	story.do(create, 5).do(remove, 5);
 	expect(told(story, since)).toEqual([
 		`${start} created${on} because you ran ${create} on mgr1`,

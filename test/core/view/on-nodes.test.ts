@@ -14,7 +14,7 @@ import { Story } from './story.ts';
 
 const shapeOf = (): 'worker' => 'worker';
 const view = ({ world }: Story): ReplicasViewModel => replicasView(world.view, shapeOf);
-const headline = ({ world }: Story): string => explain(headlineAt(world.sim.trace.kept).event!, 'en');
+const headline = ({ world }: Story): string => explain(headlineAt(world.sim.trace.retained).event!, 'en');
 
 test('plain containers and images are shown, but not in an incident or in what a manager knows', () => {
 	const { world } = Story.swarm(1, 1).do('docker run -d --name mine nginx');

@@ -11,7 +11,7 @@ const story = Story.swarm(3, 1)
 	.do('fault kill task web.1')
 	.do('fault stop mgr1')
 	.do('mgr2$ docker node update --availability drain wrk1');
-const events = story.world.sim.trace.kept;
+const events = story.world.sim.trace.retained;
 const bySeq = new Map(events.map((event) => [event.seq, event]));
 const lines: Story['lines'] = (...of) => story.lines(...of);
 

@@ -93,7 +93,7 @@ describe('the Rollout diagram', () => {
 	it('is the same at high speed and in a copy, and hidden from managers and in incidents', () => {
 		const story = Story.swarm(1, 2);
 		const { view, sim } = story.world;
-		const events: SeenEvent[] = [...sim.trace.kept];
+		const events: SeenEvent[] = [...sim.trace.retained];
 		sim.trace.listen((event) => events.push(event));
 		story.do(WEB).do('visitors 8080', 10).do(`${SICK} --update-parallelism 0 --update-failure-action rollback web`, 60);
 		const fast = new ClusterView();

@@ -34,7 +34,7 @@ export class Story {
 
 	/** The whole story of the last event whose line begins with `start`, from what began it to what it led to. */
 	chain(start: string): string[] {
-		const { kept } = this.world.sim.trace;
+		const { retained: kept } = this.world.sim.trace;
 		const last = kept.findLast((event) => explain(event, 'en').startsWith(start));
 		const links = new Set(last ? causeChain(kept, last.seq) : []);
 		return kept.filter(({ seq }) => links.has(seq)).map((event) => explain(event, 'en'));
@@ -42,7 +42,7 @@ export class Story {
 
 	/** The lines that begin with `start`: what happened, because of what, and because of what that. */
 	lines(start = '', language: Language = 'en'): string[] {
-		const bySeq = new Map<number, SeenEvent>(this.world.sim.trace.kept.map((event) => [event.seq, event]));
+		const bySeq = new Map<number, SeenEvent>(this.world.sim.trace.retained.map((event) => [event.seq, event]));
 		const { because, after } = (language === 'en' ? en : zhCN).explanation;
 		const joints = language === 'en' ? [` ${because} `, `${after} `] : [`，${because}`, after];
 		const lineOf = (event: SeenEvent): string => {

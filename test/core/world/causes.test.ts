@@ -22,10 +22,10 @@ test('a task runs because of its own container, whatever else ran in the same mo
 	const world = formedWorld(3, 1);
 	world.run('mgr1', 'docker service create -d --name web --replicas 6 nginx', () => {});
 	world.sim.runUntil(world.sim.now + 30_000);
-	const events = new Map<number, TracedEvent>(world.sim.trace.kept.map((event) => [event.seq, event]));
+	const events = new Map<number, TracedEvent>(world.sim.trace.retained.map((event) => [event.seq, event]));
 	let running = 0;
 	let told = 0;
-	for (const event of world.sim.trace.kept) {
+	for (const event of world.sim.trace.retained) {
 		if (event.type !== 'task.state' || event.task.state !== 'running' || event.was === 'running') continue;
 		running++;
 		for (let cause = events.get(event.cause); cause; cause = events.get(cause.cause)) {
@@ -49,8 +49,8 @@ test('a leader becomes a worker because somebody demoted it, whenever that becom
 	world.sim.runUntil(world.sim.now + 5000);
 	world.run(third!, `docker node demote ${leader}`, () => {});
 	world.sim.runUntil(world.sim.now + 10_000);
-	const events = new Map<number, TracedEvent>(world.sim.trace.kept.map((event) => [event.seq, event]));
-	const change = world.sim.trace.kept.find((event) => explain(event, 'en') === `${leader} became a worker`);
+	const events = new Map<number, TracedEvent>(world.sim.trace.retained.map((event) => [event.seq, event]));
+	const change = world.sim.trace.retained.find((event) => explain(event, 'en') === `${leader} became a worker`);
 	let root = change;
 	while (root?.cause) root = events.get(root.cause);
 	expect(root && explain(root, 'en')).toBe(`You ran docker node demote ${leader} on ${third}`);

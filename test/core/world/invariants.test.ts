@@ -61,8 +61,8 @@ test('once the only manager goes on after a pause, its workers stay Ready', () =
 	sim.runUntil(18_000);
 	world.fault('resume mgr1');
 	sim.runUntil(25_000);
-	const settled = sim.trace.kept.length;
+	const settled = sim.trace.retained.length;
 	sim.runUntil(120_000);
-	expect(sim.trace.kept.slice(settled).filter(({ type }) => type === 'node.state')).toEqual([]);
+	expect(sim.trace.retained.slice(settled).filter(({ type }) => type === 'node.state')).toEqual([]);
 	expect([...world.view.bestStore()!.nodes.values()].map(({ state }) => state)).toEqual(['ready', 'ready', 'ready']);
 });

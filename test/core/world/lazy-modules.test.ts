@@ -4,7 +4,7 @@ import { FIRST_COMMAND, modulesOf } from '../../../src/app/simulation/worker/laz
 import type { EraId } from '../../../src/core/era/era.ts';
 import { lessonRecording } from '../../../src/core/lesson/run/lesson-recording.ts';
 import { WorldMachines } from '../../../src/core/lesson/run/world-machines.ts';
-import { Late } from '../../../src/core/sim/late.ts';
+import { LazyModule } from '../../../src/core/sim/late.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION, type Recording } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/common/eager-world.ts';
@@ -30,10 +30,10 @@ const startOf = (era: EraId): Recording => ({
 function live(start: Recording, lines: readonly string[], meanwhile = ''): string[] {
 	const { first, next, rest } = modulesOf(start);
 	const missing = new Set([...first, ...next, ...rest, ...Object.values(APPLICATIONS).map(({ code }) => code)]);
-	const isThere = vi.spyOn(Late.prototype, 'isThere', 'get').mockImplementation(function (this: Late) {
+	const isThere = vi.spyOn(LazyModule.prototype, 'isThere', 'get').mockImplementation(function (this: LazyModule) {
 		return !missing.has(this);
 	});
-	const loaded = vi.spyOn(Late.prototype, 'loaded', 'get').mockImplementation(function (this: Late) {
+	const loaded = vi.spyOn(LazyModule.prototype, 'loaded', 'get').mockImplementation(function (this: LazyModule) {
 		if (missing.has(this)) throw new Error(`${this.name} was used without waiting for it`);
 		return Reflect.get(this, 'part');
 	});
@@ -45,7 +45,7 @@ function live(start: Recording, lines: readonly string[], meanwhile = ''): strin
 		for (const line of lines) {
 			world.terminal('mgr1').input(`${line}\r`);
 			for (const end = sim.now + 30_000; !sim.runUntil(end);) {
-				const { now, awaited: part } = sim;
+				const { now, pendingModule: part } = sim;
 				if (meanwhile) world.terminal('wrk1').input(meanwhile);
 				expect([sim.runUntil(end), sim.step(), sim.now]).toEqual([false, false, now]);
 				awaited.push(part!.name);
@@ -127,7 +127,7 @@ test.each([
 test('a world whose driver loads nothing says which part is missing, instead of standing still', () => {
 	const { sim } = new World(startOf('28.2'));
 	const needs = function* () {
-		yield* new Late('a table').load();
+		yield* new LazyModule('a table').load();
 		return 0;
 	};
 	sim.root.spawn(needs(), { name: 'needs' });
@@ -138,7 +138,7 @@ test("a solution's command runs to its end, although its parts come late", () =>
 	const start = startOf('28.2');
 	const { first, next, rest } = modulesOf(start);
 	const missing = new Set([...first, ...next, ...rest]);
-	const isThere = vi.spyOn(Late.prototype, 'isThere', 'get').mockImplementation(function (this: Late) {
+	const isThere = vi.spyOn(LazyModule.prototype, 'isThere', 'get').mockImplementation(function (this: LazyModule) {
 		return !missing.has(this);
 	});
 	const world = new World(start);
@@ -148,7 +148,7 @@ test("a solution's command runs to its end, although its parts come late", () =>
 		for (const text of ['docker swarm init', 'docker service create nginx']) {
 			const play = machines.run({ node: 'mgr1', text });
 			let next = play.next();
-			for (; !next.done; next = play.next()) missing.delete(world.sim.awaited!);
+			for (; !next.done; next = play.next()) missing.delete(world.sim.pendingModule!);
 			expect(next.value).toMatchObject({ code: 0 });
 		}
 	} finally {
@@ -173,11 +173,11 @@ test('a world can be made with the parts that the page loads for its start', () 
 		lesson: path,
 		cluster: { ...usual.cluster, formed: true, files: [{ machine: 'mgr1', path, text }] }
 	}));
-	let start: readonly Late[] = [];
-	const isThere = vi.spyOn(Late.prototype, 'isThere', 'get').mockImplementation(function (this: Late) {
+	let start: readonly LazyModule[] = [];
+	const isThere = vi.spyOn(LazyModule.prototype, 'isThere', 'get').mockImplementation(function (this: LazyModule) {
 		return start.includes(this);
 	});
-	const loaded = vi.spyOn(Late.prototype, 'loaded', 'get').mockImplementation(function (this: Late) {
+	const loaded = vi.spyOn(LazyModule.prototype, 'loaded', 'get').mockImplementation(function (this: LazyModule) {
 		if (!this.isThere) throw new Error(`${this.name} was used without waiting for it`);
 		return Reflect.get(this, 'part');
 	});

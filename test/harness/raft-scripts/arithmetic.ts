@@ -1,6 +1,6 @@
 /** Runs the scripts about majorities, which use `committed` and `vote`. */
 import { compareIds } from '../../../src/core/raft/message.ts';
-import { EVERYTHING, committedIndex, voteResult } from '../../../src/core/raft/quorum.ts';
+import { MAX_INDEX, committedIndex, voteResult } from '../../../src/core/raft/quorum.ts';
 import { NotModelled } from './not-modelled.ts';
 import type { Directive } from './parse.ts';
 
@@ -14,7 +14,7 @@ export function runArithmetic({ command, named }: Directive): string {
 	}
 	const acked = new Map(known(ids, named.get('idx') ?? []).map(([id, index]) => [id, Number(index)]));
 	const committed = committedIndex(voters, (id) => acked.get(id));
-	return describeMajority(voters, acked) + (committed === EVERYTHING ? '∞' : committed);
+	return describeMajority(voters, acked) + (committed === MAX_INDEX ? '∞' : committed);
 }
 
 function known(ids: readonly string[], values: readonly string[]): [string, string][] {

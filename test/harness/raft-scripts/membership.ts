@@ -1,4 +1,4 @@
-import { changeMembers, progressOfNewcomer } from '../../../src/core/raft/confchange.ts';
+import { changeMembers, initialProgress } from '../../../src/core/raft/confchange.ts';
 import type { Configuration } from '../../../src/core/raft/confchange.ts';
 import { describeProgressMap } from '../../../src/core/raft/describe.ts';
 import { ConfChangeRefused } from '../../../src/core/raft/errors.ts';
@@ -18,9 +18,7 @@ export class MembershipScript {
 		if (command !== 'simple') throw new NotModelled('joint consensus');
 		const changes = changesFromText(input);
 		try {
-			this.configuration = changeMembers(this.configuration, changes, () =>
-				progressOfNewcomer(lastIndex, MAX_INFLIGHT)
-			);
+			this.configuration = changeMembers(this.configuration, changes, () => initialProgress(lastIndex, MAX_INFLIGHT));
 		} catch (error) {
 			if (error instanceof ConfChangeRefused) return error.message;
 			throw error;

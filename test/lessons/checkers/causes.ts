@@ -20,11 +20,11 @@ const CHANGES: readonly TracedEvent['type'][] = [
 /** @param since the time when the learner was let in; what happened before began with the world */
 function problemsOf({ sim: { trace } }: World, since: number, tally: typeof NOTHING_YET): string[] {
 	const problems: string[] = [];
-	const events = new Map(trace.kept.map((event) => [event.seq, event]));
+	const events = new Map(trace.retained.map((event) => [event.seq, event]));
 	/** Where the causes of each event lead. */
 	const roots = new Map<number, TracedEvent>();
 	tally.worlds++;
-	for (const event of trace.kept) {
+	for (const event of trace.retained) {
 		const cause = events.get(event.cause);
 		const root = cause ? roots.get(cause.seq)! : event;
 		roots.set(event.seq, root);
@@ -84,7 +84,7 @@ const FOUND: Readonly<Record<string, readonly (readonly [effect: RegExp, deed: R
 
 /** @returns how often the page was right */
 function checkFound(lesson: string, { sim: { trace } }: World, since: number): number {
-	const events = new Map(trace.kept.map((event) => [event.seq, event]));
+	const events = new Map(trace.retained.map((event) => [event.seq, event]));
 	const rootOf = (event: TracedEvent): TracedEvent => {
 		let root = event;
 		for (let cause = events.get(root.cause); cause; cause = events.get(root.cause)) root = cause;
@@ -92,7 +92,7 @@ function checkFound(lesson: string, { sim: { trace } }: World, since: number): n
 	};
 	let count = 0;
 	for (const [effect, deed] of FOUND[lesson] ?? []) {
-		const like = trace.kept.filter((event) => event.t > since && effect.test(explain(event, 'en')));
+		const like = trace.retained.filter((event) => event.t > since && effect.test(explain(event, 'en')));
 		expect.soft(like.length, `${lesson}: ${effect}`).toBeGreaterThan(0);
 		const wrong = like.map((event) => explain(rootOf(event), 'en')).filter((root) => !deed.test(root));
 		expect.soft(wrong, `${lesson}: ${effect}`).toEqual([]);

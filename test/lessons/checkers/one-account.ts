@@ -34,7 +34,7 @@ const REASONS: Record<HopFailure, RegExp> = {
 type Check = (rule: string, holds: boolean, other?: unknown) => void;
 
 function checkOwnRequest({ line, flight }: Screen, event: SeenEvent, { sim }: World, check: Check): void {
-	const { kept } = sim.trace;
+	const { retained: kept } = sim.trace;
 	const later = kept.slice(kept.findLastIndex(({ seq }) => seq <= event.seq) + 1);
 	const newer = later.find((one) =>
 		one.type === 'journey'

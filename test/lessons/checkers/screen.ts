@@ -26,7 +26,7 @@ export interface Screen {
 
 /** @returns a function that reads the screen at the present moment */
 export function watchScreen({ sim, view }: World): () => Screen {
-	const past = new EventExplainer(sim.trace.kept);
+	const past = new EventExplainer(sim.trace.retained);
 	const headline = new Headline();
 	const words = CLUSTER_TEXTS.en;
 	let taken = 0;

@@ -1,6 +1,6 @@
 // The firewalls in Ingress against the way that the network takes for real connections between the world's machines.
 import type { Host } from '../../../src/core/sim/net/host.ts';
-import { cardsOf } from '../../../src/core/sim/packet.ts';
+import { hostInterfaces } from '../../../src/core/sim/packet.ts';
 import { blockedFromOutside } from '../../../src/core/view/ingress/firewall.ts';
 import { ingressView, isOpen } from '../../../src/core/view/ingress/ingress.ts';
 import { incidentView } from '../../../src/core/view/perspectives/incident-view.ts';
@@ -17,18 +17,18 @@ export const firewallClaims: Claims = (world, compare) => () => {
 		if (!isOn || host.isOutside) continue;
 		// The sender is given by its address, which leaves its own firewall out.
 		const stops = (from: Host, key: string, address: string): boolean =>
-			net.obstacle(from.address, machine, key, { address }) !== undefined;
+			net.blockingRule(from.address, machine, key, { address }) !== undefined;
 		const cards = access[machine]?.cards ?? [];
 		if (host.publicAddress)
 			compare(
 				'interfaces',
 				machine,
 				cards.map(({ name, address }) => [name, address]),
-				cardsOf(host)
+				hostInterfaces(host)
 			);
 		const nodes = net.all().filter((peer) => peer !== host && peer.isBound('tcp/7946'));
 		const published = ports.filter((one) => one.nodes.some((node) => node.machine === machine && isOpen(node.state)));
-		for (const [name, address] of cardsOf(host)) {
+		for (const [name, address] of hostInterfaces(host)) {
 			const senders = address === host.publicAddress ? (stranger ? [stranger] : []) : nodes;
 			if (senders.length === 0) continue;
 			const closed = cards.find((card) => card.name === name)?.closed ?? [];

@@ -1,7 +1,7 @@
 import type { Glossary } from '../../../core/lesson/course/glossary.ts';
 import { LessonError } from '../../../core/lesson/lesson-error.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
-import { EncodingError, fileText } from '../../../core/formats/file-text.ts';
+import { EncodingError, decodeTextFile } from '../../../core/formats/file-text.ts';
 import type { RemoteLessonTexts } from '../../../languages/en/elsewhere.ts';
 import {
 	LANGUAGE_INFO,
@@ -77,7 +77,7 @@ async function load(lesson: string, language: Language): Promise<Lesson> {
 		if (answer.status !== 200) continue;
 		if (answer.bytes.byteLength > LARGEST_BYTES) throw new FromError(t.tooLarge);
 		try {
-			const text = fileText(new Uint8Array(answer.bytes));
+			const text = decodeTextFile(new Uint8Array(answer.bytes));
 			const read = await parseFrom(
 				{ text, language: one ?? languageOf(text), file: address },
 				lesson,
@@ -106,7 +106,7 @@ async function beside(
 	if (typeof answer !== 'object' || answer.status !== 200) return undefined;
 	if (answer.bytes.byteLength > LARGEST_BYTES) throw new FromError(t.tooLarge);
 	try {
-		const text = fileText(new Uint8Array(answer.bytes));
+		const text = decodeTextFile(new Uint8Array(answer.bytes));
 		// Others answer with their start page.
 		return text.trimStart().startsWith('<') ? undefined : { text, file: href };
 	} catch (error) {

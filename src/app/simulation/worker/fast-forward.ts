@@ -65,7 +65,7 @@ export async function playToStep(
 	})(() => (pacer.replaying = { done: done++, of }));
 	await inSlices(pacer, host, generation, (shouldYield) => {
 		// End the slice if the simulation is waiting for a lazy module, which can only load between slices.
-		while (!shouldYield() && !world.sim.awaited) if (play.next().done) return true;
+		while (!shouldYield() && !world.sim.pendingModule) if (play.next().done) return true;
 		return false;
 	});
 }

@@ -63,7 +63,7 @@ async function slice(play: Play, { sim }: World): Promise<boolean> {
 	const begun = performance.now();
 	while (performance.now() - begun < SLICE_MS) {
 		if (play.next().done) return true;
-		if (sim.awaited) await loadModule(sim.awaited);
+		if (sim.pendingModule) await loadModule(sim.pendingModule);
 	}
 	return false;
 }
@@ -84,7 +84,7 @@ export class Figures {
 		const cached = this.runs.get(id);
 		const run = cached?.run ?? new FigureRun(figure, setting, await worldOf(figureRecording(figure, setting)));
 		const { trace } = run.world.sim;
-		const state: RunState = cached ?? { run, events: [...trace.kept] };
+		const state: RunState = cached ?? { run, events: [...trace.retained] };
 		if (!cached) trace.listen((event) => void state.events.push(event));
 		const button = presses.at(-1);
 		state.lead = (function* () {

@@ -1,7 +1,7 @@
 import type { LessonState } from '../../../core/lesson/run/runner.ts';
 import { lastSizeMark } from '../../../core/shell/terminal/size-mark.ts';
 import { isNoise } from '../../../core/sim/trace.ts';
-import { isAside, type JourneyReport } from '../../../core/trace-events.ts';
+import { isAuxiliary, type JourneyReport } from '../../../core/trace-events.ts';
 import { ClusterView, type SeenEvent } from '../../../core/view/cluster.ts';
 import { reviveView } from '../../../core/view/revive.ts';
 
@@ -55,7 +55,7 @@ export class History {
 		const last = this.segments.at(-1)!;
 		last.events.push(event);
 		// Don't start a segment at this event, because it doesn't advance `view.now`, which segments are looked up by.
-		if (isAside(event)) return;
+		if (isAuxiliary(event)) return;
 		if (last.events.length < SEGMENT_EVENTS.least || last.events.length < SEGMENT_EVENTS.perTask * this.tasks()) return;
 		this.segments.push({ view: copyOf(this.view), events: [] });
 		this.compact();

@@ -6,7 +6,7 @@ import { publicImages } from '../../../core/engine/registry/late.ts';
 import { eraOf } from '../../../core/era/eras.ts';
 import { shellParser } from '../../../core/shell/interpreter/parse.ts';
 import { allPrograms } from '../../../core/programs/table.ts';
-import type { Late } from '../../../core/sim/late.ts';
+import type { LazyModule } from '../../../core/sim/late.ts';
 import { serviceControl } from '../../../core/swarm/manager/controlapi/lazy.ts';
 import { swarmMode } from '../../../core/swarm/membership/lazy-swarm.ts';
 import { isHosted } from '../../../core/world/cluster-shape.ts';
@@ -18,9 +18,9 @@ import { drillCode } from '../../../core/world/swarmlab-program.ts';
 import { startsWithUnits, systemdCode } from '../../../core/linux/systemd/machine-systemd.ts';
 import { withRetry } from '../../ui/loading/retry.ts';
 
-export const FIRST_COMMAND: readonly Late[] = [shellParser, dockerClient, daemonApi, swarmMode];
+export const FIRST_COMMAND: readonly LazyModule[] = [shellParser, dockerClient, daemonApi, swarmMode];
 
-async function importAndProvide(module: Late): Promise<void> {
+async function importAndProvide(module: LazyModule): Promise<void> {
 	// The drill creates its own worlds, which can't pause for a missing module.
 	if (module === drillCode) await loadAllButDrill();
 	// The first command's modules download in parallel and are provided together, so a parsed line can use all of them.
@@ -37,7 +37,7 @@ export function modulesOf({
 	era,
 	client = era,
 	cluster
-}: Recording): Record<'start' | 'first' | 'next' | 'rest', readonly Late[]> {
+}: Recording): Record<'start' | 'first' | 'next' | 'rest', readonly LazyModule[]> {
 	const hasClassic = cluster.classic !== undefined || cluster.machines.some(({ services = [] }) => services.length > 0);
 	// Machines read some configuration files at boot, so the modules for those files must be loaded before the world is
 	// created.
@@ -57,11 +57,11 @@ export function modulesOf({
 	};
 }
 
-export async function loadModule(module: Late): Promise<void> {
+export async function loadModule(module: LazyModule): Promise<void> {
 	if (!module.isThere) await withRetry(() => importAndProvide(module));
 }
 
-export async function loadModules(modules: readonly Late[]): Promise<void> {
+export async function loadModules(modules: readonly LazyModule[]): Promise<void> {
 	await Promise.all(modules.map(loadModule));
 }
 

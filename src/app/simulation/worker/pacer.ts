@@ -131,11 +131,11 @@ export class Pacer {
 		this.playing = false;
 		this.guard(() => {
 			const sim = this.requireWorld().sim;
-			const before = sim.trace.kept.length;
+			const before = sim.trace.retained.length;
 			const until = sim.now + 60_000;
 			for (let at = sim.nextAt(); at !== undefined && at <= until; at = sim.nextAt()) {
 				sim.step();
-				if (sim.trace.kept.length > before) break;
+				if (sim.trace.retained.length > before) break;
 			}
 		});
 		this.frames.flush(true);
@@ -205,7 +205,7 @@ export class Pacer {
 	private catchUp(): boolean {
 		const world = this.world;
 		if (!world || this.stopped) return true;
-		if (!this.playing || this.isSuspended || this.frames.isBehind() || world.sim.awaited) {
+		if (!this.playing || this.isSuspended || this.frames.isBehind() || world.sim.pendingModule) {
 			this.anchor();
 			return true;
 		}
@@ -282,7 +282,7 @@ export class Pacer {
 	}
 
 	private waitsIn(world: WorldApi): Waits {
-		const key = `${world.sim.trace.kept.length} ${Math.floor(world.sim.now / WAITS_MS)}`;
+		const key = `${world.sim.trace.retained.length} ${Math.floor(world.sim.now / WAITS_MS)}`;
 		if (this.waits?.key !== key) this.waits = { key, found: waitsIn(world) };
 		return this.waits.found;
 	}
@@ -328,7 +328,7 @@ export class Pacer {
 	 */
 	private loadAwaited(): void {
 		const { world } = this;
-		const module = world?.sim.awaited;
+		const module = world?.sim.pendingModule;
 		if (!module || this.waiting === world) return;
 		this.waiting = world;
 		this.factory!.load(module).then(

@@ -38,13 +38,13 @@ export async function testCopy<Result>(
 			const begun = host.clock();
 			// Start the timer before the slice, so that the browser's minimum delay of 4 ms overlaps with the work.
 			const yielded = pacer.yieldToEventLoop();
-			while (!sim.awaited && host.clock() - begun < SLICE_MS) {
+			while (!sim.pendingModule && host.clock() - begun < SLICE_MS) {
 				const next = play.next();
 				if (next.done) return next.value;
 			}
 			pacer.testing = activity;
 			pacer.frames.flush(false);
-			await (sim.awaited ? pacer.factory!.load(sim.awaited) : yielded);
+			await (sim.pendingModule ? pacer.factory!.load(sim.pendingModule) : yielded);
 		}
 		throw new Error('another world was started');
 	} finally {

@@ -121,7 +121,7 @@ export class TimeTravel {
 			const instance = this.pacer.createInstance({ recording });
 			other = { instance, of: recording.end };
 			while (!this.runSlice(instance, recording.end)) {
-				const { awaited } = instance.world.sim;
+				const { pendingModule: awaited } = instance.world.sim;
 				await (awaited ? this.pacer.factory!.load(awaited) : this.pacer.yieldToEventLoop());
 			}
 		}

@@ -56,7 +56,8 @@ function isSettling({ view, sim }: Pick<WorldApi, 'view' | 'sim'>): boolean {
 	const isMisjudged = [...store.nodes.values()].some(({ id, state }) => (state === 'ready') !== isReached(id));
 	// Only expect a node's state to change soon after a disruption. A firewalled or locked node stays down forever.
 	const last =
-		isMisjudged && sim.trace.kept.findLast(({ t, type }) => sim.now - t >= REACTION_MS || DISRUPTIONS.includes(type));
+		isMisjudged &&
+		sim.trace.retained.findLast(({ t, type }) => sim.now - t >= REACTION_MS || DISRUPTIONS.includes(type));
 	if (last && sim.now - last.t < REACTION_MS) return true;
 	const isStopping = ({ state, desired, nodeId }: TaskSummary): boolean =>
 		state === 'running' &&
@@ -126,7 +127,7 @@ export class WaitSkip {
 		private readonly lesson: LessonState | undefined
 	) {
 		this.deadline = world.sim.now + MAX_SKIP_MS;
-		this.seen = world.sim.trace.kept.length;
+		this.seen = world.sim.trace.retained.length;
 		this.results = this.resultsNow();
 		this.leader = world.view.leader()?.machine;
 		const services = [...(world.view.bestStore()?.services.values() ?? [])];
@@ -135,7 +136,7 @@ export class WaitSkip {
 
 	isOver(): boolean {
 		const { sim, view } = this.world;
-		const events = sim.trace.kept.slice(this.seen);
+		const events = sim.trace.retained.slice(this.seen);
 		this.seen += events.length;
 		if (this.resultsNow() !== this.results || events.some(({ type }) => type === 'command.end')) return true;
 		if (view.leader()?.machine !== this.leader) return true;

@@ -1,6 +1,6 @@
 import type { Input, Recording } from '../../../core/world/recording.ts';
 import type { ClusterView } from '../../../core/view/cluster.ts';
-import type { Late } from '../../../core/sim/late.ts';
+import type { LazyModule } from '../../../core/sim/late.ts';
 import type { Sim } from '../../../core/sim/sim.ts';
 import type { LessonRunner } from '../../../core/lesson/run/runner.ts';
 import type { VisitorsRequest } from '../../../core/world/outside/visitors-args.ts';
@@ -65,5 +65,5 @@ export interface WorldFactory {
 	 */
 	lesson(world: WorldApi, onChange: () => void): LessonRunner | undefined;
 	/** Loads a lazy module that a world is waiting for. */
-	load(module: Late): Promise<void>;
+	load(module: LazyModule): Promise<void>;
 }

@@ -42,7 +42,7 @@ export class WorldInstance {
 			this.listener?.add(event);
 		};
 		// Include the events that were traced while the world was being constructed.
-		for (const event of sim.trace.kept) handleEvent(event);
+		for (const event of sim.trace.retained) handleEvent(event);
 		sim.trace.listen(handleEvent);
 		for (const { name } of world.machines) {
 			world.terminal(name).onOutput((text) => {

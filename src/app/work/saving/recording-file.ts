@@ -1,5 +1,5 @@
 import { isWholeLine } from '../../../core/grading/own-steps.ts';
-import { EncodingError, fileText } from '../../../core/formats/file-text.ts';
+import { EncodingError, decodeTextFile } from '../../../core/formats/file-text.ts';
 import { entersStep } from '../../../core/lesson/run/test-marks.ts';
 import {
 	DAY_MS,
@@ -20,7 +20,7 @@ const MAX_BYTES = 4_000_000;
  */
 export async function textOfFile(file: File): Promise<string> {
 	if (file.size > MAX_BYTES) throw new RecordingError('broken', 'size');
-	return fileText(new Uint8Array(await file.arrayBuffer()));
+	return decodeTextFile(new Uint8Array(await file.arrayBuffer()));
 }
 
 export function whyUnreadable(error: unknown, why: PageTexts['recording']['why']): string {

@@ -1,4 +1,4 @@
-import { jsonFault } from '../../formats/json-syntax.ts';
+import { jsonSyntaxError } from '../../formats/json-syntax.ts';
 import { ApiError } from '../error.ts';
 import type { Query } from '../query.ts';
 import { json, streaming, type Route } from '../route.ts';
@@ -55,7 +55,7 @@ export const buildRoutes: readonly Route[] = [
  */
 function pairs(query: Query, name: string, what: string): Map<string, string> {
 	const text = query.get(name) || '{}';
-	const fault = jsonFault(text);
+	const fault = jsonSyntaxError(text);
 	if (fault !== undefined) throw new ApiError('invalid', `error reading ${what}: ${fault}`);
 	const entries = Object.entries((JSON.parse(text) as object | null) ?? {});
 	return new Map(entries.filter((entry): entry is [string, string] => typeof entry[1] === 'string'));

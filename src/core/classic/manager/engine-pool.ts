@@ -124,7 +124,7 @@ export class EnginePool {
 				const due = PENDING_WAIT_MS + 1000 * 2 ** Math.min(14, engine.failures);
 				if (sim.wallMs - engine.updatedAtMs <= due) continue;
 				engine.updatedAtMs = sim.wallMs;
-				sim.trace.cause = net.faults.whyHeard(engine.machine);
+				sim.trace.cause = net.faults.recoveryCause(engine.machine);
 				scope.spawn(this.add(engine), { name: `add ${engine.address}` });
 			}
 		}

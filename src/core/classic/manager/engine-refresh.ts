@@ -27,7 +27,9 @@ export function* refreshLoop(engine: RefreshableEngine, { sim, net, machine, dia
 		const wasHealthy = engine.isHealthy;
 		// In the trace, attribute any change of health to the event that made the engine's machine unreachable or
 		// reachable.
-		sim.trace.cause = wasHealthy ? net.faults.whySilent(machine, engine.machine) : net.faults.whyHeard(engine.machine);
+		sim.trace.cause = wasHealthy
+			? net.faults.outageCause(machine, engine.machine)
+			: net.faults.recoveryCause(engine.machine);
 		try {
 			if (!isRc1 && (!wasHealthy || engine.areSpecsOld)) yield* updateSpecs(engine, log);
 			yield* engine.refreshAll();

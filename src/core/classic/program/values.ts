@@ -1,5 +1,5 @@
 import { SwarmError } from '../error.ts';
-import { DurationFault, parseGoDuration } from '../../formats/go-duration.ts';
+import { DurationError, parseGoDuration } from '../../formats/go-duration.ts';
 
 /**
  * Parses a Go duration into milliseconds. Error messages omit the quotes, as in Go before 1.15.
@@ -9,7 +9,7 @@ export function parseDuration(text: string): number {
 	try {
 		return parseGoDuration(text) / 1e6;
 	} catch (error) {
-		throw error instanceof DurationFault ? new SwarmError(error.message.replaceAll('"', '')) : error;
+		throw error instanceof DurationError ? new SwarmError(error.message.replaceAll('"', '')) : error;
 	}
 }
 

@@ -80,7 +80,7 @@ function* requestOf(context: CommandContext, isBuildKit: boolean): Process<Build
 	for (const name of IGNORED_FLAGS) if (flags.given.includes(name)) notes.ignored(`--${name} of docker build`);
 	const mine = `linux/${goArchitecture(era.hardware.architecture)}`;
 	if (flags.list('platform').some((platform) => !platform.startsWith(mine)))
-		notes.tell(`Swarmlab doesn't simulate building for other platforms, so the image is for ${mine}.`);
+		notes.show(`Swarmlab doesn't simulate building for other platforms, so the image is for ${mine}.`);
 	const file = flags.string('file');
 	if (file === '-' && args[0] === '-')
 		throw new CliError("invalid argument: can't use stdin for both build context and dockerfile");

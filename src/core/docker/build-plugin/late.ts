@@ -1,4 +1,4 @@
-import { Late } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/late.ts';
 import type * as Code from './build-command.ts';
 
-export const buildPlugin = new Late<typeof Code>('docker build');
+export const buildPlugin = new LazyModule<typeof Code>('docker build');

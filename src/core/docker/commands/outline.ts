@@ -1,5 +1,5 @@
 import type { EraId } from '../../era/era.ts';
-import { rowsOf } from '../../era/rows.ts';
+import { rowsForEra } from '../../era/rows.ts';
 import type { Command, Flag } from '../command.ts';
 import type { CommandTree } from '../help.ts';
 import { ROOT } from './root.ts';
@@ -74,14 +74,14 @@ const known = new WeakMap<readonly Command[], Map<EraId, CommandTree>>();
 /** What the client of an era knows of these commands, in its words. */
 export function treeOf(commands: readonly Command[], era: EraId): CommandTree {
 	const withFlags = <Row extends { readonly flags?: readonly Flag[] }>(row: Row): Row =>
-		row.flags ? { ...row, flags: rowsOf(era, row.flags) } : row;
+		row.flags ? { ...row, flags: rowsForEra(era, row.flags) } : row;
 	const trees = known.get(commands) ?? new Map<EraId, CommandTree>();
 	const tree = trees.get(era) ?? {
 		...OUTLINE,
 		root: withFlags(OUTLINE.root),
-		groups: rowsOf(era, OUTLINE.groups).map(withFlags),
-		commands: rowsOf(era, commands).map(withFlags),
-		listed: rowsOf(era, OUTLINE.listed)
+		groups: rowsForEra(era, OUTLINE.groups).map(withFlags),
+		commands: rowsForEra(era, commands).map(withFlags),
+		listed: rowsForEra(era, OUTLINE.listed)
 	};
 	known.set(commands, trees.set(era, tree));
 	return tree;

@@ -1,4 +1,4 @@
-import { inLines } from '../../sim/stream.ts';
+import { lineBuffered } from '../../sim/stream.ts';
 import type { CommandContext } from '../context.ts';
 import type { Process } from '../../sim/process.ts';
 
@@ -17,6 +17,6 @@ export function* prompt(context: CommandContext, question: string, isShown: bool
 
 /** One line of standard input, without its end. */
 export function* readLine(context: CommandContext): Process<string> {
-	const text = (yield* inLines(context.sys.stdin).read()) ?? '';
+	const text = (yield* lineBuffered(context.sys.stdin).read()) ?? '';
 	return text.split('\n', 1)[0]!;
 }

@@ -1,4 +1,4 @@
-import { Late } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/late.ts';
 import type * as Code from './compose.ts';
 
-export const composePlugin = new Late<typeof Code>('Docker Compose');
+export const composePlugin = new LazyModule<typeof Code>('Docker Compose');

@@ -1,5 +1,5 @@
 import type { ApiStream } from '../../api/wire/http.ts';
-import { grown } from '../../sim/limits.ts';
+import { appendChecked } from '../../sim/limits.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Session } from './session.ts';
 
@@ -26,7 +26,7 @@ export class LogPrinter {
 			for (let chunk; (chunk = yield* stream.read());) {
 				const kind = this.isAttached && chunk.kind === 'stderr' ? 'stderr' : 'stdout';
 				const lines = chunk.text.split('\n');
-				lines[0] = grown(open[kind], lines[0]!);
+				lines[0] = appendChecked(open[kind], lines[0]!);
 				open[kind] = lines.pop()!;
 				yield* this.print(name, kind, lines);
 			}

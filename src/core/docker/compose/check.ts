@@ -1,7 +1,7 @@
 import type { Era } from '../../era/era.ts';
 import type { Files } from '../../sim/files.ts';
 import { parentPath } from '../../sim/paths.ts';
-import { limitIn } from '../../sim/limits.ts';
+import { asLimitError } from '../../sim/limits.ts';
 import type { Process } from '../../sim/process.ts';
 import { pairsIn } from '../commands/env-file.ts';
 import { CliError } from '../errors.ts';
@@ -63,7 +63,7 @@ export function checkStack(text: string, path: string, surroundings: StackSurrou
 	try {
 		return new StackCheck(text, path, surroundings).findings().sort((a, b) => a.line - b.line);
 	} catch (error) {
-		const message = error instanceof CliError ? error.message : limitIn(error)?.message;
+		const message = error instanceof CliError ? error.message : asLimitError(error)?.message;
 		if (message === undefined) throw error;
 		return [{ kind: 'error', line: error instanceof SyntaxFault ? error.line : 1, service: '', message }];
 	}

@@ -1,4 +1,4 @@
-import { needMemory } from '../../sim/limits.ts';
+import { requireMemory } from '../../sim/limits.ts';
 import { encode } from '../../template/encode.ts';
 import { FunctionError } from '../../template/function-error.ts';
 import { func, FUNCTIONS, text, type Func } from '../../template/functions.ts';
@@ -56,7 +56,7 @@ function title(source: string): string {
 function padded(source: Value, before: Value, after: Value): string {
 	if (source.v === '') return '';
 	if (Number(before.v) < 0 || Number(after.v) < 0) throw new FunctionError('strings: negative Repeat count');
-	needMemory(Number(before.v) + Number(after.v));
+	requireMemory(Number(before.v) + Number(after.v));
 	return ' '.repeat(Number(before.v)) + String(source.v) + ' '.repeat(Number(after.v));
 }
 

@@ -1,4 +1,4 @@
-import { DurationFault, parseGoDuration } from '../../formats/go-duration.ts';
+import { DurationError, parseGoDuration } from '../../formats/go-duration.ts';
 import { ValueError } from '../errors.ts';
 import { goQuote } from '../../formats/go-quote.ts';
 
@@ -9,7 +9,7 @@ export function parseDurationNs(text: string): number {
 	try {
 		return parseGoDuration(text);
 	} catch (error) {
-		throw error instanceof DurationFault ? new ValueError(error.message) : error;
+		throw error instanceof DurationError ? new ValueError(error.message) : error;
 	}
 }
 

@@ -4,7 +4,7 @@ import { MESSAGES } from '../messages.ts';
 import { templateFault } from './list.ts';
 import { Template, TemplateError } from './template.ts';
 import type { EraId } from '../../era/era.ts';
-import { reworded } from '../../era/rows.ts';
+import { rewriteError } from '../../era/rows.ts';
 import type { Process } from '../../sim/process.ts';
 import { goJson } from '../../formats/go-json.ts';
 
@@ -43,7 +43,7 @@ export function* inspectAll(
 			else found.push(object);
 		} catch (error) {
 			if (!(error instanceof CliError)) throw error;
-			errors.push(reworded(context.era.id, error.message, MESSAGES));
+			errors.push(rewriteError(context.era.id, error.message, MESSAGES));
 		}
 	}
 	if (asJson) text = goJson(found, options.escapesHtml ?? false, isWord ? undefined : '    ');

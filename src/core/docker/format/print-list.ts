@@ -3,7 +3,7 @@ import type { FormatSetting } from '../config-file.ts';
 import type { CommandContext } from '../context.ts';
 import { renderList } from './list.ts';
 import type { Era } from '../../era/era.ts';
-import { isIn } from '../../era/rows.ts';
+import { isInEra } from '../../era/rows.ts';
 import type { Process } from '../../sim/process.ts';
 import { alignColumns } from './table.ts';
 import { spacedUnits } from './units.ts';
@@ -51,7 +51,7 @@ interface Filler {
 }
 
 export function layOut<T>(era: Era, options: ListOptions<T>, isTable: boolean, filler: Filler): string {
-	const columns = options.columns.filter((column) => isIn(era.id, column));
+	const columns = options.columns.filter((column) => isInEra(era.id, column));
 	const worded = era.capabilities.spacedUnits ? columns.map(inSpacedUnits) : columns;
 	const end = options.endsInTab ? '\t\n' : '\n';
 	const lines = options.rows.map((row) => filler.row(cellsOf(worded, row)) + end).join('');

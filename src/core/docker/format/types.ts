@@ -1,4 +1,4 @@
-import { isIn, type Dates } from '../../era/rows.ts';
+import { isInEra, type VersionRange } from '../../era/rows.ts';
 import { DEFAULT_ERA, type EraId } from '../../era/era.ts';
 import { describeTypes, type Types } from '../../template/types.ts';
 import { CONTAINER_TYPES } from './structs/container.ts';
@@ -36,7 +36,7 @@ function typesIn(era: EraId): ClientTypes {
 	const oldNames = new Map<string, string>();
 	const lines = LINES.flatMap((text) => {
 		const [, line = '', oldName, dates = ''] = LINE.exec(text)!;
-		const isThere = isIn(era, datesOf(dates));
+		const isThere = isInEra(era, datesOf(dates));
 		if (oldName === undefined) return isThere ? [line] : [];
 		if (isThere) oldNames.set(line, oldName);
 		return [line];
@@ -45,7 +45,7 @@ function typesIn(era: EraId): ClientTypes {
 	return { types: describeTypes(nameOf(lines.join('\n'))), nameOf };
 }
 
-function datesOf(words: string): Dates {
+function datesOf(words: string): VersionRange {
 	const dates = [...words.matchAll(/(since|until) (\S+)/g)].map(([, word, era]) => [word!, era!] as const);
 	return Object.fromEntries(dates);
 }

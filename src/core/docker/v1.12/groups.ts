@@ -1,5 +1,5 @@
 import type { EraId } from '../../era/era.ts';
-import { isIn, rowsOf } from '../../era/rows.ts';
+import { isInEra, rowsForEra } from '../../era/rows.ts';
 import { NO_ARGS, type Command } from '../command.ts';
 import { helpTexts } from './help-texts.ts';
 import * as node from './node.ts';
@@ -120,12 +120,12 @@ export function allGroups(era: EraId, today: readonly Command[]): OldGroup[] {
 }
 
 function knownIn(era: EraId, group: OldGroup): OldGroup {
-	return { ...group, commands: group.commands.filter((row) => isIn(era, row)).map((row) => inItsWords(row, era)) };
+	return { ...group, commands: group.commands.filter((row) => isInEra(era, row)).map((row) => inItsWords(row, era)) };
 }
 
 /** With its flags and its usage line as they were. A volume's name was a flag only. */
 export function inItsWords(row: Command, era: EraId): Command {
 	const { use = row.use } = helpTexts(row.path, era);
-	const flags = rowsOf(era, row.flags);
+	const flags = rowsForEra(era, row.flags);
 	return { ...row, use, flags, ...(row.path === 'volume create' ? { args: NO_ARGS } : {}) };
 }

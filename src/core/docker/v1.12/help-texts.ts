@@ -1,5 +1,5 @@
 import type { EraId } from '../../era/era.ts';
-import { isIn } from '../../era/rows.ts';
+import { isInEra } from '../../era/rows.ts';
 
 interface HelpText {
 	readonly use?: string;
@@ -234,6 +234,6 @@ const RC1: Readonly<Record<string, HelpText>> = {
  */
 export function helpTexts(path: string, era: EraId): HelpText {
 	const both = BOTH[path] ?? {};
-	const rc1 = isIn(era, { until: '1.12.0-rc1' }) ? (RC1[path] ?? {}) : {};
+	const rc1 = isInEra(era, { until: '1.12.0-rc1' }) ? (RC1[path] ?? {}) : {};
 	return { ...both, ...rc1, flags: { ...both.flags, ...rc1.flags } };
 }

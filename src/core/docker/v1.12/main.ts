@@ -1,4 +1,4 @@
-import { isIn } from '../../era/rows.ts';
+import { isInEra } from '../../era/rows.ts';
 import { CliError } from '../errors.ts';
 import type { Command } from '../command.ts';
 import { ROOT } from '../commands/root.ts';
@@ -46,7 +46,7 @@ function* runMflagClient(options: DockerOptions, sys: Sys): Process<number> {
 		return 0;
 	}
 	const words = globals.args;
-	const top = TOP_COMMANDS.filter((row) => isIn(era.id, row));
+	const top = TOP_COMMANDS.filter((row) => isInEra(era.id, row));
 	if (globals.help || words.length === 0) {
 		yield* sys.stdout.write(topHelp(top));
 		return 0;

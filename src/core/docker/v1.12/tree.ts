@@ -1,5 +1,5 @@
 import type { EraId } from '../../era/era.ts';
-import { isIn } from '../../era/rows.ts';
+import { isInEra } from '../../era/rows.ts';
 import type { Command } from '../command.ts';
 import { OUTLINE } from '../commands/outline.ts';
 import type { CommandTree } from '../help.ts';
@@ -12,7 +12,7 @@ import { version } from './version.ts';
 export function topCommand(name: string, era: EraId, today: readonly Command[]): Command | undefined {
 	if (name === 'version') return version;
 	if (name === 'info') return inItsWords(info, era);
-	const text = TOP_COMMANDS.find((row) => row.name === name && isIn(era, row))?.text;
+	const text = TOP_COMMANDS.find((row) => row.name === name && isInEra(era, row))?.text;
 	if (text === undefined) return undefined;
 	const row = today.find(({ path, also }) => path === name || also?.includes(name));
 	if (!row) return undefined;

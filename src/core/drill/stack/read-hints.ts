@@ -1,6 +1,6 @@
 import type { Place } from '../../docker/compose/place.ts';
 import { isMap, type Yaml } from '../../docker/compose/yaml/read.ts';
-import { DurationFault, parseGoDuration } from '../../formats/go-duration.ts';
+import { DurationError, parseGoDuration } from '../../formats/go-duration.ts';
 import { nearestWord } from '../../lesson/lesson-error.ts';
 import { absolutePath } from '../../sim/paths.ts';
 import type { Hints } from './hints.ts';
@@ -23,7 +23,7 @@ const READERS: Readonly<Record<string, (value: Yaml | undefined) => Hints | unde
 			const startsMs = Math.round(parseGoDuration(value) / 1e6);
 			return startsMs >= 0 && startsMs <= MAX_START_MS ? { startsMs } : undefined;
 		} catch (error) {
-			if (error instanceof DurationFault) return undefined;
+			if (error instanceof DurationError) return undefined;
 			throw error;
 		}
 	},

@@ -7,7 +7,7 @@ import { CliError } from '../../docker/errors.ts';
 import type { Era } from '../../era/era.ts';
 import { FileError, Files } from '../../sim/files.ts';
 import { absolutePath, parentPath } from '../../sim/paths.ts';
-import { limitIn } from '../../sim/limits.ts';
+import { asLimitError } from '../../sim/limits.ts';
 import { HOME } from '../../world/file-inputs.ts';
 import { dockerfileHints } from './dockerfile-hints.ts';
 import { madeUpIn, withAssumptions } from '../assumptions.ts';
@@ -133,7 +133,7 @@ function orEmpty(read: () => YamlMap): YamlMap {
 	try {
 		return read();
 	} catch (error) {
-		if (error instanceof CliError || limitIn(error)) return {};
+		if (error instanceof CliError || asLimitError(error)) return {};
 		throw error;
 	}
 }

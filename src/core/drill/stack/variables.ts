@@ -2,7 +2,7 @@ import { mapTexts } from '../../docker/compose/interpolate.ts';
 import type { Place } from '../../docker/compose/place.ts';
 import type { YamlMap } from '../../docker/compose/yaml/read.ts';
 import { readDotenv } from '../../docker/compose-plugin/project/dotenv.ts';
-import { limitIn } from '../../sim/limits.ts';
+import { asLimitError } from '../../sim/limits.ts';
 import type { DrillInput } from '../input.ts';
 import { assumption, type Assumption } from '../report.ts';
 
@@ -131,7 +131,7 @@ function dotEnvOf(request: DrillInput): Map<string, string> {
 	} catch (error) {
 		// Stop reading if an expanded value exceeds a size limit. The remaining variables are then made up and reported as
 		// assumptions.
-		if (!limitIn(error)) throw error;
+		if (!asLimitError(error)) throw error;
 	}
 	return found;
 }

@@ -1,7 +1,7 @@
 import type { BuildOptions } from '../../api/wire/build.ts';
 import type { ContainerConfig } from '../../api/wire/container.ts';
 import type { Files } from '../../sim/files.ts';
-import { needMemory } from '../../sim/limits.ts';
+import { requireMemory } from '../../sim/limits.ts';
 import { spend } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
 import type { TarEntry } from '../../formats/tar.ts';
@@ -74,7 +74,7 @@ export class StageState {
 		this.image = makeImage({ ...step, base, config, author, platform: platformOf(base, era) }, registry);
 		// Each configuration has the whole history so far, and is copied and hashed.
 		const { length } = this.image.content;
-		needMemory(CONFIG_COPIES * (this.build.written += length));
+		requireMemory(CONFIG_COPIES * (this.build.written += length));
 		spend(step.layer.reduce((sum, { content }) => sum + content.length, length) / CHARACTERS_PER_STEP);
 	}
 }

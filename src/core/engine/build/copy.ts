@@ -137,7 +137,7 @@ function findSources(build: Build, { files, image }: Origin, name: string, word:
 	if (/[*?[]/.test(path)) return matches(files, path).map((each) => sourceAt(files, each, name));
 	if (files.exists(path)) return [sourceAt(files, path, name)];
 	if (image?.missing) {
-		build.context.sim.notes.tell(`Swarmlab couldn't make ${path} in this build, so it's missing from the image.`);
+		build.context.sim.notes.show(`Swarmlab couldn't make ${path} in this build, so it's missing from the image.`);
 		return [];
 	}
 	if (isBuildKit) {

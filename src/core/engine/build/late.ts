@@ -1,4 +1,4 @@
-import { Late } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/late.ts';
 import type * as Code from './builder.ts';
 
-export const builder = new Late<typeof Code>('the builder');
+export const builder = new LazyModule<typeof Code>('the builder');

@@ -95,7 +95,7 @@ function mounted(
 	}
 	const target = absolutePath(config.WorkingDir || '/', given);
 	if (type === 'cache')
-		build.context.sim.notes.tell("Swarmlab doesn't keep what is in a cache mount, so each RUN finds it empty.");
+		build.context.sim.notes.show("Swarmlab doesn't keep what is in a cache mount, so each RUN finds it empty.");
 	if (type !== 'bind')
 		return [
 			{ target, entries: [{ name: target, kind: 'directory', mode: 0o777, mtimeMs: 0, content: '', target: '' }] }
@@ -162,7 +162,7 @@ export function* runCommand(
 	if (omissions.commands.length > 0) {
 		layer.push(missingEntry([...(state.image.missing ?? []), ...omissions.programs]));
 		const what = [...new Set(omissions.commands)].join(', ');
-		context.sim.notes.tell(
+		context.sim.notes.show(
 			`Swarmlab goes on with this build without ${what}, which it can't simulate. The image will be a stand-in: it has your files and settings, but in the place of a missing program, it only answers HTTP requests with one line.`
 		);
 	}

@@ -2,7 +2,7 @@ import { SHAPES } from '../../api/bodies/shapes.ts';
 import { ApiError, type ApiErrorKind } from '../../api/error.ts';
 import type { ContainerCreateRequest } from '../../api/wire/container.ts';
 import type { Era } from '../../era/era.ts';
-import { limitLine, LIMITS } from '../../sim/limits.ts';
+import { limitMessage, LIMITS } from '../../sim/limits.ts';
 import { checkMounts } from './mount-checks.ts';
 import { checkResources } from './resources.ts';
 import { checkRestartPolicy } from './restart-policy.ts';
@@ -81,7 +81,7 @@ function checkHostConfig(request: ContainerCreateRequest, { era, hasContainer }:
 		);
 	}
 	const ports = Object.keys({ ...host.PortBindings, ...(host.PublishAllPorts && request.ExposedPorts) });
-	if (ports.length > LIMITS.ports) throw new ApiError('invalid', limitLine('ports'));
+	if (ports.length > LIMITS.ports) throw new ApiError('invalid', limitMessage('ports'));
 	checkPorts(host.PortBindings);
 	checkRestartPolicy(host.RestartPolicy, era);
 	for (const name of ['CapAdd', 'CapDrop'] as const)

@@ -1,7 +1,7 @@
 import type { HealthState } from '../../api/wire/container.ts';
 import type { HealthConfig } from '../../api/wire/service.ts';
 import { Deferred, sleep, type Proc, type Process } from '../../sim/process.ts';
-import { Unwritten } from '../../sim/unwritten.ts';
+import { JsonOmitted } from '../../sim/unwritten.ts';
 import type { Health } from '../../trace-events.ts';
 import { taskOf, timestampOf, type ContainerRecord } from './record.ts';
 import type { EngineContext } from '../engine-context.ts';
@@ -120,7 +120,7 @@ function traceHealth({ sim, where }: EngineContext, record: ContainerRecord, sta
 			?.Output.trim()
 			.split(/[\r\n]/)
 			.at(-1) ?? '';
-	const why = status === 'unhealthy' && { output: new Unwritten(line) };
+	const why = status === 'unhealthy' && { output: new JsonOmitted(line) };
 	sim.trace.emit({ type: 'health', where, id: record.id, name: record.name, taskId: taskOf(record), status, ...why });
 }
 

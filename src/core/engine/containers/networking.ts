@@ -230,7 +230,7 @@ export class ContainerNetworking {
 				if (!isAllocated && !host.isBound(key)) continue;
 				// Stacks that publish SSH are written for servers whose own sshd has moved, and ours can't move.
 				if (key === 'tcp/22' && taskOf(record) !== '' && !host.isListening(key)) {
-					sim.notes.tell(
+					sim.notes.show(
 						"Swarmlab lets this task take port 22. On a real machine, you'd have to move sshd to another port first."
 					);
 					continue;
@@ -280,7 +280,7 @@ export class ContainerNetworking {
 				const key = `${target.split('/')[1]}/${port}`;
 				this.otherPorts.add(key);
 				life.scope.onEnd(() => this.otherPorts.delete(key));
-				notes.tell(NO_UDP);
+				notes.show(NO_UDP);
 			}
 			if (!bridge || !target.endsWith('/tcp')) continue;
 			this.ports.publish(

@@ -1,5 +1,5 @@
 import type { EraId } from '../../era/era.ts';
-import { isIn, type Dates } from '../../era/rows.ts';
+import { isInEra, type VersionRange } from '../../era/rows.ts';
 
 /**
  * What may stand in daemon.json, with the type that the engine reads it into. Named options have another name there than
@@ -38,7 +38,7 @@ tlsverify bool, userland-proxy bool, userland-proxy-path string, userns-remap st
 `;
 
 /** Source: moby v28.2.2 and docker-v29.5.2, the flags of dockerd and `skipValidateOptions`. */
-const LATER: readonly (Dates & { keys: string })[] = [
+const LATER: readonly (VersionRange & { keys: string })[] = [
 	{
 		since: '28.2',
 		keys: `allow-direct-routing bool, bip6 string, cdi-spec-dirs []string, default-network-opts map,
@@ -85,4 +85,6 @@ export const KEY_OF_FLAG: ReadonlyMap<string, string> = new Map(named.map(([flag
 export const isFlat = (key: string): boolean => FLAT.includes(key);
 
 export const isOption = (key: string, era: EraId): boolean =>
-	(OPTION_TYPES.has(key) && isIn(era, datesOfKey.get(key) ?? {})) || KEY_OF_FLAG.has(key) || WITHOUT_FLAG.includes(key);
+	(OPTION_TYPES.has(key) && isInEra(era, datesOfKey.get(key) ?? {})) ||
+	KEY_OF_FLAG.has(key) ||
+	WITHOUT_FLAG.includes(key);

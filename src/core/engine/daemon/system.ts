@@ -88,7 +88,7 @@ export function createSystem(
 			if (fault !== undefined) throw new ApiError('system', fault);
 			const host = server === '' || server.includes('docker.io') ? 'registry-1.docker.io' : server;
 			if (missing === 'hub')
-				context.sim.notes.tell(
+				context.sim.notes.show(
 					'Swarmlab has no accounts on public registries, so every login fails there. You can pull without one. To practise, log in to registry:5000 as learner, with the password swarmlab.'
 				);
 			throw missing === 'hub'

@@ -1,4 +1,4 @@
-import { DurationFault, parseGoDuration } from '../../formats/go-duration.ts';
+import { DurationError, parseGoDuration } from '../../formats/go-duration.ts';
 import { ApiError } from '../../api/error.ts';
 import type { ContainerConfig } from '../../api/wire/container.ts';
 import { sortKeys } from '../../api/compact.ts';
@@ -230,7 +230,7 @@ function interval(flag: string, text: string): number {
 	try {
 		ns = parseGoDuration(text);
 	} catch (error) {
-		throw error instanceof DurationFault ? refused(error.message) : error;
+		throw error instanceof DurationError ? refused(error.message) : error;
 	}
 	if (ns !== 0 && ns < 1e6) throw refused(`Interval "${flag}" cannot be less than 1ms`);
 	return ns;

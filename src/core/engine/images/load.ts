@@ -1,6 +1,6 @@
 import { ApiError } from '../../api/error.ts';
 import type { JsonMessage } from '../../api/wire/image.ts';
-import { jsonFault } from '../../formats/json-syntax.ts';
+import { jsonSyntaxError } from '../../formats/json-syntax.ts';
 import { sha256Hex } from '../../formats/sha256.ts';
 import { byteLength } from '../../sim/utf8.ts';
 import { readTar, type TarEntry } from '../../formats/tar.ts';
@@ -105,7 +105,7 @@ function parsed<T>(text: string, type: string, kind: 'array' | 'object'): T {
 	try {
 		value = JSON.parse(text);
 	} catch {
-		throw new ApiError('system', jsonFault(text) ?? 'unexpected end of JSON input');
+		throw new ApiError('system', jsonSyntaxError(text) ?? 'unexpected end of JSON input');
 	}
 	if (value === null) return value as T;
 	const actual = Array.isArray(value) ? 'array' : typeof value;

@@ -1,7 +1,7 @@
 import { ApiError } from '../../api/error.ts';
 import { architectureOf, goArchitecture, isKnownArchitecture, isKnownSystem } from '../../api/wire/platform-names.ts';
 import type { Era } from '../../era/era.ts';
-import { jsonFault } from '../../formats/json-syntax.ts';
+import { jsonSyntaxError } from '../../formats/json-syntax.ts';
 import type { ImageSource, Platform } from './source.ts';
 
 /**
@@ -36,7 +36,10 @@ export function readPlatform(json: string): Platform | undefined {
 	try {
 		given = JSON.parse(json) as Partial<Platform>;
 	} catch {
-		throw new ApiError('invalid', `failed to parse platform: ${jsonFault(json) ?? 'unexpected end of JSON input'}`);
+		throw new ApiError(
+			'invalid',
+			`failed to parse platform: ${jsonSyntaxError(json) ?? 'unexpected end of JSON input'}`
+		);
 	}
 	const { os = '', architecture = '', variant = '' } = given;
 	if (os === '' && architecture === '' && variant !== '') {

@@ -61,7 +61,7 @@ export class ImagePulls {
 		if (!('manifest' in lookup)) {
 			const { trace } = context.sim;
 			const { registry, net } = context;
-			const because = registry.state === 'down' ? registry.stateBecause : net.obstacleToWeb(context.where)?.by;
+			const because = registry.state === 'down' ? registry.stateBecause : net.ruleBlockingWeb(context.where)?.by;
 			if (lookup.fault === undefined) trace.cause = because ?? trace.cause;
 			context.sim.trace.emit({
 				type: 'image',
@@ -70,7 +70,7 @@ export class ImagePulls {
 				state: 'missing'
 			});
 			const error = this.pullError(reference, lookup);
-			trace.remark({ what: 'no image', where: context.where, why: error.message });
+			trace.logDaemonEvent({ what: 'no image', where: context.where, why: error.message });
 			throw error;
 		}
 		const manifest = this.variant(lookup.manifest, platform);
@@ -300,7 +300,7 @@ export function noteStandIn(
 ): void {
 	if (!anyProgram || making) return;
 	const name = familiarReference({ ...reference, digest: '' });
-	sim.notes.tell(
+	sim.notes.show(
 		`Swarmlab doesn't know the image ${name} and can't run its program, so you get a stand-in. It has a shell and the usual commands, ignores its settings, and answers HTTP requests on its published ports with one line.`
 	);
 }

@@ -122,7 +122,7 @@ function* outside(
 	}
 	const refuseStrangers = (): void => {
 		if (registry.isPublic(domain)) {
-			sim.notes.tell(
+			sim.notes.show(
 				'Swarmlab has no accounts on Docker Hub or other public registries. Push to registry:5004, which is open to everyone, or run your own with the image registry:3.'
 			);
 			throw new RegistryError('denied: requested access to the resource is denied');

@@ -154,7 +154,7 @@ export class Gossip {
 		this.own.clear();
 		if (hadOwn) this.broadcast();
 		if (this.net.faults.onChange.delete(this.remark))
-			this.sim.trace.remark({ what: 'gossip left', where: this.host.name });
+			this.sim.trace.logDaemonEvent({ what: 'gossip left', where: this.host.name });
 		this.remarked = '';
 		this.peers = [];
 		this.others.clear();
@@ -166,15 +166,15 @@ export class Gossip {
 		const { net, peers } = this;
 		const where = this.host.name;
 		const isClosed = (peer: string, key: string): unknown =>
-			net.obstacle(where, peer, key) && net.obstacle(peer, where, key);
+			net.blockingRule(where, peer, key) && net.blockingRule(peer, where, key);
 		const tcpOnly = peers.filter((peer) => isClosed(peer, PROTOCOL));
 		const silent = peers.filter(
 			(peer) =>
 				net.isCut(where, peer) ||
-				(tcpOnly.includes(peer) ? net.obstacle(where, peer, 'tcp/7946') : isClosed(peer, 'tcp/7946'))
+				(tcpOnly.includes(peer) ? net.blockingRule(where, peer, 'tcp/7946') : isClosed(peer, 'tcp/7946'))
 		);
 		const state = [peers, silent, tcpOnly].join(';');
-		if (state !== this.remarked) this.sim.trace.remark({ what: 'gossip', where, peers, silent, tcpOnly });
+		if (state !== this.remarked) this.sim.trace.logDaemonEvent({ what: 'gossip', where, peers, silent, tcpOnly });
 		this.remarked = state;
 	};
 

@@ -1,7 +1,7 @@
 import { reportAccess } from '../../sim/access.ts';
-import { journeyOf, travel, type Destination } from '../../sim/journey.ts';
+import { journeyOf, trackConnection, type ContainerEndpoint } from '../../sim/journey.ts';
 import { NetError, type Connection } from '../../sim/net/connection.ts';
-import type { Opening } from '../../sim/net/host.ts';
+import type { AcceptHandler } from '../../sim/net/host.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Rng } from '../../sim/rng.ts';
 import type { Scope } from '../../sim/scope.ts';
@@ -26,7 +26,7 @@ export function destinationOf({
 	taskId,
 	taskName,
 	machine
-}: Pick<Backend, 'taskId' | 'taskName' | 'machine'>): Destination {
+}: Pick<Backend, 'taskId' | 'taskName' | 'machine'>): ContainerEndpoint {
 	const name = taskName.endsWith(`.${taskId}`) ? taskName.slice(0, -taskId.length - 1) : taskName;
 	return { taskId, name, machine };
 }
@@ -131,7 +131,7 @@ export class Ingress {
 		for (const endpoint of endpoints) {
 			for (const { port, target, protocol } of endpoint.ingressPorts) {
 				if (protocol !== 'tcp') {
-					this.context.sim.notes.tell(NO_UDP);
+					this.context.sim.notes.show(NO_UDP);
 					continue;
 				}
 				const key = `${port} ${endpoint.serviceId}`;
@@ -195,7 +195,7 @@ export class Ingress {
 	private listen(server: VirtualServer): () => void {
 		const { host, sim, net, where, nextRequest } = this.context;
 		const { kernelScope, ownAddress } = this;
-		const open: Opening = function* (client, isCheck) {
+		const open: AcceptHandler = function* (client, isCheck) {
 			const flow = new RequestFlow(sim, kernelScope, nextRequest, {
 				client,
 				machine: where,
@@ -229,7 +229,7 @@ export class Ingress {
 				const key = `vxlan/${backend.address}:${backend.target}`;
 				// Answers have to come back through this virtual server, so the task doesn't see the client.
 				const connecting = net.connect(where, backend.machine, key, CONNECT_TIMEOUT_MS, { seenAs: ownAddress() });
-				far = yield* travel(
+				far = yield* trackConnection(
 					sim.trace,
 					{ kind: 'container', from: where, key, rule: 'ingress', order, ...destination },
 					connecting

@@ -1,5 +1,5 @@
 import type { Net } from '../../sim/net.ts';
-import { USUAL_MTU } from '../../sim/packet.ts';
+import { DEFAULT_MTU } from '../../sim/packet.ts';
 import type { EngineNetwork } from './networks.ts';
 
 type Settings = Pick<EngineNetwork, 'driver' | 'options' | 'ipv6'>;
@@ -15,7 +15,7 @@ export const NO_UDP =
 
 /** Of a container's interface on a network. Source: libnetwork drivers/overlay, maxMTU; a real Docker 20.10.24. */
 export function mtuOf({ driver, options }: Settings): number {
-	const given = Number(options[MTU]) || USUAL_MTU;
+	const given = Number(options[MTU]) || DEFAULT_MTU;
 	if (driver !== 'overlay') return given;
 	if (!('encrypted' in options)) return given - OVERHEAD.vxlan;
 	const left = given - OVERHEAD.vxlan - OVERHEAD.encrypted;
@@ -48,10 +48,10 @@ export function noteLeftOut({ driver, options, ipv6 }: Settings, { sim: { notes 
 	const mtu = options[MTU];
 	if (mtu === undefined) return;
 	if (!/^\d+$/.test(mtu))
-		notes.tell(`Swarmlab ignores the MTU ${mtu}. On a real swarm, no container could join this network.`);
-	else if (Number(mtu) > USUAL_MTU && !isHosted)
-		notes.tell(
-			`Swarmlab doesn't simulate the size of packets. Between real machines with an MTU of ${USUAL_MTU}, large packets would get lost on this network.`
+		notes.show(`Swarmlab ignores the MTU ${mtu}. On a real swarm, no container could join this network.`);
+	else if (Number(mtu) > DEFAULT_MTU && !isHosted)
+		notes.show(
+			`Swarmlab doesn't simulate the size of packets. Between real machines with an MTU of ${DEFAULT_MTU}, large packets would get lost on this network.`
 		);
 }
 
@@ -60,7 +60,7 @@ export function noteMixedEncryption({ options, gateway }: EngineNetwork, net: Ne
 	if (!('encrypted' in options)) return;
 	const versions = new Set(net.all().flatMap((host) => (host.isEncrypted?.(gateway) ? host.engineVersion : [])));
 	if (versions.size > 1 && versions.has('28.2.2'))
-		net.sim.notes.tell(
+		net.sim.notes.show(
 			"Swarmlab lets this encrypted network work, but real nodes with Docker 28.2.2 can't exchange encrypted traffic with most other versions, including 29.5.2. Give all nodes the same version."
 		);
 }

@@ -25,7 +25,7 @@ import { bridgeName, macOf } from './ip-address.ts';
 import { noteLeftOut, noteMixedEncryption } from './network-options.ts';
 import { pruneFilter } from '../prune-filter.ts';
 import { draw, TIMING } from '../timings.ts';
-import type { Inside } from '../../sim/packet.ts';
+import type { BridgedEndpoint } from '../../sim/packet.ts';
 import type { ContainerRecord } from '../containers/record.ts';
 
 /** A network on the disk of one machine, or an overlay of the swarm while it is used here. */
@@ -221,7 +221,7 @@ export class Networks implements NetworkBackend {
 	}
 
 	/** The bridge between a container and its machine. */
-	wayOut({ id, networks }: ContainerRecord): Inside | undefined {
+	wayOut({ id, networks }: ContainerRecord): BridgedEndpoint | undefined {
 		const own = networks.map(({ networkId = '' }) => this.disk.networks.get(networkId));
 		const network = [...own, this.named(GATEWAY_BRIDGE)].find(
 			(one) => one?.driver === 'bridge' && one.endpoints.get(id)

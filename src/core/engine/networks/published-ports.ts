@@ -1,12 +1,12 @@
-import { travel } from '../../sim/journey.ts';
+import { trackConnection } from '../../sim/journey.ts';
 import { NetError, type Connection } from '../../sim/net/connection.ts';
-import type { Opening } from '../../sim/net/host.ts';
+import type { AcceptHandler } from '../../sim/net/host.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
 import type { EngineContext } from '../engine-context.ts';
 import { destinationOf } from './ingress.ts';
 import { relay, RequestFlow } from './request-flow.ts';
-import type { Inside } from '../../sim/packet.ts';
+import type { BridgedEndpoint } from '../../sim/packet.ts';
 
 /** A port of the machine that leads to one container on it. */
 export interface PublishedPort {
@@ -19,7 +19,7 @@ export interface PublishedPort {
 	service: string;
 	taskId: string;
 	rule: 'host' | 'container';
-	inside: Inside;
+	inside: BridgedEndpoint;
 }
 
 /** How long a NAT rule waits for a container that does not answer: as long as a client's TCP. */
@@ -48,7 +48,7 @@ export class PublishedPorts {
 		const { name, taskId, target, rule, port } = published;
 		const destination = destinationOf({ taskId, taskName: name, machine: where });
 		const nextRequest = this.context.nextRequest;
-		const open: Opening = function* (client, isCheck) {
+		const open: AcceptHandler = function* (client, isCheck) {
 			const at = { client, machine: where, address: host.address, port, isCheck };
 			const flow = new RequestFlow(sim, scope, nextRequest, at);
 			flow.accept(published.service, rule);
@@ -56,7 +56,7 @@ export class PublishedPorts {
 			let far: Connection;
 			try {
 				const connecting = net.connect(where, where, target, CONNECT_TIMEOUT_MS, { seenAs: client });
-				far = yield* travel(
+				far = yield* trackConnection(
 					sim.trace,
 					{ ...destination, kind: 'container', from: where, key: target, rule },
 					connecting

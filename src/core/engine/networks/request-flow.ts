@@ -3,7 +3,7 @@ import type { Connection } from '../../sim/net/connection.ts';
 import { Signal, waitFor, type Process } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
 import type { Sim } from '../../sim/sim.ts';
-import { Unwritten } from '../../sim/unwritten.ts';
+import { JsonOmitted } from '../../sim/unwritten.ts';
 import type { TraceEvent } from '../../trace-events.ts';
 
 /** Longest piece of an answer that the trace carries. */
@@ -44,7 +44,7 @@ export class RequestFlow {
 			to,
 			address,
 			port,
-			...(by && by !== 'program' && { isFollowed: new Unwritten(true as const) })
+			...(by && by !== 'program' && { isFollowed: new JsonOmitted(true as const) })
 		}));
 		if (!this.isOver) scope.after(SILENT_MS, () => this.tell());
 	}

@@ -1,5 +1,5 @@
 import type { ContainerRoutes, Route } from '../runtime/container-net.ts';
-import type { Destination } from '../../sim/journey.ts';
+import type { ContainerEndpoint } from '../../sim/journey.ts';
 import { taskOf, type ContainerRecord } from '../containers/record.ts';
 import type { Containers } from '../containers/containers.ts';
 import { containerAt, nameOfAddress, resolveName } from './dns.ts';
@@ -142,13 +142,13 @@ export class Routing {
 		if (!this.hasWayOut(record)) return { kind: 'no network' };
 		if (host.roleOf?.(address) === 'gateway' || (port === 'icmp' && address === host.router))
 			return { kind: 'host', machine: where, port, inside: this.networks.wayOut(record) };
-		const machine = net.leadsOut(address) ? address : net.find(address, where)?.name;
+		const machine = net.isExternal(address) ? address : net.find(address, where)?.name;
 		return machine === undefined
 			? { kind: 'silence' }
 			: { kind: 'host', machine, port, inside: this.networks.wayOut(record) };
 	}
 
-	private localDestination(address: string, network: EngineNetwork): Destination | undefined {
+	private localDestination(address: string, network: EngineNetwork): ContainerEndpoint | undefined {
 		const record = containerAt(address, network.id, this.containers);
 		return record && destinationOf({ taskId: taskOf(record), taskName: record.name, machine: this.context.where });
 	}

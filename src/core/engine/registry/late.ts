@@ -1,4 +1,4 @@
-import { Late } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/late.ts';
 import type { ImageReference } from '../images/reference.ts';
 import type { ImageSource } from '../images/source.ts';
 import type * as Session from './session.ts';
@@ -14,6 +14,6 @@ interface Catalog {
 	isKnownTag(reference: ImageReference): boolean;
 }
 
-export const publicImages = new Late<Catalog>('public images');
+export const publicImages = new LazyModule<Catalog>('public images');
 
-export const registrySession = new Late<typeof Session>("the engine's client for registries on machines");
+export const registrySession = new LazyModule<typeof Session>("the engine's client for registries on machines");

@@ -1,8 +1,8 @@
 import { base64 } from '../../formats/base64.ts';
 import { readCertificates } from '../../formats/certificate.ts';
 import { byteLength } from '../../sim/utf8.ts';
-import { askHttp, dial, type HttpAnswer } from '../../formats/http/client.ts';
-import { jsonFault } from '../../formats/json-syntax.ts';
+import { sendHttpRequest, dial, type ClientResponse } from '../../formats/http/client.ts';
+import { jsonSyntaxError } from '../../formats/json-syntax.ts';
 import { NetError, NO_ROUTE_MS, type Connection } from '../../sim/net/connection.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import { goCertificateError, startTls, type Certificate } from '../../formats/tls.ts';
@@ -41,7 +41,7 @@ export class RegistrySession {
 
 	/** Finds out whether it speaks TLS, and whether it wants a password. @throws RegistryError */
 	*ping(): Process<void> {
-		let answer: HttpAnswer;
+		let answer: ClientResponse;
 		try {
 			answer = yield* this.send('GET', '/v2/');
 		} catch (error) {
@@ -146,7 +146,7 @@ export class RegistrySession {
 	}
 
 	/** @throws RegistryError also for another status than those expected */
-	private *request(method: string, target: string, expected: readonly number[], body = ''): Process<HttpAnswer> {
+	private *request(method: string, target: string, expected: readonly number[], body = ''): Process<ClientResponse> {
 		const answer = yield* this.send(method, target, body);
 		const { status } = answer;
 		if (expected.includes(status)) return answer;
@@ -157,7 +157,7 @@ export class RegistrySession {
 		throw new RegistryError(`${code.toLowerCase().replaceAll('_', ' ')}: ${message}`);
 	}
 
-	private *send(method: string, target: string, body = ''): Process<HttpAnswer> {
+	private *send(method: string, target: string, body = ''): Process<ClientResponse> {
 		const { context, credentials, domain } = this;
 		const headers: Header[] = [
 			['Host', domain],
@@ -178,7 +178,7 @@ export class RegistrySession {
 			connection = yield* dial({ net: context.net, hostname: context.where }, this.address, port, CONNECT_MS);
 			const problem = this.scheme === 'https' ? yield* this.secure(connection) : undefined;
 			if (problem !== undefined) throw failed(problem);
-			const answer = yield* askHttp(connection, { method, target, headers, body });
+			const answer = yield* sendHttpRequest(connection, { method, target, headers, body });
 			if (typeof answer === 'string') throw failed(answer === 'garbage' ? 'malformed HTTP response' : 'EOF');
 			return answer;
 		} catch (error) {
@@ -224,6 +224,6 @@ export class RegistrySession {
 	}
 }
 
-function parsed<T>({ body }: HttpAnswer): Partial<T> {
-	return (jsonFault(body) === undefined ? (JSON.parse(body) as Partial<T> | null) : null) ?? {};
+function parsed<T>({ body }: ClientResponse): Partial<T> {
+	return (jsonSyntaxError(body) === undefined ? (JSON.parse(body) as Partial<T> | null) : null) ?? {};
 }

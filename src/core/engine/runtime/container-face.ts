@@ -5,13 +5,13 @@ import type { Datagram } from '../../sim/net/udp.ts';
 import type { Proc, SignalName } from '../../sim/process.ts';
 import type { Rng } from '../../sim/rng.ts';
 import type { Sim } from '../../sim/sim.ts';
-import type { Kernel, ListedProcess, MachineFace, NetworkInterface, Program, Socket } from '../../sim/sys.ts';
+import type { Kernel, ListedProcess, MachineApi, NetworkInterface, Program, Socket } from '../../sim/sys.ts';
 import { programOf } from '../images/source.ts';
 import { ListenError } from './program.ts';
 import type { Life } from './life.ts';
 
 /** A container as the machine that its programs believe to be on. */
-export class ContainerFace implements MachineFace {
+export class ContainerFace implements MachineApi {
 	readonly hostname: string;
 	readonly sim: Sim;
 	readonly files: Files;
@@ -59,7 +59,7 @@ export class ContainerFace implements MachineFace {
 	}
 
 	get kernel(): Kernel | undefined {
-		const { life, user } = this as ContainerFace & Pick<MachineFace, 'user'>;
+		const { life, user } = this as ContainerFace & Pick<MachineApi, 'user'>;
 		const outer = life.runtime.commands.kernel;
 		const loopback = `lo/${life.network.spec.id}:udp/`;
 		return (

@@ -1,16 +1,23 @@
-import { isDottedQuad, isOwnAddress } from '../../sim/ip-address.ts';
-import { Journey, journeyOf, travel, type Departure, type Leg, type Destination } from '../../sim/journey.ts';
+import { isDottedQuad, isLoopback } from '../../sim/ip-address.ts';
+import {
+	Journey,
+	journeyOf,
+	trackConnection,
+	type LegSource,
+	type Leg,
+	type ContainerEndpoint
+} from '../../sim/journey.ts';
 import { Net } from '../../sim/net.ts';
-import { NetError, NO_ROUTE_MS, type Connection, type Passage } from '../../sim/net/connection.ts';
+import { NetError, NO_ROUTE_MS, type Connection, type RouteOptions } from '../../sim/net/connection.ts';
 import { Host } from '../../sim/net/host.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
-import { mayBePublic, type Lookup } from '../../sim/uplink.ts';
+import { mayBePublic, type LookupResult } from '../../sim/uplink.ts';
 
 /** What a container can reach, and how (networks/routing.ts). */
 export interface ContainerRoutes {
 	/** The container itself, for journeys. */
-	origin?(): Pick<Departure, 'sender' | 'networks'>;
+	origin?(): Pick<LegSource, 'sender' | 'networks'>;
 	/** Addresses of a name, as the embedded DNS server or a hosts file answers; empty for NXDOMAIN. */
 	resolve(name: string): string[];
 	/** The name that the embedded DNS server has for an address. */
@@ -30,9 +37,9 @@ export type Route =
 			/** The sender's address on the way, unless it's the machine's. */
 			source?: string | undefined;
 			/** If it leaves through a bridge. */
-			inside?: Passage['inside'];
+			inside?: RouteOptions['inside'];
 			/** If it's another container. */
-			container?: Destination | undefined;
+			container?: ContainerEndpoint | undefined;
 	  }
 	/** Nothing answers there. */
 	| { kind: 'silence' }
@@ -72,9 +79,9 @@ export class ContainerNet extends Net {
 	}
 
 	override find(name: string): Host | undefined {
-		if (name === this.hostname || isOwnAddress(name)) return new Host(this.hostname, '127.0.0.1');
+		if (name === this.hostname || isLoopback(name)) return new Host(this.hostname, '127.0.0.1');
 		if (isDottedQuad(name)) {
-			const distant = this.outside.leadsOut(name) ? this.outside.find(name)?.distant : undefined;
+			const distant = this.outside.isExternal(name) ? this.outside.find(name)?.distant : undefined;
 			// The machine is one more router on the way.
 			return new Host(name, name, false, distant && { ...distant, hops: distant.hops + 1 });
 		}
@@ -90,12 +97,12 @@ export class ContainerNet extends Net {
 		return addresses;
 	}
 
-	private departure(asked: string, key: string): Departure {
+	private departure(asked: string, key: string): LegSource {
 		return { from: this.machine, ...this.routes.origin?.(), asked, key };
 	}
 
 	/** A connection that's no part of somebody's request is a journey of its own. */
-	private setOut({ sender }: Departure): void {
+	private setOut({ sender }: LegSource): void {
 		const journey = journeyOf(this.sim.trace);
 		const isEarlier = journey?.by === 'program' && journey.legs[0]?.sender?.name === sender?.name;
 		if (!journey || isEarlier) this.sim.trace.journey = new Journey(this.sim, 'program');
@@ -113,7 +120,7 @@ export class ContainerNet extends Net {
 		this.noteDeadEnd({ ...departure, kind: 'unknown name', name });
 	}
 
-	override *lookup(name: string): Process<Lookup> {
+	override *lookup(name: string): Process<LookupResult> {
 		const known = this.resolve(name);
 		if (known.length === 0) this.noteDeadEnd({ ...this.departure(name, ''), kind: 'unknown name', name });
 		if (known.length > 0 || !mayBePublic(name)) return known;
@@ -132,7 +139,7 @@ export class ContainerNet extends Net {
 		to: string,
 		port: string,
 		timeoutMs = 130_000,
-		passage: Passage = {}
+		passage: RouteOptions = {}
 	): Process<Connection> {
 		const host = this.find(to);
 		if (!host) throw new NetError('unknown host');
@@ -140,7 +147,7 @@ export class ContainerNet extends Net {
 		const { trace } = this.sim;
 		const departure = this.departure(this.names.get(host.address) ?? host.address, port);
 		const isToOthers = route.kind !== 'host' || route.container !== undefined || route.port === port;
-		if (isToOthers && !passage.isCheck && !this.outside.leadsOut(host.address)) this.setOut(departure);
+		if (isToOthers && !passage.isCheck && !this.outside.isExternal(host.address)) this.setOut(departure);
 		if (route.kind === 'host') {
 			const { machine: from } = this;
 			const connecting = this.outside.connect(from, route.machine, route.port, timeoutMs, {
@@ -151,7 +158,7 @@ export class ContainerNet extends Net {
 				inside: route.inside
 			});
 			const connection = yield* route.container
-				? travel(trace, { ...departure, ...route.container, kind: 'container', key: route.port }, connecting)
+				? trackConnection(trace, { ...departure, ...route.container, kind: 'container', key: route.port }, connecting)
 				: connecting;
 			this.open.add(connection);
 			const close = (): void => {
@@ -193,7 +200,7 @@ export class ContainerNet extends Net {
 		to: string,
 		timeoutMs: number,
 		_key?: string,
-		passage?: Passage
+		passage?: RouteOptions
 	): Process<number | 'nobody' | undefined> {
 		const host = this.find(to);
 		const route = host && this.routes.route(host.address, 'icmp');

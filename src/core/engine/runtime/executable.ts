@@ -76,7 +76,7 @@ function lookUp(search: Search, name: string): Runnable | string | undefined {
 }
 
 function isExecutable({ files, cwd }: Search, path: string): boolean {
-	return !files.isDirectory(joinPath(cwd, path)) && files.may(joinPath(cwd, path), 'execute');
+	return !files.isDirectory(joinPath(cwd, path)) && files.canAccess(joinPath(cwd, path), 'execute');
 }
 
 /** As execve(2). @returns in the place of a program, why it has failed */

@@ -12,7 +12,7 @@ export function fewAtOnce(notes: Notes, handler: Handler): Handler {
 	let open = 0;
 	return function* (connection) {
 		if (open >= CONNECTIONS_MAX) {
-			notes.tell(
+			notes.show(
 				`Swarmlab's containers take ${CONNECTIONS_MAX} connections at once on a port, and close further ones. Is a proxy passing requests to itself?`
 			);
 			yield* sleep(1);

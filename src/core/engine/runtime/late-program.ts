@@ -1,11 +1,11 @@
-import type { Late } from '../../sim/late.ts';
+import type { LazyModule } from '../../sim/late.ts';
 import type { Process } from '../../sim/process.ts';
 import type { ContainerProgram, ContainerWorld } from './program.ts';
 
 /** A program whose code is only loaded when a container runs it. */
 export function lateProgram<Part extends object>(
 	head: Omit<ContainerProgram, 'main'>,
-	part: Late<Part>,
+	part: LazyModule<Part>,
 	main: (part: Part, world: ContainerWorld) => Process<number>
 ): ContainerProgram {
 	return {

@@ -17,8 +17,8 @@ import {
 } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
 import { Pipe, type ReadEnd } from '../../sim/stream.ts';
-import type { KernelProcess, ListedProcess, MachineFace, NetworkInterface, Program, Sys, User } from '../../sim/sys.ts';
-import { fileErrorLine, needProcess, withinLimits } from '../../sim/within-limits.ts';
+import type { KernelProcess, ListedProcess, MachineApi, NetworkInterface, Program, Sys, User } from '../../sim/sys.ts';
+import { fileErrorMessage, checkProcessLimit, withinLimits } from '../../sim/within-limits.ts';
 import { fewAtOnce } from './few-at-once.ts';
 import { ContainerNet, type ContainerRoutes } from './container-net.ts';
 import { numberToIp, parseSubnet } from '../../sim/ip-address.ts';
@@ -144,7 +144,7 @@ export class Life {
 	>();
 	private readonly registrations = new Map<string, () => void>();
 	/** By the numbers of user and group. */
-	private readonly faces = new Map<string, MachineFace>();
+	private readonly faces = new Map<string, MachineApi>();
 	private handles: readonly SignalName[] = [];
 	/** @internal */
 	main: Proc | undefined;
@@ -162,9 +162,9 @@ export class Life {
 		this.memoryGroup = new MemoryGroup(runtime.memory, spec.memoryLimit, () => this.main);
 		scope.onEnd(() => this.memoryGroup.end());
 		scope.supervisor = {
-			needs: (proc, bytes) => this.memoryGroup.holdAtLeast(proc, bytes),
-			outgrows: (proc) => this.outgrows(proc),
-			forgives: (error) => this.tellFileError(error)
+			requireMemory: (proc, bytes) => this.memoryGroup.holdAtLeast(proc, bytes),
+			onMemoryExceeded: (proc) => this.outgrows(proc),
+			isExpectedError: (error) => this.tellFileError(error)
 		};
 		const net = spec.hostNetwork
 			? runtime.net
@@ -417,7 +417,7 @@ export class Life {
 		if (memoryGroup.limit === 0) return false;
 		// Otherwise, the kernel has just killed it.
 		if (memoryGroup.limit > LIMITS.memory) {
-			this.runtime.sim.notes.tell(
+			this.runtime.sim.notes.show(
 				`Swarmlab can only give a process ${LIMITS.memory >> 20} MB, so it assumes that this one would have outgrown its container's memory limit.`
 			);
 			memoryGroup.hold(proc, memoryGroup.limit + 1);
@@ -427,7 +427,7 @@ export class Life {
 
 	/** @returns whether it was one */
 	private tellFileError(error: unknown): boolean {
-		const line = fileErrorLine(error);
+		const line = fileErrorMessage(error);
 		if (line === undefined) return false;
 		const { output } = this;
 		const print = function* (): Process {
@@ -567,7 +567,7 @@ export class Life {
 	}
 
 	/** The container as one of its users sees it. */
-	private faceOf(user: User): MachineFace {
+	private faceOf(user: User): MachineApi {
 		const key = [user.uid, user.gid, ...(user.groups ?? [])].join(':');
 		const known = this.faces.get(key);
 		if (known) return known;
@@ -577,7 +577,7 @@ export class Life {
 	}
 
 	private spawnLine(sys: Sys, line: string, io: Parameters<Sys['spawn']>[1], group: ProcGroup | undefined): Proc {
-		needProcess();
+		checkProcessLimit();
 		const shell = this.commonProgram('sh');
 		const child = derive(sys, {
 			argv: ['sh', '-c', line],

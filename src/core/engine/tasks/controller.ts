@@ -80,7 +80,7 @@ class TaskController implements Controller {
 			// Without the registry the image on the disk will do; if there is none, creating says so.
 			if (!(error instanceof ApiError)) throw error;
 			trace.error(executor.context.where, error.message, taskName(task));
-			trace.remark({ what: 'pull failed', task, why: error.message });
+			trace.logDaemonEvent({ what: 'pull failed', task, why: error.message });
 			fault = trace.cause;
 			trace.cause = own;
 		}

@@ -74,7 +74,7 @@ function* mount(
 	if (type === 'cifs') {
 		const server = address ?? /^\/\/([\d.]+)\//.exec(device)?.[1];
 		if (server === undefined) throw new MountError('Invalid argument');
-		sim.notes.tell("Swarmlab doesn't simulate SMB servers, so a cifs volume can't be mounted here. NFS works.");
+		sim.notes.show("Swarmlab doesn't simulate SMB servers, so a cifs volume can't be mounted here. NFS works.");
 		yield* reachPort({ net, host }, server, SMB_PORT);
 		throw new MountError('Host is down');
 	}

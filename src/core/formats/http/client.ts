@@ -1,12 +1,12 @@
 import { byteLength } from '../../sim/utf8.ts';
 import { readResponse } from './response.ts';
-import { grown } from '../../sim/limits.ts';
+import { appendChecked } from '../../sim/limits.ts';
 import { NetError, type Connection } from '../../sim/net/connection.ts';
 import type { Process } from '../../sim/process.ts';
-import type { MachineFace } from '../../sim/sys.ts';
+import type { MachineApi } from '../../sim/sys.ts';
 import { parseHeader, type Header } from './message.ts';
 
-export interface HttpQuestion {
+export interface ClientRequest {
 	method: string;
 	/** The path and query, such as '/index.html?x=1'. */
 	target: string;
@@ -17,7 +17,7 @@ export interface HttpQuestion {
 	version?: string;
 }
 
-export interface HttpAnswer {
+export interface ClientResponse {
 	status: number;
 	/** The response headers, in their original order and case. */
 	headers: readonly Header[];
@@ -26,7 +26,7 @@ export interface HttpAnswer {
 
 /** Resolves `host` and opens a TCP connection to its first address. @throws NetError */
 export function* dial(
-	{ net, hostname }: Pick<MachineFace, 'net' | 'hostname'>,
+	{ net, hostname }: Pick<MachineApi, 'net' | 'hostname'>,
 	host: string,
 	port: number,
 	timeoutMs?: number
@@ -42,10 +42,10 @@ export function* dial(
  * truncated
  * @throws NetError
  */
-export function* askHttp(
+export function* sendHttpRequest(
 	connection: Pick<Connection, 'read' | 'write'>,
-	{ method, target, headers, body = '', version = 'HTTP/1.1' }: HttpQuestion
-): Process<HttpAnswer | 'empty' | 'garbage' | 'short'> {
+	{ method, target, headers, body = '', version = 'HTTP/1.1' }: ClientRequest
+): Process<ClientResponse | 'empty' | 'garbage' | 'short'> {
 	const hasLength = body !== '' || method === 'POST' || method === 'PUT';
 	let head = `${method} ${target} ${version}\r\n`;
 	for (const [name, value] of headers) if (name.toLowerCase() !== 'content-length') head += `${name}: ${value}\r\n`;
@@ -56,7 +56,7 @@ export function* askHttp(
 		read: () => connection.read(),
 		hasBody: method !== 'HEAD',
 		onBody: (piece) => {
-			text = grown(text, piece);
+			text = appendChecked(text, piece);
 		}
 	});
 	const { status, lines, headers: named, problem } = response;

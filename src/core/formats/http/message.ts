@@ -1,4 +1,4 @@
-import { grown } from '../../sim/limits.ts';
+import { appendChecked } from '../../sim/limits.ts';
 import type { Process } from '../../sim/process.ts';
 import { byteLength, joinBytes, splitBytes } from '../../sim/utf8.ts';
 import { takeBytes } from '../take-bytes.ts';
@@ -24,7 +24,7 @@ type OnText = (text: string) => Process<void> | undefined;
  * The number of bytes known to be missing from a truncated body, or undefined if the body is complete. It is 0 if the
  * body was cut off between chunks.
  */
-type Missing = number | undefined;
+type MissingBytes = number | undefined;
 
 /** Reads HTTP/1.1 messages from a connection (RFC 9112). Scripts often leave out carriage returns, so they're optional. */
 export class MessageReader {
@@ -36,20 +36,20 @@ export class MessageReader {
 
 	/** Returns the next `count` characters without consuming them, or fewer if the connection closes first. */
 	*peek(count: number): Process<string> {
-		while (this.buffer.length < count && (yield* this.more()));
+		while (this.buffer.length < count && (yield* this.fill()));
 		return this.buffer.slice(0, count);
 	}
 
 	/** Reads the start line and headers. Returns undefined if they are too long or the connection closes first. */
 	head(): Process<Head | undefined> {
-		return this.upTo(HEAD_END, parseHead);
+		return this.readUntil(HEAD_END, parseHead);
 	}
 
 	/**
 	 * Passes the body to `onText` as it arrives. Without Content-Length or chunked encoding, a request body is empty, and
 	 * a response body lasts until the connection closes.
 	 */
-	streamBody(headers: readonly Header[], kind: 'request' | 'response', onText: OnText): Process<Missing> {
+	streamBody(headers: readonly Header[], kind: 'request' | 'response', onText: OnText): Process<MissingBytes> {
 		if (isChunked(headers)) return this.streamChunks(onText);
 		return this.take(lengthOf(headers) ?? (kind === 'request' ? 0 : Infinity), onText);
 	}
@@ -58,7 +58,7 @@ export class MessageReader {
 	*body(headers: readonly Header[], kind: 'request' | 'response'): Process<{ text: string; isWhole: boolean }> {
 		let text = '';
 		const missing = yield* this.streamBody(headers, kind, (part) => {
-			text = grown(text, part);
+			text = appendChecked(text, part);
 		});
 		// Rejoin multi-byte characters that were split across chunks.
 		return { text: isChunked(headers) ? joinBytes(text) : text, isWhole: missing === undefined };
@@ -68,27 +68,27 @@ export class MessageReader {
 	*chunk(): Process<string | undefined> {
 		let text = '';
 		yield* this.streamChunk((part) => {
-			text = grown(text, part);
+			text = appendChecked(text, part);
 		});
 		return text || undefined;
 	}
 
 	/** Returns the buffered text, waiting for data if there is none. Returns undefined once the connection is closed. */
 	*some(): Process<string | undefined> {
-		if (this.buffer === '') yield* this.more();
+		if (this.buffer === '') yield* this.fill();
 		const text = this.buffer;
 		this.buffer = '';
 		return text || undefined;
 	}
 
-	private *streamChunks(onText: OnText): Process<Missing> {
+	private *streamChunks(onText: OnText): Process<MissingBytes> {
 		for (;;) {
 			const result = yield* this.streamChunk(onText);
 			if (result !== 'more') return result;
 		}
 	}
 
-	private *streamChunk(onText: OnText): Process<Missing | 'more'> {
+	private *streamChunk(onText: OnText): Process<MissingBytes | 'more'> {
 		const size = Number.parseInt((yield* this.line()) ?? '', 16);
 		if (!(size >= 0)) return 0;
 		if (size > 0) return (yield* this.take(size, onText)) ?? ((yield* this.line()) === '' ? 'more' : 0);
@@ -97,7 +97,7 @@ export class MessageReader {
 		return undefined;
 	}
 
-	private *take(bytes: number, onText: OnText): Process<Missing> {
+	private *take(bytes: number, onText: OnText): Process<MissingBytes> {
 		for (let left = bytes; left > 0;) {
 			if (this.buffer === '' && (yield* this.peek(1)) === '') return left === Infinity ? undefined : left;
 			const part = takeBytes(this.buffer, left);
@@ -115,22 +115,22 @@ export class MessageReader {
 	}
 
 	private line(): Process<string | undefined> {
-		return this.upTo(/\r?\n/, String);
+		return this.readUntil(/\r?\n/, String);
 	}
 
-	private *upTo<T>(separator: RegExp, parse: (text: string) => T): Process<T | undefined> {
+	private *readUntil<T>(separator: RegExp, parse: (text: string) => T): Process<T | undefined> {
 		let found: RegExpExecArray | null;
 		while (this.buffer === '' || !(found = separator.exec(this.buffer)))
-			if (this.buffer.length > HEAD_MAX || !(yield* this.more())) return undefined;
+			if (this.buffer.length > HEAD_MAX || !(yield* this.fill())) return undefined;
 		const text = this.buffer.slice(0, found.index);
 		this.buffer = this.buffer.slice(found.index + found[0].length);
 		return parse(text);
 	}
 
-	private *more(): Process<boolean> {
+	private *fill(): Process<boolean> {
 		const text = this.isAtEnd ? undefined : yield* this.source.read();
 		if (text === undefined) this.isAtEnd = true;
-		else this.buffer = grown(this.buffer, text);
+		else this.buffer = appendChecked(this.buffer, text);
 		return !this.isAtEnd;
 	}
 }

@@ -21,7 +21,7 @@ export interface HttpResponse {
 	missing?: number;
 }
 
-interface Reading {
+interface ReadResponseOptions {
 	/** Reads more data from the connection. Returns undefined once it is closed. */
 	read: () => Process<string | undefined>;
 	/** False if the response has no body because the request method was HEAD. */
@@ -30,19 +30,19 @@ interface Reading {
 	onBody: (text: string, head: HttpResponse) => Process<void> | undefined;
 }
 
-const statusIn = memoized((line: string): number => Number(/^HTTP\/\d(?:\.\d)? (\d{3})/.exec(line)?.[1] ?? 0));
+const parseStatus = memoized((line: string): number => Number(/^HTTP\/\d(?:\.\d)? (\d{3})/.exec(line)?.[1] ?? 0));
 
 /**
  * Reads one HTTP/1.1 response. The body is delimited by Content-Length, chunked encoding or the end of the connection
  * (RFC 9112, 6.3).
  */
-export function* readResponse({ read, hasBody, onHead, onBody }: Reading): Process<HttpResponse> {
+export function* readResponse({ read, hasBody, onHead, onBody }: ReadResponseOptions): Process<HttpResponse> {
 	const reader = new MessageReader({ read });
 	for (;;) {
 		const start = yield* reader.peek(5);
 		const head = start === 'HTTP/' ? yield* reader.head() : undefined;
 		const headers = head?.headers ?? [];
-		const status = statusIn(head?.first ?? '');
+		const status = parseStatus(head?.first ?? '');
 		const response: HttpResponse = {
 			status,
 			lines: head ? [head.first, ...head.lines] : [],

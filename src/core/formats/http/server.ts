@@ -77,13 +77,13 @@ export function* serveHttp(
 	for (;;) {
 		const head = yield* reader.head();
 		if (!head) return 0;
-		const { method, target, version, headers, hasBody, isValid } = requestIn(head);
+		const { method, target, version, headers, hasBody, isValid } = parseRequestHead(head);
 		const { text: body, isWhole } = hasBody ? yield* reader.body(head.headers, 'request') : { text: '', isWhole: true };
 		if (!isWhole && reader.isAtEnd) return 0;
 		const isHttp = isWhole && isValid;
 		const request: HttpRequest = { method, target, version, headers, headerLines: head.lines, body };
-		const given = isHttp ? respond(request) : NOT_HTTP;
-		const response = 'status' in given ? given : yield* given;
+		const result = isHttp ? respond(request) : NOT_HTTP;
+		const response = 'status' in result ? result : yield* result;
 		const closes = !isHttp || headers.get('connection')?.toLowerCase() === 'close' || version === 'HTTP/1.0';
 		if (!response.isDropped) yield* connection.write(responseText(response, method, closes && isHttp));
 		if (log) yield* log(request, response);
@@ -98,7 +98,7 @@ const requests = new WeakMap<Head, RequestHead>();
 /**
  * Parses a request head. The result is cached, because simulated visitors and health checks repeat the same request.
  */
-function requestIn(head: Head): RequestHead {
+function parseRequestHead(head: Head): RequestHead {
 	let request = requests.get(head);
 	if (!request) {
 		const [method = '', target = '', version = ''] = head.first.split(' ');

@@ -30,7 +30,7 @@ export interface Compiled {
 	readonly hasReferences: boolean;
 }
 
-interface Part {
+interface Fragment {
 	readonly code: Code;
 	readonly canBeEmpty: boolean;
 }
@@ -77,7 +77,7 @@ export function compile(source: string, flags: string, groups: readonly string[]
 		return found;
 	}
 
-	function alternatives(): Part {
+	function alternatives(): Fragment {
 		const parts = [sequence()];
 		while (source[at] === '|') {
 			at++;
@@ -93,7 +93,7 @@ export function compile(source: string, flags: string, groups: readonly string[]
 		return { code, canBeEmpty: parts.some((part) => part.canBeEmpty) };
 	}
 
-	function sequence(): Part {
+	function sequence(): Fragment {
 		const code: Instruction[] = [];
 		let canBeEmpty = true;
 		while (at < source.length && source[at] !== '|' && source[at] !== ')') {
@@ -104,7 +104,7 @@ export function compile(source: string, flags: string, groups: readonly string[]
 		return { code, canBeEmpty };
 	}
 
-	function group(): Part {
+	function group(): Fragment {
 		const [opening] = take(OPENING)!;
 		const number = opening === '(' || opening.endsWith('>') ? ++opened : undefined;
 		const inner = nest(alternatives);
@@ -119,7 +119,7 @@ export function compile(source: string, flags: string, groups: readonly string[]
 		return { code: [{ op: 'look', ...look }], canBeEmpty: true };
 	}
 
-	function atom(): Part {
+	function atom(): Fragment {
 		const [text] = take(flags.includes('u') ? UNICODE_ATOM : ATOM)!;
 		if (text === '\\K') return { code: [{ op: 'save', slot: 0 }], canBeEmpty: true };
 		const group = text.startsWith('\\k<') ? groups.indexOf(text.slice(3, -1)) + 1 : Number(/^\\(\d+)$/.exec(text)?.[1]);
@@ -127,16 +127,16 @@ export function compile(source: string, flags: string, groups: readonly string[]
 			hasReferences = true;
 			return { code: [{ op: 'reference', group }], canBeEmpty: true };
 		}
-		const isPlace = ['^', '$', '\\b', '\\B'].includes(text);
-		const isOneCharacter = !isPlace && !/^\\[\dk]/.test(text);
+		const isAnchor = ['^', '$', '\\b', '\\B'].includes(text);
+		const isOneCharacter = !isAnchor && !/^\\[\dk]/.test(text);
 		if (!tests.has(text)) {
 			const ascii = isOneCharacter ? new Int8Array(128) : undefined;
 			tests.set(text, { op: 'test', regex: new RegExp(text, `${flags}y`), ascii });
 		}
-		return { code: [tests.get(text)!], canBeEmpty: isPlace };
+		return { code: [tests.get(text)!], canBeEmpty: isAnchor };
 	}
 
-	function repeated(part: Part): Part {
+	function repeated(part: Fragment): Fragment {
 		const found = take(QUANTIFIER);
 		if (!found) return part;
 		const [, sign, from, comma, to, lazy] = found;

@@ -1,5 +1,5 @@
 import { compile, groupsOf, type Compiled } from './compile.ts';
-import { after, Search } from './search.ts';
+import { nextPosition, Search } from './search.ts';
 
 /** A match result: the whole match at index 0, followed by the capture groups. */
 export type Match = readonly [string, ...(string | undefined)[]] & { readonly index: number };
@@ -54,14 +54,14 @@ export class Regex {
 			const match: [string, ...(string | undefined)[]] = [text.slice(index, end)];
 			for (let slot = 2; slot <= 2 * this.groups; slot += 2)
 				match.push(slots[slot + 1]! < 0 ? undefined : text.slice(slots[slot], slots[slot + 1]));
-			from = end > index ? end : after(text, end, this.flags);
+			from = end > index ? end : nextPosition(text, end, this.flags);
 			yield Object.assign(match, { index });
 		}
 	}
 }
 
-const MOST_KEPT = 64;
-const kept = new Map<string, Regex>();
+const MAX_CACHED = 64;
+const cache = new Map<string, Regex>();
 
 /**
  * Compiles a pattern, or returns it from the cache.
@@ -71,11 +71,11 @@ const kept = new Map<string, Regex>();
  */
 export function regexOf(source: string, flags = ''): Regex {
 	const key = `${flags}/${source}`;
-	let regex = kept.get(key);
+	let regex = cache.get(key);
 	if (!regex) {
 		regex = new Regex(source, flags);
-		if (kept.size >= MOST_KEPT) kept.clear();
-		kept.set(key, regex);
+		if (cache.size >= MAX_CACHED) cache.clear();
+		cache.set(key, regex);
 	}
 	return regex;
 }

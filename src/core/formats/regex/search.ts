@@ -3,9 +3,9 @@ import { spend } from '../../sim/process.ts';
 import type { Code, Compiled, Instruction } from './compile.ts';
 
 /** Memoization starts after this many steps, so that short searches don't pay for allocating the table. */
-const STEPS_BEFORE_REMEMBERING = 500;
+const STEPS_BEFORE_MEMOIZING = 500;
 /** Maximum size of the memoization table (32 MB). Larger searches run without it, bounded only by the step limit. */
-const MOST_BITS = 1 << 28;
+const MAX_MEMO_BITS = 1 << 28;
 /** The number of search steps that are charged as one step of the command's budget. */
 const STEPS_PER_BUDGET_STEP = 50;
 
@@ -20,7 +20,7 @@ export class Search {
 	/** The memoization table: a bitset of the (position, instruction) pairs that have been tried. */
 	private tried: Uint8Array | undefined;
 	private readonly rowBytes: number;
-	private readonly canRemember: boolean;
+	private readonly canMemoize: boolean;
 
 	constructor(
 		private readonly compiled: Compiled,
@@ -29,7 +29,7 @@ export class Search {
 	) {
 		this.slots = new Int32Array(compiled.slots);
 		this.rowBytes = (compiled.code.length >> 3) + 1;
-		this.canRemember = !compiled.hasReferences && 8 * this.rowBytes * (text.length + 1) <= MOST_BITS;
+		this.canMemoize = !compiled.hasReferences && 8 * this.rowBytes * (text.length + 1) <= MAX_MEMO_BITS;
 	}
 
 	/**
@@ -41,7 +41,7 @@ export class Search {
 		const before = this.steps;
 		slots.fill(-1);
 		try {
-			for (let start = from; start <= text.length; start = after(text, start, this.flags)) {
+			for (let start = from; start <= text.length; start = nextPosition(text, start, this.flags)) {
 				slots[0] = start;
 				const end = this.run(this.compiled.code, start);
 				if (end < 0) continue;
@@ -116,7 +116,7 @@ export class Search {
 	}
 
 	private wasTried(pc: number, at: number): boolean {
-		if (!this.canRemember || this.steps < STEPS_BEFORE_REMEMBERING) return false;
+		if (!this.canMemoize || this.steps < STEPS_BEFORE_MEMOIZING) return false;
 		const tried = (this.tried ??= new Uint8Array(this.rowBytes * (this.text.length + 1)));
 		const index = at * this.rowBytes + (pc >> 3);
 		const byte = tried[index]!;
@@ -156,6 +156,6 @@ export class Search {
 }
 
 /** Returns the position of the next character. With the `u` flag, a surrogate pair counts as one character. */
-export function after(text: string, at: number, flags: string): number {
+export function nextPosition(text: string, at: number, flags: string): number {
 	return at + ((text.codePointAt(at) ?? 0) > 0xffff && flags.includes('u') ? 2 : 1);
 }

@@ -50,7 +50,7 @@ export function interpreter({ name, version, running }: Service): ContainerProgr
 			if (script === undefined || !known) return yield* prompt(world, name, running.endsWith ?? 0);
 			const path = joinPath(world.cwd, script);
 			if (world.machine.files.exists(path)) {
-				world.machine.sim.notes.tell(
+				world.machine.sim.notes.show(
 					`Swarmlab can't run \`${name} ${script}\`. A stand-in answers on the published ports instead.`
 				);
 				return yield* serveStandIn(world, `${name} ${script}`, world.published);

@@ -29,16 +29,16 @@ export function noteLeftOut(service: Service, world: ContainerWorld): void {
 	const { facts, running } = service;
 	const { notes } = world.machine.sim;
 	if (WITH_DATABASE.test(facts.name))
-		notes.tell(
+		notes.show(
 			`Swarmlab only simulates how ${facts.name} starts and stops. It doesn't use its database here, so a page that loads or a task that runs doesn't show that the connection works.`
 		);
 	else if (running.speaks === 'http')
-		notes.tell(
+		notes.show(
 			`Swarmlab only simulates how ${facts.name} starts and stops. It answers every request with a placeholder.`
 		);
 	const unused = [...unusedVariables(service, world), ...unusedOptions(service, world), ...unusedFiles(service, world)];
 	if (unused.length > 0)
-		notes.tell(
+		notes.show(
 			`Swarmlab doesn't simulate how ${facts.name} uses ${listOf(unused)}, so ${unused.length === 1 ? 'it has' : 'they have'} no effect here.`
 		);
 }

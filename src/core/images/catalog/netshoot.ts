@@ -18,7 +18,7 @@ const zsh: ContainerProgram = {
 	name: 'zsh',
 	handles: [],
 	*main(world) {
-		world.machine.sim.notes.tell("Swarmlab doesn't have zsh, so you get bash instead.");
+		world.machine.sim.notes.show("Swarmlab doesn't have zsh, so you get bash instead.");
 		return yield* world.exec(['bash', ...world.argv.slice(1)]);
 	}
 };

@@ -98,7 +98,7 @@ function isProbe({ running }: Service, { argv }: ContainerWorld): boolean {
 function probe({ running, facts }: Service, world: ContainerWorld, isReady: boolean): number {
 	const command = world.argv.slice(0, 2).join(' ');
 	if (!running.healthcheck?.test.includes(command))
-		world.machine.sim.notes.tell(`Swarmlab doesn't simulate \`${command}\`. It succeeds whenever ${facts.name} is up.`);
+		world.machine.sim.notes.show(`Swarmlab doesn't simulate \`${command}\`. It succeeds whenever ${facts.name} is up.`);
 	return isReady ? 0 : 1;
 }
 
@@ -108,7 +108,7 @@ function* answerQuestion({ name, version }: Service, world: ContainerWorld, ques
 		yield* world.stderr.write(`swarmlab does not simulate ${command}\n`);
 		return 1;
 	}
-	world.machine.sim.notes.tell(
+	world.machine.sim.notes.show(
 		`Swarmlab only prints the image's version for \`${command}\`, not the program's own text.`
 	);
 	yield* world.stdout.write(`${name} ${version}\n`);

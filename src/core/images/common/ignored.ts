@@ -11,7 +11,7 @@ export function noteIgnored({ machine }: Pick<Sys, 'machine'>, what: string, giv
 	const names = [...new Set(given)];
 	if (names.length === 1) machine.sim.notes.ignored(`${what} ${names[0]}`);
 	else if (names.length > 1)
-		machine.sim.notes.tell(`Swarmlab doesn't simulate ${what}s ${listOf(names)}, so they have no effect here.`);
+		machine.sim.notes.show(`Swarmlab doesn't simulate ${what}s ${listOf(names)}, so they have no effect here.`);
 }
 
 /** 'a, b and c' */
@@ -32,7 +32,7 @@ export function noteReadOnly({ machine }: Pick<Sys, 'machine'>, program: string,
 	const writable = table.flatMap(([path, mount]) => (mount.isReadOnly ? [] : [path.replace(/^\/var\/run/, '/run')]));
 	const missing = needed.filter((path) => !writable.some((mount) => `${path}/`.startsWith(`${mount}/`)));
 	if (missing.length > 0)
-		machine.sim.notes.tell(
+		machine.sim.notes.show(
 			`Swarmlab starts ${program} in a read-only container, but the real one also has to write to ${listOf(missing)}.`
 		);
 }

@@ -1,5 +1,5 @@
 import { byteLength } from '../../sim/utf8.ts';
-import { noteRefusal } from '../../sim/journey.ts';
+import { recordRefusal } from '../../sim/journey.ts';
 import type { Connection } from '../../sim/net/connection.ts';
 import { self, type Process } from '../../sim/process.ts';
 import type { Certificate } from '../../formats/tls.ts';
@@ -118,7 +118,7 @@ export class Frontend {
 		if (early) return early;
 		const backend = this.backendFor(subject);
 		if (!backend) {
-			noteRefusal(this.world.machine.sim, 'no proxy route');
+			recordRefusal(this.world.machine.sim, 'no proxy route');
 			return { response: ownPage(503), state: 'SC' };
 		}
 		const { section } = backend;
@@ -134,7 +134,7 @@ export class Frontend {
 		const question = { ...request, target: subject.target, headers: subject.headers };
 		const used = yield* backend.use(subject, stuck, (upstream) => forward(this.world, upstream, question));
 		if (!used) {
-			noteRefusal(this.world.machine.sim, 'no server');
+			recordRefusal(this.world.machine.sim, 'no server');
 			return { response: ownPage(503), backend: section.name, state: 'SC' };
 		}
 		const { server, result } = used;

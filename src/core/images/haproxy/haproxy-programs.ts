@@ -23,7 +23,7 @@ export function* runHaproxy(world: ContainerWorld): Process {
 			`${isOlder(version, '2.4') ? 'HA-Proxy' : 'HAProxy'} version ${version} - https://haproxy.org/\n`
 		);
 		if (args.includes('-vv'))
-			world.machine.sim.notes.tell("Swarmlab's HAProxy isn't compiled, so haproxy -vv has no options to show.");
+			world.machine.sim.notes.show("Swarmlab's HAProxy isn't compiled, so haproxy -vv has no options to show.");
 		return 0;
 	}
 	const paths = args.filter((_, at) => args[at - 1] === '-f' || args.slice(0, at).includes('--'));

@@ -1,12 +1,12 @@
 import { lateProgram } from '../../engine/runtime/late-program.ts';
 import type { ContainerProgram } from '../../engine/runtime/program.ts';
 import { PATH } from '../../engine/images/source.ts';
-import { Late } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/late.ts';
 import type { Application } from '../application.ts';
 import { DEBIAN, layers, PLATFORMS } from '../common/layers.ts';
 import type * as Code from './haproxy-programs.ts';
 
-const haproxyCode = new Late<typeof Code>('HAProxy');
+const haproxyCode = new LazyModule<typeof Code>('HAProxy');
 
 const HAPROXY_PROGRAMS: Readonly<Record<string, ContainerProgram>> = {
 	'docker-entrypoint.sh': {

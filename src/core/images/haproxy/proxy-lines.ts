@@ -1,4 +1,4 @@
-import { needMemory } from '../../sim/limits.ts';
+import { requireMemory } from '../../sim/limits.ts';
 import type { Header } from '../../formats/http/message.ts';
 import { Acls, LineError, sampleOf } from './conditions.ts';
 import { ACTIONS, BIND, OPTIONS, PROXY, SERVER, suggestion, WITHOUT_NOTE } from './keywords.ts';
@@ -215,7 +215,7 @@ export class ProxyReader {
 		if (high === undefined || rest.length === 0)
 			throw new LineError(`[${place}] : 'server-template' expects <prefix> <nb | range> <addr>[:<port>] as arguments.`);
 		const count = Math.max(0, Number(high) - Number(low) + 1);
-		needMemory((this.section.servers.length + count) * SERVER_SIZE);
+		requireMemory((this.section.servers.length + count) * SERVER_SIZE);
 		this.server(
 			Array.from({ length: count }, (_, i) => `${prefix}${Number(low) + i}`),
 			rest,

@@ -49,7 +49,7 @@ export function* runHttpd(world: ContainerWorld): Process<number> {
 	}
 	const isChanged = !files.exists(CONFIG) || files.isDirectory(CONFIG) || files.read(CONFIG) !== HTTPD_FILES[CONFIG];
 	if (isChanged || args.some((arg) => /^-[fcCd]$/.test(arg)))
-		sim.notes.tell(`Swarmlab's httpd doesn't read or check your configuration. It always serves ${ROOT} on port 80.`);
+		sim.notes.show(`Swarmlab's httpd doesn't read or check your configuration. It always serves ${ROOT} on port 80.`);
 	if (args.includes('-t') || args.includes('configtest')) {
 		yield* world.stderr.write('Syntax OK\n');
 		return 0;

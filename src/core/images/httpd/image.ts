@@ -1,12 +1,12 @@
 import { type ImageSource, PATH } from '../../engine/images/source.ts';
 import { lateProgram } from '../../engine/runtime/late-program.ts';
-import { Late } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/late.ts';
 import type { Application } from '../application.ts';
 import { ALPINE, DEBIAN, layers, PLATFORMS } from '../common/layers.ts';
 import type * as Code from './httpd-programs.ts';
 import { HTTPD_FILES } from './files.ts';
 
-const httpdCode = new Late<typeof Code>('Apache httpd');
+const httpdCode = new LazyModule<typeof Code>('Apache httpd');
 
 const httpd = lateProgram(
 	{ name: 'httpd-foreground', handles: ['SIGTERM', 'SIGINT', 'SIGWINCH', 'SIGHUP', 'SIGUSR1'] },

@@ -1,14 +1,14 @@
 import type { ImageSource } from '../../engine/images/source.ts';
 import { lateProgram } from '../../engine/runtime/late-program.ts';
 import type { ContainerProgram } from '../../engine/runtime/program.ts';
-import { Late } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/late.ts';
 import type { Application } from '../application.ts';
 import type { Service } from '../catalog/server.ts';
 import { unsimulated } from '../common/unsimulated.ts';
 import { numberOf, SERVER_SIGNALS, withPrograms } from '../common/databases/image.ts';
 import type * as Code from './mongo-programs.ts';
 
-const mongoCode = new Late<typeof Code>('MongoDB');
+const mongoCode = new LazyModule<typeof Code>('MongoDB');
 
 const OTHER_TOOLS = 'mongodump mongorestore mongoexport mongoimport mongostat mongotop mongofiles bsondump mongos';
 

@@ -1,7 +1,7 @@
 import { FileError } from '../../sim/files.ts';
 import { joinPath } from '../../sim/paths.ts';
 import type { Process } from '../../sim/process.ts';
-import { inLines } from '../../sim/stream.ts';
+import { lineBuffered } from '../../sim/stream.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
 import { Link } from '../common/databases/wire.ts';
 import { getopt, type Options, type OptionTable } from '../../formats/getopt.ts';
@@ -114,7 +114,7 @@ function* converse(world: ContainerWorld, shell: MongoShell, isQuiet: boolean, i
 	if (!isQuiet && world.terminal(0)) yield* world.stdout.write("Type 'exit' to leave.\n\n");
 	let rest = '';
 	let hasGaps = false;
-	const input = inLines(world.stdin);
+	const input = lineBuffered(world.stdin);
 	for (;;) {
 		if (world.terminal(0) || !isOld) yield* world.stdout.write(isOld ? '> ' : `${shell.database}> `);
 		while (!rest.includes('\n')) {

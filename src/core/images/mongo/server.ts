@@ -1,6 +1,6 @@
 import { isOlder } from '../../era/api-version.ts';
 import type { Files } from '../../sim/files.ts';
-import { noteRefusal } from '../../sim/journey.ts';
+import { recordRefusal } from '../../sim/journey.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
 import type { OpenDatabase } from '../common/databases/startup.ts';
 import { Store } from '../common/databases/store.ts';
@@ -113,7 +113,7 @@ function answer(question: Question, store: Store<Cluster>, { machine }: Containe
 	const { root, databases } = cluster;
 	const { user, password, command, database, collection = '' } = question;
 	if (user !== undefined && (user !== root?.user || password !== root.password)) {
-		noteRefusal(machine.sim, 'refused login');
+		recordRefusal(machine.sim, 'refused login');
 		return { error: 'Authentication failed.' };
 	}
 	if (root && user === undefined && !OPEN_TO_ALL.includes(command))

@@ -59,7 +59,7 @@ function* open(startup: Startup): Process<OpenDatabase> {
 		words.filter((word) => word.startsWith('-') && !isKnown(word))
 	);
 	if (!startup.isOfficial) noteIgnored(world, "MongoDB's variable", unknownVariables(world, /^MONGODB_/, /^$/));
-	if (!files.may(directory, 'write')) throw refusalOfOurs(`MongoDB can't write to ${directory}.`, CANNOT_START);
+	if (!files.canAccess(directory, 'write')) throw refusalOfOurs(`MongoDB can't write to ${directory}.`, CANNOT_START);
 	useMegabytes(startup, MEMORY_MB);
 	if (!(yield* tryLock(files, `${directory}/mongod.lock`))) throw inUse(startup, directory);
 	const found = dataVersion(files, directory);

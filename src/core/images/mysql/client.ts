@@ -1,5 +1,5 @@
 import type { Process } from '../../sim/process.ts';
-import { inLines } from '../../sim/stream.ts';
+import { lineBuffered } from '../../sim/stream.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
 import type { Answer } from '../common/sql/database.ts';
 import { splitStatements } from '../common/sql/tokens.ts';
@@ -85,7 +85,7 @@ class Session {
 				`Welcome to the ${name} monitor.  Commands end with ; or \\g.\nServer version: ${this.link.version}\n\nType 'exit' to leave.\n\n`
 			);
 		}
-		const input = inLines(world.stdin);
+		const input = lineBuffered(world.stdin);
 		return yield* this.lines('', 1, () => input.read());
 	}
 

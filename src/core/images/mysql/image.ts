@@ -1,13 +1,13 @@
 import type { ImageSource } from '../../engine/images/source.ts';
 import { lateProgram } from '../../engine/runtime/late-program.ts';
-import { Late } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/late.ts';
 import type { Application } from '../application.ts';
 import type { Service } from '../catalog/server.ts';
 import { unsimulated } from '../common/unsimulated.ts';
 import { numberOf, SERVER_SIGNALS, withPrograms } from '../common/databases/image.ts';
 import type * as Code from './mysql-programs.ts';
 
-const mysqlCode = new Late<typeof Code>('MySQL and MariaDB');
+const mysqlCode = new LazyModule<typeof Code>('MySQL and MariaDB');
 
 const MYSQL_TOOLS = 'mysqldump mysqlcheck mysqlimport mysqlslap mysqlbinlog mysql_upgrade';
 const MARIA_TOOLS =

@@ -36,10 +36,10 @@ export function readServerOptions({ argv, machine: { files } }: ContainerWorld):
 }
 
 function configFiles(files: Files): string[] {
-	const included = DIRECTORIES.filter((path) => files.isDirectory(path) && files.may(path, 'read')).flatMap((path) =>
-		files.list(path).map((name) => `${path}/${name}`)
+	const included = DIRECTORIES.filter((path) => files.isDirectory(path) && files.canAccess(path, 'read')).flatMap(
+		(path) => files.list(path).map((name) => `${path}/${name}`)
 	);
 	return [...FILES, ...included].filter(
-		(path) => path.endsWith('.cnf') && !files.isDirectory(path) && files.may(path, 'read')
+		(path) => path.endsWith('.cnf') && !files.isDirectory(path) && files.canAccess(path, 'read')
 	);
 }

@@ -1,6 +1,6 @@
 import type { Files } from '../../sim/files.ts';
-import { noteRefusal } from '../../sim/journey.ts';
-import { limitIn } from '../../sim/limits.ts';
+import { recordRefusal } from '../../sim/journey.ts';
+import { asLimitError } from '../../sim/limits.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
 import { runInitScripts } from '../common/databases/init-scripts.ts';
 import type { OpenDatabase } from '../common/databases/startup.ts';
@@ -94,7 +94,7 @@ function answerOne(question: Question, store: Store<Cluster>, world: ContainerWo
 	const { user, password, database, query, from } = question;
 	const account = accountFor(cluster.accounts, user, from);
 	if (!account || account.password !== (password ?? '')) {
-		noteRefusal(world.machine.sim, 'refused login');
+		recordRefusal(world.machine.sim, 'refused login');
 		const text = `Access denied for user '${user}'@'${from}' (using password: ${password ? 'YES' : 'NO'})`;
 		return { error: { code: 1045, state: '28000', message: text } };
 	}
@@ -150,7 +150,7 @@ function answerOne(question: Question, store: Store<Cluster>, world: ContainerWo
 		const isLeft = statement.kind === 'drop database' && statement.name === database;
 		return { answer: isLeft ? { ...answer, use: '' } : answer };
 	} catch (error) {
-		const limit = limitIn(error);
+		const limit = asLimitError(error);
 		if (limit) return { error: { message: limit.message } };
 		if (!(error instanceof SqlError)) throw error;
 		return { error: describeProblem(error.problem, { ...settings, database: database ?? '' }) };

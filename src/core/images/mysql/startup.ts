@@ -193,7 +193,7 @@ class MysqlStartup {
 	}
 
 	private checkEmpty(files: Files, directory: string): void {
-		const isWritable = files.may(directory, 'write');
+		const isWritable = files.canAccess(directory, 'write');
 		if (this.isMaria && !isWritable) throw refusalOfOurs(`MariaDB can't write to ${directory}.`);
 		if (this.isMaria || !this.startup.isOfficial) return;
 		if (isWritable && files.list(directory).every((name) => /^(\.|lost\+found$)/.test(name))) return;

@@ -104,7 +104,7 @@ export function checkVariables(http: readonly Directive[], captures: ReadonlySet
 			const kind = kindOfVariable(variable);
 			if (kind === undefined) throw new ConfigError(`unknown "${variable}" variable`);
 			if (kind === 'not simulated')
-				notes.tell(`Swarmlab doesn't simulate nginx's variable $${variable}, so it's empty here.`);
+				notes.show(`Swarmlab doesn't simulate nginx's variable $${variable}, so it's empty here.`);
 		}
 	}
 }

@@ -168,7 +168,7 @@ export class Config {
 		if (!/^([\d.]*|\*|localhost|\[::\])$/.test(host) && this.world.machine.net.resolve(host).length === 0)
 			throw new ConfigError(`host not found in "${address}" of the "listen" directive`, listen);
 		if (!['', '*', '0.0.0.0', '[::]'].includes(host))
-			notes.tell(`Swarmlab's nginx listens on all addresses of its container, and not only on ${host}.`);
+			notes.show(`Swarmlab's nginx listens on all addresses of its container, and not only on ${host}.`);
 		const invalid = options.find(
 			(option) => !/^(default(_server)?|ssl|http2|deferred|bind|reuseport|proxy_protocol|\w+=.*)$/.test(option)
 		);

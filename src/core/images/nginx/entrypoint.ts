@@ -1,6 +1,6 @@
 import { FileError, type Files } from '../../sim/files.ts';
 import { absolutePath } from '../../sim/paths.ts';
-import { needMemory } from '../../sim/limits.ts';
+import { requireMemory } from '../../sim/limits.ts';
 import { spend, waitFor, type Process } from '../../sim/process.ts';
 import { regexIfValid } from '../../formats/regex/regex.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
@@ -63,7 +63,7 @@ function* fillTemplates(world: ContainerWorld): Process {
 				.read(`${from}/${name}`)
 				.replace(/\$(?:\{(\w+)\}|(\w+))/g, (whole, braced?: string, bare?: string) => {
 					const value = (filter?.test(braced ?? bare!) ? env.get(braced ?? bare!) : undefined) ?? whole;
-					needMemory((size += value.length));
+					requireMemory((size += value.length));
 					return value;
 				});
 			files.mkdir(absolutePath(output, '..'), { parents: true });

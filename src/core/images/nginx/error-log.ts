@@ -42,7 +42,7 @@ export function* writeLog(world: ContainerWorld, path: string, line: string): Pr
 		return yield* world.stdout.write(line);
 	if (isLink || /^(stderr|\/dev\/stderr|\/proc\/\w+\/fd\/2)$/.test(path)) return yield* world.stderr.write(line);
 	try {
-		files.needRoom(path, line);
+		files.requireSpace(path, line);
 		if (path !== '/dev/null') files.append(path, line);
 	} catch (error) {
 		if (!(error instanceof FileError)) throw error;

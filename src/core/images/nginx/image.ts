@@ -1,12 +1,12 @@
 import { lateProgram } from '../../engine/runtime/late-program.ts';
 import type { ContainerProgram } from '../../engine/runtime/program.ts';
 import { type ImageSource, PATH } from '../../engine/images/source.ts';
-import { Late } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/late.ts';
 import type { Application } from '../application.ts';
 import { ALPINE, DEBIAN, layers, PLATFORMS } from '../common/layers.ts';
 import type * as Code from './nginx-programs.ts';
 
-const nginxCode = new Late<typeof Code>('nginx');
+const nginxCode = new LazyModule<typeof Code>('nginx');
 
 const nginx = lateProgram(
 	{ name: 'nginx', handles: ['SIGTERM', 'SIGINT', 'SIGQUIT', 'SIGHUP', 'SIGUSR1', 'SIGWINCH'] },

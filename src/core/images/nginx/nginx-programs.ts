@@ -27,7 +27,7 @@ export function* runNginx(world: ContainerWorld): Process {
 	const has = (...letters: string[]): boolean => letters.some((letter) => options.has(letter));
 	if (has('v', 'V', 'h', '?')) {
 		yield* world.stderr.write(`nginx version: nginx/${versionOf(world)}\n${has('h', '?') ? USAGE : ''}`);
-		if (has('V')) world.machine.sim.notes.tell("Swarmlab's nginx isn't compiled, so nginx -V has no options to show.");
+		if (has('V')) world.machine.sim.notes.show("Swarmlab's nginx isn't compiled, so nginx -V has no options to show.");
 		if (!has('t', 'T')) return 0;
 	}
 	for (const letter of ['p', 'e']) if (has(letter)) world.machine.sim.notes.ignored(`nginx's option -${letter}`);

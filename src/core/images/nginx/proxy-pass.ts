@@ -1,5 +1,5 @@
 import { isOlder } from '../../era/api-version.ts';
-import type { HttpAnswer, HttpQuestion } from '../../formats/http/client.ts';
+import type { ClientResponse, ClientRequest } from '../../formats/http/client.ts';
 import type { Process } from '../../sim/process.ts';
 import { endToEnd, forward, passedOn, withoutHeaders, type Failure } from '../common/proxy/forward.ts';
 import { escapeUrl } from '../common/proxy/url.ts';
@@ -68,7 +68,7 @@ function targetOf(request: Request, url: ProxyUrl, hasVariable: boolean): string
 	return path + queryOf(request);
 }
 
-function questionOf(request: Request, target: string): HttpQuestion {
+function questionOf(request: Request, target: string): ClientRequest {
 	const { settings, config, http, method } = request;
 	const isOld = isOlder(config.version, '1.29.7');
 	const given = settings.all('proxy_set_header').map(({ args }): Header => [args[0]!, args[1]!]);
@@ -91,9 +91,9 @@ function questionOf(request: Request, target: string): HttpQuestion {
 function* askPeers(
 	group: Group,
 	url: ProxyUrl,
-	question: HttpQuestion,
+	question: ClientRequest,
 	request: Request
-): Process<HttpAnswer | Outcome> {
+): Process<ClientResponse | Outcome> {
 	const { settings, visit } = request;
 	const { sim } = visit.world.machine;
 	const retried = settings.all('proxy_next_upstream')[0]?.args ?? ['error', 'timeout'];
@@ -135,7 +135,7 @@ function* askPeers(
 function* askPeer(
 	peer: Peer,
 	{ isTls }: ProxyUrl,
-	question: HttpQuestion,
+	question: ClientRequest,
 	request: Request,
 	isFirst: boolean
 ): ReturnType<typeof forward> {

@@ -71,7 +71,7 @@ function* serveIndex(request: Request): Process<Outcome> {
 	for (const name of given.length > 0 ? given : ['index.html']) {
 		if (name.startsWith('/')) return { goTo: name + queryOf(request) };
 		if (files.exists(directory + name)) return { goTo: request.uri + name + queryOf(request) };
-		if (files.isDirectory(directory) && !files.may(directory, 'execute')) {
+		if (files.isDirectory(directory) && !files.canAccess(directory, 'execute')) {
 			yield* request.log('error', `"${directory}${name}" is forbidden (13: Permission denied)`);
 			return { error: 403 };
 		}

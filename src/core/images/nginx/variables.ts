@@ -1,5 +1,5 @@
 import { byteLength } from '../../sim/utf8.ts';
-import { needMemory, nest } from '../../sim/limits.ts';
+import { requireMemory, nest } from '../../sim/limits.ts';
 import { sha256Hex } from '../../formats/sha256.ts';
 import { entryOf } from '../../sim/table.ts';
 import { logDate } from '../../formats/http/server.ts';
@@ -87,7 +87,7 @@ export function expand(text: string, request: Request, shown = (value?: string):
 	let expanded = '';
 	for (const { before, read } of parts) {
 		const value = shown(read(request));
-		needMemory((size += value.length));
+		requireMemory((size += value.length));
 		expanded += before + value;
 	}
 	return expanded + end;

@@ -1,13 +1,13 @@
 import type { ImageSource } from '../../engine/images/source.ts';
 import { lateProgram } from '../../engine/runtime/late-program.ts';
-import { Late } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/late.ts';
 import type { Application } from '../application.ts';
 import type { Service } from '../catalog/server.ts';
 import { unsimulated } from '../common/unsimulated.ts';
 import { numberOf, SERVER_SIGNALS, withPrograms } from '../common/databases/image.ts';
 import type * as Code from './postgres-programs.ts';
 
-const postgresCode = new Late<typeof Code>('PostgreSQL');
+const postgresCode = new LazyModule<typeof Code>('PostgreSQL');
 
 const OTHER_TOOLS =
 	'clusterdb createuser dropuser initdb pg_basebackup pg_controldata pg_ctl pg_dump pg_dumpall pg_restore pgbench reindexdb vacuumdb';

@@ -1,7 +1,7 @@
 import { FileError } from '../../sim/files.ts';
 import { joinPath } from '../../sim/paths.ts';
 import type { Process } from '../../sim/process.ts';
-import { inLines } from '../../sim/stream.ts';
+import { lineBuffered } from '../../sim/stream.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
 import type { Answer } from '../common/sql/database.ts';
 import { splitStatements } from '../common/sql/tokens.ts';
@@ -150,7 +150,7 @@ class Session {
 		const { world } = this;
 		if (world.terminal(0) && !this.isQuiet)
 			yield* world.stdout.write(`psql (${this.version})\nType "help" for help.\n\n`);
-		const input = inLines(world.stdin);
+		const input = lineBuffered(world.stdin);
 		return yield* this.lines('', () => input.read());
 	}
 

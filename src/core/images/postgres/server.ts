@@ -1,6 +1,6 @@
 import type { Files } from '../../sim/files.ts';
-import { noteRefusal } from '../../sim/journey.ts';
-import { limitIn } from '../../sim/limits.ts';
+import { recordRefusal } from '../../sim/journey.ts';
+import { asLimitError } from '../../sim/limits.ts';
 import type { Connection } from '../../sim/net/connection.ts';
 import type { Process } from '../../sim/process.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
@@ -90,7 +90,7 @@ function answerOne(
 	const cluster = store.read();
 	const { user, database, query } = question;
 	const refusal = refuse(question, cluster);
-	if (refusal?.startsWith('password')) noteRefusal(world.machine.sim, 'refused login');
+	if (refusal?.startsWith('password')) recordRefusal(world.machine.sim, 'refused login');
 	if (refusal !== undefined) return { refusal, answers: [] };
 	if (question.isCatalog) {
 		return {
@@ -143,7 +143,7 @@ function answerOne(
 		}
 		if (!statements.every(isReading)) store.write(cluster);
 	} catch (error) {
-		const limit = limitIn(error);
+		const limit = asLimitError(error);
 		if (limit) return { answers, error: { message: limit.message, isOurs: true } };
 		if (!(error instanceof SqlError)) throw error;
 		// Several statements are one transaction. Numbers that were given out stay so.

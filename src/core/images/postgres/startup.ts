@@ -174,7 +174,7 @@ function refuseOldPlaces({ version }: Startup, files: Files, directory: string):
 }
 
 function initdb({ version, isOfficial }: Startup, files: Files, directory: string): void {
-	if (isOfficial && files.may(directory, 'read') && files.list(directory).length > 0)
+	if (isOfficial && files.canAccess(directory, 'read') && files.list(directory).length > 0)
 		throw new Refusal([
 			`initdb: error: directory "${directory}" exists but is not empty`,
 			`initdb: hint: If you want to create a new database system, either remove or empty the directory "${directory}" or run initdb with an argument other than "${directory}".`
@@ -202,7 +202,7 @@ function checkData(startup: Startup, files: Files, directory: string): void {
 			'DETAIL',
 			`The data directory was initialized by PostgreSQL version ${made}, which is not compatible with this version ${startup.version}.`
 		);
-	if (!files.may(directory, 'write')) throw new FileError('EROFS', directory);
+	if (!files.canAccess(directory, 'write')) throw new FileError('EROFS', directory);
 	const configs = ['postgresql.conf', 'pg_hba.conf'].filter((name) => files.exists(`${directory}/${name}`));
 	noteIgnored(startup.world, "PostgreSQL's file", configs);
 }

@@ -1,12 +1,12 @@
 import type { ImageSource } from '../../engine/images/source.ts';
 import { lateProgram } from '../../engine/runtime/late-program.ts';
-import { Late } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/late.ts';
 import type { Application } from '../application.ts';
 import { unsimulated } from '../common/unsimulated.ts';
 import { withPrograms } from '../common/databases/image.ts';
 import type * as Code from './rabbitmq-programs.ts';
 
-const rabbitmqCode = new Late<typeof Code>("RabbitMQ's tools");
+const rabbitmqCode = new LazyModule<typeof Code>("RabbitMQ's tools");
 
 const OTHER_TOOLS = 'rabbitmq-plugins rabbitmq-queues rabbitmq-streams rabbitmq-upgrade';
 

@@ -1,7 +1,7 @@
 import { asConnection } from '../../sim/journey.ts';
 import { NetError, type Connection } from '../../sim/net/connection.ts';
 import type { Process } from '../../sim/process.ts';
-import { inLines, readAll } from '../../sim/stream.ts';
+import { lineBuffered, readAll } from '../../sim/stream.ts';
 import type { Sys } from '../../sim/sys.ts';
 import { byteLength } from '../../sim/utf8.ts';
 import type { Reply } from './commands.ts';
@@ -139,7 +139,7 @@ class Client {
 	*converse(): Process<number> {
 		const { sys } = this;
 		yield* this.prepare();
-		const input = inLines(sys.stdin);
+		const input = lineBuffered(sys.stdin);
 		let rest = '';
 		let code = 0;
 		for (;;) {

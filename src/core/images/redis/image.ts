@@ -1,12 +1,12 @@
 import type { Program } from '../../sim/sys.ts';
 import { type ImageSource, PATH } from '../../engine/images/source.ts';
 import { lateProgram } from '../../engine/runtime/late-program.ts';
-import { Late } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/late.ts';
 import type { Application } from '../application.ts';
 import { ALPINE, DEBIAN, layers, PLATFORMS } from '../common/layers.ts';
 import type * as Code from './redis-programs.ts';
 
-const redisCode = new Late<typeof Code>('Redis');
+const redisCode = new LazyModule<typeof Code>('Redis');
 
 const redisServer = lateProgram({ name: 'redis-server', handles: ['SIGTERM', 'SIGINT'] }, redisCode, (code, world) =>
 	code.runRedis(world)

@@ -1,12 +1,12 @@
 import { isOlder } from '../../era/api-version.ts';
 import { SHORT_MONTHS } from '../../formats/calendar.ts';
 import { FileError } from '../../sim/files.ts';
-import { noteRefusal } from '../../sim/journey.ts';
-import { grown } from '../../sim/limits.ts';
+import { recordRefusal } from '../../sim/journey.ts';
+import { appendChecked } from '../../sim/limits.ts';
 import type { Connection } from '../../sim/net/connection.ts';
 import { park, Signal, WaitQueue, type Process } from '../../sim/process.ts';
 import type { Sim } from '../../sim/sim.ts';
-import { inLines } from '../../sim/stream.ts';
+import { lineBuffered } from '../../sim/stream.ts';
 import { twoDigits } from '../../formats/http/server.ts';
 import { ListenError, type ContainerWorld } from '../../engine/runtime/program.ts';
 import { filesOfAccount, handOver } from '../common/service-account.ts';
@@ -169,7 +169,7 @@ export function* runRedis(world: ContainerWorld): Process<number> {
 	function save(): boolean {
 		saveFailure = failureOf(() => snapshot.save(database.keys));
 		if (saveFailure !== undefined)
-			sim.notes.tell(
+			sim.notes.show(
 				"Swarmlab's Redis still takes writes after a snapshot has failed. The real one then refuses them with MISCONF."
 			);
 		database.changes = 0;
@@ -207,14 +207,14 @@ function* serve(
 	onChange: () => void
 ): Process {
 	const session: Session = { database: 0, isKnown: config.get('requirepass') === '' };
-	const input = inLines(connection);
+	const input = lineBuffered(connection);
 	let buffer = '';
 	for (;;) {
 		const parsed = parseCommand(buffer);
 		if (!parsed) {
 			const chunk = yield* input.read();
 			if (chunk === undefined) return 0;
-			buffer = grown(buffer, chunk);
+			buffer = appendChecked(buffer, chunk);
 			continue;
 		}
 		buffer = buffer.slice(parsed.length);
@@ -236,7 +236,7 @@ function* serve(
 			before = database.changes;
 			reply = database.run(parsed.words, session);
 		}
-		if (reply.type === 'error' && /^(NOAUTH|WRONGPASS)/.test(reply.text)) noteRefusal(sim, 'refused login');
+		if (reply.type === 'error' && /^(NOAUTH|WRONGPASS)/.test(reply.text)) recordRefusal(sim, 'refused login');
 		if (database.changes !== before) onChange();
 		yield* connection.write(encodeReply(reply));
 	}

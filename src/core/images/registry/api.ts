@@ -1,5 +1,5 @@
 import { byteLength } from '../../sim/utf8.ts';
-import { jsonFault } from '../../formats/json-syntax.ts';
+import { jsonSyntaxError } from '../../formats/json-syntax.ts';
 import type { Rng } from '../../sim/rng.ts';
 import { sha256Hex } from '../../formats/sha256.ts';
 import { pushedDigest } from '../../engine/images/reference.ts';
@@ -127,7 +127,7 @@ function manifest({ server: { storage }, name, item }: Call): HttpResponse {
 function putManifest(call: Call): HttpResponse {
 	const { server, request, name, item } = call;
 	const given =
-		jsonFault(request.body) === undefined ? (JSON.parse(request.body) as Partial<PushedManifest> | null) : null;
+		jsonSyntaxError(request.body) === undefined ? (JSON.parse(request.body) as Partial<PushedManifest> | null) : null;
 	if (!given?.config || !Array.isArray(given.layers)) return failure('MANIFEST_INVALID', {});
 	const blobs = [given.config, ...given.layers].map((each: { digest?: unknown } | null) => each?.digest);
 	const isThere = (digest: unknown): boolean =>

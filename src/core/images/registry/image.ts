@@ -1,11 +1,11 @@
 import type { ImageSource } from '../../engine/images/source.ts';
 import { lateProgram } from '../../engine/runtime/late-program.ts';
 import type { ContainerProgram } from '../../engine/runtime/program.ts';
-import { Late } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/late.ts';
 import type { Application } from '../application.ts';
 import type * as Code from './registry-programs.ts';
 
-const registryCode = new Late<typeof Code>('the registry');
+const registryCode = new LazyModule<typeof Code>('the registry');
 
 /** What the image's own configuration sets. Version 3 also allows deleting. */
 const config = (isOld: boolean): string => `version: 0.1

@@ -5,7 +5,7 @@ import { goQuote } from '../../formats/go-quote.ts';
 import type { Connection } from '../../sim/net/connection.ts';
 import { bcrypt } from '../../formats/password-hash.ts';
 import type { Process } from '../../sim/process.ts';
-import { answerTls, type Certificate } from '../../formats/tls.ts';
+import { acceptTls, type Certificate } from '../../formats/tls.ts';
 import {
 	canonicalHeader,
 	httpDate,
@@ -166,7 +166,7 @@ class RegistryServer {
 	}
 
 	private *serve(connection: Connection, certificate: Certificate | undefined): Process {
-		if (certificate && (yield* answerTls(connection, ['http/1.1'], () => certificate)) === undefined) {
+		if (certificate && (yield* acceptTls(connection, ['http/1.1'], () => certificate)) === undefined) {
 			yield* connection.write(NOT_TLS);
 			return 0;
 		}

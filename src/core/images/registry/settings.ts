@@ -1,7 +1,7 @@
 import { load } from 'js-yaml';
 import { FileError } from '../../sim/files.ts';
 import { absolutePath } from '../../sim/paths.ts';
-import { needMemory, nest } from '../../sim/limits.ts';
+import { requireMemory, nest } from '../../sim/limits.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
 
 /** By their paths, in lower case: 'http.tls.key' */
@@ -26,7 +26,7 @@ export function readSettings(world: ContainerWorld, path: string): Settings {
 	const settings = new Map<string, string>();
 	const put = (key: string, value: unknown): void => {
 		// Aliases can make a short file very large.
-		needMemory(1000 * settings.size);
+		requireMemory(1000 * settings.size);
 		if (typeof value !== 'object' || value === null || Array.isArray(value)) settings.set(key, textOf(value));
 		else
 			for (const [name, inner] of Object.entries(value))

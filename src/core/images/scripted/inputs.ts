@@ -1,6 +1,6 @@
 import { FileError } from '../../sim/files.ts';
 import { joinPath } from '../../sim/paths.ts';
-import { askHttp, dial } from '../../formats/http/client.ts';
+import { sendHttpRequest, dial } from '../../formats/http/client.ts';
 import { NetError, type Connection } from '../../sim/net/connection.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
@@ -112,7 +112,7 @@ function* call(world: ContainerWorld, address: string, timeoutMs: number): Proce
 }
 
 function* ask(connection: Connection, host: string, target: string): Process<Outcome> {
-	const answer = yield* askHttp(connection, { method: 'GET', target, headers: [['Host', host]] });
+	const answer = yield* sendHttpRequest(connection, { method: 'GET', target, headers: [['Host', host]] });
 	if (typeof answer === 'string') return { error: answer === 'garbage' ? 'no HTTP response' : NET_ERRORS.reset };
 	return answer.status < FIRST_ERROR_STATUS ? { value: answer.body } : { error: `status ${answer.status}` };
 }

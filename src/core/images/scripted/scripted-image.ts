@@ -3,11 +3,11 @@ import type { SignalName } from '../../sim/process.ts';
 import { type ImageLayer, type ImageSource, PATH } from '../../engine/images/source.ts';
 import { lateProgram } from '../../engine/runtime/late-program.ts';
 import { PLATFORMS } from '../common/layers.ts';
-import { Late } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/late.ts';
 import type { Application } from '../application.ts';
 import type * as Code from './scripted-programs.ts';
 
-const scriptedCode = new Late<typeof Code>("the lesson's images");
+const scriptedCode = new LazyModule<typeof Code>("the lesson's images");
 
 /**
  * An image as a lesson's table describes it (docs/lessons/images.md): what it answers, says and does, without code. Plain

@@ -1,8 +1,8 @@
 import { CORE_SCHEMA, load, mergeTag, YAMLException } from 'js-yaml';
 import { parse as parseToml, TomlError } from 'smol-toml';
-import { DurationFault, parseGoDuration } from '../../formats/go-duration.ts';
+import { DurationError, parseGoDuration } from '../../formats/go-duration.ts';
 import { goQuote } from '../../formats/go-quote.ts';
-import { needMemory } from '../../sim/limits.ts';
+import { requireMemory } from '../../sim/limits.ts';
 import type { Notes } from '../../sim/notes.ts';
 import { spend } from '../../sim/process.ts';
 import { byName, TraefikError } from './configuration.ts';
@@ -75,7 +75,7 @@ export class Decoder {
 		}
 		const result: Tree = {};
 		for (const field of fields.filter((each) => given.has(each))) {
-			needMemory((this.size += 128));
+			requireMemory((this.size += 128));
 			const value = this.value(given.get(field), field, `${path}${field.name}`);
 			if (value === undefined) continue;
 			if (field.needsNote && value !== false) this.notes.ignored(`Traefik's setting ${path}${field.name}`);
@@ -140,6 +140,6 @@ function durationMs(text: string): number {
 	try {
 		return /^\d+$/.test(text) ? Number(text) * 1000 : parseGoDuration(text) / 1e6;
 	} catch (error) {
-		throw error instanceof DurationFault ? new TraefikError(error.message) : error;
+		throw error instanceof DurationError ? new TraefikError(error.message) : error;
 	}
 }

@@ -58,7 +58,7 @@ function pathsUnder(
 		const isFolder =
 			files.exists(path) &&
 			files.stat(path, { follow: path === directory }).kind === 'directory' &&
-			files.may(path, 'read');
+			files.canAccess(path, 'read');
 		if (isFolder) paths.push(...files.list(path).map((name) => `${path}/${name}`));
 	}
 	return paths.filter((path) => /\.(ya?ml|toml)$/i.test(path) && !files.isDirectory(path));
@@ -73,7 +73,7 @@ function decodeAll(
 	const { notes } = world.machine.sim;
 	const schema = dynamicSchema(version);
 	const all = texts.map(([path, text]) => {
-		if (text.includes('{{')) notes.tell(`Swarmlab doesn't fill in the Go templates in Traefik's file ${path}.`);
+		if (text.includes('{{')) notes.show(`Swarmlab doesn't fill in the Go templates in Traefik's file ${path}.`);
 		const one = attempt(() =>
 			new Decoder(notes, 'dynamic').decode<DynamicConfiguration>(treeOfFile(path, text, schema), schema)
 		);

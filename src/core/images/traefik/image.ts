@@ -1,11 +1,11 @@
 import type { ImageSource } from '../../engine/images/source.ts';
 import { lateProgram } from '../../engine/runtime/late-program.ts';
 import type { ContainerProgram } from '../../engine/runtime/program.ts';
-import { Late } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/late.ts';
 import type { Application } from '../application.ts';
 import type * as Code from './traefik-programs.ts';
 
-const traefikCode = new Late<typeof Code>('Traefik');
+const traefikCode = new LazyModule<typeof Code>('Traefik');
 
 function equip(image: ImageSource): ImageSource {
 	const plain = image.programs.traefik;
@@ -16,7 +16,7 @@ function equip(image: ImageSource): ImageSource {
 		? {
 				...plain,
 				main(world) {
-					world.machine.sim.notes.tell(
+					world.machine.sim.notes.show(
 						"Swarmlab simulates Traefik 2 and 3. Version 1 starts here, but it doesn't route anything."
 					);
 					return plain.main(world);

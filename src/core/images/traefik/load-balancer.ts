@@ -1,6 +1,6 @@
 import { sha1 } from '@noble/hashes/legacy.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { noteRefusal } from '../../sim/journey.ts';
+import { recordRefusal } from '../../sim/journey.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import { sha256Hex } from '../../formats/sha256.ts';
 import { goCertificateError } from '../../formats/tls.ts';
@@ -57,7 +57,7 @@ export class Balancer {
 		const stuck = this.cookie && up.find(({ hash }) => cookies.includes(`${this.cookie!.name}=${hash}`));
 		const server = stuck ?? this.turns.choose(up, ({ weight }) => weight);
 		if (!server) {
-			noteRefusal(this.traefik.world.machine.sim, 'no server');
+			recordRefusal(this.traefik.world.machine.sim, 'no server');
 			return this.traefik.version.since('3.1') ? textError(503, 'no available server') : bare(503);
 		}
 		request.serverUrl = server.url;

@@ -76,7 +76,7 @@ export function* writeLine(world: ContainerWorld, file: string | undefined, line
 	const path = absolutePath(world.cwd, file);
 	try {
 		files.mkdir(absolutePath(path, '..'), { parents: true });
-		files.needRoom(path, line);
+		files.requireSpace(path, line);
 		files.append(path, `${line}\n`);
 	} catch (error) {
 		if (!(error instanceof FileError)) throw error;

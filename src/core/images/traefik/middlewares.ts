@@ -1,4 +1,4 @@
-import { needMemory } from '../../sim/limits.ts';
+import { requireMemory } from '../../sim/limits.ts';
 import { sleep } from '../../sim/process.ts';
 import type { HttpResponse } from '../../formats/http/server.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
@@ -94,7 +94,7 @@ function replacer({
 		let end = 0;
 		for (const match of regex.matchAll(text)) {
 			if (result !== undefined && match[0] === '' && match.index === end) continue;
-			needMemory((result?.length ?? 0) + replacement.length * (match[0].length + 1));
+			requireMemory((result?.length ?? 0) + replacement.length * (match[0].length + 1));
 			const filled = replacement.replace(/\$(?:\{(\w+)\}|(\w+)|\$)/g, (_, braced?: string, plain?: string) => {
 				const name = braced ?? plain;
 				if (name === undefined) return '$';

@@ -1,5 +1,5 @@
 import { goQuote } from '../../formats/go-quote.ts';
-import { needMemory, nest } from '../../sim/limits.ts';
+import { requireMemory, nest } from '../../sim/limits.ts';
 import { RoundRobin } from '../common/proxy/round-robin.ts';
 import { internalHandler } from './api.ts';
 import { Certificates } from './certificates.ts';
@@ -197,7 +197,7 @@ export class Routing {
 
 	/** Chains of chains can multiply without end. */
 	private count(): void {
-		needMemory(++this.handlers * 4096);
+		requireMemory(++this.handlers * 4096);
 	}
 }
 

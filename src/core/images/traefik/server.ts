@@ -1,5 +1,5 @@
 import { byteLength } from '../../sim/utf8.ts';
-import { noteRefusal } from '../../sim/journey.ts';
+import { recordRefusal } from '../../sim/journey.ts';
 import type { Connection } from '../../sim/net/connection.ts';
 import { sleep, type Proc, type Process } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
@@ -68,7 +68,7 @@ export class Server {
 			if (!(Number(port) < 65536))
 				throw failed(/^\d+$/.test(port) ? `: address ${port}: invalid port` : `: lookup tcp/${port}: unknown port`);
 			if (!/^(0\.0\.0\.0|\[::\])?:/.test(address))
-				world.machine.sim.notes.tell(
+				world.machine.sim.notes.show(
 					`Swarmlab's Traefik listens on all addresses of its container, and not only on ${address}.`
 				);
 			try {
@@ -157,7 +157,7 @@ export class Server {
 		const headers = this.forwardedHeaders(entryPoint, client, host, http);
 		const request: Request = { client, method: http.method, host, path, query, headers, body: http.body };
 		const route = this.routing.find(entryPoint, request);
-		if (!route) noteRefusal(this.traefik.world.machine.sim, 'no proxy route');
+		if (!route) recordRefusal(this.traefik.world.machine.sim, 'no proxy route');
 		const response = route ? yield* route.handler(request) : NOT_FOUND;
 		if (this.isLogged(route?.name, response.status)) {
 			const line = [

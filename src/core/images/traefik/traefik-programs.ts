@@ -96,7 +96,7 @@ function tellGaps({ world, configuration: { accessLog, log } }: Instance): void 
 	if (accessLog && (accessLog.format ?? 'common') !== 'common')
 		notes.ignored(`the format ${accessLog.format} of Traefik's access log`);
 	if (/^(debug|trace)$/i.test(log?.level ?? ''))
-		notes.tell("Swarmlab's Traefik only has a few of the real one's debug lines.");
+		notes.show("Swarmlab's Traefik only has a few of the real one's debug lines.");
 }
 
 /** It reads the same settings as the server, so it only knows of ping if they're in a file or in the environment, or given again. */

@@ -1,12 +1,12 @@
 import { type ImageSource, PATH } from '../../engine/images/source.ts';
 import { lateProgram } from '../../engine/runtime/late-program.ts';
 import type { ContainerProgram } from '../../engine/runtime/program.ts';
-import { Late } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/late.ts';
 import type { Application } from '../application.ts';
 import { layers, PLATFORMS } from '../common/layers.ts';
 import type * as Code from './tu-demo-programs.ts';
 
-const tuDemoCode = new Late<typeof Code>('tu-demo');
+const tuDemoCode = new LazyModule<typeof Code>('tu-demo');
 
 const tuDemo = (version: 'v1' | 'v2'): ContainerProgram =>
 	lateProgram({ name: 'tu-demo', handles: ['SIGTERM', 'SIGINT', 'SIGWINCH'] }, tuDemoCode, (code, world) =>

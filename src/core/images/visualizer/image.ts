@@ -1,9 +1,9 @@
 import { lateProgram } from '../../engine/runtime/late-program.ts';
-import { Late } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/late.ts';
 import type { Application } from '../application.ts';
 import type * as Code from './visualizer-programs.ts';
 
-const code = new Late<typeof Code>('the visualizer');
+const code = new LazyModule<typeof Code>('the visualizer');
 
 const node = lateProgram({ name: 'node', handles: ['SIGTERM', 'SIGINT'] }, code, (app, world) => app.runNode(world));
 

@@ -1,11 +1,11 @@
 import type { ImageSource } from '../../engine/images/source.ts';
 import { lateProgram } from '../../engine/runtime/late-program.ts';
 import type { ContainerProgram } from '../../engine/runtime/program.ts';
-import { Late } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/late.ts';
 import type { Application } from '../application.ts';
 import type * as Code from './voting-programs.ts';
 
-const votingCode = new Late<typeof Code>('the voting app');
+const votingCode = new LazyModule<typeof Code>('the voting app');
 
 const OWNERS = ['dockersamples', 'bretfisher'];
 /** Each part with its program, the argument that names its code, and the signals that it handles. */

@@ -1,11 +1,11 @@
 import { PATH } from '../../engine/images/source.ts';
 import { lateProgram } from '../../engine/runtime/late-program.ts';
-import { Late } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/late.ts';
 import type { Application } from '../application.ts';
 import { layers, PLATFORMS } from '../common/layers.ts';
 import type * as Code from './whoami-programs.ts';
 
-const whoamiCode = new Late<typeof Code>('whoami');
+const whoamiCode = new LazyModule<typeof Code>('whoami');
 
 const SIGNALS = ['SIGTERM', 'SIGINT', 'SIGHUP', 'SIGQUIT'] as const;
 const rpiWhoami = lateProgram({ name: 'http', handles: SIGNALS }, whoamiCode, (code, world) =>

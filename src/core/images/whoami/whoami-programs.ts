@@ -1,4 +1,4 @@
-import { DurationFault, parseGoDuration } from '../../formats/go-duration.ts';
+import { DurationError, parseGoDuration } from '../../formats/go-duration.ts';
 import { goJson } from '../../formats/go-json.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import {
@@ -194,6 +194,6 @@ function* wait(duration: string): Process<void> {
 	try {
 		if (duration !== '') yield* sleep(Math.max(0, parseGoDuration(duration) / 1e6));
 	} catch (error) {
-		if (!(error instanceof DurationFault)) throw error;
+		if (!(error instanceof DurationError)) throw error;
 	}
 }

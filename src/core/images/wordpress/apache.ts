@@ -86,7 +86,7 @@ export function* runApache(world: ContainerWorld): Process<number> {
 
 /** The image's other variant only listens. */
 export function* runFpm(world: ContainerWorld): Process<number> {
-	world.machine.sim.notes.tell(
+	world.machine.sim.notes.show(
 		"Swarmlab doesn't simulate FastCGI, so wordpress:fpm serves no pages. The tags with Apache do."
 	);
 	try {
@@ -136,7 +136,7 @@ function* route(
 			? errorPage(found)
 			: { status: 200, headers: [['Content-Type', found.type]], body: found.content };
 	}
-	if (!files.may(script, 'read') || files.isDirectory(script)) return errorPage(403);
+	if (!files.canAccess(script, 'read') || files.isDirectory(script)) return errorPage(403);
 	if (SILENT_SCRIPTS.test(script))
 		return { status: 200, headers: [['Content-Type', 'text/html; charset=UTF-8']], body: '' };
 	if (files.read(script) !== SCRIPT_MARK) return notSimulated(world, `PHP of your own, such as ${script}`);

@@ -54,7 +54,7 @@ function canonicalOf({ origin, home, request }: SiteVisit): string {
 /** That of the files in the volume, which a newer image leaves alone. */
 function versionOf({ files, root }: SiteVisit): string {
 	const path = `${root}/${VERSION_FILE}`;
-	const text = files.may(path, 'read') && !files.isDirectory(path) ? files.read(path) : '';
+	const text = files.canAccess(path, 'read') && !files.isDirectory(path) ? files.read(path) : '';
 	return /\$wp_version = '([^']*)'/.exec(text)?.[1] ?? '';
 }
 

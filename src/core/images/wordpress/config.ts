@@ -85,7 +85,7 @@ export function readConfig(world: ContainerWorld, files: Files, text: string): C
 		.map(([, name]) => name!)
 		.filter((name) => name !== 'ABSPATH');
 	if (text.includes(EXTRA) && read(variable(EXTRA) ?? '').trim() !== '')
-		world.machine.sim.notes.tell(`Swarmlab doesn't run PHP. In ${EXTRA}, it only follows define() with a plain value.`);
+		world.machine.sim.notes.show(`Swarmlab doesn't run PHP. In ${EXTRA}, it only follows define() with a plain value.`);
 	noteIgnored(world, "WordPress's constant", [
 		...unread,
 		...[...config.constants.keys()].filter((name) => !KNOWN.test(name))

@@ -34,7 +34,7 @@ export function* runEntrypoint(world: ContainerWorld, version: string): Process<
 	const argv = world.argv.slice(1);
 	if (/^(apache2|php-fpm$)/.test(argv[0] ?? '')) {
 		if (isOlder(version, READS_VARIABLES_SINCE))
-			world.machine.sim.notes.tell(
+			world.machine.sim.notes.show(
 				`Swarmlab starts WordPress ${version} as today's image does. The real one connects as root by default, creates its database, and ends if it can't connect.`
 			);
 		try {

@@ -2,11 +2,11 @@ import type { ImageSource } from '../../engine/images/source.ts';
 import { unsimulated } from '../common/unsimulated.ts';
 import { lateProgram } from '../../engine/runtime/late-program.ts';
 import type { ContainerProgram } from '../../engine/runtime/program.ts';
-import { Late } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/late.ts';
 import type { Application } from '../application.ts';
 import type * as Code from './wordpress-programs.ts';
 
-const wordpressCode = new Late<typeof Code>('WordPress');
+const wordpressCode = new LazyModule<typeof Code>('WordPress');
 
 /** For tags that don't name a version. */
 const LATEST = '7.1.0';

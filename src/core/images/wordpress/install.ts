@@ -120,7 +120,7 @@ export function* setUpConfig({ world, files, root, query, form: sent }: Visit): 
 	} finally {
 		database?.close();
 	}
-	if (!files.may(root, 'write')) return page(SETUP_TITLE, paragraph('Unable to write to wp-config.php file.'));
+	if (!files.canAccess(root, 'write')) return page(SETUP_TITLE, paragraph('Unable to write to wp-config.php file.'));
 	for (const key of KEYS) constants.set(key, world.machine.rng.hex(40));
 	files.write(path, plainConfig(constants));
 	return page(SETUP_TITLE, heading('Successful database connection') + next);

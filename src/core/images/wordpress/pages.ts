@@ -26,7 +26,7 @@ export function redirect(location: string, status = 302): HttpResponse {
 }
 
 export function notSimulated({ machine }: ContainerWorld, what: string): HttpResponse {
-	machine.sim.notes.tell(
+	machine.sim.notes.show(
 		`Swarmlab doesn't simulate ${what}. In WordPress, you can install, log in, and write and read posts.`
 	);
 	return page('Not simulated', paragraph(`Swarmlab doesn't simulate ${what}.`), { status: 501 });

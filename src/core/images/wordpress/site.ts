@@ -21,7 +21,7 @@ const ADMIN = /^\/wp-admin\/(index|edit|post|post-new)\.php$/;
 export function* runScript(run: Run): Process<HttpResponse> {
 	const { world, files, root, script, request } = run;
 	const path = `${root}/wp-config.php`;
-	const text = files.may(path, 'read') && !files.isDirectory(path) ? files.read(path) : undefined;
+	const text = files.canAccess(path, 'read') && !files.isDirectory(path) ? files.read(path) : undefined;
 	const isHttps =
 		text?.includes('HTTP_X_FORWARDED_PROTO') && request.headers.get('x-forwarded-proto')?.includes('https');
 	const visit: Visit = {

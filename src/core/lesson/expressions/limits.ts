@@ -1,7 +1,7 @@
 // Limits the work of CEL expressions. cel-js has no step limit, and its `matches` uses RegExp, which can hang. Neither
 // is configurable, so we rewrite each expression to call our own functions.
 import { EvaluationError, type Environment } from '@marcbachmann/cel-js';
-import { limitIn } from '../../sim/limits.ts';
+import { asLimitError } from '../../sim/limits.ts';
 import { compilePattern } from './regex.ts';
 import { LESSON_LIMITS, describeLimit } from '../lesson-limits.ts';
 
@@ -13,7 +13,7 @@ export class ExpressionLimitError extends Error {
 /** Converts any limit error to an `ExpressionLimitError`. Returns undefined for other errors. */
 export function expressionLimitIn(error: unknown): ExpressionLimitError | undefined {
 	if (error instanceof ExpressionLimitError) return error;
-	const limit = limitIn(error);
+	const limit = asLimitError(error);
 	return limit && new ExpressionLimitError(`${limit.message.replace(/^swarmlab: /, '')}.`);
 }
 

@@ -1,5 +1,5 @@
 import type { EraId } from '../../era/era.ts';
-import { hasEra, unknownEra } from '../../era/eras.ts';
+import { hasEra, unknownEraMessage } from '../../era/eras.ts';
 import { STRING_LITERAL } from '../expressions/limits.ts';
 import type { Definitions } from '../expressions/definitions.ts';
 import { readImages } from '../course/images.ts';
@@ -95,7 +95,7 @@ function figureIn(yaml: YamlBlock, lesson: FigureDefaults, mistakes: Mistakes, t
 	if (taken.includes(id)) report('id', `another figure already has the ID \`${id}\`.`);
 	const caption = yaml.need('caption', 'say what the figure shows').trim();
 	const era = String(yaml.get('era') ?? lesson.era);
-	if (!hasEra(era)) report('era', unknownEra(era));
+	if (!hasEra(era)) report('era', unknownEraMessage(era));
 	const seed = Number(yaml.get('seed') ?? lesson.seed);
 	if (!Number.isSafeInteger(seed) || seed < 0) report('seed', '`seed` must be a whole number.');
 	const speed = yaml.get('speed') === undefined ? undefined : Number(yaml.get('speed'));

@@ -1,4 +1,4 @@
-import { changesBetween } from '../../formats/line-changes.ts';
+import { diffLines } from '../../formats/line-changes.ts';
 import type { FileLocation } from '../../world/file-inputs.ts';
 import { LESSON_LIMITS } from '../lesson-limits.ts';
 import { playNow } from '../run/player.ts';
@@ -36,7 +36,7 @@ export function changeOf({ machine, path, before, text }: Edit): FileChange | un
 }
 
 function diffOf(old: readonly string[], lines: readonly string[]): string[] {
-	const hunks = playNow(changesBetween(old, lines)).flatMap(({ from, to }) => {
+	const hunks = playNow(diffLines(old, lines)).flatMap(({ from, to }) => {
 		const rows = [...old.slice(...from).map((line) => `-${line}`), ...lines.slice(...to).map((line) => `+${line}`)];
 		const first = rows.find((row) => row.slice(1).trim() !== '');
 		if (first === undefined) return [];

@@ -1,6 +1,6 @@
 import type { StartFile } from '../../world/cluster-shape.ts';
 import { isSameLocation, type FileLocation } from '../../world/file-inputs.ts';
-import { EncodingError, fileText } from '../../formats/file-text.ts';
+import { EncodingError, decodeTextFile } from '../../formats/file-text.ts';
 import { LessonError, unknownWord } from '../lesson-error.ts';
 import { LESSON_LIMITS, describeLimit } from '../lesson-limits.ts';
 import type { Block, Lesson } from '../lesson-types.ts';
@@ -80,7 +80,7 @@ export function withStartFiles(lesson: Lesson, saved: readonly SavedFile[]): Les
 
 function textOf(bytes: Uint8Array, fail: (problem: string, line?: number) => never): string {
 	try {
-		const text = fileText(bytes);
+		const text = decodeTextFile(bytes);
 		return text.includes('\0') ? fail("this isn't a text file. Lessons can only bring text files.") : text;
 	} catch (error) {
 		if (error instanceof EncodingError) fail(error.message, error.line);

@@ -1,6 +1,6 @@
 import type { Language } from '../../locale/languages.ts';
 import { DEFAULT_ERA, type EraId } from '../../era/era.ts';
-import { hasEra, unknownEra } from '../../era/eras.ts';
+import { hasEra, unknownEraMessage } from '../../era/eras.ts';
 import { expandAdvice, type Advice } from '../course/advice.ts';
 import { BodyParser } from './body.ts';
 import { CLUSTER_KEYS, clusterShape } from './cluster-yaml.ts';
@@ -103,7 +103,7 @@ export function buildLesson(
 		return key;
 	};
 	const era = String(front['era'] ?? defaults.era ?? DEFAULT_ERA);
-	if (!hasEra(era)) report(lineOf('era'), unknownEra(era));
+	if (!hasEra(era)) report(lineOf('era'), unknownEraMessage(era));
 	const clusterYaml = (front['cluster'] ?? defaults.cluster ?? { managers: 3, workers: 2 }) as Record<string, unknown>;
 	for (const key of Object.keys(clusterYaml)) {
 		if (!(CLUSTER_KEYS as readonly string[]).includes(key))

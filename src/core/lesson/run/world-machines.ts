@@ -47,7 +47,7 @@ export class WorldMachines implements Machines {
 		this.world.run(node, text, (ended) => (result = ended), typed);
 		const limit = sim.now + this.limitMs;
 		// Advance one event at a time, so that the clock stops exactly when the command exits.
-		while (!result && (sim.awaited || (sim.nextAt() ?? Infinity) <= limit)) {
+		while (!result && (sim.pendingModule || (sim.nextAt() ?? Infinity) <= limit)) {
 			// Yield periodically, and whenever the simulation is blocked on loading a lazy module.
 			if (!sim.step() || sim.steps % STEPS_PER_YIELD === 0) yield;
 		}

@@ -1,5 +1,5 @@
 import { isInSubnet } from '../../sim/ip-address.ts';
-import { endsOf, filter, type Flow, type Packet } from '../../sim/packet.ts';
+import { endsOf, filterPacket, type Flow, type Packet } from '../../sim/packet.ts';
 import type { NetworkInterface } from '../../sim/sys.ts';
 
 export interface Endpoint {
@@ -53,7 +53,7 @@ export function framesOf(packet: Packet, direction: 'in' | 'out', view: CaptureP
 
 	if (view.namespace !== undefined) {
 		// A container never sees packets that its host's firewall drops.
-		if (direction === 'in' && filter(packet, false)) return [];
+		if (direction === 'in' && filterPacket(packet, false)) return [];
 		const dialled = { address: origin?.dialled ?? '', port: target.port };
 		if (wire === 'lo') return address === view.namespace ? [frame('lo', dialled.address, dialled, false)] : [];
 		const leaves =

@@ -42,7 +42,7 @@ export class DaemonLog implements LogWriter {
 	}
 
 	readTrace(): void {
-		const { kept, dropped, remarks } = this.sim.trace;
+		const { retained: kept, dropped, daemonLog: remarks } = this.sim.trace;
 		for (;;) {
 			const [event, next] = [kept[this.eventsRead - dropped], remarks[this.remarksRead]];
 			if (next && next.after <= this.eventsRead) {

@@ -1,4 +1,4 @@
-import type { Remark } from '../../sim/remark.ts';
+import type { DaemonLogEvent } from '../../sim/remark.ts';
 import type { TraceEvent } from '../../trace-events.ts';
 import { inModule, type LogTopic, type LogWriter } from './log-writer.ts';
 
@@ -47,7 +47,7 @@ export class EngineLines implements LogTopic {
 		}
 	}
 
-	remark(remark: Remark): void {
+	remark(remark: DaemonLogEvent): void {
 		const { log } = this;
 		if ('task' in remark) {
 			const { what, task, why } = remark;

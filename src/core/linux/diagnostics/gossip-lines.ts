@@ -1,5 +1,5 @@
 import { stableHex } from '../../engine/images/reference.ts';
-import type { Remark } from '../../sim/remark.ts';
+import type { DaemonLogEvent } from '../../sim/remark.ts';
 import type { TraceEvent } from '../../trace-events.ts';
 import type { LogTopic, LogWriter } from './log-writer.ts';
 
@@ -18,7 +18,7 @@ const nameOf = (machine: string): string => stableHex(`engine of ${machine}`).sl
 /** Generates memberlist's and NetworkDB's log lines for nodes that join, leave or fail. */
 export class GossipLines implements LogTopic {
 	/** This machine's latest view of its gossip peers, or undefined if it isn't in a swarm. */
-	private view: Extract<Remark, { what: 'gossip' }> | undefined;
+	private view: Extract<DaemonLogEvent, { what: 'gossip' }> | undefined;
 	/** Machines whose daemons are currently gossiping. */
 	private readonly running = new Set<string>();
 	private readonly paused = new Set<string>();
@@ -34,7 +34,7 @@ export class GossipLines implements LogTopic {
 		else this.paused.delete(event.where);
 	}
 
-	remark(remark: Remark): void {
+	remark(remark: DaemonLogEvent): void {
 		const { log } = this;
 		if (remark.what === 'gossip') {
 			this.running.add(remark.where);

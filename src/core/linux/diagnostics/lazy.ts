@@ -1,9 +1,9 @@
-import { Late } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/late.ts';
 import type { Program } from '../../sim/sys.ts';
 import type { KernelMachine } from '../kernel.ts';
 import type * as Code from './diagnostics.ts';
 
-export const diagnosticsCode = new Late<typeof Code>("a machine's journal, processes and packets");
+export const diagnosticsCode = new LazyModule<typeof Code>("a machine's journal, processes and packets");
 
 /** Creates the lazily loaded `tcpdump` program for a machine and its containers. */
 export function tcpdumpOn(machine: KernelMachine): Program {

@@ -1,5 +1,5 @@
 import { goQuote } from '../../formats/go-quote.ts';
-import type { Remark } from '../../sim/remark.ts';
+import type { DaemonLogEvent } from '../../sim/remark.ts';
 import type { TraceEvent } from '../../trace-events.ts';
 
 export type Level = 'info' | 'warning' | 'error';
@@ -20,7 +20,7 @@ export interface LogWriter {
 /** Generates the log lines for one subsystem. Receives the trace events of all machines. */
 export interface LogTopic {
 	event(event: TraceEvent): void;
-	remark(remark: Remark): void;
+	remark(remark: DaemonLogEvent): void;
 }
 
 export const DEADLINE = 'rpc error: code = DeadlineExceeded desc = context deadline exceeded';

@@ -1,4 +1,4 @@
-import type { Remark } from '../../sim/remark.ts';
+import type { DaemonLogEvent } from '../../sim/remark.ts';
 import type { RaftRole, TraceEvent } from '../../trace-events.ts';
 import { DEADLINE, inModule, refusedBy, type LogTopic, type LogWriter } from './log-writer.ts';
 
@@ -18,7 +18,7 @@ export class RaftLines implements LogTopic {
 
 	constructor(private readonly log: LogWriter) {}
 
-	remark(remark: Remark): void {
+	remark(remark: DaemonLogEvent): void {
 		const { log } = this;
 		if (remark.what === 'raft id') this.ids.set(remark.where, BigInt(remark.id).toString(16));
 		if (!('where' in remark) || remark.where !== log.where) return;

@@ -1,5 +1,5 @@
 import { formatDuration } from '../../formats/go-duration.ts';
-import type { Remark } from '../../sim/remark.ts';
+import type { DaemonLogEvent } from '../../sim/remark.ts';
 import type { TraceEvent } from '../../trace-events.ts';
 import { connectionError, DEADLINE, inModule, refusedBy, type LogTopic, type LogWriter } from './log-writer.ts';
 
@@ -26,7 +26,7 @@ export class SessionLines implements LogTopic {
 		}
 	}
 
-	remark(remark: Remark): void {
+	remark(remark: DaemonLogEvent): void {
 		const { log } = this;
 		if (!('where' in remark) || remark.where !== log.where) return;
 		const fields = inModule(log, 'node/agent');

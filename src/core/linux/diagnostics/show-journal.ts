@@ -78,12 +78,12 @@ function* show(sys: Sys, options: Options, journal: Journal, style: SystemdStyle
 	const isHidden = (entry: JournalEntry): boolean =>
 		entry.message.includes(' level=error ') && !isWanted(entry) && isWanted({ ...entry, severity: 3 });
 	if (options.has('p') && entries.some(isHidden))
-		sim.notes.tell(
+		sim.notes.show(
 			"Swarmlab's Docker, like the real one, logs everything with the priority info. To find its errors, use: journalctl -u docker -g level=error"
 		);
 	const all = entries.filter(isWanted);
 	if (all.length === 0 && options.values('u').some((unit) => !unit.startsWith('docker')))
-		sim.notes.tell("Swarmlab's journal has Docker's log, but not those of other services.");
+		sim.notes.show("Swarmlab's journal has Docker's log, but not those of other services.");
 	const past = count === 'all' ? all : all.slice(Math.max(0, all.length - Number(count)));
 	const isQuiet = options.has('q') || /^(cat|json)/.test(options.value('o') ?? '');
 	let text = '';

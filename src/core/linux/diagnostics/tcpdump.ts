@@ -53,7 +53,7 @@ export function tcpdump(machine: KernelMachine): Program {
 			sys.machine.net.resolve(name, sys.machine.hostname)
 		);
 
-		notes.tell(
+		notes.show(
 			"Swarmlab's tcpdump shows one line per packet, without its contents. It leaves out DNS, ARP, ICMP errors, image downloads, and most of TCP's acknowledgements and retries."
 		);
 		const link = card === 'any' ? 'LINUX_SLL2 (Linux cooked v2)' : 'EN10MB (Ethernet)';
@@ -136,7 +136,7 @@ function* capture(machine: KernelMachine, sys: Sys, { view, isWanted, print, cou
  * do so while tcpdump is running.
  */
 function probe({ sim, net, hostname }: KernelMachine, round: number): void {
-	const last = sim.trace.remarks.findLast(
+	const last = sim.trace.daemonLog.findLast(
 		({ remark }) => remark.what === 'gossip' && remark.where === hostname
 	)?.remark;
 	const peer = last?.what === 'gossip' ? last.peers[round % last.peers.length] : undefined;

@@ -46,7 +46,7 @@ export function changeRules<T>(table: FilterTable, work: () => T, isBoot = false
 		if (policy && (isWorse || policy.by === 0)) policy.by = seq;
 	}
 	if (isWorse || closed.length + blocked.length < wasClosed.length + wasBlocked.length)
-		net.faults.noteRules(seq, isWorse);
+		net.faults.recordRuleChange(seq, isWorse);
 	reportAccess(net, host);
 	return result;
 }

@@ -1,13 +1,13 @@
 import type { Engine } from '../../engine/engine.ts';
 import type { Era } from '../../era/era.ts';
-import { Late } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/late.ts';
 import type { Host } from '../../sim/net/host.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
-import type { MachineFace, Program } from '../../sim/sys.ts';
+import type { MachineApi, Program } from '../../sim/sys.ts';
 import type * as Code from './firewall-programs.ts';
 
-export interface FirewallMachine extends MachineFace {
+export interface FirewallMachine extends MachineApi {
 	readonly host: Host;
 	readonly engine: Engine;
 	readonly era: Era;
@@ -17,7 +17,7 @@ export interface FirewallMachine extends MachineFace {
 const PROGRAMS = ['iptables', 'iptables-restore', 'iptables-save', 'netfilter-persistent', 'ufw'] as const;
 export type FirewallProgram = (typeof PROGRAMS)[number];
 
-export const firewallCode = new Late<typeof Code>('firewall');
+export const firewallCode = new LazyModule<typeof Code>('firewall');
 
 export function firewallPrograms(machine: FirewallMachine): Program[] {
 	return PROGRAMS.map((name) => ({

@@ -1,8 +1,8 @@
-import { STRANGER } from '../../sim/access.ts';
+import { EXTERNAL_ADDRESS } from '../../sim/access.ts';
 import type { Net } from '../../sim/net.ts';
 import type { Host } from '../../sim/net/host.ts';
 import type { FirewallMachine } from './lazy.ts';
-import { cardsOf } from '../../sim/packet.ts';
+import { hostInterfaces } from '../../sim/packet.ts';
 
 /** A worker's session with a manager is considered closed after this long without a message. */
 const SESSION_MS = 20_000;
@@ -28,7 +28,10 @@ export function trackConnections({ host, net, sim }: FirewallMachine): void {
 				membership(host) === own &&
 				membership(peer) === theirs &&
 				(port === 7946 || isManager(peer) || sim.now - net.lastSent(peer.name, name) < SESSION_MS);
-			if (isEstablished() && (firewall.isConnected?.(peer.name, port) || !net.obstacle(peer.name, name, `tcp/${port}`)))
+			if (
+				isEstablished() &&
+				(firewall.isConnected?.(peer.name, port) || !net.blockingRule(peer.name, name, `tcp/${port}`))
+			)
 				established.set(`${peer.name} ${port}`, isEstablished);
 		}
 	}
@@ -43,24 +46,24 @@ export function closedPorts({ host, net }: FirewallMachine): string[] {
 	const network = host.address.replace(/\d+$/, '');
 	const peers = net.all().filter((peer) => peer !== host && !peer.isOutside && peer.address.startsWith(network));
 	return swarmPorts(net).filter((port) =>
-		peers.some(({ address }) => blocks(host, cardsOf(host).at(-1)!, address, port))
+		peers.some(({ address }) => blocks(host, hostInterfaces(host).at(-1)!, address, port))
 	);
 }
 
 /** Returns the swarm ports that an unknown host can reach on the machine's first interface. */
 export const exposedPorts = ({ host, net }: FirewallMachine): string[] =>
-	swarmPorts(net).filter((port) => !blocks(host, cardsOf(host)[0]!, STRANGER, port));
+	swarmPorts(net).filter((port) => !blocks(host, hostInterfaces(host)[0]!, EXTERNAL_ADDRESS, port));
 
 /**
  * True if the firewall blocks incoming traffic by default. This is tested with an arbitrary port and an unknown source
  * address.
  */
 export const deniesByDefault = ({ host }: FirewallMachine): boolean =>
-	blocks(host, cardsOf(host)[0]!, STRANGER, '61999/tcp');
+	blocks(host, hostInterfaces(host)[0]!, EXTERNAL_ADDRESS, '61999/tcp');
 
 function blocks({ firewall }: Host, [card, destination]: [string, string], source: string, port: string): boolean {
 	const dport = Number.parseInt(port);
-	const rule = firewall.judge('INPUT', {
+	const rule = firewall.evaluate('INPUT', {
 		protocol: port.slice(-3),
 		source,
 		destination,

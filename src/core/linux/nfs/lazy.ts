@@ -1,4 +1,4 @@
-import { Late } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/late.ts';
 import type * as Code from './nfs-programs.ts';
 
-export const nfsCode = new Late<typeof Code>("NFS's programs");
+export const nfsCode = new LazyModule<typeof Code>("NFS's programs");

@@ -2,12 +2,12 @@ import { optionsOf } from '../../sim/mounts.ts';
 import type { Host } from '../../sim/net/host.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
-import type { MachineFace, Program, Sys } from '../../sim/sys.ts';
+import type { MachineApi, Program, Sys } from '../../sim/sys.ts';
 import type { Journal } from '../journal.ts';
 import { nfsCode } from './lazy.ts';
 import type { NfsService } from './service.ts';
 
-export interface NfsMachine extends MachineFace {
+export interface NfsMachine extends MachineApi {
 	readonly host: Host;
 	readonly unit: { readonly journal: Journal };
 	/** The scope that ends when the machine is powered off. */

@@ -12,7 +12,7 @@ export function* mountAtBoot(machine: NfsMachine): Process<void> {
 	for (const entry of pendingEntries(machine)) {
 		const isOptional = entry.device.includes(':') || entry.options.some((option) => /^(nofail|_netdev)$/.test(option));
 		if (!(yield* start(machine, entry)) && !isOptional)
-			machine.sim.notes.tell(
+			machine.sim.notes.show(
 				`Swarmlab boots without ${entry.place}. If a line of /etc/fstab fails on a real machine and doesn't say nofail, the machine stops in emergency mode.`
 			);
 	}

@@ -68,7 +68,7 @@ export class NfsService implements NfsServer {
 		const [entry] = allowed.filter((each) => isInside(path, each.path)).sort((a, b) => b.path.length - a.path.length);
 		if (!entry) {
 			if (version === 4 && allowed.some((each) => isInside(each.path, path)))
-				this.machine.sim.notes.tell("Swarmlab can't mount a directory above an NFS export. Mount the export itself.");
+				this.machine.sim.notes.show("Swarmlab can't mount a directory above an NFS export. Mount the export itself.");
 			return undefined;
 		}
 		const anonymous = {

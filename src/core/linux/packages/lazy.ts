@@ -1,9 +1,9 @@
-import { Late } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/late.ts';
 import type { Program } from '../../sim/sys.ts';
 import type { LinuxMachine } from '../linux-machine.ts';
 import type * as Code from './package-programs.ts';
 
-export const packageCode = new Late<typeof Code>("a machine's packages");
+export const packageCode = new LazyModule<typeof Code>("a machine's packages");
 
 // prettier-ignore
 const NAMES = ['add-apt-repository', 'apt', 'apt-cache', 'apt-get', 'apt-key', 'apt-mark', 'dpkg', 'gpg', 'install', 'lsb_release', 'usermod'] as const;

@@ -56,7 +56,7 @@ export class MachineApt extends Apt {
 		const { argv } = this.sys;
 		const addsPackages = this.command !== 'upgrade' || argv[0]!.endsWith('apt') || argv.includes('--with-new-pkgs');
 		if (needsNftables && !addsPackages)
-			this.machine.sim.notes.tell(
+			this.machine.sim.notes.show(
 				'Swarmlab upgrades Docker as if nftables were installed. On a server without it, apt-get upgrade holds Docker 29 back. This works on both: apt-get install docker-ce docker-ce-cli containerd.io'
 			);
 		return yield* this.applyChanges(packages);
@@ -75,7 +75,7 @@ export class MachineApt extends Apt {
 		// Skip unsupported packages instead of failing, because guides often install unrelated tools in the same command.
 		const skipped = this.hasLists() && missing.length < this.names.length ? missing : [];
 		if (skipped.length > 0)
-			this.machine.sim.notes.tell(`Swarmlab skips the packages that it doesn't simulate: ${skipped.join(', ')}`);
+			this.machine.sim.notes.show(`Swarmlab skips the packages that it doesn't simulate: ${skipped.join(', ')}`);
 		const others = yield* this.resolvePackages(ofDebian.filter((word) => !skipped.includes(word)));
 		if (typeof others === 'number') return others;
 		const { chosen, errors } = yield* this.chooseVersions(this.names.filter(isForDocker));
@@ -96,7 +96,7 @@ export class MachineApt extends Apt {
 		}
 		const conflicting = packages.flatMap(({ name }) => conflictsOf(name)).filter((name) => this.isInstalled(name));
 		if (conflicting.includes('docker-ce'))
-			this.machine.sim.notes.tell(
+			this.machine.sim.notes.show(
 				"Swarmlab's machines already have Docker. The package docker.io replaces it with Debian's version, 20.10."
 			);
 		return yield* this.applyChanges([...others, ...packages], this.withDependents(conflicting));
@@ -119,7 +119,7 @@ export class MachineApt extends Apt {
 			else if (entry) chosen.set(name, entry);
 			else if (given !== undefined && (versions.length > 0 || installed !== undefined)) {
 				errors.push(`Version '${pattern}' for '${name}' was not found`);
-				this.machine.sim.notes.tell(
+				this.machine.sim.notes.show(
 					'Swarmlab only has the versions of Docker that it simulates. To list them, use: apt-cache madison docker-ce'
 				);
 			} else if (versions.length > 0 || /^docker-ce(-cli)?$/.test(name)) {
@@ -134,7 +134,7 @@ export class MachineApt extends Apt {
 
 	protected override remove(): Process<number> {
 		if (this.names.includes('ufw') && !this.catalog.installed.has('ufw'))
-			this.machine.sim.notes.tell("Swarmlab's machines always have ufw. To turn it off, use: ufw disable");
+			this.machine.sim.notes.show("Swarmlab's machines always have ufw. To turn it off, use: ufw disable");
 		return super.remove(this.withDependents(this.names));
 	}
 

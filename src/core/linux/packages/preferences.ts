@@ -29,7 +29,7 @@ export class Preferences {
 			if (!files.exists(path) || files.isDirectory(path)) continue;
 			if (/\/([\w-]+|[\w.-]+\.pref)$/.test(path))
 				for (const record of files.read(path).split(/\n\r?\n/)) this.readRecord(record, path);
-			else sim.notes.tell(`apt ignores ${path}. The name must end in .pref, or have no extension.`);
+			else sim.notes.show(`apt ignores ${path}. The name must end in .pref, or have no extension.`);
 		}
 	}
 
@@ -59,7 +59,7 @@ export class Preferences {
 		else if (!hasRegex && (type === 'origin' || (type === 'version' && !isGeneral)))
 			this.pins.push({ packages: isGeneral ? undefined : packages, type, pattern, priority });
 		else
-			this.machine.sim.notes.tell(
+			this.machine.sim.notes.show(
 				`Swarmlab skips a pin in ${path}. It only simulates "Pin: origin HOST" and, for named packages, "Pin: version PATTERN", without regular expressions.`
 			);
 	}

@@ -55,7 +55,7 @@ export function* aptList(sys: Sys, catalog: Catalog): Process<number> {
 	const names = isUpgrades
 		? upgrades
 		: [...installed.keys(), ...(has(/^(-i|--installed)$/) || patterns.length === 0 ? [] : catalog.candidates().keys())];
-	if (!isUpgrades && patterns.length === 0) sys.machine.sim.notes.tell(SHORT_LIST);
+	if (!isUpgrades && patterns.length === 0) sys.machine.sim.notes.show(SHORT_LIST);
 	yield* sys.stdout.write(`Listing...${sys.terminal(1) ? ' Done' : ''}\n`);
 	for (const name of [...new Set(names)].filter((each) => isAmong(patterns, each)).sort()) {
 		const now = installed.get(name)?.version;
@@ -111,7 +111,7 @@ export function* dpkg(sys: Sys, { installed }: Catalog): Process<number> {
 	const isList = action !== '--get-selections';
 	const names = [...installed.keys()].filter((name) => isAmong(patterns, name)).sort();
 	const unmatched = patterns.filter((pattern) => !names.some((name) => matches(name, pattern)));
-	if (patterns.length === 0 || (isList && unmatched.length > 0)) sys.machine.sim.notes.tell(SHORT_LIST);
+	if (patterns.length === 0 || (isList && unmatched.length > 0)) sys.machine.sim.notes.show(SHORT_LIST);
 	const width = Math.max(14, ...names.map(({ length }) => length));
 	if (isList && names.length > 0)
 		yield* sys.stdout.write(`||/ ${'Name'.padEnd(width)} Version\n+++-${'='.repeat(width)}-============\n`);

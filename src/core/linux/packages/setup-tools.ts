@@ -113,7 +113,7 @@ export const usermod = gnuProgram(
 			group[3] = [...new Set([...(group[3] ?? '').split(','), user])].filter(Boolean).join(',');
 		}
 		if (!rowsOf('/etc/passwd').some(([name]) => name === user)) {
-			sim.notes.tell("Swarmlab's machines only have the user root, who can already use Docker.");
+			sim.notes.show("Swarmlab's machines only have the user root, who can already use Docker.");
 			throw new Failure(`user '${user}' does not exist`, 6);
 		}
 		files.write('/etc/group', groups.map((row) => row.join(':')).join('\n'));

@@ -117,7 +117,7 @@ export function* fetchLists(
 		} else if (!Object.entries(SUITES).some(([id, suites]) => uri.endsWith(`/linux/${id}`) && suites.test(suite))) {
 			lines.push(`Ign:${number++} ${title} InRelease`, `Err:${number++} ${title} Release`, '  404  Not Found');
 			complaints.push(`E: The repository '${title} Release' does not have a Release file.`);
-			sim.notes.tell(
+			sim.notes.show(
 				`Swarmlab's machines need this repository for Docker: https://download.docker.com/linux/${release.id} ${release.codename} stable`
 			);
 		} else if (!trustsDocker(files, signedBy)) {

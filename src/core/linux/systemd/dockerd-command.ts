@@ -43,7 +43,7 @@ export function launchOf(definition: UnitDefinition, { files, sim, era }: LinuxM
 	const [program = '', ...args] = words;
 	const line = words.join(' ');
 	if (!/^-?((\/usr)?\/s?bin\/)?dockerd$/.test(program)) {
-		sim.notes.tell("Swarmlab's docker.service can only run /usr/bin/dockerd.");
+		sim.notes.show("Swarmlab's docker.service can only run /usr/bin/dockerd.");
 		return {
 			line,
 			status: '203/EXEC',

@@ -7,7 +7,7 @@ import { UNIT_NAMES } from './unit-files.ts';
 
 /** Implements `systemctl list-units` and `systemctl list-unit-files`. */
 export function unitList(manager: UnitManager, options: Options): string {
-	manager.machine.sim.notes.tell("Swarmlab's systemctl only lists Docker's units.");
+	manager.machine.sim.notes.show("Swarmlab's systemctl only lists Docker's units.");
 	const [verb, ...patterns] = options.operands;
 	const isOfFiles = verb === 'list-unit-files';
 	const listed = (letter: string): string[] => options.values(letter).flatMap((value) => value.split(','));

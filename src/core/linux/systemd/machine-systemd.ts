@@ -1,4 +1,4 @@
-import { Late } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/late.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
 import type { LinuxMachine } from '../linux-machine.ts';
@@ -6,7 +6,7 @@ import type { UnitManager } from './manager.ts';
 import type * as Code from './systemctl.ts';
 import { linkOf, ADMIN_FOLDER, UNIT_FOLDER, unitFiles } from './unit-files.ts';
 
-export const systemdCode = new Late<typeof Code>('systemd');
+export const systemdCode = new LazyModule<typeof Code>('systemd');
 
 const NAMES = ['hostnamectl', 'init', 'service', 'systemctl', 'telinit'] as const;
 

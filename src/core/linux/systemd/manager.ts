@@ -96,7 +96,7 @@ export class UnitManager {
 	}
 
 	noteSocket(): void {
-		this.machine.sim.notes.tell(
+		this.machine.sim.notes.show(
 			'Swarmlab stops docker.socket together with Docker. On a real machine, it stays open, and the next docker command starts Docker again.'
 		);
 	}

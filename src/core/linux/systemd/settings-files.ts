@@ -2,7 +2,7 @@ import type { Files } from '../../sim/files.ts';
 
 /** Returns a file's contents, or undefined if it isn't a readable regular file. */
 export function textAt(files: Files, path: string): string | undefined {
-	return files.may(path, 'read') && files.stat(path).kind === 'file' ? files.read(path) : undefined;
+	return files.canAccess(path, 'read') && files.stat(path).kind === 'file' ? files.read(path) : undefined;
 }
 
 /** Lists the non-hidden files with the given suffix in a configuration directory such as `docker.service.d`. */

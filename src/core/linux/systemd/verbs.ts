@@ -65,7 +65,7 @@ export const VERBS: Readonly<Record<string, (call: VerbContext) => Process<numbe
 		const properties = propertiesOf(manager, name);
 		const asked = [...options.values('p'), ...options.values('P')].flatMap((list) => list.split(','));
 		if (asked.length === 0 || asked.some((key) => !Object.hasOwn(properties, key)))
-			sys.machine.sim.notes.tell("Swarmlab's units only have a few of systemd's properties.");
+			sys.machine.sim.notes.show("Swarmlab's units only have a few of systemd's properties.");
 		for (const [key, value] of Object.entries(properties))
 			if (asked.length === 0 || asked.includes(key))
 				yield* sys.stdout.write(`${options.has('V') || options.has('P') ? '' : `${key}=`}${value}\n`);

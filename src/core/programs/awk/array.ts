@@ -1,4 +1,4 @@
-import { needMemory, WORD_SIZE } from '../../sim/limits.ts';
+import { requireMemory, WORD_SIZE } from '../../sim/limits.ts';
 import type { Value } from './values.ts';
 
 const sizeOf = (key: string, value: Value): number =>
@@ -21,7 +21,7 @@ export class AwkArray {
 	/** @throws LimitError if the array would exceed the memory limit. */
 	set(key: string, value: Value): void {
 		if (this.own.has(key)) this.size -= sizeOf(key, this.own.get(key));
-		needMemory((this.size += sizeOf(key, value)));
+		requireMemory((this.size += sizeOf(key, value)));
 		this.own.set(key, value);
 	}
 

@@ -66,7 +66,7 @@ function parseArguments(args: readonly string[]): CommandLine {
 		files: [],
 		operands: []
 	};
-	const { given, operands, mistakes } = getopt(args, { short: 'F:f:v:', stopsAtOperand: true });
+	const { given, operands, errors: mistakes } = getopt(args, { short: 'F:f:v:', stopsAtOperand: true });
 	const [mistake] = mistakes;
 	if (mistake)
 		throw new Failure(

@@ -1,4 +1,4 @@
-import { ITEM_SIZE, needMemory } from '../../sim/limits.ts';
+import { ITEM_SIZE, requireMemory } from '../../sim/limits.ts';
 import { spend, type Process } from '../../sim/process.ts';
 import { CHARACTERS_PER_STEP } from '../../sim/stream.ts';
 import { formatDate } from '../../shell/format/date-format.ts';
@@ -129,7 +129,7 @@ function* substitute(run: AwkRun, args: readonly Expression[], isGlobal: boolean
 		lastEnd = match.index + match[0].length;
 		count++;
 		out += text.slice(end, match.index) + replacement.replace(/\\\\|\\&|&/g, (c) => (c === '&' ? match[0] : c[1]!));
-		needMemory(out.length + count * ITEM_SIZE);
+		requireMemory(out.length + count * ITEM_SIZE);
 		spend(1 + replacement.length / CHARACTERS_PER_STEP);
 		end = lastEnd;
 		if (!isGlobal) break;

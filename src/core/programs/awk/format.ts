@@ -1,4 +1,4 @@
-import { grown, needMemory } from '../../sim/limits.ts';
+import { appendChecked, requireMemory } from '../../sim/limits.ts';
 import { formatPrintf } from '../../shell/format/printf-format.ts';
 import { Failure } from '../common/options.ts';
 import { numberOf, textOfValue, type Value } from './values.ts';
@@ -31,7 +31,7 @@ export function formatAwk(what: 'printf' | 'sprintf', format: string, args: read
 	for (const match of format.matchAll(DIRECTIVE)) {
 		out += format.slice(end, match.index);
 		end = match.index + match[0].length;
-		out = grown(out, formatDirective(match, take, convfmt, what, format));
+		out = appendChecked(out, formatDirective(match, take, convfmt, what, format));
 	}
 	return out + format.slice(end);
 }
@@ -47,7 +47,7 @@ function formatDirective(
 	if (letter === '%') return '%';
 	const size = width === '*' ? Math.trunc(numberOf(take())) : Number(width ?? 0);
 	const precision = exact === undefined ? undefined : exact === '*' ? Math.trunc(numberOf(take())) : Number(exact || 0);
-	needMemory(Math.abs(size));
+	requireMemory(Math.abs(size));
 	const shape = `%${flags}${size === 0 ? '' : size}${precision === undefined ? '' : `.${precision}`}`;
 	switch (letter) {
 		case 'c':

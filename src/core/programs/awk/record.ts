@@ -1,4 +1,4 @@
-import { ITEM_SIZE, needMemory } from '../../sim/limits.ts';
+import { ITEM_SIZE, requireMemory } from '../../sim/limits.ts';
 import { fromInput, numberOf, awkRegex, textOfValue, type Value } from './values.ts';
 
 /** The current record ($0) and its fields. Splitting and joining happen lazily, on access. */
@@ -40,7 +40,7 @@ export class AwkRecord {
 			return;
 		}
 		this.split();
-		needMemory(index * ITEM_SIZE);
+		requireMemory(index * ITEM_SIZE);
 		while (this.fields.length < index - 1) this.fields.push('');
 		this.fields[index - 1] = value;
 		this.isJoined = false;
@@ -53,7 +53,7 @@ export class AwkRecord {
 
 	set count(value: number) {
 		this.split();
-		needMemory(value * ITEM_SIZE);
+		requireMemory(value * ITEM_SIZE);
 		while (this.fields.length < value) this.fields.push('');
 		this.fields.length = Math.max(0, Math.trunc(value));
 		this.isJoined = false;
@@ -81,7 +81,7 @@ export function splitText(text: string, separator: string): string[] {
 		return trimmed === '' ? [] : trimmed.split(/[ \t\n\v\f\r]+/);
 	}
 	if (separator === '') {
-		needMemory(text.length * ITEM_SIZE);
+		requireMemory(text.length * ITEM_SIZE);
 		return text.split('');
 	}
 	if (separator.length === 1 && !/[\\^$.[|()*+?{]/.test(separator)) return text.split(separator);

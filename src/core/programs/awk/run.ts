@@ -1,4 +1,4 @@
-import { grown } from '../../sim/limits.ts';
+import { appendChecked } from '../../sim/limits.ts';
 import { nested, pause, work, type Process } from '../../sim/process.ts';
 import type { Regex } from '../../formats/regex/regex.ts';
 import type { Sys } from '../../sim/sys.ts';
@@ -426,7 +426,7 @@ export class AwkRun {
 				return (yield* this.regex(right)).test(this.text(a)) === (operator === '~') ? 1 : 0;
 			case ' ': {
 				const text = this.text(a);
-				return grown(text, this.text(yield* this.evaluate(right)));
+				return appendChecked(text, this.text(yield* this.evaluate(right)));
 			}
 		}
 		const b = yield* this.evaluate(right);

@@ -1,5 +1,5 @@
 import { FileError } from '../../sim/files.ts';
-import { grown } from '../../sim/limits.ts';
+import { appendChecked } from '../../sim/limits.ts';
 import { spend, waitFor, type Proc, type Process } from '../../sim/process.ts';
 import { CHARACTERS_PER_STEP, Pipe, type ReadEnd, type WriteEnd } from '../../sim/stream.ts';
 import type { Sys } from '../../sim/sys.ts';
@@ -62,7 +62,7 @@ export class RecordReader {
 			const chunk = yield* this.source.read();
 			if (chunk === undefined) break;
 			const bytes = toBytes(chunk);
-			this.buffer = grown(this.buffer, bytes);
+			this.buffer = appendChecked(this.buffer, bytes);
 			if (until === '') spend(this.buffer.length / CHARACTERS_PER_STEP);
 			if (bytes.includes(until)) return true;
 		}

@@ -1,9 +1,9 @@
 import { descriptorAt, readerAt } from '../../sim/descriptor-path.ts';
 import { FileError } from '../../sim/files.ts';
 import { joinPath } from '../../sim/paths.ts';
-import { grown, ITEM_SIZE, LIMITS, needMemory } from '../../sim/limits.ts';
+import { appendChecked, ITEM_SIZE, LIMITS, requireMemory } from '../../sim/limits.ts';
 import { spend, work, type Process } from '../../sim/process.ts';
-import { inLines, readAll, type ReadEnd, type WriteEnd } from '../../sim/stream.ts';
+import { lineBuffered, readAll, type ReadEnd, type WriteEnd } from '../../sim/stream.ts';
 import type { Sys } from '../../sim/sys.ts';
 import { joinBytes } from '../../sim/utf8.ts';
 import { openPath } from '../../shell/process/descriptors.ts';
@@ -57,7 +57,7 @@ export class LineReader {
 	private readonly source: Pick<ReadEnd, 'read'>;
 
 	constructor(source: ReadEnd) {
-		this.source = inLines(source);
+		this.source = lineBuffered(source);
 	}
 
 	/** Returns the next line, including its newline if it has one, or undefined at the end of the input. */
@@ -88,7 +88,7 @@ export function* readFiles(sys: Sys, paths: readonly string[]): Process<{ text: 
 	let code = 0;
 	for (const path of paths.length > 0 ? paths : ['-']) {
 		try {
-			text = grown(text, yield* readAll(openInput(sys, path)));
+			text = appendChecked(text, yield* readAll(openInput(sys, path)));
 		} catch (error) {
 			yield* printFileError(sys, path, error);
 			code = 1;
@@ -125,7 +125,7 @@ export function* eachLine(
 export function linesOf(text: string): string[] {
 	const most = Math.ceil((LIMITS.memory - text.length) / ITEM_SIZE);
 	const lines = text.split('\n', Math.max(1, most) + 1);
-	needMemory(text.length + lines.length * ITEM_SIZE);
+	requireMemory(text.length + lines.length * ITEM_SIZE);
 	spend(lines.length / 4);
 	if (lines.at(-1) === '') lines.pop();
 	return lines;

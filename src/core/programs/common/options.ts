@@ -65,8 +65,8 @@ export function plainProgram(name: string, main: (sys: Sys) => Process<number>):
 export function parseOptions(cli: Cli, args: readonly string[]): Options {
 	const unsimulated = cli.unsimulated?.split(' ') ?? [];
 	const options = getopt(args, { ...cli, abbreviates: (typed) => !unsimulated.includes(typed) });
-	if (options.mistakes.length === 0) return options;
-	const { kind, option, word } = options.mistakes[0]!;
+	if (options.errors.length === 0) return options;
+	const { kind, option, word } = options.errors[0]!;
 	const code = cli.usageCode ?? 1;
 	const hint = cli.wholeUsage
 		? `\n${cli.wholeUsage}`

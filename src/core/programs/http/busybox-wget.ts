@@ -3,7 +3,7 @@ import { asJourney } from '../../sim/journey.ts';
 import { NetError } from '../../sim/net/connection.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
-import { judgeCertificate } from '../../formats/tls.ts';
+import { verifyCertificate } from '../../formats/tls.ts';
 import {
 	CONNECT_ERRORS,
 	fileNameOf,
@@ -74,7 +74,7 @@ function* request(sys: Sys, options: Options, url: Url, httpRequest: WgetRequest
 		const certificate = yield* secure(connection, url);
 		if (certificate && !options.has('!')) {
 			const authorities = yield* authoritiesIn(sys, sys.env.get('SSL_CERT_FILE') ?? SYSTEM_BUNDLE);
-			if (judgeCertificate(certificate, url.host, sys.machine.sim.wallMs, authorities) !== 'trusted') {
+			if (verifyCertificate(certificate, url.host, sys.machine.sim.wallMs, authorities) !== 'trusted') {
 				connection.close();
 				yield* sys.stderr.write(NOT_VERIFIED);
 				throw new NoTlsError();

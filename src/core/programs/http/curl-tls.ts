@@ -2,7 +2,7 @@ import { isIpAddress } from '../../sim/ip-address.ts';
 import type { Connection } from '../../sim/net/connection.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
-import { commonNameOf, distrustOf, matchingName, startTls, type Certificate } from '../../formats/tls.ts';
+import { commonNameOf, verifyChain, matchingName, startTls, type Certificate } from '../../formats/tls.ts';
 import { CurlError, type CurlOptions } from './curl-options.ts';
 import { authoritiesIn, opensslDate, SYSTEM_BUNDLE, VERIFY_ERRORS } from './trust.ts';
 import type { Url } from './url.ts';
@@ -64,7 +64,7 @@ export function* tlsHandshake(
 	yield* bytes('IN', 5);
 	if (!session) return yield* fail(35, WRONG_VERSION);
 	const { certificate } = session;
-	const distrust = distrustOf(certificate, sys.machine.sim.wallMs, authorities);
+	const distrust = verifyChain(certificate, sys.machine.sim.wallMs, authorities);
 	const problem = distrust && VERIFY_ERRORS[distrust];
 	for (const [way, what, count] of HANDSHAKE) {
 		yield* log('*', `TLSv1.3 (${way}), ${what}:`);

@@ -169,7 +169,7 @@ class Transfer {
 		const url = parseUrl(text);
 		if (!url) throw new CurlError(3, BAD_URL);
 		if (/^(telnet|file|scp|[st]ftp|(ftp|smtp|imap|pop3|ldap)s?)$/.test(url.scheme))
-			this.sys.machine.sim.notes.tell(
+			this.sys.machine.sim.notes.show(
 				"Swarmlab's curl only supports HTTP and HTTPS. To test a port, use: nc -zv HOST PORT"
 			);
 		if (url.scheme !== 'http' && url.scheme !== 'https')

@@ -1,6 +1,6 @@
 import { base64 } from '../../formats/base64.ts';
 import { byteLength } from '../../sim/utf8.ts';
-import { grown } from '../../sim/limits.ts';
+import { appendChecked } from '../../sim/limits.ts';
 import { NetError, NO_ROUTE_MS, type Connection } from '../../sim/net/connection.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import { readAll } from '../../sim/stream.ts';
@@ -134,7 +134,7 @@ export function* httpGet(
 			hasBody: method !== 'HEAD',
 			onHead,
 			*onBody(text) {
-				body = grown(body, text);
+				body = appendChecked(body, text);
 			}
 		});
 		return { response, body };

@@ -4,7 +4,7 @@ import { FileError } from '../../sim/files.ts';
 import type { Process } from '../../sim/process.ts';
 import { readAll } from '../../sim/stream.ts';
 import type { Sys } from '../../sim/sys.ts';
-import type { Certificate, Distrust } from '../../formats/tls.ts';
+import type { Certificate, ChainError } from '../../formats/tls.ts';
 import { openInput } from '../common/input.ts';
 
 /** The system CA bundle. It only holds CAs added by the user, because the simulated internet's CA is always trusted. */
@@ -21,7 +21,7 @@ export function* authoritiesIn(sys: Sys, path: string): Process<Certificate[]> {
 }
 
 /** OpenSSL's error code, message and TLS alert for each kind of verification failure. */
-export const VERIFY_ERRORS: Readonly<Record<Distrust, { code: number; text: string; alert: string }>> = {
+export const VERIFY_ERRORS: Readonly<Record<ChainError, { code: number; text: string; alert: string }>> = {
 	'not yet valid': { code: 9, text: 'certificate is not yet valid', alert: 'bad certificate (554)' },
 	expired: { code: 10, text: 'certificate has expired', alert: 'certificate expired (557)' },
 	'self-signed': { code: 18, text: 'self-signed certificate', alert: 'unknown CA (560)' },

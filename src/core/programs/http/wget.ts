@@ -4,7 +4,7 @@ import { asJourney } from '../../sim/journey.ts';
 import { NetError } from '../../sim/net/connection.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
-import { distrustOf, matchingName, type Certificate } from '../../formats/tls.ts';
+import { verifyChain, matchingName, type Certificate } from '../../formats/tls.ts';
 import { formatDate } from '../../shell/format/date-format.ts';
 import type { Options } from '../../formats/getopt.ts';
 import {
@@ -210,7 +210,7 @@ function* attemptOnce({
 function* certificateErrors(sys: Sys, options: Options, certificate: Certificate, host: string): Process<string> {
 	const { wallMs } = sys.machine.sim;
 	const authorities = yield* authoritiesIn(sys, options.value('@') ?? SYSTEM_BUNDLE);
-	const distrust = distrustOf(certificate, wallMs, authorities);
+	const distrust = verifyChain(certificate, wallMs, authorities);
 	const said = (what: string): string =>
 		`${options.has('!') ? 'WARNING' : 'ERROR'}: The certificate of ‘${host}’ ${what}.\n`;
 	const lines = distrust ? [said('is not trusted')] : [];

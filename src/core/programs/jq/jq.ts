@@ -1,6 +1,6 @@
 import { LexError, parse, ParseError, runAst, validate, ValidationError, type Value } from '@gabrielbryk/jq-ts';
 import { FileError } from '../../sim/files.ts';
-import { LimitError, LIMITS, needMemory } from '../../sim/limits.ts';
+import { LimitError, LIMITS, requireMemory } from '../../sim/limits.ts';
 import { spend, work, type Process } from '../../sim/process.ts';
 import { readAll } from '../../sim/stream.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
@@ -184,7 +184,7 @@ class Run {
 		const reader = new JsonReader();
 		let [count, size] = [0, 0];
 		for (let line = yield* lines.next(); line !== undefined; line = yield* lines.next()) {
-			if (collected) needMemory((size += 8 * line.length));
+			if (collected) requireMemory((size += 8 * line.length));
 			this.location = `${path === '-' ? '<stdin>' : path}:${line.endsWith('\n') ? ++count : count}`;
 			for (const value of options.has('R') ? [options.has('s') ? line : line.replace(/\n$/, '')] : reader.feed(line)) {
 				if (collected) collected.push(value);

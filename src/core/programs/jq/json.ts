@@ -1,5 +1,5 @@
 import type { Value } from '@gabrielbryk/jq-ts';
-import { grown, LimitError, LIMITS, nest } from '../../sim/limits.ts';
+import { appendChecked, LimitError, LIMITS, nest } from '../../sim/limits.ts';
 import { spend } from '../../sim/process.ts';
 
 export class JsonError extends Error {
@@ -52,7 +52,7 @@ export class JsonReader {
 				if (this.text.endsWith(','))
 					throw fail(`Expected another ${character === ']' ? 'array element' : 'key-value pair'}`, at);
 			}
-			this.text = grown(
+			this.text = appendChecked(
 				this.text,
 				line.slice(start, at) + (this.isInString || /["[\]{}:,]/.test(character) ? '' : ' ')
 			);
@@ -103,7 +103,7 @@ export function formatJson(value: Value, layout: Layout): string {
 	let text = '';
 	const put = (piece: string, colour?: keyof typeof COLOURS): void => {
 		spend(0.25);
-		text = grown(text, hasColours && colour ? `\x1b[${COLOURS[colour]}m${piece}\x1b[0m` : piece);
+		text = appendChecked(text, hasColours && colour ? `\x1b[${COLOURS[colour]}m${piece}\x1b[0m` : piece);
 	};
 	const print = (item: Value, margin: string): void => {
 		if (item === null) return put('null', 'null');

@@ -1,4 +1,4 @@
-import { Late } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/late.ts';
 import type * as Code from './jq.ts';
 
-export const jqModule = new Late<typeof Code>('jq');
+export const jqModule = new LazyModule<typeof Code>('jq');

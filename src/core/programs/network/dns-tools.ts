@@ -3,7 +3,7 @@ import { nameServerOf } from '../../formats/name-server.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
 import { byteLength } from '../../sim/utf8.ts';
-import type { Lookup } from '../../sim/uplink.ts';
+import type { LookupResult } from '../../sim/uplink.ts';
 import { formatDate } from '../../shell/format/date-format.ts';
 import { parseQueryName, reverseLookup, noteOtherServer, reverseName } from './nslookup.ts';
 
@@ -17,7 +17,7 @@ interface QueryResult {
 	/** The queried name. For a reverse lookup, it has the form '8.8.8.8.in-addr.arpa'. */
 	name: string;
 	type: string;
-	answer: Lookup;
+	answer: LookupResult;
 	/** Duration of the query, in virtual milliseconds. */
 	ms: number;
 }
@@ -27,7 +27,7 @@ function* query(sys: Sys, name: string, type: string): Process<QueryResult> {
 	const begun = sim.now;
 	const plain = name.replace(/(?<=.)\.$/, '');
 	const isReverse = type === 'PTR';
-	const found: Lookup = isReverse ? yield* reverseLookup(sys, plain) : yield* net.lookup(plain, hostname);
+	const found: LookupResult = isReverse ? yield* reverseLookup(sys, plain) : yield* net.lookup(plain, hostname);
 	// Only A and PTR records are simulated. For other types, `['']` means that the name exists but has no records.
 	const answer = typeof found === 'string' || type === 'A' || isReverse ? found : found.length > 0 ? [''] : found;
 	return { name: isReverse ? reverseName(plain) : plain, type, answer, ms: sim.now - begun };

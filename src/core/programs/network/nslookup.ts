@@ -2,7 +2,7 @@ import { isIpAddress } from '../../sim/ip-address.ts';
 import { nameServerOf } from '../../formats/name-server.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
-import type { Lookup } from '../../sim/uplink.ts';
+import type { LookupResult } from '../../sim/uplink.ts';
 
 const TIMEOUT_MS = 5000;
 const ONLY_A = /^-(type|q|query|querytype)=a$/i;
@@ -63,7 +63,7 @@ export function parseQueryName(sys: Sys): string | undefined {
 export function noteOtherServer({ machine }: Sys, server: string | undefined): void {
 	const usual = nameServerOf(machine.files);
 	if (server !== undefined && server !== usual)
-		machine.sim.notes.tell(
+		machine.sim.notes.show(
 			'Swarmlab only simulates the name server in /etc/resolv.conf, so the answer comes from there and not from the one you named.'
 		);
 }
@@ -74,7 +74,7 @@ export function reverseName(address: string): string {
 }
 
 /** Looks up the name of an IP address. */
-export function* reverseLookup({ machine: { net } }: Sys, address: string): Process<Lookup> {
+export function* reverseLookup({ machine: { net } }: Sys, address: string): Process<LookupResult> {
 	const name = yield* net.nameOf(address);
 	return name === 'no answer' ? name : name === undefined ? [] : [name];
 }

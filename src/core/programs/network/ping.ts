@@ -147,7 +147,7 @@ function* echo({ sys, to, size }: Run, limitMs: number): ReturnType<Net['ping']>
 	const own = net.find(hostname);
 	const bridged = `bridge/${to.address}:icmp`;
 	if (own?.isListening(bridged)) return yield* net.ping(hostname, hostname, limitMs, bridged, { bytes: size });
-	if (to.address === own?.router && !net.obstacle(hostname, to.address, 'icmp')) return rng.between(0.3, 1);
+	if (to.address === own?.router && !net.blockingRule(hostname, to.address, 'icmp')) return rng.between(0.3, 1);
 	return to.machine === undefined ? 'nobody' : yield* net.ping(hostname, to.machine, limitMs, 'icmp', { bytes: size });
 }
 

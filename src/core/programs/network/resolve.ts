@@ -51,7 +51,7 @@ export function* resolve(
 	if (address !== undefined) {
 		noteUnknownAddress(net, address);
 		const isOwn = net.find(hostname)?.roleOf?.(address) === 'gateway';
-		const other = net.find(address, hostname)?.name ?? (isAddress && net.leadsOut(address) ? address : undefined);
+		const other = net.find(address, hostname)?.name ?? (isAddress && net.isExternal(address) ? address : undefined);
 		return { machine: isOwn ? hostname : other, address, addresses: [address] };
 	}
 	for (let i = 0; i < TRIES; i++) {

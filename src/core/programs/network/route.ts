@@ -1,8 +1,8 @@
-import { isOwnAddress, isSameSubnet } from '../../sim/ip-address.ts';
+import { isLoopback, isSameSubnet } from '../../sim/ip-address.ts';
 import type { NetworkInterface } from '../../sim/sys.ts';
 
 export const isLocal = (to: string, all: readonly NetworkInterface[]): boolean =>
-	isOwnAddress(to) || all.some(({ address }) => address === to);
+	isLoopback(to) || all.some(({ address }) => address === to);
 
 export const isNeighbour = (to: string, { address, prefix }: NetworkInterface): boolean =>
 	isSameSubnet(address, to, prefix);

@@ -1,7 +1,7 @@
 import { byteLength } from '../../sim/utf8.ts';
 import { installedProgram } from '../../sim/installed-program.ts';
 import type { Process } from '../../sim/process.ts';
-import type { MachineFace, Sys } from '../../sim/sys.ts';
+import type { MachineApi, Sys } from '../../sim/sys.ts';
 import { entryOf } from '../../sim/table.ts';
 import type { Package } from './package-table.ts';
 
@@ -61,7 +61,7 @@ export function programsOf(name: string): readonly string[] {
 }
 
 /** Returns true if all of a package's programs are preinstalled on the machine. */
-export function isBuiltIn(machine: MachineFace, name: string): boolean {
+export function isBuiltIn(machine: MachineApi, name: string): boolean {
 	const programs = programsOf(name);
 	return (
 		programs.length > 0 &&
@@ -73,7 +73,7 @@ export function isBuiltIn(machine: MachineFace, name: string): boolean {
  * Writes the packages' programs to /usr/bin. The first program's file accounts for the installed size of all the
  * packages.
  */
-export function unpack({ files }: MachineFace, packages: readonly Package[]): void {
+export function unpack({ files }: MachineApi, packages: readonly Package[]): void {
 	let bytes = 1000 * packages.reduce((sum, { installedKb }) => sum + installedKb, 0);
 	for (const program of packages.flatMap(({ name }) => programsOf(name))) {
 		files.mkdir(INSTALL_DIRECTORY, { parents: true });
@@ -83,7 +83,7 @@ export function unpack({ files }: MachineFace, packages: readonly Package[]): vo
 	}
 }
 
-export function removePrograms({ files }: MachineFace, name: string): void {
+export function removePrograms({ files }: MachineApi, name: string): void {
 	for (const program of programsOf(name))
 		if (files.exists(`${INSTALL_DIRECTORY}/${program}`)) files.unlink(`${INSTALL_DIRECTORY}/${program}`);
 }
@@ -97,7 +97,7 @@ export function* refusePackages({ stderr }: Sys, names: readonly string[]): Proc
 }
 
 /** Returns the strerror(3) text that explains why packages can't be installed, or undefined if they can. */
-export function lockError({ files, user }: MachineFace): string | undefined {
+export function lockError({ files, user }: MachineApi): string | undefined {
 	if (files.mountOf('/').isReadOnly) return 'Read-only file system';
 	return (user?.uid ?? 0) === 0 ? undefined : 'Permission denied';
 }

@@ -1,5 +1,5 @@
 import { FileError } from '../../sim/files.ts';
-import { ITEM_SIZE, needMemory } from '../../sim/limits.ts';
+import { ITEM_SIZE, requireMemory } from '../../sim/limits.ts';
 import { pause, spend, type Process } from '../../sim/process.ts';
 import type { Match, Regex } from '../../formats/regex/regex.ts';
 import type { WriteEnd } from '../../sim/stream.ts';
@@ -186,7 +186,7 @@ export class Run {
 		const { commands } = this;
 		for (let i = 0; i < commands.length; i++) {
 			const command = commands[i]!;
-			needMemory(this.pattern.length + this.hold.length + this.appended.length * ITEM_SIZE);
+			requireMemory(this.pattern.length + this.hold.length + this.appended.length * ITEM_SIZE);
 			if ((yield* this.isSelected(command)) === command.isNegated) {
 				if (command.name === '{') i = command.target - 1;
 				continue;
@@ -354,7 +354,7 @@ export class Run {
 			lastMatchEnd = match.index + match[0].length;
 			if (++count < from) continue;
 			out += pattern.slice(end, match.index) + replaced(replacement, match);
-			needMemory(out.length + count * ITEM_SIZE);
+			requireMemory(out.length + count * ITEM_SIZE);
 			spend(1);
 			end = lastMatchEnd;
 			if (!isGlobal) break;

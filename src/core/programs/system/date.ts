@@ -1,5 +1,5 @@
 import { SHORT_MONTHS } from '../../formats/calendar.ts';
-import type { MachineFace } from '../../sim/sys.ts';
+import type { MachineApi } from '../../sim/sys.ts';
 import { formatDate } from '../../shell/format/date-format.ts';
 import { Failure, gnuProgram } from '../common/options.ts';
 
@@ -50,7 +50,7 @@ export const date = gnuProgram(
 );
 
 /** Sets the machine's clock. Returns the kernel's error message, or undefined on success. */
-function setTime(machine: MachineFace, ms: number): string | undefined {
+function setTime(machine: MachineApi, ms: number): string | undefined {
 	if (!machine.setTime) return 'Operation not permitted';
 	if (!canBeSet(ms)) return 'Invalid argument';
 	machine.setTime(ms);

@@ -1,4 +1,4 @@
-import { needMemory } from '../../sim/limits.ts';
+import { requireMemory } from '../../sim/limits.ts';
 import { waitFor } from '../../sim/process.ts';
 import { readAll } from '../../sim/stream.ts';
 import { EMPTY_READER } from '../../shell/process/descriptors.ts';
@@ -27,7 +27,7 @@ export const xargs = gnuProgram(
 		const command = options.operands.length > 0 ? options.operands : ['echo'];
 		const mark = options.value('I');
 		const text = yield* readAll(sys.stdin);
-		needMemory(text.length * 8);
+		requireMemory(text.length * 8);
 		const items = split(
 			text,
 			options.has('0')

@@ -1,5 +1,5 @@
 import { FileError } from '../../sim/files.ts';
-import { needMemory } from '../../sim/limits.ts';
+import { requireMemory } from '../../sim/limits.ts';
 import { readAll } from '../../sim/stream.ts';
 import { graphemes } from '../../shell/terminal/graphemes.ts';
 import { eachLine, LineReader, linesOf, openInput, readFiles, wholeLinesOf } from '../common/input.ts';
@@ -64,7 +64,7 @@ export const nl = gnuProgram(
 		if (!/^[atn]$/.test(style))
 			throw new Failure(`invalid body numbering style: ‘${style}’\nTry 'nl --help' for more information.`, 1);
 		const width = Number(options.value('w') ?? 6);
-		needMemory(width);
+		requireMemory(width);
 		const separator = options.value('s') ?? '\t';
 		const form = options.value('n') ?? 'rn';
 		let number = Number(options.value('v') ?? 1);

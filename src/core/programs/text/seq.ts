@@ -1,4 +1,4 @@
-import { needMemory } from '../../sim/limits.ts';
+import { requireMemory } from '../../sim/limits.ts';
 import { work } from '../../sim/process.ts';
 import { formatPrintf } from '../../shell/format/printf-format.ts';
 import { Failure, gnuProgram } from '../common/options.ts';
@@ -48,7 +48,7 @@ export const seq = gnuProgram(
 				yield* work(BLOCK / 2);
 				yield* sys.stdout.write(block.splice(0).join(separator) + separator);
 			}
-			needMemory(text.length * block.push(text));
+			requireMemory(text.length * block.push(text));
 		}
 		if (block.length > 0) yield* sys.stdout.write(`${block.join(separator)}\n`);
 		return 0;

@@ -1,7 +1,7 @@
 import { SHORT_MONTHS } from '../../formats/calendar.ts';
 import { FileError } from '../../sim/files.ts';
 import { joinPath } from '../../sim/paths.ts';
-import { grown } from '../../sim/limits.ts';
+import { appendChecked } from '../../sim/limits.ts';
 import { readAll } from '../../sim/stream.ts';
 import type { Options } from '../../formats/getopt.ts';
 import { linesOf, openInput } from '../common/input.ts';
@@ -52,7 +52,7 @@ export const sort = gnuProgram(
 		let text = '';
 		for (const path of options.operands.length > 0 ? options.operands : ['-']) {
 			try {
-				text = grown(text, yield* readAll(openInput(sys, path)));
+				text = appendChecked(text, yield* readAll(openInput(sys, path)));
 			} catch (error) {
 				if (!(error instanceof FileError)) throw error;
 				throw new Failure(

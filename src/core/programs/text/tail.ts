@@ -1,6 +1,6 @@
 import { FileError } from '../../sim/files.ts';
 import type { FileInode } from '../../sim/filesystem.ts';
-import { grown } from '../../sim/limits.ts';
+import { appendChecked } from '../../sim/limits.ts';
 import { park, self, sleep, type Process } from '../../sim/process.ts';
 import { readAll, type ReadEnd } from '../../sim/stream.ts';
 import type { Sys } from '../../sim/sys.ts';
@@ -78,7 +78,7 @@ const TRIM_THRESHOLD = 1 << 18;
 function* readEnd(input: ReadEnd, unit: string, given: string): Process<{ text: string; length: number }> {
 	let [text, length, dropsAt] = ['', 0, TRIM_THRESHOLD];
 	for (let chunk = yield* input.read(); chunk !== undefined; chunk = yield* input.read()) {
-		text = grown(text, chunk);
+		text = appendChecked(text, chunk);
 		length += chunk.length;
 		if (text.length < dropsAt || given.startsWith('+')) continue;
 		text = lastOf(text, unit, given);
@@ -100,7 +100,7 @@ function* collectForever(): Process<void> {
 	const { supervisor } = proc.scope;
 	for (let ms = GROWTH_MS; supervisor; ms += GROWTH_MS) {
 		yield* sleep(GROWTH_MS);
-		supervisor.needs(proc, ms * BYTES_PER_MS);
+		supervisor.requireMemory(proc, ms * BYTES_PER_MS);
 	}
 }
 

@@ -1,4 +1,4 @@
-import { ITEM_SIZE, needMemory } from '../../sim/limits.ts';
+import { ITEM_SIZE, requireMemory } from '../../sim/limits.ts';
 import { work } from '../../sim/process.ts';
 import { Failure, gnuProgram } from '../common/options.ts';
 import { entryOf } from '../../sim/table.ts';
@@ -111,7 +111,7 @@ function expandSet(text: string, otherLength = 0): string[] {
 		const repeat = /^\[(.)\*(\d*)\]/s.exec(text.slice(i));
 		if (repeat) {
 			const count = repeat[2] ? Number(repeat[2]) : Math.max(0, otherLength - out.length);
-			needMemory((out.length + count) * ITEM_SIZE);
+			requireMemory((out.length + count) * ITEM_SIZE);
 			for (let n = 0; n < count; n++) out.push(repeat[1]!);
 			i += repeat[0].length - 1;
 			continue;

@@ -1,4 +1,4 @@
-import { needMemory } from '../../sim/limits.ts';
+import { requireMemory } from '../../sim/limits.ts';
 import { work, type Process } from '../../sim/process.ts';
 import { readAll, type ReadEnd } from '../../sim/stream.ts';
 import { bytesOf, splitBytes } from '../../sim/utf8.ts';
@@ -12,7 +12,7 @@ const BYTE_SIZE = 8;
  */
 export function* readBytes(from: ReadEnd): Process<number[]> {
 	const text = yield* readAll(from);
-	needMemory(text.length * BYTE_SIZE);
+	requireMemory(text.length * BYTE_SIZE);
 	yield* work(text.length / 16);
 	return bytesOf(text);
 }
@@ -27,7 +27,7 @@ export function* readSomeBytes(from: ReadEnd, count: number): Process<number[]> 
 		const chunk = yield* from.read();
 		if (chunk === undefined) break;
 		text += splitBytes(chunk);
-		needMemory(text.length * BYTE_SIZE);
+		requireMemory(text.length * BYTE_SIZE);
 	}
 	yield* work(text.length / 16);
 	return bytesOf(text.slice(0, count));

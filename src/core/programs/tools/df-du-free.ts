@@ -99,7 +99,7 @@ export const du = gnuProgram(
 					sums.push(isApparent ? stat.size : stat.kind === 'symlink' ? 0 : blocks(stat.size));
 					if (stat.kind !== 'directory') return false;
 					if (/^\/var\/lib\/docker(\/(overlay2|containers|image))?$/.test(files.realPath(absolute(sys, path))))
-						sim.notes.tell(
+						sim.notes.show(
 							"Swarmlab doesn't keep images and containers as files in /var/lib/docker, so du doesn't count them. Use: docker system df"
 						);
 					return !options.has('x') || files.mountOf(absolute(sys, path)) === files.mountOf(absolute(sys, start));

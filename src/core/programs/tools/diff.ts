@@ -1,5 +1,5 @@
 import { FileError } from '../../sim/files.ts';
-import { changesBetween, type Change } from '../../formats/line-changes.ts';
+import { diffLines, type Change } from '../../formats/line-changes.ts';
 import { nested, type Process } from '../../sim/process.ts';
 import { readAll } from '../../sim/stream.ts';
 import type { Sys } from '../../sim/sys.ts';
@@ -125,7 +125,7 @@ function* compareFiles(sys: Sys, options: Options, first: string, second: string
 	if (texts.length < 2) return 2;
 	const [a, b] = texts.map(wholeLinesOf) as [string[], string[]];
 	const key = (line: string): string => comparable(line, options);
-	const changes = yield* changesBetween(a.map(key), b.map(key));
+	const changes = yield* diffLines(a.map(key), b.map(key));
 	const both = `${first} and ${second}`;
 	if (changes.length === 0) {
 		if (options.has('s')) yield* sys.stdout.write(`Files ${both} are identical\n`);

@@ -1,4 +1,4 @@
-import { needMemory } from '../../sim/limits.ts';
+import { requireMemory } from '../../sim/limits.ts';
 import { eachLine } from '../common/input.ts';
 import { Failure, gnuProgram } from '../common/options.ts';
 
@@ -23,7 +23,7 @@ export const envsubst = gnuProgram(
 			const replaced = line.replace(REFERENCE, (whole, bare: string | undefined, braced: string) => {
 				const name = bare ?? braced;
 				const value = wanted && !wanted.has(name) ? whole : (sys.env.get(name) ?? '');
-				needMemory((size += value.length));
+				requireMemory((size += value.length));
 				return value;
 			});
 			return sys.stdout.write(replaced);

@@ -203,7 +203,10 @@ class Search {
 			case '-writable':
 			case '-executable':
 				return ({ path }) =>
-					files.may(absolute(sys, path), word === '-readable' ? 'read' : word === '-writable' ? 'write' : 'execute');
+					files.canAccess(
+						absolute(sys, path),
+						word === '-readable' ? 'read' : word === '-writable' ? 'write' : 'execute'
+					);
 			case '-empty':
 				return ({ path, stat }) =>
 					stat.kind === 'directory'

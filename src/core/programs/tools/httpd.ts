@@ -140,7 +140,7 @@ class Exchange {
 	/** Runs a CGI script (RFC 3875), whose output includes the response headers. */
 	private *runScript(request: Request, script: string, rest: string, query: string): Process<number> {
 		const { sys, home, connection } = this;
-		if (!sys.machine.files.may(home + script, 'execute')) return yield* this.respond(404);
+		if (!sys.machine.files.canAccess(home + script, 'execute')) return yield* this.respond(404);
 		const variables = [
 			['GATEWAY_INTERFACE', 'CGI/1.1'],
 			['PATH_INFO', rest],

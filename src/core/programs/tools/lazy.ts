@@ -1,4 +1,4 @@
-import { Late } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/late.ts';
 import type * as Code from './more-tools.ts';
 
-export const toolsModule = new Late<typeof Code>('more programs');
+export const toolsModule = new LazyModule<typeof Code>('more programs');

@@ -88,7 +88,7 @@ export const netstat = gnuProgram(
 /** Returns the listening sockets that match the options, with IPv4 sockets first. */
 function* selectSockets(sys: Sys, options: Options): Process<Socket[]> {
 	if (!options.has('l'))
-		sys.machine.sim.notes.tell(
+		sys.machine.sim.notes.show(
 			'Swarmlab only lists the ports that are listening in ss and netstat, not the connections. Add -l to see them.'
 		);
 	if (!options.has('l') && !options.has('a')) return [];

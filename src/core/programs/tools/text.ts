@@ -1,5 +1,5 @@
 import { FileError } from '../../sim/files.ts';
-import { needMemory } from '../../sim/limits.ts';
+import { requireMemory } from '../../sim/limits.ts';
 import { readAll } from '../../sim/stream.ts';
 import { absolute, eachLine, linesOf, openOperand, readFiles } from '../common/input.ts';
 import { Failure, gnuProgram } from '../common/options.ts';
@@ -23,7 +23,7 @@ export const fold = gnuProgram(
 			for (let chunk = yield* input.read(); chunk !== undefined; chunk = yield* input.read()) {
 				const lines = (rest + chunk).split('\n').flatMap((line) => folded(line, width, options.has('s')));
 				rest = lines.pop()!;
-				needMemory(rest.length);
+				requireMemory(rest.length);
 				yield* sys.stdout.write(lines.map((line) => `${line}\n`).join(''));
 			}
 			yield* sys.stdout.write(rest);

@@ -12,7 +12,7 @@ export const crontab = gnuProgram(
 			return 1;
 		}
 		yield* stdout.write(machine.files.read(path));
-		machine.sim.notes.tell("Swarmlab doesn't run cron jobs. To see what one does, run its command yourself.");
+		machine.sim.notes.show("Swarmlab doesn't run cron jobs. To see what one does, run its command yourself.");
 		return 0;
 	}
 );

@@ -1,4 +1,4 @@
-import { Late } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/late.ts';
 import type * as Code from './viewers.ts';
 
-export const viewersModule = new Late<typeof Code>('ps, top and less');
+export const viewersModule = new LazyModule<typeof Code>('ps, top and less');

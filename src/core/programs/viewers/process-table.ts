@@ -1,6 +1,6 @@
 import { accountNames } from '../../formats/accounts.ts';
 import { self, type Process } from '../../sim/process.ts';
-import type { KernelProcess, MachineFace } from '../../sim/sys.ts';
+import type { KernelProcess, MachineApi } from '../../sim/sys.ts';
 import { processesOf, sendSignal } from '../../shell/process/processes.ts';
 
 export type ProcessRow = Required<Omit<KernelProcess, 'signal'>> & Pick<KernelProcess, 'signal'> & { user: string };
@@ -9,7 +9,7 @@ export type ProcessRow = Required<Omit<KernelProcess, 'signal'>> & Pick<KernelPr
  * Returns all visible processes, sorted by PID. It merges the shells' processes with the kernel's list of daemons and
  * containers.
  */
-export function* processTable(machine: MachineFace): Process<ProcessRow[]> {
+export function* processTable(machine: MachineApi): Process<ProcessRow[]> {
 	const { sim, kernel } = machine;
 	const caller = yield* self();
 	const others = kernel ? yield* kernel.processes() : [];

@@ -39,7 +39,7 @@ export const ps = plainProgram('ps', function* (sys) {
 		unix.operands.map((word, i) => (isValue(i) ? word : `-${/^\d/.test(word) ? 'p' : ''}${word}`)),
 		BSD
 	);
-	const [mistake] = [...unix.mistakes, ...bsd.mistakes];
+	const [mistake] = [...unix.errors, ...bsd.errors];
 	if (mistake) throw new Failure(`swarmlab does not simulate ${mistake.option.replace(/^-(?!-)/, '')}`, 1);
 	const values = (letter: string): string[] => [...unix.values(letter), ...bsd.values(letter)].filter(Boolean);
 	const listed = (letters: string): string[] => [...letters].flatMap(values).flatMap((list) => list.split(/[, ]/));

@@ -57,7 +57,7 @@ export const top = gnuProgram(
 		if (!/^\+?(%CPU|%MEM|RES)$/.test(order)) throw new Failure(`swarmlab does not simulate -o ${order}`, 1);
 		const terminal = options.has('b') ? undefined : sys.terminal(0);
 		if (!terminal && !options.has('b')) throw new Failure('failed tty get', 1);
-		sys.machine.sim.notes.tell("Swarmlab's programs take no processor time, so the load is always 0.");
+		sys.machine.sim.notes.show("Swarmlab's programs take no processor time, so the load is always 0.");
 		const view: TopView = {
 			isByMemory: !order.includes('CPU'),
 			showsCommand: options.has('c'),

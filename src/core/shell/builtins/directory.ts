@@ -36,7 +36,7 @@ export const cd: Builtin = function* (shell, args) {
 	const path = absolutePath(shell.cwd, target);
 	try {
 		if (shell.machine.files.stat(path).kind !== 'directory') throw new FileError('ENOTDIR', path);
-		if (!shell.machine.files.may(path, 'execute')) throw new FileError('EACCES', path);
+		if (!shell.machine.files.canAccess(path, 'execute')) throw new FileError('EACCES', path);
 	} catch (error) {
 		if (!(error instanceof FileError)) throw error;
 		const refusal = `can't cd to ${target}`;

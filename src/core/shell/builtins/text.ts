@@ -1,4 +1,4 @@
-import { grown, ITEM_SIZE, needMemory } from '../../sim/limits.ts';
+import { appendChecked, ITEM_SIZE, requireMemory } from '../../sim/limits.ts';
 import { park, spend, type Process } from '../../sim/process.ts';
 import type { OpenFile } from '../process/descriptors.ts';
 import type { Interpreter } from '../interpreter/interpreter.ts';
@@ -140,7 +140,7 @@ function* readLine(shell: Interpreter, file: OpenFile, options: ReadOptions): Pr
 		const chunk = deadline === undefined ? yield* file.reader!.read() : yield* readBefore(shell, file, deadline);
 		if (chunk === 'timeout') return { text, code: 142 };
 		if (chunk === undefined) return { text, code: 1 };
-		const all = grown(text, chunk);
+		const all = appendChecked(text, chunk);
 		const end = options.count !== undefined || chunk.includes(options.delimiter) ? findEnd(all, options) : undefined;
 		if (end === undefined) {
 			text = all;
@@ -176,7 +176,7 @@ function findEnd(text: string, options: ReadOptions): { at: number; after: numbe
 
 /** Splits a line at IFS characters and assigns the fields to `names`. The last variable gets the rest of the line. */
 function assignFields(shell: Interpreter, line: string, names: readonly string[], options: ReadOptions): void {
-	needMemory(line.length * ITEM_SIZE);
+	requireMemory(line.length * ITEM_SIZE);
 	spend(line.length / 8);
 	const characters: { c: string; isPlain: boolean }[] = [];
 	for (let i = 0; i < line.length; i++) {

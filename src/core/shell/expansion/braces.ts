@@ -1,4 +1,4 @@
-import { needMemory, nest, WORD_SIZE } from '../../sim/limits.ts';
+import { requireMemory, nest, WORD_SIZE } from '../../sim/limits.ts';
 import { StepCounter } from '../../sim/within-limits.ts';
 
 /**
@@ -19,13 +19,13 @@ export function expandBraces(word: string): string[] {
 			const choices = group.parts.length > 1 ? nest(() => group.parts.flatMap(expand)) : sequence(group.parts[0]!);
 			if (!choices) continue;
 			const before = text.slice(end, open);
-			needMemory(words.length * choices.length * (words[0]!.length + before.length + WORD_SIZE));
+			requireMemory(words.length * choices.length * (words[0]!.length + before.length + WORD_SIZE));
 			steps.take((words.length * choices.length) / 4);
 			words = words.flatMap((made) => choices.map((choice) => made + before + choice));
 			open = group.end;
 			end = open + 1;
 		}
-		needMemory(words.length * (text.length - end));
+		requireMemory(words.length * (text.length - end));
 		return words.map((made) => made + text.slice(end));
 	};
 	return expand(word);
@@ -100,7 +100,7 @@ function sequence(text: string): string[] | undefined {
 	const step = (Math.abs(Number(match[3] ?? 1)) || 1) * (first <= last ? 1 : -1);
 	const count = Math.abs((last - first) / step);
 	if (!(count <= SEQUENCE_MAX) || !Number.isSafeInteger(first) || !Number.isSafeInteger(last)) return undefined;
-	needMemory(count * (to.length + WORD_SIZE));
+	requireMemory(count * (to.length + WORD_SIZE));
 	const padded = numbers && [from, to].some((end) => /^-?0\d/.test(end)) ? Math.max(from.length, to.length) : 0;
 	const out: string[] = [];
 	for (let n = first; step > 0 ? n <= last : n >= last; n += step) {

@@ -1,5 +1,5 @@
 import type { HereDoc, ParsedScript, Word, WordPart } from 'unbash';
-import { needMemory, WORD_SIZE } from '../../sim/limits.ts';
+import { requireMemory, WORD_SIZE } from '../../sim/limits.ts';
 import { spend, type Process } from '../../sim/process.ts';
 import { ArithmeticError, evaluate, type ArithmeticScope } from './arithmetic.ts';
 import { expandBraces } from './braces.ts';
@@ -19,7 +19,7 @@ export function* expandWords(shell: Interpreter, words: readonly Word[]): Proces
 	const out: string[] = [];
 	let size = 0;
 	const add = (text: string): void => {
-		needMemory((size += text.length + WORD_SIZE));
+		requireMemory((size += text.length + WORD_SIZE));
 		out.push(text);
 	};
 	for (const word of words) {

@@ -1,4 +1,4 @@
-import { needMemory, WORD_SIZE } from '../../sim/limits.ts';
+import { requireMemory, WORD_SIZE } from '../../sim/limits.ts';
 import { spend } from '../../sim/process.ts';
 import { CHARACTERS_PER_STEP } from '../../sim/stream.ts';
 
@@ -19,7 +19,7 @@ export class Fields {
 
 	add(text: string, isQuoted: boolean): void {
 		if (text === '' && !isQuoted) return;
-		needMemory((this.size += text.length + WORD_SIZE));
+		requireMemory((this.size += text.length + WORD_SIZE));
 		spend(0.25 + text.length / CHARACTERS_PER_STEP);
 		(this.current ??= []).push({ text, isQuoted });
 	}
@@ -50,7 +50,7 @@ export class Fields {
 	end(force = false): void {
 		if (this.current) this.done.push(this.current);
 		else if (force) {
-			needMemory((this.size += WORD_SIZE));
+			requireMemory((this.size += WORD_SIZE));
 			this.done.push([]);
 		}
 		this.current = undefined;

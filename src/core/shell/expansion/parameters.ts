@@ -1,5 +1,5 @@
 import type { ParameterExpansionPart } from 'unbash';
-import { grown, needMemory, WORD_SIZE } from '../../sim/limits.ts';
+import { appendChecked, requireMemory, WORD_SIZE } from '../../sim/limits.ts';
 import { spend, type Process } from '../../sim/process.ts';
 import { regexOf } from '../../formats/regex/regex.ts';
 import type { Interpreter } from '../interpreter/interpreter.ts';
@@ -185,7 +185,7 @@ function* applyOperation(
 			const replacement = yield* expandPieces(shell, operation.replacement, UNQUOTED);
 			const fill = (match: string): string =>
 				replacement.reduce(
-					(all, { text, isQuoted }) => grown(all, isQuoted ? text : text.replaceAll('&', () => match)),
+					(all, { text, isQuoted }) => appendChecked(all, isQuoted ? text : text.replaceAll('&', () => match)),
 					''
 				);
 			if (pattern === '') return values;
@@ -199,13 +199,13 @@ function* applyOperation(
 				let count = 0;
 				for (const { 0: match, index } of regex.matchAll(value)) {
 					if (match === '' && isGlobal) continue;
-					needMemory(out.length + ++count * WORD_SIZE);
+					requireMemory(out.length + ++count * WORD_SIZE);
 					out += value.slice(end, index) + fill(match);
 					end = index + match.length;
 					if (!isGlobal) break;
 				}
 				spend(count);
-				return grown(out, value.slice(end));
+				return appendChecked(out, value.slice(end));
 			});
 		}
 		case 'Slice':
@@ -275,7 +275,7 @@ function charactersOf(text: string): string | string[] {
 }
 
 function characterList(text: string): string[] {
-	needMemory(text.length * 8);
+	requireMemory(text.length * 8);
 	return [...text];
 }
 

@@ -1,4 +1,4 @@
-import { needMemory } from '../../sim/limits.ts';
+import { requireMemory } from '../../sim/limits.ts';
 import { spend } from '../../sim/process.ts';
 import { byteLength, joinBytes } from '../../sim/utf8.ts';
 import { formatDate } from './date-format.ts';
@@ -48,7 +48,7 @@ function formatOnce(format: string, args: string[], result: Formatted, wallMs: n
 					: Number(precision || 0);
 		const left = flags.includes('-') || pad < 0;
 		pad = Math.abs(Number(pad));
-		needMemory(result.output.length + Math.max(pad, /^[sb]$/.test(conversion ?? '') ? 0 : (exact ?? 0)));
+		requireMemory(result.output.length + Math.max(pad, /^[sb]$/.test(conversion ?? '') ? 0 : (exact ?? 0)));
 		spend(1);
 		const shape = { flags, precision: exact !== undefined && exact < 0 ? undefined : exact };
 		const piece = convert(whole, conversion, args, shape, result, wallMs);

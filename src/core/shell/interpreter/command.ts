@@ -1,5 +1,5 @@
 import type { Command, Redirection, Word } from 'unbash';
-import { needMemory, WORD_SIZE } from '../../sim/limits.ts';
+import { requireMemory, WORD_SIZE } from '../../sim/limits.ts';
 import { nested, self, spend, type Proc, type Process } from '../../sim/process.ts';
 import { assign, assignElements, traceAssignments, valueOf } from './assignment.ts';
 import { builtins } from '../builtins/table.ts';
@@ -272,7 +272,7 @@ function* expandArguments(
 	const arrays: [string, readonly Word[]][] = [];
 	let size = 0;
 	const add = (word: string): void => {
-		needMemory((size += word.length + WORD_SIZE));
+		requireMemory((size += word.length + WORD_SIZE));
 		words.push(word);
 	};
 	if (node.name) (yield* expandArgument(shell, node.name)).forEach(add);

@@ -86,10 +86,10 @@ function testPermission(
 ): boolean | undefined {
 	const { files, hasBusybox = false } = machine;
 	const path = joinPath(cwd, operand);
-	if (operator === '-r') return files.may(path, 'read');
+	if (operator === '-r') return files.canAccess(path, 'read');
 	// BusyBox doesn't call access(2), so for root it reports even files on read-only mounts as writable.
-	if (operator === '-w') return files.may(path, 'write') || (hasBusybox && files.user.uid === 0);
-	if (operator === '-x') return files.may(path, 'execute');
+	if (operator === '-w') return files.canAccess(path, 'write') || (hasBusybox && files.user.uid === 0);
+	if (operator === '-x') return files.canAccess(path, 'execute');
 	if (operator === '-O') return stat.uid === files.user.uid;
 	return operator === '-G' ? stat.gid === files.user.gid : undefined;
 }

@@ -1,5 +1,5 @@
 import type { CompoundList, Function as FunctionNode, ParsedScript, Statement } from 'unbash';
-import { limitIn } from '../../sim/limits.ts';
+import { asLimitError } from '../../sim/limits.ts';
 import {
 	nested,
 	park,
@@ -13,8 +13,8 @@ import {
 } from '../../sim/process.ts';
 import type { Rng } from '../../sim/rng.ts';
 import type { Scope } from '../../sim/scope.ts';
-import { hostnameOf, type MachineFace } from '../../sim/sys.ts';
-import { needProcess, withinLimits } from '../../sim/within-limits.ts';
+import { hostnameOf, type MachineApi } from '../../sim/sys.ts';
+import { checkProcessLimit, withinLimits } from '../../sim/within-limits.ts';
 import { openText, releaseDescriptors, shareDescriptors, type Descriptors } from '../process/descriptors.ts';
 import type { History } from '../line-editor/history.ts';
 import { Jobs, type Job } from './jobs.ts';
@@ -35,7 +35,7 @@ export type MessageStyle = 'interactive' | 'line';
 export type Dialect = 'bash' | 'dash' | 'ash';
 
 export interface InterpreterOptions {
-	machine: MachineFace;
+	machine: MachineApi;
 	/** The scope that owns the interpreter's child processes. */
 	scope: Scope;
 	/** The initial file descriptors. The interpreter takes ownership, and releases them when it exits. */
@@ -69,7 +69,7 @@ const KILLED = 137;
  * words. Use `fork` to create a subshell.
  */
 export class Interpreter {
-	readonly machine: MachineFace;
+	readonly machine: MachineApi;
 	/** The hostname at startup. Like bash, we read it once, so a change only shows in the prompts of new shells. */
 	readonly hostname: string;
 	readonly scope: Scope;
@@ -212,7 +212,7 @@ export class Interpreter {
 	 * releases them when it exits.
 	 */
 	fork(): Interpreter {
-		needProcess();
+		checkProcessLimit();
 		const copy = Object.create(Interpreter.prototype) as Interpreter;
 		Object.assign(copy, this, {
 			variables: this.variables.clone(),
@@ -363,7 +363,7 @@ export class Interpreter {
 			isCutOff = false;
 			if (error instanceof Jump && error.kind === 'exit') this.lastStatus = error.status;
 			if (error instanceof Signal) this.lastStatus = 130;
-			this.lastStatus = limitIn(error)?.exitCode ?? this.lastStatus;
+			this.lastStatus = asLimitError(error)?.exitCode ?? this.lastStatus;
 			const text = error instanceof ShellError || error instanceof ReadonlyError ? error.message : undefined;
 			if (text === undefined) throw error;
 			yield* this.printError(text);
@@ -586,7 +586,7 @@ export class Interpreter {
 }
 
 /** Returns the dialect for a shell's name or path, such as 'sh' or '/bin/bash'. */
-export function dialectOf(machine: MachineFace, program: string): Dialect {
+export function dialectOf(machine: MachineApi, program: string): Dialect {
 	if (!/(^|\/)(a|da)?sh$/.test(program)) return 'bash';
 	return machine.hasBusybox ? 'ash' : 'dash';
 }

@@ -1,7 +1,7 @@
 import { joinPath } from '../../sim/paths.ts';
 import { programInFile } from '../../sim/installed-program.ts';
 import { shebangOf } from '../../formats/shebang.ts';
-import type { MachineFace, Program } from '../../sim/sys.ts';
+import type { MachineApi, Program } from '../../sim/sys.ts';
 
 /** Directories that appear to contain the simulated programs, although no files exist for them. */
 const PROGRAM_DIRECTORIES = ['/usr/local/sbin', '/usr/local/bin', '/usr/sbin', '/usr/bin', '/sbin', '/bin'];
@@ -14,7 +14,7 @@ export type LookupResult =
 	| { kind: 'failure'; code: 126 | 127; text: string };
 
 /** Looks up a command in PATH, like execvp(3). */
-export function findCommand(machine: MachineFace, name: string, cwd: string, path: string | undefined): LookupResult {
+export function findCommand(machine: MachineApi, name: string, cwd: string, path: string | undefined): LookupResult {
 	if (name.includes('/')) return findAtPath(machine, joinPath(cwd, name));
 	let refused: LookupResult | undefined;
 	let program: Program | undefined;
@@ -38,7 +38,7 @@ export function findCommand(machine: MachineFace, name: string, cwd: string, pat
  * Resolves an absolute path to a program or script.
  * @param isInterpreter True if the path came from a `#!` line. Nested `#!` lines aren't followed.
  */
-function findAtPath(machine: MachineFace, file: string, isInterpreter = false): LookupResult {
+function findAtPath(machine: MachineApi, file: string, isInterpreter = false): LookupResult {
 	const slash = file.lastIndexOf('/');
 	const kind = kindOf(machine, file);
 	// Read as root, because the script's interpreter checks the read permission later.
@@ -51,7 +51,7 @@ function findAtPath(machine: MachineFace, file: string, isInterpreter = false): 
 	}
 	if (kind === undefined) return { kind: 'failure', code: 127, text: 'No such file or directory' };
 	if (kind === 'directory') return { kind: 'failure', code: 126, text: 'Is a directory' };
-	if (!machine.files.may(file, 'execute')) return { kind: 'failure', code: 126, text: 'Permission denied' };
+	if (!machine.files.canAccess(file, 'execute')) return { kind: 'failure', code: 126, text: 'Permission denied' };
 	const installed = machine.program(programInFile(content) ?? '');
 	if (installed) return { kind: 'program', program: installed, path: file };
 	const shebang = isInterpreter ? undefined : shebangOf(content);
@@ -66,7 +66,7 @@ function findAtPath(machine: MachineFace, file: string, isInterpreter = false): 
 	return { kind: 'script', path: file, content, interpreter: { program: found.program, words } };
 }
 
-function kindOf(machine: MachineFace, path: string): 'file' | 'directory' | undefined {
+function kindOf(machine: MachineApi, path: string): 'file' | 'directory' | undefined {
 	try {
 		if (!machine.files.exists(path)) return undefined;
 		return machine.files.isDirectory(path) ? 'directory' : 'file';

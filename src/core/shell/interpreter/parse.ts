@@ -1,12 +1,12 @@
 import type { forEachChild, parse, ParsedScript, SyntaxNode } from 'unbash';
-import { Late } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/late.ts';
 import { LimitError } from '../../sim/limits.ts';
 import { spend } from '../../sim/process.ts';
 
 /**
  * The bash parser. It loads lazily so that the first prompt appears sooner, and callers must load it before parsing.
  */
-export const shellParser = new Late<{ parse: typeof parse; forEachChild: typeof forEachChild }>("bash's parser");
+export const shellParser = new LazyModule<{ parse: typeof parse; forEachChild: typeof forEachChild }>("bash's parser");
 
 export type ParseResult =
 	| { status: 'complete'; script: ParsedScript; source: string }

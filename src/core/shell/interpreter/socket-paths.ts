@@ -1,4 +1,4 @@
-import { Late } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/late.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
 import type { OpenFile } from '../process/descriptors.ts';
@@ -7,6 +7,6 @@ import type { OpenFile } from '../process/descriptors.ts';
 export type SocketFailure = [what: string, why: string, error: string];
 
 /** Opens /dev/tcp and /dev/udp paths. core/programs provides the implementation, because it has the network code. */
-export const socketPathsModule = new Late<{
+export const socketPathsModule = new LazyModule<{
 	openSocketPath(shell: Pick<Sys, 'machine'>, path: string): Process<OpenFile | SocketFailure>;
 }>('/dev/tcp and /dev/udp');

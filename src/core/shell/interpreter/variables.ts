@@ -1,4 +1,4 @@
-import { LIMITS, needMemory, WORD_SIZE } from '../../sim/limits.ts';
+import { LIMITS, requireMemory, WORD_SIZE } from '../../sim/limits.ts';
 import { spend } from '../../sim/process.ts';
 import { CHARACTERS_PER_STEP } from '../../sim/stream.ts';
 import { Elements } from './elements.ts';
@@ -98,7 +98,7 @@ export class Variables {
 	 */
 	private grow(characters: number): void {
 		this.memory += characters;
-		if (this.memory > LIMITS.memory) needMemory((this.memory = this.count()));
+		if (this.memory > LIMITS.memory) requireMemory((this.memory = this.count()));
 	}
 
 	private count(): number {

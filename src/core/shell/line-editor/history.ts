@@ -1,5 +1,5 @@
 import type { Files } from '../../sim/files.ts';
-import { limitLine, LIMITS } from '../../sim/limits.ts';
+import { limitMessage, LIMITS } from '../../sim/limits.ts';
 
 const FILE = '/root/.bash_history';
 /** Maximum number of history entries, which is bash's default HISTSIZE. */
@@ -90,7 +90,7 @@ export function expandHistory(line: string, lines: readonly string[]): HistoryEx
 		const event = eventOf(designator[1]!, lines);
 		if (event === undefined) return { error: `${designator[0]}: event not found` };
 		out += event;
-		if (out.length > LIMITS.line) return { error: limitLine('line') };
+		if (out.length > LIMITS.line) return { error: limitMessage('line') };
 		isChanged = true;
 		i += designator[0].length - 1;
 	}

@@ -1,4 +1,4 @@
-import { limitLine, LIMITS } from '../../sim/limits.ts';
+import { limitMessage, LIMITS } from '../../sim/limits.ts';
 import type { Process } from '../../sim/process.ts';
 import { cellWidth, graphemes } from '../terminal/graphemes.ts';
 import type { Key } from '../terminal/keys.ts';
@@ -235,7 +235,7 @@ export class LineEditor {
 	private insertText(text: string): void {
 		if (this.text.length + text.length > LIMITS.line) {
 			this.display.finish();
-			this.tty.show(`${limitLine('line')}\r\n`);
+			this.tty.show(`${limitMessage('line')}\r\n`);
 			return this.display.redraw(this.prompt, this.text, this.cursor);
 		}
 		this.text = this.text.slice(0, this.cursor) + text + this.text.slice(this.cursor);

@@ -5,7 +5,7 @@ import { LIMITS } from '../../sim/limits.ts';
 import { CHARACTERS_PER_STEP, Pipe, type ReadEnd, type WriteEnd } from '../../sim/stream.ts';
 import { joinBytes } from '../../sim/utf8.ts';
 import { pause, Signal, work, type Process } from '../../sim/process.ts';
-import type { MachineFace, TerminalControl } from '../../sim/sys.ts';
+import type { MachineApi, TerminalControl } from '../../sim/sys.ts';
 
 /**
  * A POSIX open file description, which file descriptors of several processes can share. It is reference-counted, and
@@ -106,7 +106,7 @@ export type OpenMode = 'read' | 'write' | 'append' | 'both';
 
 /** Opens a file or a device such as /dev/null. Throws a FileError on failure. */
 export function openPath(
-	machine: MachineFace,
+	machine: MachineApi,
 	cwd: string,
 	path: string,
 	mode: OpenMode,
@@ -119,7 +119,7 @@ export function openPath(
 	if (device) return openDevice(machine, absolute, device, own);
 	const { files } = machine;
 	if (/^\/(proc|sys)\//.test(absolute) && !files.exists(absolute))
-		machine.sim.notes.tell("Swarmlab doesn't simulate most of the files in /proc and /sys.");
+		machine.sim.notes.show("Swarmlab doesn't simulate most of the files in /proc and /sys.");
 	if (mode === 'read') {
 		const inode = files.stat(absolute).kind === 'directory' ? undefined : files.open(absolute);
 		if (!inode) throw new FileError('EISDIR', path);
@@ -134,7 +134,7 @@ export function openPath(
 /** CPU steps charged for each read from /dev/zero or /dev/urandom. */
 const STEPS_PER_DEVICE_READ = 32;
 
-function openDevice(machine: MachineFace, path: string, device: string, own: Descriptors): OpenFile {
+function openDevice(machine: MachineApi, path: string, device: string, own: Descriptors): OpenFile {
 	const numbered =
 		{ stdin: 0, stdout: 1, stderr: 2 }[device] ?? (device.startsWith('fd/') ? Number(device.slice(3)) : undefined);
 	if (numbered !== undefined) {
@@ -240,7 +240,7 @@ class FileWriter implements WriteEnd {
 		const { content } = this.inode;
 		// Exceeding the file size limit raises SIGXFSZ, as with `ulimit -f`.
 		if (content.length + text.length > LIMITS.file) throw new Signal('SIGXFSZ');
-		if (!this.inode.filesystem.hasRoom(text.length)) throw new FileError('ENOSPC', 'write error');
+		if (!this.inode.filesystem.hasSpace(text.length)) throw new FileError('ENOSPC', 'write error');
 		if (this.isAppend || this.position === content.length) {
 			this.files.setContent(this.inode, joinAtEnd(content, text));
 			this.position = this.inode.content.length;

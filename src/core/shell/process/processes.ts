@@ -1,6 +1,6 @@
 import { isFatal, SIGNAL_NUMBER, type Proc, type ProcGroup, type Process, type SignalName } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
-import type { KernelProcess, MachineFace } from '../../sim/sys.ts';
+import type { KernelProcess, MachineApi } from '../../sim/sys.ts';
 
 /** An entry in a machine's process table. */
 export interface ProcessEntry {
@@ -54,9 +54,9 @@ class ProcessTable {
 	}
 }
 
-const tables = new WeakMap<MachineFace, ProcessTable>();
+const tables = new WeakMap<MachineApi, ProcessTable>();
 
-export function processesOf(machine: MachineFace): ProcessTable {
+export function processesOf(machine: MachineApi): ProcessTable {
 	let table = tables.get(machine);
 	if (!table) {
 		table = new ProcessTable();
@@ -127,14 +127,14 @@ export function sendSignal(proc: Proc, signal: SignalName): void {
 	else proc.intercept?.(signal);
 }
 
-export function signalProcess(machine: MachineFace, process: KernelProcess, signal: SignalName | 0): void {
+export function signalProcess(machine: MachineApi, process: KernelProcess, signal: SignalName | 0): void {
 	if (signal === 0) return;
 	if (!process.signal || process.signal(signal) === false)
 		machine.sim.notes.ignored('sending this signal to this process');
 }
 
 /** Signals a process that wasn't started by a shell, such as a daemon. Returns false if the PID doesn't exist. */
-export function* signalKernelProcess(machine: MachineFace, pid: number, signal: SignalName | 0): Process<boolean> {
+export function* signalKernelProcess(machine: MachineApi, pid: number, signal: SignalName | 0): Process<boolean> {
 	const found = machine.kernel && (yield* machine.kernel.processes()).find((one) => one.pid === pid);
 	if (found) signalProcess(machine, found, signal);
 	return found !== undefined;

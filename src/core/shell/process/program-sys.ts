@@ -2,8 +2,8 @@ import { FileError } from '../../sim/files.ts';
 import { appendOutput } from '../../sim/observer.ts';
 import type { Proc, ProcGroup, Process } from '../../sim/process.ts';
 import type { ReadEnd, WriteEnd } from '../../sim/stream.ts';
-import type { MachineFace, Program, Sys, TerminalControl } from '../../sim/sys.ts';
-import { needProcess } from '../../sim/within-limits.ts';
+import type { MachineApi, Program, Sys, TerminalControl } from '../../sim/sys.ts';
+import { checkProcessLimit } from '../../sim/within-limits.ts';
 import { CLOSED_WRITER, EMPTY_READER, OpenFile, type Descriptors } from './descriptors.ts';
 import { Interpreter } from '../interpreter/interpreter.ts';
 import { processesOf } from './processes.ts';
@@ -37,7 +37,7 @@ export function* reportFullDisk(error: unknown, name: string, stderr: Pick<Write
 
 /** The `Sys` implementation for programs that a shell starts. */
 export class ProgramSys implements Sys {
-	readonly machine: MachineFace;
+	readonly machine: MachineApi;
 	readonly cwd: string;
 	readonly stdin: ReadEnd;
 	readonly stdout: WriteEnd;
@@ -72,7 +72,7 @@ export class ProgramSys implements Sys {
 	}
 
 	spawn(commandLine: string, io: { stdin?: ReadEnd; stdout?: WriteEnd; stderr?: WriteEnd }, group?: ProcGroup): Proc {
-		needProcess();
+		checkProcessLimit();
 		const { shell } = this;
 		const descriptors: Descriptors = new Map();
 		const share = (fd: number, given: OpenFile | undefined): void => {

@@ -1,5 +1,5 @@
-import type { Departure } from '../journey.ts';
-import type { Flow, Inside } from '../packet.ts';
+import type { LegSource } from '../journey.ts';
+import type { Flow, BridgedEndpoint } from '../packet.ts';
 import type { ReadEnd, WriteEnd } from '../stream.ts';
 
 /**
@@ -24,13 +24,13 @@ export interface Connection extends ReadEnd, WriteEnd {
 }
 
 /** Optional details about how a connection or packet is routed. */
-export interface Passage {
+export interface RouteOptions {
 	/** The source address that the server sees, if it differs from the sending machine's address. */
 	seenAs?: string | undefined;
 	/** True if a load balancer is only checking whether the port is open. */
 	isCheck?: boolean;
 	/** Describes the sender for the request's journey, if the sender is a container. */
-	departure?: Departure;
+	departure?: LegSource;
 	/**
 	 * The destination address that was dialled. Defaults to the machine's public address for external clients, and
 	 * otherwise to its private address.
@@ -40,7 +40,7 @@ export interface Passage {
 	/** The payload size of a ping. */
 	bytes?: number;
 	/** The sending container, if it is behind a bridge. */
-	inside?: Inside | undefined;
+	inside?: BridgedEndpoint | undefined;
 }
 
 /** How long Linux waits for an ARP reply before it reports "No route to host". */

@@ -1,12 +1,12 @@
 import type { Net } from '../net.ts';
 import { sleep, type Process } from '../process.ts';
-import { isPublicAddress, mayBePublic, type Lookup } from '../uplink.ts';
+import { isPublicAddress, mayBePublic, type LookupResult } from '../uplink.ts';
 
 /** The range of delays for a public DNS lookup, in virtual ms. */
 const NAME_SERVER_MS: readonly [number, number] = [8, 30];
 
 /** Implements `Net.lookup`. */
-export function* lookupName(net: Net, name: string, from: string): Process<Lookup> {
+export function* lookupName(net: Net, name: string, from: string): Process<LookupResult> {
 	const known = net.resolve(name, from);
 	if (known.length > 0 || !net.uplink || !mayBePublic(name)) return known;
 	if (!net.uplink.isUp) return 'no answer';

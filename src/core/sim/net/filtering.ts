@@ -1,7 +1,7 @@
 import type { Rule } from '../firewall.ts';
 import type { Net } from '../net.ts';
-import { filter } from '../packet.ts';
-import type { Passage } from './connection.ts';
+import { filterPacket } from '../packet.ts';
+import type { RouteOptions } from './connection.ts';
 
 /** Implements `Net.obstacle`. */
 export function filterNewConnection(
@@ -9,11 +9,11 @@ export function filterNewConnection(
 	from: string,
 	to: string,
 	key: string,
-	passage?: Passage
+	route?: RouteOptions
 ): Rule | undefined {
 	if (!inspectsPackets(net, from, to)) return undefined;
-	const flow = net.flow(from, to, key, passage);
-	return filter({ flow, isNew: true }, false) ?? filter({ flow, isReply: true }, false);
+	const flow = net.flow(from, to, key, route);
+	return filterPacket({ flow, isNew: true }, false) ?? filterPacket({ flow, isReply: true }, false);
 }
 
 /** Passes a swarm message through both machines' firewalls. Returns the rule that blocks it, if any. */
@@ -29,18 +29,18 @@ export function filterMessage(
 	const isReply = protocol.startsWith('agent') !== isAnswer;
 	const flow = isReply ? net.flow(to, from, protocol) : net.flow(from, to, protocol);
 	const { host, port } = flow.server;
-	let isKnown = isReply || host.firewall.isConnected?.(from, port);
-	if (!isKnown && protocol === 'gossip') {
+	let isEstablished = isReply || host.firewall.isConnected?.(from, port);
+	if (!isEstablished && protocol === 'gossip') {
 		// Gossip peers first connect over TCP. Both then send UDP from port 7946, so connection tracking admits a peer's
 		// packets if the opposite direction is open.
-		const apart = net.obstacle(to, from, 'tcp/7946') && net.obstacle(from, to, 'tcp/7946');
-		if (apart) return apart;
-		isKnown = !net.obstacle(to, from, protocol);
+		const tcpRule = net.blockingRule(to, from, 'tcp/7946') && net.blockingRule(from, to, 'tcp/7946');
+		if (tcpRule) return tcpRule;
+		isEstablished = !net.blockingRule(to, from, protocol);
 	}
-	const rule = filter({ flow, isReply, isNew: !isKnown, flags: 'P.' }, net.canReach(from, to));
+	const rule = filterPacket({ flow, isReply, isNew: !isEstablished, flags: 'P.' }, net.canReach(from, to));
 	return isAnswer && rule?.fault ? undefined : rule;
 }
 
 function inspectsPackets(net: Net, from: string, to: string): boolean {
-	return Boolean(net.hosts.get(from)?.isWatching || net.hosts.get(to)?.isWatching);
+	return Boolean(net.hosts.get(from)?.inspectsPackets || net.hosts.get(to)?.inspectsPackets);
 }

@@ -1,7 +1,15 @@
 import type { Net } from '../net.ts';
-import { isVxlan, lastNumberIn, portOf, tunnelledAddress, type Flow, type FlowEnd, type Inside } from '../packet.ts';
+import {
+	isVxlan,
+	lastNumberIn,
+	portOf,
+	tunnelledAddress,
+	type Flow,
+	type FlowEnd,
+	type BridgedEndpoint
+} from '../packet.ts';
 import { isPublicAddress } from '../uplink.ts';
-import type { Passage } from './connection.ts';
+import type { RouteOptions } from './connection.ts';
 import { Host } from './host.ts';
 
 /** Linux's default range of client ports is 32768 to 60999 (net.ipv4.ip_local_port_range). */
@@ -24,13 +32,13 @@ export function createFlow(
 	from: string,
 	to: string,
 	key: string,
-	{ address, inside, seenAs, origin }: Passage,
+	{ address, inside, seenAs, origin }: RouteOptions,
 	serial: number
 ): Flow {
 	const a = net.hosts.get(from) ?? new Host(from, from, true);
 	const b = net.hosts.get(to) ?? new Host(to, to, true);
 	const isPublic = address === undefined ? a.isOutside || b.isOutside : isPublicAddress(address);
-	const end = (host: Host, port: number, behind: Inside | undefined): FlowEnd => ({
+	const end = (host: Host, port: number, behind: BridgedEndpoint | undefined): FlowEnd => ({
 		host,
 		card: a === b ? 'lo' : host.publicAddress && !isPublic ? 'eth1' : 'eth0',
 		address: a === b && !inside ? (address ?? '127.0.0.1') : (isPublic && host.publicAddress) || host.address,

@@ -1,5 +1,5 @@
 import { Firewall } from '../firewall.ts';
-import type { Inside, Tap } from '../packet.ts';
+import type { BridgedEndpoint, Tap } from '../packet.ts';
 import type { Process } from '../process.ts';
 import type { Scope } from '../scope.ts';
 import type { Connection } from './connection.ts';
@@ -14,7 +14,7 @@ export type ConnectionHandler = (connection: Connection) => Process<number>;
  * Decides how to handle an incoming connection. Returns a handler to accept it, 'refused' to reject it, or 'silent' to
  * let it time out.
  */
-export type Opening = (from: string, isCheck: boolean) => Process<ConnectionHandler | 'refused' | 'silent'>;
+export type AcceptHandler = (from: string, isCheck: boolean) => Process<ConnectionHandler | 'refused' | 'silent'>;
 
 /** The network stack of one machine: its addresses, firewall and listeners. */
 export class Host {
@@ -59,7 +59,7 @@ export class Host {
 		{
 			scope: Scope;
 			boundTo?: string;
-			handler: ConnectionHandler | { open: Opening; inside?: (() => Inside) | undefined };
+			handler: ConnectionHandler | { open: AcceptHandler; inside?: (() => BridgedEndpoint) | undefined };
 		}
 	>();
 	/** @internal The listeners registered with `listenBehind`, by port. */ readonly listenersBehind = new Map<
@@ -68,7 +68,7 @@ export class Host {
 	>();
 	/** The trace event that last made this machine unresponsive. `restoredBy` is the event that last brought it back. */
 	silencedBy = 0;
-	heardBy = 0;
+	restoredBy = 0;
 	/** Called when a connection is refused because the port has no listener. */
 	onRefused: ((port: string, from: string) => void) | undefined;
 
@@ -107,7 +107,7 @@ export class Host {
 	 * Like `listen`, but for a forwarded (NAT) port. `open` runs before the handshake completes, so it can pass a
 	 * backend's refusal or timeout on to the client.
 	 */
-	listenVia(port: string, scope: Scope, open: Opening, inside?: () => Inside): () => void {
+	listenVia(port: string, scope: Scope, open: AcceptHandler, inside?: () => BridgedEndpoint): () => void {
 		return register(this.listeners, port, scope, { open, inside });
 	}
 
@@ -120,7 +120,7 @@ export class Host {
 	}
 
 	/** True if a firewall or packet capture on this host needs to see individual packets. */
-	get isWatching(): boolean {
+	get inspectsPackets(): boolean {
 		return this.firewall.isUsed || this.taps.size > 0;
 	}
 

@@ -10,7 +10,7 @@ import type { CallHandler } from './host.ts';
  * Describes a message for the trace and the diagrams. `kind` is the letter that labels it, where 'D' covers the
  * dispatcher and miscellaneous messages.
  */
-export interface MessageNote {
+export interface MessageInfo {
 	kind: 'V' | 'A' | 'H' | 'S' | 'C' | 'T' | 'D';
 	/** Set on replies: '+' for success, and '-' for a rejection. */
 	reply?: '+' | '-';
@@ -26,13 +26,13 @@ export function sendMessage(
 	to: string,
 	protocol: string,
 	payload: unknown,
-	note: MessageNote,
+	info: MessageInfo,
 	onRefused?: () => void
 ): void {
-	transmit(net, from, to, note, filterMessage(net, from, to, protocol), () => {
+	transmit(net, from, to, info, filterMessage(net, from, to, protocol), () => {
 		const entry = net.hosts.get(to)!.messageHandlers.get(protocol);
 		if (!entry) {
-			if (onRefused) net.quietly(to, from, onRefused);
+			if (onRefused) net.sendUntraced(to, from, onRefused);
 			return 'refused';
 		}
 		entry.scope.whenThawed(() => entry.handler(payload, from));
@@ -47,29 +47,29 @@ export function* callProcedure(
 	to: string,
 	protocol: string,
 	payload: unknown,
-	note: MessageNote,
+	info: MessageInfo,
 	timeoutMs: number
 ): Process<unknown> {
-	const answer = new Deferred<{ value: unknown } | { error: unknown }>();
+	const response = new Deferred<{ value: unknown } | { error: unknown }>();
 	const reply = (outcome: { value: unknown } | { error: unknown }): void => {
-		const agrees = 'value' in outcome;
+		const isSuccess = 'value' in outcome;
 		transmit(
 			net,
 			to,
 			from,
-			{ ...note, reply: agrees ? '+' : '-' },
+			{ ...info, reply: isSuccess ? '+' : '-' },
 			filterMessage(net, to, from, protocol, true),
 			() => {
-				answer.resolve(outcome);
+				response.resolve(outcome);
 				return undefined;
 			}
 		);
 	};
 	const rule = filterMessage(net, from, to, protocol);
-	transmit(net, from, to, note, rule?.target === 'DROP' ? rule : undefined, () => {
+	transmit(net, from, to, info, rule?.target === 'DROP' ? rule : undefined, () => {
 		const entry = net.hosts.get(to)!.callHandlers.get(protocol);
 		if (!entry || rule) {
-			net.quietly(to, from, () => answer.resolve({ error: new NetError('refused') }));
+			net.sendUntraced(to, from, () => response.resolve({ error: new NetError('refused') }));
 			return 'refused';
 		}
 		entry.scope.whenThawed(() => {
@@ -84,13 +84,13 @@ export function* callProcedure(
 			entry.scope.spawn(serve, {
 				name: `serve ${protocol}`,
 				onExit: () => {
-					if (!replied) net.quietly(to, from, () => answer.resolve({ error: new NetError('reset') }));
+					if (!replied) net.sendUntraced(to, from, () => response.resolve({ error: new NetError('reset') }));
 				}
 			});
 		});
 		return undefined;
 	});
-	const outcome = yield* answer.wait(timeoutMs);
+	const outcome = yield* response.wait(timeoutMs);
 	if (!outcome) throw new NetError('timeout');
 	if ('error' in outcome) throw outcome.error;
 	return outcome.value;
@@ -114,7 +114,7 @@ function transmit(
 	net: Net,
 	from: string,
 	to: string,
-	note: MessageNote,
+	info: MessageInfo,
 	stoppedBy: Rule | undefined,
 	deliver: () => 'refused' | undefined
 ): void {
@@ -122,28 +122,28 @@ function transmit(
 	const id = ++net.messages;
 	const link = net.link(from, to);
 	const arrival = net.arrival(link);
-	const silent = from === to;
+	const isLocal = from === to;
 	let sent = trace.cause;
-	if (!silent) {
-		const { kind, what } = note;
+	if (!isLocal) {
+		const { kind, what } = info;
 		const event: TraceEvent = { type: 'net.send', id, from, to, kind, what, latencyMs: arrival - net.sim.now };
-		if (note.reply) event.reply = note.reply;
-		if (note.noise) event.noise = true;
+		if (info.reply) event.reply = info.reply;
+		if (info.noise) event.noise = true;
 		const send = trace.emit(event);
-		if (!note.noise) sent = send;
+		if (!info.noise) sent = send;
 	}
 	const drop = (why: 'partition' | 'loss' | 'down'): void => {
-		trace.emit({ type: 'net.drop', id, from, to, kind: note.kind, what: note.what, why });
+		trace.emit({ type: 'net.drop', id, from, to, kind: info.kind, what: info.what, why });
 	};
 	if (!link.sender?.isUp) return drop('down');
-	if (!silent && (net.rng.chance(net.faults.lossRate(from, to, note)) || stoppedBy)) {
+	if (!isLocal && (net.rng.chance(net.faults.lossRate(from, to, info)) || stoppedBy)) {
 		trace.because(sent, () => net.sim.at(arrival, () => drop('loss')));
 		return;
 	}
 	trace.because(sent, () =>
 		net.sim.at(arrival, () => {
 			if (!net.canReach(from, to)) return drop(net.hosts.get(to)?.isUp ? 'partition' : 'down');
-			if (!silent) trace.emit({ type: 'net.recv', id, from, to });
+			if (!isLocal) trace.emit({ type: 'net.recv', id, from, to });
 			deliver();
 		})
 	);

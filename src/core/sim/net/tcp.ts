@@ -1,9 +1,9 @@
-import { noteFirstPacket, travel } from '../journey.ts';
+import { recordFirstPacket, trackConnection } from '../journey.ts';
 import type { Link, Net } from '../net.ts';
-import { filter, isVxlan, type Flow, type Packet } from '../packet.ts';
+import { filterPacket, isVxlan, type Flow, type Packet } from '../packet.ts';
 import { andThen, Deferred, park, Signal, WaitQueue, type Proc, type Process } from '../process.ts';
 import { Pipe } from '../stream.ts';
-import { NetError, type Connection, type Passage } from './connection.ts';
+import { NetError, type Connection, type RouteOptions } from './connection.ts';
 import type { ConnectionHandler } from './host.ts';
 
 /** The base interval between TCP retransmissions. */
@@ -16,15 +16,15 @@ export function* connectTcp(
 	to: string,
 	port: string,
 	timeoutMs: number,
-	passage: Passage
+	route: RouteOptions
 ): Process<Connection> {
-	net.discover(to);
+	net.ensureInternetHost(to);
 	const host = net.hosts.get(to);
 	if (!host) throw new NetError('unknown host');
-	const connecting = handshake(net, from, to, port, timeoutMs, passage);
-	if (host.distant || passage.isCheck || !port.startsWith('tcp/')) return yield* connecting;
+	const connecting = handshake(net, from, to, port, timeoutMs, route);
+	if (host.distant || route.isCheck || !port.startsWith('tcp/')) return yield* connecting;
 	const leg = { kind: 'machine' as const, from, machine: to, key: port };
-	return yield* travel(net.sim.trace, passage.departure ? { ...passage.departure, ...leg } : leg, connecting);
+	return yield* trackConnection(net.sim.trace, route.departure ? { ...route.departure, ...leg } : leg, connecting);
 }
 
 function* handshake(
@@ -33,46 +33,46 @@ function* handshake(
 	to: string,
 	port: string,
 	timeoutMs: number,
-	passage: Passage
+	route: RouteOptions
 ): Process<Connection> {
 	const done = new Deferred<Connection | NetError['kind']>();
 	let opening: Proc | undefined;
 	let isGivenUp = false;
-	const there = net.link(from, to);
-	sendReliably(net, there, () => {
-		const back = net.link(to, from);
+	const outbound = net.link(from, to);
+	sendReliably(net, outbound, () => {
+		const inbound = net.link(to, from);
 		const host = net.hosts.get(to)!;
-		const flow = net.flow(from, to, port, passage, ++net.connections);
+		const flow = net.flow(from, to, port, route, ++net.connections);
 		const first = host.listeners.get(port);
 		const bound = typeof first?.handler === 'object' ? first.handler.inside?.().boundTo : first?.boundTo;
-		const isElsewhere = bound && (from !== to || passage.address || passage.inside) && bound !== flow.server.address;
-		const entry = (isElsewhere ? undefined : first) ?? host.listenersBehind.get(port);
+		const isOtherAddress = bound && (from !== to || route.address || route.inside) && bound !== flow.server.address;
+		const entry = (isOtherAddress ? undefined : first) ?? host.listenersBehind.get(port);
 		const refuse = (): void => {
-			if (rule || !filter({ flow, isReply: true, flags: 'R.' }, true))
-				sendReliably(net, back, () => done.resolve(rule?.isProhibited ? 'unreachable' : 'refused'));
+			if (rule || !filterPacket({ flow, isReply: true, flags: 'R.' }, true))
+				sendReliably(net, inbound, () => done.resolve(rule?.isProhibited ? 'unreachable' : 'refused'));
 		};
-		const rule = filter({ flow, isNew: true, flags: 'S' }, true);
-		if (host.firewall.isUsed || flow.client.host.firewall.isUsed) noteFirstPacket(net.sim, flow, rule);
+		const rule = filterPacket({ flow, isNew: true, flags: 'S' }, true);
+		if (host.firewall.isUsed || flow.client.host.firewall.isUsed) recordFirstPacket(net.sim, flow, rule);
 		// A rejected VXLAN packet causes a timeout, because the rejection doesn't reach the container.
 		if (rule) return rule.target === 'REJECT' && !isVxlan(port) ? refuse() : undefined;
 		const answer = { flow, isReply: true, flags: entry ? 'S.' : 'R.' };
-		if (filter(answer, false)) return void filter(answer, true);
+		if (filterPacket(answer, false)) return void filterPacket(answer, true);
 		if (!entry) {
 			if (host.distant) return;
-			if (!passage.isCheck && !first) host.onRefused?.(port, from);
+			if (!route.isCheck && !first) host.onRefused?.(port, from);
 			refuse();
 			return;
 		}
 		const { scope, handler } = entry;
 		const accept = (serve: ConnectionHandler): void => {
-			filter(answer, true);
-			filter({ flow, flags: '.' }, true);
-			const asked = new Pipe();
-			const answered = new Pipe();
-			const near = createEnd(net, flow, false, there, to, answered, asked);
-			const far = createEnd(net, flow, true, back, passage.seenAs ?? from, asked, answered);
-			scope.spawn(serve(far), { name: `connection ${port}`, onExit: () => far.close() });
-			sendReliably(net, back, () => done.resolve(near));
+			filterPacket(answer, true);
+			filterPacket({ flow, flags: '.' }, true);
+			const toServer = new Pipe();
+			const toClient = new Pipe();
+			const clientEnd = createEnd(net, flow, false, outbound, to, toClient, toServer);
+			const serverEnd = createEnd(net, flow, true, inbound, route.seenAs ?? from, toServer, toClient);
+			scope.spawn(serve(serverEnd), { name: `connection ${port}`, onExit: () => serverEnd.close() });
+			sendReliably(net, inbound, () => done.resolve(clientEnd));
 		};
 		scope.whenThawed(() => {
 			if (typeof handler === 'function') {
@@ -80,7 +80,7 @@ function* handshake(
 				return;
 			}
 			const open = andThen(
-				() => handler.open(from, passage.isCheck === true),
+				() => handler.open(from, route.isCheck === true),
 				(outcome) => {
 					if (outcome === 'refused') refuse();
 					else if (outcome !== 'silent') accept(outcome);
@@ -119,7 +119,7 @@ function createEnd(
 		if (closed) throw new Signal('SIGPIPE');
 		closed = text === undefined;
 		const packet = { flow, isReply, flags: closed ? 'F.' : 'P.', bytes: text?.length ?? 0 };
-		isStuck ||= net.fits?.(packet) === false;
+		isStuck ||= net.fitsMtu?.(packet) === false;
 		if (!isStuck)
 			sendReliably(net, link, () => (text === undefined ? outgoing.writer.close() : outgoing.push(text)), packet);
 	};
@@ -137,9 +137,9 @@ function createEnd(
 
 /** Delivers a TCP packet, retransmitting it with backoff while the link is down or a firewall blocks it. */
 function sendReliably(net: Net, link: Link, deliver: () => void, packet?: Packet, attempt = 0): void {
-	if (net.carries(link) && !(packet && isStopped(packet))) {
+	if (net.isLinkUp(link) && !(packet && isBlocked(packet))) {
 		net.sim.at(net.arrival(link), () => {
-			if (net.carries(link)) deliver();
+			if (net.isLinkUp(link)) deliver();
 			else sendReliably(net, link, deliver, packet, attempt + 1);
 		});
 	} else if (attempt < 64) {
@@ -156,6 +156,6 @@ function* writeWith(send: (text: string) => void, text: string): Process<void> {
 }
 
 /** Returns true if a firewall blocks the packet or its acknowledgement. */
-function isStopped(sent: Packet): boolean {
-	return (filter(sent, true) ?? filter({ flow: sent.flow, isReply: !sent.isReply }, false)) !== undefined;
+function isBlocked(sent: Packet): boolean {
+	return (filterPacket(sent, true) ?? filterPacket({ flow: sent.flow, isReply: !sent.isReply }, false)) !== undefined;
 }

@@ -1,6 +1,6 @@
 import type { Net } from '../net.ts';
-import { filter, isVxlan } from '../packet.ts';
-import type { Passage } from './connection.ts';
+import { filterPacket, isVxlan } from '../packet.ts';
+import type { RouteOptions } from './connection.ts';
 
 export interface Datagram {
 	text: string;
@@ -15,17 +15,17 @@ export function sendDatagram(
 	key: string,
 	text: string,
 	onAnswer: (text?: string) => void,
-	passage?: Passage
+	route?: RouteOptions
 ): void {
-	net.discover(to);
-	const flow = net.flow(from, to, key, passage);
-	const answer = (said?: string): void => {
-		if (!filter({ flow, isReply: true, bytes: said?.length ?? 0 }, said !== undefined))
-			net.quietly(to, from, () => onAnswer(said));
+	net.ensureInternetHost(to);
+	const flow = net.flow(from, to, key, route);
+	const answer = (response?: string): void => {
+		if (!filterPacket({ flow, isReply: true, bytes: response?.length ?? 0 }, response !== undefined))
+			net.sendUntraced(to, from, () => onAnswer(response));
 	};
-	net.quietly(from, to, () => {
+	net.sendUntraced(from, to, () => {
 		const { host } = flow.server;
-		const rule = filter({ flow, isNew: true, bytes: text.length }, true);
+		const rule = filterPacket({ flow, isNew: true, bytes: text.length }, true);
 		const entry = host.messageHandlers.get(key);
 		if (rule ? rule.target === 'REJECT' && !isVxlan(key) : !entry && !host.distant) answer();
 		else if (!rule) entry?.scope.whenThawed(() => entry.handler({ text, answer } satisfies Datagram, from));

@@ -2,7 +2,7 @@ import { Deferred, sleep, type Process } from '../../sim/process.ts';
 import type { Net } from '../../sim/net.ts';
 import { NetError } from '../../sim/net/connection.ts';
 import type { Host } from '../../sim/net/host.ts';
-import type { MessageNote } from '../../sim/net/rpc.ts';
+import type { MessageInfo } from '../../sim/net/rpc.ts';
 import type { Rng } from '../../sim/rng.ts';
 import type { Scope } from '../../sim/scope.ts';
 import type { Sim, Timer } from '../../sim/sim.ts';
@@ -41,7 +41,7 @@ const NODE_UPDATE_PERIOD_MS = 20_000;
 const BACKOFF_MS = 100;
 const BACKOFF_MAX_MS = 8000;
 
-const LOGS_NOTE: MessageNote = { kind: 'D', what: 'log lines', noise: true };
+const LOGS_NOTE: MessageInfo = { kind: 'D', what: 'log lines', noise: true };
 
 export interface AgentOptions {
 	sim: Sim;
@@ -135,7 +135,7 @@ export class Agent {
 			const wasRegistered = yield* this.runSession();
 			backoffMs = Math.min(BACKOFF_MAX_MS, BACKOFF_MS + (wasRegistered ? 0 : 2 * backoffMs));
 			const { sim, host } = this.options;
-			sim.trace.remark({ what: 'session failed', where: host.name, why: this.endReason, backoffMs });
+			sim.trace.logDaemonEvent({ what: 'session failed', where: host.name, why: this.endReason, backoffMs });
 		}
 	}
 
@@ -145,7 +145,7 @@ export class Agent {
 		this.endReason = 'timeout';
 		const manager = this.options.hasLocalManager() ? host.name : remotes.select();
 		if (manager === '') return false;
-		sim.trace.remark({ what: 'session', where: host.name, nodeId, manager });
+		sim.trace.logDaemonEvent({ what: 'session', where: host.name, nodeId, manager });
 		if (manager !== host.name && !canHandshake(host, net.find(manager) ?? host)) {
 			this.endReason = handshakeError(sim.wallMs, net.find(manager)) ?? this.endReason;
 			// A real agent keeps retrying the TLS handshake until the session times out.
@@ -186,7 +186,7 @@ export class Agent {
 			via: manager,
 			attempt: this.attempts
 		};
-		const note: MessageNote = { kind: 'D', what: `session of ${host.name}` };
+		const note: MessageInfo = { kind: 'D', what: `session of ${host.name}` };
 		try {
 			yield* net.call(host.name, manager, 'dispatcher', request, note, FOREVER_MS);
 		} catch (error) {
@@ -229,7 +229,7 @@ export class Agent {
 		const { net, host } = this.options;
 		const { session } = this;
 		if (!session) throw new SwarmError('Unavailable', 'no session with a manager');
-		const note: MessageNote = { kind: 'C', what: `${request.op} container` };
+		const note: MessageInfo = { kind: 'C', what: `${request.op} container` };
 		try {
 			return (yield* net.call(host.name, session.manager, 'attachments', request, note, DAEMON_TIMEOUT_MS)) as string;
 		} catch (error) {
@@ -288,7 +288,7 @@ export class Agent {
 			const { session } = this;
 			const updates = [...this.unreported].map(([taskId, report]) => ({ taskId, ...report }));
 			const request: StatusRequest = { op: 'status', nodeId, sessionId: session.id, updates };
-			const note: MessageNote = { kind: 'D', what: reportText(updates) };
+			const note: MessageInfo = { kind: 'D', what: reportText(updates) };
 			try {
 				yield* net.call(host.name, session.manager, 'dispatcher', request, note, RPC_TIMEOUT_MS);
 				for (const { taskId, status } of updates) {

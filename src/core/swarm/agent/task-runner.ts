@@ -105,7 +105,7 @@ export class TaskRunner {
 	private setStatus(status: TaskStatus): void {
 		this.task = { ...this.task, status };
 		if (status.state === 'FAILED' || status.state === 'REJECTED')
-			this.scope.sim.trace.remark({ what: 'task failed', task: this.task, why: status.err ?? '' });
+			this.scope.sim.trace.logDaemonEvent({ what: 'task failed', task: this.task, why: status.err ?? '' });
 		this.report(this.task);
 	}
 }

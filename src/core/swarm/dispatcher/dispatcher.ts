@@ -1,6 +1,6 @@
 import { Deferred, type Process } from '../../sim/process.ts';
 import type { Timer } from '../../sim/sim.ts';
-import type { MessageNote } from '../../sim/net/rpc.ts';
+import type { MessageInfo } from '../../sim/net/rpc.ts';
 import { NetError } from '../../sim/net/connection.ts';
 import { publicKeyOf, tlsInfoOf } from '../ca/tls-info.ts';
 import { lastChangeOf } from '../causes.ts';
@@ -59,7 +59,7 @@ export interface DispatcherOptions {
 	 * Sends a message on an agent's session stream.
 	 * @throws NetError
 	 */
-	push(via: string, to: string, push: AgentPush, note: MessageNote): Process<void>;
+	push(via: string, to: string, push: AgentPush, note: MessageInfo): Process<void>;
 }
 
 interface Session {
@@ -533,7 +533,7 @@ function reportLabel(
 	return `${task ? describeTasks([task]) : 'task'} ${first[1].report.status.state.toLowerCase()}`;
 }
 
-function pushNote(push: AgentPush): MessageNote {
+function pushNote(push: AgentPush): MessageInfo {
 	if (push.type === 'session') return { kind: 'D', what: 'session' };
 	if (push.type === 'logs') return { kind: 'D', what: push.message.close ? 'no more logs' : 'logs, please' };
 	const parts: string[] = [];

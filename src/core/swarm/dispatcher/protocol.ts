@@ -1,4 +1,4 @@
-import type { MessageNote } from '../../sim/net/rpc.ts';
+import type { MessageInfo } from '../../sim/net/rpc.ts';
 import type { NodeAssignment } from '../agent/controller.ts';
 import type { SubscriptionMessage } from '../logbroker/protocol.ts';
 import type { NodeDescription, SwarmNode, Task, TaskStatus } from '../objects.ts';
@@ -83,8 +83,8 @@ export interface HeartbeatResponse {
 	periodMs: number;
 }
 
-export const HEARTBEAT_NOTE: MessageNote = { kind: 'D', what: 'heartbeat of an agent', noise: true };
-export const HEARTBEAT_RESPONSE_NOTE: MessageNote = {
+export const HEARTBEAT_NOTE: MessageInfo = { kind: 'D', what: 'heartbeat of an agent', noise: true };
+export const HEARTBEAT_RESPONSE_NOTE: MessageInfo = {
 	kind: 'D',
 	reply: '+',
 	what: 'heartbeat of an agent',

@@ -1,6 +1,6 @@
 import type { Net } from '../../sim/net.ts';
 import { NetError } from '../../sim/net/connection.ts';
-import type { MessageNote } from '../../sim/net/rpc.ts';
+import type { MessageInfo } from '../../sim/net/rpc.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import type { Sim } from '../../sim/sim.ts';
 import { SwarmError } from '../swarm.ts';
@@ -11,7 +11,7 @@ const POLL_MS = 1000;
 const POLL_BROKEN_MS = 500;
 const HEALTH_TIMEOUT_MS = 2000;
 /** Trace label for health checks. Marked as noise, because each waiting call sends two per second. */
-const HEALTH_NOTE: MessageNote = { kind: 'C', what: 'are you serving?', noise: true };
+const HEALTH_NOTE: MessageInfo = { kind: 'C', what: 'are you serving?', noise: true };
 
 export const NO_LEADER =
 	"The swarm does not have a leader. It's possible that too few managers are online. Make sure more than half of the managers are online.";
@@ -59,7 +59,7 @@ export class LeaderProxy {
 	*call<T>(
 		protocol: string,
 		request: unknown,
-		note: MessageNote,
+		note: MessageInfo,
 		local: () => Process<T>,
 		{ timeoutMs, leaderWaitMs = timeoutMs, isStream = false }: CallOptions
 	): Process<T> {

@@ -1,7 +1,7 @@
 import type { Era } from '../../era/era.ts';
 import type { Net } from '../../sim/net.ts';
 import type { Host } from '../../sim/net/host.ts';
-import type { MessageNote } from '../../sim/net/rpc.ts';
+import type { MessageInfo } from '../../sim/net/rpc.ts';
 import { NetError } from '../../sim/net/connection.ts';
 import { Deferred, type Process } from '../../sim/process.ts';
 import type { Rng } from '../../sim/rng.ts';
@@ -58,7 +58,7 @@ export const UNREACHABLE_MEMBER =
 	'could not connect to prospective new cluster member using its advertised address: rpc error: code = DeadlineExceeded desc = context deadline exceeded';
 const JOIN_TIMEOUT_MS = 25_000;
 const HEARTBEAT_RETRY_MS = 500;
-const LOGS_NOTE: MessageNote = { kind: 'D', what: 'log lines', noise: true };
+const LOGS_NOTE: MessageInfo = { kind: 'D', what: 'log lines', noise: true };
 
 export interface JoinRaftRequest {
 	nodeId: string;
@@ -159,7 +159,7 @@ export class Manager {
 		this.proxy = new LeaderProxy(sim, net, this.where, this.raft);
 		this.api = createControlClient(
 			(request) => {
-				const note: MessageNote = { kind: 'C', what: describeRequest(request) };
+				const note: MessageInfo = { kind: 'C', what: describeRequest(request) };
 				return this.callLeader({ api: 'control', request }, note, { timeoutMs: DAEMON_TIMEOUT_MS });
 			},
 			(selector, options) => this.subscriber.subscribe(selector, options)
@@ -225,8 +225,10 @@ export class Manager {
 			isConnected: (via, machine) => this.options.net.canCall(via, machine, 'agent'),
 			// A frozen leader also misses the heartbeats of its local agent.
 			unreachableCause: (machine) =>
-				machine === this.where ? this.options.host.silencedBy : this.options.net.faults.whySilent(this.where, machine),
-			reachableCause: (machine) => this.options.net.faults.whyHeard(machine),
+				machine === this.where
+					? this.options.host.silencedBy
+					: this.options.net.faults.outageCause(this.where, machine),
+			reachableCause: (machine) => this.options.net.faults.recoveryCause(machine),
 			push: (via, to, push, note) => this.push(via, to, push, note)
 		});
 		const logs = new LogBroker(contextFor('log broker'), {
@@ -261,7 +263,7 @@ export class Manager {
 		});
 		host.onCall('ca', scope, (payload) => {
 			const request = payload as CaRequest;
-			const note: MessageNote = {
+			const note: MessageInfo = {
 				kind: 'C',
 				what: request.op === 'root' ? 'root certificate' : `${request.op} certificate`
 			};
@@ -278,7 +280,7 @@ export class Manager {
 		host.onCall('dispatcher', scope, (payload) => {
 			const request = payload as DispatcherRequest;
 			const timeoutMs = request.op === 'session' ? FOREVER_MS : AGENT_TIMEOUT_MS;
-			const note: MessageNote = {
+			const note: MessageInfo = {
 				kind: 'D',
 				what: request.op === 'session' ? `session of ${request.machine}` : 'states'
 			};
@@ -286,7 +288,7 @@ export class Manager {
 		});
 		host.onCall('attachments', scope, (payload) => {
 			const request = payload as AttachmentRequest;
-			const note: MessageNote = { kind: 'C', what: `${request.op} container` };
+			const note: MessageInfo = { kind: 'C', what: `${request.op} container` };
 			return this.callLeader({ api: 'attachments', request }, note, { timeoutMs: DAEMON_TIMEOUT_MS });
 		});
 		host.onCall('logs', scope, (payload) => this.callLogBroker(payload as LogRequest));
@@ -304,14 +306,14 @@ export class Manager {
 		});
 	}
 
-	private *callLeader<T>(request: LeaderRequest, note: MessageNote, limits: CallOptions): Process<T> {
+	private *callLeader<T>(request: LeaderRequest, note: MessageInfo, limits: CallOptions): Process<T> {
 		const local = (): Process<T> => this.serveAsLeader(request) as Process<T>;
 		return yield* this.proxy.call('leader', request, note, local, limits);
 	}
 
 	private callLogBroker(request: LogRequest): Process<string> {
 		const isStream = request.op === 'subscribe';
-		const note: MessageNote = isStream ? { kind: 'C', what: 'subscribe logs' } : LOGS_NOTE;
+		const note: MessageInfo = isStream ? { kind: 'C', what: 'subscribe logs' } : LOGS_NOTE;
 		const timeoutMs = isStream ? FOREVER_MS : AGENT_TIMEOUT_MS;
 		return this.callLeader({ api: 'logs', request }, note, { timeoutMs, leaderWaitMs: DAEMON_TIMEOUT_MS, isStream });
 	}
@@ -356,7 +358,7 @@ export class Manager {
 	private *serveJoin({ nodeId, addr, machine }: JoinRaftRequest, rng: Rng): Process<JoinRaftResponse> {
 		const { net } = this.options;
 		try {
-			const note: MessageNote = { kind: 'C', what: 'are you there?' };
+			const note: MessageInfo = { kind: 'C', what: 'are you there?' };
 			yield* net.call(this.where, machine, 'health', null, note, JOIN_HEALTH_TIMEOUT_MS);
 		} catch (error) {
 			if (!(error instanceof NetError)) throw error;
@@ -377,13 +379,13 @@ export class Manager {
 
 	// ── Agents ───────────────────────────────────────────────────────────────────────────────────────────────────────
 
-	private *push(via: string, to: string, push: AgentPush, note: MessageNote): Process<void> {
+	private *push(via: string, to: string, push: AgentPush, note: MessageInfo): Process<void> {
 		if (via === this.where) return yield* this.pushToAgent(to, push, note);
 		const pushed: RelayedPush = { to, push };
 		yield* this.options.net.call(this.where, via, 'dispatcher.push', pushed, note, 2 * AGENT_TIMEOUT_MS);
 	}
 
-	private *pushToAgent(to: string, push: AgentPush, note: MessageNote): Process<void> {
+	private *pushToAgent(to: string, push: AgentPush, note: MessageInfo): Process<void> {
 		yield* this.options.net.call(this.where, to, 'agent', push, note, AGENT_TIMEOUT_MS);
 	}
 

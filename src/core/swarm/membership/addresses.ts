@@ -1,7 +1,7 @@
 import { isIpAddress } from '../../sim/ip-address.ts';
 import type { Net } from '../../sim/net.ts';
 import type { Host } from '../../sim/net/host.ts';
-import { cardsOf } from '../../sim/packet.ts';
+import { hostInterfaces } from '../../sim/packet.ts';
 import { isPublicAddress } from '../../sim/uplink.ts';
 import { hostOf, SWARM_PORT } from '../manager/address.ts';
 import { SwarmError } from '../swarm.ts';
@@ -19,11 +19,11 @@ export function badRequest(message: string): SwarmError {
 
 /** Resolves an interface name to its address. IP addresses are returned unchanged. */
 function addressOf(nameOrAddress: string, machine: Host): string | undefined {
-	return isIpAddress(nameOrAddress) ? nameOrAddress : new Map(cardsOf(machine)).get(nameOrAddress);
+	return isIpAddress(nameOrAddress) ? nameOrAddress : new Map(hostInterfaces(machine)).get(nameOrAddress);
 }
 
 export const hasAddress = (machine: Host, address: string): boolean =>
-	cardsOf(machine).some(([, one]) => one === address);
+	hostInterfaces(machine).some(([, one]) => one === address);
 
 /**
  * Source: moby daemon/cluster/listen_addr.go.
@@ -37,7 +37,7 @@ export function resolveListenAddr(addr: string, machine: Host): string {
 }
 
 function ambiguity(machine: Host): string {
-	const both = cardsOf(machine)
+	const both = hostInterfaces(machine)
 		.map(([name, address]) => `${address} on ${name}`)
 		.join(' and ');
 	return `could not choose an IP address to advertise since this system has multiple addresses on different interfaces (${both})`;
@@ -85,7 +85,7 @@ export function noteForeignAddress(addr: string, machine: Host, net: Net, purpos
 	const { host } = split(addr);
 	noteUnknownAddress(net, host, purpose);
 	if (/^(eth|en[opsx]|wl|bond)\w+$/.test(host) && addressOf(host, machine) === undefined)
-		net.sim.notes.tell(
+		net.sim.notes.show(
 			`Swarmlab's machine ${machine.name} has no interface ${host}. To list its interfaces, use: ip addr`
 		);
 }
@@ -93,7 +93,7 @@ export function noteForeignAddress(addr: string, machine: Host, net: Net, purpos
 /** Shows the user a note if `--listen-addr` has a custom port, which isn't simulated. */
 export function noteOtherPort(listenAddr: string, net: Net): void {
 	if (Number(split(listenAddr).port) !== SWARM_PORT)
-		net.sim.notes.tell("Swarmlab's managers always listen on port 2377, so use that port to join this swarm.");
+		net.sim.notes.show("Swarmlab's managers always listen on port 2377, so use that port to join this swarm.");
 }
 
 function split(addr: string): { host: string; port: string } {

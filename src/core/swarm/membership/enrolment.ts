@@ -7,7 +7,7 @@ import type { JoinRaftRequest, JoinRaftResponse } from '../manager/manager.ts';
 import type { Net } from '../../sim/net.ts';
 import { NetError } from '../../sim/net/connection.ts';
 import type { Host } from '../../sim/net/host.ts';
-import type { MessageNote } from '../../sim/net/rpc.ts';
+import type { MessageInfo } from '../../sim/net/rpc.ts';
 import { park, sleep, WaitQueue, type Process } from '../../sim/process.ts';
 import { SwarmError } from '../swarm.ts';
 
@@ -92,7 +92,7 @@ export class Enrolment {
 		return this.call(remote, 'ca', request, { kind: 'C', what });
 	}
 
-	private *call(remote: string, protocol: string, request: unknown, note: MessageNote): Process<unknown> {
+	private *call(remote: string, protocol: string, request: unknown, note: MessageInfo): Process<unknown> {
 		const machine = machineAt(this.net, remote, this.host.name);
 		const timeoutMs = protocol === 'join' ? JOIN_TIMEOUT_MS : DIAL_TIMEOUT_MS;
 		try {

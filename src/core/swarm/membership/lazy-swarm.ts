@@ -1,4 +1,4 @@
-import { Late } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/late.ts';
 import type { Process } from '../../sim/process.ts';
 import type { AttachmentApi, ControlApi, InitRequest, JoinRequest, Swarm, SwarmInfo } from '../swarm.ts';
 import type { createSwarm } from './membership.ts';
@@ -6,7 +6,7 @@ import type { SwarmOptions } from './options.ts';
 import { NO_SWARM, notAvailable } from './texts.ts';
 
 /** The lazy module that implements swarm mode (membership.ts), including managers, agents and Raft. */
-export const swarmMode = new Late<{ createSwarm: typeof createSwarm }>('swarm mode');
+export const swarmMode = new LazyModule<{ createSwarm: typeof createSwarm }>('swarm mode');
 
 /** A Swarm that reports 'inactive' until swarm mode is needed, and then delegates to a lazily created `Membership`. */
 export class LazySwarm implements Swarm {

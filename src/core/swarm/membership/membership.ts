@@ -290,7 +290,7 @@ class Membership implements Swarm {
 			throw error;
 		}
 		if (record.advertiseAddr !== formerAddr)
-			sim.notes.tell(
+			sim.notes.show(
 				'Swarmlab moves this manager to its new address. Real Docker keeps the old one in its list of managers and in the join command, so restore a real swarm at the address that it had.'
 			);
 		record.availability = request.availability;

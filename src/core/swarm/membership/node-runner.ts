@@ -83,7 +83,7 @@ export class NodeRunner {
 
 	start(): void {
 		const { disk, host, sim } = this.options;
-		host.heardBy = sim.trace.cause;
+		host.restoredBy = sim.trace.cause;
 		setHostCertificate(host, sim, disk.validity);
 		this.scope.onEnd(() => (host.silencedBy = sim.trace.cause));
 		this.scope.spawn(this.run(), { name: 'swarm node' });
@@ -272,7 +272,7 @@ export class NodeRunner {
 			joined = yield* this.joinRaft(scope, early);
 			disk.raft = { raftId: joined.raftId, storage: emptyDisk() };
 		}
-		sim.trace.remark({ what: 'raft id', where: host.name, nodeId: record.nodeId, id: disk.raft.raftId });
+		sim.trace.logDaemonEvent({ what: 'raft id', where: host.name, nodeId: record.nodeId, id: disk.raft.raftId });
 		const manager = new Manager({
 			sim,
 			scope,

@@ -1,4 +1,4 @@
-import type { LifeDetail, TaskSummary } from '../../trace-events.ts';
+import type { LifecycleDetail, TaskSummary } from '../../trace-events.ts';
 import { isWanted } from '../task-states.ts';
 
 /** A phase of a task's lifecycle. 'started' means that the container is running but not listening on any port. */
@@ -38,7 +38,7 @@ export interface TaskHistory {
 	/** The machines that are still sending requests to the task after its node lost power. */
 	senders: string[];
 	/** Health check results. Only the first of several consecutive passes is recorded. */
-	checks: { t: number; result: Extract<LifeDetail, { what: 'check' }>['result'] }[];
+	checks: { t: number; result: Extract<LifecycleDetail, { what: 'check' }>['result'] }[];
 	nextCheck?: Wait;
 	waits: Wait[];
 	/** The reason why the task is about to end, if it's already known. */
@@ -112,7 +112,7 @@ export function exit(history: TaskHistory, t: number, code: number): void {
 
 export function reduceDetail(
 	history: TaskHistory,
-	detail: Extract<LifeDetail, { taskId: string } | { container: string }>,
+	detail: Extract<LifecycleDetail, { taskId: string } | { container: string }>,
 	t: number
 ): void {
 	if (history.end) return;

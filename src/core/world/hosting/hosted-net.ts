@@ -1,13 +1,13 @@
-import { isInSubnet, isIpAddress, isOwnAddress } from '../../sim/ip-address.ts';
+import { isInSubnet, isIpAddress, isLoopback } from '../../sim/ip-address.ts';
 import { journeyOf } from '../../sim/journey.ts';
 import { Net, type Link } from '../../sim/net.ts';
-import { NetError, type Connection, type Passage } from '../../sim/net/connection.ts';
+import { NetError, type Connection, type RouteOptions } from '../../sim/net/connection.ts';
 import { Host } from '../../sim/net/host.ts';
-import type { MessageNote } from '../../sim/net/rpc.ts';
-import { isVxlan, portOf, USUAL_MTU, type Flow, type Packet } from '../../sim/packet.ts';
+import type { MessageInfo } from '../../sim/net/rpc.ts';
+import { isVxlan, portOf, DEFAULT_MTU, type Flow, type Packet } from '../../sim/packet.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import type { Sim } from '../../sim/sim.ts';
-import { isPublicAddress, type Lookup } from '../../sim/uplink.ts';
+import { isPublicAddress, type LookupResult } from '../../sim/uplink.ts';
 import type { NodeRecord } from '../../swarm/disk.ts';
 import { hostOf } from '../../swarm/manager/address.ts';
 import type { ClusterView } from '../../view/cluster.ts';
@@ -28,7 +28,7 @@ export class HostedNet extends Net {
 	private readonly publicHosts = new Map<string, Host>();
 	private readonly zone: Zone;
 	private readonly mtus: Mtus = {
-		ofLink: (machine) => this.shapes.get(machine)?.mtu ?? USUAL_MTU,
+		ofLink: (machine) => this.shapes.get(machine)?.mtu ?? DEFAULT_MTU,
 		ofContainer: (machine, address) =>
 			[...(this.machines.get(machine)?.engine.runtime.lives.values() ?? [])]
 				.flatMap((run) => (run.isOver ? [] : run.interfaces()))
@@ -44,7 +44,7 @@ export class HostedNet extends Net {
 		super(sim);
 		this.shapes = new Map(cluster.machines.map((shape) => [shape.name, shape]));
 		this.zone = new Zone(cluster.machines);
-		this.fits = (packet) => fitsMtu(packet, this.mtus) || this.dropOversized(packet);
+		this.fitsMtu = (packet) => fitsMtu(packet, this.mtus) || this.dropOversized(packet);
 	}
 
 	override attach(name: string, address: string, options?: { isOutside?: boolean }): Host {
@@ -70,7 +70,7 @@ export class HostedNet extends Net {
 		return this.zone.addressesOf(name) ?? super.resolve(name, from);
 	}
 
-	override *lookup(name: string, from: string): Process<Lookup> {
+	override *lookup(name: string, from: string): Process<LookupResult> {
 		return this.zone.addressesOf(name) ?? (yield* super.lookup(name, from));
 	}
 
@@ -84,7 +84,7 @@ export class HostedNet extends Net {
 		return !isCut && super.canReach(this.resolveTarget(from)[0], this.resolveTarget(to)[0]);
 	}
 
-	override carries({ from, to }: Link): boolean {
+	override isLinkUp({ from, to }: Link): boolean {
 		return this.canReach(from, to);
 	}
 
@@ -92,15 +92,21 @@ export class HostedNet extends Net {
 		const [machine, route] = this.resolveTarget(to);
 		const listener = super.find(machine)?.listeners.get(key);
 		if (!listener || listener.scope.isFrozen || !this.canReach(from, machine)) return false;
-		return !this.addressFailure(from, machine, key, route) && !this.obstacle(from, to, key);
+		return !this.addressFailure(from, machine, key, route) && !this.blockingRule(from, to, key);
 	}
 
-	override obstacle(from: string, to: string, key: string, given?: Passage): ReturnType<Net['obstacle']> {
+	override blockingRule(from: string, to: string, key: string, given?: RouteOptions): ReturnType<Net['blockingRule']> {
 		const [machine, route] = this.resolveTarget(to, given);
-		return super.obstacle(from, machine, key, route);
+		return super.blockingRule(from, machine, key, route);
 	}
 
-	override *connect(from: string, to: string, key: string, timeoutMs = 130_000, given?: Passage): Process<Connection> {
+	override *connect(
+		from: string,
+		to: string,
+		key: string,
+		timeoutMs = 130_000,
+		given?: RouteOptions
+	): Process<Connection> {
 		const [machine, route] = this.resolveTarget(to, given);
 		yield* this.throwOnFailure(this.addressFailure(from, machine, key, route), timeoutMs);
 		return yield* super.connect(from, machine, key, timeoutMs, route);
@@ -111,7 +117,7 @@ export class HostedNet extends Net {
 		to: string,
 		key: string,
 		payload: unknown,
-		note: MessageNote,
+		note: MessageInfo,
 		timeoutMs: number
 	): Process<unknown> {
 		const [machine, route] = this.resolveTarget(to);
@@ -133,7 +139,13 @@ export class HostedNet extends Net {
 		else if (!end) super.datagram(from, machine, key, text, onAnswer, route);
 	}
 
-	override *ping(from: string, to: string, timeoutMs: number, key = 'icmp', given?: Passage): ReturnType<Net['ping']> {
+	override *ping(
+		from: string,
+		to: string,
+		timeoutMs: number,
+		key = 'icmp',
+		given?: RouteOptions
+	): ReturnType<Net['ping']> {
 		const [machine, route] = this.resolveTarget(to, given);
 		const flow = this.flow(from, machine, key, route);
 		const isSmall = [false, true].every((isReply) => fitsMtu({ flow, isReply, bytes: route.bytes ?? 0 }, this.mtus));
@@ -143,12 +155,12 @@ export class HostedNet extends Net {
 		return undefined;
 	}
 
-	override flow(from: string, to: string, key: string, route: Passage = {}, serial?: number): Flow {
+	override flow(from: string, to: string, key: string, route: RouteOptions = {}, serial?: number): Flow {
 		return super.flow(from, to, key, { ...route, address: route.address ?? this.swarmAddress(from, to, key) }, serial);
 	}
 
 	/** If `to` is an IP address, resolves it to a machine name and records the address in the route. */
-	private resolveTarget(to: string, route: Passage = {}): [string, Passage] {
+	private resolveTarget(to: string, route: RouteOptions = {}): [string, RouteOptions] {
 		const machine = isIpAddress(to) ? this.find(to)?.machine : undefined;
 		return machine ? [machine, { ...route, address: to }] : [to, route];
 	}
@@ -176,7 +188,12 @@ export class HostedNet extends Net {
 	}
 
 	/** Returns the error caused by an unreachable or unbound address, or undefined if the addresses are fine. */
-	private addressFailure(from: string, to: string, key: string, route: Passage): 'timeout' | 'refused' | undefined {
+	private addressFailure(
+		from: string,
+		to: string,
+		key: string,
+		route: RouteOptions
+	): 'timeout' | 'refused' | undefined {
 		if (from === to) return undefined;
 		const { client, server } = this.flow(from, to, key, route);
 		if (this.isOnInternet(from) && !isPublicAddress(server.address)) return 'timeout';
@@ -189,7 +206,7 @@ export class HostedNet extends Net {
 		const [, port] = portOf(key);
 		if (port !== 2377 && port !== 7946) return this.overlapsIngress(client.address, port) ? 'timeout' : undefined;
 		const isBound = ['0.0.0.0', server.address].includes(hostOf(node.listenAddr));
-		return isBound || !this.canReach(from, to) || this.obstacle(from, to, key, route) ? undefined : 'refused';
+		return isBound || !this.canReach(from, to) || this.blockingRule(from, to, key, route) ? undefined : 'refused';
 	}
 
 	/**
@@ -197,7 +214,7 @@ export class HostedNet extends Net {
 	 * into the ingress network and lost.
 	 */
 	private overlapsIngress(client: string, port: number): boolean {
-		const store = isPublicAddress(client) || isOwnAddress(client) ? undefined : this.view.bestStore();
+		const store = isPublicAddress(client) || isLoopback(client) ? undefined : this.view.bestStore();
 		return (
 			store !== undefined &&
 			[...store.networks.values()].some(

@@ -1,4 +1,4 @@
-import { Late } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/late.ts';
 import type * as Code from './hosted-net.ts';
 
-export const hostingCode = new Late<typeof Code>('the networks of rented servers');
+export const hostingCode = new LazyModule<typeof Code>('the networks of rented servers');

@@ -1,4 +1,4 @@
-import { endsOf, isVxlan, USUAL_MTU, type Packet } from '../../sim/packet.ts';
+import { endsOf, isVxlan, DEFAULT_MTU, type Packet } from '../../sim/packet.ts';
 import { isPublicAddress } from '../../sim/uplink.ts';
 import { OVERHEAD } from '../../engine/networks/network-options.ts';
 
@@ -28,5 +28,5 @@ export function fitsMtu(packet: Packet, mtus: Mtus): boolean {
 		size = Math.min(size, mtus.ofContainer(server.host.name, key.split(/[/:]/)[1]!) ?? 0) + overhead;
 	}
 	// Packets never exceed the sending interface's MTU, because the kernel makes containers reduce their packet size.
-	return Math.min(size, from.host.mtus.get(from.card) ?? USUAL_MTU) <= limit;
+	return Math.min(size, from.host.mtus.get(from.card) ?? DEFAULT_MTU) <= limit;
 }

@@ -92,7 +92,7 @@ function diagnoseContainer(leg: ContainerLeg, visit: FailedVisit): Finding | und
 	if (leg.state === 'answered' && visit.page.failure === undefined) return undefined;
 	const { net, view } = visit;
 	const { name: who, machine, from, key } = leg;
-	const blocked = net.obstacle(from, machine, key)?.by;
+	const blocked = net.blockingRule(from, machine, key)?.by;
 	if (blocked !== undefined || isUnreachable(machine, from, visit))
 		return { failure: { why: 'unreachable', machine }, cause: blocked ?? causeOfUnreachable(machine, from, visit) };
 	const cause = lastChange(leg, visit);
@@ -128,7 +128,7 @@ function diagnoseEntryNode(visit: FailedVisit): Finding {
 		return { failure: { why: 'unreachable', machine: via }, cause: causeOfUnreachable(via, via, visit) };
 	if (page.failure === 'unreachable' || !visit.net.canReach('visitors', via))
 		return { failure: { why: 'unreachable', machine: host }, cause: 0 };
-	const rule = visit.net.obstacle('visitors', via, `tcp/${port}`);
+	const rule = visit.net.blockingRule('visitors', via, `tcp/${port}`);
 	if (rule && !rule.fault) return { failure: { why: 'unreachable', machine: via }, cause: rule.by };
 	const service = servicesOf(view).find(({ ports }) => ports.some(({ published }) => published === port));
 	if (service && !hasRunningTask(service.id, view))
@@ -190,7 +190,7 @@ function isUnreachable(machine: string, from: string, { net, view }: FailedVisit
 
 function causeOfUnreachable(machine: string, from: string, { net }: FailedVisit): number {
 	const host = net.find(machine)!;
-	return machine === from || !host.isUp ? host.silencedBy : net.faults.whySilent(from, machine);
+	return machine === from || !host.isUp ? host.silencedBy : net.faults.outageCause(from, machine);
 }
 
 function hasRunningTask(serviceId: string, view: ClusterView): boolean {

@@ -1,4 +1,4 @@
-import { Late } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/late.ts';
 import type * as Code from './outside.ts';
 
-export const outsideCode = new Late<typeof Code>('the browser and the visitors');
+export const outsideCode = new LazyModule<typeof Code>('the browser and the visitors');

@@ -1,4 +1,4 @@
-import type { Distrust } from '../../formats/tls.ts';
+import type { ChainError } from '../../formats/tls.ts';
 
 /** A navigation in the simulated browser, from the address bar, a link or a form. */
 export interface PageRequest {
@@ -25,5 +25,5 @@ export interface PageResult {
 	/** True if the site requires HTTP Basic authentication. Pass the credentials in the URL of the next request. */
 	wantsLogin?: true;
 	/** The certificate problem that a real browser would warn about, if any. */
-	distrust?: Distrust | 'wrong name';
+	distrust?: ChainError | 'wrong name';
 }

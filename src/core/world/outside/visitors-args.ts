@@ -1,5 +1,5 @@
 import { parseUrl, type Url } from '../../programs/http/url.ts';
-import { DurationFault, parseGoDuration } from '../../formats/go-duration.ts';
+import { DurationError, parseGoDuration } from '../../formats/go-duration.ts';
 
 /** Settings for the simulated traffic to one site. */
 export interface VisitorStream {
@@ -80,7 +80,7 @@ function timeOf(name: keyof typeof TIMES, text: string | undefined): number {
 		const ms = Math.round(parseGoDuration(text) / 1e6);
 		if (ms >= least && ms <= most) return ms;
 	} catch (error) {
-		if (!(error instanceof DurationFault)) throw error;
+		if (!(error instanceof DurationError)) throw error;
 	}
 	throw new VisitorsError(`${name} takes a time from ${range}, for example: ${name} 2s`);
 }

@@ -4,7 +4,7 @@ import { Journey } from '../../sim/journey.ts';
 import type { Net } from '../../sim/net.ts';
 import { andThen } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
-import { Unwritten } from '../../sim/unwritten.ts';
+import { JsonOmitted } from '../../sim/unwritten.ts';
 import { reasonOfVisit } from '../../view/requests/request-summary.ts';
 import type { ClusterView } from '../../view/cluster.ts';
 import { WebClient, failedPage } from './web-client.ts';
@@ -132,7 +132,7 @@ export class Visitors {
 				ms: page.ms,
 				...(found && {
 					failure: found.failure,
-					reason: new Unwritten(reasonOfVisit(journey.report, (shown ?? found).failure))
+					reason: new JsonOmitted(reasonOfVisit(journey.report, (shown ?? found).failure))
 				}),
 				...counted
 			})

@@ -1,7 +1,7 @@
 import type { CookieJar } from '../../programs/http/cookies.ts';
 import { resolveUrl, type Url } from '../../programs/http/url.ts';
 import { base64 } from '../../formats/base64.ts';
-import { askHttp, type HttpAnswer } from '../../formats/http/client.ts';
+import { sendHttpRequest, type ClientResponse } from '../../formats/http/client.ts';
 import { invariant } from '../../sim/invariant.ts';
 import { isIpAddress } from '../../sim/ip-address.ts';
 import { asJourney, journeyOf } from '../../sim/journey.ts';
@@ -9,7 +9,7 @@ import type { Net } from '../../sim/net.ts';
 import { NetError, NO_ROUTE_MS, type Connection } from '../../sim/net/connection.ts';
 import type { Host } from '../../sim/net/host.ts';
 import { sleep, type Process } from '../../sim/process.ts';
-import { judgeCertificate, startTls } from '../../formats/tls.ts';
+import { verifyCertificate, startTls } from '../../formats/tls.ts';
 import { mayBePublic } from '../../sim/uplink.ts';
 import { routerAddress } from '../cluster-shape.ts';
 import { headerOf, type Header } from '../../formats/http/message.ts';
@@ -112,7 +112,7 @@ export class WebClient {
 		url: Url,
 		form: string | undefined,
 		{ cookies, logins, machineOf, turn = 0 }: ClientOptions
-	): Process<(HttpAnswer & Pick<PageResult, 'distrust'>) | PageFailure> {
+	): Process<(ClientResponse & Pick<PageResult, 'distrust'>) | PageFailure> {
 		const { net } = this;
 		if (url.scheme !== 'http' && url.scheme !== 'https') return 'no address';
 		const machine =
@@ -128,11 +128,11 @@ export class WebClient {
 		let connection: Connection | undefined;
 		try {
 			connection = yield* net.connect(this.name, machine.name, keyOf(url.port));
-			let trust: ReturnType<typeof judgeCertificate> = 'trusted';
+			let trust: ReturnType<typeof verifyCertificate> = 'trusted';
 			if (url.scheme === 'https') {
 				const session = yield* startTls(connection, url.host, ['http/1.1']);
 				if (!session) return 'no tls';
-				trust = judgeCertificate(session.certificate, url.host, net.sim.wallMs);
+				trust = verifyCertificate(session.certificate, url.host, net.sim.wallMs);
 			}
 			const pairs = cookies.pairsFor(url);
 			const headers: Header[] = [
@@ -145,7 +145,7 @@ export class WebClient {
 			if (pairs.length > 0) headers.push(['Cookie', pairs.join('; ')]);
 			if (form !== undefined) headers.push(['Content-Type', 'application/x-www-form-urlencoded']);
 			const method = form === undefined ? 'GET' : 'POST';
-			const response = yield* askHttp(connection, { method, target: url.path, headers, body: form ?? '' });
+			const response = yield* sendHttpRequest(connection, { method, target: url.path, headers, body: form ?? '' });
 			if (typeof response === 'string') return response === 'short' ? 'reset' : 'empty';
 			return trust === 'trusted' ? response : { ...response, distrust: trust };
 		} catch (error) {

@@ -14,13 +14,13 @@ test('a command of several lines is quoted whole, as in the history of bash', ()
 
 test('a power cut, a lost node and a new leader end what the pointer only rests on', () => {
 	const { world } = Story.swarm(3, 1).do('docker service create -d --name web nginx').do('fault power off mgr1', 60);
-	const urgent = world.sim.trace.kept.filter((event) => event.t > 30_000 && isUrgent(event));
+	const urgent = world.sim.trace.retained.filter((event) => event.t > 30_000 && isUrgent(event));
 	expect(urgent.map(({ type }) => type)).toEqual(['fault', 'machine', 'raft.role', 'node.state']);
 });
 
 test("a test's request isn't called the learner's", () => {
 	const { world } = Story.swarm(1, 0).do('docker run -d -p 80:80 nginx', 30).do('curl mgr1').do('curl mgr1:81');
-	const own = [...world.sim.trace.kept];
+	const own = [...world.sim.trace.retained];
 	const tested = own.map((event) => (event.type === 'command' ? { ...event, isHistory: true as const } : event));
 	const requests = own.filter(({ type }) => type === 'journey');
 	expect(requests.length).toBeGreaterThan(1);

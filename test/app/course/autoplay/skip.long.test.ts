@@ -32,7 +32,7 @@ class Learner {
 		const { world } = play;
 		const { sim, view } = world;
 		const timeline = new Timeline();
-		for (const event of sim.trace.kept) timeline.apply(event);
+		for (const event of sim.trace.retained) timeline.apply(event);
 		sim.trace.listen((event) => timeline.apply(event));
 		const settle = (): void => void sim.runUntil(sim.now);
 		this.play = play;

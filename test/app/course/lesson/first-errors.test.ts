@@ -11,7 +11,7 @@ it.each([
 	['wrk1$ docker node ls', /^ This node is not a swarm manager/],
 	['wrk1$ echo { > /etc/docker/daemon.json; systemctl restart docker', /^ unable to configure the Docker daemon/]
 ])('a debrief has one error for: %s', (line, expected) => {
-	const { kept } = Story.swarm(1, 1).do(line, 60).world.sim.trace;
+	const { retained: kept } = Story.swarm(1, 1).do(line, 60).world.sim.trace;
 	const errors = firstErrors(kept, 0, Infinity).map(({ task, text }) => `${task} ${text}`);
 	expect(errors).toEqual([expect.stringMatching(expected)]);
 });
@@ -23,10 +23,10 @@ it("a service's error is from the machine where it's failing now", () => {
 			'docker service update -d --update-parallelism 0 --constraint-rm node.role==worker --constraint-add node.role==manager app',
 			20
 		);
-	expect(firstErrors(world.sim.trace.kept, 0, Infinity)).toMatchObject([{ machine: 'mgr1' }]);
+	expect(firstErrors(world.sim.trace.retained, 0, Infinity)).toMatchObject([{ machine: 'mgr1' }]);
 });
 
 it('a debrief has no error for a service that was only updated', () => {
 	const { world } = Story.swarm(1, 1).do(`${CREATE} nginx`, 60).do('docker service update -d --force app', 60);
-	expect(firstErrors(world.sim.trace.kept, 0, Infinity)).toEqual([]);
+	expect(firstErrors(world.sim.trace.retained, 0, Infinity)).toEqual([]);
 });

@@ -74,7 +74,7 @@ describe('text that explains a result', () => {
 		learner.type('mgr1', CREATE);
 		expect([textOf(learner), learner.guide.isOver]).toEqual(['', true]);
 		const { world } = learner.play;
-		const moments = timelineAt(world.sim.trace.kept, Infinity).moments.map((one) => ({ ...one, t: one.t + 9000 }));
+		const moments = timelineAt(world.sim.trace.retained, Infinity).moments.map((one) => ({ ...one, t: one.t + 9000 }));
 		learner.branches.begin(
 			{ t: 1, seq: 1 },
 			learner.branches.leave({ recording: world.recording(), clicks: {}, moments })
@@ -125,7 +125,7 @@ describe('with the goals reached, Next waits for', () => {
 		learner.type('mgr1', CREATE);
 		learner.type('mgr1', scale(3));
 		const { lesson, world, runner } = learner.play;
-		const timeline = timelineAt(world.sim.trace.kept, Infinity);
+		const timeline = timelineAt(world.sim.trace.retained, Infinity);
 		expect(learner.guide.isOver).toBe(true);
 		expect(leftOver(lesson, 0, { cluster: world.view, timeline, lessonState: runner.state }).actions).toEqual([]);
 	});

@@ -19,7 +19,7 @@ export class Guided {
 
 	get session(): Session {
 		const { world, runner } = this.play;
-		const events = world.sim.trace.kept;
+		const events = world.sim.trace.retained;
 		return {
 			notes: this.notes,
 			time: { branches: this.branches },

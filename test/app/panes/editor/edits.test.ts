@@ -94,7 +94,7 @@ it('ten minutes of typing in a file of 200 lines fit into a link, which gives th
 	);
 	expect(texts).toEqual(saved);
 
-	const inputs = mergeSaves(recording.inputs, quietTimesOf(world.view, world.sim.trace.kept));
+	const inputs = mergeSaves(recording.inputs, quietTimesOf(world.view, world.sim.trace.retained));
 	const hash = world.sim.trace.hash();
 	const link = await writeLink(
 		packSession({ recording: { ...recording, inputs }, hash, note: '', terminals: [] }, false),

@@ -4,7 +4,7 @@ import { Story } from '../../../core/view/story.ts';
 
 it('a branch that begins at a pull has a whole event number, as stored branches need', () => {
 	const { world } = Story.swarm(1, 0).do('docker pull nginx');
-	const { t, seq } = world.sim.trace.kept.find(({ type }) => type === 'image.transfer')!;
+	const { t, seq } = world.sim.trace.retained.find(({ type }) => type === 'image.transfer')!;
 	const branches = new Branches();
 	branches.begin({ t, seq }, branches.leave({ recording: world.recording(), clicks: {}, moments: [] }));
 	expect([seq, branches.current.from!.seq].map(Number.isInteger)).toEqual([false, true]);

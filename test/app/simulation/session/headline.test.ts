@@ -8,7 +8,7 @@ import { Story } from '../../../core/view/story.ts';
 
 /** What the explanation line says, whether you've watched it all or are looking back. */
 function lineOf({ world }: { world: World }): string {
-	const past = new Told(world.sim.trace.kept);
+	const past = new Told(world.sim.trace.retained);
 	const live = new Headline();
 	for (const event of past.events) live.apply(event, past);
 	expect(headlineAt(past.events).event).toBe(live.event);

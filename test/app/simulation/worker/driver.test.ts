@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { Late } from '../../../../src/core/sim/late.ts';
+import { LazyModule } from '../../../../src/core/sim/late.ts';
 import { numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import type { Recording } from '../../../../src/core/world/recording.ts';
 import { Driver } from '../../../../src/app/simulation/worker/driver.ts';
@@ -170,7 +170,7 @@ describe('the driver of a world', () => {
 
 	describe('waits for a part of the simulation', () => {
 		/** A world that needs a part after 100 ms. */
-		async function waiting(load: () => Promise<void>, part: Late): Promise<Desk> {
+		async function waiting(load: () => Promise<void>, part: LazyModule): Promise<Desk> {
 			const own = new Desk(standInMakers);
 			const world = createWorld(recording);
 			world.sim.canWait = true;
@@ -182,7 +182,7 @@ describe('the driver of a world', () => {
 		}
 
 		it('and has told the page once of the key that needs it', async () => {
-			const part = new Late('a table');
+			const part = new LazyModule('a table');
 			const own = new Desk(standInMakers);
 			const world = createWorld(recording);
 			let arrive = (): void => {};
@@ -196,10 +196,12 @@ describe('the driver of a world', () => {
 			own.pass(100);
 			const keys = (): unknown[] =>
 				own.posted.flatMap((message) => (message.type === 'recorded' ? message.inputs : []));
-			world.terminal('mgr1').onOutput(() => part.isThere || world.sim.awaited || world.sim.standStill(part, () => {}));
+			world
+				.terminal('mgr1')
+				.onOutput(() => part.isThere || world.sim.pendingModule || world.sim.standStill(part, () => {}));
 			own.driver.receive({ type: 'input', machine: 'mgr1', text: '\r' });
 			own.pass(1000);
-			expect(world.sim.awaited).toBe(part);
+			expect(world.sim.pendingModule).toBe(part);
 			expect(keys()).toHaveLength(1);
 			part.provide({});
 			arrive();
@@ -209,7 +211,7 @@ describe('the driver of a world', () => {
 		});
 
 		it("with the clock held, and doesn't make up for the wait", async () => {
-			const part = new Late('a table');
+			const part = new LazyModule('a table');
 			const requests: (() => void)[] = [];
 			const own = await waiting(() => new Promise((resolve) => requests.push(resolve)), part);
 			expect(own.driver.recording().end).toBe(100);
@@ -224,7 +226,7 @@ describe('the driver of a world', () => {
 		});
 
 		it('and stops there if it stays away', async () => {
-			const own = await waiting(() => Promise.reject(new Error('Failed to fetch')), new Late('a table'));
+			const own = await waiting(() => Promise.reject(new Error('Failed to fetch')), new LazyModule('a table'));
 			await new Promise(setImmediate);
 			expect(own.posted.filter(({ type }) => type === 'stopped')).toMatchObject([
 				{ stopped: { message: 'Error: Failed to fetch', cause: 'file', at: 100 } }

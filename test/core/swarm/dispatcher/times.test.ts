@@ -15,7 +15,7 @@ const DEADLINE = 'rpc error: code = DeadlineExceeded desc = context deadline exc
 type EventOf<T extends TraceEvent['type']> = Extract<TraceEvent, { type: T }> & TracedEvent;
 
 function events<T extends TraceEvent['type']>(cluster: SmallCluster, type: T, since = 0): EventOf<T>[] {
-	return cluster.sim.trace.kept.filter((event) => event.type === type && event.t >= since) as EventOf<T>[];
+	return cluster.sim.trace.retained.filter((event) => event.type === type && event.t >= since) as EventOf<T>[];
 }
 
 function lastState(cluster: SmallCluster, hostname: string): EventOf<'node.state'> {
@@ -254,14 +254,14 @@ test('an idle swarm of six costs little', () => {
 	cluster.createService('mgr1', 'web', 6);
 	cluster.pass(600_000);
 	const steps = cluster.sim.steps;
-	const kept = cluster.sim.trace.kept.length;
+	const kept = cluster.sim.trace.retained.length;
 	cluster.pass(3_600_000);
 	const rate = (cluster.sim.steps - steps) / 3600;
 	// How long these take is measured by `npm run bench`.
 	console.log(`idle: ${rate.toFixed(1)} steps a virtual second`);
 	expect(rate).toBeLessThan(15);
 	// Heartbeats are noise: nothing else happens.
-	expect(cluster.sim.trace.kept.length).toBe(kept);
+	expect(cluster.sim.trace.retained.length).toBe(kept);
 });
 
 test('the same seed gives the same run, another seed another', () => {

@@ -82,7 +82,7 @@ test('whatever happened, a mended swarm comes together again', () => {
 		expect(containers.filter((container) => container.isRunning).length, story).toBe(running.length);
 
 		const leaders = new Map<number, string>();
-		for (const event of cluster.sim.trace.kept) {
+		for (const event of cluster.sim.trace.retained) {
 			if (event.type !== 'raft.role' || event.role !== 'leader') continue;
 			expect(leaders.get(event.term) ?? event.where, story).toBe(event.where);
 			leaders.set(event.term, event.where);

@@ -18,7 +18,7 @@ function setRole(cluster: SmallCluster, asked: string, hostname: string, desired
 }
 
 function members(cluster: SmallCluster): string[] {
-	return cluster.sim.trace.kept.findLast((event) => event.type === 'raft.members')!.voters;
+	return cluster.sim.trace.retained.findLast((event) => event.type === 'raft.members')!.voters;
 }
 
 function refusal(run: () => unknown): string {
@@ -55,7 +55,7 @@ test('init makes a swarm of one that leads, with its objects in one transaction'
 	expect(node).toMatchObject({ role: 'MANAGER', status: { state: 'READY', addr: '10.0.0.1' } });
 	const networks = cluster.run(cluster.control('mgr1').list('network'));
 	expect(networks.map((network) => network.spec.annotations.name)).toEqual(['ingress', 'bridge', 'host']);
-	const labels = cluster.sim.trace.kept.flatMap((event) => (event.type === 'raft.append' ? event.entries : []));
+	const labels = cluster.sim.trace.retained.flatMap((event) => (event.type === 'raft.append' ? event.entries : []));
 	expect(labels.slice(0, 3).map((entry) => entry.label)).toEqual(['join mgr1', 'leader', 'swarm']);
 	expect(cluster.fails(cluster.at('mgr1').swarm.init(INIT)).text).toContain('This node is already part of a swarm.');
 });
@@ -294,7 +294,7 @@ test('a leader that demotes itself hands over first', () => {
 		const since = cluster.sim.now;
 		setRole(cluster, old, old, 'WORKER');
 		const took = cluster.until('a new leader', () => {
-			const elections = cluster.sim.trace.kept.filter((event) => event.type === 'raft.role' && event.t >= since);
+			const elections = cluster.sim.trace.retained.filter((event) => event.type === 'raft.role' && event.t >= since);
 			return elections.some((event) => event.type === 'raft.role' && event.role === 'leader');
 		});
 		expect(took).toBeLessThan(200);
@@ -395,7 +395,7 @@ test('every manager tells the same entries in the same order, and the leader eac
 	cluster.createService('mgr2', 'web', 6);
 	cluster.pass(3000);
 	const applied = (where: string): string[] =>
-		cluster.sim.trace.kept.flatMap((event) =>
+		cluster.sim.trace.retained.flatMap((event) =>
 			event.type === 'store.apply' && event.where === where && event.label !== 'from disk'
 				? [`${event.index} ${event.term} ${event.label}`]
 				: []
@@ -405,9 +405,9 @@ test('every manager tells the same entries in the same order, and the leader eac
 	expect(all).toEqual(all.toSorted((a, b) => Number.parseInt(a) - Number.parseInt(b)));
 	for (const name of ['mgr2', 'mgr3']) expect(applied(name)).toEqual(all);
 	const told = (type: TraceEvent['type']): number =>
-		cluster.sim.trace.kept.filter((event) => event.type === type).length;
+		cluster.sim.trace.retained.filter((event) => event.type === type).length;
 	expect(told('service.change')).toBeGreaterThan(0);
-	const created = cluster.sim.trace.kept.filter((event) => event.type === 'task.state' && event.was === 'none');
+	const created = cluster.sim.trace.retained.filter((event) => event.type === 'task.state' && event.was === 'none');
 	expect(created.length).toBe(6);
 });
 
@@ -431,7 +431,9 @@ test('a log that outgrows the snapshot interval is compacted, and who was away g
 	for (let i = 0; i < 100; i++) cluster.run(cluster.control(asked).createNetwork({ annotations: { name: `n${i}` } }));
 	cluster.boot(away);
 	cluster.pass(15_000);
-	const snapshots = cluster.sim.trace.kept.filter((event) => event.type === 'raft.snapshot' && event.where === away);
+	const snapshots = cluster.sim.trace.retained.filter(
+		(event) => event.type === 'raft.snapshot' && event.where === away
+	);
 	expect(snapshots.length).toBeGreaterThan(0);
 	expect(cluster.at(away).disk.raft!.storage.compacted.index).toBeGreaterThan(0);
 	// It can lead with what it has.
@@ -442,11 +444,11 @@ test('a log that outgrows the snapshot interval is compacted, and who was away g
 
 test('a manager that forces a new cluster never stops being a node', () => {
 	const cluster = new SmallCluster(3, ['mgr1', 'mgr2', 'mgr3']).form();
-	const begun = cluster.sim.trace.kept.length;
+	const begun = cluster.sim.trace.retained.length;
 	cluster.powerOff('mgr2');
 	cluster.powerOff('mgr3');
 	cluster.init('mgr1', { forceNewCluster: true, advertiseAddr: '10.0.0.1' });
-	const states = cluster.sim.trace.kept
+	const states = cluster.sim.trace.retained
 		.slice(begun)
 		.flatMap((event) => (event.type === 'engine.swarm' && event.where === 'mgr1' ? [event.state] : []));
 	expect(states).toContain('active');

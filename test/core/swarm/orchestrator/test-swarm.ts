@@ -150,7 +150,7 @@ export class TestSwarm {
 	}
 
 	events<T extends TracedEvent['type']>(type: T): Extract<TracedEvent, { type: T }>[] {
-		return this.sim.trace.kept.filter((event): event is Extract<TracedEvent, { type: T }> => event.type === type);
+		return this.sim.trace.retained.filter((event): event is Extract<TracedEvent, { type: T }> => event.type === type);
 	}
 
 	private lead(): ReturnType<Sim['root']['child']> {

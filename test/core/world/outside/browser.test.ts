@@ -109,7 +109,7 @@ describe('the browser beside the cluster', () => {
 		browse(world, 'http://mgr1:8080/');
 		world.fault('partition mgr1 | wrk1');
 		world.sim.runUntil(world.sim.now + 1);
-		const sides = world.sim.trace.kept.findLast((event) => event.type === 'net.partition');
+		const sides = world.sim.trace.retained.findLast((event) => event.type === 'net.partition');
 		expect(sides).toMatchObject({ sides: [['mgr1'], ['wrk1']] });
 		for (const name of ['mgr1', 'wrk1']) expect(browse(world, `http://${name}:8080/`).status).toBe(200);
 	});

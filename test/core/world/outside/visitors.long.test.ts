@@ -22,7 +22,7 @@ function run(world: Cluster, ...commands: string[]): void {
 function failuresOf(world: Cluster): { says: string; story: string[] }[] {
 	const again = new World(readRecording(JSON.stringify(world.recording())));
 	again.sim.runUntil(world.now);
-	const events: SeenEvent[] = again.sim.trace.kept;
+	const events: SeenEvent[] = again.sim.trace.retained;
 	const sentence = (seq: number): string =>
 		explain(
 			events.find((event) => event.seq === seq)!,
@@ -148,7 +148,7 @@ test('visitors are replayed to the byte, and those who are served leave nothing 
 	expect(replay(world.recording()).hash()).toBe(world.hash());
 	const again = new World(readRecording(JSON.stringify(world.recording())));
 	again.sim.runUntil(world.now);
-	expect(again.sim.trace.kept.filter(({ type }) => type === 'visit' || type === 'ingress.request')).toHaveLength(1);
+	expect(again.sim.trace.retained.filter(({ type }) => type === 'visit' || type === 'ingress.request')).toHaveLength(1);
 });
 
 test.each([

@@ -18,7 +18,7 @@ export const reasonsAreTrue: CreateRule = ({ world, findings }) => {
 	const since = world.sim.now;
 	return {
 		end() {
-			const { kept } = world.sim.trace;
+			const { retained: kept } = world.sim.trace;
 			const events = new Map(kept.map((event) => [event.seq, event]));
 			/** Where the causes of each event lead. */
 			const roots = new Map<number, TracedEvent>();

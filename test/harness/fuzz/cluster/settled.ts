@@ -143,7 +143,7 @@ export function unmetGoals(world: World): string[] {
 function isForgotten({ sim: { trace }, view }: World, nodeId: string): boolean {
 	const name = view.machineOfNode(nodeId);
 	const downAt = view.nodeStateAt.get(nodeId) ?? 0;
-	const registered = trace.kept.findLast((event) => event.type === 'dispatcher.register' && event.node === name);
+	const registered = trace.retained.findLast((event) => event.type === 'dispatcher.register' && event.node === name);
 	return registered !== undefined && Math.abs(downAt - registered.t) < FORGOTTEN_MS;
 }
 

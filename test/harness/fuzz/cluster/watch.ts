@@ -49,7 +49,7 @@ export function watched(world: World, happen: (look: (calmMs: number) => void) =
 		agreed.see(event);
 		for (const rule of rules) rule.see?.(event);
 	};
-	for (const event of sim.trace.kept) see(event);
+	for (const event of sim.trace.retained) see(event);
 	const unlisten = sim.trace.listen(see);
 	const listenedBefore = setResponseHook(listenToAnswers(findings));
 	try {

@@ -40,7 +40,7 @@ export function ownFiles(recordings: readonly Recording[]): Uint8Array<ArrayBuff
 function* filesAt(files: Files, places: readonly string[]): Generator<string> {
 	const paths = new Set(places);
 	for (const path of paths) {
-		if (!files.exists(path) || !files.may(path, 'read')) continue;
+		if (!files.exists(path) || !files.canAccess(path, 'read')) continue;
 		const { kind } = files.stat(path, { follow: false });
 		if (kind === 'file') yield path;
 		if (kind === 'directory')

@@ -14,7 +14,7 @@ import { CliError } from '../../errors.ts';
 import { goQuote } from '../../../formats/go-quote.ts';
 import type { ContainerSummary, PortSummary } from '../../../api/wire/container.ts';
 import { filtersOf } from '../list-filters.ts';
-import { Described } from '../../../template/value.ts';
+import { Stringer } from '../../../template/value.ts';
 
 export interface ContainerRow {
 	container: ContainerSummary;
@@ -92,10 +92,10 @@ export const containerColumns: Column<ContainerRow>[] = [
 	}
 ];
 
-function platformOf({ ImageManifestDescriptor: manifest }: ContainerSummary): Described | null {
+function platformOf({ ImageManifestDescriptor: manifest }: ContainerSummary): Stringer | null {
 	if (!manifest?.platform) return null;
 	const { os, architecture, variant } = manifest.platform;
-	return new Described([os, architecture, variant].filter(Boolean).join('/'), manifest.platform);
+	return new Stringer([os, architecture, variant].filter(Boolean).join('/'), manifest.platform);
 }
 
 /** Engines before API 1.52 only tell it in the status. */

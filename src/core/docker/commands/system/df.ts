@@ -11,7 +11,7 @@ import type { BuildCacheRecord } from '../../../api/wire/build.ts';
 import { usageByKind } from '../../../api/wire/disk-usage.ts';
 import type { DiskUsage, UsageByKind, UsageOfKind } from '../../../api/wire/system.ts';
 import { isOlder } from '../../../era/api-version.ts';
-import { rowsOf } from '../../../era/rows.ts';
+import { rowsForEra } from '../../../era/rows.ts';
 import type { Process } from '../../../sim/process.ts';
 import { containerColumns, type ContainerRow } from '../container/ls.ts';
 import { listFormat } from '../format-flag.ts';
@@ -144,10 +144,10 @@ function* printDetails(context: CommandContext, usage: DiskUsage): Process<void>
 function* printByTemplate(context: CommandContext, usage: DiskUsage, format: string): Process<void> {
 	const whole = {
 		Images: imageRows(context, usage, false).map((row) =>
-			rowOf('*formatter.imageContext', rowsOf(context.era.id, imageColumns), row)
+			rowOf('*formatter.imageContext', rowsForEra(context.era.id, imageColumns), row)
 		),
 		Containers: containerRows(context, usage, false).map((row) =>
-			rowOf('*formatter.ContainerContext', rowsOf(context.era.id, containerColumns), row)
+			rowOf('*formatter.ContainerContext', rowsForEra(context.era.id, containerColumns), row)
 		),
 		Volumes: (usage.Volumes ?? []).map((row) => rowOf('*formatter.volumeContext', volumeColumns, row)),
 		BuildCache: cacheRows(context, usage).map((row) => rowOf('*formatter.buildCacheContext', cacheColumns, row))

@@ -3,7 +3,7 @@ import { NO_ARGS, type Command } from '../../command.ts';
 import type { CommandContext } from '../../context.ts';
 import { CliError, EndpointError } from '../../errors.ts';
 import type { Era, EraId } from '../../../era/era.ts';
-import { isIn } from '../../../era/rows.ts';
+import { isInEra } from '../../../era/rows.ts';
 import { decoded } from '../../format/json.ts';
 import { templateFault } from '../../format/list.ts';
 import { Template, TemplateError } from '../../format/template.ts';
@@ -54,7 +54,7 @@ function pluginLines(plugins: readonly ClientPlugin[]): string {
 
 export function describeClient(client: ClientInfo | undefined, era: Era): string {
 	const builtBy = client?.Platform?.Name ? ` ${client.Platform.Name}` : '';
-	const lines = client ? CLIENT_LINES.filter((row) => isIn(era.id, row)).map((row) => row.text(client)) : [];
+	const lines = client ? CLIENT_LINES.filter((row) => isInEra(era.id, row)).map((row) => row.text(client)) : [];
 	return `Client:${builtBy}\n${lines.join('')}`;
 }
 

@@ -1,6 +1,6 @@
 import { FileError, type Files } from '../../../sim/files.ts';
 import { absolutePath } from '../../../sim/paths.ts';
-import { needMemory } from '../../../sim/limits.ts';
+import { requireMemory } from '../../../sim/limits.ts';
 import { spend } from '../../../sim/process.ts';
 import { CliError } from '../../errors.ts';
 
@@ -25,7 +25,7 @@ export class Disk {
 	read(path: string): string {
 		try {
 			const text = this.piped.get(path) ?? this.files.read(path);
-			needMemory((this.size += text.length + FILE_SIZE));
+			requireMemory((this.size += text.length + FILE_SIZE));
 			spend(text.length >> 6);
 			return text;
 		} catch (error) {

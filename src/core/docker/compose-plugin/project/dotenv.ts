@@ -1,5 +1,5 @@
 import { goQuote } from '../../../formats/go-quote.ts';
-import { needMemory } from '../../../sim/limits.ts';
+import { requireMemory } from '../../../sim/limits.ts';
 import { TemplateFault } from '../../compose/template.ts';
 import { CliError } from '../../errors.ts';
 import { fillIn, type Variables } from './variables.ts';
@@ -55,7 +55,7 @@ class Dotenv {
 		// A name alone takes the value that it has outside.
 		const value = this.take(/[=:]/y) === '' ? this.variables.lookup(name) : this.value();
 		if (value === undefined) return;
-		needMemory((this.size += value.length));
+		requireMemory((this.size += value.length));
 		found.set(name, value);
 	}
 

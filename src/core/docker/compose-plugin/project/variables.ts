@@ -1,5 +1,5 @@
 import { goQuote } from '../../../formats/go-quote.ts';
-import { grown, nest } from '../../../sim/limits.ts';
+import { appendChecked, nest } from '../../../sim/limits.ts';
 import { mapTexts } from '../../compose/interpolate.ts';
 import { TemplateFault, type Lookup } from '../../compose/template.ts';
 import type { YamlMap } from '../../compose/yaml/read.ts';
@@ -47,7 +47,7 @@ export function fillIn(template: string, variables: Variables): string {
 			value = nest(() => evaluate(parts, variables));
 			start.lastIndex = end + 1;
 		} else if (found[0] !== '$$') value = valueOf(found[0].slice(1), variables);
-		text = grown(text, template.slice(at, found.index) + value);
+		text = appendChecked(text, template.slice(at, found.index) + value);
 	}
 	return text + template.slice(at);
 }

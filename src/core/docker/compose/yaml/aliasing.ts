@@ -1,4 +1,4 @@
-import { needMemory } from '../../../sim/limits.ts';
+import { requireMemory } from '../../../sim/limits.ts';
 
 /** How many nodes and characters a value has once its aliases are written out. */
 export interface Extent {
@@ -33,7 +33,7 @@ export class Aliasing {
 		this.characters += characters;
 		if (this.fromAliases > 100 && this.nodes > 1000 && this.fromAliases / this.nodes > allowedShare(this.nodes))
 			return false;
-		needMemory(this.characters);
+		requireMemory(this.characters);
 		return true;
 	}
 }

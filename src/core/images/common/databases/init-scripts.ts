@@ -20,7 +20,7 @@ export function runInitScripts(
 		const { statements, rest } = splitStatements(files.read(path), dialect);
 		const failures = [...statements, rest].flatMap((statement) => run(statement) ?? []);
 		if (failures.length > 0)
-			sim.notes.tell(
+			sim.notes.show(
 				`Swarmlab couldn't run all of ${path}, and went on without those statements. The container's log has them.`
 			);
 		return [`running ${path}`, ...failures];

@@ -1,7 +1,7 @@
 import { FileError } from '../../../sim/files.ts';
 import { NetError, type Connection } from '../../../sim/net/connection.ts';
 import type { Process } from '../../../sim/process.ts';
-import { inLines } from '../../../sim/stream.ts';
+import { lineBuffered } from '../../../sim/stream.ts';
 import type { ContainerWorld } from '../../../engine/runtime/program.ts';
 
 const CONNECT_MS = 10_000;
@@ -15,7 +15,7 @@ export function answering(
 	answer: (question: unknown, remote: string) => unknown
 ): (connection: Connection) => Process<number> {
 	return function* (connection) {
-		const input = inLines(connection);
+		const input = lineBuffered(connection);
 		let rest = '';
 		for (;;) {
 			const end = rest.indexOf('\n');

@@ -1,6 +1,6 @@
 import type { Connection } from '../../../sim/net/connection.ts';
 import { park, WaitQueue, type Process } from '../../../sim/process.ts';
-import { answerTls, type Certificate } from '../../../formats/tls.ts';
+import { acceptTls, type Certificate } from '../../../formats/tls.ts';
 
 /** The first byte of a TLS handshake. */
 const HANDSHAKE = '\x16';
@@ -42,7 +42,7 @@ export class Client implements Connection {
 		this.ahead = (yield* this.connection.read()) ?? '';
 		if (!this.ahead.startsWith(HANDSHAKE)) return;
 		let serverName = '';
-		const protocol = yield* answerTls(this, protocols, (name, agreed) => certificateOf((serverName = name), agreed));
+		const protocol = yield* acceptTls(this, protocols, (name, agreed) => certificateOf((serverName = name), agreed));
 		if (protocol !== undefined) this.tls = { serverName, protocol };
 	}
 

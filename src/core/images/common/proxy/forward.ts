@@ -1,5 +1,5 @@
-import { askHttp, type HttpAnswer, type HttpQuestion } from '../../../formats/http/client.ts';
-import { limitIn } from '../../../sim/limits.ts';
+import { sendHttpRequest, type ClientResponse, type ClientRequest } from '../../../formats/http/client.ts';
+import { asLimitError } from '../../../sim/limits.ts';
 import { NetError, type Connection } from '../../../sim/net/connection.ts';
 import { Deferred, self, type Process } from '../../../sim/process.ts';
 import { startTls, type Certificate } from '../../../formats/tls.ts';
@@ -26,7 +26,7 @@ export interface Upstream {
 	answerMs?: number | undefined;
 }
 
-export interface Answer extends HttpAnswer {
+export interface Answer extends ClientResponse {
 	/** The words after the status. */
 	reason: string;
 }
@@ -55,7 +55,7 @@ export function* connectTo({ machine }: ContainerWorld, upstream: Upstream): Pro
 export function* forward(
 	world: ContainerWorld,
 	upstream: Upstream,
-	question: HttpQuestion,
+	question: ClientRequest,
 	client?: Client
 ): Process<Answer | Failure | 'client gone'> {
 	const { scope } = yield* self();
@@ -71,7 +71,7 @@ export function* forward(
 		try {
 			outcome.resolve(yield* exchange(connection, upstream, question));
 		} catch (error) {
-			if (!limitIn(error)) throw error;
+			if (!asLimitError(error)) throw error;
 			outcome.reject(error);
 		} finally {
 			timer?.cancel();
@@ -95,7 +95,7 @@ export function* forward(
 	}
 }
 
-function* exchange(connection: Connection, upstream: Upstream, question: HttpQuestion): Process<Answer | Failure> {
+function* exchange(connection: Connection, upstream: Upstream, question: ClientRequest): Process<Answer | Failure> {
 	if (upstream.isTls) {
 		const session = yield* startTls(connection, upstream.address, ['http/1.1']);
 		if (!session || upstream.trusts?.(session.certificate) === false) return 'garbage';
@@ -106,7 +106,7 @@ function* exchange(connection: Connection, upstream: Upstream, question: HttpQue
 		start ??= text;
 		return text;
 	};
-	const answer = yield* askHttp({ read, write: (text) => connection.write(text) }, question);
+	const answer = yield* sendHttpRequest({ read, write: (text) => connection.write(text) }, question);
 	if (typeof answer === 'string') return answer === 'garbage' ? answer : 'closed';
 	return { ...answer, reason: /^\S+ \d+ (.*)/.exec(start ?? '')?.[1] ?? '' };
 }
@@ -119,7 +119,7 @@ export function endToEnd(headers: readonly Header[]): Header[] {
 }
 
 /** The headers of an answer that a proxy passes on. The length is counted again, unless there's no body to count. */
-export function passedOn({ headers }: HttpAnswer, method: string): Header[] {
+export function passedOn({ headers }: ClientResponse, method: string): Header[] {
 	return endToEnd(headers).flatMap(([name, value]): Header[] => {
 		if (name.toLowerCase() !== 'content-length') return [[name, value]];
 		return method === 'HEAD' ? [['Content-Length', value]] : [];

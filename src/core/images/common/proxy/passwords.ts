@@ -21,7 +21,7 @@ export function isPassword(password: string, hash: string, notes: Notes): boolea
 	if (!checked.has(key)) checked.set(key, matchesHash(password, hash));
 	const isRight = checked.get(key);
 	if (isRight === undefined && /^\$\w+\$/.test(hash))
-		notes.tell(
+		notes.show(
 			`Swarmlab can't check passwords whose hash begins with ${hash.slice(0, 7)}, so nobody can log in with them.`
 		);
 	return isRight === true;

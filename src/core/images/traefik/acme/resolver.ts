@@ -115,7 +115,7 @@ export class Resolver {
 		const net = own instanceof ContainerNet ? own.outside : own;
 		const { dnsChallenge, tlsChallenge, httpChallenge } = this.settings;
 		if (!net.all().some(({ publicAddress, isOutside }) => publicAddress && !isOutside)) {
-			sim.notes.tell(
+			sim.notes.show(
 				"Swarmlab doesn't simulate Let's Encrypt (ACME) for machines without a public address, so Traefik shows its default certificate unless you give it one of your own. You can try it in the chapter “Go live”."
 			);
 			return undefined;

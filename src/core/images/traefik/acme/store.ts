@@ -1,4 +1,4 @@
-import { jsonFault } from '../../../formats/json-syntax.ts';
+import { jsonSyntaxError } from '../../../formats/json-syntax.ts';
 import { FileError } from '../../../sim/files.ts';
 import { absolutePath } from '../../../sim/paths.ts';
 import type { ContainerWorld } from '../../../engine/runtime/program.ts';
@@ -30,7 +30,7 @@ export class Store {
 		if (mode & 0o077)
 			throw new TraefikError(`permissions ${mode.toString(8)} for ${path} are too open, please use 600`);
 		const text = read(world, path) || '{}';
-		const fault = jsonFault(text);
+		const fault = jsonSyntaxError(text);
 		if (fault !== undefined) throw new TraefikError(fault);
 		this.resolvers = new Map(Object.entries((JSON.parse(text) ?? {}) as Record<string, Stored>));
 	}

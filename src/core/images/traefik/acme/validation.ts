@@ -1,4 +1,4 @@
-import { askHttp } from '../../../formats/http/client.ts';
+import { sendHttpRequest } from '../../../formats/http/client.ts';
 import { headerOf } from '../../../formats/http/message.ts';
 import { goQuote } from '../../../formats/go-quote.ts';
 import { startTls } from '../../../formats/tls.ts';
@@ -65,7 +65,7 @@ export class Validator {
 		const answer = yield* this.talk(address, port, where, function* (connection) {
 			if (scheme === 'https' && !(yield* startTls(connection, name, ['http/1.1']))) return 'garbage';
 			const headers = Object.entries({ Host: name, 'User-Agent': AGENT, Accept: '*/*' });
-			return yield* askHttp(connection, { method: 'GET', target: path || '/', headers });
+			return yield* sendHttpRequest(connection, { method: 'GET', target: path || '/', headers });
 		});
 		if (typeof answer === 'string') throw broken('Error getting validation data');
 		const next = answer.status >= 300 && answer.status < 400 && headerOf(answer.headers, 'location');

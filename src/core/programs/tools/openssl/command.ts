@@ -88,7 +88,7 @@ export function* load<T>(
 	const found = parse(text);
 	// 'eyJ' is base64-encoded JSON, which identifies our simulated swarm-node.key.
 	if (found === undefined && text.includes('PRIVATE KEY-----\neyJ'))
-		sys.machine.sim.notes.tell("Swarmlab's nodes don't have real keys, so openssl can't read swarm-node.key.");
+		sys.machine.sim.notes.show("Swarmlab's nodes don't have real keys, so openssl can't read swarm-node.key.");
 	if (found === undefined) throw new OpensslError(`Could not read ${what} from ${path ?? '<stdin>'}`);
 	return found;
 }

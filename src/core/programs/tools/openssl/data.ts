@@ -1,7 +1,7 @@
 import { hmac } from '@noble/hashes/hmac.js';
 import { bytesFromBase64, bytesToBase64 } from '../../../formats/base64.ts';
 import { hexOf } from '../../../formats/der.ts';
-import { needMemory } from '../../../sim/limits.ts';
+import { requireMemory } from '../../../sim/limits.ts';
 import { md5Crypt } from '../../../formats/password-hash.ts';
 import { work, type Process } from '../../../sim/process.ts';
 import { readAll } from '../../../sim/stream.ts';
@@ -22,7 +22,7 @@ export const rand: Command = {
 		const [count = '0', extra] = options.operands;
 		if (/\D/.test(count) && extra === undefined) throw usageError('rand', `Can't parse "${count}" as a number`);
 		if (options.operands[0] === '0' || extra !== undefined) throw usageError('rand');
-		needMemory(16 * Number(count));
+		requireMemory(16 * Number(count));
 		yield* work(Number(count) / 8);
 		const bytes = randomBytes(sys.machine.rng, Number(count));
 		const text = options.has('hex')

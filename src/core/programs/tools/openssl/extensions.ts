@@ -9,7 +9,7 @@ import {
 	numberOf,
 	oidOf,
 	TAG,
-	unlessDamaged,
+	tryParseDer,
 	type Bytes,
 	type Element
 } from '../../../formats/der.ts';
@@ -178,7 +178,7 @@ export function finalizeExtensions(extensions: readonly Extension[], keys: Keys,
 /** Formats an extension as a title line and a value line. */
 export function showExtension({ oid, isCritical, value }: Extension, indent: string): string {
 	const kind = Object.values(EXTENSIONS).find((each) => each.oid === oid);
-	const text = unlessDamaged(() => kind?.show(elementsOf(value)[0])) ?? '(swarmlab does not simulate this extension)';
+	const text = tryParseDer(() => kind?.show(elementsOf(value)[0])) ?? '(swarmlab does not simulate this extension)';
 	return `${indent}${kind ? `X509v3 ${kind.title}` : oid}: ${isCritical ? 'critical' : ''}\n${indent}    ${text}\n`;
 }
 

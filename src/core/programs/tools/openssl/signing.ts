@@ -1,6 +1,6 @@
 import {
 	extensionsOf,
-	nameOf,
+	parseDistinguishedName,
 	publicKeyOf,
 	type CertificateFields,
 	type Extension,
@@ -16,7 +16,7 @@ import {
 	oidOf,
 	pemBlocks,
 	TAG,
-	unlessDamaged,
+	tryParseDer,
 	type Bytes
 } from '../../../formats/der.ts';
 import type { Sys } from '../../../sim/sys.ts';
@@ -70,14 +70,14 @@ export function readRequest(
 	const block = pemBlocks(text).find(({ label }) => label.endsWith('CERTIFICATE REQUEST'));
 	return (
 		block &&
-		unlessDamaged(() => {
+		tryParseDer(() => {
 			const [content, algorithm, signature] = membersOf(elementsOf(block.bytes)[0]);
 			const [, subject, publicKey, attributes] = membersOf(content);
 			const wanted = membersOf(attributes, TAG.field)
 				.map((attribute) => membersOf(attribute))
 				.find(([type]) => oidOf(type) === EXTENSION_REQUEST);
 			return {
-				subject: nameOf(subject),
+				subject: parseDistinguishedName(subject),
 				publicKey: publicKeyOf(publicKey),
 				extensions: wanted ? extensionsOf(membersOf(wanted[1], TAG.set)[0]) : [],
 				signatureAlgorithm: oidOf(membersOf(algorithm)[0]),

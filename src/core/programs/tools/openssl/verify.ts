@@ -1,9 +1,9 @@
-import { certificateOf, readCertificates, type Name } from '../../../formats/certificate.ts';
+import { parseCertificate, readCertificates, type Name } from '../../../formats/certificate.ts';
 import { pemOf } from '../../../formats/der.ts';
 import { NetError } from '../../../sim/net/connection.ts';
 import type { Process } from '../../../sim/process.ts';
 import type { Sys } from '../../../sim/sys.ts';
-import { distrustOf, startTls, type Certificate } from '../../../formats/tls.ts';
+import { verifyChain, startTls, type Certificate } from '../../../formats/tls.ts';
 import { CONNECT_ERRORS, openConnection } from '../../http/http-get.ts';
 import { resolve, RESOLVER_ERRORS } from '../../network/resolve.ts';
 import { authoritiesIn, SYSTEM_BUNDLE, VERIFY_ERRORS } from '../../http/trust.ts';
@@ -25,8 +25,8 @@ export const verify: Command = {
 		const chain = options.has('untrusted') ? yield* authoritiesIn(sys, options.value('untrusted')!) : [];
 		let code = 0;
 		for (const path of options.operands.length > 0 ? options.operands : [undefined]) {
-			const certificate = certificateOf(yield* load(sys, path, 'certificate file', firstCertificate));
-			const distrust = distrustOf({ ...certificate, chain }, sys.machine.sim.wallMs, authorities);
+			const certificate = parseCertificate(yield* load(sys, path, 'certificate file', firstCertificate));
+			const distrust = verifyChain({ ...certificate, chain }, sys.machine.sim.wallMs, authorities);
 			if (!distrust) {
 				yield* sys.stdout.write(`${path ?? 'stdin'}: OK\n`);
 				continue;
@@ -65,7 +65,7 @@ export const client: Command = {
 			);
 		}
 		if (!certificate) throw new OpensslError('error:0A00010B:SSL routines:ssl3_get_record:wrong version number');
-		const distrust = distrustOf(certificate, sys.machine.sim.wallMs, authorities);
+		const distrust = verifyChain(certificate, sys.machine.sim.wallMs, authorities);
 		const { code, text } = distrust ? VERIFY_ERRORS[distrust] : { code: 0, text: 'ok' };
 		const [subject, issuer] = [certificate.subject, certificate.issuer].map((name) => nameText(nameIn(name)));
 		const pem = certificate.pem ?? synthesizePem(sys, certificate);

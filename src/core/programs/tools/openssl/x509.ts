@@ -1,5 +1,5 @@
-import { fieldsOf, keyIdOf, type CertificateFields } from '../../../formats/certificate.ts';
-import { hexOf, pemBlocks, pemOf, unlessDamaged, type Bytes } from '../../../formats/der.ts';
+import { parseCertificateFields, keyIdOf, type CertificateFields } from '../../../formats/certificate.ts';
+import { hexOf, pemBlocks, pemOf, tryParseDer, type Bytes } from '../../../formats/der.ts';
 import type { Process } from '../../../sim/process.ts';
 import type { Sys } from '../../../sim/sys.ts';
 import { entryOf } from '../../../sim/table.ts';
@@ -27,7 +27,7 @@ export const x509: Command = {
 		const bytes = options.has('req')
 			? yield* sign(sys, options)
 			: yield* load(sys, options.value('in'), 'certificate', firstCertificate);
-		const fields = fieldsOf(bytes);
+		const fields = parseCertificateFields(bytes);
 		const shown = options.given.map(({ letter, value }) => show(letter, value, fields, bytes, options)).join('');
 		if (options.has('ext') && fields.extensions.length === 0) yield* sys.stderr.write('No extensions in certificate\n');
 		if (options.has('checkend')) {
@@ -42,7 +42,7 @@ export const x509: Command = {
 
 export function firstCertificate(text: string): Bytes | undefined {
 	const bytes = pemBlocks(text).find(({ label }) => label === 'CERTIFICATE')?.bytes;
-	return bytes && unlessDamaged(() => fieldsOf(bytes)) && bytes;
+	return bytes && tryParseDer(() => parseCertificateFields(bytes)) && bytes;
 }
 
 function show(option: string, value: string, fields: CertificateFields, bytes: Bytes, options: Options): string {
@@ -105,7 +105,9 @@ function* sign(sys: Sys, options: Options): Process<Bytes> {
 	const request = yield* load(sys, options.value('in'), 'certificate request input', readRequest);
 	yield* sys.stderr.write(`Certificate request self-signature ok\nsubject=${nameText(request.subject)}\n`);
 	const issuer =
-		authority === undefined ? undefined : fieldsOf(yield* load(sys, authority, 'CA certificate', firstCertificate));
+		authority === undefined
+			? undefined
+			: parseCertificateFields(yield* load(sys, authority, 'CA certificate', firstCertificate));
 	const signer = (yield* loadKey(sys, keyPath, issuer ? 'CA private key' : 'private key')).publicKey;
 	if (issuer && keyIdOf(issuer.publicKey) !== keyIdOf(signer))
 		throw new OpensslError('CA certificate and CA private key do not match');
@@ -128,7 +130,7 @@ function* sign(sys: Sys, options: Options): Process<Bytes> {
 		yield* save(
 			sys,
 			options.value('CAserial') ?? `${authority.replace(/\.[^./]*$/, '')}.srl`,
-			`${serialText(fieldsOf(bytes))}\n`
+			`${serialText(parseCertificateFields(bytes))}\n`
 		);
 	return bytes;
 }

@@ -1,4 +1,4 @@
-import { grown } from '../../../sim/limits.ts';
+import { appendChecked } from '../../../sim/limits.ts';
 import type { Connection } from '../../../sim/net/connection.ts';
 import type { Process } from '../../../sim/process.ts';
 import type { Item, Problem } from './transfer.ts';
@@ -43,7 +43,7 @@ export class Channel {
 		for (let isWhole = this.buffer.includes('\n'); !isWhole;) {
 			const piece = yield* this.connection.read();
 			if (piece === undefined) return undefined;
-			this.buffer = grown(this.buffer, piece);
+			this.buffer = appendChecked(this.buffer, piece);
 			isWhole = piece.includes('\n');
 		}
 		const line = this.buffer.slice(0, this.buffer.indexOf('\n') + 1);

@@ -78,7 +78,7 @@ export function* logIn(
 		yield* channel.send({ type: 'login', user, hasKey });
 		if ((yield* channel.receive())?.type === 'welcome') return channel;
 		problem = `${user}@${host}: Permission denied (publickey).`;
-		sys.machine.sim.notes.tell(
+		sys.machine.sim.notes.show(
 			"Swarmlab's machines only have the user root, and only accept each other's keys. From a machine, use: ssh MACHINE"
 		);
 	}

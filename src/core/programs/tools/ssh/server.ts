@@ -4,7 +4,7 @@ import type { Connection } from '../../../sim/net/connection.ts';
 import { Deferred, ProcGroup, self, waitFor, type Process } from '../../../sim/process.ts';
 import type { Scope } from '../../../sim/scope.ts';
 import { Pipe, readAll, type WriteEnd } from '../../../sim/stream.ts';
-import type { MachineFace } from '../../../sim/sys.ts';
+import type { MachineApi } from '../../../sim/sys.ts';
 import { connectToSocket } from '../../../sim/unix-socket.ts';
 import { withinLimits } from '../../../sim/within-limits.ts';
 import { PacedWriter, OpenFile, type Descriptors } from '../../../shell/process/descriptors.ts';
@@ -21,11 +21,11 @@ const SESSIONS_MAX = 100;
 const sessions = new WeakMap<Scope, number>();
 
 /** Serves one connection to a machine's sshd. */
-export function* serveSsh(machine: MachineFace, connection: Connection): Process<number> {
+export function* serveSsh(machine: MachineApi, connection: Connection): Process<number> {
 	const proc = yield* self();
 	const count = (change: number): void => void sessions.set(proc.scope, (sessions.get(proc.scope) ?? 0) + change);
 	if ((sessions.get(proc.scope) ?? 0) >= SESSIONS_MAX) {
-		machine.sim.notes.tell(`Swarmlab's machines take ${SESSIONS_MAX} SSH sessions at once, and close further ones.`);
+		machine.sim.notes.show(`Swarmlab's machines take ${SESSIONS_MAX} SSH sessions at once, and close further ones.`);
 		return 0;
 	}
 	count(1);
@@ -33,7 +33,7 @@ export function* serveSsh(machine: MachineFace, connection: Connection): Process
 	return yield* withinLimits(handleConnection(machine, new Channel(connection)), function* () {});
 }
 
-function* handleConnection(machine: MachineFace, channel: Channel): Process<number> {
+function* handleConnection(machine: MachineApi, channel: Channel): Process<number> {
 	yield* channel.connection.write(BANNER);
 	if ((yield* channel.line()) !== GREETING) {
 		yield* channel.connection.write('Invalid SSH identification string.\r\n');
@@ -66,7 +66,7 @@ interface Streams {
 	flush(): Process<void>;
 }
 
-function* run(machine: MachineFace, channel: Channel, command: string, size: Size | undefined): Process<number> {
+function* run(machine: MachineApi, channel: Channel, command: string, size: Size | undefined): Process<number> {
 	const { scope } = yield* self();
 	const streams = size ? terminalStreams(scope, channel, size) : plainStreams(channel);
 	const { tty } = streams;
@@ -170,7 +170,7 @@ function terminalStreams(scope: Scope, channel: Channel, size: Size): Streams {
 }
 
 /** Relays the connection to the Docker socket, like `docker system dial-stdio`. */
-function* relayToDocker(machine: MachineFace, channel: Channel): Process<number> {
+function* relayToDocker(machine: MachineApi, channel: Channel): Process<number> {
 	let engine: Connection;
 	try {
 		engine = yield* connectToSocket(machine.files, '/var/run/docker.sock');

@@ -1,6 +1,6 @@
 import { FileError, type Files } from '../../../sim/files.ts';
 import { joinPath } from '../../../sim/paths.ts';
-import { needMemory, nest } from '../../../sim/limits.ts';
+import { requireMemory, nest } from '../../../sim/limits.ts';
 import { isPattern, matches } from '../../../shell/expansion/pattern.ts';
 
 /** A file or directory that scp transfers. */
@@ -43,7 +43,7 @@ export function collect(
 			const { kind, mode, mtimeMs } = files.stat(absolute);
 			if (kind === 'directory' && !isRecursive) return void problems.push({ kind, source, path, text: '' });
 			const content = kind === 'directory' ? undefined : files.read(absolute);
-			needMemory((size += 200 + 4 * (content?.length ?? 0)));
+			requireMemory((size += 200 + 4 * (content?.length ?? 0)));
 			items.push({ source, path, mode, mtimeMs, ...(content !== undefined && { content }) });
 			if (content === undefined) for (const name of files.list(absolute)) nest(() => add(source, `${path}/${name}`));
 		} catch (error) {

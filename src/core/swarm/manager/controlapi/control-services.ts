@@ -1,4 +1,4 @@
-import { limitLine, LIMITS } from '../../../sim/limits.ts';
+import { limitMessage, LIMITS } from '../../../sim/limits.ts';
 import type { Process } from '../../../sim/process.ts';
 import type { Rng } from '../../../sim/rng.ts';
 import { commit } from '../../commit.ts';
@@ -131,7 +131,7 @@ function checkTaskLimit(tx: ReadTx, spec: ServiceSpec, ownId: string): void {
 		replicated?.replicas ?? replicatedJob?.totalCompletions ?? tx.all('node').length;
 	const others = tx.all('service').filter(({ id }) => id !== ownId);
 	const tasks = others.reduce((sum, service) => sum + tasksOf(service.spec), tasksOf(spec));
-	if (tasks > LIMITS.tasks) throw new SwarmError('docker', limitLine('tasks'), 400);
+	if (tasks > LIMITS.tasks) throw new SwarmError('docker', limitMessage('tasks'), 400);
 }
 
 function checkNetworks(tx: ReadTx, spec: ServiceSpec): void {

@@ -1,5 +1,5 @@
-import { Late } from '../../../sim/late.ts';
+import { LazyModule } from '../../../sim/late.ts';
 import type * as code from './control-services.ts';
 
 /** The code that validates and changes services. It's loaded lazily, because forming a swarm doesn't need it. */
-export const serviceControl = new Late<typeof code>("the swarm's services");
+export const serviceControl = new LazyModule<typeof code>("the swarm's services");

@@ -1,4 +1,4 @@
-import { limitLine, LIMITS } from '../../../sim/limits.ts';
+import { limitMessage, LIMITS } from '../../../sim/limits.ts';
 import { ConstraintError, parseConstraints } from '../../constraint.ts';
 import type {
 	ContainerSpec,
@@ -125,7 +125,7 @@ export function validateHealthCheck(health: HealthConfig | undefined): void {
 
 export function validateEndpointSpec(endpoint: EndpointSpec | undefined): void {
 	if (!endpoint) return;
-	if ((endpoint.ports?.length ?? 0) > LIMITS.ports) throw new SwarmError('docker', limitLine('ports'), 400);
+	if ((endpoint.ports?.length ?? 0) > LIMITS.ports) throw new SwarmError('docker', limitMessage('ports'), 400);
 	const published = new Set<string>();
 	for (const port of endpoint.ports ?? []) {
 		if (endpoint.mode === 'DNSRR' && port.publishMode === 'INGRESS') {

@@ -6,7 +6,7 @@ import { MemoryStorage } from '../../../raft/storage.ts';
 import { invariant } from '../../../sim/invariant.ts';
 import type { Net } from '../../../sim/net.ts';
 import type { Host } from '../../../sim/net/host.ts';
-import type { MessageNote } from '../../../sim/net/rpc.ts';
+import type { MessageInfo } from '../../../sim/net/rpc.ts';
 import { Deferred, type Process } from '../../../sim/process.ts';
 import type { Rng } from '../../../sim/rng.ts';
 import type { Scope } from '../../../sim/scope.ts';
@@ -299,7 +299,7 @@ export class RaftHost implements Proposer {
 		link?.recordDelivery();
 		if (message === 'removed') return this.options.onRemoved();
 		if (this.peers.isRemoved(message.from)) {
-			const note: MessageNote = { kind: 'A', reply: '-', what: 'member was removed from the cluster' };
+			const note: MessageInfo = { kind: 'A', reply: '-', what: 'member was removed from the cluster' };
 			this.options.net.send(this.where, from, 'raft', { message: 'removed', link: undefined } satisfies Envelope, note);
 			return;
 		}
@@ -433,7 +433,7 @@ export class RaftHost implements Proposer {
 			net.send(this.where, link.machine, 'raft', envelope, messageNote(message), () => {
 				if (this.isStopped) return;
 				link.recordRefusal();
-				trace.remark({ what: 'unsent', where: this.where, peer: link.machine, isRefused: true });
+				trace.logDaemonEvent({ what: 'unsent', where: this.where, peer: link.machine, isRefused: true });
 				this.raft.reportUnreachable(message.to);
 				if (isSnapshot) this.raft.reportSnapshot(message.to, false);
 				this.flush();

@@ -80,7 +80,8 @@ export class RaftPeers {
 	checkSendTimeouts(): string[] {
 		const { sim, where } = this.options;
 		const silent = [...this.links.values()].filter((link) => link.checkSendTimeout());
-		for (const { machine } of silent) sim.trace.remark({ what: 'unsent', where, peer: machine, isRefused: false });
+		for (const { machine } of silent)
+			sim.trace.logDaemonEvent({ what: 'unsent', where, peer: machine, isRefused: false });
 		return silent.map(({ member }) => member.raftId);
 	}
 

@@ -1,5 +1,5 @@
 import type { Net } from '../../../sim/net.ts';
-import { NO_SILENCE, type Silence } from '../../../sim/silence.ts';
+import { NO_OUTAGE, type NetworkOutage } from '../../../sim/silence.ts';
 import type { Sim } from '../../../sim/sim.ts';
 import type { RaftRole } from '../../../trace-events.ts';
 
@@ -47,7 +47,7 @@ export class RaftCauses {
 		if (change.leader !== '') {
 			// Following requires an elected leader and a working connection, so the cause is whichever event came last.
 			const elected = latest.get(leaderKey(change.leader, change.term)) ?? cause;
-			return Math.max(elected, net.faults.whyHeard(change.leader), net.faults.whyHeard(where), this.started);
+			return Math.max(elected, net.faults.recoveryCause(change.leader), net.faults.recoveryCause(where), this.started);
 		}
 		if (change.why === 'quorum not active') return this.timeoutCause() || cause;
 		// The message only carried the new term. Use the event in which its sender entered that term.
@@ -67,15 +67,15 @@ export class RaftCauses {
 		const ofLeader = ongoing.find(({ machine }) => machine === this.lastLeader);
 		const reason =
 			ofLeader?.by ??
-			(this.lossOfMajority(ongoing) || lastEnded(outages) || net.faults.whySilent(where, this.lastLeader));
+			(this.lossOfMajority(ongoing) || lastEnded(outages) || net.faults.outageCause(where, this.lastLeader));
 		return reason === 0 ? 0 : Math.max(reason, this.started);
 	}
 
 	/** Returns the managers that are, or have been, unreachable from this machine. */
-	private outages(): (Silence & { machine: string })[] {
+	private outages(): (NetworkOutage & { machine: string })[] {
 		const { net, where } = this.options;
 		return this.managers()
-			.map((machine) => ({ ...net.faults.silence(where, machine), machine }))
+			.map((machine) => ({ ...net.faults.lastOutage(where, machine), machine }))
 			.filter(({ by }) => by > 0);
 	}
 
@@ -95,7 +95,7 @@ export class RaftCauses {
 	}
 
 	/** Returns the trace event that broke the quorum, or 0 if a quorum is still reachable. */
-	private lossOfMajority(outages: readonly Silence[]): number {
+	private lossOfMajority(outages: readonly NetworkOutage[]): number {
 		const enough = Math.ceil(this.managers().length / 2);
 		return outages.map(({ by }) => by).sort((a, b) => a - b)[enough - 1] ?? 0;
 	}
@@ -116,8 +116,8 @@ export class RaftCauses {
 	}
 }
 
-function lastEnded(silences: readonly Silence[]): number {
-	return silences.reduce((last, silence) => (silence.endedBy > last.endedBy ? silence : last), NO_SILENCE).by;
+function lastEnded(silences: readonly NetworkOutage[]): number {
+	return silences.reduce((last, silence) => (silence.endedBy > last.endedBy ? silence : last), NO_OUTAGE).by;
 }
 
 const termKey = (machine: string, term: number): string => `${machine} in term ${term}`;

@@ -1,12 +1,12 @@
 import type { Message } from '../../../raft/message.ts';
-import type { MessageNote } from '../../../sim/net/rpc.ts';
+import type { MessageInfo } from '../../../sim/net/rpc.ts';
 import { labelOf } from '../raft/raft-entry.ts';
 
-const HEARTBEAT: MessageNote = { kind: 'H', what: 'heartbeat', noise: true };
-const HEARTBEAT_REPLY: MessageNote = { kind: 'H', reply: '+', what: 'heartbeat', noise: true };
+const HEARTBEAT: MessageInfo = { kind: 'H', what: 'heartbeat', noise: true };
+const HEARTBEAT_REPLY: MessageInfo = { kind: 'H', reply: '+', what: 'heartbeat', noise: true };
 
 /** Returns the label that the diagrams show for a Raft message. */
-export function messageNote(message: Message): MessageNote {
+export function messageNote(message: Message): MessageInfo {
 	switch (message.type) {
 		case 'MsgHeartbeat':
 			return HEARTBEAT;

@@ -1,4 +1,4 @@
-import { Unwritten } from '../../../sim/unwritten.ts';
+import { JsonOmitted } from '../../../sim/unwritten.ts';
 import type {
 	ClusterSummary,
 	NodeSummary,
@@ -45,7 +45,7 @@ export function summariseNode(node: SwarmNode): NodeSummary {
 		state: node.status.state.toLowerCase() as NodeSummary['state'],
 		message: node.status.message ?? '',
 		address: node.status.addr ?? '',
-		labels: new Unwritten({ ...node.spec.annotations.labels })
+		labels: new JsonOmitted({ ...node.spec.annotations.labels })
 	};
 }
 
@@ -87,7 +87,7 @@ export function summariseService(service: Service, context: SummaryContext): Ser
 		...(spec.update ? { updateConfig: summarisePace(spec.update) } : {}),
 		...(spec.rollback ? { rollbackConfig: summarisePace(spec.rollback) } : {}),
 		...summariseServiceNetworks(service),
-		settings: new Unwritten(serviceSettings(spec))
+		settings: new JsonOmitted(serviceSettings(spec))
 	};
 }
 
@@ -157,7 +157,7 @@ function summariseNetwork(network: Network): NetworkSummary {
 		ingress: network.spec.ingress ?? false,
 		...(driver === 'overlay' ? {} : { driver }),
 		...(attachable ? { attachable } : {}),
-		...(mtu > 0 && { mtu: new Unwritten(mtu) }),
+		...(mtu > 0 && { mtu: new JsonOmitted(mtu) }),
 		...(internal ? { internal } : {}),
 		// The `encrypted` option enables encryption regardless of its value. Source: moby
 		// daemon/libnetwork/drivers/overlay/ov_network.go, CreateNetwork.
@@ -205,7 +205,7 @@ export function summariseChange(change: Change, context: SummaryContext): StoreC
 			};
 		case 'secret':
 		case 'config': {
-			const data = new Unwritten(change.object.spec.data ?? '');
+			const data = new JsonOmitted(change.object.spec.data ?? '');
 			return { op: 'put', kind: change.kind, id: change.id, name: nameOf(change.kind, change.object), data };
 		}
 		case 'volume':
