@@ -96,7 +96,7 @@ export default tseslint.config(
 		rules: { 'compat/compat': 'error' }
 	},
 	{
-		// main.ts chooses which page to start, and the worker has late parts of its own (core/sim/late.ts).
+		// main.ts chooses which page to start, and the worker has late parts of its own (core/sim/lazy.ts).
 		files: ['src/app/**/*.{ts,svelte}'],
 		ignores: ['src/app/main.ts', 'src/app/simulation/worker/**'],
 		rules: {

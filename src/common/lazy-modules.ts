@@ -12,7 +12,7 @@ import { jqModule } from '../core/programs/jq/lazy.ts';
 import { allPrograms } from '../core/programs/table.ts';
 import { toolsModule } from '../core/programs/tools/lazy.ts';
 import { viewersModule } from '../core/programs/viewers/lazy.ts';
-import type { LazyModule } from '../core/sim/late.ts';
+import type { LazyModule } from '../core/sim/lazy.ts';
 import { serviceControl } from '../core/swarm/manager/controlapi/lazy.ts';
 import { swarmMode } from '../core/swarm/membership/lazy-swarm.ts';
 import { diagnosticsCode } from '../core/linux/diagnostics/lazy.ts';

@@ -1,5 +1,5 @@
 // The author's hints: `data-swarmlab="on worker1; fails"` above a block, or `# swarmlab: on worker1` in it.
-import { isIpAddress } from '../core/sim/ip-address.ts';
+import { isIpAddress } from '../core/sim/net/ip-address.ts';
 import { isMachineName } from './machine-facts.ts';
 import { POST_LIMITS } from './post-limits.ts';
 import type { HintProblem } from './post-types.ts';

@@ -1,5 +1,5 @@
 // The machines that a post names, with their roles and addresses.
-import { isIpAddress } from '../core/sim/ip-address.ts';
+import { isIpAddress } from '../core/sim/net/ip-address.ts';
 import {
 	CREATED_MACHINE,
 	IP_ADDRESS,

@@ -6,7 +6,7 @@ import type { PortConfig, Service, TaskSpec, UpdateConfig } from '../../core/api
 import type { Swarm } from '../../core/api/wire/swarm.ts';
 import type { Task } from '../../core/api/wire/task.ts';
 import { serviceSpecFromApi } from '../../core/engine/cluster/convert/service.ts';
-import { JsonOmitted } from '../../core/sim/unwritten.ts';
+import { JsonOmitted } from '../../core/sim/json-omitted.ts';
 import { serviceSettings } from '../../core/swarm/manager/trace/service-settings.ts';
 import type {
 	ClusterSummary,

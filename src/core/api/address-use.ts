@@ -1,4 +1,4 @@
-import { ipToNumber, subnetContaining, type Subnet } from '../sim/ip-address.ts';
+import { ipToNumber, subnetContaining, type Subnet } from '../sim/net/ip-address.ts';
 import type { IpamConfig, NetworkStatus } from './wire/network.ts';
 
 /**

@@ -1,6 +1,6 @@
 import type { Era } from '../era/era.ts';
-import type { LazyModule } from '../sim/late.ts';
-import { LimitError } from '../sim/limits.ts';
+import type { LazyModule } from '../sim/lazy.ts';
+import { LimitError } from '../sim/limits/limits.ts';
 import { andThen, Deferred, type Process } from '../sim/process.ts';
 import type { Scope } from '../sim/scope.ts';
 import type { Sim } from '../sim/sim.ts';

@@ -1,4 +1,4 @@
-import { LazyModule } from '../sim/late.ts';
+import { LazyModule } from '../sim/lazy.ts';
 import type * as Software from './software.ts';
 
 /** Loaded only if the cluster uses standalone Swarm or a discovery service. */

@@ -1,5 +1,5 @@
-import { FileError, type Files } from '../sim/files.ts';
-import { absolutePath } from '../sim/paths.ts';
+import { FileError, type Files } from '../sim/fs/files.ts';
+import { absolutePath } from '../sim/fs/paths.ts';
 import { base64, fromBase64 } from '../formats/base64.ts';
 import { jsonSyntaxError } from '../formats/json-syntax.ts';
 

@@ -1,6 +1,6 @@
 import type { ApiHandler } from '../api/wire/http.ts';
 import type { Era } from '../era/era.ts';
-import { absolutePath } from '../sim/paths.ts';
+import { absolutePath } from '../sim/fs/paths.ts';
 import type { Process } from '../sim/process.ts';
 import type { MachineApi, Sys } from '../sim/sys.ts';
 import type { Command } from './command.ts';

@@ -1,5 +1,5 @@
-import type { Files } from '../sim/files.ts';
-import { absolutePath } from '../sim/paths.ts';
+import type { Files } from '../sim/fs/files.ts';
+import { absolutePath } from '../sim/fs/paths.ts';
 import { CliError } from './errors.ts';
 import { goQuote } from '../formats/go-quote.ts';
 import { sha256Hex } from '../formats/sha256.ts';

@@ -1,7 +1,7 @@
-import { readerAt } from '../sim/descriptor-path.ts';
-import { FileError, type Files } from '../sim/files.ts';
-import { absolutePath } from '../sim/paths.ts';
-import { appendChecked } from '../sim/limits.ts';
+import { readerAt } from '../sim/fs/descriptor-path.ts';
+import { FileError, type Files } from '../sim/fs/files.ts';
+import { absolutePath } from '../sim/fs/paths.ts';
+import { appendChecked } from '../sim/limits/limits.ts';
 import type { Process } from '../sim/process.ts';
 import { pause, Signal } from '../sim/process.ts';
 import type { ReadEnd } from '../sim/stream.ts';

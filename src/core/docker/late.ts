@@ -1,4 +1,4 @@
-import { LazyModule } from '../sim/late.ts';
+import { LazyModule } from '../sim/lazy.ts';
 import type { Program, Sys } from '../sim/sys.ts';
 import type { Command } from './command.ts';
 import type { DockerOptions } from './connection.ts';

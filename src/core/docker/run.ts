@@ -7,7 +7,7 @@ import { MESSAGES } from './messages.ts';
 import { OWN_TIME_MS } from './own-time.ts';
 import { ForcedExit } from './patience.ts';
 
-/** What a command costs (sim/budget.ts), with the engine's part of it. */
+/** What a command costs (sim/limits/budget.ts), with the engine's part of it. */
 const STEPS_OF_CLIENT = 400;
 
 /** Runs a client with the time that it takes, and prints its errors in the words of its era. */

@@ -1,5 +1,5 @@
 import { ENGLISH as texts } from './english/texts.ts';
-import { absolutePath, parentPath } from '../sim/paths.ts';
+import { absolutePath, parentPath } from '../sim/fs/paths.ts';
 import { Deferred, sleep, type Process } from '../sim/process.ts';
 import type { Sim } from '../sim/sim.ts';
 import type { Sys } from '../sim/sys.ts';

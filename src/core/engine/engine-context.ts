@@ -1,6 +1,6 @@
 import type { Era } from '../era/era.ts';
-import type { Files } from '../sim/files.ts';
-import type { Net } from '../sim/net.ts';
+import type { Files } from '../sim/fs/files.ts';
+import type { Net } from '../sim/net/net.ts';
 import type { Host } from '../sim/net/host.ts';
 import type { Rng } from '../sim/rng.ts';
 import type { Scope } from '../sim/scope.ts';

@@ -1,4 +1,4 @@
-import type { Files } from '../sim/files.ts';
+import type { Files } from '../sim/fs/files.ts';
 
 export type AccountKind = 'passwd' | 'group';
 

@@ -1,4 +1,4 @@
-import { limitMessage, LIMITS } from '../sim/limits.ts';
+import { limitMessage, LIMITS } from '../sim/limits/limits.ts';
 
 /**
  * Returns the syntax error that Go would report for this text, or undefined if it is valid JSON. Source: Go

@@ -1,5 +1,5 @@
-import type { Files } from '../sim/files.ts';
-import { isIpAddress } from '../sim/ip-address.ts';
+import type { Files } from '../sim/fs/files.ts';
+import { isIpAddress } from '../sim/net/ip-address.ts';
 
 /** Returns the first name server in /etc/resolv.conf. */
 export function nameServerOf(files: Files): string | undefined {

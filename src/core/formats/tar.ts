@@ -1,5 +1,5 @@
-import { FileError, type Files } from '../sim/files.ts';
-import type { Owner } from '../sim/filesystem.ts';
+import { FileError, type Files } from '../sim/fs/files.ts';
+import type { Owner } from '../sim/fs/filesystem.ts';
 import { byteLength, bytesOf, textOf } from '../sim/utf8.ts';
 
 export interface TarEntry {

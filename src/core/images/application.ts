@@ -1,5 +1,5 @@
 import type { ImageSource } from '../engine/images/source.ts';
-import type { LazyModule } from '../sim/late.ts';
+import type { LazyModule } from '../sim/lazy.ts';
 import type { Service } from './catalog/server.ts';
 
 /** A row of table.ts. It's loaded with every world, so it only names its programs. */

@@ -2,8 +2,8 @@ import { serveHttp } from '../formats/http/server.ts';
 import type { Connection } from '../sim/net/connection.ts';
 import type { Notes } from '../sim/notes.ts';
 import type { Process } from '../sim/process.ts';
-import { acceptTls, PUBLIC_ISSUER, type Certificate } from '../formats/tls.ts';
-import type { Internet } from '../sim/uplink.ts';
+import { acceptTls, PUBLIC_ISSUER, type Certificate } from '../formats/tls/tls.ts';
+import type { Internet } from '../sim/net/uplink.ts';
 import { addressesOf, distanceOf, nameOf } from './addresses.ts';
 import { respond } from './web-sites.ts';
 

@@ -1,5 +1,5 @@
 import { SHORT_MONTHS } from '../formats/calendar.ts';
-import type { Files } from '../sim/files.ts';
+import type { Files } from '../sim/fs/files.ts';
 import type { Sim } from '../sim/sim.ts';
 import type { Process } from '../sim/process.ts';
 import type { DaemonLog } from './diagnostics/daemon-log.ts';

@@ -1,14 +1,14 @@
 import { containerCode } from '../engine/daemon/late.ts';
 import type { Engine } from '../engine/engine.ts';
-import { numberToIp, parseSubnet } from '../sim/ip-address.ts';
+import { numberToIp, parseSubnet } from '../sim/net/ip-address.ts';
 import { bridgeName, macOf } from '../engine/networks/ip-address.ts';
 import type { Era } from '../era/era.ts';
-import type { Files } from '../sim/files.ts';
-import type { Net } from '../sim/net.ts';
+import type { Files } from '../sim/fs/files.ts';
+import type { Net } from '../sim/net/net.ts';
 import type { Connection } from '../sim/net/connection.ts';
 import type { Host } from '../sim/net/host.ts';
 import type { Datagram } from '../sim/net/udp.ts';
-import { hostInterfaces, DEFAULT_MTU } from '../sim/packet.ts';
+import { hostInterfaces, DEFAULT_MTU } from '../sim/net/packet.ts';
 import { runningProc, type Process } from '../sim/process.ts';
 import type { Scope } from '../sim/scope.ts';
 import type { Kernel, KernelProcess, MachineApi, NetworkInterface, Socket, Usage } from '../sim/sys.ts';

@@ -1,4 +1,4 @@
-import { LazyModule } from '../sim/late.ts';
+import { LazyModule } from '../sim/lazy.ts';
 import type { Program } from '../sim/sys.ts';
 import { jqModule } from './jq/lazy.ts';
 import { toolsModule } from './tools/lazy.ts';

@@ -1,5 +1,5 @@
-import { Budget } from '../sim/budget.ts';
-import { asLimitError, THROTTLED_MESSAGE } from '../sim/limits.ts';
+import { Budget } from '../sim/limits/budget.ts';
+import { asLimitError, THROTTLED_MESSAGE } from '../sim/limits/limits.ts';
 import { ProcGroup, self, Signal, type Proc, type Process } from '../sim/process.ts';
 import type { Scope } from '../sim/scope.ts';
 import type { ReadEnd, WriteEnd } from '../sim/stream.ts';

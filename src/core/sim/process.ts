@@ -1,7 +1,7 @@
-import type { Budget } from './budget.ts';
+import type { Budget } from './limits/budget.ts';
 import { CallStack } from './call-stack.ts';
 import { InvariantError } from './invariant.ts';
-import type { LazyModule } from './late.ts';
+import type { LazyModule } from './lazy.ts';
 import type { Scope } from './scope.ts';
 import type { Timer } from './sim.ts';
 

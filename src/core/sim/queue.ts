@@ -1,4 +1,4 @@
-import type { Journey } from './journey.ts';
+import type { Journey } from './net/journey.ts';
 import type { Scope } from './scope.ts';
 
 export class QueueItem {

@@ -1,6 +1,6 @@
-import { Budget } from './budget.ts';
+import { Budget } from './limits/budget.ts';
 import { invariant } from './invariant.ts';
-import type { LazyModule } from './late.ts';
+import type { LazyModule } from './lazy.ts';
 import { Notes } from './notes.ts';
 import type { Observer } from './observer.ts';
 import { QueueItem, EventQueue } from './queue.ts';

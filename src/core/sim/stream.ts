@@ -1,4 +1,4 @@
-import { appendChecked } from './limits.ts';
+import { appendChecked } from './limits/limits.ts';
 import { joinBytes } from './utf8.ts';
 import { parkSyscall, Signal, WaitQueue, work, type Process } from './process.ts';
 

@@ -1,6 +1,6 @@
 import type { ProgramEnded } from './observer.ts';
-import type { Files } from './files.ts';
-import type { Net } from './net.ts';
+import type { Files } from './fs/files.ts';
+import type { Net } from './net/net.ts';
 import type { Connection } from './net/connection.ts';
 import type { Datagram } from './net/udp.ts';
 import type { Proc, ProcGroup, Process, SignalName } from './process.ts';

@@ -1,7 +1,7 @@
 import { isAuxiliary, isRoutine, type TraceEvent, type Stamp } from '../trace-events.ts';
-import type { Journey } from './journey.ts';
-import type { DaemonLogEvent } from './remark.ts';
-import { JsonOmitted } from './unwritten.ts';
+import type { Journey } from './net/journey.ts';
+import type { DaemonLogEvent } from './daemon-log-event.ts';
+import { JsonOmitted } from './json-omitted.ts';
 
 export type TracedEvent = TraceEvent & Stamp;
 export type TraceListener = (event: TracedEvent) => void;

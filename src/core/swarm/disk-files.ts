@@ -1,6 +1,6 @@
 import { base64, fromBase64 } from '../formats/base64.ts';
-import { FileError, type Files } from '../sim/files.ts';
-import type { FileInode } from '../sim/filesystem.ts';
+import { FileError, type Files } from '../sim/fs/files.ts';
+import type { FileInode } from '../sim/fs/filesystem.ts';
 import { createSwarmDisk, type SwarmDisk } from './disk.ts';
 
 const ROOT = '/var/lib/docker/swarm';

@@ -1,4 +1,4 @@
-import { LimitError } from '../sim/limits.ts';
+import { LimitError } from '../sim/limits/limits.ts';
 import { execute, TemplateError } from '../template/exec.ts';
 import { FunctionError } from '../template/function-error.ts';
 import { func, FUNCTIONS, text, type Func } from '../template/functions.ts';

@@ -1,5 +1,5 @@
-import { appendChecked, requireMemory } from '../sim/limits.ts';
-import { StepCounter } from '../sim/within-limits.ts';
+import { appendChecked, requireMemory } from '../sim/limits/limits.ts';
+import { StepCounter } from '../sim/limits/within-limits.ts';
 import { isTruthy } from './compare.ts';
 import { FunctionError } from './function-error.ts';
 import type { Func } from './functions.ts';

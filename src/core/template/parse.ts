@@ -1,4 +1,4 @@
-import { nest } from '../sim/limits.ts';
+import { nest } from '../sim/limits/limits.ts';
 import { lexTemplate, type Item, type ItemKind } from './lex.ts';
 import { parseNumber } from './number.ts';
 import { goQuote, unquote } from './quote.ts';

@@ -1,7 +1,7 @@
 import type { ScriptedImage } from '../images/scripted/scripted-image.ts';
 import { ERA_IDS, type EraId } from '../era/era.ts';
-import { isIpAddress } from '../sim/ip-address.ts';
-import { isPublicAddress } from '../sim/uplink.ts';
+import { isIpAddress } from '../sim/net/ip-address.ts';
+import { isPublicAddress } from '../sim/net/uplink.ts';
 import { systemNamed, type SystemName } from '../linux/systems.ts';
 
 export type { ScriptedImage };

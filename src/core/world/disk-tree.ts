@@ -1,6 +1,6 @@
 import { stableHex } from '../engine/images/reference.ts';
 import type { Era } from '../era/era.ts';
-import type { FileTree } from '../sim/files.ts';
+import type { FileTree } from '../sim/fs/files.ts';
 import { routerAddress, type MachineShape } from './cluster-shape.ts';
 import { unitTree } from '../linux/systemd/unit-files.ts';
 

@@ -1,4 +1,4 @@
-import { absolutePath } from '../sim/paths.ts';
+import { absolutePath } from '../sim/fs/paths.ts';
 import type { ClusterShape } from './cluster-shape.ts';
 import type { Input, InputAction } from './recording.ts';
 

@@ -1,7 +1,7 @@
 import type { Era } from '../era/era.ts';
-import { FileError, type FileErrorCode, type Files } from '../sim/files.ts';
-import { joinPath, parentPath } from '../sim/paths.ts';
-import { isReadOnly } from '../sim/mounts.ts';
+import { FileError, type FileErrorCode, type Files } from '../sim/fs/files.ts';
+import { joinPath, parentPath } from '../sim/fs/paths.ts';
+import { isReadOnly } from '../sim/fs/mounts.ts';
 import { HOME, MAX_FILE_LENGTH } from './file-inputs.ts';
 import type { Machine } from './machine.ts';
 

@@ -17,9 +17,9 @@ import { startLoginShell, type ShellState } from '../shell/shell.ts';
 import { DEFAULT_TERMINAL_SIZE } from '../shell/terminal/terminal-size.ts';
 import { Tty } from '../shell/terminal/tty.ts';
 import { withClock } from '../sim/clock.ts';
-import { Files } from '../sim/files.ts';
+import { Files } from '../sim/fs/files.ts';
 import { addressInHosts, nameServerOf } from '../formats/name-server.ts';
-import type { Net } from '../sim/net.ts';
+import type { Net } from '../sim/net/net.ts';
 import type { Host } from '../sim/net/host.ts';
 import type { Rng } from '../sim/rng.ts';
 import type { Scope } from '../sim/scope.ts';
@@ -48,10 +48,10 @@ import { dialSsh, listenForSsh } from '../linux/ssh.ts';
 import { MachineSystemd } from '../linux/systemd/machine-systemd.ts';
 import { defaultExecStart } from '../linux/systemd/unit-files.ts';
 import { systemdStyle } from '../linux/systemd/systemd-style.ts';
-import { reportAccess } from '../sim/access.ts';
+import { reportAccess } from '../sim/net/port-access.ts';
 import { bootFirewall, firewallPrograms } from '../linux/firewall/lazy.ts';
 import { cleanHostname, hostnameIn } from '../formats/hostname.ts';
-import { noteUnknownAddress } from '../sim/unknown-address.ts';
+import { noteUnknownAddress } from '../sim/net/unknown-address.ts';
 
 export interface MachineOptions {
 	sim: Sim;

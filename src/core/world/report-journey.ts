@@ -1,6 +1,6 @@
-import type { ConnectionLeg, ContainerEndpoint, Journey, Leg } from '../sim/journey.ts';
-import type { Net } from '../sim/net.ts';
-import { filterPacket, lastNumberIn } from '../sim/packet.ts';
+import type { ConnectionLeg, ContainerEndpoint, Journey, Leg } from '../sim/net/journey.ts';
+import type { Net } from '../sim/net/net.ts';
+import { filterPacket, lastNumberIn } from '../sim/net/packet.ts';
 import type { FirewallVerdict, Hop, HopFailure, Party, ServiceSummary, TraceEvent } from '../trace-events.ts';
 import type { ClusterView } from '../view/cluster.ts';
 import { memoized } from '../sim/memo.ts';

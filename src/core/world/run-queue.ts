@@ -2,7 +2,7 @@ import { keysOf } from '../shell/terminal/keys.ts';
 import { HeadlessShell } from '../shell/shell.ts';
 import { DEFAULT_TERMINAL_SIZE } from '../shell/terminal/terminal-size.ts';
 import { Tty } from '../shell/terminal/tty.ts';
-import { limitMessage } from '../sim/limits.ts';
+import { limitMessage } from '../sim/limits/limits.ts';
 import { Signal } from '../sim/process.ts';
 import type { Timer } from '../sim/sim.ts';
 import type { WriteEnd } from '../sim/stream.ts';

@@ -1,5 +1,5 @@
 import { DEFAULT_ERA } from '../../core/era/era.ts';
-import { isIpAddress } from '../../core/sim/ip-address.ts';
+import { isIpAddress } from '../../core/sim/net/ip-address.ts';
 import { addressOf, MACHINE_NAME, type ClusterShape, type MachineShape } from '../../core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../core/world/recording-version.ts';
 import type { Recording } from '../../core/world/recording.ts';

@@ -1,6 +1,6 @@
 import { v28_2 } from '../../../src/core/era/v28.2.ts';
 import { ClusterView } from '../../../src/core/view/cluster.ts';
-import { Files } from '../../../src/core/sim/files.ts';
+import { Files } from '../../../src/core/sim/fs/files.ts';
 import { Sim } from '../../../src/core/sim/sim.ts';
 import type { Input, Recording } from '../../../src/core/world/recording.ts';
 import type { RunResult } from '../../../src/app/simulation/worker/protocol.ts';

@@ -79,7 +79,7 @@ function liveInNode(recording: Recording, followed: Lesson | undefined): Life {
 	// Whoever follows a lesson tells the trace of goals reached: they are part of the run.
 	const runner = followed && new LessonRunner(world.sim, followed, world.view);
 	world.onStep((id) => runner?.follow(id));
-	// The page gets copies, whose JSON also has the parts that only goals read (src/core/sim/unwritten.ts).
+	// The page gets copies, whose JSON also has the parts that only goals read (src/core/sim/json-omitted.ts).
 	const asPosted = (event: TracedEvent): string => JSON.stringify(structuredClone(event));
 	const told: string[] = world.sim.trace.retained.map(asPosted);
 	world.sim.trace.listen((event: TracedEvent) => {

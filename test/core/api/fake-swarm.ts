@@ -3,7 +3,7 @@ import type { Era } from '../../../src/core/era/era.ts';
 import type { Backend } from '../../../src/core/api/backend.ts';
 import { ApiError } from '../../../src/core/api/error.ts';
 import * as routes from '../../../src/core/api/all-routes.ts';
-import { LazyModule } from '../../../src/core/sim/late.ts';
+import { LazyModule } from '../../../src/core/sim/lazy.ts';
 import { createApi } from '../../../src/core/api/router.ts';
 import type { ApiHandler, ApiRequest, ApiResponse } from '../../../src/core/api/wire/http.ts';
 import type { Network } from '../../../src/core/api/wire/network.ts';

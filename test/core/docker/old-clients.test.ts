@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { ApiHandler, ApiResponse } from '../../../src/core/api/wire/http.ts';
 import { eraOf } from '../../../src/core/era/eras.ts';
 import type { EraId } from '../../../src/core/era/era.ts';
-import { Files } from '../../../src/core/sim/files.ts';
+import { Files } from '../../../src/core/sim/fs/files.ts';
 import { sleep } from '../../../src/core/sim/process.ts';
 import type { Sim } from '../../../src/core/sim/sim.ts';
 import { parseRecorded, type Exchange } from '../../harness/conformance/recorded-command.ts';

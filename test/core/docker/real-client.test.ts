@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { ApiHandler, ApiResponse } from '../../../src/core/api/wire/http.ts';
-import { Files } from '../../../src/core/sim/files.ts';
+import { Files } from '../../../src/core/sim/fs/files.ts';
 import { sleep } from '../../../src/core/sim/process.ts';
 import { withoutLoginWarning } from '../../harness/login-warning.ts';
 import { ALL_CASES } from './real-client/all-cases.ts';

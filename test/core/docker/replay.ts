@@ -3,7 +3,7 @@ import type { ApiHandler, ApiRequest, ApiResponse, StreamChunk } from '../../../
 import { dockerProgram } from '../../../src/core/docker/late.ts';
 import { v28_2 } from '../../../src/core/era/v28.2.ts';
 import type { Era } from '../../../src/core/era/era.ts';
-import { Files } from '../../../src/core/sim/files.ts';
+import { Files } from '../../../src/core/sim/fs/files.ts';
 import { park, sleep, WaitQueue, type Process } from '../../../src/core/sim/process.ts';
 import { Sim } from '../../../src/core/sim/sim.ts';
 import type { Sys, TerminalControl } from '../../../src/core/sim/sys.ts';

@@ -1,6 +1,6 @@
 // Limits as a person at a terminal meets them.
 import { expect, test } from 'vitest';
-import { limitMessage, THROTTLED_MESSAGE } from '../../../src/core/sim/limits.ts';
+import { limitMessage, THROTTLED_MESSAGE } from '../../../src/core/sim/limits/limits.ts';
 import { Terminal } from '../shell/machine.ts';
 
 const answers = (terminal: Terminal): boolean => terminal.type('echo $((6 * 7))\r').includes('\r42\r\n');

@@ -1,8 +1,8 @@
 import { X509Certificate } from 'node:crypto';
 import { rootCertificates } from 'node:tls';
 import { expect, test } from 'vitest';
-import { isKeyOf, readCertificate, readPrivateKey } from '../../../src/core/formats/certificate.ts';
-import { acceptTls, commonNameOf } from '../../../src/core/formats/tls.ts';
+import { isKeyOf, readCertificate, readPrivateKey } from '../../../src/core/formats/tls/certificate.ts';
+import { acceptTls, commonNameOf } from '../../../src/core/formats/tls/tls.ts';
 import { Runner } from '../shell/machine.ts';
 
 /** The expected texts are those of curl 7.88.1 and wget 1.21.3, against a real server with the same kinds of certificates. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Connection } from '../../../src/core/sim/net/connection.ts';
-import { Net } from '../../../src/core/sim/net.ts';
+import { Net } from '../../../src/core/sim/net/net.ts';
 import { sleep, type Process } from '../../../src/core/sim/process.ts';
 import { Sim } from '../../../src/core/sim/sim.ts';
 import { EPOCH_MS, Runner, Terminal, TestMachine, type Outcome } from '../shell/machine.ts';

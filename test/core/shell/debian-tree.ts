@@ -1,4 +1,4 @@
-import type { FileTree } from '../../../src/core/sim/files.ts';
+import type { FileTree } from '../../../src/core/sim/fs/files.ts';
 
 export interface DebianOptions {
 	hostname: string;

@@ -1,6 +1,6 @@
 import '../../../src/common/eager-world.ts';
-import { Files, type FileTree } from '../../../src/core/sim/files.ts';
-import { Net } from '../../../src/core/sim/net.ts';
+import { Files, type FileTree } from '../../../src/core/sim/fs/files.ts';
+import { Net } from '../../../src/core/sim/net/net.ts';
 import type { Rng } from '../../../src/core/sim/rng.ts';
 import type { Scope } from '../../../src/core/sim/scope.ts';
 import { joinBytes } from '../../../src/core/sim/utf8.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { FileError, Files } from '../../../src/core/sim/files.ts';
-import { absolutePath } from '../../../src/core/sim/paths.ts';
+import { FileError, Files } from '../../../src/core/sim/fs/files.ts';
+import { absolutePath } from '../../../src/core/sim/fs/paths.ts';
 import { byteLength } from '../../../src/core/sim/utf8.ts';
 
 const clock = { wallMs: 1000 };

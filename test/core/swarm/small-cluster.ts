@@ -2,7 +2,7 @@ import '../../../src/common/eager-world.ts';
 import { v1_12_0_rc1 } from '../../../src/core/era/v1.12.0-rc1.ts';
 import { v28_2 } from '../../../src/core/era/v28.2.ts';
 import type { Era } from '../../../src/core/era/era.ts';
-import { Net } from '../../../src/core/sim/net.ts';
+import { Net } from '../../../src/core/sim/net/net.ts';
 import type { Host } from '../../../src/core/sim/net/host.ts';
 import { park, Signal, sleep, WaitQueue, type Process } from '../../../src/core/sim/process.ts';
 import type { Scope } from '../../../src/core/sim/scope.ts';

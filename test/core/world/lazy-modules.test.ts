@@ -4,7 +4,7 @@ import { FIRST_COMMAND, modulesOf } from '../../../src/app/simulation/worker/laz
 import type { EraId } from '../../../src/core/era/era.ts';
 import { lessonRecording } from '../../../src/core/lesson/run/lesson-recording.ts';
 import { WorldMachines } from '../../../src/core/lesson/run/world-machines.ts';
-import { LazyModule } from '../../../src/core/sim/late.ts';
+import { LazyModule } from '../../../src/core/sim/lazy.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION, type Recording } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/common/eager-world.ts';

@@ -1,6 +1,6 @@
 // The firewalls in Ingress against the way that the network takes for real connections between the world's machines.
 import type { Host } from '../../../src/core/sim/net/host.ts';
-import { hostInterfaces } from '../../../src/core/sim/packet.ts';
+import { hostInterfaces } from '../../../src/core/sim/net/packet.ts';
 import { blockedFromOutside } from '../../../src/core/view/ingress/firewall.ts';
 import { ingressView, isOpen } from '../../../src/core/view/ingress/ingress.ts';
 import { incidentView } from '../../../src/core/view/perspectives/incident-view.ts';

@@ -6,7 +6,7 @@ import { publicImages } from '../../../core/engine/registry/late.ts';
 import { eraOf } from '../../../core/era/eras.ts';
 import { shellParser } from '../../../core/shell/interpreter/parse.ts';
 import { allPrograms } from '../../../core/programs/table.ts';
-import type { LazyModule } from '../../../core/sim/late.ts';
+import type { LazyModule } from '../../../core/sim/lazy.ts';
 import { serviceControl } from '../../../core/swarm/manager/controlapi/lazy.ts';
 import { swarmMode } from '../../../core/swarm/membership/lazy-swarm.ts';
 import { isHosted } from '../../../core/world/cluster-shape.ts';

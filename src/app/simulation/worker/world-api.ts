@@ -1,6 +1,6 @@
 import type { Input, Recording } from '../../../core/world/recording.ts';
 import type { ClusterView } from '../../../core/view/cluster.ts';
-import type { LazyModule } from '../../../core/sim/late.ts';
+import type { LazyModule } from '../../../core/sim/lazy.ts';
 import type { Sim } from '../../../core/sim/sim.ts';
 import type { LessonRunner } from '../../../core/lesson/run/runner.ts';
 import type { VisitorsRequest } from '../../../core/world/outside/visitors-args.ts';

@@ -1,10 +1,10 @@
-import { FileError, type Files } from '../../sim/files.ts';
+import { FileError, type Files } from '../../sim/fs/files.ts';
 import { byteLength } from '../../sim/utf8.ts';
-import type { Net } from '../../sim/net.ts';
+import type { Net } from '../../sim/net/net.ts';
 import { NetError, type Connection } from '../../sim/net/connection.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
-import { connectToSocket } from '../../sim/unix-socket.ts';
+import { connectToSocket } from '../../sim/fs/unix-socket.ts';
 import type { ApiHandler, ApiRequest, ApiResponse, ApiStream, StreamChunk } from '../wire/http.ts';
 import { isChunked, MessageReader } from '../../formats/http/message.ts';
 import type { TcpAddress } from './address.ts';

@@ -1,10 +1,10 @@
-import type { Files } from '../../sim/files.ts';
+import type { Files } from '../../sim/fs/files.ts';
 import { byteLength } from '../../sim/utf8.ts';
 import type { Connection } from '../../sim/net/connection.ts';
 import type { Host } from '../../sim/net/host.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
-import { listenOnSocket } from '../../sim/unix-socket.ts';
+import { listenOnSocket } from '../../sim/fs/unix-socket.ts';
 import type { ApiHandler, ApiRequest, ApiResponse, ApiStream } from '../wire/http.ts';
 import { chunkOf, MessageReader, type Head, LAST_CHUNK } from '../../formats/http/message.ts';
 import { frame } from './frame.ts';

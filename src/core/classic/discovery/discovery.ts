@@ -1,8 +1,8 @@
 import { parseAddress } from '../../api/tcp/address.ts';
 import { dialTcp } from '../../api/tcp/client.ts';
 import type { ApiHandler, ApiRequest, ApiResponse } from '../../api/wire/http.ts';
-import { FileError, type Files } from '../../sim/files.ts';
-import type { Net } from '../../sim/net.ts';
+import { FileError, type Files } from '../../sim/fs/files.ts';
+import type { Net } from '../../sim/net/net.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import type { Dialect } from '../dialect.ts';
 import { SwarmError } from '../error.ts';

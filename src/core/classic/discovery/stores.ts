@@ -1,7 +1,7 @@
 import { parseAddress } from '../../api/tcp/address.ts';
 import { dialTcp } from '../../api/tcp/client.ts';
 import type { ApiHandler, ApiRequest, ApiResponse } from '../../api/wire/http.ts';
-import type { Net } from '../../sim/net.ts';
+import type { Net } from '../../sim/net/net.ts';
 import type { Process } from '../../sim/process.ts';
 import { SwarmError } from '../error.ts';
 import { consulValue } from '../services/consul.ts';

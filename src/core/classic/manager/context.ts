@@ -1,4 +1,4 @@
-import type { Net } from '../../sim/net.ts';
+import type { Net } from '../../sim/net/net.ts';
 import type { Rng } from '../../sim/rng.ts';
 import type { Scope } from '../../sim/scope.ts';
 import type { Sim } from '../../sim/sim.ts';

@@ -1,4 +1,4 @@
-import type { Net } from '../../sim/net.ts';
+import type { Net } from '../../sim/net/net.ts';
 import type { Sim } from '../../sim/sim.ts';
 import { HUB_NAMES } from './hub.ts';
 import { DiscoveryService } from './discovery-service.ts';

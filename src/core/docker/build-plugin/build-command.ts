@@ -1,7 +1,7 @@
 import { goArchitecture } from '../../api/wire/platform-names.ts';
 import type { BuildMessage, BuildPruneResponse } from '../../api/wire/build.ts';
-import { FileError } from '../../sim/files.ts';
-import { absolutePath } from '../../sim/paths.ts';
+import { FileError } from '../../sim/fs/files.ts';
+import { absolutePath } from '../../sim/fs/paths.ts';
 import { byteLength } from '../../sim/utf8.ts';
 import { humanSize } from '../../formats/go-units.ts';
 import type { Process } from '../../sim/process.ts';

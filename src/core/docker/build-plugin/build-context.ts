@@ -1,6 +1,6 @@
 import { ADDED_DOCKERFILE } from '../../api/wire/build.ts';
-import { FileError, type Files } from '../../sim/files.ts';
-import { absolutePath } from '../../sim/paths.ts';
+import { FileError, type Files } from '../../sim/fs/files.ts';
+import { absolutePath } from '../../sim/fs/paths.ts';
 import { pathPattern } from '../../formats/go-path.ts';
 import { spend } from '../../sim/process.ts';
 import type { Regex } from '../../formats/regex/regex.ts';

@@ -1,8 +1,8 @@
 import { ADDED_DOCKERFILE, type BuildMessage } from '../../api/wire/build.ts';
 import type { ApiStream } from '../../api/wire/http.ts';
 import { base64 } from '../../formats/base64.ts';
-import { absolutePath } from '../../sim/paths.ts';
-import { noteRemoteBuild } from '../../sim/remote-build.ts';
+import { absolutePath } from '../../sim/fs/paths.ts';
+import { noteRemoteBuild } from '../../sim/remote-build-note.ts';
 import type { Process } from '../../sim/process.ts';
 import { writeTar } from '../../formats/tar.ts';
 import { pushImage } from '../commands/image/push.ts';

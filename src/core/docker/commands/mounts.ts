@@ -1,5 +1,5 @@
 import type { Mount } from '../../api/wire/service.ts';
-import { absolutePath } from '../../sim/paths.ts';
+import { absolutePath } from '../../sim/fs/paths.ts';
 import type { Flag } from '../command.ts';
 import type { FlagValues } from '../flags.ts';
 

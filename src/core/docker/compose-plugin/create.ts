@@ -1,6 +1,6 @@
 import type { ContainerCreateResponse, MountPoint } from '../../api/wire/container.ts';
 import { isOlder } from '../../era/api-version.ts';
-import { LimitError, LIMITS } from '../../sim/limits.ts';
+import { LimitError, LIMITS } from '../../sim/limits/limits.ts';
 import { work, type Process } from '../../sim/process.ts';
 import { CliError } from '../errors.ts';
 import { containerRequest, endpointsOf, serviceHash } from './container-request.ts';
@@ -14,7 +14,7 @@ import { makeResource, neededResources, usersOf } from './resources.ts';
 import type { Session } from './session.ts';
 import { removeContainer, stopContainer } from './stop.ts';
 
-/** What a container costs (sim/budget.ts), with the engine's part of it. */
+/** What a container costs (sim/limits/budget.ts), with the engine's part of it. */
 const STEPS_OF_CONTAINER = 400;
 
 /**

@@ -1,8 +1,8 @@
 import type { ContainerConfig } from '../../api/wire/container.ts';
 import type { JsonMessage } from '../../api/wire/image.ts';
-import { absolutePath } from '../../sim/paths.ts';
+import { absolutePath } from '../../sim/fs/paths.ts';
 import type { Process } from '../../sim/process.ts';
-import { noteRemoteBuild } from '../../sim/remote-build.ts';
+import { noteRemoteBuild } from '../../sim/remote-build-note.ts';
 import { buildImage } from '../build-plugin/build-image.ts';
 import { pushImage } from '../commands/image/push.ts';
 import { jsonLines } from '../commands/json-lines.ts';

@@ -1,5 +1,5 @@
 import type { ApiStream } from '../../api/wire/http.ts';
-import { appendChecked } from '../../sim/limits.ts';
+import { appendChecked } from '../../sim/limits/limits.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Session } from './session.ts';
 

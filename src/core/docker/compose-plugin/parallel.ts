@@ -1,4 +1,4 @@
-import { LimitError, LIMITS } from '../../sim/limits.ts';
+import { LimitError, LIMITS } from '../../sim/limits/limits.ts';
 import { Deferred, park, WaitQueue, type Process } from '../../sim/process.ts';
 import { inBackground, type Background } from '../background.ts';
 import { dependenciesOf, dependentsOf, type Project } from './project/project.ts';

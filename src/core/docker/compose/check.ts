@@ -1,7 +1,7 @@
 import type { Era } from '../../era/era.ts';
-import type { Files } from '../../sim/files.ts';
-import { parentPath } from '../../sim/paths.ts';
-import { asLimitError } from '../../sim/limits.ts';
+import type { Files } from '../../sim/fs/files.ts';
+import { parentPath } from '../../sim/fs/paths.ts';
+import { asLimitError } from '../../sim/limits/limits.ts';
 import type { Process } from '../../sim/process.ts';
 import { pairsIn } from '../commands/env-file.ts';
 import { CliError } from '../errors.ts';

@@ -2,7 +2,7 @@ import type { CommandContext } from '../context.ts';
 import { CliError } from '../errors.ts';
 import { readFileOrStdin } from '../files.ts';
 import { readEnvFiles } from '../commands/env-file.ts';
-import { absolutePath } from '../../sim/paths.ts';
+import { absolutePath } from '../../sim/fs/paths.ts';
 import type { Process } from '../../sim/process.ts';
 import { parseCompose, type ComposeSources } from './load.ts';
 

@@ -1,4 +1,4 @@
-import { requireMemory } from '../../sim/limits.ts';
+import { requireMemory } from '../../sim/limits/limits.ts';
 import { encode } from '../../template/encode.ts';
 import { FunctionError } from '../../template/function-error.ts';
 import { func, FUNCTIONS, text, type Func } from '../../template/functions.ts';

@@ -1,4 +1,4 @@
-import { isCanonicalIpAddress } from '../../sim/ip-address.ts';
+import { isCanonicalIpAddress } from '../../sim/net/ip-address.ts';
 import { ValueError } from '../errors.ts';
 import { parseDurationNs } from '../format/go-values.ts';
 import { cutPair } from './csv.ts';

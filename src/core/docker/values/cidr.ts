@@ -1,4 +1,4 @@
-import { formatSubnet, isIpAddress, subnetContaining } from '../../sim/ip-address.ts';
+import { formatSubnet, isIpAddress, subnetContaining } from '../../sim/net/ip-address.ts';
 import { ValueError } from '../errors.ts';
 import { prefixFault } from './ip.ts';
 

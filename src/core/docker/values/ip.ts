@@ -1,5 +1,5 @@
 import { goQuote } from '../../formats/go-quote.ts';
-import { isIpAddress } from '../../sim/ip-address.ts';
+import { isIpAddress } from '../../sim/net/ip-address.ts';
 import { ValueError } from '../errors.ts';
 import { splitCsv } from './csv.ts';
 

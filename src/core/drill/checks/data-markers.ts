@@ -1,4 +1,4 @@
-import { absolutePath } from '../../sim/paths.ts';
+import { absolutePath } from '../../sim/fs/paths.ts';
 import type { TaskSummary } from '../../trace-events.ts';
 import { shellQuote } from '../../formats/shell-quote.ts';
 import type { SwarmCopy, Steps } from './swarm-copy.ts';

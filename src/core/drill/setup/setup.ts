@@ -2,7 +2,7 @@ import { isUserDefinedNetwork } from '../../api/wire/predefined-networks.ts';
 import { mapTexts } from '../../docker/compose/interpolate.ts';
 import { isMap, type Yaml, type YamlMap } from '../../docker/compose/yaml/read.ts';
 import { writeYaml, type YamlOut } from '../../docker/compose/yaml/write.ts';
-import { absolutePath, parentPath } from '../../sim/paths.ts';
+import { absolutePath, parentPath } from '../../sim/fs/paths.ts';
 import type { NodeSummary } from '../../trace-events.ts';
 import type { StoreView } from '../../view/reducers/stores.ts';
 import type { MachineShape, ScriptedImage } from '../../world/cluster-shape.ts';

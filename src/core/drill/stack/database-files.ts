@@ -1,5 +1,5 @@
 import type { ServiceConfig } from '../../docker/compose/types.ts';
-import { absolutePath } from '../../sim/paths.ts';
+import { absolutePath } from '../../sim/fs/paths.ts';
 
 /** The file of an embedded database, such as SQLite. */
 export interface DatabaseFile {

@@ -8,7 +8,7 @@ import { completeConfig } from '../../engine/images/content.ts';
 import { applyChange } from '../../engine/images/dockerfile-change.ts';
 import { expand, variablesOf, wordsOf, type Variables } from '../../engine/images/dockerfile-words.ts';
 import { DEFAULT_ERA } from '../../era/era.ts';
-import { absolutePath } from '../../sim/paths.ts';
+import { absolutePath } from '../../sim/fs/paths.ts';
 import type { Hints } from './hints.ts';
 import { traitsOf } from './image-traits.ts';
 import type { DrillInput } from '../input.ts';

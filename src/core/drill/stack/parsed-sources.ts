@@ -6,7 +6,7 @@ import type { ComposeFile } from '../../docker/compose/types.ts';
 import { YamlLines } from '../../docker/compose/yaml/lines.ts';
 import { isMap, type Yaml, type YamlMap } from '../../docker/compose/yaml/read.ts';
 import { writeYaml, type YamlOut } from '../../docker/compose/yaml/write.ts';
-import { absolutePath } from '../../sim/paths.ts';
+import { absolutePath } from '../../sim/fs/paths.ts';
 import { HOME } from '../../world/file-inputs.ts';
 import type { Source } from '../input.ts';
 

@@ -2,7 +2,7 @@ import type { Place } from '../../docker/compose/place.ts';
 import { isMap, type Yaml } from '../../docker/compose/yaml/read.ts';
 import { DurationError, parseGoDuration } from '../../formats/go-duration.ts';
 import { nearestWord } from '../../lesson/lesson-error.ts';
-import { absolutePath } from '../../sim/paths.ts';
+import { absolutePath } from '../../sim/fs/paths.ts';
 import type { Hints } from './hints.ts';
 import { lineFinder, valueAt, type ParsedSource } from './parsed-sources.ts';
 import { finding, KINDS, type Finding } from '../report.ts';

@@ -1,6 +1,6 @@
 import type { ServiceConfig, ServiceVolumeConfig, VolumeConfig } from '../../docker/compose/types.ts';
 import { emptyMap, isMap, type YamlMap } from '../../docker/compose/yaml/read.ts';
-import { absolutePath } from '../../sim/paths.ts';
+import { absolutePath } from '../../sim/fs/paths.ts';
 import { databaseFilesOf, type DatabaseFile } from './database-files.ts';
 import type { Hints } from './hints.ts';
 import { traitsOf, type ImageTraits } from './image-traits.ts';

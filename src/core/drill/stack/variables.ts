@@ -2,7 +2,7 @@ import { mapTexts } from '../../docker/compose/interpolate.ts';
 import type { Place } from '../../docker/compose/place.ts';
 import type { YamlMap } from '../../docker/compose/yaml/read.ts';
 import { readDotenv } from '../../docker/compose-plugin/project/dotenv.ts';
-import { asLimitError } from '../../sim/limits.ts';
+import { asLimitError } from '../../sim/limits/limits.ts';
 import type { DrillInput } from '../input.ts';
 import { assumption, type Assumption } from '../report.ts';
 

@@ -1,7 +1,7 @@
 import type { BuildOptions } from '../../api/wire/build.ts';
 import type { ContainerConfig } from '../../api/wire/container.ts';
-import type { Files } from '../../sim/files.ts';
-import { requireMemory } from '../../sim/limits.ts';
+import type { Files } from '../../sim/fs/files.ts';
+import { requireMemory } from '../../sim/limits/limits.ts';
 import { spend } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
 import type { TarEntry } from '../../formats/tar.ts';

@@ -1,7 +1,7 @@
 import { ApiError } from '../../api/error.ts';
-import type { Files } from '../../sim/files.ts';
-import { absolutePath } from '../../sim/paths.ts';
-import { noteRemoteBuild } from '../../sim/remote-build.ts';
+import type { Files } from '../../sim/fs/files.ts';
+import { absolutePath } from '../../sim/fs/paths.ts';
+import { noteRemoteBuild } from '../../sim/remote-build-note.ts';
 import { pathPattern } from '../../formats/go-path.ts';
 import { sha256Hex } from '../../formats/sha256.ts';
 import { packTree, readTar, unpackTree, writeTar, type TarEntry } from '../../formats/tar.ts';

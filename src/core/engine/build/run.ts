@@ -1,5 +1,5 @@
 import { ApiError } from '../../api/error.ts';
-import { absolutePath } from '../../sim/paths.ts';
+import { absolutePath } from '../../sim/fs/paths.ts';
 import type { Process } from '../../sim/process.ts';
 import { packTree, unpackTree, type TarEntry } from '../../formats/tar.ts';
 import { changedLayer } from '../containers/changes.ts';

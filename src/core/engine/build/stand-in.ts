@@ -1,5 +1,5 @@
-import type { Files } from '../../sim/files.ts';
-import { absolutePath } from '../../sim/paths.ts';
+import type { Files } from '../../sim/fs/files.ts';
+import { absolutePath } from '../../sim/fs/paths.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Program } from '../../sim/sys.ts';
 import { unpackTree, type TarEntry } from '../../formats/tar.ts';

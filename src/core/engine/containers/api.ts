@@ -21,7 +21,7 @@ import { imageSize } from '../images/source.ts';
 import { pruneFilter } from '../prune-filter.ts';
 import { checkResources, updatedResources } from './resources.ts';
 import { mountForCopy } from './running-files.ts';
-import { FileError, type Files } from '../../sim/files.ts';
+import { FileError, type Files } from '../../sim/fs/files.ts';
 import { checkRestartPolicy } from './restart-policy.ts';
 import { checkSignal } from '../runtime/signals.ts';
 import { draw, TIMING } from '../timings.ts';

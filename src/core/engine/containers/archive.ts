@@ -1,7 +1,7 @@
 import { ApiError } from '../../api/error.ts';
 import type { PathStat } from '../../api/wire/container.ts';
-import { FileError, type Files, type Stat } from '../../sim/files.ts';
-import { absolutePath } from '../../sim/paths.ts';
+import { FileError, type Files, type Stat } from '../../sim/fs/files.ts';
+import { absolutePath } from '../../sim/fs/paths.ts';
 import { packTree, readTar, unpackTree, writeTar } from '../../formats/tar.ts';
 import { rfc3339Nano } from '../../sim/sim.ts';
 

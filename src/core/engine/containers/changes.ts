@@ -1,6 +1,6 @@
 import type { FilesystemChange } from '../../api/wire/container.ts';
 import { compareBytes } from '../../api/compact.ts';
-import type { Files } from '../../sim/files.ts';
+import type { Files } from '../../sim/fs/files.ts';
 import { byteLength } from '../../sim/utf8.ts';
 import { packTree, type TarEntry } from '../../formats/tar.ts';
 import type { ContainerRecord } from './record.ts';

@@ -2,7 +2,7 @@ import { SHAPES } from '../../api/bodies/shapes.ts';
 import { ApiError, type ApiErrorKind } from '../../api/error.ts';
 import type { ContainerCreateRequest } from '../../api/wire/container.ts';
 import type { Era } from '../../era/era.ts';
-import { limitMessage, LIMITS } from '../../sim/limits.ts';
+import { limitMessage, LIMITS } from '../../sim/limits/limits.ts';
 import { checkMounts } from './mount-checks.ts';
 import { checkResources } from './resources.ts';
 import { checkRestartPolicy } from './restart-policy.ts';

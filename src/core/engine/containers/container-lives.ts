@@ -1,7 +1,7 @@
 import { ApiError } from '../../api/error.ts';
 import type { ContainerCreateRequest } from '../../api/wire/container.ts';
 import { Deferred, park, sleep, SIGNAL_NUMBER, WaitQueue, type Process, type SignalName } from '../../sim/process.ts';
-import type { Files } from '../../sim/files.ts';
+import type { Files } from '../../sim/fs/files.ts';
 import type { User } from '../../sim/sys.ts';
 import type { VolumeMount } from '../../trace-events.ts';
 import { environment, firstOpenPort } from './config.ts';

@@ -1,6 +1,6 @@
 import { ApiError } from '../../api/error.ts';
 import type { ContainerCreateRequest } from '../../api/wire/container.ts';
-import { FileError, type Files } from '../../sim/files.ts';
+import { FileError, type Files } from '../../sim/fs/files.ts';
 import { WaitQueue } from '../../sim/process.ts';
 import { mergeConfig, wishesOf, withOwnAlias } from './config.ts';
 import { rootFiles } from './files.ts';

@@ -1,6 +1,6 @@
 import { ApiError } from '../../api/error.ts';
 import type { HostConfig } from '../../api/wire/container.ts';
-import type { Files } from '../../sim/files.ts';
+import type { Files } from '../../sim/fs/files.ts';
 
 /**
  * No machine here has a GPU, nor a driver that could give one out; a device has to be in the machine's /dev.

@@ -1,4 +1,4 @@
-import { FileError, type Files } from '../../sim/files.ts';
+import { FileError, type Files } from '../../sim/fs/files.ts';
 import type { ContainerRecord } from './record.ts';
 
 export function containerDirectory(id: string): string {

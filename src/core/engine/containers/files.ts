@@ -1,8 +1,8 @@
 import { ApiError } from '../../api/error.ts';
 import type { ContainerConfig, HostConfig } from '../../api/wire/container.ts';
 import type { Era } from '../../era/era.ts';
-import { FileError, Files } from '../../sim/files.ts';
-import type { FilesSnapshot } from '../../sim/filesystem.ts';
+import { FileError, Files } from '../../sim/fs/files.ts';
+import type { FilesSnapshot } from '../../sim/fs/filesystem.ts';
 import { accountFiles, ownedDirectories } from '../images/accounts.ts';
 import { applyLayers } from '../images/layer.ts';
 import type { ContainerRecord } from './record.ts';

@@ -1,7 +1,7 @@
 import type { HealthState } from '../../api/wire/container.ts';
 import type { HealthConfig } from '../../api/wire/service.ts';
 import { Deferred, sleep, type Proc, type Process } from '../../sim/process.ts';
-import { JsonOmitted } from '../../sim/unwritten.ts';
+import { JsonOmitted } from '../../sim/json-omitted.ts';
 import type { Health } from '../../trace-events.ts';
 import { taskOf, timestampOf, type ContainerRecord } from './record.ts';
 import type { EngineContext } from '../engine-context.ts';

@@ -6,7 +6,7 @@ import { sleep, type Process } from '../../sim/process.ts';
 import { wishOf } from './config.ts';
 import { taskOf, type ContainerRecord, type NetworkWish, type SwarmAttachment } from './record.ts';
 import type { EngineContext } from '../engine-context.ts';
-import { isInSubnet, isIpAddress } from '../../sim/ip-address.ts';
+import { isInSubnet, isIpAddress } from '../../sim/net/ip-address.ts';
 import { isIpv6, joined } from '../networks/ipam-config.ts';
 import { mtuOf, NO_UDP } from '../networks/network-options.ts';
 import { GATEWAY_BRIDGE, type EngineNetwork, type Networks } from '../networks/networks.ts';

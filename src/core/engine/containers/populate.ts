@@ -1,7 +1,7 @@
 import { ApiError } from '../../api/error.ts';
 import type { MountPoint } from '../../api/wire/container.ts';
-import { FileError, type Files } from '../../sim/files.ts';
-import { absolutePath } from '../../sim/paths.ts';
+import { FileError, type Files } from '../../sim/fs/files.ts';
+import { absolutePath } from '../../sim/fs/paths.ts';
 import type { Process } from '../../sim/process.ts';
 import { packTree, unpackTree } from '../../formats/tar.ts';
 import { imageOwner } from '../images/accounts.ts';

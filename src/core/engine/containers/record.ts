@@ -7,7 +7,7 @@ import type {
 	PortBinding
 } from '../../api/wire/container.ts';
 import { rfc3339Nano } from '../../sim/sim.ts';
-import type { Files } from '../../sim/files.ts';
+import type { Files } from '../../sim/fs/files.ts';
 import type { WaitQueue } from '../../sim/process.ts';
 import type { ContainerLog } from '../logs/container-log.ts';
 import type { NetworkEndpoint } from '../networks/endpoints.ts';

@@ -1,11 +1,11 @@
 import { ApiError } from '../../api/error.ts';
 import type { MountPoint } from '../../api/wire/container.ts';
-import { FileError, Files } from '../../sim/files.ts';
-import { absolutePath, parentPath } from '../../sim/paths.ts';
-import type { Filesystem } from '../../sim/filesystem.ts';
-import type { Mount } from '../../sim/mounts.ts';
+import { FileError, Files } from '../../sim/fs/files.ts';
+import { absolutePath, parentPath } from '../../sim/fs/paths.ts';
+import type { Filesystem } from '../../sim/fs/filesystem.ts';
+import type { Mount } from '../../sim/fs/mounts.ts';
 import type { Process } from '../../sim/process.ts';
-import { createTmpfs } from '../../sim/tmpfs.ts';
+import { createTmpfs } from '../../sim/fs/tmpfs.ts';
 import { stableHex } from '../images/reference.ts';
 import { mountFailure } from '../volumes/volumes.ts';
 import { ENGINES_OWN } from './changes.ts';

@@ -1,6 +1,6 @@
 import { ApiError } from '../../api/error.ts';
 import type { HostConfig } from '../../api/wire/container.ts';
-import type { Files } from '../../sim/files.ts';
+import type { Files } from '../../sim/fs/files.ts';
 import { accountRows } from '../../formats/accounts.ts';
 import type { User } from '../../sim/sys.ts';
 

@@ -1,4 +1,4 @@
-import { numberToIp, parseSubnet } from '../../sim/ip-address.ts';
+import { numberToIp, parseSubnet } from '../../sim/net/ip-address.ts';
 
 /** A range from which networks of this machine get their subnets: `default-address-pools`. */
 export interface AddressPool {

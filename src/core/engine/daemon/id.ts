@@ -1,5 +1,5 @@
 import type { Era } from '../../era/era.ts';
-import type { Files } from '../../sim/files.ts';
+import type { Files } from '../../sim/fs/files.ts';
 import type { Rng } from '../../sim/rng.ts';
 
 const ID_FILE = '/var/lib/docker/engine-id';

@@ -1,4 +1,4 @@
-import { LazyModule } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/lazy.ts';
 import type * as code from '../container-code.ts';
 import type { createDaemonApi } from './api.ts';
 

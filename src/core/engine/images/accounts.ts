@@ -1,4 +1,4 @@
-import type { Owner } from '../../sim/filesystem.ts';
+import type { Owner } from '../../sim/fs/filesystem.ts';
 import type { ImageSource } from './source.ts';
 
 /** 'name:uid:gid:home', of the distributions' own base files. */

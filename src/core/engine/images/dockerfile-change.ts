@@ -5,7 +5,7 @@ import { sortKeys } from '../../api/compact.ts';
 import type { HealthConfig } from '../../api/wire/service.ts';
 import { capabilitiesOf } from '../../era/capabilities.ts';
 import type { EraId } from '../../era/era.ts';
-import { absolutePath } from '../../sim/paths.ts';
+import { absolutePath } from '../../sim/fs/paths.ts';
 import { expand, jsonList, variablesOf, wordsOf, type Variables } from './dockerfile-words.ts';
 
 /**

@@ -1,5 +1,5 @@
 import { ApiError } from '../../api/error.ts';
-import { nest } from '../../sim/limits.ts';
+import { nest } from '../../sim/limits/limits.ts';
 
 /** Linux couldn't pass a longer variable to a process (MAX_ARG_STRLEN). */
 const GROWTH_MAX = 128 * 1024;

@@ -1,4 +1,4 @@
-import type { Files } from '../../sim/files.ts';
+import type { Files } from '../../sim/fs/files.ts';
 import { byteLength } from '../../sim/utf8.ts';
 import type { TarEntry } from '../../formats/tar.ts';
 import type { ContainerProgram } from '../runtime/program.ts';

@@ -1,7 +1,7 @@
 import { ApiError } from '../../api/error.ts';
 import type { Era } from '../../era/era.ts';
 import { entryOf } from '../../sim/table.ts';
-import { isIpAddress } from '../../sim/ip-address.ts';
+import { isIpAddress } from '../../sim/net/ip-address.ts';
 
 const BRIDGE = 'com.docker.network.bridge';
 

@@ -1,4 +1,4 @@
-import type { Net } from '../../sim/net.ts';
+import type { Net } from '../../sim/net/net.ts';
 import type { Rng } from '../../sim/rng.ts';
 import { taskOf, type ContainerRecord, type NetworkWish } from '../containers/record.ts';
 import type { Containers } from '../containers/containers.ts';

@@ -1,4 +1,4 @@
-import { ipToNumber } from '../../sim/ip-address.ts';
+import { ipToNumber } from '../../sim/net/ip-address.ts';
 
 /** One attachment to a network: of a container, or of the machine's own load balancer. */
 export interface NetworkEndpoint {

@@ -1,5 +1,5 @@
-import { reportAccess } from '../../sim/access.ts';
-import { journeyOf, trackConnection, type ContainerEndpoint } from '../../sim/journey.ts';
+import { reportAccess } from '../../sim/net/port-access.ts';
+import { journeyOf, trackConnection, type ContainerEndpoint } from '../../sim/net/journey.ts';
 import { NetError, type Connection } from '../../sim/net/connection.ts';
 import type { AcceptHandler } from '../../sim/net/host.ts';
 import type { Process } from '../../sim/process.ts';

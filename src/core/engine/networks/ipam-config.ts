@@ -1,7 +1,7 @@
 import { ApiError } from '../../api/error.ts';
 import type { IpamConfig, NetworkCreateRequest } from '../../api/wire/network.ts';
 import type { Era } from '../../era/era.ts';
-import { isInSubnet, isIpAddress, numberToIp, parseSubnet } from '../../sim/ip-address.ts';
+import { isInSubnet, isIpAddress, numberToIp, parseSubnet } from '../../sim/net/ip-address.ts';
 
 /**
  * Looked at before any driver is asked, for networks of one machine and of the swarm.

@@ -1,5 +1,5 @@
-import type { Net } from '../../sim/net.ts';
-import { DEFAULT_MTU } from '../../sim/packet.ts';
+import type { Net } from '../../sim/net/net.ts';
+import { DEFAULT_MTU } from '../../sim/net/packet.ts';
 import type { EngineNetwork } from './networks.ts';
 
 type Settings = Pick<EngineNetwork, 'driver' | 'options' | 'ipv6'>;

@@ -20,12 +20,12 @@ import { subnetsOf } from '../daemon/address-pools.ts';
 import type { EngineContext } from '../engine-context.ts';
 import { Endpoints, type NetworkEndpoint } from './endpoints.ts';
 import { checkAuxiliary, checkBeforePool, checkIpam, givenAway } from './ipam-config.ts';
-import { ipToNumber, isInSubnet, numberToIp, parseSubnet } from '../../sim/ip-address.ts';
+import { ipToNumber, isInSubnet, numberToIp, parseSubnet } from '../../sim/net/ip-address.ts';
 import { bridgeName, macOf } from './ip-address.ts';
 import { noteLeftOut, noteMixedEncryption } from './network-options.ts';
 import { pruneFilter } from '../prune-filter.ts';
 import { draw, TIMING } from '../timings.ts';
-import type { BridgedEndpoint } from '../../sim/packet.ts';
+import type { BridgedEndpoint } from '../../sim/net/packet.ts';
 import type { ContainerRecord } from '../containers/record.ts';
 
 /** A network on the disk of one machine, or an overlay of the swarm while it is used here. */

@@ -1,4 +1,4 @@
-import { trackConnection } from '../../sim/journey.ts';
+import { trackConnection } from '../../sim/net/journey.ts';
 import { NetError, type Connection } from '../../sim/net/connection.ts';
 import type { AcceptHandler } from '../../sim/net/host.ts';
 import type { Process } from '../../sim/process.ts';
@@ -6,7 +6,7 @@ import type { Scope } from '../../sim/scope.ts';
 import type { EngineContext } from '../engine-context.ts';
 import { destinationOf } from './ingress.ts';
 import { relay, RequestFlow } from './request-flow.ts';
-import type { BridgedEndpoint } from '../../sim/packet.ts';
+import type { BridgedEndpoint } from '../../sim/net/packet.ts';
 
 /** A port of the machine that leads to one container on it. */
 export interface PublishedPort {

@@ -1,9 +1,9 @@
-import { journeyOf } from '../../sim/journey.ts';
+import { journeyOf } from '../../sim/net/journey.ts';
 import type { Connection } from '../../sim/net/connection.ts';
 import { Signal, waitFor, type Process } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
 import type { Sim } from '../../sim/sim.ts';
-import { JsonOmitted } from '../../sim/unwritten.ts';
+import { JsonOmitted } from '../../sim/json-omitted.ts';
 import type { TraceEvent } from '../../trace-events.ts';
 
 /** Longest piece of an answer that the trace carries. */

@@ -1,5 +1,5 @@
 import type { ContainerRoutes, Route } from '../runtime/container-net.ts';
-import type { ContainerEndpoint } from '../../sim/journey.ts';
+import type { ContainerEndpoint } from '../../sim/net/journey.ts';
 import { taskOf, type ContainerRecord } from '../containers/record.ts';
 import type { Containers } from '../containers/containers.ts';
 import { containerAt, nameOfAddress, resolveName } from './dns.ts';
@@ -9,7 +9,7 @@ import { destinationOf, RoundRobin } from './ingress.ts';
 import type { NetworkService } from '../../api/wire/network.ts';
 import { remoteEndpointId } from '../tasks/attachment.ts';
 import { separatesContainers } from './network-options.ts';
-import { ipToNumber, isInSubnet } from '../../sim/ip-address.ts';
+import { ipToNumber, isInSubnet } from '../../sim/net/ip-address.ts';
 import type { EngineNetwork, Networks } from './networks.ts';
 import { stableHex } from '../images/reference.ts';
 

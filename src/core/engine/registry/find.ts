@@ -1,4 +1,4 @@
-import { isIpAddress } from '../../sim/ip-address.ts';
+import { isIpAddress } from '../../sim/net/ip-address.ts';
 import type { Process } from '../../sim/process.ts';
 import type { EngineContext } from '../engine-context.ts';
 import type { ImageReference } from '../images/reference.ts';
@@ -6,7 +6,7 @@ import type { Credentials } from './credentials.ts';
 import type { Lookup } from './registry.ts';
 import type { RegistrySession } from './session.ts';
 import { registrySession } from './late.ts';
-import { noteUnknownAddress } from '../../sim/unknown-address.ts';
+import { noteUnknownAddress } from '../../sim/net/unknown-address.ts';
 import { addressInHosts } from '../../formats/name-server.ts';
 
 /** Asks the registry that a reference names, whether it's outside or on a machine. */

@@ -1,4 +1,4 @@
-import { LazyModule } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/lazy.ts';
 import type { ImageReference } from '../images/reference.ts';
 import type { ImageSource } from '../images/source.ts';
 import type * as Session from './session.ts';

@@ -5,7 +5,7 @@ import type { Credentials } from './credentials.ts';
 import { sourceKey } from '../images/layer.ts';
 import type { ContainerProgram } from '../runtime/program.ts';
 import { sleep, type Process } from '../../sim/process.ts';
-import { mayBePublic } from '../../sim/uplink.ts';
+import { mayBePublic } from '../../sim/net/uplink.ts';
 import {
 	canonicalName,
 	parseReference,

@@ -1,12 +1,12 @@
 import { base64 } from '../../formats/base64.ts';
-import { readCertificates } from '../../formats/certificate.ts';
+import { readCertificates } from '../../formats/tls/certificate.ts';
 import { byteLength } from '../../sim/utf8.ts';
 import { sendHttpRequest, dial, type ClientResponse } from '../../formats/http/client.ts';
 import { jsonSyntaxError } from '../../formats/json-syntax.ts';
 import { NetError, NO_ROUTE_MS, type Connection } from '../../sim/net/connection.ts';
 import { sleep, type Process } from '../../sim/process.ts';
-import { goCertificateError, startTls, type Certificate } from '../../formats/tls.ts';
-import { isInSubnet, isIpAddress } from '../../sim/ip-address.ts';
+import { goCertificateError, startTls, type Certificate } from '../../formats/tls/tls.ts';
+import { isInSubnet, isIpAddress } from '../../sim/net/ip-address.ts';
 import type { EngineContext } from '../engine-context.ts';
 import { contentOf, layerArchive } from '../images/content.ts';
 import type { Destination } from '../images/push.ts';

@@ -1,6 +1,6 @@
 import type { ProgramEnded } from '../../sim/observer.ts';
-import type { Files } from '../../sim/files.ts';
-import type { Net } from '../../sim/net.ts';
+import type { Files } from '../../sim/fs/files.ts';
+import type { Net } from '../../sim/net/net.ts';
 import type { Datagram } from '../../sim/net/udp.ts';
 import type { Proc, SignalName } from '../../sim/process.ts';
 import type { Rng } from '../../sim/rng.ts';

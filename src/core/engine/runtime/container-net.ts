@@ -1,4 +1,4 @@
-import { isDottedQuad, isLoopback } from '../../sim/ip-address.ts';
+import { isDottedQuad, isLoopback } from '../../sim/net/ip-address.ts';
 import {
 	Journey,
 	journeyOf,
@@ -6,13 +6,13 @@ import {
 	type LegSource,
 	type Leg,
 	type ContainerEndpoint
-} from '../../sim/journey.ts';
-import { Net } from '../../sim/net.ts';
+} from '../../sim/net/journey.ts';
+import { Net } from '../../sim/net/net.ts';
 import { NetError, NO_ROUTE_MS, type Connection, type RouteOptions } from '../../sim/net/connection.ts';
 import { Host } from '../../sim/net/host.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
-import { mayBePublic, type LookupResult } from '../../sim/uplink.ts';
+import { mayBePublic, type LookupResult } from '../../sim/net/uplink.ts';
 
 /** What a container can reach, and how (networks/routing.ts). */
 export interface ContainerRoutes {

@@ -1,6 +1,6 @@
-import type { Files } from '../../sim/files.ts';
-import { joinPath } from '../../sim/paths.ts';
-import { programInFile } from '../../sim/installed-program.ts';
+import type { Files } from '../../sim/fs/files.ts';
+import { joinPath } from '../../sim/fs/paths.ts';
+import { programInFile } from '../../sim/fs/installed-program.ts';
 import { shebangOf } from '../../formats/shebang.ts';
 import type { ContainerProgram } from './program.ts';
 

@@ -1,4 +1,4 @@
-import type { LazyModule } from '../../sim/late.ts';
+import type { LazyModule } from '../../sim/lazy.ts';
 import type { Process } from '../../sim/process.ts';
 import type { ContainerProgram, ContainerWorld } from './program.ts';
 

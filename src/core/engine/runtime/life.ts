@@ -1,8 +1,8 @@
 import { appendOutput } from '../../sim/observer.ts';
-import { Budget } from '../../sim/budget.ts';
-import type { Files } from '../../sim/files.ts';
-import { LIMITS } from '../../sim/limits.ts';
-import type { Net } from '../../sim/net.ts';
+import { Budget } from '../../sim/limits/budget.ts';
+import type { Files } from '../../sim/fs/files.ts';
+import { LIMITS } from '../../sim/limits/limits.ts';
+import type { Net } from '../../sim/net/net.ts';
 import type { Connection } from '../../sim/net/connection.ts';
 import {
 	isFatal,
@@ -18,10 +18,10 @@ import {
 import type { Scope } from '../../sim/scope.ts';
 import { Pipe, type ReadEnd } from '../../sim/stream.ts';
 import type { KernelProcess, ListedProcess, MachineApi, NetworkInterface, Program, Sys, User } from '../../sim/sys.ts';
-import { fileErrorMessage, checkProcessLimit, withinLimits } from '../../sim/within-limits.ts';
+import { fileErrorMessage, checkProcessLimit, withinLimits } from '../../sim/limits/within-limits.ts';
 import { fewAtOnce } from './few-at-once.ts';
 import { ContainerNet, type ContainerRoutes } from './container-net.ts';
-import { numberToIp, parseSubnet } from '../../sim/ip-address.ts';
+import { numberToIp, parseSubnet } from '../../sim/net/ip-address.ts';
 import { macOf } from '../networks/ip-address.ts';
 import { ListenError, type ContainerWorld } from './program.ts';
 import { baseName, findExecutable, NoExecutableError, type Executable, type Runnable } from './executable.ts';

@@ -1,4 +1,4 @@
-import type { Filesystem } from '../../sim/filesystem.ts';
+import type { Filesystem } from '../../sim/fs/filesystem.ts';
 import type { Proc } from '../../sim/process.ts';
 
 /** About what the kernel, systemd and Docker take. */

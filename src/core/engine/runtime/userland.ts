@@ -1,5 +1,5 @@
-import type { Files } from '../../sim/files.ts';
-import { programInFile } from '../../sim/installed-program.ts';
+import type { Files } from '../../sim/fs/files.ts';
+import { programInFile } from '../../sim/fs/installed-program.ts';
 import { entryOf } from '../../sim/table.ts';
 import type { ImageSource } from '../images/source.ts';
 

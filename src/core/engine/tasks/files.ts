@@ -1,5 +1,5 @@
 import { ApiError } from '../../api/error.ts';
-import type { Owner } from '../../sim/filesystem.ts';
+import type { Owner } from '../../sim/fs/filesystem.ts';
 import type { NodeAssignment } from '../../swarm/agent/controller.ts';
 import type { Config, ContainerSpec, FileReference, Secret, Task } from '../../swarm/objects.ts';
 import { fromBase64 } from '../../formats/base64.ts';

@@ -1,5 +1,5 @@
-import type { Files } from '../../sim/files.ts';
-import type { FileInode, Inode } from '../../sim/filesystem.ts';
+import type { Files } from '../../sim/fs/files.ts';
+import type { FileInode, Inode } from '../../sim/fs/filesystem.ts';
 import type { VolumeContent } from '../../trace-events.ts';
 
 /** Databases write these before they have any data. */

@@ -1,8 +1,8 @@
 import { ApiError } from '../../api/error.ts';
-import { FileError } from '../../sim/files.ts';
+import { FileError } from '../../sim/fs/files.ts';
 import { nameServerOf } from '../../formats/name-server.ts';
 import type { Process } from '../../sim/process.ts';
-import { createTmpfs, MOUNT_FLAGS } from '../../sim/tmpfs.ts';
+import { createTmpfs, MOUNT_FLAGS } from '../../sim/fs/tmpfs.ts';
 import type { EngineContext } from '../engine-context.ts';
 import { MountError, mountNfs, reachPort } from './nfs-client.ts';
 

@@ -1,6 +1,6 @@
-import { FileError, type Files } from '../../sim/files.ts';
-import type { Credentials, Remote } from '../../sim/mounts.ts';
-import type { Net } from '../../sim/net.ts';
+import { FileError, type Files } from '../../sim/fs/files.ts';
+import type { Credentials, Remote } from '../../sim/fs/mounts.ts';
+import type { Net } from '../../sim/net/net.ts';
 import { NetError } from '../../sim/net/connection.ts';
 import type { Host } from '../../sim/net/host.ts';
 import { runningProc, sleep, type Process } from '../../sim/process.ts';

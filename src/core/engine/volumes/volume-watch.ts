@@ -1,7 +1,7 @@
 import type { MountPoint } from '../../api/wire/container.ts';
-import type { Files } from '../../sim/files.ts';
-import { absolutePath } from '../../sim/paths.ts';
-import type { Filesystem, Inode } from '../../sim/filesystem.ts';
+import type { Files } from '../../sim/fs/files.ts';
+import { absolutePath } from '../../sim/fs/paths.ts';
+import type { Filesystem, Inode } from '../../sim/fs/filesystem.ts';
 import type { Sim } from '../../sim/sim.ts';
 import type { VolumeKind, VolumeMount } from '../../trace-events.ts';
 import { contentOf, inodeAt, markAsCopied } from './content.ts';

@@ -1,6 +1,6 @@
 import { byteLength } from '../../sim/utf8.ts';
 import { readResponse } from './response.ts';
-import { appendChecked } from '../../sim/limits.ts';
+import { appendChecked } from '../../sim/limits/limits.ts';
 import { NetError, type Connection } from '../../sim/net/connection.ts';
 import type { Process } from '../../sim/process.ts';
 import type { MachineApi } from '../../sim/sys.ts';

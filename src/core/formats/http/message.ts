@@ -1,4 +1,4 @@
-import { appendChecked } from '../../sim/limits.ts';
+import { appendChecked } from '../../sim/limits/limits.ts';
 import type { Process } from '../../sim/process.ts';
 import { byteLength, joinBytes, splitBytes } from '../../sim/utf8.ts';
 import { takeBytes } from '../take-bytes.ts';

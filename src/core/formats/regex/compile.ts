@@ -1,4 +1,4 @@
-import { LimitError, LIMITS, nest } from '../../sim/limits.ts';
+import { LimitError, LIMITS, nest } from '../../sim/limits/limits.ts';
 
 export type Instruction =
 	/**

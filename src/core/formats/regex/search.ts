@@ -1,4 +1,4 @@
-import { LimitError, LIMITS } from '../../sim/limits.ts';
+import { LimitError, LIMITS } from '../../sim/limits/limits.ts';
 import { spend } from '../../sim/process.ts';
 import type { Code, Compiled, Instruction } from './compile.ts';
 

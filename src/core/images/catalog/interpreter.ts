@@ -1,4 +1,4 @@
-import { joinPath } from '../../sim/paths.ts';
+import { joinPath } from '../../sim/fs/paths.ts';
 import type { Process } from '../../sim/process.ts';
 import type { ContainerProgram, ContainerWorld } from '../../engine/runtime/program.ts';
 import { serveStandIn } from '../../engine/runtime/serve-stand-in.ts';

@@ -1,6 +1,6 @@
 import { type ImageSource, PATH } from '../../engine/images/source.ts';
 import type { ContainerProgram } from '../../engine/runtime/program.ts';
-import { installedProgram } from '../../sim/installed-program.ts';
+import { installedProgram } from '../../sim/fs/installed-program.ts';
 import { ALPINE, layers, PLATFORMS } from '../common/layers.ts';
 import { unsimulated } from '../common/unsimulated.ts';
 import type { Pushed } from './factual-image.ts';

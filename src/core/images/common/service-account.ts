@@ -1,6 +1,6 @@
-import type { Files } from '../../sim/files.ts';
-import { joinPath } from '../../sim/paths.ts';
-import type { Owner } from '../../sim/filesystem.ts';
+import type { Files } from '../../sim/fs/files.ts';
+import { joinPath } from '../../sim/fs/paths.ts';
+import type { Owner } from '../../sim/fs/filesystem.ts';
 
 /** The files as a server sees them that gives up root for its own account. Started by another user, it stays that user. */
 export function filesOfAccount(files: Files, name: string): Files {

@@ -1,4 +1,4 @@
-import { FileError, type Files } from '../../sim/files.ts';
+import { FileError, type Files } from '../../sim/fs/files.ts';
 import { byteLength } from '../../sim/utf8.ts';
 
 const TYPES: Readonly<Record<string, string>> = {

@@ -1,4 +1,4 @@
-import { isInSubnet } from '../../sim/ip-address.ts';
+import { isInSubnet } from '../../sim/net/ip-address.ts';
 import { splitTarget } from '../../formats/http/server.ts';
 import { patternOf } from '../common/proxy/pattern.ts';
 import { headerOf, type Header } from '../../formats/http/message.ts';

@@ -1,8 +1,8 @@
 import { byteLength } from '../../sim/utf8.ts';
-import { recordRefusal } from '../../sim/journey.ts';
+import { recordRefusal } from '../../sim/net/journey.ts';
 import type { Connection } from '../../sim/net/connection.ts';
 import { self, type Process } from '../../sim/process.ts';
-import type { Certificate } from '../../formats/tls.ts';
+import type { Certificate } from '../../formats/tls/tls.ts';
 import { fromBase64 } from '../../formats/base64.ts';
 import { relay } from '../../engine/networks/request-flow.ts';
 import { logDate, serveHttp, type HttpRequest, type HttpResponse } from '../../formats/http/server.ts';

@@ -1,5 +1,5 @@
 import { isOlder } from '../../era/api-version.ts';
-import { isIpAddress } from '../../sim/ip-address.ts';
+import { isIpAddress } from '../../sim/net/ip-address.ts';
 import { self, Signal, type Proc, type Process } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
 import { ListenError, type ContainerWorld } from '../../engine/runtime/program.ts';

@@ -1,7 +1,7 @@
 import { lateProgram } from '../../engine/runtime/late-program.ts';
 import type { ContainerProgram } from '../../engine/runtime/program.ts';
 import { PATH } from '../../engine/images/source.ts';
-import { LazyModule } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/lazy.ts';
 import type { Application } from '../application.ts';
 import { DEBIAN, layers, PLATFORMS } from '../common/layers.ts';
 import type * as Code from './haproxy-programs.ts';

@@ -1,4 +1,4 @@
-import { requireMemory } from '../../sim/limits.ts';
+import { requireMemory } from '../../sim/limits/limits.ts';
 import type { Header } from '../../formats/http/message.ts';
 import { Acls, LineError, sampleOf } from './conditions.ts';
 import { ACTIONS, BIND, OPTIONS, PROXY, SERVER, suggestion, WITHOUT_NOTE } from './keywords.ts';

@@ -1,4 +1,4 @@
-import { ipToNumber, isIpAddress } from '../../sim/ip-address.ts';
+import { ipToNumber, isIpAddress } from '../../sim/net/ip-address.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
 import {

@@ -1,5 +1,5 @@
 import { SHORT_MONTHS, SHORT_WEEKDAYS } from '../../formats/calendar.ts';
-import { FileError } from '../../sim/files.ts';
+import { FileError } from '../../sim/fs/files.ts';
 import { byteLength } from '../../sim/utf8.ts';
 import { self, type Process, type SignalName } from '../../sim/process.ts';
 import {

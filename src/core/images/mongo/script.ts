@@ -1,4 +1,4 @@
-import { nest } from '../../sim/limits.ts';
+import { nest } from '../../sim/limits/limits.ts';
 import type { Value } from './value.ts';
 
 /** A small part of JavaScript: literals, names, members and calls. */

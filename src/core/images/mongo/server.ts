@@ -1,6 +1,6 @@
 import { isOlder } from '../../era/api-version.ts';
-import type { Files } from '../../sim/files.ts';
-import { recordRefusal } from '../../sim/journey.ts';
+import type { Files } from '../../sim/fs/files.ts';
+import { recordRefusal } from '../../sim/net/journey.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
 import type { OpenDatabase } from '../common/databases/startup.ts';
 import { Store } from '../common/databases/store.ts';

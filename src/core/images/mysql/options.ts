@@ -1,4 +1,4 @@
-import type { Files } from '../../sim/files.ts';
+import type { Files } from '../../sim/fs/files.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
 
 const FILES = ['/etc/my.cnf', '/etc/mysql/my.cnf'];

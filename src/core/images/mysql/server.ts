@@ -1,6 +1,6 @@
-import type { Files } from '../../sim/files.ts';
-import { recordRefusal } from '../../sim/journey.ts';
-import { asLimitError } from '../../sim/limits.ts';
+import type { Files } from '../../sim/fs/files.ts';
+import { recordRefusal } from '../../sim/net/journey.ts';
+import { asLimitError } from '../../sim/limits/limits.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
 import { runInitScripts } from '../common/databases/init-scripts.ts';
 import type { OpenDatabase } from '../common/databases/startup.ts';

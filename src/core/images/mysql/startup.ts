@@ -1,4 +1,4 @@
-import type { Files } from '../../sim/files.ts';
+import type { Files } from '../../sim/fs/files.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import { noteIgnored, noteReadOnly, unknownVariables } from '../common/ignored.ts';
 import {

@@ -1,4 +1,4 @@
-import { absolutePath } from '../../sim/paths.ts';
+import { absolutePath } from '../../sim/fs/paths.ts';
 import type { Process } from '../../sim/process.ts';
 import { bytesOf } from '../../sim/utf8.ts';
 import { PREFIX } from './config.ts';

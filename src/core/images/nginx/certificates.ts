@@ -1,7 +1,7 @@
-import { isKeyOf, readCertificate, readPrivateKey } from '../../formats/certificate.ts';
-import { FileError } from '../../sim/files.ts';
-import { absolutePath } from '../../sim/paths.ts';
-import type { Certificate } from '../../formats/tls.ts';
+import { isKeyOf, readCertificate, readPrivateKey } from '../../formats/tls/certificate.ts';
+import { FileError } from '../../sim/fs/files.ts';
+import { absolutePath } from '../../sim/fs/paths.ts';
+import type { Certificate } from '../../formats/tls/tls.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
 import type { Settings } from './settings.ts';
 import { ConfigError } from './syntax.ts';

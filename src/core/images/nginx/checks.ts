@@ -1,4 +1,4 @@
-import { isIpAddress } from '../../sim/ip-address.ts';
+import { isIpAddress } from '../../sim/net/ip-address.ts';
 import type { Notes } from '../../sim/notes.ts';
 import { needsNote } from './directives.ts';
 import { LEVELS } from './error-log.ts';

@@ -1,4 +1,4 @@
-import { absolutePath } from '../../sim/paths.ts';
+import { absolutePath } from '../../sim/fs/paths.ts';
 import type { SignalName } from '../../sim/process.ts';
 import { PREFIX } from './config.ts';
 

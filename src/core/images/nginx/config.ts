@@ -1,8 +1,8 @@
-import type { Files } from '../../sim/files.ts';
-import { absolutePath } from '../../sim/paths.ts';
-import { nest } from '../../sim/limits.ts';
+import type { Files } from '../../sim/fs/files.ts';
+import { absolutePath } from '../../sim/fs/paths.ts';
+import { nest } from '../../sim/limits/limits.ts';
 import type { Process } from '../../sim/process.ts';
-import type { Certificate } from '../../formats/tls.ts';
+import type { Certificate } from '../../formats/tls/tls.ts';
 import { noteIgnored } from '../common/ignored.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
 import { patternOf, type Pattern } from '../common/proxy/pattern.ts';

@@ -1,6 +1,6 @@
-import { FileError, type Files } from '../../sim/files.ts';
-import { absolutePath } from '../../sim/paths.ts';
-import { requireMemory } from '../../sim/limits.ts';
+import { FileError, type Files } from '../../sim/fs/files.ts';
+import { absolutePath } from '../../sim/fs/paths.ts';
+import { requireMemory } from '../../sim/limits/limits.ts';
 import { spend, waitFor, type Process } from '../../sim/process.ts';
 import { regexIfValid } from '../../formats/regex/regex.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';

@@ -1,4 +1,4 @@
-import { FileError } from '../../sim/files.ts';
+import { FileError } from '../../sim/fs/files.ts';
 import type { Process } from '../../sim/process.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
 

@@ -1,9 +1,9 @@
-import { FileError } from '../../sim/files.ts';
-import { absolutePath } from '../../sim/paths.ts';
+import { FileError } from '../../sim/fs/files.ts';
+import { absolutePath } from '../../sim/fs/paths.ts';
 import type { Connection } from '../../sim/net/connection.ts';
 import { Deferred, SIGNAL_NUMBER, sleep, type Process, type SignalName } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
-import { withinLimits } from '../../sim/within-limits.ts';
+import { withinLimits } from '../../sim/limits/within-limits.ts';
 import { serveHttp } from '../../formats/http/server.ts';
 import { ListenError, type ContainerWorld } from '../../engine/runtime/program.ts';
 import { Client } from '../common/proxy/client.ts';

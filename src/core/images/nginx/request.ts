@@ -1,4 +1,4 @@
-import { absolutePath } from '../../sim/paths.ts';
+import { absolutePath } from '../../sim/fs/paths.ts';
 import type { Process } from '../../sim/process.ts';
 import { splitTarget, type HttpRequest, type HttpResponse } from '../../formats/http/server.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';

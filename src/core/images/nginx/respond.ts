@@ -1,8 +1,8 @@
-import { FileError } from '../../sim/files.ts';
-import { absolutePath } from '../../sim/paths.ts';
+import { FileError } from '../../sim/fs/files.ts';
+import { absolutePath } from '../../sim/fs/paths.ts';
 import { byteLength } from '../../sim/utf8.ts';
 import type { Process } from '../../sim/process.ts';
-import { isInSubnet } from '../../sim/ip-address.ts';
+import { isInSubnet } from '../../sim/net/ip-address.ts';
 import { httpDate, reason, splitTarget, type HttpResponse } from '../../formats/http/server.ts';
 import { basicCredentials, isPassword } from '../common/proxy/passwords.ts';
 import type { Header } from '../../formats/http/message.ts';

@@ -1,4 +1,4 @@
-import { FileError } from '../../sim/files.ts';
+import { FileError } from '../../sim/fs/files.ts';
 import type { Process } from '../../sim/process.ts';
 import { httpDate } from '../../formats/http/server.ts';
 import { escapeUrl } from '../common/proxy/url.ts';

@@ -1,6 +1,6 @@
-import { FileError, type Files } from '../../sim/files.ts';
-import { absolutePath } from '../../sim/paths.ts';
-import { nest } from '../../sim/limits.ts';
+import { FileError, type Files } from '../../sim/fs/files.ts';
+import { absolutePath } from '../../sim/fs/paths.ts';
+import { nest } from '../../sim/limits/limits.ts';
 import { spend } from '../../sim/process.ts';
 import { regexOf } from '../../formats/regex/regex.ts';
 import { systemError } from './error-log.ts';

@@ -1,5 +1,5 @@
 import { byteLength } from '../../sim/utf8.ts';
-import { requireMemory, nest } from '../../sim/limits.ts';
+import { requireMemory, nest } from '../../sim/limits/limits.ts';
 import { sha256Hex } from '../../formats/sha256.ts';
 import { entryOf } from '../../sim/table.ts';
 import { logDate } from '../../formats/http/server.ts';

@@ -1,6 +1,6 @@
-import type { Files } from '../../sim/files.ts';
-import { recordRefusal } from '../../sim/journey.ts';
-import { asLimitError } from '../../sim/limits.ts';
+import type { Files } from '../../sim/fs/files.ts';
+import { recordRefusal } from '../../sim/net/journey.ts';
+import { asLimitError } from '../../sim/limits/limits.ts';
 import type { Connection } from '../../sim/net/connection.ts';
 import type { Process } from '../../sim/process.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';

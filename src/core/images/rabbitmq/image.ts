@@ -1,6 +1,6 @@
 import type { ImageSource } from '../../engine/images/source.ts';
 import { lateProgram } from '../../engine/runtime/late-program.ts';
-import { LazyModule } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/lazy.ts';
 import type { Application } from '../application.ts';
 import { unsimulated } from '../common/unsimulated.ts';
 import { withPrograms } from '../common/databases/image.ts';

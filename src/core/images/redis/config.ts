@@ -1,5 +1,5 @@
-import type { Files } from '../../sim/files.ts';
-import { joinPath } from '../../sim/paths.ts';
+import type { Files } from '../../sim/fs/files.ts';
+import { joinPath } from '../../sim/fs/paths.ts';
 import { noteIgnored, unknownVariables } from '../common/ignored.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
 

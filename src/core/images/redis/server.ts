@@ -1,8 +1,8 @@
 import { isOlder } from '../../era/api-version.ts';
 import { SHORT_MONTHS } from '../../formats/calendar.ts';
-import { FileError } from '../../sim/files.ts';
-import { recordRefusal } from '../../sim/journey.ts';
-import { appendChecked } from '../../sim/limits.ts';
+import { FileError } from '../../sim/fs/files.ts';
+import { recordRefusal } from '../../sim/net/journey.ts';
+import { appendChecked } from '../../sim/limits/limits.ts';
 import type { Connection } from '../../sim/net/connection.ts';
 import { park, Signal, WaitQueue, type Process } from '../../sim/process.ts';
 import type { Sim } from '../../sim/sim.ts';

@@ -1,6 +1,6 @@
 import { isOlder } from '../../era/api-version.ts';
-import type { Files } from '../../sim/files.ts';
-import { joinPath } from '../../sim/paths.ts';
+import type { Files } from '../../sim/fs/files.ts';
+import { joinPath } from '../../sim/fs/paths.ts';
 import type { Keys } from './commands.ts';
 
 /** The first version that writes each format of the snapshot, newest first. Valkey 8 has that of Redis 7.2. */

@@ -1,11 +1,11 @@
-import { isKeyOf, readCertificate, readPrivateKey } from '../../formats/certificate.ts';
-import { FileError } from '../../sim/files.ts';
-import { absolutePath } from '../../sim/paths.ts';
+import { isKeyOf, readCertificate, readPrivateKey } from '../../formats/tls/certificate.ts';
+import { FileError } from '../../sim/fs/files.ts';
+import { absolutePath } from '../../sim/fs/paths.ts';
 import { goQuote } from '../../formats/go-quote.ts';
 import type { Connection } from '../../sim/net/connection.ts';
 import { bcrypt } from '../../formats/password-hash.ts';
 import type { Process } from '../../sim/process.ts';
-import { acceptTls, type Certificate } from '../../formats/tls.ts';
+import { acceptTls, type Certificate } from '../../formats/tls/tls.ts';
 import {
 	canonicalHeader,
 	httpDate,

@@ -1,7 +1,7 @@
 import { load } from 'js-yaml';
-import { FileError } from '../../sim/files.ts';
-import { absolutePath } from '../../sim/paths.ts';
-import { requireMemory, nest } from '../../sim/limits.ts';
+import { FileError } from '../../sim/fs/files.ts';
+import { absolutePath } from '../../sim/fs/paths.ts';
+import { requireMemory, nest } from '../../sim/limits/limits.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
 
 /** By their paths, in lower case: 'http.tls.key' */

@@ -1,4 +1,4 @@
-import type { Files } from '../../sim/files.ts';
+import type { Files } from '../../sim/fs/files.ts';
 
 /** What a registry holds, in the files and directories of the real one. Source: distribution registry/storage/paths.go. */
 export class Storage {

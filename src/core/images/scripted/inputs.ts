@@ -1,5 +1,5 @@
-import { FileError } from '../../sim/files.ts';
-import { joinPath } from '../../sim/paths.ts';
+import { FileError } from '../../sim/fs/files.ts';
+import { joinPath } from '../../sim/fs/paths.ts';
 import { sendHttpRequest, dial } from '../../formats/http/client.ts';
 import { NetError, type Connection } from '../../sim/net/connection.ts';
 import { sleep, type Process } from '../../sim/process.ts';

@@ -3,7 +3,7 @@ import type { SignalName } from '../../sim/process.ts';
 import { type ImageLayer, type ImageSource, PATH } from '../../engine/images/source.ts';
 import { lateProgram } from '../../engine/runtime/late-program.ts';
 import { PLATFORMS } from '../common/layers.ts';
-import { LazyModule } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/lazy.ts';
 import type { Application } from '../application.ts';
 import type * as Code from './scripted-programs.ts';
 

@@ -1,6 +1,6 @@
-import { isKeyOf, readCertificate, readPrivateKey } from '../../formats/certificate.ts';
+import { isKeyOf, readCertificate, readPrivateKey } from '../../formats/tls/certificate.ts';
 import { sha256Hex } from '../../formats/sha256.ts';
-import { commonNameOf, matchingName, type Certificate } from '../../formats/tls.ts';
+import { commonNameOf, matchingName, type Certificate } from '../../formats/tls/tls.ts';
 import { attempt, TraefikError, type DynamicConfiguration, type KeyPair } from './configuration.ts';
 import type { Instance } from './instance.ts';
 import { read } from './static-configuration.ts';

@@ -1,4 +1,4 @@
-import { LimitError } from '../../sim/limits.ts';
+import { LimitError } from '../../sim/limits/limits.ts';
 
 /** The settings that we follow, as decode.ts returns them. Durations are in milliseconds. */
 

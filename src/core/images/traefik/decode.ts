@@ -2,7 +2,7 @@ import { CORE_SCHEMA, load, mergeTag, YAMLException } from 'js-yaml';
 import { parse as parseToml, TomlError } from 'smol-toml';
 import { DurationError, parseGoDuration } from '../../formats/go-duration.ts';
 import { goQuote } from '../../formats/go-quote.ts';
-import { requireMemory } from '../../sim/limits.ts';
+import { requireMemory } from '../../sim/limits/limits.ts';
 import type { Notes } from '../../sim/notes.ts';
 import { spend } from '../../sim/process.ts';
 import { byName, TraefikError } from './configuration.ts';

@@ -1,4 +1,4 @@
-import { nest } from '../../sim/limits.ts';
+import { nest } from '../../sim/limits/limits.ts';
 import { TraefikError } from './configuration.ts';
 
 /** Rules and constraints are expressions of Go: calls with strings, joined by &&, || and !. */

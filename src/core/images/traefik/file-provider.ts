@@ -1,4 +1,4 @@
-import { absolutePath } from '../../sim/paths.ts';
+import { absolutePath } from '../../sim/fs/paths.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import { attempt, byName, TraefikError, type DynamicConfiguration, type StaticConfiguration } from './configuration.ts';
 import { Decoder, treeOfFile } from './decode.ts';

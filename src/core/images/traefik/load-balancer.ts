@@ -1,9 +1,9 @@
 import { sha1 } from '@noble/hashes/legacy.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { recordRefusal } from '../../sim/journey.ts';
+import { recordRefusal } from '../../sim/net/journey.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import { sha256Hex } from '../../formats/sha256.ts';
-import { goCertificateError } from '../../formats/tls.ts';
+import { goCertificateError } from '../../formats/tls/tls.ts';
 import { bytesOf } from '../../sim/utf8.ts';
 import { canonicalHeader, type HttpResponse } from '../../formats/http/server.ts';
 import { endToEnd, forward, passedOn, withoutHeaders, type Upstream } from '../common/proxy/forward.ts';

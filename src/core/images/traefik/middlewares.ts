@@ -1,4 +1,4 @@
-import { requireMemory } from '../../sim/limits.ts';
+import { requireMemory } from '../../sim/limits/limits.ts';
 import { sleep } from '../../sim/process.ts';
 import type { HttpResponse } from '../../formats/http/server.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';

@@ -1,5 +1,5 @@
 import type { Process } from '../../sim/process.ts';
-import { isInSubnet } from '../../sim/ip-address.ts';
+import { isInSubnet } from '../../sim/net/ip-address.ts';
 import { canonicalHeader, reason, type HttpResponse } from '../../formats/http/server.ts';
 import type { Client } from '../common/proxy/client.ts';
 import { withoutHeaders } from '../common/proxy/forward.ts';

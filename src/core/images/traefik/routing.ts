@@ -1,5 +1,5 @@
 import { goQuote } from '../../formats/go-quote.ts';
-import { requireMemory, nest } from '../../sim/limits.ts';
+import { requireMemory, nest } from '../../sim/limits/limits.ts';
 import { RoundRobin } from '../common/proxy/round-robin.ts';
 import { internalHandler } from './api.ts';
 import { Certificates } from './certificates.ts';

@@ -1,9 +1,9 @@
 import { byteLength } from '../../sim/utf8.ts';
-import { recordRefusal } from '../../sim/journey.ts';
+import { recordRefusal } from '../../sim/net/journey.ts';
 import type { Connection } from '../../sim/net/connection.ts';
 import { sleep, type Proc, type Process } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
-import { withinLimits } from '../../sim/within-limits.ts';
+import { withinLimits } from '../../sim/limits/within-limits.ts';
 import {
 	canonicalHeader,
 	httpDate,

@@ -1,5 +1,5 @@
-import { FileError } from '../../sim/files.ts';
-import { absolutePath } from '../../sim/paths.ts';
+import { FileError } from '../../sim/fs/files.ts';
+import { absolutePath } from '../../sim/fs/paths.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
 import { attempt, byName, TraefikError, type EntryPoint, type StaticConfiguration } from './configuration.ts';
 import { Decoder, fieldNamed, treeOf, treeOfFile } from './decode.ts';

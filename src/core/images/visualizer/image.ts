@@ -1,5 +1,5 @@
 import { lateProgram } from '../../engine/runtime/late-program.ts';
-import { LazyModule } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/lazy.ts';
 import type { Application } from '../application.ts';
 import type * as Code from './visualizer-programs.ts';
 

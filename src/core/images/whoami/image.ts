@@ -1,6 +1,6 @@
 import { PATH } from '../../engine/images/source.ts';
 import { lateProgram } from '../../engine/runtime/late-program.ts';
-import { LazyModule } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/lazy.ts';
 import type { Application } from '../application.ts';
 import { layers, PLATFORMS } from '../common/layers.ts';
 import type * as Code from './whoami-programs.ts';

@@ -1,4 +1,4 @@
-import type { Files } from '../../sim/files.ts';
+import type { Files } from '../../sim/fs/files.ts';
 import { byteLength } from '../../sim/utf8.ts';
 import { Signal, sleep, type Process } from '../../sim/process.ts';
 import { escapeHtml } from '../../formats/html.ts';

@@ -1,4 +1,4 @@
-import { FileError, type Files } from '../../sim/files.ts';
+import { FileError, type Files } from '../../sim/fs/files.ts';
 import type { Rng } from '../../sim/rng.ts';
 import { noteIgnored } from '../common/ignored.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';

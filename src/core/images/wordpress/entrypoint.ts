@@ -1,6 +1,6 @@
 import { isOlder } from '../../era/api-version.ts';
-import { FileError, type Files } from '../../sim/files.ts';
-import { joinPath, parentPath } from '../../sim/paths.ts';
+import { FileError, type Files } from '../../sim/fs/files.ts';
+import { joinPath, parentPath } from '../../sim/fs/paths.ts';
 import type { Process } from '../../sim/process.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
 import { filesOfAccount } from '../common/service-account.ts';

@@ -2,7 +2,7 @@ import type { ImageSource } from '../../engine/images/source.ts';
 import { unsimulated } from '../common/unsimulated.ts';
 import { lateProgram } from '../../engine/runtime/late-program.ts';
 import type { ContainerProgram } from '../../engine/runtime/program.ts';
-import { LazyModule } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/lazy.ts';
 import type { Application } from '../application.ts';
 import type * as Code from './wordpress-programs.ts';
 

@@ -1,4 +1,4 @@
-import type { Files } from '../../sim/files.ts';
+import type { Files } from '../../sim/fs/files.ts';
 import type { Process } from '../../sim/process.ts';
 import type { HttpRequest } from '../../formats/http/server.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';

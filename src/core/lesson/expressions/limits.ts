@@ -1,7 +1,7 @@
 // Limits the work of CEL expressions. cel-js has no step limit, and its `matches` uses RegExp, which can hang. Neither
 // is configurable, so we rewrite each expression to call our own functions.
 import { EvaluationError, type Environment } from '@marcbachmann/cel-js';
-import { asLimitError } from '../../sim/limits.ts';
+import { asLimitError } from '../../sim/limits/limits.ts';
 import { compilePattern } from './regex.ts';
 import { LESSON_LIMITS, describeLimit } from '../lesson-limits.ts';
 

@@ -1,4 +1,4 @@
-import { diffLines } from '../../formats/line-changes.ts';
+import { diffLines } from '../../formats/diff.ts';
 import type { FileLocation } from '../../world/file-inputs.ts';
 import { LESSON_LIMITS } from '../lesson-limits.ts';
 import { playNow } from '../run/player.ts';

@@ -1,6 +1,6 @@
 import { CORE_SCHEMA, mergeTag } from 'js-yaml';
-import type { Files } from '../../sim/files.ts';
-import { absolutePath } from '../../sim/paths.ts';
+import type { Files } from '../../sim/fs/files.ts';
+import { absolutePath } from '../../sim/fs/paths.ts';
 import type { StartedProgram } from '../../sim/observer.ts';
 import type { Sim } from '../../sim/sim.ts';
 import type { Lesson } from '../lesson-types.ts';

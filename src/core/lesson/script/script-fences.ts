@@ -1,5 +1,5 @@
 import { parse as parseShell } from 'unbash';
-import { LIMITS } from '../../sim/limits.ts';
+import { LIMITS } from '../../sim/limits/limits.ts';
 import { FAULT_VERBS } from '../../world/fault.ts';
 import { isSameLocation, type FileLocation } from '../../world/file-inputs.ts';
 import type { Definitions } from '../expressions/definitions.ts';

@@ -1,4 +1,4 @@
-import { isInSubnet, isIpAddress } from '../../sim/ip-address.ts';
+import { isInSubnet, isIpAddress } from '../../sim/net/ip-address.ts';
 import { Failure } from '../../programs/common/options.ts';
 import { entryOf } from '../../sim/table.ts';
 import type { Endpoint, Frame } from './capture.ts';

@@ -1,5 +1,5 @@
-import { isInSubnet } from '../../sim/ip-address.ts';
-import { endsOf, filterPacket, type Flow, type Packet } from '../../sim/packet.ts';
+import { isInSubnet } from '../../sim/net/ip-address.ts';
+import { endsOf, filterPacket, type Flow, type Packet } from '../../sim/net/packet.ts';
 import type { NetworkInterface } from '../../sim/sys.ts';
 
 export interface Endpoint {

@@ -1,4 +1,4 @@
-import type { DaemonLogEvent } from '../../sim/remark.ts';
+import type { DaemonLogEvent } from '../../sim/daemon-log-event.ts';
 import type { TraceEvent } from '../../trace-events.ts';
 import { inModule, type LogTopic, type LogWriter } from './log-writer.ts';
 

@@ -1,5 +1,5 @@
 import { stableHex } from '../../engine/images/reference.ts';
-import { isVxlan } from '../../sim/packet.ts';
+import { isVxlan } from '../../sim/net/packet.ts';
 import { SERVICES } from './capture-filter.ts';
 import type { Endpoint, Frame } from './capture.ts';
 

@@ -1,5 +1,5 @@
 import { stableHex } from '../../engine/images/reference.ts';
-import type { DaemonLogEvent } from '../../sim/remark.ts';
+import type { DaemonLogEvent } from '../../sim/daemon-log-event.ts';
 import type { TraceEvent } from '../../trace-events.ts';
 import type { LogTopic, LogWriter } from './log-writer.ts';
 

@@ -1,5 +1,5 @@
 import { goQuote } from '../../formats/go-quote.ts';
-import type { DaemonLogEvent } from '../../sim/remark.ts';
+import type { DaemonLogEvent } from '../../sim/daemon-log-event.ts';
 import type { TraceEvent } from '../../trace-events.ts';
 
 export type Level = 'info' | 'warning' | 'error';

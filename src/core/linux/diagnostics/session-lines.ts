@@ -1,5 +1,5 @@
 import { formatDuration } from '../../formats/go-duration.ts';
-import type { DaemonLogEvent } from '../../sim/remark.ts';
+import type { DaemonLogEvent } from '../../sim/daemon-log-event.ts';
 import type { TraceEvent } from '../../trace-events.ts';
 import { connectionError, DEADLINE, inModule, refusedBy, type LogTopic, type LogWriter } from './log-writer.ts';
 

@@ -1,9 +1,9 @@
-import { isInSubnet } from '../../sim/ip-address.ts';
+import { isInSubnet } from '../../sim/net/ip-address.ts';
 import type { ContainerFace } from '../../engine/runtime/container-face.ts';
 import type { Options } from '../../formats/getopt.ts';
 import { kernelOf } from '../../programs/common/kernel.ts';
 import { Failure, gnuProgram, type Cli } from '../../programs/common/options.ts';
-import type { Tap } from '../../sim/packet.ts';
+import type { Tap } from '../../sim/net/packet.ts';
 import { self, Signal, sleep, type Process } from '../../sim/process.ts';
 import type { NetworkInterface, Program, Sys } from '../../sim/sys.ts';
 import type { KernelMachine } from '../kernel.ts';

@@ -1,4 +1,4 @@
-import { reportAccess } from '../../sim/access.ts';
+import { reportAccess } from '../../sim/net/port-access.ts';
 import type { Scope } from '../../sim/scope.ts';
 import { dockerChains } from './docker-chains.ts';
 import type { FirewallMachine } from './lazy.ts';

@@ -1,4 +1,4 @@
-import type { Chain } from '../../sim/firewall.ts';
+import type { Chain } from '../../sim/net/firewall.ts';
 import type { FirewallMachine } from './lazy.ts';
 import type { Module, ParsedRule } from './modules.ts';
 import { ruleText } from './print-rules.ts';

@@ -1,6 +1,6 @@
 import { readStatus, setStatus } from '../../programs/packages/dpkg-status.ts';
-import { FileError } from '../../sim/files.ts';
-import { joinPath } from '../../sim/paths.ts';
+import { FileError } from '../../sim/fs/files.ts';
+import { joinPath } from '../../sim/fs/paths.ts';
 import type { Process } from '../../sim/process.ts';
 import { readAll } from '../../sim/stream.ts';
 import type { Sys } from '../../sim/sys.ts';

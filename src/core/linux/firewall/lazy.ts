@@ -1,6 +1,6 @@
 import type { Engine } from '../../engine/engine.ts';
 import type { Era } from '../../era/era.ts';
-import { LazyModule } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/lazy.ts';
 import type { Host } from '../../sim/net/host.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';

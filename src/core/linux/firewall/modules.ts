@@ -1,6 +1,6 @@
-import { formatSubnet, ipToNumber, isIpAddress, subnetContaining } from '../../sim/ip-address.ts';
+import { formatSubnet, ipToNumber, isIpAddress, subnetContaining } from '../../sim/net/ip-address.ts';
 import { nameOfPort, parsePort } from '../../formats/port-names.ts';
-import type { Header, Rule } from '../../sim/firewall.ts';
+import type { Header, Rule } from '../../sim/net/firewall.ts';
 import { entryOf } from '../../sim/table.ts';
 import { badUsage, unsimulated } from './errors.ts';
 

@@ -1,4 +1,4 @@
-import type { Chain } from '../../sim/firewall.ts';
+import type { Chain } from '../../sim/net/firewall.ts';
 import { entryOf } from '../../sim/table.ts';
 import { MODULES, PROTOCOLS, type Module, type ModuleOption, type ParsedRule } from './modules.ts';
 import { FIELDS } from './read-rule.ts';

@@ -1,4 +1,4 @@
-import type { Header, Match } from '../../sim/firewall.ts';
+import type { Header, Match } from '../../sim/net/firewall.ts';
 import { entryOf } from '../../sim/table.ts';
 import { MODULES, PROTOCOLS, readNetwork, SYN, type Module, type ParsedRule } from './modules.ts';
 import { badUsage, FirewallError, TRY_HELP, unsimulated } from './errors.ts';

@@ -1,8 +1,8 @@
-import { EXTERNAL_ADDRESS } from '../../sim/access.ts';
-import type { Net } from '../../sim/net.ts';
+import { EXTERNAL_ADDRESS } from '../../sim/net/port-access.ts';
+import type { Net } from '../../sim/net/net.ts';
 import type { Host } from '../../sim/net/host.ts';
 import type { FirewallMachine } from './lazy.ts';
-import { hostInterfaces } from '../../sim/packet.ts';
+import { hostInterfaces } from '../../sim/net/packet.ts';
 
 /** A worker's session with a manager is considered closed after this long without a message. */
 const SESSION_MS = 20_000;

@@ -1,4 +1,4 @@
-import type { Files } from '../../sim/files.ts';
+import type { Files } from '../../sim/fs/files.ts';
 import { iptablesLines, readUfwRule, ufwCommand, type UfwRule } from './ufw-rule.ts';
 
 export const DIRECTIONS = ['input', 'output', 'forward'] as const;

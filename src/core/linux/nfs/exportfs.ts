@@ -1,6 +1,6 @@
 import { MountError, NFS_PORT, nfsServers, reachPort } from '../../engine/volumes/nfs-client.ts';
 import { Failure, gnuProgram } from '../../programs/common/options.ts';
-import { absolutePath } from '../../sim/paths.ts';
+import { absolutePath } from '../../sim/fs/paths.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
 import type { Options } from '../../formats/getopt.ts';

@@ -1,6 +1,6 @@
-import { absolutePath } from '../../sim/paths.ts';
+import { absolutePath } from '../../sim/fs/paths.ts';
 import type { Host } from '../../sim/net/host.ts';
-import { ipToNumber, isSameSubnet } from '../../sim/ip-address.ts';
+import { ipToNumber, isSameSubnet } from '../../sim/net/ip-address.ts';
 import { matches } from '../../shell/expansion/pattern.ts';
 import { EXPORTS_FILE } from './machine-nfs.ts';
 

@@ -1,7 +1,7 @@
 import { Failure, gnuProgram } from '../../programs/common/options.ts';
 import { formatTable } from '../../programs/tools/format-table.ts';
-import { absolutePath } from '../../sim/paths.ts';
-import { optionsOf } from '../../sim/mounts.ts';
+import { absolutePath } from '../../sim/fs/paths.ts';
+import { optionsOf } from '../../sim/fs/mounts.ts';
 import type { Program } from '../../sim/sys.ts';
 import type { NfsMachine } from './machine-nfs.ts';
 import { readFstab, type FstabEntry } from './mount.ts';

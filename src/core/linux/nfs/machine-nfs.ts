@@ -1,4 +1,4 @@
-import { optionsOf } from '../../sim/mounts.ts';
+import { optionsOf } from '../../sim/fs/mounts.ts';
 import type { Host } from '../../sim/net/host.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';

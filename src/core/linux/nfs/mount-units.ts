@@ -1,5 +1,5 @@
 // The mount units that systemd generates from /etc/fstab. Source: systemd.mount(5).
-import { FileError } from '../../sim/files.ts';
+import { FileError } from '../../sim/fs/files.ts';
 import { Deferred, type Process } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
 import type { NfsMachine } from './machine-nfs.ts';

@@ -1,11 +1,11 @@
 import { MountError, mountNfs } from '../../engine/volumes/nfs-client.ts';
 import { mountList } from '../../programs/files/mount.ts';
 import { Failure, gnuProgram } from '../../programs/common/options.ts';
-import { FileError } from '../../sim/files.ts';
-import { absolutePath } from '../../sim/paths.ts';
+import { FileError } from '../../sim/fs/files.ts';
+import { absolutePath } from '../../sim/fs/paths.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import type { Program } from '../../sim/sys.ts';
-import { createTmpfs, MOUNT_FLAGS } from '../../sim/tmpfs.ts';
+import { createTmpfs, MOUNT_FLAGS } from '../../sim/fs/tmpfs.ts';
 import { FSTAB, type NfsMachine } from './machine-nfs.ts';
 
 /** A parsed line of /etc/fstab. */

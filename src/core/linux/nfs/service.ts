@@ -1,5 +1,5 @@
 import { NFS_PORT, nfsServers, type NfsServer, type Share } from '../../engine/volumes/nfs-client.ts';
-import { absolutePath } from '../../sim/paths.ts';
+import { absolutePath } from '../../sim/fs/paths.ts';
 import type { Host } from '../../sim/net/host.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';

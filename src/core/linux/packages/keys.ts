@@ -1,7 +1,7 @@
 import { DOCKER_KEY } from '../../internet/docker-downloads.ts';
 import { Failure, gnuProgram, plainProgram } from '../../programs/common/options.ts';
-import type { Files } from '../../sim/files.ts';
-import { absolutePath } from '../../sim/paths.ts';
+import type { Files } from '../../sim/fs/files.ts';
+import { absolutePath } from '../../sim/fs/paths.ts';
 import type { Process } from '../../sim/process.ts';
 import { readAll } from '../../sim/stream.ts';
 import type { Sys } from '../../sim/sys.ts';

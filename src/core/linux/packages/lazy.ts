@@ -1,4 +1,4 @@
-import { LazyModule } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/lazy.ts';
 import type { Program } from '../../sim/sys.ts';
 import type { LinuxMachine } from '../linux-machine.ts';
 import type * as Code from './package-programs.ts';

@@ -1,6 +1,6 @@
 // Small utilities used in Docker installation guides.
 import { Failure, gnuProgram } from '../../programs/common/options.ts';
-import { absolutePath, parentPath } from '../../sim/paths.ts';
+import { absolutePath, parentPath } from '../../sim/fs/paths.ts';
 import type { Sys } from '../../sim/sys.ts';
 import { textAt } from '../systemd/settings-files.ts';
 import { releaseOf, SOURCES } from './sources.ts';

@@ -1,6 +1,6 @@
 import { LISTS } from '../../programs/packages/apt.ts';
 import { connectToMirror } from '../../programs/packages/mirror.ts';
-import type { Files } from '../../sim/files.ts';
+import type { Files } from '../../sim/fs/files.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
 import { pathsIn, textAt } from '../systemd/settings-files.ts';

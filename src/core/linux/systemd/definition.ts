@@ -1,4 +1,4 @@
-import type { Files } from '../../sim/files.ts';
+import type { Files } from '../../sim/fs/files.ts';
 import { pathsIn, textAt } from './settings-files.ts';
 import { ADMIN_FOLDER, UNIT_FOLDER } from './unit-files.ts';
 

@@ -1,4 +1,4 @@
-import { parentPath } from '../../sim/paths.ts';
+import { parentPath } from '../../sim/fs/paths.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
 import { filesOf } from './definition.ts';

@@ -1,5 +1,5 @@
-import type { Files } from '../../sim/files.ts';
-import { parentPath } from '../../sim/paths.ts';
+import type { Files } from '../../sim/fs/files.ts';
+import { parentPath } from '../../sim/fs/paths.ts';
 import { filesOf } from './definition.ts';
 import { linkOf, ADMIN_FOLDER } from './unit-files.ts';
 

@@ -1,4 +1,4 @@
-import type { Files } from '../../sim/files.ts';
+import type { Files } from '../../sim/fs/files.ts';
 
 /** Returns a file's contents, or undefined if it isn't a readable regular file. */
 export function textAt(files: Files, path: string): string | undefined {

@@ -1,4 +1,4 @@
-import { parentPath } from '../../sim/paths.ts';
+import { parentPath } from '../../sim/fs/paths.ts';
 import type { Process } from '../../sim/process.ts';
 import { UNIT } from './docker-unit.ts';
 import { dayTime } from '../journalctl.ts';

@@ -1,4 +1,4 @@
-import type { FileTree } from '../../sim/files.ts';
+import type { FileTree } from '../../sim/fs/files.ts';
 
 /** Directory of the units installed by packages. Files in ADMIN_FOLDER override them. */
 export const UNIT_FOLDER = '/lib/systemd/system';

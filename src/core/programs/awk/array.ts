@@ -1,4 +1,4 @@
-import { requireMemory, WORD_SIZE } from '../../sim/limits.ts';
+import { requireMemory, WORD_SIZE } from '../../sim/limits/limits.ts';
 import type { Value } from './values.ts';
 
 const sizeOf = (key: string, value: Value): number =>

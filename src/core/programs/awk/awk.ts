@@ -1,6 +1,6 @@
 import type { Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
-import { FileError } from '../../sim/files.ts';
+import { FileError } from '../../sim/fs/files.ts';
 import { Signal } from '../../sim/process.ts';
 import { readAll } from '../../sim/stream.ts';
 import { openInput } from '../common/input.ts';

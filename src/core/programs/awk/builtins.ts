@@ -1,4 +1,4 @@
-import { ITEM_SIZE, requireMemory } from '../../sim/limits.ts';
+import { ITEM_SIZE, requireMemory } from '../../sim/limits/limits.ts';
 import { spend, type Process } from '../../sim/process.ts';
 import { CHARACTERS_PER_STEP } from '../../sim/stream.ts';
 import { formatDate } from '../../shell/format/date-format.ts';

@@ -1,4 +1,4 @@
-import { appendChecked, requireMemory } from '../../sim/limits.ts';
+import { appendChecked, requireMemory } from '../../sim/limits/limits.ts';
 import { formatPrintf } from '../../shell/format/printf-format.ts';
 import { Failure } from '../common/options.ts';
 import { numberOf, textOfValue, type Value } from './values.ts';

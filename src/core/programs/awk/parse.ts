@@ -1,4 +1,4 @@
-import { nest } from '../../sim/limits.ts';
+import { nest } from '../../sim/limits/limits.ts';
 import { Failure } from '../common/options.ts';
 import { BUILTINS, tokenize, type Token } from './tokens.ts';
 import type { AwkFunction, AwkProgram, Expression, Name, LValue, Rule, Statement } from './tree.ts';

@@ -1,4 +1,4 @@
-import { ITEM_SIZE, requireMemory } from '../../sim/limits.ts';
+import { ITEM_SIZE, requireMemory } from '../../sim/limits/limits.ts';
 import { fromInput, numberOf, awkRegex, textOfValue, type Value } from './values.ts';
 
 /** The current record ($0) and its fields. Splitting and joining happen lazily, on access. */

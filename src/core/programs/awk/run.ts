@@ -1,8 +1,8 @@
-import { appendChecked } from '../../sim/limits.ts';
+import { appendChecked } from '../../sim/limits/limits.ts';
 import { nested, pause, work, type Process } from '../../sim/process.ts';
 import type { Regex } from '../../formats/regex/regex.ts';
 import type { Sys } from '../../sim/sys.ts';
-import { FileError } from '../../sim/files.ts';
+import { FileError } from '../../sim/fs/files.ts';
 import { openInput } from '../common/input.ts';
 import { Failure } from '../common/options.ts';
 import { AwkArray } from './array.ts';

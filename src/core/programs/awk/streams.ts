@@ -1,5 +1,5 @@
-import { FileError } from '../../sim/files.ts';
-import { appendChecked } from '../../sim/limits.ts';
+import { FileError } from '../../sim/fs/files.ts';
+import { appendChecked } from '../../sim/limits/limits.ts';
 import { spend, waitFor, type Proc, type Process } from '../../sim/process.ts';
 import { CHARACTERS_PER_STEP, Pipe, type ReadEnd, type WriteEnd } from '../../sim/stream.ts';
 import type { Sys } from '../../sim/sys.ts';

@@ -1,7 +1,7 @@
-import { descriptorAt, readerAt } from '../../sim/descriptor-path.ts';
-import { FileError } from '../../sim/files.ts';
-import { joinPath } from '../../sim/paths.ts';
-import { appendChecked, ITEM_SIZE, LIMITS, requireMemory } from '../../sim/limits.ts';
+import { descriptorAt, readerAt } from '../../sim/fs/descriptor-path.ts';
+import { FileError } from '../../sim/fs/files.ts';
+import { joinPath } from '../../sim/fs/paths.ts';
+import { appendChecked, ITEM_SIZE, LIMITS, requireMemory } from '../../sim/limits/limits.ts';
 import { spend, work, type Process } from '../../sim/process.ts';
 import { lineBuffered, readAll, type ReadEnd, type WriteEnd } from '../../sim/stream.ts';
 import type { Sys } from '../../sim/sys.ts';

@@ -1,4 +1,4 @@
-import { FileError } from '../../sim/files.ts';
+import { FileError } from '../../sim/fs/files.ts';
 import { Signal, type Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
 import { getopt, type Options, type OptionTable } from '../../formats/getopt.ts';

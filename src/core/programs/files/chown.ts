@@ -1,5 +1,5 @@
 import { accountRows, type AccountKind } from '../../formats/accounts.ts';
-import type { Owner } from '../../sim/filesystem.ts';
+import type { Owner } from '../../sim/fs/filesystem.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
 import { changeEach } from './chmod.ts';
 import { Failure, gnuProgram } from '../common/options.ts';

@@ -1,5 +1,5 @@
-import { FileError, type Files, type Stat } from '../../sim/files.ts';
-import { parentPath } from '../../sim/paths.ts';
+import { FileError, type Files, type Stat } from '../../sim/fs/files.ts';
+import { parentPath } from '../../sim/fs/paths.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
 import type { Options } from '../../formats/getopt.ts';

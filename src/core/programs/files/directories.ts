@@ -1,5 +1,5 @@
-import { FileError } from '../../sim/files.ts';
-import { absolutePath } from '../../sim/paths.ts';
+import { FileError } from '../../sim/fs/files.ts';
+import { absolutePath } from '../../sim/fs/paths.ts';
 import { absolute } from '../common/input.ts';
 import { Failure, gnuProgram, quoteName } from '../common/options.ts';
 

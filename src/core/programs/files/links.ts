@@ -1,7 +1,7 @@
 import type { Options } from '../../formats/getopt.ts';
 import type { Sys } from '../../sim/sys.ts';
-import { FileError, type Files } from '../../sim/files.ts';
-import { absolutePath } from '../../sim/paths.ts';
+import { FileError, type Files } from '../../sim/fs/files.ts';
+import { absolutePath } from '../../sim/fs/paths.ts';
 import { absolute } from '../common/input.ts';
 import { Failure, gnuProgram, quoteName } from '../common/options.ts';
 

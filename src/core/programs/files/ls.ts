@@ -1,6 +1,6 @@
 import { accountNames, type AccountKind } from '../../formats/accounts.ts';
-import { FileError, type Stat } from '../../sim/files.ts';
-import { joinPath } from '../../sim/paths.ts';
+import { FileError, type Stat } from '../../sim/fs/files.ts';
+import { joinPath } from '../../sim/fs/paths.ts';
 import { work, type Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
 import { formatDate } from '../../shell/format/date-format.ts';

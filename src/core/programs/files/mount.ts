@@ -1,5 +1,5 @@
-import type { Files } from '../../sim/files.ts';
-import { optionsOf } from '../../sim/mounts.ts';
+import type { Files } from '../../sim/fs/files.ts';
+import { optionsOf } from '../../sim/fs/mounts.ts';
 import { Failure, gnuProgram } from '../common/options.ts';
 
 /**

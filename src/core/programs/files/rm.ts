@@ -1,4 +1,4 @@
-import { FileError } from '../../sim/files.ts';
+import { FileError } from '../../sim/fs/files.ts';
 import type { Sys } from '../../sim/sys.ts';
 import type { Options } from '../../formats/getopt.ts';
 import { absolute } from '../common/input.ts';

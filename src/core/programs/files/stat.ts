@@ -1,5 +1,5 @@
 import { accountNames } from '../../formats/accounts.ts';
-import { FileError, type Stat } from '../../sim/files.ts';
+import { FileError, type Stat } from '../../sim/fs/files.ts';
 import type { Sys } from '../../sim/sys.ts';
 import { formatDate } from '../../shell/format/date-format.ts';
 import { absolute } from '../common/input.ts';

@@ -1,6 +1,6 @@
 import { accountNames, type AccountKind } from '../../formats/accounts.ts';
-import { FileError } from '../../sim/files.ts';
-import { joinPath } from '../../sim/paths.ts';
+import { FileError } from '../../sim/fs/files.ts';
+import { joinPath } from '../../sim/fs/paths.ts';
 import { byteLength } from '../../sim/utf8.ts';
 import type { Process } from '../../sim/process.ts';
 import { readAll } from '../../sim/stream.ts';

@@ -1,4 +1,4 @@
-import { FileError } from '../../sim/files.ts';
+import { FileError } from '../../sim/fs/files.ts';
 import { parseDate } from '../system/date.ts';
 import { absolute } from '../common/input.ts';
 import { Failure, gnuProgram, quoteName } from '../common/options.ts';

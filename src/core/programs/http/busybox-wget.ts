@@ -1,9 +1,9 @@
 import { byteLength } from '../../sim/utf8.ts';
-import { asJourney } from '../../sim/journey.ts';
+import { asJourney } from '../../sim/net/journey.ts';
 import { NetError } from '../../sim/net/connection.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
-import { verifyCertificate } from '../../formats/tls.ts';
+import { verifyCertificate } from '../../formats/tls/tls.ts';
 import {
 	CONNECT_ERRORS,
 	fileNameOf,

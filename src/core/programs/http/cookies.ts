@@ -1,4 +1,4 @@
-import { isIpAddress } from '../../sim/ip-address.ts';
+import { isIpAddress } from '../../sim/net/ip-address.ts';
 import type { Url } from './url.ts';
 
 interface Cookie {

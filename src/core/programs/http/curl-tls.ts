@@ -1,8 +1,8 @@
-import { isIpAddress } from '../../sim/ip-address.ts';
+import { isIpAddress } from '../../sim/net/ip-address.ts';
 import type { Connection } from '../../sim/net/connection.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
-import { commonNameOf, verifyChain, matchingName, startTls, type Certificate } from '../../formats/tls.ts';
+import { commonNameOf, verifyChain, matchingName, startTls, type Certificate } from '../../formats/tls/tls.ts';
 import { CurlError, type CurlOptions } from './curl-options.ts';
 import { authoritiesIn, opensslDate, SYSTEM_BUNDLE, VERIFY_ERRORS } from './trust.ts';
 import type { Url } from './url.ts';

@@ -1,11 +1,11 @@
 import { base64 } from '../../formats/base64.ts';
 import { byteLength } from '../../sim/utf8.ts';
-import { appendChecked } from '../../sim/limits.ts';
+import { appendChecked } from '../../sim/limits/limits.ts';
 import { NetError, NO_ROUTE_MS, type Connection } from '../../sim/net/connection.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import { readAll } from '../../sim/stream.ts';
 import type { Sys } from '../../sim/sys.ts';
-import { startTls, type Certificate } from '../../formats/tls.ts';
+import { startTls, type Certificate } from '../../formats/tls/tls.ts';
 import { readResponse, type HttpResponse } from '../../formats/http/response.ts';
 import type { Options } from '../../formats/getopt.ts';
 import { openInput } from '../common/input.ts';

@@ -1,10 +1,10 @@
 import { SHORT_MONTHS } from '../../formats/calendar.ts';
-import { readCertificates } from '../../formats/certificate.ts';
-import { FileError } from '../../sim/files.ts';
+import { readCertificates } from '../../formats/tls/certificate.ts';
+import { FileError } from '../../sim/fs/files.ts';
 import type { Process } from '../../sim/process.ts';
 import { readAll } from '../../sim/stream.ts';
 import type { Sys } from '../../sim/sys.ts';
-import type { Certificate, ChainError } from '../../formats/tls.ts';
+import type { Certificate, ChainError } from '../../formats/tls/tls.ts';
 import { openInput } from '../common/input.ts';
 
 /** The system CA bundle. It only holds CAs added by the user, because the simulated internet's CA is always trusted. */

@@ -1,10 +1,10 @@
-import { isDottedQuad } from '../../sim/ip-address.ts';
+import { isDottedQuad } from '../../sim/net/ip-address.ts';
 import { byteLength } from '../../sim/utf8.ts';
-import { asJourney } from '../../sim/journey.ts';
+import { asJourney } from '../../sim/net/journey.ts';
 import { NetError } from '../../sim/net/connection.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
-import { verifyChain, matchingName, type Certificate } from '../../formats/tls.ts';
+import { verifyChain, matchingName, type Certificate } from '../../formats/tls/tls.ts';
 import { formatDate } from '../../shell/format/date-format.ts';
 import type { Options } from '../../formats/getopt.ts';
 import {

@@ -1,5 +1,5 @@
 import { parse } from '@gabrielbryk/jq-ts';
-import { nest } from '../../sim/limits.ts';
+import { nest } from '../../sim/limits/limits.ts';
 
 /**
  * The syntax tree of a jq filter. The jq-ts library differs from jq 1.6 in key order, null handling and error messages,

@@ -1,6 +1,6 @@
 import { LexError, parse, ParseError, runAst, validate, ValidationError, type Value } from '@gabrielbryk/jq-ts';
-import { FileError } from '../../sim/files.ts';
-import { LimitError, LIMITS, requireMemory } from '../../sim/limits.ts';
+import { FileError } from '../../sim/fs/files.ts';
+import { LimitError, LIMITS, requireMemory } from '../../sim/limits/limits.ts';
 import { spend, work, type Process } from '../../sim/process.ts';
 import { readAll } from '../../sim/stream.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
@@ -44,7 +44,7 @@ const UNSIMULATED =
 /** Matches errors specific to the jq-ts library, which real jq words differently or doesn't raise. */
 const LIBRARY_ERRORS =
 	/^\w+(\(\w*\)|\/\d)? (expects|(key|input|update|init|prefix|suffix|separator) .*must)|path expression|^Cannot (convert|take|slice)|^Max depth/;
-/** CPU steps charged for each evaluation step of the library (see sim/budget.ts). */
+/** CPU steps charged for each evaluation step of the library (see sim/limits/budget.ts). */
 const STEP = 1;
 
 /** Imitates jq 1.6. */

@@ -1,5 +1,5 @@
 import type { Value } from '@gabrielbryk/jq-ts';
-import { appendChecked, LimitError, LIMITS, nest } from '../../sim/limits.ts';
+import { appendChecked, LimitError, LIMITS, nest } from '../../sim/limits/limits.ts';
 import { spend } from '../../sim/process.ts';
 
 export class JsonError extends Error {

@@ -1,5 +1,5 @@
-import { FileError } from '../../sim/files.ts';
-import { joinPath } from '../../sim/paths.ts';
+import { FileError } from '../../sim/fs/files.ts';
+import { joinPath } from '../../sim/fs/paths.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Program, Sys, TerminalControl } from '../../sim/sys.ts';
 import { KeyDecoder, type Key } from '../../shell/terminal/keys.ts';

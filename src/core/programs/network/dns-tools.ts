@@ -1,9 +1,9 @@
-import { isIpAddress } from '../../sim/ip-address.ts';
+import { isIpAddress } from '../../sim/net/ip-address.ts';
 import { nameServerOf } from '../../formats/name-server.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
 import { byteLength } from '../../sim/utf8.ts';
-import type { LookupResult } from '../../sim/uplink.ts';
+import type { LookupResult } from '../../sim/net/uplink.ts';
 import { formatDate } from '../../shell/format/date-format.ts';
 import { parseQueryName, reverseLookup, noteOtherServer, reverseName } from './nslookup.ts';
 

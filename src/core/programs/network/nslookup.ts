@@ -1,8 +1,8 @@
-import { isIpAddress } from '../../sim/ip-address.ts';
+import { isIpAddress } from '../../sim/net/ip-address.ts';
 import { nameServerOf } from '../../formats/name-server.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
-import type { LookupResult } from '../../sim/uplink.ts';
+import type { LookupResult } from '../../sim/net/uplink.ts';
 
 const TIMEOUT_MS = 5000;
 const ONLY_A = /^-(type|q|query|querytype)=a$/i;

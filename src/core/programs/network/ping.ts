@@ -1,4 +1,4 @@
-import type { Net } from '../../sim/net.ts';
+import type { Net } from '../../sim/net/net.ts';
 import { NetError } from '../../sim/net/connection.ts';
 import { Signal, sleep, type Process } from '../../sim/process.ts';
 import { hostnameOf, type Program, type Sys } from '../../sim/sys.ts';

@@ -1,7 +1,7 @@
-import { isDottedQuad } from '../../sim/ip-address.ts';
+import { isDottedQuad } from '../../sim/net/ip-address.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
-import { noteUnknownAddress } from '../../sim/unknown-address.ts';
+import { noteUnknownAddress } from '../../sim/net/unknown-address.ts';
 import { addressInHosts } from '../../formats/name-server.ts';
 
 /** The result of resolving a host name or IP address. */

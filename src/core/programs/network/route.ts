@@ -1,4 +1,4 @@
-import { isLoopback, isSameSubnet } from '../../sim/ip-address.ts';
+import { isLoopback, isSameSubnet } from '../../sim/net/ip-address.ts';
 import type { NetworkInterface } from '../../sim/sys.ts';
 
 export const isLocal = (to: string, all: readonly NetworkInterface[]): boolean =>

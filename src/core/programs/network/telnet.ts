@@ -1,4 +1,4 @@
-import { asConnection } from '../../sim/journey.ts';
+import { asConnection } from '../../sim/net/journey.ts';
 import { NetError, type Connection } from '../../sim/net/connection.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';

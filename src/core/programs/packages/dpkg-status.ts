@@ -1,4 +1,4 @@
-import type { Files } from '../../sim/files.ts';
+import type { Files } from '../../sim/fs/files.ts';
 
 const STATUS = '/var/lib/dpkg/status';
 

@@ -1,5 +1,5 @@
 import { byteLength } from '../../sim/utf8.ts';
-import { installedProgram } from '../../sim/installed-program.ts';
+import { installedProgram } from '../../sim/fs/installed-program.ts';
 import type { Process } from '../../sim/process.ts';
 import type { MachineApi, Sys } from '../../sim/sys.ts';
 import { entryOf } from '../../sim/table.ts';

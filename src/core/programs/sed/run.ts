@@ -1,5 +1,5 @@
-import { FileError } from '../../sim/files.ts';
-import { ITEM_SIZE, requireMemory } from '../../sim/limits.ts';
+import { FileError } from '../../sim/fs/files.ts';
+import { ITEM_SIZE, requireMemory } from '../../sim/limits/limits.ts';
 import { pause, spend, type Process } from '../../sim/process.ts';
 import type { Match, Regex } from '../../formats/regex/regex.ts';
 import type { WriteEnd } from '../../sim/stream.ts';

@@ -1,4 +1,4 @@
-import { requireMemory } from '../../sim/limits.ts';
+import { requireMemory } from '../../sim/limits/limits.ts';
 import { waitFor } from '../../sim/process.ts';
 import { readAll } from '../../sim/stream.ts';
 import { EMPTY_READER } from '../../shell/process/descriptors.ts';

@@ -1,4 +1,4 @@
-import { FileError } from '../../sim/files.ts';
+import { FileError } from '../../sim/fs/files.ts';
 import { printFileError, LineReader, openInput } from '../common/input.ts';
 import { gnuProgram } from '../common/options.ts';
 

@@ -1,5 +1,5 @@
-import { FileError } from '../../sim/files.ts';
-import { joinPath } from '../../sim/paths.ts';
+import { FileError } from '../../sim/fs/files.ts';
+import { joinPath } from '../../sim/fs/paths.ts';
 import type { Process } from '../../sim/process.ts';
 import { regexIfValid, type Regex } from '../../formats/regex/regex.ts';
 import type { Program, Sys } from '../../sim/sys.ts';

@@ -1,5 +1,5 @@
-import { FileError } from '../../sim/files.ts';
-import { requireMemory } from '../../sim/limits.ts';
+import { FileError } from '../../sim/fs/files.ts';
+import { requireMemory } from '../../sim/limits/limits.ts';
 import { readAll } from '../../sim/stream.ts';
 import { graphemes } from '../../shell/terminal/graphemes.ts';
 import { eachLine, LineReader, linesOf, openInput, readFiles, wholeLinesOf } from '../common/input.ts';

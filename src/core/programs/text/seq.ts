@@ -1,4 +1,4 @@
-import { requireMemory } from '../../sim/limits.ts';
+import { requireMemory } from '../../sim/limits/limits.ts';
 import { work } from '../../sim/process.ts';
 import { formatPrintf } from '../../shell/format/printf-format.ts';
 import { Failure, gnuProgram } from '../common/options.ts';

@@ -1,7 +1,7 @@
 import { SHORT_MONTHS } from '../../formats/calendar.ts';
-import { FileError } from '../../sim/files.ts';
-import { joinPath } from '../../sim/paths.ts';
-import { appendChecked } from '../../sim/limits.ts';
+import { FileError } from '../../sim/fs/files.ts';
+import { joinPath } from '../../sim/fs/paths.ts';
+import { appendChecked } from '../../sim/limits/limits.ts';
 import { readAll } from '../../sim/stream.ts';
 import type { Options } from '../../formats/getopt.ts';
 import { linesOf, openInput } from '../common/input.ts';

@@ -1,6 +1,6 @@
-import { FileError } from '../../sim/files.ts';
-import type { FileInode } from '../../sim/filesystem.ts';
-import { appendChecked } from '../../sim/limits.ts';
+import { FileError } from '../../sim/fs/files.ts';
+import type { FileInode } from '../../sim/fs/filesystem.ts';
+import { appendChecked } from '../../sim/limits/limits.ts';
 import { park, self, sleep, type Process } from '../../sim/process.ts';
 import { readAll, type ReadEnd } from '../../sim/stream.ts';
 import type { Sys } from '../../sim/sys.ts';

@@ -1,4 +1,4 @@
-import { FileError } from '../../sim/files.ts';
+import { FileError } from '../../sim/fs/files.ts';
 import type { WriteEnd } from '../../sim/stream.ts';
 import { openOutput } from '../common/input.ts';
 import { gnuProgram } from '../common/options.ts';

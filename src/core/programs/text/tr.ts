@@ -1,4 +1,4 @@
-import { ITEM_SIZE, requireMemory } from '../../sim/limits.ts';
+import { ITEM_SIZE, requireMemory } from '../../sim/limits/limits.ts';
 import { work } from '../../sim/process.ts';
 import { Failure, gnuProgram } from '../common/options.ts';
 import { entryOf } from '../../sim/table.ts';

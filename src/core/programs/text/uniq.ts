@@ -1,5 +1,5 @@
-import { FileError } from '../../sim/files.ts';
-import { joinPath } from '../../sim/paths.ts';
+import { FileError } from '../../sim/fs/files.ts';
+import { joinPath } from '../../sim/fs/paths.ts';
 import { LineReader, openInput } from '../common/input.ts';
 import { Failure, gnuProgram } from '../common/options.ts';
 

@@ -1,4 +1,4 @@
-import { FileError } from '../../sim/files.ts';
+import { FileError } from '../../sim/fs/files.ts';
 import { byteLength } from '../../sim/utf8.ts';
 import { work } from '../../sim/process.ts';
 import { absolute, printFileError, openInput } from '../common/input.ts';

@@ -1,4 +1,4 @@
-import type { Files } from '../../sim/files.ts';
+import type { Files } from '../../sim/fs/files.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
 import { Failure, gnuProgram, type Cli } from '../common/options.ts';
 import type { Options } from '../../formats/getopt.ts';

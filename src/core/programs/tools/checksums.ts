@@ -1,7 +1,7 @@
 import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha256, sha384, sha512 } from '@noble/hashes/sha2.js';
-import { hexOf } from '../../formats/der.ts';
-import { joinPath } from '../../sim/paths.ts';
+import { hexOf } from '../../formats/tls/der.ts';
+import { joinPath } from '../../sim/fs/paths.ts';
 import { work, type Process } from '../../sim/process.ts';
 import type { ReadEnd } from '../../sim/stream.ts';
 import type { Program, Sys } from '../../sim/sys.ts';

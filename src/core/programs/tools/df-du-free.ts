@@ -1,5 +1,5 @@
-import type { FileError } from '../../sim/files.ts';
-import type { Mount } from '../../sim/mounts.ts';
+import type { FileError } from '../../sim/fs/files.ts';
+import type { Mount } from '../../sim/fs/mounts.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Sys, Usage } from '../../sim/sys.ts';
 import { absolute, printFileError } from '../common/input.ts';

@@ -1,5 +1,5 @@
-import { FileError } from '../../sim/files.ts';
-import { diffLines, type Change } from '../../formats/line-changes.ts';
+import { FileError } from '../../sim/fs/files.ts';
+import { diffLines, type Change } from '../../formats/diff.ts';
 import { nested, type Process } from '../../sim/process.ts';
 import { readAll } from '../../sim/stream.ts';
 import type { Sys } from '../../sim/sys.ts';

@@ -1,4 +1,4 @@
-import { requireMemory } from '../../sim/limits.ts';
+import { requireMemory } from '../../sim/limits/limits.ts';
 import { eachLine } from '../common/input.ts';
 import { Failure, gnuProgram } from '../common/options.ts';
 

@@ -1,4 +1,4 @@
-import { nest } from '../../sim/limits.ts';
+import { nest } from '../../sim/limits/limits.ts';
 import { regexIfValid } from '../../formats/regex/regex.ts';
 import { posixRegex } from '../common/posix-regex.ts';
 import { Failure, plainProgram } from '../common/options.ts';

@@ -1,5 +1,5 @@
-import { FileError } from '../../sim/files.ts';
-import { nest } from '../../sim/limits.ts';
+import { FileError } from '../../sim/fs/files.ts';
+import { nest } from '../../sim/limits/limits.ts';
 import { waitFor, type Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
 import { entryOf } from '../../sim/table.ts';

@@ -1,5 +1,5 @@
-import { FileError } from '../../sim/files.ts';
-import { absolutePath } from '../../sim/paths.ts';
+import { FileError } from '../../sim/fs/files.ts';
+import { absolutePath } from '../../sim/fs/paths.ts';
 import type { Connection } from '../../sim/net/connection.ts';
 import { park, ProcGroup, self, waitFor, WaitQueue, type Process } from '../../sim/process.ts';
 import { Pipe, readAll } from '../../sim/stream.ts';

@@ -1,5 +1,5 @@
-import { matches } from '../../sim/firewall.ts';
-import { isIpAddress } from '../../sim/ip-address.ts';
+import { matches } from '../../sim/net/firewall.ts';
+import { isIpAddress } from '../../sim/net/ip-address.ts';
 import type { NetworkInterface, Program, Sys } from '../../sim/sys.ts';
 import { interfaceTo, isLocal, isNeighbour } from '../network/route.ts';
 import { Failure, plainProgram } from '../common/options.ts';

@@ -1,4 +1,4 @@
-import { LazyModule } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/lazy.ts';
 import type * as Code from './more-tools.ts';
 
 export const toolsModule = new LazyModule<typeof Code>('more programs');

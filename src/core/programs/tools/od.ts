@@ -1,4 +1,4 @@
-import { bytesOfHex, hexOf } from '../../formats/der.ts';
+import { bytesOfHex, hexOf } from '../../formats/tls/der.ts';
 import { textOf } from '../../sim/utf8.ts';
 import { openOperand, readFiles } from '../common/input.ts';
 import { Failure, gnuProgram } from '../common/options.ts';

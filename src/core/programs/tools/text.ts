@@ -1,5 +1,5 @@
-import { FileError } from '../../sim/files.ts';
-import { requireMemory } from '../../sim/limits.ts';
+import { FileError } from '../../sim/fs/files.ts';
+import { requireMemory } from '../../sim/limits/limits.ts';
 import { readAll } from '../../sim/stream.ts';
 import { absolute, eachLine, linesOf, openOperand, readFiles } from '../common/input.ts';
 import { Failure, gnuProgram } from '../common/options.ts';

@@ -1,4 +1,4 @@
-import { readCertificates } from '../../formats/certificate.ts';
+import { readCertificates } from '../../formats/tls/certificate.ts';
 import { plainProgram } from '../common/options.ts';
 import { authoritiesIn, SYSTEM_BUNDLE } from '../http/trust.ts';
 import { walk } from './walk.ts';

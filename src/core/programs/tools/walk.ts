@@ -1,4 +1,4 @@
-import { FileError, type Stat } from '../../sim/files.ts';
+import { FileError, type Stat } from '../../sim/fs/files.ts';
 import { nested, work, type Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
 import { absolute } from '../common/input.ts';

@@ -1,5 +1,5 @@
 import { inNoteColour } from '../../sim/notes.ts';
-import { joinPath } from '../../sim/paths.ts';
+import { joinPath } from '../../sim/fs/paths.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
 import { VI_END, VI_QUIT, viMark } from '../../shell/terminal/vi-mark.ts';

@@ -1,6 +1,6 @@
-import { descriptorAt } from '../../sim/descriptor-path.ts';
-import { FileError } from '../../sim/files.ts';
-import { joinPath } from '../../sim/paths.ts';
+import { descriptorAt } from '../../sim/fs/descriptor-path.ts';
+import { FileError } from '../../sim/fs/files.ts';
+import { joinPath } from '../../sim/fs/paths.ts';
 import type { Process } from '../../sim/process.ts';
 import { readAll } from '../../sim/stream.ts';
 import { Jump } from '../interpreter/shell-error.ts';

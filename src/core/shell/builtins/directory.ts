@@ -1,5 +1,5 @@
-import { FileError } from '../../sim/files.ts';
-import { absolutePath } from '../../sim/paths.ts';
+import { FileError } from '../../sim/fs/files.ts';
+import { absolutePath } from '../../sim/fs/paths.ts';
 import type { Builtin } from './table.ts';
 
 export const cd: Builtin = function* (shell, args) {

@@ -1,4 +1,4 @@
-import { nest } from '../../sim/limits.ts';
+import { nest } from '../../sim/limits/limits.ts';
 import { BINARY_TESTS, testBinary, testUnary, UNARY_TESTS } from '../interpreter/conditional.ts';
 import type { Interpreter } from '../interpreter/interpreter.ts';
 import type { Builtin } from './table.ts';

@@ -1,4 +1,4 @@
-import { appendChecked, ITEM_SIZE, requireMemory } from '../../sim/limits.ts';
+import { appendChecked, ITEM_SIZE, requireMemory } from '../../sim/limits/limits.ts';
 import { park, spend, type Process } from '../../sim/process.ts';
 import type { OpenFile } from '../process/descriptors.ts';
 import type { Interpreter } from '../interpreter/interpreter.ts';

@@ -1,5 +1,5 @@
-import { nest } from '../../sim/limits.ts';
-import { StepCounter } from '../../sim/within-limits.ts';
+import { nest } from '../../sim/limits/limits.ts';
+import { StepCounter } from '../../sim/limits/within-limits.ts';
 
 /** Gives an arithmetic expression access to the shell's variables. */
 export interface ArithmeticScope {

@@ -1,5 +1,5 @@
-import { requireMemory, nest, WORD_SIZE } from '../../sim/limits.ts';
-import { StepCounter } from '../../sim/within-limits.ts';
+import { requireMemory, nest, WORD_SIZE } from '../../sim/limits/limits.ts';
+import { StepCounter } from '../../sim/limits/within-limits.ts';
 
 /**
  * Expands braces in a word: `a{b,c}` becomes `ab ac`, and `{1..3}` becomes `1 2 3`. Quoted text and `${…}` are left

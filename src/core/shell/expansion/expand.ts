@@ -1,5 +1,5 @@
 import type { HereDoc, ParsedScript, Word, WordPart } from 'unbash';
-import { requireMemory, WORD_SIZE } from '../../sim/limits.ts';
+import { requireMemory, WORD_SIZE } from '../../sim/limits/limits.ts';
 import { spend, type Process } from '../../sim/process.ts';
 import { ArithmeticError, evaluate, type ArithmeticScope } from './arithmetic.ts';
 import { expandBraces } from './braces.ts';

@@ -1,6 +1,6 @@
-import type { Files } from '../../sim/files.ts';
-import { joinPath } from '../../sim/paths.ts';
-import { StepCounter } from '../../sim/within-limits.ts';
+import type { Files } from '../../sim/fs/files.ts';
+import { joinPath } from '../../sim/fs/paths.ts';
+import { StepCounter } from '../../sim/limits/within-limits.ts';
 import { isPattern, matches, unquotePattern } from './pattern.ts';
 
 const STEPS_PER_DIRECTORY = 30;

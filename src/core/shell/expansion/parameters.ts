@@ -1,5 +1,5 @@
 import type { ParameterExpansionPart } from 'unbash';
-import { appendChecked, requireMemory, WORD_SIZE } from '../../sim/limits.ts';
+import { appendChecked, requireMemory, WORD_SIZE } from '../../sim/limits/limits.ts';
 import { spend, type Process } from '../../sim/process.ts';
 import { regexOf } from '../../formats/regex/regex.ts';
 import type { Interpreter } from '../interpreter/interpreter.ts';

@@ -1,6 +1,6 @@
-import { LimitError, LIMITS, nest } from '../../sim/limits.ts';
+import { LimitError, LIMITS, nest } from '../../sim/limits/limits.ts';
 import { regexOf } from '../../formats/regex/regex.ts';
-import { StepCounter } from '../../sim/within-limits.ts';
+import { StepCounter } from '../../sim/limits/within-limits.ts';
 import { POSIX_CLASSES } from './posix-classes.ts';
 import { entryOf } from '../../sim/table.ts';
 

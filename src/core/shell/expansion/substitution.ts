@@ -1,6 +1,6 @@
 import type { CommandNode, ParsedScript } from 'unbash';
-import { FileError } from '../../sim/files.ts';
-import { LimitError } from '../../sim/limits.ts';
+import { FileError } from '../../sim/fs/files.ts';
+import { LimitError } from '../../sim/limits/limits.ts';
 import { park, type Process } from '../../sim/process.ts';
 import { readAll } from '../../sim/stream.ts';
 import { openPath, openPipe } from '../process/descriptors.ts';

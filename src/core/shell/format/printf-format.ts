@@ -1,4 +1,4 @@
-import { requireMemory } from '../../sim/limits.ts';
+import { requireMemory } from '../../sim/limits/limits.ts';
 import { spend } from '../../sim/process.ts';
 import { byteLength, joinBytes } from '../../sim/utf8.ts';
 import { formatDate } from './date-format.ts';

@@ -1,5 +1,5 @@
 import type { Command, Redirection, Word } from 'unbash';
-import { requireMemory, WORD_SIZE } from '../../sim/limits.ts';
+import { requireMemory, WORD_SIZE } from '../../sim/limits/limits.ts';
 import { nested, self, spend, type Proc, type Process } from '../../sim/process.ts';
 import { assign, assignElements, traceAssignments, valueOf } from './assignment.ts';
 import { builtins } from '../builtins/table.ts';

@@ -1,6 +1,6 @@
 import type { TestExpression } from 'unbash';
-import type { Stat } from '../../sim/files.ts';
-import { joinPath } from '../../sim/paths.ts';
+import type { Stat } from '../../sim/fs/files.ts';
+import { joinPath } from '../../sim/fs/paths.ts';
 import type { Process } from '../../sim/process.ts';
 import { regexIfValid } from '../../formats/regex/regex.ts';
 import { evaluateArithmetic, expandPattern, expandRegex, expandText } from '../expansion/expand.ts';

@@ -1,4 +1,4 @@
-import { WORD_SIZE } from '../../sim/limits.ts';
+import { WORD_SIZE } from '../../sim/limits/limits.ts';
 
 /** The elements of a bash indexed array, which can be sparse. Iteration is in index order. */
 export class Elements {

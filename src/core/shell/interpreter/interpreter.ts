@@ -1,5 +1,5 @@
 import type { CompoundList, Function as FunctionNode, ParsedScript, Statement } from 'unbash';
-import { asLimitError } from '../../sim/limits.ts';
+import { asLimitError } from '../../sim/limits/limits.ts';
 import {
 	nested,
 	park,
@@ -14,7 +14,7 @@ import {
 import type { Rng } from '../../sim/rng.ts';
 import type { Scope } from '../../sim/scope.ts';
 import { hostnameOf, type MachineApi } from '../../sim/sys.ts';
-import { checkProcessLimit, withinLimits } from '../../sim/within-limits.ts';
+import { checkProcessLimit, withinLimits } from '../../sim/limits/within-limits.ts';
 import { openText, releaseDescriptors, shareDescriptors, type Descriptors } from '../process/descriptors.ts';
 import type { History } from '../line-editor/history.ts';
 import { Jobs, type Job } from './jobs.ts';

@@ -1,5 +1,5 @@
-import { joinPath } from '../../sim/paths.ts';
-import { programInFile } from '../../sim/installed-program.ts';
+import { joinPath } from '../../sim/fs/paths.ts';
+import { programInFile } from '../../sim/fs/installed-program.ts';
 import { shebangOf } from '../../formats/shebang.ts';
 import type { MachineApi, Program } from '../../sim/sys.ts';
 

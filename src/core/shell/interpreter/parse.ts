@@ -1,6 +1,6 @@
 import type { forEachChild, parse, ParsedScript, SyntaxNode } from 'unbash';
-import { LazyModule } from '../../sim/late.ts';
-import { LimitError } from '../../sim/limits.ts';
+import { LazyModule } from '../../sim/lazy.ts';
+import { LimitError } from '../../sim/limits/limits.ts';
 import { spend } from '../../sim/process.ts';
 
 /**

@@ -1,5 +1,5 @@
 import type { Redirection, Word } from 'unbash';
-import { FileError } from '../../sim/files.ts';
+import { FileError } from '../../sim/fs/files.ts';
 import type { Process } from '../../sim/process.ts';
 import { openPath, openText, type OpenFile, type OpenMode } from '../process/descriptors.ts';
 import { expandHereDocument, expandText, expandWords } from '../expansion/expand.ts';

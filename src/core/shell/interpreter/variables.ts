@@ -1,4 +1,4 @@
-import { LIMITS, requireMemory, WORD_SIZE } from '../../sim/limits.ts';
+import { LIMITS, requireMemory, WORD_SIZE } from '../../sim/limits/limits.ts';
 import { spend } from '../../sim/process.ts';
 import { CHARACTERS_PER_STEP } from '../../sim/stream.ts';
 import { Elements } from './elements.ts';

@@ -1,4 +1,4 @@
-import { joinPath } from '../../sim/paths.ts';
+import { joinPath } from '../../sim/fs/paths.ts';
 import type { Process } from '../../sim/process.ts';
 import { builtins, KEYWORDS } from '../builtins/table.ts';
 import type { Interpreter } from '../interpreter/interpreter.ts';

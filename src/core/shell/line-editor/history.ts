@@ -1,5 +1,5 @@
-import type { Files } from '../../sim/files.ts';
-import { limitMessage, LIMITS } from '../../sim/limits.ts';
+import type { Files } from '../../sim/fs/files.ts';
+import { limitMessage, LIMITS } from '../../sim/limits/limits.ts';
 
 const FILE = '/root/.bash_history';
 /** Maximum number of history entries, which is bash's default HISTSIZE. */

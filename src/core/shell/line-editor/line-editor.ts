@@ -1,4 +1,4 @@
-import { limitMessage, LIMITS } from '../../sim/limits.ts';
+import { limitMessage, LIMITS } from '../../sim/limits/limits.ts';
 import type { Process } from '../../sim/process.ts';
 import { cellWidth, graphemes } from '../terminal/graphemes.ts';
 import type { Key } from '../terminal/keys.ts';

@@ -1,7 +1,7 @@
-import { FileError, type Files } from '../../sim/files.ts';
-import { joinPath } from '../../sim/paths.ts';
-import type { FileInode } from '../../sim/filesystem.ts';
-import { LIMITS } from '../../sim/limits.ts';
+import { FileError, type Files } from '../../sim/fs/files.ts';
+import { joinPath } from '../../sim/fs/paths.ts';
+import type { FileInode } from '../../sim/fs/filesystem.ts';
+import { LIMITS } from '../../sim/limits/limits.ts';
 import { CHARACTERS_PER_STEP, Pipe, type ReadEnd, type WriteEnd } from '../../sim/stream.ts';
 import { joinBytes } from '../../sim/utf8.ts';
 import { pause, Signal, work, type Process } from '../../sim/process.ts';

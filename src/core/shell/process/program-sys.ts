@@ -1,9 +1,9 @@
-import { FileError } from '../../sim/files.ts';
+import { FileError } from '../../sim/fs/files.ts';
 import { appendOutput } from '../../sim/observer.ts';
 import type { Proc, ProcGroup, Process } from '../../sim/process.ts';
 import type { ReadEnd, WriteEnd } from '../../sim/stream.ts';
 import type { MachineApi, Program, Sys, TerminalControl } from '../../sim/sys.ts';
-import { checkProcessLimit } from '../../sim/within-limits.ts';
+import { checkProcessLimit } from '../../sim/limits/within-limits.ts';
 import { CLOSED_WRITER, EMPTY_READER, OpenFile, type Descriptors } from './descriptors.ts';
 import { Interpreter } from '../interpreter/interpreter.ts';
 import { processesOf } from './processes.ts';

@@ -27,7 +27,7 @@ const COOKED: TtyMode = { canonical: true, echo: true, signals: true, outputNewl
 const CHARACTERS_PER_MS = 256;
 /** Writers block while this many characters are waiting to be delivered. */
 const BACKLOG = 4096;
-/** Number of printed characters that cost one CPU step (see sim/budget.ts). */
+/** Number of printed characters that cost one CPU step (see sim/limits/budget.ts). */
 const PRINTED_PER_STEP = 8;
 /** A program that has polled for input within this time counts as waiting for input. telnet and nc poll every 5 ms. */
 const POLLING_MS = 20;

@@ -1,5 +1,5 @@
-import type { LegSource } from '../journey.ts';
-import type { Flow, BridgedEndpoint } from '../packet.ts';
+import type { LegSource } from './journey.ts';
+import type { Flow, BridgedEndpoint } from './packet.ts';
 import type { ReadEnd, WriteEnd } from '../stream.ts';
 
 /**

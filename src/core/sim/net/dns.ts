@@ -1,6 +1,6 @@
-import type { Net } from '../net.ts';
+import type { Net } from './net.ts';
 import { sleep, type Process } from '../process.ts';
-import { isPublicAddress, mayBePublic, type LookupResult } from '../uplink.ts';
+import { isPublicAddress, mayBePublic, type LookupResult } from './uplink.ts';
 
 /** The range of delays for a public DNS lookup, in virtual ms. */
 const NAME_SERVER_MS: readonly [number, number] = [8, 30];

@@ -1,5 +1,5 @@
-import type { Net } from '../net.ts';
-import { NetworkHistory, NO_OUTAGE, type NetworkOutage } from '../silence.ts';
+import type { Net } from './net.ts';
+import { NetworkHistory, NO_OUTAGE, type NetworkOutage } from './outages.ts';
 import type { Host } from './host.ts';
 import type { MessageInfo } from './rpc.ts';
 

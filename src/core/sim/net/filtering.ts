@@ -1,6 +1,6 @@
-import type { Rule } from '../firewall.ts';
-import type { Net } from '../net.ts';
-import { filterPacket } from '../packet.ts';
+import type { Rule } from './firewall.ts';
+import type { Net } from './net.ts';
+import { filterPacket } from './packet.ts';
 import type { RouteOptions } from './connection.ts';
 
 /** Implements `Net.obstacle`. */

@@ -1,4 +1,4 @@
-import type { Net } from '../net.ts';
+import type { Net } from './net.ts';
 import {
 	isVxlan,
 	lastNumberIn,
@@ -7,8 +7,8 @@ import {
 	type Flow,
 	type FlowEnd,
 	type BridgedEndpoint
-} from '../packet.ts';
-import { isPublicAddress } from '../uplink.ts';
+} from './packet.ts';
+import { isPublicAddress } from './uplink.ts';
 import type { RouteOptions } from './connection.ts';
 import { Host } from './host.ts';
 

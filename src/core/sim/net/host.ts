@@ -1,5 +1,5 @@
-import { Firewall } from '../firewall.ts';
-import type { BridgedEndpoint, Tap } from '../packet.ts';
+import { Firewall } from './firewall.ts';
+import type { BridgedEndpoint, Tap } from './packet.ts';
 import type { Process } from '../process.ts';
 import type { Scope } from '../scope.ts';
 import type { Connection } from './connection.ts';

@@ -1,5 +1,5 @@
-import type { Net } from '../net.ts';
-import { filterPacket } from '../packet.ts';
+import type { Net } from './net.ts';
+import { filterPacket } from './packet.ts';
 import { Deferred, type Process } from '../process.ts';
 import type { RouteOptions } from './connection.ts';
 

@@ -1,6 +1,6 @@
 import type { TraceEvent } from '../../trace-events.ts';
-import type { Rule } from '../firewall.ts';
-import type { Net } from '../net.ts';
+import type { Rule } from './firewall.ts';
+import type { Net } from './net.ts';
 import { andThen, Deferred, Signal, type Process } from '../process.ts';
 import { NetError } from './connection.ts';
 import { filterMessage } from './filtering.ts';

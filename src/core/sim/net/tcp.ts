@@ -1,6 +1,6 @@
-import { recordFirstPacket, trackConnection } from '../journey.ts';
-import type { Link, Net } from '../net.ts';
-import { filterPacket, isVxlan, type Flow, type Packet } from '../packet.ts';
+import { recordFirstPacket, trackConnection } from './journey.ts';
+import type { Link, Net } from './net.ts';
+import { filterPacket, isVxlan, type Flow, type Packet } from './packet.ts';
 import { andThen, Deferred, park, Signal, WaitQueue, type Proc, type Process } from '../process.ts';
 import { Pipe } from '../stream.ts';
 import { NetError, type Connection, type RouteOptions } from './connection.ts';

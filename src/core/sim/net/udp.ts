@@ -1,5 +1,5 @@
-import type { Net } from '../net.ts';
-import { filterPacket, isVxlan } from '../packet.ts';
+import type { Net } from './net.ts';
+import { filterPacket, isVxlan } from './packet.ts';
 import type { RouteOptions } from './connection.ts';
 
 export interface Datagram {

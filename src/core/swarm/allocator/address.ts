@@ -1,4 +1,4 @@
-import { ipToNumber, isCanonicalIpAddress, numberToIp } from '../../sim/ip-address.ts';
+import { ipToNumber, isCanonicalIpAddress, numberToIp } from '../../sim/net/ip-address.ts';
 
 /** An IP address as a number. */
 export interface Address {

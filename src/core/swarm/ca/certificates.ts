@@ -1,5 +1,5 @@
 import { bytesToBase64 } from '../../formats/base64.ts';
-import { bytesOfHex, encode, encodeOid, pemOf, TAG, type Bytes } from '../../formats/der.ts';
+import { bytesOfHex, encode, encodeOid, pemOf, TAG, type Bytes } from '../../formats/tls/der.ts';
 import { createRng, type Rng } from '../../sim/rng.ts';
 import type { NodeRole } from '../objects.ts';
 import { rootValidFrom, type Validity } from './validity.ts';

@@ -1,4 +1,4 @@
-import type { Net } from '../../sim/net.ts';
+import type { Net } from '../../sim/net/net.ts';
 
 /** The TCP port for cluster management traffic. */
 export const SWARM_PORT = 2377;

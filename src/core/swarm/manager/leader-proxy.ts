@@ -1,4 +1,4 @@
-import type { Net } from '../../sim/net.ts';
+import type { Net } from '../../sim/net/net.ts';
 import { NetError } from '../../sim/net/connection.ts';
 import type { MessageInfo } from '../../sim/net/rpc.ts';
 import { sleep, type Process } from '../../sim/process.ts';

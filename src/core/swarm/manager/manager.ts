@@ -1,5 +1,5 @@
 import type { Era } from '../../era/era.ts';
-import type { Net } from '../../sim/net.ts';
+import type { Net } from '../../sim/net/net.ts';
 import type { Host } from '../../sim/net/host.ts';
 import type { MessageInfo } from '../../sim/net/rpc.ts';
 import { NetError } from '../../sim/net/connection.ts';

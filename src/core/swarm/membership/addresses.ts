@@ -1,11 +1,11 @@
-import { isIpAddress } from '../../sim/ip-address.ts';
-import type { Net } from '../../sim/net.ts';
+import { isIpAddress } from '../../sim/net/ip-address.ts';
+import type { Net } from '../../sim/net/net.ts';
 import type { Host } from '../../sim/net/host.ts';
-import { hostInterfaces } from '../../sim/packet.ts';
-import { isPublicAddress } from '../../sim/uplink.ts';
+import { hostInterfaces } from '../../sim/net/packet.ts';
+import { isPublicAddress } from '../../sim/net/uplink.ts';
 import { hostOf, SWARM_PORT } from '../manager/address.ts';
 import { SwarmError } from '../swarm.ts';
-import { noteUnknownAddress } from '../../sim/unknown-address.ts';
+import { noteUnknownAddress } from '../../sim/net/unknown-address.ts';
 
 const BAD_ADVERTISE =
 	'advertise address must be a non-zero IP address or network interface (with optional port number)';

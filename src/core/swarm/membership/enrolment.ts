@@ -4,7 +4,7 @@ import { handshakeError, rootError } from '../ca/validity.ts';
 import type { NodeRecord } from '../disk.ts';
 import { hostOf, machineAt, withPort } from '../manager/address.ts';
 import type { JoinRaftRequest, JoinRaftResponse } from '../manager/manager.ts';
-import type { Net } from '../../sim/net.ts';
+import type { Net } from '../../sim/net/net.ts';
 import { NetError } from '../../sim/net/connection.ts';
 import type { Host } from '../../sim/net/host.ts';
 import type { MessageInfo } from '../../sim/net/rpc.ts';

@@ -1,4 +1,4 @@
-import { LazyModule } from '../../sim/late.ts';
+import { LazyModule } from '../../sim/lazy.ts';
 import type { Process } from '../../sim/process.ts';
 import type { AttachmentApi, ControlApi, InitRequest, JoinRequest, Swarm, SwarmInfo } from '../swarm.ts';
 import type { createSwarm } from './membership.ts';

@@ -33,7 +33,7 @@ import {
 import { NodeRunner } from './node-runner.ts';
 import type { SwarmOptions } from './options.ts';
 import * as texts from './texts.ts';
-import { noteUnknownAddress } from '../../sim/unknown-address.ts';
+import { noteUnknownAddress } from '../../sim/net/unknown-address.ts';
 
 /** How long init and join wait for the node to become ready. Source: moby daemon/cluster/cluster.go. */
 const READY_TIMEOUT_MS = 20_000;

@@ -1,13 +1,13 @@
-import { isInSubnet, isIpAddress, isLoopback } from '../../sim/ip-address.ts';
-import { journeyOf } from '../../sim/journey.ts';
-import { Net, type Link } from '../../sim/net.ts';
+import { isInSubnet, isIpAddress, isLoopback } from '../../sim/net/ip-address.ts';
+import { journeyOf } from '../../sim/net/journey.ts';
+import { Net, type Link } from '../../sim/net/net.ts';
 import { NetError, type Connection, type RouteOptions } from '../../sim/net/connection.ts';
 import { Host } from '../../sim/net/host.ts';
 import type { MessageInfo } from '../../sim/net/rpc.ts';
-import { isVxlan, portOf, DEFAULT_MTU, type Flow, type Packet } from '../../sim/packet.ts';
+import { isVxlan, portOf, DEFAULT_MTU, type Flow, type Packet } from '../../sim/net/packet.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import type { Sim } from '../../sim/sim.ts';
-import { isPublicAddress, type LookupResult } from '../../sim/uplink.ts';
+import { isPublicAddress, type LookupResult } from '../../sim/net/uplink.ts';
 import type { NodeRecord } from '../../swarm/disk.ts';
 import { hostOf } from '../../swarm/manager/address.ts';
 import type { ClusterView } from '../../view/cluster.ts';

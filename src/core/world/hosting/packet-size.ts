@@ -1,5 +1,5 @@
-import { endsOf, isVxlan, DEFAULT_MTU, type Packet } from '../../sim/packet.ts';
-import { isPublicAddress } from '../../sim/uplink.ts';
+import { endsOf, isVxlan, DEFAULT_MTU, type Packet } from '../../sim/net/packet.ts';
+import { isPublicAddress } from '../../sim/net/uplink.ts';
 import { OVERHEAD } from '../../engine/networks/network-options.ts';
 
 /** Header sizes in bytes, including the IP header and TCP's timestamp option. */

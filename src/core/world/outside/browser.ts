@@ -1,6 +1,6 @@
 import { CookieJar } from '../../programs/http/cookies.ts';
 import { parseUrl } from '../../programs/http/url.ts';
-import type { Net } from '../../sim/net.ts';
+import type { Net } from '../../sim/net/net.ts';
 import type { Process } from '../../sim/process.ts';
 import { WebClient, failedPage } from './web-client.ts';
 import type { PageRequest, PageResult } from './page.ts';

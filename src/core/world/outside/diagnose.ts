@@ -1,6 +1,6 @@
 import { parseUrl } from '../../programs/http/url.ts';
-import type { ContainerLeg, Journey, Leg } from '../../sim/journey.ts';
-import type { Net } from '../../sim/net.ts';
+import type { ContainerLeg, Journey, Leg } from '../../sim/net/journey.ts';
+import type { Net } from '../../sim/net/net.ts';
 import type { ServiceSummary, TaskSummary, VisitFailure } from '../../trace-events.ts';
 import type { ClusterView } from '../../view/cluster.ts';
 import { isRunning, runningTasks } from '../../view/running.ts';

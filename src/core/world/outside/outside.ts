@@ -1,4 +1,4 @@
-import type { Net } from '../../sim/net.ts';
+import type { Net } from '../../sim/net/net.ts';
 import type { ClusterView } from '../../view/cluster.ts';
 import { Browser } from './browser.ts';
 import { Visitors } from './visitors.ts';

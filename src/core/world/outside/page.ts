@@ -1,4 +1,4 @@
-import type { ChainError } from '../../formats/tls.ts';
+import type { ChainError } from '../../formats/tls/tls.ts';
 
 /** A navigation in the simulated browser, from the address bar, a link or a form. */
 export interface PageRequest {

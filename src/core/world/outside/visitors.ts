@@ -1,10 +1,10 @@
 import { CookieJar } from '../../programs/http/cookies.ts';
 import { parseUrl, type Url } from '../../programs/http/url.ts';
-import { Journey } from '../../sim/journey.ts';
-import type { Net } from '../../sim/net.ts';
+import { Journey } from '../../sim/net/journey.ts';
+import type { Net } from '../../sim/net/net.ts';
 import { andThen } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
-import { JsonOmitted } from '../../sim/unwritten.ts';
+import { JsonOmitted } from '../../sim/json-omitted.ts';
 import { reasonOfVisit } from '../../view/requests/request-summary.ts';
 import type { ClusterView } from '../../view/cluster.ts';
 import { WebClient, failedPage } from './web-client.ts';

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { LazyModule } from '../../../../src/core/sim/late.ts';
+import { LazyModule } from '../../../../src/core/sim/lazy.ts';
 import { numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import type { Recording } from '../../../../src/core/world/recording.ts';
 import { Driver } from '../../../../src/app/simulation/worker/driver.ts';

@@ -3,7 +3,7 @@ import type { ApiHandler, ApiRequest, ApiResponse } from '../../../../src/core/a
 import { dockerProgram } from '../../../../src/core/docker/late.ts';
 import type { Era } from '../../../../src/core/era/era.ts';
 import { v29 } from '../../../../src/core/era/v29.ts';
-import { Files } from '../../../../src/core/sim/files.ts';
+import { Files } from '../../../../src/core/sim/fs/files.ts';
 import { park, WaitQueue, type Process } from '../../../../src/core/sim/process.ts';
 import { Sim } from '../../../../src/core/sim/sim.ts';
 import type { Sys } from '../../../../src/core/sim/sys.ts';

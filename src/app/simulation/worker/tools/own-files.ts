@@ -1,6 +1,6 @@
 import { zipSync, type Zippable } from 'fflate';
-import type { Files } from '../../../../core/sim/files.ts';
-import { joinPath } from '../../../../core/sim/paths.ts';
+import type { Files } from '../../../../core/sim/fs/files.ts';
+import { joinPath } from '../../../../core/sim/fs/paths.ts';
 import { bytesOf } from '../../../../core/sim/utf8.ts';
 import { HOME } from '../../../../core/world/file-inputs.ts';
 import type { Recording } from '../../../../core/world/recording.ts';

@@ -7,7 +7,7 @@ import { parsePortMapping } from '../../values/port.ts';
 import { pairs, healthConfig } from '../service/spec-from-flags.ts';
 import type { ContainerCreateRequest, PortBinding } from '../../../api/wire/container.ts';
 import { capability } from '../../values/capabilities.ts';
-import { absolutePath } from '../../../sim/paths.ts';
+import { absolutePath } from '../../../sim/fs/paths.ts';
 import type { Process } from '../../../sim/process.ts';
 import { readEnvFiles, readPairFiles } from '../env-file.ts';
 import { mountsOf } from '../mounts.ts';

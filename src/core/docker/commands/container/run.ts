@@ -3,7 +3,7 @@ import type { CommandContext } from '../../context.ts';
 import { CliError } from '../../errors.ts';
 import { imageFault, withDefaultTag } from '../../format/image-name.ts';
 import type { ContainerCreateRequest, ContainerCreateResponse } from '../../../api/wire/container.ts';
-import { absolutePath } from '../../../sim/paths.ts';
+import { absolutePath } from '../../../sim/fs/paths.ts';
 import type { Process } from '../../../sim/process.ts';
 import { platformQuery, refuseContentTrust } from '../image/platform.ts';
 import { pullImage } from '../image/pull.ts';

@@ -1,7 +1,7 @@
 import type { CommandContext } from '../../context.ts';
 import { ConnectionError, CliError } from '../../errors.ts';
-import { FileError } from '../../../sim/files.ts';
-import { absolutePath } from '../../../sim/paths.ts';
+import { FileError } from '../../../sim/fs/files.ts';
+import { absolutePath } from '../../../sim/fs/paths.ts';
 import type { Process } from '../../../sim/process.ts';
 
 /**

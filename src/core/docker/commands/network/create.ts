@@ -1,4 +1,4 @@
-import { isSameSubnet } from '../../../sim/ip-address.ts';
+import { isSameSubnet } from '../../../sim/net/ip-address.ts';
 import type { Era } from '../../../era/era.ts';
 import { exactArgs, type Command } from '../../command.ts';
 import { isOlder } from '../../../era/api-version.ts';

@@ -1,5 +1,5 @@
-import { FileError } from '../../../sim/files.ts';
-import { absolutePath } from '../../../sim/paths.ts';
+import { FileError } from '../../../sim/fs/files.ts';
+import { absolutePath } from '../../../sim/fs/paths.ts';
 import { goQuote } from '../../../formats/go-quote.ts';
 import { ANY_ARGS } from '../../command.ts';
 import type { CommandContext } from '../../context.ts';

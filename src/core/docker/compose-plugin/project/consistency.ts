@@ -1,4 +1,4 @@
-import { nest } from '../../../sim/limits.ts';
+import { nest } from '../../../sim/limits/limits.ts';
 import type { YamlMap } from '../../compose/yaml/read.ts';
 import { CliError } from '../../errors.ts';
 import { dependenciesOf, scaleOf, type Project, type Service } from './project.ts';

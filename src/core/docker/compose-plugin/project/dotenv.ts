@@ -1,5 +1,5 @@
 import { goQuote } from '../../../formats/go-quote.ts';
-import { requireMemory } from '../../../sim/limits.ts';
+import { requireMemory } from '../../../sim/limits/limits.ts';
 import { TemplateFault } from '../../compose/template.ts';
 import { CliError } from '../../errors.ts';
 import { fillIn, type Variables } from './variables.ts';

@@ -1,4 +1,4 @@
-import { absolutePath } from '../../../sim/paths.ts';
+import { absolutePath } from '../../../sim/fs/paths.ts';
 import { goQuote } from '../../../formats/go-quote.ts';
 import { isMap, type Yaml, type YamlMap } from '../../compose/yaml/read.ts';
 import { CliError } from '../../errors.ts';

@@ -1,6 +1,6 @@
-import { absolutePath } from '../../../sim/paths.ts';
+import { absolutePath } from '../../../sim/fs/paths.ts';
 import { goQuote } from '../../../formats/go-quote.ts';
-import { LimitError, LIMITS } from '../../../sim/limits.ts';
+import { LimitError, LIMITS } from '../../../sim/limits/limits.ts';
 import { goString } from '../../compose/values.ts';
 import { parseVolume } from '../../compose/volume-spec.ts';
 import { emptyMap, isMap, type Yaml, type YamlMap } from '../../compose/yaml/read.ts';

@@ -1,6 +1,6 @@
-import { absolutePath } from '../../../sim/paths.ts';
+import { absolutePath } from '../../../sim/fs/paths.ts';
 import { goQuote } from '../../../formats/go-quote.ts';
-import { nest } from '../../../sim/limits.ts';
+import { nest } from '../../../sim/limits/limits.ts';
 import { emptyMap, ForeignMap, isMap, readYaml, YamlError, type Yaml, type YamlMap } from '../../compose/yaml/read.ts';
 import { goString } from '../../compose/values.ts';
 import { CliError } from '../../errors.ts';

@@ -1,5 +1,5 @@
 import { goQuote } from '../../../formats/go-quote.ts';
-import { appendChecked, nest } from '../../../sim/limits.ts';
+import { appendChecked, nest } from '../../../sim/limits/limits.ts';
 import { mapTexts } from '../../compose/interpolate.ts';
 import { TemplateFault, type Lookup } from '../../compose/template.ts';
 import type { YamlMap } from '../../compose/yaml/read.ts';

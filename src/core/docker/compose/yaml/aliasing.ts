@@ -1,4 +1,4 @@
-import { requireMemory } from '../../../sim/limits.ts';
+import { requireMemory } from '../../../sim/limits/limits.ts';
 
 /** How many nodes and characters a value has once its aliases are written out. */
 export interface Extent {

@@ -1,4 +1,4 @@
-import { LimitError, nest } from '../../../sim/limits.ts';
+import { LimitError, nest } from '../../../sim/limits/limits.ts';
 import { Scanner, YamlFault, type Token, type TokenKind } from './scan.ts';
 
 /**

@@ -1,5 +1,5 @@
 import { EVENT_ID, getScalarValue, parseEvents, type Event } from 'js-yaml';
-import { LIMITS } from '../../../sim/limits.ts';
+import { LIMITS } from '../../../sim/limits/limits.ts';
 import { documentIn } from './read.ts';
 
 interface Entry {

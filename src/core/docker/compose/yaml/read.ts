@@ -1,5 +1,5 @@
 import { EVENT_ID, getScalarValue, parseEvents, SCALAR_STYLE, YAMLException, type Event } from 'js-yaml';
-import { LIMITS } from '../../../sim/limits.ts';
+import { LIMITS } from '../../../sim/limits/limits.ts';
 import { Aliasing, type Extent } from './aliasing.ts';
 import { firstDocument } from './fault.ts';
 import { Float, resolveScalar, Timestamp, type Scalar } from './scalar.ts';

@@ -1,6 +1,6 @@
-import { FileError, type Files } from '../../../sim/files.ts';
-import { joinPath } from '../../../sim/paths.ts';
-import type { FileInode } from '../../../sim/filesystem.ts';
+import { FileError, type Files } from '../../../sim/fs/files.ts';
+import { joinPath } from '../../../sim/fs/paths.ts';
+import type { FileInode } from '../../../sim/fs/filesystem.ts';
 import type { Connection } from '../../../sim/net/connection.ts';
 import { self, type Process, type SignalName } from '../../../sim/process.ts';
 import type { ContainerWorld } from '../../../engine/runtime/program.ts';

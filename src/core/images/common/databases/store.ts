@@ -1,5 +1,5 @@
-import { FileError, type Files } from '../../../sim/files.ts';
-import { joinPath } from '../../../sim/paths.ts';
+import { FileError, type Files } from '../../../sim/fs/files.ts';
+import { joinPath } from '../../../sim/fs/paths.ts';
 
 /**
  * What a simulated database remembers: a JSON file among those that the real one keeps in its volume. It's written with

@@ -1,4 +1,4 @@
-import { FileError } from '../../../sim/files.ts';
+import { FileError } from '../../../sim/fs/files.ts';
 import { NetError, type Connection } from '../../../sim/net/connection.ts';
 import type { Process } from '../../../sim/process.ts';
 import { lineBuffered } from '../../../sim/stream.ts';

@@ -1,6 +1,6 @@
 import type { Connection } from '../../../sim/net/connection.ts';
 import { park, WaitQueue, type Process } from '../../../sim/process.ts';
-import { acceptTls, type Certificate } from '../../../formats/tls.ts';
+import { acceptTls, type Certificate } from '../../../formats/tls/tls.ts';
 
 /** The first byte of a TLS handshake. */
 const HANDSHAKE = '\x16';

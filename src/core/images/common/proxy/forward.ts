@@ -1,8 +1,8 @@
 import { sendHttpRequest, type ClientResponse, type ClientRequest } from '../../../formats/http/client.ts';
-import { asLimitError } from '../../../sim/limits.ts';
+import { asLimitError } from '../../../sim/limits/limits.ts';
 import { NetError, type Connection } from '../../../sim/net/connection.ts';
 import { Deferred, self, type Process } from '../../../sim/process.ts';
-import { startTls, type Certificate } from '../../../formats/tls.ts';
+import { startTls, type Certificate } from '../../../formats/tls/tls.ts';
 import type { ContainerWorld } from '../../../engine/runtime/program.ts';
 import type { Header } from '../../../formats/http/message.ts';
 import type { Client } from './client.ts';

@@ -1,4 +1,4 @@
-import { isIpAddress } from '../../../sim/ip-address.ts';
+import { isIpAddress } from '../../../sim/net/ip-address.ts';
 import type { Process } from '../../../sim/process.ts';
 import type { ContainerWorld } from '../../../engine/runtime/program.ts';
 

@@ -1,4 +1,4 @@
-import { LimitError, LIMITS, nest } from '../../../sim/limits.ts';
+import { LimitError, LIMITS, nest } from '../../../sim/limits/limits.ts';
 import { SqlError } from './error.ts';
 import type { Column, ColumnName, Expression, Item, Order, Statement, TableName, Type } from './statement.ts';
 import { tokensOf, type Dialect, type Token } from './tokens.ts';

@@ -1,13 +1,13 @@
 import { bytesToBase64 } from '../../../formats/base64.ts';
-import { ALT_NAME, OID, type PublicKey } from '../../../formats/certificate.ts';
-import { encode, pemOf, TAG } from '../../../formats/der.ts';
-import { commonNameOf, PUBLIC_ISSUER } from '../../../formats/tls.ts';
-import { encodeCertificate } from '../../../formats/write-certificate.ts';
-import { randomBytes } from '../../../formats/write-key.ts';
-import type { Net } from '../../../sim/net.ts';
+import { ALT_NAME, OID, type PublicKey } from '../../../formats/tls/certificate.ts';
+import { encode, pemOf, TAG } from '../../../formats/tls/der.ts';
+import { commonNameOf, PUBLIC_ISSUER } from '../../../formats/tls/tls.ts';
+import { encodeCertificate } from '../../../formats/tls/write-certificate.ts';
+import { randomBytes } from '../../../formats/tls/write-key.ts';
+import type { Net } from '../../../sim/net/net.ts';
 import type { Process } from '../../../sim/process.ts';
 import type { Rng } from '../../../sim/rng.ts';
-import { mayBePublic } from '../../../sim/uplink.ts';
+import { mayBePublic } from '../../../sim/net/uplink.ts';
 import { bytesOf } from '../../../sim/utf8.ts';
 import { RateLimit } from './rate-limit.ts';
 import { Problem, Validator, type Challenge } from './validation.ts';
@@ -119,7 +119,7 @@ export class Authority {
 			publicKey,
 			extensions: [{ oid: OID.subjectAltName, isCritical: false, value: altNames }]
 		} as const;
-		// formats/tls.ts knows this key by its ID.
+		// formats/tls/tls.ts knows this key by its ID.
 		const signer = { algorithm: OID.ec, bits: bytesOf(issuer) };
 		return pemOf('CERTIFICATE', encodeCertificate(this.rng, fields, signer, 'sha384'));
 	}

@@ -1,6 +1,6 @@
 import { goQuote } from '../../../formats/go-quote.ts';
 import type { HttpResponse } from '../../../formats/http/server.ts';
-import type { Certificate } from '../../../formats/tls.ts';
+import type { Certificate } from '../../../formats/tls/tls.ts';
 import type { Process } from '../../../sim/process.ts';
 import type { Log } from '../log.ts';
 import { hostnameOf, type Request } from '../request.ts';

@@ -1,7 +1,7 @@
 import { base64 } from '../../../formats/base64.ts';
-import type { PrivateKey } from '../../../formats/certificate.ts';
-import { pemOf } from '../../../formats/der.ts';
-import { CURVES, newEcKey, newRsaKey } from '../../../formats/write-key.ts';
+import type { PrivateKey } from '../../../formats/tls/certificate.ts';
+import { pemOf } from '../../../formats/tls/der.ts';
+import { CURVES, newEcKey, newRsaKey } from '../../../formats/tls/write-key.ts';
 import { sleep, type Process } from '../../../sim/process.ts';
 import type { Rng } from '../../../sim/rng.ts';
 import { connectTo } from '../../common/proxy/forward.ts';

@@ -1,5 +1,5 @@
 import { bytesToBase64, fromBase64 } from '../../../formats/base64.ts';
-import { readCertificate } from '../../../formats/certificate.ts';
+import { readCertificate } from '../../../formats/tls/certificate.ts';
 import { sleep, type Process } from '../../../sim/process.ts';
 import { ContainerNet } from '../../../engine/runtime/container-net.ts';
 import { attempt, TraefikError, type AcmeSettings, type DynamicConfiguration } from '../configuration.ts';

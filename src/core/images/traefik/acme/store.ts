@@ -1,6 +1,6 @@
 import { jsonSyntaxError } from '../../../formats/json-syntax.ts';
-import { FileError } from '../../../sim/files.ts';
-import { absolutePath } from '../../../sim/paths.ts';
+import { FileError } from '../../../sim/fs/files.ts';
+import { absolutePath } from '../../../sim/fs/paths.ts';
 import type { ContainerWorld } from '../../../engine/runtime/program.ts';
 import { TraefikError, type Domain } from '../configuration.ts';
 import { read } from '../static-configuration.ts';

@@ -1,12 +1,12 @@
 import { sendHttpRequest } from '../../../formats/http/client.ts';
 import { headerOf } from '../../../formats/http/message.ts';
 import { goQuote } from '../../../formats/go-quote.ts';
-import { startTls } from '../../../formats/tls.ts';
-import { asJourney } from '../../../sim/journey.ts';
-import type { Net } from '../../../sim/net.ts';
+import { startTls } from '../../../formats/tls/tls.ts';
+import { asJourney } from '../../../sim/net/journey.ts';
+import type { Net } from '../../../sim/net/net.ts';
 import { NetError, type Connection } from '../../../sim/net/connection.ts';
 import type { Process } from '../../../sim/process.ts';
-import { isPublicAddress } from '../../../sim/uplink.ts';
+import { isPublicAddress } from '../../../sim/net/uplink.ts';
 import { within } from '../../common/within.ts';
 
 export const CHALLENGE_PATH = '/.well-known/acme-challenge/';

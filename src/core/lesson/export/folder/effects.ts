@@ -1,6 +1,6 @@
 // Classifies the effects of a typed command, based on the programs that it ran.
 
-import { absolutePath } from '../../../sim/paths.ts';
+import { absolutePath } from '../../../sim/fs/paths.ts';
 import { isReadOnlyCommand } from '../../script/read-only-commands.ts';
 import { INTERRUPTED, isWorkFile, type Program, type TypedCommand } from './history.ts';
 

@@ -1,7 +1,7 @@
 import { forEachChild, parse, type SyntaxNode } from 'unbash';
-import type { Inode } from '../../../sim/filesystem.ts';
+import type { Inode } from '../../../sim/fs/filesystem.ts';
 import type { ObservedShell } from '../../../sim/observer.ts';
-import { absolutePath, segments } from '../../../sim/paths.ts';
+import { absolutePath, segments } from '../../../sim/fs/paths.ts';
 import { HOME, isFileInput, type FileLocation } from '../../../world/file-inputs.ts';
 import type { Recording } from '../../../world/recording.ts';
 import type { World } from '../../../world/world.ts';

@@ -1,7 +1,7 @@
 import { hmac } from '@noble/hashes/hmac.js';
 import { bytesFromBase64, bytesToBase64 } from '../../../formats/base64.ts';
-import { hexOf } from '../../../formats/der.ts';
-import { requireMemory } from '../../../sim/limits.ts';
+import { hexOf } from '../../../formats/tls/der.ts';
+import { requireMemory } from '../../../sim/limits/limits.ts';
 import { md5Crypt } from '../../../formats/password-hash.ts';
 import { work, type Process } from '../../../sim/process.ts';
 import { readAll } from '../../../sim/stream.ts';
@@ -12,7 +12,7 @@ import { readBytes, wrapLines } from '../bytes.ts';
 import { digestOf, HASHES, type HashName } from '../checksums.ts';
 import { promptPassword, randomSalt } from '../password.ts';
 import type { Options } from '../../../formats/getopt.ts';
-import { randomBytes } from '../../../formats/write-key.ts';
+import { randomBytes } from '../../../formats/tls/write-key.ts';
 import { notSimulated, open, OpensslError, save, usageError, type Command } from './command.ts';
 
 export const rand: Command = {

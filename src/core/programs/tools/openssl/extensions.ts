@@ -1,5 +1,5 @@
 import { sha1 } from '@noble/hashes/legacy.js';
-import { ALT_NAME, OID, type Extension, type PublicKey } from '../../../formats/certificate.ts';
+import { ALT_NAME, OID, type Extension, type PublicKey } from '../../../formats/tls/certificate.ts';
 import {
 	elementsOf,
 	encode,
@@ -12,8 +12,8 @@ import {
 	tryParseDer,
 	type Bytes,
 	type Element
-} from '../../../formats/der.ts';
-import { isIpAddress } from '../../../sim/ip-address.ts';
+} from '../../../formats/tls/der.ts';
+import { isIpAddress } from '../../../sim/net/ip-address.ts';
 import { entryOf } from '../../../sim/table.ts';
 import { bytesOf, textOf } from '../../../sim/utf8.ts';
 import { notSimulated, OpensslError } from './command.ts';

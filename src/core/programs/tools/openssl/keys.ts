@@ -1,8 +1,15 @@
-import { readPrivateKey, type PrivateKey, type PublicKey } from '../../../formats/certificate.ts';
-import { encodeOid, hexOf, pemOf } from '../../../formats/der.ts';
+import { readPrivateKey, type PrivateKey, type PublicKey } from '../../../formats/tls/certificate.ts';
+import { encodeOid, hexOf, pemOf } from '../../../formats/tls/der.ts';
 import type { Process } from '../../../sim/process.ts';
 import type { Sys } from '../../../sim/sys.ts';
-import { CURVES, encodePublicKey, newEcKey, newRsaKey, privateKeyPem, rsaNumbers } from '../../../formats/write-key.ts';
+import {
+	CURVES,
+	encodePublicKey,
+	newEcKey,
+	newRsaKey,
+	privateKeyPem,
+	rsaNumbers
+} from '../../../formats/tls/write-key.ts';
 import { KEY_MODE, load, notSimulated, OpensslError, save, usageError, type Command } from './command.ts';
 
 const CIPHERS = 'aes128 aes192 aes256 aes-128-cbc aes-256-cbc des des3 passout pass passin';

@@ -1,11 +1,11 @@
-import { NAME_PARTS, type Name, type PrivateKey } from '../../../formats/certificate.ts';
-import { pemOf } from '../../../formats/der.ts';
+import { NAME_PARTS, type Name, type PrivateKey } from '../../../formats/tls/certificate.ts';
+import { pemOf } from '../../../formats/tls/der.ts';
 import type { Process } from '../../../sim/process.ts';
 import { readAll } from '../../../sim/stream.ts';
 import type { Sys } from '../../../sim/sys.ts';
 import { promptLine } from '../password.ts';
 import type { Options } from '../../../formats/getopt.ts';
-import { privateKeyPem } from '../../../formats/write-key.ts';
+import { privateKeyPem } from '../../../formats/tls/write-key.ts';
 import { load, notSimulated, open, OpensslError, save, usageError, type Command } from './command.ts';
 import { readConfig, settingOf, SYSTEM_CONFIG, valueIn, type Config } from './config.ts';
 import { finalizeExtensions, extensionsFrom } from './extensions.ts';

@@ -6,7 +6,7 @@ import {
 	type Extension,
 	type Name,
 	type PublicKey
-} from '../../../formats/certificate.ts';
+} from '../../../formats/tls/certificate.ts';
 import {
 	bytesOfHex,
 	elementsOf,
@@ -18,11 +18,11 @@ import {
 	TAG,
 	tryParseDer,
 	type Bytes
-} from '../../../formats/der.ts';
+} from '../../../formats/tls/der.ts';
 import type { Sys } from '../../../sim/sys.ts';
 import type { Options } from '../../../formats/getopt.ts';
-import { encodePublicKey, randomBytes } from '../../../formats/write-key.ts';
-import { encodeCertificate, encodeExtensions, encodeName, signed } from '../../../formats/write-certificate.ts';
+import { encodePublicKey, randomBytes } from '../../../formats/tls/write-key.ts';
+import { encodeCertificate, encodeExtensions, encodeName, signed } from '../../../formats/tls/write-certificate.ts';
 import { notSimulated, usageError } from './command.ts';
 
 /** A certificate signing request (RFC 2986). */

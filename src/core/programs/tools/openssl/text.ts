@@ -1,9 +1,9 @@
-import type { CertificateFields, Name, PublicKey } from '../../../formats/certificate.ts';
-import { hexOf, numberOf, type Bytes } from '../../../formats/der.ts';
+import type { CertificateFields, Name, PublicKey } from '../../../formats/tls/certificate.ts';
+import { hexOf, numberOf, type Bytes } from '../../../formats/tls/der.ts';
 import { bytesOf } from '../../../sim/utf8.ts';
 import { opensslDate } from '../../http/trust.ts';
-import { CURVES, rsaNumbers } from '../../../formats/write-key.ts';
-import { SIGNATURES } from '../../../formats/write-certificate.ts';
+import { CURVES, rsaNumbers } from '../../../formats/tls/write-key.ts';
+import { SIGNATURES } from '../../../formats/tls/write-certificate.ts';
 import { notSimulated } from './command.ts';
 import { showExtension } from './extensions.ts';
 import type { Request } from './signing.ts';

@@ -1,14 +1,14 @@
-import { parseCertificate, readCertificates, type Name } from '../../../formats/certificate.ts';
-import { pemOf } from '../../../formats/der.ts';
+import { parseCertificate, readCertificates, type Name } from '../../../formats/tls/certificate.ts';
+import { pemOf } from '../../../formats/tls/der.ts';
 import { NetError } from '../../../sim/net/connection.ts';
 import type { Process } from '../../../sim/process.ts';
 import type { Sys } from '../../../sim/sys.ts';
-import { verifyChain, startTls, type Certificate } from '../../../formats/tls.ts';
+import { verifyChain, startTls, type Certificate } from '../../../formats/tls/tls.ts';
 import { CONNECT_ERRORS, openConnection } from '../../http/http-get.ts';
 import { resolve, RESOLVER_ERRORS } from '../../network/resolve.ts';
 import { authoritiesIn, SYSTEM_BUNDLE, VERIFY_ERRORS } from '../../http/trust.ts';
 import type { Options } from '../../../formats/getopt.ts';
-import { encodeCertificate } from '../../../formats/write-certificate.ts';
+import { encodeCertificate } from '../../../formats/tls/write-certificate.ts';
 import { load, notSimulated, OpensslError, type Command } from './command.ts';
 import { settingOf } from './config.ts';
 import { extensionsFrom } from './extensions.ts';

@@ -1,12 +1,12 @@
-import { parseCertificateFields, keyIdOf, type CertificateFields } from '../../../formats/certificate.ts';
-import { hexOf, pemBlocks, pemOf, tryParseDer, type Bytes } from '../../../formats/der.ts';
+import { parseCertificateFields, keyIdOf, type CertificateFields } from '../../../formats/tls/certificate.ts';
+import { hexOf, pemBlocks, pemOf, tryParseDer, type Bytes } from '../../../formats/tls/der.ts';
 import type { Process } from '../../../sim/process.ts';
 import type { Sys } from '../../../sim/sys.ts';
 import { entryOf } from '../../../sim/table.ts';
 import { opensslDate } from '../../http/trust.ts';
 import { HASHES, type HashName } from '../checksums.ts';
 import type { Options } from '../../../formats/getopt.ts';
-import { encodePublicKey } from '../../../formats/write-key.ts';
+import { encodePublicKey } from '../../../formats/tls/write-key.ts';
 import { load, notSimulated, OpensslError, save, usageError, type Command } from './command.ts';
 import { readConfig, valueIn, type Config } from './config.ts';
 import { finalizeExtensions, EXTENSIONS, extensionsFrom, showExtension } from './extensions.ts';

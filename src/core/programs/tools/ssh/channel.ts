@@ -1,4 +1,4 @@
-import { appendChecked } from '../../../sim/limits.ts';
+import { appendChecked } from '../../../sim/limits/limits.ts';
 import type { Connection } from '../../../sim/net/connection.ts';
 import type { Process } from '../../../sim/process.ts';
 import type { Item, Problem } from './transfer.ts';

@@ -1,12 +1,12 @@
-import { Budget } from '../../../sim/budget.ts';
-import { FileError } from '../../../sim/files.ts';
+import { Budget } from '../../../sim/limits/budget.ts';
+import { FileError } from '../../../sim/fs/files.ts';
 import type { Connection } from '../../../sim/net/connection.ts';
 import { Deferred, ProcGroup, self, waitFor, type Process } from '../../../sim/process.ts';
 import type { Scope } from '../../../sim/scope.ts';
 import { Pipe, readAll, type WriteEnd } from '../../../sim/stream.ts';
 import type { MachineApi } from '../../../sim/sys.ts';
-import { connectToSocket } from '../../../sim/unix-socket.ts';
-import { withinLimits } from '../../../sim/within-limits.ts';
+import { connectToSocket } from '../../../sim/fs/unix-socket.ts';
+import { withinLimits } from '../../../sim/limits/within-limits.ts';
 import { PacedWriter, OpenFile, type Descriptors } from '../../../shell/process/descriptors.ts';
 import { Interpreter, loginEnvironment } from '../../../shell/interpreter/interpreter.ts';
 import { processesOf } from '../../../shell/process/processes.ts';

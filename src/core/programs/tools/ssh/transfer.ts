@@ -1,6 +1,6 @@
-import { FileError, type Files } from '../../../sim/files.ts';
-import { joinPath } from '../../../sim/paths.ts';
-import { requireMemory, nest } from '../../../sim/limits.ts';
+import { FileError, type Files } from '../../../sim/fs/files.ts';
+import { joinPath } from '../../../sim/fs/paths.ts';
+import { requireMemory, nest } from '../../../sim/limits/limits.ts';
 import { isPattern, matches } from '../../../shell/expansion/pattern.ts';
 
 /** A file or directory that scp transfers. */

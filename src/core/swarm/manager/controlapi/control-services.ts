@@ -1,4 +1,4 @@
-import { limitMessage, LIMITS } from '../../../sim/limits.ts';
+import { limitMessage, LIMITS } from '../../../sim/limits/limits.ts';
 import type { Process } from '../../../sim/process.ts';
 import type { Rng } from '../../../sim/rng.ts';
 import { commit } from '../../commit.ts';

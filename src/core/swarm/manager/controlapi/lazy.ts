@@ -1,4 +1,4 @@
-import { LazyModule } from '../../../sim/late.ts';
+import { LazyModule } from '../../../sim/lazy.ts';
 import type * as code from './control-services.ts';
 
 /** The code that validates and changes services. It's loaded lazily, because forming a swarm doesn't need it. */

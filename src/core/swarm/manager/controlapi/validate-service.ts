@@ -1,4 +1,4 @@
-import { limitMessage, LIMITS } from '../../../sim/limits.ts';
+import { limitMessage, LIMITS } from '../../../sim/limits/limits.ts';
 import { ConstraintError, parseConstraints } from '../../constraint.ts';
 import type {
 	ContainerSpec,

@@ -4,7 +4,7 @@ import { LogLost } from '../../../raft/errors.ts';
 import type { Ready } from '../../../raft/ready.ts';
 import { MemoryStorage } from '../../../raft/storage.ts';
 import { invariant } from '../../../sim/invariant.ts';
-import type { Net } from '../../../sim/net.ts';
+import type { Net } from '../../../sim/net/net.ts';
 import type { Host } from '../../../sim/net/host.ts';
 import type { MessageInfo } from '../../../sim/net/rpc.ts';
 import { Deferred, type Process } from '../../../sim/process.ts';

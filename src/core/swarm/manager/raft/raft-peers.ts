@@ -1,5 +1,5 @@
 import { NONE } from '../../../raft/message.ts';
-import type { Net } from '../../../sim/net.ts';
+import type { Net } from '../../../sim/net/net.ts';
 import type { Sim } from '../../../sim/sim.ts';
 import { machineAt } from '../address.ts';
 import { PeerLink } from './peer-link.ts';

@@ -1,5 +1,5 @@
-import type { Net } from '../../../sim/net.ts';
-import { NO_OUTAGE, type NetworkOutage } from '../../../sim/silence.ts';
+import type { Net } from '../../../sim/net/net.ts';
+import { NO_OUTAGE, type NetworkOutage } from '../../../sim/net/outages.ts';
 import type { Sim } from '../../../sim/sim.ts';
 import type { RaftRole } from '../../../trace-events.ts';
 

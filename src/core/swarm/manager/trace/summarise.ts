@@ -1,4 +1,4 @@
-import { JsonOmitted } from '../../../sim/unwritten.ts';
+import { JsonOmitted } from '../../../sim/json-omitted.ts';
 import type {
 	ClusterSummary,
 	NodeSummary,

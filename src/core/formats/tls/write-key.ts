@@ -1,4 +1,4 @@
-import type { Rng } from '../sim/rng.ts';
+import type { Rng } from '../../sim/rng.ts';
 import { OID, type PrivateKey, type PublicKey } from './certificate.ts';
 import { elementsOf, encode, encodeOid, membersOf, pemOf, TAG, tryParseDer, type Bytes } from './der.ts';
 

@@ -1,6 +1,6 @@
-import { FileError } from './files.ts';
+import { FileError } from '../fs/files.ts';
 import { LimitError, asLimitError, LIMITS } from './limits.ts';
-import { runningProc, Signal, spend, work, type Process } from './process.ts';
+import { runningProc, Signal, spend, work, type Process } from '../process.ts';
 
 /**
  * Runs a user program. If it exceeds a limit or throws an unhandled FileError, prints the error and ends the program.

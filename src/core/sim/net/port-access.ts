@@ -1,6 +1,6 @@
-import type { PortAccess, PortBlock } from '../trace-events.ts';
+import type { PortAccess, PortBlock } from '../../trace-events.ts';
 import type { Net } from './net.ts';
-import { Host } from './net/host.ts';
+import { Host } from './host.ts';
 import { hostInterfaces, filterPacket, type Flow, type BridgedEndpoint } from './packet.ts';
 
 /**

@@ -1,6 +1,6 @@
 import type { Header, Rule } from './firewall.ts';
-import type { Host } from './net/host.ts';
-import { memoized } from './memo.ts';
+import type { Host } from './host.ts';
+import { memoized } from '../memo.ts';
 
 /** A container behind one of a machine's bridges. The machine forwards its packets with NAT. */
 export interface BridgedEndpoint {

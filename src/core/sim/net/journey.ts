@@ -1,11 +1,11 @@
-import type { Hop, JourneyReport } from '../trace-events.ts';
+import type { Hop, JourneyReport } from '../../trace-events.ts';
 import type { Rule } from './firewall.ts';
 import type { Flow } from './packet.ts';
 import type { Net } from './net.ts';
-import type { Connection, NetError } from './net/connection.ts';
-import type { Process } from './process.ts';
-import type { Sim } from './sim.ts';
-import type { Trace } from './trace.ts';
+import type { Connection, NetError } from './connection.ts';
+import type { Process } from '../process.ts';
+import type { Sim } from '../sim.ts';
+import type { Trace } from '../trace.ts';
 
 /** The container at one end of a connection. */
 export interface ContainerEndpoint {

@@ -1,4 +1,4 @@
-import { runningProc, Signal } from './process.ts';
+import { runningProc, Signal } from '../process.ts';
 
 /** The simulation's resource limits. See docs/limits.md. */
 export const LIMITS = {

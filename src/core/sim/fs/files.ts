@@ -11,9 +11,9 @@ import {
 	type Space
 } from './filesystem.ts';
 import { isAllowed, isInGroup, isReadOnly, MountTree, type Credentials, type Mount } from './mounts.ts';
-import { spend, type WaitQueue } from './process.ts';
+import { spend, type WaitQueue } from '../process.ts';
 import { normalPath, parentPath, segments } from './paths.ts';
-import { byteLength } from './utf8.ts';
+import { byteLength } from '../utf8.ts';
 
 /** The strerror(3) message for each file error code. */
 const FILE_ERROR_TEXT = {

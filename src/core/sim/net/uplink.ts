@@ -1,6 +1,6 @@
 import { isDottedQuad } from './ip-address.ts';
-import type { Connection } from './net/connection.ts';
-import type { Process } from './process.ts';
+import type { Connection } from './connection.ts';
+import type { Process } from '../process.ts';
 
 /** A simulated host on the internet. */
 export interface InternetHost {

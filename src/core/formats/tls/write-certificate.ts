@@ -1,5 +1,5 @@
-import type { Rng } from '../sim/rng.ts';
-import { bytesOf } from '../sim/utf8.ts';
+import type { Rng } from '../../sim/rng.ts';
+import { bytesOf } from '../../sim/utf8.ts';
 import {
 	keyIdOf,
 	signatureMarker,

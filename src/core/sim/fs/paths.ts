@@ -1,6 +1,6 @@
 // String operations on paths. They are separate from files.ts, so that the page can use them without loading the
 // filesystem.
-import { memoized } from './memo.ts';
+import { memoized } from '../memo.ts';
 
 /**
  * Resolves `path` against `directory`, and normalizes '.', '..' and repeated slashes without following symbolic links.

@@ -1,5 +1,5 @@
 import { LIMITS } from './limits.ts';
-import type { Proc } from './process.ts';
+import type { Proc } from '../process.ts';
 
 /**
  * Steps added back to a budget per virtual millisecond, so that a loop that sleeps between iterations doesn't run out.

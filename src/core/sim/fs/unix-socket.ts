@@ -1,8 +1,8 @@
 import { FileError, type Files } from './files.ts';
-import type { Connection } from './net/connection.ts';
-import { self, type Process } from './process.ts';
-import type { Scope } from './scope.ts';
-import { Pipe } from './stream.ts';
+import type { Connection } from '../net/connection.ts';
+import { self, type Process } from '../process.ts';
+import type { Scope } from '../scope.ts';
+import { Pipe } from '../stream.ts';
 
 interface Listener {
 	scope: Scope;

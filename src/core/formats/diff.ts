@@ -1,4 +1,4 @@
-import { requireMemory } from '../sim/limits.ts';
+import { requireMemory } from '../sim/limits/limits.ts';
 import { work, type Process } from '../sim/process.ts';
 
 /**

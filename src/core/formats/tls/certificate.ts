@@ -13,9 +13,9 @@ import {
 	type Bytes,
 	type Element
 } from './der.ts';
-import { sha256Hex } from './sha256.ts';
+import { sha256Hex } from '../sha256.ts';
 import type { Certificate } from './tls.ts';
-import { textOf } from '../sim/utf8.ts';
+import { textOf } from '../../sim/utf8.ts';
 
 /** Parses X.509 certificates (RFC 5280) and private keys, whether they are real or created by the simulated openssl. */
 export const OID = {

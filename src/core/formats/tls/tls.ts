@@ -1,6 +1,6 @@
-import { isIpAddress } from '../sim/ip-address.ts';
-import type { Connection } from '../sim/net/connection.ts';
-import type { Process } from '../sim/process.ts';
+import { isIpAddress } from '../../sim/net/ip-address.ts';
+import type { Connection } from '../../sim/net/connection.ts';
+import type { Process } from '../../sim/process.ts';
 
 /** The simulated TLS handshake is one line of text in each direction. The data that follows isn't encrypted. */
 const CLIENT_HELLO = /^\x16ClientHello (\S+) (\S+)$/;

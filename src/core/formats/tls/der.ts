@@ -1,4 +1,4 @@
-import { bytesFromBase64, bytesToBase64 } from './base64.ts';
+import { bytesFromBase64, bytesToBase64 } from '../base64.ts';
 
 /** The subset of ASN.1 DER (X.690) and PEM (RFC 7468) that certificates and keys need. */
 export const TAG = {

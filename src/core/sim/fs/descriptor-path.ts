@@ -1,5 +1,5 @@
-import type { ReadEnd } from './stream.ts';
-import type { Sys } from './sys.ts';
+import type { ReadEnd } from '../stream.ts';
+import type { Sys } from '../sys.ts';
 
 /** Returns the file descriptor that a path such as /dev/stdin or /dev/fd/63 refers to, or undefined for other paths. */
 export function descriptorAt(path: string): number | undefined {

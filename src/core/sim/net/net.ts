@@ -1,20 +1,20 @@
 import type { Rule } from './firewall.ts';
-import { invariant } from './invariant.ts';
+import { invariant } from '../invariant.ts';
 import { isLoopback } from './ip-address.ts';
-import type { Connection, RouteOptions } from './net/connection.ts';
-import { lookupAddress, lookupName } from './net/dns.ts';
-import { NetworkFaults } from './net/faults.ts';
-import { filterNewConnection } from './net/filtering.ts';
-import { createFlow } from './net/flow.ts';
-import { Host } from './net/host.ts';
-import { sendPing } from './net/ping.ts';
-import { callProcedure, sendMessage, type MessageInfo } from './net/rpc.ts';
-import { connectTcp } from './net/tcp.ts';
-import { sendDatagram } from './net/udp.ts';
+import type { Connection, RouteOptions } from './connection.ts';
+import { lookupAddress, lookupName } from './dns.ts';
+import { NetworkFaults } from './faults.ts';
+import { filterNewConnection } from './filtering.ts';
+import { createFlow } from './flow.ts';
+import { Host } from './host.ts';
+import { sendPing } from './ping.ts';
+import { callProcedure, sendMessage, type MessageInfo } from './rpc.ts';
+import { connectTcp } from './tcp.ts';
+import { sendDatagram } from './udp.ts';
 import type { Flow, Packet } from './packet.ts';
-import type { Process } from './process.ts';
-import type { Rng } from './rng.ts';
-import type { Sim } from './sim.ts';
+import type { Process } from '../process.ts';
+import type { Rng } from '../rng.ts';
+import type { Sim } from '../sim.ts';
 import { isPublicAddress, type LookupResult, type Uplink } from './uplink.ts';
 
 /** One direction of the path between two hosts. Connections hold on to their links, to avoid a lookup per packet. */

@@ -1,6 +1,6 @@
-import { invariant } from './invariant.ts';
-import { LIMITS } from './limits.ts';
-import { spend, WaitQueue } from './process.ts';
+import { invariant } from '../invariant.ts';
+import { LIMITS } from '../limits/limits.ts';
+import { spend, WaitQueue } from '../process.ts';
 
 export interface Owner {
 	uid: number;
