@@ -1,4 +1,7 @@
-<!-- @component What a screen reader says by itself: commands that failed, a lost leader, and what terminals print, if that's wanted. -->
+<!--
+	@component Live regions for screen readers. Announces failed commands, the loss of the leader and, if enabled,
+	terminal output.
+-->
 <script lang="ts">
 	import Icon from '../ui/icons/Icon.svelte';
 	import { useApp } from '../page/state/app-state.svelte.ts';

@@ -1,4 +1,4 @@
-<!-- @component The cluster in an embed: the diagram, the terminal, or one above the other, and the time bar. -->
+<!-- @component Shows an embed's diagram, its terminal, or both, with the time bar below. -->
 <script lang="ts">
 	import DiagramTabs from '../cluster/views/DiagramTabs.svelte';
 	import type { LayoutProps } from '../page/frame/layouts/layout-props.ts';
@@ -16,10 +16,13 @@
 	let { app, session, views, shown, hasTimeBar }: Props = $props();
 	let box = $state.raw<DOMRectReadOnly>();
 
-	/** Where the editor takes the terminal's place, it needs the diagram's, too. */
+	/**
+	 * True if the editor has replaced the terminal in a narrow frame. The diagram is then hidden to give the editor more
+	 * space.
+	 */
 	let isEditing = $derived(session.files.isOpen && session.terminals.isBehindEditor && !fitsEditor(box?.width ?? 0));
 
-	/** Pixels of the diagram's tabs, and of a terminal with eight rows, or with four while the step is about the diagram. */
+	/** Heights in pixels. The terminal usually gets eight rows, or four if the step is about the diagram. */
 	const TABS = 34;
 	const TERMINAL = { usual: 214, low: 142 };
 	const MOST_SHARE = 0.66;

@@ -1,4 +1,7 @@
-<!-- @component An embedded lesson, sandbox or fire drill in a small frame. The step's text is always there: beside the cluster, or above a peek at it. -->
+<!--
+	@component The root of an embedded lesson, sandbox or fire drill. The lesson text is shown beside the cluster, or
+	above a small view of the cluster in narrow frames.
+-->
 <script lang="ts">
 	import { untrack } from 'svelte';
 	import { stayAboveKeyboard } from '../ui/dom/above-keyboard.ts';
@@ -54,13 +57,13 @@
 		column?.giveWay();
 		if (isNarrow || !lesson) workspace.area = part;
 		else if (part !== 'lesson') {
-			// If the frame gets narrow now, the text stays in view.
+			// Keep the lesson as the active area, so that its text stays visible if the frame becomes narrow.
 			workspace.showLesson();
 			workspace.companion = part;
 		}
 	}
 
-	// The reader may need them next.
+	// Preload the lazy modules that the reader is likely to need next.
 	$effect(() => {
 		if (session?.phase !== 'live') return;
 		if (lesson) for (const part of [LESSON_EXTRAS, PLAYING]) part.request().catch(() => {});
@@ -74,11 +77,11 @@
 	$effect(stayAboveKeyboard);
 
 	function key(event: KeyboardEvent): void {
-		// There's no search here, and the page around may have one.
+		// Ignore the search shortcut: embeds have no search, and the host page may have its own.
 		if (shortcutName(event) !== '/' || !(event.altKey || isDrill || !session)) onkey(event);
 	}
 
-	/** Links in the lesson lead out of the frame: it has no address bar and no way back. */
+	/** Opens links in a new tab, because the frame has no address bar or Back button. */
 	function follow(event: MouseEvent): void {
 		const link = (event.target as Element).closest('a');
 		if (link) link.target = '_blank';
@@ -112,7 +115,10 @@
 			>
 		</div>
 	{/if}
-	<!-- Only the frame that runs a cluster can start it again. A panel's Hide button mustn't be covered. -->
+	<!--
+		Only the frame that runs the cluster can restart it. In a post, the notice is inline so that it doesn't cover the
+		Hide button.
+	-->
 	{#if !app.isGuest}<Stopped {app} isOver={!app.isPost} />
 	{:else if session?.stopped}<div class="note bad" role="alert"><p>{t.stopped}</p></div>{/if}
 {/snippet}
@@ -157,7 +163,7 @@
 {/if}
 
 <style>
-	/* Whoever scrolls the page around it doesn't get stuck here. */
+	/* Let scrolling continue in the host page when the frame reaches its end. */
 	:global(:root[data-embed]),
 	:global(:root[data-embed] body) {
 		overscroll-behavior: auto;
@@ -177,7 +183,7 @@
 		overflow: hidden;
 	}
 
-	/* The post draws the panel's edge. */
+	/* The host page draws the panel's border. */
 	.panel {
 		border: 0;
 		border-radius: 0;
@@ -212,7 +218,7 @@
 		border-top: 1px solid var(--line);
 	}
 
-	/* The page's lesson, a size smaller. */
+	/* Make the lesson more compact than on the full page. */
 	main :global(.lesson .scroll) {
 		padding: 0.75rem 0.875rem 1rem;
 	}
@@ -244,7 +250,7 @@
 		--tab-padding: 0.5625rem;
 	}
 
-	/* Above an on-screen keyboard there's only room for the terminal. */
+	/* Hide the tabs while the on-screen keyboard is open, to leave space for the terminal. */
 	:global([data-keyboard]) nav,
 	.readonly :global(.pane .input) {
 		display: none;

@@ -1,4 +1,4 @@
-<!-- @component The head of an embed: its title, its steps, and its buttons. Its children come before those. -->
+<!-- @component An embed's header, with its title, steps and buttons. Children are rendered before the buttons. -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
 	import Icon from '../ui/icons/Icon.svelte';

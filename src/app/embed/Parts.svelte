@@ -1,4 +1,6 @@
-<!-- @component Tabs for the parts of an embed that has no room for all of them at once. -->
+<!--
+	@component Tabs that switch between lesson, terminal and diagram when the frame is too small to show them together.
+-->
 <script lang="ts">
 	import type { Area } from '../work/saving/ui-state.ts';
 	import { useSettings } from '../page/settings/settings.svelte.ts';

@@ -1,4 +1,7 @@
-<!-- @component Gives the embed new machines, after asking. Where there's little room it keeps its word, because any icon for it looks like Undo. -->
+<!--
+	@component Resets the embed's machines after confirmation. Narrow frames keep the text label, because the icon alone
+	looks like Undo.
+-->
 <script lang="ts">
 	import Icon from '../ui/icons/Icon.svelte';
 	import { useApp } from '../page/state/app-state.svelte.ts';

@@ -1,4 +1,6 @@
-<!-- @component Copies a link that opens the session in view on a page of its own, if the page around the embed wants this button. -->
+<!--
+	@component Copies a link that opens the current session on the full site. Only shown if the host page enables it.
+-->
 <script lang="ts">
 	import { formatClock } from '../ui/widgets/clock.ts';
 	import { copyText } from '../ui/dom/copy-text.ts';

@@ -1,4 +1,4 @@
-<!-- @component A cell for each step that's shown. Takes the lesson and its session. -->
+<!-- @component A progress indicator with one button per embedded step. -->
 <script lang="ts">
 	import type { Lesson } from '../../core/lesson/lesson-types.ts';
 	import StepCell from '../course/lesson/StepCell.svelte';

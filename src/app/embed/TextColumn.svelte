@@ -1,4 +1,7 @@
-<!-- @component The lesson beside the cluster. It gets wider while a question doesn't fit, and in a low frame it takes the whole width. -->
+<!--
+	@component The column of lesson text beside the cluster. If a question doesn't fit, the column widens, up to the full
+	width of the frame.
+-->
 <script lang="ts">
 	import { tick, type Snippet } from 'svelte';
 	import { watchQuestions } from '../page/frame/layouts/questions.ts';
@@ -6,7 +9,7 @@
 	let { children }: { children: Snippet } = $props();
 	let column = $state<HTMLElement>();
 	let width = $state<'usual' | 'wide' | 'whole'>('usual');
-	/** The reader wants to see the cluster before they answer. */
+	/** True if the reader has chosen to look at the cluster before answering. */
 	let isClusterWanted = false;
 
 	export function giveWay(): void {
@@ -15,7 +18,7 @@
 		isClusterWanted = true;
 	}
 
-	/** Whether the question can be seen together with all its answers. What comes after them may have to be scrolled to. */
+	/** Returns true if the question and all its answers fit in the column without scrolling. */
 	function answersFit(): boolean {
 		const [question, answers, view] = ['[data-question]', '[data-question] [data-answers]', '.scroll'].map((part) =>
 			column?.querySelector(part)?.getBoundingClientRect()

@@ -1,7 +1,8 @@
 /**
- * The address of a frame, with everything that the page around it has chosen. Where the frame is a document of that page's own,
- * it's in an attribute (loader/inline.ts).
+ * The frame's URL, whose query holds the embed options. An inline frame has no URL of its own, so loader/inline.ts
+ * passes it in `data-address`.
  */
 export const asked = new URL(document.documentElement.dataset['address'] ?? location.href);
-// Servers such as `docusaurus serve` lose the query when they redirect x.html to x, so the frame's name repeats it.
+// Fall back to the copy of the query in the frame's name. Servers such as `docusaurus serve` drop the query when they
+// redirect x.html to x.
 if (asked.search === '' && window.name.startsWith('?')) asked.search = window.name;

@@ -1,7 +1,7 @@
-/** The largest sandbox in a frame, which shares its memory with the page around it. */
+/** Size limits for an embedded sandbox, which shares memory with the host page. */
 const MOST = { managers: 7, workers: 25 };
 
-/** '3m2w': three managers and two workers. Without anything, it's one manager and two workers. */
+/** Parses the `cluster` option: '3m2w' means three managers and two workers. The default is '1m2w'. */
 export function readCluster(text: string): { managers: number; workers: number } {
 	const [, managers = 1, workers = 0] = /^(\d+)m(?:(\d+)w)?$/i.exec(text.trim() || '1m2w') ?? [];
 	return {

@@ -19,23 +19,26 @@ import type { News } from './protocol.ts';
 import { sharedSource } from './shared-source.ts';
 import { EMBED_TEXTS } from '../page/settings/embed-texts.ts';
 
-/** A frame may be as narrow or low as a phone, but only a phone needs keys of its own below the terminal. */
+/**
+ * Settings that only allow the phone layout on touch devices. A frame can be phone-sized on a desktop, where on-screen
+ * keys aren't needed.
+ */
 class FrameSettings extends Settings {
 	protected override setLayout(layout: Layout): void {
 		super.setLayout(layout === 'phone' && matchMedia('(pointer: coarse)').matches ? 'phone' : 'sheet');
 	}
 }
 
-/** A session, with what it takes to play code blocks in it. */
+/** A session, plus the objects needed to play code blocks in it. */
 export interface Lab {
 	session: Session;
 	tap: TerminalTap;
 	closed: AbortController;
 }
 
-/** The state of an embedded lesson or sandbox: that of the page, with one lesson, some of its steps, and fewer layouts. */
+/** The `AppState` of an embed, which is limited to a sandbox or to a range of steps from one lesson. */
 export class EmbedState extends AppState {
-	/** undefined in a sandbox. */
+	/** The embedded lesson, or undefined in a sandbox. */
 	readonly lesson = $derived(this.router.route.page === 'lesson' ? this.lessonNav.lesson : undefined);
 	/** Index of the first and the last step to show. */
 	readonly range = $derived.by(() => {
@@ -45,36 +48,36 @@ export class EmbedState extends AppState {
 		const from = stepNamed(lesson, first).index;
 		return { first: from, last: last === '' ? lesson.steps.length - 1 : Math.max(from, stepNamed(lesson, last).index) };
 	});
-	/** Diagrams that have a tab. A step may show another one. */
+	/** The diagrams that get a tab. The currently shown diagram is always included. */
 	readonly panels = $derived.by<readonly DiagramName[]>(() => {
 		const all = diagramsOf(this.session?.shape);
 		const chosen = this.options.panels.flatMap((name) => all.filter((diagram) => diagram === name));
 		return [...new Set([...(chosen.length > 0 ? chosen : this.diagrams.slice(0, 3)), this.workspace.focus])];
 	});
 
-	/** Machines whose terminals have tabs; [] for all. */
+	/** Names of the machines that get a terminal tab. Empty means all machines. */
 	readonly offered = $derived.by(() => {
 		const machines = this.session?.machines ?? [];
 		return this.options.nodes.flatMap((name) => machineNamed(machines, name)?.name ?? []);
 	});
 
-	/** Machines into whose terminals the diagrams' menus may type. */
+	/** Names of the machines on which the diagram menus may run commands. */
 	readonly typedInto = $derived.by(() => {
 		if (this.options.readonly || this.options.view === 'diagram') return [];
 		return this.offered.length > 0 ? this.offered : (this.session?.machines.map(({ name }) => name) ?? []);
 	});
 
-	/** Why it doesn't show the lesson that the page around it has named. */
+	/** The error message if the requested lesson couldn't be opened. */
 	problem: string | undefined;
 
-	/** Sends news to the page around the frame. */
+	/** Sends an event to the host page. */
 	tell: (news: News) => void = () => {};
 
 	readonly isPost: boolean = false;
-	/** The newest session. */
+	/** The most recently created session. */
 	lab: Lab | undefined;
 
-	/** @param peers the frames that share this one's cluster */
+	/** @param peers the other frames that share this frame's cluster */
 	constructor(
 		readonly options: EmbedOptions,
 		readonly peers: Peers | undefined
@@ -87,12 +90,12 @@ export class EmbedState extends AppState {
 				: { page: options.drill ? 'drill' : 'sandbox' };
 	}
 
-	/** Another frame runs the cluster. */
+	/** True if the cluster is shared and another frame runs it. */
 	get isGuest(): boolean {
 		return this.peers?.isHost === false;
 	}
 
-	/** Settles when the machines run. */
+	/** Opens the lesson or sandbox. Resolves when the machines are running. */
 	async open(mount: () => void): Promise<void> {
 		await this.begin(mount);
 		if (this.options.drill) return;
@@ -103,7 +106,7 @@ export class EmbedState extends AppState {
 		if (!this.session) await this.openSandbox();
 		const [panel] = this.panels;
 		if (this.options.panels.length > 0 && panel) this.workspace.focus = panel;
-		// A sandbox begins at its terminal, but a frame with room for one part shows what its author has chosen.
+		// A sandbox normally starts with the terminal. Show the diagram instead if the author has listed specific diagrams.
 		if (this.options.panels.length > 0 && this.options.view === 'both' && !this.lesson) this.workspace.area = 'diagram';
 		if (this.options.at) await this.lookAt(this.options.at);
 	}
@@ -118,7 +121,9 @@ export class EmbedState extends AppState {
 		if (t !== undefined) await session?.time.seek(t, event?.seq);
 	}
 
-	/** Shows the first terminal that the page around the frame wants to offer, and says so if there's no such machine. */
+	/**
+	 * Switches to a terminal allowed by the `nodes` option, and shows an error if the option names an unknown machine.
+	 */
 	showOffered(): void {
 		const { session, offered, options } = this;
 		const machines = session?.machines ?? [];
@@ -134,7 +139,7 @@ export class EmbedState extends AppState {
 		};
 	}
 
-	/** The same machines, as the reader has found them. */
+	/** Restores the embed to its initial state. */
 	async reset(): Promise<void> {
 		if (this.router.route.page === 'lesson') await this.lessonNav.playTo(this.range.first);
 		else if (this.options.drill) await this.showDrill();
@@ -142,13 +147,13 @@ export class EmbedState extends AppState {
 		else await this.openSandbox();
 	}
 
-	/** Says that our own code has failed, and offers the recording. */
+	/** Shows a notice about an internal error, with a button to save the recording. */
 	reportError(title: string, error: unknown): void {
 		const action = { text: this.settings.t.stopped.save, run: () => void saveRecording(this) };
 		this.notices.note = { tone: 'bad', title, text: String(error), action };
 	}
 
-	/** Leaves the run that's being watched. */
+	/** Returns from a replayed test to the fire drill's report. */
 	showDrill(): Promise<void> {
 		this.notices.note = undefined;
 		return this.router.follow({ page: 'drill' });
@@ -159,7 +164,7 @@ export class EmbedState extends AppState {
 		return this.lesson?.title ?? (this.options.drill ? t.top.drill : EMBED_TEXTS[this.settings.language].sandbox);
 	}
 
-	/** Where all of this can be had on a page of its own. */
+	/** The URL of the same lesson or drill on the full site, or of the start page for a sandbox. */
 	get fullPage(): string {
 		const { lesson } = this.lessonNav;
 		if (!lesson) return `./${writeRoute({ page: this.options.drill ? 'drill' : 'start' })}`;
@@ -167,7 +172,9 @@ export class EmbedState extends AppState {
 		return `./${writeRoute({ page: 'lesson', lesson: lesson.id, step })}`;
 	}
 
-	/** What a click on a machine does if the reader mustn't break it; undefined: it opens the usual menu. */
+	/**
+	 * The click handler for machines in diagrams: a no-op if faults are disabled, or undefined to open the default menu.
+	 */
 	get onmachine(): ((machine: string) => void) | undefined {
 		const { controls, readonly } = this.options;
 		return controls.has('faults') && !readonly ? undefined : () => {};
@@ -176,7 +183,7 @@ export class EmbedState extends AppState {
 	private async reopen(): Promise<void> {
 		const { session } = this;
 		await this.router.follow({ page: 'shared', link: this.options.state });
-		// The link can't be opened, and the page says so.
+		// Fall back to a sandbox if the link couldn't be opened. The router has already shown the error.
 		if (this.session === session) await this.openSandbox();
 	}
 

@@ -3,7 +3,7 @@ import type { Session } from '../simulation/session/session.svelte.ts';
 import { partsOf } from './arrange.ts';
 import type { EmbedState } from './embed-state.svelte.ts';
 
-/** Keeps to the terminals, diagrams and parts that the author of the page around the frame has chosen. */
+/** Restricts the visible terminals and areas to those allowed by the embed options. */
 export function followOptions(app: EmbedState): void {
 	const { workspace, options } = app;
 	const parts = partsOf(options.view);
@@ -12,7 +12,7 @@ export function followOptions(app: EmbedState): void {
 		if (app.session?.phase === 'live') untrack(() => app.showOffered());
 	});
 
-	// If there's only one part, or readers only watch, it's below the text from the start of each step.
+	// In single-view and read-only embeds, show the cluster below the text as soon as a step starts.
 	const key = $derived(workspace.step()?.key);
 	$effect(() => {
 		void key;
@@ -24,7 +24,7 @@ export function followOptions(app: EmbedState): void {
 	});
 }
 
-/** While nobody looks at the frame, nothing moves, and the processor is left to the page around it. */
+/** Suspends the simulation while the frame isn't visible, to save CPU. */
 export function restUnseen(app: EmbedState, isSeen: () => boolean): void {
 	let resting: Session | undefined;
 	$effect(() => app.peers?.setSeen(isSeen()));
@@ -33,7 +33,7 @@ export function restUnseen(app: EmbedState, isSeen: () => boolean): void {
 		const { session } = app;
 		if (session?.phase !== 'live' || app.isGuest) return;
 		if (session.facts.pastView) {
-			// The past stands still anyway, and whoever comes back finds the same moment.
+			// While viewing history, only pause playback, so that the reader comes back to the same point.
 			if (!isAwake) session.time.pause();
 		} else if (!isAwake) {
 			resting = session;

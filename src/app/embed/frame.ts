@@ -1,6 +1,6 @@
 /**
- * Runs in an embedded lesson before anything else of its page does (site/embed-files.ts puts it there). It gives the page
- * what it expects from a browser, also where the frame is a sandbox without an origin of its own.
+ * The first script to run in an embed's frame (inserted by site/embed-files.ts). Shims storage and workers, so that the
+ * app also works in a sandboxed frame with an opaque origin.
  */
 import { preferredLanguage } from '../../core/locale/languages.ts';
 import { remoteLessonHash, isRemoteLesson } from '../page/routing/remote-lesson.ts';
@@ -13,8 +13,7 @@ const { searchParams } = asked;
 const isDrill = searchParams.has('drill') && !searchParams.get('lesson');
 
 /**
- * Takes the place of the browser's storage. A frame keeps nothing on the reader's computer, whether or not it's allowed to,
- * unless the author of the page around it has asked for progress.
+ * Creates an in-memory `Storage`. Embeds store nothing on the reader's computer unless the `progress` option is set.
  * @param changed called after each change
  */
 function createMemory(texts: Map<string, string>, changed: () => void = () => {}): Storage {
@@ -39,7 +38,10 @@ function createMemory(texts: Map<string, string>, changed: () => void = () => {}
 	};
 }
 
-/** What the frame keeps if it's asked to: each lesson of each version of the site by itself, apart from the site's own pages. */
+/**
+ * Creates the persistent storage for the `progress` option. Each site path and lesson gets its own localStorage key,
+ * separate from the full site's data.
+ */
 function createKept(): Storage {
 	const key = `swarm-lab ${new URL('.', asked).pathname} ${searchParams.get('lesson') ?? ''}`;
 	try {
@@ -49,16 +51,16 @@ function createKept(): Storage {
 			try {
 				box.setItem(key, JSON.stringify([...texts]));
 			} catch {
-				// It's full. Everything else goes on.
+				// Storage is full. Continue without saving.
 			}
 		});
 	} catch {
-		// The browser forbids it here.
+		// localStorage is unavailable in this frame, so fall back to memory.
 		return createMemory(new Map());
 	}
 }
 
-/** Language and theme are chosen by the page around the frame. The page inside finds them where it keeps the reader's choice. */
+/** Writes the host page's language and theme into storage, where the app reads its settings. */
 function passOnChoices(storage: Storage): void {
 	const [lang, theme] = [searchParams.get('lang'), searchParams.get('theme')];
 	if (lang) storage.setItem('swarmlab.language', JSON.stringify(preferredLanguage([lang, ...navigator.languages])));
@@ -66,8 +68,9 @@ function passOnChoices(storage: Storage): void {
 }
 
 /**
- * Without the site's origin, a page can only start workers from its own blobs. Chromium refuses modules there, but not `import()`.
- * What's sent to the worker before its module is there has to wait.
+ * Patches the worker constructors for frames that don't have the site's origin. Such frames can only start workers from
+ * blob URLs, and Chromium rejects module workers there. So the blob loads the real script with `import()`, and queues
+ * messages until it has loaded.
  */
 function allowWorkers(): void {
 	const Real = window.Worker;
@@ -86,7 +89,7 @@ function allowWorkers(): void {
 		return new Real(scriptFor(url, window), named(options));
 	} as unknown as typeof Worker;
 	window.SharedWorker = function (url: string | URL, options?: WorkerOptions): SharedWorker {
-		// All labs have to name the same script, so it belongs to the page that they're a part of.
+		// Labs only share a worker if they use the same script URL, so create the blob once, in the host page.
 		const { customElements } = parent;
 		const element = customElements.get('swarm-lab') as { workers?: Record<string, string> } | undefined;
 		const scripts = element ? (element.workers ??= {}) : {};
@@ -95,7 +98,7 @@ function allowWorkers(): void {
 	} as unknown as typeof SharedWorker;
 }
 
-/** Until the page has started, nobody else could say that it can't. */
+/** Shows an error and a link to the full site if a script or stylesheet fails to load before the app has started. */
 function explainFailure(): void {
 	addEventListener(
 		'error',
@@ -108,7 +111,7 @@ function explainFailure(): void {
 					`swarmlab: this frame doesn't have the origin ${asked.origin}, so the files there need the header "Access-Control-Allow-Origin: *".`
 				);
 			document.addEventListener('DOMContentLoaded', () => {
-				// build/start-texts.ts has put them there.
+				// build/start-texts.ts embeds these messages in the HTML.
 				const texts = JSON.parse(document.getElementById('start-texts')!.textContent) as Record<
 					string,
 					{ lab: string }
@@ -131,7 +134,7 @@ function explainFailure(): void {
 	);
 }
 
-/** A page's policy may only allow styles that have its nonce. Terminals make some of their own. */
+/** Adds the CSP nonce to dynamically created <style> elements, such as those of xterm.js. */
 function signStyles(): void {
 	const { nonce } = document.currentScript as HTMLScriptElement;
 	if (!nonce) return;
@@ -143,7 +146,7 @@ function signStyles(): void {
 	};
 }
 
-/** A frame only shows its own lesson, so links to other lessons lead to the full site. */
+/** Points links to other lessons at the full site, because a frame only shows one lesson. */
 function redirectLessonLink({ target }: Event): void {
 	const link = target instanceof Element && target.closest<HTMLAnchorElement>('a[target=_blank][href^="#/lesson/"]');
 	if (link) link.href = new URL(`./${link.hash}`, asked).href;
@@ -158,8 +161,8 @@ passOnChoices(storage);
 Object.defineProperty(window, 'localStorage', { value: storage });
 Object.defineProperty(window, 'sessionStorage', { value: createMemory(new Map()) });
 if (window.origin !== asked.origin) allowWorkers();
-// A sandbox without an origin has nothing in common with other frames, and web locks need a safe connection. A drill
-// would hold up the other labs.
+// Share one worker between the page's labs where possible. That needs a real origin, and a secure context for Web
+// Locks. Fire drills get their own worker, because they would block the other labs.
 if (!isDrill && window.origin !== 'null' && isSecureContext) shareWorker(searchParams.get('page') ?? '');
 if (document.documentElement.dataset['embed'] === 'figure') prepareStill();
 else explainFailure();

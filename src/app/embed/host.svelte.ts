@@ -13,7 +13,7 @@ import type { Call, News, Resize } from './protocol.ts';
 const BLOCKS = new Lazy(() => import('./blocks/calls.ts'));
 const DRILLING = new Lazy(() => import('../tools/drill/drill-state.svelte.ts'));
 
-/** Tells the page around the frame what happens, and does what it asks for (protocol.ts). */
+/** Connects the frame to the host page: emits events and handles calls (see protocol.ts). */
 export function talkToHost(app: EmbedState, ready: Promise<void>): void {
 	if (parent === window) return;
 	const readyNews = (): News => ({
@@ -34,13 +34,13 @@ export function talkToHost(app: EmbedState, ready: Promise<void>): void {
 	void ready.then(
 		() =>
 			$effect.root(() => {
-				// It's the reader's own business, unless the author of the page has asked for it.
+				// The reader's progress is private unless the `progress` option is set.
 				if (app.options.progress) reportProgress(app, tell);
 				reportEvents(app, tell);
 			}),
 		(error: unknown) => tell({ type: 'error', message: String(error) })
 	);
-	// The post decides how large its panel is. Its first block is about to come.
+	// A post sizes its own panel, so don't report the height. Preload the block player, which is needed next.
 	if (app.isPost) return void BLOCKS.request().catch(() => {});
 	reportHeight((height) => {
 		parent.postMessage({ type: 'swarm-lab:resize', height } satisfies Resize, '*');
@@ -62,7 +62,7 @@ function reportProgress(app: EmbedState, tell: (news: News) => void): void {
 		if (!lesson || state?.lesson !== lesson.id) return;
 		const { first, last } = app.range;
 		for (const [i, step] of lesson.steps.entries()) {
-			// What was played for the reader is no merit.
+			// Skip steps that are outside the range or were played automatically.
 			if (i < first || i > last || session!.notes.played[step.id]) continue;
 			for (const [n, { goal }] of checksOf(step).entries()) {
 				if (!state.steps[i]?.checks[n]?.passed) continue;
@@ -89,15 +89,15 @@ function reportEvents(app: EmbedState, tell: (news: News) => void): void {
 
 	$effect(() => {
 		const stopped = app.session?.stopped;
-		// If another lab has stopped the worker, this one goes on by itself.
+		// Don't report a crash caused by another lab in the shared worker, because this lab recovers automatically.
 		if (stopped && stopped.cause !== 'neighbour') tell({ type: 'error', message: stopped.message });
 	});
 }
 
-/** Plain text of a line of HTML. */
+/** Converts HTML to plain text. */
 const textOf = (html: string): string => new DOMParser().parseFromString(html, 'text/html').body.textContent;
 
-/** Says how high the frame would have to be for its diagram or text to fit. */
+/** Calls `report` with the height that the frame needs to show its diagram or text without scrolling. */
 function reportHeight(report: (height: number) => void): void {
 	let last = 0;
 	const measure = (): void => {
@@ -105,7 +105,7 @@ function reportHeight(report: (height: number) => void): void {
 			.map(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight)
 			.sort((a, b) => b - a);
 		const wanted = innerHeight + tallest;
-		// Less isn't worth a page that moves.
+		// Ignore small changes, to avoid needless layout shifts in the host page.
 		if (Math.abs(wanted - last) < 8) return;
 		last = wanted;
 		report(wanted);
@@ -132,7 +132,7 @@ function act(app: EmbedState, call: Call): unknown {
 			return app.options.drill ? swarmlab.ready.then(() => drill(call.code)) : play(app, call.code);
 		case 'block':
 			return swarmlab.ready.then(async () => {
-				// A block belongs to the cluster that it was sent to, even if that's reset while the player is loading.
+				// Capture the lab before awaiting, so that the block doesn't run in a new cluster after a reset.
 				const { lab } = app;
 				if (!lab) throw new Error('swarm-lab: no machines are running');
 				return (await BLOCKS.request()).playBlock(app, lab, call);
@@ -162,7 +162,7 @@ function act(app: EmbedState, call: Call): unknown {
 	}
 }
 
-/** From the event in view, or to the present. */
+/** Seeks by the given number of significant events. Returns to the present if `by` is 0 or goes past the last event. */
 function seek(app: EmbedState, by: number): Promise<void> {
 	const { time, facts, selection } = app.session!;
 	const { past, pastView } = facts;
@@ -173,14 +173,14 @@ function seek(app: EmbedState, by: number): Promise<void> {
 	return by && event ? time.seekToEvent(event) : time.toNow();
 }
 
-/** An address that opens the same session anywhere. */
+/** Returns a link that reproduces the current session. */
 async function share({ session }: EmbedState): Promise<string> {
 	if (!session) throw new Error('swarm-lab: no machines are running');
 	const { linkTo } = await LINK_MAKER.request();
 	return linkTo(session, await session.call('moment'), '');
 }
 
-/** Tests the stack file of a post. */
+/** Runs the fire drill on the given stack file. */
 async function drill(text: string): Promise<void> {
 	const { drillState: drilling } = await DRILLING.request();
 	drilling.edit(text);
@@ -194,6 +194,6 @@ function play(app: EmbedState, code: string): Promise<void> {
 		const [{ playCode }] = await loaded;
 		if (app.lab) await playCode(app, app.lab, code);
 	};
-	// The click on the block's button has opened this frame.
+	// Clicking Run created this frame, so `timeOrigin` orders the blocks by click time.
 	return app.peers?.inTurn(performance.timeOrigin, loaded, playNow) ?? playNow();
 }

@@ -4,8 +4,8 @@ import type { PostCommand } from '../../../post/post-types.ts';
 import { machineNamed } from '../machine-names.ts';
 
 /**
- * The commands of a code block, for a lab whose machines may have other names than the block's prompts.
- * @param shown the machine in view, which gets the commands that belong nowhere else
+ * Parses a code block into commands, and maps the host names in its prompts to the lab's machines.
+ * @param shown the machine whose terminal is visible, used when no other machine matches
  */
 export function actionsIn(code: string, machines: readonly MachineInfo[], shown: string): PostCommand[] {
 	return commandsIn(code).map(({ node, ...command }) => ({
@@ -15,7 +15,7 @@ export function actionsIn(code: string, machines: readonly MachineInfo[], shown:
 	}));
 }
 
-/** Commands for 'swarm-worker-02' go to the second worker, or to the last one, but not to a manager. */
+/** Maps a name such as 'swarm-worker-02' to the worker with that number, or to the last worker if there are too few. */
 function workerLike(machines: readonly MachineInfo[], name: string): MachineInfo | undefined {
 	const number = /worker[-_]?(\d*)/i.exec(name)?.[1];
 	const workers = machines.filter(({ role }) => role === 'worker');

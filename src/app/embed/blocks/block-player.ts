@@ -11,24 +11,27 @@ export interface BlockRequest extends Pick<PostBlock, 'actions' | 'setup'> {
 }
 
 export interface BlockListener {
-	/** Called before each action that the reader should see. */
+	/** Called before each action, except hidden setup actions. */
 	onAction(action: PostAction): void;
 	onFailure(action: PostAction, result: PlayedAction, isSetup: boolean): void;
-	/** Our code has thrown, although the simulation is still running. */
+	/** Called if playback throws an unexpected error while the simulation is still running. */
 	onError(error: unknown): void;
 }
 
-/** The result of the actions that Undo has cut off. 130 is the exit code after Ctrl+C. */
+/** The result of an action that was interrupted by Undo. 130 is the exit code for Ctrl+C. */
 const INTERRUPTED: ActionResult = { status: 'stopped', code: 130 };
 
 /** Plays blocks in a session's terminals, one after another. */
 export class BlockPlayer {
 	private last: Promise<unknown> = Promise.resolve();
 	private unfinished = 0;
-	/** A closed session doesn't answer its calls, so every block races with this. */
+	/**
+	 * Rejects when the session is closed. Every block races against this promise, because calls to a closed session never
+	 * settle.
+	 */
 	private readonly cancelled: Promise<never>;
 
-	/** @param closed aborted when the session is closed */
+	/** @param closed a signal that aborts when the session is closed */
 	constructor(
 		private readonly session: Session,
 		private readonly tap: TerminalTap,
@@ -44,7 +47,7 @@ export class BlockPlayer {
 	}
 
 	play(block: BlockRequest): Promise<ActionResult[]> {
-		// The block before may be standing still, because the reader has paused or is looking at the past.
+		// Resume playback, because the previous block can't finish while the reader has paused or is viewing history.
 		if (this.unfinished++ > 0) this.resume().catch(() => {});
 		const played = Promise.race([this.cancelled, this.last.then(() => this.playNow(block))]).finally(
 			() => this.unfinished--
@@ -55,7 +58,7 @@ export class BlockPlayer {
 
 	private async resume(): Promise<void> {
 		const { session } = this;
-		// After a failure, the session may be replaying its recording.
+		// Wait until the session has started. After a crash, it may still be replaying its recording.
 		while (session.phase === 'starting' && !session.stopped && !this.closed.aborted)
 			await new Promise((resolve) => setTimeout(resolve, 50));
 		this.closed.throwIfAborted();

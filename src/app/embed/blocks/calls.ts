@@ -1,4 +1,4 @@
-// The calls that play code blocks: `block` for a whole post, and `play` for a lab with `for`.
+// Handles the host page's calls that play code blocks: `block` (from a live post) and `play` (from `<swarm-lab for>`).
 import type { PlayedAction } from '../../../post/play/play-action.ts';
 import type { ActionResult, PostAction } from '../../../post/post-types.ts';
 import { AddressTranslator } from '../../api/address-translator.ts';
@@ -10,7 +10,10 @@ import { readBlock } from './read-block.ts';
 import { PANEL_WORDS } from './words.ts';
 
 const players = new WeakMap<Lab, BlockPlayer>();
-/** The note about the last failure. The reader's next click removes it, unless it's about set-up, which later blocks need. */
+/**
+ * The notice about the last failed action, which is dismissed when the next block starts. Setup failures aren't stored
+ * here: they affect later blocks, so their notice stays.
+ */
 let passingNote: Notice | undefined;
 
 export function playBlock(app: EmbedState, lab: Lab, call: Record<string, unknown>): Promise<ActionResult[]> {
@@ -31,7 +34,7 @@ export async function playCode(app: EmbedState, lab: Lab, code: string): Promise
 	try {
 		await playerOf(app, lab).play({ actions, setup: [], isHurried: true });
 	} catch (error) {
-		// The reader has reset the lab, or it shows why it has stopped.
+		// Ignore the error if the lab was reset, or has stopped and already shows the reason.
 		if (!lab.closed.signal.aborted && !lab.session.stopped) throw error;
 	}
 }
@@ -57,7 +60,7 @@ function playerOf(app: EmbedState, lab: Lab): BlockPlayer {
 	return player;
 }
 
-/** @returns undefined if the terminal explains the failure */
+/** Returns the notice for a failed action, or undefined if the terminal output already explains the failure. */
 function noteAbout(app: EmbedState, action: PostAction, result: PlayedAction, isSetup: boolean): Notice | undefined {
 	const t = PANEL_WORDS[app.settings.language];
 	const { machine } = action;

@@ -3,7 +3,10 @@ import type { BlockRequest } from './block-player.ts';
 
 const isText = (value: unknown): value is string => typeof value === 'string';
 
-/** Checks a `block` call, which any script of the page can send. @param machines the names that the cluster has */
+/**
+ * Validates a `block` call. The input is untrusted, because any script on the host page can send it.
+ * @param machines the names of the cluster's machines
+ */
 export function readBlock(call: Record<string, unknown>, machines: readonly string[]): BlockRequest {
 	const { actions, setup = [], isHurried } = call;
 	if (!Array.isArray(actions) || !Array.isArray(setup))

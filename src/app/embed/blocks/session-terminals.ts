@@ -6,23 +6,26 @@ import type { PostAction } from '../../../post/post-types.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import type { TerminalTap } from './terminal-tap.ts';
 
-/** Virtual seconds per real second. At `watched`, a reader can follow a service's tasks as they start. */
+/** Simulation speeds, in virtual seconds per real second. `watched` is slow enough for a reader to see tasks start. */
 const SPEEDS = { watched: 3, hurried: 20, most: 50 };
-/** Real ms that a hurried wait should take. The page only hears of the time once per frame, so shorter ones would overshoot. */
+/**
+ * Target duration of a fast-forwarded wait, in real ms. The page gets time updates only once per frame, so shorter
+ * waits would overshoot.
+ */
 const HURRIED_WAIT_MS = 50;
-/** Virtual ms after which keys are given up. */
+/** How long to wait for keystrokes to reach a machine, in virtual ms. */
 const KEYS_MS = 120_000;
-/** A shell prints this just before its prompt. */
+/** The escape sequence that the shell prints just before its prompt (it enables bracketed paste). */
 const PROMPT_MARK = '\x1b[?2004h';
-/** Sequences that print nothing but tell the terminal something, such as its size. */
+/** Matches OSC escape sequences, which print nothing but pass settings such as the size to the terminal. */
 const SETTINGS = /\x1b\][^\x07]*\x07/g;
 
-/** The reader's terminals while one block plays in them. */
+/** Controls a session's terminals for the duration of one code block. */
 export class SessionTerminals implements PostTerminals {
 	readonly cluster: ClusterView;
 	private isHidden = false;
 	private speed: number | undefined;
-	/** Machines whose prompts this block has prepared. */
+	/** The machines for which `prepare` has been called. */
 	private readonly prepared = new Set<string>();
 
 	constructor(
@@ -33,7 +36,9 @@ export class SessionTerminals implements PostTerminals {
 		this.cluster = session.facts.present.cluster;
 	}
 
-	/** The block can't go on, because its cluster has stopped or been replaced, for example by Undo. */
+	/**
+	 * Returns true if the block can't continue, because the cluster has stopped or been replaced (for example by Undo).
+	 */
 	readonly isOver = (): boolean =>
 		this.block.isCancelled() ||
 		this.session.stopped !== undefined ||
@@ -44,7 +49,10 @@ export class SessionTerminals implements PostTerminals {
 		return yield* playAction(action, this);
 	}
 
-	/** Plays an action without showing it, unless it fails. It uses the reader's shell, so that `cd` and `export` last. */
+	/**
+	 * Plays an action, and hides its output unless it fails. The action runs in the reader's shell, so that `cd` and
+	 * `export` stay in effect.
+	 */
 	*playHidden(action: PostAction): Play<PlayedAction> {
 		const { machine } = action;
 		yield* this.prepare(machine);
@@ -59,7 +67,7 @@ export class SessionTerminals implements PostTerminals {
 		return result;
 	}
 
-	/** Gives the terminals and the clock back to the reader. */
+	/** Stops intercepting terminal output, and restores the reader's simulation speed. */
 	close(): void {
 		const { session, tap } = this;
 		tap.onKeys = undefined;
@@ -70,7 +78,7 @@ export class SessionTerminals implements PostTerminals {
 	*input(machine: string, keys: string): Play {
 		const { session, tap } = this;
 		yield* this.leavePast();
-		// The end of a program that the reader has left running stays visible.
+		// Don't hide the output yet if a program is still running, so that the reader sees it exit.
 		if (this.isHidden && !session.terminals.running(machine)) tap.hold(machine);
 		let hasArrived = false;
 		tap.onKeys = (to, arrived) => (hasArrived ||= to === machine && arrived === keys);
@@ -84,7 +92,7 @@ export class SessionTerminals implements PostTerminals {
 		const fastest = Math.min(isIdle ? SPEEDS.most : SPEEDS.hurried, ms / HURRIED_WAIT_MS);
 		this.setSpeed(Math.max(SPEEDS.watched, isFast ? fastest : 0));
 		yield this.session.playback.until(isTrue, ms, this.isOver);
-		// Until the next wait, time passes while the page is busy.
+		// Slow down again, because virtual time keeps advancing between waits.
 		if (ms / HURRIED_WAIT_MS > SPEEDS.hurried) this.setSpeed(SPEEDS.watched);
 	}
 
@@ -104,12 +112,16 @@ export class SessionTerminals implements PostTerminals {
 		return refusal?.text;
 	}
 
-	/** Ends what only the page knows about: `vi`, which is its editor, and a line that the reader hasn't finished. */
+	/**
+	 * Returns a terminal to an empty prompt by quitting `vi` or cancelling a half-typed line. `playAction` can't do this,
+	 * because only the page has that state.
+	 */
 	private *prepare(machine: string): Play {
 		const { files, terminals } = this.session;
 		const isFirst = !this.prepared.has(machine);
 		this.prepared.add(machine);
-		// An idle simulation only reports its time every few seconds, which would cut the first wait short.
+		// Wait 1 ms to refresh the page's clock. An idle simulation reports its time only every few seconds, and a stale
+		// time would shorten the first real wait.
 		if (this.speed === undefined) yield* this.until(() => false, 1, false);
 		const edited = files.tabs.find((tab) => tab.vi && tab.machine === machine);
 		if (edited && files.quitVi(edited)) yield* this.until(() => !terminals.running(machine), 1000, true);
@@ -123,7 +135,7 @@ export class SessionTerminals implements PostTerminals {
 		return line ? line.text.trim() !== '' || !line.isCommand : terminals.screens.line(machine).includes('i-search)');
 	}
 
-	/** An input in the past would begin a branch without the blocks that have run since. */
+	/** Returns to the present. Typing while viewing history would start a branch that lacks the blocks run since then. */
 	private *leavePast(): Play {
 		if (this.session.time.isInPast) yield this.session.time.toNow();
 	}

@@ -1,12 +1,15 @@
 import type { Source } from '../../simulation/worker-client/source.ts';
 
-/** Sits between a session and its simulation, so that a block can follow its keys and keep its set-up off the screen. */
+/**
+ * Intercepts the messages from a simulation to its session, to detect when keystrokes arrive and to hide the output of
+ * setup commands.
+ */
 export class TerminalTap {
-	/** The source that the session has to use. */
+	/** The wrapped source, which the session must use instead of the original. */
 	readonly source: Source;
 	/** Called when keys have reached a machine. */
 	onKeys: ((machine: string, keys: string) => void) | undefined;
-	/** Output that the session hasn't been given, by machine. */
+	/** Output withheld from the session, by machine name. */
 	private readonly held = new Map<string, string>();
 
 	constructor(source: Source) {
@@ -23,7 +26,7 @@ export class TerminalTap {
 						const before = this.held.get(machine);
 						if (before === undefined) return listener.output(machine, text);
 						this.held.set(machine, before + text);
-						// Otherwise, virtual time would wait for the terminal to draw it.
+						// Acknowledge the withheld output, or flow control would pause the simulation.
 						source.send({ type: 'ack', machine, length: text.length });
 					}
 				})
@@ -34,7 +37,7 @@ export class TerminalTap {
 		if (!this.held.has(machine)) this.held.set(machine, '');
 	}
 
-	/** @returns what the machine has printed since `hold` */
+	/** Stops withholding a machine's output, and returns what it has printed since `hold`. */
 	release(machine: string): string {
 		const text = this.held.get(machine) ?? '';
 		this.held.delete(machine);

@@ -1,4 +1,7 @@
-<!-- @component A blogger's figure. Nobody has tested it, so what went wrong in its last run is listed below it. -->
+<!--
+	@component Shows a figure written by a blogger. Such figures are untested, so errors from the last run are listed
+	below it.
+-->
 <script lang="ts">
 	import type { ComponentProps } from 'svelte';
 	import type { Outcome } from '../../../core/lesson/figure/figure.ts';

@@ -1,4 +1,4 @@
-<!-- @component What a figure's author has to correct. -->
+<!-- @component Lists the errors in a custom figure. -->
 <script lang="ts">
 	import Coded from '../../ui/widgets/Coded.svelte';
 	import type { Refusal } from './read-own.ts';

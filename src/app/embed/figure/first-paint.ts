@@ -1,10 +1,12 @@
 import { asked } from '../asked.ts';
 import type { Resize } from '../protocol.ts';
 
-/** Gives a figure's still its theme and its height, long before the scripts that play it have arrived. */
+/**
+ * Applies the theme to a figure's static preview and reports its height, before the interactive scripts have loaded.
+ */
 export function prepareStill(): void {
 	setTheme(asked.searchParams.get('theme'));
-	// <swarm-lab> makes room a moment later. A scrollbar would change the layout until then.
+	// Hide the scrollbar, which would shift the layout until <swarm-lab> has resized the frame.
 	if (asked.searchParams.has('page')) document.documentElement.style.scrollbarWidth = 'none';
 	const sayMissing = (): void => document.documentElement.setAttribute('data-missing', '');
 	addEventListener('error', ({ target }) => target instanceof HTMLScriptElement && sayMissing(), true);
@@ -27,7 +29,7 @@ export function setTheme(theme: string | null): void {
 
 export const heightNow = (): number => Math.ceil(document.getElementById('app')!.getBoundingClientRect().height);
 
-/** Says how high the figure is, now and whenever that changes. */
+/** Calls `report` with the figure's height, initially and on every change. */
 export function watchHeight(report: (height: number) => void): void {
 	const place = document.getElementById('app')!;
 	let last = 0;
@@ -36,6 +38,6 @@ export function watchHeight(report: (height: number) => void): void {
 		if (height > 0 && innerWidth > 0 && height !== last) report((last = height));
 	};
 	new ResizeObserver(measure).observe(place);
-	// Browsers don't call that observer while a frame is out of view, but the page should have made room by then.
+	// Also measure on load, because browsers don't run a ResizeObserver while the frame is off-screen.
 	addEventListener('load', measure);
 }

@@ -15,9 +15,9 @@ const WORDS = new Lazy(
 );
 
 /**
- * Shows the figure that's in the frame's address, or else what's wrong with it.
- * @param onmistake for those that only a run reveals
- * @throws if it can't be read
+ * Renders the custom figure encoded in the frame's URL, or its errors.
+ * @param onmistake called with errors that occur while the figure runs
+ * @throws if the figure can't be parsed
  */
 export async function showOwn(
 	target: HTMLElement,

@@ -8,20 +8,21 @@ interface Own {
 	text: string;
 }
 
-/** What's wrong with a figure. */
+/** The errors in a custom figure, formatted for display. */
 export interface Refusal {
 	title: string;
-	problems: { text: string; /** The line that it's about. */ written?: string | undefined }[];
+	problems: { text: string; /** The source line that has the error. */ written?: string | undefined }[];
 }
 
 /**
- * Reads a blogger's figure from the address of its frame (loader/figure.ts). If that has a name instead, the site doesn't know it.
- * @param known the names of the site's figures
+ * Parses a custom figure from the frame's URL (see loader/figure.ts). If the URL has a figure name instead of source
+ * text, returns an "unknown figure" error.
+ * @param known the names of the site's built-in figures
  */
 export function readOwn(address: URL, known: readonly string[], t: FigureFrameTexts): Own | Refusal {
 	const name = address.searchParams.get('figure')?.trim();
 	const text = new URLSearchParams(address.hash.slice(1)).get('text') ?? '';
-	// Authors count from the first line that they've written.
+	// Strip leading blank lines, so that line numbers in errors start at the author's first line.
 	if (!name && text.trim()) return parsed(text.replace(/^\s*\n/, ''), t);
 	const nearest = name && nearestWord(name, known, Math.max(2, name.length / 3));
 	return {

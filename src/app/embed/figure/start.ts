@@ -1,4 +1,4 @@
-/** Starts the frame of one figure (site/figure-frames.ts). */
+/** Entry point of a figure's frame. site/figure-frames.ts generates the HTML. */
 import type { Outcome } from '../../../core/lesson/figure/figure.ts';
 import { wake } from '../../essay/wake.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
@@ -8,7 +8,7 @@ import { openPorts } from '../ports.ts';
 import type { Call, News } from '../protocol.ts';
 import { heightNow, setTheme, watchHeight } from './first-paint.ts';
 
-/** It has the parser, which the site's figures don't need. */
+/** Loaded lazily, because it includes the figure parser, which built-in figures don't need. */
 const OWN = new Lazy(() => import('./own-figure.ts'));
 
 applyOverrides(asked.search);

@@ -1,11 +1,11 @@
-/** Loaded for `<swarm-lab for="prev">`: reads the element's code block, and shows its button only while there's code. */
+/** The script loaded for `<swarm-lab for="prev">`. It reads the element's code block and renders the Run button. */
 import { codeFor } from '../../../post/html/code-blocks.ts';
 import { whenParsed } from './parsed.ts';
 import { button, type PreviewTexts } from './preview.ts';
 import { elementOf } from './tree.ts';
 
 export interface CodeScript {
-	/** Missing if the script couldn't load. */
+	/** Undefined if the script failed to load. */
 	block?: {
 		read(lab: HTMLElement): Promise<string>;
 		draw(lab: HTMLElement, t: PreviewTexts): Element;
@@ -18,7 +18,7 @@ function draw(lab: HTMLElement, t: PreviewTexts): Element {
 	const row = elementOf(['div', { class: 'run' }, button(t.run), ['span', { role: 'status' }, t.loads]]);
 	const [run, note] = [row.querySelector('button')!, row.querySelector('span')!];
 	run.addEventListener('click', () => (note.textContent = t.starting));
-	// The page's own scripts may add the block later.
+	// Watch for the code block, because the host page's scripts may add it later.
 	const observer = new MutationObserver(update);
 	function update(): void {
 		run.hidden = codeOf(lab) === '';

@@ -17,14 +17,14 @@ import { elementOf } from './tree.ts';
 type CallOf<Type extends Call['type']> = Omit<Extract<Call, { type: Type }>, 'id' | 'type'>;
 
 /**
- * `<swarm-lab>`: a preview of a lesson or a sandbox, which becomes the real thing when the reader starts it, or a figure.
- * Names that start with # are private, so that they can be one letter long in the built file.
+ * The `<swarm-lab>` element. Shows a figure, or a preview that becomes a live lab when the reader starts it. Members
+ * use `#` instead of `private`, so that the minifier can shorten them.
  */
 class SwarmLab extends HTMLElement {
 	static readonly observedAttributes = ['lang', 'theme', 'height', 'aspect'];
-	/** Settles when the machines are running, and fails if there's no such lesson or figure. */
+	/** Resolves when the machines are running. Rejects if the lesson or figure doesn't exist. */
 	readonly ready: Promise<void>;
-	/** Internal: only the lab in a post's panel has it. */
+	/** Internal. Only set on the lab inside a post's panel. */
 	declare panelLink?: PanelLink;
 	#isReady!: (failure?: Promise<never>) => void;
 	readonly #root = this.attachShadow({ mode: 'open' });
@@ -32,13 +32,16 @@ class SwarmLab extends HTMLElement {
 	readonly #previewSheet = new CSSStyleSheet();
 	readonly #box = document.createElement('div');
 	#frame: HTMLIFrameElement | undefined;
-	/** Of the frame, for screen readers. */
+	/** The iframe's accessible title. */
 	#name = 'Swarmlab';
-	/** Settles when the frame answers. */
+	/** The port to the iframe, or a promise of it until the iframe has connected. */
 	#port: Promise<MessagePort> | MessagePort;
 	#connect!: (port: MessagePort | Promise<never>) => void;
 	readonly #calls = new Map<number, { resolve: (value: unknown) => void; reject: (error: Error) => void }>();
-	/** The call that runs the code block. It's queued before the page's own calls, and gets its code before the frame opens. */
+	/**
+	 * Arguments of the `play` call, which is queued before any calls from the host page. `#open` fills in the code before
+	 * the iframe loads.
+	 */
 	readonly #play = { code: '' };
 	#lastCall = 0;
 	#isDrawn = false;
@@ -77,7 +80,8 @@ class SwarmLab extends HTMLElement {
 	}
 
 	async #addPost(): Promise<void> {
-		// In HTML, `<swarm-lab post />` stays open and contains the rest of the post.
+		// Render the children, because HTML ignores the slash in `<swarm-lab post />`, so the element may contain the rest
+		// of the post.
 		this.#root.replaceChildren(document.createElement('slot'));
 		const { posts } = await loadPost();
 		if (posts) return posts.add(this, (news) => this.#take(news));
@@ -98,7 +102,7 @@ class SwarmLab extends HTMLElement {
 		else if (old !== this.#attribute(name)) this.#applyTheme();
 	}
 
-	/** Replaces the preview. Everything else that needs the machines does so, too. */
+	/** Replaces the preview with the live lab. Methods that need the machines call this automatically. */
 	start(): void {
 		if (this.#isPost) return void loadPost().then(({ posts }) => posts?.start());
 		if (
@@ -115,7 +119,7 @@ class SwarmLab extends HTMLElement {
 		frame.style.colorScheme = this.#theme;
 		frame.onload = () => {
 			frame.style.opacity = '1';
-			// The lab has one of its own.
+			// The lab inside the iframe draws its own border.
 			this.#box.style.border = '0';
 			this.#box.classList.add('open');
 		};
@@ -137,17 +141,23 @@ class SwarmLab extends HTMLElement {
 		else frame.src = address;
 	}
 
-	/** Runs a command line, and settles when it has ended. */
+	/** Runs a command line, and resolves when it has finished. */
 	run(command: string, options: { node?: string } = {}): Promise<unknown> {
 		return this.#call('run', { command, ...options });
 	}
 
-	/** @param text the words after `fault`, such as 'stop mgr1' */
+	/**
+	 * Injects a fault.
+	 * @param text the arguments of the `fault` command, such as 'stop mgr1'
+	 */
 	fault(text: string): Promise<unknown> {
 		return this.#call('fault', { text });
 	}
 
-	/** @param step its ID, or its number from 1 */
+	/**
+	 * Goes to a lesson step.
+	 * @param step the step's ID or 1-based number
+	 */
 	goto(step: string | number): Promise<unknown> {
 		return this.#call('goto', { step });
 	}
@@ -155,7 +165,10 @@ class SwarmLab extends HTMLElement {
 	reset = (): Promise<unknown> => this.#call('reset', {});
 	snapshot = (): Promise<unknown> => this.#call('snapshot', {});
 	share = (): Promise<unknown> => this.#call('share', {});
-	/** @param by how many events; -1 is the one before. Without it, the present is in view again. */
+	/**
+	 * Seeks through the history.
+	 * @param by the number of events to move: -1 is the previous event, and 0 returns to the present
+	 */
 	seek = (by = 0): Promise<unknown> => this.#call('seek', { by });
 	undo = (): Promise<unknown> => this.#call('undo', {});
 
@@ -170,7 +183,7 @@ class SwarmLab extends HTMLElement {
 		});
 	}
 
-	/** The frame has started, or started again. */
+	/** Opens a message channel when the iframe sends its hello message, which it does on every load. */
 	readonly #hear = ({ source, origin, data }: MessageEvent<Hello | undefined>): void => {
 		const own = this.#frame?.src ? site.origin : self.origin;
 		if (!this.#frame || source !== this.#frame.contentWindow || origin !== own) return;
@@ -191,13 +204,13 @@ class SwarmLab extends HTMLElement {
 		}
 		this.panelLink?.onNews(message);
 		if (message.type === 'ready') this.#isReady();
-		// Its frame stays, and shows the mistakes.
+		// Reject `ready`, but keep the figure's iframe, which displays the errors.
 		if (message.type === 'error' && this.#isFigure) this.#reject(message.message);
 		const { type, ...detail } = message;
 		this.dispatchEvent(new CustomEvent(`swarm:${type}`, { bubbles: true, detail }));
 	}
 
-	/** It belongs to a block of commands, which is in it or before it. */
+	/** True if the element runs a code block, located inside or before the element. */
 	get #hasCode(): boolean {
 		return this.hasAttribute('for') && !this.#isFigure;
 	}
@@ -219,7 +232,7 @@ class SwarmLab extends HTMLElement {
 		return theme === 'light' || theme === 'dark' ? theme : themeAt(this);
 	}
 
-	/** Of the frame. */
+	/** The iframe's URL, with the options in its query. */
 	get #address(): string {
 		const url = new URL('embed-live.html', site);
 		for (const name of OPTIONS) {
@@ -227,7 +240,7 @@ class SwarmLab extends HTMLElement {
 			if (value !== null) url.searchParams.set(name, value);
 		}
 		if (this.panelLink) url.searchParams.set('post', this.panelLink.cluster);
-		// Another tab may have the same page open.
+		// Identify this page load, to distinguish it from the same page in another tab.
 		url.searchParams.set('page', `${performance.timeOrigin}`);
 		url.searchParams.set('lang', this.#language);
 		url.searchParams.set('theme', this.#theme);
@@ -248,7 +261,7 @@ class SwarmLab extends HTMLElement {
 		void this.#call('setTheme', { theme });
 	};
 
-	/** A rule that any rule of the page can change. */
+	/** The `:host` rule that sets the element's size. The host page's CSS can override it. */
 	get #size(): CSSStyleDeclaration {
 		return (this.#sheet.cssRules[0] as CSSStyleRule).style;
 	}
@@ -277,7 +290,7 @@ class SwarmLab extends HTMLElement {
 		}
 		this.#name = t.frame;
 		if (this.#frame) this.#frame.title = t.frame;
-		// In the meantime, it may have been started, or the page around it translated.
+		// Skip rendering if the lab was started or the language changed while the preview was loading.
 		if (this.#frame || language !== this.#language) return;
 		this.#previewSheet.replaceSync(data.styles);
 		const nodes = lesson || data.nodes[0] ? data.nodes : sandbox(this.#attribute('cluster') ?? '');
@@ -288,12 +301,12 @@ class SwarmLab extends HTMLElement {
 		button.onclick = () => {
 			button.disabled = true;
 			this.start();
-			// Whoever has pressed it by keyboard goes on from here.
+			// Move the focus into the lab, for keyboard users.
 			this.#frame?.focus({ preventScroll: true });
 		};
 	}
 
-	/** Tells the reader, the page, and whoever is waiting for the machines. */
+	/** Displays an error, emits `swarm:error`, and rejects `ready` and all pending calls. */
 	#fail(page: string, message = "Can't load this lab.", open = page): void {
 		this.#box.replaceChildren(elementOf(drawProblem(message, page, open)));
 		if (this.#hasFailed) return;
@@ -316,7 +329,7 @@ class SwarmLab extends HTMLElement {
 	}
 }
 
-/** @returns nothing if the site doesn't have it */
+/** Loads a preview and its texts. Returns [] if the site has no preview with that name. */
 async function loadPreview(name: string, language: string): Promise<[PreviewTexts, PreviewData] | []> {
 	const { preview } = await load<{ preview?: PreviewData }>(`embed/${encodeURIComponent(name)}.js`);
 	if (!preview) return [];
@@ -334,11 +347,11 @@ function sandbox(cluster: string): PreviewNode[] {
 	return nodesOf([...named('manager', 'mgr', managers), ...named('worker', 'wrk', workers)], true);
 }
 
-/** Many pages have a button that changes their theme. @returns how to stop */
+/** Calls `apply` whenever the host page's theme may have changed. Returns a function that stops watching. */
 function watchTheme(apply: () => void): () => void {
 	const query = matchMedia('(prefers-color-scheme:dark)');
 	query.addEventListener('change', apply);
-	// A background that fades only has its new colour at the end.
+	// An animated background only has its final colour when the transition ends.
 	addEventListener('transitionend', apply);
 	const observer = new MutationObserver(apply);
 	for (const element of [document.documentElement, document.body]) observer.observe(element, { attributes: true });

@@ -4,8 +4,9 @@ import type { Language } from '../../../core/locale/languages.ts';
 import { load, site } from './load.ts';
 
 /**
- * The frame that has a figure in the nearest language. For a name that the site doesn't have, it's one that says so.
- * @returns nothing if the site can't be reached
+ * Returns the URL and title of a figure's frame in the best matching language. Unknown names get a frame that shows an
+ * error.
+ * @returns undefined if the list of figures can't be loaded
  */
 export async function frameOf(name: string, wanted: string): Promise<{ url: URL; title: string } | undefined> {
 	const { figures } = await load<{ figures?: FigureList }>(FIGURE_LIST);

@@ -1,4 +1,7 @@
-/** Loaded for `<swarm-lab figure>`. A figure has no preview: its frame begins with a still picture, and says how high it is. */
+/**
+ * The script loaded for `<swarm-lab figure>`. Figures need no preview, because their frame starts with a static picture
+ * and reports its own height.
+ */
 import type { Resize } from '../protocol.ts';
 import type { CodeScript } from './code.ts';
 import { frameOf } from './figure-list.ts';
@@ -7,10 +10,10 @@ import { whenParsed } from './parsed.ts';
 
 export interface FigureScript {
 	/**
-	 * Prepares the frame for the element's figure.
-	 * @param address what a lab would open, with the page's choices
-	 * @param size the element's own rule
-	 * @returns what the frame opens instead; nothing if the site can't be reached
+	 * Prepares the iframe for the element's figure.
+	 * @param address the lab URL, which holds the embed options
+	 * @param size the element's `:host` rule
+	 * @returns the figure's URL, or undefined if the site can't be reached
 	 */
 	prepare?(
 		lab: HTMLElement,
@@ -27,11 +30,11 @@ export interface FigureScript {
 	if (!found) return undefined;
 	const { url, title } = found;
 	url.search = search;
-	// No server gets to see this part of an address, and none limits its length.
+	// Put the source in the fragment, which isn't sent to servers and so isn't subject to their length limits.
 	if (name === '') url.hash = String(new URLSearchParams({ text: await textIn(lab) }));
 	frame.title = lab.title || title;
 	frame.loading = lab.getAttribute('loading') === 'eager' ? 'eager' : 'lazy';
-	// The still doesn't wait for the frame's scripts.
+	// Show the static picture without waiting for the frame's scripts.
 	frame.style.opacity = '1';
 	Object.assign(frame.parentElement!.style, { border: '0', borderRadius: '0', background: 'none' });
 	addEventListener('message', ({ source, data }: MessageEvent<Resize | undefined>) => {
@@ -42,7 +45,7 @@ export interface FigureScript {
 	return url.href;
 };
 
-/** What the author has written into the element, or with `for`, into the code block above it. */
+/** Returns a custom figure's source: the element's content or, with `for`, the code block above the element. */
 async function textIn(lab: HTMLElement): Promise<string> {
 	await whenParsed();
 	if (lab.hasAttribute('for') || lab.querySelector('pre')) {

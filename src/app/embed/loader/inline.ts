@@ -1,14 +1,14 @@
 import { escapeText } from '../../../core/formats/html.ts';
 
 /**
- * Loaded for `isolation="inline"`: the lab isn't a page of another site then, but a document in the element's shadow root that
- * belongs to the page around it. Its files are the same.
+ * The script loaded for `isolation="inline"`. It loads the lab through `srcdoc`, so that the frame has the host page's
+ * origin.
  */
 const script = document.currentScript as HTMLScriptElement & InlineScript;
 const site = new URL('.', script.src).href;
 
 export interface InlineScript {
-	/** @param address of the page that the frame would otherwise open */
+	/** Fetches the page at `address` and sets it as the frame's `srcdoc`. */
 	fill?(frame: HTMLIFrameElement, address: string): Promise<void>;
 }
 
@@ -22,14 +22,14 @@ script.fill = async (frame, address) => {
 		return;
 	}
 	const page = await response.text();
-	// The policy of the page around it holds in it, too. So its first script has to be a file, and the nonce is needed there.
+	// A srcdoc frame inherits the host page's CSP, so replace the inline script with a file, and add the nonce.
 	frame.srcdoc = page
 		.replace('<html', () => `<html data-address="${escapeText(address)}"`)
 		.replace(
 			/(<script>|<base )[^]*?<\/script>/,
 			() => `<base href="${site}" /><script src="${site}embed-frame.js"></script>`
 		)
-		// A nonce doesn't cover the attributes in a figure's still, so figure/first-paint.ts sets those.
+		// A nonce doesn't apply to style attributes, so rename them. figure/first-paint.ts applies them by script.
 		.replace(/(<\w[^<>]* )style="/g, '$1data-style="')
 		.replace(/<(script|link|style)\b/g, (tag) => `${tag} nonce="${escapeText(script.nonce)}"`);
 };

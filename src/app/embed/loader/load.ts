@@ -1,10 +1,13 @@
-/** This script, which may also have been loaded as a module. Everything else is next to it. */
+/** The <script> element of embed.js. `currentScript` is null if it was loaded as a module. */
 export const script =
 	(document.currentScript as HTMLScriptElement | null) ??
 	document.querySelector<HTMLScriptElement>('script[src*="embed.js"]')!;
 export const site = new URL('.', script.src || location.href);
 
-/** Everything comes as a script: that needs no permission besides the one for this script. @returns what it leaves at its element */
+/**
+ * Loads a file with a <script> element, so that it needs no more CSP or CORS permissions than embed.js.
+ * @returns the element, on which the loaded script has set its exports
+ */
 export function load<Left>(file: string): Promise<Left> {
 	const request = document.createElement('script');
 	request.src = site.href + file;

@@ -1,4 +1,4 @@
-/** How a preview looks, without spaces that nobody needs. The colours are those of ui/styles/tokens.css. */
+/** The element's base styles, minified by hand. The colours match ui/styles/tokens.css. */
 export const STYLES = [
 	':host{display:block;height:520px}',
 	':host([hidden]){display:none}',
@@ -12,7 +12,7 @@ export const STYLES = [
 	'.code iframe{position:static;height:520px}'
 ].join('');
 
-/** These come with a preview's texts, because a page with figures doesn't need them. */
+/** Styles for previews. They're loaded with the preview data, because pages with only figures don't need them. */
 export const PREVIEW_STYLES = /* @__PURE__ */ [
 	'span{color:light-dark(#3f4c52,#b2bec3)}',
 	'svg{flex:none}',
@@ -33,5 +33,5 @@ export const PREVIEW_STYLES = /* @__PURE__ */ [
 	'.leader,.mark .leader{fill:var(--swarm-honey,light-dark(#e69f00,#efae2b))}'
 ].join('');
 
-/** The colours and the font that the page around it can choose, as --swarm-paper and so on. */
+/** The CSS properties that the host page can override, such as `--swarm-paper`. */
 export const OVERRIDES = ['paper', 'panel', 'ink', 'honey', 'sans', 'mono', 'radius'] as const;

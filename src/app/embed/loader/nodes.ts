@@ -1,14 +1,14 @@
 import type { Tree } from './tree.ts';
 
-/** A machine as it is when the lesson begins. */
+/** A machine's state at the start of the lesson. */
 export interface PreviewNode {
 	name: string;
 	isManager: boolean;
-	/** As `docker node ls` says; '' while it's in no swarm. */
+	/** The status as in `docker node ls`, or '' if the machine isn't in a swarm. */
 	state: string;
 }
 
-/** A hexagon for a manager and a square for a worker, on a grid of 16. */
+/** Returns a machine's 16×16 icon: a hexagon for a manager, or a square for a worker. */
 export const glyphOf = ({ isManager, state }: PreviewNode): Tree => [
 	'path',
 	{
@@ -17,10 +17,10 @@ export const glyphOf = ({ isManager, state }: PreviewNode): Tree => [
 	}
 ];
 
-/** As in the running lab's diagram. */
+/** Shortens the status to match the label in the live diagram. */
 export const shortState = ({ state }: PreviewNode): string => state.replace('Ready, ', '');
 
-/** The machines of a cluster, in as many rows as their names need. Of more than nine, the last ones are only counted. */
+/** Renders a cluster's machines. If there are more than nine, shows the first eight and a count of the rest. */
 export function drawNodes(nodes: readonly PreviewNode[]): Tree {
 	const draw = (node: PreviewNode, i: number): Tree =>
 		i === 8 && nodes[9]
@@ -34,7 +34,7 @@ export function drawNodes(nodes: readonly PreviewNode[]): Tree {
 	return ['div', { class: 'nodes' }, ...nodes.slice(0, 9).map(draw)];
 }
 
-/** @param isFormed whether the machines are a swarm from the start, which the first manager leads */
+/** @param isFormed true if the machines start as a swarm, with the first manager as leader */
 export function nodesOf(
 	machines: readonly { name: string; role: 'manager' | 'worker'; outside?: true }[],
 	isFormed: boolean

@@ -1,6 +1,6 @@
 /**
- * Runs in embed.html, for places that take frames but no scripts: the same preview as that of `<swarm-lab>`. When the reader
- * starts it, the running lab takes its place in the frame.
+ * Entry point of embed.html, for sites that allow iframes but not scripts. Shows the `<swarm-lab>` preview, and
+ * navigates to the live lab when the reader starts it.
  */
 import { OPTIONS } from '../options.ts';
 import { setPolicy } from '../policy.ts';
@@ -20,10 +20,10 @@ document.documentElement.lang = given.get('lang') ?? navigator.language;
 lab.addEventListener('swarm:start', (event) => {
 	if (given.has('figure')) return;
 	event.preventDefault();
-	// Without an entry in the history, Back still leads out of the page around the frame.
+	// Don't add a history entry, so that the Back button still leaves the host page.
 	location.replace(`embed-live.html${location.search}`);
 });
-// No lab will run that could tell the page around the frame.
+// Forward errors to the host page from here, because the lab that normally reports them won't start.
 lab.addEventListener('swarm:error', (event) => {
 	const { message } = (event as CustomEvent<{ message: string }>).detail;
 	addEventListener('message', ({ source, data, ports: [port] }: MessageEvent<Partial<Connect> | undefined>) => {

@@ -17,13 +17,13 @@ export interface Appearance {
 	properties: [name: string, value: string][];
 }
 
-/** An option of the tag, or of the script, where it can also begin with `data-`. */
+/** Reads an option from the <swarm-lab> or <script> element, with or without the `data-` prefix. */
 export const optionOf = (source: Element, name: string): string | null =>
 	source.getAttribute(name) ?? source.getAttribute(`data-${name}`);
 
 /**
- * @param source the tag or the script that has turned the post on
- * @param text an element of the post, which decides whatever the source leaves open
+ * @param source the <swarm-lab> or <script> element that enabled the post
+ * @param text an element in the post, from which unset options are inherited
  */
 export function appearanceOf(source: Element, text: Element): Appearance {
 	const language = preferredLanguage([optionOf(source, 'lang') || languageAt(text), ...navigator.languages]);
