@@ -1,7 +1,7 @@
 import { containerCode } from '../engine/daemon/late.ts';
 import type { Engine } from '../engine/engine.ts';
 import { numberToIp, parseSubnet } from '../sim/net/ip-address.ts';
-import { bridgeName, macOf } from '../engine/networks/ip-address.ts';
+import { bridgeName, macOf } from '../engine/networks/interfaces.ts';
 import type { Era } from '../era/era.ts';
 import type { Files } from '../sim/fs/files.ts';
 import type { Net } from '../sim/net/net.ts';

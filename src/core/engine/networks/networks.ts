@@ -21,7 +21,7 @@ import type { EngineContext } from '../engine-context.ts';
 import { Endpoints, type NetworkEndpoint } from './endpoints.ts';
 import { checkAuxiliary, checkBeforePool, checkIpam, givenAway } from './ipam-config.ts';
 import { ipToNumber, isInSubnet, numberToIp, parseSubnet } from '../../sim/net/ip-address.ts';
-import { bridgeName, macOf } from './ip-address.ts';
+import { bridgeName, macOf } from './interfaces.ts';
 import { noteLeftOut, noteMixedEncryption } from './network-options.ts';
 import { pruneFilter } from '../prune-filter.ts';
 import { draw, TIMING } from '../timings.ts';

@@ -22,7 +22,7 @@ import { fileErrorMessage, checkProcessLimit, withinLimits } from '../../sim/lim
 import { fewAtOnce } from './few-at-once.ts';
 import { ContainerNet, type ContainerRoutes } from './container-net.ts';
 import { numberToIp, parseSubnet } from '../../sim/net/ip-address.ts';
-import { macOf } from '../networks/ip-address.ts';
+import { macOf } from '../networks/interfaces.ts';
 import { ListenError, type ContainerWorld } from './program.ts';
 import { baseName, findExecutable, NoExecutableError, type Executable, type Runnable } from './executable.ts';
 import { MemoryGroup } from './memory.ts';

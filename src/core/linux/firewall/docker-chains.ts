@@ -1,4 +1,4 @@
-import { bridgeName } from '../../engine/networks/ip-address.ts';
+import { bridgeName } from '../../engine/networks/interfaces.ts';
 import { separatesContainers } from '../../engine/networks/network-options.ts';
 import type { Networks } from '../../engine/networks/networks.ts';
 import type { FirewallMachine } from './lazy.ts';
