@@ -14,7 +14,7 @@ const UNIT_NS: Readonly<Record<string, number>> = {
 
 /** An invalid duration. The message matches Go's time.ParseDuration. */
 export class DurationError extends Error {
-	override name = 'DurationFault';
+	override name = 'DurationError';
 }
 
 /** Parses a duration such as '1m30s' into nanoseconds, like Go's time.ParseDuration. @throws DurationError */

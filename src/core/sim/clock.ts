@@ -19,7 +19,7 @@ export function withClock(sim: Sim, clock: Clock): Sim {
 		at: sim.at.bind(sim),
 		atEnd: sim.atEnd.bind(sim),
 		after: sim.after.bind(sim),
-		standStill: sim.standStill.bind(sim),
+		suspend: sim.suspend.bind(sim),
 		nextAt: sim.nextAt.bind(sim),
 		step: sim.step.bind(sim),
 		runUntil: sim.runUntil.bind(sim)

@@ -5,19 +5,19 @@ import type { Process } from './process.ts';
  * Simulation code that the page loads on demand, because the first commands don't need it. All worlds share the loaded
  * module. In Node, every module is provided at startup.
  */
-export class LazyModule<Part extends object = object> {
+export class LazyModule<Module extends object = object> {
 	/** True if a process needed this module before it was loaded. */
-	wasMissed = false;
-	private module: Part | undefined;
+	wasAwaited = false;
+	private module: Module | undefined;
 
 	/** @param name the module's name in error messages */
 	constructor(readonly name: string) {}
 
-	get isThere(): boolean {
+	get isLoaded(): boolean {
 		return this.module !== undefined;
 	}
 
-	provide(module: Part): void {
+	provide(module: Module): void {
 		this.module = module;
 	}
 
@@ -25,15 +25,15 @@ export class LazyModule<Part extends object = object> {
 	 * Returns the module, suspending the whole simulation until it is loaded. This keeps runs independent of the download
 	 * time.
 	 */
-	*load(): Process<Part> {
-		this.wasMissed ||= !this.isThere;
-		if (!this.isThere) yield { call: 'await', part: this };
+	*load(): Process<Module> {
+		this.wasAwaited ||= !this.isLoaded;
+		if (!this.isLoaded) yield { call: 'await', module: this };
 		return this.loaded;
 	}
 
 	/** The loaded module, for code that can't wait. Throws if it hasn't been loaded yet. */
-	get loaded(): Part {
-		invariant(this.module, 'a part that nobody has loaded; import World from common/eager-world.ts', this.name);
+	get loaded(): Module {
+		invariant(this.module, 'a lazy module is not loaded; import World from common/eager-world.ts', this.name);
 		return this.module;
 	}
 }

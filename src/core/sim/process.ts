@@ -16,7 +16,7 @@ export type Syscall =
 	| { call: 'park'; on: WaitQueue; timeoutMs: number | undefined; isAnswer: boolean }
 	| { call: 'pause' }
 	| { call: 'self' }
-	| { call: 'await'; part: LazyModule }
+	| { call: 'await'; module: LazyModule }
 	| { call: 'nest'; process: Process<unknown> };
 
 /** Linux signal numbers on x86 and ARM. Source: signal(7). */
@@ -358,7 +358,7 @@ export class Proc {
 					this.sleepFor(this.pending.length > 0 ? 1 : Math.max(1, ms), undefined);
 					break;
 				} else if (syscall.call === 'await') {
-					this.scope.kernel.standStill(syscall.part, () => this.run(undefined, true));
+					this.scope.kernel.suspend(syscall.module, () => this.run(undefined, true));
 					break;
 				} else if (this.pending.length > 0) {
 					continue;

@@ -41,7 +41,7 @@ export class Sim {
 	 * Set while the simulation is waiting for a lazy module. `rest` resumes the interrupted step before anything else
 	 * runs.
 	 */
-	private suspended: { part: LazyModule; rest: QueueItem } | undefined;
+	private suspended: { module: LazyModule; rest: QueueItem } | undefined;
 
 	constructor(
 		readonly seed: number | string,
@@ -95,16 +95,16 @@ export class Sim {
 
 	/** The lazy module that the simulation is waiting for, if any. */
 	get pendingModule(): LazyModule | undefined {
-		return this.suspended?.part.isThere ? undefined : this.suspended?.part;
+		return this.suspended?.module.isLoaded ? undefined : this.suspended?.module;
 	}
 
 	/**
 	 * @internal Suspends the simulation in the middle of a step. `resume` finishes the step once the module is loaded.
 	 */
-	standStill(part: LazyModule, resume: () => void): void {
-		invariant(this.canWait, 'a part that nobody has loaded; import World from common/eager-world.ts', part.name);
+	suspend(module: LazyModule, resume: () => void): void {
+		invariant(this.canWait, 'a lazy module is not loaded; import World from common/eager-world.ts', module.name);
 		this.suspended = {
-			part,
+			module,
 			rest: new QueueItem(this.now, false, 0, resume, undefined, this.trace.cause, this.trace.journey)
 		};
 	}

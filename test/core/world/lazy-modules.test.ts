@@ -30,7 +30,7 @@ const startOf = (era: EraId): Recording => ({
 function live(start: Recording, lines: readonly string[], meanwhile = ''): string[] {
 	const { first, next, rest } = modulesOf(start);
 	const missing = new Set([...first, ...next, ...rest, ...Object.values(APPLICATIONS).map(({ code }) => code)]);
-	const isThere = vi.spyOn(LazyModule.prototype, 'isThere', 'get').mockImplementation(function (this: LazyModule) {
+	const isLoaded = vi.spyOn(LazyModule.prototype, 'isLoaded', 'get').mockImplementation(function (this: LazyModule) {
 		return !missing.has(this);
 	});
 	const loaded = vi.spyOn(LazyModule.prototype, 'loaded', 'get').mockImplementation(function (this: LazyModule) {
@@ -53,7 +53,7 @@ function live(start: Recording, lines: readonly string[], meanwhile = ''): strin
 			}
 		}
 	} finally {
-		isThere.mockRestore();
+		isLoaded.mockRestore();
 		loaded.mockRestore();
 	}
 	const replayed = new World(world.recording());
@@ -138,7 +138,7 @@ test("a solution's command runs to its end, although its parts come late", () =>
 	const start = startOf('28.2');
 	const { first, next, rest } = modulesOf(start);
 	const missing = new Set([...first, ...next, ...rest]);
-	const isThere = vi.spyOn(LazyModule.prototype, 'isThere', 'get').mockImplementation(function (this: LazyModule) {
+	const isLoaded = vi.spyOn(LazyModule.prototype, 'isLoaded', 'get').mockImplementation(function (this: LazyModule) {
 		return !missing.has(this);
 	});
 	const world = new World(start);
@@ -152,7 +152,7 @@ test("a solution's command runs to its end, although its parts come late", () =>
 			expect(next.value).toMatchObject({ code: 0 });
 		}
 	} finally {
-		isThere.mockRestore();
+		isLoaded.mockRestore();
 	}
 });
 
@@ -174,11 +174,11 @@ test('a world can be made with the parts that the page loads for its start', () 
 		cluster: { ...usual.cluster, formed: true, files: [{ machine: 'mgr1', path, text }] }
 	}));
 	let start: readonly LazyModule[] = [];
-	const isThere = vi.spyOn(LazyModule.prototype, 'isThere', 'get').mockImplementation(function (this: LazyModule) {
+	const isLoaded = vi.spyOn(LazyModule.prototype, 'isLoaded', 'get').mockImplementation(function (this: LazyModule) {
 		return start.includes(this);
 	});
 	const loaded = vi.spyOn(LazyModule.prototype, 'loaded', 'get').mockImplementation(function (this: LazyModule) {
-		if (!this.isThere) throw new Error(`${this.name} was used without waiting for it`);
+		if (!this.isLoaded) throw new Error(`${this.name} was used without waiting for it`);
 		return Reflect.get(this, 'part');
 	});
 	try {
@@ -187,7 +187,7 @@ test('a world can be made with the parts that the page loads for its start', () 
 			expect.soft(() => new World(recording), recording.lesson).not.toThrow();
 		}
 	} finally {
-		isThere.mockRestore();
+		isLoaded.mockRestore();
 		loaded.mockRestore();
 	}
 	console.log(`${ofLessons.length} lessons and incidents`);

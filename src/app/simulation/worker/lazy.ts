@@ -58,7 +58,7 @@ export function modulesOf({
 }
 
 export async function loadModule(module: LazyModule): Promise<void> {
-	if (!module.isThere) await withRetry(() => importAndProvide(module));
+	if (!module.isLoaded) await withRetry(() => importAndProvide(module));
 }
 
 export async function loadModules(modules: readonly LazyModule[]): Promise<void> {

@@ -25,7 +25,7 @@ export async function loadWorldFactory({ recording, lesson, step = 0 }: StartReq
 	return {
 		world(other = recording) {
 			const world = createWorld(other);
-			if (!rest.every(({ isThere }) => isThere))
+			if (!rest.every(({ isLoaded }) => isLoaded))
 				Promise.all([preloading, afterFirstCommand(world, preloading)])
 					.then(() => loadModules(rest))
 					.catch(() => {});

@@ -174,7 +174,7 @@ describe('the driver of a world', () => {
 			const own = new Desk(standInMakers);
 			const world = createWorld(recording);
 			world.sim.canWait = true;
-			world.sim.after(100, () => world.sim.standStill(part, () => {}));
+			world.sim.after(100, () => world.sim.suspend(part, () => {}));
 			own.makers = () => ({ world: () => world, lesson: () => undefined, load });
 			await own.driver.start({ recording, playing: true, speed: 1 });
 			own.pass(5000);
@@ -198,7 +198,7 @@ describe('the driver of a world', () => {
 				own.posted.flatMap((message) => (message.type === 'recorded' ? message.inputs : []));
 			world
 				.terminal('mgr1')
-				.onOutput(() => part.isThere || world.sim.pendingModule || world.sim.standStill(part, () => {}));
+				.onOutput(() => part.isLoaded || world.sim.pendingModule || world.sim.suspend(part, () => {}));
 			own.driver.receive({ type: 'input', machine: 'mgr1', text: '\r' });
 			own.pass(1000);
 			expect(world.sim.pendingModule).toBe(part);

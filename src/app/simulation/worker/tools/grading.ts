@@ -34,6 +34,6 @@ export function continueReplay(
 	}
 	// Discard a replay that needed the drill module before it was loaded. `runTool` loads the module and restarts the
 	// replay.
-	if (drillCode.isThere || !drillCode.wasMissed) unfinished = play;
+	if (drillCode.isLoaded || !drillCode.wasAwaited) unfinished = play;
 	return undefined;
 }

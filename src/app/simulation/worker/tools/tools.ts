@@ -98,10 +98,10 @@ export type Tools = typeof TOOLS;
 export async function runTool(name: keyof Tools, args: readonly unknown[]): Promise<unknown> {
 	await loadAllButDrill();
 	const run = async (): Promise<unknown> => await Reflect.apply(TOOLS[name], undefined, args);
-	if (drillCode.isThere) return run();
+	if (drillCode.isLoaded) return run();
 	const first = run();
 	await first.catch(() => {});
-	if (!drillCode.wasMissed) return first;
+	if (!drillCode.wasAwaited) return first;
 	await loadModule(drillCode);
 	return run();
 }
