@@ -514,18 +514,18 @@ export class Machine implements LinuxMachine {
 				createTerminal: (...args) => new Tty(...args)
 			},
 			nextRequest: this.options.nextRequest,
-			createSwarm: (parts) =>
+			createSwarm: (context) =>
 				new LazySwarm({
 					sim,
-					scope: parts.scope,
+					scope: context.scope,
 					net,
 					host: this.host,
 					hostname: this.hostname,
 					address: this.address,
 					era: this.era,
-					executor: parts.executor,
+					executor: context.executor,
 					addressInHosts: (name) => addressInHosts(this.files, name),
-					onStoreChange: parts.onStoreChange,
+					onStoreChange: context.onStoreChange,
 					onPanic: (why, fields) => this.onPanic(why, fields),
 					logError: (text, fields) => this.unit.logError(text, fields),
 					disk: this.swarmDisk,

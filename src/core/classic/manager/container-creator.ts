@@ -82,13 +82,13 @@ export class ContainerCreator {
 	 * @throws SwarmError
 	 */
 	*create(given: ContainerCreateRequest, name: string, request: number): Process<CachedContainer> {
-		const { context: parts } = this.cluster;
-		const { dialect, createRetry, log } = parts;
+		const { context } = this.cluster;
+		const { dialect, createRetry, log } = context;
 		if (dialect === 'rc1') {
 			this.checkName(name);
 			return yield* this.withLock(this.createOnce(given, name, request));
 		}
-		const config = withLabels(given, parts.rng.hex(64));
+		const config = withLabels(given, context.rng.hex(64));
 		reschedulePolicy(config.Labels ?? {});
 		let retries = 0;
 		let failure: SwarmError;

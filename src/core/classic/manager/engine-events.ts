@@ -13,7 +13,7 @@ export interface EventSource {
 	openEvents(): Process<ApiStream | undefined>;
 	/** Returns the delay before reconnecting to an unreachable engine. */
 	reconnectMs(): number;
-	takeEvent(message: EventMessage): Process<void>;
+	handleEvent(message: EventMessage): Process<void>;
 }
 
 /** Reads an engine's event stream, and reconnects until the engine becomes unhealthy. */
@@ -43,6 +43,6 @@ function* readEvents(stream: ApiStream, engine: EventSource): Process<void> {
 		rest += chunk.text;
 		const lines = rest.split('\n');
 		rest = lines.pop()!;
-		for (const line of lines) if (line.trim() !== '') yield* engine.takeEvent(JSON.parse(line) as EventMessage);
+		for (const line of lines) if (line.trim() !== '') yield* engine.handleEvent(JSON.parse(line) as EventMessage);
 	}
 }

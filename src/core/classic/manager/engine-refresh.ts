@@ -14,9 +14,9 @@ export interface RefreshableEngine {
 	refreshMs(): number;
 	readSpecs(): Process<void>;
 	refreshAll(): Process<void>;
-	comeBack(): void;
-	giveUp(): void;
-	listenAgain(): void;
+	markHealthy(): void;
+	markUnhealthy(): void;
+	startEventMonitor(): void;
 }
 
 /** Periodically refreshes an engine's cached state. Source: refreshLoop in cluster/node.go (rc1), engine.go (1.2.5). */
@@ -34,15 +34,15 @@ export function* refreshLoop(engine: RefreshableEngine, { sim, net, machine, dia
 			if (!isRc1 && (!wasHealthy || engine.areSpecsOld)) yield* updateSpecs(engine, log);
 			yield* engine.refreshAll();
 			if (isRc1 && !wasHealthy) {
-				engine.comeBack();
+				engine.markHealthy();
 				yield* updateSpecs(engine, log);
 			}
-			if (!wasHealthy) engine.listenAgain();
+			if (!wasHealthy) engine.startEventMonitor();
 		} catch (error) {
 			if (!(error instanceof SwarmError)) throw error;
 			if (!isRc1) continue;
 			log('error', `[${engine.id}/${engine.name}] Flagging node as dead. Updated state failed: ${error.message}`);
-			engine.giveUp();
+			engine.markUnhealthy();
 		}
 	}
 }

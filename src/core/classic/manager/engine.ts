@@ -183,7 +183,7 @@ export class ManagedEngine {
 	/** Starts the refresh loop and the event monitor. */
 	startMonitoring(): void {
 		this.scope.spawn(refreshLoop(this, this.context), { name: `refresh ${this.name}` });
-		this.listenAgain();
+		this.startEventMonitor();
 	}
 
 	disconnect(): void {
@@ -244,12 +244,12 @@ export class ManagedEngine {
 		return this.context.sim.now - this.specsAt > SPECS_MS;
 	}
 
-	listenAgain(): void {
+	startEventMonitor(): void {
 		this.scope.spawn(monitorEvents(this), { name: `events ${this.name}` });
 	}
 
 	/** Marks the engine as unhealthy. rc1 does this after a single failed refresh. */
-	giveUp(): void {
+	markUnhealthy(): void {
 		const wasHealthy = this.isHealthy;
 		this.state = 'Unhealthy';
 		if (wasHealthy) this.listener.state(this, 'disconnect');
@@ -263,7 +263,7 @@ export class ManagedEngine {
 		return this.context.dialect === 'rc1' ? RECONNECT_RC1_MS : this.refreshDelay(this.failures);
 	}
 
-	*takeEvent(message: EventMessage): Process<void> {
+	*handleEvent(message: EventMessage): Process<void> {
 		if (message.Type === 'image') yield* this.refreshImages();
 		if (this.context.dialect !== 'rc1') {
 			if (message.Type === 'network') yield* this.refreshNetworks();
@@ -329,11 +329,11 @@ export class ManagedEngine {
 	private recordSuccess(): void {
 		if (this.context.dialect === 'rc1') return;
 		this.setError('');
-		if (this.state === 'Unhealthy') this.comeBack();
+		if (this.state === 'Unhealthy') this.markHealthy();
 		this.failures = 0;
 	}
 
-	comeBack(): void {
+	markHealthy(): void {
 		const { log, dialect } = this.context;
 		if (dialect === 'rc1') log('info', `[${this.id}/${this.name}] Node came back to life. Hooray!`);
 		else {

@@ -19,13 +19,13 @@ export interface Leadership {
  * DriverStatus instead.
  */
 export function infoOf(cluster: Cluster, leadership: Leadership | undefined, hasSystemStatus: boolean): unknown {
-	const { context: parts } = cluster;
+	const { context } = cluster;
 	const engines = cluster.listedEngines();
 	const members = cluster.members();
 	const total = (of: (engine: ManagedEngine) => number): number => members.reduce((sum, engine) => sum + of(engine), 0);
 	const count = (test: (status: string) => boolean): number =>
 		total((engine) => [...engine.containers.values()].filter(({ info }) => test(info.State.Status)).length);
-	if (parts.dialect === 'rc1') {
+	if (context.dialect === 'rc1') {
 		return {
 			Containers: total((engine) => engine.containers.size),
 			DriverStatus: [['\bNodes', String(engines.length)], ...engines.map((engine) => [engine.name, engine.address])],
@@ -58,14 +58,14 @@ export function infoOf(cluster: Cluster, leadership: Leadership | undefined, has
 		BridgeNfIp6tables: true,
 		Debug: false,
 		OomKillDisable: true,
-		KernelVersion: parts.kernel,
+		KernelVersion: context.kernel,
 		OperatingSystem: 'linux',
-		Architecture: parts.architecture,
+		Architecture: context.architecture,
 		NCPU: total((engine) => engine.totalCpus),
 		MemTotal: total((engine) => engine.totalMemory),
-		Name: parts.machine,
+		Name: context.machine,
 		Labels: null,
-		ServerVersion: DIALECTS[parts.dialect].serverVersion
+		ServerVersion: DIALECTS[context.dialect].serverVersion
 	};
 }
 
@@ -86,7 +86,7 @@ function engineRows(engine: ManagedEngine): Row[] {
 	const states = [...engine.containers.values()].map(({ info }) => info.State.Status);
 	const running = states.filter((state) => state === 'running').length;
 	const paused = states.filter((state) => state === 'paused').length;
-	const parts = ` (${running} Running, ${paused} Paused, ${states.length - running - paused} Stopped)`;
+	const breakdown = ` (${running} Running, ${paused} Paused, ${states.length - running - paused} Stopped)`;
 	const labels = Object.keys(engine.labels)
 		.sort()
 		.map((key) => `${key}=${engine.labels[key]!}`);
@@ -94,7 +94,7 @@ function engineRows(engine: ManagedEngine): Row[] {
 		[` ${displayName(engine)}`, engine.address],
 		['  └ ID', engine.id],
 		['  └ Status', engine.state],
-		['  └ Containers', `${states.length}${engine.isHealthy ? parts : ''}`],
+		['  └ Containers', `${states.length}${engine.isHealthy ? breakdown : ''}`],
 		['  └ Reserved CPUs', `${engine.usedCpus} / ${engine.totalCpus}`],
 		['  └ Reserved Memory', `${bytesSize(engine.usedMemory)} / ${bytesSize(engine.totalMemory)}`],
 		['  └ Labels', labels.join(', ')],

@@ -70,12 +70,12 @@ class Manager {
 	}
 
 	*run(): Process<number> {
-		const { options, cluster, scope, context: parts } = this;
+		const { options, cluster, scope, context } = this;
 		const { sys } = this.command;
-		if (parts.dialect === 'rc1') this.logEvents();
+		if (context.dialect === 'rc1') this.logEvents();
 		scope.spawn(this.watchDiscovery(), { name: 'discovery' });
 		const replication = options.replication && this.replicate();
-		if (!replication && parts.dialect !== 'rc1') startWatchdog(cluster);
+		if (!replication && context.dialect !== 'rc1') startWatchdog(cluster);
 		const handlerFor = managerApi({
 			cluster,
 			cors: options.cors,
@@ -91,10 +91,10 @@ class Manager {
 				throw new SwarmError(`listen tcp ${address}: bind: address already in use${hint}`);
 			}
 			serveTcp(host, port, scope, handlerFor);
-			parts.log(
+			context.log(
 				'info',
-				`Listening for HTTP${parts.dialect === 'rc1' ? ' on tcp (' + address + ')' : ''}`,
-				parts.dialect === 'rc1' ? {} : { addr: address, proto: 'tcp' }
+				`Listening for HTTP${context.dialect === 'rc1' ? ' on tcp (' + address + ')' : ''}`,
+				context.dialect === 'rc1' ? {} : { addr: address, proto: 'tcp' }
 			);
 		}
 		this.traceState('running');
@@ -111,20 +111,20 @@ class Manager {
 	}
 
 	private replicate(): Replication {
-		const { options, context: parts, discovery } = this;
+		const { options, context, discovery } = this;
 		if (!discovery.lock) {
 			throw new SwarmError('Leader election is only supported with consul, etcd and zookeeper discovery.');
 		}
 		let stop: (() => void) | undefined;
-		return new Replication(parts, discovery.lock, options.advertise, options.replicationTtlMs, (isPrimary) => {
+		return new Replication(context, discovery.lock, options.advertise, options.replicationTtlMs, (isPrimary) => {
 			stop?.();
 			stop = isPrimary ? startWatchdog(this.cluster) : undefined;
 		});
 	}
 
 	private *watchDiscovery(): Process {
-		const { discovery, cluster, context: parts } = this;
-		if (parts.dialect === 'rc1') {
+		const { discovery, cluster, context } = this;
+		if (context.dialect === 'rc1') {
 			try {
 				cluster.update(yield* discovery.fetch());
 			} catch (error) {
@@ -137,7 +137,7 @@ class Manager {
 		}
 		yield* discovery.watch(
 			(addresses) => cluster.update(addresses),
-			(message) => parts.log('error', `Discovery error: ${message}`)
+			(message) => context.log('error', `Discovery error: ${message}`)
 		);
 		return 0;
 	}

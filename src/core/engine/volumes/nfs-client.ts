@@ -22,7 +22,7 @@ export interface Share {
 	userFor(user: Credentials): Credentials;
 }
 
-/** What a machine exports (world/nfs). */
+/** What a machine exports (linux/nfs). */
 export interface NfsServer {
 	/** Undefined if this client can't have that path. */
 	share(path: string, client: Host, version: number): Share | undefined;

@@ -23,16 +23,14 @@ export class MachineApt extends Apt {
 	override *run(): Process<number> {
 		if (this.catalog.preferences.error && /install|remove|purge|upgrade/.test(this.command))
 			return yield* this.fail(this.catalog.preferences.error);
-		const { mistake } = readSources(this.machine.files);
-		return mistake === undefined
-			? yield* super.run()
-			: yield* this.fail(mistake, 'The list of sources could not be read.');
+		const { error } = readSources(this.machine.files);
+		return error === undefined ? yield* super.run() : yield* this.fail(error, 'The list of sources could not be read.');
 	}
 
 	protected override *updateExtraRepositories(nextNumber: number): Process<string[]> {
-		const { lines, complaints } = yield* fetchLists(this.sys, this.catalog.release, nextNumber);
+		const { lines, warnings } = yield* fetchLists(this.sys, this.catalog.release, nextNumber);
 		for (const line of lines) yield* this.print(`${line}\n`);
-		return complaints;
+		return warnings;
 	}
 
 	protected override find(name: string): Package | undefined {

@@ -29,9 +29,9 @@ export function* aptCache(sys: Sys, catalog: Catalog): Process<number> {
 			for (const entry of versions)
 				yield* sys.stdout.write(`${name.padStart(10)} | ${entry.version.padStart(10)} | ${indexOf(entry)}\n`);
 	}
-	const { error: mistake } = catalog.preferences;
-	if (mistake) yield* sys.stderr.write(`E: ${mistake}\n`);
-	return mistake ? FAILED : 0;
+	const { error } = catalog.preferences;
+	if (error) yield* sys.stderr.write(`E: ${error}\n`);
+	return error ? FAILED : 0;
 }
 
 function policy(name: string, catalog: Catalog): string {

@@ -39,7 +39,7 @@ export function releaseOf(system: string): Release {
 }
 
 /** Reads apt's sources in both the one-line and deb822 formats of sources.list(5). */
-export function readSources(files: Files): { sources: Source[]; mistake?: string } {
+export function readSources(files: Files): { sources: Source[]; error?: string } {
 	const sources: Source[] = [];
 	const add = (uri: string, suite: string, components: string[], signedBy: string | undefined): void => {
 		const isDockers = /^https?:\/\/(download\.docker\.com|.+\/docker-ce)\/linux\//.test(uri);
@@ -50,9 +50,9 @@ export function readSources(files: Files): { sources: Source[]; mistake?: string
 			const [type, uri, suite, ...components] = line.replace(/#.*|\[[^[\]]*\]/g, '').match(/\S+/g) ?? [];
 			if (type === undefined || type === 'deb-src') continue;
 			if (type !== 'deb')
-				return { sources, mistake: `Type '${type}' is not known on line ${i + 1} in source list ${path}` };
+				return { sources, error: `Type '${type}' is not known on line ${i + 1} in source list ${path}` };
 			const lacks = missingField(uri, suite, components);
-			if (lacks) return { sources, mistake: `Malformed entry ${i + 1} in list file ${path} (${lacks})` };
+			if (lacks) return { sources, error: `Malformed entry ${i + 1} in list file ${path} (${lacks})` };
 			add(uri!, suite!, components, /signed-by=([^\s\]]+)/.exec(line)?.[1]);
 		}
 	}
@@ -62,7 +62,7 @@ export function readSources(files: Files): { sources: Source[]; mistake?: string
 				new RegExp(`^${name}:(.*)`, 'im').exec(stanza)?.[1]!.match(/\S+/g) ?? [];
 			if (!field('Types').includes('deb') || field('Enabled')[0] === 'no') continue;
 			const lacks = missingField(field('URIs')[0], field('Suites')[0], field('Components'));
-			if (lacks) return { sources, mistake: `Malformed entry ${i + 1} in sources file ${path} (${lacks})` };
+			if (lacks) return { sources, error: `Malformed entry ${i + 1} in sources file ${path} (${lacks})` };
 			add(field('URIs')[0]!, field('Suites')[0]!, field('Components'), field('Signed-By')[0]);
 		}
 	}
@@ -88,10 +88,10 @@ export function* fetchLists(
 	sys: Sys,
 	release: Release,
 	first: number
-): Process<{ lines: string[]; complaints: string[] }> {
+): Process<{ lines: string[]; warnings: string[] }> {
 	const { files, sim } = sys.machine;
 	const lines: string[] = [];
-	const complaints: string[] = [];
+	const warnings: string[] = [];
 	const wasKnown = files.exists(DOCKER_LIST);
 	let isKnown = false;
 	let number = first;
@@ -109,14 +109,14 @@ export function* fetchLists(
 					? `Could not resolve '${host}'`
 					: `Could not connect to ${host}:443. - connect (${failure.error})`;
 			lines.push(`Err:${number++} ${title} InRelease`, `  ${why}`);
-			complaints.push(
+			warnings.push(
 				`W: Failed to fetch ${uri}/dists/${suite}/InRelease  ${why}`,
 				'W: Some index files failed to download. They have been ignored, or old ones used instead.'
 			);
 			isKnown ||= wasKnown;
 		} else if (!Object.entries(SUITES).some(([id, suites]) => uri.endsWith(`/linux/${id}`) && suites.test(suite))) {
 			lines.push(`Ign:${number++} ${title} InRelease`, `Err:${number++} ${title} Release`, '  404  Not Found');
-			complaints.push(`E: The repository '${title} Release' does not have a Release file.`);
+			warnings.push(`E: The repository '${title} Release' does not have a Release file.`);
 			sim.notes.show(
 				`Swarmlab's machines need this repository for Docker: https://download.docker.com/linux/${release.id} ${release.codename} stable`
 			);
@@ -124,7 +124,7 @@ export function* fetchLists(
 			const why =
 				"The following signatures couldn't be verified because the public key is not available: NO_PUBKEY 7EA0A9C3F273FCD8";
 			lines.push(`Get:${number} ${title} InRelease [47.0 kB]`, `Err:${number++} ${title} InRelease`, `  ${why}`);
-			complaints.push(
+			warnings.push(
 				`W: GPG error: ${title} InRelease: ${why}`,
 				`E: The repository '${title} InRelease' is not signed.`
 			);
@@ -140,5 +140,5 @@ export function* fetchLists(
 	files.mkdir(LISTS, { parents: true });
 	if (isKnown) files.write(DOCKER_LIST, '');
 	else if (files.exists(DOCKER_LIST)) files.unlink(DOCKER_LIST);
-	return { lines, complaints };
+	return { lines, warnings };
 }

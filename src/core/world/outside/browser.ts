@@ -26,14 +26,14 @@ export class Browser {
 	}
 
 	*open({ url: text, method, body }: PageRequest): Process<PageResult> {
-		const { client: computer, cookies, logins } = this;
+		const { client, cookies, logins } = this;
 		const url = parseUrl(text.trim());
 		if (!url) return failedPage(text, 'no address', 0);
 		if (url.user !== undefined) logins.set(url.origin, url.user);
-		return yield* computer.load(url, method === 'POST' ? body : undefined, {
+		return yield* client.load(url, method === 'POST' ? body : undefined, {
 			cookies,
 			logins,
-			machineOf: ({ host, port }) => (LOCAL_DOMAINS.test(host) ? computer.pickEntryNode(port, 0) : undefined)
+			machineOf: ({ host, port }) => (LOCAL_DOMAINS.test(host) ? client.pickEntryNode(port, 0) : undefined)
 		});
 	}
 }
