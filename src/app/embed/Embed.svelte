@@ -138,7 +138,7 @@
 	{:else}
 		<main>
 			{#if session && shown === 'lesson'}
-				<!-- The diagram has its explanation above it. -->
+				<!-- The diagram gets less height than the terminal, because its explanation is shown above it. -->
 				{@const share = workspace.companion === 'diagram' ? 0.38 : 0.45}
 				<LessonWithPeek {session} lesson={text} {views} {share} onmachine={app.onmachine} />
 			{:else if session && shown !== 'lesson'}
@@ -256,14 +256,14 @@
 		display: none;
 	}
 
-	/* The question says so itself, and its answers need the room. */
+	/* In short frames, hide the goals while a question is open, to make space for its answers. */
 	@media (max-height: 459.98px) {
 		main :global(.lesson:has([data-question]) .goals) {
 			display: none;
 		}
 	}
 
-	/* The terminal needs the room. */
+	/* In short frames, hide the suggestions to make space for the terminal, unless they offer a join token. */
 	@media (max-height: 639.98px) {
 		.embed :global(.pane .chips:not(:has(.token))) {
 			display: none;

@@ -1,6 +1,6 @@
 import type { MachineInfo } from '../../common/machine-info.ts';
 
-/** The machine that a post means: by its name, or else by its role, as in 'manager1' or 'worker2'. */
+/** Finds a machine by its name, or by its role and number, such as 'manager1' or 'worker2'. */
 export function machineNamed(machines: readonly MachineInfo[], text: string): MachineInfo | undefined {
 	const [, role, number] = /^(manager|worker)([1-9]\d*)$/.exec(text) ?? [];
 	return (

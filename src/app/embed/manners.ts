@@ -1,6 +1,6 @@
 /**
- * The page around the frame scrolls on when the pointer comes over it. A terminal takes the wheel once it has the focus, and
- * everything else that scrolls once the reader has clicked into the frame (`data-used`, see Embed.svelte).
+ * Prevents the frame from trapping the host page's scrolling. A terminal only handles the wheel while it's focused, and
+ * other panes only while the frame is focused (`data-used`).
  */
 export function passWheelOn(): void {
 	addEventListener(
@@ -17,7 +17,7 @@ export function passWheelOn(): void {
 	follow();
 }
 
-/** Readers only watch: their keys don't reach a terminal, and the lesson's commands and files can't be clicked. */
+/** Enforces the `readonly` option by blocking terminal input and clicks on the lesson's commands and files. */
 export function refuseTyping(): void {
 	const refuse = (event: Event): void => {
 		const isTab = event instanceof KeyboardEvent && event.key === 'Tab';

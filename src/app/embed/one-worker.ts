@@ -1,27 +1,29 @@
 import type { MaybeShared } from '../simulation/worker-client/source.ts';
 import type { FromShared, ToShared } from '../simulation/worker/shared-worker.ts';
 
-/** Real milliseconds for the shared worker's first word. */
+/** How long to wait for the shared worker's `ready` message, in real ms. */
 const GREETING_MS = 10_000;
 
-/** What the page takes for a worker of its own: one end of a channel to its simulation. */
+/** A message port to one simulation, extended so that the page can use it like a dedicated `Worker`. */
 interface Lab extends MessagePort, MaybeShared {
 	onerror: ((event: { message: string }) => void) | null;
 	terminate(): void;
 }
 
-/** An event, because the frame's first script has a copy of this module. */
+/**
+ * Signalled by a DOM event instead of a variable, because the frame's first script bundles its own copy of this module.
+ */
 const STOP_SHARING = 'swarmlab:stop-sharing';
 
-/** Workers that this frame starts from now on are its own. That's for long tasks, which would hold up the other labs. */
+/** Makes this frame use dedicated workers from now on, so that its long tasks don't block the other labs. */
 export function stopSharing(): void {
 	window.dispatchEvent(new Event(STOP_SHARING));
 }
 
 /**
- * From now on, whoever starts a worker in this frame gets a part of the one that all labs of the page share (simulation/worker/shared-worker.ts).
- * If that isn't possible, or the shared one has been lost, it's a worker of its own.
- * @param page tells this page from others that are open
+ * Replaces `window.Worker`, so that all labs on the host page run in one SharedWorker. Falls back to a dedicated worker
+ * if the shared worker is unavailable or has failed.
+ * @param page an ID that distinguishes the host page from other open pages
  */
 export function shareWorker(page: string): void {
 	const Own = window.Worker;
@@ -29,7 +31,7 @@ export function shareWorker(page: string): void {
 	window.addEventListener(STOP_SHARING, () => (isLost = true));
 
 	function begin(url: string | URL, options: WorkerOptions = {}): Lab {
-		// It's answered by either worker, and keeps what's sent until then.
+		// The channel buffers messages until it's connected to the shared or a dedicated worker.
 		const { port1, port2 } = new MessageChannel();
 		const lab: Lab = Object.assign(port1, { onerror: null, terminate: () => {} });
 
@@ -49,7 +51,7 @@ export function shareWorker(page: string): void {
 		try {
 			shared = new SharedWorker(url, { ...options, name: `${options.name} ${page}` });
 		} catch {
-			// The browser doesn't have it, or forbids it to frames from other sites.
+			// SharedWorker is unsupported, or blocked in cross-site frames.
 			goAlone();
 			return lab;
 		}
@@ -68,7 +70,7 @@ export function shareWorker(page: string): void {
 			if (isOver) return;
 			leave();
 			isLost = true;
-			// Once it's in the shared worker, whoever gives that up starts another one.
+			// Only fall back if the port hasn't been transferred yet. After that, the caller of `giveUp` starts a new worker.
 			if (!lab.giveUp) goAlone();
 		};
 		const enter = (): void => {

@@ -3,10 +3,10 @@ import { readCluster } from './cluster.ts';
 
 const VIEWS = ['both', 'diagram', 'terminal', 'lesson'] as const;
 const CONTROLS = ['timeline', 'faults', 'reset', 'share'] as const;
-/** Without any wishes. */
+/** The controls shown if the `controls` option isn't set. */
 const USUAL_CONTROLS = /* @__PURE__ */ CONTROLS.slice(0, 3);
 
-/** Names in the address of a frame, and of the attributes of `<swarm-lab>`. */
+/** The option names, used both as `<swarm-lab>` attributes and as query parameters of the frame. */
 export const OPTIONS = [
 	'lesson',
 	'figure',
@@ -26,37 +26,36 @@ export const OPTIONS = [
 	'progress'
 ] as const;
 
-/** What somebody wants to have embedded. */
 export interface EmbedOptions {
 	/** ID of the lesson, or the address of its file on another site; '' for a sandbox. */
 	lesson: string;
-	/** Number of an incident's variant; '' for any. */
+	/** The variant number of an incident lesson, or '' for any variant. */
 	variant: string;
-	/** The fire drill, instead of a sandbox. */
+	/** True to show the fire drill instead of a sandbox. */
 	drill: boolean;
-	/** IDs of the first and the last step to show; '' where the lesson begins and ends. */
+	/** IDs of the first and last steps to show. '' means the lesson's first or last step. */
 	steps: { first: string; last: string };
 	/** The machines of a sandbox. */
 	cluster: { managers: number; workers: number };
-	/** Machines whose terminals are offered, as machine-names.ts reads them; [] for all. */
+	/** The machines that get a terminal tab, by name or role (see machine-names.ts). Empty means all machines. */
 	nodes: readonly string[];
-	/** A link that somebody has shared, after `#/session/`; '' for none. */
+	/** The part of a share link after `#/session/`, or '' if there is none. */
 	state: string;
-	/** Opens at an earlier moment: the number of an event, or the ID of a step that had been entered; '' for the end. */
+	/** The point in history to show initially: an event number, a step ID, or '' for the present. */
 	at: string;
 	view: (typeof VIEWS)[number];
-	/** Names of diagrams, the first of which is in view; [] for those of the lesson. */
+	/** Names of the diagrams to offer. The first is shown initially. If empty, the lesson's diagrams are used. */
 	panels: readonly string[];
 	controls: ReadonlySet<(typeof CONTROLS)[number]>;
-	/** Nobody can type: the steps' commands are played instead. */
+	/** True if readers can't type. The steps' commands are played for them instead. */
 	readonly: boolean;
-	/** Embeds that have the same text here share a cluster; '' for none. */
+	/** Embeds with the same non-empty value share a cluster. */
 	sync: string;
-	/** The page around it hears how far the reader gets, and the reader can continue another day. */
+	/** True if the reader's progress is saved, and reported to the host page. */
 	progress: boolean;
 }
 
-/** @param search the part of the address that begins with a question mark */
+/** @param search the URL's query string, including the `?` */
 export function readOptions(search: string): EmbedOptions {
 	const given = new URLSearchParams(search);
 	const text = (name: string): string => given.get(name)?.trim() ?? '';

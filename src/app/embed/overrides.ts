@@ -1,15 +1,15 @@
 import { OVERRIDES } from './loader/look.ts';
 
-/** What text needs on its ground, after WCAG 2. */
+/** The minimum contrast ratio that WCAG 2 requires for text. */
 const LEAST_CONTRAST = 4.5;
-/** Texts and the grounds they stand on. */
+/** The pairs of text and background colours whose contrast is checked. */
 const PAIRS = [
 	['ink', 'paper'],
 	['ink', 'panel'],
 	['on-honey', 'honey']
 ] as const;
 
-/** Takes over the colours and the font that the page around the frame has chosen, unless they make text hard to read. */
+/** Applies the host page's custom colours and fonts. Colours with too little contrast are ignored, with a warning. */
 export function applyOverrides(search: string): void {
 	const given = new URLSearchParams(search);
 	const { style } = document.documentElement;
@@ -30,7 +30,7 @@ export function applyOverrides(search: string): void {
 	}
 }
 
-/** Red, green and blue from 0 to 1, of any colour that the browser knows. */
+/** Converts any CSS colour to [red, green, blue], each from 0 to 1. */
 function colorOf(value: string): number[] {
 	const probe = document.createElement('i');
 	probe.style.color = value;

@@ -1,23 +1,28 @@
 import { SvelteMap } from 'svelte/reactivity';
 
-/** What a frame tells the others that have the same `sync`. */
+/** The state that a frame broadcasts to other frames with the same `sync` value. */
 interface Peer {
-	/** Sorts by the time at which the frame began to listen. */
+	/** A unique ID that starts with the join time, so older frames sort first. */
 	id: string;
 	isSeen: boolean;
-	/** When the reader asked for the block that this frame is waiting to play; `PLAYING` once it has begun. */
+	/**
+	 * The time at which this frame's pending block was requested, `PLAYING` while it runs, or undefined if there is none.
+	 */
 	turn: number | undefined;
 }
 
 type Message = { type: 'hello' | 'state' | 'bye'; peer: Peer };
 
 const PLAYING = 0;
-/** A new frame greets the others several times. Its own echo takes as long as their answers, however busy the computer is. */
+/**
+ * A new frame sends `hello` several times to discover its peers. Each time, it waits for its own echo, which takes
+ * about as long as a reply even on a busy computer.
+ */
 const GREETINGS = { count: 3, pauseMs: 30, echoMs: 3000 };
 
 /**
- * The frames of a page that share a cluster. The oldest one is the host, which runs it. Web locks would be simpler, but
- * Chromium denies them to frames wherever third-party cookies are blocked, as in its private windows.
+ * Coordinates the frames that share a cluster. The oldest frame is the host and runs the simulation. Web Locks would be
+ * simpler, but Chromium denies them to frames when third-party cookies are blocked.
  */
 export class Peers {
 	private own: Peer = { id: `${Date.now()} ${Math.random()}`, isSeen: true, turn: undefined };
@@ -25,7 +30,7 @@ export class Peers {
 	private readonly listeners = new Set<() => void>();
 	private readonly channel: BroadcastChannel;
 
-	/** @returns undefined if the name is '', or the browser doesn't let frames talk */
+	/** Joins the named group. Returns undefined if the name is empty or BroadcastChannel is unavailable. */
 	static async join(name: string): Promise<Peers | undefined> {
 		if (name === '') return undefined;
 		try {
@@ -67,13 +72,13 @@ export class Peers {
 		if (isSeen !== this.own.isSeen) this.update({ isSeen });
 	}
 
-	/** Calls the listener when another frame has come, changed or left. @returns how to stop */
+	/** Calls the listener when another frame joins, changes or leaves. Returns an unsubscribe function. */
 	watch(listener: () => void): () => void {
 		this.listeners.add(listener);
 		return () => this.listeners.delete(listener);
 	}
 
-	/** Plays a block once `ready` has settled, and after the blocks that the reader asked for earlier in other frames. */
+	/** Calls `play` once `ready` has resolved and other frames have finished the blocks that were requested earlier. */
 	async inTurn<T>(askedAt: number, ready: Promise<unknown>, play: () => Promise<T>): Promise<T> {
 		const isAhead = ({ id, turn = Infinity }: Peer): boolean => turn < askedAt || (turn === askedAt && id < this.id);
 		this.update({ turn: askedAt });
@@ -99,7 +104,7 @@ export class Peers {
 	}
 
 	private async greet(): Promise<void> {
-		// A frame can be removed before it has met the others.
+		// Register this first, because the frame can be removed during discovery.
 		globalThis.addEventListener?.('pagehide', (event) => {
 			if (!('persisted' in event && event.persisted)) this.leave();
 		});

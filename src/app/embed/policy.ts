@@ -1,8 +1,8 @@
 import { asked } from './asked.ts';
 
 /**
- * Allows the page to load our own files, and nothing else. It's done by a script because 'self' isn't enough in a frame without
- * an origin of its own: WebKit doesn't know there what it means.
+ * Sets a Content Security Policy that only allows the site's own files. The origin is filled in at runtime, because
+ * WebKit doesn't resolve 'self' in frames with an opaque origin.
  */
 export function setPolicy(): void {
 	const { origin } = asked;

@@ -1,10 +1,10 @@
 import { VERSION, type Answer, type Call, type Connect, type Hello, type News } from './protocol.ts';
 
 /**
- * Greets the page around the frame, and answers whoever connects from there (protocol.ts).
- * @param act does what a call asks for
- * @param welcome what each of them hears first
- * @returns how to tell all of them something
+ * Sends `hello` to the host page and accepts its connections (see protocol.ts).
+ * @param handleCall executes a call and returns its result
+ * @param initialEvents returns the events to send to each new connection
+ * @returns a function that broadcasts an event to all connections
  */
 export function openPorts(act: (call: Call) => unknown, welcome: () => Promise<News[]>): (news: News) => void {
 	const ports = new Set<MessagePort>();
@@ -26,7 +26,7 @@ export function openPorts(act: (call: Call) => unknown, welcome: () => Promise<N
 			} satisfies News);
 		void welcome().then((all) => all.forEach((news) => port.postMessage(news)));
 	});
-	// Who embeds it isn't known, and this is no secret.
+	// The host's origin is unknown. '*' is safe, because the message contains nothing private.
 	parent.postMessage({ type: 'swarm-lab:hello', v: VERSION } satisfies Hello, '*');
 	return (news) => ports.forEach((port) => port.postMessage(news));
 }

@@ -1,37 +1,40 @@
 import type { PostAction } from '../../post/post-types.ts';
 
 /**
- * What an embed and the page around it say to each other: the protocol swarm-lab/1. The embed posts `swarm-lab:hello` to its
- * parent, which answers with `swarm-lab:connect` and a MessagePort. Everything else goes through that port.
+ * The swarm-lab/1 protocol between an embed and its host page. The embed posts `swarm-lab:hello` to its parent, which
+ * replies with `swarm-lab:connect` and a MessagePort. All further messages use that port.
  */
 export const VERSION = 1;
 
-/** Embed → page. */
+/** Sent by the embed to the host page when the embed has loaded. */
 export interface Hello {
 	type: 'swarm-lab:hello';
 	v: typeof VERSION;
 }
 
-/** The embed would like to be this high. Also posted to the parent, for pages that don't connect. */
+/**
+ * Reports the embed's preferred height. Posted directly to the parent window, so that it also reaches pages that don't
+ * connect.
+ */
 export interface Resize {
 	type: 'swarm-lab:resize';
 	height: number;
 }
 
-/** Page → embed, with a MessagePort. */
+/** The host page's reply to `Hello`. It transfers a MessagePort. */
 export interface Connect {
 	type: 'swarm-lab:connect';
 	v: typeof VERSION;
 }
 
-/** Page → embed. Each gets an answer with the same `id`. */
+/** A request from the host page to the embed. The response has the same `id`. */
 export type Call = { id: number } & (
 	| { type: 'run'; command: string; node?: string }
-	/** The text of a code block, with its prompts. For the fire drill, it's a stack file. */
+	/** Plays a code block, which may include prompts. In a fire drill, `code` is the stack file to test. */
 	| { type: 'play'; code: string }
 	/**
-	 * Plays a block of a post, after those that were called before. The answer has an `ActionResult` for each of `actions`. It's an
-	 * error if the cluster is reset or the simulation stops first. `isHurried` skips the waits, for readers who are catching up.
+	 * Queues a block of a post. The response has one `ActionResult` per action, or is an error if the cluster is reset or
+	 * stops first. `isHurried` fast-forwards through waits.
 	 */
 	| { type: 'block'; actions: PostAction[]; setup: PostAction[]; isHurried?: boolean }
 	| { type: 'fault'; text: string }
@@ -39,18 +42,21 @@ export type Call = { id: number } & (
 	| { type: 'load'; lesson: string; step?: string }
 	| { type: 'setTheme'; theme: 'auto' | 'light' | 'dark' }
 	| { type: 'setLang'; lang: string }
-	/** Looks at the cluster so many events later, or earlier if it's negative. 0 is the present. */
+	/** Moves through history by `by` events, backwards if negative. 0 returns to the present. */
 	| { type: 'seek'; by: number }
 	| { type: 'reset' | 'snapshot' | 'share' | 'undo' }
 );
 
-/** Embed → page. */
+/** The embed's response to a `Call`. */
 export type Answer = { type: 'result'; id: number; value: unknown } | { type: 'error'; id: number; message: string };
 
-/** Embed → page, by itself. `<swarm-lab>` has an event for each of them, such as `swarm:ready`, with the rest as its detail. */
+/**
+ * An event from the embed to the host page. `<swarm-lab>` dispatches it as a DOM event such as `swarm:ready`, with the
+ * other fields in `detail`.
+ */
 export type News =
 	| { type: 'ready'; lesson: string; steps: string[]; machines: string[] }
-	/** This and the next two only come if the page asks for progress. */
+	/** `step`, `check` and `complete` are only sent if the `progress` option is set. */
 	| { type: 'step'; lesson: string; step: string }
 	| {
 			type: 'check';
@@ -58,9 +64,9 @@ export type News =
 			step: string;
 			goal: string;
 			passed: true;
-			/** Commands run in this step until then. */
+			/** The number of commands run in this step before the goal was reached. */
 			tries: number;
-			/** The reader has looked at the solution. */
+			/** True if the reader has viewed the solution. */
 			assisted: boolean;
 	  }
 	| { type: 'complete'; lesson: string }
@@ -71,7 +77,7 @@ export type News =
 	| { type: 'result'; result: string; isReached: boolean }
 	/** The reader wants to hide a post's panel. */
 	| { type: 'fold' }
-	/** A post's cluster is starting over, so none of its blocks has run. */
+	/** A post's cluster is being reset, so all its blocks should be marked as not run. */
 	| { type: 'restart' }
 	| { type: 'resize'; height: number }
 	| { type: 'error'; message: string };

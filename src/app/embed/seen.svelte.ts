@@ -2,20 +2,20 @@ import { reportActivity } from '../ui/dom/user-activity.ts';
 
 let isInView = $state(true);
 let isPageShown = $state(!document.hidden);
-/** What scripts of the page around the frame wait for. */
+/** The number of pending calls from the host page. */
 let calls = $state(0);
 
-// Without a root, this also tells whether the page around the frame is scrolled to it.
+// With the default root, the observer reports whether the frame is within the top-level viewport.
 new IntersectionObserver((entries) => {
 	isInView = entries.at(-1)!.isIntersecting;
 	if (isInView) reportActivity();
 }).observe(document.documentElement);
 document.addEventListener('visibilitychange', () => (isPageShown = !document.hidden));
 
-/** Whether any part of the frame can be seen now, or somebody waits for it. */
+/** Returns true if the frame is at least partly visible, or the host page has a pending call. */
 export const isSeen = (): boolean => (isInView && isPageShown) || calls > 0;
 
-/** Lets the machines run until it's done: commands take virtual time. */
+/** Keeps the simulation running until the callback has finished, even if the frame is off-screen. */
 export async function keepAwake<T>(act: () => T | Promise<T>): Promise<T> {
 	reportActivity();
 	calls++;

@@ -2,44 +2,44 @@ import type { Language } from '../../../core/locale/languages.ts';
 import { drawNodes, type PreviewNode } from './nodes.ts';
 import type { Tree } from './tree.ts';
 
-/** What a preview says. The texts come from the build (site/embed-files.ts), so that this script stays small. */
+/** A preview's UI strings. site/embed-files.ts writes them to separate files, to keep embed.js small. */
 export interface PreviewTexts {
 	title: string;
-	/** How long it takes. */
+	/** The lesson's estimated duration. */
 	aside: string;
 	machines: string;
 	head: string;
 	text: string;
 	start: string;
-	/** On the button below a block of commands. */
+	/** The label of the Run button below a code block. */
 	run: string;
-	/** In place of that button, if the page has no such block. */
+	/** Shown instead of the Run button if no code block is found. */
 	noCode: string;
 	starting: string;
-	/** What it loads. */
+	/** A note about what starting the lab will download. */
 	loads: string;
 	open: string;
-	/** Names the frame. */
+	/** The iframe's accessible title. */
 	frame: string;
 }
 
-/** What a site has in embed/ID.js for each lesson, and in files such as embed/_sandbox.js for everything else. */
+/** The data of a preview, loaded from embed/ID.js for a lesson, or from a file such as embed/_sandbox.js. */
 export interface PreviewData {
 	texts: Record<Language, PreviewTexts>;
-	/** [] for a sandbox. */
+	/** The lesson's machines. Empty for a sandbox. */
 	nodes: PreviewNode[];
 	styles: string;
 	mark: Tree;
 }
 
-/** The product's mark, on a grid of 24. */
+/** The Swarmlab logo, as 24×24 SVG paths. */
 export const MARK: readonly Tree[] = [
 	['path', { class: 'leader', d: 'M12 1.05 16.76 3.8v5.5L12 12.05 7.24 9.3V3.8z' }],
 	['path', { class: 'full', d: 'M6.71 10.45 11.47 13.2v5.5l-4.76 2.75L1.95 18.7v-5.5z' }],
 	['path', { d: 'M17.29 10.45 22.05 13.2v5.5l-4.76 2.75L12.53 18.7v-5.5z' }]
 ];
 
-/** @param page the address of the same lesson on a page of its own */
+/** @param page the lesson's URL on the full site */
 export function drawPreview(t: PreviewTexts, mark: Tree, nodes: readonly PreviewNode[], page: string): Tree[] {
 	return [
 		['header', {}, mark, ['b', {}, t.title], ['span', {}, t.aside]],
@@ -55,7 +55,7 @@ export function drawPreview(t: PreviewTexts, mark: Tree, nodes: readonly Preview
 	];
 }
 
-/** In place of a lesson that can't be shown. */
+/** Renders the error that's shown when a lesson can't be loaded. */
 export function drawProblem(message: string, page: string, open: string): Tree {
 	return ['div', { class: 'start', role: 'alert' }, ['b', {}, message], link(page, open)];
 }

@@ -1,10 +1,10 @@
-/** An element before it's made: its tag, its attributes, and what's in it. The build writes the same trees to files. */
+/** Describes an element as a tag, attributes and children. The build also serialises these trees to files. */
 export type Tree = readonly [tag: string, attributes: Readonly<Record<string, string | number>>, ...content: Content[]];
 type Content = Tree | string;
 
 const SVG_TAGS = /^(svg|path)$/;
 
-/** Made without HTML, so that it also works on pages that only accept trusted HTML. */
+/** Creates the DOM element for a tree. Avoids `innerHTML`, so that it works on pages that enforce Trusted Types. */
 export function elementOf([tag, attributes, ...content]: Tree): Element {
 	const element = SVG_TAGS.test(tag)
 		? document.createElementNS('http://www.w3.org/2000/svg', tag)

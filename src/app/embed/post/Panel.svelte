@@ -1,4 +1,4 @@
-<!-- @component A post's cluster, beside the text or in a sheet below it: the diagram, its sentence and the terminals. -->
+<!-- @component The content of a post's panel: the diagram, its explanation and the terminals. -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
 	import DiagramTabs from '../../cluster/views/DiagramTabs.svelte';
@@ -20,13 +20,16 @@
 	let height = $state(innerHeight);
 	let layout = $derived(arrangePanel(width, height));
 	let hasDiagram = $derived(layout !== 'tabs' || workspace.area === 'diagram');
-	/** The most that the diagram takes of the height, when it's above the terminal. */
+	/** The maximum fraction of the height that the diagram takes in the stacked layout. */
 	const DIAGRAM_SHARE = 0.42;
 	let room = $derived(layout === 'stacked' ? Math.round(height * DIAGRAM_SHARE) : undefined);
 
 	const fold = (): void => app.tell({ type: 'fold' });
 
-	/** Escape first belongs to programs, fields, menus and the tool that cuts the network, and leads back from the past. */
+	/**
+	 * Collapses the panel on Escape, unless the key is needed by a terminal, field, menu, the network cutting tool or the
+	 * history view.
+	 */
 	function foldOnEscape({ key, target, isComposing }: KeyboardEvent): void {
 		if (key !== 'Escape' || isComposing || session?.facts.pastView) return;
 		if ((target as Element).closest('.xterm, .cm-editor, input, select')) return;
@@ -70,7 +73,7 @@
 			</div>
 		{/if}
 		{#if session}
-			<!-- Behind the diagram, the terminal keeps its size, which running programs rely on. -->
+			<!-- Keep the terminal laid out behind the diagram, because running programs depend on its size. -->
 			<div class="terminals" class:behind={layout === 'tabs' && hasDiagram}>
 				<TerminalPane {session} isEmbedded offered={app.offered} hasFiles={!options.readonly} />
 			</div>
@@ -147,7 +150,7 @@
 		border-top: 1px solid var(--line);
 	}
 
-	/* Without a sentence, the line keeps its room, so that the terminal doesn't jump. */
+	/* An empty explanation keeps its height, so that the terminal doesn't jump. */
 	.picture > :global(.explanation:not(:has(.told > *))) {
 		border-color: transparent;
 		background: var(--paper);
@@ -163,7 +166,7 @@
 		border-right: 1px solid var(--line-2);
 	}
 
-	/* The mark of the machine's tab would touch that of the tab above it. */
+	/* Move the active tab's indicator to the bottom, so that it doesn't touch the indicator of the tabs above. */
 	[data-layout='tabs'] .terminals :global(.tabs .tab::before) {
 		inset: auto 0 0;
 	}
@@ -180,12 +183,12 @@
 		grid-template-columns: minmax(0, 1fr) 3.25rem;
 	}
 
-	/* The tab names the machine, and a long name would leave no room for typing. */
+	/* Hide the machine name to leave space for typing. The tab already shows it. */
 	.terminals :global(.input .line .machine) {
 		display: none;
 	}
 
-	/* On a phone, the output needs the room until the reader begins to type. */
+	/* On phones, hide the row above the input until it's focused, to leave space for output. */
 	.terminals :global(.input:not(:focus-within) .above) {
 		display: none;
 	}

@@ -1,9 +1,9 @@
 /**
- * Keeps the panel from taking the focus while the reader is in the post. Otherwise, a block that opens `vi` or replaces a terminal
- * would move it, and raise a phone's keyboard.
+ * Prevents the panel from stealing the focus from the post. Otherwise, a block that opens `vi` or switches terminals
+ * would move the focus and open a phone's keyboard.
  */
 export function leaveFocusInPost(): void {
-	// On a phone, tapping a button doesn't give its frame the focus.
+	// Also allow focusing shortly after a tap, because tapping a button on a phone doesn't focus its frame.
 	const TAP_MS = 1000;
 	let tappedAt = -Infinity;
 	for (const type of ['pointerdown', 'click']) addEventListener(type, () => (tappedAt = performance.now()), true);

@@ -10,7 +10,7 @@ export class PostState extends EmbedState {
 	override readonly isPost = true;
 	private readonly cluster: PostCluster | string;
 
-	/** @param json the value of `post` in the frame's address */
+	/** @param json the `post` query parameter of the frame's URL */
 	constructor(options: EmbedOptions, json: string) {
 		super({ ...options, lesson: '', state: '', drill: false, progress: false, view: 'both' }, undefined);
 		this.cluster = readPostCluster(json);

@@ -1,9 +1,9 @@
 import type { PostCluster, PostMachine } from '../../../post/post-types.ts';
 
-/** As many as the largest sandbox in a frame has. */
+/** Matches the size of the largest embedded sandbox. */
 const MOST_MACHINES = 32;
 
-/** Reads the value of `post` in a frame's address. @returns what's the matter with it, if it isn't a cluster */
+/** Parses the `post` query parameter. Returns the cluster, or an error message if it's invalid. */
 export function readPostCluster(json: string): PostCluster | string {
 	let value: unknown;
 	try {

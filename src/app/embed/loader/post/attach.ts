@@ -1,20 +1,21 @@
-// Puts a bar into the page, next in tab order after its block, without disturbing the page's styles or its framework.
+// Inserts a code block's button bar into the host page, after the block in tab order, without breaking the page's CSS
+// or framework.
 import { sheetOf } from './widget.ts';
 
 const SLOT = sheetOf('slot{all:inherit;display:contents}');
-/** A wrapper that would cut the bar off leaves the clipping to its slot. */
+/** Moves a wrapper's overflow clipping to its slot, so that the button bar isn't clipped. */
 const CLIPPING_SLOT = sheetOf(
 	':host{overflow:visible!important;min-width:0}slot{display:block;overflow:hidden;box-sizing:inherit;border-radius:inherit}'
 );
-/** Where React and Vue sites mount their apps. */
+/** Selects the elements in which React and Vue sites mount their apps. */
 const APP_ROOTS = '#app,#root,#__docusaurus,#__next,#___gatsby,#__nuxt,html:has(script[src*="/_next/"])';
-/** A loaded page that hasn't hydrated after this many ms only looked like an app. */
+/** How long to wait for hydration after the page has loaded. After that, we assume that the page is static. */
 const HYDRATION_MS = 3000;
 
 const shadowRoots = new WeakMap<Element, ShadowRoot>();
 let loadedAt: number | undefined;
 
-/** @returns false if the page has to hydrate first */
+/** Inserts the button bar next to its code block. Returns false if the page has to hydrate first. */
 export function attach(bar: HTMLElement, block: Element): boolean {
 	const shadow = shadowOf(block);
 	if (shadow) {
@@ -29,7 +30,8 @@ export function attach(bar: HTMLElement, block: Element): boolean {
 	if (!clips(block)) places.unshift(() => block.append(bar));
 	if (next?.matches('p,div,blockquote,pre,figure,ul,ol,h2,h3,h4') && !clips(next)) places.push(() => next.prepend(bar));
 	places.push(() => block.before(bar));
-	// A new element can change what `pre + p` or `:last-child` selects, so take the first place that changes nothing.
+	// A new element can change what `pre + p` or `:last-child` matches, so use the first position that leaves the styles
+	// unchanged.
 	for (const place of places) {
 		place();
 		if (looksOf(block, next) === before) return true;
@@ -45,7 +47,10 @@ export function clips(element: Element): boolean {
 	return overflowY !== 'visible' && isContainingBlock;
 }
 
-/** A shadow root on the block's wrapper is the best place, because neither selectors nor frameworks see it. */
+/**
+ * Returns a shadow root on the block's wrapper, or undefined if the wrapper can't have one. Content in a shadow root is
+ * invisible to the page's selectors and framework.
+ */
 function shadowOf(block: Element): ShadowRoot | undefined {
 	let shadow = shadowRoots.get(block);
 	if (block.localName !== 'div' || (block.shadowRoot && !shadow)) return undefined;
@@ -82,7 +87,10 @@ function awaitsHydration(block: Element): boolean {
 	return performance.now() - loadedAt < HYDRATION_MS;
 }
 
-/** The heights of a block and its neighbour, and the styles that sibling selectors usually set. */
+/**
+ * Serialises the heights and main styles of a block and its next sibling, to detect whether inserting the bar changed
+ * them.
+ */
 function looksOf(block: Element, next: Element | null): string {
 	return [block, block.querySelector('code'), next]
 		.map((element) => {

@@ -7,7 +7,7 @@ import { describeRun, fileOf, machinesOf, type Run } from './progress.ts';
 import { BAR_ROOM, overrideStyle } from './room.ts';
 import { createWidget, icon, ICONS, setText } from './widget.ts';
 
-/** What a bar needs from its post. */
+/** The part of `LivePost` that a button bar uses. */
 export interface BarOwner {
 	readonly appearance: Appearance;
 	readonly machines: string[];
@@ -19,7 +19,10 @@ export interface BarOwner {
 
 const LABEL = ['span', { class: 'label' }] as const;
 
-/** The buttons of one block. A bar outlives the block's element, which a framework or a highlighter may replace. */
+/**
+ * The button bar of one code block. The bar survives when a framework or syntax highlighter replaces the block's
+ * element.
+ */
 export class Bar {
 	block: PostBlock;
 	element: Element;
@@ -27,10 +30,10 @@ export class Bar {
 	readonly #owner: BarOwner;
 	#attachedTo: Element | undefined;
 	#spacing: { element: Element; override: Animation } | undefined;
-	/** A bar that leaves the page with its block loses the focus and its open offer, so it remembers both. */
+	/** The focused button. It's saved so that the focus can be restored after the bar is removed and reinserted. */
 	#focused: HTMLElement | null = null;
 	#isOffering = false;
-	/** The machine that the reader has chosen; '' for the post's own. */
+	/** The machine selected by the reader, or '' to use the post's default. */
 	#choice = '';
 	readonly #widget = createWidget(
 		'swarm-lab-run',
@@ -60,13 +63,13 @@ export class Bar {
 			if (host.isConnected) this.#focused = host.shadowRoot!.activeElement as HTMLElement | null;
 		};
 		box.addEventListener('focusin', noteFocus);
-		// Chromium also sends focusout right before it removes an element.
+		// Defer the check, because Chromium also fires focusout just before it removes an element.
 		box.addEventListener('focusout', () => queueMicrotask(noteFocus));
 		find('.offer').addEventListener('beforetoggle', ({ newState }) => (this.#isOffering = newState === 'open'));
 		const select = find<HTMLSelectElement>('select');
 		find('.run').onclick = () => owner.press(this);
 		find('.to-panel').onclick = () => owner.enterPanel();
-		// Typing a machine's name mustn't trigger the theme's shortcuts, such as N for the next page.
+		// Stop typing in the list from triggering the blog's keyboard shortcuts, such as N for the next page.
 		select.onkeydown = (event) => event.stopPropagation();
 		select.onchange = () => {
 			this.#choice = select.value;
@@ -78,7 +81,7 @@ export class Bar {
 		return this.#choice ? onMachine(this.block, this.#choice).actions : this.block.actions;
 	}
 
-	/** True if the last run was on the machines that are chosen now. */
+	/** True if the block last ran on the currently selected machines. */
 	get isRepeat(): boolean {
 		return !!this.run && machinesOf(this.run.actions).join() === machinesOf(this.actions).join();
 	}
@@ -91,7 +94,7 @@ export class Bar {
 		return this.#widget.find('.status').textContent;
 	}
 
-	/** @returns false if it has to be tried again later */
+	/** Inserts the bar into the page if needed. Returns false if the caller should retry later. */
 	attach(): boolean {
 		const { host } = this.#widget;
 		const isCutOff = host.parentNode === this.element && clips(this.element);
@@ -101,7 +104,7 @@ export class Bar {
 		return true;
 	}
 
-	/** Widens the margin below the block, so that the bar no longer has to squeeze in. */
+	/** Increases the block's bottom margin to fit a full-height bar. */
 	takeRoom(): void {
 		const { element } = this;
 		if (this.#spacing?.element === element) return;
@@ -152,7 +155,7 @@ export class Bar {
 		const own = appearance.words.list(machinesOf(this.block.actions));
 		const names = machines.includes(own) ? machines : [own, ...machines];
 		const options = names.map((name) => new Option(name, name === own ? '' : name));
-		// Replacing the options would close the list while the reader is choosing.
+		// Only replace the options if they changed, because replacing them closes an open dropdown.
 		if (select.length !== options.length || options.some((option, i) => !option.isEqualNode(select.item(i)))) {
 			select.replaceChildren(...options);
 			select.value = this.#choice;
@@ -161,7 +164,10 @@ export class Bar {
 		select.parentElement!.hidden = names.length < 2;
 	}
 
-	/** @returns a function that moves the bar into place, so that all bars can be measured with one layout */
+	/**
+	 * Measures the bar's position, and returns a function that applies it. Separating DOM reads from writes avoids a
+	 * reflow per bar.
+	 */
 	measure(): () => void {
 		const { box, find } = this.#widget;
 		const gap = measureGap(this.element);
@@ -182,7 +188,7 @@ export class Bar {
 		};
 	}
 
-	/** Asks whether to run earlier blocks first. Escape or a click elsewhere closes the question without an answer. */
+	/** Asks whether to run the earlier blocks first. `onAnswer` isn't called if the reader dismisses the popover. */
 	offer(count: number, onAnswer: (runsEarlier: boolean) => void): void {
 		const { find } = this.#widget;
 		const { words } = this.#owner.appearance;

@@ -5,7 +5,7 @@ import type { PanelLab } from './panel-lab.ts';
 import { isInView, keepInPlace, raiseAbove, Room, type Placement } from './room.ts';
 import { createWidget, icon, setText } from './widget.ts';
 
-/** What the dock needs from its post. */
+/** The part of `LivePost` that the dock uses. */
 export interface DockOwner {
 	readonly appearance: Appearance;
 	/** The element that holds the post's text. */
@@ -15,7 +15,7 @@ export interface DockOwner {
 	placeBars(): void;
 }
 
-/** Holds the panel beside the text or in a sheet below it, and folds it away. */
+/** The collapsible container of a post's lab, shown beside the text or as a bottom sheet. */
 export class Dock {
 	readonly #owner: DockOwner;
 	readonly #widget = createWidget(
@@ -32,11 +32,13 @@ export class Dock {
 		['div', { class: 'spacer' }]
 	);
 	readonly #room = new Room(this.#widget.find('.spacer'));
-	/** Missing while the dock is folded. */
+	/** The dock's position and size, or undefined while it's collapsed. */
 	#placement: Placement | undefined;
-	/** The sizes of the window and the text when room was last made. */
+	/** The window size and the text's height at the last layout. */
 	#fitted = { width: 0, height: 0, text: 0 };
-	/** Whether the current block was in view before this frame, in which a resize may have pushed it out. */
+	/**
+	 * True if the current block was visible in the previous animation frame, before a resize could move it off-screen.
+	 */
 	#wasInView = false;
 	readonly #sight = new IntersectionObserver((entries) => (this.#wasInView = entries.at(-1)!.isIntersecting));
 
@@ -46,7 +48,7 @@ export class Dock {
 		find('.hide').onclick = () => this.fold();
 		find('.show').onclick = () => this.enter();
 		for (const button of box.querySelectorAll<HTMLElement>('.to-post')) button.onclick = () => this.#leave();
-		// Outside the body, the dock is safe from the body's transforms and from frameworks that render into it.
+		// Append outside <body>, so that neither the body's CSS transforms nor framework re-renders affect the dock.
 		document.documentElement.append(host);
 	}
 
@@ -73,7 +75,7 @@ export class Dock {
 		const cover = find('.cover');
 		const hadFocus = cover.matches(':focus-within');
 		if (!element.isConnected) {
-			// The lab starts as soon as it's connected, so it needs its language and theme first.
+			// Set the language and theme first, because the lab starts as soon as it's added to the DOM.
 			lab.follow(appearance);
 			cover.before(element);
 		}
@@ -83,7 +85,7 @@ export class Dock {
 		else if (hadFocus) lab.frame?.focus();
 	}
 
-	/** Tells screen readers how a block is doing. */
+	/** Announces a block's status to screen readers. */
 	announce(text: string): void {
 		this.#widget.find('.announcement').textContent = text;
 	}
@@ -108,11 +110,12 @@ export class Dock {
 		(this.#owner.current ?? show).focus();
 	}
 
-	/** Follows a change in the size of the window or the post. */
+	/** Updates the layout after the window or the post has been resized. */
 	refit(): void {
 		if (!this.#placement) return;
 		const { width, height, text } = this.#fitted;
-		// A phone's address bar changes the height a little during scrolling, which we mustn't interrupt.
+		// Ignore small height changes. A phone's address bar causes them while scrolling, and a new layout would interrupt
+		// the scroll.
 		const isResized = width !== innerWidth || Math.abs(height - innerHeight) > 120;
 		if (isResized || (this.#placement.mode === 'sheet' && text !== this.#owner.text.clientHeight)) this.#arrange(true);
 		if (isResized && this.#wasInView) this.#reveal();
@@ -129,7 +132,7 @@ export class Dock {
 		const { host, box } = this.#widget;
 		const anchor = [...(current ? [current.element] : []), ...text.querySelectorAll('p,pre,li')].find(isInView);
 		keepInPlace(anchor ?? text, () => {
-			// The first time, the bars take their room, which changes the page's height.
+			// Place the bars first, because their margins change the page's height when the dock first opens.
 			this.#owner.placeBars();
 			this.#placement = isOpen ? this.#room.make(text) : undefined;
 			if (!this.#placement) return this.#room.release();
@@ -140,7 +143,7 @@ export class Dock {
 		this.#owner.placeBars();
 	}
 
-	/** Keeps the sheet off the current block, unless the reader has scrolled away from it. */
+	/** Scrolls the current block above the bottom sheet, unless the block is off-screen. */
 	#uncover(): void {
 		const block = this.#owner.current?.element;
 		if (block && isInView(block) && this.#placement?.mode === 'sheet') raiseAbove(block, this.#placement.size);

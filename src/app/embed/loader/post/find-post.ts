@@ -6,15 +6,15 @@ import { optionOf } from './appearance.ts';
 
 /** A post's plan, with the elements that it was read from. */
 export interface FoundPost {
-	/** The tag or the script that has turned the post on. */
+	/** The <swarm-lab> or <script> element that enabled the post. */
 	source: Element;
 	/** The element that holds the post's text, without sidebars. */
 	text: Element;
 	cluster: PostCluster;
-	/** A block keeps its `key` when it's rendered again. */
+	/** The runnable code blocks. Each `key` is stable across re-renders. */
 	blocks: { key: string; block: PostBlock; element: Element }[];
 	problems: HintProblem[];
-	/** The author's selector, if nothing matches it; otherwise ''. */
+	/** The author's container selector if it matches no element, otherwise ''. */
 	unmatchedSelector: string;
 }
 
@@ -38,7 +38,7 @@ export function findPost(source: Element): FoundPost {
 	return { source, text, cluster, blocks: found, problems, unmatchedSelector: root ? '' : selector };
 }
 
-/** A div with nothing but a block and its copy button belongs to the block, whatever its class is. */
+/** Returns the block's parent if that's a <div> containing only the block and buttons. Otherwise returns the block. */
 function withWrapper(block: Element, root: Element): Element {
 	const parent = block.parentElement!;
 	const others = [...parent.childNodes].filter((node) => node !== block && node.nodeName !== 'SWARM-LAB-RUN');
@@ -50,14 +50,14 @@ function withWrapper(block: Element, root: Element): Element {
 	return isWrapper && block.localName !== 'div' ? parent : block;
 }
 
-/** Of the elements around the first block, the one with the most paragraphs. */
+/** Finds the post's main text container: the ancestor of `block` with the most <p> children. */
 function textIn(root: Element, block: Element = root): Element {
 	const counts = new Map<Element, number>([[root, 0]]);
 	for (const paragraph of root.querySelectorAll(':not(swarm-lab) > p')) count(counts, paragraph.parentElement!);
 	return [...counts].filter(([element]) => element.contains(block)).sort((a, b) => b[1] - a[1])[0]![0];
 }
 
-/** @returns how often the key has been counted so far */
+/** Increments the count for `key`, and returns the new count. */
 function count<Key>(counts: Map<Key, number>, key: Key): number {
 	return counts.set(key, (counts.get(key) ?? 0) + 1).get(key)!;
 }

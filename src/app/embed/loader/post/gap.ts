@@ -1,7 +1,8 @@
-// Finds room for a bar between a block's last line and whatever follows the block. Positions are in the viewport, in px.
+// Finds space for a button bar between a code block's last line and the following content. Coordinates are viewport
+// pixels.
 
 const HEIGHT = { most: 28, comfortable: 22, least: 16 };
-/** The empty part at the top of a line's box. */
+/** Blank pixels at the top of a line box, above the glyphs. */
 const ABOVE_LETTERS = 4;
 const INDENT = 10;
 
@@ -9,18 +10,18 @@ export interface Gap {
 	block: DOMRect;
 	radius: string;
 	row: DOMRect;
-	/** The gap is too low for a bar. Lines rarely reach the right edge, so the bar goes there. */
+	/** True if the gap is too small for the bar. The bar is then right-aligned, where it's least likely to cover text. */
 	isTight: boolean;
 }
 
-/** False in a tab that isn't chosen, and in closed details. */
+/** Returns false for hidden elements, such as those in an inactive tab or a closed <details>. */
 export const isShown = (element: Element): boolean => element.checkVisibility();
 
 export function measureGap(element: Element): Gap | undefined {
 	if (!isShown(element)) return undefined;
 	const code = [...element.querySelectorAll('pre')].findLast(isShown) ?? element;
 	const block = element.getBoundingClientRect();
-	// A caption or a copy button can be below the code.
+	// Stay below any caption or copy button under the code.
 	const buttons = [...element.querySelectorAll('button')]
 		.map((button) => button.getBoundingClientRect())
 		.filter(({ width, left }) => width > 0 && left < block.left + block.width / 2);
@@ -32,7 +33,7 @@ export function measureGap(element: Element): Gap | undefined {
 		if (scroller.scrollWidth <= scroller.clientWidth || !/auto|scroll/.test(getComputedStyle(scroller).overflowX))
 			continue;
 		const { bottom, height } = scroller.getBoundingClientRect();
-		// An overlay scrollbar only shows during scrolling, so it gives way where the bar would get too low.
+		// The bar may cover an overlay scrollbar if space is short, because such scrollbars only appear while scrolling.
 		const isOverlay = height - scroller.clientHeight - 2 * scroller.clientTop < 2;
 		const edge = Math.min(bottom, block.bottom);
 		top = Math.max(top, isOverlay ? Math.min(edge, floor - HEIGHT.comfortable) : edge);
@@ -42,7 +43,7 @@ export function measureGap(element: Element): Gap | undefined {
 		Math.max(HEIGHT.least, Math.min(room, HEIGHT.comfortable), Math.min(room - 4, HEIGHT.most))
 	);
 	const isTight = room < HEIGHT.least - ABOVE_LETTERS;
-	// The bar hangs below the block if there's room, and otherwise it's centred in the gap.
+	// Place the bar just below the block if it fits, and otherwise centre it in the gap.
 	const y = Math.min(block.bottom + 4, isTight ? floor - height : top + Math.max(0, room - height) / 2);
 	const left = Math.max(block.left, 0) + INDENT;
 	const right = Math.min(block.right, document.documentElement.clientWidth) - INDENT;
@@ -55,7 +56,7 @@ export function measureGap(element: Element): Gap | undefined {
 	};
 }
 
-/** The boxes of a text node's lines, without trailing white space. */
+/** Returns the rectangles of a text node's lines, excluding trailing whitespace. */
 function linesOf(text: Text): DOMRect[] {
 	const range = new Range();
 	range.setStart(text, 0);
@@ -75,7 +76,7 @@ function lastLineBottom(code: Element): number | undefined {
 	return undefined;
 }
 
-/** The top of the first text, picture or control below the block. */
+/** Returns the top edge of the first text, image or control below the block. */
 function nextContentTop(element: Element, block: DOMRect): number {
 	const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT | NodeFilter.SHOW_ELEMENT);
 	walker.currentNode = element;
@@ -84,13 +85,13 @@ function nextContentTop(element: Element, block: DOMRect): number {
 		const owner = node instanceof Element ? node : node.parentElement!;
 		const isBox = owner.matches('img,svg,video,canvas,iframe,input,swarm-lab');
 		const box = node instanceof Text ? linesOf(node)[0] : isBox && owner.getClientRects()[0];
-		// Labels in the next block's right corner aren't in the way.
+		// Ignore content near the right edge, such as the next block's corner label.
 		if (box && box.bottom > block.bottom && box.left < block.right - 80 && isShown(owner)) return box.top;
 	}
 	return Infinity;
 }
 
-/** The lower edge of the nearest ancestor that would cut the bar off, such as a box with tabs. */
+/** Returns the bottom edge of the nearest ancestor that clips its content, such as a tab container. */
 function clipBottom(element: Element, block: DOMRect): number {
 	for (let at = element.parentElement; at && at !== document.body; at = at.parentElement) {
 		if (getComputedStyle(at).overflowY === 'visible') continue;

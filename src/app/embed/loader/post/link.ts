@@ -1,25 +1,28 @@
-// How `<swarm-lab>` in embed.js and embed-post.js talk to each other. Only this file is a part of both scripts.
+// The interface between `<swarm-lab>` in embed.js and embed-post.js. This file is bundled into both scripts.
 import type { Call, News } from '../../protocol.ts';
 import { load } from '../load.ts';
 
 export type Send = (type: Call['type'], given: object) => Promise<unknown>;
 
-/** What embed-post.js leaves at its script element. `posts` is missing if the script couldn't load. */
+/** The exports that embed-post.js sets on its <script> element. `posts` is undefined if the script failed to load. */
 export interface PostScript {
 	posts?: {
-		/** Announces a `<swarm-lab post>` or a script with `data-post`, which turns the buttons on while it's in the page. */
+		/**
+		 * Registers a `<swarm-lab post>` or `<script data-post>` element. The Run buttons are shown while that element is
+		 * in the page.
+		 */
 		add(source: HTMLElement, onNews?: (news: News) => void): void;
 		start(): void;
 		send: Send;
 	};
 }
 
-/** The panel is a second `<swarm-lab>`, which embed-post.js creates with this as its `panelLink`. */
+/** Connects embed-post.js to the inner `<swarm-lab>` that it creates for the post's panel. */
 export interface PanelLink {
 	/** A `PostCluster` as JSON. */
 	cluster: string;
 	onNews(news: News): void;
-	/** Set by the element when it's connected. */
+	/** Sends a call to the lab. The element sets this in `connectedCallback`. */
 	send?: Send;
 }
 

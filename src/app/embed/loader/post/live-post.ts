@@ -9,7 +9,7 @@ import { Notices } from './notices.ts';
 import { PanelLab } from './panel-lab.ts';
 import type { Run } from './progress.ts';
 
-/** One visit to one post: its bars, its dock, and what has run on its cluster. */
+/** The state of an interactive blog post: its button bars, its dock, and the blocks that have run. */
 export class LivePost implements BarOwner, DockOwner {
 	appearance!: Appearance;
 	current: Bar | undefined;
@@ -18,7 +18,7 @@ export class LivePost implements BarOwner, DockOwner {
 	#dock: Dock | undefined;
 	/** The bars by their blocks' keys, in the post's order. */
 	#bars = new Map<string, Bar>();
-	/** The unfinished runs. The frame is playing the first. */
+	/** The unfinished runs. The first is currently playing. */
 	#queue: Run[] = [];
 	readonly #setUp = new Set<Bar>();
 	#hasDeclinedOffer = false;
@@ -40,7 +40,7 @@ export class LivePost implements BarOwner, DockOwner {
 		return this.#found.text;
 	}
 
-	/** True if this is still the same post, though it may have been rendered again. */
+	/** Returns true if the argument is the same post as before, possibly re-rendered. */
 	matches({ blocks, cluster }: FoundPost): boolean {
 		return (
 			this.#path === location.pathname &&
@@ -69,7 +69,7 @@ export class LivePost implements BarOwner, DockOwner {
 		this.placeBars();
 	}
 
-	/** Follows the page's theme and language. */
+	/** Redraws the buttons and the dock if the page's theme or language has changed. */
 	restyle(): void {
 		const appearance = this.#readAppearance();
 		if (JSON.stringify(appearance) === JSON.stringify(this.appearance)) return;
@@ -90,13 +90,13 @@ export class LivePost implements BarOwner, DockOwner {
 	placeBars(): void {
 		const bars = [...this.#bars.values()].filter((bar) => bar.element.isConnected);
 		const attached = bars.filter((bar) => bar.attach());
-		// The text may only move once the reader has started the lab.
+		// Only add margins after the reader has started the lab, to avoid a layout shift on page load.
 		if (this.lab) for (const bar of attached) bar.takeRoom();
 		for (const move of attached.map((bar) => bar.measure())) move();
 		if (attached.length < bars.length) setTimeout(() => this.requestLayout(), 200);
 	}
 
-	/** Loads the lab, unless the page cancels `swarm:start`. A lab that couldn't load gets another try. */
+	/** Loads the lab, or retries a failed load. Returns undefined if the page cancels `swarm:start`. */
 	start(): PanelLab | undefined {
 		if (this.lab && !this.lab.hasFailed) return this.lab;
 		const { source, cluster } = this.#found;
@@ -115,7 +115,7 @@ export class LivePost implements BarOwner, DockOwner {
 	press(bar: Bar): void {
 		const bars = [...this.#bars.values()];
 		const hasRun = ({ run }: Bar): boolean => !!run && run.outcome !== 'lost';
-		// A block in another tab is an alternative, but one in closed details is a step like any other.
+		// Skip blocks in inactive tabs, which are alternatives. Blocks in a closed <details> still count as steps.
 		const isStep = ({ element }: Bar): boolean => isShown(element.closest('details:not([open])') ?? element);
 		const earlier = bars.slice(0, bars.indexOf(bar)).filter((other) => !hasRun(other) && isStep(other));
 		if (earlier.length === 0 || hasRun(bar) || this.#hasDeclinedOffer) return this.#play([], bar);
@@ -153,7 +153,7 @@ export class LivePost implements BarOwner, DockOwner {
 
 	async #run(lab: PanelLab, bar: Bar, isHurried: boolean): Promise<void> {
 		const run: Run = { actions: bar.actions, outcome: 'waiting' };
-		// Set-up above the first block prepares the whole post, so it also runs for a reader who skips that block.
+		// The first block's setup applies to the whole post, so run it even if the reader skips that block.
 		const [first = bar] = this.#bars.values();
 		const unprepared = [...new Set([first, bar])].filter((one) => !this.#setUp.has(one));
 		for (const one of unprepared) this.#setUp.add(one);
@@ -162,7 +162,7 @@ export class LivePost implements BarOwner, DockOwner {
 		const setup = unprepared.flatMap(({ block }) => block.setup);
 		const answer = lab.send('block', { actions: run.actions, setup, isHurried }) as Promise<ActionResult[]>;
 		run.outcome = await answer.catch(() => 'lost' as const);
-		// The cluster has started over, or the reader has left.
+		// Discard the result if the cluster was reset or the reader navigated away.
 		if (!this.#queue.includes(run)) return;
 		if (run.outcome === 'lost') for (const one of unprepared) this.#setUp.delete(one);
 		this.#queue = this.#queue.filter((other) => other !== run);

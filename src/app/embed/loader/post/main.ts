@@ -1,4 +1,7 @@
-/** embed-post.js: gives a post's code blocks their buttons. It runs once, and follows the page through client-side navigation. */
+/**
+ * Entry point of embed-post.js, which adds Run buttons to a post's code blocks. It's loaded once, and handles
+ * client-side navigation.
+ */
 import type { News } from '../../protocol.ts';
 import { whenParsed } from '../parsed.ts';
 import { findPost } from './find-post.ts';
@@ -7,7 +10,10 @@ import { LivePost } from './live-post.ts';
 import { watchPage } from './watch-page.ts';
 
 const listeners = new WeakMap<Element, (news: News) => void>();
-/** The addresses of the scripts with `data-post`. A router can put such a script back without running it again. */
+/**
+ * URLs of the scripts with `data-post`. They're tracked by URL because a router can reinsert a script without executing
+ * it.
+ */
 const scripts = new Set<string>();
 let post: LivePost | undefined;
 
@@ -19,7 +25,10 @@ const watchSource = watchPage({
 	onLayout: () => post?.requestLayout()
 });
 
-/** The elements that turn the post on. The first one's options apply, and tags come before scripts. */
+/**
+ * Returns the elements that enable the post, with <swarm-lab> elements before scripts. Only the first element's options
+ * are used.
+ */
 const findSources = (): Element[] => [
 	...document.querySelectorAll('swarm-lab[post]'),
 	...[...document.scripts].filter((script) => scripts.has(script.src) && script.matches('[post],[data-post]'))
@@ -51,7 +60,7 @@ function emit(news: News): void {
 		watchSource(source);
 		void parsed.then(() => {
 			readPost();
-			// A tag that was rendered again has missed the news that settles its `ready`.
+			// Replay the `ready` event for a re-rendered element, so that its `ready` promise resolves.
 			if (post?.lab?.readyNews) onNews?.(post.lab.readyNews);
 		});
 	},

@@ -9,7 +9,7 @@ const HINTS = import.meta.glob<typeof postHints>('../../../../languages/*/post-h
 	import: 'postHints'
 });
 
-/** Tells an author on the page that the post has no commands, or which hints can't be followed. */
+/** Shows warnings for the post's author if there are no runnable commands, or if hints are invalid. */
 export class Notices {
 	readonly #widget = createWidget('swarm-lab-notice', [
 		'div',
@@ -23,7 +23,8 @@ export class Notices {
 		const { host, box, find } = this.#widget;
 		const { words, language } = appearance;
 		const hints = HINTS[`../../../../languages/${language}/post-hints.ts`]!;
-		// A script has no shadow root. It can be on every page of a site, so it stays quiet where there are no commands.
+		// Only warn about a post without commands if the source is a <swarm-lab> (which has a shadow root). A <script> may
+		// be included on every page of a site.
 		const emptyTag = blocks.length === 0 ? source.shadowRoot : null;
 		const lines = problems.map(({ kind, hint }) => hints[kind](hint));
 		if (emptyTag) lines.unshift(unmatchedSelector ? words.noContainer(unmatchedSelector) : words.noCode);
@@ -31,7 +32,7 @@ export class Notices {
 		applyAppearance(box, appearance);
 		const list = find('[role=alert]');
 		if (list.textContent !== lines.join('')) list.replaceChildren(...lines.map((line) => elementOf(['p', {}, line])));
-		// In a post that works, the notice floats, so that the text doesn't move.
+		// If the post has runnable blocks, float the notice so that it doesn't shift the text.
 		find('.notice').classList.toggle('floating', !emptyTag);
 		find('.answers').hidden = !!emptyTag;
 		setText(find('button'), words.close);

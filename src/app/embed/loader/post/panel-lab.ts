@@ -5,13 +5,16 @@ import { optionOf, type Appearance } from './appearance.ts';
 import type { PanelLink, Send } from './link.ts';
 import { sheetOf } from './widget.ts';
 
-/** The attributes of the tag that apply to its panel. */
+/** The attributes that are copied from `<swarm-lab post>` to the panel's lab. */
 const OPTIONS = ['panels', 'isolation', 'controls', 'nodes'];
-/** Browsers don't report a frame that fails to load. We give up when it has been silent for this many ms after its load event. */
+/**
+ * How long to wait for `ready` after the iframe's load event. A timeout is needed because browsers don't report iframe
+ * load errors.
+ */
 const SILENCE_MS = 30_000;
 const NO_BORDER = sheetOf('.box{border:0;border-radius:0}');
 
-/** The `<swarm-lab>` in the dock, and whether it has loaded. */
+/** Wraps the dock's `<swarm-lab>` element and tracks its loading state. */
 export class PanelLab {
 	readonly element = document.createElement('swarm-lab');
 	state: 'loading' | 'ready' | 'cannotLoad' | 'blocked' = 'loading';
@@ -19,9 +22,9 @@ export class PanelLab {
 	readonly #link: PanelLink;
 	readonly #onState: () => void;
 	readonly #removal = new AbortController();
-	/** The functions that reject the unanswered calls. */
+	/** The reject functions of pending calls. */
 	readonly #pending = new Set<(error: Error) => void>();
-	/** Calls that wait for the frame. */
+	/** Calls to send once the frame is ready. */
 	#queued: (() => void)[] = [];
 
 	constructor(source: Element, cluster: PostCluster, onNews: (news: News) => void, onState: () => void) {

@@ -1,4 +1,4 @@
-// What a block's button does, and what it says about the last run.
+// One run of a code block: its actions and their outcome.
 import type { PostButtonTexts } from '../../../../languages/en/post-buttons.ts';
 import type { ActionResult, PostAction } from '../../../../post/post-types.ts';
 
@@ -14,7 +14,7 @@ export const machinesOf = (actions: readonly PostAction[]): string[] => [
 	...new Set(actions.map(({ machine }) => machine))
 ];
 
-/** The name of the file, if saving it is all that the actions do. */
+/** Returns the file name if the actions only save a file, otherwise undefined. */
 export const fileOf = (actions: readonly PostAction[]): string | undefined =>
 	actions.every((action) => action.type === 'file') ? actions[0]?.name : undefined;
 

@@ -1,9 +1,12 @@
 import { sheetOf } from './widget.ts';
 
-/** Sizes in px. The dock only goes beside the text in a window of `window`, and only if `text` is left for the post. */
+/**
+ * Sizes in pixels for the side dock. It needs a window at least `window` wide, and must leave `text` pixels for the
+ * post.
+ */
 const SIDE = { window: 960, text: 460, least: 400, most: 600, share: 0.36 };
 const SHEET = { least: 200, most: 480, share: 0.52 };
-/** What a block's bar needs below the block, in px. */
+/** The height that a button bar needs below its code block, in pixels. */
 export const BAR_ROOM = 44;
 
 export interface Placement {
@@ -12,13 +15,16 @@ export interface Placement {
 	size: number;
 }
 
-/** Makes room for the dock in the page. It changes no attributes, because those belong to the page's framework. */
+/**
+ * Reserves space for the dock in the host page. Avoids changing DOM attributes, because the page's framework manages
+ * them.
+ */
 export class Room {
 	readonly #rules = sheetOf('');
 	readonly #spacer: HTMLElement;
 	#overrides: Animation[] = [];
 
-	/** @param spacer an absolutely positioned element, which lengthens the page behind a sheet */
+	/** @param spacer an absolutely positioned element, used to extend the page behind the bottom sheet */
 	constructor(spacer: HTMLElement) {
 		this.#spacer = spacer;
 	}
@@ -35,7 +41,10 @@ export class Room {
 		this.#spacer.hidden = true;
 	}
 
-	/** A theme's media queries don't notice the dock, so the only way to know whether its layout fits is to try. */
+	/**
+	 * Tries to fit the dock beside the text, or returns undefined. The page's media queries don't account for the dock,
+	 * so we have to apply the layout and measure it.
+	 */
 	#makeBeside(text: Element): Placement | undefined {
 		const width = document.documentElement.clientWidth;
 		if (width < SIDE.window) return undefined;
@@ -46,7 +55,7 @@ export class Room {
 			this.#styleRoot(`position:relative;width:auto!important;margin-right:${size}px!important`);
 			for (const { element, before } of fixed) {
 				const { left, right } = element.getBoundingClientRect();
-				// Closed drawers wait outside the window.
+				// Skip elements that don't overlap the dock, including off-screen drawers.
 				if (right <= edge || left >= width) continue;
 				if (before.width > width / 2)
 					this.#override(element, { maxWidth: `${edge - left}px`, boxSizing: 'border-box', marginLeft: '0' });
@@ -71,7 +80,7 @@ export class Room {
 		const scroller = scrollerOf(text);
 		this.#styleRoot(`scroll-padding-bottom:${size + BAR_ROOM}px!important`);
 		if (scroller === document.scrollingElement) {
-			// Padding wouldn't lengthen the many pages whose html and body have a height of 100%.
+			// Use a spacer, because padding doesn't extend pages whose <html> and <body> have `height: 100%`.
 			Object.assign(this.#spacer.style, { top: `${scroller.scrollHeight}px`, height: `${size + BAR_ROOM}px` });
 			this.#spacer.hidden = false;
 		} else this.#override(text, { paddingBottom: `${size + BAR_ROOM}px` });
@@ -88,18 +97,21 @@ export class Room {
 	}
 }
 
-/** A finished animation styles an element without touching its attributes, until it's cancelled. */
+/**
+ * Styles an element through a finished animation, which leaves its attributes untouched. Cancel the animation to
+ * restore the style.
+ */
 export const overrideStyle = (element: Element, style: Keyframe): Animation =>
 	element.animate([style, style], { fill: 'both' });
 
-/** Changes the layout, and scrolls so that the element's lower edge stays where it was. */
+/** Calls `change`, then scrolls so that the element's bottom edge stays at the same position on screen. */
 export function keepInPlace(element: Element, change: () => void): void {
 	const { bottom } = element.getBoundingClientRect();
 	change();
 	scrollerOf(element).scrollBy({ top: element.getBoundingClientRect().bottom - bottom, behavior: 'instant' });
 }
 
-/** Scrolls a block and its bar out from behind a sheet of this height. */
+/** Scrolls until a block and its button bar are above a bottom sheet of the given height. */
 export function raiseAbove(block: Element, height: number): void {
 	const top = block.getBoundingClientRect().bottom + BAR_ROOM - (innerHeight - height);
 	if (top > 0) scrollerOf(block).scrollBy({ top, behavior: 'instant' });
@@ -117,14 +129,14 @@ function scrollerOf(element: Element): Element {
 	const scrolls = (box: Element): boolean => /auto|scroll/.test(getComputedStyle(box).overflowY);
 	const html = document.documentElement;
 	for (let at = element.parentElement; at && at !== html; at = at.parentElement) {
-		// The body's overflow applies to the window, unless html has its own.
+		// The body's `overflow` applies to the viewport, unless <html> also sets `overflow`.
 		if (at === document.body && getComputedStyle(html).overflowY === 'visible') break;
 		if (scrolls(at) && at.clientHeight > innerHeight / 2 && at.scrollHeight > at.clientHeight + 1) return at;
 	}
 	return document.scrollingElement ?? html;
 }
 
-/** The outermost elements that are fixed to the window, such as headers and sidebars. */
+/** Returns the outermost elements with `position: fixed`, such as headers and sidebars. */
 function fixedIn(parent: Element): Element[] {
 	return [...parent.children].flatMap((child) => {
 		if (child.matches('p,pre,svg,table')) return [];
@@ -133,7 +145,10 @@ function fixedIn(parent: Element): Element[] {
 	});
 }
 
-/** True if a fixed sidebar covers the text, as happens when it was using the page's empty margin. */
+/**
+ * Returns true if the element is a sidebar that overlaps the text. That can happen when the dock shrinks the page's
+ * margins.
+ */
 function isSidebarOver(element: Element, text: Element): boolean {
 	const side = element.getBoundingClientRect();
 	const { left, right } = text.getBoundingClientRect();

@@ -1,17 +1,20 @@
-/** Adding or removing one of these can change the post. Other changes, such as a ticking clock, cost no reading. */
+/** Elements whose addition or removal makes us parse the post again. Unrelated DOM changes are ignored. */
 const RELEVANT = 'pre,code,swarm-lab,[data-swarmlab],[data-post],[post]';
 /** Changes within this many ms are handled together. */
 const DELAY_MS = 50;
 
 export interface PageListeners {
-	/** Blocks, tags or the address may have changed. */
+	/** Called when the code blocks, the <swarm-lab> elements or the URL may have changed. */
 	onContent: () => void;
-	/** The theme or the language may have changed. */
+	/** Called when the theme or the language may have changed. */
 	onStyle: () => void;
 	onLayout: () => void;
 }
 
-/** @returns a function that also watches the attributes of a tag */
+/**
+ * Watches the host page for changes.
+ * @returns a function that starts watching an element's attributes too
+ */
 export function watchPage({ onContent, onStyle, onLayout }: PageListeners): (source: Element) => void {
 	const [reread, restyle] = [throttle(onContent), throttle(onStyle)];
 	const html = document.documentElement;
@@ -22,14 +25,14 @@ export function watchPage({ onContent, onStyle, onLayout }: PageListeners): (sou
 	};
 	watchBody();
 	new MutationObserver((records) => {
-		// Some routers replace the whole body.
+		// Observe <body> again, because some routers replace it.
 		if (records.some(({ target }) => target === html)) watchBody();
 		if (path !== location.pathname || records.some(isRelevant)) reread();
 		path = location.pathname;
 	}).observe(html, { childList: true, characterData: true, subtree: true });
 	new MutationObserver(restyle).observe(html, { attributeFilter: ['lang', 'data-theme'], subtree: true });
 	matchMedia('(prefers-color-scheme:dark)').addEventListener('change', restyle);
-	// A theme that fades has its old colours until the transition ends, and one with its own style sheet until that loads.
+	// Check the theme again when a transition ends or a stylesheet loads, because the new colours only apply then.
 	html.addEventListener(
 		'transitionend',
 		({ propertyName }) => propertyName.startsWith('background') && restyle(),
@@ -39,7 +42,7 @@ export function watchPage({ onContent, onStyle, onLayout }: PageListeners): (sou
 	addEventListener('resize', onLayout);
 	addEventListener('toggle', onLayout, true);
 	document.fonts.addEventListener('loadingdone', onLayout);
-	// Bars are positioned absolutely, so they don't follow a scrolling container that isn't positioned itself.
+	// Reposition the bars when a static container scrolls, because absolutely positioned elements don't scroll with it.
 	addEventListener(
 		'scroll',
 		({ target }) => {

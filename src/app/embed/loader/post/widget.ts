@@ -1,7 +1,7 @@
 import { elementOf, type Tree } from '../tree.ts';
 import styles from './post.css?inline';
 
-/** Constructed style sheets need no permission in a Content Security Policy. */
+/** Creates a constructed stylesheet, which works under any Content Security Policy. */
 export function sheetOf(css: string): CSSStyleSheet {
 	const sheet = new CSSStyleSheet();
 	sheet.replaceSync(css);
@@ -17,24 +17,24 @@ export interface Widget {
 	find: <Found extends Element = HTMLElement>(selector: string) => Found;
 }
 
-/** Creates an element with all of its content in a shadow root, where the page's styles and copy buttons don't reach. */
+/** Creates an element whose content is in a shadow root, isolated from the host page's styles and copy buttons. */
 export function createWidget(tag: string, ...content: Tree[]): Widget {
 	const host = document.createElement(tag);
 	const root = host.attachShadow({ mode: 'open' });
 	const box = elementOf(['div', { class: 'widget' }, ...content]) as HTMLElement;
 	root.adoptedStyleSheets = [SHEET];
 	root.append(box);
-	// Some themes copy a block when it's clicked.
+	// Don't let clicks bubble, because some blog themes copy a code block on click.
 	host.addEventListener('click', (event) => event.stopPropagation());
 	return { host, box, find: <Found extends Element>(selector: string) => box.querySelector<Found>(selector)! };
 }
 
-/** Leaves an unchanged text alone, so that screen readers don't repeat it. */
+/** Sets the text only if it has changed, so that screen readers don't repeat it. */
 export function setText(element: Element, text: string): void {
 	if (element.textContent !== text) element.textContent = text;
 }
 
-/** Paths on a grid of 12. */
+/** SVG paths for 12×12 icons. */
 export const ICONS = {
 	run: 'M3 2v8l7-4zM4.5 4v4l3-2z',
 	again: 'M10 7a4 4 0 1 1-.8-3.4M10 1v3H7',
