@@ -15,14 +15,20 @@ import type { Build } from './build.ts';
 import { BuildError, type Instruction } from './dockerfile.ts';
 import { amountOf, inStep, tellEvent } from './steps.ts';
 
-/** An image that a BuildKit build begins with, or copies from. */
+/** An image that a BuildKit stage starts from or copies files from. */
 export interface BaseImage {
 	source: ImageSource;
-	/** 'docker.io/library/alpine:latest', with the digest if it comes from a registry. */
+	/**
+	 * The name shown in build output, such as 'docker.io/library/alpine:latest'. Includes the digest if a registry
+	 * resolved it.
+	 */
 	title: string;
 }
 
-/** Takes the machine's own image, or asks the registry. @throws BuildError */
+/**
+ * Finds a base image on this machine, or else in its registry.
+ * @throws BuildError
+ */
 export function* resolveBase(build: Build, name: string, at: Instruction): Process<BaseImage> {
 	const { context, images, options } = build;
 	let reference: ImageReference;
@@ -52,7 +58,7 @@ export function* resolveBase(build: Build, name: string, at: Instruction): Proce
 	return base!;
 }
 
-/** In the words of containerd's resolver. */
+/** Returns the error message that containerd's resolver gives for a failed image lookup. */
 function refusal({ context }: Build, reference: ImageReference, full: string, miss: Miss): string {
 	const { domain, path, tag, digest } = reference;
 	const { missing } = miss;
@@ -63,7 +69,7 @@ function refusal({ context }: Build, reference: ImageReference, full: string, mi
 	return inResolverWords(fault ?? NO_CREDENTIALS, `${path}/manifests/${digest || tag}`);
 }
 
-/** Pulls the layers that are neither in an image nor in the build cache. They don't become an image of the machine. */
+/** Pulls the missing layers of a base image into the build cache. The base image isn't added to `docker images`. */
 export function* pullBase(build: Build, { source, title }: BaseImage): Process<void> {
 	const { context, images } = build;
 	const diffIds = diffIdsOf(source);

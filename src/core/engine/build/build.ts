@@ -16,35 +16,35 @@ import { platformOf, platformOfMachine, platformText } from '../images/platform.
 import { type ImageSource, PATH } from '../images/source.ts';
 import { BuildError, flagOf, parseTriggers, type Dialect, type Instruction, type Stage } from './dockerfile.ts';
 
-/** What all parts of one build share. */
+/** State shared by all steps of one build. */
 export interface Build {
 	readonly context: EngineContext;
 	readonly containers: Containers;
 	readonly images: Images;
 	readonly options: BuildOptions;
 	readonly dialect: Dialect;
-	/** What the client has sent. */
+	/** The build context sent by the client. */
 	readonly files: Files;
-	/** Ends with the build. */
+	/** Owns the build's processes, and ends when the build ends. */
 	readonly scope: Scope;
-	/** Characters of all configurations that its steps have written. */
+	/** Total length of the image configs written so far, in characters. Used to limit the build's memory. */
 	written: number;
-	/** Sends a line of the response. */
+	/** Sends one JSON line to the client. */
 	tell(message: object): void;
 }
 
 const CONFIG_COPIES = 8;
 const CHARACTERS_PER_STEP = 32;
 
-/** A stage while it's built. */
+/** The mutable state of a build stage. */
 export class StageState {
 	config: ContainerConfig;
-	/** Those that it has declared and that have a value, in that order. */
+	/** The stage's ARGs that have a value, in declaration order. */
 	readonly args = new Map<string, string>();
-	/** ENTRYPOINT removes the base image's CMD, but not the stage's own. */
+	/** True if this stage has set CMD. ENTRYPOINT only clears a CMD that was inherited from the base image. */
 	cmdIsSet = false;
 	author = '';
-	/** What the base image wants done first (ONBUILD). */
+	/** The base image's ONBUILD instructions, which run before the stage's own. */
 	readonly triggers: readonly Instruction[];
 
 	constructor(
@@ -57,22 +57,26 @@ export class StageState {
 		this.config = { ...base, Env: variablesOf(env).has('PATH') ? env : [...env, PATH], OnBuild: null };
 	}
 
-	/** ENV wins over ARG. */
+	/** The variables available for expansion. ENV overrides an ARG of the same name. */
 	get variables(): Variables {
 		return new Map([...this.args, ...variablesOf(this.config.Env)]);
 	}
 
-	/** A copy of the files that it has now. */
+	/** Returns a copy of the stage's current file system. */
 	files(): Files {
 		return filesOf(this.build, this.image);
 	}
 
-	/** Ends a step: the image gets the configuration, a line in its history and the layer, unless that's empty. */
+	/**
+	 * Applies a finished step to the image: updates the config, adds a history entry, and adds the layer if it isn't
+	 * empty.
+	 */
 	commit(step: Pick<Recipe, 'layer' | 'createdBy' | 'createdMs' | 'comment' | 'dockerVersion' | 'isSilent'>): void {
 		const { era, registry } = this.build.context;
 		const { image: base, config, author } = this;
 		this.image = makeImage({ ...step, base, config, author, platform: platformOf(base, era) }, registry);
-		// Each configuration has the whole history so far, and is copied and hashed.
+		// Count the config against the build's memory and CPU limits. It contains the whole history, and every step copies
+		// and hashes it.
 		const { length } = this.image.content;
 		requireMemory(CONFIG_COPIES * (this.build.written += length));
 		spend(step.layer.reduce((sum, { content }) => sum + content.length, length) / CHARACTERS_PER_STEP);
@@ -84,7 +88,7 @@ export function filesOf({ context }: Build, source: ImageSource): Files {
 	return rootFiles(context.sim, image, completeConfig({}), {});
 }
 
-/** FROM scratch */
+/** Returns the empty image that `FROM scratch` starts from. */
 export function emptyImage({ context }: Build): ImageSource {
 	const making = { json: '{}', config: completeConfig({}), history: [] };
 	return {
@@ -101,7 +105,7 @@ export function emptyImage({ context }: Build): ImageSource {
 	};
 }
 
-/** The values of the ARGs before the first FROM, and those that BuildKit has by itself. */
+/** Returns the ARGs declared before the first FROM, plus BuildKit's predefined platform ARGs. */
 export function globalArgs(build: Build, instructions: readonly Instruction[]): Map<string, string> {
 	const platform = platformOfMachine(build.context.era);
 	const values = new Map<string, string>();
@@ -117,7 +121,10 @@ export function globalArgs(build: Build, instructions: readonly Instruction[]): 
 	return values;
 }
 
-/** `--build-arg` comes first, then the instruction's own default, then the value from before the first FROM. */
+/**
+ * Returns the names and values that an ARG instruction declares. `--build-arg` overrides the instruction's default,
+ * which overrides a global ARG.
+ */
 export function declaredArgs(
 	{ options }: Build,
 	{ rest }: Instruction,
@@ -131,7 +138,10 @@ export function declaredArgs(
 	});
 }
 
-/** The image or stage that a stage begins with. @throws BuildError */
+/**
+ * Returns the image or stage name in a stage's FROM, with variables expanded.
+ * @throws BuildError
+ */
 export function baseNameOf({ context }: Build, { base, from }: Stage, globals: Variables): string {
 	const name = expand(base, globals);
 	if (name === '') throw new BuildError(`base name (${base}) should not be blank`, { at: from });
@@ -141,12 +151,12 @@ export function baseNameOf({ context }: Build, { base, from }: Stage, globals: V
 	return name;
 }
 
-/** The stage of that name, or with that number. */
+/** Finds a stage by name or by index. */
 export function findStage(stages: readonly Stage[], name: string): Stage | undefined {
 	return /^\d+$/.test(name) ? stages[Number(name)] : stages.findLast((stage) => stage.name === name.toLowerCase());
 }
 
-/** The entries of a layer for the directories of a path that don't exist yet. */
+/** Returns the tar entries that create the missing directories of `path`. */
 export function newDirectories(files: Files, path: string, mtimeMs: number): TarEntry[] {
 	const names = path.split('/').filter((name) => name !== '');
 	return names

@@ -22,9 +22,9 @@ import { warningsOf } from './warnings.ts';
 export { runStandIn } from './stand-in.ts';
 
 /**
- * POST /build. The build ends when its client goes away.
- * @returns lines of BuildMessage
- * @throws ApiError for what is wrong before the first line
+ * Handles POST /build. The build is cancelled if the client disconnects.
+ * @returns a stream of BuildMessage lines
+ * @throws ApiError if the request fails before streaming starts
  */
 export function startBuild(
 	parts: Pick<Build, 'context' | 'containers' | 'images'>,

@@ -20,20 +20,20 @@ import { commandOf, mountsOf, runCommand, withArgs, workingDirectoryLayer, type 
 import { applySetting } from './settings.ts';
 import { inStep, tellEvent, transfer } from './steps.ts';
 
-/** The instructions that are steps of their own. */
+/** The instructions that BuildKit shows as numbered steps. */
 const STEPS = ['ADD', 'COPY', 'RUN', 'WORKDIR'];
 const AUTHORSHIP = { comment: 'buildkit.dockerfile.v0', dockerVersion: '' };
 
-/** A stage that is being built, or has been. */
+/** A running or finished build stage. */
 interface Progress {
 	state: StageState;
-	/** Stands for all that has led to its files. */
+	/** Cache key that covers the base image and all steps so far. */
 	key: string;
-	/** '[build 2/5]' for its next step. */
+	/** Returns the label of the next step, such as '[build 2/5]'. */
 	label(): string;
 }
 
-/** BuildKit only builds the stages that the target needs, and keeps what their steps have written in its cache. */
+/** Simulates BuildKit, which builds only the stages that the target needs and caches the layer of each step. */
 export class BuildKit {
 	private readonly stages: readonly Stage[];
 	private readonly globals: Variables;
@@ -65,7 +65,10 @@ export class BuildKit {
 		yield* this.export(this.built.get(last)!.state);
 	}
 
-	/** Looks up the images that a stage needs. @returns the stages that it needs, and itself, in their order */
+	/**
+	 * Resolves the base images that the target stage depends on.
+	 * @returns the target and the stages it depends on, in Dockerfile order
+	 */
 	private *resolve(last: Stage): Process<Stage[]> {
 		const needed = new Set([last]);
 		for (const stage of needed) {
@@ -157,7 +160,7 @@ export class BuildKit {
 		yield* inStep(build, title, () => this.layerStep(progress, instruction));
 	}
 
-	/** @returns whether it came from the cache */
+	/** Runs a step that creates a layer. Returns true on a cache hit. */
 	private *layerStep(progress: Progress, instruction: Instruction): Process<boolean> {
 		const { build } = this;
 		const { context, images } = build;
@@ -178,13 +181,15 @@ export class BuildKit {
 		}
 		step.uses++;
 		step.usedMs = context.sim.wallMs;
-		// What was built on an earlier result of this step doesn't fit a new one.
+		// Add the result's ID to the cache key, so that rerunning this step invalidates all later steps.
 		progress.key += step.id;
 		this.commit(state, createdBy, step);
 		return cached !== undefined;
 	}
 
-	/** @returns its line in the history, all that its result depends on, and its layer or the command that writes it */
+	/**
+	 * Prepares a step. Returns its history line, the inputs of its cache key, and either its layer or the command to run.
+	 */
 	private plan(
 		state: StageState,
 		instruction: Instruction
@@ -231,7 +236,9 @@ export class BuildKit {
 		return outcome.layer;
 	}
 
-	/** A step without a layer has the date of the one before it, so that the same steps give the same ID. */
+	/**
+	 * Commits a step. A step without a layer reuses the previous timestamp, so that a rebuild gives the same image ID.
+	 */
 	private commit(state: StageState, createdBy: string, step?: { layer: readonly TarEntry[]; createdMs: number }): void {
 		const { layer = [], createdMs = state.image.createdMs } = step ?? {};
 		state.commit({ ...AUTHORSHIP, layer, createdBy, createdMs });
@@ -277,7 +284,10 @@ function nameOf({ name, index }: Stage): string {
 	return name || `stage-${index}`;
 }
 
-/** The stages and images that an instruction takes files from. @throws BuildError */
+/**
+ * Returns the names of the stages and images that an instruction reads files from.
+ * @throws BuildError
+ */
 function sourcesOf(instruction: Instruction): string[] {
 	const from = flagOf(instruction, 'from');
 	if (from?.includes('$')) {
@@ -301,7 +311,7 @@ function titleOf({ name, text, rest, documents: [document], lines }: Instruction
 	try {
 		title = expand(title, variables, 'title');
 	} catch (error) {
-		// It's the shell that has to understand the line.
+		// Keep the unexpanded title if expansion fails, because the line may still be valid for the shell.
 		if (!(error instanceof ApiError)) throw error;
 	}
 	const [first = '', ...more] = document?.content.trim().split('\n') ?? [];

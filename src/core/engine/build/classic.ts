@@ -14,16 +14,16 @@ import { commandOf, runCommand, withArgs, workingDirectoryLayer } from './run.ts
 import { applySetting } from './settings.ts';
 
 /**
- * The builder from before BuildKit. It goes through all stages, and leaves an image behind for each step. These images are its
- * cache. Source: moby builder/dockerfile.
+ * The builder that preceded BuildKit. It runs every stage and creates an intermediate image for each step. These images
+ * serve as its cache. Source: moby builder/dockerfile.
  */
 export class ClassicBuilder {
 	private readonly stages: readonly Stage[];
 	private readonly results = new Map<Stage, StoredImage | undefined>();
 	private globals: Variables = new Map();
-	/** The result of the last step; none in an empty stage from scratch. */
+	/** The image created by the last step, or undefined right after `FROM scratch`. */
 	private current: StoredImage | undefined;
-	/** After the first miss in a stage, it isn't used any more. */
+	/** False once the current stage has had a cache miss, or with `--no-cache`. */
 	private usesCache = true;
 	private step = 0;
 
@@ -89,7 +89,7 @@ export class ClassicBuilder {
 		if (this.current) build.tell({ aux: { ID: this.current.id } });
 	}
 
-	/** An earlier stage, or an image, which is pulled if it isn't here. */
+	/** Resolves a name to the result of an earlier stage or to an image, which is pulled if necessary. */
 	private *imageNamed(name: string, { index }: Stage): Process<StoredImage | undefined> {
 		const { context, images, options } = this.build;
 		const stage = findStage(this.stages.slice(0, index), name);
@@ -122,7 +122,7 @@ export class ClassicBuilder {
 		const summary = applySetting(build, state, instruction, this.globals);
 		const createdBy = `${nop()} ${name === 'WORKDIR' ? '' : ' '}${summary}`;
 		if (this.isCached(state, createdBy)) return;
-		// The real one creates a container for it, but never starts it.
+		// Print a made-up container ID. The real builder creates a container for this step, but never starts it.
 		const id = build.context.rng.hex(12);
 		this.print(` ---> Running in ${id}\n`);
 		yield* this.commit(state, createdBy, name === 'WORKDIR' ? workingDirectoryLayer(build, state) : []);
@@ -153,7 +153,7 @@ export class ClassicBuilder {
 		yield* this.commit(state, createdBy, layer);
 	}
 
-	/** Goes on with the image that an earlier build has made in the same step, if there is one. */
+	/** Looks for a cached image for this step. On a hit, makes it the current image and returns true. */
 	private isCached(state: StageState, createdBy: string): boolean {
 		const isSame = ({ parent, source }: StoredImage): boolean =>
 			parent === this.current?.id &&

@@ -13,36 +13,36 @@ import { filesOf, newDirectories, type Build, type StageState } from './build.ts
 import { BuildError, flagOf, type Instruction } from './dockerfile.ts';
 import { placeholder } from './stand-in.ts';
 
-/** What a COPY or an ADD does. */
+/** The result of a COPY or ADD instruction. */
 export interface Copying {
 	layer: TarEntry[];
-	/** Of the contents and where they go, but not of their dates. */
+	/** Checksum of the copied files and their destination paths, ignoring modification times. */
 	checksum: string;
-	/** As they were written, with the variables replaced. */
+	/** The source arguments, with variables expanded. */
 	sources: readonly string[];
 	destination: string;
-	/** How the classic builder's history calls the sources. */
+	/** The source type that the classic builder shows in `docker history`. */
 	kind: 'file' | 'dir' | 'multi';
 }
 
-/** A file under its name, or what is in a directory. */
+/** One source of a copy: a single file, or the contents of a directory. */
 interface Source {
 	isDirectory: boolean;
 	entries: TarEntry[];
 }
 
-/** Where the files come from. */
+/** The file system that files are copied from. */
 interface Origin {
 	files: Files;
-	/** Missing for the build context. */
+	/** The source image, or undefined when copying from the build context. */
 	image?: ImageSource;
 }
 
 const NOT_SIMULATED = ['checksum', 'keep-git-dir', 'exclude', 'parents', 'unpack'];
 
 /**
- * Source: moby builder/dockerfile/copy.go; buildkit solver/llbsolver/file.
- * @param image the stage or image of `--from`
+ * Builds the layer of a COPY or ADD. Source: moby builder/dockerfile/copy.go; buildkit solver/llbsolver/file.
+ * @param image the stage or image named by `--from`
  * @throws ApiError
  */
 export function copyFiles(build: Build, state: StageState, instruction: Instruction, image?: ImageSource): Copying {
@@ -79,7 +79,7 @@ export function copyFiles(build: Build, state: StageState, instruction: Instruct
 		for (const entry of entries) {
 			const place = keepsName ? absolutePath(path, entry.name) : path;
 			const placed = place.slice(1) + (entry.kind === 'directory' ? '/' : '');
-			// Files of the build context belong to root.
+			// Drop the owner of files from the build context, so that they belong to root.
 			const { uid: _, gid: __, ...unowned } = entry;
 			layer.set(placed, {
 				...(image ? entry : unowned),
@@ -89,7 +89,7 @@ export function copyFiles(build: Build, state: StageState, instruction: Instruct
 			});
 		}
 	}
-	// What comes from an unfinished image may lack something, too.
+	// If the source image lacks programs that we couldn't build, mark the new image as incomplete too.
 	if (image?.missing) layer.set('', missingEntry([...(state.image.missing ?? []), ...image.missing]));
 	if (image?.missing && sources.length === 0 && state.image.userland !== 'none') {
 		const file = isIntoDirectory ? absolutePath(path, baseName(written[0]!)) : path;
@@ -105,7 +105,7 @@ export function copyFiles(build: Build, state: StageState, instruction: Instruct
 	};
 }
 
-/** An image's programs can be copied, too, as the lines that stand for them in archives. */
+/** Returns an image's files plus a stub file for each simulated program, so that programs can be copied too. */
 function filesWithPrograms(build: Build, image: ImageSource): Files {
 	const files = filesOf(build, image);
 	unpackTree(files, '/', standIns(image));
@@ -173,7 +173,7 @@ function sourceAt(files: Files, path: string, instruction: string): Source {
 	return unpacked?.length ? { isDirectory: true, entries: unpacked } : { isDirectory: false, entries };
 }
 
-/** Without a group, it has the user's number. */
+/** Resolves `--chown` to numeric IDs. If no group is given, the GID equals the UID. */
 function ownerOf(
 	build: Build,
 	state: StageState,

@@ -5,31 +5,31 @@ import { entryOf } from '../../sim/table.ts';
 import { jsonList, wordsOf } from '../images/dockerfile-words.ts';
 
 export interface Instruction {
-	/** In capitals. */
+	/** The instruction's keyword, in upper case. */
 	name: string;
-	/** As it was written, on one line. */
+	/** The source text, with continuation lines joined. */
 	text: string;
-	/** `--from=x` and the like. */
+	/** The instruction's flags, such as `--from=x`. */
 	flags: readonly (readonly [name: string, value: string])[];
-	/** What follows the name and the flags. */
+	/** The text after the keyword and the flags. */
 	rest: string;
 	documents: readonly HereDocument[];
-	/** From 1. Missing for what isn't in the file, such as the ONBUILD of a base image. */
+	/** The 1-based line range, or undefined if the instruction isn't in the Dockerfile (such as an ONBUILD trigger). */
 	lines?: readonly [first: number, last: number];
 }
 
 interface HereDocument {
 	name: string;
 	content: string;
-	/** Its name isn't in quotes. */
+	/** True if variables in the content are expanded. Quoting the delimiter turns this off. */
 	expands: boolean;
 }
 
 export interface Stage {
 	index: number;
-	/** In lower case; '' without AS. */
+	/** The name after AS in lower case, or '' if the stage is unnamed. */
 	name: string;
-	/** With its variables. */
+	/** The name of the base image or stage, before variable expansion. */
 	base: string;
 	from: Instruction;
 	instructions: readonly Instruction[];
@@ -41,15 +41,15 @@ export interface Dockerfile {
 	stages: readonly Stage[];
 }
 
-/** A build ends with this. */
+/** An error that aborts a build. */
 export class BuildError extends ApiError {
 	constructor(
 		message: string,
 		readonly details: {
 			at?: Instruction;
-			/** Of a command. */
+			/** The exit code of the failed command. */
 			code?: number;
-			/** What BuildKit puts before the message in its last line. */
+			/** Text that BuildKit puts before the message in the final error line. */
 			prefix?: string;
 		} = {}
 	) {
@@ -59,11 +59,11 @@ export class BuildError extends ApiError {
 
 export interface Dialect {
 	isBuildKit: boolean;
-	/** The wording since Docker 23. */
+	/** True to use the messages of Docker 23 and later. */
 	isNew: boolean;
 }
 
-/** The flags of each instruction. HEALTHCHECK reads its own. */
+/** The flags that each instruction accepts. HEALTHCHECK's flags are parsed separately. */
 const FLAGS: Readonly<Record<string, readonly string[]>> = {
 	ADD: ['chown', 'chmod', 'link', 'checksum', 'keep-git-dir', 'exclude', 'unpack'],
 	ARG: [],
@@ -85,7 +85,10 @@ const FLAGS: Readonly<Record<string, readonly string[]>> = {
 	WORKDIR: []
 };
 
-/** Source of the rules and texts: buildkit frontend/dockerfile/{parser,instructions}. @throws BuildError */
+/**
+ * Parses a Dockerfile into stages. Source: buildkit frontend/dockerfile/{parser,instructions}.
+ * @throws BuildError
+ */
 export function parseDockerfile(text: string, dialect: Dialect): Dockerfile {
 	const instructions = parseInstructions(text, dialect);
 	if (instructions.length === 0)
@@ -110,19 +113,25 @@ export function parseDockerfile(text: string, dialect: Dialect): Dockerfile {
 	return { args, stages };
 }
 
-/** Instructions that come from elsewhere than the Dockerfile. @throws BuildError */
+/**
+ * Parses instructions that have no Dockerfile line numbers, such as ONBUILD triggers.
+ * @throws BuildError
+ */
 export function parseTriggers(lines: readonly string[], dialect: Dialect): Instruction[] {
 	return parseInstructions(lines.join('\n'), dialect).map(({ lines: _, ...instruction }) => instruction);
 }
 
-/** dockerfile-ast looks for a byte order mark with Node's `Buffer.from`, which browsers don't have. */
+/**
+ * Runs `parse` with a temporary `Buffer` polyfill. dockerfile-ast calls `Buffer.from` to detect a byte order mark, and
+ * browsers don't have it.
+ */
 function withBuffer<T>(parse: () => T): T {
 	if ('Buffer' in globalThis) return parse();
 	Object.assign(globalThis, { Buffer: { from: bytesOf } });
 	try {
 		return parse();
 	} finally {
-		// Other libraries take it as a sign that they're running in Node.
+		// Remove the polyfill, because other libraries use `Buffer` to detect Node.
 		Reflect.deleteProperty(globalThis, 'Buffer');
 	}
 }
@@ -139,7 +148,7 @@ function parseInstructions(source: string, dialect: Dialect): Instruction[] {
 	});
 }
 
-/** dockerfile-ast finds where instructions and their here-documents begin and end. */
+/** Builds an Instruction from the source lines, using the ranges that dockerfile-ast found. */
 function instructionOf(parsed: Parsed, lines: readonly string[], escape: string): Instruction {
 	const { start, end } = parsed.getRange();
 	let text = '';
@@ -216,7 +225,10 @@ function mistakeIn({ name, text, flags, rest }: Instruction, { isNew }: Dialect)
 	}
 }
 
-/** ' (did you mean RUN?)' for a word that is at most two letters off. Source: buildkit util/suggest. */
+/**
+ * Returns a hint such as ' (did you mean RUN?)' if a candidate is within two edits of `word`. Source: buildkit
+ * util/suggest.
+ */
 export function suggestion(word: string, candidates: readonly string[]): string {
 	const [best] = candidates
 		.filter((candidate) => Math.abs(candidate.length - word.length) < 3 && candidate.length < 100)
@@ -225,7 +237,6 @@ export function suggestion(word: string, candidates: readonly string[]): string 
 	return best && best.distance < 3 ? ` (did you mean ${best.candidate}?)` : '';
 }
 
-/** Levenshtein's. */
 function distanceOf(a: string, b: string): number {
 	let above = Array.from({ length: b.length + 1 }, (_, j) => j);
 	for (let i = 0; i < a.length; i++) {

@@ -14,30 +14,34 @@ import { needsBuildKit } from './copy.ts';
 import { BuildError, flagOf, type Instruction } from './dockerfile.ts';
 import { Omissions } from './stand-in.ts';
 
-/** What a RUN is going to do. All of it counts for the cache. */
+/** The command of a RUN instruction. All fields are part of the cache key. */
 export interface Command {
 	argv: readonly string[];
 	env: readonly string[];
 	user: string;
 	directory: string;
 	network: string;
-	/** What is only there during the step. */
+	/** Files that are mounted during the step and left out of its layer. */
 	mounts: readonly { target: string; entries: readonly TarEntry[] }[];
 }
 
 export interface Outcome {
 	code: number;
 	layer: TarEntry[];
-	/** It's still there. */
+	/** The exited container. The caller is responsible for removing it. */
 	container: ContainerRecord;
 }
 
-/** These don't need an ARG. */
+/** Matches the proxy build arguments, which work without an ARG declaration. */
 const PROXIES = /^(https?|ftp|no|all)_proxy$/i;
-/** Where a here-document that begins with #! is while it runs. */
+/** The directory in which a here-document with a `#!` line is mounted to be executed. */
 const SCRIPTS = '/.pipes';
 
-/** @param imageOf finds what `--mount=from=…` names. @throws ApiError */
+/**
+ * Converts a RUN instruction to a command.
+ * @param imageOf resolves the name in `--mount=from=…`
+ * @throws ApiError
+ */
 export function commandOf(
 	build: Build,
 	state: StageState,
@@ -73,7 +77,7 @@ export function commandOf(
 	};
 }
 
-/** The fields of each `--mount`. */
+/** Parses each `--mount` flag into a map of its fields. */
 export function mountsOf({ variables }: Pick<StageState, 'variables'>, { flags }: Instruction): Map<string, string>[] {
 	return flags
 		.filter(([name]) => name === 'mount')
@@ -108,15 +112,15 @@ function mounted(
 	return [{ target, entries: packTree(files, source, target).map((entry) => ({ ...entry, mtimeMs: 0 })) }];
 }
 
-/** '|2 A=1 B=2 /bin/sh -c make': how the history shows a command with its arguments. */
+/** Formats a command and its build arguments for `docker history`, such as '|2 A=1 B=2 /bin/sh -c make'. */
 export function withArgs(argv: readonly string[], args: readonly (readonly [string, string])[]): string {
 	return [...(args.length > 0 ? [`|${args.length}`] : []), ...args.map((pair) => pair.join('=')), ...argv].join(' ');
 }
 
 /**
  * Runs a command in a container of the stage's image.
- * @param hear is told of the container before it starts, and then gets its output
- * @throws ApiError if it can't be started
+ * @param listener receives the new container before it starts, and then its output
+ * @throws ApiError if the container can't be started
  */
 export function* runCommand(
 	build: Build,
@@ -169,14 +173,16 @@ export function* runCommand(
 	return { code, layer, container };
 }
 
-/** BuildKit keeps what a step writes to a VOLUME, and the classic builder loses it. */
+/**
+ * Returns the image without its VOLUMEs, so that writes to those paths end up in the layer, as they do with BuildKit.
+ */
 function withoutVolumes(image: ImageSource): ImageSource {
 	const { making } = image;
 	if (making) return { ...image, making: { ...making, config: { ...making.config, Volumes: null } } };
 	return { ...image, config: { ...image.config, volumes: [] } };
 }
 
-/** The layer of a WORKDIR. */
+/** Returns the layer that creates the directory of a WORKDIR instruction. */
 export function workingDirectoryLayer(build: Build, state: StageState): TarEntry[] {
 	const files = state.files();
 	const { WorkingDir: path, User: user } = state.config;

@@ -6,8 +6,8 @@ import { declaredArgs, type Build, type StageState } from './build.ts';
 import type { Instruction } from './dockerfile.ts';
 
 /**
- * Carries out an instruction that only changes the configuration.
- * @returns what `docker history` shows for it
+ * Applies an instruction that only changes the image config.
+ * @returns the instruction's line in `docker history`
  * @throws ApiError
  */
 export function applySetting(build: Build, state: StageState, instruction: Instruction, globals: Variables): string {
@@ -16,7 +16,7 @@ export function applySetting(build: Build, state: StageState, instruction: Instr
 	if (name === 'ARG') {
 		const declared = declaredArgs(build, instruction, variables, globals);
 		for (const [key, value] of declared) if (value !== undefined) state.args.set(key, value);
-		// BuildKit shows the values that were given, which is how they leak.
+		// BuildKit records ARG values in the image history. This is how secrets in build arguments leak.
 		const shown = declared.map(([key, value]) => (value === undefined ? key : `${key}=${value}`));
 		return `ARG ${build.dialect.isBuildKit && build.dialect.isNew ? shown.join(' ') : rest}`;
 	}
@@ -32,7 +32,7 @@ export function applySetting(build: Build, state: StageState, instruction: Instr
 	return `${name} ${summaryOf(build, state, instruction, variables)}`;
 }
 
-/** As Go prints the values. */
+/** Formats an instruction's arguments for `docker history`, using Go's notation for lists and maps. */
 function summaryOf(build: Build, { config }: StageState, { name, rest }: Instruction, variables: Variables): string {
 	const quoted = (words: readonly string[] | null | undefined): string => `[${(words ?? []).map(goQuote).join(' ')}]`;
 	const words = (): string[] => (jsonList(rest) ?? wordsOf(rest)).map((word) => expand(word, variables));

@@ -11,20 +11,22 @@ import { hasCommand } from '../runtime/userland.ts';
 import { serveStandIn } from '../runtime/serve-stand-in.ts';
 import { newDirectories } from './build.ts';
 
-/** Images that come with a language. In others, `npm` really isn't there. */
+/**
+ * Matches images that ship a language toolchain. In other images, tools such as `npm` fail as they do in real Docker.
+ */
 const LANGUAGE_IMAGES =
 	/node|bun|deno|python|pypy|golang|rust|gcc|maven|gradle|jdk|temurin|corretto|dotnet|php|composer|wordpress|ruby|perl/;
 const PACKAGE_MANAGERS = ['apk', 'apt', 'apt-get', 'dnf', 'microdnf', 'yum'];
 const UNKNOWN_PACKAGE = /^swarmlab does not simulate the package (\S+)$/gm;
 const VERSION = /^(--?version|-[vV])$/;
-/** So much of a step's last output is kept to find out why it has failed. */
+/** Number of characters kept from the end of a step's output, to diagnose a failure. */
 const TAIL = 2000;
 
-/** What one RUN needed and didn't get. */
+/** Tracks the commands of one RUN step that were skipped because we can't simulate them. */
 export class Omissions {
-	/** For the note: 'npm install' */
+	/** The skipped commands as shown to the learner, such as 'npm install'. */
 	readonly commands: string[] = [];
-	/** Programs that they would probably have installed. */
+	/** Programs that the skipped commands would probably have installed. */
 	readonly programs: string[] = [];
 	private tail = '';
 	private wasRefused = false;
@@ -34,13 +36,16 @@ export class Omissions {
 		private readonly usual: CommandTable
 	) {}
 
-	/** We don't know all that such an image has. */
+	/** True if the real image may contain language tools that we don't simulate. */
 	private get hasLanguage(): boolean {
 		const { anyProgram, name, baseName = name } = this.image;
 		return anyProgram !== undefined || LANGUAGE_IMAGES.test(baseName);
 	}
 
-	/** The image of the step's container. What we can't run says so and succeeds, so that the rest of the line is run. */
+	/**
+	 * Returns the image for the step's container. Unsupported tools are replaced with stubs that print a message and
+	 * succeed, so the rest of the command line still runs.
+	 */
 	imageFor(files: Files): ImageSource {
 		const { image, usual } = this;
 		const programs = { ...image.programs };
@@ -54,13 +59,13 @@ export class Omissions {
 		return { ...image, programs, ...(image.anyProgram && { anyProgram }) };
 	}
 
-	/** Takes the step's output. */
+	/** Records a chunk of the step's output. */
 	hear(text: string): void {
 		this.tail = (this.tail + text).slice(-TAIL);
 		this.wasRefused ||= /swarmlab does not simulate/.test(text);
 	}
 
-	/** Whether the step has lacked something because of us. Then the build goes on, whatever its exit code was. */
+	/** True if the step needed something that we don't simulate. The build then ignores the step's exit code. */
 	excuses(command: string, code: number): boolean {
 		const lacksProgram = this.hasLanguage && / not found$/m.test(this.tail);
 		const lacksFile = this.image.anyProgram !== undefined && /no such file/i.test(this.tail);
@@ -86,7 +91,7 @@ export class Omissions {
 		return 0;
 	}
 
-	/** Installs the packages that we have, also if there are others on the line. */
+	/** Runs a package manager. If it fails on packages that we don't simulate, retries without them. */
 	private *install(manager: Program, world: ContainerWorld): Process<number> {
 		let complaints = '';
 		const stderr = {
@@ -117,7 +122,10 @@ function programNamed(name: string, main: ContainerProgram['main']): ContainerPr
 	return { name, handles: [], main };
 }
 
-/** A script in the place of a program that would have been compiled. Nothing for what is probably a directory. */
+/**
+ * Returns tar entries for a stub script that replaces a program we couldn't compile. Returns none if `path` exists or
+ * looks like a directory.
+ */
 export function placeholder(files: Files, path: string, mtimeMs: number): TarEntry[] {
 	if (files.exists(path) || /\/(dist|build|public|static|node_modules|vendor|\.\w+)$|[*?]/.test(path)) return [];
 	const content = `#!/bin/sh\nexec ${STAND_IN_COMMAND} "$0" "$@"\n`;
@@ -127,9 +135,13 @@ export function placeholder(files: Files, path: string, mtimeMs: number): TarEnt
 	];
 }
 
-/** What an unfinished image runs in the place of its own program. @param exposed its TCP ports */
+/**
+ * Runs a stub HTTP server in place of a program that the simulated build couldn't produce.
+ * @param exposed the image's exposed TCP ports
+ */
 export function* runStandIn(world: ContainerWorld, exposed: readonly number[]): Process<number> {
-	// Without a shell in the image, this is the interpreter of a placeholder.
+	// Strip the launcher from argv. It may be /bin/sh, because images without a shell run placeholder scripts through
+	// this function.
 	const words = [STAND_IN_COMMAND, '/bin/sh'].includes(world.argv[0]!) ? world.argv.slice(1) : world.argv;
 	const command = words.slice(0, 2).join(' ');
 	if (world.memory.has(STAND_IN_COMMAND) || VERSION.test(words[1] ?? '')) {

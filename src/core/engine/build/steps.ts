@@ -8,7 +8,11 @@ export function tellEvent(build: Build, event: BuildEvent): void {
 	build.tell({ id: 'swarmlab.build', aux: event });
 }
 
-/** One of BuildKit's numbered steps. @param work returns whether it came from the cache. @throws ApiError */
+/**
+ * Runs `work` as a numbered BuildKit step, and reports its start and end to the client.
+ * @param work returns true on a cache hit
+ * @throws ApiError
+ */
 export function* inStep(build: Build, name: string, work: () => Process<boolean>): Process<void> {
 	tellEvent(build, { kind: 'begin', name });
 	try {
@@ -20,7 +24,7 @@ export function* inStep(build: Build, name: string, work: () => Process<boolean>
 	}
 }
 
-/** A step that only takes files from the client. */
+/** Runs an `[internal]` step that reports a file transfer from the client. */
 export function transfer(
 	build: Build,
 	name: string,
@@ -36,7 +40,7 @@ export function transfer(
 	});
 }
 
-/** '257B', '3.60MB' */
+/** Formats a size as BuildKit does, such as '257B' or '3.60MB'. */
 export function amountOf(bytes: number): string {
 	const power = Math.min(3, Math.floor(Math.log10(Math.max(1, bytes)) / 3));
 	return power === 0 ? `${bytes}B` : `${(bytes / 1000 ** power).toFixed(2)}${' kMG'[power]!}B`;

@@ -4,7 +4,10 @@ import type { Instruction, Stage } from './dockerfile.ts';
 const SECRET = /(_|^)(apikey|auth|credentials?|key|password|pword|passwd|secret|token)(_|$)/i;
 const NO_SECRET = /(_|^)(public|file|version)(_|$)/i;
 
-/** The checks of BuildKit that people meet most. Source: buildkit frontend/dockerfile/linter/ruleset.go. */
+/**
+ * Returns a Dockerfile's lint warnings. Only the most common rules are implemented. Source: buildkit
+ * frontend/dockerfile/linter/ruleset.go.
+ */
 export function warningsOf(stages: readonly Stage[]): string[] {
 	return stages.flatMap(({ from, instructions }) => {
 		const hasShell = instructions.some(({ name }) => name === 'SHELL');

@@ -16,18 +16,20 @@ import * as volumes from './volumes.ts';
 export interface ClusterOptions {
 	readonly swarm: Swarm;
 	readonly era: Era;
-	/** Name for a service that was given none ('elated_hopper'). */
+	/** Generates a name for an unnamed service, such as 'elated_hopper'. */
 	randomName(): string;
-	/** Asks the registry about an image. @throws ApiError */
+	/**
+	 * Looks up an image in its registry.
+	 * @throws ApiError
+	 */
 	distribution(image: string, registryAuth: string): Process<DistributionInspect>;
-	/** The engine's own networks that a name or ID may mean. */
+	/** Finds the engine's local networks that match a name or ID. */
 	localNetworks: NetworkBackend['find'];
 }
 
 /**
- * What stands between Docker's API and SwarmKit on one engine: looks up what the user typed, checks and translates
- * specs, and words the errors. It keeps no state.
- * Source: moby daemon/cluster.
+ * Creates the stateless adapter between Docker's API and SwarmKit. It resolves names, validates and converts specs, and
+ * translates errors. Source: moby daemon/cluster.
  */
 export function createCluster(options: ClusterOptions): SwarmBackend {
 	return speakingApi({
@@ -83,7 +85,7 @@ export function createCluster(options: ClusterOptions): SwarmBackend {
 
 type Method = (...args: unknown[]) => Process<unknown>;
 
-/** Every method with SwarmKit's errors in the API's words. */
+/** Wraps every method of the backend to convert SwarmError to ApiError. */
 function speakingApi(backend: SwarmBackend): SwarmBackend {
 	const spoken: Record<string, Method> = {};
 	for (const [name, method] of Object.entries(backend) as [string, Method][]) {

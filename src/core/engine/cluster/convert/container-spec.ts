@@ -3,7 +3,7 @@ import { ApiError } from '../../../api/error.ts';
 import type * as api from '../../../api/wire/service.ts';
 import type { ContainerSpec, FileReference, HealthConfig, Mount } from '../../../swarm/objects.ts';
 
-/** Fields that managers only pass on, in the order of the API. */
+/** Fields that managers pass through without interpreting them, in API order. */
 const PASSED = [
 	'Privileges',
 	'Isolation',
@@ -14,9 +14,7 @@ const PASSED = [
 	'OomScoreAdj'
 ] as const;
 
-/**
- * Modes of isolation that a manager tells apart; whatever else was asked for is `default`, even `--isolation foo`.
- */
+/** The isolation modes that SwarmKit recognises. Any other value, even `--isolation foo`, becomes `default`. */
 const ISOLATION_MODES = ['hyperv', 'process'];
 
 const MOUNT_OPTIONS = [

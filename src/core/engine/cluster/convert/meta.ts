@@ -10,7 +10,9 @@ export function metaToApi(meta: Meta): ObjectMeta {
 	return { Version: versionToApi(meta.version), CreatedAt: meta.createdAt, UpdatedAt: meta.updatedAt };
 }
 
-/** Labels are always there, empty ones too. Source: moby convert/swarm.go, annotationsFromGRPC. */
+/**
+ * Returns the sorted labels, or an empty object if there are none. Source: moby convert/swarm.go, annotationsFromGRPC.
+ */
 export function labelsToApi(annotations: Annotations): Record<string, string> {
 	return sortKeys(annotations.labels ?? {});
 }

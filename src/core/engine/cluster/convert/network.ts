@@ -9,8 +9,8 @@ import type { IpamConfig, Network } from '../../../swarm/objects.ts';
 import { annotationsFromApi, driverFromApi, driverToApi, labelsToApi, metaToApi } from './meta.ts';
 
 /**
- * A network of the swarm beside an engine's own: what GET /networks lists.
- * Source: moby daemon/cluster/convert/network.go, BasicNetworkFromGRPC.
+ * Converts a swarm network to the format of GET /networks. Source: moby daemon/cluster/convert/network.go,
+ * BasicNetworkFromGRPC.
  */
 export function networkToApi(network: Network): ApiNetwork {
 	const { spec, ipam, driverState } = network;
@@ -20,7 +20,8 @@ export function networkToApi(network: Network): ApiNetwork {
 		Id: network.id,
 		Created: network.meta.createdAt,
 		Scope: 'swarm',
-		// Set when the leader allocates the network. If that fails, it stays empty (recorded with two networks on one subnet).
+		// The driver is empty until the leader has allocated the network. On a real swarm, it stayed empty when two
+		// networks shared a subnet.
 		Driver: driverState?.name ?? '',
 		EnableIPv4: true,
 		EnableIPv6: spec.ipv6Enabled ?? false,
@@ -48,7 +49,7 @@ function ipamToApi(config: IpamConfig): ApiIpamConfig {
 	});
 }
 
-/** A network as tasks show it. Source: convert/network.go, networkFromGRPC. */
+/** Converts a swarm network to the format that is embedded in tasks. Source: convert/network.go, networkFromGRPC. */
 export function swarmNetworkToApi(network: Network): SwarmNetwork {
 	const { spec } = network;
 	return compact<SwarmNetwork>({

@@ -9,7 +9,7 @@ import { genericToApi } from './generic.ts';
 
 /**
  * Source: moby daemon/cluster/convert/node.go, NodeFromGRPC.
- * @param manager the node's place among the managers, undefined for workers
+ * @param manager the node's manager status, or undefined for a worker
  */
 export function nodeToApi(node: SwarmNode, manager: ManagerStatus | undefined): api.Node {
 	return compact<api.Node>({
@@ -72,9 +72,9 @@ function descriptionToApi(description: NodeDescription | undefined): api.NodeDes
 }
 
 /**
- * Whoever does not say a membership takes it away: after its first promotion, demotion or update a node is not found by
- * `membership=accepted` any more. Source: NodeSpecToGRPC; seen in a real swarm.
- * @throws ApiError `invalid Role: "x"`, `invalid Availability: "x"`
+ * Converts a node spec to SwarmKit's format. A missing membership becomes PENDING, so an updated node no longer matches
+ * `membership=accepted`. Real swarms do the same. Source: NodeSpecToGRPC.
+ * @throws ApiError if the role or availability is invalid
  */
 export function nodeSpecFromApi(spec: api.NodeSpec): NodeSpec {
 	const role = (spec.Role ?? '').toUpperCase();
