@@ -5,31 +5,37 @@ import type { MachineInfo } from '../../common/machine-info.ts';
 import type { Peers } from './peers.svelte.ts';
 
 /**
- * Lets several frames of one page show the same cluster. The first one runs it and tells the others everything that comes from
- * it, from the beginning. What they want goes back to it.
+ * Lets several frames on a page share one cluster. The host frame runs the simulation and broadcasts its output. Guest
+ * frames forward their calls to the host.
  */
 type Message =
 	| { type: 'join'; from: string }
-	/** Everything so far, for a frame that has joined. */
+	/** The complete output so far, sent to a frame that has just joined. */
 	| { type: 'past'; to: string; machines: MachineInfo[]; told: Told[] }
 	| ({ type: 'told' } & Told)
-	/** The host is starting the machines. `isResumed`: they go on where they were, in another worker or frame. */
+	/**
+	 * The host is starting the simulation. `isResumed` is true if it continues the same cluster in a new worker or frame.
+	 */
 	| { type: 'starting'; isResumed: boolean }
 	| { type: 'call'; from: string; id: number; name: CallName; given: unknown[] }
 	| { type: 'send'; message: ToWorker }
 	| { type: 'answer'; to: string; id: number; value?: unknown; error?: string };
 
-/** A call of a `SourceListener`. */
+/** A serialised call to a `SourceListener` method. */
 type Told = { [Name in ToldName]: { name: Name; given: Parameters<SourceListener[Name]> } }[ToldName];
 type ToldName = Exclude<keyof SourceListener, 'pulse'>;
 
-/** Nobody waits for these calls, so they don't fail when the host is gone. */
+/**
+ * Fire-and-forget calls. They resolve instead of rejecting when the host goes away, because no caller would handle the
+ * rejection.
+ */
 const UNAWAITED: readonly CallName[] = ['play', 'pause', 'setSpeed', 'setAttended', 'stepEvent', 'enterStep'];
 const MOVED = 'The lab that was running this cluster has been closed or restarted.';
 
 /**
- * The cluster that this frame shares with its peers. If the host is removed from the page, the next frame takes over.
- * @param createSource runs a cluster in this frame
+ * Returns a source for the cluster that this frame shares with its peers. If the host is removed, the next oldest frame
+ * takes over.
+ * @param createSource creates a local simulation if this frame becomes the host
  */
 export function sharedSource(peers: Peers, createSource: () => Source): Source {
 	return peers.isHost ? hostedSource(peers, createSource(), false) : joinedSource(peers, createSource);
@@ -50,26 +56,29 @@ function openChannel(name: string): { channel: BroadcastChannel; post: (message:
 	};
 }
 
-/** @param isResumed the next start continues the cluster that the other frames are showing */
+/**
+ * Wraps a local source, and serves it to the guest frames.
+ * @param isResumed true if the next start continues the cluster that the guests already show
+ */
 function hostedSource(peers: Peers, source: Source, isResumed: boolean): Source {
 	const { channel, post, close } = openChannel(peers.name);
 	let told: Told[] = [];
-	/** undefined while they're starting. */
+	/** The cluster's machines, or undefined while the simulation is starting. */
 	let machines: MachineInfo[] | undefined;
 	const joining = new Set<string>();
-	/** The frames that somebody is using. The cluster only rests when there are none. */
+	/** IDs of the frames with an active user. The simulation is only suspended when this set is empty. */
 	const attended = new Set([peers.id]);
 	let speedSetBy = peers.id;
 	const stopWatching = peers.watch(() => {
-		// An older frame has answered late, and there can only be one host.
+		// An older frame replied late and is the real host. Reload to join it as a guest.
 		if (!peers.isHost) return location.reload();
 		for (const id of attended) if (!peers.has(id)) void answer('setAttended', [false], id);
-		// That frame may have been removed while it was hurrying through a block.
+		// Reset the speed if the frame that set it is gone, because it may have been fast-forwarding.
 		if (!peers.has(speedSetBy)) void answer('setSpeed', [1]);
 	});
 	const tell = (one: Told): void => {
 		const last = told.at(-1);
-		// Most of what's told are frames in which only time has passed.
+		// Most frame updates only advance the clock. Replace the previous such update, to keep the log small.
 		const isSilent = last?.name === 'frame' && last.given[1].length === 0 && last.given[3].length === 0;
 		if (isSilent && one.name === 'frame') told.pop();
 		told.push(one);
@@ -80,7 +89,8 @@ function hostedSource(peers: Peers, source: Source, isResumed: boolean): Source 
 		output: (...given) => tell({ name: 'output', given }),
 		recorded: (...given) => tell({ name: 'recorded', given }),
 		stopped(stopped) {
-			// After a neighbour's failure, this frame starts the cluster again by itself.
+			// Don't broadcast a crash caused by another lab in the shared worker, because this frame restarts the cluster
+			// automatically.
 			if (stopped.cause === 'neighbour') isResumed = true;
 			else tell({ name: 'stopped', given: [stopped] });
 		}
@@ -112,7 +122,7 @@ function hostedSource(peers: Peers, source: Source, isResumed: boolean): Source 
 		post({ type: 'starting', isResumed });
 		isResumed = false;
 		const started = (await forwardCall(source, 'start', given)) as MachineInfo[];
-		// Otherwise, another start has begun or is about to.
+		// Ignore the result if a newer start is in progress or pending.
 		if (told === own && !isResumed) machines = started;
 		welcome();
 		return started;
@@ -125,8 +135,8 @@ function hostedSource(peers: Peers, source: Source, isResumed: boolean): Source 
 			else attended.delete(from);
 			return source.call(name, attended.size > 0);
 		}
-		// The other frames would still have what comes after a branch. So whatever is done in the past is done now, and nothing is
-		// undone.
+		// Shared clusters don't support undo or branches, because guests would keep the discarded events. A branch request
+		// returns to the present instead.
 		if (name === 'lastAct') return undefined;
 		if (name !== 'branch') return forwardCall(source, name, given);
 		return source.call('look', { at: Infinity, machines: (machines ?? []).map((machine) => machine.name) });
@@ -142,7 +152,9 @@ function hostedSource(peers: Peers, source: Source, isResumed: boolean): Source 
 	};
 }
 
-/** The cluster that another frame runs, until this one becomes the host. */
+/**
+ * Returns a source that forwards to the host frame. It switches to a local simulation if this frame becomes the host.
+ */
 function joinedSource(peers: Peers, createSource: () => Source): Source {
 	const { channel, post, close } = openChannel(peers.name);
 	const me = peers.id;
@@ -161,7 +173,7 @@ function joinedSource(peers: Peers, createSource: () => Source): Source {
 			else reject(new Error(MOVED));
 		calls.clear();
 	};
-	/** Makes the session start again, from its copy of the recording. */
+	/** Makes the session restart from its copy of the recording. */
 	const resume = (): void => {
 		hasJoined = false;
 		hear({ name: 'stopped', given: [{ at: 0, cause: 'neighbour', message: MOVED }] });
@@ -185,7 +197,7 @@ function joinedSource(peers: Peers, createSource: () => Source): Source {
 		} else if (data.type === 'told' && hasJoined) hear(data);
 		else if (data.type === 'starting') {
 			dropCalls();
-			// The host may not have been listening when this frame first asked.
+			// Repeat the join request, because the host may have missed the first one.
 			if (starting) post({ type: 'join', from: me });
 			else if (hasJoined && data.isResumed) resume();
 			else if (hasJoined) location.reload();
@@ -212,7 +224,7 @@ function joinedSource(peers: Peers, createSource: () => Source): Source {
 		}),
 		send(message) {
 			if (hosted) hosted.send(message);
-			// Time only waits for the terminals of the frame that runs the cluster.
+			// Drop acknowledgements, because flow control only applies to the host's terminals.
 			else if (message.type !== 'ack') post({ type: 'send', message });
 		},
 		listen(listener) {
@@ -228,7 +240,7 @@ function joinedSource(peers: Peers, createSource: () => Source): Source {
 	};
 }
 
-/** All events at once: the page would draw each frame of the past. */
+/** Merges all frame updates into one, so that a joining guest renders once instead of once per update. */
 function joinFrames(told: readonly Told[]): Told[] {
 	const events: SeenEvent[] = [];
 	let last: Extract<Told, { name: 'frame' }> | undefined;
@@ -241,7 +253,7 @@ function joinFrames(told: readonly Told[]): Told[] {
 	return last ? [{ ...last, given: [last.given[0], events, last.given[2], last.given[3]] }, ...rest] : rest;
 }
 
-/** A promise, and what settles it. */
+/** A promise together with its resolve and reject functions. */
 interface Settled<T> {
 	promise: Promise<T>;
 	resolve: (value: T) => void;

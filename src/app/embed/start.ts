@@ -28,7 +28,7 @@ if (post === null) {
 }
 
 function start(app: EmbedState): void {
-	// This frame has begun to load a worker that it doesn't need.
+	// Guest frames don't run a simulation, so terminate the preloaded worker.
 	if (app.isGuest) takeWorker(() => {}).terminate();
 	const ready = app.open(() => {
 		const target = document.getElementById('app')!;
@@ -46,7 +46,7 @@ function start(app: EmbedState): void {
 	reportLoadFailures(app);
 	keepFocus();
 	exposePageApi(app, ready);
-	// A command takes virtual time, which stands still in a lab that's out of sight.
+	// Keep the simulation running during `run`, or the command would never finish in an off-screen lab.
 	const { run } = window.swarmlab;
 	window.swarmlab.run = (...call) => keepAwake(() => run(...call));
 	talkToHost(app, ready);

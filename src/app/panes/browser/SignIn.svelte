@@ -1,4 +1,4 @@
-<!-- @component Asks for a user name and a password, as browsers do when a site wants HTTP Basic authentication. -->
+<!-- @component The login prompt for HTTP Basic authentication in the Browser tab. -->
 <script lang="ts">
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import { WEB_WORDS } from './words.ts';
@@ -20,7 +20,7 @@
 		onsubmit(user, password);
 	}
 
-	/** The form only takes the focus from the browser itself: the learner may be typing elsewhere by now. */
+	/** Focuses the field, unless the learner has moved the focus out of the Browser tab. */
 	function takeFocus(field: HTMLElement): void {
 		if (document.activeElement?.contains(field) || field.closest('.web')?.contains(document.activeElement))
 			field.focus();

@@ -1,4 +1,4 @@
-<!-- @component Sends visitors to the page in the Browser tab, stops them, and counts them. -->
+<!-- @component Starts or stops simulated visitors for the page in the Browser tab, and shows their request counts. -->
 <script lang="ts">
 	import { quoteArguments } from '../../../core/formats/shell-quote.ts';
 	import { visitCounts } from '../../../core/view/reducers/visitors.ts';
@@ -12,9 +12,9 @@
 	let { session, site }: { session: Session; site: string } = $props();
 	const settings = useSettings();
 	let t = $derived(WEB_WORDS[settings.language].visitors);
-	/** A site's host or port, without its scheme and path. */
+	/** Strips the scheme and path from a site's address, leaving its host or port. */
 	const hostOf = (address: string): string => address.replace(/^https?:\/\//, '').split('/')[0] || '80';
-	// The count moves on together with the strip's, so that both show the same number.
+	// Update the count on the same tick as the diagram's visitor strip, so that both show the same number.
 	let second = $derived.by(() => {
 		const {
 			facts,
@@ -28,7 +28,7 @@
 		void [session.facts.version, second];
 		return [...session.facts.cluster.visitors.values()].filter(({ everyMs }) => everyMs > 0);
 	});
-	/** The visitors of the page in view. Those of other sites have their own strips. */
+	/** Request counts for the displayed site only. */
 	let counts = $derived.by(() => {
 		const own = coming.find((one) => one.site === site) ?? coming.find((one) => hostOf(one.site) === hostOf(site));
 		return own && visitCounts([own]);
@@ -36,7 +36,7 @@
 
 	function toggle(): void {
 		const machine = [...session.facts.cluster.machines.values()].find(({ power, paused }) => power === 'on' && !paused);
-		// If the simulation has stopped, the page says so.
+		// Ignore errors: a stopped simulation is reported elsewhere.
 		if (machine)
 			session.run(machine.name, quoteArguments(['visitors', coming.length > 0 ? 'off' : site])).catch(() => {});
 	}

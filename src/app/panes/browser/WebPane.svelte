@@ -1,4 +1,4 @@
-<!-- @component A web browser beside the terminals: an address bar with suggestions, and the page that answers there. Takes the session. -->
+<!-- @component The Browser tab: an address bar with suggestions, and the page loaded from the simulated cluster. -->
 <script lang="ts">
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
@@ -16,7 +16,7 @@
 	let web = $derived(session.web);
 	let result = $derived(web.result);
 	const list = $props.id();
-	/** So many suggestions are on the empty page. */
+	/** Maximum number of suggested addresses on the blank page. */
 	const MOST_LINKS = 6;
 
 	let suggestions = $derived.by(() => {
@@ -26,7 +26,7 @@
 	let machine = $derived(web.address.machine || (session.machines[0]?.name ?? ''));
 	let shown = $derived(web.chosen ? addressText({ ...web.address, machine }) : (suggestions[0] ?? machine));
 
-	/** The page whose request for a password the learner has cancelled. */
+	/** The response whose login prompt the learner has cancelled. */
 	let cancelled = $state.raw<typeof result>();
 
 	let field: HTMLElement;
@@ -34,7 +34,7 @@
 	$effect(() => {
 		if (!web.wantsFocus) return;
 		web.wantsFocus = false;
-		// On a touch screen, the field would bring up a keyboard that covers the page.
+		// On touch screens, focus the button instead, because the keyboard would cover the page.
 		(settings.touch ? goButton : field).focus();
 	});
 
@@ -54,7 +54,7 @@
 	}
 
 	function go(text: string): void {
-		// A path alone stays on this site.
+		// Resolve a bare path against the current site.
 		const url = text.startsWith('/') ? shown.replace(/\b\/.*/, '') + text : text;
 		const address = addressIn(url, session.machines, machine);
 		if (!address) return void web.load({ url, method: 'GET', body: '' });
@@ -74,13 +74,13 @@
 		cancelled = result;
 	}
 
-	/** Where redirects have led. */
+	/** Updates the address bar to the final URL after redirects. */
 	function showAddress(): void {
 		if (web.loading || !web.result || web.result.failure) return;
 		web.address = addressIn(web.result.url, session.machines, machine) ?? web.address;
 	}
 
-	/** Follows links and forms inside the frame, where no script of the page runs, as requests of the simulated network. */
+	/** Intercepts link clicks and form submissions in the iframe, and sends them through the simulated network. */
 	function follow(frame: HTMLIFrameElement): void {
 		const page = frame.contentDocument;
 		if (!page || !result) return;
@@ -90,7 +90,7 @@
 			try {
 				request = requestOf(element, base, submitter);
 			} catch {
-				// An address that is none: a browser does nothing either.
+				// Ignore an invalid URL, as a real browser does.
 			}
 			if (!request) return;
 			web.draft = undefined;
@@ -107,7 +107,7 @@
 			event.preventDefault();
 			load(event.target as Element, event.submitter);
 		});
-		// Simulated pages do not say their language; a frame without one is no help to a screen reader.
+		// Screen readers need a language, and simulated pages don't declare one.
 		page.documentElement.lang ||= 'en';
 	}
 
@@ -119,7 +119,10 @@
 			return url;
 		}
 	};
-	/** Visitors come through all machines, whichever one this browser has used. */
+	/**
+	 * Returns the argument for the `visitors` command. The machine is omitted from plain HTTP addresses, because
+	 * simulated visitors use all machines.
+	 */
 	const siteOf = (url: string): string =>
 		web.address.host === undefined && !web.address.isSecure
 			? `${web.address.port}${web.address.path.replace(/^\/$/, '')}`

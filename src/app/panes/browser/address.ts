@@ -2,8 +2,8 @@ import type { ClusterView } from '../../../core/view/cluster.ts';
 import type { Address } from '../../simulation/session/web-page.svelte.ts';
 
 /**
- * What the address bar shows for a URL; undefined if it's none.
- * @param machine stays chosen if the URL has a host name
+ * Parses the text in the address bar. Returns undefined if it isn't an HTTP or HTTPS URL.
+ * @param machine the machine to use if the URL's host isn't one of `machines`
  */
 export function addressIn(
 	text: string,
@@ -12,7 +12,7 @@ export function addressIn(
 ): Address | undefined {
 	let url: URL;
 	try {
-		// As in a real address bar, `mgr1:8081` needs no scheme.
+		// Like a real address bar, accept addresses without a scheme, such as `mgr1:8081`.
 		url = new URL(/^[\w.-]+(:\d+)?([/?#]|$)/.test(text) ? `http://${text}` : text);
 	} catch {
 		return undefined;
@@ -29,21 +29,24 @@ export function addressIn(
 	};
 }
 
-/** An address as browsers show it: without `http://`, the usual port or a lone slash. */
+/** Formats an address as browsers do: without `http://`, the default port or a lone slash. */
 export function addressText({ machine, host = machine, isSecure, port, path }: Address): string {
 	return `${isSecure ? 'https://' : ''}${host}${port === (isSecure ? 443 : 80) ? '' : `:${port}`}${path === '/' ? '' : path}`;
 }
 
-/** A URL with a user name and a password. Only the characters that would end them early are escaped. */
+/** Adds a user name and password to a URL. Only `%` and URL delimiters are escaped. */
 export function withLogin(url: string, user: string, password: string): string {
 	const login = `${user}:${password}`.replace(/[%@/?#]/g, encodeURIComponent);
 	return url.replace('://', () => `://${login}@`);
 }
 
-/** The usual ports of SSH, mail, databases and queues, which have no pages. */
+/** Well-known ports that don't serve HTTP: SSH, mail, databases and message queues. */
 const NOT_HTTP = [22, 25, 1433, 3306, 5432, 5672, 6379, 11211, 27017];
 
-/** The sites that have had visitors, then each published web port on each machine. */
+/**
+ * Returns suggestions for the address bar: sites with simulated visitors first, then each machine's published HTTP
+ * ports.
+ */
 export function suggestedAddresses(view: ClusterView): string[] {
 	const sites = [...view.visitors.keys()];
 	const named = sites.filter((site) => /^[a-z]/i.test(site)).map((site) => site.replace('http://', ''));

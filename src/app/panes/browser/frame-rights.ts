@@ -2,15 +2,15 @@ const RIGHTS = 'allow-same-origin allow-forms';
 let rights: string | undefined;
 
 /**
- * The `sandbox` attribute for the frame with a simulated page. We follow its links and forms with event listeners. Safari only
- * calls these if the frame allows scripts (https://bugs.webkit.org/show_bug.cgi?id=218086). The page's own scripts don't run
- * there either: `frameSource` gives it a policy against them.
+ * Returns the `sandbox` attribute for the iframe that shows simulated pages. Safari only calls our event listeners if
+ * the iframe allows scripts (https://bugs.webkit.org/show_bug.cgi?id=218086). The CSP in `frameSource` still blocks the
+ * page's own scripts.
  */
 export function frameRights(): string {
 	return (rights ??= hearsEvents() ? RIGHTS : `${RIGHTS} allow-scripts`);
 }
 
-/** Whether a listener in a frame without scripts is called. */
+/** Returns true if this browser calls event listeners in an iframe that doesn't allow scripts. */
 function hearsEvents(): boolean {
 	const frame = document.createElement('iframe');
 	frame.setAttribute('sandbox', RIGHTS);

@@ -1,12 +1,12 @@
 import type { PageRequest } from '../../../core/world/world.ts';
 import { escapeText } from '../../../core/formats/html.ts';
 
-/** Keeps the page's own scripts from running, also where the frame has to allow scripts (frame-rights.ts). */
+/** Blocks the simulated page's scripts, even in browsers where the iframe needs `allow-scripts`. */
 const POLICY = `<meta http-equiv="Content-Security-Policy" content="script-src 'none'; frame-src 'none'">`;
 
 /**
- * What the sandboxed frame shows: HTML as it came, anything else as plain text. Scripts do not run in the frame, and the
- * page's own Content-Security-Policy holds in it, so nothing is fetched from anywhere.
+ * Returns the iframe's `srcdoc` for a response: HTML unchanged, and other types as plain text. The iframe inherits the
+ * app's Content Security Policy, so it can't load external resources.
  */
 export function frameSource(contentType: string, body: string): string {
 	const style = `${POLICY}<style>:root{color-scheme:light}body{margin:12px;font:14px/1.5 system-ui,sans-serif}pre{margin:0}</style>`;
@@ -15,9 +15,8 @@ export function frameSource(contentType: string, body: string): string {
 }
 
 /**
- * The request that a click on a link, or a form that is sent, stands for; undefined for a place on the same page.
- *
- * @param base URL of the page
+ * Builds the request for a clicked link or submitted form. Returns undefined for a link within the same page.
+ * @param base the current page's URL
  */
 export function requestOf(element: Element, base: string, submitter?: Element | null): PageRequest | undefined {
 	if (element.tagName === 'A') {

@@ -1,4 +1,4 @@
-<!-- @component The editor's bar, and below it a file or the list to choose one from. -->
+<!-- @component The editor's toolbar, with the current file or the file chooser below it. -->
 <script lang="ts">
 	import { untrack } from 'svelte';
 	import { download } from '../../ui/dom/download.ts';
@@ -17,9 +17,9 @@
 		isAlone: boolean;
 	}
 
-	/** Real milliseconds between two readings of the file in view. */
+	/** Minimum interval between reads of the displayed file, in real ms. */
 	const READ_MS = 200;
-	/** In fewer pixels, the bar needs its room for the file's name. */
+	/** Minimum editor width, in pixels, for including the machine name in the status text. */
 	const LEAST_FOR_MACHINE = 360;
 
 	let { session, isAlone }: Props = $props();
@@ -29,13 +29,15 @@
 	let files = $derived(session.files);
 	let file = $derived(files.shown);
 	let draft = $derived(file && files.draftOf(file));
-	/** undefined if there's nothing to edit. */
+	/** The text to edit, or undefined if no editable file is open. */
 	let text = $derived.by(() => {
 		const seen = file?.seen;
 		return draft ?? (seen?.kind === 'text' ? seen.text : seen?.kind === 'missing' ? '' : undefined);
 	});
-	/** Whose files the chooser lists: at first, those of the terminal in view. */
-	/** That of the terminal, unless a lesson's files are all on others. */
+	/**
+	 * The machine whose files the chooser lists. Defaults to the visible terminal's machine, unless the lesson only has
+	 * files on other machines.
+	 */
 	let machine = $derived.by(() => {
 		const { shown } = session.terminals;
 		const files = session.shape?.files ?? [];
@@ -44,7 +46,7 @@
 	let box = $state.raw<DOMRectReadOnly>();
 	let isNarrow = $derived(box !== undefined && box.width < LEAST_FOR_MACHINE * settings.scale);
 	let isDraggedOver = $state(false);
-	/** Why something that was dropped or pasted isn't there. */
+	/** The error message for a failed drop or paste. */
 	let notAdded = $state('');
 
 	let status = $derived.by(() => {
@@ -62,7 +64,7 @@
 		return code === 'off' ? t.off(file.machine) : t.refused(file.machine, why, code === 'ENOSPC');
 	});
 
-	// Programs in containers change files without a word, so the passing of time counts, too.
+	// Also re-read the file as time passes, because containers can change files without a trace event.
 	let isReading = false;
 	let isStale = false;
 	$effect(() => {
@@ -77,7 +79,7 @@
 		while (isStale) {
 			isStale = false;
 			const { shown } = session.files;
-			// If the simulation has stopped, the page says so.
+			// Ignore errors: a stopped simulation is reported elsewhere.
 			if (shown && session.phase === 'live') await session.files.refresh(shown).catch(() => {});
 			await new Promise((resolve) => setTimeout(resolve, READ_MS));
 		}
@@ -94,7 +96,7 @@
 
 	function drag(event: DragEvent): void {
 		if (!event.dataTransfer?.types.includes('Files')) return;
-		// Otherwise, the browser would leave the page, or CodeMirror would insert the file as UTF-8.
+		// Prevent the browser from navigating to the file, and CodeMirror from inserting it as UTF-8.
 		event.preventDefault();
 		event.stopPropagation();
 		isDraggedOver = event.type === 'dragover';
@@ -103,14 +105,14 @@
 
 	function paste(event: ClipboardEvent): void {
 		const given = [...(event.clipboardData?.files ?? [])];
-		// Word processors add a picture of what was copied.
+		// Treat rich text as text, even though word processors also put an image of it on the clipboard.
 		if (given.length === 0 || event.clipboardData?.types.includes('text/html')) return;
 		event.preventDefault();
 		event.stopPropagation();
 		void give(given);
 	}
 
-	/** What's typed here isn't a shortcut of the page. Those with Alt, and the function keys, still are. */
+	/** Stops typing from triggering the page's shortcuts. Alt combinations and function keys still propagate. */
 	function keepKey(event: KeyboardEvent): void {
 		const isTyping = (event.target as Element).closest('.cm-editor, input, select') !== null;
 		if (isTyping && (event.defaultPrevented || (!event.altKey && !/^F\d/.test(event.key)))) event.stopPropagation();
@@ -201,7 +203,7 @@
 		background: var(--term-bg);
 	}
 
-	/* Phones zoom into smaller text when it gets the focus. */
+	/* Use 16px text, because phones zoom in on a focused field with a smaller font. */
 	.touch {
 		--editor-size: 1rem;
 	}
@@ -236,7 +238,7 @@
 		max-height: 100%;
 	}
 
-	/* If the files' names need its room, the text wraps out of view as a whole. */
+	/* Hide the whole status text when the file tabs need its space, by letting it wrap out of view. */
 	.status::before {
 		content: '';
 		height: 100%;

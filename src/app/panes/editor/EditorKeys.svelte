@@ -1,4 +1,4 @@
-<!-- @component Keys that a phone's keyboard lacks or hides. -->
+<!-- @component On-screen editor keys that are missing or hard to reach on a phone's keyboard. -->
 <script lang="ts">
 	import { startCompletion } from '@codemirror/autocomplete';
 	import { indentLess, indentMore, redo, undo } from '@codemirror/commands';
@@ -24,7 +24,7 @@
 		if (!vimKey || !editor.run(vimKey(sign))) editor.type(sign);
 	}
 
-	/** The focus stays in the text, or the keyboard would close. */
+	/** Keeps the focus in the editor, so that the on-screen keyboard stays open. */
 	const keepFocus = (event: Event): void => event.preventDefault();
 </script>
 

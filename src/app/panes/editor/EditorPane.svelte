@@ -1,4 +1,4 @@
-<!-- @component The editor for the machines' files. It fills its place. -->
+<!-- @component Loads the editor's UI strings, then renders the editor. -->
 <script lang="ts">
 	import type { EditorTexts } from '../../../languages/en/editor.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
@@ -8,13 +8,15 @@
 
 	interface Props {
 		session: Session;
-		/** It stands in the terminal's place, whose tabs lead back. */
+		/**
+		 * True if the editor replaces the terminal. It then needs no close button, because the terminal tabs stay visible.
+		 */
 		isAlone?: boolean;
 	}
 
 	let { session, isAlone = false }: Props = $props();
 	const settings = useSettings();
-	/** Those of the language before stay until the new ones are there. */
+	/** Keep showing the previous language's strings until the new ones have loaded. */
 	let last: EditorTexts | undefined;
 	let words = $derived.by(() => (last = EDITOR_WORDS[settings.language].now?.editor ?? last));
 	provideWords(() => words!);

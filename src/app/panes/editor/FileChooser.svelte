@@ -1,4 +1,6 @@
-<!-- @component Chooses a file of a machine for the editor: from a list, by its path, or from the learner's computer. -->
+<!--
+	@component Lets the learner open a file: from a machine's file list, by path, or by importing it from their computer.
+-->
 <script lang="ts">
 	import { untrack } from 'svelte';
 	import { fullPath, HOME } from '../../../core/world/file-inputs.ts';
@@ -35,7 +37,7 @@
 		const asked = machine;
 		session.call('listFiles', asked, session.facts.pastView?.t).then(
 			(found) => asked === machine && (listed = { machine, ...found }),
-			// The simulation has stopped, and the page says so.
+			// Ignore errors: a stopped simulation is reported elsewhere.
 			() => {}
 		);
 	});
@@ -43,7 +45,7 @@
 	$effect(() => {
 		if (!listed || !session.files.wantsFocus) return;
 		session.files.wantsFocus = false;
-		// On a phone, the field would bring up the keyboard.
+		// Don't focus the text field on touch screens, because that would open the keyboard.
 		untrack(() => root.querySelector<HTMLElement>(settings.touch ? 'li button' : 'li button, input')?.focus());
 	});
 

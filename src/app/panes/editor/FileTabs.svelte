@@ -14,7 +14,9 @@
 	const words = useWords();
 	let t = $derived(words());
 
-	/** The path as the lesson's cards show it, and the machine if another one has the same file open. */
+	/**
+	 * Returns a tab's label: the short path, prefixed with the machine if the same path is also open on another machine.
+	 */
 	function labelOf({ machine, path }: OpenFile): string {
 		const isAmbiguous = files.tabs.some((other) => other.path === path && other.machine !== machine);
 		return (isAmbiguous ? `${machine}:` : '') + shortPath(path);

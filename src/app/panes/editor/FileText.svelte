@@ -1,13 +1,13 @@
-<!-- @component The text of an open file, with its problems below it. It stays with one file. -->
+<!-- @component Edits one file, and lists its problems below the text. The `file` prop is only read on creation. -->
 <script lang="ts" module>
 	import type { EditorState } from '@codemirror/state';
 	import type { OpenFile } from '../../simulation/session/open-file.svelte.ts';
 
-	/** The cursor and the undo history of files that aren't in view. */
+	/** Saved editor states (cursor and undo history) of the files in background tabs. */
 	const left = new WeakMap<OpenFile, EditorState>();
-	/** Real milliseconds after the last key until the text is checked. */
+	/** Debounce between the last keystroke and validation, in real ms. */
 	const CHECK_MS = 600;
-	/** Characters of the longest text that's checked. */
+	/** Files with more characters than this aren't validated. */
 	const LONGEST_CHECKED = 200_000;
 </script>
 
@@ -31,7 +31,7 @@
 		session: Session;
 		file: OpenFile;
 		text: string;
-		/** Told when a text is refused. */
+		/** Called when an edit is rejected because the file would be too long. */
 		ontoolong: () => void;
 	}
 
@@ -44,7 +44,7 @@
 	let kind = $derived(kindOf(file.path, text));
 	let place: HTMLElement;
 	let editor = $state.raw<TextEditor>();
-	/** With the text that they were found in. */
+	/** The latest validation result, and the text that it applies to. */
 	let checked = $state.raw<{ text: string; problems: Problem[]; isStack: boolean }>();
 
 	let isVi = $derived(file.vi !== undefined);
@@ -96,7 +96,8 @@
 		editor.focus();
 	});
 
-	// Variables and other files count, too. In a busy cluster they're looked at once per pause, however often something happens.
+	// Validation also depends on variables and other files, so it reruns when the cluster changes. The timer throttles
+	// those reruns.
 	let timer: ReturnType<typeof setTimeout> | undefined;
 	const checkSoon = (ms: number): void => void (timer ??= setTimeout(() => void check(), ms));
 	$effect(() => {
@@ -117,7 +118,7 @@
 		const isChecked = seen.length <= LONGEST_CHECKED && /^\s*[^\s#]/m.test(seen.slice(0, 10_000));
 		const findings =
 			isChecked && isStackFile(path, seen)
-				? // If the simulation has stopped or a part is missing, the page says so.
+				? // Ignore errors: a stopped simulation or a failed module load is reported elsewhere.
 					await session.call('checkStack', { machine, path }, seen, session.facts.pastView?.t).catch(() => undefined)
 				: undefined;
 		if (seen !== text) return;
@@ -129,7 +130,7 @@
 	}
 
 	function replace({ odd = [] }: Problem): void {
-		// The text may have changed since it was checked.
+		// Search again, because the text may have changed since it was validated.
 		editor?.replace(oddCharacters(text, kind).filter(({ cause }) => cause === odd[0]?.cause));
 		editor?.focus();
 	}
@@ -155,7 +156,10 @@
 		overflow: hidden;
 	}
 
-	/* It only takes room while somebody is typing. Below the problems, it would move them in the middle of a click. */
+	/*
+	 * The hint only shows while the editor has the focus. It's placed above the problem list, so that hiding it doesn't
+	 * move the list during a click.
+	 */
 	.hint {
 		display: none;
 		padding: 0.125rem 0.75rem;

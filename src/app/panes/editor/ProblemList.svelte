@@ -1,11 +1,11 @@
-<!-- @component The problems of a file as text. Screen readers hear the first one whenever it changes. -->
+<!-- @component Lists a file's problems. The first problem is announced to screen readers whenever it changes. -->
 <script lang="ts">
 	import { sentenceOf, type Problem } from './problems.ts';
 	import { useWords } from './words.ts';
 
 	interface Props {
 		problems: readonly Problem[];
-		/** Docker's loader has read the file. */
+		/** True if the file was validated as a stack file. */
 		isStack: boolean;
 		onchoose: (problem: Problem) => void;
 		onreplace: (problem: Problem) => void;

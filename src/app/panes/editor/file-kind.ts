@@ -1,6 +1,6 @@
 export type FileKind = 'yaml' | 'json' | 'dockerfile' | 'shell' | 'nginx' | 'toml' | 'settings' | 'text';
 
-/** By path; the first that matches counts. */
+/** Path patterns for each kind of file. The first match wins. */
 const KINDS: readonly (readonly [RegExp, FileKind])[] = [
 	[/\.ya?ml$/i, 'yaml'],
 	[/\.json$/i, 'json'],
@@ -19,7 +19,7 @@ export function kindOf(path: string, text: string): FileKind {
 	return /^[ \t]*(server|http|upstream|location)\b.*\{/m.test(text) ? 'nginx' : 'settings';
 }
 
-/** Whether a file is meant for `docker stack deploy`, as far as its name or its text tells. */
+/** Guesses from a file's name and content whether it's meant for `docker stack deploy`. */
 export function isStackFile(path: string, text: string): boolean {
 	if (kindOf(path, text) !== 'yaml') return false;
 	return /\/(docker[-_])?(compose|stack)\b[^/]*$/i.test(path) || /^["']?services["']?\s*:/m.test(text);

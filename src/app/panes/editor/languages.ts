@@ -9,7 +9,10 @@ import { toml } from '@codemirror/legacy-modes/mode/toml';
 import type { Extension } from '@codemirror/state';
 import type { FileKind } from './file-kind.ts';
 
-/** A new line of YAML begins below the one above, or further in if that has opened a block. Parsers can't tell from half a file. */
+/**
+ * Indents a new YAML line like the previous line, or one level deeper if that line opens a block. The parser's
+ * indentation is unreliable for incomplete files.
+ */
 const yamlIndentation = indentService.of((context, position) => {
 	const { from, text } = context.lineAt(position, -1);
 	if (context.simulatedBreak === null) return null;

@@ -29,7 +29,7 @@ const underline = (style: string, colour: string): Record<string, string> => ({
 	textUnderlineOffset: '3px'
 });
 
-/** CodeMirror in the page's tokens, so it follows the theme by itself. */
+/** A CodeMirror theme based on the page's CSS variables, so it follows light and dark mode automatically. */
 const theme = EditorView.theme({
 	'&': { height: '100%', backgroundColor: 'var(--term-bg)', color: 'var(--term-fg)' },
 	'&.cm-focused': { outline: 'none' },

@@ -1,7 +1,7 @@
 import { RangeSet, StateEffect, StateField } from '@codemirror/state';
 import { Decoration, EditorView, GutterMarker, gutterLineClass } from '@codemirror/view';
 
-/** Marks the lines that a lesson points at. They're counted from 1. */
+/** Highlights the lines that a lesson refers to. Line numbers are 1-based. */
 export const markLines = StateEffect.define<readonly number[]>();
 
 const LINE = Decoration.line({ class: 'marked' });
@@ -9,7 +9,7 @@ const NUMBER = new (class extends GutterMarker {
 	override elementClass = 'marked';
 })();
 
-/** Where the marked lines begin. */
+/** The start offsets of the highlighted lines. */
 export const markedLines = StateField.define<number[]>({
 	create: () => [],
 	update(starts, { effects, newDoc, docChanged }) {

@@ -1,36 +1,39 @@
 import { plainPunctuation } from '../xterm/punctuation.ts';
 import type { FileKind } from './file-kind.ts';
 
-/** What looks like the right character and isn't. It comes from web pages, word processors and input methods. */
+/**
+ * A character that's easily mistaken for ASCII syntax, such as a curly quote. These come from web pages, word
+ * processors and input methods.
+ */
 export interface OddCharacter {
 	cause: 'space' | 'invisible' | 'tab' | 'quote' | 'punctuation';
 	from: number;
 	to: number;
-	/** What's meant. */
+	/** The replacement text. */
 	insert: string;
 }
 
-/** What's in a comment or in plain quotes is meant as it is. */
+/** Matches quoted strings and comments, in which any character is allowed. */
 const MEANT = /"(?:[^"\\\n]|\\.)*"|(?<![\p{L}\d])'[^'\n]*'|(?<=^|\s)#.*/gmu;
 
 const PATTERNS: readonly { cause: OddCharacter['cause']; pattern: RegExp; only?: FileKind }[] = [
-	// Between two words that aren't ASCII, it's part of a text.
+	// Unicode spaces are allowed after a non-ASCII character, where they're probably part of prose.
 	{ cause: 'space', pattern: /(?<![^\0-~\s])[\u00a0\u2000-\u200a\u202f\u205f\u3000]+/gu },
 	{ cause: 'invisible', pattern: /(?<![^\0-~\s])[\u200b-\u200d\u2060\ufeff]+/gu },
 	{ cause: 'tab', pattern: /(?<=^ *)\t[\t ]*(?=\S)/gm, only: 'yaml' },
-	// Only where a value begins: inside a sentence, they're meant.
+	// Only flag curly quotes at the start of a value. Inside a sentence they're intentional.
 	{ cause: 'quote', pattern: /(?<=(?:^|[:=[{,]|^\s*-)\s{0,80})[“”„‘’][^“”‘’\n]*[“”‘’]/gmu },
 	{ cause: 'punctuation', pattern: /(?<=^[ -]*[\w."-]+)[：＝] ?|(?<=^ *)[–—−－](?= )/gmu }
 ];
 
-/** Longer lines aren't written by hand. */
+/** Longer lines are assumed to be generated, and are skipped. */
 const LONGEST_LINE = 1000;
 
 export function oddCharacters(text: string, kind: FileKind): OddCharacter[] {
 	if (kind === 'text') return [];
 	const found: OddCharacter[] = [];
 	let start = 0;
-	/** In YAML, the indentation of the line that has begun a text of several lines. */
+	/** The indentation of the line that opened the current YAML block scalar, or Infinity outside a block scalar. */
 	let blockAt = Infinity;
 	for (const line of text.split('\n')) {
 		const indent = line.trim() === '' ? Infinity : line.search(/[^ ]/);
@@ -61,7 +64,7 @@ function inLine(line: string, start: number, kind: FileKind): OddCharacter[] {
 function meant(sign: string, cause: OddCharacter['cause'], kind: FileKind): string {
 	if (cause === 'tab') return sign.replaceAll('\t', '  ');
 	if (/^[–—]/u.test(sign)) return '-';
-	// A full-width colon brings its own room, but YAML needs a space.
+	// A full-width colon is typed without a following space, but YAML requires the space.
 	if (kind === 'yaml' && sign.startsWith('：')) return ': ';
 	return plainPunctuation(sign);
 }

@@ -2,22 +2,25 @@ import type { Finding } from '../../../core/docker/compose/check.ts';
 import type { EditorTexts } from '../../../languages/en/editor.ts';
 import type { OddCharacter } from './odd-characters.ts';
 
-/** What the editor says about a line. */
+/** An error or note that the editor shows for a line. */
 export interface Problem {
-	/** From 1. */
+	/** The 1-based line number. */
 	line: number;
 	level: 'error' | 'note';
-	/** What Docker prints, if it does. */
+	/** Docker's error message, or '' if there is none. */
 	docker: string;
-	/** What we say. */
+	/** Our own explanation of the problem. */
 	text: string;
-	/** The characters that "Replace" puts right. */
+	/** The characters that the Replace button fixes. */
 	odd?: readonly OddCharacter[];
 }
 
 export const sentenceOf = ({ docker, text }: Problem): string => [docker, text].filter(Boolean).join(' ');
 
-/** Errors come first. Odd characters lead them, because they're the cause of what Docker says. */
+/**
+ * Lists a file's problems, with errors before notes. Lookalike characters come first, because they cause the errors
+ * that Docker reports.
+ */
 export function problemsOf(
 	text: string,
 	odd: readonly OddCharacter[],

@@ -30,28 +30,31 @@ import { markedLines, markLines } from './marked-lines.ts';
 import type { OddCharacter } from './odd-characters.ts';
 import { sentenceOf, type Problem } from './problems.ts';
 
-/** What can change while a file is open. */
+/** Editor settings that can change while a file is open. */
 export interface EditorSettings {
 	kind: FileKind;
-	/** Its name for screen readers. */
+	/** The editor's accessible name. */
 	label: string;
-	/** ID of the element that says how to leave it. */
+	/** ID of the element that explains how to leave the editor by keyboard. */
 	describedBy: string;
 	placeholder: string;
 	phrases: Record<string, string>;
 	completion: CompletionSource;
-	/** Vim's keys. They replace the suggestions, whose list would take Esc and Enter. */
+	/** Vim key bindings. They disable autocompletion, which would intercept Esc and Enter. */
 	vim?: Extension | undefined;
-	/** @returns false to refuse a text, because it's too long */
+	/** Returns false to reject an edit that would make the text too long. */
 	allows(length: number): boolean;
 	onType(text: string): void;
 	onSave(): void;
 }
 
-/** Of changes that come from the machine. */
+/** Marks changes that come from the simulated machine rather than from typing. */
 const fromOutside = Annotation.define<true>();
 const settings = new Compartment();
-/** After Esc, Tab leaves the editor. CodeMirror by itself waits two seconds, and not at all if Esc has closed a list. */
+/**
+ * Lets Tab move the focus out of the editor after Esc. CodeMirror's default only lasts two seconds, and doesn't apply
+ * if Esc closed a popup.
+ */
 const WAY_OUT = EditorView.domEventObservers({
 	keyup(event, view) {
 		if (event.key === 'Escape') view.setTabFocusMode(60_000);
@@ -67,7 +70,7 @@ const BASICS: Extension = [
 	markedLines,
 	indentUnit.of('  '),
 	EditorState.tabSize.of(4),
-	// A carriage return in a machine's file is a character like any other. Pasted ones come from the learner's system.
+	// Preserve carriage returns in the machine's file, but normalise line endings in pasted text.
 	EditorState.lineSeparator.of('\n'),
 	EditorView.clipboardInputFilter.of((text) => text.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n')),
 	tooltips({ position: 'fixed' }),
@@ -75,11 +78,11 @@ const BASICS: Extension = [
 	LOOK
 ];
 
-/** CodeMirror for one file. */
+/** A CodeMirror editor for one file. */
 export class TextEditor {
 	private readonly view: EditorView;
 
-	/** @param before what `close` has returned for this file */
+	/** @param before the state returned by an earlier `close` for this file */
 	constructor(parent: HTMLElement, text: string, before: EditorState | undefined) {
 		const state = before ?? EditorState.create({ doc: text, extensions: [BASICS, settings.of([])] });
 		this.view = new EditorView({ parent, state, scrollTo: EditorView.scrollIntoView(state.selection.main.head) });
@@ -114,7 +117,7 @@ export class TextEditor {
 		this.view.dispatch({ effects: settings.reconfigure(extensions) });
 	}
 
-	/** Follows the file on the machine. The cursor and the editor's own undo stay where they are, as far as they can. */
+	/** Updates the text to match the file on the machine, preserving the cursor and undo history where possible. */
 	show(text: string): void {
 		const { at, remove, insert } = changeBetween(this.view.state.doc.toString(), text);
 		if (remove === 0 && insert === '') return;
@@ -125,7 +128,7 @@ export class TextEditor {
 		});
 	}
 
-	/** As if it were typed, in one step that Undo takes back. */
+	/** Replaces the text as a single undoable edit. */
 	change(text: string): void {
 		const { at, remove, insert } = changeBetween(this.view.state.doc.toString(), text);
 		this.view.dispatch({
@@ -143,7 +146,7 @@ export class TextEditor {
 		this.view.dispatch({ selection: { anchor: to }, effects: EditorView.scrollIntoView(from, { y: 'center' }) });
 	}
 
-	/** @param problems of the text that it has now */
+	/** Underlines the problems, whose positions must refer to the current text. */
 	underline(problems: readonly Problem[]): void {
 		const { state } = this.view;
 		const diagnostics = problems.flatMap((problem) => {
@@ -155,7 +158,7 @@ export class TextEditor {
 		this.view.dispatch(setDiagnostics(state, diagnostics));
 	}
 
-	/** A word is half typed, and there's a list to choose from. */
+	/** True while the autocompletion list is open. */
 	get isCompleting(): boolean {
 		return completionStatus(this.view.state) === 'active';
 	}
@@ -175,9 +178,9 @@ export class TextEditor {
 		this.focus();
 	}
 
-	/** @returns whether the command has done anything */
+	/** Runs a CodeMirror command, and returns true if it was handled. */
 	run(command: Command): boolean {
-		// The command may move the focus on, to Vim's command line.
+		// Focus first, because the command may move the focus to Vim's command line.
 		this.focus();
 		return command(this.view);
 	}
@@ -186,7 +189,7 @@ export class TextEditor {
 		this.view.focus();
 	}
 
-	/** @returns what it takes to go on where the learner was */
+	/** Destroys the editor, and returns its state for reopening the file later. */
 	close(): EditorState {
 		this.view.destroy();
 		return this.view.state;

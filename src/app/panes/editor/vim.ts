@@ -1,4 +1,5 @@
-// Vim's keys for a file that `vi` has opened. The library does the editing; writing and quitting are ours.
+// Vim mode for files opened with `vi`. The library handles editing, and this module adds the commands for writing and
+// quitting.
 import { insertNewline } from '@codemirror/commands';
 import { EditorState, Facet, type Extension } from '@codemirror/state';
 import { drawSelection, EditorView, keymap, type Command } from '@codemirror/view';
@@ -15,14 +16,14 @@ interface Target {
 
 const MESSAGE_MS = 15_000;
 
-/** The library's ex commands are global, so they find their file in the editor's state. */
+/** The file being edited. It's stored in the editor state because the library's ex commands are global. */
 const target = Facet.define<Target, Target>({ combine: ([one]) => one! });
 
-/** Vim shows no empty line after a file's last newline, and always writes that newline. */
+/** Appends the final newline, which Vim hides while editing but always writes. */
 export const withLastNewline = (text: string): string => text && `${text}\n`;
 export const withoutLastNewline = (text: string): string => text.replace(/\n$/, '');
 
-/** Shows a message in the status line. Messages are in Vim's words, like those of the other simulated programs. */
+/** Shows a message in the status line. Messages use Vim's own wording and aren't translated. */
 function say(editor: CodeMirror, text: string): void {
 	const message = Object.assign(document.createElement('div'), { textContent: text, role: 'status' });
 	editor.openNotification(message, { bottom: true, duration: MESSAGE_MS });
@@ -33,7 +34,10 @@ function isModified(editor: CodeMirror): boolean {
 	return draft !== undefined && draft !== (seen?.kind === 'text' ? seen.text : '');
 }
 
-/** @param name of another file to write to, or '' @returns whether the file was written */
+/**
+ * Implements `:w`, and returns true on success.
+ * @param name the file to write to, or '' for the current file
+ */
 async function write(editor: CodeMirror, name: string, isForced: boolean): Promise<boolean> {
 	const { files, file } = editor.cm6.state.facet(target);
 	const refuse = (text: string): false => (say(editor, text), false);
@@ -48,7 +52,7 @@ async function write(editor: CodeMirror, name: string, isForced: boolean): Promi
 	return true;
 }
 
-/** Each command with its shortest form, when it writes, and whether it quits. */
+/** Each row has an ex command's name, its abbreviation, when it writes, and whether it quits. */
 const EX_COMMANDS = [
 	['write', 'w', 'always', false],
 	['wq', 'wq', 'always', true],
@@ -68,7 +72,7 @@ for (const [name, short, writes, quits] of EX_COMMANDS) {
 		if (isWriting && !(await write(editor, words.slice(isForced ? 1 : 0).trim(), isForced))) return;
 		if (quits) quit();
 	};
-	// If the simulation has stopped, the page says so.
+	// Ignore errors: a stopped simulation is reported elsewhere.
 	Vim.defineEx(name, short, (editor, { argString = '' }) => void run(editor, argString).catch(() => {}));
 }
 Vim.map('ZZ', ':x<CR>', 'normal');
@@ -88,14 +92,16 @@ const LOOK = EditorView.theme({
 export const vimKeys = (own: Target): Extension => [
 	vim({ status: true }),
 	target.of(own),
-	// People type a handout's indentation themselves, because vi doesn't add any.
+	// Like vi, don't auto-indent: learners type the indentation themselves.
 	keymap.of([{ key: 'Enter', run: insertNewline }]),
 	EditorState.allowMultipleSelections.of(true),
 	drawSelection(),
 	LOOK
 ];
 
-/** Presses a key that a phone's keyboard lacks, such as `<Esc>`. It returns false if Vim has no use for the key. */
+/**
+ * Returns a command that sends a key such as `<Esc>` to Vim. The command returns false if Vim doesn't handle the key.
+ */
 export const vimKey =
 	(key: string): Command =>
 	(view) =>

@@ -7,5 +7,5 @@ export const EDITOR_WORDS = byLanguage(
 	(language) => new Lazy(() => import(`../../../languages/${language}/editor.ts`) as Promise<{ editor: EditorTexts }>)
 );
 
-/** For the parts of the editor, which are only drawn once the words are there. */
+/** Provides the UI strings to the editor's components, which are only rendered after the strings have loaded. */
 export const [useWords, provideWords] = createContext<() => EditorTexts>();

@@ -7,7 +7,7 @@ import { readGiven } from './read-given.ts';
 
 export { readGiven };
 
-/** Of the files that were left out. */
+/** Maximum number of skipped files to list by name. */
 const MOST_NAMED = 5;
 
 interface Notice {
@@ -17,9 +17,9 @@ interface Notice {
 }
 
 /**
- * Puts files into the folder in which a machine's terminal is, and opens one in the editor. If there's a stack file among them,
- * the command that deploys it stands at the prompt then, and the learner decides whether to run it.
- * @returns what's wrong, or what was left out
+ * Copies files into a machine's working directory, and opens one in the editor. If there's a stack file, types its
+ * deploy command at the prompt without running it.
+ * @returns a notice about errors or skipped files, if any
  */
 export async function giveFiles(
 	session: Session,

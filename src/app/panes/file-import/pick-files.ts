@@ -1,14 +1,17 @@
 /** Files and folders from the learner's computer. */
 export type Given = readonly (File | FileSystemEntry)[];
 
-/** Browsers only tell what was dropped during the event. */
+/**
+ * Returns the dropped files and folders. Must be called during the drop event, because browsers clear the data
+ * afterwards.
+ */
 export const dropped = ({ items }: DataTransfer): Given =>
 	[...items].flatMap((item) => {
 		const entry = item.webkitGetAsEntry();
 		return entry?.isDirectory ? entry : (item.getAsFile() ?? []);
 	});
 
-/** The browser's own dialog, for those who can't drag. @returns none if it was cancelled */
+/** Opens the browser's file picker. Resolves to an empty array if it's cancelled. */
 export function pickFiles(what?: 'folder'): Promise<File[]> {
 	return new Promise((settle) => {
 		const input = document.createElement('input');
@@ -20,7 +23,7 @@ export function pickFiles(what?: 'folder'): Promise<File[]> {
 			settle([...(input.files ?? [])]);
 			input.remove();
 		};
-		// Some browsers forget it while the dialog is open unless it's in the page.
+		// Attach the input, because some browsers discard a detached input while its dialog is open.
 		document.body.append(input);
 		input.click();
 	});

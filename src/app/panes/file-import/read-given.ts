@@ -3,21 +3,24 @@ import type { FileImportTexts } from '../../../languages/en/page/file-import.ts'
 import { filesOf } from '../../ui/dom/folders.ts';
 import type { Given } from './pick-files.ts';
 
-/** Of one file, and of all texts together: they become part of the recording. */
+/**
+ * Size limit for a single file, and for the total of imported folders. Imported text is stored in the session's
+ * recording.
+ */
 const MOST_BYTES = 4_000_000;
 const MOST_FILES = 2_000;
-/** What tools leave in a project's folder, and no stack needs. */
+/** Matches files and folders that tools generate, which are skipped on import. */
 const CLUTTER = /\/(\.git|node_modules|__pycache__|\.venv|__MACOSX|\.DS_Store|Thumbs\.db|desktop\.ini)(?=\/|$)/;
 
 export interface GivenFile {
-	/** With the folders that it was in. */
+	/** The file's relative path. */
 	name: string;
 	text: string;
 }
 
 /**
- * The texts of somebody's own files, however they were saved, or what's wrong with one of them. Most projects have some pictures,
- * so in a folder, what can't be taken is only left out.
+ * Reads imported files as text, detecting their encoding. An unusable file is an error if it was chosen directly, but
+ * is skipped inside a folder, because most projects contain images.
  */
 export async function readGiven(
 	given: Given,
@@ -37,7 +40,7 @@ export async function readGiven(
 				const isInFolder = path !== file.name;
 				const read = await textOf(file, t);
 				if (typeof read === 'string') {
-					// Some systems allow line breaks in names.
+					// Replace control characters, because some systems allow line breaks in file names.
 					const name = (isInFolder ? path : path.replaceAll('/', '_')).replace(/[\x00-\x1f\x7f]/g, '_');
 					files.push({ name, text: read });
 					if (isInFolder) bytes += file.size;

@@ -1,22 +1,22 @@
 import { shellQuote } from '../../../core/formats/shell-quote.ts';
 
-/** Names that most stack files have. They say nothing about what's in them. */
+/** Matches generic file names such as docker-compose, which make poor stack names. */
 const USUAL = /^(?:docker[-_.]?)?(?:compose|stack|swarm)\b|^docker-?$/i;
 
-/** The names of the stack files among these. */
+/** Returns the names of the files that look like stack files. */
 export function stackFiles(files: readonly { name: string; text: string }[]): string[] {
 	return (
 		files
 			.filter(({ name, text }) => /\.ya?ml$/i.test(name) && /^(?:services|["']services["'])\s*:/m.test(text))
 			.map(({ name }) => name)
-			// What overrides another file comes after it.
+			// Put override files last, because later files take precedence.
 			.sort((a, b) => Number(/override/i.test(a)) - Number(/override/i.test(b)) || a.length - b.length)
 	);
 }
 
 /**
- * `docker stack deploy` for the stack files among these; undefined if there's none. A project's folder often has several that
- * don't belong together, so for that, it's only the `cd`.
+ * Returns the `docker stack deploy` command for the imported stack files, or undefined if there are none. For a folder,
+ * returns a `cd` command instead, because projects often contain unrelated stack files.
  */
 export function stackCommand(files: readonly { name: string; text: string }[]): string | undefined {
 	const folder = /^[^/]+\//.exec(files[0]?.name ?? '')?.[0];

@@ -1,4 +1,6 @@
-<!-- @component Shows that a terminal has more than is in view: a mark on each row that goes on, and buttons that scroll there. -->
+<!--
+	@component Indicates terminal output that's out of view, with a marker on each clipped row and buttons for scrolling.
+-->
 <script lang="ts">
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { Sight, Way } from '../xterm/sight.ts';
@@ -6,7 +8,7 @@
 
 	interface Props {
 		sight: Sight;
-		/** Pixels that the buttons may take. */
+		/** The width available for the buttons, in pixels. */
 		room: number;
 		hasFocus: boolean;
 		onscroll: (way: Way) => void;
@@ -15,18 +17,21 @@
 	let { sight, room, hasFocus, onscroll }: Props = $props();
 	const settings = useSettings();
 	let t = $derived(settings.t.terminal.beyond);
-	/** In a higher terminal, nobody is surprised that output has scrolled away. */
+	/**
+	 * Only terminals with fewer rows show the "lines above" button. In taller terminals, users expect output to scroll
+	 * away.
+	 */
 	const FEW_ROWS = 16;
 	let above = $derived(sight.rows < FEW_ROWS ? sight.above : 0);
 
-	/** About so many pixels are taken by a letter, by a button without its label, by one that counts lines, and by the keys. */
+	/** Approximate widths in pixels of a character, an unlabelled button, a line-count button and the shortcut hint. */
 	const WIDTH = { letter: 7, button: 44, lines: 120, keys: 64 };
 	let hasKeys = $derived(hasFocus && !settings.touch && room > 240 * settings.scale);
 	let letters = $derived.by(() => {
 		const others = (sight.isScrolled ? WIDTH.button : 0) + (sight.below || above ? WIDTH.lines : 0);
 		return (room / settings.scale - WIDTH.button - others - (hasKeys ? WIDTH.keys : 0)) / WIDTH.letter;
 	});
-	/** As many headings as fit, each of them whole. */
+	/** The button's label: as many of the hidden column headings as fit without truncation. */
 	let names = $derived.by(() => {
 		const { hidden } = sight;
 		for (let shown = hidden.length; shown > 0; shown--) {
@@ -36,7 +41,7 @@
 		return undefined;
 	});
 
-	/** A click leaves the keyboard where it is. */
+	/** Prevents a click from taking the keyboard focus. */
 	const keepFocus = (event: MouseEvent): void => event.preventDefault();
 </script>
 
@@ -125,7 +130,7 @@
 		color: var(--ink);
 	}
 
-	/* Right below the last row that has something in it, so it covers nothing. */
+	/* Place the buttons just below the last non-empty row, so that they don't cover output. */
 	.beyond {
 		position: absolute;
 		top: min(var(--head) + var(--used), 100% - var(--foot));
@@ -185,7 +190,7 @@
 		rotate: 180deg;
 	}
 
-	/* A finger also hits what's above it. */
+	/* Extend the touch target upwards. */
 	@media (pointer: coarse) {
 		button {
 			height: var(--hit);

@@ -1,4 +1,4 @@
-<!-- @component How far a cluster has caught up after a reload. -->
+<!-- @component A progress bar for the replay that restores a cluster after a reload. -->
 <script lang="ts">
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';

@@ -1,4 +1,4 @@
-<!-- @component Covers the terminals after a reload with their earlier text, and shows how far the cluster has caught up. -->
+<!-- @component Shows the terminals' saved text and a progress bar while the session is replayed after a reload. -->
 <script lang="ts">
 	import type { Preview } from '../../simulation/session/preview.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
@@ -9,7 +9,7 @@
 		session: Session;
 		preview: Preview;
 		machines: readonly string[];
-		/** False if the editor or another pane takes their place. */
+		/** False if the editor or another pane is shown instead of the terminals. */
 		hasTerminals: boolean;
 		onend: () => void;
 	}
@@ -25,7 +25,10 @@
 		return () => clearInterval(timer);
 	});
 
-	/** The machines whose preview has handed over the keyboard. Each waits for its input method to finish. */
+	/**
+	 * The machines whose preview has handed input over to the live terminal. A preview waits for IME composition to end
+	 * first.
+	 */
 	let ended = $state<Record<string, true>>({});
 	$effect(() => {
 		if (isOver && machines.every((machine) => ended[machine])) onend();

@@ -1,4 +1,4 @@
-<!-- @component Says for a few seconds what was copied from a terminal. -->
+<!-- @component Briefly confirms that text was copied from a terminal. -->
 <script lang="ts">
 	import type { Terminals } from '../../simulation/session/terminals.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';

@@ -1,4 +1,7 @@
-<!-- @component The editor to the left of the terminals, and the line that resizes it. Takes the width of both together. -->
+<!--
+	@component Shows the editor to the left of the terminals, with a draggable separator. `room` is their combined width
+	in pixels.
+-->
 <script lang="ts">
 	import { EDITOR_PANE } from '../editor/parts.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
@@ -9,7 +12,7 @@
 	let { session, room }: { session: Session; room: number } = $props();
 	const settings = useSettings();
 	const USUAL_SHARE = 0.44;
-	/** Pixels that each side keeps. */
+	/** Minimum width of the editor and of the terminals, in pixels. */
 	const LEAST = 280;
 	const isShare = (value: unknown): value is number => typeof value === 'number' && value > 0 && value < 1;
 

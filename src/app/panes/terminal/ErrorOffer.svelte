@@ -11,7 +11,7 @@
 	let { session, machine }: { session: Session; machine: string } = $props();
 	const app = useApp();
 	const { settings } = app;
-	/** A lesson on a learning platform is graded, like an assignment. */
+	/** SCORM lessons are graded like assignments, so they don't link to error explanations. */
 	const isScorm = 'scorm' in document.documentElement.dataset;
 	let printed = $derived.by(() => {
 		void session.facts.version;
@@ -25,7 +25,7 @@
 			return '';
 		const output = session.terminals.lastPrinted[machine];
 		if (last.code !== undefined) return output?.id === last.id ? output.text : '';
-		// A progress bar shows the tasks' error while the command is waiting.
+		// The command is still running, so use the task error that its progress bar shows.
 		const hang = session.playback.status.waits?.hangs[machine];
 		return hang && 'error' in hang ? hang.error : '';
 	});

@@ -1,4 +1,7 @@
-<!-- @component The prompt of a new sandbox. It takes keys while the machines are starting. Takes the machine's name, and what removes it. -->
+<!--
+	@component A placeholder prompt for a new sandbox, which accepts typing while the machines start. Calls `onend` when
+	it can be removed.
+-->
 <script lang="ts">
 	import { onMount } from 'svelte';
 	import { EarlyTerminal } from '../xterm/early/early-terminal.ts';
@@ -19,7 +22,7 @@
 </div>
 
 <style>
-	/* The live terminal comes below it. */
+	/* Cover the live terminal while it loads. */
 	.first-screen {
 		position: absolute;
 		z-index: 1;

@@ -1,4 +1,4 @@
-<!-- @component The reason why a command hangs, with a button for Ctrl-C. -->
+<!-- @component Explains why a command hangs, and offers a Ctrl-C button. -->
 <script lang="ts">
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { programName } from '../../simulation/session/program-name.ts';
@@ -32,7 +32,7 @@
 	});
 	let isClosed = $state(false);
 
-	/** The button is about to disappear, so the terminal gets the focus. */
+	/** Moves the focus to the terminal, because the clicked button is about to be removed. */
 	function leave(): void {
 		if (!settings.touch) session.terminals.screens.focus(machine);
 	}

@@ -1,4 +1,4 @@
-<!-- @component Says why the command in a machine's terminal doesn't end, and offers Ctrl-C. -->
+<!-- @component Shows a note if a terminal's command is hanging, or is waiting because the simulation is paused. -->
 <script lang="ts">
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { WAITING_NOTES } from './parts.ts';

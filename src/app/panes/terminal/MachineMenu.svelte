@@ -1,4 +1,4 @@
-<!-- @component All machines in one menu, for clusters with more tabs than fit beside each other. Takes the machines and what opens one. -->
+<!-- @component A menu of all machines, for clusters whose terminal tabs don't all fit. -->
 <script lang="ts">
 	import type { MachineMark } from '../../../core/view/machine-mark.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
@@ -8,7 +8,7 @@
 
 	interface Props {
 		machines: readonly { name: string; mark: MachineMark; label: string }[];
-		/** Whose terminal is shown. */
+		/** The machine whose terminal is visible. */
 		shown: string;
 		onopen: (machine: string) => void;
 	}

@@ -1,4 +1,4 @@
-<!-- @component While the terminals show the past: what happens if somebody types there. -->
+<!-- @component Shown while viewing history. Explains that typing will start a new branch. -->
 <script lang="ts">
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
@@ -23,7 +23,7 @@
 		flex-wrap: wrap;
 	}
 
-	/* On phones, the button stands below the text. */
+	/* Let the button wrap below the text on phones. */
 	p {
 		flex: 1 1 14rem;
 	}

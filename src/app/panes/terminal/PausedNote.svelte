@@ -1,4 +1,4 @@
-<!-- @component Says that a command is waiting because time is paused, with a button that lets time go on. -->
+<!-- @component Explains that a command is waiting because the simulation is paused, and offers a Play button. -->
 <script lang="ts">
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import { programName } from '../../simulation/session/program-name.ts';
@@ -9,7 +9,7 @@
 	let { session, machine, line }: { session: Session; machine: string; line: string } = $props();
 	const settings = useSettings();
 
-	/** Time also stands still for a moment when something is undone. */
+	/** Delay the note, so that it doesn't flash during the brief pause that Undo causes. */
 	const MOMENT_MS = 400;
 	let isDue = $state(false);
 	$effect(() => {
