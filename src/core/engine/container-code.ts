@@ -1,4 +1,4 @@
-// The late part `containerCode` (daemon/late.ts).
+// Entry point of the lazy module `containerCode` (see daemon/lazy.ts).
 export { ContainerApi } from './containers/api.ts';
 export { ContainerLives } from './containers/container-lives.ts';
 export { ContainerNetworking } from './containers/networking.ts';

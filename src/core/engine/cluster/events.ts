@@ -5,8 +5,8 @@ import type { Events } from '../daemon/events.ts';
 const ACTIONS = { create: 'create', update: 'update', delete: 'remove' } as const;
 
 /**
- * What a manager's daemon tells of the swarm in `docker events`: every manager hears of each change when it applies it.
- * Source: moby daemon/events.go, generateClusterEvent.
+ * Emits `docker events` for changes to the swarm store. Each manager does so when it applies a change. Source: moby
+ * daemon/events.go, generateClusterEvent.
  */
 export function tellClusterEvents(events: Events, changes: readonly Change[]): void {
 	for (const change of changes) {
@@ -17,7 +17,7 @@ export function tellClusterEvents(events: Events, changes: readonly Change[]): v
 	}
 }
 
-/** undefined for objects that nobody is told of (tasks, the cluster). */
+/** Returns the event attributes for a change, or undefined for object kinds that have no events, such as tasks. */
 function attributesOf(change: Change): Record<string, string> | undefined {
 	switch (change.kind) {
 		case 'node': {
@@ -66,7 +66,7 @@ function pair(name: string, before: string, after: string): Record<string, strin
 	return { [`${name}.old`]: spelled(name, before), [`${name}.new`]: spelled(name, after) };
 }
 
-/** Enums are told in small letters; images and numbers as they are. */
+/** Formats an event attribute. Enum values are converted to lower case. */
 function spelled(name: string, value: string): string {
 	return name === 'image' || name === 'replicas' ? value : value.toLowerCase();
 }

@@ -8,7 +8,7 @@ import type { ClusterOptions } from './cluster.ts';
 import { ACCEPTED, fileFilter } from './filters.ts';
 import { inIndexOrder, lookUp } from './lookup.ts';
 
-/** Secrets and configs. Source: moby daemon/cluster/secrets.go, configs.go. */
+/** Source: moby daemon/cluster/secrets.go. */
 export function* listSecrets(options: ClusterOptions, filters: Filters): Process<Secret[]> {
 	validateFilters(options.era, filters, ACCEPTED.secrets);
 	const found = (yield* options.swarm.control().list('secret')).filter(fileFilter(filters, 'secret'));

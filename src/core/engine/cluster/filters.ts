@@ -6,7 +6,7 @@ import { serviceMode } from '../../swarm/manager/trace/summarise.ts';
 import { TASK_STATES } from '../../swarm/task-state.ts';
 import { nameOrHostname, taskName } from './lookup.ts';
 
-/** Keys that each list accepts. Source: moby daemon/cluster/filters.go. */
+/** The filter keys that each list endpoint accepts. Source: moby daemon/cluster/filters.go. */
 export const ACCEPTED = {
 	nodes: ['name', 'id', 'label', 'role', 'membership', 'node.label'],
 	services: ['name', 'id', 'label', 'mode', 'runtime'],
@@ -19,14 +19,14 @@ function isPrefixed(value: string, prefixes: readonly string[] | undefined): boo
 	return !prefixes || prefixes.length === 0 || prefixes.some((prefix) => value.startsWith(prefix));
 }
 
-/** Wanted labels as SwarmKit takes them: 'key' matches any value, 'key=value' that value. */
+/** True if the labels match the filter. 'key' matches any value, and 'key=value' matches only that value. */
 const hasLabels = (filters: Filters, key: string, labels: Readonly<Record<string, string>> | undefined): boolean =>
 	matchLabels(filters, key, labels ?? {});
 
 export function nodeFilter(filters: Filters): (node: SwarmNode) => boolean {
 	const roles = (filters['role'] ?? []).map((role) => {
 		const word = role.toUpperCase();
-		// A real engine (20.10) answers 500, not 400.
+		// Docker 20.10 responds to an invalid role with status 500 rather than 400.
 		if (word !== 'WORKER' && word !== 'MANAGER') throw new ApiError('system', `Invalid role filter: '${role}'`);
 		return word;
 	});
@@ -54,7 +54,7 @@ export function serviceFilter(filters: Filters): (service: Service) => boolean {
 		matchExact(filters, 'runtime', 'container');
 }
 
-/** `service` and `node` hold full IDs here; the list looks up what the user typed. */
+/** Returns a predicate for task filters. The caller must first resolve `service` and `node` to full IDs. */
 export function taskFilter(filters: Filters): (task: Task) => boolean {
 	const desired = (filters['desired-state'] ?? []).filter(Boolean).map((state) => {
 		const word = state.toUpperCase();
@@ -69,7 +69,7 @@ export function taskFilter(filters: Filters): (task: Task) => boolean {
 		matchExact(filters, 'node', task.nodeId ?? '') &&
 		(desired.length === 0 || desired.includes(task.desiredState)) &&
 		matchExact(filters, 'runtime', task.spec.attachment ? 'attachment' : 'container') &&
-		// Without the filter only containers (and plugins) are told, not attachments of single containers.
+		// Hide network attachment tasks unless there is a `runtime` filter.
 		(filters['runtime'] !== undefined || task.spec.attachment === undefined);
 }
 

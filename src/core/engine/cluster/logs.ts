@@ -7,8 +7,8 @@ import { encodeAttributes } from '../logs/of-container.ts';
 import { lookUp, lookUpTask } from './lookup.ts';
 
 /**
- * Lines of all tasks that the selector means, gathered from their nodes by the log broker.
- * Source: moby daemon/cluster/services.go, ServiceLogs.
+ * Streams the logs of the selected services and tasks, which the log broker collects from their nodes. Source: moby
+ * daemon/cluster/services.go, ServiceLogs.
  */
 export function* serviceLogs(
 	options: ClusterOptions,
@@ -53,13 +53,13 @@ class LogStream implements ApiStream {
 		const message = yield* this.subscription.read();
 		if (!message) return undefined;
 		if ('error' in message) {
-			// As moby's WriteLogStream puts an error among the lines.
+			// Like moby's WriteLogStream, report the error inside the log stream.
 			return { kind: this.isTerminal ? 'raw' : 'error', text: `Error grabbing logs: ${message.error}\n` };
 		}
 		return { kind: this.isTerminal ? 'raw' : message.stream, text: this.line(message) };
 	}
 
-	/** Time, then details, then the line. The client takes them apart again. */
+	/** Formats a log line as timestamp, details and text. The client parses this format. */
 	private line(message: LogMessage): string {
 		let text = message.text;
 		if (this.wanted.details) {

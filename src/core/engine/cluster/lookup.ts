@@ -5,7 +5,7 @@ import type { Process } from '../../sim/process.ts';
 import { nameOf, type Kind, type SwarmNode, type Tables, type Task } from '../../swarm/objects.ts';
 import type { ControlApi } from '../../swarm/swarm.ts';
 
-/** All objects of a kind by ID, the order in which SwarmKit's store walks its index. */
+/** Lists all objects of a kind sorted by ID, as SwarmKit's store does. */
 export function* listById<K extends Kind>(control: ControlApi, kind: K): Process<Tables[K][]> {
 	return sortedById(yield* control.list(kind));
 }
@@ -15,8 +15,8 @@ export function sortedById<T extends { id: string }>(objects: readonly T[]): T[]
 }
 
 /**
- * In the order of the index that a list with these filters walks: names (in lower case) when it asks for names, else IDs.
- * Source: swarmkit manager/controlapi/*.go ("case len(request.Filters.NamePrefixes) > 0"); recorded for nodes.
+ * Sorts a list as SwarmKit does: by lower-case name if there is a name filter, and otherwise by ID. Confirmed for nodes
+ * on a real swarm. Source: swarmkit manager/controlapi.
  */
 export function inIndexOrder<T extends { id: string }>(
 	objects: readonly T[],
@@ -29,16 +29,15 @@ export function inIndexOrder<T extends { id: string }>(
 }
 
 /**
- * What the user means by `term`: full ID, else exact name (of a node: its hostname), else beginning of an ID.
- *
- * @throws ApiError `service x not found`, `node x is ambiguous (2 matches found)`.
- * Source: moby daemon/cluster/helpers.go.
+ * Finds an object by full ID, exact name (hostname for nodes) or ID prefix, in that order. Source: moby
+ * daemon/cluster/helpers.go.
+ * @throws ApiError if there is no match or more than one
  */
 export function* lookUp<K extends Kind>(control: ControlApi, kind: K, term: string): Process<Tables[K]> {
 	return choose(kind, yield* listById(control, kind), term, (object) => nameOrHostname(kind, object));
 }
 
-/** Tasks are named after their service, which has to be known to find them. */
+/** Finds a task by full ID, name or ID prefix. */
 export function* lookUpTask(control: ControlApi, term: string): Process<Task> {
 	return choose('task', yield* listById(control, 'task'), term, taskName);
 }
@@ -58,7 +57,10 @@ export function nameOrHostname<K extends Kind>(kind: K, object: Tables[K]): stri
 	return nameOf(kind, object);
 }
 
-/** web.1.<task id>, or web.<node id>.<task id> of a global service. Source: swarmkit api/naming/naming.go. */
+/**
+ * Returns a task's name: `web.1.<task id>`, or `web.<node id>.<task id>` for a global service. Source: swarmkit
+ * api/naming/naming.go.
+ */
 export function taskName(task: Task): string {
 	if (task.annotations?.name) return task.annotations.name;
 	const place = task.slot !== 0 || !task.nodeId ? String(task.slot) : task.nodeId;

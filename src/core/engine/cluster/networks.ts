@@ -10,10 +10,12 @@ import { checkIpam } from '../networks/ipam-config.ts';
 import { pluginNotFound } from '../networks/networks.ts';
 import { listById, lookUp } from './lookup.ts';
 
-/** Those that come with the engine. */
 const DRIVERS: readonly string[] = ['', 'bridge', 'host', 'ipvlan', 'macvlan', 'null', 'overlay'];
 
-/** [] where this node cannot tell: the list of networks does not fail for it. */
+/**
+ * Lists the swarm's networks. Returns an empty list if this node can't query the swarm, so that `docker network ls`
+ * still works.
+ */
 export function* listNetworks(options: ClusterOptions): Process<Network[]> {
 	try {
 		const networks = yield* listById(options.swarm.control(), 'network');
@@ -28,7 +30,10 @@ export function* inspectNetwork(options: ClusterOptions, term: string): Process<
 	return networkToApi(yield* lookUp(options.swarm.control(), 'network', term));
 }
 
-/** Tasks give their addresses back when they end. */
+/**
+ * Returns the addresses that services, live tasks and nodes use on a network, or undefined if this node can't query the
+ * swarm.
+ */
 export function* addressesOn(options: ClusterOptions, networkId: string): Process<string[] | undefined> {
 	try {
 		const control = options.swarm.control();
@@ -52,7 +57,7 @@ export function* addressesOn(options: ClusterOptions, networkId: string): Proces
 export function* createNetwork(options: ClusterOptions, request: NetworkCreateRequest): Process<string> {
 	const info = options.swarm.local();
 	if (info.localNodeState === 'active' && !info.controlAvailable) {
-		// libnetwork's words; moby never gets to ask the swarm.
+		// Use libnetwork's message, because libnetwork rejects the request before it reaches SwarmKit.
 		throw new ApiError(
 			'forbidden',
 			'Cannot create a multi-host network from a worker node. Please create the network from a manager node.'
@@ -62,7 +67,7 @@ export function* createNetwork(options: ClusterOptions, request: NetworkCreateRe
 	const { Name: name, Driver: driver = '', Scope: scope = '' } = request;
 	if (name.trim() === '' && !options.era.capabilities.strictNetworks)
 		throw new ApiError('system', `invalid name: ${name}`);
-	// libnetwork controller.go, NewNetwork: before the swarm is asked.
+	// libnetwork makes these checks before the request reaches SwarmKit (controller.go, NewNetwork).
 	if (!DRIVERS.includes(driver)) yield* pluginNotFound(driver);
 	if (driver === 'overlay' && scope === 'local')
 		throw new ApiError('forbidden', 'cannot downgrade network scope for overlay networks');
@@ -72,7 +77,7 @@ export function* createNetwork(options: ClusterOptions, request: NetworkCreateRe
 	try {
 		control = options.swarm.control();
 	} catch (error) {
-		// Here, the engine takes it for a mistake of its own.
+		// Docker reports swarm errors on this route as internal errors (500).
 		if (error instanceof SwarmError) throw new ApiError('system', error.text);
 		throw error;
 	}

@@ -4,9 +4,8 @@ import type { ServiceSpec } from '../../swarm/objects.ts';
 import type { ClusterOptions } from './cluster.ts';
 
 /**
- * Asks the registry for the digest of the service's image and writes it into the spec; what the registry does not tell
- * stays as it was, with a warning. Only for clients that do not do it themselves (before API 1.30).
- * Source: moby daemon/cluster/services.go, CreateService ("pin image by digest").
+ * Pins the service's image to its registry digest, for clients older than API 1.30. If the lookup fails, adds a warning
+ * and returns the spec unchanged. Source: moby daemon/cluster/services.go, CreateService.
  */
 export function* pinImage(options: ClusterOptions, spec: ServiceSpec, warnings: string[]): Process<ServiceSpec> {
 	const container = spec.task.container;
@@ -23,7 +22,7 @@ export function* pinImage(options: ClusterOptions, spec: ServiceSpec, warnings: 
 	}
 }
 
-/** 'nginx' means 'nginx:latest'. A colon before a slash is a port. */
+/** Appends ':latest' if the image has no tag. A colon before the last slash belongs to the registry's port. */
 function withTag(image: string): string {
 	return image.lastIndexOf(':') > image.lastIndexOf('/') ? image : `${image}:latest`;
 }

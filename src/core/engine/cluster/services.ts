@@ -30,8 +30,8 @@ export function* listServices(
 }
 
 /**
- * Running counts tasks of any spec version and desired state. A job counts the tasks of its last run alone.
- * Source: swarmkit controlapi/service.go, ListServiceStatuses.
+ * Adds task counts to a service. Running tasks count regardless of their spec version or desired state. For jobs, only
+ * the latest iteration counts. Source: swarmkit controlapi/service.go, ListServiceStatuses.
  */
 function withStatus(body: api.Service, service: Service, tasks: readonly Task[]): api.Service {
 	const { spec } = service;
@@ -83,7 +83,7 @@ export function* updateService(
 	const warnings: string[] = [];
 	if (registryAuth !== '') spec = withRegistryAuth(spec, registryAuth);
 	else {
-		// Without new credentials those of the current (or previous) spec stay.
+		// The request has no credentials, so reuse the ones from the current or previous spec.
 		const source = registryAuthFrom === 'spec' ? current.spec : current.previousSpec;
 		if (!source) throw new ApiError('system', 'service does not have a previous spec');
 		spec = withRegistryAuth(spec, source.task.container?.pullOptions?.registryAuth ?? '');
@@ -136,7 +136,7 @@ function withRegistryAuth(spec: ServiceSpec, registryAuth: string): ServiceSpec 
 	return { ...spec, task: { ...spec.task, container } };
 }
 
-/** Names of networks become IDs. Source: services.go, populateNetworkID. */
+/** Replaces the network names in a spec with IDs. Source: services.go, populateNetworkID. */
 function* withNetworkIds(options: ClusterOptions, control: ControlApi, spec: ServiceSpec): Process<ServiceSpec> {
 	const result = { ...spec };
 	if (spec.task.networks) {
@@ -161,7 +161,7 @@ function* resolveTargets(
 			if (!(error instanceof ApiError)) throw error;
 			const [local] = yield* options.localNetworks(target.target);
 			if (local && isPredefinedNetwork(local.Name)) {
-				// host and bridge exist in the swarm under IDs of their own.
+				// Look up the swarm's copy of the `host` or `bridge` network, which has a different ID from the local one.
 				const found = (yield* control.list('network')).find((n) => n.spec.annotations.name === local.Name);
 				if (!found) {
 					throw new ApiError(

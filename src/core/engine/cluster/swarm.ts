@@ -36,7 +36,10 @@ export function* swarmInfo(options: ClusterOptions): Process<api.SwarmInfo> {
 	});
 }
 
-/** As the header `Swarm` of a ping says it; it asks nobody else. Source: moby daemon/cluster/swarm.go, Status. */
+/**
+ * Returns the value of the `Swarm` header for /_ping, using only local state. Source: moby daemon/cluster/swarm.go,
+ * Status.
+ */
 export function* swarmStatus(options: ClusterOptions): Process<string> {
 	const info = options.swarm.local();
 	if (info.localNodeState !== 'active') return info.localNodeState;
@@ -73,8 +76,8 @@ export function* initSwarm(options: ClusterOptions, request: api.SwarmInitReques
 }
 
 /**
- * The settings are written once the swarm runs: what is wrong in them does not take it back.
- * Source: moby daemon/cluster/swarm.go, initClusterSpec; a real Docker 20.10.24.
+ * Validates the settings of `swarm init`. Errors are returned rather than thrown, because Docker creates the swarm even
+ * if its settings are invalid. Source: moby daemon/cluster/swarm.go, initClusterSpec; Docker 20.10.24.
  */
 function initialSpec(spec: api.SwarmSpec): { fields: Partial<ClusterSpec>; refusal?: string } {
 	checkSwarmName(spec);
@@ -89,7 +92,10 @@ function initialSpec(spec: api.SwarmSpec): { fields: Partial<ClusterSpec>; refus
 	}
 }
 
-/** The node itself looks at its availability, and has no kind for its error. Source: moby daemon/cluster/noderunner.go. */
+/**
+ * Parses the availability of an init or join request. As in Docker, an invalid value is an internal error (500).
+ * Source: moby daemon/cluster/noderunner.go.
+ */
 function ownAvailability(word: string | undefined): NodeSpec['availability'] {
 	if (!word) return 'ACTIVE';
 	try {

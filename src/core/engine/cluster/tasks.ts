@@ -12,7 +12,7 @@ import { inIndexOrder, lookUp, lookUpTask, taskName } from './lookup.ts';
 /** Source: moby daemon/cluster/tasks.go, GetTasks. */
 export function* listTasks(options: ClusterOptions, given: Filters): Process<ApiTask[]> {
 	const { desired_state: asSpelledThen, ...rest } = given;
-	// The release candidate of 1.12 spelled it so.
+	// The Docker 1.12 release candidate spelled this filter `desired_state`.
 	const isFirst = !options.era.capabilities.joinTokens && asSpelledThen !== undefined;
 	const filters = isFirst ? { ...rest, 'desired-state': asSpelledThen } : given;
 	validateFilters(options.era, filters, ACCEPTED.tasks);
@@ -26,7 +26,7 @@ export function* listTasks(options: ClusterOptions, given: Filters): Process<Api
 		resolved[kind] = ids;
 	}
 	const matches = taskFilter(resolved);
-	// What `docker service update` counts while it waits.
+	// `docker service update` uses this filter to track its progress.
 	const wantsUpToDate = filters['_up-to-date'] !== undefined;
 	const tables = yield* control.listMany(['task', 'network', ...(wantsUpToDate ? (['service', 'node'] as const) : [])]);
 	const services = new Map(tables.service.map((service) => [service.id, service]));
@@ -34,7 +34,8 @@ export function* listTasks(options: ClusterOptions, given: Filters): Process<Api
 	const network = networkLookup(tables.network);
 	const tasks: ApiTask[] = [];
 	for (const task of byAskedService(inIndexOrder(tables.task, resolved, taskName), resolved)) {
-		// Attachments of single containers are tasks, too; nobody is shown them unasked (moby daemon/cluster/tasks.go).
+		// Network attachments of standalone containers are tasks too, but they aren't listed (moby
+		// daemon/cluster/tasks.go).
 		if (!matches(task) || task.spec.attachment) continue;
 		if (wantsUpToDate) {
 			const service = services.get(task.serviceId ?? '');
@@ -45,7 +46,10 @@ export function* listTasks(options: ClusterOptions, given: Filters): Process<Api
 	return tasks;
 }
 
-/** One service after the other, as SwarmKit's store answers a list of services. (Go's order of them is random.) */
+/**
+ * Groups tasks by service when filtering for several services, as SwarmKit's store does. We use the filter's order,
+ * while SwarmKit's is random.
+ */
 function byAskedService(tasks: Task[], filters: Filters): Task[] {
 	const services = filters['service'];
 	if (!services || services.length < 2 || filters['name'] || filters['id']) return tasks;

@@ -5,7 +5,7 @@ import { availabilityFromApi, volumeSpecFromApi, volumeToApi } from './convert/v
 import type { ClusterOptions } from './cluster.ts';
 import { listById, lookUp } from './lookup.ts';
 
-/** Cluster (CSI) volumes. Source: moby daemon/cluster/volumes.go. */
+/** Lists cluster (CSI) volumes. Source: moby daemon/cluster/volumes.go. */
 export function* listVolumes({ swarm }: ClusterOptions): Process<Volume[]> {
 	return (yield* listById(swarm.control(), 'volume')).map(volumeToApi);
 }
@@ -18,7 +18,10 @@ export function* createVolume({ swarm }: ClusterOptions, request: VolumeCreateRe
 	return volumeToApi(yield* swarm.control().createVolume(volumeSpecFromApi(request)));
 }
 
-/** Only its availability is looked at. Its name finds a volume here, but SwarmKit is asked for it by what was typed. */
+/**
+ * Updates a cluster volume's availability, and ignores all other fields. `term` is passed to SwarmKit as given, even if
+ * it's a name rather than an ID.
+ */
 export function* updateVolume(
 	{ swarm }: ClusterOptions,
 	term: string,

@@ -26,10 +26,10 @@ import { checkRestartPolicy } from './restart-policy.ts';
 import { checkSignal } from '../runtime/signals.ts';
 import { draw, TIMING } from '../timings.ts';
 
-/** Chunks a client may be behind before the container has to wait for it. */
+/** Maximum number of unread output chunks per client before the container's writes block. */
 const BACKLOG = 256;
 
-/** The routes' view of the containers of one engine. */
+/** Implements the container routes of the Docker API. */
 export class ContainerApi implements ContainerBackend {
 	private readonly execs: Execs;
 
@@ -158,7 +158,10 @@ export class ContainerApi implements ContainerBackend {
 		return record.log.read(scope, options, form, () => isRunning(record));
 	}
 
-	/** Waits for a container that is yet to start: `docker run` attaches first. */
+	/**
+	 * Attaches to a container's streams. The container needn't be running yet, because `docker run` attaches before it
+	 * starts it.
+	 */
 	*attach(id: string, options: AttachOptions): Process<ApiStream> {
 		const { containers } = this;
 		const record = containers.get(id);
@@ -169,7 +172,7 @@ export class ContainerApi implements ContainerBackend {
 		const stream = new ChunkStream({
 			isTerminal: isTty,
 			*onWrite(text) {
-				// The pipe is there before the program is: a client may write before it says start.
+				// A client may send input before starting the container, so wait for the start.
 				if (options.stdin) yield* (yield* containers.coming(record))?.type(text) ?? nothing();
 			},
 			onCloseWrite() {
@@ -210,7 +213,7 @@ export class ContainerApi implements ContainerBackend {
 		const { containers } = this;
 		const record = containers.get(id);
 		const done = new Deferred<number>();
-		// A container that is yet to start is not waited for as one that has stopped (moby backend, WaitConditionNextExit).
+		// Start waiting now, so that an exit before `result` is called isn't missed (moby backend, WaitConditionNextExit).
 		const wait = function* (): Process {
 			done.resolve(yield* containers.wait(record, condition));
 			return 0;

@@ -5,10 +5,10 @@ import { absolutePath } from '../../sim/fs/paths.ts';
 import { packTree, readTar, unpackTree, writeTar } from '../../formats/tar.ts';
 import { rfc3339Nano } from '../../sim/sim.ts';
 
-/** Go's bits of a file's kind (os.FileMode). */
+/** The file type bits of Go's os.FileMode. */
 const KIND_BITS = { file: 0, directory: 2 ** 31, symlink: 2 ** 27, device: 2 ** 26, socket: 2 ** 24 } as const;
 
-/** `docker cp`'s end at the engine. Source of the texts: moby daemon/archive.go. */
+/** Returns information about a path in a container, for `docker cp`. Source: moby daemon/archive.go. */
 export function archiveStat(files: Files, name: string, path: string): PathStat {
 	const stat = statOf(files, name, path);
 	return {
@@ -20,7 +20,10 @@ export function archiveStat(files: Files, name: string, path: string): PathStat 
 	};
 }
 
-/** @returns a tar archive with the file, or the directory and all in it, under its own name ('.' for `/dir/.`) */
+/**
+ * Packs a file or directory into a tar archive. The top entry has the path's base name, or '.' if the path ends in
+ * `/.`.
+ */
 export function readArchive(files: Files, container: string, path: string): string {
 	statOf(files, container, path);
 	const at = absolutePath('/', path);
@@ -64,7 +67,7 @@ export function writeArchive(
 	}
 }
 
-/** @param name as the user wrote it */
+/** @param name the container name or ID to show in the error message */
 function statOf(files: Files, name: string, path: string): Stat {
 	try {
 		return files.stat(absolutePath('/', path), { follow: /\/\.?$/.test(path) });

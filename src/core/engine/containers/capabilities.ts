@@ -1,6 +1,6 @@
 import type { HostConfig } from '../../api/wire/container.ts';
 
-/** 'cap_chown' → 'CHOWN' */
+/** Normalises a capability name: 'cap_chown' becomes 'CHOWN'. */
 export const capabilityName = (text: string): string => text.toUpperCase().replace(/^CAP_/, '');
 
 const USUAL =
@@ -8,7 +8,9 @@ const USUAL =
 		' '
 	);
 
-/** Whether even root lacks a capability in a container. Source: moby oci/caps, TweakCapabilities. */
+/**
+ * True if a container lacks a Linux capability, even when running as root. Source: moby oci/caps, TweakCapabilities.
+ */
 export function lacksCapability(name: string, host: Pick<HostConfig, 'CapAdd' | 'CapDrop' | 'Privileged'>): boolean {
 	if (host.Privileged) return false;
 	const added = (host.CapAdd ?? []).map(capabilityName);

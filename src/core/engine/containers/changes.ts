@@ -7,14 +7,14 @@ import type { ContainerRecord } from './record.ts';
 import { standIns, WHITEOUT } from '../images/layer.ts';
 import type { StoredImage } from '../images/images.ts';
 
-/** Kinds of a change, as the API numbers them. */
+/** The API's numeric codes for file system changes. */
 const [CHANGED, ADDED, DELETED] = [0, 1, 2] as const;
 const COMPARED = ['kind', 'content', 'target', 'mode', 'uid', 'gid'] as const;
 
-/** Written by the engine beside the container's own layer. */
+/** Files that the engine manages. They aren't part of the container's writable layer. */
 export const ENGINES_OWN: readonly string[] = ['/etc/hosts', '/etc/hostname', '/etc/resolv.conf'];
 
-/** `docker diff`: what a container has done to its own files. The places for mounts count, once runc has made them. */
+/** Returns the changes to a container's file system, for `docker diff`. Mount points that runc created are included. */
 export function changesOf(record: ContainerRecord): FilesystemChange[] {
 	const [before, now] = [entriesOf(record.baseline()), entriesOf(record.files)];
 	const changed = new Map<string, 0 | 1 | 2>();
@@ -33,12 +33,12 @@ export function changesOf(record: ContainerRecord): FilesystemChange[] {
 	return [...changed].sort(([a], [b]) => compareBytes(a, b)).map(([Path, Kind]) => ({ Path, Kind }));
 }
 
-/** `docker ps --size` */
+/** Returns the size of the container's writable layer, for `docker ps --size`. */
 export function writtenBytes(record: ContainerRecord): number {
 	return changedLayer(record).reduce((sum, { content }) => sum + byteLength(content), 0);
 }
 
-/** The layer that a container has written on its image, as an archive: empty where nothing was written. */
+/** Returns the container's writable layer as tar entries, with whiteouts for deleted files. */
 export function changedLayer(record: ContainerRecord): TarEntry[] {
 	const changes = changesOf(record);
 	const entries = entriesOf(record.files);
@@ -46,7 +46,7 @@ export function changedLayer(record: ContainerRecord): TarEntry[] {
 	return changes.flatMap(({ Path: path, Kind: kind }) => {
 		const parent = path.replace(/\/[^/]*$/, '');
 		if (kind !== DELETED) return [entries.get(path)!];
-		// What is in a deleted directory goes with it.
+		// Skip files in a deleted directory, because the directory's whiteout covers them.
 		if (deleted.has(parent)) return [];
 		const name = `${parent.slice(1)}${parent === '' ? '' : '/'}${WHITEOUT}${path.slice(parent.length + 1)}`;
 		return [{ name, kind: 'file' as const, mode: 0, mtimeMs: 0, content: '', target: '' }];
@@ -54,8 +54,8 @@ export function changedLayer(record: ContainerRecord): TarEntry[] {
 }
 
 /**
- * All files of a container, one above the other as it sees them; where something is mounted, the place for it. What is
- * in the tree without a wish of the container's comes as runc leaves it.
+ * Returns a container's flattened file system, for `docker export`. Mount points and engine-managed files such as
+ * /etc/hosts are empty.
  */
 export function exportedFiles(record: ContainerRecord, image: StoredImage | undefined): TarEntry[] {
 	const entries = new Map<string, TarEntry>();
@@ -69,7 +69,7 @@ export function exportedFiles(record: ContainerRecord, image: StoredImage | unde
 	return [...entries.values()].sort((a, b) => compareBytes(a.name, b.name));
 }
 
-/** By their absolute paths. */
+/** Returns a tar entry for every file, keyed by absolute path. */
 function entriesOf(files: Files): Map<string, TarEntry> {
 	const entries = files.list('/').flatMap((name) => packTree(files, `/${name}`, name));
 	return new Map(entries.map((entry) => [`/${entry.name.replace(/\/$/, '')}`, entry]));

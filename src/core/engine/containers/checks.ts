@@ -9,10 +9,10 @@ import { checkRestartPolicy } from './restart-policy.ts';
 import { isLinuxSignal } from '../runtime/signals.ts';
 import { capabilityName } from './capabilities.ts';
 
-/** What a container's configuration is checked against. */
+/** The engine state needed to validate a container's configuration. */
 export interface Surroundings {
 	readonly era: Era;
-	/** Of the machine. */
+	/** True if the path exists on the host. */
 	readonly exists: (path: string) => boolean;
 	readonly hasContainer: (term: string) => boolean;
 }
@@ -24,13 +24,13 @@ const CAPABILITIES =
 	);
 const MS = 1_000_000;
 const CONFIG = SHAPES.get('ContainerConfigWrapper')!;
-/** Fields of a request that are no part of the container's own configuration. */
+/** Fields of a create request that aren't part of ContainerConfig. */
 const BESIDES = ['HostConfig', 'NetworkingConfig'];
 
 /**
- * Refuses a container that cannot be. Source: the refusals of a real Docker 20.10.24, moby
- * daemon/container.go, verifyContainerSettings, for their order.
- * @returns warnings
+ * Validates a create request. The messages are from Docker 20.10.24, and their order from moby daemon/container.go,
+ * verifyContainerSettings.
+ * @returns warnings for the client
  * @throws ApiError
  */
 export function checkContainer(request: ContainerCreateRequest, around: Surroundings): string[] {

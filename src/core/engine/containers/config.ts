@@ -9,7 +9,7 @@ import type { StoredImage } from '../images/images.ts';
 
 const PREDEFINED_MODES = ['bridge', 'host', 'none'];
 
-/** What a container is run with: the image's configuration under the request's. */
+/** Builds a container's config from the request, using the image's config for unset fields. */
 export function mergeConfig(
 	id: string,
 	machine: string,
@@ -49,7 +49,7 @@ export function mergeConfig(
 		WorkingDir: request.WorkingDir || base.WorkingDir,
 		Entrypoint: entrypoint ?? base.Entrypoint,
 		OnBuild: null,
-		// Go writes the keys of a map in order.
+		// Sort the labels, because Go serialises maps in key order.
 		Labels: Object.fromEntries(
 			Object.entries({ ...base.Labels, ...request.Labels }).sort(([a], [b]) => (a < b ? -1 : 1))
 		),
@@ -69,7 +69,7 @@ function mergeHealth(
 	};
 }
 
-/** Networks of `docker run`: those of NetworkingConfig, or the one of NetworkMode. */
+/** Returns the networks that a create request names in NetworkingConfig and NetworkMode. */
 export function wishesOf(request: ContainerCreateRequest): NetworkWish[] {
 	const mode = request.HostConfig?.NetworkMode;
 	const main = mode === undefined || mode === '' || mode === 'default' ? 'bridge' : mode;
@@ -94,7 +94,7 @@ export function wishOf(network: string, settings: Partial<EndpointSettings> | nu
 	};
 }
 
-/** On networks with names a container answers to the beginning of its ID, too. */
+/** Adds the container's short ID as a DNS alias on user-defined networks. */
 export function withOwnAlias(id: string, wishes: NetworkWish[]): NetworkWish[] {
 	return wishes.map((wish) =>
 		PREDEFINED_MODES.includes(wish.network) ? wish : { ...wish, aliases: [...(wish.aliases ?? []), id.slice(0, 12)] }
@@ -102,8 +102,8 @@ export function withOwnAlias(id: string, wishes: NetworkWish[]): NetworkWish[] {
 }
 
 /**
- * The first port that all users in a container can open. Docker only sets it in a network namespace of the container's
- * own. Source: moby daemon/oci_linux.go, WithSysctls.
+ * Returns the lowest port that a non-root user can bind. Docker only lowers it for containers with their own network
+ * namespace. Source: moby daemon/oci_linux.go, WithSysctls.
  */
 export function firstOpenPort({ Sysctls }: HostConfig, hostNetwork: boolean, era: Era): number {
 	const given = Sysctls?.['net.ipv4.ip_unprivileged_port_start'];
@@ -111,7 +111,9 @@ export function firstOpenPort({ Sysctls }: HostConfig, hostNetwork: boolean, era
 	return era.capabilities.lowPorts && !hostNetwork ? 0 : 1024;
 }
 
-/** In the order of a real `docker exec … env`: PATH, HOSTNAME, what is configured, HOME. */
+/**
+ * Builds a container's environment in the same order as Docker: PATH, HOSTNAME, the configured variables, then HOME.
+ */
 export function environment(record: ContainerRecord, user: User): Map<string, string> {
 	const env = new Map<string, string>();
 	const put = (text: string): void => {

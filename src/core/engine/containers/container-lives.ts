@@ -32,28 +32,28 @@ import { addedGroups, findUser } from './user.ts';
 import { joinNetwork } from './joined-network.ts';
 import { lacksCapability } from './capabilities.ts';
 
-/** Grace between SIGTERM and SIGKILL unless the container says otherwise. */
+/** Default grace period between SIGTERM and SIGKILL, in seconds. */
 const STOP_TIMEOUT_S = 10;
 
 const WRONG_KIND =
 	': Are you trying to mount a directory onto a file (or vice-versa)? Check if the specified host path exists and is the expected type';
 
-/** One run of a container as the daemon follows it. */
+/** The daemon's state for one run of a container. */
 interface Run {
 	life: Life;
-	/** Networks are released, `stop` may return. */
+	/** Resolved once the container has exited and its networks have been released. */
 	released: Deferred<void>;
-	/** `stop` has asked for it. */
+	/** True if the container is being stopped on purpose, so its restart policy doesn't apply. */
 	isStopping: boolean;
 	lastDelayMs: number;
 }
 
 /**
- * How the containers of one engine are made, started, stopped and removed, and what happens when they end.
- * Source: moby daemon/{create,start,stop,kill,monitor,delete}.go.
+ * Creates, starts, stops and removes an engine's containers, and handles their exits. Source: moby
+ * daemon/{create,start,stop,kill,monitor,delete}.go.
  */
 export class ContainerLives {
-	/** Clients that watch a container's output live. */
+	/** Listeners for live output, by container ID. */
 	private readonly watchers = new Map<string, Set<Output>>();
 	private readonly context: EngineContext;
 	private readonly health: HealthMonitor;
@@ -69,13 +69,13 @@ export class ContainerLives {
 		this.health = new HealthMonitor(containers.context);
 	}
 
-	/** The run that what is typed goes to: of a container that was only created, the one that will be. */
+	/** Returns the running container, first waiting for it to start if it has only been created. */
 	*coming(record: ContainerRecord): Process<Life | undefined> {
 		while (record.status === 'created' && !this.containers.life(record)) yield* park(this.launched);
 		return this.containers.life(record);
 	}
 
-	/** Service of a task's container; undefined for one of the user's own. */
+	/** Returns the service that a container belongs to, or undefined for a standalone container. */
 	serviceOf(record: ContainerRecord): string | undefined {
 		return this.extras.get(record.id)?.service;
 	}
@@ -109,7 +109,10 @@ export class ContainerLives {
 		return record;
 	}
 
-	/** @returns false when it runs already. @throws ApiError */
+	/**
+	 * Starts a container. Returns false if it's already running.
+	 * @throws ApiError
+	 */
 	*start(record: ContainerRecord): Process<boolean> {
 		if (record.status === 'paused')
 			throw new ApiError('conflict', 'cannot start a paused container, try unpause instead');
@@ -120,7 +123,7 @@ export class ContainerLives {
 		yield* sleep(draw(this.context.rng, TIMING.start));
 		if (record.isRemoved) throw new ApiError('notFound', `No such container: ${record.id}`);
 		if (isRunning(record) && record.status !== 'restarting') return false;
-		// What has run before has a directory less now, and room for it again.
+		// Only the first start needs free disk space. Later starts reuse the space that stopping freed.
 		if (record.startedMs === 0) refuseFullDisk(this.context, 'mkdir', 'overlay2/@/merged');
 		record.stoppedByHand = false;
 		record.restartCount = 0;
@@ -130,14 +133,14 @@ export class ContainerLives {
 		} catch (error) {
 			this.networking.detachAll(record);
 			if (error instanceof ApiError && record.status === 'created') record.exitCode ||= 128;
-			// moby daemon/start.go: what --rm has made goes also when it could not start.
+			// With --rm, the container is removed even if it fails to start (moby daemon/start.go).
 			if (error instanceof ApiError && record.hostConfig.AutoRemove) this.forget(record, true);
 			throw error;
 		}
 		return true;
 	}
 
-	/** @returns false when it does not run */
+	/** Stops a container, and kills it if the grace period expires. Returns false if it wasn't running. */
 	*stop(record: ContainerRecord, options: { signal?: string; timeout?: number } = {}): Process<boolean> {
 		if (record.status === 'restarting') {
 			record.stoppedByHand = true;
@@ -170,7 +173,7 @@ export class ContainerLives {
 		this.event(record, 'restart');
 	}
 
-	/** @param text name or number of a signal; '' for SIGKILL */
+	/** @param text the signal's name or number, or '' for SIGKILL */
 	*kill(record: ContainerRecord, text: string): Process<void> {
 		checkSignal(text);
 		const signal = text === '' ? 'SIGKILL' : parseSignal(text);
@@ -184,7 +187,7 @@ export class ContainerLives {
 		const own = record.config.StopSignal ? parseSignal(record.config.StopSignal) : signal;
 		const isLast = signal === own || signal === 'SIGKILL';
 		if (record.status === 'restarting') {
-			// Nothing is there to be signalled, but it is not started again. Source: testdata/engine/lives.
+			// There is no process to signal, but a stop signal cancels the pending restart. Source: testdata/engine/lives.
 			record.stoppedByHand = true;
 			if (isLast) this.settle(record, 'exited');
 			return;
@@ -193,7 +196,7 @@ export class ContainerLives {
 		if (!isRunning(record) || !run) {
 			throw new ApiError('conflict', `Cannot kill container: ${record.name}: Container ${record.id} is not running`);
 		}
-		// Any other signal than the one to stop by leaves the policy as it is. Source: moby daemon/kill.go.
+		// Only the stop signal and SIGKILL disable the restart policy. Source: moby daemon/kill.go.
 		if (isLast) run.isStopping = true;
 		record.stoppedByHand = true;
 		this.signal(record, run, signal);
@@ -242,7 +245,7 @@ export class ContainerLives {
 		this.event(record, 'rename', { oldName: `/${old}` });
 	}
 
-	/** @param options `volumes` takes its anonymous volumes along */
+	/** Removes a container. With `options.volumes`, its anonymous volumes are removed too. */
 	*remove(record: ContainerRecord, options: { force: boolean; volumes: boolean }): Process<void> {
 		if (record.isRemoved) return;
 		if (record.status === 'removing')
@@ -272,7 +275,7 @@ export class ContainerLives {
 		this.forget(record, options.volumes);
 	}
 
-	/** Waits until the container has the wished state. @returns its last exit code */
+	/** Waits until the container meets `condition`, and returns its last exit code. */
 	*wait(record: ContainerRecord, condition: 'not-running' | 'next-exit' | 'removed'): Process<number> {
 		const exits = record.exits;
 		for (;;) {
@@ -283,7 +286,7 @@ export class ContainerLives {
 		}
 	}
 
-	/** Removes without waiting: what belongs to tasks that are nobody's any more. */
+	/** Kills and removes a container immediately. Used for orphaned tasks and build steps. */
 	discard(record: ContainerRecord): void {
 		const run = this.runs.get(record.id);
 		this.runs.delete(record.id);
@@ -293,7 +296,7 @@ export class ContainerLives {
 		this.forget(record, true);
 	}
 
-	/** One line for `docker events`. */
+	/** Emits a container event for `docker events`. */
 	event(record: ContainerRecord, action: string, more: Record<string, string> = {}): void {
 		this.context.events.emit('container', action, record.id, { ...eventAttributes(record), ...more });
 	}
@@ -304,7 +307,7 @@ export class ContainerLives {
 		let mounted: MountedFiles | undefined;
 		try {
 			mounted = yield* mountForRun(this.containers, record);
-			// Mounting from another machine takes time.
+			// Check the state again, because it may have changed while we waited for an NFS mount.
 			if (record.isRemoved) throw new ApiError('notFound', `No such container: ${record.id}`);
 			if (this.containers.runtime.lives.get(record.id)?.isOver === false) return mounted.release();
 			this.run(record, mounted, lastDelayMs);
@@ -356,7 +359,7 @@ export class ContainerLives {
 			},
 			joined?.routes ?? this.containers.routesOf(record),
 			function* (stream, text) {
-				// Without its daemon a container writes into the void.
+				// Discard the output if the daemon has stopped.
 				if (scope.isEnded) return;
 				record.log.append(stream, text, sim.wallMs);
 				for (const watch of [...watchers]) yield* watch(stream, text);
@@ -384,7 +387,10 @@ export class ContainerLives {
 		this.follow(record, run);
 	}
 
-	/** @throws ApiError unable to find user x: the container keeps it as its error */
+	/**
+	 * Resolves the user that the container runs as.
+	 * @throws ApiError if the user doesn't exist. The error is also stored in the record.
+	 */
 	private userOf(record: ContainerRecord, files: Files): User {
 		try {
 			const isAnyone = this.containers.images.find(record.imageId)?.source.anyProgram !== undefined;
@@ -397,7 +403,7 @@ export class ContainerLives {
 		}
 	}
 
-	/** Waits for the end of a run and does what the daemon does then. */
+	/** Registers the daemon's handlers for the container's exit and for OOM kills. */
 	private follow(record: ContainerRecord, run: Run): void {
 		const ended = this.ended.bind(this);
 		run.life.memoryGroup.onOutOfMemory = (kill) => {
@@ -418,7 +424,7 @@ export class ContainerLives {
 		record.exitCode = code;
 		record.pid = 0;
 		record.log.flush(context.sim.wallMs);
-		// Above 128, a signal has ended it, and it had no say in that.
+		// Trace unexpected failures. Skip exit codes of 128 and above, which indicate a signal.
 		if (code > 0 && code < 128 && !run.isStopping)
 			context.sim.trace.error(context.where, record.log.lastWords(), record.name);
 		const ranMs = context.sim.wallMs - record.startedMs;
@@ -452,7 +458,11 @@ export class ContainerLives {
 		return 0;
 	}
 
-	/** @internal Follows a container that another daemon has started. @returns settled when it has ended */
+	/**
+	 * Monitors a container that a previous daemon started.
+	 * @returns a Deferred that resolves after the container exits
+	 * @internal
+	 */
 	adopt(record: ContainerRecord, life: Life): Deferred<void> {
 		const run: Run = { life, released: new Deferred<void>(), isStopping: true, lastDelayMs: 0 };
 		this.runs.set(record.id, run);
@@ -470,7 +480,7 @@ export class ContainerLives {
 		record.pid = 0;
 		if (record.finishedMs < record.startedMs || record.finishedMs === 0) record.finishedMs = this.context.sim.wallMs;
 		if (isRunning(record)) {
-			// Before anybody is woken by it.
+			// Emit the trace event first, because `setStatus` wakes waiting processes.
 			this.trace(record, 'exited');
 			this.setStatus(record, status);
 		}
@@ -505,14 +515,14 @@ export class ContainerLives {
 		return made;
 	}
 
-	/** Takes the live output of a container from now on. @returns how to stop */
+	/** Subscribes to a container's live output. Returns a function that unsubscribes. */
 	watch(record: ContainerRecord, output: Output): () => void {
 		const watchers = this.watchersOf(record.id);
 		watchers.add(output);
 		return () => watchers.delete(output);
 	}
 
-	/** @throws ApiError (409) */
+	/** @throws ApiError (409) if another container has this name */
 	private refuseTakenName(name: string, prefix = ''): void {
 		const holder = this.containers.disk.containers.named(name);
 		if (!holder) return;
@@ -545,7 +555,7 @@ export class ContainerLives {
 	}
 }
 
-/** What runc has refused, in the daemon's words. The container keeps it as its error. Other errors stay as they are. */
+/** Converts a runc error to the daemon's ApiError, and stores it in the record. Other errors are returned unchanged. */
 function runcFailure(record: ContainerRecord, error: unknown): unknown {
 	if (!(error instanceof NoExecutableError || error instanceof RuncMountError)) return error;
 	const isMount = error instanceof RuncMountError;
@@ -556,7 +566,7 @@ function runcFailure(record: ContainerRecord, error: unknown): unknown {
 	return new ApiError('invalid', record.error);
 }
 
-/** What /etc/hosts tells of its own name: not the way out by the gateway bridge. */
+/** Returns the container's own addresses for /etc/hosts, excluding its address on docker_gwbridge. */
 function hostAddresses(record: ContainerRecord, life: Life): string[] {
 	const own = record.networks.flatMap(({ endpoint }) =>
 		endpoint && endpoint.address !== '' ? [endpoint.address] : []
@@ -564,7 +574,7 @@ function hostAddresses(record: ContainerRecord, life: Life): string[] {
 	return own.length > 0 ? own : life.addressList();
 }
 
-/** Whether it was resolved within the time. */
+/** Waits up to `ms` for `done`. Returns false on timeout. */
 function* settled(done: Deferred<void>, ms: number): Process<boolean> {
 	if (done.isSettled) return true;
 	yield* done.wait(ms);

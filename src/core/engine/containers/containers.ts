@@ -16,15 +16,18 @@ import type { ContainerNetworking, NetworkAttacher } from './networking.ts';
 import { isRunning, type ContainerRecord } from './record.ts';
 import type { ContainerDisk } from './table.ts';
 
-/** The containers of one engine. What happens to them is in `container-lives.ts`. */
+/** The containers of one engine. State changes are delegated to `ContainerLifecycle`, which is loaded lazily. */
 export class Containers {
-	/** Where a container can go in the net; set by the composition (networks/routing.ts). */
+	/**
+	 * Returns a container's DNS and routing functions. The engine replaces this default at startup (see
+	 * networks/routing.ts).
+	 */
 	routesOf: (record: ContainerRecord) => ContainerRoutes = () => ({
 		resolve: () => [],
 		passesOn: () => 'failure',
 		route: () => ({ kind: 'silence' })
 	});
-	/** Set by the composition. */
+	/** Attaches standalone containers to swarm networks. Set by the engine at startup. */
 	attacher: NetworkAttacher | undefined;
 	private made: { lives: ContainerLives; networking: ContainerNetworking } | undefined;
 
@@ -64,12 +67,15 @@ export class Containers {
 		return this.networking.disconnect(...call);
 	}
 
-	/** Newest first, as `docker ps` lists them. */
+	/** Returns all containers, newest first, as `docker ps` lists them. */
 	all(): ContainerRecord[] {
 		return [...this.disk.containers.values()].reverse();
 	}
 
-	/** Full ID, name, beginning of the ID. @throws ApiError `No such container: x` (404) */
+	/**
+	 * Finds a container by full ID, name or ID prefix.
+	 * @throws ApiError (404) if there is no unique match
+	 */
 	get(term: string): ContainerRecord {
 		const record = this.find(term);
 		if (!record) throw new ApiError('notFound', `No such container: ${term}`);
@@ -113,22 +119,25 @@ export class Containers {
 		return this.lives.create(name, request, extras);
 	}
 
-	/** The run that what is typed goes to: of a container that was only created, the one that will be. */
+	/** Returns the running container, first waiting for it to start if it has only been created. */
 	coming(record: ContainerRecord): Process<Life | undefined> {
 		return this.lives.coming(record);
 	}
 
-	/** Service of a task's container; undefined for one of the user's own. */
+	/** Returns the service that a container belongs to, or undefined for a standalone container. */
 	serviceOf(record: ContainerRecord): string | undefined {
 		return this.lives.serviceOf(record);
 	}
 
-	/** @returns false when it runs already. @throws ApiError */
+	/**
+	 * Starts a container. Returns false if it's already running.
+	 * @throws ApiError
+	 */
 	start(record: ContainerRecord): Process<boolean> {
 		return this.lives.start(record);
 	}
 
-	/** @returns false when it does not run */
+	/** Stops a container. Returns false if it wasn't running. */
 	stop(record: ContainerRecord, options?: { signal?: string; timeout?: number }): Process<boolean> {
 		return this.lives.stop(record, options);
 	}
@@ -137,7 +146,7 @@ export class Containers {
 		return this.lives.restart(record, options);
 	}
 
-	/** @param signal its name or number; '' for SIGKILL */
+	/** @param signal the signal's name or number, or '' for SIGKILL */
 	kill(record: ContainerRecord, signal: string): Process<void> {
 		return this.lives.kill(record, signal);
 	}
@@ -154,27 +163,27 @@ export class Containers {
 		this.lives.rename(record, name);
 	}
 
-	/** @param options `volumes` takes its anonymous volumes along */
+	/** Removes a container. With `options.volumes`, its anonymous volumes are removed too. */
 	remove(record: ContainerRecord, options: { force: boolean; volumes: boolean }): Process<void> {
 		return this.lives.remove(record, options);
 	}
 
-	/** Waits until the container has the wished state. @returns its last exit code */
+	/** Waits until the container meets `condition`, and returns its last exit code. */
 	wait(record: ContainerRecord, condition: 'not-running' | 'next-exit' | 'removed'): Process<number> {
 		return this.lives.wait(record, condition);
 	}
 
-	/** Removes without waiting: what belongs to tasks that are nobody's any more. */
+	/** Kills and removes a container immediately. Used for orphaned tasks and build steps. */
 	discard(record: ContainerRecord): void {
 		this.lives.discard(record);
 	}
 
-	/** One line for `docker events`. */
+	/** Emits a container event for `docker events`. */
 	event(record: ContainerRecord, action: string, more?: Record<string, string>): void {
 		this.lives.event(record, action, more);
 	}
 
-	/** Takes the live output of a container from now on. @returns how to stop */
+	/** Subscribes to a container's live output. Returns a function that unsubscribes. */
 	watch(record: ContainerRecord, output: Output): () => void {
 		return this.lives.watch(record, output);
 	}
@@ -184,7 +193,11 @@ export class Containers {
 		return this.lives.launch(record, lastDelayMs);
 	}
 
-	/** @internal Follows a container that another daemon has started. @returns settled when it has ended */
+	/**
+	 * Monitors a container that a previous daemon started.
+	 * @returns a Deferred that resolves after the container exits
+	 * @internal
+	 */
 	adopt(record: ContainerRecord, life: Life): Deferred<void> {
 		return this.lives.adopt(record, life);
 	}

@@ -14,22 +14,22 @@ import type { StoredImage } from '../images/images.ts';
 import { logConfigOf } from '../logs/of-container.ts';
 import type { Containers } from './containers.ts';
 
-/** Networks whose links name containers at once; on others they are looked up when they are asked for. */
+/** Network modes in which `--link` targets must exist at creation. Other networks resolve links on each DNS lookup. */
 const OLD_NETWORKS = ['default', 'bridge', 'none', ''];
 const HOST_AND_LINKS =
 	"conflicting options: host type networking can't be used with links. This would result in undefined behavior";
 
-/** What a task's container has beyond what the API can ask for. */
+/** Settings of a swarm task's container that a create request can't express. */
 export interface TaskExtras {
 	networks: NetworkWish[];
 	service: string;
-	/** TCP ports that the service publishes in any way. */
+	/** The TCP ports that the service publishes, in ingress or host mode. */
 	published: readonly number[];
 }
 
 /**
- * What `docker create` makes of a request: a container that hasn't been started yet.
- * @throws ApiError for a name that is taken, links to nobody, nothing to run
+ * Builds the record of a new container from a create request.
+ * @throws ApiError if the name is taken, a link target is missing, or there is no command
  */
 export function newContainer(
 	{
@@ -95,7 +95,7 @@ export function newContainer(
 	};
 }
 
-/** Who a container on the default bridge is linked to has to be there (moby daemon/daemon_unix.go, registerLinks). */
+/** Checks that `--link` targets on the default bridge exist. Source: moby daemon/daemon_unix.go, registerLinks. */
 function checkLinks(containers: Containers, { NetworkMode: mode, Links: links }: HostConfig): void {
 	if (!links || links.length === 0) return;
 	if (mode === 'host') throw new ApiError('invalid', HOST_AND_LINKS);

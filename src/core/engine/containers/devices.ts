@@ -3,9 +3,9 @@ import type { HostConfig } from '../../api/wire/container.ts';
 import type { Files } from '../../sim/fs/files.ts';
 
 /**
- * No machine here has a GPU, nor a driver that could give one out; a device has to be in the machine's /dev.
- * Source: moby v28.2.2 daemon/errors.go (incompatibleDeviceRequest), oci/devices_linux.go.
- * @throws ApiError when a container that is to start asks for what is not there
+ * Checks that the requested devices exist on the host. GPU requests always fail, because simulated machines have no
+ * GPU. Source: moby v28.2.2 daemon/errors.go (incompatibleDeviceRequest), oci/devices_linux.go.
+ * @throws ApiError
  */
 export function refuseMissingDevices(hostConfig: HostConfig, machine: Files): void {
 	const requests = (hostConfig['DeviceRequests'] ?? []) as { Driver?: string; Capabilities?: string[][] | null }[];

@@ -5,7 +5,7 @@ export function containerDirectory(id: string): string {
 	return `/var/lib/docker/containers/${id}`;
 }
 
-/** The files on the machine that `docker inspect` names, such as LogPath. */
+/** Creates the host files that `docker inspect` refers to, such as LogPath. */
 export function writeContainerDirectory(machine: Files, { id, files, hostConfig, log }: ContainerRecord): void {
 	const directory = containerDirectory(id);
 	if (machine.exists(`${directory}/hosts`)) return;
@@ -27,7 +27,7 @@ export function removeContainerDirectory(machine: Files, id: string): void {
 	unlessInTheWay(() => machine.removeTree(containerDirectory(id)));
 }
 
-/** Whatever somebody has done to /var/lib/docker, the containers don't need these files. */
+/** Ignores file errors, so that containers keep working if the user has tampered with /var/lib/docker. */
 function unlessInTheWay(act: () => void): void {
 	try {
 		act();

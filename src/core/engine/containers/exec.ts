@@ -25,7 +25,7 @@ interface Exec {
 const BACKLOG = 256;
 const NOT_STARTED = 126;
 
-/** `docker exec`: further processes in a running container. Source: moby daemon/exec.go. */
+/** Implements `docker exec`, which starts extra processes in a running container. Source: moby daemon/exec.go. */
 export class Execs {
 	private readonly execs = new Map<string, Exec>();
 
@@ -97,7 +97,7 @@ export class Execs {
 			});
 		} catch (error) {
 			if (!(error instanceof NoExecutableError)) throw error;
-			// The runtime's complaint comes as output of the exec (recorded, with its carriage return).
+			// Like Docker, send the runtime's error as the exec's output, ending in CRLF.
 			exec.exitCode = NOT_STARTED;
 			stream.push(
 				isTty ? 'raw' : 'stdout',
@@ -144,7 +144,7 @@ export class Execs {
 		this.get(id).process?.resize(size.width, size.height);
 	}
 
-	/** The container's own, or the one that the request names. */
+	/** Resolves the user of an exec. The default is the container's user. */
 	private userOf({ record, request }: Exec, { spec }: Life): User | ApiError {
 		if (!request.User) return spec.user;
 		try {

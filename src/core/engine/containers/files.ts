@@ -9,10 +9,10 @@ import type { ContainerRecord } from './record.ts';
 import type { StoredImage } from '../images/images.ts';
 import type { ImageSource } from '../images/source.ts';
 
-/** What the containers of an image begin with is built once. */
+/** Caches each image's file tree, so that it's built only once for all of its containers. */
 const imageTrees = new WeakMap<ImageSource, { tree: FilesSnapshot; madeAt: number }>();
 
-/** The tree of a new container: what the image has, and the files that Docker writes into every container. */
+/** Creates a container's root file system from its image, and adds /etc/hostname, /etc/hosts and /etc/resolv.conf. */
 export function rootFiles(
 	clock: { readonly wallMs: number },
 	image: StoredImage,
@@ -79,13 +79,16 @@ function imageFiles(clock: { readonly wallMs: number }, source: ImageSource): Fi
 		files.chown(path, owner);
 	}
 	applyLayers(files, source);
-	// Alpine and Debian have this link. An image that has put something of its own there keeps its directory.
+	// Link /var/run to /run as Alpine and Debian do, unless the image already has a /var/run.
 	if (files.isDirectory('/run') && files.isDirectory('/var') && !files.list('/var').includes('run'))
 		files.symlink('../run', '/var/run');
 	return files;
 }
 
-/** Source: moby libnetwork/etchosts. Newer daemons write the addresses shorter. */
+/**
+ * The default entries of /etc/hosts. Older daemons write `fe00::0` instead of `fe00::`. Source: moby
+ * libnetwork/etchosts.
+ */
 const HOSTS: readonly string[] = [
 	'127.0.0.1\tlocalhost\n',
 	'::1\tlocalhost ip6-localhost ip6-loopback\n',
@@ -96,7 +99,7 @@ const HOSTS: readonly string[] = [
 ];
 const LONG_HOSTS = HOSTS.map((line) => line.replace(/^f[ef]00::/, (address) => `${address}0`));
 
-/** /etc/hosts as it is when the container runs. */
+/** Writes the /etc/hosts of a running container. */
 export function writeHosts(
 	record: ContainerRecord,
 	addresses: readonly string[],

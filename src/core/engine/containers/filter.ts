@@ -27,9 +27,9 @@ const STATUSES = ['created', 'running', 'paused', 'restarting', 'removing', 'exi
 const HEALTHS = ['none', 'starting', 'healthy', 'unhealthy'];
 
 /**
- * What `docker ps --filter` lets through, but for before and since.
- * @throws ApiError for values that cannot be
- * Source: moby daemon/list.go, foldFilter and includeContainerInList, of v20.10.24 and v28.2.2.
+ * Returns a predicate for `docker ps --filter`. The caller applies `before` and `since`. Source: moby daemon/list.go,
+ * foldFilter and includeContainerInList (v20.10.24 and v28.2.2).
+ * @throws ApiError for invalid filter values
  */
 export function containerFilter(containers: Containers, filters: Filters): (record: ContainerRecord) => boolean {
 	const { era } = containers.context;
@@ -75,7 +75,10 @@ export function containerFilter(containers: Containers, filters: Filters): (reco
 	};
 }
 
-/** The container that another was made before or after. @throws ApiError */
+/**
+ * Returns the container that a `before` or `since` filter names.
+ * @throws ApiError if it doesn't exist
+ */
 export function limitOf(containers: Containers, filters: Filters, key: string): ContainerRecord | undefined {
 	const term = filters[key]?.[0];
 	if (term === undefined) return undefined;
@@ -97,7 +100,11 @@ function exitCode(text: string, era: Era): number {
 	throw new ApiError(badValue, fullErrors ? `invalid filter 'exited=${text}': ${fault}` : fault);
 }
 
-/** '80', '80-90/tcp'. Source: moby daemon/list.go, portOp; go-connections nat/parse.go. @throws ApiError (500) */
+/**
+ * Parses a port filter such as '80' or '80-90/tcp' into a predicate. Source: moby daemon/list.go, portOp;
+ * go-connections nat/parse.go.
+ * @throws ApiError (500)
+ */
 function portRange(key: string, text: string): (port: string) => boolean {
 	if (text.includes(':')) throw new ApiError('system', `filter for '${key}' should not contain ':': ${text}`);
 	const [range = '', protocol = ''] = text.split('/');
@@ -116,7 +123,7 @@ function portRange(key: string, text: string): (port: string) => boolean {
 	};
 }
 
-/** A regular expression, as the daemon takes it; one that does not parse matches nothing. */
+/** Matches a container name against a regular expression. An invalid pattern matches nothing. */
 function matchesName(pattern: string, name: string): boolean {
 	const regex = regexIfValid(pattern);
 	return regex !== undefined && (regex.test(name) || regex.test(`/${name}`));

@@ -15,7 +15,7 @@ const DEFAULTS = { intervalMs: 30_000, timeoutMs: 30_000, retries: 3, startPerio
 const RESULTS_KEPT = 5;
 const OUTPUT_MAX = 4096;
 
-/** The command of a health check; undefined when there is none. */
+/** Returns the command of a health check, or undefined if none is configured. */
 export function probeOf(config: HealthConfig | undefined): string[] | undefined {
 	const [kind, ...rest] = config?.Test ?? [];
 	if (kind === 'CMD') return rest;
@@ -23,13 +23,13 @@ export function probeOf(config: HealthConfig | undefined): string[] | undefined 
 	return undefined;
 }
 
-/** The probes of one daemon's containers. */
+/** Runs the health checks of a daemon's containers. */
 export class HealthMonitor {
 	private readonly probing = new Map<string, Proc>();
 
 	constructor(private readonly context: EngineContext) {}
 
-	/** A container has been started. What earlier probes said is kept. */
+	/** Starts health checks for a newly started container. The log of earlier checks is preserved. */
 	begin(record: ContainerRecord, life: Life): void {
 		this.end(record);
 		if (!probeOf(record.config.Healthcheck)) return;
@@ -38,7 +38,7 @@ export class HealthMonitor {
 		this.goOn(record, life);
 	}
 
-	/** It runs (again), as it was. */
+	/** Starts the probe loop without resetting the health status, for example after an unpause. */
 	goOn(record: ContainerRecord, life: Life): void {
 		if (!probeOf(record.config.Healthcheck)) return;
 		const { scope } = this.context;
@@ -49,7 +49,7 @@ export class HealthMonitor {
 	}
 
 	/**
-	 * It is paused or has ended: nobody looks any more, and that is called unhealthy, without an event.
+	 * Stops health checks when a container pauses or exits. Like Docker, marks it unhealthy without emitting an event.
 	 * Source: moby container/health.go, CloseMonitorChannel; testdata/engine/lives.
 	 */
 	end(record: ContainerRecord): void {
@@ -63,9 +63,8 @@ export class HealthMonitor {
 }
 
 /**
- * Probes a running container until it ends: first after one interval, unhealthy after so many failures in a row (those
- * of the start period do not count), healthy again after one success.
- * Source: moby daemon/health.go.
+ * Probes a container at each interval until it exits. It becomes healthy after one success, and unhealthy after
+ * `Retries` consecutive failures. Failures in the start period don't count. Source: moby daemon/health.go.
  */
 function* watchHealth(context: EngineContext, record: ContainerRecord, life: Life): Process {
 	const config = record.config.Healthcheck ?? {};
@@ -124,7 +123,7 @@ function traceHealth({ sim, where }: EngineContext, record: ContainerRecord, sta
 	sim.trace.emit({ type: 'health', where, id: record.id, name: record.name, taskId: taskOf(record), status, ...why });
 }
 
-/** Attributes of every event of a container. */
+/** Returns the attributes that all of a container's events have. */
 export function eventAttributes(record: ContainerRecord): Record<string, string> {
 	return { ...record.config.Labels, image: record.image, name: record.name };
 }

@@ -15,10 +15,10 @@ const MASKED = [
 ];
 const READ_ONLY = ['/proc/bus', '/proc/fs', '/proc/irq', '/proc/sys', '/proc/sysrq-trigger'];
 
-/** Limits of kernel memory, told until Docker 23 dropped them. */
+/** Kernel memory limits, which the API reported before Docker 23. */
 const KERNEL_MEMORY = { KernelMemory: 0, KernelMemoryTCP: 0 };
 
-/** Every field in the order of moby's struct, as a container has it that was asked for nothing. */
+/** Returns the default HostConfig, with its fields in the order of moby's struct. */
 function defaults(era: Era): HostConfig {
 	return {
 		Binds: null,
@@ -88,12 +88,12 @@ function defaults(era: Era): HostConfig {
 	};
 }
 
-/** Fields in which a client's empty value means the daemon's own. */
+/** Fields for which an empty value selects the daemon's default. */
 const DAEMONS_OWN = ['NetworkMode', 'CgroupnsMode', 'IpcMode', 'ShmSize', 'Runtime', 'MaskedPaths', 'ReadonlyPaths'];
-/** Told by the daemon as it found them, whatever was sent. */
+/** Fields for which null, 0 and -1 are treated as unset. */
 const NOT_KEPT = ['MemorySwappiness', 'OomKillDisable', 'PidsLimit'];
 
-/** What a container has unless asked otherwise. Source: `docker inspect` of a real Docker 20.10.24. */
+/** Fills in the defaults of a HostConfig. Source: `docker inspect` on Docker 20.10.24. */
 export function completeHostConfig(
 	given: HostConfig,
 	era: Era,
@@ -101,7 +101,8 @@ export function completeHostConfig(
 ): HostConfig {
 	const complete: HostConfig = defaults(era);
 	for (const [key, value] of Object.entries(given)) if (isAsked(key, value)) complete[key] = value;
-	// As much swap as memory (moby daemon/daemon_unix.go, adaptContainerSettings).
+	// MemorySwap includes memory, so this default allows as much swap as memory (moby daemon/daemon_unix.go,
+	// adaptContainerSettings).
 	if (complete.Memory && !complete['MemorySwap']) complete['MemorySwap'] = 2 * complete.Memory;
 	complete.LogConfig = logConfig;
 	complete.PortBindings = given.PortBindings ?? {};

@@ -11,8 +11,8 @@ const except =
 		typeof value === 'string' && value !== '' && !usual.includes(value);
 
 /**
- * Options that are stored and shown, but don't change what a container does here. Those that only allow more, or share
- * out what nothing uses here, aren't listed: nobody could tell the difference.
+ * Options that we store but don't simulate, and warn the learner about. Options that would have no visible effect
+ * anyway, such as CPU shares, aren't listed.
  */
 const IGNORED: readonly (readonly [field: string, what: string, applies: Check])[] = [
 	['NanoCpus', 'a CPU limit', isPositive],

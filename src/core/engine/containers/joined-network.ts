@@ -5,7 +5,7 @@ import type { Containers } from './containers.ts';
 import type { ContainerRecord } from './record.ts';
 
 /**
- * `--network container:NAME`: a container that's starting gets the other one's hostname, names, addresses and ports.
+ * Implements `--network container:NAME`: the container shares the other container's hostname, DNS, addresses and ports.
  * Source: moby daemon/container_operations.go, getNetworkedContainer.
  * @throws ApiError
  */
@@ -24,7 +24,8 @@ export function joinNetwork(
 	for (const path of ['/etc/hostname', '/etc/hosts', '/etc/resolv.conf'])
 		if (other.files.exists(path) && !other.files.isDirectory(path)) record.files.write(path, other.files.read(path));
 	const routes = containers.routesOf(containers.find(life.spec.id) ?? other);
-	// If the other one is started again, it gets a new namespace, and this one stays in the old.
+	// The network stops working once the other container exits. Restarting that container doesn't help, because it gets a
+	// new namespace.
 	return {
 		life,
 		routes: {

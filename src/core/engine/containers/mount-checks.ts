@@ -3,7 +3,10 @@ import type { ContainerCreateRequest } from '../../api/wire/container.ts';
 import type { Mount } from '../../api/wire/service.ts';
 import type { Era } from '../../era/era.ts';
 
-/** Options of a bind, each kind at most once. Source: moby volume/mounts/linux_parser.go, linuxValidMountMode. */
+/**
+ * The mode options of `-v`. At most one option from each group is allowed. Source: moby volume/mounts/linux_parser.go,
+ * linuxValidMountMode.
+ */
 const MODES = [
 	['rw', 'ro'],
 	['z', 'Z'],
@@ -13,15 +16,18 @@ const MODES = [
 ] as const;
 const PROPAGATIONS: readonly string[] = MODES[2];
 
-/** A bind as it was meant; the old syntax is a shorter way to say a mount. */
+/** A parsed `-v source:target:mode` argument. */
 export interface Bind {
-	/** '' for a volume that nobody named. */
+	/** A host path or volume name, or '' for an anonymous volume. */
 	source: string;
 	target: string;
 	mode: string;
 }
 
-/** @throws ApiError (500, as recorded) for what is no bind at all */
+/**
+ * Parses a `-v` argument.
+ * @throws ApiError if it's malformed, with status 500 as in Docker
+ */
 export function parseBind(text: string): Bind {
 	const invalid = new ApiError('system', `invalid volume specification: '${text}'`);
 	const parts = text.split(':');
@@ -44,9 +50,9 @@ export function isMode(text: string): boolean {
 }
 
 /**
- * Refuses binds and mounts that cannot be. Source: the refusals of a real 20.10 (testdata/real-engine), moby
- * volume/mounts/linux_parser.go for their order.
- * @param exists whether the machine has a path
+ * Validates binds and mounts. The messages are from Docker 20.10 (testdata/real-engine), and their order from moby
+ * volume/mounts/linux_parser.go.
+ * @param exists checks whether a path exists on the host
  * @throws ApiError
  */
 export function checkMounts(request: ContainerCreateRequest, exists: (path: string) => boolean, era: Era): void {

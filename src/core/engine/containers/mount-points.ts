@@ -16,8 +16,8 @@ export interface VolumeOptions {
 }
 
 /**
- * What a new container will have mounted when it runs. Its volumes are made now.
- * Source: moby daemon/volumes.go, registerMountPoints.
+ * Returns the mount points of a new container, and creates any missing volumes. Source: moby daemon/volumes.go,
+ * registerMountPoints.
  * @throws ApiError
  */
 export function mountPoints(containers: Containers, request: ContainerCreateRequest, image: StoredImage): MountPoint[] {
@@ -52,17 +52,17 @@ export function mountPoints(containers: Containers, request: ContainerCreateRequ
 	return [...points.values()];
 }
 
-/** What `--mount` said about this place; undefined for `-v`. */
+/** Returns the `--mount` for a target path, or undefined if it was mounted another way, such as with `-v`. */
 export function mountRequestAt({ Mounts }: HostConfig, target: string): Mount | undefined {
 	return Mounts?.find(({ Target }) => Target === target);
 }
 
-/** `--tmpfs`: options by place. */
+/** Returns the `--tmpfs` options, keyed by mount path. */
 export function tmpfsOf(host: HostConfig): Readonly<Record<string, string>> {
 	return (host['Tmpfs'] ?? {}) as Record<string, string>;
 }
 
-/** `-v` makes a directory that's missing on the machine, and `--mount` refuses it. */
+/** True if a missing bind source should be created. `-v` creates it, while `--mount` fails by default. */
 export function createsSource(host: HostConfig, target: string): boolean {
 	const request = mountRequestAt(host, target);
 	return !request || request.BindOptions?.['CreateMountpoint'] === true;

@@ -1,6 +1,6 @@
 import type { Rng } from '../../sim/rng.ts';
 
-/** Words of our own in the manner of Docker's name generator: a mood and a surname of science. */
+/** Word lists for generated container names. Like Docker, we combine an adjective with a scientist's surname. */
 const MOODS =
 	'amiable ardent artful balmy blithe bold brisk candid cheery clever cosmic dapper daring deft dreamy eager earnest ' +
 	'fearless festive fond frosty gallant gentle gifted gleeful hopeful humble jaunty jolly keen kindly lively lucid ' +
@@ -16,7 +16,7 @@ const SURNAMES =
 const moods = MOODS.split(' ');
 const surnames = SURNAMES.split(' ');
 
-/** 'nostalgic_darwin', not taken yet; after ten failures with a digit, as Docker does. */
+/** Generates an unused name such as 'nostalgic_darwin'. After ten collisions, appends a number. */
 export function newContainerName(rng: Rng, isTaken: (name: string) => boolean): string {
 	let name = '';
 	for (let attempt = 0; attempt < 10; attempt++) {
@@ -26,7 +26,6 @@ export function newContainerName(rng: Rng, isTaken: (name: string) => boolean): 
 	for (let digit = 0; ; digit++) if (!isTaken(`${name}${digit}`)) return `${name}${digit}`;
 }
 
-/** In the words of Docker's error: "only [a-zA-Z0-9][a-zA-Z0-9_.-] are allowed". */
 export function isValidName(name: string): boolean {
 	return /^[a-zA-Z0-9][a-zA-Z0-9_.-]+$/.test(name);
 }

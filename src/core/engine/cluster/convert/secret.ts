@@ -4,7 +4,10 @@ import type * as secretApi from '../../../api/wire/secret.ts';
 import type { Config, Secret } from '../../../swarm/objects.ts';
 import { annotationsFromApi, driverFromApi, driverToApi, labelsToApi, metaToApi } from './meta.ts';
 
-/** Without its data, which no API gives back. Source: moby daemon/cluster/convert/secret.go. */
+/**
+ * Converts a secret to API format. The API never returns a secret's data. Source: moby
+ * daemon/cluster/convert/secret.go.
+ */
 export function secretToApi(secret: Secret): secretApi.Secret {
 	const { spec } = secret;
 	return {

@@ -61,7 +61,10 @@ export function serviceSpecToApi(spec: ServiceSpec): api.ServiceSpec {
 	});
 }
 
-/** @throws ApiError with the daemon's text for words it does not know. Source: ServiceSpecToGRPC. */
+/**
+ * Converts a service spec to SwarmKit's format. Source: ServiceSpecToGRPC.
+ * @throws ApiError for unknown enum values
+ */
 export function serviceSpecFromApi(spec: api.ServiceSpec): ServiceSpec {
 	return compact<ServiceSpec>({
 		annotations: annotationsFromApi(spec.Name, spec.Labels),
@@ -84,7 +87,7 @@ function modeToApi(spec: ServiceSpec): api.ServiceMode {
 	return { Replicated: { Replicas: spec.replicated?.replicas ?? 0 } };
 }
 
-/** No mode means replicated, no number means one. Source: ServiceSpecToGRPC ("Mode"). */
+/** Converts a service mode. The default is replicated, with one replica. Source: ServiceSpecToGRPC ("Mode"). */
 function modeFromApi(
 	mode: api.ServiceMode
 ):
@@ -169,7 +172,10 @@ export function portToApi(port: PortConfig): api.PortConfig {
 	});
 }
 
-/** Unknown words fall back to tcp and ingress, the zero values of the enums. */
+/**
+ * Converts a port config. An unknown protocol becomes TCP and an unknown mode becomes ingress, the zero values of
+ * SwarmKit's enums.
+ */
 function portFromApi(port: api.PortConfig): PortConfig {
 	const protocol = (port.Protocol ?? 'tcp').toUpperCase();
 	return compact<PortConfig>({
@@ -182,8 +188,8 @@ function portFromApi(port: api.PortConfig): PortConfig {
 }
 
 /**
- * The spec as `insertDefaults=true` shows it: what applies where the user said nothing.
- * Source: swarmkit api/defaults/service.go, InterpolateService.
+ * Fills in the defaults of unset fields, for `insertDefaults=true`. Source: swarmkit api/defaults/service.go,
+ * InterpolateService.
  */
 export function withDefaults(spec: ServiceSpec): ServiceSpec {
 	const { task } = spec;

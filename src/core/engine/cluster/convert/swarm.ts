@@ -71,8 +71,8 @@ function clusterSpecToApi(spec: ClusterSpec): api.SwarmSpec {
 }
 
 /**
- * Puts what the request says over `base`; fields that are 0 or absent keep it.
- * @throws ApiError `swarm spec must be named "default"`. Source: MergeSwarmSpecToGRPC, cluster.validateAndSanitize….
+ * Merges a request into `base`. Fields that are zero or absent keep their old value. Source: MergeSwarmSpecToGRPC.
+ * @throws ApiError if the spec is invalid
  */
 export function mergeClusterSpec(base: ClusterSpec, spec: api.SwarmSpec): ClusterSpec {
 	return { ...base, ...clusterSpecFields(spec, base) };
@@ -83,7 +83,7 @@ export function checkSwarmName(spec: api.SwarmSpec): void {
 	if (spec.Name && spec.Name !== 'default') throw new ApiError('invalid', 'swarm spec must be named "default"');
 }
 
-/** Only the fields that the request says: what swarm init passes on. */
+/** Converts only the fields that are set in the request. */
 export function clusterSpecFields(spec: api.SwarmSpec, base?: ClusterSpec): Partial<ClusterSpec> {
 	checkSwarmName(spec);
 	const fields: Partial<ClusterSpec> = {};
@@ -105,7 +105,7 @@ export function clusterSpecFields(spec: api.SwarmSpec, base?: ClusterSpec): Part
 	const ca = spec.CAConfig;
 	if (ca?.SigningCAKey) throw new ApiError('invalid', 'swarmlab does not simulate a signing CA that is brought along');
 	for (const { Protocol: protocol } of ca?.ExternalCAs ?? []) {
-		// The only one that there is (swarmkit api/types.proto, ExternalCA).
+		// CFSSL is the only protocol that SwarmKit supports (api/types.proto, ExternalCA).
 		if (protocol.toUpperCase() !== 'CFSSL') throw new ApiError('invalid', `invalid protocol: "${protocol}"`);
 	}
 	if (ca) {

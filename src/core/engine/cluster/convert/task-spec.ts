@@ -7,7 +7,10 @@ import { genericFromApi, genericToApi } from './generic.ts';
 import { driverFromApi, driverToApi } from './meta.ts';
 import { entryOf } from '../../../sim/table.ts';
 
-/** Source: moby daemon/cluster/convert/service.go, taskSpecFromGRPC. `Runtime` is said by services alone. */
+/**
+ * Converts a task spec to API format. `Runtime` is left unset, because only service specs include it. Source: moby
+ * daemon/cluster/convert/service.go, taskSpecFromGRPC.
+ */
 export function taskSpecToApi(spec: TaskSpec): api.TaskSpec {
 	return compact<api.TaskSpec>({
 		ContainerSpec: spec.container && containerSpecToApi(spec.container),
@@ -98,7 +101,7 @@ function resourcesFromApi(resources: ApiResources): NonNullable<TaskSpec['resour
 	});
 }
 
-/** Delay and window are pointers: an explicit 0 is not the default. */
+/** Converts a restart policy to API format. A delay or window of 0 is preserved, because 0 differs from unset. */
 export function restartToApi(policy: RestartPolicy): api.RestartPolicy {
 	return compact<api.RestartPolicy>({
 		Condition: policy.condition.toLowerCase().replace('_', '-'),

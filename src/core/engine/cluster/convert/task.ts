@@ -10,7 +10,7 @@ import { taskSpecToApi } from './task-spec.ts';
 
 /**
  * Source: moby daemon/cluster/convert/task.go, TaskFromGRPC.
- * @param network finds a network by ID: SwarmKit keeps a copy of it in each task, our store the ID alone
+ * @param network looks up a network by ID. Unlike SwarmKit, we store only network IDs in tasks.
  */
 export function taskToApi(task: Task, network: (id: string) => Network | undefined): api.Task {
 	return compact<api.Task>({

@@ -6,7 +6,7 @@ import { annotationsFromApi, driverFromApi, metaToApi } from './meta.ts';
 type AccessMode = NonNullable<VolumeSpec['accessMode']>;
 type Row<T> = readonly (readonly [T, string])[];
 
-/** SwarmKit's words and the API's; the first row is what is taken for a word that nobody knows. */
+/** Pairs of SwarmKit enum values and their API names. The first pair is the default for unknown names. */
 const AVAILABILITIES: Row<VolumeSpec['availability']> = [
 	['ACTIVE', 'active'],
 	['PAUSE', 'pause'],
@@ -103,7 +103,7 @@ function topologiesToApi(list: readonly Topology[] | undefined): api.Topology[] 
 	);
 }
 
-/** Go's time.Time.String(): '2026-11-20 12:00:00.25 +0000 UTC'. */
+/** Formats a timestamp like Go's time.Time.String(): '2026-11-20 12:00:00.25 +0000 UTC'. */
 function goTimeText(timestamp: string): string {
 	return `${timestamp
 		.replace('T', ' ')
@@ -144,7 +144,7 @@ function accessModeFromApi(mode: NonNullable<api.ClusterVolumeSpec['AccessMode']
 	return compact<AccessMode>({
 		scope: valueOf(SCOPES, mode.Scope) ?? SCOPES[0]![0],
 		sharing: valueOf(SHARINGS, mode.Sharing) ?? SHARINGS[0]![0],
-		// The one that is looked at last wins.
+		// If both access types are set, mount takes precedence over block.
 		block: block && !mount ? {} : undefined,
 		mount: mount
 			? compact<NonNullable<AccessMode['mount']>>({
@@ -161,7 +161,7 @@ function topologiesFromApi(list: readonly api.Topology[] | null | undefined): To
 	);
 }
 
-/** undefined for a word that nobody knows: it changes nothing. */
+/** Converts an availability to SwarmKit's enum, or returns undefined if it's unknown. */
 export function availabilityFromApi(word: string | undefined): VolumeSpec['availability'] | undefined {
 	return valueOf(AVAILABILITIES, word);
 }
