@@ -1,4 +1,4 @@
-<!-- @component A row of the Share menu: a link and a QR code that bring a whole class to the step in view. -->
+<!-- @component A row of the Share menu, with a link and a QR code that take a whole class to the current step. -->
 <script lang="ts">
 	import Icon from '../ui/icons/Icon.svelte';
 	import { useApp } from '../page/state/app-state.svelte.ts';
@@ -6,7 +6,7 @@
 	import { LIVE } from './live/parts.ts';
 	import { stepAddress } from '../page/routing/site-address.ts';
 
-	// The menu stays open: somebody copies the link, and everybody scans the code.
+	// `close` is unused, because the menu must stay open while the class scans the QR code.
 	let { close: _close }: { close: () => void } = $props();
 	const { settings, lessonNav } = useApp();
 	let t = $derived(settings.t.stepLink);

@@ -1,4 +1,7 @@
-<!-- @component How the class has answered the predictions and quizzes of a lesson. It gives nothing away until the teacher wants it to. -->
+<!--
+	@component Shows how the class answered a lesson's predictions and quizzes. Correct answers and names are hidden
+	until the teacher reveals them.
+-->
 <script lang="ts">
 	import { lessons as entries } from '../course/catalog/site-index.ts';
 	import Icon from '../ui/icons/Icon.svelte';
@@ -20,12 +23,12 @@
 	);
 	let chosen = $state('');
 	const countIn = ({ id }: ClassLesson): number => reports.filter(({ at }) => at?.lesson === id).length;
-	/** Until the teacher chooses one, it's the one that most learners are in. */
+	/** ID of the selected lesson. Defaults to the lesson that most learners have open. */
 	let id = $derived(
 		(answered.find(({ id }) => id === chosen) ?? answered.toSorted((a, b) => countIn(b) - countIn(a))[0])?.id
 	);
 	let loading = $derived(entries.find((entry) => entry.id === id)?.load(settings.language));
-	/** The lesson whose expected answers are shown. */
+	/** ID of the lesson whose correct answers are revealed. */
 	let revealed = $state<string | undefined>();
 	let hasRight = $derived(revealed === id);
 	let hasNames = $state(false);

@@ -1,4 +1,4 @@
-<!-- @component A link to send or to show: the address, a button that copies it, and its QR code. -->
+<!-- @component Shows a shareable link, with a copy button and a QR code. -->
 <script lang="ts">
 	import type { encode } from 'uqr';
 	import { copyText } from '../ui/dom/copy-text.ts';

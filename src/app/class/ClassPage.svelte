@@ -1,4 +1,7 @@
-<!-- @component For teachers: the class link, a step to teach, and how far everybody is, from files and codes that stay in this browser, or live. -->
+<!--
+	@component The teacher's page. It creates the class link, shows teaching notes, and lists each learner's progress.
+	Progress comes from a live class, or from files and codes that never leave this browser.
+-->
 <script lang="ts">
 	import { untrack } from 'svelte';
 	import { assignmentKey } from '../../core/grading/assignment.ts';
@@ -37,9 +40,9 @@
 	import { dueText } from './time-text.ts';
 	import { useWords } from './words.ts';
 
-	let { planId }: { /** The ready plan to show. */ planId: string | undefined } = $props();
+	let { planId }: { /** ID of the ready-made class plan to show. */ planId: string | undefined } = $props();
 	const { settings, notices, router } = useApp();
-	// The teacher may be back from watching an attempt.
+	// Clear any step notice left over from watching a learner's attempt.
 	$effect(() => untrack(() => notices.leaveStep()));
 	const texts = useWords();
 	let t = $derived(texts());
@@ -54,7 +57,7 @@
 	);
 	let own = $derived(assignmentOf(roster.plan));
 	let named = $derived(commonAssignment(roster.reports));
-	/** The files are for another assignment than the teacher's class link. */
+	/** True if the imported files and the teacher's class link name different assignments. */
 	let isOther = $derived(own && named && assignmentKey(own) !== assignmentKey(named));
 	let assignment = $derived(!own || (isOther && roster.isByFiles) ? named : own);
 	let live = $derived(LIVE.loaded);
@@ -66,16 +69,19 @@
 			roster.decisions
 		)
 	);
-	/** Those that count. */
+	/** The report that is graded for each learner. */
 	let reports = $derived(rows.map(({ report }) => report));
-	/** Live learners go on answering after they've handed in. */
+	/**
+	 * The reports to take quiz answers from. Live reports are preferred, because learners can keep answering after they
+	 * hand in.
+	 */
 	let answers = $derived(
 		rows.map(({ name, report, others }) => ({ ...(others.find((one) => one.seat && !one.assignment) ?? report), name }))
 	);
-	/** As one text, so that the roster is only compared again when somebody joins. */
+	/** The learners' names, serialised so that `attendance` is only recomputed when the names change. */
 	let present = $derived(JSON.stringify(rows.map(({ name }) => name).sort()));
 	let attendance = $derived(attendanceOf(roster.names, JSON.parse(present) as string[]));
-	/** Those of the class, or all that somebody has begun. */
+	/** The lessons in the table. If the class plan lists none, these are all lessons that any learner has started. */
 	let shown = $derived.by(() => {
 		const chosen = (assignment ?? roster.plan).lessons.flatMap(
 			(id) => lessons.find((lesson) => lesson.id === id) ?? []
@@ -86,7 +92,7 @@
 	});
 	let missing = $derived(assignment?.lessons.filter((id) => !lessons.some((lesson) => lesson.id === id)) ?? []);
 	let replays = $derived(assignment ? replaysOf(assignment, shown, reports) : []);
-	/** Those whose recordings have been replayed. */
+	/** The graded rows. A row is omitted until its recordings have been replayed. */
 	let standings = $derived.by(() => {
 		const { results } = roster.replays;
 		const waiting = new Set(
@@ -115,7 +121,7 @@
 	let panel = $state<(typeof PANELS)[number] | undefined>(
 		!liveClass && roster.plan.name === '' && roster.reports.length === 0 ? 'link' : undefined
 	);
-	/** A roster that was dropped on the page. */
+	/** A spreadsheet of names that was dropped on the page. */
 	let sheet = $state.raw<File | undefined>();
 	let codes = $state('');
 	let isOver = $state(false);
@@ -124,7 +130,10 @@
 
 	const drawn = new WeakMap<Marked['report'], { marked: Marked; text: string }>();
 
-	/** While more marks come in, rows that haven't changed aren't drawn again. */
+	/**
+	 * Returns the previous object for a row whose content is unchanged, so that the row isn't rendered again as other
+	 * marks arrive.
+	 */
 	function asBefore(marked: Marked): Marked {
 		const { report, row } = marked;
 		const text = JSON.stringify({
@@ -146,14 +155,17 @@
 			void addSheet(files[0]!);
 			return;
 		}
-		// Whoever begins with files wants to see the table.
+		// If the teacher adds files without having set up a class, close the panel to show the table.
 		if (roster.plan.name === '') panel = undefined;
 		void roster.addFiles(files, steps);
 	}
 
-	/** It's a roster, unless it has progress codes that were collected with a form. */
+	/**
+	 * Imports the progress codes in a spreadsheet, such as a form's export. A spreadsheet without codes is opened as a
+	 * list of names.
+	 */
 	async function addSheet(dropped: DroppedFile): Promise<void> {
-		// UTF-16 has a zero next to each of these letters.
+		// Remove NUL bytes, so that the ASCII codes are also found in UTF-16 files.
 		const text = (await dropped.file.slice(0, MOST_BYTES).text()).replaceAll('\0', '');
 		if (codesIn(text).length > 0) return roster.addFiles([dropped], steps);
 		sheet = dropped.file;
@@ -185,7 +197,7 @@
 		else if (text) roster.addText(text, steps);
 	}
 
-	/** Anywhere on the page, but not into a text field. */
+	/** Imports files or progress codes that are pasted outside a text field. */
 	function paste(event: ClipboardEvent): void {
 		const data = event.clipboardData;
 		if (!data || (event.target as HTMLElement).matches('input, textarea')) return;
@@ -212,7 +224,7 @@
 		isOver = true;
 	}}
 	ondragleave={(event) => {
-		// Not when it only moves on to another part of the page.
+		// `relatedTarget` is only null when the drag leaves the window.
 		if (!event.relatedTarget) isOver = false;
 	}}
 	ondrop={(event) => void drop(event)}
@@ -220,7 +232,7 @@
 
 {#if readyPlan}<PlanPage plan={readyPlan} onadopt={showClassLink} />{/if}
 
-<!-- Behind a ready plan, a live class has to stay connected. -->
+<!-- Hide the page instead of unmounting it, so that a live class stays connected. -->
 <main hidden={readyPlan !== undefined}>
 	<header>
 		<div>

@@ -1,4 +1,4 @@
-<!-- @component The teacher's page, or the one that a class link leads to. -->
+<!-- @component Shows the teacher's page, or the join page if the URL contains a class link. -->
 <script lang="ts">
 	import { useSettings } from '../page/settings/settings.svelte.ts';
 	import { askToPersist } from '../work/storage/persist.ts';
@@ -9,11 +9,11 @@
 	import { roster } from './roster.svelte.ts';
 	import { classWords, provideWords } from './words.ts';
 
-	let { link }: { /** What comes after `#/class/`. */ link: string | undefined } = $props();
+	let { link }: { /** The part of the URL after `#/class/`. */ link: string | undefined } = $props();
 	const settings = useSettings();
 	let words = $derived(classWords(settings.language));
 	provideWords(() => words!);
-	/** `LiveNotes` is about to take the teacher's secret out of the address. */
+	/** True while the URL contains the teacher's secret. `LiveNotes` removes the secret on load. */
 	let isSecret = $derived(liveClass && link?.startsWith('teacher='));
 	let planId = $derived(link?.startsWith(PLAN_PREFIX) ? link.slice(PLAN_PREFIX.length) : undefined);
 	let classLink = $derived(planId ? undefined : link);

@@ -1,4 +1,4 @@
-<!-- @component The class: a row for each learner, with a cell for each step, and what the teacher should notice. -->
+<!-- @component The class's progress table, with a row per learner, a cell per step, and a summary for the teacher. -->
 <script lang="ts">
 	import type { Assignment } from '../../core/grading/assignment.ts';
 	import { isRejected, VERDICTS } from '../../core/grading/marks.ts';
@@ -44,9 +44,11 @@
 			sorted.by === 'learner' ? way * byName(a, b) : way * COMPARE[sorted.by](a, b) || byName(a, b)
 		);
 	});
-	/** The table has the others, too. */
+	/** Maximum number of names in the summary above the table. */
 	const MOST_NAMES = 6;
-	/** In a live class, it's normal that many are at one step. */
+	/**
+	 * The step at which most learners are stuck. Live learners are excluded, because they normally work on the same step.
+	 */
 	let heldUp = $derived(heldUpAt(standings.filter(({ mark, report }) => !report.seat && !isRejected(mark.verdict))));
 	let started = $derived(lessons.map((_, i) => standings.filter((standing) => standing.lessons[i]).length));
 	let helped = $derived(rows.filter(({ assisted }) => assisted > 0).sort((a, b) => b.assisted - a.assisted));
@@ -56,19 +58,22 @@
 			.map((verdict) => ({ verdict, count: standings.filter(({ mark }) => mark.verdict === verdict).length }))
 			.filter(({ count }) => count > 0)
 	);
-	/** Whose mark is open. */
+	/** Key of the row whose mark dialog is open. */
 	let opened = $state<string | undefined>();
 	let shown = $derived(standings.find(({ row }) => row.key === opened));
 
 	const ANSWERED_BY = { merged: 'otherName', split: 'namesake' } as const;
-	/** A correction answers all questions, until another file comes. */
+	/**
+	 * Returns true if the teacher should review a row. A manual correction counts as a review until the learner submits
+	 * another file.
+	 */
 	const needsLook = ({ row, mark }: Marked): boolean =>
 		row.correction
 			? row.correction.of !== row.key
 			: mark.findings.some((one) => isQuestion(one) && one.kind !== (row.made && ANSWERED_BY[row.made]));
 	let questions = $derived(standings.filter(needsLook).length);
 
-	/** What the verdict alone doesn't say. */
+	/** Returns the remarks shown next to a verdict, such as "edited" or "late". */
 	function remarksOn(marked: Marked): string {
 		const { report, row, mark } = marked;
 		const has = (kind: string): boolean => mark.findings.some((finding) => finding.kind === kind);
@@ -85,7 +90,7 @@
 	}
 
 	function sortBy(by: Column): void {
-		// Whoever has the most, was here last or has the gravest verdict comes first.
+		// Clicking the sorted column reverses the order. Otherwise, names sort ascending and other columns descending.
 		sorted = { by, up: sorted.by === by ? !sorted.up : by === 'learner' };
 	}
 
@@ -142,7 +147,7 @@
 	{/if}
 </div>
 
-<!-- A wide table scrolls by itself, also with the keyboard. -->
+<!-- The container is focusable so that a wide table can be scrolled with the keyboard. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div class="frame" tabindex="0" role="region" aria-label={name}>
 	<table>
@@ -255,7 +260,7 @@
 		line-height: 1.3;
 	}
 
-	/* Lessons have longer titles than cells. */
+	/* Wrap lesson titles, which are wider than the cells below them. */
 	thead th:not([aria-sort]) {
 		min-width: 7rem;
 		max-width: 12rem;

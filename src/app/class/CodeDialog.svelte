@@ -1,4 +1,4 @@
-<!-- @component The learner's progress as a code to copy, and a field for a code from another browser. -->
+<!-- @component A dialog that exports the learner's progress as a code, and imports a code from another browser. -->
 <script lang="ts">
 	import { copyText } from '../ui/dom/copy-text.ts';
 	import Icon from '../ui/icons/Icon.svelte';

@@ -1,4 +1,4 @@
-<!-- @component The learner's assignment: when it's due, the points so far, and handing it in. -->
+<!-- @component Shows the learner's assignment, with its due date, the points so far, and a button to hand it in. -->
 <script lang="ts">
 	import { LESSON_POINTS, totalOf } from '../../core/grading/marks.ts';
 	import Icon from '../ui/icons/Icon.svelte';
@@ -10,7 +10,7 @@
 	import { dueText } from './time-text.ts';
 	import { classWords } from './words.ts';
 
-	let { isBrief = false }: { /** At the end of a lesson, there's little room. */ isBrief?: boolean } = $props();
+	let { isBrief = false }: { /** True for the compact layout at the end of a lesson. */ isBrief?: boolean } = $props();
 	const app = useApp();
 	const { course, lessons, notices, saving, settings, lessonNav } = app;
 	let t = $derived(classWords(settings.language)?.handIn);
@@ -40,7 +40,7 @@
 	}
 
 	function again(id: string): void {
-		// What's done in somebody else's session is never recorded.
+		// Close a shared session first, because work in shared sessions isn't recorded.
 		if (saving.lessonAutosaver?.isShared) lessonNav.lesson = undefined;
 		void lessons.startOver(id);
 	}

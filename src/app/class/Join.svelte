@@ -1,4 +1,4 @@
-<!-- @component Who's learning: a class link leads here, and so does "New learner". -->
+<!-- @component The page where learners enter or select their name. Class links and "New learner" open it. -->
 <script lang="ts">
 	import { assignmentKey } from '../../core/grading/assignment.ts';
 	import Icon from '../ui/icons/Icon.svelte';
@@ -15,27 +15,27 @@
 	import { dueText } from './time-text.ts';
 	import { useWords } from './words.ts';
 
-	let { link }: { /** What comes after `#/class/`. */ link: string } = $props();
+	let { link }: { /** The part of the URL after `#/class/`. */ link: string } = $props();
 	const app = useApp();
 	const { settings, course, saving } = app;
 	const texts = useWords();
 	let t = $derived(texts().join);
-	/** `#/class/new` and `#/class/learners` are about this computer, not about a class. */
+	/** True if the page is for switching learners on this computer, rather than for joining a class. */
 	let isSwitch = $derived(link === 'new' || link === 'learners');
-	/** Whoever takes a friend's place in a class is in that class. */
+	/** The class to join. When switching learners, the new learner joins the current learner's class. */
 	let plan = $derived(isSwitch ? classOf(course.learner) : readPlan(link));
 	let assignment = $derived(assignmentOf(plan));
 	let known = $state.raw(knownLearners());
 	let named = $derived(known.filter(({ learner }) => learner));
 	let offered = $derived(link === 'new' ? [] : named);
 	let nameless = $derived(link === 'learners' ? known.find(({ learner }) => !learner) : undefined);
-	/** Somebody has learned here without a name. It may be the one who opens the link now. */
+	/** Number of lessons with anonymous progress in this browser, which the joining learner can claim. */
 	let own = $derived(isSwitch || course.learner ? 0 : Object.keys(saving.allProgress.all()).length);
 	let lessons = $derived(plan && plan.lessons.length > 0 ? courseOf(COURSE_TITLES.now?.course ?? [], plan) : []);
 	let ids = $derived(course.lessons.map(({ id }) => id));
 	let cut = $derived(isSwitch ? undefined : cutOf(link, ids));
 	let unknown = $derived(isSwitch ? [] : (plan?.lessons ?? []).filter((id) => !ids.includes(id)));
-	/** The link would replace an assignment that hasn't been handed in. */
+	/** True if joining would replace an assignment that hasn't been handed in. */
 	let isReplacing = $derived.by(() => {
 		const before = course.assignment;
 		return before && (!assignment || assignmentKey(assignment) !== assignmentKey(before)) && hadUnsent;
@@ -208,7 +208,7 @@
 		border: 1px solid var(--line-2);
 		border-radius: 6px;
 		background: var(--panel);
-		/* Phones enlarge the page for smaller ones. */
+		/* Phones zoom in on inputs with a smaller font. */
 		font-size: 1rem;
 	}
 

@@ -1,4 +1,6 @@
-<!-- @component In the contents: whose progress this is, how it gets to another computer or a teacher, and who else learns here. -->
+<!--
+	@component Shows the current learner on the contents page, with actions to export progress and to switch learners.
+-->
 <script lang="ts">
 	import type { Component } from 'svelte';
 	import { loadedFrom } from '../../core/grading/marks.ts';

@@ -1,4 +1,7 @@
-<!-- @component One learner's mark: why they got this verdict, their points in each lesson, and their attempts to watch. -->
+<!--
+	@component A dialog with one learner's mark: the reasons for the verdict, the points per lesson, and buttons to
+	replay the attempts.
+-->
 <script lang="ts">
 	import type { Assignment } from '../../core/grading/assignment.ts';
 	import type { Attempt } from '../../core/grading/attempt.ts';
@@ -18,7 +21,7 @@
 	interface Props {
 		marked: Marked;
 		lessons: readonly ClassLesson[];
-		/** All of the table. */
+		/** All rows of the class table. */
 		rows: readonly Row[];
 		assignment: Assignment | undefined;
 		onclose: () => void;

@@ -13,7 +13,7 @@
 
 	interface Props {
 		marked: Marked;
-		/** All of the table. */
+		/** All rows of the class table. */
 		rows: readonly Row[];
 		assignment: Assignment | undefined;
 		ondone: () => void;
@@ -25,7 +25,8 @@
 	let words = $derived(texts().marks);
 	let t = $derived(words.edit);
 	let { row, calculated } = $derived(marked);
-	// A live row changes every few seconds, which mustn't reset what the teacher is typing.
+	// Copy the initial values only. Live rows update every few seconds, which would reset the form while the teacher is
+	// typing.
 	// svelte-ignore state_referenced_locally
 	let form = $state({ verdict: marked.mark.verdict, points: marked.mark.points, note: row.correction?.note ?? '' });
 	// svelte-ignore state_referenced_locally

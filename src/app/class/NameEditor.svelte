@@ -1,4 +1,7 @@
-<!-- @component Takes the names of those who should be in the class: typed, pasted from a spreadsheet, or as a file. -->
+<!--
+	@component Edits the list of learners expected in the class. Names can be typed, pasted from a spreadsheet, or loaded
+	from a file.
+-->
 <script lang="ts">
 	import { untrack } from 'svelte';
 	import Icon from '../ui/icons/Icon.svelte';
@@ -8,7 +11,7 @@
 
 	interface Props {
 		names: readonly string[];
-		/** One that was dropped on the page. */
+		/** A file of names that was dropped on the page. */
 		file: File | undefined;
 		onchange: (names: string[]) => void;
 	}
@@ -17,7 +20,7 @@
 	const settings = useSettings();
 	const texts = useWords();
 	let t = $derived(texts().names);
-	/** Reading these lines gives the same names again. */
+	/** Formats the names one per line, quoting those that contain a separator so that they parse back unchanged. */
 	const linesOf = (all: readonly string[]): string =>
 		all.map((name) => (/[,;"|]/.test(name) ? `"${name.replaceAll('"', '""')}"` : name)).join('\n');
 	let text = $state(untrack(() => linesOf(names)));

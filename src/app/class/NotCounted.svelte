@@ -1,4 +1,7 @@
-<!-- @component The files that aren't in the table, each with its reason, and the rows that the teacher has removed. -->
+<!--
+	@component Lists the files that were excluded from the class table, with the reasons, and the rows that the teacher
+	removed.
+-->
 <script lang="ts">
 	import { useSettings } from '../page/settings/settings.svelte.ts';
 	import { setRemoved } from '../../classroom/table/decisions.ts';

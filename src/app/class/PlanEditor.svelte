@@ -1,4 +1,6 @@
-<!-- @component Makes a class link: name, lessons in their order, language, text size. -->
+<!--
+	@component A form that builds a class link from a class name, an ordered list of lessons, a language and a text size.
+-->
 <script lang="ts">
 	import { groups, sum } from 'd3';
 	import { LANGUAGE_INFO, LANGUAGES, type Language } from '../../core/locale/languages.ts';
@@ -32,7 +34,7 @@
 		settings.t.home.size(entries.length, sum(entries, minutesOf));
 	const isChosen = ({ id }: CourseEntry): boolean => plan.lessons.includes(id);
 
-	/** Adds those that are missing, or removes all if none is. */
+	/** Selects all the given lessons, or deselects them if all are already selected. */
 	function toggle(entries: readonly CourseEntry[]): void {
 		const ids = entries.map(({ id }) => id);
 		const lessons = entries.every(isChosen)
@@ -54,7 +56,10 @@
 		roster.change(due > 0 ? { due } : {});
 	}
 
-	/** The field keeps what's being typed, which is no date for a while. */
+	/**
+	 * Initial value of the due date field. The value isn't reactive, because a partly typed date is invalid and would
+	 * clear the field.
+	 */
 	const firstDue = roster.plan.due ? dateOf(roster.plan.due).replace(' ', 'T') : '';
 
 	function setLanguage(language: Language | ''): void {

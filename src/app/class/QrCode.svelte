@@ -1,16 +1,16 @@
-<!-- @component A link as a QR code, large enough for the last row. -->
+<!-- @component Shows a link as a QR code, large enough to scan from the back of a classroom. -->
 <script lang="ts">
 	import type { encode } from 'uqr';
 
 	let { text, label, encoder }: { text: string; label: string; encoder: typeof encode } = $props();
-	/** The standard wants four cells of margin. */
+	/** The QR standard requires a margin of four cells. */
 	let code = $derived(encoder(text, { ecc: 'L', border: 4 }));
 	let cells = $derived(
 		code.data.map((row, y) => row.map((isDark, x) => (isDark ? `M${x} ${y}h1v1h-1z` : '')).join('')).join('')
 	);
 	let picture: SVGSVGElement;
 
-	// In a menu, there's less room.
+	// Scroll the QR code into view, because a menu may be too short to show it.
 	$effect(() => picture.scrollIntoView({ block: 'nearest' }));
 </script>
 
@@ -25,7 +25,7 @@
 </svg>
 
 <style>
-	/* Many scanners only read dark cells on a light ground. */
+	/* Use a white background in every theme, because many scanners can't read inverted codes. */
 	svg {
 		width: min(22rem, 100%);
 		aspect-ratio: 1;

@@ -1,4 +1,4 @@
-<!-- @component When somebody comes back, reminds them of work that they haven't handed in. -->
+<!-- @component Reminds a returning learner of work that they haven't handed in. -->
 <script lang="ts">
 	import { untrack } from 'svelte';
 	import { useApp } from '../page/state/app-state.svelte.ts';
@@ -16,7 +16,7 @@
 		const unsent = unsentSteps(app);
 		if (unsent === 0) return;
 		askToPersist();
-		// These pages say it themselves.
+		// Skip the reminder on pages that already show the assignment's status.
 		if (['home', 'contents', 'class'].includes(router.route.page)) return;
 		const { due } = course.assignment!;
 		const run = (): void => {

@@ -1,4 +1,7 @@
-<!-- @component The steps of a lesson as small cells: one drawing, because a class has thousands of them. -->
+<!--
+	@component Draws a lesson's steps as small cells. The cells share one SVG, because a class table has thousands of
+	them.
+-->
 <script lang="ts">
 	import type { StepState } from '../../classroom/table/standing.ts';
 

@@ -1,4 +1,4 @@
-<!-- @component Choosing a step to teach: the link that brings everyone there, and what only the teacher should see. -->
+<!-- @component Lets the teacher select a step, and shows a link to that step and its teaching notes. -->
 <script lang="ts">
 	import { headOf, type CourseEntry } from '../course/catalog/site-index.ts';
 	import { useApp } from '../page/state/app-state.svelte.ts';
@@ -18,7 +18,7 @@
 	let lesson = $derived(course.find(({ id }) => id === roster.taught.lesson) ?? course[0]);
 	let steps = $derived((lesson && headOf(lesson, settings.language).steps) ?? []);
 	let step = $derived(steps.find(({ id }) => id === roster.taught.step) ?? steps[0]);
-	/** A learner who is only looking around is asked first, for each step. */
+	/** The step ("lesson/step") whose notes the user has chosen to reveal. Learners must confirm this for each step. */
 	let wanted = $state('');
 	const isLearner =
 		app.course.learner || Object.values(app.saving.allProgress.all()).some(({ done }) => done.length > 0);

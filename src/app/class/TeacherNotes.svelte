@@ -1,4 +1,6 @@
-<!-- @component What a teacher wants to know about a step: its goals, a solution, the answers to its predictions, and mistakes that learners make. -->
+<!--
+	@component The teaching notes for a step: its goals, a solution, the answers to its predictions, and common mistakes.
+-->
 <script lang="ts">
 	import { checksOf, formatAction, predictionsOf, solutionOf, type Action } from '../../core/lesson/lesson-types.ts';
 	import { useApp } from '../page/state/app-state.svelte.ts';
@@ -23,7 +25,7 @@
 				saving.allProgress.markSolutionSeen(id, seen, steps[0]!.id);
 				saving.readProgress();
 			},
-			// The notes say so.
+			// Ignore load errors here, because the template displays them.
 			() => {}
 		);
 		return () => (isShown = false);

@@ -1,4 +1,4 @@
-<!-- @component A verdict as a tag. -->
+<!-- @component Shows a grading verdict as a coloured badge. -->
 <script lang="ts">
 	import { isRejected, type Verdict } from '../../core/grading/marks.ts';
 	import Icon from '../ui/icons/Icon.svelte';

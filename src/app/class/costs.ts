@@ -1,4 +1,4 @@
-// Says what something costs in an assignment, before it happens.
+// Warns the learner before an action that costs points in an assignment.
 import { pointsFor } from '../../core/grading/marks.ts';
 import type { Lesson, Step } from '../../core/lesson/lesson-types.ts';
 import { COURSE_TITLES } from '../course/catalog/site-index.ts';
@@ -7,7 +7,7 @@ import { showConfirmDialog } from '../ui/widgets/confirm-dialog.ts';
 import { ownWork } from './own-work.ts';
 import { classWords, requestWords } from './words.ts';
 
-/** What it costs to have these steps played; '' if nothing. */
+/** Returns a warning about the points lost by autoplaying `steps`, or '' if no points are lost. */
 export function playCost(app: AppContext, lesson: Lesson, steps: readonly Step[]): string {
 	const work = ownWork(app).find(({ id }) => id === lesson.id);
 	const t = classWords(app.settings.language)?.cost;

@@ -1,7 +1,10 @@
 import type { OtherEditions } from '../../core/grading/choose-edition.ts';
 import { COURSE_TITLES, loadData } from '../course/catalog/site-index.ts';
 
-/** They aren't stored for when there's no network, because only teachers need them. */
+/**
+ * Loads the other editions (published versions) of a lesson. Editions aren't cached for offline use, because only
+ * teachers need them.
+ */
 export async function loadEditions(lesson: string): Promise<OtherEditions> {
 	try {
 		const file = (await COURSE_TITLES.request()).course.find(({ id }) => id === lesson)?.editions;

@@ -13,9 +13,9 @@ import { changeLearner, enter, inClass, isSameLearner, knownLearner, randomHex }
 import { requestWords } from './words.ts';
 
 /**
- * Recordings only count under the name that they were made with. So if a progress file has another one than the learner has
- * typed here, this offers to go on under the file's.
- * @returns whether the file has been loaded that way
+ * Offers to switch to the learner named in a progress file, if the current learner's name differs. Recordings only earn
+ * points under the name that they were made with.
+ * @returns true if the learner switched and the file was loaded
  */
 export async function goOnAsOwner(app: AppState, text: string): Promise<boolean> {
 	const { course, saving, settings } = app;
@@ -24,7 +24,7 @@ export async function goOnAsOwner(app: AppState, text: string): Promise<boolean>
 	const file = JSON.parse(text) as Record<string, unknown>;
 	const { learner: owner, assignment = '' } = signatureIn(file);
 	if (!owner || stateOf(file) !== 'intact') return false;
-	// With the file's ID, the teacher sees one person on two computers, and not two with the same recordings.
+	// Adopt the file's learner ID. Otherwise, the teacher would see two learners with identical recordings.
 	if (isSameLearner(learner, owner)) changeLearner(app, { ...owner, name: learner.name });
 	if (normalizeName(owner.name) === normalizeName(learner.name)) return false;
 

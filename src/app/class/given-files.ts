@@ -5,7 +5,10 @@ import { UPLOADS } from './parts.ts';
 import { pauses } from './pauses.ts';
 import { ReportError, type Refused, type Report } from '../../classroom/uploads/report.ts';
 
-/** Everything that was dropped, also what's in folders. It must be called while the browser still tells of the drop. */
+/**
+ * Returns the dropped files, including those inside folders. Must be called synchronously from the drop handler, while
+ * the DataTransfer is readable.
+ */
 export async function filesIn({ items, files }: DataTransfer): Promise<DroppedFile[]> {
 	const entries = [...items].flatMap((item) => item.webkitGetAsEntry?.() ?? []);
 	if (entries.length === 0) return chosenFiles(files);
@@ -14,11 +17,14 @@ export async function filesIn({ items, files }: DataTransfer): Promise<DroppedFi
 	return found;
 }
 
-/** Those of a file button, which may have chosen a folder. */
+/** Returns the files selected in a file input, with their relative paths if a folder was selected. */
 export const chosenFiles = (files: FileList): DroppedFile[] =>
 	[...files].map((file) => ({ path: file.webkitRelativePath || file.name, file })).filter(({ path }) => isOurs(path));
 
-/** @param onNext is told how many of the files have been read */
+/**
+ * Parses files into progress reports, and lists the files that were rejected.
+ * @param onNext called before each file with the number of files read so far
+ */
 export async function readDropped(
 	files: readonly DroppedFile[],
 	steps: Steps,
@@ -38,7 +44,7 @@ export async function readDropped(
 			});
 			while (!reading.next().done) await pause();
 		} catch (error) {
-			// What the browser itself can't read may have been moved or deleted since it was dropped.
+			// Reading can also fail because the file was moved or deleted after it was dropped.
 			uploads.refuse(path, error);
 		}
 	}

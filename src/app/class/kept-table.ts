@@ -1,22 +1,28 @@
-// The teacher's table in IndexedDB. Recordings wouldn't fit into localStorage, or would crowd out the teacher's own work.
+// Stores the class table in IndexedDB. Its recordings are too large for localStorage, where they would displace the
+// teacher's own work.
 import type { ReplayResult } from '../../core/grading/attempt.ts';
 import type { Decision } from '../../classroom/table/decisions.ts';
 import type { Refused, Report } from '../../classroom/uploads/report.ts';
 
-/** Raise it when a report gets another form, and migrate in `onupgradeneeded`. */
+/**
+ * Version of the database schema. Increase it when the report format changes, and add a migration in `onupgradeneeded`.
+ */
 const VERSION = 1;
 const STORE = 'table';
 
-/** Each has a record of its own, so that two tabs add to the table and don't replace it. */
+/**
+ * One IndexedDB record of the class table. Entries are stored separately so that two tabs don't overwrite each other's
+ * additions.
+ */
 export type Entry = { key: string } & (
 	| { report: Report }
 	| { refused: Refused }
-	| { decision: Decision; /** The report's key. */ of: string }
+	| { decision: Decision; /** Key of the report that the decision applies to. */ of: string }
 	| {
 			replayed: ReplayResult;
 			lesson: string;
-			/** The report's key. */ of: string;
-			/** What has replayed it. */ site: string;
+			/** Key of the report that was replayed. */ of: string;
+			/** Identifies the version of the site that ran the replay. */ site: string;
 	  }
 );
 
@@ -31,7 +37,7 @@ async function inStore<T>(mode: IDBTransactionMode, use: (store: IDBObjectStore)
 	});
 	const transaction = (await database).transaction(STORE, mode);
 	const result = use(transaction.objectStore(STORE));
-	// Otherwise, a reload right now would undo it.
+	// Commit explicitly, so that an immediate reload doesn't abort the transaction.
 	transaction.commit();
 	return new Promise((resolve, reject) => {
 		transaction.oncomplete = () => resolve(result);

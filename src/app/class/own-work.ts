@@ -1,4 +1,5 @@
-// An assignment as the learner's page sees it. Only the teacher's replay gives the mark.
+// Estimates assignment points for the learner's page. The actual mark comes from replaying the recordings on the
+// teacher's side.
 import { assignmentKey } from '../../core/grading/assignment.ts';
 import { pointsFor } from '../../core/grading/marks.ts';
 import { headOf } from '../course/catalog/site-index.ts';
@@ -10,19 +11,22 @@ import { joinedClass } from './live/joined.ts';
 interface LessonWork {
 	id: string;
 	title: string;
-	/** How many steps it has. */
+	/** Number of steps in the lesson. */
 	of: number;
-	/** IDs of the steps that have a recording, and of those whose solution was seen. */
+	/** IDs of the steps that have a recording. */
 	recorded: string[];
 	assisted: string[];
 	points: number;
-	/** Doing it again would give more points. */
+	/** True if the learner passed steps without recording them, so repeating the lesson would earn more points. */
 	hasGaps: boolean;
 }
 
-/** For each lesson of the assignment, once the course's titles have been loaded. */
+/**
+ * Returns the learner's progress in each lesson of the assignment. The result is empty until the course's titles have
+ * loaded.
+ */
 export function ownWork({ course, saving, settings }: AppContext): LessonWork[] {
-	// It's replaced whenever the open lesson is stored.
+	// Track `saving.progress` as a dependency, because it changes whenever the open lesson is saved.
 	void saving.progress;
 	const progress = saving.allProgress.all();
 	return course.entries.flatMap(({ id, languages }) => {
@@ -49,7 +53,10 @@ export function lastHandIn({ course: { learner, assignment } }: AppContext): Lea
 	return assignment && learner?.handedIn?.assignment === assignmentKey(assignment) ? learner.handedIn : undefined;
 }
 
-/** How many recorded steps haven't been handed in. In a live class, saving a file isn't enough. */
+/**
+ * Counts the recorded steps that haven't been handed in. In a live class, only an upload to the server counts as
+ * handing in.
+ */
 export function unsentSteps(app: AppContext): number {
 	const last = lastHandIn(app);
 	const sent = last?.to === joinedClass(app.course.learner)?.class ? last?.steps : [];

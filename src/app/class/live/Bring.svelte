@@ -1,4 +1,4 @@
-<!-- @component For the teacher of a live class: offers a step on every screen. -->
+<!-- @component A button with which the teacher invites all learners of a live class to a step. -->
 <script lang="ts">
 	import { untrack } from 'svelte';
 	import Icon from '../../ui/icons/Icon.svelte';
@@ -11,7 +11,7 @@
 		lesson,
 		step,
 		isPressed = false
-	}: Step & { /** The teacher has asked for it already. */ isPressed?: boolean } = $props();
+	}: Step & { /** True to send the invitation on mount, without showing the button. */ isPressed?: boolean } = $props();
 	const settings = useSettings();
 	let t = $derived(classWords(settings.language)?.live);
 	let last = $state.raw<(Step & { isSent: boolean }) | undefined>();

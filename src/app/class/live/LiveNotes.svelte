@@ -1,4 +1,4 @@
-<!-- @component Keeps the page in touch with its live class, and has the notes about that below the top bar. -->
+<!-- @component Connects the page to its live class, and shows the class's notices below the top bar. -->
 <script lang="ts">
 	import { untrack } from 'svelte';
 	import { COURSE_TITLES, headOf } from '../../course/catalog/site-index.ts';
@@ -20,7 +20,7 @@
 	let page = $derived(router.route.page);
 	let plan = $derived(attending.news?.plan);
 	let name = $derived(readPlan(plan ?? '')?.name ?? '');
-	/** A teacher can join, too, to see what learners see. */
+	/** True if this page acts as a learner. A teacher can also join as a learner, to see the learners' view. */
 	let isLearner = $derived(attending.key !== '' || teaching.secret === '');
 	let offered = $derived.by(() => {
 		const { offer } = attending;
@@ -35,7 +35,7 @@
 		void router.follow(route);
 	}
 
-	// The secret leaves the address bar, which may be on the projector.
+	// Remove the teacher's secret from the address bar, which may be visible on a projector.
 	$effect(() => {
 		const secret = router.route.page === 'class' && /^teacher=([\w-]*)/.exec(router.route.link ?? '');
 		if (!secret) return;
@@ -48,7 +48,7 @@
 		return isLearner ? untrack(() => attending.follow(key)) : undefined;
 	});
 
-	// The short link leads to the question for a name, once.
+	// Redirect new learners from the home page to the join page, but only once.
 	let isAsked = false;
 	$effect(() => {
 		const link = plan;
@@ -65,7 +65,7 @@
 	if (!isSecureContext) void preload();
 </script>
 
-<!-- Leaving the class in one tab stops all of them. -->
+<!-- Reload the learner when another tab changes it, so that leaving the class applies to all tabs. -->
 <svelte:window
 	onstorage={({ key }) => {
 		if (storage.keyOf(key ?? '') === 'learner') course.learner = currentLearner();
@@ -74,7 +74,7 @@
 
 <div id="live" role="status">
 	{#if t && isLearner}
-		<!-- Whoever comes late types their name first. -->
+		<!-- Hide the teacher's invitation on the join page, so that latecomers enter their name first. -->
 		{#if offered && page !== 'class'}
 			{@const { lesson, step } = offered}
 			<div class="note current">

@@ -1,4 +1,4 @@
-<!-- @component A live class on the teacher's page: who's at which step right now, and who's stuck. -->
+<!-- @component Shows the teacher of a live class which step each learner is on, and who is stuck. -->
 <script lang="ts">
 	import { untrack, type Snippet } from 'svelte';
 	import { headOf, type CourseEntry } from '../../course/catalog/site-index.ts';
@@ -13,7 +13,7 @@
 	interface Props {
 		course: readonly CourseEntry[];
 		onplan: (plan: string) => void;
-		/** The learners' link. */
+		/** Renders the link that learners use to join. */
 		children: Snippet;
 	}
 

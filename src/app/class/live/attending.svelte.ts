@@ -6,7 +6,10 @@ import { LearnerLine, type Trouble } from './line.ts';
 import { liveClass } from './parts.ts';
 import type { News, Offer, Step, Work } from '../../../classroom/live-protocol.ts';
 
-/** A note about every lost request would make the page jump. */
+/**
+ * Number of consecutive failures to tolerate before showing an error. A notice for every lost request would make the
+ * page jump.
+ */
 const QUIET_FAILURES = 2;
 
 const isStep = (value: unknown): value is Step => typeof (value as Partial<Step> | null)?.step === 'string';
@@ -15,11 +18,11 @@ const isStep = (value: unknown): value is Step => typeof (value as Partial<Step>
 export class Attending {
 	news = $state.raw<News | undefined>();
 	trouble = $state<Trouble | undefined>();
-	/** '' until the learner has joined this class. Nothing of theirs is sent before. */
+	/** The learner's access key for this class, or '' before joining. No learner data is sent without a key. */
 	readonly key = $derived.by(() => joinedClass(this.app.course.learner)?.key ?? '');
-	/** When the last offer was made that they've taken or dismissed. */
+	/** Timestamp of the last step invitation that the learner accepted or dismissed. */
 	private answered = $state(storage.read('live-offer'));
-	/** This tab's step, as JSON. */
+	/** The step that this tab showed at the previous poll, as JSON. */
 	private shown = '';
 
 	constructor(private readonly app: AppState) {}
@@ -29,7 +32,9 @@ export class Attending {
 		return String(offer?.madeAt) === this.answered ? undefined : offer;
 	}
 
-	/** The step in this tab. Lessons from other sites are the learner's own business. */
+	/**
+	 * The step open in this tab, or null if there is none. Lessons from other sites also give null, to keep them private.
+	 */
 	get step(): Step | null {
 		const { router, lessonNav, course } = this.app;
 		const { lesson } = lessonNav;
@@ -42,7 +47,7 @@ export class Attending {
 		storage.write('live-offer', this.answered);
 	}
 
-	/** @returns stops it */
+	/** Starts polling the class server. Returns a function that stops polling. */
 	follow(key: string): () => void {
 		const line = new LearnerLine(`live/${liveClass}/`, key, () => (key ? this.work() : undefined));
 		let failures = 0;
@@ -52,7 +57,7 @@ export class Attending {
 			this.news = line.news ?? this.news;
 			if (key && line.news) this.takePlan(line.news.plan);
 		});
-		// The page may be closing.
+		// Send pending work when visibility changes, because the page may be closing.
 		const send = (): void => void line.tick();
 		document.addEventListener('visibilitychange', send);
 		return () => {
@@ -64,7 +69,7 @@ export class Attending {
 	private work(): Work {
 		const { course, saving } = this.app;
 		const { id, name, number } = course.learner!;
-		// All tabs send the step of the one that was used last.
+		// Share the step through storage, so that all tabs report the step of the most recently used tab.
 		const shown = JSON.stringify(this.step);
 		if (shown !== this.shown || document.hasFocus()) storage.write('live-step', shown);
 		this.shown = shown;
@@ -77,7 +82,10 @@ export class Attending {
 		};
 	}
 
-	/** An assignment gives lessons other machines, so the learner chooses when to open that. */
+	/**
+	 * Applies the teacher's updated class plan, unless an assignment is involved. Assignments change the lessons'
+	 * machines, so the learner chooses when to switch.
+	 */
 	private takePlan(plan: string): void {
 		const { course } = this.app;
 		const learner = course.learner!;

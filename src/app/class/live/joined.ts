@@ -1,6 +1,6 @@
 import type { Learner } from '../../work/progress/learner.ts';
 import { liveClass } from './parts.ts';
 
-/** undefined unless the learner has joined the live class that serves this page. */
+/** Returns the learner's membership in the live class that serves this page, or undefined if they haven't joined. */
 export const joinedClass = (learner: Learner | undefined): Learner['live'] =>
 	learner?.plan && learner.live?.class === liveClass ? learner.live : undefined;

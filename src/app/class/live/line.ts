@@ -1,12 +1,14 @@
 import type { News, Results, Seat, Work } from '../../../classroom/live-protocol.ts';
 
-/** How often pages look for changes. One takes two of these at most to reach the teacher. */
+/** Polling interval. A learner's change reaches the teacher within two intervals. */
 const TICK_MS = 400;
-/** How often a learner's page asks for news while it has nothing to send. */
+/** Polling interval of a learner's page while it has nothing to send. */
 const NEWS_MS = 2000;
-/** Some networks neither answer nor refuse. */
+/** Request timeout, for networks that silently drop packets. */
 const PATIENCE_MS = 8000;
-/** Browsers only finish a request for a closed page if it has less than 64 KiB, and a character can take three bytes. */
+/**
+ * Maximum body length for `keepalive` requests. Browsers limit these to 64 KiB, and a character can take three bytes.
+ */
 const KEEPALIVE_CHARACTERS = 20_000;
 
 export type Trouble = 'lost' | 'refused' | 'ended' | 'full' | 'large' | 'unsaved' | 'changed';
@@ -19,18 +21,18 @@ const TROUBLES: Readonly<Record<number, Trouble>> = {
 	507: 'unsaved'
 };
 
-/** A page's connection to `swarmlab class`. It polls, so there's nothing to set up again after an interruption. */
+/** A page's connection to the `swarmlab class` server. It uses polling, so it needs no reconnection logic. */
 abstract class Line {
-	/** Why the last request failed, if it did. */
+	/** The reason why the last request failed, or undefined if it succeeded. */
 	trouble: Trouble | undefined;
 
-	/** @param base ends with live/CLASS/ */
+	/** @param base the class's base URL, ending in `live/CLASS/` */
 	constructor(
 		private readonly base: string,
 		private readonly key: string
 	) {}
 
-	/** @returns stops it */
+	/** Starts polling, and calls `onTick` after each poll. Returns a function that stops polling. */
 	start(onTick: () => void = () => {}): () => void {
 		let isOn = true;
 		void (async () => {
@@ -45,7 +47,7 @@ abstract class Line {
 
 	abstract tick(): Promise<void>;
 
-	/** @returns undefined if there's trouble */
+	/** Sends a GET request, or a PUT request if there is a body. Returns the parsed response, or undefined on failure. */
 	async request<T>(path: string, body?: string): Promise<T | undefined> {
 		try {
 			const response = await fetch(this.base + path, {
@@ -64,13 +66,15 @@ abstract class Line {
 	}
 }
 
-/** Sends all of a learner's work whenever the server has anything else. That's also how it catches up. */
+/**
+ * Uploads the learner's complete progress whenever the server's copy differs. This also recovers from lost requests.
+ */
 export class LearnerLine extends Line {
 	news: News | undefined;
 	private sent: { text: string; receipt: string | undefined } | undefined;
 	private askedAt = -Infinity;
 
-	/** @param work undefined for somebody who hasn't joined */
+	/** @param work returns the learner's progress, or undefined if they haven't joined the class */
 	constructor(
 		base: string,
 		key: string,
@@ -93,17 +97,20 @@ export class LearnerLine extends Line {
 	}
 }
 
-/** @returns why the file hasn't arrived; undefined once it's on the server's disk */
+/**
+ * Uploads a progress file to the class server. Returns undefined once the server has saved it, or the reason for the
+ * failure.
+ */
 export async function handIn(base: string, key: string, file: string): Promise<Trouble | undefined> {
 	const line = new LearnerLine(base, key, () => undefined);
 	await line.request('hand-in', file);
 	return line.trouble;
 }
 
-/** Follows everybody's results. */
+/** Polls the class server for the results of all learners. */
 export class TeacherLine extends Line {
 	results: Results | undefined;
-	/** It's only replaced when one of them has changed. */
+	/** The latest state of each learner. The array is only replaced when an element changes. */
 	seats: readonly Seat[] = [];
 
 	async tick(): Promise<void> {

@@ -4,8 +4,8 @@ const RETRY_MS = 5000;
 const PATIENCE_MS = 60_000;
 
 /**
- * Over plain http, there's no service worker. So this fills the browser's ordinary cache, one file after another, and an open page
- * finds every lesson and program there when the connection is lost.
+ * Downloads the site's files into the browser's HTTP cache, so that an open page keeps working if the connection drops.
+ * This replaces the service worker, which is unavailable over plain HTTP.
  */
 export async function preload(): Promise<void> {
 	const list = await loaded('files.json', (response) => response.json() as Promise<object>);

@@ -11,33 +11,36 @@ const KEY = `teacher.${liveClass}`;
 
 /** The teacher's side of a live class. */
 class Teaching {
-	/** From the address that the command has printed; '' in everybody else's browser. */
+	/** The teacher's secret, from the URL that `swarmlab class` prints. Empty in learners' browsers. */
 	secret = $state(storage.read(KEY) ?? '');
 	seats = $state.raw<readonly Seat[]>([]);
 	away = $state.raw<readonly string[]>([]);
-	/** On the server's clock. */
+	/** The current time on the server's clock. */
 	now = $state(0);
 	trouble = $state<Trouble | undefined>();
-	/** `assignmentKey` the class's assignment. */
+	/** Key of the class's assignment, or undefined if there is none. */
 	private assignment = $state<string | undefined>();
-	/** What has been handed in for it. */
+	/** The submissions for the current assignment. */
 	private readonly handIns = $derived(
 		this.seats.flatMap(({ seat, handIns }) => {
 			const handIn = this.assignment && handIns?.[this.assignment];
 			return handIn ? { ...handIn, seat } : [];
 		})
 	);
-	/** The files that have been loaded, by ID. */
+	/** The reports parsed from downloaded submissions, by submission ID. */
 	private files = $state.raw<Readonly<Record<string, readonly Report[]>>>({});
 	readonly reports = $derived([...this.seats.map(reportOf), ...this.handIns.flatMap(({ id }) => this.files[id] ?? [])]);
 	private readonly line = $derived(new TeacherLine(`live/${liveClass}/`, this.secret));
-	/** As the server had it last. */
+	/** The class plan most recently received from the server. */
 	private plan: string | undefined;
 	private unsent: string | undefined;
 	private isSending = false;
 	private isLoading = false;
 
-	/** @param onPlan is told the class link at first, and when it was changed somewhere else @returns stops it */
+	/**
+	 * Starts polling the class server. Returns a function that stops polling.
+	 * @param onPlan called with the initial class plan, and whenever another page changes the plan
+	 */
 	follow(onPlan: (plan: string) => void): () => void {
 		const { line, secret } = this;
 		return line.start(() => {
@@ -45,7 +48,8 @@ class Teaching {
 			this.trouble = trouble;
 			if (trouble === 'refused') this.secret = storage.read(KEY) ?? '';
 			if (!results || trouble) return;
-			// Only now, so that an old or mistyped address doesn't replace the right one.
+			// Save the secret only after the server accepts it, so that an old or mistyped URL can't overwrite a valid
+			// secret.
 			if (storage.read(KEY) !== secret) storage.write(KEY, secret);
 			this.seats = seats;
 			this.away = results.away;
@@ -61,18 +65,18 @@ class Teaching {
 	}
 
 	setPlan(text: string): void {
-		// There's no name while the teacher is replacing it.
+		// Don't send an invalid plan. For example, the class name is briefly empty while the teacher retypes it.
 		if (this.plan === undefined || !readPlan(text)) return;
 		this.unsent = text;
 		void this.sendPlan();
 	}
 
-	/** @returns whether the server has taken it */
+	/** Invites all learners to a step. Returns true if the server accepted the request. */
 	async offer(step: Step): Promise<boolean> {
 		return (await this.line.request('offer', JSON.stringify(step))) !== undefined;
 	}
 
-	/** What fails is tried again with the next results. */
+	/** Downloads new submissions. Failed downloads are retried after the next poll. */
 	private async loadFiles(): Promise<void> {
 		this.isLoading = true;
 		const loaded: Record<string, Report[]> = {};
@@ -87,7 +91,7 @@ class Teaching {
 		}
 	}
 
-	/** One at a time, so that the last one counts. */
+	/** Uploads the pending class plan. Uploads run one at a time, so that an older plan can't overwrite a newer one. */
 	private async sendPlan(): Promise<void> {
 		const text = this.unsent;
 		if (text === undefined || this.isSending) return;
@@ -95,7 +99,7 @@ class Teaching {
 		const news = await this.line.request<{ plan: string }>('plan', JSON.stringify(text));
 		this.isSending = false;
 		if (this.unsent !== text) await this.sendPlan();
-		// The server trims it.
+		// Use the plan from the response, because the server trims it.
 		else if (news) this.unsent = news.plan;
 	}
 }
@@ -109,7 +113,7 @@ function reportsIn({ text }: HandedIn): Report[] {
 	}
 }
 
-/** The table only draws a row again if it has another report. */
+/** Caches each learner's report, because the table renders a row again whenever its report object changes. */
 const reports = new WeakMap<Seat, Report>();
 
 function reportOf(one: Seat): Report {

@@ -6,7 +6,10 @@ export interface RoomLesson {
 	id: string;
 	title: string;
 	steps: readonly { id: string; title: string }[];
-	/** How long it should take, if it's an incident. Those take many commands even if all goes well. */
+	/**
+	 * Expected duration, if the lesson is an incident. Incidents always take many commands, so only time is used to
+	 * detect stuck learners.
+	 */
 	incidentMinutes?: number;
 }
 
@@ -18,7 +21,7 @@ interface Person {
 	commands: number;
 }
 
-/** Those who are at one step. */
+/** The learners who are on the same step. */
 interface Group extends Step {
 	lessonTitle: string;
 	title: string;
@@ -26,7 +29,7 @@ interface Group extends Step {
 	people: Person[];
 }
 
-/** The steps that somebody is at, in the course's order. In each, those who are stuck come first. */
+/** Groups learners by their current step, in course order. Stuck learners come first in each group. */
 export function groupsOf(seats: readonly Seat[], lessons: readonly RoomLesson[], now: number): Group[] {
 	return lessons.flatMap((lesson) => {
 		const inLesson = seats.filter(({ work }) => work.at?.lesson === lesson.id);
