@@ -1,7 +1,7 @@
 import { build, type BuildEnvironmentOptions, type LibraryOptions } from 'vite';
 import { notePackages } from './licenses.ts';
 
-/** A file and everything that it imports, as one script. */
+/** Bundles `entry` and all its imports into one script, and returns the code. */
 export async function bundled(
 	entry: string,
 	{ lib, ...options }: Omit<BuildEnvironmentOptions, 'lib'> & { lib: Omit<LibraryOptions, 'entry'> }

@@ -11,7 +11,7 @@ export function compressedCopies(): Plugin {
 		name: 'swarmlab-compressed-copies',
 		apply: 'build',
 		writeBundle: {
-			// After the lessons' pages.
+			// Run after the lesson pages have been written.
 			order: 'post',
 			sequential: true,
 			handler({ dir }) {

@@ -1,4 +1,4 @@
-// The course's part of a build. It has a thread of its own, because compiling the page keeps the main thread busy.
+// Worker thread that builds the course's data and pages while the main thread compiles the app.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parentPort } from 'node:worker_threads';
@@ -18,24 +18,24 @@ let read: ReturnType<typeof readLessons>;
 let errors: Record<Language, ErrorEntry[]>;
 
 const courseThread = {
-	/** Parses the lessons for all other calls. */
+	/** Parses the lessons. Must be called before the other methods. */
 	read(folder: string): void {
 		read = readLessons([folder]);
 		errors = byLanguage((language) => readErrors(folder, language));
 	},
 
-	/** The lessons' data, with their stills. */
+	/** Renders the figures' still images, and returns the lessons' data files. */
 	async files(): Promise<LessonFiles> {
 		read.lessons = await lessonsWithStills(read.lessons);
 		return lessonFiles(read.lessons, read.course, read.essays);
 	},
 
-	/** Plays the essays' figures ahead of `writePages`, which has to wait for the built page. */
+	/** Simulates the essays' figures in advance, so that `writePages` has less to do once the app is built. */
 	async playFigures(): Promise<void> {
 		(await loadDrawing()).playFigures(read.essays.map(({ lesson }) => lesson));
 	},
 
-	/** Gives each lesson a page and a preview, and writes the essays, the page of errors and the example post. */
+	/** Writes a page and a preview for each lesson, as well as the essays, errors.html and the example post. */
 	async writePages(site: string, address: string | undefined): Promise<void> {
 		const { errorPages, examplePages, writeLessonPages, writeFigurePages } = await loadDrawing();
 		const lessons = read.lessons.map(({ lesson }) => lesson);

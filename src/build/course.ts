@@ -10,9 +10,9 @@ import { compileDrawing } from '../site/stills/load-drawing.ts';
 import type { CourseThread } from './course-thread.ts';
 
 /**
- * Puts the lessons into a built site, as `swarmlab site` does. If an author has made a mistake, the build stops with its file
- * and line. `data` has to come before the other plugins, and `pages` after those that write pages.
- * @param address of the site, if it's known
+ * Returns two plugins that add the lessons to the built site. An invalid lesson fails the build. List `data` before all
+ * other plugins, and `pages` after the plugins that write pages.
+ * @param address the site's URL, if known
  */
 export function coursePlugins(folder: string, address: string | undefined): { data: Plugin; pages: Plugin } {
 	let worker: Worker | undefined;
@@ -25,10 +25,11 @@ export function coursePlugins(folder: string, address: string | undefined): { da
 		async buildStart() {
 			worker = new Worker(await compile('src/build/course-thread.ts'));
 			thread = wrap(nodeEndpoint(worker));
-			// Only this thread loads Svelte's compiler. It compiles the stills' components first, because the other one waits for them.
+			// Only the main thread loads Svelte's compiler. Compile the components for still images first, because the worker
+			// is waiting for them.
 			const drawing = compileDrawing();
 			reading = Promise.all([thread.read(resolve(folder)), drawing]).then(() => thread.files());
-			// A failure is reported by the hook that needs the result.
+			// Ignore errors here. The hook that needs the result reports them.
 			reading.then(() => thread.playFigures()).catch(() => {});
 			await drawing;
 		},
@@ -38,7 +39,7 @@ export function coursePlugins(folder: string, address: string | undefined): { da
 		},
 		async closeBundle() {
 			await worker?.terminate();
-			// By now, all other plugins have written their files.
+			// Write the file list last, when all other plugins have written their files.
 			if (built) writeFileList(built);
 		}
 	};
@@ -46,7 +47,7 @@ export function coursePlugins(folder: string, address: string | undefined): { da
 		name: 'swarmlab-course-pages',
 		apply: 'build',
 		writeBundle: {
-			// The previews need the pages for embedding.
+			// Wait for earlier plugins, because the previews need the embed pages.
 			sequential: true,
 			async handler({ dir }) {
 				await thread.writePages(dir!, address);

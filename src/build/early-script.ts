@@ -7,10 +7,13 @@ const SCRIPT = 'app/panes/xterm/early/early-script.ts';
 const WORKER_START = /<script type="module" async[^>]*><\/script>/g;
 const STYLE = /<link rel="stylesheet"[^>]*>/g;
 
-/** How a policy allows an inline script. */
+/** Returns the Content-Security-Policy hash that allows an inline script. */
 const sourceOf = (script: string): string => `'sha256-${createHash('sha256').update(script).digest('base64')}'`;
 
-/** Leaves out the comments and indents of index.html's own script. A minifier might use what old browsers don't understand. */
+/**
+ * Strips comments and indentation from the inline script of index.html. We don't use a minifier, because it might emit
+ * syntax that old browsers can't parse.
+ */
 function withShortStartScript(html: string): string {
 	const script = /<script>([^]*?)<\/script>/.exec(html)?.[1] ?? '';
 	if (!html.includes(`script-src 'self' ${sourceOf(script)}`))
@@ -19,7 +22,10 @@ function withShortStartScript(html: string): string {
 	return html.replace(script, () => short).replace(sourceOf(script), sourceOf(short));
 }
 
-/** Puts the script that takes the first keys (app/panes/xterm/early) into the built page, and its hash into the page's policy. */
+/**
+ * Inlines the script that handles keystrokes while the app is loading, and adds its hash to the
+ * Content-Security-Policy.
+ */
 export function earlyScript(root: string): Plugin {
 	let target: string | string[] | false;
 	return {
@@ -32,7 +38,7 @@ export function earlyScript(root: string): Plugin {
 			order: 'post',
 			async handler(html) {
 				const code = await bundled(resolve(root, SCRIPT), { target, lib: { formats: ['iife'], name: 'early' } });
-				// Some servers and editors change control characters, and then the hash would be wrong.
+				// Escape control characters. Some servers and editors change them, which would invalidate the hash.
 				const children = code
 					.trim()
 					.replace(/[\0-\x08\x0b-\x1f\x7f]/g, (sign) => `\\x${sign.charCodeAt(0).toString(16).padStart(2, '0')}`);
@@ -40,7 +46,7 @@ export function earlyScript(root: string): Plugin {
 					/script-src 'self'/,
 					`$& ${sourceOf(children)}`
 				);
-				// Nothing is drawn before the styles are there. Only the few bytes that start the worker are requested before them.
+				// Styles block rendering, so request them first. Only the tiny script that starts the worker comes earlier.
 				const tags = (kind: RegExp): string => html.match(kind)?.join('') ?? '';
 				const ordered = policy
 					.replace(WORKER_START, '')

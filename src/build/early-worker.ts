@@ -4,9 +4,8 @@ import type { Plugin } from 'vite';
 const SPARE = 'app/simulation/worker-client/spare.ts';
 
 /**
- * Starts the simulation's worker with a small script that runs before the page's own. A module only runs once all its imports
- * are loaded and compiled; meanwhile, another processor can do the same with the worker's. It also names the worker's file for the
- * script in index.html.
+ * Adds a small script that starts the simulation worker before the app runs, so that both load and compile in parallel.
+ * Also puts the worker's URL into a meta tag for the inline script of index.html.
  */
 export function earlyWorker(): Plugin {
 	let base = '/';
@@ -36,8 +35,8 @@ export function earlyWorker(): Plugin {
 }
 
 /**
- * The worker's later files import a few helpers of the bundler. Requesting them only then would cost the first command another round
- * trip, so the entry imports them, too. Rollup calls this `hoistTransitiveImports`.
+ * Makes the worker's entry import the bundler's runtime helpers, which its lazy chunks need. This saves the first
+ * command a round trip. Rollup calls this `hoistTransitiveImports`.
  */
 export function earlyHelpers(): Plugin {
 	return {

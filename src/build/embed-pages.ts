@@ -8,7 +8,7 @@ import { neededFiles } from './needed-files.ts';
 type Bundle = Rolldown.OutputBundle;
 type Target = string | string[] | false;
 
-/** Parts of the page that a running embed loads right away. */
+/** Modules that an embedded lab loads as soon as it starts. */
 const PARTS = [
 	'app/main.ts',
 	'app/panes/xterm/live-screens.ts',
@@ -18,10 +18,10 @@ const PARTS = [
 	'languages/en/cluster.ts',
 	'app/course/lesson/extras.ts'
 ];
-/** The worker, with the parts that it loads in the background. */
+/** Matches the worker's entry and the chunks that it loads in the background. */
 const WORKER =
 	/^assets\/sim-(base|rolldown-runtime|first|lists|containers|tree|services|all-programs|catalog)-[^/]*\.js$/;
-/** The others only load for rare characters. */
+/** Matches the fonts that always load. Other fonts only load for rare characters. */
 const FIRST_FONTS = /^assets\/mono-[^/]*\.woff2$/;
 
 /**
@@ -46,14 +46,14 @@ export function embedPages(): Plugin {
 			write('embed-code.js', `${await compile('src/app/embed/loader/code.ts', target)}\n`);
 			write('embed-figure.js', `${await compile('src/app/embed/loader/figure.ts', target)}\n`);
 			write('embed-post.js', `${toAscii(await compile('src/app/embed/loader/post/main.ts', target))}\n`);
-			// For figures, and for labs that belong to the page around them (loader/inline.ts).
+			// Scripts for figures, and for labs that run inline in the host page (loader/inline.ts).
 			write('embed-frame.js', `${frame}\n`);
 			write('embed-inline.js', `${await compile('src/app/embed/loader/inline.ts', target)}\n`);
 		}
 	};
 }
 
-/** What a running embed loads, except for its lesson. */
+/** Returns the compressed download size of an embedded lab in kB, excluding its lesson. */
 function kilobytes(bundle: Bundle): number {
 	const files = new Set(Object.keys(bundle).filter((name) => WORKER.test(name) || FIRST_FONTS.test(name)));
 	for (const part of PARTS) {
@@ -69,11 +69,11 @@ function kilobytes(bundle: Bundle): number {
 	return Math.round(sizes.reduce((sum, size) => sum + size, 0) / 1000);
 }
 
-/** The source files in a chunk, from src on. */
+/** Returns the source files of a chunk, as paths relative to src. */
 const namesOf = ({ moduleIds }: Rolldown.OutputChunk): Record<string, true> =>
 	Object.fromEntries(moduleIds.map((id) => [id.replace(/^.*\/src\//, ''), true]));
 
-/** A script that runs at once and leaves nothing behind. */
+/** Bundles `entry` as an IIFE, and returns the code. */
 async function compile(entry: string, target: Target): Promise<string> {
 	const built = await build({
 		configFile: false,
@@ -87,7 +87,10 @@ async function compile(entry: string, target: Target): Promise<string> {
 	return output.output[0].code.trim();
 }
 
-/** Unless the server names an encoding, a browser reads a script in that of the blog's page, which may not be UTF-8. */
+/**
+ * Escapes non-ASCII characters. Unless the server specifies a charset, browsers decode a script with the host page's
+ * encoding, which may not be UTF-8.
+ */
 const toAscii = (script: string): string =>
 	script.replace(/[\u0080-\uffff]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`);
 
@@ -114,8 +117,8 @@ ${HEAD}
 }
 
 /**
- * The scripts, the styles and the list of lessons of index.html, and nothing else of it.
- * @param kB what all of it loads: previews say so (embed-files.ts)
+ * Builds embed-live.html from the scripts, styles and lesson index of index.html.
+ * @param kB the download size, which previews display (embed-files.ts)
  */
 function livePage(index: string, first: string, kB: number): string {
 	const files = index.match(

@@ -1,4 +1,4 @@
-// `npm run editions`: adds today's edition of each lesson to the folder `editions`, unless it's there already.
+// `npm run editions`: saves the current edition of each changed lesson in the `editions` folder.
 import { appendFileSync } from 'node:fs';
 import { editionName, editionOf, type ArchivedEdition } from '../core/grading/edition.ts';
 import { SOURCE_LANGUAGE } from '../core/locale/languages.ts';

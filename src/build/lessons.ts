@@ -9,7 +9,7 @@ import { readLessons } from '../site/read-lessons.ts';
 import { lessonsWithStills } from '../site/stills/with-stills.ts';
 import { findLessons, lessonsWith, readEdited, SETTLING_MS } from '../site/find-lessons.ts';
 
-/** Puts the lessons into the page that Vite serves during a preview. An author's mistake appears on top of the page. */
+/** Serves the lessons from Vite's dev server. Lesson errors appear in Vite's error overlay. */
 export function lessons(folder: string): Plugin {
 	const root = resolve(folder);
 	let known: Promise<LessonFiles> | undefined;
@@ -24,7 +24,7 @@ export function lessons(folder: string): Plugin {
 		transformIndexHtml: async (page) => withIndex(page, (await current()).index),
 		configureServer(server) {
 			server.watcher.add(root);
-			// Vite only calls `handleHotUpdate` for files that have changed.
+			// Handle added and removed files here, because Vite only calls `handleHotUpdate` for modified files.
 			const addedOrRemoved = (file: string): void => {
 				if (!file.startsWith(root) || !file.includes(`${sep}${FILES_FOLDER}${sep}`)) return;
 				known = undefined;

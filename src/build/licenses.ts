@@ -1,12 +1,13 @@
-// Vite's `build.license` only sees the scripts of a single build. A site has several builds, and styles and a font, too.
+// Collects the licence notices of bundled packages. Vite's `build.license` isn't enough: it only covers the scripts of
+// one build, and we have several builds, styles and a font.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Plugin } from 'vite';
 
-/** The folders of the packages that the builds have bundled. Vite and Rolldown add small helpers of their own. */
+/** Folders of all bundled packages. Vite and Rolldown are always listed, because they inject helper code. */
 const bundled = new Set(['vite', 'rolldown'].map((name) => resolve('node_modules', name)));
 
-/** Every build whose result is handed out needs this plugin. */
+/** Records the packages that a build bundles, for licenses.txt. Every build that we distribute must use this plugin. */
 export function notePackages(): Plugin {
 	let root = '';
 	return {
@@ -44,7 +45,7 @@ export function licenses({ isCompact = false } = {}): Plugin {
 	};
 }
 
-/** A package whose licence is the same as an earlier one's, including the copyright, refers to that. */
+/** Replaces each repeated licence text with a reference to its first occurrence. The copyright lines must match too. */
 function withoutRepeats(notices: readonly string[]): string[] {
 	const firstWith = new Map<string, string>();
 	return notices.map((notice) => {
@@ -61,11 +62,11 @@ function noticeOf(folder: string): string {
 	const read = (name: string): string => readFileSync(resolve(folder, name), 'utf8').replaceAll('\r\n', '\n');
 	const { name, version, license } = JSON.parse(read('package.json')) as Record<string, string | undefined>;
 	const files = readdirSync(folder).filter((file) => /^(licen[cs]e|copying|notice|third-?party-?notice)/i.test(file));
-	// boolbase 1.0.0, which linkedom needs, names the ISC licence without including it. This is the file from its next release.
+	// boolbase 1.0.0, a dependency of linkedom, ships without a licence file. Use the file from its next release.
 	if (name === 'boolbase' && files.length === 0) files.push(resolve('src/build/package/boolbase-license.txt'));
 	if (files.length === 0) throw new Error(`${name} is bundled, but has no licence file`);
 	const text = files.map(read).join('\n');
-	// Vite goes on with the libraries that it uses for building.
+	// Drop the licences of Vite's own dependencies, which are only used at build time.
 	const own = name === 'vite' ? text.replace(/^# Licenses of bundled dependencies[^]*/m, '') : text;
 	return `${name} ${version}${license ? ` (${license})` : ''}\n\n${own.trim()}`;
 }

@@ -1,6 +1,6 @@
 import type { Rolldown } from 'vite';
 
-/** The name of a built file, and those of all scripts and styles that load with it. */
+/** Returns the built file `first` and all scripts and styles that it imports statically, directly or indirectly. */
 export function neededFiles(bundle: Rolldown.OutputBundle, first: string): string[] {
 	const names = new Set([first]);
 	for (const name of names) {

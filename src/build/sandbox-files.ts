@@ -4,8 +4,8 @@ import { neededFiles } from './needed-files.ts';
 const CHOOSE = 'app/tools/sandbox/Choose.svelte';
 
 /**
- * Names the files of the sandbox's start in index.html. If the address leads there, the inline script requests them
- * without waiting for the page's modules, which saves a round trip.
+ * Lists the files of the sandbox's start screen in index.html. On a sandbox URL, the inline script requests them
+ * without waiting for the app's modules, which saves a round trip.
  */
 export function sandboxFiles(): Plugin {
 	return {

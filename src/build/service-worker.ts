@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import type { Plugin } from 'vite';
 
 /**
- * Builds the service worker as a file of its own, next to index.html: it can only answer for pages in its folder, and its name
+ * Emits service-worker.js next to index.html. A service worker only controls pages under its own folder, and its URL
  * must never change.
  */
 export function serviceWorker(root: string): Plugin {

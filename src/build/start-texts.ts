@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import type { Plugin } from 'vite';
 import { byLanguage, LANGUAGES } from '../core/locale/languages.ts';
 
-/** Puts into index.html what it says in every language if the page's scripts don't run. */
+/** Inserts the messages that index.html shows if the app's scripts don't run, in every language. */
 export function startTexts(folder: string): Plugin {
 	return {
 		name: 'swarmlab-start-texts',

@@ -14,7 +14,10 @@ const SCRIPTS = new Map([
 	['plain-page.js', 'app/essay/early/plain-script.ts']
 ]);
 
-/** Builds the scripts of essays, errors.html and the example post. During a preview, it also serves their pages, which course.ts writes otherwise. */
+/**
+ * Builds the scripts for essays, errors.html and the example post. In the dev server, it also serves those pages; in a
+ * build, course.ts writes them.
+ */
 export function staticPages(folder: string): Plugin {
 	let compile: (script: string) => Promise<string>;
 	async function contentOf(name: string, server: ViteDevServer): Promise<string | undefined> {
@@ -33,7 +36,7 @@ export function staticPages(folder: string): Plugin {
 		if (versions.length === 0) return undefined;
 		const site = { index: await readIndex(), lessons: lessons.map(({ lesson }) => lesson), address: undefined };
 		const page = (await (await loadDrawing()).essayPages(versions, site)).get(name);
-		// Here, lessons have no pages of their own.
+		// The dev server has no per-lesson pages, so link to the app's routes instead.
 		return page?.replace(/<a href="\.\/([\w-]+)\.html"/g, '<a href="./#/lesson/$1"');
 	}
 	return {

@@ -9,17 +9,24 @@ export interface OptionRow {
 }
 
 export interface Options {
-	/** Whether an option is given, or a switch is on. */
+	/** True if the option was given, or the switch is on. */
 	has(name: string): boolean;
 	text(name: string, otherwise: string): string;
 	/** All values of an option that can be given several times. */
 	all(name: string): readonly string[];
-	/** @throws UsageError unless the value is a whole number of at least `least` */
+	/**
+	 * Returns the option's value as an integer.
+	 * @throws UsageError if the value isn't an integer, or is below the minimum
+	 */
 	count(name: string, otherwise: number, least?: number): number;
 	words: string[];
 }
 
-/** Docker's spellings, and those of YAML, in which pipelines are written. @throws UsageError */
+/**
+ * Parses the value of a switch. Accepts Docker's and YAML's spellings of booleans, since CI pipelines are written in
+ * YAML.
+ * @throws UsageError
+ */
 function isOn(name: string, value = 'true'): boolean {
 	if (/^(true|t|1|yes|y|on)$/i.test(value)) return true;
 	if (/^(false|f|0|no|n|off)$/i.test(value)) return false;
@@ -27,17 +34,19 @@ function isOn(name: string, value = 'true'): boolean {
 }
 
 /**
- * Splits a command's arguments into options (`--name value` or `--name=value`), switches (`--name` or `--name=false`) and plain words.
+ * Parses a command's arguments into options (`--name value` or `--name=value`), switches (`--name` or `--name=false`)
+ * and positional arguments.
  * @throws UsageError
  */
 export function parseOptions(argv: readonly string[], rows: readonly OptionRow[]): Options {
 	const { tokens } = parseArgs({
-		// There are no short options, so `-a` is a plain word. The tokens' indexes lead back to it.
+		// We have no short options, so hide arguments like `-a` from parseArgs behind a placeholder. They're restored by
+		// index below.
 		args: argv.map((word) => (word.startsWith('--') ? word : 'word')),
 		options: Object.fromEntries(
 			rows.map(({ name, value }) => [name, { type: value === undefined ? 'boolean' : 'string' } as const])
 		),
-		// Otherwise, it refuses `--switch=false`, and values that begin with a dash.
+		// Strict mode rejects `--switch=false`, and values that begin with a dash.
 		strict: false,
 		tokens: true
 	});
@@ -60,7 +69,10 @@ export function parseOptions(argv: readonly string[], rows: readonly OptionRow[]
 		else values.delete(name);
 	}
 	const warned = new Set<string>();
-	/** Scripts override their defaults by repeating an option, so that's no error. */
+	/**
+	 * Returns an option's last value. Repeating an option only causes a warning, because scripts do so to override their
+	 * defaults.
+	 */
 	const last = (name: string): string | undefined => {
 		const given = values.get(name) ?? [];
 		if (new Set(given).size > 1 && !warned.has(name)) {

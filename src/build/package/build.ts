@@ -9,7 +9,10 @@ import { SVELTE_FOR_STILLS, withoutWorker } from '../../site/stills/load-drawing
 import { licenses } from '../licenses.ts';
 import { declarations } from './declarations.ts';
 
-/** bcryptjs only takes salts from Node's crypto, and we bring our own. It's left out, as its `browser` field says. */
+/**
+ * Stubs out Node's crypto module for bcryptjs, as its `browser` field does. bcryptjs only uses it to generate salts,
+ * and we supply our own.
+ */
 const withoutCrypto: Plugin = {
 	name: 'swarmlab-without-crypto',
 	enforce: 'pre',
@@ -18,15 +21,15 @@ const withoutCrypto: Plugin = {
 };
 
 /**
- * Builds what the package has in `lib`: the `swarmlab` command and the module for `import … from 'swarmlab'` as plain
- * JavaScript, with all they need, and the page. The module also works in web pages.
+ * Builds the package's `lib` folder: the `swarmlab` command, the importable module (which also works in browsers) and
+ * the web app. All dependencies are bundled.
  */
 await build({
 	configFile: false,
 	publicDir: false,
 	logLevel: 'warn',
 	plugins: [withoutCrypto, withoutWorker, svelte(SVELTE_FOR_STILLS), licenses({ isCompact: true })],
-	// Its build for Node calls `require`, which web pages don't have.
+	// Use yaml's browser build, because its Node build calls `require`, which browsers lack.
 	resolve: { alias: { yaml: resolve('node_modules/yaml/browser/index.js') } },
 	ssr: { noExternal: true },
 	build: {
@@ -43,7 +46,7 @@ await build({
 				'grade-thread': 'src/cli/grade/thread.ts',
 				drawing: 'src/site/stills/drawing.ts'
 			},
-			// Only used in the project.
+			// These modules are only used in a clone of the repository.
 			external: ['vite', '@sveltejs/vite-plugin-svelte', /\/harness\/|\/clone\/\w+\.mjs$|\/preview-sources\.ts$/],
 			treeshake: { moduleSideEffects: 'no-external' },
 			output: { entryFileNames: '[name].js', chunkFileNames: '[name].js' }
@@ -53,9 +56,9 @@ await build({
 writeFileSync('lib/swarmlab.d.ts', declarations());
 writeFileSync('lib/editions.br', packed(editionFiles()));
 
-// $SWARMLAB_DIST names a page that has just been built.
+// If $SWARMLAB_DIST is set, reuse the build in that folder.
 const dist = process.env['SWARMLAB_DIST'] ?? 'dist';
 if (!process.env['SWARMLAB_DIST']) await build({ logLevel: 'warn' });
 writeFileSync('lib/page.br', packed(pageToPack(dist)));
-// Nobody could read them in page.br.
+// Ship a readable copy of the licences, because page.br is compressed.
 cpSync(`${dist}/licenses.txt`, 'lib/page-licenses.txt');

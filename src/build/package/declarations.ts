@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import ts from 'typescript';
 
-/** The interfaces from other files that the package's functions mention. */
+/** Interfaces that the package's public API refers to, by source file. */
 const MENTIONED: Readonly<Record<string, readonly string[]>> = {
 	'src/core/world/run-queue.ts': ['RunResult'],
 	'src/core/lesson/snapshot/snapshot.ts': ['Snapshot', 'ServiceFacts', 'FileFacts'],
@@ -10,7 +10,7 @@ const MENTIONED: Readonly<Record<string, readonly string[]>> = {
 	'src/core/lesson/snapshot/programs.ts': ['ProgramFacts']
 };
 
-/** The types of `import … from 'swarmlab'` in one file, with their comments, so that editors can show them. */
+/** Returns the package's type declarations as one .d.ts file, including comments for editor tooltips. */
 export function declarations(): string {
 	const own = ts.transpileDeclaration(readFileSync('src/cli/create-world.ts', 'utf8'), {
 		compilerOptions: { target: ts.ScriptTarget.ES2023 }

@@ -1,5 +1,5 @@
-// npm runs this before it packs the project, also when somebody installs it from its repository. It runs it after `npm ci` as
-// well, but a clone of the project needs no built files.
+// npm's `prepare` script. Builds the package when it's packed or installed from git. npm also runs it after `npm ci` in
+// a clone, where it does nothing.
 import { execFileSync } from 'node:child_process';
 import { existsSync, lstatSync, mkdirSync, realpathSync, unlinkSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -9,8 +9,9 @@ const isGlobal = env.npm_config_global === 'true' || env.npm_config_location ===
 const node = (...words) => execFileSync(process.execPath, words, { stdio: 'inherit' });
 
 /**
- * To install from git, npm runs a second `npm install` in a temporary clone. That one inherits `--global`, so it installs no
- * tools, and puts a link to the clone where the package belongs. The package would then be deleted along with the clone.
+ * Works around a problem with global installs from git. npm runs a nested `npm install` in a temporary clone, which
+ * inherits `--global` and symlinks the install folder to the clone. Unless we remove that link, the package is deleted
+ * with the clone.
  */
 function removeLinkToClone() {
 	const modules = process.platform === 'win32' ? 'node_modules' : 'lib/node_modules';
@@ -21,10 +22,11 @@ function removeLinkToClone() {
 }
 
 const isGlobalFromGit = isGlobal && basename(process.cwd()).startsWith('git-clone');
-// Only the second npm has this variable. The first one runs this script again, before it packs the clone.
+// Only the nested `npm install` sets this variable. Skip that run, because the outer npm runs this script again before
+// packing.
 const isTooEarly = isGlobalFromGit && env._PACOTE_NO_PREPARE_;
 
-// In a clone, npx first installs a link to that clone. The command then compiles what it needs by itself.
+// In a clone, npx installs a link to the clone. No build is needed, because the command compiles itself on demand.
 const isNpxInClone = env.npm_command === 'exec' && realpathSync(env.npm_config_local_prefix) === realpathSync('.');
 
 if (env.npm_package_resolved && !isTooEarly && !isNpxInClone) {

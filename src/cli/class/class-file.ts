@@ -6,15 +6,15 @@ import { InputError } from '../../site/input-error.ts';
 import { newToken } from '../connect/guard.ts';
 import { fieldsOf, workIn } from './work.ts';
 
-/** In version 1, seats had no hand-ins and no student numbers. */
+/** Version of the class file format. Version 2 added hand-ins and student numbers. */
 const VERSION = 2;
-/** The file is written anew once it has doubled, and grown by at least this many characters. */
+/** The file is compacted once it has doubled in size and grown by at least this many characters. */
 const SLACK = 1_000_000;
 
 interface Head {
 	swarmlab: 'class';
 	version: number;
-	/** Learners join a class, not an address, where there may be another one tomorrow. */
+	/** Identifies the class. The server's address isn't enough, because another class may use it later. */
 	id: string;
 	/** The teacher's key. */
 	secret: string;
@@ -23,8 +23,9 @@ interface Head {
 }
 
 /**
- * A class on disk, as JSON Lines: the head, and then a line for each change of a seat. A line is written before its request is
- * answered, so a killed process loses nothing that it has confirmed. Files that are handed in go into a folder beside it.
+ * Stores a class as JSON Lines: a header, then one line for each update of a learner's seat. Updates are written before
+ * they're acknowledged, so killing the process loses no confirmed work. Submitted files go into a folder next to the
+ * class file.
  */
 export class ClassFile {
 	head: Head = {
@@ -35,7 +36,7 @@ export class ClassFile {
 		plan: ''
 	};
 	readonly seats = new Map<string, Seat>();
-	/** Characters that can be appended before it's written anew. */
+	/** Number of characters that can be appended before the file is compacted. */
 	private room = 0;
 
 	/** @throws InputError */
@@ -53,7 +54,7 @@ export class ClassFile {
 		}
 	}
 
-	/** Replaces the file in one step. */
+	/** Applies `changes` to the header, and rewrites the file atomically. */
 	change(changes: Partial<Pick<Head, 'plan' | 'offer'>>): void {
 		const head = { ...this.head, ...changes };
 		const text = [head, ...this.seats.values()].map(lineOf).join('');
@@ -67,7 +68,7 @@ export class ClassFile {
 		if (this.room <= 0 || !existsSync(this.path)) this.change({});
 		const line = lineOf(seat);
 		const left = this.room - line.length;
-		// A full disk may take half of the line, and then nothing must follow it.
+		// If the append fails (a full disk can leave half a line), make the next call rewrite the file.
 		this.room = 0;
 		appendFileSync(this.path, line);
 		this.room = left;
@@ -80,7 +81,7 @@ export class ClassFile {
 		renameSync(`${this.path}.new`, this.pathOf(id));
 	}
 
-	/** @returns '' if there's no such file */
+	/** Returns the contents of a submitted file, or '' if it doesn't exist. */
 	handedIn(id: string): string {
 		return existsSync(this.pathOf(id)) ? readFileSync(this.pathOf(id), 'utf8') : '';
 	}
@@ -119,7 +120,7 @@ export class ClassFile {
 			const seat = fieldsIn(line);
 			if (typeof seat['seat'] === 'string' && workIn(seat['work']))
 				this.seats.set(seat['seat'], seat as unknown as Seat);
-			// A last line without an end was being written, and hasn't been confirmed.
+			// Ignore a truncated last line. That write was interrupted, so it was never acknowledged.
 			else if (line.trim() !== '' && i < lines.length - 1)
 				throw new InputError(`${this.path}:${i + 2}: this line is damaged. Delete it to go on with the others.`);
 		}

@@ -7,9 +7,12 @@ import type { ClassFile } from './class-file.ts';
 import { MOST, Refusal } from './limits.ts';
 import { fieldsOf, stepIn, workIn } from './work.ts';
 
-/** Browsers only wake a tab in the background once a minute. */
+/**
+ * A learner counts as away after this long without a request. It's over a minute because browsers only wake background
+ * tabs once a minute.
+ */
 const AWAY_MS = 75_000;
-/** Whoever comes back after this long hasn't spent the time on their step. */
+/** If a learner returns after being away for this long, the timer for their current step restarts. */
 const BREAK_MS = 15 * 60_000;
 const OFFER_MS = 10 * 60_000;
 
@@ -20,19 +23,19 @@ function assignmentIn(link: string): string | undefined {
 	return assignment && assignmentKey(assignment);
 }
 
-/** Who's in the class, and what they've done. Methods that change it throw a `Refusal` if they can't. */
+/** Tracks the learners in a class and their progress. Methods reject invalid changes by throwing an `HttpError`. */
 export class Classroom {
-	/** Changes are counted anew after a restart. */
+	/** Identifies this server run, because the change counter resets on restart. */
 	private readonly run = randomUUID();
 	private changes = 0;
-	/** By seat. */
+	/** Value of `changes` at each seat's last update. */
 	private readonly lastChange = new Map<string, number>();
 	private readonly heardAt = new Map<string, number>();
-	/** By address. */
+	/** Number of learners who have joined from each IP address. */
 	private readonly joined = new Map<string, number>();
 	private isFailing = false;
 
-	/** @param steps IDs of the steps of the site's lessons */
+	/** @param steps the step IDs of each lesson, by lesson ID */
 	constructor(
 		readonly file: ClassFile,
 		private readonly steps: ReadonlyMap<string, readonly string[]>
@@ -56,7 +59,7 @@ export class Classroom {
 		if (!before && (this.file.seats.size >= MOST.learners || joined >= MOST.learnersOfAddress))
 			throw new Refusal(409, 'the class is full');
 		const known = Object.entries(sent.lessons).filter(([id]) => this.steps.has(id));
-		// Pages only send the lessons that the site has today.
+		// Merge with the saved progress, because browsers only send the lessons that the site currently has.
 		const work = { ...sent, lessons: { ...before?.work.lessons, ...Object.fromEntries(known) } };
 		const text = JSON.stringify(work);
 		if (Buffer.byteLength(text) > MOST.bytes) throw new Refusal(413, `more than ${MOST.bytes} bytes`);
@@ -68,7 +71,10 @@ export class Classroom {
 		if (!before) this.joined.set(address, joined + 1);
 	}
 
-	/** Keeps a file in the place of the learner's last one for the assignment. The teacher's page replays it. */
+	/**
+	 * Saves a learner's submission for the assignment, replacing their previous one. The teacher's page verifies it by
+	 * replaying it.
+	 */
 	takeHandIn(key: string, given: unknown): void {
 		const seat = this.file.seats.get(hashOf(key));
 		if (!seat) throw new Refusal(403, "you haven't joined this class");

@@ -29,8 +29,8 @@ export const CLASS_OPTIONS: readonly OptionRow[] = [
 ];
 
 /**
- * Serves the site to a room and collects the results, until it's interrupted: `swarmlab class --lan`.
- * @returns 0 after SIGINT or SIGTERM, 1 if a lesson has a mistake
+ * Runs `swarmlab class`: serves the site to learners and collects their results until interrupted.
+ * @returns 0 after SIGINT or SIGTERM, or 1 if a lesson is invalid
  */
 export async function classCommand(argv: readonly string[]): Promise<number> {
 	const options = parseOptions(argv, CLASS_OPTIONS);
@@ -75,7 +75,7 @@ export async function classCommand(argv: readonly string[]): Promise<number> {
 function greeting(link: string, port: number, { host, others }: Reach, { path, head, seats }: ClassFile): string {
 	const code = renderUnicodeCompact(link, { border: 2 });
 	const paragraphs = [
-		// White on black, whatever the terminal's colours are: many scanners can't read a negative.
+		// Force white on black, because many scanners can't read an inverted QR code.
 		process.stdout.isTTY ? code.replace(/^.+$/gm, '\x1b[97;40m$&\x1b[0m') : code,
 		`Learners open:\n  ${link}`,
 		host === '127.0.0.1' && 'Only this computer can reach the class. To let the room in, start it with --lan.',

@@ -1,19 +1,22 @@
-/** docs/teachers.md lists these. A whole room can be behind one address, so what an address may do is generous. */
+/**
+ * Limits of the class server, documented in docs/teachers.md. Per-address limits are generous, because a whole class
+ * may share one IP address.
+ */
 export const MOST = {
 	learners: 500,
 	learnersOfAddress: 250,
-	/** Of one learner's work. */
+	/** Maximum size of one learner's progress data. */
 	bytes: 128_000,
-	/** Of a file that's handed in, and of all of them together. */
+	/** Maximum size of one submitted file. */
 	handInBytes: 4_000_000,
 	allHandInBytes: 500_000_000,
-	/** Per second. */
+	/** Maximum requests per second from one learner. */
 	requestsOfLearner: 10,
 	requestsOfAddress: 1000,
 	connections: 4000
 } as const;
 
-/** A request that isn't carried out. */
+/** Rejects a request with an HTTP status code. */
 export class Refusal extends Error {
 	override name = 'Refusal';
 	constructor(
@@ -26,14 +29,17 @@ export class Refusal extends Error {
 
 const WINDOW_SECONDS = 3;
 
-/** Counts requests for a few seconds at a time, so it never remembers many senders. */
+/** A fixed-window rate limiter. All counts are cleared every few seconds, which bounds memory use. */
 export class Rate {
 	private readonly counts = new Map<string, number>();
 	private begunAt = -Infinity;
 
 	constructor(private readonly perSecond: number) {}
 
-	/** @throws Refusal */
+	/**
+	 * Counts a request.
+	 * @throws HttpError if the sender has exceeded the limit
+	 */
 	count(sender: string): void {
 		if (performance.now() - this.begunAt > WINDOW_SECONDS * 1000) {
 			this.counts.clear();

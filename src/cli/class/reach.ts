@@ -4,19 +4,23 @@ import { UsageError } from '../usage-error.ts';
 
 type Interfaces = NodeJS.Dict<Pick<NetworkInterfaceInfo, 'address' | 'family' | 'internal'>[]>;
 
-/** Docker, virtual machines and VPNs have networks that the room can't reach. */
+/** Matches the network interfaces of Docker, virtual machines and VPNs, which learners can't reach. */
 const VIRTUAL =
 	/^(docker|br-|bridge|veth|virbr|vmnet|vmware|vbox|virtualbox|u?tun|tap|wg|tailscale|zt|podman|cni|lx[cd])/i;
 
 export interface Reach {
-	/** What the server listens on. */
+	/** The address that the server listens on. */
 	host: string;
-	/** What learners call this computer, and what else they could try. */
+	/** This computer's hostname or address in the learners' link. `others` lists alternatives. */
 	name: string;
 	others: string[];
 }
 
-/** @param given the value of --address, or '' @throws UsageError, InputError */
+/**
+ * Chooses the address to listen on, and the address to give to learners.
+ * @param given the value of --address, or ''
+ * @throws UsageError, InputError
+ */
 export function reachOf(isLan: boolean, given: string, interfaces: () => Interfaces): Reach {
 	if (!/^[\w.-]*$/.test(given))
 		throw new UsageError(`--address needs a name or an IPv4 address, such as 192.168.1.20, not ${given}`);

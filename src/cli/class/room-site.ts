@@ -10,11 +10,17 @@ import { typeOf } from '../../site/file-server.ts';
 import type { ReadLesson } from '../../site/lesson-files.ts';
 import { writeSite } from '../../site/write-site.ts';
 
-/** The site, with pages that know about their class. It's in memory, so no request leads to the teacher's disk. */
+/**
+ * The site's files, with the class's URL and ID added to the pages. Files are served from memory, so requests can't
+ * read the teacher's disk.
+ */
 export class RoomSite {
 	private readonly files = new Map<string, { plain: Buffer; zipped?: Buffer }>();
 
-	/** @param address the learners' link @param id of the class */
+	/**
+	 * @param address the URL that learners open
+	 * @param id the class ID
+	 */
 	constructor(lessons: readonly ReadLesson[], course: Course, address: string, id: string) {
 		const folder = mkdtempSync(join(tmpdir(), 'swarmlab-class-'));
 		try {

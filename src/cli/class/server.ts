@@ -11,7 +11,10 @@ import type { RoomSite } from './room-site.ts';
 
 const LEARNER_KEY = /^[0-9a-f]{32}$/;
 
-/** Decides who may do what (classroom/live-protocol.ts). @param name of this computer in the learners' link */
+/**
+ * Creates the class server's request handler, which authorises and routes requests (see classroom/live-protocol.ts).
+ * @param name this computer's hostname in the learners' link
+ */
 export function classRequests(room: Classroom, site: Pick<RoomSite, 'send'>, name: string): RequestListener {
 	const byLearner = new Rate(MOST.requestsOfLearner);
 	const byAddress = new Rate(MOST.requestsOfAddress);
@@ -25,7 +28,7 @@ export function classRequests(room: Classroom, site: Pick<RoomSite, 'send'>, nam
 		const call = `${request.method} ${path}`;
 		const isTeacher = isSame(key, room.file.head.secret);
 		const isLearner = LEARNER_KEY.test(key);
-		// In this order, one learner doesn't use up what the others behind the same address have.
+		// Check the per-learner limit first, so that one learner can't exhaust the limit of a shared address.
 		if (isLearner) byLearner.count(key);
 		if (!isTeacher) byAddress.count(address);
 
@@ -46,7 +49,7 @@ export function classRequests(room: Classroom, site: Pick<RoomSite, 'send'>, nam
 				.writeHead(status, { 'content-type': 'application/json', 'cache-control': 'no-store' })
 				.end(JSON.stringify(body));
 		response.setHeader('x-content-type-options', 'nosniff');
-		// Any site can make its own name lead to this computer.
+		// Check the Host header to prevent DNS rebinding.
 		const host = (request.headers.host ?? '').replace(/:\d+$/, '');
 		if (!isIPv4(host) && host !== 'localhost' && host !== name)
 			return reply(403, { error: `this class is at ${name}. To use another name, start it with --address` });
@@ -64,7 +67,10 @@ export function classRequests(room: Classroom, site: Pick<RoomSite, 'send'>, nam
 	};
 }
 
-/** @throws Refusal, before anything is read if it's too large */
+/**
+ * Reads a JSON request body. An oversized body is rejected without being read.
+ * @throws HttpError
+ */
 async function bodyOf(request: IncomingMessage, most: number = MOST.bytes): Promise<unknown> {
 	const length = request.headers['content-length'];
 	if (length === undefined) throw new Refusal(411, 'the length is missing');

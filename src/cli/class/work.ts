@@ -11,7 +11,7 @@ export function stepIn(value: unknown): Step | undefined {
 	return isText(lesson, 200) && isText(step, 200) ? { lesson, step } : undefined;
 }
 
-/** A copy with only the fields that we know, or undefined if it isn't a learner's work. */
+/** Validates a learner's work. Returns a copy with only the known fields, or undefined if it's invalid. */
 export function workIn(value: unknown): Work | undefined {
 	const { id, name, number, at, lessons } = fieldsOf(value);
 	if (!isText(id, 60) || !isText(name, 60) || name.trim() === '' || fieldsOf(lessons) !== lessons) return undefined;

@@ -31,8 +31,8 @@ export const CONNECT_OPTIONS: readonly OptionRow[] = [
 ];
 
 /**
- * Shows a real swarm in the page until it's interrupted: `swarmlab connect --host mgr1=ssh://root@10.0.0.1`.
- * @returns 0 after SIGINT or SIGTERM, 1 if a lesson has a mistake
+ * Runs `swarmlab connect`: shows a real swarm in the browser until interrupted.
+ * @returns 0 after SIGINT or SIGTERM, or 1 if a lesson is invalid
  */
 export async function connectCommand(argv: readonly string[]): Promise<number> {
 	const options = parseOptions(argv, CONNECT_OPTIONS);
@@ -64,14 +64,17 @@ export async function connectCommand(argv: readonly string[]): Promise<number> {
 
 interface ShowOptions {
 	port: number;
-	/** Folders of lessons. */
+	/** Folders to load lessons from. */
 	lessons: readonly string[];
 	faults?: ReturnType<typeof faultProgram>;
 	keep?: Keep;
 	connect?: ConnectOptions;
 }
 
-/** @throws InputError, LessonError */
+/**
+ * Connects to the engines, and starts the web server.
+ * @throws InputError, LessonError
+ */
 export async function showSwarm(
 	endpoints: readonly Endpoint[],
 	{ port, lessons: paths, faults, keep, connect: how }: ShowOptions

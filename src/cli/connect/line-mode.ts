@@ -1,12 +1,12 @@
 import type { LineControl } from '../real/shell.ts';
 import type { RealSwarm } from '../real/connect.ts';
 
-/** What arrows and other keys send, and the marks around a paste. */
+/** Matches the escape sequences of arrow keys, other special keys and bracketed paste. */
 const KEYS_WITHOUT_TEXT = /\x1b(?:\[[\d;]*[~A-Za-z]|O[A-Z])/g;
 
 /**
- * For machines that can't give a shell a terminal: a line can be edited at its end, and runs in a shell of its own. Programs see no
- * terminal, so they print no colours.
+ * A minimal line editor for machines that can't allocate a TTY. Each line runs in a new shell, and programs print no
+ * colours.
  */
 export class LineMode {
 	private typed = '';

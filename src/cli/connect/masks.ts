@@ -8,19 +8,25 @@ import { hiddenMessage } from '../hiding/messages.ts';
 import { Rule, type Keep } from '../hiding/rule.ts';
 
 const HIDDEN = '•••';
-/** What the page gets in place of each secret that a lesson's command needs. It can type them without knowing them. */
+/**
+ * Placeholders that the browser receives instead of secrets. When it sends a placeholder as terminal input, the server
+ * substitutes the real value.
+ */
 const MASKS = {
 	workerToken: `SWMTKN-1-${HIDDEN}-worker`,
 	managerToken: `SWMTKN-1-${HIDDEN}-manager`,
 	unlockKey: `SWMKEY-1-${HIDDEN}`
 } as const satisfies Partial<Record<keyof ClusterSummary, string>>;
 const SECRETS = Object.keys(MASKS) as (keyof typeof MASKS)[];
-/** Between the words of a command and what a lesson fills in. */
+/** Splits a command into words, separating a lesson's literal text from substituted values. */
 const SEPARATORS = /[\s:/=\\'"()]+/;
 
-/** Hides free text on its way to the page. The facts themselves stay whole, because the goals of lessons read them. */
+/** Redacts free text in messages to the browser. The server's state stays unredacted, because lesson goals read it. */
 export class Masks {
-	/** Of all objects that there have been: commands and errors name them after they're gone. */
+	/**
+	 * Names of all objects seen so far. Deleted objects stay in the set, because commands and errors can still mention
+	 * them.
+	 */
 	private readonly names = new Set<string>();
 	private readonly rule: Rule;
 
@@ -32,8 +38,8 @@ export class Masks {
 	}
 
 	/**
-	 * A message as a line of JSON.
-	 * @param lesson the open one
+	 * Serialises a message as one line of redacted JSON.
+	 * @param lesson the lesson that's currently open
 	 */
 	line(message: FromServer, lesson: Lesson | undefined): string {
 		if (message.type !== 'frame' || message.events.length > 0) this.learnNames();
@@ -53,7 +59,7 @@ export class Masks {
 		});
 	}
 
-	/** What the page has typed, with the secrets in their places. */
+	/** Replaces the placeholders in terminal input with the real secrets. */
 	unmasked(text: string): string {
 		const swarm = this.view.bestStore()?.swarm;
 		if (!text.includes(HIDDEN)) return text;
@@ -64,7 +70,10 @@ export class Masks {
 		return this.view.bestStore()?.services.get(String(serviceId))?.name ?? '';
 	}
 
-	/** The page has the lesson's commands anyway, and shows which of them have run. @returns undefined for other lines */
+	/**
+	 * Returns `line` with minimal redaction if it's one of the lesson's commands, or undefined otherwise. The browser
+	 * already has these commands, and needs to recognise them to mark them as run.
+	 */
 	private asInLesson(line: string, lesson: Lesson | undefined): string | undefined {
 		const texts = (lesson?.steps ?? []).flatMap(({ blocks, solutions }) => [
 			...blocks.flatMap((block) => (block.type === 'command' ? block.command.text : [])),

@@ -9,13 +9,13 @@ import { builtPage } from '../../site/built-page.ts';
 import { lessonFiles, withIndex } from '../../site/lesson-files.ts';
 import { readLessons } from '../../site/read-lessons.ts';
 
-/** What the page may load, and from where. Nobody can put it into a frame. */
+/** The page's Content-Security-Policy. It blocks other origins, and forbids framing. */
 export const POLICY =
 	"default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data:; font-src 'self'; connect-src 'self'; worker-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
 /**
- * The built page with the lessons that these machines can play.
- * @param paths folders of lessons
+ * Returns the app's files, with the lessons that can run on real machines.
+ * @param paths folders to load lessons from
  * @throws LessonError, InputError
  */
 export function pageFiles(
@@ -24,7 +24,7 @@ export function pageFiles(
 ): { files: ReadonlyMap<string, string | Uint8Array>; lessons: Lesson[] } {
 	const { lessons, course } = readLessons(paths);
 	const real = lessons
-		// This page has no editor, and doesn't put files on anybody's machines.
+		// Skip lessons that use files: this page has no editor, and doesn't copy files to real machines.
 		.filter(({ lesson }) => whyNotReal(lesson) === '' && !usesFiles(lesson))
 		.map(({ file, lesson }) => ({ file, lesson: forMachines(lesson, swarm) }));
 	const { index, shown, files } = lessonFiles(real, course);
@@ -32,7 +32,7 @@ export function pageFiles(
 	const html = Buffer.from(all.get('index.html')!).toString();
 	for (const name of all.keys()) if (name.endsWith('.html') || name === 'files.json') all.delete(name);
 	all.set('index.html', connectedPage(withIndex(html, index)));
-	// The runner speaks English if it can, and the page translates.
+	// Give the lesson runner the English version where there is one. The page translates its messages.
 	const ids = [...new Set(shown.map(({ id }) => id))];
 	const spoken = ids.map((id) => {
 		const own = shown.filter((lesson) => lesson.id === id);
@@ -41,7 +41,7 @@ export function pageFiles(
 	return { files: all, lessons: spoken };
 }
 
-/** The scripts, the styles and the list of lessons of index.html, and nothing else of it: there's no simulation to prepare. */
+/** Builds the page from just the scripts, styles and lesson index of index.html, since it needs no simulation. */
 function connectedPage(index: string): string {
 	const files = index.match(
 		/<script type="(?:module" crossorigin|application\/json)[^>]*>[^]*?<\/script>|<link rel="(?:modulepreload|stylesheet|icon)"[^>]*>/g
@@ -61,12 +61,15 @@ ${(files ?? []).join('\n')}
 `;
 }
 
-/** Without sentences about simulated machines, and with the addresses and hostnames that these really have. */
+/**
+ * Adapts a lesson to real machines: substitutes their hostnames and addresses, and removes the note about simulated
+ * machines.
+ */
 function forMachines(lesson: Lesson, swarm: RealSwarm): Lesson {
 	const words = new Map<string, string>();
 	for (const { name, host } of lesson.cluster.machines) {
 		if (!swarm.machines.some((machine) => machine.name === name)) continue;
-		// The name comes first, so that it isn't replaced inside the placeholder.
+		// Replace the name before the address, because the address's placeholder contains the name.
 		words.set(name, swarm.hostname(name));
 		words.set(`${lesson.cluster.network}${host}`, `{{node-address ${name}}}`);
 	}

@@ -16,12 +16,12 @@ const HEADERS = {
 	'referrer-policy': 'no-referrer',
 	'x-content-type-options': 'nosniff'
 };
-/** Larger than any paste that makes sense. */
+/** Maximum size of a request body, large enough for any reasonable paste. */
 const MOST_BYTES = 5_000_000;
 
 /**
- * Shows a real swarm in the page on 127.0.0.1.
- * @param port 0 takes a free one
+ * Serves the page for a real swarm on 127.0.0.1.
+ * @param port the port to listen on, or 0 for any free port
  * @throws InputError if the port can't be used
  */
 export async function serveSwarm(
@@ -43,7 +43,7 @@ export async function serveSwarm(
 		response.setHeader('content-type', typeOf(path || 'index.html')).end(content);
 	});
 
-	/** One long answer, until the tab is closed. */
+	/** Streams events to a tab in one response, which stays open until the tab closes. */
 	function join(request: IncomingMessage, response: ServerResponse): void {
 		const id = tabOf(request);
 		response.writeHead(200, { 'content-type': 'application/x-ndjson' });

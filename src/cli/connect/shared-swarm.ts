@@ -9,26 +9,26 @@ import { causeFault, type FaultMaker } from '../real/faults.ts';
 import { Masks } from './masks.ts';
 import { Terminal } from './terminal.ts';
 
-/** One tab of the page. */
+/** A connected browser tab. */
 export interface Tab {
-	/** A line of JSON. */
+	/** Sends one line of JSON. */
 	send(line: string): void;
 	close(): void;
 }
 
-/** Browsers allow six connections to a server. Two are left for everything else. */
+/** Browsers allow six connections per server, and each tab holds one open. This leaves two for other requests. */
 const MOST_TABS = 4;
-/** What happened before them isn't told to a new tab. */
+/** Number of recent events that a new tab receives. */
 const LAST_EVENTS = 1000;
-/** So many events are kept before the older half is forgotten. */
+/** When the trace exceeds this many events, the older half is dropped. */
 const MOST_EVENTS = 20_000;
-/** Events that come together are told together. */
+/** Events that arrive within this time are sent as one batch. */
 const GATHERING_MS = 30;
 const TICK_MS = 1000;
-/** Characters of output that a terminal hasn't drawn yet, before its program has to wait. */
+/** A program is paused when a tab has more than this many characters of its output left to render. */
 const MOST_UNDRAWN = 400_000;
 
-/** A real swarm as all tabs of the page share it: its facts, a terminal for each machine, and one lesson. */
+/** The state that all browser tabs share: a real swarm, one terminal per machine, and the open lesson. */
 export class SharedSwarm {
 	private readonly tabs = new Map<Tab, Map<string, number>>();
 	private readonly terminals: ReadonlyMap<string, Terminal>;
@@ -70,18 +70,21 @@ export class SharedSwarm {
 		this.ticking = setInterval(() => this.tellEvents(), TICK_MS);
 	}
 
-	/** @returns a function for when the tab is closed */
+	/**
+	 * Adds a tab, and sends it the current state.
+	 * @returns a function to call when the tab closes
+	 */
 	join(tab: Tab): () => void {
 		for (const first of [...this.tabs.keys()].slice(0, Math.max(0, this.tabs.size + 1 - MOST_TABS))) {
 			first.send(this.line({ type: 'replaced' }));
 			this.tabs.delete(first);
 			first.close();
 		}
-		// The others are told first, or else they'd miss what the new one knows already.
+		// Flush pending events to the existing tabs first. The new tab's snapshot already includes them.
 		this.tellEvents();
 		const used = [...this.terminals].filter(([, { text }]) => text !== '');
 		const output = Object.fromEntries(used.map(([name, { text }]) => [name, text]));
-		// What terminals show isn't masked.
+		// Append the terminal output separately, because it isn't redacted.
 		tab.send(`${this.line({ type: 'whole', ...this.whole() }).slice(0, -1)},"output":${toText(output)}}`);
 		for (const [machine, { isOver }] of this.terminals) if (isOver) tab.send(this.line({ type: 'ended', machine }));
 		this.tabs.set(tab, new Map());
@@ -91,7 +94,10 @@ export class SharedSwarm {
 		};
 	}
 
-	/** @throws InputError if it isn't possible */
+	/**
+	 * Performs an action that a tab has requested.
+	 * @throws InputError if the action is invalid or not allowed
+	 */
 	async act(act: Act, tab: Tab | undefined): Promise<void> {
 		switch (act.type) {
 			case 'input':
@@ -137,12 +143,12 @@ export class SharedSwarm {
 	private open(id: string): void {
 		const lesson = this.lessons.find((one) => one.id === id);
 		if (!lesson && id !== '') throw new InputError(`there's no lesson called ${id}`);
-		// The one before goes on listening, but isn't at any step.
+		// The previous runner stays subscribed to events, so disable it by clearing its current step.
 		if (this.runner) this.runner.state.current = -1;
 		this.swarm.sim.observer = undefined;
 		this.runner = lesson && new LessonRunner(this.swarm.sim, lesson, this.swarm.view);
 		if (this.runner) this.runner.canBeCopied = false;
-		// Nobody can play a real swarm to where a step begins, so all of them can be opened as it is.
+		// Unlock all steps, because a real swarm can't be replayed to the start of a step.
 		for (const step of this.runner?.state.steps ?? []) step.visited = true;
 		this.runner?.enter(0);
 		this.tellWhole();
@@ -161,7 +167,7 @@ export class SharedSwarm {
 				return { name, address, role: isManager ? 'manager' : 'worker' };
 			}),
 			view: swarm.view,
-			// The page looks for the beginning of each step.
+			// Include older `lesson.step` events too, because the page looks up where each step began.
 			events: kept.filter(
 				(event, i) => i >= last || (event.type === 'lesson.step' && event.lesson === runner?.lesson.id)
 			),
@@ -200,7 +206,7 @@ export class SharedSwarm {
 		return this.masks.line(message, this.runner?.lesson);
 	}
 
-	/** What programs print is shown as it is: people need tokens that they've asked for. */
+	/** Sends terminal output to all tabs. It isn't redacted, because users need to see the tokens that they ask for. */
 	private print(machine: string, text: string): void {
 		const line = toText({ type: 'output', machine, text } satisfies FromServer);
 		for (const [tab, undrawn] of this.tabs) {
@@ -210,12 +216,12 @@ export class SharedSwarm {
 		this.holdOrGoOn(machine);
 	}
 
-	/** A program that prints faster than the slowest tab can draw waits for it. */
+	/** Pauses a machine's output while the slowest tab is too far behind, and resumes it otherwise. */
 	private holdOrGoOn(machine: string): void {
 		const most = Math.max(0, ...[...this.tabs.values()].map((undrawn) => undrawn.get(machine) ?? 0));
 		this.terminals.get(machine)?.hold(most > MOST_UNDRAWN);
 	}
 }
 
-/** Columns or rows that a terminal can have. */
+/** Clamps a number of terminal columns or rows to a valid value. */
 const size = (given: number): number => Math.min(1000, Math.max(1, Math.round(Number(given)) || 1));

@@ -1,12 +1,12 @@
 import { CHOOSE_ENGINE, PROGRAM_SCRIPT } from '../real/shell.ts';
 import { singleQuoted } from '../../core/formats/shell-quote.ts';
 
-/** The machine has no `script` that we can use, which gives a shell a terminal. */
+/** Record type that means the machine has no usable `script` program to allocate a TTY. */
 export const NO_TERMINAL = 'N';
 
 /**
- * Of an interactive bash that tells which lines it runs, how they end, and which programs they start (`Records` in real/shell.ts). What's
- * typed here can be secret, so it isn't added to the user's history.
+ * The rc file for the interactive bash. It reports each command line, its exit code and the programs that it starts
+ * (parsed in real/shell.ts). History isn't saved, because commands may contain secrets.
  */
 const RC = `[ -f ~/.bashrc ] && . ~/.bashrc
 ${CHOOSE_ENGINE}
@@ -52,9 +52,9 @@ else
 fi`;
 
 /**
- * Runs an interactive shell in a terminal of its own. The `script` of macOS and FreeBSD has no -c: its command follows the file. It also
- * refuses to read from a socket, which is what Node and sshd give it, so `cat` goes in between.
- * @param prompt for a shell that isn't on the machine itself; '' leaves it as it is
+ * Returns a script that runs an interactive shell in a new TTY, using `script`. On macOS and FreeBSD, `script` has no
+ * -c flag. It also can't read from the socket that Node or sshd provides as stdin, so input is piped through `cat`.
+ * @param prompt the value for PS1, or '' to keep the machine's own prompt
  */
 export function terminalScript(columns: number, rows: number, prompt: string): string {
 	return `kind=
@@ -83,6 +83,8 @@ else
 fi`;
 }
 
-/** Tells a terminal, and the program in it, how large it is now. The flag for a device is -F on Linux and -f on macOS, so it's neither. */
+/**
+ * Returns a script that resizes a TTY. It redirects stdin, because stty's device flag is -F on Linux but -f on macOS.
+ */
 export const resizeScript = (tty: string, columns: number, rows: number): string =>
 	`stty cols ${columns} rows ${rows} < ${singleQuoted(tty)}`;

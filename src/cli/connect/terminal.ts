@@ -4,29 +4,32 @@ import { environmentFor, Records } from '../real/shell.ts';
 import { LineMode } from './line-mode.ts';
 import { NO_TERMINAL, resizeScript, terminalScript } from './shell-script.ts';
 
-/** How much of its output a terminal can show again. */
+/** Characters of output that are retained for tabs that connect later. */
 const KEPT = 200_000;
-/** Somebody drags an edge. */
+/** Debounce for resizing, since dragging a pane's edge fires many events. */
 const SETTLING_MS = 250;
-/** Questions of programs to the terminal. When output is shown again, nobody waits for the answers. */
+/**
+ * Matches escape sequences that query the terminal. They're stripped from replayed output, because no program is
+ * waiting for the replies.
+ */
 const QUESTIONS = /\x1b\[[>=?]?\d*[cn]|\x1b\]\d+;\?(?:\x07|\x1b\\)/g;
 
-/** It has no process groups, and opens a window for a detached program. */
+/** Windows has no process groups, and opens a console window for a detached process. */
 const IS_WINDOWS = process.platform === 'win32';
 
-/** A shell on a machine, in a terminal of its own. All tabs of the page show the same one. */
+/** An interactive shell on a real machine, shared by all browser tabs. */
 export class Terminal {
-	/** What it shows, from the beginning of a line. */
+	/** Recent output, trimmed at a line boundary. */
 	private shown = '';
 	private child: ChildProcessWithoutNullStreams | undefined;
 	private lines: LineMode | undefined;
 	private size = { columns: 80, rows: 24 };
 	private begunWith = this.size;
-	/** The name of its device on the machine; '' until the shell has said it. */
+	/** Path of the TTY device on the machine, or '' until the shell reports it. */
 	private tty = '';
 	private settling: NodeJS.Timeout | undefined;
 	private endLine: ((code: number) => void) | undefined;
-	/** The shell has ended. */
+	/** True if the shell has exited. */
 	isOver = false;
 
 	constructor(
@@ -35,7 +38,7 @@ export class Terminal {
 		private readonly listener: { output(text: string): void; ended(): void }
 	) {}
 
-	/** Text that makes another terminal look like this one. */
+	/** The output to replay in a new tab. */
 	get text(): string {
 		return this.shown.replace(QUESTIONS, '');
 	}
@@ -43,7 +46,7 @@ export class Terminal {
 	input(text: string): void {
 		if (this.lines) return this.lines.input(text);
 		if (this.isOver) {
-			// Other keys may have been for the shell that has ended.
+			// Restart only on Enter, because other keys may have been meant for the shell that exited.
 			if (text.includes('\r')) this.begin();
 			return;
 		}
@@ -60,7 +63,7 @@ export class Terminal {
 		this.settling = setTimeout(() => this.tellSize(), SETTLING_MS);
 	}
 
-	/** While the page is behind, the program waits. */
+	/** Pauses or resumes the shell's output, so that the browser can catch up. */
 	hold(isHeld: boolean): void {
 		if (isHeld) this.child?.stdout.pause();
 		else this.child?.stdout.resume();
@@ -75,7 +78,7 @@ export class Terminal {
 		try {
 			process.kill(IS_WINDOWS ? child.pid : -child.pid, 'SIGTERM');
 		} catch {
-			// It has just ended.
+			// The process has already exited.
 		}
 	}
 
@@ -87,7 +90,7 @@ export class Terminal {
 		const isHere = swarm.shell(machine, '').argv[0] === 'bash';
 		const script = terminalScript(size.columns, size.rows, isHere ? `\\u@${machine}:\\w\\$ ` : '');
 		const { argv, env } = swarm.shell(machine, script);
-		// In a group of its own, so that Ctrl-C where the server runs ends them in order.
+		// Use a separate process group, so that Ctrl-C only reaches the server, which then shuts the shells down cleanly.
 		const child = spawn(argv[0]!, argv.slice(1), { env: environmentFor(env), detached: !IS_WINDOWS });
 		this.child = child;
 		const records = new Records(
@@ -115,7 +118,7 @@ export class Terminal {
 		const { machine, swarm } = this;
 		if (kind === 'T') {
 			this.tty = value;
-			// The page may have been laid out in the meantime.
+			// The terminal may have been resized while the shell was starting.
 			if (this.size !== this.begunWith) this.tellSize();
 		} else if (kind === NO_TERMINAL) this.lines = new LineMode(machine, swarm, (text) => this.print(text));
 		else if (kind === 'L') {
