@@ -2,18 +2,18 @@ import type { ImageSource } from '../engine/images/source.ts';
 import type { LazyModule } from '../sim/lazy.ts';
 import type { Service } from './catalog/server.ts';
 
-/** A row of table.ts. It's loaded with every world, so it only names its programs. */
+/** An entry in table.ts. Entries are loaded with every world, so they must not import their programs eagerly. */
 export interface Application<Code extends object = object> {
-	/** What NAME/NAME-programs.ts exports. It's loaded when one of the programs first runs. */
+	/** The exports of NAME/NAME-programs.ts, loaded the first time one of the programs runs. */
 	readonly code: LazyModule<Code>;
-	/** Its images that every world has. */
+	/** The application's built-in images, which are available without loading the catalog. */
 	readonly images?: readonly ImageSource[];
-	/** Its images in catalog/facts.json. */
+	/** The application's images that are described in catalog/facts.json. */
 	readonly catalog?: {
 		readonly names: readonly string[];
-		/** Puts its programs into the image that was made from the facts. */
+		/** Adds the application's programs to an image generated from facts.json. */
 		readonly equip: (image: ImageSource, service: Service) => ImageSource;
-		/** Its server isn't simulated, and only does what the facts say. */
+		/** True if only the command-line tools are simulated. The server is then the generic one in catalog/server.ts. */
 		readonly hasOnlyTools?: true;
 	};
 }

@@ -1,7 +1,7 @@
 import { type ImageSource, PATH } from '../engine/images/source.ts';
 import { ALPINE, layers, PLATFORMS } from './common/layers.ts';
 
-/** Images without an application. The world gives them the shell and the usual commands. */
+/** Images that contain no application. The shell and the standard commands are supplied at run time. */
 export const BASE_IMAGES: readonly ImageSource[] = [
 	{
 		name: 'busybox',

@@ -8,20 +8,29 @@ import { Refusal, refusalOfOurs } from '../common/databases/startup.ts';
 import { baseName } from './factual-image.ts';
 import { isLauncher } from './launcher.ts';
 
-/** The capabilities that an image uses when it starts as root. */
+/** The Linux capabilities that an image uses when it starts as root. */
 interface Use {
 	name: RegExp;
 	since?: string;
 	before?: string;
-	/** With these, it starts, whatever is in its volume. */
+	/** Capabilities that are sufficient for the image to start, regardless of its volume's contents. */
 	uses: readonly string[];
-	/** Without one of these, it never starts. nginx, Apache and WordPress check for themselves. */
+	/**
+	 * Capabilities that the image always needs to start. Unset for nginx, Apache and WordPress, whose programs do their
+	 * own checks.
+	 */
 	needs?: readonly string[];
-	/** Its entrypoint switches to this account with gosu. */
+	/** The user that the entrypoint switches to with gosu. */
 	account?: string;
-	/** Its entrypoint goes through its data, where the server has closed this directory to others. */
+	/**
+	 * A directory that only the server's user can read, relative to the data directory. The entrypoint's `find` fails on
+	 * it unless root can bypass file permissions.
+	 */
 	closed?: string;
-	/** Its program has a file capability, so the kernel doesn't run it without that, for any user. */
+	/**
+	 * Path of an executable that has a file capability. The kernel refuses to run it, for any user, if the container
+	 * lacks that capability.
+	 */
 	file?: string;
 }
 
@@ -40,7 +49,7 @@ const USES: readonly Use[] = [
 	{ name: /^(postgres|\w+\/(postgis|pgvector)|timescale\/timescaledb)$/, ...gosu('postgres'), closed: '' },
 	{ name: /^(mysql|mariadb)$/, ...gosu('mysql'), closed: '/mysql' },
 	{ name: /^mongo$/, ...gosu('mongodb'), closed: '/journal' },
-	// Since then, it stays root if it can't switch.
+	// From version 8, Redis keeps running as root if it can't switch users.
 	{ name: /^redis$/, before: '8', ...gosu('redis') },
 	{ name: /^rabbitmq$/, ...gosu('rabbitmq') },
 	{ name: /^cassandra$/, ...gosu('cassandra') },
@@ -55,7 +64,9 @@ const USES: readonly Use[] = [
 	{ name: /^caddy$/, since: '2.7', uses: BIND, needs: BIND, file: '/usr/bin/caddy' }
 ];
 
-/** What to put into `cap_add` for a service whose tasks fail for lack of capabilities. Nothing, if we know of none that it lacks. */
+/**
+ * Returns the capabilities that a service's image is known to use but the service lacks, as a suggestion for `cap_add`.
+ */
 export function capabilitiesToAdd(service: {
 	image: string;
 	user?: string | undefined;
@@ -73,7 +84,7 @@ export function capabilitiesToAdd(service: {
 	}
 }
 
-/** Makes an image's entrypoint fail without the capabilities that it needs to start the server. */
+/** Wraps an image's entrypoint so that it fails if the container lacks a capability needed to start the server. */
 export function needingCapabilities(image: ImageSource): ImageSource {
 	const use = image.registry === undefined ? useOf(image.name) : undefined;
 	if (!use?.needs || !isForVersion(use, image.content)) return image;
@@ -99,11 +110,11 @@ export function needingCapabilities(image: ImageSource): ImageSource {
 
 const useOf = (image: string): Use | undefined => USES.find(({ name }) => name.test(image));
 
-/** A tag without a number stands for the latest version. */
+/** Returns true if the image's version is in the rule's range. A tag without a number counts as the latest version. */
 function isForVersion({ since = '0', before }: Use, content: string): boolean {
 	const version = /^\d+(\.\d+)*/.exec(content)?.[0];
 	if (version === undefined) return before === undefined;
-	// '2' is the latest 2.x.
+	// Append ".99", because a short tag such as '2' means the latest 2.x.
 	return !isOlder(`${version}.99`, since) && (before === undefined || isOlder(version, before));
 }
 

@@ -13,14 +13,15 @@ const OFFICIAL = new Set(FACTS.official.split(' '));
 
 const DAY_MS = 86_400_000;
 
-/** The first versions that don't run as root. */
+/** Maps an image name to the first version that runs as a non-root user. */
 const USER_SINCE: Readonly<Record<string, string>> = { haproxy: '2.4' };
 
 /**
- * Everything that can be pulled from public registries: images with facts behind them, and stand-ins for all others.
- * @param known the repository's images that every world has
- * @param nowMs when the world begins, in milliseconds since 1970
- * @returns the image as its author pushed it, or which part of its name doesn't exist
+ * Looks up an image in the simulated public registries. Images that aren't in facts.json usually get a generic stand-in
+ * image.
+ * @param known the repository's built-in images
+ * @param nowMs the simulation's start time, in ms since the Unix epoch
+ * @returns the image, or 'repository' or 'tag' if that part of the reference doesn't exist
  */
 export function findPublicImage(
 	reference: ImageReference,
@@ -30,7 +31,7 @@ export function findPublicImage(
 	const name = familiarName(reference);
 	const facts = BY_NAME.get(name);
 	const tag = reference.tag || 'latest';
-	// Their authors push a new version every few weeks.
+	// Make the image 2 to 42 days old, because public images are rebuilt every few weeks.
 	const createdMs = (content: string): number =>
 		nowMs - DAY_MS * (2 + (parseInt(stableHex(`age of ${name} ${content}`).slice(0, 6), 16) % 40_000) / 1000);
 	if (facts) {
@@ -52,20 +53,23 @@ export function findPublicImage(
 	return redis ? needingCapabilities(otherVersion([redis], pushed)) : standIn(reference, pushed);
 }
 
-/** Whether we know that a repository exists, instead of only assuming it. */
+/** Returns true if the repository is known to exist. Other repositories are only assumed to exist. */
 export function isKnownRepository(reference: ImageReference): boolean {
 	const name = familiarName(reference);
 	return BY_NAME.has(name) || OFFICIAL.has(name) || name === NETSHOOT;
 }
 
-/** Whether a tag is one that the repository's authors have, as opposed to one that somebody may have made up. */
+/**
+ * Returns true if the tag probably exists in the real repository: it's listed in facts.json or looks like a version
+ * number.
+ */
 export function isKnownTag(reference: ImageReference): boolean {
 	const facts = BY_NAME.get(familiarName(reference));
 	if (!facts) return isKnownRepository(reference) && reference.tag === 'latest';
 	return versionsOf(facts.tags).has(reference.tag) || /^v?\d+(\.\d+)*(-(alpine|slim))?$/.test(reference.tag);
 }
 
-/** 'latest=18.1 18.1' → both tags with 18.1 */
+/** Parses a tag list into a map from tag to version. For example, 'latest=18.1 18.1' maps both tags to 18.1. */
 function versionsOf(tags: string): Map<string, string> {
 	return new Map(
 		tags.split(' ').map((entry) => {
@@ -75,7 +79,7 @@ function versionsOf(tags: string): Map<string, string> {
 	);
 }
 
-/** Another version of an image that every world has: it does the same. */
+/** Derives another version of a built-in image. The new image runs the same programs. */
 function otherVersion(
 	known: readonly ImageSource[],
 	pushed: Pick<ImageSource, 'tags' | 'content' | 'createdMs'>

@@ -1,42 +1,42 @@
 import table from './facts.json' with { type: 'json' };
 
-/** A condition without which a program doesn't start. */
+/** A condition that must be met for an image's program to start. */
 export interface Need {
-	/** Variables of which one must be set. */
+	/** At least one of these environment variables must be set. */
 	oneOf?: string[];
-	/** Variables that must be set together, or not at all. */
+	/** Environment variables that must be set together or not at all. */
 	together?: string[];
 	file?: string;
 	arg?: string;
 	privileged?: boolean;
-	/** Only for tags that match. */
+	/** A regex that limits the requirement to matching tags. */
 	tags?: string;
-	/** Only as long as its volume is empty. */
+	/** True if the requirement only applies while the image's volume is empty. */
 	unlessVolumeHasData?: boolean;
 	exit: number;
 }
 
-/** Something else that has to be reachable first. */
+/** Another service that must be reachable before the program starts. */
 export interface WaitsFor {
 	for: 'dns' | 'tcp' | 'mysql';
-	/** Names it: 'mongodb://mongo:27017' */
+	/** The environment variable that holds the dependency's address, such as 'mongodb://mongo:27017'. */
 	env: string;
 	default: string;
-	/** Only for tags that match. */
+	/** A regex that limits the dependency to matching tags. */
 	tags?: string;
-	/** A variable with a value: 'NODE_ENV=development' */
+	/** An environment setting that disables the dependency, such as 'NODE_ENV=development'. */
 	unless?: string;
 	tries?: number;
 	everySeconds?: number;
 }
 
-/** What differs between the tags of an image. */
+/** An image's configuration and run-time behaviour, which can vary by tag. */
 export interface Running {
 	entrypoint?: string[];
 	cmd?: string[];
 	env?: Record<string, string>;
 	ports?: string[];
-	/** Where it is not the first port. */
+	/** The program's main port. Defaults to the first entry in `ports`. */
 	mainPort?: number;
 	volumes?: string[];
 	user?: string;
@@ -45,21 +45,21 @@ export interface Running {
 	healthcheck?: { test: string; interval?: number; timeout?: number; startPeriod?: number; retries?: number };
 	speaks: 'http' | 'redis' | 'postgres' | 'mysql' | 'tcp' | 'none';
 	startsSeconds?: number;
-	/** Its default command ends by itself, with this code. */
+	/** The exit code of the default command, if that command exits on its own. */
 	endsWith?: number;
 	endsByItself?: boolean;
 	exitOnSigterm?: number;
 }
 
-/** A public image as facts: what its Dockerfile and its registry say of it. */
+/** Metadata about a public image, taken from its Dockerfile and its registry. */
 export interface ImageFacts extends Running {
-	/** As people write it: 'postgres', 'grafana/grafana', 'ghcr.io/goauthentik/server' */
+	/** The image's familiar name, such as 'postgres', 'grafana/grafana' or 'ghcr.io/goauthentik/server'. */
 	name: string;
-	/** The image of the table that this one has the database of (relatives.ts). */
+	/** The name of the image in facts.json that contains the same application. Set by derived-images.ts. */
 	like?: string;
-	/** 'latest=18.1 16=16.11 v1': each tag with the version behind it, where that has another name. */
+	/** Space-separated tags. An alias is followed by its version, as in 'latest=18.1 16=16.11 v1'. */
 	tags: string;
-	/** All tags that exist or existed match it. */
+	/** A regex that matches all of the image's current and former tags. */
 	tagPattern: string;
 	missingTags?: string[];
 	compressedMb?: number;
@@ -68,8 +68,8 @@ export interface ImageFacts extends Running {
 	userland: 'none' | 'busybox' | 'alpine' | 'debian' | 'redhat';
 	needs?: Need[];
 	waitsFor?: WaitsFor[];
-	variants?: (Partial<Running> & { /** Of the tags that differ so. */ tags: string })[];
+	variants?: (Partial<Running> & { /** A regex for the tags that this variant applies to. */ tags: string })[];
 }
 
-/** Generated (README.md): the images that people name most, and the names of all official images. */
+/** Metadata for the most popular images, and the names of all official images. The data is generated; see README.md. */
 export const FACTS = table as unknown as { readonly images: readonly ImageFacts[]; readonly official: string };

@@ -12,11 +12,16 @@ import { server, type Service } from './server.ts';
 import { TOOLS, TOOLS_OF_LANGUAGES } from './tools.ts';
 
 const SECOND_NS = 1_000_000_000;
-/** Unpacked megabytes where nobody has written them down. */
+/** Default unpacked image size by distribution, in MB, for images whose size isn't in facts.json. */
 const USUAL_MB = { none: 20, busybox: 25, alpine: 80, debian: 350, redhat: 400 } as const;
-/** How much smaller images are when compressed; 2.4 to 3.2 where both sizes are known. */
+/**
+ * Assumed ratio of unpacked to compressed image size. It ranges from 2.4 to 3.2 for images where both sizes are known.
+ */
 const COMPRESSION = 2.8;
-/** The facts have the size of the default tag. For languages, that has compilers which these tags don't: these are their compressed MB. */
+/**
+ * Compressed sizes, in MB, of language images' alpine and slim tags. facts.json only has the default tag's size, which
+ * includes compilers.
+ */
 const SMALL_TAGS_MB: Readonly<Record<string, { alpine: number; slim?: number }>> = {
 	golang: { alpine: 75 },
 	node: { alpine: 55, slim: 80 },
@@ -25,7 +30,10 @@ const SMALL_TAGS_MB: Readonly<Record<string, { alpine: number; slim?: number }>>
 };
 const SHELLS = ['sh', 'bash'];
 
-/** Users that images have besides those of their distribution; most are called like the program. */
+/**
+ * The user accounts that each image adds to its distribution. Images not listed here get one account named after the
+ * image.
+ */
 const ACCOUNTS: Readonly<Record<string, readonly string[]>> = {
 	ghost: ['node:1000'],
 	'jenkins/jenkins': ['jenkins:1000'],
@@ -37,10 +45,13 @@ const ACCOUNTS: Readonly<Record<string, readonly string[]>> = {
 	zookeeper: ['zookeeper:1000']
 };
 
-/** What differs between the versions of an image. */
+/** The fields that differ between versions of an image. */
 export type Pushed = Pick<ImageSource, 'tags' | 'content' | 'createdMs'>;
 
-/** An image that does what its facts say, with the programs of its application if we simulate that. */
+/**
+ * Builds an image from its entry in facts.json. If its application is simulated, the image gets that application's
+ * programs.
+ */
 export function factualImage(
 	facts: ImageFacts,
 	{ domain }: ImageReference,
@@ -82,12 +93,12 @@ export function factualImage(
 	return applicationOf(facts)?.equip(image, service) ?? image;
 }
 
-/** `sh -c` before a single program changes nothing that can be seen from outside. */
+/** Strips a leading `/bin/sh -c`, which has no visible effect when it only runs a single program. */
 function plainCommand(cmd: readonly string[]): string[] {
 	return cmd[0] === '/bin/sh' && cmd[1] === '-c' && cmd[2] !== undefined ? cmd[2].split(' ') : [...cmd];
 }
 
-/** The name of the program that the image is there for. */
+/** Returns the name of the image's main program, skipping entrypoint scripts and inits. */
 function mainProgram(facts: ImageFacts, entrypoint: readonly string[], cmd: readonly string[]): string {
 	const own = entrypoint.find((word) => !word.startsWith('-') && !isLauncher(word));
 	// If the command begins with an option or a file, it's an argument of the entrypoint script.
@@ -105,7 +116,8 @@ function programsOf(service: Service, launchers: readonly string[]): Record<stri
 		for (const each of interpreterNames(name)) programs[each] = interpreter({ ...service, name: each });
 	} else if (!SHELLS.includes(name)) programs[name] = server(service);
 	for (const word of launchers) programs[baseName(word)] = launcher(baseName(word), name);
-	// An image's own health check is a question to its own server.
+	// Let the generic server handle the image's health check command, so that the check reports whether the server is
+	// ready.
 	const probe = baseName(running.healthcheck?.test.split(' ')[0] ?? '');
 	if (probe !== '' && !['curl', 'wget'].includes(probe)) programs[probe] ??= server(service);
 	return programs;
@@ -132,7 +144,7 @@ function layersOf(facts: ImageFacts, tag: string, isAlpine: boolean, content: st
 	const given = facts.unpackedMbByTag?.[tag] ?? (small === undefined ? facts.unpackedMb : small * COMPRESSION);
 	const unpacked = given ?? (facts.compressedMb === undefined ? usual : facts.compressedMb * COMPRESSION);
 	const compressed = small ?? facts.compressedMb ?? unpacked / COMPRESSION;
-	// A distribution's own image has no base layer.
+	// An image whose default command is a shell is itself a distribution, so it gets no separate base layer.
 	const isBase = SHELLS.includes(baseName(facts.cmd?.[0] ?? ''));
 	const base = isAlpine || facts.userland === 'alpine' ? ALPINE : facts.userland === 'debian' ? DEBIAN : undefined;
 	if (!base || isBase || unpacked <= base[1] || compressed <= base[0])
@@ -141,7 +153,7 @@ function layersOf(facts: ImageFacts, tag: string, isAlpine: boolean, content: st
 	return named(layers([...base], rest), content);
 }
 
-/** The last layer is the one that differs between versions. */
+/** Marks the last layer with `content`, so that versions of an image share all their other layers. */
 function named(all: readonly ImageLayer[], content: string): ImageLayer[] {
 	return all.map((layer, i) => (i === all.length - 1 ? { ...layer, content } : layer));
 }

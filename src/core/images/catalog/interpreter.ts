@@ -5,7 +5,7 @@ import { serveStandIn } from '../../engine/runtime/serve-stand-in.ts';
 import type { Running } from './facts.ts';
 import type { Service } from './server.ts';
 
-/** Of a script that isn't there: what they say and how they end. */
+/** Each interpreter's error message and exit code for a missing script file. */
 const NO_SCRIPT: Readonly<Record<string, readonly [text: (path: string) => string, code: number]>> = {
 	java: [(path) => `Error: Unable to access jarfile ${path}`, 1],
 	node: [(path) => `Error: Cannot find module '${path}'`, 1],
@@ -15,15 +15,17 @@ const NO_SCRIPT: Readonly<Record<string, readonly [text: (path: string) => strin
 	ruby: [(path) => `ruby: No such file or directory -- ${path} (LoadError)`, 1]
 };
 
-/** What runs scripts where the image's own command is a prompt. */
+/** Maps a REPL command to the command that runs scripts in the same language. */
 const RUNNERS: Readonly<Record<string, string>> = { irb: 'ruby', jshell: 'java' };
 
-/** All names of an image's interpreter: 'python3' → python3, python */
+/** Returns all command names of an interpreter. For example, 'python3' gives python3 and python. */
 export function interpreterNames(command: string): string[] {
 	return [...new Set([command, RUNNERS[command] ?? command.replace(/[\d.]+$/, '')])];
 }
 
-/** Programs that run somebody's script; without one and without a terminal they end at once. */
+/**
+ * Returns true if the image's program is a script interpreter, which exits immediately without a script or a terminal.
+ */
 export function isInterpreter(name: string, { endsByItself, speaks }: Running): boolean {
 	return endsByItself === true && speaks === 'none' && name !== 'hello';
 }

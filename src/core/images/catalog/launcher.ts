@@ -1,17 +1,20 @@
 import type { ContainerProgram } from '../../engine/runtime/program.ts';
 
-/** Small inits: they pass everything on. */
+/** Minimal init programs, which just run the command in their arguments. */
 const INITS = ['tini', 'dumb-init', 'catatonit'];
-/** Programs whose entrypoint script takes their subcommands and arguments without their name. */
+/** Programs whose entrypoint script accepts a subcommand without the program's name in front. */
 const TAKE_WORDS = ['docker', 'dockerd', 'minio', 'registry', 'traefik', 'telegraf', 'kong', 'gitlab'];
 
-/** Whether a word of an entrypoint only prepares the program that comes after it. */
+/** Returns true if `word` names an init or an entrypoint script, which only launches another program. */
 export function isLauncher(word: string): boolean {
 	const name = word.slice(word.lastIndexOf('/') + 1);
 	return INITS.includes(name) || /entrypoint/.test(name);
 }
 
-/** The entrypoint scripts of images: what is no program in the container is meant for the image's own one. */
+/**
+ * Creates a generic entrypoint script or init. It runs its arguments as a command, and prepends `program` if they look
+ * like that program's arguments.
+ */
 export function launcher(name: string, program: string): ContainerProgram {
 	return {
 		name,
@@ -24,7 +27,7 @@ export function launcher(name: string, program: string): ContainerProgram {
 			}
 			const first = argv[0] ?? '';
 			const isProgram = world.machine.program(first.slice(first.lastIndexOf('/') + 1)) !== undefined;
-			// In Docker's own image, only options are meant for the daemon.
+			// In the `docker` image, subcommands go to the docker CLI. Only options go to dockerd.
 			if (program === 'dockerd' && !isProgram && /^\w/.test(first))
 				return yield* world.exec(['docker', first.replace(/^docker-/, ''), ...argv.slice(1)]);
 			const isArgument =

@@ -2,19 +2,22 @@ import { listOf } from '../common/ignored.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
 import type { Service } from './server.ts';
 
-/** Applications whose pages come from a database, or that exist to show one. */
+/** Matches the images of web applications that depend on a database. */
 const WITH_DATABASE =
 	/^(adminer|drupal|ghost|joomla|kibana|matomo|mongo-express|nextcloud|phpmyadmin|redmine|sonarqube|sameersbn\/gitlab|ghcr\.io\/goauthentik\/server|dockersamples\/atsea_app|swarmpit\/swarmpit|zabbix\/)/;
-/** Variables that every container has, or that change nothing here. */
+/** Environment variables that are never reported as ignored, because they're standard or harmless. */
 const USUAL_VARIABLES = ['PATH', 'HOSTNAME', 'HOME', 'TERM', 'TZ', 'LANG', 'PWD', 'OLDPWD', 'SHLVL', '_'];
 /** Mounts that every container has. */
 const USUAL_MOUNTS = /^\/(dev|proc|sys|etc\/(hosts|hostname|resolv\.conf|localtime|timezone))(\/|$)/;
-/** With these, -v and -V ask for a longer log. */
+/** Programs for which -v and -V mean "verbose" instead of "version". */
 const VERBOSE = /^(memcached|mosquitto|nats-server|fluentd)$/;
 const CHECKS =
 	/^(validate|check|check-config|configtest|--?(check|test|validate|dry-run|config\.test_and_exit)[\w.-]*)$/;
 
-/** Whether a command line asks the program for something else than to run. */
+/**
+ * Detects whether the command line asks for the version, help or a configuration check. Returns undefined for a normal
+ * start.
+ */
 export function questionOf({ name }: Service, { argv }: ContainerWorld): 'version' | 'help' | 'check' | undefined {
 	const words = argv.slice(1);
 	const only = words.length === 1 ? words[0]! : '';
@@ -24,7 +27,9 @@ export function questionOf({ name }: Service, { argv }: ContainerWorld): 'versio
 	return only === '-t' || CHECKS.test(words[0] ?? '') ? 'check' : undefined;
 }
 
-/** Says what an image that only follows its facts doesn't do, and what it's been given in vain. */
+/**
+ * Warns the user that the image is only partly simulated, and lists the variables, options and files that are ignored.
+ */
 export function noteLeftOut(service: Service, world: ContainerWorld): void {
 	const { facts, running } = service;
 	const { notes } = world.machine.sim;
@@ -55,7 +60,10 @@ function unusedOptions({ running }: Service, { argv }: ContainerWorld): string[]
 	return argv.filter((word) => word.startsWith('-') && !usual.includes(word)).map((word) => word.split('=')[0]!);
 }
 
-/** Configs, secrets and other single files, and directories under /etc. */
+/**
+ * Returns the mounts that look like configuration: single files, such as configs and secrets, and directories under
+ * /etc.
+ */
 function unusedFiles({ running }: Service, { machine: { files } }: ContainerWorld): string[] {
 	return files
 		.mountTable()

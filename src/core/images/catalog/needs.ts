@@ -2,7 +2,9 @@ import type { ContainerWorld } from '../../engine/runtime/program.ts';
 import type { Need } from './facts.ts';
 import { isMeant, type Service } from './server.ts';
 
-/** The first condition that isn't met, in our own words. */
+/**
+ * Returns a message and an exit code for the first unmet startup requirement. The message isn't the real image's text.
+ */
 export function unmetNeed(service: Service, world: ContainerWorld): { text: string; exit: number } | undefined {
 	for (const need of (service.facts.needs ?? []).filter((each) => isMeant(each, service))) {
 		const text = missing(need, world);

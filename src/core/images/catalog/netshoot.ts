@@ -7,7 +7,10 @@ import type { Pushed } from './factual-image.ts';
 
 export const NETSHOOT = 'nicolaka/netshoot';
 
-/** These take the place of busybox's. Source of both lists: the packages in the image's Dockerfile. */
+/**
+ * Tools that netshoot installs, overriding any busybox versions. Source of this list and the next: the image's
+ * Dockerfile.
+ */
 const TOOLS = 'bash column curl dig host htpasswd httpd ip jq nc nslookup openssl ping scp ss ssh tcpdump telnet vim';
 const LEFT_OUT =
 	'ab bird bridge calicoctl conntrack ctop dhcping drill ethtool file fortio fping git grpcurl http iftop iperf iperf3 ipset ' +
@@ -23,7 +26,7 @@ const zsh: ContainerProgram = {
 	}
 };
 
-/** Alpine with tools for finding network problems. Its size is an estimate. */
+/** Builds the netshoot image: Alpine with network troubleshooting tools. The image size is an estimate. */
 export function netshoot(pushed: Pushed): ImageSource {
 	return {
 		name: NETSHOOT,

@@ -2,10 +2,10 @@ import { httpDate, type HttpRequest, type HttpResponse } from '../../formats/htt
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
 import type { Service } from './server.ts';
 
-/** Paths that monitors ask for: a short answer will do. */
+/** Matches health check and monitoring paths, which get a plain "OK" response. */
 const CHECKS = /health|ping|ready|alive|status|metrics/;
 
-/** A small page of our own, in place of the real one. */
+/** Returns a placeholder response for an application whose web pages aren't simulated. */
 export function respondTo({ facts, version }: Service, world: ContainerWorld, { target }: HttpRequest): HttpResponse {
 	const isSearch = facts.name.includes('elasticsearch');
 	const [type, body] = isSearch

@@ -5,14 +5,14 @@ import { IMAGES } from '../table.ts';
 import type { ImageFacts } from './facts.ts';
 import type { Pushed } from './factual-image.ts';
 
-/** Another image with the same application in it. */
+/** A third-party image that contains the same application as an image in facts.json. */
 interface Relative {
 	name: RegExp;
-	/** The image in the table whose facts it shares. */
+	/** The name of the original image in facts.json. */
 	of: string;
-	/** Where it keeps its data, if not in the same place. */
+	/** The data directory, if it differs from the original image's. */
 	volume?: string;
-	/** It starts without a password, too. */
+	/** True if the image can start without a password. */
 	isLenient?: boolean;
 }
 
@@ -36,7 +36,10 @@ const RELATIVES: readonly Relative[] = [
 	{ name: /^((manomarks|bretfisher)\/visualizer|alexellis2\/visualizer-arm)$/, of: 'dockersamples/visualizer' }
 ];
 
-/** The facts of an image that has one of the table's applications inside; its tags say which version: 'pg16', '16-3.4'. */
+/**
+ * Returns the metadata of a derived image, based on the original image's. The application's version is parsed from the
+ * tag, such as 'pg16' or '16-3.4'.
+ */
 export function relativeFacts(
 	name: string,
 	tag: string,
@@ -62,7 +65,7 @@ export function relativeFacts(
 	};
 }
 
-/** Images with Redis inside, or Valkey, which grew out of it. */
+/** Matches third-party images that contain Redis or its fork, Valkey. */
 const LIKE_REDIS = /^(valkey\/valkey|redis\/redis-stack(-server)?|bitnami(legacy)?\/(redis|valkey)|redislabs\/\w+)$/;
 
 export function likeRedis({ domain, path }: ImageReference, pushed: Pushed): ImageSource | undefined {

@@ -10,26 +10,26 @@ import { unmetNeed } from './needs.ts';
 import { respondTo } from './pages.ts';
 import { findOthers } from './waits-for.ts';
 
-/** The program of one image. */
+/** Describes the main program of a catalog image. */
 export interface Service {
-	/** As it is called: 'postgres', 'mysqld' */
+	/** The executable's name, such as 'postgres' or 'mysqld'. */
 	name: string;
 	facts: ImageFacts;
 	running: Running;
 	tag: string;
-	/** '18.1' */
+	/** The version that the tag resolves to, such as '18.1'. */
 	version: string;
 }
 
-/** Whether a condition is one of this tag's. */
+/** Returns true if a requirement or dependency applies to the image's tag or version. */
 export function isMeant({ tags }: { tags?: string }, { tag, version }: Service): boolean {
 	return tags === undefined || [tag, version].some((name) => new RegExp(tags).test(name));
 }
 
-/** In a container's memory: its server. */
+/** Key of the running server's state in the container's `memory` map. */
 const SERVER = 'server';
 
-/** Their configuration says which ports they open: those that were published, too. */
+/** Images whose ports depend on their configuration. They're assumed to also listen on every published port. */
 const CONFIGURED = [
 	'caddy',
 	'dockerflow/docker-flow-proxy',
@@ -41,7 +41,7 @@ const CONFIGURED = [
 	'varnish'
 ];
 
-/** What programs print that end by themselves. */
+/** The output of images whose default command exits immediately. */
 const LAST_WORDS: Readonly<Record<string, string>> = {
 	'hello-world':
 		'\nHello from Docker!\nYour client asked the daemon, the daemon got the image and ran it, and here is what it printed.\n\n',
@@ -49,8 +49,8 @@ const LAST_WORDS: Readonly<Record<string, string>> = {
 };
 
 /**
- * A program that needs its settings, takes its time and then listens, as the facts have it. Called once more in the same
- * container it tells whether it's up: so the health checks work that images bring along.
+ * Creates a generic server from facts.json. It checks its required settings, waits for its startup time, and then
+ * listens. If it's run again in the same container, it acts as a health check for the first instance.
  */
 export function server(service: Service): ContainerProgram {
 	const { running } = service;
@@ -78,7 +78,7 @@ export function server(service: Service): ContainerProgram {
 			try {
 				return yield* run(service, world, state);
 			} catch (error) {
-				// Stopped while it was starting.
+				// The server was stopped by a signal during startup.
 				if (error instanceof Signal) return exitCode(service);
 				throw error;
 			} finally {
@@ -88,13 +88,16 @@ export function server(service: Service): ContainerProgram {
 	};
 }
 
-/** Whether a command only asks how the server is doing, and never starts one. */
+/** Returns true if the command is a health or status check, which must not start a server. */
 function isProbe({ running }: Service, { argv }: ContainerWorld): boolean {
 	const check = running.healthcheck?.test.split(' ||')[0];
 	return argv.join(' ') === check || /^-*(health(-?check)?|status|ping)$/.test(argv[1] ?? '');
 }
 
-/** An image's own health check needs no note. */
+/**
+ * Returns 0 if the server is ready, and 1 otherwise. Warns that the command isn't simulated, unless it's the image's
+ * built-in health check.
+ */
 function probe({ running, facts }: Service, world: ContainerWorld, isReady: boolean): number {
 	const command = world.argv.slice(0, 2).join(' ');
 	if (!running.healthcheck?.test.includes(command))
@@ -135,7 +138,7 @@ function* run(service: Service, world: ContainerWorld, state: { isReady: boolean
 	}
 }
 
-/** TCP ports; many programs take the main one from PORT. */
+/** Returns the TCP ports to listen on. If the image defines the PORT variable, its value replaces the first port. */
 function ownPorts(running: Running, world: ContainerWorld): number[] {
 	const ports = (running.ports ?? []).filter((port) => port.endsWith('/tcp')).map((port) => Number.parseInt(port));
 	const given = running.env?.['PORT'] === undefined ? undefined : Number(world.env.get('PORT'));
@@ -146,7 +149,7 @@ function web(service: Service, world: ContainerWorld): (connection: Connection) 
 	return (connection) => serveHttp(connection, (request) => respondTo(service, world, request));
 }
 
-/** Takes a connection and whatever comes, until the client has enough; ZooKeeper says that it's fine. */
+/** Discards incoming data until the client disconnects. ZooKeeper's `ruok` health check gets the reply `imok`. */
 function* quiet(connection: Connection): Process<number> {
 	for (;;) {
 		const chunk = yield* connection.read();
@@ -164,7 +167,7 @@ function* readyLine({ name, running }: Service, world: ContainerWorld, ports: re
 	else yield* world.stdout.write(`${at} ${name} is listening on port ${[...new Set(ports)].join(', ')}\n`);
 }
 
-/** Java's virtual machine reports the signal; others end well unless the facts say otherwise. */
+/** Returns the exit code after a stop signal. The default is 143 (128 + SIGTERM) for Java and 0 for other programs. */
 function exitCode({ name, running }: Service): number {
 	return running.exitOnSigterm ?? (name === 'java' ? 143 : 0);
 }

@@ -6,10 +6,10 @@ import { serveStandIn } from '../../engine/runtime/serve-stand-in.ts';
 import type { Pushed } from './factual-image.ts';
 
 const PROGRAM = 'stand-in';
-/** Images that are one program, which does what it's told and ends. */
+/** Matches images that contain a single command-line tool instead of a server. */
 const TOOLS =
 	/(?:^|\/)(ansible|aws-cli|azure-cli|curl|doctl|ffmpeg|gcloud|git|hadolint|helm|httpie|jq|k6|kubectl|mc|pandoc|packer|rclone|restic|rsync|shellcheck|skopeo|terraform|trivy|wget|yq)$/;
-/** What every program answers at once. */
+/** Matches arguments that only ask for the version or help. */
 const QUESTIONS = /^([\w./]+ )?(-v|-V|-h|--?version|--?help|version|help)$/;
 
 const UNKNOWN_TOOL: ContainerProgram = {
@@ -21,7 +21,7 @@ const UNKNOWN_TOOL: ContainerProgram = {
 	}
 };
 
-/** An image that nobody here knows anything about: it starts, stays up and listens on the ports that are published. */
+/** Creates a stand-in for an unknown image. Its container keeps running and listens on the published ports. */
 export function standIn(reference: ImageReference, pushed: Pushed): ImageSource {
 	const image = familiarReference({ ...reference, digest: '' });
 	const program: ContainerProgram = {
@@ -29,11 +29,11 @@ export function standIn(reference: ImageReference, pushed: Pushed): ImageSource 
 		handles: ['SIGTERM', 'SIGINT', 'SIGQUIT'],
 		*main(world) {
 			const [first = '', ...rest] = world.argv[0] === PROGRAM ? world.argv.slice(1) : [];
-			// A shell or `sleep` is in almost every image.
+			// Run standard commands such as `sh` and `sleep` normally, because almost every image has them.
 			if (first !== '' && world.machine.program(first.slice(first.lastIndexOf('/') + 1)))
 				return yield* world.exec([first, ...rest]);
 			const tool = TOOLS.exec(reference.path)?.[1];
-			// curlimages/curl http://web
+			// Run the tool if it's simulated, as in `docker run curlimages/curl http://web`.
 			if (tool !== undefined && world.machine.program(tool)) return yield* world.exec([tool, ...world.argv.slice(1)]);
 			const asked = (world.argv[0] === PROGRAM ? world.argv.slice(1) : world.argv).join(' ');
 			if (tool !== undefined || QUESTIONS.test(asked)) {

@@ -1,4 +1,4 @@
-/** What scripts in the image were written with; images that build on buildpack-deps have both. */
+/** Images based on buildpack-deps include both curl and wget. */
 const BOTH = ['curl', 'wget'];
 export const TOOLS: Readonly<Record<string, readonly string[]>> = {
 	bash: ['bash'],
@@ -38,7 +38,7 @@ export const TOOLS: Readonly<Record<string, readonly string[]>> = {
 	zookeeper: ['nc', 'wget']
 };
 
-/** What the images of languages bring along, and we don't simulate. */
+/** Package managers and compilers that language images include, but that aren't simulated. */
 export const TOOLS_OF_LANGUAGES: Readonly<Record<string, string>> = {
 	golang: 'go gofmt',
 	node: 'corepack npm npx yarn',

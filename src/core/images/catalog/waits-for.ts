@@ -6,16 +6,19 @@ import { isMeant, type Service } from './server.ts';
 
 const CONNECT_MS = 5_000;
 const MYSQL_PORT = 3306;
-/** After so many tries an agent without its neighbours gives up. */
+/** Default number of DNS lookups before a program gives up on a dependency. */
 const NAME_TRIES = 10;
 
-/** Waits for what a program can't do without. @returns what it says when it gives up */
+/**
+ * Waits until the program's dependencies are reachable.
+ * @returns an error message if it gives up, or undefined on success
+ */
 export function* findOthers(service: Service, world: ContainerWorld): Process<string | undefined> {
 	for (const wait of service.facts.waitsFor ?? []) {
 		const name = world.env.get(wait.env) ?? wait.default;
 		const [variable = '', value] = wait.unless?.split('=') ?? [];
 		const isNeeded = wait.unless === undefined || world.env.get(variable) !== value;
-		// Some names are made from the service's own, which a program learns from Docker.
+		// Also skip addresses with a <placeholder>. The real program derives those from its own service name.
 		if (!isNeeded || !isMeant(wait, service) || name.includes('<')) continue;
 		const { host, port } = addressOf(name, wait);
 		const tries = wait.tries ?? (wait.for === 'dns' ? NAME_TRIES : Infinity);
@@ -28,7 +31,10 @@ export function* findOthers(service: Service, world: ContainerWorld): Process<st
 	return undefined;
 }
 
-/** 'mongodb://user:password@mongo:27017/db', 'mongo:27017', 'mysql' */
+/**
+ * Extracts the host and port from an address such as 'mongodb://user:password@mongo:27017/db', 'mongo:27017' or
+ * 'mysql'.
+ */
 function addressOf(text: string, { for: kind }: WaitsFor): { host: string; port: number } {
 	const [, host = text, port] = /^(?:\w+:\/\/)?(?:[^@/]*@)?([^:/,]+)(?::(\d+))?/.exec(text) ?? [];
 	return { host, port: Number(port ?? (kind === 'mysql' ? MYSQL_PORT : 80)) };
@@ -39,7 +45,7 @@ function* isThere({ for: kind }: WaitsFor, host: string, port: number, world: Co
 	return yield* answers(world, host, port, CONNECT_MS);
 }
 
-/** Whether something listens there. */
+/** Returns true if a TCP connection to the host and port succeeds. */
 export function* answers(
 	{ machine: { net, hostname } }: Pick<ContainerWorld, 'machine'>,
 	host: string,

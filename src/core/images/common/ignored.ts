@@ -1,11 +1,11 @@
 import type { Sys } from '../../sim/sys.ts';
 
-/** A longer list ends with "and 3 more". */
+/** Maximum number of names shown in a list. The rest are summarised, as in "and 3 more". */
 const NAMES_MAX = 8;
 
 /**
- * One note for all that a program goes on without.
- * @param what in the singular: "Redis' setting"
+ * Shows the user a single note that lists ignored settings.
+ * @param what the kind of setting, in the singular, such as "Redis' setting"
  */
 export function noteIgnored({ machine }: Pick<Sys, 'machine'>, what: string, given: readonly string[]): void {
 	const names = [...new Set(given)];
@@ -14,18 +14,21 @@ export function noteIgnored({ machine }: Pick<Sys, 'machine'>, what: string, giv
 		machine.sim.notes.show(`Swarmlab doesn't simulate ${what}s ${listOf(names)}, so they have no effect here.`);
 }
 
-/** 'a, b and c' */
+/** Formats names as an English list: 'a, b and c'. */
 export function listOf(names: readonly string[]): string {
 	const shown = names.length > NAMES_MAX ? [...names.slice(0, NAMES_MAX), `${names.length - NAMES_MAX} more`] : names;
 	return shown.length < 2 ? shown.join('') : `${shown.slice(0, -1).join(', ')} and ${shown.at(-1)}`;
 }
 
-/** The names of the variables that are set, begin like a program's own, and aren't known. */
+/** Returns the names of non-empty environment variables that match `own` but not `known`. */
 export function unknownVariables({ env }: Pick<Sys, 'env'>, own: RegExp, known: RegExp): string[] {
 	return [...env.keys()].filter((name) => env.get(name) !== '' && own.test(name) && !known.test(name));
 }
 
-/** For a container with `--read-only`: we don't keep a server's sockets and temporary files, but the real one has to. */
+/**
+ * Warns if the real program would have to write to paths that `--read-only` protects. The simulated program starts
+ * anyway, because it writes no sockets or temporary files.
+ */
 export function noteReadOnly({ machine }: Pick<Sys, 'machine'>, program: string, needed: readonly string[]): void {
 	const table = machine.files.mountTable();
 	if (!table[0]?.[1].isReadOnly) return;

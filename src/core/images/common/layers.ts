@@ -1,6 +1,6 @@
 import type { ImageSource, Platform } from '../../engine/images/source.ts';
 
-/** The machines of the course are amd64, its Raspberry Pis arm. */
+/** The platforms that images support. Lessons use amd64 machines and ARM-based Raspberry Pis. */
 export const PLATFORMS: readonly Platform[] = [
 	{ architecture: 'amd64', os: 'linux' },
 	{ architecture: 'arm', os: 'linux', variant: 'v7' },

@@ -2,10 +2,13 @@ import type { Connection } from '../../sim/net/connection.ts';
 import { park, Signal, sleep, WaitQueue, type Process } from '../../sim/process.ts';
 import { serveHttp, type HttpRequest, type HttpResponse } from '../../formats/http/server.ts';
 
-/** From the last reply to the end of the process. The reply leaves the container's network in this time. */
+/**
+ * Delay between a server's last response and its exit, in ms, so that the response has time to leave the container's
+ * network.
+ */
 const EXIT_MS = 20;
 
-/** Counts the requests that a web server is working on, so that it can finish them before it ends. */
+/** Counts a web server's in-flight requests, so that it can finish them before it exits. */
 export class OpenRequests {
 	private count = 0;
 	private readonly answered = new WaitQueue();
@@ -14,7 +17,7 @@ export class OpenRequests {
 		return this.count === 0;
 	}
 
-	/** For a server that has its own way with connections. */
+	/** Counts `work` as an in-flight request while it runs. Used by servers that don't call `serve`. */
 	*during<Result>(work: Process<Result>): Process<Result> {
 		this.count++;
 		try {
@@ -25,7 +28,7 @@ export class OpenRequests {
 		}
 	}
 
-	/** As `serveHttp`. */
+	/** Serves a connection with `serveHttp`, and counts each request as in flight until it has been logged. */
 	*serve(
 		connection: Connection,
 		respond: (request: HttpRequest) => Process<HttpResponse>,
@@ -60,7 +63,7 @@ export class OpenRequests {
 	}
 }
 
-/** A signal only ends the waiting. */
+/** Runs `waiting`. If a signal interrupts it, returns early instead of throwing. */
 export function* despiteSignals(waiting: Process<unknown>): Process<void> {
 	try {
 		yield* waiting;

@@ -2,7 +2,10 @@ import type { Files } from '../../sim/fs/files.ts';
 import { joinPath } from '../../sim/fs/paths.ts';
 import type { Owner } from '../../sim/fs/filesystem.ts';
 
-/** The files as a server sees them that gives up root for its own account. Started by another user, it stays that user. */
+/**
+ * Returns the file system as a server sees it after switching from root to the user `name`. A server that wasn't
+ * started as root keeps its user.
+ */
 export function filesOfAccount(files: Files, name: string): Files {
 	if (files.user.uid !== 0 || !files.exists('/etc/passwd')) return files;
 	const rows = files.read('/etc/passwd').split('\n');
@@ -10,7 +13,11 @@ export function filesOfAccount(files: Files, name: string): Files {
 	return uid === undefined ? files : files.as({ uid: Number(uid), gid: Number(gid) });
 }
 
-/** What entrypoints do with a data directory before they give up root: `chown -R`. @throws FileError */
+/**
+ * Changes ownership recursively, like the `chown -R` that entrypoints run on a data directory. Does nothing unless run
+ * as root.
+ * @throws FileError
+ */
 export function handOver(files: Files, path: string, { uid }: Pick<Owner, 'uid'>): void {
 	if (files.user.uid !== 0) return;
 	const paths = [path];

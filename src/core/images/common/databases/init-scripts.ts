@@ -5,8 +5,9 @@ import { splitStatements, type Dialect } from '../sql/tokens.ts';
 const SCRIPTS = '/docker-entrypoint-initdb.d';
 
 /**
- * SQL files for new databases. What isn't simulated is left out, and both the log and a note say so.
- * @param run a statement; returns what the log says if it fails
+ * Runs the SQL files in /docker-entrypoint-initdb.d, and returns the lines to log. Other scripts and failing statements
+ * are skipped with a warning.
+ * @param run executes one statement, and returns an error message if it fails
  */
 export function runInitScripts(
 	world: ContainerWorld,

@@ -6,14 +6,14 @@ import { listen } from '../../../engine/runtime/listen.ts';
 import { Refusal, refusalOfOurs, type DatabaseServer, type Startup } from './startup.ts';
 import { numberOf } from './image.ts';
 
-/** In a container's memory while its server is running. */
+/** Key that is set in the container's `memory` map while the database server is running. */
 const RUNNING = 'database';
 const VERSION = /^(-V|--version)$/;
-/** Options with which the server does something else and ends. */
+/** Matches options that make the real server run a one-off job and exit. */
 const OTHER_JOBS =
 	/^(-\?|-C|--help|--describe-config|--print-defaults|--validate-config|--check|--single|--initialize.*|--repair|--shutdown|--sysinfo|--outputConfig)$/;
 
-/** What the servers of all databases do with their command line and with signals. */
+/** Runs a database server. Handles the options, startup errors and signals that are common to all databases. */
 export function* runServer(world: ContainerWorld, service: Service, server: DatabaseServer): Process<number> {
 	const { name, facts, running, tag, version } = service;
 	const startup: Startup = {
@@ -35,7 +35,7 @@ export function* runServer(world: ContainerWorld, service: Service, server: Data
 		if (world.memory.has(RUNNING)) throw server.second(startup);
 		return yield* run(server, startup);
 	} catch (error) {
-		// Stopped while it was starting.
+		// The server was stopped by a signal during startup.
 		if (error instanceof Signal) return 0;
 		const refusal =
 			error instanceof FileError ? refusalOfOurs(`${name} can't use ${error.path}: ${error.text}.`) : error;

@@ -6,40 +6,43 @@ import { self, type Process, type SignalName } from '../../../sim/process.ts';
 import type { ContainerWorld } from '../../../engine/runtime/program.ts';
 import { filesOfAccount, handOver } from '../service-account.ts';
 
-/** What a database's server is started with. */
+/** The parameters for starting a database server. */
 export interface Startup {
 	world: ContainerWorld;
-	/** '15.19' */
+	/** The server's version, such as '15.19'. */
 	version: string;
 	isAlpine: boolean;
-	/** Where the image keeps its data, unless it's told otherwise. */
+	/** The image's default data directory. */
 	directory: string;
-	/** With an empty volume. */
+	/** How long the server takes to start with an empty volume, in ms. */
 	startsMs: number;
-	/** Other vendors' images have entrypoints of their own, whose checks we don't know. */
+	/** True if the official image's entrypoint checks apply. Other vendors' entrypoint checks aren't simulated. */
 	isOfficial: boolean;
 }
 
-/** A database's server together with its image's entrypoint. */
+/** A database server, including the behaviour of its image's entrypoint script. */
 export interface DatabaseServer {
-	/** What it prints for `--version`. */
+	/** Returns the output of `--version`. */
 	versionLine(startup: Startup): string;
-	/** Takes its time. @throws Refusal */
+	/**
+	 * Initialises or opens the data directory, which takes simulated time.
+	 * @throws StartupError if the server can't start
+	 */
 	open(startup: Startup): Process<OpenDatabase>;
-	/** What a second one says in a container where the first is running. */
+	/** Returns the error for starting a second server in the same container. */
 	second(startup: Startup): Refusal;
 }
 
 export interface OpenDatabase {
 	ports: readonly number[];
 	handler: (connection: Connection) => Process<number>;
-	/** Logs that it's listening. */
+	/** Logs that the server is listening. */
 	ready(): Process<void>;
-	/** Logs that it's stopping. */
+	/** Logs that the server is shutting down. */
 	stop(signal: SignalName): Process<void>;
 }
 
-/** A server doesn't start. The message is what it prints on standard error. */
+/** Thrown when a server fails to start. The message is printed to stderr, and `code` is the exit code. */
 export class Refusal extends Error {
 	override name = 'Refusal';
 	constructor(
@@ -50,12 +53,12 @@ export class Refusal extends Error {
 	}
 }
 
-/** For a failure whose real words we don't have. */
+/** Creates a startup error with Swarmlab's own wording, for failures whose real message is unknown. */
 export function refusalOfOurs(why: string, code = 1): Refusal {
 	return new Refusal([`swarmlab: ${why} The real image stops here too, with a message of its own.`], code);
 }
 
-/** Does something with files. @throws Refusal with the program's words for what has failed */
+/** Runs a file operation, and converts any FileError into a StartupError. */
 export function orRefuse<Result>(act: () => Result, refusal: (error: FileError) => Refusal): Result {
 	try {
 		return act();
@@ -65,9 +68,11 @@ export function orRefuse<Result>(act: () => Result, refusal: (error: FileError) 
 }
 
 /**
- * Reads the variables that have a _FILE form, as the entrypoints of the official images do.
- * @param script the entrypoint's line that reads a file, and what it says if both forms are set
- * @throws Refusal
+ * Reads settings from the environment. Like the official entrypoints, it accepts either a value in NAME or a file path
+ * in NAME_FILE.
+ * @param options.line the entrypoint's line number to report if a file can't be read
+ * @param options.both formats the error for when both variables are set
+ * @throws StartupError
  */
 export function readSettings(
 	{ env, cwd }: ContainerWorld,
@@ -90,7 +95,11 @@ export function readSettings(
 	return settings;
 }
 
-/** Makes the data directory and gives it to the server's account. @returns the files as the server sees them @throws Refusal */
+/**
+ * Creates the data directory and makes `account` its owner.
+ * @returns the file system, accessed as the server's user
+ * @throws StartupError
+ */
 export function prepareDirectory({ machine: { files } }: ContainerWorld, directory: string, account: string): Files {
 	const own = filesOfAccount(files, account);
 	if (!files.isDirectory(directory))
@@ -109,12 +118,15 @@ export function prepareDirectory({ machine: { files } }: ContainerWorld, directo
 
 const locked = new WeakSet<FileInode>();
 
-/** Locks a file until the process ends, also against other containers that have mounted it. @returns whether it could */
+/**
+ * Locks a file until the current process exits. The lock also applies to other containers that mount the file.
+ * @returns false if the file is already locked
+ */
 export function* tryLock(files: Files, path: string): Process<boolean> {
 	const file = files.open(path, { create: true });
 	if (locked.has(file)) return false;
 	const proc = yield* self();
-	// It may just have been killed for the memory that it took, and would then never release the lock.
+	// Don't take the lock if the process was just OOM-killed, because it would never be released.
 	if (proc.isOver) return true;
 	locked.add(file);
 	proc.onExit(() => locked.delete(file));
@@ -125,7 +137,7 @@ export function useMegabytes({ world }: Startup, megabytes: number): void {
 	world.useMemory(megabytes * 1024 * 1024);
 }
 
-/** A port from a setting. */
+/** Parses a port number, falling back to the default if `text` isn't a number. */
 export function portOf(text: string | undefined, usual: number): number {
 	return /^\d{1,5}$/.test(text ?? '') ? Number(text) : usual;
 }

@@ -2,8 +2,8 @@ import { FileError, type Files } from '../../../sim/fs/files.ts';
 import { joinPath } from '../../../sim/fs/paths.ts';
 
 /**
- * What a simulated database remembers: a JSON file among those that the real one keeps in its volume. It's written with
- * every change, so the data lives exactly as long as the volume, and copies of the volume have it too.
+ * Stores a simulated database as a JSON file in its data directory. Every change is written immediately, so the data is
+ * kept, copied and deleted together with the volume.
  */
 export class Store<Data extends object> {
 	private readonly path: string;
@@ -19,7 +19,10 @@ export class Store<Data extends object> {
 		return this.files.exists(this.path);
 	}
 
-	/** @throws FileError also if somebody has damaged it */
+	/**
+	 * Reads the stored data.
+	 * @throws FileError if the file is unreadable or corrupt
+	 */
 	read(): Data {
 		const text = this.files.read(this.path);
 		try {

@@ -7,8 +7,8 @@ import type { ContainerWorld } from '../../../engine/runtime/program.ts';
 const CONNECT_MS = 10_000;
 
 /**
- * How our clients and servers of databases talk: a question is a line of JSON, and so is its answer. Whoever sends
- * something else is hung up on, and so is everybody while the server can't use its files.
+ * Creates a connection handler for the simulated database protocol, in which each request and response is one line of
+ * JSON. The handler closes the connection on malformed input or a file error.
  */
 export function answering(
 	world: ContainerWorld,
@@ -47,17 +47,20 @@ function parseLine(line: string): unknown {
 	}
 }
 
-/** In a container's memory: the port of its server, which stands for the server's socket. */
+/**
+ * Key of the database server's port in the container's `memory` map. Local clients use that port in place of a Unix
+ * socket.
+ */
 export const SOCKET_PORT = 'socket';
 
 export function socketPort({ memory }: ContainerWorld, usual: number): number {
 	return (memory.get(SOCKET_PORT) as number | undefined) ?? usual;
 }
 
-/** Why there's no connection. */
+/** The reason why a connection attempt failed. */
 export type Failure = NetError['kind'];
 
-/** A client's end. */
+/** The client side of a database connection. */
 export class Link {
 	private rest = '';
 
@@ -79,7 +82,7 @@ export class Link {
 		}
 	}
 
-	/** @returns undefined when the other side has gone */
+	/** Sends a request and returns the response, or undefined if the server has closed the connection. */
 	*ask<Answer>(question: object): Process<Answer | undefined> {
 		yield* this.connection.write(`${JSON.stringify(question)}\n`);
 		for (;;) {
@@ -95,7 +98,10 @@ export class Link {
 		}
 	}
 
-	/** Waits until the other side hangs up. Nobody may ask in the meantime. */
+	/**
+	 * Waits until the server closes the connection. Don't send requests while waiting, because their responses would be
+	 * discarded.
+	 */
 	*closed(): Process<void> {
 		while ((yield* this.connection.read()) !== undefined);
 	}

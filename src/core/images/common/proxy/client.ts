@@ -5,11 +5,11 @@ import { acceptTls, type Certificate } from '../../../formats/tls/tls.ts';
 /** The first byte of a TLS handshake. */
 const HANDSHAKE = '\x16';
 
-/** Somebody who has connected to a proxy. The proxy can look at what comes next without taking it. */
+/** A client's connection to a proxy. It buffers input, so that the proxy can peek at data without consuming it. */
 export class Client implements Connection {
 	readonly local: string;
 	readonly remote: string;
-	/** Once the handshake is done. */
+	/** The TLS session's details, or undefined if no handshake has completed. */
 	tls: { serverName: string; protocol: string } | undefined;
 	private ahead = '';
 
@@ -34,7 +34,7 @@ export class Client implements Connection {
 		this.connection.close();
 	}
 
-	/** Waits for the client's first words, and answers if they begin a handshake. */
+	/** Waits for the client's first bytes. If they start a TLS handshake, completes the handshake. */
 	*acceptTls(
 		protocols: readonly string[],
 		certificateOf: (serverName: string, protocol: string) => Certificate
@@ -46,13 +46,13 @@ export class Client implements Connection {
 		if (protocol !== undefined) this.tls = { serverName, protocol };
 	}
 
-	/** Returns when the client hangs up, or never if it sends more first. */
+	/** Waits until the client disconnects. Never returns if the client sends more data first. */
 	*untilGone(): Process<void> {
 		if (this.ahead === '') this.ahead = (yield* this.connection.read()) ?? '';
 		while (this.ahead !== '') yield* park(new WaitQueue());
 	}
 
-	/** The version of HTTP as logs show it. */
+	/** Returns the request's HTTP version for the access log. */
 	versionOf(request: { version: string }): string {
 		return this.tls?.protocol === 'h2' ? 'HTTP/2.0' : request.version;
 	}

@@ -7,9 +7,12 @@ import type { ContainerWorld } from '../../../engine/runtime/program.ts';
 import type { Header } from '../../../formats/http/message.ts';
 import type { Client } from './client.ts';
 
-/** Linux gives up on a connection after six retransmissions. */
+/** The kernel's TCP connect timeout, in ms. Linux gives up after six SYN retransmissions. */
 export const KERNEL_CONNECT_MS = 130_000;
-/** Most answers come sooner, and then nobody has to watch the client. */
+/**
+ * How long to wait for a response, in ms, before watching for a client disconnect. Most responses arrive sooner, which
+ * saves spawning the watcher.
+ */
 const WATCH_AFTER_MS = 200;
 
 /** A server behind a proxy. */
@@ -17,17 +20,17 @@ export interface Upstream {
 	address: string;
 	port: number;
 	isTls?: boolean;
-	/** Without this, any certificate will do. */
+	/** Verifies the server's certificate. If omitted, every certificate is accepted. */
 	trusts?: (certificate: Certificate) => boolean;
-	/** It's a health check, which the diagrams don't show as a request. */
+	/** True for health checks, which the diagrams don't show as requests. */
 	isCheck?: boolean;
 	connectMs: number;
-	/** Undefined: the proxy waits for an answer as long as the client does. */
+	/** The response timeout, in ms. If undefined, the proxy waits until the client disconnects. */
 	answerMs?: number | undefined;
 }
 
 export interface Answer extends ClientResponse {
-	/** The words after the status. */
+	/** The reason phrase of the status line, such as "Not Found". */
 	reason: string;
 }
 
@@ -49,8 +52,8 @@ export function* connectTo({ machine }: ContainerWorld, upstream: Upstream): Pro
 }
 
 /**
- * Sends one request to a server, on a connection of its own.
- * @param client if it hangs up, the proxy stops waiting
+ * Sends one request to an upstream server over a new connection.
+ * @param client the client's connection; the request is aborted if it closes
  */
 export function* forward(
 	world: ContainerWorld,
@@ -113,12 +116,15 @@ function* exchange(connection: Connection, upstream: Upstream, question: ClientR
 
 const HOP_BY_HOP = new Set(['connection', 'keep-alive', 'te', 'transfer-encoding', 'upgrade']);
 
-/** Without the headers that only concern one connection (RFC 9110, 7.6.1). */
+/** Removes hop-by-hop headers (RFC 9110, 7.6.1). */
 export function endToEnd(headers: readonly Header[]): Header[] {
 	return headers.filter(([name]) => !HOP_BY_HOP.has(name.toLowerCase()));
 }
 
-/** The headers of an answer that a proxy passes on. The length is counted again, unless there's no body to count. */
+/**
+ * Returns the response headers that a proxy forwards. Content-Length is dropped so that it gets recomputed, except for
+ * HEAD responses, which have no body.
+ */
 export function passedOn({ headers }: ClientResponse, method: string): Header[] {
 	return endToEnd(headers).flatMap(([name, value]): Header[] => {
 		if (name.toLowerCase() !== 'content-length') return [[name, value]];
@@ -126,7 +132,7 @@ export function passedOn({ headers }: ClientResponse, method: string): Header[] 
 	});
 }
 
-/** @param names in any case */
+/** Returns `headers` without the named headers. Names are case-insensitive. */
 export function withoutHeaders(headers: readonly Header[], ...names: string[]): Header[] {
 	const unwanted = new Set(names.map((name) => name.toLowerCase()));
 	return headers.filter(([name]) => !unwanted.has(name.toLowerCase()));

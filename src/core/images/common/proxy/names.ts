@@ -2,10 +2,10 @@ import { isIpAddress } from '../../../sim/net/ip-address.ts';
 import type { Process } from '../../../sim/process.ts';
 import type { ContainerWorld } from '../../../engine/runtime/program.ts';
 
-/** The name server in each container. */
+/** The address of Docker's embedded DNS server in each container. */
 export const DOCKER_DNS = '127.0.0.11';
 
-/** What getaddrinfo(3) finds: nothing if there's no such name, or no answer. */
+/** Resolves a host name like getaddrinfo(3). Returns an empty list if the lookup fails. */
 export function* addressesOf({ machine }: ContainerWorld, host: string): Process<readonly string[]> {
 	if (isIpAddress(host)) return [host];
 	if (host === 'localhost') return ['127.0.0.1'];
@@ -13,7 +13,10 @@ export function* addressesOf({ machine }: ContainerWorld, host: string): Process
 	return typeof found === 'string' ? [] : found;
 }
 
-/** What a name server says that a proxy asks by itself. Only Docker's knows services, and nothing else runs on loopback. */
+/**
+ * Queries a specific DNS server. Only Docker's embedded DNS resolves service names, and other loopback addresses don't
+ * respond.
+ */
 export function* askNameServer(
 	world: ContainerWorld,
 	server: string,

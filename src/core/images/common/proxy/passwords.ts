@@ -3,10 +3,10 @@ import type { Notes } from '../../../sim/notes.ts';
 import { matchesHash } from '../../../formats/password-hash.ts';
 
 const KEPT_MAX = 256;
-/** Hashing is slow on purpose, and visitors send the same password again and again. */
+/** Caches the results of password checks, because hashing is slow and simulated visitors repeat the same password. */
 const checked = new Map<string, boolean | undefined>();
 
-/** @param header the value of Authorization */
+/** Parses Basic credentials from the value of an Authorization header. */
 export function basicCredentials(header: string | undefined): { user: string; password: string } | undefined {
 	if (header === undefined) return undefined;
 	const encoded = /^basic +([\w+/=]+)$/i.exec(header)?.[1];
@@ -14,7 +14,7 @@ export function basicCredentials(header: string | undefined): { user: string; pa
 	return user === undefined ? undefined : { user, password };
 }
 
-/** @param hash as htpasswd writes it */
+/** Returns true if `password` matches `hash`, which is in htpasswd format. */
 export function isPassword(password: string, hash: string, notes: Notes): boolean {
 	const key = `${hash}:${password}`;
 	if (checked.size >= KEPT_MAX) checked.clear();

@@ -1,14 +1,14 @@
 import { groupsOf } from '../../../formats/regex/compile.ts';
 import { regexIfValid, type Regex } from '../../../formats/regex/regex.ts';
 
-/** A pattern of a configuration file, in the syntax of PCRE or Go. */
+/** A regular expression from a configuration file, in PCRE or Go syntax. */
 export interface Pattern {
 	regex: Regex;
-	/** The name of each group, or ''. */
+	/** The name of each capture group, or '' for an unnamed group. */
 	names: readonly string[];
 }
 
-/** @returns undefined if the syntax is wrong */
+/** Compiles a PCRE or Go regular expression. Returns undefined if the syntax is invalid. */
 export function patternOf(text: string, ignoresCase = false): Pattern | undefined {
 	const source = text.replace(/^(\^?)\(\?i\)/, '$1');
 	const plain = source.replaceAll('(?P<', '(?<');

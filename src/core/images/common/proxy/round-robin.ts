@@ -1,4 +1,7 @@
-/** Takes turns, and spreads those of a heavy server evenly among the others'. */
+/**
+ * Smooth weighted round-robin. Servers with higher weights are chosen more often, but interleaved with the other
+ * servers.
+ */
 export class RoundRobin<Server extends object> {
 	private readonly credits = new WeakMap<Server, number>();
 

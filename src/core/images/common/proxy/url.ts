@@ -1,6 +1,6 @@
 import { bytesOf, textOf } from '../../../sim/utf8.ts';
 
-/** Turns %41 into A. */
+/** Decodes percent-encoding, such as %41 to A. */
 export function unescapeUrl(text: string): string {
 	return text.replace(/(%[\da-f]{2})+/gi, (escaped) =>
 		textOf(
@@ -12,7 +12,7 @@ export function unescapeUrl(text: string): string {
 	);
 }
 
-/** Escapes what can't be in the path of a URL. */
+/** Percent-encodes the characters that aren't allowed in a URL path. */
 export function escapeUrl(path: string): string {
 	return path.replace(/[^!-~]+|[#%?]/gu, (text) =>
 		bytesOf(text)

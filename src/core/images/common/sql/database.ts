@@ -7,22 +7,22 @@ import { fit, textOf, timeText } from './values.ts';
 export interface Table {
 	columns: Column[];
 	rows: Value[][];
-	/** The next number of its serial column. */
+	/** The next value of the table's auto-increment column. */
 	next: number;
 }
 
-/** Name → table. Plain data: it's kept as JSON in the database's volume. */
+/** Tables by name. This must be plain data, because it's saved as JSON in the database's volume. */
 export type Database = Record<string, Table>;
 export type Databases = Record<string, Database>;
 
 export interface Answer {
-	/** A table of texts, for those that ask for one. */
+	/** The columns of the result set, if the statement returns rows. */
 	columns?: { name: string; kind: Kind; isRequired: boolean }[];
 	rows?: (string | null)[][];
-	/** 'INSERT 0 1', as PostgreSQL reports. */
+	/** PostgreSQL's command tag, such as 'INSERT 0 1'. */
 	tag: string;
 	notice?: { kind: 'exists' | 'missing'; name: string };
-	/** USE has chosen another database. */
+	/** The database selected by a USE statement. */
 	use?: string;
 }
 
@@ -35,7 +35,7 @@ export interface Client {
 	nowMs: number;
 }
 
-/** Databases that nobody sees the inside of. */
+/** System databases, whose contents aren't simulated. */
 const SYSTEM = ['information_schema', 'mysql', 'performance_schema', 'sys', 'template0', 'template1'];
 
 export function isReading({ kind }: Statement): boolean {
@@ -160,7 +160,7 @@ function missing({ name, at, database }: TableName, client: Client, isDropped = 
 }
 
 function open(name: TableName, client: Client): { table: Table; scope: Scope } {
-	// PostgreSQL's own tables and views.
+	// PostgreSQL's system catalogs aren't simulated.
 	if (client.dialect === 'postgres' && /^pg_/.test(name.name))
 		throw new SqlError({ kind: 'unsimulated', what: `the table ${name.name}` });
 	const database = databaseOf(name, client);
@@ -189,7 +189,7 @@ function select(statement: Statement & { kind: 'select' }, client: Client): Answ
 	const rows = (table?.rows ?? [[]]).filter(
 		(row) => !statement.where || isTrue(valueOf(statement.where, [row], { ...inItems, clause: 'where clause' }))
 	);
-	// A number names a column of the answer.
+	// Resolves a GROUP BY or ORDER BY term, which may refer to a selected column by position or alias.
 	const meant = (by: Expression): Expression =>
 		(by.kind === 'value' && typeof by.value === 'number' ? items[by.value - 1]?.expression : undefined) ??
 		(by.kind === 'column' ? items.find(({ alias }) => alias === by.name)?.expression : undefined) ??
@@ -201,7 +201,7 @@ function select(statement: Statement & { kind: 'select' }, client: Client): Answ
 	const used = [...items.map(({ expression }) => expression), ...statement.order.map(({ by }) => meant(by))];
 	if (isGrouped && !used.every((expression) => isAggregate(expression) || isKey(expression)))
 		throw new SqlError({ kind: 'unsimulated', what: statement.text });
-	/** The rows behind each row of the answer. */
+	/** Each group holds the table rows that produce one result row. */
 	let groups = isGrouped ? grouped(rows, keys, inItems) : rows.map((row) => [row]);
 	for (const { by, isDescending } of [...statement.order].reverse()) {
 		const value = (group: Value[][]): Value => valueOf(meant(by), group, { ...inItems, clause: 'order clause' });
@@ -222,7 +222,7 @@ function select(statement: Statement & { kind: 'select' }, client: Client): Answ
 	}
 }
 
-/** In the order in which they first appear. Without keys, there's one group, even if it's empty. */
+/** Groups rows by `keys`, in order of first appearance. Without keys, returns a single group, which may be empty. */
 function grouped(rows: Value[][], keys: readonly Expression[], scope: Scope): Value[][][] {
 	if (keys.length === 0) return [rows];
 	const groups = new Map<string, Value[][]>();
@@ -235,7 +235,7 @@ function grouped(rows: Value[][], keys: readonly Expression[], scope: Scope): Va
 	return [...groups.values()];
 }
 
-/** PostgreSQL has rows without a value at the end, MySQL at the beginning. */
+/** Compares two sort keys. PostgreSQL sorts NULL last, and MySQL sorts it first. */
 function compareKeys(a: Value, b: Value, client: Client): number {
 	if (a !== null && b !== null) return compare(a, b, client);
 	return a === b ? 0 : (a === null) === (client.dialect === 'postgres') ? 1 : -1;
@@ -254,7 +254,10 @@ function nameOf(expression: Expression, text: string, dialect: Dialect): string 
 	return expression.kind === 'call' ? expression.name : '?column?';
 }
 
-/** Whether a column of the answer never holds NULL: MySQL's tables leave room for the word. */
+/**
+ * Returns true if a result column can never be NULL. The mysql client makes nullable columns wide enough for the word
+ * "NULL".
+ */
 function isRequired(expression: Expression, scope: Scope): boolean {
 	if (expression.kind === 'column') return columnOf(expression, scope).isRequired;
 	if (expression.kind === 'call')
@@ -297,7 +300,10 @@ function insert({ table: name, columns: named, rows }: Statement & { kind: 'inse
 	return { tag: `INSERT 0 ${rows.length}` };
 }
 
-/** @throws SqlError for a row that a column's rules don't allow */
+/**
+ * Checks a row against the NOT NULL, PRIMARY KEY and UNIQUE constraints.
+ * @throws SqlError if a constraint is violated
+ */
 function refuse(
 	row: readonly Value[],
 	name: string,
@@ -327,7 +333,7 @@ function refuse(
 	}
 }
 
-/** MySQL's names of types. */
+/** The type names that MySQL's DESCRIBE prints, where they differ from the internal names. */
 const MYSQL_TYPES: Readonly<Record<string, string>> = {
 	integer: 'int',
 	boolean: 'tinyint(1)',
@@ -353,7 +359,7 @@ function describe({ columns }: Table): Answer {
 	};
 }
 
-/** '(10,2)' */
+/** Formats a column type's size, such as '(10,2)'. */
 export function sizeText({ name, size, scale }: Column['type']): string {
 	if (name === 'decimal') return size === undefined ? '' : `(${size},${scale ?? 0})`;
 	return size === undefined || !['varchar', 'char'].includes(name) ? '' : `(${size})`;
