@@ -1,4 +1,7 @@
-<!-- @component Under a phone's terminal: the step's commands as chips, the keys a phone lacks, and an input row of our own (IME-safe). -->
+<!--
+	@component The input area below the terminal on phones: the step's commands as chips, extra keys, and a text field
+	that works with IMEs.
+-->
 <script lang="ts">
 	import { untrack } from 'svelte';
 	import { firstUnfilledPlaceholder, fillCommand, showCommand } from '../../../core/lesson/script/placeholders.ts';
@@ -24,10 +27,10 @@
 	$effect(() => {
 		const text = atPrompt?.text;
 		untrack(() => line.follow(text));
-		// The end is what has changed.
+		// Scroll the field to the end of the line, where the text has changed.
 		requestAnimationFrame(() => field && (field.scrollLeft = field.scrollWidth));
 	});
-	// "Fix it" also replaces what hasn't been sent yet.
+	// When the page replaces the shell's line (as "Fix it" does), also discard unsent text in the field.
 	$effect(() => {
 		terminals.onReplace = () => line.drop();
 		return () => (terminals.onReplace = undefined);
@@ -87,13 +90,13 @@
 	function typed(isComposing: boolean): void {
 		terminals.screens.showCursor(machine);
 		if (isComposing) return;
-		// Phones replace straight quotes and two hyphens while one types.
+		// Undo the smart quotes and dashes that phones substitute during typing.
 		line.text = plainQuotes(field.value);
 		terminals.checkPunctuation(machine, line.text);
 	}
 
 	function key(event: KeyboardEvent): void {
-		// While an IME composes, these keys are for its list.
+		// During IME composition, Enter and the arrow keys control the candidate list.
 		if (event.isComposing) return;
 		if (event.key === 'Enter') line.end('\r');
 		else if (event.key === 'ArrowUp' || event.key === 'ArrowDown') line.edit(event.key === 'ArrowUp' ? UP : DOWN);
@@ -101,7 +104,7 @@
 		event.preventDefault();
 	}
 
-	/** The on-screen keyboard stays open. */
+	/** Keeps the focus in the text field, so that the on-screen keyboard stays open. */
 	const keepFocus = (event: MouseEvent): void => event.preventDefault();
 </script>
 
@@ -163,7 +166,7 @@
 		grid-template-columns: minmax(0, 1fr);
 	}
 
-	/* One row of what is above the field, scrolled sideways: a low screen has no room for two. */
+	/* In landscape, chips and keys share one scrolling row, because two rows don't fit. */
 	.low {
 		padding: 0.25rem 0.5rem;
 		border-top: 1px solid var(--line);
@@ -233,7 +236,7 @@
 		box-shadow: inset 4px 0 0 var(--honey);
 	}
 
-	/* From edge to edge, so that each of the eight keys is as wide as a thumb. */
+	/* Use the full screen width, so that each key is large enough to tap. */
 	.keys {
 		display: grid;
 		grid-auto-columns: minmax(44px, 1fr);

@@ -1,4 +1,4 @@
-<!-- @component One terminal's text from before a reload. It takes keys until the live terminal below it is ready. -->
+<!-- @component Shows a terminal's saved text after a reload, and accepts typing until the live terminal is ready. -->
 <script lang="ts">
 	import { onMount } from 'svelte';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
@@ -10,7 +10,7 @@
 		session: Session;
 		machine: string;
 		preview: Preview;
-		/** The live terminal can take over. */
+		/** True once the live terminal is ready to take over. */
 		isOver: boolean;
 		onend: () => void;
 	}
@@ -19,9 +19,9 @@
 	const settings = useSettings();
 	let label = $derived(settings.t.terminal.label(machine));
 	let text = $derived(preview.texts?.[machine] ?? `root@${machine} $ `);
-	/** The text, split at its prompts. Those have the odd indexes. */
+	/** The text split at its prompts, with the prompts at odd indexes. */
 	let pieces = $derived(text.split(/^(\S+@\S+ [$#])(?= |$)/m));
-	/** Keys are only shown at the shell's prompt, because a program may be asking for a password. */
+	/** Typing is only echoed at a shell prompt, because a running program may be reading a password. */
 	let isAtPrompt = $derived(pieces.length > 1 && !pieces.at(-1)!.includes('\n'));
 
 	let screen: HTMLElement;
@@ -64,7 +64,7 @@
 		overflow: auto;
 	}
 
-	/* The lines are the terminal's rows, and wide tables scroll sideways there, too. */
+	/* Don't wrap: the text is already split into terminal rows, and wide tables should scroll sideways. */
 	.first-screen p {
 		white-space: pre;
 	}

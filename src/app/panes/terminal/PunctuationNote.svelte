@@ -17,10 +17,11 @@
 		const { chinese, found, needs } = explainTraps(command);
 		return t.terminal.punctuation(chinese, found, needs);
 	});
-	/** It doesn't come back with each further letter, but with the next command. */
+	/** Once dismissed, the note stays hidden until its message changes. */
 	let isDismissed = $derived(sentence === undefined);
 
-	// A line that arrives together with its Enter, as from a phone's keyboard, never stands at the prompt.
+	// The last command, if it failed. It's checked too, because a line sent together with Enter (as on phones) is never
+	// checked at the prompt.
 	let failed = $derived.by(() => {
 		void session.facts.version;
 		const last = session.facts.cluster.commands.findLast((one) => one.machine === machine);

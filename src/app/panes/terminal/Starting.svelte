@@ -1,4 +1,4 @@
-<!-- @component Says what the terminals are waiting for, once that has taken a while. -->
+<!-- @component A loading indicator for the terminals, shown if starting takes noticeably long. -->
 <script lang="ts">
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';

@@ -1,4 +1,7 @@
-<!-- @component The screen of one machine: an xterm that fits its place in the same frame. Its children are notes, which float over it. -->
+<!--
+	@component One machine's xterm.js terminal, sized to fit its container. Children are notes that float over the
+	terminal.
+-->
 <script lang="ts">
 	import { untrack, type Snippet } from 'svelte';
 	import { TERMINAL } from '../xterm/parts.ts';
@@ -12,7 +15,7 @@
 	let { session, machine, children }: { session: Session; machine: string; children: Snippet } = $props();
 	const settings = useSettings();
 	let place: HTMLElement;
-	// With the font already loaded, the terminal can take keys right away.
+	// Check the font synchronously, so that the terminal opens without delay if the font is cached.
 	let hasFont = $state(hasTerminalFont());
 	let ready = $derived(hasFont && TERMINAL.now !== undefined);
 
@@ -28,7 +31,7 @@
 			isShown = true;
 		};
 		if (screens.isOpen(machine)) return show();
-		// Keys can get in between.
+		// Run each step in its own task, so that keystrokes can be handled in between.
 		const steps = [...screens.opening(machine, place), show];
 		let timer: ReturnType<typeof setTimeout> | undefined;
 		const next = (): void => {
@@ -50,7 +53,7 @@
 		if (!isShown) return;
 		let before = '';
 		return session.terminals.screens.watch(machine, place, (now) => {
-			// Most letters change none of it.
+			// Skip redundant updates, because most keystrokes don't change the viewport state.
 			const described = JSON.stringify(now);
 			if (described !== before) sight = now;
 			before = described;
@@ -62,15 +65,15 @@
 	let notesBox = $state.raw<DOMRectReadOnly | undefined>();
 	let reminderBox = $state.raw<DOMRectReadOnly | undefined>();
 	let hasReminder = $derived(hasFocus && !settings.touch);
-	/** Pixels from the first row to where nothing is printed. The buttons of `Beyond` have the next rows. */
+	/** The offset in pixels at which notes can start: below the output and the scroll buttons. */
 	let freeFrom = $derived(sight ? (sight.used + 1.5) * sight.rowHeight : 0);
-	/** Notes lie below the output, or else over its oldest rows. */
+	/** True if the notes fit below the output. Otherwise they cover its top rows. */
 	let hasRoomBelow = $derived(!sight || freeFrom + (notesBox?.height ?? 0) <= sight.rows * sight.rowHeight);
 
 	$effect(() => {
 		const observer = new ResizeObserver(() => session.terminals.screens.fit(machine));
 		observer.observe(place);
-		// A font that comes late has other letters than those that were measured.
+		// Fit again once fonts have loaded, because the character size may have changed.
 		void document.fonts.ready.then(() => session.terminals.screens.fit(machine));
 		return () => observer.disconnect();
 	});
@@ -112,7 +115,7 @@
 		min-height: 0;
 	}
 
-	/* The buttons of `Beyond` stand in for its scroll bar. */
+	/* Hide the horizontal scrollbar, because the scroll buttons replace it. */
 	.terminal {
 		position: absolute;
 		inset: var(--head) 0 0 0.75rem;
@@ -121,7 +124,7 @@
 		scrollbar-width: none;
 	}
 
-	/* Up and down: touch-scroll.ts. */
+	/* The browser only handles horizontal panning. touch-scroll.ts handles vertical scrolling. */
 	.terminal,
 	.terminal :global(*) {
 		touch-action: pan-x;
@@ -144,7 +147,7 @@
 		font-weight: 600;
 	}
 
-	/* They take no room, so the terminal keeps its size. */
+	/* Notes are overlaid, so that they don't resize the terminal. */
 	.notes {
 		position: absolute;
 		z-index: 3;
@@ -155,7 +158,7 @@
 		pointer-events: none;
 	}
 
-	/* It would move with every moment that somebody looks at. */
+	/* Pin the history note to the bottom, so that it doesn't jump around while the learner seeks. */
 	.notes:has(:global(.past)):not(.over) {
 		inset-block: auto var(--foot);
 	}
@@ -169,7 +172,7 @@
 		line-height: 1.35;
 	}
 
-	/* At the right, they cover less of the output. */
+	/* Right-align overlaid notes, so that they cover less output. */
 	.over > :global(:is(a, button, p)) {
 		margin-left: auto;
 	}
@@ -191,22 +194,22 @@
 		box-sizing: border-box;
 	}
 
-	/* Of a wide terminal, the bar that scrolls up and down stays at the edge of the view. */
+	/* Keep the vertical scrollbar visible when the terminal is wider than its container. */
 	.terminal :global(.xterm .scrollbar.vertical) {
 		translate: calc(-1 * var(--beyond));
 	}
 
-	/* A blinking cursor is drawn 60 times a second, so it rests ten seconds after the last change, as in other terminals. */
+	/* Stop blinking after ten seconds of inactivity, because the animation repaints 60 times a second. */
 	.terminal :global(.xterm-cursor-blink) {
 		animation-iteration-count: 10 !important;
 	}
 
-	/* The field that takes the keys is out of sight, but its own cursor would blink, too. */
+	/* Stop the caret of xterm's hidden textarea from blinking too. */
 	.terminal :global(.xterm-helper-textarea) {
 		caret-animation: manual;
 	}
 
-	/* A name whose mark has the ring: xterm underlines it by itself, solid. */
+	/* Make xterm's underline for hovered names dotted instead of solid. */
 	.terminal :global(.xterm-rows span[style*='underline']) {
 		text-decoration-style: dotted !important;
 		text-underline-offset: 2px;
@@ -216,7 +219,7 @@
 		background: transparent !important;
 	}
 
-	/* The cursor may be scrolled out of sight. */
+	/* Show the focus with a bar at the left edge, because the cursor may be scrolled out of view. */
 	.terminal:has(:global(.xterm.focus)) {
 		box-shadow:
 			-0.625rem 0 0 var(--term-bg),

@@ -1,4 +1,4 @@
-<!-- @component One machine's terminal in the pane. Beside others, it has a head with its name. -->
+<!-- @component One machine's terminal. In a split view, it has a header with the machine's name. -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
 	import Icon from '../../ui/icons/Icon.svelte';
@@ -13,7 +13,7 @@
 		session: Session;
 		machine: string;
 		hasHead: boolean;
-		/** Further notes. */
+		/** Additional notes to show over the terminal. */
 		children: Snippet;
 	}
 

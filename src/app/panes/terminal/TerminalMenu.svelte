@@ -1,4 +1,4 @@
-<!-- @component What else can be done with the terminals: add files, copy, split and maximize. -->
+<!-- @component The terminal menu: copy, add files, split and maximize. -->
 <script lang="ts">
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';

@@ -1,4 +1,7 @@
-<!-- @component What the page has to say about one terminal: it shows the past, a command hangs or can't work, its machine is down, or there's a token for it. -->
+<!--
+	@component The notes shown over a terminal, for example about a hanging command, a machine that's down, or a join
+	token to insert.
+-->
 <script lang="ts">
 	import MachineGlyph from '../../ui/icons/MachineGlyph.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
@@ -18,14 +21,14 @@
 	let isActive = $derived(machine === terminals.shown);
 	let mark = $derived(markOf(session, machine));
 	let trouble = $derived(troubleOf(mark, t));
-	/** Phones offer it above their input box. */
+	/** The token offer. On phones, `PhoneInput` shows it instead. */
 	let offer = $derived(isActive && !settings.touch ? tokenOffer(session, machine, t) : undefined);
 	let drill = $derived.by(() => {
 		void session.facts.version;
 		const last = session.facts.cluster.commands.findLast((command) => command.machine === machine);
 		return last?.code !== undefined && /swarmlab +drill/.test(last.line) && last;
 	});
-	/** Its code isn't loaded before a command has ended or is hanging. */
+	/** Only load this component once a command has finished or is hanging. */
 	let ErrorOffer = $derived(
 		!isEmbedded && (terminals.lastPrinted[machine] ?? session.playback.status.waits?.hangs[machine])
 			? ERROR_OFFER.now?.default

@@ -1,4 +1,4 @@
-<!-- @component Tabs of the machines, the terminal of one of them (or of several side by side), and the editor. Takes the session. -->
+<!-- @component The terminal pane: machine tabs, one or more terminals, and the editor. -->
 <script lang="ts">
 	import { EDITOR_PANE } from '../editor/parts.ts';
 	import { SUGGESTIONS } from '../../tools/sandbox/lazy.ts';
@@ -21,13 +21,13 @@
 
 	interface Props {
 		session: Session;
-		/** In another page: it has no menu, and files can't be dropped onto it. */
+		/** True in an embed, which has no terminal menu and doesn't accept dropped files. */
 		isEmbedded?: boolean;
-		/** Machines that have a tab, even if another one is in view; [] for all. */
+		/** The machines that get a tab, in addition to the active machine. Empty means all machines. */
 		offered?: readonly string[];
-		/** What has a tab beside them. */
+		/** Other panes that get a tab, such as the browser. */
 		panes?: readonly PaneName[];
-		/** Whether the machines' files can be edited, and others be added. */
+		/** True if files can be edited and imported. */
 		hasFiles?: boolean;
 	}
 
@@ -42,8 +42,8 @@
 		if (session.stopped || session !== lessonNav.session) dropEarlyPage();
 	});
 	/**
-	 * What a new sandbox was started from, until its live terminal takes the keys. All of them begin with the same prompt. In
-	 * other pages, the terminal may have to refuse keys.
+	 * Set while a new sandbox shows the placeholder prompt. Embeds don't use the placeholder, because they may be
+	 * read-only.
 	 */
 	let prompted = $state.raw<Session['begun']>();
 	$effect(() => {
@@ -52,7 +52,7 @@
 		if (session.phase === 'starting' && !touch && !isEmbedded && isNewSandbox) prompted = begun;
 	});
 
-	/** The session's preview, kept until the live terminals take the keys. */
+	/** The saved terminal text, retained until the live terminals accept input. */
 	let preview = $state.raw<Session['preview']>();
 	$effect(() => {
 		if (session.phase === 'starting') preview = session.preview;
@@ -66,13 +66,13 @@
 		if (!touch && fitsEditor(box.width / settings.scale)) return 'beside';
 		return terminals.isBehindEditor ? 'instead' : 'closed';
 	});
-	/** Side by side where there is room; else the active one. */
+	/** The machines whose terminals are visible. If space is short, only the active terminal is shown. */
 	let columns = $derived(
 		touch || settings.layout === 'sheet' || editor === 'beside'
 			? terminals.columns.machines.filter((name) => name === terminals.shown)
 			: terminals.columns.machines
 	);
-	/** The machine whose terminal opens behind the first prompt while the worker is still loading. */
+	/** The machine with the placeholder prompt. Its real terminal opens underneath while the worker loads. */
 	let early = $derived(session.phase === 'starting' && session.begun?.lesson && !session.stopped && earlyMachine());
 	let label = $derived(
 		editor === 'instead' ? t.editor.tab : terminals.pane ? t.panes[terminals.pane] : t.terminal.label(terminals.shown)
@@ -87,7 +87,7 @@
 	function leadToInput({ target }: MouseEvent): void {
 		if ((target as Element).closest('button, a')) return;
 		if (phoneInput) phoneInput.focus();
-		// The margins around xterm look like a part of it.
+		// Treat a click on the terminal's margin as a click on the terminal.
 		else if (hasTerminals && (target as Element).matches('.place, .terminal, .beyond'))
 			terminals.screens.focus((target as Element).closest<HTMLElement>('[data-terminal]')!.dataset['terminal']!);
 	}

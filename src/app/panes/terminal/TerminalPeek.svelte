@@ -1,4 +1,4 @@
-<!-- @component On a phone, the terminal in which a command of the lesson runs, below the lesson. Takes the session. -->
+<!-- @component A small terminal below the lesson text on phones, which shows the running command. -->
 <script lang="ts">
 	import Icon from '../../ui/icons/Icon.svelte';
 	import MachineGlyph from '../../ui/icons/MachineGlyph.svelte';

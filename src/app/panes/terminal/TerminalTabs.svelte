@@ -1,4 +1,4 @@
-<!-- @component A tab for each machine, for the panes beside them, and for the editor. Where they don't all fit, a menu has the machines, too. -->
+<!-- @component Tabs for the machines, the other panes and the editor. Adds a machine menu if the tabs overflow. -->
 <script lang="ts">
 	import MachineGlyph from '../../ui/icons/MachineGlyph.svelte';
 	import type { PaneName } from '../../simulation/session/pane-names.ts';
@@ -9,12 +9,12 @@
 
 	interface Props {
 		session: Session;
-		/** Machines that have a tab, even if another one is in view; [] for all. */
+		/** The machines that get a tab, in addition to the active machine. Empty means all machines. */
 		offered: readonly string[];
 		/** Machines whose terminals are in view. */
 		columns: readonly string[];
 		panes: readonly PaneName[];
-		/** Where the editor is; undefined if there's none. */
+		/** The editor's position relative to the terminal, or undefined if editing is disabled. */
 		editor: 'closed' | 'beside' | 'instead' | undefined;
 	}
 
@@ -24,7 +24,7 @@
 	let terminals = $derived(session.terminals);
 
 	let tabs = $derived.by(() => {
-		// While they're starting, it's known which ones there will be.
+		// While the session is starting, take the machines from the cluster's definition.
 		const machines = session.machines.length > 0 ? session.machines : (session.shape?.machines ?? []);
 		return machines
 			.filter(({ name }) => offered.length === 0 || offered.includes(name) || name === terminals.shown)
@@ -41,11 +41,11 @@
 	let machineList: HTMLElement;
 	let room = $state.raw<DOMRectReadOnly | undefined>();
 	let isCrowded = $state(false);
-	// A terminal may have been opened from a diagram, while its tab is out of sight.
+	// Scroll the active tab into view, because a terminal can also be opened from a diagram.
 	$effect(() => {
 		void [room, tabs.length];
 		const tab = machineList.querySelector(`[data-machine="${terminals.shown}"]`);
-		// Measuring at once would lay out a new page in the task that has made it.
+		// Measure in the next frame, to avoid a forced layout during the initial render.
 		const frame = requestAnimationFrame(() => {
 			isCrowded = machineList.scrollWidth > machineList.clientWidth + 8;
 			if (tab) scrollToTab(tab);
@@ -53,7 +53,7 @@
 		return () => cancelAnimationFrame(frame);
 	});
 
-	/** `scrollIntoView` would also scroll the page around an embedded lab. */
+	/** Scrolls the tab list. Avoids `scrollIntoView`, which would also scroll an embed's host page. */
 	function scrollToTab(tab: Element): void {
 		const list = machineList.getBoundingClientRect();
 		const { left, right } = tab.getBoundingClientRect();
@@ -71,7 +71,10 @@
 		else session.files.show();
 	}
 
-	/** The editor would take the keyboard, so its tab waits for Enter. */
+	/**
+	 * Moves between tabs with the arrow keys. The editor's tab is focused but not activated, because the editor would
+	 * take the focus.
+	 */
 	function arrows(event: KeyboardEvent): void {
 		const way = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
 		const all = [...(event.currentTarget as HTMLElement).querySelectorAll<HTMLElement>('[role=tab]')];
@@ -174,7 +177,7 @@
 		}
 	}
 
-	/* In view, but not the active one. */
+	/* `.beside` marks a tab whose pane is visible but not active. */
 	.beside,
 	.tab[aria-selected='true'] {
 		background: var(--term-bg);
@@ -202,7 +205,7 @@
 		color: var(--ink-3);
 	}
 
-	/* In the padding, so that the tabs stay where they are. */
+	/* Place the unread dot in the tab's padding, so that it doesn't shift the tabs. */
 	.dot {
 		position: absolute;
 		top: calc(50% - 0.625rem);

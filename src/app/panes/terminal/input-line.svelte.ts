@@ -1,21 +1,24 @@
 import { CLEAR_LINE } from '../../simulation/session/terminals.svelte.ts';
 
-/** A command without the line breaks that only make it easier to read. A box of one line would drop them, but not their backslashes. */
+/** Joins backslash-continued lines. A single-line input would drop the newlines but keep the backslashes. */
 export const inOneLine = (command: string): string => command.replace(/\s*\\\n\s*/g, ' ');
 
 /**
- * A phone's input box, which shows the line at the shell's prompt. The shell only hears of changes when a key needs it to, so
- * history and completion are the shell's own, and their result can be edited in the box.
+ * Keeps the phone's input field in sync with the shell's command line. Edits stay local until a key such as Tab or
+ * Enter is pressed, so that the shell still provides history and completion.
  */
 export class InputLine {
 	text = $state('');
-	/** What the shell's line is, or will be once it has read what was sent. */
+	/** The shell's command line, including keys that were sent but haven't been processed yet. */
 	private sent = '';
 	private hasPrompt = false;
 
 	constructor(private readonly type: (keys: string) => void) {}
 
-	/** The shell's line has changed. What has been typed into the box since stays. @param line undefined: there's no prompt */
+	/**
+	 * Updates the field from the shell's line, unless the field has unsent edits.
+	 * @param line the shell's line, or undefined if there's no prompt
+	 */
 	follow(line: string | undefined): void {
 		const shown = inOneLine(line ?? '');
 		if (this.text === this.sent) this.text = shown;
@@ -23,19 +26,22 @@ export class InputLine {
 		this.hasPrompt = line !== undefined;
 	}
 
-	/** Forgets what hasn't been sent. */
+	/** Discards unsent edits. */
 	drop(): void {
 		this.text = this.sent;
 	}
 
-	/** Sends a key that changes the line, such as Tab. A program without a prompt shows the result by itself. */
+	/**
+	 * Sends a key that edits the line, such as Tab. If there's no prompt, clears the field, because the running program
+	 * echoes its own input.
+	 */
 	edit(key: string): void {
 		if (!this.hasPrompt) return this.end(key);
 		this.send(key);
 		this.sent = this.text;
 	}
 
-	/** Sends a key after which the line is gone, such as Enter. */
+	/** Sends a key that ends the line, such as Enter, and clears the field. */
 	end(key: string): void {
 		this.send(key);
 		this.text = this.sent = '';
@@ -44,8 +50,8 @@ export class InputLine {
 	private send(key: string): void {
 		const { text, sent } = this;
 		const change = text === sent ? '' : (sent === '' ? '' : CLEAR_LINE) + text;
-		// Several lines are pasted, and a key mustn't be a part of that.
-		// And a line that's replaced and sent in one go would look as if the page had played it (core/grading/own-steps.ts).
+		// Send the key separately in two cases. Multi-line text is sent as a paste, which mustn't include the key. And
+		// grading treats a line that's replaced and submitted in one input as autoplay.
 		const isApart = change.includes('\n') || (change.startsWith(CLEAR_LINE) && key === '\r');
 		for (const keys of isApart ? [CLEAR_LINE, text, key] : [change + key]) if (keys) this.type(keys);
 	}

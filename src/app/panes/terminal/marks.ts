@@ -7,7 +7,7 @@ export function markOf(session: Session, machine: string): MachineMark {
 	return markOfMachine(session.facts.cluster, machine, session.shapeOf(machine));
 }
 
-/** Why a machine doesn't work as usual; undefined if it does. */
+/** Returns a label for a machine that's down, off or paused, or undefined if it's running normally. */
 export function troubleOf({ condition }: MachineMark, t: PageTexts['terminal']): string | undefined {
 	return condition === 'down'
 		? t.down

@@ -3,12 +3,15 @@ import type { AppState } from '../../page/state/app-state.svelte.ts';
 import { verdictOf } from '../../page/state/step-activity.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 
-/** Whether the page may explain errors. It doesn't where learners are meant to work something out themselves. */
+/**
+ * Returns true if error explanations may be offered. They're withheld in incidents, assignments and unanswered
+ * questions.
+ */
 export function mayOfferErrors(
 	{ lessonNav, course }: Pick<AppState, 'lessonNav' | 'course'>,
 	session: Session
 ): boolean {
-	// The entries are about swarm mode, and the page of a real swarm comes without them.
+	// The explanations only cover swarm mode, and aren't included in the page for a real swarm.
 	if (!lessonNav.isSimulated || session.shape?.classic || session.facts.pastView || session.facts.isCopy) return false;
 	if (session !== lessonNav.session || !lessonNav.lesson) return true;
 	if (session.isCauseHidden || course.seedOf(lessonNav.lesson.id) !== undefined) return false;

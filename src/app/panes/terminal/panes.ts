@@ -3,7 +3,7 @@ import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 import type { PaneName } from '../../simulation/session/pane-names.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 
-/** What draws each pane beside the terminals. Their order is in simulation/session/pane-names.ts. */
+/** The component for each pane beside the terminals. simulation/session/pane-names.ts defines their order. */
 export const PANES: Readonly<Record<PaneName, Lazy<{ default: Component<{ session: Session }> }>>> = {
 	web: new Lazy(() => import('../browser/WebPane.svelte'))
 };

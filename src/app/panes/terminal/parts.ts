@@ -1,8 +1,8 @@
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 
-/** What terminals have below them on phones, and how they show up there while the lesson is in view. */
+/** The terminal components that only phones need. */
 export const SMALL_SCREEN = new Lazy(() => import('./small-screen.ts'));
-/** The buttons for what's beyond a terminal's edges. */
+/** The scroll buttons for terminal output that's out of view. */
 export const BEYOND = new Lazy(() => import('./Beyond.svelte'));
 export const WAITING_NOTES = new Lazy(() => import('./waiting-notes.ts'));
 export const DRILL_REPORT = new Lazy(() => import('../../tools/drill/ReportButton.svelte'));

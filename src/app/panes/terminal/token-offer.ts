@@ -3,7 +3,7 @@ import { tokenFor, type Token } from '../xterm/carried.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import { markOf } from './marks.ts';
 
-/** What another terminal has printed for this machine, and what the button says that inserts it. */
+/** Returns the token from another terminal that can be inserted on this machine, with the label for its button. */
 export function tokenOffer(
 	session: Session,
 	machine: string,
@@ -14,7 +14,7 @@ export function tokenOffer(
 	if (!token) return undefined;
 	if (token.text === token.token)
 		return { token, label: token.token.startsWith('SWMKEY') ? t.insertKey(token.from) : t.insertToken(token.from) };
-	// A machine that is in a swarm can't join one.
+	// Don't offer a join command to a machine that's already in a swarm.
 	if (markOf(session, machine).state !== 'none') return undefined;
 	return { token, label: t.insertCommand(token.from, token.isForManagers) };
 }

@@ -1,13 +1,13 @@
 import type { Terminal } from '@xterm/xterm';
 
-/** A line as it was printed, however many rows it takes. */
+/** A logical line of output, which may wrap over several rows. */
 export interface PrintedLine {
 	text: string;
 	/** First row, counted from the top of the buffer. */
 	row: number;
 }
 
-/** The machines' prompt, with or without a command behind it. */
+/** Matches a shell prompt at the start of a line. */
 export const PROMPT = /^\S+@\S+ [$#]( |$)/;
 export const isPrompt = ({ text }: PrintedLine): boolean => PROMPT.test(text);
 
@@ -16,7 +16,7 @@ export function cursorRow({ buffer: { active } }: Terminal): number {
 	return active.baseY + active.cursorY;
 }
 
-/** Lines from a row on, up to and with `last`, which is usually the one that has the cursor. */
+/** Returns the logical lines from row `from` to row `last`, inclusive. */
 export function linesFrom(terminal: Terminal, from: number, last = cursorRow(terminal)): PrintedLine[] {
 	const buffer = terminal.buffer.active;
 	const lines: PrintedLine[] = [];
@@ -25,7 +25,7 @@ export function linesFrom(terminal: Terminal, from: number, last = cursorRow(ter
 	for (let row = first; row <= last; row++) {
 		const line = buffer.getLine(row);
 		if (!line) break;
-		// Beyond its end, the buffer still has rows from before a resize.
+		// Check the length, because `getLine` can return stale rows past the end after a resize.
 		const goesOn = row + 1 < buffer.length && buffer.getLine(row + 1)!.isWrapped;
 		const text = line.translateToString(!goesOn);
 		if (line.isWrapped && lines.length > 0) lines.at(-1)!.text += text;
@@ -34,7 +34,7 @@ export function linesFrom(terminal: Terminal, from: number, last = cursorRow(ter
 	return lines;
 }
 
-/** What the last command has printed. */
+/** Returns the output of the last command. */
 export function lastOutput(lines: readonly PrintedLine[]): PrintedLine[] {
 	const end = lines.length > 0 && isPrompt(lines.at(-1)!) ? lines.length - 1 : lines.length;
 	return lines.slice(lines.slice(0, end).findLastIndex(isPrompt) + 1, end);

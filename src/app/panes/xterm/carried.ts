@@ -1,23 +1,21 @@
 import { PROMPT } from './buffer-lines.ts';
 
-/**
- * Something that one machine prints and another one needs: a token or key, with the command to join a swarm if there's one.
- */
+/** A join token or unlock key that was found in a terminal, and can be inserted into another terminal. */
 export interface Token {
 	token: string;
-	/** The whole command, or the same as `token`. */
+	/** The full `docker swarm join` command if one was printed, otherwise the same as `token`. */
 	text: string;
-	/** It stands in a line that was typed here, so it has arrived. */
+	/** True if the token was typed in this terminal, rather than printed by a command. */
 	isTyped: boolean;
-	/** Whoever uses it joins as a manager. */
+	/** True for a manager join token. */
 	isForManagers?: true;
 }
 
 const TOKEN = /\b(?:SWMTKN-1-[\w-]+|SWMKEY-1-[\w+/]+)|\btoken:\/\/[0-9a-f]{32}\b|^[0-9a-f]{32}$/;
 
 /**
- * The last token among the lines of a terminal. Docker 1.12 prints the command over several lines, with a backslash at the
- * end of each.
+ * Finds the last token in a terminal's lines. Handles Docker 1.12, which prints the join command over several
+ * backslash-continued lines.
  */
 export function findToken(lines: readonly string[]): Token | undefined {
 	const at = lines.findLastIndex((line) => TOKEN.test(line));
@@ -39,12 +37,12 @@ export function findToken(lines: readonly string[]): Token | undefined {
 	};
 }
 
-/** Tokens by machine: the last one that its terminal showed, and in which order they came. */
+/** The latest token in each machine's terminal. A higher `at` is more recent. */
 export type Tokens = Readonly<Record<string, Token & { at: number }>>;
 
 /**
- * What another terminal has printed last and this machine doesn't know yet.
- * @param isRead a program waits for what is typed there: only then has an unlock key a place
+ * Returns the most recently printed token, unless this machine's terminal already has it.
+ * @param isReadingInput true if a program on the machine is waiting for input. Unlock keys are only offered then.
  */
 export function tokenFor(machine: string, tokens: Tokens, isRead: boolean): (Token & { from: string }) | undefined {
 	const printed = Object.entries(tokens).filter(([, { isTyped }]) => !isTyped);
@@ -54,6 +52,6 @@ export function tokenFor(machine: string, tokens: Tokens, isRead: boolean): (Tok
 	return { ...last[1], from: last[0] };
 }
 
-/** Goes into an empty line as a whole command, and into one that has been begun as the token alone. */
+/** Returns the full command if the command line is empty, and otherwise only the token. */
 export const textToInsert = ({ text, token }: Token, line: string): string =>
 	/^\S+@\S+ [$#] *$/.test(line) ? text : token;

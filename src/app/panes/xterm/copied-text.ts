@@ -1,7 +1,7 @@
 import type { Terminal } from '@xterm/xterm';
 import { lastOutput, linesFrom } from './buffer-lines.ts';
 
-/** What's selected, or else what the last command has printed. */
+/** Returns the selected text, or the last command's output if nothing is selected. */
 export function textToCopy(terminal: Terminal): string {
 	if (terminal.hasSelection()) return terminal.getSelection();
 	return lastOutput(linesFrom(terminal, 0))

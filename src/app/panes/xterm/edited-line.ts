@@ -1,19 +1,22 @@
 import type { IMarker, Terminal } from '@xterm/xterm';
 import { cursorRow, linesFrom, PROMPT } from './buffer-lines.ts';
 
-/** What stands behind a prompt and hasn't been run yet. */
+/** The text typed at a prompt that hasn't been submitted yet. */
 export interface EditedLine {
 	text: string;
-	/** The prompt is a shell's first one, not that of a here-document or of a database. */
+	/** True at the shell's primary prompt. False at a continuation prompt or a database client's prompt. */
 	isCommand: boolean;
 }
 
 const BRACKETED_PASTE = 2004;
 const ANY_PROMPT = /^.*?[$#>] /;
 
-/** Reads the line that a shell is editing off the screen. A line editor asks for marks around pastes just before its prompt. */
+/**
+ * Reads the line being edited from the terminal's buffer. Prompts are detected by the escape sequence that enables
+ * bracketed paste.
+ */
 export class EditedLines {
-	/** How many lines have been begun. */
+	/** The number of prompts seen so far. */
 	count = 0;
 	private begin: IMarker | undefined;
 
@@ -28,7 +31,7 @@ export class EditedLines {
 		});
 	}
 
-	/** undefined while no line is being edited. */
+	/** The line being edited, or undefined if there's no prompt. */
 	get current(): EditedLine | undefined {
 		const { terminal, begin } = this;
 		const buffer = terminal.buffer.active;
@@ -41,9 +44,9 @@ export class EditedLines {
 	}
 }
 
-/** @param lines from the one with the prompt on */
+/** @param lines the terminal's lines, starting at the prompt */
 export function editedIn(lines: readonly string[]): EditedLine | undefined {
-	// After a list of completions, the prompt is drawn again.
+	// Use the last copy of the prompt, because the shell redraws it after listing completions.
 	const again = ANY_PROMPT.exec(lines[0] ?? '')?.[0];
 	const at = lines.findLastIndex((line) => PROMPT.test(line) || (again !== undefined && line.startsWith(again)));
 	const prompt = ANY_PROMPT.exec(lines[at] ?? '')?.[0];

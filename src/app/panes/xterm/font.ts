@@ -9,10 +9,10 @@ export function hasTerminalFont(): boolean {
 	return FACES.every((face) => document.fonts.check(face));
 }
 
-/** The longest that a terminal waits for its font. */
+/** How long a terminal waits for its font to load. */
 const FONT_MS = 3000;
 
-/** Settles when the bundled font can be measured, can't be had, or takes too long. */
+/** Resolves when the bundled font has loaded, failed or timed out. */
 export async function terminalFont(): Promise<void> {
 	const late = new Promise((resolve) => setTimeout(resolve, FONT_MS));
 	await Promise.race([Promise.allSettled(FACES.map((face) => document.fonts.load(face))), late]);

@@ -1,15 +1,16 @@
 /**
- * Esc Esc, then Tab or Shift+Tab, leaves a terminal (WCAG 2.1.2: no keyboard trap). The first Esc is held back until it's
- * clear that it was meant for the shell, so that leaving doesn't leave half a key sequence behind.
+ * Lets keyboard users leave a terminal by pressing Esc twice, then Tab or Shift+Tab (WCAG 2.1.2: no keyboard trap). Esc
+ * is buffered until the next key, so that leaving doesn't send the shell an incomplete escape sequence.
  *
- * Esc followed by Enter only runs the line. A real bash 5.2 rings the bell instead and ignores the Enter, however long you
- * wait in between (keyseq-timeout doesn't apply to Esc). But in a browser people press Esc to close things.
+ * Esc followed by Enter just runs the line, because browser users press Esc to close things. Real bash 5.2 would ring
+ * the bell and ignore the Enter (keyseq-timeout doesn't apply to Esc).
  */
 export class LeaveKeys {
 	private held = 0;
 
 	/**
-	 * @returns pass: whether the terminal may have this key. first: what must be sent before it.
+	 * Handles a key. In the result, `pass` is true if the terminal should get the key, and `first` is any buffered Esc to
+	 * send before it.
 	 */
 	press(key: string): { pass: boolean; first: string } {
 		if (key === 'Escape') {

@@ -1,14 +1,17 @@
 import type { Terminal } from '@xterm/xterm';
 import { cursorRow, isPrompt, linesFrom, type PrintedLine } from './buffer-lines.ts';
 
-/** Selects whole lines with Shift+↑ and Shift+↓, from the last one that was printed. Every other key ends it. */
+/**
+ * Selects whole lines with Shift+↑ and Shift+↓, starting at the last line of output. Any other key clears the
+ * selection.
+ */
 export class LineSelection {
-	/** Places in the list of lines: where it began, and where it has got to. */
+	/** The selection. `anchor` (the fixed end) and `head` (the moving end) are indexes into `lines`. */
 	private range: { lines: PrintedLine[]; anchor: number; head: number } | undefined;
 
 	constructor(private readonly terminal: Terminal) {}
 
-	/** @returns the line that it has got to, '' if there's none */
+	/** Moves the selection's head by one line, and returns that line's text, or '' if there is none. */
 	move(way: -1 | 1): string {
 		const { terminal } = this;
 		if (!terminal.hasSelection()) this.range = undefined;

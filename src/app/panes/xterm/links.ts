@@ -1,7 +1,7 @@
 import type { ILink, Terminal } from '@xterm/xterm';
 import type { ScreenListener } from './screens.ts';
 
-/** Links of one row (from 1): a line that goes on over several rows is read as a whole. */
+/** Returns the links that touch a 1-based row. Wrapped rows are joined before searching. */
 export function linksIn(
 	terminal: Terminal,
 	row: number,
@@ -17,7 +17,7 @@ export function linksIn(
 		if (!line || (y > first && !line.isWrapped)) break;
 		for (let x = 0; x < line.length; x++) {
 			const cell = line.getCell(x);
-			// The second half of a wide sign.
+			// Skip the second cell of a wide character.
 			if (!cell || cell.getWidth() === 0) continue;
 			const signs = cell.getChars() || ' ';
 			for (let i = 0; i < signs.length; i++) places.push({ x: x + 1, y: y + 1 });

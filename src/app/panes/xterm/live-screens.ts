@@ -5,26 +5,26 @@ import type { ScreenListener, ScreenLook } from './screens.ts';
 import { loadNotesFor, withTranslatedNotes } from './translated-notes.ts';
 
 /**
- * Some characters are wider or narrower since Unicode 11 than xterm believes by itself, such as emoji. Up to U+0486 there are
- * none, nor among punctuation and box drawings.
+ * Matches characters, such as emoji, whose width in Unicode 11 may differ from xterm's default. Code points up to
+ * U+0486, punctuation and box drawing are unaffected.
  */
 const MAY_DIFFER = /[^\0-\u0486\u2010-\u2063\u2500-\u259f]/;
 
 export { Terminal };
 
-/** One xterm for each machine. They live as long as the world, shown or not, so that nothing printed is lost. */
+/** Manages one xterm.js terminal per machine. Hidden terminals are retained, so that no output is lost. */
 export class LiveScreens {
-	/** Between two worlds. */
+	/** True while a new simulation is starting. */
 	isStarting = false;
 	private readonly screens = new Map<string, Screen>();
-	/** What machines without a terminal have printed. */
+	/** Buffered output of machines whose terminal hasn't been created yet. */
 	private readonly unwritten = new Map<string, string[]>();
-	/** The machine whose terminal was to get the focus, and is not in the page yet. */
+	/** The machine whose terminal should get the focus once it's in the DOM. */
 	private awaited = '';
-	/** Settles when xterm knows today's widths, or can't learn them. undefined: nothing has needed them. */
+	/** Resolves when the Unicode 11 addon has loaded or failed. Undefined until the addon is first needed. */
 	private widths: Promise<void> | undefined;
 	private hasWidths = false;
-	/** The last of the writes that are waiting for something to load. */
+	/** The tail of the queue of writes that are waiting for a lazy module. */
 	private lastWaiting: Promise<void> | undefined;
 
 	constructor(
@@ -32,7 +32,7 @@ export class LiveScreens {
 		public look: ScreenLook
 	) {}
 
-	/** The machine's terminal, which is made when it's first needed. */
+	/** Returns a machine's terminal, creating it on first use. */
 	of(machine: string): Screen {
 		const existing = this.screens.get(machine);
 		if (existing) return existing;
@@ -58,7 +58,10 @@ export class LiveScreens {
 		screen.write(text);
 	}
 
-	/** Several machines begin at once. Each gets its terminal in a task of its own, so that keys aren't held up. */
+	/**
+	 * Buffers output until the machine's terminal exists. Each terminal is created in a separate task, to keep the page
+	 * responsive when many machines start.
+	 */
 	private writeLater(machine: string, text: string): void {
 		const isFirst = this.unwritten.size === 0;
 		this.unwritten.set(machine, [...(this.unwritten.get(machine) ?? []), text]);
@@ -71,7 +74,9 @@ export class LiveScreens {
 		if (isFirst) setTimeout(next);
 	}
 
-	/** Writes at once, or after everything else that waits for widths or for the translations of notes. */
+	/**
+	 * Calls `write` as soon as the Unicode addon and translations that the text needs have loaded. Writes stay in order.
+	 */
 	inTurn(text: string, write: (shown: string) => void): void {
 		const { language } = this.look;
 		const awaited = [this.lastWaiting, this.hasWidths ? undefined : this.widths, loadNotesFor(text, language)].filter(
@@ -96,19 +101,22 @@ export class LiveScreens {
 		return this.screens.get(machine)?.terminal.element !== undefined;
 	}
 
-	/** What it takes to open a terminal before it's shown, in parts that each get a task. The page's first one takes longest. */
+	/**
+	 * Returns the steps for opening a terminal, to be run in separate tasks. The page's first terminal is the slowest, so
+	 * it's split into more steps.
+	 */
 	opening(machine: string, place: HTMLElement): (() => void)[] {
 		const openLater = (): void => {
 			const screen = this.of(machine);
 			screen.open(place);
 			if (this.awaited !== machine) return screen.drawCursor();
-			// Keys may be waiting, and their command needs the terminal's size.
+			// Fit before focusing, because pending keystrokes may start a command that needs the terminal's size.
 			screen.fit();
 			this.focus(machine);
 		};
 		if ([...this.screens.values()].some(({ terminal }) => terminal.element)) return [openLater];
 		return [
-			// xterm measures letters like this.
+			// Warm up canvas text measurement, which xterm.js uses.
 			() => void document.createElement('canvas').getContext('2d')?.measureText('W'),
 			() => void this.of(machine),
 			() => void this.of(machine).open(place),
@@ -130,7 +138,7 @@ export class LiveScreens {
 		this.screens.get(machine)?.fit();
 	}
 
-	/** Moves the focus into a terminal; as soon as it is shown, if it is about to be. */
+	/** Focuses a terminal, or defers the focus until the terminal is shown. */
 	focus(machine: string): void {
 		const { terminal } = this.of(machine);
 		const isShown = terminal.element?.isConnected ?? false;
@@ -143,14 +151,14 @@ export class LiveScreens {
 		return Object.fromEntries([...this.screens].map(([machine, screen]) => [machine, screen.lastRows]));
 	}
 
-	/** A new world: blank screens, same places. */
+	/** Clears all terminals for a new simulation, leaving them in the DOM. */
 	clear(): void {
 		this.isStarting = true;
 		this.unwritten.clear();
 		for (const screen of this.screens.values()) screen.clear();
 	}
 
-	/** Tells a new world how large the screens are. */
+	/** Sends the terminals' sizes to a newly started simulation. */
 	announce(): void {
 		this.isStarting = false;
 		for (const screen of this.screens.values()) screen.announce();

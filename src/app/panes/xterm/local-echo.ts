@@ -1,9 +1,11 @@
 import type { Terminal } from '@xterm/xterm';
 
-/** A shell that hasn't printed a letter by then won't, such as that of a machine without power. */
+/**
+ * How long to wait for the shell's echo before erasing locally echoed characters. A powered-off machine never echoes.
+ */
 const LIMIT_MS = 1000;
 
-/** What this needs of a terminal. */
+/** The part of xterm's `Terminal` that `LocalEcho` uses. */
 export type Screen = Pick<Terminal, 'cols' | 'write'> & {
 	modes: Pick<Terminal['modes'], 'bracketedPasteMode'>;
 	buffer: {
@@ -14,20 +16,23 @@ export type Screen = Pick<Terminal, 'cols' | 'write'> & {
 };
 
 /**
- * Draws a letter at the end of a prompt's line as soon as it's typed, and leaves it out of what the shell prints then. The
- * shell runs in the worker, so on a slow machine its own echo comes a frame later. The screen ends up the same as without this.
+ * Draws characters typed at the end of a command line immediately, and then strips them from the shell's echo. This
+ * hides the round trip to the worker, and doesn't change the final screen.
  */
 export class LocalEcho {
-	/** Letters that are drawn, and that the shell hasn't printed yet. */
+	/** Characters that were drawn locally, but that the shell hasn't echoed yet. */
 	private ahead = '';
-	/** The last letter typed, while the shell has to show first that it prints letters as they are. */
+	/**
+	 * The last character typed while local echo is disabled. If the shell echoes it unchanged, local echo is enabled
+	 * again.
+	 */
 	private tested: string | undefined;
 	private isTrusted = true;
 	private timer: ReturnType<typeof setTimeout> | undefined;
 
 	constructor(private readonly screen: Screen) {}
 
-	/** @param text what has just been typed, before the shell gets it */
+	/** Echoes typed text if possible. Call this before sending the text to the shell. */
 	type(text: string): void {
 		this.tested = undefined;
 		if (!/^[ -~]$/.test(text) || !this.isAtEndOfPrompt()) return;
@@ -44,7 +49,7 @@ export class LocalEcho {
 		}, LIMIT_MS);
 	}
 
-	/** @returns what remains to be written of what the shell has printed */
+	/** Returns the shell's output without the characters that were already drawn locally. */
 	rest(printed: string): string {
 		if (printed === this.tested) this.isTrusted = true;
 		const { ahead } = this;
@@ -52,13 +57,13 @@ export class LocalEcho {
 		let same = 0;
 		while (same < ahead.length && ahead[same] === printed[same]) same++;
 		this.ahead = ahead.slice(same);
-		// The other letters are still on their way.
+		// The output matches so far, so wait for the rest of the echo.
 		if (this.ahead !== '' && same === printed.length) return '';
 		if (this.ahead !== '') this.isTrusted = false;
 		return this.takeBack() + printed.slice(same);
 	}
 
-	/** @returns what removes the letters that the shell hasn't printed */
+	/** Returns the escape sequence that erases the characters that the shell hasn't echoed. */
 	takeBack(): string {
 		clearTimeout(this.timer);
 		const { length } = this.ahead;
@@ -66,7 +71,10 @@ export class LocalEcho {
 		return length === 0 ? '' : `${'\b'.repeat(length)}\x1b[K`;
 	}
 
-	/** Only a shell that waits for a command asks for marks around what's pasted. */
+	/**
+	 * Returns true if the cursor is at the end of a command line. Bracketed paste mode indicates that the shell is at a
+	 * prompt.
+	 */
 	private isAtEndOfPrompt(): boolean {
 		const { cols, modes, buffer } = this.screen;
 		const { active } = buffer;

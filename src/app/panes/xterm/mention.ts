@@ -1,9 +1,9 @@
-/** What can be pointed at: it has a mark in some diagram. */
+/** A cluster object that can be highlighted in a diagram. */
 export type Thing =
 	{ kind: 'machine'; machine: string } | { kind: 'service'; service: string } | { kind: 'task'; task: string };
 
 export interface Mention {
-	/** Place in the text, `to` not included. */
+	/** The start offset in the text. `to` is the exclusive end. */
 	from: number;
 	to: number;
 	thing: Thing;

@@ -1,6 +1,6 @@
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 
-/** xterm, and how terminals look and work. */
+/** xterm.js and the code that depends on it. */
 export const TERMINAL = new Lazy(() => import('./live-screens.ts'));
-/** How wide terminals draw characters that English has none of. */
+/** Unicode 11 width tables, loaded when a terminal first prints characters such as CJK or emoji. */
 export const CHARACTER_WIDTHS = new Lazy(() => import('@xterm/addon-unicode11'));

@@ -1,16 +1,19 @@
 import type { Terminal } from '@xterm/xterm';
 import { TERMINAL } from './parts.ts';
 
-/** As wide as a terminal usually is, so that tables stand as they stood. */
+/** A typical terminal width, so that tables don't wrap. */
 const COLUMNS = 130;
 const ROWS = 60;
-/** Rows of one output that paper shows. */
+/** Maximum lines of one command's output in a printed lesson. */
 const LINES = 80;
 
 let scratch: Terminal | undefined;
 let last: Promise<unknown> = Promise.resolve();
 
-/** What stands on a screen after `raw` was written to it: progress bars as they ended, no colours, no blank ends. */
+/**
+ * Converts raw terminal output to plain text by rendering it off-screen. Colours and surrounding blank lines are
+ * removed, and progress bars show their final state.
+ */
 export function plainText(raw: string): Promise<string> {
 	const text = last.then(async () => {
 		const { Terminal } = await TERMINAL.request();

@@ -1,6 +1,6 @@
 /**
- * Signs that come along when a command is pasted from an article, or typed with an input method: quotes and dashes that a word processor has made
- * beautiful, Chinese and full-width punctuation, blanks that are none. To a shell they are letters.
+ * Maps typographic and Chinese punctuation to ASCII. These characters come from pasted articles and input methods, and
+ * a shell treats them as ordinary letters.
  */
 const SIGNS: Readonly<Record<string, string>> = {
 	'“': '"',
@@ -39,22 +39,21 @@ const SIGNS: Readonly<Record<string, string>> = {
 	'‐': '-',
 	'‑': '-'
 };
-/** Blanks that a shell does not take for one: no-break, full-width, and the typographer's. */
+/** Unicode spaces that a shell doesn't treat as whitespace. */
 const BLANKS = /^[\u00a0\u2000-\u200a\u202f\u205f\u3000]$/u;
-/** Full-width and small forms of ASCII, and the full-width blank. */
+/** Full-width and small variants of ASCII characters, and the full-width space. */
 const FULL_WIDTH = /^[\u3000\ufe50-\ufe6b\uff01-\uff5e]$/u;
 const CHINESE = /[\u3000-\u303f\ufe50-\ufe6b\uff00-\uffef]|——/u;
-/** Signs without any width. */
 const NOTHING = /^[\u200b-\u200d\u2060\ufeff]$/u;
 
 interface Trap {
-	/** What was entered; 'blank' and 'nothing' for what cannot be seen. */
+	/** The character that was entered, or 'blank' for a Unicode space, or 'nothing' for a zero-width character. */
 	sign: string;
-	/** What the shell wants in its place. */
+	/** The ASCII replacement. */
 	wants: string;
 }
 
-/** Each kind of trap in a text once, in order. */
+/** Returns the distinct lookalike characters in a text, in order of appearance. */
 export function findTraps(text: string): Trap[] {
 	const traps = new Map<string, Trap>();
 	for (const { sign, wants } of scan(text)) {
@@ -65,7 +64,10 @@ export function findTraps(text: string): Trap[] {
 	return [...traps.values()];
 }
 
-/** What a learner is told: whether the signs are Chinese, which they are, and which the shell needs. Blanks and letters go without saying. */
+/**
+ * Returns the data for the punctuation warning: the lookalike characters, their replacements, and whether they're
+ * Chinese. Spaces, letters and digits aren't listed.
+ */
 export function explainTraps(text: string): { chinese: boolean; found: string[]; needs: string[] } {
 	const traps = scan(text).flatMap(({ sign, wants }) => (wants === undefined ? [] : [{ sign, wants }]));
 	const signs = traps.filter(({ wants }) => /^[^\p{L}\d\s]+$/u.test(wants));
@@ -76,14 +78,14 @@ export function explainTraps(text: string): { chinese: boolean; found: string[];
 	};
 }
 
-/** The text as the shell wants it. */
+/** Replaces lookalike characters with their ASCII equivalents. */
 export function plainPunctuation(text: string): string {
 	return scan(text)
 		.map(({ sign, wants }) => wants ?? sign)
 		.join('');
 }
 
-/** Only quotes and dashes, which phones make beautiful without being asked. */
+/** Replaces only smart quotes and dashes, which phone keyboards insert automatically. */
 export function plainQuotes(text: string): string {
 	return scan(text)
 		.map(({ sign, wants }) => (/^[‘’“”–—]+$/u.test(sign) ? (wants ?? sign) : sign))
@@ -91,8 +93,8 @@ export function plainQuotes(text: string): string {
 }
 
 /**
- * The text in pieces; `wants` where a piece is a trap. What stands in plain quotes is meant as it is, except for full-width forms
- * among English words, as in 'node.role＝＝manager'.
+ * Splits text into characters, and sets `wants` to the replacement for each lookalike. Quoted text is left alone,
+ * except for full-width characters in English text, as in 'node.role＝＝manager'.
  */
 function scan(text: string): { sign: string; wants?: string }[] {
 	const pieces: { sign: string; wants?: string }[] = [];
@@ -129,7 +131,10 @@ function plainOf(sign: string): string | undefined {
 	return plain === sign ? undefined : (plainOf(plain) ?? plain);
 }
 
-/** At the start of a word one long dash was two short ones, but for options of a single letter; elsewhere it is a hyphen. */
+/**
+ * Converts a typographic dash to `--` at the start of a word, and to `-` elsewhere. An en dash before a single-letter
+ * option also becomes `-`.
+ */
 function plainDash(dashes: string, before: string, after: string): string {
 	if (!/(^|[\s\u00a0\u3000])$/u.test(before)) return '-';
 	return dashes === '–' && /^\w([\s=\u00a0\u3000]|$)/u.test(after) ? '-' : '--';

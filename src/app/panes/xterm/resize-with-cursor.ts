@@ -3,9 +3,9 @@ import type { TerminalSize } from '../../../core/shell/terminal/size-mark.ts';
 import { cursorRow } from './buffer-lines.ts';
 
 /**
- * Resizes a terminal, and keeps the cursor at its character. The shell relies on that when it draws a half-typed command again.
- * xterm can wrap the cursor's line anew, but it leaves the cursor in its column.
- * @param done called when the terminal can be written to again; at once if the cursor needn't move
+ * Resizes a terminal and keeps the cursor on the same character, which the shell relies on when it redraws its line.
+ * xterm.js reflows the line, but leaves the cursor in its old column.
+ * @param done called when it's safe to write again (synchronously if the cursor didn't have to move)
  */
 export function resizeWithCursor(terminal: Terminal, { columns, rows }: TerminalSize, done: () => void): void {
 	const buffer = terminal.buffer.active;
@@ -21,7 +21,7 @@ export function resizeWithCursor(terminal: Terminal, { columns, rows }: Terminal
 	while (last + 1 < buffer.length && buffer.getLine(last + 1)?.isWrapped) last++;
 	const place = (at - first) * terminal.cols + buffer.cursorX;
 	const start = terminal.registerMarker(first - at);
-	// To make room, xterm drops the rows below the cursor.
+	// Move to the line's last row first, because xterm.js drops rows below the cursor when it needs space.
 	send(last > at ? `\x1b[${last - at}B` : '', () => {
 		terminal.options.reflowCursorLine = true;
 		terminal.resize(columns, rows);
@@ -31,14 +31,17 @@ export function resizeWithCursor(terminal: Terminal, { columns, rows }: Terminal
 	});
 }
 
-/** What takes the cursor to a place in a line. @param first the line's first row on the screen */
+/**
+ * Returns the escape sequence that moves the cursor to an offset in a wrapped line.
+ * @param first the line's first row on the screen
+ */
 function wayTo({ buffer: { active: buffer }, cols, rows }: Terminal, first: number, place: number): string {
 	const row = first + Math.floor(place / cols);
 	const column = place % cols;
 	if (row < 0 || (row === buffer.cursorY && column === buffer.cursorX)) return '';
 	if (row < rows && (place < cols || buffer.getLine(buffer.baseY + row)?.isWrapped)) return moveTo(row, column);
 	if (column > 0 || row === 0) return '';
-	// The line fills its last row exactly. Only writing past its end gives it another one, as the shell does it.
+	// The line exactly fills its last row. Like the shell, write a space past the end to create the next row.
 	const full = buffer.getLine(buffer.baseY + row - 1)!;
 	const from = full.getCell(cols - 1)?.getWidth() === 0 ? cols - 2 : cols - 1;
 	return `${moveTo(row - 1, from)}${full.translateToString(false, from, cols)} \r`;

@@ -3,18 +3,21 @@ import { LeaveKeys } from './leave-keys.ts';
 import { LineSelection } from './line-selection.ts';
 import type { Way } from './sight.ts';
 
-/** What the page does for keys in a terminal. Those that return false leave the key to the shell. */
+/** Handlers for the page's shortcuts in a terminal. If a handler returns false, the key goes to the shell. */
 interface KeyActions {
 	copy(): void;
 	say(text: string): void;
 	carryToken(): boolean;
 	scroll(way: Way): boolean;
-	/** A key changes the line, but not by a letter. */
+	/** Called for history and completion keys, which change the command line. */
 	changesLine(): void;
 	input(text: string): void;
 }
 
-/** Takes the page's own keys out of what a terminal gets. Programs that fill the screen, such as nano, keep the arrows and F2. */
+/**
+ * Intercepts the page's shortcuts before they reach the shell. Full-screen programs such as nano still get the arrow
+ * keys and F2.
+ */
 export function handleKeys(terminal: Terminal, act: KeyActions): void {
 	const leave = new LeaveKeys();
 	const selection = new LineSelection(terminal);
@@ -35,9 +38,9 @@ export function handleKeys(terminal: Terminal, act: KeyActions): void {
 	}
 
 	terminal.attachCustomKeyEventHandler((event) => {
-		// While an input method composes, its keys aren't for the shell: Esc only closes its list.
+		// Don't intercept keys during IME composition, where Esc closes the candidate list.
 		if (event.type !== 'keydown' || event.isComposing || event.keyCode === 229) return true;
-		// The browser pastes by itself, and xterm hears of it through the paste event.
+		// Leave Ctrl+V to the browser. xterm.js handles the resulting paste event.
 		if (isCtrl(event) && isLetter(event, 'v')) return false;
 		if (isTaken(event)) {
 			event.preventDefault();
@@ -52,6 +55,6 @@ export function handleKeys(terminal: Terminal, act: KeyActions): void {
 
 const isCtrl = ({ ctrlKey, altKey, metaKey }: KeyboardEvent): boolean => ctrlKey && !altKey && !metaKey;
 
-/** Whether a key has a letter on it, also on a Russian or Greek keyboard. */
+/** Returns true if the event is for the given letter. Falls back to the physical key on non-Latin layouts. */
 const isLetter = ({ key, code }: KeyboardEvent, letter: string): boolean =>
 	/^[a-z]$/i.test(key) ? key.toLowerCase() === letter : code === `Key${letter.toUpperCase()}`;

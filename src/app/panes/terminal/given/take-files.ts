@@ -4,8 +4,9 @@ import type { Session } from '../../../simulation/session/session.svelte.ts';
 import type { AppState } from '../../../page/state/app-state.svelte.ts';
 
 /**
- * Lets people drop files onto the terminals in an element. Each of them is a `data-terminal` with its machine's name.
- * @returns a function that ends it
+ * Imports files that are dropped onto a terminal in `pane`. The terminal's `data-terminal` attribute names the target
+ * machine.
+ * @returns a function that removes the listeners
  */
 export function takeDroppedFiles(pane: HTMLElement, session: Session, app: AppState): () => void {
 	const stop = new AbortController();
@@ -29,7 +30,7 @@ export function takeDroppedFiles(pane: HTMLElement, session: Session, app: AppSt
 			{ signal: stop.signal }
 		);
 	on('dragover', (event, place) => {
-		// Otherwise, the browser would leave the page to show the file.
+		// Prevent the browser from navigating to the dropped file.
 		event.preventDefault();
 		event.dataTransfer!.dropEffect = 'copy';
 		markUnder(place);
@@ -45,7 +46,7 @@ export function takeDroppedFiles(pane: HTMLElement, session: Session, app: AppSt
 	return () => stop.abort();
 }
 
-/** For those who can't drag: the browser's own dialog. */
+/** Opens the file picker, and imports the chosen files to the active machine. */
 export function chooseFiles(session: Session, app: AppState): void {
 	const machine = session.terminals.shown;
 	void pickFiles().then((files) => give(session, app, machine, files));

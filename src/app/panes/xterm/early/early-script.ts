@@ -1,18 +1,18 @@
 import { EarlyTerminal } from './early-terminal.ts';
 import type { EarlyScreen } from './take-over.ts';
 
-/** Runs when the page's HTML has been read. build/early-script.ts puts it there. */
+/** An inline script that runs once the page's HTML has been parsed. build/early-script.ts inserts it. */
 const root: HTMLElement & {
-	/** The lesson's page, which the script in index.html has requested because the address leads there. */
+	/** The request for the prerendered lesson page. The script in index.html starts it if the URL points to a lesson. */
 	lessonPage?: Promise<Response>;
-	/** Notes in `dataset` whether the first step is what opens. */
+	/** Sets `dataset.opens` to indicate whether the lesson opens at its first step. */
 	decide?: () => void;
 } = document.documentElement;
 
 function takeKeys(): void {
 	if (root.dataset['opens'] !== 'first' || 'kept' in root.dataset) return;
 	for (const screen of document.querySelectorAll<EarlyScreen>('.first-screen')) {
-		// There's one for each language, and some layouts have none.
+		// Skip hidden screens: each language has its own, and some layouts hide them all.
 		if (!screen.checkVisibility()) continue;
 		const { machine } = screen.dataset;
 		const remove = (): void => screen.closest('#app > *')!.remove();
@@ -20,7 +20,7 @@ function takeKeys(): void {
 	}
 }
 
-/** Shows what a lesson's own page would have shown at once, unless the live page is there by now. */
+/** Shows the prerendered lesson page, unless the app has already rendered. */
 async function showLesson(requested: Promise<Response>): Promise<void> {
 	const response = await requested;
 	const page = new DOMParser().parseFromString(await response.text(), 'text/html');
@@ -29,7 +29,7 @@ async function showLesson(requested: Promise<Response>): Promise<void> {
 	const { lesson, step } = page.documentElement.dataset;
 	Object.assign(root.dataset, { lesson, step });
 	root.decide?.();
-	// They'd say that this is the lesson's own page.
+	// Remove the attributes again, or the app would mistake this document for the lesson's own page.
 	delete root.dataset['lesson'];
 	delete root.dataset['step'];
 	if (root.dataset['opens'] !== 'first') return;
@@ -39,8 +39,8 @@ async function showLesson(requested: Promise<Response>): Promise<void> {
 }
 
 takeKeys();
-// That has laid out the first step, so a lesson's page can now load the rest.
+// The first step has been laid out, so start loading the app's scripts.
 const scripts = document.querySelector<HTMLTemplateElement>('template#scripts');
 if (scripts) document.head.append(document.importNode(scripts.content, true));
-// Without it, the live page shows the lesson a little later.
+// Ignore failures, because the app will render the lesson anyway.
 if (root.lessonPage) showLesson(root.lessonPage).catch(() => {});

@@ -2,23 +2,22 @@ import { LeaveKeys } from '../leave-keys.ts';
 import { keySequence } from './key-sequence.ts';
 import { TypedLine } from './typed-line.ts';
 
-/** What somebody typed, as xterm sends it. */
+/** A keystroke or paste, encoded as xterm.js would send it. */
 export interface Typed {
 	text: string;
-	/** As it was copied, if it was pasted. */
+	/** The original clipboard text, if this is a paste. */
 	pasted?: string;
 }
 
-/** Where the keys go when the live terminal is there. */
+/** The live terminal that takes over from an `EarlyTerminal`. */
 export interface Successor {
 	take(typed: Typed): void;
 	focus(): void;
 }
 
 /**
- * The first prompt, as HTML, takes keys before the live terminal has loaded. It shows what's typed as the shell will, and
- * hands every key over in the end. It comes with the page (build/early-script.ts), so it must be small and can't import
- * anything large.
+ * A placeholder terminal that accepts typing before xterm.js has loaded. It echoes and buffers keystrokes, then hands
+ * them to the live terminal. This code is inlined in the HTML, so it must stay small.
  */
 export class EarlyTerminal {
 	private readonly input = document.createElement('textarea');
@@ -26,14 +25,14 @@ export class EarlyTerminal {
 	private readonly leave = new LeaveKeys();
 	private typed: Typed[] = [];
 	private successor: Successor | undefined;
-	/** A key was pressed, and its text hasn't come yet. */
+	/** True between a keydown and its input event, and during IME composition. */
 	private isHalfTyped = false;
 	private isOver = false;
 
 	/**
-	 * @param screen has the prompt, and after it the elements for the text before, at and after the cursor
-	 * @param label for screen readers
-	 * @param remove takes it out of the page
+	 * @param screen contains the prompt, then elements for the text before, at and after the cursor
+	 * @param label the accessible name
+	 * @param remove removes the placeholder from the page
 	 */
 	constructor(
 		readonly screen: HTMLElement,
@@ -69,25 +68,25 @@ export class EarlyTerminal {
 		return this.line.isRunning && this.line.first.trim() !== '';
 	}
 
-	/** The prompt, and the first line after it. */
+	/** The prompt followed by the first typed line. */
 	get firstLine(): string {
 		return `${this.screen.querySelector('b')!.textContent} ${this.line.first}`.trimEnd();
 	}
 
-	/** Everything typed so far, and from now on each key at once. The focus follows, if it's here. */
+	/** Sends buffered and future input to the live terminal, and moves the focus there if the placeholder has it. */
 	handOver(successor: Successor): void {
 		this.successor = successor;
 		for (const typed of this.typed.splice(0)) successor.take(typed);
 		this.leaveFocus();
 	}
 
-	/** The live terminal shows the same. */
+	/** Removes the placeholder. Call this once the live terminal shows the same text. */
 	end(): void {
 		this.isOver = true;
 		this.leaveFocus();
 	}
 
-	/** Not between a key and its text, nor while an input method composes: either would get lost. */
+	/** Moves the focus to the live terminal, except during a keystroke or IME composition, whose text would be lost. */
 	private leaveFocus(): void {
 		if (!this.successor || this.isHalfTyped) return;
 		if (document.activeElement === this.input) this.successor.focus();
@@ -129,7 +128,7 @@ export class EarlyTerminal {
 		event.preventDefault();
 		const pasted = event.clipboardData?.getData('text/plain') ?? '';
 		const text = pasted.replace(/\r?\n/g, '\r');
-		// While a command runs, nothing has told the terminal to mark what's pasted.
+		// Bracketed paste is only enabled at the prompt, not while a command runs.
 		this.take({ text: this.line.isRunning ? text : `\x1b[200~${text}\x1b[201~`, pasted });
 	}
 
@@ -149,7 +148,10 @@ export class EarlyTerminal {
 		after!.textContent = shown[2];
 	}
 
-	/** Input methods open their list where the field is. This lays out the page, so it waits until somebody wants to type. */
+	/**
+	 * Moves the hidden textarea to the cursor, so that IME popups open there. This forces a layout, so it's only called
+	 * on focus and input.
+	 */
 	private followCursor(): void {
 		const { offsetLeft, offsetTop } = this.screen.querySelector('i')!;
 		this.input.style.translate = `${offsetLeft}px ${offsetTop}px`;

@@ -8,13 +8,16 @@ const LETTERS: Readonly<Record<string, string>> = {
 	End: 'F'
 };
 
-/** What xterm sends for a key. undefined: it's text, which the browser gives by itself, or it isn't for the terminal. */
+/**
+ * Returns the sequence that xterm.js sends for a key. Returns undefined for printable characters and for keys that the
+ * terminal ignores.
+ */
 export function keySequence(event: KeyboardEvent): string | undefined {
 	const { key, shiftKey: shift, altKey: alt, ctrlKey: ctrl, metaKey: meta } = event;
 	if (meta) return undefined;
 	const letter = LETTERS[key];
 	if (letter) {
-		// It selects lines there.
+		// With Shift, these keys select lines in the live terminal, and aren't sent to the shell.
 		if (shift) return undefined;
 		return ctrl || alt ? `\x1b[1;${ctrl ? 5 : 3}${letter}` : `\x1b[${letter}`;
 	}
@@ -29,9 +32,9 @@ export function keySequence(event: KeyboardEvent): string | undefined {
 			return '\x1b[3~';
 		default:
 	}
-	// The browser pastes by itself.
+	// Leave Ctrl+V to the browser, which fires a paste event.
 	if (!/^[a-z]$/i.test(key) || (ctrl && (shift || alt || key === 'v'))) return undefined;
 	if (ctrl) return String.fromCharCode(key.toLowerCase().charCodeAt(0) - 96);
-	// On a Mac, Alt types other characters.
+	// On Apple devices, Alt types special characters instead of acting as Meta.
 	return alt && !/Mac|iP/.test(navigator.platform) ? `\x1b${key}` : undefined;
 }

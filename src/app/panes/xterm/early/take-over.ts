@@ -1,30 +1,30 @@
 import type { Screens } from '../screens.ts';
 import type { EarlyTerminal } from './early-terminal.ts';
 
-/** The first screen of a lesson's page, and what has taken keys there since then. */
+/** A prerendered terminal element, with its `EarlyTerminal` once that's attached. */
 export interface EarlyScreen extends HTMLElement {
 	early?: EarlyTerminal;
 }
 
-/** Milliseconds after which the live terminal is shown, even if it doesn't show what was typed. */
+/** Maximum time to wait for the live terminal to echo the typed text before the placeholder is removed. */
 const LIMIT_MS = 500;
 
 function findEarly(): EarlyTerminal | undefined {
-	// A lesson's page has one for each language.
+	// A lesson page has one screen per language, but only the visible screen has an `EarlyTerminal`.
 	return [...document.querySelectorAll<EarlyScreen>('.first-screen')].find(({ early }) => early)?.early;
 }
 
-/** The machine whose first prompt covers the place of its live terminal. */
+/** Returns the machine of the placeholder terminal, or undefined if there is none. */
 export const earlyMachine = (): string | undefined => findEarly()?.machine;
 
-/** Whether a command has been entered, and is waiting for the live terminal. */
+/** Returns true if a command was entered in the placeholder terminal and is waiting to run. */
 export const hasEarlyCommand = (): boolean => findEarly()?.hasCommand ?? false;
 
 /**
- * Leaves only the terminal of a lesson's page in view, exactly over the pane of the live one. It can't be moved within the
- * page: it would lose the focus, and what an input method composes.
- * @param page what the lesson's page came with
- * @returns false if it has no terminal that takes keys
+ * Removes all prerendered content except the placeholder terminal, and positions that over the live pane. Moving the
+ * placeholder in the DOM would lose the focus and any IME composition.
+ * @param page the root of the prerendered content
+ * @returns false if there's no placeholder terminal
  */
 export function keepEarlyTerminal(page: HTMLElement): boolean {
 	const early = findEarly();
@@ -44,7 +44,7 @@ function coverPane(page: HTMLElement): void {
 	const observer = new ResizeObserver(() => follow());
 	const follow = (): void => {
 		if (!page.isConnected) return observer.disconnect();
-		// Some layouts show something else in its place.
+		// Hide the placeholder in layouts that have no terminal pane.
 		const pane = document.getElementById('terminal');
 		page.hidden = !pane;
 		if (!pane) return;
@@ -52,16 +52,16 @@ function coverPane(page: HTMLElement): void {
 		const { left, top, width, height } = pane.getBoundingClientRect();
 		page.style.cssText = `left:${left}px;top:${top}px;width:${width}px;height:${height}px`;
 	};
-	// It reports before the next frame is drawn. Measuring now would lay out the new page in the task that has made it.
+	// Let the observer take the first measurement, before the next paint. Measuring now would force a layout.
 	observer.observe(page.parentElement!);
 }
 
-/** Removes the terminal that a lesson's page came with: it has stopped, or something else is open. */
+/** Removes the prerendered placeholder terminal, for when the lesson has stopped or another session is open. */
 export function dropEarlyPage(): void {
 	document.querySelector('.early-page')?.remove();
 }
 
-/** Types into a live terminal what was typed before it was there. It comes into view once it shows the same. */
+/** Replays the placeholder's input in the live terminal, and removes the placeholder once the input has been echoed. */
 export function takeOver(machine: string, screens: Screens): void {
 	const early = findEarly();
 	if (early?.machine !== machine || early.isHandedOver) return;
@@ -73,11 +73,11 @@ export function takeOver(machine: string, screens: Screens): void {
 		early.end();
 	};
 	const look = (): void => {
-		// Long lines are broken there.
+		// Ignore newlines, because the live terminal wraps long lines.
 		if (screens.text(machine).replaceAll('\n', '').startsWith(early.firstLine)) end();
 	};
 	const timer = setTimeout(end, LIMIT_MS);
 	const stopLooking = screens.onDrawn(machine, look);
-	// It may have been drawn already.
+	// Also check once now, in case the text has already been rendered.
 	const frame = requestAnimationFrame(look);
 }

@@ -1,28 +1,27 @@
 import type { Typed } from './early-terminal.ts';
 
 /**
- * The line at a prompt while nothing can respond to it: what simple keys do to it. After any other key, such as Tab, it stays
- * as it is, because only the shell knows what comes of that.
+ * A minimal line editor for the placeholder terminal. It stops updating after a key that it can't emulate, such as Tab.
  */
 export class TypedLine {
-	/** The lines above, each with its Enter. */
+	/** The lines already submitted, each ending with a newline. */
 	private above = '';
 	private before = '';
 	private after = '';
 	private isKnown = true;
 
-	/** After Enter. The terminal then shows what's typed, but nobody reads it yet. */
+	/** True once Enter has been pressed. Further typing is only echoed, as it is while a command runs. */
 	get isRunning(): boolean {
 		return this.above !== '';
 	}
 
-	/** What comes before, under and after the cursor. */
+	/** The text before, under and after the cursor. */
 	get shown(): readonly [before: string, cursor: string, after: string] {
 		const [cursor = ' ', ...after] = this.after;
 		return [this.above + this.before, cursor, after.join('')];
 	}
 
-	/** The line that runs first, or the whole one while there was no Enter. */
+	/** The first submitted line, or the current line if Enter hasn't been pressed yet. */
 	get first(): string {
 		return this.isRunning ? this.above.slice(0, this.above.indexOf('\n')) : this.before + this.after;
 	}
@@ -47,7 +46,7 @@ export class TypedLine {
 		this.isKnown = false;
 	}
 
-	/** @returns false for a key that it doesn't know */
+	/** Applies an editing key. Returns false if the key isn't supported. */
 	private edit(key: string): boolean {
 		const { before, after } = this;
 		const line = before + after;
