@@ -35,7 +35,7 @@ function live(start: Recording, lines: readonly string[], meanwhile = ''): strin
 	});
 	const loaded = vi.spyOn(LazyModule.prototype, 'loaded', 'get').mockImplementation(function (this: LazyModule) {
 		if (missing.has(this)) throw new Error(`${this.name} was used without waiting for it`);
-		return Reflect.get(this, 'part');
+		return Reflect.get(this, 'module');
 	});
 	const awaited: string[] = [];
 	const world = new World(start);
@@ -179,7 +179,7 @@ test('a world can be made with the parts that the page loads for its start', () 
 	});
 	const loaded = vi.spyOn(LazyModule.prototype, 'loaded', 'get').mockImplementation(function (this: LazyModule) {
 		if (!this.isLoaded) throw new Error(`${this.name} was used without waiting for it`);
-		return Reflect.get(this, 'part');
+		return Reflect.get(this, 'module');
 	});
 	try {
 		for (const recording of [...ofLessons, ...withFiles]) {
