@@ -9,7 +9,8 @@ import { eraNamed } from './usage-error.ts';
 import { runToEnd } from './run-to-end.ts';
 import { formedShape, looseShape, unknownMachine } from './script.ts';
 
-// This file is what `import … from 'swarmlab'` gives people. Its types are the package's own (package/declarations.ts).
+// The package's public API: `import … from 'swarmlab'`. build/package/declarations.ts generates the published types
+// from this file.
 
 export interface WorldOptions {
 	/**
@@ -19,17 +20,17 @@ export interface WorldOptions {
 	cluster?: string | readonly string[];
 	/** Docker's version, such as `28.2` (the default) or `1.12.0-rc1`. */
 	era?: string;
-	/** The same seed and the same calls give the same run, byte for byte. Default: 1. */
+	/** Seed for the random number generator. The same seed and the same calls produce an identical run. Default: 1. */
 	seed?: number;
 }
 
-/** Everything it takes to repeat a run. It's plain data, so you can save it with `JSON.stringify`. */
+/** The data needed to replay a run. You can save it with `JSON.stringify`. */
 export interface Recording {
 	version: number;
 	seed: number;
 	era: string;
 	inputs: readonly object[];
-	/** Virtual milliseconds. */
+	/** The time at which the recording ends, in virtual milliseconds. */
 	end: number;
 }
 
@@ -46,7 +47,7 @@ export interface World {
 	 * @throws if there's no such machine, or if the command is still running after ten virtual minutes
 	 */
 	run(command: string, options?: { node?: string }): RunResult;
-	/** Lets virtual time pass: `30s`, `500ms`, `2m`, `1h`, or a number of milliseconds. */
+	/** Advances virtual time by a duration such as `30s`, `500ms`, `2m` or `1h`, or by a number of milliseconds. */
 	wait(duration: string | number): void;
 	/** Causes a fault, as the `fault` command does: `stop leader`, `power off wrk1`, `partition mgr1 | mgr2 mgr3`, `heal` … */
 	fault(text: string): void;
@@ -58,13 +59,13 @@ export interface World {
 	 * @param options.expect text that must be on the page
 	 */
 	visitors(site: string | number, options?: { every?: string; timeout?: string; expect?: string }): void;
-	/** What Swarmlab has said so far about settings that it doesn't simulate. */
+	/** Returns the warnings so far about settings that Swarmlab doesn't simulate. */
 	notes(): string[];
-	/** The state of the cluster, as the goals of lessons see it. */
+	/** Returns the current state of the cluster. Lesson goals are evaluated against the same data. */
 	snapshot(): Snapshot;
-	/** A hash of everything that has happened so far. Runs with the same hash are the same. */
+	/** Returns a hash of all events so far. Two runs with the same hash are identical. */
 	hash(): string;
-	/** What it takes to repeat this run up to now: see `replay`. The page can open it, too. */
+	/** Returns a recording of the run so far. You can pass it to `replay`, or open it in the web app. */
 	recording(): Recording;
 }
 
@@ -87,7 +88,10 @@ export function createWorld(options: WorldOptions = {}): World {
 	);
 }
 
-/** Repeats a recorded run. You can continue it from there. The recording can also come from the page, as parsed JSON. */
+/**
+ * Replays a recording, and returns the resulting cluster so that you can continue from there. Also accepts the parsed
+ * JSON of a recording saved by the web app.
+ */
 export function replay(recording: Recording): World {
 	const saved: SavedRecording = readRecording(JSON.stringify(recording));
 	const world = new SimulatedWorld(saved);

@@ -51,7 +51,7 @@ export const DRILL_OPTIONS: readonly OptionRow[] = [
 	{ name: 'sarif', text: "print SARIF for GitHub's code scanning; the report goes to standard error" }
 ];
 
-/** Only one of each group can be given. */
+/** Groups of mutually exclusive options. */
 const EXCLUSIVE = [
 	['json', 'sarif', 'diff'],
 	['no-patches', 'fix'],
@@ -59,9 +59,9 @@ const EXCLUSIVE = [
 ];
 
 /**
- * `swarmlab drill`: tests a stack on a simulated swarm.
- * @returns 1 if it has found what `--fail-on` names
- * @throws UsageError, also for files that can't be read or written, so that 1 is always about the stack
+ * Runs `swarmlab drill`, which tests a stack on a simulated swarm.
+ * @returns 1 if a finding matches `--fail-on`, otherwise 0
+ * @throws UsageError for bad options and for file errors, so that exit code 1 always means a problem in the stack
  */
 export async function drillCommand(argv: readonly string[]): Promise<number> {
 	const options = parseOptions(argv, DRILL_OPTIONS);
@@ -86,7 +86,7 @@ async function drillFiles(options: Options): Promise<number> {
 	const files = readStackFiles(options.words);
 	const pipe = files.find(({ path }) => path === undefined);
 	if (isFixed && pipe) throw new UsageError(`--fix can't change ${pipe.name}, which isn't a regular file. Use --diff`);
-	// A script may be reading both streams as JSON.
+	// Hide progress when --json is piped, because a script may parse stdout and stderr together.
 	const line = options.has('json') && !stderr.isTTY ? undefined : new ProgressLine(stderr);
 	const report = await runDrill(orderOf(files, options), (progress) => line?.show(progress)).finally(() => line?.end());
 	if (isFixed && report.patched) writeStackFiles(files, report.patched.sources);
@@ -131,7 +131,7 @@ function orderOf(files: readonly SavedSource[], options: Options): DrillInput {
 		overrides,
 		envFiles: envFiles.map(([path]) => path),
 		skipsPatches: options.has('no-patches'),
-		// Docker looks beside the first file, whichever one names the path.
+		// Like Docker, resolve all paths relative to the first stack file.
 		read: (name) => new Map(envFiles).get(name) ?? textBeside(resolve(dirname(files[0]!.name), name)),
 		variable: (name) => (Object.hasOwn(process.env, name) ? process.env[name] : undefined),
 		swarm,
@@ -141,13 +141,16 @@ function orderOf(files: readonly SavedSource[], options: Options): DrillInput {
 	};
 }
 
-/** The drill makes up what's missing, large or not text, and says so. */
+/**
+ * Reads a file that the stack refers to. Returns undefined if it's missing, too large or binary; the drill then uses a
+ * placeholder and reports that.
+ */
 function textBeside(path: string): string | undefined {
 	try {
 		const stat = statSync(path);
 		return stat.isFile() && stat.size <= DRILL_LIMITS.characters ? readInput(path) : undefined;
 	} catch (error) {
-		// Secrets and mounted files needn't be text, but these do.
+		// Only warn about env files and Dockerfiles, which must be text. Secrets and mounted files may be binary.
 		if (error instanceof InputError && /\.env\b|Dockerfile/.test(basename(path)))
 			process.stderr.write(`swarmlab drill: going on without a file: ${error.message}\n`);
 		return undefined;

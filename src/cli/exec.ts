@@ -41,8 +41,8 @@ export const EXEC_OPTIONS: readonly OptionRow[] = [
 
 /**
  * Runs a script (see script.ts) and prints a transcript.
- * @returns 0, or 1 if a line of the script couldn't be used; the exit codes of its commands don't count
- * @throws UsageError if the script asks for an impossible cluster
+ * @returns 1 if a script line is invalid, otherwise 0, even if simulated commands fail
+ * @throws UsageError if the script specifies an invalid cluster
  */
 export function exec(argv: readonly string[]): number {
 	const options = parseOptions(argv, EXEC_OPTIONS);
@@ -81,13 +81,13 @@ function recordingFrom(file: string): Recording {
 }
 
 interface ScriptOptions {
-	/** Shown before the line number in messages. */
+	/** The script's file name, for error messages. */
 	name: string;
 	era: EraId;
 	client: EraId;
 	seed: number;
 	shape: ClusterShape;
-	/** It begins at the end of this one. */
+	/** A recording to replay before the script starts. */
 	recording?: Recording;
 	trace: boolean;
 	json: boolean;
@@ -116,7 +116,7 @@ class Script {
 			try {
 				ok = this.step(step) && ok;
 			} catch (error) {
-				// The simulation can't be trusted from here on.
+				// Stop after an internal error, because the simulation's state may be corrupt.
 				return this.complain(step.line, bugLine(error));
 			}
 		}
@@ -165,7 +165,7 @@ class Script {
 
 	private printNotes(): void {
 		const notes = this.theWorld().sim.notes.all();
-		// With --json, standard output only has commands.
+		// With --json, write notes to stderr so that stdout only contains JSON.
 		for (const note of notes.slice(this.noted))
 			(this.options.json ? process.stderr : process.stdout).write(`${note}\n`);
 		this.noted = notes.length;

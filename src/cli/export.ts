@@ -24,7 +24,10 @@ export const EXPORT_OPTIONS: readonly OptionRow[] = [
 	{ name: 'out', value: 'FILE', text: 'write to this file instead of standard output' }
 ];
 
-/** `swarmlab export` @throws UsageError, InputError */
+/**
+ * Runs `swarmlab export`.
+ * @throws UsageError, InputError
+ */
 export function exportLesson(argv: readonly string[]): number {
 	const options = parseOptions(argv, EXPORT_OPTIONS);
 	const [source, ...more] = options.words;
@@ -48,12 +51,15 @@ function isForm(format: string): format is ExportFormat {
 	return EXPORT_FORMATS.some((known) => known === format);
 }
 
-/** A lesson becomes the session of somebody who knows its solution. @throws InputError */
+/**
+ * Loads the session to export. If `source` is a lesson, records a run of its solution.
+ * @throws InputError
+ */
 function sessionIn(source: string, format: ExportFormat): { recording: Recording; titles: Titles } {
 	try {
 		if (!existsSync(source) || !statSync(source).isFile()) {
 			const lesson = lessonIn(source);
-			// Outputs look as in a terminal, but a script needs nobody's typing.
+			// Simulate typing, so that the output looks as it would in a terminal. A shell script doesn't need that.
 			return { recording: solutionRecording(lesson, format !== 'sh'), titles: titlesOf(lesson, plain) };
 		}
 		const text = readInput(source);
@@ -70,7 +76,7 @@ function sessionIn(source: string, format: ExportFormat): { recording: Recording
 	}
 }
 
-/** @param text of a recording or a script that has been read already */
+/** True if `text` is a recording with several branches. `text` must be a valid recording or script. */
 const hasBranches = (text: string): boolean =>
 	text.trimStart().startsWith('{') && (JSON.parse(text) as { version: number }).version === BRANCHED_VERSION;
 

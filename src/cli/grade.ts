@@ -35,15 +35,19 @@ export const GRADE_OPTIONS: readonly OptionRow[] = [
 	}
 ];
 
-/** What a shell reports after Ctrl+C. */
+/** The conventional exit code after Ctrl+C. */
 const INTERRUPTED = 130;
 
-/** `swarmlab grade` @returns 0, whatever the verdicts are, unless it's interrupted @throws UsageError, InputError */
+/**
+ * Runs `swarmlab grade`.
+ * @returns 130 if interrupted, otherwise 0, regardless of the verdicts
+ * @throws UsageError, InputError
+ */
 export async function grade(argv: readonly string[]): Promise<number> {
 	const options = parseOptions(argv, GRADE_OPTIONS);
 	if (!options.has('gradescope')) return gradeWith(options);
 	const results = options.text('gradescope', '');
-	// It stays if the process is killed.
+	// Write a fallback result first, in case the process is killed.
 	write(results, gradescopeUngraded(['Grading was stopped before it had finished.']));
 	try {
 		return await gradeWith(options);
@@ -91,7 +95,8 @@ async function gradeWith(options: Options): Promise<number> {
 			options.text('csv', ''),
 			classCsv(marked, lessons, assignment?.class ?? '', classTexts, assignment !== undefined)
 		);
-	// Without the metadata, one learner's files from two browsers are two rows. One that isn't graded yet may be the better one.
+	// Without metadata, a learner who used two browsers has two rows, so pick the better one. An ungraded row sorts as
+	// full marks, since it might be better.
 	const [best] = marked.toSorted((a, b) => (b.mark.points ?? b.mark.outOf) - (a.mark.points ?? a.mark.outOf));
 	if (isForOne) write(options.text('gradescope', ''), gradescopeResults(best?.mark, lessons, refused));
 	else if (marked.length === 0) throw new InputError('there is no progress file or code in what you named');

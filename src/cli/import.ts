@@ -17,7 +17,10 @@ export const IMPORT_OPTIONS: readonly OptionRow[] = [
 	...KEEP_OPTIONS
 ];
 
-/** `swarmlab import`: copies the state of a real swarm into a recording. @throws UsageError, InputError */
+/**
+ * Runs `swarmlab import`, which copies the state of a real swarm into a recording.
+ * @throws UsageError, InputError
+ */
 export async function importSwarm(argv: readonly string[]): Promise<number> {
 	const options = parseOptions(argv, IMPORT_OPTIONS);
 	if (options.words.length > 0)
@@ -62,12 +65,12 @@ function keptText(kept: readonly string[], keep: Keep): string {
 	return `${list(kept.length === 0 ? always : `${always} Also kept these values:`, kept)}${others}`;
 }
 
-/** Only its owner can read it: it says much about the swarm. */
+/** Writes the file with mode 600, because it reveals details of the swarm. */
 function save(file: string, text: string): void {
 	try {
 		const open = openSync(file, constants.O_WRONLY | constants.O_CREAT, 0o600);
 		try {
-			// A file that's already there has its own mode. Devices such as /dev/stdout keep theirs.
+			// `openSync` doesn't change an existing file's mode, so set it here. Leave devices such as /dev/stdout alone.
 			if (fstatSync(open).isFile()) {
 				fchmodSync(open, 0o600);
 				ftruncateSync(open);

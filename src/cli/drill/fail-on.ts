@@ -2,8 +2,8 @@ import { KINDS, type Finding } from '../../core/drill/report.ts';
 import { UsageError } from '../usage-error.ts';
 
 /**
- * Reads the values of `--fail-on`.
- * @returns whether a finding fails the command
+ * Parses the values of `--fail-on`.
+ * @returns a predicate that's true for findings that should fail the command
  * @throws UsageError
  */
 export function failsOn(values: readonly string[]): (found: Finding) => boolean {
@@ -19,6 +19,6 @@ export function failsOn(values: readonly string[]): (found: Finding) => boolean 
 		if (named.size > 1) throw new UsageError("--fail-on never can't be combined with other values");
 		return () => false;
 	}
-	// A file that Docker refuses hasn't been tested for the other kinds.
+	// An invalid file always fails, because none of the other tests could run.
 	return ({ level, kind }) => kind === 'invalid-file' || named.has('warning') || named.has(level) || named.has(kind);
 }

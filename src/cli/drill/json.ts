@@ -13,11 +13,14 @@ interface Entry extends Pick<Finding, 'kind' | 'level' | 'service' | 'line'> {
 	file: string;
 	message: string;
 	restsOn?: string[];
-	/** What the test showed with its patch. */
+	/** The result of repeating the test with the patch applied. */
 	proof?: string;
-	/** Why its advice isn't a patch, and the hints that confirm those conditions. */
+	/**
+	 * Set if the fix is only safe under certain conditions. Lists the conditions, and the `x-swarmlab` hints that confirm
+	 * them.
+	 */
 	suggestion?: { conditions: string[]; hints: Record<string, boolean> };
-	/** Why it's accepted. */
+	/** The reason why the finding was accepted. */
 	reason?: string;
 }
 
@@ -47,7 +50,10 @@ export function entryOf(found: Finding, sources: readonly Source[], patches: rea
 	};
 }
 
-/** @param sources the files as the drill has read them */
+/**
+ * Builds the output of `--json`.
+ * @param sources the stack files before any patches were applied
+ */
 export function asJson(report: Report, sources: readonly Source[], now: FinalState): object {
 	const changed = sources.flatMap(({ name, text }, i) => {
 		const after = now.sources[i]!.text;

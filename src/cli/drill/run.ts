@@ -8,12 +8,15 @@ import type { Progress, Report, Run } from '../../core/drill/report.ts';
 import '../../common/eager-world.ts';
 import type { Job } from './thread.ts';
 
-/** A thread has to load the simulation and deploy the stack before it's of any use. */
+/**
+ * Minimum number of services per thread. Threads are costly, because each must load the simulation and deploy the
+ * stack.
+ */
 const SERVICES_PER_THREAD = 5;
 const WAIT_MS = 20;
 
 /**
- * Drills a stack, on as many processors as it can keep busy.
+ * Runs the drill on a stack, using several threads if the stack is large enough.
  * @throws CannotDrill
  */
 export async function runDrill(
@@ -35,11 +38,11 @@ export async function runDrill(
 	}
 }
 
-/** The threads that help this one. */
+/** Worker threads that share the drill's tests with the main thread. */
 class Pool {
-	/** It reads each file and variable once, so that all threads and trials see the same. */
+	/** The drill's input. Files and variables are cached, so that all threads and test runs see the same values. */
 	readonly order: DrillInput;
-	/** This thread has no batch left. */
+	/** True if the main thread has run out of batches and is waiting for the workers. */
 	private isWaiting = false;
 	private readonly files: Job['files'] = new Map();
 	private readonly variables: Job['variables'] = new Map();
@@ -70,7 +73,8 @@ class Pool {
 		return {
 			take: () => {
 				const batch = Atomics.add(next, 0, 1);
-				// Only now has the deployment read all that it needs.
+				// Send the job when the first batch is taken. By then, the stack is deployed and all its files and variables
+				// are cached.
 				if (batch === 0) for (const worker of this.workers) worker.postMessage(job);
 				return batch;
 			},
@@ -83,7 +87,7 @@ class Pool {
 		};
 	}
 
-	/** Lets the threads' messages in. */
+	/** Yields to the event loop, so that messages from workers can arrive. */
 	async pause(): Promise<void> {
 		await (this.isWaiting ? setTimeout(WAIT_MS) : setImmediate());
 		this.isWaiting = false;
@@ -95,7 +99,7 @@ class Pool {
 
 	private start(): Worker {
 		const here = import.meta.url;
-		// In the project, a new thread has to compile its code first.
+		// When running from source, use the entry point that compiles the thread's code first.
 		const entry = new URL(here.endsWith('.ts') ? 'thread-from-source.mjs' : 'thread.js', here);
 		return new Worker(entry)
 			.on('message', ([batch, runs]: [number, Run[]]) => this.finished.set(batch, runs))

@@ -39,12 +39,12 @@ const RULES: Readonly<Record<Kind, readonly [title: string, description: string]
 	]
 };
 
-/** In SARIF's messages, `{0}` is a placeholder, and `[text](address)` is a link. */
+/** Escapes text for a SARIF message, where `{0}` is a placeholder and `[text](url)` is a link. */
 const literal = (text: string): { text: string } => ({ text: text.replace(/[{}]/g, '$&$&').replaceAll('](', '] (') });
 
 /**
- * SARIF 2.1.0. Accepted findings are left out, because `suppressions` isn't in the subset that GitHub reads.
- * Its upload action adds the fingerprints.
+ * Formats the findings as SARIF 2.1.0. Accepted findings are omitted, because GitHub ignores `suppressions`.
+ * Fingerprints are added by GitHub's upload action.
  */
 export function asSarif(files: readonly SavedSource[], { findings, sources, patches }: FinalState): object {
 	const rules = Object.entries(RULES).map(([id, [title, text]]) => ({
@@ -75,7 +75,10 @@ export function asSarif(files: readonly SavedSource[], { findings, sources, patc
 	};
 }
 
-/** GitHub looks for a file from the top of the repository, whichever folder a step runs in. */
+/**
+ * Returns a file's URI for SARIF. GitHub expects a path relative to the repository root, regardless of the working
+ * directory.
+ */
 function uriOf({ path }: SavedSource): string {
 	if (path === undefined) return 'stdin';
 	const inside = pathInside(process.env['GITHUB_WORKSPACE'] ?? '.', path) ?? pathInside('.', path);

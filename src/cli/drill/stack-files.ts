@@ -9,10 +9,10 @@ import { fileError, readWithBytes } from '../read-input.ts';
 import { inEncodingOf } from '../same-encoding.ts';
 import { UsageError } from '../usage-error.ts';
 
-/** A stack file, by the name that the user gave. Its text has no byte order mark, and its lines end with \n. */
+/** A stack file as read from disk or stdin. `text` is normalised: it has no byte order mark, and lines end with \n. */
 export interface SavedSource extends Source {
 	bytes: Uint8Array;
-	/** With links resolved; undefined for standard input or a pipe. */
+	/** The path with symlinks resolved, or undefined for standard input or a pipe. */
 	path: string | undefined;
 }
 
@@ -30,7 +30,10 @@ export function readStackFiles(names: readonly string[]): SavedSource[] {
 	});
 }
 
-/** Gives a changed text the file's byte order mark and line ends. A new line ends like the one before it. */
+/**
+ * Restores the original file's byte order mark and line endings in `changed`. Added lines use the ending of the
+ * previous line.
+ */
 function inFormOf({ bytes, text }: SavedSource, changed: string): string {
 	const exact = decodeVerbatim(bytes);
 	const ends: readonly string[] = exact.match(/\r*\n|\r/g) ?? [];
@@ -48,16 +51,16 @@ function encoded(file: SavedSource, changed: string): Buffer {
 	return inEncodingOf(file.bytes, inFormOf(file, changed));
 }
 
-/** A path from a folder, with slashes; undefined if it leads out of it. */
+/** Returns `path` relative to `folder`, with forward slashes, or undefined if it's outside the folder. */
 export function pathInside(folder: string, path: string): string | undefined {
 	const inside = relative(folder, path);
 	return inside.split(sep)[0] === '..' || isAbsolute(inside) ? undefined : inside.replaceAll(sep, '/');
 }
 
-/** @returns the diff, and what the user has to know to apply it */
+/** Returns a unified diff of the changes, and notes on how to apply it. */
 export function diffOf(files: readonly SavedSource[], after: readonly Source[]): { diff: string; notes: string[] } {
 	const changed = files.filter(({ text }, i) => text !== after[i]!.text);
-	// Neither tool takes a path with `..`.
+	// Find a folder that contains all changed files, because `git apply` and `patch` reject paths with `..`.
 	let folder = process.cwd();
 	const isOutside = ({ path }: SavedSource): boolean => path !== undefined && pathInside(folder, path) === undefined;
 	if (changed.some(isOutside)) folder = dirname(changed.find(isOutside)!.path!);
@@ -76,7 +79,7 @@ export function diffOf(files: readonly SavedSource[], after: readonly Source[]):
 }
 
 /**
- * Changes all the files or none. They're written in place, so they keep their owners, modes and links.
+ * Writes the changed files, and rolls all of them back on error. Writing in place preserves owners, modes and links.
  * @throws InputError
  */
 export function writeStackFiles(files: readonly SavedSource[], after: readonly Source[]): void {
@@ -101,7 +104,10 @@ export function writeStackFiles(files: readonly SavedSource[], after: readonly S
 	}
 }
 
-/** The file isn't emptied first, so that its old content still fits if the disk is full. */
+/**
+ * Overwrites a file, and only truncates it afterwards, so that the old content can be restored even if the disk is
+ * full.
+ */
 function overwrite(descriptor: number, bytes: Uint8Array): void {
 	for (let done = 0; done < bytes.length;) done += writeSync(descriptor, bytes, done, bytes.length - done, done);
 	ftruncateSync(descriptor, bytes.length);

@@ -8,7 +8,7 @@ const CLEAR_LINE = '\r\x1b[K';
 
 const isScreen = ({ isTTY }: Stream): boolean => isTTY === true && process.env['TERM'] !== 'dumb';
 
-/** As in Node itself, FORCE_COLOR wins over NO_COLOR. */
+/** Returns the width and colour support of a stream. As in Node, FORCE_COLOR overrides NO_COLOR. */
 export function lookOf(stream: Stream): ReportOptions {
 	const { FORCE_COLOR: force, NO_COLOR: no } = process.env;
 	return {
@@ -17,7 +17,9 @@ export function lookOf(stream: Stream): ReportOptions {
 	};
 }
 
-/** One line that's redrawn on a terminal. A log gets a new one every ten seconds. */
+/**
+ * Shows progress on a single, redrawn line. If the stream isn't a terminal, prints at most one line every ten seconds.
+ */
 export class ProgressLine {
 	private shown = '';
 	private shownAt = Date.now();

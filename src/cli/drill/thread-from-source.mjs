@@ -1,4 +1,4 @@
-// Starts thread.ts in a clone, where it has to be compiled first.
+// Compiles and starts thread.ts when running from source.
 import { compile } from '../../clone/compile.mjs';
 
 await import((await compile('src/cli/drill/thread.ts')).href);

@@ -1,22 +1,22 @@
-// A thread that takes over some of a drill's tests.
+// Worker thread that runs some of a drill's tests.
 import { parentPort } from 'node:worker_threads';
 import { runTests, createRedactor, initialProgress } from '../../core/drill/run-tests.ts';
 import type { DrillInput } from '../../core/drill/input.ts';
 import '../../common/eager-world.ts';
 
-/** A stack to help with. */
+/** The stack that a worker should test, with the files and variables that it uses. */
 export interface Job {
 	order: Omit<DrillInput, 'read' | 'variable'>;
 	files: Map<string, string | undefined>;
 	variables: Map<string, string | undefined>;
-	/** The number of the next batch, in memory that all threads share. */
+	/** Index of the next batch of tests, in memory shared by all threads. */
 	next: Int32Array;
 }
 
 parentPort?.on('message', ({ order: given, files, variables, next }: Job) => {
 	const order: DrillInput = { ...given, read: (path) => files.get(path), variable: (name) => variables.get(name) };
 	let isOver = false;
-	// The main thread hides the user's values in what it gets.
+	// Results are sent unredacted. The main thread hides the user's values.
 	const steps = runTests(order, initialProgress(order), createRedactor(order), () => ({
 		take: () => Atomics.add(next, 0, 1),
 		give: (batch, runs) => parentPort?.postMessage([batch, runs]),

@@ -5,26 +5,26 @@ import type { Recording } from '../../core/world/recording.ts';
 import type { RunResult, World } from '../../core/world/world.ts';
 import { LessonPlay } from '../lessons/play.ts';
 
-/** Between two letters, and before a command is sent. */
+/** Delay between keystrokes. */
 const KEY_MS = 40;
 const ENTER_MS = 400;
-/** How long somebody looks at what a program says before typing the next line to it. */
+/** Pause before each line of input to an interactive program, so that viewers can read its output. */
 const LINE_MS = 2300;
 
 /**
- * Plays a lesson's solution from beginning to end.
- * @param isTyped whether its commands are typed into the terminals, as a person would
+ * Runs a lesson's whole solution, and returns the recording.
+ * @param isTyped true to type the commands into the terminals key by key
  */
 export function solutionRecording(lesson: Lesson, isTyped: boolean): Recording {
 	const { world, runner } = new LessonPlay(lesson);
 	const machines = isTyped ? new TypedMachines(world) : new WorldMachines(world);
 	playNow(playSteps(lesson, lesson.steps.length, machines, runner));
-	// So that the last output can be read.
+	// Pause at the end, so that viewers can read the last output.
 	playNow(machines.wait(1000));
 	return world.recording();
 }
 
-/** A world whose commands are typed letter by letter. What they print stays in the terminals. */
+/** Runs commands by typing them into the terminals key by key. Their output isn't captured. */
 class TypedMachines extends WorldMachines {
 	constructor(private readonly typedIn: World) {
 		super(typedIn);

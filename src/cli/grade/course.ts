@@ -4,7 +4,7 @@ import { findLessons, readLesson } from '../../site/find-lessons.ts';
 import { InputError } from '../../site/input-error.ts';
 import { printable } from './marks-text.ts';
 
-/** The teacher's lessons. Each is read when it's first needed. */
+/** The lessons available for grading. Each lesson is parsed on first use. */
 export class Course {
 	readonly ids: readonly string[];
 	private readonly found: ReturnType<typeof findLessons>;

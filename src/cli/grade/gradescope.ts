@@ -9,29 +9,36 @@ import { InputError } from '../../site/input-error.ts';
 import { readInput } from '../read-input.ts';
 import { refusalText } from './marks-text.ts';
 
-/** Reads submission_metadata.json. @returns what adds the uploader's account to a report @throws InputError */
+/**
+ * Reads Gradescope's submission_metadata.json.
+ * @returns a function that adds the uploader's account to a report
+ * @throws InputError
+ */
 export function uploaderIn(path: string): (report: Report) => Report {
 	const text = readInput(path);
 	try {
 		const { users } = JSON.parse(text) as { users: unknown };
 		const first = gradescopeAccount(users);
-		// A group has one submission, whichever of them has made a file.
+		// Use the first member's ID for all files, because a group makes a single submission.
 		if (first) return (report) => ({ ...report, account: { ...gradescopeAccount(users, report.name)!, id: first.id } });
 	} catch {
-		// It's said below.
+		// Fall through to the error below.
 	}
 	throw new InputError(`${path} isn't Gradescope's submission_metadata.json: it has no users with names`);
 }
 
-/** The text of results.json if the options or the upload can't be used. Without one, Gradescope can't tell the learner anything. */
+/**
+ * Returns results.json for invalid options or an unusable upload. Gradescope needs this file to show the learner any
+ * message.
+ */
 export function gradescopeFailure(reason: string): string {
 	const output = `Swarmlab couldn't grade this submission, so this isn't your mark. Show this message to your teacher.\n${reason}`;
 	return `${JSON.stringify({ score: 0, output, output_format: 'text', extra_data: { verdict: 'error' }, tests: [] }, null, '\t')}\n`;
 }
 
 /**
- * The text of results.json if a replay was cut short. The format has no way to say that, and any score would be taken for the mark.
- * So there's none, and there are no tests, whose scores would be added up.
+ * Returns results.json for grading that didn't finish. It omits `score` and `tests`, because Gradescope would treat any
+ * score as the final mark.
  */
 export function gradescopeUngraded(reasons: readonly string[]): string {
 	const output = [`${t.verdicts.ungraded}. Show this message to your teacher.`, ...reasons].join('\n');
@@ -39,8 +46,8 @@ export function gradescopeUngraded(reasons: readonly string[]): string {
 }
 
 /**
- * The text of results.json, with a test for each lesson.
- * @param mark undefined if nothing could be read. The learner still has to be told why.
+ * Returns results.json, with one test per lesson.
+ * @param mark undefined if no file could be read, in which case the output explains why
  */
 export function gradescopeResults(
 	mark: Mark | undefined,
@@ -65,7 +72,7 @@ export function gradescopeResults(
 	const results = {
 		score: mark?.points ?? 0,
 		output: output.join('\n'),
-		// Names come from the learner's file.
+		// Use plain text, because the output contains untrusted names from the learner's file.
 		output_format: 'text',
 		extra_data: { verdict: mark?.verdict ?? 'damaged' },
 		tests

@@ -8,9 +8,9 @@ import { playNow } from '../../core/lesson/run/player.ts';
 import { fileError } from '../read-input.ts';
 
 /**
- * Reads files, folders and archives as the class page does.
- * @param steps only asked for if there's a code
- * @throws InputError if something that's named can't be opened
+ * Reads submissions from files, folders and zip archives.
+ * @param steps returns the lessons' step IDs; only called to decode a progress code
+ * @throws InputError if one of the paths can't be opened
  */
 export function readHandedIn(paths: readonly string[], steps: () => Steps): { reports: Report[]; refused: Refused[] } {
 	const uploads = new Uploads(steps);
@@ -26,7 +26,10 @@ export function readHandedIn(paths: readonly string[], steps: () => Steps): { re
 
 const sourceOf = (path: string): string => path.replaceAll(sep, '/');
 
-/** Links within a folder aren't followed: a learner could have made them. */
+/**
+ * Adds a file, or a folder's contents recursively. Symlinks inside folders are skipped, because a learner could have
+ * created them.
+ */
 function addAll(path: string, uploads: Uploads): void {
 	const stat = statSync(path);
 	if (stat.isDirectory()) {

@@ -15,7 +15,7 @@ interface Graded {
 
 const t = classTexts.marks;
 
-/** Where the class page says something that's only true there. */
+/** Overrides for error messages whose default wording only makes sense in the browser. */
 const REFUSALS: Partial<Record<Problem, string>> = {
 	newer: 'This was made with a newer version of Swarmlab.',
 	encoding: "This isn't plain text. Ask for a new file.",
@@ -25,10 +25,10 @@ const REFUSALS: Partial<Record<Problem, string>> = {
 
 export const refusalText = ({ source, why }: Refused): string => `${source}: ${REFUSALS[why] ?? classTexts.aside[why]}`;
 
-/** What learners have typed mustn't move the teacher's cursor. */
+/** Replaces control characters, so that text from learners can't manipulate the teacher's terminal. */
 export const printable = (text: string): string => text.replace(/[\p{Cc}\u202a-\u202e\u2066-\u2069]/gu, '?');
 
-/** A line for each learner with its findings below it, the files that weren't counted, and how many got which verdict. */
+/** Formats the grading report: each learner's mark and findings, the ignored files, and a count per verdict. */
 export function marksText({ marked, lessons, refused, hasPoints }: Graded): string {
 	const width = Math.max(...Object.values(t.verdicts).map(({ length }) => length));
 	const namesakes = groupBy(marked, ({ row }) => row.name);

@@ -8,14 +8,14 @@ import { otherEditions } from '../../site/editions.ts';
 import type { Course } from './course.ts';
 import type { Job } from './thread.ts';
 
-/** Memory to allow for each thread. A container can see many more processors than it has memory for. */
+/** Memory budget per thread. It limits the thread count in containers that have many CPUs but little memory. */
 const THREAD_BYTES = 400e6;
-/** Starting a thread takes a second, so a process that grades again gets the same ones. */
+/** Threads available for reuse. Starting a new thread takes about a second. */
 const idleThreads: ReplayThread[] = [];
 
 /**
- * Replays on all processors. Each thread takes the next replay as soon as it's free.
- * @param signal stops it. Replays that haven't finished by then get the doubt `stopped`.
+ * Runs the replays in parallel on a pool of threads.
+ * @param signal cancels the work; unfinished replays are reported as `stopped`
  */
 export async function replayAll(
 	replays: readonly Replay[],
@@ -78,7 +78,7 @@ class ReplayThread {
 		});
 	}
 
-	/** Ends the worker. A replay that's running gets this doubt. */
+	/** Terminates the worker. A replay in progress resolves as unconfirmed, with `doubt` as the reason. */
 	end(doubt: Doubt): void {
 		void this.worker?.terminate();
 		this.worker = undefined;
@@ -86,7 +86,7 @@ class ReplayThread {
 	}
 
 	private finish(replayed: ReplayResult): void {
-		// An idle worker doesn't keep the process alive.
+		// Don't let an idle worker keep the process alive.
 		this.worker?.unref();
 		this.current?.watchdog.stop();
 		this.current?.resolve(replayed);
@@ -95,7 +95,7 @@ class ReplayThread {
 
 	private start(): Worker {
 		const here = import.meta.url;
-		// In a clone, a new thread has to compile its code first.
+		// When running from source, use the entry point that compiles the thread's code first.
 		const worker = new Worker(new URL(here.endsWith('.ts') ? 'thread-from-source.mjs' : 'grade-thread.js', here));
 		const fail = (message: string): void => {
 			if (worker === this.worker) this.end({ kind: 'failed', message });

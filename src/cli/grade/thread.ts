@@ -1,4 +1,4 @@
-// A thread that replays one learner's lesson at a time. It answers with undefined while it's making progress, and then with the result.
+// Worker thread that replays one learner's lesson at a time. It posts undefined as a heartbeat, and finally the result.
 import { parentPort } from 'node:worker_threads';
 import { unpackAttempts } from '../../classroom/progress/attempts.ts';
 import { REPORT_EVERY_MS } from '../../classroom/table/watchdog.ts';
@@ -13,7 +13,7 @@ export interface Job {
 	editions: OtherEditions;
 	seed: number;
 	attempts: unknown;
-	/** A limit of real time, which replaces the limit of work. */
+	/** Time limit in real seconds. If set, it replaces the default limit on simulated work. */
 	seconds: number | undefined;
 }
 

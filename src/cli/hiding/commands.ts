@@ -15,20 +15,23 @@ import {
 } from './harmless.ts';
 import type { Rule } from './rule.ts';
 
-/** Only words are names: '--providers.docker.swarmMode', but not '--x7Kq'. */
+/**
+ * Matches long options made of words, such as '--providers.docker.swarmMode', but not possible secrets such as
+ * '--x7Kq'.
+ */
 const LONG_OPTION = /^--[a-z]+(?:[A-Z][a-z]{2,}|[._-][a-z]+)*$/;
 const ASSIGNMENT = /^[A-Z_][A-Z\d_]*=[^=]/;
-/** Longer lines and commands are hidden as a whole. */
+/** Lines with more characters than this are masked entirely. */
 const LONGEST_LINE = 20_000;
 const MOST_WORDS = 1000;
 /**
- * Blanks, an operator or a word. It needn't understand all of bash: whatever it takes for a word is hidden unless it's harmless.
- * A quote that isn't closed takes the rest.
+ * Matches one shell token: whitespace, an operator or a word. An unclosed quote runs to the end. Approximating bash is
+ * safe, because words are masked by default.
  */
 const TOKEN =
 	/((?:[ \t]|\\\n)+)|(\d?[<>]+&?\d?|\$\(|[;&|()`\n])|((?:'[^']*'?|"(?:[^"\\]|\\.)*"?|\\[^\n]|[^ \t\n;&|()<>`'"\\])+)|./gs;
 
-/** A program and its arguments, or only the arguments. @returns one word for each of them */
+/** Redacts a command's argv, which may omit the program. The result has the same length as `words`. */
 export function hiddenWords(words: readonly string[], rule: Rule): string[] {
 	if (rule.keeps()) return words.map((word) => rule.kept(word));
 	if (words.length > MOST_WORDS) return words.map(() => rule.mask);
@@ -49,7 +52,7 @@ export function hiddenWords(words: readonly string[], rule: Rule): string[] {
 	return shown;
 }
 
-/** A line for a shell. */
+/** Redacts a shell command line. */
 export function hiddenLine(line: string, rule: Rule): string {
 	if (rule.keeps()) return rule.kept(line);
 	if (line.length > LONGEST_LINE) return rule.mask;
@@ -63,7 +66,7 @@ export function hiddenLine(line: string, rule: Rule): string {
 	};
 	for (const [, blanks, operator, word] of line.matchAll(TOKEN)) {
 		if (operator?.includes('<<')) {
-			// The rest is text for a program to read.
+			// Mask everything after a heredoc or here-string operator.
 			parts.push(operator.replace(/[^<]/g, ''), ` ${rule.mask}`);
 			break;
 		}
@@ -75,7 +78,7 @@ export function hiddenLine(line: string, rule: Rule): string {
 	return parts.join('');
 }
 
-/** The mask itself needs no quotes. */
+/** Quotes a word for the shell if needed. The mask's own characters don't trigger quoting. */
 function quoted(word: string, mask: string): string {
 	const plain = word.replaceAll(mask, 'x');
 	return shellQuote(plain) === plain ? word : shellQuote(word);
@@ -86,20 +89,27 @@ function unquoted(word: string): string {
 	return word.replace(part, (_, single?: string, double?: string, escaped?: string) => single ?? double ?? escaped!);
 }
 
-/** @returns '' unless it's a well-known program in a usual place */
+/**
+ * Returns the program's name if `word` is a well-known program, either bare or in a standard bin folder. Otherwise
+ * returns ''.
+ */
 function programOf(word: string): string {
 	const at = word.lastIndexOf('/');
 	const name = word.slice(at + 1);
 	return PROGRAMS.has(name) && (at < 0 || PROGRAM_FOLDER.test(word.slice(0, at))) ? name : '';
 }
 
-/** We don't know which options have a value, so each word after an option counts as one. */
+/**
+ * Redacts a program's arguments. We don't know which options take values, so any word after an option is treated as its
+ * value.
+ */
 function hiddenArguments(program: string, words: readonly string[], rule: Rule): string[] {
 	return words.map((word, i) => {
 		const before = words[i - 1] ?? '';
 		const option = isOption(before, program) && !isSwitch(before, program) ? before.replace(/^--?/, '') : undefined;
 		if (option !== undefined && rule.keeps(option) && !word.startsWith('-')) return rule.kept(word);
-		// With some of its words hidden, a script could do anything, such as loop without its pause.
+		// Keep or mask a `sh -c` script as a whole. A partly masked script could misbehave, for example by looping without
+		// its `sleep`.
 		if (SHELLS.has(program) && option?.endsWith('c')) return hiddenLine(word, rule) === word ? word : rule.mask;
 		if (isOption(word, program) || OWN_HOSTS.has(word)) return word;
 		const [, name = '', value = ''] = /^([^=]*)=(.*)$/s.exec(word) ?? [];

@@ -9,24 +9,24 @@ const COMMANDS: ReadonlyMap<string, Command> = new Map(
 );
 const GROUPS = new Set(COMMAND_TREE.groups.map(({ path }) => path));
 
-/** Flags by what their values are. Those that end with -add or -rm count as the ones without. */
+/** Flags whose values are NAME=value pairs. Any -add or -rm suffix is stripped before matching. */
 const PAIR_FLAG = /^(?:env|label|container-label|log-opt|opt|sysctl|build-arg|filter)$/;
 const NAME_FLAG =
 	/^(?:name|image|network|secret|config|driver|log-driver|mode|endpoint-mode|availability|role|placement-pref|restart-condition|(?:update|rollback)-(?:order|failure-action)|subnet|(?:advertise|listen)-addr)$/;
-/** Of such flags and of `--publish`: `--secret source=db,target=/etc/db`. */
+/** Fields that are safe to show in a flag's long syntax, as in `--secret source=db,target=/etc/db`. */
 const NAME_FIELD = /^(?:name|alias|source|src|target|uid|gid|mode|published|protocol|spread)$/;
 const PORTS = /^(?:[\d.]{7,15}:)?\d{1,5}(?:[:-]\d{1,5}){0,3}(?:\/(?:tcp|udp|sctp))?$/;
 const NUMBER_TYPES: readonly FlagType[] = ['bytes', 'decimal', 'duration', 'float', 'int', 'uint', 'uint16', 'uint32'];
 const NUMBER = /^(?:[\d.]+(?:[kmg]i?b?|[mun]?s|h)?)+$/i;
-/** Of a new object or an image. */
+/** Matches an object name or an image reference. */
 const NAME = /^\w[\w./-]*(?::[\w.-]+)?(?:@sha256:[\da-f]+)?$/;
-/** Their first argument is such a name, which the swarm doesn't have yet. */
+/** Matches commands whose first argument names a new object or an image. */
 const NAMING = /(?:^| )(?:create|run|pull|deploy)$/;
 
 /**
- * The words after `docker`. We know its commands, so we can tell names and numbers from free text.
- * @param inContainer hides the command that follows an image or a container
- * @returns one word for each of them
+ * Redacts the arguments of `docker`, using its flag definitions to tell names and numbers from free text.
+ * @param inContainer redacts the command that follows an image or container name
+ * @returns an array of the same length as `words`
  */
 export function hiddenDockerWords(
 	words: readonly string[],
@@ -43,7 +43,7 @@ export function hiddenDockerWords(
 		else if (!command) break;
 		else if (word.startsWith('-')) {
 			const flag = hiddenFlag(command, word, next, rule);
-			// After a flag that we don't know, we can't tell values from names.
+			// Mask everything after an unknown flag, because we can no longer tell values from names.
 			if (!flag) break;
 			shown.push(...flag);
 		} else {
@@ -57,7 +57,7 @@ export function hiddenDockerWords(
 	return words.map((_, i) => shown[i] ?? rule.mask);
 }
 
-/** @returns the flag, and the next word if that's its value; undefined if the command has no such flag */
+/** Redacts one flag. Returns the words that it consumed (one or two), or undefined if the flag is unknown. */
 function hiddenFlag({ flags }: Command, word: string, next: string | undefined, rule: Rule): string[] | undefined {
 	const [, given = '', value] = /^([^=]*)(?:=(.*))?$/s.exec(word)!;
 	const named = given.startsWith('--')
@@ -79,8 +79,9 @@ function hiddenValue({ name, type }: Flag, value: string, rule: Rule): string {
 }
 
 /**
- * The long form of a flag can have free text next to its names: `--network name=back,driver-opt=key=s3cret`.
- * @param short what its short form looks like
+ * Redacts a flag's value field by field, because the long syntax can contain secrets: `--network
+ * name=back,driver-opt=key=s3cret`.
+ * @param short matches the flag's short syntax
  */
 function hiddenFields(value: string, short: RegExp, rule: Rule): string {
 	if (!value.includes('=')) return short.test(value) ? rule.kept(value) : rule.mask;

@@ -3,19 +3,19 @@ import { shellPrograms } from '../../core/programs/table.ts';
 
 const words = (text: string): string[] => text.trim().split(/\s+/);
 
-/** Whatever the setting is called. */
+/** Matches boolean and empty values, which are safe to show for any setting. */
 export const SWITCH = /^(?:|[01]|true|false|yes|no|on|off)$/i;
-/** What Swarm fills in for each task. */
+/** Matches the template placeholders that Swarm expands for each task. */
 export const PLACEHOLDER = /\{\{ *\.(?:Service\.(?:ID|Name)|Node\.(?:ID|Hostname)|Task\.(?:ID|Name|Slot)) *\}\}/g;
 export const AMOUNT = /^\d{1,5}(?:\.\d{1,3})?(?:[kmg]i?b?|ms|[sh])?$/i;
 const HOST_RULE = /Host\(`[a-z\d.-]+`\)(?: *&& *PathPrefix\(`\/[a-z]{0,12}`\))?/.source;
 const ZONES = new Set(['UTC', 'Etc/UTC', ...Intl.supportedValuesOf('timeZone')]);
 
-/** The end of a setting's name, after a dot, a hyphen or an underscore. */
+/** Builds a regex for setting names whose last segment is one of the space-separated `names`. */
 const ending = (names: string): RegExp => new RegExp(`(?:^|[._-])(?:${names.replaceAll(' ', '|')})$`, 'i');
 const oneOf = (values: string): RegExp => new RegExp(`^(?:${values.replaceAll(' ', '|')})$`, 'i');
 
-/** Settings, and the values that are harmless for them. */
+/** Pairs of a setting's name and the values that are safe to show for it. */
 export const SETTINGS: readonly (readonly [name: RegExp, value: Pick<RegExp, 'test'>])[] = [
 	[ending('port pgport port.number'), /^\d{1,5}$/],
 	[ending('replicas workers threads concurrency retries timeout interval max-time maxmemory'), AMOUNT],
@@ -35,21 +35,21 @@ export const SETTINGS: readonly (readonly [name: RegExp, value: Pick<RegExp, 'te
 	[/^traefik\..*\.entrypoints$/i, /^(?:(?:https?|web|websecure)(?:,|$))+$/]
 ];
 
-/** Settings that name a machine or a service, with or without a port. */
+/** Matches settings whose value is a host or service name, with an optional port. */
 export const ADDRESS_SETTING = ending('host pghost hostname addr address server endpoint connect listen bind url uri');
-/** Settings that name another object of the swarm. */
+/** Matches settings whose value names another swarm object. */
 export const NAME_SETTING = ending('namespace image network service');
 export const OWN_HOSTS: ReadonlySet<string> = new Set(['localhost', '127.0.0.1', '0.0.0.0', '[::]', '[::1]']);
 export const SCHEME = oneOf(
 	String.raw`https? wss? tcp tcp\+tls udp postgres postgresql mysql mongodb rediss? amqps? nats`
 );
-/** What follows the host in an address. */
+/** Matches URL paths that are safe to show. */
 export const PAGE = /^(?:\/(?:health|healthz|healthcheck|ping|ready|readyz|livez|status|metrics)?)?$/;
 
 const imageWords = FACTS.images.flatMap(({ entrypoint = [], cmd = [] }) => [...entrypoint, ...cmd]);
 
 export const PROGRAM_FOLDER = /^(?:\/usr(?:\/local)?)?\/s?bin$/;
-/** Every Linux or a public image has them. */
+/** Paths that are safe to show, because they're standard on Linux or appear in public images. */
 export const PATHS: ReadonlySet<string> = new Set([
 	...words(`/ /dev /dev/null /proc /sys /tmp /run /var/run /var/log /etc/hostname /etc/hosts /etc/localtime /etc/timezone
 		/var/run/docker.sock /run/docker.sock /var/lib/docker /var/lib/docker/volumes /var/lib/docker/containers`),
@@ -57,14 +57,14 @@ export const PATHS: ReadonlySet<string> = new Set([
 	...FACTS.images.flatMap(({ volumes = [], workdir = '/' }) => [...volumes, workdir])
 ]);
 
-/** Another program follows them. */
+/** Commands and keywords that are followed by another command. */
 export const WRAPPERS: ReadonlySet<string> = new Set(
 	words('sudo exec env watch time xargs if then elif else while until do ! { docker-entrypoint.sh tini dumb-init')
 );
 export const SHELLS: ReadonlySet<string> = new Set(words('sh bash ash dash'));
-/** Their arguments name machines or services: `curl -fsS web`. */
+/** Network tools whose arguments name hosts or services, as in `curl -fsS web`. */
 export const TOOLS: ReadonlySet<string> = new Set(words('curl wget ping nc nslookup dig telnet ssh ab'));
-/** Of these tools. They have no value. */
+/** Matches the network tools' flags that take no value. */
 export const TOOL_SWITCHES = /^(?:-[fsSLkIivqzO-]{1,4}|--(?:fail|silent|quiet|spider))$/;
 export const PROGRAMS: ReadonlySet<string> = new Set([
 	...WRAPPERS,
@@ -78,11 +78,14 @@ export const PROGRAMS: ReadonlySet<string> = new Set([
 		haproxy redis-server redis-cli psql pg_isready mysql mysqladmin mariadb mariadb-admin mongo mongosh rabbitmqctl
 		rabbitmq-diagnostics node npm python java`)
 ]);
-/** Arguments that say what a program should do. */
+/** Common subcommands, which are safe to show. */
 export const VERBS: ReadonlySet<string> = new Set(
 	words('serve server start stop restart run worker agent status ping healthcheck infinity')
 );
-/** Long options with one hyphen. Any other such word can be a letter with its value, as in `mysql -ps3cret`. */
+/**
+ * Known long options with a single hyphen. Unknown ones are masked, because they may include a value, as in `mysql
+ * -ps3cret`.
+ */
 export const GO_OPTIONS: ReadonlySet<string> = new Set(words('-text -listen -port -config -jar'));
-/** Users and groups that many images have. */
+/** Matches numeric IDs, and user and group names that are common in images. */
 export const ACCOUNT = /^(?:\d{1,5}|root|nobody|nogroup|daemon|www-data|nginx|node|postgres|mysql|redis)$/;

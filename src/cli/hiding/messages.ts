@@ -2,20 +2,20 @@ import type { Rule } from './rule.ts';
 
 const REFUSAL = String.raw`(?:\d+ nodes? not available for new tasks|max replicas per node limit exceed|(?:insufficient resources|missing plugin|scheduling constraints not satisfied|unsupported platform|host-mode port already in use|cannot fulfill requested CSI volume mounts) on \d+ nodes?)`;
 
-/** What Docker says in its own words, between two colons. Each one is a pattern. */
+/** Regex patterns for the fixed phrases in Docker's messages. Each matches one colon-separated segment. */
 const PHRASES = [
-	// States of tasks.
+	// Task states.
 	'created|pending task scheduling|assigned|accepted|preparing|prepared|starting|started|finished|shutdown|completed',
 	'scheduler (?:assigned task to node|confirmed task can run on preassigned node)',
 	'task rejected by (?:constraint|volume) enforcer|resolving controller failed',
-	// States of nodes and updates.
+	// Node and update states.
 	'heartbeat failure(?: for node in "unknown" state)?|Node moved to "unknown" state due to leadership change in cluster',
 	'(?:update|rollback) (?:in progress|completed)|manually requested rollback',
 	String.raw`(?:update paused|rollback paused|update rolled back) due to failure or early termination of task [a-z\d]{25}`,
-	// Errors of the scheduler.
+	// Scheduler errors.
 	String.raw`no suitable node(?: \(${REFUSAL}(?:; ${REFUSAL})*\))?`,
 	'assigned node no longer meets constraints|node is missing network attachments, ip addresses may be exhausted',
-	// Errors of containers.
+	// Container errors.
 	String.raw`task|non-zero exit \(-?\d{1,3}\)|dockerexec|unhealthy container|No such (?:image|container)|starting container failed`,
 	'failed to create (?:task for container|shim task)|OCI runtime create failed|runc create failed',
 	String.raw`unable to start container process|error during container init|exec|executable file not found in \$PATH`,
@@ -29,7 +29,9 @@ const PHRASES = [
 ];
 const KNOWN = new RegExp(`^(?:${PHRASES.join('|')}|)$`);
 
-/** The error or the message of a task, a node or an update. Docker's errors quote commands, addresses and mount options. */
+/**
+ * Redacts the error or status message of a task, node or update. These can quote commands, addresses and mount options.
+ */
 export function hiddenMessage(message: string, rule: Rule): string {
 	if (rule.keeps()) return rule.kept(message);
 	return message

@@ -21,7 +21,7 @@ export const KEEP_OPTIONS: readonly OptionRow[] = [
 	{ name: 'keep-all', text: "don't hide any values, not even passwords. Join tokens and unlock keys stay hidden" }
 ];
 
-/** What the user doesn't want hidden. */
+/** The values that the user has exempted from redaction with --keep or --keep-all. */
 export class Keep {
 	private readonly found = new Set<string>();
 
@@ -40,30 +40,33 @@ export class Keep {
 		return isNamed || this.isAll;
 	}
 
-	/** Names that nothing has had so far. */
+	/** The --keep names that haven't matched anything yet. */
 	get unused(): string[] {
 		return this.names.filter((name) => !this.found.has(name));
 	}
 }
 
-/** Join tokens and unlock keys of any swarm. */
+/** Matches join tokens and unlock keys. */
 const SWARM_KEYS = /SWM(?:TKN|KEY)-\d-[\w+/=-]{20,}/g;
 
 const NOT_IN_NAMES = /[^\p{L}\p{N}_./@[\]-]/u;
 
 interface Surroundings {
-	/** Takes the place of a value. It's the same everywhere, so that a program and its database still agree. */
+	/**
+	 * The replacement for hidden values. It's the same everywhere, so that an app's password still matches its
+	 * database's.
+	 */
 	mask: string;
 	keep: Keep;
-	/** Names and addresses of the swarm's objects. They're shown anyway. */
+	/** Names and addresses of the swarm's objects, which are never hidden. */
 	names: ReadonlySet<string>;
-	/** Where a service has its mounts, secrets and configs. */
+	/** Container paths of the service's mounts, secrets and configs. */
 	paths?: readonly string[];
 	/** The service or config that the values belong to. */
 	owner?: string;
 }
 
-/** Hides a value, unless it's known to be harmless or the user keeps it. */
+/** Masks values, unless they're known to be harmless or the user has exempted them with --keep. */
 export class Rule {
 	readonly mask: string;
 
@@ -71,23 +74,23 @@ export class Rule {
 		this.mask = around.mask;
 	}
 
-	/** The same rule for the values of one service or config. */
+	/** Returns a copy that's scoped to one service or config. */
 	within(owner: string, paths: readonly string[] = []): Rule {
 		return new Rule({ ...this.around, owner, paths });
 	}
 
-	/** The same rule as if the user kept nothing. */
+	/** Returns a copy that ignores --keep and --keep-all. */
 	strict(): Rule {
 		return new Rule({ ...this.around, keep: new Keep() });
 	}
 
-	/** @param name of a setting; without one, whether everything here is kept */
+	/** True if the user has exempted the setting `name`, or the whole service or config. */
 	keeps(name = ''): boolean {
 		const { keep, owner = '' } = this.around;
 		return [keep.has(name), keep.has(owner)].includes(true);
 	}
 
-	/** What the user keeps. Nobody needs the way into the real swarm. */
+	/** Masks only join tokens and unlock keys. They give access to the real swarm, so they're hidden even with --keep. */
 	kept(text: string): string {
 		return text.replace(SWARM_KEYS, this.mask);
 	}
@@ -96,20 +99,26 @@ export class Rule {
 		return this.around.names.has(word);
 	}
 
-	/** NAME=value, or a name alone. */
+	/** Redacts `NAME=value`, or a bare name. */
 	pair(pair: string): string {
 		const at = pair.indexOf('=');
 		const name = at < 0 ? pair : pair.slice(0, at);
 		return at < 0 ? this.name(name) : `${this.name(name)}=${this.value(name, pair.slice(at + 1))}`;
 	}
 
-	/** Of a variable or a label. If somebody writes `DB_PASS: s3cret` where Docker expects `=`, the value is part of the name. */
+	/**
+	 * Redacts the name of a variable or label. A name can contain a secret if the user wrote `DB_PASS: s3cret` instead of
+	 * using `=`.
+	 */
 	name(name: string): string {
 		const end = name.search(NOT_IN_NAMES);
 		return this.kept(end < 0 || this.keeps(name) ? name : `${name.slice(0, end)}:${this.mask}`);
 	}
 
-	/** @param name of its variable, label or option; '' for none */
+	/**
+	 * Redacts a value.
+	 * @param name the name of the variable, label or option, or '' if there is none
+	 */
 	value(name: string, value: string): string {
 		if (this.keeps(name)) return this.kept(value);
 		if (this.isHarmless(name, value)) return value;
@@ -118,7 +127,7 @@ export class Rule {
 		return value.startsWith('/') ? this.path(value) : (this.url(value) ?? this.mask);
 	}
 
-	/** 'db', 'tasks.db:5432', ':80' */
+	/** True if `text` is a local or swarm address, such as 'db', 'tasks.db:5432' or ':80'. */
 	isAddress(text: string): boolean {
 		const host = text.replace(/:\d{1,5}$/, '');
 		return (host === '' && text !== '') || OWN_HOSTS.has(host) || this.isName(host.replace(/^tasks\./, ''));
@@ -139,19 +148,22 @@ export class Rule {
 		);
 	}
 
-	/** 'web-{{.Task.Slot}}' */
+	/** True if `value` consists only of placeholders and known names, such as 'web-{{.Task.Slot}}'. */
 	private isTemplate(value: string): boolean {
 		const parts = value.split(PLACEHOLDER).map((part) => part.replace(/^[._-]|[._-]$/g, ''));
 		return parts.length > 1 && parts.every((part) => part === '' || this.isName(part));
 	}
 
-	/** It stays in its mount, so that a database still keeps its data there. */
+	/** Masks a path but keeps its mount point, so that a database still writes to its volume. */
 	private path(path: string): string {
 		const mounts = (this.around.paths ?? []).filter((mount) => path.startsWith(`${mount}/`));
 		return `${mounts.sort((a, b) => b.length - a.length)[0] ?? ''}/${this.mask}`;
 	}
 
-	/** It keeps leading to a service of the swarm. A password can contain anything, so the host comes after the last @. */
+	/**
+	 * Redacts a URL, keeping the host if it's part of the swarm. The host starts after the last @, because passwords can
+	 * contain @ too.
+	 */
 	private url(value: string): string | undefined {
 		const [, scheme = '', account, host = '', page = ''] = /^([a-z+]+):\/\/(.*@)?([^/?#]*)(.*)$/s.exec(value) ?? [];
 		if (!SCHEME.test(scheme)) return undefined;

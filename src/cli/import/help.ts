@@ -1,27 +1,27 @@
 import type { ContainerSpec, Service } from '../../core/api/wire/service.ts';
 
-/** What a service has done in the sandbox. */
+/** How an imported service behaved in the sandbox. */
 export interface Trouble {
-	/** Some of its replicas aren't running. */
+	/** True if some replicas aren't running. */
 	isWaiting: boolean;
-	/** Its program couldn't be started, or has ended with an error. */
+	/** True if the program failed to start, or exited with an error. */
 	hasFailed: boolean;
-	/** Its program has ended without an error. */
+	/** True if the program exited successfully. */
 	hasEnded: boolean;
 }
 
-/** What's changed about a service, so that it starts in the sandbox. */
+/** Changes that make an imported service start in the sandbox. */
 export interface Help {
-	/** In place of a command with hidden parts: that of the image, or one that does nothing. */
+	/** Replaces a redacted command with the image's default command, or with a command that does nothing. */
 	command?: 'image' | 'idle';
-	/** Neither a program that stands in for the real one nor a hidden health command passes. */
+	/** Disables the health check, which can't pass if the program was replaced or the check was redacted. */
 	withoutHealth?: true;
 }
 
 const isJob = ({ Spec: { Mode } }: Service): boolean => Boolean(Mode.ReplicatedJob ?? Mode.GlobalJob);
 const idleCommand = (service: Service): string[] => (isJob(service) ? ['true'] : ['sleep', 'infinity']);
 
-/** The next thing to try. @returns undefined if the service is fine, or if nothing else can help */
+/** Returns the next workaround to try, or undefined if the service is fine or none is left. */
 export function helpFor(
 	service: Service,
 	tried: Help = {},
@@ -32,7 +32,7 @@ export function helpFor(
 	const mayEnd = isJob(service) || (tried.command === undefined && (restart?.Condition ?? 'any') !== 'any');
 	const hasHealth = container?.Healthcheck !== undefined && container.Healthcheck.Test?.[0] !== 'NONE';
 	const mayBeUnhealthy = trouble.isWaiting && !tried.withoutHealth && (hasHealth || tried.command === 'idle');
-	// Docker stops a program that's unhealthy, and most of them then end without an error.
+	// A clean exit may just mean that Docker stopped an unhealthy container, so don't blame the command in that case.
 	const isBroken = trouble.hasFailed || (trouble.hasEnded && !mayEnd && !mayBeUnhealthy);
 	if (isBroken && isCommandHidden && tried.command !== 'idle')
 		return { ...tried, command: tried.command === undefined && !isJob(service) ? 'image' : 'idle' };
