@@ -1,6 +1,9 @@
 const SLICE_MS = 30;
 
-/** For long work on the page. @returns what to await between its parts: it lets the page draw if that's due */
+/**
+ * Returns a function to await regularly during long computations. It yields to the browser every `SLICE_MS`, so that
+ * the page can render.
+ */
 export function pauses(): () => Promise<void> {
 	let last = performance.now();
 	return async () => {

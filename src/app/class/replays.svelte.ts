@@ -7,22 +7,28 @@ import type { Replay } from '../../classroom/table/marking.ts';
 import { Watchdog } from '../../classroom/table/watchdog.ts';
 import type { Report } from '../../classroom/uploads/report.ts';
 
-/** Each worker loads and compiles its own copy of the simulation. */
+/** Maximum number of replay workers. Each worker loads and compiles its own copy of the simulation. */
 const MOST_WORKERS = 6;
-/** Working out all marks again takes the page a moment. */
+/** Minimum interval between result updates, because each update recomputes all marks. */
 const SHOW_EVERY_MS = 2000;
 
 type Results = ReadonlyMap<Report, Readonly<Record<string, ReplayResult>>>;
 
-/** Whether a replay was cut short by something else than the limit of work, which would give the same result again. */
+/**
+ * Returns true if a replay ended early and might succeed on a retry. Replays that exceeded the work limit would only
+ * exceed it again.
+ */
 export const isWorthRetrying = ({ doubts }: ReplayResult): boolean =>
 	doubts.some((doubt) => isUnfinishedReplay(doubt) && doubt.kind !== 'long' && doubt.kind !== 'busy');
 
-/** Replays what was handed in, in several workers at once. It goes on while the teacher looks at other pages. */
+/**
+ * Replays the learners' submitted recordings in a pool of workers. Replaying continues while the teacher views other
+ * pages.
+ */
 export class Replays {
-	/** By report and lesson. It's updated every few seconds. */
+	/** Replay results by report and lesson ID, updated every few seconds. */
 	results = $state.raw<Results>(new Map());
-	/** While there's something left to do. */
+	/** The number of finished and total replays, or undefined when idle. */
 	progress = $state.raw<{ done: number; of: number } | undefined>();
 	private readonly found = new Map<Report, Record<string, ReplayResult>>();
 	private queue: Replay[] = [];
@@ -30,18 +36,18 @@ export class Replays {
 	private readonly workers = new Set<WorkerClient>();
 	private done = 0;
 	private shownAt = 0;
-	/** `found` has results that `results` doesn't. */
+	/** True if there are new results that haven't been published to `results` yet. */
 	private hasNews = false;
 
 	constructor(private readonly onReplayed: (replay: Replay, replayed: ReplayResult) => void) {}
 
-	/** Stores a result. The page only sees it in `results` after the next `schedule` or finished replay. */
+	/** Stores a result. It appears in `results` after the next call to `schedule`, or when the next replay finishes. */
 	addResult(report: Report, lesson: string, replayed: ReplayResult): void {
 		this.found.set(report, { ...this.found.get(report), [lesson]: replayed });
 		this.hasNews = true;
 	}
 
-	/** Replaces the queue with those of these replays that have no result yet and aren't running. */
+	/** Replaces the queue with the given replays, skipping any that are finished or running. */
 	schedule(replays: readonly Replay[], load: (lesson: string) => Promise<Lesson>): void {
 		const isRunning = ({ report, lesson }: Replay): boolean =>
 			[...this.running].some((one) => one.report === report && one.lesson === lesson);
@@ -50,7 +56,7 @@ export class Replays {
 		this.publish();
 	}
 
-	/** Leaves all unfinished replays as "not graded yet". */
+	/** Stops all workers, and marks the unfinished replays as "not graded yet". */
 	stop(): void {
 		for (const { report, lesson } of [...this.running, ...this.queue])
 			this.addResult(report, lesson, unconfirmed({ kind: 'stopped' }));
@@ -60,7 +66,7 @@ export class Replays {
 		this.publish();
 	}
 
-	/** Like `schedule`, but also for the replays that were stopped or have failed. */
+	/** Like `schedule`, but also repeats replays that were stopped or failed. */
 	retry(replays: readonly Replay[], load: (lesson: string) => Promise<Lesson>): void {
 		for (const [report, lessons] of this.found)
 			this.found.set(report, Object.fromEntries(Object.entries(lessons).filter(([, one]) => !isWorthRetrying(one))));
@@ -79,7 +85,7 @@ export class Replays {
 	}
 
 	private async work(load: (lesson: string) => Promise<Lesson>): Promise<void> {
-		/** Ends the current replay with this doubt, and has the worker replaced. */
+		/** Aborts the current replay with the given reason. The worker is then replaced. */
 		let end: (doubt: Doubt) => void = () => {};
 		const worker = startWorker(
 			() => {},
@@ -102,16 +108,16 @@ export class Replays {
 							const result = await worker.use('continueReplay', lesson, replay.seed, replay.attempts, others);
 							if (result) return result;
 							watchdog.noteProgress();
-							// The results of other workers mustn't wait for this one.
+							// Publish other workers' pending results, so that a long replay doesn't delay them.
 							this.publish();
 						}
 					})
 					.then(resolve, (error: unknown) => end({ kind: 'failed', message: String(error) }));
 			});
 			watchdog.stop();
-			// A result that may be better next time isn't saved, so that a reload tries again.
+			// Don't save a result that a retry might improve, so that a reload runs the replay again.
 			const isFinal = (await editions) !== 'unavailable' && !isWorthRetrying(replayed);
-			// Grading has been stopped, or the table has been cleared.
+			// Discard the result if grading was stopped or the table was cleared in the meantime.
 			if (!this.workers.has(worker)) return;
 			this.running.delete(replay);
 			this.addResult(replay.report, replay.lesson, replayed);

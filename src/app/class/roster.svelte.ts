@@ -15,39 +15,39 @@ import { readReportCode, ReportError, type Refused, type Report } from '../../cl
 const isText = (value: unknown): value is string => typeof value === 'string';
 const NO_CLASS: ClassPlan = { name: '', lessons: [], size: 100 };
 
-/** Changes with Swarmlab and with the lessons, whose files have hashes in their names. */
+/** A hash that changes whenever the code or a lesson changes. It invalidates saved replay results. */
 const SITE = sha256Hex(import.meta.url + document.getElementById('site-index')?.textContent);
 
-/** What a teacher has put on the class page. This browser keeps it until the teacher clears it. */
+/** The data on the teacher's class page. It's saved in the browser until the teacher clears it. */
 class Roster {
 	reports = $state.raw<readonly Report[]>([]);
 	refused = $state.raw<readonly Refused[]>([]);
 	decisions = $state.raw<Decisions>(new Map());
-	/** While files are being read. */
+	/** Progress of the current file import, or undefined if no files are being read. */
 	reading = $state.raw<{ done: number; of: number } | undefined>();
-	/** The class as its link describes it. This browser keeps it. */
+	/** The class settings that are encoded in the class link. */
 	plan = $state.raw<ClassPlan>(readPlan(loadValue('class', isText) ?? '') ?? NO_CLASS);
 
-	/** Those who should be there. */
+	/** The names of the learners expected in the class. */
 	names = $state.raw<readonly string[]>(loadValue('class-names', isTexts) ?? []);
-	/** What was stored has been read. */
+	/** True once the saved table has been loaded. */
 	isRestored = $state(false);
-	/** The browser has refused to store something. */
+	/** True if a write to the browser's storage has failed. */
 	isUnkept = $state(false);
 
 	readonly replays = new Replays(({ report, lesson }, replayed) => {
 		const of = reportKey(report);
 		this.watch(keepEntries([{ key: `replayed ${lesson} ${of}`, of, lesson, replayed, site: SITE }]));
 	});
-	/** The teacher wants to grade the assignment that the files name, and not the one of the class link. */
+	/** True to grade the assignment named in the imported files, instead of the assignment in the class link. */
 	isByFiles = $state(storage.read('class-by-files') === 'true');
 
-	/** IDs of the lesson and step in "Teach a step"; '' for the first. */
+	/** IDs of the lesson and step selected in the "Teach a step" panel. An empty ID selects the first entry. */
 	taught = $state.raw({ lesson: '', step: '' });
 
 	private restoring: Promise<void> | undefined;
 
-	/** Brings back the table of the last visit. */
+	/** Loads the table that was saved during the last visit. */
 	restore(): Promise<void> {
 		return (this.restoring ??= this.readKept());
 	}
@@ -80,7 +80,7 @@ class Roster {
 		this.add(reports, refused);
 	}
 
-	/** @returns whether there was a code in it */
+	/** Imports all progress codes in `text`. Returns true if any were found. */
 	addText(text: string, steps: Steps): boolean {
 		const reports: Report[] = [];
 		const refused: Refused[] = [];
@@ -132,7 +132,7 @@ class Roster {
 		this.watch(keepEntries([...fresh, ...refused.map((one) => ({ key: `refused ${one.source}`, refused: one }))]));
 	}
 
-	/** The same file may be dropped again, alone or with its folder. @returns the new reports */
+	/** Adds reports to the table, ignoring duplicates from files that were imported twice. Returns the new reports. */
 	private show(reports: readonly Report[], refused: readonly Refused[]): Report[] {
 		const known = new Set(this.reports.map(reportKey));
 		const fresh = reports.filter((report) => {

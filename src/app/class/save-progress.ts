@@ -11,7 +11,7 @@ import { LIVE } from './live/parts.ts';
 import { ownWork, stepsIn } from './own-work.ts';
 import { changeLearner } from './switch-learner.ts';
 
-/** Whose progress it is, and when. */
+/** Returns the metadata for exported progress: the learner, the class, the open lesson and the time. */
 export function signatureOf({ course, lessons }: Pick<AppState, 'course' | 'lessons'>): Signature {
 	const { learner } = course;
 	const last = lessons.last();
@@ -27,7 +27,7 @@ export function signatureOf({ course, lessons }: Pick<AppState, 'course' | 'less
 	};
 }
 
-/** Under an assignment, it's the file to hand in. */
+/** Serialises the learner's progress. For an assignment, the file also contains the recordings needed for grading. */
 function progressFile(app: AppState): string {
 	app.saving.lessonAutosaver?.saveNow();
 	const attempts = attemptsOf(app);
@@ -37,14 +37,14 @@ function progressFile(app: AppState): string {
 
 export function saveProgress(app: AppState): void {
 	const { learner, assignment } = app.course;
-	// What no system allows in a file's name.
+	// Replace characters that are unsafe in file names.
 	const name = (learner?.name ?? '').replace(/[\\/:*?"<>|\s.]+/g, '-');
 	const file = app.settings.t.contents.progressFile.replace(/(?=\.\w+$)/, name && `-${name}`);
 	download(progressFile(app), file);
 	if (assignment && !joinedClass(learner)) changeLearner(app, { handedIn: handInOf(app) });
 }
 
-/** Sends the file to the live class that the learner has joined. @returns why it hasn't arrived */
+/** Uploads the progress file to the learner's live class. Returns the reason for a failure, or undefined on success. */
 export async function sendProgress(app: AppState): Promise<Trouble | undefined> {
 	const { class: to, key } = joinedClass(app.course.learner)!;
 	const file = progressFile(app);

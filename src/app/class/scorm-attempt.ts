@@ -1,23 +1,28 @@
 // Source: SCORM 1.2 Run-Time Environment, 3.4.4 (cmi.core); Moodle, mod/scorm/datamodels/scorm_12lib.php
 import { splitAttempt } from './suspend-data.ts';
 
-/** A learner's attempt at a package, as the platform knows it at the launch. */
+/** A learner's attempt at a SCORM package, as reported by the learning platform at launch. */
 export interface Attempt {
-	/** SCORM has no name for an attempt, so we make one up. '' for those that Swarmlab 0.2.0 began. */
+	/**
+	 * An ID that we generate, because SCORM doesn't identify attempts. Empty for attempts started with Swarmlab 0.2.0.
+	 */
 	id: string;
-	/** Its progress, for `readSuspendData`. */
+	/** The serialised progress, which `readSuspendData` parses. */
 	data: string;
 	step: string;
-	/** What the platform may be told: nothing in a review or a preview, and no result without credit. */
+	/** How much to report to the platform: nothing in review or preview mode, and only the position in no-credit mode. */
 	reports: 'all' | 'position' | 'nothing';
-	/** The result that it has already, if it's finished. */
+	/** The existing result, or undefined if the attempt isn't finished. */
 	result: { status: string; score: number } | undefined;
 }
 
-/** A platform with a pass mark turns `completed` into one of the others. */
+/** The statuses of a finished attempt. Platforms with a pass mark replace `completed` with `passed` or `failed`. */
 const FINISHED = ['completed', 'passed', 'failed'];
 
-/** @param get gives the value of an element of the platform's data model */
+/**
+ * Reads the current attempt from the learning platform.
+ * @param get returns the value of a SCORM data model element
+ */
 export function readAttempt(get: (element: string) => string, newId: () => string): Attempt {
 	const status = get('cmi.core.lesson_status');
 	const entry = get('cmi.core.entry');
@@ -26,10 +31,11 @@ export function readAttempt(get: (element: string) => string, newId: () => strin
 	const isLooking = mode === 'review' || mode === 'browse';
 	const reports = isLooking ? 'nothing' : get('cmi.core.credit') === 'no-credit' ? 'position' : 'all';
 	const result = FINISHED.includes(status) ? { status, score: Number(get('cmi.core.score.raw')) || 0 } : undefined;
-	// `entry` isn't enough: it's '' after a preview, and it stays `ab-initio` when only our frame is loaded again.
+	// `entry` alone can't identify a new attempt: it's '' after a preview, and stays `ab-initio` if only our frame is
+	// reloaded.
 	const isNew = !result && (suspended === '' ? entry !== 'resume' : entry === 'ab-initio' && status !== 'incomplete');
 	const { id, data } = isNew ? { id: isLooking ? '' : newId(), data: '' } : splitAttempt(suspended);
-	// What somebody does in a preview must not count when they go on with their attempt.
+	// Give previews a separate ID, so that work done in a preview doesn't count towards the real attempt.
 	const isApart = mode === 'browse' || (isLooking && isNew);
 	return {
 		id: isApart ? `${id}-preview` : id,
@@ -40,7 +46,7 @@ export function readAttempt(get: (element: string) => string, newId: () => strin
 	};
 }
 
-/** What to report as the result. A finished attempt can only get better. */
+/** Returns the score and status to report. A finished attempt is only updated if its score improves. */
 export function resultToReport(
 	{ reports, result }: Attempt,
 	score: number,

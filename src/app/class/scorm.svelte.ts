@@ -9,7 +9,7 @@ import { readAttempt, resultToReport, type Attempt } from './scorm-attempt.ts';
 import { readSuspendData, withAttempt, writeSuspendData } from './suspend-data.ts';
 import { EMBED_TEXTS } from '../page/settings/embed-texts.ts';
 
-/** What a learning platform gives to a SCORM 1.2 package. Every function returns a text. */
+/** The API that a learning platform provides to a SCORM 1.2 package. */
 interface ScormApi {
 	LMSInitialize(nothing: ''): string;
 	LMSFinish(nothing: ''): string;
@@ -18,20 +18,22 @@ interface ScormApi {
 	LMSSetValue(element: string, value: string): string;
 }
 
-/** CMIString255 */
+/** Maximum length of `cmi.core.lesson_location`, whose SCORM type is CMIString255. */
 const MOST_LOCATION = 255;
 
 /**
- * Takes up what the platform knows of its learner, before the page begins. Without a platform, a package is an ordinary page.
- * @param id of the lesson that the package has
- * @returns reports from then on, once the page has begun
+ * Loads the learner and their progress from the learning platform before the app starts. Does nothing if there is no
+ * platform.
+ * @param id ID of the lesson in the SCORM package
+ * @returns a function that starts reporting progress; call it once the app has started
  */
 export async function connectScorm(id: string): Promise<(app: AppState) => void> {
 	const api = findApi(window);
 	if (!api || api.LMSInitialize('') !== 'true') return () => {};
 	const attempt = readAttempt((element) => api.LMSGetValue(element), newId);
 	const student = api.LMSGetValue('cmi.core.student_id');
-	// The browser also has the progress of earlier attempts, and on a shared computer that of other learners.
+	// Use separate storage for each student and attempt, because the browser may hold progress from earlier attempts or
+	// other learners.
 	storage.setLearner(keyOf(attempt.id === '' ? student : `${student}\n${attempt.id}`));
 	const learner: Learner = { id: keyOf(student), name: nameOf(api.LMSGetValue('cmi.core.student_name')), plan: '' };
 	saveValue('learner', learner);
@@ -51,12 +53,12 @@ export async function connectScorm(id: string): Promise<(app: AppState) => void>
 const keyOf = (text: string): string => sha256Hex(text).slice(0, 6);
 const newId = (): string => crypto.getRandomValues(new Uint32Array(1))[0]!.toString(36);
 
-/** "Okafor, Amara" */
+/** Converts a SCORM name such as "Okafor, Amara" to "Amara Okafor". */
 const nameOf = (name: string): string => name.split(',').toReversed().join(' ').trim();
 
 type HasApi = Window & { API?: ScormApi };
 
-/** In a window around this one, or in the one that opened it (SCORM 1.2 Run-Time Environment, 3.3.6). */
+/** Searches the parent windows and then the opener for the SCORM API. Source: SCORM 1.2 Run-Time Environment, 3.3.6. */
 function findApi(from: Window): ScormApi | undefined {
 	const above = (start: Window): ScormApi | undefined => {
 		for (let window = start; ; window = window.parent) {
@@ -64,7 +66,7 @@ function findApi(from: Window): ScormApi | undefined {
 				const { API } = window as HasApi;
 				if (API) return API;
 			} catch {
-				// It's from another site. The platform may be around it.
+				// This window is cross-origin. Keep searching, because one of its ancestors may have the API.
 			}
 			if (window.parent === window) return undefined;
 		}
@@ -73,7 +75,7 @@ function findApi(from: Window): ScormApi | undefined {
 	return above(from) ?? (opener ? above(opener) : undefined);
 }
 
-/** `HHHH:MM:SS` */
+/** Formats a duration as `HHHH:MM:SS`. */
 function timeSpan(ms: number): string {
 	const seconds = Math.floor(ms / 1000);
 	const parts = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60, seconds % 60];
@@ -83,7 +85,7 @@ function timeSpan(ms: number): string {
 class ScormReport {
 	private readonly begunAt = Date.now();
 	private readonly told = new Map<string, string>();
-	/** The last commit has failed. */
+	/** True if the last `LMSCommit` failed. */
 	private isUnsent = false;
 
 	constructor(
@@ -95,7 +97,7 @@ class ScormReport {
 
 	follow(app: AppState): void {
 		if (this.attempt.reports !== 'all') app.notices.show(EMBED_TEXTS[app.settings.language].notCounted);
-		// Now, because a browser that crashes says nothing any more.
+		// Set the exit mode up front, so that the attempt can be resumed even if the browser crashes.
 		this.set('cmi.core.exit', 'suspend');
 		$effect.root(() => {
 			$effect(() => this.report(app));
@@ -123,11 +125,11 @@ class ScormReport {
 			news.push(this.set('cmi.core.score.raw', String(score)));
 		}
 		if (status !== undefined) news.push(this.set('cmi.core.lesson_status', status));
-		// Platforms send it over the network, so not with every command.
+		// Only commit when the step, score or status changes, because each commit is a network request.
 		if (news.includes(true) || this.isUnsent) this.isUnsent = this.api.LMSCommit('') === 'false';
 	}
 
-	/** @returns whether it's news */
+	/** Sets a SCORM data model element if its value has changed. Returns true if the value was written. */
 	private set(element: string, value: string): boolean {
 		if (this.attempt.reports === 'nothing' || this.told.get(element) === value) return false;
 		this.told.set(element, value);

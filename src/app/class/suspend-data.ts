@@ -4,12 +4,12 @@ import { isProgress, type Progress } from '../../classroom/progress/progress.ts'
 import { CodeError, readCode, writeCode, type Steps } from '../../classroom/progress/code.ts';
 import type { Learner } from '../work/progress/learner.ts';
 
-/** What a learning platform stores for a package at most (SCORM 1.2, cmi.suspend_data). */
+/** Maximum length of `cmi.suspend_data` in SCORM 1.2. */
 const MOST_CHARACTERS = 4096;
-/** What `withAttempt` may add. */
+/** Space reserved for the prefix that `withAttempt` adds. */
 const ATTEMPT_CHARACTERS = 16;
 
-/** Version 2 is `2:ATTEMPT:PROGRESS`. Version 1 was only the progress. */
+/** Encodes suspend data in format version 2, `2:ATTEMPT:PROGRESS`. Version 1 contained only the progress. */
 export const withAttempt = (id: string, data: string): string => `2:${id}:${data}`;
 
 export function splitAttempt(suspended: string): { id: string; data: string } {
@@ -17,7 +17,10 @@ export function splitAttempt(suspended: string): { id: string; data: string } {
 	return { id, data: suspended.slice(start.length) };
 }
 
-/** Everything that's known, or if a lesson has too many steps for that, what a progress code says. */
+/**
+ * Serialises progress as JSON. If that exceeds SCORM's size limit, falls back to a progress code, which has less
+ * detail.
+ */
 export function writeSuspendData(
 	progress: Progress,
 	{ id, steps }: Pick<Lesson, 'id' | 'steps'>,
@@ -29,7 +32,10 @@ export function writeSuspendData(
 	return writeCode({ [id]: progress }, signature, new Map([[id, steps.map((step) => step.id)]]));
 }
 
-/** @returns undefined if there's none, or if it's of an earlier edition of the lesson */
+/**
+ * Parses progress from SCORM suspend data. Returns undefined if the data is empty or doesn't fit the current version of
+ * the lesson.
+ */
 export function readSuspendData(data: string, lesson: string, steps: Steps): Progress | undefined {
 	if (!data.startsWith('swarmlab-')) return parseStored(data, isProgress);
 	try {

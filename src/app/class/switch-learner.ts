@@ -7,11 +7,11 @@ import { currentLearner, learnerIn, type Learner } from '../work/progress/learne
 import { writePlan, type ClassPlan } from '../../classroom/class-plan.ts';
 import { liveClass } from './live/parts.ts';
 
-/** Somebody who has progress in this browser. */
+/** A learner whose progress is saved in this browser. */
 export interface KnownLearner {
-	/** '' for the first one. */
+	/** The learner's storage key, which is '' for the browser's first learner. */
 	key: string;
-	/** undefined: without a name. */
+	/** The learner's profile, or undefined if they haven't entered a name. */
 	learner: Learner | undefined;
 }
 
@@ -21,7 +21,7 @@ export function knownLearners(): KnownLearner[] {
 
 type Person = Pick<Learner, 'name' | 'number'>;
 
-/** Two with the same name are only told apart if both have a student number. */
+/** Returns true if the names match. If both learners have a student number, the numbers must match too. */
 export const isSameLearner = (a: Person, b: Person): boolean =>
 	normalizeName(a.name) === normalizeName(b.name) &&
 	(!a.number || !b.number || normalizeName(a.number) === normalizeName(b.number));
@@ -29,23 +29,29 @@ export const isSameLearner = (a: Person, b: Person): boolean =>
 export const knownLearner = (person: Person): KnownLearner | undefined =>
 	knownLearners().find(({ learner }) => learner && isSameLearner(learner, person));
 
-/** Changes the one who's learning now. */
+/** Updates and saves the current learner's profile. */
 export function changeLearner({ course }: Pick<AppState, 'course'>, changes: Partial<Learner>): void {
 	course.learner = { ...course.learner!, ...changes };
-	// Another tab may have opened another class link.
+	// Merge with the stored profile, because another tab may have joined a different class.
 	saveValue('learner', { ...(currentLearner() ?? course.learner), ...changes });
 }
 
 export const randomHex = (bytes: number): string =>
 	[...crypto.getRandomValues(new Uint8Array(bytes))].map((byte) => byte.toString(16).padStart(2, '0')).join('');
 
-/** If the class is live, the learner has just read what's sent. */
+/**
+ * Returns a copy of `learner` that belongs to the class. For a live class this enables uploading progress, so the
+ * learner must have seen the privacy notice.
+ */
 export function inClass(learner: Learner, plan: ClassPlan): Learner {
 	const live = liveClass && { class: liveClass, key: learner.live?.key ?? randomHex(16) };
 	return { ...learner, plan: writePlan(plan), ...(live && { live }) };
 }
 
-/** Somebody types a name: a new learner, or the one in this browser who has no name yet. */
+/**
+ * Starts the course under a newly entered name. Creates a learner if `isNew` is true, and otherwise names the current
+ * anonymous learner.
+ */
 export function startAs(person: Person, isNew: boolean, plan: ClassPlan | undefined, app: AppState): Promise<void> {
 	const id = randomHex(3);
 	const key = isNew ? id : storage.learner;
@@ -54,19 +60,22 @@ export function startAs(person: Person, isNew: boolean, plan: ClassPlan | undefi
 	return enter(key, plan, app);
 }
 
-/** Somebody goes on who was here before. */
+/** Switches to a learner who has used this browser before. */
 export function goOnAs({ key, learner }: KnownLearner, plan: ClassPlan | undefined, app: AppState): Promise<void> {
 	if (learner && plan) storage.of(key).write('learner', JSON.stringify(inClass(learner, plan)));
 	return enter(key, plan, app);
 }
 
-/** The learner sees the whole course again. */
+/** Removes the current learner from their class, so that they see the whole course again. */
 export function leaveClass(app: AppState): Promise<void> {
 	storage.write('learner', JSON.stringify({ ...app.course.learner, plan: '' }));
 	return enter(storage.learner, undefined, app);
 }
 
-/** Opens the contents for a learner. With another one, the page begins anew, so that nothing of the one before is left in it. */
+/**
+ * Activates a learner and opens the contents page. Switching learners reloads the page, so that no state of the
+ * previous learner remains.
+ */
 export async function enter(key: string, plan: ClassPlan | undefined, app: AppState): Promise<void> {
 	askToPersist();
 	const isOther = key !== storage.learner;
@@ -86,7 +95,7 @@ export async function enter(key: string, plan: ClassPlan | undefined, app: AppSt
 	const before = seedOf();
 	app.saving.lessonAutosaver?.saveNow();
 	app.course.learner = currentLearner();
-	// The lesson that's open has to begin anew, with the machines of the assignment.
+	// Close the open lesson if its seed changed, so that it restarts with the assignment's machines.
 	if (seedOf() !== before) app.lessonNav.lesson = undefined;
 	if (plan?.language && plan.language !== app.settings.language) await app.setLanguage(plan.language);
 	app.go({ page: 'contents' });

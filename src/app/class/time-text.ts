@@ -2,10 +2,10 @@ import type { ClassTexts } from '../../languages/en/class.ts';
 import type { Language } from '../../core/locale/languages.ts';
 
 const DAY_MS = 86_400_000;
-/** Making one takes longer than drawing a row of the table. */
+/** Cache of date formatters, because creating a formatter takes longer than rendering a table row. */
 const formats = new Map<string, Intl.DateTimeFormat>();
 
-/** "today 10:52", "yesterday", "Monday", and then the date. */
+/** Formats a recent time as "today 10:52", "yesterday" or "Monday", and any other time as a date. */
 export function timeText(time: number, language: Language, t: Pick<ClassTexts, 'today' | 'yesterday'>): string {
 	const write = (options: Intl.DateTimeFormatOptions): string => {
 		const key = JSON.stringify([language, options]);
@@ -19,7 +19,7 @@ export function timeText(time: number, language: Language, t: Pick<ClassTexts, '
 	return time >= midnight - 6 * DAY_MS ? write({ weekday: 'long' }) : write({ dateStyle: 'medium' });
 }
 
-/** With the time zone, because a teacher may be in another one. */
+/** Formats a due date. Includes the time zone, because the teacher's zone may differ from the learner's. */
 export const dueText = (time: number, language: Language): string =>
 	new Intl.DateTimeFormat(language, {
 		weekday: 'short',

@@ -6,7 +6,7 @@ import type { MarkTexts } from '../../languages/en/class/marks.ts';
 import type { AppState } from '../page/state/app-state.svelte.ts';
 import { loadEditions } from './editions.ts';
 
-/** An earlier edition knows when its questions were answered, but not what they asked. */
+/** Removes predictions that have no question text. Archived lesson editions don't store that text. */
 const withoutEmptyQuestions = (lesson: Lesson): Lesson => ({
 	...lesson,
 	steps: lesson.steps.map((step) => ({
@@ -15,7 +15,9 @@ const withoutEmptyQuestions = (lesson: Lesson): Lesson => ({
 	}))
 });
 
-/** Opens a learner's attempt as it was graded, at its end. The teacher's own progress and machines stay as they are. */
+/**
+ * Opens a learner's graded attempt, paused at its end. The teacher's own progress and saved sessions aren't affected.
+ */
 export async function watch(
 	app: AppState,
 	id: string,

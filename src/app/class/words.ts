@@ -7,12 +7,15 @@ const CLASS_WORDS = byLanguage(
 	(language) => new Lazy(() => import(`../../languages/${language}/class.ts`) as Promise<{ classTexts: ClassTexts }>)
 );
 
-/** After a change of language, the words before stay until the new ones are there, so that nothing that's typed is lost. */
+/**
+ * Returns the UI texts of the class pages. While a language loads, falls back to an already loaded language, so that
+ * forms stay mounted and keep their input.
+ */
 export const classWords = (language: Language): ClassTexts | undefined =>
 	(CLASS_WORDS[language].now ?? Object.values(CLASS_WORDS).find(({ loaded }) => loaded)?.loaded)?.classTexts;
 
 export const requestWords = async (language: Language): Promise<ClassTexts> =>
 	(await CLASS_WORDS[language].request()).classTexts;
 
-/** For the parts of the class pages, which are only drawn once the words are there. */
+/** Context that provides the UI texts to the class pages' components, which only render once the texts have loaded. */
 export const [useWords, provideWords] = createContext<() => ClassTexts>();

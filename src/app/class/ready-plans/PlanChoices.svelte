@@ -1,4 +1,4 @@
-<!-- @component Links to the site's ready plans, if it has any. -->
+<!-- @component Lists links to the site's ready-made class plans, if there are any. -->
 <script lang="ts">
 	import { writeRoute } from '../../page/routing/route.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';

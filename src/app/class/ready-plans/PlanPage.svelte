@@ -1,4 +1,4 @@
-<!-- @component A ready plan with its class link. It prints on one page. -->
+<!-- @component Shows a ready-made class plan and its class link. The printed version fits on one page. -->
 <script lang="ts">
 	import { writePlan } from '../../../classroom/class-plan.ts';
 	import { lessonsOfPlan, type ReadyPlan } from '../../course/catalog/ready-plan.ts';

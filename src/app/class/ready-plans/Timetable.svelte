@@ -1,4 +1,4 @@
-<!-- @component One day of a ready plan. Links open in a new tab, so that the plan stays at hand. -->
+<!-- @component The timetable for one day of a class plan. Links open in a new tab, so that the plan stays open. -->
 <script lang="ts">
 	import type { PlanSlot } from '../../course/catalog/ready-plan.ts';
 	import { writeRoute } from '../../page/routing/route.ts';

@@ -4,17 +4,17 @@ import { isReadOnlyCommand } from '../../../core/lesson/script/read-only-command
 import type { CommandView } from '../../../core/view/cluster.ts';
 import type { TimelineEntry } from '../../simulation/session/timeline.ts';
 
-/** A command that has run, or a fault. */
+/** A command that the learner ran, or a fault that they injected. */
 export interface Deed {
 	t: number;
 	/** Index of the step that the learner was reading. */
 	step: number;
-	/** undefined for a fault. */
+	/** The command, or undefined if the action is a fault. */
 	command: CommandView | undefined;
 	text: string;
 }
 
-/** Everything that has been done in a lesson, in order. */
+/** Returns all commands and faults in a lesson's timeline, in chronological order. */
 export function deedsIn(moments: readonly TimelineEntry[], commands: readonly CommandView[]): Deed[] {
 	let step = 0;
 	let count = 0;
@@ -22,12 +22,12 @@ export function deedsIn(moments: readonly TimelineEntry[], commands: readonly Co
 		if (kind === 'step') step = Number(text) - 1;
 		if (kind === 'fault') return [{ t, step, command: undefined, text }];
 		const command = kind === 'command' ? commands[count++] : undefined;
-		// The fault that this causes has a moment of its own.
+		// Skip `fault` commands, because the resulting fault has its own timeline entry.
 		return command && !command.line.startsWith('fault ') ? [{ t, step, command, text: command.line }] : [];
 	});
 }
 
-/** The words of a fault, whether it's pressed or typed; undefined for anything else. */
+/** Returns the fault text of a fault action or a typed `fault` command, or undefined for other actions. */
 export function faultOf(action: Action): string | undefined {
 	if (action.type === 'fault') return action.text;
 	return action.type === 'command' ? /^fault (.*)/.exec(action.text)?.[1] : undefined;
@@ -42,14 +42,18 @@ export function isDeedOf({ command, text }: Deed, action: Action): boolean {
 	);
 }
 
-/** Whether it may have changed the cluster. 130 is the exit code after Ctrl-C, which only ends the waiting. */
+/**
+ * Returns true if the action may have changed the cluster. This includes commands interrupted by Ctrl-C (exit code
+ * 130), which only stops the client from waiting.
+ */
 export function isChange({ command }: Deed): boolean {
 	return !command || ([undefined, 0, 130].includes(command.code) && !isReadOnlyCommand(command.line));
 }
 
 /**
- * Compares what the learner has done with a solution.
- * @returns the deed for each action that has one, and the changes that the solution doesn't have
+ * Matches the learner's actions against a solution.
+ * @returns `done`, the learner's action for each solution action, and `own`, the learner's changes that aren't in the
+ * solution
  */
 export function compare(
 	actions: readonly Action[],

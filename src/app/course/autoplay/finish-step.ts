@@ -7,16 +7,16 @@ import { environmentBefore, missingActions, missingRepairs } from './left-out.ts
 import { leftOver } from './left-over.ts';
 import { playInTerminals } from './terminal-machines.ts';
 
-/** What it takes to finish a step; a test has no page. */
+/** The subset of `Session` that autoplay needs. Tests implement it without a page. */
 export type Walked = Pick<Session, 'stopped' | 'fastForward'> & {
 	readonly facts: Pick<Session['facts'], 'lessonState' | 'timeline' | 'cluster'>;
 	readonly notes: Pick<LessonNotes, 'played' | 'skipped'>;
 };
 
 /**
- * Makes sure that the next step works when a learner leaves this one: plays what they left out, and repairs what they broke
- * for it.
- * @returns whether the machines are where the step ends; otherwise the steps have to be played from the start
+ * Completes a step that the learner is leaving, so that the next step works. Runs the missing actions and repairs the
+ * step's faults.
+ * @returns true if the step's end state was reached; if false, the lesson must be replayed from the start
  */
 export async function finishStep(session: Walked, lesson: Lesson, index: number): Promise<boolean> {
 	const step = lesson.steps[index];
@@ -39,7 +39,7 @@ export async function finishStep(session: Walked, lesson: Lesson, index: number)
 		playInTerminals(stage, function* (machines) {
 			yield* playActions(missing.length > 0 ? missing : repairs, machines);
 			if (yield* waitForGoals(step, isDone, machines)) return;
-			// A request may have come too early, for example. Otherwise there's only a new start.
+			// The goals still aren't met, perhaps because a command ran too early. Try the whole solution before giving up.
 			yield* playActions(solutionOf(step), machines);
 			yield* waitForGoals(step, isDone, machines);
 		})
@@ -49,12 +49,15 @@ export async function finishStep(session: Walked, lesson: Lesson, index: number)
 	return true;
 }
 
-/** After a jump, which runs commands beside the terminals: what the learner's own shells must know. */
+/**
+ * Types earlier steps' environment commands, such as `export`, into the learner's terminals. This is needed after
+ * jumping to a step, which runs commands outside those terminals.
+ */
 export function bringEnvironment(session: Session, lesson: Lesson, index: number): Promise<void> {
 	return typeActions(session, environmentBefore(lesson, index));
 }
 
-/** Does these things for the learner, as fast as it goes. */
+/** Performs the actions in the learner's terminals at maximum speed. */
 export async function typeActions(session: Pick<Walked, 'fastForward'>, actions: readonly Action[]): Promise<void> {
 	if (actions.length > 0)
 		await session.fastForward((stage) => playInTerminals(stage, (machines) => playActions(actions, machines)));

@@ -1,11 +1,13 @@
 import type { CommandView } from '../../../core/view/cluster.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 
-/** Virtual milliseconds after which something must have gone wrong. */
+/** Timeout for fast-forwarding a setup command, in virtual ms. */
 const MOST_MS = 120_000;
 const hurried = new WeakSet<CommandView>();
 
-/** Skips the wait for a command that only prepares a lesson. After the step's last one, also the wait for its goals. */
+/**
+ * Fast-forwards until a lesson's setup command ends. If `isLast` is true, continues until the step's goals are reached.
+ */
 export async function hurrySetup(session: Session, command: CommandView, isLast: boolean): Promise<void> {
 	const { begun, facts, playback, time } = session;
 	if (hurried.has(command) || session.phase !== 'live') return;
@@ -17,7 +19,7 @@ export async function hurrySetup(session: Session, command: CommandView, isLast:
 		command.code === undefined || (command.code === 0 && isLast && !facts.presentLesson?.steps[step]?.done);
 	while (!session.stopped && isWanted() && isWaiting() && playback.status.now < command.at + MOST_MS) {
 		await playback.skipWait();
-		// The frame that tells what has happened can come after the answer.
+		// Wait briefly, because the worker's state update can arrive after its response to `skipWait`.
 		await new Promise((resolve) => setTimeout(resolve, 50));
 	}
 }

@@ -3,19 +3,19 @@ import { solutionOf, type Action, type Lesson, type Step } from '../../../core/l
 import type { CommandView } from '../../../core/view/cluster.ts';
 import { isRepair } from '../../../core/view/text/faults.ts';
 
-/** What has happened since the learner came to the step. */
+/** The commands and faults that have run since the learner entered the step. */
 export interface Evidence {
 	commands: readonly Pick<CommandView, 'machine' | 'line' | 'code'>[];
-	/** The words after `fault`. */
+	/** The arguments of each `fault` command, such as `power off mgr1`. */
 	faults: readonly string[];
 }
 
-/** Lines that only change the shell they're typed into. */
+/** Matches commands that only change the state of the current shell. */
 export const ENVIRONMENT = /^\s*(?:export|cd|unset|alias|source)\b/;
 
 /**
- * The rest of the step's solution, from the first command or fault that the learner left out. A change to a file is always part of
- * it: it does nothing if it's there already, and the commands after it may have run before it was.
+ * Returns the rest of the step's solution, starting at the first action that the learner left out. File edits always
+ * count as left out: repeating them is harmless, and later commands may have run before the edit.
  */
 export function missingActions(step: Step, { commands, faults }: Evidence): readonly Action[] {
 	const solution = solutionOf(step);
@@ -34,7 +34,7 @@ export function missingActions(step: Step, { commands, faults }: Evidence): read
 	return first < 0 ? [] : solution.slice(first);
 }
 
-/** Repairs that belong to the step, for something that was broken in it and still is. */
+/** Returns the repairs in the step's solution whose faults have been injected but not yet repaired. */
 export function missingRepairs(step: Step, faults: readonly string[]): string[] {
 	const own = solutionOf(step).flatMap((action) => (action.type === 'fault' ? [action.text] : []));
 	return own.filter((fault, i) => {
@@ -44,7 +44,7 @@ export function missingRepairs(step: Step, faults: readonly string[]): string[] 
 	});
 }
 
-/** Lines of the steps before one that a terminal must know, such as `export DOCKER_HOST=…`. */
+/** Returns the commands of earlier steps that change the shell's environment, such as `export DOCKER_HOST=…`. */
 export function environmentBefore(lesson: Lesson, step: number): Action[] {
 	const lines = lesson.steps
 		.slice(0, step)

@@ -16,17 +16,20 @@ interface Facts {
 	lessonState: LessonState | undefined;
 }
 
-/** What would keep the following steps from working, although the goals have been reached. */
+/** Unfinished work that would break later steps, even though this step's goals have been reached. */
 export interface LeftOver {
-	/** Indexes of the goals that the learner has undone again. */
+	/** Indexes of the goals that the learner reached and then undid. */
 	undone: number[];
 	/** Commands and faults that still have to run. */
 	actions: Action[];
-	/** A command that isn't finished, or has a terminal that the next step needs. */
+	/** A command that is still running and must finish first, for example because the next step needs its terminal. */
 	running: CommandView | undefined;
 }
 
-/** Virtual milliseconds in which the swarm has reacted to a change. A goal that's lost later has another reason. */
+/**
+ * Maximum time, in virtual ms, for the swarm to react to a change. A goal that is lost later isn't attributed to that
+ * change.
+ */
 const REACTION_MS = 60_000;
 
 export function leftOver(lesson: Lesson, index: number, { cluster, timeline, lessonState }: Facts): LeftOver {
@@ -41,7 +44,7 @@ export function leftOver(lesson: Lesson, index: number, { cluster, timeline, les
 	const deeds = all.filter((deed) => deed.step === index);
 	const solution = solutionOf(step);
 	const { done, own } = compare(solution, deeds);
-	// Somebody who has found another way doesn't need the solution's changes.
+	// Only require the solution's changes if the learner hasn't solved the step in a different way.
 	const isFollowing = own.length === 0;
 	const isNeeded = (action: Action, i: number): boolean => {
 		const doneLater = solution.filter((_, later) => later > i && done[later]);
@@ -60,7 +63,7 @@ export function leftOver(lesson: Lesson, index: number, { cluster, timeline, les
 	};
 }
 
-/** Whether the step asks for this command in words, and the learner has written their own version of it. */
+/** Returns true if the step asks the learner to write this command themselves, and they have done so. */
 function isWritten(action: Action, { blocks }: Step, state: StepState): boolean {
 	if (action.type !== 'command') return false;
 	const card = blocks.findLast(
@@ -76,7 +79,10 @@ function changes(action: Action): boolean {
 	return fault === undefined ? action.type === 'command' && !isReadOnlyCommand(action.text) : !isRepair(fault);
 }
 
-/** Whether it would undo what the learner has run of the later actions. What a step doesn't show only leads up to those. */
+/**
+ * Returns true if the later actions in `doneLater` make a skipped action obsolete. That is the case if the action is a
+ * hidden preparation, or if it updates the same service or node.
+ */
 function isOvertaken(action: Action, doneLater: readonly Action[], step: Step): boolean {
 	if (action.type !== 'command' || !doneLater.some(changes)) return false;
 	const isShown = step.blocks.some((block) => block.type === 'command' && block.command.text === action.text);
@@ -84,14 +90,17 @@ function isOvertaken(action: Action, doneLater: readonly Action[], step: Step): 
 	return !isShown || (updated !== undefined && doneLater.some((later) => updatedBy(later) === updated));
 }
 
-/** The name of the service or node whose settings a command changes. */
+/** Returns the name of the service or node that a command updates, or undefined for other actions. */
 function updatedBy(action: Action): string | undefined {
 	if (action.type !== 'command' || !/\bdocker (?:service|node) (?:update|scale|rollback)\b/.test(action.text))
 		return undefined;
 	return action.text.trim().split(/\s/).at(-1)!.split('=')[0];
 }
 
-/** Some goals stop being true by themselves, or through the step's own commands. Those stay reached. */
+/**
+ * Returns the indexes of the goals that the learner undid with actions outside the solution. Goals that become false
+ * for other reasons still count as reached.
+ */
 function undoneGoals({ checks }: StepState, own: readonly Deed[], deeds: readonly Deed[]): number[] {
 	const doneAt = Math.max(...checks.map(({ at }) => at ?? 0));
 	return checks.flatMap(({ lostAt }, index) => {
@@ -101,7 +110,7 @@ function undoneGoals({ checks }: StepState, own: readonly Deed[], deeds: readonl
 	});
 }
 
-/** How the faults begin that cause each kind of trouble. */
+/** For each kind of outage, a pattern that matches the faults that cause it. */
 const CAUSES: Readonly<Record<ActiveFault['kind'], RegExp>> = {
 	power: /^power off/,
 	daemon: /^(?:stop|kill)\b/,
@@ -117,7 +126,10 @@ const CAUSES: Readonly<Record<ActiveFault['kind'], RegExp>> = {
 	internet: /^internet/
 };
 
-/** The step's own repairs, and those for what the learner has broken besides. */
+/**
+ * Returns the repairs needed before the next step. Repairs from the step's solution take priority over repairs for the
+ * learner's extra faults.
+ */
 function repairsFor(lesson: Lesson, index: number, cluster: ClusterView, deeds: readonly Deed[]): string[] {
 	const broken = activeFaults(cluster);
 	if (broken.length === 0) return [];
@@ -137,7 +149,10 @@ function repairsFor(lesson: Lesson, index: number, cluster: ClusterView, deeds: 
 	});
 }
 
-/** A fault of the same kind can take the place of the solution's: `power off mgr1` for `power off leader`. */
+/**
+ * Returns the learner's faults that aren't part of a solution. A fault with the same verb can substitute for a
+ * solution's fault, such as `power off mgr1` for `power off leader`.
+ */
 function unplannedFaults(step: Step, faults: readonly Deed[]): Deed[] {
 	const verbOf = (text: string): string | undefined => (isRepair(text) ? undefined : text.split(' ')[0]);
 	const unused = solutionOf(step).filter((action) => !faults.some((fault) => isDeedOf(fault, action)));
@@ -151,7 +166,10 @@ function unplannedFaults(step: Step, faults: readonly Deed[]): Deed[] {
 	});
 }
 
-/** Until when the step needs nothing but time, because the learner has got to a wait in its solution, or to the end. */
+/**
+ * Returns the virtual time until which the learner only needs to wait, or 0 if unknown. This applies once they reach a
+ * wait in the solution, or its end.
+ */
 export function waitsUntil(step: Step, index: number, { cluster, timeline }: Facts): number {
 	const solution = solutionOf(step);
 	const deeds = deedsIn(timeline.moments, cluster.commands).filter((deed) => deed.step === index);
@@ -159,7 +177,7 @@ export function waitsUntil(step: Step, index: number, { cluster, timeline }: Fac
 	const last = done.findLastIndex((deed) => deed !== undefined);
 	const deed = done[last];
 	if (!deed || (deed.command && deed.command.code !== 0)) return 0;
-	// After an edit, the solution's command can deploy anything. Then only the swarm and the goals know if waiting helps.
+	// Give no estimate after a file edit or a skipped change, because the cluster may then differ from the solution's.
 	if (solution.slice(0, last).some((action, i) => action.type === 'change' || (!done[i] && changes(action)))) return 0;
 	const [following, ...rest] = solution.slice(last + 1);
 	const end = (deed.command?.endedAt ?? deed.t) + (following?.type === 'wait' && !following.until ? following.ms : 0);

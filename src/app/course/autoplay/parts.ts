@@ -1,6 +1,6 @@
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 
-/** What plays commands for the learner. */
+/** Lazy module that runs a step's commands for the learner. */
 export const PLAYING = new Lazy(() => import('./finish-step.ts'));
-/** What looks at how far the learner has got in a step. */
+/** Lazy module that finds the work remaining in a step. */
 export const LEFT_OVER = new Lazy(() => import('./left-over.ts'));

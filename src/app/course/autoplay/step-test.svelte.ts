@@ -7,7 +7,7 @@ import { uiStateOf } from '../../simulation/session/ui-state.ts';
 import type { StepPreview } from '../../simulation/session/preview.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 
-/** Virtual milliseconds that are played before the failure, at most. */
+/** Maximum playback time before the test failure, in virtual ms. */
 const LEAD_IN_MS = 10_000;
 
 type Failure = TestFailure & { copy: Recording };
@@ -15,26 +15,31 @@ type Failure = TestFailure & { copy: Recording };
 interface TestRun {
 	begun: Session['begun'];
 	round: number;
-	/** `round` only follows the files that goals name, but a test can read any file. */
+	/** Number of file saves when the test started. Any save invalidates the result, because a test can read any file. */
 	saveCount: number;
 	result: Failure | 'crashed' | undefined;
 }
 
-/** Tests a copy of a session's cluster whenever a step has only its tests left. The learner can go on meanwhile. */
+/**
+ * Runs a step's tests once all its other goals are met. The tests use a copy of the cluster, so the learner can keep
+ * working.
+ */
 class StepTest {
 	isRunning = $state(false);
-	/** The failed test whose copy is in view. A reload brings back the copy, but not this. */
+	/**
+	 * The test failure whose cluster copy is being shown. This field isn't restored after a reload, although the copy is.
+	 */
 	watched = $state.raw<Failure>();
 	private last = $state.raw<TestRun>();
 
 	constructor(private readonly session: Session) {}
 
-	/** Why the cluster hasn't passed as it is now. */
+	/** The last test failure, or undefined if the tests passed or the result is out of date. */
 	get result(): Failure | 'crashed' | undefined {
 		return this.isCurrent ? this.last?.result : undefined;
 	}
 
-	/** The index of the goal that has failed. Those before it have passed. */
+	/** The index of the goal whose test failed. All earlier goals have passed. */
 	get failedGoal(): number | undefined {
 		return typeof this.result === 'object'
 			? this.result.goal
@@ -43,7 +48,7 @@ class StepTest {
 				: undefined;
 	}
 
-	/** Call it in an effect. */
+	/** Starts the tests if the step is ready and has no up-to-date result. Must be called from a Svelte effect. */
 	runIfDue(): void {
 		const { round, isCurrent, isRunning, session } = this;
 		if (round !== undefined && !isCurrent && !isRunning && !session.time.isInPast) untrack(() => void this.run());
@@ -57,7 +62,8 @@ class StepTest {
 		this.isRunning = true;
 		try {
 			const result = await session.call('testStep', round);
-			// An Undo that's under way leads to another cluster than the one that was tested.
+			// Discard the result if the session restarted or an undo is in progress, because the tested cluster is being
+			// replaced.
 			if (session.begun !== begun || session.time.isChanging) return;
 			if (session.files.saveCount !== saveCount) return;
 			if (result === 'passed' && (await session.call('markTest', 'passed', round))) session.changed();
@@ -72,8 +78,9 @@ class StepTest {
 	}
 
 	/**
-	 * Shows the test, and pauses at its failure. The copy's recording begins with all of the learner's, so it can take that one's place.
-	 * @param look how the step stays on the screen during the replay
+	 * Replays the failed test and pauses at the failure. The test's recording extends the learner's recording, so it can
+	 * temporarily replace it.
+	 * @param look a snapshot of the step to display while replaying
 	 */
 	async watch(look?: StepPreview): Promise<void> {
 		const { session } = this;
@@ -96,7 +103,7 @@ class StepTest {
 		}
 	}
 
-	/** Goes back to the learner's own cluster. If they've worked on the copy, that's kept as a branch. */
+	/** Returns from the test copy to the learner's own cluster. Any work done on the copy is saved as a branch. */
 	async leaveCopy(look?: StepPreview): Promise<void> {
 		const { time } = this.session;
 		await time.toNow();
@@ -114,7 +121,7 @@ class StepTest {
 	private async show(recording: Recording, playing: boolean, look: StepPreview | undefined): Promise<void> {
 		const { session } = this;
 		const step = session.facts.presentLesson!.current;
-		// What the other branches share with this one has to be counted anew.
+		// Re-enter the current branch with the new recording, to recompute the history that it shares with other branches.
 		session.time.branches.enter({ ...session.time.branches.current, recording, moments: [], clicks: {} });
 		const branches = session.time.branches.serialize(recording);
 		const desk = {

@@ -9,14 +9,14 @@ import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 
 const CONDITION = new Lazy(() => import('../../../core/lesson/script/condition.ts'));
 
-/** A program that still runs after this much virtual time is waiting for the learner. */
+/** Timeout, in virtual ms, after which a running program is assumed to be waiting for input. */
 const PATIENCE_MS = 60_000;
-/** How long to look at what a program prints before typing the next line into it. */
+/** Delay, in virtual ms, before typing the next line into an interactive program. */
 const BEFORE_TYPING_MS = 2300;
-/** The page hears of a goal a little later than it's reached. */
+/** Minimum timeout for a condition, in virtual ms, because goal updates reach the page with a delay. */
 const LEAST_MS = 1000;
 
-/** Plays something in the learner's own terminals. @returns undefined if the simulation has ended before */
+/** Runs a script in the learner's terminals. Resolves to undefined if the simulation ends first. */
 export function playInTerminals<Result>(
 	stage: AutoplayTarget,
 	play: (machines: Machines) => Play<Result>
@@ -24,7 +24,10 @@ export function playInTerminals<Result>(
 	return playInRealTime(play(new TerminalMachines(stage)), stage.isOver);
 }
 
-/** Commands are typed, so what they print is in the terminals and not in their results. */
+/**
+ * Runs commands by typing them into the learner's terminals. Output goes to the terminal, so `stdout` and `stderr` in
+ * the results are empty.
+ */
 class TerminalMachines implements Machines {
 	constructor(private readonly stage: AutoplayTarget) {}
 
@@ -32,7 +35,7 @@ class TerminalMachines implements Machines {
 		return this.stage.cluster;
 	}
 
-	/** Nobody can type a command while a program has the terminal. */
+	/** Waits until the machine's terminal is free. If a program keeps running, sends Ctrl-C and then Ctrl-D. */
 	*prepare(machine: string): Play {
 		const { stage, cluster } = this;
 		const isFree = (): boolean =>
@@ -52,9 +55,10 @@ class TerminalMachines implements Machines {
 		const own = (): CommandView[] => cluster.commands.slice(before).filter(({ machine }) => machine === node);
 		const hasEnded = (): boolean => own().length > 0 && own().every(({ code }) => code !== undefined);
 		const line = text.replaceAll('\n', '\r');
-		// Whatever stands in the line gives way. Several lines come as a paste, so that the shell takes them as one command.
+		// Clear the input line with Ctrl-E and Ctrl-U. Send multiple lines as a bracketed paste, so that the shell reads
+		// them as one command.
 		stage.input(node, `\x05\x15${line.includes('\r') ? `\x1b[200~${line}\x1b[201~` : line}\r`);
-		// After a backslash the shell asks for one more line.
+		// A trailing backslash continues the line, so press Enter again.
 		if (line.endsWith('\\')) stage.input(node, '\r');
 		for (const answer of typed) {
 			if (yield* awaited(stage.until(hasEnded, BEFORE_TYPING_MS))) break;

@@ -2,14 +2,14 @@ import { predictionsOf, type Step } from '../../../core/lesson/lesson-types.ts';
 import type { StepState } from '../../../core/lesson/run/runner.ts';
 import { answerKey } from '../../../classroom/progress/progress.ts';
 
-/** Virtual milliseconds for which the end of a command is waited for: it can tell the answer, but some commands never end. */
+/** Maximum wait, in virtual ms, for a running command that may reveal the answer. Some commands never end. */
 const COMMAND_MS = 10_000;
 
 /**
- * When the page will say how a question turned out, in virtual time; 0 if nothing is open. Some answers can only be seen a
- * little after the goals have been reached, and until then the step isn't over.
- * @param answers by `answerKey`
- * @param isRunning whether one of the learner's commands is still running
+ * Returns the virtual time at which the step's pending predictions will be revealed, or 0 if none are pending. This can
+ * be shortly after the goals are reached.
+ * @param answers the learner's answers, by `answerKey`
+ * @param isRunning true if one of the learner's commands is still running
  */
 export function answerDueAt(
 	step: Step,

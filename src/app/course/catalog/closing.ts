@@ -1,8 +1,8 @@
 import type { Block, Step } from '../../../core/lesson/lesson-types.ts';
 
 /**
- * The words that a lesson closes with: prose behind the goals of its challenge. They speak of what the learner has done, so
- * they are read once it is done.
+ * Returns a lesson's closing text, which follows the last goal of its challenge step. The text is shown once the
+ * challenge is solved.
  */
 export function closingOf(step: Step): Extract<Block, { type: 'html' }>[] {
 	const lastGoal = step.blocks.findLastIndex(({ type }) => type === 'check');

@@ -9,20 +9,23 @@ export const INCIDENT_WORDS = byLanguage(
 		new Lazy(() => import(`../../../languages/${language}/incident.ts`) as Promise<{ incident: IncidentTexts }>)
 );
 
-/** Short enough to tell somebody. */
+/** Returns a random seed of at most four digits, so that it's easy to share. */
 export const anySeed = (): number => 1 + Math.floor(Math.random() * 9999);
 
-/** The variants of each incident that have been opened, the latest last. */
+/** The seeds of the opened variants by incident ID, oldest first. */
 const seeds = new Map<string, number[]>();
 export const openedSeeds = (id: string): number[] => seeds.get(id) ?? [];
 let surprise = '';
 
-/** Any one of these incidents. Its title stays hidden until the debrief. */
+/** Picks a random incident from `ids`. The incident's title is hidden until the debrief. */
 export function chooseSurprise(ids: readonly string[]): string {
 	return (surprise = ids[Math.floor(Math.random() * ids.length)]!);
 }
 
-/** @param seed by default, the same as last time */
+/**
+ * Returns the variant of an incident that `seed` selects.
+ * @param seed defaults to the most recently used seed, or a random seed the first time
+ */
 export async function openVariant(
 	written: Lesson,
 	language: Language,

@@ -3,19 +3,19 @@ import { checksOf, predictionsOf, type Block, type Prediction, type Step } from 
 import { isRepair } from '../../../core/view/text/faults.ts';
 import { answerKey } from '../../../classroom/progress/progress.ts';
 
-/** By `answerKey`. */
+/** The learner's answers, by `answerKey`. */
 type Answers = Readonly<Record<string, unknown>>;
 type HasHappened = (awaited: GateCondition) => boolean;
 
-/** Whether a block only appears once the goals have been reached. */
+/** Returns true if the block is hidden until the step's goals are reached. */
 export function isAfterGoals({ blocks, gates = [] }: Step, block: Block): boolean {
 	return gates.some(({ awaited, from }) => awaited.type === 'goals' && from <= blocks.indexOf(block));
 }
 
 /**
- * What holds back the rest of a step: a prediction that has been neither answered nor skipped, or an `after` fence.
- * @param isDone whether all goals are reached: then a prediction has nothing left to give away, unless it's about something
- * that comes after them. A step without goals has no end.
+ * Returns the first unanswered prediction or unmet `after` condition, which hides the rest of the step.
+ * @param isDone true if all goals are reached. Predictions then stop blocking, unless they appear after the goals.
+ * Ignored for steps without goals.
  */
 export function holdOf(
 	step: Step,
@@ -33,8 +33,8 @@ export function holdOf(
 }
 
 /**
- * The part of a step that is shown: what comes later could give away a result. Only a repair never has to wait for an answer: if
- * something is broken when the question comes up, the next fault that mends it is shown, too.
+ * Returns the visible blocks of a step. Blocks after an open prediction or `after` condition are hidden, because they
+ * could reveal the result. As an exception, a prediction doesn't hide the next fault button if that button is a repair.
  */
 export function openBlocks(
 	step: Step,
@@ -52,9 +52,9 @@ export function openBlocks(
 }
 
 /**
- * The indexes of the goals that are shown. Below an `after`, those are the ones that it waits for, and the ones up to the
- * first that's open.
- * @param passed which goals have been reached
+ * Returns the indexes of the visible goals. While an `after` condition is pending, these include the goals that it
+ * waits for and the first unreached goal.
+ * @param passed for each goal, true if it has been reached
  */
 export function openGoals(step: Step, hold: Prediction | Gate | undefined, passed: readonly boolean[]): number[] {
 	const all = checksOf(step).map((_, index) => index);

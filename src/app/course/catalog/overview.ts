@@ -6,10 +6,10 @@ interface Head {
 	title: string;
 	summary: string;
 	minutes: number;
-	steps: { id: string; title: string; challenge: boolean; /** Earlier IDs. */ was?: readonly string[] }[];
+	steps: { id: string; title: string; challenge: boolean; /** The step's former IDs. */ was?: readonly string[] }[];
 }
 
-/** A lesson as the course lists it. */
+/** A lesson's entry in the course listing. */
 export interface CourseLesson {
 	id: string;
 	chapter: Omit<Chapter, 'lessons'> | null;
@@ -30,31 +30,29 @@ export interface LessonRow {
 	summary: string;
 	minutes: number;
 	cells: CellView[];
-	/** Only incidents have one. */
+	/** The difficulty level. Only set for incidents. */
 	difficulty?: number;
-	/** All steps done, some work begun, or untouched. */
 	state: 'done' | 'begun' | 'new';
-	/** The one that was left last. */
+	/** True if this is the most recently visited lesson and it's still in progress. */
 	here: boolean;
 }
 
 export interface ChapterView {
 	id: string;
 	title: string;
-	/** '' if the course has none. */
+	/** The chapter's summary, or '' if it has none. */
 	summary: string;
 	era: string;
 	stage: Chapter['stage'];
-	/** What it's based on. */
+	/** The material that the chapter is based on. */
 	source: { title: string; url?: string } | undefined;
 	rows: LessonRow[];
 }
 
 /**
- * Chapters with their lessons and how far each has been taken.
- *
- * @param progress of a lesson, as kept in this browser
- * @param last ID of the lesson that was left last, if any
+ * Groups the course's lessons into chapters, and adds the learner's progress to each lesson.
+ * @param progress returns the saved progress of a lesson
+ * @param last ID of the most recently visited lesson, if any
  */
 export function overview(
 	course: readonly CourseLesson[],

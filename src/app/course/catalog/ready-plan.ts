@@ -1,4 +1,4 @@
-/** A teacher's plan for a class, in one language. Its texts can have `code`. */
+/** A ready-made class plan for teachers, in one language. Its texts can contain code in backticks. */
 export interface ReadyPlan {
 	id: string;
 	title: string;
@@ -12,7 +12,7 @@ export interface ReadyPlan {
 export interface PlanSlot {
 	title: string;
 	lesson?: string;
-	/** Minutes since the day's beginning. */
+	/** Start time, in minutes since the start of the day's first slot. */
 	start: number;
 	minutes: number;
 	figures: { caption: string; address: string }[];
@@ -20,7 +20,7 @@ export interface PlanSlot {
 	stuck?: string;
 }
 
-/** The lessons of a plan's class link, in order. */
+/** Returns the IDs of a plan's lessons, including homework, in order and without duplicates. */
 export const lessonsOfPlan = ({ days, homework }: ReadyPlan): string[] => [
 	...new Set([...days.flat(), ...homework].flatMap(({ lesson }) => lesson ?? []))
 ];

@@ -1,6 +1,6 @@
-/** What the search looks through, in one language. It's made at build time (site/search-index.ts). */
+/** The searchable content in one language. Generated at build time by site/search-index.ts. */
 export interface SearchIndex {
-	/** Essays are among them, and have a `page`. */
+	/** The lessons and essays. Only essays have a `page`. */
 	lessons: { id: string; page?: string; title: string; summary: string; steps: SearchStep[] }[];
 	terms: SearchTerm[];
 }
@@ -18,6 +18,6 @@ export interface SearchTerm {
 	/** The term in the other language. */
 	other: string;
 	text: string;
-	/** The steps that link to it, as `lesson/step`, in the course's order. */
+	/** The steps that link to this term, as `lesson/step`, in course order. */
 	steps: string[];
 }

@@ -1,20 +1,20 @@
 import type { Block } from '../../../core/lesson/lesson-types.ts';
 
-/** A block's searchable text, as the lines of a `SearchStep`. */
+/** Returns a block's searchable text, in the line format of `SearchStep.text`. */
 export function linesOf(block: Block): string[] {
 	if ('html' in block && block.type !== 'hint') return plainText(block.html);
 	if (block.type === 'simulation') return [block.figure.caption];
 	if (block.type === 'file') return block.file.lines.map((line) => line.trim()).filter(Boolean);
 	if (block.type === 'change') return block.change.lines.flatMap((line) => /^\+\s*(\S.*)/.exec(line)?.[1] ?? []);
 	if (block.type !== 'command') return [];
-	// A placeholder such as {{worker-token}} stands for something that nobody would type.
+	// Replace placeholders such as {{worker-token}} with an ellipsis, because users wouldn't search for them.
 	const line = block.command.text.replace(/\\\n\s*/g, '').replace(/\{\{[^}]*\}\}/g, '…');
 	return line.split('\n').map((one) => `$ ${one}`);
 }
 
 const ENTITIES: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', '#39': "'" };
 
-/** The paragraphs, list items and table rows of a piece of HTML. */
+/** Converts HTML to plain text, with one line per paragraph, list item or table row. */
 export function plainText(html: string): string[] {
 	return html
 		.replace(/<\/t[dh]>/g, ' ')

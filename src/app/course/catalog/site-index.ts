@@ -8,42 +8,42 @@ import type { ReadyPlan } from './ready-plan.ts';
 import type { SearchIndex } from './search-index.ts';
 
 /**
- * Which lessons a site has, and where their data is. Every page of the site contains this as JSON, so that a lesson can be
- * requested at once (site/lesson-files.ts). Addresses are relative to the page.
+ * Lists a site's lessons and the relative URLs of its data files. Every page embeds this index as JSON, so that it can
+ * request a lesson immediately (see site/lesson-files.ts).
  */
 export interface SiteIndex {
 	/** Titles of the chapters. */
 	chapters: Record<Language, string>[];
-	/** In the course's order. */
+	/** All lessons, in course order. */
 	lessons: {
 		id: string;
 		title: Record<Language, string>;
-		/** Index of its chapter, if it has one. */
+		/** Index into `chapters`, if the lesson belongs to a chapter. */
 		chapter?: number;
-		/** Its stage of the route is optional. */
+		/** True if the lesson belongs to an optional stage of the course. */
 		optional?: boolean;
 		files: Partial<Texts>;
 	}[];
-	/** `CourseEntry[]` */
+	/** URL of the course listing (`CourseEntry[]`). */
 	course: string;
-	/** `ReadyPlan[]` by language, if the site has any. */
+	/** URL of the class plans (`ReadyPlan[]` by language), if the site has any. */
 	plans?: string;
-	/** `Term[]` */
+	/** URLs of the glossary (`Term[]`). */
 	glossary: Texts;
-	/** `SearchIndex` */
+	/** URLs of the `SearchIndex`. */
 	search: Texts;
-	/** `CheatSheet` */
+	/** URLs of the `CheatSheet`. */
 	cheatSheet: Texts;
 	essays?: Record<Language, { page: string; title: string; minutes: number }[]>;
 }
 
-/** An address for each language. */
+/** A URL for each language. */
 type Texts = Record<Language, string>;
 
 interface LessonEntry {
 	id: string;
 	title: Record<Language, string>;
-	/** Its title. */
+	/** The title of the lesson's chapter. */
 	chapter: Record<Language, string> | undefined;
 	optional?: boolean;
 	load(language: Language): Promise<Lesson>;
@@ -53,24 +53,24 @@ interface LessonHead {
 	title: string;
 	summary: string;
 	minutes: number;
-	steps: { id: string; title: string; challenge: boolean; /** Earlier IDs. */ was?: string[] }[];
+	steps: { id: string; title: string; challenge: boolean; /** The step's former IDs. */ was?: string[] }[];
 }
 
 export interface CourseEntry {
 	id: string;
 	chapter: Omit<Chapter, 'lessons'> | null;
-	/** Docker's version in it. */
+	/** The Docker version that the lesson simulates. */
 	era: string;
-	/** Only incidents have one. */
+	/** The difficulty level. Only set for incidents. */
 	difficulty?: number;
 	isProject?: true;
 	/** The incidents that learners can solve after this lesson. */
 	incidents?: string[];
-	/** The lessons that teach an incident's causes. */
+	/** For an incident, the IDs of the lessons that explain its causes. */
 	taughtIn?: string[];
-	/** The index of each prediction's right choice, by `answerKey`. */
+	/** The index of each prediction's correct choice, by `answerKey`. */
 	expected?: Record<string, number>;
-	/** The address of its other editions, if it has had any: `KeptEdition[]` */
+	/** URL of the lesson's other editions (published versions), if there are any. */
 	editions?: string;
 	languages: Partial<Record<Language, LessonHead>>;
 }
@@ -80,7 +80,7 @@ const index = text ? (JSON.parse(text) as SiteIndex) : undefined;
 
 export const ESSAYS = index?.essays;
 
-/** Every lesson, in the course's order. Where a translation is missing, another language takes its place. */
+/** All lessons, in course order. `load` falls back to another language if a translation is missing. */
 export const lessons: readonly LessonEntry[] = (index?.lessons ?? []).map(({ chapter, files, ...lesson }) => ({
 	...lesson,
 	chapter: index!.chapters[chapter ?? -1],
@@ -90,24 +90,22 @@ export const lessons: readonly LessonEntry[] = (index?.lessons ?? []).map(({ cha
 /** The titles of all lessons and their steps, in the course's order. */
 export const COURSE_TITLES = new Lazy(async () => ({ course: await loadData<CourseEntry[]>(index!.course) }));
 
-/** What a lesson is called, and its steps. Where a translation is missing, another language takes its place. */
+/** Returns a lesson's title, summary and steps. Falls back to another language if the translation is missing. */
 export const headOf = ({ languages }: Pick<CourseEntry, 'languages'>, language?: Language): LessonHead =>
 	inLanguage(languages, language);
 
-/** Every word of the course's glossary, in its order. */
 export const loadGlossary = (language: Language): Promise<Term[]> => loadData(index!.glossary[language]);
 
 export const loadReadyPlans = (): Promise<Record<Language, ReadyPlan[]>> | undefined =>
 	index!.plans ? loadData(index!.plans) : undefined;
 
-/** What the search looks through. */
 export const loadSearchIndex = (language: Language): Promise<SearchIndex> => loadData(index!.search[language]);
 
 export const loadCheatSheet = (language: Language): Promise<CheatSheet> => loadData(index!.cheatSheet[language]);
 
 const loaded = new Map<string, Promise<unknown>>();
 
-/** Everything is only requested once, unless that fails. */
+/** Fetches a JSON data file and caches the result. Failed requests aren't cached. */
 export function loadData<T>(file: string): Promise<T> {
 	const data = loaded.get(file) ?? withRetry(() => fetchData(file));
 	loaded.set(file, data);

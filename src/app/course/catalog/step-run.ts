@@ -2,18 +2,21 @@ import { isSameCommand } from '../../../core/lesson/script/placeholders.ts';
 import type { Step } from '../../../core/lesson/lesson-types.ts';
 import type { CommandView } from '../../../core/view/cluster.ts';
 
-/** Commands of the lesson that the learner has clicked: `clickKey` → 'step/index of the block'. */
+/** The command blocks that the learner clicked. Maps a `clickKey` to "stepId/blockIndex". */
 type Clicks = Readonly<Record<string, string>>;
 
-/** @param before how many commands had run by then, on all machines */
+/**
+ * Returns the key that identifies a click on a command block.
+ * @param before the number of commands that had run on all machines before the click
+ */
 export function clickKey(machine: string, before: number): string {
 	return `${machine} ${before}`;
 }
 
 /**
- * Which of the commands that ran belongs to which command of the step. Those that weren't clicked are taken in order; one
- * that runs again, or again after it has failed, has the result of its latest run.
- * @returns by index of the block
+ * Matches executed commands to the step's command blocks. Clicked commands match the clicked block, and typed commands
+ * match in order. A repeated command replaces its earlier run.
+ * @returns the latest run of each block, by block index
  */
 export function runsOf(
 	step: Pick<Step, 'id' | 'blocks'>,
@@ -35,13 +38,16 @@ export function runsOf(
 		const index =
 			same.find((block) => `${step.id}/${block}` === clicked) ??
 			(next === undefined || isRetry(step, runs, before, next) ? before : next);
-		// A copy: the command itself changes in place when it ends.
+		// Store a copy, because the original object is mutated when the command ends.
 		if (index !== undefined) runs.set(index, { ...run });
 	}
 	return runs;
 }
 
-/** What was clicked last for this machine, since the command before it there. */
+/**
+ * Returns the block that was clicked to run `commands[position]`. This is the last click for that machine since its
+ * previous command.
+ */
 function clickedBlock(commands: readonly CommandView[], position: number, clicks: Clicks): string | undefined {
 	const { machine } = commands[position]!;
 	for (let before = position; before >= 0; before--) {
@@ -51,7 +57,10 @@ function clickedBlock(commands: readonly CommandView[], position: number, clicks
 	return undefined;
 }
 
-/** A command has failed and runs again, although others stand before the next one like it. */
+/**
+ * Returns true if a run retries the failed block `before`, rather than running the identical block `next`. We assume so
+ * if a command between the two blocks hasn't run yet.
+ */
 function isRetry(
 	{ blocks }: Pick<Step, 'blocks'>,
 	runs: ReadonlyMap<number, CommandView>,

@@ -1,4 +1,7 @@
-<!-- @component The commands and stack keys of all lessons, by topic. On paper, links become numbers, and it has two pages. -->
+<!--
+	@component Lists the commands and stack file keys of all lessons, by topic. The printed version has two pages, with
+	step numbers instead of links.
+-->
 <script lang="ts">
 	import { writeRoute } from '../../page/routing/route.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
@@ -8,7 +11,7 @@
 	import { SHEETS } from './parts.ts';
 
 	interface Props {
-		/** `entry` is the one to show. It's shown again with each new route. */
+		/** The current route. The page scrolls to `entry` whenever the route changes. */
 		route: { entry?: string };
 	}
 
@@ -218,12 +221,14 @@
 	}
 
 	@media print {
-		/* As a flex item, the sheet would be as high as all of its columns together, and end with empty pages. */
+		/* Disable flex layout, which would make the sheet as tall as all its columns combined and print blank pages. */
 		:global(#app .page:has(> .cheat-sheet)) {
 			display: block;
 		}
 
-		/* The columns fill the last page, so even something invisible after them would start another one. */
+		/*
+		 * Hide everything around the sheet. The columns fill the last page, so even an invisible element would add a page.
+		 */
 		:global(.page:has(> .cheat-sheet) > :not(main)),
 		:global(.page:has(> .cheat-sheet) ~ *),
 		.on-screen {

@@ -1,4 +1,6 @@
-<!-- @component A command on the cheat sheet: what it's for, its flags, and the steps that teach them. -->
+<!--
+	@component A command on the cheat sheet, with its description, its flags, and links to the steps that teach them.
+-->
 <script lang="ts">
 	import { SOURCE_LANGUAGE } from '../../../core/locale/languages.ts';
 	import type { SheetCommand } from '../catalog/cheat-sheet.ts';
@@ -7,14 +9,14 @@
 
 	interface Props {
 		command: SheetCommand;
-		/** ID of the entry that somebody has looked for. */
+		/** ID of the entry to highlight, such as a search result. */
 		marked: string | undefined;
 	}
 
 	let { command, marked }: Props = $props();
 	const settings = useSettings();
 	let id = $derived(idOfCommand(command));
-	/** Paper has little room, so the step's title is only there if Docker's help isn't enough for this reader. */
+	/** True if Docker's help text is in the reader's language. The printout then omits the step's title to save space. */
 	let hasHelp = $derived(command.help !== '' && settings.language === SOURCE_LANGUAGE);
 </script>
 
@@ -178,7 +180,7 @@
 			text-indent: 0;
 		}
 
-		/* Otherwise, it would read like a translation of the help. */
+		/* Add an arrow, so that the step's title isn't mistaken for a translation of the help text. */
 		.step::before {
 			content: '→ ';
 		}

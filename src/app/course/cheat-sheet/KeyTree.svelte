@@ -5,9 +5,9 @@
 
 	interface Props {
 		keys: readonly SheetKey[];
-		/** What to say about a key that Swarm ignores. */
+		/** The label for keys that Swarm ignores. */
 		ignored: string;
-		/** ID of the entry that somebody has looked for. */
+		/** ID of the entry to highlight, such as a search result. */
 		marked: string | undefined;
 	}
 
@@ -16,7 +16,7 @@
 		let above: string | undefined;
 		return keys.map((key) => {
 			const [, indent = '', name = '', value = ''] = /^( *)((?:- )?\w+:(?= |$))?(.*)$/.exec(key.line) ?? [];
-			// Keys from the same step only name it once.
+			// Show a step's title only on the first of its consecutive keys.
 			const isNew = key.at !== undefined && key.at.reference !== above;
 			above = key.at?.reference ?? above;
 			return { ...key, indent: indent.length, name, value, isNew };
@@ -67,7 +67,7 @@
 		overflow-wrap: anywhere;
 	}
 
-	/* Otherwise, a long item of a list would leave its dash alone on a line. */
+	/* Break anywhere, so that a long YAML list item doesn't leave its dash alone on a line. */
 	div code {
 		word-break: break-all;
 	}
@@ -94,7 +94,7 @@
 			min-height: 1.5rem;
 		}
 
-		/* These aren't links, so they need no room for a finger. */
+		/* Rows without links can be compact, because they aren't touch targets. */
 		li > div {
 			padding-block: 0.125rem;
 		}

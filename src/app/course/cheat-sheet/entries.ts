@@ -2,15 +2,15 @@ import type { SheetTexts } from '../../../languages/en/cheat-sheet.ts';
 import type { CheatSheet, SheetCommand, SheetFlag, SheetStep } from '../catalog/cheat-sheet.ts';
 import { writeRoute } from '../../page/routing/route.ts';
 
-/** Something on the sheet that has an address: the sheet itself, a topic, a command, a flag or a key. */
+/** A linkable item of the cheat sheet: the sheet itself, a topic, a command, a flag or a key. */
 export interface SheetEntry {
-	/** What follows `#/cheat-sheet/`. */
+	/** The part of the URL after `#/cheat-sheet/`. */
 	id: string;
 	name: string;
 	isCode: boolean;
-	/** What it's found by: the part of the name that its command or its parent doesn't have. */
+	/** The text that a search must match: the name without its parent command or key. */
 	own: string;
-	/** A few words about it. */
+	/** A short description. */
 	text: string;
 }
 
@@ -22,7 +22,7 @@ export const idOfTopic = (topic: string): string => `topic-${topic}`;
 
 export const linkTo = ({ lesson, step }: SheetStep): string => writeRoute({ page: 'lesson', lesson, step });
 
-/** What the search looks through. */
+/** Returns all searchable entries of the cheat sheet. */
 export function entriesOf({ topics, keys }: CheatSheet, words: SheetTexts): SheetEntry[] {
 	const heading = (id: string, name: string, text: string): SheetEntry => ({
 		id,
@@ -37,7 +37,7 @@ export function entriesOf({ topics, keys }: CheatSheet, words: SheetTexts): Shee
 	const commands = topics.flatMap((topic) => topic.commands);
 	const names = (all: readonly SheetCommand[]): string => all.map(({ name }) => name.replace('docker ', '')).join(', ');
 	return [
-		// It's also found as one word, and by the English name in its address.
+		// Add the keyword "cheatsheet", so that the English name finds the sheet in every language.
 		{ ...heading('', words.title, words.lead), own: `${words.title} cheatsheet` },
 		...topics.map(({ id, commands: own }) => heading(idOfTopic(id), words.topics[id], names(own))),
 		...(keys.length > 0 ? [heading(idOfTopic(STACK_FILE), words.stackFile, topKeys(keys))] : []),

@@ -3,7 +3,7 @@ import { byLanguage } from '../../../core/locale/languages.ts';
 import { loadCheatSheet } from '../catalog/site-index.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 
-/** The sheet's entries and its words. */
+/** Lazily loads the cheat sheet and its UI texts for each language. */
 export const SHEETS = byLanguage(
 	(language) =>
 		new Lazy(async () => {
