@@ -11,7 +11,10 @@ export interface Need {
 	privileged?: boolean;
 	/** A regex that limits the requirement to matching tags. */
 	tags?: string;
-	/** True if the requirement only applies while the image's volume is empty. */
+	/**
+	 * True if the real image only checks this requirement while its volume is empty. The simulation doesn't read this
+	 * field.
+	 */
 	unlessVolumeHasData?: boolean;
 	exit: number;
 }

@@ -1,6 +1,9 @@
 import type { ContainerProgram } from '../../engine/runtime/program.ts';
 
-/** Programs that the real image has and we don't: they say so, and fail. @param names 'pg_dump pg_restore' */
+/**
+ * Creates stub programs that print "swarmlab does not simulate …" and fail.
+ * @param names space-separated program names, such as 'pg_dump pg_restore'
+ */
 export function unsimulated(names: string): Record<string, ContainerProgram> {
 	return Object.fromEntries(
 		names

@@ -1,6 +1,6 @@
 import type { HttpRequest } from '../../formats/http/server.ts';
 
-/** The fields of a query or of a form's body. */
+/** Parses a query string or a URL-encoded form body. */
 export function fieldsOf(text: string): Map<string, string> {
 	return pairsOf(text.replaceAll('+', ' ').split('&'));
 }
@@ -9,7 +9,7 @@ export function cookiesOf({ headers }: HttpRequest): Map<string, string> {
 	return pairsOf((headers.get('cookie') ?? '').split(/; */));
 }
 
-/** '/index.php?p=1' → '/index.php' and 'p=1' */
+/** Splits a request target into its path and query, such as '/index.php' and 'p=1'. */
 export function splitTarget(target: string): [path: string, query: string] {
 	const at = target.indexOf('?');
 	return at < 0 ? [target, ''] : [target.slice(0, at), target.slice(at + 1)];
@@ -20,7 +20,7 @@ function pairsOf(texts: readonly string[]): Map<string, string> {
 	return new Map(pairs.map(([name = '', ...value]) => [decoded(name), decoded(value.join('='))]));
 }
 
-/** What isn't valid stays as it is. */
+/** Decodes percent-encoding, leaving invalid sequences unchanged. */
 function decoded(text: string): string {
 	return text.replace(/(%[0-9a-f]{2})+/gi, (bytes) => {
 		try {
@@ -31,7 +31,7 @@ function decoded(text: string): string {
 	});
 }
 
-/** As encodeURIComponent, which throws for bytes that are no UTF-8. */
+/** Like encodeURIComponent, but replaces lone surrogates instead of throwing. */
 export function encoded(text: string): string {
 	return encodeURIComponent(text.replace(/\p{Surrogate}/gu, '\uFFFD'));
 }

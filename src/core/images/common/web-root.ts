@@ -12,7 +12,7 @@ const TYPES: Readonly<Record<string, string>> = {
 
 export type Found = { content: string; type: string; mtimeMs: number; etag: string } | 403 | 404;
 
-/** Looks a path of a URL up under a web server's document root; a directory means its index.html. */
+/** Finds the file for a URL path under a web server's document root. A directory resolves to its index.html. */
 export function findPage(files: Files, root: string, target: string): Found {
 	const path = (target.split(/[?#]/)[0] ?? '/').replace(/\/\.\.(?=\/|$)/g, '');
 	try {

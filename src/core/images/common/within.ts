@@ -1,6 +1,6 @@
 import { Deferred, self, type Process } from '../../sim/process.ts';
 
-/** Runs a process with a time limit. @returns undefined if it took longer; it's ended then */
+/** Runs a process with a timeout. If the timeout expires, kills the process and returns undefined. */
 export function* within<Result>(timeoutMs: number, process: Process<Result>): Process<Result | undefined> {
 	const done = new Deferred<Result>();
 	function* run(): Process {

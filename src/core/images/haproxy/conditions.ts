@@ -3,7 +3,7 @@ import { splitTarget } from '../../formats/http/server.ts';
 import { patternOf } from '../common/proxy/pattern.ts';
 import { headerOf, type Header } from '../../formats/http/message.ts';
 
-/** What ACLs can look at. In TCP mode, there's only the connection. */
+/** The request properties that ACLs can test. In TCP mode, the HTTP fields are empty. */
 export interface Subject {
 	address: string;
 	port: number;
@@ -16,7 +16,7 @@ export interface Subject {
 export type Condition = (subject: Subject) => boolean;
 type Sample = (subject: Subject) => string | undefined;
 
-/** A mistake in a line, in HAProxy's words. */
+/** An error in a configuration line. The message matches HAProxy's. */
 export class LineError extends Error {
 	override name = 'LineError';
 }
@@ -44,7 +44,10 @@ const MATCHERS = new Map<string, (text: string, pattern: string) => boolean>([
 	['ip', (text, pattern) => text === pattern || (/^[\d.]+\/\d+$/.test(pattern) && isInSubnet(text, pattern))]
 ]);
 
-/** @returns undefined for those that we don't simulate */
+/**
+ * Returns a function that evaluates an HAProxy sample fetch, such as `path` or `hdr(host)`, or undefined if the fetch
+ * isn't simulated.
+ */
 export function sampleOf(text: string): Sample | undefined {
 	const header = /^(?:req\.)?hdr\(([\w-]+)\)$/.exec(text)?.[1]?.toLowerCase();
 	if (header) return ({ headers }) => headerOf(headers, header);
@@ -60,14 +63,17 @@ export function sampleOf(text: string): Sample | undefined {
 export class Acls {
 	private readonly named = new Map<string, Condition[]>();
 
-	/** @param missing is told what we don't simulate. Such an ACL never matches. */
+	/** @param onUnsupported called for each ACL that isn't simulated. Those ACLs never match. */
 	constructor(private readonly missing: (what: string) => void) {}
 
 	define(name: string, words: readonly string[]): void {
 		this.named.set(name, [...(this.named.get(name) ?? []), this.acl(words)]);
 	}
 
-	/** Splits off what follows `if` or `unless`. @throws LineError */
+	/**
+	 * Splits a rule into its arguments and its `if` or `unless` condition.
+	 * @throws LineError
+	 */
 	conditional(words: readonly string[]): { args: string[]; applies: Condition } {
 		const at = words.findIndex((word) => word === 'if' || word === 'unless');
 		if (at < 0) return { args: [...words], applies: () => true };

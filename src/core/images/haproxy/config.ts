@@ -6,18 +6,21 @@ import { ProxyReader } from './proxy-lines.ts';
 import { newSection, parseMs, USUAL, type Inherited, type ProxySection, type Resolvers } from './sections.ts';
 
 const ERRORS_MAX = 50;
-/** These do more than tuning. */
+/**
+ * Global keywords that affect behaviour but aren't simulated, so the user gets a warning. Tuning keywords are ignored
+ * silently.
+ */
 const GLOBAL_WITH_NOTE = /^(lua-load|external-check|setenv|presetenv|server-state|crt-base|set-var)/;
 
-/** What HAProxy's files say. Source: its configuration manual, sections 2 to 5. */
+/** A parsed HAProxy configuration. Source: HAProxy's configuration manual, sections 2 to 5. */
 export class ProxyConfig {
 	readonly sections: ProxySection[] = [];
 	readonly resolvers = new Map<string, Resolvers>();
-	/** `parsing [FILE:5] : unknown keyword 'x' in 'frontend' section` */
+	/** Parse errors, such as `parsing [FILE:5] : unknown keyword 'x' in 'frontend' section`. */
 	readonly errors: string[] = [];
-	/** What it has and we don't simulate. */
+	/** Features that the configuration uses but that aren't simulated. */
 	readonly missing = new Set<string>();
-	/** Where `log global` leads. */
+	/** The log target of the `global` section, which `log global` refers to. */
 	globalLog: string | undefined;
 	private readonly namedDefaults = new Map<string, Inherited>();
 	private defaults = USUAL;
@@ -36,7 +39,7 @@ export class ProxyConfig {
 				if (words.length > 0) this.statement(words, place);
 			} catch (error) {
 				if (!(error instanceof LineError)) throw error;
-				// Some messages have the place in a form of their own.
+				// Add the file and line, unless the message already includes them.
 				this.errors.push(
 					error.message.includes(`[${place}]`) ? error.message : `parsing [${place}] : ${error.message}`
 				);
@@ -49,7 +52,7 @@ export class ProxyConfig {
 			);
 	}
 
-	/** What can only be checked when all files are read. */
+	/** Returns errors for references to undefined backends and resolvers. Call this after all files have been read. */
 	brokenReferences(): string[] {
 		return this.sections.flatMap(({ name, defaultBackend, switches, servers }) => [
 			...[['default_backend', defaultBackend], ...switches.map(({ args }) => ['use_backend', args[0]!])]
@@ -68,7 +71,7 @@ export class ProxyConfig {
 		return this.sections.find((section) => section.name === name && section.kind !== 'frontend');
 	}
 
-	/** Variables are only filled in between double quotes. */
+	/** Splits a line into words. Environment variables are only expanded inside double quotes. */
 	private wordsOf(line: string): string[] {
 		const words: string[] = [];
 		let isNew = true;
@@ -153,7 +156,7 @@ export class ProxyConfig {
 	}
 }
 
-/** With the name server of /etc/resolv.conf. */
+/** Returns the default resolver settings, which use Docker's DNS server as /etc/resolv.conf does. */
 export function usualResolvers(): Resolvers {
 	return { nameServer: { name: DOCKER_DNS, address: DOCKER_DNS }, everyMs: 1000, holdMs: 30_000 };
 }

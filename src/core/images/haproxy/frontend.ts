@@ -18,19 +18,22 @@ import { applyRequestRules, changedHeaders } from './rules.ts';
 import type { ProxySection } from './sections.ts';
 import { isConnectFailure, isUsable, type Backend } from './servers.ts';
 
-/** Connections have no port on the client's side here, so the log counts from Linux's first one. */
+/**
+ * The start of Linux's ephemeral port range. Simulated connections have no client port, so the log makes up ports from
+ * this range.
+ */
 const FIRST_CLIENT_PORT = 32_768;
 
-/** How a request has ended, for the log. */
+/** The outcome of a request, as needed for the log. */
 interface Ending {
 	response: HttpResponse;
 	backend?: string;
 	server?: string;
-	/** HAProxy's two letters for who has ended it, and when. */
+	/** HAProxy's two-letter termination state, which says why and in which phase the session ended. */
 	state: string;
 }
 
-/** One port of a frontend or listen section. */
+/** Handles the connections on one port of a `frontend` or `listen` section. */
 export class Frontend {
 	private count = 0;
 
@@ -151,7 +154,10 @@ export class Frontend {
 		return { response: { ...result, headers }, ...names, state: '--' };
 	}
 
-	/** What a section's rules or its page of statistics answer. */
+	/**
+	 * Returns the response from a section's http-request rules or stats page, or undefined if the request should be
+	 * forwarded.
+	 */
 	private ownAnswer({ requestRules, statsUri, statsUsers }: ProxySection, subject: Subject): Ending | undefined {
 		const response = applyRequestRules(requestRules, subject);
 		if (response) return { response, state: response.status === 403 ? 'PR' : 'LR' };
@@ -167,7 +173,10 @@ export class Frontend {
 		};
 	}
 
-	/** `option httplog`. Of its five times, we only tell the wait for the answer and the whole. */
+	/**
+	 * Logs a request in the `option httplog` format. Of the five timers, only the response time and the total time are
+	 * measured.
+	 */
 	private *log(
 		client: Client,
 		request: HttpRequest,

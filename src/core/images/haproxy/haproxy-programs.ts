@@ -9,12 +9,12 @@ import { usualResolvers } from './config.ts';
 import { Frontend } from './frontend.ts';
 import { load, type Loaded } from './load.ts';
 
-/** Exit codes after SIGTERM: the hard stop is told as the shell tells a signal. */
+/** HAProxy's exit code after SIGTERM (128 + 15). */
 const HARD_STOP = 143;
 const MEMORY_BYTES = 12 << 20;
 const FLAGS = ['-c', '-V', '-q', '-W', '-Ws', '-db', '-d', '-f', '--'];
 
-/** A load balancer that reads its configuration files. */
+/** Runs the `haproxy` command. */
 export function* runHaproxy(world: ContainerWorld): Process {
 	const args = world.argv.slice(1);
 	const version = world.env.get('HAPROXY_VERSION') ?? '3.1.7';
@@ -66,7 +66,7 @@ function* serve(world: ContainerWorld, first: Loaded, paths: readonly string[]):
 				yield* alert(world, 'WARNING', 'All workers exited. Exiting... (0)');
 				return 0;
 			}
-			// If the files are wrong now, the old configuration stays.
+			// Reload the configuration. If the new files are invalid, keep using the old configuration.
 			yield* alert(world, 'NOTICE', 'Reloading HAProxy');
 			const loaded = yield* load(world, paths);
 			if (loaded) yield* worker.start(loaded);
@@ -78,7 +78,7 @@ function* serve(world: ContainerWorld, first: Loaded, paths: readonly string[]):
 	}
 }
 
-/** The ports, checks and lookups of one configuration. */
+/** Runs the listeners, health checks and DNS lookups of the current configuration. */
 class Worker {
 	readonly requests = new OpenRequests();
 	private readonly closers: (() => void)[] = [];
@@ -90,7 +90,7 @@ class Worker {
 		private readonly scope: Scope
 	) {}
 
-	/** @returns whether it has got its ports */
+	/** Starts serving a configuration, replacing the previous one. Returns false if a port can't be bound. */
 	*start({ config, backends, certificates }: Loaded): Process<boolean> {
 		const { world } = this;
 		this.stop();
@@ -127,7 +127,7 @@ class Worker {
 		return true;
 	}
 
-	/** Connections that are open go on. */
+	/** Stops listening and stops the health checks. Open connections aren't closed. */
 	stop(): void {
 		for (const close of this.closers.splice(0)) close();
 		for (const watcher of this.watchers.splice(0)) watcher.kill('SIGKILL');

@@ -33,7 +33,7 @@ export const HAPROXY: Application<typeof Code> = {
 			tags: ['latest', '3', '3.1'],
 			content: '3.1.7',
 			createdMs: Date.UTC(2025, 3, 22, 1, 40, 12),
-			// It ran as root until 2.4 came out. Source: docker-library/haproxy#160.
+			// The image ran as root before version 2.4. Source: docker-library/haproxy#160.
 			formerLatest: [
 				{
 					untilMs: Date.UTC(2021, 4, 14),

@@ -1,8 +1,8 @@
-/** HAProxy's keywords, of versions 2.2 to 3.4. Source: its configuration manual, and `haproxy -dKcfg`. */
+/** The keywords of HAProxy 2.2 to 3.4. Source: the configuration manual and `haproxy -dKcfg`. */
 
 const words = (text: string): ReadonlySet<string> => new Set(text.trim().split(/\s+/));
 
-/** Without those of GLOBAL_FAMILY. */
+/** Keywords of the `global` section, except those that GLOBAL_FAMILY matches. */
 export const GLOBAL = words(`
 	acme.scheduler anonkey busy-polling ca-base chroot close-spread-time cluster-secret cpu-affinity cpu-map cpu-policy
 	cpu-set crt-base daemon debug debug.counters default default-path description dns-accept-family
@@ -25,7 +25,7 @@ export const GLOBAL = words(`
 `);
 export const GLOBAL_FAMILY = /^(tune\.|ssl-|wurfl-|51degrees-|deviceatlas-)/;
 
-/** Of defaults, frontend, backend and listen. */
+/** Keywords of the `defaults`, `frontend`, `backend` and `listen` sections. */
 export const PROXY = words(`
 	acl backlog balance be-unpublished bind bind-process capture clitcpka-cnt clitcpka-idle clitcpka-intvl clitimeout
 	compression contimeout cookie crt declare default-server default_backend description disabled dispatch email-alert
@@ -52,7 +52,7 @@ export const OPTIONS = words(`
 	transparent use-small-buffers
 `);
 
-/** Of http-request and http-response. */
+/** Actions of `http-request` and `http-response` rules. */
 export const ACTIONS = words(`
 	accept add-acl add-header add-headers-bin allow attach-srv auth cache-store cache-use capture close del-acl
 	del-header del-headers-bin del-map deny dgram-drop disable-l7-retry do-log do-resolve early-hint
@@ -93,12 +93,12 @@ export const SERVER = words(`
 
 export const RESOLVERS = words('accepted_payload_size hold nameserver parse-resolv-conf resolve_retries timeout');
 
-/** We don't look into these. What uses them gets a note. */
+/** Sections whose contents are skipped. The user is warned when a keyword refers to one of them. */
 export const OTHER_SECTIONS = words(
 	'acme cache crt-store fcgi-app healthcheck http-errors log-forward log-profile mailers peers program ring traces userlist'
 );
 
-/** What we follow, and what makes no difference that you could see here. Everything else gets a note. */
+/** Keywords that are simulated or have no visible effect. Any other keyword triggers a "not simulated" note. */
 export const WITHOUT_NOTE = {
 	proxy: words(`
 		acl backlog balance bind cookie default-server default_backend description enabled fullconn hash-type http-check
@@ -118,7 +118,10 @@ export const WITHOUT_NOTE = {
 	`)
 };
 
-/** Counts the pairs of neighbouring letters. Source: src/tools.c, make_word_fingerprint. */
+/**
+ * Counts each pair of adjacent letters in a word, for fuzzy matching. Source: HAProxy src/tools.c,
+ * make_word_fingerprint.
+ */
 function fingerprint(word: string): Map<string, number> {
 	const letters = `^${word
 		.slice(0, 100)
@@ -133,7 +136,7 @@ function fingerprint(word: string): Map<string, number> {
 	return counts;
 }
 
-/** "; did you mean 'bind' maybe ?", or nothing. */
+/** Returns a suffix such as "; did you mean 'bind' maybe ?", or '' if no keyword is similar enough. */
 export function suggestion(word: string, known: ReadonlySet<string>): string {
 	const own = fingerprint(word);
 	let best = { name: '', distance: Infinity };

@@ -11,16 +11,18 @@ import { Backend } from './servers.ts';
 
 const FATAL = 'Fatal errors found in configuration.';
 
-/** A configuration that HAProxy can run with. */
+/** A validated configuration, with its backends and certificates. */
 export interface Loaded {
 	config: ProxyConfig;
 	backends: Backend[];
-	/** By the name of their file. */
+	/** Certificates by file name. */
 	certificates: Map<string, Certificate>;
 	hasWarnings: boolean;
 }
 
-/** Reads the files and looks the servers up. @returns undefined after it has said what's wrong */
+/**
+ * Reads the configuration files and resolves the servers' addresses. On failure, logs the errors and returns undefined.
+ */
 export function* load(world: ContainerWorld, paths: readonly string[]): Process<Loaded | undefined> {
 	const fail = function* (...lines: string[]): Process<undefined> {
 		for (const line of lines) yield* alert(world, 'ALERT', `config : ${line}`);
@@ -59,7 +61,10 @@ export function* load(world: ContainerWorld, paths: readonly string[]): Process<
 	return { config, backends, certificates, hasWarnings: untimed.length + problems.length > 0 };
 }
 
-/** A directory stands for its .cfg files. @throws FileError */
+/**
+ * Reads a configuration file, or all .cfg files in a directory.
+ * @throws FileError
+ */
 function textsOf({ machine: { files }, cwd }: ContainerWorld, given: string): [file: string, text: string][] {
 	const path = absolutePath(cwd, given);
 	const names = files.isDirectory(path)
@@ -71,7 +76,10 @@ function textsOf({ machine: { files }, cwd }: ContainerWorld, given: string): [f
 	return names.map((name) => [given + name, files.read(path + name)]);
 }
 
-/** The key is in the same file, or next to it. @returns the certificate, or what's wrong */
+/**
+ * Loads a certificate, whose private key must be in the same file or in FILE.key.
+ * @returns the certificate, or an error message
+ */
 function certificateIn({ machine: { files }, cwd }: ContainerWorld, file: string): Certificate | string {
 	const path = absolutePath(cwd, file);
 	try {

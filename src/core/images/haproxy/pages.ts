@@ -17,7 +17,7 @@ const HEADERS = [
 	['content-type', 'text/html']
 ] as const;
 
-/** What HAProxy answers itself, in its own words. */
+/** Returns HAProxy's built-in page for an HTTP status. */
 export function ownPage(status: number): HttpResponse {
 	const title = status === 504 ? 'Gateway Time-out' : reason(status);
 	return {
@@ -33,7 +33,7 @@ function statusOf({ address, isDisabled, checkMs, isUp }: LiveServer): string {
 	return checkMs === undefined ? 'no check' : isUp ? 'UP' : 'DOWN';
 }
 
-/** `stats uri`: which servers there are, whether they are up, and how many connections each has had. */
+/** Renders the `stats uri` page, which lists each server with its status and session count. */
 export function statisticsPage(backends: readonly Backend[]): HttpResponse {
 	const row = (server: LiveServer): string => {
 		const cells = [

@@ -19,7 +19,7 @@ const TIMEOUTS = [
 	'server-fin'
 ];
 const HEADER_ACTIONS = ['set-header', 'add-header', 'del-header'];
-/** Of `bind` and `server`: these stand alone, and all others take one argument. */
+/** Matches the `bind` and `server` options that take no argument. All other options take one. */
 const SWITCHES =
 	/^(no-|force-|send-proxy|accept-proxy|check$|check-(ssl|send-proxy|via-socks4|reuse-pool)$|agent-check$|backup$|disabled$|enabled$|ssl$|ssl-reuse$|tfo$|v4v6$|v6only$|transparent$|defer-accept$|strict-|non-stick$|stick$|allow-0rtt$|tls-tickets$|generate-certificates$|prefer-client-ciphers$|mptcp$|renegotiate$|sni-auto$|check-sni-auto$)/;
 const SERVER_SIZE = 4096;
@@ -28,7 +28,7 @@ const SERVER_SIZE = 4096;
 export class ProxyReader {
 	private readonly acls: Acls;
 
-	/** @param missing is told what we don't simulate */
+	/** @param onUnsupported called for each feature that isn't simulated */
 	constructor(
 		private readonly section: ProxySection,
 		private readonly missing: (what: string) => void
@@ -36,7 +36,10 @@ export class ProxyReader {
 		this.acls = new Acls(missing);
 	}
 
-	/** @throws LineError */
+	/**
+	 * Parses one line into the section.
+	 * @throws LineError
+	 */
 	line([keyword = '', ...args]: string[], place: string): void {
 		const { section } = this;
 		const [first = '', second = ''] = args;
@@ -183,7 +186,10 @@ export class ProxyReader {
 		}
 	}
 
-	/** @param simulated the actions that we follow */
+	/**
+	 * Parses a rule and appends it to `rules`. Actions that aren't listed in `simulated` are reported as unsupported
+	 * instead.
+	 */
 	private rule(rules: Rule[], keyword: string, words: string[], simulated: readonly string[]): void {
 		const action = (words[0] ?? '').replace(/\(.*/, '');
 		if (!ACTIONS.has(action) && !action.startsWith('lua.'))

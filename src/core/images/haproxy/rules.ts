@@ -5,7 +5,7 @@ import { sampleOf, type Subject } from './conditions.ts';
 import { ownPage } from './pages.ts';
 import { after, type Rule } from './sections.ts';
 
-/** Applies http-request rules. @returns the answer, if one of them gives it */
+/** Applies http-request rules in order. Returns a response if a rule produces one, as `deny` and `redirect` do. */
 export function applyRequestRules(rules: readonly Rule[], subject: Subject): HttpResponse | undefined {
 	for (const { args, applies } of rules) {
 		if (!applies(subject)) continue;
@@ -30,7 +30,7 @@ export function applyRequestRules(rules: readonly Rule[], subject: Subject): Htt
 	return undefined;
 }
 
-/** For set-header, add-header and del-header. */
+/** Applies a set-header, add-header or del-header action, and returns the new headers. */
 export function changedHeaders(
 	headers: readonly Header[],
 	[action, name = '', value = '']: readonly string[],

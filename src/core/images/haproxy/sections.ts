@@ -1,18 +1,20 @@
 import type { Header } from '../../formats/http/message.ts';
 import type { Condition } from './conditions.ts';
 
-/** A server of a backend. */
+/** The configuration of one backend server. */
 export interface ProxyServer {
 	name: string;
-	/** '/etc/haproxy.cfg:12' */
+	/** The file and line that declare the server, such as '/etc/haproxy.cfg:12'. */
 	place: string;
 	host: string;
-	/** 0: the one that the client has connected to. */
+	/** The server's port, or 0 to use the port that the client connected to. */
 	port: number;
-	/** Milliseconds between health checks; undefined: it is not checked. */
+	/** The interval between health checks, in ms, or undefined if checks are disabled. */
 	checkMs: number | undefined;
 	checkPort: number | undefined;
-	/** So many failed checks take it out, so many good ones bring it back. */
+	/**
+	 * The number of consecutive failed checks that mark the server as down. `rise` successful checks mark it as up again.
+	 */
 	fall: number;
 	rise: number;
 	weight: number;
@@ -20,9 +22,9 @@ export interface ProxyServer {
 	isDisabled: boolean;
 	isTls: boolean;
 	cookie: string | undefined;
-	/** The section that keeps its address up to date. */
+	/** The name of the `resolvers` section used to refresh the server's address. */
 	resolvers: string | undefined;
-	/** How it gets its first address. */
+	/** The `init-addr` methods for resolving the server's address at startup. */
 	initAddr: string[];
 }
 
@@ -32,20 +34,20 @@ export interface Rule {
 	applies: Condition;
 }
 
-/** What a section takes over from `defaults`. */
+/** The settings that a section inherits from `defaults`. */
 export interface Inherited {
 	mode: 'http' | 'tcp';
 	balance: 'roundrobin' | 'leastconn' | 'source' | 'first';
 	defaultBackend: string;
 	timeouts: Readonly<Record<string, number>>;
 	retries: number;
-	/** The options that are on. */
+	/** The names of the enabled `option` settings. */
 	options: readonly string[];
 	serverDefaults: readonly string[];
 	httpCheck: { method: string; path: string; headers: readonly Header[]; expected?: readonly string[] };
-	/** The name of the cookie that keeps a client on its server. */
+	/** The name of the cookie used for sticky sessions. */
 	cookie?: string;
-	/** Path of the page of statistics; '' where there is none. */
+	/** The path of the stats page, or '' if the page is disabled. */
 	statsUri: string;
 	statsUsers: readonly string[];
 	monitorUri?: string;
@@ -58,7 +60,7 @@ export interface ProxySection extends Inherited {
 	name: string;
 	place: string;
 	binds: number[];
-	/** By port */
+	/** TLS settings by port. */
 	tls: Map<number, { file: string; place: string; hasHttp2: boolean }>;
 	servers: ProxyServer[];
 	switches: Rule[];
@@ -69,7 +71,7 @@ export interface ProxySection extends Inherited {
 export interface Resolvers {
 	nameServer: { name: string; address: string };
 	everyMs: number;
-	/** For so long, servers keep their addresses after their name has gone. */
+	/** How long a server keeps its address after its DNS name stops resolving, in ms (`hold nx`). */
 	holdMs: number;
 }
 
@@ -103,13 +105,13 @@ export function newSection(kind: string, name: string, place: string, defaults: 
 
 const UNIT_MS: Readonly<Record<string, number>> = { us: 0.001, ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 
-/** Milliseconds unless it has a unit. */
+/** Parses an HAProxy duration into milliseconds, which is also the default unit. */
 export function parseMs(text: string): number | undefined {
 	const [, count, unit = 'ms'] = /^(\d+)(us|ms|[smhd])?$/.exec(text) ?? [];
 	return count === undefined ? undefined : Math.ceil(Number(count) * UNIT_MS[unit]!);
 }
 
-/** The word after the last `key`. */
+/** Returns the word that follows the last occurrence of `key`. */
 export function after(words: readonly string[], key: string): string | undefined {
 	const at = words.lastIndexOf(key);
 	return at < 0 ? undefined : words[at + 1];

@@ -1,4 +1,4 @@
-/** What the simulated databases can find wrong; each of them has its own words for it. */
+/** An SQL error in dialect-neutral form. Each database formats it with its own message. */
 export type Problem =
 	| { kind: 'unsimulated'; what: string }
 	| { kind: 'syntax'; near: string }
@@ -22,7 +22,7 @@ export class SqlError extends Error {
 	override name = 'SqlError';
 	constructor(
 		readonly problem: Problem,
-		/** Where in the text; for those who show it. */
+		/** The offset of the error in the SQL text. */
 		readonly at?: number
 	) {
 		super(problem.kind);

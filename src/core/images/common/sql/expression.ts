@@ -4,16 +4,16 @@ import type { Column, Expression, Value } from './statement.ts';
 import type { Dialect } from './tokens.ts';
 import { isNumber, textOf, timeText } from './values.ts';
 
-/** What an expression is computed with. */
+/** The context in which an SQL expression is evaluated. */
 export interface Scope {
 	dialect: Dialect;
-	/** Texts are in the order of their characters' numbers, as with LANG=C and in Alpine. */
+	/** True if strings sort by character code, as they do with LANG=C and on Alpine. */
 	isBytewise?: boolean;
 	columns: readonly Column[];
 	table: string;
-	/** 'where clause', for those that say where a column is missing. */
+	/** The clause being evaluated, such as 'where clause'. Used in "unknown column" errors. */
 	clause?: string;
-	/** What functions without arguments give: 'version' → '18.6' */
+	/** The results of SQL functions that take no arguments, such as `{ version: '18.6' }`. */
 	facts: Readonly<Record<string, Value>>;
 	nowMs: number;
 }
@@ -32,7 +32,10 @@ export function isAggregate(expression: Expression): boolean {
 	return expression.kind === 'operation' && expression.operands.some(isAggregate);
 }
 
-/** Of what kind the values are; it decides on which side they are written. @throws SqlError for a column that isn't there */
+/**
+ * Returns an expression's result type, which determines how clients align the column.
+ * @throws SqlError if the expression uses an unknown column
+ */
 export function kindOf(expression: Expression, scope: Scope): Kind {
 	switch (expression.kind) {
 		case 'value':
@@ -77,7 +80,9 @@ export function columnOf(
 	return found;
 }
 
-/** @param rows those that an aggregate counts; the others look at the first */
+/**
+ * Evaluates an expression for a group of rows. Aggregates use all the rows, and other expressions use only the first.
+ */
 export function valueOf(expression: Expression, rows: readonly (readonly Value[])[], scope: Scope): Value {
 	const { kind } = expression;
 	if (kind === 'value') return expression.value;
@@ -122,7 +127,7 @@ function aggregate(
 	return values.reduce((best, value) => (compare(value, best, scope) > 0 === (name === 'max') ? value : best));
 }
 
-/** SQL has three answers: true, false and NULL. */
+/** Applies an operator, using SQL's three-valued logic (true, false and NULL). */
 function operate(operator: string, [left = null, right = null, ...more]: readonly Value[], scope: Scope): Value {
 	const { dialect } = scope;
 	switch (operator) {
@@ -180,7 +185,7 @@ export function isTrue(value: Value): boolean {
 	return value === true || (typeof value === 'number' && value !== 0);
 }
 
-/** As databases order texts by default: letters before their case. MySQL takes both cases as equal. */
+/** Compares two values using the default collation. MySQL ignores case, and PostgreSQL only uses case to break ties. */
 export function compare(a: Value, b: Value, { dialect, isBytewise }: Pick<Scope, 'dialect' | 'isBytewise'>): number {
 	if (typeof a === 'number' || typeof b === 'number') return Number(a) - Number(b);
 	const [left, right] = [String(a), String(b)];

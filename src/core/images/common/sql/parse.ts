@@ -3,7 +3,7 @@ import { SqlError } from './error.ts';
 import type { Column, ColumnName, Expression, Item, Order, Statement, TableName, Type } from './statement.ts';
 import { tokensOf, type Dialect, type Token } from './tokens.ts';
 
-/** First words of all statements that there are; anything else is a typo. */
+/** Matches every keyword that can start a real SQL statement. Any other first word is a syntax error. */
 const BEGINNINGS =
 	/^(abort|alter|analyze|begin|call|change|check|checkpoint|close|cluster|comment|commit|copy|create|deallocate|declare|delete|desc|describe|discard|do|drop|end|execute|explain|fetch|flush|grant|handler|import|insert|install|kill|listen|load|lock|merge|move|notify|optimize|prepare|purge|reassign|refresh|reindex|release|rename|repair|replace|reset|restart|revoke|rollback|savepoint|security|select|set|show|shutdown|signal|start|stop|table|truncate|unlisten|unlock|update|use|vacuum|values|with|xa)$/i;
 
@@ -17,14 +17,14 @@ const TYPES: Readonly<Record<string, Type['name']>> = {
 	timestamp: 'timestamp', datetime: 'datetime', timestamptz: 'timestamptz'
 }; // prettier-ignore
 
-/** Words that end an expression or a name, so they are no alias. */
+/** Keywords that can't be used as an unquoted name or alias. */
 const RESERVED =
 	/^(from|where|order|group|having|limit|offset|union|join|inner|left|right|cross|natural|on|using|as|into|for|window|fetch|intersect|except|values|set|asc|desc|and|or|not|is|in|like|between)$/i;
 
 /**
- * Reads statements.
- * @throws SqlError with the words of a typo at the beginning, or for what isn't simulated: the grammar here is a small part
- * of the real one, so it can't tell mistakes from what it doesn't know
+ * Parses a small subset of SQL.
+ * @throws SqlError. An unknown first word is a syntax error. Unexpected tokens later on are reported as "not
+ * simulated", because they may be valid in the full grammar.
  */
 export function parse(text: string, dialect: Dialect): Statement[] {
 	const parser = new Parser(text, tokensOf(text, dialect), dialect);
@@ -38,7 +38,7 @@ export function parse(text: string, dialect: Dialect): Statement[] {
 
 class Parser {
 	private i = 0;
-	/** Where the statement begins. */
+	/** The offset at which the current statement starts. */
 	private from = 0;
 
 	constructor(
@@ -64,7 +64,7 @@ class Parser {
 		return this.tokens[this.i]!;
 	}
 
-	/** Takes these words or symbols if they come next. */
+	/** Consumes the given keywords or symbols if they come next. Returns true if they did. */
 	take(...words: readonly string[]): boolean {
 		const isNext = words.every((word, i) => {
 			const token = this.tokens[this.i + i];
@@ -115,7 +115,7 @@ class Parser {
 			if (!this.take(verb, 'database') && !(this.dialect === 'mysql' && this.take(verb, 'schema'))) continue;
 			const isOptional = verb === 'create' ? this.take('if', 'not', 'exists') : this.take('if', 'exists');
 			const { name } = this.name();
-			// All text is UTF-8 here.
+			// Only UTF-8 character sets and case-insensitive collations are simulated.
 			if (verb === 'create' && this.dialect === 'mysql') {
 				this.take('default');
 				if ((this.take('character', 'set') || this.take('charset')) && !/^utf8/i.test(this.next().text))
@@ -306,11 +306,11 @@ class Parser {
 		);
 	}
 
-	/** Operators of one rank, from left to right. */
+	/** Parses a left-associative chain of operators with the same precedence. */
 	private chain(operators: readonly string[], part: () => Expression): Expression {
 		let left = part();
 		for (let depth = 0; ; depth++) {
-			// The tree is as deep as the chain is long.
+			// Each operator adds a level to the syntax tree, so long chains count against the nesting limit.
 			if (depth > LIMITS.nesting) throw new LimitError('nesting');
 			const { at } = this.token;
 			const operator = operators.find((each) => this.take(each));
@@ -358,7 +358,7 @@ class Parser {
 	private table(): TableName {
 		const { name, at } = this.name();
 		if (!this.take('.')) return { name, at };
-		// PostgreSQL's schemas aren't simulated beyond the usual one.
+		// Only PostgreSQL's default schema, `public`, is simulated.
 		if (this.dialect === 'postgres' && name !== 'public') throw this.unsimulated();
 		return { name: this.name().name, at, ...(this.dialect === 'mysql' ? { database: name } : {}) };
 	}

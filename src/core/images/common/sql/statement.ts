@@ -1,4 +1,4 @@
-/** SQL as data: the statements that the simulated databases can execute. */
+/** The syntax tree of an SQL statement that the simulated databases can execute. */
 export type Statement = (
 	| {
 			kind: 'select';
@@ -33,11 +33,11 @@ export interface ColumnName {
 	at: number;
 }
 
-/** A column of the answer: an expression, or all columns of the table. */
+/** An item in a SELECT list. `expression` is undefined for `*`. */
 export interface Item {
 	expression?: Expression;
 	alias?: string;
-	/** As it was written, which MySQL takes as the column's name. */
+	/** The item's source text, which MySQL uses as the column name. */
 	text: string;
 }
 
@@ -61,14 +61,14 @@ export interface Column {
 	isRequired: boolean;
 	isPrimary: boolean;
 	isUnique: boolean;
-	/** Numbers itself. */
+	/** True for SERIAL and AUTO_INCREMENT columns. */
 	isSerial: boolean;
 	default?: Value;
-	/** The default is the time of the row. */
+	/** True if the column defaults to the current time. */
 	isNow: boolean;
 }
 
-/** Kinds of values; each database calls them by its own names. */
+/** A column's data type, independent of the SQL dialect. */
 export interface Type {
 	name:
 		| 'smallint'
@@ -83,8 +83,8 @@ export interface Type {
 		| 'timestamp'
 		| 'timestamptz'
 		| 'datetime';
-	/** Characters, or digits of a decimal. */
+	/** The maximum length of a string, or the precision of a decimal. */
 	size?: number;
-	/** Digits after the point. */
+	/** The number of digits after the decimal point. */
 	scale?: number;
 }

@@ -4,9 +4,9 @@ export type Dialect = 'postgres' | 'mysql';
 
 export interface Token {
 	kind: 'word' | 'name' | 'string' | 'number' | 'symbol' | 'end';
-	/** Without quotes; a word in lower case. */
+	/** The token's text, without quotes. For PostgreSQL, unquoted words are lower-cased. */
 	text: string;
-	/** Where it begins and ends in the whole text. */
+	/** The token's start offset in the SQL text. */
 	at: number;
 	end: number;
 }
@@ -16,7 +16,10 @@ const SYMBOL = /<>|!=|<=|>=|\|\||::|[^\s]/y;
 const NUMBER = /\d+(?:\.\d+)?/y;
 const WORD = /[\p{L}_][\p{L}\p{N}_$]*/uy;
 
-/** Cuts statements into words. @throws SqlError for a string that doesn't end */
+/**
+ * Splits SQL text into tokens.
+ * @throws SqlError for an unterminated string
+ */
 export function tokensOf(text: string, dialect: Dialect): Token[] {
 	const tokens: Token[] = [];
 	const match = (pattern: RegExp): string | undefined => {
@@ -50,7 +53,7 @@ function foldCase(word: string, dialect: Dialect): string {
 	return dialect === 'postgres' ? word.toLowerCase() : word;
 }
 
-/** A text as a value in a statement. */
+/** Quotes `text` as an SQL string literal. */
 export function quoted(text: string, dialect: Dialect): string {
 	return `'${(dialect === 'mysql' ? text.replaceAll('\\', '\\\\') : text).replaceAll("'", "''")}'`;
 }
@@ -69,7 +72,9 @@ function unquoted(text: string, from: number, dialect: Dialect): { value: string
 	throw new SqlError({ kind: 'open string', text: text.slice(from) }, from);
 }
 
-/** Cuts at semicolons outside of quotes and comments; a part keeps its semicolon. `rest` has none yet. */
+/**
+ * Splits SQL text after each semicolon that isn't in quotes or a comment. `rest` is the unterminated text at the end.
+ */
 export function splitStatements(text: string, dialect: Dialect): { statements: string[]; rest: string } {
 	const statements: string[] = [];
 	let from = 0;
@@ -78,7 +83,7 @@ export function splitStatements(text: string, dialect: Dialect): { statements: s
 			? /'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*"|`[^`]*`|--[^\n]*|\/\*[\s\S]*?\*\/|;|\\G|./gsu
 			: /'[^']*'|"[^"]*"|--[^\n]*|\/\*[\s\S]*?\*\/|;|./gsu;
 	for (const part of text.matchAll(pattern)) {
-		// A quote that stands alone isn't closed yet.
+		// A lone quote starts an unterminated string, so the statement is incomplete.
 		if (/^['"`]$/.test(part[0])) break;
 		if (part[0] !== ';' && part[0] !== '\\G') continue;
 		const end = part.index + part[0].length;

@@ -2,7 +2,7 @@ import { SqlError } from './error.ts';
 import type { Column, Type, Value } from './statement.ts';
 import type { Dialect } from './tokens.ts';
 
-/** Largest values; the others are kept as text. */
+/** The upper bound of each integer type. */
 const LIMITS: Partial<Record<Type['name'], number>> = {
 	smallint: 2 ** 15,
 	integer: 2 ** 31,
@@ -11,13 +11,13 @@ const LIMITS: Partial<Record<Type['name'], number>> = {
 const DATE = /^\d{4}-\d\d-\d\d$/;
 const TIME = /^(\d{4}-\d\d-\d\d)(?:[ T](\d\d:\d\d)(:\d\d(?:\.\d{1,6})?)?)?$/;
 
-/** How values are written down: as PostgreSQL's and MySQL's clients get them. */
+/** Formats a value as the text that a PostgreSQL or MySQL client receives. */
 export function textOf(value: Value, dialect: Dialect): string | null {
 	if (typeof value !== 'boolean') return value === null ? null : String(value);
 	return dialect === 'postgres' ? (value ? 't' : 'f') : value ? '1' : '0';
 }
 
-/** '2026-01-02 03:04:05' */
+/** Formats a time as an SQL timestamp, such as '2026-01-02 03:04:05'. */
 export function timeText(ms: number): string {
 	return new Date(ms).toISOString().replace('T', ' ').slice(0, 19);
 }
@@ -26,7 +26,10 @@ export function isNumber({ name }: Type): boolean {
 	return name in LIMITS || name === 'decimal';
 }
 
-/** A value as a column keeps it. @param row counts from 1 @throws SqlError if it doesn't fit */
+/**
+ * Converts a value to a column's type. `row` is the 1-based row number for error messages.
+ * @throws SqlError if the value is invalid or out of range
+ */
 export function fit(
 	value: Value,
 	{ type, name }: Column,
@@ -66,7 +69,7 @@ export function fit(
 			return isTrue;
 		}
 		case 'date':
-			// Other ways to write a date are many.
+			// Only ISO dates are simulated. Real databases accept many other formats.
 			if (!DATE.test(text.slice(0, 10))) throw unsimulated(text);
 			return text.slice(0, 10);
 		case 'timestamp':
