@@ -13,30 +13,33 @@ import type { Client, Registry } from './registry/registry.ts';
 import type { CreateTerminal } from './runtime/terminal.ts';
 
 /**
- * The usual commands of a Linux userland, sh among them, given from outside: an engine knows no shell. They are run with
- * an ordinary Sys, in the scope of the container.
+ * The standard Linux commands that containers can run, including sh. The table is injected so that the engine doesn't
+ * depend on the shell.
  */
 export interface CommandTable {
-	/** In the form that a userland has it: `ping` of busybox words things its own way. Packages have GNU's form. A missing one says so. */
+	/**
+	 * Returns a command in the given variant, since BusyBox and GNU tools differ. 'installed' selects the GNU variant
+	 * from a package, and 'missing' a stub that reports an error.
+	 */
 	program(name: string, userland: 'busybox' | 'debian' | 'installed' | 'missing'): Program | undefined;
-	/** The machine's. */
+	/** The host's kernel. */
 	kernel?: Kernel;
-	/** All names, sorted. */
+	/** Returns all command names, sorted. */
 	names(): readonly string[];
-	/** Terminals for `run -t` and `exec -t`; a plain one of the engine's own unless given. */
+	/** Creates terminals for `run -t` and `exec -t`. Defaults to the engine's minimal implementation. */
 	createTerminal?: CreateTerminal;
 }
 
-/** What the parts of one running daemon share. Made anew each time the daemon starts. */
+/** State shared by the components of a running daemon. It's recreated on every daemon start. */
 export interface EngineContext {
 	readonly sim: Sim;
-	/** Ends with the daemon. */
+	/** The daemon's scope, which ends when the daemon stops. */
 	readonly scope: Scope;
-	/** Ends with the machine's power: containers and the kernel's tables live here. */
+	/** The machine's scope, which ends at power-off. It owns containers and kernel state. */
 	readonly machineScope: Scope;
 	readonly net: Net;
 	readonly host: Host;
-	/** Disk of the machine, for bind mounts. */
+	/** The host's file system, for bind mounts. */
 	readonly files: Files;
 	/** Name of the machine, for the trace. */
 	readonly where: string;
@@ -44,15 +47,14 @@ export interface EngineContext {
 	readonly rng: Rng;
 	readonly events: Events;
 	readonly registry: Registry;
-	/** This machine, as registries see it. */
+	/** The address and trust settings that this machine uses to contact registries. */
 	readonly registryClient: Client;
-	/** Whether the kernel has the module ip_vs, of which virtual servers are made. */
+	/** True if the kernel has the ip_vs module, which service load balancing needs. */
 	readonly hasIpvs: boolean;
-	/** How the daemon is set up. */
 	readonly config: DaemonConfig;
-	/** The machine's own log. */
+	/** The host's system log. */
 	readonly hostLog: HostLog;
 	readonly commands: CommandTable;
-	/** Counts requests to published ports in the whole world, from 1. */
+	/** Returns the next ID for a request to a published port. IDs start at 1 and are unique across the cluster. */
 	readonly nextRequest: () => number;
 }

@@ -46,7 +46,10 @@ import { Runtime } from './runtime/runtime.ts';
 import { createVolumeDisk, Volumes, type VolumeDisk } from './volumes/volumes.ts';
 import { restoreContainers, stopContainers } from './containers/restore.ts';
 
-/** /var/lib/docker: images, stopped and running containers, volumes, networks. Outlives daemon and power. */
+/**
+ * The contents of /var/lib/docker: images, containers, volumes and networks. They survive daemon restarts and power
+ * cuts.
+ */
 export interface EngineDisk extends ImageDisk, ContainerDisk, VolumeDisk, NetworkDisk {}
 
 export function createEngineDisk(): EngineDisk {
@@ -60,48 +63,48 @@ export function createEngineDisk(): EngineDisk {
 
 export interface EngineOptions {
 	readonly sim: Sim;
-	/** The machine's: ends with its power. A machine that is switched on again gets a new engine with the old disk. */
+	/** The machine's scope, which ends at power-off. The next boot creates a new engine with the same disk. */
 	readonly scope: Scope;
 	readonly net: Net;
 	readonly host: Host;
-	/** The machine's own disk, for bind mounts. */
+	/** The host's file system, for bind mounts. */
 	readonly files: Files;
 	readonly era: Era;
 	readonly rng: Rng;
 	readonly registry: Registry;
-	/** `dockerd --label` */
+	/** Engine labels, as set by `dockerd --label`. */
 	readonly labels?: readonly string[];
-	/** Whether the disk says that the machine belongs to a swarm. */
+	/** True if the machine has swarm state on disk. */
 	readonly isInSwarm?: () => boolean;
-	/** Where the daemon's own lines go, and those of containers whose log driver is syslog or journald. */
+	/** Receives the daemon's log, and the output of containers that use the syslog or journald driver. */
 	readonly hostLog?: HostLog;
-	/** Whether the kernel has ip_vs; it has unless told otherwise. */
+	/** True if the kernel has the ip_vs module. Defaults to true. */
 	readonly hasIpvs?: boolean;
-	/** `dockerd -H tcp://0.0.0.0:PORT`, besides its socket. */
+	/** An additional TCP port for the API, as with `dockerd -H tcp://0.0.0.0:PORT`. */
 	readonly tcpPort?: number;
 	readonly disk: EngineDisk;
-	/** sh, ls, cat … for containers whose image has them. */
+	/** Standard commands for containers, such as sh, ls and cat. */
 	readonly commands: CommandTable;
-	/** The next number of a request to a published port, counted in the whole world from 1. */
+	/** Returns the next ID for a request to a published port. IDs start at 1 and are unique across the cluster. */
 	readonly nextRequest: () => number;
-	/** Called at each start of the daemon. */
+	/** Creates the swarm node. Called each time the daemon starts. */
 	readonly createSwarm: (parts: {
 		executor: Executor;
-		/** The daemon's. */
+		/** The daemon's scope. */
 		scope: Scope;
-		/** Told of what this machine's manager applies to its store. */
+		/** Called when the local manager applies changes to its store. */
 		onStoreChange: StoreListener;
 	}) => Swarm;
 }
 
-/** Stopping takes so long besides the containers' own time. Measured: about 2 s in all from SIGTERM to the end. */
+/** Range of the daemon's shutdown time, excluding stopping containers. A real daemon took about 2 s in total. */
 const SHUTDOWN_MS: readonly [number, number] = [1_400, 1_800];
 
 const USUAL_SOCKET = /^(fd:|unix:\/\/((\/var)?\/run\/docker\.sock)?$)/;
 
 const NO_LOG: HostLog = { write: () => {}, kernel: () => {} };
 
-/** One run of the daemon. */
+/** The components of a running daemon. */
 interface Daemon {
 	readonly context: EngineContext;
 	readonly containers: Containers;
@@ -111,28 +114,28 @@ interface Daemon {
 	readonly executor: EngineExecutor;
 	readonly swarm: Swarm;
 	readonly handler: ApiHandler;
-	/** What's behind it, made for the first request. */
+	/** Returns the API implementation, creating it on first use. */
 	readonly api: () => DaemonApi;
-	/** Whoever is connected from elsewhere, or from a container. */
+	/** Owns the API's TCP and Unix socket connections. */
 	readonly tcp: Scope;
-	/** What the last run left is taken care of. */
+	/** Resolved once the previous daemon's containers have been restored. */
 	readonly ready: Deferred<true>;
-	/** Told to stop: nobody new is let in. */
+	/** True during shutdown, when new requests are refused. */
 	isEnding: boolean;
 }
 
 /**
- * Docker on one machine: the daemon, which comes and goes, and what outlives it (containers in memory, all else on the
- * disk).
+ * Docker on one machine. Owns the daemon, which can stop and restart, and the container runtime and disk, which outlive
+ * it.
  */
 export class Engine {
-	/** What a command line sees: nobody listens while the daemon is down. */
+	/** Handles requests from the local docker CLI. Responds with status 0 while the daemon is down. */
 	readonly handler: ApiHandler;
 	readonly runtime: Runtime;
 	private kernelScope: Scope;
 	private daemon: Daemon | undefined;
 	private runs = 0;
-	/** Of the last start. */
+	/** The command line of the last daemon start. */
 	private command: DaemonCommand | undefined;
 
 	constructor(private readonly options: EngineOptions) {
@@ -147,19 +150,19 @@ export class Engine {
 		return this.daemon !== undefined;
 	}
 
-	/** What a dead daemon left is put in order, and the node is back in its swarm or waits for its key. */
+	/** True once the daemon has restored its containers and its swarm state is no longer pending. */
 	get isReady(): boolean {
 		return (
 			this.daemon !== undefined && this.daemon.ready.isSettled && this.daemon.swarm.local().localNodeState !== 'pending'
 		);
 	}
 
-	/** What the running daemon was set up with. */
+	/** The daemon's configuration, or undefined if it isn't running. */
 	get config(): DaemonConfig | undefined {
 		return this.daemon?.context.config;
 	}
 
-	/** Of the running daemon. */
+	/** The swarm node, or undefined if the daemon isn't running. */
 	get swarm(): Swarm | undefined {
 		return this.daemon?.swarm;
 	}
@@ -173,10 +176,10 @@ export class Engine {
 	}
 
 	/**
-	 * The daemon starts: ends or records what a dead one left, then takes up its place in the swarm.
-	 * @param command unless it's the usual one
-	 * @param era the version that's installed now
-	 * @returns the line with which it ends when it cannot start
+	 * Starts the daemon, which restores its containers and then rejoins its swarm.
+	 * @param command dockerd's command line, if it differs from the default
+	 * @param era the installed Docker version
+	 * @returns the error message if the daemon can't start
 	 */
 	start(command?: DaemonCommand, era = this.options.era): string | undefined {
 		if (this.daemon) return undefined;
@@ -185,7 +188,7 @@ export class Engine {
 		try {
 			config = this.readConfig(era);
 			if (config.swarmFault !== undefined && this.options.isInSwarm?.())
-				// The words of 20.10, in the form of the daemon's own log.
+				// Match the fatal log line of Docker 20.10.
 				throw new DaemonConfigError(
 					`time="${this.options.sim.timestamp()}" level=fatal msg="Error starting cluster component: ${config.swarmFault}"`
 				);
@@ -202,7 +205,10 @@ export class Engine {
 		return undefined;
 	}
 
-	/** SIGHUP. Source: dockerd's reference, "Configuration reload behavior". @returns what's wrong with the file */
+	/**
+	 * Reloads daemon.json, as on SIGHUP. Source: dockerd's reference, "Configuration reload behavior".
+	 * @returns the error message if the file is invalid
+	 */
 	reload(): string | undefined {
 		const { config, era, host, registryClient, sim } = this.daemon!.context;
 		try {
@@ -219,7 +225,7 @@ export class Engine {
 	}
 
 	private takeUp(daemon: Daemon): void {
-		// Read from disk anew, they are counted as what they are.
+		// Containers marked 'lost' only count as running until the next daemon start, which is now.
 		for (const record of daemon.containers.all()) if (record.leftBehind) record.leftBehind = 'stopped';
 		const hasLeftovers = daemon.containers
 			.all()
@@ -243,7 +249,7 @@ export class Engine {
 		const { files, labels = [], tcpPort } = this.options;
 		const path = this.command?.flags.get('config-file')?.at(-1) ?? CONFIG_FILE;
 		const text = files.exists(path) ? files.read(path) : undefined;
-		// As docker.service has it.
+		// Use the default flags from docker.service.
 		const hosts = ['fd://', ...(tcpPort === undefined ? [] : [`tcp://0.0.0.0:${tcpPort}`])];
 		const flags = new Map([
 			['host', hosts],
@@ -254,13 +260,13 @@ export class Engine {
 	}
 
 	/**
-	 * `systemctl stop docker`: leaves the swarm's work without a word, stops all containers, removes those of tasks.
-	 * That's why these tasks fail with `No such container` when the daemon is back.
+	 * Shuts down like `systemctl stop docker`, without notifying the managers. Stops all containers and removes task
+	 * containers, so their tasks later fail with `No such container`.
 	 */
 	*stop(): Process<void> {
 		const { daemon } = this;
 		if (!daemon) return;
-		// A daemon that is told to stop closes its API first. Source: moby cmd/dockerd/daemon.go.
+		// Like dockerd, close the API first. Source: moby cmd/dockerd/daemon.go.
 		daemon.tcp.end();
 		daemon.isEnding = true;
 		const { sim, where } = daemon.context;
@@ -277,7 +283,7 @@ export class Engine {
 		daemon.context.scope.end();
 	}
 
-	/** SIGKILL for the daemon alone: containers, virtual servers and open ports live on, as they were. */
+	/** Kills only the daemon, as with SIGKILL. Containers, IPVS rules and published ports keep working. */
 	kill(): void {
 		const { daemon } = this;
 		if (!daemon) return;
@@ -286,12 +292,16 @@ export class Engine {
 		daemon.context.scope.end();
 	}
 
-	/** Puts an image on the disk, as if it had been pulled before the world began. The daemon must run. */
+	/** Adds an image as if it had been pulled before the simulation began. The daemon must be running. */
 	preload(image: string): void {
 		this.daemon?.images.preload(image);
 	}
 
-	/** SIGKILL for the container of a task. @param term its name ('web.2', 'web.2.<id>') or ID. @returns whether there was one */
+	/**
+	 * Sends SIGKILL to a task's container.
+	 * @param term the task's name ('web.2', 'web.2.<id>') or ID
+	 * @returns false if no running task matches
+	 */
 	killTask(term: string): boolean {
 		const record = this.daemon?.containers.all().find((candidate) => {
 			const isTask = taskOf(candidate) !== '';
@@ -364,7 +374,7 @@ export class Engine {
 		published.onChange = () => ingress.update();
 		const executor = new EngineExecutor(context, containers, networks, gossip);
 		const onStoreChange: StoreListener = (changes) => {
-			// A manager that only now takes up its log tells nothing of the past.
+			// Don't emit events while a starting manager replays its Raft log.
 			if (swarm.local().controlAvailable) tellClusterEvents(events, changes);
 		};
 		const swarm = leavingCleanly(this.options.createSwarm({ executor, scope, onStoreChange }), executor, config);
@@ -399,7 +409,7 @@ export class Engine {
 		};
 	}
 
-	/** `dockerd -H tcp://…`. @returns whether that's a free port on one of the machine's addresses */
+	/** Serves the API on a `tcp://` address. Returns false if the address isn't local or the port is unavailable. */
 	private openPort(address: string, scope: Scope, handler: ApiHandler): boolean {
 		const { host } = this.options;
 		const [, name = '?', port = 2375] = /^(?:tcp:\/\/)?([^:/]*)(?::(\d+))?$/.exec(address) ?? [];
@@ -412,7 +422,7 @@ export class Engine {
 		return true;
 	}
 
-	/** For containers and curl. The machine's own client doesn't depend on the file. */
+	/** Creates /var/run/docker.sock for containers and curl. The host's docker CLI calls `handler` directly instead. */
 	private openSocket(scope: Scope): void {
 		const { files } = this.options;
 		try {
@@ -423,7 +433,7 @@ export class Engine {
 		}
 	}
 
-	/** A client of the mesh asked for a port that nothing publishes. */
+	/** Traces a connection that a swarm node refused because nothing listens on the port. */
 	private tellRefusal(context: EngineContext, executor: EngineExecutor, key: string, client: string): void {
 		const port = /^tcp\/(\d+)$/.exec(key)?.[1];
 		if (port === undefined || executor.assignment.nodeId === '' || context.scope.isEnded) return;
@@ -433,7 +443,10 @@ export class Engine {
 	}
 }
 
-/** Leaving a swarm takes its containers and networks from the machine. */
+/**
+ * Wraps a swarm node so that init and join check the daemon's settings, and leave removes the swarm's containers and
+ * networks.
+ */
 function leavingCleanly(swarm: Swarm, executor: EngineExecutor, config: DaemonConfig): Swarm {
 	const refuseSettings = (): void => {
 		if (config.swarmFault !== undefined) throw new ApiError('system', config.swarmFault);

@@ -14,26 +14,29 @@ import type { PublishedPorts } from '../networks/published-ports.ts';
 import type { Attachment, Life } from '../runtime/life.ts';
 import { draw, TIMING } from '../timings.ts';
 
-/** What this file asks of the containers. */
+/** The subset of `Containers` that container networking needs. */
 interface ContainerLookup {
 	readonly attacher: NetworkAttacher | undefined;
 	get(term: string): ContainerRecord;
 	life(record: ContainerRecord): Life | undefined;
-	/** Service of a task's container; undefined for one of the user's own. */
+	/** Returns the service that a container belongs to, or undefined for a standalone container. */
 	serviceOf(record: ContainerRecord): string | undefined;
 }
 
-/** Puts single containers on overlays of the swarm (tasks/attachment.ts). */
+/** Attaches standalone containers to swarm overlay networks. Implemented in tasks/attachment.ts. */
 export interface NetworkAttacher {
-	/** Whether this engine is in a swarm. */
+	/** True if this engine is part of a swarm. */
 	readonly isAvailable: boolean;
 	attach(target: string, record: ContainerRecord, addresses: string[]): Process<SwarmAttachment>;
 	detach(attachment: SwarmAttachment): void;
 }
 
-/** Containers on networks: addresses come and go, ports of the machine open and close. */
+/** Connects containers to networks, and publishes their ports on the host. */
 export class ContainerNetworking {
-	/** Published UDP and SCTP ports, such as 'udp/53'. They carry nothing, but only one container can have each. */
+	/**
+	 * Published UDP and SCTP ports, such as 'udp/53'. We don't simulate their traffic, but track them to detect
+	 * conflicts.
+	 */
 	private readonly otherPorts = new Set<string>();
 
 	constructor(
@@ -50,7 +53,7 @@ export class ContainerNetworking {
 		const network = this.networks.lookup(target);
 		const name = network?.name ?? target;
 		const life = this.containers.life(record);
-		// One that does not run is only told: a network that is not there is missed at its start.
+		// A stopped container may connect to an unknown network. The error comes later, when it starts.
 		if (life || network) this.refuseMixture(record, name, life !== undefined);
 		if (network) refuseEndpoint(this.context.era, network, settings);
 		const isKnown = record.networks.some(
@@ -71,7 +74,10 @@ export class ContainerNetworking {
 		this.attach(record, life, wish, found);
 	}
 
-	/** Source: moby daemon/container_operations.go, updateNetworkSettings. */
+	/**
+	 * Checks that the container's network mode allows it to join another network. Source: moby
+	 * daemon/container_operations.go, updateNetworkSettings.
+	 */
 	private refuseMixture(record: ContainerRecord, name: string, isRunning: boolean): void {
 		const mode = record.hostConfig.NetworkMode ?? '';
 		const refuse = (message: string): never => {
@@ -83,7 +89,7 @@ export class ContainerNetworking {
 					? 'cannot connect container to host network - container must be created in host network mode'
 					: 'container cannot be disconnected from host network or connected to host network'
 			);
-		// One that does not run has no networks of another yet.
+		// A `container:` mode only conflicts while running, because the namespace is joined at start.
 		if (name !== mode && (mode === 'host' || (isRunning && mode.startsWith('container:'))))
 			refuse(
 				'container sharing network namespace with another container or host cannot be connected to any other network'
@@ -96,8 +102,7 @@ export class ContainerNetworking {
 			refuse('container cannot be connected to multiple networks with one of the networks in private (none) mode');
 	}
 
-	/** Before a container of the user's own starts: the leader gives it its place on the overlays of the swarm. */
-	/** Whether it needs nothing of the swarm to run. */
+	/** True if the container only uses local networks, so it can start without the swarm. */
 	isLocal(record: ContainerRecord): boolean {
 		return record.networks.every((wish) => {
 			const known = this.networkOf(wish);
@@ -110,7 +115,7 @@ export class ContainerNetworking {
 		for (const wish of record.networks) yield* this.askSwarm(record, wish);
 	}
 
-	/** A network that this machine does not have, or only because others here are on it, is the swarm's to give. */
+	/** Requests an attachment from the swarm if the network is an overlay or doesn't exist on this machine. */
 	private *askSwarm(record: ContainerRecord, wish: NetworkWish): Process<void> {
 		const known = this.networkOf(wish);
 		if (wish.attachment || (known && known.driver !== 'overlay') || !this.containers.attacher?.isAvailable) return;
@@ -137,7 +142,10 @@ export class ContainerNetworking {
 		record.networks = record.networks.filter((other) => other !== wish);
 	}
 
-	/** Who is not there may have left an endpoint behind: it is looked for by force. */
+	/**
+	 * Finds the container to disconnect. With `force`, Docker looks for a stale endpoint next, so the error names the
+	 * endpoint.
+	 */
 	private recordToDisconnect(
 		network: EngineNetwork | undefined,
 		target: string,
@@ -176,7 +184,7 @@ export class ContainerNetworking {
 		});
 	}
 
-	/** Containers on overlays leave the machine, and are reached in host mode, through docker_gwbridge. */
+	/** Connects a container on an overlay to docker_gwbridge, which carries outbound traffic and host-mode ports. */
 	attachGateway(record: ContainerRecord, life: Life): void {
 		const network = this.networks.named(GATEWAY_BRIDGE);
 		// Source: libnetwork default_gateway.go, needDefaultGW.
@@ -199,7 +207,7 @@ export class ContainerNetworking {
 		this.release(wish);
 	}
 
-	/** Gives an attachment back; the next start asks for another. */
+	/** Releases a swarm attachment. The container requests a new one when it starts again. */
 	private release(wish: NetworkWish): void {
 		if (!wish.attachment) return;
 		this.containers.attacher?.detach(wish.attachment);
@@ -217,7 +225,7 @@ export class ContainerNetworking {
 		record.bindings = {};
 	}
 
-	/** Refuses a port that another container has, or that a program such as dockerd is listening on. Source: moby portmapper. */
+	/** Throws if a requested host port is in use by another container or by a host process. Source: moby portmapper. */
 	refuseTakenPorts(record: ContainerRecord): void {
 		const { host, era, rng, sim } = this.context;
 		if (/^(host|none)$/.test(record.hostConfig.NetworkMode ?? '')) return;
@@ -228,7 +236,7 @@ export class ContainerNetworking {
 				const key = `${protocol}/${port}`;
 				const isAllocated = protocol === 'tcp' ? this.ports.isTaken(port) : this.otherPorts.has(key);
 				if (!isAllocated && !host.isBound(key)) continue;
-				// Stacks that publish SSH are written for servers whose own sshd has moved, and ours can't move.
+				// Let a task publish port 22. Such stacks assume that sshd was moved to another port, which we can't simulate.
 				if (key === 'tcp/22' && taskOf(record) !== '' && !host.isListening(key)) {
 					sim.notes.show(
 						"Swarmlab lets this task take port 22. On a real machine, you'd have to move sshd to another port first."
@@ -247,7 +255,10 @@ export class ContainerNetworking {
 		}
 	}
 
-	/** Sources: Docker 20.10.24; moby 28.2.2 drivers/bridge/port_mapping_linux.go, and 29.5.2 portallocator/osallocator_linux.go. */
+	/**
+	 * Returns this Docker version's message for a failed port bind. Sources: Docker 20.10.24; moby 28.2.2
+	 * drivers/bridge/port_mapping_linux.go, and 29.5.2 portallocator/osallocator_linux.go.
+	 */
 	private bindFailure(record: ContainerRecord, address: string, target: string, protocol: string): string {
 		const { portBinder } = this.context.era.capabilities;
 		if (portBinder === 'proxy') return `Error starting userland proxy: listen ${protocol}4 ${address}: bind`;
@@ -302,7 +313,7 @@ export class ContainerNetworking {
 		}
 	}
 
-	/** Serial from 32768 on, as Docker's allocator has it. */
+	/** Returns the first free host port, starting at 32768 like Docker's allocator. */
 	private freePort(): number {
 		for (let port = 32768; ; port++) if (!this.context.host.isListening(`tcp/${port}`)) return port;
 	}
@@ -314,8 +325,8 @@ function attachmentTo(network: EngineNetwork): Attachment & { mtu: number } {
 }
 
 /**
- * Source: moby daemon/container_operations.go, validateNetworkingConfig (the first thing that is wrong); moby 28
- * validateEndpointSettings (everything).
+ * Validates endpoint settings. Older versions report the first error, and Docker 28 reports all of them. Source: moby
+ * daemon/container_operations.go, validateNetworkingConfig and validateEndpointSettings.
  */
 function refuseEndpoint(era: Era, network: EngineNetwork, settings: Partial<EndpointSettings> | undefined): void {
 	const { IPv4Address: address = '', IPv6Address: address6 = '' } = settings?.IPAMConfig ?? {};
@@ -332,7 +343,7 @@ function refuseEndpoint(era: Era, network: EngineNetwork, settings: Partial<Endp
 			problems.push(`invalid IPv4 address: ${address}`);
 		if (address6 !== '' && !isIpv6(address6)) problems.push(`invalid IPv6 address: ${address6}`);
 	}
-	// The swarm's manager looks at the addresses of its own.
+	// Skip swarm networks, because the manager validates their addresses.
 	if (network.scope !== 'swarm') {
 		const noSubnet =
 			'user specified IP address is supported only when connecting to networks with user configured subnets';

@@ -1,12 +1,12 @@
 import type { Life } from '../runtime/life.ts';
 import type { OomKill } from '../runtime/memory.ts';
 
-/** The kernel keeps so much of a program's name. */
+/** The kernel truncates process names to this length. */
 const NAME_LENGTH = 15;
 
 /**
- * The two lines that end the kernel's report of a process that it has killed. Of the sizes, only anon-rss is simulated.
- * Source: Linux, mm/oom_kill.c.
+ * Returns the last two lines of the kernel's OOM kill report. Only anon-rss is simulated; the other sizes are derived
+ * from it or zero. Source: Linux, mm/oom_kill.c.
  */
 export function oomReport({ proc, bytes, isGlobal }: OomKill, life: Life, id: string, cgroups: number): string[] {
 	const row = life.processes.findLast(({ argv }) => argv[0] === proc.name) ?? life.processes[0];

@@ -12,8 +12,8 @@ import { mountRequestAt, type VolumeOptions } from './mount-points.ts';
 import type { ContainerRecord } from './record.ts';
 
 /**
- * An empty volume takes over what the image has at its place, with the directory's owner and mode.
- * Source: moby daemon/create_unix.go, populateVolumes.
+ * Fills each empty volume with the image's files at its mount point, and copies the directory's owner and mode. Source:
+ * moby daemon/create_unix.go, populateVolumes.
  * @throws ApiError
  */
 export function* populateVolumes(containers: Containers, record: ContainerRecord, image: ImageSource): Process<void> {
@@ -46,13 +46,19 @@ function copies({ hostConfig }: ContainerRecord, { Destination, Mode }: MountPoi
 	return !options.NoCopy && !options.Subpath && !Mode.split(',').includes('nocopy');
 }
 
-/** We don't know all directories of a public image. If it doesn't run as root, those for its data belong to its user. */
+/**
+ * Makes the image's non-root user the owner of an empty volume. Simulated images lack some data directories, so we
+ * assume that this user would own them.
+ */
 function giveToImageUser(machine: Files, path: string, image: ImageSource): void {
 	const owner = image.making ? undefined : imageOwner(image);
 	if (owner && machine.isDirectory(path) && machine.list(path).length === 0) machine.chown(path, owner);
 }
 
-/** Source of the words: containerd/continuity, fs/copy.go. @returns false if the volume wasn't empty */
+/**
+ * Copies a directory of the image into an empty volume. Error messages are from containerd/continuity, fs/copy.go.
+ * @returns false if the volume wasn't empty
+ */
 function copyInto(machine: Files, path: string, image: Files, place: string): boolean {
 	const { mode, uid, gid } = image.stat(place);
 	const attempt = (call: string, before: string, act: () => void): void => {

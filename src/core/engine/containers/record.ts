@@ -13,103 +13,107 @@ import type { ContainerLog } from '../logs/container-log.ts';
 import type { NetworkEndpoint } from '../networks/endpoints.ts';
 import type { TaskFile } from '../tasks/files.ts';
 
-/** What the swarm's leader gave a container of the user's own on an overlay. */
+/** A standalone container's attachment to an overlay network, allocated by the swarm leader. */
 export interface SwarmAttachment {
-	/** Of the task that stands for it. */
+	/** The ID of the attachment task. */
 	id: string;
 	networkId: string;
 	address: string;
 }
 
-/** A wish to be on a network, and what came of it. */
+/** A container's requested settings for one network, and its endpoint once connected. */
 export interface NetworkWish {
-	/** Name or ID as the user wrote it; for tasks the network's name. */
+	/** The network name or ID that the user gave. Tasks always use the name. */
 	network: string;
-	/** Without prefix; given by the swarm's manager or the user. */
+	/** The IP address chosen by the user or the swarm manager, without a prefix length. */
 	address?: string;
 	aliases: string[] | null;
-	/** `container:alias`: names that this container alone knows. */
+	/** Links of the form `container:alias`. Only this container can resolve the aliases. */
 	links?: string[];
-	/** Shown as they were asked for. */
+	/** Link-local addresses. They appear in `docker inspect`, but have no effect. */
 	linkLocalIps?: readonly string[];
 	gatewayPriority?: number;
-	/** While the container runs. */
+	/** Only set while the container is running. */
 	endpoint?: NetworkEndpoint;
 	networkId?: string;
-	/** On an overlay while the container runs; tasks have none, they are attached themselves. */
+	/** Only set while a standalone container is running on an overlay network. */
 	attachment?: SwarmAttachment;
 }
 
-/** Everything about a container that is on the disk: it outlives daemon and power. */
+/** The persistent state of a container. It survives daemon restarts and power cuts. */
 export interface ContainerRecord {
 	/** 64 hexadecimal digits */
 	readonly id: string;
 	name: string;
 	readonly createdMs: number;
-	/** As the user or the task wrote it. */
+	/** The image reference as given in the create request. */
 	readonly image: string;
-	/** 'sha256:…' */
+	/** The full image ID, including the 'sha256:' prefix. */
 	readonly imageId: string;
 	readonly config: ContainerConfig;
 	hostConfig: HostConfig;
-	/** First word, and the rest, of what is run. */
+	/** The executable to run. Its arguments are in `args`. */
 	readonly path: string;
 	readonly args: string[];
 	status: ContainerStateName;
 	pid: number;
 	exitCode: number;
-	/** In its last run, the kernel killed one of its processes for lack of memory. */
+	/** True if the OOM killer killed a process during the container's last run. */
 	isOomKilled?: boolean;
 	error: string;
-	/** Milliseconds since 1970; 0 for never. */
+	/** Unix time of the last start in ms, or 0 if the container never started. */
 	startedMs: number;
 	finishedMs: number;
 	health: HealthState | undefined;
 	restartCount: number;
-	/** By the user: restart policies respect it. */
+	/** True if the user stopped the container, which prevents an `unless-stopped` restart. */
 	stoppedByHand: boolean;
-	/** In the order given; the first is the main one. */
+	/** The container's networks, in request order. The first is the primary network. */
 	networks: NetworkWish[];
-	/** Ports open on the machine while it runs. */
+	/** The host ports that are bound while the container runs, keyed by container port. */
 	bindings: Record<string, PortBinding[] | null>;
 	mounts: MountPoint[];
-	/** Its own layer on the image, without what's mounted. While it runs, its processes see `Life.spec.files`. */
+	/**
+	 * The root file system without mounts. Running processes see `ContainerInstance.spec.files`, which includes the
+	 * mounts.
+	 */
 	readonly files: Files;
 	readonly log: ContainerLog;
-	/** Files as they were at the beginning. Only `docker diff` and sizes need them. */
+	/** Returns the root file system as it was at creation. Used for `docker diff` and layer sizes. */
 	readonly baseline: () => Files;
 	/**
-	 * Until it runs again: the daemon ended it as it started ('stopped'), or found that it had ended ('lost'). There are no
-	 * networks yet then, so that its ports are not taken away; and one that was lost is counted as running until the daemon
-	 * starts once more. Source: moby daemon.restore.
+	 * Set if the container was running when the previous daemon died, and cleared when it runs again. Its ports stay
+	 * listed meanwhile. Source: moby daemon.restore.
+	 * - 'stopped': the new daemon stopped it.
+	 * - 'lost': it had already exited. `docker info` counts it as running until the next daemon start.
 	 */
 	leftBehind?: 'stopped' | 'lost' | undefined;
-	/** It has gone; only those who still hold it see it. */
+	/** True once the container has been removed, so that code still holding this record can detect that. */
 	isRemoved: boolean;
-	/** How often a run has ended. */
+	/** The number of times that the container has exited. */
 	exits: number;
 	/** Notified on every change of status. */
 	readonly changed: WaitQueue;
-	/** Running execs, as inspect tells them. */
+	/** IDs of the running execs, for `docker inspect`. */
 	execIds: string[];
-	/** Of a task: its secrets and configs, which are only mounted while it runs. */
+	/** A swarm task's secrets and configs. They're only mounted while the container runs. */
 	taskFiles?: readonly TaskFile[];
-	/** Of a task: TCP ports of the container that its service publishes. */
+	/** The container's TCP ports that its service publishes. Only set for swarm tasks. */
 	readonly published?: readonly number[];
 }
 
-/** The task a container was made for; '' for none. */
+/** Returns the ID of the container's swarm task, or '' for a standalone container. */
 export function taskOf(record: ContainerRecord): string {
 	return record.config.Labels?.['com.docker.swarm.task.id'] ?? '';
 }
 
-/** TCP ports inside the container that can be reached from outside. */
+/** Returns the container-side numbers of its published TCP ports. */
 export function publishedPorts({ published, hostConfig }: ContainerRecord): readonly number[] {
 	const keys = Object.keys(hostConfig.PortBindings ?? {}).filter((key) => !/\/(udp|sctp)$/.test(key));
 	return published ?? keys.map((key) => Number.parseInt(key));
 }
 
-/** RFC 3339 with nanoseconds; Go's zero time for never. */
+/** Formats a time as RFC 3339 with nanoseconds. 0 becomes Go's zero time. */
 export function timestampOf(ms: number): string {
 	return ms === 0 ? '0001-01-01T00:00:00Z' : rfc3339Nano(ms);
 }

@@ -4,14 +4,15 @@ import type { Era } from '../../era/era.ts';
 
 const MIN_MEMORY = 6 * 1024 * 1024;
 
-/** Numbers of a container's limits, 0 where nothing was said. */
+/** Returns a getter for numeric HostConfig fields that defaults to 0. */
 function numbers(config: HostConfig): (name: string) => number {
 	const fields = config as Readonly<Record<string, unknown>>;
 	return (name) => (typeof fields[name] === 'number' ? fields[name] : 0);
 }
 
 /**
- * Whether limits make sense for a machine. Source: moby daemon/daemon_unix.go, verifyPlatformContainerResources; a real Docker 20.10.24.
+ * Validates a container's resource limits. Source: moby daemon/daemon_unix.go, verifyPlatformContainerResources; Docker
+ * 20.10.24.
  * @throws ApiError (400)
  */
 export function checkResources(config: HostConfig, era: Era, isUpdate: boolean): void {
@@ -59,7 +60,10 @@ function textOf(config: HostConfig, name: string): string {
 	return typeof value === 'string' ? value : '';
 }
 
-/** '0-3,5' out of so many. Source: moby pkg/parsers, ParseUintList. */
+/**
+ * Validates a cpuset list such as '0-3,5'. Every index must be less than `count`. Source: moby pkg/parsers,
+ * ParseUintList.
+ */
 function checkSet(text: string, count: number, kind: string, what: string): void {
 	if (text === '') return;
 	for (const range of text.split(',')) {
@@ -72,7 +76,10 @@ function checkSet(text: string, count: number, kind: string, what: string): void
 	}
 }
 
-/** Fields that an update sets when they are not zero. Source: moby container/container_unix.go, UpdateContainer. */
+/**
+ * Fields that `docker update` overwrites if the new value is non-zero. Source: moby container/container_unix.go,
+ * UpdateContainer.
+ */
 const UPDATED = [
 	'BlkioWeight',
 	'CpuShares',
@@ -89,7 +96,11 @@ const UPDATED = [
 	'CpuRealtimeRuntime'
 ];
 
-/** A container's limits after an update. @param id of the container, for the error. @throws ApiError (409) */
+/**
+ * Returns the HostConfig with an update applied.
+ * @param id the container ID, for error messages
+ * @throws ApiError (409)
+ */
 export function updatedResources(id: string, current: HostConfig, change: HostConfig): HostConfig {
 	const now = numbers(current);
 	const wanted = numbers(change);

@@ -5,10 +5,13 @@ import type { ContainerRecord } from './record.ts';
 
 const FIRST_DELAY_MS = 100;
 const LONGEST_DELAY_MS = 60_000;
-/** A run of this length makes the next delay the first one again. */
+/** The restart backoff resets if a container runs for at least this long. */
 const GOOD_RUN_MS = 10_000;
 
-/** Delay before the next start, or undefined for none. Source: moby restartmanager/restartmanager.go, ShouldRestart. */
+/**
+ * Returns the delay in ms before a restart, or undefined if the container shouldn't restart. Source: moby
+ * restartmanager/restartmanager.go, ShouldRestart.
+ */
 export function restartDelay(record: ContainerRecord, ranMs: number, lastDelayMs: number): number | undefined {
 	const policy = record.hostConfig.RestartPolicy ?? { Name: '', MaximumRetryCount: 0 };
 	const delay =
@@ -27,7 +30,10 @@ export function restartDelay(record: ContainerRecord, ranMs: number, lastDelayMs
 	}
 }
 
-/** Whether the daemon starts it when it starts itself; attempts are counted anew. Source: testdata/engine/lives. */
+/**
+ * True if the restart policy starts the container when the daemon starts. Earlier retries don't count. Source:
+ * testdata/engine/lives.
+ */
 export function startsWithDaemon(record: ContainerRecord): boolean {
 	switch (record.hostConfig.RestartPolicy?.Name) {
 		case 'always':

@@ -7,10 +7,10 @@ import { draw, TIMING } from '../timings.ts';
 import type { Containers } from './containers.ts';
 
 const LOOK_MS = 500;
-/** How long a container waits for the one whose network it shares. */
+/** Maximum wait for the container that `--network container:NAME` refers to. */
 const NEIGHBOUR_MS = 5000;
 
-/** The daemon has started: it takes up what the last one left. */
+/** Restores containers at daemon startup: stops any that are still running, then applies restart policies. */
 export function* restoreContainers(containers: Containers): Process<void> {
 	const stopping: Deferred<void>[] = [];
 	for (const record of containers.all().reverse()) {
@@ -20,7 +20,7 @@ export function* restoreContainers(containers: Containers): Process<void> {
 		record.leftBehind = isAlive ? 'stopped' : 'lost';
 		if (isAlive) stopping.push(stopLeftover(containers, record, life));
 		else {
-			// containerd knows how it ended; after a power cut nobody does.
+			// containerd keeps the exit code across a daemon crash. After a power cut it's unknown, so use 255.
 			record.exitCode = life?.exitCode ?? 255;
 			record.log.flush(containers.context.sim.wallMs);
 			containers.networking.detachAll(record);
@@ -32,11 +32,12 @@ export function* restoreContainers(containers: Containers): Process<void> {
 	for (const done of stopping) yield* done.wait();
 	const starting = containers.all().reverse().filter(startsWithDaemon);
 	const starts = starting.map((record) => ({ record, done: spawnStart(containers, record) }));
-	// Who asks the daemon in the meantime waits; but a network of the swarm is only there when the swarm is.
+	// Delay the API until local containers have started. Don't wait for containers on overlays, because they need the
+	// swarm, which starts later.
 	for (const { record, done } of starts) if (containers.networking.isLocal(record)) yield* done.wait();
 }
 
-/** The daemon goes in good order: everything is asked to stop, at most for as long as each may take. */
+/** Stops all containers in parallel for a graceful daemon shutdown, honouring their grace periods. */
 export function* stopContainers(containers: Containers): Process<void> {
 	const all: Deferred<void>[] = [];
 	for (const record of containers.all().reverse()) {
@@ -46,7 +47,7 @@ export function* stopContainers(containers: Containers): Process<void> {
 		containers.context.scope.spawn(
 			(function* (): Process {
 				yield* containers.stop(record);
-				// A daemon's stop is not the user's: `always` and `unless-stopped` start it again.
+				// A shutdown isn't a manual stop, so restore the flag. Otherwise, `unless-stopped` containers would stay down.
 				record.stoppedByHand = byHand;
 				return 0;
 			})(),
@@ -57,7 +58,7 @@ export function* stopContainers(containers: Containers): Process<void> {
 	for (const done of all) yield* done.wait();
 }
 
-/** @returns settled when it runs, or cannot */
+/** Starts a container in the background. The result resolves once the start has succeeded or failed. */
 function spawnStart(containers: Containers, record: ContainerRecord): Deferred<void> {
 	const { context, networking } = containers;
 	const start = function* (): Process {
@@ -82,7 +83,10 @@ function spawnStart(containers: Containers, record: ContainerRecord): Deferred<v
 	return done;
 }
 
-/** For the node to be back in its swarm (moby daemon/daemon.go, RestartSwarmContainers), or for the container whose network it shares. */
+/**
+ * True if the container must wait for the node to rejoin its swarm, or for the container whose network it shares.
+ * Source: moby daemon/daemon.go, RestartSwarmContainers.
+ */
 function isWaiting(containers: Containers, record: ContainerRecord): boolean {
 	if (!containers.networking.isLocal(record)) return !containers.attacher?.isAvailable;
 	const other = containers.all().find(({ id }) => record.hostConfig.NetworkMode === `container:${id}`);
@@ -91,7 +95,8 @@ function isWaiting(containers: Containers, record: ContainerRecord): boolean {
 
 function stopLeftover(containers: Containers, record: ContainerRecord, life: Life): Deferred<void> {
 	const released = containers.adopt(record, life);
-	// This counts as stopped by hand, as recorded: with `unless-stopped` it stays down (testdata/engine/lives).
+	// As in real Docker, this counts as a manual stop, so an `unless-stopped` container stays down
+	// (testdata/engine/lives).
 	const body = function* (): Process {
 		yield* containers.stop(record);
 		return 0;

@@ -14,25 +14,25 @@ import { containerDirectory } from './directory.ts';
 import { createsSource, missingSource, mountRequestAt, tmpfsOf, type VolumeOptions } from './mount-points.ts';
 import type { ContainerRecord } from './record.ts';
 
-/** A container's own files with what's mounted on them. */
+/** A container's root file system with its mounts applied. */
 export interface MountedFiles {
 	files: Files;
-	/** What they hold counts as the container's memory. */
+	/** The tmpfs mounts. Their contents count towards the container's memory usage. */
 	tmpfs: Filesystem[];
-	/** Lets go of volumes and secrets. */
+	/** Unmounts the volumes and secrets. */
 	release: () => void;
 }
 
-/** What runc says when it can't mount something. */
+/** A mount failure reported by runc. */
 export class RuncMountError extends Error {
 	override name = 'RuncMountError';
 }
 
 interface Wish {
 	target: string;
-	/** Undefined for a tmpfs. */
+	/** The path to bind, or undefined for a tmpfs. */
 	source?: { files: Files; path: string };
-	/** Of a tmpfs. */
+	/** The mount options of a tmpfs, such as 'size=1024,mode=1777'. */
 	data?: string;
 	options: Partial<Omit<Mount, 'root'>>;
 }
@@ -44,9 +44,9 @@ const DEVICES = new Files(undefined, {
 const SHM_BYTES = 64 * 1024 * 1024;
 
 /**
- * The files as the container's processes see them. Nothing that's mounted is part of the container's own layer, so none of
- * it gets into `docker commit` or `docker export`; only the empty places for it do.
- * Source: moby daemon/oci_linux.go, WithMounts; runc libcontainer/rootfs_linux.go.
+ * Sets up all mounts for a starting container. Mounted files aren't part of the writable layer, so `docker commit` and
+ * `docker export` only see empty mount points. Source: moby daemon/oci_linux.go, WithMounts; runc
+ * libcontainer/rootfs_linux.go.
  * @throws ApiError, RuncMountError
  */
 export function mountForRun(containers: Containers, record: ContainerRecord): Process<MountedFiles> {
@@ -74,7 +74,10 @@ export function mountForRun(containers: Containers, record: ContainerRecord): Pr
 	]);
 }
 
-/** For `docker cp`, which only sees volumes and bind mounts: no tmpfs, no secrets and no configs. @throws ApiError */
+/**
+ * Sets up the mounts for `docker cp`, which sees volumes and bind mounts, but not tmpfs, secrets or configs.
+ * @throws ApiError
+ */
 export function* mountForCopy(containers: Containers, record: ContainerRecord): Process<MountedFiles> {
 	try {
 		return yield* mountAll(containers, record, () => []);
@@ -114,7 +117,7 @@ function* mountAll(
 	}
 }
 
-/** @returns the path on the machine */
+/** Prepares the source of a volume or bind mount, and returns its host path. */
 function* sourceOf(
 	{ context: { files }, volumes }: Containers,
 	{ hostConfig }: ContainerRecord,
@@ -128,7 +131,7 @@ function* sourceOf(
 			files.mkdir(source, { parents: true });
 		} catch (error) {
 			if (!(error instanceof FileError)) throw error;
-			// runc finds that out.
+			// Leave ENOTDIR for runc to report when it tries the mount.
 			if (error.code === 'ENOTDIR') return source;
 			const why = `mkdir ${error.path}: ${error.text.toLowerCase()}`;
 			throw new ApiError('system', `error while creating mount source path '${source}': ${why}`);
@@ -164,7 +167,10 @@ function tmpfsPointWish({ hostConfig }: ContainerRecord, { Destination, RW }: Mo
 	return tmpfsWish(Destination, data.join(','));
 }
 
-/** Secrets and configs are in a tmpfs of the machine while the task runs. Source: moby daemon/container_operations_unix.go. */
+/**
+ * Writes a task's secrets and configs to a tmpfs on the host, and returns a bind mount for each. Source: moby
+ * daemon/container_operations_unix.go.
+ */
 function taskFileWishes(
 	machine: Files,
 	{ id: container, taskFiles = [] }: ContainerRecord,
@@ -192,7 +198,7 @@ function taskFileWishes(
 	}));
 }
 
-/** The words are those of runc 1.1. */
+/** Performs one mount. Error messages match runc 1.1. */
 function mountOne({ files, tmpfs }: MountedFiles, { target, source, data = '', options }: Wish, id: string): void {
 	// Engines before 19.03 don't check the target, so it can be relative, or the root itself.
 	const place = absolutePath('/', target);

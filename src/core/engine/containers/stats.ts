@@ -6,12 +6,12 @@ import { timestampOf, type ContainerRecord } from './record.ts';
 import type { Life } from '../runtime/life.ts';
 import type { Containers } from './containers.ts';
 
-/** Bytes that a process takes unless it says otherwise. Load is not modelled: containers are as idle as they look. */
+/** Assumed memory usage of a process that doesn't report its own. */
 const BYTES_PER_PROCESS = 3_100_000;
-/** Processor time of a process that waits, ns per second. */
+/** CPU time of an idle process, in ns per second. We don't simulate load, so every process is idle. */
 const IDLE_NS_PER_S = 250_000;
 
-/** `docker stats`: a sample every second. */
+/** Streams one sample per second for `docker stats`. */
 export function containerStats(
 	containers: Containers,
 	record: ContainerRecord,

@@ -5,13 +5,13 @@ export interface ContainerDisk {
 }
 
 /**
- * The containers on a machine's disk, oldest first. They can also be found by their name and their task, because each step
- * of a task looks for its container, and a machine may have a thousand of them.
+ * A machine's containers, oldest first. They're also indexed by name and task ID, because lookups are frequent and a
+ * machine may have a thousand containers.
  */
 export class ContainerTable {
 	private readonly byId = new Map<string, ContainerRecord>();
 	private readonly byName = new Map<string, ContainerRecord>();
-	/** More than one if somebody gives a container of their own the label of a task. */
+	/** Containers by task ID. There can be several, because users can put a task's label on their own containers. */
 	private readonly byTask = new Map<string, ContainerRecord[]>();
 
 	get(id: string): ContainerRecord | undefined {

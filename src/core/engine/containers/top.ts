@@ -7,10 +7,10 @@ import type { Life } from '../runtime/life.ts';
 type Row = Life['processes'][number] & { rss: number; vsz: number; share: number };
 type Column = readonly [title: string, value: (row: Row, nowMs: number) => string];
 
-/** What `ps -o` can be asked for: the title, and a process's value. Source: man 1 ps (procps). */
+/** The columns that `ps -o` supports, each with a title and a value getter. Source: man 1 ps (procps). */
 const COLUMNS: Readonly<Record<string, Column>> = {
 	uid: ['UID', ({ user }) => String(user.uid)],
-	// ps runs on the machine, which doesn't know the container's names.
+	// ps runs on the host, so it can't resolve the container's user names.
 	user: ['USER', ({ user: { uid } }) => ({ 0: 'root', 65534: 'nobody' })[uid] ?? String(uid)],
 	pid: ['PID', ({ pid }) => String(pid)],
 	ppid: ['PPID', ({ parent }) => String(parent)],
@@ -29,7 +29,7 @@ const COLUMNS: Readonly<Record<string, Column>> = {
 	cmd: ['CMD', commandLine]
 };
 
-/** Other names of the columns. */
+/** Alternative column names that `ps -o` accepts. */
 const ALIASES: Readonly<Record<string, string>> = {
 	euid: 'uid',
 	euser: 'user',
@@ -45,7 +45,7 @@ const ALIASES: Readonly<Record<string, string>> = {
 	command: 'args'
 };
 
-/** Listings with columns and titles of their own: -f and u. */
+/** The columns of `ps -f`, as TITLE=column pairs. */
 const FULL = 'UID=user PID=pid PPID=ppid C=c STIME=stime TTY=tty TIME=time CMD=cmd'.split(' ');
 const USERS =
 	'USER=user PID=pid %CPU=%cpu %MEM=%mem VSZ=vsz RSS=rss TTY=tty STAT=stat START=stime TIME=time COMMAND=args'.split(
@@ -53,9 +53,9 @@ const USERS =
 	);
 
 /**
- * `docker top`: what ps says of a container's processes.
+ * Lists a container's processes for `docker top`. Source: moby daemon/top_unix.go; errors from Docker 20.10
+ * (testdata/real-engine).
  * @throws ApiError
- * Source: moby daemon/top_unix.go; the refusals of a real 20.10 (testdata/real-engine).
  */
 export function containerTop(life: Life, psArgs: string, nowMs: number): ContainerTopResponse {
 	const { size } = life.runtime.memory.usage();
@@ -87,7 +87,7 @@ function columnsOf(psArgs: string): Column[] {
 	});
 }
 
-/** The columns of -o, which may stand behind other letters ('-eo pid', 'axo pid'). */
+/** Returns the columns requested with `-o`, which may be combined with other flags ('-eo pid', 'axo pid'). */
 function ownFormat(psArgs: string): string[] {
 	const wanted: string[] = [];
 	const words = psArgs.split(' ').filter((word) => word !== '');

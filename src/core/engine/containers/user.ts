@@ -7,11 +7,11 @@ import type { User } from '../../sim/sys.ts';
 const MAX_ID = 2 ** 31 - 1;
 
 /**
- * Who a process runs as: 'node', '1000', 'www-data:www-data', looked up in the container's own files.
- * Source of the rules: moby/sys/user, GetExecUser; words recorded with Docker 20.10.
- * @param isAnyone nobody knows who is in the image
- * @param added `--group-add`
- * @throws ApiError unable to find user x
+ * Resolves a user such as 'node', '1000' or 'www-data:www-data' from the container's /etc/passwd and /etc/group.
+ * Source: moby/sys/user, GetExecUser; messages from Docker 20.10.
+ * @param allowsAnyUser accept unknown names, for images whose accounts we don't know
+ * @param added the groups from `--group-add`
+ * @throws ApiError if the user or group doesn't exist
  */
 export function findUser(text: string, files: Files, isAnyone: boolean, added: readonly string[] = []): User {
 	const [user = '', group = ''] = text.split(':');
@@ -31,7 +31,7 @@ export function findUser(text: string, files: Files, isAnyone: boolean, added: r
 	if (uid > MAX_ID || uid < 0 || gid > MAX_ID || gid < 0)
 		throw new ApiError('system', `uids and gids must be in range 0-${MAX_ID}`);
 	const name = found?.[0] ?? (id === undefined ? user || 'root' : undefined);
-	// With a group of its own choice, a user isn't in those that list it.
+	// Supplementary groups from /etc/group only apply if no group was specified.
 	const listing = group === '' ? groups.filter(([, , , members]) => members?.split(',').includes(name ?? '?')) : [];
 	const more = [...listing.map(([, , number]) => Number(number)), ...added.map((text) => addedGroup(text, groups))];
 	return {

@@ -10,9 +10,11 @@ import { isRunning, timestampOf, type ContainerRecord, type NetworkWish } from '
 import { humanDuration } from '../../formats/go-units.ts';
 import { endpointSettings, type EngineNetwork, type Networks } from '../networks/networks.ts';
 
-/** 'Up 6 minutes (healthy)', 'Exited (0) 2 seconds ago'. Source: moby container/state.go, String. */
+/**
+ * Returns the STATUS column of `docker ps`, such as 'Up 6 minutes (healthy)'. Source: moby container/state.go, String.
+ */
 export function statusText(record: ContainerRecord, nowMs: number, era: Era): string {
-	// Go-units had no singular of seconds in 2016.
+	// Docker versions from 2016 print "1 seconds".
 	const since = (ms: number): string =>
 		era.capabilities.spacedUnits
 			? humanDuration(nowMs - ms).replace(/^1 second$/, '1 seconds')
@@ -38,7 +40,10 @@ export function statusText(record: ContainerRecord, nowMs: number, era: Era): st
 	}
 }
 
-/** Networks of a container by name. Lists don't have its names there. */
+/**
+ * Returns a container's endpoint settings, keyed by network name.
+ * @param withNames include aliases and DNS names, which container lists omit
+ */
 export function networkSettings(
 	record: ContainerRecord,
 	networks: Networks,
@@ -66,7 +71,10 @@ export function networkSettings(
 	return Object.fromEntries(entries.sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-/** What a container is called on a network. Source: moby daemon/container_operations.go, buildEndpointDNSNames. */
+/**
+ * Returns a container's aliases and DNS names on a network. Source: moby daemon/container_operations.go,
+ * buildEndpointDNSNames.
+ */
 function namesOn(wish: NetworkWish, record: ContainerRecord): { aliases: string[] | null; dnsNames: string[] | null } {
 	const shortId = record.id.slice(0, 12);
 	const aliases = (wish.aliases ?? []).filter((alias) => alias !== shortId);
@@ -97,7 +105,7 @@ export function summarise(
 		Image: record.image,
 		ImageID: record.imageId,
 		...manifestOf(record, era),
-		// Source: moby daemon/list.go: words with blanks stand in quotes.
+		// Quote arguments that contain spaces, like moby daemon/list.go.
 		Command: [record.path, ...record.args.map((word) => (word.includes(' ') ? `'${word}'` : word))].join(' '),
 		Created: Math.trunc(record.createdMs / 1000),
 		Ports: portSummaries(record),
@@ -122,7 +130,7 @@ export function inspect(
 	era: Era
 ): ContainerInspect {
 	const { id } = record;
-	// Nothing is written for a container before somebody tries to start it.
+	// Paths such as LogPath are empty until the first start attempt.
 	const isNew = record.startedMs === 0 && record.error === '';
 	const place = (file: string): string => (isNew ? '' : `/var/lib/docker/containers/${id}/${file}`);
 	const sandbox = record.pid === 0 ? '' : stableHex(`sandbox ${id} ${record.startedMs}`);
@@ -187,7 +195,7 @@ export function inspect(
 	};
 }
 
-/** containerd doesn't tell where a container's layers are. */
+/** Returns the storage fields of `docker inspect`. The containerd store doesn't report layer directories. */
 function storageOf({ id, imageId }: ContainerRecord, era: Era): Pick<ContainerInspect, 'GraphDriver' | 'Storage'> {
 	if (!era.capabilities.containerdStore)
 		return { GraphDriver: { Data: containerDirectories(id, imageId), Name: 'overlay2' } };
@@ -199,7 +207,7 @@ function manifestOf({ imageId }: ContainerRecord, era: Era): Pick<ContainerSumma
 	return era.capabilities.containerdStore ? { ImageManifestDescriptor: platformManifest(imageId, era) } : {};
 }
 
-/** The order of moby's struct; Docker 25 moved the key and the ports up. */
+/** Returns the sandbox fields in the order of moby's struct. Since Docker 25, SandboxKey and Ports come first. */
 function sandboxFields(
 	record: ContainerRecord,
 	sandbox: string,
@@ -214,7 +222,7 @@ function sandboxFields(
 	return era.capabilities.sandboxFirst ? { ...key, ...ports, ...linkLocal } : { ...linkLocal, ...ports, ...key };
 }
 
-/** Exposed ports with where they are open on the machine: IPv4 and IPv6, as the engine binds them. */
+/** Maps each exposed port to its host bindings, or to null if it isn't published. */
 function openPorts(record: ContainerRecord): Record<string, PortBinding[] | null> {
 	const ports: Record<string, PortBinding[] | null> = {};
 	const exposed = Object.keys(record.config.ExposedPorts ?? {});
@@ -224,7 +232,7 @@ function openPorts(record: ContainerRecord): Record<string, PortBinding[] | null
 }
 
 function portSummaries(record: ContainerRecord): PortSummary[] {
-	// Ports are forgotten at the regular end of a container.
+	// A stopped container lists no ports, unless it was left over from a daemon crash.
 	if (!isRunning(record) && record.leftBehind === undefined) return [];
 	return Object.entries(openPorts(record)).flatMap(([port, bindings]): PortSummary[] => {
 		const [number = '0', protocol = 'tcp'] = port.split('/');
@@ -238,7 +246,10 @@ function byPort(a: string, b: string): number {
 	return parseInt(a, 10) - parseInt(b, 10) || (a < b ? -1 : 1);
 }
 
-/** The profile is only shown; nothing enforces it. Source: moby daemon/container_linux.go, saveAppArmorConfig. */
+/**
+ * Returns the AppArmor profile for `docker inspect`. We don't enforce it. Source: moby daemon/container_linux.go,
+ * saveAppArmorConfig.
+ */
 function appArmorProfile({ hostConfig, status }: ContainerRecord, era: Era): string {
 	const options = (hostConfig['SecurityOpt'] ?? []) as string[];
 	const asked = options.findLast((option) => /^apparmor[=:]/.test(option))?.slice('apparmor='.length);

@@ -1,21 +1,22 @@
 import { numberToIp, parseSubnet } from '../../sim/net/ip-address.ts';
 
-/** A range from which networks of this machine get their subnets: `default-address-pools`. */
+/** An entry of `default-address-pools`: a range from which local networks get their subnets. */
 export interface AddressPool {
 	readonly base: string;
-	/** Length of the prefix of each subnet. */
+	/** The prefix length of each subnet. */
 	readonly size: number;
 }
 
-/** docker0 takes 172.17; then 172.18–172.31, then slices of 192.168. Source: libnetwork ipamutils, local scope pools. */
+/** Docker's default pools for local networks. docker0 takes the first subnet. Source: libnetwork ipamutils. */
 const USUAL: readonly AddressPool[] = [
 	...Array.from({ length: 15 }, (_, i) => ({ base: `172.${17 + i}.0.0/16`, size: 16 })),
 	{ base: '192.168.0.0/16', size: 20 }
 ];
 
 /**
- * The subnets, in the order in which they are given away; all that a page will ever need.
- * @param own the machine's address. If it's in 172.17–172.31, Docker skips that subnet (libnetwork, FindAvailableNetwork).
+ * Returns the subnets in allocation order, up to 256 per pool.
+ * @param own the machine's address. Docker skips a default 172.x subnet that contains it (libnetwork,
+ * FindAvailableNetwork).
  */
 export function subnetsOf(pools: readonly AddressPool[], own: string): string[] {
 	const usual = USUAL.filter(({ base, size }) => size > 16 || !own.startsWith(base.replace('0.0/16', '')));
@@ -26,7 +27,7 @@ export function subnetsOf(pools: readonly AddressPool[], own: string): string[] 
 	});
 }
 
-/** @throws RangeError with the words of 20.10 */
+/** @throws RangeError with Docker 20.10's message if a pool is invalid */
 export function refusePools(pools: readonly AddressPool[]): void {
 	for (const { base, size } of pools) {
 		if (!/^\d{1,3}(\.\d{1,3}){3}\/\d{1,2}$/.test(base))

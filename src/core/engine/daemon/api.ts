@@ -14,7 +14,7 @@ import type { Volumes } from '../volumes/volumes.ts';
 import { containerCode } from './late.ts';
 import { configuredEra, createSystem } from './system.ts';
 
-/** What one run of the daemon offers to its clients. */
+/** The API of a running daemon. */
 export interface DaemonApi {
 	readonly backend: Backend;
 	readonly handler: ApiHandler;

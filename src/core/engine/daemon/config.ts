@@ -12,9 +12,9 @@ export const CONFIG_FILE = '/etc/docker/daemon.json';
 
 const OLDEST_API = '1.24';
 
-/** How a daemon is set up, by its command line and its file. */
+/** The daemon's settings, merged from its command line and daemon.json. */
 export interface DaemonConfig {
-	/** Where it listens: 'fd://', 'tcp://0.0.0.0:2375'. */
+	/** The addresses that the daemon listens on, such as 'fd://' or 'tcp://0.0.0.0:2375'. */
 	readonly hosts: readonly string[];
 	readonly logDriver: string;
 	readonly logOptions: Readonly<Record<string, string>>;
@@ -25,34 +25,35 @@ export interface DaemonConfig {
 	readonly addressPools: readonly AddressPool[];
 	readonly insecureRegistries: readonly string[];
 	readonly registryMirrors: readonly string[];
-	/** The oldest API version that the daemon answers. */
+	/** The oldest API version that the daemon accepts. */
 	readonly minApiVersion: string;
-	/** Why the daemon can't be part of a swarm, if it can't. */
+	/** The error message if a setting is incompatible with swarm mode. */
 	readonly swarmFault: string | undefined;
-	/** Keys of the file that have no effect here, although they would on a real machine. */
+	/** Keys in daemon.json whose effect we don't simulate. */
 	readonly unread: readonly string[];
 }
 
-/** Why a daemon does not start: the line that it ends with. */
+/** A configuration error that prevents the daemon from starting. */
 export class DaemonConfigError extends Error {
 	override name = 'DaemonConfigError';
 }
 
-/** Flags of `dockerd` by name, each with its value as Go prints it. */
+/** The values of dockerd's flags by name, formatted as Go prints them. */
 type DaemonFlags = ReadonlyMap<string, readonly string[]>;
 
 type Json = Readonly<Record<string, unknown>>;
 
-/** A command line of dockerd. */
+/** A parsed dockerd command line. */
 export interface DaemonCommand {
 	flags: DaemonFlags;
-	/** The flags other than --host and --label, as daemon.json would say them. */
+	/** All flags except --host and --label, converted to daemon.json format. */
 	settings?: Json;
 }
 
 /**
- * What the daemon makes of its file. Wordings: a real Docker 20.10.24 with broken files; moby daemon/config/config.go.
- * @param text undefined: there is no file
+ * Parses daemon.json and merges it with the flags. Sources: moby daemon/config/config.go; messages from Docker
+ * 20.10.24.
+ * @param text the file's content, or undefined if it doesn't exist
  * @throws DaemonConfigError
  */
 export function daemonConfig(
@@ -78,7 +79,7 @@ export function daemonConfig(
 		refusePools(addressPools)
 	);
 	const hosts = flags.get('host') ?? list('hosts');
-	// TLS isn't simulated, and a port that should have it mustn't be open without.
+	// We don't simulate TLS. If it's enabled, drop the TCP listeners rather than leave them unprotected.
 	const hasTls = file['tls'] === true || file['tlsverify'] === true;
 	return {
 		hosts: hosts.length === 0 ? ['unix://'] : hosts.filter((host) => !hasTls || /^(fd|unix):/.test(host)),
@@ -97,7 +98,9 @@ export function daemonConfig(
 	};
 }
 
-/** Docker 29 can be told to answer older clients again. Source: moby daemon/server/middleware/version.go. */
+/**
+ * Reads `min-api-version`, which lets Docker 29 accept older clients. Source: moby daemon/server/middleware/version.go.
+ */
 function minApiVersionOf(file: Json, { engine }: Era): string {
 	const asked = file['min-api-version'] as string | undefined;
 	if (asked === undefined) return engine.minApiVersion;
@@ -114,7 +117,7 @@ function swarmFaultOf(file: Json): string | undefined {
 	return usesNftables ? '--firewall-backend=nftables is incompatible with swarm mode' : undefined;
 }
 
-/** Faults of the file itself. */
+/** Creates the error for an invalid daemon.json. */
 function badFile(text: string): DaemonConfigError {
 	return new DaemonConfigError(`unable to configure the Docker daemon with file ${CONFIG_FILE}: ${text}`);
 }
@@ -137,7 +140,7 @@ function readFile(text: string, flags: DaemonFlags, era: Era): Json {
 	return file as Json;
 }
 
-/** Options may be grouped in objects of any name. */
+/** Flattens nested objects by one level, because dockerd allows options to be grouped under any key. */
 function flatten(file: Json): Map<string, unknown> {
 	const flat = new Map<string, unknown>();
 	for (const [key, value] of Object.entries(file)) {
@@ -148,7 +151,10 @@ function flatten(file: Json): Map<string, unknown> {
 	return flat;
 }
 
-/** Go walks through its maps as it likes; here by the alphabet. */
+/**
+ * Rejects unknown keys, and keys that are also set by a flag. We list them alphabetically, while dockerd's order is
+ * random.
+ */
 function refuseUnknown(file: ReadonlyMap<string, unknown>, flags: DaemonFlags, era: Era): void {
 	const unknown = [...file.keys()].filter((key) => !isOption(key, era.id)).sort();
 	if (unknown.length > 0)
@@ -170,7 +176,7 @@ function flagText(flag: string, values: readonly string[]): string {
 	return KEY_OF_FLAG.has(flag) ? `[${values.join(' ')}]` : values.join(' ');
 }
 
-/** `%v` */
+/** Formats a JSON value like Go's `%v`. */
 function goText(value: unknown): string {
 	if (Array.isArray(value)) return `[${value.map(goText).join(' ')}]`;
 	if (value === null) return '<nil>';
@@ -179,7 +185,7 @@ function goText(value: unknown): string {
 	return `map[${pairs.map(([key, item]) => `${key}:${goText(item)}`).join(' ')}]`;
 }
 
-/** The first value of a wrong type is told, in the file's order. */
+/** Returns the known options, and throws on the first value that has the wrong type. */
 function decode(file: Json): Json {
 	const result: Record<string, unknown> = {};
 	for (const [key, value] of Object.entries(file)) {
@@ -233,7 +239,7 @@ function validated(
 	}
 }
 
-/** Two values for one label. */
+/** Returns an error message if a label has two different values. */
 function conflictOf(labels: readonly string[]): string | undefined {
 	const seen = new Map<string, string>();
 	for (const label of labels) {
@@ -253,7 +259,7 @@ function poolsOf(value: unknown): AddressPool[] {
 	}));
 }
 
-/** What goes wrong once the daemon has begun to work. */
+/** Runs a check, and reports its failure as a "failed to start daemon" error. */
 function starting(prefix: string, check: () => void): void {
 	try {
 		check();

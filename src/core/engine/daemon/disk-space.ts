@@ -2,10 +2,9 @@ import { ApiError } from '../../api/error.ts';
 import type { EngineContext } from '../engine-context.ts';
 
 /**
- * Before Docker makes a file or directory of its own. The words are those of 20.10.24 on a full disk with ext4.
- * @param path below /var/lib/docker; '#' stands for the number of a temporary file, '@' for the ID of a layer
- * @param before what Docker says first
- * @throws ApiError if the machine's disk is full
+ * Throws Docker's "no space left on device" error if the disk is full. Messages are from 20.10.24 on ext4.
+ * @param path relative to /var/lib/docker. '#' is replaced with a random number, and '@' with a layer ID.
+ * @param prefix text to put before the message
  */
 export function refuseFullDisk(
 	{ files, sim, rng }: EngineContext,

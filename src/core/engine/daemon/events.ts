@@ -7,7 +7,7 @@ import type { Era } from '../../era/era.ts';
 import type { Scope } from '../../sim/scope.ts';
 import type { Sim } from '../../sim/sim.ts';
 
-/** How many past events an engine remembers for `--since`. Source: moby daemon/events, eventsLimit. */
+/** Number of past events kept for `docker events --since`. Source: moby daemon/events, eventsLimit. */
 const REMEMBERED = 256;
 
 const FILTER_KEYS = [
@@ -27,7 +27,7 @@ const FILTER_KEYS = [
 	'volume'
 ];
 
-/** Docker's own events: what `docker events` prints. Each daemon has its own, and forgets them when it ends. */
+/** The event log behind `docker events`. It's kept in memory and lost when the daemon stops. */
 export class Events {
 	private readonly past: EventMessage[] = [];
 	private readonly readers = new Set<(event: EventMessage) => void>();
@@ -63,8 +63,8 @@ export class Events {
 	}
 
 	/**
-	 * Past events from `since` on, then new ones; ends at `until`. Times are seconds since 1970.
-	 * @param scope what the stream lives in: the daemon's
+	 * Streams past events from `since`, then live events up to `until`. Both are Unix times in seconds.
+	 * @param scope the daemon's scope, whose end closes the stream
 	 */
 	stream(scope: Scope, options: { since?: number; until?: number; filters: Filters; isLean?: boolean }): ApiStream {
 		validateFilters(this.era, options.filters, FILTER_KEYS);
@@ -96,7 +96,9 @@ export class Events {
 		return stream;
 	}
 
-	/** Events of one millisecond are a microsecond apart, so that they sort. */
+	/**
+	 * Returns the next event's timestamp. Events in the same millisecond are spaced 1 µs apart to preserve their order.
+	 */
 	private nanoseconds(): number {
 		const ms = this.sim.wallMs;
 		this.inThisMs = ms === this.lastMs ? this.inThisMs + 1 : 0;
@@ -105,7 +107,7 @@ export class Events {
 	}
 }
 
-/** As Go prints maps. Most events are never read, so it's done when one is. */
+/** Sorts an event's attributes by key, as Go does. We do this on read, because most events are never read. */
 function withSortedAttributes(event: EventMessage): EventMessage {
 	const attributes = Object.entries(event.Actor.Attributes).sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0));
 	return { ...event, Actor: { ...event.Actor, Attributes: Object.fromEntries(attributes) } };

@@ -6,9 +6,9 @@ const ID_FILE = '/var/lib/docker/engine-id';
 const KEY_FILE = '/etc/docker/key.json';
 
 /**
- * `ID` of docker info. It is kept in a file and made anew where that is missing: since Docker 23 an ID alone, before a
- * key whose fingerprint (`kid`) it is. So machines that were copied share it until the file is removed.
- * Source: daemon/id.go (v23.0), api/common/trustkey.go and daemon/daemon.go (v20.10, v1.12).
+ * Reads the engine ID from disk, or creates one. Docker 23 and later store it in `engine-id`, and older versions use
+ * the fingerprint in `key.json`. Cloned machines therefore share an ID until the file is removed. Source: moby
+ * daemon/id.go (v23.0), api/common/trustkey.go and daemon/daemon.go (v20.10, v1.12).
  */
 export function daemonId(files: Files, era: Era, rng: Rng): string {
 	const isKey = !era.capabilities.uuidIds;
@@ -32,7 +32,7 @@ function keyIdIn(text: string): string {
 	}
 }
 
-/** An elliptic key as libtrust writes it, members by the alphabet. */
+/** Generates a fake key.json in libtrust's elliptic-curve format. */
 function keyFile(kid: string, rng: Rng): string {
 	const part = (): string => {
 		const digits = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
@@ -41,7 +41,7 @@ function keyFile(kid: string, rng: Rng): string {
 	return JSON.stringify({ crv: 'P-256', d: part(), kid, kty: 'EC', x: part(), y: part() });
 }
 
-/** Twelve groups of four letters and digits; from 23.0 a UUID. */
+/** Generates an engine ID: a UUID since Docker 23, and twelve groups of four base32 characters before that. */
 function newDaemonId(era: Era, rng: Rng): string {
 	if (era.capabilities.uuidIds) {
 		const hex = rng.hex(32);

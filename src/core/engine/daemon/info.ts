@@ -6,10 +6,10 @@ import { genericToApi } from '../cluster/convert/generic.ts';
 import type { DaemonConfig } from './config.ts';
 import { twoDigits } from '../../formats/http/server.ts';
 
-/** Plugins that each Docker has built in. Source: `docker info` of each version. */
+/** Returns the built-in plugins of a Docker version, as listed by its `docker info`. */
 export function builtInPlugins(era: Era): { Volume: string[]; Network: string[]; Log: string[] } {
 	if (!era.capabilities.detailedInfo) {
-		// 1.12's `docker info` lists them in this order and knows no log plugins.
+		// Docker 1.12 lists its plugins in this order, and doesn't list log plugins.
 		return { Volume: ['local'], Network: ['bridge', 'host', 'null', 'overlay'], Log: [] };
 	}
 	return {
@@ -53,7 +53,7 @@ interface Counts {
 	images: number;
 }
 
-/** `docker info` without the swarm. Source: GET /info of a real Docker 20.10.24. */
+/** Returns `docker info` without the Swarm section. Source: GET /info on Docker 20.10.24. */
 export function systemInfo(
 	era: Era,
 	sim: Sim,
@@ -77,7 +77,7 @@ export function systemInfo(
 		Plugins: { Volume: plugins.Volume, Network: plugins.Network, Authorization: null, Log: plugins.Log },
 		MemoryLimit: !onSdCard,
 		SwapLimit: !onSdCard,
-		// Later engines leave them out when they are false.
+		// Newer engines omit these fields when they're false.
 		...(kernelMemory ? { KernelMemory: cgroups === 1, KernelMemoryTCP: cgroups === 1 } : {}),
 		CpuCfsPeriod: true,
 		CpuCfsQuota: true,
@@ -136,7 +136,7 @@ export function systemInfo(
 	};
 }
 
-/** What `docker info` tells of how the daemon is set up. Source: GET /info of a real Docker 20.10.24 with a daemon.json. */
+/** Returns the fields of `docker info` that depend on daemon.json. Source: GET /info on Docker 20.10.24. */
 export function configInfo(config: DaemonConfig, era: Era): Partial<SystemInfo> {
 	const { insecureRegistries, registryMirrors, addressPools, genericResources } = config;
 	const isRange = (text: string): boolean => /\/\d+$/.test(text);
@@ -165,7 +165,7 @@ export function configInfo(config: DaemonConfig, era: Era): Partial<SystemInfo> 
 	};
 }
 
-/** `docker version`, the engine's half. Source: GET /version of a real Docker 20.10.24. */
+/** Returns the Server section of `docker version`. Source: GET /version on Docker 20.10.24. */
 export function versionInfo(era: Era): VersionResponse {
 	const { engine, hardware, components } = era;
 	const { detailedInfo } = era.capabilities;
@@ -178,7 +178,7 @@ export function versionInfo(era: Era): VersionResponse {
 		Os: engine.os,
 		Arch: engine.arch,
 		KernelVersion: hardware.kernel,
-		// The old client prints what it cannot parse as it is.
+		// Old clients print an unparsable build time verbatim, so it needs no conversion.
 		BuildTime: detailedInfo ? buildTime(engine.built) : engine.built
 	};
 	if (!detailedInfo) return base;
@@ -213,7 +213,7 @@ export function versionInfo(era: Era): VersionResponse {
 	};
 }
 
-/** 'Fri May 30 12:07:27 2025', as `docker version` prints it, to '2025-05-30T12:07:27.000000000+00:00', as the API has it. */
+/** Converts a time such as 'Fri May 30 12:07:27 2025' to the API's RFC 3339 format. */
 function buildTime(built: string): string {
 	const [, month = '', day = '', time = '', year = ''] = /^\w+\s+(\w+)\s+(\d+)\s+([\d:]+)\s+(\d+)$/.exec(built) ?? [];
 	const number = SHORT_MONTHS.indexOf(month) + 1;

@@ -2,11 +2,11 @@ import { LazyModule } from '../../sim/lazy.ts';
 import type * as code from '../container-code.ts';
 import type { createDaemonApi } from './api.ts';
 
-/** What answers a daemon's requests. A machine can boot without it. */
+/** The lazy module that handles API requests. A machine can boot before it's loaded. */
 export const daemonApi = new LazyModule<{ createDaemonApi: typeof createDaemonApi }>("Docker's API");
 
 /**
- * All that pulls images and runs containers. A swarm can form without it. Tasks, and the routes that aren't about the swarm, wait for
- * it, so it's there wherever there's a container.
+ * The lazy module that pulls images and runs containers. Tasks and non-swarm API routes load it first, so it's always
+ * available once a container exists.
  */
 export const containerCode = new LazyModule<typeof code>("Docker's containers");

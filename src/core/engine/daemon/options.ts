@@ -2,9 +2,9 @@ import type { EraId } from '../../era/era.ts';
 import { isInEra, type VersionRange } from '../../era/rows.ts';
 
 /**
- * What may stand in daemon.json, with the type that the engine reads it into. Named options have another name there than
- * their flag (`labels` and `--label`): a flag's own name is let pass and read by nobody, as in the real one.
- * Source: `dockerd --help` (20.10.24) and moby daemon/config/config.go.
+ * Options with a separate daemon.json key, such as `--label` and `labels`. Each line has the flag, the key and the Go
+ * type. Like dockerd, we accept the flag's name as a key but ignore it. Source: `dockerd --help` (20.10.24) and moby
+ * daemon/config/config.go.
  */
 const NAMED = `
 add-runtime runtimes map
@@ -37,7 +37,10 @@ storage-driver string, swarm-default-advertise-addr string, tls bool, tlscacert 
 tlsverify bool, userland-proxy bool, userland-proxy-path string, userns-remap string
 `;
 
-/** Source: moby v28.2.2 and docker-v29.5.2, the flags of dockerd and `skipValidateOptions`. */
+/**
+ * Options added after Docker 20.10. Source: dockerd's flags and `skipValidateOptions` in moby v28.2.2 and
+ * docker-v29.5.2.
+ */
 const LATER: readonly (VersionRange & { keys: string })[] = [
 	{
 		since: '28.2',
@@ -48,10 +51,10 @@ const LATER: readonly (VersionRange & { keys: string })[] = [
 	{ since: '29', keys: 'firewall-backend string, min-api-version string, nri-opts map' }
 ];
 
-/** Keys that are no flags and are not asked for one. */
+/** Valid daemon.json keys that have no corresponding flag. */
 const WITHOUT_FLAG = ['features', 'builder', 'deprecated-key-path'];
 
-/** Maps that are values, not groups of options. */
+/** Keys whose value is a map, which must not be flattened into separate options. */
 const FLAT = [
 	'cluster-store-opts',
 	'log-opts',
@@ -73,13 +76,13 @@ const pairsOf = (text: string): [string, string][] =>
 		.map((pair) => pair.split(' ') as [string, string]);
 const datesOfKey = new Map(LATER.flatMap((row) => pairsOf(row.keys).map(([key]) => [key, row] as const)));
 
-/** Key of the file → type. */
+/** The Go type of each daemon.json key. */
 export const OPTION_TYPES: ReadonlyMap<string, string> = new Map([
 	...[PLAIN, ...LATER.map(({ keys }) => keys)].flatMap(pairsOf),
 	...named.map(([, key, type]) => [key, type] as const)
 ]);
 
-/** Key of the file that a flag says the same as. */
+/** Maps a dockerd flag to its daemon.json key. */
 export const KEY_OF_FLAG: ReadonlyMap<string, string> = new Map(named.map(([flag, key]) => [flag, key]));
 
 export const isFlat = (key: string): boolean => FLAT.includes(key);

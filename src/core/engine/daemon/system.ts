@@ -16,12 +16,12 @@ import { imageSummary } from '../images/view.ts';
 import { configInfo, systemInfo, versionInfo } from './info.ts';
 import { view, type Volumes } from '../volumes/volumes.ts';
 
-/** The daemon's version, with the oldest API that daemon.json asks for. */
+/** Returns the Docker version's data with `min-api-version` from daemon.json applied. */
 export function configuredEra({ era, config }: EngineContext): Era {
 	return { ...era, engine: { ...era.engine, minApiVersion: config.minApiVersion } };
 }
 
-/** docker info, version, events and system df of one engine. */
+/** Creates the backend of `docker info`, `version`, `events`, `login` and `system df`. */
 export function createSystem(
 	context: EngineContext,
 	daemonId: string,

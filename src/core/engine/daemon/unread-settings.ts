@@ -5,13 +5,13 @@ import { KEY_OF_FLAG } from './options.ts';
 const READ = `debug default-address-pools hosts insecure-registries labels live-restore log-driver log-opts min-api-version
 node-generic-resources`;
 
-/** Keys that change nothing that a learner could see here. */
+/** Keys of daemon.json whose effect a learner couldn't observe, so they need no warning. */
 const INVISIBLE = `allow-nondistributable-artifacts builder deprecated-key-path exec-root log-format log-level
 max-concurrent-downloads max-concurrent-uploads max-download-attempts oom-score-adjust pidfile raw-logs`;
 
 const QUIET = new Set(`${READ} ${INVISIBLE}`.split(/\s+/));
 
-/** How our daemons behave anyway. */
+/** Returns the values that match the simulated daemon's fixed behaviour, and so need no warning. */
 function usualValues({ storage, capabilities }: Era): ReadonlyMap<string, unknown> {
 	return new Map<string, unknown>([
 		...['icc', 'ip-forward', 'ip-masq', 'iptables', 'userland-proxy', 'features.buildkit'].map(
@@ -27,7 +27,7 @@ function usualValues({ storage, capabilities }: Era): ReadonlyMap<string, unknow
 	]);
 }
 
-/** The settings in a daemon.json that would change something on a real machine, but don't here. */
+/** Returns the keys in a daemon.json whose effect we don't simulate. */
 export function unreadSettings(file: Readonly<Record<string, unknown>>, era: Era): string[] {
 	const usual = usualValues(era);
 	const { features, ...others } = file;
@@ -35,7 +35,7 @@ export function unreadSettings(file: Readonly<Record<string, unknown>>, era: Era
 		`features.${key}`,
 		value
 	]);
-	// A real daemon doesn't read the name of a flag either, such as `label` instead of `labels`.
+	// Skip flag names used as keys (`label` instead of `labels`), because a real daemon ignores them too.
 	return [...Object.entries(others), ...ofFeatures]
 		.filter(([key, value]) => !QUIET.has(key) && !KEY_OF_FLAG.has(key) && !isEmpty(value) && value !== usual.get(key))
 		.map(([key]) => key);

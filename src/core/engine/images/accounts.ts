@@ -1,7 +1,7 @@
 import type { Owner } from '../../sim/fs/filesystem.ts';
 import type { ImageSource } from './source.ts';
 
-/** 'name:uid:gid:home', of the distributions' own base files. */
+/** Alpine's default users, as 'name:uid:gid:home'. */
 const ALPINE =
 	'root:0:0:/root bin:1:1:/bin daemon:2:2:/sbin lp:4:7:/var/spool/lpd sync:5:0:/sbin shutdown:6:0:/sbin halt:7:0:/sbin mail:8:12:/var/mail news:9:13:/usr/lib/news uucp:10:14:/var/spool/uucppublic cron:16:16:/var/spool/cron ftp:21:21:/var/lib/ftp sshd:22:22:/dev/null games:35:35:/usr/games ntp:123:123:/var/empty guest:405:100:/dev/null nobody:65534:65534:/';
 const BUSYBOX =
@@ -15,7 +15,10 @@ const GROUPS = {
 	debian: 'adm:4 tty:5 disk:6 kmem:15 sudo:27 audio:29 shadow:42 utmp:43 video:44 staff:50 users:100 nogroup:65534'
 };
 
-/** Servers that start as root and then become this user, with the mode of their data directories. Source: their Dockerfiles. */
+/**
+ * Data directory modes, by user name, for servers that start as root and then switch to that user. Source: their
+ * Dockerfiles.
+ */
 const SERVERS = new Map([
 	['redis', 0o755],
 	['mongodb', 0o755],
@@ -24,7 +27,7 @@ const SERVERS = new Map([
 	['rabbitmq', 0o1777]
 ]);
 
-/** Who an image runs as, unless it's root. */
+/** Returns the UID and GID that an image runs as, or undefined for root. */
 export function imageOwner(source: ImageSource): Owner | undefined {
 	const [user = '', group = ''] = (source.config.user ?? '').split(':');
 	const row = passwdRow(source, user);
@@ -32,7 +35,7 @@ export function imageOwner(source: ImageSource): Owner | undefined {
 	return uid > 0 ? { uid, gid: Number(/^\d+$/.test(group) ? group : (row?.[3] ?? 0)) } : undefined;
 }
 
-/** The directories of a public image that belong to the user of its program. */
+/** Returns the directories of a public image that its application's user owns. */
 export function ownedDirectories(source: ImageSource): { path: string; mode: number; owner: Owner }[] {
 	const { volumes = [], workingDir = '' } = source.config;
 	const owner = imageOwner(source);
@@ -53,7 +56,7 @@ function passwdRow(source: ImageSource, user: string): string[] | undefined {
 	return rows.find(([name, , uid]) => name === user || uid === user);
 }
 
-/** /etc/passwd and /etc/group of an image: those of its distribution, and its own users. */
+/** Generates an image's /etc/passwd and /etc/group from its distribution's defaults and its own users. */
 export function accountFiles({
 	name,
 	userland,

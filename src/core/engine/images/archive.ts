@@ -8,7 +8,7 @@ import { diffIdsOf, layerArchive, type ImageContent } from './content.ts';
 import type { StoredImage } from './images.ts';
 import { familiarName, familiarReference, parseReference, type ImageReference } from './reference.ts';
 
-/** An image of an archive, with those of its names that were asked for. */
+/** An image to save, and the tags to include in the archive. */
 export interface Saved {
 	image: StoredImage;
 	content: ImageContent;
@@ -22,7 +22,7 @@ export interface ManifestItem {
 	Layers: string[] | null;
 }
 
-/** `docker save`. Source: moby image/tarexport/save.go (v28.2.2, v20.10.24). */
+/** Writes the tar archive for `docker save`. Source: moby image/tarexport/save.go (v28.2.2, v20.10.24). */
 export function writeArchive(images: readonly Saved[], era: EraId): string {
 	const files = new Map<string, TarEntry>();
 	const put = (name: string, content: string, mtimeMs = 0): void => {
@@ -31,7 +31,7 @@ export function writeArchive(images: readonly Saved[], era: EraId): string {
 	const directory = (name: string, mtimeMs = 0): void => {
 		files.set(name, { name, kind: 'directory', mode: 0o755, mtimeMs, content: '', target: '' });
 	};
-	// The older lists are there in both layouts.
+	// Both the OCI and the legacy layout also include `manifest.json` and `repositories`.
 	const write = capabilitiesOf(era).ociArchives ? writeBlobs : writeDirectories;
 	const manifest = write(images, put, directory);
 	const repositories: Record<string, Record<string, string>> = {};
@@ -45,7 +45,7 @@ export function writeArchive(images: readonly Saved[], era: EraId): string {
 
 interface Row {
 	item: ManifestItem & { LayerSources?: Record<string, Descriptor> };
-	/** What `repositories` calls the image: its last layer. */
+	/** The ID of the top layer, which identifies the image in the `repositories` file. */
 	top: string;
 }
 
@@ -125,7 +125,7 @@ function writeDirectories(
 		const created = new Date(createdMs).toISOString();
 		let parent = '';
 		const directories = content.diffIds.map((diffId, i) => {
-			// Such an ID is a checksum of the layers up to here and, on top, of the image.
+			// A legacy layer ID is a hash of all layers so far. The top layer's hash also includes the image ID.
 			const isTop = i === content.diffIds.length - 1;
 			const id = sha256Hex(`${parent} ${diffId} ${isTop ? content.id : ''}`);
 			directory(`${id}/`, createdMs);
@@ -149,7 +149,10 @@ function writeDirectories(
 	});
 }
 
-/** What `docker save NAME…` names. Source: moby image/tarexport/save.go, parseNames. @throws ApiError (404) */
+/**
+ * Resolves the arguments of `docker save` to images and tags. Source: moby image/tarexport/save.go, parseNames.
+ * @throws ApiError (404)
+ */
 export function savedImages(
 	names: readonly string[],
 	images: readonly StoredImage[],
@@ -189,7 +192,7 @@ export function savedImages(
 			add(image, reference);
 			continue;
 		}
-		// A name alone means all its tags.
+		// A name without a tag selects all tags of the repository.
 		const tagged = images.flatMap((image) => {
 			const tags = image.tags.filter((tag) => tag.startsWith(`${repository}:`));
 			return tags.map((tag) => ({ image, tag: tag.slice(repository.length + 1) }));

@@ -7,7 +7,7 @@ import type { EngineContext } from '../engine-context.ts';
 import { pruneFilter } from '../prune-filter.ts';
 import type { ImageDisk } from './images.ts';
 
-/** The result of one of BuildKit's steps, or a layer that it has pulled. The classic builder's cache is its images. */
+/** An entry in BuildKit's cache: the result of a step, or a pulled layer. */
 export interface CachedStep {
 	id: string;
 	description: string;
@@ -19,7 +19,7 @@ export interface CachedStep {
 	uses: number;
 }
 
-/** For `docker system df`. */
+/** Lists the build cache for `docker system df`. */
 export function buildCacheRecords({ buildCache, layers }: ImageDisk): BuildCacheRecord[] {
 	return [...buildCache.values()].map((step) => ({
 		ID: step.id,
@@ -34,7 +34,10 @@ export function buildCacheRecords({ buildCache, layers }: ImageDisk): BuildCache
 	}));
 }
 
-/** Without `all`, what an image shares stays. Source: buildkit cache/manager.go, prune. */
+/**
+ * Prunes the build cache. Entries shared with an image are kept unless `all` is set. Source: buildkit cache/manager.go,
+ * prune.
+ */
 export function pruneBuildCache(
 	{ era, sim }: EngineContext,
 	{ buildCache, layers }: ImageDisk,

@@ -1,4 +1,4 @@
-/** How images look in containerd's store, which new installations use since Docker 29. Source: moby daemon/containerd. */
+/** Media types in the containerd image store, the default since Docker 29. Source: moby daemon/containerd. */
 import { ApiError } from '../../api/error.ts';
 import type { Descriptor, ImageInspect, ImageSummary, ManifestSummary } from '../../api/wire/image.ts';
 import type { Era } from '../../era/era.ts';
@@ -11,10 +11,10 @@ import { imageSize, type ImageSource, type Platform } from './source.ts';
 
 const MANIFEST = 'application/vnd.oci.image.manifest.v1+json';
 const INDEX = 'application/vnd.oci.image.index.v1+json';
-/** Bytes of a manifest with a few layers, and of an index with a few platforms. */
+/** The size in bytes that we report for every manifest and index. */
 const MANIFEST_SIZE = 1023;
 
-/** The manifest of the one platform that a machine has pulled. */
+/** Returns the descriptor of an image's manifest for one platform, by default the machine's. */
 export function platformManifest(
 	imageId: string,
 	era: Era,
@@ -28,13 +28,13 @@ export function platformManifest(
 	};
 }
 
-/** An image that was pulled by its digest is listed under that name, like one with a tag. */
+/** Returns an image's tags, plus any digest references that it was pulled by. */
 export function namesOf({ tags, pinned = [] }: StoredImage): string[] {
 	return [...tags, ...pinned];
 }
 
 /**
- * A row of `docker images`. The store keeps the layers as they were downloaded, so they count twice.
+ * Adapts a `docker images` row to the containerd store, where the size includes both compressed and unpacked layers.
  * @param users IDs of the containers that use the image
  */
 export function storedSummary(
@@ -71,7 +71,7 @@ export function storedSummary(
 	};
 }
 
-/** `docker image inspect`, whose size is only that of the download. */
+/** Adapts `docker image inspect` to the containerd store, where it reports only the compressed size. */
 export function storedInspect(inspected: ImageInspect, image: StoredImage, era: Era): ImageInspect {
 	const size = contentSize(image.source);
 	return {
@@ -86,7 +86,10 @@ export function storedInspect(inspected: ImageInspect, image: StoredImage, era: 
 	};
 }
 
-/** @param isDenied the registry doesn't tell strangers whether it has a repository */
+/**
+ * Creates containerd's error for a missing image.
+ * @param isDenied true if the registry denied access rather than reporting "not found"
+ */
 export function notInRegistry(reference: ImageReference, isDenied: boolean): ApiError {
 	const full = canonicalName(reference) + (reference.digest === '' ? `:${reference.tag}` : `@${reference.digest}`);
 	return new ApiError(
@@ -98,8 +101,9 @@ export function notInRegistry(reference: ImageReference, isDenied: boolean): Api
 }
 
 /**
- * containerd doesn't ping a registry first, so its first request is the one that fails.
- * @param request what follows /v2/ in it
+ * Rewrites a registry error in containerd's format. containerd doesn't ping /v2/ first, so its errors name the actual
+ * request.
+ * @param request the request path after /v2/
  */
 export function inResolverWords(fault: string, request: string): string {
 	if (fault !== NO_CREDENTIALS) return fault.replace(/^Get "(.*?\/v2\/)"/, `failed to do request: Head "$1${request}"`);
@@ -107,7 +111,7 @@ export function inResolverWords(fault: string, request: string): string {
 	return `${verb} access denied, repository does not exist or may require authorization: authorization failed: ${fault}`;
 }
 
-/** Bytes of the packed layers on a disk, shared ones once. */
+/** Returns the total compressed size of the images in bytes, counting shared layers once. */
 export function contentOnDisk(images: readonly StoredImage[]): number {
 	const sizes = new Map<string, number>();
 	for (const { source } of images) diffIdsOf(source).forEach((id, i) => sizes.set(id, source.layers[i]!.compressed));
@@ -122,7 +126,7 @@ function indexOf({ id }: StoredImage): Descriptor {
 	return { mediaType: INDEX, digest: id, size: MANIFEST_SIZE };
 }
 
-/** Every name has a digest, whether or not it was ever pushed. */
+/** Returns RepoTags and RepoDigests. In the containerd store, an image has a digest even if it was never pushed. */
 function references(image: StoredImage): { RepoDigests: string[]; RepoTags: string[] } {
 	const names = namesOf(image).map(familiarText);
 	const repositories = names.map((name) => name.replace(/@.*/, '').replace(/:[^:/]*$/, ''));

@@ -5,20 +5,20 @@ import { writeTar, type TarEntry } from '../../formats/tar.ts';
 import { layerEntries } from './layer.ts';
 import type { ImageHistory, ImageSource, Platform } from './source.ts';
 
-/** What `docker import` writes into an image that it reads from its standard input. */
+/** The history comment that `docker import` writes when it reads from stdin. */
 export const IMPORTED = 'Imported from -';
 
-/** An image by its content: what its names are checksums of. */
+/** An image's serialised config and its content digests. */
 export interface ImageContent {
-	/** 'sha256:…' of the configuration. */
+	/** The SHA-256 digest of `json`, with the 'sha256:' prefix. */
 	id: string;
-	/** The configuration as an archive has it. */
+	/** The image config as stored in an archive. */
 	json: string;
-	/** 'sha256:…' of each layer's archive. */
+	/** The SHA-256 digest of each layer's tar archive. */
 	diffIds: readonly string[];
 }
 
-/** Made once for each image and platform: a world has the same images over and over. */
+/** Caches content by image and platform, because many machines use the same images. */
 const KNOWN = new WeakMap<ImageSource, Map<string, ImageContent>>();
 
 export function contentOf(source: ImageSource, platform: Pick<Platform, 'architecture' | 'variant'>): ImageContent {
@@ -35,17 +35,17 @@ export function contentOf(source: ImageSource, platform: Pick<Platform, 'archite
 	return content;
 }
 
-/** Each step of a build makes an image with all the layers of the one before. */
+/** Caches layer digests, because each build step reuses all layers of the previous step. */
 const DIFF_IDS = new WeakMap<readonly TarEntry[], string>();
 
-/** 'sha256:…' of a layer's archive. */
+/** Returns the SHA-256 digest of a layer's tar archive. */
 export function diffIdOf(layer: readonly TarEntry[]): string {
 	const diffId = DIFF_IDS.get(layer) ?? `sha256:${sha256Hex(writeTar(layer))}`;
 	DIFF_IDS.set(layer, diffId);
 	return diffId;
 }
 
-/** 'sha256:…': by this a machine knows which layers it has. */
+/** Returns the digests that identify an image's layers on disk. */
 export function diffIdsOf(source: ImageSource): readonly string[] {
 	return contentOf(source, source.platforms[0] ?? { architecture: '' }).diffIds;
 }
@@ -54,7 +54,7 @@ export function layerArchive(source: ImageSource, index: number): string {
 	return writeTar(layerEntries(source, index));
 }
 
-/** A configuration's text, keys in order. Source: moby image/image.go, MarshalJSON. */
+/** Serialises an image config with its top-level keys sorted. Source: moby image/image.go, MarshalJSON. */
 export function configJson(config: Record<string, unknown>): string {
 	return JSON.stringify(Object.fromEntries(Object.entries(config).sort(([a], [b]) => compareBytes(a, b))));
 }
@@ -75,7 +75,7 @@ function configOf(
 	};
 }
 
-/** Oldest first. */
+/** Returns an image's history, oldest entry first. */
 export function historyOf(source: ImageSource): readonly ImageHistory[] {
 	if (source.making) return source.making.history;
 	const created = new Date(source.createdMs).toISOString();
@@ -90,7 +90,7 @@ export function historyOf(source: ImageSource): readonly ImageHistory[] {
 	];
 }
 
-/** The image's configuration in the API's form. */
+/** Returns an image's config in API format. */
 export function imageConfig(source: ImageSource): ContainerConfig {
 	if (source.making) return source.making.config;
 	const { config } = source;
@@ -113,7 +113,7 @@ export function imageConfig(source: ImageSource): ContainerConfig {
 	});
 }
 
-/** All fields that Docker always writes, in its order. */
+/** Fills in the fields that Docker always includes in a config, in Docker's order. */
 export function completeConfig(config: Partial<ContainerConfig>): ContainerConfig {
 	const { ExposedPorts, Healthcheck, StopSignal, StopTimeout, Shell } = config;
 	return {

@@ -6,7 +6,7 @@ import { familiarText } from './reference.ts';
 import type { ImageDisk, Images, StoredImage } from './images.ts';
 import { canonicalName, familiarReference, parseReference } from './reference.ts';
 
-/** What stands in the way of deleting an image; `hard`: --force does not help. */
+/** A reason why an image can't be deleted. `--force` doesn't override a `hard` conflict. */
 interface Conflict {
 	hard: boolean;
 	isUse: boolean;
@@ -17,9 +17,9 @@ const SOFT = ['reference', 'stopped'] as const;
 type Soft = (typeof SOFT)[number];
 
 /**
- * `docker rmi`. Source: moby daemon/images/image_delete.go.
- * @param name as the user wrote it
- * @throws ApiError conflicts
+ * Implements `docker rmi`. Source: moby daemon/images/image_delete.go.
+ * @param name the name or ID that the user gave
+ * @throws ApiError on a conflict
  */
 export function removeImage(
 	images: Images,
@@ -52,7 +52,7 @@ export function removeImage(
 	const repository = canonicalName(reference);
 	const isPinned = reference.digest !== '';
 	deletion.untag(image, [isPinned ? `${repository}@${reference.digest}` : `${repository}:${reference.tag}`]);
-	// With the last tag of a repository its digests go, too.
+	// Removing a repository's last tag also removes its digest references.
 	if (!isPinned && !image.tags.some((tag) => tag.startsWith(`${repository}:`))) {
 		deletion.untag(
 			image,
@@ -64,7 +64,11 @@ export function removeImage(
 	return deletion.items;
 }
 
-/** @param isDangling only what has no name. @param isMeant by the filters */
+/**
+ * Deletes unused images.
+ * @param isDangling true to delete only untagged images
+ * @param matches tests an image against the prune filters
+ */
 export function pruneImages(
 	images: Images,
 	disk: ImageDisk,
@@ -95,7 +99,7 @@ class Deletion {
 
 	untag(image: StoredImage, names: readonly string[], isTold = true): void {
 		const isMeant = (name: string): boolean => names.includes(name.replace(/:[^:/]*@/, '@'));
-		// containerd's store only has the names that an image was pulled by.
+		// The containerd store only reports a digest reference if the image was pulled by that digest.
 		const shown = this.images.era.capabilities.containerdStore ? namesOf(image).filter(isMeant) : names;
 		if (image.pinned) image.pinned = image.pinned.filter((name) => !isMeant(name));
 		image.tags = image.tags.filter((tag) => !names.includes(tag));
@@ -107,7 +111,11 @@ class Deletion {
 		}
 	}
 
-	/** @param quiet says nothing where it may not delete. @throws ApiError */
+	/**
+	 * Deletes an image and its unshared layers.
+	 * @param quiet skip an image that is still referenced or in use, instead of throwing
+	 * @throws ApiError
+	 */
 	delete(image: StoredImage, force: boolean, prune: boolean, quiet: boolean): void {
 		const conflict = this.conflict(image, force ? [] : SOFT);
 		if (conflict) {
@@ -153,7 +161,7 @@ function references({ tags, digests }: StoredImage): string[] {
 	return [...tags, ...digests];
 }
 
-/** One tag, and no digests but of its own repository. */
+/** True if the image has at most one tag, and all of its references are in a single repository. */
 function isSingleReference({ tags, digests }: StoredImage): boolean {
 	if (tags.length + digests.length <= 1) return tags.length + digests.length === 1;
 	const repositories = new Set(digests.map((digest) => digest.replace(/@.*/, '')));

@@ -9,17 +9,18 @@ import { absolutePath } from '../../sim/fs/paths.ts';
 import { expand, jsonList, variablesOf, wordsOf, type Variables } from './dockerfile-words.ts';
 
 /**
- * An instruction of a Dockerfile that only changes the configuration: in a build, or as `--change` of `docker commit` and `docker import`.
- * Source: moby builder/dockerfile (BuildFromConfig, dispatchers.go), buildkit's instructions and parser; a real Docker 20.10.24.
+ * A Dockerfile instruction that only changes the image config. Used by builds, and by `--change` in `docker commit` and
+ * `docker import`. Source: moby builder/dockerfile (BuildFromConfig, dispatchers.go), BuildKit's parser; Docker
+ * 20.10.24.
  */
 interface Change {
 	config: ContainerConfig;
 	era: EraId;
-	/** In capitals. */
+	/** The instruction's keyword, in upper case. */
 	name: string;
 	rest: string;
 	variables: Variables;
-	/** A CMD before it: ENTRYPOINT leaves it alone then. */
+	/** True if an earlier instruction set CMD, in which case ENTRYPOINT doesn't clear it. */
 	cmdIsSet: boolean;
 }
 
@@ -80,12 +81,18 @@ const INSTRUCTIONS: Readonly<Record<string, (change: Change) => void>> = {
 	}
 };
 
-/** Replaces fields of the configuration. @throws ApiError (400) */
+/**
+ * Applies an instruction to `change.config` in place.
+ * @throws ApiError (400)
+ */
 export function applyChange(change: Change): void {
 	INSTRUCTIONS[change.name]!(change);
 }
 
-/** @returns a changed copy. @throws ApiError (400) */
+/**
+ * Returns a copy of the config with the `--change` instructions applied.
+ * @throws ApiError (400)
+ */
 export function changeConfig(config: ContainerConfig, changes: readonly string[], era: EraId): ContainerConfig {
 	if (changes.length === 0) return config;
 	const lines = changes
@@ -113,7 +120,7 @@ export function changeConfig(config: ContainerConfig, changes: readonly string[]
 	return changed;
 }
 
-/** What the configuration that is asked for does not say is as the container has it. Source: moby daemon/commit.go, merge. */
+/** Fills unset fields of the requested config from the container's config. Source: moby daemon/commit.go, merge. */
 export function mergeImageConfig(wanted: ContainerConfig, container: ContainerConfig): ContainerConfig {
 	const merged = structuredCopy(wanted);
 	if (merged.User === '') merged.User = container.User;
@@ -140,13 +147,13 @@ function structuredCopy(config: ContainerConfig): ContainerConfig {
 	return JSON.parse(JSON.stringify(config)) as ContainerConfig;
 }
 
-/** '["nginx","-g"]' as it stands, other text by the shell. */
+/** Parses the argument of CMD or ENTRYPOINT. A JSON array is used as is, and other text is run through the shell. */
 function commandOf({ Shell = SHELL }: ContainerConfig, rest: string): string[] {
 	if (rest === '') return [];
 	return [...(jsonList(rest) ?? [...Shell, rest])];
 }
 
-/** Of ENV and LABEL. */
+/** Parses the key/value pairs of an ENV or LABEL instruction. */
 export function pairsOf({
 	name,
 	rest,
@@ -156,7 +163,7 @@ export function pairsOf({
 	if (words.length === 0) throw refused(`${name} requires at least one argument`);
 	let pairs: [string, string][];
 	if (!words[0]!.includes('=')) {
-		// The old form: one name, and all the rest is its value.
+		// In the legacy `ENV key value` form, the rest of the line is the value.
 		const [, key = '', value = ''] = /^(\S+)\s*(.*)$/s.exec(rest) ?? [];
 		if (value === '') throw refused(`${name} must have two arguments`);
 		pairs = [[key, value]];
@@ -180,9 +187,9 @@ function oneArgument({ name, rest, variables }: Change): string {
 	return expand(rest, variables);
 }
 
-/** '90-92/udp' → ['90/udp', …]. Source: go-connections nat. */
+/** Expands a port range such as '90-92/udp' into single ports. Source: go-connections nat. */
 function portsOf(text: string, era: EraId): string[] {
-	// A port of the machine before it means nothing here.
+	// EXPOSE ignores a host port, such as the 8080 in '8080:80'.
 	const [range = '', protocol = 'tcp'] = text.replace(/^.*:/, '').split('/');
 	const [first = '', last = first] = range.split('-');
 	const isPort = (port: string): boolean => /^\d+$/.test(port) && Number(port) <= 65535;

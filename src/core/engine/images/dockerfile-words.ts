@@ -1,14 +1,13 @@
 import { ApiError } from '../../api/error.ts';
 import { nest } from '../../sim/limits/limits.ts';
 
-/** Linux couldn't pass a longer variable to a process (MAX_ARG_STRLEN). */
+/** Maximum number of characters that expansion may add to a value. Matches Linux's MAX_ARG_STRLEN. */
 const GROWTH_MAX = 128 * 1024;
 const TOO_LONG = 'swarmlab: variables can add 128 kB to a value in a Dockerfile here, and these add more';
 
-/** What variables there are. */
 export type Variables = ReadonlyMap<string, string>;
 
-/** ['A=1'] → A: '1' */
+/** Converts a list of 'NAME=value' strings to a map. */
 export function variablesOf(env: readonly string[] | null): Map<string, string> {
 	return new Map(
 		(env ?? []).map((text) => {
@@ -18,12 +17,12 @@ export function variablesOf(env: readonly string[] | null): Map<string, string> 
 	);
 }
 
-/** Words as a Dockerfile has them: quotes and backslashes keep spaces in them. */
+/** Splits Dockerfile text at whitespace that isn't quoted or escaped. */
 export function wordsOf(text: string): string[] {
 	return text.match(/(?:\\.|'[^']*'|"(?:\\.|[^"\\])*"|\S)+/gs) ?? [];
 }
 
-/** The words of an instruction that is written as a JSON array. */
+/** Parses a JSON array of strings, or returns undefined if the text isn't one. */
 export function jsonList(text: string): readonly string[] | undefined {
 	if (!text.startsWith('[')) return undefined;
 	let parsed: unknown;
@@ -38,9 +37,9 @@ export function jsonList(text: string): readonly string[] | undefined {
 }
 
 /**
- * Replaces $NAME and ${NAME} by their values. Source: buildkit frontend/dockerfile/shell/lex.go.
- * @param as in a word, quotes and backslashes go; in a here-document, quotes mean nothing; in the title of a step,
- * everything stays that isn't a known variable
+ * Expands $NAME and ${NAME}. Source: buildkit frontend/dockerfile/shell/lex.go.
+ * @param as 'word' removes quotes and escapes, 'document' treats quotes as plain text, and 'title' only replaces known
+ * variables
  * @throws ApiError (400)
  */
 export function expand(text: string, variables: Variables, as: 'word' | 'document' | 'title' = 'word'): string {
@@ -96,7 +95,7 @@ export function expand(text: string, variables: Variables, as: 'word' | 'documen
 		return as === 'title' && value === undefined ? text.slice(start, at) : result;
 	}
 
-	/** What follows the name in ${NAME:-word} and its relatives. */
+	/** Parses and applies a modifier, such as the `:-word` in `${NAME:-word}`. */
 	function modified(name: string, value: string | undefined): string {
 		const hasColon = text[at] === ':';
 		if (hasColon) at++;

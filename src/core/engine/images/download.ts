@@ -5,27 +5,27 @@ import { diffIdsOf } from './content.ts';
 import type { ImageSource } from './source.ts';
 import { stableHex } from './reference.ts';
 
-/** How fast a machine fetches and unpacks, bytes per virtual millisecond. */
+/** Download and extraction speeds, in bytes per virtual millisecond. */
 export interface PullSpeed {
 	download: number;
 	extract: number;
 }
 
-/** A server on a good line, and a Raspberry Pi with its SD card. */
+/** Returns the pull speed of a Raspberry Pi with an SD card for ARM, and of a well-connected server otherwise. */
 export function pullSpeed(architecture: string): PullSpeed {
 	return architecture.startsWith('arm') ? { download: 3_000, extract: 9_000 } : { download: 12_000, extract: 70_000 };
 }
 
-/** At most so many progress lines a second, all layers together. Source: moby pkg/progress, 100 ms apart. */
+/** Interval between progress messages. Source: moby pkg/progress. */
 const PROGRESS_MS = 100;
-/** How often a connection tries again that has stopped: the kernel keeps it for a quarter of an hour (tcp(7)). */
+/** Retry interval of a stalled download. Linux keeps a stalled connection open for about 15 minutes (tcp(7)). */
 const RETRANSMIT_MS = 1000;
 
 /**
- * Fetches the layers that are not there yet, one after the other, and unpacks them.
- * @param present layers on this disk; new ones are added as they become complete
- * @param tell what `docker pull` shows
- * @param slowness how many times longer than usual the download takes at the moment; Infinity: nothing comes in
+ * Downloads the missing layers one at a time, then extracts them.
+ * @param present diff IDs already on disk; completed layers are added
+ * @param onProgress receives the messages that `docker pull` shows
+ * @param slowness returns the current slowdown factor, or Infinity if the download is stalled
  */
 export function* pullLayers(
 	source: ImageSource,
@@ -35,11 +35,11 @@ export function* pullLayers(
 	slowness: () => number
 ): Process<void> {
 	const diffIds = diffIdsOf(source);
-	/** What the layers are called while they're pulled: images share those that have the same content. */
+	/** Derive the displayed layer IDs from the content, so that shared layers have the same ID in every image. */
 	const ids = diffIds.map((diffId) => stableHex(`compressed ${diffId}`).slice(0, 12));
 	const missing: number[] = [];
 	for (const [i, id] of ids.entries()) {
-		// A layer is what it is on top of those below it. Source: moby distribution/xfer/download.go.
+		// A layer can only be reused if all layers below it are present too. Source: moby distribution/xfer/download.go.
 		if (missing.length === 0 && present.has(diffIds[i]!)) tell({ status: 'Already exists', progressDetail: {}, id });
 		else {
 			tell({ status: 'Pulling fs layer', progressDetail: {}, id });
@@ -68,7 +68,7 @@ export function* pullLayers(
 	}
 }
 
-/** Of one layer, a line every 100 ms. */
+/** Simulates the transfer of one layer, and reports progress every 100 ms. */
 export function* progress(
 	status: string,
 	id: string,
@@ -94,7 +94,7 @@ export function* progress(
 	}
 }
 
-/** '[=====>     ]   5.2MB/28.2MB', as in the stream of POST /images/create. */
+/** Renders a progress bar such as '[=====> ] 5.2MB/28.2MB' for POST /images/create. */
 export function bar(current: number, total: number): string {
 	const filled = Math.min(50, Math.trunc((current / total) * 50));
 	return `[${'='.repeat(filled)}>${' '.repeat(50 - filled)}] ${humanSize(current).padStart(8)}/${humanSize(total)}`;

@@ -1,7 +1,7 @@
 import type { ImageName } from '../../trace-events.ts';
 import { familiarText } from './reference.ts';
 
-/** The rows that an image has in `docker images --digests`. It takes canonical names. */
+/** Converts an image's canonical references to its rows in `docker images --digests`. */
 export function imageNames({ tags, digests }: { tags: readonly string[]; digests: readonly string[] }): ImageName[] {
 	const pinned = digests.map((full) => {
 		const [repository = '', digest = ''] = familiarText(full).split('@');

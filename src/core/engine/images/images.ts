@@ -44,29 +44,29 @@ import type { ImagePulls } from './pull.ts';
 
 /** An image on the disk of one machine. */
 export interface StoredImage {
-	/** 'sha256:…' of its configuration; in containerd's store, of its manifest. */
+	/** The digest of the image's config, or of its manifest in the containerd store. */
 	id: string;
 	source: ImageSource;
-	/** Canonical names with tag ('docker.io/library/nginx:latest'), in the order they came. */
+	/** Canonical tagged names such as 'docker.io/library/nginx:latest', oldest first. */
 	tags: string[];
-	/** Canonical names with digest, from pulls. */
+	/** Canonical references of the form `name@digest`. */
 	digests: string[];
-	/** Only in containerd's store: the same names as they were pulled, with the tag if they had one. */
+	/** The digest references that the image was pulled by, including any tag. Only used by the containerd store. */
 	pinned?: string[];
-	/** Milliseconds since 1970 */
+	/** Unix time in ms when the image was stored. */
 	pulledMs: number;
-	/** The image it was committed on, as long as that is here. */
+	/** The ID of the local image that this one was committed or built on. */
 	parent?: string;
-	/** Milliseconds since 1970: when somebody gave it a name by hand. */
+	/** Unix time in ms when the image was last tagged locally. */
 	taggedMs?: number;
 }
 
-/** What survives the daemon and the power of a machine. */
+/** The image data that survives daemon restarts and power cuts. */
 export interface ImageDisk {
 	readonly images: Map<string, StoredImage>;
-	/** 'sha256:…' of their archives. */
+	/** The diff IDs of all layers on disk. */
 	readonly layers: Set<string>;
-	/** By all that a step's result depends on. */
+	/** BuildKit's cache, keyed by a hash of each step's inputs. */
 	readonly buildCache: Map<string, CachedStep>;
 }
 
@@ -74,13 +74,13 @@ export function createImageDisk(): ImageDisk {
 	return { images: new Map(), layers: new Set(), buildCache: new Map() };
 }
 
-/** Images of one engine: pull, list, remove. */
+/** The image store of one engine. */
 export class Images implements ImageBackend {
-	/** Containers that use an image; set by the composition. */
+	/** Returns the containers that use an image. Set by the engine at startup. */
 	usedBy: (imageId: string) => { id: string; running: boolean }[] = () => [];
 	private reported = '';
 	private made: ImagePulls | undefined;
-	/** What the steps of builds are running in. They aren't listed. */
+	/** Temporary images for running build steps. `docker images` doesn't list them. */
 	private readonly lent = new Map<string, StoredImage>();
 
 	constructor(
@@ -100,7 +100,7 @@ export class Images implements ImageBackend {
 		this.context.events.emit('image', action, image.id, { name: image.id });
 	}
 
-	/** Tells the diagrams which names the images have, if that has changed. */
+	/** Emits an `image.list` trace event if the image names have changed. */
 	report(): void {
 		const images = this.all().flatMap(imageNames);
 		const text = JSON.stringify(images);
@@ -109,7 +109,7 @@ export class Images implements ImageBackend {
 		this.context.sim.trace.emit({ type: 'image.list', where: this.context.where, images });
 	}
 
-	/** The image a name, ID or beginning of an ID means. */
+	/** Finds an image by name, ID or unique ID prefix. */
 	find(name: string): StoredImage | undefined {
 		const id = name.replace(/^sha256:/, '');
 		if (/^[0-9a-f]{64}$/.test(id)) {
@@ -144,7 +144,7 @@ export class Images implements ImageBackend {
 		throw new ApiError('notFound', `No such image: ${typeof wanted === 'string' ? wanted : familiarReference(wanted)}`);
 	}
 
-	/** Puts an image there without a pull: what a machine had before the world began. */
+	/** Stores an image instantly, as if it had been pulled before the simulation began. */
 	preload(name: string): void {
 		const reference = parseReference(name, this.context.era.id);
 		const lookup = this.context.registry.lookup(reference, this.context.registryClient);
@@ -154,8 +154,8 @@ export class Images implements ImageBackend {
 	}
 
 	/**
-	 * What a task's prepare does: asks the registry, fetches what is missing. One download per image at a time.
-	 * @throws ApiError as `docker pull` shows it
+	 * Pulls an image unless it's up to date. Only one download per image runs at a time.
+	 * @throws ApiError with the message of `docker pull`
 	 */
 	ensure(
 		name: string,
@@ -170,7 +170,7 @@ export class Images implements ImageBackend {
 	}
 
 	*distribution(name: string, auth?: string): Process<DistributionInspect> {
-		// Creating a service asks for this, too.
+		// Service creation also calls this method, possibly before the container code has been loaded.
 		yield* containerCode.load();
 		return yield* this.pulls.distribution(name, auth);
 	}
@@ -194,7 +194,7 @@ export class Images implements ImageBackend {
 		const tags = tag === '' ? known : known.filter((each) => each.tag === tag);
 		const stream = new ChunkStream();
 		const tell = (message: JsonMessage): void => {
-			// A tag has got its digest.
+			// An `aux` message means that a tag has been pushed and now has a digest.
 			if (message.aux) this.report();
 			stream.pushJson(message);
 		};
@@ -256,7 +256,7 @@ export class Images implements ImageBackend {
 		this.name(image, { ...reference, digest: '' });
 	}
 
-	/** A new name for an image that is here. */
+	/** Parses the target name of a tag or push request. */
 	private given(name: string, tag: string): ImageReference {
 		const { id, capabilities } = this.context.era;
 		try {
@@ -266,7 +266,7 @@ export class Images implements ImageBackend {
 		}
 	}
 
-	/** A name given by hand. Source: moby daemon/images/image_tag.go, TagImageWithReference. */
+	/** Tags an image and emits a `tag` event. Source: moby daemon/images/image_tag.go, TagImageWithReference. */
 	name(image: StoredImage, reference: ImageReference): void {
 		this.giveOwn(image, reference);
 		image.taggedMs = this.context.sim.wallMs;
@@ -309,7 +309,7 @@ export class Images implements ImageBackend {
 		return step;
 	}
 
-	/** Lets a container be made of an image that isn't on the disk. */
+	/** Registers a temporary image, so that a build step can create a container from it. */
 	lend(source: ImageSource): { id: string; takeBack: () => void } {
 		const id = `sha256:${this.context.rng.hex(64)}`;
 		this.lent.set(id, { id, source, tags: [], digests: [], pulledMs: this.context.sim.wallMs });
@@ -320,21 +320,20 @@ export class Images implements ImageBackend {
 		return [...this.disk.images.values()];
 	}
 
-	/** Newest first, as `docker images` lists them. */
 	newestFirst(): StoredImage[] {
 		return [...this.disk.images.values()].sort(
 			(a, b) => b.source.createdMs - a.source.createdMs || (a.id < b.id ? -1 : 1)
 		);
 	}
 
-	/** Bytes of its layers that other images on this disk have, too. */
+	/** Returns the size in bytes of the layers that this image shares with other images. */
 	sharedSize({ id, source }: StoredImage): number {
 		const others = new Set(this.all().flatMap((image) => (image.id === id ? [] : diffIdsOf(image.source))));
 		const diffIds = diffIdsOf(source);
 		return source.layers.reduce((sum, layer, i) => sum + (others.has(diffIds[i]!) ? layer.unpacked : 0), 0);
 	}
 
-	/** Bytes of all layers on this disk, shared ones once. */
+	/** Returns the total size of all layers in bytes, counting shared layers once. */
 	layersSize(): number {
 		const seen = new Map<string, number>();
 		for (const { source } of this.disk.images.values())
@@ -343,11 +342,14 @@ export class Images implements ImageBackend {
 		return [...seen.values()].reduce((sum, size) => sum + size, packed);
 	}
 
-	/** @param isFromRegistry what was loaded from an archive has no digest */
+	/**
+	 * Stores a pulled image under its reference.
+	 * @param isFromRegistry false for imported images, which have no repository digest
+	 */
 	store(reference: ImageReference, manifest: Manifest, isFromRegistry = true): void {
 		const name = canonicalName(reference);
 		const image = this.keep(manifest.source, this.idOf(manifest));
-		// A pinned reference gives no tag: `docker images` shows <none> for it.
+		// Pulling by digest doesn't create a tag, so `docker images` shows <none>.
 		if (reference.tag !== '' && reference.digest === '') this.give(image, reference);
 		const digest = `${name}@${manifest.digest}`;
 		if (isFromRegistry && !image.digests.includes(digest)) image.digests.push(digest);
@@ -357,7 +359,7 @@ export class Images implements ImageBackend {
 		image.pinned = [...new Set([...(image.pinned ?? []), pinned])];
 	}
 
-	/** Puts an image on the disk, without a name. */
+	/** Stores an untagged image. */
 	put(source: ImageSource, parent?: string): StoredImage {
 		const { id } = this.contentOf(source);
 		if (!this.era.capabilities.containerdStore) return this.keep(source, id, parent);
@@ -365,12 +367,12 @@ export class Images implements ImageBackend {
 		return same ?? this.keep(source, pushedDigest(id), parent);
 	}
 
-	/** The ID that an image gets when it's pulled. */
+	/** Returns the ID that an image will have once it's pulled. */
 	idOf({ source, digest }: Manifest): string {
 		return this.era.capabilities.containerdStore ? digest : this.contentOf(source).id;
 	}
 
-	/** Whether it's on this disk, for the same platform. */
+	/** True if the manifest's image is already stored for the same platform. */
 	holds(manifest: Manifest): boolean {
 		const image = this.disk.images.get(this.idOf(manifest));
 		return image !== undefined && this.contentOf(image.source).id === this.contentOf(manifest.source).id;
@@ -384,12 +386,15 @@ export class Images implements ImageBackend {
 			if (parent !== undefined) image.parent = parent;
 			this.disk.images.set(id, image);
 		}
-		// All platforms of an image have the same ID there, and we only keep the last one.
+		// In the containerd store, all platforms of an image share one ID. We keep only the most recent platform.
 		if (this.era.capabilities.containerdStore) image.source = source;
 		return image;
 	}
 
-	/** Gives a name that doesn't come from a registry. @returns ID of the image that had it, if it was another */
+	/**
+	 * Adds a tag that was created locally rather than pulled.
+	 * @returns the ID of the image that lost the tag, if any
+	 */
 	giveOwn(image: StoredImage, reference: ImageReference): string | undefined {
 		this.context.registry.noteMade(
 			reference,
@@ -421,7 +426,10 @@ export class Images implements ImageBackend {
 		return [...this.disk.images.values()].filter(({ parent }) => parent === id);
 	}
 
-	/** @param platform as a user writes it. @throws ApiError (404, 400) */
+	/**
+	 * Checks that an image matches a platform such as 'linux/arm64'.
+	 * @throws ApiError (404, 400)
+	 */
 	checkPlatform(name: string, platform: string): void {
 		let wanted: Platform;
 		try {
@@ -433,7 +441,7 @@ export class Images implements ImageBackend {
 		this.match(this.get(name), name, wanted);
 	}
 
-	/** @throws ApiError (404) for another platform than the one that was asked for */
+	/** @throws ApiError (404) if the image is for a different platform */
 	private match(image: StoredImage, name: string, wanted: Platform | undefined): void {
 		const mismatch = wanted && platformMismatch(image, name, wanted, this.era);
 		if (mismatch !== undefined) throw new ApiError('notFound', mismatch);
