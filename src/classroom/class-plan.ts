@@ -1,33 +1,33 @@
 import type { Assignment } from '../core/grading/assignment.ts';
 import { LANGUAGES, type Language } from '../core/locale/languages.ts';
 
-/** What a class link holds. */
+/** The settings encoded in a class link. */
 export interface ClassPlan {
 	name: string;
-	/** IDs, in the order in which the class takes them; none for the whole course. */
+	/** Lesson IDs in teaching order. Empty means the whole course. */
 	lessons: readonly string[];
-	/** undefined: each learner's own. */
+	/** The class's language, or undefined to use each learner's preference. */
 	language?: Language;
 	/** Text size in per cent. */
 	size: (typeof TEXT_SIZES)[number];
-	/** In milliseconds since 1970. It makes the lessons an assignment. */
+	/** The due date in Unix milliseconds. If set, the lessons are an assignment. */
 	due?: number;
-	/** Of the assignment. */
+	/** The assignment's title. */
 	title?: string;
 }
 
 export const TEXT_SIZES = [100, 125, 150] as const;
 
-/** Of the links' form. Version 1 didn't say its version, and had nothing that marks its end. */
+/** Version of the class link format. Version 1 had no `v` parameter and no end marker. */
 const PLAN_VERSION = 2;
-/** Of a link with a due date. */
+/** Format version of class links that have a due date. */
 const ASSIGNMENT_VERSION = 3;
-/** Links give the due date in minutes since 1970, which is the same moment in every time zone. */
+/** Links store the due date in minutes since the Unix epoch, so it doesn't depend on the time zone. */
 const MINUTE_MS = 60_000;
 
 /**
- * The part of a class link after `#/class/`. Lesson IDs have no dots, and chat programs leave dots alone. The version comes first
- * and `end` last, so that a link that's cut short can be told from a whole one.
+ * Encodes the part of a class link after `#/class/`. Lesson IDs are joined with dots, which chat apps don't alter. The
+ * leading version and trailing `end` let us detect truncated links.
  */
 export function writePlan({ name, lessons, language, size, due, title }: ClassPlan): string {
 	const plan = new URLSearchParams({ v: String(due ? ASSIGNMENT_VERSION : PLAN_VERSION), name });
@@ -39,7 +39,7 @@ export function writePlan({ name, lessons, language, size, due, title }: ClassPl
 	return `${plan.toString()}&end`;
 }
 
-/** @returns undefined where the text is no class link; what a newer version adds to one is left out */
+/** Parses a class link, ignoring unknown parameters. Returns undefined if the text isn't a class link. */
 export function readPlan(text: string): ClassPlan | undefined {
 	const plan = new URLSearchParams(text);
 	const name = plan.get('name')?.trim().slice(0, 100);
@@ -59,7 +59,7 @@ export function readPlan(text: string): ClassPlan | undefined {
 	};
 }
 
-/** @returns undefined unless it has a due date and lessons */
+/** Returns the plan's assignment, or undefined if the plan has no due date or no lessons. */
 export function assignmentOf(plan: ClassPlan | undefined): Assignment | undefined {
 	if (!plan?.due || plan.lessons.length === 0) return undefined;
 	return { class: plan.name, title: plan.title ?? '', due: plan.due, lessons: plan.lessons };

@@ -2,11 +2,12 @@ import { LANGUAGES } from '../core/locale/languages.ts';
 import { TEXT_SIZES } from './class-plan.ts';
 
 /**
- * Whether the end of a class link is missing. A link of version 1 only shows that if it stops in the middle of something.
- * @param course IDs of all lessons
+ * Detects a truncated class link. Version 1 links have no end marker, so truncation is only noticed in the middle of a
+ * parameter.
+ * @param course the IDs of all lessons
  */
 export function cutOf(text: string, course: readonly string[]): 'certain' | 'likely' | undefined {
-	// Programs that find addresses in a text may add what comes after them.
+	// Allow text after `end`, because apps that auto-link URLs may include trailing characters.
 	if (text.startsWith('v=')) return /&end\b/.test(text) ? undefined : 'certain';
 	const last = text.slice(text.lastIndexOf('&') + 1);
 	const [key, value] = last.split('=');
@@ -17,7 +18,7 @@ export function cutOf(text: string, course: readonly string[]): 'certain' | 'lik
 		(key === 'lessons' && isPartOf(course, value.slice(value.lastIndexOf('.') + 1))) ||
 		(key === 'lang' && isPartOf(LANGUAGES, value)) ||
 		(key === 'size' && isPartOf(TEXT_SIZES.map(String), value)) ||
-		// Half a character.
+		// The name ends in the middle of a percent-encoded character.
 		(key === 'name' && /%.?$|\ufffd$/.test(new URLSearchParams(last).get('name')!) && !/%25.?$/.test(value));
 	return isCut ? 'likely' : undefined;
 }

@@ -14,18 +14,18 @@ export interface Step {
 	step: string;
 }
 
-/** Everything that a learner's page sends. */
+/** The progress update that a learner's page sends to the class server. */
 export interface Work {
-	/** As in their progress files. */
+	/** The learner's ID, which is also used in their progress files. */
 	id: string;
 	name: string;
 	number?: string;
-	/** The step on their screen; null outside the lessons. */
+	/** The learner's current step, or null if no lesson is open. */
 	at: Step | null;
 	lessons: Record<string, Progress>;
 }
 
-/** "Bring everyone here". */
+/** The step to which the teacher has invited the class with "Bring everyone here". */
 export interface Offer extends Step {
 	madeAt: number;
 }
@@ -34,42 +34,42 @@ export interface News {
 	/** The part of the class link after `#/class/`. */
 	plan: string;
 	offer?: Offer | undefined;
-	/** A hash of what this learner has sent last. */
+	/** A hash of the last update received from this learner. */
 	receipt?: string | undefined;
 }
 
-/** A learner, as the server keeps them. Times are from its clock, in milliseconds since 1970. */
+/** The server's record of a learner. Times are Unix milliseconds on the server's clock. */
 export interface Seat {
-	/** A hash of their key. */
+	/** A hash of the learner's secret key. */
 	seat: string;
 	work: Work;
 	receipt: string;
 	savedAt: number;
-	/** When they came to their step. */
+	/** The time at which the learner entered their current step. */
 	since: number;
-	/** The last one for each assignment, by its `keyOf`. */
+	/** The latest submission for each assignment, by assignment key. */
 	handIns?: Record<string, HandIn>;
 }
 
-/** A file that the server has received. */
+/** Metadata of a progress file submitted to the server. */
 export interface HandIn {
-	/** A hash of the seat and the content. */
+	/** A hash of the learner's `seat` ID and the file's content. */
 	id: string;
 	savedAt: number;
 	bytes: number;
 }
 
 export interface HandedIn {
-	/** '' if the server's disk doesn't have it any more. */
+	/** The file's content, or '' if it's no longer on the server's disk. */
 	text: string;
 }
 
 export interface Results {
-	/** For the next request. */
+	/** The cursor to pass as `after` in the next request. */
 	after: string;
 	now: number;
 	plan: string;
 	changed: Seat[];
-	/** The seats whose pages haven't been heard from lately. */
+	/** The `seat` IDs of learners whose pages haven't contacted the server recently. */
 	away: string[];
 }

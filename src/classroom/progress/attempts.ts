@@ -2,12 +2,15 @@ import type { Attempt } from '../../core/grading/attempt.ts';
 import { packedRecording, type PackedRecording } from './pack.ts';
 import { unpackRecording } from './unpack.ts';
 
-/** An attempt as it's stored, and as progress files have it. */
+/** An attempt with a packed recording, as saved in browser storage and progress files. */
 export interface KeptAttempt extends Omit<Attempt, 'recording'> {
 	recording: PackedRecording;
 }
 
-/** A lesson gets another one only for a step that none of them has, so this is more than anybody makes. */
+/**
+ * Maximum attempts per lesson. Real files stay far below this, because an attempt is only added if it completes a new
+ * step.
+ */
 const MOST_ATTEMPTS = 200;
 
 export const packAttempt = ({ recording, ...rest }: Attempt): KeptAttempt => ({
@@ -15,7 +18,7 @@ export const packAttempt = ({ recording, ...rest }: Attempt): KeptAttempt => ({
 	recording: packedRecording(recording)
 });
 
-/** Checks every field. @returns undefined if they're damaged */
+/** Validates and unpacks saved attempts. Returns undefined if they're invalid. */
 export function unpackAttempts(value: unknown): Attempt[] | undefined {
 	if (!Array.isArray(value) || value.length > MOST_ATTEMPTS) return undefined;
 	try {

@@ -2,12 +2,12 @@ import { sha256Hex } from '../../core/formats/sha256.ts';
 import { signatureIn, writeProgressFile, type Attempts, type Signature } from './progress-file.ts';
 import type { Progress } from './progress.ts';
 
-/** Without letters that look like digits (Douglas Crockford's Base32). */
+/** Crockford's Base32 alphabet, which omits letters that look like digits. */
 const DIGITS = '0123456789ABCDEFGHJKMNPQRSTVWXYZ';
 
 /**
- * Of a progress file without its checksum, such as 5A7K-Q2. It doesn't depend on spaces, line ends or the order of keys, so only
- * changes to the content count. That shows accidents and casual edits. Whoever reads this function can make a new one.
+ * Computes a progress file's checksum, such as 5A7K-Q2, ignoring whitespace and key order. It detects corruption and
+ * casual edits, but not deliberate forgery.
  */
 export function checksumOf(file: object): string {
 	const bits = parseInt(sha256Hex(inOrder({ ...file, checksum: undefined })).slice(0, 8), 16) >>> 2;
@@ -15,7 +15,7 @@ export function checksumOf(file: object): string {
 	return `${digits.slice(0, 4)}-${digits.slice(4)}`;
 }
 
-/** A progress file that says whose it is. */
+/** Serialises a progress file with the learner's details and a checksum. */
 export function signedFile(
 	lessons: Readonly<Record<string, Progress>>,
 	signature: Signature,
@@ -25,22 +25,25 @@ export function signedFile(
 	return writeProgressFile(lessons, { ...signature, checksum }, attempts);
 }
 
-/** Whether a progress file is as it was saved. */
+/** Checks whether a progress file has been modified since it was saved. */
 export function stateOf(file: Readonly<Record<string, unknown>>): 'intact' | 'edited' | 'no checksum' {
 	const { checksum, ...signature } = signatureIn(file);
 	if (isTooDeep(file)) return 'edited';
 	if (checksum !== undefined) return checksumOf(file) === checksum ? 'intact' : 'edited';
-	// Whoever takes the checksum out of a file has edited it, too.
+	// Files with these fields are always saved with a checksum, so a missing checksum means an edit.
 	return signature.saved || signature.learner || signature.assignment ? 'edited' : 'no checksum';
 }
 
-/** Our files have about ten levels. Thousands would overflow the stack of whatever copies or stores them. */
+/**
+ * Returns true if a value is nested too deeply to copy or store without risking a stack overflow. Valid files have
+ * about ten levels.
+ */
 export function isTooDeep(value: unknown, levels = 100): boolean {
 	if (typeof value !== 'object' || value === null) return false;
 	return levels === 0 || Object.values(value).some((child) => isTooDeep(child, levels - 1));
 }
 
-/** JSON with all keys in alphabetical order. */
+/** Serialises a value as JSON with sorted keys. */
 function inOrder(value: unknown): string {
 	return JSON.stringify(value, (_, child: unknown) =>
 		typeof child === 'object' && child !== null && !Array.isArray(child)

@@ -3,7 +3,7 @@ import { sha256Hex } from '../../core/formats/sha256.ts';
 import type { Signature } from './progress-file.ts';
 import type { Progress } from './progress.ts';
 
-/** The steps of every lesson in its order; both sides of a code need the same. */
+/** The ordered step IDs of each lesson. A progress code can only be decoded with the lists that it was encoded with. */
 export type Steps = ReadonlyMap<string, readonly string[]>;
 
 export class CodeError extends Error {
@@ -13,12 +13,15 @@ export class CodeError extends Error {
 	}
 }
 
-/** Only letters and digits follow: chat programs make something else of other characters. */
+/** The prefix of a progress code. The rest is alphanumeric, because chat apps may alter other characters. */
 const START = 'swarmlab-2';
-/** Version 1 also wrote the zeros at the end of each lesson, and didn't say whose progress was loaded. */
+/**
+ * Matches the supported code versions. Version 1 kept each lesson's trailing zeros, and didn't record whose progress
+ * was imported.
+ */
 const KNOWN = /^swarmlab-[12]/i;
 const DIGITS = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz';
-/** Codes count minutes from here. */
+/** Timestamps in progress codes are minutes since this date. */
 const EPOCH_MS = Date.UTC(2026, 0);
 const MINUTE_MS = 60_000;
 const CHECK_BYTES = 3;
@@ -26,11 +29,11 @@ const MOST_OTHERS = 3;
 const LONGEST_NAME = 60;
 
 /**
- * Progress as a code that fits into a chat message: about 70 characters for three lessons. It has each step's state, but no
- * answers to predictions.
+ * Encodes progress as a short code for chat messages (about 70 characters for three lessons). It includes each step's
+ * state, but not answers.
  *
- * `swarmlab-2`, the number of digits that follow (two digits), and then bytes as one number in base 62: ID and name of the
- * learner, when it was made, the others whose progress was loaded, each lesson without the zeros at its end, and a checksum.
+ * The format is `swarmlab-2`, a two-digit length, and a base 62 payload. The payload holds the learner's ID and name, a
+ * timestamp, the names from imported progress, each lesson (without trailing zeros), and a checksum.
  */
 export function writeCode(lessons: Readonly<Record<string, Progress>>, signature: Signature, steps: Steps): string {
 	const bytes = new Bytes();
@@ -51,7 +54,7 @@ export function writeCode(lessons: Readonly<Record<string, Progress>>, signature
 		own.putNumber(last === 0 ? 0 : Math.max(0, saved - minutesAt(last)) + 1);
 		own.putNumber(tries[progress.step] ?? 0);
 		const flags = ids.flatMap((step) => [done, assisted, skipped].map((list) => list.includes(step)));
-		// Older versions neither write nor read this one.
+		// The last flag marks the open lesson. Older versions ignore it.
 		flags.push(id === signature.open);
 		for (let at = 0; at < flags.length; at += 8)
 			own.put(flags.slice(at, at + 8).reduce((byte, flag, bit) => byte | (Number(flag) << bit), 0));
@@ -65,7 +68,7 @@ export function writeCode(lessons: Readonly<Record<string, Progress>>, signature
 	return `${START}${DIGITS[Math.floor(digits.length / 62)]!}${DIGITS[digits.length % 62]!}${digits}`;
 }
 
-/** All codes in a text, such as a copied chat. Lines may have been broken within them. */
+/** Finds all progress codes in a text such as a chat log, including codes that wrap across lines. */
 export function codesIn(text: string): string[] {
 	const starts = [...text.matchAll(/\bswarmlab-\d/gi)];
 	return starts.map(({ 0: { length }, index }, i) => {
@@ -78,7 +81,11 @@ export function codesIn(text: string): string[] {
 const MOST_DIGITS = 62 * 62;
 const lengthIn = (digits: string): number => DIGITS.indexOf(digits[0] ?? '') * 62 + DIGITS.indexOf(digits[1] ?? '');
 
-/** @throws CodeError @returns `unknown`: how many of its lessons this page doesn't have, or has with other steps */
+/**
+ * Decodes a progress code. In the result, `unknown` counts the lessons that this site lacks or that have different
+ * steps.
+ * @throws CodeError if the code is damaged or from a newer version
+ */
 export function readCode(
 	code: string,
 	steps: Steps
@@ -136,14 +143,16 @@ const minutesAt = (time: number): number => Math.max(0, Math.floor((time - EPOCH
 const timeAt = (minutes: number): number => EPOCH_MS + minutes * MINUTE_MS;
 
 const SIGN_BYTES = 3;
-/** Changes with the lesson's steps, whose order the code relies on. */
+/**
+ * Hashes a lesson's ID and step IDs. Codes store steps by position, so a lesson with different steps must not match.
+ */
 const signOf = (lesson: string, steps: readonly string[]): string =>
 	sha256Hex([lesson, ...steps].join(' ')).slice(0, 2 * SIGN_BYTES);
 
 const hexOf = (bytes: readonly number[]): string => bytes.map((byte) => byte.toString(16).padStart(2, '0')).join('');
 const checkOf = (bytes: readonly number[]): string => sha256Hex(hexOf(bytes)).slice(0, 2 * CHECK_BYTES);
 
-/** The first 1 keeps zeros at the beginning. */
+/** Encodes bytes in base 62. A leading 1 is added to preserve leading zero bytes. */
 function digitsOf(bytes: readonly number[]): string {
 	let digits = '';
 	for (let rest = BigInt(`0x1${hexOf(bytes)}`); rest > 0n; rest /= 62n) digits = DIGITS[Number(rest % 62n)]! + digits;
@@ -155,7 +164,7 @@ function bytesIn(digits: string): number[] {
 	return (number.toString(16).slice(1).match(/../g) ?? []).map((hex) => parseInt(hex, 16));
 }
 
-/** Written from the start to the end, and read likewise. */
+/** A byte buffer for sequential writing and reading. */
 class Bytes {
 	private at = 0;
 
@@ -173,7 +182,7 @@ class Bytes {
 		for (const [byte] of hex.matchAll(/../g)) this.put(parseInt(byte, 16));
 	}
 
-	/** Seven bits in each byte; all but the last have the eighth. */
+	/** Writes a varint: seven bits per byte, with the high bit set on all but the last byte. */
 	putNumber(number: number): void {
 		for (; number > 127; number = Math.floor(number / 128)) this.put((number % 128) | 128);
 		this.put(number);
@@ -189,7 +198,7 @@ class Bytes {
 		return this.all[this.at++] ?? 0;
 	}
 
-	/** The next bytes on their own. Whatever is read beyond their end is zero. */
+	/** Reads the next `length` bytes into a separate buffer. Reading past a buffer's end returns zeros. */
 	part(length: number): Bytes {
 		return new Bytes(this.all.slice(this.at, (this.at += length)));
 	}

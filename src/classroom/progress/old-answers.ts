@@ -1,4 +1,7 @@
-/** Questions that have other choices since version 2, so that an old answer would be one that the learner didn't give. */
+/**
+ * Questions whose choices changed in format version 2. Older answers are dropped, because their indexes now mean
+ * different choices.
+ */
 const ASKED_ANEW = new Set([
 	'access-mesh/cost',
 	'deep-dive-backup/end',
@@ -7,8 +10,8 @@ const ASKED_ANEW = new Set([
 ]);
 
 /**
- * The answers of a lesson as the storage and progress files kept them in version 1: by the number of their block (`join/0`) or
- * as today (`join/predict`). No lesson had two predictions in a step when it did the former.
+ * Migrates a lesson's answers from format version 1, renaming keys such as `join/0` to `join/predict`. Keys can't
+ * collide, because no step had two predictions then.
  */
 export function answersOfVersion1(lesson: string, answers: object): Record<string, unknown> {
 	return Object.fromEntries(

@@ -1,8 +1,8 @@
 import type { InputAction, Recording } from '../../core/world/recording.ts';
 
 /**
- * A recording in a fifth of the room, since browsers only give a page a few megabytes: a key is `[ms since the input before,
- * index of its machine, what was typed]`, and any other input `[ms, input]`.
+ * A compact input, about a fifth of the normal size, to fit browser storage quotas. A keystroke is `[delay in ms,
+ * machine index, text]`, and any other input is `[delay in ms, input]`.
  */
 export type Packed = [number, number, string] | [number, InputAction];
 

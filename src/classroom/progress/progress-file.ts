@@ -2,35 +2,38 @@ import type { KeptAttempt } from './attempts.ts';
 import { answersOfVersion1 } from './old-answers.ts';
 import { isProgress, type Progress } from './progress.ts';
 
-/** The newest that can be read. Version 3 says whose progress was loaded, and has the recordings for an assignment. */
+/**
+ * The newest supported version of the progress file format. Version 3 added the sources of imported progress, and
+ * recordings for assignments.
+ */
 export const PROGRESS_VERSION = 3;
 
-/** By the lesson's ID. */
+/** Saved attempts by lesson ID. */
 export type Attempts = Readonly<Record<string, readonly KeptAttempt[]>>;
 
-/** What "Save progress to a file" writes: it can be opened on another computer, and by teachers. */
+/** The JSON file written by "Save progress to a file", for moving to another computer or submitting to a teacher. */
 interface ProgressFile extends Signature {
 	swarmlab: 'progress';
-	/** The oldest that will do, so that older pages can open what they understand. */
+	/** The lowest format version that can represent the content, so that older sites can open the file where possible. */
 	version: 2 | typeof PROGRESS_VERSION;
-	/** By the lesson's ID. */
+	/** Progress by lesson ID. */
 	lessons: Record<string, Progress>;
 	attempts?: Attempts;
 }
 
-/** Whose progress it is. Files have this since there are classes. */
+/** Metadata that identifies a progress file's owner and class. Early files don't have it. */
 export interface Signature {
-	/** `number`: their student number, if they've given one. */
+	/** The file's owner. `number` is their optional student number. */
 	learner?: { id: string; name: string; number?: string };
-	/** Its name. */
+	/** The name of the learner's class. */
 	class?: string;
-	/** The part of its link after `#/class/`, if the file is handed in for one. */
+	/** The assignment that the file is submitted for, as the part of its link after `#/class/`. */
 	assignment?: string;
-	/** ID of the lesson that was open last. Older versions didn't say. */
+	/** ID of the last opened lesson. Missing in older files. */
 	open?: string;
-	/** As in 2026-12-24T10:52:07.000Z. */
+	/** The time of saving, in ISO 8601 format. */
 	saved?: string;
-	/** Of everything else (checksum.ts). */
+	/** A checksum of the rest of the file (see checksum.ts). */
 	checksum?: string;
 }
 
@@ -49,11 +52,11 @@ export function writeProgressFile(
 		...(attempts && { attempts }),
 		...(checksum && { checksum })
 	};
-	// Each key that was pressed would take five lines.
+	// Don't pretty-print files with recordings, because every keystroke would take five lines.
 	return JSON.stringify(file, null, attempts ? '' : '\t');
 }
 
-/** @returns the progress by lesson, or undefined where the text is something else (a recording, say) */
+/** Parses a progress file into progress by lesson ID. Returns undefined if the text isn't a progress file. */
 export function readProgressFile(text: string): Record<string, Progress> | undefined {
 	try {
 		return progressIn(JSON.parse(text));
@@ -62,7 +65,7 @@ export function readProgressFile(text: string): Record<string, Progress> | undef
 	}
 }
 
-/** The same for a file that has been parsed. */
+/** Like `readProgressFile`, but takes parsed JSON. */
 export function progressIn(file: unknown): Record<string, Progress> | undefined {
 	if (typeof file !== 'object' || file === null) return undefined;
 	const { swarmlab, version, lessons } = file as Partial<Record<keyof ProgressFile, unknown>>;
@@ -79,7 +82,7 @@ function fromVersion1(lesson: string, progress: Progress): Progress {
 	return { ...progress, answers: answersOfVersion1(lesson, progress.answers) as Progress['answers'] };
 }
 
-/** What somebody edited may be anything. */
+/** Extracts a progress file's metadata. Invalid fields are dropped, because the file may have been edited by hand. */
 export function signatureIn(file: Readonly<Record<string, unknown>>): Signature {
 	const text = (value: unknown): string | undefined =>
 		typeof value === 'string' && value.trim() !== '' ? value.trim() : undefined;
@@ -99,6 +102,6 @@ export function signatureIn(file: Readonly<Record<string, unknown>>): Signature 
 	};
 }
 
-/** By the lesson's ID, as the file has them. `unpackAttempts` checks them. */
+/** Returns a file's unvalidated attempts by lesson ID. `unpackAttempts` validates them. */
 export const attemptsIn = ({ attempts }: Readonly<Record<string, unknown>>): Readonly<Record<string, unknown>> =>
 	typeof attempts === 'object' && attempts !== null ? { ...attempts } : {};

@@ -1,33 +1,33 @@
 import type { Step } from '../../core/lesson/lesson-types.ts';
 
 export interface Answer {
-	/** Index of the choice, -1 when it was skipped. */
+	/** Index of the selected choice, or -1 if the question was skipped. */
 	choice: number;
 	sure: 'guess' | 'fairly' | 'certain';
-	/** Trace number after which the answer can be seen. */
+	/** The trace sequence number after which the question's outcome can appear. */
 	at: number;
 }
 
-/** What is kept of a lesson on this computer, to go on with another day. */
+/** A learner's saved progress in one lesson. */
 export interface Progress {
-	/** ID of the step one was on. */
+	/** ID of the learner's current step. */
 	step: string;
-	/** IDs of the steps whose goals were reached, and of those that showed their solution. */
+	/** IDs of the completed steps. `assisted` lists the steps whose solution was revealed. */
 	done: string[];
 	assisted: string[];
-	/** IDs of the steps that were skipped, so that their commands ran by themselves. Older versions didn't keep them. */
+	/** IDs of the skipped steps, whose commands ran automatically. Missing in older data. */
 	skipped?: string[];
-	/** By `answerKey`. */
+	/** Answers to questions, keyed by `answerKey`. */
 	answers: Record<string, Pick<Answer, 'choice' | 'sure'>>;
-	/** The first choice for questions whose answer was changed or taken back since. Older versions didn't keep it. */
+	/** The original choice for each question whose answer was later changed or cleared. Missing in older data. */
 	first?: Record<string, number>;
-	/** When the goals of a step were reached, in milliseconds since 1970, by its ID. Older versions didn't keep it. */
+	/** Completion times in Unix milliseconds, by step ID. Missing in older data. */
 	reached?: Record<string, number>;
-	/** How many commands the learner ran in a step until then, by its ID. Older versions didn't keep it. */
+	/** The number of commands run in each step before completing it, by step ID. Missing in older data. */
 	tries?: Record<string, number>;
 	/**
-	 * The names in the files and codes that have brought steps here; '' for an edited file. They may be the learner's own, who
-	 * can type a name later. Older versions didn't keep them.
+	 * The owners of the files and codes from which progress was imported, with '' for an edited file. May include the
+	 * learner's own name. Missing in older data.
 	 */
 	from?: string[];
 }
@@ -38,18 +38,21 @@ export const isTexts = (value: unknown): value is string[] =>
 const isNumbers = (value: unknown): value is Record<string, number> =>
 	typeof value === 'object' && value !== null && Object.values(value).every(Number.isFinite);
 
-/** The key that an answer is stored under, so that editing the text around the question loses nothing. */
+/** Returns the storage key for an answer. It's based on IDs, so it survives edits to the lesson's text. */
 export function answerKey(step: Step, question: { id: string }): string {
 	return `${step.id}/${question.id}`;
 }
 
-/** Answers were once kept by `step/block`, the block's index in its step; no lesson had two predictions in one step then. */
+/**
+ * Migrates old `step/index` answer keys to `step/predict`. Keys can't collide, because no step had two predictions in
+ * that format.
+ */
 export function withAnswersByPrediction(progress: Progress): Progress {
 	const answers = Object.entries(progress.answers).map(([key, answer]) => [key.replace(/\/\d+$/, '/predict'), answer]);
 	return { ...progress, answers: Object.fromEntries(answers) as Progress['answers'] };
 }
 
-/** The progress of a lesson whose author has given some steps new IDs. */
+/** Migrates progress to a lesson's current step IDs, using each step's former IDs in `was`. */
 export function withNewNames(progress: Progress, steps: readonly { id: string; was?: readonly string[] }[]): Progress {
 	const names = new Map(steps.flatMap(({ id, was = [] }) => was.map((old) => [old, id])));
 	if (names.size === 0) return progress;
@@ -72,7 +75,7 @@ export function withNewNames(progress: Progress, steps: readonly { id: string; w
 	};
 }
 
-/** Whether what lies in the browser's storage is a progress; another version may have written it, or a person. */
+/** Validates stored progress, which may come from another version or have been edited by hand. */
 export function isProgress(value: unknown): value is Progress {
 	if (typeof value !== 'object' || value === null) return false;
 	const {
@@ -107,7 +110,10 @@ function isAnswer(value: unknown): boolean {
 	return Number.isInteger(choice) && ['guess', 'fairly', 'certain'].includes(sure as string);
 }
 
-/** Notes the answers that `after` has changed or dropped. Teachers want to know what somebody thought at first. */
+/**
+ * Records in `first` the answers that `after` changes or removes, so that teachers can see the learner's original
+ * choices.
+ */
 export function withFirstAnswers(before: Progress | undefined, after: Progress): Progress {
 	const gone = Object.entries(before?.answers ?? {})
 		.map(([key, { choice }]) => [key, choice] as const)
@@ -115,7 +121,10 @@ export function withFirstAnswers(before: Progress | undefined, after: Progress):
 	return gone.length > 0 ? { ...after, first: { ...Object.fromEntries(gone), ...after.first } } : after;
 }
 
-/** Nothing that was reached in either is lost; where one was and what one answered is taken from the file. */
+/**
+ * Merges imported progress into local progress. Completed steps are combined. For the current step and conflicting
+ * answers, the import wins.
+ */
 export function mergeProgress(mine: Progress | undefined, theirs: Progress): Progress {
 	if (!mine) return theirs;
 	const union = (a: readonly string[] = [], b: readonly string[] = []): string[] => [...new Set([...a, ...b])];

@@ -3,7 +3,7 @@ import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import { readRecording, type Input, type Recording } from '../../core/world/recording.ts';
 import type { Packed } from './pack.ts';
 
-/** What a stored simulation is continued from. @returns undefined if it's gone, or if this version can't read it */
+/** Loads a saved recording. Returns undefined if it's missing or unreadable. */
 export function keptRecording(
 	worlds: { recording(id: string): string | undefined },
 	id: string
@@ -16,7 +16,10 @@ export function keptRecording(
 	}
 }
 
-/** Also reads recordings that aren't packed. @throws RecordingError */
+/**
+ * Parses a packed or unpacked recording.
+ * @throws RecordingError if the recording is invalid
+ */
 export function unpackRecording(text: string): Recording {
 	const { inputs, ...rest } = JSON.parse(text) as Omit<Recording, 'inputs'> & { inputs: (Packed | Input)[] };
 	let t = 0;
@@ -29,7 +32,10 @@ export function unpackRecording(text: string): Recording {
 	return readRecording(JSON.stringify({ ...rest, inputs: whole }));
 }
 
-/** Whether a recording is of the lesson's machines; its author may have changed them. It keeps its own files, addresses and Docker. */
+/**
+ * Returns true if a recording has the lesson's current seed and machines. Files, addresses and the Docker version may
+ * differ.
+ */
 export function isOfLesson(recording: Recording, lesson: Lesson): boolean {
 	const start = ({ seed, cluster }: Recording): string =>
 		JSON.stringify([seed, { ...cluster, files: undefined, network: undefined }]);

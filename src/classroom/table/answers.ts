@@ -3,11 +3,11 @@ import type { ChoiceOrder } from '../../core/lesson/questions/shown-order.ts';
 import { answerKey, withAnswersByPrediction, withNewNames } from '../progress/progress.ts';
 import type { Report } from '../uploads/report.ts';
 
-/** How a class has answered one question. */
+/** The class's answers to one question. */
 export interface Tally {
 	key: string;
 	type: 'predict' | 'quiz';
-	/** Index of its step. */
+	/** Index of the step that contains the question. */
 	step: number;
 	ask: string;
 	choices: (Choice & { names: string[] })[];
@@ -16,7 +16,9 @@ export interface Tally {
 	skipped: number;
 }
 
-/** The questions that somebody has come to. First answers count, because a quiz lets you try until you're right. */
+/**
+ * Tallies each question that at least one learner has reached. Only first answers count, because quizzes allow retries.
+ */
 export function talliesOf({ id, steps }: Pick<Lesson, 'id' | 'steps'>, reports: readonly Report[]): Tally[] {
 	const learners = reports.flatMap((report) => {
 		const own = report.lessons[id];

@@ -1,12 +1,12 @@
 import { normalizeName } from '../../core/grading/assignment.ts';
 import { isSamePerson, wordsOf } from '../../core/grading/names.ts';
 
-/** The same for a name in another order, or without its accents. */
+/** Normalises a name so that word order and accents don't matter. */
 const looseName = (name: string): string => wordsOf(name).sort().join(' ') || name;
 
 const hanIn = (name: string): string => name.replace(/\P{sc=Han}/gu, '');
 
-/** Compares a roster with the names that learners have typed. Each learner stands for one entry at most. */
+/** Matches the names that learners have entered against a roster. Each learner matches at most one entry. */
 export function attendanceOf(
 	roster: readonly string[],
 	learners: readonly string[]
@@ -21,7 +21,8 @@ export function attendanceOf(
 			return at < 0;
 		});
 	}
-	// "Ana" is Ana Lima unless another Ana is missing, too. But 王明 isn't short for 王小明.
+	// Accept unambiguous partial names, such as "Ana" for Ana Lima. Chinese names must match exactly: 王明 isn't short for
+	// 王小明.
 	const words = new Map(missing.map((name) => [name, looseName(name).split(' ')]));
 	const strangers = unlisted.filter((typed) => {
 		const own = looseName(typed).split(' ');

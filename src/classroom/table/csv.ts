@@ -5,8 +5,8 @@ import { sourceOf, type ClassLesson, type Marked } from './standing.ts';
 type Cell = string | number;
 
 /**
- * The table for spreadsheets: one row per learner, a column with the number of steps done for each lesson, and the verdict.
- * @param hasPoints whether it's about an assignment
+ * Exports the class table as CSV, with one row per learner.
+ * @param hasPoints true to add the points columns for an assignment
  */
 export function classCsv(
 	standings: readonly Marked[],
@@ -15,7 +15,7 @@ export function classCsv(
 	t: ClassTexts,
 	hasPoints = false
 ): string {
-	// These come last, and only if they're needed, so that all other columns stay where spreadsheets expect them.
+	// Optional columns go last, so that the other columns have fixed positions.
 	const extras = [
 		{ title: t.marks.csv.id, cells: standings.map(({ row }) => identifier(row.account?.id)) },
 		{ title: t.marks.csv.number, cells: standings.map(({ row }) => identifier(row.number)) },
@@ -82,7 +82,7 @@ export function classCsv(
 	return writeCsv([head, ...rows]);
 }
 
-/** With a byte order mark, without which Excel takes UTF-8 for an older encoding (RFC 4180 for the rest). */
+/** Formats rows as RFC 4180 CSV. Adds a byte order mark, which Excel needs to recognise UTF-8. */
 export function writeCsv(rows: readonly (readonly Cell[])[]): string {
 	const quoted = (cell: Cell): string => {
 		const text = oneLine(String(cell));
@@ -91,22 +91,24 @@ export function writeCsv(rows: readonly (readonly Cell[])[]): string {
 	return `\ufeff${rows.map((row) => `${row.map(quoted).join(',')}\r\n`).join('')}`;
 }
 
-/** Without control characters, and without those that change the direction of the text after them. */
+/** Replaces control characters, line breaks and bidirectional formatting characters with spaces. */
 const oneLine = (text: string): string => text.replace(/[\p{Cc}\u2028-\u202e\u2066-\u2069]+/gu, ' ').trim();
 
-/** Platforms wouldn't recognise an ID with an apostrophe, so it only gets one if a spreadsheet would change it. */
+/**
+ * Escapes an ID only if a spreadsheet would alter it, because learning platforms don't recognise IDs with a leading
+ * apostrophe.
+ */
 const identifier = (id = ''): string => (/^(0|[1-9]\d{0,10})$/.test(id) ? id : typed(id));
 
-/** As spreadsheets read it in any country. */
+/** Formats a local time as `YYYY-MM-DD HH:MM`, which spreadsheets parse in any locale. */
 export function dateOf(time: number): string {
 	const local = new Date(time - new Date(time).getTimezoneOffset() * 60_000);
 	return local.toISOString().slice(0, 16).replace('T', ' ');
 }
 
 /**
- * What somebody has typed stays text. Spreadsheets would calculate `=1+1` and turn the student number 007 into 7; with an
- * apostrophe in front they don't, as if it had been typed there. Some also take full-width signs for formulas.
- * (OWASP, "CSV Injection")
+ * Prefixes user input with an apostrophe if a spreadsheet would treat it as a formula or number, such as `=1+1` or
+ * `007`. Full-width signs can also start formulas. Source: OWASP, "CSV Injection".
  */
 function typed(text: string): string {
 	const line = oneLine(text);

@@ -1,4 +1,5 @@
-// What the teacher has changed in the table. Rows change as files come in, so decisions are kept with the files.
+// The teacher's manual changes to the class table. They're stored per file, because rows are regrouped whenever files
+// are added.
 import { assignmentKey, type Assignment } from '../../core/grading/assignment.ts';
 import type { Verdict } from '../../core/grading/marks.ts';
 import { reportKey } from '../uploads/report-keys.ts';
@@ -6,29 +7,29 @@ import type { Report } from '../uploads/report.ts';
 
 export interface Correction {
 	verdict: Verdict;
-	/** Without them, they follow from the verdict and the replay. */
+	/** The teacher's points. If undefined, points are calculated from the verdict and the replay. */
 	points?: number | undefined;
 	note: string;
-	/** The key of the report that the teacher was looking at. */
+	/** The key of the report that the correction was made for. */
 	of: string;
 }
 
 export interface Decision {
-	/** Files with the same label are one row. */
+	/** Files with the same label are grouped into one row. */
 	label?: string;
 	made?: 'merged' | 'split';
 	isRemoved?: boolean;
-	/** By the assignment's key. */
+	/** Corrections by assignment key. */
 	corrections?: Readonly<Record<string, Correction | undefined>>;
 }
 
-/** By `reportKey`. */
+/** The teacher's decisions, keyed by `reportKey`. */
 export type Decisions = ReadonlyMap<string, Decision>;
 
-/** Gives the decisions that are new, from all that there are. */
+/** Takes the current decisions, and returns the entries to add or replace. */
 export type Change = (before: Decisions) => [string, Decision][];
 
-/** A row. */
+/** The reports that make up one row of the class table. */
 interface Files {
 	report: Report;
 	others: readonly Report[];
@@ -40,7 +41,7 @@ function forAll(keys: readonly string[], change: (old: Decision, key: string) =>
 	return (before) => keys.map((key) => [key, { ...before.get(key), ...change(before.get(key) ?? {}, key) }]);
 }
 
-/** @param correction undefined takes it back */
+/** @param correction the new correction, or undefined to remove it */
 export function correct(
 	row: Files,
 	assignment: Assignment | undefined,
@@ -57,7 +58,7 @@ export const setRemoved = (row: Files, isRemoved: boolean): Change => forAll(key
 export const merge = (one: Files, other: Files): Change =>
 	forAll([one, other].flatMap(keysOf), () => ({ label: reportKey(one.report), made: 'merged' }));
 
-/** Gives one of a row's other files a row of its own. It only takes along the corrections that were made for it. */
+/** Moves a report from a row into a new row, together with the corrections made for that report. */
 export function split(row: Files, report: Report): Change {
 	const leaving = reportKey(report);
 	return forAll(keysOf(row), ({ corrections = {} }, key) => ({

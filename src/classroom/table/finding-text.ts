@@ -2,7 +2,7 @@ import type { Finding } from '../../core/grading/submission.ts';
 import type { MarkTexts } from '../../languages/en/class/marks.ts';
 import type { ClassLesson, Marked } from './standing.ts';
 
-/** A finding as a sentence or two for the teacher. */
+/** Formats a grading finding as text for the teacher. */
 export function findingText(finding: Finding, lessons: readonly ClassLesson[], { findings: t }: MarkTexts): string {
 	const title = 'lesson' in finding ? (lessons.find(({ id }) => id === finding.lesson)?.title ?? finding.lesson) : '';
 	switch (finding.kind) {
@@ -49,7 +49,7 @@ export function findingText(finding: Finding, lessons: readonly ClassLesson[], {
 	}
 }
 
-/** What the teacher has changed in a row, as sentences. */
+/** Describes the teacher's changes to a row, as a list of sentences. */
 export function changeTexts({ row, mark, calculated }: Marked, { changes: t, verdicts }: MarkTexts): string[] {
 	const { made, correction, key } = row;
 	const changes = [

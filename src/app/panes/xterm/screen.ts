@@ -20,22 +20,24 @@ import { scrollByTouch } from './touch-scroll.ts';
 import { LOOK_BACK, SCROLLBAR, Viewport } from './viewport.ts';
 
 const SCROLLBACK = 5000;
-/** No table makes a terminal wider than this. */
+/** The maximum width to which a terminal grows to fit a table. */
 const MOST_COLUMNS = 400;
-/** Characters. The browser's storage has to hold them beside the recordings. */
+/**
+ * Maximum characters of screen text to save per terminal. Browser storage is limited, and also holds the recordings.
+ */
 const MOST_STORED = 3000;
 
-/** What all terminals of a world have in common. */
+/** State shared by all terminals of a session. */
 interface Shared {
 	readonly listener: ScreenListener;
 	readonly look: ScreenLook;
-	/** Between two worlds. */
+	/** True while a new simulation is starting. */
 	readonly isStarting: boolean;
-	/** Writes at once, or as soon as xterm knows how wide all characters are and the notes in the text are translated. */
+	/** Calls `write` as soon as the Unicode addon and translations that the text needs have loaded. */
 	inTurn(text: string, write: (shown: string) => void): void;
 }
 
-/** The xterm of one machine. */
+/** One machine's xterm.js terminal. */
 export class Screen {
 	readonly terminal: Terminal;
 	readonly viewport: Viewport;
@@ -44,15 +46,18 @@ export class Screen {
 	private readonly spoken: Spoken;
 	private readonly echo: LocalEcho;
 	private readonly edited: EditedLines;
-	/** A command of the lesson is typed: what the step quotes from its output, and the number of its line once it stands there. */
+	/**
+	 * Set while waiting for a lesson command to finish. `quotes` is the output that the lesson mentions, and `line` is
+	 * the number of the command's prompt.
+	 */
 	private awaited: { line?: number; quotes: readonly string[] } | undefined;
-	/** What stood at the prompt when it was last read. */
+	/** The command line's text at the last check. */
 	private typed = '';
-	/** The number of the last prompt that was read. */
+	/** The prompt count at the last check, used to detect a new prompt. */
 	private prompts = 0;
 	/** Chunks of output that xterm hasn't drawn yet. */
 	private undrawn = 0;
-	/** Columns that there's room for. */
+	/** The number of columns that fit in the container. */
 	private room: number;
 	private isDisposed = false;
 
@@ -71,10 +76,10 @@ export class Screen {
 		this.edited = new EditedLines(terminal);
 		terminal.registerLinkProvider({ provideLinks: (row, callback) => callback(linksIn(terminal, row, listener)) });
 		terminal.onData((text) => {
-			// xterm answers the queries in replayed output, but the recording has those answers already.
+			// Drop xterm's replies to queries in replayed output, because the recording already contains them.
 			if (shared.isStarting) return;
 			if (text !== '\r') this.awaited = undefined;
-			// A screen reader hears what the shell prints.
+			// Only echo locally if no output is pending. Screen reader mode uses the shell's own echo.
 			const isDrawn = this.undrawn === 0 && !this.writer.isBusy;
 			if (isDrawn && !shared.look.reader) this.echo.type(text);
 			this.send(text);
@@ -89,12 +94,12 @@ export class Screen {
 		});
 	}
 
-	/** `shared.look` has changed. */
+	/** Applies the display options that differ from `before`. */
 	takeLook(before: ScreenLook): void {
 		const { ground, scale, reader } = this.shared.look;
 		const { options } = this.terminal;
 		if (ground !== before.ground) options.theme = TERMINAL_THEMES[ground];
-		// The terminal's place changes with it, so it's fitted anew.
+		// The container scales too, which triggers a refit.
 		if (scale !== before.scale) options.fontSize = FONT_SIZE * scale;
 		if (reader === before.reader) return;
 		options.screenReaderMode = reader;
@@ -109,14 +114,14 @@ export class Screen {
 			this.shared.listener.drawn(this.machine, text.length);
 			if (--this.undrawn === 0) this.read();
 		};
-		// xterm would draw the line again.
+		// Skip an empty write, because xterm.js would still redraw the line.
 		if (rest === '') drawn();
 		else this.shared.inTurn(rest, (shown) => this.writer.write(shown, drawn));
 	}
 
 	/**
-	 * Shows what the machine had printed at another moment.
-	 * @param before what's shown of it, if that's known
+	 * Replaces the screen with the machine's output at another point in history.
+	 * @param before the output currently shown, if known, so that only the difference is written
 	 */
 	rewrite(text: string, before?: string): void {
 		const isMore = before !== undefined && text.startsWith(before);
@@ -129,17 +134,17 @@ export class Screen {
 		);
 	}
 
-	/** Once the next command has ended, its output is shown from the beginning, or from one of these quotes. */
+	/** After the next command finishes, scrolls to the start of its output or to the first of the `quotes`. */
 	showFrom(quotes: readonly string[]): void {
 		this.awaited = { quotes };
 	}
 
-	/** A new world: a blank screen in the same place. */
+	/** Clears the screen for a new simulation. */
 	clear(): void {
 		this.awaited = undefined;
 		this.echo.takeBack();
 		this.terminal.reset();
-		// What the last world printed may not be drawn yet. This clears it away when it is.
+		// Also queue a reset, because output from the previous simulation may still be pending.
 		this.shared.inTurn('\x1bc', (reset) => this.writer.write(reset));
 		this.spoken.skip();
 	}
@@ -149,14 +154,14 @@ export class Screen {
 		this.terminal.dispose();
 	}
 
-	/** Puts the terminal into `place`. @returns whether it's in the page for the first time */
+	/** Mounts the terminal in the given element. Returns true the first time. */
 	open(place: HTMLElement): boolean {
 		const { terminal } = this;
 		const { listener } = this.shared;
 		if (terminal.element) {
 			if (terminal.element.parentElement === place) return false;
 			place.replaceChildren(terminal.element);
-			// Rows that xterm drew just after it left the page have gaps, because it couldn't measure their letters.
+			// Redraw, because rows rendered while the terminal was detached have the wrong character spacing.
 			terminal.refresh(0, terminal.rows - 1);
 			return false;
 		}
@@ -166,7 +171,7 @@ export class Screen {
 		scrollByTouch(terminal, element);
 		this.viewport.open(element);
 		this.muteXterm();
-		// ⌘C, or Copy in the browser's menu. xterm only handles it if something is selected.
+		// Handle the browser's Copy command when nothing is selected. xterm.js only handles it for a selection.
 		element.addEventListener('copy', (event) => {
 			if (terminal.hasSelection()) return;
 			const text = textToCopy(terminal);
@@ -177,28 +182,31 @@ export class Screen {
 		terminal.textarea?.addEventListener('paste', (event) => {
 			listener.pasted(this.machine, event.clipboardData?.getData('text/plain') ?? '');
 		});
-		// The Tab that leaves is let go elsewhere; xterm would hold it for pressed and drop what comes without a key
-		// (dictation, a panel of signs) until the next one.
+		// Fake a keyup on blur, because the keyup for Tab goes to the next element. Otherwise xterm.js assumes that a key
+		// is still down, and drops input from dictation or character pickers.
 		terminal.textarea?.addEventListener('blur', () => {
 			terminal.textarea?.dispatchEvent(new KeyboardEvent('keyup', { key: 'Shift', keyCode: 16 }));
 		});
 		return true;
 	}
 
-	/** xterm draws no cursor before the first focus; a terminal that waits has a hollow one. These events move no focus. */
+	/**
+	 * Makes xterm.js draw its cursor, which it doesn't do before the first focus. The synthetic events don't move the
+	 * real focus.
+	 */
 	drawCursor(): void {
 		this.terminal.textarea?.dispatchEvent(new FocusEvent('focus'));
 		this.terminal.textarea?.dispatchEvent(new FocusEvent('blur'));
 	}
 
 	/**
-	 * Makes as many rows as there's room for, and as many columns, or more if a table needs them: tables aren't wrapped but
-	 * scrolled sideways. The machine is told, so `stty size` says the same. Does nothing while the terminal is hidden.
+	 * Fits the terminal to its container, and reports the new size to the machine. Adds columns for wide tables, so that
+	 * they scroll instead of wrapping. Does nothing while hidden.
 	 */
 	fit(table?: number): void {
 		const { terminal, viewport } = this;
 		const place = terminal.element?.parentElement;
-		// A world that starts replays its own sizes. `announce` tells it ours.
+		// A starting simulation replays its recorded sizes, so don't resize until it has started.
 		if (!place || place.clientWidth < 40 || place.clientHeight < 20 || this.shared.isStarting) return;
 		const size = this.fitter.proposeDimensions();
 		if (!size || !Number.isFinite(size.cols) || !Number.isFinite(size.rows)) return;
@@ -214,24 +222,24 @@ export class Screen {
 		else viewport.tell();
 	}
 
-	/** Tells a new world how large the screen is. */
+	/** Sends the terminal's size to a newly started simulation. */
 	announce(): void {
 		const { size } = this.writer;
 		this.fit();
-		// Another size has just been told.
+		// If the size changed, `fit` has already reported it.
 		if (this.terminal.element && this.writer.size === size)
 			this.shared.listener.resized(this.machine, size.columns, size.rows);
 	}
 
-	/** Puts text where typing would go; several lines as a paste, so that the shell takes them as one. */
+	/** Sends text as if it were typed. Multi-line text is sent as a paste, so that the shell treats it as one input. */
 	type(text: string): void {
-		// As xterm pastes, which only a terminal that has been shown can do.
+		// Emulate xterm's `paste`, which only works after the terminal has been opened.
 		const lines = text.replace(/\r?\n/g, '\r');
 		const isPaste = text.length > 1 && lines !== text && this.terminal.modes.bracketedPasteMode;
 		this.send(isPaste ? `\x1b[200~${lines}\x1b[201~` : lines);
 	}
 
-	/** Gives keys to the machine, and brings the prompt back into view. */
+	/** Sends keys to the machine, and scrolls the cursor into view. */
 	send(keys: string): void {
 		this.shared.listener.input(this.machine, keys);
 		this.viewport.showCursor();
@@ -247,7 +255,7 @@ export class Screen {
 		return linesFrom(this.terminal, cursorRow(this.terminal)).at(-1)?.text ?? '';
 	}
 
-	/** What is on the visible screen, without the blank ends of lines. */
+	/** The text on the screen, without trailing whitespace. */
 	get text(): string {
 		const buffer = this.terminal.buffer.active;
 		const lines: string[] = [];
@@ -257,30 +265,31 @@ export class Screen {
 		return lines.join('\n').trimEnd();
 	}
 
-	/** The visible text with the space behind its last prompt, short enough to be stored for each machine. */
+	/** The screen's text, truncated for storage. The space after the last prompt is preserved. */
 	get lastRows(): string {
 		const rows = this.text.split('\n');
 		while (rows.join('').length > MOST_STORED) rows.shift();
 		return rows.join('\n').replace(/[$#]$/, '$& ');
 	}
 
-	/** Looks at what was printed: for the line that's being edited, wide tables and tokens, and to read it out. */
+	/** Scans new output for the command line, wide tables and tokens, and announces it to screen readers. */
 	private read(): void {
-		// xterm still calls back for what was written before.
+		// Callbacks of earlier writes can still fire after disposal.
 		if (this.isDisposed) return;
 		const { terminal, machine } = this;
 		const { listener, look } = this.shared;
 		if (look.reader && terminal.element?.isConnected) this.spoken.printed();
 		const edited = this.edited.current;
 		listener.edits(machine, edited);
-		// The page may have typed it, and the terminal may have had another size then.
+		// Scroll to the cursor when the line changes, because the terminal may have been resized since the page typed into
+		// it.
 		if (edited?.text && edited.text !== this.typed) this.viewport.showCursor();
 		this.typed = edited?.text ?? '';
 		if (terminal.buffer.active.type !== 'normal') return;
 		const lines = linesFrom(terminal, cursorRow(terminal) - LOOK_BACK).map(({ text }) => text);
 		const token = findToken(lines);
 		if (token) listener.token(machine, token);
-		// More of this line is to come.
+		// Don't resize while a wrapped line is still being printed.
 		const isWrapped = !edited && terminal.buffer.active.getLine(cursorRow(terminal))?.isWrapped;
 		const table = widestTable(lines, this.room);
 		if (!isWrapped && Math.max(this.room, Math.min(table, MOST_COLUMNS)) !== this.writer.size.columns) this.fit(table);
@@ -292,7 +301,7 @@ export class Screen {
 		if (edited.text !== '') awaited.line ??= this.edited.count;
 		if (awaited.line === undefined || awaited.line === this.edited.count) return;
 		this.awaited = undefined;
-		// Once the terminal is wider, the lines are in other rows.
+		// Wait for any pending resize, because it moves lines to different rows.
 		this.writer.write('', () => this.showQuoted(awaited.quotes));
 	}
 
@@ -303,7 +312,10 @@ export class Screen {
 		if (row !== undefined) this.viewport.showRow(row);
 	}
 
-	/** xterm reads out single characters and stops after 20 lines. `Spoken` does it instead. */
+	/**
+	 * Disables xterm's live region, which announces single characters and stops after 20 lines. `OutputAnnouncer`
+	 * replaces it.
+	 */
 	private muteXterm(): void {
 		this.terminal.element?.querySelector('.live-region')?.setAttribute('aria-live', 'off');
 	}
@@ -317,7 +329,7 @@ function newTerminal({ ground, reader, scale }: ScreenLook): Terminal {
 		cursorBlink: !matchMedia('(prefers-reduced-motion: reduce)').matches,
 		cursorStyle: 'block',
 		cursorInactiveStyle: 'outline',
-		// Whoever embeds a lab can choose another one (embed/overrides.ts).
+		// An embed's host page can override the font (see embed/overrides.ts).
 		fontFamily: document.documentElement.style.getPropertyValue('--mono') || FONT,
 		fontSize: FONT_SIZE * scale,
 		fontWeightBold: 600,

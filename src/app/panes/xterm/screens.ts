@@ -11,39 +11,39 @@ import type { Sight, Way } from './sight.ts';
 export interface ScreenListener {
 	input(machine: string, text: string): void;
 	resized(machine: string, columns: number, rows: number): void;
-	/** So many characters have been drawn. */
+	/** Called when `length` characters of output have been rendered. */
 	drawn(machine: string, length: number): void;
-	/** Text that was pasted, before it is sent. */
+	/** Called with pasted text before it's sent to the machine. */
 	pasted(machine: string, text: string): void;
-	/** What stands at the prompt now; undefined: there's no prompt. */
+	/** Called with the current command line, or undefined if there's no prompt. */
 	edits(machine: string, line: EditedLine | undefined): void;
-	/** Names in a line that have a mark in a diagram. */
+	/** Finds the machines, services and tasks that are named in a line. */
 	mentions(text: string): Mention[];
-	/** The pointer is over such a name; undefined: over none. */
+	/** Called when the pointer enters a linked name, and with undefined when it leaves. */
 	over(thing: Thing | undefined): void;
-	/** Such a name was clicked. */
+	/** Called when a linked name is clicked. */
 	picked(thing: Thing): void;
-	/** The last token among what is shown. */
+	/** Called with the last token found in the terminal's recent output. */
 	token(machine: string, token: Token): void;
-	/** What a screen reader should read out. `more`: lines that were left out. */
+	/** Announces text to screen readers. `more` is the number of omitted lines. */
 	say(machine: string, text: string, more: number): void;
-	/** So many lines were copied; undefined: the browser refused. */
+	/** Called with the number of copied lines, or undefined if the browser denied clipboard access. */
 	copied(lines: number | undefined): void;
-	/** F2 was pressed: types the token of another machine. @returns whether there's one */
+	/** Handles F2 by typing a token from another terminal. Returns false if there's no token. */
 	carry(machine: string): boolean;
 }
 
 export interface ScreenLook {
 	ground: 'light' | 'dark';
-	/** For screen readers. */
+	/** True in screen reader mode. */
 	reader: boolean;
-	/** How much larger than usual letters are. */
+	/** The font size multiplier. */
 	scale: number;
-	/** Of Swarmlab's own notes. */
+	/** The language of Swarmlab's own notes in the terminal. */
 	language: Language;
 }
 
-/** The terminals of one world: `LiveScreens`, which has xterm, and until that has loaded, what it has to do then. */
+/** A proxy for `LiveScreens` that queues calls until xterm.js has loaded. */
 export class Screens {
 	private live: LiveScreens | undefined;
 	private readonly waiting: ((live: LiveScreens) => void)[] = [];
@@ -66,7 +66,7 @@ export class Screens {
 		this.do((live) => live.of(machine).rewrite(text, before));
 	}
 
-	/** What's printed next won't be scrolled past its beginning, or past what the lesson quotes from it. */
+	/** After the next command finishes, scrolls to the start of its output or to the first of the `quotes`. */
 	showFrom(machine: string, quotes: readonly string[]): void {
 		this.do((live) => live.of(machine).showFrom(quotes));
 	}
@@ -97,7 +97,7 @@ export class Screens {
 	}
 
 	focus(machine: string): void {
-		// After a reload, a preview takes the keys until the cluster has caught up.
+		// After a reload, the preview receives keyboard input until the replay has finished.
 		const preview = document.querySelector<HTMLElement>(`[data-preview="${CSS.escape(machine)}"] textarea`);
 		if (preview) preview.focus();
 		else this.do((live) => live.focus(machine));
@@ -107,7 +107,7 @@ export class Screens {
 		this.do((live) => live.of(machine).type(text));
 	}
 
-	/** Takes what was typed before the terminal was there. */
+	/** Sends input that was typed into the placeholder terminal. */
 	receive(machine: string, { text, pasted }: Typed): void {
 		if (pasted !== undefined) this.listener.pasted(machine, pasted);
 		this.do((live) => live.of(machine).send(text));
@@ -121,12 +121,12 @@ export class Screens {
 		this.ready?.of(machine).viewport.showCursor();
 	}
 
-	/** Tells what's in view of the terminal in `place`. @returns how to stop */
+	/** Subscribes to changes of a terminal's viewport. Returns an unsubscribe function. */
 	watch(machine: string, place: HTMLElement, watcher: (sight: Sight) => void): () => void {
 		return this.ready?.of(machine).viewport.watch(place, watcher) ?? (() => {});
 	}
 
-	/** Told whenever the screen has changed. @returns how to stop */
+	/** Calls the listener after each render. Returns an unsubscribe function. */
 	onDrawn(machine: string, listener: () => void): () => void {
 		const drawn = this.ready?.of(machine).terminal.onRender(listener);
 		return () => drawn?.dispose();
@@ -141,7 +141,7 @@ export class Screens {
 	}
 
 	clear(): void {
-		// Not yet a reason to load them: a new sandbox draws its page first.
+		// Don't load xterm.js just to clear the screens, so that a new sandbox renders its page first.
 		if (this.ready) this.ready.clear();
 		else this.waiting.push((live) => live.clear());
 	}
@@ -158,7 +158,7 @@ export class Screens {
 		const { ready } = this;
 		if (ready) return what(ready);
 		this.waiting.push(what);
-		// If it can't be loaded, the page says so, and the next call tries again.
+		// A load failure is reported elsewhere, and the next call retries.
 		TERMINAL.request().then(
 			() => void this.ready,
 			() => {}

@@ -1,23 +1,23 @@
-/** What can be seen of a terminal, and what can't. */
+/** Describes which parts of a terminal are visible and which are scrolled out of view. */
 export interface Sight {
-	/** Pixels. */
+	/** Row height in pixels. */
 	rowHeight: number;
 	rows: number;
-	/** Rows from the top that have something in them. */
+	/** The number of visible rows up to the cursor or the last non-empty row. */
 	used: number;
 	/** Rows of the last command's output that are above the view. */
 	above: number;
 	/** Rows below the view. */
 	below: number;
-	/** Rows that go on beyond the right edge. */
+	/** Indexes of the visible rows that extend past the right edge. */
 	cut: readonly number[];
-	/** Headings of the columns there. */
+	/** Headings of the table columns that extend past the right edge. */
 	hidden: readonly string[];
 	/** Pixels of the terminal beyond the right edge. */
 	beyond: number;
-	/** Whether something is beyond the left edge. */
+	/** True if the terminal is scrolled horizontally. */
 	isScrolled: boolean;
-	/** For each row, the cell that stays at the left edge; '' for none. */
+	/** For each row, the text pinned to the left edge during horizontal scrolling, or ''. */
 	kept: readonly string[];
 }
 

@@ -3,27 +3,27 @@ import { splitAtSizeMarks, type TerminalSize } from '../../../core/shell/termina
 import { resizeWithCursor } from './resize-with-cursor.ts';
 import { writeInParts } from './write-in-parts.ts';
 
-/** Moves the cursor or erases something. All other text comes out right at any size. */
+/** Matches cursor movement and erase sequences, whose effect depends on the terminal's size. */
 const NEEDS_SIZE = /\r(?![\r\n])|\x08|\x1b\[[\d;]*[@A-PSTXdfr]/;
 
 /**
- * A line of progress that's too long runs over into the row where the next prompt goes. Unless that row is erased, xterm takes
- * the prompt for the end of that line. A prompt begins by asking for marks around pastes.
+ * Erases the row before each prompt (detected by the bracketed paste sequence). Otherwise, if a long progress line has
+ * wrapped into that row, xterm.js treats the prompt as its continuation.
  */
 const withClearPrompts = (text: string): string => text.replaceAll('\x1b[?2004h', '\x1b[K$&');
 
 /**
- * Writes to a terminal, and gives it its size. Output can be for another size than the terminal has now: after a reload, in
- * somebody's link or in the past. It's drawn at the size that it was printed for, and then wrapped anew.
+ * Serialises a terminal's writes and resizes. Replayed output may have been printed for a different terminal size, so
+ * it's rendered at that size and then reflowed.
  */
 export class SizedWriter {
-	/** The size that the terminal has whenever everything is drawn. */
+	/** The size that the terminal returns to after all output is written. */
 	private own: TerminalSize;
-	/** What the last mark in the output said. A real machine's output has none. */
+	/** The size from the latest size marker in the output. Output from real machines has no markers. */
 	private printedFor: TerminalSize | undefined;
-	/** The size that the next text would be drawn at. */
+	/** The terminal's size after all queued resizes. */
 	private planned: TerminalSize;
-	/** What has to wait until the terminal has another size. */
+	/** Operations waiting for the current resize to finish. */
 	private readonly waiting: (() => void)[] = [];
 	private isResizing = false;
 	/** Writes that xterm hasn't finished. */
@@ -37,12 +37,12 @@ export class SizedWriter {
 		return this.own;
 	}
 
-	/** Whether anything that's written past this class would come too early. */
+	/** True during a resize, when writing directly to the terminal would overtake queued output. */
 	get isBusy(): boolean {
 		return this.isResizing;
 	}
 
-	/** @returns whether it's another size */
+	/** Sets the terminal's size, and returns true if it changed. */
 	resize(size: TerminalSize): boolean {
 		if (isSame(size, this.own)) return false;
 		this.own = size;
@@ -50,7 +50,7 @@ export class SizedWriter {
 		return true;
 	}
 
-	/** @param done called when all of it is drawn, and the terminal has its own size again */
+	/** @param done called when the output has been written and the terminal's size is restored */
 	write(output: string, done: () => void = () => {}): void {
 		this.undrawn++;
 		const drawn = (): void => {
@@ -69,7 +69,10 @@ export class SizedWriter {
 		this.inTurn(() => this.terminal.write('', drawn));
 	}
 
-	/** Resizes the terminal once everything before is drawn. @param isDrawn it is already */
+	/**
+	 * Queues a resize after the pending writes.
+	 * @param isDrawn true if there are no pending writes
+	 */
 	private plan(size: TerminalSize, isDrawn = false): void {
 		if (isSame(size, this.planned)) return;
 		this.planned = size;

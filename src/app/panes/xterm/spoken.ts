@@ -1,40 +1,40 @@
 import type { IMarker, Terminal } from '@xterm/xterm';
 import { cursorRow, isPrompt, linesFrom } from './buffer-lines.ts';
 
-/** Real milliseconds without output after which it's read out, so that a command's output is read as a whole. */
+/** Debounce before new output is announced, in real ms, so that a command's output is read in one piece. */
 const QUIET_MS = 400;
-/** A screen reader can't be asked to skip; the rest can be read in the terminal. */
+/** Maximum lines per announcement, because listeners can't skip ahead. The rest can be read in the terminal. */
 const MOST_LINES = 25;
 
 /**
- * Says what a terminal prints. xterm can do that too, but stops after 20 lines until a key is pressed in the terminal, and
- * commands of a lesson are run by pressing a key elsewhere.
+ * Announces terminal output to screen readers. xterm's built-in support stops after 20 lines until a key is pressed in
+ * the terminal, which doesn't happen when a lesson's button runs the command.
  */
 export class Spoken {
-	/** Stands on the first row that hasn't been read out. */
+	/** Marks the first row that hasn't been announced. */
 	private unread: IMarker | undefined;
 	private timer: ReturnType<typeof setTimeout> | undefined;
 
 	constructor(
 		private readonly terminal: Terminal,
-		/** @param more lines that were left out */
+		/** Announces text. `more` is the number of omitted lines. */
 		private readonly say: (text: string, more: number) => void
 	) {}
 
-	/** Something was printed. */
+	/** Schedules an announcement of new output. */
 	printed(): void {
 		clearTimeout(this.timer);
 		this.timer = setTimeout(() => this.read(), QUIET_MS);
 	}
 
-	/** Everything up to here is known. */
+	/** Marks all output so far as announced. */
 	skip(): void {
 		clearTimeout(this.timer);
 		this.unread?.dispose();
 		this.unread = this.terminal.registerMarker(0);
 	}
 
-	/** Tab and the arrows put text into the line that nobody typed. */
+	/** Announces the command line after completion or history has changed it. */
 	line(): void {
 		setTimeout(() => this.say(linesFrom(this.terminal, cursorRow(this.terminal)).at(-1)?.text ?? '', 0), QUIET_MS / 2);
 	}
@@ -43,7 +43,7 @@ export class Spoken {
 		const from = this.unread?.line ?? -1;
 		this.unread?.dispose();
 		this.unread = this.terminal.registerMarker(0);
-		// Cleared or scrolled away: what's on the screen is what there is.
+		// If the marker was cleared or scrolled out of the buffer, start at the top of the screen.
 		const lines = linesFrom(this.terminal, from < 0 ? this.terminal.buffer.active.baseY : from)
 			.filter((line) => !isPrompt(line) && line.text.trim() !== '')
 			.map(({ text }) => text.trim());

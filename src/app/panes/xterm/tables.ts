@@ -1,9 +1,9 @@
 import { PROMPT } from './buffer-lines.ts';
 
-/** Two headings in capitals with a gap between them: a table of Docker's begins. */
+/** Matches the header of a Docker table: upper-case headings separated by at least two spaces. */
 const HEADING = /^([A-Z][A-Z0-9 ]*?) {2,}(?=[A-Z])/;
 
-/** How the errors of Docker, bash and most other programs begin. */
+/** Matches the start of a typical error message from Docker, bash or other programs. */
 const ERROR = /^(?:(?:error|failed|invalid|unknown|no such)[ :]|[a-z-]+: )/i;
 /** Characters that take two cells. */
 export const WIDE = /[\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\uff01-\uff60]/g;
@@ -11,7 +11,7 @@ export const WIDE = /[\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\uff01-\uff60]/g;
 export interface Column {
 	name: string;
 	start: number;
-	/** Where the next one starts; Infinity for the last one. */
+	/** The start of the next column, or Infinity for the last column. */
 	end: number;
 }
 
@@ -19,8 +19,8 @@ export interface Column {
 export type Table = readonly Column[];
 
 /**
- * The table that each line belongs to.
- * @param lines from some way above what is visible, as the table's head may have gone
+ * Returns the table that each line belongs to, or undefined for other lines.
+ * @param lines should include scrollback, because a table's header may be above the viewport
  */
 export function tablesOf(lines: readonly string[]): (Table | undefined)[] {
 	let table: Table | undefined;
@@ -42,16 +42,16 @@ const isRow = (line: string, firstWidth: number): boolean =>
 	(!ERROR.test(line) || line.includes('  ')) &&
 	(line.length < firstWidth || line[firstWidth - 1] === ' ');
 
-/** The column that tells the rows apart: their name if it follows their ID, or else the first one. */
+/** Returns the column that identifies a row: NAME or HOSTNAME if it follows ID, otherwise the first column. */
 export function namingColumn([first, second]: Table): Column {
 	return first!.name === 'ID' && second && /^(HOST)?NAME$/.test(second.name) ? second : first!;
 }
 
 /**
- * How many columns the widest table needs; 0 without a table. A terminal has one width for all lines, so tables give way to
- * other text that has to wrap: any that follows them, and errors of the same command.
- * @param lines whole lines, also those that went on in the next row
- * @param room columns in view
+ * Returns the width of the widest table, or 0 if there is none. Widening the terminal stops all lines from wrapping, so
+ * a table is ignored if a long line follows it, or if its command printed a long error.
+ * @param lines logical lines, with wrapped rows joined
+ * @param visibleColumns the number of columns that fit in the container
  */
 export function widestTable(lines: readonly string[], room: number): number {
 	const tables = tablesOf(lines);

@@ -5,7 +5,7 @@ const CODE = /<code>([^<]{2,60})<\/code>/g;
 const OUTCOME = /^(?:\S+: )?(?:error|failed)\b|^verify: |\bupdate paused\b/i;
 const ENTITIES: Readonly<Record<string, string>> = { '&lt;': '<', '&gt;': '>', '&quot;': '"', '&amp;': '&' };
 
-/** What a step quotes from terminals, such as "Swarm: active". */
+/** Returns the inline code spans in a step's text, which often quote output such as "Swarm: active". */
 export function quotesOf(step: Step): string[] {
 	const html = step.blocks
 		.flatMap((block) => (block.type === 'html' || block.type === 'note' ? [block.html] : []))
@@ -14,9 +14,9 @@ export function quotesOf(step: Step): string[] {
 }
 
 /**
- * Where to scroll to when the output of a command doesn't fit on the screen: to its beginning, or to the first line that the
- * step quotes if that's further down. An error or the outcome at its end comes before both.
- * @returns a row of the buffer; undefined if all of it can be seen
+ * Chooses where to scroll when a command's output is taller than the screen. Prefers a final error or result, then the
+ * first line quoted by the lesson, then the start of the output.
+ * @returns a buffer row, or undefined if the output fits
  */
 export function rowToShow(lines: readonly PrintedLine[], rows: number, quotes: readonly string[]): number | undefined {
 	const end = lines.at(-1)!.row;
@@ -24,7 +24,7 @@ export function rowToShow(lines: readonly PrintedLine[], rows: number, quotes: r
 	if (!command || end - command.row < rows) return undefined;
 	const outcome = lines.slice(-3, -1).find(({ text, row }) => row > command.row && OUTCOME.test(text));
 	if (outcome) return Math.min(outcome.row, end - rows + 1);
-	// The last line is the next prompt, which has the machine's name in it.
+	// Skip the final prompt, whose machine name could match a quote.
 	const quoted = lines
 		.slice(0, -1)
 		.find(({ text, row }) => row > command.row && quotes.some((quote) => quote.length > 2 && text.includes(quote)));

@@ -1,6 +1,6 @@
 import type { ITheme } from '@xterm/xterm';
 
-/** Terminal colours for both grounds; contrast of each on its ground is at least 4.5. */
+/** Light and dark terminal themes. Every text colour has a contrast ratio of at least 4.5 against its background. */
 export const TERMINAL_THEMES: Readonly<Record<'light' | 'dark', ITheme>> = {
 	light: {
 		background: '#FBFCFC',

@@ -1,18 +1,18 @@
 import type { Terminal } from '@xterm/xterm';
 
-/** What's left of the speed after a millisecond. */
+/** The factor by which the scroll speed is multiplied each millisecond. */
 const FRICTION = 0.996;
-/** Pixels per millisecond at which it stops. */
+/** Momentum scrolling stops below this speed, in pixels per millisecond. */
 const SLOWEST = 0.05;
 
 /**
- * Scrolls a terminal with a finger, which xterm can't. Sideways the browser does it (`touch-action: pan-x` in Terminal.svelte),
- * and then it takes the touch away from us. A program that fills the screen, such as nano, gets arrow keys.
+ * Adds vertical touch scrolling, which xterm.js lacks. The browser handles horizontal scrolling (see `touch-action` in
+ * Terminal.svelte). Full-screen programs such as nano get arrow keys instead.
  */
 export function scrollByTouch(terminal: Terminal, element: HTMLElement): void {
 	let last: { y: number; at: number } | undefined;
 	let speed = 0;
-	/** Pixels that didn't make a whole row yet. */
+	/** Scrolled pixels that don't add up to a whole row yet. */
 	let rest = 0;
 	let frame = 0;
 

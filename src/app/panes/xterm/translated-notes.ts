@@ -1,9 +1,10 @@
-// The simulation writes its notes in English, so that a replay is the same for everybody. They're translated on their way to the screen.
+// Translates Swarmlab's notes in terminal output for display. The simulation always prints them in English, so that
+// replays don't depend on the language.
 import type { NoteTranslator } from '../../../languages/note-translator.ts';
 import { byLanguage, type Language } from '../../../core/locale/languages.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 
-/** As core/shell/terminal/announcer.ts writes it, or core/world/machine.ts when the power is cut. */
+/** Matches a "Swarmlab …" note, or the "[machine: no power]" message, with the colour code before it. */
 const NOTE = /(\x1b\[(?:36|0)m)(Swarmlab[^\x1b]{1,400}(?=\x1b\[39m)|\[\S+: no power\])/g;
 
 const FILES = import.meta.glob<NoteTranslator>('../../../languages/*/notes.ts', { import: 'notes' });
@@ -12,7 +13,7 @@ const TRANSLATORS = byLanguage((language) => {
 	return load && new Lazy(load);
 });
 
-/** undefined if this text needs nothing that isn't there yet. */
+/** Loads the translations if the text contains a note. Returns undefined if nothing has to be loaded. */
 export function loadNotesFor(text: string, language: Language): Promise<unknown> | undefined {
 	const late = TRANSLATORS[language];
 	return late && !late.loaded && text.search(NOTE) >= 0 ? late.request() : undefined;

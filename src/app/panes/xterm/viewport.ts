@@ -4,22 +4,25 @@ import type { Sight, Way } from './sight.ts';
 import { WIDE } from './tables.ts';
 import { WideRows } from './wide-rows.ts';
 
-/** Pixels; xterm takes it from the ruler's width, which the bar shares. */
+/** Scrollbar width in pixels. xterm.js reads it from the `overviewRuler` option. */
 export const SCROLLBAR = 10;
-/** Rows above the cursor, or above the visible ones, in which tables and prompts are looked for. */
+/** How many rows of scrollback to search for tables and prompts. */
 export const LOOK_BACK = 200;
-/** No place is ever scrolled this far. */
+/** An impossible `scrollLeft` value, which turns off automatic horizontal scrolling. */
 const NOT_FOLLOWED = -1;
-/** Each try to scroll draws the terminal again. */
+/** Limits scroll retries, because each attempt triggers a render and therefore another attempt. */
 const MOST_TRIES = 5;
 
-/** The part of a terminal that's in view. xterm scrolls up and down, and the element around it sideways. */
+/** Manages a terminal's scroll position. xterm.js scrolls vertically, and its container scrolls horizontally. */
 export class Viewport {
-	/** How far it was scrolled sideways to show the cursor; undefined: it's about to be. */
+	/**
+	 * The last `scrollLeft` that we set automatically, used to detect manual scrolling. Undefined forces the next
+	 * automatic scroll.
+	 */
 	private followed: number | undefined;
-	/** From the end of a command until the next key: what the lesson quotes from its output. */
+	/** The output that the lesson quotes. Set when a command finishes, and cleared by the next keystroke. */
 	private quotes: readonly string[] | undefined;
-	/** The row that should be at the top, until the learner scrolls. Infinity for the end. */
+	/** The row to keep at the top until the learner scrolls. Infinity means scroll to the bottom. */
 	private wantedRow: number | undefined;
 	private tries = 0;
 	private readonly watchers = new Set<(sight: Sight) => void>();
@@ -32,12 +35,13 @@ export class Viewport {
 		});
 	}
 
-	/** Once the terminal is in the page. */
+	/** Adds event listeners. Call this once the terminal is in the DOM. */
 	open(element: HTMLElement): void {
 		this.watchReturn(element);
 		for (const type of ['wheel', 'pointerdown', 'keydown', 'focusin'])
 			element.addEventListener(type, () => (this.wantedRow = undefined), { capture: true, passive: true });
-		// What stays in view around a table is only a copy, so whoever wants to select it gets the real rows.
+		// Pinned lines around a table are an overlay and can't be selected. When one is clicked, scroll back to the real
+		// text.
 		element.addEventListener('pointerdown', ({ pointerType, clientY }) => {
 			if (pointerType !== 'mouse' || !this.isAtResult) return;
 			const { kept, keptAroundTable } = this.wideRows(this.widePlace!);
@@ -50,7 +54,7 @@ export class Viewport {
 			'wheel',
 			(event) => {
 				const isSideways = event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY);
-				// xterm would keep it from the browser, which scrolls the place.
+				// Hide horizontal wheel events from xterm.js, so that the browser scrolls the container.
 				if (isSideways && this.widePlace) event.stopPropagation();
 			},
 			{ capture: true, passive: true }
@@ -58,8 +62,8 @@ export class Viewport {
 	}
 
 	/**
-	 * If xterm is resized before it knows that it's back in view, its scroll bar keeps the old height, and some rows can't be
-	 * reached. It only measures again after another resize.
+	 * Works around an xterm.js bug: after a resize while off-screen, the scrollbar keeps its old height and some rows are
+	 * unreachable. Resizing again once visible fixes it.
 	 */
 	private watchReturn(element: HTMLElement): void {
 		const { terminal } = this;
@@ -76,14 +80,14 @@ export class Viewport {
 		terminal.loadAddon({ activate: () => observer.observe(element), dispose: () => observer.disconnect() });
 	}
 
-	/** Makes it as wide as so many columns; undefined: as its place. */
+	/** Sets the element's width to the given number of columns, or to the container's width if undefined. */
 	setWidth(columns: number | undefined): void {
 		const { style } = this.terminal.element!;
 		const wanted = columns === undefined ? '' : `${Math.ceil(this.cell.width * columns) + SCROLLBAR}px`;
 		if (style.width !== wanted) style.width = wanted;
 	}
 
-	/** Somebody types: the cursor is shown, and followed until they scroll. */
+	/** Scrolls to the cursor, and follows it until the learner scrolls manually. */
 	showCursor(): void {
 		this.followed = this.quotes = undefined;
 		this.showRow(Infinity);
@@ -96,31 +100,37 @@ export class Viewport {
 		this.holdRow();
 	}
 
-	/** After a new size, xterm's scroll bar and its rows can disagree. It then scrolls to another row, and stays there. */
+	/**
+	 * Scrolls to `wantedRow`. This may take retries, because xterm's scrollbar can be out of sync with its rows after a
+	 * resize.
+	 */
 	private holdRow(): void {
 		const { terminal, wantedRow } = this;
 		const { viewportY, baseY } = terminal.buffer.active;
 		const row = Math.min(wantedRow ?? viewportY, baseY);
 		if (row === viewportY) this.tries = 0;
 		else if (this.tries++ < MOST_TRIES) {
-			// Any movement makes them agree again.
+			// Scroll by one line first, which resynchronises xterm's scrollbar.
 			terminal.scrollLines(-1);
 			terminal.scrollToLine(row);
 		}
 	}
 
-	/** A command has ended. If it has printed a wide table, the columns that matter are shown. */
+	/** Scrolls to the important columns if the finished command printed a wide table. */
 	showResult(quotes: readonly string[]): void {
 		this.quotes = quotes;
 		this.followCursor();
 	}
 
-	/** Whether it was scrolled sideways for a table, and not by the learner. */
+	/** True if the view was scrolled automatically to a table's columns, and the learner hasn't scrolled since. */
 	private get isAtResult(): boolean {
 		return this.quotes !== undefined && Boolean(this.followed) && this.followed === this.widePlace?.scrollLeft;
 	}
 
-	/** Moves by a page, or to the next column. @returns false if nothing is ever hidden that way */
+	/**
+	 * Scrolls by a page, or to the next table column. Returns false for left and right if the terminal fits its
+	 * container.
+	 */
 	scroll(way: Way): boolean {
 		const { terminal, widePlace } = this;
 		this.wantedRow = undefined;
@@ -134,12 +144,12 @@ export class Viewport {
 		return true;
 	}
 
-	/** Told now, and whenever something is drawn or scrolled. @returns how to stop */
+	/** Calls `watcher` now and after every render or scroll. Returns an unsubscribe function. */
 	watch(place: HTMLElement, watcher: (sight: Sight) => void): () => void {
 		const tell = (): void => this.tell();
 		place.addEventListener('scroll', tell);
 		this.watchers.add(watcher);
-		// A new place hasn't been scrolled yet.
+		// The container is new, so restart automatic scrolling.
 		this.followed = undefined;
 		this.followCursor();
 		tell();
@@ -176,7 +186,9 @@ export class Viewport {
 		};
 	}
 
-	/** Rows of the last command's output above the view, as long as the view is at the end of it. */
+	/**
+	 * The number of rows of the last command's output above the viewport. 0 unless the view is scrolled to the bottom.
+	 */
 	private get above(): number {
 		const { viewportY, baseY } = this.terminal.buffer.active;
 		if (viewportY < baseY) return 0;
@@ -194,7 +206,7 @@ export class Viewport {
 		const top = buffer.active.viewportY;
 		const lines: string[] = [];
 		for (let y = this.promptAbove(top) ?? Math.max(0, top - LOOK_BACK); y < top + rows; y++) {
-			// With a filler for the second cell, each character stands where it does on the screen.
+			// Pad wide characters with a zero-width space, so that string indexes equal screen columns.
 			lines.push(this.row(y).replace(WIDE, '$&\u200b'));
 		}
 		const { width } = this.cell;
@@ -208,14 +220,17 @@ export class Viewport {
 		return this.terminal.buffer.active.getLine(y)?.translateToString(true, 0, cells) ?? '';
 	}
 
-	/** Pixels. xterm has written them down, so nothing has to be laid out. */
+	/** The cell size in pixels, read from xterm's inline styles to avoid a forced layout. */
 	private get cell(): { width: number; height: number } {
 		const { element, cols, rows } = this.terminal;
 		const { style } = element!.querySelector<HTMLElement>('.xterm-screen')!;
 		return { width: parseFloat(style.width) / cols, height: parseFloat(style.height) / rows };
 	}
 
-	/** The element around the terminal, if the terminal is wider. Only then does it have a width of its own. */
+	/**
+	 * The terminal's container if the terminal overflows it, otherwise undefined. Only an overflowing terminal has an
+	 * inline width.
+	 */
 	private get widePlace(): HTMLElement | undefined {
 		const { element } = this.terminal;
 		return (element?.style.width && element.parentElement) || undefined;

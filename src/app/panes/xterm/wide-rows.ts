@@ -7,21 +7,21 @@ interface Span {
 	width: number;
 }
 
-/** A name may take this much of the view. A longer one would leave too little for the other columns. */
+/** The largest fraction of the viewport that a pinned column may take. Wider columns aren't pinned. */
 const MOST_KEPT = 0.45;
-/** Characters that stay in view when it moves by a whole page. */
+/** The overlap between pages when scrolling horizontally, in characters. */
 const OVERLAP = 4;
-/** Browsers scroll by whole pixels, so the view may end a little before a character does. */
+/** Rounding tolerance in characters, because browsers scroll by whole pixels. */
 const SLACK = 0.3;
 
-/** The columns that people run `node ls`, `service ls` and `stack ps` for. */
+/** Matches the headings of the most useful columns in `node ls`, `service ls` and `stack ps`. */
 const TELLING = /^(?:NODE|REPLICAS|AVAILABILITY|(?:MANAGER )?STATUS|\w+ STATE)$/;
 
-/** The rows in view of a terminal that's wider than its place: what's hidden of them, and where to scroll to see it. */
+/** Works out what's clipped in a terminal that's wider than its container, and where to scroll to show it. */
 export class WideRows {
 	private readonly rows: { text: string; table: Table | undefined }[];
 
-	/** @param lines the last `count` of them are in view; those above may have a table's head */
+	/** @param lines the `count` visible rows, preceded by scrollback that may contain a table's header */
 	constructor(
 		lines: readonly string[],
 		count: number,
@@ -31,12 +31,12 @@ export class WideRows {
 		this.rows = lines.map((line, i) => ({ text: line.trimEnd(), table: tables[i] })).slice(-count);
 	}
 
-	/** The rows that go on beyond the right edge. */
+	/** Indexes of the rows that extend past the right edge. */
 	get cut(): number[] {
 		return this.rows.flatMap(({ text }, i) => (text.length > this.edge ? [i] : []));
 	}
 
-	/** The columns that can't be read to their end, in the lowest table that has any. */
+	/** The partly or fully hidden columns of the last table that overflows. */
 	get hidden(): Column[] {
 		const table = this.rows.findLast(({ text, table }) => table && text.length > this.edge)?.table ?? [];
 		const rows = this.rows.filter((row) => row.table === table);
@@ -45,7 +45,7 @@ export class WideRows {
 		);
 	}
 
-	/** For each row, the cell that stays at the left edge once it has got there; '' for none. */
+	/** For each row, the name cell to pin to the left edge once it has scrolled out of view, or ''. */
 	get kept(): string[] {
 		return this.rows.map(({ text, table }) => {
 			const column = this.keptColumn(table);
@@ -54,7 +54,7 @@ export class WideRows {
 		});
 	}
 
-	/** As `kept`, but whatever doesn't belong to the last table stays as a whole. So the prompt can still be read. */
+	/** Like `pinned`, but lines outside the last table are pinned in full, so that the prompt stays readable. */
 	get keptAroundTable(): string[] {
 		const { kept, lastTable } = this;
 		return this.rows.map(({ text, table }, i) =>
@@ -63,8 +63,8 @@ export class WideRows {
 	}
 
 	/**
-	 * Where the view has to begin to show the states in the last command's table, beside the rows' names.
-	 * @param quotes if some of them are headings, those columns are shown instead
+	 * Returns the scroll offset, in characters, that shows the last table's status columns beside its pinned names.
+	 * @param quotes text quoted by the lesson; columns with these headings take priority
 	 */
 	telling(quotes: readonly string[]): number {
 		const table = this.lastTable;
@@ -81,12 +81,12 @@ export class WideRows {
 		return end <= this.span.width + SLACK ? 0 : Math.max(0, first.start - this.keptWidth);
 	}
 
-	/** undefined if another command has run since. */
+	/** The table printed by the last command, if any. */
 	private get lastTable(): Table | undefined {
 		return this.rows.findLast(({ text, table }) => table ?? (PROMPT.test(text) && text.replace(PROMPT, '')))?.table;
 	}
 
-	/** Where the view begins after a step to the right: at the first hidden column, but not beyond the longest row. */
+	/** The scroll offset after one step to the right: the first hidden column, limited by the longest row. */
 	get next(): number {
 		const { left, width } = this.span;
 		const atColumn = (this.hidden[0]?.start ?? 0) - this.keptWidth;
@@ -95,7 +95,7 @@ export class WideRows {
 		return Math.max(left, Math.min(wanted, longest - width + 1));
 	}
 
-	/** Where the view begins after a step to the left. */
+	/** The scroll offset after one step to the left. */
 	get previous(): number {
 		const wanted = this.span.left - this.page;
 		return wanted < 2 * OVERLAP ? 0 : wanted;

@@ -1,12 +1,12 @@
 import type { Terminal } from '@xterm/xterm';
 
-/** Characters that xterm reads in a few milliseconds. */
+/** Characters per write. xterm.js parses this many in a few milliseconds. */
 const PART = 1024;
 
 /**
- * xterm only lets other tasks in between two writes, so a long text is written in parts. It joins characters and escape
- * sequences that are cut in two.
- * @param done called when all of it has been read
+ * Writes long text in chunks, because xterm.js only yields to other tasks between writes. It's safe to split characters
+ * and escape sequences.
+ * @param done called when all the text has been parsed
  */
 export function writeInParts(terminal: Pick<Terminal, 'write'>, text: string, done: () => void): void {
 	let at = 0;
