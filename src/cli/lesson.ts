@@ -49,7 +49,10 @@ export const LESSON_OPTIONS: readonly OptionRow[] = [
 	...REAL_OPTIONS
 ];
 
-/** `swarmlab lesson test|lint|new|from|preview|record|translate …` @returns 0 if there were no problems */
+/**
+ * Runs a subcommand of `swarmlab lesson`.
+ * @returns 0 if there were no problems
+ */
 export async function lesson(argv: readonly string[]): Promise<number> {
 	const options = parseOptions(argv, LESSON_OPTIONS);
 	const [verb = '', ...words] = options.words;
@@ -97,7 +100,7 @@ function one(words: readonly string[], use: string): string {
 	return words[0]!;
 }
 
-/** Prints the result, or the author's mistake. */
+/** Prints the result of `make`, or the LessonError that it throws. Returns the exit code. */
 function printed(make: () => string): number {
 	try {
 		process.stdout.write(make());

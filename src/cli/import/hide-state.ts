@@ -14,11 +14,14 @@ const STACK = 'com.docker.stack.namespace';
 const DNS_OPTION = /^(?:(?:ndots|timeout|attempts):\d{1,2}|rotate|edns0|use-vc|single-request(?:-reopen)?)$/;
 
 export interface HiddenState {
-	/** All free text that `rebuild` reads is hidden. Fields that it doesn't read, such as the options of volumes, are untouched. */
+	/**
+	 * The redacted state. Only the fields that `rebuild` reads are redacted; others, such as volume options, may still
+	 * contain secrets.
+	 */
 	state: SwarmState;
-	/** For each object that has any, the values that have stayed, in whole or in part. */
+	/** One report line per object, listing the values that were fully or partly kept. */
 	kept: string[];
-	/** Services whose command isn't whole any more. */
+	/** Names of the services whose command was changed by redaction. */
 	changedCommands: ReadonlySet<string>;
 }
 
@@ -62,7 +65,7 @@ export function hideState(state: SwarmState, keep: Keep): HiddenState {
 	};
 }
 
-/** Hides the values of one object, and notes what's left of them. */
+/** Redacts the values of one swarm object, and records which values were kept. */
 class Values {
 	readonly kept: string[] = [];
 
@@ -72,8 +75,9 @@ class Values {
 	) {}
 
 	/**
-	 * What the user has asked for is only named, because reports end up in logs.
-	 * @param name of the variable, label or option; '' if the kind says it all
+	 * Adds a kept value to the report, and returns it. Values kept with --keep are listed by name only, because reports
+	 * end up in logs.
+	 * @param name the name of the variable, label or option, or '' if there is none
 	 */
 	note(kind: string, name: string, shown: string, isAsked = this.rule.keeps(name)): string {
 		const setting = `${kind} ${this.rule.strict().name(name)}`.trimEnd();
@@ -88,7 +92,10 @@ class Values {
 		return this.note(kind, name, this.rule.value(name, value));
 	}
 
-	/** @param needed names whose values stay */
+	/**
+	 * Redacts a map of labels or options.
+	 * @param needed returns true for names whose values must be kept
+	 */
 	pairs(kind: string, pairs: Labels | null | undefined, needed: (name: string) => boolean = () => false): Labels {
 		return Object.fromEntries(
 			Object.entries(pairs ?? {}).map(([name, value]) => [
@@ -98,17 +105,17 @@ class Values {
 		);
 	}
 
-	/** @param name tells the rule what the value is */
+	/** Redacts a single setting. `name` determines which values count as harmless. */
 	single(kind: string, name: string, value: string): string {
 		return this.note(kind, '', this.rule.value(name, value), this.rule.keeps(name));
 	}
 
-	/** For settings that can't take just any word. @returns those that stay */
+	/** Drops the values that aren't harmless. Used for settings where the mask wouldn't be a valid value. */
 	only(kind: string, values: readonly string[], isHarmless: (value: string) => boolean): string[] {
 		return values.filter((value) => this.rule.keeps() || isHarmless(value)).map((value) => this.note(kind, '', value));
 	}
 
-	/** @param hide is also used for the report, with a rule that keeps nothing */
+	/** Redacts a command by calling `hide`. The report gets a stricter version that ignores --keep. */
 	command<T extends string | string[]>(kind: string, hide: (rule: Rule) => T): T {
 		const shown = hide(this.rule);
 		const [text, strict] = [shown, hide(this.rule.strict())].map((one) => [one].flat().join(' '));
@@ -137,7 +144,7 @@ function namesIn({ nodes, services, networks }: SwarmState): Set<string> {
 	]);
 }
 
-/** The labels that decide where tasks run, in small letters: 'node.labels.zone'. */
+/** Returns the lowercased keys used in placement constraints and preferences, such as 'node.labels.zone'. */
 function placingLabels(services: readonly Service[]): Set<string> {
 	return new Set(
 		services
@@ -175,7 +182,10 @@ function hiddenNode(node: Node, values: Values, placing: ReadonlySet<string>): N
 	};
 }
 
-/** @param sources of mounts that have been hidden, in all services. Two services that share one still do */
+/**
+ * Redacts a service.
+ * @param sources the mount sources masked so far, so that services that share a source get the same placeholder
+ */
 function hiddenService(service: Service, values: Values, sources: string[]): Service {
 	const { Labels, TaskTemplate: task } = service.Spec;
 	const { ContainerSpec: container = {}, LogDriver: log } = task;
@@ -201,7 +211,8 @@ function hiddenContainer(spec: ContainerSpec, values: Values): ContainerSpec {
 	const isAccount = (text: string): boolean => text.split(':').every((part) => ACCOUNT.test(part));
 	const variables = Env.flatMap((variable) => {
 		const [name = '', ...value] = variable.split('=');
-		// In an env file, each line of a private key becomes a variable without a value.
+		// Drop oddly named variables without a value. They may be the lines of a private key that was pasted into an env
+		// file.
 		if (value.join('') === '' && !/^[A-Z][A-Z\d_]*$/.test(name) && !values.rule.keeps(name)) return [];
 		const shown = values.rule.name(name);
 		return value.length === 0 ? shown : `${shown}=${values.pair('variable', name, value.join('='))}`;
@@ -218,7 +229,7 @@ function hiddenContainer(spec: ContainerSpec, values: Values): ContainerSpec {
 		...(Dir && { Dir: values.single('working directory', 'workdir', Dir).replace(/^[^/].*/s, `/${HIDDEN}`) }),
 		User: values.only('user', User ? [User] : [], isAccount)[0] ?? '',
 		Groups: values.only('group', Groups, isAccount),
-		// '10.0.0.9 db db.local'
+		// Each entry looks like '10.0.0.9 db db.local'.
 		Hosts: Hosts.flatMap((line) => {
 			const [address = '', ...hosts] = line.split(/\s+/);
 			const named = hosts.map((host) => (values.rule.keeps() || values.rule.isName(host) ? host : HIDDEN));
@@ -233,7 +244,10 @@ function hiddenContainer(spec: ContainerSpec, values: Values): ContainerSpec {
 	};
 }
 
-/** What's left of a path or a URL isn't a hostname. */
+/**
+ * Redacts a hostname. A value with a slash is masked entirely, because a partly masked path or URL isn't a valid
+ * hostname.
+ */
 function hiddenHostname(hostname: string, values: Values): string {
 	const isHostname = !hostname.includes('/') || values.rule.keeps('hostname');
 	return isHostname ? values.single('hostname', 'hostname', hostname) : HIDDEN;
@@ -248,7 +262,10 @@ function hiddenHealth(health: HealthConfig, values: Values): HealthConfig {
 	return { ...health, Test: [kind, ...test] };
 }
 
-/** The names of volumes stay. Other drivers take whole addresses instead, and folders are empty in the sandbox anyway. */
+/**
+ * Masks a mount's source, unless it's a plain volume name or a standard path. Some volume drivers take a full address
+ * as the source.
+ */
 function hiddenMount(mount: Mount, values: Values, sources: string[]): Mount {
 	const { Type, Source = '' } = mount;
 	if (Source === '' || (Type !== 'bind' && /^\w[\w.-]*$/.test(Source.replace(PLACEHOLDER, 'x')))) return mount;
@@ -263,7 +280,7 @@ function hiddenConfig(config: Config, values: Values): Config {
 	const text = Buffer.from(Data, 'base64').toString();
 	const routes = rule.keeps() ? undefined : routesOf(text, rule);
 	if (rule.keeps() || routes) values.note('contents', '', routes ?? '');
-	// Most formats take it for a comment, so the program uses its defaults.
+	// Replace the contents with a `#` comment. Most formats ignore it, so the program falls back to its defaults.
 	const shown = rule.keeps() ? rule.kept(text) : (routes ?? `# ${HIDDEN}\n`);
 	return {
 		...config,

@@ -5,7 +5,7 @@ import { formedShape } from '../script.ts';
 import { runToEnd } from '../run-to-end.ts';
 import { shellQuote } from '../../core/formats/shell-quote.ts';
 
-/** An image that everybody can pull in a sandbox, for each of these. Those that are public have their own name. */
+/** Maps each image to an image that the sandbox can pull. Public images keep their names. */
 export function pullable(images: readonly string[]): { names: Map<string, string>; notes: string[] } {
 	const world = new World({
 		version: RECORDING_VERSION,
@@ -22,7 +22,7 @@ export function pullable(images: readonly string[]): { names: Map<string, string
 	const names = new Map<string, string>();
 	const notes: string[] = [];
 	for (const image of new Set(images)) {
-		// The digest is that of the real registry, which the tag's author may have changed since.
+		// Drop the digest from a tagged image, because it refers to the real registry.
 		const plain = /:[\w.-]+@/.test(image) ? image.replace(/@.*/, '') : image;
 		const withoutRegistry = plain.replace(/^[^/]*[.:][^/]*\/|^localhost\//, '');
 		const last = withoutRegistry.replace(/^.*\//, '').replace(/@.*/, '');

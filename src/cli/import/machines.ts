@@ -10,24 +10,27 @@ import {
 } from '../../core/world/cluster-shape.ts';
 import { InputError } from '../../site/input-error.ts';
 
-/** The nodes of a real swarm as machines of a simulated one. */
+/** The simulated machines that represent a real swarm's nodes. */
 export interface Machines {
 	shape: ClusterShape;
-	/** The node behind each machine, by the machine's name. */
+	/** The real node for each machine name. */
 	nodes: ReadonlyMap<string, Node>;
 	era: EraId;
-	/** What's different, in sentences. */
+	/** Messages that explain how the sandbox differs from the real swarm. */
 	notes: string[];
 }
 
-/** The registry has 254, and 255 is for everybody. */
+/** Highest last octet of a machine's address. The registry uses 254, and 255 is the broadcast address. */
 const HIGHEST_HOST = 253;
 const LONGEST_NAME = 31;
 
-/** @throws InputError if there are more than a simulation can have */
+/**
+ * Maps real nodes to simulated machines.
+ * @throws InputError if there's no manager, or too many nodes to simulate
+ */
 export function machinesOf(all: readonly Node[]): Machines {
 	const notes: string[] = [];
-	// A machine that has left and joined again is listed twice.
+	// Drop stale entries: a machine that left the swarm and rejoined is listed twice.
 	const current = all.filter(
 		(node) => node.Status.State !== 'down' || !all.some((other) => other !== node && isAhead(other, node))
 	);
@@ -82,13 +85,13 @@ export function machinesOf(all: readonly Node[]): Machines {
 	return { shape: { machines, formed: true, network }, nodes, era, notes };
 }
 
-/** Whether a node is the newer one of two that are the same machine. */
+/** True if `other` is a more recent entry for the same machine as `node`. */
 function isAhead(other: Node, node: Node): boolean {
 	const isSame = other.Description.Hostname === node.Description.Hostname;
 	return isSame && (other.Status.State !== 'down' || Date.parse(other.CreatedAt) > Date.parse(node.CreatedAt));
 }
 
-/** Machines have short names in lowercase, without their domain. */
+/** Converts a hostname to a unique machine name: short, lowercase and without a domain. */
 function machineName(hostname: string, taken: ReadonlyMap<string, unknown>): string {
 	const plain = hostname
 		.toLowerCase()
@@ -102,11 +105,12 @@ function machineName(hostname: string, taken: ReadonlyMap<string, unknown>): str
 	}
 }
 
-/** Their own, if they're all in one network of 256 addresses. */
+/** Reuses the nodes' real addresses if they're all in one /24 network. Otherwise `hosts` is undefined. */
 function addressesOf(nodes: readonly Node[]): { network: string; hosts: number[] | undefined } {
 	const addresses = nodes.map(({ Status, ManagerStatus }) => {
 		const own = Status.Addr ?? '';
-		// A manager that listens on all its addresses may not know which one the others use.
+		// Fall back to the manager address, because a manager that listens on all interfaces may report 0.0.0.0 or
+		// loopback.
 		return /^(?:0\.0\.0\.0|127\..*)?$/.test(own) ? (ManagerStatus?.Addr ?? '').replace(/:\d+$/, '') : own;
 	});
 	const parts = addresses.map((address) => /^((?:\d{1,3}\.){3})(\d{1,3})$/.exec(address));
@@ -116,11 +120,14 @@ function addressesOf(nodes: readonly Node[]): { network: string; hosts: number[]
 	return isFine ? { network, hosts } : { network: DEFAULT_NETWORK, hosts: undefined };
 }
 
-/** The oldest version that we can simulate and that isn't older than the machines'. It has everything that they have. */
+/**
+ * Returns the oldest simulated Docker release that's at least as new as all `versions`, so that it supports all their
+ * features.
+ */
 function eraFor(versions: readonly string[]): EraId {
 	const series = (version: string): number => {
 		const [major = 0, minor = 0] = version.split('.').map(Number);
-		// Since 23, the first number alone names a release.
+		// Since Docker 23, the major version alone identifies a release.
 		return major * 100 + (major < 23 ? minor : 0);
 	};
 	const newest = Math.max(...versions.map(series));

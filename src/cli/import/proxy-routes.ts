@@ -2,8 +2,9 @@ import { parseProxyConfig } from '../../core/images/haproxy/config.ts';
 import type { Rule } from '../hiding/rule.ts';
 
 /**
- * HAProxy doesn't start without its ports. This is a new file with only these, and with the servers that are in the swarm.
- * @returns undefined if the text isn't a configuration for HAProxy
+ * Reduces a HAProxy config to its ports and the servers inside the swarm. We can't mask the whole file, because HAProxy
+ * won't start without ports.
+ * @returns undefined if `text` isn't a HAProxy config
  */
 export function routesOf(text: string, rule: Rule): string | undefined {
 	const { sections } = parseProxyConfig(text, '');

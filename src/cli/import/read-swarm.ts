@@ -9,29 +9,29 @@ import { answerTo } from '../real/answers.ts';
 import type { Endpoint } from '../real/endpoint.ts';
 import { ApiError, EngineClient, Refusal } from '../real/engine-client.ts';
 
-/** What a manager says of its swarm. Join tokens, keys and the contents of secrets aren't asked for. */
+/** A swarm's state, as read from a manager. It never includes join tokens, keys or the contents of secrets. */
 export interface SwarmState {
 	spec: SwarmSpec;
 	nodes: Node[];
-	/** Oldest first, as all lists. */
+	/** Sorted oldest first, like the other lists. */
 	services: Service[];
 	networks: Network[];
-	/** What services call the networks that they're on, by ID. That can also be a machine's own, such as `host`. */
+	/** Network names by ID, including node-local networks such as `host`. */
 	networkNames: ReadonlyMap<string, string>;
 	secrets: Secret[];
 	configs: Config[];
-	/** What's missing, in sentences. */
+	/** Messages about data that couldn't be read. */
 	notes: string[];
 }
 
-/** Without a leader, a manager takes up to 20 seconds to say so. */
+/** Request timeout. A manager can take 20 seconds to report that there's no leader. */
 const ANSWER_MS = 25_000;
-/** Every engine has them. */
+/** Networks that every Docker engine has. */
 const PREDEFINED = new Set(['bridge', 'host', 'none']);
 
 /**
- * Asks one engine after the other until a manager answers. It only reads.
- * @throws InputError if none does
+ * Reads the swarm's state from the first endpoint that's a working manager.
+ * @throws InputError if there is none
  */
 export async function readSwarm(endpoints: readonly Endpoint[]): Promise<SwarmState> {
 	const reasons: string[] = [];
@@ -60,7 +60,10 @@ async function stateOf(client: EngineClient, spec: SwarmSpec): Promise<SwarmStat
 	const networks = await client.get('/networks', ANSWER_MS);
 	const containers = services.map(({ Spec }) => Spec.TaskTemplate.ContainerSpec!);
 	const notes: string[] = [];
-	/** Proxies often forbid these two lists. Services can't start without the ones that they name. */
+	/**
+	 * Lists secrets or configs. Socket proxies often block these requests, so fall back to the names that services refer
+	 * to.
+	 */
 	const listOrUsed = async (path: '/secrets' | '/configs', used: readonly string[]): Promise<(Secret | Config)[]> => {
 		try {
 			return byAge<Secret | Config>(await client.get(path, ANSWER_MS));
@@ -99,7 +102,7 @@ function byAge<T extends { CreatedAt: string }>(all: T[]): T[] {
 	return all.sort((a, b) => Date.parse(a.CreatedAt) - Date.parse(b.CreatedAt));
 }
 
-/** Of a network that isn't in the list, as services on a machine's own network have. */
+/** Looks up the name of a network that /networks didn't list. This happens when a service uses a node-local network. */
 async function nameOf(client: EngineClient, network: string): Promise<string> {
 	try {
 		const text = await client.text('GET', `/networks/${encodeURIComponent(network)}`, undefined, ANSWER_MS);

@@ -13,23 +13,26 @@ import type { Machines } from './machines.ts';
 import type { SwarmState } from './read-swarm.ts';
 import { serviceCommand, type SandboxNames } from './service-command.ts';
 
-/** Until the managers have noticed that a machine is off. */
+/** How long to wait for the managers to notice that a machine is powered off. */
 const NOTICED_MS = 40_000;
-/** Services that haven't started by then won't. */
+/** Maximum time to wait for services to start. */
 const START_MS = 120_000;
-/** A program that ends by itself has usually done so by then. */
+/** How long to watch started services, to catch programs that exit soon afterwards. */
 const STEADY_MS = 10_000;
 const LOOK_MS = 1000;
 const USUAL_HISTORY = 5;
 
-/** A sandbox with the same state, as a recording of the commands that lead to it. */
+/** A recording of the commands that recreate a real swarm's state in the sandbox. */
 export interface Rebuilt {
 	recording: Recording;
-	/** What's different, in sentences. */
+	/** Messages that explain how the sandbox differs from the real swarm. */
 	notes: string[];
 }
 
-/** @param changedCommands services whose command has hidden parts */
+/**
+ * Recreates the swarm in a simulation, retrying with workarounds for services that don't start.
+ * @param changedCommands names of the services whose command was redacted
+ */
 export function rebuild(
 	state: SwarmState,
 	machines: Machines,
@@ -118,7 +121,10 @@ class Builder {
 		return { recording, notes: this.notes, waiting, troubles: this.troubles(waiting) };
 	}
 
-	/** Lets the services run a little longer, because one that keeps ending is also running now and then. */
+	/**
+	 * Reports how each service behaves. Runs the simulation a little longer first, because a crash-looping service can
+	 * briefly look healthy.
+	 */
 	private troubles(waiting: ReadonlyMap<string, unknown>): Map<string, Trouble> {
 		const { sim, view } = this.world;
 		sim.runUntil(sim.now + STEADY_MS);
@@ -154,7 +160,7 @@ class Builder {
 		if (isOff) sim.runUntil(sim.now + NOTICED_MS);
 	}
 
-	/** Containers can only use folders of a machine that exist there. */
+	/** Creates the source folders of bind mounts on each running machine. Tasks can't start without them. */
 	private createFolders(): void {
 		const paths = new Set(
 			this.state.services.flatMap(({ Spec }) =>
@@ -169,7 +175,7 @@ class Builder {
 			if (Status.State !== 'down') this.run(`for path in ${each}; do [ -e "$path" ] || mkdir -p "$path"; done`, name);
 	}
 
-	/** Waits until all services are running. @returns those that aren't */
+	/** Waits for all services to start, and returns the services that timed out. */
 	private settle(): Map<string, { replicas: string; why: string }> {
 		const { sim, view } = this.world;
 		const end = sim.now + START_MS;
@@ -211,7 +217,7 @@ function networkCommand({ Name, IPAM, Internal, Attachable, EnableIPv6, Options,
 		...(Gateway ? [`--gateway ${Gateway.replace(/\/.*/, '')}`] : []),
 		...(IPRange ? [`--ip-range ${IPRange}`] : [])
 	]);
-	// Docker has chosen the other options itself.
+	// Copy only `encrypted`, because Docker generates the other options.
 	const options = 'encrypted' in (Options ?? {}) ? ['--opt encrypted'] : [];
 	const switches = [
 		...(Internal ? ['--internal'] : []),

@@ -11,16 +11,16 @@ import type {
 import { constraintsOf } from '../../core/swarm/constraint.ts';
 import { shellQuote } from '../../core/formats/shell-quote.ts';
 
-/** What things are called in the sandbox. */
+/** Maps the real swarm's IDs and names to names in the sandbox. */
 export interface SandboxNames {
-	/** By the real node's ID, and by its host name. */
+	/** Machine names, keyed by both real node ID and real hostname. */
 	machines: ReadonlyMap<string, string>;
-	/** By the real network's ID. */
+	/** Network names, keyed by real network ID. */
 	networks: ReadonlyMap<string, string>;
 	images: ReadonlyMap<string, string>;
 }
 
-/** The engine fills these in where nobody has said anything else. */
+/** Docker's defaults. Flags are only written for values that differ. */
 const USUAL_RESTART: RestartPolicy = { Condition: 'any', Delay: 5e9, MaxAttempts: 0, Window: 0 };
 const USUAL_UPDATE: UpdateConfig = {
 	Parallelism: 1,
@@ -32,7 +32,7 @@ const USUAL_UPDATE: UpdateConfig = {
 };
 const USUAL_GRACE = 10e9;
 
-/** The command that creates a service like this one. */
+/** Returns the `docker service create` command that recreates a service. */
 export function serviceCommand({ Spec, Endpoint }: Service, names: SandboxNames): string {
 	const { Name, Labels, Mode, TaskTemplate: task, UpdateConfig, RollbackConfig, EndpointSpec } = Spec;
 	const container = task.ContainerSpec ?? {};
@@ -86,7 +86,7 @@ class Flags {
 		for (const [key, value] of Object.entries(pairs ?? {})) this.add(name, `${key}=${value}`);
 	}
 
-	/** @param nanoseconds isn't written if it's the usual value */
+	/** Adds a duration flag, unless the value is undefined or the default. */
 	addTime(name: string, nanoseconds: number | undefined, usual = 0): void {
 		if (nanoseconds === undefined || nanoseconds === usual) return;
 		const unit = (
@@ -134,7 +134,7 @@ function addContainer(flags: Flags, spec: ContainerSpec): void {
 	for (const mount of spec.Mounts ?? []) flags.add('mount', mountText(mount));
 	for (const { File, SecretName } of spec.Secrets ?? []) flags.add('secret', fileText(SecretName, File));
 	for (const { File, ConfigName } of spec.Configs ?? []) flags.add('config', fileText(ConfigName, File));
-	// '10.0.0.9 db db.local' is two names of one address.
+	// An entry such as '10.0.0.9 db db.local' needs one --host flag per name.
 	for (const line of spec.Hosts ?? []) {
 		const [address = '', ...hosts] = line.split(/\s+/);
 		flags.addAll(
@@ -198,7 +198,7 @@ function addUpdate(flags: Flags, kind: 'update' | 'rollback', given: UpdateConfi
 	flags.add(`${kind}-order`, unusual('Order'));
 }
 
-/** Machines can have another name in the sandbox, and their nodes have other IDs. */
+/** Rewrites a `node.id` or `node.hostname` constraint to use the machine's name in the sandbox. */
 function withMachine(constraint: string, machines: ReadonlyMap<string, string>): string {
 	const [{ key = '', op = '', value = '' } = {}] = constraintsOf([constraint]);
 	if (!/^node\.(?:id|hostname)$/i.test(key)) return constraint;
@@ -206,7 +206,7 @@ function withMachine(constraint: string, machines: ReadonlyMap<string, string>):
 	return machine === undefined || machine === value ? constraint : `node.hostname ${op} ${machine}`;
 }
 
-/** Volumes are local and empty in the sandbox, whatever driver they have. */
+/** Formats a --mount value. Volume drivers are dropped, so all volumes in the sandbox are local and start empty. */
 function mountText({ Type = 'volume', Source = '', Target = '', ReadOnly }: Mount): string {
 	const type = Type === 'bind' || Type === 'tmpfs' ? Type : 'volume';
 	return csv(
@@ -229,7 +229,7 @@ function fileText(source: string, file: { Name: string; UID: string; GID: string
 	return fields.length === 0 ? source : csv(`source=${source}`, ...fields);
 }
 
-/** Fields with a comma or a quote stand in quotes. */
+/** Joins fields as CSV, quoting any field that contains a comma or a quote. */
 function csv(...fields: readonly string[]): string {
 	return fields.map((field) => (/[",]/.test(field) ? `"${field.replaceAll('"', '""')}"` : field)).join(',');
 }

@@ -1,4 +1,4 @@
-/** What every lesson has to pass (docs/lessons/testing.md). */
+/** The checks that every lesson must pass. See docs/lessons/testing.md. */
 export const CHECKS = {
 	'CI-1': 'no goal is reached before the learner does anything',
 	'CI-2': 'the solution reaches every goal',
@@ -19,7 +19,7 @@ export const CHECKS = {
 export type CheckId = keyof typeof CHECKS;
 export const CHECK_IDS = Object.keys(CHECKS) as CheckId[];
 
-/** How often each of them was checked. */
+/** The number of times that each check was run. */
 export type Tally = Record<CheckId, number>;
 
 export function emptyTally(): Tally {

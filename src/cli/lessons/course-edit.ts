@@ -1,4 +1,4 @@
-// Adds a lesson to course.yaml by inserting text, so that the author's comments, quotes and layout stay.
+// Adds a lesson to course.yaml. It edits the text directly, to preserve the author's comments, quoting and layout.
 import { isDeepStrictEqual } from 'node:util';
 import { isMap, isScalar, isSeq, parseDocument, stringify, type Node, type YAMLMap } from 'yaml';
 import { decodeVerbatim, decodeTextFile } from '../../core/formats/file-text.ts';
@@ -13,13 +13,13 @@ interface Edit {
 }
 
 /**
- * Adds a lesson to the end of a chapter, in the file's own encoding and line endings.
+ * Appends a lesson to a chapter, preserving the file's encoding and line endings.
  * @param chapter the chapter's index
- * @returns undefined if that would change anything else, as when two chapters share a list
+ * @returns the new contents, or undefined if the edit would have side effects, for example through a YAML alias
  */
 export function withLesson(course: Uint8Array, chapter: number, id: string): Uint8Array | undefined {
 	const text = decodeVerbatim(course);
-	// The parser doesn't know a lone CR as a line end. The replacement keeps all offsets.
+	// The YAML parser doesn't treat a lone CR as a line break, so replace it with LF. Offsets stay the same.
 	const source = text.replace(/\r(?!\n)/g, '\n');
 	const node = parseDocument(source).getIn(['chapters', chapter], true);
 	const edit = isMap(node) ? editOf(node as YAMLMap<Node, Node | null>, source, id) : undefined;
@@ -60,7 +60,7 @@ function editOf(chapter: YAMLMap<Node, Node | null>, source: string, id: string)
 	return chapter.flow ? { from: name.value.range![1], text: `, ${entry}` } : below(name.value, name.key, entry);
 }
 
-/** The course as Swarmlab reads it, with a copy for each alias. @returns undefined if it isn't valid YAML */
+/** Parses course.yaml, expanding aliases into copies. Returns undefined if the YAML is invalid. */
 function dataOf(course: Uint8Array): { chapters: { lessons?: string[] | null }[] } | undefined {
 	const mistakes = new Mistakes('', []);
 	return mistakes.recover(

@@ -1,4 +1,4 @@
-// Why a solution hasn't reached its goals.
+// Explains why a solution didn't reach its goals.
 import { stripVTControlCharacters } from 'node:util';
 import { parse, type ASTNode } from '@marcbachmann/cel-js';
 import { compileExpression } from '../../core/lesson/expressions/compile.ts';
@@ -19,7 +19,7 @@ export const indented = (lines: readonly string[]): string[] => lines.map((line)
 const shortened = (text: string): string =>
 	text.length > MOST.characters ? `${text.slice(0, MOST.characters)}…` : text;
 
-/** The end of what a command has printed. */
+/** Returns the last few lines of a command's output. */
 export function outputOf({ stdout, stderr }: ActionResult['result']): string[] {
 	const lines = stripVTControlCharacters(`${stdout}\n${stderr}`)
 		.split(/[\r\n]+/)
@@ -27,7 +27,7 @@ export function outputOf({ stdout, stderr }: ActionResult['result']): string[] {
 	return [...(lines.length > MOST.lines ? ['…'] : []), ...lines.slice(-MOST.lines).map(shortened)];
 }
 
-/** The commands that have failed, with their output. If none has, the last one may say something. */
+/** Describes the failed commands and their output. If none failed, shows the last command's output instead. */
 export function failedCommands(played: readonly ActionResult[]): string[] {
 	const commands = played.filter(({ action }) => action.type === 'command' || action.type === 'fault');
 	const failed = commands.filter(({ result }) => result.code !== 0);
@@ -42,7 +42,9 @@ export function failedCommands(played: readonly ActionResult[]): string[] {
 	]);
 }
 
-/** What Swarm says about services that lack tasks. A command that doesn't wait for them prints no error. */
+/**
+ * Returns the latest task error of each service that's short of replicas. Detached commands don't print these errors.
+ */
 export function taskErrors({ services, tasks }: Snapshot): string[] {
 	return Object.entries(services).flatMap(([name, { running, desired }]) => {
 		const error = tasks.findLast((task) => task.service === name && task.error)?.error;
@@ -50,7 +52,7 @@ export function taskErrors({ services, tasks }: Snapshot): string[] {
 	});
 }
 
-/** The parts that make an expression false, with the values that they read. */
+/** Lists the subexpressions that make a CEL expression false, with the values that they read. */
 export function falseParts(expression: string, now: Snapshot, before: Snapshot): string[] {
 	const scope = { ...now, ...withEarlierSteps(expression, now, before), before };
 	return falsePartsOf(expression, (part) => compileExpression(part)(scope));
@@ -65,13 +67,16 @@ export function falsePartsOf(expression: string, read: Read): string[] {
 	try {
 		return explain(parse(expression).ast);
 	} catch (error) {
-		// The goal's own message names the limit.
+		// The goal's own error message already reports the exceeded limit.
 		if (error instanceof ExpressionLimitError) return [];
 		throw error;
 	}
 }
 
-/** As the author wrote it. A node's range leaves out parentheses at its ends, as in `(a + b) * c`. */
+/**
+ * Returns an AST node's source text. Adds back leading and trailing parentheses, which the node's range omits, as in
+ * `(a + b) * c`.
+ */
 function textOf({ input, range }: ASTNode): string {
 	const written = input.slice(range.start, range.end);
 	let [open, missing] = [0, 0];
@@ -93,7 +98,7 @@ function valuesIn(node: ASTNode, read: Read): string[] {
 	const [name, test] = [textOf(variable), textOf(condition)];
 	const items = read(`${textOf(list)}.filter(${name}, ${method === 'all' ? `!(${test})` : 'true'})`);
 	if (!Array.isArray(items) || items.length === 0) return valueOf(list, read);
-	// Only the fields that the condition reads are of interest.
+	// Show only the fields that the condition reads.
 	const fields = [...test.matchAll(new RegExp(`\\b${name}\\.(\\w+)`, 'g'))].map(([, field]) => field!);
 	const rows = [...new Set(items.map((item) => json(isMap(item) ? only(fields, item) : item)))];
 	return [

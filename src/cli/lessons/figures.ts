@@ -1,4 +1,4 @@
-// What `swarmlab lesson test` checks about figures.
+// Tests a lesson's interactive figures, for `swarmlab lesson test`.
 import { ExpressionLimitError } from '../../core/lesson/expressions/limits.ts';
 import type { FigureRun } from '../../core/lesson/figure/figure-run.ts';
 import { figuresOf, type Figure, type Setting } from '../../core/lesson/figure/figure.ts';
@@ -14,9 +14,9 @@ import { told } from './lint.ts';
 import type { LessonReport } from './report.ts';
 
 /**
- * Plays each setting of each figure, and then its buttons in every order.
- * @param twins the same lesson in other languages, whose results are worded from the same runs
- * @param only the IDs of the figures to play; by default, all
+ * Runs each figure with every setting, and presses its buttons in every order.
+ * @param translations the lesson in other languages, checked against the same runs
+ * @param only the IDs of the figures to test; by default, all
  */
 export function testFigures(
 	lesson: Lesson,
@@ -35,10 +35,13 @@ const ordersOf = (names: readonly string[]): string[][] =>
 		: names.flatMap((name) => ordersOf(names.filter((one) => one !== name)).map((rest) => [name, ...rest]));
 
 class FigureTest {
-	/** Whether the goal was reached, by the name of each run. */
+	/** Maps each run's name to whether it reached the goal. */
 	private readonly runs = new Map<string, boolean | undefined>();
 	private readonly applied = new Set<Figure['claims'][number]>();
-	/** Other settings would mostly repeat a line's problem. */
+	/**
+	 * Lines that already have a reported problem. Each is reported once, because other settings tend to fail the same
+	 * way.
+	 */
 	private readonly toldLines = new Set<string>();
 
 	constructor(

@@ -1,11 +1,11 @@
-// What `swarmlab lesson test` checks about the files that steps show and change.
+// Checks the files that a lesson's steps show and change, for `swarmlab lesson test`.
 import { findLineNumbers } from '../../core/lesson/files/find-lines.ts';
 import { formatAction, type Attempt, type Lesson, type Step } from '../../core/lesson/lesson-types.ts';
 import type { ActionResult } from '../../core/lesson/run/player.ts';
 import { told } from './lint.ts';
 import type { LessonPlay } from './play.ts';
 
-/** Changes that are shown, but that no test would make. */
+/** Reports file changes that a step shows, but that no `solution` or `wrong` block applies. */
 export function unusedChanges(lesson: Lesson): string[] {
 	return lesson.steps.flatMap(({ blocks, solutions, wrongs }) => {
 		const tried = [...solutions, ...wrongs.map(({ attempt }) => attempt)].flatMap(({ actions }) => actions);
@@ -21,7 +21,7 @@ export function unusedChanges(lesson: Lesson): string[] {
 	});
 }
 
-/** Reports each change of an attempt that couldn't be made, and each `# until` that stayed false. */
+/** Reports each file change that failed during an attempt, and each `# until` that timed out. */
 export function failedDirectives(lesson: Lesson, { line }: Attempt, played: readonly ActionResult[]): string[] {
 	return played
 		.filter(({ action, result }) => (action.type === 'change' || action.type === 'wait') && result.code !== 0)
@@ -31,8 +31,9 @@ export function failedDirectives(lesson: Lesson, { line }: Attempt, played: read
 }
 
 /**
- * The lines that a step shows have to be in their file when the step begins, or after its solution.
- * @returns tells the problems, after the solution
+ * Checks that the file excerpts in a step match their files, either before or after the solution. Call it before the
+ * solution runs.
+ * @returns a function to call afterwards, which returns the problems
  */
 export function shownLines({ lesson, world }: LessonPlay, { blocks }: Step): () => string[] {
 	const problems = (): Map<number, string> =>

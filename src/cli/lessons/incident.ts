@@ -1,4 +1,4 @@
-// What `swarmlab lesson lint` and `test` check about an incident.
+// Checks incident lessons, for `swarmlab lesson lint` and `test`.
 import { whyFixFailed } from '../../common/fix-failure.ts';
 import { holds } from '../../core/lesson/expressions/evaluate.ts';
 import { eventsOf } from '../../core/lesson/incident/events.ts';
@@ -16,9 +16,12 @@ import { plain, told } from './lint.ts';
 import { LessonPlay } from './play.ts';
 import type { LessonReport } from './report.ts';
 
-/** Virtual time within which the symptom has to show. */
+/** The incident's symptom must appear within this much virtual time. */
 const SYMPTOM_MS = 30_000;
-/** Later lines would inherit what these do to the shell, which a learner's terminal doesn't. */
+/**
+ * Matches commands that change shell state. That state would leak into later scripted commands, but not into the
+ * learner's terminal.
+ */
 const LASTING = /^(cd|export|source|\.|set) /;
 
 export function lintIncident(lesson: Lesson): string[] {
@@ -54,9 +57,10 @@ export function lintIncident(lesson: Lesson): string[] {
 }
 
 /**
- * Plays one variant: the symptom is there, doing nothing fails, each fix passes, and each tempting one fails with its message.
- * @param twins the same incident in other languages
- * @param isQuick only the symptom and the first fix
+ * Tests one variant of an incident: the symptom appears, doing nothing fails, each solution passes, and each wrong fix
+ * fails with the expected message.
+ * @param translations the incident in other languages
+ * @param isQuick true to test only the symptom and the first solution
  */
 export function testVariant(
 	written: Lesson,

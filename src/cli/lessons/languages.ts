@@ -2,7 +2,10 @@ import { withoutText } from '../../core/lesson/parse/blocks.ts';
 import type { Lesson, Step } from '../../core/lesson/lesson-types.ts';
 import { told } from './lint.ts';
 
-/** Whether two languages of a lesson differ only in their text. @returns the other differences, reported for `b` */
+/**
+ * Checks that two translations of a lesson differ only in their prose. Returns any other differences as problems in
+ * `b`.
+ */
 export function compareLanguages(a: Lesson, b: Lesson): string[] {
 	const machine = (lesson: Lesson): unknown => ({
 		...lesson,
@@ -63,7 +66,7 @@ export function compareLanguages(a: Lesson, b: Lesson): string[] {
 	return problems;
 }
 
-/** As they're written, with an incident's causes. */
+/** Returns the lesson's steps, followed by the step for each cause if it's an incident. */
 const stepsOf = ({ steps, incident }: Lesson): Step[] => [
 	...steps,
 	...(incident?.causes ?? []).map(({ step }) => step)
@@ -74,7 +77,7 @@ const ids = (lesson: Lesson): string =>
 		.map(({ id }) => id)
 		.join(', ');
 
-/** The first place where two pieces of data differ, with both values; undefined if they're equal. */
+/** Describes the first difference between two values, or returns undefined if they're equal. */
 function firstDifference(a: unknown, b: unknown, language: string, path = ''): string | undefined {
 	if (JSON.stringify(a) === JSON.stringify(b)) return undefined;
 	const isTree = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null;

@@ -6,10 +6,10 @@ import type { Tally } from './checks.ts';
 export const WORDS_PER_STEP = 150;
 export const COMMANDS_PER_STEP = 3;
 const WORDS_PER_TURN = 50;
-/** How fast people read technical text, and how long a challenge takes: to estimate a lesson's minutes. */
+/** Reading speed and time per challenge, used to estimate how long a lesson takes. */
 const PACE = { wordsPerMinute: 150, challengeMinutes: 1 } as const;
 
-/** How much a step asks of its reader. */
+/** The size and estimated duration of a step. */
 export interface StepFigures {
 	step: string;
 	words: number;
@@ -25,8 +25,8 @@ export interface Lint {
 }
 
 /**
- * Finds the problems that show without running the lesson.
- * @param unread lines with mistakes. Their steps may lack parts, so the others needn't fit together
+ * Checks a lesson without running it.
+ * @param unread line numbers with parse errors; their steps may be incomplete, so consistency checks are skipped there
  */
 export function lintLesson(lesson: Lesson, tally: Tally, unread: readonly number[] = []): Lint {
 	const seen = new Set<string>();
@@ -64,7 +64,7 @@ export function lintLesson(lesson: Lesson, tally: Tally, unread: readonly number
 	return { steps, problems };
 }
 
-/** A problem with its file and line. */
+/** Prefixes a problem with the lesson's file name and a line number. */
 export function told({ id, language }: Lesson, line: number, problem: string): string {
 	return `${id}/${language}.md:${line}: ${problem}`;
 }
@@ -84,7 +84,7 @@ function notForEssays({ blocks }: Step): string[] {
 	return others.map(({ type }) => `an essay only has text, and figures with a cluster. Remove the \`${type}\`.`);
 }
 
-/** An essay can also point to the site's pages, to its figures, and to the marks of diagrams. */
+/** True for links that only essays may use: to the site's pages, the essay's figures, or a diagram's legend. */
 const isEssayLink = (href: string, lesson: Lesson): boolean =>
 	lesson.isEssay === true &&
 	(/^#(\/|legend-)/.test(href) || figuresOf(lesson).some(({ id }) => href === `#figure-${id}`));
@@ -100,7 +100,10 @@ function hintsOf(step: Step, tally: Tally): string[] {
 		.map((text) => `a hint gives away the command \`${text}\`. Hints should only point in the right direction.`);
 }
 
-/** A turn takes the place of a card, so its words have a limit of their own. */
+/**
+ * Checks `turn` blocks, which ask learners to write a command themselves. They have their own word limit, and mustn't
+ * reveal the command.
+ */
 function turnProblems({ blocks }: Step): string[] {
 	return blocks.flatMap((block, index) => {
 		const words = block.type === 'turn' ? wordsIn(plain(block.html)) : 0;
@@ -137,7 +140,7 @@ function linksOf(step: Step, lesson: Lesson, tally: Tally): string[] {
 	];
 }
 
-/** Checks that the parts of a step fit together. */
+/** Checks that a step's predictions, commands, faults and solutions are consistent with each other. */
 function promisesOf(step: Step, tally: Tally): string[] {
 	const problems: string[] = [];
 	const goals = checksOf(step).length;
@@ -153,7 +156,7 @@ function promisesOf(step: Step, tally: Tally): string[] {
 	const shown = commandsOf(step);
 	tally['CI-5'] += shown.length;
 	for (const { node, text } of shown) {
-		// It may be part of a longer line: solutions pipe in the password that a learner types.
+		// Allow a substring match, because a solution may pipe in a password that the learner would type.
 		if (!tried.some((one) => one.node === node && one.text.includes(text)))
 			problems.push(`it shows the command \`${text}\`, but no \`solution\` or \`wrong\` block runs it.`);
 	}
@@ -172,7 +175,7 @@ function effortOf(step: Step, seen: Set<string>): StepFigures {
 	return { step: step.id, words, fresh, commands: names.length, minutes };
 }
 
-/** What counts as one command for a learner: the program, and the subcommand if it's docker. */
+/** Returns a command's program name, plus the subcommand for docker. Used to count the new commands in a step. */
 export function commandName({ text }: { text: string }): string {
 	return text
 		.split(/\s+/)
@@ -195,7 +198,7 @@ export function wordsIn(text: string): number {
 	return Math.round(han / 1.5) + words;
 }
 
-/** Our own HTML as plain text. */
+/** Converts HTML from our Markdown renderer to plain text. */
 export function plain(html: string): string {
 	return html
 		.replace(/<[^>]*>/g, '')

@@ -1,11 +1,13 @@
-// Solutions that do the right thing, and then spoil it.
+// Generates mutants that run the correct solution, and then damage the result.
 import { isDeepStrictEqual } from 'node:util';
 import { formatAction, type Action } from '../../../core/lesson/lesson-types.ts';
 import type { Snapshot } from '../../../core/lesson/snapshot/snapshot.ts';
 import type { Mutant, Solved } from './mutant.ts';
 import { rewritten } from './slips.ts';
 
-/** Commands that make something, and how to make an empty one with the same name. */
+/**
+ * Patterns for commands that create an object, each with a replacement that creates an empty object of the same name.
+ */
 const EMPTY: readonly [RegExp, (match: RegExpMatchArray) => string][] = [
 	[
 		/(?:[^;&|]*\| *)?docker (secret|config) create (\S+) [^\s;]+/g,
@@ -40,13 +42,16 @@ function changedServices({ before, after }: Solved): string[] {
 	return runningServices(after).filter((name) => !isDeepStrictEqual(tasksIn(before, name), tasksIn(after, name)));
 }
 
-/** Takes away what the solution has brought about. That happens before its last action if it can, when some goals have their ticks. */
+/**
+ * Returns mutants that stop the machines or services that the solution changed. If possible, the damage comes before
+ * the last action, when some goals have already passed.
+ */
 export function brokenAgain(solved: Solved): Mutant[] {
 	const { actions, before, after } = solved;
 	const broken = (name: string, node: string, text: string): Mutant => {
 		const last = actions.findLastIndex((action) => formatAction(action).includes(name));
 		const end = actions.findLastIndex(({ type }) => type !== 'wait');
-		// A deploy would repair the damage.
+		// If the last action is a deploy, do the damage afterwards, because the deploy would repair it.
 		const at = last >= 0 && last < end && !formatAction(actions[end]!).includes('deploy') ? end : actions.length;
 		return damaged(solved, 'broken again', node, text, at);
 	};
@@ -62,13 +67,13 @@ export function brokenAgain(solved: Solved): Mutant[] {
 	];
 }
 
-/** The solution makes empty things with the right names. */
+/** Returns mutants that create objects with the right names but no content. */
 export const emptyResults = (solved: Solved): Mutant[] =>
 	EMPTY.flatMap(([pattern, replacement]) => rewritten(solved, 'namesake', pattern, replacement));
 
 /**
- * Services lose their programs, and volumes their content.
- * @param withBystanders also those that the solution has left alone
+ * Returns mutants that replace a service's program with `sleep`, or empty its volumes.
+ * @param withBystanders true to include services that the solution didn't change
  */
 export function hollowed(solved: Solved, withBystanders: boolean): Mutant[] {
 	const { after } = solved;

@@ -12,20 +12,23 @@ import { brokenAgain, emptyResults, hollowed } from './damage.ts';
 import { someOf, type Mutant, type Solved } from './mutant.ts';
 import { leftOut, otherOrders, wrongMachines, wrongValues } from './slips.ts';
 
-/** Of each kind. Learners copy the commands of an ordinary step, but write their own for a challenge or an incident. */
+/**
+ * Maximum number of mutants of each kind. Challenges and incidents get more, because learners write their own commands
+ * there.
+ */
 const MOST = { step: 1, challenge: 3 } as const;
-/** Virtual time in which a fix, or damage, takes effect. */
+/** Virtual time allowed for a fix or damage to take effect. */
 const EFFECT_MS = 20_000;
-/** How much longer than the whole solution one command may take. */
+/** A mutant's command times out after the whole solution's duration plus this margin. */
 const PATIENCE_MS = 90_000;
 
 export interface Hunt {
 	mutants: number;
-	/** Those that reach the goals, each with its file and line. */
+	/** Descriptions of the mutants that reached the goals, with file and line. */
 	survivors: string[];
 }
 
-/** @param lesson one whose solutions work */
+/** Tests a lesson's goals against mutated solutions. The unmodified solutions must already pass. */
 export function huntMutants(lesson: Lesson, isWanted: (step: string) => boolean = () => true): Hunt {
 	const hunt: Hunt = { mutants: 0, survivors: [] };
 	if (lesson.incident) {
@@ -51,14 +54,14 @@ export function huntMutants(lesson: Lesson, isWanted: (step: string) => boolean 
 
 const pass = (play: LessonPlay): unknown => play.attempt({ actions: [{ type: 'wait', ms: EFFECT_MS }] });
 
-/** Until the goals seem reached, but without testing them. */
+/** Advances time until the goals appear to be reached, without running their test commands. */
 function takeEffect(play: LessonPlay): void {
 	const { step, state } = play.runner;
 	const limit = play.lesson.incident ? EFFECT_MS : Math.max(...checksOf(step).map(({ withinMs }) => withinMs));
 	play.until(() => seemsDone(state.steps[state.current]), limit);
 }
 
-/** Plays the solution in `play`, and each mutant in a world of its own. */
+/** Runs the current step's solution in `play`, and each mutant in a separate simulation. */
 function huntStep(play: LessonPlay, name: string, hunt: Hunt): void {
 	const { lesson, runner } = play;
 	const { actions, line } = runner.step.solutions[0]!;
@@ -72,7 +75,7 @@ function huntStep(play: LessonPlay, name: string, hunt: Hunt): void {
 			? []
 			: i
 	);
-	// A deploy that waits for a broken service never ends.
+	// Set a timeout, because a deploy that waits for a broken service never ends.
 	const limitMs = Math.round((after.clock - before.clock) * 1000) + PATIENCE_MS;
 	for (const mutant of mutantsOf({ actions, effective, before, after }, !!lesson.incident, runner.step.challenge)) {
 		const copy = new LessonPlay(lesson, entry, limitMs);
@@ -81,7 +84,7 @@ function huntStep(play: LessonPlay, name: string, hunt: Hunt): void {
 		if (mutant.kind === 'other order') {
 			takeEffect(copy);
 			const isAlike = isDeepStrictEqual(outcomeOf(own, copy.runner.snapshots().now), outcomeOf(played, after));
-			// Two commands that don't depend on each other.
+			// Swapping two independent commands isn't a wrong solution, so skip it.
 			if (isAlike && !runner.step.challenge && !lesson.incident) continue;
 		}
 		hunt.mutants++;
@@ -92,13 +95,16 @@ function huntStep(play: LessonPlay, name: string, hunt: Hunt): void {
 function mutantsOf(solved: Solved, isIncident: boolean, isChallenge: boolean): Mutant[] {
 	const isOwnWork = isIncident || isChallenge;
 	const kinds = [wrongMachines, wrongValues, otherOrders, brokenAgain, emptyResults].map((kind) => kind(solved));
-	// In lessons, a command that can be left out is a problem of its own (mutate.ts).
+	// Only omit commands for incidents. For ordinary lessons, mutate.ts already tests that.
 	if (isIncident && solved.effective.length > 1) kinds.push(leftOut(solved));
 	if (isOwnWork) kinds.push(hollowed(solved, isIncident));
 	return kinds.flatMap((all) => someOf(all, isOwnWork ? MOST.challenge : MOST.step));
 }
 
-/** @returns undefined if the damage couldn't be done, as with a flag that an old Docker doesn't have */
+/**
+ * Runs a mutant's actions. Returns undefined if the damaging command failed, for example because an old Docker version
+ * lacks a flag.
+ */
 function playMutant(play: LessonPlay, { actions, damage }: Mutant): ActionResult[] | undefined {
 	const played: ActionResult[] = [];
 	for (const action of actions.slice(0, damage)) {
@@ -113,13 +119,16 @@ function playMutant(play: LessonPlay, { actions, damage }: Mutant): ActionResult
 	return rest[0]!.result.code === 0 ? [...played, ...rest] : undefined;
 }
 
-/** If a goal has been lost again, the page says so. */
+/**
+ * True if the lesson accepts the attempt. A goal that was reached and then lost counts as a rejection, because the page
+ * warns about it.
+ */
 function isAccepted(play: LessonPlay): boolean {
 	if (play.lesson.incident) return play.testFix().isFixed;
 	return play.goals.every(({ lostAt }) => lostAt === undefined) && play.untilDone('here');
 }
 
-/** What doesn't depend on timing. */
+/** Returns the parts of a run's outcome that don't depend on timing, for comparing runs. */
 const outcomeOf = (played: readonly ActionResult[], { services, machines, secrets, configs }: Snapshot): unknown => [
 	played.filter(({ result }) => result.code !== 0).length,
 	Object.fromEntries(Object.entries(services).map(([name, one]) => [name, { ...one, id: '', on: {} }])),
