@@ -14,7 +14,7 @@ import { RoundRobin } from '../common/proxy/round-robin.ts';
 import { alert } from './alerts.ts';
 import type { ProxySection, ProxyServer, Resolvers } from './sections.ts';
 
-/** The pause before it tries the same server again. */
+/** Delay before retrying a connection to the same server, in ms. */
 const TURNAROUND_MS = 1000;
 
 const PROBLEMS: Readonly<Record<Failure | 'client gone', string>> = {
@@ -27,12 +27,12 @@ const PROBLEMS: Readonly<Record<Failure | 'client gone', string>> = {
 	'client gone': ''
 };
 
-/** A server as it is now. */
+/** A backend server's configuration together with its run-time state. */
 export interface LiveServer extends ProxyServer {
-	/** Without one, it's in maintenance. */
+	/** The resolved IP address. While it's undefined, the server is in maintenance mode. */
 	address: string | undefined;
 	isUp: boolean;
-	/** Checks in a row that said otherwise than `isUp`. */
+	/** The number of consecutive health checks whose result disagreed with `isUp`. */
 	contrary: number;
 	sessions: number;
 	open: number;
@@ -43,7 +43,7 @@ export const isUsable = ({ address, isUp, isDisabled }: LiveServer): boolean =>
 export const isConnectFailure = (result: unknown): result is ConnectFailure =>
 	result === 'refused' || result === 'no route' || result === 'connect timeout';
 
-/** The servers of a section. */
+/** Load-balances and health-checks the servers of a `backend` or `listen` section. */
 export class Backend {
 	readonly servers: LiveServer[];
 	private readonly turns = new RoundRobin<LiveServer>();
@@ -52,7 +52,7 @@ export class Backend {
 		private readonly world: ContainerWorld,
 		readonly section: ProxySection
 	) {
-		// A server begins as up, but one failed check is enough to take it out.
+		// A server starts as up, but is marked down if its first check fails.
 		this.servers = section.servers.map((server) => ({
 			...server,
 			address: undefined,
@@ -63,7 +63,7 @@ export class Backend {
 		}));
 	}
 
-	/** Looks the names up once, as init-addr says. @returns the lines for the log */
+	/** Resolves each server's initial address according to `init-addr`. Returns the warnings and errors to log. */
 	*findAddresses(): Process<{ level: 'ALERT' | 'WARNING'; text: string }[]> {
 		const problems: { level: 'ALERT' | 'WARNING'; text: string }[] = [];
 		for (const server of this.servers) {
@@ -81,7 +81,10 @@ export class Backend {
 		return problems;
 	}
 
-	/** Whose turn it is; backups only when nobody else is up. */
+	/**
+	 * Picks a server with the configured balancing algorithm. A backup server is only used when all regular servers are
+	 * down.
+	 */
 	private choose(clientAddress: string, avoided?: LiveServer): LiveServer | undefined {
 		const up = this.servers.filter((server) => isUsable(server) && server.weight > 0);
 		const regular = up.filter(({ backup }) => !backup);
@@ -98,9 +101,10 @@ export class Backend {
 	}
 
 	/**
-	 * Uses a server, and tries again if no connection comes about. Only `option redispatch` goes on to another one.
-	 * @param preferred the one that a cookie names
-	 * @returns undefined if no server is up
+	 * Runs `work` against a server, and retries if the connection fails. Retries only switch servers if `option
+	 * redispatch` is set.
+	 * @param preferred the server named by the client's sticky cookie
+	 * @returns the server and the result, or undefined if no server is up
 	 */
 	*use<T>(
 		client: { address: string; port: number },
@@ -129,7 +133,7 @@ export class Backend {
 		return undefined;
 	}
 
-	/** Checks one server again and again. */
+	/** Runs periodic health checks on a server, and marks it up or down. */
 	*watch(server: LiveServer, everyMs: number): Process {
 		const { sim } = this.world.machine;
 		for (;;) {
@@ -180,7 +184,10 @@ export class Backend {
 		};
 	}
 
-	/** Asks for one name again and again, and gives each of its addresses to one server. Source: src/server.c, snr_resolution_cb. */
+	/**
+	 * Resolves `host` periodically, and assigns each of its addresses to one server. Source: HAProxy src/server.c,
+	 * snr_resolution_cb.
+	 */
 	*follow(host: string, resolversName: string, { nameServer, everyMs, holdMs }: Resolvers): Process {
 		const { sim } = this.world.machine;
 		const servers = this.servers.filter((server) => server.host === host && server.resolvers === resolversName);

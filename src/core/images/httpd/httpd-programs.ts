@@ -16,7 +16,7 @@ import { findPage } from '../common/web-root.ts';
 import { CONFIG, HTTPD_FILES, ROOT } from './files.ts';
 
 const LOGS = '/usr/local/apache2/logs';
-/** Where apachectl finds the server that runs. */
+/** Key in the container's `memory` map of the callback that apachectl uses to signal the running server. */
 const RUNNING = 'httpd';
 const SIGNALS = new Map<string, SignalName>([
 	['stop', 'SIGTERM'],
@@ -25,7 +25,7 @@ const SIGNALS = new Map<string, SignalName>([
 	['graceful', 'SIGUSR1']
 ]);
 
-/** 'Mon Jun 16 09:00:00.000000 2025': the time of Apache's error log. */
+/** Formats a timestamp for Apache's error log, such as 'Mon Jun 16 09:00:00.000000 2025'. */
 export function errorLogDate(ms: number): string {
 	const at = new Date(ms);
 	const time = [at.getUTCHours(), at.getUTCMinutes(), at.getUTCSeconds()].map(twoDigits).join(':');
@@ -33,7 +33,10 @@ export function errorLogDate(ms: number): string {
 	return `${SHORT_WEEKDAYS[at.getUTCDay()]} ${SHORT_MONTHS[at.getUTCMonth()]} ${twoDigits(at.getUTCDate())} ${time}.${micro} ${at.getUTCFullYear()}`;
 }
 
-/** Apache httpd, and the two scripts that start it: static files, access log on stdout, error log on stderr. */
+/**
+ * Runs `httpd`, `httpd-foreground` or `apachectl`. The server serves static files, and logs requests to stdout and
+ * errors to stderr.
+ */
 export function* runHttpd(world: ContainerWorld): Process<number> {
 	const version = world.env.get('HTTPD_VERSION') ?? '2.4.63';
 	const [program = '', ...args] = world.argv;
@@ -69,7 +72,10 @@ export function* runHttpd(world: ContainerWorld): Process<number> {
 	return 0;
 }
 
-/** @param isInFront otherwise it goes on in the background, which ends a container that has nothing else to do */
+/**
+ * Starts the web server.
+ * @param isForeground if false, the command returns immediately, which stops the container if it's the main process
+ */
 function* serve(world: ContainerWorld, version: string, isInFront: boolean): Process {
 	const sim = world.machine.sim;
 	const note = (id: string, text: string): Process<void> =>
@@ -115,7 +121,11 @@ function* serve(world: ContainerWorld, version: string, isInFront: boolean): Pro
 	return 0;
 }
 
-/** Without SETGID, Apache's children complain and serve as root. If they only lack SETUID, it ends. @returns whether it goes on */
+/**
+ * Simulates Apache's workers dropping root. Without SETGID, they log an alert and keep running as root. If only SETUID
+ * is missing, Apache exits.
+ * @returns false if Apache must exit
+ */
 export function* startChildren(world: ContainerWorld): Process<boolean> {
 	const { files, sim } = world.machine;
 	const alert = (part: string, pid: number, text: string): Process<void> =>
@@ -174,7 +184,7 @@ function respond(world: ContainerWorld, version: string, request: HttpRequest): 
 	};
 }
 
-/** The common log format. */
+/** Formats an access log line in the Common Log Format. */
 function accessLine(ms: number, remote: string, request: HttpRequest, response: HttpResponse): string {
 	return `${remote} - - [${logDate(ms)}] "${request.method} ${request.target} ${request.version}" ${response.status} ${byteLength(response.body)}\n`;
 }

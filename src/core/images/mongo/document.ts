@@ -13,7 +13,7 @@ const COMPARISONS: Readonly<Record<string, (a: Value | undefined, b: Value) => b
 	$exists: (a, b) => (a !== undefined) === (b !== false)
 };
 
-/** The first part of a filter that isn't simulated: '$regex' */
+/** Returns the first operator in a filter that isn't simulated, such as '$regex'. */
 export function unknownOperator(filter: Document): string | undefined {
 	for (const [key, wanted] of Object.entries(filter)) {
 		if (key.startsWith('$')) return key;
@@ -25,14 +25,14 @@ export function unknownOperator(filter: Document): string | undefined {
 	return undefined;
 }
 
-/** Whether a document is one that { age: { $gt: 30 }, 'address.city': 'Rome' } asks for. */
+/** Returns true if a document matches a filter such as { age: { $gt: 30 }, 'address.city': 'Rome' }. */
 export function matches(document: Document, filter: Document): boolean {
 	return Object.entries(filter).every(([path, wanted]) => {
 		const value = valueAt(document, path);
 		const isOperation = isDocument(wanted) && Object.keys(wanted).some((name) => name.startsWith('$'));
 		if (isOperation)
 			return Object.entries(wanted).every(([operator, operand]) => COMPARISONS[operator]!(value, operand));
-		// An array has each of its items, too.
+		// An array field also matches if any of its elements matches.
 		return isSame(value, wanted) || (Array.isArray(value) && value.some((item) => isSame(item, wanted)));
 	});
 }
@@ -46,7 +46,10 @@ export function valueAt(document: Document, path: string): Value | undefined {
 		);
 }
 
-/** Applies $set, $unset and $inc to fields of the document itself; undefined for what isn't simulated. */
+/**
+ * Returns a copy of the document with $set, $unset and $inc applied. Returns undefined for other operators and for
+ * nested fields, which aren't simulated.
+ */
 export function update(document: Document, change: Document): Document | undefined {
 	const next = { ...document };
 	for (const [operator, fields] of Object.entries(change)) {

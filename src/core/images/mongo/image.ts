@@ -21,7 +21,7 @@ function equip(image: ImageSource, service: Service): ImageSource {
 		);
 	return withPrograms(image, {
 		...unsimulated(OTHER_TOOLS),
-		// Versions before 5 have an older shell, which prints differently; since 6 there's only the new one.
+		// `mongosh` was added in version 5, and the legacy `mongo` shell was removed in version 6.
 		...(major < 6 && { mongo: shell(true) }),
 		...(major >= 5 && { mongosh: shell(false) }),
 		[service.name]: lateProgram({ name: service.name, handles: SERVER_SIGNALS }, mongoCode, (code, world) =>

@@ -17,7 +17,11 @@ const OPTIONS: OptionTable = {
 	}
 }; // prettier-ignore
 
-/** @param version of the server in the image @param isOld it's `mongo`, the shell before mongosh */
+/**
+ * Runs the MongoDB shell.
+ * @param version the image's MongoDB version
+ * @param options.isOld true to imitate the legacy `mongo` shell instead of `mongosh`
+ */
 export function* runMongosh(world: ContainerWorld, version: string, { isOld = false } = {}): Process<number> {
 	const options = getopt(world.argv.slice(1), OPTIONS);
 	if (options.unknown !== undefined) {
@@ -62,11 +66,14 @@ interface Target {
 	database: string;
 	user?: string;
 	password?: string;
-	/** Files to run. */
+	/** The .js files named on the command line. */
 	scripts: string[];
 }
 
-/** 'mongodb://root:secret@db:27017/shop', 'db:27017/shop', 'shop'; `--eval` may stand before or after it. */
+/**
+ * Reads the connection target from the command line. Accepts forms such as 'mongodb://root:secret@db:27017/shop',
+ * 'db:27017/shop' and 'shop'.
+ */
 function addressOf(options: Options): Target {
 	const scripts = options.operands.filter((word) => word.endsWith('.js'));
 	const given = options.operands.find((word) => !word.endsWith('.js')) ?? '';
@@ -95,7 +102,7 @@ function* runAll(
 		try {
 			const text = isFile ? world.machine.files.read(joinPath(world.cwd, value)) : value;
 			const printed = yield* shell.run(text, (line) => world.stdout.write(`${line}\n`));
-			// Only the last one is told.
+			// Like mongosh, only print the result of the last `--eval`.
 			if (printed !== undefined && i === all.length - 1 && !isFile) yield* world.stdout.write(`${printed}\n`);
 		} catch (error) {
 			if (error instanceof Quit) return error.code;
@@ -109,7 +116,7 @@ function* runAll(
 	return 0;
 }
 
-/** Line by line; the prompt is there without a terminal, too. */
+/** Reads and runs commands from stdin, one line at a time. mongosh prints its prompt even without a terminal. */
 function* converse(world: ContainerWorld, shell: MongoShell, isQuiet: boolean, isOld: boolean): Process<number> {
 	if (!isQuiet && world.terminal(0)) yield* world.stdout.write("Type 'exit' to leave.\n\n");
 	let rest = '';

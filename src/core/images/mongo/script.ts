@@ -1,7 +1,7 @@
 import { nest } from '../../sim/limits/limits.ts';
 import type { Value } from './value.ts';
 
-/** A small part of JavaScript: literals, names, members and calls. */
+/** The syntax tree of the supported JavaScript subset: literals, identifiers, member access and calls. */
 export type Expression =
 	| { kind: 'value'; value: Value }
 	| { kind: 'name'; name: string }
@@ -10,7 +10,7 @@ export type Expression =
 	| { kind: 'array'; items: Expression[] }
 	| { kind: 'object'; fields: [string, Expression][] };
 
-/** What the shell can't read: more of JavaScript than it has here. */
+/** Thrown when a script uses JavaScript syntax that the parser doesn't support. */
 export class UnreadableScript extends Error {
 	override name = 'UnreadableScript';
 }
@@ -21,11 +21,14 @@ const TOKEN =
 interface Token {
 	kind: 'string' | 'number' | 'name' | 'symbol' | 'end';
 	text: string;
-	/** Whether a new line comes before it. */
+	/** True if a line break precedes the token. */
 	isOnNewLine: boolean;
 }
 
-/** Reads statements that end with a semicolon or a line. @throws UnreadableScript */
+/**
+ * Parses statements separated by semicolons or line breaks.
+ * @throws UnsupportedSyntaxError
+ */
 export function parseScript(text: string): Expression[] {
 	const tokens = tokensOf(text);
 	const statements: Expression[] = [];

@@ -10,21 +10,21 @@ import { isSame, show, type Value } from './value.ts';
 
 type Document = Record<string, Value>;
 interface Cluster {
-	/** Its featureCompatibilityVersion. A newer server leaves it alone until somebody sets it. */
+	/** The data's featureCompatibilityVersion. Upgrading the server doesn't change it; it must be set explicitly. */
 	version: string;
-	/** Without one, everybody may do everything. */
+	/** The root user's credentials. If undefined, authentication is disabled. */
 	root?: { user: string; password: string };
-	/** Database → collection → documents. */
+	/** Documents, indexed by database name and then by collection name. */
 	databases: Record<string, Record<string, Document[]>>;
 }
 
-/** One operation of the shell. */
+/** A request from the MongoDB shell to the server. */
 export interface Question {
 	user?: string;
 	password?: string;
 	database: string;
 	collection?: string;
-	/** The command's name, as db.runCommand has it. */
+	/** The command to run. The names follow db.runCommand. */
 	command:
 		| 'ping'
 		| 'hello'
@@ -41,43 +41,43 @@ export interface Question {
 		| 'setFeatureCompatibilityVersion';
 	filter?: Document;
 	documents?: Document[];
-	/** { $set: … } */
+	/** The update document, such as { $set: … }. */
 	change?: Document;
 	isOne?: boolean;
-	/** A new featureCompatibilityVersion. */
+	/** The featureCompatibilityVersion to set. */
 	version?: string;
 	isConfirmed?: boolean;
 }
 
 export interface Reply {
 	value?: Value;
-	/** Of a MongoServerError. */
+	/** The message of a MongoServerError. */
 	error?: string;
-	/** Swarmlab's own limit. */
+	/** Describes the part of the request that isn't simulated, if any. */
 	gap?: string;
 }
 
-/** With their sizes in KiB. */
+/** MongoDB's system databases and their sizes in KiB. */
 const SYSTEM: readonly [string, number][] = [
 	['admin', 40],
 	['config', 12],
 	['local', 40]
 ];
-/** Neither of them asks who you are. */
+/** Commands that don't require authentication. */
 const OPEN_TO_ALL = ['ping', 'hello', 'login'];
-/** A file for the documents and one for the index, once they are written to disk. */
+/** The reported size of a collection, in KiB. It covers one data file and one index file. */
 const KIB_PER_COLLECTION = 40;
 
-/** The releases with long-term support, and the last one before each that isn't. */
+/** MongoDB's major releases. LAST_RAPID maps a release to the last rapid release before it. */
 const RELEASES = ['3.0', '3.2', '3.4', '3.6', '4.0', '4.2', '4.4', '5.0', '6.0', '7.0', '8.0', '9.0'];
 const LAST_RAPID: Readonly<Record<string, string>> = { '5.0': '4.9', '6.0': '5.3', '7.0': '6.3', '8.0': '7.3', '8.2': '8.1', '8.3': '8.2', '9.0': '8.3' }; // prettier-ignore
 
 interface MongoSettings {
-	/** As the server's account sees them. */
+	/** The file system, accessed as the server's user. */
 	files: Files;
 	directory: string;
 	version: string;
-	/** Only counts for an empty volume. */
+	/** The root user to create. Ignored if the data directory is already initialised. */
 	root: Cluster['root'];
 }
 
@@ -93,13 +93,13 @@ export function startMongo(
 	return answering(world, (question) => answer(question as Question, store, world, version));
 }
 
-/** Undefined for an empty volume. */
+/** Returns the stored data's featureCompatibilityVersion, or undefined if there is no data yet. */
 export function dataVersion(files: Files, directory: string): string | undefined {
 	const store = new Store<Cluster>(files, directory);
 	return store.exists ? store.read().version : undefined;
 }
 
-/** The versions of data that a server opens, from the oldest to its own. */
+/** Returns the featureCompatibilityVersions that a server of this version can open, oldest first. */
 export function compatibleVersions(version: string): string[] {
 	const [major, minor = '0'] = version.split('.');
 	const own = `${major}.${minor}`;

@@ -7,7 +7,7 @@ import { isDocument, show, showOld, type Value } from './value.ts';
 
 type Document = Record<string, Value>;
 
-/** What an expression can be besides a value. */
+/** The result of evaluating an expression: a plain value, or a shell object such as a collection or cursor. */
 type Thing =
 	| { kind: 'value'; value: Value | undefined }
 	| { kind: 'database'; name: string }
@@ -15,7 +15,7 @@ type Thing =
 	| { kind: 'cursor'; documents: Document[] }
 	| { kind: 'shell object'; name: string };
 
-/** Ends a script with an error as mongosh prints it. */
+/** An error that aborts a script. The message is formatted as mongosh prints it. */
 export class ShellError extends Error {
 	override name = 'ShellError';
 	constructor(
@@ -28,11 +28,11 @@ export class ShellError extends Error {
 
 const ours = (what: string): ShellError => new ShellError(`swarmlab does not simulate this: ${what}`, true);
 
-/** Methods that the real ones have and these don't. */
+/** Methods that exist in the real shell but aren't simulated. */
 const OTHER_METHODS =
 	/^(aggregate|bulkWrite|changeUserPassword|count|create\w*|current\w*|distinct|drop(Index\w*|User|Role)|explain|findAnd\w*|findOneAnd\w*|fsync\w*|get\w+|grant\w*|initialize\w*|insert|kill\w*|list\w*|log\w*|map[rR]educe|print\w*|remove|rename\w*|replaceOne|reset\w*|revoke\w*|save|serverStatus|set\w+|shutdownServer|stats|total\w*|update|validate|watch|forEach|map|hasNext|next|pretty|project\w*)$/;
 
-/** The commands of mongosh: what it knows is in the server. */
+/** Evaluates mongosh commands by sending requests to the server. */
 export class MongoShell {
 	constructor(
 		private readonly link: Link,
@@ -41,7 +41,10 @@ export class MongoShell {
 		private readonly program: { version: string; isOld: boolean }
 	) {}
 
-	/** Runs a script. @returns what the last statement gives, as it's printed @throws ShellError */
+	/**
+	 * Runs a script, and returns the formatted result of its last statement.
+	 * @throws ShellError
+	 */
 	*run(text: string, print: (text: string) => Process<void>): Process<string | undefined> {
 		const helper = yield* this.helper(text.trim().replace(/;$/, ''));
 		if (helper !== undefined) return helper;
@@ -57,7 +60,7 @@ export class MongoShell {
 		return textOf(last, this.program.isOld ? showOld : show);
 	}
 
-	/** Commands that aren't JavaScript. */
+	/** Runs the shell helpers `use` and `show`, which aren't JavaScript. Returns undefined for any other input. */
 	private *helper(text: string): Process<string | undefined> {
 		const [word, name = ''] = text.split(/\s+/);
 		if (word === 'use' && /^[\w-]+$/.test(name)) {
@@ -248,11 +251,11 @@ export class MongoShell {
 	}
 }
 
-/** Commands of the server that db.runCommand is used for most. */
+/** Common db.runCommand commands that exist in MongoDB but aren't simulated. */
 const KNOWN_COMMANDS =
 	/^(aggregate|buildInfo|collStats|count|create\w*|dbStats|delete|distinct|drop\w*|find\w*|getParameter|hostInfo|insert|killOp|list\w*|logRotate|repl\w+|rolesInfo|serverStatus|setParameter|shutdown|update\w*|usersInfo|validate|whatsmyuri)$/;
 
-/** quit(3) */
+/** Thrown by `quit(code)` and `exit(code)` to leave the shell. */
 export class Quit extends Error {
 	override name = 'Quit';
 	constructor(readonly code: number) {

@@ -18,14 +18,14 @@ import {
 import { compatibleVersions, dataVersion, startMongo } from './server.ts';
 
 const PORT = 27017;
-/** An idle MongoDB 8.3. */
+/** The memory use of an idle MongoDB 8.3 server. */
 const MEMORY_MB = 112;
 const ROOT = ['MONGO_INITDB_ROOT_USERNAME', 'MONGO_INITDB_ROOT_PASSWORD'];
 const KNOWN_OPTIONS = /^--(port|dbpath|bind_ip_all|quiet)$/;
 const WRONG_VERSION = 62;
 const CANNOT_START = 100;
 
-/** Source: MongoDB 8.3, logs that people have posted, and docker-entrypoint.sh of docker-library/mongo. */
+/** The MongoDB server. Source: MongoDB 8.3, published logs, and docker-entrypoint.sh in docker-library/mongo. */
 export const mongoServer: DatabaseServer = {
 	versionLine: ({ version }) => `db version v${version}`,
 	open,
@@ -38,7 +38,7 @@ function* open(startup: Startup): Process<OpenDatabase> {
 	const option = (name: string): string | undefined =>
 		words.includes(name) ? words[words.indexOf(name) + 1] : undefined;
 	const directory = option('--dbpath') ?? startup.directory;
-	// This entrypoint gives up root before it reads the secrets.
+	// Read the secrets as the mongodb user, because the real entrypoint drops root first.
 	const settings = readSettings(world, filesOfAccount(world.machine.files, 'mongodb'), ROOT);
 	const [user, password] = ROOT.map((name) => settings.get(name));
 	if ((user === undefined) !== (password === undefined))
@@ -79,7 +79,7 @@ function* open(startup: Startup): Process<OpenDatabase> {
 
 type LogEntry = [severity: string, part: string, id: number, thread: string, message: string, more: object];
 
-/** JSON since version 4.4. */
+/** Formats a log entry: as JSON from MongoDB 4.4, and as plain text in older versions. */
 function logLine({ world, version }: Startup, [severity, part, id, thread, message, more]: LogEntry): string {
 	const time = new Date(world.machine.sim.wallMs).toISOString().replace('Z', '+00:00');
 	if (isOlder(version, '4.4'))

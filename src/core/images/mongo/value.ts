@@ -1,7 +1,7 @@
-/** Documents, as JavaScript writes them. */
+/** A value in a MongoDB document. */
 export type Value = string | number | boolean | null | ObjectId | Value[] | { [key: string]: Value };
 
-/** What a document without an _id gets. */
+/** MongoDB's ObjectId, which is generated for documents inserted without an _id. */
 export interface ObjectId {
 	$oid: string;
 }
@@ -14,12 +14,15 @@ export function isDocument(value: Value | undefined): value is { [key: string]: 
 	return typeof value === 'object' && value !== null && !Array.isArray(value) && !isObjectId(value);
 }
 
-/** Longest line of what mongosh prints. */
+/** The line width at which mongosh wraps objects and arrays. */
 const WIDTH = 80;
-/** Deeper ones are spread over several lines. */
+/** Values nested more deeply than this are printed over several lines. */
 const LEVELS_ON_A_LINE = 3;
 
-/** As mongosh prints it: { _id: 1, name: 'Ann' }. Arrays of more than six short values aren't grouped into columns. */
+/**
+ * Formats a value like mongosh: { _id: 1, name: 'Ann' }. Unlike mongosh, it doesn't arrange arrays of more than six
+ * short values in columns.
+ */
 export function show(value: Value, indent = 0): string {
 	if (typeof value === 'string') return quoted(value);
 	if (typeof value !== 'object' || value === null) return String(value);
@@ -36,7 +39,7 @@ export function show(value: Value, indent = 0): string {
 	return `${open}\n${parts.map((part) => `${space}  ${part}`).join(',\n')}\n${space}${close}`;
 }
 
-/** As `mongo` printed it, the shell before mongosh: { "_id" : 1, "name" : "Ann" } */
+/** Formats a value like the legacy `mongo` shell: { "_id" : 1, "name" : "Ann" }. */
 export function showOld(value: Value): string {
 	if (typeof value !== 'object' || value === null) return JSON.stringify(value);
 	if (isObjectId(value)) return `ObjectId("${value.$oid}")`;
@@ -65,7 +68,7 @@ function quoted(text: string): string {
 	);
 }
 
-/** Whether two values are the same, whatever the order of their fields. */
+/** Compares two values deeply, ignoring the order of fields. */
 export function isSame(a: Value | undefined, b: Value | undefined): boolean {
 	if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return a === b;
 	const keys = Object.keys(a);

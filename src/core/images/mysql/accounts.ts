@@ -5,10 +5,14 @@ import type { Complaint } from './words.ts';
 
 export interface Account {
 	user: string;
-	/** 'localhost', an address, or '%' at the end for all others: '10.0.%' */
+	/**
+	 * The host that the user may connect from: 'localhost', an IP address, or a pattern ending in '%', such as '10.0.%'.
+	 */
 	host: string;
 	password: string;
-	/** Those in which it may do everything; '*' for all of them and for the accounts. */
+	/**
+	 * The databases on which the account has all privileges. '*' means all databases, and also allows managing accounts.
+	 */
 	databases: string[];
 }
 
@@ -16,10 +20,12 @@ type Name = Pick<Account, 'user' | 'host'>;
 
 export const LOCAL = 'localhost';
 export const ALL = '*';
-/** Statements about accounts. The words that we know are read below. */
+/** Matches account management statements, which are parsed in this file instead of by the SQL parser. */
 const ABOUT_ACCOUNTS = /^\s*((alter|create|drop)\s+user|set\s+password|grant|flush\s+privileges)\b/i;
 
-/** The account that a client gets: one with its own host comes before one with a pattern. */
+/**
+ * Finds the account for a user who connects from the host `from`. An exact host match takes precedence over a wildcard.
+ */
 export function accountFor(accounts: readonly Account[], user: string, from: string): Account | undefined {
 	const own = accounts.filter((account) => account.user === user);
 	return (
@@ -37,9 +43,9 @@ export function isAboutAccounts(query: string): boolean {
 }
 
 /**
- * CREATE USER, ALTER USER and SET PASSWORD with a password, DROP USER, GRANT ALL and FLUSH PRIVILEGES.
- * @returns what's wrong
- * @throws SqlError for other forms of them
+ * Executes the basic forms of CREATE USER, ALTER USER, DROP USER, SET PASSWORD, GRANT ALL and FLUSH PRIVILEGES.
+ * @returns the MySQL error, or undefined on success
+ * @throws SqlError if the syntax isn't simulated
  */
 export function changeAccounts(
 	query: string,
@@ -101,7 +107,7 @@ export function changeAccounts(
 	const password = verb === 'drop' ? '' : words.identifiedBy(verb === 'create');
 	words.end();
 	const account = find(name);
-	// In MySQL, everybody may change their own password this way.
+	// MySQL, unlike MariaDB, lets any user change their own password with ALTER USER.
 	const refusal = verb === 'alter' && account === me && !isMaria ? undefined : needs('CREATE USER');
 	if (refusal) return refusal;
 	if ((verb === 'create') === (account !== undefined))
@@ -112,7 +118,7 @@ export function changeAccounts(
 	return undefined;
 }
 
-/** Reads the parts of these statements. */
+/** Parses the clauses of account management statements. */
 class Words {
 	private readonly tokens;
 
@@ -136,7 +142,7 @@ class Words {
 		return { user: this.text(), host: this.take('@') ? this.text() : '%' };
 	}
 
-	/** All plugins take the same passwords here. */
+	/** Parses `IDENTIFIED [WITH plugin] BY 'password'` and returns the password. The plugin is ignored. */
 	identifiedBy(isOptional: boolean): string {
 		if (!this.take('identified')) return isOptional ? '' : this.unsimulated();
 		if (this.take('with')) this.text();

@@ -15,20 +15,20 @@ const OPTIONS: OptionTable = {
 		version: 'V', 'no-auto-rehash': 'A', quick: 'q', wait: 'w'
 	}
 }; // prettier-ignore
-/** Since then, a script can't use the client's own commands. */
+/** The first MySQL version that disables client commands, such as \G, in non-interactive mode. */
 const NO_COMMANDS_SINCE = 9.6;
 
-/** Of the client itself. */
+/** Matches commands that the mysql client handles itself, without the server. */
 const OWN_COMMANDS =
 	/^\s*(\\\S|(charset|delimiter|edit|help|nopager|notee|pager|prompt|source|status|system|tee|warnings)\b)/i;
 
 export interface ClientFacts {
 	isMaria: boolean;
-	/** Of the image: '9.6.0' */
+	/** The image's version, such as '9.6.0'. */
 	version: string;
 }
 
-/** MySQL notes on standard error that others could read the password. */
+/** Prints MySQL's warning about passwords on the command line. MariaDB has no such warning. */
 export function* warnOfPassword(world: ContainerWorld, options: Options, { isMaria }: ClientFacts): Process<void> {
 	if (!isMaria && options.value('p'))
 		yield* world.stderr.write(
@@ -36,7 +36,7 @@ export function* warnOfPassword(world: ContainerWorld, options: Options, { isMar
 		);
 }
 
-/** `mysql` and `mariadb`. */
+/** Runs the `mysql` or `mariadb` command-line client. */
 export function* runClient(world: ContainerWorld, facts: ClientFacts): Process<number> {
 	const options = getopt(world.argv.slice(1), OPTIONS);
 	const program = world.argv[0]!;
@@ -93,7 +93,7 @@ class Session {
 		const { world } = this;
 		let waiting = '';
 		let unread = given;
-		/** Where the waiting statement begins. */
+		/** The line number on which the pending statement starts. */
 		let begins = first;
 		for (let number = first; ;) {
 			const end = unread.indexOf('\n');
@@ -151,7 +151,7 @@ class Session {
 			const text = reply?.error
 				? complaintText(reply.error, place)
 				: `ERROR 2013 (HY000)${place}: Lost connection to server during query`;
-			// MariaDB repeats what it was.
+			// In batch mode, MariaDB echoes the failed statement before the error.
 			const repeated =
 				facts.isMaria && !this.isInteractive && !/^use\b/i.test(query)
 					? `--------------\n${query}\n--------------\n\n`
@@ -164,7 +164,7 @@ class Session {
 		return 0;
 	}
 
-	/** Ours take no time that could be seen. */
+	/** The query duration to print. It's always zero, because simulated queries are instant. */
 	private get seconds(): string {
 		return this.facts.isMaria ? '0.000 sec' : '0.00 sec';
 	}
@@ -198,13 +198,13 @@ function* nothing(): Process<undefined> {
 	return undefined;
 }
 
-/** A second line about some changes. */
+/** Returns the extra summary line that follows an UPDATE or a multi-row INSERT. */
 function details(tag: string, count: number): string {
 	if (tag.startsWith('UPDATE')) return `Rows matched: ${count}  Changed: ${count}  Warnings: 0\n`;
 	return tag.startsWith('INSERT') && count > 1 ? `Records: ${count}  Duplicates: 0  Warnings: 0\n` : '';
 }
 
-/** Tabs and ends of lines would break a row. */
+/** Escapes backslashes, tabs and newlines for tab-separated output. */
 function escaped(text: string): string {
 	return text.replace(/[\\\t\n]/g, (c) => ({ '\\': '\\\\', '\t': '\\t', '\n': '\\n' })[c]!);
 }

@@ -10,26 +10,26 @@ const SOCKET = '/run/mysqld/mysqld.sock';
 const REFUSED = 111;
 const TIMED_OUT = 110;
 const NO_ROUTE = 113;
-/** MariaDB's library waits by itself. */
+/** EINPROGRESS. MariaDB's client reports this errno for failed connections, because it uses a non-blocking connect. */
 const IN_PROGRESS = 115;
 
-/** What all clients of MySQL and MariaDB take. */
+/** The long options shared by all MySQL and MariaDB clients. */
 export const CONNECTION_LONG = {
 	host: 'h', port: 'P', user: 'u', password: 'p', socket: 'S', protocol: 'Z', 'connect-timeout': 'Y', 'default-character-set': 'Y',
 	'no-defaults': 'X', 'defaults-file': 'Y', 'defaults-extra-file': 'Y', 'ssl-mode': 'Y', 'skip-ssl': 'X', ssl: 'X', silent: 's', verbose: 'v', force: 'f'
 }; // prettier-ignore
 export const CONNECTION_SHORT = 'h:P:u:p?S:Z:Y:Xsvf';
 
-/** Why there's no connection, as the client library says it. */
+/** A connection error, as reported by the MySQL client library. */
 export interface NoConnection {
 	code: number;
 	state: string;
 	message: string;
-	/** Lines that mysqladmin adds. */
+	/** Extra lines that mysqladmin prints after the error. */
 	hints: readonly string[];
 }
 
-/** A connection of a client to its server. */
+/** A client's authenticated connection to a MySQL or MariaDB server. */
 export class MysqlLink {
 	database: string | undefined;
 
@@ -129,14 +129,14 @@ export class MysqlLink {
 	}
 }
 
-/** The container's address in the network that the other one is in. */
+/** Returns this container's IP address on the network that it shares with `host`. */
 export function addressTowards({ machine: { net, hostname }, addresses }: ContainerWorld, host: string): string {
 	const network = net.resolve(host, hostname)[0]?.replace(/\d+$/, '') ?? host.replace(/\d+$/, '');
 	const own = addresses();
 	return own.find((address) => address.startsWith(network)) ?? own[0] ?? host;
 }
 
-/** -p alone asks for it. */
+/** Returns the password from -p or MYSQL_PWD. If -p has no value, prompts for the password. */
 function* passwordOf(world: ContainerWorld, options: Options): Process<string | undefined> {
 	const given = options.value('p');
 	if (given !== '') return given ?? world.env.get('MYSQL_PWD');

@@ -12,7 +12,7 @@ const mysqlCode = new LazyModule<typeof Code>('MySQL and MariaDB');
 const MYSQL_TOOLS = 'mysqldump mysqlcheck mysqlimport mysqlslap mysqlbinlog mysql_upgrade';
 const MARIA_TOOLS =
 	'mariadb-dump mariadb-check mariadb-import mariadb-slap mariadb-binlog mariadb-upgrade mariadb-backup';
-/** Since then MariaDB's programs aren't called after MySQL's any more. */
+/** The first MariaDB major version whose image lacks the mysql* command names. */
 const MARIA_ALONE = 11;
 
 function equip(image: ImageSource, service: Service): ImageSource {

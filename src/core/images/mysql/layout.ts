@@ -2,7 +2,7 @@ import type { Answer } from '../common/sql/database.ts';
 
 const NULL = 'NULL';
 
-/** A frame of +, - and |, as the client draws it. */
+/** Formats a result set as the mysql client's ASCII table. */
 export function tableOf({ columns = [], rows = [] }: Answer, hasNames = true): string {
 	const widths = columns.map(({ name, isRequired }, i) =>
 		Math.max(hasNames ? length(name) : 0, isRequired ? 0 : NULL.length, ...rows.map((row) => length(row[i] ?? NULL)))
@@ -27,7 +27,7 @@ export function tableOf({ columns = [], rows = [] }: Answer, hasNames = true): s
 	return `${line}${names}${body}${line}`;
 }
 
-/** Below \G: a block for each row. */
+/** Formats a result set vertically, as \G does, with one block per row. */
 export function verticalOf({ columns = [], rows = [] }: Answer): string {
 	const width = Math.max(...columns.map(({ name }) => length(name)));
 	const stars = '*'.repeat(27);

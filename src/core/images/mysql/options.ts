@@ -5,7 +5,10 @@ const FILES = ['/etc/my.cnf', '/etc/mysql/my.cnf'];
 const DIRECTORIES = ['/etc/mysql/conf.d', '/etc/mysql/mysql.conf.d', '/etc/mysql/mariadb.conf.d', '/etc/my.cnf.d'];
 const SERVER_GROUPS = /^\[(mysqld|server|mariadb|mariadbd|galera|client-server)\]/;
 
-/** The server's options, from its files and then from its command line. Names have dashes; a switch has the value ''. */
+/**
+ * Reads the server's options from its configuration files, then from the command line, which takes precedence.
+ * Underscores in names become dashes, and flags get the value ''.
+ */
 export function readServerOptions({ argv, machine: { files } }: ContainerWorld): Map<string, string> {
 	const options = new Map<string, string>();
 	const set = (text: string): void => {
@@ -20,7 +23,7 @@ export function readServerOptions({ argv, machine: { files } }: ContainerWorld):
 			else if (isForServer && /^\w/.test(line)) set(line);
 		}
 	}
-	// `--port 3307` is as good as `--port=3307`.
+	// Accept both `--port 3307` and `--port=3307`.
 	const words = argv.slice(1);
 	for (const [i, word] of words.entries()) {
 		if (!word.startsWith('-')) continue;

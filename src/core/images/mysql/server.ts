@@ -20,9 +20,9 @@ interface Cluster {
 
 export interface Question {
 	user: string;
-	/** Undefined if none was typed. */
+	/** The password, or undefined if the client didn't supply one. */
 	password?: string;
-	/** Its address, or 'localhost' in the server's own container. */
+	/** The client's IP address, or 'localhost' if the client runs in the server's container. */
 	from: string;
 	database?: string;
 	query?: string;
@@ -30,32 +30,41 @@ export interface Question {
 
 export interface Reply {
 	answer?: Answer;
-	/** Without a query: it wasn't let in. */
+	/** Set if the login or the query failed. */
 	error?: Complaint;
 	version?: string;
-	/** Every question comes with the password, so a connection has to learn that its own has changed. */
+	/**
+	 * The user's current password, returned after an account statement. The client needs it because every request is
+	 * authenticated.
+	 */
 	password?: string;
 }
 
 export interface MysqlSettings {
-	/** As the server's account sees them. */
+	/** The file system, accessed as the server's user. */
 	files: Files;
 	directory: string;
 	version: string;
 	isMaria: boolean;
 }
 
-/** What the image's variables say. It only counts for an empty volume. */
+/**
+ * The accounts and database to create, from the image's environment variables. Only used when the data directory is
+ * empty.
+ */
 export interface FirstAccounts {
 	rootPassword: string;
-	/** Where root may come from, besides its own container. */
+	/** The host pattern that root may connect from, in addition to localhost. */
 	rootHost: string;
 	database: string | undefined;
 	user: string | undefined;
 	password: string | undefined;
 }
 
-/** Makes accounts and a database in an empty volume, then answers the clients. @returns also lines for its log */
+/**
+ * Creates the initial accounts and database if the data directory is empty.
+ * @returns the connection handler and the init scripts' log lines
+ */
 export function startMysql(
 	world: ContainerWorld,
 	settings: MysqlSettings,
@@ -164,7 +173,7 @@ const COMMANDS: Readonly<Record<string, string>> = {
 	describe: 'SELECT'
 };
 
-/** What an ordinary user may not do in the databases of others. */
+/** Returns an "access denied" error if the statement uses a database that the user has no privileges on. */
 function refuse(
 	statement: Statement,
 	{ user, from, denied, mayUse }: Question & { denied: (name: string) => Complaint; mayUse: (name: string) => boolean },
@@ -183,12 +192,15 @@ function refuse(
 	};
 }
 
-/** 'ERROR 1049 (42000): Unknown database' @param place ' at line 1' */
+/**
+ * Formats an error like the mysql client: 'ERROR 1049 (42000): Unknown database'.
+ * @param location inserted before the colon, such as ' at line 1'
+ */
 export function complaintText({ code, state, message }: Complaint, place = ''): string {
 	return code === undefined ? message : `ERROR ${code} (${state})${place}: ${message}`;
 }
 
-/** A row of DESCRIBE as MariaDB has it: integers with a width. */
+/** Converts a DESCRIBE row to MariaDB's format, in which integer types have a display width. */
 function mariaColumn([name = '', type = '', required = '', key = '', value = '', extra = '']: readonly (
 	string | null
 )[]): (string | null)[] {
