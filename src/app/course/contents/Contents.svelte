@@ -1,4 +1,7 @@
-<!-- @component The course: stages, chapters and lessons with a cell for each step, and the way back to where one left. -->
+<!--
+	@component The table of contents. It lists stages, chapters and lessons with their progress, and offers to resume the
+	last lesson.
+-->
 <script lang="ts">
 	import LearnerWays from '../../class/LearnerWays.svelte';
 	import { liveClass } from '../../class/live/parts.ts';
@@ -34,10 +37,10 @@
 	let stages = $derived(stagesOf(chapters, settings.language));
 	let { next } = $derived(choicesOf(stages, last, storedWork(course.entries, kept, saving.worlds)));
 	let words = $state(false);
-	// Together with the rest of the page, its hundreds of cells would hold up the keys.
+	// Render the lesson list in a later task, because its hundreds of cells would delay keyboard input.
 	const list = deferredFlag();
 
-	// `#/contents/<chapter>` begins to read at this chapter.
+	// If the URL is `#/contents/<chapter>`, scroll to that chapter and focus its heading.
 	$effect(() => {
 		if (!list.isDue) return;
 		const [, chapter = ''] = /^#\/contents\/([\w-]+)$/.exec(location.hash) ?? [];
@@ -65,7 +68,7 @@
 	{#each stage.chapters as chapter, i (chapter.id)}
 		<section>
 			{#if stage.chapters.length > 1}
-				<!-- A link to the first chapter leads to the stage's heading. -->
+				<!-- The first chapter's heading has no ID, because its links point to the stage's heading. -->
 				<h3 id={i > 0 ? `chapter-${chapter.id}` : undefined} tabindex="-1">
 					{chapter.title} <code>Docker {chapter.era}</code>
 				</h3>
@@ -358,7 +361,7 @@
 	section > ol > li {
 		position: relative;
 		display: grid;
-		/* The cells of all lessons begin below one another. */
+		/* Use the same column widths in every row, so that the step cells line up. */
 		grid-template-columns: minmax(12rem, 1fr) minmax(0, 18rem) 4.5rem 5rem;
 		align-items: center;
 		gap: 0.25rem 1rem;

@@ -1,4 +1,4 @@
-<!-- @component What a chapter is based on, with a link if the course has one. -->
+<!-- @component Credits the material that a chapter is based on, with a link if there is one. -->
 <script lang="ts">
 	import type { ChapterView } from '../catalog/overview.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';

@@ -1,4 +1,7 @@
-<!-- @component The start page: the route through the course, a running swarm and the sandbox; and for those who return, their unfinished work and one thing to practise. -->
+<!--
+	@component The start page, with the course outline, a demo swarm and a link to the sandbox. Returning learners also
+	see their unfinished work and a practice suggestion.
+-->
 <script lang="ts">
 	import { errorsPage } from '../errors/addresses.ts';
 	import { liveClass } from '../../class/live/parts.ts';
@@ -17,7 +20,7 @@
 	import { stagesOf } from './stages.ts';
 	import { storedWork } from './stored-work.ts';
 
-	/** The contents have the rest. */
+	/** Maximum number of other unfinished lessons to list. */
 	const MOST_OTHERS = 3;
 
 	const app = useApp();
@@ -30,7 +33,7 @@
 	let works = $derived(storedWork(app.course.entries, kept, saving.worlds));
 	let { goOn, next, others = [], following } = $derived(choicesOf(stages, last, works));
 	let practice = $derived(PRACTICE_WORDS[settings.language]);
-	/** A tab can stay open overnight. */
+	/** The current time. It's refreshed when the tab's visibility changes, because a tab can stay open overnight. */
 	let now = $state(Date.now());
 	let review = $derived(reviewOf(app.course.entries, works, now));
 	let sandbox = $derived(saving.worlds.of('')[0]);

@@ -1,4 +1,4 @@
-<!-- @component The stages of the course, one below the other, and where the learner is. Optional ones are folded. -->
+<!-- @component Lists the stages of the course and marks the learner's position. Optional stages are collapsed. -->
 <script lang="ts">
 	import type { LessonRow } from '../catalog/overview.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
@@ -12,7 +12,7 @@
 		stages: readonly StageView[];
 		/** The lesson to continue or to take next. */
 		next: LessonRow | undefined;
-		/** Its stage has the button that starts it. */
+		/** True to show a Start button in the stage that contains `next`. */
 		hasStart: boolean;
 	}
 
@@ -90,7 +90,7 @@
 		padding-bottom: 1.25rem;
 	}
 
-	/* The line to the next stage. */
+	/* Draw a line that connects each stage to the next. */
 	.route > li:not(:last-child)::before {
 		content: '';
 		position: absolute;

@@ -1,4 +1,7 @@
-<!-- @component The cell of a stage: its number, or a tick once it's complete. An optional stage has a dashed one. -->
+<!--
+	@component A hexagon with a stage's number, or a tick once the stage is complete. Optional stages have a dashed
+	outline.
+-->
 <script lang="ts">
 	import { hexagon } from '../../ui/icons/hexagon.ts';
 	import type { StageView } from './stages.ts';

@@ -1,4 +1,4 @@
-<!-- @component Opens one of a stage's incidents without naming it. Those that aren't done come first. -->
+<!-- @component A button that opens a random incident without revealing its title. Unsolved incidents are preferred. -->
 <script lang="ts">
 	import { anySeed, chooseSurprise, INCIDENT_WORDS } from '../catalog/incidents.ts';
 	import type { LessonRow } from '../catalog/overview.ts';

@@ -3,38 +3,38 @@ import { unfinishedWork, type Work } from './offers.ts';
 import type { StageView } from './stages.ts';
 
 export interface Choices {
-	/** Where a returning visitor goes on. */
+	/** The lesson and step at which a returning learner should continue. */
 	goOn?: {
 		lesson: string;
 		title: string;
-		/** Of the lesson. */ in: string;
+		/** The lesson's title. */ in: string;
 		step: number;
 		of: number;
 		resumed: boolean;
 	};
-	/** The lesson to continue or to take next; undefined once the route is complete. */
+	/** The lesson to continue or to start next, or undefined if the course is complete. */
 	next: LessonRow | undefined;
-	/** Unfinished work besides `goOn`, the latest first. */
+	/** The other unfinished lessons, most recent first. */
 	others?: LessonRow[];
-	/** The lesson after the one that has just been finished, if unfinished work has taken its place in `goOn`. */
+	/** The lesson after the most recently finished lesson. Only set if the main suggestion is unfinished work instead. */
 	following?: LessonRow;
 }
 
 /**
- * What the start page and the contents offer. Unfinished work comes first.
- *
- * @param last ID of the lesson that was left last, if any
+ * Chooses the lessons to suggest on the start and contents pages. Unfinished work takes priority.
+ * @param last ID of the most recently visited lesson, if any
  */
 export function choicesOf(stages: readonly StageView[], last: string | undefined, works: readonly Work[]): Choices {
 	const all = stages.flatMap((stage) => stage.rows);
 	const unfinished = unfinishedWork(works, last).flatMap((id) => all.find((row) => row.id === id) ?? []);
-	// Only somebody who is in an optional stage is led on through it.
+	// Skip optional stages, unless the learner's last lesson was in that stage.
 	const rows = stages
 		.filter((stage) => !stage.optional || stage.rows.some(({ id, state }) => id === last && state !== 'new'))
 		.flatMap((stage) => stage.rows);
 	const isNew = (row: LessonRow): boolean => row.state === 'new' && !unfinished.includes(row);
 	const at = rows.findIndex((row) => row.id === last && row.state !== 'new' && !unfinished.includes(row));
-	// Lessons end with an incident, so after one, the route goes on behind the furthest lesson.
+	// Learners jump to incidents from the end of a lesson. After an incident, continue from the furthest regular lesson
+	// that they started.
 	const from = rows[at]?.difficulty ? rows.findLastIndex((row) => !row.difficulty && row.state !== 'new') : at;
 	const after = (from < 0 ? at : from) + 1;
 	const following = at < 0 ? undefined : [...rows.slice(after), ...rows.slice(0, after)].find(isNew);

@@ -1,43 +1,49 @@
-// What the start page offers a returning learner: their unfinished work, and one thing to practise.
+// Finds a returning learner's unfinished work, and chooses an exercise for spaced repetition.
 import type { Progress } from '../../../classroom/progress/progress.ts';
 import { inLanguage } from '../../../core/locale/languages.ts';
 import { dayOf, type PracticeLog } from '../../work/progress/practice-log.ts';
 import type { CourseEntry } from '../catalog/site-index.ts';
 
-/** Days until something is due, by the number of rounds that the learner has passed without help. The last one repeats. */
+/**
+ * Days until the next review, indexed by the number of practice rounds passed without help. Later rounds use the last
+ * interval.
+ */
 const INTERVALS = [1, 3, 7, 21, 60];
 
-/** How much each sign of difficulty counts. `again` is help in the last round of practice. */
+/**
+ * The weight of each sign that a lesson was difficult. `again` means that the learner needed help in the last practice
+ * round.
+ */
 const WEIGHTS = { again: 3, solution: 4, skipped: 3, hint: 2, prediction: 1 };
 type Help = keyof typeof WEIGHTS;
 
-/** What this browser knows about a lesson that the learner has opened. */
+/** The saved data for a lesson that the learner has opened. */
 export interface Work {
 	entry: CourseEntry;
 	progress: Progress;
 	log: PracticeLog;
-	/** When its machines were last stored; undefined if none are. */
+	/** When the lesson's session was last saved, or undefined if there is no saved session. */
 	savedAt: number | undefined;
 }
 
 export interface Review {
-	/** `incident` is one that the learner has never tried, and `variant` one that they know. */
+	/** The kind of exercise. `incident` is an untried incident, and `variant` is a new variant of a finished incident. */
 	kind: 'challenge' | 'incident' | 'variant';
 	entry: CourseEntry;
-	/** The lesson that it's about. */
+	/** The lesson that the exercise reviews. */
 	topic: CourseEntry;
 	why: Help | undefined;
 }
 
 const stepsOf = ({ languages }: CourseEntry): { id: string; challenge: boolean }[] => inLanguage(languages).steps;
 
-/** The step that completes a lesson: its challenge, or else the last one. */
+/** Returns the step that completes a lesson: its challenge, or its last step if it has no challenge. */
 function finalStepOf(entry: CourseEntry): { id: string; challenge: boolean } {
 	const steps = stepsOf(entry);
 	return steps.findLast(({ challenge }) => challenge) ?? steps.at(-1)!;
 }
 
-/** Reading the debrief also ends an incident. */
+/** Returns true if the learner has completed the final step, or has read an incident's debrief. */
 function hasEnded({ entry, progress }: Work): boolean {
 	const { id } = finalStepOf(entry);
 	return progress.done.includes(id) || (entry.difficulty !== undefined && progress.assisted.includes(id));
@@ -48,14 +54,17 @@ function isUnfinished(work: Work): boolean {
 	const ids = stepsOf(entry).map(({ id }) => id);
 	if (ids.every((id) => progress.done.includes(id))) return false;
 	const at = ids.indexOf(progress.step);
-	// After the challenge, steps that were left out only matter if the learner has gone back to them.
+	// Once the challenge is done, the lesson only counts as unfinished if the learner has returned to an earlier step.
 	if (hasEnded(work) && !entry.isProject) return at < ids.indexOf(finalStepOf(entry).id);
 	return (
 		progress.done.length > 0 || at > 0 || savedAt !== undefined || Object.values(progress.tries ?? {}).some(Boolean)
 	);
 }
 
-/** The IDs of the unfinished lessons, projects and incidents, the latest first. @param last the one that was open last */
+/**
+ * Returns the IDs of the unfinished lessons, projects and incidents, most recent first.
+ * @param last ID of the most recently visited lesson
+ */
 export function unfinishedWork(works: readonly Work[], last: string | undefined): string[] {
 	const timeOf = ({ entry, progress, savedAt = 0 }: Work): number =>
 		entry.id === last ? Infinity : Math.max(savedAt, ...Object.values(progress.reached ?? {}));
@@ -65,7 +74,10 @@ export function unfinishedWork(works: readonly Work[], last: string | undefined)
 		.map(({ entry }) => entry.id);
 }
 
-/** The kinds of help that the learner has needed, the weightiest first. A round of practice replaces what came before. */
+/**
+ * Returns the kinds of help that the learner needed, highest weight first. If they have practised since, only the last
+ * round counts.
+ */
 function helpIn({ entry, progress, log }: Work): Help[] {
 	if (log.at !== undefined) return log.rounds ? [] : ['again'];
 	const hasMissed = Object.entries(entry.expected ?? {}).some(([key, right]) => {
@@ -81,7 +93,10 @@ function helpIn({ entry, progress, log }: Work): Help[] {
 	return (Object.keys(signs) as (keyof typeof signs)[]).filter((kind) => signs[kind]);
 }
 
-/** Progress without a date comes from an earlier version, so it counts as old. */
+/**
+ * Returns the day on which the lesson was finished. Progress saved by older versions has no date and is treated as very
+ * old.
+ */
 function endedOn({ entry, progress, savedAt }: Work): number {
 	const { id } = finalStepOf(entry);
 	return dayOf((progress.done.includes(id) ? progress.reached?.[id] : savedAt) ?? 0);
@@ -92,7 +107,10 @@ function dueOn(work: Work): number {
 	return (at === undefined ? endedOn(work) : dayOf(at)) + (INTERVALS[rounds] ?? INTERVALS.at(-1)!);
 }
 
-/** The one thing to practise now: of those that are due, the one that needed the most help, and then the one that has waited longest. */
+/**
+ * Chooses the exercise to review now, among those that are due. Prefers topics that needed the most help, then required
+ * topics, then the most overdue.
+ */
 export function reviewOf(course: readonly CourseEntry[], works: readonly Work[], now: number): Review | undefined {
 	const ended = works.filter((work) => hasEnded(work) && !isUnfinished(work));
 	const repeats = ended
@@ -111,7 +129,7 @@ export function reviewOf(course: readonly CourseEntry[], works: readonly Work[],
 			.filter((entry) => work.entry.incidents?.includes(entry.id) && !isTried(entry))
 			.map((entry) => {
 				const days = [work.entry.id, ...(entry.taughtIn ?? [])].map((id) => learnedOn.get(id) ?? Infinity);
-				// After a round on this topic, its incident waits until the next day.
+				// An incident is due one day after its lessons were finished or its topic was last practised.
 				return { kind: 'incident' as const, entry, work, due: Math.max(...days, dayOf(work.log.at ?? 0)) + 1 };
 			})
 	);

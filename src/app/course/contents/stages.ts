@@ -1,27 +1,27 @@
 import type { Language } from '../../../core/locale/languages.ts';
 import type { ChapterView, LessonRow } from '../catalog/overview.ts';
 
-/** A stage of the route through the course. */
+/** A stage of the course, which groups consecutive chapters. */
 export interface StageView {
-	/** That of its first chapter. */
+	/** The ID of the stage's first chapter. */
 	id: string;
 	title: string;
-	/** '' if the course has none. */
+	/** The stage's summary, or '' if it has none. */
 	summary: string;
 	optional: boolean;
-	/** From 1. Optional stages aren't counted, and have 0. */
+	/** The stage's 1-based number, or 0 for an optional stage. */
 	number: number;
-	/** Docker's version; '' if its chapters have different ones. */
+	/** The simulated Docker version, or '' if the chapters use different versions. */
 	era: string;
 	chapters: ChapterView[];
-	/** The lessons of all its chapters. */
+	/** The lessons of all chapters in the stage. */
 	rows: LessonRow[];
-	/** How many of them are complete. */
+	/** The number of completed lessons. */
 	done: number;
 	minutes: number;
 }
 
-/** Chapters that follow one another and name the same stage share it. Any other chapter is a stage of its own. */
+/** Groups consecutive chapters that name the same stage. A chapter without a stage forms its own group. */
 export function stagesOf(chapters: readonly ChapterView[], language: Language): StageView[] {
 	const groups: ChapterView[][] = [];
 	for (const chapter of chapters) {

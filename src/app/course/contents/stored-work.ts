@@ -5,7 +5,7 @@ import type { WorldStore } from '../../work/storage/world-store.ts';
 import type { CourseEntry } from '../catalog/site-index.ts';
 import type { Work } from './offers.ts';
 
-/** Reads what the browser has stored about each lesson with progress. */
+/** Loads the saved data of every lesson that has progress. */
 export function storedWork(
 	course: readonly CourseEntry[],
 	kept: Readonly<Record<string, Progress>>,
@@ -17,7 +17,7 @@ export function storedWork(
 		if (!progress) return [];
 		const world = own.find(({ lesson }) => lesson === entry.id);
 		const log = readPractice(entry.id);
-		// Earlier versions only noted hints with the session.
+		// Fall back to the saved session, where older versions of Swarmlab recorded the use of hints.
 		const hinted = log.hinted ?? Object.keys(readUiState(world && worlds.uiState(world.id)).notes?.hints ?? {});
 		return { entry, progress, log: { ...log, hinted }, savedAt: world?.at };
 	});

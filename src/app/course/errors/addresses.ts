@@ -1,11 +1,11 @@
 import { SOURCE_LANGUAGE, type Language } from '../../../core/locale/languages.ts';
 
-/** The page of errors, relative to the site. */
+/** Returns the URL of the error reference page, relative to the site root. */
 export const errorsPage = (language: Language): string =>
 	`errors${language === SOURCE_LANGUAGE ? '' : `.${language}`}.html`;
 
-/** The file with a language's `ErrorData`. */
+/** Returns the name of the JSON file that holds a language's `ErrorData`. */
 export const errorsFile = (language: Language): string => `errors.${language}.json`;
 
-/** In `#/session/…`, this and an entry's ID stand in place of a recording. */
+/** URL prefix for an error's runnable example, as in `#/session/error/ID`. */
 export const EXAMPLE_LINK = 'error/';

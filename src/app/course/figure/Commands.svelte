@@ -1,4 +1,4 @@
-<!-- @component The commands behind a figure. What its controls have put into them is marked. -->
+<!-- @component Lists the commands that a figure runs, and highlights the values that come from its controls. -->
 <script lang="ts">
 	import type { FigureTexts } from '../../../languages/en/figure.ts';
 	import CodeWords from '../../ui/widgets/CodeWords.svelte';

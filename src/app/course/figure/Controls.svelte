@@ -40,7 +40,9 @@
 {/each}
 <button type="button" class="button toggle" aria-label={words[toggle.word]} onclick={() => player.toggle()}>
 	<Icon name={toggle.icon} size={14} />
-	<!-- It's as wide as its longest word, so that the row never wraps differently. -->
+	<!--
+		Render all labels and hide the inactive ones, so that the button's width stays constant and the row doesn't rewrap.
+	-->
 	<span class="words">
 		{#each Object.values(TOGGLES) as { word } (word)}<span class:other={word !== toggle.word}>{words[word]}</span
 			>{/each}
@@ -93,7 +95,7 @@
 		}
 	}
 
-	/* A label above its switch takes less room than a row for the Play button alone. */
+	/* Put labels above their switches. This takes less space than wrapping the Play button onto its own row. */
 	@container figure (350px <= width < 600px) {
 		.dial:nth-last-child(2) {
 			max-width: calc(100% - var(--hit) - 0.5rem);
@@ -113,7 +115,7 @@
 			display: none;
 		}
 
-		/* Filled, it would look as if it had been pressed. */
+		/* Use an outline, because a filled button would look pressed in a static figure. */
 		.button.primary {
 			border: 1px dashed var(--line-2);
 			background: none;

@@ -1,6 +1,6 @@
-<!-- @component
-A figure that the simulation plays. It needs nothing of the page's state, and also renders on the server. For another figure or
-language, make a new one.
+<!--
+	@component An interactive figure driven by the simulation. It doesn't depend on the app's state, and supports server
+	rendering. Recreate the component to change the figure or language.
 -->
 <script lang="ts">
 	import { onMount } from 'svelte';
@@ -22,9 +22,9 @@ language, make a new one.
 		figure: Figure;
 		language: Language;
 		words: FigureTexts;
-		/** Without one, the browser works it out. */
+		/** The prerendered final frame. If absent, the browser computes it. */
 		still?: Still | undefined;
-		/** What other pages embed it by, if they can. */
+		/** The name that other sites use to embed this figure, or undefined if it can't be embedded. */
 		name?: string | undefined;
 		onresult?: (outcome: Outcome) => void;
 	}
@@ -35,7 +35,7 @@ language, make a new one.
 	let drawing = $state<HTMLElement>();
 
 	async function look(): Promise<void> {
-		// The end comes first, because it says how much room the diagram needs.
+		// Compute the final frame before playing, because it determines the diagram's height.
 		if (!still) await player.shownRun();
 		player.playOnce();
 	}

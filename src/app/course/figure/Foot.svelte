@@ -1,4 +1,4 @@
-<!-- @component The ways out of a figure: into the sandbox, into another page, or into a file. -->
+<!-- @component A figure's footer, with actions to open it in the sandbox, embed it, or save it as an image. -->
 <script lang="ts">
 	import { tick, type Snippet } from 'svelte';
 	import type { FigureTexts } from '../../../languages/en/figure.ts';
@@ -16,7 +16,7 @@
 		words: FigureTexts;
 		name: string | undefined;
 		drawing: HTMLElement | undefined;
-		/** What's at the other end of the row. */
+		/** Content shown in the same row, before the buttons. */
 		children: Snippet;
 	}
 
@@ -44,7 +44,8 @@
 	}
 
 	async function copyCode(kind: 'element' | 'frame'): Promise<void> {
-		// Neither the text version nor a notice will be open there.
+		// Exclude the expanded text version and any notice from the height, because the embedded figure starts without
+		// them.
 		const extra = foot.offsetHeight - foot.querySelector('summary')!.offsetHeight;
 		const height = foot.closest('figure')!.offsetHeight - extra;
 		const code = SHARING.loaded!.figureCode({ name: name!, title, language, height })[kind];

@@ -1,4 +1,4 @@
-<!-- @component What figures and experiments have in common: a box with the controls at its top, and a caption below it. -->
+<!-- @component The layout shared by figures and experiments: a box with controls at the top and a caption below. -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
 	import type { HTMLAttributes } from 'svelte/elements';

@@ -1,4 +1,4 @@
-<!-- @component Above a figure's diagram: the heartbeats that have reached the leader, on one line for each node. -->
+<!-- @component A timeline of the heartbeats that the leader has received, with one row per node. -->
 <script lang="ts">
 	import type { ClusterView } from '../../../core/view/cluster.ts';
 	import { heartbeatLanes } from '../../../core/view/raft/heartbeats.ts';
@@ -20,7 +20,7 @@
 	let words = $derived(CLUSTER_TEXTS[language].replicas.heartbeats);
 	let lanes = $derived(heartbeatLanes(cluster, now));
 	let left = $derived(MARGIN + 10 + 7.3 * Math.max(0, ...lanes.map(({ machine }) => machine.length)));
-	/** There's room for "Down" behind the present. */
+	/** The x coordinate of the current time. It leaves space on the right for the "Down" label. */
 	let right = $derived(width - MARGIN - 44);
 	let sentence = $derived(
 		lanes

@@ -1,4 +1,7 @@
-<!-- @component A figure's diagram, drawn or as text. It also works on the server. Await `loadPicture` first. -->
+<!--
+	@component Renders a figure's diagram or its text alternative, in the browser or on the server. Await `loadPicture`
+	before mounting it.
+-->
 <script lang="ts">
 	import type { Figure } from '../../../core/lesson/figure/figure.ts';
 	import { diagramComponent, type DiagramProps } from '../../cluster/diagrams/diagram.ts';
@@ -31,7 +34,7 @@
 		watch = () => ignore
 	}: Props = $props();
 	let Diagram = $derived(diagramComponent(figure.view));
-	// Without a height, each diagram takes its usual one.
+	// A height of 0 makes the diagram use its default height.
 	// svelte-ignore state_referenced_locally
 	const place = new Size(width, 0);
 	providePanelSizes(() => place);

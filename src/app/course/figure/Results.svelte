@@ -1,4 +1,7 @@
-<!-- @component A figure's goal, and its result beside the previous one. While it plays, the clock takes the result's place. -->
+<!--
+	@component Shows a figure's goal, and its current and previous results. During playback, a clock replaces the current
+	result.
+-->
 <script lang="ts">
 	import type { FigureTexts } from '../../../languages/en/figure.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
@@ -82,7 +85,7 @@
 		visibility: hidden;
 	}
 
-	/* A figure that plays by itself keeps its result for screen readers, and for paper. */
+	/* During autoplay, hide the result only visually, so that it remains available to screen readers and for printing. */
 	.untouched .held {
 		visibility: visible;
 		opacity: 0;

@@ -1,4 +1,4 @@
-<!-- @component A figure's diagram, connected to a run. -->
+<!-- @component Renders a figure's diagram from the live state of a run. -->
 <script lang="ts">
 	import type { Language } from '../../../core/locale/languages.ts';
 	import { LIVE } from './parts.ts';
@@ -13,7 +13,7 @@
 	}
 
 	let { run, language, width, playing = false, asText = false }: Props = $props();
-	// Runs come from the same file.
+	// The module is already loaded, because `run` is an instance of a class that it exports.
 	const { Picture } = LIVE.loaded!;
 </script>
 

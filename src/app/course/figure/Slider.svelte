@@ -1,4 +1,4 @@
-<!-- @component A slider with its value. While it's being dragged, only the positions where it rests count. -->
+<!-- @component A slider that displays its value. Changes are debounced during dragging. -->
 <script lang="ts">
 	import { onDestroy } from 'svelte';
 	import type { ValueControl } from '../../../core/lesson/figure/figure.ts';

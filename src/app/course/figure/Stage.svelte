@@ -1,6 +1,6 @@
-<!-- @component
-Where a figure's diagram is. It's as high as the still, and never gets lower. A diagram that needs more is scaled down, unless the
-reader has started it: then the stage grows.
+<!--
+	@component The container of a figure's diagram, at least as tall as the prerendered image. During autoplay, a taller
+	diagram is scaled down. Once the reader interacts, the container grows instead.
 -->
 <script lang="ts">
 	import { untrack } from 'svelte';
@@ -20,10 +20,10 @@ reader has started it: then the stage grows.
 	let { player, still, drawing = $bindable() }: Props = $props();
 	const stage = new Size();
 	const drawn = new Size();
-	/** What the diagram is laid out for. */
+	/** The diagram's layout width in pixels, before scaling. */
 	let width = $derived(Math.max(stage.width, STILL_WIDTHS[stage.width < NARROW_BELOW ? 'narrow' : 'wide']));
 	let run = $derived(stage.width > 0 ? player.run : undefined);
-	/** The most that the diagram has needed at this width. */
+	/** The greatest height that the diagram has reached at the current width. */
 	let tallest = $state.raw({ width: 0, height: 0 });
 	$effect(() => {
 		const before = untrack(() => tallest);
@@ -35,7 +35,7 @@ reader has started it: then the stage grows.
 	let scale = $derived(mayGrow || needed <= 0 ? zoom : Math.min(zoom, stage.height / needed));
 </script>
 
-<!-- The marks have no menus here. Screen readers get the caption and the text version. -->
+<!-- The diagram is inert because it has no menus here. Screen readers use the caption and the text version. -->
 <div
 	class="stage"
 	class:untouched={!mayGrow}
@@ -95,7 +95,10 @@ reader has started it: then the stage grows.
 		transform-origin: left;
 	}
 
-	/* Nothing is measured for paper. It gets the still, or what the reader has made of it. */
+	/*
+	 * Measured sizes don't apply in print. Print the prerendered image, or the live diagram if the reader has used the
+	 * controls.
+	 */
 	@media print {
 		.stage {
 			min-height: 0 !important;

@@ -1,4 +1,7 @@
-<!-- @component A figure's diagram as text, with what its commands have printed. It opens without scripts, too. -->
+<!--
+	@component The text alternative for a figure's diagram, including its commands' output. It can be expanded without
+	JavaScript.
+-->
 <script lang="ts">
 	import type { FigureTexts } from '../../../languages/en/figure.ts';
 	import { STILL_WIDTHS } from '../../cluster/diagrams/frame/still.ts';
@@ -7,7 +10,7 @@
 
 	let { player, words, still }: { player: Player; words: FigureTexts; still: string | undefined } = $props();
 	let open = $state(false);
-	// Text shouldn't change while it's being read, unless the reader has asked for that.
+	// Keep the static text during autoplay, so that it doesn't change while it's being read.
 	let run = $derived(still === undefined || player.isTouched || player.isAtEnd ? player.run : undefined);
 </script>
 

@@ -1,7 +1,7 @@
 import type { Figure, Outcome, Setting } from '../../../core/lesson/figure/figure.ts';
 import type { FigureTexts } from '../../../languages/en/figure.ts';
 
-/** What the reader has done with the controls. */
+/** The reader's input to a figure's controls. */
 export interface Choices {
 	setting: Setting;
 	/** The names of the buttons, in the order in which they were pressed. */
@@ -14,7 +14,7 @@ export const isSame = (one: Choices, other: Choices): boolean =>
 	String(one.presses) === String(other.presses) &&
 	Object.entries(one.setting).every(([name, at]) => other.setting[name] === at);
 
-/** Such as "Health check: off, Cut the power". */
+/** Describes the reader's choices, for example "Health check: off, Cut the power". */
 export function describe({ controls }: Figure, { setting, presses }: Choices, words: FigureTexts): string {
 	return words.list(
 		controls.flatMap((control) => {

@@ -5,16 +5,19 @@ import type { Choices } from './choices.ts';
 import { eventInWords } from './event-words.ts';
 
 interface CommandLine {
-	/** A prompt; '' for an event, or if the line continues the one above. */
+	/** The shell prompt, or '' for an event or a continuation line. */
 	lead: string;
-	/** The line is a sentence about something that happens, such as a fault. */
+	/** True if the line describes an event, such as a fault, rather than a command. */
 	isEvent?: true;
-	/** A control has chosen it. */
+	/** True if the machine in the prompt was selected by a control. */
 	isChosen: boolean;
 	pieces: Piece[];
 }
 
-/** What a figure shows of its script: the part of the setup that controls change, what's played, and the last button's lines. */
+/**
+ * Returns the script lines to display: the setup lines that depend on a control, the main script, and the script of the
+ * last pressed button.
+ */
 export function commandLines(figure: Figure, { setting, presses }: Choices, words: FigureTexts): CommandLine[] {
 	const dials = valueControls(figure).map(({ name }) => name);
 	const hasDial = (line: string): boolean =>
@@ -52,7 +55,10 @@ function lineOf(pieces: Piece[], words: FigureTexts): CommandLine {
 	};
 }
 
-/** Placeholders are written as in a manual. Go templates stay. */
+/**
+ * Rewrites lesson placeholders for display, such as `{{worker-token}}` to `<worker-token>`. Go templates are left
+ * unchanged.
+ */
 const readable = (text: string, words: FigureTexts): string =>
 	text
 		.replace(/\{\{node ([\w.-]+)\}\}/g, (_, service: string) => `<${words.nodeOf(service)}>`)

@@ -1,13 +1,14 @@
 import type { Attachment } from 'svelte/attachments';
 
-/** Scrolling past a figure doesn't count as looking at it. */
+/** How long a figure must stay visible before it autoplays, so that scrolling past doesn't start it. */
 const DWELL_MS = 350;
-/** So much of it has to show: this part, or for a tall one, so many pixels. */
+/** A figure counts as viewed once this fraction of it, or this height in pixels, is visible. */
 const ENOUGH = { part: 0.7, pixels: 320 };
 
 /**
- * @param onchange whether any of the element can be seen
- * @param onlook most of it has been in view for a moment
+ * Creates an attachment that tracks an element's visibility.
+ * @param onchange called when the element enters or leaves the viewport
+ * @param onlook called once most of the element has been visible for `DWELL_MS`
  */
 export const inView =
 	(onchange: (isInView: boolean) => void, onlook: () => void): Attachment =>

@@ -5,7 +5,7 @@ import { IMAGES, RAFT_DETAILS, TEXT_VIEW } from '../../cluster/diagrams/lazy.ts'
 import { LAZY_CLUSTER_TEXTS } from '../../page/settings/texts.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 
-/** Loads all that Picture.svelte needs for a figure. */
+/** Loads the lazy modules that Picture.svelte needs to render a figure. */
 export async function loadPicture({ view, show }: Figure, language: Language): Promise<void> {
 	const { parts } = DIAGRAMS[view];
 	const needed: Lazy<object>[] = [LAZY_CLUSTER_TEXTS[language], TEXT_VIEW];

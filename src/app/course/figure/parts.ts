@@ -6,7 +6,7 @@ export const FIGURE_WORDS = byLanguage(
 	(language) =>
 		new Lazy(async () => ((await import(`../../../languages/${language}/figure.ts`)) as { figure: FigureTexts }).figure)
 );
-/** The diagrams and the way to the worker. A still needs neither. */
+/** Lazy module with the diagrams and the worker client. Prerendered figures don't need it until they play. */
 export const LIVE = new Lazy(() => import('./live.ts'));
-/** Links, files and embed codes. */
+/** Lazy module for sandbox links, image export and embed codes. */
 export const SHARING = new Lazy(() => import('./sharing.ts'));

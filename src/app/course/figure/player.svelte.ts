@@ -7,24 +7,30 @@ import type { Run } from './run.svelte.ts';
 
 const isMotionReduced = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches;
 
-/** A figure's state: how its controls are set, what's being played, and the last two results. */
+/** The state of a figure: its control settings, the current run, and the last two results. */
 export class Player implements Choices {
 	setting: Setting;
 	presses = $state.raw<readonly string[]>([]);
-	/** `still`: it shows how the first setting ends, and hasn't been played. */
+	/**
+	 * The playback state. `still` means that the figure hasn't played yet, and shows the final frame for its default
+	 * settings.
+	 */
 	state = $state<'still' | 'playing' | 'paused' | 'ended' | 'failed'>('still');
-	/** The run in view. It stays until the next one has something to show. */
+	/** The displayed run. It's only replaced once the next run has produced a frame. */
 	run = $state.raw<Run>();
 	isStarting = $state(false);
-	/** Of the last run that got to its end. */
+	/** The result of the last completed run. */
 	result: Result | undefined;
 	failure = $state('');
-	/** The reader has used a control. Until then, nothing is announced, and nothing may move the page. */
+	/**
+	 * True once the reader has used a control. Until then, the figure must not make screen reader announcements or shift
+	 * the layout.
+	 */
 	isTouched = $state(false);
 	isInView = $state(false);
 	private earlier = $state.raw<Result>();
 	private latest: Run | undefined;
-	/** Settles when the latest run has something to show, has failed, or has been replaced. */
+	/** Resolves when the latest run produces a frame to display, fails, or is replaced. */
 	private begun: Promise<void> | undefined;
 	private settle = (): void => {};
 	private starts = 0;
@@ -40,7 +46,7 @@ export class Player implements Choices {
 		this.result = $state.raw(known && { ...known, setting, presses: [] });
 	}
 
-	/** The latest result with other choices than the present ones. */
+	/** The most recent result whose choices differ from the current choices. */
 	get previous(): Result | undefined {
 		return this.result && !isSame(this.result, this) ? this.result : this.earlier;
 	}
@@ -65,7 +71,10 @@ export class Player implements Choices {
 		this.pace();
 	}
 
-	/** Plays, pauses or continues. Those who ask for it get to see it, even with reduced motion. */
+	/**
+	 * Starts, pauses or resumes playback. This animates even with reduced motion, because the reader explicitly requested
+	 * it.
+	 */
 	toggle(): void {
 		this.isTouched = true;
 		if (this.state === 'playing') this.state = 'paused';
@@ -74,11 +83,11 @@ export class Player implements Choices {
 		this.pace();
 	}
 
-	/** Time only passes while the figure is in view. */
+	/** Updates the figure's visibility. Playback pauses while the figure is off screen. */
 	see(isInView: boolean): void {
 		this.isInView = isInView;
 		this.pace();
-		// If this fails, so does the first run, which says so.
+		// Preload the simulation. Errors are ignored here, because the first run will report them.
 		if (isInView)
 			this.load().then(
 				({ warmUp }) => warmUp(this.figure),
@@ -90,7 +99,10 @@ export class Player implements Choices {
 		if (this.state === 'still' && !isMotionReduced()) this.play(false);
 	}
 
-	/** The run behind what's in view. For a still, it's worked out now. undefined: that has failed. */
+	/**
+	 * Returns the displayed run, computing it first if only the prerendered image exists. Returns undefined if the run
+	 * fails.
+	 */
 	async shownRun(): Promise<Run | undefined> {
 		if (!this.begun) this.start(true);
 		while (this.isStarting) await this.begun;

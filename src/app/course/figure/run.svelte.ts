@@ -5,24 +5,24 @@ import { Facts } from '../../simulation/session/facts.svelte.ts';
 import { FigurePlayback } from '../../simulation/worker-client/figure-playback.ts';
 
 interface RunListener {
-	/** There's something to draw. */
+	/** Called when the first frame is ready. */
 	begin(): void;
 	end(outcome: Outcome): void;
 	fail(message: string): void;
 }
 
-/** One setting of a figure as it's played, with all that its diagram needs. */
+/** One playback of a figure with fixed settings. Holds the state that the diagram renders. */
 export class Run {
 	readonly facts = new Facts();
 	readonly playback: FigurePlayback;
 	readonly machines: MachineInfo[];
 	now = $state(0);
 	speed = $state(1);
-	/** From 0 to 1. */
+	/** Playback progress, from 0 to 1. */
 	progress = $state(0);
-	/** Virtual ones, since `play` began. */
+	/** Virtual seconds since the figure's `play` script started. */
 	seconds = $state(0);
-	/** What the commands have printed, once it has ended. */
+	/** The commands and their output. Empty until the run ends. */
 	transcript = $state.raw<readonly { node: string; text: string; output: string }[]>([]);
 
 	constructor(
@@ -60,11 +60,13 @@ export class Run {
 
 	get version(): number {
 		const { facts, figure } = this;
-		// Replicas shows neither heartbeats nor single requests.
+		// The replicas diagram doesn't show heartbeats or individual requests, so it needn't update for them.
 		return figure.view === 'replicas' ? facts.version : facts.version + facts.beats;
 	}
 
-	/** The machine with the latest command, or else one that has power. */
+	/**
+	 * The machine whose terminal to open in the sandbox. Prefers the powered-on machine that most recently ran a command.
+	 */
 	get terminal(): string {
 		const { commands, machines } = this.facts.cluster;
 		const names = [...commands.map(({ machine }) => machine).reverse(), ...this.machines.map(({ name }) => name)];

@@ -8,7 +8,10 @@ import { writeLink } from '../../work/links/link.ts';
 export { figureCode } from '../../ui/pictures/figure-code.ts';
 export { savePicture } from '../../ui/pictures/save-picture.ts';
 
-/** The address that continues a moment in the sandbox, with this diagram and this machine's terminal in view. */
+/**
+ * Returns a URL that opens the figure's current state in the sandbox, showing the given diagram and the given machine's
+ * terminal.
+ */
 export async function sandboxLink(
 	{ recording, hash }: HashedRecording,
 	diagram: DiagramName,

@@ -3,19 +3,24 @@ import type { BlockOf } from '../../../core/lesson/lesson-types.ts';
 import type { Language } from '../../../core/locale/languages.ts';
 import type { StillPicture } from '../../cluster/diagrams/frame/still.ts';
 
-/** How a figure ends with its first setting. The build works it out. */
+/** A figure's final frame and outcome for its default settings, rendered at build time. */
 export interface Still extends StillPicture {
 	outcome: Outcome;
 }
 
-/** Lessons that the browser parses, such as those from other sites, have no stills. */
+/**
+ * A figure block with its prerendered image. Lessons parsed in the browser, such as remote lessons, have no such image.
+ */
 export type FigureBlock = BlockOf<'simulation'> & {
 	still?: Still;
-	/** In a first step: the whole figure as HTML for the lesson's own page, by the page's language. Only the build has it. */
+	/**
+	 * The figure's prerendered HTML by language, to inline into the lesson's page. Only set during the build, for figures
+	 * in the first step.
+	 */
 	early?: Partial<Record<Language, string>> | undefined;
 };
 
-/** Reads the pictures out of a figure that came as HTML, so that they needn't be sent twice. */
+/** Extracts the prerendered images from a server-rendered figure, so that they don't have to be sent again as data. */
 export function stillIn(element: Element): StillPicture {
 	const html = (form: keyof StillPicture): string => element.querySelector(`[data-still=${form}]`)?.innerHTML ?? '';
 	return { wide: html('wide'), narrow: html('narrow'), text: html('text') };

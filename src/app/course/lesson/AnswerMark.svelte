@@ -1,4 +1,7 @@
-<!-- @component Before an answer: a circle, or its key while the focus is in the question and the key works. -->
+<!--
+	@component The radio circle in front of an answer. While the question has focus, it shows the answer's shortcut key
+	instead.
+-->
 <script lang="ts">
 	let { index, isChosen }: { index: number; isChosen: boolean } = $props();
 </script>

@@ -1,4 +1,7 @@
-<!-- @component Below a command that was clicked while its terminal was busy: says so, and offers to stop what's running. -->
+<!--
+	@component A notice for a command that was clicked while its terminal was busy, with a button to stop the running
+	program.
+-->
 <script lang="ts">
 	import { programName } from '../../simulation/session/program-name.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
@@ -10,11 +13,11 @@
 	interface Props {
 		session: Session;
 		machine: string;
-		/** The line that's running. */
+		/** The command line that is currently running. */
 		line: string;
-		/** It's the very command that was clicked. */
+		/** True if the running command is the command that was clicked. */
 		isSame: boolean;
-		/** It will be typed as soon as the terminal is free. */
+		/** True if the clicked command will be typed once the terminal is free. */
 		isQueued: boolean;
 	}
 

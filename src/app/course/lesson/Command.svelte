@@ -1,4 +1,7 @@
-<!-- @component A command of the lesson: a click types it into its machine's terminal, the next one (or Enter) runs it. -->
+<!--
+	@component A clickable command in a lesson. The first click types it into its machine's terminal, and a second click
+	or Enter runs it.
+-->
 <script lang="ts">
 	import { untrack } from 'svelte';
 	import {
@@ -21,11 +24,11 @@
 
 	interface Props {
 		session: Session;
-		/** Names this command among all of the lesson. */
+		/** Uniquely identifies this command within the lesson. */
 		id: string;
 		node: string;
 		text: string;
-		/** Lines for the program that the command starts. */
+		/** Input lines for the interactive program that the command starts. */
 		typedLines?: readonly string[] | undefined;
 		run: CommandView | undefined;
 		isMeantToFail?: boolean | undefined;
@@ -39,34 +42,37 @@
 		void session.facts.version;
 		return markOfMachine(session.facts.cluster, node, session.shapeOf(node));
 	});
-	/** What differs from world to world (a token) is filled in as soon as it is there; shown in short, typed in full. After a run, the card keeps that run's values. */
+	/**
+	 * The command text to display. Placeholders such as join tokens are filled in, abbreviated, once their values are
+	 * known. After a run, the text keeps that run's values.
+	 */
 	let shown = $derived.by(() => {
 		void session.facts.version;
 		const hasRun = run && !typed && (!run.code || isMeantToFail);
 		return showCommand(hasRun ? showRun(text, run.line) : text, node, session.facts.cluster, t.blank);
 	});
-	/** Something else has to happen before the command is complete. */
+	/** A placeholder in the command that has no value yet, or undefined if the command is complete. */
 	let blank = $derived.by(() => {
 		void session.facts.version;
 		return firstUnfilledPlaceholder(text, node, session.facts.cluster);
 	});
-	/** While only Docker is stopped, commands still run: one of them may start it again. */
+	/** True if the machine is powered off. A stopped Docker daemon doesn't count, because shell commands still work. */
 	let down = $derived(mark.condition === 'off');
-	/** A program that reads what is typed on the machine, so the command can't run there. */
+	/** The interactive program that is reading the terminal's input, if any. It prevents this command from running. */
 	let reader = $derived.by(() => {
 		void session.facts.version;
 		return session.terminals.reader(node);
 	});
-	/** The line that has the machine's terminal. */
+	/** The command line currently running in the machine's terminal, if any. */
 	let running = $derived.by(() => {
 		void session.facts.version;
 		return session.terminals.running(node)?.line;
 	});
 	let isOwnRun = $derived(run !== undefined && run.code === undefined);
 	let isQueued = $derived(session.notes.queued[node] === id);
-	/** It was clicked while the terminal was busy. */
+	/** True if the command was clicked while the terminal was busy. */
 	let isEarly = $state(false);
-	/** After a restart or an Undo, the machines need a moment. */
+	/** True if the terminal can accept a command. This is briefly false after a restart or an undo. */
 	let isFree = $derived(running === undefined && session.phase === 'live' && !session.time.isChanging);
 	let ready = $derived(settings.touch ? t.tap : t.click);
 	let phase = $derived.by(() => {
@@ -75,18 +81,18 @@
 		if (run) return run.code === undefined ? 'running' : 'ran';
 		return down ? 'down' : blank ? 'blank' : 'ready';
 	});
-	/** Told by the browser when it has laid out the page, and not asked for before. */
+	/** The card's size, reported by a ResizeObserver to avoid forcing a layout. */
 	let ruler = $state.raw<DOMRectReadOnly | undefined>();
 	/**
-	 * Chip, command and hint stand in one row where all three fit, the longest hint in two lines (`.again`); a cell of the
-	 * command's letters is 7.8 wide.
+	 * True if the machine name, command and hint don't fit in one row. The estimate assumes 7.8 px per character of the
+	 * command.
 	 */
 	let tall = $derived.by(() => {
 		if (shown.length > 30 || shown.includes('\n') || phase === 'held') return true;
 		const needed = 46 + node.length * 7.2 + 24 + shown.length * 7.8 + settings.t.command.hintWidth;
 		return ruler !== undefined && needed * settings.scale > ruler.width;
 	});
-	/** The hint in words, for the name of the button: it must hold all that can be read on it. */
+	/** The hint as plain text. The button's accessible name must include all its visible text. */
 	let said = $derived(
 		phase === 'typed'
 			? t.again.replace('↵', 'Enter')
@@ -107,22 +113,23 @@
 									: t.done
 	);
 
-	/** A program that the command started reads there; each line goes to it at once. */
+	/** True while the program started by this command is running and can receive `typedLines`. */
 	let reading = $derived.by(() => {
 		void session.facts.version;
-		// Not just any program: one that the learner has run in the meantime would take the lines for its own.
+		// Check which program is running, so that the lines aren't sent to another program that the learner started.
 		const program = text.split(' ').slice(0, 2).join(' ');
 		return session.terminals.running(node)?.line.includes(program) === true;
 	});
 
-	/** For each line that was clicked, the run that got it. */
+	/** Maps the index of each clicked input line to the ID of the run that received it. */
 	let sentTo = $state<Record<number, number | undefined>>({});
 
 	function answer(index: number, event: MouseEvent): void {
 		sentTo[index] = run?.id;
 		session.terminals.show(node);
 		session.input(node, keysOf(typedLines[index]!));
-		// The button is disabled as soon as the program ends, and letters typed after it were meant for the shell.
+		// Move focus to the terminal, because this button is disabled when the program ends and later keystrokes would be
+		// lost.
 		if (event.detail > 0 && !settings.touch) session.terminals.screens.focus(node);
 	}
 
@@ -132,7 +139,8 @@
 			session.input(node, '\r');
 			return;
 		}
-		// Whatever stands in the line gives way, and so does a command that's missing its closing quote.
+		// Clear the input line first. At a continuation prompt, such as after an unclosed quote, cancel with Ctrl-C
+		// instead.
 		session.input(node, session.terminals.screens.line(node).startsWith('>') ? '\x03' : '\x05\x15');
 		session.terminals.screens.type(node, fillCommand(text, node, session.facts.cluster));
 		const after = session.facts.cluster.commands.length;
@@ -140,7 +148,7 @@
 		session.notes.clicks[clickKey(node, after)] = id;
 	}
 
-	// A command that was clicked too early is typed as soon as the terminal is free.
+	// Type a queued command as soon as the terminal is free.
 	$effect(() => {
 		if (!isFree) return;
 		isEarly = false;
@@ -149,7 +157,7 @@
 		if (!untrack(() => session.facts.pastView)) untrack(send);
 	});
 
-	// Once something has run on the machine, nothing typed waits there any more.
+	// Reset the "typed" state once any command runs on the machine, because the input line has been consumed.
 	$effect(() => {
 		if (!typed) return;
 		void session.facts.version;
@@ -180,7 +188,7 @@
 		<code><CodeLines text={shown} /></code>
 		<span class="hint">
 			{#if phase === 'typed'}
-				<!-- With a thumb there is a button for it below. -->
+				<!-- Touch devices show a Run button below instead of this hint. -->
 				{#if !settings.touch}
 					<span class="again"
 						>{#each t.again.split(/(↵)/) as part, i (i)}{#if part === '↵'}<span class="key">↵</span
@@ -281,7 +289,7 @@
 		white-space: nowrap;
 	}
 
-	/* In one row with the command it takes two lines, so that the command stays where it is. */
+	/* Wrap the hint onto two lines, so that it doesn't displace the command next to it. */
 	.again {
 		width: 5.75rem;
 		font-size: 0.71875rem;

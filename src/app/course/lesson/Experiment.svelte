@@ -1,4 +1,7 @@
-<!-- @component An experiment of a lesson: what may be set, a button that starts and stops it, its plot, and the same as a table. -->
+<!--
+	@component An experiment in a lesson, with a parameter selector, a start/stop button, and the results as a plot and a
+	table.
+-->
 <script lang="ts">
 	import { onDestroy, untrack } from 'svelte';
 	import { EXPERIMENTS, runsOfExperiment } from '../../../core/lesson/experiment/experiment.ts';
@@ -18,7 +21,7 @@
 	let picture = $state<HTMLElement>();
 
 	const { settings, lessonNav } = useApp();
-	// A block of a step stays what it is.
+	// Reading the initial value is safe, because the block never changes while this component is mounted.
 	// svelte-ignore state_referenced_locally
 	const key = `${lessonNav.lesson?.steps[lessonNav.step]?.id ?? ''}/${measure}`;
 	const notes = lessonNav.session?.notes;
@@ -27,7 +30,7 @@
 	let parameter = $state(before?.parameter ?? EXPERIMENTS[measure].parameter.initial);
 	// svelte-ignore state_referenced_locally
 	const measuring = new Measuring(measure, before?.readings, runsOfExperiment(measure, parameter).length);
-	// The plot is there again after a reload, and when the learner comes back to the step.
+	// Save the readings, so that the plot survives a reload or leaving the step.
 	$effect(() => {
 		const { readings } = measuring;
 		if (notes && readings.length > 0) untrack(() => notes.saveExperiment(key, { parameter, readings }));
@@ -46,7 +49,7 @@
 		if (measuring.state === 'done') return t.done(all);
 		return measuring.state === 'failed' ? t.failed : t.idle;
 	});
-	/** Every world is not worth a word; that it has ended is. */
+	/** The status for screen readers. It's empty while running, to avoid announcing every progress update. */
 	let spoken = $derived(measuring.state === 'running' ? '' : told);
 
 	const number = (value: number): string => String(Math.round(value * 10) / 10);
@@ -55,7 +58,7 @@
 
 	async function start(): Promise<void> {
 		await measuring.start(parameter);
-		// All its worlds have been measured, and the plot shows what matters.
+		// Mark the step as measured once all runs finish, unless the parameter has its baseline value.
 		if (measuring.state === 'done' && parameter !== EXPERIMENTS[measure].blank) session.notes.measured[step.id] = true;
 	}
 
@@ -84,7 +87,7 @@
 			/>
 		</div>
 		<div class="run" data-state={measuring.state}>
-			<!-- One button, which keeps the focus: who has begun by the key stops by it. -->
+			<!-- Start and Stop share one button, so that keyboard focus is preserved. -->
 			<button class="button" class:primary={!running} onclick={firstClick(startOrStop)}
 				>{running ? t.stop : measuring.state === 'idle' ? t.start : t.again}</button
 			>

@@ -1,4 +1,7 @@
-<!-- @component A plot with two axes: a dot for the middle of all worlds, a line from the least to the most. Takes a `Summary`. -->
+<!--
+	@component Plots an experiment's results. A dot marks the median of the runs, and a line spans their minimum and
+	maximum.
+-->
 <script lang="ts">
 	import type { Summary } from '../../../core/lesson/experiment/summary.ts';
 	import { plotPlaces } from './plot-places.ts';

@@ -1,4 +1,4 @@
-<!-- @component A fault of the lesson: pressing it makes it happen. -->
+<!-- @component A button in a lesson that injects a fault. -->
 <script lang="ts">
 	import { isRepair } from '../../../core/view/text/faults.ts';
 	import type { TimelineEntry } from '../../simulation/session/timeline.ts';
@@ -12,7 +12,7 @@
 	interface Props {
 		session: Session;
 		text: string;
-		/** When it was done. */
+		/** The timeline entry for this fault, or undefined if it hasn't been injected. */
 		done: TimelineEntry | undefined;
 	}
 
@@ -22,7 +22,10 @@
 	let kind = $derived(isRepair(text) ? t.repair : t.fault);
 	let error = $state('');
 
-	/** 'power off leader' twice would switch off the next one, too. */
+	/**
+	 * Injects the fault. The button ignores double clicks, because repeating `power off leader` would also power off the
+	 * next leader.
+	 */
 	async function press(): Promise<void> {
 		error = (await session.fault(text)).error ?? '';
 	}

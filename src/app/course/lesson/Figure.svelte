@@ -1,4 +1,4 @@
-<!-- @component Boxes from left to right, one row for each way of doing it; a list of boxes is a stack. -->
+<!-- @component A flow diagram with labelled rows of boxes and arrows. A nested list of boxes is drawn as a stack. -->
 <script lang="ts">
 	import type { BlockOf } from '../../../core/lesson/lesson-types.ts';
 	import SaveFigure from './SaveFigure.svelte';
@@ -6,7 +6,7 @@
 	let { block }: { block: BlockOf<'figure'> } = $props();
 	let picture = $state<HTMLElement>();
 
-	/** A row that doesn't fit runs downwards. If it wrapped, an arrow would point at nothing. */
+	/** Lays a row out vertically if it's too wide. Wrapping would leave an arrow pointing at nothing. */
 	function turnIfWide(flow: HTMLElement): () => void {
 		const observer = new ResizeObserver(() =>
 			requestAnimationFrame(() => {
@@ -85,11 +85,11 @@
 		background: var(--panel);
 		font-size: 0.78125rem;
 		line-height: 1.3;
-		/* Chinese words, too, stay whole. */
+		/* Prevent line breaks inside Chinese words. */
 		word-break: keep-all;
 	}
 
-	/* A narrow lesson column: five boxes in a row still have to fit. */
+	/* Use a compact layout, so that five boxes fit in a narrow lesson column. */
 	@container (width < 19rem) {
 		.flow {
 			gap: 0.125rem;

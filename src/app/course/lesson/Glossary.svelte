@@ -1,11 +1,11 @@
-<!-- @component All words of the lesson or of the course, each with its sentence and its name in the other language. -->
+<!-- @component A dialog that lists glossary terms with their definitions and translations. -->
 <script lang="ts">
 	import type { Term } from '../../../core/lesson/lesson-types.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 
 	interface Props {
 		terms: readonly Term[];
-		/** Without one, the words are those of a lesson. */
+		/** The dialog's title. Defaults to the title for a single lesson's glossary. */
 		title?: string;
 		onclose: () => void;
 	}
@@ -19,7 +19,7 @@
 </script>
 
 <dialog bind:this={dialog} aria-labelledby="glossary-title" {onclose}>
-	<!-- Where one begins to read: the button that closes stands at the end. -->
+	<!-- Focus the heading, so that reading starts at the top instead of at the Close button. -->
 	<h2 id="glossary-title" tabindex="-1" autofocus>{title ?? t.title}</h2>
 	<dl>
 		{#each terms as { id, name, text, other } (id)}

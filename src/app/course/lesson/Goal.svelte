@@ -1,15 +1,15 @@
-<!-- @component One goal of a step: an empty cell, a part of it, or a green one; why not yet, once something was tried. -->
+<!-- @component Shows one goal of a step and its progress. After a failed attempt, it also explains what's missing. -->
 <script lang="ts">
 	import type { CheckState } from '../../../core/lesson/run/runner.ts';
 	import ProgressCell from '../../ui/icons/ProgressCell.svelte';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 
 	interface Props {
-		/** HTML of one line. */
+		/** The goal's text, as inline HTML. */
 		goal: string;
 		check: CheckState | undefined;
 		isReached: boolean;
-		/** HTML: why not yet. */
+		/** An HTML explanation of why the goal hasn't been reached, or '' for none. */
 		say: string;
 		hidden: boolean;
 	}
@@ -19,7 +19,7 @@
 	const { settings } = app;
 	let t = $derived(settings.t.goals);
 	let progress = $derived(check?.hasMoved && !check.passed ? check.progress : undefined);
-	/** The count may be complete while something else is missing. The goal mustn't look reached then. */
+	/** Hide a full count, such as "3 of 3", while another condition is unmet, so that the goal doesn't look reached. */
 	let count = $derived(progress && progress.reached < progress.wanted ? progress : undefined);
 	let share = $derived(progress?.wanted ? Math.min(progress.reached, progress.wanted - 1) / progress.wanted : 0);
 	let secondsLeft = $derived(

@@ -1,6 +1,6 @@
-<!-- @component
-A small swarm that loses a machine and heals, once. It's only loaded when it's in view and the page is idle, and its time stands
-still while nobody sees it. With reduced motion it waits for Play.
+<!--
+	@component The start page's demo, in which a small swarm loses a machine and recovers. It loads once it's visible and
+	the page is idle, and pauses while off screen. With reduced motion, it doesn't autoplay.
 -->
 <script lang="ts">
 	import { untrack } from 'svelte';
@@ -12,7 +12,7 @@ still while nobody sees it. With reduced motion it waits for Play.
 	import { DEMO_WORDS } from './words.ts';
 
 	const DIAGRAM = new Lazy(() => import('./DemoDiagram.svelte'));
-	/** Somebody who knows where they're going has left by then. */
+	/** Delay before loading the demo, so that users who navigate away immediately don't download it. */
 	const WAIT_MS = 800;
 
 	const settings = useSettings();
@@ -39,7 +39,7 @@ still while nobody sees it. With reduced motion it waits for Play.
 		return () => clearTimeout(timer);
 	});
 
-	// The worker ends with the page, so a lesson has the processor to itself, and finds its files in the cache.
+	// Stop the demo's worker on unmount, so that it doesn't compete with a lesson for the CPU.
 	$effect(() => {
 		const part = isDue ? DIAGRAM.now : undefined;
 		if (!part) return;
@@ -114,7 +114,7 @@ still while nobody sees it. With reduced motion it waits for Play.
 		font-weight: 650;
 	}
 
-	/* Its height is fixed, so nothing on the page moves when the swarm arrives. */
+	/* A fixed height prevents a layout shift when the demo loads. */
 	.picture {
 		height: 11.5rem;
 		border-block: 1px solid var(--line);

@@ -1,4 +1,4 @@
-<!-- @component The replicas of the start page's swarm, drawn or as text. -->
+<!-- @component Shows the replicas of the demo swarm, as a diagram or as text. -->
 <script lang="ts" module>
 	export { DemoSwarm } from './demo-swarm.svelte.ts';
 </script>
@@ -16,7 +16,7 @@
 	const ignore = (): void => {};
 </script>
 
-<!-- The marks have no menus here. Screen readers get the caption and the text version. -->
+<!-- The diagram is inert because it has no menus here. Screen readers use the caption and the text version. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div inert={!asText} tabindex={asText ? 0 : undefined} class:text={asText} use:place.observe>
 	{#key swarm.facts}

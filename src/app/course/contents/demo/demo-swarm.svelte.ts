@@ -6,14 +6,14 @@ import { renewSpare } from '../../../simulation/worker-client/spare.ts';
 import type { MachineInfo } from '../../../../common/machine-info.ts';
 import { BEGINNING, FAULT, FAULT_AT, sceneOf, type Scene } from './story.ts';
 
-/** Virtual seconds for each real one. */
+/** Playback speed, in virtual seconds per real second. */
 export const SPEED = 1;
 
-/** The start page's swarm: a world in a worker of its own, without terminals. Nothing of it is stored. */
+/** The start page's demo swarm. It runs in its own worker, has no terminals, and is never saved. */
 export class DemoSwarm {
-	/** Those of the run in view. */
+	/** The cluster state of the displayed run. */
 	facts = $state.raw(new Facts());
-	/** [] until the swarm is ready. */
+	/** The swarm's machines. Empty until the swarm is ready. */
 	machines = $state.raw<MachineInfo[]>([]);
 	now = $state(0);
 	hasFailed = $state(false);
@@ -21,14 +21,14 @@ export class DemoSwarm {
 		void this.facts.version;
 		return sceneOf(replicasView(this.facts.cluster, shapesOf(this.machines)));
 	});
-	/** The picture stays until the next run is at its beginning. */
+	/** True while a new run is being prepared. The previous run stays on screen until then. */
 	isStarting = $state(true);
 	private latest = this.facts;
 	private hasCut = false;
 	private readonly source = createLiveSource();
 
 	constructor() {
-		// This swarm has taken the worker that was waiting for the first lesson.
+		// The demo has taken the spare worker, so start a new spare for the first lesson.
 		renewSpare();
 		this.source.listen({
 			frame: ({ now }, events) => {
@@ -44,7 +44,7 @@ export class DemoSwarm {
 		});
 	}
 
-	/** Goes to the beginning of the story, with time standing still. */
+	/** Resets the demo to its initial state, paused. */
 	async start(): Promise<void> {
 		this.isStarting = true;
 		this.hasCut = false;

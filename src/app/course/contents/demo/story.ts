@@ -2,11 +2,14 @@ import type { ReplicasViewModel } from '../../../../core/view/replicas/replicas.
 import type { Recording } from '../../../../core/world/recording.ts';
 import { sandboxRecording } from '../../../tools/sandbox/start-shape.ts';
 
-/** The machine that loses its power. The texts name it, too. */
+/** The machine that loses power. Keep this name in sync with the demo's captions. */
 const VICTIM = 'wrk2';
 export const FAULT = `power off ${VICTIM}`;
 
-/** Three machines that are running six replicas of a web server. Forming the swarm takes the first seconds. */
+/**
+ * The demo's initial state: three machines running six nginx replicas. The service is created after the swarm has had
+ * time to form.
+ */
 export const BEGINNING: Recording = {
 	...sandboxRecording({ managers: 1, workers: 2, formed: true, era: '29', seed: 7 }),
 	inputs: [
@@ -20,7 +23,10 @@ export const FAULT_AT = BEGINNING.end + 4000;
 
 export type Scene = 'healthy' | 'unnoticed' | 'replacing' | 'healed';
 
-/** How far the story has got. It's read from the cluster, so the words never run ahead of the picture. */
+/**
+ * Returns the demo's current scene. It's derived from the cluster state, so that the caption always matches the
+ * diagram.
+ */
 export function sceneOf({ columns, services }: ReplicasViewModel): Scene {
 	const victim = columns.find(({ mark }) => mark.machine === VICTIM)?.mark;
 	if (victim?.condition !== 'off') return 'healthy';
