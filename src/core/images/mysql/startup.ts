@@ -20,20 +20,23 @@ import { conflictOf, numberOf, type Release } from './versions.ts';
 
 const PORT = 3306;
 const X_PORT = 33060;
-/** With data that's already there. MySQL 8.0 took 3.4 s. */
+/** Startup time with an existing data directory. A real MySQL 8.0 took 3.4 s. */
 const RESTART_MS = 3_000;
-/** Idle servers: MariaDB 10.11, MySQL 8.0 and MySQL 9.6 as measured, and MySQL 5.7 as people report it. */
+/**
+ * The memory use of idle servers. The values for MariaDB 10.11, MySQL 8.0 and MySQL 9.6 were measured. The value for
+ * MySQL 5.7 comes from user reports.
+ */
 const MEMORY_MB = { maria: 76, mysql5: 180, mysql8: 352, mysql9: 421 };
-/** What MySQL 8 and 9 save without their performance schema. */
+/** The memory that MySQL 8 and 9 save when the performance schema is disabled. */
 const PERFORMANCE_SCHEMA_MB = 238;
 const WITH_FILE_FORM = ['ROOT_HOST', 'DATABASE', 'USER', 'PASSWORD', 'ROOT_PASSWORD'];
-/** Variables that the official images read and we don't. */
+/** Environment variables that the official images support but that aren't simulated. */
 const OTHER_VARIABLES = /^(MYSQL_ONETIME_PASSWORD|MARIADB_(\w*HASH|REPLICATION_|MASTER_|MYSQL_LOCALHOST_))/;
 const KNOWN_VARIABLES = /^(MYSQL|MARIADB)_(ROOT_HOST|DATABASE|USER|PASSWORD|ROOT_PASSWORD)(_FILE)?$/;
-/** Options that we follow, or whose effect can't be seen here. */
+/** Server options that are simulated or have no visible effect. */
 const KNOWN_OPTIONS =
 	/^(port|datadir|user|performance-schema|skip-performance-schema|default-authentication-plugin|mysql-native-password|character-set-server|collation-server|skip-name-resolve|skip-host-cache|host-cache-size|pid-file|console)$/;
-/** Options that people still copy from old guides, with the version that removed them. */
+/** Removed options that still appear in old guides, each with the MySQL version that removed it. */
 const REMOVED: readonly (readonly [name: string, since: number])[] = [
 	['default-authentication-plugin', 80400],
 	['expire-logs-days', 80200],
@@ -42,9 +45,9 @@ const REMOVED: readonly (readonly [name: string, since: number])[] = [
 	['mysql-native-password', 90000]
 ];
 
-/** Source: MySQL 8.0 and 9.6, and docker-entrypoint.sh of docker-library/mysql. */
+/** The MySQL server. Source: MySQL 8.0 and 9.6, and docker-entrypoint.sh in docker-library/mysql. */
 export const mysqlServer = serverOf(false);
-/** Source: MariaDB 10.11, and docker-entrypoint.sh of MariaDB/mariadb-docker. */
+/** The MariaDB server. Source: MariaDB 10.11, and docker-entrypoint.sh in MariaDB/mariadb-docker. */
 export const mariaServer = serverOf(true);
 
 function serverOf(isMaria: boolean): DatabaseServer {
@@ -123,7 +126,7 @@ class MysqlStartup {
 				]);
 	}
 
-	/** @returns looks one up by the name that follows MYSQL_ or MARIADB_ */
+	/** Returns a function that looks up an environment setting by name, without its MYSQL_ or MARIADB_ prefix. */
 	private readSettings(): (name: string) => string | undefined {
 		const { world } = this.startup;
 		const prefixes = this.isMaria ? ['MARIADB_', 'MYSQL_'] : ['MYSQL_'];
@@ -216,12 +219,12 @@ class MysqlStartup {
 		return (major === 8 ? MEMORY_MB.mysql8 : MEMORY_MB.mysql9) - (isLean ? PERFORMANCE_SCHEMA_MB : 0);
 	}
 
-	/** The data directory remembers who has used it last. */
+	/** Records this server's version in the data directory, for upgrade checks on later starts. */
 	private mark(files: Files, directory: string): void {
 		files.write(`${directory}/ibdata1`, `${this.startup.version}${this.isMaria ? '-MariaDB' : ''}\n`, 0o640);
 	}
 
-	/** Two servers can't share their data. The second one tries again every second for a while. */
+	/** Locks the data directory. If another server holds the lock, retries every second until it times out. */
 	private *lock(files: Files, directory: string): Process<void> {
 		const seconds = this.isMaria ? 30 : 100;
 		for (let second = 0; !(yield* tryLock(files, `${directory}/ibdata1`)); second++) {
@@ -313,7 +316,7 @@ class MysqlStartup {
 		return this.logLine('ERROR', code, part, text);
 	}
 
-	/** Only MySQL 8 and later have codes and parts. */
+	/** Formats a server log line. The error code and subsystem only appear in MySQL 8 and later. */
 	private logLine(level: string, code: string, part: string, text: string): string {
 		const time = new Date(this.startup.world.machine.sim.wallMs).toISOString();
 		if (this.isMaria) return `${time.slice(0, 10)} ${time.slice(11, 19).replace(/^0/, ' ')} 0 [${level}] ${text}`;

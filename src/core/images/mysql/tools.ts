@@ -16,15 +16,18 @@ const PLAIN_TEXT =
 	'Warning: Since password will be sent to server in plain text, use ssl connection to ensure password safety.\n';
 const NO_SUPER =
 	"Can't turn off logging; error: 'Access denied; you need (at least one of) the SUPER privilege(s) for this operation'";
-/** Commands that the program has and we don't. */
+/** Real mysqladmin commands that aren't simulated. */
 const OTHER_COMMANDS =
 	/^(debug|extended-status|flush-\w+|kill|processlist|reload|refresh|shutdown|start-\w+|status|stop-\w+|variables)$/;
 
-/** `mysqladmin` and `mariadb-admin`: ping, create, drop, password, version. A server that refuses the password is alive, too. */
+/**
+ * Runs `mysqladmin` or `mariadb-admin`. Supports ping, create, drop, password and version. As in the real tool, ping
+ * succeeds even if access is denied.
+ */
 export function* runAdmin(world: ContainerWorld, facts: ClientFacts): Process<number> {
 	const options = getopt(world.argv.slice(1), OPTIONS);
 	const program = world.argv[0]!;
-	/** It rings the terminal's bell. */
+	/** The real tool starts its error messages with a BEL character. */
 	const bell = `\x07${program}`;
 	const [command, ...names] = options.operands;
 	const fail = function* (text: string) {
@@ -59,7 +62,8 @@ export function* runAdmin(world: ContainerWorld, facts: ClientFacts): Process<nu
 		if (names[0] === undefined)
 			return yield* fail(`swarmlab does not simulate ${program} password without the new password`);
 		if (!facts.isMaria) yield* world.stderr.write(PLAIN_TEXT);
-		// MariaDB's tool turns the query log off first, which takes the same rights here as this statement.
+		// mariadb-admin first turns off the query log. Use FLUSH PRIVILEGES to test for that privilege, because the
+		// simulation treats both alike.
 		else if ((yield* link.query('flush privileges'))?.error) return yield* fail(`${bell}: ${NO_SUPER}`);
 		const reply = yield* link.query(`set password = ${quoted(names[0], 'mysql')}`);
 		return reply?.answer ? 0 : yield* fail(`${bell}: unable to change password; error: '${reply?.error?.message}'`);
@@ -78,7 +82,7 @@ export function* runAdmin(world: ContainerWorld, facts: ClientFacts): Process<nu
 	);
 }
 
-/** `mysqlshow` and `mariadb-show`: databases, or the tables of one. */
+/** Runs `mysqlshow` or `mariadb-show`, which lists all databases or one database's tables. */
 export function* runShow(world: ContainerWorld, facts: ClientFacts): Process<number> {
 	const options = getopt(world.argv.slice(1), OPTIONS);
 	const [database, more] = options.operands;
@@ -107,7 +111,7 @@ export function* runShow(world: ContainerWorld, facts: ClientFacts): Process<num
 	return 0;
 }
 
-/** MariaDB's own check, with any of its tests. */
+/** Runs MariaDB's healthcheck.sh. It ignores its arguments, and only checks that the server accepts connections. */
 export function* runHealthcheck(world: ContainerWorld): Process<number> {
 	return (yield* answers(world, 'localhost', socketPort(world, PORT), CONNECT_MS)) ? 0 : 1;
 }

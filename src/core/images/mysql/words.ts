@@ -1,13 +1,16 @@
 import type { Problem } from '../common/sql/error.ts';
 
-/** An error as the client prints it; without a code it's Swarmlab's own limit. */
+/** An error reported to the MySQL client. Errors caused by the simulation's own limits have no `code`. */
 export interface Complaint {
 	code?: number;
 	state?: string;
 	message: string;
 }
 
-/** Compared with MySQL 9.6 and MariaDB 10.11 (test/testdata/databases). */
+/**
+ * Converts an SQL problem to a MySQL or MariaDB error. The messages were checked against MySQL 9.6 and MariaDB 10.11
+ * (test/testdata/databases).
+ */
 export function describeProblem(
 	problem: Problem,
 	{ isMaria, version, database }: { isMaria: boolean; version: string; database: string }
@@ -74,7 +77,7 @@ export function describeProblem(
 	}
 }
 
-/** Where a column is missing. */
+/** Returns the clause name to show in an "Unknown column" error. */
 function clauseName(clause: string | undefined, isMaria: boolean): string {
 	if (!isMaria) return clause === undefined || clause === 'insert' ? 'field list' : clause;
 	return { insert: 'INSERT INTO', 'where clause': 'WHERE', 'order clause': 'ORDER BY' }[clause ?? ''] ?? 'SELECT';

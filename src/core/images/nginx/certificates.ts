@@ -6,7 +6,10 @@ import type { ContainerWorld } from '../../engine/runtime/program.ts';
 import type { Settings } from './settings.ts';
 import { ConfigError } from './syntax.ts';
 
-/** The certificate of a server, if it has one. The messages are those with OpenSSL 3.0. @throws ConfigError */
+/**
+ * Loads a server block's TLS certificate, if one is configured. The error messages match nginx with OpenSSL 3.0.
+ * @throws ConfigError
+ */
 export function loadCertificate(world: ContainerWorld, settings: Settings, directory: string): Certificate | undefined {
 	const [certificateName, keyName] = [settings.value('ssl_certificate'), settings.value('ssl_certificate_key')];
 	if (certificateName === undefined) return undefined;

@@ -6,14 +6,14 @@ import { parseBytes, parseMs } from './settings.ts';
 import { ConfigError, type Directive } from './syntax.ts';
 import { kindOfVariable, variablesIn } from './variables.ts';
 
-/** A block can have each of these once. */
+/** Directives that may appear only once in a block. */
 const SINGLE = new Set(
 	`alias charset client_max_body_size daemon default_type events gzip http keepalive_timeout pid proxy_buffering
 	proxy_connect_timeout proxy_http_version proxy_pass proxy_read_timeout proxy_send_timeout resolver root sendfile server_tokens
 	try_files user worker_connections worker_processes`.split(/\s+/)
 );
 const CONTAINERS = ['events', 'http', 'server', 'location', 'upstream', 'if'];
-/** Directives that we follow, and that take variables. */
+/** Simulated directives whose arguments can contain variables. */
 const EXPANDING = new Set(
 	'add_header alias error_page if index log_format proxy_pass proxy_set_header return rewrite root set try_files map'.split(
 		' '
@@ -21,8 +21,8 @@ const EXPANDING = new Set(
 );
 
 /**
- * Checks the arguments.
- * @returns the names of the directives that have no effect here
+ * Validates directives and their arguments recursively.
+ * @returns the names of the directives that aren't simulated
  * @throws ConfigError
  */
 export function checkDirectives(directives: readonly Directive[], notes: Notes): string[] {
@@ -83,7 +83,11 @@ function problemOf({ name, args }: Directive): string | false {
 	}
 }
 
-/** @param captures the names of the groups in all patterns. @throws ConfigError */
+/**
+ * Checks that all variables and log formats in use are defined.
+ * @param captures the named capture groups of all regexes, which also define variables
+ * @throws ConfigError
+ */
 export function checkVariables(http: readonly Directive[], captures: ReadonlySet<string>, notes: Notes): void {
 	const all = [...http];
 	for (const { name, block = [] } of all) if (CONTAINERS.includes(name)) for (const inner of block) all.push(inner);

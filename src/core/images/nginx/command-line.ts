@@ -35,7 +35,10 @@ const VALUES = new Map([
 	['s', 'parameter']
 ]);
 
-/** @returns the options by their letter, or what's wrong. Source: nginx.c, ngx_get_options. */
+/**
+ * Parses nginx's command line. Returns the option values by letter, or an error message. Source: nginx.c,
+ * ngx_get_options.
+ */
 export function parseOptions(args: readonly string[]): Map<string, string> | string {
 	const options = new Map<string, string>();
 	for (const rest = [...args]; rest.length > 0;) {

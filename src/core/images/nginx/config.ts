@@ -15,18 +15,18 @@ import { Upstreams } from './upstreams.ts';
 export const PREFIX = '/etc/nginx';
 const NGINX_USER = { uid: 101, gid: 101 };
 
-/** A server, a location or an `if`. */
+/** A `server`, `location` or `if` block. */
 export interface Block {
 	settings: Settings;
-	/** set, rewrite, return, break and if, in their order */
+	/** The block's `set`, `rewrite`, `return`, `break` and `if` directives, in source order. */
 	script: Step[];
 	locations: Location[];
 }
 
 export interface Step extends Directive {
-	/** Of `rewrite`, or of the condition. */
+	/** The compiled regex of a `rewrite` directive or an `if` condition. */
 	pattern?: Pattern;
-	/** Of `if` */
+	/** The body of an `if` directive. */
 	inside?: Block;
 }
 
@@ -44,7 +44,7 @@ export interface Server extends Block {
 
 export interface Port {
 	servers: Server[];
-	/** The one with default_server */
+	/** The server marked with `default_server`, if any. */
 	preferred?: Server;
 	isTls: boolean;
 	hasHttp2: boolean;
@@ -55,13 +55,13 @@ export interface VariableMap {
 	entries: { key: string; value: string; pattern?: Pattern }[];
 }
 
-/** Everything that nginx works out when it reads its files. */
+/** A parsed and validated nginx configuration. */
 export class Config {
 	main = new Settings([]);
 	http = new Settings([]);
 	readonly ports = new Map<number, Port>();
 	readonly maps = new Map<string, VariableMap>();
-	/** The location in which each `alias` was written. */
+	/** Maps each `alias` directive to the location that contains it. */
 	readonly aliases = new Map<Directive, Location>();
 	readonly upstreams: Upstreams;
 	readonly warnings: string[] = [];
@@ -81,7 +81,11 @@ export class Config {
 		this.upstreams = new Upstreams(world);
 	}
 
-	/** @param globals the directives of -g. @throws ConfigError */
+	/**
+	 * Reads and validates the configuration files.
+	 * @param globals directives passed with -g
+	 * @throws ConfigError
+	 */
 	*load(globals: string): Process<void> {
 		const directives = [...this.reader.commandLine(globals), ...this.reader.file(this.file, 'm')];
 		noteIgnored(this.world, "nginx's directive", checkDirectives(directives, this.world.machine.sim.notes));
@@ -96,7 +100,7 @@ export class Config {
 		if (this.main.own('events').length === 0) throw new ConfigError('no "events" section in configuration');
 	}
 
-	/** The files as the workers see them. They give up root, so they can't read what's only for root. */
+	/** The file system as the worker processes see it. Workers drop root, so they can't read root-only files. */
 	get workerFiles(): Files {
 		const { files, user } = this.world.machine;
 		return (user?.uid ?? 0) === 0 && this.main.value('user') !== 'root'
@@ -104,7 +108,7 @@ export class Config {
 			: files;
 	}
 
-	/** @returns undefined if `types` has nothing for that extension */
+	/** Returns the MIME type for a file extension, or undefined if the `types` block doesn't list it. */
 	typeOf(settings: Settings, extension: string): string | undefined {
 		const blocks = settings.all('types');
 		const first = blocks[0];
@@ -157,7 +161,7 @@ export class Config {
 	private addListen(server: Server, listen: Directive): void {
 		const [address = '', ...options] = listen.args;
 		const { notes } = this.world.machine.sim;
-		// Containers only have IPv4 here.
+		// Skip IPv6-only listeners, because simulated containers only have IPv4.
 		if (address.startsWith('[') && !options.includes('ipv6only=off')) return;
 		if (address.startsWith('unix:') || options.includes('quic'))
 			return notes.ignored(`nginx's listen ${listen.args.join(' ')}`);
@@ -233,7 +237,7 @@ export class Config {
 		if (name !== 'if') return directive;
 		if (!args[0]!.startsWith('(')) throw new ConfigError(`invalid condition "${args[0]}"`, directive);
 		if (!args.at(-1)!.endsWith(')')) throw new ConfigError(`invalid condition "${args.at(-1)}"`, directive);
-		// The brackets are words of their own, or belong to the first and the last word.
+		// Strip the parentheses, which may be separate words or attached to the first and last word.
 		const words = args.flatMap((word, i) => {
 			const bare = word.slice(i === 0 ? 1 : 0, i === args.length - 1 ? -1 : undefined);
 			return bare === '' && word !== '' ? [] : [bare];
@@ -255,7 +259,10 @@ export class Config {
 		return pattern;
 	}
 
-	/** Names in proxy_pass are looked up now and never again, unless there's a variable in it. */
+	/**
+	 * Resolves the host names in `proxy_pass` directives. Like nginx, this happens once at load time, unless the URL
+	 * contains a variable.
+	 */
 	private *findUpstreams(outermost: Block): Process<void> {
 		const blocks: (Block | Location)[] = [outermost];
 		for (const block of blocks) {

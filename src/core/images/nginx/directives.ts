@@ -1,14 +1,25 @@
 import { isOlder } from '../../era/api-version.ts';
 
 /**
- * Where a directive can be: in the main file (m), events (e), http (h), a server (s), a location (l), an upstream (u), an `if` of
- * a server (i) or of a location (j), or limit_except (x).
+ * A context in which a directive can appear:
+ * - m: main
+ * - e: events
+ * - h: http
+ * - s: server
+ * - l: location
+ * - u: upstream
+ * - i: `if` in a server
+ * - j: `if` in a location
+ * - x: limit_except
  */
 export type Place = 'm' | 'e' | 'h' | 's' | 'l' | 'u' | 'i' | 'j' | 'x';
 
 interface Form {
 	places: string;
-	/** The numbers of arguments that it takes ('12'), the least number ('2+'), or on and off ('f'). With '{', a block follows. */
+	/**
+	 * The accepted arguments: '12' means one or two, '2+' means at least two, and 'f' means an on/off flag. A trailing
+	 * '{' means that a block follows.
+	 */
 	takes: string;
 }
 
@@ -216,9 +227,9 @@ for (const [places, takes, names] of ROWS) {
 	for (const name of names.split(/\s+/)) FORMS.set(name, [...(FORMS.get(name) ?? []), { places, takes }]);
 }
 
-/** Empty if that version has no such directive. */
+/** Returns a directive's valid signatures, or an empty list if this nginx version doesn't have the directive. */
 export function formsOf(name: string, version: string): readonly Form[] {
-	// People meet these two when they change the image's tag.
+	// nginx 1.25.1 added `http2` and removed `ssl`. Users often run into this when they change the image tag.
 	if (name === (isOlder(version, '1.25.1') ? 'http2' : 'ssl')) return [];
 	return FORMS.get(name) ?? [];
 }
@@ -232,7 +243,10 @@ const MODELLED = new Set(
 	ssl_certificate ssl_certificate_key try_files types underscores_in_headers upstream user`.split(/\s+/)
 );
 
-/** Tuning, and details of features whose main directive gets a note. */
+/**
+ * Directives that are ignored without a warning: tuning settings, and options of features whose main directive already
+ * warns.
+ */
 const UNNOTICEABLE = [
 	/^(worker_|accept_mutex|epoll_|lingering_|keepalive|open_(log_)?file_cache|tcp_|sendfile|aio|directio|http2_|quic_)/,
 	/^(gzip_(?!static)|ssl_(session|stapling|ciphers|protocols|prefer|dhparam|ecdh|buffer|early|trusted))/,
@@ -243,10 +257,10 @@ const UNNOTICEABLE = [
 	/^(charset_types|chunked_transfer_encoding|proxy_socket_keepalive|proxy_ssl_(server_name|protocols))$/
 ];
 
-/** Whether the learner has to be told that a directive has no effect. */
+/** Returns true if the user should be warned that a directive isn't simulated. */
 export function needsNote(name: string, args: readonly string[]): boolean {
 	if (MODELLED.has(name) || UNNOTICEABLE.some((pattern) => pattern.test(name))) return false;
-	// These are on unless they're switched off. All others are off anyway.
+	// Turning a directive off needs no warning, except for these directives, which are on by default.
 	return (
 		args[0] !== 'off' ||
 		['merge_slashes', 'ignore_invalid_headers', 'proxy_pass_request_body', 'proxy_pass_request_headers'].includes(name)

@@ -10,7 +10,10 @@ import { singleQuoted } from '../../formats/shell-quote.ts';
 const HOOKS = '/docker-entrypoint.d';
 const ENVSUBST = '20-envsubst-on-templates.sh';
 
-/** /docker-entrypoint.sh of the official image: it fills in templates, runs your scripts, and then becomes its arguments. */
+/**
+ * Runs the official image's /docker-entrypoint.sh. It expands templates, runs the scripts in /docker-entrypoint.d, and
+ * then execs its arguments.
+ */
 export function* runEntrypoint(world: ContainerWorld): Process {
 	const argv = world.argv.slice(1);
 	if (argv[0] === 'nginx' || argv[0] === 'nginx-debug') {
@@ -43,7 +46,10 @@ function* runHook(world: ContainerWorld, path: string): Process {
 	return yield* waitFor(world.spawn(singleQuoted(path), {}));
 }
 
-/** Only variables that are set are replaced, so $host stays as it is. */
+/**
+ * Substitutes environment variables into the configuration templates. Unset variables are left alone, so nginx
+ * variables such as $host survive.
+ */
 function* fillTemplates(world: ContainerWorld): Process {
 	const { files } = world.machine;
 	const env = new Map(world.env);
@@ -78,7 +84,7 @@ function* fillTemplates(world: ContainerWorld): Process {
 	return 0;
 }
 
-/** Their paths from the directory on. Links to directories aren't followed. */
+/** Lists the files under a directory recursively, as relative paths. Symlinks to directories aren't followed. */
 function filesUnder(files: Files, directory: string): string[] {
 	const found: string[] = [];
 	const folders = files.isDirectory(directory) ? [''] : [];

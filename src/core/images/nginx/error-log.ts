@@ -23,18 +23,21 @@ const ERRNO: Readonly<Record<string, number>> = {
 	ELOOP: 40
 };
 
-/** '2: No such file or directory' */
+/** Formats a file error like nginx: '2: No such file or directory'. */
 export function systemError(error: FileError): string {
 	return `${ERRNO[error.code] ?? 22}: ${error.text}`;
 }
 
-/** '2025/06/16 09:00:00 [notice] 1#1: text' */
+/** Formats an error log line, such as '2025/06/16 09:00:00 [notice] 1#1: text'. */
 export function errorLine(world: ContainerWorld, level: Level, pid: number, text: string): string {
 	const date = new Date(world.machine.sim.wallMs).toISOString().slice(0, 19).replace('T', ' ').replaceAll('-', '/');
 	return `${date} [${level}] ${pid}#${pid}: ${text}\n`;
 }
 
-/** The image's two logs are links to the container's output. Here they're empty files, which a mount can hide. */
+/**
+ * Appends a line to a log. In the real image, access.log and error.log are symlinks to stdout and stderr. Empty files
+ * represent those symlinks here, so a mount can still hide them.
+ */
 export function* writeLog(world: ContainerWorld, path: string, line: string): Process<void> {
 	const { files } = world.machine;
 	const isLink = (path === ACCESS_LOG || path === ERROR_LOG) && files.exists(path) && files.read(path) === '';

@@ -22,7 +22,9 @@ const NGINX_PROGRAMS: Readonly<Record<string, ContainerProgram>> = {
 	'nginx-debug': nginx
 };
 
-/** The settings are those of the official image. The pages are our own. */
+/**
+ * The files in the nginx image. The configuration matches the official image, but the HTML pages are Swarmlab's own.
+ */
 export const NGINX_FILES: Readonly<Record<string, string>> = {
 	'/etc/nginx/nginx.conf': `user  nginx;
 worker_processes  auto;

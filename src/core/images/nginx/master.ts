@@ -29,7 +29,7 @@ export function pidFileOf({ main }: Config): string {
 	return absolutePath(PREFIX, main.value('pid') ?? '/run/nginx.pid');
 }
 
-/** A running nginx. Source: ngx_process_cycle.c. */
+/** The nginx master process, which owns the listening ports and handles signals. Source: ngx_process_cycle.c. */
 export class Master {
 	readonly ended = new Deferred<0>();
 	private readonly closers = new Map<number, () => void>();
@@ -38,7 +38,7 @@ export class Master {
 	private worker = WORKER;
 	private hasWorkers = true;
 
-	/** @param load reads the files again. It throws ConfigError. */
+	/** @param load rereads the configuration for a reload, and throws ConfigError if it's invalid */
 	constructor(
 		private readonly world: ContainerWorld,
 		private readonly scope: Scope,
@@ -46,7 +46,10 @@ export class Master {
 		private readonly load: () => Process<Config>
 	) {}
 
-	/** @throws ConfigError */
+	/**
+	 * Binds the ports, writes the PID file and starts the workers.
+	 * @throws ConfigError
+	 */
 	*start(writePid: () => void): Process<void> {
 		yield* this.listen(this.config);
 		writePid();
@@ -55,7 +58,10 @@ export class Master {
 		yield* this.startWorkers();
 	}
 
-	/** @param sender the process ID of `nginx -s` */
+	/**
+	 * Handles a signal asynchronously.
+	 * @param sender the PID of the `nginx -s` process that sent the signal, if any
+	 */
 	signal(signal: SignalName, sender?: number): void {
 		if (!ACTIONS[signal] || this.ended.isSettled) return;
 		const work = withinLimits(this.handle(signal, sender), (text) => this.world.stderr.write(text));
@@ -82,7 +88,7 @@ export class Master {
 		return 0;
 	}
 
-	/** If the new configuration is wrong, the old one stays. */
+	/** Reloads the configuration. If the new configuration is invalid, the old one stays active. */
 	private *reload(): Process {
 		yield* this.log('notice', 'reconfiguring');
 		try {
@@ -145,12 +151,12 @@ export class Master {
 		}
 	}
 
-	/** A connection keeps the configuration that it began with. */
+	/** Serves one connection. A reload doesn't affect connections that are already open. */
 	private *serve(number: number, connection: Connection): Process {
 		const { config, world } = this;
 		const port = config.ports.get(number);
 		if (!port) return 0;
-		// The port stays open, but nobody answers.
+		// Without workers, nginx accepts connections but never responds.
 		while (!this.hasWorkers) if ((yield* connection.read()) === undefined) return 0;
 		const client = new Client(connection);
 		const visit = { world, client, port: number, number: ++this.connections };
@@ -167,7 +173,7 @@ export class Master {
 		return yield* serveHttp(
 			client,
 			(http) => this.requests.during(respond((request = new Request(visit, config, port, http)), port.isTls)),
-			// What isn't HTTP is refused before it becomes a request, and logged all the same.
+			// Malformed requests never reach the handler above, so create a Request here in order to log them.
 			(http, response) =>
 				logAccess(
 					request?.http === http ? request : Object.assign(new Request(visit, config, port, http), { response })

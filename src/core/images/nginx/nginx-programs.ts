@@ -10,9 +10,9 @@ import { ConfigError } from './syntax.ts';
 
 export { runEntrypoint } from './entrypoint.ts';
 
-/** Where `nginx -s` finds the one that runs. */
+/** Key of the running master process in the container's `memory` map, used by `nginx -s`. */
 const MASTER = 'nginx';
-/** nginx makes a directory for each of them, unless a directive names another. */
+/** The kinds of temporary directory that nginx creates. A `*_temp_path` directive overrides the location. */
 const TEMPORARY = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'];
 const NOT_ROOT = 'the "user" directive makes sense only if the master process runs with super-user privileges, ignored';
 
@@ -46,12 +46,15 @@ export function* runNginx(world: ContainerWorld): Process {
 
 const versionOf = ({ env }: ContainerWorld): string => env.get('NGINX_VERSION') ?? '1.27.5';
 
-/** The first process is 1. We don't know the others' numbers, so they follow the worker's. */
+/** Returns the PID to show in logs. The master is 1, and later nginx commands get a made-up PID above the worker's. */
 function pidOf({ machine, memory }: ContainerWorld): number {
 	return memory.has(MASTER) ? 29 + (machine.processes?.().at(-1)?.pid ?? 1) : 1;
 }
 
-/** Before nginx runs, a problem is shown twice: in the error log, which is a link to stderr, and on stderr. */
+/**
+ * Reports a startup problem to both the error log and stderr. As in the real image, it appears twice, because the error
+ * log links to stderr.
+ */
 function* complain(world: ContainerWorld, level: Level, text: string): Process<void> {
 	yield* writeLog(world, ERROR_LOG, errorLine(world, level, pidOf(world), text));
 	yield* world.stderr.write(`nginx: [${level}] ${text}\n`);
@@ -81,7 +84,7 @@ function* sendSignal(world: ContainerWorld, config: Config, name: string): Proce
 	const master = world.memory.get(MASTER) as Master | undefined;
 	if (!master || master.ended.isSettled) {
 		const path = pidFileOf(config);
-		// nginx -t leaves an empty file behind.
+		// The PID file can exist without a server, because `nginx -t` creates an empty one.
 		const isThere = world.machine.files.exists(path);
 		yield* complain(
 			world,
@@ -105,7 +108,8 @@ function* serve(world: ContainerWorld, config: Config, options: Options): Proces
 		throw error;
 	}
 	world.memory.set(MASTER, master);
-	// It goes on in the background. If it was the container's first process, that's the end of the container.
+	// In daemon mode, the command exits and nginx runs in the background. If the command is PID 1, this stops the
+	// container.
 	if (config.main.isOn('daemon', true)) return 0;
 	for (;;) {
 		try {
@@ -117,7 +121,10 @@ function* serve(world: ContainerWorld, config: Config, options: Options): Proces
 	}
 }
 
-/** This is where nginx fails on a read-only file system, as another user than root, or without the capability CHOWN. */
+/**
+ * Creates nginx's temporary directories. This fails on a read-only file system, for a non-root user, or without the
+ * CHOWN capability.
+ */
 function makeDirectories(world: ContainerWorld, config: Config): void {
 	const { files } = world.machine;
 	const { uid } = config.workerFiles.user;

@@ -20,7 +20,7 @@ const FAILURES: Readonly<Record<Failure, string>> = {
 	closed: `upstream prematurely closed connection ${READING}`,
 	garbage: `upstream sent no valid HTTP/1.0 header ${READING}`
 };
-/** Alpine's C library has other words. */
+/** Pairs of glibc error messages and their equivalents in musl, which Alpine uses. */
 const MUSL = [
 	['No route to host', 'Host is unreachable'],
 	['Connection timed out', 'Operation timed out']
@@ -28,7 +28,9 @@ const MUSL = [
 const NO_TLS =
 	'SSL_do_handshake() failed (SSL: error:0A00010B:SSL routines::wrong version number) while SSL handshaking to upstream';
 
-/** Source: ngx_http_proxy_module.c and ngx_http_upstream.c. */
+/**
+ * Forwards a request as the `proxy_pass` directive specifies. Source: ngx_http_proxy_module.c and ngx_http_upstream.c.
+ */
 export function* proxyPass(written: string, request: Request): Process<Outcome> {
 	const text = expand(written, request);
 	const url = parseProxyUrl(text);
@@ -57,7 +59,10 @@ export function* proxyPass(written: string, request: Request): Process<Outcome> 
 	return { status: answer.status, headers, body: answer.body };
 }
 
-/** A URI in proxy_pass replaces the location's part of the path. With a variable, it replaces all of it. */
+/**
+ * Returns the request target to send upstream. A URI in `proxy_pass` replaces the matched location prefix, or the whole
+ * target if the directive contains a variable.
+ */
 function targetOf(request: Request, url: ProxyUrl, hasVariable: boolean): string {
 	if (url.uri !== '' && hasVariable) return url.uri;
 	if (url.uri === '' && !request.isInternal) return request.http.target;
@@ -87,7 +92,7 @@ function questionOf(request: Request, target: string): ClientRequest {
 	return { method, target, version, headers, body: method === http.method ? http.body : '' };
 }
 
-/** Goes on to the next server for as long as proxy_next_upstream allows it. */
+/** Sends the request to an upstream server, and tries further servers as `proxy_next_upstream` allows. */
 function* askPeers(
 	group: Group,
 	url: ProxyUrl,
@@ -152,7 +157,10 @@ function* askPeer(
 	return answer;
 }
 
-/** The log lists each try. A colon comes before the first one after an internal redirect. */
+/**
+ * Appends an attempt to the $upstream_* variables. Like nginx, it separates retries with commas and internal redirects
+ * with colons.
+ */
 function remember(
 	{ variables }: Request,
 	address: string,
@@ -173,7 +181,9 @@ function failureText(failure: Failure, url: ProxyUrl, request: Request): string 
 
 const statusOf = (why: Failure): number => (why.endsWith('timeout') ? 504 : 502);
 
-/** proxy_redirect: a redirect to the server's own name leads to the proxy instead. */
+/**
+ * Applies `proxy_redirect` to a Location header, so that a redirect to the upstream server points at the proxy instead.
+ */
 function redirected(location: string, url: ProxyUrl | undefined, request: Request): string {
 	const rules = request.settings.all('proxy_redirect').map(({ args }) => args);
 	for (const [from = 'default', to = ''] of rules.length > 0 ? rules : [[]]) {

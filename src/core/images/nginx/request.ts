@@ -16,32 +16,32 @@ export interface Visit {
 	world: ContainerWorld;
 	client: Client;
 	port: number;
-	/** Connections are counted, and the error log shows the number. */
+	/** The connection's serial number, shown in the error log. */
 	number: number;
 }
 
-/** What a step of the work leads to: a response, one of nginx's own pages, or another location. */
+/** The result of a request phase: a response, an error status, or an internal redirect. */
 export type Outcome = HttpResponse | { error: number; location?: string } | { goTo: string };
 
-/** One request on its way through the configuration. */
+/** The state of a request while nginx processes it. */
 export class Request {
 	readonly server: Server;
 	readonly startedMs: number;
-	/** Without the port, in lower case. */
+	/** The Host header in lower case, without the port. */
 	readonly host: string;
 	method: string;
-	/** Decoded and without dots. */
+	/** The normalised path: percent-decoded, with "." and ".." segments resolved. */
 	uri: string;
 	readonly isValid: boolean;
 	args: string;
 	location: Location | undefined;
-	/** Those of the innermost block that applies. */
+	/** The settings of the innermost block that matches the request. */
 	settings: Settings;
-	/** The configuration has changed the URI. */
+	/** True if a `rewrite` directive has changed the URI. */
 	isRewritten = false;
 	isInternal = false;
 	captures: readonly (string | undefined)[] = [];
-	/** What `set`, named groups and the proxy have defined. */
+	/** Variables defined by `set`, named capture groups and `proxy_pass`. */
 	readonly variables = new Map<string, string>();
 	response: HttpResponse | undefined;
 
@@ -63,7 +63,7 @@ export class Request {
 		this.settings = this.server.settings;
 	}
 
-	/** A match defines $1, $2 and the variables of named groups. */
+	/** Tests `text` against a regex. On a match, stores the captures as $1, $2 and named variables. */
 	matches({ regex, names }: Pattern, text: string): boolean {
 		const match = regex.exec(text);
 		if (!match) return false;
@@ -77,7 +77,7 @@ export class Request {
 		return root.startsWith('/') ? root : `${PREFIX}/${root}`;
 	}
 
-	/** The file that a URI stands for. */
+	/** Maps a URI to a file path, using `root` or `alias`. */
 	fileOf(uri: string): string {
 		const [root] = this.settings.all('root');
 		const aliased = root && this.config.aliases.get(root);
@@ -86,7 +86,9 @@ export class Request {
 		return this.root + (uri.startsWith(aliased.path) ? uri.slice(aliased.path.length) : uri);
 	}
 
-	/** A redirect names the port that nginx listens on, which needn't be the published one. */
+	/**
+	 * Makes a redirect location absolute. The URL uses nginx's listening port, which may differ from the published port.
+	 */
 	absoluteUrl(location: string): string {
 		if (!location.startsWith('/') || !this.settings.isOn('absolute_redirect', true)) return location;
 		const { client, port } = this.visit;
@@ -96,7 +98,10 @@ export class Request {
 		);
 	}
 
-	/** @param upstream the URL that was requested there */
+	/**
+	 * Writes an error log entry with the request's details.
+	 * @param upstream the upstream URL, if the request was proxied
+	 */
 	*log(level: Level, text: string, upstream?: string): Process<void> {
 		const { world, client, number } = this.visit;
 		const { method, target, headers } = this.http;
@@ -113,7 +118,7 @@ export class Request {
 	}
 }
 
-/** Writes to the error logs that take this level. */
+/** Writes a message to each configured error log, unless `level` is below that log's threshold. */
 export function* logError(
 	world: ContainerWorld,
 	settings: Settings,
@@ -128,7 +133,10 @@ export function* logError(
 	}
 }
 
-/** An exact name wins, then the longest with a star in front, then the longest with a star at the end, then the first pattern. */
+/**
+ * Selects the server block for a host name. The order of precedence is: exact name, longest leading wildcard, longest
+ * trailing wildcard, first matching regex, default server.
+ */
 export function chooseServer(
 	{ servers, preferred }: Port,
 	host: string,
