@@ -6,13 +6,13 @@ import { told } from './lint.ts';
 import { LessonPlay } from './play.ts';
 import type { LessonReport } from './report.ts';
 
-/** Chooses the commands to leave out, by their number within the lesson. */
+/** Selects the commands to omit, by their index within the lesson. */
 export type Mutated = (nth: number) => boolean;
 
 /**
- * Runs a solution again and again, each time without one of its commands or changes to files. If it still reaches the goals, nothing checks
- * what that command does. Faults and waits always stay, and a command that failed counts as one that only looks.
- * @param played what the complete solution printed
+ * Reruns a solution with one command or file change omitted at a time, and reports those that the goals don't need.
+ * Read-only and failed commands only get a note. Faults and waits are never omitted.
+ * @param played the results of the complete solution
  */
 export function needlessCommands(
 	{ lesson, step, entry, played }: { lesson: Lesson; step: Step; entry: Recording; played: readonly ActionResult[] },

@@ -30,7 +30,7 @@ function firstLesson(language: Language): { title: string; summary: string; step
 	return { title, summary: recorded.summary, steps };
 }
 
-/** Creates a lesson with its translations, and adds it to the course, if there is one. @returns what to do next */
+/** Creates a lesson and its translations, and adds it to the course if there is one. Returns the message to print. */
 export function newLesson(id: string, chapter: string, original: Language = SOURCE_LANGUAGE): string {
 	if (!/^[a-z][a-z0-9-]*$/.test(id))
 		throw new InputError(
@@ -58,7 +58,7 @@ export function newLesson(id: string, chapter: string, original: Language = SOUR
 	);
 }
 
-/** @returns what to say about it */
+/** Adds the lesson to a chapter in course.yaml. Returns text to append to the success message. */
 function addToCourse(course: string, id: string, chapter: string): string {
 	if (!existsSync(course)) throw new InputError(`there's no ${course}, so there are no chapters. Leave out --chapter.`);
 	const { chapters } = parseCourse(readText(course), course);

@@ -16,11 +16,14 @@ import { WorldMachines } from '../../core/lesson/run/world-machines.ts';
 import type { Recording } from '../../core/world/recording.ts';
 import { World } from '../../common/eager-world.ts';
 
-/** A lesson with a world of its own, without the page. Virtual time only moves while one of its methods is running. */
+/** Runs a lesson headlessly in its own simulation. Virtual time only advances during method calls. */
 export class LessonPlay {
 	readonly world: World;
 	readonly runner: LessonRunner;
-	/** The test that the last `untilDone` has failed, with the goals before it and the copy after it. */
+	/**
+	 * Details of the test that failed in the last `untilDone` call, if any: goal states before the test, and snapshots
+	 * after it.
+	 */
 	failure: (TestFailure & { checks: CheckState[]; now: Snapshot; before: Snapshot }) | undefined;
 	private readonly machines: WorldMachines;
 
@@ -36,7 +39,7 @@ export class LessonPlay {
 		if (recording.inputs.length === 0) playNow(this.machines.wait(0));
 	}
 
-	/** Another world with the same history up to now. */
+	/** Creates an independent copy by replaying the run so far. */
 	copy(): LessonPlay {
 		return new LessonPlay(this.lesson, this.world.recording());
 	}
@@ -46,24 +49,24 @@ export class LessonPlay {
 		playNow(this.machines.enter(this.lesson.steps[index]!.id));
 	}
 
-	/** Plays an incident's history, and enters the first step. */
+	/** Runs an incident's setup commands (its `history`), and enters the first step. */
 	begin(): ActionResult[] {
 		const played = playNow(playHistory(this.lesson, this.machines));
 		this.enter(0);
 		return played;
 	}
 
-	/** Tests an incident's goals in this very world, which is broken afterwards. */
+	/** Tests an incident's goals. The tests are destructive, so don't reuse this simulation afterwards. */
 	testFix(): FixReport {
 		return playNow(testFix(this.runner, this.machines));
 	}
 
-	/** The same for the remarks on a fix. */
+	/** Finds the risks that remain after an incident has been fixed. Like `testFix`, this is destructive. */
 	findRisks(): Risk[] {
 		return playNow(findRisks(this.runner, this.machines));
 	}
 
-	/** Reads the clues of an incident's cause, and returns those that show nothing. */
+	/** Evaluates the clues to an incident's cause, and returns the clues that produce no output. */
 	emptyClues(): Clue[] {
 		const empty: Clue[] = [];
 		playNow(readClueValues(this.lesson.incident!.causes[0]!.clues ?? [], this.machines, (clue) => empty.push(clue)));
@@ -80,9 +83,9 @@ export class LessonPlay {
 	}
 
 	/**
-	 * Lets time pass until all goals of the current step are reached, and runs its tests.
-	 * @param where 'here' saves making a copy, but a test leaves this world broken
-	 * @returns false if that takes too long, or a test fails
+	 * Advances time until the current step's goals are reached, and then runs their tests.
+	 * @param where 'copy' runs the destructive tests on a copy; 'here' is faster, but damages this simulation
+	 * @returns false on timeout, or if a test fails
 	 */
 	untilDone(where: 'copy' | 'here' = 'copy'): boolean {
 		const { runner, machines } = this;
@@ -101,7 +104,7 @@ export class LessonPlay {
 		return !failure;
 	}
 
-	/** The goals of the current step, with what has been lost, and with the result of a failed test. */
+	/** The state of the current step's goals. A goal counts as failed if it no longer holds or its test failed. */
 	get goals(): CheckState[] {
 		const { failure, runner } = this;
 		const state = runner.state.steps[runner.state.current]!;

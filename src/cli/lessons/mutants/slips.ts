@@ -1,8 +1,8 @@
-// Mistakes within a solution's own lines.
+// Generates mutants by changing, reordering or omitting a solution's commands.
 import { formatAction, type Action } from '../../../core/lesson/lesson-types.ts';
 import type { Mutant, Solved } from './mutant.ts';
 
-/** Wherever these work, they do the same. */
+/** Matches cluster-wide commands, whose effect doesn't depend on the machine that runs them. */
 const ANYWHERE = /^(?:fault|visitors) |\bdocker (?:service|stack|node|secret|config) /;
 const OPPOSITES = [
 	['worker', 'manager'],
@@ -13,7 +13,10 @@ const OPPOSITES = [
 	['true', 'false'],
 	['==', '!=']
 ];
-/** A number with its unit, or a tag such as `v2`, but no part of a name, an address or a redirection. */
+/**
+ * Matches a number with an optional unit, also in a tag such as `v2`. Skips digits in names, addresses and
+ * redirections.
+ */
 const NUMBER = String.raw`(?<=[\s=:"']v?)(?<!sleep )\d+(?:ms|[smMG])?(?=[\s:,;"']|$)`;
 const WORD = String.raw`(?<=[\s=])(?:${OPPOSITES.flat().join('|')})(?![\w-])|(?<=\w)[=!]=`;
 const VALUE = new RegExp(`${NUMBER}|${WORD}`, 'g');
@@ -21,11 +24,11 @@ const VALUE = new RegExp(`${NUMBER}|${WORD}`, 'g');
 function otherValue(value: string): string {
 	const [, digits, unit] = /^(\d+)(.*)/.exec(value) ?? [];
 	if (!digits) return OPPOSITES.find((pair) => pair.includes(value))!.find((one) => one !== value)!;
-	// One second or megabyte more would make no difference.
+	// Multiply values that have a unit, because one more second or megabyte would make no difference.
 	return unit ? `${(Number(digits) || 1) * 20}${unit}` : String(Number(digits) === 2 ? 1 : Number(digits) + 1);
 }
 
-/** One mutant for each place in the solution where the pattern matches. */
+/** Returns one mutant for each match of `pattern` in the solution. */
 export function rewritten(
 	{ actions, effective }: Solved,
 	kind: Mutant['kind'],
@@ -53,7 +56,7 @@ export function rewritten(
 export const wrongValues = (solved: Solved): Mutant[] =>
 	rewritten(solved, 'wrong value', VALUE, ([value]) => otherValue(value));
 
-/** At the prompt, or where a line names one. */
+/** Returns mutants that run a command on the wrong machine, or name the wrong machine in an argument. */
 export function wrongMachines(solved: Solved): Mutant[] {
 	const { actions, effective, before } = solved;
 	const names = Object.keys(before.machines);

@@ -6,12 +6,12 @@ import { readInput } from '../../read-input.ts';
 import type { Addresses } from './inline.ts';
 import type { Tell } from './pieces.ts';
 
-/** Makes a post's links complete, and finds its pictures and stack files. */
+/** Resolves a blog post's links to absolute URLs, and finds its pictures and stack files on disk. */
 export class PostAddresses implements Addresses {
-	/** The name that each picture gets in the lesson's folder, by its path. */
+	/** Maps each picture's source path to its file name in the lesson's folder. */
 	readonly pictures = new Map<string, string>();
 
-	/** @param source the post's own address, or '' */
+	/** @param source the post's URL, or '' if unknown */
 	constructor(
 		private readonly post: string,
 		private readonly source: string,
@@ -52,7 +52,10 @@ export class PostAddresses implements Addresses {
 		return /^https?:/.test(url) ? url.replace(/[()*]/g, (one) => `%${one.charCodeAt(0).toString(16)}`) : undefined;
 	}
 
-	/** Beside the post, in a folder with its name, or for `/images/a.png`, where blogs keep their static files. */
+	/**
+	 * Looks for a file next to the post, and in a folder named after the post. For absolute paths, also tries each parent
+	 * folder and its `static` and `public` folders.
+	 */
 	private find(name: string): string | undefined {
 		const post = resolve(this.post);
 		const folders = [dirname(post), post.replace(/\.\w+$/, '')];

@@ -1,4 +1,4 @@
-// `<service name>` and `your_node_id`: what readers are meant to fill in.
+// Nouns used in placeholders that readers are meant to fill in, such as `<service name>` or `your_node_id`.
 import type { Snapshot } from '../../../core/lesson/snapshot/snapshot.ts';
 import { mentions } from '../../../post/plain-text.ts';
 import { NEW_IMAGE, otherImage } from './new-image.ts';
@@ -15,31 +15,34 @@ const BLANK = new RegExp(
 );
 const VARIABLE = new RegExp(String.raw`(?<= )\$\{?(${THING}_?(?:id|name)?)\}?(?= |=|$)`, 'gi');
 const OPTIONAL = / \[--?[a-z-]+\]/g;
-/** Heredocs, quotes and comments. */
+/** Matches heredocs, quoted strings and comments, where placeholders are ignored. */
 const LITERAL = /(<<[^]*|"[^"]*"|'[^']*'|\s#.*)/;
 
 export const blanksIn = (text: string): string[] =>
 	text.split(LITERAL).flatMap((part, i) => (i % 2 ? [] : (part.match(BLANK) ?? [])));
 export const hasBlank = (text: string): boolean => blanksIn(text).length > 0;
 
-/** Where a command stands. */
+/** The context of a command: the swarm's state and the surrounding parts of the post. */
 export interface Scene {
 	now: Snapshot;
-	/** The text above it. */
+	/** The text that introduces the command. */
 	lead: string;
 	earlier: readonly Piece<'command'>[];
 	later: readonly Piece<'command'>[];
-	/** Earlier commands that the lesson only shows. */
+	/** Earlier commands that the lesson shows as text but doesn't run. */
 	skipped: readonly Piece<'command'>[];
-	/** The post's files so far, named by their whole paths. */
+	/** The files that the post has created so far, with absolute paths as names. */
 	saved: readonly Piece<'file'>[];
 }
 
-/** Fills in what the swarm has at this point. A blank stays if nothing fits. */
+/**
+ * Replaces a command's placeholders with values from the swarm's current state. Placeholders with no suitable value are
+ * kept.
+ */
 export function filled(command: Piece<'command'>, scene: Scene): Piece<'command'> {
 	if (!/^(?:sudo +)?docker /.test(command.text)) return command;
 	const fill = (blank: string, at: number, part: string): string => {
-		// `your_stack_name` works as a name.
+		// Keep a placeholder like `your_stack_name` if the post creates an object with it, since it's a valid name.
 		const isName =
 			/^\w/.test(blank) &&
 			!/image/i.test(blank) &&
@@ -57,7 +60,7 @@ export function filled(command: Piece<'command'>, scene: Scene): Piece<'command'
 	return { ...command, text: withServiceName(withPassword(withImage), scene) };
 }
 
-/** These databases don't start without one, and posts leave it out when it isn't their point. */
+/** Adds a password to a database service. These images don't start without one, but posts often omit it. */
 function withPassword(text: string): string {
 	const database =
 		/service create\s(?![^]*(?:PASSWORD|_AUTH_|--env-file))[^]*\s(postgres|mysql|mariadb)(?::\S+)?$/.exec(text)?.[1];
@@ -66,7 +69,10 @@ function withPassword(text: string): string {
 		: text;
 }
 
-/** Docker would make up another name for each learner, so no goal or later command could use it. */
+/**
+ * Adds --name to an unnamed service. Otherwise Docker would pick a random name, which goals and later commands couldn't
+ * refer to.
+ */
 function withServiceName(text: string, { now, earlier, later }: Scene): string {
 	if (!/docker service create\s(?![^]*--(?:name|help))/.test(text)) return text;
 	const madeUp = later
@@ -77,7 +83,8 @@ function withServiceName(text: string, { now, earlier, later }: Scene): string {
 }
 
 function valueFor(blank: string, left: string, command: Piece<'command'>, scene: Scene): string | undefined {
-	// A post in which all services are templates gets one to work with.
+	// If every `service create` in the post has placeholders, fill in defaults for the first, so that the lesson has a
+	// service.
 	if (
 		/service create/.test(left) &&
 		Object.keys(scene.now.services).length === 0 &&
@@ -101,7 +108,10 @@ function valueFor(blank: string, left: string, command: Piece<'command'>, scene:
 	return likeliest(kind ?? (isContainer ? 'container' : ''), command, { ...scene, lead: `${blank} ${scene.lead}` });
 }
 
-/** The thing of this kind that a command most likely means: one that the text names, or else the one that was last used. */
+/**
+ * Guesses which object of the given kind a command refers to. Prefers an object named in the text above, then the most
+ * recently used.
+ */
 export function likeliest(
 	kind: string,
 	command: Piece<'command'>,
@@ -113,7 +123,7 @@ export function likeliest(
 	if (name === undefined) return undefined;
 	if (kind === 'container') {
 		if (name in now.services) return `{{container ${name}}}`;
-		// Docker makes up other names with other seeds.
+		// Don't hard-code a generated container name, because it changes with the seed.
 		return earlier.some(({ text }) => mentions(text, name)) ? name : '$(docker ps -q | tail -1)';
 	}
 	return / (?:rm|remove) /.test(command.text) && later.some(({ text }) => mentions(text, name)) ? undefined : name;

@@ -5,13 +5,14 @@ import { withoutTabs } from './tabs.ts';
 import { splitParagraph } from './unfenced.ts';
 import { shortParagraphs, shortTables } from './long-text.ts';
 
-/** Badges, and links within the post such as those of a table of contents. */
+/** Matches a paragraph that only has badges or in-page links, such as a table of contents. */
 const DECORATION =
 	/^(?:\[!\[[^\]]*\]\([^)]*(?:\.svg|badge|shields\.io)[^)]*\)\]\([^)]*\)|!\[[^\]]*\]\([^)]*(?:badge|shields\.io)[^)]*\)|\[[^\]]*\]\(#[^)]*\)|\s)+$/;
 
 /**
- * Reads a post's headings, paragraphs and code. A lesson has no fences in lists or quotes, so they come out on their own.
- * @param htmlAt set for what was a block of HTML: the number of lines above it
+ * Parses a post into headings, paragraphs and code. Code inside lists or quotes is moved to the top level, as lessons
+ * require.
+ * @param htmlAt the line offset, when parsing Markdown that was converted from an HTML block
  */
 export function readBlocks(body: string, addresses: Addresses, tell: Tell, env: Env = {}, htmlAt?: number): Piece[] {
 	const tokens = new MarkdownIt({ html: htmlAt === undefined }).parse(withoutTemplates(withoutTabs(body, tell)), env);
@@ -58,9 +59,9 @@ export function readBlocks(body: string, addresses: Addresses, tell: Tell, env: 
 	return pieces;
 }
 
-/** The lists and quotes around a paragraph. */
+/** Tracks the lists and blockquotes that enclose the current paragraph. */
 class Nesting {
-	/** `mark` goes before the next paragraph, and `indent` before the later ones. */
+	/** The open list items and quotes. `mark` is the prefix for the next paragraph, and `indent` for later ones. */
 	private readonly open: { mark: string; indent: string }[] = [];
 	private readonly lists: { start: number; items: number }[] = [];
 
@@ -82,7 +83,7 @@ class Nesting {
 		else if (type === 'fence' || type === 'code_block') this.interrupt();
 	}
 
-	/** Code ends the lists around it. */
+	/** Drops list markers and indentation, because a code block ends the enclosing lists. */
 	interrupt(): void {
 		for (const one of this.open) one.mark = one.indent = one.indent.trimStart();
 	}
@@ -90,12 +91,12 @@ class Nesting {
 	marked(text: string): string {
 		const marks = this.open.map(({ mark }) => mark).join('');
 		for (const one of this.open) one.mark = one.indent;
-		// At the top of a step, four blanks would make it code.
+		// Indent by at most three spaces. At the start of a step, four would create a code block.
 		return marks.replace(/^ {4,}/, '   ') + text;
 	}
 }
 
-/** Without the tags of Jekyll, Hexo, Hugo and MDX. Each line stays where it is. */
+/** Strips or converts Jekyll, Hexo, Hugo and MDX tags, preserving line numbers. */
 function withoutTemplates(body: string): string {
 	return body
 		.replace(/\{%-? *(?:end)?raw *-?%\}/g, '')

@@ -1,4 +1,4 @@
-// The lesson's cluster, with the post's names and addresses as far as possible.
+// The lesson's cluster. It reuses the post's hostnames and addresses where possible.
 import { DEFAULT_NETWORK, MANAGERS_MAX } from '../../../core/world/cluster-shape.ts';
 import { INIT, JOIN, NEEDS_MANAGER } from '../../../post/swarm-commands.ts';
 import { machinesIn, withOneName, withoutSharedPrompts, type Machines } from './machines.ts';
@@ -6,13 +6,13 @@ import { commandsIn, type Piece, type Tell } from './pieces.ts';
 import { Placement, withLogins } from './placement.ts';
 
 export interface PostCluster {
-	/** The address of each machine. The first one is a manager. */
+	/** Maps machine names to addresses. The first machine is a manager. */
 	machines: Map<string, string>;
-	/** Names and addresses that are different in the lesson. */
+	/** Maps the post's hostnames and addresses to the lesson's. */
 	renamed: Map<string, string>;
-	/** What the lesson's `cluster` could be, in order of preference. */
+	/** Candidate YAML values for the lesson's `cluster` key, best first. */
 	choices: string[];
-	/** Each command and file has its machine. */
+	/** The post's contents, with a machine assigned to each command and file. */
 	pieces: Piece[];
 }
 
@@ -33,13 +33,13 @@ export function readCluster(written: readonly Piece[], tell: Tell): PostCluster 
 	return {
 		machines,
 		renamed,
-		// A post that names no other machine may have been written on just one.
+		// If the post mentions only one machine, also try a single-node swarm.
 		choices: [yamlOf(all), ...(isAlone && !init ? [yamlOf(all.slice(0, 1))] : [])],
 		pieces: placed.map((piece) => ('node' in piece ? { ...piece, node: renamed.get(piece.node)! } : piece))
 	};
 }
 
-/** A post that begins with a `join` has formed its swarm in a screenshot or a sentence. */
+/** Inserts `docker swarm init` if the post joins a swarm without showing the command that created it. */
 function withInit(pieces: readonly Piece[], tell: Tell): readonly Piece[] {
 	const commands = commandsIn(pieces);
 	const first = commands.find(({ text }) => text.includes('docker swarm ') || NEEDS_MANAGER.test(text));
@@ -56,7 +56,10 @@ function withInit(pieces: readonly Piece[], tell: Tell): readonly Piece[] {
 	});
 }
 
-/** Machines with names of their own can only begin with one manager, so with more, they're numbered. */
+/**
+ * Chooses the machines' names and addresses. Clusters with custom names can only start with one manager, so with more
+ * managers the names are mgr1, wrk1 and so on.
+ */
 function shapeOf(
 	{ names, addresses }: Machines,
 	heads: readonly string[],
@@ -87,7 +90,7 @@ const hostname = (name: string): string =>
 		.replaceAll('_', '-')
 		.replace(/^(?![a-z])/, 'node-');
 
-/** The address that each machine has in the post, as far as it says. */
+/** Returns each machine's address in the post, or undefined where the post gives none. */
 function addressesIn(
 	commands: readonly Piece<'command'>[],
 	names: readonly string[],
@@ -105,12 +108,15 @@ function addressesIn(
 			)[0] ?? listed.get(name)
 	);
 	own[0] ??= all(`(${IP}):2377`)[0];
-	// Requests to other addresses go to the remaining machines.
+	// Assign other addresses used by curl or wget to the machines that have none yet.
 	const others = [...new Set(all(`^(?:curl|wget) .*?\\b(${IP})`))].filter((one) => !own.includes(one));
 	return own.map((address) => address ?? others.shift());
 }
 
-/** A lesson's machines share one network. It's that of the post's first machine, unless Docker needs it for its own. */
+/**
+ * Puts all machines into one /24 network. Uses the network of the post's first machine, unless it overlaps Docker's own
+ * ranges.
+ */
 function hostsOf(own: readonly (string | undefined)[]): { network: string; hosts: number[] } {
 	const network = /^(?!172\.1[789]\.|10\.0\.\d\.)(?:\d+\.){3}/.exec(own[0] ?? '')?.[0] ?? DEFAULT_NETWORK;
 	const kept = own.map((address, i) =>

@@ -1,4 +1,4 @@
-// What a post's code is: commands, a file to save, or only something to read.
+// Classifies a post's code blocks as commands, files to save, or plain text.
 import { posix } from 'node:path';
 import { isShell } from '../../../post/block-kinds.ts';
 import {
@@ -19,7 +19,7 @@ import { readTranscript } from './transcript.ts';
 
 export const languageIn = (info: string): string => /^\{?\.?([\w-]*)/.exec(info)![1]!.toLowerCase();
 
-/** The text of a stack file in the post's folder. */
+/** Reads a stack file from the post's folder, or returns undefined if it's missing. */
 type Beside = (name: string) => string | undefined;
 
 export function readCode(blocks: readonly Piece[], beside: Beside, tell: Tell): Piece[] {
@@ -62,7 +62,7 @@ export function readCode(blocks: readonly Piece[], beside: Beside, tell: Tell): 
 		pieces.push({ type: 'file', node: '', name, mode, text: code.text, line: code.line });
 	}
 	const all = withFilesBeside(withStackFiles(pieces, tell), beside, tell);
-	// The computer that runs the virtual machines isn't one of them.
+	// A prompt that manages virtual machines belongs to the author's computer, so don't treat it as a swarm node.
 	const hosts = commandsIn(all)
 		.filter(({ text }) => MANAGES_MACHINES.test(text))
 		.map(({ node }) => node);
@@ -92,7 +92,10 @@ function commandsOf(code: Piece<'code'>, tell: Tell): Piece[] {
 	});
 }
 
-/** `yaml title="stack.yml"`, `yaml:stack.yml`, or a comment in the first line. */
+/**
+ * Returns the file name that a code block declares, as in `yaml title="stack.yml"`, `yaml:stack.yml` or a first-line
+ * comment.
+ */
 function ownName({ info, text }: Piece<'code'>): string | undefined {
 	return (
 		/\bfile(?:name)?=["']?([\w./~-]+)/.exec(info)?.[1] ??
@@ -101,7 +104,7 @@ function ownName({ info, text }: Piece<'code'>): string | undefined {
 	);
 }
 
-/** A Compose file or Dockerfile without a name gets it from the next command that needs one. */
+/** Turns unnamed Compose files and Dockerfiles into files, taking the name from the command that uses them. */
 function withStackFiles(pieces: Piece[], tell: Tell): Piece[] {
 	for (const command of commandsIn(pieces)) {
 		command.text = command.text.replace(/(?<=\bstack \w+ .*(?:-c|--compose-file)[ =])<[^>]*>(?:\.ya?ml)?/, (blank) => {
@@ -140,7 +143,7 @@ function isMade(path: string, above: readonly Piece[]): boolean {
 	);
 }
 
-/** Stack files that the post deploys without showing them. */
+/** Adds the stack files that the post deploys but doesn't show, reading them from the post's folder. */
 function withFilesBeside(pieces: readonly Piece[], beside: Beside, tell: Tell): Piece[] {
 	const all: Piece[] = [];
 	for (const piece of pieces) {

@@ -18,7 +18,7 @@ import { withOutages } from './placement.ts';
 import { rehearse, type Rehearsal } from './rehearsal.ts';
 import { inSteps, type DraftStep } from './steps.ts';
 
-/** Plays a post, and writes a lesson with the goals that are reached with all seeds. */
+/** Runs a post's commands, and generates a lesson. Only keeps the goals that are reached with every seed. */
 export function draftOf(
 	front: Front,
 	written: readonly Piece[],
@@ -60,7 +60,7 @@ export function draftOf(
 	const minutes = Math.ceil(
 		lintLesson(read(write(1)), emptyTally()).steps.reduce((sum, step) => sum + step.minutes, 1)
 	);
-	// Without a goal, everything after it happens at other times, so all seeds are played again.
+	// Remove flaky goals one at a time. Each removal changes the timing of later steps, so all seeds must be run again.
 	for (;;) {
 		const text = write(minutes);
 		const lesson = read(text);
@@ -74,7 +74,7 @@ export function draftOf(
 
 const goalsOf = ({ goals, runs }: DraftStep): Suggestion[] => (goals.length > 0 ? goals : runs);
 
-/** The indexes of the first goal that's reached too early or not at all, played as `lesson test` plays it. */
+/** Returns the first goal that, with some seed, passes before the solution runs or never passes. */
 function unsureGoal(lesson: Lesson, seeds: number): { step: number; goal: number } | undefined {
 	for (let seed = 1; seed <= Math.max(1, seeds); seed++) {
 		const play = new LessonPlay(lesson, lessonRecording(lesson, seed));

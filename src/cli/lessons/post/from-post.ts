@@ -24,9 +24,9 @@ import { withInlineCommands } from './unfenced.ts';
 const MOST = { characters: 200_000, commands: 200 } as const;
 
 /**
- * `swarmlab lesson from`: turns a blog post into a lesson.
- * @param out the lesson's folder; '' for one in `lessons`
- * @returns what the author should look at, and what to do next
+ * Runs `swarmlab lesson from`, which turns a blog post into a lesson.
+ * @param out the lesson's folder, or '' to create one in `lessons`
+ * @returns the warnings and next steps to print
  * @throws InputError, LessonError
  */
 export function lessonFromPost(post: string, out: string, seeds: number): string {
@@ -64,7 +64,7 @@ export function lessonFromPost(post: string, out: string, seeds: number): string
 		.join('');
 	const goals = steps.flatMap(checksOf).length;
 	const commands = steps.flatMap(commandsOf).length;
-	// `cat` works, too, but becomes a file to save.
+	// Ignore `cat` commands here, because they become files in the lesson.
 	if (commands === 0 && commandsIn(pieces).some((one) => !one.text.startsWith('cat ')))
 		throw new InputError(`no command in ${post} works here, so no lesson was written.\n${listed}`.trimEnd());
 	if (goals === 0)
@@ -98,7 +98,9 @@ function refuseBeyond(post: string, count: number, unit: keyof typeof MOST): voi
 const nameOf = (post: string): string =>
 	/^_?index\./.test(basename(post)) ? basename(dirname(resolve(post))) : basename(post, extname(post));
 
-/** Takes what the front matter lacks from the text. A heading that's the title of the whole post doesn't begin a step. */
+/**
+ * Fills in a missing title or summary from the post's text. Removes the title heading, so that it doesn't start a step.
+ */
 function withTitle(given: Front, all: readonly Piece[], post: string): { front: Front; pieces: Piece[] } {
 	const [first, ...others] = all.filter((piece) => piece.type === 'heading');
 	const isTop = first && first === all[0] && (others.every(({ depth }) => depth > first.depth) || first.depth === 1);
@@ -113,7 +115,8 @@ function withTitle(given: Front, all: readonly Piece[], post: string): { front: 
 		0,
 		all.findIndex((piece) => 'node' in piece)
 	);
-	// Not a list, a quote, a table, a row of links, a byline or the lead-in to a command.
+	// Use the first ordinary sentence as the summary. Skip lists, quotes, tables, links, bylines and lead-ins to
+	// commands.
 	const opening = top
 		.filter(
 			({ type, text }) =>
@@ -135,7 +138,7 @@ function withTitle(given: Front, all: readonly Piece[], post: string): { front: 
 	};
 }
 
-/** Nothing is ever replaced: the author may have worked on it. */
+/** Throws if writing to `folder` would overwrite anything, since the author may have edited it. */
 function checkFree(folder: string, pictures: ReadonlyMap<string, string>): void {
 	if (!existsSync(folder)) return;
 	if (!statSync(folder).isDirectory()) throw new InputError(`${folder} is a file, but --out needs a folder.`);

@@ -1,7 +1,7 @@
 import { load } from 'js-yaml';
 import { parse as parseToml } from 'smol-toml';
 
-/** Jekyll's, Hugo's other two, and Hexo's and Pelican's, which have no line above them. */
+/** Front matter formats: YAML (Jekyll), TOML and JSON (Hugo), and YAML without an opening `---` (Hexo, Pelican). */
 const FORMS: readonly [RegExp, (text: string) => unknown][] = [
 	[/^\s*---[ \t]*\n((?:.*\n)*?)(?:---|\.\.\.)[ \t]*(?:\n|$)/, load],
 	[/^\s*\+\+\+[ \t]*\n((?:.*\n)*?)\+\+\+[ \t]*(?:\n|$)/, parseToml],
@@ -9,14 +9,14 @@ const FORMS: readonly [RegExp, (text: string) => unknown][] = [
 	[/^\s*((?:title|layout|date):.*\n(?:.+\n)*?)(?:---)?[ \t]*\n/i, load]
 ];
 
-/** Each is '' if the post doesn't say. */
+/** A post's metadata. Missing fields are ''. */
 export interface Front {
 	title: string;
 	summary: string;
 	source: string;
 }
 
-/** @returns a body with empty lines in place of the front matter, so that the others keep their numbers */
+/** Parses a post's front matter. In the returned body it's replaced by blank lines, to preserve line numbers. */
 export function readFront(text: string): Front & { body: string } {
 	const [pattern, parse = load] = FORMS.find(([one]) => one.test(text)) ?? [];
 	const [whole = '', inside = ''] = pattern?.exec(text) ?? [];
@@ -38,7 +38,7 @@ function settingsIn(text: string, parse: (text: string) => unknown): [string, un
 	try {
 		return Object.entries(parse(text) ?? {});
 	} catch {
-		// Some blogs accept what isn't YAML, such as `title: Swarm: an introduction`.
+		// Fall back to `key: value` lines, because some blogs accept invalid YAML such as `title: Swarm: an introduction`.
 		return [...text.matchAll(/^(\w+) *[:=] *(["']?)(.*)\2$/gm)].map(([, key, , value]) => [key!, value]);
 	}
 }

@@ -1,4 +1,4 @@
-// Goals for a post's steps. A command or a deployment that fails must never reach one.
+// Generates goals for a post's steps. A failed command or deployment must never satisfy a goal.
 import { holds } from '../../../core/lesson/expressions/evaluate.ts';
 import {
 	suggestFiles,
@@ -9,12 +9,13 @@ import {
 } from '../../../core/lesson/draft/suggest.ts';
 import type { Act } from './rehearsal.ts';
 
-/** What has changed in the swarm. */
+/** Suggests goals based on how the commands changed the swarm. */
 export function changesOf(acts: readonly Act[], texts: GoalTexts): Suggestion[] {
 	if (acts.length === 0) return [];
 	const [{ before }, { after, broken }] = [acts[0]!, acts.at(-1)!];
 	const isNewSwarm = after.swarm.active && after.swarm.id !== before.swarm.id;
-	// A stack's networks, secrets and configs are there even if none of its services starts.
+	// Exclude goals from failed commands, and a stack's networks, secrets and configs, which exist even if no service
+	// starts.
 	const leftovers = acts.flatMap((act) =>
 		suggestGoals(act.before, act.after, texts)
 			.map(({ that }) => that)
@@ -40,7 +41,9 @@ export function changesOf(acts: readonly Act[], texts: GoalTexts): Suggestion[] 
 		);
 }
 
-/** What was run or saved, for steps in which nothing has changed. */
+/**
+ * Suggests goals that check which commands ran and which files were saved. Used for steps that don't change the swarm.
+ */
 export function deedsOf(acts: readonly Act[], texts: GoalTexts): Suggestion[] {
 	if (acts.some((act) => act.hasBroken)) return [];
 	const good = acts.filter(({ hasFailed }) => !hasFailed);
@@ -49,11 +52,11 @@ export function deedsOf(acts: readonly Act[], texts: GoalTexts): Suggestion[] {
 		texts
 	)
 		.filter(({ that }) => that.includes('p.code == 0'))
-		// With `-f`, it also succeeds if there's no such container.
+		// Skip `docker rm`, because with `-f` it succeeds even if the container doesn't exist.
 		.filter(({ that }) => !that.includes("'docker rm'"))
 		.flatMap(({ goal, that }) => {
 			if (!/stack deploy|service (?:create|update|scale|rollback)/.test(that)) return { goal, that };
-			// These also succeed if the tasks don't start.
+			// These commands can succeed without any task starting, so also require the services to converge.
 			const { after } = acts.at(-1)!;
 			const all = 'services.all(s, converged(s))';
 			return holds(all, after, after) ? { goal, that: `${that} && ${all}` } : [];

@@ -1,7 +1,7 @@
 import MarkdownIt, { type Env, type Token } from 'markdown-it';
 import { checkEmphasis } from '../../../core/lesson/parse/emphasis.ts';
 
-/** What a post's addresses become in the lesson; undefined for those that wouldn't work there. */
+/** Maps a post's link and picture URLs to URLs for the lesson. Returns undefined for a URL that wouldn't work there. */
 export interface Addresses {
 	link(address: string, line: number): string | undefined;
 	picture(address: string, line: number): string | undefined;
@@ -9,7 +9,7 @@ export interface Addresses {
 
 const markdown = new MarkdownIt();
 
-/** Other words in angle brackets are placeholders. */
+/** Matches known HTML tags only, because other words in angle brackets are placeholders. */
 const TAGS =
 	/<\/?(a|abbr|aside|b|blockquote|br|center|code|del|details|div|em|figcaption|figure|font|h[1-6]|hr|i|iframe|kbd|li|mark|ol|p|picture|section|small|span|strong|sub|summary|sup|table|tbody|td|th|thead|tr|u|ul|video)(?:\s[^>]*|\/)?>/gi;
 const MARKS: Readonly<Record<string, string>> = {
@@ -24,7 +24,7 @@ const MARKS: Readonly<Record<string, string>> = {
 	th: ' '
 };
 
-/** Lessons have no HTML. */
+/** Converts inline HTML to Markdown, because lessons don't allow HTML. */
 export function withoutHtml(text: string): string {
 	const value = (tag: string, name: string): string => new RegExp(`\\s${name}=(["'])(.*?)\\1`).exec(tag)?.[2] ?? '';
 	return outsideCode(text, (part) =>
@@ -45,9 +45,9 @@ const outsideCode = (text: string, change: (part: string) => string): string =>
 		.map((part, i) => (i % 2 === 0 ? change(part) : part))
 		.join('');
 
-/** A paragraph in one line, and in the Markdown that a lesson allows. */
+/** Converts a paragraph to a single line in the Markdown subset that lessons allow. */
 export function inlineMarkdown(source: string, line: number, addresses: Addresses, env: Env): string {
-	// Many blogs make `**注意：**先` bold, but CommonMark doesn't.
+	// Move Chinese punctuation out of bold text. Many blogs render `**注意：**先` as bold, but CommonMark doesn't.
 	const mended = outsideCode(withoutHtml(source), (part) =>
 		part
 			.replace(/\*\*([^*]+?)([：，。！？]?)\*\*/g, '**$1**$2')

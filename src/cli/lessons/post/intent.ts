@@ -1,4 +1,4 @@
-// What a post means by a command: that it fails, or only that it exists.
+// Guesses whether a post expects a command to fail, or only mentions it in passing.
 import { mentions, sentencesOf } from '../../../post/plain-text.ts';
 import { INIT, JOIN, NEEDS_MANAGER } from '../../../post/swarm-commands.ts';
 import { type Scene } from './blanks.ts';
@@ -11,7 +11,10 @@ const ERROR =
 const WARNS =
 	/\b(?:(?:an|the|this) error|(?:will|should|it|this|that|command) fails?|refuses?|rejects?|can['’]?t|cannot|won['’]t|(?:does|will) not work|doesn['’]t work|not (?:allowed|be able))\b|报错|失败|无法|不能|拒绝/i;
 
-/** Whether the post says that a command fails. @param below what follows it */
+/**
+ * True if the post says that the command fails.
+ * @param below the block that follows the command
+ */
 export function isMeantToFail({ output }: Command, lead: string, below: Piece | undefined): boolean {
 	if (output.trim()) return ERROR.test(output);
 	if (below?.type === 'code' && ERROR.test(below.text)) return true;
@@ -23,7 +26,10 @@ export function isMeantToFail({ output }: Command, lead: string, below: Piece | 
 	);
 }
 
-/** Posts often mention in passing how to end the swarm, and then go on using it. */
+/**
+ * True if the command would break up a swarm that the post goes on to use. Posts often mention `swarm leave --force` in
+ * passing.
+ */
 export function endsSwarmEarly({ text, node }: Command, { now, later }: Scene): boolean {
 	if (
 		!/swarm leave.* (?:-f|--force)/.test(text) ||
@@ -35,7 +41,10 @@ export function endsSwarmEarly({ text, node }: Command, { now, later }: Scene): 
 	return next !== undefined && !INIT.test(next.text) && !ERROR.test(next.output);
 }
 
-/** The same for a worker that leaves, although the post goes on to manage it, or has no other and has yet to deploy. */
+/**
+ * True if the command removes a worker that the post still needs: either a later command manages it, or it's the only
+ * worker and nothing is deployed yet.
+ */
 export function leavesEarly({ text, node }: Command, { now, earlier, later }: Scene): boolean {
 	if (!text.includes('swarm leave') || now.nodes[node]?.role !== 'worker') return false;
 	const deploys = (one: Command): boolean => /service create|stack deploy/.test(one.text);

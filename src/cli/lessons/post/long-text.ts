@@ -1,4 +1,4 @@
-// Text that's too long for one step.
+// Splits text that's too long for one lesson step.
 import { lessonMarkdown } from '../../../core/lesson/parse/links.ts';
 import { sentencesOf } from '../../../post/plain-text.ts';
 import { plain, WORDS_PER_STEP, wordsIn } from '../lint.ts';
@@ -10,7 +10,10 @@ export const plainLine = (text: string): string => plain(markdown.renderInline(t
 
 export const fitsStep = (text: string): boolean => wordsIn(plainText(text)) <= WORDS_PER_STEP;
 
-/** Cuts between sentences, but not in code, links or emphasis. A sentence that's too long itself is cut between words. */
+/**
+ * Splits a paragraph between sentences, but not inside code, links or emphasis. An overlong sentence is split between
+ * words.
+ */
 export function shortParagraphs(text: string): string[] {
 	if (fitsStep(text)) return text ? [text] : [];
 	const isOpen = (part: string): boolean => /[`*[]/.test(part.replace(/\\.|`[^`]*`|\*+[^*]*\*+|\[[^\]]*\]/g, ''));
@@ -20,7 +23,7 @@ export function shortParagraphs(text: string): string[] {
 	return joined(parts, (last, next) => fitsStep(last + next)).map((one) => one.trim());
 }
 
-/** Each has the head of the table. */
+/** Splits a table into tables that each fit into a step, repeating the header. */
 export function shortTables([titles = [], ...rows]: readonly string[][]): string[] {
 	const lineOf = (cells: readonly string[]): string =>
 		`| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |\n`;

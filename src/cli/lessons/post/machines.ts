@@ -1,4 +1,4 @@
-// The machines that a post names or counts.
+// The machines that a post mentions.
 import {
 	CREATED_MACHINE,
 	listedAddresses,
@@ -14,20 +14,23 @@ import { hasBlank } from './blanks.ts';
 import { commandsIn, type Piece, type Tell } from './pieces.ts';
 
 export interface Machines {
-	/** The first one is a manager. */
+	/** Machine names. The first is a manager. */
 	names: string[];
-	/** Those that are managers from the moment they join. */
+	/** Machines that join as managers, as opposed to being promoted later. */
 	managers: string[];
-	/** The post lists all nodes. */
+	/** True if the post lists all nodes, in the output of `docker node ls`. */
 	isComplete: boolean;
-	/** From a table or a hosts file. */
+	/** Addresses by machine name, taken from a table or hosts file in the post. */
 	addresses: Map<string, string>;
 }
 
 const codeIn = (pieces: readonly Piece[]): string =>
 	pieces.flatMap((one) => (one.type === 'prose' ? [] : [one.text, 'output' in one ? one.output : ''])).join('\n');
 
-/** Cloned machines all have the same prompt, so a `join` on the swarm's founder was typed on another one. */
+/**
+ * Clears the machine of a `swarm join` that has the same prompt as `swarm init`. It must have run on another machine;
+ * cloned VMs often share a prompt.
+ */
 export function withoutSharedPrompts(pieces: readonly Piece[]): Piece[] {
 	let founder = '';
 	return pieces.map((piece) => {
@@ -39,7 +42,7 @@ export function withoutSharedPrompts(pieces: readonly Piece[]): Piece[] {
 	});
 }
 
-/** A machine can have one name in its prompt, and another in `docker node ls`. The prompt's is used for both. */
+/** If a machine's name in `docker node ls` differs from its prompt, uses the name from the prompt throughout. */
 export function withOneName(pieces: readonly Piece[], tell: Tell): Piece[] {
 	const rows = [...codeIn(pieces).matchAll(NODE_ROW)].sort(
 		(a, b) => Number(b[2] === 'Leader') - Number(a[2] === 'Leader')
@@ -78,7 +81,7 @@ export function machinesIn(pieces: readonly Piece[]): Machines {
 	const sure = [...commands.map(({ node }) => node), ...found(NODE_ROW)].filter(Boolean);
 	const operands = found(NODE_OPERAND).filter((name) => !rows.some(([row]) => row.startsWith(name)));
 
-	// Output that has none of the post's machines was pasted from another swarm.
+	// Ignore task lists that mention none of the post's machines. They were pasted from another swarm.
 	const known = new Set([...sure, ...found(CREATED_MACHINE), ...operands]);
 	const hosts = known.size < 2 || found(TASK_ROW).some((name) => known.has(name)) ? found(TASK_ROW) : [];
 

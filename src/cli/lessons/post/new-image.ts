@@ -1,11 +1,14 @@
-// Posts update their services to images that they've made up.
+// Matches the image in `service update --image`, where posts often use a made-up name.
 import type { Snapshot } from '../../../core/lesson/snapshot/snapshot.ts';
 
 export const NEW_IMAGE = /(?<=service update\s[^]*--image[ =])(?:<[^>]*>|\S)+/;
 
 export const withoutTag = (image: string): string => image.replace(/:[^/]*$/, '');
 
-/** Another version of the image of the service that a command updates. Most official images have these two tags. */
+/**
+ * Returns the updated service's current image with a different tag. Most official images have both `latest` and
+ * `alpine`.
+ */
 export function otherImage(command: string, { services }: Snapshot): string | undefined {
 	const name = command
 		.replace(NEW_IMAGE, '')
@@ -15,6 +18,6 @@ export function otherImage(command: string, { services }: Snapshot): string | un
 	return image && `${withoutTag(image)}:${image.endsWith(':latest') ? 'alpine' : 'latest'}`;
 }
 
-/** Whether an image's name, or the text around it, says that it's meant to go wrong. */
+/** True if an image name, or the text around it, suggests that the update is meant to fail. */
 export const isTrap = (text: string): boolean =>
 	/bad|broken|exist|invalid|wrong|fail|fake|bogus|missing|nosuch|typo|roll(?:ing)? ?back|回滚|不存在/i.test(text);

@@ -1,4 +1,4 @@
-// Commands that a post shows, but that nobody should run in the lesson.
+// Detects commands that the lesson should show but not run.
 import type { Authoring } from '../../../languages/en/authoring.ts';
 import { INIT, JOIN } from '../../../post/swarm-commands.ts';
 import { commandName } from '../lint.ts';
@@ -9,7 +9,10 @@ const INSTALLS =
 	/\b(?:apt(?:-get)?|yum|dnf|apk|snap|brew|zypper|pacman|amazon-linux-extras)\b[^]*\b(?:docker|containerd)|(?:get|download)\.docker\.com|get-docker\.sh|docker\/(?:compose|machine)\/releases|bin\/docker-|docker-machine-|install.* virtualbox/;
 const PROVISIONS =
 	/\b(?:docker-machine +(?:create|ls|rm|env|scp|-*v\w*)|vagrant +(?:init|up|plugin|box|(?:global-)?status|destroy)|multipass +(?:launch|list|delete|purge)|hostnamectl +set-hostname|usermod|newgrp|netplan|setenforce|firewall-cmd|firewalld|ssh-keygen|ssh-copy-id)\b|^for [^]*docker-machine|^(?:sudo )?(?:dockerd|docker daemon) |[:-]dind\b|^docker-machine ip  |^(?:sudo )?hostname \w/;
-/** Only before the swarm is used. Later, they may be an experiment. */
+/**
+ * Commands that count as machine setup, but only before the first swarm command. Later, they may be part of an
+ * experiment.
+ */
 const PREPARES =
 	/^(?:sudo +)?(?:apt(?:-get)? (?:-y )?up|yum|dnf|systemctl (?:enable|start|restart|daemon-reload)|service docker|reboot)|^echo [^>|]*$|\/etc\/host(?:s|name)\b/;
 const SYNTAX =
@@ -19,7 +22,10 @@ const SAYS_OUTPUT =
 
 type Command = Piece<'command'>;
 
-/** Turns them into sample text: setting up machines, a command's syntax, alternatives, and output that looks like a command. */
+/**
+ * Converts commands that shouldn't run to plain text: machine setup, syntax summaries, alternatives, and output that
+ * looks like a command.
+ */
 export function withoutIdleCommands(pieces: readonly Piece[], texts: Authoring['post'], tell: Tell): Piece[] {
 	const commands = commandsIn(pieces);
 	const setup = setupIn(pieces);
@@ -70,7 +76,7 @@ function setupIn(pieces: readonly Piece[]): Set<Command> {
 				(one.line < begins && PREPARES.test(one.text))
 		)
 	);
-	// Variables that only the setup needs.
+	// Treat a variable assignment as setup if only setup commands use the variable.
 	for (const one of own.toReversed()) {
 		const name = /^(?:export )?(\w+)=/.exec(one.text)?.[1];
 		const users = pieces.filter(

@@ -1,22 +1,22 @@
-// Tokens, IDs and addresses that were only right in the author's swarm.
+// Replaces tokens, IDs and addresses that were only valid in the author's swarm.
 import { MANAGER } from '../../../post/machine-facts.ts';
 import { ADDRESS_PLACEHOLDER } from '../../../post/values.ts';
 import type { PostCluster } from './cluster.ts';
 import { commandsIn, named, type Piece, type Tell } from './pieces.ts';
 import { withFilledImages } from './stand-ins.ts';
 
-/** An image's name that has no owner or registry. */
+/** Matches an image name without a namespace or registry. */
 const BARE_IMAGE =
 	/(?<=image: "?|--image[ =])[\w-]+(?![\w./-])|(?<=\s)(?=[\w-]+(?::[\w.-]+)?$)(?<=(?:service create|docker run)[^]*)[\w-]+/g;
-/** In the output of `docker network inspect`. */
+/** Matches a task's service name and address in the output of `docker network inspect`. */
 const TASK_ADDRESS = /"Name": "([\w-]+)\.\w+\.[^{}]*?"IPv4Address": "([\d.]+)/g;
-/** An address or a task's name that a container connects to. */
+/** Matches an IP address or task name passed to a network tool such as ping or curl. */
 const PEER =
 	/(?<=\b(?:ping|curl|wget|nslookup|dig) .*)(?:\b\d+(?:\.\d+){3}\b|\b([\w-]+)\.\d+\.[a-z\d]{25}\b|\{\{(?:task|container) ([\w-]+)[.\d]*\}\})/g;
-/** `myapp` */
+/** Matches made-up image names such as `myapp`. */
 const MADE_UP = /^(?:my(?!sql)|your)/;
 
-/** The post with the lesson's own values and placeholders in its commands. */
+/** Replaces the author's hostnames, addresses, tokens and IDs with the lesson's values or placeholders. */
 export function withOwnValues({ pieces, machines, renamed }: PostCluster, tell: Tell): Piece[] {
 	const [manager = ''] = machines.values();
 	const rename = (text: string): string =>
@@ -84,18 +84,19 @@ function joining(command: string, token: string, address: string): string {
 		.replace(/(?<=--token[ =])(?:<[^>]*>|\[[^\]]*\]|"?\$\([^)]*\)"?|[^\s\\]+)/, token)
 		.replace(/(?<=\s)(?<!-addr )(?:<[^>]*>|[^\s=]+):(?:2377|<port>)"?/i, address);
 	if (!text.includes(token)) return `docker swarm join --token ${token} ${address}`;
-	// The address may be in a variable that only another machine has, or be left out.
+	// Rewrite everything after the token if the address is missing, or is in a variable that may be unset on this
+	// machine.
 	return text.includes(address) && !/\.\.\.|[<[]/.test(text)
 		? text
 		: text.replace(/-token\}\}[^]*/, `-token}} ${address}`);
 }
 
-/** Replaces IDs with what the post's own output says they stand for. */
+/** Replaces IDs with names or placeholders, by looking them up in the output that the post shows. */
 function withNames(command: string, printed: string): string {
 	if (!/^(?:sudo +)?docker /.test(command)) return command;
 	return command
 		.replace(/\b([\w-]+)\.(\d+|[a-z\d]{25})\.[a-z\d]{25}\b/g, (name, service: string, slot: string) =>
-			// One from `docker ps` stands for whichever runs on that machine.
+			// A name copied from `docker ps` means whichever container of the service runs on that machine.
 			printed.includes(name) || slot.length === 25 ? `{{container ${service}}}` : `{{task ${service}.${slot}}}`
 		)
 		.replace(/(?<= )(?=\d*[a-z]|\d{12})(?:(?=[a-z]*\d)|(?<=exec -\w+ ))[a-z\d]{3,64}(?= |$)/g, (id) => {

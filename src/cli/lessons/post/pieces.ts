@@ -2,29 +2,32 @@ import type { LessonCommand } from '../../../core/lesson/lesson-types.ts';
 
 interface Pieces {
 	heading: { depth: number };
-	/** A paragraph, an item of a list or a table, in a lesson's Markdown. `isTight`: there's no empty line above it. */
+	/** A paragraph, list item or table, as Markdown. `isTight` is true if no blank line precedes it. */
 	prose: { isTight?: boolean };
-	/** `info` is what follows the backticks. What's still code after `readCode` becomes sample text. */
+	/**
+	 * A code block, with its fence's info string. Blocks that `readCode` doesn't turn into commands or files are shown as
+	 * text.
+	 */
 	code: { info: string };
-	/** `node` is '' as long as the post hasn't said where it runs. */
+	/** A shell command. `node` is '' until we know which machine runs it. */
 	command: LessonCommand & {
 		output: string;
-		/** The line at which its fence begins. */
+		/** The line number where the command's code block starts. */
 		fence?: number;
-		/** The 2 in Play with Docker's `.term2`. */
+		/** The terminal number in Play with Docker's notation, such as 2 for `.term2`. */
 		terminal?: number;
-		/** What `docker swarm join` makes of the machine. */
+		/** The role in which the machine joins, if the command is `docker swarm join`. */
 		role?: 'manager' | 'worker';
 	};
 	file: { node: string; name: string; mode: 'whole' | 'addition' | 'diff' };
 }
 
-/** A post is a list of these. `line` is where the text begins. */
+/** One block of a parsed blog post. `line` is the line number where its text starts. */
 export type Piece<Type extends keyof Pieces = keyof Pieces> = {
 	[One in Type]: { type: One; text: string; line: number } & Pieces[One];
 }[Type];
 
-/** Something that the author should look at, with its line in the post. */
+/** Reports a warning to the author about a line of the post. */
 export type Tell = (line: number, finding: string) => void;
 
 export const sample = (text: string, line: number, info = 'text'): Piece => ({ type: 'code', info, text, line });
@@ -32,7 +35,7 @@ export const sample = (text: string, line: number, info = 'text'): Piece => ({ t
 export const commandsIn = (pieces: readonly Piece[]): Piece<'command'>[] =>
 	pieces.filter((piece) => piece.type === 'command');
 
-/** A command in a message. */
+/** Formats a command for use in a message: on one line, in backticks. */
 export const named = (command: string): string => `\`${command.replace(/\s*\\\n\s*/g, ' ').replace(/\n[^]*/, ' …')}\``;
 
 export const asSample = ({ text, typed = [], output, line }: Piece<'command'>): Piece<'code'> => ({
@@ -42,7 +45,7 @@ export const asSample = ({ text, typed = [], output, line }: Piece<'command'>): 
 	line
 });
 
-/** The paragraph, heading or comment that leads up to a piece. */
+/** Returns the nearest paragraph, heading or comment above the piece at index `at`. */
 export const leadOf = (pieces: readonly Piece[], at: number): string =>
 	pieces.slice(0, at).findLast((one) => !('node' in one) && (one.type !== 'code' || /^(?:#|\/\/)/.test(one.text)))
 		?.text ?? '';

@@ -1,4 +1,4 @@
-// Which machine runs each command.
+// Decides which machine runs each of a post's commands.
 import { countedWorkers, MANAGER, roleIn } from '../../../post/machine-facts.ts';
 import { mentions, sentencesOf } from '../../../post/plain-text.ts';
 import { INIT, JOIN, LOGIN, MACHINE_ENV, NEEDS_MANAGER, OTHER_LOGIN } from '../../../post/swarm-commands.ts';
@@ -8,12 +8,12 @@ import { asSample, commandsIn, leadOf, named, sample, type Piece, type Tell } fr
 type Command = Piece<'command'>;
 type Role = NonNullable<Command['role']>;
 
-/** With Docker in Docker, containers are the machines. */
+/** Matches `docker exec NAME docker …`, used by posts that run their nodes with Docker in Docker. */
 const NESTED = /^docker exec (?:-[it]+ )?([a-z][\w-]*) ()(docker [^]+)$/;
 const SEVERAL = /\b(?:each|every|both|all|workers|nodes|others|managers)\b|每|两|分别|其他|其余/i;
 const ON_WORKER = /\b(?:on|from|in|into) (?:(?:a|the|each|that|any|your|one of|all) )*worker|[在到] ?(?:工作|worker)/i;
 
-/** Stopping a virtual machine, and starting it again, as commands on that machine. */
+/** Rewrites commands that stop or restart a VM as commands that stop or start Docker on that machine. */
 export function withOutages(pieces: readonly Piece[], tell: Tell): Piece[] {
 	const stopped = new Set<string>();
 	return pieces.map((piece) => {
@@ -28,7 +28,10 @@ export function withOutages(pieces: readonly Piece[], tell: Tell): Piece[] {
 	});
 }
 
-/** Learners have a root shell on each machine, so logging in only says where the next commands run. */
+/**
+ * Turns login commands such as `ssh` into text, and assigns the commands that follow to that machine. Learners already
+ * have a root shell everywhere.
+ */
 export function withLogins(pieces: readonly Piece[], tell: Tell): Piece[] {
 	let current = '';
 	let founder: string | undefined;
@@ -40,7 +43,7 @@ export function withLogins(pieces: readonly Piece[], tell: Tell): Piece[] {
 		const node = /your|(?:^|[_-])ip$/i.test(host) ? '' : host;
 		if (node && text) return { ...piece, node, text };
 		if (INIT.test(piece.text)) founder = current;
-		// Posts forget to log out.
+		// Posts often omit the logout, so don't assume that a join runs on the machine that created the swarm.
 		if (JOIN.test(piece.text) && current === founder) current = '';
 		if (NEEDS_MANAGER.test(piece.text) && !MANAGER.test(current)) current = founder ?? current;
 		if (node || OTHER_LOGIN.test(piece.text)) current = node;
@@ -171,7 +174,7 @@ export class Placement {
 			/joined a swarm as a \w+/.exec(
 				output || (this.pieces.slice(at + 1).find(({ type }) => type !== 'prose')?.text ?? '')
 			)?.[0],
-			// A shortened token can stand for both.
+			// A truncated token may match both the worker and the manager token.
 			offers.flatMap(([, role, one]) => (one === token ? role : [])).join(),
 			token,
 			node,
@@ -181,7 +184,7 @@ export class Placement {
 		return roleIn(clues) ?? 'worker';
 	}
 
-	/** Posts show it once and say "do the same on the others", or only say "paste what it prints". */
+	/** Adds the `swarm join` commands that a post only implies, for example with "do the same on the other nodes". */
 	private addJoins(placed: Piece[]): void {
 		const commands = commandsIn(placed);
 		const prose = proseIn(placed);
@@ -211,7 +214,7 @@ export class Placement {
 			const next = placed.findIndex((one, i) => i >= at && 'node' in one);
 			const isAdded = placed[next]?.line === above.line;
 			const between = placed.slice(at, next < 0 ? at : next);
-			// Below the command's output, and the sentence that asks for it.
+			// Insert the join after the previous command's output, and after any sentence that tells the reader to join.
 			if (isAdded) at = next;
 			else if (!above.role)
 				at +=
